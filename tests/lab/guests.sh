@@ -28,6 +28,8 @@ has_ticked () { [ "$(ticks_of "$1")" -gt "$2" ]; }
 guest_is () { [ "$(on "$1" virsh --quiet domstate "$2")" = "$3" ]; }
 # has_no_copy NODE GUEST: works without libvirtd
 has_no_copy () { [ "$(on "$1" pgrep --count --full "guest=$2,")" = 0 ]; }
+# is_defined_only_on NODE GUEST: in a lab of two nodes
+is_defined_only_on () { [ "$(for node in n1 n2; do ! on $node virsh domuuid "$2" >/dev/null 2>&1 || echo $node; done)" = "$1" ]; }
 # is_sending NODE GUEST
 is_sending () { [[ "$(on "$1" virsh domjobinfo "$2")" == *"Memory processed"* ]]; }
 

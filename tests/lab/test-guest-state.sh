@@ -45,12 +45,11 @@ on n1 cluster online vm
 expect_guest guest n1 2
 expect_mark n1 one
 ! on n1 grep 'Successfully authored' /var/log/swtpm/libvirt/qemu/guest-swtpm.log || wrong "the guest got a new TPM"
-[[ "$(on n1 cluster validate vm)" == *"virsh autostart --disable guest"* ]] || wrong "validate misses the autostart"
+within 30 is_defined_only_on n1 guest
 
 step "virsh can neither start nor migrate it"
 within 10 is_listed n2
-is_refused n2 start guest || wrong "the start was not refused"
-refuses "cluster maintenance on vm" n2 virsh start guest
+is_refused n2 create /shared/guest.xml || wrong "the start was not refused"
 is_refused n1 migrate --live guest qemu+ssh://n2/system || wrong "the migration was not refused"
 
 step "neither can a second resource"
@@ -83,7 +82,7 @@ on n1 systemctl kill --signal=KILL 'cluster-resource-monitor@virtual-machine*'
 on n1 cluster online vm
 expect_guest guest n1 2
 
-step "changes survive a power cut, and replace the outdated copy on n2"
+step "changes survive a power cut, and the returning node loses its definition"
 mark n1 two
 within 30 database_has n2 '<description>two'
 on n1 cluster cluster set Description=committed
@@ -93,6 +92,7 @@ expect_guest guest n2 3
 expect_mark n2 two
 "$lab" start n1
 within 90 node_is n2 n1 up
+within 60 is_defined_only_on n2 guest
 
 step "a change to the offline guest follows it too"
 on n2 cluster offline vm
@@ -109,7 +109,7 @@ expect_guest guest n1 5
 on n1 cluster maintenance on vm
 within 10 is_released n1
 on n1 virsh --quiet "destroy guest; start guest"
-is_refused n2 start guest || wrong "the start on the standby was not refused"
+is_refused n2 create /shared/guest.xml || wrong "the start on the standby was not refused"
 on n1 cluster maintenance off vm
 expect_guest guest n1 6
 
@@ -134,7 +134,7 @@ on n2 sh -ec 'virsh destroy guest; chmod +x /etc/libvirt/hooks/qemu.d/cluster-se
 on n1 cluster resource confirm-offline vm-machine --confirm=lab --yes --reason=test
 within 60 has_booted guest 8
 
-step "after a rename, it migrates to a node that has the old name"
+step "after a rename, it migrates under its new name"
 on n1 sh -ec 'cluster move vm n1; cluster offline vm; virsh domrename guest renamed; cluster online vm; cluster move vm n2'
 guest_is n2 renamed running || wrong "the guest is not on n2"
 within 10 status_has n2 "renamed, 1 CPU, 32"
@@ -148,12 +148,11 @@ on n1 cluster group delete vm --destroy --yes
 within 10 is_released n1
 within 10 is_released n2
 
-step "a recreated group takes the definition from the node that ran the guest last"
+step "a recreated group takes the definition from the node that has it"
 start_guest n1 plain
 adopt_guest n1 plain
 on n1 cluster move plain n2
 on n2 virsh --quiet desc plain --config newest
-on n1 virsh --quiet desc plain --config outdated
 on n1 sh -ec 'cluster offline plain; cluster group delete plain --destroy --yes'
 adopt_guest n1 plain
 expect_guest plain n1 2
