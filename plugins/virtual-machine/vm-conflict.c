@@ -68,7 +68,11 @@ remove_namesake (VmCopy *copy, GError **error)
 {
   VmGuest *guest = copy->record->guest;
   g_autoptr(VmDefinition) other = NULL;
+  char uuid[VIR_UUID_STRING_BUFLEN] = "";
 
+  virDomainGetUUIDString (copy->namesake, uuid);
+  if (!vm_guest_check_unclaimed (guest, "guest", g_variant_new_string (uuid), error))
+    return FALSE;
   if (virDomainIsActive (copy->namesake) != 0)
     return refuse_running (copy->namesake, error);
   other = vm_definition_read (guest, copy->namesake, error);

@@ -227,8 +227,10 @@ vm_keeper_stop (VmGuest *guest)
   if (self == NULL)
     return VM_SAVE_OFFER;
   vm_libvirt_unsubscribe (self);
+  g_atomic_int_set (&guest->is_keeper_ending, TRUE);
   wake (self, &self->is_stopping);
   g_thread_join (self->thread);
+  g_atomic_int_set (&guest->is_keeper_ending, FALSE);
   g_atomic_int_set (&guest->is_transient, FALSE);
   g_ptr_array_unref (self->files);
   g_free (self->definition_path);

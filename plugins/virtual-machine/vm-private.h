@@ -27,6 +27,7 @@ typedef struct
   int is_leaving;       /* (atomic): the cluster migrates the guest away, so it may pause or vanish */
   int has_escaped;      /* (atomic): somebody else has migrated it away */
   int is_start_unclear; /* (atomic): libvirt has not answered a request to start it */
+  int is_keeper_ending; /* (atomic): the keeper must not wait for the lock of the saved state */
   int is_transient;     /* (atomic): it was undefined while it runs */
   int has_agent;        /* (atomic): its guest agent has answered since it booted */
 

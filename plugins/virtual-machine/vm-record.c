@@ -90,7 +90,7 @@ take_lock (VmGuest *guest, GError **error)
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "%s: %s", path, g_strerror (errno));
       return -1;
     }
-  for (; g_get_monotonic_time () < deadline; g_usleep (LOCK_POLL_US))
+  for (; g_get_monotonic_time () < deadline && !g_atomic_int_get (&guest->is_keeper_ending); g_usleep (LOCK_POLL_US))
     if (flock (fd, LOCK_EX | LOCK_NB) == 0)
       return fd;
   close (fd);

@@ -20,6 +20,7 @@ typedef struct
 {
   VmSave mode;
   gboolean may_move;         /* it may define and undefine the guest */
+  gboolean is_bystander;     /* this node is no possible owner */
   gboolean makes_persistent; /* it defines a running guest that was undefined */
   VmFiles files;             /* added when files are restored */
   ClusterReview *review;     /* (nullable): gets the paths to watch */
@@ -242,6 +243,13 @@ update (VmRecord *record, Pass *pass, GError **error)
   copy = vm_copy_new (record, error);
   if (copy == NULL)
     return FALSE;
+  /* A node that cannot own the group may have an unrelated guest with the same name. */
+  if (pass->is_bystander)
+    g_clear_pointer (&copy->namesake, virDomainFree);
+  if (pass->is_bystander && record->generation == 0)
+    return vm_record_set_trouble (record, cluster_resource_get_node_name (record->guest->resource), NULL)
+             ? vm_record_commit (record, error)
+             : TRUE;
   if (record->generation == 0 && copy->is_holder && copy->domain == NULL)
     return withdraw (record, error);
   /* The running guest's properties may be outdated, so the search for conflicts is left to the sync. */
@@ -398,7 +406,9 @@ vm_sync_definition (ClusterResource *resource, ClusterReview *review, gboolean m
   Pass pass = { .mode = VM_SAVE_OFFER, .may_move = may_move, .review = review };
   VmGuest *guest = vm_guest_new (resource);
   g_autoptr(GError) error = NULL;
+  gboolean may_own;
 
+  pass.is_bystander = g_variant_lookup (review->config, "MayOwn", "b", &may_own) && !may_own;
   pass.files = cluster_review_may_lack_storage (review) ? VM_FILES_MAY_BE_ELSEWHERE : 0;
   if (!run (guest, update, &pass, &error))
     {

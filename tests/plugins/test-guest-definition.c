@@ -138,6 +138,18 @@ START_TEST (a_new_guest_under_the_old_name_is_a_conflict)
 }
 END_TEST
 
+START_TEST (a_node_that_cannot_own_the_group_may_have_a_namesake)
+{
+  g_autoptr(ClusterReview) review = cluster_review_new (g_variant_new_parsed ("{'MayOwn': <false>}"));
+
+  on (1);
+  define (OTHER_UUID, "unrelated");
+  module_host_get_table (host)->sync_definition (module_host_get_resource (host), review, TRUE);
+  ck_assert_int_eq (start_and_stop (), CLUSTER_RESOURCE_DONE);
+  assert_definitions ("first", "unrelated");
+}
+END_TEST
+
 START_TEST (a_namesake_that_runs_is_left_alone)
 {
   virDomain *domain;
@@ -259,6 +271,7 @@ main (void)
   tcase_add_loop_test (tests, a_namesake_that_runs_is_left_alone, 0, 2);
   tcase_add_loop_test (tests, a_guest_that_was_undefined_by_hand_is_reported, 0, 2);
   tcase_add_loop_test (tests, a_backup_does_not_replace_newer_state, 0, 2);
+  tcase_add_test (tests, a_node_that_cannot_own_the_group_may_have_a_namesake);
   tcase_add_test (tests, a_tpm_from_a_backup_needs_a_choice);
   suite_add_tcase (suite, tests);
   tcase_add_checked_fixture (first, setup_new, teardown);

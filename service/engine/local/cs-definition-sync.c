@@ -14,9 +14,11 @@
 #include "cs-migration.h"
 #include "cs-object-keys.h"
 #include "cs-ownership.h"
+#include "cs-presence.h"
 #include "cs-probe-state.h"
 #include "cs-resource-config.h"
 #include "cs-retry.h"
+#include "cs-reviews.h"
 #include "cs-run.h"
 #include "cs-timers.h"
 
@@ -36,7 +38,8 @@
 static gboolean
 may_sync (CsEngine *self, CsResource *resource)
 {
-  return cs_definitions_apply (self, resource) && self->is_settled && cs_lease_is_held (self);
+  return cs_definitions_apply (self, resource) && self->is_settled && cs_lease_is_held (self)
+         && cs_presence_get_local_node (self) != NULL;
 }
 
 static guint64
@@ -61,6 +64,7 @@ give_order (CsEngine *self, CsResource *resource, CsDefinitionRun *sync)
   g_variant_dict_insert (&config, "Review", "s", resource->id);
   g_variant_dict_insert (&config, "SyncDefinition", "b", !awaits_start && !cs_resource_is_maintained (resource));
   g_variant_dict_insert (&config, "MayLackStorage", "b", may_lack_storage);
+  g_variant_dict_insert (&config, "MayOwn", "b", cs_reviews_apply (resource, cs_presence_get_local_node (self)));
   sync->is_due = FALSE;
   sync->next_us = G_MAXINT64;
   sync->serial = ++self->probes->last_serial;
