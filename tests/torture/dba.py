@@ -210,6 +210,7 @@ class Dba:
         self.is_upgraded = True
         for node in self.random.choice([[self.node], self.random.sample(self.lab.names, len(self.lab.names))]):
             self.tell(f"{node} upgrades the package {package}")
-            self.must(node, "python3", "-c", REPLACE_SERVER.read_text(), package, f"--seconds={self.random.uniform(0, 3)}")
+            seconds = self.random.uniform(0, 3)
+            self.must(node, "python3", "-c", REPLACE_SERVER.read_text(), package, f"--seconds={seconds}")
         # The faults of the round strike before or during the restarts.
         time.sleep(self.random.uniform(0, 10))
