@@ -227,6 +227,23 @@ stand_for_election (ReplicaInstance *self, const ReplicaReading *own)
   replica_instance_set_status (self, "%s", ballot.reason);
 }
 
+/* With strict replication, a primary that no replica reaches takes no commits, and its record keeps naming them. The
+ * cluster can move the role away from it only while one of them has a score. */
+static void
+wait_for_primary (ReplicaInstance *self, gboolean is_running)
+{
+  const ReplicaRule *rule = &self->record->rule;
+
+  if (!is_running || !replica_server_has_mode (self->server, "strict") || rule->copies == 0
+      || !replica_rule_contains (rule, self->node))
+    withdraw_if_overdue (self);
+  else if (g_get_monotonic_time () > replica_server_get_deadline (self->server, self->healthy_at))
+    {
+      replica_instance_set_score (self, REPLICA_SCORE_BEHIND);
+      replica_instance_set_state (self, REPLICA_STATE_JOINING);
+    }
+}
+
 static gboolean
 has_primary_elsewhere (ReplicaInstance *self)
 {
@@ -310,7 +327,7 @@ replica_follower_step (ReplicaInstance *self, GError **error)
     return TRUE;
   if (unreachable != NULL && has_primary_elsewhere (self))
     {
-      withdraw_if_overdue (self);
+      wait_for_primary (self, is_running);
       replica_instance_set_status (self, _("Cannot reach the primary %s: %s"), self->record->primary,
                                             unreachable->message);
     }

@@ -31,26 +31,15 @@ should_decline (ReplicaInstance *self, const ReplicaBallot *ballot)
          && (ballot->source != NULL ? g_str_equal (ballot->source, ballot->leader) : !ballot->has_enough);
 }
 
-/* The log that this node lacks may hold commits that did not wait for a replica. A switchover must keep those too, so
- * it fails instead, and the old primary gets the role back. If the role stays vacant, that node cannot serve. */
+/* The log that this node lacks may hold commits that did not wait for a replica, so it is fetched if possible. A
+ * demoted primary answers again when it has restarted. */
 static gboolean
-may_drop_tail (ReplicaInstance *self)
+may_get_tail (ReplicaInstance *self, const ReplicaBallot *ballot)
 {
   g_auto (GStrv) active = cluster_resource_dup_nodes (self->server->resource, CLUSTER_NODES_ACTIVE);
 
-  return self->record != NULL
-         && (self->record->end == 0 || self->declined == self->record->generation
-             || !g_strv_contains ((const char *const *) active, self->record->primary)
-             || (self->vacant_since != 0
-                 && g_get_monotonic_time () > replica_server_get_deadline (self->server, self->vacant_since)));
-}
-
-static void
-give_up (ReplicaInstance *self, const ReplicaBallot *ballot)
-{
-  if (ballot->has_enough)
-    self->declined = self->record->generation;
-  replica_instance_set_score (self, ballot->has_enough ? REPLICA_SCORE_BEHIND : REPLICA_SCORE_NONE);
+  return ballot->source != NULL
+         || (self->record->end != 0 && g_strv_contains ((const char *const *) active, self->record->primary));
 }
 
 static void
@@ -69,7 +58,6 @@ win_election (ReplicaInstance *self, ReplicaBallot *ballot, GError **error)
 {
   ReplicaServer *server = self->server;
   gint64 moved_at = g_get_monotonic_time ();
-  gboolean drops_tail = may_drop_tail (self);
   guint64 position = 0;
 
   do
@@ -82,8 +70,8 @@ win_election (ReplicaInstance *self, ReplicaBallot *ballot, GError **error)
       replica_ballot_hold (ballot, self, is_running && own.has_position ? &own : NULL);
       is_late = g_get_monotonic_time () > replica_server_get_deadline (server, moved_at);
       is_late &= own.position <= position;
-      has_won = ballot->verdict == REPLICA_VERDICT_PROMOTE
-                || (ballot->has_enough && drops_tail && (ballot->source == NULL || is_late));
+      has_won =
+        ballot->verdict == REPLICA_VERDICT_PROMOTE || (ballot->has_enough && (is_late || !may_get_tail (self, ballot)));
       if (has_won && !self->has_failed && (!ballot->is_early || is_late))
         return TRUE;
       if (ballot->verdict == REPLICA_VERDICT_BEHIND && should_decline (self, ballot))
@@ -102,7 +90,7 @@ win_election (ReplicaInstance *self, ReplicaBallot *ballot, GError **error)
         }
       else if (self->record == NULL || is_late || (ballot->is_blocked && !ballot->is_forced))
         {
-          give_up (self, ballot);
+          replica_instance_set_score (self, REPLICA_SCORE_NONE);
           break;
         }
       if (!replica_server_pause (server, POLL_MS, error))

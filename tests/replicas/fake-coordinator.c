@@ -112,7 +112,6 @@ choose_best (void)
   return best;
 }
 
-/* A primary that cannot serve is demoted even without a successor. */
 static void
 move_role (void)
 {
@@ -122,7 +121,7 @@ move_role (void)
     return;
   if (next != NULL && !is_candidate (next))
     next = NULL;
-  if (next == NULL && (owner == NULL || world_lasts (owner->until.drain)))
+  if (next == NULL && (owner == NULL || world_lasts (owner->until.drain) || world_lasts (owner->until.address)))
     next = choose_best ();
   world.successor = next;
   if (owner != NULL && (next != NULL || world.is_offline || world_lasts (owner->until.ban)))

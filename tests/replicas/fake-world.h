@@ -92,7 +92,8 @@ typedef struct
   gint64 service;            /* clusterd restarts */
   gint64 disk;               /* it is full */
   gint64 drain;
-  gint64 ban; /* the node cannot serve clients, so it gives up the role and does not get it */
+  gint64 ban;     /* a placement rule keeps the role from it */
+  gint64 address; /* the virtual IP address fails, so the role moves on, but it may come back */
 } FakeFaults;
 
 struct _FakeNode

@@ -25,7 +25,8 @@ static const struct
   { "restarts clusterd", G_STRUCT_OFFSET (FakeFaults, service) },
   { "has a full disk", G_STRUCT_OFFSET (FakeFaults, disk) },
   { "is drained", G_STRUCT_OFFSET (FakeFaults, drain) },
-  { "cannot serve clients", G_STRUCT_OFFSET (FakeFaults, ban) },
+  { "may not be the primary", G_STRUCT_OFFSET (FakeFaults, ban) },
+  { "cannot serve clients", G_STRUCT_OFFSET (FakeFaults, address) },
 };
 
 static void
@@ -224,7 +225,7 @@ hinder_replica (FakeNode *node)
     power_off (node);
   else if (kind <= 2)
     {
-      world_tell (node, "cannot serve clients");
+      world_tell (node, "may not be the primary");
       node->until.ban = FOREVER;
     }
   if (kind != 1)
@@ -258,12 +259,15 @@ replica_faults_lose_primary (void)
     }
   fiber_sleep (draw_time (0, 2000));
   world_tell (primary, "is lost in way %u%s", kind, has_firewall ? "; network 0 is closed for the database" : "");
-  primary->until.ban = FOREVER;
   if (kind == 0)
     primary->until.cable[0] = FOREVER;
   else if (kind == 1)
     close_port (primary, FOREVER);
-  else
+  /* A strict primary does not go on alone, so the cluster has time to notice. */
+  if (kind == 1 && g_str_equal (world.mode, "strict"))
+    fiber_sleep (draw_time (0, 30000));
+  primary->until.address = FOREVER;
+  if (kind > 1)
     {
       fiber_sleep (kind == 2 ? draw_time (0, 1500) : 0);
       power_off (primary);
