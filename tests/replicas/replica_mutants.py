@@ -58,7 +58,7 @@ MUTANTS = [
     ("only the first network is used", never(REACH, "open != addresses[0]")),
     ("the replicas wait for a demoted primary that is lost", never(ELECTION, "best < record->end")),
     ("a candidate waits for a replica that is ahead and unreachable",
-     never(PROMOTION, "ballot->has_enough")),
+     never(PROMOTION, "is_late || !may_get_tail (self, ballot)")),
     ("a candidate leaves one replica too many ahead of it",
      [(ELECTION, "unknown >= rule->copies", "unknown >= rule->copies + %s")]),
     ("an interrupted first promotion counts as data", always(ROUND, "server->marker.state != REPLICA_COPY_PROMOTING")),
