@@ -139,15 +139,13 @@ step "a guest whose agent hangs is restarted"
 in_guest n1 '(sleep 3; killall -STOP qemu-ga) >/dev/null 2>&1 &'
 is_restarted () { [[ "$(on n1 virsh domid linux)" =~ ^[0-9]+ && ${BASH_REMATCH[0]} != "$domain_id" ]]; }
 within 150 is_restarted
-await_boot n1 4
-halts=$(count_lines halted)
-expect_intact n1 4 "$halts"
+expect_intact n1 4 2
 
 step "n1 loses power, and has no definition after it has returned"
 remember n1 last
 within 60 has_lines wrote $(($(count_lines wrote) + 10)) # the cluster saves the state about a second after a change
 take_over linux
 "$lab" start n1
-expect_intact n2 5 "$halts"
+expect_intact n2 5 2
 expect_edits n2
 within 120 is_healthy n2

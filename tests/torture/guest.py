@@ -90,10 +90,10 @@ class Guest:
     def read_status(self) -> Status:
         for node in filter(self.lab.is_on, self.lab.names):
             good, text = self.lab.inside(node, "sh", "-c", f"""[ "$(cluster quorum show -g Quorate)" = yes ] &&
-                                         cluster group show {self.name} -g State,OwnerNode,PersistentState""")
+                                         cluster group show {self.name} -g State,Migration,OwnerNode,PersistentState""")
             if good:
-                state, owner, is_desired = text.split("\t")
-                return Status(state, owner, is_desired == "yes")
+                state, migration, owner, is_desired = text.split("\t")
+                return Status("migrating" if migration else state, owner, is_desired == "yes")
         return Status()
 
 

@@ -79,7 +79,7 @@ class Admin:
             status = guest.read_status()
             if status.state == ("online" if status.is_desired else "offline") and status.owner in self.list_nodes():
                 return status
-            if time.monotonic() > end or status.state in ("failed", "offline"):
+            if time.monotonic() > end or status.state in ("failed", "blocked"):
                 raise Skipped(f"it is {status.state} on {status.owner}")
             time.sleep(1)
         raise Skipped("it may have a conflict")
@@ -206,8 +206,10 @@ class Admin:
         status = self.await_calm(guest)
         if status.is_desired:
             guest.spare.write()
-            must(guest.virsh(status.owner, "blockcopy", "vda", guest.spare.path, "--format=raw", "--reuse-external",
-                             "--transient-job", "--wait", "--pivot", *(["--blockdev"] if guest.is_block else [])))
+            copied = guest.virsh(status.owner, "blockcopy", "vda", guest.spare.path, "--format=raw", "--reuse-external",
+                                 "--transient-job", "--wait", "--pivot", *(["--blockdev"] if guest.is_block else []))
+            guest.abandoned_ticks = guest.read_abandoned_ticks()
+            must(copied)
             guest.virsh(status.owner, "snapshot-delete", "--current", "--metadata")
         elif guest.has_overlay:
             raise Skipped("it is offline and has an overlay")
@@ -234,6 +236,8 @@ class Admin:
         for other in self.guests:
             if other.virsh(statuses[other].owner, "detach-disk", "sda", "--live")[0]:
                 self.tell(f"    virsh detach-disk {other.name} --live on {statuses[other].owner}")
+        if guest_storage.list_writers([self.data]):
+            raise Skipped("the data disk is still in use")
         self.data_holder = None
         if previous is guest or self.random.random() < 0.3:
             for other in self.guests:

@@ -48,7 +48,9 @@ class Conflicts:
             return
         choice = self.random.choice(["use-local", "use-local", "use-saved", "use-saved", "undefine"])
         if choice == "use-local" and f"'{guest.top.path}'" in definition:
-            if not self.run_remedy(conflict, choice):
+            # A new guest replaces only a guest that is offline. The caller starts the group again.
+            if not (self.run_remedy(conflict, choice)
+                    or (self.admin.cluster("offline", guest.name) and self.run_remedy(conflict, choice))):
                 return
             guest.edits.choose(definition, undecided)
         else:

@@ -80,6 +80,17 @@ def read_qemu(process: pathlib.Path, names: dict[tuple[int, int] | None, str]) -
                               is_incoming="-incoming" in words, images=frozenset(images))
 
 
+def list_writers(images: list[Image]) -> list[guest_checker.Qemu]:
+    names = {image.identify(): image.name for image in images}
+    writers = []
+    for number in filter(str.isdigit, os.listdir("/proc")):
+        # The process may end at any time, and libvirt also runs QEMU without a guest.
+        with contextlib.suppress(OSError, ValueError):
+            if "qemu-system" in os.readlink(f"/proc/{number}/exe"):
+                writers.append(read_qemu(pathlib.Path("/proc", number), names))
+    return [writer for writer in writers if writer.images]
+
+
 class Watcher(threading.Thread):
     """Looks for two writers on an image three times a second."""
 
@@ -89,19 +100,9 @@ class Watcher(threading.Thread):
         self.found: set[str] = set()
         self.is_over = False
 
-    def list_writers(self) -> list[guest_checker.Qemu]:
-        names = {image.identify(): image.name for image in self.images}
-        writers = []
-        for number in filter(str.isdigit, os.listdir("/proc")):
-            # The process may end at any time, and libvirt also runs QEMU without a guest.
-            with contextlib.suppress(OSError, ValueError):
-                if "qemu-system" in os.readlink(f"/proc/{number}/exe"):
-                    writers.append(read_qemu(pathlib.Path("/proc", number), names))
-        return [writer for writer in writers if writer.images]
-
     def run(self) -> None:
         while not self.is_over:
-            for text in set(guest_checker.judge_writers(self.list_writers())) - self.found:
+            for text in set(guest_checker.judge_writers(list_writers(self.images))) - self.found:
                 self.found.add(text)
                 self.wrong(text)
             time.sleep(0.3)

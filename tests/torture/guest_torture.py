@@ -79,7 +79,7 @@ class GuestTorture(torture.Torture):
         yield from guest_checker.judge_definitions(status.owner, definitions, guest.edits)
         if f"'{guest.top.path}'" not in definitions.get(status.owner, f"'{guest.top.path}'"):
             yield f"is defined without its disk {guest.top.path}"
-        places = [qemu.node for qemu in self.watcher.list_writers() if guest.top.name in qemu.images]
+        places = [qemu.node for qemu in guest_storage.list_writers([guest.top])]
         if places != [status.owner] * guest.is_desired:
             yield f"is {status.state} on {status.owner}, but its disk is open on {', '.join(places) or 'no node'}"
         elif guest.is_desired:
