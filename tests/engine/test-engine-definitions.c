@@ -40,7 +40,7 @@ begin (void)
   team->has_probes = team->has_reviews = TRUE;
   team_start_all (team);
   team_add_fencing ();
-  team_add_type (team, "{'Name': <'defined'>, 'Module': <'/d.so'>, 'Traits': <{'HasDefinition': 'true'}>}");
+  team_add_type (team, "{'CanProbe': <true>, 'Name': <'defined'>, 'Module': <'/d.so'>, 'Traits': <{'HasDefinition': 'true'}>}");
   for (guint i = 0; i < 3; i++)
     cs_problem_watch_start (team->nodes[i].engine);
   team_make (team, "vm", 0);
@@ -139,6 +139,7 @@ START_TEST (a_conflict_forbids_a_start_until_it_ends)
   call ("group:vm", "Offline", NULL);
   call ("group:vm", "Online", NULL);
   ck_assert_int_eq (team_job (team)->state, CS_JOB_FAILED);
+  ck_assert_ptr_nonnull (strstr (team_job (team)->message, "has a conflict"));
   ck_assert_int_eq (team_group (team, 1, "vm")->state, CS_GROUP_BLOCKED);
   save (HELD_BY_N1);
   team_run (team, 1000);

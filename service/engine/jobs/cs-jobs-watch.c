@@ -103,15 +103,16 @@ add_log_hint (const char *cause,
   return cs_phrase_with_hint (cause, CS_FORMAT (_("to read its log, run: cluster resource log %s --node %s"), CS_WORD (cs_resource_get_name (resource)), CS_WORD (node)));
 }
 
-/* Returns: (transfer full) (nullable): which other group blocks @resource */
+/* Returns: (transfer full) (nullable): the other group or the conflict that blocks @resource. Its reason may still be a probe. */
 static char *
-describe_other_group (CsEngine   *self,
-                      CsResource *resource)
+describe_block (CsEngine   *self,
+                CsResource *resource)
 {
+  g_autofree char *conflict = cs_definitions_dup_conflict (self, resource);
   CsWhy *why = NULL;
 
   if (resource->state == CS_RESOURCE_OFFLINE && resource->group != NULL)
-    cs_conditions_check (self, resource, CS_QUESTION_BLOCKED, CS_TOPICS_OTHER_GROUPS, &why);
+    cs_conditions_check (self, resource, CS_QUESTION_BLOCKED, CS_TOPICS_OTHER_GROUPS | (conflict != NULL ? CS_TOPIC_NODE : 0), &why);
   return cs_why_free_to_text (why);
 }
 
@@ -120,7 +121,7 @@ fail (CsEngine   *self,
       CsJobRun   *run,
       CsResource *stuck)
 {
-  g_autofree char *of_group = describe_other_group (self, stuck);
+  g_autofree char *of_group = describe_block (self, stuck);
   g_autofree char *message = g_strdup_printf (_("“%s” did not come online: %s"), cs_resource_get_name (stuck),
                                               of_group != NULL ? of_group : stuck->detail != NULL ? stuck->detail : stuck->reason != NULL ? stuck->reason : _("no reason was given"));
   const char *node = stuck->group != NULL ? cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (stuck->group)) : NULL;
