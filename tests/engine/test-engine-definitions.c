@@ -40,7 +40,8 @@ begin (void)
   team->has_probes = team->has_reviews = TRUE;
   team_start_all (team);
   team_add_fencing ();
-  team_add_type (team, "{'CanProbe': <true>, 'Name': <'defined'>, 'Module': <'/d.so'>, 'Traits': <{'HasDefinition': 'true'}>}");
+  team_add_type (
+    team, "{'CanProbe': <true>, 'Name': <'defined'>, 'Module': <'/d.so'>, 'Traits': <{'HasDefinition': 'true'}>}");
   for (guint i = 0; i < 3; i++)
     cs_problem_watch_start (team->nodes[i].engine);
   team_make (team, "vm", 0);

@@ -31,7 +31,10 @@ within 30 is_defined_only_on n2 guest
 on n1 sh -ec "test -s $nvram; test -s /var/lib/libvirt/swtpm/*/tpm2/tpm2-00.permall"
 
 step "a migration that fails leaves no definition on its target"
-on n1 sh -ec 'cd /etc/libvirt/hooks/qemu.d; printf "#!/bin/sh\\ntest \$2 != start\\n" >refuse; chmod +x refuse'
+on n1 sh -ec 'cd /etc/libvirt/hooks/qemu.d; cat >refuse; chmod +x refuse' <<'END'
+#!/bin/sh
+test "$2" != start
+END
 on n1 cluster move guest n1 && wrong "the migration succeeded"
 on n1 rm /etc/libvirt/hooks/qemu.d/refuse
 within 60 is_defined_only_on n2 guest
