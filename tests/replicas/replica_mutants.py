@@ -64,6 +64,8 @@ MUTANTS = [
     ("an interrupted first promotion counts as data", always(ROUND, "server->marker.state != REPLICA_COPY_PROMOTING")),
     ("a copy whose marker was not written counts as other data",
      [(REJOIN, "      self->failed_copies = 0;\n", "      self->failed_copies = 0;\n      self->has_data |= %s;\n")]),
+    ("a replica that stops is not released", never(LEADER, "since != NULL")),
+    ("a replica is released before the others have caught up", never(LEADER, "is_target_behind (self, own.position)")),
     ("a replica that has missed too much log is not copied", never(FOLLOWER, "stall > G_TIME_SPAN_SECOND")),
 ]
 
