@@ -209,6 +209,9 @@ replica_election_plan_step (const ReplicaRule *recorded,
   g_strv_builder_addv (builder, (const char **) target->nodes);
   both = g_strv_builder_end (builder);
   replica_rule_set (next, (const char *const *) both, MIN (recorded->copies, target->copies));
+  /* Each replica that leaves takes at most one copy with it. If enough remain, the target is already true. */
+  if (recorded->copies >= target->copies + g_strv_length (next->nodes) - g_strv_length (target->nodes))
+    replica_rule_set (next, (const char *const *) target->nodes, target->copies);
   if (!replica_rule_equal (next, recorded))
     return REPLICA_STEP_RECORD;
   if (!replica_rule_equal (applied, target))

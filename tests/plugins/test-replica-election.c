@@ -97,6 +97,24 @@ START_TEST (first_promotion_protects_existing_data)
 }
 END_TEST
 
+/* No replica has reached the barrier, so a rule is recorded only if the earlier one implies it. */
+START_TEST (drops_a_replica_at_once_if_enough_copies_remain)
+{
+  g_autoptr (ReplicaRecord) two_of_three = replica_record_parse (RECORD "replicas=n2/n3/n4 copies=2 end=0");
+  g_autoptr (ReplicaRecord) one_of_two = replica_record_parse (RECORD "replicas=n2/n3 copies=1 end=0");
+  g_autoptr (ReplicaRecord) one = replica_record_parse (RECORD "replicas=n2 copies=1 end=0");
+  g_autoptr (GHashTable) positions = replica_positions_new ();
+  g_auto (ReplicaRule) next = { 0 };
+
+  ck_assert_int_eq (
+    replica_election_plan_step (&two_of_three->rule, &two_of_three->rule, &one_of_two->rule, 0, positions, &next),
+    REPLICA_STEP_RECORD);
+  ck_assert (replica_rule_equal (&next, &one_of_two->rule));
+  ck_assert_int_eq (replica_election_plan_step (&one_of_two->rule, &one->rule, &one->rule, 60, positions, &next),
+                    REPLICA_STEP_WAIT);
+}
+END_TEST
+
 START_TEST (classifies_data)
 {
   static const ReplicaData by_generation[] = {
@@ -268,6 +286,7 @@ main (void)
 
   tcase_add_loop_test (all, decides_known_cases, 0, G_N_ELEMENTS (elections));
   tcase_add_test (all, first_promotion_protects_existing_data);
+  tcase_add_test (all, drops_a_replica_at_once_if_enough_copies_remain);
   tcase_add_test (all, classifies_data);
   tcase_add_test (all, measures_lag_from_the_first_missing_position);
   tcase_add_test (all, limits_the_lag_without_flapping);

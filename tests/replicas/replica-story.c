@@ -28,12 +28,14 @@ is_healthy (gint64 since)
 {
   guint copies = g_str_equal (world.mode, "asynchronous") ? 0 : world.n_nodes / 2;
 
-  if (!is_serving (MAX (since, fiber_now () - POLL)) || world.record->rule.copies != copies || world.demoting != NULL)
+  if (!is_serving (MAX (since, fiber_now () - SECONDS (1))) || world.record->rule.copies != copies
+      || world.demoting != NULL)
     return FALSE;
   FOR_EACH_NODE (node)
     if (!fake_monitor_is_online (node)
         || (node != world.owner
-            && !(fake_data_is_streaming (node) && replica_rule_contains (&world.record->rule, node->name)
+            && !(world_lasts (node->server.streamed_at + SECONDS (1))
+                 && replica_rule_contains (&world.record->rule, node->name)
                  && g_str_equal (node->server.history, world.record->history)
                  && node->server.replayed + 10 > world.acknowledged.length
                  && fake_attributes_get_score (node) == REPLICA_SCORE_READY)))
@@ -65,7 +67,8 @@ recover (gboolean has_operator)
   gint64 began = fiber_now (), called_at = began;
 
   replica_faults_heal ();
-  for (guint n_healthy = 0; n_healthy < 8 && world.violation == NULL; n_healthy += is_healthy (began) ? 1 : 0)
+  for (guint n_healthy = 0; n_healthy < 12 && world.violation == NULL;
+       n_healthy = is_healthy (began) ? n_healthy + 1 : 0)
     {
       if (fiber_now () > began + RECOVERY_LIMIT)
         world_violate ("the database has not recovered after the faults had ended");

@@ -26,6 +26,8 @@ MUTANTS = [
      [(ELECTION, "== 0 && silent < record->rule.copies", "== 0 && silent < record->rule.copies + %s")]),
     ("the record is tightened without waiting for the replicas",
      never(ELECTION, "replica_positions_count (positions, target, barrier) < target->copies")),
+    ("a replica leaves the record with its copies",
+     [(ELECTION, "recorded->copies >= target->copies +", "recorded->copies + %s >= target->copies +")]),
     ("the server gets a weaker rule before the record has it", never(ELECTION, "!replica_rule_equal (next, recorded)")),
     ("positions of other generations count in elections",
      never(BALLOT, "!g_str_equal (reading->history, record->history)")),
