@@ -29,7 +29,7 @@ def replace(path: str) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("package", choices=FILES)
-    parser.add_argument("--seconds", type=float, default=0, help="how long dpkg goes on after it has replaced the files")
+    parser.add_argument("--seconds", type=float, default=0, help="how long dpkg goes on after replacing the files")
     arguments = parser.parse_args()
     with open("/var/lib/dpkg/lock", "w") as lock:
         fcntl.lockf(lock, fcntl.LOCK_EX)

@@ -43,7 +43,8 @@ step "the setting turns the restart into a problem"
 on n1 cluster resource set db-server RestartAfterUpgrade=no
 upgrade n1 library
 within 60 reports libssl.so
-! reports "automatic restart" && ! reports "about to restart" || wrong "a restart is planned"
+! reports "automatic restart" || wrong "a restart waits"
+! reports "about to restart" || wrong "a restart is planned"
 
 step "a logical slot keeps the primary on its node"
 on n1 cluster resource set db-server Settings.wal_level=logical

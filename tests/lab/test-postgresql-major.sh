@@ -28,7 +28,7 @@ refuses ()
   local said
 
   ! said=$("${@:2}" 2>&1) || wrong "not refused: ${*:2}"
-  [[ $said == *"$1"* ]] || wrong "“$1” is not in: $said"
+  [[ $said == *"$1"* ]] || wrong "'$1' is not in: $said"
 }
 
 step "a second version changes nothing, also for a resource of an earlier release"
@@ -102,7 +102,7 @@ done
 switch_to n2
 add_rows n2
 expect_rows n2
-on n1 cluster validate || true
+finds n1 "Fencing is not configured" # reviews all nodes now
 [[ "$(on n1 cluster problems)" != *db-server* ]] || wrong "the database has a problem"
 sql_says n2 "SELECT count(*) FROM pg_hba_file_rules WHERE user_name = '{stranger}'" 1 || wrong "an access rule was lost"
 sql_says n2 "SHOW work_mem" 7MB || wrong "a setting was lost"

@@ -103,7 +103,7 @@ on n1 cluster offline db
 
 step "the primary has lost its files"
 on n2 rm -rf /var/lib/redis/appendonlydir /var/lib/redis/dump.rdb
-force n1 "The data of n2 was restored, replaced or partly lost"
+force n1 "n2 has no usable data"
 expect_keys n1
 
 step "the primary is started by hand in maintenance mode"
