@@ -42,8 +42,8 @@ check_ports (VmCheck *self, Socket *socket, Link *bridge)
     vm_finding_add (self, VM_OBSTACLE,
                     _("no port of the bridge “%s” has a carrier; check the cable and the switch"),
                        rtnl_link_get_name (bridge));
-  if (has_uplink && self->review != NULL && g_hash_table_add (self->messages, g_strdup (fact)))
-    cluster_review_add_fact (self->review, fact, "has an uplink");
+  if (self->review != NULL && g_hash_table_add (self->messages, g_strdup (fact)))
+    cluster_review_add_fact (self->review, fact, has_uplink ? "with an uplink" : "without an uplink");
 }
 
 /* Open vSwitch forwards also while the interface of its bridge is down. */

@@ -98,15 +98,25 @@ expect_finding "no port of the bridge “guests” has a carrier"
 expect_finding "secret “$secret”, which is not defined"
 expect_finding "secret “$secret” has no value"
 expect_finding "Permission denied"
-on n1 cluster problems || true
 on n2 sh -ec "ip link set uplink nomaster; mv /root/away /root/.ssh; virsh --quiet secret-set-value $secret c2VjcmV0 2>/dev/null"
 expect_finding "bridge:guests"
 within 60 has_no_finding "Permission denied"
 has_no_finding "has no value" || wrong "the secret's value is not noticed"
-on n1 cluster problems || true
+says "with an uplink" n1 cluster problems || wrong "the difference is not a problem"
 edit_one n1 '/<interface/,/<.interface/d; /<tpm/,/<.tpm/d'
 
-step "a start waits for a node whose service is stopped, but not for one that is off"
+step "a guest with its node's CPU cannot migrate to a node that lacks a feature"
+edit_one n1 '/<cpu /,/<.cpu>/d; s#<devices>#<cpu mode="maximum"/>&#'
+on n1 cluster resource restart one-machine
+within 30 on n2 grep --recursive --quiet --text "match=.exact.><model" /var/lib/cluster
+has_no_finding CPU || wrong "equal nodes have different CPUs"
+on n2 sh -ec "sed -i '/property name=.aes. /s/true/false/' /var/cache/libvirt/qemu/capabilities/*.xml; systemctl restart libvirtd"
+expect_finding "lacks its CPU"
+says "cannot provide the guest's CPU" n1 cluster move one n2 --plan || wrong "the plan misses the CPU"
+
+step "a start waits for a node that runs guests without its service, but not for one that is off"
+on n1 cluster online rival2
+group_is n1 rival2 online n2 || wrong "rival2 is not on n2"
 on n2 systemctl stop clusterd
 on n1 virsh --quiet destroy one
 within 60 says "may be using the same disks" n1 cluster explain one
