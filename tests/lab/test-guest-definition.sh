@@ -93,15 +93,18 @@ on n1 virsh checkpoint-create-as copied backup --diskspec vda,checkpoint=no
 on n1 cluster offline copied
 on n1 cluster move copied n2
 says backup n2 virsh checkpoint-list copied || wrong "the checkpoint is lost"
+on n1 test ! -e /var/lib/libvirt/qemu/checkpoint/copied/backup.xml || wrong "n1 still has the checkpoint"
 on n2 sh -ec 'cluster online copied; virsh checkpoint-delete copied backup; cluster offline copied'
 on n2 virsh snapshot-create-as copied before --disk-only --diskspec vda,snapshot=no
 on n2 cluster node drain n2
 is_defined_only_on n1 copied || wrong "the drain has ended before the definition has moved"
 [ "$(on n1 virsh snapshot-current copied --name)" = before ] || wrong "the snapshot is lost"
-on n1 sh -ec 'cluster node resume n2; systemctl stop clusterd'
-is_defined_only_on n2 copied || wrong "the stopped node still has the guest"
-on n1 systemctl start clusterd
+on n1 sh -ec 'cluster node resume n2; virsh desc copied --config last'
+"$lab" stop n1
+says last n2 virsh desc copied || wrong "the definition has not left with the shutdown"
+"$lab" start n1
 within 90 node_is n2 n1 up
+within 60 is_defined_only_on n2 copied
 
 step "saved memory is kept, but not resumed on another node"
 on n2 sh -ec 'cluster online guest; cluster resource maintenance guest-machine on; virsh managedsave guest'
