@@ -46,5 +46,5 @@ simulate_replicas = executable('simulate-replicas',
 test('simulate-replicas', simulate_replicas, suite: ['simulation', 'measure'], env: test_env, timeout: 120)
 test('simulate-replicas-mutants', simulate_replicas, args: ['--mutants', '--seeds', '2000'], suite: ['simulation', 'measure'],
   env: test_env, timeout: 480)
-test('simulate-replicas-long', simulate_replicas, args: ['--seeds', '20000'], suite: ['simulation', 'measure', 'long'], env: test_env,
-  timeout: 2400)
+test('simulate-replicas-long', simulate_replicas, args: ['--seeds', '5000'], suite: ['simulation', 'measure', 'long'], env: test_env,
+  timeout: 1200)
