@@ -70,6 +70,22 @@ START_TEST (an_answer_that_dbus_cannot_carry)
 }
 END_TEST
 
+/* The configuration that comes with the control no longer tells the module to answer with rubbish. */
+START_TEST (a_control_of_an_offline_resource_has_the_current_properties)
+{
+  g_autoptr(GVariant) answer = NULL;
+
+  monitor_fixture_start (fixture);
+  monitor_fixture_online (fixture, ID_A, "resource_control=rubbish");
+  monitor_fixture_expect_online (fixture, ID_A);
+  ck_assert_ptr_null (monitor_fixture_control (fixture, "mock", ID_A, "check", 20000, NULL));
+  monitor_fixture_give (fixture, CS_ORDER_OFFLINE, ID_A, NULL);
+  cs_report_free (monitor_fixture_expect_state (fixture, ID_A, CS_RESOURCE_OFFLINE));
+  answer = monitor_fixture_control (fixture, "mock", ID_A, "check", 20000, NULL);
+  ck_assert_ptr_nonnull (answer);
+}
+END_TEST
+
 /* Of entry points that are called while a resource is online because somebody asks. */
 START_TEST (a_control_of_a_resource_that_is_online)
 {
@@ -138,6 +154,7 @@ main (void)
   tcase_set_timeout (tcase, 60);
   tcase_add_checked_fixture (tcase, setup, teardown);
   tcase_add_test (tcase, an_answer_that_dbus_cannot_carry);
+  tcase_add_test (tcase, a_control_of_an_offline_resource_has_the_current_properties);
   tcase_add_test (tcase, sigterm_ends_only_an_idle_monitor_without_a_service);
   tcase_add_loop_test (tcase, a_control_of_a_resource_that_is_online, 0, 2 * G_N_ELEMENTS (asked));
   tcase_add_loop_test (tcase, an_end_that_goes_wrong, 0, G_N_ELEMENTS (ends));
