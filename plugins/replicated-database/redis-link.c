@@ -69,8 +69,9 @@ classify_error (const char *line)
   return g_str_has_prefix (line, "-LOADING") ? CLUSTER_ERROR_NOT_READY : CLUSTER_ERROR_FAILED;
 }
 
+/* @all, unless it is NULL, gets every element of an array. */
 static char *
-read_reply (RedisLink *link, GCancellable *cancellable, GError **error)
+read_reply (RedisLink *link, GString *all, GCancellable *cancellable, GError **error)
 {
   g_autofree char *value = NULL;
 
@@ -93,8 +94,26 @@ read_reply (RedisLink *link, GCancellable *cancellable, GError **error)
       value = *line == '$' && number >= 0 ? take (link, (gssize) number, cancellable, error) : g_strdup (line + 1);
       if (value == NULL)
         return NULL;
+      if (all != NULL && *line != '*')
+        g_string_append_printf (all, "%s\n", value);
     }
   return g_steal_pointer (&value);
+}
+
+static char *
+call (RedisLink *link, const char *const *words, GString *all, GCancellable *cancellable, GError **error)
+{
+  GOutputStream *output = g_io_stream_get_output_stream (G_IO_STREAM (link->connection));
+  g_autoptr (GString) request = g_string_new (NULL);
+  g_autoptr (GError) problem = NULL;
+
+  g_string_printf (request, "*%u\r\n", g_strv_length ((char **) words));
+  for (guint i = 0; words[i] != NULL; i++)
+    g_string_append_printf (request, "$%zu\r\n%s\r\n", strlen (words[i]), words[i]);
+  if (g_output_stream_write_all (output, request->str, request->len, NULL, cancellable, &problem))
+    return read_reply (link, all, cancellable, error);
+  convert_error (problem, error);
+  return NULL;
 }
 
 RedisLink *
@@ -122,17 +141,16 @@ redis_link_open (const char *address, guint16 port, guint timeout_s, GCancellabl
 char *
 redis_link_call (RedisLink *link, const char *const *words, GCancellable *cancellable, GError **error)
 {
-  GOutputStream *output = g_io_stream_get_output_stream (G_IO_STREAM (link->connection));
-  g_autoptr (GString) request = g_string_new (NULL);
-  g_autoptr (GError) problem = NULL;
+  return call (link, words, NULL, cancellable, error);
+}
 
-  g_string_printf (request, "*%u\r\n", g_strv_length ((char **) words));
-  for (guint i = 0; words[i] != NULL; i++)
-    g_string_append_printf (request, "$%zu\r\n%s\r\n", strlen (words[i]), words[i]);
-  if (g_output_stream_write_all (output, request->str, request->len, NULL, cancellable, &problem))
-    return read_reply (link, cancellable, error);
-  convert_error (problem, error);
-  return NULL;
+char *
+redis_link_list (RedisLink *link, const char *const *words, GCancellable *cancellable, GError **error)
+{
+  GString *all = g_string_new (NULL);
+  g_autofree char *last = call (link, words, all, cancellable, error);
+
+  return g_string_free (all, last == NULL);
 }
 
 void

@@ -15,6 +15,7 @@
 /* Redis acts on the first two while it reads them. The cluster overrides all of them. */
 #define NODE_SETTINGS                                                                                                  \
   "dir|logfile|bind|pidfile|replicaof|slaveof|masterauth|masteruser|(?:replica|slave)-announce-(?:ip|port)"
+#define DIGEST_LENGTH 8
 #define NODE_LINES "^\\s*#?\\s*(" NODE_SETTINGS ")\\s"
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ReplicaServer, replica_server_free)
@@ -146,6 +147,35 @@ apply_changes (RedisServer *self, const char *old_text, GString *loaded, GString
     }
 }
 
+/* ACL SETUSER changes one server and no file. The rules have digests of passwords, so the fact needs a key. */
+static void
+add_users_fact (ClusterResource *resource, GHashTable *site, ClusterReview *review)
+{
+  g_autofree char *key = cluster_resource_dup_string (resource, "ReplicationPassword");
+  g_autofree char *loaded =
+    g_build_filename (REPLICA_RUN_DIRECTORY, cluster_resource_get_id (resource), REDIS_LOADED_FILE, NULL);
+  g_autoptr (RedisLink) link = redis_link_open ("127.0.0.1", (guint16) cluster_resource_get_integer (resource, "Port"),
+                                                REPLICA_PEER_TIMEOUT_MS / 1000, NULL, NULL);
+  g_autofree char *login =
+    link != NULL && key != NULL ? redis_link_call (link, REPLICA_ARGV ("AUTH", REPLICA_USER, key), NULL, NULL) : NULL;
+  g_autofree char *users =
+    login != NULL ? redis_link_list (link, REPLICA_ARGV (redis_config_get_command (site, "ACL"), "LIST"), NULL, NULL)
+                  : NULL;
+  g_auto (GStrv) lines = g_strsplit (users != NULL ? users : "", "\n", -1);
+  g_autoptr (GString) rules = g_string_new (NULL);
+  g_autofree char *digest = NULL;
+
+  cluster_review_watch_path (review, loaded);
+  if (users == NULL)
+    return;
+  for (guint i = 0; lines[i] != NULL; i++)
+    if (!g_str_has_prefix (lines[i], "user " REPLICA_USER " "))
+      g_string_append_printf (rules, "%s\n", lines[i]);
+  digest = g_compute_hmac_for_string (G_CHECKSUM_SHA256, (const guchar *) key, strlen (key), rules->str, -1);
+  digest[DIGEST_LENGTH] = '\0';
+  cluster_review_add_fact (review, "ACL LIST", digest);
+}
+
 void
 redis_review_run (ClusterResource *resource, ClusterReview *review)
 {
@@ -159,6 +189,8 @@ redis_review_run (ClusterResource *resource, ClusterReview *review)
   site = read_site (resource, &error);
   if (site == NULL || !test_lines (server, redis_config_get (site, REDIS_CONFIG_LINES), &error))
     cluster_review_add_obstacle (review, "%s", error->message);
+  if (site != NULL && cluster_review_is_running (review))
+    add_users_fact (resource, site, review);
 }
 
 /* A sync writes as root, and redis can include any path. So it gets only the files next to ConfigFile. */

@@ -137,7 +137,12 @@ redis n2 viewer 'a"b' GET key
 ! redis n2 reader 'a"b' GET key || wrong "a removed user logs in"
 ! redis n2 default fresh KEYS '*' || wrong "the default user has kept a command"
 [[ "$(on n2 env REDISCLI_AUTH=fresh redis-cli CONFIG GET maxclients)" == *500 ]] || wrong "the setting was not applied"
+within 60 is_quiet
+redis n1 default fresh ACL SETUSER viewer off
+on n1 cluster validate >/dev/null || true
+lists "ACL LIST is" || wrong "the users of the servers are not compared"
+redis n1 default fresh ACL SETUSER viewer on
 redis n2 default fresh CONFIG SET requirepass other
 expect_problem "refuses the password" redis n2 default other CONFIG SET requirepass fresh
 append n2 /etc/redis/redis.conf "maxmemory plenty"
-expect_problem "rejects “maxmemory”" on n1 cluster resource sync cache-server --from=n1
+expect_problem 'Redis rejects “maxmemory”' on n1 cluster resource sync cache-server --from=n1

@@ -25,7 +25,9 @@ as_postgres n1 pg_ctlcluster "$version" main start
 sql n1 "CREATE TABLE t (n int); CREATE UNLOGGED TABLE staging AS SELECT 7"
 as_postgres n2 sh -c "rm -r $data && pg_basebackup -h 10.77.1.1 -D $data -R -C -S old -c fast"
 on n2 pg_ctlcluster "$version" main start
-configure n2 "recovery_target_time = '2024-01-01 00:00:00+00'" "recovery_min_apply_delay = 1h"
+for node in n1 n2; do
+  configure $node "recovery_target_time = '2024-01-01 00:00:00+00'" "recovery_min_apply_delay = 1h"
+done
 create_group db postgresql-replicated "$address"
 on n1 cluster online db
 sql_says n1 "TABLE staging" 7 || wrong "the unlogged table was emptied"
@@ -38,7 +40,9 @@ sql n2 "SELECT pg_wal_replay_pause()"
 add_rows n1
 switch_to n2
 expect_rows n2
-on n2 sed -i /^recovery_/d "$etc/postgresql.conf"
+for node in n1 n2; do
+  on $node sed -i /^recovery_/d "$etc/postgresql.conf"
+done
 
 step "the primary is restarted by hand in maintenance mode"
 on n1 cluster maintenance on db

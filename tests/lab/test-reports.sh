@@ -28,8 +28,7 @@ boot_pair
 find_instance
 on n1 pg_ctlcluster "$version" main start
 within 30 sql n1 "CREATE TABLE t (n int)"
-configure n2 "logging_collector = on"
-configure n1 "archive_mode = on" "archive_command = 'test ! -e /srv/full'"
+configure n1 "logging_collector = on" "archive_mode = on" "archive_command = 'test ! -e /srv/full'"
 create_group db postgresql-replicated 10.77.1.100
 create_group cache redis-replicated 10.77.1.101 --set=anonymous=yes
 on n1 cluster online db cache

@@ -170,7 +170,7 @@ ROWS = (
                 "| REDISCLI_AUTH=secret redis-cli",
                 "chmod 750 /var/lib/redis; REDISCLI_AUTH=secret redis-cli CONFIG SET stop-writes-on-bgsave-error no"),
         tidy="rm -rf /var/lib/redis/*.replaced-*",
-        configuration="/etc/redis/redis.conf", setting="maxclients 500", reload="", file="/usr/bin/redis-check-rdb",
+        configuration="/etc/redis/redis.conf", setting="maxclients 500", file="/usr/bin/redis-check-rdb",
         package="redis-server", logs=("redis-server", "/var/log/redis/redis-server.log")),
     # office.sh has prepared the next three.
     Row("samba-share", needs="smbd", request=clients.put_file, address="10.77.1.101", port=445,
