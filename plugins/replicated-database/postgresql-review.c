@@ -375,10 +375,12 @@ postgresql_review_list_files (ClusterResource *resource)
 {
   GVariantBuilder paths, mentions;
   g_autofree char *package = NULL;
+  const PostgresqlFile *rules;
   g_auto (Site) site = { 0 };
 
   if (!site_open (&site, resource, NULL))
     return NULL;
+  rules = postgresql_files_find (site.files, site.files->hba_file);
   package = g_strdup_printf ("postgresql-%u", site.server->version);
   g_variant_builder_init (&paths, G_VARIANT_TYPE_STRING_ARRAY);
   g_variant_builder_init (&mentions, G_VARIANT_TYPE_STRING_ARRAY);
@@ -392,9 +394,10 @@ postgresql_review_list_files (ClusterResource *resource)
       g_variant_builder_add (g_str_has_prefix (path, POSTGRESQL_ETC) ? &paths : &mentions, "s", valid);
     }
   return g_variant_new_parsed (
-    "{'paths': %v, 'mentions': %v, 'directory': <%s>, 'node-lines': <%s>, 'packages': <[%s]>}",
+    "{'paths': %v, 'mentions': %v, 'directory': <%s>, 'node-lines': <%s>, 'packages': <[%s]>, 'provisional': <%b>}",
     g_variant_builder_end (&paths), g_variant_builder_end (&mentions), POSTGRESQL_ETC,
-    POSTGRESQL_NODE_LINES (POSTGRESQL_NODE_SETTINGS), package);
+    POSTGRESQL_NODE_LINES (POSTGRESQL_NODE_SETTINGS), package,
+    rules != NULL && strstr (rules->text, POSTGRESQL_MARK) == NULL);
 }
 
 gboolean

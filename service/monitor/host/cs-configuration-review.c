@@ -80,15 +80,22 @@ give_back (CsConfigurationReview *self, const char *id, CsConfigurationFacts *fa
 
 /* A change of an existing file is reviewed at once, so a rollout to all nodes shows no lasting difference. */
 static void
-add_facts (ClusterReview *review, GVariant *facts)
+add_facts (ClusterReview *review, GVariant *config, GVariant *facts)
 {
+  g_autoptr(GVariant) files = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
+  gboolean is_provisional = FALSE;
   const char *name, *value;
   GVariantIter iter;
 
+  if (files != NULL && g_variant_lookup (files, "provisional", "b", &is_provisional) && is_provisional)
+    cluster_review_add_fact (review, CS_FACT_FILE, CS_FACT_UNKNOWN);
   for (g_variant_iter_init (&iter, facts); g_variant_iter_next (&iter, "{&s&s}", &name, &value);)
     {
-      cluster_review_add_fact (review, name, value);
-      if (g_str_has_prefix (name, CS_FACT_FILE "/") || g_str_has_prefix (name, CS_FACT_MENTION))
+      gboolean is_file = g_str_has_prefix (name, CS_FACT_FILE "/") || g_str_has_prefix (name, CS_FACT_MENTION);
+
+      if (!is_file || !is_provisional)
+        cluster_review_add_fact (review, name, value);
+      if (is_file)
         cluster_review_watch_path (review, cs_drift_get_subject (name));
     }
   if (g_variant_lookup (review->config, "Users", "as", NULL))
@@ -126,7 +133,7 @@ cs_configuration_review_run (CsConfigurationReview *self,
     return;
   facts = borrow (self, cluster_resource_get_id (resource));
   found = cs_configuration_facts_collect (facts, resource, config, &warning);
-  add_facts (review, found);
+  add_facts (review, config, found);
   if (warning != NULL)
     cluster_review_add_warning (review, "%s", warning);
   add_test (facts, resource, review);
