@@ -106,20 +106,18 @@ list_saved_guests (CsModel *model, CsResource *resource, const CsNode *node)
   return g_variant_builder_end (&guests);
 }
 
+/* A summary shows only the remedy, so that must make sense without the cause. */
 static char *
 describe_silence (CsResource *resource, CsNode *node, const GError *error)
 {
   const char *name = cs_node_get_name (node);
 
-  if (error == NULL)
-    return g_strdup_printf (
-      _("node “%s” is unreachable, and a guest there may be using the same disks; if it is powered "
-                              "off, run: cluster node confirm-down %s; if it has no such guest, run: cluster resource "
-                              "confirm-offline %s --node=%s"),
-         name, CS_WORD (name), CS_WORD (cs_resource_get_name (resource)), CS_WORD (name));
-  return g_strdup_printf (_("node “%s” has not said which disks its guests use (%s); if none uses the disks of this "
-                            "guest, run: cluster resource confirm-offline %s --node=%s"),
-                             name, error->message, CS_WORD (cs_resource_get_name (resource)), CS_WORD (name));
+  return g_strdup_printf (
+    _("node “%s” has not said which disks its guests use (%s); if no guest on the silent node “%s” "
+                            "uses the disks of this guest, run: cluster resource confirm-offline %s --node=%s"),
+       name,
+       error != NULL ? error->message
+                     : _("it is unreachable"), name, CS_WORD (cs_resource_get_name (resource)), CS_WORD (name));
 }
 
 /*

@@ -119,9 +119,11 @@ on n1 cluster online rival2
 group_is n1 rival2 online n2 || wrong "rival2 is not on n2"
 on n2 systemctl stop clusterd
 on n1 virsh --quiet destroy one
-within 60 says "may be using the same disks" n1 cluster explain one
+within 60 says "uses the disks of this guest" n1 cluster explain one
+on n1 cluster resource confirm-offline one-machine --node=n2 --confirm=lab --yes --reason=test
+within 60 group_is n1 one online n1
 on n2 systemctl start clusterd
-within 90 group_is n1 one online
+within 90 are_up n1 n2
 on n1 cluster move one n2 --cold
 "$lab" kill n2
 within 90 on n1 cluster node confirm-down n2 --confirm=lab --yes --reason=test
