@@ -119,7 +119,8 @@ install_tree ()
   # shellcheck disable=SC2016
   on "$1" sh -ec 'cd /var/tmp/new; find . -type d -printf "/%P\n" | xargs mkdir --parents
     find . ! -type d | while read -r file; do mv --no-target-directory "$file" "/$file"; done'
-  on "$1" sh -c 'systemd-sysusers; systemd-tmpfiles --create --prefix=/run/cluster; systemctl daemon-reload; systemctl reload dbus'
+  # On a node with running guests, a reload of the bus hangs if it directly follows a reload of systemd.
+  on "$1" sh -c 'systemd-sysusers; systemd-tmpfiles --create --prefix=/run/cluster; systemctl reload dbus; systemctl daemon-reload'
 }
 
 # upgrade_node NODE: upgrades one of three running nodes.

@@ -66,7 +66,7 @@ on n1 cluster move copy n2
 says "same writable disk" n1 cluster validate copy || wrong "validate misses the common disk"
 says "same writable disk" n1 cluster online copy --plan || wrong "the plan misses the common disk"
 refuses "is in use by" n1 cluster online copy
-on n2 sh -ec 'cluster offline copy; virsh detach-disk copy vda --config; cluster online copy'
+on n2 sh -ec 'cluster offline copy; cluster move copy n2; virsh detach-disk copy vda --config; cluster online copy'
 on n1 sh -ec 'cluster offline copy; cluster group delete copy --destroy --yes'
 expect_guest guest n1 2
 

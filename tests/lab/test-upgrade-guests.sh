@@ -15,6 +15,8 @@ need_lab
 released=$("$here/../compat/build-release.sh" 175650d4)
 open_lab upgrade-guests 3 "$1"
 
+has_no_old_monitor () { ! says "cluster-resource-monitor (deleted)" "$1" sh -c 'ls -l /proc/[0-9]*/exe'; }
+
 step "release 0.3 leaves two outdated definitions on n1, and one of them is edited there"
 "$lab" up 3 --tree "$released" --setup "$here/hypervisor-setup.sh"
 make_cluster 3
@@ -44,6 +46,8 @@ within 60 says "failed to get domain" n3 virsh domuuid plain
 within 60 says definition-conflict:edited-machine:n1 n2 cluster problems --json
 ! says definition-conflict:plain n2 cluster problems --json || wrong "an unedited definition is a conflict"
 says rival n1 virsh desc edited || wrong "the edited definition is lost"
+# The resource monitor of release 0.3 does not know the command. It exits when it has been idle for ten seconds.
+within 60 has_no_old_monitor n1
 on n2 cluster resource control edited-machine use-saved node=n1 --node=n1
 is_defined_only_on n2 edited || wrong "n1 still has the guest"
 expect_guest plain n2 2
