@@ -44,7 +44,7 @@ static const AdminAction actions[] = {
     .done = N_("Promoting %s"),
     .scope = RESOURCE,
     .method = "Control", .argument = ADMIN_ARGUMENT_CONTROL,
-    .command = "%k control %o %y node=%f", .fuss = ADMIN_FUSS_GUARD, .has_no_plan = TRUE,
+    .command = "%k control %o %y node=%f --node=%n", .fuss = ADMIN_FUSS_GUARD, .has_no_plan = TRUE,
   },
   {
     .name = "rebuild", .label = N_("Rebuild…"), .verb = N_("Rebuild"),
@@ -53,7 +53,25 @@ static const AdminAction actions[] = {
     .done = N_("Rebuilding %s"),
     .scope = RESOURCE,
     .method = "Control", .argument = ADMIN_ARGUMENT_CONTROL,
-    .command = "%k control %o %y node=%f", .fuss = ADMIN_FUSS_GUARD, .has_no_plan = TRUE,
+    .command = "%k control %o %y node=%f --node=%n", .fuss = ADMIN_FUSS_GUARD, .has_no_plan = TRUE,
+  },
+  {
+    .name = "use-saved", .label = N_("Use Saved Definition…"), .verb = N_("Use Saved Definition"),
+    .description = N_("The guest uses the definition that the cluster has saved. A different definition on this node "
+                      "is removed, and the node keeps a backup of it. No disk is changed."),
+    .done = N_("Chose the saved definition for %s"),
+    .scope = RESOURCE,
+    .method = "Control", .argument = ADMIN_ARGUMENT_CONTROL,
+    .command = "%k control %o %y node=%f --node=%n", .fuss = ADMIN_FUSS_ASK, .has_no_plan = TRUE,
+  },
+  {
+    .name = "use-local", .label = N_("Use Node’s Definition…"), .verb = N_("Use Node’s Definition"),
+    .description = N_("The definition on this node replaces the one that the cluster has saved. The node keeps a "
+                      "backup of the saved one. No disk is changed."),
+    .done = N_("Chose the node’s definition for %s"),
+    .scope = RESOURCE,
+    .method = "Control", .argument = ADMIN_ARGUMENT_CONTROL,
+    .command = "%k control %o %y node=%f --node=%n", .fuss = ADMIN_FUSS_ASK, .has_no_plan = TRUE,
   },
   {
     .name = "control", .label = N_("Run Command…"), .verb = N_("Run Command"),
@@ -61,7 +79,7 @@ static const AdminAction actions[] = {
     .done = N_("Sent the command to %s"),
     .scope = RESOURCE,
     .method = "Control", .argument = ADMIN_ARGUMENT_CONTROL,
-    .command = "%k control %o %y node=%f", .fuss = ADMIN_FUSS_GUARD, .has_no_plan = TRUE,
+    .command = "%k control %o %y node=%f --node=%n", .fuss = ADMIN_FUSS_GUARD, .has_no_plan = TRUE,
   },
   {
     .name = "sync", .label = N_("Copy Files…"), .verb = N_("Copy Files"),

@@ -279,7 +279,7 @@ send_next (GTask *task)
   AdminRequest *self = g_task_get_source_object (task);
   const AdminChoices *choices;
   ClusterObject *callee;
-  const char *method;
+  const char *method, *node;
   g_autofree char *id = NULL;
 
   if (self->n_sent == admin_request_count_calls (self))
@@ -292,12 +292,11 @@ send_next (GTask *task)
   self->sent_us = g_get_monotonic_time ();
   choices = admin_request_choose (self, self->n_sent);
   callee = admin_action_get_callee (self->action, self->objects->pdata[self->n_sent], &method);
+  node = choices->values[ADMIN_CHOICE_NODE];
   /* Control and ResolveCheckpoint take none of the common options, and have no outcome. */
-  if (self->action->argument == ADMIN_ARGUMENT_CONTROL)
-    cluster_object_query_async (callee, method, admin_choices_get_arguments (choices, self->action), NULL, NULL, controlled_cb, task);
-  else if (self->action->argument == ADMIN_ARGUMENT_VERSION)
+  if (self->action->argument == ADMIN_ARGUMENT_CONTROL || self->action->argument == ADMIN_ARGUMENT_VERSION)
     cluster_object_query_async (callee, method, admin_choices_get_arguments (choices, self->action),
-                                g_variant_new_parsed ("{'node': <%o>}", choices->values[ADMIN_CHOICE_NODE]), NULL, controlled_cb, task);
+                                node != NULL ? g_variant_new_parsed ("{'node': <%o>}", node) : NULL, NULL, controlled_cb, task);
   else
     cluster_object_call_async (callee, method, admin_choices_get_arguments (choices, self->action),
                                admin_choices_get_options (choices, self->action, id), NULL, sent_cb, task);

@@ -203,7 +203,8 @@ admin_remedy_button_new (ClusterClient *client, GVariant *remedy)
   return button;
 }
 
-/* A button that sends the control command @verb to @resource. @node is a name, and may be empty. */
+/* A button that sends the control command @verb to @resource. @node is a name, and may be empty.
+ * The command runs on that node. If the node is down, the service chooses another. */
 GtkWidget *
 admin_remedy_button_new_control (ClusterObject *resource, const char *verb, const char *node)
 {
@@ -211,7 +212,11 @@ admin_remedy_button_new_control (ClusterObject *resource, const char *verb, cons
   gboolean is_known = action != NULL && action->argument == ADMIN_ARGUMENT_CONTROL;
   g_autoptr(AdminRequest) request = new_request (is_known ? action : admin_action_find ("control"), resource);
   g_autofree char *label = is_known ? NULL : g_strdup_printf (_("Run “%s”…"), verb);
+  ClusterNode *host = cluster_client_find_node (cluster_object_get_client (resource), node);
+  const char *state = host != NULL ? cluster_node_get_state (host) : NULL;
 
+  if (state != NULL && !g_str_equal (state, "down") && !g_str_equal (state, "unclean"))
+    admin_request_set (request, ADMIN_CHOICE_NODE, cluster_object_get_path (CLUSTER_OBJECT (host)));
   admin_request_set (request, ADMIN_CHOICE_TYPE, verb);
   admin_request_set (request, ADMIN_CHOICE_TEXT, node);
   return new_request_button (request, label);

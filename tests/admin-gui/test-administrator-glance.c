@@ -7,6 +7,7 @@
 #include "admin-plan-window.h"
 #include "admin-sidebar.h"
 #include "window-fixture.h"
+#include "window-picture.h"
 #include "window-size.h"
 
 /* The window is true at a glance, and shows few things at a time. */
@@ -47,15 +48,21 @@ find_button (AdminWindow *window, const char *text)
   return gtk_widget_get_ancestor (label, GTK_TYPE_BUTTON);
 }
 
-static void
-assert_question (const char *title)
+static GtkWindow *
+get_question (const char *title)
 {
   GListModel *windows = gtk_window_get_toplevels ();
   g_autoptr(GtkWindow) last = g_list_model_get_item (windows, g_list_model_get_n_items (windows) - 1);
 
   ck_assert (ADMIN_IS_PLAN_WINDOW (last));
   ck_assert_str_eq (gtk_window_get_title (last), title);
-  gtk_window_destroy (last);
+  return last;
+}
+
+static void
+assert_question (const char *title)
+{
+  gtk_window_destroy (get_question (title));
 }
 
 /* The first icons of the sidebar and of the page. */
@@ -141,6 +148,53 @@ START_TEST (test_every_remedy_is_a_button)
   set_problem ("'acknowledged': <true>, 'acknowledged-until': <uint64 2>, 'acknowledged-reason': <'ticket 7'>");
   window_fixture_wait_for (window, "All problems are acknowledged");
   window_fixture_wait_for (window, ": ticket 7");
+}
+END_TEST
+
+#define CHOICE(verb)                                                                                                   \
+  "{'action': <'control'>, 'control': <'" verb "'>, 'node': <'b'>, 'object': <objectpath '" RESOURCE "'>}"
+
+static gboolean
+is_last_call (gpointer arguments)
+{
+  g_autoptr(GVariant) reply = g_dbus_connection_call_sync (fixture.tester, "org.cluster.Service", "/org/cluster/Test",
+                                                            "org.cluster.Test", "LastCall", NULL, NULL,
+                                                            G_DBUS_CALL_FLAGS_NONE, -1, NULL, NULL);
+  const char *text = "";
+
+  if (reply != NULL)
+    g_variant_get (reply, "(&s)", &text);
+  return g_str_equal (text, arguments);
+}
+
+static void
+choose_definition (AdminWindow *window, const char *choice, const char *expected_call)
+{
+  g_autofree char *label = g_strconcat (choice, "…", NULL), *title = g_strconcat (choice, ": site on b", NULL);
+  GtkWidget *button, *question;
+
+  button = find_button (window, label);
+  take_picture (GTK_WIDGET (window), "definition-conflict");
+  g_signal_emit_by_name (button, "clicked");
+  question = GTK_WIDGET (get_question (title));
+  take_picture (question, "definition-choice");
+  g_signal_emit_by_name (gtk_window_get_default_widget (GTK_WINDOW (question)), "clicked");
+  fixture_wait (is_last_call, (gpointer) expected_call);
+}
+
+/* Only the node that has a definition can read or remove it. */
+START_TEST (test_a_control_runs_on_its_node_unless_that_is_down)
+{
+  AdminWindow *window = open_window ();
+
+  fixture_tell ("Answer", g_variant_new_parsed ("('org.cluster.Resource.Control', <(@a{sv} {},)>)"));
+  set_problem ("'remedies': <[" CHOICE ("use-saved") ", " CHOICE ("use-local") "]>");
+  choose_definition (window, "Use Node’s Definition",
+                     "('use-local', {'node': <'b'>}, {'node': <objectpath '/org/cluster/node/2'>})");
+  window_fixture_set ("/org/cluster/node/2", "org.cluster.Node", "{'State': <'down'>}");
+  set_problem ("'remedies': <[" CHOICE ("use-saved") "]>");
+  window_fixture_wait_until_gone (window, "Use Node’s Definition…");
+  choose_definition (window, "Use Saved Definition", "('use-saved', {'node': <'b'>}, {})");
 }
 END_TEST
 
@@ -407,6 +461,7 @@ main (void)
   tcase_add_test (tcase, test_failed_alert_is_a_problem);
   tcase_add_test (tcase, test_survivor_of_two_confirms_the_other);
   tcase_add_test (tcase, test_every_remedy_is_a_button);
+  tcase_add_test (tcase, test_a_control_runs_on_its_node_unless_that_is_down);
   tcase_add_test (tcase, test_copies_of_a_database);
   tcase_add_test (tcase, test_recent_failovers);
   tcase_add_test (tcase, test_menus_are_short);

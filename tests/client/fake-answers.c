@@ -6,6 +6,7 @@
 /*
  * What a test wants methods to answer, whatever they are asked: it calls org.cluster.Test.Answer with INTERFACE.METHOD and the answer, a tuple; or, for a
  * refusal, the name of the error as a string. An empty one: the call is never answered.
+ * org.cluster.Test.LastCall returns the arguments of the last call that got such an answer, as text.
  *
  * @answers: of strings and variants. Returns: whether the call was answered.
  */
@@ -21,6 +22,9 @@ fake_answers_handle (GHashTable      *answers,
 
   if (!is_new && answer == NULL)
     return FALSE;
+  if (!is_new && g_dbus_message_get_body (call) != NULL)
+    g_hash_table_insert (answers, g_strdup ("org.cluster.Test.LastCall"),
+                         g_variant_ref_sink (g_variant_new ("(@s)", g_variant_new_take_string (g_variant_print (g_dbus_message_get_body (call), FALSE)))));
   if (!is_new && g_variant_is_of_type (answer, G_VARIANT_TYPE_STRING) && *g_variant_get_string (answer, NULL) == '\0')
     return TRUE;
   if (!is_new && g_variant_is_of_type (answer, G_VARIANT_TYPE_STRING))
