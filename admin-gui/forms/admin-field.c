@@ -36,7 +36,8 @@ admin_field_free (AdminField *self)
 char *
 admin_field_make_label (const char *name)
 {
-  gsize length = strlen (name) - (g_str_has_suffix (name, "Ms") && strlen (name) > 2 ? 2 : 0);
+  gboolean is_size = g_str_has_suffix (name, "Mb") && strlen (name) > 2;
+  gsize length = strlen (name) - ((is_size || g_str_has_suffix (name, "Ms")) && strlen (name) > 2 ? 2 : 0);
   GString *label = g_string_new (NULL);
 
   for (gsize i = 0; i < length; i++)
@@ -47,6 +48,8 @@ admin_field_make_label (const char *name)
         g_string_append_c (label, ' ');
       g_string_append_c (label, i > 0 && begins_word ? g_ascii_tolower (name[i]) : name[i]);
     }
+  if (is_size)
+    g_string_append (label, " (MiB)");
   return g_string_free (label, FALSE);
 }
 

@@ -113,7 +113,7 @@ START_TEST (labels)
 {
   static const char *const pairs[][2] = {
     { "StopTimeoutMs", "Stop timeout" }, { "Address", "Address" }, { "DNSServer", "DNS server" }, { "KeyFile", "Key file" }, { "Ms", "Ms" },
-    { "UseTLS", "Use TLS" },
+    { "UseTLS", "Use TLS" }, { "CatchUpLimitMb", "Catch up limit (MiB)" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (pairs); i++)
