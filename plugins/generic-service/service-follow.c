@@ -126,7 +126,7 @@ finish (ServiceFollow *self, const ServiceMember *root)
 static gboolean
 keep_waiting (ServiceFollow *self, char *text)
 {
-  g_autofree char *owned = text;
+  G_GNUC_UNUSED g_autofree char *owned = text;
 
   cluster_resource_set_status (self->resource, "Restarting", g_variant_new_string (text));
   if (g_get_monotonic_time () - self->began >= OUTAGE_US)

@@ -92,7 +92,8 @@ load (CsModel *model, CsResource *resource, GVariant *options, GDBusMethodInvoca
     {
       g_dbus_method_invocation_return_error (invocation, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
                                              _("The resource is running, so nothing was changed. Stop it first: "
-                                               "cluster resource offline %s"), cs_resource_get_name (resource));
+                                               "cluster resource offline %s"),
+                                                cs_resource_get_name (resource));
       return;
     }
   if (resource != NULL && g_variant_lookup (options, "guest", "&s", &guest)
