@@ -155,7 +155,7 @@ check_settings (const Site *site, GError **error)
   cause = strstr ((*error)->message, ":  ");
   if (cause != NULL)
     {
-      g_autofree char *old = (*error)->message;
+      G_GNUC_UNUSED g_autofree char *old = (*error)->message;
       g_autoptr (GRegex) prefix = g_regex_new ("\\d{4}-\\d\\d-\\d\\d [^[]*\\[\\d+] ", G_REGEX_RAW, 0, NULL);
 
       (*error)->message = g_regex_replace_literal (prefix, cause + 3, -1, 0, "", 0, NULL);
