@@ -154,6 +154,27 @@ START_TEST (online_waits_for_a_late_election_and_fails_without_one)
 }
 END_TEST
 
+START_TEST (online_waits_for_an_attribute_while_the_provider_forms)
+{
+  CsJob *job;
+
+  team_clones_begin (3);
+  team_clone ("db", 0, 1);
+  team_make (team, "app", 1);
+  team_set ("group:app", "{'PlacementRules': <['require master-db-0 = 1']>}");
+  ck_assert_fine (team_depend ("app", "db", "{'same-node': <true>}"));
+  ck_assert_int_eq (team_finish (1, "group:app", "Online", NULL)->state, CS_JOB_FAILED);
+  ck_assert_done (team_finish (1, "group:db", "Offline", NULL));
+  ck_assert_fine (team_ask ("app", "Online"));
+  job = team_job (team);
+  team_run (team, 20000);
+  team_score ("n3", "db-0", "1");
+  team_run (team, 3000);
+  ck_assert_done (job);
+  ck_assert_runs_on ("app-0", "n3");
+}
+END_TEST
+
 START_TEST (any_instance_satisfies_a_dependency_on_the_clone)
 {
   guint starts;
@@ -296,6 +317,7 @@ main (void)
     a_dependent_on_another_node_restarts_around_a_switchover,
     service_restarts_disturb_no_follower,
     online_waits_for_a_late_election_and_fails_without_one,
+    online_waits_for_an_attribute_while_the_provider_forms,
     any_instance_satisfies_a_dependency_on_the_clone,
     a_group_leaves_a_node_whose_instance_has_failed,
     two_clones_are_ordered_instance_by_instance,

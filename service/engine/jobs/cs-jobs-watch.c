@@ -17,9 +17,11 @@
 #include "cs-migration.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
+#include "cs-placement-rules.h"
 #include "cs-placement.h"
 #include "cs-probe-explain.h"
 #include "cs-probe-state.h"
+#include "cs-providers.h"
 #include "cs-rebalance-job.h"
 #include "cs-run.h"
 #include "cs-timers.h"
@@ -62,6 +64,14 @@ has_hope (CsEngine   *self,
   return !is_hopeless (self, provider, known);
 }
 
+/* The placement rules of a group may ask for attributes that its provider sets while it starts. */
+static gboolean
+stays_blocked (CsEngine *self, CsResource *resource)
+{
+  return cs_decide_is_blocked (self, resource)
+         && !(cs_placement_rules_exclude_owner (self->model, resource->group) && cs_providers_are_forming (self, resource->group));
+}
+
 /* Down, and nothing is under way that could bring it up. @known: what was found out before. */
 static gboolean
 is_hopeless (CsEngine   *self,
@@ -76,7 +86,7 @@ is_hopeless (CsEngine   *self,
   if (g_hash_table_lookup_extended (known, resource, NULL, &value))
     return GPOINTER_TO_INT (value);
   g_hash_table_insert (known, resource, GINT_TO_POINTER (FALSE));
-  hopeless = !cs_decide_wants (self, resource) || cs_decide_is_blocked (self, resource) || !cs_dependencies_hold (self, resource, has_hope, known);
+  hopeless = !cs_decide_wants (self, resource) || stays_blocked (self, resource) || !cs_dependencies_hold (self, resource, has_hope, known);
   g_hash_table_insert (known, resource, GINT_TO_POINTER (hopeless));
   return hopeless;
 }

@@ -50,9 +50,9 @@ will_meet (CsEngine *self, CsGroup *group, CsGroup *provider)
 /* Whether @clone may be about to give a part an owner. Its state rests on gossip, which is good enough to tell
  * "pending" from "blocked". Nothing announces the end of the wait, so @group looks again. */
 static gboolean
-is_forming (CsEngine *self, CsGroup *group, CsGroup *clone, const CsLink *link)
+is_forming (CsEngine *self, CsGroup *group, CsGroup *clone, gboolean needs_primary)
 {
-  gboolean is_electing = (link->flags & CS_LINK_PRIMARY) && clone->state == CS_GROUP_PARTIAL
+  gboolean is_electing = needs_primary && clone->state == CS_GROUP_PARTIAL
                          && self->now.wall_us < cs_engine_group_run (clone)->since_us + ELECTION_US;
 
   if (!cs_group_is_clone (clone) || !cs_properties_get_boolean (&clone->properties, CS_GROUP_PERSISTENT_STATE)
@@ -61,6 +61,22 @@ is_forming (CsEngine *self, CsGroup *group, CsGroup *clone, const CsLink *link)
     return FALSE;
   cs_timers_set (self->timers, CS_TIMER_PROVIDER, group->id, self->now.steady_us + LOOK_AGAIN_US);
   return TRUE;
+}
+
+/* Whether a clone that @group depends on is still starting, or electing its primary. */
+gboolean
+cs_providers_are_forming (CsEngine *self, CsGroup *group)
+{
+  const GArray *links = cs_group_links_get (self->model, group);
+
+  for (guint i = 0; i < links->len; i++)
+    {
+      CsGroup *provider = cs_model_get_group (self->model, g_array_index (links, CsLink, i).provider);
+
+      if (provider != NULL && is_forming (self, group, provider, TRUE))
+        return TRUE;
+    }
+  return FALSE;
 }
 
 static CsWhy *
@@ -96,7 +112,7 @@ is_out_of_reach (CsEngine *self, CsGroup *group, const CsLink *link, CsWhy **why
         return FALSE;
       is_elsewhere = TRUE;
     }
-  if (is_forming (self, group, named, link))
+  if (is_forming (self, group, named, (link->flags & CS_LINK_PRIMARY) != 0))
     return FALSE;
   CS_WHY_SET (why, is_elsewhere ? describe_separation (self, group, named, link) : describe_absence (named, link));
   return TRUE;
