@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "cluster-error.h"
@@ -147,10 +148,61 @@ apply_changes (RedisServer *self, const char *old_text, GString *loaded, GString
     }
 }
 
-/* ACL SETUSER changes one server and no file. The rules have digests of passwords, so the fact needs a key. */
-static void
-add_users_fact (ClusterResource *resource, GHashTable *site, ClusterReview *review)
+static int
+compare_words (gconstpointer a, gconstpointer b)
 {
+  return strcmp (*(char *const *) a, *(char *const *) b);
+}
+
+/* Each process lists the commands of a user in another order, and the rule "reset" adds the flag sanitize-payload. */
+static void
+append_user (GString *rules, const char *line)
+{
+  g_auto (GStrv) words = g_strsplit_set (line, " ()", -1);
+
+  qsort (words, g_strv_length (words), sizeof *words, compare_words);
+  for (guint i = 0; words[i] != NULL; i++)
+    if (!g_str_equal (words[i], "sanitize-payload"))
+      g_string_append_printf (rules, "%s ", words[i]);
+  g_string_append_c (rules, '\n');
+}
+
+/* The rules have digests of passwords, so the fact needs a @key. */
+static void
+add_users_fact (RedisLink *link, GHashTable *site, const char *key, ClusterReview *review)
+{
+  g_autofree char *users =
+    redis_link_list (link, REPLICA_ARGV (redis_config_get_command (site, "ACL"), "LIST"), NULL, NULL);
+  g_auto (GStrv) lines = g_strsplit (users != NULL ? users : "", "\n", -1);
+  g_autoptr (GString) rules = g_string_new (NULL);
+  g_autofree char *digest = NULL;
+
+  if (users == NULL)
+    return;
+  for (guint i = 0; lines[i] != NULL; i++)
+    if (!g_str_has_prefix (lines[i], "user " REPLICA_USER " "))
+      append_user (rules, lines[i]);
+  digest = g_compute_hmac_for_string (G_CHECKSUM_SHA256, (const guchar *) key, strlen (key), rules->str, -1);
+  digest[DIGEST_LENGTH] = '\0';
+  cluster_review_add_fact (review, "ACL LIST", digest);
+}
+
+static void
+add_setting_fact (RedisLink *link, GHashTable *site, const char *setting, ClusterReview *review)
+{
+  g_autofree char *name = g_strconcat ("CONFIG GET ", setting, NULL);
+  g_autofree char *value =
+    redis_link_call (link, REPLICA_ARGV (redis_config_get_command (site, "CONFIG"), "GET", setting), NULL, NULL);
+
+  if (value != NULL)
+    cluster_review_add_fact (review, name, value);
+}
+
+/* ACL SETUSER and CONFIG SET change one server and no file, so a failover would undo them. */
+static void
+add_server_facts (ClusterResource *resource, GHashTable *site, ClusterReview *review)
+{
+  const char *const *settings = REPLICA_ARGV ("maxmemory", "maxmemory-policy", "notify-keyspace-events");
   g_autofree char *key = cluster_resource_dup_string (resource, "ReplicationPassword");
   g_autofree char *loaded =
     g_build_filename (REPLICA_RUN_DIRECTORY, cluster_resource_get_id (resource), REDIS_LOADED_FILE, NULL);
@@ -158,22 +210,13 @@ add_users_fact (ClusterResource *resource, GHashTable *site, ClusterReview *revi
                                                 REPLICA_PEER_TIMEOUT_MS / 1000, NULL, NULL);
   g_autofree char *login =
     link != NULL && key != NULL ? redis_link_call (link, REPLICA_ARGV ("AUTH", REPLICA_USER, key), NULL, NULL) : NULL;
-  g_autofree char *users =
-    login != NULL ? redis_link_list (link, REPLICA_ARGV (redis_config_get_command (site, "ACL"), "LIST"), NULL, NULL)
-                  : NULL;
-  g_auto (GStrv) lines = g_strsplit (users != NULL ? users : "", "\n", -1);
-  g_autoptr (GString) rules = g_string_new (NULL);
-  g_autofree char *digest = NULL;
 
   cluster_review_watch_path (review, loaded);
-  if (users == NULL)
+  if (login == NULL)
     return;
-  for (guint i = 0; lines[i] != NULL; i++)
-    if (!g_str_has_prefix (lines[i], "user " REPLICA_USER " "))
-      g_string_append_printf (rules, "%s\n", lines[i]);
-  digest = g_compute_hmac_for_string (G_CHECKSUM_SHA256, (const guchar *) key, strlen (key), rules->str, -1);
-  digest[DIGEST_LENGTH] = '\0';
-  cluster_review_add_fact (review, "ACL LIST", digest);
+  add_users_fact (link, site, key, review);
+  for (guint i = 0; settings[i] != NULL; i++)
+    add_setting_fact (link, site, settings[i], review);
 }
 
 void
@@ -190,7 +233,7 @@ redis_review_run (ClusterResource *resource, ClusterReview *review)
   if (site == NULL || !test_lines (server, redis_config_get (site, REDIS_CONFIG_LINES), &error))
     cluster_review_add_obstacle (review, "%s", error->message);
   if (site != NULL && cluster_review_is_running (review))
-    add_users_fact (resource, site, review);
+    add_server_facts (resource, site, review);
 }
 
 /* A sync writes as root, and redis can include any path. So it gets only the files next to ConfigFile. */

@@ -137,10 +137,16 @@ redis n2 viewer 'a"b' GET key
 ! redis n2 reader 'a"b' GET key || wrong "a removed user logs in"
 ! redis n2 default fresh KEYS '*' || wrong "the default user has kept a command"
 [[ "$(on n2 env REDISCLI_AUTH=fresh redis-cli CONFIG GET maxclients)" == *500 ]] || wrong "the setting was not applied"
+redis n1 default fresh ACL SETUSER worker on +get +set +del +incr +ttl +expire
+redis n2 default fresh ACL SETUSER worker reset on +expire +ttl +incr +del +set +get
+on n1 cluster validate >/dev/null || true
 within 60 is_quiet
+redis n1 default fresh CONFIG SET maxmemory-policy allkeys-lru
 redis n1 default fresh ACL SETUSER viewer off
 on n1 cluster validate >/dev/null || true
 lists "ACL LIST is" || wrong "the users of the servers are not compared"
+lists "CONFIG GET maxmemory-policy is" || wrong "the settings of the servers are not compared"
+redis n1 default fresh CONFIG SET maxmemory-policy noeviction
 redis n1 default fresh ACL SETUSER viewer on
 redis n2 default fresh CONFIG SET requirepass other
 expect_problem "refuses the password" redis n2 default other CONFIG SET requirepass fresh
