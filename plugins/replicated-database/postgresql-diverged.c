@@ -155,7 +155,7 @@ postgresql_diverged_report (ReplicaServer *server)
   g_autofree char *message = NULL;
 
   for (guint i = paths->len; i-- > 0;)
-    if (has_commits (server, paths->pdata[i]))
+    if (has_commits (server, paths->pdata[i]) && replica_storage_is_recent (paths->pdata[i], COMMITS_FILE))
       g_string_append_printf (text, text->len > 0 ? ", %s" : "%s", (char *) paths->pdata[i]);
   if (text->len > 0)
     message = g_strdup_printf (_("A rewind removed commits that the new primary never received. Clients that did not "

@@ -312,8 +312,12 @@ replica_instance_show_set_aside (ReplicaInstance *self)
   g_autofree char *list = paths->len > 0 ? g_strjoinv ("\n", (char **) paths->pdata) : NULL;
   g_autoptr (GString) text = g_string_new (NULL);
   g_autofree char *message = NULL;
-  gboolean has_data = FALSE;
+  gboolean needs_attention = FALSE;
 
+  for (guint i = 0; i < paths->len; i++)
+    needs_attention |= replica_storage_needs_attention (self->server, paths->pdata[i]);
+  if (!needs_attention)
+    cluster_resource_set_degraded (self->server->resource, "set-aside", NULL, NULL);
   if (g_strcmp0 (list, self->set_aside) == 0)
     return;
   for (guint i = paths->len; i-- > 0;)
@@ -321,10 +325,9 @@ replica_instance_show_set_aside (ReplicaInstance *self)
       g_autofree char *size = g_format_size (replica_storage_measure (self->server, paths->pdata[i]));
 
       g_string_append_printf (text, "%s%s (%s)", text->len > 0 ? ", " : "", (char *) paths->pdata[i], size);
-      has_data |= !replica_storage_is_marked_empty (self->server, paths->pdata[i]);
     }
   replica_server_show (self->server, "data set aside", text->str);
-  if (has_data)
+  if (needs_attention)
     message = g_strdup_printf (
       _("Replaced data was set aside and may hold commits that the primary lacks. Check it, then delete it: %s"),
          text->str);

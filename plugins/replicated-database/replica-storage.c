@@ -16,6 +16,8 @@
 
 /* A log grows in steps of 16 MiB, which is more than 5 % of a small file system. */
 #define LEAST_FREE_BYTES (64 << 20)
+/* How long the leftovers of an ordinary failover are a problem. */
+#define WARNING_TIME G_TIME_SPAN_DAY
 
 static gboolean
 has_suffix (gconstpointer path, gconstpointer suffix)
@@ -151,30 +153,64 @@ replica_storage_is_writable (ReplicaServer *server)
   return TRUE;
 }
 
-static char *
-name_empty_mark (const char *path)
+gboolean
+replica_storage_is_recent (const char *directory, const char *name)
 {
-  return g_strconcat ("empty", g_strrstr (path, ".replaced-"), NULL);
+  g_autofree char *path = g_build_filename (directory, name, NULL);
+
+  return g_get_real_time () - (gint64) replica_file_get_time (path) < WARNING_TIME;
+}
+
+static char *
+name_mark (ReplicaLeftover kind, const char *path)
+{
+  return g_strconcat (kind == REPLICA_LEFTOVER_EMPTY ? "empty" : "failover", g_strrstr (path, ".replaced-"), NULL);
 }
 
 void
-replica_storage_mark_empty (ReplicaServer *server, GPtrArray *known)
+replica_storage_mark (ReplicaServer *server, GPtrArray *known, ReplicaLeftover kind)
 {
   g_autoptr (GPtrArray) paths = replica_storage_list_set_aside (server);
 
   for (guint i = 0; i < paths->len; i++)
     {
-      g_autofree char *name = name_empty_mark (paths->pdata[i]);
+      g_autofree char *name = name_mark (kind, paths->pdata[i]);
 
       if (!g_ptr_array_find_with_equal_func (known, paths->pdata[i], g_str_equal, NULL))
         replica_file_write (server->state_directory, name, "", server->uid, server->gid, NULL);
     }
 }
 
-gboolean
-replica_storage_is_marked_empty (ReplicaServer *server, const char *path)
+static gboolean
+has_expired (ReplicaServer *server, const char *path)
 {
-  g_autofree char *name = name_empty_mark (path);
+  g_autofree char *name = name_mark (REPLICA_LEFTOVER_FAILOVER, path);
 
-  return replica_file_exists (server->state_directory, name);
+  return replica_file_exists (server->state_directory, name)
+         && !replica_storage_is_recent (server->state_directory, name);
+}
+
+gboolean
+replica_storage_needs_attention (ReplicaServer *server, const char *path)
+{
+  g_autofree char *name = name_mark (REPLICA_LEFTOVER_EMPTY, path);
+
+  return !replica_file_exists (server->state_directory, name) && !has_expired (server, path);
+}
+
+void
+replica_storage_delete_expired (ReplicaServer *server)
+{
+  g_autoptr (GPtrArray) paths = replica_storage_list_set_aside (server);
+
+  for (guint i = 0; i < paths->len; i++)
+    {
+      const char *path = paths->pdata[i];
+
+      if (!has_expired (server, path))
+        continue;
+      cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING,
+                            _("Deleting %s, which was set aside after an earlier failover"), path);
+      replica_server_call (server, server->user, REPLICA_ARGV ("rm", "-rf", "--one-file-system", "--", path), NULL);
+    }
 }

@@ -5,6 +5,13 @@
 
 #include "replica-server.h"
 
+/* Data that was set aside and does not have to wait for an operator. */
+typedef enum
+{
+  REPLICA_LEFTOVER_EMPTY,    /* only an empty installation */
+  REPLICA_LEFTOVER_FAILOVER, /* an intact copy that an automatic failover has outdated, and that cannot be rewound */
+} ReplicaLeftover;
+
 /* What is appended to a path that is set aside now, such as .replaced-20260131-120000. */
 char *replica_storage_dup_suffix (ReplicaServer *server);
 /* The paths that were set aside and still exist. */
@@ -22,6 +29,11 @@ void replica_storage_report_space (ReplicaServer *server, GPtrArray *places);
 void replica_storage_delete (ReplicaServer *server, const char *path);
 /* FALSE if a file system with a part of the data is read-only or has shut down. */
 gboolean replica_storage_is_writable (ReplicaServer *server);
-/* Records that whatever was set aside since @known was listed is only an empty installation. */
-void replica_storage_mark_empty (ReplicaServer *server, GPtrArray *known);
-gboolean replica_storage_is_marked_empty (ReplicaServer *server, const char *path);
+/* Whether a file that a failover has left is new enough for a warning. */
+gboolean replica_storage_is_recent (const char *directory, const char *name);
+/* Records the @kind of whatever was set aside since @known was listed. */
+void replica_storage_mark (ReplicaServer *server, GPtrArray *known, ReplicaLeftover kind);
+/* Whether an operator should look at a path that was set aside. */
+gboolean replica_storage_needs_attention (ReplicaServer *server, const char *path);
+/* Deletes what earlier failovers have set aside, unless it is recent. */
+void replica_storage_delete_expired (ReplicaServer *server);

@@ -19,6 +19,7 @@ segment_of () { sql "$1" "SELECT pg_walfile_name(pg_current_wal_lsn())"; }
 is_recycled () { sql "$1" CHECKPOINT && ! on "$1" test -e "$data/pg_wal/$2"; }
 has_all_rows () { sql_says "$1" "SELECT count(*) FROM t" $expected_rows; }
 has_problem () { [[ "$(on n2 cluster problems)" == *"$1"* ]]; }
+lacks_problem () { ! has_problem "$1"; }
 has_only_data () { [ "$(on "$1" sh -c "echo $data*")" = "$data" ]; }
 
 # write_segments PRIMARY COUNT: a segment has 1 MiB. Every server may recycle the earlier ones.
@@ -112,6 +113,8 @@ expect_return n1 "$primary" 0
 on n1 sh -c "grep -q unreplicated $data.replaced-wal-*/0*" || wrong "the diverged WAL was not kept"
 [ "$(on n1 sh -c "cat $data.replaced-wal-*/commits.txt" | grep -c COMMIT)" -ge 1 ] || wrong "the lost commits are not listed"
 within 30 has_problem "$data.replaced-wal-"
+on n1 sh -c "touch --date='25 hours ago' $data.replaced-wal-*/commits.txt"
+within 30 lacks_problem "$data.replaced-wal-"
 on n1 sh -c "rm -r $data.replaced-*"
 
 step "with an archive that hangs, it is copied again, and nothing is left over"

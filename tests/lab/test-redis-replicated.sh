@@ -23,6 +23,8 @@ redis () { as_client env REDISCLI_AUTH="$password" timeout 3 redis-cli -h "$addr
 is_healthy () { primary=$(primary_seen_by n1) && is_protected "$primary" && has_address "$primary" "$address"; }
 has_writes () { [ "$(grep -c . "$rows")" -ge "$1" ]; }
 await_writes () { within 120 has_writes $(($(grep -c . "$rows") + 10)); }
+names_set_aside () { [[ "$(on "$1" cluster problems)" == *":$1:set-aside"* ]]; }
+names_no_set_aside () { ! names_set_aside "$1"; }
 has_key () { [ "$(on "$1" env REDISCLI_AUTH="$password" redis-cli EXISTS "$2")" = 1 ]; }
 
 # write_numbers REPLICAS: logs each number that so many replicas have confirmed
@@ -92,6 +94,14 @@ old=$primary
 within 120 has_new_primary n1 "$old"
 settle
 
+step "the files that the failover has set aside are a problem for a day"
+first=$old second=$primary
+within 30 names_set_aside "$first"
+earlier=$(on "$first" sh -c 'ls -d /var/lib/redis/appendonlydir.replaced-* | tail -n 1')
+on "$first" find /var/lib -name 'failover.replaced-*' -exec touch --date='25 hours ago' {} +
+within 30 names_no_set_aside "$first"
+on "$first" test -e "$earlier"
+
 step "the primary's server is killed"
 process=$(on "$primary" pgrep --uid redis --oldest)
 on "$primary" kill -KILL "$process"
@@ -100,6 +110,10 @@ within 120 on "$primary" pgrep --uid redis
 settle
 
 step "all nodes lose power: only the old primary is known to have every write"
+if [ "$primary" = "$first" ]; then
+  on n1 cluster promote db "$second"
+  settle
+fi
 old=$primary
 for node in n1 n2 n3; do
   "$lab" kill "$node"
@@ -110,6 +124,7 @@ done
 within 240 primary_is "$node" "$old"
 settle
 [ "$(redis GET existing)" = yes ] || wrong "the original data is gone"
+! on "$first" test -e "$earlier" || wrong "the files of the earlier failover were kept"
 
 step "a new database does not wait for a node that may not run it"
 kill "$writer"

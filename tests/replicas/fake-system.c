@@ -209,12 +209,17 @@ replica_storage_is_writable (ReplicaServer *server)
 }
 
 void
-replica_storage_mark_empty (ReplicaServer *server, GPtrArray *known)
+replica_storage_mark (ReplicaServer *server, GPtrArray *known, ReplicaLeftover kind)
+{
+}
+
+void
+replica_storage_delete_expired (ReplicaServer *server)
 {
 }
 
 gboolean
-replica_storage_is_marked_empty (ReplicaServer *server, const char *path)
+replica_storage_needs_attention (ReplicaServer *server, const char *path)
 {
   return FALSE;
 }
