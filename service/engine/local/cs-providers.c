@@ -18,6 +18,8 @@
 
 /* Agents that elect a primary in their checks need a few rounds after the start. */
 #define ELECTION_US (45 * G_TIME_SPAN_SECOND)
+/* They set their attributes after the promotion. */
+#define SETTLING_US (15 * G_TIME_SPAN_SECOND)
 #define LOOK_AGAIN_US (5 * G_TIME_SPAN_SECOND)
 
 static CsWhy *
@@ -63,7 +65,17 @@ is_forming (CsEngine *self, CsGroup *group, CsGroup *clone, gboolean needs_prima
   return TRUE;
 }
 
-/* Whether a clone that @group depends on is still starting, or electing its primary. */
+static gboolean
+has_just_formed (CsEngine *self, CsGroup *group, CsGroup *clone)
+{
+  if (!cs_group_is_clone (clone) || clone->state != CS_GROUP_ONLINE
+      || self->now.wall_us >= cs_engine_group_run (clone)->since_us + SETTLING_US)
+    return FALSE;
+  cs_timers_set (self->timers, CS_TIMER_PROVIDER, group->id, self->now.steady_us + LOOK_AGAIN_US);
+  return TRUE;
+}
+
+/* Whether a clone that @group depends on is starting, is electing its primary, or has only just done so. */
 gboolean
 cs_providers_are_forming (CsEngine *self, CsGroup *group)
 {
@@ -73,7 +85,7 @@ cs_providers_are_forming (CsEngine *self, CsGroup *group)
     {
       CsGroup *provider = cs_model_get_group (self->model, g_array_index (links, CsLink, i).provider);
 
-      if (provider != NULL && is_forming (self, group, provider, TRUE))
+      if (provider != NULL && (is_forming (self, group, provider, TRUE) || has_just_formed (self, group, provider)))
         return TRUE;
     }
   return FALSE;
