@@ -3,6 +3,7 @@
 
 #include "cluster-review-kind.h"
 #include "cs-clone.h"
+#include "cs-probe-state.h"
 #include "team-hypervisor.h"
 
 /* Copies that the cluster did not start, and the probes that find them. */
@@ -14,6 +15,7 @@ typedef struct
 {
   CsReport *report;
   guint64 incarnation;
+  gboolean may_lack_providers;
 } Probe;
 
 static void
@@ -152,6 +154,8 @@ probe_ends (Team *self, TeamNode *node, gpointer data)
     {
       GVariant *items = g_hash_table_lookup (node->reviews, probe->report->resource_id);
 
+      if (node->reviews_devices && probe->may_lack_providers)
+        items = NULL;
       node->n_reviews++;
       if (!node->fails_probes)
         probe->report->review = g_variant_ref_sink (items != NULL ? items : g_variant_new (CLUSTER_REVIEW_TYPE, NULL));
@@ -171,9 +175,9 @@ void
 team_review_finds (Team *self, guint number, const char *name, const char *items)
 {
   TeamNode *node = &self->nodes[number - 1];
+  CsResource *part = cs_probes_get_part (team_resource (self, number, name), cs_model_get_node (node->model, node->id));
 
-  g_hash_table_insert (node->reviews,
-                       g_strdup (cs_resource_get_part_on (team_resource (self, number, name), node->id)->id),
+  g_hash_table_insert (node->reviews, g_strdup (part->id),
                        g_variant_parse (G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE), items, NULL, NULL, NULL));
 }
 
@@ -186,6 +190,7 @@ team_probe (TeamNode *node, const CsOrder *order)
     cs_report_new (g_variant_lookup (order->config, "Review", "&s", NULL) ? CS_REPORT_REVIEWED : CS_REPORT_PROBED,
                    order->resource_id, order->run);
   probe->incarnation = node->incarnation;
+  g_variant_lookup (order->config, "MayLackProviders", "b", &probe->may_lack_providers);
   team_later (node->team, team_draw (node->team, PROBE_MS) + node->probe_ms, node, probe_ends, probe, probe_free);
 }
 

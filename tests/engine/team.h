@@ -165,6 +165,7 @@ typedef struct
   gboolean is_mute;       /* its probes hang until this is reset */
   gboolean fails_probes;
   GHashTable *reviews;    /* resource id -> what its review finds here, CLUSTER_REVIEW_TYPE */
+  gboolean reviews_devices; /* so they find nothing while a provider may be missing */
   guint n_reviews;
   guint probe_ms;         /* its probes take this much longer */
   char **types;

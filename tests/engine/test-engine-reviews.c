@@ -297,6 +297,44 @@ START_TEST (a_clone_is_reviewed_on_every_node)
 }
 END_TEST
 
+/* The promotion may bring what db-ip, of the type "app", needs. It brings no interface. */
+START_TEST (the_addresses_of_a_clone_are_reviewed_on_its_replicas)
+{
+  const char *const resources[] = { "db-ip", "write", "read" };
+  const char *const expected[] = { "", "standby-failed:db:n3", "standby-failed:readers:n3" };
+
+  g_clear_pointer (&team, team_free);
+  team = team_new (3);
+  team->has_probes = team->has_reviews = team->nodes[2].reviews_devices = TRUE;
+  team_add_type (team, "{'Name': <'vip'>, 'Module': <'/v.so'>, 'Class': <'network'>}");
+  for (guint i = 0; i < 3; i++)
+    {
+      g_strfreev (team->nodes[i].types);
+      team->nodes[i].types = g_strsplit ("app vip", " ", -1);
+    }
+  team_start_all (team);
+  team_add_fencing ();
+  team_clone ("db", 0, 1);
+  team_score ("n1", "db-0", "100");
+  team_score ("n2", "db-0", "10");
+  team_make (team, "readers", 0);
+  ck_assert_fine (team_do (team, 1, "group:db", "CreateResource",
+                           g_variant_new_parsed ("('write', 'vip', {'PrimaryOnly': <true>}, @a{sv} {})"), NULL));
+  ck_assert_fine (team_do (team, 1, "group:readers", "CreateResource",
+                           g_variant_new_parsed ("('read', 'vip', @a{sv} {}, @a{sv} {})"), NULL));
+  team_set ("group:readers", "{'PlacementRules': <['prefer master-db-0 = 10']>}");
+  ck_assert_fine (team_depend ("readers", "db", "{'same-node': <true>}"));
+  call ("group:readers", "Online", 10000);
+  for (guint i = 0; i < G_N_ELEMENTS (resources); i++)
+    {
+      g_hash_table_remove_all (team->nodes[2].reviews);
+      team_review_finds (team, 3, resources[i], OBSTACLE);
+      team_run (team, MINUTE_MS);
+      assert_problems (1, expected[i]);
+    }
+}
+END_TEST
+
 /* Whatever the reviews find, and whichever node is asked: Validate shows each finding at once, and so does the list. */
 START_TEST (validate_and_problems_agree)
 {
@@ -388,6 +426,7 @@ main (void)
     a_review_that_keeps_failing_keeps_its_answer_and_is_a_problem,
     a_lost_answer_and_a_restarted_service_catch_up,
     a_clone_is_reviewed_on_every_node,
+    the_addresses_of_a_clone_are_reviewed_on_its_replicas,
     validate_and_problems_agree,
     validate_names_a_node_that_does_not_answer,
     a_large_cluster_slows_down_and_begins_with_the_next_target,

@@ -53,6 +53,31 @@ is_online_here (CsEngine *self, CsResource *resource)
   return cs_local_state_is_up (cs_probes_get_part (cs_resource_get_definition (resource), get_here (self)));
 }
 
+static gboolean
+is_network (const CsResource *resource)
+{
+  return resource->type != NULL && g_strcmp0 (resource->type->class_name, "network") == 0;
+}
+
+/* An address needs an interface. A promotion brings none, and neither does a clone that runs here already. */
+static gboolean
+has_all_interfaces (CsEngine *self, CsResource *definition)
+{
+  const GArray *links = cs_group_links_get (self->model, definition->group);
+
+  if (!is_network (definition) || definition->expression != NULL)
+    return FALSE;
+  for (guint i = 0; i < links->len; i++)
+    {
+      CsGroup *provider = cs_model_get_group (self->model, g_array_index (links, CsLink, i).provider);
+      CsGroup *instance = cs_group_is_clone (provider) ? cs_clone_get_instance (provider, get_here (self)->id) : NULL;
+
+      if (instance == NULL || instance->state != CS_GROUP_ONLINE)
+        return FALSE;
+    }
+  return TRUE;
+}
+
 /* Whether a provider of @resource, direct or not, is offline here. @seen keeps the search linear. */
 static gboolean
 lacks_provider (CsEngine *self, CsResource *resource, gboolean ignores_network, GHashTable *seen)
@@ -65,8 +90,7 @@ lacks_provider (CsEngine *self, CsResource *resource, gboolean ignores_network, 
 
       if (provider == NULL || !g_hash_table_add (seen, provider) || is_online_here (self, provider))
         continue;
-      if (!ignores_network || provider->type == NULL || g_strcmp0 (provider->type->class_name, "network") != 0
-          || lacks_provider (self, provider, TRUE, seen))
+      if (!ignores_network || !is_network (provider) || lacks_provider (self, provider, TRUE, seen))
         return TRUE;
     }
   return FALSE;
@@ -77,7 +101,7 @@ may_lack (CsEngine *self, CsResource *definition, gboolean ignores_network)
 {
   g_autoptr(GHashTable) seen = NULL;
 
-  if (is_online_here (self, definition))
+  if (is_online_here (self, definition) || (!ignores_network && has_all_interfaces (self, definition)))
     return FALSE;
   if (cs_properties_get_boolean (&definition->properties, CS_RESOURCE_PRIMARY_ONLY)
       || cs_group_links_get (self->model, definition->group)->len > 0)
