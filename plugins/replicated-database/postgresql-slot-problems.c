@@ -7,11 +7,16 @@
 #include "cluster-resource-health.h"
 #include "postgresql-slot-problems.h"
 #include "postgresql-slots.h"
+#include "replica-file.h"
+#include "replica-storage.h"
 
 /* A consumer that reconnects or polls leaves its slot inactive for a moment. */
 #define IDLE_LIMIT (10 * G_TIME_SPAN_SECOND)
 /* A message has at most 1 KiB. */
 #define NAMES_MAX 4
+/* In the state directory: the slots that a failover would lose, and those that the last one has lost. */
+#define AT_RISK_FILE "slots-at-risk"
+#define LOST_FILE "slots-lost"
 
 /* The columns failover and conflicting do not exist in every version. */
 #define SLOTS_SQL                                                                                                      \
@@ -71,6 +76,40 @@ format_acceptance (ClusterResource *resource, char **patterns, GPtrArray *names)
   return g_strdup_printf ("cluster resource set %s %s", is_plain ? cluster_resource_get_name (resource) : name, quoted);
 }
 
+/* @list is NULL if no slot is at risk. A file keeps it, because the node may lose power and a rewind drops the slots.
+ */
+static void
+remember_at_risk (ReplicaServer *server, const char *list)
+{
+  g_autofree char *known = replica_file_read (server->state_directory, AT_RISK_FILE, server->uid, NULL);
+
+  if (g_strcmp0 (known, list) == 0)
+    return;
+  if (list != NULL)
+    replica_file_write (server->state_directory, AT_RISK_FILE, list, server->uid, server->gid, NULL);
+  else
+    replica_file_remove (server->state_directory, AT_RISK_FILE, server->uid, NULL);
+}
+
+/* Otherwise the problem no-switchover would just end, and nothing would show that the consumers have stopped. */
+static void
+report_lost (ReplicaServer *server, gboolean follows_another)
+{
+  const char *directory = server->state_directory;
+  g_autofree char *at_risk = follows_another ? replica_file_read (directory, AT_RISK_FILE, server->uid, NULL) : NULL;
+  g_autofree char *lost = NULL, *message = NULL;
+
+  if (at_risk != NULL && replica_file_write (directory, LOST_FILE, at_risk, server->uid, server->gid, NULL))
+    remember_at_risk (server, NULL);
+  if (replica_storage_is_recent (directory, LOST_FILE))
+    lost = replica_file_read (directory, LOST_FILE, server->uid, NULL);
+  if (lost != NULL && g_utf8_validate (lost, -1, NULL))
+    message = g_strdup_printf (_("A failover has lost these logical slots: %s. Create them on the new primary, and "
+                                 "synchronize their consumers again. This warning ends after a day"),
+                                  lost);
+  cluster_resource_set_degraded (server->resource, "slot-lost", message, NULL);
+}
+
 /* The engine refuses planned switchovers while the primary has a condition with this key. */
 static void
 report_loss (PostgresqlServer *self, PGresult *slots)
@@ -99,6 +138,8 @@ report_loss (PostgresqlServer *self, PGresult *slots)
                      names->len),
         list, command);
     }
+  if (slots != NULL)
+    remember_at_risk (&self->base, list);
   cluster_resource_set_degraded (resource, "no-switchover", message, NULL);
 }
 
@@ -144,5 +185,6 @@ postgresql_slot_problems_update (PostgresqlServer *self, gboolean is_primary)
   if (is_primary && slots == NULL)
     return;
   report_loss (self, slots);
+  report_lost (&self->base, !is_primary && self->is_streaming);
   report_idle (self, slots);
 }

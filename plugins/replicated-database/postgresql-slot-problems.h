@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-/* Reports the primary's slots that a change of the primary would lose, and those that nobody reads. */
+/* Reports the primary's slots that a change of the primary would lose or has lost, and those that nobody reads. */
 
 #include "postgresql-server.h"
 
-/* On a replica, this ends the problems. */
+/* On a replica, this ends the problems of existing slots. */
 void postgresql_slot_problems_update (PostgresqlServer *self, gboolean is_primary);

@@ -84,6 +84,9 @@ within 30 has_problem "A failover would lose"
 within 120 has_new_primary n1 n2
 "$lab" start n2
 expect_rows n1
+within 60 has_problem "A failover has lost these logical slots: cdc"
+on n2 sh -c "touch --date='25 hours ago' /var/lib/cluster-replicated/*/slots-lost"
+within 30 lacks_problem "slot"
 
 [ "$version" -ge 17 ] || { echo "failover slots need PostgreSQL 17: use Debian 13, or set CLUSTER_POSTGRESQL_17"; exit 0; }
 
