@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
+#include <string.h>
 
 #include "cs-guest-list.h"
 #include "cs-maintenance.h"
@@ -47,6 +48,22 @@ is_released (CsModel *model, CsResource *resource, GVariant *state)
          && g_strcmp0 (node, cs_model_get_name (model, CS_OBJECT_NODE, local)) == 0;
 }
 
+/* The hook keeps other guests away from the writable disks of a guest whose desired state is online. */
+static void
+append_disks (GString *text, CsResource *resource, GVariant *state)
+{
+  const char *own = cs_properties_get_string (&resource->properties, CS_RESOURCE_PERSISTENT_STATE);
+  gboolean is_desired =
+    g_str_equal (own, "group") ? cs_group_is_desired (resource->group) : g_str_equal (own, "online");
+  g_autofree const char **disks = NULL;
+
+  if (!is_desired || !g_variant_lookup (state, "disks", "^a&s", &disks))
+    return;
+  for (guint i = 0; disks[i] != NULL; i++)
+    if (strchr (disks[i], '\n') == NULL)
+      g_string_append_printf (text, "disk %s %s\n", resource->id, disks[i]);
+}
+
 static GPtrArray *
 get_guests (CsGuestList *self)
 {
@@ -69,8 +86,10 @@ update_cb (gpointer user_data)
       GVariant *state = cs_saved_state_look_up (self->model, resource->id, NULL);
       const char *uuid = cs_saved_state_get_guest (state);
 
-      if (uuid != NULL && resource->group != NULL && !is_released (self->model, resource, state))
-        g_string_append_printf (text, "%s %s %s\n", uuid, resource->id, cs_group_get_name (resource->group));
+      if (uuid == NULL || resource->group == NULL || is_released (self->model, resource, state))
+        continue;
+      g_string_append_printf (text, "%s %s %s\n", uuid, resource->id, cs_group_get_name (resource->group));
+      append_disks (text, resource, state);
     }
   if (g_strcmp0 (text->str, self->text) != 0 || g_atomic_int_get (&self->has_failed))
     {
