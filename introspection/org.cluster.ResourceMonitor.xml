@@ -127,8 +127,8 @@
       Version 5 also adds `ListOpenDisks`, with the ID of a resource and the options `type`, `hypervisor` and
       `max-age-ms`. It sends the type the control verb `open-disks` on every node, and returns a dictionary for each
       node that may have guests: `name`, `address`, `target` (the resource could migrate there) and `state`. The state
-      `answered` or `remembered` (the last answer of a node that has left) comes with `guests`, and `unknown` with
-      a `message`.
+      `answered` comes with `guests`, and so do `remembered` and `silent`, with the last answer of a node that has left
+      or that may still run the cluster's guests. `unknown` comes with a `message`.
     -->
     <method name="Ask">
       <arg name="method" type="s" direction="in"/>

@@ -60,9 +60,10 @@ conclude (Search *self, Verdict verdict, char *reason)
 static gboolean
 is_managed (const char *uuid)
 {
-  g_autofree char *list = NULL;
+  g_autofree char *list = NULL, *line = g_strconcat ("\n", uuid, NULL);
 
-  return *uuid != '\0' && g_file_get_contents (MANAGED_GUESTS, &list, NULL, NULL) && strstr (list, uuid) != NULL;
+  return *uuid != '\0' && g_file_get_contents (MANAGED_GUESTS, &list, NULL, NULL)
+         && (g_str_has_prefix (list, uuid) || strstr (list, line) != NULL);
 }
 
 /* An earlier release cannot list its guests, so their saved devices are looked up on this node. */
@@ -97,20 +98,22 @@ search_guest (Search *self, GVariant *node, GVariant *guest)
   const char *name = get_text (guest, "name"), *uuid = get_text (guest, "uuid"), *where = get_text (node, "name");
   const char *starter = get_text (guest, "starter");
   gboolean is_past = g_str_equal (get_text (node, "state"), "remembered"), is_same = g_strcmp0 (uuid, self->uuid) == 0;
+  gboolean is_silent = g_str_equal (get_text (node, "state"), "silent");
   g_autoptr(GVariant) others = dup_disks (guest);
   VmDiskUse use;
   const VmDisk *disk = vm_disks_find_conflict (self->disks, others, &use);
 
   if (disk == NULL || (*starter != '\0' && (is_past || self->starter == NULL || g_str_equal (starter, self->starter))))
     return;
-  /* The cluster knows that its own guests have stopped on a node that has left. A review finds its own guest. */
-  if (is_past ? is_same || is_managed (uuid) : is_same && self->starter == NULL)
+  /* The cluster knows that its own guests have stopped on a node that has left, and it starts no guest that a silent
+   * node may still run. A review finds its own guest. */
+  if (is_past ? is_same || is_managed (uuid) : is_same && (is_silent || self->starter == NULL))
     return;
   if (*starter != '\0')
     conclude (self, VERDICT_UNKNOWN,
               g_strdup_printf (_("the guest “%s” is starting on node “%s” with the same disk, “%s”"), name, where,
                                   disk->name));
-  else if (is_past)
+  else if (is_past || is_silent)
     conclude (
       self, VERDICT_IN_USE,
       g_strdup_printf (

@@ -30,6 +30,7 @@ typedef struct
 {
   GVariant *guests;
   gint64 asked_us;
+  guint64 revision; /* of the model when the question was asked */
 } Answer;
 
 typedef struct
@@ -39,6 +40,7 @@ typedef struct
   char *resource_id;
   GVariantBuilder nodes;
   gint64 began_us;
+  guint64 revision;
   guint pending;
 } Round;
 
@@ -120,9 +122,19 @@ describe_silence (CsResource *resource, CsNode *node, const GError *error)
                      : _("it is unreachable"), name, CS_WORD (cs_resource_get_name (resource)), CS_WORD (name));
 }
 
+/* Whether the desired state of @resource has not changed since @answer was asked for. */
+static gboolean
+is_covered (CsEngine *engine, CsResource *resource, const Answer *answer)
+{
+  return cs_engine_get_revision (engine, CS_OBJECT_GROUP, resource->group->id, "PersistentState") <= answer->revision
+         && cs_engine_get_revision (engine, CS_OBJECT_RESOURCE, resource->id, "PersistentState") <= answer->revision;
+}
+
 /*
  * A start waits for a node that may be running the cluster's guests. It does not wait for one that has left, but guests
  * that were started by hand survive that unless the machine is off, so the node's last answer still counts.
+ * That answer also suffices to restart a guest whose desired state was online by then, because the hook on
+ * the silent node keeps other guests away from its disks.
  */
 static void
 add_silent_node (Round *self, CsResource *resource, CsNode *node, const char *key, const GError *error)
@@ -139,7 +151,9 @@ add_silent_node (Round *self, CsResource *resource, CsNode *node, const char *ke
       || cs_doubt_is_waived (engine, resource, node,
                              cs_engine_get_revision (engine, CS_OBJECT_NODE, node->id, "Incarnation")))
     return;
-  if (!has_left)
+  if (!has_left && !is_up && last != NULL && is_covered (engine, resource, last))
+    add_node (self, resource, node, "silent", "guests", last->guests);
+  else if (!has_left)
     add_node (self, resource, node, "unknown", "message",
               g_variant_new_take_string (describe_silence (resource, node, is_up ? error : NULL)));
   else if (last != NULL)
@@ -153,7 +167,7 @@ take_answer (Question *question, GVariant *guests, const GError *error)
   CsModel *model = cs_engine_get_model (self->owner->engine);
   CsResource *resource = cs_model_get_resource (model, self->resource_id);
   CsNode *node = cs_model_get_node (model, question->node_id);
-  Answer answer = { guests, self->began_us };
+  Answer answer = { guests, self->began_us, self->revision };
 
   if (resource == NULL || resource->type == NULL || resource->group == NULL || node == NULL)
     return;
@@ -257,7 +271,11 @@ cs_open_disks_answer (CsOpenDisks *self, GDBusMethodInvocation *invocation)
       return TRUE;
     }
   round = g_new (Round, 1);
-  *round = (Round){ g_rc_box_acquire (self), invocation, g_strdup (resource->id), .began_us = g_get_monotonic_time (),
+  *round = (Round){ g_rc_box_acquire (self),
+                    invocation,
+                    g_strdup (resource->id),
+                    .began_us = g_get_monotonic_time (),
+                    .revision = cs_model_get_revision (model),
                     .pending = 1 };
   g_variant_builder_init (&round->nodes, G_VARIANT_TYPE ("aa{sv}"));
   nodes = cs_model_list (model, CS_OBJECT_NODE);

@@ -37,10 +37,13 @@ on n2 virsh --quiet start foreign
 refuses "in use by the guest “foreign” on node “n2”" n1 cluster online one
 on n1 sh -ec 'cluster offline one; cluster move one n1'
 
-step "it is found while its libvirtd hangs, and a start does not need that libvirtd"
+step "the hook refuses it while the cluster's guest is online"
 on n2 virsh --quiet destroy foreign
 on n1 cluster online one
-on n2 virsh --quiet start foreign
+refuses "cluster offline one" n2 virsh start foreign
+
+step "it is found while its libvirtd hangs, and a start does not need that libvirtd"
+on n2 sh -ec 'cd /etc/libvirt/hooks/qemu.d; chmod -x cluster-server; virsh --quiet start foreign; chmod +x cluster-server'
 on n2 systemctl kill --kill-who=main --signal=STOP libvirtd
 expect_finding "in use by the guest “foreign”"
 on n2 sh -ec 'xargs kill </run/libvirt/qemu/foreign.pid'
@@ -114,11 +117,16 @@ on n2 sh -ec "sed -i '/property name=.aes. /s/true/false/' /var/cache/libvirt/qe
 expect_finding "lacks its CPU"
 says "cannot provide the guest's CPU" n1 cluster move one n2 --plan || wrong "the plan misses the CPU"
 
-step "a start waits for a node that runs guests without its service, but not for one that is off"
+step "a restart does not wait for a node that runs guests without its service"
 on n1 cluster online rival2
 group_is n1 rival2 online n2 || wrong "rival2 is not on n2"
 on n2 systemctl stop clusterd
+id=$(on n1 virsh domid one)
 on n1 virsh --quiet destroy one
+within 60 has_restarted "$id"
+
+step "a new start waits for that node, but not for one that is off"
+on n1 sh -ec 'cluster offline one; cluster online one --no-wait'
 within 60 says "uses the disks of this guest" n1 cluster explain one
 on n1 cluster resource confirm-offline one-machine --node=n2 --confirm=lab --yes --reason=test
 within 60 group_is n1 one online n1
