@@ -21,7 +21,6 @@
  */
 
 #define STATUS_DIRECTORY "/run/libvirt/qemu"
-#define ANNOUNCEMENTS CLUSTER_RUN_DIR "-guests"
 #define SUFFIX ".disks"
 
 /* A file with the disks of a guest that is about to start. Its lock ends with the monitor. */
@@ -53,12 +52,12 @@ describe (const char *name, const char *uuid, const GPtrArray *disks, const char
 static void
 add_announced (GVariantBuilder *guests)
 {
-  g_autoptr(GDir) entries = g_dir_open (get_directory (ANNOUNCEMENTS), 0, NULL);
+  g_autoptr(GDir) entries = g_dir_open (get_directory (VM_RUN_DIRECTORY), 0, NULL);
   const char *name;
 
   while (entries != NULL && (name = g_dir_read_name (entries)) != NULL)
     {
-      g_autofree char *path = g_build_filename (get_directory (ANNOUNCEMENTS), name, NULL), *text = NULL;
+      g_autofree char *path = g_build_filename (get_directory (VM_RUN_DIRECTORY), name, NULL), *text = NULL;
       int fd = g_str_has_suffix (name, SUFFIX) ? open (path, O_RDONLY | O_CLOEXEC) : -1;
       g_autoptr(GVariant) guest = NULL;
 
@@ -239,7 +238,7 @@ vm_users_announce (VmGuest *guest, virDomain *domain, const GPtrArray *disks, GE
   description =
     g_variant_ref_sink (describe (virDomainGetName (domain), uuid, disks, cluster_resource_get_id (guest->resource)));
   text = g_variant_print (description, TRUE);
-  self->path = vm_guest_build_path (guest, ANNOUNCEMENTS, SUFFIX);
+  self->path = vm_guest_build_path (guest, VM_RUN_DIRECTORY, SUFFIX);
   self->fd = -1;
   if (!g_file_set_contents_full (self->path, text, -1, G_FILE_SET_CONTENTS_NONE, 0600, error))
     return NULL;
