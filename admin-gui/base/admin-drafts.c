@@ -21,7 +21,7 @@ struct _AdminDrafts
 
   char *folder;         /* (owned) */
   GHashTable *unsaved;  /* (owned) (element-type utf8 GVariant): what is not in its file yet, by key */
-  GHashTable *writing;  /* (owned) (element-type utf8 gboolean): keys whose file is being written, and whether it was forgotten since */
+  GHashTable *writing;  /* (owned) (element-type utf8 GVariant): drafts that are being written; NULL for one that was forgotten since */
   guint save_id;
 };
 
@@ -54,10 +54,16 @@ admin_drafts_class_init (AdminDraftsClass *klass)
 }
 
 static void
+unref_draft (gpointer draft)
+{
+  g_clear_pointer (&draft, g_variant_unref);
+}
+
+static void
 admin_drafts_init (AdminDrafts *self)
 {
   self->unsaved = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
-  self->writing = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->writing = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, unref_draft);
 }
 
 /**
@@ -130,6 +136,9 @@ admin_drafts_load (AdminDrafts *self,
 
   if (unsaved != NULL)
     return g_variant_ref (unsaved);
+  /* The file is out of date until the write has ended. */
+  if (g_hash_table_lookup_extended (self->writing, key, NULL, (gpointer *) &draft))
+    return draft != NULL ? g_variant_ref (draft) : NULL;
   if (!g_file_get_contents (file, &text, NULL, &error))
     {
       if (!g_error_matches (error, G_FILE_ERROR, G_FILE_ERROR_NOENT))
@@ -152,7 +161,7 @@ written_cb (GObject      *source,
 
   if (!g_file_replace_contents_finish (G_FILE (source), result, NULL, &error))
     g_message ("A draft is not kept: %s", error->message);
-  else if (GPOINTER_TO_INT (g_hash_table_lookup (writing->drafts->writing, writing->key)))
+  else if (g_hash_table_lookup (writing->drafts->writing, writing->key) == NULL)
     g_unlink (g_file_peek_path (G_FILE (source)));
   g_hash_table_remove (writing->drafts->writing, writing->key);
   if (g_hash_table_size (writing->drafts->unsaved) > 0)
@@ -174,7 +183,7 @@ write_draft (AdminDrafts *self,
 
   writing->drafts = g_object_ref (self);
   writing->key = g_strdup (key);
-  g_hash_table_insert (self->writing, g_strdup (key), GINT_TO_POINTER (FALSE));
+  g_hash_table_insert (self->writing, g_strdup (key), g_variant_ref (draft));
   g_file_replace_contents_bytes_async (file, text, NULL, FALSE, G_FILE_CREATE_PRIVATE | G_FILE_CREATE_REPLACE_DESTINATION, NULL, written_cb, writing);
 }
 
@@ -238,7 +247,7 @@ admin_drafts_forget (AdminDrafts *self,
 
   g_hash_table_remove (self->unsaved, key);
   if (g_hash_table_contains (self->writing, key))
-    g_hash_table_insert (self->writing, g_strdup (key), GINT_TO_POINTER (TRUE));
+    g_hash_table_insert (self->writing, g_strdup (key), NULL);
   g_unlink (file);
 }
 

@@ -314,6 +314,31 @@ START_TEST (test_draft_on_disk)
 }
 END_TEST
 
+START_TEST (test_draft_during_write)
+{
+  g_autofree char *parent = g_dir_make_tmp ("drafts.XXXXXX", NULL), *folder = g_build_filename (parent, "new", NULL);
+  AdminDrafts *drafts = admin_drafts_new (folder);
+  g_autoptr(GVariant) read = NULL;
+
+  admin_drafts_save (drafts, "a", g_variant_new_uint32 (7));
+  while (!g_file_test (folder, G_FILE_TEST_IS_DIR))
+    g_main_context_iteration (NULL, TRUE);
+  read = admin_drafts_load (drafts, "a");
+  ck_assert (read != NULL && g_variant_get_uint32 (read) == 7);
+
+  admin_drafts_forget (drafts, "a");
+  /* The write holds a reference until it ends. The pause lets its thread get ahead of the main loop. */
+  while (G_OBJECT (drafts)->ref_count > 1)
+    {
+      g_usleep (50 * G_TIME_SPAN_MILLISECOND);
+      ck_assert_ptr_null (admin_drafts_load (drafts, "a"));
+      g_main_context_iteration (NULL, TRUE);
+    }
+  ck_assert_ptr_null (admin_drafts_load (drafts, "a"));
+  g_object_unref (drafts);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -329,6 +354,7 @@ main (void)
   tcase_add_test (tcase, test_late_answer);
   tcase_add_test (tcase, test_draft);
   tcase_add_test (tcase, test_draft_on_disk);
+  tcase_add_test (tcase, test_draft_during_write);
   suite_add_tcase (suite, tcase);
   /* One display, and so one process. */
   srunner_set_fork_status (runner, CK_NOFORK);
