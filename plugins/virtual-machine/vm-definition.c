@@ -102,8 +102,8 @@ redefine (virDomain *domain, gboolean is_checkpoint, gboolean is_current, const 
 }
 
 /* The image of "virsh managedsave" is valid only until the guest runs elsewhere, so libvirt must not resume it. */
-static gboolean
-set_memory_aside (VmGuest *guest, virDomain *domain, GError **error)
+gboolean
+vm_definition_set_memory_aside (VmGuest *guest, virDomain *domain, GError **error)
 {
   g_autofree char *path = g_strdup_printf (MEMORY_PATH, virDomainGetName (domain));
   g_autofree char *kept = g_strconcat (path, ".replaced", NULL);
@@ -117,7 +117,7 @@ set_memory_aside (VmGuest *guest, virDomain *domain, GError **error)
     }
   cluster_resource_log (
     guest->resource, G_LOG_LEVEL_WARNING,
-    _("the guest's saved memory cannot follow it to another node, so it will boot; the image is kept as %s"), kept);
+    _("the guest's saved memory cannot be restored, so it will boot; the image is kept as %s"), kept);
   return virDomainManagedSaveRemove (domain, 0) == 0
          || vm_libvirt_fail (error, _("cannot remove the guest's outdated memory image"));
 }
@@ -261,6 +261,6 @@ vm_definition_undefine (const VmDefinition *self, VmGuest *guest, virDomain *dom
   if (vm_guest_is_qemu (guest))
     flags |= VIR_DOMAIN_UNDEFINE_KEEP_NVRAM | VIR_DOMAIN_UNDEFINE_CHECKPOINTS_METADATA
              | (tpm != NULL ? VIR_DOMAIN_UNDEFINE_KEEP_TPM : 0);
-  return set_memory_aside (guest, domain, error)
+  return vm_definition_set_memory_aside (guest, domain, error)
          && (virDomainUndefineFlags (domain, flags) == 0 || vm_libvirt_fail (error, _("cannot undefine the guest")));
 }

@@ -25,6 +25,7 @@ gboolean vm_definition_includes (const VmDefinition *self, const VmDefinition *o
 gboolean vm_definition_back_up (const VmDefinition *self, VmGuest *guest, GError **error);
 virDomain *vm_definition_define (virConnect *connection, const char *xml, GError **error);
 gboolean vm_definition_add_snapshots (const VmDefinition *self, VmGuest *guest, virDomain *domain, GError **error);
+gboolean vm_definition_set_memory_aside (VmGuest *guest, virDomain *domain, GError **error);
 gboolean vm_definition_undefine (const VmDefinition *self, VmGuest *guest, virDomain *domain, GError **error);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (VmDefinition, vm_definition_free)

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "vm-definition.h"
 #include "vm-disks.h"
 #include "vm-xml.h"
 
@@ -36,16 +37,16 @@ vm_media_start (VmGuest *guest, virDomain *domain)
   virConnect *connection = virDomainGetConnect (domain);
   g_autofree char *definition = virDomainGetXMLDesc (domain, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
   g_autofree char *changed = eject_missing (guest, definition, connection);
+  g_autoptr(GError) error = NULL;
   virDomain *started;
 
   if (changed == NULL)
     return virDomainCreate (domain);
   /* Saved memory cannot be restored without the image, and would not match the disks after this boot. */
-  if (virDomainHasManagedSaveImage (domain, 0) == 1)
+  if (!vm_definition_set_memory_aside (guest, domain, &error))
     {
-      cluster_resource_log (guest->resource, G_LOG_LEVEL_WARNING, _("the guest boots without its saved memory"));
-      if (virDomainManagedSaveRemove (domain, 0) != 0)
-        return -1;
+      cluster_resource_log (guest->resource, G_LOG_LEVEL_WARNING, "%s", error->message);
+      return -1;
     }
   /* For a guest that is defined, libvirt uses this XML only until the guest stops. */
   started = virDomainCreateXML (connection, changed, 0);

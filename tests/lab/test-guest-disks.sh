@@ -86,6 +86,9 @@ on n1 cluster resource restart one-machine
 says gone.iso n1 virsh dumpxml --inactive one || wrong "the definition has lost the image"
 expect_finding "“/srv/gone.iso” does not exist"
 has_no_finding "only the" || wrong "the empty drive counts as a difference"
+on n1 sh -ec 'cluster resource maintenance one-machine on; virsh --quiet managedsave one; cluster offline one
+  cluster resource maintenance one-machine off; cluster online one'
+on n1 test -s /var/lib/libvirt/qemu/save/one.save.replaced || wrong "the memory image is lost"
 on n1 virsh --quiet change-media one hdc --eject --config
 
 step "reviews find a bridge without a carrier, a secret without a value, and a broken connection"
@@ -118,6 +121,7 @@ expect_finding "lacks its CPU"
 says "cannot provide the guest's CPU" n1 cluster move one n2 --plan || wrong "the plan misses the CPU"
 
 step "a restart does not wait for a node that runs guests without its service"
+on n1 cluster quorum votes n1 2 --yes # n1 needs quorum without n2
 on n1 cluster online rival2
 group_is n1 rival2 online n2 || wrong "rival2 is not on n2"
 on n2 systemctl stop clusterd
