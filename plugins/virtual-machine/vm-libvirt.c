@@ -1,7 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <fcntl.h>
 #include <glib/gi18n-lib.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/un.h>
+#include <unistd.h>
 
 #include "cluster-error.h"
 #include "vm-private.h"
@@ -18,6 +25,7 @@ typedef struct
   char *uri;
   virConnect *connection; /* (nullable) */
   int callbacks[4];
+  int socket;           /* a duplicate of the connection's socket, or -1 */
   gint64 opening_since; /* 0 unless a thread is connecting */
   GError *error;        /* of the last attempt */
 } Link;
@@ -87,6 +95,63 @@ run_events (gpointer unused)
   return NULL;
 }
 
+/* libvirt does not reveal a connection's socket. Returns: a duplicate of the newest socket to a libvirt daemon, or -1
+ */
+static int
+dup_newest_socket (void)
+{
+  g_autoptr(GDir) descriptors = g_dir_open ("/proc/self/fd", 0, NULL);
+  const char *name;
+  ino_t newest = 0;
+  int found = -1;
+
+  while (descriptors != NULL && (name = g_dir_read_name (descriptors)) != NULL)
+    {
+      int fd = (int) strtol (name, NULL, 10);
+      struct sockaddr_un peer = { 0 };
+      socklen_t size = sizeof peer - 1;
+      struct stat status;
+
+      if (getpeername (fd, (struct sockaddr *) &peer, &size) == 0 && peer.sun_family == AF_UNIX
+          && strstr (peer.sun_path, "/libvirt/") != NULL && g_str_has_suffix (peer.sun_path, "-sock")
+          && fstat (fd, &status) == 0 && status.st_ino > newest)
+        {
+          newest = status.st_ino;
+          found = fd;
+        }
+    }
+  return found >= 0 ? fcntl (found, F_DUPFD_CLOEXEC, 0) : -1;
+}
+
+/* When the keepalive expires, libvirt 9.0 fails only one of the waiting calls. The others wait for the socket. */
+static void
+shut_down_socket (Link *link)
+{
+  if (link->socket < 0)
+    return;
+  shutdown (link->socket, SHUT_RDWR);
+  close (link->socket);
+  link->socket = -1;
+}
+
+static void
+check_links_cb (int timer, void *unused)
+{
+  GHashTableIter iter;
+  gpointer value;
+
+  g_mutex_lock (&links_lock);
+  g_hash_table_iter_init (&iter, links);
+  while (g_hash_table_iter_next (&iter, NULL, &value))
+    {
+      Link *link = value;
+
+      if (link->opening_since == 0 && link->socket >= 0 && virConnectIsAlive (link->connection) != 1)
+        shut_down_socket (link);
+    }
+  g_mutex_unlock (&links_lock);
+}
+
 static void
 initialize (void)
 {
@@ -99,6 +164,7 @@ initialize (void)
   virInitialize ();
   virSetErrorFunc (NULL, ignore_error);
   virEventRegisterDefaultImpl ();
+  virEventAddTimeout (KEEPALIVE_INTERVAL_S * 1000, check_links_cb, NULL, NULL);
   g_thread_unref (g_thread_new ("libvirt-events", run_events, NULL));
   g_once_init_leave (&is_initialized, 1);
 }
@@ -110,6 +176,7 @@ reopen (gpointer data)
   Link *link = data;
   GError *error = NULL;
 
+  shut_down_socket (link);
   if (link->connection != NULL)
     {
       for (guint i = 0; i < G_N_ELEMENTS (link->callbacks); i++)
@@ -121,6 +188,7 @@ reopen (gpointer data)
     vm_libvirt_fail (&error, _("cannot connect to libvirt"));
   else
     {
+      link->socket = dup_newest_socket ();
       virConnectSetKeepAlive (link->connection, KEEPALIVE_INTERVAL_S, KEEPALIVE_COUNT);
       link->callbacks[0] = listen_to (link->connection, VIR_DOMAIN_EVENT_ID_LIFECYCLE, G_CALLBACK (lifecycle_cb));
       link->callbacks[1] = listen_to (link->connection, VIR_DOMAIN_EVENT_ID_REBOOT, G_CALLBACK (rebooted_cb));
@@ -149,6 +217,7 @@ vm_libvirt_connect (const char *uri, GError **error)
     {
       link = g_new0 (Link, 1);
       link->uri = g_strdup (uri);
+      link->socket = -1;
       g_hash_table_insert (links, link->uri, link);
     }
   if (link->opening_since == 0 && (link->connection == NULL || virConnectIsAlive (link->connection) != 1))

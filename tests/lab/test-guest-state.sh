@@ -110,11 +110,11 @@ on n1 cluster maintenance on vm
 within 10 is_released n1
 on n1 virsh --quiet "destroy guest; start guest"
 is_refused n2 create /shared/guest.xml || wrong "the start on the standby was not refused"
-on n1 cluster maintenance off vm
 expect_guest guest n1 6
 
 step "while libvirtd hangs, its state is unknown, and it can still be stopped"
-on n1 systemctl kill --kill-who=main --signal=STOP libvirtd
+# The end of maintenance starts a probe, a review and a check, so several calls wait for the daemon at once.
+on n1 sh -ec 'cluster maintenance off vm; systemctl kill --kill-who=main --signal=STOP libvirtd'
 within 60 status_has n1 "state is unknown"
 group_is n1 vm online n1 || wrong "the guest counts as failed"
 on n1 cluster resource set vm-machine ForceStop=true
