@@ -97,7 +97,10 @@ class ClusterServer(Side):
 
     def is_ready(self, primary: Machine) -> bool:
         replicas = "/".join(machine.name for machine in self.machines if machine is not primary)
-        return f"replicas={replicas} copies=1" in primary.run("cluster", "attribute", "list", "--json", check=False)
+        record = primary.run("cluster", "attribute", "list", "--json", check=False)
+        # Corosync needs a moment to use a cable again. Pulling another one before that would be a double fault.
+        network = primary.run("cluster", "network", "show", "network-0", "-g", "State", check=False).strip()
+        return f"replicas={replicas} copies=1" in record and network == "up"
 
     def switch_over(self, primary: Machine, successor: Machine) -> None:
         primary.run("cluster", "promote", "db", successor.name)
