@@ -115,9 +115,9 @@ vm_definition_set_memory_aside (VmGuest *guest, virDomain *domain, GError **erro
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "%s: %s", kept, g_strerror (errno));
       return FALSE;
     }
-  cluster_resource_log (
-    guest->resource, G_LOG_LEVEL_WARNING,
-    _("the guest's saved memory cannot be restored, so it will boot; the image is kept as %s"), kept);
+  cluster_resource_log (guest->resource, G_LOG_LEVEL_WARNING,
+                        _("the guest's saved memory cannot be restored, so it will boot; the image is kept as %s"),
+                           kept);
   return virDomainManagedSaveRemove (domain, 0) == 0
          || vm_libvirt_fail (error, _("cannot remove the guest's outdated memory image"));
 }
