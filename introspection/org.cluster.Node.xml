@@ -335,6 +335,22 @@
     </method>
 
     <!--
+      GetUsage:
+      @options: `history` (b): also return `samples`; `timeout-ms` (u)
+      @usage: `cpu` (d): the busy share of all processors between the last two samples, from 0 to 1; `cpus` (u);
+        `memory-used` and `memory-total` (t), in bytes, where caches do not count as used; `uptime` (t) and
+        `interval` (t), the time between samples, in microseconds; `time` (t): the node's clock; `samples` (a(tdt)):
+        the time, `cpu` and `memory-used` of the last hour, oldest first. A value that is absent is unknown
+
+      Returns the measured usage of the node, which must be reachable. Samples are kept only in the memory of its
+      cluster service. Since 0.4.
+    -->
+    <method name="GetUsage">
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="usage" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
       ReadLog:
       @options: `since` (t), `until` (t), `limit` (u: the number of lines, by default 1000), `priority` (u:
         the highest priority value to include, 0 to 7)

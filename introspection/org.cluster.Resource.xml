@@ -338,6 +338,19 @@
     </method>
 
     <!--
+      GetUsage:
+      @options: as for Node.GetUsage, and `node` (o): the node to ask, by default the owner
+      @usage: as for Node.GetUsage. `memory-used` is the resident memory of the process, and `uptime` its age
+
+      Returns the measured usage of a resource that reports the figure `process-id`, such as a guest. A node on which
+      the resource no longer runs returns only the samples that it has left. Since 0.4.
+    -->
+    <method name="GetUsage">
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="usage" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
       Compare:
       @options: none yet
       @differences: each has `name` (s, as for AcceptedDifferences), `node` (o) and `message` (s). If the contents of

@@ -88,6 +88,8 @@ add_guest (GPtrArray *words, GVariantDict *figures)
   if (take (figures, "memory-bytes", "t", &bytes))
     g_ptr_array_add (words, g_format_size_full (bytes, G_FORMAT_SIZE_IEC_UNITS));
   g_variant_dict_remove (figures, "uuid");
+  if (take (figures, "addresses", "s", &name))
+    g_ptr_array_add (words, name);
 }
 
 static char *
@@ -101,6 +103,7 @@ describe (CliModel *model, GVariant *figures)
 
   add_replication (words, rest);
   add_guest (words, rest);
+  g_variant_dict_remove (rest, "process-id");
   for (g_variant_iter_init (&iter, figures); g_variant_iter_loop (&iter, "{&sv}", &name, &value);)
     if (g_variant_dict_contains (rest, name))
       {

@@ -7,6 +7,7 @@
 #include "cli-replace.h"
 #include "cli-setup.h"
 #include "cli-update.h"
+#include "cli-usage.h"
 #include "cli-verbs-private.h"
 
 #define NODE SELF ("node", "NODE")
@@ -16,6 +17,8 @@ const CliVerb cli_verbs_node[] = {
   { "node", "list", NULL, cli_list_run, { { 0 } }, CLI_OPTION_PROBLEMS, NULL, N_("List the nodes."),
     "node list\nnode list -o wide" },
   { "node", "show", NULL, cli_show_run, { NODE }, 0, NULL, N_("Show all properties of a node."), "node show A" },
+  { "node", "usage", NULL, cli_usage_run, { MAYBE_SELF ("node", "NODE") }, 0, NULL,
+    N_("Show the measured CPU, memory and uptime of the nodes. JSON also has the last hour."), "node usage\nnode usage A" },
   { "node", "add", "Cluster.AddNode", cli_setup_run_add, { TEXT ("NAME"), MAYBE_PROPERTIES }, CHANGE | CLI_OPTION_ADDRESS | CLI_OPTION_CLOCK, NULL,
     N_("Add a node and print its secret join token. “cluster join HOST” on the new machine does this for you."),
     "node add fin-c --address=10.0.0.3\nnode add arbiter --address=10.0.0.9 CanHost=no" },

@@ -8,6 +8,7 @@
 #include "cli-explain.h"
 #include "cli-query.h"
 #include "cli-resource-log.h"
+#include "cli-usage.h"
 #include "cli-verbs-private.h"
 
 #define RESOURCE SELF ("resource", "RESOURCE")
@@ -43,6 +44,8 @@ const CliVerb cli_verbs_resource[] = {
     N_("Restart resources and their dependents."), "resource restart web" },
   { "resource", "reload", "Resource.Reload", NULL, { RESOURCE }, CHANGE, NULL,
     N_("Test the configuration of a resource, and reload the service on every node where it runs."), "resource reload web\nresource reload web --plan" },
+  { "resource", "usage", NULL, cli_usage_run, { RESOURCE }, 0, NULL,
+    N_("Show the measured CPU and memory of a guest. JSON also has the last hour."), "resource usage db" },
   { "resource", "diff", NULL, cli_drift_run_diff, { RESOURCE }, 0, NULL,
     N_("Show how the configuration files, packages and users of a resource differ between nodes. Exit with 1 if there are differences."), "resource diff web" },
   { "resource", "sync", "Resource.Sync", NULL, { RESOURCE }, CHANGE | CLI_OPTION_FROM, NULL,

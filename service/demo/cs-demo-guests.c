@@ -39,8 +39,13 @@ cs_demo_guests_dup_health (GVariant *values)
     return NULL;
   for (const CsDemoGuest *guest = cs_demo_guests; guest->name != NULL; guest++)
     if (g_str_equal (guest->name, domain))
-      return g_variant_ref_sink (
-        g_variant_new_parsed ("(@a(sss) [], {'name': <%s>, 'memory-bytes': <%t>, 'cpus': <%u>})", domain,
-                              (guint64) guest->memory_gib << 30, guest->n_cpus));
+      {
+        guint number = (guint) (guest - cs_demo_guests);
+        g_autofree char *address = g_strdup_printf ("192.0.2.%u", 11 + number);
+
+        return g_variant_ref_sink (g_variant_new_parsed (
+          "(@a(sss) [], {'name': <%s>, 'memory-bytes': <%t>, 'cpus': <%u>, 'process-id': <%u>, 'addresses': <%s>})",
+          domain, (guint64) guest->memory_gib << 30, guest->n_cpus, 2001 + number, address));
+      }
   return NULL;
 }

@@ -8,6 +8,7 @@
 #include "cluster-error.h"
 #include "cs-demo-command.h"
 #include "cs-demo-driver.h"
+#include "cs-demo-load.h"
 #include "cs-demo-machine.h"
 #include "cs-identity.h"
 #include "cs-message.h"
@@ -24,6 +25,7 @@ struct _CsDemoMachine
   char *state_dir;
   char *run_dir;
   char *boot_id;             /* (nullable): without power */
+  gint64 booted_us;          /* CLOCK_BOOTTIME; 0 before the first boot */
   CsDriver *driver;
   CsDemoMonitors *monitors;
   GDBusConnection *bus;      /* these three: (nullable): no service runs */
@@ -153,6 +155,16 @@ name_cb (GDBusConnection *connection,
 }
 
 static gboolean
+read_load_cb (guint pid, gint64 time_us, CsReading *reading, gpointer user_data)
+{
+  CsDemoMachine *self = user_data;
+
+  if (pid == 0)
+    *reading = (CsReading) { .n_cpus = 16, .memory_total = G_GUINT64_CONSTANT (64) << 30 };
+  return cs_demo_load_read (pid != 0 ? pid : self->node, self->booted_us, time_us, reading);
+}
+
+static gboolean
 begin_service (CsDemoMachine  *self,
                GError        **error)
 {
@@ -171,6 +183,8 @@ begin_service (CsDemoMachine  *self,
     .monitors = CS_MONITORS (self->monitors),
     .found = self->place->found,
     .found_data = self->place->found_data,
+    .simulate_load = read_load_cb,
+    .load_data = self,
   };
 
   self->bus = g_dbus_connection_new_for_address_sync (self->place->bus_address, G_DBUS_CONNECTION_FLAGS_AUTHENTICATION_CLIENT | G_DBUS_CONNECTION_FLAGS_MESSAGE_BUS_CONNECTION, NULL,
@@ -248,6 +262,8 @@ cs_demo_machine_switch_on (CsDemoMachine  *self,
   if (!write_identity (self, error))
     return FALSE;
   self->boot_id = g_uuid_string_random ();
+  /* The demo begins with machines that have run for days. */
+  self->booted_us = cs_reading_get_time () - (self->booted_us == 0 ? (9 + 4 * self->node) * G_TIME_SPAN_DAY : 0);
   cs_demo_network_set_power (self->place->network, self->node, TRUE);
   return begin_service (self, error);
 }

@@ -10,6 +10,7 @@ cluster_demo = executable('cluster-demo', files(
     'cs-demo-driver.c',
     'cs-demo-files.c',
     'cs-demo-guests.c',
+    'cs-demo-load.c',
     'cs-demo-machine.c',
     'cs-demo-migration.c',
     'cs-demo-mishaps.c',
@@ -23,7 +24,7 @@ cluster_demo = executable('cluster-demo', files(
     'cs-demo-witness.c',
   ),
   include_directories: root_inc,
-  dependencies: [service_dep, witness_dep, gio_unix_dep],
+  dependencies: [service_dep, witness_dep, gio_unix_dep, meson.get_compiler('c').find_library('m')],
   install: true,
   install_dir: libexecdir,
 )

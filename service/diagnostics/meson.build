@@ -5,7 +5,9 @@ diagnostics_dep = declare_dependency(
   link_with: static_library('cluster-service-diagnostics', files(
     'cs-failure-logs.c',
     'cs-journal.c',
+    'cs-meter.c',
     'cs-outer-calls.c',
+    'cs-reading.c',
     'cs-resource-journal.c',
     'cs-statistics.c',
   ), include_directories: root_inc, dependencies: diagnostics_deps),

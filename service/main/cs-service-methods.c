@@ -94,6 +94,12 @@ resolve_checkpoint (CsService *self, CsRequest *request)
 }
 
 static void
+get_usage (CsService *self, CsRequest *request)
+{
+  cs_meter_answer (self->meter, request);
+}
+
+static void
 read_log (CsService *self, CsRequest *request)
 {
   cs_outer_calls_read_log (&self->outer_calls, request);

@@ -19,6 +19,7 @@
 #include "cs-inspector.h"
 #include "cs-link-news.h"
 #include "cs-loop.h"
+#include "cs-meter.h"
 #include "cs-monitors.h"
 #include "cs-node-list.h"
 #include "cs-open-disks.h"
@@ -50,6 +51,7 @@ struct _CsService
   CsFences *fences;
   CsAlerts *alerts;
   CsStatistics *statistics;
+  CsMeter *meter;
   CsFailureLogs *failure_logs;
   CsAgentCalls *agent_calls;
   CsInspector *inspector;

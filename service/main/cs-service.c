@@ -245,6 +245,7 @@ cs_service_start_async (CsService           *self,
   self->outer_calls = (CsOuterCalls) { self->model, self->engine, self->database, self->monitors };
   cs_service_begin_fences (self);
   self->statistics = cs_statistics_new (self->model);
+  self->meter = cs_meter_new (self->model, self->options.simulate_load, self->options.load_data);
   self->failure_logs = cs_failure_logs_new (self->model, self->database);
   self->alerts = cs_alerts_new (self->model, self->database, self->options.alert_socket);
   cs_alerts_look_at_cluster (self->alerts, TRUE);
@@ -350,6 +351,7 @@ cs_service_close (CsService *self)
   g_clear_pointer (&self->fences, cs_fences_free);
   g_clear_pointer (&self->alerts, cs_alerts_close);
   g_clear_pointer (&self->statistics, cs_statistics_free);
+  g_clear_pointer (&self->meter, cs_meter_free);
   g_clear_pointer (&self->failure_logs, cs_failure_logs_free);
   g_clear_pointer (&self->watchdog, cs_watchdog_free);
   g_clear_object (&self->monitors);

@@ -4,6 +4,7 @@
 #include "cs-driver.h"
 #include "cs-model.h"
 #include "cs-monitors.h"
+#include "cs-reading.h"
 #include "cs-transaction.h"
 
 G_BEGIN_DECLS
@@ -51,6 +52,8 @@ typedef void (*CsServiceFound) (CsTransaction *first, gpointer user_data);
  * @watchdog_page: (nullable): what is shared with cluster-watchdog; %NULL: the usual place
  * @found: (nullable): adds to the first entries of a new cluster
  * @found_data: for @found
+ * @simulate_load: (nullable): replaces the measurements of this machine
+ * @load_data: for @simulate_load
  */
 typedef struct
 {
@@ -70,6 +73,8 @@ typedef struct
   char *watchdog_page;
   CsServiceFound found;
   gpointer found_data;
+  CsReadingFunc simulate_load;
+  gpointer load_data;
 } CsServiceOptions;
 
 CsService *cs_service_new          (const CsServiceOptions *options);

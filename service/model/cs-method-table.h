@@ -177,6 +177,7 @@ ENGINE_METHOD ("org.cluster.Node", "DrillFence", "()", FORCE, CHANGES, NULL, NUL
 ENGINE_METHOD ("org.cluster.Node", "ConfirmDown", "()", FORCE, CHANGES, NULL, NULL, cs_method_node_confirm_down)
 ENGINE_METHOD ("org.cluster.Node", "SetFenceLevels", "(aas)", ADMINISTER, CHANGES | EXCLUSIVE, NULL, check_fence_agent, cs_method_node_set_fence_levels)
 ENGINE_METHOD ("org.cluster.Node", "Explain", "()", VIEW, OPTIONS, "decision:t", route_recorded, cs_method_explain)
+SERVICE_METHOD ("org.cluster.Node", "GetUsage", "()", VIEW, OPTIONS, "history:b timeout-ms:u", route_to_node, get_usage)
 SERVICE_METHOD ("org.cluster.Node", "ReadLog", "()", OPERATE, OPTIONS, "since:t until:t limit:u priority:u", route_to_node, read_log)
 SERVICE_METHOD ("org.cluster.Node", "ReadUpdateLog", "()", FORCE, OPTIONS, NULL, route_to_node, read_update_log)
 SERVICE_METHOD ("org.cluster.Node", "Control", "(sa{sv})", OPERATE, OPTIONS, "node:o timeout-ms:u", route_to_node, control)
@@ -215,6 +216,7 @@ ENGINE_METHOD ("org.cluster.Resource", "Explain", "()", VIEW, OPTIONS, "decision
 SERVICE_METHOD ("org.cluster.Resource", "Reload", "()", OPERATE, CHANGES, NULL, NULL, reload_resource)
 SERVICE_METHOD ("org.cluster.Resource", "Compare", "()", VIEW, OPTIONS, NULL, NULL, compare_resource)
 SERVICE_METHOD ("org.cluster.Resource", "Sync", "()", CONFIGURE, CHANGES, "from:o", NULL, sync_resource)
+SERVICE_METHOD ("org.cluster.Resource", "GetUsage", "()", VIEW, OPTIONS, "history:b node:o timeout-ms:u", route_to_node, get_usage)
 SERVICE_METHOD ("org.cluster.Resource", "ReadLog", "()", OPERATE, OPTIONS, "node:o since:t until:t limit:u cursor:s failures:b", route_to_node, read_resource_log)
 SERVICE_METHOD ("org.cluster.Resource", "Control", "(sa{sv})", OPERATE, OPTIONS, "node:o timeout-ms:u", route_to_node, control)
 

@@ -33,6 +33,7 @@ CALLED = {
     "admin-gui/timeline/admin-replay.c": ["Cluster.StateAt"],
     "admin-gui/history/admin-revision-list.c": ["Cluster.History"],
     "admin-gui/report/admin-validation.c": ["Cluster.Validate"],
+    "admin-gui/widgets/admin-usage.c": ["*.GetUsage"],
     "admin-gui/pages/admin-log-view.c": ["*.ReadLog"],
     "admin-gui/pages/admin-attribute-group.c": ["Cluster.ListAttributes"],
     "admin-gui/sequences/admin-output-window.c": ["Node.ReadUpdateLog"],

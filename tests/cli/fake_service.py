@@ -237,6 +237,10 @@ class Service:
         return ("one\ttwo\n\033[2J\n",)
 
     @staticmethod
+    def answer_GetUsage(arguments):
+        return ({"cpu": variant("d", 0.25), "cpus": variant("u", 4)},)
+
+    @staticmethod
     def answer_CheckReadiness(arguments):
         return ([] if arguments[0].get("allow-downtime") else ["“SQL” would stop"],)
 

@@ -93,7 +93,7 @@ START_TEST (every_method_has_a_verb)
     "Database.ChangesSince", "Database.GetRequest", "Database.Snapshot", "Database.Flush", "Resource.ReportDemands",
     "Cluster.CancelSequence", "Node.CheckReadiness", "Node.DrillFence", "Node.ReadUpdateLog", NULL,
   };
-  static const char *const of_many[] = { "ResetProperties", "SetPrivateProperties", "Explain", "Control", NULL };
+  static const char *const of_many[] = { "ResetProperties", "SetPrivateProperties", "Explain", "Control", "GetUsage", NULL };
 
   for (const CliKind *kind = cluster_kinds; kind->noun != NULL; kind++)
     for (guint i = 0; cli_contract_get_interface (kind)->methods != NULL

@@ -46,6 +46,10 @@ within $limit_seconds owner_is database ash || die "the database stays where nob
 within $limit_seconds state_is group database online || die "the database does not come up elsewhere: $(cluster explain database)"
 within $limit_seconds state_is node elm up || die "the node does not come back: $(cluster events)"
 
+step "any node gives the usage of all nodes"
+has_all_usage () { [ "$(cluster node usage | grep -c '% .* 64.0.GiB')" = 3 ]; }
+within $limit_seconds has_all_usage || die "usage is missing: $(cluster node usage)"
+
 step "the node that is shown dies: another one takes its place on the bus"
 cluster node fence oak --yes >/dev/null || true
 within $limit_seconds owner_is_not dns-1 oak || die "dns-1 is still on the node that died: $(cluster explain dns-1)"

@@ -23,5 +23,8 @@ test('service-losses', executable('test-losses', 'test-losses.c', '../network/cs
     link_args: '-Wl,--wrap=cs_driver_send_all'),
   suite: 'service', timeout: 60)
 
+test('service-meter', executable('test-meter', 'test-meter.c', include_directories: root_inc, dependencies: [diagnostics_dep, team_dep]),
+  suite: 'service')
+
 test('service-statistics', executable('test-statistics', 'test-statistics.c', include_directories: root_inc, dependencies: [diagnostics_dep, team_dep]),
   suite: 'service')
