@@ -4,7 +4,11 @@
   <gresource prefix="/org/cluster/Administrator">
     <file>style.css</file>
     <file>window/admin-menu.ui</file>
+    <file>overview/admin-group-chip.ui</file>
+    <file>overview/admin-node-card.ui</file>
+    <file>overview/admin-overview.ui</file>
     <file>overview/admin-problem-row.ui</file>
+    <file>program/admin-wall-window.ui</file>
     <file>actions/admin-plan-window.ui</file>
     <file>actions/admin-provider-rows.ui</file>
     <file>graph/admin-group-links.ui</file>

@@ -53,9 +53,9 @@ cluster () { "$build/cli/cluster" "$@" >/dev/null; }
 
 cluster drill database --yes
 picture overview
-picture group F9 Down Down Down Down Down Down Down Return
-picture move F9 Down Down Down Down Down Down Down Return ctrl+m
-picture operations F9 Down Down Down Down Down Down Down Return ctrl+j ctrl+shift+m agree
+picture group F9 d a t a Return
+picture move F9 d a t a Return ctrl+m
+picture operations F9 d a t a Return ctrl+j ctrl+shift+m agree
 
 cluster resource set vm-intranet-machine --private MigrationBandwidth=30
 picture migration "mousemove 250 400 click --repeat 8 5 sleep 2" \

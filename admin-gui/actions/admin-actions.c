@@ -158,7 +158,7 @@ static const AdminAction actions[] = {
     .name = "drill", .label = N_("_Drill…"), .verb = N_("Start Drill"),
     .description = N_("Move the group, or its primary, to every node that could take it, check it there, and bring it back. "
                       "Each move interrupts clients, unless it is a live migration. "
-                      "Only the configured health checks run. A PostgreSQL switchover empties unlogged tables."),
+                      "Only the configured health checks run."),
     .done = N_("Started a drill of %s"),
     .menu = ADMIN_MENU_MORE, .scope = GROUP, .is_possible = admin_action_can_drill,
     .method = "Cluster.Drill", .argument = ADMIN_ARGUMENT_TARGETS, .shows = "sequences",

@@ -24,6 +24,8 @@ return_plan (GTask         *task,
 
   if (g_str_equal (self->action->method, "Rebalance") && !words->migrates)
     g_ptr_array_add (words->effects, g_strdup (_("No migration would improve the balance.")));
+  if (g_str_equal (self->action->name, "drill"))
+    admin_plan_warn_of_drill (words, self->objects);
   g_task_return_pointer (task, words, (GDestroyNotify) admin_plan_free);
 }
 

@@ -60,6 +60,32 @@ admin_cause_dup_reason (ClusterObject *object)
   return capitalize (admin_value_flatten (cause));
 }
 
+/* Returns @text without the sentences and clauses that advise a `cluster` command. The Administrator has an action for
+ * each such command. */
+char *
+admin_cause_dup_without_commands (const char *text)
+{
+  GString *kept;
+
+  if (!cluster_plain_reason_has_command (text))
+    return g_strdup (text);
+  kept = g_string_new (NULL);
+  for (const char *start = text, *end = text; *end != '\0'; start = end)
+    {
+      g_autofree char *part = NULL;
+
+      do
+        end++;
+      while (*end != '\0' && !(end - start >= 2 && end[-1] == ' ' && strchr (".;", end[-2]) != NULL));
+      part = g_strndup (start, end - start);
+      if (!cluster_plain_reason_has_command (part))
+        g_string_append (kept, part);
+    }
+  while (kept->len > 0 && strchr ("; ", kept->str[kept->len - 1]) != NULL)
+    g_string_truncate (kept, kept->len - 1);
+  return g_string_free (kept, FALSE);
+}
+
 /* Whether @resource was terminated and is not known to be gone. */
 gboolean
 admin_cause_cannot_stop (ClusterObject *resource)

@@ -8,22 +8,19 @@
 
 /* Moments, as the user wants to read them. */
 
-/**
- * admin_moment_format:
- * @time_us: microseconds UTC
- *
- * Returns: (transfer full): date and time; a dash for 0, which is never
- */
+/* Returns the date and time, without the year if that is obvious. 0 means never, and gives a dash. */
 char *
 admin_moment_format (guint64 time_us)
 {
+  gboolean has_year = time_us > G_MAXINT64 || ABS (g_get_real_time () - (gint64) time_us) > 150 * G_TIME_SPAN_DAY;
   gboolean is_utc = admin_settings_get_one ("times") == ADMIN_TIMES_UTC;
   g_autoptr(GDateTime) utc = time_us != 0 ? g_date_time_new_from_unix_utc ((gint64) (time_us / G_USEC_PER_SEC)) : NULL;
   g_autoptr(GDateTime) local = utc != NULL && !is_utc ? g_date_time_to_local (utc) : NULL;
+  /* Translators: a date without its year, and a time; see g_date_time_format() */
+  /* xgettext:no-c-format */
+  g_autofree char *pattern = g_strconcat (has_year ? "%x %X" : _("%b %-d, %H:%M:%S"), is_utc ? " UTC" : "", NULL);
 
-  if (utc == NULL)
-    return g_strdup ("—");
-  return is_utc ? g_date_time_format (utc, "%x %X UTC") : g_date_time_format (local, "%x %X");
+  return utc != NULL ? g_date_time_format (is_utc ? utc : local, pattern) : g_strdup ("—");
 }
 
 static char *

@@ -61,7 +61,9 @@ static AdminRemark *
 describe (ClusterProblem *problem, ClusterObject *object, const char *cause)
 {
   g_autofree char *title = dup_summary (problem, object);
-  g_autofree char *text = cut_cause (dup_details (problem, object), cause);
+  g_autofree char *details = cut_cause (dup_details (problem, object), cause);
+  gboolean has_buttons = g_variant_n_children (cluster_problem_get_remedies (problem)) > 0;
+  g_autofree char *text = has_buttons ? admin_cause_dup_without_commands (details) : g_strdup (details);
   const char *severity = cluster_problem_get_acknowledged (problem) ? "notice" : cluster_problem_get_severity (problem);
   AdminRemark *remark = admin_remark_new (object, admin_state_find (severity), title, text);
 

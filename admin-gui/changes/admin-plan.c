@@ -298,3 +298,24 @@ admin_plan_free (AdminPlan *self)
   g_ptr_array_unref (self->changes);
   g_free (self);
 }
+
+/* Adds the data that a drill of @groups loses to the warnings. */
+void
+admin_plan_warn_of_drill (AdminPlan *self,
+                          GPtrArray *groups)
+{
+  for (guint i = 0; i < groups->len; i++)
+    {
+      ClusterClient *client = cluster_object_get_client (groups->pdata[i]);
+      g_autoptr(GVariant) resources = cluster_object_get_value (groups->pdata[i], "Resources");
+      g_autofree const char **paths = client != NULL && resources != NULL ? g_variant_get_objv (resources, NULL) : NULL;
+
+      for (guint j = 0; paths != NULL && paths[j] != NULL; j++)
+        {
+          ClusterObject *resource = cluster_client_get_object (client, paths[j]);
+
+          if (resource != NULL && admin_value_is (resource, "Type", "postgresql-replicated"))
+            g_ptr_array_add (self->warnings, g_strdup_printf (_("A switchover empties the unlogged tables of “%s”."), cluster_object_get_name (resource)));
+        }
+    }
+}

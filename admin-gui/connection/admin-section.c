@@ -16,24 +16,22 @@ typedef struct
   const char *title;
   const char *icon_name;
   GListModel *(*get_objects) (ClusterClient *client);   /* (nullable): a section without objects */
-  gboolean is_in_tree;                                  /* whether its objects are below it in the tree */
-  gboolean is_open;                                     /* whether they are shown from the beginning */
 } SectionKind;
 
 /* In the order of the tree. A new one needs a page in pages/admin-pages.c, too. */
 static const SectionKind kinds[] = {
-  { "nodes", N_("Nodes"), "admin-node-symbolic", cluster_client_get_nodes, TRUE, TRUE },
-  { "groups", N_("Groups"), "admin-group-symbolic", cluster_client_get_groups, TRUE, TRUE },
-  { "resources", N_("Resources"), "admin-resource-symbolic", cluster_client_get_resources, FALSE, FALSE },
-  { "resource-types", N_("Resource Types"), "admin-type-symbolic", cluster_client_get_resource_types, TRUE, FALSE },
-  { "networks", N_("Networks"), "admin-network-symbolic", cluster_client_get_networks, TRUE, FALSE },
-  { "network-interfaces", N_("Network Interfaces"), "admin-interface-symbolic", cluster_client_get_network_interfaces, FALSE, FALSE },
-  { "fence-devices", N_("Fence Devices"), "admin-fence-symbolic", cluster_client_get_fence_devices, TRUE, FALSE },
-  { "alerts", N_("Alerts"), "admin-alert-symbolic", cluster_client_get_alerts, TRUE, FALSE },
-  { "events", N_("Events"), "admin-event-symbolic", NULL, FALSE, FALSE },
-  { "history", N_("Configuration History"), "admin-history-symbolic", NULL, FALSE, FALSE },
-  { "quorum", N_("Quorum"), "admin-quorum-symbolic", NULL, FALSE, FALSE },
-  { "sequences", N_("Drills and Updates"), "admin-sequence-symbolic", NULL, FALSE, FALSE },
+  { "nodes", N_("Nodes"), "admin-node-symbolic", cluster_client_get_nodes },
+  { "groups", N_("Groups"), "admin-group-symbolic", cluster_client_get_groups },
+  { "resources", N_("Resources"), "admin-resource-symbolic", cluster_client_get_resources },
+  { "resource-types", N_("Resource Types"), "admin-type-symbolic", cluster_client_get_resource_types },
+  { "networks", N_("Networks"), "admin-network-symbolic", cluster_client_get_networks },
+  { "network-interfaces", N_("Network Interfaces"), "admin-interface-symbolic", cluster_client_get_network_interfaces },
+  { "fence-devices", N_("Fence Devices"), "admin-fence-symbolic", cluster_client_get_fence_devices },
+  { "alerts", N_("Alerts"), "admin-alert-symbolic", cluster_client_get_alerts },
+  { "events", N_("Events"), "admin-event-symbolic", NULL },
+  { "history", N_("Configuration History"), "admin-history-symbolic", NULL },
+  { "quorum", N_("Quorum"), "admin-quorum-symbolic", NULL },
+  { "sequences", N_("Drills and Updates"), "admin-sequence-symbolic", NULL },
 };
 
 struct _AdminSection
@@ -149,30 +147,6 @@ GListModel *
 admin_section_get_objects (AdminSection *self)
 {
   return self->objects;
-}
-
-/**
- * admin_section_is_in_tree:
- * @self: a section
- *
- * Returns: whether its objects are below it in the tree
- */
-gboolean
-admin_section_is_in_tree (AdminSection *self)
-{
-  return self->kind->is_in_tree;
-}
-
-/**
- * admin_section_is_open:
- * @self: a section
- *
- * Returns: whether its objects are shown in the tree from the beginning
- */
-gboolean
-admin_section_is_open (AdminSection *self)
-{
-  return self->kind->is_open;
 }
 
 /**

@@ -16,7 +16,5 @@ const char  *admin_section_get_title     (AdminSection  *self);
 const char  *admin_section_get_nth_title (guint          position);
 const char  *admin_section_get_icon_name (AdminSection  *self);
 GListModel  *admin_section_get_objects   (AdminSection  *self);
-gboolean     admin_section_is_in_tree    (AdminSection  *self);
-gboolean     admin_section_is_open       (AdminSection  *self);
 
 G_END_DECLS

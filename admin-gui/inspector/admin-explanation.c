@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-cause.h"
 #include "admin-explanation.h"
 #include "admin-moment.h"
 #include "admin-value.h"
@@ -102,9 +103,13 @@ show_advice (AdminExplanation *self)
   empty (self->advice);
   add_text (self->advice, _("Suggested Actions"), "heading");
   for (guint i = 0; advice != NULL && advice[i] != NULL; i++)
-    add_text (self->advice, advice[i], NULL);
-  /* The overview has a button for each of the cluster's commands. */
-  gtk_widget_set_visible (self->advice, advice != NULL && advice[0] != NULL && !CLUSTER_IS_CLUSTER (self->object));
+    {
+      g_autofree char *text = admin_cause_dup_without_commands (advice[i]);
+
+      if (*text != '\0')
+        add_text (self->advice, text, NULL);
+    }
+  gtk_widget_set_visible (self->advice, gtk_widget_get_first_child (self->advice) != gtk_widget_get_last_child (self->advice));
 }
 
 static void

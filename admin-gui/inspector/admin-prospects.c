@@ -5,9 +5,12 @@
 
 #include "admin-accessible.h"
 #include "admin-clone.h"
+#include "admin-health.h"
+#include "admin-moment.h"
 #include "admin-nodes.h"
 #include "admin-plan.h"
 #include "admin-prospects.h"
+#include "admin-sequence.h"
 
 /**
  * AdminProspects:
@@ -30,8 +33,32 @@ G_DEFINE_FINAL_TYPE (AdminProspects, admin_prospects, ADW_TYPE_PREFERENCES_GROUP
 static void ask_from (AdminProspects *self,
                       GtkWidget      *row);
 
+/* Returns: (nullable): whether the group is known to work on the node */
 static char *
-describe (GVariant *reply)
+describe_record (ClusterObject *group,
+                 const char    *node_path)
+{
+  ClusterClient *client = cluster_object_get_client (group);
+  ClusterObject *node = client != NULL ? cluster_client_get_object (client, node_path) : NULL;
+  g_autoptr(GVariant) times = cluster_object_get_value (group, "LastRan");
+  gboolean is_replica = admin_clone_is_promotable (group);
+  g_autofree char *time = NULL;
+  guint64 time_us;
+
+  if (node != NULL && admin_health_has_problem (group, "standby-failed", cluster_object_get_name (node)))
+    return g_strdup (_("Last Start Failed"));
+  if (node == NULL || times == NULL || !admin_sequence_is_supported (client))
+    return NULL;
+  if (!g_variant_lookup (times, node_path, "t", &time_us) || time_us == 0)
+    return g_strdup (is_replica ? _("This replica is not known to have been the primary. A drill tests it.")
+                                : _("The group is not known to have run here. A drill tests it."));
+  time = admin_moment_format (time_us);
+  return g_strdup_printf (is_replica ? _("Last primary here: %s") : _("Last ran here: %s"), time);
+}
+
+static char *
+describe (GVariant   *reply,
+          const char *record)
 {
   g_autoptr(GVariant) plan = g_variant_get_child_value (reply, 0);
   g_autoptr(AdminPlan) words = admin_plan_new (plan, NULL);
@@ -47,6 +74,8 @@ describe (GVariant *reply)
     g_string_assign (text, _("Live migration"));
   else
     g_string_printf (text, _("Estimated move time: %s"), time);
+  if (record != NULL)
+    g_string_append_printf (text, "\n%s", record);
   for (guint i = 0; warnings != NULL && warnings[i] != NULL; i++)
     g_string_append_printf (text, "\n%s", warnings[i]);
   return g_string_free (text, FALSE);
@@ -61,7 +90,8 @@ planned_cb (GObject      *source,
   g_autoptr(GtkWidget) row = g_steal_pointer (&self->asked);
   g_autoptr(GError) error = NULL;
   g_autoptr(GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
-  g_autofree char *text = reply != NULL ? describe (reply) : g_strdup (error->message);
+  g_autofree char *record = describe_record (CLUSTER_OBJECT (self->group), gtk_widget_get_name (row));
+  g_autofree char *text = reply != NULL ? describe (reply, record) : g_strdup (error->message);
 
   if (gtk_widget_get_root (GTK_WIDGET (self)) == NULL)
     return;

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-action-state.h"
+#include "admin-cause.h"
 #include "admin-clone.h"
 #include "admin-copy.h"
 #include "cluster-duration.h"
@@ -111,8 +112,10 @@ new_copy (const AdminInstance *instance, ClusterObject *database)
   add_part (self->text, " · ", describe_lag (figures));
   if (!self->is_reachable)
     add_part (self->text, "\n", g_strdup (_("The node is unreachable.")));
-  else
-    add_part (self->text, "\n", g_strdup (*link != '\0' ? error : instance->reason));
+  else if (*link == '\0')
+    add_part (self->text, "\n", admin_cause_dup_without_commands (instance->reason));
+  else if (*error != '\0' && !g_str_equal (link, "waiting"))
+    add_part (self->text, "\n", g_strdup_printf (_("Cannot reach the primary: %s"), error));
   if (*position != '\0')
     add_part (self->text, "\n", g_strdup_printf (_("Position %s"), position));
   return self;

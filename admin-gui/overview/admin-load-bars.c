@@ -4,10 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
-#include "admin-action.h"
 #include "admin-load-bars.h"
-#include "admin-nodes.h"
-#include "admin-object-label.h"
 #include "admin-wrap-layout.h"
 
 /* Bars that compare the demands on a node with its capacities. */
@@ -84,62 +81,53 @@ load_changed_cb (ClusterObject *node, const char *property, GtkWidget *bars)
   gtk_widget_set_visible (bars, gtk_widget_get_first_child (bars) != NULL);
 }
 
-static GtkWidget *
-new_column (ClusterObject *node)
-{
-  GtkWidget *bars = gtk_box_new (GTK_ORIENTATION_VERTICAL, 6);
-
-  g_signal_connect_object (node, "changed::Load", G_CALLBACK (load_changed_cb), bars, 0);
-  load_changed_cb (node, NULL, bars);
-  return bars;
-}
-
 static void
-nodes_changed_cb (GListModel *nodes, guint position, guint n_removed, guint n_added, GtkWidget *cards)
+summarize_cb (ClusterObject *node, const char *property, GtkWidget *label)
 {
-  remove_children (cards);
-  for (guint i = 0; i < g_list_model_get_n_items (nodes); i++)
-    {
-      g_autoptr(ClusterObject) node = g_list_model_get_item (nodes, i);
-      GtkWidget *card = gtk_box_new (GTK_ORIENTATION_VERTICAL, 6), *bars = new_column (node);
-      GtkWidget *name = admin_object_label_new ();
+  g_autoptr(GVariant) load = cluster_object_get_value (node, "Load");
+  g_autoptr(GString) parts = g_string_new (NULL);
+  gboolean is_used = FALSE, is_over = FALSE;
 
-      admin_object_label_set_object (ADMIN_OBJECT_LABEL (name), node);
-      gtk_widget_add_css_class (card, "card");
-      gtk_widget_add_css_class (card, "admin-load-card");
-      gtk_box_append (GTK_BOX (card), name);
-      gtk_box_append (GTK_BOX (card), bars);
-      g_object_bind_property (bars, "visible", card, "visible", G_BINDING_SYNC_CREATE);
-      gtk_box_append (GTK_BOX (cards), card);
+  for (gsize i = 0; load != NULL && i < g_variant_n_children (load); i++)
+    {
+      g_autofree char *part = NULL;
+      const char *name;
+      guint64 used, size;
+      gboolean is_enforced;
+
+      g_variant_get_child (load, i, "{&s(ttb)}", &name, &used, &size, &is_enforced);
+      part = describe (name, used, size, is_enforced);
+      g_string_append (parts, i > 0 ? "\n" : "");
+      /* Translators: %s is a demand and a capacity, as in “CPUs: 2 of 16” */
+      g_string_append_printf (parts, _("Reserved %s"), part);
+      is_used |= used > 0;
+      is_over |= is_enforced && used > size;
     }
+  gtk_label_set_text (GTK_LABEL (label), parts->str);
+  gtk_widget_set_css_classes (label, (const char *[]){ "admin-small", is_over ? "error" : "dim-label", NULL });
+  gtk_widget_set_visible (label, is_used);
 }
 
 /* Returns: (transfer floating): the bars of @node side by side; hidden while it has none */
 GtkWidget *
 admin_load_bars_new (ClusterObject *node)
 {
-  GtkWidget *bars = new_column (node);
+  GtkWidget *bars = gtk_box_new (GTK_ORIENTATION_VERTICAL, 6);
 
+  g_signal_connect_object (node, "changed::Load", G_CALLBACK (load_changed_cb), bars, 0);
+  load_changed_cb (node, NULL, bars);
   gtk_widget_set_layout_manager (bars, admin_wrap_layout_new (12));
   return bars;
 }
 
-/* Returns: (transfer floating): a card for each node, and the button that rebalances them */
+/* Returns: (transfer floating): the same figures as a label; hidden while the groups of @node demand nothing */
 GtkWidget *
-admin_load_bars_new_for_cluster (ClusterClient *client)
+admin_load_bars_new_summary (ClusterObject *node)
 {
-  const AdminAction *action = admin_action_find ("rebalance");
-  GListModel *nodes = admin_nodes_by_name (client);
-  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 12), *cards = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 0);
-  GtkWidget *button = admin_page_button_new (NULL, _(action->label), FALSE);
+  GtkWidget *label =
+    g_object_new (GTK_TYPE_LABEL, "xalign", 0.0, "wrap", TRUE, "wrap-mode", PANGO_WRAP_WORD_CHAR, NULL);
 
-  gtk_widget_set_layout_manager (cards, admin_wrap_layout_new (12));
-  g_signal_connect_object (nodes, "items-changed", G_CALLBACK (nodes_changed_cb), cards, 0);
-  nodes_changed_cb (nodes, 0, 0, 0, cards);
-  gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "win.rebalance");
-  gtk_widget_set_tooltip_text (button, _(action->description));
-  gtk_widget_set_halign (button, GTK_ALIGN_START);
-  gtk_box_append (GTK_BOX (box), cards);
-  gtk_box_append (GTK_BOX (box), button);
-  return box;
+  g_signal_connect_object (node, "changed::Load", G_CALLBACK (summarize_cb), label, 0);
+  summarize_cb (node, NULL, label);
+  return label;
 }

@@ -7,6 +7,6 @@
 G_BEGIN_DECLS
 
 GtkWidget *admin_load_bars_new (ClusterObject *node);
-GtkWidget *admin_load_bars_new_for_cluster (ClusterClient *client);
+GtkWidget *admin_load_bars_new_summary (ClusterObject *node);
 
 G_END_DECLS

@@ -5,109 +5,128 @@
 
 #include "admin-accessible.h"
 #include "admin-action-state.h"
-#include "admin-board.h"
-#include "admin-exclusions.h"
-#include "admin-failovers.h"
+#include "admin-action.h"
+#include "admin-card-drag.h"
+#include "admin-card-grid.h"
+#include "admin-clone.h"
 #include "admin-health.h"
-#include "admin-load-bars.h"
+#include "admin-migration.h"
+#include "admin-node-card.h"
+#include "admin-nodes.h"
 #include "admin-overview.h"
 #include "admin-problem-row.h"
 #include "admin-remark-list.h"
 #include "admin-summary.h"
 
-/* As wide as the board needs, and no wider than eyes like to go. */
-#define MAX_WIDTH 1400
-#define BOARD_WIDTH 480
+#define CARD_EMS 15
+#define SUMMARY_EMS 30
+/* More cards need several rows, and would push the problems off the screen. */
+#define FEW_NODES 5
+#define GROUPS_OF_FEW 12
+#define GROUPS_OF_MANY 4
 
-/**
- * AdminOverview:
- *
- * A cluster at a glance: what is not well, who runs what, the votes and the networks. However much changes, it is brought up to date once a frame.
- */
+/* The page of a cluster, and the wall display: a card for each node, the problems, recent outages, and the quorum. */
 struct _AdminOverview
 {
   AdwBin parent_instance;
 
-  ClusterClient *client;   /* (owned) */
-  AdminExclusions *exclusions; /* (owned) */
-  GtkWidget *box;
-  GtkWidget *board;
-  GtkWidget *list;
-  GtkWidget *load;
-  GListStore *problems;    /* (owned) (element-type AdminRemark) */
-  GListStore *failovers;   /* (owned) (element-type AdminRemark) */
-  GListStore *quorum;      /* (owned) (element-type AdminRemark) */
-  GListStore *networks;    /* (owned) (element-type AdminRemark) */
-  guint tick_id;           /* while something has changed since the last frame */
-  GHashTable *touched;     /* (owned) (element-type ClusterGroup): whose rows of the board changed since then */
-  gboolean is_all_touched; /* whether all rows did */
+  ClusterClient *client; /* (owned) */
+  GListStore *votes;     /* (owned) (element-type AdminRemark) */
+  gboolean is_on_wall;
+  GtkScrolledWindow *scrolled;
+  GtkBox *box;
+  GtkWidget *nodes;
+  GtkWidget *cards;
+  GtkWidget *rebalance;
+  GtkWidget *problems_part;
+  GtkWidget *problems;
+  GtkWidget *summaries;
+  GtkBox *votes_part;
 };
 
 G_DEFINE_FINAL_TYPE (AdminOverview, admin_overview, ADW_TYPE_BIN)
 
-static void
-fill (GListStore *store,
-      GPtrArray  *remarks)
+static GPtrArray *
+get_groups (GHashTable *by_node, gpointer node)
 {
-  admin_remark_fill (store, remarks);
-  g_ptr_array_unref (remarks);
+  if (!g_hash_table_contains (by_node, node))
+    g_hash_table_insert (by_node, node, g_ptr_array_new ());
+  return g_hash_table_lookup (by_node, node);
+}
+
+/* Returns: (element-type ClusterNode GPtrArray): the groups on each node. Those without a node have the key NULL. */
+static GHashTable *
+place_groups (ClusterClient *client)
+{
+  GHashTable *by_node = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify) g_ptr_array_unref);
+  GListModel *groups = cluster_client_get_groups (client);
+
+  for (guint i = 0; i < g_list_model_get_n_items (groups); i++)
+    {
+      g_autoptr(ClusterObject) group = g_list_model_get_item (groups, i);
+      g_autoptr(GPtrArray) instances = admin_clone_list_instances (group);
+      gpointer owner = cluster_group_get_owner (CLUSTER_GROUP (group)), target = admin_migration_get_target (group);
+
+      for (guint j = 0; j < instances->len; j++)
+        g_ptr_array_add (get_groups (by_node, ((AdminInstance *) instances->pdata[j])->node), group);
+      if (instances->len == 0)
+        g_ptr_array_add (get_groups (by_node, owner), group);
+      if (target != NULL && target != owner)
+        g_ptr_array_add (get_groups (by_node, target), group);
+    }
+  return by_node;
+}
+
+/* Returns the card of @node, moved or inserted after @previous. */
+static GtkWidget *
+place_card (AdminOverview *self, ClusterNode *node, GtkWidget *previous)
+{
+  GtkWidget *card = gtk_widget_get_first_child (self->cards);
+
+  while (card != NULL && admin_node_card_get_node (ADMIN_NODE_CARD (card)) != node)
+    card = gtk_widget_get_next_sibling (card);
+  if (card == NULL)
+    gtk_box_insert_child_after (GTK_BOX (self->cards), card = admin_node_card_new (node), previous);
+  else if (gtk_widget_get_prev_sibling (card) != previous)
+    gtk_box_reorder_child_after (GTK_BOX (self->cards), card, previous);
+  return card;
+}
+
+static void
+show_nodes (AdminOverview *self)
+{
+  GListModel *nodes = admin_nodes_by_name (self->client);
+  g_autoptr(GHashTable) by_node = place_groups (self->client);
+  gboolean are_few = g_list_model_get_n_items (nodes) <= FEW_NODES;
+  GtkWidget *card = NULL, *first = are_few ? self->nodes : self->problems_part;
+
+  /* The turn after the last node is for the groups without a node. */
+  for (guint i = 0; i <= g_list_model_get_n_items (nodes); i++)
+    {
+      g_autoptr(ClusterNode) node = g_list_model_get_item (nodes, i);
+
+      card = place_card (self, node, card);
+      admin_node_card_update (ADMIN_NODE_CARD (card), get_groups (by_node, node),
+                              are_few ? GROUPS_OF_FEW : GROUPS_OF_MANY);
+    }
+  while (gtk_widget_get_last_child (self->cards) != card)
+    gtk_box_remove (GTK_BOX (self->cards), gtk_widget_get_last_child (self->cards));
+  if (gtk_widget_get_prev_sibling (first) != NULL)
+    gtk_box_reorder_child_after (self->box, first, NULL);
+  gtk_widget_set_visible (self->rebalance, !self->is_on_wall && admin_action_has_load (self->client));
 }
 
 static void
 update (AdminOverview *self)
 {
-  admin_problem_list_fill (self->problems, admin_health_get_problems (admin_health_of (self->client)));
-  fill (self->quorum, admin_summary_of_quorum (self->client));
-  fill (self->networks, admin_summary_of_networks (self->client));
-  admin_board_update (ADMIN_BOARD (self->board), self->is_all_touched ? NULL : self->touched);
-  admin_board_update (ADMIN_BOARD (self->list), self->is_all_touched ? NULL : self->touched);
-  gtk_widget_set_visible (self->load, admin_action_has_load (self->client));
-  self->is_all_touched = FALSE;
-  g_hash_table_remove_all (self->touched);
-}
+  g_autoptr(GPtrArray) problems = admin_incident_list (admin_health_get_problems (admin_health_of (self->client)));
+  g_autoptr(GPtrArray) votes = admin_summary_of_quorum (self->client);
 
-static gboolean
-tick_cb (GtkWidget     *widget,
-         GdkFrameClock *clock,
-         gpointer       user_data)
-{
-  AdminOverview *self = ADMIN_OVERVIEW (widget);
-
-  self->tick_id = 0;
-  update (self);
-  return G_SOURCE_REMOVE;
-}
-
-static void
-queue_update (AdminOverview *self)
-{
-  if (self->tick_id == 0)
-    self->tick_id = gtk_widget_add_tick_callback (GTK_WIDGET (self), tick_cb, NULL, NULL);
-}
-
-static void
-object_changed_cb (AdminOverview      *self,
-                   ClusterObject      *object,
-                   const char * const *properties)
-{
-  static const char *const of_columns[] = { "Name", "CanHost", "State", "Drain", "Load", "PossibleOwners" };
-  ClusterGroup *group = CLUSTER_IS_GROUP (object) ? CLUSTER_GROUP (object) : NULL;
-
-  if (CLUSTER_IS_RESOURCE_OBJECT (object) && g_strv_contains (properties, "PossibleOwners"))
-    group = cluster_resource_object_get_group (CLUSTER_RESOURCE_OBJECT (object));
-  self->is_all_touched |= g_strv_contains (properties, "Problems") || g_strv_contains (properties, "ProtocolLevel");
-  if (group != NULL)
-    g_hash_table_add (self->touched, g_object_ref (group));
-  for (guint i = 0; i < G_N_ELEMENTS (of_columns); i++)
-    self->is_all_touched |= (CLUSTER_IS_NODE (object) || CLUSTER_IS_RESOURCE_TYPE (object)) && g_strv_contains (properties, of_columns[i]);
-  queue_update (self);
-}
-
-static void
-objects_changed_cb (AdminOverview *self)
-{
-  self->is_all_touched = TRUE;
-  queue_update (self);
+  admin_problem_list_show (self->problems, problems);
+  gtk_widget_set_visible (self->problems_part, problems->len > 0);
+  show_nodes (self);
+  g_ptr_array_extend_and_steal (votes, admin_summary_of_networks (self->client));
+  admin_remark_fill (self->votes, votes);
 }
 
 static void
@@ -115,126 +134,81 @@ admin_overview_dispose (GObject *object)
 {
   AdminOverview *self = ADMIN_OVERVIEW (object);
 
-  g_clear_object (&self->problems);
-  g_clear_object (&self->failovers);
-  g_clear_object (&self->quorum);
-  g_clear_object (&self->networks);
-  g_clear_object (&self->exclusions);
+  if (self->client != NULL)
+    g_signal_handlers_disconnect_by_data (admin_health_of (self->client), self);
+  g_clear_object (&self->votes);
   g_clear_object (&self->client);
   G_OBJECT_CLASS (admin_overview_parent_class)->dispose (object);
 }
 
 static void
-admin_overview_finalize (GObject *object)
-{
-  g_hash_table_unref (ADMIN_OVERVIEW (object)->touched);
-  G_OBJECT_CLASS (admin_overview_parent_class)->finalize (object);
-}
-
-static void
 admin_overview_class_init (AdminOverviewClass *klass)
 {
+  GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
+
   G_OBJECT_CLASS (klass)->dispose = admin_overview_dispose;
-  G_OBJECT_CLASS (klass)->finalize = admin_overview_finalize;
-}
-
-/* A title without anything below it says nothing. */
-static void
-show_when_filled_cb (GListModel *remarks,
-                     guint       position,
-                     guint       n_removed,
-                     guint       n_added,
-                     GtkWidget  *part)
-{
-  gtk_widget_set_visible (part, g_list_model_get_n_items (remarks) > 0);
-}
-
-static GtkWidget *
-add_part (AdminOverview *self,
-          const char    *title,
-          GtkWidget     *child)
-{
-  GtkWidget *part = gtk_box_new (GTK_ORIENTATION_VERTICAL, 12), *label = gtk_label_new (title);
-
-  gtk_label_set_xalign (GTK_LABEL (label), 0);
-  gtk_widget_add_css_class (label, "heading");
-  gtk_box_append (GTK_BOX (part), label);
-  gtk_box_append (GTK_BOX (part), child);
-  gtk_box_append (GTK_BOX (self->box), part);
-  return part;
-}
-
-static GListStore *
-add_remarks (AdminOverview *self,
-             const char    *title,
-             gboolean       are_problems)
-{
-  GListStore *remarks = g_list_store_new (ADMIN_TYPE_REMARK);
-  GtkWidget *part = add_part (self, title, are_problems ? admin_problem_list_new (remarks) : admin_remark_list_new (remarks, title));
-
-  g_signal_connect_object (remarks, "items-changed", G_CALLBACK (show_when_filled_cb), part, 0);
-  gtk_widget_set_visible (part, FALSE);
-  return remarks;
-}
-
-/* The first that there is room for is shown. */
-static void
-add_boards (AdminOverview *self)
-{
-  GtkWidget *squeezer = adw_squeezer_new ();
-
-  self->board = admin_board_new (self->client, FALSE);
-  self->list = admin_board_new (self->client, TRUE);
-  gtk_widget_set_size_request (self->board, BOARD_WIDTH, -1);
-  adw_squeezer_set_homogeneous (ADW_SQUEEZER (squeezer), FALSE);
-  adw_squeezer_add (ADW_SQUEEZER (squeezer), self->board);
-  adw_squeezer_add (ADW_SQUEEZER (squeezer), self->list);
-  add_part (self, _("Group Placement"), squeezer);
+  gtk_widget_class_set_template_from_resource (widget_class, "/org/cluster/Administrator/overview/admin-overview.ui");
+  gtk_widget_class_bind_template_child (widget_class, AdminOverview, scrolled);
+  gtk_widget_class_bind_template_child (widget_class, AdminOverview, box);
+  gtk_widget_class_bind_template_child (widget_class, AdminOverview, nodes);
+  gtk_widget_class_bind_template_child (widget_class, AdminOverview, cards);
+  gtk_widget_class_bind_template_child (widget_class, AdminOverview, problems_part);
+  gtk_widget_class_bind_template_child (widget_class, AdminOverview, summaries);
+  gtk_widget_class_bind_template_child (widget_class, AdminOverview, votes_part);
 }
 
 static void
 admin_overview_init (AdminOverview *self)
 {
-  GtkWidget *scrolled = gtk_scrolled_window_new (), *clamp = adw_clamp_new ();
+  const AdminAction *rebalance = admin_action_find ("rebalance");
 
-  self->touched = g_hash_table_new_full (NULL, NULL, g_object_unref, NULL);
-  self->box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 24);
-  gtk_widget_add_css_class (self->box, "admin-overview");
-  adw_clamp_set_maximum_size (ADW_CLAMP (clamp), MAX_WIDTH);
-  adw_clamp_set_tightening_threshold (ADW_CLAMP (clamp), MAX_WIDTH);
-  adw_clamp_set_child (ADW_CLAMP (clamp), self->box);
-  gtk_scrolled_window_set_policy (GTK_SCROLLED_WINDOW (scrolled), GTK_POLICY_NEVER, GTK_POLICY_AUTOMATIC);
-  gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (scrolled), clamp);
-  gtk_scrollable_set_vscroll_policy (GTK_SCROLLABLE (gtk_scrolled_window_get_child (GTK_SCROLLED_WINDOW (scrolled))), GTK_SCROLL_NATURAL);
-  admin_accessible_set_name (scrolled, _("Overview"));
-  adw_bin_set_child (ADW_BIN (self), scrolled);
+  gtk_widget_init_template (GTK_WIDGET (self));
+  admin_card_grid_attach (self->cards, CARD_EMS);
+  admin_card_grid_attach (self->summaries, SUMMARY_EMS);
+  self->rebalance = admin_page_button_new (NULL, _(rebalance->label), FALSE);
+  g_object_set (self->rebalance, "action-name", "win.rebalance", "halign", GTK_ALIGN_END, "has-frame", FALSE, NULL);
+  gtk_box_append (GTK_BOX (self->nodes), self->rebalance);
+  gtk_widget_set_tooltip_text (self->rebalance, _(rebalance->description));
+  self->votes = g_list_store_new (ADMIN_TYPE_REMARK);
+  gtk_box_append (self->votes_part, admin_remark_list_new (self->votes, _("Quorum and Networks")));
 }
 
-/**
- * admin_overview_new:
- * @page: the page of a cluster
- *
- * Returns: (transfer floating): the view
- */
+static GtkWidget *
+follow (AdminOverview *self, ClusterClient *client)
+{
+  self->client = g_object_ref (client);
+  self->problems = admin_problem_list_new (!self->is_on_wall);
+  gtk_box_append (GTK_BOX (self->problems_part), self->problems);
+  g_signal_connect_swapped (admin_health_of (client), "changed", G_CALLBACK (update), self);
+  update (self);
+  return GTK_WIDGET (self);
+}
+
+/* Returns: (transfer floating): the view for the page of a cluster */
 GtkWidget *
 admin_overview_new (AdminPage *page)
 {
   AdminOverview *self = g_object_new (ADMIN_TYPE_OVERVIEW, NULL);
-  static const char *const signals[] = { "object-added", "object-removed", "ready" };
+  g_autoptr(GtkWidget) scrolled = g_object_ref (GTK_WIDGET (self->scrolled));
 
-  self->client = g_object_ref (admin_page_get_client (page));
-  self->problems = add_remarks (self, _("Problems"), TRUE);
-  self->failovers = add_remarks (self, _("Recent Failovers"), FALSE);
-  admin_failovers_follow (self->failovers, self->client);
-  self->exclusions = admin_exclusions_follow (self->client);
-  g_signal_connect_object (self->exclusions, "changed", G_CALLBACK (objects_changed_cb), self, G_CONNECT_SWAPPED);
-  add_boards (self);
-  self->load = add_part (self, _("Node Load"), admin_load_bars_new_for_cluster (self->client));
-  self->quorum = add_remarks (self, _("Quorum"), FALSE);
-  self->networks = add_remarks (self, _("Networks"), FALSE);
-  for (guint i = 0; i < G_N_ELEMENTS (signals); i++)
-    g_signal_connect_object (self->client, signals[i], G_CALLBACK (objects_changed_cb), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (self->client, "object-changed", G_CALLBACK (object_changed_cb), self, G_CONNECT_SWAPPED);
-  update (self);
-  return GTK_WIDGET (self);
+  adw_bin_set_child (ADW_BIN (self), NULL);
+  adw_bin_set_child (ADW_BIN (self), admin_card_drag_new (self->cards, scrolled));
+  return follow (self, admin_page_get_client (page));
+}
+
+/* Returns: (transfer floating): the same view without its buttons. It only scrolls. */
+GtkWidget *
+admin_overview_new_for_wall (ClusterClient *client)
+{
+  AdminOverview *self = g_object_new (ADMIN_TYPE_OVERVIEW, NULL);
+
+  self->is_on_wall = TRUE;
+  g_object_set (self->box, "can-target", FALSE, "can-focus", FALSE, NULL);
+  return follow (self, client);
+}
+
+GtkAdjustment *
+admin_overview_get_scroll (AdminOverview *self)
+{
+  return gtk_scrolled_window_get_vadjustment (self->scrolled);
 }

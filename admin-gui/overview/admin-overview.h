@@ -9,5 +9,7 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (AdminOverview, admin_overview, ADMIN, OVERVIEW, AdwBin)
 
 GtkWidget *admin_overview_new (AdminPage *page);
+GtkWidget *admin_overview_new_for_wall (ClusterClient *client);
+GtkAdjustment *admin_overview_get_scroll (AdminOverview *self);
 
 G_END_DECLS

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-error-quote.h"
 #include "admin-moment.h"
 #include "admin-page.h"
 #include "admin-problem-row.h"
@@ -13,128 +14,257 @@
 #include "admin-wrap-layout.h"
 #include "cluster-problem-list.h"
 
-#define INDENT 28
 /* A lost node can block thousands of groups. */
-#define MAX_CONSEQUENCES 10
+#define MAX_ROWS 50
 
-/**
- * AdminProblemRow:
- *
- * A problem on the overview: its title, its cause, and a button for each remedy. The row leads to the object. A
- * consequence is indented below its cause.
- */
+/* The card of an incident: its cause, the application's error, and the remedies. Related problems unfold below it. A
+ * card is updated in place for as long as its cause lasts, so retries do not move its buttons. */
 struct _AdminProblemRow
 {
   GtkListBoxRow parent_instance;
 
-  AdminRemark *problem; /* (owned) */
-  GtkWidget *icon;
-  GtkWidget *body;
-  GtkWidget *time;
-  GtkWidget *title;
-  GtkWidget *cause;
+  AdminRemark *cause;     /* (owned) */
+  GPtrArray *others;      /* (owned) (element-type AdminRemark): its consequences or its twins */
+  ClusterObject *failure; /* (owned) (nullable): the resource that failed last; kept during a retry */
+  char *failure_node;     /* (owned) (nullable) */
+  char *offered;          /* (owned) (nullable): changes with the buttons */
+  gboolean has_buttons;
+  GtkImage *icon;
+  GtkLabel *title;
+  GtkLabel *details;
+  GtkLabel *effects;
+  GtkLabel *quote;
+  AdwBin *copies;
+  GtkLabel *time;
+  GtkBox *buttons;
+  GtkWidget *toggle;
+  AdwBin *related;
   GtkWidget *arrow;
 };
 
 G_DEFINE_FINAL_TYPE (AdminProblemRow, admin_problem_row, GTK_TYPE_LIST_BOX_ROW)
 
+/* An empty label is hidden. */
 static void
-show_time (AdminProblemRow *self, ClusterProblem *problem)
+set_text (GtkLabel *label, const char *text)
+{
+  if (!g_str_equal (gtk_label_get_text (label), text))
+    gtk_label_set_text (label, text);
+  gtk_widget_set_visible (GTK_WIDGET (label), *text != '\0');
+}
+
+static char *
+describe_time (ClusterProblem *problem)
 {
   GVariant *fields = cluster_problem_get_fields (problem);
   guint64 time_us = cluster_problem_get_since_us (problem);
   gboolean is_acknowledged = g_variant_lookup (fields, "acknowledged-until", "t", &time_us);
   g_autofree char *moment = admin_moment_format (time_us);
-  g_autofree char *text = is_acknowledged
+
+  if (time_us == 0 || *cluster_problem_get_caused_by (problem) != '\0')
+    return g_strdup ("");
+  return is_acknowledged
     ? g_strdup_printf (_("Acknowledged until %s: %s"), moment, cluster_problem_field (fields, "acknowledged-reason"))
     : g_strdup_printf (_("Since %s"), moment);
-
-  gtk_label_set_text (GTK_LABEL (self->time), text);
-  gtk_widget_set_visible (self->time, TRUE);
 }
 
-/* The application's own error is one click away. */
 static void
-add_log (GtkWidget *buttons, ClusterObject *object, ClusterProblem *problem)
+add_button (AdminProblemRow *self, GtkWidget *button)
 {
-  g_autoptr(GVariant) remedy = NULL;
-
-  if (!CLUSTER_IS_RESOURCE_OBJECT (object) || cluster_problem_get_since_us (problem) == 0)
-    return;
-  remedy =
-    g_variant_ref_sink (g_variant_new_parsed ("{'action': <'log'>, 'object': <%o>, 'node': <%s>}",
-                                              cluster_object_get_path (object), cluster_problem_get_node (problem)));
-  gtk_box_append (GTK_BOX (buttons), admin_remedy_button_new (cluster_object_get_client (object), remedy));
+  gtk_widget_insert_before (button, GTK_WIDGET (self->buttons), self->toggle);
 }
 
+/* The log comes first after a failure, because a retry only helps once the error is corrected. */
 static void
 add_remedies (AdminProblemRow *self, ClusterProblem *problem)
 {
-  ClusterObject *object = admin_remark_get_object (self->problem);
+  ClusterObject *object = admin_remark_get_object (self->cause);
+  ClusterObject *logger = self->failure == NULL && CLUSTER_IS_RESOURCE_OBJECT (object) ? object : self->failure;
   ClusterClient *client = cluster_object_get_client (object);
   GVariant *remedies = cluster_problem_get_remedies (problem);
-  GtkWidget *buttons = g_object_new (GTK_TYPE_BOX, "margin-top", 3, NULL);
   /* Which copy to promote depends on their positions, so each gets its own button. */
   gboolean has_copies = g_str_equal (cluster_problem_get_kind (problem), "no-primary");
 
-  gtk_widget_set_layout_manager (buttons, admin_wrap_layout_new (6));
-  if (has_copies)
-    gtk_box_append (GTK_BOX (self->body), admin_replication_new (object));
+  adw_bin_set_child (self->copies, has_copies ? admin_replication_new (object) : NULL);
+  gtk_widget_set_visible (GTK_WIDGET (self->copies), has_copies);
+  if (logger != NULL)
+    {
+      g_autoptr(GVariant) log = g_variant_ref_sink (
+        g_variant_new_parsed ("{'action': <'log'>, 'object': <%o>, 'node': <%s>}", cluster_object_get_path (logger),
+                              self->failure != NULL ? self->failure_node : cluster_problem_get_node (problem)));
+
+      add_button (self, admin_remedy_button_new (client, log));
+    }
   for (gsize i = 0; i < g_variant_n_children (remedies); i++)
     {
       g_autoptr(GVariant) remedy = g_variant_get_child_value (remedies, i);
+      const char *action = cluster_problem_field (remedy, "action");
 
-      if (CLUSTER_IS_RESOURCE_OBJECT (object) && g_str_equal (cluster_problem_field (remedy, "action"), "log"))
-        continue; /* add_log() has it */
-      if (!has_copies || !g_str_equal (cluster_problem_field (remedy, "control"), "force-promote"))
-        gtk_box_append (GTK_BOX (buttons), admin_remedy_button_new (client, remedy));
+      if ((logger == NULL || !g_str_equal (action, "log"))
+          && (self->failure == NULL || !g_str_equal (action, "explain"))
+          && (!has_copies || !g_str_equal (cluster_problem_field (remedy, "control"), "force-promote")))
+        add_button (self, admin_remedy_button_new (client, remedy));
     }
-  add_log (buttons, object, problem);
-  if (cluster_problem_get_since_us (problem) != 0 && !admin_problems_is_consequence (self->problem))
-    {
-      show_time (self, problem);
-      gtk_box_append (GTK_BOX (buttons), admin_remedy_button_new_acknowledge (client, problem));
-    }
-  gtk_widget_set_visible (buttons, gtk_widget_get_first_child (buttons) != NULL);
-  gtk_box_append (GTK_BOX (self->body), buttons);
+  if (cluster_problem_get_since_us (problem) != 0 && !admin_problems_is_consequence (self->cause))
+    add_button (self, admin_remedy_button_new_acknowledge (client, problem));
 }
 
-static GtkWidget *
-create_row_cb (gpointer problem, gpointer user_data)
+/* The focus stays at its position among the buttons. */
+static void
+show_buttons (AdminProblemRow *self)
 {
-  AdminProblemRow *self = g_object_new (ADMIN_TYPE_PROBLEM_ROW, NULL);
-  const AdminState *state = admin_remark_get_state (problem);
-  const char *title = admin_remark_get_title (problem), *cause = admin_remark_get_text (problem);
-  g_autofree char *spoken = g_strjoin (", ", admin_state_get_word (state), title, cause, NULL);
-  gboolean has_page = !CLUSTER_IS_CLUSTER (admin_remark_get_object (problem));
+  ClusterProblem *problem = admin_remark_get_problem (self->cause);
+  g_autofree char *remedies = g_variant_print (cluster_problem_get_remedies (problem), FALSE);
+  g_autofree char *offered =
+    g_strdup_printf ("%s %d %p %s", remedies, cluster_problem_get_acknowledged (problem), (gpointer) self->failure,
+                     self->failure != NULL ? self->failure_node : "");
+  GtkWidget *button;
+  int focused = -1;
 
-  self->problem = g_object_ref (problem);
-  gtk_image_set_from_icon_name (GTK_IMAGE (self->icon), state->icon_name);
-  gtk_widget_add_css_class (self->icon, state->style);
-  admin_accessible_set_name (self->icon, admin_state_get_word (state));
-  gtk_label_set_text (GTK_LABEL (self->title), title);
-  gtk_label_set_text (GTK_LABEL (self->cause), cause);
-  gtk_widget_set_visible (self->cause, *cause != '\0');
-  gtk_widget_set_visible (self->arrow, has_page);
-  gtk_list_box_row_set_activatable (GTK_LIST_BOX_ROW (self), has_page);
-  admin_accessible_set_name (GTK_WIDGET (self), spoken);
-  if (state == admin_state_find ("info") || admin_problems_is_consequence (problem))
-    gtk_widget_set_margin_start (self->icon, INDENT);
-  if (admin_remark_get_problem (problem) != NULL)
-    add_remedies (self, admin_remark_get_problem (problem));
-  return GTK_WIDGET (self);
+  if (g_strcmp0 (offered, self->offered) == 0)
+    return;
+  g_free (self->offered);
+  self->offered = g_steal_pointer (&offered);
+  for (int i = 0; (button = gtk_widget_get_first_child (GTK_WIDGET (self->buttons))) != self->toggle; i++)
+    {
+      if (gtk_widget_is_focus (button) && gtk_widget_grab_focus (GTK_WIDGET (self)))
+        focused = i;
+      gtk_box_remove (self->buttons, button);
+    }
+  add_remedies (self, problem);
+  for (button = gtk_widget_get_first_child (GTK_WIDGET (self->buttons)); button != NULL;
+       button = gtk_widget_get_next_sibling (button))
+    if (focused-- == 0)
+      gtk_widget_grab_focus (button);
 }
 
 static void
-row_activated_cb (GtkWidget *list, AdminProblemRow *self)
+show_related (AdminProblemRow *self)
 {
-  admin_page_show_object (list, admin_remark_get_object (self->problem));
+  gboolean is_open = gtk_toggle_button_get_active (GTK_TOGGLE_BUTTON (self->toggle)) && self->others->len > 0;
+  g_autoptr(GPtrArray) incidents = g_ptr_array_new_with_free_func ((GDestroyNotify) admin_incident_free);
+
+  gtk_widget_set_visible (GTK_WIDGET (self->related), is_open);
+  if (!is_open || cluster_object_get_client (admin_remark_get_object (self->cause)) == NULL)
+    return;
+  if (adw_bin_get_child (self->related) == NULL)
+    adw_bin_set_child (self->related, admin_problem_list_new (TRUE));
+  for (guint i = 0; i < self->others->len; i++)
+    if (cluster_object_get_client (admin_remark_get_object (self->others->pdata[i])) != NULL)
+      g_ptr_array_add (incidents, admin_incident_new (self->others->pdata[i]));
+  admin_problem_list_show (adw_bin_get_child (self->related), incidents);
+}
+
+/* Names the objects with the same problem, or the outages that a lost node or a lost quorum has caused. */
+static char *
+describe_others (AdminProblemRow *self, const AdminIncident *incident)
+{
+  g_autoptr(GString) list = g_string_new (NULL);
+
+  for (guint i = 0; i < self->others->len && list->len < 300; i++)
+    {
+      AdminRemark *other = self->others->pdata[i];
+
+      if (incident->twins->len > 0)
+        g_string_append_printf (list, "%s%s", i > 0 ? ", " : "",
+                                cluster_problem_get_name (admin_remark_get_problem (other)));
+      else if (self->failure == NULL && admin_remark_get_state (other) == admin_state_find ("critical"))
+        g_string_append_printf (list, "%s%s", list->len > 0 ? " · " : "", admin_remark_get_title (other));
+    }
+  /* Translators: %s is a list of objects that have the same problem */
+  return incident->twins->len > 0 ? g_strdup_printf (_("Also affects: %s"), list->str) : g_strdup (list->str);
+}
+
+static void
+show_others (AdminProblemRow *self, const AdminIncident *incident)
+{
+  guint count = incident->effects->len + incident->twins->len;
+  g_autofree char *label =
+    g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u Related Problem", "%u Related Problems", count), count);
+  g_autofree char *effects = NULL;
+
+  g_ptr_array_set_size (self->others, 0);
+  g_ptr_array_extend (self->others, incident->effects, (GCopyFunc) (GCallback) g_object_ref, NULL);
+  for (guint i = 0; i < incident->twins->len; i++)
+    g_ptr_array_add (self->others, g_object_ref (((AdminIncident *) incident->twins->pdata[i])->cause));
+  effects = describe_others (self, incident);
+  set_text (self->effects, effects);
+  if (g_strcmp0 (gtk_button_get_label (GTK_BUTTON (self->toggle)), label) != 0)
+    gtk_button_set_label (GTK_BUTTON (self->toggle), label);
+  gtk_widget_set_visible (self->toggle, count > 0);
+  show_related (self);
+}
+
+static void
+show_failure (AdminProblemRow *self, const AdminIncident *incident)
+{
+  AdminRemark *source;
+  ClusterObject *resource = admin_incident_find_failure (incident, &source);
+
+  if (resource == NULL)
+    {
+      if (self->failure != NULL && cluster_object_get_client (self->failure) == NULL)
+        g_clear_object (&self->failure);
+      return;
+    }
+  g_set_object (&self->failure, resource);
+  g_free (self->failure_node);
+  self->failure_node = g_strdup (cluster_problem_get_node (admin_remark_get_problem (source)));
+  if (admin_problems_is_consequence (self->cause))
+    return;
+  /* The cluster's reaction has a different length at each retry. */
+  gtk_label_set_ellipsize (self->details, source != self->cause ? PANGO_ELLIPSIZE_END : PANGO_ELLIPSIZE_NONE);
+  admin_error_quote_follow (self->quote, resource, admin_remark_get_problem (source),
+                            source != self->cause ? admin_remark_get_text (source) : "");
+}
+
+static void
+name_for_readers (AdminProblemRow *self)
+{
+  g_autofree char *spoken =
+    g_strjoin (", ", admin_state_get_word (admin_remark_get_state (self->cause)), admin_remark_get_title (self->cause),
+               admin_remark_get_text (self->cause), gtk_label_get_text (self->quote), NULL);
+
+  admin_accessible_set_name (GTK_WIDGET (self), spoken);
+}
+
+static void
+show (AdminProblemRow *self, const AdminIncident *incident)
+{
+  const AdminState *state = admin_remark_get_state (incident->cause);
+  gboolean has_page = !CLUSTER_IS_CLUSTER (admin_remark_get_object (incident->cause));
+  g_autofree char *time = describe_time (admin_remark_get_problem (incident->cause));
+
+  if (self->cause == NULL || admin_remark_get_state (self->cause) != state)
+    {
+      gtk_image_set_from_icon_name (self->icon, state->icon_name);
+      gtk_widget_set_css_classes (GTK_WIDGET (self->icon), (const char *[]){ state->style, NULL });
+      admin_accessible_set_name (GTK_WIDGET (self->icon), admin_state_get_word (state));
+    }
+  g_set_object (&self->cause, incident->cause);
+  set_text (self->title, admin_remark_get_title (self->cause));
+  set_text (self->details, admin_remark_get_text (self->cause));
+  set_text (self->time, time);
+  gtk_widget_set_visible (self->arrow, has_page && self->has_buttons);
+  gtk_list_box_row_set_activatable (GTK_LIST_BOX_ROW (self), has_page);
+  show_failure (self, incident);
+  show_others (self, incident);
+  if (self->has_buttons)
+    show_buttons (self);
+  gtk_widget_set_visible (GTK_WIDGET (self->buttons), self->has_buttons);
+  name_for_readers (self);
 }
 
 static void
 admin_problem_row_finalize (GObject *object)
 {
-  g_clear_object (&ADMIN_PROBLEM_ROW (object)->problem);
+  AdminProblemRow *self = ADMIN_PROBLEM_ROW (object);
+
+  g_clear_object (&self->cause);
+  g_clear_object (&self->failure);
+  g_ptr_array_unref (self->others);
+  g_free (self->failure_node);
+  g_free (self->offered);
   G_OBJECT_CLASS (admin_problem_row_parent_class)->finalize (object);
 }
 
@@ -147,99 +277,87 @@ admin_problem_row_class_init (AdminProblemRowClass *klass)
   gtk_widget_class_set_template_from_resource (widget_class,
                                                "/org/cluster/Administrator/overview/admin-problem-row.ui");
   gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, icon);
-  gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, body);
   gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, title);
-  gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, cause);
+  gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, details);
+  gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, effects);
+  gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, quote);
+  gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, copies);
   gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, time);
+  gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, buttons);
+  gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, toggle);
+  gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, related);
   gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, arrow);
+  gtk_widget_class_bind_template_callback (widget_class, show_related);
 }
 
 static void
 admin_problem_row_init (AdminProblemRow *self)
 {
+  self->others = g_ptr_array_new_with_free_func (g_object_unref);
   gtk_widget_init_template (GTK_WIDGET (self));
+  gtk_widget_set_layout_manager (GTK_WIDGET (self->buttons), admin_wrap_layout_new (6));
+  g_signal_connect_object (self->quote, "notify::label", G_CALLBACK (name_for_readers), self, G_CONNECT_SWAPPED);
 }
 
-/**
- * admin_problem_list_new:
- * @problems: (element-type AdminRemark): a live list
- *
- * Returns: (transfer floating): a list box with a row for each
- */
+static void
+row_activated_cb (GtkWidget *list, AdminProblemRow *self)
+{
+  admin_page_show_object (list, admin_remark_get_object (self->cause));
+}
+
+/* Returns: (transfer floating): an empty list of cards */
 GtkWidget *
-admin_problem_list_new (GListStore *problems)
+admin_problem_list_new (gboolean has_buttons)
 {
   GtkWidget *list = g_object_new (GTK_TYPE_LIST_BOX, "selection-mode", GTK_SELECTION_NONE, NULL);
 
   gtk_widget_add_css_class (list, "boxed-list");
   admin_accessible_set_name (list, _("Problems"));
-  gtk_list_box_bind_model (GTK_LIST_BOX (list), G_LIST_MODEL (problems), create_row_cb, NULL, NULL);
+  g_object_set_data (G_OBJECT (list), "has-buttons", GINT_TO_POINTER (has_buttons));
   g_signal_connect (list, "row-activated", G_CALLBACK (row_activated_cb), NULL);
   return list;
 }
 
 static gboolean
-is_outage (AdminRemark *problem)
+shows (GtkListBoxRow *row, const AdminIncident *incident)
 {
-  return admin_remark_get_state (problem) == admin_state_find ("critical");
+  return ADMIN_IS_PROBLEM_ROW (row)
+         && g_str_equal (cluster_problem_get_id (admin_remark_get_problem (ADMIN_PROBLEM_ROW (row)->cause)),
+                         cluster_problem_get_id (admin_remark_get_problem (incident->cause)));
 }
 
-/* Moves the lesser consequences of each outage below the last outage, where a heading names their cause. */
-static GPtrArray *
-put_outages_first (GPtrArray *problems)
+/* Returns the row of @incident at @position. Rows before a later match are dropped, and come back if needed. */
+static AdminProblemRow *
+place_row (GtkListBox *list, int position, const AdminIncident *incident)
 {
-  GPtrArray *sorted = g_ptr_array_new_with_free_func (g_object_unref);
-  AdminRemark *cause = NULL;
-  guint last = 0, n_leading = 0;
-  gboolean is_past_outages = FALSE;
+  GtkListBoxRow *row;
+  int found = position;
 
-  for (guint i = 0; i < problems->len; i++)
-    if (!admin_problems_is_consequence (problems->pdata[i]) && is_outage (problems->pdata[i]))
-      last = i;
-  for (guint i = 0; i < problems->len; i++)
-    {
-      AdminRemark *problem = problems->pdata[i];
-      gboolean is_cause = !admin_problems_is_consequence (problem);
-      gboolean is_moved = i < last && !is_cause && !is_outage (problem);
-
-      is_past_outages |= is_cause && i > last;
-      if (is_cause)
-        cause = problem;
-      if (is_moved && cause != NULL)
-        {
-          g_autofree char *title = g_strdup_printf (_("%s: further effects"), admin_remark_get_title (cause));
-
-          g_ptr_array_add (
-            sorted, admin_remark_new (admin_remark_get_object (cause), admin_remark_get_state (problem), title, ""));
-          cause = NULL;
-        }
-      g_ptr_array_insert (sorted, is_moved || is_past_outages ? -1 : (int) n_leading++, g_object_ref (problem));
-    }
-  return sorted;
+  while ((row = gtk_list_box_get_row_at_index (list, found)) != NULL && !shows (row, incident))
+    found++;
+  for (; row != NULL && found > position; found--)
+    gtk_list_box_remove (list, GTK_WIDGET (gtk_list_box_get_row_at_index (list, position)));
+  if (row != NULL)
+    return ADMIN_PROBLEM_ROW (row);
+  row = g_object_new (ADMIN_TYPE_PROBLEM_ROW, NULL);
+  ADMIN_PROBLEM_ROW (row)->has_buttons = g_object_get_data (G_OBJECT (list), "has-buttons") != NULL;
+  gtk_list_box_insert (list, GTK_WIDGET (row), position);
+  return ADMIN_PROBLEM_ROW (row);
 }
 
-/* Puts @problems into the @store of a list. Long runs of consequences end with their count. */
+/* Shows a card for each of @incidents (element-type AdminIncident). A long list ends with the number of the rest. */
 void
-admin_problem_list_fill (GListStore *store, GPtrArray *problems)
+admin_problem_list_show (GtkWidget *list, GPtrArray *incidents)
 {
-  g_autoptr(GPtrArray) sorted = put_outages_first (problems);
-  g_autoptr(GPtrArray) shown = g_ptr_array_new_with_free_func (g_object_unref);
-  guint run = 0;
+  guint n_shown = MIN (incidents->len, MAX_ROWS), rest = incidents->len - n_shown;
+  g_autofree char *more =
+    g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u more problem", "%u more problems", rest), rest);
+  GtkListBoxRow *row;
 
-  for (guint i = 0; i < sorted->len; i++)
-    {
-      run = admin_problems_is_consequence (sorted->pdata[i]) && i > 0 ? run + 1 : 0;
-      if (run <= MAX_CONSEQUENCES)
-        g_ptr_array_add (shown, g_object_ref (sorted->pdata[i]));
-      else if (i + 1 == sorted->len || !admin_problems_is_consequence (sorted->pdata[i + 1]))
-        {
-          guint rest = run - MAX_CONSEQUENCES;
-          g_autofree char *title =
-            g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u more problem", "%u more problems", rest), rest);
-
-          g_ptr_array_add (shown, admin_remark_new (admin_remark_get_object (sorted->pdata[i - run]),
-                                                    admin_state_find ("info"), title, ""));
-        }
-    }
-  admin_remark_fill (store, shown);
+  for (guint i = 0; i < n_shown; i++)
+    show (place_row (GTK_LIST_BOX (list), (int) i, incidents->pdata[i]), incidents->pdata[i]);
+  while ((row = gtk_list_box_get_row_at_index (GTK_LIST_BOX (list), (int) n_shown)) != NULL)
+    gtk_list_box_remove (GTK_LIST_BOX (list), GTK_WIDGET (row));
+  if (rest > 0)
+    gtk_list_box_append (GTK_LIST_BOX (list), g_object_new (ADW_TYPE_ACTION_ROW, "title", more, NULL));
 }

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-error-line.h"
 #include "admin-log-view.h"
 #include "admin-moment.h"
 #include "admin-nodes.h"
@@ -85,6 +86,22 @@ scrolled_cb (AdminLogView  *self,
     self->shows_end = gtk_adjustment_get_value (scroll) + 1 >= self->end;
 }
 
+/* Appends @text, and highlights the application's errors in it. */
+static void
+insert_lines (GtkTextBuffer *buffer,
+              const char    *text)
+{
+  g_auto(GStrv) lines = g_strsplit (text, "\n", 0);
+  GtkTextIter end;
+
+  gtk_text_buffer_get_end_iter (buffer, &end);
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      gtk_text_buffer_insert (buffer, &end, i > 0 ? "\n" : "", -1);
+      gtk_text_buffer_insert_with_tags_by_name (buffer, &end, lines[i], -1, admin_error_line_rate (lines[i] + strspn (lines[i], " ")) > 0 ? "error" : NULL, NULL);
+    }
+}
+
 static void
 show_text (AdminLogView *self,
            const char   *text)
@@ -92,7 +109,8 @@ show_text (AdminLogView *self,
   GtkTextBuffer *buffer = gtk_text_view_get_buffer (GTK_TEXT_VIEW (self->text));
   GtkTextIter end;
 
-  gtk_text_buffer_set_text (buffer, text, -1);
+  gtk_text_buffer_set_text (buffer, "", -1);
+  insert_lines (buffer, text);
   gtk_text_buffer_get_end_iter (buffer, &end);
   gtk_text_buffer_place_cursor (buffer, &end);
   self->shows_end = TRUE;
@@ -111,7 +129,7 @@ append_text (AdminLogView *self,
   gtk_text_buffer_delete (buffer, &start, &end);
   gtk_text_buffer_get_end_iter (buffer, &end);
   gtk_text_buffer_insert (buffer, &end, "\n", -1);
-  gtk_text_buffer_insert (buffer, &end, text, -1);
+  insert_lines (buffer, text);
 }
 
 /* Following never asks for a password. It ends with an error instead. */
@@ -285,6 +303,7 @@ admin_log_view_init (AdminLogView *self)
   GtkAdjustment *scroll = gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (scrolled));
 
   self->text = gtk_text_view_new ();
+  gtk_text_buffer_create_tag (gtk_text_view_get_buffer (GTK_TEXT_VIEW (self->text)), "error", "weight", PANGO_WEIGHT_BOLD, "background", "rgba(224,27,36,0.15)", NULL);
   gtk_text_view_set_editable (GTK_TEXT_VIEW (self->text), FALSE);
   gtk_text_view_set_monospace (GTK_TEXT_VIEW (self->text), TRUE);
   gtk_text_view_set_wrap_mode (GTK_TEXT_VIEW (self->text), GTK_WRAP_WORD_CHAR);

@@ -4,23 +4,13 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-health.h"
-#include "admin-nodes.h"
-#include "admin-summary.h"
-#include "admin-wall-column.h"
+#include "admin-overview.h"
 #include "admin-wall-window.h"
 
-/* Calm: many changes are one. */
-#define GATHER_MS 300
+#define MIN_FONT_PX 10
+#define FIT_DELAY_MS 100
 
-#define MAX_PROBLEMS 4
-#define MAX_NODES 8
-
-/**
- * AdminWallWindow:
- *
- * A cluster on the whole screen, to be read from across the room: how it is in one sentence, what is not well, and who runs what. Nothing can be done in it.
- * Its letters are as large as the screen allows.
- */
+/* The overview in full screen, without its buttons. The font is as large as the screen and the content allow. */
 struct _AdminWallWindow
 {
   AdwWindow parent_instance;
@@ -28,8 +18,10 @@ struct _AdminWallWindow
   AdminConnection *connection;   /* (owned) */
   ClusterClient *client;         /* (owned) (nullable) */
   GtkCssProvider *letters;       /* (owned) */
-  int letter_size;
-  guint update_id;
+  int font_px;
+  int max_font_px;               /* for the size of the window */
+  guint n_problems;
+  guint fit_id;
   guint minute_id;
   guint inhibition;
 
@@ -37,34 +29,41 @@ struct _AdminWallWindow
   GtkWidget *time;
   GtkWidget *image;
   GtkWidget *status;
-  GtkWidget *problems;
-  GtkWidget *nodes;
-  GtkWidget *votes;
+  GtkWidget *holder;
 };
 
 G_DEFINE_FINAL_TYPE (AdminWallWindow, admin_wall_window, ADW_TYPE_WINDOW)
 
 static void
-clear (GtkWidget *box)
+set_font (AdminWallWindow *self,
+          int              font_px)
 {
-  while (gtk_widget_get_first_child (box) != NULL)
-    gtk_box_remove (GTK_BOX (box), gtk_widget_get_first_child (box));
+  g_autofree char *style = g_strdup_printf (".admin-wall { font-size: %dpx; }", MAX (font_px, MIN_FONT_PX));
+
+  if (MAX (font_px, MIN_FONT_PX) == self->font_px)
+    return;
+  self->font_px = MAX (font_px, MIN_FONT_PX);
+  gtk_css_provider_load_from_data (self->letters, style, -1);
 }
 
-static GtkWidget *
-new_line (const char *text,
-          const char *style)
+static void
+fit_cb (gpointer user_data)
 {
-  GtkWidget *label = gtk_label_new (text);
+  AdminWallWindow *self = user_data;
+  GtkWidget *overview = adw_bin_get_child (ADW_BIN (self->holder));
+  GtkAdjustment *scroll = overview != NULL ? admin_overview_get_scroll (ADMIN_OVERVIEW (overview)) : NULL;
 
-  gtk_label_set_wrap (GTK_LABEL (label), TRUE);
-  gtk_label_set_wrap_mode (GTK_LABEL (label), PANGO_WRAP_WORD_CHAR);
-  gtk_label_set_xalign (GTK_LABEL (label), 0);
-  gtk_widget_add_css_class (label, style);
-  return label;
+  self->fit_id = 0;
+  if (scroll != NULL && gtk_adjustment_get_upper (scroll) > gtk_adjustment_get_page_size (scroll))
+    set_font (self, self->font_px - 1);
 }
 
-/* ---- what is shown ---- */
+static void
+fit_soon (AdminWallWindow *self)
+{
+  if (self->fit_id == 0 && self->connection != NULL)
+    self->fit_id = g_timeout_add_once (FIT_DELAY_MS, fit_cb, self);
+}
 
 static void
 say (AdminWallWindow  *self,
@@ -76,133 +75,56 @@ say (AdminWallWindow  *self,
   gtk_label_set_text (GTK_LABEL (self->status), text);
 }
 
-static void
-show_problems (AdminWallWindow *self)
-{
-  g_autoptr(GPtrArray) problems = admin_health_list_open (admin_health_of (self->client));
-  g_autofree char *text = NULL;
-
-  clear (self->problems);
-  if (problems->len == 0 && admin_health_get_problems (admin_health_of (self->client))->len > 0)
-    {
-      say (self, admin_state_find ("notice"), _("All problems are acknowledged"));
-      return;
-    }
-  if (problems->len == 0)
-    {
-      say (self, admin_state_find ("online"), _("The cluster is healthy"));
-      return;
-    }
-  text = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u problem", "%u problems", problems->len), problems->len);
-  say (self, admin_remark_get_state (problems->pdata[0]), text);
-  for (guint i = 0; i < MIN (problems->len, MAX_PROBLEMS); i++)
-    gtk_box_append (GTK_BOX (self->problems), new_line (admin_remark_get_title (problems->pdata[i]), "admin-wall-problem"));
-}
-
-/* Returns how many have a column then. */
-static guint
-add_nodes (AdminWallWindow *self,
-           gboolean         need_attention,
-           guint            n_shown)
-{
-  GListModel *nodes = admin_nodes_by_name (self->client);
-
-  for (guint i = 0; i < g_list_model_get_n_items (nodes) && n_shown < MAX_NODES; i++)
-    {
-      g_autoptr(ClusterNode) node = g_list_model_get_item (nodes, i);
-
-      if ((admin_state_of (CLUSTER_OBJECT (node))->severity != ADMIN_SEVERITY_NONE) != need_attention)
-        continue;
-      gtk_box_append (GTK_BOX (self->nodes), admin_wall_column_new (node));
-      n_shown++;
-    }
-  return n_shown;
-}
-
-/* Of many nodes first those that need attention. */
-static void
-show_nodes (AdminWallWindow *self)
-{
-  GListModel *nodes = admin_nodes_by_name (self->client);
-  guint n_nodes = g_list_model_get_n_items (nodes), n_more;
-  g_autofree char *more = NULL;
-
-  clear (self->nodes);
-  if (n_nodes <= MAX_NODES)
-    {
-      for (guint i = 0; i < n_nodes; i++)
-        {
-          g_autoptr(ClusterNode) node = g_list_model_get_item (nodes, i);
-
-          gtk_box_append (GTK_BOX (self->nodes), admin_wall_column_new (node));
-        }
-      return;
-    }
-  n_more = n_nodes - add_nodes (self, FALSE, add_nodes (self, TRUE, 0));
-  more = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "and %u more", "and %u more", n_more), n_more);
-  gtk_box_append (GTK_BOX (self->nodes), new_line (more, "admin-wall-node"));
-}
-
-static void
-show_votes (AdminWallWindow *self)
-{
-  g_autoptr(GPtrArray) votes = admin_summary_of_quorum (self->client);
-
-  gtk_label_set_text (GTK_LABEL (self->votes), votes->len > 0 ? admin_remark_get_text (votes->pdata[0]) : "");
-}
-
-/* What is old is never shown as if it were true. */
+/* Without a connection, the last known state is dimmed and the headline says since when. */
 static void
 update (AdminWallWindow *self)
 {
   GDateTime *lost_at = admin_connection_get_lost_at (self->connection);
-  g_autofree char *time = lost_at != NULL ? g_date_time_format (lost_at, "%H:%M") : NULL;
-  /* Translators: a time of the day. */
-  g_autofree char *text = time != NULL ? g_strdup_printf (_("Unreachable since %s"), time) : g_strdup (_("Connecting…"));
-  gboolean is_true = admin_connection_get_state (self->connection) == ADMIN_CONNECTION_CONNECTED && self->client != NULL;
+  g_autofree char *time = lost_at != NULL ? g_date_time_format (lost_at, "%H:%M") : NULL, *text = NULL;
+  ClusterObject *cluster = self->client != NULL ? CLUSTER_OBJECT (cluster_client_get_cluster (self->client)) : NULL;
+  gboolean is_current = admin_connection_get_state (self->connection) == ADMIN_CONNECTION_CONNECTED && cluster != NULL;
+  guint n_problems;
 
   gtk_label_set_text (GTK_LABEL (self->name), admin_connection_get_title (self->connection));
-  gtk_widget_set_opacity (self->nodes, is_true ? 1 : 0.4);
-  gtk_widget_set_visible (self->votes, is_true);
-  gtk_widget_set_visible (self->problems, is_true);
-  if (!is_true)
+  gtk_widget_set_opacity (self->holder, is_current ? 1 : 0.4);
+  if (!is_current)
     {
+      /* Translators: a time of the day. */
+      text = time != NULL ? g_strdup_printf (_("Unreachable since %s"), time) : g_strdup (_("Connecting…"));
       say (self, admin_state_find (lost_at != NULL ? "unreachable" : "pending"), text);
       return;
     }
-  show_problems (self);
-  show_nodes (self);
-  show_votes (self);
-}
-
-static gboolean
-update_cb (gpointer user_data)
-{
-  AdminWallWindow *self = user_data;
-
-  self->update_id = 0;
-  update (self);
-  return G_SOURCE_REMOVE;
+  text = admin_health_dup_headline (cluster);
+  say (self, admin_health_get_state (cluster), text);
+  n_problems = admin_health_get_problems (admin_health_of (self->client))->len;
+  if (n_problems == 0 && self->n_problems > 0)
+    set_font (self, self->max_font_px);
+  self->n_problems = n_problems;
 }
 
 static void
-update_soon (AdminWallWindow *self)
+set_client (AdminWallWindow *self,
+            ClusterClient   *client)
 {
-  if (self->update_id == 0)
-    self->update_id = g_timeout_add (GATHER_MS, update_cb, self);
+  if (self->client != NULL)
+    g_signal_handlers_disconnect_by_data (admin_health_of (self->client), self);
+  g_set_object (&self->client, client);
+  if (client != NULL)
+    g_signal_connect_swapped (admin_health_of (client), "changed", G_CALLBACK (update), self);
 }
 
 static void
 client_changed_cb (AdminWallWindow *self)
 {
-  static const char *const signals[] = { "object-changed", "object-added", "object-removed", "ready" };
-
+  set_client (self, admin_connection_get_live_client (self->connection));
   if (self->client != NULL)
-    g_signal_handlers_disconnect_by_data (self->client, self);
-  g_set_object (&self->client, admin_connection_get_live_client (self->connection));
-  for (guint i = 0; self->client != NULL && i < G_N_ELEMENTS (signals); i++)
-    g_signal_connect_swapped (self->client, signals[i], G_CALLBACK (update_soon), self);
-  update_soon (self);
+    {
+      GtkWidget *overview = admin_overview_new_for_wall (self->client);
+
+      adw_bin_set_child (ADW_BIN (self->holder), overview);
+      g_signal_connect_object (admin_overview_get_scroll (ADMIN_OVERVIEW (overview)), "changed", G_CALLBACK (fit_soon), self, G_CONNECT_SWAPPED);
+    }
+  update (self);
 }
 
 static gboolean
@@ -224,14 +146,12 @@ laid_out_cb (AdminWallWindow *self,
              int              width,
              int              height)
 {
-  int size = MAX (MIN (height / 34, width / 52), 10);
-  g_autofree char *style = NULL;
+  int font_px = MIN (height / 38, width / 64);
 
-  if (size == self->letter_size)
+  if (font_px == self->max_font_px)
     return;
-  self->letter_size = size;
-  style = g_strdup_printf (".admin-wall { font-size: %dpx; }", size);
-  gtk_css_provider_load_from_data (self->letters, style, -1);
+  self->max_font_px = font_px;
+  set_font (self, font_px);
 }
 
 static void
@@ -249,11 +169,11 @@ admin_wall_window_dispose (GObject *object)
   if (self->inhibition != 0)
     gtk_application_uninhibit (GTK_APPLICATION (g_application_get_default ()), self->inhibition);
   self->inhibition = 0;
-  g_clear_handle_id (&self->update_id, g_source_remove);
+  g_clear_handle_id (&self->fit_id, g_source_remove);
   g_clear_handle_id (&self->minute_id, g_source_remove);
-  if (self->client != NULL)
-    g_signal_handlers_disconnect_by_data (self->client, self);
-  g_clear_object (&self->client);
+  set_client (self, NULL);
+  if (self->connection != NULL)
+    g_signal_handlers_disconnect_by_data (self->connection, self);
   g_clear_object (&self->connection);
   if (self->letters != NULL)
     gtk_style_context_remove_provider_for_display (gtk_widget_get_display (GTK_WIDGET (self)), GTK_STYLE_PROVIDER (self->letters));
@@ -268,51 +188,23 @@ admin_wall_window_class_init (AdminWallWindowClass *klass)
 
   G_OBJECT_CLASS (klass)->dispose = admin_wall_window_dispose;
   widget_class->realize = admin_wall_window_realize;
+  gtk_widget_class_set_template_from_resource (widget_class, "/org/cluster/Administrator/program/admin-wall-window.ui");
+  gtk_widget_class_bind_template_child (widget_class, AdminWallWindow, name);
+  gtk_widget_class_bind_template_child (widget_class, AdminWallWindow, time);
+  gtk_widget_class_bind_template_child (widget_class, AdminWallWindow, image);
+  gtk_widget_class_bind_template_child (widget_class, AdminWallWindow, status);
+  gtk_widget_class_bind_template_child (widget_class, AdminWallWindow, holder);
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "window.close", NULL);
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_F11, 0, "window.close", NULL);
-}
-
-static GtkWidget *
-new_row (GtkWidget *first,
-         GtkWidget *second)
-{
-  GtkWidget *row = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 0);
-
-  gtk_box_append (GTK_BOX (row), first);
-  gtk_box_append (GTK_BOX (row), second);
-  return row;
 }
 
 static void
 admin_wall_window_init (AdminWallWindow *self)
 {
-  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
-
+  gtk_widget_init_template (GTK_WIDGET (self));
   self->letters = gtk_css_provider_new ();
   gtk_style_context_add_provider_for_display (gtk_widget_get_display (GTK_WIDGET (self)), GTK_STYLE_PROVIDER (self->letters),
                                               GTK_STYLE_PROVIDER_PRIORITY_APPLICATION + 1);
-  self->name = new_line ("", "admin-wall-name");
-  self->time = new_line ("", "admin-wall-name");
-  self->image = gtk_image_new ();
-  self->status = new_line ("", "admin-wall-status");
-  self->problems = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
-  self->nodes = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 0);
-  self->votes = new_line ("", "admin-wall-votes");
-  /* GTK 4.8 measures a label inconsistently if it is in a row and wraps. */
-  g_object_set (self->name, "wrap", FALSE, "ellipsize", PANGO_ELLIPSIZE_END, NULL);
-  gtk_label_set_wrap (GTK_LABEL (self->time), FALSE);
-  g_object_set (self->status, "wrap", FALSE, "ellipsize", PANGO_ELLIPSIZE_MIDDLE, NULL);
-  gtk_widget_set_hexpand (self->name, TRUE);
-  gtk_widget_set_hexpand (self->status, TRUE);
-  gtk_widget_set_vexpand (self->nodes, TRUE);
-  gtk_box_set_homogeneous (GTK_BOX (self->nodes), TRUE);
-  gtk_box_append (GTK_BOX (box), new_row (self->name, self->time));
-  gtk_box_append (GTK_BOX (box), new_row (self->image, self->status));
-  gtk_box_append (GTK_BOX (box), self->problems);
-  gtk_box_append (GTK_BOX (box), self->nodes);
-  gtk_box_append (GTK_BOX (box), self->votes);
-  gtk_widget_add_css_class (box, "admin-wall");
-  adw_window_set_content (ADW_WINDOW (self), box);
   gtk_widget_set_cursor_from_name (GTK_WIDGET (self), "none");
 }
 
@@ -331,10 +223,9 @@ admin_wall_window_new (AdminConnection *connection)
 
   self->connection = g_object_ref (connection);
   for (guint i = 0; i < G_N_ELEMENTS (signals); i++)
-    g_signal_connect_object (connection, signals[i], G_CALLBACK (update_soon), self, G_CONNECT_SWAPPED);
+    g_signal_connect_object (connection, signals[i], G_CALLBACK (update), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (connection, "notify::live-client", G_CALLBACK (client_changed_cb), self, G_CONNECT_SWAPPED);
   client_changed_cb (self);
-  update (self);
   minute_cb (self);
   return GTK_WIDGET (self);
 }

@@ -3,6 +3,7 @@
 
 #include <gtk/gtk.h>
 
+#include "admin-name-order.h"
 #include "admin-nodes.h"
 
 /**
@@ -15,13 +16,10 @@ GListModel *
 admin_nodes_by_name (ClusterClient *client)
 {
   GListModel *nodes = g_object_get_data (G_OBJECT (client), "admin-nodes");
-  GtkStringSorter *by_name;
 
   if (nodes != NULL)
     return nodes;
-  by_name = gtk_string_sorter_new (gtk_property_expression_new (CLUSTER_TYPE_OBJECT, NULL, "name"));
-  nodes =
-    G_LIST_MODEL (gtk_sort_list_model_new (g_object_ref (cluster_client_get_nodes (client)), GTK_SORTER (by_name)));
+  nodes = admin_name_order_sort (g_object_ref (cluster_client_get_nodes (client)));
   g_object_set_data_full (G_OBJECT (client), "admin-nodes", nodes, g_object_unref);
   return nodes;
 }

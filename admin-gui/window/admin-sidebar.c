@@ -9,6 +9,7 @@
 #include "admin-object-label.h"
 #include "admin-place.h"
 #include "admin-section.h"
+#include "admin-shortlist.h"
 #include "admin-sidebar.h"
 #include "admin-tree-drag.h"
 #include "admin-tree.h"
@@ -23,6 +24,9 @@ struct _AdminSidebar
   AdwBin parent_instance;
 
   GtkWidget *view;
+  GtkWidget *search;
+  AdminShortlist *shortlist;       /* (owned) */
+  GObject *item;                   /* (weak) (nullable): what the page shows */
   GtkTreeListModel *tree;          /* (owned) */
   GtkSingleSelection *selection;   /* (owned) */
   AdminConnection *shown;          /* (weak) (nullable): the cluster of the page */
@@ -36,7 +40,7 @@ struct _AdminSidebar
 #define MIN_WIDTH 240
 #define MAX_WIDTH 320
 /* Of a section's row, all but its title. */
-#define INDENT 90
+#define INDENT 70
 
 enum
 {
@@ -68,6 +72,9 @@ setup_cb (GtkListItemFactory *factory,
   g_signal_group_connect_object (contact, "notify::state", G_CALLBACK (state_changed_cb), label, 0);
   g_object_set_data_full (G_OBJECT (item), "contact", contact, g_object_unref);
   gtk_tree_expander_set_indent_for_icon (GTK_TREE_EXPANDER (expander), TRUE);
+  gtk_widget_set_hexpand (label, TRUE);
+  gtk_box_append (GTK_BOX (label), g_object_new (GTK_TYPE_IMAGE, "hexpand", TRUE, "halign", GTK_ALIGN_END, "opacity", 0.5,
+                                                 "accessible-role", GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL));
   gtk_tree_expander_set_child (GTK_TREE_EXPANDER (expander), label);
   admin_tree_drag_attach (GTK_TREE_EXPANDER (expander));
   gtk_list_item_set_child (item, expander);
@@ -103,6 +110,19 @@ find_connection (GtkTreeListRow *row)
   return gtk_tree_list_row_get_item (top);
 }
 
+/* A line separates the sections from the nodes and groups. */
+static void
+mark_last_section (GtkWidget       *row,
+                   AdminConnection *connection,
+                   GObject         *item)
+{
+  GListModel *sections = admin_connection_get_sections (connection);
+  g_autoptr(GObject) last = g_list_model_get_item (sections, g_list_model_get_n_items (sections) - 1);
+
+  if (row != NULL)
+    (item == last ? gtk_widget_add_css_class : gtk_widget_remove_css_class) (row, "admin-last-section");
+}
+
 static void
 bind_cb (GtkListItemFactory *factory,
          GtkListItem        *list_item)
@@ -114,6 +134,9 @@ bind_cb (GtkListItemFactory *factory,
   AdminObjectLabel *label = ADMIN_OBJECT_LABEL (gtk_tree_expander_get_child (expander));
 
   gtk_tree_expander_set_list_row (expander, row);
+  mark_last_section (gtk_widget_get_parent (GTK_WIDGET (expander)), connection, item);
+  gtk_image_set_from_icon_name (GTK_IMAGE (gtk_widget_get_last_child (GTK_WIDGET (label))),
+                                CLUSTER_IS_NODE (item) ? "admin-node-symbolic" : CLUSTER_IS_GROUP (item) ? "admin-group-symbolic" : NULL);
   g_signal_group_set_target (g_object_get_data (G_OBJECT (list_item), "contact"), connection);
   state_changed_cb (connection, NULL, label);
   if (ADMIN_IS_CONNECTION (item))
@@ -200,6 +223,79 @@ entered_cb (AdminSidebar *self)
   g_signal_emit (self, signals[SIGNAL_ENTERED], 0);
 }
 
+/* Returns: (transfer full) (nullable): the row of the page */
+static GtkTreeListRow *
+select_item (AdminSidebar *self)
+{
+  GtkTreeListRow *row = self->item != NULL && self->shown != NULL ? admin_tree_find (self->tree, self->shown, self->item) : NULL;
+
+  self->is_following = TRUE;
+  gtk_single_selection_set_selected (self->selection, row != NULL ? gtk_tree_list_row_get_position (row) : GTK_INVALID_LIST_POSITION);
+  self->is_following = FALSE;
+  return row;
+}
+
+static void
+search_changed_cb (AdminSidebar *self)
+{
+  g_autoptr(GtkTreeListRow) row = NULL;
+
+  admin_shortlist_set_shown (self->shortlist, self->item);
+  admin_shortlist_set_search (self->shortlist, gtk_editable_get_text (GTK_EDITABLE (self->search)));
+  row = select_item (self);
+  scroll_soon (self);
+}
+
+static void
+stop_search_cb (AdminSidebar *self)
+{
+  gtk_editable_set_text (GTK_EDITABLE (self->search), "");
+  gtk_widget_child_focus (self->view, GTK_DIR_TAB_FORWARD);
+}
+
+static void
+focus_search_cb (GtkWidget *search)
+{
+  gtk_widget_grab_focus (search);
+  gtk_editable_set_position (GTK_EDITABLE (search), -1);
+}
+
+/* Enter opens the first match in the cluster of the page, and the arrow keys then lead to the other matches. */
+static void
+search_activated_cb (AdminSidebar *self)
+{
+  g_autoptr(GtkTreeListRow) top = self->shown != NULL ? admin_tree_find (self->tree, self->shown, G_OBJECT (self->shown)) : NULL;
+  g_autoptr(GtkTreeListRow) first = top != NULL ? gtk_tree_list_row_get_child_row (top, 0) : NULL;
+
+  if (first == NULL || *gtk_editable_get_text (GTK_EDITABLE (self->search)) == '\0')
+    return;
+  gtk_single_selection_set_selected (self->selection, gtk_tree_list_row_get_position (first));
+  for (GtkWidget *row = gtk_widget_get_first_child (self->view); row != NULL; row = gtk_widget_get_next_sibling (row))
+    if (gtk_widget_get_state_flags (row) & GTK_STATE_FLAG_SELECTED)
+      gtk_widget_grab_focus (row);
+  entered_cb (self);
+}
+
+/* Typing in the list starts a search. */
+static GtkWidget *
+add_search (AdminSidebar *self,
+            GtkWidget    *list)
+{
+  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
+
+  self->search = g_object_new (GTK_TYPE_SEARCH_ENTRY, "placeholder-text", _("Find a node or group"), NULL);
+  admin_accessible_set_name_of_parts (self->search, _("Find a node or group"));
+  gtk_search_entry_set_key_capture_widget (GTK_SEARCH_ENTRY (self->search), list);
+  g_signal_connect (self->search, "search-started", G_CALLBACK (focus_search_cb), NULL);
+  g_signal_connect_object (self->search, "changed", G_CALLBACK (search_changed_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (self->search, "activate", G_CALLBACK (search_activated_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (self->search, "stop-search", G_CALLBACK (stop_search_cb), self, G_CONNECT_SWAPPED);
+  gtk_widget_add_css_class (box, "admin-sidebar");
+  gtk_box_append (GTK_BOX (box), list);
+  gtk_box_append (GTK_BOX (box), self->search);
+  return box;
+}
+
 static void
 admin_sidebar_dispose (GObject *object)
 {
@@ -210,6 +306,8 @@ admin_sidebar_dispose (GObject *object)
   g_clear_object (&self->selection);
   g_clear_object (&self->anchor);
   g_clear_object (&self->tree);
+  g_clear_object (&self->shortlist);
+  g_clear_weak_pointer (&self->item);
   g_clear_weak_pointer (&self->shown);
   g_clear_weak_pointer (&self->first_section);
   G_OBJECT_CLASS (admin_sidebar_parent_class)->dispose (object);
@@ -263,7 +361,7 @@ admin_sidebar_init (AdminSidebar *self)
   admin_accessible_set_name (scrolled, _("Sidebar"));
   gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (scrolled), self->view);
   gtk_widget_set_vexpand (scrolled, TRUE);
-  adw_bin_set_child (ADW_BIN (self), scrolled);
+  adw_bin_set_child (ADW_BIN (self), add_search (self, scrolled));
   fit_width (GTK_WIDGET (self));
   g_signal_connect (self, "map", G_CALLBACK (scroll_soon), NULL);
 }
@@ -279,7 +377,8 @@ admin_sidebar_new (GListModel *connections)
 {
   AdminSidebar *self = g_object_new (ADMIN_TYPE_SIDEBAR, NULL);
 
-  self->tree = admin_tree_new (connections);
+  self->shortlist = admin_shortlist_new ();
+  self->tree = admin_tree_new (connections, GTK_FILTER (self->shortlist));
   self->selection = gtk_single_selection_new (g_object_ref (G_LIST_MODEL (self->tree)));
   gtk_single_selection_set_autoselect (self->selection, FALSE);
   gtk_single_selection_set_can_unselect (self->selection, TRUE);
@@ -300,8 +399,8 @@ open_cluster (AdminSidebar    *self,
   /* After a click in the tree, no row may move under the pointer. */
   if (connection != self->shown && !self->is_leading)
     admin_tree_close_others (self->tree, connection);
-  if (top != NULL && section != self->first_section && !(self->is_leading && gtk_tree_list_row_get_expanded (top)))
-    admin_tree_open (self->tree, connection);
+  if (top != NULL && section != self->first_section)
+    gtk_tree_list_row_set_expanded (top, TRUE);
   g_set_weak_pointer (&self->shown, connection);
   g_set_weak_pointer (&self->first_section, top != NULL ? section : NULL);
 }
@@ -312,7 +411,7 @@ open_cluster (AdminSidebar    *self,
  * @connection: the cluster of the page
  * @item: (nullable): what the page shows: that connection, or one of its sections or objects
  *
- * Selects the row of @item and scrolls to it. If it has no row, scrolls to its cluster.
+ * Selects the row of @item, if it has one, and scrolls to its cluster so that the sections stay in view.
  */
 void
 admin_sidebar_select (AdminSidebar    *self,
@@ -323,11 +422,12 @@ admin_sidebar_select (AdminSidebar    *self,
 
   self->is_following = TRUE;
   open_cluster (self, connection);
-  row = item != NULL ? admin_tree_find (self->tree, connection, item) : NULL;
-  gtk_single_selection_set_selected (self->selection, row != NULL ? gtk_tree_list_row_get_position (row) : GTK_INVALID_LIST_POSITION);
-  self->is_following = FALSE;
+  g_set_weak_pointer (&self->item, item);
+  if (!self->is_leading)
+    admin_shortlist_set_shown (self->shortlist, item);
+  row = select_item (self);
   g_clear_object (&self->anchor);
-  self->anchor = row != NULL ? g_steal_pointer (&row) : admin_tree_find (self->tree, connection, G_OBJECT (connection));
+  self->anchor = admin_tree_find (self->tree, connection, G_OBJECT (connection));
   if (!self->is_leading)
     scroll_soon (self);
 }

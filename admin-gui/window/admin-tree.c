@@ -2,67 +2,106 @@
 #include "config.h"
 
 #include "admin-connection.h"
+#include "admin-health.h"
+#include "admin-name-order.h"
 #include "admin-place.h"
 #include "admin-related.h"
 #include "admin-section.h"
 #include "admin-tree.h"
 
-static GListModel *
-sort_by_name (GListModel *objects)
+/* The rows of the sidebar. A cluster has its sections first, so they never move. Its nodes and groups follow. */
+
+typedef struct
 {
-  GtkExpression *name = gtk_property_expression_new (CLUSTER_TYPE_OBJECT, NULL, "name");
+  AdminConnection *connection; /* (owned) */
+  GtkFilter *shortlist;        /* (owned) */
+  GListStore *lists;           /* (element-type GListModel): owns this */
+  GObject *first_section;      /* (owned) (nullable): of the client that @lists was filled for */
+} Rows;
 
-  return G_LIST_MODEL (gtk_sort_list_model_new (objects, GTK_SORTER (gtk_string_sorter_new (name))));
-}
-
-static gboolean
-has_cluster_cb (gpointer section,
-                gpointer connection)
+static void
+free_rows (gpointer data)
 {
-  g_autoptr(GObject) cluster = admin_place_find (connection, ADMIN_PLACE_CLUSTER);
+  Rows *self = data;
 
-  return cluster != NULL;
+  g_object_unref (self->connection);
+  g_object_unref (self->shortlist);
+  g_clear_object (&self->first_section);
+  g_free (self);
 }
 
 static void
-title_changed_cb (GtkFilter *filter)
+filter_again (GtkFilterListModel *list)
 {
-  gtk_filter_changed (filter, GTK_FILTER_CHANGE_DIFFERENT);
+  gtk_filter_changed (gtk_filter_list_model_get_filter (list), GTK_FILTER_CHANGE_DIFFERENT);
 }
 
-/* A computer that is not in a cluster has no sections. */
-static GListModel *
-filter_sections (AdminConnection *connection)
+/* Takes @items. */
+static void
+add_list (Rows *self, GListModel *items, AdminHealth *health)
 {
-  GtkCustomFilter *filter = gtk_custom_filter_new (has_cluster_cb, g_object_ref (connection), g_object_unref);
+  g_autoptr(GtkFilterListModel) list = gtk_filter_list_model_new (items, g_object_ref (self->shortlist));
 
-  g_signal_connect_object (connection, "notify::title", G_CALLBACK (title_changed_cb), filter, G_CONNECT_SWAPPED);
-  return G_LIST_MODEL (gtk_filter_list_model_new (g_object_ref (admin_connection_get_sections (connection)), GTK_FILTER (filter)));
+  if (health != NULL)
+    g_signal_connect_object (health, "changed", G_CALLBACK (filter_again), list, G_CONNECT_SWAPPED);
+  g_list_store_append (self->lists, list);
+}
+
+/* A computer that is not in a cluster has no rows. */
+static void
+fill_cb (GObject *lists)
+{
+  Rows *self = g_object_get_data (lists, "rows");
+  GListModel *sections = admin_connection_get_sections (self->connection);
+  ClusterClient *client = admin_connection_get_client (self->connection);
+  g_autoptr(GObject) cluster = admin_place_find (self->connection, ADMIN_PLACE_CLUSTER);
+  g_autoptr(GObject) first = cluster != NULL ? g_list_model_get_item (sections, 0) : NULL;
+
+  if (!g_set_object (&self->first_section, first))
+    return;
+  g_list_store_remove_all (self->lists);
+  if (first == NULL)
+    return;
+  add_list (self, g_object_ref (sections), NULL);
+  add_list (self, admin_name_order_sort (g_object_ref (cluster_client_get_nodes (client))), NULL);
+  add_list (self, admin_name_order_sort (g_object_ref (cluster_client_get_groups (client))), admin_health_of (client));
 }
 
 static GListModel *
-create_children_cb (gpointer item,
-                    gpointer user_data)
+new_rows (AdminConnection *connection, GtkFilter *shortlist)
+{
+  Rows *self = g_new0 (Rows, 1);
+
+  self->connection = g_object_ref (connection);
+  self->shortlist = g_object_ref (shortlist);
+  self->lists = g_list_store_new (G_TYPE_LIST_MODEL);
+  g_object_set_data_full (G_OBJECT (self->lists), "rows", self, free_rows);
+  g_signal_connect_object (connection, "notify::title", G_CALLBACK (fill_cb), self->lists, G_CONNECT_SWAPPED);
+  g_signal_connect_object (connection, "notify::client", G_CALLBACK (fill_cb), self->lists, G_CONNECT_SWAPPED);
+  fill_cb (G_OBJECT (self->lists));
+  return G_LIST_MODEL (gtk_flatten_list_model_new (G_LIST_MODEL (self->lists)));
+}
+
+static GListModel *
+create_children_cb (gpointer item, gpointer shortlist)
 {
   if (ADMIN_IS_CONNECTION (item))
-    return filter_sections (item);
-  if (ADMIN_IS_SECTION (item) && admin_section_is_in_tree (item))
-    return sort_by_name (g_object_ref (admin_section_get_objects (item)));
-  if (CLUSTER_IS_GROUP (item))
-    return sort_by_name (admin_related_new (item, "Resources"));
-  return NULL;
+    return new_rows (item, shortlist);
+  return CLUSTER_IS_GROUP (item) ? admin_name_order_sort (admin_related_new (item, "Resources")) : NULL;
 }
 
 /**
  * admin_tree_new:
- * @connections: (element-type AdminConnection): what is at the top
+ * @connections: (element-type AdminConnection): the clusters
+ * @shortlist: selects the rows of each cluster
  *
- * Returns: (transfer full): the tree, of which nothing is open yet
+ * Returns: (transfer full): the tree, with all clusters collapsed
  */
 GtkTreeListModel *
-admin_tree_new (GListModel *connections)
+admin_tree_new (GListModel *connections, GtkFilter *shortlist)
 {
-  return gtk_tree_list_model_new (g_object_ref (connections), FALSE, FALSE, create_children_cb, NULL, NULL);
+  return gtk_tree_list_model_new (g_object_ref (connections), FALSE, FALSE, create_children_cb,
+                                  g_object_ref (shortlist), g_object_unref);
 }
 
 static GtkTreeListRow *
@@ -76,34 +115,6 @@ find_connection (GtkTreeListModel *self,
 
       if (item == NULL || item == connection)
         return g_steal_pointer (&row);
-    }
-}
-
-/**
- * admin_tree_open:
- * @self: the tree
- * @connection: a cluster
- *
- * Expands the cluster, and those of its sections that are open by default.
- */
-void
-admin_tree_open (GtkTreeListModel *self,
-                 AdminConnection  *connection)
-{
-  g_autoptr(GtkTreeListRow) top = find_connection (self, connection);
-
-  if (top == NULL)
-    return;
-  gtk_tree_list_row_set_expanded (top, TRUE);
-  for (guint i = 0;; i++)
-    {
-      g_autoptr(GtkTreeListRow) row = gtk_tree_list_row_get_child_row (top, i);
-      g_autoptr(AdminSection) section = row != NULL ? gtk_tree_list_row_get_item (row) : NULL;
-
-      if (section == NULL)
-        return;
-      if (admin_section_is_open (section))
-        gtk_tree_list_row_set_expanded (row, TRUE);
     }
 }
 
@@ -147,43 +158,6 @@ find_below (GtkTreeListRow *parent,
   return NULL;
 }
 
-static GtkTreeListRow *
-find_section (GtkTreeListRow *connection,
-              ClusterObject  *object)
-{
-  g_autoptr(AdminConnection) item = gtk_tree_list_row_get_item (connection);
-  GListModel *sections = admin_connection_get_sections (item);
-
-  for (guint i = 0; i < g_list_model_get_n_items (sections); i++)
-    {
-      g_autoptr(AdminSection) section = g_list_model_get_item (sections, i);
-      GListModel *objects = admin_section_get_objects (section);
-
-      if (objects != NULL && admin_section_is_in_tree (section) && g_type_is_a (G_OBJECT_TYPE (object), g_list_model_get_item_type (objects)))
-        return find_below (connection, section);
-    }
-  return NULL;
-}
-
-static GtkTreeListRow *
-find_object (GtkTreeListRow *connection,
-             ClusterObject  *object)
-{
-  g_autoptr(GtkTreeListRow) parent = NULL;
-
-  if (CLUSTER_IS_CLUSTER (object))
-    return g_object_ref (connection);
-  if (CLUSTER_IS_RESOURCE_OBJECT (object))
-    {
-      ClusterGroup *group = cluster_resource_object_get_group (CLUSTER_RESOURCE_OBJECT (object));
-
-      parent = group != NULL ? find_object (connection, CLUSTER_OBJECT (group)) : NULL;
-    }
-  else
-    parent = find_section (connection, object);
-  return parent != NULL ? find_below (parent, object) : NULL;
-}
-
 /**
  * admin_tree_find:
  * @self: the tree
@@ -200,8 +174,12 @@ admin_tree_find (GtkTreeListModel *self,
                  GObject          *item)
 {
   g_autoptr(GtkTreeListRow) top = find_connection (self, connection);
+  g_autoptr(GtkTreeListRow) group = NULL;
 
-  if (top == NULL || ADMIN_IS_CONNECTION (item))
+  if (top == NULL || ADMIN_IS_CONNECTION (item) || CLUSTER_IS_CLUSTER (item))
     return g_steal_pointer (&top);
-  return ADMIN_IS_SECTION (item) ? find_below (top, item) : find_object (top, CLUSTER_OBJECT (item));
+  if (!CLUSTER_IS_RESOURCE_OBJECT (item))
+    return find_below (top, item);
+  group = find_below (top, cluster_resource_object_get_group (CLUSTER_RESOURCE_OBJECT (item)));
+  return group != NULL ? find_below (group, item) : NULL;
 }

@@ -7,8 +7,7 @@
 
 G_BEGIN_DECLS
 
-GtkTreeListModel *admin_tree_new (GListModel *connections);
-void admin_tree_open (GtkTreeListModel *self, AdminConnection *connection);
+GtkTreeListModel *admin_tree_new (GListModel *connections, GtkFilter *shortlist);
 void admin_tree_close_others (GtkTreeListModel *self, AdminConnection *connection);
 GtkTreeListRow *admin_tree_find (GtkTreeListModel *self, AdminConnection *connection, GObject *item);
 

@@ -4,15 +4,14 @@
 #include <string.h>
 
 #include "admin-attribute-group.h"
-#include "admin-board.h"
 #include "admin-group-links.h"
 #include "admin-hosted-groups.h"
 #include "admin-instance-group.h"
 #include "admin-maintenance-banner.h"
+#include "admin-node-card.h"
 #include "admin-plan-window.h"
 #include "admin-properties-window.h"
 #include "admin-property-row.h"
-#include "admin-seat-button.h"
 #include "admin-sketch.h"
 #include "admin-table.h"
 #include "seeking-fixture.h"
@@ -61,41 +60,19 @@ await_plan (const char *text, const char *name)
   inspect (get_question (), name);
 }
 
-static GtkWidget *
-find_cell (GtkWidget *widget, const char *node)
-{
-  GtkWidget *found = NULL;
-
-  if (widget == NULL)
-    return NULL;
-  if (ADMIN_IS_SEAT_BUTTON (widget))
-    {
-      gboolean is_row = CLUSTER_OBJECT (admin_seat_button_get_group (ADMIN_SEAT_BUTTON (widget)))
-                        == find (CLUSTER_TYPE_GROUP, "sessions");
-
-      return is_row
-                 && CLUSTER_OBJECT (admin_seat_button_get_node (ADMIN_SEAT_BUTTON (widget)))
-                      == find (CLUSTER_TYPE_NODE, node)
-               ? widget
-               : NULL;
-    }
-  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL && found == NULL;
-       child = gtk_widget_get_next_sibling (child))
-    found = find_cell (child, node);
-  return found;
-}
+#define find_card(node) seek (main_window, ADMIN_TYPE_NODE_CARD, node)
 
 static gboolean
 has_role (const char *node, const char *role)
 {
-  return says (find_cell (seek (main_window, ADMIN_TYPE_BOARD, NULL), node), role);
+  return says (seek (find_card (node), GTK_TYPE_BUTTON, "sessions"), role);
 }
 
-/* Returns: whether the board accepts the clone on that node */
+/* Returns: whether the card of that node accepts the clone */
 static gboolean
 drop_on (const char *node)
 {
-  GtkWidget *view = seek (seek (main_window, ADMIN_TYPE_BOARD, NULL), GTK_TYPE_COLUMN_VIEW, NULL);
+  GtkWidget *view = gtk_widget_get_parent (find_card (node));
   g_autoptr(GListModel) controllers = gtk_widget_observe_controllers (view);
   g_autoptr(GObject) target = NULL;
   g_auto(GValue) clone = G_VALUE_INIT;
@@ -108,8 +85,8 @@ drop_on (const char *node)
       target = g_list_model_get_item (controllers, i);
       ck_assert_ptr_nonnull (target);
     }
-  wait_for (gtk_widget_translate_coordinates (find_cell (view, node), view, 5, 5, &x, &y)
-            && gtk_widget_get_width (find_cell (view, node)) > 0);
+  wait_for (gtk_widget_translate_coordinates (find_card (node), view, 20, 20, &x, &y)
+            && gtk_widget_get_width (find_card (node)) > 0);
   g_value_set_object (g_value_init (&clone, CLUSTER_TYPE_GROUP), find (CLUSTER_TYPE_GROUP, "sessions"));
   g_signal_emit_by_name (target, "drop", &clone, x, y, &is_accepted);
   return is_accepted;
@@ -127,8 +104,7 @@ START_TEST (the_primary_is_dragged_to_a_replica)
   ck_assert (says (get_question (), "group promote sessions elm"));
   agree ("promote", "Promote");
   wait_for (has_role ("elm", "Primary") && has_role ("oak", "Replica"));
-  scroll_to (seek (main_window, ADMIN_TYPE_BOARD, NULL));
-  inspect_page ("board");
+  inspect_page ("cards");
 }
 END_TEST
 

@@ -45,7 +45,7 @@ open_events (const char *place)
 {
   AdminWindow *window = window_fixture_open ();
 
-  window_fixture_wait_for (window, "Group Placement");
+  window_fixture_wait_for (window, "Quorum and Networks");
   window_fixture_show (window, place);
   return window;
 }

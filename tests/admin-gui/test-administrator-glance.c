@@ -231,30 +231,6 @@ START_TEST (test_copies_of_a_database)
 }
 END_TEST
 
-static void
-record_failover (guint64 id, gint64 age_us, const char *message)
-{
-  fixture_tell (
-    "Event",
-    g_variant_new_parsed (
-      "({'id': <%t>, 'time': <%t>, 'kind': <'failover'>, 'severity': <'warning'>, 'object': <%o>, 'message': <%s>},)",
-      id, (guint64) (g_get_real_time () - age_us), GROUP, message));
-}
-
-START_TEST (test_recent_failovers)
-{
-  AdminWindow *window;
-
-  record_failover (1, 2 * G_TIME_SPAN_DAY, "long ago");
-  record_failover (2, G_TIME_SPAN_HOUR, "an hour ago");
-  window = open_window ();
-  window_fixture_wait_for (window, "an hour ago");
-  record_failover (3, 0, "just now");
-  window_fixture_wait_for (window, "just now");
-  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "long ago"));
-}
-END_TEST
-
 /* Counts the entries that are shown, and checks every submenu. */
 static guint
 count_entries (GMenuModel *menu, AdminWindow *window)
@@ -463,7 +439,6 @@ main (void)
   tcase_add_test (tcase, test_every_remedy_is_a_button);
   tcase_add_test (tcase, test_a_control_runs_on_its_node_unless_that_is_down);
   tcase_add_test (tcase, test_copies_of_a_database);
-  tcase_add_test (tcase, test_recent_failovers);
   tcase_add_test (tcase, test_menus_are_short);
   tcase_add_test (tcase, test_lists_have_add_buttons_and_no_inspector);
   tcase_add_test (tcase, test_sidebar_shows_the_cluster_of_the_page);

@@ -81,7 +81,7 @@ START_TEST (the_bars_follow_a_migration_and_a_rebalance)
 {
   drop_on ("oak");
   agree ("migrate", "Move");
-  wait_for (has_settled_on ("oak") && says (screen, "CPUs: 12 of 16") && says (screen, "CPUs: 0 of 16"));
+  wait_for (has_settled_on ("oak") && says (screen, "CPUs: 12 of 16") && !says (screen, "CPUs: 4 of 16"));
   click (screen, "Rebalance");
   wait_for (says (get_question (), "live to elm"));
   agree ("rebalance", "Rebalance");
@@ -127,7 +127,7 @@ START_TEST (a_capacity_is_edited)
   inspect (screen, "full");
   gtk_window_destroy (GTK_WINDOW (properties));
   select_object (CLUSTER_OBJECT (cluster_client_get_cluster (get_client ())));
-  wait_for (says (screen, "No Room"));
+  wait_for (says (screen, "CPUs: 6 of 4 (over capacity)"));
 }
 END_TEST
 

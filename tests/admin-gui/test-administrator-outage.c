@@ -59,6 +59,7 @@ START_TEST (test_no_quorum_is_said_once)
   add_problem ("no-quorum", "critical", CLUSTER, "'details': <'fencing failed'>");
   add_problem ("group-down", "critical", GROUP,
                "'caused-by': <'no-quorum'>, 'details': <'owner lost; fencing failed'>");
+  gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (find_around ("1 Related Problem", GTK_TYPE_BUTTON)), TRUE);
   ck_assert_str_eq (gtk_label_get_text (GTK_LABEL (find_around ("owner lost", GTK_TYPE_LABEL))), "owner lost");
   ck_assert_int_eq (find_row ("Node “a” has no quorum"), find_row ("fencing failed"));
   window_fixture_set (CLUSTER, "org.cluster.Quorum", "{'Quorate': <false>}");
@@ -77,11 +78,10 @@ START_TEST (test_outages_come_before_warnings)
   add_problem ("no-standby", "warning", GROUP, "'caused-by': <'node-down'>");
   add_problem ("no-primary", "critical", GROUP, "'node': <''>");
   add_problem ("group-held", "warning", GROUP, "'node': <''>");
-  ck_assert_int_eq (find_row ("group-held"), 5);
-  ck_assert_int_eq (find_row ("group-down"), 1);
-  ck_assert_int_eq (find_row ("no-primary"), 2);
-  ck_assert_int_eq (find_row ("node-down: further effects"), 3);
-  ck_assert_int_eq (find_row ("no-standby"), 4);
+  ck_assert_int_eq (find_row ("group-held"), 2);
+  ck_assert_int_eq (find_row ("group-down"), 0);
+  ck_assert_int_eq (find_row ("no-primary"), 1);
+  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "no-standby"));
   take_picture (GTK_WIDGET (window), "order");
 }
 END_TEST
@@ -134,26 +134,50 @@ START_TEST (test_remedies_of_one_node)
 }
 END_TEST
 
-static void
-record (guint64 id, const char *kind, const char *object, const char *message)
-{
-  fixture_tell ("Event", g_variant_new_parsed ("({'id': <%t>, 'time': <%t>, 'kind': <%s>, 'object': <%o>,"
-                                               " 'severity': <'warning'>, 'message': <%s>},)",
-                                               id, (guint64) g_get_real_time (), kind, object, message));
-}
+#define LOG_REMEDY "'remedies': <[{'action': <'log'>, 'object': <@o '" RESOURCE "'>}]>"
 
-START_TEST (test_retries_do_not_hide_the_lost_node)
+START_TEST (test_one_failure_is_one_card)
 {
-  record (1, "node-lost", NODE, "b was lost");
-  record (2, "failover", GROUP "1", "too old");
-  record (3, "failover", GROUP "2", "a deleted group");
-  record (4, "failover", GROUP "3", "another group");
-  for (guint id = 5; id < 10; id++)
-    record (id, "failover", GROUP, "a retry");
+  GtkWidget *card;
+
   open_window ();
-  ck_assert_int_eq (find_row ("a deleted group"), 2);
-  ck_assert_int_eq (find_row ("b was lost"), 3);
-  take_picture (GTK_WIDGET (window), "failovers");
+  fixture_tell ("Answer", g_variant_new_parsed (
+                            "('org.cluster.Resource.ReadLog', <(@as [], {'failures': <[{'time': <@t 2>, 'lines': <["
+                            "'1970-01-01T00:00:00.000001Z nginx: nginx: [emerg] <b>bad</b> directive']>}]>})>)"));
+  add_problem ("group-down", "critical", GROUP,
+               "'details': <'It gave up; to retry, run: cluster group online web'>,"
+               " 'remedies': <[{'action': <'bring-online'>, 'object': <@o '" GROUP "'>}]>");
+  add_problem ("resource-failed", "error", RESOURCE, "'caused-by': <'group-down'>, 'node': <'a'>, " LOG_REMEDY);
+  add_problem ("standby-failed", "warning", GROUP, "'caused-by': <'group-down'>, 'node': <'b'>, " LOG_REMEDY);
+  card = find_around ("nginx: [emerg] <b>bad</b> directive", GTK_TYPE_LIST_BOX_ROW);
+  ck_assert_ptr_eq (find_around ("Show Log", GTK_TYPE_LIST_BOX_ROW), card);
+  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "run: cluster"));
+  window_fixture_wait_for (window, "2 Related Problems");
+  ck_assert_ptr_null (gtk_widget_get_next_sibling (card));
+  take_picture (GTK_WIDGET (window), "failure");
+
+  /* During a retry the resource is not failed. */
+  g_string_truncate (problems, 0);
+  add_problem ("group-down", "critical", GROUP, "'details': <'It is starting'>");
+  ck_assert_ptr_eq (find_around ("It is starting", GTK_TYPE_LIST_BOX_ROW), card);
+  ck_assert (window_fixture_find (card, "[emerg]") != NULL && window_fixture_find (card, "Show Log") != NULL);
+}
+END_TEST
+
+#define STUCK(name, why)                                                                                               \
+  "{'id': <'" name "'>, 'kind': <'no-standby'>, 'severity': <'warning'>, 'name': <'" name "'>, 'summary': <'“" name    \
+  "” is stuck'>, 'details': <'" why "'>, 'since': <@t 1>, 'object': <@o '" GROUP "'>}"
+
+START_TEST (test_identical_problems_are_merged)
+{
+  open_window ();
+  window_fixture_set (
+    CLUSTER, "org.cluster.Cluster",
+    "{'Problems': <[" STUCK ("web", "full") ", " STUCK ("db", "full") ", " STUCK ("mail", "held") "]>}");
+  ck_assert_int_eq (find_row ("Also affects: db"), 0);
+  ck_assert_int_eq (find_row ("“mail” is stuck"), 1);
+  gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (find_around ("1 Related Problem", GTK_TYPE_BUTTON)), TRUE);
+  window_fixture_wait_for (window, "“db” is stuck");
 }
 END_TEST
 
@@ -231,7 +255,8 @@ main (void)
   tcase_add_test (tcase, test_outages_come_before_warnings);
   tcase_add_test (tcase, test_election_is_not_promised);
   tcase_add_test (tcase, test_remedies_of_one_node);
-  tcase_add_test (tcase, test_retries_do_not_hide_the_lost_node);
+  tcase_add_test (tcase, test_one_failure_is_one_card);
+  tcase_add_test (tcase, test_identical_problems_are_merged);
   tcase_add_test (tcase, test_degraded_resource_is_not_green);
   tcase_add_test (tcase, test_log_stays_at_its_end);
   return window_fixture_run (suite);

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "admin-board.h"
+#include "admin-group-chip.h"
+#include "admin-node-card.h"
 #include "admin-plan-window.h"
-#include "admin-seat-button.h"
+#include "admin-sidebar.h"
 #include "window-fixture.h"
-#include "window-size.h"
 
 #define GROUP "/org/cluster/group/00000000000000a1"
 #define N_GROUPS 200
@@ -29,39 +29,13 @@ find_type (GtkWidget *root,
   return NULL;
 }
 
-/* As the key would, on the board that is seen. */
-static void
-press (AdminWindow *window,
-       guint        key)
+static GtkWidget *
+find_card (AdminWindow *window,
+           const char  *text)
 {
-  GtkWidget *view = find_type (find_type (GTK_WIDGET (window), ADMIN_TYPE_BOARD), GTK_TYPE_COLUMN_VIEW);
-  g_autoptr(GListModel) controllers = gtk_widget_observe_controllers (view);
+  GtkWidget *label = window_fixture_find (gtk_widget_get_parent (find_type (GTK_WIDGET (window), ADMIN_TYPE_NODE_CARD)), text);
 
-  for (guint i = 0; i < g_list_model_get_n_items (controllers); i++)
-    {
-      g_autoptr(GtkEventController) controller = g_list_model_get_item (controllers, i);
-      gboolean is_handled;
-
-      if (GTK_IS_EVENT_CONTROLLER_KEY (controller))
-        g_signal_emit_by_name (controller, "key-pressed", key, 0, 0, &is_handled);
-    }
-}
-
-/* `GROUP NODE` of the cell that has the focus; no node in the first column. */
-static void
-assert_focus (AdminWindow *window,
-              const char  *expected)
-{
-  GtkWidget *focus = gtk_window_get_focus (GTK_WINDOW (window));
-  GtkWidget *cell = focus != NULL ? gtk_widget_get_ancestor (focus, ADMIN_TYPE_SEAT_BUTTON) : NULL;
-  ClusterNode *node;
-  g_autofree char *text = NULL;
-
-  ck_assert_ptr_nonnull (cell);
-  node = admin_seat_button_get_node (ADMIN_SEAT_BUTTON (cell));
-  text = g_strdup_printf ("%s %s", cluster_object_get_name (CLUSTER_OBJECT (admin_seat_button_get_group (ADMIN_SEAT_BUTTON (cell)))),
-                          node != NULL ? cluster_object_get_name (CLUSTER_OBJECT (node)) : "");
-  ck_assert_str_eq (text, expected);
+  return label != NULL ? gtk_widget_get_ancestor (label, ADMIN_TYPE_NODE_CARD) : NULL;
 }
 
 START_TEST (test_problems_come_and_go)
@@ -78,38 +52,30 @@ START_TEST (test_problems_come_and_go)
 }
 END_TEST
 
-START_TEST (test_keys_go_from_cell_to_cell)
+START_TEST (test_keys_open_a_group)
 {
   AdminWindow *window = window_fixture_open ();
 
-  window_fixture_add ("/org/cluster/group/00000000000000a2", "org.cluster.Group", "{'Name': <'zoo'>, 'State': <'online'>}");
-  window_fixture_wait_for (window, "zoo");
-  window_fixture_wait_for (window, "Group Placement");
-  gtk_widget_grab_focus (find_type (GTK_WIDGET (window), ADMIN_TYPE_SEAT_BUTTON));
-  assert_focus (window, "web ");
-  press (window, GDK_KEY_Right);
-  press (window, GDK_KEY_Right);
-  assert_focus (window, "web b");
-  press (window, GDK_KEY_Right);
-  assert_focus (window, "web b");
-  press (window, GDK_KEY_Down);
-  assert_focus (window, "zoo b");
-  press (window, GDK_KEY_Left);
-  press (window, GDK_KEY_Home);
-  assert_focus (window, "web a");
+  window_fixture_wait_for (window, "Quorum and Networks");
+  while (!ADMIN_IS_GROUP_CHIP (gtk_window_get_focus (GTK_WINDOW (window))))
+    ck_assert (gtk_widget_child_focus (GTK_WIDGET (window), GTK_DIR_TAB_FORWARD));
   ck_assert (gtk_widget_activate (gtk_window_get_focus (GTK_WINDOW (window))));
-  window_fixture_wait_until_gone (window, "Group Placement");
-  {
-    g_autoptr(ClusterObject) shown = g_list_model_get_item (admin_window_get_selection (window), 0);
-
-    ck_assert_str_eq (cluster_object_get_name (shown), "web");
-  }
+  window_fixture_wait_until_gone (window, "Quorum and Networks");
+  ck_assert_str_eq (gtk_window_get_title (GTK_WINDOW (window)), "web");
 }
 END_TEST
 
-/* What is not seen is reached by the keys, too. */
-START_TEST (test_large_board)
+static gboolean
+lists_failed_group (gpointer sidebar)
 {
+  return window_fixture_find (sidebar, "g199") != NULL;
+}
+
+START_TEST (test_large_cluster)
+{
+  GtkWidget *sidebar, *search;
+  GListModel *rows;
+  guint n_rows;
   AdminWindow *window;
 
   for (guint i = 3; i <= N_NODES; i++)
@@ -120,50 +86,36 @@ START_TEST (test_large_board)
     }
   for (guint i = 1; i < N_GROUPS; i++)
     {
-      g_autofree char *path = g_strdup_printf ("/org/cluster/group/%016x", 0x1000 + i), *values = g_strdup_printf ("{'Name': <'g%03u'>, 'State': <'online'>}", i);
+      g_autofree char *path = g_strdup_printf ("/org/cluster/group/%016x", 0x1000 + i), *values = g_strdup_printf ("{'Name': <'g%u'>, 'State': <'online'>}", i);
 
       window_fixture_add (path, "org.cluster.Group", values);
     }
   window = window_fixture_open ();
-  window_fixture_wait_for (window, "g001");
-  window_fixture_wait_for (window, "Group Placement");
-  gtk_widget_grab_focus (find_type (GTK_WIDGET (window), ADMIN_TYPE_SEAT_BUTTON));
-  assert_focus (window, "g001 ");
-  press (window, GDK_KEY_Right);
-  press (window, GDK_KEY_End);
-  assert_focus (window, "web a");
+  window_fixture_wait_for (window, "and 195 more");
+  sidebar = find_type (GTK_WIDGET (window), ADMIN_TYPE_SIDEBAR);
+  rows = G_LIST_MODEL (gtk_list_view_get_model (GTK_LIST_VIEW (find_type (sidebar, GTK_TYPE_LIST_VIEW))));
+  n_rows = g_list_model_get_n_items (rows);
+  ck_assert_uint_le (n_rows, 2 + N_NODES + g_list_model_get_n_items (admin_connection_get_sections (admin_window_get_connection (window))));
+  ck_assert_ptr_null (find_card (window, "g199"));
+  window_fixture_set ("/org/cluster/group/00000000000010c7", "org.cluster.Group", "{'State': <'failed'>}");
+  fixture_wait (lists_failed_group, sidebar);
+  ck_assert_ptr_nonnull (find_card (window, "g199"));
+
+  search = find_type (sidebar, GTK_TYPE_SEARCH_ENTRY);
+  gtk_editable_set_text (GTK_EDITABLE (search), "G14");
+  ck_assert_uint_eq (g_list_model_get_n_items (rows), 1 + 11);
+  gtk_editable_set_text (GTK_EDITABLE (search), "g2");
+  g_signal_emit_by_name (search, "activate");
+  ck_assert_str_eq (gtk_window_get_title (GTK_WINDOW (window)), "g2");
+  /* n09, g9 and g19 come before g109. */
+  gtk_editable_set_text (GTK_EDITABLE (search), "9");
+  gtk_single_selection_set_selected (GTK_SINGLE_SELECTION (rows), 3);
+  ck_assert_str_eq (gtk_window_get_title (GTK_WINDOW (window)), "g19");
+  g_signal_emit_by_name (search, "stop-search");
+  ck_assert_uint_eq (g_list_model_get_n_items (rows), n_rows + 2);
+  ck_assert_ptr_nonnull (gtk_single_selection_get_selected_item (GTK_SINGLE_SELECTION (rows)));
 }
 END_TEST
-
-START_TEST (test_narrow_board_says_it_in_words)
-{
-  AdminWindow *window = window_fixture_open ();
-
-  window_fixture_wait_for (window, "Group Placement");
-  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "Offline on a"));
-  window_size_set (GTK_WINDOW (window), 360, 600);
-  ck_assert (gtk_widget_activate_action (GTK_WIDGET (window), "win.show", "s", "/org/cluster/Cluster"));
-  window_fixture_wait_for (window, "Offline on a");
-}
-END_TEST
-
-static GtkWidget *
-find_cell (GtkWidget  *root,
-           const char *node)
-{
-  ClusterNode *own = ADMIN_IS_SEAT_BUTTON (root) ? admin_seat_button_get_node (ADMIN_SEAT_BUTTON (root)) : NULL;
-
-  if (own != NULL && gtk_widget_get_mapped (root) && g_str_equal (cluster_object_get_name (CLUSTER_OBJECT (own)), node))
-    return root;
-  for (GtkWidget *child = gtk_widget_get_first_child (root); child != NULL; child = gtk_widget_get_next_sibling (child))
-    {
-      GtkWidget *found = find_cell (child, node);
-
-      if (found != NULL)
-        return found;
-    }
-  return NULL;
-}
 
 static gboolean
 has_plan_window (gpointer data)
@@ -191,11 +143,11 @@ START_TEST (test_drop_asks)
   graphene_rect_t bounds;
   gboolean is_taken = FALSE;
 
-  window_fixture_wait_for (window, "Group Placement");
+  window_fixture_wait_for (window, "Quorum and Networks");
   gtk_test_widget_wait_for_draw (GTK_WIDGET (window));
-  view = find_type (find_type (GTK_WIDGET (window), ADMIN_TYPE_BOARD), GTK_TYPE_COLUMN_VIEW);
-  cell = find_cell (view, "b");
-  group = admin_seat_button_get_group (ADMIN_SEAT_BUTTON (cell));
+  view = gtk_widget_get_parent (find_card (window, "web"));
+  cell = gtk_widget_get_next_sibling (find_card (window, "web"));
+  group = admin_group_chip_get_group (ADMIN_GROUP_CHIP (find_type (view, ADMIN_TYPE_GROUP_CHIP)));
   ck_assert (gtk_widget_compute_bounds (cell, view, &bounds));
   g_value_init (&value, CLUSTER_TYPE_GROUP);
   g_value_set_object (&value, group);
@@ -205,7 +157,7 @@ START_TEST (test_drop_asks)
       g_autoptr(GtkEventController) controller = g_list_model_get_item (controllers, i);
 
       if (GTK_IS_DROP_TARGET (controller))
-        g_signal_emit_by_name (controller, "drop", &value, (double) bounds.origin.x + 5, (double) bounds.origin.y + 5, &is_taken);
+        g_signal_emit_by_name (controller, "drop", &value, (double) bounds.origin.x + 20, (double) bounds.origin.y + 20, &is_taken);
     }
   ck_assert (is_taken);
   fixture_wait (has_plan_window, NULL);
@@ -243,9 +195,8 @@ main (void)
 
   tcase_add_test (tcase, test_problems_come_and_go);
   tcase_add_test (tcase, test_quorum_is_forced_only_when_it_is_lost);
-  tcase_add_test (tcase, test_keys_go_from_cell_to_cell);
-  tcase_add_test (tcase, test_large_board);
-  tcase_add_test (tcase, test_narrow_board_says_it_in_words);
+  tcase_add_test (tcase, test_keys_open_a_group);
+  tcase_add_test (tcase, test_large_cluster);
   tcase_add_test (tcase, test_drop_asks);
   return window_fixture_run (suite);
 }

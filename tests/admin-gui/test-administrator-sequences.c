@@ -5,7 +5,6 @@
 
 #include "admin-plan-window.h"
 #include "admin-request-draft.h"
-#include "admin-seat.h"
 #include "admin-sequence.h"
 #include "admin-stage-row.h"
 #include "seeking-fixture.h"
@@ -14,20 +13,14 @@
 
 #define screen GTK_WIDGET (window)
 
-static guint
-count_untried (const char *group)
+/* Waits until the failover targets of @group are all proven, or until one is not. */
+static void
+await_proof (const char *group, gboolean is_proven)
 {
-  GListModel *nodes = cluster_client_get_nodes (get_client ());
-  guint count = 0;
-
-  for (guint i = 0; i < g_list_model_get_n_items (nodes); i++)
-    {
-      g_autoptr(ClusterNode) node = g_list_model_get_item (nodes, i);
-      AdminSeat seat = admin_seat_of (cluster_client_find_group (get_client (), group), node);
-
-      count += seat.has_history && seat.last_ran_us == 0;
-    }
-  return count;
+  select_object (find (CLUSTER_TYPE_GROUP, group));
+  act ("explain");
+  wait_for (says (screen, "Estimated move time") && !says (screen, "Loading…")
+            && says (screen, "A drill tests it") != is_proven);
 }
 
 /* Returns 0 if no drill runs. */
@@ -55,20 +48,22 @@ START_TEST (a_drill_proves_standbys_and_replicas)
   g_autoptr(GPtrArray) groups = g_ptr_array_new ();
   g_autoptr(AdminRequest) request = NULL;
 
-  wait_for (says (screen, "Standby, untried") && count_untried ("mail") > 0 && count_untried ("sessions") > 0);
+  await_proof ("mail", FALSE);
+  await_proof ("sessions", FALSE);
   g_ptr_array_add (groups, find (CLUSTER_TYPE_GROUP, "mail"));
   g_ptr_array_add (groups, find (CLUSTER_TYPE_GROUP, "sessions"));
   request = admin_request_new (admin_action_find ("drill"), groups);
   g_action_group_activate_action (G_ACTION_GROUP (window), "request", admin_request_save (request));
   wait_for (says (get_question (), "Check “sessions”") && says (get_question (), "drill mail sessions"));
-  ck_assert (says (get_question (), "configured health checks") && says (get_question (), "unlogged tables"));
+  ck_assert (says (get_question (), "configured health checks") && !says (get_question (), "unlogged tables"));
   agree ("drill-plan", "Start Drill");
   follow_drill ();
   wait_for (says (screen, "Failover drill: done"));
   ck_assert (says (seek (screen, ADMIN_TYPE_STAGE_ROW, "mail on "), "outage"));
   inspect (screen, "drill");
-  select_object (CLUSTER_OBJECT (cluster_client_get_cluster (get_client ())));
-  wait_for (says (screen, "Standby, proven") && count_untried ("mail") == 0 && count_untried ("sessions") == 0);
+  await_proof ("mail", TRUE);
+  await_proof ("sessions", TRUE);
+  ck_assert (says (screen, "Last primary here"));
   take_picture (screen, "proven");
 }
 END_TEST

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "admin-cause.h"
+#include "admin-error-line.h"
 #include "admin-health.h"
 #include "admin-problems.h"
-#include "admin-seat.h"
 #include "admin-summary.h"
 #include "client-fixture.h"
 
@@ -211,46 +211,46 @@ START_TEST (test_headline_follows_the_worst_problem)
 }
 END_TEST
 
-static void
-assert_seat (ClusterClient *client,
-             const char    *node,
-             const char    *expected)
-{
-  AdminSeat seat = admin_seat_of (cluster_client_find_group (client, "web"), cluster_client_find_node (client, node));
-  g_autofree char *text = admin_seat_dup_text (&seat);
+#define LINE(time, text) "'2026-01-01T00:" time ".000000Z " text "'"
+#define FAILED_AT_US G_GUINT64_CONSTANT (1767226200000000) /* 00:10:00 */
 
-  ck_assert_str_eq (text, expected);
+START_TEST (test_error_line)
+{
+  static const char *const cases[][2] = {
+    { LINE ("09:59", "nginx: nginx: [emerg] unknown directive") "," LINE ("09:59", "nginx: nginx: test failed") ","
+      LINE ("10:00", "systemd: Fatal error"), "nginx: [emerg] unknown directive" },
+    { LINE ("09:59", "app: Traceback") "," LINE ("09:59", "app: KeyError: port") "," LINE ("10:00", "app: bye"), "app: KeyError: port" },
+    { LINE ("01:00", "app: error: long ago") "," LINE ("09:59", "app: listening"), NULL },
+    { "'', 'error', 'no time: error'", NULL },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = g_strdup_printf ("[{'time': <@t %" G_GUINT64_FORMAT ">, 'lines': <[%s]>}]", FAILED_AT_US, cases[i][0]);
+      g_autoptr(GVariant) failures = g_variant_parse (NULL, text, NULL, NULL, NULL);
+      g_autofree char *line = admin_error_line_find (failures, FAILED_AT_US);
+
+      ck_assert_pstr_eq (line, cases[i][1]);
+      ck_assert_ptr_null (admin_error_line_find (failures, FAILED_AT_US + G_TIME_SPAN_HOUR));
+    }
 }
+END_TEST
 
-START_TEST (test_seats)
+START_TEST (test_commands_are_cut)
 {
-  g_autoptr(ClusterClient) client = fixture_connect ();
-  g_autofree char *words = NULL;
+  static const char *const cases[][2] = {
+    { "To retry now, run: cluster resource online web", "" },
+    { "The disk is full; to retry, run: cluster group online web", "The disk is full" },
+    { "It is down. To start it, run: cluster node start a. Check its power.", "It is down. Check its power." },
+    { "Run this on it: systemctl restart clusterd", "Run this on it: systemctl restart clusterd" },
+  };
 
-  assert_seat (client, "a", "Offline");
-  assert_seat (client, "b", "Not Allowed");
-  set (client, NODE, "org.cluster.Node", "CanHost", "true");
-  set (client, TYPE, "org.cluster.ResourceType", "PossibleOwners", "[objectpath '/org/cluster/node/1']");
-  assert_seat (client, "b", "Module Missing");
-  set (client, TYPE, "org.cluster.ResourceType", "PossibleOwners", "[objectpath '/org/cluster/node/1', '" NODE "']");
-  set (client, NODE, "org.cluster.Node", "State", "'down'");
-  assert_seat (client, "b", "Node Down");
-  set (client, NODE, "org.cluster.Node", "State", "'paused'");
-  assert_seat (client, "b", "Node Paused");
-  set (client, NODE, "org.cluster.Node", "State", "'up'");
-  assert_seat (client, "b", "Standby");
-  set (client, GROUP, "org.cluster.Group", "PreferredOwners", "[objectpath '/org/cluster/node/1', '" NODE "']");
-  assert_seat (client, "b", "Preferred (#2)");
-  words = admin_seat_dup_words (cluster_client_find_group (client, "web"));
-  ck_assert_str_eq (words, "Offline on a · can also run on b");
-  set (client, CLUSTER, "org.cluster.Cluster", "ProtocolLevel", "uint32 4");
-  assert_seat (client, "b", "Preferred (#2), untried");
-  set (client, GROUP, "org.cluster.Group", "LastRan", "{objectpath '" NODE "': uint64 1000000}");
-  assert_seat (client, "b", "Preferred (#2), proven");
-  set (client, CLUSTER, "org.cluster.Cluster", "Problems", "[{'kind': <'standby-failed'>, 'object': <objectpath '" GROUP "'>, 'node': <'b'>}]");
-  assert_seat (client, "b", "Last Start Failed");
-  set (client, RESOURCE, "org.cluster.Resource", "PossibleOwners", "[objectpath '/org/cluster/node/1']");
-  assert_seat (client, "b", "Not Allowed");
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = admin_cause_dup_without_commands (cases[i][0]);
+
+      ck_assert_str_eq (text, cases[i][1]);
+    }
 }
 END_TEST
 
@@ -320,7 +320,8 @@ main (void)
   tcase_add_test (live, test_parts_of_a_reason_replace_its_text);
   tcase_add_test (live, test_drained_node_says_whether_it_may_reboot);
   tcase_add_test (live, test_headline_follows_the_worst_problem);
-  tcase_add_test (live, test_seats);
+  tcase_add_test (live, test_error_line);
+  tcase_add_test (live, test_commands_are_cut);
   tcase_add_test (live, test_quorum_in_a_sentence);
   tcase_add_test (live, test_fill_touches_what_differs);
   return fixture_run (suite);

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "admin-board.h"
 #include "admin-health.h"
 #include "admin-inspector.h"
 #include "admin-output-window.h"
 #include "admin-properties-window.h"
+#include "admin-prospects.h"
 #include "admin-remedy.h"
-#include "admin-seat.h"
 #include "seeking-fixture.h"
 
 /* Warnings appear when they apply and end when they no longer do, on the demo. */
@@ -32,34 +31,35 @@ show_overview (void)
 }
 
 static gboolean
-is_allowed (ClusterObject *group, gpointer node)
+is_allowed (const char *node)
 {
-  return admin_seat_of (CLUSTER_GROUP (group), node).kind != ADMIN_SEAT_NEVER;
+  GtkWidget *targets = seek (main_window, ADMIN_TYPE_PROSPECTS, NULL), *row = seek (targets, ADW_TYPE_ACTION_ROW, NULL);
+
+  while (row != NULL
+         && !g_str_equal (gtk_widget_get_name (row), cluster_object_get_path (find (CLUSTER_TYPE_NODE, node))))
+    row = gtk_widget_get_next_sibling (row);
+  return row != NULL && gtk_list_box_row_get_activatable (GTK_LIST_BOX_ROW (row));
 }
 
 START_TEST (an_excluded_node_is_no_standby)
 {
   ClusterObject *share = find (CLUSTER_TYPE_GROUP, "file-share"), *printing = find (CLUSTER_TYPE_GROUP, "printing");
-  ClusterObject *oak = find (CLUSTER_TYPE_NODE, "oak"), *elm = find (CLUSTER_TYPE_NODE, "elm");
   const char *apart = "({'AntiAffinity': <['x']>, 'EnforceAntiAffinity': <true>},)";
 
-  show_overview ();
   change (share, "SetProperties", "({'PlacementRules': <['forbid #uname = elm']>},)");
-  wait_for (!is_allowed (share, elm) && says (main_window, "Not Allowed"));
-  ck_assert (is_allowed (share, oak));
+  select_object (share);
+  act ("explain");
+  wait_for (is_allowed ("oak") && !is_allowed ("elm"));
   change (share, "SetProperties", apart);
   change (printing, "SetProperties", apart);
-  wait_for (!is_allowed (share, oak) && says (main_window, "“file-share” cannot fail over"));
-  scroll_to (seek (main_window, ADMIN_TYPE_BOARD, NULL));
-  take_picture (main_window, "excluded");
-
-  select_object (share);
   wait_for (says (seek (main_window, ADMIN_TYPE_INSPECTOR, NULL), "Group “file-share” cannot fail over"));
   take_picture (main_window, "no-standby");
   show_overview ();
-  wait_for (!is_allowed (share, elm));
+  wait_for (says (main_window, "“file-share” cannot fail over"));
+  take_picture (main_window, "excluded");
+  select_object (share);
   change (share, "ResetProperties", "(['PlacementRules'],)");
-  wait_for (is_allowed (share, elm) && admin_health_get_state (share) == admin_state_find ("online"));
+  wait_for (is_allowed ("elm") && admin_health_get_state (share) == admin_state_find ("online"));
 }
 END_TEST
 

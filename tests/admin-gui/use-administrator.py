@@ -71,9 +71,13 @@ def move(screen):
 
 def use_the_keyboard(screen):
     """From the tree to a question, its answer, and back."""
-    screen.focus(GROUP)
+    screen.select("Nodes")
+    screen.focus("Nodes")
     screen.keys("F9")
-    screen.press_until("Down", f"{GROUP}, ")
+    screen.keys(*GROUP[:3])  # typing in the sidebar searches it
+    screen.wait("the search", lambda: not screen.look("Events", Role.LIST_ITEM, where=screen.tree))
+    screen.keys("Return")
+    screen.focus(GROUP)
     screen.keys("ctrl+t")
     screen.focus(f"Take Offline: {GROUP}")
     screen.find("Take Offline", Role.PUSH_BUTTON, State.SENSITIVE, screen.window(f"Take Offline: {GROUP}"))

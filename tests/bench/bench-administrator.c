@@ -9,6 +9,7 @@
 #include "admin-accessible.h"
 #include "admin-application.h"
 #include "admin-memory.h"
+#include "admin-node-card.h"
 #include "admin-window.h"
 
 /*
@@ -16,12 +17,14 @@
  * be seen is looked up whenever a frame was drawn.
  *
  *   bench-administrator ROWS RESOURCE
+ *   bench-administrator --idle SECONDS
  *
  * ROWS: how many resources there are at least; RESOURCE: one of the first in the list, online, on which none depends.
  */
 
 #define N_FRAMES 300       /* from the first row to the last: each shows other rows than the one before */
 #define N_CHANGES 9
+#define SETTLE_S 15
 #define LIMIT_S 120
 
 typedef struct _Bench Bench;
@@ -272,6 +275,37 @@ measure_changes (Bench *bench)
   printf ("\"change_ms\": %.2f}\n", get_share (times, 50));
 }
 
+static gboolean
+shows_nodes (Bench *bench)
+{
+  return find_type (GTK_WIDGET (bench->window), ADMIN_TYPE_NODE_CARD) != NULL;
+}
+
+static void
+run_for (guint seconds)
+{
+  g_autoptr(GMainLoop) loop = g_main_loop_new (NULL, FALSE);
+
+  g_timeout_add_once (seconds * 1000, (GSourceOnceFunc) g_main_loop_quit, loop);
+  g_main_loop_run (loop);
+}
+
+/* The share of a processor that all threads use while the overview is open. */
+static void
+measure_idle (Bench *bench,
+              guint  seconds)
+{
+  GListModel *groups;
+  double began_ms;
+
+  look_for (bench, shows_nodes, "the overview");
+  run_for (SETTLE_S);
+  began_ms = get_ms (CLOCK_PROCESS_CPUTIME_ID);
+  run_for (seconds);
+  groups = cluster_client_get_groups (admin_connection_get_client (admin_window_get_connection (bench->window)));
+  printf ("{\"idle_percent\": %.3f, \"groups\": %u}\n", (get_ms (CLOCK_PROCESS_CPUTIME_ID) - began_ms) / (seconds * 10.0), g_list_model_get_n_items (groups));
+}
+
 int
 main (int    argc,
       char **argv)
@@ -284,6 +318,11 @@ main (int    argc,
   bench.n_rows = (guint) g_ascii_strtoull (argv[1], NULL, 10);
   bench.resource = argv[2];
   open_window (&bench);
+  if (g_str_equal (argv[1], "--idle"))
+    {
+      measure_idle (&bench, (guint) g_ascii_strtoull (argv[2], NULL, 10));
+      return EXIT_SUCCESS;
+    }
   look_for (&bench, is_drawn, "the window");
   printf ("{\"window_s\": %.3f, \"window_work_s\": %.3f, ", get_age_ms () / 1e3, get_ms (CLOCK_PROCESS_CPUTIME_ID) / 1e3);
 

@@ -96,4 +96,5 @@ ADMINISTRATOR = [
     ("Show a resource as offline after the request", None, "change_ms", "ms", "< 100 ms", at_most(100)),
     ("Frame time while scrolling 10,000 rows", None, "frame_ms", "ms", "< 33 ms", at_most(33)),
     ("Slowest of 100 frames", None, "slow_frame_ms", "ms", "< 33 ms", at_most(33)),
+    ("Idle CPU with an overview of 16 nodes and 500 groups (one run)", None, "idle_percent", "%", "< 2 %", at_most(2)),
 ]

@@ -23,5 +23,5 @@ def run(screen, lab):
     fill(screen, "To confirm", "lab", question)
     screen.click("Confirm Node Is Down", question)
     screen.find(f"web on {node}: Online", Role.PUSH_BUTTON)
-    screen.find("web on n3: Node Down", Role.PUSH_BUTTON)
+    screen.find("n3, Down", Role.PUSH_BUTTON)
     assert "10.77.1.100" in lab.on(node, "ip", "address")

@@ -5,7 +5,6 @@
 
 G_BEGIN_DECLS
 
-GtkWidget *admin_board_drag_new (GtkWidget *view,
-                                 GtkWidget *child);
+void admin_card_grid_attach (GtkWidget *container, int card_ems);
 
 G_END_DECLS

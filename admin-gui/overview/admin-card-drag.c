@@ -3,20 +3,19 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "admin-board-drag.h"
+#include "admin-card-drag.h"
 #include "admin-clone.h"
+#include "admin-group-chip.h"
+#include "admin-node-card.h"
 #include "admin-request.h"
-#include "admin-seat-button.h"
-#include "admin-seat.h"
 
 /*
- * Groups of the board can be dragged to other nodes. What the move would do is said before the drop, as the service tells it; the drop asks, as every move
- * does.
+ * A group can be dragged to the card of another node. A hint shows the service's plan, and the drop asks for confirmation.
  */
 
 typedef struct
 {
-  GtkWidget *view;         /* with the cells */
+  GtkWidget *view;         /* has the cards */
   GtkWidget *hint;         /* says what the drop would do */
   ClusterNode *node;       /* (nullable): above which the group is; only compared */
   GCancellable *asking;    /* (owned) (nullable) */
@@ -38,14 +37,15 @@ drag_free (gpointer data)
   g_free (data);
 }
 
-static AdminSeatButton *
-find_cell (Drag  *self,
-           double x,
-           double y)
+static gpointer
+find_at (Drag  *self,
+         GType  type,
+         double x,
+         double y)
 {
   GtkWidget *widget = gtk_widget_pick (self->view, x, y, GTK_PICK_DEFAULT);
 
-  return widget != NULL ? ADMIN_SEAT_BUTTON (gtk_widget_get_ancestor (widget, ADMIN_TYPE_SEAT_BUTTON)) : NULL;
+  return widget != NULL ? gtk_widget_get_ancestor (widget, type) : NULL;
 }
 
 static GdkContentProvider *
@@ -54,11 +54,10 @@ prepare_cb (Drag          *self,
             double         y,
             GtkDragSource *source)
 {
-  AdminSeatButton *cell = find_cell (self, x, y);
-  ClusterClient *client = cell != NULL ? cluster_object_get_client (CLUSTER_OBJECT (admin_seat_button_get_group (cell))) : NULL;
+  AdminGroupChip *chip = find_at (self, ADMIN_TYPE_GROUP_CHIP, x, y);
+  ClusterClient *client = chip != NULL ? cluster_object_get_client (CLUSTER_OBJECT (admin_group_chip_get_group (chip))) : NULL;
 
-  /* Nothing is moved in the past. */
-  return client != NULL && cluster_client_get_connected (client) ? gdk_content_provider_new_typed (CLUSTER_TYPE_GROUP, admin_seat_button_get_group (cell)) : NULL;
+  return client != NULL && cluster_client_get_connected (client) ? gdk_content_provider_new_typed (CLUSTER_TYPE_GROUP, admin_group_chip_get_group (chip)) : NULL;
 }
 
 static void
@@ -140,8 +139,8 @@ motion_cb (Drag          *self,
            double         y,
            GtkDropTarget *target)
 {
-  AdminSeatButton *cell = find_cell (self, x, y);
-  ClusterNode *node = cell != NULL ? admin_seat_button_get_node (cell) : NULL;
+  AdminNodeCard *card = find_at (self, ADMIN_TYPE_NODE_CARD, x, y);
+  ClusterNode *node = card != NULL ? admin_node_card_get_node (card) : NULL;
   ClusterGroup *group = get_group (target);
 
   if (node == NULL || group == NULL || !admin_clone_is_destination (group, node))
@@ -169,8 +168,8 @@ drop_cb (Drag          *self,
          double         y,
          GtkDropTarget *target)
 {
-  AdminSeatButton *cell = find_cell (self, x, y);
-  ClusterNode *node = cell != NULL ? admin_seat_button_get_node (cell) : NULL;
+  AdminNodeCard *card = find_at (self, ADMIN_TYPE_NODE_CARD, x, y);
+  ClusterNode *node = card != NULL ? admin_node_card_get_node (card) : NULL;
   ClusterObject *group = g_value_get_object (value);
 
   leave_cb (self);
@@ -180,8 +179,8 @@ drop_cb (Drag          *self,
 }
 
 /**
- * admin_board_drag_new:
- * @view: what has the cells of the board
+ * admin_card_drag_new:
+ * @view: the container of the cards
  * @child: @view, or what it is in
  *
  * Lets groups be dragged to other nodes.
@@ -189,8 +188,8 @@ drop_cb (Drag          *self,
  * Returns: (transfer floating): @child, with a place above it for what a drop would do
  */
 GtkWidget *
-admin_board_drag_new (GtkWidget *view,
-                      GtkWidget *child)
+admin_card_drag_new (GtkWidget *view,
+                     GtkWidget *child)
 {
   Drag *self = g_new0 (Drag, 1);
   GtkWidget *overlay = gtk_overlay_new ();
@@ -211,7 +210,7 @@ admin_board_drag_new (GtkWidget *view,
   g_object_set_data_full (G_OBJECT (view), "drag", self, drag_free);
 
   gtk_drag_source_set_actions (source, GDK_ACTION_MOVE);
-  /* Before the cells take the press for a click. */
+  /* Before the buttons take the press for a click. */
   gtk_event_controller_set_propagation_phase (GTK_EVENT_CONTROLLER (source), GTK_PHASE_CAPTURE);
   g_signal_connect_swapped (source, "prepare", G_CALLBACK (prepare_cb), self);
   g_signal_connect_swapped (source, "drag-begin", G_CALLBACK (begin_cb), self);

@@ -3,10 +3,9 @@
 
 #include <gtk/gtk.h>
 
-#include "cluster.h"
-
 G_BEGIN_DECLS
 
-GtkWidget *admin_wall_column_new (ClusterNode *node);
+GtkWidget *admin_card_drag_new (GtkWidget *view,
+                                GtkWidget *child);
 
 G_END_DECLS
