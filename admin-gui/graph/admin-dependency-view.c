@@ -6,7 +6,6 @@
 #include "admin-accessible.h"
 #include "admin-action-menu.h"
 #include "admin-dependency-view.h"
-#include "admin-drawing-save.h"
 #include "admin-graph.h"
 #include "admin-group-links.h"
 #include "admin-link-bar.h"
@@ -48,7 +47,6 @@ picture_changed_cb (AdminDependencyView *self)
   gboolean is_clear = admin_picture_is_clear (self->picture);
 
   gtk_widget_set_visible (self->drawing, is_clear && n_resources > 0);
-  gtk_widget_action_set_enabled (GTK_WIDGET (self), "picture.export", is_clear && n_resources > 0);
   gtk_widget_set_visible (self->unclear, !is_clear);
   /* Not some of very many, as if they were all. */
   gtk_widget_set_visible (self->outline, n_resources > 0 && n_resources <= ADMIN_LAYOUT_BOXES_MAX);
@@ -62,7 +60,6 @@ typedef struct
 } Tool;
 
 static const Tool picture_tools[] = {
-  { "document-save-symbolic", N_("Export Diagram…"), "picture.export" },
   { "admin-zoom-out-symbolic", N_("Zoom Out"), "picture.smaller" },
   { "admin-zoom-fit-symbolic", N_("Zoom to Fit"), "picture.fit" },
   { "admin-zoom-in-symbolic", N_("Zoom In"), "picture.larger" },
@@ -201,7 +198,6 @@ add_menu (AdminDependencyView *self)
   menu = gtk_popover_menu_get_menu_model (GTK_POPOVER_MENU (g_object_get_data (G_OBJECT (self), "menu")));
   g_menu_append (section, _("Add De_pendency…"), "graph.link");
   g_menu_append (section, _("Remove Depe_ndency…"), "graph.unlink");
-  g_menu_append (section, _("Expo_rt Diagram…"), "picture.export");
   g_menu_prepend_section (G_MENU (menu), NULL, G_MENU_MODEL (section));
 }
 
@@ -264,16 +260,6 @@ zoom_cb (GtkWidget  *widget,
 }
 
 static void
-export_cb (GtkWidget  *widget,
-           const char *action_name,
-           GVariant   *parameter)
-{
-  AdminDependencyView *self = ADMIN_DEPENDENCY_VIEW (widget);
-
-  admin_drawing_save (admin_context_for_widget (widget), self->picture, cluster_object_get_name (self->object));
-}
-
-static void
 link_cb (GtkWidget  *widget,
          const char *action_name,
          GVariant   *parameter)
@@ -327,7 +313,6 @@ admin_dependency_view_class_init (AdminDependencyViewClass *klass)
   gtk_widget_class_install_action (widget_class, "picture.larger", NULL, zoom_cb);
   gtk_widget_class_install_action (widget_class, "picture.smaller", NULL, zoom_cb);
   gtk_widget_class_install_action (widget_class, "picture.fit", NULL, zoom_cb);
-  gtk_widget_class_install_action (widget_class, "picture.export", NULL, export_cb);
   for (guint i = 0; i < G_N_ELEMENTS (links); i++)
     gtk_widget_class_install_action (widget_class, links[i], NULL, link_cb);
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
@@ -366,17 +351,4 @@ admin_dependency_view_get_rows (AdminDependencyView *self)
 {
   ensure_built (self);
   return admin_graph_get_selected (ADMIN_GRAPH (self->graph));
-}
-
-/**
- * admin_dependency_view_get_picture:
- * @self: a view
- *
- * Returns: (transfer none): what it shows
- */
-AdminPicture *
-admin_dependency_view_get_picture (AdminDependencyView *self)
-{
-  ensure_built (self);
-  return self->picture;
 }

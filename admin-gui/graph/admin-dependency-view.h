@@ -10,7 +10,6 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (AdminDependencyView, admin_dependency_view, ADMIN, DEPENDENCY_VIEW, AdwBin)
 
 GtkWidget  *admin_dependency_view_new      (AdminPage           *page);
-AdminPicture *admin_dependency_view_get_picture (AdminDependencyView *self);
 GListModel *admin_dependency_view_get_rows (AdminDependencyView *self);
 
 G_END_DECLS

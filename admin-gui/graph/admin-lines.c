@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "admin-lettering.h"
 #include "admin-lines.h"
 
 /* Draws what is between the resources of a picture. What is needed is a solid line with an arrow; dashed lines that meet at a word are a choice. */
@@ -73,7 +72,8 @@ draw_word (cairo_t               *cairo,
   pango_layout_get_pixel_size (word, &width, &height);
   meeting.along += (projection->is_upward ? height : width) / 2.0 + 2;
   admin_projection_get_point (projection, meeting, &x, &y);
-  admin_lettering_show (cairo, word, x - width / 2.0, y - height / 2.0);
+  cairo_move_to (cairo, x - width / 2.0, y - height / 2.0);
+  pango_cairo_show_layout (cairo, word);
 }
 
 /* From the word on, there is one line only. */

@@ -4,6 +4,7 @@
 #include <adwaita.h>
 #include <glib/gi18n-lib.h>
 
+#include "admin-report-html.h"
 #include "admin-report-save.h"
 
 /* Asks where a report is to be saved, and writes it there. */
@@ -63,17 +64,17 @@ chosen_cb (GtkNativeDialog *dialog,
     g_file_replace_contents_bytes_async (file, content, NULL, FALSE, G_FILE_CREATE_REPLACE_DESTINATION, NULL, written_cb, g_steal_pointer (&saving));
 }
 
-/* As “Finance 2026-12-21.pdf”; takes @content */
-static void
-save (AdminReport *report,
-      GtkWindow   *parent,
-      const char  *extension,
-      GBytes      *content)
+/* Asks for a file, such as “Finance 2026-12-21.html”, and writes the report into it. */
+void
+admin_report_save_as_html (AdminReport *report,
+                           GtkWindow   *parent)
 {
+  char *html = admin_report_html_new (report, gtk_widget_get_default_direction () == GTK_TEXT_DIR_RTL);
+  GBytes *content = g_bytes_new_take (html, strlen (html));
   Saving *saving = g_new (Saving, 1);
   g_autoptr(GDateTime) time = g_date_time_new_from_unix_local (admin_report_get_time (report) / G_USEC_PER_SEC);
   g_autofree char *day = g_date_time_format (time, "%F");
-  g_autofree char *name = g_strdup_printf ("%.100s %s.%s", admin_report_get_cluster (report), day, extension);
+  g_autofree char *name = g_strdup_printf ("%.100s %s.html", admin_report_get_cluster (report), day);
   g_autofree char *valid = NULL;
 
   g_strdelimit (name, "/", '-');
@@ -82,32 +83,4 @@ save (AdminReport *report,
   gtk_file_chooser_set_current_name (GTK_FILE_CHOOSER (saving->chooser), valid);
   g_signal_connect (saving->chooser, "response", G_CALLBACK (chosen_cb), saving);
   gtk_native_dialog_show (GTK_NATIVE_DIALOG (saving->chooser));
-}
-
-/**
- * admin_report_save_as_html:
- * @report: a report
- * @parent: above which the file is chosen
- *
- * Saves it as a page for browsers.
- */
-void
-admin_report_save_as_html (AdminReport *report,
-                           GtkWindow   *parent)
-{
-  save (report, parent, "html", admin_report_export_html (report));
-}
-
-/**
- * admin_report_save_as_pdf:
- * @report: a report
- * @parent: above which the file is chosen
- *
- * Saves it as PDF.
- */
-void
-admin_report_save_as_pdf (AdminReport *report,
-                          GtkWindow   *parent)
-{
-  save (report, parent, "pdf", admin_report_export_pdf (report));
 }

@@ -58,8 +58,6 @@ update (AdminReportWindow *self)
   show_text (self->comparison, comparison);
   show_text (self->problem, admin_validation_get_problem (self->validation));
   gtk_widget_action_set_enabled (GTK_WIDGET (self), "report.save-html", !is_running);
-  gtk_widget_action_set_enabled (GTK_WIDGET (self), "report.save-pdf", !is_running);
-  gtk_widget_action_set_enabled (GTK_WIDGET (self), "report.print", !is_running);
 }
 
 /* ---- the list ---- */
@@ -195,22 +193,6 @@ save_html_cb (GtkWidget  *widget,
 }
 
 static void
-save_pdf_cb (GtkWidget  *widget,
-             const char *name,
-             GVariant   *parameter)
-{
-  admin_report_save_as_pdf (admin_validation_get_report (ADMIN_REPORT_WINDOW (widget)->validation), GTK_WINDOW (widget));
-}
-
-static void
-print_cb (GtkWidget  *widget,
-          const char *name,
-          GVariant   *parameter)
-{
-  admin_report_export_print (admin_validation_get_report (ADMIN_REPORT_WINDOW (widget)->validation), GTK_WINDOW (widget));
-}
-
-static void
 admin_report_window_dispose (GObject *object)
 {
   AdminReportWindow *self = ADMIN_REPORT_WINDOW (object);
@@ -228,10 +210,7 @@ admin_report_window_class_init (AdminReportWindowClass *klass)
 
   G_OBJECT_CLASS (klass)->dispose = admin_report_window_dispose;
   gtk_widget_class_install_action (widget_class, "report.save-html", NULL, save_html_cb);
-  gtk_widget_class_install_action (widget_class, "report.save-pdf", NULL, save_pdf_cb);
-  gtk_widget_class_install_action (widget_class, "report.print", NULL, print_cb);
   gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "window.close", NULL);
-  gtk_widget_class_add_binding_action (widget_class, GDK_KEY_p, GDK_CONTROL_MASK, "report.print", NULL);
 }
 
 /* ---- widgets ---- */
@@ -239,18 +218,13 @@ admin_report_window_class_init (AdminReportWindowClass *klass)
 static GtkWidget *
 build_header (AdminReportWindow *self)
 {
-  GtkWidget *header = adw_header_bar_new (), *button = gtk_menu_button_new ();
-  g_autoptr(GMenu) menu = g_menu_new ();
+  GtkWidget *header = adw_header_bar_new (), *button = gtk_button_new_from_icon_name ("document-save-symbolic");
 
   self->go = gtk_button_new ();
   g_signal_connect_swapped (self->go, "clicked", G_CALLBACK (go_cb), self);
-  g_menu_append (menu, _("Save as _Web Page…"), "report.save-html");
-  g_menu_append (menu, _("Save as P_DF…"), "report.save-pdf");
-  g_menu_append (menu, _("_Print…"), "report.print");
-  gtk_menu_button_set_icon_name (GTK_MENU_BUTTON (button), "document-save-symbolic");
-  gtk_menu_button_set_menu_model (GTK_MENU_BUTTON (button), G_MENU_MODEL (menu));
-  gtk_widget_set_tooltip_text (button, _("Save or Print"));
-  admin_accessible_set_name (button, _("Save or Print"));
+  gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "report.save-html");
+  gtk_widget_set_tooltip_text (button, _("Save as Web Page"));
+  admin_accessible_set_name (button, _("Save as Web Page"));
   adw_header_bar_set_title_widget (ADW_HEADER_BAR (header), adw_window_title_new (_("Validation"), admin_connection_get_title (self->connection)));
   adw_header_bar_pack_start (ADW_HEADER_BAR (header), self->go);
   adw_header_bar_pack_end (ADW_HEADER_BAR (header), button);

@@ -33,7 +33,6 @@ static const struct
   { N_("General"), "win.operations", "<Control>J", N_("Operations") },
   { N_("General"), "win.copy-command", "<Control><Shift>C", N_("Copy Last Command") },
   { N_("General"), "win.copy-link", "<Control><Shift>L", N_("Copy Link to Current Page") },
-  { N_("General"), "win.print", "<Control>P", N_("Print Current Page") },
   { N_("General"), "win.new-application", "<Control>N", N_("New Application") },
   { N_("General"), "win.add-node", NULL, N_("Add Node") },
   { N_("General"), "win.compare", NULL, N_("Compare States") },

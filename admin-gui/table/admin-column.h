@@ -27,9 +27,6 @@ char              *admin_column_dup_text     (const AdminColumn *self,
                                               ClusterObject     *object);
 char              *admin_column_dup_sort_key (const AdminColumn *self,
                                               ClusterObject     *object);
-GPtrArray         *admin_column_list_texts   (GType              item_type,
-                                              GListModel        *objects,
-                                              const char        *hidden);
 gboolean           admin_column_is_touched   (const AdminColumn *self,
                                               const char * const *properties);
 

@@ -435,15 +435,3 @@ admin_table_find (AdminTable *self)
   gtk_search_bar_set_search_mode (GTK_SEARCH_BAR (self->search_bar), TRUE);
   gtk_widget_grab_focus (self->search_entry);
 }
-
-/**
- * admin_table_list_texts:
- * @self: a table
- *
- * Returns: (transfer full) (element-type GStrv): the titles of its columns, then all rows as they are sorted and searched now
- */
-GPtrArray *
-admin_table_list_texts (AdminTable *self)
-{
-  return admin_column_list_texts (self->item_type, G_LIST_MODEL (gtk_column_view_get_model (GTK_COLUMN_VIEW (self->view))), self->hidden);
-}

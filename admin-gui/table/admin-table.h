@@ -17,7 +17,6 @@ GtkWidget  *admin_table_new      (ClusterClient *client,
 void        admin_table_hide     (AdminTable    *self,
                                   const char    *property);
 GListModel *admin_table_get_rows (AdminTable    *self);
-GPtrArray  *admin_table_list_texts (AdminTable  *self);
 void        admin_table_find     (AdminTable    *self);
 
 G_END_DECLS

@@ -13,7 +13,6 @@
 #include "admin-page-header.h"
 #include "admin-pages.h"
 #include "admin-place.h"
-#include "admin-printer.h"
 #include "admin-properties-action.h"
 #include "admin-replay-actions.h"
 #include "admin-section-actions.h"
@@ -381,7 +380,6 @@ admin_window_new (GtkApplication *application,
   admin_properties_action_add (self->context);
   admin_section_actions_add (self->context);
   admin_export_add_action (self->context);
-  admin_printer_add_action (self->context);
   admin_application_action_add (self->context);
   admin_replay_actions_add (self->context);
   self->actor = admin_actor_new (GTK_APPLICATION_WINDOW (self), connections, G_LIST_MODEL (self->selection), ADW_TOAST_OVERLAY (self->toasts));

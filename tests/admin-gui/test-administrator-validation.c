@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "acting-fixture.h"
-#include "admin-report-export.h"
+#include "admin-report-html.h"
 #include "admin-report-window.h"
 
 /* The window that validates, on the real service. */
@@ -113,14 +113,11 @@ START_TEST (a_finding_leads_to_its_object)
 }
 END_TEST
 
-START_TEST (a_long_report_has_pages)
+START_TEST (a_long_report_is_saved_whole)
 {
   g_autoptr(AdminReport) report = admin_report_new ("long", "long", g_get_real_time (), NULL);
   g_autofree char *longest = g_strnfill (20000, 'w');
-  g_autoptr(GBytes) pdf = NULL, html = NULL;
-  const char *folder = g_getenv ("ADMIN_PICTURES");
-  g_autofree char *file = g_strdup_printf ("%s/report.pdf", folder != NULL ? folder : g_get_tmp_dir ());
-  gsize size;
+  g_autofree char *html = NULL;
 
   for (guint i = 0; i < 60; i++)
     {
@@ -130,12 +127,9 @@ START_TEST (a_long_report_has_pages)
       admin_report_add (report, finding);
     }
   admin_report_finish (report);
-  pdf = admin_report_export_pdf (report);
-  html = admin_report_export_html (report);
-  ck_assert_int_eq (memcmp (g_bytes_get_data (pdf, &size), "%PDF", 4), 0);
-  ck_assert_uint_gt (g_bytes_get_size (html), 20000);
-  if (folder != NULL)
-    g_file_set_contents (file, g_bytes_get_data (pdf, NULL), (gssize) size, NULL);
+  html = admin_report_html_new (report, FALSE);
+  ck_assert_ptr_nonnull (strstr (html, longest));
+  ck_assert_ptr_nonnull (strstr (html, "Something is wrong with number 59"));
 }
 END_TEST
 
@@ -148,7 +142,7 @@ main (void)
   tcase_set_timeout (tcase, 90);
   tcase_add_test (tcase, what_the_command_finds_is_found);
   tcase_add_test (tcase, a_finding_leads_to_its_object);
-  tcase_add_test (tcase, a_long_report_has_pages);
+  tcase_add_test (tcase, a_long_report_is_saved_whole);
   suite_add_tcase (suite, tcase);
   return acting_run (suite);
 }
