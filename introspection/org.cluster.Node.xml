@@ -21,6 +21,10 @@
          resources have stopped). -->
     <property name="State" type="s" access="read"/>
 
+    <!-- Unreachable: Whether State is `down` although the node may be running: the node that answers has no
+         quorum, or the cluster has not confirmed the loss yet. Show such a node as unreachable. Since 0.4. -->
+    <property name="Unreachable" type="b" access="read"/>
+
     <!-- Drain: The progress of moving groups off the paused node: `none`, `draining`, `drained` or
          `failed`. -->
     <property name="Drain" type="s" access="read"/>

@@ -22,6 +22,7 @@ print_head (CliContext      *context,
   guint64 since_us = 0;
 
   g_variant_lookup (explanation, "state", "&s", &state);
+  state = cli_state_get_shown (object, state);
   g_variant_lookup (explanation, "since", "t", &since_us);
   cli_terminal_print (&context->out, CLI_COLOUR_BOLD, "%s", clean);
   cli_terminal_print (&context->out, cli_state_find (state)->colour, "  %s %s",

@@ -108,7 +108,7 @@ cli_list_print_cell (CliContext       *context,
   else if (g_str_equal (field, "State") && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
     {
       *colour = cli_state_find (g_variant_get_string (value, NULL))->colour;
-      *text = cli_state_format (g_variant_get_string (value, NULL), &context->out);
+      *text = cli_state_format (cli_state_get_shown (object, g_variant_get_string (value, NULL)), &context->out);
     }
   else
     *text = cli_value_format (model, field, value);

@@ -104,7 +104,8 @@ cli_contract_is_settable (const GDBusPropertyInfo *property)
     "Id", "Name", "Type", "Group", "State", "StateDetail", "Reason", "Revision", "PersistentState", "DependencyExpression", "Checkpoints", "MonitorProcess",
     "Maintenance", "MaintenanceUntil", "MaintenanceReason", "InMaintenance", "Drain", "Version", "ProtocolLevel", "StatusInformation", "Watchdog", "Votes", "Agent",
     "Address", "LinkState", "LatencyUs", "Adapter", "Module", "Class", "RunAs", "Epoch", "Stale", "FencingState", "DetectionTimeMs",
-    "LeaseMs", "TakeoverWaitMs", "Path", "Digest", "Method", "Target", "CanMigrate", "EffectiveDemands", "ReportedDemands", "LastFenced", "LastRan", NULL,
+    "LeaseMs", "TakeoverWaitMs", "Path", "Digest", "Method", "Target", "CanMigrate", "EffectiveDemands", "ReportedDemands", "LastFenced", "LastRan",
+    "Unreachable", "FenceTimeMs", NULL,
   };
 
   if (g_strv_contains (others, property->name))

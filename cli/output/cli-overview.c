@@ -274,7 +274,7 @@ print_nodes (const CliOverview *self)
       g_autofree char *text = describe_node (self, node);
 
       if (!self->problems || cli_problems_concern (self->troubled, node) || self->by_node)
-        line (self, "  ", cli_object_get_string (node, "State"), cli_object_get_name (node), text);
+        line (self, "  ", cli_state_get_shown (node, cli_object_get_string (node, "State")), cli_object_get_name (node), text);
       if (self->by_node)
         print_groups (self, node->path, "    ");
     }

@@ -29,6 +29,14 @@ static const CliState states[] = {
   { "unknown", "?", "?", CLI_COLOUR_DIM, 1 },
 };
 
+/* Returns the word for people when @object has @state. Scripts get @state itself. */
+const char *
+cli_state_get_shown (const CliObject *object,
+                     const char      *state)
+{
+  return g_str_equal (state, "down") && cli_object_get_boolean (object, "Unreachable") ? "unreachable" : state;
+}
+
 /**
  * cli_state_find:
  * @name: a state as on the bus

@@ -25,6 +25,7 @@ typedef struct
   int severity;
 } CliState;
 
+const char     *cli_state_get_shown (const CliObject *object, const char *state);
 const CliState *cli_state_find   (const char        *name);
 const char     *cli_state_mark   (const CliState    *self,
                                   const CliTerminal *terminal);

@@ -107,6 +107,7 @@ cs_bus_render_node (CsBusTable *values,
   add_fence_levels (values, model, node);
   cs_bus_table_add (values, "Revision", g_variant_new_uint64 (node->revision));
   cs_bus_values_add_string (values, "State", cs_node_get_state (node));
+  cs_bus_table_add (values, "Unreachable", g_variant_new_boolean (cs_node_is_unreachable (node)));
   cs_bus_values_add_string (values, "Drain", cs_properties_get_string (&node->properties, CS_NODE_DRAIN));
   cs_bus_table_add (values, "Votes", cs_properties_get (&node->properties, CS_NODE_VOTES));
   cs_bus_values_add_string (values, "Version", node->version);

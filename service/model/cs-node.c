@@ -88,6 +88,21 @@ cs_node_get_state (CsNode *self)
   return cs_properties_get_boolean (&self->properties, CS_NODE_PAUSED) ? "paused" : "up";
 }
 
+/* Whether the state is `down` although the node may be running: no majority has confirmed its absence. */
+gboolean
+cs_node_is_unreachable (CsNode *self)
+{
+  return g_str_equal (cs_node_get_state (self), "down")
+         && (self->is_unobserved || g_str_equal (cs_properties_get_string (&self->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_UP));
+}
+
+/* The state as messages name it. */
+const char *
+cs_node_describe_state (CsNode *self)
+{
+  return cs_node_is_unreachable (self) ? "unreachable" : cs_node_get_state (self);
+}
+
 gboolean
 cs_node_is_draining (CsNode *node)
 {

@@ -29,6 +29,7 @@ extern const ClusterPropertySpec cs_node_specs[];
  * @private_properties: name → value, free
  * @revision: of its last change
  * @is_up: it is a member now
+ * @is_unobserved: it is no member, and this node has no quorum, so it may run in another partition
  * @is_local: it is this one
  * @version: of its service
  * @incarnation: of its service as it says itself, 0: not a member, or this node is by itself
@@ -45,6 +46,7 @@ typedef struct
   GHashTable *private_properties;
   guint64 revision;
   gboolean is_up;
+  gboolean is_unobserved;
   gboolean is_local;
   char *version;
   guint64 incarnation;
@@ -59,6 +61,8 @@ void        cs_node_free      (CsNode *self);
 const char *cs_node_get_name  (CsNode *self);
 const char *cs_node_get_state (CsNode *self);
 gboolean    cs_node_is_admitted (CsNode *self);
+gboolean cs_node_is_unreachable (CsNode *self);
+const char *cs_node_describe_state (CsNode *self);
 gboolean cs_node_is_draining (CsNode *node);
 
 G_END_DECLS

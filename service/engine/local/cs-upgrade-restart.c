@@ -148,7 +148,7 @@ why_hands_off (CsEngine *self, CsResource *resource)
   if (find_pending (self, resource, CLUSTER_REVIEW_UPGRADED) == NULL)
     return g_strdup (_("the package manager has not finished"));
   if (!g_str_equal (cs_node_get_state (node), "up"))
-    return g_strdup_printf (_("node “%s” is %s"), cs_node_get_name (node), cs_node_get_state (node));
+    return g_strdup_printf (_("node “%s” is %s"), cs_node_get_name (node), cs_node_describe_state (node));
   if (cs_review_find (cs_reviews_get (self, resource, node), CLUSTER_REVIEW_OBSTACLE) != NULL)
     return g_strdup (_("the next start on this node would fail"));
   return NULL;

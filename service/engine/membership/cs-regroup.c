@@ -59,10 +59,12 @@ note_nodes (CsEngine *self, const CsMembership *before)
     {
       CsNode *node = nodes->pdata[i];
       CsMember *member = cs_membership_find (self->presence->membership, node->id);
+      gboolean is_unobserved = member == NULL && !self->presence->membership->has_quorum;
 
       if (before != NULL && is_as_before (cs_membership_find (before, node->id), member)
-          && node->is_up == (member != NULL))
+          && node->is_up == (member != NULL) && node->is_unobserved == is_unobserved)
         continue;
+      node->is_unobserved = is_unobserved;
       note_node (self, node, member);
       is_changed = TRUE;
     }

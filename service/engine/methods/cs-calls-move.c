@@ -79,7 +79,7 @@ check_owner (CsEngine  *self,
   cs_request_return_new_error (request, CLUSTER_ERROR_NODE_DOWN,
                                _("Group “%s” is owned by node “%s”, which is %s and may still be running its resources. "
                                  "Wait until the node is fenced or rejoins, or power it off and run: cluster node "
-                                 "confirm-down %s"), cs_group_get_name (group), cs_node_get_name (owner), cs_node_get_state (owner),
+                                 "confirm-down %s"), cs_group_get_name (group), cs_node_get_name (owner), cs_node_describe_state (owner),
                                CS_WORD (cs_node_get_name (owner)));
   return FALSE;
 }

@@ -46,7 +46,7 @@ cs_calls_check_online (CsEngine  *self,
           cs_request_return_new_error (request, CLUSTER_ERROR_NODE_DOWN,
                                        _("Node “%s”, which owns “%s”, is %s, so the resource cannot start. "
                                          "To see what to do, run: cluster explain node/%s"),
-                                       cs_node_get_name (node), cs_resource_get_name (resource), cs_node_get_state (node),
+                                       cs_node_get_name (node), cs_resource_get_name (resource), cs_node_describe_state (node),
                                                                          CS_WORD (cs_node_get_name (node)));
           return FALSE;
         }

@@ -230,7 +230,7 @@ why_node_cannot (CsPlacement *self,
   if (self->failed_targets != 0 && (self->failed_targets & cs_retry_get_node_bit (node->id)) != 0)
     return g_strdup (_("a live migration to it has failed"));
   if (!cs_node_is_admitted (node) && (self->admitted == NULL || !g_hash_table_contains (self->admitted, node->id)))
-    return g_strdup_printf (_("its state is %s"), cs_node_get_state (node));
+    return g_strdup_printf (_("its state is %s"), cs_node_describe_state (node));
   if (cs_properties_get_boolean (&node->properties, CS_NODE_STOPPED))
     return g_strdup (_("it is stopped"));
   if (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))

@@ -76,17 +76,16 @@ add_down (CsProblemSet *set, CsNode *node)
   CsProblem *problem = cs_problem_set_add_for_node (set, CS_PROBLEM_NODE_DOWN, node);
   const char *membership = cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP);
 
-  if (g_str_equal (membership, CS_MEMBERSHIP_UP))
+  if (cs_node_is_unreachable (node))
     cs_problem_describe (problem, NULL, _("Node “%s” is unreachable"), problem->name);
   else
-    {
-      cs_problem_describe (
-        problem, _("Power on the node. If it is running, check the cluster service on it: systemctl status clusterd"),
-                    _("Node “%s” is down"), problem->name);
-      if (g_str_equal (membership, CS_MEMBERSHIP_FENCED)
-          || cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT) != 0)
-        problem->rank = CS_RANK_ERROR;
-    }
+    cs_problem_describe (
+      problem, _("Power on the node. If it is running, check the cluster service on it: systemctl status clusterd"),
+      _("Node “%s” is down"), problem->name);
+  if (!g_str_equal (membership, CS_MEMBERSHIP_UP)
+      && (g_str_equal (membership, CS_MEMBERSHIP_FENCED)
+          || cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT) != 0))
+    problem->rank = CS_RANK_ERROR;
   cs_problem_offer (problem, CS_REMEDY_EXPLAIN_NODE);
   return problem;
 }

@@ -263,6 +263,8 @@ lead_membership (CsEngine      *self,
       cs_explain_lead (explanation, _("Node “%s” is unclean: it was lost and may still be running its groups."), name);
       lead_fencing (self, node, explanation);
     }
+  else if (cs_node_is_unreachable (node))
+    cs_explain_lead (explanation, _("Node “%s” is unreachable. It may still be running."), name);
   else if (is_fenced && node->is_up && !cs_node_is_admitted (node))
     {
       cs_explain_lead (explanation, _("Node “%s” cannot rejoin: it was declared down (%s), but its cluster service kept running."), name, basis);
