@@ -44,6 +44,10 @@
          each change of the fencing configuration, and every ten minutes. -->
     <property name="LastTest" type="a{sv}" access="read"/>
 
+    <!-- FenceTimeMs: How long the device took to power off a node, without its configured delays, in
+         milliseconds. 0 if that has not been measured. Two nodes derive their fence delay from it. Since 0.4. -->
+    <property name="FenceTimeMs" type="u" access="read"/>
+
     <!-- Description: The administrator's description of the fence device. -->
     <property name="Description" type="s" access="read"/>
 

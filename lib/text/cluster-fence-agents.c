@@ -187,6 +187,13 @@ cluster_fence_agent_uses_cable (const char *agent)
   return find_agent (agent)->selection == BY_CABLE;
 }
 
+/* Whether the device is a management controller inside the machine, which loses power together with it. */
+gboolean
+cluster_fence_agent_needs_node_power (const char *agent)
+{
+  return find_agent (agent)->selection == BY_ADDRESS;
+}
+
 /**
  * cluster_fence_agent_list_targets:
  * @agent: name of a fence agent

@@ -4,6 +4,7 @@
 #include "cs-bus-render.h"
 #include "cs-bus-values.h"
 #include "cs-fence-targets.h"
+#include "cs-fence-time.h"
 #include "cs-secret.h"
 
 static void
@@ -68,6 +69,7 @@ cs_bus_render_fence_device (CsBusTable    *values,
   cs_bus_values_add_string (values, "Id", device->id);
   cs_bus_values_add_common (values, &device->properties);
   cs_bus_table_add (values, "LastTest", cs_properties_get (&device->properties, CS_FENCE_DEVICE_LAST_TEST));
+  cs_bus_table_add (values, "FenceTimeMs", g_variant_new_uint32 (cs_fence_time_read (model, device->id).ms));
   add_parameters (values, device);
   cs_bus_table_add (values, "Revision", g_variant_new_uint64 (device->revision));
   cs_bus_values_add_string (values, "State", cs_fence_device_get_state (device));

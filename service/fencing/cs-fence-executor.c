@@ -15,11 +15,13 @@
 
 /* Groups of the node that was cut off start elsewhere now, and many power supplies want a pause. */
 #define ON_AFTER_US (2 * G_USEC_PER_SEC)
+#define WITHDRAWAL_POLL_US (100 * G_TIME_SPAN_MILLISECOND)
 
 typedef struct
 {
   CsFenceClient *client;
   GVariant *order;
+  GCancellable *withdrawal; /* (nullable) */
   GVariant *levels; /* NULL: the order has none */
   const char *target;
   GPtrArray *obeyed; /* (element-type GVariant): devices */
@@ -33,6 +35,7 @@ clear (gpointer data)
 
   cs_fence_client_unref (work->client);
   g_variant_unref (work->order);
+  g_clear_object (&work->withdrawal);
   g_ptr_array_unref (work->obeyed);
   g_hash_table_unref (work->rebooted);
   g_clear_pointer (&work->levels, g_variant_unref);
@@ -118,6 +121,20 @@ check_plugs (Work        *work,
   return TRUE;
 }
 
+/* A running agent is never interrupted, and a level is never left half done: the node could stay without power. */
+static gboolean
+await_delay (Work    *work,
+             guint    delay_ms,
+             GError **error)
+{
+  GCancellable *withdrawal = work->obeyed->len == 0 ? work->withdrawal : NULL;
+  gint64 until_us = g_get_monotonic_time () + delay_ms * G_TIME_SPAN_MILLISECOND;
+
+  for (gint64 left_us; (left_us = until_us - g_get_monotonic_time ()) > 0 && !g_cancellable_is_cancelled (withdrawal);)
+    g_usleep (MIN (left_us, WITHDRAWAL_POLL_US));
+  return !g_cancellable_set_error_if_cancelled (withdrawal, error);
+}
+
 static gboolean
 call_device (const char  *operation,
              GVariant    *device,
@@ -137,7 +154,8 @@ call_device (const char  *operation,
     return TRUE;
   if (g_str_equal (operation, "off"))
     {
-      g_usleep ((gulong) delay_ms * 1000);
+      if (!await_delay (work, delay_ms, error))
+        return FALSE;
       operation = shares_level (work, device) ? "hold-off" : g_str_equal (action, "reboot") ? "reboot" : "off";
     }
   result = cs_fence_client_call (work->client, g_variant_new ("(ssssu@a{ss})", operation, agent, work->target, plug, 0, parameters), error);
@@ -200,6 +218,7 @@ run_in_thread (GTask        *task,
  * cs_fence_executor_run_async:
  * @client: by which cluster-fence is asked
  * @order: `a{sv}`, see cs-fence-device.h
+ * @withdrawal: (nullable): once it is cancelled, no further device is asked to fence
  * @callback: called when it was done, or not
  * @user_data: for @callback
  *
@@ -208,6 +227,7 @@ run_in_thread (GTask        *task,
 void
 cs_fence_executor_run_async (CsFenceClient       *client,
                              GVariant            *order,
+                             GCancellable        *withdrawal,
                              GAsyncReadyCallback  callback,
                              gpointer             user_data)
 {
@@ -216,6 +236,7 @@ cs_fence_executor_run_async (CsFenceClient       *client,
 
   work->client = cs_fence_client_ref (client);
   work->order = g_variant_ref_sink (order);
+  g_set_object (&work->withdrawal, withdrawal);
   work->obeyed = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   work->rebooted = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_task_set_task_data (task, work, work_unref);

@@ -9,7 +9,7 @@ G_BEGIN_DECLS
 
 /* What became of an order: `id` (s), `ok` (b), `device` (s), `message` (s). */
 
-void      cs_fence_executor_run_async  (CsFenceClient *client, GVariant *order, GAsyncReadyCallback callback, gpointer user_data);
+void      cs_fence_executor_run_async  (CsFenceClient *client, GVariant *order, GCancellable *withdrawal, GAsyncReadyCallback callback, gpointer user_data);
 GVariant *cs_fence_executor_run_finish (GAsyncResult *result);
 
 G_END_DECLS

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <gio/gio.h>
 #include <glib/gi18n-lib.h>
 
 #include "cs-fence-plan.h"
@@ -19,6 +20,7 @@ typedef struct
   GString *problems; /* of all levels */
   GPtrArray *done;   /* (nullable) (element-type GVariant): devices that did as they were asked */
   GPtrArray *failed; /* (nullable) (element-type utf8): names of the devices that did not */
+  gboolean is_withdrawn;
 } Plan;
 
 static const char *
@@ -39,6 +41,9 @@ ask (Plan       *self,
 
   if (self->call (operation, device, self->user_data, &error))
     return TRUE;
+  self->is_withdrawn = g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED);
+  if (self->is_withdrawn)
+    return FALSE;
   if (self->failed != NULL)
     g_ptr_array_add (self->failed, g_strdup (name_of (device)));
   if (self->is_fence)
@@ -78,6 +83,7 @@ ask_all (Plan       *self,
  * @device: (out) (transfer full): names of the devices that did it, or were the last to fail
  * @message: (out) (transfer full): what went wrong, empty: nothing
  *
+ * If @call fails with %G_IO_ERROR_CANCELLED, the plan ends and blames no further device.
  * To fence is to switch off; cs_fence_plan_switch_on() follows.
  *
  * Returns: the number of the level that did it, from 0; -1: none
@@ -95,14 +101,16 @@ cs_fence_plan_run (const char   *verb,
   Plan self = { call, user_data, g_str_equal (verb, "fence"), g_string_new (NULL), g_string_new (NULL), obeyed, failed };
   int done = -1;
 
-  for (gsize i = 0; i < g_variant_n_children (levels) && done < 0; i++)
+  for (gsize i = 0; i < g_variant_n_children (levels) && done < 0 && !self.is_withdrawn; i++)
     {
       g_autoptr(GVariant) level = g_variant_get_child_value (levels, i);
 
       if (ask_all (&self, self.is_fence ? "off" : verb, level))
         done = (int) i;
     }
-  if (done < 0 && self.problems->len == 0)
+  if (self.is_withdrawn)
+    g_string_truncate (self.names, 0);
+  else if (done < 0 && self.problems->len == 0)
     g_string_append (self.problems, _("no fence device is available"));
   *device = g_string_free (self.names, FALSE);
   *message = g_string_free (self.problems, FALSE);

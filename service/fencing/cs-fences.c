@@ -31,7 +31,7 @@ struct _CsFences
   CsFencesDone done; /* NULL: nobody listens any more */
   gpointer user_data;
   GHashTable *given;   /* id -> Given */
-  GHashTable *running; /* set of ids of the orders that are carried out here */
+  GHashTable *running; /* id -> GCancellable, of the orders that are carried out here */
   GQueue results;      /* GVariant, of those before them, the newest first */
   gboolean is_asking;
   guint ask_source;
@@ -63,7 +63,7 @@ cs_fences_new (const char   *socket_path,
   self->done = done;
   self->user_data = user_data;
   self->given = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
-  self->running = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->running = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref);
   return self;
 }
 
@@ -149,9 +149,11 @@ void
 cs_fences_ordered (CsFences *self,
                    GVariant *order)
 {
+  GCancellable *withdrawal = g_cancellable_new ();
+
   g_ref_count_inc (&self->references);
-  g_hash_table_add (self->running, g_strdup (get_id (order)));
-  cs_fence_executor_run_async (self->client, order, carried_out, self);
+  g_hash_table_replace (self->running, g_strdup (get_id (order)), withdrawal);
+  cs_fence_executor_run_async (self->client, order, withdrawal, carried_out, self);
 }
 
 /* A question travels as a result without an id: a version that knows no questions passes over it. */
@@ -195,17 +197,19 @@ send_order (CsFences *self,
  * @self: orders
  * @order: (transfer none): of %CS_ACTION_FENCE
  *
- * Has it carried out where it says.
+ * Runs @order on the node that it names. An @order with only `withdrawn` (s) stops the one with that id on this node.
  */
 void
 cs_fences_give (CsFences *self,
                 GVariant *order)
 {
-  const char *executor = "";
+  const char *executor = "", *withdrawn;
   guint64 node = 0;
 
   g_variant_lookup (order, "executor", "&s", &executor);
-  if (g_str_equal (executor, self->node_id) || !g_ascii_string_to_unsigned (executor, 10, 1, G_MAXUINT32, &node, NULL))
+  if (g_variant_lookup (order, "withdrawn", "&s", &withdrawn))
+    g_cancellable_cancel (g_hash_table_lookup (self->running, withdrawn));
+  else if (g_str_equal (executor, self->node_id) || !g_ascii_string_to_unsigned (executor, 10, 1, G_MAXUINT32, &node, NULL))
     cs_fences_ordered (self, order);
   else
     send_order (self, (guint32) node, order);

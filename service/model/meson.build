@@ -17,6 +17,7 @@ model_dep = declare_dependency(
     'cs-fence-device.c',
     'cs-fence-parameters.c',
     'cs-fence-targets.c',
+    'cs-fence-time.c',
     'cs-group-links.c',
     'cs-group.c',
     'cs-health-protocols.c',

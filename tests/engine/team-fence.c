@@ -79,8 +79,14 @@ team_fence (TeamNode *node,
   Team *self = node->team;
   const char *id, *verb, *executor, *target;
   TeamNode *runs_there, *cut_off;
-  Order *copy = g_new0 (Order, 1);
+  Order *copy;
 
+  if (g_variant_lookup (order, "withdrawn", "&s", &id))
+    {
+      self->fence_withdrawals++; /* the only device is at work already */
+      return;
+    }
+  copy = g_new0 (Order, 1);
   g_assert_true (g_variant_lookup (order, "id", "&s", &id) && g_variant_lookup (order, "verb", "&s", &verb) && g_variant_lookup (order, "executor", "&s", &executor) &&
                  g_variant_lookup (order, "target", "&s", &target));
   runs_there = find (self, executor, TRUE);

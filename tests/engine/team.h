@@ -232,6 +232,7 @@ struct _Team
   TeamFence fence;
   guint fence_ms, fence_boot_ms; /* 0: it stays off */
   guint fences, fence_tests;     /* orders that were given */
+  guint fence_withdrawals;
   guint fenced_from;             /* number of the node that did the last one */
   guint watchdog_ms;      /* after so long without food a machine is started anew; 0: there are no watchdogs */
   guint late_ms;          /* a deliberate fault: they bite so much later than they say */

@@ -298,7 +298,7 @@ START_TEST (a_check_fails_if_a_running_node_is_reported_off)
                                g_variant_new_parsed ("{'verb': <%s>, 'target': <'n2'>, 'plugs': <{'n2': '7'}>, 'running': <[%s]>,"
                                                      " 'levels': <[[('a', 'fence_lab', '7', 'off', uint32 0, @a{ss} {})]]>}",
                                                      _i < 2 ? "status" : "monitor", is_running ? "n2" : "n1"),
-                               keep_result, &outcome);
+                               NULL, keep_result, &outcome);
   while (outcome == NULL)
     g_main_context_iteration (NULL, TRUE);
   ck_assert (g_variant_lookup (outcome, "ok", "b", &ok));
@@ -315,7 +315,7 @@ START_TEST (an_agent_is_asked_for_the_actions_that_it_has)
   gboolean ok;
 
   put_plain_agent (orders[_i].actions);
-  cs_fence_executor_run_async (fixture.client, g_variant_new_parsed (order), keep_result, &outcome);
+  cs_fence_executor_run_async (fixture.client, g_variant_new_parsed (order), NULL, keep_result, &outcome);
   while (outcome == NULL)
     g_main_context_iteration (NULL, TRUE);
   ck_assert (g_variant_lookup (outcome, "ok", "b", &ok) && g_variant_lookup (outcome, "message", "&s", &message));

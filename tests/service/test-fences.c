@@ -20,6 +20,7 @@ static const char *outcome;
 void
 __wrap_cs_fence_executor_run_async (CsFenceClient       *client,
                                     GVariant            *order,
+                                    GCancellable        *withdrawal,
                                     GAsyncReadyCallback  callback,
                                     gpointer             user_data)
 {

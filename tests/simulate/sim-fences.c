@@ -215,6 +215,7 @@ sim_fencing_free (gpointer data)
 void
 __wrap_cs_fence_executor_run_async (CsFenceClient       *client,
                                     GVariant            *order,
+                                    GCancellable        *withdrawal,
                                     GAsyncReadyCallback  callback,
                                     gpointer             user_data)
 {

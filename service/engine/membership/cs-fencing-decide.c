@@ -212,6 +212,7 @@ cs_fencing_applied (CsEngine *self, const char *key)
   g_autoptr(GPtrArray) objects = NULL;
 
   outdate_results (self, key);
+  cs_fence_timing_applied (self, key);
   if (g_str_has_prefix (key, FOLDER))
     cs_engine_mark_all (self); /* the reasons of the waiting groups change */
   if (is_level || (is_device && !g_str_has_suffix (key, "/LastTest")))

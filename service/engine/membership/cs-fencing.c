@@ -4,10 +4,10 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-#include "cs-commit.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-fence-turns.h"
 #include "cs-fencing-intent.h"
 #include "cs-fencing-order.h"
 #include "cs-fencing.h"
@@ -40,6 +40,7 @@ typedef struct
   guint64 incarnation;   /* of the service there: its successor knows of no order */
   guint tries;
   gint64 next_us;        /* when it is tried again */
+  gint64 turn_us;        /* of two voters: when the first turn of this node began */
   gint64 begun_us;
   gint64 deadline_us;    /* no answer came till then: it failed */
   gboolean was_silent;   /* at some time since the attempt began */
@@ -47,6 +48,7 @@ typedef struct
   gint64 believed_us;    /* until then it is waited for that the node falls silent */
   gboolean is_certain;   /* and it has: the node is off */
   gboolean is_outlived;  /* the node was started anew since the attempt began */
+  gboolean may_withdraw; /* this node runs the agents, and only because the node was lost */
 } Run;
 
 static void
@@ -68,6 +70,7 @@ cs_fencing_new (void)
 
   self->attempts = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, run_free);
   self->results = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  self->timing = cs_fence_timing_new ();
   cs_fencing_init_checks (self);
   return self;
 }
@@ -76,6 +79,7 @@ void
 cs_fencing_free (CsFencing *self)
 {
   cs_fencing_clear_checks (self);
+  cs_fence_timing_free (self->timing);
   g_hash_table_unref (self->results);
   g_hash_table_unref (self->attempts);
   g_free (self);
@@ -154,29 +158,6 @@ record (CsEngine   *self,
   cs_engine_record (self, cs_event_new (self->now.wall_us, severity, kind, node->path, cs_node_get_name (node), "Fencing", g_variant_dict_end (&inputs), message));
 }
 
-/* So that everybody can say how it stands. */
-static void
-note_failure (CsEngine   *self,
-              Run        *run,
-              CsNode     *node,
-              const char *message)
-{
-  g_autofree char *node_key = g_strconcat ("/fencings/", run->id, "/Node", NULL), *tries_key = g_strconcat ("/fencings/", run->id, "/Tries", NULL);
-  g_autofree char *message_key = g_strconcat ("/fencings/", run->id, "/Message", NULL);
-  g_autoptr(CsTransaction) change = NULL;
-
-  if (cs_pair_get_lost (self) == node)
-    {
-      cs_survivor_failed (self, run->tries, message);
-      return;
-    }
-  change = cs_engine_new_change (self, NULL);
-  cs_transaction_add_condition (change, CS_CONDITION_EXISTS, node_key, NULL, 0);
-  cs_transaction_set (change, tries_key, g_variant_new_uint32 (run->tries));
-  cs_transaction_set (change, message_key, g_variant_new_string (message));
-  cs_engine_commit (self, g_steal_pointer (&change), NULL);
-}
-
 /* If the node has booted faster than its device acted, the time that it needs to do so again; else 0. An earlier attempt would hit it after it has joined. */
 static gint64
 get_boot_us (CsEngine   *self,
@@ -202,7 +183,8 @@ fail (CsEngine   *self,
       const char *kind,
       const char *why)
 {
-  gint64 wait_us = MIN (MAX (get_boot_us (self, node->id), RETRY_FIRST_US << MIN (run->tries, 10)), RETRY_MOST_US);
+  gint64 at_us = self->now.steady_us + MIN (MAX (get_boot_us (self, node->id), RETRY_FIRST_US << MIN (run->tries, 10)), RETRY_MOST_US);
+  gint64 wait_us = (cs_pair_get_lost (self) == node ? cs_fence_turns_align (self, run->turn_us, at_us) : at_us) - self->now.steady_us;
   g_autofree char *message = !cs_fencing_may_try (self, node, run->id, run->tries + 1)
     ? g_strdup_printf (_("Fencing of node “%s” failed: %s"), cs_node_get_name (node), why)
     : g_strdup_printf (_("Fencing of node “%s” failed: %s. Retrying in %s"), cs_node_get_name (node), why, CS_DURATION (wait_us / G_USEC_PER_SEC * 1000));
@@ -213,13 +195,17 @@ fail (CsEngine   *self,
   run->next_us = self->now.steady_us + wait_us;
   self->due->coordinator = TRUE; /* if the node is there it may come in now */
   record (self, node, severity, kind, run->device, message);
-  note_failure (self, run, node, why);
+  if (cs_pair_get_lost (self) == node)
+    cs_survivor_failed (self, run->tries, why);
+  else
+    cs_fencing_record_failure (self, run->id, run->tries, why);
 }
 
 static void
 begin (CsEngine *self,
        Run      *run,
-       CsNode   *node)
+       CsNode   *node,
+       gboolean  is_requested)
 {
   const char *executor = cs_fencing_choose_executor (self, node->id, run->tries);
   CsNode *runs_there = executor != NULL ? cs_model_get_node (self->model, executor) : NULL;
@@ -237,6 +223,8 @@ begin (CsEngine *self,
   run->incarnation = cs_membership_find (self->presence->membership, executor)->incarnation;
   run->was_silent = run->is_outlived = FALSE;
   limit_ms = cs_fencing_give_order (self, run->order, "fence", executor, node, cs_fencing_make_levels (self, node));
+  run->may_withdraw = !is_requested && runs_there->is_local;
+  cs_fence_timing_begin (self, run->order, cs_node_is_admitted (node));
   run->begun_us = self->now.steady_us;
   run->deadline_us = self->now.steady_us + (gint64) limit_ms * 1000;
   message = g_strdup_printf (_("Fencing node “%s” from node “%s”"), cs_node_get_name (node), cs_node_get_name (runs_there));
@@ -310,6 +298,7 @@ find_run (CsEngine        *self,
     run->next_us += (gint64) cs_survivor_get_delay_ms (self, lost) * 1000 + get_boot_us (self, lost->id);
   else if (*intent->author == '\0')
     run->next_us += (gint64) cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_FENCE_DELAY) * 1000 + (self->presence->membership->was_wedged ? RESTART_US : 0);
+  run->turn_us = run->next_us;
   if (*intent->author == '\0')
     run->next_us = MAX (run->next_us, MAX (cs_fencing_get_return (self, intent->node), cs_presence_get_awaited (self, intent->node)));
   device = lost == NULL ? g_hash_table_lookup (self->fencing->results, intent->id) : NULL; /* another node led when that was done */
@@ -340,7 +329,7 @@ look_at (CsEngine        *self,
     confirm (self, run, node, intent);
   else if (self->now.steady_us >= run->next_us && cs_fencing_may_try (self, node, run->id, run->tries)
            && (*intent->author != '\0' || (!cs_fencing_target_responds (self, node, intent) && !is_anew (self, node))))
-    begin (self, run, node);
+    begin (self, run, node, *intent->author != '\0');
   at_us = run->order != NULL ? run->deadline_us : run->device != NULL ? MIN (run->believed_us, self->now.steady_us + G_USEC_PER_SEC) : run->next_us;
   if (at_us > self->now.steady_us)
     cs_timers_set (self->timers, CS_TIMER_FENCING, intent->id, at_us);
@@ -390,7 +379,7 @@ look_alone (CsEngine  *self,
     look_at (self, intents->pdata[intents->len - 1], lost);
 }
 
-/* A node that was started anew is not the one that is being cut off. */
+/* A node that has returned needs no further device. If it has restarted, it is not the service that was being fenced. */
 void
 cs_fencing_seen (CsEngine       *self,
                  const CsMember *member)
@@ -401,8 +390,13 @@ cs_fencing_seen (CsEngine       *self,
 
   g_hash_table_iter_init (&iter, self->fencing->attempts);
   while (g_hash_table_iter_next (&iter, NULL, (gpointer *) &run))
-    if (g_str_has_prefix (run->id, prefix) && g_ascii_strtoull (run->id + strlen (prefix), NULL, 10) != member->incarnation)
-      run->is_outlived = TRUE;
+    if (g_str_has_prefix (run->id, prefix))
+      {
+        run->is_outlived |= g_ascii_strtoull (run->id + strlen (prefix), NULL, 10) != member->incarnation;
+        if (run->order != NULL && run->may_withdraw)
+          cs_fencing_withdraw_order (self, run->order);
+        run->may_withdraw = FALSE;
+      }
 }
 
 /* What the node that leads does about intents. */
@@ -416,6 +410,7 @@ cs_fencing_look (CsEngine *self)
     g_ptr_array_add (intents, cs_fencing_intent_new (lost, self->survivor->tries));
   /* Contact is lost for a moment whenever a node dies: what is under way goes on meanwhile. */
   forget_ended (self, intents);
+  cs_fence_timing_look (self);
   if (!self->is_started || !cs_shutdown_still_decides (self))
     return;
   if (lost != NULL)
@@ -436,7 +431,7 @@ cs_fencing_look (CsEngine *self)
     }
 }
 
-/* See cs_engine_fence_result(). */
+/* See cs_engine_fence_result(). An order that was withdrawn before any device failed has no @message. */
 void
 cs_fencing_take_result (CsEngine          *self,
                         const char        *id,
@@ -453,6 +448,7 @@ cs_fencing_take_result (CsEngine          *self,
 
   if (intent_id == NULL || cs_fencing_tested (self, id, ok, *device != '\0', message))
     return;
+  cs_fence_timing_end (self, id, ok && (failed == NULL || failed[0] == NULL) ? device : NULL);
   if (run == NULL || g_strcmp0 (run->order, id) != 0)
     {
       if (ok && (run == NULL || run->order == NULL) && cs_fencing_is_intended (self, intent_id))
@@ -466,7 +462,7 @@ cs_fencing_take_result (CsEngine          *self,
   self->fencing->monitor_us = 0; /* what is known of devices is looked at anew */
   cs_fencing_note_failures (self, node, ok ? "" : device, failed, message);
   self->due->coordinator = TRUE;
-  if (!ok && (cs_fencing_is_intended (self, intent_id) || cs_membership_is_pair (self->presence->membership)))
+  if (!ok && *message != '\0' && (cs_fencing_is_intended (self, intent_id) || cs_membership_is_pair (self->presence->membership)))
     {
       fail (self, run, node, CS_EVENT_ERROR, "fencing-failed", message);
       return;
@@ -475,6 +471,7 @@ cs_fencing_take_result (CsEngine          *self,
     cs_fencing_record_success (self, node);
   g_clear_pointer (&run->order, g_free);
   run->device = ok ? g_strdup (device) : NULL;
+  run->next_us = ok ? run->next_us : self->now.steady_us + RETRY_FIRST_US;
   run->believed_us = self->now.steady_us + SILENCE_US;
   run->is_certain = FALSE;
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-engine-types.h"
+#include "cs-fence-timing.h"
 
 G_BEGIN_DECLS
 
@@ -22,6 +22,7 @@ typedef struct _CsFencing
   GHashTable *sbd_orders; /* id of an order -> its key in the property Sbd */
   GHashTable *sbd_faults; /* key -> the answer to such an order */
   gint64 sbd_us;         /* steady time of the next check of sbd */
+  CsFenceTiming *timing;
 } CsFencing;
 
 /* cs-fencing.c: how it goes */

@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cs-action.h"
 #include "cs-engine-state.h"
+#include "cs-fence-turns.h"
 #include "cs-fencing-order.h"
 #include "cs-lease.h"
 #include "cs-listening.h"
@@ -22,7 +23,6 @@
  * off: so it has it cut off on its own account, by rules that let at most one of the two go on. And the word of an operator.
  */
 
-#define SECOND_WAITS_MS 5000 /* of two that cut each other off, with FenceDelayMs at its default */
 #define LEASE_AGE_MS 3000 /* twice the usual age of a lease when it is renewed */
 #define ANSWER_US (30 * G_USEC_PER_SEC)
 #define ASK_AGAIN_US (5 * G_USEC_PER_SEC)
@@ -106,10 +106,9 @@ cs_survivor_get_delay_ms (CsEngine *self,
   const char *here = cs_model_get_local_node_id (self->model);
   CsNode *node = cs_model_get_node (self->model, here);
   guint failed, own = sum_priorities (self, here, &failed), other = sum_priorities (self, lost->id, NULL);
-  guint turn_ms = cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_FENCE_DELAY);
   gboolean is_first = own != other ? own > other : g_ascii_strtoull (here, NULL, 10) < g_ascii_strtoull (lost->id, NULL, 10);
   guint rounds = self->presence->membership->is_unplugged ? 2 : failed > 0 && own - failed <= other ? 1 : 0;
-  guint delay_ms = (2 * (rounds + self->presence->membership->was_wedged + is_late (self, lost)) + (is_first ? 0 : 1)) * (turn_ms != 0 ? turn_ms : SECOND_WAITS_MS);
+  guint delay_ms = (2 * (rounds + self->presence->membership->was_wedged + is_late (self, lost)) + (is_first ? 0 : 1)) * cs_fence_turns_get_length_ms (self);
 
   return rounds > 0 && node != NULL ? delay_ms + cs_fencing_get_device_delay_ms (self, node) : delay_ms;
 }

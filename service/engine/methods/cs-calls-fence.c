@@ -11,6 +11,7 @@
 #include "cs-engine-state.h"
 #include "cs-fence-drill.h"
 #include "cs-fence-targets.h"
+#include "cs-fence-time.h"
 #include "cs-fencing-intent.h"
 #include "cs-fencing-order.h"
 #include "cs-fencing.h"
@@ -98,6 +99,8 @@ cs_method_fence_device_delete (CsEngine  *self,
   change->summary = g_strdup_printf (_("Fence device “%s” deleted"), cs_fence_device_get_name (device));
   cs_names_release (self, change, CS_OBJECT_FENCE_DEVICE, device->id);
   cs_transaction_delete_tree (change, key);
+  if (cs_fence_time_read (self->model, device->id).revision != 0)
+    cs_transaction_delete (change, CS_FORMAT (CS_FENCE_TIME_PREFIX "%s", device->id));
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 

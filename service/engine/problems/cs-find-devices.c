@@ -276,6 +276,7 @@ cs_find_device_problems (CsProblemSet *set)
   g_autoptr(GPtrArray) types = cs_model_list (set->engine->model, CS_OBJECT_RESOURCE_TYPE);
 
   check_fencing (set);
+  cs_find_controller_problems (set);
   for (guint i = 0; i < networks->len; i++)
     check_network (set, networks->pdata[i]);
   for (guint i = 0; i < alerts->len; i++)

@@ -12,6 +12,7 @@ void cs_find_cluster_problems (CsProblemSet *set,
                                const char *witness_error,
                                const char *quorum_error);
 void cs_find_device_problems (CsProblemSet *set);
+void cs_find_controller_problems (CsProblemSet *set);
 gboolean cs_find_needs_witness (CsProblemSet *set);
 void cs_find_quorum_risk (CsProblemSet *set);
 void cs_find_group_problems (CsProblemSet *set, const CsProblemSet *previous, const GPtrArray *groups);

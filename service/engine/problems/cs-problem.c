@@ -27,6 +27,7 @@ static const struct
   [CS_PROBLEM_FENCING_FAILED] = { "fencing-failed", CS_RANK_ERROR },
   [CS_PROBLEM_FENCE_DEVICE_FAILED] = { "fence-device-failed", CS_RANK_ERROR },
   [CS_PROBLEM_FENCING_UNPROVEN] = { "fencing-unproven", CS_RANK_WARNING },
+  [CS_PROBLEM_FENCING_NEEDS_POWER] = { "fencing-needs-power", CS_RANK_WARNING },
   [CS_PROBLEM_NETWORK_FAILED] = { "network-failed", CS_RANK_WARNING },
   [CS_PROBLEM_INTERFACE_FAILED] = { "interface-failed", CS_RANK_WARNING },
   [CS_PROBLEM_ALERT_FAILED] = { "alert-failed", CS_RANK_WARNING },

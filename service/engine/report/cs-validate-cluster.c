@@ -6,6 +6,7 @@
 
 #include "cs-agreed-time.h"
 #include "cs-engine-state.h"
+#include "cs-fence-turns.h"
 #include "cs-findings.h"
 #include "cs-phrase.h"
 #include "cs-presence.h"
@@ -27,6 +28,23 @@ validate_votes (CsEngine        *self,
     cs_validate_find (findings, CLUSTER, "warning",
                       CS_FORMAT (_("Give the node fewer votes than the other nodes have together: cluster quorum votes %s 1"), CS_WORD (cs_node_get_name (heavy))),
                       "%s", cost);
+}
+
+/* A fence delay that the administrator has set stands in for the measurement. */
+static void
+validate_fence_time (CsEngine        *self,
+                     CsNode          *node,
+                     GVariantBuilder *findings)
+{
+  CsFenceDevice *device = cs_fence_turns_find_unmeasured (self, node);
+
+  if (device == NULL || !cs_membership_is_pair (self->presence->membership) || cs_quorum_has_device (self)
+      || cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_FENCE_DELAY) != 0)
+    return;
+  cs_validate_find (findings, CLUSTER, "warning",
+                    CS_FORMAT (_("Measure it, which reboots the node: cluster drill --fence %s"), CS_WORD (cs_node_get_name (node))),
+                    _("The time that fence device “%s” needs for node “%s” is unknown. If it is more than %s, the two nodes can power each other off"),
+                    cs_fence_device_get_name (device), cs_node_get_name (node), CS_DURATION (cs_fence_turns_get_length_ms (self)));
 }
 
 /* A node is given its addresses when it joins; an adapter below an address can be doubled at any time. */
@@ -131,6 +149,8 @@ cs_validate_cluster (CsEngine        *self,
     {
       cs_validate_begin (findings, NULL);
       validate_votes (self, findings);
+      for (guint i = 0; i < nodes->len; i++)
+        validate_fence_time (self, nodes->pdata[i], findings);
       cs_validate_begin (findings, _("All nodes run the same version"));
       validate_versions (nodes, findings);
     }

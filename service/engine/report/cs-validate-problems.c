@@ -24,7 +24,7 @@ static const struct
   const char *passed;
 } checks[] = {
   { KIND (NO_QUORUM) | KIND (QUORUM_AT_RISK) | KIND (WITNESS_FAILED), 2, N_("The cluster keeps quorum if a node fails") },
-  { KIND (NO_FENCING) | KIND (FENCING_FAILED) | KIND (FENCE_DEVICE_FAILED), 2, N_("Every node can be fenced") },
+  { KIND (NO_FENCING) | KIND (FENCING_FAILED) | KIND (FENCE_DEVICE_FAILED) | KIND (FENCING_NEEDS_POWER), 2, N_("Every node can be fenced") },
   { KIND (NETWORK_FAILED) | KIND (INTERFACE_FAILED), 2, N_("No network interface is down") },
   { KIND (NODE_PAUSED), 1, N_("No node is paused") },
   { G_MAXUINT64, 2, N_("No other problem prevents a failover") },

@@ -171,6 +171,19 @@ cs_fencing_intend (CsEngine      *self,
   set (change, id, "Time", g_variant_new_uint64 (self->now.wall_us));
 }
 
+/* Records a failed attempt in the intent with @id, so that every node can describe it. */
+void
+cs_fencing_record_failure (CsEngine *self, const char *id, guint tries, const char *message)
+{
+  g_autofree char *node_key = g_strconcat (FOLDER, id, "/Node", NULL);
+  CsTransaction *change = cs_engine_new_change (self, NULL);
+
+  cs_transaction_add_condition (change, CS_CONDITION_EXISTS, node_key, NULL, 0);
+  set (change, id, "Tries", g_variant_new_uint32 (tries));
+  set (change, id, "Message", g_variant_new_string (message));
+  cs_engine_commit (self, change, NULL);
+}
+
 static gboolean
 is_lost (const CsNode *node)
 {

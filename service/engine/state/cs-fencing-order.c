@@ -192,6 +192,23 @@ cs_fencing_get_device_delay_ms (CsEngine *self,
   return sum_waits_ms (levels, FALSE);
 }
 
+/* How long @device is configured to wait before it acts. */
+guint
+cs_fencing_get_own_delay_ms (CsFenceDevice *device)
+{
+  g_autoptr(GVariant) levels = g_variant_ref_sink (cs_fencing_make_level_of (device, NULL));
+
+  return sum_waits_ms (levels, FALSE);
+}
+
+/* The order with @id is no longer needed. Its executor, which must be this node, then calls no further device. */
+void
+cs_fencing_withdraw_order (CsEngine   *self,
+                           const char *id)
+{
+  cs_action_add (self, CS_ACTION_FENCE, g_variant_new_parsed ("{'withdrawn': <%s>}", id));
+}
+
 /* (transfer floating): `a{ss}`, the name and the plug of each node that the only device of @levels fences */
 static GVariant *
 make_plugs (CsEngine *self,

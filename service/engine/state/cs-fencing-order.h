@@ -10,6 +10,8 @@ gboolean cs_fencing_has_levels (CsEngine *self, CsNode *node);
 GVariant *cs_fencing_make_levels (CsEngine *self, CsNode *target);
 GVariant *cs_fencing_make_level_of (CsFenceDevice *device, CsNode *target);
 guint cs_fencing_get_device_delay_ms (CsEngine *self, CsNode *target);
+guint cs_fencing_get_own_delay_ms (CsFenceDevice *device);
+void cs_fencing_withdraw_order (CsEngine *self, const char *id);
 const char *cs_fencing_choose_executor (CsEngine *self, const char *target, guint tries);
 guint cs_fencing_give_order (CsEngine *self,
                              const char *id,

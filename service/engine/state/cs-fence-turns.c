@@ -1,0 +1,82 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-engine-state.h"
+#include "cs-fence-targets.h"
+#include "cs-fence-time.h"
+#include "cs-fence-turns.h"
+#include "cs-fencing-order.h"
+#include "cs-level.h"
+#include "cs-presence.h"
+
+/* Two voters that have lost each other take turns at fencing. A device completes an order even if its sender has lost
+ * power, so a turn must outlast the devices. Both nodes compute it from the replicated configuration. */
+
+#define DEFAULT_TURN_MS 5000
+/* The nodes do not notice the loss at the same moment. */
+#define SKEW_MS 3000
+/* A retry may come this much early, rather than wait for a whole round. */
+#define EARLY_US (2 * G_TIME_SPAN_SECOND)
+
+static guint
+get_slowest_ms (CsEngine *self, CsNode *node)
+{
+  g_autoptr (GPtrArray) devices = cs_model_list (self->model, CS_OBJECT_FENCE_DEVICE);
+  guint slowest_ms = 0;
+
+  for (guint i = 0; i < devices->len; i++)
+    if (cs_fence_targets_has (devices->pdata[i], node))
+      slowest_ms = MAX (slowest_ms, cs_fence_time_read (self->model, ((CsFenceDevice *) devices->pdata[i])->id).ms);
+  return slowest_ms;
+}
+
+/* Call it only for two voters. Release 0.3 knows no measured times, so they count from protocol level 5. */
+guint
+cs_fence_turns_get_length_ms (CsEngine *self)
+{
+  const GPtrArray *voters = self->presence->membership->voters;
+  guint turn_ms = cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_FENCE_DELAY);
+  guint least_delay_ms = G_MAXUINT, most_delay_ms = 0, lead_ms;
+
+  turn_ms = turn_ms != 0 ? turn_ms : DEFAULT_TURN_MS;
+  for (guint i = 0; i < voters->len && cs_level_is_reached (self->model, CS_LEVEL_5); i++)
+    {
+      CsNode *node = cs_model_get_node (self->model, voters->pdata[i]);
+      guint slowest_ms = node != NULL ? get_slowest_ms (self, node) : 0;
+      guint delay_ms = node != NULL ? cs_fencing_get_device_delay_ms (self, node) : 0;
+
+      if (slowest_ms > 0)
+        turn_ms = MAX (turn_ms, slowest_ms + slowest_ms / 2 + SKEW_MS);
+      least_delay_ms = MIN (least_delay_ms, delay_ms);
+      most_delay_ms = MAX (most_delay_ms, delay_ms);
+    }
+  /* Unequal delays of the devices would move one node's order into the other node's turn. A difference of a whole
+   * round decides the race by itself, as the administrator intends. */
+  lead_ms = most_delay_ms - MIN (least_delay_ms, most_delay_ms);
+  return lead_ms < 2 * turn_ms ? turn_ms + lead_ms : turn_ms;
+}
+
+/* Returns the steady time of a retry that is wanted at @wanted_us: the start of a later turn of the node whose first
+ * turn began at @first_us. */
+gint64
+cs_fence_turns_align (CsEngine *self, gint64 first_us, gint64 wanted_us)
+{
+  gint64 round_us = 2 * G_TIME_SPAN_MILLISECOND * cs_fence_turns_get_length_ms (self);
+
+  return first_us + (MAX (wanted_us - EARLY_US - first_us, 0) / round_us + 1) * round_us;
+}
+
+/* Returns a device in the first fence level of @node that has never been timed on a running node, or NULL. */
+CsFenceDevice *
+cs_fence_turns_find_unmeasured (CsEngine *self, CsNode *node)
+{
+  GVariant *levels = cs_properties_get (&node->properties, CS_NODE_FENCE_LEVELS);
+  g_autofree const char **ids = NULL;
+
+  if (g_variant_n_children (levels) > 0)
+    g_variant_get_child (levels, 0, "^a&s", &ids);
+  for (guint i = 0; ids != NULL && ids[i] != NULL; i++)
+    if (!cs_fence_time_read (self->model, ids[i]).is_proven)
+      return cs_model_get_fence_device (self->model, ids[i]);
+  return NULL;
+}
