@@ -89,7 +89,9 @@
     <property name="LastDrill" type="a{sv}" access="read"/>
 
     <!-- LastUpdate: The running or most recent update, in the format of LastDrill. The actions for each node are
-         ready, drain, check, command, reboot, rejoin, resume, health, return and check. The last two steps have no node. -->
+         download (only with apt), ready, drain, check, command, reboot, rejoin, resume, health, return and check.
+         The last two steps have no node. When it has ended, `notes` (as) names the packages that apt has kept back
+         and the groups that have not returned, if there are any. -->
     <property name="LastUpdate" type="a{sv}" access="read"/>
 
     <!-- UnprotectedNodes: The nodes that neither a fence device nor a watchdog can fence. -->

@@ -8,6 +8,7 @@
 #include "cli-steps.h"
 #include "cli-time.h"
 #include "cluster-sequence-text.h"
+#include "cluster-translate.h"
 
 static gboolean
 parse_limit (const CliOptions *options, gint64 *limit_us, GError **error)
@@ -75,6 +76,20 @@ announce (CliCommand *command, const CliObject *cluster, GVariant *plan)
         command->verb->name);
 }
 
+static void
+print_notes (const CliTerminal *out, GVariant *sequence)
+{
+  g_autofree const char **notes = NULL;
+
+  g_variant_lookup (sequence, "notes", "^a&s", &notes);
+  for (guint i = 0; notes != NULL && notes[i] != NULL; i++)
+    {
+      g_autofree char *text = cluster_translate_text (notes[i]), *clean = cli_terminal_clean (out, text);
+
+      cli_terminal_print (out, CLI_COLOUR_WARNING, "%s\n", clean);
+    }
+}
+
 /* @is_awaited: it is an error if @sequence is still running */
 static CliExit
 conclude (CliCommand *command, GVariant *sequence, gboolean is_awaited, GError **error)
@@ -109,6 +124,8 @@ conclude (CliCommand *command, GVariant *sequence, gboolean is_awaited, GError *
     }
   else if (code == CLI_EXIT_DONE)
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", clean);
+  if (!cli_context_is_json (context))
+    print_notes (&context->out, sequence);
   if (code != CLI_EXIT_DONE)
     g_set_error_literal (error, CLI_EXIT_ERROR, code, text);
   return code;

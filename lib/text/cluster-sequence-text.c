@@ -55,6 +55,7 @@ cluster_sequence_describe_step (const char *action, const char *group, const cha
         { "return", N_("Return “%s” to “%s”") }, { NULL },
       };
   static const Wording of_node[] = {
+    { "download", N_("Download the updates for “%s”") },
     { "ready", N_("Check that “%s” can be taken down") },
       { "drain", N_("Drain “%s”") },
         { "check", N_("Check the groups of “%s”") },

@@ -5,13 +5,12 @@
 #include <string.h>
 
 #include "cluster-package-lock.h"
+#include "cluster-replaced-code.h"
 #include "cluster-review-private.h"
 #include "replica-file.h"
 #include "upgrade-review.h"
 
 #define DELETED " (deleted)"
-/* A line of /proc/PID/maps with code from a deleted file. */
-#define DELETED_CODE "^\\S+ ..x. \\S+ \\S+ \\S+ +(/.*) \\(deleted\\)$"
 /* dpkg empties this journal at the end of a run, unless it is interrupted. */
 #define DPKG_JOURNAL "/var/lib/dpkg/updates"
 
@@ -89,31 +88,12 @@ check_program (const ReplicaDriver *driver, ClusterResource *resource, const cha
   replica_server_free (server);
 }
 
-/* The next version of a library may have another file name. Outside the system's directories, a file that is simply
- * gone was a temporary one. */
-static char *
-find_replaced (const char *maps)
-{
-  g_autoptr (GRegex) regex = g_regex_new (DELETED_CODE, G_REGEX_MULTILINE | G_REGEX_RAW, 0, NULL);
-  g_autoptr (GMatchInfo) match = NULL;
-
-  for (g_regex_match (regex, maps, 0, &match); g_match_info_matches (match); g_match_info_next (match, NULL))
-    {
-      g_autofree char *path = g_match_info_fetch (match, 1);
-
-      if (g_str_has_prefix (path, "/usr/") || g_str_has_prefix (path, "/lib/")
-          || g_file_test (path, G_FILE_TEST_IS_REGULAR))
-        return g_steal_pointer (&path);
-    }
-  return NULL;
-}
-
 void
 upgrade_review_run (const ReplicaDriver *driver, ClusterResource *resource, ClusterReview *review)
 {
   g_autofree char *pid = cluster_review_is_running (review) ? find_server (driver, resource) : NULL;
   g_autofree char *maps = pid != NULL ? read_process_file (pid, "maps") : NULL;
-  g_autofree char *replaced = maps != NULL ? find_replaced (maps) : NULL;
+  g_autofree char *replaced = maps != NULL ? cluster_replaced_code_find (maps, NULL) : NULL;
   g_autofree char *program = replaced != NULL ? find_program (pid) : NULL;
   g_autofree char *message = NULL;
   const char *name = CLUSTER_REVIEW_UPGRADED;

@@ -58,6 +58,8 @@ engine_dep = declare_dependency(
     'sequence/cs-sequence-driver.c',
     'sequence/cs-step.c',
     'sequence/cs-update-plan.c',
+    'sequence/cs-update-result.c',
+    'sequence/cs-update-takeover.c',
     'sequence/cs-update.c',
     'jobs/cs-clone-jobs.c',
     'jobs/cs-jobs-watch.c',

@@ -27,6 +27,7 @@ endif
 setup_deps = [helper_protocol_dep, gio_unix_dep, systemd_dep]
 setup_dep = declare_dependency(
   link_with: static_library('cluster-setup', files(
+      'setup/cs-apt-script.c',
       'setup/cs-setup-checks-network.c',
       'setup/cs-setup-checks.c',
       'setup/cs-setup-control.c',
@@ -48,8 +49,8 @@ cluster_setup = executable('cluster-setup', 'setup/cs-setup-program.c',
   install_dir: libexecdir,
 )
 
-executable('cluster-update', 'update/cs-update-program.c',
-  include_directories: root_inc,
+executable('cluster-update', 'update/cs-reboot-reason.c', 'update/cs-update-program.c',
+  include_directories: [root_inc, include_directories('../../lib/resource')],
   dependencies: helper_protocol_dep,
   install: true,
   install_dir: libexecdir,

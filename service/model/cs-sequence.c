@@ -247,6 +247,7 @@ cs_sequence_serialize (CsSequence *self)
 GVariant *
 cs_sequence_show (const CsSequence *self, CsModel *model)
 {
+  g_autoptr (GVariant) notes = self != NULL ? g_variant_dict_lookup_value (self->data, "notes", NULL) : NULL;
   GVariantBuilder steps;
   GVariantDict shown;
 
@@ -263,6 +264,8 @@ cs_sequence_show (const CsSequence *self, CsModel *model)
   g_variant_dict_insert (&shown, "finished", "t", self->finished_us);
   g_variant_dict_insert (&shown, "user", "s", self->user);
   g_variant_dict_insert (&shown, "message", "s", self->failure);
+  if (notes != NULL)
+    g_variant_dict_insert_value (&shown, "notes", notes);
   g_variant_dict_insert_value (&shown, "steps", g_variant_builder_end (&steps));
   return g_variant_dict_end (&shown);
 }

@@ -13,6 +13,8 @@ typedef enum
 {
   CS_TASK_COMMAND,
   CS_TASK_REBOOT,
+  CS_TASK_DOWNLOAD, /* with apt, on a node that is in service; from protocol level 5 */
+  CS_TASK_INSTALL,  /* what was downloaded; likewise */
 } CsTaskKind;
 
 typedef enum
@@ -23,7 +25,7 @@ typedef enum
   CS_TASK_FAILED,
 } CsTaskState;
 
-/* A step of an update that a paused node runs at most once. The strings are borrowed. NULL is stored as "". */
+/* A step of an update that a node runs at most once. The strings are borrowed. NULL is stored as "". */
 typedef struct
 {
   const char *id;      /* never used twice */
@@ -35,6 +37,8 @@ typedef struct
   CsTaskState state;
   const char *message;       /* why it failed; never quotes the command or its output */
   const char *reboot_reason; /* after a command; empty: no reboot is needed */
+  gboolean is_unchanged;     /* it has changed no package, or a download has found none to change */
+  const char *kept_back;     /* the packages that apt does not upgrade */
 } CsTask;
 
 gboolean cs_task_read (CsTree *tree, CsTask *task);

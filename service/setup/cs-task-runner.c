@@ -113,7 +113,11 @@ answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   if (read_own_task (self, &task) && g_str_equal (task.id, self->asked))
     {
       if (answer != NULL && g_variant_lookup (answer, "failure", "&s", &failure))
-        g_variant_lookup (answer, "reboot-reason", "&s", &task.reboot_reason);
+        {
+          g_variant_lookup (answer, "reboot-reason", "&s", &task.reboot_reason);
+          g_variant_lookup (answer, "unchanged", "b", &task.is_unchanged);
+          g_variant_lookup (answer, "kept-back", "&s", &task.kept_back);
+        }
       else if (answer != NULL)
         g_clear_pointer (&self->to_start, g_free);
       else if (self->to_start != NULL && ++self->n_tries >= START_TRIES)
@@ -127,8 +131,10 @@ answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 static void
 ask (CsTaskRunner *self, const char *operation, const CsTask *task)
 {
-  GVariant *fields = g_variant_new_parsed ("{'id': <%s>, 'node': <%s>, 'command': <%s>, 'timeout-ms': <%t>}", task->id,
-                                           task->node, task->command, task->timeout_ms);
+  const char *stage = task->kind == CS_TASK_DOWNLOAD ? "download" : task->kind == CS_TASK_INSTALL ? "install" : "";
+  GVariant *fields =
+    g_variant_new_parsed ("{'id': <%s>, 'node': <%s>, 'command': <%s>, 'stage': <%s>, 'timeout-ms': <%t>}", task->id,
+                          task->node, task->command, stage, task->timeout_ms);
 
   g_free (self->asked);
   self->asked = g_strdup (task->id);
@@ -140,7 +146,7 @@ start (CsTaskRunner *self, CsTask *task)
 {
   CsNode *node = cs_model_get_node (self->model, task->node);
 
-  if (node == NULL || !cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
+  if (node == NULL || (task->kind != CS_TASK_DOWNLOAD && !cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED)))
     finish (self, task, _("The node was resumed before this step began"));
   else
     ask (self, task->kind == CS_TASK_REBOOT ? "reboot" : "start-command", task);
@@ -161,7 +167,7 @@ advance (CsTaskRunner *self, CsTask *task)
     claim (self, task);
   else if (g_strcmp0 (self->to_start, task->id) == 0)
     start (self, task);
-  else if (task->kind == CS_TASK_COMMAND)
+  else if (task->kind != CS_TASK_REBOOT)
     ask (self, "poll-command", task);
 }
 

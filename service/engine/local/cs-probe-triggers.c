@@ -240,7 +240,7 @@ ends_work_here (CsEngine *self, const CsAppliedChange *change)
 
   if (g_str_equal (change->key, CS_TASK_KEY))
     return cs_task_read (cs_model_get_tree (self->model), &task) && g_strcmp0 (task.node, here) == 0
-           && (task.state == CS_TASK_DONE || task.state == CS_TASK_FAILED);
+           && task.kind != CS_TASK_DOWNLOAD && (task.state == CS_TASK_DONE || task.state == CS_TASK_FAILED);
   return change->after == NULL && cs_key_parse (change->key, &key) && cs_key_is (&key, CS_OBJECT_NODE, "Paused")
          && g_strcmp0 (key.id, here) == 0;
 }

@@ -33,6 +33,7 @@ typedef struct
   gboolean allows_downtime;
   GPtrArray *obstacles;
   gboolean offers_downtime; /* the command has the option */
+  gboolean needs_fencing;   /* not so for a fence drill, which is how a repair is proven */
 } Check;
 
 /* Takes @text. The parts of a clone can have the same obstacle. */
@@ -115,6 +116,14 @@ endangers_group (const CsProblem *problem)
     }
 }
 
+/* A device that no node relies on is only a warning. */
+static gboolean
+breaks_fencing (const CsProblem *problem)
+{
+  return (problem->kind == CS_PROBLEM_FENCE_DEVICE_FAILED && problem->rank != CS_RANK_WARNING)
+         || (problem->kind == CS_PROBLEM_FENCING_FAILED && problem->cause == NULL);
+}
+
 /* The groups no longer depend on such a node, and some of their problems last until it is back. */
 static gboolean
 has_drained (CsNode *node)
@@ -137,7 +146,7 @@ is_obstacle (const Check *check, const CsProblem *problem)
   if (problem == NULL || problem->acknowledgement != NULL || is_own_pause (check, problem))
     return FALSE;
   if (!has_drained (check->node))
-    return endangers_cluster (problem) || endangers_group (problem);
+    return endangers_cluster (problem) || endangers_group (problem) || (check->needs_fencing && breaks_fencing (problem));
   /* The node may be needed to end an outage. */
   return endangers_cluster (problem)
          || (!check->allows_downtime
@@ -370,7 +379,7 @@ list_obstacles (Check *check)
 char **
 cs_readiness_list_obstacles (CsEngine *self, CsNode *node, gboolean allows_downtime)
 {
-  Check check = { self, node, allows_downtime, g_ptr_array_new (), TRUE };
+  Check check = { self, node, allows_downtime, g_ptr_array_new (), TRUE, TRUE };
 
   return list_obstacles (&check);
 }

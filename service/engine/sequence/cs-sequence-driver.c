@@ -10,6 +10,7 @@
 #include "cs-fence-drill.h"
 #include "cs-group-steps.h"
 #include "cs-maintenance.h"
+#include "cs-node-steps.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-phrase.h"
@@ -18,6 +19,7 @@
 #include "cs-shutdown-state.h"
 #include "cs-step-check.h"
 #include "cs-timers.h"
+#include "cs-update-takeover.h"
 #include "cs-update.h"
 
 /* The coordinator advances the active sequence. See docs/decisions/0032-sequences.md. */
@@ -127,11 +129,18 @@ static char *
 describe_end (const CsSequence *sequence)
 {
   gboolean is_update = sequence->kind == CS_SEQUENCE_UPDATE;
+  g_autofree const char **notes = NULL;
 
   if (*sequence->failure != '\0')
     return g_strdup_printf (is_update ? _("The update failed: %s") : _("The drill failed: %s"), sequence->failure);
   if (sequence->is_cancelled)
     return g_strdup (is_update ? _("The update was canceled") : _("The drill was canceled"));
+  if (g_variant_dict_lookup (sequence->data, "notes", "^a&s", &notes))
+    {
+      g_autofree char *text = g_strjoinv ("; ", (char **) notes);
+
+      return g_strdup_printf (_("The update is complete, with exceptions: %s"), text);
+    }
   return g_strdup (is_update ? _("The update is complete") : _("The drill passed"));
 }
 
@@ -166,17 +175,21 @@ advance (CsEngine *self)
   g_autoptr (CsSequence) sequence = cs_sequence_read_active (tree);
   g_autoptr (CsTransaction) change = cs_engine_new_change (self, NULL);
   g_autoptr (GVariant) after = NULL;
+  g_autofree char *takeover = NULL;
   CsStep *step;
 
   if (sequence == NULL)
     return;
   note_failure (sequence, NULL, find_interruption (self, sequence));
+  if (sequence->kind == CS_SEQUENCE_UPDATE)
+    takeover = cs_update_takeover_resume (self, sequence, change);
+  note_failure (sequence, NULL, takeover);
   while ((step = cs_sequence_get_current (sequence)) != NULL && step->state == CS_STEP_PENDING
          && cs_sequence_is_stopping (sequence) && !types[sequence->kind]->is_cleanup (sequence, step))
     step->state = cs_step_skip (&(CsStepRun){ .step = step });
-  if (step != NULL)
+  if (step != NULL && takeover == NULL)
     run_step (self, sequence, step, change);
-  else
+  else if (takeover == NULL)
     finish (self, sequence, change);
   after = g_variant_ref_sink (cs_sequence_serialize (sequence));
   self->sequence->earliest_us =
@@ -188,6 +201,38 @@ advance (CsEngine *self)
   cs_ownership_require_same (self, change, CS_OBJECT_CLUSTER, "", "Asked");
   self->sequence->is_committing = TRUE;
   cs_engine_commit_own (self, g_steal_pointer (&change), committed_cb, "");
+}
+
+/* An update that has failed may have left a node paused. */
+static void
+mind_paused_nodes (CsEngine *self)
+{
+  g_autoptr (CsSequence) update = cs_sequence_read (cs_model_get_tree (self->model), CS_SEQUENCE_UPDATE_KEY);
+  g_autoptr (CsTransaction) change = cs_engine_new_change (self, NULL);
+  g_autofree char *takeover = update != NULL ? cs_update_takeover_resume (self, update, change) : NULL;
+
+  if (takeover == NULL)
+    return;
+  cs_transaction_add_condition (change, CS_CONDITION_UNCHANGED_SINCE, "/sequences", NULL,
+                                cs_model_get_revision (self->model));
+  self->sequence->is_committing = TRUE;
+  cs_engine_commit_own (self, g_steal_pointer (&change), committed_cb, "");
+}
+
+/* A quick test of whether a takeover is possible. */
+static gboolean
+has_paused_survivor (CsEngine *self)
+{
+  const GPtrArray *members = self->presence->membership->members;
+  gboolean is_any_paused = FALSE;
+
+  for (guint i = 0; i < members->len && g_hash_table_size (self->presence->absent_since) > 0; i++)
+    {
+      CsNode *node = cs_model_get_node (self->model, ((CsMember *) members->pdata[i])->node);
+
+      is_any_paused |= node != NULL && cs_step_owns_pause (self, node);
+    }
+  return is_any_paused;
 }
 
 static void
@@ -226,10 +271,12 @@ cs_sequence_driver_look (CsEngine *self)
 
   follow_records (self);
   cs_step_check_look (self);
-  if (!driver->is_active || !may_drive (self))
+  if (!may_drive (self) || !(driver->is_active || has_paused_survivor (self)))
     driver->step = 0;
   else if (self->now.steady_us < driver->earliest_us)
     cs_timers_set (self->timers, CS_TIMER_SEQUENCE, "", driver->earliest_us);
+  else if (!driver->is_committing && !driver->is_active)
+    mind_paused_nodes (self);
   else if (!driver->is_committing)
     {
       advance (self);

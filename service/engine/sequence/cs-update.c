@@ -12,6 +12,7 @@
 #include "cs-probe-state.h"
 #include "cs-readiness.h"
 #include "cs-task.h"
+#include "cs-update-result.h"
 #include "cs-update.h"
 
 /* The steps of an update. cs-update-plan.c puts them in order. */
@@ -76,7 +77,7 @@ order_task (CsStepRun *run, CsTaskKind kind)
                   .command = kind == CS_TASK_COMMAND ? options.command : NULL,
                   .timeout_ms = options.command_timeout_ms };
 
-  if (!cs_step_owns_pause (run->engine, run->node))
+  if (kind != CS_TASK_DOWNLOAD && !cs_step_owns_pause (run->engine, run->node))
     return yield_to_operator (run);
   if (cs_step_once (run))
     {
@@ -120,17 +121,64 @@ watch_command (CsStepRun *run)
                          _("Node “%s” left the cluster while the command was running"), cs_node_get_name (run->node));
 }
 
+static gboolean
+was_paused (const CsSequence *sequence, const char *node)
+{
+  return g_variant_dict_contains (cs_sequence_find (sequence, "ready", node)->data, "was-paused");
+}
+
+/* A node that an earlier update has left paused goes through all steps, which bring it back into service. */
+static gboolean
+needs_visit (const CsStepRun *run, const CsTask *task)
+{
+  const char *reboot = cs_update_read_options (run->sequence->data).reboot;
+
+  return !task->is_unchanged || was_paused (run->sequence, run->node->id) || g_str_equal (reboot, "always")
+         || (g_str_equal (reboot, "needed") && *task->reboot_reason != '\0');
+}
+
+/* Runs while the node is in service, so its failure costs nothing. */
 static CsStepState
-step_command (CsStepRun *run)
+step_download (CsStepRun *run)
 {
   CsTask task;
 
   if (!read_task (run, &task))
-    return cs_sequence_is_stopping (run->sequence) ? cs_step_skip (run) : order_task (run, CS_TASK_COMMAND);
+    return cs_sequence_is_stopping (run->sequence) ? cs_step_skip (run) : order_task (run, CS_TASK_DOWNLOAD);
+  if (task.state == CS_TASK_FAILED)
+    return cs_step_report (run, CS_STEP_FAILED, _("The download failed, and nothing was installed: %s"), task.message);
+  if (task.state != CS_TASK_DONE)
+    return watch_command (run);
+  if (needs_visit (run, &task))
+    return cs_step_done (run);
+  for (guint i = 0; i < run->sequence->steps->len; i++)
+    {
+      CsStep *step = run->sequence->steps->pdata[i];
+
+      if (step != run->step && g_str_equal (step->node, run->node->id))
+        step->state = CS_STEP_SKIPPED;
+    }
+  cs_update_result_note_kept_back (run, task.kept_back);
+  if (*task.reboot_reason != '\0')
+    return cs_step_report (run, CS_STEP_DONE, _("A reboot is needed: %s"), task.reboot_reason);
+  return cs_step_report (run, CS_STEP_DONE, _("There is nothing to install"));
+}
+
+static CsStepState
+step_command (CsStepRun *run)
+{
+  CsTaskKind kind = get_state (run->sequence, "download", run->node->id) == CS_STEP_DONE ? CS_TASK_INSTALL : CS_TASK_COMMAND;
+  CsTask task;
+
+  if (!read_task (run, &task))
+    return cs_sequence_is_stopping (run->sequence) ? cs_step_skip (run) : order_task (run, kind);
+  if (task.state == CS_TASK_FAILED && task.is_unchanged)
+    g_variant_dict_insert (run->step->data, "unchanged", "b", TRUE);
   if (task.state == CS_TASK_FAILED)
     return cs_step_report (run, CS_STEP_FAILED, "%s", task.message);
   if (task.state != CS_TASK_DONE)
     return watch_command (run);
+  cs_update_result_note_kept_back (run, task.kept_back);
   if (*task.reboot_reason == '\0')
     return cs_step_done (run);
   g_variant_dict_insert (run->step->data, "needs-reboot", "b", TRUE);
@@ -217,15 +265,34 @@ step_rejoin (CsStepRun *run)
   return state == CS_STEP_RUNNING && cs_sequence_is_stopping (run->sequence) ? CS_STEP_FAILED : state;
 }
 
+/* Whether the command has changed the node, or may have. */
+static gboolean
+is_touched (const CsSequence *sequence, const char *node)
+{
+  const CsStep *command = cs_sequence_find (sequence, "command", node);
+
+  return command != NULL && cs_step_is_ordered (command) && !g_variant_dict_contains (command->data, "unchanged");
+}
+
 /* Whether the command has not touched the node, or has left it in working order. */
 static gboolean
 is_usable (const CsSequence *sequence, const char *node)
 {
-  if (get_state (sequence, "command", node) != CS_STEP_SKIPPED)
+  if (is_touched (sequence, node))
     return get_state (sequence, "rejoin", node) == CS_STEP_DONE
            && get_state (sequence, "health", node) != CS_STEP_FAILED;
-  return get_state (sequence, "ready", node) == CS_STEP_DONE
-         && !g_variant_dict_contains (cs_sequence_find (sequence, "ready", node)->data, "was-paused");
+  return get_state (sequence, "ready", node) == CS_STEP_DONE && !was_paused (sequence, node);
+}
+
+/* Whether @update has not left the node's software half installed. The node may still await its reboot. */
+gboolean
+cs_update_has_left_whole (const CsSequence *update, const char *node)
+{
+  if (cs_sequence_find (update, "command", node) == NULL)
+    return FALSE;
+  if (is_touched (update, node))
+    return get_state (update, "command", node) == CS_STEP_DONE;
+  return !was_paused (update, node);
 }
 
 static gboolean
@@ -255,12 +322,14 @@ finish (CsEngine *self, CsSequence *sequence, CsTransaction *change)
 
   cs_task_clear (change);
   g_variant_dict_remove (sequence->data, "command");
+  cs_update_result_write_note (self, sequence);
   for (guint i = 0; i < nodes->len && *sequence->failure != '\0'; i++)
     {
       CsNode *node = nodes->pdata[i];
       const char *name = cs_node_get_name (node);
 
-      if (get_state (sequence, "command", node->id) == CS_STEP_FAILED)
+      if (get_state (sequence, "command", node->id) == CS_STEP_FAILED
+          || get_state (sequence, "download", node->id) == CS_STEP_FAILED)
         advise (sequence, CS_FORMAT (_("to see the output, run: cluster update --log %s"), CS_WORD (name)));
       if (cs_step_owns_pause (self, node) && get_state (sequence, "resume", node->id) != CS_STEP_DONE)
         advise (sequence,
@@ -270,6 +339,7 @@ finish (CsEngine *self, CsSequence *sequence, CsTransaction *change)
 }
 
 static const CsStepType steps[] = {
+  { "download", step_download },
   { "ready", step_ready },
   { "drain", cs_step_drain },
   { "command", step_command },

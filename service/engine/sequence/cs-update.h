@@ -20,6 +20,7 @@ typedef struct
 
 extern const CsSequenceType cs_update_type;
 
+gboolean cs_update_has_left_whole (const CsSequence *update, const char *node);
 CsUpdateOptions cs_update_read_options (GVariantDict *values);
 void cs_update_write_options (const CsUpdateOptions *options, GVariantDict *values);
 

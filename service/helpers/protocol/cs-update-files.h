@@ -7,8 +7,12 @@
 
 #define CS_UPDATE_COMMAND "command" /* a shell script; deleted when it has run */
 #define CS_UPDATE_OUTPUT "output"
+/* The script for apt leaves these two beside itself. */
+#define CS_UPDATE_CURRENT "current"     /* exists if a download has found nothing to install */
+#define CS_UPDATE_KEPT_BACK "kept-back" /* names of packages */
 
-/* A key file. cluster-setup writes Id and TimeoutMs. cluster-update adds Started, and at the end Failure (empty after a
- * success) and RebootReason (empty if no reboot is needed). */
+/* A key file. cluster-setup writes Id, TimeoutMs, and for apt Stage (download, install, or empty for both).
+ * cluster-update adds Started, and at the end Failure (empty after a success), RebootReason (empty if no reboot is
+ * needed), and for apt Unchanged and KeptBack. */
 #define CS_UPDATE_STATUS "status"
 #define CS_UPDATE_GROUP "update"

@@ -5,24 +5,12 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cs-apt-script.h"
 #include "cs-setup-control.h"
 #include "cs-setup-update.h"
 #include "cs-update-files.h"
 
 #define UNIT "cluster-update.service"
-
-/* apt-get waits for the lock of dpkg, but not for that of its lists. It refuses to run while an interrupted dpkg has
- * left its journal. A new kernel is a new package. */
-static const char apt_upgrade[] =
-  "export LC_ALL=C.UTF-8\n"
-  "until lists=$(apt-get --quiet --error-on=any update 2>&1); do\n"
-  "  printf '%s\\n' \"$lists\"\n"
-  "  case $lists in *'Could not get lock'*) sleep 5 ;; *) exit 100 ;; esac\n"
-  "done\n"
-  "printf '%s\\n' \"$lists\"\n"
-  "[ -z \"$(ls /var/lib/dpkg/updates)\" ] || dpkg --force-confdef --force-confold --configure --pending\n"
-  "exec apt-get --quiet --yes --with-new-pkgs -o DPkg::Lock::Timeout=-1 -o Dpkg::Use-Pty=0"
-  " -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold upgrade\n";
 
 static char *
 build_path (const CsSetupPlaces *places, const char *name)
@@ -89,19 +77,29 @@ load_status (const CsSetupPlaces *places, GVariant *fields)
 }
 
 static gboolean
+has_started (const CsSetupPlaces *places, GVariant *fields)
+{
+  g_autoptr(GKeyFile) status = load_status (places, fields);
+
+  return status != NULL && g_key_file_has_key (status, CS_UPDATE_GROUP, "Started", NULL);
+}
+
+static gboolean
 store_command (const CsSetupPlaces *places, GVariant *fields, GError **error)
 {
   const char *command = get_text (fields, "command");
   g_autoptr(GKeyFile) status = g_key_file_new ();
-  g_autofree char *text = NULL;
+  g_autofree char *text = NULL, *apt = *command == '\0' ? cs_apt_script_build (get_text (fields, "stage")) : NULL;
   guint64 timeout_ms = 0;
 
   g_variant_lookup (fields, "timeout-ms", "t", &timeout_ms);
   g_key_file_set_string (status, CS_UPDATE_GROUP, "Id", get_text (fields, "id"));
   g_key_file_set_uint64 (status, CS_UPDATE_GROUP, "TimeoutMs", timeout_ms);
+  if (apt != NULL)
+    g_key_file_set_string (status, CS_UPDATE_GROUP, "Stage", get_text (fields, "stage"));
   text = g_key_file_to_data (status, NULL, NULL);
   return write_file (places, CS_UPDATE_OUTPUT, "", error)
-         && write_file (places, CS_UPDATE_COMMAND, *command != '\0' ? command : apt_upgrade, error)
+         && write_file (places, CS_UPDATE_COMMAND, apt != NULL ? apt : command, error)
          && write_file (places, CS_UPDATE_STATUS, text, error);
 }
 
@@ -127,7 +125,8 @@ make_plain (const char *data, gsize size)
   return g_string_free (text, FALSE);
 }
 
-/* Starts `command` (s, empty for apt) with `timeout-ms` (t), unless the command with this `id` (s) was started. */
+/* Starts `command` (s; if empty, the `stage` (s) of apt) with `timeout-ms` (t), unless the command with this `id` (s)
+ * was started. */
 GVariant *
 cs_setup_update_start (const CsSetupPlaces *places, GVariant *fields, GError **error)
 {
@@ -148,14 +147,15 @@ cs_setup_update_start (const CsSetupPlaces *places, GVariant *fields, GError **e
   if (failure == NULL)
     return answer_running ();
   unlink (command_path);
-  return answer_ended (failure->message, "");
+  return g_variant_new_parsed ("{'failure': <%s>, 'unchanged': <%b>}", failure->message,
+                               query_unit (places, &is_active, NULL) && !is_active && !has_started (places, fields));
 }
 
 /* The command with the `id` (s) has ended when none of its processes is left. */
 GVariant *
 cs_setup_update_poll (const CsSetupPlaces *places, GVariant *fields, GError **error)
 {
-  g_autofree char *failure = NULL, *reboot_reason = NULL;
+  g_autofree char *failure = NULL, *reboot_reason = NULL, *kept_back = NULL;
   g_autoptr(GKeyFile) status = NULL;
   gboolean is_active;
 
@@ -171,7 +171,10 @@ cs_setup_update_poll (const CsSetupPlaces *places, GVariant *fields, GError **er
   if (failure == NULL || reboot_reason == NULL)
     return answer_ended (_("The command left no result, because the node rebooted, cluster-update.service was stopped or the disk is full"),
       "");
-  return answer_ended (failure, reboot_reason);
+  kept_back = g_key_file_get_string (status, CS_UPDATE_GROUP, "KeptBack", NULL);
+  return g_variant_new_parsed ("{'failure': <%s>, 'reboot-reason': <%s>, 'unchanged': <%b>, 'kept-back': <%s>}", failure,
+                               reboot_reason, g_key_file_get_boolean (status, CS_UPDATE_GROUP, "Unchanged", NULL),
+                               kept_back != NULL ? kept_back : "");
 }
 
 /* Begins a clean reboot, which may end this process before it has answered. */

@@ -4,13 +4,12 @@
 #include <gio/gio.h>
 #include <glib-unix.h>
 #include <glib/gi18n-lib.h>
-#include <glob.h>
 #include <poll.h>
-#include <sys/stat.h>
 #include <sys/wait.h>
-#include <time.h>
 
 #include "cluster-duration.h"
+#include "cluster-package-lock.h"
+#include "cs-reboot-reason.h"
 #include "cs-update-files.h"
 
 /* cluster-update: runs the command that cluster-setup has stored, and records its output and result. systemd ends the
@@ -20,6 +19,9 @@
 #define OUTPUT_MAX (128 * 1024)
 #define PIPE_SIZE (64 * 1024)
 #define POLL_MS 200
+#define KEPT_BACK_MAX 500 /* bytes */
+#define DPKG_STATUS "/var/lib/dpkg/status"
+#define DPKG_JOURNAL "/var/lib/dpkg/updates"
 
 typedef struct
 {
@@ -116,43 +118,73 @@ run_command (guint64 timeout_ms)
   return g_strdup ("");
 }
 
-/* Versions cannot tell: a kernel can be replaced under the same name, and the boot loader may prefer an older one. */
-static gboolean
-has_new_kernel (void)
+/* dpkg records each step in its journal, and moves the journal into the status file when it ends. */
+static char *
+digest_packages (void)
 {
-  struct timespec uptime;
-  struct stat file;
-  gboolean is_new = FALSE;
-  glob_t kernels;
+  g_autoptr(GDir) journal = g_dir_open (DPKG_JOURNAL, 0, NULL);
+  g_autofree char *text = NULL, *digest = NULL;
+  guint n_entries = 0;
 
-  if (glob ("/boot/vmlinu[xz]*", 0, NULL, &kernels) != 0)
-    return FALSE;
-  clock_gettime (CLOCK_BOOTTIME, &uptime);
-  for (gsize i = 0; i < kernels.gl_pathc && !is_new; i++)
-    is_new = stat (kernels.gl_pathv[i], &file) == 0 && file.st_ctime > time (NULL) - uptime.tv_sec;
-  globfree (&kernels);
-  return is_new;
+  if (!g_file_get_contents (DPKG_STATUS, &text, NULL, NULL))
+    text = g_strdup ("");
+  while (journal != NULL && g_dir_read_name (journal) != NULL)
+    n_entries++;
+  digest = g_compute_checksum_for_string (G_CHECKSUM_SHA256, text, -1);
+  return g_strdup_printf ("%s %u", digest, n_entries);
 }
 
-static const char *
-find_reboot_reason (void)
+static char *
+read_kept_back (void)
 {
-  if (has_new_kernel ())
-    return _("A kernel was installed since the last boot");
-  return g_file_test ("/run/reboot-required", G_FILE_TEST_EXISTS) ? _("/run/reboot-required exists") : "";
+  g_autofree char *text = NULL;
+  g_auto(GStrv) words = NULL;
+  GString *names = g_string_new (NULL);
+
+  if (g_file_get_contents (FILE_PATH (CS_UPDATE_KEPT_BACK), &text, NULL, NULL) && g_str_is_ascii (text))
+    words = g_strsplit_set (text, " \n", -1);
+  for (guint i = 0; words != NULL && words[i] != NULL && !g_str_has_suffix (names->str, "…"); i++)
+    if (*words[i] != '\0')
+      g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", names->len < KEPT_BACK_MAX ? words[i] : "…");
+  return g_string_free (names, FALSE);
+}
+
+/* Returns why apt failed, or an empty string. After a timeout dpkg may still be running, with nothing recorded yet. */
+static char *
+run_apt (GKeyFile *status, const char *stage, guint64 timeout_ms)
+{
+  g_autofree char *before = digest_packages (), *after = NULL, *kept_back = NULL;
+  gboolean is_unchanged;
+  char *failure;
+
+  unlink (FILE_PATH (CS_UPDATE_CURRENT));
+  unlink (FILE_PATH (CS_UPDATE_KEPT_BACK));
+  failure = run_command (timeout_ms);
+  after = digest_packages ();
+  kept_back = read_kept_back ();
+  if (g_str_equal (stage, "download"))
+    is_unchanged = g_file_test (FILE_PATH (CS_UPDATE_CURRENT), G_FILE_TEST_EXISTS);
+  else
+    is_unchanged = g_str_equal (before, after) && !cluster_package_lock_is_held (CLUSTER_DPKG_LOCK);
+  g_key_file_set_boolean (status, CS_UPDATE_GROUP, "Unchanged", is_unchanged);
+  g_key_file_set_string (status, CS_UPDATE_GROUP, "KeptBack", kept_back);
+  return failure;
 }
 
 static gboolean
 run_once (GKeyFile *status, GError **error)
 {
-  g_autofree char *failure = NULL;
+  g_autofree char *stage = g_key_file_get_string (status, CS_UPDATE_GROUP, "Stage", NULL);
+  guint64 timeout_ms = g_key_file_get_uint64 (status, CS_UPDATE_GROUP, "TimeoutMs", NULL);
+  g_autofree char *failure = NULL, *reboot_reason = NULL;
 
   g_key_file_set_boolean (status, CS_UPDATE_GROUP, "Started", TRUE);
   if (!g_key_file_save_to_file (status, FILE_PATH (CS_UPDATE_STATUS), error))
     return FALSE;
-  failure = run_command (g_key_file_get_uint64 (status, CS_UPDATE_GROUP, "TimeoutMs", NULL));
+  failure = stage != NULL ? run_apt (status, stage, timeout_ms) : run_command (timeout_ms);
+  reboot_reason = cs_reboot_reason_find ();
   g_key_file_set_string (status, CS_UPDATE_GROUP, "Failure", failure);
-  g_key_file_set_string (status, CS_UPDATE_GROUP, "RebootReason", find_reboot_reason ());
+  g_key_file_set_string (status, CS_UPDATE_GROUP, "RebootReason", reboot_reason);
   return g_key_file_save_to_file (status, FILE_PATH (CS_UPDATE_STATUS), error);
 }
 
