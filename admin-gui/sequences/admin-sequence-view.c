@@ -17,6 +17,7 @@ struct _AdminSequenceView
   GtkWidget *heading;
   GtkWidget *origin;
   GtkWidget *message;
+  GtkWidget *notes;
   GtkWidget *progress;
   GtkWidget *cancel;
   GtkListBox *stages;
@@ -60,6 +61,15 @@ show_stages (AdminSequenceView *self, GPtrArray *all)
 }
 
 static void
+show_notes (AdminSequenceView *self, const AdminSequence *sequence)
+{
+  g_auto(GStrv) notes = NULL;
+  g_autofree char *text = g_variant_lookup (sequence->record, "notes", "^as", &notes) ? g_strjoinv ("\n", notes) : NULL;
+
+  g_object_set (self->notes, "label", text != NULL ? text : "", "visible", text != NULL, NULL);
+}
+
+static void
 show_cancel (AdminSequenceView *self, const AdminSequence *sequence, ClusterClient *client)
 {
   const AdminAction *action =
@@ -93,6 +103,8 @@ admin_sequence_view_init (AdminSequenceView *self)
   gtk_box_append (GTK_BOX (self), head);
   self->message = add_label (self, "error");
   gtk_label_set_selectable (GTK_LABEL (self->message), TRUE);
+  self->notes = add_label (self, "warning");
+  gtk_label_set_selectable (GTK_LABEL (self->notes), TRUE);
   self->progress = gtk_progress_bar_new ();
   admin_accessible_set_name (self->progress, _("Progress"));
   gtk_box_append (GTK_BOX (self), self->progress);
@@ -121,6 +133,7 @@ admin_sequence_view_show (AdminSequenceView *self, const AdminSequence *sequence
   g_object_set (self->message, "label", sequence->message, "visible", *sequence->message != '\0', NULL);
   g_object_set (self->progress, "fraction", (double) sequence->n_ended / MAX (sequence->steps->len, 1), "visible",
                 sequence->is_active, NULL);
+  show_notes (self, sequence);
   show_cancel (self, sequence, client);
   show_stages (self, sequence->steps);
 }

@@ -146,7 +146,8 @@ start (CsTaskRunner *self, CsTask *task)
 {
   CsNode *node = cs_model_get_node (self->model, task->node);
 
-  if (node == NULL || (task->kind != CS_TASK_DOWNLOAD && !cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED)))
+  if (node == NULL
+      || (task->kind != CS_TASK_DOWNLOAD && !cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED)))
     finish (self, task, _("The node was resumed before this step began"));
   else
     ask (self, task->kind == CS_TASK_REBOOT ? "reboot" : "start-command", task);

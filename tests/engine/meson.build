@@ -50,8 +50,13 @@ test('engine-tied-primaries', tied_primaries, suite: ['engine', 'slow'], timeout
 test('engine-tied-primaries-long', tied_primaries, env: ['CLUSTER_SIMULATION_SEEDS=250', 'CK_TIMEOUT_MULTIPLIER=20'],
   suite: ['simulation', 'long'], timeout: 1200)
 
-test('engine-update', executable('test-engine-update', 'test-engine-update.c', include_directories: root_inc, dependencies: team_dep),
-  env: ['CK_TIMEOUT_MULTIPLIER=5'], suite: 'engine', timeout: 300)
+foreach name : ['engine-update', 'engine-small-update']
+  test(name, executable('test-' + name, 'test-' + name + '.c', 'update-fixture.c', include_directories: root_inc, dependencies: team_dep),
+    env: ['CK_TIMEOUT_MULTIPLIER=5'], suite: 'engine', timeout: 300)
+endforeach
+
+test('engine-fence-turns', executable('test-engine-fence-turns', 'test-engine-fence-turns.c', include_directories: root_inc, dependencies: team_dep),
+  env: ['CK_TIMEOUT_MULTIPLIER=5'], suite: 'engine', timeout: 120)
 
 test('engine-clone-rules', executable('test-engine-clone-rules', 'test-engine-clone-rules.c', include_directories: root_inc, dependencies: team_dep),
   suite: 'engine')

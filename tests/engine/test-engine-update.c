@@ -2,184 +2,17 @@
 #include "config.h"
 
 #include "cs-readiness.h"
-#include "cs-sequence.h"
-#include "cs-task.h"
-#include "team-problems.h"
-#include "team-room.h"
-
-#define POLL_MS 500
-#define LIMIT_MS (2 * 60 * 60 * 1000)
-#define BOOT_MS 20000
-
-/* How the simulated machines answer their tasks. The numbers are those of nodes. */
-static struct
-{
-  guint fails;
-  guint stays_off;
-  gboolean is_slow;
-  gboolean is_current; /* no reboot is needed */
-  const char *crashes; /* a resource that fails soon after every start */
-  char log[200];
-  guint n_moves;
-} machines;
-
-static CsSequence *update;
-
-static CsTree *
-get_tree (void)
-{
-  return cs_model_get_tree (team->nodes[team->leader - 1].model);
-}
-
-static void
-report (TeamNode *node, CsTaskState state)
-{
-  CsAction action = { .transaction = cs_transaction_new () };
-  CsTask task;
-
-  ck_assert (cs_task_read (get_tree (), &task));
-  task.state = state;
-  task.message = state == CS_TASK_FAILED ? "exit status 1" : NULL;
-  task.reboot_reason = machines.is_current ? NULL : "new kernel";
-  cs_task_order (action.transaction, &task);
-  team_commit (node, &action);
-  team_run (team, POLL_MS);
-}
-
-static void
-reboot (TeamNode *node)
-{
-  cs_engine_shut_down (node->engine, TRUE, &team->now);
-  team_flush (node);
-  team_run (team, 3000);
-  ck_assert_ptr_null (node->engine);
-  team_power_off (team, node->number);
-  team_run (team, BOOT_MS);
-  if (machines.stays_off == node->number)
-    return;
-  team_power_on (team, node->number);
-  team_run (team, 3000);
-  report (node, CS_TASK_DONE);
-}
-
-static void
-serve_task (void)
-{
-  TeamNode *node;
-  CsTask task;
-
-  if (team->leader == 0 || !cs_task_read (get_tree (), &task))
-    return;
-  node = &team->nodes[task.node[0] - '1'];
-  if (task.state == CS_TASK_ORDERED)
-    {
-      g_strlcat (machines.log, task.kind == CS_TASK_COMMAND ? " c" : " r", sizeof machines.log);
-      g_strlcat (machines.log, node->id, sizeof machines.log);
-      report (node, CS_TASK_RUNNING);
-      if (task.kind == CS_TASK_REBOOT)
-        reboot (node);
-    }
-  else if (task.state == CS_TASK_RUNNING && task.kind == CS_TASK_COMMAND && !machines.is_slow)
-    report (node, machines.fails == node->number ? CS_TASK_FAILED : CS_TASK_DONE);
-}
-
-static void
-crash (const char *resource)
-{
-  const char *node = team_runs_on (team, resource);
-
-  if (*node != '\0')
-    team_fail (team, node[1] - '0', resource);
-}
-
-/* Runs until that step has begun or, if @action is NULL, until the update has ended. */
-static void
-run_until (const char *action, const char *node)
-{
-  for (guint ms = 0; ms < LIMIT_MS; ms += POLL_MS)
-    {
-      team_run (team, POLL_MS);
-      serve_task ();
-      if (machines.crashes != NULL)
-        crash (machines.crashes);
-      if (team->leader == 0)
-        continue;
-      g_clear_pointer (&update, cs_sequence_free);
-      update = cs_sequence_read (get_tree (), CS_SEQUENCE_UPDATE_KEY);
-      if (action != NULL ? cs_sequence_find (update, action, node)->state != CS_STEP_PENDING : update->finished_us != 0)
-        return;
-    }
-  ck_abort_msg ("the update does not end");
-}
-
-static void
-count_move_cb (TeamNode *author, GVariant *event)
-{
-  g_autofree char *text = g_variant_print (event, FALSE);
-
-  machines.n_moves += strstr (text, "'move'") != NULL;
-}
-
-static int
-start (const char *options)
-{
-  memset (&machines, 0, sizeof machines);
-  team->on_event = count_move_cb;
-  return team_do (team, team->leader, "cluster", "Update", NULL, options);
-}
-
-/* @tasks lists the commands and reboots, and @paused the nodes that stay paused. */
-static void
-expect_end (const char *state, const char *tasks, const char *paused)
-{
-  run_until (NULL, NULL);
-  ck_assert_msg (g_str_equal (cs_sequence_get_state (update), state), "%s: %s", cs_sequence_get_state (update),
-                 update->failure);
-  ck_assert_str_eq (g_strchug (machines.log), tasks);
-  for (guint i = 0; i < team->n_nodes; i++)
-    {
-      const CsNode *node = cs_model_get_node (team->nodes[team->leader - 1].model, team->nodes[i].id);
-
-      ck_assert_int_eq (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED),
-                        strstr (paused, node->id) != NULL);
-    }
-}
-
-/* With three nodes, the order is n3, n1, n2. */
-static void
-begin (guint n_nodes)
-{
-  g_clear_pointer (&team, team_free);
-  team_room_begin (n_nodes);
-  team_room_add ("web", "app", 1, 1);
-  team_room_add ("vm", "guest", MIN (n_nodes, 2), 1);
-}
-
-static void
-expect_home (void)
-{
-  ck_assert_runs_on ("web", "n1");
-  ck_assert_runs_on ("vm", "n2");
-  ck_assert_uint_eq (team->guest_boots, 1);
-}
-
-static void
-begin_until_command_on_n1 (void)
-{
-  begin (3);
-  ck_assert_fine (start (NULL));
-  run_until ("command", "1");
-}
+#include "update-fixture.h"
 
 START_TEST (each_group_moves_twice)
 {
   for (guint n_nodes = 2; n_nodes <= 3; n_nodes++)
     {
-      begin (n_nodes);
+      update_begin (n_nodes);
       team_add_fencing ();
-      ck_assert_fine (start (NULL));
-      expect_end ("done", n_nodes == 2 ? "c1 r1 c2 r2" : "c3 r3 c1 r1 c2 r2", "");
-      expect_home ();
+      ck_assert_fine (update_start (NULL));
+      update_expect_end ("done", n_nodes == 2 ? "c1 r1 c2 r2" : "c3 r3 c1 r1 c2 r2", "");
+      update_expect_home ();
       ck_assert_uint_eq (machines.n_moves, 4);
       ck_assert_uint_eq (team->fences, 0);
     }
@@ -193,8 +26,8 @@ START_TEST (the_primary_comes_last_and_returns)
   ck_assert_fine (team_depend ("app", "db", "{'same-node': <true>, 'primary': <true>}"));
   ck_assert_fine (team_ask ("app", "Online"));
   team_run (team, 3000);
-  ck_assert_fine (start (NULL));
-  expect_end ("done", "c1 r1 c3 r3 c2 r2", "");
+  ck_assert_fine (update_start (NULL));
+  update_expect_end ("done", "c1 r1 c3 r3 c2 r2", "");
   ck_assert_primaries ("db-0", "n2");
   ck_assert_runs_on ("app-0", "n2");
 }
@@ -202,110 +35,110 @@ END_TEST
 
 START_TEST (the_reboot_option_is_obeyed)
 {
-  begin (2);
-  ck_assert_fine (start ("{'reboot': <'never'>, 'command': <'secret'>}"));
-  expect_end ("done", "c1 c2", "");
+  update_begin (2);
+  ck_assert_fine (update_start ("{'reboot': <'never'>, 'command': <'secret'>}"));
+  update_expect_end ("done", "c1 c2", "");
   ck_assert (!g_variant_dict_contains (update->data, "command"));
-  ck_assert_fine (start (NULL));
+  ck_assert_fine (update_start (NULL));
   machines.is_current = TRUE;
-  expect_end ("done", "c1 c2", "");
-  ck_assert_fine (start ("{'reboot': <'always'>}"));
+  update_expect_end ("done", "c1 c2", "");
+  ck_assert_fine (update_start ("{'reboot': <'always'>}"));
   machines.is_current = TRUE;
-  expect_end ("done", "c1 r1 c2 r2", "");
+  update_expect_end ("done", "c1 r1 c2 r2", "");
 }
 END_TEST
 
 START_TEST (bad_options_are_refused)
 {
-  begin (2);
-  ck_assert_refused (start ("{'reboot': <'yes'>}"), CLUSTER_ERROR_INVALID_ARGUMENT);
-  ck_assert_refused (start ("{'command': <' '>}"), CLUSTER_ERROR_INVALID_ARGUMENT);
-  ck_assert_refused (start ("{'reboot-timeout-ms': <@u 0>}"), CLUSTER_ERROR_INVALID_ARGUMENT);
-  ck_assert_refused (start ("{'command-timeout-ms': <@u 4294967295>}"), CLUSTER_ERROR_INVALID_ARGUMENT);
+  update_begin (2);
+  ck_assert_refused (update_start ("{'reboot': <'yes'>}"), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_refused (update_start ("{'command': <' '>}"), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_refused (update_start ("{'reboot-timeout-ms': <@u 0>}"), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_refused (update_start ("{'command-timeout-ms': <@u 4294967295>}"), CLUSTER_ERROR_INVALID_ARGUMENT);
 }
 END_TEST
 
 START_TEST (a_failed_update_can_be_repeated)
 {
-  begin (3);
-  ck_assert_fine (start (NULL));
+  update_begin (3);
+  ck_assert_fine (update_start (NULL));
   machines.fails = 1;
-  expect_end ("failed", "c3 r3 c1", "1");
+  update_expect_end ("failed", "c3 r3 c1", "1");
   ck_assert_contains (update->failure, "cluster update --log n1");
-  ck_assert_fine (start (NULL));
+  ck_assert_fine (update_start (NULL));
   machines.stays_off = 1;
-  expect_end ("failed", "c1 r1", "1");
-  ck_assert_refused (start (NULL), CLUSTER_ERROR_INVALID_STATE);
+  update_expect_end ("failed", "c1 r1", "1");
+  ck_assert_refused (update_start (NULL), CLUSTER_ERROR_INVALID_STATE);
   team_power_on (team, 1);
   team_run (team, 10000);
-  ck_assert_fine (start (NULL));
-  expect_end ("done", "c1 r1 c2 r2 c3 r3", "");
-  expect_home ();
+  ck_assert_fine (update_start (NULL));
+  update_expect_end ("done", "c1 r1 c2 r2 c3 r3", "");
+  update_expect_home ();
 }
 END_TEST
 
 START_TEST (the_loss_of_another_node_prevents_the_reboot)
 {
-  begin_until_command_on_n1 ();
+  update_begin_until_command_on_n1 ();
   team_power_off (team, 3);
-  expect_end ("failed", "c3 r3 c1", "1");
+  update_expect_end ("failed", "c3 r3 c1", "1");
   ck_assert_contains (update->failure, "“n3”");
 }
 END_TEST
 
 START_TEST (a_node_may_leave_briefly_during_its_command)
 {
-  begin_until_command_on_n1 ();
+  update_begin_until_command_on_n1 ();
   team_kill_service (team, 1);
   team_run (team, 60000);
   team_start_service (team, 1);
-  run_until ("command", "2");
+  update_run_until ("command", "2");
   machines.is_slow = TRUE;
   team_power_off (team, 2);
-  expect_end ("failed", "c3 r3 c1 r1 c2", "2");
+  update_expect_end ("failed", "c3 r3 c1 r1 c2", "2");
   ck_assert_contains (update->failure, "left the cluster");
 }
 END_TEST
 
 START_TEST (a_node_that_was_resumed_is_not_rebooted)
 {
-  begin_until_command_on_n1 ();
+  update_begin_until_command_on_n1 ();
   ck_assert_fine (team_do (team, 2, "node:n1", "Resume", NULL, "{'failback': <'immediately'>}"));
-  expect_end ("failed", "c3 r3 c1", "");
+  update_expect_end ("failed", "c3 r3 c1", "");
   team_run (team, 1000);
-  expect_home ();
+  update_expect_home ();
 }
 END_TEST
 
 START_TEST (a_cancellation_waits_for_the_command)
 {
-  begin_until_command_on_n1 ();
+  update_begin_until_command_on_n1 ();
   ck_assert_fine (team_do (team, 2, "cluster", "CancelSequence", NULL, NULL));
   team_run (team, 60000);
   ck_assert_runs_on ("web", "n3");
-  expect_end ("cancelled", "c3 r3 c1", "");
-  expect_home ();
+  update_expect_end ("cancelled", "c3 r3 c1", "");
+  update_expect_home ();
 }
 END_TEST
 
 START_TEST (a_failed_migration_leaves_the_node_in_service)
 {
-  begin (2);
-  ck_assert_fine (start ("{'reboot': <'never'>}"));
+  update_begin (2);
+  ck_assert_fine (update_start ("{'reboot': <'never'>}"));
   team->nodes[1].transfer_fault = TRANSFER_BREAKS;
-  expect_end ("failed", "c1", "");
+  update_expect_end ("failed", "c1", "");
   team->nodes[1].transfer_fault = TRANSFER_WORKS;
-  ck_assert_fine (start ("{'reboot': <'never'>}"));
-  expect_end ("done", "c1 c2", "");
-  expect_home ();
+  ck_assert_fine (update_start ("{'reboot': <'never'>}"));
+  update_expect_end ("done", "c1 c2", "");
+  update_expect_home ();
 }
 END_TEST
 
 START_TEST (an_update_that_breaks_a_group_goes_no_further)
 {
-  begin_until_command_on_n1 ();
+  update_begin_until_command_on_n1 ();
   team_break (1, "web");
-  expect_end ("failed", "c3 r3 c1 r1", "");
+  update_expect_end ("failed", "c3 r3 c1 r1", "");
   ck_assert_contains (update->failure, "“web”");
   team_run (team, 60000);
   ck_assert_group ("web", "online");
@@ -315,36 +148,36 @@ END_TEST
 /* n3 has no group of its own, so only the next drain shows what the update did to it. */
 START_TEST (a_broken_standby_stops_the_update)
 {
-  begin (3);
-  ck_assert_fine (start ("{'reboot': <'never'>}"));
-  run_until ("command", "3");
+  update_begin (3);
+  ck_assert_fine (update_start ("{'reboot': <'never'>}"));
+  update_run_until ("command", "3");
   team_break (3, "web");
-  expect_end ("failed", "c3", "");
+  update_expect_end ("failed", "c3", "");
   ck_assert_contains (update->failure, "“web” failed on node “n3”");
-  expect_home ();
+  update_expect_home ();
 }
 END_TEST
 
 START_TEST (a_fault_that_monitoring_has_not_seen_stops_the_update)
 {
-  begin_until_command_on_n1 ();
-  run_until ("return", "1");
+  update_begin_until_command_on_n1 ();
+  update_run_until ("return", "1");
   team_run (team, 1500);
   ck_assert_runs_on ("web", "n1");
   team_by_hand (&team->nodes[0], "web", FALSE, CS_ROLE_NONE);
-  expect_end ("failed", "c3 r3 c1 r1", "");
+  update_expect_end ("failed", "c3 r3 c1 r1", "");
   ck_assert_contains (update->failure, "did not pass its health check on node “n1”");
 }
 END_TEST
 
 START_TEST (a_service_that_was_started_on_a_paused_node_is_stopped)
 {
-  begin (3);
-  ck_assert_fine (start ("{'reboot': <'never'>}"));
-  run_until ("command", "3");
+  update_begin (3);
+  ck_assert_fine (update_start ("{'reboot': <'never'>}"));
+  update_run_until ("command", "3");
   team_by_hand (&team->nodes[2], "web", TRUE, CS_ROLE_NONE);
   machines.fails = 3;
-  expect_end ("failed", "c3", "3");
+  update_expect_end ("failed", "c3", "3");
   team_run (team, 3000);
   ck_assert (!team_has_stray (team, 3, "web"));
   team_by_hand (&team->nodes[2], "web", TRUE, CS_ROLE_NONE);
@@ -352,7 +185,7 @@ START_TEST (a_service_that_was_started_on_a_paused_node_is_stopped)
   ck_assert_fine (team_do (team, 1, "node:n3", "Resume", NULL, NULL));
   team_run (team, 3000);
   ck_assert (!team_has_stray (team, 3, "web"));
-  expect_home ();
+  update_expect_home ();
 }
 END_TEST
 
@@ -361,48 +194,48 @@ START_TEST (an_outage_prevents_the_reboot)
   g_auto (GStrv) obstacles = NULL;
 
   team_database ();
-  ck_assert_fine (start (NULL));
-  run_until ("command", "1");
+  ck_assert_fine (update_start (NULL));
+  update_run_until ("command", "1");
   obstacles = cs_readiness_list_obstacles (team->nodes[1].engine, cs_model_get_node (team->nodes[1].model, "1"), FALSE);
   ck_assert_contains (obstacles[0], "An update is working on node “n1”");
   team->nodes[1].promotion = team->nodes[2].promotion = PROMOTION_IS_REFUSED;
   team_call (team, 2, "group:db", "Move", team_path (team, "n3"), NULL);
   team_run (team, 30000);
   ck_assert_primaries ("db-0", "");
-  expect_end ("failed", "c1", "1");
+  update_expect_end ("failed", "c1", "1");
   ck_assert_contains (update->failure, "“db”");
 }
 END_TEST
 
 START_TEST (a_paused_node_is_left_out_once_acknowledged)
 {
-  begin (3);
+  update_begin (3);
   ck_assert_fine (team_do (team, 1, "node:n3", "Pause", NULL, NULL));
-  ck_assert_refused (start (NULL), CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_refused (update_start (NULL), CLUSTER_ERROR_INVALID_STATE);
   ck_assert_fine (team_do (team, 1, "cluster", "AcknowledgeProblem", g_variant_new ("(s)", "node-paused:n3"),
                            "{'reason': <'repair'>}"));
-  ck_assert_fine (start (NULL));
-  expect_end ("done", "c1 r1 c2 r2", "3");
+  ck_assert_fine (update_start (NULL));
+  update_expect_end ("done", "c1 r1 c2 r2", "3");
 }
 END_TEST
 
 START_TEST (an_acknowledged_group_may_keep_crashing)
 {
-  begin (3);
+  update_begin (3);
   team_room_add ("app", "app", 3, 1);
   for (guint i = 1; i <= 3; i++)
     team_break (i, "app");
-  crash ("app");
+  update_crash ("app");
   team_run (team, 12000);
   ck_assert_fine (team_do (team, 1, "cluster", "AcknowledgeProblem", g_variant_new ("(s)", "group-down:app"),
                            "{'reason': <'repair'>}"));
-  ck_assert_fine (start ("{'reboot': <'never'>}"));
+  ck_assert_fine (update_start ("{'reboot': <'never'>}"));
   for (guint i = 0; i < 3; i++)
     g_hash_table_remove_all (team->nodes[i].broken);
   machines.crashes = "app";
-  run_until (NULL, NULL);
+  update_run_until (NULL, NULL);
   ck_assert_str_eq (update->failure, "");
-  expect_home ();
+  update_expect_home ();
 }
 END_TEST
 
@@ -416,14 +249,14 @@ begin_with_cache (guint n_instances)
   ck_assert_fine (team_depend ("app", "cache", "{'same-node': <true>}"));
   ck_assert_done (team_finish (1, "group:app", "Online", NULL));
   ck_assert_runs_on ("app-0", "n2");
-  ck_assert_fine (start ("{'reboot': <'never'>}"));
+  ck_assert_fine (update_start ("{'reboot': <'never'>}"));
 }
 
 START_TEST (a_group_returns_to_an_instance_that_starts_slowly)
 {
   begin_with_cache (0);
   team->online_ms = 60000;
-  expect_end ("done", "c1 c3 c2", "");
+  update_expect_end ("done", "c1 c3 c2", "");
   ck_assert_runs_on ("app-0", "n2");
 }
 END_TEST
@@ -431,9 +264,10 @@ END_TEST
 START_TEST (a_group_stays_with_an_instance_that_has_moved)
 {
   begin_with_cache (2);
-  expect_end ("done", "c3 c1 c2", "");
+  update_expect_end ("done", "c3 c1 c2", "");
   ck_assert_instances ("cache-0", "n1 n3");
   ck_assert_contains (cs_sequence_find (update, "return", "2")->message, "“app” needs “cache” on the same node");
+  ck_assert (g_variant_dict_contains (update->data, "notes"));
   ck_assert_group ("app", "online");
 }
 END_TEST
@@ -442,14 +276,14 @@ START_TEST (downtime_needs_consent)
 {
   for (guint n_nodes = 1; n_nodes <= 2; n_nodes++)
     {
-      begin (n_nodes);
+      update_begin (n_nodes);
       team_allow_only ("web", "n1", NULL);
       team_room_add ("app", "app", n_nodes, 1);
       ck_assert_fine (team_depend ("app", "web", NULL));
       team_run (team, 1000);
-      ck_assert_refused (start (NULL), CLUSTER_ERROR_INVALID_STATE);
-      ck_assert_fine (start ("{'allow-downtime': <true>}"));
-      expect_end ("done", n_nodes == 1 ? "c1 r1" : "c1 r1 c2 r2", "");
+      ck_assert_refused (update_start (NULL), CLUSTER_ERROR_INVALID_STATE);
+      ck_assert_fine (update_start ("{'allow-downtime': <true>}"));
+      update_expect_end ("done", n_nodes == 1 ? "c1 r1" : "c1 r1 c2 r2", "");
       ck_assert_group ("app", "online");
     }
 }

@@ -306,6 +306,26 @@ START_TEST (a_check_fails_if_a_running_node_is_reported_off)
 }
 END_TEST
 
+START_TEST (a_withdrawn_order_does_not_outlast_its_delay)
+{
+  g_autoptr(GCancellable) withdrawal = g_cancellable_new ();
+  g_autoptr(GVariant) outcome = NULL;
+  const char *message;
+  gboolean ok;
+
+  cs_fence_executor_run_async (fixture.client,
+                               g_variant_new_parsed ("{'verb': <'fence'>, 'target': <'n2'>, 'levels': <[[('a', 'fence_lab', '7', 'off', uint32 600000, @a{ss} {})],"
+                                                     " [('b', 'fence_lab', '7', 'off', 0, {})]]>}"),
+                               withdrawal, keep_result, &outcome);
+  g_cancellable_cancel (withdrawal);
+  while (outcome == NULL)
+    g_main_context_iteration (NULL, TRUE);
+  ck_assert (g_variant_lookup (outcome, "ok", "b", &ok) && g_variant_lookup (outcome, "message", "&s", &message));
+  ck_assert (!ok);
+  ck_assert_str_eq (message, "");
+}
+END_TEST
+
 START_TEST (an_agent_is_asked_for_the_actions_that_it_has)
 {
   g_autofree char *order = g_strdup_printf ("{'verb': <'%s'>, 'target': <'n2'>, 'levels': <[[%s]]>, 'plugs': <@a{ss} {%s}>}", orders[_i].verb, orders[_i].level, orders[_i].plugs);
@@ -382,6 +402,7 @@ main (int    argc,
   tcase_add_test (tcase, what_it_says_is_told_without_secrets);
   tcase_add_test (tcase, the_program_waits_for_the_next_call);
   tcase_add_loop_test (tcase, an_agent_is_asked_for_the_actions_that_it_has, 0, G_N_ELEMENTS (orders));
+  tcase_add_test (tcase, a_withdrawn_order_does_not_outlast_its_delay);
   tcase_add_loop_test (tcase, the_rest_is_refused, 0, G_N_ELEMENTS (refused));
   tcase_add_loop_test (tcase, a_check_fails_if_a_running_node_is_reported_off, 0, 4);
   suite_add_tcase (suite, tcase);

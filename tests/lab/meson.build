@@ -55,6 +55,7 @@ test('upgrade', bash, args: [files('test-upgrade.sh'), meson.project_build_root(
 test('upgrade-postgresql', bash, args: [files('test-upgrade-postgresql.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
 test('upgrade-site', bash, args: [files('test-upgrade-site.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
 test('update', bash, args: [files('test-update.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+test('update-apt', bash, args: [files('test-update-apt.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 test('update-faults', bash, args: [files('test-update-faults.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1200)
 test('witness', bash, args: [files('test-witness.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('witness-server', bash, args: [files('test-witness-server.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)

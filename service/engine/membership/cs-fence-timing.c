@@ -73,7 +73,8 @@ cs_fence_timing_begin (CsEngine *self, const char *id, gboolean is_running)
 static void
 note_result (CsEngine *self, const char *device_id, guint ms, gboolean is_running)
 {
-  CsFenceTime time = cs_fence_time_read (self->model, device_id);
+  const CsFenceTime *pending = g_hash_table_lookup (self->fencing->timing->results, device_id);
+  CsFenceTime time = pending != NULL ? *pending : cs_fence_time_read (self->model, device_id);
 
   if (!is_running && ms <= MAX (time.ms, LEAST_UNPROVEN_MS))
     return;

@@ -22,7 +22,8 @@ has_controller (CsModel *model, GVariant *levels, gsize level)
       CsFenceDevice *device = cs_model_get_fence_device (model, ids[i]);
 
       if (device != NULL
-          && cluster_fence_agent_needs_node_power (cs_properties_get_string (&device->properties, CS_FENCE_DEVICE_AGENT)))
+          && cluster_fence_agent_needs_node_power (
+            cs_properties_get_string (&device->properties, CS_FENCE_DEVICE_AGENT)))
         return TRUE;
     }
   return FALSE;
@@ -61,11 +62,11 @@ cs_find_controller_problems (CsProblemSet *set)
     }
   if (problem == NULL)
     return;
-  cs_problem_describe (problem,
-                       _("A management controller loses power together with its node. The groups are then blocked until "
+  cs_problem_describe (
+    problem, _("A management controller loses power together with its node. The groups are then blocked until "
                          "you confirm that the node is powered off. Add a switched PDU as a second fence level, or use "
                          "hardware watchdogs with a witness or a third node."),
-                       _("Fencing cannot handle a power failure of %s"), names->str);
+                _("Fencing cannot handle a power failure of %s"), names->str);
   cs_problem_offer (problem, CS_REMEDY_ADD_FENCING);
   if (cs_find_needs_witness (set))
     cs_problem_offer (problem, CS_REMEDY_ADD_WITNESS);

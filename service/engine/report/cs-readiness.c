@@ -146,7 +146,8 @@ is_obstacle (const Check *check, const CsProblem *problem)
   if (problem == NULL || problem->acknowledgement != NULL || is_own_pause (check, problem))
     return FALSE;
   if (!has_drained (check->node))
-    return endangers_cluster (problem) || endangers_group (problem) || (check->needs_fencing && breaks_fencing (problem));
+    return endangers_cluster (problem) || endangers_group (problem)
+           || (check->needs_fencing && breaks_fencing (problem));
   /* The node may be needed to end an outage. */
   return endangers_cluster (problem)
          || (!check->allows_downtime

@@ -30,7 +30,7 @@ add_kept_back (CsEngine *self, const CsSequence *update, GPtrArray *lines)
 
       if (node != NULL && g_variant_dict_lookup (step->data, "kept-back", "&s", &packages))
         g_ptr_array_add (lines, g_strdup_printf (_("apt kept back these packages on node “%s”: %s"),
-                                                 cs_node_get_name (node), packages));
+                                                    cs_node_get_name (node), packages));
     }
 }
 
@@ -48,7 +48,7 @@ add_strays (CsEngine *self, const CsSequence *update, GPtrArray *lines)
 
       if (home != NULL && !g_str_equal (cs_group_get_owner (group), home->id) && ++n_away <= MOST_GROUPS)
         g_ptr_array_add (lines, g_strdup_printf (_("Group “%s” has not returned to node “%s”"),
-                                                 cs_group_get_name (group), cs_node_get_name (home)));
+                                                    cs_group_get_name (group), cs_node_get_name (home)));
     }
   if (n_away > MOST_GROUPS)
     g_ptr_array_add (lines, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u more group has not returned",
@@ -66,5 +66,6 @@ cs_update_result_write_note (CsEngine *self, CsSequence *update)
   if (*update->failure == '\0')
     add_strays (self, update, lines);
   if (lines->len > 0)
-    g_variant_dict_insert_value (update->data, "notes", g_variant_new_strv ((const char *const *) lines->pdata, lines->len));
+    g_variant_dict_insert_value (update->data, "notes",
+                                 g_variant_new_strv ((const char *const *) lines->pdata, lines->len));
 }

@@ -39,7 +39,8 @@ find_last_peer (const CsSequence *update, const GPtrArray *nodes, CsNode *paused
       const CsProperties *properties = &node->properties;
 
       if (node == paused || !cs_properties_get_boolean (properties, CS_NODE_CAN_HOST)
-          || cs_properties_get_boolean (properties, CS_NODE_PAUSED) || cs_properties_get_boolean (properties, CS_NODE_STOPPED))
+          || cs_properties_get_boolean (properties, CS_NODE_PAUSED)
+          || cs_properties_get_boolean (properties, CS_NODE_STOPPED))
         continue;
       if (node->is_up || g_str_equal (cs_properties_get_string (properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_UP))
         return NULL;
@@ -66,7 +67,7 @@ cs_update_takeover_resume (CsEngine *self, CsSequence *update, CsTransaction *ch
       cs_ownership_require_node (self, change, lost);
       cs_step_resume (&(CsStepRun){ self, update, cs_sequence_find (update, "resume", node->id), node, NULL, change });
       return g_strdup_printf (_("Node “%s” was lost, so node “%s” was resumed to take over"), cs_node_get_name (lost),
-                              cs_node_get_name (node));
+                                 cs_node_get_name (node));
     }
   return NULL;
 }

@@ -167,7 +167,8 @@ step_download (CsStepRun *run)
 static CsStepState
 step_command (CsStepRun *run)
 {
-  CsTaskKind kind = get_state (run->sequence, "download", run->node->id) == CS_STEP_DONE ? CS_TASK_INSTALL : CS_TASK_COMMAND;
+  CsTaskKind kind =
+    get_state (run->sequence, "download", run->node->id) == CS_STEP_DONE ? CS_TASK_INSTALL : CS_TASK_COMMAND;
   CsTask task;
 
   if (!read_task (run, &task))

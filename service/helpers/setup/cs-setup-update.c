@@ -172,9 +172,9 @@ cs_setup_update_poll (const CsSetupPlaces *places, GVariant *fields, GError **er
     return answer_ended (_("The command left no result, because the node rebooted, cluster-update.service was stopped or the disk is full"),
       "");
   kept_back = g_key_file_get_string (status, CS_UPDATE_GROUP, "KeptBack", NULL);
-  return g_variant_new_parsed ("{'failure': <%s>, 'reboot-reason': <%s>, 'unchanged': <%b>, 'kept-back': <%s>}", failure,
-                               reboot_reason, g_key_file_get_boolean (status, CS_UPDATE_GROUP, "Unchanged", NULL),
-                               kept_back != NULL ? kept_back : "");
+  return g_variant_new_parsed (
+    "{'failure': <%s>, 'reboot-reason': <%s>, 'unchanged': <%b>, 'kept-back': <%s>}", failure, reboot_reason,
+    g_key_file_get_boolean (status, CS_UPDATE_GROUP, "Unchanged", NULL), kept_back != NULL ? kept_back : "");
 }
 
 /* Begins a clean reboot, which may end this process before it has answered. */
