@@ -674,7 +674,8 @@
       @value: one line of text; an empty value deletes the attribute
       @options: the common options; `lifetime` (s): `permanent` (default), `reboot` or `private`; `delay-ms`
         (u): placement keeps the old value for this long; `state` (b): an agent writes the value, so it is not
-        part of the configuration; `linearizable` (b): see ListAttributes
+        part of the configuration; `linearizable` (b): see ListAttributes; `expected` (s, since 0.4): the call
+        fails with Conflict unless the attribute has this value, or is not set if this is empty
       @job: always `/`
       @result: `revision` (t), `changed` (b) if it is false, `plan` (a{sv}) if requested
 

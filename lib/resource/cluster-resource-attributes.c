@@ -77,6 +77,42 @@ cluster_resource_set_attribute (ClusterResource *resource,
   return reply != NULL;
 }
 
+/**
+ * cluster_resource_replace_attribute:
+ * @resource: a resource
+ * @name: a cluster-wide attribute
+ * @expected: (nullable): the value that it must have; %NULL or "" if it must not be set
+ * @value: (nullable): as for cluster_resource_set_attribute()
+ * @error: return location for an error
+ *
+ * Compares and sets in one step. Fails with %CLUSTER_ERROR_CONFLICT if the attribute has another value, and with
+ * %CLUSTER_ERROR_NOT_AUTHORIZED while this node runs a cluster service of release 0.3.
+ *
+ * Returns: whether the attribute has the value now
+ *
+ * Since: 0.4
+ */
+gboolean
+cluster_resource_replace_attribute (ClusterResource *resource,
+                                    const char *name,
+                                    const char *expected,
+                                    const char *value,
+                                    GError **error)
+{
+  g_autoptr(GVariant) reply = NULL;
+  GVariantDict options;
+
+  g_return_val_if_fail (resource != NULL && name != NULL, FALSE);
+  if (!check_text (name, error) || !check_text (expected, error) || !check_text (value, error))
+    return FALSE;
+  g_variant_dict_init (&options, NULL);
+  g_variant_dict_insert (&options, "state", "b", TRUE);
+  g_variant_dict_insert (&options, "expected", "s", expected != NULL ? expected : "");
+  reply = ask (resource, "SetAttribute",
+               g_variant_new ("(sss)", CLUSTER_ATTRIBUTE_CLUSTER, name, value != NULL ? value : ""), &options, error);
+  return reply != NULL;
+}
+
 /* Returns: (transfer full) (nullable): node name -> value, for @node or, if it is %NULL, for the cluster and all nodes
  */
 static GHashTable *

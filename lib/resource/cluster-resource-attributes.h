@@ -58,6 +58,11 @@ gboolean cluster_resource_set_attribute (ClusterResource *resource,
                                          const char *value,
                                          ClusterAttributeLifetime lifetime,
                                          GError **error);
+gboolean cluster_resource_replace_attribute (ClusterResource *resource,
+                                             const char *name,
+                                             const char *expected,
+                                             const char *value,
+                                             GError **error);
 gboolean cluster_resource_get_attribute (ClusterResource *resource,
                                          const char *node,
                                          const char *name,

@@ -65,7 +65,8 @@ static gboolean
 has_valid_options (GVariant *options)
 {
   static const char *const types[][2] = {
-    { "lifetime", "s" }, { "linearizable", "b" }, { "name", "s" }, { "node", "s" }, { "state", "b" },
+    { "expected", "s" }, { "lifetime", "s" }, { "linearizable", "b" },
+    { "name", "s" },     { "node", "s" },     { "state", "b" },
   };
   gsize known = 0;
 

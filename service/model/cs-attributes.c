@@ -214,6 +214,21 @@ cs_attributes_put (CsTransaction *change,
     }
 }
 
+/* Makes @change fail if the state of the attribute is written before it, so a delayed write cannot replace a later one.
+ */
+void
+cs_attributes_require_same (CsModel *model, CsTransaction *change, const char *node, const char *name)
+{
+  for (CsAttributeLifetime each = 0; each < CS_N_ATTRIBUTE_LIFETIMES; each++)
+    {
+      g_autofree char *key = cs_attributes_build_key (node, folders[each], name);
+      guint64 revision = 0;
+
+      cs_tree_lookup (cs_model_get_tree (model), key, &revision);
+      cs_transaction_add_condition (change, CS_CONDITION_REVISION, key, NULL, revision);
+    }
+}
+
 static gboolean
 found_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
 {

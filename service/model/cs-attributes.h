@@ -56,6 +56,7 @@ void cs_attributes_put (CsTransaction *change,
                         const char *name,
                         const char *value,
                         CsAttributeLifetime lifetime);
+void cs_attributes_require_same (CsModel *model, CsTransaction *change, const char *node, const char *name);
 void cs_attributes_drop_transient (CsModel *model, CsTransaction *change, const char *node);
 void cs_attributes_follow_nodes (CsModel *model, CsTransaction *change);
 

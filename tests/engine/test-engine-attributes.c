@@ -149,6 +149,17 @@ START_TEST (lifetimes_end_with_the_node)
 }
 END_TEST
 
+START_TEST (a_write_can_require_the_old_value)
+{
+  team_begin (3);
+  set ("", "c", "1", "{'state': <true>, 'expected': <''>}");
+  ck_assert_int_eq (try_set ("", "c", "2", "{'state': <true>, 'expected': <''>}"), CLUSTER_ERROR_CONFLICT);
+  ck_assert_int_eq (try_set ("", "c", "1", "{'state': <true>, 'expected': <'0'>}"), CLUSTER_ERROR_CONFLICT);
+  set ("", "c", "2", "{'state': <true>, 'expected': <'1'>}");
+  ck_assert_str_eq (stored ("", "c"), "2");
+}
+END_TEST
+
 START_TEST (bad_input_is_refused)
 {
   g_autofree char *large = g_strnfill (CS_ATTRIBUTE_VALUE_MAX + 1, 'x');
@@ -344,6 +355,7 @@ main (void)
     state_hides_a_configured_value_and_never_deletes_it,
     concurrent_configuration_loses_nothing,
     lifetimes_end_with_the_node,
+    a_write_can_require_the_old_value,
     bad_input_is_refused,
     an_old_cluster_refuses_attributes_and_rules,
     a_flapping_attribute_is_recorded_again_after_a_rest,

@@ -23,7 +23,8 @@ typedef struct
 {
   const char *node; /* its id; empty for the cluster */
   const char *name;
-  const char *value; /* empty: the attribute is deleted */
+  const char *value;    /* empty: the attribute is deleted */
+  const char *expected; /* NULL, or the value that it must have; empty: it must not be set */
   CsAttributeLifetime lifetime;
   gboolean has_lifetime;
   gboolean is_state; /* written by an agent, so it leaves the configuration alone */
@@ -58,6 +59,7 @@ read_options (CsRequest *request, Write *write, GError **error)
 
   write->has_lifetime = g_variant_lookup (request->options, "lifetime", "&s", &lifetime);
   g_variant_lookup (request->options, "state", "b", &write->is_state);
+  g_variant_lookup (request->options, "expected", "&s", &write->expected);
   g_variant_lookup (request->options, "delay-ms", "u", &write->delay_ms);
   while (write->lifetime < CS_N_ATTRIBUTE_LIFETIMES
          && !g_str_equal (lifetime, cs_attribute_lifetime_to_string (write->lifetime)))
@@ -92,6 +94,16 @@ check_room (CsEngine *self, const Write *write, GError **error)
 }
 
 static gboolean
+check_expected (const Write *write, GError **error)
+{
+  if (write->expected == NULL || g_str_equal (write->expected, write->old.value != NULL ? write->old.value : ""))
+    return TRUE;
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT,
+               _("Attribute “%s” was changed by another writer"), write->name);
+  return FALSE;
+}
+
+static gboolean
 read_write (CsEngine *self, CsRequest *request, Write *write, GError **error)
 {
   const char *node_name;
@@ -108,7 +120,7 @@ read_write (CsEngine *self, CsRequest *request, Write *write, GError **error)
       || !read_options (request, write, error))
     return FALSE;
   write->old = cs_attributes_lookup (self->model, write->node, write->name);
-  return check_room (self, write, error);
+  return check_expected (write, error) && check_room (self, write, error);
 }
 
 static gboolean
@@ -238,6 +250,8 @@ submit (CsEngine *self, CsRequest *request, const Write *write)
   if (is_configuration && !cs_gate_admit (self, request, change))
     return;
   cs_transaction_add_condition (change, CS_CONDITION_EXISTS, name_key, NULL, 0);
+  if (write->expected != NULL)
+    cs_attributes_require_same (self->model, change, write->node, write->name);
   pending = g_new0 (CsPending, 1);
   pending->request = cs_request_ref (request);
   pending->is_exclusive = is_configuration;
