@@ -47,6 +47,7 @@ module_sources = replica_election_sources + files(
   'replica-rejoin.c',
   'replica-relay.c',
   'replica-round.c',
+  'replica-seal.c',
   'replica-server.c',
   'replica-storage.c',
   'replica-stray.c',

@@ -44,6 +44,8 @@ format_overrides (PostgresqlServer *self)
   g_autofree char *conninfo = dup_primary_conninfo (self);
   g_autofree char *history = dup_history (self);
   gboolean has_slot = self->upstream != NULL && self->own_slot != NULL;
+  gboolean is_sealed =
+    self->base.sealed_generation != 0 && self->base.sealed_generation == self->base.marker.generation;
   GString *text = g_string_new ("# The cluster and the property Settings override the included file.\n");
 
   postgresql_settings_append_overrides (self, text);
@@ -52,6 +54,7 @@ format_overrides (PostgresqlServer *self)
   postgresql_settings_append (text, "synchronous_standby_names",
                               self->standby_names != NULL ? self->standby_names : POSTGRESQL_NO_STANDBY);
   postgresql_settings_append (text, "cluster_server.history", history);
+  postgresql_settings_append (text, "cluster_server.sealed", is_sealed ? "on" : "off");
   postgresql_settings_append (text, "cluster_server.upstream", self->upstream != NULL ? self->upstream : "");
   if (self->version >= 17)
     {

@@ -47,7 +47,13 @@
   "(SELECT now() - backend_start > '" RECONNECT_S " s' FROM pg_stat_activity WHERE pid = pg_backend_pid()), "          \
   "CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END, "                                                 \
   "EXISTS (SELECT FROM pg_stat_activity WHERE wait_event_type = 'IO' AND wait_event ~* '^wal(init)?(write|sync)$'), "  \
-  "pg_last_wal_receive_lsn() IS NULL"
+  "pg_last_wal_receive_lsn() IS NULL, current_setting('cluster_server.sealed', true) = 'off'"
+
+/* The startup process waits for the stream from the moment at which it asks for a WAL receiver. */
+#define RECEIVER_SQL                                                                                                   \
+  "SELECT count(*) > 0, max(pid) FILTER (WHERE backend_type = 'walreceiver') FROM pg_stat_activity "                   \
+  "WHERE backend_type = 'walreceiver' OR (backend_type = 'startup' AND wait_event = 'RecoveryWalStream')"
+#define POLLS_BEFORE_SIGNAL 20
 
 #define PENDING_SQL                                                                                                    \
   "SELECT string_agg(name, ', ' ORDER BY name) FROM pg_settings "                                                      \
@@ -234,6 +240,7 @@ postgresql_read (ReplicaServer *server, const char *node, ReplicaReading *readin
     .replayed = postgresql_link_get_number (result, 0, 4),
     .has_restarted = postgresql_link_is_true (result, 0, 9),
     .is_attached = postgresql_link_is_true (result, 0, 5),
+    .may_confirm = postgresql_link_is_true (result, 0, 10),
   };
   g_strlcpy (reading->history, PQgetvalue (result, 0, 1), sizeof reading->history);
   reading->replayed = MIN (reading->replayed, reading->position);
@@ -267,36 +274,40 @@ end_old_sender (PostgresqlServer *self, const char *node, GError **error)
          || postgresql_server_execute (self, node, sql, error);
 }
 
+/* The startup process stops the WAL receiver only when it has replayed all that it has, and its replay may be paused.
+ */
+static gboolean
+await_disconnection (PostgresqlServer *self, GError **error)
+{
+  ReplicaServer *server = &self->base;
+  gint64 deadline = g_get_monotonic_time () + REPLICA_LOCAL_TIMEOUT_MS * G_TIME_SPAN_MILLISECOND;
+
+  for (guint polls = 1; g_get_monotonic_time () <= deadline; polls++)
+    {
+      g_autoptr (PGresult) result = postgresql_server_query (self, NULL, RECEIVER_SQL, error);
+
+      if (result == NULL || !postgresql_link_is_true (result, 0, 0))
+        return result != NULL;
+      if (polls == POLLS_BEFORE_SIGNAL && !PQgetisnull (result, 0, 1))
+        replica_server_call (server, server->user, REPLICA_ARGV ("sh", "-c", "kill \"$0\"", PQgetvalue (result, 0, 1)),
+                             NULL);
+      if (!replica_server_pause (server, POLL_MS, error))
+        return FALSE;
+    }
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
+                       _("Waiting for PostgreSQL to disconnect from the previous primary"));
+  return FALSE;
+}
+
 static gboolean
 postgresql_follow (ReplicaServer *server, const char *node, GError **error)
 {
   PostgresqlServer *self = (PostgresqlServer *) server;
-  gint64 deadline = g_get_monotonic_time () + REPLICA_LOCAL_TIMEOUT_MS * G_TIME_SPAN_MILLISECOND;
-  gboolean is_receiving = FALSE;
 
   if (node != NULL && !end_old_sender (self, node, error))
     return FALSE;
   postgresql_config_set_upstream (self, node);
-  if (!postgresql_config_apply (self, error))
-    return FALSE;
-  while (node == NULL)
-    {
-      if (!postgresql_server_ask (self, NULL,
-                                  "SELECT EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'walreceiver')",
-                                  &is_receiving, error))
-        return FALSE;
-      if (!is_receiving)
-        break;
-      if (g_get_monotonic_time () > deadline)
-        {
-          g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
-                               _("Waiting for PostgreSQL to disconnect from the previous primary"));
-          return FALSE;
-        }
-      if (!replica_server_pause (server, POLL_MS, error))
-        return FALSE;
-    }
-  return TRUE;
+  return postgresql_config_apply (self, error) && (node != NULL || await_disconnection (self, error));
 }
 
 static gboolean

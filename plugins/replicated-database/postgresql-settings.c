@@ -43,6 +43,7 @@ static const struct
   { "recovery_target_timeline", "latest", USE_STREAMING },
   { "recovery_end_command", "", USE_STREAMING },
   { "cluster_server.history", NULL, USE_RESERVED },
+  { "cluster_server.sealed", NULL, USE_RESERVED },
   { "config_file", NULL, USE_RESERVED },
   { "data_directory", NULL, USE_RESERVED },
   { "hba_file", NULL, USE_RESERVED },

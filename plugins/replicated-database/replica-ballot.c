@@ -12,6 +12,8 @@ typedef struct
   ReplicaElection election;
   char *source;           /* as in ReplicaBallot */
   char *writable;         /* a node whose server answered as a primary */
+  gboolean has_deposed;   /* the primary of the sealed record still runs */
+  gboolean has_unsealed;  /* a replica has answered, and has yet to obey the seal */
   guint n_detached;       /* servers that answered and follow nobody */
   gboolean has_restarted; /* one of the voters has, so its files may have changed */
 } Poll;
@@ -32,15 +34,25 @@ add_reading (ReplicaInstance *self, Poll *poll, const char *node, const ReplicaR
   /* After the last write, the stream of Redis still carries pings. */
   guint64 limit = !self->server->driver->has_log && record->end != 0 ? record->end : G_MAXUINT64;
   guint64 complete = MAX (reading->replayed, reading->durable);
+  gboolean is_current = replica_record_is_open (record) && g_str_equal (reading->history, record->history);
+  gboolean was_primary = g_str_equal (node, record->primary);
 
-  if (reading->is_primary && poll->writable == NULL)
+  if (reading->is_primary && record->is_sealed && was_primary && is_current)
+    poll->has_deposed = TRUE;
+  else if (reading->is_primary && poll->writable == NULL)
     poll->writable = g_strdup (node);
   if (reading->is_primary || !reading->has_position)
     return;
   poll->election.n_answers++;
   poll->n_detached += !reading->is_attached;
-  if (!replica_record_is_open (record) || !g_str_equal (reading->history, record->history))
+  if (!is_current)
     return;
+  /* Outside promote, the answers only decide the scores. */
+  if (reading->may_confirm && record->is_sealed && self->question != NULL && !was_primary)
+    {
+      poll->has_unsealed = TRUE;
+      return;
+    }
   poll->has_restarted |= reading->has_restarted;
   replica_positions_set (poll->election.positions, node, MIN (reading->position, limit));
   poll->election.replayed = MAX (poll->election.replayed, MIN (complete, limit));
@@ -106,7 +118,7 @@ poll_nodes (ReplicaInstance *self, Poll *poll)
     if (!g_str_equal (active[i], record->primary))
       ask (self, poll, active[i]);
   outcome = replica_election_decide (&poll->election);
-  if (outcome.verdict != REPLICA_VERDICT_UNPROVEN)
+  if (outcome.verdict != REPLICA_VERDICT_UNPROVEN || poll->has_unsealed)
     return outcome;
   if (!g_strv_contains ((const char *const *) active, record->primary))
     ask (self, poll, record->primary);
@@ -167,6 +179,11 @@ explain_refusal (ReplicaInstance *self, const ReplicaBallot *ballot, GHashTable 
 static void
 take_outcome (ReplicaBallot *ballot, ReplicaInstance *self, Poll *poll, ReplicaOutcome outcome)
 {
+  /* A deposed primary is harmless only if the election has shown that too few replicas are left to it. */
+  if (poll->has_deposed && poll->writable == NULL && outcome.verdict != REPLICA_VERDICT_PROMOTE
+      && outcome.verdict != REPLICA_VERDICT_BEHIND)
+    poll->writable = g_strdup (self->record->primary);
+  ballot->is_early |= poll->has_unsealed;
   ballot->verdict = poll->writable != NULL ? REPLICA_VERDICT_CONTESTED : outcome.verdict;
   ballot->has_writer = poll->writable != NULL;
   ballot->leader = g_strdup (outcome.leader);

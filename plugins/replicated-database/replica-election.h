@@ -80,7 +80,7 @@ ReplicaData replica_election_classify (const ReplicaRecord *record, const Replic
  * nothing more. */
 ReplicaJoin replica_election_plan_join (const ReplicaRecord *record, const ReplicaMarker *marker, guint64 position);
 
-/* The verdict is binding only if the positions were read after the old primary had stopped. */
+/* The verdict is binding only if the servers that gave the positions confirm nothing more for the old primary. */
 ReplicaOutcome replica_election_decide (const ReplicaElection *election);
 
 /* For a candidate that is behind and cannot catch up. It wins if what it lacks cannot have been acknowledged. */

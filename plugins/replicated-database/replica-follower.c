@@ -9,6 +9,7 @@
 #include "replica-follower.h"
 #include "replica-rejoin.h"
 #include "replica-relay.h"
+#include "replica-seal.h"
 #include "replica-takeover.h"
 
 /* A replica that gets nothing from a running primary for this many ReplicaTimeoutMs is copied again. */
@@ -160,7 +161,8 @@ can_follow (ReplicaInstance *self)
   const ReplicaRecord *record = self->record;
   g_autofree char *address = record != NULL ? replica_server_dup_address (self->server, record->primary, NULL) : NULL;
 
-  return address != NULL && replica_record_is_open (record) && !g_str_equal (record->primary, self->node);
+  return address != NULL && replica_record_is_open (record) && !record->is_sealed
+         && !g_str_equal (record->primary, self->node);
 }
 
 /* Without a log, nothing can show that restored data is a part of the primary's. */
@@ -252,12 +254,23 @@ has_primary_elsewhere (ReplicaInstance *self)
   return g_strv_contains ((const char *const *) primaries, self->record->primary);
 }
 
+/* The election then waits until this replica has obeyed the seal. A query to a lost primary would delay that. */
+static gboolean
+is_seal_near (ReplicaInstance *self)
+{
+  g_auto (GStrv) promoting = cluster_resource_dup_nodes (self->server->resource, CLUSTER_NODES_PROMOTING);
+
+  return self->server->driver->has_log && self->record->end == 0 && promoting[0] != NULL
+         && !g_strv_contains ((const char *const *) promoting, self->record->primary) && !has_primary_elsewhere (self);
+}
+
 /* Sets @reading to that of the server that the record names, and returns whether it is this generation's primary. */
 static gboolean
 read_primary (ReplicaInstance *self, ReplicaReading *reading, GError **error)
 {
-  return can_follow (self) && self->server->driver->read (self->server, self->record->primary, reading, error)
-         && reading->is_primary && g_str_equal (reading->history, self->record->history);
+  return can_follow (self) && !is_seal_near (self)
+         && self->server->driver->read (self->server, self->record->primary, reading, error) && reading->is_primary
+         && g_str_equal (reading->history, self->record->history);
 }
 
 /* A primary that does not answer may still need this replica's confirmations. One that was demoted or has stopped does
@@ -300,6 +313,7 @@ replica_follower_step (ReplicaInstance *self, GError **error)
 
   if (!replica_instance_load_record (self, error))
     return FALSE;
+  replica_seal_obey (self);
   replica_relay_answer (self);
   /* This comes first, because the server may be unable to start. */
   if (replica_control_has_flag (self, REPLICA_VERB_REBUILD) && read_primary (self, &primary, NULL))

@@ -84,8 +84,17 @@ reload_record (ReplicaInstance *self, GError **error)
       self->has_failed = TRUE;
       return FALSE;
     }
+  if (stored != NULL && stored->generation == self->record->generation && stored->is_sealed)
+    {
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+                           _("Another node has begun to take over while this primary was still running"));
+      self->has_failed = TRUE;
+      return FALSE;
+    }
   if (stored == NULL || stored->generation < self->record->generation)
     {
+      g_free (self->record->replaces);
+      self->record->replaces = stored != NULL ? g_strdup (stored->replaces) : NULL;
       self->record->rule.copies = 0;
       self->barrier = 0;
       return replica_instance_store_record (self, error);

@@ -12,6 +12,7 @@
 #include "replica-promotion.h"
 #include "replica-reach.h"
 #include "replica-relay.h"
+#include "replica-seal.h"
 
 #define POLL_MS 20
 /* A log may end in an incomplete entry. If more than this cannot be replayed, the log is damaged. */
@@ -66,6 +67,7 @@ win_election (ReplicaInstance *self, ReplicaBallot *ballot, GError **error)
       gboolean is_running = FALSE, is_late, has_won;
 
       replica_reach_choose_routes (self->routes, server);
+      replica_seal_obey (self);
       replica_follower_refresh (self, &own, &is_running, NULL);
       replica_ballot_hold (ballot, self, is_running && own.has_position ? &own : NULL);
       is_late = g_get_monotonic_time () > replica_server_get_deadline (server, moved_at);
@@ -280,7 +282,7 @@ replica_promotion_promote (ReplicaInstance *self, GError **error)
   gboolean has_won, is_done;
 
   replica_relay_begin (self);
-  has_won = replica_instance_load_record (self, error) && win_election (self, &ballot, error);
+  has_won = replica_seal_place (self, error) && win_election (self, &ballot, error);
   replica_relay_end (self);
   if (!has_won || !verify (self, &ballot, &own, error))
     return self->has_failed ? CLUSTER_RESOURCE_FAILED : CLUSTER_RESOURCE_NOT_ON_THIS_NODE;

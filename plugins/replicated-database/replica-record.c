@@ -62,6 +62,7 @@ replica_record_new_next (const ReplicaRecord *previous, const char *database, co
   record->epoch = epoch;
   record->primary = g_strdup (node);
   record->history = g_strdup ("");
+  record->replaces = previous != NULL ? g_strdup (previous->replaces) : NULL;
   replica_rule_set (&record->rule, NULL, 0);
   return record;
 }
@@ -144,6 +145,8 @@ replica_record_parse (const char *text)
   parse_number (fields, "stamp", G_MAXINT64, &record->stamp);
   parse_number (fields, "epoch", G_MAXINT64, &record->epoch);
   replica_rule_set (&record->rule, (const char *const *) nodes, (guint) copies);
+  record->is_sealed = g_hash_table_contains (fields, "sealed");
+  record->replaces = g_strdup (text);
   return g_steal_pointer (&record);
 }
 
@@ -162,6 +165,8 @@ replica_record_format (const ReplicaRecord *record)
                           record->rule.copies, record->generation, record->base, record->start, record->end,
                           record->database);
   g_string_append_uri_escaped (text, record->history, NULL, TRUE);
+  if (record->is_sealed)
+    g_string_append (text, " sealed=1");
   g_string_append_printf (
     text, " system=%" PRIu64 " timeline=%" PRIu64 " stamp=%" PRIu64 " epoch=%" PRIu64 " branches=", record->system,
     record->timeline, record->stamp, record->epoch);
@@ -183,6 +188,7 @@ replica_record_free (ReplicaRecord *record)
   g_free (record->database);
   g_free (record->primary);
   g_free (record->history);
+  g_free (record->replaces);
   replica_rule_clear (&record->rule);
   g_free (record);
 }

@@ -29,7 +29,7 @@ typedef struct
 /* The record must fit into an attribute. */
 #define REPLICA_BRANCHES_MAX 10
 
-/* The cluster-wide facts about one replicated database. Only the holder of the primary role writes them. */
+/* The cluster-wide facts about one replicated database. The holder of the primary role writes them. */
 typedef struct
 {
   char *database;     /* a random ID, chosen at the first promotion */
@@ -40,6 +40,8 @@ typedef struct
   guint64 start;      /* the log position at which this generation branched off the previous one */
   guint64 end;        /* the last position of a primary that was demoted cleanly, or 0 */
   ReplicaRule rule;
+  gboolean is_sealed; /* an election has begun; see replica-seal.h */
+  char *replaces;     /* the text that the cluster held when this was last read or stored, or NULL */
 
   /* These are 0 in a record of version 0.2. */
   guint64 system;   /* the server's own identifier of the database */

@@ -3,6 +3,7 @@
 
 #include "cluster-resource-attributes.h"
 #include "replica-relay.h"
+#include "replica-seal.h"
 
 #define QUESTION "question"
 #define ANSWER "answer"
@@ -110,6 +111,9 @@ replica_relay_answer (ReplicaInstance *self)
   ReplicaReading reading;
 
   if (question != NULL && parse_answer (given, question, &reading))
+    return;
+  /* A candidate seals the record before it asks. */
+  if (question != NULL && !(replica_instance_load_record (self, NULL) && replica_seal_obey (self)))
     return;
   if (question == NULL && self->vacant_since != 0 && g_get_monotonic_time () > self->vacant_since + UNASKED_DELAY)
     question = "";

@@ -3,8 +3,8 @@
 
 /* Gets the position of a replica through node attributes, when a firewall keeps the candidate from its port.
  *
- * A position counts only if it was read after the old primary had stopped. So each election has a random question, and
- * a replica reads its server after it has seen that question, and repeats the question in its answer.
+ * A position counts only if the replica confirms nothing beyond it. So each election has a random question. A replica
+ * that sees it obeys the seal, then reads its server, and repeats the question in its answer.
  *
  * The cluster promotes only a node with a score. While the role is vacant, the replicas therefore publish their
  * positions unasked. Those count for the scores, and never in an election. */

@@ -38,6 +38,7 @@ typedef struct
   ReplicaMarker marker;        /* replica-custody.c stores it */
   ReplicaFindings findings;    /* from the last look at the files */
   guint64 promoted_generation; /* during a promotion: the generation that it starts */
+  guint64 sealed_generation;   /* it confirms no more commits of this generation, unless that is 0 */
   int checkpoint;              /* atomic */
   const char *copy_source;     /* the node that a program is copying from, or NULL */
 } ReplicaServer;
@@ -47,6 +48,7 @@ typedef struct
   gboolean is_primary;
   gboolean is_attached;   /* it is set to receive from another server */
   gboolean is_streaming;  /* it does so */
+  gboolean may_confirm;   /* its instance has not obeyed a seal; FALSE with a module of release 0.3 */
   gboolean has_position;  /* FALSE while it still reads its own log */
   guint64 position;       /* what it has received */
   guint64 replayed;       /* what it has applied */

@@ -6,11 +6,25 @@
 
 #include "cluster-resource-attributes.h"
 #include "replica-relay.h"
+#include "replica-seal.h"
 
 /* Two instances share the attributes below. A fake resource is the name of its node. */
 
 static GHashTable *attributes; /* name -> node -> value */
 static guint64 position;
+static gboolean is_disconnected;
+
+gboolean
+replica_instance_load_record (ReplicaInstance *self, GError **error)
+{
+  return TRUE;
+}
+
+gboolean
+replica_seal_obey (ReplicaInstance *self)
+{
+  return is_disconnected;
+}
 
 char *
 replica_instance_name_attribute (ReplicaInstance *self, const char *suffix)
@@ -86,6 +100,10 @@ START_TEST (only_a_position_read_during_this_election_counts)
     {
       replica_relay_begin (&candidate);
       ck_assert (!replica_relay_ask (&candidate, n2, &reading));
+      is_disconnected = FALSE;
+      replica_relay_answer (&replica);
+      ck_assert (!replica_relay_ask (&candidate, n2, &reading));
+      is_disconnected = TRUE;
       replica_relay_answer (&replica);
       ck_assert (replica_relay_ask (&candidate, n2, &reading));
       ck_assert (reading.position == position && reading.replayed == 3 && reading.has_position && !reading.is_primary);

@@ -119,19 +119,16 @@ fake_attributes_force_quorum (GHashTable *old)
 }
 
 /* A write that fails may have been committed. */
-gboolean
-cluster_resource_set_attribute (ClusterResource *resource,
-                                const char *node,
-                                const char *name,
-                                const char *value,
-                                ClusterAttributeLifetime lifetime,
-                                GError **error)
+static gboolean
+commit (ClusterResource *resource,
+        const char *node,
+        const char *name,
+        const char *value,
+        ClusterAttributeLifetime lifetime,
+        GError **error)
 {
-  char **stored;
+  char **stored = find_value (resource, node, name);
 
-  if (!call_service (resource, error))
-    return FALSE;
-  stored = find_value (resource, node, name);
   if (g_strcmp0 (*stored, value) != 0)
     world_tell (resource->node, "sets %s%s%s to %s", name, node != NULL && *node != '\0' ? " of " : "",
                 node != NULL ? node : "", value != NULL ? value : "nothing");
@@ -142,6 +139,34 @@ cluster_resource_set_attribute (ClusterResource *resource,
     fake_data_note_record (resource->node, value);
   world.counts.relayed += g_str_has_suffix (name, "-question") && *stored != NULL;
   return call_service (resource, error);
+}
+
+gboolean
+cluster_resource_set_attribute (ClusterResource *resource,
+                                const char *node,
+                                const char *name,
+                                const char *value,
+                                ClusterAttributeLifetime lifetime,
+                                GError **error)
+{
+  return call_service (resource, error) && commit (resource, node, name, value, lifetime, error);
+}
+
+gboolean
+cluster_resource_replace_attribute (ClusterResource *resource,
+                                    const char *name,
+                                    const char *expected,
+                                    const char *value,
+                                    GError **error)
+{
+  if (!resource->is_dead && world_lasts (resource->node->until.stumble) && chance (50))
+    world_pause (resource->node);
+  if (!call_service (resource, error))
+    return FALSE;
+  if (g_strcmp0 (*find_value (resource, CLUSTER_ATTRIBUTE_CLUSTER, name), expected) == 0)
+    return commit (resource, CLUSTER_ATTRIBUTE_CLUSTER, name, value, CLUSTER_ATTRIBUTE_PERMANENT, error);
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, "The record was changed by another writer");
+  return FALSE;
 }
 
 gboolean

@@ -21,9 +21,28 @@ declare_down (FakeNode *node)
   fake_monitor_release (node);
 }
 
+/* A machine that was paused does not know that its lease has ended, so its instance runs until some time after it has
+ * rejoined. */
+static void
+watch_deposed (FakeNode *node)
+{
+  if (node->terminate_at == 0 && world_is_member (node))
+    node->terminate_at = fiber_now () + draw_time (0, chance (25) ? 15000 : 1500);
+  if (node->monitor != NULL && (node->terminate_at == 0 || world_lasts (node->terminate_at) || !world_is_member (node)))
+    return;
+  world_tell (node, "ends its deposed instance");
+  world_kill_monitor (node);
+  node->is_deposed = FALSE;
+  node->terminate_at = 0;
+}
+
 static void
 watch_machine (FakeNode *node)
 {
+  if (node->is_deposed)
+    watch_deposed (node);
+  if (node->is_deposed)
+    return;
   if (!node->is_on && !world_lasts (node->until.power))
     {
       world_tell (node, "boots");
@@ -45,8 +64,10 @@ watch_machine (FakeNode *node)
     node->fence_at = fiber_now () + draw_time (1000, chance (25) ? 20000 : 5000);
   else if (node->fence_at != 0 && !world_lasts (node->fence_at))
     {
-      world_tell (node, "is fenced");
-      world_cut_power (node);
+      world_tell (node, world.is_unfenced ? "is given up without fencing" : "is fenced");
+      node->is_deposed = world.is_unfenced;
+      if (!world.is_unfenced)
+        world_cut_power (node);
       declare_down (node);
     }
 }
@@ -68,7 +89,8 @@ static gboolean
 are_orders_done (gconstpointer unused)
 {
   FOR_EACH_NODE (node)
-    if (node->monitor != NULL && node->monitor->orders.length > 0 && (node == world.owner || world_is_member (node)))
+    if (node->monitor != NULL && node->monitor->orders.length > 0
+        && (node == world.owner || fake_monitor_is_online (node)))
       return FALSE;
   return TRUE;
 }

@@ -41,6 +41,14 @@ is_confirmed (const FakeNode *primary, guint length)
   return copies >= primary->server.rule_copies;
 }
 
+/* A confirmation may reach a deposed primary late. The commit is then part of what its successor began with. */
+static gboolean
+is_inherited (const FakeNode *node, guint length)
+{
+  return node->is_deposed && world.record != NULL && world.record->generation > node->server.generation
+         && length <= world.promoted.length && world.promoted.entries[length - 1] == node->data.log.entries[length - 1];
+}
+
 /* Clients reach every server, also one that is partitioned or has no address. */
 static void
 serve_clients (FakeNode *node)
@@ -53,6 +61,12 @@ serve_clients (FakeNode *node)
     fake_data_append (node, fake_log_get_timeline (&node->data.log));
   while (server->answered < node->data.log.length && is_confirmed (node, server->answered + 1))
     {
+      if (is_inherited (node, server->answered + 1))
+        {
+          if (++server->answered > world.acknowledged.length)
+            fake_data_acknowledge (node, server->answered);
+          continue;
+        }
       if (world.record == NULL || (!world.is_redis && world.record->generation != server->generation)
           || !g_str_equal (world.record->primary, node->name))
         world_violate ("%s has acknowledged a commit, and the record does not name it", node->name);
@@ -167,7 +181,8 @@ fake_data_replace (FakeNode *node, const FakeNode *source, gboolean is_kept)
 gboolean
 fake_data_serves (const FakeNode *node)
 {
-  return node->server.run != 0 && !world_lasts (node->server.ready_at) && !world_lasts (node->until.hang);
+  return node->server.run != 0 && !world_lasts (node->server.ready_at) && !world_lasts (node->until.hang)
+         && !world_lasts (node->until.pause);
 }
 
 /* A machine that is unreachable closes no connection. */
@@ -195,13 +210,17 @@ fake_data_note_record (FakeNode *writer, const char *text)
   g_autoptr (ReplicaRecord) previous = g_steal_pointer (&world.record);
 
   world.record = replica_record_parse (text);
-  if (writer != world.owner)
+  if (writer != world.owner && !writer->is_deposed)
     world_violate ("%s has written the record without the primary role", writer->name);
+  if (previous != NULL && previous->generation > world.record->generation)
+    world_violate ("%s has replaced the record of a later generation", writer->name);
   if (previous == NULL || previous->generation != world.record->generation)
     {
       gboolean is_forced = world.record->base == world.record->generation;
       gboolean is_failover = previous != NULL && previous->end == 0 && !g_str_equal (previous->primary, writer->name);
 
+      world.promoted = writer->data.log;
+      world.counts.unfenced += is_failover && world_find_node (previous->primary)->server.is_primary;
       /* What is lost then must still be set aside. */
       if ((world.was_rolled_back || (world.is_redis && is_failover))
           && !fake_log_is_prefix (&world.acknowledged, &writer->data.log))
@@ -227,7 +246,7 @@ fake_data_tick (void)
     {
       FakeServer *server = &node->server;
 
-      if (server->is_primary && node != world.owner)
+      if (server->is_primary && node != world.owner && !node->is_deposed)
         world_violate ("%s is writable without the primary role", node->name);
       if (!fake_data_serves (node))
         continue;

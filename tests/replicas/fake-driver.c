@@ -87,6 +87,7 @@ configure (ReplicaServer *server)
   if (generation != node->server.generation)
     disconnect_upstream (node);
   node->server.generation = generation;
+  node->server.is_sealed = server->sealed_generation != 0 && server->sealed_generation == server->marker.generation;
   g_snprintf (node->server.history, sizeof node->server.history, "%s/%" PRIu64 "%s", server->marker.database,
               generation, is_promoted || replica_marker_may_vote (&server->marker) ? "" : "?");
 }
@@ -203,6 +204,7 @@ fake_read (ReplicaServer *server, const char *name, ReplicaReading *reading, GEr
   found = (ReplicaReading){ .is_primary = node->server.is_primary,
                             .is_attached = node->server.upstream != NULL,
                             .is_streaming = fake_data_is_streaming (node),
+                            .may_confirm = !world.is_redis && !node->server.is_sealed,
                             .has_position = TRUE,
                             .position = node->data.log.length * ENTRY_BYTES,
                             .replayed = node->server.is_primary ? 0 : node->server.replayed * ENTRY_BYTES,

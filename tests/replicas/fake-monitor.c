@@ -48,6 +48,9 @@ promote (ClusterResource *self)
   if (self->is_dead)
     return;
   world_tell (node, "promote: %s", error != NULL ? error->message : "done");
+  self->has_failed |= result == CLUSTER_RESOURCE_FAILED;
+  if (node->is_deposed)
+    return;
   world.is_promoted = result == CLUSTER_RESOURCE_DONE;
   if (world.is_promoted)
     {
@@ -57,9 +60,7 @@ promote (ClusterResource *self)
   world.counts.refusals++;
   node->skipped_until = fiber_now () + MIN (SECONDS (1) << MIN (node->n_failed_promotions, 6), SECONDS (60));
   node->n_failed_promotions++;
-  if (result == CLUSTER_RESOURCE_FAILED)
-    self->has_failed = TRUE;
-  else
+  if (result != CLUSTER_RESOURCE_FAILED)
     world.owner = NULL;
 }
 
@@ -72,7 +73,7 @@ demote (ClusterResource *self)
   if (self->is_dead)
     return;
   world_tell (self->node, "demote: %s", error != NULL ? error->message : "done");
-  if (!self->has_failed)
+  if (!self->has_failed && !self->node->is_deposed)
     {
       world.owner = NULL;
       world.is_promoted = FALSE;
@@ -131,7 +132,7 @@ run_instance (ClusterResource *self)
   if (replica_keeper_online (self, &error) == CLUSTER_RESOURCE_DONE && !self->is_dead)
     {
       self->state = FAKE_STATE_ONLINE;
-      self->node->is_active = TRUE;
+      self->node->is_active = !self->node->is_deposed;
       fake_monitor_notify_all (CLUSTER_NOTIFY_POST, CLUSTER_NOTIFY_START);
       has_stopped = serve (self);
     }
@@ -185,7 +186,8 @@ fake_monitor_free (ClusterResource *monitor)
 gboolean
 fake_monitor_is_online (const FakeNode *node)
 {
-  return node->monitor != NULL && node->monitor->state == FAKE_STATE_ONLINE && world_is_member (node);
+  return node->monitor != NULL && node->monitor->state == FAKE_STATE_ONLINE && world_is_member (node)
+         && !node->is_deposed;
 }
 
 void

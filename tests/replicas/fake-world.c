@@ -50,7 +50,7 @@ world_find_node (const char *name)
 gboolean
 world_is_member (const FakeNode *node)
 {
-  for (guint network = 0; network < world.n_networks; network++)
+  for (guint network = 0; network < world.n_networks && !world_lasts (node->until.membership); network++)
     if (world_has_link (node, node, network))
       return TRUE;
   return FALSE;
@@ -60,7 +60,8 @@ gboolean
 world_has_link (const FakeNode *from, const FakeNode *to, guint network)
 {
   return from->is_on && to->is_on && !world_lasts (from->until.cable[network])
-         && !world_lasts (to->until.cable[network]);
+         && !world_lasts (to->until.cable[network]) && !world_lasts (from->until.pause)
+         && !world_lasts (to->until.pause);
 }
 
 gboolean
@@ -100,9 +101,19 @@ world_cut_power (FakeNode *node)
 
   world_tell (node, "loses power");
   node->is_on = FALSE;
-  node->crash_countdown = 0;
+  node->crash_countdown = node->pause_countdown = 0;
+  node->until.pause = 0;
   node->until.power = MAX (node->until.power, until);
   world_kill_monitor (node);
+}
+
+void
+world_pause (FakeNode *node)
+{
+  gint64 duration = draw_time (500, chance (50) ? 40000 : 8000);
+
+  world_tell (node, "is paused for %d s", (int) (duration / G_TIME_SPAN_SECOND));
+  node->until.pause = fiber_now () + duration;
 }
 
 gboolean
@@ -114,6 +125,10 @@ world_step (ClusterResource *resource, GError **error)
     fiber_sleep (draw_time (100, 3000));
   else if (resource->is_dead || chance (20))
     fiber_sleep (draw_time (1, 20));
+  if (!resource->is_dead && node->pause_countdown > 0 && --node->pause_countdown == 0)
+    world_pause (node);
+  while (!resource->is_dead && world_lasts (node->until.pause))
+    fiber_sleep (draw_time (1, 200));
   if (!resource->is_dead && node->crash_countdown > 0 && --node->crash_countdown == 0)
     world_cut_power (node);
   if (!resource->is_dead && !(world_lasts (node->until.errors) && chance (3)))

@@ -70,6 +70,7 @@ typedef struct
   guint answered;   /* the clients of the commits up to here have their answers */
   guint64 generation;
   char history[80];
+  gboolean is_sealed;
   guint rule_nodes; /* a bit for each node */
   guint rule_copies;
   FakeNode *upstream;
@@ -90,6 +91,9 @@ typedef struct
   gint64 errors;             /* some calls fail, before or after they have had their effect */
   gint64 slowness;           /* some calls take seconds */
   gint64 service;            /* clusterd restarts */
+  gint64 pause;              /* of the whole machine */
+  gint64 membership;         /* the cluster has lost it, but its server and module run and reach the others */
+  gint64 stumble;            /* it may be paused just before it writes the record */
   gint64 disk;               /* it is full */
   gint64 drain;
   gint64 ban;     /* a placement rule keeps the role from it */
@@ -102,6 +106,7 @@ struct _FakeNode
   guint index;
   FakeFaults until;
   guint crash_countdown; /* the power fails at this step of the module, unless it is 0 */
+  guint pause_countdown; /* the same for a pause */
   gboolean is_on;
   FakeData data;
   GHashTable *files; /* path -> text */
@@ -112,8 +117,10 @@ struct _FakeNode
   /* As the cluster sees it */
   ClusterResource *monitor; /* NULL while the node is off */
   gboolean is_active;
-  gboolean is_placed; /* it is meant to have an instance */
-  gint64 fence_at;    /* 0 unless it is lost */
+  gboolean is_placed;  /* it is meant to have an instance */
+  gint64 fence_at;     /* 0 unless it is lost */
+  gboolean is_deposed; /* it was given up without fencing, and its instance may still run */
+  gint64 terminate_at; /* when it ends that instance, or 0 while it has not rejoined */
   gint64 skipped_until;
   guint n_failed_promotions;
 };
@@ -150,6 +157,7 @@ typedef struct
   guint copies;
   guint forced;
   guint relayed;
+  guint unfenced; /* failovers while the old primary was still writable */
 } FakeCounts;
 
 typedef struct
@@ -158,6 +166,7 @@ typedef struct
   char *violation;
   FakeCounts counts;
   gboolean is_redis;
+  gboolean is_unfenced;
   const char *mode; /* the property Replication */
   guint n_nodes;
   guint n_networks;
@@ -168,6 +177,7 @@ typedef struct
   guint n_runs;
   FakeLog acknowledged; /* up to the last acknowledged commit */
   gint64 acknowledged_at;
+  FakeLog promoted; /* what the last promotion began with */
 
   GHashTable *attributes; /* name -> FakeAttribute */
   ReplicaRecord *record;  /* as it is stored, or NULL */
@@ -198,5 +208,6 @@ char *world_dup_address (const FakeNode *node, guint network);
 FakeNode *world_parse_address (const char *address, guint *network);
 void world_kill_monitor (FakeNode *node);
 void world_cut_power (FakeNode *node);
+void world_pause (FakeNode *node);
 /* Call before and after each effect of the module. Time passes, and a fault may strike. */
 gboolean world_step (ClusterResource *resource, GError **error);

@@ -81,6 +81,27 @@ strike_once (FakeNode *node, gint64 until)
     }
 }
 
+/* These faults matter only if a lost machine is not powered off. */
+static void
+strike_unfenced (FakeNode *node, gint64 until)
+{
+  switch (draw (0, 4))
+    {
+    case 0:
+      world_pause (node);
+      break;
+    case 1:
+      node->until.stumble = until;
+      break;
+    case 2:
+      world_tell (node, "loses its membership");
+      node->until.membership = until;
+      break;
+    default:
+      node->pause_countdown = draw (1, chance (50) ? 400 : 60);
+    }
+}
+
 static void
 set_marker (FakeNode *node, const char *text)
 {
@@ -118,6 +139,11 @@ replica_faults_strike (void)
   gint64 duration = draw_time (500, chance (50) ? 40000 : 8000);
   guint kind = draw (0, G_N_ELEMENTS (lasting) - 1);
 
+  if (world.is_unfenced && chance (40))
+    {
+      strike_unfenced (node, fiber_now () + duration);
+      return;
+    }
   if (chance (50))
     {
       strike_once (node, fiber_now () + duration);
@@ -278,6 +304,37 @@ replica_faults_lose_primary (void)
 }
 
 void
+replica_faults_depose (void)
+{
+  FakeNode *primary = world.owner;
+
+  /* The primary then has a reason to write the record. */
+  if (chance (40))
+    {
+      FOR_EACH_NODE (node)
+        if (node != primary && chance (70))
+          node->until.cable[0] = node->until.cable[1] = fiber_now () + draw_time (20000, 25000);
+      primary->until.stumble = fiber_now () + SECONDS (25);
+      fiber_sleep (SECONDS (22));
+    }
+  world_tell (primary, "loses its membership");
+  primary->until.membership = fiber_now () + draw_time (2000, 20000);
+  while (world.owner == primary && world_lasts (primary->until.membership))
+    fiber_sleep (draw_time (1, 100));
+  for (guint n = draw (0, 4); n > 0; n--)
+    {
+      FakeNode *node = replica_faults_pick_node ();
+
+      if (chance (25))
+        close_port (node, fiber_now () + SECONDS (20));
+      else
+        strike_unfenced (node, fiber_now () + draw_time (500, 20000));
+      fiber_sleep (draw_time (0, 300));
+    }
+  fiber_sleep (draw_time (5000, 40000));
+}
+
+void
 replica_faults_heal (void)
 {
   world_tell (NULL, "all faults end");
@@ -286,6 +343,6 @@ replica_faults_heal (void)
       gint64 boot_at = fiber_now () + draw_time (0, 5000);
 
       node->until = (FakeFaults){ .power = MIN (node->until.power, boot_at) };
-      node->crash_countdown = node->server.damaged_at = 0;
+      node->crash_countdown = node->pause_countdown = node->server.damaged_at = 0;
     }
 }

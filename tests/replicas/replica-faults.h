@@ -17,4 +17,6 @@ void replica_faults_take_backups (void);
 void replica_faults_lose_primary (void);
 /* A replica loses commits that few others have, and then the primary fails. */
 void replica_faults_lose_confirmations (void);
+/* The cluster gives the primary up while it runs, and machines are paused at any step of what follows. */
+void replica_faults_depose (void);
 void replica_faults_heal (void);

@@ -162,9 +162,10 @@ install (void)
   world.n_nodes = sizes[draw (0, G_N_ELEMENTS (sizes) - 1)];
   world.n_networks = draw (1, NETWORKS_MAX);
   world.is_redis = chance (25);
+  world.is_unfenced = !world.is_redis && !g_str_equal (world.mode, "asynchronous") && chance (50);
   world.attributes = fake_attributes_new ();
-  world_tell (NULL, "%s on %u nodes, %u networks, %s", world.is_redis ? "Redis" : "PostgreSQL", world.n_nodes,
-              world.n_networks, world.mode);
+  world_tell (NULL, "%s on %u nodes, %u networks, %s, %s", world.is_redis ? "Redis" : "PostgreSQL", world.n_nodes,
+              world.n_networks, world.mode, world.is_unfenced ? "unfenced" : "fenced");
   FOR_EACH_NODE (node)
     {
       node->index = (guint) (node - world.nodes);
@@ -186,7 +187,12 @@ run_period (void)
 {
   guint kind = draw (0, 9);
 
-  if (kind == 0)
+  if (world.is_unfenced && chance (40))
+    {
+      replica_faults_depose ();
+      recover (FALSE);
+    }
+  else if (kind == 0)
     start_by_hand ();
   else if (kind == 1 && !world.is_redis)
     {

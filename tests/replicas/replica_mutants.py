@@ -11,6 +11,7 @@ import sys
 BALLOT, ELECTION, FOLLOWER = "replica-ballot.c", "replica-election.c", "replica-follower.c"
 LEADER, MARKER, PROMOTION, REACH = "replica-leader.c", "replica-marker.c", "replica-promotion.c", "replica-reach.c"
 REJOIN, RELAY, ROUND = "replica-rejoin.c", "replica-relay.c", "replica-round.c"
+INSTANCE, SEAL = "replica-instance.c", "replica-seal.c"
 
 
 def never(file: str, condition: str) -> list[tuple[str, str, str]]:
@@ -30,7 +31,7 @@ MUTANTS = [
      [(ELECTION, "recorded->copies >= target->copies +", "recorded->copies + %s >= target->copies +")]),
     ("the server gets a weaker rule before the record has it", never(ELECTION, "!replica_rule_equal (next, recorded)")),
     ("positions of other generations count in elections",
-     never(BALLOT, "!g_str_equal (reading->history, record->history)")),
+     never(BALLOT, "!is_current")),
     ("a replica follows a new primary without checking its log",
      always(REJOIN, "plan (self, own) == REPLICA_JOIN_FOLLOW")),
     ("a copy that cannot follow is always rewound",
@@ -69,6 +70,17 @@ MUTANTS = [
     ("a replica that stops is not released", never(LEADER, "since != NULL")),
     ("a replica is released before the others have caught up", never(LEADER, "is_target_behind (self, own.position)")),
     ("a replica that has missed too much log is not copied", never(FOLLOWER, "stall > G_TIME_SPAN_SECOND")),
+    ("the candidate does not seal the record", always(SEAL, "!needs_seal (self)")),
+    ("the answer of a replica counts before it has obeyed the seal", never(BALLOT, "reading->may_confirm")),
+    ("a replica obeys the seal without disconnecting",
+     never(SEAL, "server->process != NULL") + never(FOLLOWER, "is_gone (&own, &primary, unreachable)")),
+    ("a replica follows the primary of a sealed record", always(FOLLOWER, "!record->is_sealed")),
+    ("the record is written without comparing it",
+     [(INSTANCE, "  cluster_resource_replace_attribute (resource, name, self->record->replaces, text, &problem);",
+       "  if (%s)\n    g_set_error_literal (&problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, \"\");\n  else\n"
+       "    cluster_resource_replace_attribute (resource, name, self->record->replaces, text, &problem);")]),
+    ("a deposed primary goes on under the sealed record", never(LEADER, "stored->is_sealed")),
+    ("the replicas wait for a deposed primary that still runs", never(BALLOT, "reading->is_primary && record->is_sealed")),
 ]
 
 
