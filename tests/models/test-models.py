@@ -24,6 +24,7 @@ FAULTS = {
     "qdevice": ["WATCHDOG", "FORFEIT"],
     "migration": ["TAKEPAUSED", "ABSENTLEFT", "NOABORT", "NOPROOF", "NOCOMPARE", "NODISCARD", "NOSTANDIN", "STOPBOTH", "FORGET"],
 }
+DEPOSED = ["NOSEAL", "UNSEALED", "NODETACH", "REATTACH", "BLINDRULE", "BLINDSEAL", "IGNORED", "RELEASE", "TIGHTEN", "FEWER"]
 # This one takes five leaders one after the other.
 DEEP = ("commit", ["-DMAXE=5", "-DMAXI=2", "-DNV=2", "-DFIG8", "-DBUG_OLDCOMMIT"])
 
@@ -56,6 +57,9 @@ def main():
     runs.append(("migration", ["-DAGENT"], False))
     runs.append(("witness", SERVER, False))
     runs += [("witness", [*SERVER, f"-D{fault}"], True) for fault in ("OVERWRITES", "UNSYNCED", "EMPTY", "RESTORED")]
+    runs += [("deposed", [size], False) for size in ("-DN=1", "-DN=3", "-DCOMMITS=2", "-DCANDIDATES=2")]
+    runs.append(("deposed", ["-DCANDIDATES=2", "-DMUTANT=BLINDWIN"], True))
+    runs += [("deposed", [f"-DMUTANT={fault}"], True) for fault in DEPOSED]
     runs.append((*DEEP, True))
     failed = 0
     for model, options, wanted in runs:

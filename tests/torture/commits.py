@@ -11,7 +11,9 @@ def format_time(seconds):
 
 
 class Commits:
-    def __init__(self):
+    def __init__(self, is_fenced=True):
+        self.is_fenced = is_fenced  # otherwise a deposed primary may be writable, but must acknowledge nothing
+        self.last_commit = {}  # address of a node: when its last commit began
         self.acknowledged = {}  # row: time
         self.last_served = 0  # when the last commit through the virtual IP address began
         self.terms = {}  # (address of a node, timeline): (end of its first answer, start of its last one)
@@ -22,10 +24,12 @@ class Commits:
         for address, timeline, began, ended, row in map(str.split, lines):
             if row != "0":
                 self.acknowledged[row] = float(ended)
-            if address != ADDRESS:
+            if address != ADDRESS and row != "0":
+                self.last_commit[address] = float(began)
+            if address != ADDRESS and (self.is_fenced or row != "0"):
                 first, _last = self.terms.get((address, timeline), (float(ended), None))
                 self.terms[address, timeline] = first, float(began)
-            elif row != "0":
+            elif address == ADDRESS and row != "0":
                 self.last_served = float(began)
 
     def find_loss(self, rows):

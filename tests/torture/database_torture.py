@@ -26,7 +26,6 @@ from torture import BAD_LINES, HEALED_SECONDS, HERE, Torture
 # The longest duration of each fault, in seconds.
 FAULTS = {"power": 15, "power-all": 3, "partition": 15, "unplug": 15, "cable": 20, "freeze": 15,
           "stop-postgres": 15, "kill-postmaster": 0, "kill-monitor": 0, "kill-service": 0}
-KINDS = (*ACTIONS, *FAULTS)
 ROUNDS_PER_BACKUP = 8
 SCHEMA = "CREATE ROLE app LOGIN PASSWORD 'app'; CREATE TABLE numbers (n bigint); GRANT ALL ON numbers TO app"
 STREAMING = "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND sync_state = 'quorum'"
@@ -37,7 +36,11 @@ class DatabaseFaults(Faults):
         self.machines.inside(fault.node, "pkill", "-KILL", "--oldest", "-x", "postgres")
 
 
-def draw_faults(source, kinds, nodes):
+def address_of(node):
+    return f"10.77.1.{node[1:]}"
+
+
+def draw_faults(source, kinds, nodes, longest):
     """Up to three faults that may overlap. Half of them strike the first of NODES, which is the primary."""
     at = 0
     for _ in range(source.choice([1, 1, 2, 3]) if kinds else 0):
@@ -45,20 +48,26 @@ def draw_faults(source, kinds, nodes):
         kind, node = source.choice(kinds), source.choice([nodes[0], *nodes])
         sides = f"{node} {','.join(other for other in nodes if other != node)}" if kind == "partition" else ""
         cable = source.choice("001") if kind == "cable" else ""
-        yield Fault(at, source.uniform(0, FAULTS[kind]), kind, node, sides or cable)
+        yield Fault(at, source.uniform(0, longest[kind]), kind, node, sides or cable)
 
 
 def draw_actions(seed, kinds):
     """Every action occurs once before any is repeated. None stands for a round that has only faults."""
     source = random.Random(seed)
-    actions = [kind for kind in kinds if kind in ACTIONS] + [None] * min(3, len(FAULTS.keys() & kinds))
+    actions = [kind for kind in kinds if kind in ACTIONS] + [None] * min(3, len(set(kinds) - set(ACTIONS)))
     while True:
         yield from source.sample(actions, len(actions))
 
 
 class DatabaseTorture(Torture):
+    MODE = " --database"
+    SETUP = "prepare-database.sh"
+    NODES = 3
+    FAULTS = FAULTS
+    KINDS = (*ACTIONS, *FAULTS)
+
     def __init__(self, arguments):
-        super().__init__(arguments.build.resolve(), arguments.seed, 3, arguments.recovery_seconds)
+        super().__init__(arguments.build.resolve(), arguments.seed, self.NODES, arguments.recovery_seconds)
         self.tree, self.kinds = arguments.tree, arguments.kinds
         self.faults = DatabaseFaults(self.lab, self.tell)
         self.commits = Commits()
@@ -82,7 +91,7 @@ class DatabaseTorture(Torture):
         on_switch = ["ip", "netns", "exec", f"cl-{self.lab.environment['CLUSTER_LAB']}-switches"]
         subprocess.run([*on_switch, "ip", "address", "add", "10.77.1.200/24", "dev", "switch0"], check=True)
         self.client = subprocess.Popen([*on_switch, "env", "ROW_CLIENT_PAUSE_S=0.1", HERE.parent / "lab/row_client.py",
-                                        "write", self.rows.name, ADDRESS, "10.77.1.1", "10.77.1.2", "10.77.1.3"])
+                                        "write", self.rows.name, ADDRESS, *map(address_of, self.lab.names)])
         self.await_database()
 
     def list_replicas(self):
@@ -115,14 +124,14 @@ class DatabaseTorture(Torture):
         self.primary, = primaries
         if problem := self.check_rows(self.primary):
             return problem
-        if self.dba.sql(self.primary, STREAMING) != "2":
-            return f"{self.primary} does not stream to two synchronous replicas"
+        if self.dba.sql(self.primary, STREAMING) != str(self.NODES - 1):
+            return f"{self.primary} does not stream to all replicas synchronously"
         _good, view = self.lab.inside(self.primary, "sh", "-c",
                                       "cluster group show db -g State,Primaries; cluster attribute list --json")
         if not view.startswith(f"online\t{self.primary}\n"):
             return f"the cluster does not show the group as online with the primary {self.primary}"
         if f"replicas={'/'.join(self.list_replicas())} copies=1" not in view:
-            return "the record does not name both replicas"
+            return "the record does not name all replicas"
         return next(filter(None, map(self.check_rows, self.list_replicas())), None)
 
     def await_database(self):
@@ -154,15 +163,15 @@ class DatabaseTorture(Torture):
 
     def run_round(self, number, action):
         source = random.Random(f"{self.seed}.{number}")
-        nodes = [self.primary, *source.sample(self.list_replicas(), 2)]
-        planned = list(draw_faults(source, [kind for kind in self.kinds if kind in FAULTS], nodes))
+        nodes = [self.primary, *source.sample(self.list_replicas(), self.NODES - 1)]
+        planned = list(draw_faults(source, [kind for kind in self.kinds if kind in self.FAULTS], nodes, self.FAULTS))
         # A primary that was started by hand has the only copy of its commits. Faults end with all cables in.
         if action in ("restart-by-hand", "pull-cable") or (action and source.random() < 0.4):
             planned = []
         self.tell(f"round {number}: {action or 'only faults'}; the primary is {self.primary}")
         self.injected.update(filter(None, [action, *(fault.kind for fault in planned)]))
         words = action and self.dba.act(action, nodes[0], nodes[1], source)
-        command = threading.Thread(target=self.run_command if words else None, args=(nodes[2], words), daemon=True)
+        command = threading.Thread(target=self.run_command if words else None, args=(nodes[-1], words), daemon=True)
         command.start()
         if planned:
             self.inject_faults(planned)
@@ -198,30 +207,30 @@ class DatabaseTorture(Torture):
             self.collect(BAD_LINES.replace("|corrupted", ""))
 
 
-def parse_arguments():
-    parser = argparse.ArgumentParser(description=__doc__)
+def parse_arguments(mode):
+    parser = argparse.ArgumentParser(description=sys.modules[mode.__module__].__doc__)
     parser.add_argument("build", type=pathlib.Path)
     parser.add_argument("minutes", type=float)
-    parser.add_argument("--database", action="store_true", help="makes ./dev torture run this program")
+    parser.add_argument(mode.MODE.strip(), action="store_true", help="makes ./dev torture run this program")
     parser.add_argument("--seed", type=int, default=random.randrange(1, 1000000))
     parser.add_argument("--tree", type=pathlib.Path, help="test this installed tree instead of the build")
-    parser.add_argument("--kinds", type=lambda text: tuple(text.split(",")), default=KINDS,
-                        help="only these actions and faults, separated by commas: " + ", ".join(KINDS))
+    parser.add_argument("--kinds", type=lambda text: tuple(text.split(",")), default=mode.KINDS,
+                        help="only these actions and faults, separated by commas: " + ", ".join(mode.KINDS))
     parser.add_argument("--recovery-seconds", type=float, default=HEALED_SECONDS, help="time allowed for each recovery")
     parser.add_argument("--keep", action="store_true", help="leave the nodes running at the end")
     arguments = parser.parse_intermixed_args()
-    if unknown := set(arguments.kinds) - set(KINDS):
+    if unknown := set(arguments.kinds) - set(mode.KINDS):
         parser.error(f"unknown action or fault: {min(unknown)}")
     return arguments
 
 
-def main():
-    arguments = parse_arguments()
+def main(mode=DatabaseTorture):
+    arguments = parse_arguments(mode)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))
-    run = DatabaseTorture(arguments)
+    run = mode(arguments)
     run.tell(f"seed {arguments.seed}")
     try:
-        run.boot_cluster(HERE / "prepare-database.sh")
+        run.boot_cluster(HERE / mode.SETUP)
         run.run(arguments.minutes)
     finally:
         if not arguments.keep:
@@ -230,9 +239,9 @@ def main():
     run.tell(", ".join(f"{count} {kind}" for kind, count in sorted(run.injected.items())))
     run.tell(f"{len(run.commits.acknowledged)} acknowledged rows; {len(run.recoveries)} recoveries, "
              f"the slowest after {max(run.recoveries, default=0):.0f} s")
-    run.tell("FAILED: " + "; ".join(problems) if problems else "no row was lost, and no two servers were writable")
-    kinds = f" --kinds {','.join(arguments.kinds)}" if arguments.kinds != KINDS else ""
-    run.tell(f"to repeat: ./dev torture {arguments.minutes:g} --database --seed {arguments.seed}{kinds}")
+    run.tell("FAILED: " + "; ".join(problems) if problems else "no row was lost, and there were never two primaries")
+    kinds = f" --kinds {','.join(arguments.kinds)}" if arguments.kinds != mode.KINDS else ""
+    run.tell(f"to repeat: ./dev torture {arguments.minutes:g}{mode.MODE} --seed {arguments.seed}{kinds}")
     run.tell(f"journals: {run.results}")
     return 1 if problems else 0
 

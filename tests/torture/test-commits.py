@@ -37,6 +37,13 @@ class Verdicts(unittest.TestCase):
         for timeline in (1, 2):
             self.assertIn("both writable", after("a 1 1 2 1", f"b {timeline} 3 4 2", "a 1 5 6 3").find_overlap())
 
+    def test_without_fencing_only_commits_overlap(self):
+        commits = Commits(is_fenced=False)
+        commits.feed("a 1 1 2 1\nb 2 3 4 2\na 1 5 6 0\n")
+        self.assertIsNone(commits.find_overlap())
+        commits.feed("a 1 7 8 3\n")
+        self.assertIn("both writable", commits.find_overlap())
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # Half a minute of ./dev torture, always with the same faults. With --database, five minutes of the database mode.
-# With --guests, --operator or --witness, five minutes of that mode.
+# With another option, five minutes of that mode.
 #
-#   test-torture.sh BUILD_DIRECTORY [--database | --guests | --operator | --witness]
+#   test-torture.sh BUILD_DIRECTORY [--database | --guests | --operator | --witness | --unfenced | --two-nodes]
 set -euo pipefail
 
 here=$(dirname "$(readlink -f "$0")")
@@ -14,13 +14,15 @@ need_lab
 command -v corosync >/dev/null || { echo "needs corosync: apt-get install corosync"; exit 77; }
 /usr/bin/python3 -c 'import gi' 2>/dev/null || { echo "needs PyGObject: apt-get install python3-gi"; exit 77; }
 
-if [ "${2:-}" = --database ]; then
+if [[ ${2:-} =~ ^--(database|unfenced|two-nodes)$ ]]; then
   command -v pg_ctlcluster >/dev/null || { echo "needs PostgreSQL: apt-get install postgresql"; exit 77; }
-  exec /usr/bin/python3 -B "$here/database_torture.py" "$1" 5 --seed 1
 fi
 
 # The seed names the lab and the results, so each test needs its own.
 case ${2:-} in
+  --database) exec /usr/bin/python3 -B "$here/database_torture.py" "$1" 5 --seed 1 ;;
+  --unfenced) exec /usr/bin/python3 -B "$here/small_site_torture.py" "$1" 5 --unfenced --seed 6 ;;
+  --two-nodes) exec /usr/bin/python3 -B "$here/small_site_torture.py" "$1" 5 --two-nodes --seed 7 ;;
   --guests)
     [ "$HOSTTYPE" = x86_64 ] || { echo "needs an x86 assembler for the guests"; exit 77; }
     command -v qemu-img >/dev/null || { echo "needs qemu-img: apt-get install qemu-utils"; exit 77; }
