@@ -254,23 +254,23 @@ has_primary_elsewhere (ReplicaInstance *self)
   return g_strv_contains ((const char *const *) primaries, self->record->primary);
 }
 
-/* The election then waits until this replica has obeyed the seal. A query to a lost primary would delay that. */
+/* An election is about to wait until this replica has obeyed the seal. A query to a lost primary would delay that. */
 static gboolean
 is_seal_near (ReplicaInstance *self)
 {
   g_auto (GStrv) promoting = cluster_resource_dup_nodes (self->server->resource, CLUSTER_NODES_PROMOTING);
 
-  return self->server->driver->has_log && self->record->end == 0 && promoting[0] != NULL
-         && !g_strv_contains ((const char *const *) promoting, self->record->primary) && !has_primary_elsewhere (self);
+  return self->is_ready && self->server->driver->has_log && can_follow (self) && self->record->end == 0
+         && promoting[0] != NULL && !g_strv_contains ((const char *const *) promoting, self->record->primary)
+         && !has_primary_elsewhere (self);
 }
 
 /* Sets @reading to that of the server that the record names, and returns whether it is this generation's primary. */
 static gboolean
 read_primary (ReplicaInstance *self, ReplicaReading *reading, GError **error)
 {
-  return can_follow (self) && !is_seal_near (self)
-         && self->server->driver->read (self->server, self->record->primary, reading, error) && reading->is_primary
-         && g_str_equal (reading->history, self->record->history);
+  return can_follow (self) && self->server->driver->read (self->server, self->record->primary, reading, error)
+         && reading->is_primary && g_str_equal (reading->history, self->record->history);
 }
 
 /* A primary that does not answer may still need this replica's confirmations. One that was demoted or has stopped does
@@ -325,6 +325,8 @@ replica_follower_step (ReplicaInstance *self, GError **error)
       withdraw_if_overdue (self);
       return FALSE;
     }
+  if (is_seal_near (self))
+    return TRUE;
   has_primary = read_primary (self, &primary, &unreachable);
   self->sample.has_primary = has_primary;
   self->sample.primary_position = primary.position;
