@@ -54,7 +54,7 @@ MUTANTS = [
        "      || !replica_instance_read (self, own, error)\n")]),
     ("a failed promotion leaves the server running",
      [(PROMOTION, "  if (!is_done)\n    return CLUSTER_RESOURCE_FAILED",
-       "  if (!is_done)\n    return %s ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED")]),
+       "  if (!is_done)\n    return %s && self->record ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED")]),
     ("a replica whose port is closed is not asked", never(BALLOT, "replica_relay_ask (self, node, &reading)")),
     ("a candidate loses its score if it cannot ask the other replicas", never(RELAY, "self->vacant_since != 0")),
     ("a replica of an unreachable strict primary loses its score", always(FOLLOWER, "rule->copies == 0")),
