@@ -27,6 +27,12 @@ def make_database_table(figures):
                  for side, values in series.items()]
         table.add([label, *cells], f"≤ {best / factor:.2f}" if best else "",
                   median(ours[key]) <= best / factor if best and ours.get(key) else None, is_recorded=True)
+    unfenced, patroni = ours.get("unfenced"), collect("power_cut")["patroni"]
+    peers = [format_series(collect("power_cut")[side], 2) for side in ("patroni", "patroni-tuned")]
+    table.add(["Outage on a power cut, no fence device or watchdog, in s", format_series(unfenced, 2), NOT_APPLICABLE,
+               NOT_APPLICABLE, *peers],
+              f"≤ {median(patroni) / 2:.2f}" if patroni else "",
+              median(unfenced) <= median(patroni) / 2 if patroni and unfenced else None, is_recorded=True)
     table.add(["Outage on further power cuts and partitions, in s", format_series(ours.get("faults"), 2),
                *[NOT_APPLICABLE] * (len(SIDES) - 1)])
     table.add(["Acknowledged rows", *map(format_figure, collect("acknowledged").values())])

@@ -86,14 +86,17 @@ class ClusterServer(Side):
     def start(self) -> None:
         first = self.machines[0]
         first.run("cluster", "cluster", "set", "FencingPolicy=required", "--confirm=lab", "--yes", "--reason", "a lab")
-        for machine in self.machines:
-            first.run("cluster", "node", "fence-levels", machine.name, "switch")
+        self.set_fence_devices(["switch"])
         # Fifty failovers in a row are far more than a cluster accepts by default.
         first.run("cluster", "group", "create", "db", "--template=postgresql-replicated", f"--set=address={ADDRESS}",
                   "FailoverThreshold=1000")
         for assignment in self.PROPERTIES:
             first.run("cluster", "resource", "set", "db-server", assignment)
         first.run("cluster", "online", "db")
+
+    def set_fence_devices(self, devices: list[str]) -> None:
+        for machine in self.machines:
+            self.machines[0].run("cluster", "node", "fence-levels", machine.name, *devices)
 
     def is_ready(self, primary: Machine) -> bool:
         replicas = "/".join(machine.name for machine in self.machines if machine is not primary)

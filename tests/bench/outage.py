@@ -194,7 +194,17 @@ class Benchmark:
             series.cut_power()
             series.repair()
 
+    def measure_load_balancer(self) -> None:
+        self.ours.start_load_balancer()
+        series = self.add(self.ours, "cluster-server load balancer")
+        for _ in range(self.repeats):
+            series.choose_victim()
+            series.cut_power()
+            series.repair()
+        self.ours.remove_load_balancer()
+
     def run(self) -> dict[str, Any]:
+        self.measure_load_balancer()
         run_together(*(side.start for side in (self.ours, self.watchdog, self.pacemaker, self.fenced, self.keepalived)))
         self.watchdog.require_fencing(has_device=False)
         self.watchdog.set_detection("fast")

@@ -28,6 +28,8 @@ ROWS = (
     Row("… the same commands from a shell, without a cluster", "no-cluster web", is_recorded=False),
     Row("Power cut, with a fence device", "cluster-server fenced", KEEPALIVED_CUTS,
         ("pacemaker fenced", "pacemaker fenced tuned"), 1, "keepalived cut"),
+    Row("Power cut of the load balancer, no fence device or watchdog", "cluster-server load balancer", KEEPALIVED_CUTS,
+        share=1, reference="keepalived cut"),
     Row("Power cut, without fencing", "cluster-server unfenced", KEEPALIVED_CUTS,
         ("pacemaker unfenced", "pacemaker unfenced tuned"), 1, "keepalived cut", is_recorded=False),
     Row("Power cut, with a fence device, `Detection=fast`", "cluster-server fast",

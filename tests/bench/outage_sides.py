@@ -118,6 +118,26 @@ class ClusterServer(Side):
                  "FailoverThreshold=1000", "AllowUnfencedTakeover=true")
         self.ask("online", VIRTUAL_IP.group)
 
+    def start_load_balancer(self) -> None:
+        """Has default settings, and neither a fence device nor a watchdog."""
+        self.protection = "protected-by-quorum"
+        self.ask("cluster", "set", "FencingPolicy=required", "--confirm=lab", "--yes", "--reason", "a lab")
+        run_on_all(self.machines, "systemctl", "disable", "--now", "bench-web.service")
+        self.ask("group", "create", "proxy", "--template=load-balancer", f"--set=address={VIRTUAL_IP.address}",
+                 "--set=unit=bench-web.service", "--set=check=http://:8080/")
+        self.ask("group", "rename", "proxy-addresses", VIRTUAL_IP.group)
+        self.ask("online", "proxy")
+        self.ask("online", VIRTUAL_IP.group)
+        self.settle()
+
+    def remove_load_balancer(self) -> None:
+        self.protection = "not-protected"
+        for group in VIRTUAL_IP.group, "proxy":
+            self.ask("offline", group)
+            self.ask("group", "delete", group, "--destroy", "--yes")
+        run_on_all(self.machines, "systemctl", "enable", "--now", "bench-web.service")
+        self.ask("cluster", "set", "FencingPolicy=none", "--confirm=lab", "--yes", "--reason", "a lab")
+
     def add_web_server(self) -> None:
         self.link_disk()
         self.ask("group", "create", WEB_SERVER.group, "--template=web-server", f"--set=address={WEB_SERVER.address}",
@@ -164,6 +184,9 @@ class ClusterServer(Side):
                        and machine.run("cluster", "quorum", "show", "-g", "SurvivesNext", check=False).strip() == "yes"
                        for machine in self.machines) and self.show_on_all("FencingState") == {self.protection}
         wait_for(is_settled, SETTLE_S, f"{self.lab} to be complete and {self.protection}", 0.3)
+        if self.protection == "protected-by-quorum":
+            wait_for(lambda: all(machine.succeeds("systemctl", "is-active", "bench-web") for machine in self.machines)
+                     and self.ask("group", "show", "proxy", "-g", "State") == "online", SETTLE_S, "all proxies", 0.3)
 
     def check_takeover(self, victim: Machine, outage_s: float) -> None:
         super().check_takeover(victim, outage_s)

@@ -28,7 +28,8 @@ def compare(rows):
 
 RESULTS = {
     "outage": {"outages": dict.fromkeys(OUTAGES, SERIES), "detection": dict.fromkeys(OUTAGES, 1)},
-    "postgresql": dict.fromkeys(database_report.SIDES, {"power_cut": SERIES, "switchover": SERIES, "lost": 777}),
+    "postgresql": dict.fromkeys(database_report.SIDES, {"power_cut": SERIES, "switchover": SERIES, "unfenced": SERIES,
+                                                        "lost": 777}),
     "guests": {**dict.fromkeys(["pause", "drain"], {"ours": SERIES, "plain": [1], "tunnelled": [2], "load": 1}),
                "faults": {"rounds": [{"fault": "partition", **FAULT}]}},
     "one-node": compare(report_rows.ONE_NODE),
@@ -58,7 +59,7 @@ def record(results, *parts, page=PAGE, buildtype="release"):
 
 
 def remove_figures(page):
-    return re.sub(r"(?m)^`./dev bench .*|\| [\d.,]+( [(|%sM].*)$", "", page)
+    return re.sub(r"(?m)^`./dev bench .*|\| ([\d.,]+|not measured)( [(|%sM].*)$", "", page)
 
 
 class Report(unittest.TestCase):
