@@ -60,6 +60,7 @@
     <property name="Settings" type="a{sv}" access="read"/>
 
     <!-- FencingState: How well the nodes are covered by fencing: `protected`, `protected-weak`,
+         `protected-by-quorum` (since 0.4: some nodes cannot be fenced, but no group needs fencing),
          `partly-protected` or `not-protected`. `protected-weak` means that some nodes have only a watchdog
          that stops working if the kernel hangs or the virtual machine is paused. -->
     <property name="FencingState" type="s" access="read"/>

@@ -29,6 +29,11 @@
     <!-- CanMigrate: Whether a planned move of the running group is a live migration. -->
     <property name="CanMigrate" type="b" access="read"/>
 
+    <!-- FailoverProtection: What lets the group fail over from a lost node, according to the configuration. `fencing`:
+         a fence device or a watchdog. `safe`: it needs no fencing. `unfenced`: `AllowUnfencedTakeover`. `partial`:
+         only some of its nodes can be fenced. `none`: it does not fail over automatically. Since 0.4. -->
+    <property name="FailoverProtection" type="s" access="read"/>
+
     <!-- Migration: The live migration in progress, or empty: `source` (o), `target` (o) and `state` (s). The states are
          `preparing`, `copying`, `resuming` and `releasing`, and after a failure `asking`, `returning` and `discarding`. -->
     <property name="Migration" type="a{sv}" access="read"/>

@@ -107,6 +107,11 @@
          applies to a failed start, and if the node cannot be fenced. Needs protocol level 4. -->
     <property name="FenceOnFailure" type="b" access="read"/>
 
+    <!-- SafeWithoutFencing: Whether a copy on an isolated node is harmless: `no`, `auto` (as the type declares) or
+         `yes` (for a type that declares nothing, unless it is a disk, a mount or a guest). A new resource gets `auto`
+         if its type has a declaration. Needs protocol level 5. Since 0.4. -->
+    <property name="SafeWithoutFencing" type="s" access="read"/>
+
     <!-- PendingTimeoutMs: The maximum time between progress reports while the resource starts or stops, in
          milliseconds. 0 uses the type's value. -->
     <property name="PendingTimeoutMs" type="u" access="read"/>

@@ -33,6 +33,7 @@ static const AdminFact facts[] = {
   { "Group", N_("Group"), "PlacementRules", N_("Placement rules") },
   { "Group", N_("Group"), "PrimaryRules", N_("Rules for the primary") },
   { "Group", N_("Group"), "Description", N_("Description") },
+  { "Group", N_("Failover"), "FailoverProtection", N_("If its node fails") },
   { "Group", N_("Failover"), "Failures", N_("Failovers") },
   { "Group", N_("Failover"), "FailoverThreshold", N_("Failover threshold") },
   { "Group", N_("Failover"), "FailoverPeriodMs", N_("Counting period") },

@@ -113,6 +113,7 @@ static const Row resource_rows[] = {
   { "RestartDelayMs", ADVANCED, ADMIN_ROAD_COMMON, FAILURE, N_("Restart delay"), N_("Time to wait before each restart except the first in the restart period") },
   { "RetryPeriodOnFailureMs", ADVANCED, ADMIN_ROAD_COMMON, FAILURE, N_("Maximum retry interval"), N_("Applies after restarts and failovers have failed. Enter “never” to turn off retries") },
   { "OnStopFailure", ADVANCED, ADMIN_ROAD_COMMON, FAILURE, N_("After a failed stop"), N_("Fencing lets the group fail over, but interrupts every group on the node"), NULL, N_("Use the cluster's setting|Block the group|Fence the node") },
+  { "SafeWithoutFencing", ADVANCED, ADMIN_ROAD_COMMON, FAILURE, N_("Safe without fencing"), N_("If a copy on an isolated node is harmless for all its resources, the group fails over without fencing"), NULL, N_("No|As its type declares|Yes") },
   { "FenceOnFailure", ADVANCED, ADMIN_ROAD_COMMON, FAILURE, N_("Fence on failure"), N_("If the running resource fails, fence its node. This interrupts every group on the node") },
   { "HealthCheck", 0, ADMIN_ROAD_COMMON, CHECKS, N_("Health check"), N_("A URL such as http://:80/ or tcp://:445, or a command") },
   { "HealthCheckIntervalMs", ADVANCED, ADMIN_ROAD_COMMON, CHECKS, N_("Health check interval"), "" },

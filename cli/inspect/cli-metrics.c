@@ -230,7 +230,7 @@ static const Metric metrics[] = {
   { CLUSTER_KIND_CLUSTER, "cluster_info", "gauge", add_cluster_info, NULL, NULL, "The node that reports, and its version." },
   { CLUSTER_KIND_CLUSTER, "cluster_coordinator", "gauge", add_node, "Coordinator", NULL, "The node that is the coordinator." },
   { CLUSTER_KIND_CLUSTER, "cluster_maintenance", "gauge", add_flag, "Maintenance", NULL, "Whether the whole cluster is in maintenance mode." },
-  { CLUSTER_KIND_CLUSTER, "cluster_fencing_state", "gauge", add_state, "FencingState", "protected protected-weak partly-protected not-protected", "Whether the nodes can be fenced." },
+  { CLUSTER_KIND_CLUSTER, "cluster_fencing_state", "gauge", add_state, "FencingState", "protected protected-weak protected-by-quorum partly-protected not-protected", "Whether the nodes can be fenced." },
   { CLUSTER_KIND_CLUSTER, "cluster_problem", "gauge", add_problems, NULL, NULL, "A current problem." },
   { CLUSTER_KIND_CLUSTER, "cluster_problems", "gauge", add_problem_counts, NULL, "warning error critical", "Problems that are neither consequences nor acknowledged." },
   { CLUSTER_KIND_QUORUM, "cluster_quorate", "gauge", add_flag, "Quorate", NULL, "Whether this node has quorum." },

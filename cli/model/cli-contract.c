@@ -103,7 +103,7 @@ cli_contract_is_settable (const GDBusPropertyInfo *property)
   static const char *const others[] = {
     "Id", "Name", "Type", "Group", "State", "StateDetail", "Reason", "Revision", "PersistentState", "DependencyExpression", "Checkpoints", "MonitorProcess",
     "Maintenance", "MaintenanceUntil", "MaintenanceReason", "InMaintenance", "Drain", "Version", "ProtocolLevel", "StatusInformation", "Watchdog", "Votes", "Agent",
-    "Address", "LinkState", "LatencyUs", "Adapter", "Module", "Class", "RunAs", "Epoch", "Stale", "FencingState", "DetectionTimeMs",
+    "Address", "LinkState", "LatencyUs", "Adapter", "Module", "Class", "RunAs", "Epoch", "Stale", "FencingState", "FailoverProtection", "DetectionTimeMs",
     "LeaseMs", "TakeoverWaitMs", "Path", "Digest", "Method", "Target", "CanMigrate", "EffectiveDemands", "ReportedDemands", "LastFenced", "LastRan",
     "Unreachable", "FenceTimeMs", NULL,
   };

@@ -79,6 +79,30 @@ append_migration (GString         *text,
     g_string_append_printf (g_string_append (text, "  "), _("live migration to %s: %s"), cli_object_get_name (cli_model_get (model, target)), state);
 }
 
+/* A cluster of one node has no failover to speak of. */
+static void
+append_protection (GString         *text,
+                   CliModel        *model,
+                   const CliObject *group)
+{
+  static const struct
+  {
+    const char *value;
+    const char *words;
+  } phrases[] = {
+    { "fencing", N_("fails over after fencing") },
+    { "safe", N_("fails over without fencing") },
+    { "unfenced", N_("fails over at the risk of split brain") },
+    { "partial", N_("fails over only from nodes with fencing") },
+    { "none", N_("no automatic failover") },
+  };
+  g_autoptr(GPtrArray) nodes = cli_model_list (model, cluster_kind_find ("node"));
+
+  for (guint i = 0; i < G_N_ELEMENTS (phrases) && nodes->len > 1; i++)
+    if (g_str_equal (cli_object_get_string (group, "FailoverProtection"), phrases[i].value))
+      g_string_append_printf (text, "%s%s", text->len > 0 ? "  " : "", _(phrases[i].words));
+}
+
 static char *
 describe_group (const CliOverview *self,
                 const CliObject   *group)
@@ -107,6 +131,8 @@ describe_group (const CliOverview *self,
       g_string_append (text, _("  on hold"));
       append_details (text, hold);
     }
+  else if (!cli_object_get_boolean (group, "InMaintenance"))
+    append_protection (text, self->model, group);
   return g_string_free (text, FALSE);
 }
 

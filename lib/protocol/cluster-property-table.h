@@ -279,7 +279,10 @@
   ROW (RESOURCE_ALLOW_MIGRATE, "AllowMigrate", "s", "'auto'", 0, 0, "auto|yes|no", NULL, WRITABLE, 4, \
        N_("Whether a planned move migrates the resource live; auto leaves it to the resource type")) \
   ROW (RESOURCE_FENCE_ON_FAILURE, "FenceOnFailure", "b", "false", 0, 0, NULL, NULL, WRITABLE, 4, \
-       N_("Fence the node when the running resource fails"))
+       N_("Fence the node when the running resource fails")) \
+  ROW (RESOURCE_SAFE_WITHOUT_FENCING, "SafeWithoutFencing", "s", "'no'", 0, 0, "no|auto|yes", NULL, WRITABLE, 5, \
+       N_("Whether a copy on an isolated node is harmless, so that the group can fail over without fencing; auto " \
+          "leaves it to the resource type"))
 
 #define CLUSTER_RESOURCE_TYPE_PROPERTIES(ROW) \
   ROW (RESOURCE_TYPE_DISPLAY_NAME, "DisplayName", "s", "''", 0, 0, NULL, NULL, WRITABLE, 1, \

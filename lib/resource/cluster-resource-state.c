@@ -72,3 +72,20 @@ cluster_resource_save_state (ClusterResource *resource, GVariant *state, guint64
 
   return reply != NULL;
 }
+
+/**
+ * cluster_resource_may_overlap:
+ * @resource: a resource whose `online` is running
+ *
+ * Tells whether a node that was not fenced may still run a copy, until its lease ends. This concerns only resources
+ * that are safe without fencing. Such a copy is no reason to fail the start.
+ *
+ * Returns: whether a stale copy is to be expected
+ *
+ * Since: 0.4
+ */
+gboolean
+cluster_resource_may_overlap (ClusterResource *resource)
+{
+  return g_atomic_int_get (&resource->may_overlap);
+}

@@ -453,6 +453,7 @@ void         cluster_resource_signal_remains   (ClusterResource *resource, const
 gboolean     cluster_resource_was_started      (ClusterResource *resource);
 gboolean     cluster_resource_was_found        (ClusterResource *resource);
 gboolean     cluster_resource_was_recently_online (ClusterResource *resource);
+gboolean     cluster_resource_may_overlap (ClusterResource *resource);
 void         cluster_resource_quorum_lost      (ClusterResource *resource, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void         cluster_resource_set_status       (ClusterResource *resource, const char *name, GVariant *value);
 

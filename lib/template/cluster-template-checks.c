@@ -24,7 +24,7 @@ is_check (const char *property)
   return g_str_has_prefix (property, "HealthCheck") || g_strv_contains (others, property);
 }
 
-/* Returns: (transfer full): a{sv}: the checks among @properties, or all other properties */
+/* Returns: (transfer full): a{sv}: the checks among @properties, or the properties that protocol level 4 has */
 static GVariant *
 select_properties (GVariant *properties, gboolean wants_checks)
 {
@@ -35,7 +35,7 @@ select_properties (GVariant *properties, gboolean wants_checks)
 
   g_variant_iter_init (&iter, properties);
   while (g_variant_iter_loop (&iter, "{&sv}", &name, &value))
-    if (is_check (name) == wants_checks)
+    if (is_check (name) == wants_checks && !g_str_equal (name, "SafeWithoutFencing"))
       g_variant_dict_insert_value (&selected, name, value);
   return g_variant_ref_sink (g_variant_dict_end (&selected));
 }

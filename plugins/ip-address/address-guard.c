@@ -21,6 +21,7 @@
 
 #define DEGRADATION "address-conflict"
 #define DEFEND_INTERVAL_US (10 * G_TIME_SPAN_SECOND)
+#define ANSWER_INTERVAL_US G_TIME_SPAN_SECOND
 /* A conflict has ended when this many probes in a row get no answer. */
 #define N_PROBES 6
 #define PROBE_INTERVAL_S 5
@@ -31,6 +32,7 @@
 
 /* Offsets in a packet. The filter compares the last four bytes of an address. */
 #define ARP_SENDER 14
+#define ARP_TARGET 24
 #define IPV6_NEXT_HEADER 6
 #define ICMPV6_TYPE 40
 #define NDP_TARGET_END 60
@@ -54,6 +56,7 @@ struct _AddressGuard
   char *text;
   gboolean may_announce;
   gint64 defend_us; /* the earliest time of the next defense */
+  gint64 answer_us; /* the earliest time of the next answer to a probe */
   gboolean has_conflict;
   guint n_unanswered;
 };
@@ -138,6 +141,16 @@ take_conflict (AddressGuard *self, const guint8 *mac)
   self->listener->is_probing = TRUE;
 }
 
+/* See address_guard_prompt(). */
+static void
+answer_probe (AddressGuard *self)
+{
+  if (!self->may_announce || g_get_monotonic_time () < self->answer_us)
+    return;
+  self->answer_us = g_get_monotonic_time () + ANSWER_INTERVAL_US;
+  address_announce (&self->link, &self->entry);
+}
+
 static gboolean
 readable_cb (int fd, GIOCondition condition, gpointer user_data)
 {
@@ -150,12 +163,16 @@ readable_cb (int fd, GIOCondition condition, gpointer user_data)
     for (GList *l = listener->guards.head; l != NULL; l = l->next)
       {
         AddressGuard *self = l->data;
+        AddressPacketMeaning meaning =
+          (listener->is_ipv4 ? address_arp_parse : address_ndp_parse) (&packet, &self->entry, mac);
 
-        if (packet.index == self->link.index
-            && (listener->is_ipv4 ? address_arp_parse : address_ndp_parse) (&packet, &self->entry, mac)
-                 == ADDRESS_PACKET_OWNER
-            && !address_packet_is_local (&self->link, mac))
+        if (meaning == ADDRESS_PACKET_UNRELATED || packet.index != self->link.index
+            || address_packet_is_local (&self->link, mac))
+          continue;
+        if (meaning == ADDRESS_PACKET_OWNER)
           take_conflict (self, mac);
+        else
+          answer_probe (self);
       }
   return G_SOURCE_CONTINUE;
 }
@@ -164,7 +181,11 @@ readable_cb (int fd, GIOCondition condition, gpointer user_data)
 static GArray *
 make_filter (Listener *listener)
 {
-  static const struct sock_filter arp[] = { BPF_STMT (BPF_LD | BPF_W | BPF_ABS, ARP_SENDER) };
+  static const struct sock_filter arp[] = {
+    BPF_STMT (BPF_LD | BPF_W | BPF_ABS, ARP_SENDER),
+    BPF_JUMP (BPF_JMP | BPF_JEQ | BPF_K, 0, 0, 1), /* a probe */
+    BPF_STMT (BPF_LD | BPF_W | BPF_ABS, ARP_TARGET),
+  };
   static const struct sock_filter ndp[] = {
     BPF_STMT (BPF_LD | BPF_B | BPF_ABS, IPV6_NEXT_HEADER),
     BPF_JUMP (BPF_JMP | BPF_JEQ | BPF_K, IPPROTO_ICMPV6, 0, 2),
@@ -259,4 +280,15 @@ address_guard_free (AddressGuard *self)
   update_soon (self->listener);
   g_free (self->text);
   g_free (self);
+}
+
+/* This node has removed a copy that may have been stale, and that neighbors may have in their caches. A probe makes
+ * the present owner announce the address: its guard does that for IPv4, and its kernel for IPv6. */
+void
+address_guard_prompt (const AddressPlace *place)
+{
+  if (place->entry.family == AF_INET)
+    address_arp_probe (&place->link, &place->entry, TRUE);
+  else
+    address_ndp_probe (&place->link, &place->entry);
 }

@@ -133,7 +133,8 @@ begin_check (ClusterResource       *resource,
 {
   gboolean is_recent = cluster_resource_was_recently_online (resource);
 
-  if (!options->is_checked || !place->link.is_ethernet)
+  /* The lost owner may answer until its lease ends. The guard still reports a conflict. */
+  if (!options->is_checked || !place->link.is_ethernet || cluster_resource_may_overlap (resource))
     return TRUE;
   /* An adopted copy is not interrupted. A dead monitor may have left the address before its check was complete. */
   if (is_there ? cluster_resource_was_found (resource) : options->family == AF_INET6 && !is_recent)
@@ -351,7 +352,7 @@ address_online (ClusterResource  *resource,
   if (place.is_found && !is_there && !address_place_remove (options, error))
     return CLUSTER_RESOURCE_FAILED;
   if (!begin_check (resource, options, &place, is_there, &check, &problem)
-      || (!is_there && !add_address (resource, options, &place, options->is_checked && check == NULL, &problem)))
+      || (!is_there && !add_address (resource, options, &place, options->is_checked && check == NULL && !cluster_resource_may_overlap (resource), &problem)))
     {
       gboolean is_hopeless = g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED);
 
@@ -396,10 +397,17 @@ address_offline (ClusterResource  *resource,
 static void
 address_terminate (ClusterResource *resource)
 {
+  g_autoptr(AddressOptions) options = address_options_read (resource, NULL);
   g_autoptr(GError) error = NULL;
+  AddressPlace place;
+  gboolean was_there = options != NULL && address_place_find (options, &place, NULL) && place.is_found && place.found.is_ours;
 
   if (address_offline (resource, &error) == CLUSTER_RESOURCE_DONE)
-    return;
+    {
+      if (was_there && place.link.is_ethernet && options->n_announcements > 0)
+        address_guard_prompt (&place);
+      return;
+    }
   if (cluster_resource_was_started (resource))
     cluster_resource_signal_remains (resource, "%s", error->message);
   else

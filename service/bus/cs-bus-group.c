@@ -11,6 +11,7 @@
 #include "cs-migration-record.h"
 #include "cs-path.h"
 #include "cs-proof.h"
+#include "cs-safety.h"
 
 static void
 add_resources (CsBusTable *values,
@@ -101,6 +102,7 @@ cs_bus_render_group (CsBusTable *values,
   cs_bus_values_add_path (values, "OwnerNode", CS_OBJECT_NODE, cs_group_get_shown_owner (group));
   cs_bus_values_add_paths (values, "PreferredOwners", CS_OBJECT_NODE, owners, -1);
   cs_bus_values_add_times (values, "Failures", group->failovers);
+  cs_bus_values_add_string (values, "FailoverProtection", cs_safety_get_protection (model, group));
   add_resources (values, group);
   add_links (values, model, group);
   add_migration (values, model, group);

@@ -8,7 +8,7 @@
 
 /* The cluster as it was: objects made from a tree of another time. What ran then is in the events, not in the tree. */
 
-static const char *const run_time[] = { "Adapter", "CanHost", "CanMigrate", "Migration", "Coordinator", "Dependents", "DetectionTimeMs", "Drain", "Epoch", "Failures", "FencingState", "Health",
+static const char *const run_time[] = { "Adapter", "CanHost", "CanMigrate", "Migration", "Coordinator", "Dependents", "DetectionTimeMs", "Drain", "Epoch", "FailoverProtection", "Failures", "FencingState", "Health",
                                         "Instances", "InstanceStates", "Primaries", "LastFenced", "LastRan", "LastTest", "LatencyUs", "LeaseMs", "LinkState", "LocalNode", "MonitorProcess", "Peers", "Problems", "ProtocolLevel", "Reason", "ReasonParts",
                                         "Stale", "State", "StateDetail", "StatusInformation", "TakeoverWaitMs", "FenceTimeMs", "UnprotectedNodes", "Unreachable", "Version", "Watchdog", NULL };
 

@@ -31,6 +31,7 @@
 #include "cs-monitoring.h"
 #include "cs-ownership.h"
 #include "cs-phase-keeper.h"
+#include "cs-presence.h"
 #include "cs-probe-triggers.h"
 #include "cs-problem-watch.h"
 #include "cs-proof.h"
@@ -41,6 +42,7 @@
 #include "cs-rivals.h"
 #include "cs-run.h"
 #include "cs-runtime.h"
+#include "cs-safety.h"
 #include "cs-step-check.h"
 
 /* What the engine does when a log entry is applied or one of its transactions is answered. */
@@ -156,6 +158,13 @@ note_asked (CsEngine *self, const CsAppliedChange *change, char **parts)
                       change->after);
 }
 
+/* Whether a change may let the coordinator place @group: it is free, or may have become safe to take over. */
+static gboolean
+is_unattended (CsEngine *self, CsGroup *group)
+{
+  return cs_ownership_is_free (self, group) || !cs_presence_is_member (self, cs_group_get_owner (group));
+}
+
 static void
 note_group (CsEngine *self, CsGroup *group, const char *property)
 {
@@ -176,7 +185,7 @@ note_group (CsEngine *self, CsGroup *group, const char *property)
     }
   if (g_str_equal (property, "ColdHeld"))
     cs_ownership_arm_cold (self, group);
-  if (cs_ownership_is_free (self, group) || group->clone != NULL)
+  if (is_unattended (self, group) || group->clone != NULL)
     self->due->coordinator = TRUE;
   self->due->drain |= group->clone != NULL;
   /* An instance waits for its primary role, and for those on other nodes. */
@@ -232,7 +241,7 @@ note_applied_change (CsEngine *self, const CsAppliedChange *change, GHashTable *
     cs_deadlines_arm (self, CS_OBJECT_NODE, parts[2]);
   else if (g_str_equal (parts[1], "resources") && (resource = cs_model_get_resource (self->model, parts[2])) != NULL)
     {
-      if (resource->group != NULL && cs_ownership_is_free (self, resource->group))
+      if (resource->group != NULL && is_unattended (self, resource->group))
         self->due->coordinator = TRUE;
       cs_engine_mark_group (self, resource->group);
       cs_gossip_note_resource (self, resource);
@@ -301,6 +310,7 @@ cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
   if (!self->is_started)
     return;
   cs_doubts_applied (self, applied);
+  cs_safety_applied (self->model, applied);
   if (with_parts != NULL)
     expanded.changes = with_parts;
   applied = &expanded;

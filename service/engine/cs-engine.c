@@ -24,6 +24,7 @@
 #include "cs-review-gossip.h"
 #include "cs-review-schedule.h"
 #include "cs-reviews.h"
+#include "cs-safety.h"
 #include "cs-step-check.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
@@ -211,6 +212,7 @@ cs_engine_start (CsEngine      *self,
   self->now = *now;
   self->is_started = TRUE;
   cs_doubts_load (self);
+  cs_safety_refresh_nodes (self->model);
   cs_probes_start (self);
   cs_review_schedule_all (self);
   cs_deadlines_arm (self, CS_OBJECT_CLUSTER, "");

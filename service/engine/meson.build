@@ -260,6 +260,7 @@ engine_dep = declare_dependency(
     'state/cs-run.c',
     'state/cs-shutdown-state.c',
     'state/cs-timers.c',
+    'state/cs-unfenced.c',
   ), include_directories: [root_inc, engine_inc], dependencies: model_dep),
   include_directories: engine_inc,
   dependencies: model_dep,

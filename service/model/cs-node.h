@@ -37,6 +37,7 @@ extern const ClusterPropertySpec cs_node_specs[];
  * @is_synced: its database is up to date
  * @level: highest level of the protocol that it understands
  * @links: (nullable): what it says of its network interfaces, %CS_LINKS_TYPE
+ * @is_protected: a fence device or a watchdog covers it; see cs_safety_refresh_nodes()
  */
 typedef struct
 {
@@ -54,6 +55,7 @@ typedef struct
   gboolean is_synced;
   guint level;
   GVariant *links;
+  gboolean is_protected;
 } CsNode;
 
 CsNode     *cs_node_new       (const char *id, const CsPropertyTable *table);

@@ -71,7 +71,8 @@ cs_order_kind_is_migration (CsOrderKind kind)
  *   Id) and Address s (for an empty host); AwaitCheck b (a start waits for the first pass; without this key, the monitor also terminates a resource that
  *   fails its check, because the clusterd is too old to decide);
  *   of what a dead monitor has left, also for terminate: Started a{sv}, which is Private as it was at the start;
- *   for online: RecentlyOnline b, see cluster_resource_was_recently_online(), and Priority u, by which starts take turns;
+ *   for online: RecentlyOnline b, see cluster_resource_was_recently_online(), MayOverlap b, see cluster_resource_may_overlap(),
+ *   and Priority u, by which starts take turns;
  *   for terminate: Confirmed b, see cs_order_is_confirmed();
  *   for online and offline of a copy that a probe found: Found b; for these and for probe: NodeAddresses as, Disks as, and Twin b (another resource with the
  *   same identifying properties belongs on this node);

@@ -3,6 +3,7 @@
 
 #include "cs-fence-targets.h"
 #include "cs-protection.h"
+#include "cs-safety.h"
 
 #define SLACK_MS 1000 /* for scheduling; a hundredth is added for clock drift */
 
@@ -145,7 +146,7 @@ owns_any (CsModel *model,
  * @unprotected: (nullable) (element-type CsNode): gets the nodes that nothing can cut off
  *
  * Returns: (transfer none): `protected`; `protected-weak`: some nodes only by a watchdog that a hanging kernel or a paused virtual machine
- *   stops; `partly-protected` or `not-protected`
+ *   stops; `protected-by-quorum`: some nodes cannot be fenced, but no group needs that; `partly-protected` or `not-protected`
  */
 const char *
 cs_protection_get_state (CsModel   *model,
@@ -169,7 +170,11 @@ cs_protection_get_state (CsModel   *model,
       if (!has_devices && is_weak (node))
         weak++;
     }
-  if (safe == 0 || g_str_equal (cs_properties_get_string (cs_model_get_cluster (model), CS_CLUSTER_FENCING_POLICY), "none"))
+  if (g_str_equal (cs_properties_get_string (cs_model_get_cluster (model), CS_CLUSTER_FENCING_POLICY), "none"))
+    return "not-protected";
+  if (safe < hosts && cs_safety_covers_cluster (model))
+    return "protected-by-quorum";
+  if (safe == 0)
     return "not-protected";
   return safe < hosts ? "partly-protected" : weak > 0 ? "protected-weak" : "protected";
 }

@@ -6,7 +6,20 @@
 #include "cs-resource-type.h"
 #include "cs-traits.h"
 
-/* @reference: `PROPERTY` or `PROPERTY.KEY`. Returns NULL unless that is a stored string. */
+static const char *
+look_up_in_any_case (GVariant *map, const char *wanted)
+{
+  const char *key, *entry;
+  GVariantIter iter;
+
+  g_variant_iter_init (&iter, map);
+  while (g_variant_iter_next (&iter, "{&s&s}", &key, &entry))
+    if (g_ascii_strcasecmp (key, wanted) == 0)
+      return entry;
+  return NULL;
+}
+
+/* @reference: `PROPERTY` or `PROPERTY.KEY`. Returns NULL unless that is a stored string or boolean. */
 static const char *
 look_up (const CsResource *resource, const char *reference, gsize length)
 {
@@ -18,12 +31,15 @@ look_up (const CsResource *resource, const char *reference, gsize length)
   if (dot != NULL)
     *dot = '\0';
   value = g_hash_table_lookup (resource->private_properties, name);
+  if (value == NULL && g_str_equal (name, "Type"))
+    return resource->type->name;
+  if (value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_BOOLEAN))
+    return g_variant_get_boolean (value) ? "true" : "false";
   if (value == NULL || !g_variant_is_of_type (value, G_VARIANT_TYPE (dot != NULL ? "a{ss}" : "s")))
     return NULL;
   if (dot == NULL)
     return g_variant_get_string (value, NULL);
-  g_variant_lookup (value, dot + 1, "&s", &entry);
-  return entry;
+  return g_variant_lookup (value, dot + 1, "&s", &entry) ? entry : look_up_in_any_case (value, dot + 1);
 }
 
 /* Returns the trait as the descriptor has it, or NULL. */
@@ -34,17 +50,37 @@ cs_resource_get_trait (const CsResource *resource, const char *trait)
                                                                   : NULL;
 }
 
+/* @term: `true`, or `PROPERTY=PATTERN|PATTERN…`. An empty pattern also matches a property that is not stored. */
+static gboolean
+holds (const CsResource *resource, const char *term)
+{
+  const char *equals = strchr (term, '=');
+  g_auto(GStrv) patterns = NULL;
+  const char *value;
+
+  if (equals == NULL)
+    return g_str_equal (term, "true");
+  value = look_up (resource, term, (gsize) (equals - term));
+  patterns = g_strsplit (equals + 1, "|", -1);
+  for (guint i = 0; patterns[i] != NULL; i++)
+    if (value != NULL ? g_pattern_match_simple (patterns[i], value) : *patterns[i] == '\0')
+      return TRUE;
+  return FALSE;
+}
+
 gboolean
 cs_resource_has_trait (const CsResource *resource, const char *trait)
 {
   const char *text = cs_resource_get_trait (resource, trait);
-  const char *equals = text != NULL ? strchr (text, '=') : NULL;
-  const char *value;
+  g_auto(GStrv) terms = NULL;
 
-  if (equals == NULL)
-    return g_strcmp0 (text, "true") == 0;
-  value = look_up (resource, text, (gsize) (equals - text));
-  return value != NULL && g_pattern_match_simple (equals + 1, value);
+  if (text == NULL || strchr (text, ';') == NULL)
+    return text != NULL && holds (resource, text);
+  terms = g_strsplit (text, ";", -1);
+  for (guint i = 0; terms[i] != NULL; i++)
+    if (!holds (resource, terms[i]))
+      return FALSE;
+  return TRUE;
 }
 
 /* Returns the value of the property that @trait names, or NULL. */

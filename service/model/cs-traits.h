@@ -10,7 +10,7 @@ G_BEGIN_DECLS
  * descriptor is read from the disk, so the traits do not depend on the release of a running monitor.
  */
 
-/* For cs_resource_has_trait(): `true`, or `PROPERTY=PATTERN` if it holds only for some resources */
+/* For cs_resource_has_trait(): `true`, or terms such as `PROPERTY=PATTERN` if it holds only for some resources */
 #define CS_TRAIT_MOUNTS "Mounts"
 #define CS_TRAIT_NEEDS_REPLICA "NeedsReplica"
 #define CS_TRAIT_INSTALLED_ON_NODE "InstalledOnNode"
@@ -18,6 +18,7 @@ G_BEGIN_DECLS
 #define CS_TRAIT_NEEDS_DEVICE "NeedsDevice"
 #define CS_TRAIT_FOUND_BY_NAME "FoundByName"
 #define CS_TRAIT_HAS_DEFINITION "HasDefinition"
+#define CS_TRAIT_SAFE_WITHOUT_FENCING "SafeWithoutFencing"
 
 /* For cs_resource_get_trait_value(): `PROPERTY`, or `PROPERTY.KEY` for an entry of a map */
 #define CS_TRAIT_MOUNT_POINT "MountPointProperty"

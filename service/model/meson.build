@@ -62,6 +62,7 @@ model_dep = declare_dependency(
     'cs-rule-syntax.c',
     'cs-rules.c',
     'cs-runtime.c',
+    'cs-safety.c',
     'cs-schema.c',
     'cs-secret.c',
     'cs-sequence.c',

@@ -12,6 +12,7 @@
 #include "cs-presence.h"
 #include "cs-reviews.h"
 #include "cs-saved-state.h"
+#include "cs-unfenced.h"
 
 /* Asks every node which disks its guests have open, on behalf of a module. The module compares them. */
 
@@ -144,7 +145,7 @@ add_silent_node (Round *self, CsResource *resource, CsNode *node, const char *ke
   gboolean is_up = node->is_up || node->is_local;
   gboolean has_left =
     !is_up
-    && (cs_ownership_is_stopped (node) || cs_doubt_allows_unfenced_takeover (engine, resource->group, node)
+    && (cs_ownership_is_stopped (node) || cs_unfenced_excuses (engine, resource->group, node)
         || *cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP) == '\0');
 
   if (cs_doubt_is_node_off (engine, node)

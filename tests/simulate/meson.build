@@ -51,6 +51,8 @@ test('simulate-cluster-engines', simulate_cluster, args: '--engines', suite: 'si
 test('simulate-cluster-fast', simulate_cluster, args: '--fast', suite: 'simulation', timeout: 400)
 test('simulate-cluster-operator', simulate_cluster, args: '--operator', suite: 'simulation', timeout: 400)
 test('simulate-cluster-guests', simulate_cluster, args: '--guests', suite: 'simulation', timeout: 400)
+test('simulate-cluster-unfenced', simulate_cluster, args: ['--unfenced', '--count=20'], suite: 'simulation', timeout: 400)
+test('simulate-cluster-unfenced-long', simulate_cluster, args: ['--unfenced', '--count=400', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
 test('simulate-cluster-guests-long', simulate_cluster, args: ['--guests', '--count=2000', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
 test('simulate-cluster-operator-long', simulate_cluster, args: ['--operator', '--count=2000', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
 test('simulate-cluster-fast-long', simulate_cluster, args: ['--fast', '--count=2000', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)

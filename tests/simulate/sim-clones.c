@@ -19,7 +19,8 @@
 gboolean
 sim_clones_are_used (const SimStory *story)
 {
-  return story->seed % 8 == 7 || (sim_manual_is_used (story) && story->seed % 4 == 2);
+  return story->seed % 8 == 7 || (sim_manual_is_used (story) && story->seed % 4 == 2)
+         || ((story->way & SIM_UNFENCED) != 0 && story->seed % 3 == 0);
 }
 
 static guint
@@ -51,6 +52,11 @@ sim_clones_add (const SimStory *story, CsTransaction *transaction)
   add_resource (transaction, DATABASE);
   add_resource (transaction, ADDRESS);
   cs_engine_set (transaction, CS_OBJECT_RESOURCE, ADDRESS, "PrimaryOnly", g_variant_new_boolean (TRUE));
+  if ((story->way & SIM_UNFENCED) != 0)
+    {
+      cs_engine_set (transaction, CS_OBJECT_RESOURCE, DATABASE, "SafeWithoutFencing", g_variant_new_string ("yes"));
+      cs_engine_set (transaction, CS_OBJECT_RESOURCE, ADDRESS, "SafeWithoutFencing", g_variant_new_string ("yes"));
+    }
   for (guint i = 1; i <= story->n_nodes; i++)
     {
       g_autofree char *node = g_strdup_printf ("%u", i);

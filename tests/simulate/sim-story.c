@@ -260,6 +260,8 @@ sim_story_draw (SimStory *self,
   draw_weights (self);
   if ((way & SIM_ENGINES) != 0)
     draw_engines (self, &random);
+  if ((way & SIM_UNFENCED) != 0)
+    self->has_watchdogs = self->fence_levels = 0;
   if ((way & SIM_GUESTS) != 0)
     thin_out (self, &random);
 }

@@ -151,6 +151,9 @@ enum
   SIM_MANUAL = 1 << 30,         /* an operator works by hand, see sim-manual.c */
 };
 
+/* Also a way: nothing fences, and most groups are safe without fencing. It does not fit the enumeration. */
+#define SIM_UNFENCED (1U << 31)
+
 /**
  * SimStory:
  *

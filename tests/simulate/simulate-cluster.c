@@ -67,7 +67,7 @@ explain (const SimTotal *total,
   sim_story_print (&story);
   sim_runner_try (&story, violation, sizeof violation, FALSE);
   printf ("so it still fails: %s\nall that happens in it: simulate-cluster --seed %" G_GUINT64_FORMAT " --story%s\n", violation, total->failed_seed,
-          (way & SIM_GUESTS) != 0 ? " --guests" : (way & SIM_MANUAL) != 0 ? " --operator" : (way & SIM_FAST) != 0 ? " --fast" : way == SIM_ENGINES ? " --engines" : "");
+          (way & SIM_UNFENCED) != 0 ? " --unfenced" : (way & SIM_GUESTS) != 0 ? " --guests" : (way & SIM_MANUAL) != 0 ? " --operator" : (way & SIM_FAST) != 0 ? " --fast" : way == SIM_ENGINES ? " --engines" : "");
 }
 
 /* Where nothing happens nothing is proved. */
@@ -135,7 +135,7 @@ main (int    argc,
   gboolean is_slow = g_getenv ("CLUSTER_TEST_SANITIZED") != NULL;
   g_autoptr(GError) error = NULL;
   gint64 seed = 1000, count = -1, seconds = -1;
-  gboolean told = FALSE, shortens = FALSE, has_engines = FALSE, is_fast = FALSE, has_operator = FALSE, has_guests = FALSE;
+  gboolean told = FALSE, shortens = FALSE, has_engines = FALSE, is_fast = FALSE, has_operator = FALSE, has_guests = FALSE, is_unfenced = FALSE;
   guint way;
   const GOptionEntry entries[] = {
     { "seed", 0, 0, G_OPTION_ARG_INT64, &seed, "Begin with this seed", "N" },
@@ -147,6 +147,7 @@ main (int    argc,
     { "fast", 0, 0, G_OPTION_ARG_NONE, &is_fast, "The same, with the short leases of Detection=fast", NULL },
     { "operator", 0, 0, G_OPTION_ARG_NONE, &has_operator, "Whole services, and an operator who works by hand in maintenance mode", NULL },
     { "guests", 0, 0, G_OPTION_ARG_NONE, &has_guests, "Whole services, and guests that migrate live", NULL },
+    { "unfenced", 0, 0, G_OPTION_ARG_NONE, &is_unfenced, "Whole services without fencing, and groups that are safe without it", NULL },
     { NULL },
   };
   g_autoptr(GOptionContext) context = g_option_context_new (NULL);
@@ -160,6 +161,8 @@ main (int    argc,
   way = has_operator ? SIM_ENGINES | SIM_MANUAL : is_fast ? SIM_ENGINES | SIM_FAST : has_engines ? SIM_ENGINES : 0;
   if (has_guests)
     way = SIM_ENGINES | SIM_GUESTS;
+  if (is_unfenced)
+    way = SIM_ENGINES | SIM_UNFENCED;
   if (count < 0)
     count = seconds >= 0 ? 0 : (has_engines ? ENOUGH : has_guests ? 30 : 100) / (is_slow ? 20 : 1);
   if (seconds < 0)

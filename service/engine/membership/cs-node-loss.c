@@ -12,52 +12,32 @@
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-failover-history.h"
+#include "cs-fencing-order.h"
+#include "cs-level.h"
 #include "cs-migration-change.h"
 #include "cs-node-loss.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-placement.h"
 #include "cs-presence.h"
+#include "cs-protection.h"
 #include "cs-rescue.h"
 #include "cs-run.h"
+#include "cs-unfenced.h"
 
 /*
  * Groups that nobody runs get a node: those of nodes that are known to have stopped, those without an owner. It is one transaction for all
- * of them; each group then comes up by itself. Nothing is taken from a lost node of which that is not known, unless it was allowed
- * beforehand (FencingPolicy none, and the group's AllowUnfencedTakeover).
+ * of them; each group then comes up by itself. Nothing is taken from a lost node of which that is not known, unless cs-unfenced.c
+ * allows it.
  */
 
-/* Steady time from when on a group may be taken from a lost node that was not fenced; G_MAXINT64: never. */
-static gint64
-taken_from_us (CsDecision *decision,
-               CsGroup    *group,
-               CsNode     *owner)
-{
-  CsEngine *self = decision->engine;
-  CsProperties *cluster = cs_model_get_cluster (self->model);
-  gint64 *since_us = g_hash_table_lookup (self->presence->absent_since, owner->id);
-  gint64 delay_us;
-
-  if (since_us == NULL || !cs_decision_is_lost (decision, owner) ||
-      !g_str_equal (cs_properties_get_string (cluster, CS_CLUSTER_FENCING_POLICY), "none") ||
-      !cs_properties_get_boolean (&group->properties, CS_GROUP_ALLOW_UNFENCED_TAKEOVER))
-    return G_MAXINT64;
-  delay_us = (gint64) cs_properties_get_uint (cluster, CS_CLUSTER_UNFENCED_TAKEOVER_DELAY) * 1000;
-  /* Where only the service is gone, or only Corosync, the resources run: there must have been time to end them. */
-  if (cs_membership_has_machine (self->presence->membership, owner->id) || cs_membership_has_left_ring (self->presence->membership, owner->id))
-    delay_us = MAX (delay_us, 2 * CS_PRESENCE_AWAY_US);
-  if (delay_us != 0) /* the owner's lease is longer by as much */
-    delay_us += self->presence->membership->device_wait_ms * G_TIME_SPAN_MILLISECOND;
-  return *since_us + delay_us;
-}
-
-/* Whether that time has come; else the coordinator looks again then. */
+/* Whether @group may be taken from @owner without proof. If that only needs time, the coordinator looks again then. */
 static gboolean
 may_take (CsDecision *self,
           CsGroup    *group,
           CsNode     *owner)
 {
-  gint64 from_us = taken_from_us (self, group, owner);
+  gint64 from_us = cs_decision_is_lost (self, owner) ? cs_unfenced_get_takeover_us (self->engine, group, owner) : G_MAXINT64;
 
   if (from_us != G_MAXINT64 && from_us > self->engine->now.steady_us)
     cs_due_coordinate_at (self->engine, from_us);
@@ -84,7 +64,9 @@ why_free (CsDecision  *self,
   if (cs_ownership_is_stopped (owner))
     return g_str_equal (cs_properties_get_string (&owner->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_DOWN) ? "left-in-order"
                                                                                                           : cs_properties_get_string (&owner->properties, CS_NODE_STOPPED_BY);
-  return may_take (self, group, owner) ? "policy" : NULL;
+  if (!may_take (self, group, owner))
+    return NULL;
+  return cs_unfenced_is_enough (self->engine, group, owner) ? "safe-without-fencing" : "policy";
 }
 
 /* As why_free(), but each node that may be running the group needs such evidence. */
@@ -158,6 +140,18 @@ continue_migration (CsDecision *self,
                         why_free_everywhere (self, group, &which) != NULL ? CS_MIGRATION_NONE : cs_migration_state_skip (migration.state), error);
 }
 
+/* Whether @group follows a primary role that this decision takes from @owner. The next decision then places it. */
+static gboolean
+awaits_primary (CsDecision *self,
+                CsGroup    *group,
+                CsNode     *owner)
+{
+  if (g_hash_table_contains (self->stopped, owner->id))
+    return cs_anchors_have_owner_in (self->engine->model, group, self->stopped);
+  return g_hash_table_contains (self->lost, owner->id) && cs_unfenced_is_enough (self->engine, group, owner)
+         && cs_anchors_have_owner_in (self->engine->model, group, self->lost);
+}
+
 static void
 place_group (CsDecision  *self,
              CsPlacement *placement,
@@ -172,8 +166,7 @@ place_group (CsDecision  *self,
 
   if (basis == NULL || (cs_group_is_held (group) && *from != '\0'))
     return;
-  /* This decision chooses the new primary, and the next one follows it. */
-  if (owner != NULL && g_hash_table_contains (self->stopped, owner->id) && cs_anchors_have_owner_in (self->engine->model, group, self->stopped))
+  if (owner != NULL && awaits_primary (self, group, owner))
     return;
   if (!cs_rescue_choose_successor (placement, group, which, from, &place))
     {
@@ -216,12 +209,46 @@ hold_cold (CsDecision *self,
     cs_ownership_drop (self->engine, cs_decision_get_change (self), CS_OBJECT_GROUP, group->id, "ColdHeld");
 }
 
+/* A lost node that nothing will fence is down once it owns no group, like a node that owned none when it vanished. It keeps
+ * LostAt, which says that this is no proof, and lets the same service rejoin. */
+static void
+release_nodes (CsDecision *self)
+{
+  CsEngine *engine = self->engine;
+  g_autoptr(GPtrArray) nodes = cs_model_list (engine->model, CS_OBJECT_NODE);
+  g_autoptr(GHashTable) hosts = NULL;
+
+  if (!cs_level_is_reached (engine->model, CS_LEVEL_5)
+      || g_str_equal (cs_properties_get_string (cs_model_get_cluster (engine->model), CS_CLUSTER_FENCING_POLICY), "none"))
+    return;
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      CsNode *node = nodes->pdata[i];
+      g_autofree char *message = NULL;
+
+      if (!cs_decision_is_lost (self, node) || node->is_up || g_hash_table_contains (self->stopped, node->id)
+          || cs_fencing_has_levels (engine, node) || cs_protection_is_trusted (engine->model, node))
+        continue;
+      if (hosts == NULL)
+        hosts = cs_ownership_collect_hosts (engine);
+      if (g_hash_table_contains (hosts, node->id))
+        continue;
+      cs_decision_require_node (self, node);
+      cs_ownership_require_idle (engine, self->change, node);
+      cs_decision_set (self, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_DOWN));
+      message = g_strdup_printf (_("Node “%s” is down. No group is waiting for its fencing"), cs_node_get_name (node));
+      cs_transaction_add_event (self->change, cs_event_new (engine->now.wall_us, CS_EVENT_WARNING, "node-down", node->path, cs_node_get_name (node),
+                                                            "Membership", NULL, message));
+    }
+}
+
 void
 cs_node_loss_decide (CsDecision *self)
 {
   g_autoptr(CsPlacement) placement = cs_placement_new (self->engine, self->admitted);
   g_autoptr(GPtrArray) groups = cs_model_list (self->engine->model, CS_OBJECT_GROUP);
 
+  release_nodes (self);
   placement->is_recovery = TRUE;
   cs_room_sort (self->engine->model, groups);
   for (guint i = 0; i < groups->len; i++)

@@ -130,7 +130,7 @@ add_resource (Making      *making,
       return FALSE;
     }
   cs_engine_set (making->change, CS_OBJECT_RESOURCE, id, "Name", g_variant_new_string (name));
-  cs_engine_set (making->change, CS_OBJECT_RESOURCE, id, "Type", g_variant_new_string (type_name));
+  cs_calls_add_type (making->engine, making->change, id, type_name, values);
   cs_engine_set (making->change, CS_OBJECT_RESOURCE, id, "Group", g_variant_new_string (making->group_id));
   cs_names_take (making->engine, making->change, CS_OBJECT_RESOURCE, name, id);
   g_hash_table_insert (making->ids, g_strdup (name), g_steal_pointer (&id));

@@ -6,6 +6,7 @@
 G_BEGIN_DECLS
 
 gboolean cs_calls_check_name (CsEngine *self, CsObjectKind kind, const char *name, GError **error);
+void cs_calls_add_type (CsEngine *self, CsTransaction *change, const char *id, const char *type_name, GVariant *values);
 gboolean cs_calls_add_properties (CsEngine *self,
                                   CsTransaction *change,
                                   CsObjectKind kind,

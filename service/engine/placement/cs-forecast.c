@@ -14,6 +14,8 @@
 #include "cs-placement-rules.h"
 #include "cs-presence.h"
 #include "cs-protection.h"
+#include "cs-safety.h"
+#include "cs-unfenced.h"
 
 /* The one forecast of the loss of nodes. What-if, Explain and the problems only put it into words.
  * tests/engine/test-engine-redundancy.c compares it with what then happens. */
@@ -66,14 +68,12 @@ static gboolean
 may_take (const CsForecast *self, CsGroup *group, CsNode *node)
 {
   CsEngine *engine = self->all.engine;
-  const char *policy = cs_properties_get_string (cs_model_get_cluster (engine->model), CS_CLUSTER_FENCING_POLICY);
 
   if (cs_ownership_is_stopped (node) || can_fence (engine, node))
     return TRUE;
   return self->quorum != CS_QUORUM_NEEDS_FENCING
-         && (cs_protection_is_trusted (engine->model, node)
-             || (g_str_equal (policy, "none")
-                 && cs_properties_get_boolean (&group->properties, CS_GROUP_ALLOW_UNFENCED_TAKEOVER)));
+         && (cs_protection_is_trusted (engine->model, node) || cs_safety_is_waived (engine->model, group)
+             || cs_unfenced_is_enough (engine, group, node));
 }
 
 static CsOutcome *

@@ -8,6 +8,7 @@
 #include "cs-find.h"
 #include "cs-protection.h"
 #include "cs-reach.h"
+#include "cs-safety.h"
 
 /* Problems with fencing, networks, alerts and resource modules. */
 
@@ -207,7 +208,7 @@ check_fencing (CsProblemSet *set)
       cs_problem_offer (problem, CS_REMEDY_LIST_DEVICES);
       g_ptr_array_remove_index (unprotected, i);
     }
-  if (unprotected->len > 0 || is_off)
+  if (is_off || (unprotected->len > 0 && !cs_safety_covers_cluster (model)))
     add_no_fencing (set, unprotected, unprotected->len == nodes->len, is_off);
 }
 

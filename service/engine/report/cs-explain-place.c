@@ -19,6 +19,7 @@
 #include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-rescue.h"
+#include "cs-safety.h"
 #include "cs-self-fencing-wait.h"
 
 /* Where a group is, where it would go and why not elsewhere; what a node is doing. */
@@ -186,13 +187,12 @@ cs_explain_unclean_owner (CsEngine      *self,
                           CsExplanation *explanation)
 {
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
-  const char *policy = cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY);
 
   if (owner == NULL || !is_unclean (owner) || cs_pair_get_lost (self) == owner)
     return FALSE;
   cs_explain_lead (explanation, _("Group “%s” is waiting for fencing of node “%s”, which was lost and may still be running it."),
                    cs_group_get_name (group), cs_node_get_name (owner));
-  if (g_str_equal (policy, "none") && cs_properties_get_boolean (&group->properties, CS_GROUP_ALLOW_UNFENCED_TAKEOVER))
+  if (cs_safety_is_waived (self->model, group))
     cs_explain_lead (explanation, _("“%s” fails over without fencing after UnfencedTakeoverDelayMs (FencingPolicy=none)."), cs_group_get_name (group));
   else
     lead_fencing (self, owner, explanation);

@@ -11,6 +11,7 @@
 #include "cs-presence.h"
 #include "cs-probe-state.h"
 #include "cs-run.h"
+#include "cs-unfenced.h"
 
 /*
  * Where a resource may be running after maintenance mode. The transaction that ends the mode writes the key Resumed,
@@ -161,19 +162,6 @@ cs_doubt_is_node_off (CsEngine *self, const CsNode *node)
          && cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT) == 0 && !g_str_equal (basis, "service");
 }
 
-gboolean
-cs_doubt_allows_unfenced_takeover (CsEngine *self, const CsGroup *group, const CsNode *node)
-{
-  const CsProperties *cluster = cs_model_get_cluster (self->model);
-  const gint64 *since_us = g_hash_table_lookup (self->presence->absent_since, node->id);
-
-  return since_us != NULL && g_str_equal (cs_properties_get_string (cluster, CS_CLUSTER_FENCING_POLICY), "none")
-         && cs_properties_get_boolean (&group->properties, CS_GROUP_ALLOW_UNFENCED_TAKEOVER)
-         && self->now.steady_us
-              >= *since_us
-                   + cs_properties_get_uint (cluster, CS_CLUSTER_UNFENCED_TAKEOVER_DELAY) * G_TIME_SPAN_MILLISECOND;
-}
-
 /* Whether an operator has confirmed, from revision @since on, that @node does not run @resource. */
 gboolean
 cs_doubt_is_waived (CsEngine *self, CsResource *resource, const CsNode *node, guint64 since)
@@ -195,7 +183,7 @@ cs_doubt_is_excused (CsEngine *self, CsResource *resource, const CsNode *node, g
   return definition->group == NULL || !cs_resource_allows_owner (definition, node->id)
          || !cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST)
          || g_str_equal (cs_properties_get_string (&definition->properties, CS_RESOURCE_ON_STRAY_COPY), "ignore")
-         || cs_doubt_is_node_off (self, node) || cs_doubt_allows_unfenced_takeover (self, definition->group, node);
+         || cs_doubt_is_node_off (self, node) || cs_unfenced_excuses (self, definition->group, node);
 }
 
 /* Whether the record of @node leaves anything in doubt. This is quick, and almost always false. */

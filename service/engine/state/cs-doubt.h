@@ -35,7 +35,6 @@ void cs_doubts_add_rounds (CsEngine *self, CsTransaction *change);
 const CsDoubtRecord *cs_doubt_get_record (CsEngine *self, const CsNode *node);
 guint64 cs_doubt_get_round (CsEngine *self, CsResource *resource);
 gboolean cs_doubt_is_node_off (CsEngine *self, const CsNode *node);
-gboolean cs_doubt_allows_unfenced_takeover (CsEngine *self, const CsGroup *group, const CsNode *node);
 gboolean cs_doubt_is_waived (CsEngine *self, CsResource *resource, const CsNode *node, guint64 since);
 gboolean cs_doubt_is_excused (CsEngine *self, CsResource *resource, const CsNode *node, guint64 since);
 gboolean cs_doubt_is_recorded (CsEngine *self, const CsNode *node);

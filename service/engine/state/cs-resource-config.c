@@ -19,6 +19,7 @@
 #include "cs-resource-config.h"
 #include "cs-run.h"
 #include "cs-secret.h"
+#include "cs-unfenced.h"
 
 /* The configuration that a resource monitor gets with an order. */
 
@@ -153,6 +154,8 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
                        g_variant_new_uint32 (cs_ledger_get_priority (self->model, resource->group)));
   if (is_start && cs_last_online_is_recent (self, resource))
     cs_dictionary_add (&config, "RecentlyOnline", g_variant_new_boolean (TRUE));
+  if (is_start && resource->group != NULL && cs_unfenced_may_overlap (self, resource->group))
+    cs_dictionary_add (&config, "MayOverlap", g_variant_new_boolean (TRUE));
   if (cs_instances_is_local (self, resource))
     cs_dictionary_add (&config, "Clone", cs_clone_config_new (self, resource, NULL));
   add_declarations (resource, &config);

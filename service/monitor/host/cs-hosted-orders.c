@@ -106,7 +106,7 @@ begin_online (CsHosted *self,
 {
   G_GNUC_UNUSED g_autoptr(CsOrder) owned = order;
   g_autofree char *problem = NULL;
-  gboolean is_recent = FALSE, is_resume = FALSE;
+  gboolean is_recent = FALSE, may_overlap = FALSE, is_resume = FALSE;
   guint priority;
 
   self->run = order->run;
@@ -141,6 +141,9 @@ begin_online (CsHosted *self,
   if (order->config != NULL)
     g_variant_lookup (order->config, "RecentlyOnline", "b", &is_recent);
   g_atomic_int_set (&self->instance.resource->was_recently_online, is_recent);
+  if (order->config != NULL)
+    g_variant_lookup (order->config, "MayOverlap", "b", &may_overlap);
+  g_atomic_int_set (&self->instance.resource->may_overlap, may_overlap);
   self->state = CS_RESOURCE_ONLINE_PENDING;
   cs_hosted_begin_pending (self);
   cs_hosted_start_call (self, cs_entry_online, cs_hosted_operated);

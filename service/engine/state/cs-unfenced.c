@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-engine-state.h"
+#include "cs-fencing-intent.h"
+#include "cs-fencing-order.h"
+#include "cs-presence.h"
+#include "cs-protection.h"
+#include "cs-safety.h"
+#include "cs-unfenced.h"
+
+/* When a group may start without proof that an absent node has stopped it: because the group is safe, or because the
+ * administrator has waived fencing. */
+
+/* A stale copy is expected for this long. No lease with the built-in timeouts is longer. */
+#define OVERLAP_US (3 * G_TIME_SPAN_MINUTE)
+
+/* Such a node has no lease that would end its resources. */
+static gboolean
+has_left_running (const CsNode *node)
+{
+  guint64 ended = cs_properties_get_uint64 (&node->properties, CS_NODE_ENDED);
+
+  return ended != 0 && ended == cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION);
+}
+
+/* Whether a majority takes the safe @group from the lost @node, if no proof arrives. */
+gboolean
+cs_unfenced_is_enough (CsEngine *self, CsGroup *group, CsNode *node)
+{
+  return cs_safety_is_safe (self->model, group) && !has_left_running (node);
+}
+
+/* Proof also rules out an address that answers twice, so it is worth waiting for. */
+static gboolean
+expects_proof (CsEngine *self, CsNode *node)
+{
+  g_autoptr(CsFencingIntent) intent = cs_fencing_find_intent (self, node->id);
+
+  return cs_protection_is_trusted (self->model, node)
+         || (cs_fencing_has_levels (self, node) && (intent == NULL || intent->tries == 0));
+}
+
+static gint64
+get_waived_us (CsEngine *self, const CsNode *node, gint64 since_us)
+{
+  const CsMembership *membership = self->presence->membership;
+  gint64 delay_us = cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_UNFENCED_TAKEOVER_DELAY)
+                    * G_TIME_SPAN_MILLISECOND;
+
+  /* If only the service or only Corosync is gone, the resources need time to stop. */
+  if (cs_membership_has_machine (membership, node->id) || cs_membership_has_left_ring (membership, node->id))
+    delay_us = MAX (delay_us, 2 * CS_PRESENCE_AWAY_US);
+  if (delay_us != 0) /* the owner's lease is longer by as much */
+    delay_us += membership->device_wait_ms * G_TIME_SPAN_MILLISECOND;
+  return since_us + delay_us;
+}
+
+/* Returns the steady time from which @group may be taken from the lost @node without proof, or G_MAXINT64. */
+gint64
+cs_unfenced_get_takeover_us (CsEngine *self, CsGroup *group, CsNode *node)
+{
+  const gint64 *since_us = g_hash_table_lookup (self->presence->absent_since, node->id);
+  gint64 from_us = G_MAXINT64;
+
+  if (since_us == NULL)
+    return G_MAXINT64;
+  if (cs_unfenced_is_enough (self, group, node) && !expects_proof (self, node))
+    from_us = MAX (*since_us, cs_fencing_get_return (self, node->id));
+  if (cs_safety_is_waived (self->model, group))
+    from_us = MIN (from_us, get_waived_us (self, node, *since_us));
+  return from_us;
+}
+
+/* Whether @group starts without asking the absent @node for a stray copy. */
+gboolean
+cs_unfenced_excuses (CsEngine *self, CsGroup *group, const CsNode *node)
+{
+  const gint64 *since_us = g_hash_table_lookup (self->presence->absent_since, node->id);
+  guint delay_ms = cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_UNFENCED_TAKEOVER_DELAY);
+
+  if (since_us == NULL)
+    return FALSE;
+  if (cs_safety_is_waived (self->model, group) && self->now.steady_us >= *since_us + delay_ms * G_TIME_SPAN_MILLISECOND)
+    return TRUE;
+  /* A service that is restarting, and a machine that boots with the whole cluster, will answer soon. */
+  return cs_safety_is_safe (self->model, group) && !cs_presence_is_away (self, node->id)
+         && cs_presence_get_awaited (self, node->id) <= self->now.steady_us;
+}
+
+/* Whether a node that was lost a moment ago, and was not fenced, may still run the safe @group. */
+gboolean
+cs_unfenced_may_overlap (CsEngine *self, CsGroup *group)
+{
+  GHashTableIter iter;
+  gpointer id, since_us;
+
+  g_hash_table_iter_init (&iter, self->presence->absent_since);
+  while (g_hash_table_iter_next (&iter, &id, &since_us))
+    {
+      const CsNode *node = cs_model_get_node (self->model, id);
+
+      if (node != NULL && self->now.steady_us < *(gint64 *) since_us + OVERLAP_US
+          && cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT) != 0
+          && *cs_properties_get_string (&node->properties, CS_NODE_STOPPED_BY) == '\0')
+        return cs_safety_is_safe (self->model, group);
+    }
+  return FALSE;
+}

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-model.h"
+
+G_BEGIN_DECLS
+
+/* A resource is safe if a copy that still runs on an isolated node does no harm. See docs/without-fencing.md. */
+
+CsResource *cs_safety_find_unsafe (CsModel *model, CsGroup *group);
+gboolean cs_safety_is_safe (CsModel *model, CsGroup *group);
+gboolean cs_safety_is_waived (CsModel *model, const CsGroup *group);
+gboolean cs_safety_covers_cluster (CsModel *model);
+const char *cs_safety_get_protection (CsModel *model, CsGroup *group);
+
+void cs_safety_refresh_nodes (CsModel *model);
+void cs_safety_applied (CsModel *model, const CsApplied *applied);
+
+G_END_DECLS
