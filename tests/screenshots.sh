@@ -68,4 +68,4 @@ cluster group delete builds --destroy --yes
 # A slow migration holds the demo's simulated update at its second node.
 cluster resource set vm-monitoring-machine --private MigrationBandwidth=2
 cluster update --yes --no-wait
-picture update "mousemove 1150 75 click 1 sleep 40"
+picture update "mousemove 1150 75 click 1 sleep 55"

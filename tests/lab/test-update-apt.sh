@@ -34,6 +34,7 @@ update_says ()
 }
 
 count_pauses () { on n1 cluster events --json --limit=1000 | grep -o '"node-paused"' | wc -l || true; }
+# shellcheck disable=SC2016 # dpkg-query expands the fields
 is_installed () { [ "$(on n2 dpkg-query --show --showformat='${db:Status-Abbrev}${Version}' "$1")" = "ii $2" ]; }
 
 "$lab" up 2 --tree "$tree"
@@ -52,7 +53,7 @@ package lab-client 1 "Depends: lab-core (= 1)"
 package lab-stuck 1
 on n2 sh -c 'dpkg --install /shared/repository/*.deb'
 package lab-stuck 2 "Depends: lab-missing"
-update_says "on node “n2”: lab-stuck"
+update_says 'on node “n2”: lab-stuck'
 [ "$(count_pauses)" = 0 ] || wrong "a node was drained"
 
 step "dpkg died between two packages that need each other's version"
@@ -60,7 +61,7 @@ on n2 systemd-run --unit=lab-user --setenv=LD_PRELOAD=/usr/lib/lab-core.so sleep
 package lab-core 2
 package lab-client 2 "Depends: lab-core (= 2)"
 on n2 sh -ec 'dpkg --unpack /shared/repository/lab-client_2.deb; : >/var/lib/dpkg/updates/0000'
-update_says "Process “sleep” still uses the old version of /usr/lib/lab-core.so"
+update_says 'Process “sleep” still uses the old version of /usr/lib/lab-core.so'
 is_installed lab-core 2 || wrong "lab-core was not upgraded"
 is_installed lab-client 2 || wrong "lab-client was not configured"
 
