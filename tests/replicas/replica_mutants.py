@@ -54,7 +54,8 @@ MUTANTS = [
        "      || !replica_instance_read (self, own, error)\n")]),
     ("a failed promotion leaves the server running",
      [(PROMOTION, "  if (!is_done)\n    return CLUSTER_RESOURCE_FAILED",
-       "  if (!is_done)\n    return %s && self->record ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED")]),
+       "  if (!is_done)\n"
+       "    return %s && self->record ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED")]),
     ("a replica whose port is closed is not asked", never(BALLOT, "replica_relay_ask (self, node, &reading)")),
     ("a candidate loses its score if it cannot ask the other replicas", never(RELAY, "self->vacant_since != 0")),
     ("a replica of an unreachable strict primary loses its score", always(FOLLOWER, "rule->copies == 0")),
@@ -80,7 +81,8 @@ MUTANTS = [
        "  if (%s)\n    g_set_error_literal (&problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, \"\");\n  else\n"
        "    cluster_resource_replace_attribute (resource, name, self->record->replaces, text, &problem);")]),
     ("a deposed primary goes on under the sealed record", never(LEADER, "stored->is_sealed")),
-    ("the replicas wait for a deposed primary that still runs", never(BALLOT, "reading->is_primary && record->is_sealed")),
+    ("the replicas wait for a deposed primary that still runs",
+     never(BALLOT, "reading->is_primary && record->is_sealed")),
 ]
 
 

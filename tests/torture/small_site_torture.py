@@ -67,7 +67,8 @@ class UnfencedTorture(SmallSiteTorture):
         else:
             self.lab.lab(kind, lost)
         if source.random() < 0.5:
-            self.faults.run_round([Fault(source.uniform(0, 5), source.uniform(0, 8), "freeze", source.choice(others), "")])
+            pause = Fault(source.uniform(0, 5), source.uniform(0, 8), "freeze", source.choice(others), "")
+            self.faults.run_round([pause])
         self.await_commits(others, f"without {lost}")
         time.sleep(source.uniform(0, source.choice([1, 12])))
         if kind == "service":
