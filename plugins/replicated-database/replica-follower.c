@@ -18,6 +18,8 @@
 #define BACKLOG_MAX (256 << 20)
 /* A replica with more lag than this is the last choice for a switchover. */
 #define CLOSE_LAG (3 * G_TIME_SPAN_SECOND)
+/* How long a replica expects a seal after the cluster has announced a promotion. */
+#define SEAL_WAIT G_TIME_SPAN_SECOND
 
 /* A switchover needs the score of its target to last through the short time without a primary. */
 static void
@@ -258,10 +260,15 @@ has_primary_elsewhere (ReplicaInstance *self)
 static gboolean
 is_seal_near (ReplicaInstance *self)
 {
-  g_auto (GStrv) promoting = cluster_resource_dup_nodes (self->server->resource, CLUSTER_NODES_PROMOTING);
+  gint64 now = g_get_monotonic_time ();
 
+  if (g_atomic_int_compare_and_exchange (&self->is_promotion_announced, TRUE, FALSE) && self->record != NULL)
+    {
+      self->announced_at = now;
+      self->announced_in = self->record->generation;
+    }
   return self->is_ready && self->server->driver->has_log && can_follow (self) && self->record->end == 0
-         && promoting[0] != NULL && !g_strv_contains ((const char *const *) promoting, self->record->primary)
+         && self->record->generation == self->announced_in && now < self->announced_at + SEAL_WAIT
          && !has_primary_elsewhere (self);
 }
 

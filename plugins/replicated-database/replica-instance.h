@@ -85,6 +85,9 @@ typedef struct
   guint64 owed;      /* a restored copy counts again when it has reached this position */
   char *question;    /* during its election; see replica-relay.h */
   gboolean has_asked;
+  int is_promotion_announced; /* atomic; set by a notification, and taken by the next round */
+  gint64 announced_at;
+  guint64 announced_in; /* the generation at that time */
   gboolean has_copied;
   guint failed_copies;
   gint64 retry_at;      /* no copy or rewind is tried before this time */

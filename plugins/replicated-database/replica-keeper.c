@@ -436,6 +436,8 @@ replica_keeper_notify (ClusterResource *resource, ClusterNotifyPhase phase, Clus
   else
     {
       g_mutex_lock (&keeper->lock);
+      if (action == CLUSTER_NOTIFY_PROMOTE)
+        g_atomic_int_set (&keeper->instance->is_promotion_announced, phase == CLUSTER_NOTIFY_PRE);
       wake (keeper);
       g_mutex_unlock (&keeper->lock);
     }
