@@ -43,6 +43,15 @@ finish_promotion (ReplicaMarker *marker, const ReplicaRecord *record, const char
     marker->state = REPLICA_COPY_INTACT;
 }
 
+/* A replica that the cluster had given up may stream from a promotion that is then never recorded. */
+static gboolean
+has_strayed (const ReplicaMarker *marker, const ReplicaFindings *findings, const ReplicaRecord *record)
+{
+  return marker->state == REPLICA_COPY_INTACT && marker->generation == record->generation && record->timeline != 0
+         && findings->timeline > record->timeline && !findings->was_writable && !findings->was_opened
+         && !findings->was_run_outside && !findings->is_restored;
+}
+
 static ReplicaCopyState
 judge (const ReplicaMarker *marker,
        const ReplicaFindings *findings,
@@ -128,7 +137,7 @@ replica_marker_assess (ReplicaMarker *marker,
       *marker = (ReplicaMarker){ .generation = record->generation, .state = REPLICA_COPY_DIVERGED };
       g_strlcpy (marker->database, record->database, sizeof marker->database);
     }
-  else if (is_ours && findings->is_mixed)
+  else if (is_ours && (findings->is_mixed || has_strayed (marker, findings, record)))
     {
       marker->generation = 0;
       marker->state = REPLICA_COPY_DIVERGED;

@@ -159,6 +159,7 @@ static const struct
   { "n2", { .system = 11, .timeline = 4 }, REPLICA_COPY_INTACT, REPLICA_DATA_CURRENT },
   { "n2", { .system = 12, .timeline = 4 }, REPLICA_COPY_INTACT, REPLICA_DATA_FOREIGN },
   { "n2", { .system = 11, .timeline = 5 }, REPLICA_COPY_DIVERGED, REPLICA_DATA_DIVERGED },
+  { "n2", { .system = 11, .timeline = 5, .was_writable = TRUE }, REPLICA_COPY_DIVERGED, REPLICA_DATA_DIVERGED },
   { "n2", { .was_writable = TRUE }, REPLICA_COPY_DIVERGED, REPLICA_DATA_DIVERGED },
   { "n2", { .is_restored = TRUE }, REPLICA_COPY_RESTORED, REPLICA_DATA_CURRENT },
   { "n2", { .is_restored = TRUE, .wants_recovery = TRUE }, REPLICA_COPY_DIVERGED, REPLICA_DATA_DIVERGED },
@@ -175,6 +176,9 @@ START_TEST (assesses_the_files)
   replica_marker_assess (marker, MARKER (7, INTACT), &assessments[_i].findings, record, assessments[_i].node);
   ck_assert_int_eq (marker->state, assessments[_i].state);
   ck_assert_int_eq (replica_election_classify (record, marker), assessments[_i].data);
+  /* A later timeline needs the operator only if the copy was writable or was run by hand. */
+  if (assessments[_i].findings.timeline > record->timeline)
+    ck_assert_int_eq (replica_marker_contests (marker, record), assessments[_i].findings.was_writable);
 }
 END_TEST
 

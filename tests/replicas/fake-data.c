@@ -236,7 +236,9 @@ fake_data_note_record (FakeNode *writer, const char *text)
       else if (previous != NULL && !g_str_equal (previous->primary, writer->name))
         (*(previous->end != 0 ? &world.counts.switchovers : &world.counts.failovers))++;
     }
-  check_record ();
+  /* A seal repeats the rule that it finds, which is outdated after a forced quorum. */
+  if (!world.record->is_sealed)
+    check_record ();
 }
 
 void
