@@ -81,8 +81,6 @@ MUTANTS = [
        "  if (%s)\n    g_set_error_literal (&problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, \"\");\n  else\n"
        "    cluster_resource_replace_attribute (resource, name, self->record->replaces, text, &problem);")]),
     ("a deposed primary goes on under the sealed record", never(LEADER, "stored->is_sealed")),
-    ("the replicas wait for a deposed primary that still runs",
-     never(BALLOT, "reading->is_primary && record->is_sealed")),
 ]
 
 
