@@ -55,6 +55,24 @@ has_no_monitor (gpointer data)
   return monitor_fixture_count_monitors (data) == 0;
 }
 
+static gboolean
+knows_roles (gpointer data)
+{
+  GPtrArray *types = ((MonitorFixture *) data)->types;
+  const char *name;
+
+  return g_variant_lookup (types->pdata[types->len - 1], "Name", "&s", &name) && g_str_equal (name, "roles");
+}
+
+START_TEST (a_new_module_is_found)
+{
+  monitor_fixture_start (fixture);
+  monitor_fixture_add_type (fixture, "roles", "mock-roles", "Types=roles\nRunAs=root\n");
+  monitor_fixture_wait (knows_roles, fixture, "the new type");
+  ck_assert (!g_variant_lookup (monitor_fixture_get_type (fixture, "roles"), "Problem", "&s", NULL));
+}
+END_TEST
+
 START_TEST (descriptions_are_cached_and_idle_monitors_leave)
 {
   monitor_fixture_start (fixture);
@@ -317,6 +335,7 @@ main (void)
   tcase_set_timeout (tcase, 60);
   tcase_add_checked_fixture (tcase, setup, teardown);
   tcase_add_test (tcase, types_are_described);
+  tcase_add_test (tcase, a_new_module_is_found);
   tcase_add_test (tcase, descriptions_are_cached_and_idle_monitors_leave);
   tcase_add_test (tcase, online_and_offline);
   tcase_add_test (tcase, stopping_what_was_never_started);

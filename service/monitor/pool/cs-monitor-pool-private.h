@@ -72,6 +72,8 @@ struct _CsMonitorPool
   gboolean            use_systemd;
   CsMonitorLimits     limits;
   CsTypeCatalog      *catalog;          /* (owned) */
+  GFileMonitor *type_monitor; /* (owned) (nullable): finds newly installed modules */
+  guint reload_id;
   CsMonitorListener  *listener;         /* (owned) (nullable) */
   CsActiveRecord     *active;           /* (owned) (nullable): once it is started */
   CsMountGuard       *mount_guard;      /* (owned) (nullable): under systemd */

@@ -34,6 +34,10 @@ cs_monitor_pool_dispose (GObject *object)
 {
   CsMonitorPool *self = CS_MONITOR_POOL (object);
 
+  if (self->type_monitor != NULL)
+    g_signal_handlers_disconnect_by_data (self->type_monitor, self);
+  g_clear_object (&self->type_monitor);
+  g_clear_handle_id (&self->reload_id, g_source_remove);
   cs_pool_ask_no_more (self);
   g_clear_pointer (&self->listener, cs_monitor_listener_free);
   g_hash_table_remove_all (self->routes);
@@ -144,6 +148,37 @@ ask_modules (CsMonitorPool *self)
     cs_pool_member_choose (self, g_ptr_array_index (unknown, i), NULL)->is_asked = TRUE;
 }
 
+#define RELOAD_DELAY_S 2
+
+static gboolean
+reload_cb (gpointer user_data)
+{
+  CsMonitorPool *self = user_data;
+
+  self->reload_id = 0;
+  if (cs_type_catalog_load (self->catalog, NULL))
+    ask_modules (self);
+  return G_SOURCE_REMOVE;
+}
+
+/* Waits until an installation has written all its files. */
+static void
+type_dir_changed_cb (CsMonitorPool *self)
+{
+  g_clear_handle_id (&self->reload_id, g_source_remove);
+  self->reload_id = g_timeout_add_seconds (RELOAD_DELAY_S, reload_cb, self);
+}
+
+static void
+watch_type_dir (CsMonitorPool *self)
+{
+  g_autoptr(GFile) directory = g_file_new_for_path (self->type_dir);
+
+  self->type_monitor = g_file_monitor_directory (directory, G_FILE_MONITOR_NONE, NULL, NULL);
+  if (self->type_monitor != NULL)
+    g_signal_connect_swapped (self->type_monitor, "changed", G_CALLBACK (type_dir_changed_cb), self);
+}
+
 static gboolean
 first_turn_cb (gpointer user_data)
 {
@@ -187,6 +222,7 @@ start_async (CsMonitors          *monitors,
     }
   adopt_known_monitors (self);
   ask_modules (self);
+  watch_type_dir (self);
   g_idle_add_full (G_PRIORITY_DEFAULT, first_turn_cb, g_object_ref (self), g_object_unref);
   g_task_return_boolean (task, TRUE);
 }

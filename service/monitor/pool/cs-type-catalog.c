@@ -66,16 +66,18 @@ write_cache (CsTypeCatalog          *self,
     g_message (_("Cannot cache the resource types of '%s', so they will be queried again at the next start: %s"), descriptor->module, error->message);
 }
 
+/* A module that is installed later does not replace a type, whose resources may be running. */
 static void
 add_descriptor (CsTypeCatalog    *self,
-                CsTypeDescriptor *descriptor)
+                CsTypeDescriptor *descriptor,
+                gboolean          may_replace)
 {
   g_ptr_array_add (self->descriptors, descriptor);
   for (guint i = 0; descriptor->types[i] != NULL; i++)
     {
       const CsTypeDescriptor *other = g_hash_table_lookup (self->serving, descriptor->types[i]);
 
-      if (other == NULL || cs_type_descriptor_precedes (descriptor, other, descriptor->types[i]))
+      if (other == NULL || (may_replace && cs_type_descriptor_precedes (descriptor, other, descriptor->types[i])))
         g_hash_table_insert (self->serving, g_strdup (descriptor->types[i]), descriptor);
     }
 }
@@ -103,10 +105,10 @@ cs_type_catalog_new (const char *directory,
 
 /**
  * cs_type_catalog_load:
- * @self: a new catalog
+ * @self: a catalog
  * @error: %CLUSTER_ERROR_MODULE_FAILED: the directory is not there or cannot be trusted
  *
- * Reads all descriptors and what is cached of them; one that is wrong is logged and left out. Reads some small files.
+ * Reads the descriptors that it does not have yet, and their cached descriptions. An invalid one is logged and left out.
  *
  * Returns: whether the directory could be read
  */
@@ -116,6 +118,7 @@ cs_type_catalog_load (CsTypeCatalog  *self,
 {
   g_autofree char *path = cs_trusted_path_resolve (self->directory, TRUE, error);
   g_autoptr(GDir) directory = NULL;
+  guint n_known = self->descriptors->len;
   const char *file;
 
   if (path == NULL)
@@ -130,13 +133,15 @@ cs_type_catalog_load (CsTypeCatalog  *self,
       if (!g_str_has_suffix (file, ".type"))
         continue;
       name = g_strndup (file, strlen (file) - strlen (".type"));
+      if (cs_type_catalog_get_descriptor (self, name) != NULL)
+        continue;
       descriptor = cs_type_descriptor_load (path, name, &local_error);
       if (descriptor != NULL)
-        add_descriptor (self, descriptor);
+        add_descriptor (self, descriptor, n_known == 0);
       else
         g_warning (_("Ignoring a resource type file: %s"), local_error->message);
     }
-  for (guint i = 0; i < self->descriptors->len; i++)
+  for (guint i = n_known; i < self->descriptors->len; i++)
     read_cache (self, g_ptr_array_index (self->descriptors, i));
   return directory != NULL;
 }
