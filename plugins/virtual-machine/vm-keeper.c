@@ -19,6 +19,7 @@
 /* A block copy needs an undefined guest. This is the time that an administrator gets to begin it, and to define the
  * guest afterwards. */
 #define TRANSIENT_US G_TIME_SPAN_MINUTE
+#define ADDRESSES_LENGTH 160
 #define STATUS_PATH "/run/libvirt/qemu/%s.xml"
 
 struct _VmKeeper
@@ -109,6 +110,45 @@ stays_transient (VmKeeper *self, virDomain *domain, const char *live)
   return self->transient_since != 0;
 }
 
+/* Returns: (nullable): the guest's addresses according to @source, a virDomainInterfaceAddressesSource */
+static char *
+dup_addresses (virDomain *domain, guint source)
+{
+  virDomainInterface **interfaces = NULL;
+  int n_interfaces = virDomainInterfaceAddresses (domain, &interfaces, source, 0);
+  GString *list = g_string_new (NULL);
+
+  for (int i = 0; i < n_interfaces; i++)
+    {
+      for (guint j = 0; j < interfaces[i]->naddrs && list->len < ADDRESSES_LENGTH; j++)
+        g_string_append_printf (list, "%s%s", list->len > 0 ? ", " : "", interfaces[i]->addrs[j].addr);
+      virDomainInterfaceFree (interfaces[i]);
+    }
+  free (interfaces);
+  return g_string_free (list, list->len == 0);
+}
+
+/* The guest agent is not asked for the addresses, because that call blocks for as long as the guest hangs. */
+static void
+report_figures (VmGuest *guest, virDomain *domain, const char *uuid, const char *live)
+{
+  g_autofree char *addresses = dup_addresses (domain, VIR_DOMAIN_INTERFACE_ADDRESSES_SRC_LEASE);
+  guint pid = vm_process_exists (guest) ? vm_process_get_id (guest) : 0;
+  GVariantDict figures = G_VARIANT_DICT_INIT (NULL);
+
+  if (addresses == NULL)
+    addresses = dup_addresses (domain, VIR_DOMAIN_INTERFACE_ADDRESSES_SRC_ARP);
+  g_variant_dict_insert (&figures, "name", "s", virDomainGetName (domain));
+  g_variant_dict_insert (&figures, "uuid", "s", uuid);
+  g_variant_dict_insert (&figures, "memory-bytes", "t", vm_xml_get_memory (live));
+  g_variant_dict_insert (&figures, "cpus", "u", vm_xml_get_cpus (live));
+  if (pid != 0)
+    g_variant_dict_insert (&figures, "process-id", "u", pid);
+  if (addresses != NULL)
+    g_variant_dict_insert (&figures, "addresses", "s", addresses);
+  cluster_resource_set_figures (guest->resource, g_variant_dict_end (&figures));
+}
+
 static void
 inspect (VmKeeper *self, virDomain *domain)
 {
@@ -125,9 +165,7 @@ inspect (VmKeeper *self, virDomain *domain)
                                            virDomainGetName (domain));
   if (virDomainGetAutostart (domain, &autostart) == 0 && autostart && virDomainSetAutostart (domain, 0) == 0)
     cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, _("turned off libvirt's autostart for the guest"));
-  cluster_resource_set_figures (
-    resource, g_variant_new_parsed ("{'name': <%s>, 'uuid': <%s>, 'memory-bytes': <%t>, 'cpus': <%u>}",
-                                    virDomainGetName (domain), uuid, vm_xml_get_memory (live), vm_xml_get_cpus (live)));
+  report_figures (self->guest, domain, uuid, live);
   if (vm_process_exists (self->guest))
     start_shutdown_target ();
   vm_state_report_demands (self->guest, live);

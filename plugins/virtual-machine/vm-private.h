@@ -99,6 +99,7 @@ typedef struct
 } VmActivity;
 
 gboolean vm_process_exists (VmGuest *self);
+guint vm_process_get_id (VmGuest *self);
 VmActivity vm_process_get_activity (VmGuest *self);
 gboolean vm_process_has_exited (VmGuest *self);
 gboolean vm_process_kill (VmGuest *self);

@@ -92,18 +92,25 @@ vm_process_has_exited (VmGuest *self)
   return !exists && self->pidfd >= 0;
 }
 
+/* Returns: the ID of the process that vm_process_exists() has found, or 0 */
+guint
+vm_process_get_id (VmGuest *self)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  g_autofree char *info_path = g_strdup_printf ("/proc/self/fdinfo/%d", self->pidfd), *info = NULL;
+  const char *pid = g_file_get_contents (info_path, &info, NULL, NULL) ? strstr (info, "\nPid:") : NULL;
+  gint64 number = pid != NULL ? g_ascii_strtoll (pid + strlen ("\nPid:"), NULL, 10) : 0;
+
+  return (guint) MAX (number, 0);
+}
+
 /* Returns: (nullable): the file @name in the directory of the guest's process in /proc */
 static char *
 read_process_file (VmGuest *self, const char *name)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
-  g_autofree char *info_path = g_strdup_printf ("/proc/self/fdinfo/%d", self->pidfd), *info = NULL, *path = NULL;
-  const char *pid = g_file_get_contents (info_path, &info, NULL, NULL) ? strstr (info, "\nPid:") : NULL;
+  g_autofree char *path = g_strdup_printf ("/proc/%u/%s", vm_process_get_id (self), name);
   char *contents = NULL;
 
-  if (pid == NULL)
-    return NULL;
-  path = g_strdup_printf ("/proc/%d/%s", (int) g_ascii_strtoll (pid + strlen ("\nPid:"), NULL, 10), name);
   g_file_get_contents (path, &contents, NULL, NULL);
   return contents;
 }

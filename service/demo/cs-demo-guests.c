@@ -45,7 +45,7 @@ cs_demo_guests_dup_health (GVariant *values)
 
         return g_variant_ref_sink (g_variant_new_parsed (
           "(@a(sss) [], {'name': <%s>, 'memory-bytes': <%t>, 'cpus': <%u>, 'process-id': <%u>, 'addresses': <%s>})",
-          domain, (guint64) guest->memory_gib << 30, guest->n_cpus, 2001 + number, address));
+          domain, (guint64) guest->memory_gib << 30, guest->n_cpus, CS_DEMO_FIRST_PID + number, address));
       }
   return NULL;
 }

@@ -14,8 +14,12 @@ typedef struct
   guint node; /* where its group starts; 0 if it has no group */
 } CsDemoGuest;
 
+#define CS_DEMO_N_GUESTS 4
+/* The simulated process of the first guest. The others follow. */
+#define CS_DEMO_FIRST_PID 2001
+
 /* Ends with an entry without a name. */
-extern const CsDemoGuest cs_demo_guests[];
+extern const CsDemoGuest cs_demo_guests[CS_DEMO_N_GUESTS + 1];
 
 GVariant *cs_demo_guests_list_choices (void);
 GVariant *cs_demo_guests_dup_health (GVariant *values);

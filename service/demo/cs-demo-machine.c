@@ -8,6 +8,7 @@
 #include "cluster-error.h"
 #include "cs-demo-command.h"
 #include "cs-demo-driver.h"
+#include "cs-demo-guests.h"
 #include "cs-demo-load.h"
 #include "cs-demo-machine.h"
 #include "cs-identity.h"
@@ -26,6 +27,7 @@ struct _CsDemoMachine
   char *run_dir;
   char *boot_id;             /* (nullable): without power */
   gint64 booted_us;          /* CLOCK_BOOTTIME; 0 before the first boot */
+  gint64 arrived_us[CS_DEMO_N_GUESTS]; /* when a guest of another machine was first measured here */
   CsDriver *driver;
   CsDemoMonitors *monitors;
   GDBusConnection *bus;      /* these three: (nullable): no service runs */
@@ -158,10 +160,14 @@ static gboolean
 read_load_cb (guint pid, gint64 time_us, CsReading *reading, gpointer user_data)
 {
   CsDemoMachine *self = user_data;
+  guint guest = pid - CS_DEMO_FIRST_PID;
+  gboolean has_arrived = pid != 0 && cs_demo_guests[guest].node != self->node;
 
+  if (has_arrived && self->arrived_us[guest] == 0)
+    self->arrived_us[guest] = cs_reading_get_time () - G_TIME_SPAN_SECOND;
   if (pid == 0)
     *reading = (CsReading) { .n_cpus = 16, .memory_total = G_GUINT64_CONSTANT (64) << 30 };
-  return cs_demo_load_read (pid != 0 ? pid : self->node, self->booted_us, time_us, reading);
+  return cs_demo_load_read (pid != 0 ? pid : self->node, MAX (self->booted_us, has_arrived ? self->arrived_us[guest] : G_MININT64), time_us, reading);
 }
 
 static gboolean
