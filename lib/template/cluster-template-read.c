@@ -364,6 +364,22 @@ read_head (ClusterReader *reader)
   return *template->label != '\0' || cluster_reader_fail (reader, "Template", "Name", _("a display name is required"));
 }
 
+/* The choice `none` is not offered if it would skip a question that the template requires. */
+static void
+remove_evading_choices (ClusterTemplate               *template,
+                        const ClusterTemplateQuestion *required)
+{
+  for (guint i = 0; required->when[i] != NULL; i++)
+    {
+      g_auto(GStrv) parts = *required->when[i] == '!' ? g_strsplit (required->when[i] + 1, "=", 2) : NULL;
+      ClusterTemplateQuestion *other = parts != NULL && g_strv_length (parts) == 2 ? cluster_template_find_question (template, parts[0]) : NULL;
+
+      for (guint j = other != NULL ? other->choices->len : 0; j-- > 0;)
+        if (g_str_equal (((ClusterTemplateChoice *) other->choices->pdata[j])->value, parts[1]) && g_str_equal (parts[1], "none"))
+          g_ptr_array_remove_index (other->choices, j);
+    }
+}
+
 /* Questions of a part that this template cannot do without. */
 static gboolean
 mark_required (ClusterReader *reader)
@@ -377,6 +393,7 @@ mark_required (ClusterReader *reader)
       if (question == NULL)
         return cluster_reader_fail (reader, "Template", "Required", _("question “%s” is not defined"), required[i]);
       question->is_required = TRUE;
+      remove_evading_choices (reader->template, question);
     }
   return TRUE;
 }

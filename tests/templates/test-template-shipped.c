@@ -211,6 +211,7 @@ static const struct
   { "disk=/dev/sdb directory=/srv", { "'/dev/cluster/a-disk'", "'generic-service', 'a-disk & a-files'" }, "Primary" },
   { "storage-type=lvm disk=/dev/sdb lvm-group=vg lvm-volume=lv directory=/srv",
     { "'a-lvm', 'ocf-agent', 'a-disk'", "'a-files', 'file-system', 'a-lvm'", "'/dev/vg/lv'", "'generic-service', 'a-lvm & a-files'" }, "/dev/cluster" },
+  { "storage-type=none disk=/dev/sdb directory=/srv", { "'generic-service'" }, "a-disk" },
   { "storage-type=lvm lvm-group=vg", { "'generic-service', 'a-lvm'" }, "a-files" },
   { "storage-type=drbd drbd-resource=r0 directory=/srv address=192.0.2.1",
     { "'forbid defined drbd-outdated-r0'", "'a-drbd', 'ocf-agent', '', {'PrimaryOnly': <false>}", "'ip-address', '', {'OutsideCheck': <'gateway'>, 'PrimaryOnly': <true>}",
