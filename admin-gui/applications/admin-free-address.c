@@ -128,52 +128,43 @@ try_next (GTask *task)
   admin_inquiry_check_async (type, g_variant_new_parsed ("{'Address': <%s>}", address), nodes, g_task_get_cancellable (task), checked_cb, task);
 }
 
-static void
-listed_cb (GObject      *source,
-           GAsyncResult *result,
-           gpointer      user_data)
+/* Removes the #AdminStockItems of @subnets that not all @n_nodes are in, or that have no address to suggest. */
+void
+admin_free_address_filter_subnets (GPtrArray *subnets,
+                                   guint      n_nodes)
 {
-  GTask *task = user_data;
-  Search *search = g_task_get_task_data (task);
-  guint n_nodes = 0;
-  g_autoptr(GPtrArray) subnets = admin_stock_list_finish (result, &n_nodes, NULL);
-
-  for (guint i = 0; subnets != NULL && i < subnets->len && search->subnet == NULL; i++)
+  for (guint i = subnets->len; i-- > 0;)
     {
       const AdminStockItem *item = subnets->pdata[i];
       g_autofree char *address = admin_free_address_get (item->value, 0);
 
-      if (address != NULL && item->n_nodes == n_nodes && !g_str_has_prefix (item->value, "127."))
-        search->subnet = g_strdup (item->value);
+      if (address == NULL || item->n_nodes != n_nodes || g_str_has_prefix (item->value, "127."))
+        g_ptr_array_remove_index (subnets, i);
     }
-  if (search->subnet != NULL)
-    {
-      try_next (task);
-      return;
-    }
-  g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The nodes do not share an IPv4 subnet. Ask your network administrator for an address."));
-  g_object_unref (task);
 }
 
 /**
  * admin_free_address_find_async:
  * @type: the resource type `ip-address`
+ * @subnet: such as `192.0.2.0/24`
  * @cancellable: (nullable): ends the search
  * @callback: called with the answer
  * @user_data: for @callback
  *
- * Looks for an address in a subnet that all nodes are in: one that no resource has, and nobody answers for.
+ * Looks for an address in @subnet that no resource has and no machine answers for.
  */
 void
 admin_free_address_find_async (ClusterResourceType *type,
+                               const char          *subnet,
                                GCancellable        *cancellable,
                                GAsyncReadyCallback  callback,
                                gpointer             user_data)
 {
   GTask *task = g_task_new (type, cancellable, callback, user_data);
+  Search search = { g_strdup (subnet) };
 
-  g_task_set_task_data (task, g_new0 (Search, 1), free_search);
-  admin_stock_list_async (type, "Address", cancellable, listed_cb, task);
+  g_task_set_task_data (task, g_memdup2 (&search, sizeof search), free_search);
+  try_next (task);
 }
 
 /**

@@ -201,6 +201,71 @@ found_cb (GObject      *source,
 }
 
 static void
+search_in_cb (AdminQuestionHelp *self,
+              const char        *subnet)
+{
+  GtkWidget *button = adw_bin_get_child (ADW_BIN (self));
+  ClusterResourceType *type;
+  const char *property;
+
+  if (button == NULL || g_str_equal (subnet, "cancel") || !admin_stock_find_property (self->answers, self->id, &type, &property))
+    return;
+  gtk_widget_set_sensitive (button, FALSE);
+  gtk_button_set_label (GTK_BUTTON (button), _("Searching…"));
+  admin_free_address_find_async (type, subnet, self->cancellable, found_cb, g_object_ref (self));
+}
+
+static void
+ask_for_subnet (AdminQuestionHelp *self,
+                GPtrArray         *subnets)
+{
+  GtkWidget *dialog = adw_message_dialog_new (GTK_WINDOW (gtk_widget_get_root (GTK_WIDGET (self))), _("Which Network?"),
+                                              _("The nodes are in several networks. Choose the one that clients use."));
+
+  adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (dialog), "cancel", _("_Cancel"));
+  adw_message_dialog_set_close_response (ADW_MESSAGE_DIALOG (dialog), "cancel");
+  /* Stacked buttons are shown in reverse order. */
+  for (guint i = subnets->len; i-- > 0;)
+    {
+      const AdminStockItem *item = subnets->pdata[i];
+      g_autoptr(GString) label = g_string_new (item->value);
+
+      if (*item->description != '\0')
+        g_string_append_printf (label, " (%s)", item->description);
+      g_string_replace (label, "_", "__", 0);
+      adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (dialog), item->value, label->str);
+    }
+  g_signal_connect_object (dialog, "response", G_CALLBACK (search_in_cb), self, G_CONNECT_SWAPPED);
+  gtk_window_present (GTK_WINDOW (dialog));
+}
+
+static void
+subnets_listed_cb (GObject      *source,
+                   GAsyncResult *result,
+                   gpointer      user_data)
+{
+  g_autoptr(AdminQuestionHelp) self = user_data;
+  GtkWidget *button = adw_bin_get_child (ADW_BIN (self));
+  guint n_nodes = 0;
+  g_autoptr(GPtrArray) subnets = admin_stock_list_finish (result, &n_nodes, NULL);
+
+  if (button == NULL || gtk_widget_get_root (button) == NULL)
+    return;
+  gtk_widget_set_sensitive (button, TRUE);
+  if (subnets != NULL)
+    admin_free_address_filter_subnets (subnets, n_nodes);
+  if (subnets == NULL || subnets->len == 0)
+    {
+      gtk_button_set_label (GTK_BUTTON (button), _("None Found"));
+      gtk_widget_set_tooltip_text (button, _("The nodes do not share an IPv4 subnet. Ask your network administrator for an address."));
+    }
+  else if (subnets->len == 1)
+    search_in_cb (self, ((AdminStockItem *) subnets->pdata[0])->value);
+  else
+    ask_for_subnet (self, subnets);
+}
+
+static void
 suggest_cb (AdminQuestionHelp *self,
             GtkWidget         *button)
 {
@@ -210,8 +275,7 @@ suggest_cb (AdminQuestionHelp *self,
   if (!admin_stock_find_property (self->answers, self->id, &type, &property))
     return;
   gtk_widget_set_sensitive (button, FALSE);
-  gtk_button_set_label (GTK_BUTTON (button), _("Searching…"));
-  admin_free_address_find_async (type, self->cancellable, found_cb, g_object_ref (self));
+  admin_stock_list_async (type, property, self->cancellable, subnets_listed_cb, g_object_ref (self));
 }
 
 static void

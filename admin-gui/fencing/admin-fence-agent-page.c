@@ -7,6 +7,7 @@
 #include "admin-accessible.h"
 #include "admin-fence-agent-page.h"
 #include "admin-fence-setup.h"
+#include "admin-nodes.h"
 #include "admin-value.h"
 
 /**
@@ -27,6 +28,7 @@ struct _AdminFenceAgentPage
   AdwActionRow *asked; /* whose description is on its way */
 
   AdwPreferencesGroup *existing;
+  AdwPreferencesGroup *watchdogs;
   GtkEditable *search;
   GtkLabel *status;
   GtkListBox *list;
@@ -36,10 +38,44 @@ G_DEFINE_FINAL_TYPE (AdminFenceAgentPage, admin_fence_agent_page, ADMIN_TYPE_WIZ
 
 static void describe_next (AdminFenceAgentPage *self);
 
+/* These are listed first. */
+static const char *const common_agents[] = {
+  "fence_ipmilan", "fence_redfish", "fence_idrac", "fence_ilo5", "fence_apc_snmp",
+  "fence_sbd",     "fence_pve",     "fence_virsh", "fence_xvm",  "fence_vmware_rest",
+};
+
+static const struct
+{
+  const char *states;
+  const char *title;
+} watchdog_kinds[] = {
+  { "hardware", N_("Hardware watchdog: in use, with nothing to set up") },
+    { "weak virtual",
+      N_("Software or virtual watchdog: counts only with “Trust weak watchdogs” in the cluster’s properties") },
+      { "busy", N_("Watchdog in use by another program") },
+        { "none", N_("No watchdog: a fence device is needed") },
+      };
+
 static const char *
 get_agent (gpointer row)
 {
   return adw_preferences_row_get_title (row);
+}
+
+static guint
+get_rank (GtkListBoxRow *row)
+{
+  guint rank = 0;
+
+  while (rank < G_N_ELEMENTS (common_agents) && !g_str_equal (common_agents[rank], get_agent (row)))
+    rank++;
+  return rank;
+}
+
+static int
+compare_cb (GtkListBoxRow *a, GtkListBoxRow *b, gpointer user_data)
+{
+  return get_rank (a) != get_rank (b) ? (int) get_rank (a) - (int) get_rank (b) : strcmp (get_agent (a), get_agent (b));
 }
 
 static ClusterObject *
@@ -262,6 +298,7 @@ admin_fence_agent_page_class_init (AdminFenceAgentPageClass *klass)
   gtk_widget_class_set_template_from_resource (widget_class,
                                                "/org/cluster/Administrator/fencing/admin-fence-agent-page.ui");
   gtk_widget_class_bind_template_child (widget_class, AdminFenceAgentPage, existing);
+  gtk_widget_class_bind_template_child (widget_class, AdminFenceAgentPage, watchdogs);
   gtk_widget_class_bind_template_child (widget_class, AdminFenceAgentPage, search);
   gtk_widget_class_bind_template_child (widget_class, AdminFenceAgentPage, status);
   gtk_widget_class_bind_template_child (widget_class, AdminFenceAgentPage, list);
@@ -278,6 +315,7 @@ admin_fence_agent_page_init (AdminFenceAgentPage *self)
   self->descriptions = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
   gtk_widget_init_template (GTK_WIDGET (self));
   gtk_list_box_set_filter_func (self->list, matches_cb, self, NULL);
+  gtk_list_box_set_sort_func (self->list, compare_cb, NULL, NULL);
 }
 
 static void
@@ -317,6 +355,32 @@ list_existing (AdminFenceAgentPage *self, ClusterClient *client)
     }
 }
 
+static void
+list_watchdogs (AdminFenceAgentPage *self, GListModel *nodes)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (watchdog_kinds); i++)
+    {
+      g_auto(GStrv) states = g_strsplit (watchdog_kinds[i].states, " ", -1);
+      g_autoptr(GString) names = g_string_new (NULL);
+      GtkWidget *row;
+
+      for (guint j = 0; j < g_list_model_get_n_items (nodes); j++)
+        {
+          g_autoptr(ClusterObject) node = g_list_model_get_item (nodes, j);
+          g_autoptr(GVariant) state = cluster_object_get_value (node, "Watchdog");
+
+          if (state != NULL && g_strv_contains ((const char *const *) states, g_variant_get_string (state, NULL)))
+            g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", cluster_object_get_name (node));
+        }
+      if (names->len == 0)
+        continue;
+      row = g_object_new (ADW_TYPE_ACTION_ROW, "use-markup", FALSE, "focusable", FALSE, NULL);
+      g_object_set (row, "title", _(watchdog_kinds[i].title), "subtitle", names->str, NULL);
+      admin_accessible_set_name (row, _(watchdog_kinds[i].title));
+      adw_preferences_group_add (self->watchdogs, row);
+    }
+}
+
 AdminFenceAgentPage *
 admin_fence_agent_page_new (AdminConnection *connection)
 {
@@ -325,6 +389,7 @@ admin_fence_agent_page_new (AdminConnection *connection)
   self->connection = g_object_ref (connection);
   g_signal_connect_object (connection, "notify::state", G_CALLBACK (connection_changed_cb), self, G_CONNECT_SWAPPED);
   list_existing (self, admin_connection_get_live_client (connection));
+  list_watchdogs (self, admin_nodes_by_name (admin_connection_get_live_client (connection)));
   connection_changed_cb (self);
   update_completeness (self);
   return self;

@@ -66,25 +66,34 @@ has_host (AdminMachinesPage *self,
   return FALSE;
 }
 
-/* (transfer full): the host that stands in the entry; empty: this computer, or nothing */
-static char *
-dup_written_host (AdminMachinesPage *self,
-                  gboolean          *is_written)
+/* Returns: (transfer full): the hosts in the entry, which commas, semicolons or spaces separate. "" is this computer. */
+static GStrv
+dup_written_hosts (AdminMachinesPage *self)
 {
-  g_autofree char *host = g_strstrip (g_strdup (gtk_editable_get_text (GTK_EDITABLE (self->host))));
+  g_auto(GStrv) words = g_strsplit_set (gtk_editable_get_text (GTK_EDITABLE (self->host)), ",; \t\n", -1);
+  g_autoptr(GStrvBuilder) hosts = g_strv_builder_new ();
 
-  *is_written = *host != '\0';
-  return g_strdup (g_str_equal (host, "localhost") ? "" : host);
+  for (guint i = 0; words[i] != NULL; i++)
+    if (*words[i] != '\0')
+      {
+        g_strv_builder_add (hosts, g_str_equal (words[i], "localhost") ? "" : words[i]);
+        /* One node is enough to join a cluster. */
+        if (self->joins)
+          break;
+      }
+  return g_strv_builder_end (hosts);
 }
 
 /* A machine that was typed and not added would be missing in the cluster, and nobody would notice. */
 static gboolean
 is_forgotten (AdminMachinesPage *self)
 {
-  gboolean is_written;
-  g_autofree char *host = dup_written_host (self, &is_written);
+  g_auto(GStrv) hosts = dup_written_hosts (self);
 
-  return is_written && !has_host (self, host);
+  for (guint i = 0; hosts[i] != NULL; i++)
+    if (!has_host (self, hosts[i]))
+      return TRUE;
+  return FALSE;
 }
 
 /* A cluster that is made keeps its name here. */
@@ -159,19 +168,20 @@ propose_this_computer (AdminMachinesPage *self)
   g_signal_connect_object (self->proposed, "changed", G_CALLBACK (proposed_changed_cb), self, G_CONNECT_SWAPPED);
 }
 
-/* Who joins names one node; whom it joins with comes first. */
+/* When this computer joins a cluster, the node that was entered comes first. */
 static void
 add_host_cb (AdminMachinesPage *self)
 {
-  gboolean is_written;
-  g_autofree char *host = dup_written_host (self, &is_written);
+  g_auto(GStrv) hosts = dup_written_hosts (self);
   AdminMachine *machine;
 
-  if (!is_written || (!self->joins && has_host (self, host)))
+  if (hosts[0] == NULL || (!self->joins && !is_forgotten (self)))
     return;
   while (self->joins && (machine = admin_founding_peek_machine (self->founding, 0)) != NULL)
     admin_founding_remove_machine (self->founding, machine);
-  add_machine (self, host);
+  for (guint i = 0; hosts[i] != NULL; i++)
+    if (!has_host (self, hosts[i]))
+      add_machine (self, hosts[i]);
   if (self->joins)
     add_machine (self, "");
   else

@@ -164,6 +164,23 @@ START_TEST (test_leads_to_the_review_and_back)
 }
 END_TEST
 
+START_TEST (test_several_machines_are_entered_at_once)
+{
+  AdminWizard *wizard;
+
+  prepare_machine ();
+  wizard = open_wizard ("create-cluster", "create-cluster");
+  wait_for (wizard, "10.1.0.1");
+  /* No ssh is found, so nothing is contacted. */
+  g_setenv ("PATH", "/nonexistent", TRUE);
+  gtk_editable_set_text (find_entry (wizard, "Add a machine"), "fin-b, fin-c fin-b;");
+  g_signal_emit_by_name (find_entry (wizard, "Add a machine"), "entry-activated");
+  ck_assert_str_eq (gtk_editable_get_text (find_entry (wizard, "Add a machine")), "");
+  wait_for (wizard, "fin-c");
+  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (wizard), "fin-b, fin-c"));
+}
+END_TEST
+
 START_TEST (test_who_joins_names_a_node)
 {
   AdminWizard *wizard = open_wizard ("join-cluster", "join-cluster");
@@ -231,6 +248,7 @@ main (void)
   tcase_add_checked_fixture (tcase, set_up, fixture_down);
   tcase_set_timeout (tcase, 60);
   tcase_add_loop_test (tcase, test_leads_to_the_review_and_back, 0, 2);
+  tcase_add_test (tcase, test_several_machines_are_entered_at_once);
   tcase_add_test (tcase, test_who_joins_names_a_node);
   tcase_add_test (tcase, test_who_may_not_is_told);
   suite_add_tcase (suite, tcase);

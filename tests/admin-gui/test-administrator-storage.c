@@ -8,7 +8,8 @@
 
 enum
 {
-  LVM = 1,
+  NONE,
+  LVM = 2,
   DRBD
 };
 
@@ -77,6 +78,24 @@ START_TEST (an_application_is_created_on_lvm)
   ck_assert (resource_has ("ledger-lvm", "PrivateProperties", "'vgname': 'vg0'"));
   ck_assert (resource_has ("ledger-files", "PrivateProperties", "/dev/vg0/data"));
   ck_assert (resource_has ("ledger-files", "DependencyExpression", "ledger-lvm"));
+}
+END_TEST
+
+START_TEST (an_address_is_suggested_and_storage_is_declined)
+{
+  GtkWidget *dialog;
+
+  begin ("Program", "plain");
+  g_signal_emit_by_name (seek (wizard, GTK_TYPE_BUTTON, "Suggest"), "clicked");
+  wait_for ((dialog = get_window (ADW_TYPE_MESSAGE_DIALOG)) != NULL && says (dialog, "192.0.2.0/24"));
+  take_picture (dialog, "which-network");
+  g_signal_emit_by_name (seek (dialog, GTK_TYPE_BUTTON, "198.51.100.0/24"), "clicked");
+  wait_for (says (wizard, "Checks passed"));
+  press ("Next");
+  choose_storage (NONE);
+  ck_assert (!says (wizard, "Mount Point"));
+  create ("plain", "--set=storage-type=none");
+  ck_assert (resource_has ("plain-address", "PrivateProperties", "198.51.100.253"));
 }
 END_TEST
 
@@ -151,6 +170,7 @@ main (int argc, char **argv)
   tcase_set_timeout (tcase, 120);
   tcase_add_checked_fixture (tcase, acting_set_up, NULL);
   tcase_add_test (tcase, an_application_is_created_on_lvm);
+  tcase_add_test (tcase, an_address_is_suggested_and_storage_is_declined);
   tcase_add_test (tcase, an_application_is_created_on_drbd);
   tcase_add_test (tcase, a_load_balancer_gets_several_addresses);
   suite_add_tcase (suite, tcase);
