@@ -13,6 +13,8 @@
     <file>actions/admin-provider-rows.ui</file>
     <file>graph/admin-group-links.ui</file>
     <file>pages/admin-attribute-group.ui</file>
+    <file>pages/admin-figure-group.ui</file>
+    <file>pages/admin-usage-charts.ui</file>
     <file>pages/admin-instance-group.ui</file>
     <file>window/admin-maintenance-banner.ui</file>
     <file>fencing/admin-fence-agent-page.ui</file>

@@ -23,6 +23,7 @@ struct _AdminInspectorPane
   GListModel *selection;   /* (owned) (element-type ClusterObject) */
   ClusterObject *shown;    /* (owned) (nullable) */
   gboolean has_details;    /* of that */
+  gboolean has_state;
   gboolean is_wanted;      /* where there is room */
   gboolean wants_focus;
   gboolean is_new_page;    /* whose inspector comes with its first frame */
@@ -43,12 +44,19 @@ static guint subject_signal;
 G_DEFINE_FINAL_TYPE (AdminInspectorPane, admin_inspector_pane, ADW_TYPE_BIN)
 
 static gboolean
-page_has_details (AdminInspectorPane *self,
-                  ClusterObject      *object)
+is_of_page (AdminInspectorPane *self,
+            ClusterObject      *object)
 {
   GtkWidget *page = adw_bin_get_child (self->page);
 
-  return ADMIN_IS_PAGE (page) && admin_page_get_object (ADMIN_PAGE (page)) == object && admin_views_have_details (object);
+  return ADMIN_IS_PAGE (page) && admin_page_get_object (ADMIN_PAGE (page)) == object;
+}
+
+static gboolean
+page_has_details (AdminInspectorPane *self,
+                  ClusterObject      *object)
+{
+  return is_of_page (self, object) && admin_views_have_details (object);
 }
 
 /* What has not begun to slide in cannot have it yet. */
@@ -78,6 +86,7 @@ update (AdminInspectorPane *self)
 {
   g_autoptr(ClusterObject) object = dup_subject (self);
   gboolean has_details = object != NULL && !page_has_details (self, object);
+  gboolean has_state = object != NULL && !is_of_page (self, object);
 
   g_clear_handle_id (&self->update_id, g_source_remove);
   self->is_new_page = FALSE;
@@ -86,12 +95,13 @@ update (AdminInspectorPane *self)
     adw_flap_set_reveal_flap (self->flap, object != NULL && self->is_wanted);
   if (!adw_flap_get_reveal_flap (self->flap) && !gtk_widget_get_mapped (self->holder))
     g_clear_object (&object);
-  if (object != NULL && object == self->shown && has_details == self->has_details)
+  if (object != NULL && object == self->shown && has_details == self->has_details && has_state == self->has_state)
     return;
   g_set_object (&self->shown, object);
   self->has_details = has_details;
+  self->has_state = has_state;
   self->wants_focus = object != NULL && (self->wants_focus || gtk_widget_get_focus_child (self->holder) != NULL);
-  adw_bin_set_child (ADW_BIN (self->holder), object != NULL ? admin_inspector_new (object, has_details) : NULL);
+  adw_bin_set_child (ADW_BIN (self->holder), object != NULL ? admin_inspector_new (object, has_details, has_state) : NULL);
   take_focus (self);
 }
 
@@ -214,7 +224,7 @@ admin_inspector_pane_class_init (AdminInspectorPaneClass *klass)
 static void
 admin_inspector_pane_init (AdminInspectorPane *self)
 {
-  self->is_wanted = admin_settings_get_on ("show-inspector", TRUE);
+  self->is_wanted = admin_settings_get_on ("show-inspector", FALSE);
   self->flap = g_object_new (ADW_TYPE_FLAP, "flap-position", GTK_PACK_END, "fold-threshold-policy", ADW_FOLD_THRESHOLD_POLICY_NATURAL, "locked", TRUE,
                              "reveal-flap", FALSE, "swipe-to-open", FALSE, "separator", gtk_separator_new (GTK_ORIENTATION_VERTICAL), NULL);
   adw_flap_set_flap (self->flap, build_side (self));

@@ -200,6 +200,7 @@ admin_inspector_init (AdminInspector *self)
  * admin_inspector_new:
  * @object: an object that has its client
  * @has_details: %FALSE where they are to be seen beside it already
+ * @has_state: %FALSE if the headline of the page shows its state
  *
  * Of the past there is nobody to explain anything.
  *
@@ -207,7 +208,8 @@ admin_inspector_init (AdminInspector *self)
  */
 GtkWidget *
 admin_inspector_new (ClusterObject *object,
-                     gboolean       has_details)
+                     gboolean       has_details,
+                     gboolean       has_state)
 {
   AdminInspector *self = g_object_new (ADMIN_TYPE_INSPECTOR, NULL);
   ClusterClient *client = cluster_object_get_client (object);
@@ -224,7 +226,7 @@ admin_inspector_new (ClusterObject *object,
       /* The access keys of the window are those of its page. */
       gtk_button_set_label (GTK_BUTTON (adw_preferences_group_get_header_suffix (ADW_PREFERENCES_GROUP (self->command))), _("Copy"));
     }
-  gtk_widget_set_visible (gtk_widget_get_parent (self->state), !CLUSTER_IS_CLUSTER (object));
+  gtk_widget_set_visible (gtk_widget_get_parent (self->state), has_state && !CLUSTER_IS_CLUSTER (object));
   g_signal_connect_object (object, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (admin_health_of (client), "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
   update (self);

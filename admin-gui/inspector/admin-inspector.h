@@ -11,6 +11,7 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (AdminInspector, admin_inspector, ADMIN, INSPECTOR, AdwPreferencesPage)
 
 GtkWidget *admin_inspector_new (ClusterObject *object,
-                                gboolean       has_details);
+                                gboolean       has_details,
+                                gboolean       has_state);
 
 G_END_DECLS

@@ -7,12 +7,13 @@
 #include "admin-attribute-group.h"
 #include "admin-details.h"
 #include "admin-fact-row.h"
+#include "admin-figure-group.h"
 #include "admin-instance-group.h"
 #include "admin-link-group.h"
 #include "admin-parameter-group.h"
 #include "admin-related.h"
 
-/* What is to be known of an object, on one sheet: the objects it has to do with, its facts, its parameters. */
+/* What is to be known of an object, on one sheet: its parameters and figures, related objects, and its facts. */
 
 /* Lists that may be long are views of their own: admin-views.c. */
 static const struct
@@ -87,13 +88,15 @@ void
 admin_details_add (AdwPreferencesPage *sheet,
                    ClusterObject      *object)
 {
+  adw_preferences_page_add (sheet, ADW_PREFERENCES_GROUP (admin_parameter_group_new (object)));
+  if (CLUSTER_IS_RESOURCE_OBJECT (object))
+    adw_preferences_page_add (sheet, ADW_PREFERENCES_GROUP (admin_figure_group_new (object)));
   if (CLUSTER_IS_GROUP (object) || CLUSTER_IS_RESOURCE_OBJECT (object))
     adw_preferences_page_add (sheet, ADW_PREFERENCES_GROUP (admin_instance_group_new (object)));
   add_links (sheet, object);
   add_facts (sheet, object);
   if (CLUSTER_IS_NODE (object))
     adw_preferences_page_add (sheet, ADW_PREFERENCES_GROUP (admin_attribute_group_new (object)));
-  adw_preferences_page_add (sheet, ADW_PREFERENCES_GROUP (admin_parameter_group_new (object)));
 }
 
 /**

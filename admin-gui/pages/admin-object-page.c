@@ -14,6 +14,7 @@
 #include "admin-log-view.h"
 #include "admin-object-page.h"
 #include "admin-table.h"
+#include "admin-usage-charts.h"
 #include "admin-value.h"
 #include "admin-views.h"
 
@@ -87,6 +88,30 @@ update (AdminObjectPage *self)
 }
 
 static GtkWidget *
+new_name (ClusterObject *object)
+{
+  GtkWidget *name = g_object_new (GTK_TYPE_LABEL, "ellipsize", PANGO_ELLIPSIZE_END, "max-width-chars", 32, NULL);
+
+  gtk_widget_add_css_class (name, "title-1");
+  g_object_bind_property (object, "name", name, "label", G_BINDING_SYNC_CREATE);
+  return name;
+}
+
+/* The title tells the bars from the measured usage above them. */
+static void
+add_demands (GtkBox        *head,
+             ClusterObject *node)
+{
+  GtkWidget *title = g_object_new (GTK_TYPE_LABEL, "label", _("Reserved by Groups"), "xalign", 0.0, "margin-top", 6, NULL);
+  GtkWidget *bars = admin_load_bars_new (node);
+
+  gtk_widget_add_css_class (title, "caption-heading");
+  g_object_bind_property (bars, "visible", title, "visible", G_BINDING_SYNC_CREATE);
+  gtk_box_append (head, title);
+  gtk_box_append (head, bars);
+}
+
+static GtkWidget *
 build_head (AdminObjectPage *self)
 {
   ClusterObject *object = admin_page_get_object (ADMIN_PAGE (self));
@@ -96,7 +121,7 @@ build_head (AdminObjectPage *self)
   self->image = gtk_image_new ();
   gtk_image_set_icon_size (GTK_IMAGE (self->image), GTK_ICON_SIZE_LARGE);
   self->state = gtk_label_new (NULL);
-  gtk_widget_add_css_class (self->state, "title-2");
+  gtk_widget_add_css_class (self->state, CLUSTER_IS_CLUSTER (object) ? "title-2" : "title-4");
   /* It names others, and names can be long. */
   gtk_label_set_wrap (GTK_LABEL (self->state), TRUE);
   gtk_label_set_wrap_mode (GTK_LABEL (self->state), PANGO_WRAP_WORD_CHAR);
@@ -108,6 +133,8 @@ build_head (AdminObjectPage *self)
   gtk_label_set_wrap_mode (GTK_LABEL (self->reason), PANGO_WRAP_WORD_CHAR);
   gtk_label_set_xalign (GTK_LABEL (self->reason), 0);
   gtk_box_append (GTK_BOX (line), self->image);
+  if (!CLUSTER_IS_CLUSTER (object))
+    gtk_box_append (GTK_BOX (line), new_name (object));
   gtk_box_append (GTK_BOX (line), self->state);
   gtk_box_append (GTK_BOX (head), line);
   gtk_box_append (GTK_BOX (head), self->reason);
@@ -115,8 +142,9 @@ build_head (AdminObjectPage *self)
   gtk_box_append (GTK_BOX (head), self->problems);
   self->addresses = g_object_new (GTK_TYPE_LABEL, "xalign", 0.0, "ellipsize", PANGO_ELLIPSIZE_END, "visible", FALSE, NULL);
   gtk_box_append (GTK_BOX (head), self->addresses);
+  admin_usage_charts_add (GTK_BOX (head), object);
   if (CLUSTER_IS_NODE (object))
-    gtk_box_append (GTK_BOX (head), admin_load_bars_new (object));
+    add_demands (GTK_BOX (head), object);
   admin_extension_status_add (GTK_BOX (head), admin_page_get_object (ADMIN_PAGE (self)));
   self->buttons = CLUSTER_IS_CLUSTER (object) ? admin_add_buttons_new ("groups") : admin_action_buttons_new (object);
   gtk_box_append (GTK_BOX (head), self->buttons);

@@ -59,8 +59,7 @@ make_replication (AdminPage *page)
   return scrolled;
 }
 
-/* The views of the page of an object, by its interface on the bus; the first is shown first. Details are in the inspector; a view of their own only
- * where an object has no parts to list. */
+/* The views of the page of an object, by its interface on the bus; the first is shown first. */
 static const struct
 {
   const char *interface;
@@ -72,12 +71,14 @@ static const struct
 } views[] = {
   { "org.cluster.Cluster", "overview", N_("Overview"), "admin-cluster-symbolic", admin_overview_new },
   { "org.cluster.Node", "groups", N_("Groups"), "admin-group-symbolic", make_groups, "OwnerNode" },
+  { "org.cluster.Node", "details", N_("Details"), "admin-details-symbolic", admin_details_new },
   { "org.cluster.Node", "interfaces", N_("Interfaces"), "admin-network-symbolic", make_interfaces, "Node" },
   { "org.cluster.Node", "events", N_("Events"), "admin-event-symbolic", admin_event_view_new },
   { "org.cluster.Node", "history", N_("History"), "admin-history-symbolic", admin_history_view_new },
   { "org.cluster.Node", "log", N_("Log"), "admin-log-symbolic", admin_log_view_new },
   { "org.cluster.Group", "resources", N_("Resources"), "admin-resource-symbolic", make_resources, "Group" },
   { "org.cluster.Group", "replication", N_("Replication"), "admin-cluster-symbolic", make_replication },
+  { "org.cluster.Group", "details", N_("Details"), "admin-details-symbolic", admin_details_new },
   { "org.cluster.Group", "dependencies", N_("Dependencies"), "admin-dependencies-symbolic", admin_dependency_view_new },
   { "org.cluster.Group", "events", N_("Events"), "admin-event-symbolic", admin_event_view_new },
   { "org.cluster.Group", "history", N_("History"), "admin-history-symbolic", admin_history_view_new },
@@ -87,8 +88,10 @@ static const struct
   { "org.cluster.Resource", "history", N_("History"), "admin-history-symbolic", admin_history_view_new },
   { "org.cluster.Resource", "log", N_("Log"), "admin-log-symbolic", admin_log_view_new },
   { "org.cluster.ResourceType", "resources", N_("Resources"), "admin-resource-symbolic", make_resources, "Type" },
+  { "org.cluster.ResourceType", "details", N_("Details"), "admin-details-symbolic", admin_details_new },
   { "org.cluster.ResourceType", "history", N_("History"), "admin-history-symbolic", admin_history_view_new },
   { "org.cluster.Network", "interfaces", N_("Interfaces"), "admin-network-symbolic", make_interfaces },
+  { "org.cluster.Network", "details", N_("Details"), "admin-details-symbolic", admin_details_new },
   { "org.cluster.Network", "events", N_("Events"), "admin-event-symbolic", admin_event_view_new },
   { "org.cluster.Network", "history", N_("History"), "admin-history-symbolic", admin_history_view_new },
   { "org.cluster.NetworkInterface", "details", N_("Details"), "admin-details-symbolic", admin_details_new },
@@ -134,13 +137,13 @@ admin_views_add (AdwViewStack *stack,
  * admin_views_have_details:
  * @object: an object
  *
- * Returns: whether its page shows its details
+ * Returns: whether its page opens on its details
  */
 gboolean
 admin_views_have_details (ClusterObject *object)
 {
   for (guint i = 0; i < G_N_ELEMENTS (views); i++)
-    if (views[i].make == admin_details_new && g_str_equal (views[i].interface, cluster_object_get_interface (object)))
-      return TRUE;
+    if (g_str_equal (views[i].interface, cluster_object_get_interface (object)))
+      return views[i].make == admin_details_new;
   return FALSE;
 }

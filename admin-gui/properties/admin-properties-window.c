@@ -3,14 +3,13 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "admin-accessible.h"
 #include "admin-apply-bar.h"
 #include "admin-dispute-banner.h"
 #include "admin-extension-group.h"
 #include "admin-extension-list.h"
 #include "admin-preflight.h"
 #include "admin-properties-window.h"
-#include "admin-property-section.h"
+#include "admin-property-tabs.h"
 #include "admin-review-dialog.h"
 #include "admin-toast.h"
 
@@ -259,7 +258,7 @@ admin_properties_window_init (AdminPropertiesWindow *self)
   self->cancellable = g_cancellable_new ();
   self->toasts = adw_toast_overlay_new ();
   self->box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
-  gtk_window_set_default_size (GTK_WINDOW (self), 600, 700);
+  gtk_window_set_default_size (GTK_WINDOW (self), 860, 680);
   gtk_widget_set_size_request (GTK_WIDGET (self), 360, 294);
   adw_window_set_content (ADW_WINDOW (self), self->box);
 }
@@ -313,29 +312,22 @@ static void
 build (AdminPropertiesWindow *self,
        GListModel            *objects)
 {
-  GtkWidget *header = adw_header_bar_new (), *page = adw_preferences_page_new ();
+  GtkWidget *header = adw_header_bar_new (), *tabs;
   /* The extensions come first: the properties that they cover get no rows. */
   g_autoptr(GPtrArray) extensions = create_extension_groups (self, objects);
-  g_autoptr(GPtrArray) sections = admin_property_section_list (admin_editor_get_form (self->editor));
   g_autofree char *subtitle = g_strdup_printf ("%s · %s", _("Properties"), admin_connection_get_title (admin_editor_get_connection (self->editor)));
 
   self->title = adw_window_title_new ("", subtitle);
   adw_header_bar_set_title_widget (ADW_HEADER_BAR (header), self->title);
-  for (guint i = 0; i < sections->len; i++)
-    {
-      adw_preferences_page_add (ADW_PREFERENCES_PAGE (page), ADW_PREFERENCES_GROUP (admin_property_section_new (self->editor, sections->pdata[i])));
-      for (guint j = 0; i == 0 && j < extensions->len; j++)
-        adw_preferences_page_add (ADW_PREFERENCES_PAGE (page), extensions->pdata[j]);
-    }
-  /* What scrolls takes the focus: who opens the window and types does not write into the name. */
-  admin_accessible_set_name (gtk_widget_get_first_child (page), _("Properties"));
+  tabs = admin_property_tabs_new (self->editor, extensions);
   gtk_widget_set_vexpand (self->toasts, TRUE);
-  adw_toast_overlay_set_child (ADW_TOAST_OVERLAY (self->toasts), page);
+  adw_toast_overlay_set_child (ADW_TOAST_OVERLAY (self->toasts), tabs);
   gtk_box_append (GTK_BOX (self->box), header);
   gtk_box_append (GTK_BOX (self->box), admin_dispute_banner_new (self->editor));
   gtk_box_append (GTK_BOX (self->box), self->toasts);
   gtk_box_append (GTK_BOX (self->box), admin_apply_bar_new (self->editor));
-  gtk_window_set_focus (GTK_WINDOW (self), gtk_widget_get_first_child (page));
+  /* The focus is on the scrolled area, so that typing does not overwrite the name. */
+  gtk_window_set_focus (GTK_WINDOW (self), gtk_widget_get_first_child (gtk_notebook_get_nth_page (GTK_NOTEBOOK (tabs), 0)));
 }
 
 /**

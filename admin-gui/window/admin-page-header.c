@@ -36,6 +36,7 @@ admin_page_header_new (AdwLeaflet     *leaflet,
   GtkWidget *header = adw_header_bar_new ();
   AdwHeaderBar *bar = ADW_HEADER_BAR (header);
   GtkWidget *to_side = admin_icon_button_new ("admin-sidebar-symbolic", _("Sidebar"), "win.sidebar");
+  GtkWidget *properties = g_object_new (GTK_TYPE_BUTTON, "label", _("Properties"), "action-name", "win.properties", NULL);
   GtkWidget *inspector = admin_icon_toggle_new ("admin-inspector-symbolic", _("Inspector"), "win.inspector");
 
   g_object_bind_property (leaflet, "folded", to_side, "visible", G_BINDING_SYNC_CREATE);
@@ -46,7 +47,7 @@ admin_page_header_new (AdwLeaflet     *leaflet,
   adw_header_bar_pack_end (bar, admin_action_menu_new_button ());
   adw_header_bar_pack_end (bar, inspector);
   adw_header_bar_pack_end (bar, admin_icon_button_new ("admin-find-symbolic", _("Search List"), "win.find"));
-  adw_header_bar_pack_end (bar, new_wide_button (leaflet, admin_icon_button_new ("document-properties-symbolic", _("Properties"), "win.properties")));
+  adw_header_bar_pack_end (bar, new_wide_button (leaflet, properties));
   adw_header_bar_set_title_widget (bar, GTK_WIDGET (title));
   g_object_bind_property (leaflet, "folded", header, "show-start-title-buttons", G_BINDING_SYNC_CREATE);
   return header;

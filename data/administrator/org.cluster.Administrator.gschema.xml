@@ -25,7 +25,7 @@
       <summary>Whether a new window is maximized</summary>
     </key>
     <key name="show-inspector" type="b">
-      <default>true</default>
+      <default>false</default>
       <summary>Whether the inspector is shown when the window is wide enough</summary>
     </key>
     <key name="hidden-columns" type="as">

@@ -5,6 +5,7 @@
 
 #include "acting-fixture.h"
 #include "admin-plan-window.h"
+#include "admin-settings.h"
 #include "name-watch.h"
 
 /* The program with its window, on the cluster that CLUSTER_BUS_ADDRESS names: objects are selected, actions called, questions answered. */
@@ -232,6 +233,9 @@ acting_run (Suite *suite)
   if (!g_application_register (G_APPLICATION (application), NULL, NULL))
     return EXIT_FAILURE;
   name_watch_begin ();
+  /* Many tests read the inspector, which is closed by default. */
+  if (admin_settings_get () != NULL)
+    g_settings_set_boolean (admin_settings_get (), "show-inspector", TRUE);
   g_application_activate (G_APPLICATION (application));
   window = ADMIN_WINDOW (gtk_application_get_active_window (GTK_APPLICATION (application)));
   while (get_client () == NULL)

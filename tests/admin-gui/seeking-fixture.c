@@ -105,6 +105,21 @@ open_properties (ClusterObject *object)
 }
 
 void
+show_tab (GtkWidget *properties, const char *title)
+{
+  GtkNotebook *tabs = GTK_NOTEBOOK (seek (properties, GTK_TYPE_NOTEBOOK, NULL));
+  GtkWidget *page;
+
+  for (int i = 0; (page = gtk_notebook_get_nth_page (tabs, i)) != NULL; i++)
+    if (g_str_has_prefix (gtk_notebook_get_tab_label_text (tabs, page), title))
+      {
+        gtk_notebook_set_current_page (tabs, i);
+        return;
+      }
+  ck_abort_msg ("no tab “%s”", title);
+}
+
+void
 scroll_to (GtkWidget *widget)
 {
   GtkWidget *scrolled = gtk_widget_get_ancestor (widget, GTK_TYPE_SCROLLED_WINDOW);

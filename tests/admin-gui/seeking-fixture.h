@@ -18,4 +18,5 @@ void inspect (GtkWidget *root, const char *name);
 GtkEditable *get_entry (const char *label);
 gboolean has_value (ClusterObject *object, const char *property, const char *text);
 GtkWidget *open_properties (ClusterObject *object);
+void show_tab (GtkWidget *properties, const char *title);
 void scroll_to (GtkWidget *widget);

@@ -131,6 +131,23 @@ START_TEST (a_capacity_is_edited)
 }
 END_TEST
 
+START_TEST (nodes_and_guests_show_their_usage)
+{
+  GtkWidget *page;
+
+  select_object (find (CLUSTER_TYPE_NODE, "elm"));
+  wait_for (says (screen, "% of 16 CPUs") && says (screen, "of 64.0") && says (screen, "17 days"));
+  take_picture (screen, "node-usage");
+  select_object (find (CLUSTER_TYPE_GROUP, "vm-intranet"));
+  wait_for (says (screen, "% of 4 CPUs") && says (screen, "192.0.2.12"));
+  take_picture (screen, "guest-usage");
+  select_object (machine);
+  page = GTK_WIDGET (admin_window_get_page (window));
+  wait_for (says (page, "% of 4 CPUs") && says (page, "Reported Values") && says (page, "memory-bytes"));
+  take_picture (screen, "guest-figures");
+}
+END_TEST
+
 START_TEST (the_properties_list_the_guests)
 {
   GtkWidget *properties = open_properties (machine), *row;
@@ -183,6 +200,7 @@ main (int argc, char **argv)
   tcase_add_test (tcase, the_bars_follow_a_migration_and_a_rebalance);
   tcase_add_test (tcase, a_move_and_a_drain_can_be_cold);
   tcase_add_test (tcase, a_capacity_is_edited);
+  tcase_add_test (tcase, nodes_and_guests_show_their_usage);
   tcase_add_test (tcase, the_properties_list_the_guests);
   tcase_add_test (tcase, the_wizard_lists_the_guests);
   return acting_run_demo (suite, argv[1]);

@@ -155,6 +155,7 @@ START_TEST (checks_and_comparisons_have_their_sections)
 
   ck_assert_str_eq (get_text (properties, "HealthCheck"), "http://:80/");
   ck_assert_str_eq (get_text (properties, "ConfigurationPaths"), "/etc/nginx");
+  show_tab (properties, "Health Checks");
   scroll_to (seek (properties, ADMIN_TYPE_PROPERTY_ROW, "A URL such as http"));
   inspect (properties, "checks");
   gtk_window_destroy (GTK_WINDOW (properties));
@@ -171,9 +172,11 @@ START_TEST (dependencies_are_ticked)
 {
   GtkWidget *properties = open_properties (find (CLUSTER_TYPE_RESOURCE_OBJECT, "database-name"));
 
+  show_tab (properties, "Dependencies");
   ck_assert (gtk_check_button_get_active (GTK_CHECK_BUTTON (seek (properties, GTK_TYPE_CHECK_BUTTON, "Any one"))));
   tick (properties, "Any one", FALSE);
   ck_assert_ptr_nonnull (strstr (get_text (properties, "DependencyExpression"), " & "));
+  ck_assert (says (properties, "Dependencies •"));
   scroll_to (seek (properties, ADMIN_TYPE_PROPERTY_ROW, "Depends on"));
   inspect (properties, "dependencies");
   tick (properties, "database-inner-address", FALSE);
@@ -182,6 +185,7 @@ START_TEST (dependencies_are_ticked)
 
   /* Check boxes cannot express a & (b | c). */
   properties = open_properties (find (CLUSTER_TYPE_RESOURCE_OBJECT, "database-server"));
+  show_tab (properties, "Dependencies");
   ck_assert_ptr_null (seek (properties, GTK_TYPE_CHECK_BUTTON, "database-files"));
   gtk_window_destroy (GTK_WINDOW (properties));
 }

@@ -130,6 +130,9 @@ END_TEST
 
 START_TEST (it_stays_as_it_was_left)
 {
+  g_autoptr(GVariant) initial = g_settings_get_default_value (admin_settings_get (), "show-inspector");
+
+  ck_assert (!g_variant_get_boolean (initial));
   act ("inspector");
   wait_for (get_inspector () == NULL);
   ck_assert (!admin_settings_get_on ("show-inspector", TRUE));

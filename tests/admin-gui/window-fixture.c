@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "admin-settings.h"
 #include "name-watch.h"
 #include "window-fixture.h"
 
@@ -33,6 +34,9 @@ window_fixture_open (void)
   g_setenv ("DBUS_SESSION_BUS_ADDRESS", "disabled:", TRUE);
   ck_assert_msg (g_application_register (G_APPLICATION (application), NULL, &error), "%s", error != NULL ? error->message : "");
   name_watch_begin ();
+  /* Many tests read the inspector, which is closed by default. */
+  if (admin_settings_get () != NULL)
+    g_settings_set_boolean (admin_settings_get (), "show-inspector", TRUE);
   g_application_activate (G_APPLICATION (application));
   return ADMIN_WINDOW (gtk_application_get_active_window (GTK_APPLICATION (application)));
 }

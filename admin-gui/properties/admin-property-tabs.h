@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include <gtk/gtk.h>
+
+#include "admin-editor.h"
+
+G_BEGIN_DECLS
+
+GtkWidget *admin_property_tabs_new (AdminEditor *editor, GPtrArray *extensions);
+
+G_END_DECLS
