@@ -170,9 +170,12 @@ show_choice (AdminQuestionRow *self,
 {
   GPtrArray *choices = get_question (self)->choices;
 
+  /* Showing the default must not turn it into an answer. */
+  g_signal_handlers_block_by_func (self->control, chosen_cb, self);
   for (guint i = 0; i < choices->len; i++)
     if (g_str_equal (((ClusterTemplateChoice *) choices->pdata[i])->value, answer))
       gtk_drop_down_set_selected (GTK_DROP_DOWN (self->control), i);
+  g_signal_handlers_unblock_by_func (self->control, chosen_cb, self);
 }
 
 static void
