@@ -113,6 +113,15 @@ find_row (GtkWidget     *widget,
   return NULL;
 }
 
+static void
+show_tab_of (const char *name)
+{
+  GtkWidget *page = gtk_widget_get_ancestor (find_row (window, get_property (name)), ADW_TYPE_PREFERENCES_PAGE);
+  GtkNotebook *tabs = GTK_NOTEBOOK (gtk_widget_get_ancestor (page, GTK_TYPE_NOTEBOOK));
+
+  gtk_notebook_set_current_page (tabs, gtk_notebook_page_num (tabs, page));
+}
+
 static GtkWidget *
 find_editable (GtkWidget *widget)
 {
@@ -252,6 +261,7 @@ START_TEST (invalid_input)
 
   /* what only the service can know */
   ck_assert_uint_eq (admin_form_count_edited (admin_editor_get_form (admin_properties_window_get_editor (ADMIN_PROPERTIES_WINDOW (window)))), 0);
+  show_tab_of ("DependencyExpression");
   write_into ("DependencyExpression", "app");
   wait_for (admin_property_get_problem (get_property ("DependencyExpression")) != NULL);
   ck_assert_ptr_nonnull (find_text (window, admin_property_get_problem (get_property ("DependencyExpression"))));
@@ -288,6 +298,7 @@ START_TEST (owners)
   GtkWidget *check;
 
   open_window (web, NULL);
+  show_tab_of ("PreferredOwners");
   wait_for ((check = find_text (find_row (window, get_property ("PreferredOwners")), cluster_object_get_name (node))) != NULL);
   gtk_check_button_set_active (GTK_CHECK_BUTTON (gtk_widget_get_ancestor (check, GTK_TYPE_CHECK_BUTTON)), TRUE);
   click ("Apply");
@@ -311,6 +322,7 @@ START_TEST (several_objects)
 
   open_window (web, mail);
   ck_assert_ptr_nonnull (find_text (window, "2 objects"));
+  show_tab_of ("Priority");
   ck_assert_ptr_nonnull (find_text (window, "Multiple values: 3000, 2000"));
   write_into ("Priority", "1000");
   take_picture ("several");
