@@ -53,6 +53,7 @@ cluster () { "$build/cli/cluster" "$@" >/dev/null; }
 
 cluster drill database --yes
 picture overview
+picture node F9 e l m Return
 picture group F9 d a t a Return
 picture move F9 d a t a Return ctrl+m
 picture operations F9 d a t a Return ctrl+j ctrl+shift+m agree
