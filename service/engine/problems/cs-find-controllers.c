@@ -7,6 +7,7 @@
 #include "cs-engine-state.h"
 #include "cs-find.h"
 #include "cs-protection.h"
+#include "cs-safety.h"
 
 /* A management controller loses power together with its node, and then cannot confirm that the node is off. */
 
@@ -49,7 +50,9 @@ cs_find_controller_problems (CsProblemSet *set)
   g_autoptr (GString) names = g_string_new (NULL);
   CsProblem *problem = NULL;
 
-  for (guint i = 0; i < nodes->len && nodes->len > 1; i++)
+  if (nodes->len < 2 || cs_safety_covers_cluster (set->engine->model)) /* safe groups do not wait for fencing */
+    return;
+  for (guint i = 0; i < nodes->len; i++)
     {
       CsNode *node = nodes->pdata[i];
 
