@@ -59,8 +59,8 @@ picture move F9 d a t a Return ctrl+m
 picture operations F9 d a t a Return ctrl+j ctrl+shift+m agree
 
 cluster resource set vm-intranet-machine --private MigrationBandwidth=30
-picture migration "mousemove 250 400 click --repeat 8 5 sleep 2" \
-  "mousemove 640 244 mousedown 1 sleep 0.5 mousemove 680 244 sleep 0.5 mousemove 800 244 sleep 1 mousemove 810 244 sleep 1 mouseup 1 sleep 3" agree
+picture migration \
+  "mousemove 790 246 mousedown 1 sleep 0.5 mousemove 830 246 sleep 0.5 mousemove 1050 272 sleep 1 mousemove 1060 272 sleep 1 mouseup 1 sleep 3" agree
 
 cluster operation wait "$("$build/cli/cluster" operation list | grep vm-intranet | grep -oE '[0-9]+' | sed -n 1p)"
 cluster resource set vm-intranet-machine --private MigrationBandwidth=0

@@ -136,6 +136,8 @@ START_TEST (a_failed_update_has_its_output)
             && gtk_text_buffer_get_char_count (gtk_text_view_get_buffer (GTK_TEXT_VIEW (view))) > 0);
   inspect (get_question (), "update-output");
   select_object (CLUSTER_OBJECT (cluster_client_get_cluster (get_client ())));
+  wait_for (seek (screen, GTK_TYPE_TOGGLE_BUTTON, "Related Problem") != NULL);
+  gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (seek (screen, GTK_TYPE_TOGGLE_BUTTON, "Related Problem")), TRUE);
   wait_for (says (screen, "Show Details") && says (screen, "Its update has not finished"));
   ck_assert (!says (screen, "safe to reboot"));
   take_picture (screen, "update-problem");

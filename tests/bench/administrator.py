@@ -14,12 +14,13 @@ import subprocess
 import sys
 import time
 
+from gi.repository import Gio, GLib
+
 RESOURCES = 10000
 RUNS = 5
 # One of the first in the list; nothing depends on it.
 RESOURCE = "application-10-10"
-# The demo adds groups of ten resources to its examples.
-IDLE_DEMO = ["--nodes", "16", "--resources", "4900"]
+IDLE_NODES = 16
 IDLE_GROUPS = 500
 IDLE_S = 60
 
@@ -46,11 +47,26 @@ def start_demo(build, *options):
         demo.stdin.close()
 
 
+def add_groups(address):
+    """Adds groups without resources, because the overview shows none, and 16 simulated nodes share one process."""
+    flags = Gio.DBusConnectionFlags.AUTHENTICATION_CLIENT | Gio.DBusConnectionFlags.MESSAGE_BUS_CONNECTION
+    bus = Gio.DBusConnection.new_for_address_sync(address, flags)
+    results = []
+    for number in range(IDLE_GROUPS):
+        bus.call("org.cluster.Service", "/org/cluster/Cluster", "org.cluster.Cluster", "CreateGroup",
+                 GLib.Variant("(sa{sv}a{sv})", (f"group-{number}", {}, {})), None, Gio.DBusCallFlags.NONE, 600_000, None,
+                 lambda _, result: results.append(result))
+        while number + 1 - len(results) >= (20 if number + 1 < IDLE_GROUPS else 1):
+            GLib.MainContext.default().iteration(True)
+    for result in results:
+        bus.call_finish(result)
+
+
 def measure_idle(build):
-    with start_demo(build, *IDLE_DEMO) as address:
+    with start_demo(build, "--nodes", str(IDLE_NODES)) as address:
+        add_groups(address)
         figures = run(build, address, "--idle", str(IDLE_S))
-    if figures["groups"] < IDLE_GROUPS:
-        sys.exit(f"the demo has {figures['groups']} groups instead of {IDLE_GROUPS}")
+    print(figures, file=sys.stderr)
     return figures["idle_percent"]
 
 
