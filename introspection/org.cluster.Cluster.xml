@@ -742,6 +742,23 @@
     </method>
 
     <!--
+      AddNetwork:
+      @addresses: `NODE=ADDRESS` for every node; one item may hold several of them, separated by commas
+      @options: the common options (see org.cluster.Cluster)
+      @job: always `/`
+      @result: `revision` (t), `plan` (a{sv}) if requested
+
+      Adds a network between the nodes, which must all be up. Corosync starts to use it a few seconds later.
+      No resource is stopped.
+    -->
+    <method name="AddNetwork">
+      <arg name="addresses" type="as" direction="in"/>
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
       RotateKey:
       @options: the common options (see org.cluster.Cluster)
       @job: the job that tracks the remaining work, or `/` if there is none

@@ -164,6 +164,11 @@
          proof that its previous owner has stopped. -->
     <property name="AllowUnfencedTakeover" type="b" access="read"/>
 
+    <!-- ProbePort: A TCP port on which every node answers HTTP requests, or 0. The status is 200 where the group, an
+         instance of a clone, or the primary of a promotable clone is online under a lease, and 503 elsewhere.
+         Needs protocol level 5. -->
+    <property name="ProbePort" type="u" access="read"/>
+
     <!-- TerminateTimeoutMs: The time allowed for a forced stop of the resources, in milliseconds. After its
          lease expires, a node with a watchdog is reset if they are still running after this time. -->
     <property name="TerminateTimeoutMs" type="u" access="read"/>

@@ -9,7 +9,7 @@
 
     Objects at /org/cluster/network/ID. There is one network per Corosync link, and every node on the link has
     an address in it. A network exists as long as a node has such an address. Addresses are assigned by
-    `cluster node add`.
+    `cluster node add` and `cluster network add`.
   -->
   <interface name="org.cluster.Network">
 
@@ -47,6 +47,21 @@
     <!-- Revision: The revision that last changed the network. The option `expect-revision` is compared with
          it. -->
     <property name="Revision" type="t" access="read"/>
+
+    <!--
+      Remove:
+      @options: the common options (see org.cluster.Cluster)
+      @job: always `/`
+      @result: `revision` (t), `plan` (a{sv}) if requested
+
+      Removes the network, which must have the highest Id. All nodes must be up and reach each other on another
+      network. No resource is stopped.
+    -->
+    <method name="Remove">
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
 
     <!--
       Rename:

@@ -103,6 +103,7 @@ typedef enum
  * @ADMIN_ARGUMENT_NEW_PROVIDER: a group to depend on, and the kind of the dependency
  * @ADMIN_ARGUMENT_PROVIDER: one of the groups that it depends on
  * @ADMIN_ARGUMENT_ALERT: name and mail address of a new alert
+ * @ADMIN_ARGUMENT_ADDRESSES: an address for each node
  * @ADMIN_ARGUMENT_CONTROL: a control command of a module, and the name of the node that it is about
  * @ADMIN_ARGUMENT_PROBLEM: the ID of a problem
  * @ADMIN_ARGUMENT_ACKNOWLEDGMENT: the same, with a reason and an expiry
@@ -143,6 +144,7 @@ typedef enum
   ADMIN_ARGUMENT_NEW_PROVIDER,
   ADMIN_ARGUMENT_PROVIDER,
   ADMIN_ARGUMENT_ALERT,
+  ADMIN_ARGUMENT_ADDRESSES,
   ADMIN_ARGUMENT_CONTROL,
   ADMIN_ARGUMENT_PROBLEM,
   ADMIN_ARGUMENT_ACKNOWLEDGMENT,

@@ -95,6 +95,14 @@ static const AdminAction actions[] = {
     .command = "alert create %t --mail=%y", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
   },
   {
+    .name = "add-network", .label = N_("Add Net_work…"), .verb = N_("Add Network"),
+    .description = N_("Add a network between the nodes, with one address for each node. Groups keep running."),
+    .done = N_("Added the network %s"),
+    .menu = ADMIN_MENU_ADVANCED, .scope = CLUSTER | BELOW,
+    .method = "AddNetwork", .argument = ADMIN_ARGUMENT_ADDRESSES,
+    .command = "network add %t", .fuss = ADMIN_FUSS_ASK,
+  },
+  {
     .name = "rotate-key", .label = N_("Rotate Cluster _Key…"), .verb = N_("Rotate Key"),
     .description = N_("Replace the key that protects traffic between the nodes. All nodes must be up. Groups keep running. Existing join tokens become invalid."),
     .done = N_("Rotated the key of %s"),

@@ -352,6 +352,14 @@ static const AdminAction actions[] = {
     .command = "%k rename %o %t", .fuss = ADMIN_FUSS_ASK, .inverse = "undo",
   },
   {
+    .name = "remove-network", .label = N_("Remove Net_work…"), .verb = N_("Remove Network"),
+    .description = N_("Remove the last network between the nodes. Groups keep running."),
+    .done = N_("Removed the network %s"),
+    .menu = ADMIN_MENU_MORE, .scope = NETWORK,
+    .method = "Remove",
+    .command = "%k remove %o", .fuss = ADMIN_FUSS_ASK,
+  },
+  {
     .name = "change-group", .label = N_("Change Grou_p…"), .verb = N_("Change Group"),
     .description = N_("Move the resource to another group on the same node, with all resources linked to it by dependencies."),
     .done = N_("Changed the group of %s"),

@@ -415,6 +415,7 @@ add_levels (AdminChoiceGroup *self)
 static const struct { AdminArgument argument; AdminChoice choice; const char *title; } entries[] = {
   { ADMIN_ARGUMENT_FOLDER, ADMIN_CHOICE_TEXT, N_("Backup folder on the node (optional)") },
   { ADMIN_ARGUMENT_FILE, ADMIN_CHOICE_TEXT, N_("File or folder on the nodes") },
+  { ADMIN_ARGUMENT_ADDRESSES, ADMIN_CHOICE_TEXT, N_("Addresses (n1=10.1.0.1, n2=10.1.0.2)") },
   { ADMIN_ARGUMENT_VOTES, ADMIN_CHOICE_TEXT, N_("Number of votes") },
   { ADMIN_ARGUMENT_RESOURCE_TYPE, ADMIN_CHOICE_TEXT, N_("Name") },
   { ADMIN_ARGUMENT_RESOURCE_TYPE, ADMIN_CHOICE_TYPE, N_("Module (for example, acme-sql.so)") },

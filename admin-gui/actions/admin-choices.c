@@ -67,6 +67,7 @@ admin_choices_are_enough (const AdminChoices *self,
     case ADMIN_ARGUMENT_BACKUP:
     case ADMIN_ARGUMENT_FILE:
     case ADMIN_ARGUMENT_CHECKPOINT:
+    case ADMIN_ARGUMENT_ADDRESSES:
       return self->values[ADMIN_CHOICE_TEXT] != NULL;
     case ADMIN_ARGUMENT_WITNESS:
       return self->values[ADMIN_CHOICE_TEXT] != NULL && (!admin_choices_name_server (self) || self->values[ADMIN_CHOICE_CONTENT] != NULL);
@@ -135,11 +136,13 @@ build_levels (const char *text)
 
 /* Returns: an empty tuple for any other @argument */
 static GVariant *
-build_for_problem (const AdminChoices *self,
-                   AdminArgument       argument)
+build_other (const AdminChoices *self,
+             AdminArgument       argument)
 {
   const char *what = self->values[ADMIN_CHOICE_TYPE], *node = self->values[ADMIN_CHOICE_TEXT];
 
+  if (argument == ADMIN_ARGUMENT_ADDRESSES)
+    return g_variant_new_parsed ("([%s],)", self->values[ADMIN_CHOICE_TEXT]);
   if (argument == ADMIN_ARGUMENT_VERSION)
     return g_variant_new ("(ss)", self->values[ADMIN_CHOICE_TEXT], what);
   if (argument == ADMIN_ARGUMENT_CONTROL)
@@ -209,7 +212,7 @@ admin_choices_get_arguments (const AdminChoices *self,
     case ADMIN_ARGUMENT_SURVIVORS:
       return build_nodes (self->values[ADMIN_CHOICE_NODES]);
     default:
-      return build_for_problem (self, action->argument);
+      return build_other (self, action->argument);
     }
 }
 

@@ -38,6 +38,7 @@ static const struct
 } summaries[] = {
   { "AddCheckpoint", N_("checkpoint added") },
   { "AddDependency", N_("dependency added") },
+  { "AddNetwork", N_("network added") },
   { "AddNode", N_("node added") },
   { "AddPossibleOwner", N_("possible owner added") },
   { "CancelOperation", N_("operation canceled") },
@@ -54,6 +55,7 @@ static const struct
   { "RaiseProtocolLevel", N_("protocol level raised") },
   { "Rebalance", N_("load rebalanced") },
   { "Release", N_("hold released") },
+  { "Remove", N_("removed") },
   { "RemoveCheckpoint", N_("checkpoint removed") },
   { "RemoveDependency", N_("dependency removed") },
   { "RemovePossibleOwner", N_("possible owner removed") },

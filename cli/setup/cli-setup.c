@@ -9,6 +9,7 @@
 #include "cli-change.h"
 #include "cli-json.h"
 #include "cli-overview.h"
+#include "cli-platform.h"
 #include "cli-problems.h"
 #include "cli-settings.h"
 #include "cli-setup.h"
@@ -195,6 +196,8 @@ cli_setup_run_create (CliCommand  *command,
     cli_terminal_print (&context->out, CLI_COLOUR_NONE,
                         _("To add a node, allow UDP ports 5405 to 5412 between the nodes, then run on the new machine: "
                           "cluster join %s\n"), g_get_host_name ());
+  if (code == CLI_EXIT_DONE && !cli_context_is_json (context))
+    cli_platform_describe (context);
   return code;
 }
 

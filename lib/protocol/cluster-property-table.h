@@ -34,7 +34,7 @@
        N_("Interval between automatic database backups; skipped if nothing changed")) \
   ROW (CLUSTER_BACKUPS_KEPT, "BackupsKept", "u", "10", 1, 1000, NULL, NULL, WRITABLE, 1, \
        N_("Number of automatic backups to keep")) \
-  ROW (CLUSTER_DETECTION, "Detection", "s", "'normal'", 0, 0, "fast|normal|relaxed", NULL, WRITABLE, 3, \
+  ROW (CLUSTER_DETECTION, "Detection", "s", "'normal'", 0, 0, "fast|normal|relaxed|cloud", NULL, WRITABLE, 3, \
        N_("How quickly a lost node is detected")) \
   ROW (CLUSTER_FENCING_POLICY, "FencingPolicy", "s", "'required'", 0, 0, "required|none", NULL, WRITABLE, 1, \
        N_("Whether a lost node must be fenced before its groups fail over")) \
@@ -148,6 +148,8 @@
        N_("Whether the group starts when the cluster starts")) \
   ROW (GROUP_ALLOW_UNFENCED_TAKEOVER, "AllowUnfencedTakeover", "b", "false", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("Allow failover from a lost node that was not fenced")) \
+  ROW (GROUP_PROBE_PORT, "ProbePort", "u", "0", 0, 65535, NULL, NULL, WRITABLE, 5, \
+       N_("TCP port that answers HTTP 200 only where the group or its primary serves; 0 means none")) \
   ROW (GROUP_TERMINATE_TIMEOUT, "TerminateTimeoutMs", "u", "5000", 100, 120000, NULL, "ms", WRITABLE, 1, \
        N_("Time allowed for a forced stop before it counts as failed")) \
   ROW (GROUP_HOLD, "Hold", "a{sv}", "@a{sv} {}", 0, 0, NULL, NULL, READ_ONLY, 1, \
@@ -259,6 +261,8 @@
   ROW (RESOURCE_ON_STOP_FAILURE, "OnStopFailure", "s", "'cluster'", 0, 0, "cluster|block|fence", NULL, WRITABLE, 1, \
        N_("Action when the resource cannot be stopped: use the cluster's setting, block its group or fence its " \
           "node")) \
+  ROW (RESOURCE_PROBE_PORT, "ProbePort", "u", "0", 0, 65535, NULL, NULL, WRITABLE, 5, \
+       N_("TCP port that answers HTTP 200 only where the resource is online; 0 means none")) \
   ROW (RESOURCE_OUTSIDE_CHECK, "OutsideCheck", "s", "''", 0, 0, NULL, NULL, WRITABLE, 5, \
        N_("Request that other nodes make through the virtual IP address: a URL, gateway or none; empty follows " \
           "HealthCheck")) \

@@ -167,6 +167,13 @@ cs_engine_get_deadline (CsEngine *self)
   return cs_self_fencing_get_deadline (self);
 }
 
+/* Returns the steady time at which this node's lease ends, or G_MAXINT64 if it needs none. */
+gint64
+cs_engine_get_lease_end (CsEngine *self)
+{
+  return self->lease->until_us;
+}
+
 /* Whether other nodes may take over this node's groups once it has been silent for long enough. If so, its resources
  * must not outlive its lease. */
 gboolean

@@ -35,8 +35,8 @@ cs_engine_review_everywhere (CsEngine *self, const char *object, const CsClock *
     cs_review_gossip_end_round (self, cs_review_gossip_begin_round (self, object));
 }
 
-/* @answer (may be floating) has a warning for each disk of this machine that is nearly full. Returns whether that is
- * news, so that the engine needs a turn. */
+/* @answer (may be floating) has a warning for each disk of this machine that is nearly full, and an obstacle if a probe
+ * port is closed. Returns whether that is news, so that the engine needs a turn. */
 gboolean
 cs_engine_set_node_review (CsEngine *self, GVariant *answer, const CsClock *now)
 {

@@ -29,6 +29,7 @@ void       cs_engine_set_membership (CsEngine *self, const CsMembership *members
 void       cs_engine_set_lease    (CsEngine *self, gint64 from_us, gint64 until_us, gboolean may_start, const CsClock *now);
 void       cs_engine_set_watchdog (CsEngine *self, const char *watchdog, guint timeout_ms, const CsClock *now);
 gint64     cs_engine_get_deadline (CsEngine *self);
+gint64     cs_engine_get_lease_end (CsEngine *self);
 void       cs_engine_withdraw     (CsEngine *self, const CsClock *now);
 gboolean   cs_engine_is_counted_on (CsEngine *self);
 gboolean   cs_engine_is_shutting_down (CsEngine *self);

@@ -56,6 +56,17 @@ executable('cluster-update', 'update/cs-reboot-reason.c', 'update/cs-update-prog
   install_dir: libexecdir,
 )
 
+probe_responder_dep = declare_dependency(
+  link_with: static_library('cluster-probe-responder', 'probe/cs-probe-responder.c', include_directories: root_inc, dependencies: helper_protocol_dep),
+  include_directories: include_directories('probe'), dependencies: helper_protocol_dep,
+)
+executable('cluster-probe', 'probe/cs-probe-responder-program.c',
+  include_directories: root_inc,
+  dependencies: [probe_responder_dep, systemd_dep],
+  install: true,
+  install_dir: libexecdir,
+)
+
 # I/O on the witness disk needs root and can hang.
 cluster_witness = executable('cluster-witness', 'witness/cs-witness-program.c',
   include_directories: root_inc,

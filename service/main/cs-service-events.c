@@ -92,6 +92,8 @@ applied_cb (CsDatabase *database,
     tell_changed (self, applied);
   if (self->alerts != NULL)
     cs_alerts_applied (self->alerts, applied);
+  if (self->probe_ports != NULL)
+    cs_probe_ports_reload (self->probe_ports);
   if (self->guest_list != NULL)
     cs_guest_list_update (self->guest_list);
   if (self->checkpoint_sync != NULL)
@@ -217,6 +219,8 @@ replaced_cb (CsDatabase *database,
     cs_service_show_database (self);
   if (self->alerts != NULL)
     cs_alerts_reload (self->alerts);
+  if (self->probe_ports != NULL)
+    cs_probe_ports_reload (self->probe_ports);
   if (self->guest_list != NULL)
     cs_guest_list_update (self->guest_list);
   if (self->checkpoint_sync != NULL)

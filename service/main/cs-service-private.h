@@ -24,6 +24,7 @@
 #include "cs-node-list.h"
 #include "cs-open-disks.h"
 #include "cs-outer-calls.h"
+#include "cs-probe-ports.h"
 #include "cs-rotate-key.h"
 #include "cs-service.h"
 #include "cs-setup-calls.h"
@@ -58,6 +59,7 @@ struct _CsService
   CsOpenDisks *open_disks;
   guint space_id;
   GFileMonitor *package_monitor;
+  CsProbePorts *probe_ports; /* NULL with simulated monitors */
   CsWatchdog *watchdog;    /* NULL: this node alone */
   CsMonitors *monitors;
   CsCheckpointKeeper *checkpoint_keeper;

@@ -9,7 +9,7 @@
 #include "cs-monitors.h"
 #include "cs-service-private.h"
 
-/* Tells the engine what it cannot see of this machine: installed packages, and the space on its own disks. */
+/* Tells the engine what it cannot see of this machine: installed packages, disk space and probe ports. */
 
 #define PACKAGE_LIST "/var/lib/dpkg/status"
 #define SPACE_INTERVAL_S 20
@@ -24,7 +24,7 @@ packages_changed_cb (GFileMonitor *monitor, GFile *file, GFile *other, GFileMoni
 }
 
 static gboolean
-check_space_cb (gpointer user_data)
+review_node_cb (gpointer user_data)
 {
   CsService *self = user_data;
   const char *const paths[] = { self->options.state_dir, "/", "/var", "/var/log" };
@@ -50,9 +50,17 @@ check_space_cb (gpointer user_data)
                                      : _("free some space on the disk of %s"), paths[i]);
       g_variant_builder_add (&items, "(yss)", CLUSTER_REVIEW_WARNING, "", text);
     }
+  if (cs_probe_ports_get_problem (self->probe_ports) != NULL)
+    g_variant_builder_add (&items, "(yss)", CLUSTER_REVIEW_OBSTACLE, "", cs_probe_ports_get_problem (self->probe_ports));
   if (cs_engine_set_node_review (self->engine, g_variant_builder_end (&items), &now))
     cs_service_schedule (self);
   return G_SOURCE_CONTINUE;
+}
+
+static void
+probe_problem_cb (gpointer user_data)
+{
+  review_node_cb (user_data);
 }
 
 /* Simulated monitors answer reviews, but have no machine to watch. */
@@ -60,6 +68,7 @@ void
 cs_service_begin_reviews (CsService *self)
 {
   g_autoptr(GFile) packages = g_file_new_for_path (PACKAGE_LIST);
+  g_autofree char *probe_socket = g_strconcat (self->options.run_dir, "-probe.socket", NULL);
 
   cs_engine_enable_reviews (self->engine);
   if (!CS_MONITORS_GET_CLASS (self->monitors)->is_real)
@@ -67,8 +76,9 @@ cs_service_begin_reviews (CsService *self)
   self->package_monitor = g_file_monitor_file (packages, G_FILE_MONITOR_NONE, NULL, NULL);
   if (self->package_monitor != NULL)
     g_signal_connect (self->package_monitor, "changed", G_CALLBACK (packages_changed_cb), self);
-  self->space_id = g_timeout_add_seconds (SPACE_INTERVAL_S, check_space_cb, self);
-  check_space_cb (self);
+  self->probe_ports = cs_probe_ports_new (self->engine, probe_socket, probe_problem_cb, self);
+  self->space_id = g_timeout_add_seconds (SPACE_INTERVAL_S, review_node_cb, self);
+  review_node_cb (self);
 }
 
 void
@@ -77,5 +87,6 @@ cs_service_end_reviews (CsService *self)
   if (self->package_monitor != NULL)
     g_signal_handlers_disconnect_by_data (self->package_monitor, self);
   g_clear_object (&self->package_monitor);
+  g_clear_pointer (&self->probe_ports, cs_probe_ports_free);
   g_clear_handle_id (&self->space_id, g_source_remove);
 }

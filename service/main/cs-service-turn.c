@@ -219,6 +219,8 @@ flush_cb (gpointer user_data)
   self->flush_id = 0;
   cs_loop_turn (&self->loop, &now);
   show_problems (self);
+  if (self->probe_ports != NULL)
+    cs_probe_ports_update (self->probe_ports);
   cs_service_look_whether_withdrawn (self);
   set_wake (self);
   return G_SOURCE_REMOVE;

@@ -16,6 +16,7 @@ static const CsDetectionTiming timings[] = {
   [CS_DETECTION_NORMAL]  = { "normal",  1000, 100,  0,   0,   0 },
   [CS_DETECTION_FAST]    = { "fast",     400,  50,  8, 100, 500 },
   [CS_DETECTION_RELAXED] = { "relaxed", 3000, 650, 10,   0,   0 },
+  [CS_DETECTION_CLOUD]   = { "cloud",  33000, 100, 100, 500, 5000 },
 };
 /* clang-format on */
 

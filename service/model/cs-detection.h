@@ -11,6 +11,7 @@ typedef enum
   CS_DETECTION_NORMAL,
   CS_DETECTION_FAST,
   CS_DETECTION_RELAXED,
+  CS_DETECTION_CLOUD,
 } CsDetection;
 
 /**

@@ -74,6 +74,7 @@ ENGINE_METHOD ("org.cluster.Cluster", "CreateAlert", "(sa{sv})", ADMINISTER, CHA
 ENGINE_METHOD ("org.cluster.Cluster", "CreateFenceDevice", "(ssa{sv})", ADMINISTER, CHANGES, NULL, check_fence_agent, cs_method_cluster_create_fence_device)
 SERVICE_METHOD ("org.cluster.Cluster", "ListFenceAgents", "()", VIEW, OPTIONS, NULL, NULL, ask_fence_agents)
 SERVICE_METHOD ("org.cluster.Cluster", "DescribeFenceAgent", "(s)", VIEW, OPTIONS, NULL, NULL, ask_fence_agents)
+ENGINE_METHOD ("org.cluster.Cluster", "AddNetwork", "(as)", ADMINISTER, CHANGES | EXCLUSIVE, NULL, NULL, cs_method_cluster_add_network)
 ENGINE_METHOD ("org.cluster.Cluster", "AddNode", "(sa{sv})", ADMINISTER, CHANGES, NULL, check_new_node, cs_method_cluster_add_node)
 ENGINE_METHOD ("org.cluster.Cluster", "Apply", "(a(osav))", CONFIGURE, CHANGES | EXCLUSIVE, "revisions:a{ot}", NULL, cs_method_cluster_apply)
 ENGINE_METHOD ("org.cluster.Cluster", "Plan", "(a(osav))", VIEW, OPTIONS, NULL, NULL, cs_method_cluster_plan)
@@ -149,6 +150,7 @@ SERVICE_METHOD ("org.cluster.Group", "Control", "(sa{sv})", OPERATE, OPTIONS, "n
 
 ENGINE_METHOD ("org.cluster.Job", "Cancel", "()", OPERATE, OPTIONS, "reason:s", NULL, cs_method_job_cancel)
 
+ENGINE_METHOD ("org.cluster.Network", "Remove", "()", ADMINISTER, CHANGES | EXCLUSIVE, NULL, NULL, cs_method_network_remove)
 ENGINE_METHOD ("org.cluster.Network", "Rename", "(s)", CONFIGURE, CHANGES | EXCLUSIVE, NULL, NULL, cs_method_rename_object)
 ENGINE_METHOD ("org.cluster.Network", "SetProperties", "(a{sv})", CONFIGURE, CHANGES, "private:a{sv} reset:as", NULL, cs_method_set_properties)
 ENGINE_METHOD ("org.cluster.Network", "ResetProperties", "(as)", CONFIGURE, CHANGES, NULL, NULL, cs_method_reset_properties)

@@ -46,6 +46,7 @@ model_dep = declare_dependency(
     'cs-node.c',
     'cs-order.c',
     'cs-outside-check.c',
+    'cs-probe-port.c',
     'cs-overlay.c',
     'cs-password.c',
     'cs-path.c',

@@ -19,7 +19,7 @@ ENGINE_LAYERS = ["state", "placement", "local", "membership", "status", "problem
 # The subfolders of these run in different processes, and share only protocol/.
 DIVIDED = {("service", "monitor"), ("service", "helpers")}
 # Code of helper processes, which clusterd must not include. The demo runs some of it in its own process.
-HELPERS = {"service/monitor/host", "service/helpers/setup", "service/helpers/update", "service/helpers/witness", "service/helpers/witness-server"}
+HELPERS = {"service/monitor/host", "service/helpers/probe", "service/helpers/setup", "service/helpers/update", "service/helpers/witness", "service/helpers/witness-server"}
 TOPS = ["introspection", "lib", "service", "cli", "admin-gui", "plugins"]
 # Folders that see lib/ only, and their own.
 OUTSIDE = {"cli", "admin-gui", "plugins"}

@@ -59,6 +59,8 @@ void cs_method_group_cancel_operation (CsEngine *self, CsRequest *request);
 void cs_method_group_plan (CsEngine *self, CsRequest *request);
 
 /* cs-calls-member.c */
+void cs_method_cluster_add_network (CsEngine *self, CsRequest *request);
+void cs_method_network_remove (CsEngine *self, CsRequest *request);
 void cs_method_cluster_add_node (CsEngine *self, CsRequest *request);
 void cs_method_node_evict (CsEngine *self, CsRequest *request);
 void cs_method_node_replace (CsEngine *self, CsRequest *request);

@@ -172,11 +172,15 @@ static void
 check_node (CsProblemSet *set, CsNode *node)
 {
   g_autofree char *disks = join (cs_reviews_get (set->engine, NULL, node), CLUSTER_REVIEW_WARNING);
+  g_autofree char *ports = join (cs_reviews_get (set->engine, NULL, node), CLUSTER_REVIEW_OBSTACLE);
   CsProblem *problem;
 
   if (disks != NULL && cs_problem_set_find (set, CS_PROBLEM_DISK_FULL, cs_node_get_name (node), NULL) == NULL)
     cs_problem_describe (cs_problem_set_add_for_node (set, CS_PROBLEM_DISK_NEARLY_FULL, node), disks,
                          _("A disk of node “%s” is nearly full"), cs_node_get_name (node));
+  if (ports != NULL)
+    cs_problem_describe (cs_problem_set_add_for_node (set, CS_PROBLEM_PROBE_PORT_FAILED, node), ports,
+                         _("Node “%s” cannot answer the probes of a load balancer"), cs_node_get_name (node));
   if (!has_old_code (set->engine, node))
     return;
   problem = cs_problem_set_add_for_node (set, CS_PROBLEM_MONITOR_OUTDATED, node);

@@ -68,6 +68,7 @@ static const struct
   [CS_PROBLEM_DEFINITION_UNSYNCED] = { "definition-unsynced", CS_RANK_WARNING },
   [CS_PROBLEM_MONITOR_OUTDATED] = { "monitor-outdated", CS_RANK_WARNING },
   [CS_PROBLEM_DISK_NEARLY_FULL] = { "disk-nearly-full", CS_RANK_WARNING },
+  [CS_PROBLEM_PROBE_PORT_FAILED] = { "probe-port-failed", CS_RANK_WARNING },
 };
 
 /* clang-format off */

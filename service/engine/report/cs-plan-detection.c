@@ -50,7 +50,7 @@ note_times (CsPlan *plan, CsDetection detection)
     g_ptr_array_add (
       plan->notes,
       g_strdup (_("a node that pauses for longer than the detection time, as a virtual machine can during a snapshot or migration, is fenced; if a restart of Corosync, a crash of clusterd or an election on slow disks outlasts the lease, resources are restarted")));
-  else if (detection == CS_DETECTION_RELAXED)
+  else if (detection != CS_DETECTION_NORMAL)
     g_ptr_array_add (
       plan->notes,
       g_strdup (_("after a node fails, its groups are unavailable and the configuration cannot be changed for the whole detection time")));

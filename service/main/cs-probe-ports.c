@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <gio/gunixsocketaddress.h>
+#include <glib/gi18n-lib.h>
+#include <time.h>
+
+#include "cs-probe-port-wire.h"
+#include "cs-probe-port.h"
+#include "cs-probe-ports.h"
+
+/* Limits a lease that never ends, as on a single node. */
+#define VALID_MAX_US (10 * G_TIME_SPAN_SECOND)
+#define UNANSWERED_MAX 10
+
+struct _CsProbePorts
+{
+  CsEngine *engine;
+  GSocketAddress *address;
+  CsProbePortsFunc problem_changed;
+  gpointer user_data;
+  GArray *ports;   /* CsProbePort */
+  GSocket *socket; /* (nullable) */
+  GVariant *sent;  /* (nullable): the ports of the last table */
+  char *problem;   /* (nullable) */
+  gboolean is_stale;
+  guint unanswered; /* intervals since the last reply */
+  guint timer_id;
+};
+
+static void
+set_problem (CsProbePorts *self, const char *problem)
+{
+  if (g_strcmp0 (problem, self->problem) == 0)
+    return;
+  g_free (self->problem);
+  self->problem = g_strdup (problem);
+  self->problem_changed (self->user_data);
+}
+
+static GVariant *
+list_states (CsProbePorts *self)
+{
+  GVariantBuilder states;
+
+  g_variant_builder_init (&states, G_VARIANT_TYPE ("a(qb)"));
+  for (guint i = 0; i < self->ports->len; i++)
+    {
+      const CsProbePort *port = &g_array_index (self->ports, CsProbePort, i);
+
+      g_variant_builder_add (&states, "(qb)", port->port,
+                             cs_probe_port_is_serving (port, cs_engine_get_model (self->engine)));
+    }
+  return g_variant_ref_sink (g_variant_builder_end (&states));
+}
+
+/* Connecting to a local socket never waits. */
+static gboolean
+connect_socket (CsProbePorts *self)
+{
+  self->socket = g_socket_new (G_SOCKET_FAMILY_UNIX, G_SOCKET_TYPE_SEQPACKET, G_SOCKET_PROTOCOL_DEFAULT, NULL);
+  if (self->socket == NULL)
+    return FALSE;
+  g_socket_set_blocking (self->socket, FALSE);
+  return g_socket_connect (self->socket, self->address, NULL, NULL);
+}
+
+static void
+send_table (CsProbePorts *self)
+{
+  g_autoptr(GVariant) table = NULL;
+  struct timespec now;
+  gint64 until_us;
+
+  clock_gettime (CLOCK_BOOTTIME, &now);
+  until_us = MIN (cs_engine_get_lease_end (self->engine), now.tv_sec * G_TIME_SPAN_SECOND + VALID_MAX_US);
+  g_clear_pointer (&self->sent, g_variant_unref);
+  self->sent = list_states (self);
+  table = g_variant_ref_sink (g_variant_new ("(x@a(qb))", until_us, self->sent));
+  if ((self->socket == NULL && !connect_socket (self))
+      || g_socket_send (self->socket, g_variant_get_data (table), g_variant_get_size (table), NULL, NULL) < 0)
+    g_clear_object (&self->socket);
+}
+
+static void
+read_replies (CsProbePorts *self)
+{
+  g_autofree char *data = g_malloc (CS_PROBE_PORT_MESSAGE_MAX);
+  gssize size;
+
+  self->unanswered++;
+  while (self->socket != NULL
+         && (size = g_socket_receive (self->socket, data, CS_PROBE_PORT_MESSAGE_MAX, NULL, NULL)) > 0)
+    {
+      g_autoptr(GVariant) boxed =
+                   g_variant_ref_sink (g_variant_new_from_data (G_VARIANT_TYPE_VARIANT, data, size, FALSE, NULL, NULL));
+      g_autoptr(GVariant) reply = g_variant_get_variant (boxed);
+      g_autofree const char **errors = g_variant_is_of_type (reply, G_VARIANT_TYPE (CS_PROBE_PORT_REPLY_TYPE))
+                                         ? g_variant_get_strv (reply, NULL)
+                                         : NULL;
+      g_autofree char *text = errors != NULL && errors[0] != NULL ? g_strjoinv ("; ", (char **) errors) : NULL;
+
+      self->unanswered = 0;
+      set_problem (self, text);
+    }
+  if (self->unanswered > UNANSWERED_MAX)
+    set_problem (self, _("cluster-probe does not respond; run: systemctl status cluster-probe.socket cluster-probe"));
+}
+
+static gboolean
+tick_cb (gpointer user_data)
+{
+  CsProbePorts *self = user_data;
+  gboolean had_ports = self->ports->len > 0;
+
+  if (self->is_stale)
+    {
+      g_array_unref (self->ports);
+      self->ports = cs_probe_port_list (cs_engine_get_model (self->engine));
+      self->is_stale = FALSE;
+    }
+  if (had_ports)
+    read_replies (self);
+  if (had_ports || self->ports->len > 0)
+    send_table (self);
+  if (self->ports->len > 0)
+    return G_SOURCE_CONTINUE;
+  g_clear_object (&self->socket);
+  set_problem (self, NULL);
+  self->unanswered = 0;
+  self->timer_id = 0;
+  return G_SOURCE_REMOVE;
+}
+
+/* @problem_changed is called whenever the result of cs_probe_ports_get_problem() changes. */
+CsProbePorts *
+cs_probe_ports_new (CsEngine *engine, const char *socket_path, CsProbePortsFunc problem_changed, gpointer user_data)
+{
+  CsProbePorts *self = g_new0 (CsProbePorts, 1);
+
+  self->engine = engine;
+  self->address = g_unix_socket_address_new (socket_path);
+  self->problem_changed = problem_changed;
+  self->user_data = user_data;
+  self->ports = g_array_new (FALSE, FALSE, sizeof (CsProbePort));
+  cs_probe_ports_reload (self);
+  return self;
+}
+
+/* cluster-probe keeps answering from the last table until that expires. */
+void
+cs_probe_ports_free (CsProbePorts *self)
+{
+  g_clear_handle_id (&self->timer_id, g_source_remove);
+  g_clear_object (&self->socket);
+  g_clear_pointer (&self->sent, g_variant_unref);
+  g_array_unref (self->ports);
+  g_object_unref (self->address);
+  g_free (self->problem);
+  g_free (self);
+}
+
+/* The configuration may have changed. It is read at most once in each interval. */
+void
+cs_probe_ports_reload (CsProbePorts *self)
+{
+  self->is_stale = TRUE;
+  if (self->timer_id == 0)
+    self->timer_id = g_timeout_add (CS_PROBE_PORT_INTERVAL_MS, tick_cb, self);
+}
+
+/* States may have changed. A change is passed on at once. */
+void
+cs_probe_ports_update (CsProbePorts *self)
+{
+  g_autoptr(GVariant) states = self->ports->len > 0 ? list_states (self) : NULL;
+
+  if (states != NULL && !g_variant_equal (states, self->sent))
+    send_table (self);
+}
+
+/* Returns: (nullable): why this node does not answer on all ports */
+const char *
+cs_probe_ports_get_problem (CsProbePorts *self)
+{
+  return self->problem;
+}

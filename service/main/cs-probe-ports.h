@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine.h"
+
+G_BEGIN_DECLS
+
+/* Tells cluster-probe which ports to open, and which of their objects serve on this node. */
+typedef struct _CsProbePorts CsProbePorts;
+
+typedef void (*CsProbePortsFunc) (gpointer user_data);
+
+CsProbePorts *
+cs_probe_ports_new (CsEngine *engine, const char *socket_path, CsProbePortsFunc problem_changed, gpointer user_data);
+void cs_probe_ports_free (CsProbePorts *self);
+void cs_probe_ports_reload (CsProbePorts *self);
+void cs_probe_ports_update (CsProbePorts *self);
+const char *cs_probe_ports_get_problem (CsProbePorts *self);
+
+G_END_DECLS
