@@ -49,6 +49,7 @@ test('service-check', bash, args: [files('test-service-check.sh'), meson.project
 test('wedged-corosync', bash, args: [files('test-wedged-corosync.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 test('watchdogs', bash, args: [files('test-watchdog.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('detection', bash, args: [files('test-detection.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600, is_parallel: false)
+test('cloud', bash, args: [files('test-cloud.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('late-message', bash, args: [files('test-late-message.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 300, is_parallel: false)
 test('detection-load', bash, args: [files('test-detection-load.sh'), meson.project_build_root(), '30'], suite: ['lab', 'long'], timeout: 2400,
   is_parallel: false)
