@@ -63,6 +63,7 @@ listen db
   default-server check port 8008 inter 1s on-marked-down shutdown-sessions
 $(for number in 1 2 3; do echo "  server n$number 10.77.1.$number:5432"; done)
 END
+as_client ip link set lo up
 ip netns exec "cl-$CLUSTER_LAB-switches" haproxy -q -f "$rows.cfg" &
 balancer=$!
 within 30 balancer_reaches n1
