@@ -13,7 +13,7 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 SMALL = {"commit": ["-DMAXE=3", "-DMAXI=3", "-DNV=1"], "twonode": ["-DMAXW=2", "-DMAXEV=6"], "owner": [],
-         "witness": ["-DMAXI=2"], "qdevice": [], "migration": []}
+         "witness": ["-DMAXI=2"], "votes": [], "qdevice": [], "migration": []}
 SERVER = ["-DMAXI=2", "-DMAXE=3", "-DSERVER"]
 FAULTS = {
     "commit": ["BUG_PROMISEVER", "BUG_LENONLY", "BUG_TRUNC", "BUG_NOPREV", "BUG_ACKEARLY", "BUG_VOLPROMISE", "BUG_NODEDUP",
@@ -21,6 +21,7 @@ FAULTS = {
     "twonode": ["NOFENCE", "NOSYNC", "NOREMOVED", "LEAVEORDER", "JOINORDER", "LONGEST"],
     "owner": ["RECEIPT", "SHORT", "NOWD", "PETALIVE", "CLOSEFEEDS", "EAGER", "TARDY", "LATESTART"],
     "witness": ["READFIRST", "NOTAG", "NOPROMISE", "FORGETS", "TAGFIRST"],
+    "votes": ["NOJOINT", "DIRTY", "KEEPSVOTE", "STALE", "NOREAD", "REACH"],
     "qdevice": ["WATCHDOG", "FORFEIT"],
     "migration": ["TAKEPAUSED", "ABSENTLEFT", "NOABORT", "NOPROOF", "NOCOMPARE", "NODISCARD", "NOSTANDIN", "STOPBOTH", "FORGET"],
 }
