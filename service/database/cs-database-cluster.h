@@ -63,6 +63,8 @@ gint64          cs_database_get_last_heard  (CsDatabase            *self,
 const CsVoters *cs_database_get_voters      (CsDatabase            *self);
 CsWitnessDoubt cs_database_get_witness_doubt (CsDatabase *self);
 gboolean cs_database_has_slow_witness (CsDatabase *self);
+void cs_database_hand_over (CsDatabase *self);
+gboolean cs_database_is_handing_over (CsDatabase *self);
 gboolean cs_database_lacks_witness (CsDatabase *self);
 void            cs_database_witness_answered (CsDatabase           *self,
                                              GArray                *blocks);

@@ -70,3 +70,21 @@ cs_database_get_witness_doubt (CsDatabase *self)
 {
   return self->replica != NULL ? cs_replica_get_witness_doubt (self->replica) : CS_WITNESS_TRUSTED;
 }
+
+/* See cs_replica_hand_over(). */
+void
+cs_database_hand_over (CsDatabase *self)
+{
+  CsReplicaTime now = cs_database_clock_read ();
+
+  if (self->replica == NULL || self->has_failed)
+    return;
+  cs_replica_hand_over (self->replica, &now);
+  cs_database_pump (self, FALSE);
+}
+
+gboolean
+cs_database_is_handing_over (CsDatabase *self)
+{
+  return self->replica != NULL && !self->has_failed && cs_replica_is_handing_over (self->replica);
+}

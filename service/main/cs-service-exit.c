@@ -14,6 +14,8 @@ end_cb (gpointer user_data)
 {
   CsService *self = user_data;
 
+  if (self->cluster != NULL && cs_database_is_handing_over (self->database)) /* which ends with its candidacy */
+    return G_SOURCE_CONTINUE;
   self->end_id = 0;
   g_signal_emit_by_name (self, "ended", self->exit_status);
   return G_SOURCE_REMOVE;
@@ -28,7 +30,10 @@ cs_service_finish (CsService *self, int status)
 {
   self->exit_status = status;
   if (self->cluster != NULL && cs_database_leads (self->database))
-    cs_database_resign (self->database);
+    {
+      cs_database_hand_over (self->database);
+      cs_database_resign (self->database);
+    }
   if (self->end_id == 0)
     self->end_id = g_timeout_add (self->cluster != NULL ? LAST_WORDS_MS : 0, end_cb, self);
 }

@@ -181,10 +181,14 @@ apply_config (CsReplica  *self,
               Outcome    *outcome,
               GError    **error)
 {
+  CsVoters *voters;
+
   outcome->effect = new_effect (self, entry, tree);
   outcome->effect->voters = g_variant_get_child_value (payload, 0);
+  voters = cs_voters_from_variant (outcome->effect->voters);
+  cs_replica_handover_note_voters (self, voters, entry->index);
   cs_voters_free (self->applied_voters);
-  self->applied_voters = cs_voters_from_variant (outcome->effect->voters);
+  self->applied_voters = voters;
   if (self->config_index == entry->index)
     {
       g_clear_pointer (&self->voters_before, cs_voters_free);
@@ -359,6 +363,7 @@ cs_replica_apply_next (CsReplica           *self,
     }
   note_applied (self, now, entry, outcome.effect);
   cs_replica_voters_look (self, tree, outcome.effect->applied);
+  cs_replica_handover_note_changes (self, outcome.effect->applied);
   tell (self, entry, &outcome, answers);
   return outcome.effect;
 }

@@ -169,6 +169,27 @@ make_lineage (CsReplica *self)
   return g_strndup (g_checksum_get_string (checksum), 32);
 }
 
+/* Continues alone in a generation above every one that is known here or on the witness. */
+void
+cs_replica_begin_generation (CsReplica *self)
+{
+  g_autofree char *basis = NULL;
+  char *lineage;
+
+  if (self->lineage_before == NULL)
+    {
+      self->lineage_before = g_strdup (self->lineage);
+      self->generation_before = self->generation;
+    }
+  self->generation = MAX (self->generation, self->witness.generation) + 1;
+  lineage = make_lineage (self);
+  g_free (self->lineage);
+  self->lineage = lineage;
+  self->is_lineage_new = TRUE;
+  basis = g_strdup_printf (CS_REPLICA_BASIS_FORCE "%" PRIu64, self->generation);
+  go_on_alone (self, basis);
+}
+
 /**
  * cs_replica_force:
  * @self: a replica
@@ -185,8 +206,6 @@ cs_replica_force (CsReplica           *self,
                   guint64              token,
                   GQueue              *answers)
 {
-  g_autofree char *basis = NULL;
-  char *lineage;
   CS_REPLICA_STEP (self);
 
   self->now = *now;
@@ -196,17 +215,6 @@ cs_replica_force (CsReplica           *self,
                          0, -1, NULL);
       return;
     }
-  if (self->lineage_before == NULL)
-    {
-      self->lineage_before = g_strdup (self->lineage);
-      self->generation_before = self->generation;
-    }
-  self->generation++;
-  lineage = make_lineage (self);
-  g_free (self->lineage);
-  self->lineage = lineage;
-  self->is_lineage_new = TRUE;
-  basis = g_strdup_printf (CS_REPLICA_BASIS_FORCE "%" PRIu64, self->generation);
-  go_on_alone (self, basis);
+  cs_replica_begin_generation (self);
   cs_replica_wait_for_last (self, token);
 }

@@ -3,6 +3,7 @@
 
 #include "cs-log.h"
 #include "cs-peer.h"
+#include "cs-replica-departure.h"
 #include "cs-replica-invariants.h"
 #include "cs-witness-block.h"
 
@@ -191,6 +192,7 @@ typedef struct
 
   gboolean is_reached;
   gboolean is_overruled; /* somebody has written there whose database is not this one's */
+  guint64 generation;   /* the highest in any block */
   CsWitnessBlock own;   /* this node's block on it */
   CsWitnessBlock first; /* the block with the highest epoch */
   CsWitnessBlock tag;   /* the one with the furthest tag */
@@ -252,7 +254,7 @@ struct _CsReplica
   gboolean is_synced;
   gboolean has_caught_up; /* as is_synced, whether it voted or not */
   gboolean is_voteless;   /* the tree says that it is not to vote */
-  GArray *wanted;          /* (nullable): the nodes that are to vote, ascending, and their votes, as the tree says; NULL: not looked at yet */
+  GArray *wanted;          /* (nullable) (element-type CsWanted): ascending; NULL: not looked at yet */
 
   /* who waits */
   GHashTable *waiting;     /* index -> CsWaiting */
@@ -296,6 +298,7 @@ struct _CsReplica
   gint64 stated_at;        /* when it said where it stands */
 
   CsReplicaWitness witness;
+  CsHandover handover;
 
   /* elections */
   guint reason;
@@ -378,6 +381,7 @@ gboolean cs_replica_view_decides     (CsReplica *self);
 
 /* cs-replica-force.c */
 gboolean cs_replica_outlive          (CsReplica *self, CsPeer *peer);
+void     cs_replica_begin_generation (CsReplica *self);
 
 /* cs-replica-elect.c */
 void     cs_replica_sync             (CsReplica *self, guint reason, gboolean keeps);
@@ -438,10 +442,6 @@ void     cs_replica_read_answered    (CsReplica *self);
 void     cs_replica_read_applied     (CsReplica *self, GQueue *answers);
 void     cs_replica_read_tick        (CsReplica *self);
 
-/* cs-replica-voters.c */
-void     cs_replica_voters_due       (CsReplica *self);
-void     cs_replica_voters_look      (CsReplica *self, CsTree *tree, const CsApplied *applied);
-
 /* cs-replica-snapshot.c */
 void     cs_replica_snapshot_begin   (CsReplica *self, CsPeer *peer);
 void     cs_replica_snapshot_made    (CsReplica *self, CsOperation *operation, CsOutcome outcome);
@@ -457,6 +457,7 @@ void     cs_replica_installed        (CsReplica *self, CsOperation *operation, C
 void     cs_replica_set_witness      (CsReplica *self, const char *witness);
 void     cs_replica_clear_witness    (CsReplica *self);
 gboolean cs_replica_witness_votes    (CsReplica *self);
+gboolean cs_replica_witness_is_usable (CsReplica *self);
 gboolean cs_replica_witness_is_there (CsReplica *self);
 gboolean cs_replica_witness_can_promise (CsReplica *self);
 gboolean cs_replica_witness_is_needed (CsReplica *self);

@@ -235,7 +235,8 @@ gint64
 cs_replica_get_lease (CsReplica *self,
                       guint64   *commit)
 {
-  gboolean is_alone = cs_replica_is_alone (self);
+  /* The only voter needs no lease, unless the witness shows that quorum was forced without it. */
+  gboolean is_alone = cs_replica_is_alone (self) && self->witness.generation <= self->generation;
 
   if (commit != NULL)
     *commit = is_alone ? 0 : self->lease_commit;

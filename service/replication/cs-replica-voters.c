@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "cs-membership.h"
 #include "cs-replica-private.h"
@@ -10,12 +11,6 @@
 
 #define NODES "/nodes/"
 #define WITNESS "/witness/"
-
-typedef struct
-{
-  guint32 node;
-  guint votes;
-} Wanted;
 
 static gboolean
 note_node (const char *key,
@@ -29,7 +24,7 @@ note_node (const char *key,
 
   if (g_strv_length (parts) == 4 && g_str_equal (parts[3], "Name") && g_ascii_string_to_unsigned (parts[2], 10, 1, G_MAXUINT32, &node, NULL))
     {
-      Wanted wanted = { node, 0 };
+      CsWanted wanted = { node, 0 };
 
       g_array_append_val (nodes, wanted);
     }
@@ -40,8 +35,8 @@ static int
 compare_nodes (gconstpointer a,
                gconstpointer b)
 {
-  guint32 first = ((const Wanted *) a)->node;
-  guint32 second = ((const Wanted *) b)->node;
+  guint32 first = ((const CsWanted *) a)->node;
+  guint32 second = ((const CsWanted *) b)->node;
 
   return (first > second) - (first < second);
 }
@@ -56,18 +51,19 @@ read_votes (CsTree  *tree,
   return votes != NULL && g_variant_is_of_type (votes, G_VARIANT_TYPE_UINT32) ? g_variant_get_uint32 (votes) : 1;
 }
 
-/* (element-type Wanted): the nodes that are to vote, ascending: those that have a name, and not no votes */
+/* (element-type CsWanted): the nodes that are to vote, ascending: those that have a name, and not no votes */
 static GArray *
 list_wanted (CsTree *tree)
 {
-  GArray *nodes = g_array_new (FALSE, FALSE, sizeof (Wanted));
+  GArray *nodes = g_array_new (FALSE, FALSE, sizeof (CsWanted));
 
   cs_tree_visit (tree, NODES, note_node, nodes);
   for (guint i = nodes->len; i > 0; i--)
     {
-      Wanted *wanted = &g_array_index (nodes, Wanted, i - 1);
+      CsWanted *wanted = &g_array_index (nodes, CsWanted, i - 1);
 
       wanted->votes = read_votes (tree, wanted->node);
+      cs_replica_read_departure (wanted, tree);
       if (wanted->votes == 0)
         g_array_remove_index (nodes, i - 1);
     }
@@ -90,14 +86,14 @@ cs_replica_voters_look (CsReplica       *self,
                         CsTree          *tree,
                         const CsApplied *applied)
 {
+  static const char *const of_nodes[] = { "Name", "Votes", "Membership", "Incarnation", "LostAt", "Ended", NULL };
   gboolean has_changed = applied == NULL;
 
   for (guint i = 0; !has_changed && i < applied->changes->len; i++)
     {
       const char *key = ((CsAppliedChange *) applied->changes->pdata[i])->key;
 
-      has_changed = (g_str_has_prefix (key, NODES) && (g_str_has_suffix (key, "/Name") || g_str_has_suffix (key, "/Votes")))
-                    || g_str_has_prefix (key, WITNESS);
+      has_changed = (g_str_has_prefix (key, NODES) && g_strv_contains (of_nodes, strrchr (key, '/') + 1)) || g_str_has_prefix (key, WITNESS);
     }
   if (!has_changed)
     return;
@@ -113,11 +109,9 @@ get_wanted_votes (CsReplica *self,
                   guint32    node)
 {
   guint most = self->level >= CS_MEMBERSHIP_WEIGHTS_LEVEL ? CS_MEMBERSHIP_VOTES_MAX : 1;
+  const CsWanted *wanted = cs_replica_get_wanted (self, node);
 
-  for (guint i = 0; i < self->wanted->len; i++)
-    if (g_array_index (self->wanted, Wanted, i).node == node)
-      return MIN (g_array_index (self->wanted, Wanted, i).votes, most);
-  return 0;
+  return wanted != NULL ? MIN (wanted->votes, most) : 0;
 }
 
 /* The peer is present and has nearly the whole log. */
@@ -155,11 +149,11 @@ change_nodes (CsReplica *self,
     }
   for (guint i = 0; i < self->wanted->len; i++)
     {
-      guint32 node = g_array_index (self->wanted, Wanted, i).node;
+      guint32 node = g_array_index (self->wanted, CsWanted, i).node;
       CsVoter *voter = cs_voters_lookup (voters, node);
       CsPeer *peer = node != self->node ? cs_replica_get_peer (self, node) : NULL;
 
-      if (!is_ready (self, peer) || (voter != NULL && g_str_equal (voter->database, peer->database)))
+      if (!is_ready (self, peer) || cs_replica_has_departed (self, node) || (voter != NULL && g_str_equal (voter->database, peer->database)))
         continue;
       /* A new database in the place of the old one, or one more voter. */
       cs_voters_remove (voters, node);
@@ -243,21 +237,77 @@ make_weights (CsReplica *self)
   return cs_voters_get_decided (voters, get_there, self) > 0 ? g_steal_pointer (&voters) : NULL;
 }
 
+/* Whether the voters that stay and are reachable have a majority. With @one_fails, also without the heaviest node. */
+static gboolean
+keeps_majority (CsReplica *self, CsVoters *voters, gboolean one_fails)
+{
+  guint votes = 0, most = 0;
+
+  for (guint i = 0; i < voters->voters->len; i++)
+    {
+      const CsVoter *voter = voters->voters->pdata[i];
+
+      if (!get_there (voter, self) || cs_replica_has_departed (self, voter->node))
+        continue;
+      votes += voter->votes;
+      if (one_fails && voter->node != CS_WITNESS_NODE)
+        most = MAX (most, voter->votes);
+    }
+  return votes - most >= cs_voters_get_majority (voters);
+}
+
+/*
+ * Returns the voters without those that have departed, or NULL if the others would gain nothing. An absent voter that
+ * keeps its vote can still replace a node that fails later. Two voters have rules of their own: cs_replica_survive().
+ */
+static CsVoters *
+drop_departed (CsReplica *self)
+{
+  g_autoptr (CsVoters) rest = NULL;
+  guint staying = 0;
+
+  if (self->voters->voters->len <= 2 || !cs_replica_is_any_up (self))
+    return NULL;
+  for (guint i = 0; i < self->voters->voters->len; i++)
+    {
+      const CsVoter *voter = self->voters->voters->pdata[i];
+
+      if (!cs_replica_has_departed (self, voter->node))
+        {
+          staying += voter->node != CS_WITNESS_NODE ? voter->votes : 0;
+          continue;
+        }
+      if (rest == NULL)
+        rest = cs_voters_copy (self->voters);
+      cs_voters_remove (rest, voter->node);
+    }
+  if (rest == NULL || staying == 0)
+    return NULL;
+  change_witness (self, rest);
+  if (staying < cs_voters_get_majority (self->voters)
+        ? keeps_majority (self, rest, FALSE)
+        : keeps_majority (self, rest, TRUE) && !keeps_majority (self, self->voters, TRUE))
+    return g_steal_pointer (&rest);
+  return NULL;
+}
+
 /* Nobody else could lead until now: whoever does next waits from then on, as after a heartbeat. */
 static void
 keep_lease (CsReplica *self)
 {
   if (!cs_replica_is_alone (self))
     return;
+  if (self->voters->voters->len > 0) /* the watchdog's deadline counts from here */
+    self->lease_from = self->now.monotonic_us;
   self->lease_until = MAX (self->lease_until, self->now.monotonic_us + self->timing.lease_us);
   self->lease_commit = self->commit;
   self->is_evicted = FALSE;
 }
 
-static void
-append_config (CsReplica  *self,
-               CsVoters   *voters,
-               const char *basis)
+void
+cs_replica_append_config (CsReplica  *self,
+                          CsVoters   *voters,
+                          const char *basis)
 {
   keep_lease (self);
   cs_replica_append_own (self, CS_ENTRY_CONFIG, g_variant_new ("(@a(us)s)", cs_voters_to_variant (voters), basis));
@@ -269,7 +319,7 @@ append_first (CsReplica *self)
   g_autoptr(CsVoters) voters = cs_voters_new ();
 
   cs_voters_add (voters, self->node, self->database);
-  append_config (self, voters, "first");
+  cs_replica_append_config (self, voters, "first");
 }
 
 /*
@@ -295,6 +345,8 @@ cs_replica_voters_due (CsReplica *self)
   voters = make_weights (self);
   if (voters == NULL)
     voters = make_change (self);
+  if (voters == NULL)
+    voters = drop_departed (self);
   if (voters != NULL)
-    append_config (self, voters, "nodes");
+    cs_replica_append_config (self, voters, "nodes");
 }

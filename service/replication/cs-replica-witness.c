@@ -58,6 +58,12 @@ is_usable (const CsReplicaWitness *it)
   return it->is_reached && !it->is_overruled && it->doubt == CS_WITNESS_TRUSTED;
 }
 
+gboolean
+cs_replica_witness_is_usable (CsReplica *self)
+{
+  return is_usable (&self->witness);
+}
+
 /* It vouched for nothing that is not here. */
 static gboolean
 knows_no_more (CsReplica *self)
@@ -149,7 +155,7 @@ get_wanted (CsReplica *self)
   if (cs_replica_get_decided (self, get_near) > 0
       && self->now.monotonic_us < it->waits_since + PATIENCE_HEARTBEATS * self->timing.heartbeat_us)
     return 0;
-  return it->doubt != CS_WITNESS_TRUSTED || cs_replica_withholds_tag (self) ? 0 : decided;
+  return it->doubt != CS_WITNESS_TRUSTED || cs_replica_withholds_tag (self) || cs_replica_have_all_left (self) ? 0 : decided;
 }
 
 /* A promise that is on this node's disk is asked for once. */
@@ -157,7 +163,7 @@ static gboolean
 wants_vote (CsReplica *self)
 {
   return self->role == CS_ROLE_CANDIDATE && self->durable_promised == self->promised && self->witness.asked != self->promised
-         && cs_replica_witness_can_promise (self);
+         && (cs_replica_witness_can_promise (self) || cs_replica_find_offer (self) != NULL);
 }
 
 static gboolean
@@ -179,7 +185,9 @@ fill_block (CsReplica      *self,
     return FALSE; /* what is there must be known first */
   *block = it->own;
   cs_witness_block_set_lineage (&news, self->generation, self->lineage);
-  if (wants_vote (self) || self->role == CS_ROLE_LEADER)
+  if (it->asks_vote)
+    cs_replica_handover_fill (self, &news);
+  if (it->asks_vote || self->role == CS_ROLE_LEADER)
     {
       news.promised = it->asked = self->promised;
       it->beat = MAX (it->beat, it->own.beat) + 1;
@@ -263,6 +271,7 @@ note_blocks (CsReplica *self,
   memset (&it->tag, 0, sizeof it->tag);
   memset (&it->own, 0, sizeof it->own);
   it->is_overruled = FALSE;
+  it->generation = 0;
   g_array_set_size (it->blocks, 0);
   g_array_append_vals (it->blocks, blocks->data, blocks->len);
   for (guint i = 0; i < blocks->len; i++)
@@ -275,8 +284,11 @@ note_blocks (CsReplica *self,
         continue; /* an operator has overruled it, or it says nothing */
       if (block->generation > self->generation || strncmp (block->lineage, self->lineage, sizeof block->lineage - 1) != 0)
         it->is_overruled = TRUE;
+      it->generation = MAX (it->generation, block->generation);
       if (block->promised > first.promised)
         first = *block;
+      if (block->node == self->node && cs_witness_block_is_offer (block))
+        continue; /* its author has the whole log */
       if (cs_witness_block_compare (block, it->tag.epoch, it->tag.index) > 0)
         it->tag = *block;
     }
@@ -306,6 +318,8 @@ judge (CsReplica *self)
   CsReplicaWitness *it = &self->witness;
   gboolean is_granted = it->writes && it->epoch == self->promised && is_usable (it) && it->first.promised <= self->promised;
 
+  if (cs_replica_claim_offer (self, is_granted))
+    return;
   if (self->role == CS_ROLE_LEADER && is_granted)
     note_done (self);
   else if (self->role == CS_ROLE_LEADER && it->first.promised > self->promised && !cs_replica_witness_is_taken (self))
@@ -397,6 +411,13 @@ cs_replica_witness_is_ready (CsReplica *self,
   return TRUE;
 }
 
+/* Whether another node has gone on as the only voter since this one left. */
+static gboolean
+has_given_up_vote (CsReplica *self)
+{
+  return self->voters->voters->len == 1 && !self->is_voteless && cs_voters_lookup (self->voters, self->node) == NULL;
+}
+
 /**
  * cs_replica_get_witness_state:
  * @self: a replica
@@ -412,7 +433,9 @@ cs_replica_get_witness_state (CsReplica *self)
     return CS_WITNESS_NONE;
   if (!it->is_reached || it->doubt != CS_WITNESS_TRUSTED)
     return CS_WITNESS_AWAY;
-  if (it->is_overruled || (self->role != CS_ROLE_LEADER && self->leader == 0 && !knows_no_more (self)))
+  if (cs_replica_find_offer (self) != NULL)
+    return CS_WITNESS_WAITS;
+  if (it->is_overruled || (self->role != CS_ROLE_LEADER && self->leader == 0 && (!knows_no_more (self) || has_given_up_vote (self))))
     return CS_WITNESS_AHEAD;
   if (cs_voters_contains (self->applied_voters, CS_WITNESS_NODE, it->peer->database))
     return CS_WITNESS_VOTES;

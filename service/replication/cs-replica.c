@@ -154,6 +154,7 @@ cs_replica_restart (CsReplica      *self,
   g_ptr_array_set_size (self->effects, 0);
   g_ptr_array_set_size (self->discarded, 0);
   g_clear_pointer (&self->wanted, g_array_unref);
+  g_clear_pointer (&self->handover.voters, cs_voters_free);
   self->truncate_from = self->match = self->acked = 0;
   self->is_lineage_new = FALSE;
   self->unchecked = 0;
@@ -208,6 +209,7 @@ cs_replica_free (CsReplica *self)
   g_clear_pointer (&self->voters, cs_voters_free);
   g_clear_pointer (&self->voters_before, cs_voters_free);
   cs_voters_free (self->applied_voters);
+  g_clear_pointer (&self->handover.voters, cs_voters_free);
   cs_dedup_free (self->dedup);
   g_free (self->past);
   g_clear_pointer (&self->wanted, g_array_unref);

@@ -162,6 +162,8 @@ void            cs_replica_set_timing  (CsReplica *self, const CsReplicaTiming *
 
 void            cs_replica_propose     (CsReplica *self);
 void            cs_replica_resign      (CsReplica *self, const CsReplicaTime *now);
+void            cs_replica_hand_over   (CsReplica *self, const CsReplicaTime *now);
+gboolean        cs_replica_is_handing_over (CsReplica *self);
 void            cs_replica_view        (CsReplica *self, const CsReplicaTime *now, const CsView *view, GQueue *answers);
 void            cs_replica_message     (CsReplica *self, const CsReplicaTime *now, const CsMessage *message, GQueue *answers);
 void            cs_replica_request     (CsReplica *self, const CsReplicaTime *now, const CsReplicaRequest *request, GQueue *answers);

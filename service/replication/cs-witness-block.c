@@ -116,3 +116,10 @@ cs_witness_block_accept (CsWitnessBlock *self, guint64 *writer, const CsWitnessB
   cs_witness_block_merge (self, offered);
   return TRUE;
 }
+
+/* Whether the tag of @self is an offer to the other node: see cs-replica-handover.c. Its epoch belongs to no node. */
+gboolean
+cs_witness_block_is_offer (const CsWitnessBlock *self)
+{
+  return self->epoch != 0 && (guint32) self->epoch == 0;
+}

@@ -52,6 +52,7 @@ void            cs_witness_block_set_lineage (CsWitnessBlock *self, guint64 gene
 void            cs_witness_block_merge       (CsWitnessBlock *self, const CsWitnessBlock *newer);
 int             cs_witness_block_compare     (const CsWitnessBlock *self, guint64 epoch, guint64 index);
 gboolean cs_witness_block_covers (const CsWitnessBlock *self, const CsWitnessBlock *earlier);
+gboolean cs_witness_block_is_offer (const CsWitnessBlock *self);
 gboolean cs_witness_block_accept (CsWitnessBlock *self, guint64 *writer, const CsWitnessBlock *offered,
                                   guint64 connection);
 

@@ -76,6 +76,7 @@ for lost in n1 n2; do
   "$lab" start $lost
   within 90 are_up n1 n2
   within 30 value_is $lost "without $lost"
+  both_see voting
 done
 
 if $is_long; then
@@ -97,13 +98,23 @@ if $is_long; then
   [[ $shown == *"loses quorum"* ]] || wrong "$shown"
   on n1 cluster node resume n2
 
-  step "a lone node is told its options, and continues when the server returns"
+  step "a node leaves cleanly without the server, and the other continues"
   "$lab" stop n2
+  within 60 writes n1 left
+  "$lab" heal n3
+  "$lab" start n2
+  both_see voting
+
+  step "a lone node is told its options, and continues when the server returns"
+  "$lab" cut n3
+  both_see away
+  "$lab" kill n2
   within 30 advises n1 "Start another node, or repair the witness"
   "$lab" heal n3
   within 60 writes n1 healed
-  on n1 cluster quorum witness server Host=$host && wrong "a lone node replaced the witness"
-  has_records 1 || wrong "the refusal left a record"
+  within 30 has_voters n1 1
+  on n1 cluster quorum witness server Host=$host
+  within 30 has_records 1
   "$lab" start n2
   within 90 are_up n1 n2
   both_see voting
@@ -147,6 +158,17 @@ within 90 are_up n1 n2
 within 30 value_is n2 missed
 
 $is_long || exit 0
+
+step "after a clean shutdown of one node after the other, the first starts alone"
+both_see voting
+"$lab" stop n2
+"$lab" stop n1
+"$lab" start n2
+within 90 writes n2 inherited
+"$lab" start n1
+within 60 are_up n1 n2
+within 30 value_is n1 inherited
+both_see voting
 
 step "a slow server is reported, and still lets a survivor continue"
 on n3 systemd-run /opt/delay-proxy.py 5415 5413 800

@@ -54,13 +54,14 @@ for lost in n2 n1; do
   step "$lost loses power, $left goes on"
   "$lab" kill $lost
   within 60 writes $left "without $lost"
-  within 30 votes_are $left 2
-  has_voters $left 3 || wrong "the lost node is not among the expected votes"
-  on $left corosync-quorumtool -s | grep 'Quorate: *Yes' >/dev/null || wrong "Corosync does not count the witness's vote"
+  within 30 has_voters $left 1
+  within 30 votes_are $left 1
+  on $left corosync-quorumtool -s | grep 'Quorate: *Yes' >/dev/null || wrong "Corosync still expects the lost node's vote"
   step "$lost is back, and has learned it"
   "$lab" start $lost
   within 60 are_up n1 n2
   within 30 value_is $lost "without $lost"
+  within 30 has_voters $left 3
 done
 
 step "the network breaks, both reach the witness: one of them goes on"

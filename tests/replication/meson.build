@@ -20,3 +20,5 @@ test('slow-answers', executable('test-slow-answers', 'test-slow-answers.c', 'fak
   dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 120)
 test('replica-invariants', executable('test-invariants', 'test-invariants.c', 'fake-team.c', 'fake-disk.c', 'fake-witness.c',
   include_directories: root_inc, dependencies: [replication_dep, check_dep]), suite: 'replication')
+test('departure', executable('test-departure', 'test-departure.c', 'fake-team.c', 'fake-disk.c', 'fake-witness.c',
+  include_directories: root_inc, dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 120)

@@ -61,13 +61,20 @@ within 60 device_is n2 inactive
 step "n2 is paused and rejoins, which makes Corosync spin"
 [ "$(on n1 ps -L -o class=,nice= -C corosync,clusterd | sort -u | xargs)" = "TS -10" ] || wrong "Corosync can starve clusterd"
 "$lab" freeze n2
-within 120 shows 2 quorum show -g Votes
+within 120 shows 1 quorum show -g Votes
 "$lab" thaw n2
 expect_undisturbed
+within 60 device_is n1 active
 
 step "a process with the highest real-time priority spins for longer than the device's timeout"
 on n1 chrt --rr 99 bash -c 'while ((SECONDS < 7)); do :; done' || wrong "n1 did not survive"
 expect_undisturbed
+
+step "the device stops with the last group"
+on n1 cluster group offline web --wait
+within 60 device_is n1 inactive
+on n1 cluster group online web --wait
+within 60 device_is n1 active
 
 step "the kernel of n1 panics"
 on n1 sysctl --quiet kernel.panic=0
@@ -77,9 +84,7 @@ within 120 has_expired n1
 [ "$(owner_of n2 web)" = n1 ] || wrong "n2 took over before the watchdog expired"
 within 180 is_served_by n2
 on n2 cluster events | grep 'node-fenced.*n1.*watchdog' || wrong "the watchdog was not the proof"
-device_is n2 active || wrong "n2 runs the group without its watchdog"
 
-step "the device stops with the last group"
-on n2 cluster group offline web --wait
+step "the only voter needs no device"
 within 60 device_is n2 inactive
 ! has_expired n3 || wrong "the device of n3 expired although it was stopped"

@@ -70,6 +70,10 @@ make_promise (CsEngine            *self,
   guint terminate_ms, sum_ms;
   gboolean is_idle = !cs_self_fencing_has_group (self, &terminate_ms);
 
+  /* The only voter keeps its promise. It costs nothing while no other node can lead, and protects the node as soon as one returns. */
+  if (self->lease->until_us == G_MAXINT64 && !watch->is_withdrawn && watch->timeout_ms != 0 && !cs_lease_runs_on (self)
+      && before->generation == self->presence->membership->generation && cs_presence_get_only_node (self) == NULL)
+    return g_variant_new ("(sut)", watch->watchdog, before->stops_ms, before->generation);
   if (watch->is_withdrawn || watch->timeout_ms == 0 || lease_ms == 0 || self->lease->from_us == 0 || cs_lease_runs_on (self))
     return g_variant_new ("(sut)", watch->watchdog != NULL ? watch->watchdog : "none", 0, self->presence->membership->generation);
   sum_ms = cs_protection_make_promise (lease_ms, terminate_ms, watch->timeout_ms);

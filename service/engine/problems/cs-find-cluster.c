@@ -6,6 +6,7 @@
 #include "cs-engine-state.h"
 #include "cs-fencing-decide.h"
 #include "cs-find.h"
+#include "cs-level.h"
 #include "cs-listening.h"
 #include "cs-maintenance.h"
 #include "cs-pair.h"
@@ -271,7 +272,7 @@ cs_find_quorum_risk (CsProblemSet *set)
   if (problem->cause != NULL)
     advice = NULL;
   if (problem->cause != NULL && problem->cause->kind == CS_PROBLEM_WITNESS_FAILED && nodes->len == 2
-      && witness_votes (set->engine))
+      && witness_votes (set->engine) && set->engine->presence->membership->level < CS_LEVEL_5)
     advice = _("So can a clean shutdown. Before you shut down a node, repair the witness or run: cluster quorum witness none");
   cs_problem_describe (problem, advice, _("The next node failure can cause loss of quorum"));
   if (cs_find_needs_witness (set))

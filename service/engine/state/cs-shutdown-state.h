@@ -13,6 +13,9 @@ typedef struct _CsShutdown
   gboolean with_machine;    /* which also ends what was started by hand */
   gint64 since_us;          /* steady time */
   gboolean has_left;        /* the log says that this node is down */
+  gint64 events_until_us;   /* when events that may never be committed are given up; 0: they are not waited for */
+  gint64 vote_until_us;     /* when the release of the vote is given up; 0: it has not been asked for */
+  gboolean is_releasing;    /* that request is in flight */
   gboolean has_ended;       /* CS_ACTION_EXIT has been returned */
 } CsShutdown;
 
