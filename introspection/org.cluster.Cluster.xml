@@ -610,6 +610,26 @@
     </method>
 
     <!--
+      GetOutages:
+      @filter: `since` (t: omits outages that ended earlier), `object` (o: a group), `limit` (u: 1,000 by default, at
+        most 10,000) and `periods` (b: also list the times in which a group was online, with the kind `online`)
+      @outages: for each outage, newest first: `group` (o), `name` (s), `kind` (s: `planned` or `unplanned`), `start` (t),
+        `duration` (t, microseconds), `node` (s: the name of the node that served the group before), `cause` (s: a
+        keyword) and `cause-text` (s). An outage that has ended also has `end` (t), `ended-by` (s: a keyword) and
+        `ended-text` (s)
+      @availability: for each group: `group` (o), `name` (s), the microseconds of the last 30 days that were `online`,
+        `planned`, `unplanned` and `unknown` (t), `count` (u: unplanned outages), and `availability` (d: online time
+        divided by online and unplanned time; absent if both are 0)
+
+      Lists the times in which groups did not serve, from the record of the local node.
+    -->
+    <method name="GetOutages">
+      <arg name="filter" type="a{sv}" direction="in"/>
+      <arg name="outages" type="aa{sv}" direction="out"/>
+      <arg name="availability" type="aa{sv}" direction="out"/>
+    </method>
+
+    <!--
       GetStatistics:
       @counters: one entry for each object and activity that has occurred: `object` (o), `activity` (s: `failover`
         of a group, `failure` or `restart` of a resource, `fencing` or `fencing-failure` of a node), `count` (t),

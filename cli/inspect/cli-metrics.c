@@ -7,6 +7,7 @@
 #include "cli-figures.h"
 #include "cli-json.h"
 #include "cli-metrics.h"
+#include "cli-outages.h"
 #include "cli-problems.h"
 #include "cluster-problem-list.h"
 
@@ -17,6 +18,7 @@ typedef struct
   CliExposition out;
   CliModel *model;
   GHashTable *counters; /* "PATH ACTIVITY" -> a{sv} from GetStatistics; NULL if the service has none */
+  GHashTable *availability; /* (nullable): group path -> a{sv} from GetOutages */
 } Metrics;
 
 typedef struct Metric Metric;
@@ -225,6 +227,38 @@ add_duration (Metrics *self, const Metric *metric, const CliObject *object)
   add_value (self, "_count", object, get_counter (self, metric, object, "completed"));
 }
 
+static GVariant *
+get_availability (Metrics *self, const CliObject *group)
+{
+  return self->availability != NULL ? g_hash_table_lookup (self->availability, group->path) : NULL;
+}
+
+static void
+add_availability (Metrics *self, const Metric *metric, const CliObject *group)
+{
+  GVariant *entry = get_availability (self, group);
+  double ratio;
+  guint count;
+
+  if (entry != NULL && g_variant_lookup (entry, metric->source, "d", &ratio))
+    add_value (self, "", group, ratio);
+  else if (entry != NULL && g_variant_lookup (entry, metric->source, "u", &count))
+    add_value (self, "", group, count);
+}
+
+static void
+add_service_times (Metrics *self, const Metric *metric, const CliObject *group)
+{
+  g_auto(GStrv) kinds = g_strsplit (metric->states, " ", -1);
+  GVariant *entry = get_availability (self, group);
+  guint64 time_us;
+
+  for (char **kind = kinds; entry != NULL && *kind != NULL; kind++)
+    if (g_variant_lookup (entry, *kind, "t", &time_us))
+      cli_exposition_add (&self->out, "", (double) time_us / G_USEC_PER_SEC, "group", cli_object_get_name (group),
+                          "kind", *kind, NULL);
+}
+
 /* clang-format off */
 static const Metric metrics[] = {
   { CLUSTER_KIND_CLUSTER, "cluster_info", "gauge", add_cluster_info, NULL, NULL, "The node that reports, and its version." },
@@ -252,6 +286,9 @@ static const Metric metrics[] = {
   { CLUSTER_KIND_GROUP, "cluster_instance_role", "gauge", add_instances, "role", NULL, "The role of the instance of a promotable clone on a node." },
   { CLUSTER_KIND_GROUP, "cluster_group_primaries", "gauge", add_primaries, "Primaries", NULL, "Primaries that the clone has." },
   { CLUSTER_KIND_GROUP, "cluster_group_desired_primaries", "gauge", add_primaries, "PrimaryCount", NULL, "Primaries that the clone should have." },
+  { CLUSTER_KIND_GROUP, "cluster_group_availability_ratio", "gauge", add_availability, "availability", NULL, "Online time of the last 30 days, divided by online time and unplanned outages." },
+  { CLUSTER_KIND_GROUP, "cluster_group_availability_seconds", "gauge", add_service_times, NULL, "online planned unplanned unknown", "How the group spent the last 30 days." },
+  { CLUSTER_KIND_GROUP, "cluster_group_outages", "gauge", add_availability, "count", NULL, "Unplanned outages of the last 30 days." },
   { CLUSTER_KIND_GROUP, "cluster_failovers_total", "counter", add_count, "failover", NULL, "Failovers of the group." },
   { CLUSTER_KIND_GROUP, "cluster_failover_duration_seconds", "summary", add_duration, "failover", NULL, "Time from the detection of a failure until the group was online on another node." },
   { CLUSTER_KIND_RESOURCE, "cluster_resource_info", "gauge", add_resource_info, NULL, NULL, "The group and the type of the resource." },
@@ -295,10 +332,11 @@ fetch_counters (CliContext *context)
 static void
 add_cluster (Metrics *self, CliContext *context, const CliObject *cluster)
 {
-  g_autoptr(GHashTable) counters = fetch_counters (context);
+  g_autoptr(GHashTable) counters = fetch_counters (context), availability = cli_outages_fetch_availability (context);
 
   cli_problems_refresh (context, self->model, NULL);
   self->counters = counters;
+  self->availability = availability;
   self->out.cluster = cli_object_get_name (cluster);
   for (const Metric *metric = metrics; metric < metrics + G_N_ELEMENTS (metrics); metric++)
     {

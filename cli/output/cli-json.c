@@ -248,10 +248,10 @@ cli_json_from_variant (CliModel   *model,
     }
 }
 
-static void
-add_time (JsonObject *object,
-          const char *key,
-          gint64      time_us)
+void
+cli_json_add_time (JsonObject *object,
+                   const char *key,
+                   gint64      time_us)
 {
   g_autofree char *age = g_strconcat (key, "_age_ms", NULL);
   g_autofree char *iso = time_us > 0 ? cli_time_format_iso (time_us) : NULL;
@@ -286,7 +286,7 @@ cli_json_add (JsonObject *object,
   g_autoptr(GVariant) inner = g_variant_is_of_type (owned, G_VARIANT_TYPE_VARIANT) ? g_variant_get_variant (owned) : g_variant_ref (owned);
 
   if (cluster_plain_value_is_timestamp (name) && g_variant_is_of_type (inner, G_VARIANT_TYPE_UINT64))
-    add_time (object, key, (gint64) MIN (g_variant_get_uint64 (inner), (guint64) G_MAXINT64));
+    cli_json_add_time (object, key, (gint64) MIN (g_variant_get_uint64 (inner), (guint64) G_MAXINT64));
   else
     json_object_set_member (object, key, cli_json_from_variant (model, name, inner));
 }

@@ -17,6 +17,9 @@ void        cli_json_add           (JsonObject      *object,
                                     CliModel        *model,
                                     const char      *name,
                                     GVariant        *value);
+void        cli_json_add_time      (JsonObject      *object,
+                                    const char      *key,
+                                    gint64           time_us);
 JsonObject *cli_json_from_object   (CliModel        *model,
                                     const CliObject *object);
 JsonObject *cli_json_reference     (CliModel        *model,

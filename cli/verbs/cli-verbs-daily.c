@@ -12,6 +12,7 @@
 #include "cli-help.h"
 #include "cli-maintenance.h"
 #include "cli-metrics.h"
+#include "cli-outages.h"
 #include "cli-plan.h"
 #include "cli-query.h"
 #include "cli-setup.h"
@@ -82,6 +83,9 @@ const CliVerb cli_verbs_daily[] = {
     N_("Show the log of the cluster service on a node."), "log\nlog B --since 10min\nlog -n 20 --priority=4" },
   { NULL, "problems", NULL, cli_check_run_problems, { { 0 } }, 0, NULL,
     N_("List outages and everything that would prevent a failover, with causes and remedies."), "problems\nproblems --json" },
+  { NULL, "outages", NULL, cli_outages_run, { MAYBE_SELF ("group", "GROUP") }, CLI_OPTION_SINCE | CLI_OPTION_LIMIT, NULL,
+    N_("List past and current outages with their causes, and each group's availability over 30 days."),
+    "outages\noutages SQL --since 7d\noutages --json" },
   { NULL, "acknowledge", "Cluster.AcknowledgeProblem", NULL, { TEXT ("ID") }, CHANGE | CLI_OPTION_UNTIL, NULL,
     N_("Mark a problem as known, so that “cluster check” ignores it. --reason is required. The default for --until is 24 hours."),
     "acknowledge node-down:B --reason 'new mainboard' --until 8h" },

@@ -17,6 +17,7 @@
 #include "cluster-network.h"
 #include "cluster-node.h"
 #include "cluster-object.h"
+#include "cluster-outage.h"
 #include "cluster-outcome.h"
 #include "cluster-problem.h"
 #include "cluster-quorum.h"

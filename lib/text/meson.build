@@ -2,6 +2,7 @@
 # For our own programs: text files, names and values as people save and type them. See docs/configuration.md.
 cluster_text_dep = declare_dependency(
   link_with: static_library('cluster-text',
+    'cluster-availability.c',
     'cluster-duration.c',
     'cluster-event-kinds.c',
     'cluster-expression.c',

@@ -408,3 +408,10 @@ cs_demo_machine_get_model (CsDemoMachine *self)
 {
   return self->service != NULL ? cs_service_get_model (self->service) : NULL;
 }
+
+/* Returns NULL while the machine is off. */
+CsService *
+cs_demo_machine_get_service (CsDemoMachine *self)
+{
+  return self->service;
+}

@@ -59,6 +59,7 @@ gboolean        cs_demo_machine_is_node      (CsDemoMachine *self);
 gboolean        cs_demo_machine_is_shown     (CsDemoMachine *self);
 const char     *cs_demo_machine_get_name     (CsDemoMachine *self);
 CsDemoMonitors *cs_demo_machine_get_monitors (CsDemoMachine *self);
+CsService      *cs_demo_machine_get_service  (CsDemoMachine *self);
 CsModel        *cs_demo_machine_get_model    (CsDemoMachine *self);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsDemoMachine, cs_demo_machine_free)

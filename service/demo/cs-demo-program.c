@@ -20,6 +20,7 @@
 #include "cs-demo-cluster.h"
 #include "cs-demo-content.h"
 #include "cs-demo-mishaps.h"
+#include "cs-demo-outages.h"
 #include "cs-demo-shared.h"
 #include "cs-demo-visitors.h"
 
@@ -156,6 +157,17 @@ tell_address (Program *program)
     go_on_alone ();
 }
 
+static void
+add_outages (Program *program)
+{
+  GPtrArray *machines = cs_demo_cluster_get_machines (program->cluster);
+  gint64 now_us = g_get_real_time ();
+
+  for (guint i = 0; i < machines->len; i++)
+    if (cs_demo_machine_get_service (machines->pdata[i]) != NULL)
+      cs_demo_outages_add (cs_demo_machine_get_service (machines->pdata[i]), now_us);
+}
+
 static gboolean
 settle_cb (gpointer user_data)
 {
@@ -166,6 +178,7 @@ settle_cb (gpointer user_data)
     return G_SOURCE_CONTINUE;
   if (!program->is_quiet)
     cs_demo_cluster_set_pace (program->cluster, 100);
+  add_outages (program);
   tell_address (program);
   return G_SOURCE_REMOVE;
 }

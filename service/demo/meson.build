@@ -16,6 +16,7 @@ cluster_demo = executable('cluster-demo', files(
     'cs-demo-mishaps.c',
     'cs-demo-monitors.c',
     'cs-demo-network.c',
+    'cs-demo-outages.c',
     'cs-demo-program.c',
     'cs-demo-root.c',
     'cs-demo-shared.c',

@@ -120,6 +120,7 @@ engine_dep = declare_dependency(
     'status/cs-clone-state.c',
     'status/cs-reason.c',
     'status/cs-remote-state.c',
+    'status/cs-serving.c',
     'membership/cs-admission.c',
     'membership/cs-clone-decide.c',
     'membership/cs-coordinator.c',

@@ -83,6 +83,8 @@ applied_cb (CsDatabase *database,
         put_into_journal (self, applied->events->pdata[i]);
       if (self->has_caught_up && self->statistics != NULL)
         cs_statistics_add_event (self->statistics, applied->events->pdata[i]);
+      if (self->has_caught_up)
+        cs_service_explain_outages (self, applied->events->pdata[i]);
       if (self->has_caught_up && self->failure_logs != NULL)
         cs_failure_logs_add_event (self->failure_logs, applied->events->pdata[i]);
       if (self->bus != NULL)

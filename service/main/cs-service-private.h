@@ -37,6 +37,8 @@ G_BEGIN_DECLS
 
 /* What the files of the service share. */
 
+typedef struct CsOutages CsOutages;
+
 struct _CsService
 {
   GObject parent_instance;
@@ -52,6 +54,7 @@ struct _CsService
   CsFences *fences;
   CsAlerts *alerts;
   CsStatistics *statistics;
+  CsOutages *outages;
   CsMeter *meter;
   CsFailureLogs *failure_logs;
   CsAgentCalls *agent_calls;
@@ -99,6 +102,14 @@ struct _CsService
 
 /* cs-service.c */
 void     cs_service_look_whether_started (CsService *self, GError *error);
+
+/* cs-service-outages.c */
+void cs_service_begin_outages (CsService *self);
+void cs_service_end_outages (CsService *self);
+void cs_service_look_at_outages (CsService *self);
+void cs_service_explain_outages (CsService *self, GVariant *event);
+void cs_service_get_outages (CsService *self, CsRequest *request);
+void cs_service_read_outages (CsService *self, CsRequest *request);
 
 /* cs-service-exit.c */
 void     cs_service_finish         (CsService *self, int status);

@@ -221,6 +221,7 @@ flush_cb (gpointer user_data)
   show_problems (self);
   if (self->probe_ports != NULL)
     cs_probe_ports_update (self->probe_ports);
+  cs_service_look_at_outages (self);
   cs_service_look_whether_withdrawn (self);
   set_wake (self);
   return G_SOURCE_REMOVE;

@@ -246,6 +246,7 @@ cs_service_start_async (CsService           *self,
   cs_service_begin_fences (self);
   self->statistics = cs_statistics_new (self->model);
   self->meter = cs_meter_new (self->model, self->options.simulate_load, self->options.load_data);
+  cs_service_begin_outages (self);
   self->failure_logs = cs_failure_logs_new (self->model, self->database);
   self->alerts = cs_alerts_new (self->model, self->database, self->options.alert_socket);
   cs_alerts_look_at_cluster (self->alerts, TRUE);
@@ -337,6 +338,7 @@ cs_service_close (CsService *self)
   g_clear_pointer (&self->device_monitor, cs_device_monitor_free);
   g_clear_object (&self->starting);
   cs_service_end_reviews (self);
+  cs_service_end_outages (self);
   g_clear_pointer (&self->open_disks, cs_open_disks_free);
   if (self->inspector != NULL)
     cs_inspector_cancel (self->inspector);

@@ -6,6 +6,7 @@
 #include "cs-monitors.h"
 #include "cs-reading.h"
 #include "cs-transaction.h"
+#include "cs-outage-log.h"
 
 G_BEGIN_DECLS
 
@@ -85,5 +86,6 @@ CsModel   *cs_service_get_model    (CsService *self);
 void       cs_service_shut_down    (CsService *self, gboolean with_machine);
 void       cs_service_leave        (CsService *self);
 void       cs_service_close        (CsService *self);
+CsOutageLog *cs_service_get_outage_log (CsService *self);
 
 G_END_DECLS

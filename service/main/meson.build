@@ -12,6 +12,7 @@ service_dep = declare_dependency(
     'cs-service-methods.c',
     'cs-service-network.c',
     'cs-service-observe.c',
+    'cs-service-outages.c',
     'cs-service-ready.c',
     'cs-service-reviews.c',
     'cs-service-setup.c',

@@ -89,6 +89,7 @@ DATABASE_METHOD ("org.cluster.Cluster", "Events", "()", VIEW, OPTIONS | LARGE, "
 ENGINE_METHOD ("org.cluster.Cluster", "GetProblems", "()", VIEW, 0, NULL, NULL, cs_method_cluster_get_problems)
 ENGINE_METHOD ("org.cluster.Cluster", "AcknowledgeProblem", "(s)", OPERATE, CHANGES, "until:t", NULL, cs_method_cluster_acknowledge_problem)
 ENGINE_METHOD ("org.cluster.Cluster", "UnacknowledgeProblem", "(s)", OPERATE, CHANGES, NULL, NULL, cs_method_cluster_unacknowledge_problem)
+SERVICE_METHOD ("org.cluster.Cluster", "GetOutages", "()", VIEW, OPTIONS | LARGE, "since:t limit:u object:o periods:b", NULL, cs_service_get_outages)
 SERVICE_METHOD ("org.cluster.Cluster", "GetStatistics", "()", VIEW, 0, NULL, NULL, get_statistics)
 DATABASE_METHOD ("org.cluster.Cluster", "History", "()", VIEW, OPTIONS | LARGE, "since:t until:t after:t before:t limit:u object:o", NULL, cs_database_calls_history)
 DATABASE_METHOD ("org.cluster.Cluster", "StateAt", "(t)", VIEW, OPTIONS | LARGE, "object:o", NULL, cs_database_calls_state_at)
@@ -238,6 +239,7 @@ BUS_METHOD ("org.freedesktop.DBus.ObjectManager", "GetManagedObjects", "()", VIE
 BUS_METHOD ("org.freedesktop.DBus.Properties", "Get", "(ss)", VIEW, 0, NULL, NULL, return_one)
 BUS_METHOD ("org.freedesktop.DBus.Properties", "GetAll", "(s)", VIEW, 0, NULL, NULL, return_all)
 
+PEER_METHOD ("org.cluster.Cluster", "ReadOutages", "(xa(xx)s)", NONE, 0, NULL, NULL, cs_service_read_outages)
 PEER_METHOD ("org.cluster.Quorum", "FindWitness", "(ss)", NONE, 0, NULL, NULL, find_witness)
 PEER_METHOD ("org.cluster.Quorum", "FindWitnessServer", "(sss)", NONE, 0, NULL, NULL, find_witness)
 PEER_METHOD ("org.cluster.Resource", "TakeStep", "(sa{sv})", NONE, 0, NULL, route_to_node, take_step)

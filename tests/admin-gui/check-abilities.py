@@ -41,6 +41,7 @@ CALLED = {
     "admin-gui/overview/admin-what-if.c": ["Quorum.WhatIfDown"],
     "admin-gui/applications/admin-application-wizard.c": ["Cluster.CreateApplication"],
     "lib/client/cluster-client-daily.c": ["Cluster.Events"],
+    "lib/client/cluster-outage.c": ["Cluster.GetOutages"],
     "lib/protocol/cluster-endpoint.c": ["Cluster.GetObjects"],
     "lib/extension/cluster-admin-inquiry.c": ["*.Control"],
 }

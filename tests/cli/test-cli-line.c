@@ -88,7 +88,7 @@ START_TEST (every_method_has_a_verb)
   static const char *const reading[] = {
     "Cluster.Find", "Cluster.GetObjects", "Cluster.CreateApplication", "Cluster.ResetProperties", "Cluster.SetPrivateProperties", "Cluster.Plan", "Cluster.Explain", "Cluster.Validate", "Cluster.Export",
     "Cluster.Events", "Cluster.History", "Cluster.ListBackups", "Cluster.StateAt", "Cluster.CheckAccess", "Quorum.WhatIfDown", "Setup.Check", "Node.ReadLog", "Group.Plan",
-    "Cluster.ListFenceAgents", "Cluster.DescribeFenceAgent", "Cluster.GetStatistics", "Cluster.GetProblems", "Cluster.ListAttributes", "Cluster.SetMaintenance", "Group.SetMaintenance",
+    "Cluster.ListFenceAgents", "Cluster.DescribeFenceAgent", "Cluster.GetStatistics", "Cluster.GetOutages", "Cluster.GetProblems", "Cluster.ListAttributes", "Cluster.SetMaintenance", "Group.SetMaintenance",
     "Cluster.Apply", "Resource.CanDependOn", "Resource.Compare", "Resource.ResolveCheckpoint", "Resource.ReadLog", "Resource.ValidatePrivateProperties", "Job.Cancel", "Database.Get", "Database.GetMany", "Database.List",
     "Database.ChangesSince", "Database.GetRequest", "Database.Snapshot", "Database.Flush", "Resource.ReportDemands",
     "Cluster.CancelSequence", "Node.CheckReadiness", "Node.DrillFence", "Node.ReadUpdateLog", NULL,

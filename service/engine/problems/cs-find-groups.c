@@ -16,6 +16,7 @@
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-run.h"
+#include "cs-serving.h"
 
 /* Problems with the states of groups and resources. */
 
@@ -23,73 +24,11 @@
 #define SLOW_US (5 * G_TIME_SPAN_SECOND)
 #define SLOW_MIGRATION_STEP_US (15 * G_TIME_SPAN_SECOND)
 
-static gboolean
-is_running (const CsGroup *group)
-{
-  return group->state == CS_GROUP_ONLINE || group->state == CS_GROUP_PARTIAL;
-}
-
-static gboolean
-is_any_running (const GPtrArray *parts)
-{
-  for (guint i = 0; i < parts->len; i++)
-    if (*cs_group_get_owner (parts->pdata[i]) != '\0' && is_running (parts->pdata[i]))
-      return TRUE;
-  return FALSE;
-}
-
-static gboolean
-is_serving (CsGroup *group)
-{
-  if (!cs_group_is_clone (group) || group->state == CS_GROUP_ONLINE)
-    return is_running (group);
-  return is_any_running (cs_group_is_promotable (group) ? group->primaries : group->instances);
-}
-
-/* Returns a resource of the plain group or the part @group that runs but fails its health check, or NULL. */
-static CsResource *
-find_sick (const CsGroup *group)
-{
-  for (guint i = 0; group != NULL && i < group->resources->len; i++)
-    {
-      CsResource *resource = group->resources->pdata[i];
-
-      if (resource->state == CS_RESOURCE_ONLINE && cs_health_is_failing (&resource->check))
-        return resource;
-    }
-  return NULL;
-}
-
-/* Like find_sick(), for any defined group. Sets @is_down if no healthy instance or primary is left. */
-static CsResource *
-survey_checks (CsGroup *group, gboolean *is_down)
-{
-  const GPtrArray *parts = cs_group_is_promotable (group) ? group->primaries : group->instances;
-  CsResource *found = NULL;
-
-  *is_down = TRUE;
-  if (!cs_group_is_clone (group))
-    return find_sick (group);
-  for (guint i = 0; i < group->instances->len && found == NULL; i++)
-    found = find_sick (group->instances->pdata[i]);
-  for (guint i = 0; i < parts->len; i++)
-    {
-      CsGroup *part = parts->pdata[i];
-      CsResource *sick = find_sick (part);
-
-      if (sick == NULL)
-        sick = find_sick (cs_clone_get_instance (group, cs_group_get_owner (part)));
-      found = sick != NULL ? sick : found;
-      *is_down &= sick != NULL || !is_running (part);
-    }
-  return found;
-}
-
 static CsProblem *
 check_sickness (CsProblemSet *set, CsGroup *group)
 {
   gboolean is_down;
-  CsResource *sick = survey_checks (group, &is_down);
+  CsResource *sick = cs_serving_find_sick (group, &is_down);
   CsNode *node = sick != NULL ? cs_model_get_node (set->engine->model, cs_group_get_owner (sick->group)) : NULL;
   CsProblem *problem;
 
@@ -134,7 +73,7 @@ is_outage (CsProblemSet *set, const CsProblemSet *previous, CsGroup *group)
 {
   CsFailedStart start;
 
-  if (!cs_group_is_desired (group) || group->resources->len == 0 || is_serving (group))
+  if (!cs_group_is_desired (group) || group->resources->len == 0 || cs_serving_is_running (group))
     return FALSE;
   return !is_in_transit (group) || cs_problem_set_find_outage (previous, group) != NULL || is_recovering (group)
          || (cs_failed_starts_find (set->engine, group, cs_group_get_shown_owner (group), &start) && !start.is_missing);
@@ -143,7 +82,7 @@ is_outage (CsProblemSet *set, const CsProblemSet *previous, CsGroup *group)
 static CsProblem *
 add_outage (CsProblemSet *set, CsGroup *group)
 {
-  gboolean has_replicas = cs_group_is_promotable (group) && is_any_running (group->instances);
+  gboolean has_replicas = cs_group_is_promotable (group) && cs_serving_is_any_running (group->instances);
   CsProblem *problem =
     cs_problem_set_add_for_group (set, has_replicas ? CS_PROBLEM_NO_PRIMARY : CS_PROBLEM_GROUP_DOWN, group);
   const char *summary = _("Group “%s” is down"), *details = group->reason;
@@ -202,7 +141,7 @@ check_state (CsProblemSet *set, const CsProblemSet *previous, CsGroup *group)
     return NULL;
   if (is_in_transit (group)
       && (cs_problem_set_find (previous, CS_PROBLEM_GROUP_DEGRADED, cs_group_get_name (group), NULL) == NULL
-          || !is_serving (group)))
+          || !cs_serving_is_running (group)))
     return check_wait (set, group);
   if (group->state == CS_GROUP_BLOCKED)
     summary = _("Group “%s” is blocked");

@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cs-dictionary.h"
+#include "cs-outage-report.h"
+#include "cs-path.h"
+
+/* Answers Cluster.GetOutages. */
+
+#define WINDOW_US (30 * G_TIME_SPAN_DAY)
+#define LIMIT_DEFAULT 1000
+#define LIMIT_MAX 10000
+
+static const char *const kind_names[] = { "unknown", "online", "planned", "unplanned", "deleted" };
+
+typedef struct
+{
+  const CsTrack *track;
+  int index;
+} Item;
+
+static int
+compare_items (gconstpointer first, gconstpointer second)
+{
+  const Item *a = first, *b = second;
+  gint64 a_us = cs_periods_get (a->track->periods, a->index)->start_us;
+  gint64 b_us = cs_periods_get (b->track->periods, b->index)->start_us;
+
+  return a_us != b_us ? (a_us < b_us ? 1 : -1) : g_strcmp0 (a->track->name, b->track->name);
+}
+
+/* Returns the keyword for the end of @outage, and sets @text. */
+static const char *
+find_ending (const CsPeriod *outage, const CsPeriod *next, char **text)
+{
+  static const char *const endings[][2] = {
+    [CS_PERIOD_UNKNOWN] = { "unknown", N_("The state became unknown") },
+    [CS_PERIOD_PLANNED] = { "offline", N_("Taken offline") },
+    [CS_PERIOD_UNPLANNED] = { "failure", N_("Became an unplanned outage") },
+    [CS_PERIOD_DELETED] = { "deleted", N_("The group was deleted") },
+  };
+  gboolean is_elsewhere = *outage->node != '\0' && !g_str_equal (outage->node, next->node);
+
+  if (next->kind != CS_PERIOD_ONLINE)
+    {
+      *text = g_strdup (_(endings[next->kind][1]));
+      return endings[next->kind][0];
+    }
+  if (is_elsewhere && outage->kind == CS_PERIOD_UNPLANNED)
+    {
+      *text = g_strdup_printf (_("Failed over to %s"), next->node);
+      return "failover";
+    }
+  if (is_elsewhere)
+    {
+      *text = g_strdup_printf (_("Moved to %s"), next->node);
+      return "move";
+    }
+  *text = *next->node != '\0' ? g_strdup_printf (_("Online again on %s"), next->node) : g_strdup (_("Online again"));
+  return outage->kind == CS_PERIOD_UNPLANNED ? "recovery" : "start";
+}
+
+static void
+add_group (GVariantBuilder *entry, const char *id, const char *name)
+{
+  g_autofree char *path = cs_path_build (CS_OBJECT_GROUP, id);
+
+  g_variant_builder_init (entry, G_VARIANT_TYPE_VARDICT);
+  cs_dictionary_add (entry, "group", g_variant_new_object_path (path));
+  cs_dictionary_add (entry, "name", g_variant_new_string (name));
+}
+
+static GVariant *
+describe_period (const Item *item, gint64 now_us)
+{
+  const GArray *periods = item->track->periods;
+  const CsPeriod *period = cs_periods_get (periods, item->index);
+  gint64 end_us = MAX (cs_periods_get_end (periods, item->index, now_us), period->start_us);
+  gboolean is_over = item->index + 1 < (int) periods->len;
+  g_autofree char *ending = NULL;
+  GVariantBuilder entry;
+
+  add_group (&entry, item->track->id, item->track->name);
+  cs_dictionary_add (&entry, "kind", g_variant_new_string (kind_names[period->kind]));
+  cs_dictionary_add (&entry, "start", g_variant_new_uint64 ((guint64) period->start_us));
+  if (is_over)
+    cs_dictionary_add (&entry, "end", g_variant_new_uint64 ((guint64) end_us));
+  cs_dictionary_add (&entry, "duration", g_variant_new_uint64 ((guint64) (end_us - period->start_us)));
+  cs_dictionary_add (&entry, "node", g_variant_new_string (period->node));
+  if (!cs_period_is_outage (period))
+    return g_variant_builder_end (&entry);
+  cs_dictionary_add (&entry, "cause", g_variant_new_string (period->cause));
+  cs_dictionary_add (&entry, "cause-text", g_variant_new_string (period->text));
+  if (!is_over)
+    return g_variant_builder_end (&entry);
+  cs_dictionary_add (&entry, "ended-by",
+                     g_variant_new_string (find_ending (period, cs_periods_get (periods, item->index + 1), &ending)));
+  cs_dictionary_add (&entry, "ended-text",
+                     *period->help != '\0' ? g_variant_new_printf ("%s (%s)", ending, period->help)
+                                           : g_variant_new_string (ending));
+  return g_variant_builder_end (&entry);
+}
+
+static GVariant *
+describe_availability (const CsTrack *track, gint64 now_us)
+{
+  guint64 sums_us[CS_PERIOD_DELETED + 1] = { 0 }, counted_us;
+  GVariantBuilder entry;
+  guint count = 0;
+
+  for (int i = cs_periods_find (track->periods, now_us - WINDOW_US); i < (int) track->periods->len; i++)
+    {
+      const CsPeriod *period = cs_periods_get (track->periods, i);
+      gint64 end_us = MIN (cs_periods_get_end (track->periods, i, now_us), now_us);
+
+      sums_us[period->kind] += (guint64) MAX (0, end_us - MAX (period->start_us, now_us - WINDOW_US));
+      count += period->kind == CS_PERIOD_UNPLANNED;
+    }
+  sums_us[CS_PERIOD_UNKNOWN] += sums_us[CS_PERIOD_DELETED];
+  counted_us = sums_us[CS_PERIOD_ONLINE] + sums_us[CS_PERIOD_UNPLANNED];
+  add_group (&entry, track->id, track->name);
+  for (guint kind = 0; kind < CS_PERIOD_DELETED; kind++)
+    cs_dictionary_add (&entry, kind_names[kind], g_variant_new_uint64 (sums_us[kind]));
+  cs_dictionary_add (&entry, "count", g_variant_new_uint32 (count));
+  if (counted_us > 0)
+    cs_dictionary_add (&entry, "availability",
+                       g_variant_new_double ((double) sums_us[CS_PERIOD_ONLINE] / (double) counted_us));
+  return g_variant_builder_end (&entry);
+}
+
+static void
+collect (GArray *items, const CsTrack *track, GVariant *filter, gint64 now_us)
+{
+  gboolean has_all = FALSE;
+  guint64 since_us = 0;
+
+  g_variant_lookup (filter, "since", "t", &since_us);
+  g_variant_lookup (filter, "periods", "b", &has_all);
+  for (Item item = { track, 0 }; item.index < (int) track->periods->len; item.index++)
+    {
+      const CsPeriod *period = cs_periods_get (track->periods, item.index);
+
+      if ((guint64) cs_periods_get_end (track->periods, item.index, now_us) >= since_us
+          && (cs_period_is_outage (period) || (has_all && period->kind == CS_PERIOD_ONLINE)))
+        g_array_append_val (items, item);
+    }
+}
+
+/* Returns the floating reply. */
+GVariant *
+cs_outage_report_make (CsOutageLog *log, CsModel *model, GVariant *filter, gint64 now_us)
+{
+  g_autoptr(GArray) items = g_array_new (FALSE, FALSE, sizeof (Item));
+  GVariantBuilder outages, availability;
+  guint limit = LIMIT_DEFAULT;
+  const char *object = NULL;
+
+  g_variant_lookup (filter, "limit", "u", &limit);
+  g_variant_lookup (filter, "object", "&o", &object);
+  g_variant_builder_init (&outages, G_VARIANT_TYPE ("aa{sv}"));
+  g_variant_builder_init (&availability, G_VARIANT_TYPE ("aa{sv}"));
+  for (GTreeNode *node = g_tree_upper_bound (log->tracks, CS_TRACK_OBSERVER); node != NULL;
+       node = g_tree_node_next (node))
+    {
+      const CsTrack *track = g_tree_node_value (node);
+      g_autofree char *path = object != NULL ? cs_path_build (CS_OBJECT_GROUP, track->id) : NULL;
+
+      if (g_strcmp0 (path, object) != 0)
+        continue;
+      if (limit > 0)
+        collect (items, track, filter, now_us);
+      if (cs_model_get_group (model, track->id) != NULL)
+        g_variant_builder_add_value (&availability, describe_availability (track, now_us));
+    }
+  g_array_sort (items, compare_items);
+  for (guint i = 0; i < MIN (items->len, MIN (limit, LIMIT_MAX)); i++)
+    g_variant_builder_add_value (&outages, describe_period (&g_array_index (items, Item, i), now_us));
+  return g_variant_new ("(aa{sv}aa{sv})", &outages, &availability);
+}
