@@ -3,6 +3,7 @@
 <gresources>
   <gresource prefix="/org/cluster/Administrator">
     <file>style.css</file>
+    <file>timeline/admin-recent-outages.ui</file>
     <file>window/admin-menu.ui</file>
     <file>overview/admin-group-chip.ui</file>
     <file>overview/admin-node-card.ui</file>

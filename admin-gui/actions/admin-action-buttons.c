@@ -80,7 +80,7 @@ update (AdminActionButtons *self)
 
       gtk_widget_set_visible (button, is_needed || is_everyday);
       gtk_widget_set_sensitive (button, targets != NULL);
-      gtk_widget_set_tooltip_text (button, is_past ? _("Actions are unavailable while viewing the past. Go back to now first.") : _(action->description));
+      gtk_widget_set_tooltip_text (button, is_past ? _("This view is read-only.") : _(action->description));
     }
 }
 

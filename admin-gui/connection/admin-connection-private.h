@@ -14,7 +14,6 @@ struct _AdminConnection
   char *problem;              /* (owned) (nullable) */
   GDateTime *lost_at;         /* (owned) (nullable) */
   ClusterClient *client;      /* (owned) (nullable): the cluster as it is */
-  ClusterClient *past;        /* (owned) (nullable): the cluster as it was, when that is shown */
   ClusterClient *next;        /* (owned) (nullable): on the bus, and has not seen the service yet */
   GListStore *sections;       /* (owned) (element-type AdminSection) */
 

@@ -77,8 +77,7 @@ admin_connection_take_client (AdminConnection *self,
   g_signal_connect_swapped (client, "object-changed", G_CALLBACK (object_changed_cb), self);
   g_signal_connect_swapped (client, "object-added", G_CALLBACK (object_changed_cb), self);
   g_signal_connect_swapped (client, "object-removed", G_CALLBACK (object_changed_cb), self);
-  if (self->past == NULL)
-    show_client (self);
+  show_client (self);
   g_object_notify_by_pspec (G_OBJECT (self), specs[PROP_LIVE_CLIENT]);
 }
 
@@ -121,7 +120,6 @@ admin_connection_dispose (GObject *object)
   if (self->client != NULL)
     g_signal_handlers_disconnect_by_data (self->client, self);
   g_clear_object (&self->client);
-  g_clear_object (&self->past);
   g_clear_object (&self->sections);
   g_clear_pointer (&self->lost_at, g_date_time_unref);
   g_clear_pointer (&self->problem, g_free);
@@ -289,7 +287,7 @@ admin_connection_get_title (AdminConnection *self)
 ClusterClient *
 admin_connection_get_client (AdminConnection *self)
 {
-  return self->past != NULL ? self->past : self->client;
+  return self->client;
 }
 
 /**
@@ -302,21 +300,6 @@ ClusterClient *
 admin_connection_get_live_client (AdminConnection *self)
 {
   return self->client;
-}
-
-/**
- * admin_connection_show_past:
- * @self: a connection
- * @past: (nullable): the cluster as it was; %NULL: as it is
- *
- * Shows the cluster at another time, wherever it is shown.
- */
-void
-admin_connection_show_past (AdminConnection *self,
-                            ClusterClient   *past)
-{
-  if (g_set_object (&self->past, past))
-    show_client (self);
 }
 
 /**

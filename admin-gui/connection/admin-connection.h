@@ -34,8 +34,6 @@ GDateTime            *admin_connection_get_lost_at  (AdminConnection *self);
 const char           *admin_connection_get_title    (AdminConnection *self);
 ClusterClient        *admin_connection_get_client   (AdminConnection *self);
 ClusterClient        *admin_connection_get_live_client (AdminConnection *self);
-void                  admin_connection_show_past    (AdminConnection *self,
-                                                     ClusterClient   *past);
 GListModel           *admin_connection_get_sections (AdminConnection *self);
 
 G_END_DECLS

@@ -355,3 +355,9 @@ admin_event_list_is_complete (AdminEventList *self)
 {
   return self->is_complete;
 }
+
+gboolean
+admin_event_list_is_loading (AdminEventList *self)
+{
+  return self->asking != NULL;
+}

@@ -14,5 +14,6 @@ void            admin_event_list_set_severity (AdminEventList *self,
                                                const char     *severity);
 void            admin_event_list_load_older   (AdminEventList *self);
 gboolean        admin_event_list_is_complete  (AdminEventList *self);
+gboolean        admin_event_list_is_loading   (AdminEventList *self);
 
 G_END_DECLS

@@ -94,6 +94,15 @@ admin_event_row_new (ClusterClient *client)
   return GTK_WIDGET (self);
 }
 
+/* The event that resolves a problem has the problem's severity, but is good news. */
+static const AdminState *
+get_state (ClusterEvent *event)
+{
+  gboolean is_resolved = g_strcmp0 (cluster_event_get_kind (event), "problem-resolved") == 0;
+
+  return admin_state_find (is_resolved ? "done" : cluster_event_get_severity (event));
+}
+
 static void
 update_why (AdminEventRow *self)
 {
@@ -119,7 +128,7 @@ admin_event_row_set_event (AdminEventRow *self,
   g_set_object (&self->event, event);
   if (event == NULL)
     return;
-  severity = admin_state_find (cluster_event_get_severity (event));
+  severity = get_state (event);
   classes[0] = severity->style;
   text = admin_event_dup_text (event);
   gtk_image_set_from_icon_name (GTK_IMAGE (self->image), severity->icon_name);
@@ -155,7 +164,7 @@ void
 admin_event_row_update_time (AdminEventRow *self)
 {
   g_autofree char *when = admin_event_dup_when (self->event, g_get_real_time ()), *spoken = NULL;
-  const char *severity = admin_state_get_word (admin_state_find (cluster_event_get_severity (self->event)));
+  const char *severity = admin_state_get_word (get_state (self->event));
 
   gtk_label_set_text (GTK_LABEL (self->when), when);
   spoken = g_strjoin (", ", severity, gtk_label_get_text (GTK_LABEL (self->text)), when,

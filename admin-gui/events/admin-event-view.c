@@ -9,6 +9,7 @@
 #include "admin-event-view.h"
 #include "admin-event-words.h"
 
+#define SHORT_LIST 30
 /* How often it is said anew how long ago something was. */
 #define CLOCK_INTERVAL_S 30
 
@@ -106,21 +107,25 @@ is_wanted (gpointer item,
 {
   AdminEventView *self = user_data;
 
-  return self->wanted == NULL || admin_event_mentions (item, self->wanted);
+  /* Modules keep their bookkeeping in attributes, so only a search lists those changes. */
+  if (self->wanted == NULL)
+    return g_strcmp0 (cluster_event_get_kind (item), "attribute-changed") != 0;
+  return admin_event_mentions (item, self->wanted);
 }
 
 static void
 update (AdminEventView *self)
 {
-  gboolean is_empty = g_list_model_get_n_items (G_LIST_MODEL (self->selection)) == 0;
+  guint n_shown = g_list_model_get_n_items (G_LIST_MODEL (self->selection));
+  gboolean is_loading = admin_event_list_is_loading (self->events);
   g_autofree char *problem = NULL;
 
   g_object_get (self->events, "problem", &problem, NULL);
-  adw_status_page_set_title (ADW_STATUS_PAGE (self->nothing), problem != NULL ? _("Could Not Load Events") : _("No Events Found"));
+  adw_status_page_set_title (ADW_STATUS_PAGE (self->nothing), is_loading ? _("Loading…") : problem != NULL ? _("Could Not Load Events") : _("No Events Found"));
   adw_status_page_set_description (ADW_STATUS_PAGE (self->nothing), problem);
-  gtk_stack_set_visible_child_name (GTK_STACK (self->stack), is_empty ? "nothing" : "rows");
+  gtk_stack_set_visible_child_name (GTK_STACK (self->stack), n_shown == 0 ? "nothing" : "rows");
   /* A short list cannot be scrolled to its end. */
-  gtk_widget_set_visible (self->older, !admin_event_list_is_complete (self->events) && (self->wanted != NULL || problem != NULL));
+  gtk_widget_set_visible (self->older, !admin_event_list_is_complete (self->events) && (self->wanted != NULL || problem != NULL || (!is_loading && n_shown < SHORT_LIST)));
 }
 
 static void

@@ -8,24 +8,25 @@
 /**
  * AdminEventsPage:
  *
- * All that happened in a cluster: as a timeline, and as a list. While the past is shown, the list ends with the last event of that time.
+ * All that happened in a cluster: as a timeline, and as a list.
  */
 struct _AdminEventsPage
 {
   AdminPage parent_instance;
 
   GtkWidget *view;
+  GtkWidget *timeline; /* holds it */
   GtkWidget *holder;   /* of the view */
 };
 
 G_DEFINE_FINAL_TYPE (AdminEventsPage, admin_events_page, ADMIN_TYPE_PAGE)
 
-/* The page stays when another time is shown, for the timeline is what chooses it; the list is another. */
 static void
 client_changed_cb (AdminEventsPage *self)
 {
   if (admin_page_get_client (ADMIN_PAGE (self)) == NULL)
     return;
+  adw_bin_set_child (ADW_BIN (self->timeline), admin_timeline_new (admin_page_get_client (ADMIN_PAGE (self))));
   self->view = admin_event_view_new (ADMIN_PAGE (self));
   adw_bin_set_child (ADW_BIN (self->holder), self->view);
   admin_page_set_rows (ADMIN_PAGE (self), admin_event_view_get_rows (ADMIN_EVENT_VIEW (self->view)));
@@ -40,7 +41,8 @@ admin_events_page_constructed (GObject *object)
 
   G_OBJECT_CLASS (admin_events_page_parent_class)->constructed (object);
   self->holder = adw_bin_new ();
-  gtk_box_append (GTK_BOX (box), admin_timeline_new (connection));
+  self->timeline = adw_bin_new ();
+  gtk_box_append (GTK_BOX (box), self->timeline);
   gtk_box_append (GTK_BOX (box), self->holder);
   adw_bin_set_child (ADW_BIN (self), box);
   g_signal_connect_object (connection, "notify::client", G_CALLBACK (client_changed_cb), self, G_CONNECT_SWAPPED);

@@ -12,23 +12,19 @@ struct _AdminTimelineChart
 {
   GtkWidget parent_instance;
 
-  AdminReplay *replay;      /* (owned) */
-  AdminStory *story;        /* (owned) (nullable) */
+  AdminOutages *outages;    /* (owned) */
+  ClusterOutage *selected;  /* (owned) (nullable) */
   GtkAdjustment *scroll;    /* (owned): of the view that it is in */
   GPtrArray *tracks;        /* (owned) (nullable) (element-type AdminTrack) */
   GPtrArray *shown;         /* (owned) (element-type AdminTrack) */
   gboolean is_all;
   AdminTimescale scale;
-  gboolean is_panning;
   gint64 pan_from_us;
-  guint update_id;          /* while the story has changed since the lanes were made */
-  gint64 cost_us;           /* of making them */
-  guint clock_id;
 };
 
 AdminTimelineDrawing admin_timeline_chart_get_drawing   (AdminTimelineChart *self,
                                                          cairo_t            *cairo);
-void                 admin_timeline_chart_scale_changed (AdminTimelineChart *self);
+void admin_timeline_chart_select (AdminTimelineChart *self, ClusterOutage *outage);
 void                 admin_timeline_chart_add_input     (AdminTimelineChart *self);
 
 G_END_DECLS

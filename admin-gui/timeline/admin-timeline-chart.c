@@ -4,24 +4,21 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
-#include "admin-moment.h"
 #include "admin-timeline-chart-private.h"
-#include "admin-tracks.h"
 
-/* What is shown at first: an hour, of so many objects. */
-#define SPAN_US G_TIME_SPAN_HOUR
-#define N_NODES 4
-#define N_GROUPS 5
+/* What is shown at first: a day, of so many groups. */
+#define SPAN_US G_TIME_SPAN_DAY
+#define REACH_MIN_US (30 * G_TIME_SPAN_DAY)
+#define N_GROUPS 7
+#define WIDTH_FOR_FIGURES 900
 #define TITLE_WIDTH 130
 #define TITLE_WIDTH_NARROW 80
 #define WIDTH_NARROW 500
-#define CLOCK_INTERVAL_S 1
 
 /**
  * AdminTimelineChart:
  *
- * The lanes of a timeline, with the time that is shown of the cluster: a click or the arrow keys choose another. What it draws is only what can be seen of
- * it, however many lanes there are. For those who do not see, each step is told by the bar of the replay, and the list of events is as long as that time.
+ * A lane for each group, drawn from the record of outages. Only the visible lanes are drawn.
  */
 
 static guint changed_signal;
@@ -37,143 +34,78 @@ admin_timeline_chart_get_drawing (AdminTimelineChart *self,
   return (AdminTimelineDrawing) {
     .widget = GTK_WIDGET (self),
     .cairo = cairo,
-    .story = self->story,
     .scale = &self->scale,
     .width = width,
     .title_width = width < WIDTH_NARROW ? TITLE_WIDTH_NARROW : TITLE_WIDTH,
     .is_reversed = gtk_widget_get_direction (GTK_WIDGET (self)) == GTK_TEXT_DIR_RTL,
-    .playhead_us = admin_replay_get_wish (self->replay),
+    .figures_width = ADMIN_TIMELINE_FIGURE_WIDTH * (width < WIDTH_NARROW ? 0 : width < WIDTH_FOR_FIGURES ? 1 : 4),
+    .selected = self->selected,
   };
 }
 
 /* ---- what is there ---- */
 
-/* The cluster; of nodes and groups those that come first. */
 static void
 choose_shown (AdminTimelineChart *self)
 {
-  guint n_nodes = 0, n_groups = 0;
-
   g_ptr_array_set_size (self->shown, 0);
-  for (guint i = 0; self->tracks != NULL && i < self->tracks->len; i++)
-    {
-      AdminTrack *track = self->tracks->pdata[i];
-      gboolean is_node = g_str_has_prefix (track->path, "/org/cluster/node/"), is_group = g_str_has_prefix (track->path, "/org/cluster/group/");
-
-      if (self->is_all || (n_nodes + is_node <= N_NODES && n_groups + is_group <= N_GROUPS))
-        g_ptr_array_add (self->shown, track);
-      n_nodes += is_node;
-      n_groups += is_group;
-    }
+  for (guint i = 0; self->tracks != NULL && i < self->tracks->len && (self->is_all || i < N_GROUPS); i++)
+    g_ptr_array_add (self->shown, self->tracks->pdata[i]);
 }
 
-/* As far back as there is something, and as the log is kept. */
-static void
-update_limits (AdminTimelineChart *self)
+/* Returns the same outage in a newer answer, or NULL. */
+static ClusterOutage *
+find_again (GPtrArray *periods, ClusterOutage *outage)
 {
-  const AdminMoment *first = admin_story_get (self->story, 0);
-  gint64 first_us = first != NULL ? first->time_us : self->scale.last_us;
-
-  /* There may be more: then there is a way to it. */
-  if (!admin_story_is_complete (self->story))
-    first_us = MIN (first_us, self->scale.from_us) - (self->scale.to_us - self->scale.from_us) * 4;
-  self->scale.first_us = MIN (first_us, self->scale.last_us - SPAN_US);
-  admin_timescale_set_last (&self->scale, admin_story_get_end (self->story));
+  for (guint i = 0; outage != NULL && i < periods->len; i++)
+    if (cluster_outage_get_start_us (periods->pdata[i]) == cluster_outage_get_start_us (outage)
+        && g_str_equal (cluster_outage_get_group_path (periods->pdata[i]), cluster_outage_get_group_path (outage)))
+      return periods->pdata[i];
+  return NULL;
 }
 
 static void
 update (AdminTimelineChart *self)
 {
-  gint64 start_us = g_get_monotonic_time ();
+  GPtrArray *periods = admin_outages_get_list (self->outages);
+  gint64 now_us = admin_outages_get_problem (self->outages) == NULL ? admin_outages_get_time (self->outages) : 0;
 
-  g_clear_pointer (&self->tracks, g_ptr_array_unref);
-  g_ptr_array_set_size (self->shown, 0);
-  if (self->story != NULL)
+  if (periods != NULL)
     {
-      self->tracks = admin_tracks_make (self->story);
+      g_clear_pointer (&self->tracks, g_ptr_array_unref);
+      self->tracks = admin_tracks_make (periods, admin_outages_get_availability (self->outages));
       choose_shown (self);
-      update_limits (self);
+      g_set_object (&self->selected, find_again (periods, self->selected));
+      now_us = now_us != 0 ? now_us : g_get_real_time ();
+      self->scale.first_us = now_us - REACH_MIN_US;
+      if (periods->len > 0)
+        self->scale.first_us = MIN (self->scale.first_us, (gint64) cluster_outage_get_start_us (periods->pdata[periods->len - 1]));
+      admin_timescale_set_last (&self->scale, now_us);
     }
-  self->cost_us = g_get_monotonic_time () - start_us;
   gtk_widget_queue_resize (GTK_WIDGET (self));
   g_signal_emit (self, changed_signal, 0);
 }
 
-static gboolean
-update_cb (gpointer user_data)
-{
-  AdminTimelineChart *self = user_data;
-
-  self->update_id = 0;
-  update (self);
-  return G_SOURCE_REMOVE;
-}
-
-/* However much there is and happens, a tenth of the time is enough for it. */
-static void
-story_changed_cb (AdminTimelineChart *self)
-{
-  if (self->update_id == 0)
-    self->update_id = g_timeout_add ((guint) (self->cost_us * 9 / 1000), update_cb, self);
-}
-
-static void
-follow_story (AdminTimelineChart *self)
-{
-  AdminStory *story = admin_replay_get_story (self->replay);
-
-  if (self->story == story)
-    return;
-  if (self->story != NULL)
-    g_signal_handlers_disconnect_by_data (self->story, self);
-  g_set_object (&self->story, story);
-  if (story != NULL)
-    {
-      g_signal_connect_object (story, "changed", G_CALLBACK (story_changed_cb), self, G_CONNECT_SWAPPED);
-      admin_story_reach (story, self->scale.from_us);
-    }
-  update (self);
-}
-
+/* @outage is nullable. */
 void
-admin_timeline_chart_scale_changed (AdminTimelineChart *self)
+admin_timeline_chart_select (AdminTimelineChart *self, ClusterOutage *outage)
 {
-  if (self->story != NULL)
-    {
-      admin_story_reach (self->story, self->scale.from_us);
-      update_limits (self);
-    }
+  g_set_object (&self->selected, outage);
   gtk_widget_queue_draw (GTK_WIDGET (self));
+  g_signal_emit (self, changed_signal, 0);
 }
 
-/* The time that is shown is always in sight. */
+ClusterOutage *
+admin_timeline_chart_get_selected (AdminTimelineChart *self)
+{
+  return self->selected;
+}
+
 static void
-replay_changed_cb (AdminTimelineChart *self)
+mapped_cb (AdminTimelineChart *self)
 {
-  gint64 wish_us = admin_replay_get_wish (self->replay);
-  g_autofree char *when = wish_us != 0 ? admin_moment_format ((guint64) wish_us) : g_strdup (_("now"));
-  /* Translators: a time, or “now”. */
-  g_autofree char *name = g_strdup_printf (_("Timeline: %s"), when);
-
-  admin_accessible_set_name (GTK_WIDGET (self), name);
-  follow_story (self);
-  if (!self->is_panning)
-    admin_timescale_show (&self->scale, wish_us != 0 ? wish_us : self->scale.last_us);
-  admin_timeline_chart_scale_changed (self);
-}
-
-static gboolean
-clock_cb (gpointer user_data)
-{
-  AdminTimelineChart *self = user_data;
-  double width = gtk_widget_get_width (GTK_WIDGET (self));
-  gint64 now_us = self->story != NULL ? admin_story_get_end (self->story) : self->scale.last_us;
-
-  if (admin_timescale_get_place (&self->scale, now_us) * width - admin_timescale_get_place (&self->scale, self->scale.last_us) * width < 1)
-    return G_SOURCE_CONTINUE;
-  admin_timescale_set_last (&self->scale, now_us);
-  gtk_widget_queue_draw (GTK_WIDGET (self));
-  return G_SOURCE_CONTINUE;
+  if (self->outages != NULL)
+    admin_outages_set_watched (self->outages, gtk_widget_get_mapped (GTK_WIDGET (self)));
 }
 
 /* ---- the widget ---- */
@@ -208,7 +140,6 @@ draw (AdminTimelineChart *self,
   for (guint i = first; i < MIN (last, self->shown->len); i++)
     admin_timeline_drawing_track (&drawing, self->shown->pdata[i], ADMIN_TIMELINE_AXIS_HEIGHT + (double) i * ADMIN_TIMELINE_ROW_HEIGHT);
   cairo_restore (cairo);
-  admin_timeline_drawing_playhead (&drawing, top + ADMIN_TIMELINE_AXIS_HEIGHT - 9, height - ADMIN_TIMELINE_AXIS_HEIGHT + 9);
 }
 
 static void
@@ -220,7 +151,7 @@ admin_timeline_chart_snapshot (GtkWidget   *widget,
   double height = MIN (gtk_widget_get_height (widget) - top, gtk_adjustment_get_page_size (self->scroll));
   cairo_t *cairo;
 
-  if (self->story == NULL || height <= 0)
+  if (self->tracks == NULL || height <= 0)
     return;
   cairo = gtk_snapshot_append_cairo (snapshot, &GRAPHENE_RECT_INIT (0, (float) top, (float) gtk_widget_get_width (widget), (float) height));
   draw (self, cairo, top, height);
@@ -232,10 +163,8 @@ admin_timeline_chart_dispose (GObject *object)
 {
   AdminTimelineChart *self = ADMIN_TIMELINE_CHART (object);
 
-  g_clear_handle_id (&self->clock_id, g_source_remove);
-  g_clear_handle_id (&self->update_id, g_source_remove);
-  g_clear_object (&self->replay);
-  g_clear_object (&self->story);
+  g_clear_object (&self->outages);
+  g_clear_object (&self->selected);
   g_clear_object (&self->scroll);
   G_OBJECT_CLASS (admin_timeline_chart_parent_class)->dispose (object);
 }
@@ -265,7 +194,7 @@ admin_timeline_chart_class_init (AdminTimelineChartClass *klass)
   /**
    * AdminTimelineChart::changed:
    *
-   * There are other lanes.
+   * The lanes or the selection have changed.
    */
   changed_signal = g_signal_new ("changed", ADMIN_TYPE_TIMELINE_CHART, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
 }
@@ -284,23 +213,24 @@ admin_timeline_chart_init (AdminTimelineChart *self)
 
 /**
  * admin_timeline_chart_new:
- * @replay: what it shows and sets
+ * @outages: the record, with its periods
  * @scroll: of the view that it is in
  *
  * Returns: (transfer floating): the lanes
  */
 GtkWidget *
-admin_timeline_chart_new (AdminReplay   *replay,
+admin_timeline_chart_new (AdminOutages  *outages,
                           GtkAdjustment *scroll)
 {
   AdminTimelineChart *self = g_object_new (ADMIN_TYPE_TIMELINE_CHART, NULL);
 
-  self->replay = g_object_ref (replay);
+  self->outages = g_object_ref (outages);
   self->scroll = g_object_ref (scroll);
   g_signal_connect_object (scroll, "value-changed", G_CALLBACK (gtk_widget_queue_draw), self, G_CONNECT_SWAPPED);
-  g_signal_connect_object (replay, "changed", G_CALLBACK (replay_changed_cb), self, G_CONNECT_SWAPPED);
-  self->clock_id = g_timeout_add_seconds (CLOCK_INTERVAL_S, clock_cb, self);
-  replay_changed_cb (self);
+  g_signal_connect_object (outages, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+  g_signal_connect (self, "map", G_CALLBACK (mapped_cb), NULL);
+  g_signal_connect (self, "unmap", G_CALLBACK (mapped_cb), NULL);
+  admin_accessible_set_name (GTK_WIDGET (self), _("Timeline"));
   return GTK_WIDGET (self);
 }
 
@@ -309,23 +239,22 @@ admin_timeline_chart_new (AdminReplay   *replay,
  * @self: a timeline
  * @factor: above 1: closer
  *
- * The time that is shown of the cluster stays where it is.
+ * The selected outage, or else the present, stays in place.
  */
 void
 admin_timeline_chart_zoom (AdminTimelineChart *self,
                            double              factor)
 {
-  gint64 wish_us = admin_replay_get_wish (self->replay);
-  gint64 around_us = wish_us != 0 ? wish_us : self->scale.last_us;
+  gint64 around_us = self->selected != NULL ? (gint64) cluster_outage_get_start_us (self->selected) : self->scale.last_us;
 
   admin_timescale_zoom (&self->scale, factor, CLAMP (around_us, self->scale.from_us, self->scale.to_us));
-  admin_timeline_chart_scale_changed (self);
+  gtk_widget_queue_draw (GTK_WIDGET (self));
 }
 
 /**
  * admin_timeline_chart_show_all:
  * @self: a timeline
- * @is_all: whether it has a lane for every node and group, or for those only that come first
+ * @is_all: whether it has a lane for every group, or for those only that come first
  */
 void
 admin_timeline_chart_show_all (AdminTimelineChart *self,

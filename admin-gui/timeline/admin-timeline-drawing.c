@@ -3,22 +3,23 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-outages.h"
 #include "admin-settings.h"
 #include "admin-timeline-drawing.h"
+#include "cluster-availability.h"
 
-/* Draws a timeline. Each state has a shape, and each mark: none is told by its colour alone. */
+/* Draws a timeline. Each kind of period has its own shape, so that color is not needed to tell them apart. */
 
 #define BAR_HEIGHT 18
 #define THIN_HEIGHT 4
-#define MARK_SIZE 5
-#define MARK_DISTANCE 11
+#define OUTAGE_WIDTH_MIN 4
 #define LABEL_WIDTH 90
 #define PADDING 6
 
 static double
 get_length (const AdminTimelineDrawing *self)
 {
-  return MAX (1, self->width - self->title_width - PADDING);
+  return MAX (1, self->width - self->title_width - self->figures_width - PADDING);
 }
 
 static double
@@ -102,6 +103,26 @@ draw_text (const AdminTimelineDrawing *self,
   pango_cairo_show_layout (self->cairo, layout);
 }
 
+/* Draws the columns of the availability, or their headings if @track is NULL. */
+static void
+draw_figures (const AdminTimelineDrawing *self, const AdminTrack *track, double middle)
+{
+  static const char *const columns[][2] = {
+    { NULL, N_("Availability") }, { "unplanned", N_("Unplanned") }, { "planned", N_("Planned") }, { "unknown", N_("Unknown") },
+  };
+
+  set_color (self, NULL, 1);
+  for (guint i = 0; i < G_N_ELEMENTS (columns) && i * ADMIN_TIMELINE_FIGURE_WIDTH < self->figures_width; i++)
+    {
+      g_autofree char *text = track == NULL ? g_strdup (_(columns[i][1]))
+                              : i == 0      ? cluster_availability_format (track->availability)
+                                            : cluster_availability_format_time (admin_track_get_time (track, columns[i][0]));
+
+      draw_text (self, text, turn (self, self->width - self->figures_width + i * ADMIN_TIMELINE_FIGURE_WIDTH + PADDING),
+                 middle, ADMIN_TIMELINE_FIGURE_WIDTH - PADDING);
+    }
+}
+
 /* ---- time ---- */
 
 static const char *
@@ -157,8 +178,10 @@ admin_timeline_drawing_axis (const AdminTimelineDrawing *self,
       cairo_rectangle (self->cairo, (int) x, y, 1, height);
       cairo_fill (self->cairo);
       set_color (self, NULL, 0.7);
-      draw_text (self, text, x + (self->is_reversed ? -4 : 4), y + ADMIN_TIMELINE_AXIS_HEIGHT / 2.0, MIN (LABEL_WIDTH, ABS (turn (self, self->width) - x)));
+      if (ABS (turn (self, self->width - self->figures_width) - x) > LABEL_WIDTH * 2 / 3)
+        draw_text (self, text, x + (self->is_reversed ? -4 : 4), y + ADMIN_TIMELINE_AXIS_HEIGHT / 2.0, LABEL_WIDTH);
     }
+  draw_figures (self, NULL, y + ADMIN_TIMELINE_AXIS_HEIGHT / 2.0);
 }
 
 /* ---- states ---- */
@@ -182,193 +205,82 @@ draw_hatching (const AdminTimelineDrawing *self,
   cairo_restore (self->cairo);
 }
 
-/* What runs is a bar; what does not, a line; what is bad, hatched. */
+/* Online time is a pale bar, a planned outage is hatched, an unplanned one is tall and solid, and unknown time is a line. */
 static void
-draw_state (const AdminTimelineDrawing *self,
-            const AdminState           *state,
-            double                      from,
-            double                      to,
-            double                      middle)
+draw_kind (const AdminTimelineDrawing *self, const char *kind, double from, double to, double middle)
 {
-  gboolean rests = g_str_equal (state->style, "dim-label");
-  const char *color = rests ? NULL : state->style;
-
-  set_color (self, color, rests ? 0.3 : 0.3);
-  add_box (self, from, to, middle, rests ? THIN_HEIGHT : BAR_HEIGHT);
-  cairo_fill (self->cairo);
-  if (state->severity == ADMIN_SEVERITY_NONE)
-    return;
-  set_color (self, color, 0.7);
-  draw_hatching (self, from, to, middle);
-}
-
-static void
-draw_word (const AdminTimelineDrawing *self,
-           const AdminStretch         *stretch,
-           double                      from,
-           double                      to,
-           double                      middle)
-{
-  const char *owner = admin_story_get_text (self->story, stretch->owner), *word = admin_state_get_word (stretch->state);
-  gboolean runs = g_str_equal (stretch->state->style, "success");
-  g_autofree char *both = g_strdup_printf ("%s · %s", owner, word);
-  double width = ABS (to - from) - 2 * PADDING;
-
-  if (width < 24 || g_str_equal (stretch->state->style, "dim-label"))
-    return;
-  set_color (self, NULL, 0.9);
-  /* That it runs is to be expected: then its node is what matters. */
-  draw_text (self, *owner == '\0' ? word : runs ? owner : both, from + (self->is_reversed ? -PADDING : PADDING), middle, width);
-}
-
-/* Those that are too short to be seen are as bad as the worst of them. */
-static void
-draw_stretches (const AdminTimelineDrawing *self,
-                AdminTrack                 *track,
-                double                      middle)
-{
-  const AdminMoment *first = admin_story_get (self->story, 0);
-  gint64 begin_us = MAX (self->scale->from_us, first != NULL ? first->time_us : self->scale->to_us);
-  gint64 pixel_us = (gint64) ((double) (self->scale->to_us - self->scale->from_us) / MAX (get_length (self), 1));
-  g_autoptr(GArray) bars = admin_track_cut (track, begin_us, self->scale->to_us, pixel_us);
-
-  for (guint i = 0; i < bars->len; i++)
+  if (g_str_equal (kind, "planned"))
     {
-      AdminTrackBar *bar = &g_array_index (bars, AdminTrackBar, i);
-      double from = admin_timeline_drawing_get_x (self, bar->stretch.from_us), to = admin_timeline_drawing_get_x (self, bar->to_us);
-
-      draw_state (self, bar->stretch.state, from, to, middle);
-      draw_word (self, &bar->stretch, from, to, middle);
+      set_color (self, "accent", 1);
+      draw_hatching (self, from, to, middle);
+      return;
     }
-}
-
-/* ---- marks ---- */
-
-static void
-add_shape (const AdminTimelineDrawing *self,
-           AdminMark                   mark,
-           double                      x,
-           double                      y)
-{
-  double ahead = self->is_reversed ? -MARK_SIZE : MARK_SIZE;
-  cairo_t *cairo = self->cairo;
-
-  switch (mark)
+  if (g_str_equal (kind, "unplanned"))
     {
-    case ADMIN_MARK_FAILURE: /* a cross */
-      cairo_move_to (cairo, x - MARK_SIZE, y - MARK_SIZE);
-      cairo_line_to (cairo, x + MARK_SIZE, y + MARK_SIZE);
-      cairo_move_to (cairo, x + MARK_SIZE, y - MARK_SIZE);
-      cairo_line_to (cairo, x - MARK_SIZE, y + MARK_SIZE);
-      break;
-    case ADMIN_MARK_MOVE: /* an arrow */
-      cairo_move_to (cairo, x - ahead, y - MARK_SIZE);
-      cairo_line_to (cairo, x + ahead, y);
-      cairo_line_to (cairo, x - ahead, y + MARK_SIZE);
-      cairo_close_path (cairo);
-      break;
-    case ADMIN_MARK_FENCING: /* a wall */
-      cairo_rectangle (cairo, x - MARK_SIZE, y - MARK_SIZE, 2 * MARK_SIZE, 2 * MARK_SIZE);
-      break;
-    case ADMIN_MARK_CHANGE:
-    case ADMIN_MARK_NONE:
-    default: /* a diamond */
-      cairo_move_to (cairo, x, y - MARK_SIZE - 1);
-      cairo_line_to (cairo, x + MARK_SIZE + 1, y);
-      cairo_line_to (cairo, x, y + MARK_SIZE + 1);
-      cairo_line_to (cairo, x - MARK_SIZE - 1, y);
-      cairo_close_path (cairo);
+      set_color (self, "error", 1);
+      add_box (self, from, to, middle, BAR_HEIGHT + 6);
     }
-}
-
-static void
-draw_mark (const AdminTimelineDrawing *self,
-           AdminMark                   mark,
-           double                      x,
-           double                      y)
-{
-  static const char *const colors[] = { NULL, NULL, "accent", "warning", "error" };
-
-  /* A seam in the colour of the page keeps it apart from what it lies on. */
-  add_shape (self, mark, x, y);
-  set_color (self, "window_bg", 1);
-  cairo_set_line_width (self->cairo, 5);
-  cairo_stroke (self->cairo);
-  add_shape (self, mark, x, y);
-  set_color (self, colors[mark], 1);
-  cairo_set_line_width (self->cairo, 2.5);
-  if (mark == ADMIN_MARK_FAILURE)
-    cairo_stroke (self->cairo);
   else
-    cairo_fill (self->cairo);
+    {
+      set_color (self, g_str_equal (kind, "online") ? "success" : NULL, 0.3);
+      add_box (self, from, to, middle, g_str_equal (kind, "online") ? BAR_HEIGHT : THIN_HEIGHT);
+    }
+  cairo_fill (self->cairo);
 }
 
-/**
- * admin_timeline_drawing_track:
- * @self: a drawing
- * @track: what it shows
- * @y: its upper edge
- */
-void
-admin_timeline_drawing_track (const AdminTimelineDrawing *self,
-                              AdminTrack                 *track,
-                              double                      y)
+/* @period is NULL for unknown time. An outage is wide enough to be seen, however short it was. */
+static void
+draw_period (const AdminTimelineDrawing *self, ClusterOutage *period, gint64 from_us, gint64 to_us, double middle)
 {
+  const char *kind = period != NULL ? cluster_outage_get_kind (period) : "unknown";
+  double from = admin_timeline_drawing_get_x (self, MAX (from_us, self->scale->from_us));
+  double to = admin_timeline_drawing_get_x (self, MIN (to_us, self->scale->to_us));
+
+  if (to_us <= MAX (from_us, self->scale->from_us) || from_us >= self->scale->to_us)
+    return;
+  if (g_str_has_suffix (kind, "planned") && ABS (to - from) < OUTAGE_WIDTH_MIN)
+    to = from + (self->is_reversed ? -OUTAGE_WIDTH_MIN : OUTAGE_WIDTH_MIN);
+  draw_kind (self, kind, from, to, middle);
+  set_color (self, NULL, 0.9);
+  if (g_str_equal (kind, "online") && ABS (to - from) > 6 * PADDING)
+    draw_text (self, cluster_outage_get_node (period), from + (self->is_reversed ? -PADDING : PADDING), middle,
+               ABS (to - from) - 2 * PADDING);
+  if (period == NULL || period != self->selected)
+    return;
+  add_box (self, MIN (from, to) - 2, MAX (from, to) + 2, middle, ADMIN_TIMELINE_ROW_HEIGHT - 2);
+  cairo_stroke (self->cairo);
+}
+
+/* @y is the upper edge of the lane. */
+void
+admin_timeline_drawing_track (const AdminTimelineDrawing *self, AdminTrack *track, double y)
+{
+  static const char *const layers[] = { "online", "planned", "unplanned" };
   double middle = y + ADMIN_TIMELINE_ROW_HEIGHT / 2.0;
-  g_autoptr(GArray) marks = admin_track_pack (track, self->story, self->scale, MARK_DISTANCE / get_length (self));
+  gint64 known_us = self->scale->last_us;
 
   set_color (self, NULL, 1);
   draw_text (self, track->title, turn (self, PADDING), middle, self->title_width - 2 * PADDING);
-  draw_stretches (self, track, middle);
-  for (guint i = 0; i < marks->len; i++)
+  draw_figures (self, track, middle);
+  for (guint i = 0; i < track->periods->len; i++)
     {
-      AdminTrackMark *mark = &g_array_index (marks, AdminTrackMark, i);
-
-      draw_mark (self, admin_story_get (self->story, mark->moment)->what->mark, turn (self, self->title_width + mark->place * get_length (self)), middle);
+      draw_period (self, NULL, admin_outage_get_end (track->periods->pdata[i]), known_us, middle);
+      known_us = (gint64) cluster_outage_get_start_us (track->periods->pdata[i]);
     }
+  draw_period (self, NULL, 0, known_us, middle);
+  for (guint layer = 0; layer < G_N_ELEMENTS (layers); layer++)
+    for (guint i = 0; i < track->periods->len; i++)
+      {
+        ClusterOutage *period = track->periods->pdata[i];
+
+        if (g_str_equal (cluster_outage_get_kind (period), layers[layer]))
+          draw_period (self, period, (gint64) cluster_outage_get_start_us (period), admin_outage_get_end (period), middle);
+      }
 }
 
-/**
- * admin_timeline_drawing_playhead:
- * @self: a drawing
- * @y: its upper end
- * @height: its length
- */
+/* Draws the symbol of the legend for a @kind of period. */
 void
-admin_timeline_drawing_playhead (const AdminTimelineDrawing *self,
-                                 double                      y,
-                                 double                      height)
+admin_timeline_drawing_sample (const AdminTimelineDrawing *self, const char *kind, double height)
 {
-  gint64 time_us = self->playhead_us != 0 ? self->playhead_us : self->scale->last_us;
-  double x = admin_timeline_drawing_get_x (self, time_us);
-
-  if (time_us < self->scale->from_us || time_us > self->scale->to_us)
-    return;
-  set_color (self, "accent", 1);
-  cairo_rectangle (self->cairo, x - 1, y, 2, height);
-  cairo_fill (self->cairo);
-  cairo_move_to (self->cairo, x - 6, y);
-  cairo_line_to (self->cairo, x + 6, y);
-  cairo_line_to (self->cairo, x, y + 9);
-  cairo_close_path (self->cairo);
-  cairo_fill (self->cairo);
-}
-
-/**
- * admin_timeline_drawing_sample:
- * @self: a drawing, of which only the widget, the cairo context and the width are used
- * @mark: the mark to draw; %ADMIN_MARK_NONE for the bar of a problem
- * @height: of the drawing
- *
- * Draws a symbol of the legend.
- */
-void
-admin_timeline_drawing_sample (const AdminTimelineDrawing *self,
-                               AdminMark                   mark,
-                               double                      height)
-{
-  if (mark == ADMIN_MARK_NONE)
-    draw_state (self, admin_state_find ("error"), 0, self->width, height / 2);
-  else
-    draw_mark (self, mark, self->width / 2, height / 2);
+  draw_kind (self, kind, 0, self->width, height / 2);
 }

@@ -3,13 +3,12 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "admin-moment.h"
 #include "admin-timeline-chart-private.h"
 
 /* What is done to a timeline with pointer and keys. */
 
 #define PAN 0.25
-/* So near to a mark, the mark is meant. */
+/* The pointer hits an outage that is this many pixels away. */
 #define REACH 7
 
 static AdminTrack *
@@ -22,88 +21,44 @@ find_track (AdminTimelineChart *self,
   return row >= 0 && row < self->shown->len && !is_on_axis ? self->shown->pdata[(guint) row] : NULL;
 }
 
-/* Returns: (nullable): the moment whose mark is there */
-static const AdminMoment *
-find_moment (AdminTimelineChart *self,
-             double              x,
-             double              y,
-             guint              *n)
+/* Returns the period at a point, or NULL for unknown time. A nearby outage wins over online time. */
+static ClusterOutage *
+find_period (AdminTimelineChart *self, double x, double y)
 {
   AdminTimelineDrawing drawing = admin_timeline_chart_get_drawing (self, NULL);
-  AdminTrack *track = self->story != NULL ? find_track (self, y) : NULL;
-  g_autoptr(GArray) marks = track != NULL ? admin_track_pack (track, self->story, &self->scale, REACH / drawing.width) : NULL;
+  AdminTrack *track = find_track (self, y);
+  ClusterOutage *found = NULL;
 
-  for (guint i = 0; marks != NULL && i < marks->len; i++)
+  for (guint i = 0; track != NULL && i < track->periods->len; i++)
     {
-      AdminTrackMark *mark = &g_array_index (marks, AdminTrackMark, i);
-      const AdminMoment *moment = admin_story_get (self->story, mark->moment);
+      ClusterOutage *period = track->periods->pdata[i];
+      double from = admin_timeline_drawing_get_x (&drawing, (gint64) cluster_outage_get_start_us (period));
+      double to = admin_timeline_drawing_get_x (&drawing, admin_outage_get_end (period));
+      double reach = g_str_equal (cluster_outage_get_kind (period), "online") ? 0 : REACH;
 
-      if (ABS (admin_timeline_drawing_get_x (&drawing, moment->time_us) - x) > REACH)
-        continue;
-      *n = mark->n;
-      return moment;
+      if (x >= MIN (from, to) - reach && x <= MAX (from, to) + reach && (found == NULL || reach > 0))
+        found = period;
     }
-  return NULL;
+  return found;
 }
 
 static void
-show_place (AdminTimelineChart *self,
-            double              x,
-            double              y)
+drag_begin_cb (AdminTimelineChart *self, double x, double y)
 {
-  AdminTimelineDrawing drawing = admin_timeline_chart_get_drawing (self, NULL);
-  guint n;
-  const AdminMoment *moment = find_moment (self, x, y, &n);
-
-  if (moment != NULL)
-    admin_replay_show_moment (self->replay, moment->time_us);
-  else
-    admin_replay_show (self->replay, admin_timeline_drawing_get_time (&drawing, x));
-}
-
-static void
-drag_begin_cb (AdminTimelineChart *self,
-               double              x,
-               double              y,
-               GtkGesture         *gesture)
-{
-  GdkModifierType modifiers = gtk_event_controller_get_current_event_state (GTK_EVENT_CONTROLLER (gesture));
-  gboolean is_middle = gtk_gesture_single_get_current_button (GTK_GESTURE_SINGLE (gesture)) == GDK_BUTTON_MIDDLE;
-
   gtk_widget_grab_focus (GTK_WIDGET (self));
-  self->is_panning = is_middle || (modifiers & GDK_SHIFT_MASK) != 0;
   self->pan_from_us = self->scale.from_us;
-  if (!self->is_panning)
-    show_place (self, x, y);
+  admin_timeline_chart_select (self, find_period (self, x, y));
 }
 
 static void
-drag_update_cb (AdminTimelineChart *self,
-                double              offset_x,
-                double              offset_y,
-                GtkGestureDrag     *gesture)
+drag_update_cb (AdminTimelineChart *self, double offset_x, double offset_y)
 {
   AdminTimelineDrawing drawing = admin_timeline_chart_get_drawing (self, NULL);
-  double x, y;
 
-  gtk_gesture_drag_get_start_point (gesture, &x, &y);
-  if (!self->is_panning)
-    {
-      /* A hand that trembles means what it clicked. */
-      if (ABS (offset_x) > REACH)
-        admin_replay_show (self->replay, admin_timeline_drawing_get_time (&drawing, x + offset_x));
-      return;
-    }
   offset_x = drawing.is_reversed ? -offset_x : offset_x;
   admin_timescale_pan (&self->scale, (double) (self->pan_from_us - self->scale.from_us) / (double) (self->scale.to_us - self->scale.from_us)
-                                       - offset_x / MAX (1, drawing.width - drawing.title_width));
-  admin_timeline_chart_scale_changed (self);
-}
-
-static void
-drag_end_cb (AdminTimelineChart *self)
-{
-  self->is_panning = FALSE;
+                                       - offset_x / MAX (1, drawing.width - drawing.title_width - drawing.figures_width));
+  gtk_widget_queue_draw (GTK_WIDGET (self));
 }
 
 /* With Ctrl it zooms; to the side it goes through time; else the lanes are scrolled. */
@@ -119,7 +74,7 @@ scroll_cb (AdminTimelineChart       *self,
   if (dx != 0 || (modifiers & GDK_SHIFT_MASK))
     {
       admin_timescale_pan (&self->scale, (dx != 0 ? dx : dy) * PAN / 2 * (gtk_widget_get_direction (GTK_WIDGET (self)) == GTK_TEXT_DIR_RTL ? -1 : 1));
-      admin_timeline_chart_scale_changed (self);
+      gtk_widget_queue_draw (GTK_WIDGET (self));
       return TRUE;
     }
   if (!(modifiers & GDK_CONTROL_MASK) && !is_all_in_sight)
@@ -128,50 +83,43 @@ scroll_cb (AdminTimelineChart       *self,
   return TRUE;
 }
 
-static char *
-describe_stretch (AdminTimelineChart *self,
-                  AdminTrack         *track,
-                  gint64              time_us)
-{
-  guint index = admin_track_find (track, time_us);
-  AdminStretch *stretch = index != G_MAXUINT ? &g_array_index (track->stretches, AdminStretch, index) : NULL;
-  const char *owner = stretch != NULL ? admin_story_get_text (self->story, stretch->owner) : "";
-
-  if (stretch == NULL)
-    return g_strdup (track->title);
-  if (*owner == '\0')
-    return g_strdup_printf ("%s: %s", track->title, admin_state_get_word (stretch->state));
-  /* Translators: a group, its state, and the node that owns it. */
-  return g_strdup_printf (_("%s: %s, on %s"), track->title, admin_state_get_word (stretch->state), owner);
-}
-
 static gboolean
-query_tooltip_cb (AdminTimelineChart *self,
-                  int                 x,
-                  int                 y,
-                  gboolean            is_by_keyboard,
-                  GtkTooltip         *tooltip)
+query_tooltip_cb (AdminTimelineChart *self, int x, int y, gboolean is_by_keyboard, GtkTooltip *tooltip)
 {
-  AdminTimelineDrawing drawing = admin_timeline_chart_get_drawing (self, NULL);
-  AdminTrack *track = find_track (self, y);
-  guint n = 0;
-  const AdminMoment *moment = find_moment (self, x, y, &n);
-  gint64 time_us = moment != NULL ? moment->time_us : admin_timeline_drawing_get_time (&drawing, x);
-  g_autofree char *when = admin_moment_format ((guint64) time_us), *what = track != NULL ? describe_stretch (self, track, time_us) : NULL;
-  g_autoptr(GString) text = g_string_new (when);
+  ClusterOutage *period = is_by_keyboard ? NULL : find_period (self, x, y);
+  g_autofree char *title = NULL, *details = NULL, *text = NULL;
 
-  if (track == NULL || is_by_keyboard)
+  if (period == NULL)
     return FALSE;
-  if (moment != NULL)
-    g_string_append_printf (text, "\n%s", admin_mark_get_word (moment->what->mark));
-  if (n > 1)
-    g_string_append_printf (text, ngettext (" and %u more", " and %u more", n - 1), n - 1);
-  g_string_append_printf (text, "\n%s", what);
-  gtk_tooltip_set_text (tooltip, text->str);
+  title = admin_outage_dup_title (period);
+  details = admin_outage_dup_details (period);
+  text = g_strconcat (title, "\n", details, NULL);
+  gtk_tooltip_set_text (tooltip, text);
   return TRUE;
 }
 
 /* ---- keys ---- */
+
+/* Selects the next outage in the @direction of time. Returns whether there is one. */
+static gboolean
+step (AdminTimelineChart *self, int direction)
+{
+  GPtrArray *periods = admin_outages_get_list (self->outages);
+  guint index = G_MAXUINT;
+
+  if (periods == NULL)
+    return FALSE;
+  if (self->selected != NULL)
+    g_ptr_array_find (periods, self->selected, &index);
+  for (int i = (int) index - direction; i >= 0 && i < (int) periods->len; i -= direction)
+    if (!g_str_equal (cluster_outage_get_kind (periods->pdata[i]), "online"))
+      {
+        admin_timescale_show (&self->scale, (gint64) cluster_outage_get_start_us (periods->pdata[i]));
+        admin_timeline_chart_select (self, periods->pdata[i]);
+        return TRUE;
+      }
+  return FALSE;
+}
 
 static gboolean
 key_cb (AdminTimelineChart *self,
@@ -188,9 +136,9 @@ key_cb (AdminTimelineChart *self,
   if (modifiers & GDK_SHIFT_MASK)
     {
       admin_timescale_pan (&self->scale, direction * PAN);
-      admin_timeline_chart_scale_changed (self);
+      gtk_widget_queue_draw (GTK_WIDGET (self));
     }
-  else if (!admin_replay_step (self->replay, direction))
+  else if (!step (self, direction))
     gtk_widget_error_bell (GTK_WIDGET (self));
   return TRUE;
 }
@@ -211,7 +159,6 @@ admin_timeline_chart_add_input (AdminTimelineChart *self)
   gtk_gesture_single_set_button (GTK_GESTURE_SINGLE (drag), 0);
   g_signal_connect_swapped (drag, "drag-begin", G_CALLBACK (drag_begin_cb), self);
   g_signal_connect_swapped (drag, "drag-update", G_CALLBACK (drag_update_cb), self);
-  g_signal_connect_swapped (drag, "drag-end", G_CALLBACK (drag_end_cb), self);
   g_signal_connect_swapped (keys, "key-pressed", G_CALLBACK (key_cb), self);
   g_signal_connect_swapped (scroll, "scroll", G_CALLBACK (scroll_cb), self);
   g_signal_connect (self, "query-tooltip", G_CALLBACK (query_tooltip_cb), NULL);

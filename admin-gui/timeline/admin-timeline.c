@@ -4,7 +4,6 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
-#include "admin-moment.h"
 #include "admin-timeline-chart.h"
 #include "admin-timeline-drawing.h"
 #include "admin-timeline.h"
@@ -12,46 +11,45 @@
 
 /* The list below is what most people came for. */
 #define HEIGHT_MAX 300
+#define PERIODS_MAX 10000
 #define STEP 1.5
 
 /**
  * AdminTimeline:
  *
- * What happened to the cluster, its nodes and its groups, as lanes, with the buttons for them.
+ * The record of outages as lanes, with its legend and zoom buttons.
  */
 struct _AdminTimeline
 {
   AdwBin parent_instance;
 
   GtkWidget *chart;
-  GtkWidget *note;       /* says how far back it goes */
+  GtkWidget *note;       /* describes the selected outage */
   GtkWidget *all;
-  AdminReplay *replay;   /* (owned) */
+  AdminOutages *outages; /* (owned) */
 };
 
 G_DEFINE_FINAL_TYPE (AdminTimeline, admin_timeline, ADW_TYPE_BIN)
 
 static char *
-describe_reach (AdminTimeline *self)
+describe (AdminTimeline *self)
 {
-  AdminStory *story = admin_replay_get_story (self->replay);
-  const AdminMoment *first = story != NULL ? admin_story_get (story, 0) : NULL;
-  const char *problem = story != NULL ? admin_story_get_problem (story) : NULL;
-  g_autofree char *when = first != NULL ? admin_moment_format ((guint64) first->time_us) : NULL;
+  ClusterOutage *selected = admin_timeline_chart_get_selected (ADMIN_TIMELINE_CHART (self->chart));
+  const char *problem = admin_outages_get_problem (self->outages);
+  g_autofree char *title = NULL, *details = NULL;
 
-  if (problem != NULL)
-    return g_strdup_printf (_("Could not load events: %s"), problem);
-  if (when == NULL || !admin_story_is_complete (story))
-    return g_strdup ("");
-  /* Translators: a date and a time. */
-  return g_strdup_printf (_("The event log starts at %s"), when);
+  if (selected == NULL)
+    return g_strdup (problem != NULL ? problem : _("Outages, and availability over the last 30 days"));
+  title = admin_outage_dup_title (selected);
+  details = admin_outage_dup_details (selected);
+  return g_strjoin (" · ", title, details, NULL);
 }
 
 static void
 update (AdminTimeline *self)
 {
   guint n_shown, n = admin_timeline_chart_get_n_tracks (ADMIN_TIMELINE_CHART (self->chart), &n_shown);
-  g_autofree char *label = g_strdup_printf (ngettext ("Show All (%u)", "Show All (%u)", n), n), *note = describe_reach (self);
+  g_autofree char *label = g_strdup_printf (ngettext ("Show All (%u)", "Show All (%u)", n), n), *note = describe (self);
 
   gtk_button_set_label (GTK_BUTTON (self->all), label);
   gtk_widget_set_visible (self->all, n_shown < n || gtk_toggle_button_get_active (GTK_TOGGLE_BUTTON (self->all)));
@@ -75,7 +73,7 @@ zoom_cb (GtkWidget  *widget,
 static void
 admin_timeline_dispose (GObject *object)
 {
-  g_clear_object (&ADMIN_TIMELINE (object)->replay);
+  g_clear_object (&ADMIN_TIMELINE (object)->outages);
   G_OBJECT_CLASS (admin_timeline_parent_class)->dispose (object);
 }
 
@@ -99,12 +97,11 @@ build_bar (AdminTimeline *self)
 {
   GtkWidget *bar = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
 
-  self->note = gtk_label_new (NULL);
+  self->note = g_object_new (GTK_TYPE_LABEL, "accessible-role", GTK_ACCESSIBLE_ROLE_STATUS, NULL);
   self->all = gtk_toggle_button_new ();
   gtk_label_set_ellipsize (GTK_LABEL (self->note), PANGO_ELLIPSIZE_END);
   gtk_label_set_xalign (GTK_LABEL (self->note), 0);
   gtk_widget_set_hexpand (self->note, TRUE);
-  gtk_widget_add_css_class (self->note, "dim-label");
   gtk_widget_add_css_class (self->all, "flat");
   g_signal_connect_swapped (self->all, "toggled", G_CALLBACK (toggled_cb), self);
   gtk_box_append (GTK_BOX (bar), self->note);
@@ -120,30 +117,33 @@ draw_sample_cb (GtkDrawingArea *area,
                 cairo_t        *cairo,
                 int             width,
                 int             height,
-                gpointer        mark)
+                gpointer        kind)
 {
   AdminTimelineDrawing drawing = { .widget = GTK_WIDGET (area), .cairo = cairo, .width = width,
                                    .is_reversed = gtk_widget_get_direction (GTK_WIDGET (area)) == GTK_TEXT_DIR_RTL };
 
-  admin_timeline_drawing_sample (&drawing, GPOINTER_TO_INT (mark), height);
+  admin_timeline_drawing_sample (&drawing, kind, height);
 }
 
 static GtkWidget *
 build_legend (void)
 {
+  static const char *const kinds[][2] = {
+    { "online", N_("Online") }, { "unplanned", N_("Unplanned") }, { "planned", N_("Planned") }, { "unknown", N_("Unknown") },
+  };
   GtkWidget *legend = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 0);
 
   gtk_widget_set_layout_manager (legend, admin_wrap_layout_new (12));
   gtk_widget_add_css_class (legend, "admin-event-bar");
   gtk_widget_add_css_class (legend, "caption");
-  for (int mark = ADMIN_MARK_FAILURE; mark >= ADMIN_MARK_NONE; mark--)
+  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
     {
       GtkWidget *entry = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 4);
       GtkWidget *sample = g_object_new (GTK_TYPE_DRAWING_AREA, "content-width", 16, "content-height", 16, NULL);
 
-      gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (sample), draw_sample_cb, GINT_TO_POINTER (mark), NULL);
+      gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (sample), draw_sample_cb, (gpointer) kinds[i][0], NULL);
       gtk_box_append (GTK_BOX (entry), sample);
-      gtk_box_append (GTK_BOX (entry), gtk_label_new (mark == ADMIN_MARK_NONE ? _("Problem") : admin_mark_get_word (mark)));
+      gtk_box_append (GTK_BOX (entry), gtk_label_new (_(kinds[i][1])));
       gtk_box_append (GTK_BOX (legend), entry);
     }
   return legend;
@@ -168,18 +168,18 @@ add_keys (AdminTimeline *self)
 
 /**
  * admin_timeline_new:
- * @connection: a cluster
+ * @client: a cluster
  *
  * Returns: (transfer floating): its timeline
  */
 GtkWidget *
-admin_timeline_new (AdminConnection *connection)
+admin_timeline_new (ClusterClient *client)
 {
   AdminTimeline *self = g_object_new (ADMIN_TYPE_TIMELINE, NULL);
   GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0), *scrolled = gtk_scrolled_window_new ();
 
-  self->replay = g_object_ref (admin_replay_of (connection));
-  self->chart = admin_timeline_chart_new (self->replay, gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (scrolled)));
+  self->outages = admin_outages_new (client, PERIODS_MAX, TRUE);
+  self->chart = admin_timeline_chart_new (self->outages, gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (scrolled)));
   gtk_scrolled_window_set_policy (GTK_SCROLLED_WINDOW (scrolled), GTK_POLICY_NEVER, GTK_POLICY_AUTOMATIC);
   gtk_scrolled_window_set_propagate_natural_height (GTK_SCROLLED_WINDOW (scrolled), TRUE);
   gtk_scrolled_window_set_max_content_height (GTK_SCROLLED_WINDOW (scrolled), HEIGHT_MAX);

@@ -3,13 +3,13 @@
 
 #include <adwaita.h>
 
-#include "admin-connection.h"
+#include "cluster.h"
 
 G_BEGIN_DECLS
 
 #define ADMIN_TYPE_TIMELINE (admin_timeline_get_type ())
 G_DECLARE_FINAL_TYPE (AdminTimeline, admin_timeline, ADMIN, TIMELINE, AdwBin)
 
-GtkWidget *admin_timeline_new (AdminConnection *connection);
+GtkWidget *admin_timeline_new (ClusterClient *client);
 
 G_END_DECLS

@@ -5,13 +5,13 @@
 
 #include "admin-connection-banner.h"
 #include "admin-maintenance-banner.h"
-#include "admin-replay-bar.h"
+#include "admin-moment.h"
 #include "admin-sequence-banner.h"
 
 /**
  * AdminConnectionBanner:
  *
- * Says above a page that what it shows may be old, since when, why, and what to do; or that it is the past.
+ * Says above a page that what it shows may be old, since when, why, and what to do; or that it is a snapshot.
  */
 struct _AdminConnectionBanner
 {
@@ -19,7 +19,6 @@ struct _AdminConnectionBanner
 
   GtkWidget *revealer;
   GtkWidget *label;
-  GtkWidget *replay;             /* says that it shows the past */
   GtkWidget *maintenance;
   GtkWidget *sequence;
   AdminConnection *connection;   /* (owned) (nullable) */
@@ -33,7 +32,12 @@ describe (AdminConnection *connection)
   GDateTime *lost_at = admin_connection_get_lost_at (connection);
   const char *problem = admin_connection_get_problem (connection);
   g_autofree char *since = lost_at != NULL ? g_date_time_format (lost_at, "%X") : NULL;
+  ClusterClient *client = admin_connection_get_client (connection);
+  guint64 snapshot_us = client != NULL ? cluster_client_get_record_time (client) : 0;
+  g_autofree char *taken = snapshot_us != 0 ? admin_moment_format (snapshot_us) : NULL;
 
+  if (taken != NULL)
+    return g_strdup_printf (_("Snapshot from %s"), taken);
   if (since == NULL)
     return NULL;
   return g_strdup_printf (_("The cluster has been unreachable since %s. Showing its last known state. %s"), since, problem != NULL ? problem : "");
@@ -75,11 +79,9 @@ admin_connection_banner_init (AdminConnectionBanner *self)
   self->label = g_object_new (GTK_TYPE_LABEL, "accessible-role", GTK_ACCESSIBLE_ROLE_ALERT, "wrap", TRUE, NULL);
   gtk_widget_add_css_class (self->label, "admin-banner");
   gtk_revealer_set_child (GTK_REVEALER (self->revealer), self->label);
-  self->replay = admin_replay_bar_new ();
   self->maintenance = g_object_new (ADMIN_TYPE_MAINTENANCE_BANNER, NULL);
   self->sequence = g_object_new (ADMIN_TYPE_SEQUENCE_BANNER, NULL);
   gtk_box_append (GTK_BOX (box), self->revealer);
-  gtk_box_append (GTK_BOX (box), self->replay);
   gtk_box_append (GTK_BOX (box), self->maintenance);
   gtk_box_append (GTK_BOX (box), self->sequence);
   adw_bin_set_child (ADW_BIN (self), box);
@@ -110,7 +112,6 @@ admin_connection_banner_set_connection (AdminConnectionBanner *self,
   if (self->connection != NULL)
     g_signal_handlers_disconnect_by_data (self->connection, self);
   g_set_object (&self->connection, connection);
-  admin_replay_bar_set_connection (ADMIN_REPLAY_BAR (self->replay), connection);
   admin_maintenance_banner_set_client (ADMIN_MAINTENANCE_BANNER (self->maintenance), NULL);
   admin_sequence_banner_set_client (ADMIN_SEQUENCE_BANNER (self->sequence), NULL);
   if (connection == NULL)

@@ -14,7 +14,7 @@
 #include "admin-pages.h"
 #include "admin-place.h"
 #include "admin-properties-action.h"
-#include "admin-replay-actions.h"
+#include "admin-snapshot-actions.h"
 #include "admin-section-actions.h"
 #include "admin-settings.h"
 #include "admin-shortcuts.h"
@@ -381,7 +381,7 @@ admin_window_new (GtkApplication *application,
   admin_section_actions_add (self->context);
   admin_export_add_action (self->context);
   admin_application_action_add (self->context);
-  admin_replay_actions_add (self->context);
+  admin_snapshot_actions_add (self->context);
   self->actor = admin_actor_new (GTK_APPLICATION_WINDOW (self), connections, G_LIST_MODEL (self->selection), ADW_TOAST_OVERLAY (self->toasts));
   admin_window_show (self, first, ADMIN_PLACE_CLUSTER);
   admin_validate_action_add (self->context);

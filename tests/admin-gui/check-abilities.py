@@ -30,7 +30,7 @@ CALLED = {
     "admin-gui/graph/admin-dependency-choice.c": ["Resource.CanDependOn"],
     "admin-gui/founding/admin-examination.c": ["Setup.Check"],
     "admin-gui/founding/admin-founding-run.c": ["Cluster.AddNode", "Setup.Create", "Setup.Join"],
-    "admin-gui/timeline/admin-replay.c": ["Cluster.StateAt"],
+    "admin-gui/history/admin-past-window.c": ["Cluster.StateAt"],
     "admin-gui/history/admin-revision-list.c": ["Cluster.History"],
     "admin-gui/report/admin-validation.c": ["Cluster.Validate"],
     "admin-gui/widgets/admin-usage.c": ["*.GetUsage"],

@@ -73,7 +73,7 @@ foreach name, fixture : {'administrator-acting': [acting_fixture], 'administrato
     timeout: 180,
   )
 endforeach
-foreach name : ['administrator-inspector', 'administrator-linking', 'administrator-moving', 'administrator-quorum', 'administrator-replay']
+foreach name : ['administrator-inspector', 'administrator-linking', 'administrator-moving', 'administrator-quorum', 'administrator-past']
   test(name, bash,
     args: [files('with-display.sh'),
       executable('test-' + name, 'test-' + name + '.c', link_with: acting_fixture, include_directories: root_inc, dependencies: window_test_dep),

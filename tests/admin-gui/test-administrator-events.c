@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include "admin-event-view.h"
-#include "admin-replay.h"
 #include "window-fixture.h"
 
 #define GROUP "/org/cluster/group/00000000000000a1"
@@ -89,20 +88,6 @@ START_TEST (test_selected_event)
 }
 END_TEST
 
-/* What is shown stays when there is nothing to show in its place. */
-START_TEST (test_log_does_not_reach)
-{
-  AdminWindow *window = open_events ("events");
-  AdminReplay *replay = admin_replay_of (admin_window_get_connection (window));
-
-  admin_replay_show (replay, G_USEC_PER_SEC);
-  window_fixture_wait_for (window, "The event log no longer goes back to");
-  ck_assert_int_eq (admin_replay_get_time (replay), 0);
-  ck_assert_int_eq (admin_replay_get_wish (replay), 0);
-  ck_assert_uint_eq (cluster_client_get_record_time (admin_connection_get_client (admin_window_get_connection (window))), 0);
-}
-END_TEST
-
 /* Whoever looks at the newest goes on to see the newest. */
 START_TEST (test_newest_stays_in_sight)
 {
@@ -130,6 +115,5 @@ main (void)
   tcase_add_test (tcase, test_live_and_searched);
   tcase_add_test (tcase, test_selected_event);
   tcase_add_test (tcase, test_newest_stays_in_sight);
-  tcase_add_test (tcase, test_log_does_not_reach);
   return window_fixture_run (suite);
 }
