@@ -51,7 +51,8 @@ update (AdminRecentOutages *self)
       show_row (self, i, title, details, cluster_outage_get_group_path (list->pdata[i]));
     }
   if (n == 0)
-    show_row (self, n++, problem != NULL ? problem : list != NULL ? _("No outages were recorded.") : _("Loading…"), "", NULL);
+    show_row (self, n++,
+              problem != NULL ? problem : list != NULL ? _("No outages were recorded.") : _("Loading…"), "", NULL);
   while ((row = gtk_list_box_get_row_at_index (self->list, (int) n)) != NULL)
     gtk_list_box_remove (self->list, GTK_WIDGET (row));
 }
@@ -87,7 +88,8 @@ admin_recent_outages_class_init (AdminRecentOutagesClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = admin_recent_outages_dispose;
-  gtk_widget_class_set_template_from_resource (widget_class, "/org/cluster/Administrator/timeline/admin-recent-outages.ui");
+  gtk_widget_class_set_template_from_resource (widget_class,
+                                               "/org/cluster/Administrator/timeline/admin-recent-outages.ui");
   gtk_widget_class_bind_template_child (widget_class, AdminRecentOutages, list);
   gtk_widget_class_bind_template_callback (widget_class, activated_cb);
   gtk_widget_class_bind_template_callback (widget_class, mapped_cb);

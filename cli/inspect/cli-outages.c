@@ -111,8 +111,11 @@ print_tables (CliContext *context, const GPtrArray *outages, const GPtrArray *gr
 {
   static const char *const headings[2][6] = {
     { N_("START"), N_("GROUP"), N_("DURATION"), N_("KIND"), N_("CAUSE"), N_("ENDED BY") },
-    { N_("GROUP"), N_("AVAILABILITY (30 DAYS)"), N_("OUTAGES"), N_("UNPLANNED"), N_("PLANNED"), N_("UNKNOWN") },
-  };
+                                                       { N_("GROUP"), N_("AVAILABILITY (30 DAYS)"),
+                                                                           N_("OUTAGES"),
+                                                                               N_("UNPLANNED"), N_("PLANNED"),
+                                                                                                     N_("UNKNOWN") },
+                                                                           };
   g_autoptr(CliTable) first = cli_table_new (6), second = cli_table_new (6);
 
   for (guint i = 0; i < 6; i++)
@@ -154,7 +157,8 @@ make_array (CliModel *model, const GPtrArray *entries)
           g_autofree char *seconds = g_strconcat (key, "_seconds", NULL);
 
           if (g_strv_contains (durations, key))
-            json_object_set_double_member (object, seconds, (double) get_number (entries->pdata[i], key) / G_USEC_PER_SEC);
+            json_object_set_double_member (object, seconds,
+                                           (double) get_number (entries->pdata[i], key) / G_USEC_PER_SEC);
           else if (g_str_equal (key, "start") || g_str_equal (key, "end"))
             cli_json_add_time (object, key, (gint64) get_number (entries->pdata[i], key));
           else

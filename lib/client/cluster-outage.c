@@ -87,8 +87,11 @@ cluster_outage_init (ClusterOutage *self)
  * Lists the recorded outages. @filter is consumed if it is floating.
  */
 void
-cluster_client_get_outages_async (ClusterClient *self, GVariant *filter, GCancellable *cancellable,
-                                  GAsyncReadyCallback callback, gpointer user_data)
+cluster_client_get_outages_async (ClusterClient *self,
+                                  GVariant *filter,
+                                  GCancellable *cancellable,
+                                  GAsyncReadyCallback callback,
+                                  gpointer user_data)
 {
   g_autoptr(GVariant) own_filter = filter != NULL ? g_variant_ref_sink (filter) : NULL;
   ClusterCluster *cluster;
@@ -157,8 +160,11 @@ cluster_client_get_outages_finish (ClusterClient *self, GAsyncResult *result, GV
  * Returns: (transfer container) (element-type ClusterOutage): the outages, newest first
  */
 GPtrArray *
-cluster_client_get_outages_sync (ClusterClient *self, GVariant *filter, GVariant **availability,
-                                 GCancellable *cancellable, GError **error)
+cluster_client_get_outages_sync (ClusterClient *self,
+                                 GVariant *filter,
+                                 GVariant **availability,
+                                 GCancellable *cancellable,
+                                 GError **error)
 {
   g_auto(ClusterSync) sync = { 0 };
 

@@ -9,12 +9,18 @@ G_BEGIN_DECLS
 #define CLUSTER_TYPE_OUTAGE (cluster_outage_get_type ())
 G_DECLARE_FINAL_TYPE (ClusterOutage, cluster_outage, CLUSTER, OUTAGE, GObject)
 
-void cluster_client_get_outages_async (ClusterClient *self, GVariant *filter, GCancellable *cancellable,
-                                       GAsyncReadyCallback callback, gpointer user_data);
-GPtrArray *cluster_client_get_outages_finish (ClusterClient *self, GAsyncResult *result, GVariant **availability,
-                                              GError **error);
-GPtrArray *cluster_client_get_outages_sync (ClusterClient *self, GVariant *filter, GVariant **availability,
-                                            GCancellable *cancellable, GError **error);
+void cluster_client_get_outages_async (ClusterClient *self,
+                                       GVariant *filter,
+                                       GCancellable *cancellable,
+                                       GAsyncReadyCallback callback,
+                                       gpointer user_data);
+GPtrArray *
+cluster_client_get_outages_finish (ClusterClient *self, GAsyncResult *result, GVariant **availability, GError **error);
+GPtrArray *cluster_client_get_outages_sync (ClusterClient *self,
+                                            GVariant *filter,
+                                            GVariant **availability,
+                                            GCancellable *cancellable,
+                                            GError **error);
 
 const char *cluster_outage_get_group_path (ClusterOutage *self);
 const char *cluster_outage_get_name (ClusterOutage *self);

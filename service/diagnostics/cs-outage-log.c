@@ -38,7 +38,8 @@ clip (const CsTrack *track, const GArray *wanted, gint64 now_us)
 
       if (cs_periods_get (wanted, i)->kind == CS_PERIOD_UNKNOWN)
         continue;
-      for (int j = MAX (0, cs_periods_find (track->periods, from_us)); j <= cs_periods_find (track->periods, to_us); j++)
+      for (int j = MAX (0, cs_periods_find (track->periods, from_us)); j <= cs_periods_find (track->periods, to_us);
+           j++)
         {
           CsPeriod period = *cs_periods_get (track->periods, j);
 

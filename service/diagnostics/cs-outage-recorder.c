@@ -9,7 +9,8 @@
 #include "cs-path.h"
 #include "cs-serving.h"
 
-/* The states decide whether a group serves. Events only tell the cause, and of failures that were too short for gossip. */
+/* The states decide whether a group serves. Events only tell the cause, and of failures that were too short for gossip.
+ */
 
 /* An event and the gossip about the same change arrive within this time, in either order. */
 #define SLACK_US (3 * G_TIME_SPAN_SECOND)
@@ -131,8 +132,8 @@ paint (CsOutageRecorder *self, CsTrack *track, const CsPeriod *period, gint64 en
 {
   g_autofree char *text = shorten (period->text), *help = shorten (period->help);
 
-  cs_periods_paint (track->periods, &(CsPeriod){ period->start_us, period->kind, period->node, period->cause, text, help },
-                    end_us);
+  cs_periods_paint (track->periods,
+                    &(CsPeriod){ period->start_us, period->kind, period->node, period->cause, text, help }, end_us);
   cs_outage_log_touch (self->log, track);
 }
 
@@ -186,7 +187,7 @@ explain (CsOutageRecorder *self, CsGroup *group, const CsTrack *track, Notes *no
     outage->kind = CS_PERIOD_UNPLANNED;
   else if (notes->request.time_us > now_us - SLACK_US)
     *outage = *CS_PERIOD (now_us, CS_PERIOD_PLANNED, outage->node, notes->request.cause, notes->request.text);
-  else if (last->kind == CS_PERIOD_UNKNOWN && get_last (track, 1)->kind != CS_PERIOD_PLANNED
+  else if (last->kind == CS_PERIOD_UNKNOWN && track->periods->len > 1 && get_last (track, 1)->kind != CS_PERIOD_PLANNED
            && !g_str_equal (outage->cause, "move") && now_us - last->start_us > BLIP_US)
     *outage = *CS_PERIOD (now_us, CS_PERIOD_UNPLANNED, outage->node, "interrupted",
                           _("Not running after a loss of power, quorum or contact"));
@@ -211,12 +212,21 @@ note_outage (CsOutageRecorder *self, CsGroup *group, CsTrack *track, const CsSer
   if (last->kind == CS_PERIOD_UNKNOWN && last->start_us > notes->seen_us
       && now_us - last->start_us <= (outage.kind == CS_PERIOD_UNPLANNED ? LOSS_US : BLIP_US))
     outage.start_us = last->start_us;
+  /* A failed resource is stopped before it is shown as failed. */
+  if (outage.kind == CS_PERIOD_UNPLANNED && last->kind == CS_PERIOD_PLANNED && g_str_equal (last->cause, "restart")
+      && now_us - last->start_us <= BLIP_US)
+    outage.start_us = last->start_us;
   begin (self, track, &outage);
 }
 
 /* Makes the outage that the noted failure belongs to unplanned, or adds it if gossip has skipped it. */
 static void
-apply_failure (CsOutageRecorder *self, CsGroup *group, CsTrack *track, Notes *notes, const CsServing *serving, gint64 now_us)
+apply_failure (CsOutageRecorder *self,
+               CsGroup *group,
+               CsTrack *track,
+               Notes *notes,
+               const CsServing *serving,
+               gint64 now_us)
 {
   Clue *failure = &notes->failure;
   int index = cs_periods_find (track->periods, failure->time_us + SLACK_US);

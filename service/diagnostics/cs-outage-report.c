@@ -37,10 +37,11 @@ find_ending (const CsPeriod *outage, const CsPeriod *next, char **text)
 {
   static const char *const endings[][2] = {
     [CS_PERIOD_UNKNOWN] = { "unknown", N_("The state became unknown") },
-    [CS_PERIOD_PLANNED] = { "offline", N_("Taken offline") },
-    [CS_PERIOD_UNPLANNED] = { "failure", N_("Became an unplanned outage") },
-    [CS_PERIOD_DELETED] = { "deleted", N_("The group was deleted") },
-  };
+                            [CS_PERIOD_PLANNED] = { "offline", N_("Taken offline") },
+                                                    [CS_PERIOD_UNPLANNED] = {
+                                                      "failure", N_("Became an unplanned outage") },
+                                                      [CS_PERIOD_DELETED] = { "deleted", N_("The group was deleted") },
+                                                      };
   gboolean is_elsewhere = *outage->node != '\0' && !g_str_equal (outage->node, next->node);
 
   if (next->kind != CS_PERIOD_ONLINE)

@@ -70,8 +70,8 @@ cs_periods_from_variant (GVariant *value)
   guint8 kind;
 
   g_variant_iter_init (&iter, value);
-  while (g_variant_iter_next (&iter, "(xy&s&s&s&s)", &read.start_us, &kind, &read.node, &read.cause, &read.text,
-                              &read.help))
+  while (
+    g_variant_iter_next (&iter, "(xy&s&s&s&s)", &read.start_us, &kind, &read.node, &read.cause, &read.text, &read.help))
     {
       if (read.start_us <= cs_periods_get (self, (int) self->len - 1)->start_us)
         continue;

@@ -67,10 +67,10 @@ ask (CsService *self, const char *after)
   g_autoptr(CsRequest) request = NULL;
 
   outages->asked_us = g_get_real_time ();
-  request = cs_request_new (
-    CS_OBJECT_CLUSTER, "", "org.cluster.Cluster", "ReadOutages",
-    g_variant_new ("(x@a(xx)s)", outages->asked_us, cs_outage_log_list_gaps (outages->log), after),
-    g_variant_new ("a{sv}", NULL), answered_cb, g_object_ref (self));
+  request =
+    cs_request_new (CS_OBJECT_CLUSTER, "", "org.cluster.Cluster", "ReadOutages",
+                    g_variant_new ("(x@a(xx)s)", outages->asked_us, cs_outage_log_list_gaps (outages->log), after),
+                    g_variant_new ("a{sv}", NULL), answered_cb, g_object_ref (self));
   cs_cluster_forward (self->cluster, request, outages->peer);
 }
 
@@ -145,7 +145,8 @@ cs_service_begin_outages (CsService *self)
 {
   CsOutages *outages = self->outages = g_new0 (CsOutages, 1);
   GVariant *id = cs_tree_lookup (cs_model_get_tree (self->model), "/cluster/Id", NULL);
-  const char *stored = id != NULL && g_variant_is_of_type (id, G_VARIANT_TYPE_STRING) ? g_variant_get_string (id, NULL) : "";
+  const char *stored =
+    id != NULL && g_variant_is_of_type (id, G_VARIANT_TYPE_STRING) ? g_variant_get_string (id, NULL) : "";
 
   outages->log = cs_outage_log_new ();
   outages->file =
@@ -178,7 +179,8 @@ void
 cs_service_look_at_outages (CsService *self)
 {
   CsOutages *outages = self->outages;
-  gint64 now_us = g_get_real_time (), stall_us = STALL_US + (self->identity != NULL ? 0 : TICK_ALONE_S * G_USEC_PER_SEC);
+  gint64 now_us = g_get_real_time (),
+         stall_us = STALL_US + (self->identity != NULL ? 0 : TICK_ALONE_S * G_USEC_PER_SEC);
 
   if (outages == NULL)
     return;

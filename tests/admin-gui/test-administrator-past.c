@@ -9,7 +9,8 @@
 #include "admin-snapshot-actions.h"
 #include "admin-timeline-chart.h"
 
-/* What the window shows of the past is what was then: on the demo, in a cluster of three, to which something happens. */
+/* What the window shows of the past is what was then: on the demo, in a cluster of three, to which something happens.
+ */
 
 START_TEST (a_group_lists_the_events_of_its_resources)
 {
@@ -21,7 +22,9 @@ START_TEST (a_group_lists_the_events_of_its_resources)
     {
       g_autoptr(ClusterEvent) event = g_list_model_get_item (G_LIST_MODEL (events), i);
 
-      ck_assert (g_str_has_prefix (cluster_object_get_name (cluster_client_get_object (get_client (), cluster_event_get_object_path (event))), "builds"));
+      ck_assert (g_str_has_prefix (
+        cluster_object_get_name (cluster_client_get_object (get_client (), cluster_event_get_object_path (event))),
+        "builds"));
       has_failure |= g_str_equal (cluster_event_get_kind (event), "resource-failed");
     }
   ck_assert (has_failure);
@@ -37,7 +40,7 @@ START_TEST (the_timeline_shows_the_outage_of_a_clone)
   guint n_shown;
 
   admin_window_show (window, admin_window_get_connection (window), "events");
-  wait_for ((chart = find_child (GTK_WIDGET (window), ADMIN_TYPE_TIMELINE_CHART)) != NULL
+  wait_for ((chart = find_widget (GTK_WIDGET (window), "AdminTimelineChart", NULL)) != NULL
             && admin_timeline_chart_get_n_tracks (ADMIN_TIMELINE_CHART (chart), &n_shown) > 0);
   controllers = gtk_widget_observe_controllers (chart);
   for (guint i = 0; i < g_list_model_get_n_items (controllers); i++)
@@ -45,7 +48,8 @@ START_TEST (the_timeline_shows_the_outage_of_a_clone)
       g_autoptr(GObject) keys = g_list_model_get_item (controllers, i);
 
       for (guint n = 0; GTK_IS_EVENT_CONTROLLER_KEY (keys) && n < 20
-                        && find_widget (GTK_WIDGET (window), "GtkLabel", "sessions was down for 4 min") == NULL; n++)
+                        && find_widget (GTK_WIDGET (window), "GtkLabel", "sessions was down for 4 min") == NULL;
+           n++)
         g_signal_emit_by_name (keys, "key-pressed", GDK_KEY_Left, 0, 0, &is_handled);
     }
   ck_assert_ptr_nonnull (find_widget (GTK_WIDGET (window), "GtkLabel", "sessions was down for 4 min"));
@@ -56,7 +60,8 @@ END_TEST
 /* Saved, opened as the command line does it, and compared with now; each with the command that does the same. */
 START_TEST (a_snapshot_goes_out_and_comes_back)
 {
-  g_autofree char *folder = g_dir_make_tmp ("cluster-snapshot-XXXXXX", NULL), *path = g_build_filename (folder, "now.cluster-snapshot", NULL);
+  g_autofree char *folder = g_dir_make_tmp ("cluster-snapshot-XXXXXX", NULL),
+                  *path = g_build_filename (folder, "now.cluster-snapshot", NULL);
   g_autoptr(GFile) file = g_file_new_for_path (path);
   g_autoptr(AdminConnection) demo = g_object_ref (admin_window_get_connection (window));
   g_autofree char *command = g_strdup_printf ("cluster snapshot diff '%s'", path);
@@ -101,8 +106,7 @@ past_suite (void)
 }
 
 int
-main (int    argc,
-      char **argv)
+main (int argc, char **argv)
 {
   return acting_run_demo (past_suite (), argv[1]);
 }

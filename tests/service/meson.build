@@ -28,3 +28,6 @@ test('service-meter', executable('test-meter', 'test-meter.c', include_directori
 
 test('service-statistics', executable('test-statistics', 'test-statistics.c', include_directories: root_inc, dependencies: [diagnostics_dep, team_dep]),
   suite: 'service')
+
+test('service-outages', executable('test-outages', 'test-outages.c', include_directories: root_inc, dependencies: [diagnostics_dep, team_dep]),
+  suite: 'service')

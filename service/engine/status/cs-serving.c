@@ -104,8 +104,9 @@ judge_running (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
 
   if (sick != NULL && is_down)
     {
-      g_autofree char *text = g_strdup_printf (_("“%s” fails its health check: %s"), cs_resource_get_name (sick),
-                                               sick->check.message != NULL ? sick->check.message : _("no reason was given"));
+      g_autofree char *text =
+        g_strdup_printf (_("“%s” fails its health check: %s"), cs_resource_get_name (sick),
+                            sick->check.message != NULL ? sick->check.message : _("no reason was given"));
 
       return conclude (CS_SERVING_FAILED, "health-check", text);
     }
@@ -142,8 +143,9 @@ find_failure (CsEngine *engine, CsGroup *server, const char **cause)
       CsResource *resource = server->resources->pdata[i];
 
       if (resource->state == CS_RESOURCE_FAILED)
-        return g_strdup_printf (_("“%s” failed on node “%s”: %s"), cs_resource_get_name (resource), cs_node_get_name (owner),
-                                resource->detail != NULL ? resource->detail : _("no reason was given"));
+        return g_strdup_printf (_("“%s” failed on node “%s”: %s"), cs_resource_get_name (resource),
+                                   cs_node_get_name (owner),
+                                   resource->detail != NULL ? resource->detail : _("no reason was given"));
     }
   return NULL;
 }
@@ -162,7 +164,8 @@ judge_down (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
       if (failure != NULL)
         return conclude (CS_SERVING_FAILED, cause, failure);
       if (server->state == CS_GROUP_UNKNOWN)
-        return (CsServing){ CS_SERVING_UNKNOWN, "", 0, cs_presence_is_member (engine, cs_group_get_owner (server)), "", g_strdup ("") };
+        return (CsServing){ CS_SERVING_UNKNOWN, "", 0, cs_presence_is_member (engine, cs_group_get_owner (server)), "",
+                            g_strdup ("") };
       is_moving |= cs_ownership_is_moving (server);
     }
   if (group->state == CS_GROUP_BLOCKED || group->state == CS_GROUP_FAILED || group->state == CS_GROUP_PARTIAL)

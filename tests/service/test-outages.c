@@ -1,0 +1,221 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gstdio.h>
+
+#include "cs-outage-file.h"
+#include "cs-outage-recorder.h"
+#include "cs-outage-report.h"
+#include "team-clones.h"
+
+/* The record that n3 keeps of what real engines do. */
+
+#define S(seconds) ((gint64) (seconds) *G_USEC_PER_SEC)
+
+static CsOutageLog *record;
+static CsOutageRecorder *recorder;
+static guint replayed;
+
+static void
+run (guint seconds)
+{
+  for (guint i = 0; i < seconds * 100; i++)
+    {
+      for (team_run (team, 10); replayed < team->nodes[2].applied; replayed++)
+        {
+          GPtrArray *events = ((TeamEntry *) team->log->pdata[replayed])->transaction->events;
+
+          for (guint j = 0; j < events->len; j++)
+            cs_outage_recorder_add_event (recorder, events->pdata[j], team->now.wall_us);
+        }
+      if (i % 100 == 0)
+        cs_outage_recorder_review (recorder);
+      cs_outage_recorder_look (recorder, team->now.wall_us);
+    }
+}
+
+static void
+watch (void)
+{
+  team->online_ms = 1000;
+  record = cs_outage_log_new ();
+  recorder = cs_outage_recorder_new (team->nodes[2].engine, record);
+  replayed = team->log->len;
+  run (5);
+}
+
+static void
+begin (void)
+{
+  team_begin (3);
+  team_online ("web", 2);
+  ck_assert_fine (team_do (team, 1, "group:web", "Move", team_path (team, "n2"), NULL));
+  team_run (team, 2000);
+  watch ();
+}
+
+/* Compares the kind, cause and ending of all outages, oldest first. Returns the group's availability entry. */
+static GVariant *
+end (const char *expected)
+{
+  g_autoptr(GVariant) filter = g_variant_ref_sink (g_variant_new ("a{sv}", NULL));
+  g_autoptr(GVariant) reply =
+               g_variant_ref_sink (cs_outage_report_make (record, team->nodes[2].model, filter, team->now.wall_us));
+  g_autoptr(GVariant) outages = g_variant_get_child_value (reply, 0), groups = g_variant_get_child_value (reply, 1);
+  g_autoptr(GString) text = g_string_new (NULL);
+
+  for (gsize i = g_variant_n_children (outages); i-- > 0;)
+    {
+      g_autoptr(GVariant) outage = g_variant_get_child_value (outages, i);
+      const char *kind = "", *cause = "", *ending = "-";
+
+      g_variant_lookup (outage, "kind", "&s", &kind);
+      g_variant_lookup (outage, "cause", "&s", &cause);
+      g_variant_lookup (outage, "ended-by", "&s", &ending);
+      g_string_append_printf (text, "%s %s %s;", kind, cause, ending);
+    }
+  cs_outage_recorder_free (recorder);
+  cs_outage_log_free (record);
+  ck_assert_str_eq (text->str, expected);
+  return g_variant_get_child_value (groups, 0);
+}
+
+static guint64
+get_seconds (GVariant *availability, const char *kind)
+{
+  guint64 time_us = 0;
+
+  ck_assert (g_variant_lookup (availability, kind, "t", &time_us));
+  return time_us / G_USEC_PER_SEC;
+}
+
+START_TEST (requests_are_planned_and_failures_are_not)
+{
+  begin ();
+  ck_assert_fine (team_do (team, 1, "group:web", "Move", team_path (team, "n1"), NULL));
+  run (20);
+  team_fail (team, 1, "web-1");
+  run (20);
+  ck_assert_fine (team_do (team, 1, "group:web", "Offline", NULL, NULL));
+  run (20);
+  ck_assert_fine (team_do (team, 1, "group:web", "Online", NULL, NULL));
+  run (20);
+  g_variant_unref (end ("planned move move;unplanned resource-failed recovery;planned offline start;"));
+}
+END_TEST
+
+START_TEST (a_clone_without_a_primary_is_down)
+{
+  g_autoptr(GVariant) availability = NULL;
+
+  team_database ();
+  watch ();
+  team_power_off (team, 2);
+  run (240);
+  ck_assert_fine (team_do (team, 1, "node:n2", "ConfirmDown", NULL, TEAM_CONFIRM));
+  run (40);
+  availability = end ("unplanned node-lost failover;");
+  ck_assert_uint_ge (get_seconds (availability, "unplanned"), 235);
+  ck_assert_uint_eq (get_seconds (availability, "planned"), 0);
+}
+END_TEST
+
+START_TEST (a_lost_replica_is_no_outage)
+{
+  team_database ();
+  watch ();
+  team_fail (team, 1, "db-0");
+  run (20);
+  team_power_off (team, 1);
+  run (30);
+  g_variant_unref (end (""));
+}
+END_TEST
+
+START_TEST (time_without_quorum_is_unknown)
+{
+  g_autoptr(GVariant) availability = NULL;
+
+  begin ();
+  team_disconnect (team, 3);
+  run (100);
+  team_reconnect (team, 3);
+  run (10);
+  availability = end ("");
+  ck_assert_uint_le (get_seconds (availability, "online"), 20);
+  ck_assert_uint_ge (get_seconds (availability, "unknown"), 30 * 86400 - 21);
+}
+END_TEST
+
+static void
+add (CsOutageLog *log, const char *id, guint second, CsPeriodKind kind)
+{
+  CsTrack *track = cs_outage_log_get (log, id, id);
+
+  cs_periods_paint (track->periods, CS_PERIOD (S (second), kind, "n1", "", ""), G_MAXINT64);
+  cs_outage_log_touch (log, track);
+}
+
+static void
+assert_periods (CsOutageLog *log, const char *id, const char *expected)
+{
+  const GArray *periods = cs_outage_log_get (log, id, NULL)->periods;
+  g_autoptr(GString) text = g_string_new (NULL);
+
+  for (int i = 0; i < (int) periods->len; i++)
+    g_string_append_printf (text, "%c%d ", "?+PUD"[cs_periods_get (periods, i)->kind],
+                            (int) (cs_periods_get (periods, i)->start_us / G_USEC_PER_SEC));
+  ck_assert_str_eq (text->str, expected);
+}
+
+/* The node is down from 100 to 200, and an outage from 150 to 160 happens meanwhile. */
+START_TEST (a_restart_leaves_a_gap_that_another_node_fills)
+{
+  g_autofree char *folder = g_dir_make_tmp ("outages-XXXXXX", NULL);
+  g_autofree char *path = g_build_filename (folder, "outages", NULL), *seen = g_strconcat (path, ".seen", NULL);
+  g_autoptr(CsOutageLog) before = cs_outage_log_new (), after = cs_outage_log_new (), peer = cs_outage_log_new ();
+  g_autoptr(CsOutageFile) file = cs_outage_file_new (folder, "id");
+  g_autoptr(GVariant) gaps = NULL, answer = NULL, tracks = NULL;
+
+  for (guint i = 0; i < 4; i++)
+    add (i < 2 ? before : peer, i % 2 == 0 ? "g" : CS_TRACK_OBSERVER, 10, CS_PERIOD_ONLINE);
+  cs_outage_file_save (file, before, S (20));
+  cs_outage_file_save (file, before, S (100));
+  cs_outage_file_free (file);
+  file = cs_outage_file_new (folder, "id");
+  cs_outage_file_load (file, after, S (200));
+  add (after, "g", 200, CS_PERIOD_ONLINE);
+  add (after, CS_TRACK_OBSERVER, 200, CS_PERIOD_ONLINE);
+  assert_periods (after, "g", "+10 ?100 +200 ");
+  add (peer, "g", 150, CS_PERIOD_UNPLANNED);
+  add (peer, "g", 160, CS_PERIOD_ONLINE);
+  gaps = g_variant_ref_sink (cs_outage_log_list_gaps (after));
+  answer = g_variant_ref_sink (cs_outage_log_extract (peer, gaps, "", S (210)));
+  tracks = g_variant_get_child_value (answer, 2);
+  cs_outage_log_fill (after, tracks, 0, S (210));
+  assert_periods (after, "g", "+10 U150 +160 ");
+  cs_outage_log_expire (after, S (155) + CS_OUTAGES_KEPT_US);
+  assert_periods (after, "g", "U150 +160 ");
+  g_file_set_contents (path, "damaged", -1, NULL);
+  g_tree_remove_all (after->tracks);
+  cs_outage_file_load (file, after, S (300));
+  assert_periods (after, "g", "");
+  g_unlink (path);
+  g_unlink (seen);
+  g_rmdir (folder);
+}
+END_TEST
+
+int
+main (void)
+{
+  const TTest *const tests[] = {
+    requests_are_planned_and_failures_are_not,
+    a_clone_without_a_primary_is_down,
+    a_lost_replica_is_no_outage,
+    time_without_quorum_is_unknown,
+    a_restart_leaves_a_gap_that_another_node_fills,
+  };
+
+  return team_check_run ("outages", tests, G_N_ELEMENTS (tests));
+}
