@@ -31,6 +31,17 @@ START_TEST (a_group_lists_the_events_of_its_resources)
 }
 END_TEST
 
+static GtkWidget *
+find_chart (GtkWidget *widget)
+{
+  GtkWidget *found = ADMIN_IS_TIMELINE_CHART (widget) ? widget : NULL;
+
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL && found == NULL;
+       child = gtk_widget_get_next_sibling (child))
+    found = find_chart (child);
+  return found;
+}
+
 /* The demo's clone had no primary for four minutes. */
 START_TEST (the_timeline_shows_the_outage_of_a_clone)
 {
@@ -40,7 +51,7 @@ START_TEST (the_timeline_shows_the_outage_of_a_clone)
   guint n_shown;
 
   admin_window_show (window, admin_window_get_connection (window), "events");
-  wait_for ((chart = find_widget (GTK_WIDGET (window), "AdminTimelineChart", NULL)) != NULL
+  wait_for ((chart = find_chart (GTK_WIDGET (window))) != NULL
             && admin_timeline_chart_get_n_tracks (ADMIN_TIMELINE_CHART (chart), &n_shown) > 0);
   controllers = gtk_widget_observe_controllers (chart);
   for (guint i = 0; i < g_list_model_get_n_items (controllers); i++)
