@@ -15,9 +15,11 @@
 #include "admin-nodes.h"
 #include "admin-overview.h"
 #include "admin-problem-row.h"
+#include "admin-recent-outages.h"
 #include "admin-remark-list.h"
 #include "admin-summary.h"
 
+#define MAX_OUTAGES 5
 #define CARD_EMS 15
 #define SUMMARY_EMS 30
 /* More cards need several rows, and would push the problems off the screen. */
@@ -41,6 +43,7 @@ struct _AdminOverview
   GtkWidget *problems_part;
   GtkWidget *problems;
   GtkWidget *summaries;
+  GtkBox *outages_part;
   GtkBox *votes_part;
 };
 
@@ -154,6 +157,7 @@ admin_overview_class_init (AdminOverviewClass *klass)
   gtk_widget_class_bind_template_child (widget_class, AdminOverview, cards);
   gtk_widget_class_bind_template_child (widget_class, AdminOverview, problems_part);
   gtk_widget_class_bind_template_child (widget_class, AdminOverview, summaries);
+  gtk_widget_class_bind_template_child (widget_class, AdminOverview, outages_part);
   gtk_widget_class_bind_template_child (widget_class, AdminOverview, votes_part);
 }
 
@@ -179,6 +183,7 @@ follow (AdminOverview *self, ClusterClient *client)
   self->client = g_object_ref (client);
   self->problems = admin_problem_list_new (!self->is_on_wall);
   gtk_box_append (GTK_BOX (self->problems_part), self->problems);
+  gtk_box_append (self->outages_part, admin_recent_outages_new (client, MAX_OUTAGES));
   g_signal_connect_swapped (admin_health_of (client), "changed", G_CALLBACK (update), self);
   update (self);
   return GTK_WIDGET (self);
