@@ -673,13 +673,18 @@
     <!--
       Undo:
       @revision: the revision to undo
-      @options: the common options (see org.cluster.Cluster)
+      @options: the common options, and `earlier` (at): earlier revisions to undo in the same transaction, oldest
+        first. Since 0.4.
       @job: the job that tracks the remaining work, or `/` if there is none
       @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
       Reverts one configuration change, as a new revision. Fails with Conflict if a later change depends on
       it. Fails with InvalidState if the only obstacle is that the change created an object that is now
       running; take that object offline first.
+
+      Since 0.4, the result and the plan have `summary` (s), the line that the undo gets in the history. The plan
+      also has `confirmation` (s), which says what a client should ask its user for: `name` (the name of the
+      cluster), `yes` or `none`.
     -->
     <method name="Undo">
       <arg name="revision" type="t" direction="in"/>

@@ -236,6 +236,11 @@ print_result (const CliOutcome *self,
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s deleted\n"), clean);
   else if (was_already (self))
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s: nothing to change\n"), clean);
+  else if (g_variant_lookup (self->result, "summary", "&s", &message))
+    {
+      made = cli_terminal_clean (&context->out, message);
+      cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s (revision %" PRIu64 ")\n"), made, revision);
+    }
   else if (revision != 0)
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s: %s (revision %" PRIu64 ")\n"), clean,
                         summarize (self->call), revision);

@@ -194,7 +194,14 @@ print_text (CliContext *context,
 {
   g_autofree char *time = NULL;
   guint duration_ms = 0;
+  const char *summary;
 
+  if (g_variant_lookup (plan, "summary", "&s", &summary))
+    {
+      g_autofree char *clean = cli_terminal_clean (&context->out, summary);
+
+      cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _("The history would record: %s\n"), clean);
+    }
   print_steps (context, plan);
   print_moves (context, plan);
   g_variant_lookup (plan, "duration-ms", "u", &duration_ms);

@@ -12,6 +12,7 @@
 #include "cli-events.h"
 #include "cli-json.h"
 #include "cli-time.h"
+#include "cli-undo.h"
 #include "cli-value.h"
 #include "cluster-text-diff.h"
 #include "cluster-text-file.h"
@@ -337,5 +338,7 @@ cli_config_run_undo (CliCommand  *command,
     return CLI_EXIT_USAGE;
   g_ptr_array_add (calls, cli_call_new (cluster_kind_find ("cluster"), CLUSTER_PATH, "cluster", "Undo",
                                         g_variant_new ("(@t)", number)));
+  if (!command->context->options->plan && !cli_undo_confirm (command, calls->pdata[0], error))
+    return CLI_EXIT_GENERAL;
   return cli_change_run (command, calls, TRUE, error);
 }

@@ -267,37 +267,3 @@ cs_database_calls_state_at (CsDatabaseCalls *self,
   else
     cs_database_state_at_async (self->database, 0, MIN (time_us, G_MAXINT64), state_at_cb, cs_database_call_new (self, request));
 }
-
-static void
-undo_cb (GObject      *source,
-         GAsyncResult *result,
-         gpointer      user_data)
-{
-  CsDatabaseCall *call = user_data;
-  g_autoptr(GError) error = NULL;
-  CsTransaction *transaction = cs_database_undo_finish (CS_DATABASE (source), result, &error);
-
-  if (transaction == NULL)
-    cs_request_return_error (call->request, error);
-  else
-    {
-      cs_runtime_keep (transaction, cs_database_get_tree (CS_DATABASE (source)));
-      cs_database_calls_finish (call->calls, call->request, transaction, call->summary, TRUE);
-    }
-  cs_database_call_free (call);
-}
-
-void
-cs_database_calls_undo (CsDatabaseCalls *self,
-                        CsRequest       *request)
-{
-  CsDatabaseCall *call;
-  guint64 revision;
-
-  if (cs_database_calls_is_known (self, request))
-    return;
-  g_variant_get_child (request->parameters, 0, "t", &revision);
-  call = cs_database_call_new (self, request);
-  call->summary = g_strdup_printf ("Undo %" G_GUINT64_FORMAT, revision);
-  cs_database_undo_async (self->database, revision, undo_cb, call);
-}

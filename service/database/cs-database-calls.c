@@ -312,7 +312,7 @@ render_changes (CsDatabaseCalls *self,
   return g_variant_builder_end (&changes);
 }
 
-/* Adds the warnings about an imported file to those of its plan. */
+/* Adds the handler's warnings, such as those about an imported file, to those of the plan. */
 static void
 add_warnings (GVariantDict *plan,
               CsRequest    *request)
@@ -338,11 +338,16 @@ return_plan (CsDatabaseCalls *self,
 {
   static const char no_steps[] = "{'steps': <@a(sossu) []>, 'duration-ms': <uint32 0>, 'interruption-ms': <@a{su} {}>, 'warnings': <@as []>}";
   g_autoptr(GVariant) effects = g_variant_ref_sink (self->planner != NULL ? self->planner (transaction, self->planner_data) : g_variant_new_parsed (no_steps));
+  static const char *const of_undo[] = { "summary", "confirmation" };
   GVariantDict plan, result;
+  const char *text;
 
   g_variant_dict_init (&plan, effects);
   g_variant_dict_insert_value (&plan, "changes", cs_masked_changes_new (after, render_changes (self, applied)));
   add_warnings (&plan, request);
+  for (guint i = 0; request->result != NULL && i < G_N_ELEMENTS (of_undo); i++)
+    if (g_variant_lookup (request->result, of_undo[i], "&s", &text))
+      g_variant_dict_insert (&plan, of_undo[i], "s", text);
   g_variant_dict_insert (&plan, "revision", "t", cs_database_get_revision (self->database));
   g_variant_dict_init (&result, NULL);
   g_variant_dict_insert_value (&result, "plan", g_variant_dict_end (&plan));

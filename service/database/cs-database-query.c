@@ -356,17 +356,37 @@ cs_database_state_at_finish (CsDatabase    *self,
   return g_task_propagate_pointer (G_TASK (result), error);
 }
 
+/* Joins the differences of the revisions, oldest first. The summary of the oldest goes to @question. */
 static gpointer
 ask_difference (Question  *question,
                 GError   **error)
 {
-  return cs_query_difference (question->database->file, question->revision, error);
+  g_auto(GVariantBuilder) all = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(smvmv)"));
+  gsize n_earlier = 0;
+  const guint64 *earlier = question->options != NULL ? g_variant_get_fixed_array (question->options, &n_earlier, sizeof (guint64)) : NULL;
+
+  for (gsize i = 0; i <= n_earlier; i++)
+    {
+      g_autoptr(GVariant) difference = cs_query_difference (question->database->file, i < n_earlier ? earlier[i] : question->revision,
+                                                            i == 0 ? &question->text : NULL, error);
+
+      if (difference == NULL)
+        return NULL;
+      for (gsize j = 0; j < g_variant_n_children (difference); j++)
+        {
+          g_autoptr(GVariant) change = g_variant_get_child_value (difference, j);
+
+          g_variant_builder_add_value (&all, change);
+        }
+    }
+  return g_variant_ref_sink (g_variant_builder_end (&all));
 }
 
 /**
  * cs_database_undo_async:
  * @self: an open database
  * @revision: the one to undo
+ * @earlier: (nullable): `at`, earlier revisions to undo with it, oldest first
  * @callback: told when it is made
  * @user_data: for @callback
  *
@@ -375,11 +395,13 @@ ask_difference (Question  *question,
 void
 cs_database_undo_async (CsDatabase          *self,
                         guint64              revision,
+                        GVariant            *earlier,
                         GAsyncReadyCallback  callback,
                         gpointer             user_data)
 {
   Question *question = question_new (ask_difference, (GDestroyNotify) g_variant_unref);
 
+  question->options = earlier != NULL ? g_variant_ref_sink (earlier) : NULL;
   question->revision = revision;
   ask (self, question, callback, user_data);
 }
@@ -390,7 +412,7 @@ cs_database_undo_async (CsDatabase          *self,
  * @result: as the callback got it
  * @error: %CLUSTER_ERROR_CONFLICT: something was changed again since, with the keys; %CLUSTER_ERROR_NOT_FOUND: no such revision
  *
- * Returns: (transfer full): the transaction, with conditions that nothing touches those keys meanwhile; or %NULL
+ * Returns: (transfer full): the transaction, with conditions that nothing touches those keys meanwhile, and the summary of the oldest revision; or %NULL
  */
 CsTransaction *
 cs_database_undo_finish (CsDatabase    *self,
@@ -401,7 +423,10 @@ cs_database_undo_finish (CsDatabase    *self,
   g_autoptr(GVariant) difference = g_task_propagate_pointer (G_TASK (result), error);
   g_autoptr(CsTransaction) undo = difference != NULL ? cs_inverse_of_difference (self->tree, question->revision, difference, error) : NULL;
 
-  return undo != NULL && cs_restore_adapt_undo (self->tree, undo, error) ? g_steal_pointer (&undo) : NULL;
+  if (undo == NULL || !cs_restore_adapt_undo (self->tree, undo, error))
+    return NULL;
+  undo->summary = g_steal_pointer (&question->text);
+  return g_steal_pointer (&undo);
 }
 
 static gpointer

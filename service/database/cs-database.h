@@ -132,6 +132,7 @@ CsTree           *cs_database_state_at_finish (CsDatabase         *self,
 /* the inverse of a revision, ready to be completed (author, reason, …) and submitted */
 void              cs_database_undo_async     (CsDatabase         *self,
                                               guint64             revision,
+                                              GVariant           *earlier,
                                               GAsyncReadyCallback callback,
                                               gpointer            user_data);
 CsTransaction    *cs_database_undo_finish    (CsDatabase         *self,

@@ -18,6 +18,7 @@ typedef struct
 {
   GVariant *before;
   GVariant *after;
+  gboolean is_interrupted; /* another revision changed the key between two of those that are undone */
 } NetChange;
 
 static void
@@ -58,6 +59,8 @@ get_net_changes (GVariant *difference)
           change->before = g_steal_pointer (&before);
           g_tree_insert (changes, g_strdup (key), change);
         }
+      else if (before != NULL && change->after != NULL ? !g_variant_equal (before, change->after) : before != change->after)
+        change->is_interrupted = TRUE;
       g_clear_pointer (&change->after, g_variant_unref);
       change->after = g_steal_pointer (&after);
     }
@@ -138,7 +141,7 @@ cs_inverse_of_difference (CsTree    *tree,
       /* Later changes that were undone themselves leave the value as it was. Who runs what now goes on changing: see cs_runtime_keep(). */
       if (!cs_runtime_is_key (key) && !is_wish_of_new (changes, key))
         {
-          if (change->after != NULL ? present == NULL || !g_variant_equal (present, change->after) : present != NULL)
+          if (change->is_interrupted || (change->after != NULL ? present == NULL || !g_variant_equal (present, change->after) : present != NULL))
             note_conflict (conflicts, &count, tree, key);
           cs_transaction_add_condition (transaction, CS_CONDITION_REVISION, key, NULL, present != NULL ? written : 0);
         }

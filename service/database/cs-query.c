@@ -482,12 +482,15 @@ cs_query_state_at (CsDatabaseFile  *file,
 GVariant *
 cs_query_difference (CsDatabaseFile  *file,
                      guint64          revision,
+                     char           **summary,
                      GError         **error)
 {
   g_autoptr(CsRows) rows = cs_sql_query (file->sql, CS_SQL_HISTORY_READ, error, (gint64) MIN (revision, G_MAXINT64));
 
   if (rows == NULL)
     return NULL;
+  if (cs_rows_get_count (rows) > 0 && summary != NULL)
+    *summary = g_strdup (cs_rows_get_string (rows, 0, 5));
   if (cs_rows_get_count (rows) > 0)
     return read_difference (rows, 0, 6, error);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,

@@ -14,6 +14,6 @@ GVariant *cs_query_events     (CsDatabaseFile *file, GVariant *filter, GError **
 GVariant *cs_query_history    (CsDatabaseFile *file, GVariant *filter, GError **error);
 GVariant *cs_query_changes    (CsDatabaseFile *file, guint64 revision, const char *key, guint limit, GError **error);
 CsTree   *cs_query_state_at   (CsDatabaseFile *file, gint64 time_us, guint64 *revision, GError **error);
-GVariant *cs_query_difference (CsDatabaseFile *file, guint64 revision, GError **error);
+GVariant *cs_query_difference (CsDatabaseFile *file, guint64 revision, char **summary, GError **error);
 
 G_END_DECLS

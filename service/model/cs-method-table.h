@@ -93,7 +93,7 @@ SERVICE_METHOD ("org.cluster.Cluster", "GetOutages", "()", VIEW, OPTIONS | LARGE
 SERVICE_METHOD ("org.cluster.Cluster", "GetStatistics", "()", VIEW, 0, NULL, NULL, get_statistics)
 DATABASE_METHOD ("org.cluster.Cluster", "History", "()", VIEW, OPTIONS | LARGE, "since:t until:t after:t before:t limit:u object:o", NULL, cs_database_calls_history)
 DATABASE_METHOD ("org.cluster.Cluster", "StateAt", "(t)", VIEW, OPTIONS | LARGE, "object:o", NULL, cs_database_calls_state_at)
-DATABASE_METHOD ("org.cluster.Cluster", "Undo", "(t)", CONFIGURE, CHANGES, NULL, NULL, cs_database_calls_undo)
+DATABASE_METHOD ("org.cluster.Cluster", "Undo", "(t)", CONFIGURE, CHANGES, "earlier:at", NULL, cs_database_calls_undo)
 ENGINE_METHOD ("org.cluster.Cluster", "SetAttribute", "(sss)", CONFIGURE, CHANGES, "lifetime:s delay-ms:u state:b linearizable:b expected:s", cs_service_catch_up, cs_method_change_attribute)
 ENGINE_METHOD ("org.cluster.Cluster", "DeleteAttribute", "(ss)", CONFIGURE, CHANGES, "lifetime:s delay-ms:u state:b linearizable:b", cs_service_catch_up, cs_method_change_attribute)
 ENGINE_METHOD ("org.cluster.Cluster", "ListAttributes", "()", VIEW, OPTIONS, "node:s name:s linearizable:b", cs_service_catch_up, cs_method_list_attributes)

@@ -172,7 +172,7 @@ get_undo (guint64   revision,
 {
   g_autoptr(GAsyncResult) result = NULL;
 
-  cs_database_undo_async (fixture.database, revision, fixture_result_cb, &result);
+  cs_database_undo_async (fixture.database, revision, NULL, fixture_result_cb, &result);
   return cs_database_undo_finish (fixture.database, fixture_wait_result (&result), error);
 }
 

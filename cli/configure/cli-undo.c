@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "cli-plan.h"
+#include "cli-undo.h"
+
+/* The confirmation of an undo. The service's plan says which one it needs. */
+
+static gboolean
+ask_name (CliContext *context, const char *question, GError **error)
+{
+  CliModel *model = cli_context_open_model (context, error);
+  const CliObject *cluster = model != NULL ? cli_model_get_single (model, "cluster") : NULL;
+  char typed[512] = "";
+
+  if (model == NULL)
+    return FALSE;
+  if (context->options->confirm == NULL && cli_context_may_ask (context))
+    {
+      cli_terminal_print (&context->err, CLI_COLOUR_WARNING, _("%s Type the cluster name to continue: "), question);
+      fflush (context->err.file);
+      if (fgets (typed, sizeof typed, stdin) != NULL)
+        context->options->confirm = g_strdup (g_strstrip (typed));
+    }
+  if (cluster != NULL && g_strcmp0 (context->options->confirm, cli_object_get_name (cluster)) == 0)
+    return TRUE;
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_CONFIRMATION,
+               _("%s Nothing was changed. To confirm, repeat the command with --confirm=CLUSTER-NAME"), question);
+  return FALSE;
+}
+
+static char *
+make_question (CliContext *context, const char *summary)
+{
+  g_autofree char *name = cli_terminal_clean (&context->err, strchr (summary, ' ') + 1);
+
+  return g_strdup_printf (g_str_has_prefix (summary, "Redone:") ? _("Redo this change: %s?") : _("Undo this change: %s?"), name);
+}
+
+/**
+ * cli_undo_confirm:
+ * @command: the command
+ * @call: a call of Undo
+ * @error: %CLI_EXIT_CONFIRMATION, or why the service refuses the undo
+ *
+ * Shows the plan and asks, if the undo has an effect that needs confirmation.
+ *
+ * Returns: whether to make the call
+ */
+gboolean
+cli_undo_confirm (CliCommand *command, CliCall *call, GError **error)
+{
+  CliContext *context = command->context;
+  g_autoptr (GVariant) options = cli_call_make_options (command, error), plan = NULL;
+  const char *need = "none", *summary = "";
+  gboolean is_confirmed = context->options->confirm != NULL, needs_name;
+  gboolean is_repeatable = context->options->request_id != NULL;
+  g_autofree char *question = NULL;
+
+  if (options == NULL)
+    return FALSE;
+  /* A repeated request has no plan any more, but the service still answers it. */
+  plan = cli_plan_fetch_one (context, call, options, is_repeatable ? NULL : error);
+  if (plan == NULL)
+    return is_repeatable;
+  g_variant_lookup (plan, "confirmation", "&s", &need);
+  g_variant_lookup (plan, "summary", "&s", &summary);
+  if (g_str_equal (need, "none") || strchr (summary, ' ') == NULL)
+    return TRUE;
+  needs_name = g_str_equal (need, "name");
+  is_confirmed |= context->options->yes && !needs_name;
+  if (!cli_context_is_json (context) && is_confirmed)
+    cli_plan_print_warnings (&context->err, plan);
+  else if (!cli_context_is_json (context))
+    cli_plan_print (context, plan);
+  fflush (context->out.file);
+  question = make_question (context, summary);
+  return needs_name ? ask_name (context, question, error) : is_confirmed || cli_context_ask (context, question, error);
+}

@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cli-call.h"
+
+G_BEGIN_DECLS
+
+gboolean cli_undo_confirm (CliCommand *command, CliCall *call, GError **error);
+
+G_END_DECLS

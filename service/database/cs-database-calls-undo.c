@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#include "cluster-error.h"
+#include "cs-database-calls-private.h"
+#include "cs-runtime.h"
+
+/* Cluster.Undo: the name of an undo in the history, and the confirmation that a client asks for. */
+
+/* These are stored and read back, possibly by a node with another language, so they are not translated. */
+#define UNDONE "Undone: "
+#define REDONE "Redone: "
+
+#define MAX_EARLIER 256
+
+/* The summary of the change that an undo or a redo was about. */
+static const char *
+skip_prefix (const char *summary)
+{
+  return g_str_has_prefix (summary, UNDONE) || g_str_has_prefix (summary, REDONE) ? strchr (summary, ' ') + 1 : summary;
+}
+
+static char *
+summarize (CsRequest *request, const char *undone)
+{
+  g_autoptr (GVariant) earlier = g_variant_lookup_value (request->options, "earlier", G_VARIANT_TYPE ("at"));
+  guint n_more = earlier != NULL ? g_variant_n_children (earlier) : 0;
+  GString *text = g_string_new (g_str_has_prefix (undone, UNDONE) ? REDONE : UNDONE);
+  guint64 revision;
+
+  g_variant_get_child (request->parameters, 0, "t", &revision);
+  if (*undone == '\0')
+    g_string_append_printf (text, "revision %" G_GUINT64_FORMAT, revision);
+  g_string_append (text, skip_prefix (undone));
+  if (n_more > 0)
+    g_string_append_printf (text, g_dngettext (GETTEXT_PACKAGE, ", and %u more change", ", and %u more changes", n_more),
+                            n_more);
+  return g_string_free (text, FALSE);
+}
+
+/* Whether @change is about @property of an object in @folder. */
+static gboolean
+is_about (const CsChange *change, const char *folder, const char *property)
+{
+  const char *end = g_str_has_prefix (change->key, folder) ? strchr (change->key + strlen (folder), '/') : NULL;
+
+  return end != NULL && g_str_equal (end + 1, property);
+}
+
+static gboolean
+sets (const CsChange *change, const char *printed)
+{
+  g_autofree char *text = change->kind == CS_CHANGE_SET ? g_variant_print (change->value, FALSE) : NULL;
+
+  return g_strcmp0 (text, printed) == 0;
+}
+
+/* Returns: (nullable): a warning, if @change takes the last fence device from a node */
+static char *
+describe_lost_fencing (const CsChange *change, CsTree *tree)
+{
+  g_autofree char *name_key = NULL;
+  GVariant *name;
+
+  if (!is_about (change, "/nodes/", "FenceLevels") || (change->kind == CS_CHANGE_SET && !sets (change, "[]")))
+    return NULL;
+  name_key = g_strdup_printf ("%.*s/Name", (int) (strrchr (change->key, '/') - change->key), change->key);
+  name = cs_tree_lookup (tree, name_key, NULL);
+  if (name == NULL || !g_variant_is_of_type (name, G_VARIANT_TYPE_STRING))
+    return NULL;
+  return g_strdup_printf (_("Node “%s” will have no fence device"), g_variant_get_string (name, NULL));
+}
+
+/* Adds the warnings and `confirmation` to the plan. An undo needs what the direct command with the same effect needs. */
+static void
+assess (CsRequest *request, CsTransaction *undo, CsTree *tree, const char *undone)
+{
+  g_autoptr (GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
+  gboolean needs_name = g_str_has_prefix (undone, "Restore /"), needs_yes = g_str_has_prefix (undone, "Import");
+  gboolean deletes_group = FALSE, deletes_resource = FALSE;
+  guint n_deleted_keys = 0;
+
+  for (guint i = 0; i < undo->changes->len; i++)
+    {
+      const CsChange *change = undo->changes->pdata[i];
+      char *warning = describe_lost_fencing (change, tree);
+
+      if (warning != NULL)
+        g_ptr_array_add (warnings, warning);
+      needs_name |= g_str_equal (change->key, "/cluster/FencingPolicy") && sets (change, "'none'");
+      needs_yes |= warning != NULL || (is_about (change, "/nodes/", "Stopped") && sets (change, "true"));
+      if (change->kind != CS_CHANGE_DELETE)
+        continue;
+      deletes_group |= is_about (change, "/groups/", "Name");
+      deletes_resource |= is_about (change, "/resources/", "Name");
+      n_deleted_keys += g_str_has_prefix (change->key, "/applications/");
+    }
+  needs_yes |= (deletes_group && deletes_resource) || n_deleted_keys > 1;
+  cs_request_add_result (request, "warnings", g_variant_new_strv ((const char *const *) warnings->pdata, warnings->len));
+  cs_request_add_result (request, "confirmation", g_variant_new_string (needs_name ? "name" : needs_yes ? "yes" : "none"));
+}
+
+static void
+undo_cb (GObject *source, GAsyncResult *result, gpointer user_data)
+{
+  CsDatabaseCall *call = user_data;
+  CsTree *tree = cs_database_get_tree (CS_DATABASE (source));
+  g_autoptr (GError) error = NULL;
+  CsTransaction *undo = cs_database_undo_finish (CS_DATABASE (source), result, &error);
+
+  if (undo == NULL)
+    cs_request_return_error (call->request, error);
+  else
+    {
+      g_autofree char *undone = g_steal_pointer (&undo->summary);
+
+      cs_runtime_keep (undo, tree);
+      call->summary = summarize (call->request, undone);
+      cs_request_add_result (call->request, "summary", g_variant_new_string (call->summary));
+      if (call->request->plan)
+        assess (call->request, undo, tree, skip_prefix (undone));
+      cs_database_calls_finish (call->calls, call->request, undo, call->summary, TRUE);
+    }
+  cs_database_call_free (call);
+}
+
+static gboolean
+is_ascending (GVariant *earlier, guint64 last)
+{
+  gsize count;
+  const guint64 *revisions = g_variant_get_fixed_array (earlier, &count, sizeof (guint64));
+
+  for (gsize i = 0; i < count; i++)
+    if (revisions[i] >= (i + 1 < count ? revisions[i + 1] : last))
+      return FALSE;
+  return TRUE;
+}
+
+void
+cs_database_calls_undo (CsDatabaseCalls *self, CsRequest *request)
+{
+  g_autoptr (GVariant) earlier = g_variant_lookup_value (request->options, "earlier", G_VARIANT_TYPE ("at"));
+  guint64 revision;
+
+  if (cs_database_calls_is_known (self, request))
+    return;
+  g_variant_get_child (request->parameters, 0, "t", &revision);
+  if (earlier != NULL && (g_variant_n_children (earlier) > MAX_EARLIER || !is_ascending (earlier, revision)))
+    cs_request_return_new_error (
+      request, CLUSTER_ERROR_INVALID_ARGUMENT,
+      _("The option “earlier” takes at most %d revisions in ascending order, all before the revision to undo"),
+      MAX_EARLIER);
+  else
+    cs_database_undo_async (self->database, revision, earlier, undo_cb, cs_database_call_new (self, request));
+}
