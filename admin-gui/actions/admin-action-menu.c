@@ -2,11 +2,17 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 #include "admin-accessible.h"
 #include "admin-action.h"
 #include "admin-action-menu.h"
+#include "admin-context.h"
 #include "admin-extension-menu.h"
+#include "admin-undo.h"
+
+/* Of the name of a change in the menu. */
+#define MAX_NAME_CHARS 60
 
 /* What is not possible is not in the menu: it would be most of it. */
 static void
@@ -120,10 +126,55 @@ admin_action_menu_new (gboolean is_for_objects)
   return G_MENU_MODEL (menu);
 }
 
+/* Returns: (transfer full): the label of Undo or Redo, with the name of the next change */
+static char *
+dup_undo_label (const AdminAction *action,
+                AdminConnection   *connection)
+{
+  GPtrArray *stack = admin_undo_get (admin_undo_of (connection), action);
+  g_autofree char *subject = stack->len > 0 ? admin_request_get_subject (stack->pdata[stack->len - 1]) : NULL;
+  g_autoptr(GString) name = g_string_new (subject);
+
+  if (subject == NULL)
+    return g_strdup (_(action->label));
+  if (g_utf8_strlen (subject, -1) > MAX_NAME_CHARS)
+    g_string_append (g_string_truncate (name, g_utf8_offset_to_pointer (subject, MAX_NAME_CHARS) - subject), "…");
+  g_string_replace (name, "_", "__", 0);
+  return g_strdup_printf (_("%s: %s"), _(action->label), name->str);
+}
+
+static void
+name_undo_items (GMenuModel      *menu,
+                 AdminConnection *connection)
+{
+  for (int i = 0; i < g_menu_model_get_n_items (menu); i++)
+    {
+      g_autoptr(GMenuModel) section = g_menu_model_get_item_link (menu, i, G_MENU_LINK_SECTION);
+      g_autoptr(GMenuModel) submenu = g_menu_model_get_item_link (menu, i, G_MENU_LINK_SUBMENU);
+      g_autofree char *action = NULL, *label = NULL;
+      g_autoptr(GMenuItem) item = NULL;
+
+      if (section != NULL || submenu != NULL)
+        name_undo_items (section != NULL ? section : submenu, connection);
+      g_menu_model_get_item_attribute (menu, i, G_MENU_ATTRIBUTE_ACTION, "s", &action);
+      if (g_strcmp0 (action, "win.undo") != 0 && g_strcmp0 (action, "win.redo") != 0)
+        continue;
+      label = dup_undo_label (admin_action_find (action + strlen ("win.")), connection);
+      item = g_menu_item_new_from_model (menu, i);
+      g_menu_item_set_label (item, label);
+      g_menu_remove (G_MENU (menu), i);
+      g_menu_insert_item (G_MENU (menu), i, item);
+    }
+}
+
 static void
 opening_cb (GtkMenuButton *button,
             gpointer       user_data)
 {
+  AdminContext *context = admin_context_for_widget (GTK_WIDGET (button));
+
+  if (context != NULL && admin_context_get_connection (context) != NULL)
+    name_undo_items (gtk_menu_button_get_menu_model (button), admin_context_get_connection (context));
   admin_extension_menu_update (GTK_WIDGET (button));
 }
 

@@ -15,7 +15,7 @@ static const AdminAction actions[] = {
   {
     .name = "undo", .label = N_("_Undo"), .verb = N_("Undo"),
     .description = N_("Undo your last configuration change."),
-    .done = N_("Change undone"),
+    .done = N_("Undone: %s"),
     .accelerator = "<Control>z",
     .menu = ADMIN_MENU_CLUSTER, .scope = CLUSTER | BELOW,
     .method = "Undo", .argument = ADMIN_ARGUMENT_REVISION,
@@ -24,7 +24,7 @@ static const AdminAction actions[] = {
   {
     .name = "redo", .label = N_("R_edo"), .verb = N_("Redo"),
     .description = N_("Redo the last change that you undid."),
-    .done = N_("Change redone"),
+    .done = N_("Redone: %s"),
     .accelerator = "<Control><Shift>z",
     .menu = ADMIN_MENU_CLUSTER, .scope = CLUSTER | BELOW,
     .method = "Undo", .argument = ADMIN_ARGUMENT_REVISION,

@@ -26,6 +26,7 @@ struct _AdminChoiceGroup
 {
   AdwPreferencesGroup parent_instance;
 
+  GtkWidget *guard;   /* (nullable): the row for the name of the cluster */
   AdminRequest *request;   /* (owned) */
   GPtrArray *values;       /* (owned) (element-type GObject): behind the entries of the list that is chosen from; NULL: none */
 };
@@ -421,15 +422,19 @@ static const struct { AdminArgument argument; AdminChoice choice; const char *ti
   { ADMIN_ARGUMENT_RESOURCE_TYPE, ADMIN_CHOICE_TYPE, N_("Module (for example, acme-sql.so)") },
 };
 
-static void
-add_confirmation (AdminChoiceGroup *self)
+/* Adds the row for the name of the cluster once the request needs it. For an undo, only the plan may tell. */
+void
+admin_choice_group_update_guard (AdminChoiceGroup *self)
 {
-  ClusterObject *object = admin_request_get_object (self->request);
-  ClusterObject *cluster = CLUSTER_OBJECT (cluster_client_get_cluster (cluster_object_get_client (object)));
-  g_autofree char *title = g_strdup_printf (_("To confirm, type the cluster name: %s"), cluster_object_get_name (cluster));
-  GtkWidget *row = add_entry (self, title, "", ADMIN_CHOICE_CONFIRM);
+  ClusterClient *client = cluster_object_get_client (admin_request_get_object (self->request));
+  g_autofree char *title = NULL;
 
-  adw_preferences_row_set_use_markup (ADW_PREFERENCES_ROW (row), FALSE);
+  if (self->guard != NULL || client == NULL || admin_request_get_fuss (self->request) != ADMIN_FUSS_GUARD)
+    return;
+  title = g_strdup_printf (_("To confirm, type the cluster name: %s"), cluster_object_get_name (CLUSTER_OBJECT (cluster_client_get_cluster (client))));
+  admin_request_set (self->request, ADMIN_CHOICE_CONFIRM, NULL);
+  self->guard = add_entry (self, title, "", ADMIN_CHOICE_CONFIRM);
+  adw_preferences_row_set_use_markup (ADW_PREFERENCES_ROW (self->guard), FALSE);
 }
 
 /**
@@ -480,8 +485,7 @@ admin_choice_group_new (AdminRequest *request)
   else if (action->argument != ADMIN_ARGUMENT_ASKED_NODE && action->argument != ADMIN_ARGUMENT_FOLDER && action->argument != ADMIN_ARGUMENT_CONTROL
            && action->argument != ADMIN_ARGUMENT_VERSION && action->scope != ADMIN_SCOPE_ALERT)
     add_entry (self, _("Reason (optional)"), "", ADMIN_CHOICE_REASON);
-  if (action->fuss == ADMIN_FUSS_GUARD)
-    add_confirmation (self);
+  admin_choice_group_update_guard (self);
   admin_accessible_name_lists (GTK_WIDGET (self), _("Options"));
   return GTK_WIDGET (self);
 }

@@ -11,5 +11,6 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (AdminChoiceGroup, admin_choice_group, ADMIN, CHOICE_GROUP, AdwPreferencesGroup)
 
 GtkWidget *admin_choice_group_new (AdminRequest *request);
+void       admin_choice_group_update_guard (AdminChoiceGroup *self);
 
 G_END_DECLS

@@ -127,8 +127,7 @@ admin_offer_make (AdminOffer      *self,
                   AdminRequest    *request,
                   AdminRequest    *inverse)
 {
-  g_autofree char *subject = admin_request_get_subject (request);
-  g_autofree char *text = g_strdup_printf (_(admin_request_get_action (request)->done), subject);
+  g_autofree char *text = admin_request_dup_done (request);
   g_autofree char *escaped = g_markup_escape_text (text, -1);
   gboolean is_redo = inverse != NULL && g_str_equal (admin_request_get_action (inverse)->name, "redo");
 

@@ -55,6 +55,7 @@ struct _AdminPlanWindow
   GtkWidget *heading;
   GtkWidget *description;
   GtkWidget *error;
+  GtkWidget *choices;
   GtkWidget *progress;
   GtkWidget *progress_text;
   GtkWidget *plan;
@@ -177,6 +178,25 @@ act_cb (AdminPlanWindow *self)
   send_if_confirmed (self);
 }
 
+/* The plan of an undo can change its name, and the confirmation that it needs. */
+static void
+show_request (AdminPlanWindow *self,
+              gboolean         deletes)
+{
+  const AdminAction *action = admin_request_get_action (self->request);
+  gboolean is_destructive = deletes || admin_request_get_fuss (self->request) == ADMIN_FUSS_GUARD || g_strcmp0 (action->option, "destroy") == 0;
+  g_autofree char *subject = admin_request_get_subject (self->request);
+  /* Translators: what is done, and to what: “Move: SQL” */
+  g_autofree char *title = g_strdup_printf (_("%s: %s"), _(action->verb), subject);
+
+  gtk_window_set_title (GTK_WINDOW (self), title);
+  gtk_label_set_text (GTK_LABEL (self->heading), title);
+  admin_accessible_set_name (self->scrolled, title);
+  gtk_widget_remove_css_class (self->act, is_destructive ? "suggested-action" : "destructive-action");
+  gtk_widget_add_css_class (self->act, is_destructive ? "destructive-action" : "suggested-action");
+  admin_choice_group_update_guard (ADMIN_CHOICE_GROUP (self->choices));
+}
+
 static void
 planned_cb (GObject      *source,
             GAsyncResult *result,
@@ -196,6 +216,8 @@ planned_cb (GObject      *source,
     admin_plan_view_show_plan (ADMIN_PLAN_VIEW (self->plan), plan);
   else if (self->verdict == VERDICT_REFUSED)
     admin_plan_view_show_refusal (ADMIN_PLAN_VIEW (self->plan), error->message);
+  if (g_str_equal (admin_request_get_action (self->request)->method, "Undo"))
+    show_request (self, plan != NULL && plan->deletes);
   send_if_confirmed (self);
   if (self->is_plan_old)
     refresh (self);
@@ -382,29 +404,23 @@ admin_plan_window_new (AdminRequest    *request,
                        GtkWindow       *parent)
 {
   const AdminAction *action = admin_request_get_action (request);
-  gboolean is_destructive = action->fuss == ADMIN_FUSS_GUARD || g_strcmp0 (action->option, "destroy") == 0;
   int room = parent != NULL ? gtk_widget_get_width (GTK_WIDGET (parent)) : 0;
-  g_autofree char *subject = admin_request_get_subject (request);
-  /* Translators: what is done, and to what: “Move: SQL” */
-  g_autofree char *title = g_strdup_printf (_("%s: %s"), _(action->verb), subject);
-  AdminPlanWindow *self = g_object_new (ADMIN_TYPE_PLAN_WINDOW, "title", title, "transient-for", parent,
+  AdminPlanWindow *self = g_object_new (ADMIN_TYPE_PLAN_WINDOW, "transient-for", parent,
                                         "default-width", room > 0 ? MIN (room, WIDTH) : WIDTH, NULL);
-  GtkWidget *choices = admin_choice_group_new (request);
 
+  self->choices = admin_choice_group_new (request);
   self->request = g_object_ref (request);
   self->connection = g_object_ref (connection);
   /* The header bar has no room for the object's name. */
   adw_window_title_set_title (ADW_WINDOW_TITLE (self->title), admin_connection_get_title (connection));
-  gtk_label_set_text (GTK_LABEL (self->heading), title);
-  admin_accessible_set_name (self->scrolled, title);
   gtk_button_set_label (GTK_BUTTON (self->act), _(action->verb));
   g_object_set (gtk_button_get_child (GTK_BUTTON (self->act)), "wrap", TRUE, "justify", GTK_JUSTIFY_CENTER,
                 "width-chars", (int) MIN (g_utf8_strlen (_(action->verb), -1), room > 0 && room < WIDTH ? NARROW_VERB_CHARS : G_MAXINT), NULL);
-  gtk_widget_add_css_class (self->act, is_destructive ? "destructive-action" : "suggested-action");
+  show_request (self, FALSE);
   gtk_label_set_text (GTK_LABEL (self->description), _(action->description));
-  gtk_box_insert_child_after (GTK_BOX (self->body), choices, self->error);
+  gtk_box_insert_child_after (GTK_BOX (self->body), self->choices, self->error);
 
-  g_signal_connect_object (choices, "changed", G_CALLBACK (chosen_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (self->choices, "changed", G_CALLBACK (chosen_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (connection, "notify::state", G_CALLBACK (connection_changed_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (connection, "notify::live-client", G_CALLBACK (connection_changed_cb), self, G_CONNECT_SWAPPED);
   g_signal_group_set_target (self->client_signals, admin_connection_get_live_client (connection));

@@ -25,16 +25,29 @@ struct _AdminRequest
   char *stopped;            /* (owned) (nullable): path of a group or resource that has to be offline before */
   char *created;            /* (owned) (nullable): path of the group or resource that it made */
   GPtrArray *taken_back;    /* (owned) (nullable) (element-type utf8): the revision that is taken back, for each object */
+  gboolean is_joint;        /* one call undoes all of those */
+  char *change;             /* (owned) (nullable): the summary of the change that it undoes or redoes */
+  GVariant *reverts;        /* (owned) (nullable): `aa{sv}`, the inverse of that change as the history has it */
+  AdminFuss fuss;           /* the confirmation that it needs, whatever its plan says */
+  gboolean needs_name;      /* the last plan asks for the name of the cluster */
 };
 
 void          admin_request_renew  (AdminRequest *self);
 AdminChoices *admin_request_choose (AdminRequest *self,
                                     guint         index);
+GVariant     *admin_request_build_options (AdminRequest *self,
+                                           const char   *id);
+
+static inline gboolean
+admin_request_is_undo (AdminRequest *self)
+{
+  return g_str_equal (self->action->method, "Undo");
+}
 
 static inline guint
 admin_request_count_calls (AdminRequest *self)
 {
-  return self->action->argument == ADMIN_ARGUMENT_TARGETS ? 1 : self->objects->len;
+  return self->action->argument == ADMIN_ARGUMENT_TARGETS || self->is_joint ? 1 : self->objects->len;
 }
 
 G_END_DECLS

@@ -20,8 +20,15 @@ return_plan (GTask         *task,
 {
   AdminRequest *self = g_task_get_source_object (task);
   gboolean is_clean = !g_str_equal (self->action->method, "Fence");
-  AdminPlan *words = admin_plan_new_full (plan, cluster_object_get_client (callee), is_clean);
+  g_auto(GVariantDict) dict = G_VARIANT_DICT_INIT (plan);
+  g_autoptr(GVariant) whole = NULL;
+  AdminPlan *words;
 
+  /* The service has planned only the stop before an undo, or the first of several calls. */
+  if (self->reverts != NULL && (!g_variant_dict_contains (&dict, "changes") || admin_request_count_calls (self) > 1))
+    g_variant_dict_insert_value (&dict, "changes", self->reverts);
+  whole = g_variant_ref_sink (g_variant_dict_end (&dict));
+  words = admin_plan_new_full (whole, cluster_object_get_client (callee), is_clean);
   if (g_str_equal (self->action->method, "Rebalance") && !words->migrates)
     g_ptr_array_add (words->effects, g_strdup (_("No migration would improve the balance.")));
   if (g_str_equal (self->action->name, "drill"))
@@ -57,7 +64,7 @@ try_first (GTask               *task,
   const char *method;
   ClusterObject *callee = admin_action_get_callee (self->action, admin_request_get_object (self), &method);
 
-  cluster_object_call_async (callee, method, admin_choices_get_arguments (choices, self->action), admin_choices_get_options (choices, self->action, NULL),
+  cluster_object_call_async (callee, method, admin_choices_get_arguments (choices, self->action), admin_request_build_options (self, NULL),
                              g_task_get_cancellable (task), callback, task);
 }
 
@@ -140,6 +147,23 @@ build_calls (AdminRequest *self)
   return g_variant_new ("(a(osav))", &builder);
 }
 
+static void
+ask_for_plan (GObject      *source,
+              GAsyncResult *result,
+              gpointer      task)
+{
+  AdminRequest *self = ADMIN_REQUEST (source);
+  ClusterClient *client = cluster_object_get_client (admin_request_get_object (self));
+
+  if (admin_request_get_stopped (self) != NULL)
+    try_first (task, tried_for_plan_cb);
+  else if (admin_request_count_calls (self) > 1 && client != NULL && !admin_request_is_undo (self))
+    cluster_object_query_async (CLUSTER_OBJECT (cluster_client_get_cluster (client)), "Plan", build_calls (self), NULL, g_task_get_cancellable (task),
+                                planned_together_cb, task);
+  else
+    try_first (task, planned_cb);
+}
+
 /**
  * admin_request_plan_async:
  * @self: a request of which admin_request_can_plan() is true
@@ -156,20 +180,11 @@ admin_request_plan_async (AdminRequest        *self,
                           gpointer             user_data)
 {
   GTask *task = g_task_new (self, cancellable, callback, user_data);
-  ClusterObject *object = admin_request_get_object (self);
-  ClusterClient *client = cluster_object_get_client (object);
-  const char *method;
-  ClusterObject *callee = admin_action_get_callee (self->action, object, &method);
 
-  /* What interrupts people is what counts. */
-  if (admin_request_get_stopped (self) != NULL)
-    try_first (task, tried_for_plan_cb);
-  else if (admin_request_count_calls (self) > 1 && client != NULL)
-    cluster_object_query_async (CLUSTER_OBJECT (cluster_client_get_cluster (client)), "Plan", build_calls (self), NULL, cancellable,
-                                planned_together_cb, task);
+  if (admin_request_is_undo (self) && self->reverts == NULL)
+    admin_request_read_history_async (self, ask_for_plan, task);
   else
-    cluster_object_call_async (callee, method, admin_choices_get_arguments (admin_request_choose (self, 0), self->action),
-                               admin_choices_get_options (&self->choices, self->action, NULL), cancellable, planned_cb, task);
+    ask_for_plan (G_OBJECT (self), NULL, task);
 }
 
 /**
@@ -189,6 +204,8 @@ admin_request_plan_finish (AdminRequest  *self,
 
   g_return_val_if_fail (g_task_is_valid (result, self), NULL);
   plan = g_task_propagate_pointer (G_TASK (result), error);
+  if (plan != NULL)
+    self->needs_name = plan->needs_name;
   if (plan != NULL)
     self->expected_ms = plan->is_measured ? MAX (plan->duration_ms, 1) : 0; /* no time at all is a prediction, too */
   return plan;
@@ -301,7 +318,7 @@ send_next (GTask *task)
                                 node != NULL ? g_variant_new_parsed ("{'node': <%o>}", node) : NULL, NULL, controlled_cb, task);
   else
     cluster_object_call_async (callee, method, admin_choices_get_arguments (choices, self->action),
-                               admin_choices_get_options (choices, self->action, id), NULL, sent_cb, task);
+                               admin_request_build_options (self, id), NULL, sent_cb, task);
 }
 
 static void
@@ -432,8 +449,9 @@ screened_cb (GObject      *source,
   g_autoptr(GTask) task = user_data;
   g_autoptr(GError) error = NULL;
   g_autoptr(AdminPlan) plan = g_task_propagate_pointer (G_TASK (result), &error);
+  gboolean is_undo = admin_request_is_undo (ADMIN_REQUEST (source));
 
-  if (plan != NULL && plan->interrupts)
+  if (plan != NULL && (plan->interrupts || (is_undo && (plan->deletes || plan->migrates || plan->needs_consent || plan->warnings->len > 0))))
     g_task_return_pointer (task, NULL, NULL);
   else if (plan != NULL || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
     begin_sending (g_steal_pointer (&task));
@@ -447,7 +465,8 @@ screened_cb (GObject      *source,
  * @callback: called with the outcome
  * @user_data: for @callback
  *
- * Sends the request unless it would interrupt clients. In that case, admin_request_send_finish() returns %NULL without an error.
+ * Sends the request unless it would interrupt clients, or is an undo that needs confirmation. In that case,
+ * admin_request_send_finish() returns %NULL without an error.
  */
 void
 admin_request_send_unasked_async (AdminRequest        *self,
@@ -456,10 +475,14 @@ admin_request_send_unasked_async (AdminRequest        *self,
 {
   GTask *task = g_task_new (self, NULL, callback, user_data);
 
-  /* The service cannot plan the undoing of several revisions. A hold or a cancellation may be urgent. */
-  if ((self->taken_back != NULL && self->taken_back->len > 1) || g_str_equal (self->action->method, "Hold")
-      || g_str_equal (self->action->method, "CancelSequence"))
+  /* A hold or a cancellation may be urgent. */
+  if (g_str_equal (self->action->method, "Hold") || g_str_equal (self->action->method, "CancelSequence"))
     begin_sending (task);
+  else if (self->fuss != ADMIN_FUSS_QUIET && admin_request_is_undo (self))
+    {
+      g_task_return_pointer (task, NULL, NULL);
+      g_object_unref (task);
+    }
   else
     admin_request_plan_async (self, NULL, screened_cb, task);
 }

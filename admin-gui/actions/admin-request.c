@@ -29,6 +29,8 @@ admin_request_finalize (GObject *object)
   admin_choices_clear (&self->choices);
   g_array_unref (self->made);
   g_clear_pointer (&self->taken_back, g_ptr_array_unref);
+  g_clear_pointer (&self->reverts, g_variant_unref);
+  g_free (self->change);
   g_free (self->origin);
   g_free (self->answer);
   g_free (self->command);
@@ -78,6 +80,7 @@ admin_request_new (const AdminAction *action,
   AdminRequest *self = g_object_new (ADMIN_TYPE_REQUEST, NULL);
 
   self->action = action;
+  self->fuss = action->fuss;
   self->objects = g_ptr_array_new_with_free_func (g_object_unref);
   for (guint i = 0; i < objects->len; i++)
     g_ptr_array_add (self->objects, g_object_ref (objects->pdata[i]));
@@ -110,32 +113,6 @@ admin_request_new_move (ClusterClient *client,
   g_ptr_array_add (objects, object);
   self = admin_request_new (admin_action_find (admin_clone_is_promotable (object) ? "promote" : "move"), objects);
   admin_request_set (self, ADMIN_CHOICE_NODE, node);
-  return self;
-}
-
-/**
- * admin_request_new_undo:
- * @client: a client
- * @revisions: (element-type guint64): revisions that belong together, in their order; at least one
- *
- * Returns: (transfer full): a request to take them back, the last one first
- */
-AdminRequest *
-admin_request_new_undo (ClusterClient *client,
-                        GArray        *revisions)
-{
-  g_autoptr(GPtrArray) objects = g_ptr_array_new ();
-  g_autoptr(GPtrArray) taken_back = g_ptr_array_new_with_free_func (g_free);
-  AdminRequest *self;
-
-  for (guint i = revisions->len; i > 0; i--)
-    {
-      g_ptr_array_add (objects, cluster_client_get_cluster (client));
-      g_ptr_array_add (taken_back, g_strdup_printf ("%" G_GUINT64_FORMAT, g_array_index (revisions, guint64, i - 1)));
-    }
-  self = admin_request_new (admin_action_find ("undo"), objects);
-  self->taken_back = g_steal_pointer (&taken_back);
-  admin_request_choose (self, 0);
   return self;
 }
 
@@ -194,6 +171,13 @@ admin_request_get_action (AdminRequest *self)
   return self->action;
 }
 
+/* The confirmation that the request needs. An undo may need more than its action, as its change and its last plan say. */
+AdminFuss
+admin_request_get_fuss (AdminRequest *self)
+{
+  return self->needs_name ? ADMIN_FUSS_GUARD : self->fuss;
+}
+
 /**
  * admin_request_get_object:
  * @self: a request
@@ -216,7 +200,7 @@ char *
 admin_request_get_subject (AdminRequest *self)
 {
   GString *text = g_string_new (NULL);
-  guint n_objects = self->taken_back != NULL ? 1 : self->objects->len;
+  guint n_objects = self->objects->len;
   guint n_names = MIN (n_objects, MAX_NAMES), n_more = n_objects - n_names;
   ClusterClient *client = cluster_object_get_client (admin_request_get_object (self));
   const char *path = self->choices.values[ADMIN_CHOICE_NODE];
@@ -239,12 +223,14 @@ admin_request_get_subject (AdminRequest *self)
       g_string_printf (text, _("%s on %s"), self->choices.values[ADMIN_CHOICE_TEXT], cluster_object_get_name (chosen));
       return g_string_free (text, FALSE);
     }
-  if (self->action->argument == ADMIN_ARGUMENT_CHANGE && self->choices.values[ADMIN_CHOICE_TEXT] != NULL)
+  if (self->change != NULL)
+    return g_string_free (g_string_append (text, self->change), FALSE);
+  if (admin_request_is_undo (self) && self->choices.values[ADMIN_CHOICE_TEXT] != NULL)
     {
       g_string_append_printf (text, _("Revision %s"), self->choices.values[ADMIN_CHOICE_TEXT]);
       return g_string_free (text, FALSE);
     }
-  if (self->action->argument != ADMIN_ARGUMENT_REVISION && self->choices.values[ADMIN_CHOICE_TEXT] != NULL)
+  if (self->choices.values[ADMIN_CHOICE_TEXT] != NULL)
     return g_string_free (g_string_append (text, self->choices.values[ADMIN_CHOICE_TEXT]), FALSE);
   for (guint i = 0; i < n_names; i++)
     g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", cluster_object_get_name (self->objects->pdata[i]));
@@ -305,6 +291,11 @@ admin_request_set (AdminRequest *self,
   if (!admin_choices_set (&self->choices, choice, value))
     return;
   admin_request_renew (self);
+  if (choice == ADMIN_CHOICE_TEXT)
+    {
+      g_clear_pointer (&self->change, g_free);
+      g_clear_pointer (&self->reverts, g_variant_unref);
+    }
   if (choice != ADMIN_CHOICE_REASON && choice != ADMIN_CHOICE_CONFIRM && !(choice == ADMIN_CHOICE_CONTENT && self->action->argument == ADMIN_ARGUMENT_UPDATE))
     self->plan_serial++;
 }
@@ -390,7 +381,7 @@ admin_request_can_send (AdminRequest *self)
 
   if (client == NULL || !admin_request_can_plan (self))
     return FALSE;
-  return self->action->fuss != ADMIN_FUSS_GUARD
+  return admin_request_get_fuss (self) != ADMIN_FUSS_GUARD
          || g_strcmp0 (self->choices.values[ADMIN_CHOICE_CONFIRM], cluster_object_get_name (CLUSTER_OBJECT (cluster_client_get_cluster (client)))) == 0;
 }
 
@@ -415,7 +406,7 @@ admin_request_get_command (AdminRequest *self)
 
       g_string_append_printf (lines, "cluster %s offline %s\n", CLUSTER_IS_GROUP (stopped) ? "group" : "resource", name);
     }
-  for (guint i = 0; i < admin_request_count_calls (self); i++)
+  for (guint i = 0; i < (self->is_joint ? self->objects->len : admin_request_count_calls (self)); i++)
     {
       g_autofree char *line = admin_choices_get_command (admin_request_choose (self, i), self->action, self->objects->pdata[i]);
 
@@ -446,54 +437,4 @@ admin_request_settle (AdminRequest  *self,
   g_array_append_vals (self->made, revisions->data, revisions->len);
   g_free (self->command);
   self->command = g_strdup (command);
-}
-
-/* What takes the place of a witness is taken back by choosing that one again. */
-static const AdminAction *
-find_inverse (AdminRequest *self)
-{
-  if (self->action->argument == ADMIN_ARGUMENT_WITNESS && self->origin != NULL)
-    return self->action;
-  return self->action->inverse != NULL ? admin_action_find (self->action->inverse) : NULL;
-}
-
-/**
- * admin_request_make_inverse:
- * @self: a request that was carried out
- *
- * Returns: (transfer full) (nullable): what takes it back; %NULL when nothing does
- */
-AdminRequest *
-admin_request_make_inverse (AdminRequest *self)
-{
-  const AdminAction *action = find_inverse (self);
-  ClusterClient *client = cluster_object_get_client (admin_request_get_object (self));
-  AdminRequest *inverse;
-
-  if (action == NULL || client == NULL)
-    return NULL;
-  if (action->argument == ADMIN_ARGUMENT_REVISION)
-    {
-      inverse = self->made->len > 0 ? admin_request_new_undo (client, self->made) : NULL;
-      if (inverse == NULL)
-        return NULL;
-      inverse->action = action;
-      /* Made, taken back, made again: each time it may run before it is taken back. */
-      inverse->created = g_strdup (self->stopped);
-      inverse->stopped = g_strdup (self->created);
-      return inverse;
-    }
-  if ((action->argument == ADMIN_ARGUMENT_NODE || action->argument == ADMIN_ARGUMENT_WITNESS) && self->origin == NULL)
-    return NULL;
-  /* A witness server has no path, and returning to one needs a new token. */
-  if (action->argument == ADMIN_ARGUMENT_WITNESS && *self->origin == '\0')
-    return NULL;
-  inverse = admin_request_new (action, self->objects);
-  if (action->argument == ADMIN_ARGUMENT_NODE)
-    inverse->choices.values[ADMIN_CHOICE_NODE] = g_strdup (self->origin);
-  if (action->argument == ADMIN_ARGUMENT_WITNESS)
-    inverse->choices.values[ADMIN_CHOICE_TEXT] = g_strdup (self->origin);
-  if (g_strcmp0 (self->action->option, "drain") == 0)
-    inverse->choices.values[ADMIN_CHOICE_FAILBACK] = g_strdup ("immediately");
-  return inverse;
 }

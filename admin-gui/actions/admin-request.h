@@ -20,6 +20,11 @@ void               admin_request_stop_before  (AdminRequest         *self,
                                                const char           *path);
 ClusterObject     *admin_request_get_stopped  (AdminRequest         *self);
 const AdminAction *admin_request_get_action   (AdminRequest         *self);
+AdminFuss          admin_request_get_fuss     (AdminRequest         *self);
+char              *admin_request_dup_done     (AdminRequest         *self);
+void               admin_request_read_history_async (AdminRequest        *self,
+                                                     GAsyncReadyCallback  callback,
+                                                     gpointer             user_data);
 ClusterObject     *admin_request_get_object   (AdminRequest         *self);
 char              *admin_request_get_subject  (AdminRequest         *self);
 gboolean           admin_request_find_again   (AdminRequest         *self,

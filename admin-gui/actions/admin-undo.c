@@ -77,6 +77,15 @@ admin_undo_get (AdminUndo         *self,
   return g_str_equal (action->name, "undo") ? self->undo : g_str_equal (action->name, "redo") ? self->redo : NULL;
 }
 
+/* The menu shows the name of the change. */
+static void
+push (GPtrArray    *stack,
+      AdminRequest *request)
+{
+  g_ptr_array_add (stack, g_object_ref (request));
+  admin_request_read_history_async (request, NULL, NULL);
+}
+
 /**
  * admin_undo_add:
  * @self: what can be taken back
@@ -89,7 +98,7 @@ admin_undo_add (AdminUndo    *self,
                 AdminRequest *inverse)
 {
   g_ptr_array_set_size (self->redo, 0);
-  g_ptr_array_add (self->undo, g_object_ref (inverse));
+  push (self->undo, inverse);
   g_signal_emit (self, changed_signal, 0);
 }
 
@@ -112,6 +121,6 @@ admin_undo_note (AdminUndo    *self,
   if (done == NULL || !g_ptr_array_remove (done, request))
     return;
   if (back != NULL)
-    g_ptr_array_add (back, g_object_ref (inverse));
+    push (back, inverse);
   g_signal_emit (self, changed_signal, 0);
 }

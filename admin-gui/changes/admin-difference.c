@@ -139,6 +139,12 @@ admin_difference_add_value (AdminDifference *self,
     admin_difference_add (self, label, self->is_new ? NULL : old, new);
 }
 
+gboolean
+admin_difference_is_gone (AdminDifference *self)
+{
+  return self->is_gone;
+}
+
 const char *
 admin_difference_get_title (AdminDifference *self)
 {

@@ -24,6 +24,7 @@ void             admin_difference_add_value (AdminDifference *self,
                                              GVariant        *after);
 const char      *admin_difference_get_title (AdminDifference *self);
 const char      *admin_difference_get_text  (AdminDifference *self);
+gboolean         admin_difference_is_gone   (AdminDifference *self);
 guint            admin_difference_count     (AdminDifference *self);
 gboolean         admin_difference_mentions  (AdminDifference *self,
                                              const char      *folded);

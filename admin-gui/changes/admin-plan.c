@@ -4,10 +4,14 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-changes.h"
+#include "admin-difference.h"
 #include "admin-duration.h"
 #include "admin-plan.h"
 #include "admin-sequence.h"
 #include "admin-value.h"
+
+/* Of the deleted objects that a warning names. */
+#define MAX_DELETED 6
 
 /* of each step: action, object, name, node, expected milliseconds */
 #define STEPS_TYPE G_VARIANT_TYPE ("a(sossu)")
@@ -137,6 +141,24 @@ admin_plan_dup_time (GVariant   *plan,
   return is_measured (plan, group) ? admin_duration_format (duration_ms) : g_strdup (_("unknown (not measured yet)"));
 }
 
+static gboolean
+deletes_group (GVariant   *plan,
+               const char *name)
+{
+  g_autoptr(GVariant) changes = g_variant_lookup_value (plan, "changes", G_VARIANT_TYPE ("aa{sv}"));
+
+  for (gsize i = 0; changes != NULL && i < g_variant_n_children (changes); i++)
+    {
+      g_autoptr(GVariant) change = g_variant_get_child_value (changes, i);
+      const char *key, *before;
+
+      if (g_variant_lookup (change, "key", "&s", &key) && g_pattern_match_simple ("/groups/*/Name", key)
+          && g_variant_lookup (change, "before", "&s", &before) && g_str_equal (before, name) && !g_variant_lookup (change, "after", "&s", NULL))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* What becomes of each group: first of those that are interrupted, then of those that only start. */
 static void
 add_effects (AdminPlan  *self,
@@ -156,7 +178,8 @@ add_effects (AdminPlan  *self,
       time = admin_plan_dup_time (plan, name, duration_ms);
       place = g_strdup (g_hash_table_lookup (places, name));
       g_hash_table_remove (places, name);
-      g_ptr_array_add (self->effects, duration_ms == G_MAXUINT32
+      g_ptr_array_add (self->effects, deletes_group (plan, name) ? g_strdup_printf (_("“%s” is running. Its clients will lose service."), name)
+                       : duration_ms == G_MAXUINT32
                        ? g_strdup_printf (_("“%s” will be unavailable until it is brought online again."), name)
                        : place != NULL ? g_strdup_printf (_("“%s” will run on %s. Expected downtime: %s."), name, place, time)
                        : g_strdup_printf (_("Expected downtime of “%s”: %s."), name, time));
@@ -205,6 +228,22 @@ add_stranded (AdminPlan *self,
       if (g_variant_lookup (move, "name", "&s", &name) && g_variant_lookup (move, "to", "&s", &to) && *to == '\0')
         g_ptr_array_add (self->warnings, g_strdup_printf (_("“%s” will have no node to run on."), name));
     }
+}
+
+static void
+add_deletions (AdminPlan *self)
+{
+  g_autoptr(GString) names = g_string_new (NULL);
+  guint count = 0;
+
+  for (guint i = 0; i < self->changes->len; i++)
+    if (admin_difference_is_gone (self->changes->pdata[i]) && count++ < MAX_DELETED)
+      g_string_append_printf (names, "%s%s", count > 1 ? ", " : "", admin_difference_get_title (self->changes->pdata[i]));
+  if (count > MAX_DELETED)
+    g_string_append_printf (names, g_dngettext (GETTEXT_PACKAGE, " and %u more", " and %u more", count - MAX_DELETED), count - MAX_DELETED);
+  self->deletes = count > 0;
+  if (self->deletes)
+    g_ptr_array_insert (self->warnings, 0, g_strdup_printf (_("This deletes: %s."), names->str));
 }
 
 static void
@@ -265,7 +304,11 @@ admin_plan_new_full (GVariant      *plan,
   AdminPlan *self = g_new0 (AdminPlan, 1);
   g_autoptr(GHashTable) places = find_places (plan, client);
   g_autoptr(GVariant) warnings = g_variant_lookup_value (plan, "warnings", G_VARIANT_TYPE_STRING_ARRAY);
+  const char *confirmation = "none";
 
+  g_variant_lookup (plan, "confirmation", "&s", &confirmation);
+  self->needs_consent = !g_str_equal (confirmation, "none");
+  self->needs_name = g_str_equal (confirmation, "name");
   self->steps = g_ptr_array_new_with_free_func (g_free);
   self->times = g_ptr_array_new_with_free_func (g_free);
   self->effects = g_ptr_array_new_with_free_func (g_free);
@@ -277,6 +320,7 @@ admin_plan_new_full (GVariant      *plan,
   add_effects (self, plan, places);
   add_stranded (self, plan);
   add_changes (self, plan, client);
+  add_deletions (self);
   add_sequence (self, plan, client);
   for (gsize i = 0; warnings != NULL && i < g_variant_n_children (warnings); i++)
     {

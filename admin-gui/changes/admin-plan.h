@@ -15,6 +15,9 @@ G_BEGIN_DECLS
  * @is_measured: whether every step has been timed before; else @duration_ms is only a lower bound
  * @interrupts: whether it stops or demotes a resource
  * @migrates: whether it migrates a resource live
+ * @deletes: whether it deletes an object
+ * @needs_consent: whether the service says that this undo needs confirmation
+ * @needs_name: whether that confirmation is the name of the cluster
  * @duration_ms: how long all of it takes; 0: not told
  *
  * What a change would do, in words.
@@ -30,6 +33,9 @@ typedef struct
   gboolean is_measured;
   gboolean interrupts;
   gboolean migrates;
+  gboolean deletes;
+  gboolean needs_consent;
+  gboolean needs_name;
 } AdminPlan;
 
 AdminPlan *admin_plan_new  (GVariant      *plan,

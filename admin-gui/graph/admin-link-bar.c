@@ -8,6 +8,7 @@
 #include "admin-link-bar.h"
 #include "admin-settings.h"
 #include "admin-toast.h"
+#include "admin-undo-dialog.h"
 #include "admin-wrap-layout.h"
 
 /**
@@ -129,10 +130,19 @@ undone_cb (GObject      *source,
            gpointer      user_data)
 {
   g_autoptr(AdminLinkBar) self = user_data;
+  AdminEditor *editor = ADMIN_EDITOR (source);
   g_autoptr(GError) error = NULL;
+  g_autofree char *text = NULL;
 
-  if (!admin_editor_undo_finish (ADMIN_EDITOR (source), result, &error))
+  if (admin_editor_undo_finish (editor, result, &error))
+    {
+      text = admin_request_dup_done (admin_editor_get_undo (editor));
+      add_toast (self, admin_toast_new (text));
+    }
+  else if (error != NULL)
     add_toast (self, admin_toast_new_problem (error->message));
+  else
+    admin_undo_dialog_show (admin_editor_get_undo (editor), admin_editor_get_connection (editor), GTK_WIDGET (self));
 }
 
 typedef struct

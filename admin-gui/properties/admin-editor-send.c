@@ -215,8 +215,8 @@ undone_cb (GObject      *source,
 
   if (outcomes != NULL)
     admin_undo_note (admin_undo_of (self->connection), inverse, again);
-  if (outcomes != NULL)
-    g_task_return_boolean (task, TRUE);
+  if (error == NULL)
+    g_task_return_boolean (task, outcomes != NULL);
   else
     g_task_return_error (task, error);
 }
@@ -241,7 +241,7 @@ admin_editor_undo_async (AdminEditor         *self,
   g_task_set_source_tag (task, admin_editor_undo_async);
   if (self->inverse != NULL && self->client != NULL && admin_request_find_again (self->inverse, self->client))
     {
-      admin_request_send_async (self->inverse, undone_cb, task);
+      admin_request_send_unasked_async (self->inverse, undone_cb, task);
       return;
     }
   g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The connection was lost."));
@@ -254,7 +254,7 @@ admin_editor_undo_async (AdminEditor         *self,
  * @result: what the callback was given
  * @error: as the service words it, as when something later built on it
  *
- * Returns: whether all is as it was before
+ * Returns: whether the change was undone; %FALSE without @error if admin_editor_get_undo() needs confirmation
  */
 gboolean
 admin_editor_undo_finish (AdminEditor   *self,
@@ -262,6 +262,13 @@ admin_editor_undo_finish (AdminEditor   *self,
                           GError       **error)
 {
   return g_task_propagate_boolean (G_TASK (result), error);
+}
+
+/* Returns: (transfer none) (nullable): the request that undoes what was applied last */
+AdminRequest *
+admin_editor_get_undo (AdminEditor *self)
+{
+  return self->inverse;
 }
 
 static void

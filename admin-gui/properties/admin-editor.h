@@ -3,6 +3,7 @@
 
 #include "admin-connection.h"
 #include "admin-form.h"
+#include "admin-request.h"
 #include "admin-plan.h"
 
 G_BEGIN_DECLS
@@ -63,6 +64,7 @@ void              admin_editor_undo_async     (AdminEditor         *self,
                                                GCancellable        *cancellable,
                                                GAsyncReadyCallback  callback,
                                                gpointer             user_data);
+AdminRequest     *admin_editor_get_undo       (AdminEditor   *self);
 gboolean          admin_editor_undo_finish    (AdminEditor   *self,
                                                GAsyncResult  *result,
                                                GError       **error);

@@ -12,6 +12,7 @@
 #include "admin-property-tabs.h"
 #include "admin-review-dialog.h"
 #include "admin-toast.h"
+#include "admin-undo-dialog.h"
 
 /**
  * AdminPropertiesWindow:
@@ -60,12 +61,19 @@ undone_cb (GObject      *source,
            gpointer      user_data)
 {
   g_autoptr(AdminPropertiesWindow) self = user_data;
+  AdminEditor *editor = ADMIN_EDITOR (source);
   g_autoptr(GError) error = NULL;
+  g_autofree char *text = NULL;
 
-  if (admin_editor_undo_finish (ADMIN_EDITOR (source), result, &error))
-    add_toast (self, adw_toast_new (_("Changes undone")));
-  else
+  if (admin_editor_undo_finish (editor, result, &error))
+    {
+      text = admin_request_dup_done (admin_editor_get_undo (editor));
+      add_toast (self, admin_toast_new (text));
+    }
+  else if (error != NULL)
     add_error (self, error);
+  else
+    admin_undo_dialog_show (admin_editor_get_undo (editor), admin_editor_get_connection (editor), GTK_WIDGET (self));
 }
 
 static void

@@ -284,25 +284,6 @@ open_wizard (AdminActor   *self,
     g_signal_connect_object (wizard, "made", G_CALLBACK (made_cb), self, G_CONNECT_SWAPPED);
 }
 
-/* What was done without a question may have run before: services do not stop without one. */
-static void
-taken_back_cb (AdminActor      *self,
-               AdminConnection *connection,
-               AdminRequest    *request,
-               AdminRequest    *inverse)
-{
-  ClusterClient *client = admin_connection_get_live_client (connection);
-
-  if (self->window == NULL)
-    return;
-  if (!admin_request_find_again (inverse, client))
-    admin_toast_show (self->toasts, admin_toast_new_problem (_("The item no longer exists.")));
-  else if (admin_request_get_action (inverse)->fuss > admin_request_get_action (request)->fuss || admin_request_get_stopped (inverse) != NULL)
-    ask (self, inverse);
-  else
-    send (self, inverse);
-}
-
 static void
 begin (AdminActor   *self,
        AdminRequest *request)
@@ -311,10 +292,25 @@ begin (AdminActor   *self,
 
   if (has_wizard (action))
     open_wizard (self, request);
-  else if (action->fuss == ADMIN_FUSS_QUIET && admin_request_get_stopped (request) == NULL && !admin_settings_get_on ("confirm-all", FALSE))
+  else if (admin_request_get_fuss (request) == ADMIN_FUSS_QUIET && admin_request_get_stopped (request) == NULL && !admin_settings_get_on ("confirm-all", FALSE))
     send (self, request);
   else
     ask (self, request);
+}
+
+/* The inverse needs the same confirmation as when it is chosen from the menu. */
+static void
+taken_back_cb (AdminActor      *self,
+               AdminConnection *connection,
+               AdminRequest    *request,
+               AdminRequest    *inverse)
+{
+  if (self->window == NULL)
+    return;
+  if (admin_request_find_again (inverse, admin_connection_get_live_client (connection)))
+    begin (self, inverse);
+  else
+    admin_toast_show (self->toasts, admin_toast_new_problem (_("The item no longer exists.")));
 }
 
 static void

@@ -50,5 +50,7 @@ cli_difference_format (CliModel *model,
     return g_strdup_printf (_("%s: changed (secret)"), described);
   old = before != NULL ? cli_value_format (model, property, before) : g_strdup ("-");
   new = after != NULL ? cli_value_format (model, property, after) : g_strdup ("-");
+  if (after == NULL && g_str_equal (property, "Name") && !g_str_has_prefix (key, "/applications/") && strstr (key, "/private/") == NULL)
+    return g_strdup_printf (_("%s: %s -> - (deleted)"), described, old);
   return g_strdup_printf ("%s: %s -> %s", described, old, new);
 }

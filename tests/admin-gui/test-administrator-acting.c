@@ -193,6 +193,13 @@ START_TEST (configuration_is_changed_and_undone)
   wait_for (find (CLUSTER_TYPE_RESOURCE_OBJECT, "disk <1> & more") == NULL);
   act ("undo");
   wait_for (find (CLUSTER_TYPE_RESOURCE_OBJECT, "disk <1> & more") != NULL);
+  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Undone: Resource “disk") != NULL);
+  /* Redo deletes it again, so it asks as Delete does. */
+  act ("redo");
+  wait_for (get_question () != NULL && find_widget (get_question (), "GtkLabel", "This deletes: Resource “disk <1> & more”") != NULL);
+  ck_assert_str_eq (gtk_window_get_title (GTK_WINDOW (get_question ())), "Redo: Resource “disk <1> & more” deleted");
+  gtk_window_close (GTK_WINDOW (get_question ()));
+  wait_for (get_question () == NULL);
 
   select_object (find (CLUSTER_TYPE_GROUP, "files"));
   act ("destroy");

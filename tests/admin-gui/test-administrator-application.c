@@ -106,6 +106,9 @@ START_TEST (an_application_is_made_and_taken_back)
   wait_for (is_in_state (find (CLUSTER_TYPE_GROUP, "sleeper"), "online"));
   take_picture (GTK_WIDGET (window), "application-made");
   act ("undo");
+  wait_for (get_question () != NULL && find_widget (get_question (), "GtkLabel", "This deletes: Group “sleeper”") != NULL);
+  ck_assert_ptr_nonnull (find_widget (get_question (), "GtkLabel", "Undo: Application “sleeper” created"));
+  ck_assert_ptr_null (find_widget (get_question (), "GtkLabel", "until it is brought online again"));
   agree ("application-undo", "Undo");
   wait_for (find (CLUSTER_TYPE_GROUP, "sleeper") == NULL && find (CLUSTER_TYPE_RESOURCE_OBJECT, "sleeper-program") == NULL);
 }
@@ -147,6 +150,7 @@ START_TEST (it_can_be_left_offline)
   wait_for (find (CLUSTER_TYPE_GROUP, "later") != NULL);
   ck_assert (is_in_state (find (CLUSTER_TYPE_GROUP, "later"), "offline"));
   act ("undo");
+  agree ("application-undo-offline", "Undo");
   wait_for (find (CLUSTER_TYPE_GROUP, "later") == NULL);
 }
 END_TEST

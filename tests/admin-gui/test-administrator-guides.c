@@ -57,6 +57,49 @@ choose_agent (const char *search, const char *agent)
   press ("Next");
 }
 
+static gboolean
+has_item (GMenuModel *menu, const char *wanted)
+{
+  for (int i = 0; i < g_menu_model_get_n_items (menu); i++)
+    {
+      g_autoptr (GMenuModel) section = g_menu_model_get_item_link (menu, i, G_MENU_LINK_SECTION);
+      g_autoptr (GMenuModel) submenu = g_menu_model_get_item_link (menu, i, G_MENU_LINK_SUBMENU);
+      g_autofree char *label = NULL;
+
+      g_menu_model_get_item_attribute (menu, i, G_MENU_ATTRIBUTE_LABEL, "s", &label);
+      if (g_strcmp0 (label, wanted) == 0 || (section != NULL && has_item (section, wanted))
+          || (submenu != NULL && has_item (submenu, wanted)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static GtkMenuButton *
+find_actions_button (GtkWidget *widget)
+{
+  GtkMenuButton *found = NULL;
+
+  if (GTK_IS_MENU_BUTTON (widget) && gtk_widget_get_mapped (widget)
+      && g_strcmp0 (gtk_widget_get_tooltip_text (widget), "Actions") == 0)
+    return GTK_MENU_BUTTON (widget);
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL && found == NULL;
+       child = gtk_widget_get_next_sibling (child))
+    found = find_actions_button (child);
+  return found;
+}
+
+static gboolean
+menu_offers (const char *label)
+{
+  GtkMenuButton *button = find_actions_button (GTK_WIDGET (window));
+
+  if (button == NULL)
+    return FALSE;
+  gtk_menu_button_popup (button);
+  gtk_menu_button_popdown (button);
+  return has_item (gtk_menu_button_get_menu_model (button), label);
+}
+
 START_TEST (fencing_is_set_up_and_undone)
 {
   choose_agent ("TELNET", "fence_apc");
@@ -81,7 +124,10 @@ START_TEST (fencing_is_set_up_and_undone)
   press ("Create");
   wait_for (wizard == NULL && count_fenced_by ("[['power-strip'], ['apc']]") == 2);
   ck_assert (has_value (find (CLUSTER_TYPE_FENCE_DEVICE, "apc"), "LastTest", "'ok': <true>"));
+  wait_for (menu_offers ("_Undo: Fence device “apc” created"));
   act ("undo");
+  wait_for (get_question () != NULL && says (get_question (), "This deletes: Fence device “apc”"));
+  agree ("fence-undo", "Undo");
   wait_for (find (CLUSTER_TYPE_FENCE_DEVICE, "apc") == NULL && count_fenced_by ("apc") == 0);
   ck_assert_uint_eq (count_fenced_by ("power-strip"), 3);
 }
@@ -123,8 +169,10 @@ START_TEST (controllers_get_an_address_each_and_a_draft)
   ck_assert (has_value (find (CLUSTER_TYPE_FENCE_DEVICE, "redfish"), "Plugs", ".11")
              && has_value (find (CLUSTER_TYPE_FENCE_DEVICE, "redfish"), "Plugs", ".12"));
   act ("undo");
-  wait_for (count_fenced_by ("redfish") == 1 && says (GTK_WIDGET (window), "Change undone"));
+  agree ("fence-undo-extension", "Undo");
+  wait_for (count_fenced_by ("redfish") == 1 && says (GTK_WIDGET (window), "Undone: Properties of “redfish” changed"));
   act ("undo");
+  agree ("fence-undo-device", "Undo");
   wait_for (find (CLUSTER_TYPE_FENCE_DEVICE, "redfish") == NULL);
 }
 END_TEST

@@ -102,8 +102,10 @@ START_TEST (changes_are_told_live_and_undone)
   agree ("undo-change", "Undo");
   wait_for (find (CLUSTER_TYPE_GROUP, "files") == NULL);
   /* The undoing is a change, too. */
-  wait_for (reads (GTK_WIDGET (list), "Undo "));
+  wait_for (reads (GTK_WIDGET (list), "Undone: Group “files” created"));
   act ("undo");
+  agree ("undo-undo", "Undo");
+  wait_for (reads (GTK_WIDGET (list), "Redone: Group “files” created"));
   wait_for (find (CLUSTER_TYPE_GROUP, "files") != NULL);
 }
 END_TEST
@@ -193,7 +195,10 @@ START_TEST (a_backup_is_restored)
   confirm ();
   agree ("restore", "Restore");
   wait_for (find (CLUSTER_TYPE_GROUP, "passing") == NULL);
+  /* This replaces the configuration too. */
   act ("undo");
+  confirm ();
+  agree ("restore-undo", "Undo");
   wait_for (find (CLUSTER_TYPE_GROUP, "passing") != NULL);
 }
 END_TEST

@@ -204,6 +204,7 @@ START_TEST (what_is_made_is_undone)
   wait_for (find (CLUSTER_TYPE_GROUP, "short") != NULL && find_widget (GTK_WIDGET (window), "GtkButton", "Undo") != NULL);
   wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Created group short") != NULL);
   press_toast ("Undo");
+  agree ("group-undo", "Undo");
   wait_for (find (CLUSTER_TYPE_GROUP, "short") == NULL);
 }
 END_TEST

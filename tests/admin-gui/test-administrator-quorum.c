@@ -96,6 +96,7 @@ START_TEST (a_weight_is_set_and_taken_back)
   act ("quorum");
   wait_for (reads (GTK_WIDGET (window), "5 of 5 votes, 3 required") && reads (GTK_WIDGET (window), "“ash” has a majority of the votes by itself"));
   act ("undo");
+  agree ("votes-undo", "Undo");
   wait_for (reads (GTK_WIDGET (window), "3 of 3 votes, 2 required"));
 }
 END_TEST
@@ -125,6 +126,7 @@ START_TEST (a_witness_comes_and_goes)
   hold_toast ();
   wait_for (!is_enabled ("remove-witness"));
   press_toast ("Undo");
+  agree ("witness-back", "Set Witness");
   wait_for (has_witness ("/mnt/share/witness"));
 }
 END_TEST
@@ -138,6 +140,7 @@ START_TEST (another_witness_is_taken_back)
   hold_toast ();
   wait_for (has_witness ("/mnt/share/other"));
   press_toast ("Undo");
+  agree ("witness-back", "Set Witness");
   wait_for (has_witness ("/mnt/share/witness"));
   act ("remove-witness");
   agree ("remove-witness", "Remove Witness");
