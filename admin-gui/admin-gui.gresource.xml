@@ -8,6 +8,7 @@
     <file>overview/admin-group-chip.ui</file>
     <file>overview/admin-node-card.ui</file>
     <file>overview/admin-overview.ui</file>
+    <file>window/admin-standing-banner.ui</file>
     <file>overview/admin-problem-row.ui</file>
     <file>program/admin-wall-window.ui</file>
     <file>actions/admin-plan-window.ui</file>

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "admin-action-state.h"
+#include "admin-standing.h"
 #include "admin-cause.h"
 #include "admin-clone.h"
 #include "admin-health.h"
@@ -232,7 +233,8 @@ admin_action_can_force_quorum (ClusterObject *cluster)
 {
   ClusterObject *quorum = get_quorum (cluster);
 
-  return quorum != NULL && !is_true (quorum, "Quorate") && has_others (cluster);
+  return quorum != NULL && !is_true (quorum, "Quorate") && has_others (cluster)
+         && !admin_standing_has (cluster_object_get_client (cluster), ADMIN_STANDING_MINORITY);
 }
 
 gboolean

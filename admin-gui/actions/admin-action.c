@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "admin-action.h"
+#include "admin-standing.h"
 
 /**
  * admin_action_get_all:
@@ -101,7 +102,7 @@ find_target (const AdminAction *self,
 {
   ClusterClient *client = cluster_object_get_client (selected);
 
-  if (client == NULL || !cluster_client_get_connected (client) || cluster_client_get_silent (client))
+  if (client == NULL || !cluster_client_get_connected (client) || cluster_client_get_silent (client) || admin_standing_has (client, ADMIN_STANDING_READ_ONLY))
     return NULL;
   if (admin_action_is_for (self, selected))
     return selected;

@@ -288,6 +288,7 @@ object_changed_cb (AdminPlanWindow *self,
                    ClusterObject   *object)
 {
   if (object == admin_request_get_object (self->request) || CLUSTER_IS_NODE (object)
+      || (CLUSTER_IS_CLUSTER (object) && admin_request_get_fuss (self->request) == ADMIN_FUSS_GUARD)
       || (self->verdict == VERDICT_REFUSED && CLUSTER_IS_GROUP (object)))
     refresh (self);
 }

@@ -69,7 +69,8 @@ admin_request_new_saved (ClusterClient *client,
   g_variant_get (draft, "(&sasasx)", &name, &paths, &chosen, &until_us);
   action = admin_action_find (name);
   objects = find_objects (client, paths);
-  if (action == NULL || objects == NULL)
+  /* Undo and Redo belong to the stack of the run that made the change. */
+  if (action == NULL || objects == NULL || action->argument == ADMIN_ARGUMENT_REVISION)
     return NULL;
   self = admin_request_new (action, objects);
   /* Another version may have other choices. */

@@ -7,6 +7,7 @@
 #include "admin-aim.h"
 #include "admin-clone.h"
 #include "admin-request-private.h"
+#include "admin-standing.h"
 #include "admin-value.h"
 
 /* More names than this are counted. */
@@ -380,6 +381,9 @@ admin_request_can_send (AdminRequest *self)
   ClusterClient *client = cluster_object_get_client (admin_request_get_object (self));
 
   if (client == NULL || !admin_request_can_plan (self))
+    return FALSE;
+  /* The majority may have been found while the dialog was open. */
+  if (admin_standing_has (client, ADMIN_STANDING_MINORITY) && (self->action->argument == ADMIN_ARGUMENT_SURVIVORS || g_str_equal (self->action->method, "ConfirmDown")))
     return FALSE;
   return admin_request_get_fuss (self) != ADMIN_FUSS_GUARD
          || g_strcmp0 (self->choices.values[ADMIN_CHOICE_CONFIRM], cluster_object_get_name (CLUSTER_OBJECT (cluster_client_get_cluster (client)))) == 0;

@@ -222,6 +222,33 @@ admin_connections_open (AdminConnections  *self,
   return admin_connections_add (self, admin_connection_new_by (route));
 }
 
+/* The next window starts with @connection, also in the next run. */
+void
+admin_connections_note_shown (AdminConnection *connection)
+{
+  g_autofree char *key = admin_route_dup_key (admin_connection_get_route (connection));
+
+  if (admin_settings_get () != NULL && g_getenv ("CLUSTER_BUS_ADDRESS") == NULL)
+    g_settings_set_string (admin_settings_get (), "last-connection", key);
+}
+
+/* Returns: (transfer full): the connection that was shown last, or else the first */
+AdminConnection *
+admin_connections_dup_last (GListModel *connections)
+{
+  g_autofree char *last = admin_settings_get () != NULL ? g_settings_get_string (admin_settings_get (), "last-connection") : NULL;
+
+  for (guint i = 0; i < g_list_model_get_n_items (connections); i++)
+    {
+      g_autoptr(AdminConnection) connection = g_list_model_get_item (connections, i);
+      g_autofree char *key = admin_route_dup_key (admin_connection_get_route (connection));
+
+      if (g_strcmp0 (key, last) == 0)
+        return g_steal_pointer (&connection);
+    }
+  return g_list_model_get_item (connections, 0);
+}
+
 /**
  * admin_connections_restore:
  * @self: the clusters

@@ -17,5 +17,7 @@ AdminConnection  *admin_connections_open     (AdminConnections *self,
 void              admin_connections_restore  (AdminConnections *self);
 void              admin_connections_remove   (AdminConnections *self,
                                               AdminConnection  *connection);
+void              admin_connections_note_shown (AdminConnection *connection);
+AdminConnection  *admin_connections_dup_last   (GListModel      *connections);
 
 G_END_DECLS

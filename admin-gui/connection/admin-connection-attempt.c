@@ -3,7 +3,10 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-access.h"
 #include "admin-connection-private.h"
+#include "admin-known.h"
+#include "admin-majority.h"
 
 /* How a connection comes to its cluster, and back to it. */
 
@@ -28,6 +31,45 @@ forget_next (AdminConnection *self)
   g_clear_object (&self->next);
 }
 
+/* The present connection stays in use until the new one has seen the service. */
+static void
+majority_found_cb (AdminConnection *self,
+                   const char      *host)
+{
+  ClusterRemote *remote = admin_route_get_remote (self->route);
+
+  if (remote == NULL || self->is_attempting || self->state != ADMIN_CONNECTION_CONNECTED)
+    return;
+  cluster_remote_prefer_host (remote, host);
+  attempt (self);
+}
+
+static void
+remember_nodes (AdminConnection *self,
+                ClusterObject   *object,
+                ClusterClient   *client)
+{
+  g_autofree char *key = CLUSTER_IS_NETWORK_INTERFACE (object) ? admin_route_dup_key (self->route) : NULL;
+
+  if (key != NULL)
+    admin_known_remember (key, client);
+}
+
+static void
+watch (AdminConnection *self,
+       ClusterClient   *client)
+{
+  AdminMajority *majority = admin_majority_of (self);
+  g_autofree char *key = admin_route_dup_key (self->route);
+
+  admin_known_remember (key, client);
+  g_signal_connect_object (client, "object-added", G_CALLBACK (remember_nodes), self, G_CONNECT_SWAPPED | G_CONNECT_AFTER);
+  g_signal_connect_object (client, "object-removed", G_CALLBACK (remember_nodes), self, G_CONNECT_SWAPPED | G_CONNECT_AFTER);
+  g_signal_handlers_disconnect_by_func (majority, majority_found_cb, self);
+  g_signal_connect_object (majority, "found", G_CALLBACK (majority_found_cb), self, G_CONNECT_SWAPPED);
+  admin_majority_watch (majority, client, admin_route_has_machines (self->route));
+}
+
 static void
 connected_changed_cb (AdminConnection *self,
                       GParamSpec      *pspec,
@@ -47,8 +89,10 @@ connected_changed_cb (AdminConnection *self,
       /* Calls that wait for a silent node learn that no answer will come. */
       if (self->client != NULL && cluster_client_get_silent (self->client))
         g_dbus_connection_close (cluster_client_get_connection (self->client), NULL, NULL, NULL);
+      watch (self, next);
       admin_connection_take_client (self, next);
     }
+  admin_access_check (self, client);
   admin_connection_set_state (self, ADMIN_CONNECTION_CONNECTED, NULL);
 }
 
@@ -110,6 +154,7 @@ silent_changed_cb (AdminConnection *self,
     }
   g_clear_handle_id (&self->retry_id, g_source_remove);
   g_cancellable_cancel (self->cancellable);
+  self->is_attempting = FALSE;
   self->n_failures = 0;
   connected_changed_cb (self, NULL, client);
 }
@@ -125,10 +170,18 @@ made_cb (GObject      *source,
 
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED) || self->cancellable == NULL)
     return;
+  self->is_attempting = FALSE;
   if (client == NULL)
     {
       g_autofree char *problem = admin_route_describe_failure (error);
 
+      /* The move to the majority has failed, and the isolated node still answers. */
+      if (self->state == ADMIN_CONNECTION_CONNECTED)
+        {
+          if (admin_route_was_cancelled (self->route))
+            g_signal_handlers_disconnect_by_func (admin_majority_of (self), majority_found_cb, self);
+          return;
+        }
       set_problem (self, problem);
       /* A file does not get better by itself, and a user who cancelled the login is not asked again. */
       if (!admin_route_is_snapshot (self->route) && !admin_route_was_cancelled (self->route))
@@ -156,6 +209,7 @@ attempt (AdminConnection *self)
   g_cancellable_cancel (self->cancellable);
   g_clear_object (&self->cancellable);
   self->cancellable = g_cancellable_new ();
+  self->is_attempting = TRUE;
   admin_route_connect_async (self->route, self->cancellable, made_cb, g_object_ref (self));
 }
 
@@ -186,4 +240,5 @@ admin_connection_close (AdminConnection *self)
     g_cancellable_cancel (self->cancellable);
   g_clear_object (&self->cancellable);
   forget_next (self);
+  admin_majority_watch (admin_majority_of (self), NULL, FALSE);
 }

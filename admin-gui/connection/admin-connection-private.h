@@ -18,6 +18,7 @@ struct _AdminConnection
   GListStore *sections;       /* (owned) (element-type AdminSection) */
 
   GCancellable *cancellable;  /* (owned) (nullable): of the attempt under way */
+  gboolean is_attempting;
   guint retry_id;
   guint n_failures;
 };

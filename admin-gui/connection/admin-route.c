@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "admin-aim.h"
+#include "admin-known.h"
 #include "admin-route.h"
 #include "admin-snapshot.h"
 #include "cluster-demo-address.h"
@@ -19,6 +20,7 @@ struct _AdminRoute
   char *id;                /* (owned) */
   char *address;           /* (owned) (nullable): of a bus; %NULL: as libcluster chooses */
   ClusterRemote *remote;   /* (owned) (nullable) */
+  char *known_name;        /* (owned) (nullable): the name that the cluster behind @remote had last time */
   gboolean is_demo;
   char *snapshot;          /* (owned) (nullable): name of a file that holds a cluster as it was */
 };
@@ -66,8 +68,11 @@ admin_route_new_remote (ClusterRemote *remote)
   AdminRoute *self = g_new0 (AdminRoute, 1);
   const char *name = cluster_remote_get_name (remote);
   g_autofree char *escaped = g_uri_escape_string (name != NULL ? name : cluster_remote_get_hosts (remote)[0], NULL, TRUE);
+  g_autofree char *key = NULL;
 
   self->remote = g_object_ref (remote);
+  key = admin_route_dup_key (self);
+  self->known_name = admin_known_recall (key, remote);
   self->id = g_strconcat (name != NULL ? "saved:" : "ssh:", escaped, NULL);
   return self;
 }
@@ -97,6 +102,7 @@ void
 admin_route_free (AdminRoute *self)
 {
   g_clear_object (&self->remote);
+  g_free (self->known_name);
   g_free (self->address);
   g_free (self->snapshot);
   g_free (self->id);
@@ -148,6 +154,8 @@ admin_route_get_snapshot (AdminRoute *self)
 const char *
 admin_route_get_title (AdminRoute *self)
 {
+  if (self->known_name != NULL)
+    return self->known_name;
   if (self->remote != NULL)
     return cluster_remote_get_name (self->remote) != NULL ? cluster_remote_get_name (self->remote) : cluster_remote_get_hosts (self->remote)[0];
   if (self->snapshot != NULL)
@@ -165,6 +173,14 @@ ClusterRemote *
 admin_route_get_remote (AdminRoute *self)
 {
   return self->remote;
+}
+
+/* Whether the nodes are real machines that SSH may reach. Those of the demo, or of a bus that the environment names, are not. */
+gboolean
+admin_route_has_machines (AdminRoute *self)
+{
+  return self->remote != NULL
+         || (g_str_equal (self->id, "local") && g_getenv ("CLUSTER_BUS_ADDRESS") == NULL && g_getenv ("DBUS_SYSTEM_BUS_ADDRESS") == NULL);
 }
 
 /**

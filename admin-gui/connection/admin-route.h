@@ -21,6 +21,7 @@ gboolean       admin_route_is_snapshot      (AdminRoute          *self);
 const char    *admin_route_get_snapshot     (AdminRoute          *self);
 const char    *admin_route_get_title        (AdminRoute          *self);
 ClusterRemote *admin_route_get_remote       (AdminRoute          *self);
+gboolean       admin_route_has_machines     (AdminRoute          *self);
 gboolean       admin_route_was_cancelled    (AdminRoute          *self);
 char          *admin_route_describe_absence (AdminRoute          *self);
 char          *admin_route_describe_loss    (AdminRoute          *self);

@@ -8,6 +8,7 @@
 #include "admin-aim.h"
 #include "admin-change.h"
 #include "admin-editor-private.h"
+#include "admin-standing.h"
 #include "admin-revision.h"
 #include "cluster-kind.h"
 
@@ -358,6 +359,8 @@ admin_editor_get_obstacle (AdminEditor *self)
 {
   if (self->client == NULL || admin_connection_get_state (self->connection) != ADMIN_CONNECTION_CONNECTED)
     return _("The connection was lost. Your changes have been kept and can be applied when it is restored.");
+  if (admin_standing_has (self->client, ADMIN_STANDING_READ_ONLY))
+    return _("You have read-only access. To make changes, choose Unlock in the main window.");
   if (self->is_gone)
     return _("Another user deleted this item. It can no longer be edited.");
   return NULL;

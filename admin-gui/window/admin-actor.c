@@ -15,6 +15,7 @@
 #include "admin-plan-window.h"
 #include "admin-request-draft.h"
 #include "admin-settings.h"
+#include "admin-standing.h"
 #include "admin-toast.h"
 #include "admin-undo.h"
 
@@ -117,7 +118,7 @@ update (AdminActor *self)
   g_autoptr(ClusterObject) first = g_list_model_get_item (self->selection, 0);
   gboolean is_past = self->client != NULL && cluster_client_get_record_time (self->client) != 0;
   gboolean can_explain = !is_past && g_list_model_get_n_items (self->selection) == 1 && admin_explanation_is_for (first);
-  gboolean has_more = can_explain;
+  gboolean has_more = can_explain, is_read_only = admin_standing_has (self->client, ADMIN_STANDING_READ_ONLY);
 
   g_clear_handle_id (&self->update_id, g_source_remove);
   if (self->window == NULL)
@@ -130,8 +131,10 @@ update (AdminActor *self)
       has_more = has_more || (targets != NULL && actions[i].menu == ADMIN_MENU_MORE);
     }
   enable (self, "more", has_more);
-  enable (self, "move-to", !is_past);
-  enable (self, "request", !is_past && self->client != NULL && cluster_client_get_connected (self->client) && !cluster_client_get_silent (self->client));
+  enable (self, "move-to", !is_read_only && !is_past);
+  enable (self, "undo-revision", !is_read_only);
+  enable (self, "new-application", !is_read_only);
+  enable (self, "request", !is_read_only && !is_past && self->client != NULL && cluster_client_get_connected (self->client) && !cluster_client_get_silent (self->client));
   enable (self, "explain", can_explain);
   enable (self, "diff", can_explain && admin_action_can_compare (first));
   enable (self, "copy-command", self->last_command != NULL);

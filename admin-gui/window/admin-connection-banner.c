@@ -7,6 +7,7 @@
 #include "admin-maintenance-banner.h"
 #include "admin-moment.h"
 #include "admin-sequence-banner.h"
+#include "admin-standing-banner.h"
 
 /**
  * AdminConnectionBanner:
@@ -21,6 +22,7 @@ struct _AdminConnectionBanner
   GtkWidget *label;
   GtkWidget *maintenance;
   GtkWidget *sequence;
+  GtkWidget *standing;
   AdminConnection *connection;   /* (owned) (nullable) */
 };
 
@@ -54,6 +56,7 @@ update (AdminConnectionBanner *self)
   gtk_revealer_set_reveal_child (GTK_REVEALER (self->revealer), text != NULL);
   admin_maintenance_banner_set_client (ADMIN_MAINTENANCE_BANNER (self->maintenance), client);
   admin_sequence_banner_set_client (ADMIN_SEQUENCE_BANNER (self->sequence), client);
+  admin_standing_banner_set_connection (ADMIN_STANDING_BANNER (self->standing), self->connection);
 }
 
 static void
@@ -84,6 +87,8 @@ admin_connection_banner_init (AdminConnectionBanner *self)
   gtk_box_append (GTK_BOX (box), self->revealer);
   gtk_box_append (GTK_BOX (box), self->maintenance);
   gtk_box_append (GTK_BOX (box), self->sequence);
+  self->standing = g_object_new (ADMIN_TYPE_STANDING_BANNER, NULL);
+  gtk_box_append (GTK_BOX (box), self->standing);
   adw_bin_set_child (ADW_BIN (self), box);
 }
 

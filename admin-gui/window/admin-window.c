@@ -5,6 +5,7 @@
 
 #include "admin-application-action.h"
 #include "admin-connection-banner.h"
+#include "admin-connections.h"
 #include "admin-export.h"
 #include "admin-founding-wizard.h"
 #include "admin-inspector-pane.h"
@@ -174,6 +175,7 @@ set_connection (AdminWindow     *self,
   if (current != NULL)
     g_signal_handlers_disconnect_by_func (current, state_changed_cb, self);
   admin_context_set_connection (self->context, connection);
+  admin_connections_note_shown (connection);
   g_signal_connect_object (connection, "notify::state", G_CALLBACK (state_changed_cb), self, G_CONNECT_SWAPPED);
   admin_connection_banner_set_connection (ADMIN_CONNECTION_BANNER (self->banner), connection);
   admin_operations_drawer_set_connection (ADMIN_OPERATIONS_DRAWER (self->drawer), connection);
@@ -361,7 +363,7 @@ connections_changed_cb (AdminWindow *self,
  * @application: the program
  * @connections: (element-type AdminConnection): the clusters, at least one
  *
- * Returns: (transfer none): a window on the first of them
+ * Returns: (transfer none): a window on the cluster that was shown last
  */
 AdminWindow *
 admin_window_new (GtkApplication *application,
@@ -370,7 +372,7 @@ admin_window_new (GtkApplication *application,
   /* Created first: GTK 4.8 crashes if a screen reader asks for a window that has just closed while the newest window has never been shown. */
   g_autoptr(GtkWidget) shortcuts = admin_shortcuts_window_new ();
   AdminWindow *self = g_object_new (ADMIN_TYPE_WINDOW, "application", application, "default-width", 1240, "default-height", 700, NULL);
-  g_autoptr(AdminConnection) first = g_list_model_get_item (connections, 0);
+  g_autoptr(AdminConnection) first = admin_connections_dup_last (connections);
 
   admin_context_set_connections (self->context, connections);
   gtk_application_window_set_help_overlay (GTK_APPLICATION_WINDOW (self), GTK_SHORTCUTS_WINDOW (shortcuts));

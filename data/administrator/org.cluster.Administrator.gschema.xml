@@ -36,6 +36,14 @@
       <default>['local']</default>
       <summary>Connections that were open in the last session</summary>
     </key>
+    <key name="last-connection" type="s">
+      <default>''</default>
+      <summary>The connection that was shown last</summary>
+    </key>
+    <key name="known-clusters" type="a{sv}">
+      <default>{}</default>
+      <summary>The name and the node addresses of each cluster that was opened by a host name</summary>
+    </key>
     <key name="reopen-connections" type="b">
       <default>true</default>
       <summary>Whether to reopen the last connections at startup</summary>

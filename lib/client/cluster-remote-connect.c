@@ -57,6 +57,8 @@ list_hosts (ClusterRemote *self)
   const char *at = strrchr (self->hosts[0], '@');
   guint place;
 
+  if (self->preferred != NULL)
+    add_host (list, self->preferred);
   if (self->host != NULL)
     add_host (list, self->host);
   for (guint i = 0; self->hosts[i] != NULL; i++)
@@ -67,7 +69,7 @@ list_hosts (ClusterRemote *self)
 
       add_host (list, host);
     }
-  if (self->was_reached && g_ptr_array_find_with_equal_func (list, self->host, g_str_equal, &place))
+  if (self->was_reached && g_strcmp0 (self->host, self->preferred) != 0 && g_ptr_array_find_with_equal_func (list, self->host, g_str_equal, &place))
     g_ptr_array_add (list, g_ptr_array_steal_index (list, place));
   return list;
 }
@@ -78,6 +80,7 @@ attempt_new (ClusterRemote *remote)
   Attempt *self = g_new0 (Attempt, 1);
 
   self->hosts = list_hosts (remote);
+  g_clear_pointer (&remote->preferred, g_free);
   self->askpass = g_strdup (remote->askpass);
   self->may_ask = remote->is_interactive;
   self->step = "reach";

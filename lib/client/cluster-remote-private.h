@@ -16,6 +16,7 @@ struct _ClusterRemote
   gboolean is_interactive;
   char *host;          /* (owned) (nullable): the one that answered last */
   gboolean was_reached; /* @host answered this object, and not only one before it */
+  char *preferred;     /* (owned) (nullable): the host that the next attempt tries first */
   const char *step;    /* how far the last attempt came */
   gboolean can_ask;
 };

@@ -37,6 +37,7 @@ cluster_remote_finalize (GObject *object)
   g_strfreev (self->addresses);
   g_free (self->askpass);
   g_free (self->host);
+  g_free (self->preferred);
   G_OBJECT_CLASS (cluster_remote_parent_class)->finalize (object);
 }
 
@@ -205,6 +206,26 @@ cluster_remote_set_interactive (ClusterRemote *self,
 {
   g_return_if_fail (CLUSTER_IS_REMOTE (self));
   self->is_interactive = interactive;
+}
+
+/**
+ * cluster_remote_prefer_host:
+ * @self: a remote
+ * @host: a destination that ssh(1) accepts
+ *
+ * Makes the next connection attempt try @host before the other nodes, for example because only it has quorum.
+ *
+ * Since: 0.4
+ */
+void
+cluster_remote_prefer_host (ClusterRemote *self,
+                            const char    *host)
+{
+  G_GNUC_UNUSED g_autofree char *old = NULL;
+
+  g_return_if_fail (CLUSTER_IS_REMOTE (self) && host != NULL);
+  old = self->preferred;
+  self->preferred = g_strdup (host);
 }
 
 /**

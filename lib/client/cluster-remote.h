@@ -31,6 +31,8 @@ void                cluster_remote_set_askpass     (ClusterRemote        *self,
 gboolean            cluster_remote_get_interactive (ClusterRemote        *self);
 void                cluster_remote_set_interactive (ClusterRemote        *self,
                                                     gboolean              interactive);
+void                cluster_remote_prefer_host     (ClusterRemote        *self,
+                                                    const char           *host);
 const char         *cluster_remote_get_host        (ClusterRemote        *self);
 const char         *cluster_remote_get_step        (ClusterRemote        *self);
 gboolean            cluster_remote_get_can_ask     (ClusterRemote        *self);

@@ -172,9 +172,16 @@ static gboolean
 ask_cb (gpointer user_data)
 {
   ClusterAdminCheck *self = user_data;
+  ClusterClient *client = cluster_object_get_client (CLUSTER_OBJECT (cluster_admin_form_get_resource_type (self->form)));
+  gboolean may_prompt = client != NULL && cluster_client_get_interactive (client);
 
   self->pause_id = 0;
+  /* Looking at the properties of a resource is not worth a password. */
+  if (may_prompt && cluster_admin_form_get_resource (self->form) != NULL)
+    cluster_client_set_interactive (client, FALSE);
   cluster_admin_inquiry_ask (self->inquiry, "check", cluster_admin_form_get_values (self->form));
+  if (may_prompt)
+    cluster_client_set_interactive (client, TRUE);
   return G_SOURCE_REMOVE;
 }
 
