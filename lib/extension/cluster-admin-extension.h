@@ -115,6 +115,17 @@ typedef const ClusterAdminExtensionTable *(*ClusterAdminExtensionStartup) (const
 
 #define CLUSTER_ADMIN_EXTENSION_EXPORT __attribute__ ((visibility ("default")))
 
+/**
+ * cluster_admin_extension_startup:
+ * @type_name: the requested type
+ * @abi_min: the oldest ABI version that the Administrator supports
+ * @abi_max: the newest supported version
+ * @error: return location for the reason why the type is not available
+ *
+ * The only function that an extension defines and exports. It is called once for each type, before any entry point.
+ *
+ * Returns: (transfer none): a table that stays valid, or %NULL with @error set
+ */
 CLUSTER_ADMIN_EXTENSION_EXPORT
 const ClusterAdminExtensionTable *cluster_admin_extension_startup (const char *type_name, guint abi_min, guint abi_max, GError **error);
 

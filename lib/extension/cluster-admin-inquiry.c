@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
+
 #include "cluster-admin-inquiry.h"
 
 /**
@@ -144,6 +146,8 @@ answered_cb (GObject      *source,
   answer = self->answers->pdata[index];
   if (reply != NULL)
     answer->output = g_variant_get_child_value (reply, 0);
+  else if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED))
+    answer->problem = g_strdup (_("Not checked, because this needs an administrator’s password"));
   else
     answer->problem = g_strdup (error->message);
   g_signal_emit (self, changed_signal, 0);

@@ -422,6 +422,17 @@ typedef const ClusterResourceTable *(*ClusterResourceStartup) (const char *type_
 
 #define CLUSTER_RESOURCE_EXPORT __attribute__ ((visibility ("default")))
 
+/**
+ * cluster_resource_startup:
+ * @type_name: the requested type
+ * @abi_min: the oldest ABI version that the monitor supports
+ * @abi_max: the newest supported version
+ * @error: return location for the reason why the type is not available
+ *
+ * The only function that a module defines and exports. It is called once for each type, before any entry point.
+ *
+ * Returns: (transfer none): a table that stays valid, or %NULL with @error set
+ */
 CLUSTER_RESOURCE_EXPORT
 const ClusterResourceTable *cluster_resource_startup (const char *type_name, guint abi_min, guint abi_max, GError **error);
 

@@ -4,10 +4,12 @@
 #include <glib/gstdio.h>
 #include <unistd.h>
 
+#include "admin-action-state.h"
 #include "admin-aim.h"
 #include "admin-connect-window.h"
 #include "admin-connections.h"
 #include "admin-place.h"
+#include "admin-standing.h"
 #include "window-fixture.h"
 
 /* The far side is this machine: fake-ssh.sh stands for ssh, and takes every host but those that it knows to fail. */
@@ -177,6 +179,61 @@ START_TEST (test_node_that_speaks_again_is_kept)
 }
 END_TEST
 
+static gboolean
+can_force (gpointer window)
+{
+  return g_action_group_get_action_enabled (window, "force-quorum");
+}
+
+/* Both hosts lead to the same service, so the other one has no quorum either. */
+START_TEST (test_majority_is_sought_before_force_quorum)
+{
+  AdminWindow *window = window_fixture_open ();
+  GListModel *connections = admin_application_get_connections (ADMIN_APPLICATION (gtk_window_get_application (GTK_WINDOW (window))));
+  g_autoptr(ClusterRemote) remote = cluster_remote_new ((const char *[]) { "fin-a", "fin-b", NULL });
+  g_autoptr(AdminConnection) connection = admin_connections_add (ADMIN_CONNECTIONS (connections), admin_connection_new_by (admin_route_new_remote (remote)));
+
+  admin_window_show (window, connection, ADMIN_PLACE_CLUSTER);
+  fixture_wait (can_act, window);
+  window_fixture_set ("/org/cluster/node/2", "org.cluster.Node", "{'State': <'down'>}");
+  window_fixture_set ("/org/cluster/Cluster", "org.cluster.Quorum", "{'Quorate': <false>}");
+  window_fixture_wait_for (window, "Looking for the majority");
+  ck_assert (!admin_action_can_force_quorum (CLUSTER_OBJECT (cluster_client_get_cluster (admin_connection_get_client (connection)))));
+  window_fixture_wait_for (window, "so it is not powered off");
+  fixture_wait (can_force, window);
+  window_fixture_set ("/org/cluster/Cluster", "org.cluster.Quorum", "{'Quorate': <true>}");
+  window_fixture_wait_until_gone (window, "which has no quorum");
+}
+END_TEST
+
+START_TEST (test_a_preferred_host_is_tried_first)
+{
+  g_autoptr(ClusterRemote) remote = cluster_remote_new ((const char *[]) { "fin-a", NULL });
+  g_autoptr(ClusterClient) client = NULL;
+
+  cluster_remote_prefer_host (remote, "fin-c");
+  client = cluster_client_new_remote_sync (remote, NULL, NULL);
+  ck_assert_str_eq (cluster_remote_get_host (remote), "fin-c");
+}
+END_TEST
+
+START_TEST (test_read_only_is_told_and_can_be_unlocked)
+{
+  AdminWindow *window = window_fixture_open ();
+  GtkWidget *unlock;
+
+  fixture_wait (can_act, window);
+  admin_standing_set (admin_connection_get_client (admin_window_get_connection (window)), ADMIN_STANDING_READ_ONLY, TRUE);
+  window_fixture_wait_for (window, "You have read-only access");
+  fixture_wait (cannot_act, window);
+  ck_assert (!g_action_group_get_action_enabled (G_ACTION_GROUP (window), "new-application"));
+  unlock = gtk_widget_get_ancestor (window_fixture_find (GTK_WIDGET (window), "Unlock"), GTK_TYPE_BUTTON);
+  g_signal_emit_by_name (unlock, "clicked");
+  window_fixture_wait_until_gone (window, "You have read-only access");
+  fixture_wait (can_act, window);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -190,6 +247,9 @@ main (void)
   tcase_add_test (tcase, test_silent_node_gives_way);
   tcase_add_test (tcase, test_commands_name_their_cluster);
   tcase_add_test (tcase, test_node_that_speaks_again_is_kept);
+  tcase_add_test (tcase, test_majority_is_sought_before_force_quorum);
+  tcase_add_test (tcase, test_a_preferred_host_is_tried_first);
+  tcase_add_test (tcase, test_read_only_is_told_and_can_be_unlocked);
   suite_add_tcase (suite, tcase);
   return window_fixture_run (suite);
 }

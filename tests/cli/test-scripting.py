@@ -110,6 +110,19 @@ class Scripting(ServiceCase):
         self.check("undo")
         self.assertEqual(self.export(), before)
 
+    def test_undo_asks_as_the_direct_command_does(self):
+        self.check("group create doomed")
+        self.assertIn("Undone: Group “doomed” created", self.check("undo"))
+        self.assertIn("Redone: Group “doomed” created", self.check("undo"))
+        self.check("resource create part --group=doomed --type=generic-application CommandLine=true")
+        self.check("group delete doomed --destroy --yes")
+        self.assertIn("Undone: Group “doomed” deleted", self.check("config undo"))
+        self.assertIn("(deleted)", self.check("config undo --plan"))
+        self.assertIn("Redo this change: Group “doomed” deleted?", self.check("config undo", 6))
+        self.check("group show doomed")
+        self.check("config undo --yes")
+        self.check("group show doomed", 3)
+
     def test_write_errors(self):
         for line in ("status", "status --json", "config export --json", "group list --json=lines", "help", "events -f",
                      "status --follow"):

@@ -327,6 +327,27 @@ class Contract(Fixture):
         self.assert_refused("contract", "Online")
 
 
+class Reference(Fixture):
+    def setUp(self):
+        super().setUp()
+        self.write("docs/api/meson.build", "['one']")
+        self.write("lib/one/meson.build", "install_headers('cluster-one.h', subdir: 'x')")
+        self.write("lib/one/cluster-one.h", "const char *\ncluster_one_get (int a,\n  int b);\n")
+        self.write("lib/one/cluster-one-private.h", "void cluster_one_hidden (void);\n")
+        self.write("lib/one/cluster-one.c", "/**\n * cluster_one_get:\n *\n * Returns: a name\n */\n")
+
+    def test_a_described_function_is_accepted(self):
+        self.assert_accepted("reference")
+
+    def test_a_function_without_a_comment_is_refused(self):
+        self.write("lib/one/cluster-one.c", "/* cluster_one_get: */\n")
+        self.assert_refused("reference", "cluster-one.h", "cluster_one_get")
+
+    def test_a_library_without_a_page_is_refused(self):
+        self.write("docs/api/meson.build", "['two']")
+        self.assert_refused("reference", "lib/one")
+
+
 class Summary(Fixture):
     def run_summary(self):
         done = subprocess.run([sys.executable, HERE.parent / "summary.py", f"a={self.root}"], capture_output=True,
