@@ -27,8 +27,7 @@ can_undo_jointly (ClusterClient *client)
  * Returns: (transfer full): a request to take them back, the last one first
  */
 AdminRequest *
-admin_request_new_undo (ClusterClient *client,
-                        GArray        *revisions)
+admin_request_new_undo (ClusterClient *client, GArray *revisions)
 {
   g_autoptr(GPtrArray) objects = g_ptr_array_new ();
   g_autoptr(GPtrArray) taken_back = g_ptr_array_new_with_free_func (g_free);
@@ -160,7 +159,11 @@ add_reverts (GVariantBuilder *reverts, GVariant *revision)
       g_variant_builder_open (reverts, G_VARIANT_TYPE_VARDICT);
       g_variant_iter_init (&iter, change);
       while (g_variant_iter_loop (&iter, "{&sv}", &name, &value))
-        g_variant_builder_add (reverts, "{sv}", g_str_equal (name, "before") ? "after" : g_str_equal (name, "after") ? "before" : name, value);
+        g_variant_builder_add (reverts, "{sv}",
+                               g_str_equal (name, "before")  ? "after"
+                               : g_str_equal (name, "after") ? "before"
+                                                             : name,
+                               value);
       g_variant_builder_close (reverts);
     }
 }
@@ -224,5 +227,6 @@ admin_request_dup_done (AdminRequest *self)
   /* The history can also undo an undo or a redo. */
   if (self->change == NULL || (!g_str_has_prefix (subject, "Undone: ") && !g_str_has_prefix (subject, "Redone: ")))
     return g_strdup_printf (_(self->action->done), subject);
-  return g_strdup_printf (is_redo != (*subject == 'U') ? _("Redone: %s") : _("Undone: %s"), subject + sizeof "Undone:");
+  return g_strdup_printf (is_redo != (*subject == 'U') ? _("Redone: %s")
+                                                       : _("Undone: %s"), subject + sizeof "Undone:");
 }

@@ -21,7 +21,8 @@ admin_known_remember (const char *key, ClusterClient *client)
     return;
   all = g_settings_get_value (admin_settings_get (), SETTING);
   old = g_variant_lookup_value (all, key, NULL);
-  new = g_variant_ref_sink (g_variant_new ("(s^as)", cluster_object_get_name (cluster), cluster_remote_get_addresses (remote)));
+  new = g_variant_ref_sink (
+    g_variant_new ("(s^as)", cluster_object_get_name (cluster), cluster_remote_get_addresses (remote)));
   if (old != NULL && g_variant_equal (old, new))
     return;
   g_variant_dict_init (&dict, all);
@@ -33,7 +34,8 @@ admin_known_remember (const char *key, ClusterClient *client)
 char *
 admin_known_recall (const char *key, ClusterRemote *remote)
 {
-  g_autoptr (GVariant) all = admin_settings_get () != NULL ? g_settings_get_value (admin_settings_get (), SETTING) : NULL;
+  g_autoptr (GVariant) all =
+               admin_settings_get () != NULL ? g_settings_get_value (admin_settings_get (), SETTING) : NULL;
   g_auto (GStrv) addresses = NULL;
   char *name;
 

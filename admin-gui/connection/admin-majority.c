@@ -18,9 +18,9 @@
 /**
  * AdminMajority:
  *
- * The search for the nodes that have quorum, while the connected node has none. Each round asks all unreachable nodes at
- * once, without prompts. If a node needs a login, the user is asked once. Force Quorum is withheld until the first round
- * has ended, and while another node has quorum.
+ * The search for the nodes that have quorum, while the connected node has none. Each round asks all unreachable nodes
+ * at once, without prompts. If a node needs a login, the user is asked once. Force Quorum is withheld until the first
+ * round has ended, and while another node has quorum.
  *
  * The signal `found` has the SSH destination of such a node. `changed` is emitted when the notice may have changed.
  */
@@ -72,7 +72,8 @@ list_unreachable (ClusterClient *client)
       g_autoptr (ClusterNode) node = g_list_model_get_item (nodes, i);
 
       if (is_unreachable (node))
-        g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", cluster_object_get_name (CLUSTER_OBJECT (node)));
+        g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "",
+                                cluster_object_get_name (CLUSTER_OBJECT (node)));
     }
   return g_string_free (names, FALSE);
 }
@@ -106,7 +107,8 @@ probed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   g_autoptr (AdminMajority) self = user_data;
   g_autoptr (GError) error = NULL;
   AdminProbeResult found = admin_quorum_probe_finish (result, &error);
-  const char *host = cluster_remote_get_hosts (CLUSTER_REMOTE (source))[0], *node = g_object_get_data (source, NODE_KEY);
+  const char *host = cluster_remote_get_hosts (CLUSTER_REMOTE (source))[0],
+             *node = g_object_get_data (source, NODE_KEY);
 
   if (error != NULL)
     return;
@@ -222,7 +224,8 @@ static void
 admin_majority_class_init (AdminMajorityClass *klass)
 {
   G_OBJECT_CLASS (klass)->dispose = admin_majority_dispose;
-  changed_signal = g_signal_new ("changed", ADMIN_TYPE_MAJORITY, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
+  changed_signal =
+    g_signal_new ("changed", ADMIN_TYPE_MAJORITY, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
   found_signal =
     g_signal_new ("found", ADMIN_TYPE_MAJORITY, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 1, G_TYPE_STRING);
 }
@@ -276,7 +279,8 @@ describe_search (AdminMajority *self)
   if (!self->has_searched)
     return g_strdup (_("Looking for the majority…"));
   if (self->alive != NULL)
-    return g_strdup_printf (_("No majority was found, but %s answers over SSH, so it is not powered off."), self->alive);
+    return g_strdup_printf (_("No majority was found, but %s answers over SSH, so it is not powered off."),
+                               self->alive);
   return g_strdup (_("No other node answers over SSH from this computer."));
 }
 
@@ -293,5 +297,5 @@ admin_majority_dup_notice (AdminMajority *self)
   search = describe_search (self);
   /* Translators: a node, the same node, a list of nodes, and a sentence about the search for the majority */
   return g_strdup_printf (_("This is the view of %s, which has no quorum. Unreachable from %s: %s. %s"), local, local,
-                          unreachable, search);
+                             unreachable, search);
 }

@@ -11,8 +11,8 @@ static void
 read_property (GTask *task, GDBusConnection *bus, const char *interface, const char *name, GAsyncReadyCallback callback)
 {
   g_dbus_connection_call (bus, "org.cluster.Service", "/org/cluster/Cluster", "org.freedesktop.DBus.Properties", "Get",
-                          g_variant_new ("(ss)", interface, name), G_VARIANT_TYPE ("(v)"), G_DBUS_CALL_FLAGS_NO_AUTO_START,
-                          TIMEOUT_MS, g_task_get_cancellable (task), callback, task);
+                          g_variant_new ("(ss)", interface, name), G_VARIANT_TYPE ("(v)"),
+                          G_DBUS_CALL_FLAGS_NO_AUTO_START, TIMEOUT_MS, g_task_get_cancellable (task), callback, task);
 }
 
 static GVariant *

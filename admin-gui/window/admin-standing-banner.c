@@ -68,7 +68,8 @@ admin_standing_banner_class_init (AdminStandingBannerClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = admin_standing_banner_dispose;
-  gtk_widget_class_set_template_from_resource (widget_class, "/org/cluster/Administrator/window/admin-standing-banner.ui");
+  gtk_widget_class_set_template_from_resource (widget_class,
+                                               "/org/cluster/Administrator/window/admin-standing-banner.ui");
   gtk_widget_class_bind_template_child (widget_class, AdminStandingBanner, minority);
   gtk_widget_class_bind_template_child (widget_class, AdminStandingBanner, read_only);
   gtk_widget_class_bind_template_callback (widget_class, unlock_cb);
@@ -90,7 +91,8 @@ admin_standing_banner_set_connection (AdminStandingBanner *self, AdminConnection
 {
   g_set_object (&self->connection, connection);
   g_signal_group_set_target (self->majority_signals, connection != NULL ? admin_majority_of (connection) : NULL);
-  g_signal_group_set_target (self->client_signals, connection != NULL ? admin_connection_get_live_client (connection) : NULL);
+  g_signal_group_set_target (self->client_signals,
+                             connection != NULL ? admin_connection_get_live_client (connection) : NULL);
   update_minority (self);
   update_read_only (self);
 }

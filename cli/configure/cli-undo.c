@@ -38,7 +38,8 @@ make_question (CliContext *context, const char *summary)
 {
   g_autofree char *name = cli_terminal_clean (&context->err, strchr (summary, ' ') + 1);
 
-  return g_strdup_printf (g_str_has_prefix (summary, "Redone:") ? _("Redo this change: %s?") : _("Undo this change: %s?"), name);
+  return g_strdup_printf (g_str_has_prefix (summary, "Redone:") ? _("Redo this change: %s?")
+                                                                : _("Undo this change: %s?"), name);
 }
 
 /**

@@ -36,8 +36,8 @@ summarize (CsRequest *request, const char *undone)
     g_string_append_printf (text, "revision %" G_GUINT64_FORMAT, revision);
   g_string_append (text, skip_prefix (undone));
   if (n_more > 0)
-    g_string_append_printf (text, g_dngettext (GETTEXT_PACKAGE, ", and %u more change", ", and %u more changes", n_more),
-                            n_more);
+    g_string_append_printf (
+      text, g_dngettext (GETTEXT_PACKAGE, ", and %u more change", ", and %u more changes", n_more), n_more);
   return g_string_free (text, FALSE);
 }
 
@@ -74,7 +74,8 @@ describe_lost_fencing (const CsChange *change, CsTree *tree)
   return g_strdup_printf (_("Node “%s” will have no fence device"), g_variant_get_string (name, NULL));
 }
 
-/* Adds the warnings and `confirmation` to the plan. An undo needs what the direct command with the same effect needs. */
+/* Adds the warnings and `confirmation` to the plan. An undo needs what the direct command with the same effect needs.
+ */
 static void
 assess (CsRequest *request, CsTransaction *undo, CsTree *tree, const char *undone)
 {
@@ -99,8 +100,12 @@ assess (CsRequest *request, CsTransaction *undo, CsTree *tree, const char *undon
       n_deleted_keys += g_str_has_prefix (change->key, "/applications/");
     }
   needs_yes |= (deletes_group && deletes_resource) || n_deleted_keys > 1;
-  cs_request_add_result (request, "warnings", g_variant_new_strv ((const char *const *) warnings->pdata, warnings->len));
-  cs_request_add_result (request, "confirmation", g_variant_new_string (needs_name ? "name" : needs_yes ? "yes" : "none"));
+  cs_request_add_result (request, "warnings",
+                         g_variant_new_strv ((const char *const *) warnings->pdata, warnings->len));
+  cs_request_add_result (request, "confirmation",
+                         g_variant_new_string (needs_name  ? "name"
+                                               : needs_yes ? "yes"
+                                                           : "none"));
 }
 
 static void
@@ -152,7 +157,7 @@ cs_database_calls_undo (CsDatabaseCalls *self, CsRequest *request)
     cs_request_return_new_error (
       request, CLUSTER_ERROR_INVALID_ARGUMENT,
       _("The option “earlier” takes at most %d revisions in ascending order, all before the revision to undo"),
-      MAX_EARLIER);
+         MAX_EARLIER);
   else
     cs_database_undo_async (self->database, revision, earlier, undo_cb, cs_database_call_new (self, request));
 }

@@ -309,6 +309,32 @@ START_TEST (what_was_started_is_taken_back)
 }
 END_TEST
 
+static guint64
+set_name (const char *name)
+{
+  g_autofree char *arguments = g_strdup_printf ("('format = 1\\n[/cluster]\\nName = \\'%s\\'\\n',)", name);
+
+  MUST ("Cluster", "Import", arguments, NULL);
+  return cs_database_get_revision (fixture.database);
+}
+
+START_TEST (several_revisions_are_undone_together)
+{
+  guint64 first = set_name ("one"), second = set_name ("two"), third = set_name ("three");
+  g_autofree char *last = g_strdup_printf ("(uint64 %" G_GUINT64_FORMAT ",)", third), *answer = NULL;
+  g_autofree char *gap = g_strdup_printf ("{'earlier': <[uint64 %" G_GUINT64_FORMAT "]>}", first);
+  g_autofree char *unordered = g_strdup_printf ("{'earlier': <[uint64 %" G_GUINT64_FORMAT "]>}", third);
+  g_autofree char *all = g_strdup_printf ("{'earlier': <[uint64 %" G_GUINT64_FORMAT ", %" G_GUINT64_FORMAT "]>}", first, second);
+
+  refused ("Cluster", "Undo", last, gap, CLUSTER_ERROR_CONFLICT);
+  refused ("Cluster", "Undo", last, unordered, CLUSTER_ERROR_INVALID_ARGUMENT);
+  answer = must ("Cluster", "Undo", last, all);
+  ck_assert_ptr_nonnull (strstr (answer, "Undone: Import, and 2 more changes"));
+  ck_assert_uint_eq (cs_database_get_revision (fixture.database), third + 1);
+  ck_assert_str_eq (g_variant_get_string (cs_tree_lookup (fixture.tree, "/cluster/Name", NULL), NULL), "demo");
+}
+END_TEST
+
 START_TEST (import_and_undo_are_revisions)
 {
   g_autofree char *undo = NULL, *history = NULL;
@@ -382,6 +408,7 @@ main (void)
   tcase_add_test (tcase, what_was_built_on_is_named);
   tcase_add_test (tcase, what_was_started_is_taken_back);
   tcase_add_test (tcase, import_and_undo_are_revisions);
+  tcase_add_test (tcase, several_revisions_are_undone_together);
   tcase_add_test (tcase, what_makes_no_sense_is_not_imported);
   tcase_add_test (tcase, changes_and_events_are_listed);
   suite_add_tcase (suite, tcase);
