@@ -97,6 +97,20 @@ state_of_cluster (ClusterObject *object)
   return admin_state_find (g_variant_get_boolean (quorate) ? "quorate" : "inquorate");
 }
 
+/* A node without quorum cannot know that another is down. A service older than 0.4 does not say so itself. */
+static gboolean
+is_unreachable (ClusterObject *node)
+{
+  ClusterClient *client = cluster_object_get_client (node);
+  ClusterObject *quorum = client != NULL ? CLUSTER_OBJECT (cluster_client_get_quorum (client)) : NULL;
+  g_autoptr(GVariant) unreachable = cluster_object_get_value (node, "Unreachable");
+  g_autoptr(GVariant) quorate = quorum != NULL ? cluster_object_get_value (quorum, "Quorate") : NULL;
+
+  if (unreachable != NULL)
+    return g_variant_get_boolean (unreachable);
+  return admin_value_is (node, "State", "down") && quorate != NULL && !g_variant_get_boolean (quorate);
+}
+
 /**
  * admin_state_of:
  * @object: an object of any kind
@@ -112,6 +126,8 @@ admin_state_of (ClusterObject *object)
     return state_of_cluster (object);
   if (CLUSTER_IS_RESOURCE_TYPE (object))
     return admin_state_find (has_text (object, "Problem") ? "unusable" : has_text (object, "Class") ? "ready" : "absent");
+  if (CLUSTER_IS_NODE (object) && is_unreachable (object))
+    return admin_state_find ("unreachable");
   /* The drain of a node that has since been lost or shut down no longer matters. */
   if (CLUSTER_IS_NODE (object) && admin_value_is (object, "State", "paused") && admin_value_is (object, "Drain", "draining"))
     return admin_state_find ("draining");

@@ -61,7 +61,7 @@ static const AdminColumn columns[] = {
 };
 
 /* What else says the state that is shown: admin_state_of(). */
-static const char *const state_properties[] = { "State", "Drain", "Problem", "Class", NULL };
+static const char *const state_properties[] = { "State", "Unreachable", "Drain", "Problem", "Class", NULL };
 
 static const char *
 get_interface (GType item_type)
