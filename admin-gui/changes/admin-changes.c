@@ -143,7 +143,8 @@ admin_changes_describe (GVariant     *changes,
           difference = admin_difference_new (part.key->kind != NULL ? admin_lexicon_dup_title (lexicon, part.key->kind, part.key->id) : g_strdup (part.key->id));
           if (fate != FATE_STAYS)
             admin_difference_set_fate (difference, fate == FATE_IS_GONE);
-          g_ptr_array_add (all, difference);
+          /* A deleted group comes before its resources. */
+          g_ptr_array_insert (all, fate == FATE_IS_GONE && g_strcmp0 (part.key->kind, "group") == 0 ? 0 : -1, difference);
           g_hash_table_insert (known, g_steal_pointer (&object), difference);
         }
       add_part (difference, lexicon, &part);

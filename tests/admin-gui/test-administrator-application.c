@@ -108,7 +108,7 @@ START_TEST (an_application_is_made_and_taken_back)
   act ("undo");
   wait_for (get_question () != NULL && find_widget (get_question (), "GtkLabel", "This deletes: Group “sleeper”") != NULL);
   ck_assert_ptr_nonnull (find_widget (get_question (), "GtkLabel", "Undo: Application “sleeper” created"));
-  ck_assert_ptr_null (find_widget (get_question (), "GtkLabel", "until it is brought online again"));
+  ck_assert_ptr_null (find_widget (get_question (), "GtkLabel", "“sleeper” will be unavailable"));
   agree ("application-undo", "Undo");
   wait_for (find (CLUSTER_TYPE_GROUP, "sleeper") == NULL && find (CLUSTER_TYPE_RESOURCE_OBJECT, "sleeper-program") == NULL);
 }
