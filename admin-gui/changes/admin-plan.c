@@ -141,24 +141,6 @@ admin_plan_dup_time (GVariant   *plan,
   return is_measured (plan, group) ? admin_duration_format (duration_ms) : g_strdup (_("unknown (not measured yet)"));
 }
 
-static gboolean
-deletes_group (GVariant   *plan,
-               const char *name)
-{
-  g_autoptr(GVariant) changes = g_variant_lookup_value (plan, "changes", G_VARIANT_TYPE ("aa{sv}"));
-
-  for (gsize i = 0; changes != NULL && i < g_variant_n_children (changes); i++)
-    {
-      g_autoptr(GVariant) change = g_variant_get_child_value (changes, i);
-      const char *key, *before;
-
-      if (g_variant_lookup (change, "key", "&s", &key) && g_pattern_match_simple ("/groups/*/Name", key)
-          && g_variant_lookup (change, "before", "&s", &before) && g_str_equal (before, name) && !g_variant_lookup (change, "after", "&s", NULL))
-        return TRUE;
-    }
-  return FALSE;
-}
-
 /* What becomes of each group: first of those that are interrupted, then of those that only start. */
 static void
 add_effects (AdminPlan  *self,
@@ -178,7 +160,7 @@ add_effects (AdminPlan  *self,
       time = admin_plan_dup_time (plan, name, duration_ms);
       place = g_strdup (g_hash_table_lookup (places, name));
       g_hash_table_remove (places, name);
-      g_ptr_array_add (self->effects, deletes_group (plan, name) ? g_strdup_printf (_("“%s” is running. Its clients will lose service."), name)
+      g_ptr_array_add (self->effects, duration_ms == G_MAXUINT32 && self->deletes ? g_strdup_printf (_("Clients of “%s” will lose service."), name)
                        : duration_ms == G_MAXUINT32
                        ? g_strdup_printf (_("“%s” will be unavailable until it is brought online again."), name)
                        : place != NULL ? g_strdup_printf (_("“%s” will run on %s. Expected downtime: %s."), name, place, time)
@@ -317,10 +299,10 @@ admin_plan_new_full (GVariant      *plan,
   self->is_measured = is_measured (plan, NULL);
   add_steps (self, plan);
   add_promotions (self, plan, is_clean);
-  add_effects (self, plan, places);
-  add_stranded (self, plan);
   add_changes (self, plan, client);
   add_deletions (self);
+  add_effects (self, plan, places);
+  add_stranded (self, plan);
   add_sequence (self, plan, client);
   for (gsize i = 0; warnings != NULL && i < g_variant_n_children (warnings); i++)
     {
