@@ -124,9 +124,12 @@ START_TEST (fencing_is_set_up_and_undone)
   press ("Create");
   wait_for (wizard == NULL && count_fenced_by ("[['power-strip'], ['apc']]") == 2);
   ck_assert (has_value (find (CLUSTER_TYPE_FENCE_DEVICE, "apc"), "LastTest", "'ok': <true>"));
-  wait_for (menu_offers ("_Undo: Fence device “apc” created"));
   act ("undo");
   wait_for (get_question () != NULL && says (get_question (), "This deletes: Fence device “apc”"));
+  gtk_window_close (GTK_WINDOW (get_question ()));
+  wait_for (get_question () == NULL);
+  ck_assert (menu_offers ("_Undo: Fence device “apc” created"));
+  act ("undo");
   agree ("fence-undo", "Undo");
   wait_for (find (CLUSTER_TYPE_FENCE_DEVICE, "apc") == NULL && count_fenced_by ("apc") == 0);
   ck_assert_uint_eq (count_fenced_by ("power-strip"), 3);
