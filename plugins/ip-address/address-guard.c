@@ -21,7 +21,6 @@
 
 #define DEGRADATION "address-conflict"
 #define DEFEND_INTERVAL_US (10 * G_TIME_SPAN_SECOND)
-#define ANSWER_INTERVAL_US G_TIME_SPAN_SECOND
 /* A conflict has ended when this many probes in a row get no answer. */
 #define N_PROBES 6
 #define PROBE_INTERVAL_S 5
@@ -56,7 +55,6 @@ struct _AddressGuard
   char *text;
   gboolean may_announce;
   gint64 defend_us; /* the earliest time of the next defense */
-  gint64 answer_us; /* the earliest time of the next answer to a probe */
   gboolean has_conflict;
   guint n_unanswered;
 };
@@ -141,16 +139,6 @@ take_conflict (AddressGuard *self, const guint8 *mac)
   self->listener->is_probing = TRUE;
 }
 
-/* See address_guard_prompt(). */
-static void
-answer_probe (AddressGuard *self)
-{
-  if (!self->may_announce || g_get_monotonic_time () < self->answer_us)
-    return;
-  self->answer_us = g_get_monotonic_time () + ANSWER_INTERVAL_US;
-  address_announce (&self->link, &self->entry);
-}
-
 static gboolean
 readable_cb (int fd, GIOCondition condition, gpointer user_data)
 {
@@ -171,8 +159,8 @@ readable_cb (int fd, GIOCondition condition, gpointer user_data)
           continue;
         if (meaning == ADDRESS_PACKET_OWNER)
           take_conflict (self, mac);
-        else
-          answer_probe (self);
+        else if (self->may_announce) /* each time, because the last one counts: see address_guard_prompt() */
+          address_announce (&self->link, &self->entry);
       }
   return G_SOURCE_CONTINUE;
 }

@@ -67,8 +67,8 @@ within 120 is_complete "$victim"
 step "the owner is paused, and a client learns its address again before it resumes"
 victim=$(server)
 mac=$(mac_of "$victim")
-"$lab" cut "$victim"
 "$lab" freeze "$victim"
+"$lab" cut "$victim"
 within 60 has_left "$victim"
 owner=$(server)
 sleep 4 # the announcements of the start
@@ -78,6 +78,8 @@ switch ip neighbor replace $address lladdr "$mac" dev switch0 nud stale
 within 60 lacks_address "$victim"
 within 5 is_cached "$owner"
 within 120 is_complete "$victim"
-[ "$(server)" = "$owner" ] || wrong "the address has moved again"
+is_cached "$owner" || wrong "the client has the wrong MAC address: $(switch ip neighbor show $address)"
+within 10 server
+[ "$(owner_of n1 proxy-addresses)" = "$owner" ] || wrong "the address has moved again"
 [[ $(on n1 cluster events) != *"is in use by another machine"* ]] || wrong "a stale copy made a start fail"
 step "done"
