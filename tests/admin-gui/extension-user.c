@@ -66,6 +66,23 @@ find (GtkWidget  *widget,
   return NULL;
 }
 
+/* Opens the tabs below @widget in turn, until one of them shows @text. */
+static gboolean
+is_on_a_tab (GtkWidget  *widget,
+             const char *text)
+{
+  for (int i = 0; GTK_IS_NOTEBOOK (widget) && i < gtk_notebook_get_n_pages (GTK_NOTEBOOK (widget)); i++)
+    {
+      gtk_notebook_set_current_page (GTK_NOTEBOOK (widget), i);
+      if (find (widget, NULL, text) != NULL)
+        return TRUE;
+    }
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL; child = gtk_widget_get_next_sibling (child))
+    if (is_on_a_tab (child, text))
+      return TRUE;
+  return FALSE;
+}
+
 static AdminConnection *
 get_connection (void)
 {
@@ -273,7 +290,7 @@ run (const char  *command,
     {
       GtkWidget *properties = open_properties (arguments[0]);
 
-      wait_for (find (properties, NULL, arguments[1]) != NULL, arguments[1]);
+      wait_for (is_on_a_tab (properties, arguments[1]), arguments[1]);
     }
   else if (g_str_equal (command, "rows") && count_rows (open_properties (arguments[0]), arguments[1]) != atoi (arguments[2]))
     g_error ("the window does not have %s rows for %s", arguments[2], arguments[1]);
