@@ -51,7 +51,8 @@ review_node_cb (gpointer user_data)
       g_variant_builder_add (&items, "(yss)", CLUSTER_REVIEW_WARNING, "", text);
     }
   if (cs_probe_ports_get_problem (self->probe_ports) != NULL)
-    g_variant_builder_add (&items, "(yss)", CLUSTER_REVIEW_OBSTACLE, "", cs_probe_ports_get_problem (self->probe_ports));
+    g_variant_builder_add (&items, "(yss)", CLUSTER_REVIEW_OBSTACLE, "",
+                           cs_probe_ports_get_problem (self->probe_ports));
   if (cs_engine_set_node_review (self->engine, g_variant_builder_end (&items), &now))
     cs_service_schedule (self);
   return G_SOURCE_CONTINUE;

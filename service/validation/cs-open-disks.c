@@ -143,10 +143,9 @@ add_silent_node (Round *self, CsResource *resource, CsNode *node, const char *ke
   CsEngine *engine = self->owner->engine;
   const Answer *last = g_hash_table_lookup (self->owner->answers, key);
   gboolean is_up = node->is_up || node->is_local;
-  gboolean has_left =
-    !is_up
-    && (cs_ownership_is_stopped (node) || cs_unfenced_excuses (engine, resource->group, node)
-        || *cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP) == '\0');
+  gboolean has_left = !is_up
+                      && (cs_ownership_is_stopped (node) || cs_unfenced_excuses (engine, resource->group, node)
+                          || *cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP) == '\0');
 
   if (cs_doubt_is_node_off (engine, node)
       || cs_doubt_is_waived (engine, resource, node,

@@ -37,7 +37,7 @@ refuses ()
   local said
 
   ! said=$(on n1 cluster "${@:2}" 2>&1) || wrong "accepted: ${*:2}"
-  [[ $said == *"$1"* ]] || wrong "expected “$1”: $said"
+  [[ $said == *"$1"* ]] || wrong "expected $1: $said"
 }
 
 step "only the primary answers 200"

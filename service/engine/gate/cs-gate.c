@@ -90,8 +90,8 @@ check_written_cb (const char *key, GVariant *value, guint64 revision, gpointer u
 
   if (is_valid && is_property && cs_key_is (&parts, parts.kind, "Name"))
     is_valid = cs_gate_check_rename (walk->gate, &parts, g_variant_get_string (value, NULL));
-  if (is_valid && is_property && cs_key_is (&parts, parts.kind, "ProbePort") && g_variant_is_of_type (value, G_VARIANT_TYPE_UINT32)
-      && g_variant_get_uint32 (value) != 0)
+  if (is_valid && is_property && cs_key_is (&parts, parts.kind, "ProbePort")
+      && g_variant_is_of_type (value, G_VARIANT_TYPE_UINT32) && g_variant_get_uint32 (value) != 0)
     is_valid = cs_gate_check_probe_port (walk->gate, key, value);
   if (is_valid && is_property && parts.is_private && strncmp (key, walk->measured, parts.object_length + 1) != 0)
     {
