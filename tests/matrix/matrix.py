@@ -5,6 +5,7 @@
 usage: matrix.py plan RESULTS [NAME]...       starts the file RESULTS, and prints each site with its templates
        matrix.py run RESULTS SITE             runs the site's cells in the lab CLUSTER_LAB
        matrix.py report RESULTS               prints the table, and exits with 1 unless all cells that can run passed
+       matrix.py markdown RESULTS             prints the table for docs/measured.md
 """
 import dataclasses
 import json
@@ -85,12 +86,22 @@ def describe(cell: Cell) -> str:
     return "\n    ".join(lines + [cell.reason, *cell.problems] * (cell.result != "passed"))
 
 
-def report(cells: Cells) -> bool:
+def make_table(cells: Cells) -> list[list[str]]:
     templates, events = (list(dict.fromkeys(names)) for names in zip(*cells))
     table = [["Outage in s", *events]]
     for template in templates:
         row = [cells[template, event] for event in events]
         table.append([template, *(f"{cell.outage_s:.0f}" if cell.result == "passed" else cell.result for cell in row)])
+    return table
+
+
+def format_markdown(cells: Cells) -> str:
+    headings, *rows = (f"| {' | '.join(row)} |".replace("n/a", "–") for row in make_table(cells))
+    return "\n".join([headings, "|---" * (headings.count("|") - 1) + "|", *rows])
+
+
+def report(cells: Cells) -> bool:
+    table = make_table(cells)
     widths = [max(map(len, column)) for column in zip(*table)]
     for first, *others in table:
         print(first.ljust(widths[0]), *(text.rjust(width) for text, width in zip(others, widths[1:])))
@@ -117,6 +128,8 @@ def main() -> None:
             print(site, *(row.template for row in rows))
     elif verb == "run":
         run(path, *names)
+    elif verb == "markdown":
+        print(format_markdown(load(path)))
     else:
         sys.exit(not report(load(path)))
 

@@ -36,6 +36,13 @@ class Table(unittest.TestCase):
         self.assertEqual(list(matrix.plan(["hang", "mariadb", "power"])), [("mariadb", "hang"), ("mariadb", "power")])
         self.assertRaisesRegex(SystemExit, "^hung is neither", matrix.plan, ["hung"])
 
+    def test_table_for_the_manual(self) -> None:
+        cells = matrix.plan(["address", "hang", "cable", "power"])
+        cells["address", "cable"].result = "FAILED"
+        cells["address", "power"].result, cells["address", "power"].outage_s = "passed", 4.6
+        self.assertEqual(matrix.format_markdown(cells).splitlines(),
+                         ["| Outage in s | hang | cable | power |", "|---|---|---|---|", "| address | – | FAILED | 5 |"])
+
 
 class Verdict(unittest.TestCase):
     def test_outage_is_bounded(self) -> None:
