@@ -15,7 +15,8 @@ RETIRED = {"owner-assigned"}  # stored events and filters of earlier releases ca
 def list_faults(root):
     source = (root / "lib/text/cluster-event-kinds.c").read_text().split("cluster_event_classes")[0]
     table = dict(re.findall(r'\{ "([a-z-]+)", "(\w+)" \}', source))
-    manual = set(re.findall(r"^\| `([a-z-]+)` \| (\w+) \|", (root / "docs/events.md").read_text(), re.MULTILINE))
+    rows = re.findall(r"^\| (`[a-z`, -]+`) \| (\w+) \|", (root / "docs/events.md").read_text(), re.MULTILINE)
+    manual = {(kind, severity) for kinds, severity in rows for kind in re.findall(r"[a-z-]+", kinds)}
     service = "".join(path.read_text() for path in root.glob("service/**/*.[ch]"))
     created = re.findall(r'CS_EVENT_([A-Z]+),\s+"([a-z-]+)"', service)
     created += [("notice", kind) for kind in re.findall(r'cs_calls_note_operator \([^";{]*"([a-z-]+)"', service)]
