@@ -113,8 +113,10 @@ def measure(side: Side, runs: int, faults: int, figures: dict[str, Any]) -> None
             measurement.repeat(figures, "switchover", ["switch_over"] * runs)
         measurement.repeat(figures, "power_cut", ["cut_power"] * runs)
         if isinstance(side, ClusterServer):
+            side.settle()
             side.set_fence_devices([])
             measurement.repeat(figures, "unfenced", ["cut_power"] * runs)
+            side.settle()
             side.set_fence_devices(["switch"])
             measurement.repeat(figures, "faults", (["cut_power", "partition"] * faults)[:faults])
         figures.update(measurement.verify())
