@@ -151,6 +151,28 @@ START_TEST (a_slow_answer_removes_the_address)
 }
 END_TEST
 
+/* The probe makes the present owner announce the address. The copy stops, is terminated, or loses a conflict. */
+START_TEST (every_removal_prompts_the_owner)
+{
+  g_autoptr(ModuleHost) host = open_recent (addresses[0], ENDLESS_MS);
+  pid_t listener, sender;
+
+  bring_online (host);
+  listener = cable_listen (ETH_P_ARP, claim + 14, sizeof claim - 14);
+  if (_i == 0)
+    ck_assert_int_eq (module_host_offline (host, NULL), CLUSTER_RESOURCE_DONE);
+  else if (_i == 1)
+    ck_assert (module_host_terminate (host));
+  else
+    {
+      sender = cable_repeat (ETH_P_ARP, answer, sizeof answer);
+      assert_late_conflict (host, addresses[0]);
+      cable_stop (sender);
+    }
+  cable_assert_heard (listener);
+}
+END_TEST
+
 START_TEST (a_new_monitor_repeats_the_check)
 {
   g_autoptr(ModuleHost) dead = module_host_new ("ip-address", "ip-address", "address",
@@ -256,6 +278,7 @@ main (void)
   tcase_add_loop_test (tests, a_machine_that_answers_at_once_prevents_the_start, 0, 2);
   tcase_add_loop_test (tests, a_machine_that_misses_the_first_probe_is_found, 0, 2);
   tcase_add_test (tests, a_slow_answer_removes_the_address);
+  tcase_add_loop_test (tests, every_removal_prompts_the_owner, 0, 3);
   tcase_add_test (tests, a_new_monitor_repeats_the_check);
   tcase_add_test (tests, a_later_claim_is_no_conflict);
   tcase_add_test (tests, a_stop_ends_the_check);
