@@ -45,6 +45,10 @@
          restart-needed), `description` (s). -->
     <property name="Properties" type="aa{sv}" access="read"/>
 
+    <!-- Traits: The group `[Traits]` of the type's descriptor, which tells the service how to treat its
+         resources. Since 0.4. -->
+    <property name="Traits" type="a{ss}" access="read"/>
+
     <!-- AdminExtensions: The names of the Cluster Administrator extensions for this type. -->
     <property name="AdminExtensions" type="as" access="read"/>
 

@@ -329,6 +329,17 @@ write_possible_owners (Writer *self, const char *const *owners)
     }
 }
 
+/* A new resource gets SafeWithoutFencing=auto if its type has that trait. One that was imported or upgraded has the default. */
+static void
+write_default_safety (Writer *self)
+{
+  const CliObject *type = cli_model_get_type (self->model, self->object);
+  g_autoptr(GVariant) traits = type != NULL ? cli_object_get (type, "Traits") : NULL, stored = get_stored (self, "", "SafeWithoutFencing");
+
+  if (stored == NULL && traits != NULL && g_variant_lookup (traits, "SafeWithoutFencing", "&s", NULL))
+    write_command (self, "set", "SafeWithoutFencing=");
+}
+
 static void
 write_resource (Writer *self)
 {
@@ -338,6 +349,7 @@ write_resource (Writer *self)
   cli_script_add_option (self->script, "group", get_name (self, cli_object_get_string (self->object, "Group")));
   cli_script_add_option (self->script, "type", cli_object_get_string (self->object, "Type"));
   end_creation (self);
+  write_default_safety (self);
   if (g_variant_lookup (self->object->properties, "PossibleOwners", "^a&o", &owners) && owners[0] != NULL)
     write_possible_owners (self, owners);
   g_variant_lookup (self->object->properties, "Checkpoints", "^a&s", &checkpoints);

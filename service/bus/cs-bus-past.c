@@ -10,7 +10,7 @@
 
 static const char *const run_time[] = { "Adapter", "CanHost", "CanMigrate", "Migration", "Coordinator", "Dependents", "DetectionTimeMs", "Drain", "Epoch", "FailoverProtection", "Failures", "FencingState", "Health",
                                         "Instances", "InstanceStates", "Primaries", "LastFenced", "LastRan", "LastTest", "LatencyUs", "LeaseMs", "LinkState", "LocalNode", "MonitorProcess", "Peers", "Problems", "ProtocolLevel", "Reason", "ReasonParts",
-                                        "Stale", "State", "StateDetail", "StatusInformation", "TakeoverWaitMs", "FenceTimeMs", "UnprotectedNodes", "Unreachable", "Version", "Watchdog", NULL };
+                                        "Stale", "State", "StateDetail", "StatusInformation", "TakeoverWaitMs", "FenceTimeMs", "Traits", "UnprotectedNodes", "Unreachable", "Version", "Watchdog", NULL };
 
 typedef struct
 {

@@ -29,6 +29,19 @@ add_text (CsBusTable     *values,
   cs_bus_values_add_string (values, type->properties.specs[property].name, own[0] != '\0' ? own : of_module);
 }
 
+static void
+add_traits (CsBusTable     *values,
+            CsResourceType *type)
+{
+  g_autoptr(GList) names = type->traits != NULL ? g_list_sort (g_hash_table_get_keys (type->traits), (GCompareFunc) g_strcmp0) : NULL;
+  GVariantBuilder traits;
+
+  g_variant_builder_init (&traits, G_VARIANT_TYPE ("a{ss}"));
+  for (GList *at = names; at != NULL; at = at->next)
+    g_variant_builder_add (&traits, "{ss}", at->data, g_hash_table_lookup (type->traits, at->data));
+  cs_bus_table_add (values, "Traits", g_variant_builder_end (&traits));
+}
+
 /*
  * This runs whenever a resource is created or deleted. A GVariant for each of thousands of paths would cost more than the rest of that call, so the
  * array is written in serialized form: the strings, then the end of each as a little-endian number that is just wide enough for the whole.
@@ -92,5 +105,6 @@ cs_bus_render_resource_type (CsBusTable     *values,
     cs_bus_values_add_paths (values, "PossibleOwners", CS_OBJECT_NODE, (const char *const *) type->owners, -1);
   else
     cs_bus_values_add_paths (values, "PossibleOwners", CS_OBJECT_NODE, &local_node, type->is_available ? 1 : 0);
+  add_traits (values, type);
   add_resources (values, type);
 }
