@@ -388,7 +388,8 @@ print_problems (const CliOverview *self)
 
   if (self->is_new && nodes->len == 1)
     cli_terminal_print (&self->context->out, CLI_COLOUR_WARNING,
-                        _("Failover needs a second node and fencing. Add a device with “cluster fence create DEVICE --agent=AGENT”, "
+                        _("Failover needs more nodes. With three, virtual IP addresses, load balancers and replicated PostgreSQL fail over without fencing.\n"
+                          "Other groups need fencing. Add a device with “cluster fence create DEVICE --agent=AGENT”, "
                           "then assign it with “cluster node fence-levels NODE DEVICE”. Two nodes with watchdogs can use a witness instead: "
                           "“cluster quorum witness server Host=HOST”.\n"));
   if (problems->len > 0 || self->problems)

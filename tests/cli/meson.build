@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-foreach name : ['line', 'time', 'value']
+foreach name : ['line', 'platform', 'time', 'value']
   test('cli-' + name, executable('test-cli-' + name, 'test-cli-' + name + '.c',
       include_directories: root_inc, dependencies: [cli_dep, check_dep]),
     suite: 'cli',
