@@ -114,6 +114,24 @@ cs_safety_is_safe (CsModel *model, CsGroup *group)
          && !g_str_equal (cs_properties_get_string (cs_model_get_cluster (model), CS_CLUSTER_ON_LEASE_LOST), "keep");
 }
 
+/* Returns how many safe groups @node owns. @n_others may be NULL. */
+guint
+cs_safety_count_owned (CsModel *model, const char *node, guint *n_others)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (model, CS_OBJECT_GROUP);
+  guint n_owned = 0, n_safe = 0;
+
+  for (guint i = 0; i < groups->len; i++)
+    if (g_str_equal (cs_group_get_owner (groups->pdata[i]), node))
+      {
+        n_owned++;
+        n_safe += cs_safety_is_safe (model, groups->pdata[i]) ? 1 : 0;
+      }
+  if (n_others != NULL)
+    *n_others = n_owned - n_safe;
+  return n_safe;
+}
+
 /* Whether the administrator has accepted the risk of split brain for @group. */
 gboolean
 cs_safety_is_waived (CsModel *model, const CsGroup *group)

@@ -3,7 +3,7 @@
 
 #include "cs-protection.h"
 #include "cs-safety.h"
-#include "team-check.h"
+#include "team-clones.h"
 
 /* Groups that fail over without fencing. The scenarios 90 to 92 show clones, followers and mixed nodes. */
 
@@ -214,6 +214,96 @@ START_TEST (a_blocked_group_can_be_declared_safe)
 }
 END_TEST
 
+/* n3 has yet to get its vote back. Once n2 is isolated, it cannot know whether n1 and n3 have become a majority. */
+static void
+isolate_one_of_a_growing_pair (void)
+{
+  team_power_off (team, 3);
+  team->nodes[2].has_vote = FALSE;
+  team_run (team, 1000);
+  team_disconnect (team, 2);
+  team_run (team, 2 * TEAM_LEASE_MS);
+}
+
+START_TEST (a_safe_copy_ends_with_the_lease_if_a_pair_may_grow)
+{
+  begin ();
+  isolate_one_of_a_growing_pair ();
+  ck_assert_runs_on ("vip-0", "");
+}
+END_TEST
+
+START_TEST (a_copy_that_needs_fencing_runs_on_if_a_pair_may_grow)
+{
+  begin ();
+  team_set ("resource:vip-0", "{'SafeWithoutFencing': <'no'>}");
+  isolate_one_of_a_growing_pair ();
+  ck_assert_runs_on ("vip-0", "n2");
+}
+END_TEST
+
+START_TEST (a_safe_copy_runs_on_in_a_cluster_of_two)
+{
+  team_begin (2);
+  add_safe_group ();
+  team_disconnect (team, 2);
+  team_run (team, 2 * TEAM_LEASE_MS);
+  ck_assert_runs_on ("vip-0", "n2");
+}
+END_TEST
+
+static int
+declare_database_safe (void)
+{
+  return team_do (team, 1, "resource:db-0", "SetProperties",
+                  g_variant_new_parsed ("({'SafeWithoutFencing': <'auto'>},)"), NULL);
+}
+
+static void
+begin_database (void)
+{
+  team_database ();
+  team_add_type (team, "{'Name': <'app'>, 'Module': <'/app.so'>, 'CanProbe': <true>, 'CanPromote': <true>,"
+                       "'Traits': <{'SafeWithoutFencing': 'true'}>}");
+}
+
+static void
+restart_service (guint number)
+{
+  team_kill_service (team, number);
+  team_start_service (team, number);
+  team_run (team, 2000);
+}
+
+START_TEST (an_instance_from_before_the_upgrade_needs_fencing)
+{
+  begin_database ();
+  for (guint number = 1; number <= 3; number++)
+    {
+      g_autofree char *cause = g_strdup_printf ("on node “n%u” since before the upgrade", number);
+
+      team_monitor (team, number, "db-0")->is_old = TRUE;
+      restart_service (number);
+      ck_assert_refused (declare_database_safe (), CLUSTER_ERROR_INVALID_STATE);
+      ck_assert_contains (team_last_error (team), cause);
+      ck_assert_done (team_finish (1, "resource:db-0", "Restart", NULL));
+    }
+  ck_assert_fine (declare_database_safe ());
+}
+END_TEST
+
+START_TEST (an_instance_of_unknown_version_needs_fencing)
+{
+  begin_database ();
+  team_power_off (team, 3);
+  restart_service (1);
+  ck_assert_refused (declare_database_safe (), CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_fine (team_do (team, 1, "node:n3", "ConfirmDown", NULL, TEAM_CONFIRM));
+  team_run (team, 1000);
+  ck_assert_fine (declare_database_safe ());
+}
+END_TEST
+
 int
 main (void)
 {
@@ -226,6 +316,11 @@ main (void)
     a_copy_that_outlives_its_lease_needs_fencing,
     a_restart_of_corosync_moves_nothing,
     a_blocked_group_can_be_declared_safe,
+    a_safe_copy_ends_with_the_lease_if_a_pair_may_grow,
+    a_copy_that_needs_fencing_runs_on_if_a_pair_may_grow,
+    a_safe_copy_runs_on_in_a_cluster_of_two,
+    an_instance_from_before_the_upgrade_needs_fencing,
+    an_instance_of_unknown_version_needs_fencing,
   };
 
   return team_check_run ("engine-unfenced", tests, G_N_ELEMENTS (tests));

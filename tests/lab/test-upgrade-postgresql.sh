@@ -90,10 +90,16 @@ within 60 has_lost_address "$first"
 switch_over "$first"
 module_is "$first" old
 
+step "the old module does not fail over without fencing"
+on n1 cluster cluster raise-level --yes
+! refusal=$(on n1 cluster resource set db-server SafeWithoutFencing=auto 2>&1) || wrong "the old module counts as safe"
+[[ $refusal == *"since before the upgrade"* ]] || wrong "$refusal"
+
 step "a rolling restart brings the new module to all nodes"
 on n1 cluster resource restart db-server
 within 60 has_new_primary n1 none
 await_replicas "$successor"
 for node in n1 n2 n3; do module_is "$node" new; done
+on n1 cluster resource set db-server SafeWithoutFencing=auto
 [ "$(list_copies)" = "$copies" ] || wrong "a node has copied the database again"
 verify_rows

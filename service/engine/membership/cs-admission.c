@@ -16,7 +16,9 @@
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
+#include "cs-safety.h"
 #include "cs-shutdown-state.h"
+#include "cs-unfenced.h"
 
 /*
  * Who is a member, as all agree: a node whose service came up is admitted with its incarnation; one that vanished is down when it owned
@@ -130,7 +132,14 @@ static void
 report_loss (CsDecision *self,
              CsNode     *node)
 {
-  add_event (self, node, CS_EVENT_CRITICAL, "node-lost", _("Node “%s” was lost and is unclean. Its groups are blocked until it is known to be down"));
+  guint n_others, n_safe = cs_safety_count_owned (self->engine->model, node->id, &n_others);
+
+  if (n_safe == 0 || cs_unfenced_has_left_running (node))
+    add_event (self, node, CS_EVENT_CRITICAL, "node-lost", _("Node “%s” was lost and is unclean. Its groups are blocked until it is known to be down"));
+  else if (n_others > 0)
+    add_event (self, node, CS_EVENT_CRITICAL, "node-lost", _("Node “%s” was lost and is unclean. Its groups that need fencing are blocked until it is known to be down"));
+  else
+    add_event (self, node, CS_EVENT_CRITICAL, "node-lost", _("Node “%s” was lost. Its groups can fail over without fencing"));
 }
 
 static void

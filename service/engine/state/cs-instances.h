@@ -36,6 +36,7 @@ typedef struct
   gboolean has_seen_primary; /* the clone has had a primary since then, as far as this node knows */
   CsRole role;
   gboolean wants_notify;
+  gboolean has_old_monitor; /* it runs in a monitor of release 0.3 or earlier */
   gboolean is_restarting;
   guint64 restarted; /* it has carried out the restarts that were requested up to this revision */
   GVariant *notice;  /* (nullable): CS_NOTICE_TYPE, what the running instances are to be notified of */
@@ -47,6 +48,7 @@ typedef struct
 {
   CsRole role;
   gboolean wants_notify;
+  gboolean has_old_monitor;
   gboolean is_unsure; /* the previous service left it in an unknown role */
   gboolean is_doomed; /* a promotion or demotion has failed, and its monitor terminates it */
   guint64 order;      /* number of the promotion or demotion that is running; 0: none */

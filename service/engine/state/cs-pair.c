@@ -10,6 +10,7 @@
 #include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-quorum.h"
+#include "cs-safety.h"
 #include "cs-timers.h"
 
 /* What one of two voters knows about the other one. */
@@ -95,16 +96,22 @@ may_gain_majority (CsEngine *self)
   return cs_tree_lookup (cs_model_get_tree (self->model), "/witness/Id", NULL) != NULL;
 }
 
+/* Whether a majority would take a group from this node without proof that it has stopped. */
+static gboolean
+may_lose_groups_unfenced (CsEngine *self)
+{
+  return g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY), "none")
+         || cs_safety_count_owned (self->model, cs_model_get_local_node_id (self->model), NULL) > 0;
+}
+
 /* Whether resources may keep running when the lease ends. The other of two voters decides nothing alone until this node
- * is proven to be off, so time alone never lets it take over, and stopping would only cause an outage. This node must
- * not have made a promise that a majority without it could rely on. FencingPolicy=none is such a promise. */
+ * is proven to be off, so time alone never lets it take over, and stopping would only cause an outage. That does not
+ * hold if the other one may have a majority with a new voter, and needs no proof. */
 gboolean
 cs_pair_runs_on (CsEngine *self)
 {
-  CsNode *other = get_other (self);
-  const char *policy = cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY);
-
-  return other != NULL && cs_pair_is_synced (self) && !(g_str_equal (policy, "none") && may_gain_majority (self));
+  return get_other (self) != NULL && cs_pair_is_synced (self)
+         && !(may_gain_majority (self) && may_lose_groups_unfenced (self));
 }
 
 /* Whether changes must wait until this node may commit alone. */

@@ -16,8 +16,8 @@
 #define OVERLAP_US (3 * G_TIME_SPAN_MINUTE)
 
 /* Such a node has no lease that would end its resources. */
-static gboolean
-has_left_running (const CsNode *node)
+gboolean
+cs_unfenced_has_left_running (const CsNode *node)
 {
   guint64 ended = cs_properties_get_uint64 (&node->properties, CS_NODE_ENDED);
 
@@ -28,7 +28,7 @@ has_left_running (const CsNode *node)
 gboolean
 cs_unfenced_is_enough (CsEngine *self, CsGroup *group, CsNode *node)
 {
-  return cs_safety_is_safe (self->model, group) && !has_left_running (node);
+  return cs_safety_is_safe (self->model, group) && !cs_unfenced_has_left_running (node);
 }
 
 /* Proof also rules out an address that answers twice, so it is worth waiting for. */
