@@ -20,8 +20,9 @@ switch () { ip netns exec "cl-$CLUSTER_LAB-switches" env -i PATH=/usr/sbin:/usr/
 server () { switch curl -fsS -m 1 http://$address:8001/; }
 has_left () { [[ $(server) =~ ^n[123]$ && ${BASH_REMATCH[0]} != "$1" ]]; }
 lacks_address () { [ -z "$(on "$1" ip address show to $address)" ]; }
-mac_of () { on "$1" cat /sys/class/net/eth0/address; }
-is_cached () { [[ $(switch ip neighbor show $address) == *"$(mac_of "$1")"* ]]; }
+# A node's /sys/class/net shows the interfaces of the host.
+mac_of () { on "$1" ip -brief link show eth0 | awk '{ print $3 }'; }
+is_cached () { [[ $(switch ip neighbor show $address) == *"lladdr $(mac_of "$1") "* ]]; }
 is_complete () { are_up n1 n2 n3 && group_is n1 proxy online && on "$1" systemctl is-active proxy; }
 
 step "the template, and no other setting"
@@ -81,5 +82,5 @@ within 120 is_complete "$victim"
 is_cached "$owner" || wrong "the client has the wrong MAC address: $(switch ip neighbor show $address)"
 within 10 server
 [ "$(owner_of n1 proxy-addresses)" = "$owner" ] || wrong "the address has moved again"
-[[ $(on n1 cluster events) != *"is in use by another machine"* ]] || wrong "a stale copy made a start fail"
+[[ $(on n1 cluster events) != *"$address is in use"* ]] || wrong "a stale copy made a start fail"
 step "done"
