@@ -71,6 +71,30 @@ START_TEST (a_drill_of_the_other_node_stretches_the_turns)
 }
 END_TEST
 
+/* The device would complete a second order even after its sender has lost power. */
+START_TEST (a_slow_device_that_was_never_timed_gets_one_order)
+{
+  begin_pair ();
+  team->fence_ms = 12000;
+  team_disconnect (team, 2);
+  team_run (team, 60000);
+  ck_assert_uint_eq (team->fences, 1);
+  ck_assert_runs_on ("web-0", "n1");
+}
+END_TEST
+
+START_TEST (a_drill_of_a_fast_device_shortens_the_turns)
+{
+  begin_pair ();
+  ck_assert_uint_eq (get_turn_ms (1), 15000);
+  team->fence_ms = 500;
+  team->fence_boot_ms = 20000;
+  ck_assert_fine (team_do (team, 1, "node:n2", "DrillFence", NULL, TEAM_CONFIRM));
+  team_run (team, 180000);
+  ck_assert_uint_eq (get_turn_ms (1), 5000);
+}
+END_TEST
+
 START_TEST (a_node_that_was_off_already_proves_no_time)
 {
   begin_pair ();
@@ -79,7 +103,7 @@ START_TEST (a_node_that_was_off_already_proves_no_time)
   team_run (team, 20000);
   team_power_on (team, 2);
   team_run (team, 20000);
-  ck_assert_uint_eq (get_turn_ms (2), 9000);
+  ck_assert_uint_eq (get_turn_ms (2), 15000);
   ck_assert (warns_of_unknown_time ());
   ck_assert_fine (
     team_do (team, 1, "cluster", "SetProperties", g_variant_new_parsed ("({'FenceDelayMs': <@u 6000>},)"), NULL));
@@ -94,7 +118,7 @@ START_TEST (the_delay_of_one_device_does_not_make_the_turns_meet)
   add_device ("slow", "fence_wti", "node:n2", "([['slow']],)");
   ck_assert_fine (
     team_do (team, 1, "fence-device:slow", "SetProperties", g_variant_new_parsed ("({'DelayMs': <@u 5000>},)"), NULL));
-  ck_assert_uint_eq (get_turn_ms (1), 10000);
+  ck_assert_uint_eq (get_turn_ms (1), 20000);
 }
 END_TEST
 
@@ -102,6 +126,8 @@ END_TEST
 START_TEST (a_retry_waits_for_the_own_turn)
 {
   begin_pair ();
+  ck_assert_fine (
+    team_do (team, 1, "cluster", "SetProperties", g_variant_new_parsed ("({'FenceDelayMs': <@u 5000>},)"), NULL));
   team_run (team, 5000);
   team->fence = FENCE_FAILS;
   team->fence_ms = 5000;
@@ -170,6 +196,8 @@ main (void)
   const TTest *const tests[] = {
     a_drill_of_the_coordinator_stretches_the_turns,
     a_drill_of_the_other_node_stretches_the_turns,
+    a_slow_device_that_was_never_timed_gets_one_order,
+    a_drill_of_a_fast_device_shortens_the_turns,
     a_node_that_was_off_already_proves_no_time,
     the_delay_of_one_device_does_not_make_the_turns_meet,
     a_retry_waits_for_the_own_turn,

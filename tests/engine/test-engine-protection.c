@@ -275,7 +275,7 @@ static void
 assert_survivor (guint number)
 {
   team_disconnect (team, 2);
-  team_run (team, 40000);
+  team_run (team, 80000); /* five turns of 15 s */
   ck_assert_uint_eq (team->fences, 1);
   ck_assert (team->nodes[number - 1].is_on);
   ck_assert (!team->nodes[2 - number].is_on);

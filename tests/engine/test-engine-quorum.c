@@ -136,7 +136,7 @@ START_TEST (the_survivor_of_two_has_the_other_cut_off_and_takes_over)
   begin (2, 2);
   protect_all ();
   team_power_off (team, 2);
-  team_run (team, 4000);
+  team_run (team, 14000);
   ck_assert_uint_eq (team->fences, 0); /* it ran less: were the other one alive, that one would be first */
   ck_assert_ptr_nonnull (strstr (team_group (team, 1, "web")->reason, "is fenced, which is in progress"));
   team_run (team, 4000);
@@ -149,7 +149,7 @@ START_TEST (the_survivor_of_two_has_the_other_cut_off_and_takes_over)
   ck_assert_runs_on ("web-0", "n1");
   /* And the other way round. */
   team_power_off (team, 1);
-  team_run (team, 8000);
+  team_run (team, 18000);
   ck_assert_runs_on ("web-0", "n2");
   ck_assert_uint_eq (team->fences, 2);
 }

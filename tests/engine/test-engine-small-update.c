@@ -80,6 +80,19 @@ START_TEST (kept_back_packages_are_named)
 }
 END_TEST
 
+START_TEST (a_group_that_has_not_returned_is_named)
+{
+  g_autofree const char **notes = NULL;
+
+  begin_pair ();
+  update_run_until ("command", "1");
+  ck_assert_fine (team_ask ("web", "Hold"));
+  update_expect_end ("done", "c2 r2 c1 r1", "");
+  ck_assert (g_variant_dict_lookup (update->data, "notes", "^a&s", &notes));
+  ck_assert_str_eq (notes[0], "Group “web” has not returned to node “n1”");
+}
+END_TEST
+
 START_TEST (broken_fencing_must_be_acknowledged)
 {
   update_begin (2);
@@ -132,7 +145,7 @@ START_TEST (a_node_that_came_back_late_takes_over)
   team_run (team, 30000);
   ck_assert_runs_on ("web", "n1");
   team_power_off (team, 1);
-  team_run (team, 15000);
+  team_run (team, 25000);
   ck_assert_runs_on ("web", "n2");
 }
 END_TEST
@@ -146,6 +159,7 @@ main (void)
     a_failure_that_changed_nothing_leaves_the_node_in_service,
     a_node_that_was_left_half_installed_needs_a_success,
     kept_back_packages_are_named,
+    a_group_that_has_not_returned_is_named,
     broken_fencing_must_be_acknowledged,
     the_paused_node_takes_over_after_its_command,
     a_half_installed_node_does_not_take_over,

@@ -174,7 +174,7 @@ START_TEST (two_of_equal_weight_are_a_pair)
   begin ("22");
   ck_assert (cs_engine_survives_next (team->nodes[0].engine));
   team_power_off (team, 1);
-  team_run (team, 8000);
+  team_run (team, 18000);
   ck_assert_runs_on ("web-0", "n2");
 }
 END_TEST

@@ -30,7 +30,6 @@ validate_votes (CsEngine        *self,
                       "%s", cost);
 }
 
-/* A fence delay that the administrator has set stands in for the measurement. */
 static void
 validate_fence_time (CsEngine        *self,
                      CsNode          *node,
@@ -38,12 +37,11 @@ validate_fence_time (CsEngine        *self,
 {
   CsFenceDevice *device = cs_fence_turns_find_unmeasured (self, node);
 
-  if (device == NULL || !cs_membership_is_pair (self->presence->membership) || cs_quorum_has_device (self)
-      || cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_FENCE_DELAY) != 0)
+  if (device == NULL || !cs_membership_is_pair (self->presence->membership))
     return;
   cs_validate_find (findings, CLUSTER, "warning",
                     CS_FORMAT (_("Measure it, which reboots the node: cluster drill --fence %s"), CS_WORD (cs_node_get_name (node))),
-                    _("The time that fence device “%s” needs for node “%s” is unknown. If it is more than %s, the two nodes can power each other off"),
+                    _("The time that fence device “%s” needs for node “%s” is unknown, so a failover can wait for %s. If the device needs longer, the two nodes can power each other off"),
                     cs_fence_device_get_name (device), cs_node_get_name (node), CS_DURATION (cs_fence_turns_get_length_ms (self)));
 }
 

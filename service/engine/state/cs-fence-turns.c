@@ -8,11 +8,14 @@
 #include "cs-fencing-order.h"
 #include "cs-level.h"
 #include "cs-presence.h"
+#include "cs-quorum.h"
 
 /* Two voters that have lost each other take turns at fencing. A device completes an order even if its sender has lost
  * power, so a turn must outlast the devices. Both nodes compute it from the replicated configuration. */
 
 #define DEFAULT_TURN_MS 5000
+/* Until the devices have been timed. This is the customary delay for two nodes with management controllers. */
+#define UNMEASURED_TURN_MS 15000
 /* The nodes do not notice the loss at the same moment. */
 #define SKEW_MS 3000
 /* A retry may come this much early, rather than wait for a whole round. */
@@ -45,6 +48,8 @@ cs_fence_turns_get_length_ms (CsEngine *self)
       guint slowest_ms = node != NULL ? get_slowest_ms (self, node) : 0;
       guint delay_ms = node != NULL ? cs_fencing_get_device_delay_ms (self, node) : 0;
 
+      if (node != NULL && cs_fence_turns_find_unmeasured (self, node) != NULL)
+        turn_ms = MAX (turn_ms, UNMEASURED_TURN_MS);
       if (slowest_ms > 0)
         turn_ms = MAX (turn_ms, slowest_ms + slowest_ms / 2 + SKEW_MS);
       least_delay_ms = MIN (least_delay_ms, delay_ms);
@@ -66,17 +71,25 @@ cs_fence_turns_align (CsEngine *self, gint64 first_us, gint64 wanted_us)
   return first_us + (MAX (wanted_us - EARLY_US - first_us, 0) / round_us + 1) * round_us;
 }
 
-/* Returns a device in the first fence level of @node that has never been timed on a running node, or NULL. */
+/* Returns a device in the first fence level of @node whose time the turns must guess, or NULL. A fence delay that the
+ * administrator has set stands in for the measurement. With a quorum device, only one node fences. */
 CsFenceDevice *
 cs_fence_turns_find_unmeasured (CsEngine *self, CsNode *node)
 {
   GVariant *levels = cs_properties_get (&node->properties, CS_NODE_FENCE_LEVELS);
   g_autofree const char **ids = NULL;
 
-  if (g_variant_n_children (levels) > 0)
-    g_variant_get_child (levels, 0, "^a&s", &ids);
-  for (guint i = 0; ids != NULL && ids[i] != NULL; i++)
-    if (!cs_fence_time_read (self->model, ids[i]).is_proven)
-      return cs_model_get_fence_device (self->model, ids[i]);
+  if (g_variant_n_children (levels) == 0 || cs_quorum_has_device (self)
+      || cs_properties_get_uint (cs_model_get_cluster (self->model), CS_CLUSTER_FENCE_DELAY) != 0)
+    return NULL;
+  g_variant_get_child (levels, 0, "^a&s", &ids);
+  for (guint i = 0; ids[i] != NULL; i++)
+    {
+      CsFenceDevice *device = cs_model_get_fence_device (self->model, ids[i]);
+
+      if (device != NULL && cs_fence_targets_get_proof (device) != CLUSTER_FENCE_PROOF_DUMMY
+          && !cs_fence_time_read (self->model, ids[i]).is_proven)
+        return device;
+    }
   return NULL;
 }
