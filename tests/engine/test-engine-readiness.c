@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-readiness.h"
 #include "team-problems.h"
 #include "team-room.h"
 
@@ -50,8 +51,10 @@ START_TEST (an_acknowledgement_does_not_replace_a_vote)
 }
 END_TEST
 
-START_TEST (one_of_two_nodes_may_leave_unless_the_witness_is_away)
+START_TEST (one_of_two_nodes_needs_the_witness_only_if_it_keeps_its_vote)
 {
+  g_autofree char *obstacle = NULL, *plan = NULL;
+
   team_clones_begin (2);
   expect ("n2", NULL, NULL);
   team->has_witness = TRUE;
@@ -59,6 +62,15 @@ START_TEST (one_of_two_nodes_may_leave_unless_the_witness_is_away)
   team_view (team);
   team_run (team, 1000);
   expect ("n2", NULL, "lose quorum");
+  team->level = 5;
+  team_view (team);
+  team_run (team, 1000);
+  expect ("n2", NULL, NULL);
+  ck_assert_fine (team_do (team, 1, "node:n2", "Pause", NULL, "{'plan': <true>}"));
+  plan = g_variant_print (team->result, FALSE);
+  ck_assert_ptr_null (strstr (plan, "loses quorum"));
+  obstacle = cs_readiness_find_obstacle (team->nodes[0].engine, cs_model_get_node (team->nodes[0].model, "2"));
+  ck_assert_contains (obstacle, "lose quorum"); /* a fence drill is no clean shutdown */
 }
 END_TEST
 
@@ -210,7 +222,7 @@ main (void)
 {
   const TTest *const tests[] = {
     an_acknowledgement_does_not_replace_a_vote,
-    one_of_two_nodes_may_leave_unless_the_witness_is_away,
+    one_of_two_nodes_needs_the_witness_only_if_it_keeps_its_vote,
     the_groups_must_fit_together,
     a_group_that_cannot_leave_is_an_obstacle_while_it_runs,
     a_guest_must_not_restart,

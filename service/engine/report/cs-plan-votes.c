@@ -86,7 +86,7 @@ warn_of_absence (CsPlan *plan,
   g_autoptr(GHashTable) down = g_hash_table_new (g_str_hash, g_str_equal);
   CsQuorumCount count;
 
-  if (membership->voters->len < 2 || cs_membership_is_pair (membership))
+  if (membership->voters->len < 2 || cs_membership_is_pair (membership) || cs_quorum_outlasts_departure (plan->engine, node))
     return;
   g_hash_table_add (down, node->id);
   if (cs_quorum_judge (plan->engine, down, &count) == CS_QUORUM_IS_LOST)

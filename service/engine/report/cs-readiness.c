@@ -33,7 +33,7 @@ typedef struct
   gboolean allows_downtime;
   GPtrArray *obstacles;
   gboolean offers_downtime; /* the command has the option */
-  gboolean needs_fencing;   /* not so for a fence drill, which is how a repair is proven */
+  gboolean leaves_cleanly;  /* not so in a fence drill, which is also how a repair of fencing is proven */
 } Check;
 
 /* Takes @text. The parts of a clone can have the same obstacle. */
@@ -147,7 +147,7 @@ is_obstacle (const Check *check, const CsProblem *problem)
     return FALSE;
   if (!has_drained (check->node))
     return endangers_cluster (problem) || endangers_group (problem)
-           || (check->needs_fencing && breaks_fencing (problem));
+           || (check->leaves_cleanly && breaks_fencing (problem));
   /* The node may be needed to end an outage. */
   return endangers_cluster (problem)
          || (!check->allows_downtime
@@ -252,7 +252,7 @@ check_quorum (Check *check)
   const char *name = cs_node_get_name (check->node), *absent = NULL;
   CsQuorumCount count;
 
-  if (nodes->len == 1)
+  if (nodes->len == 1 || (check->leaves_cleanly && cs_quorum_outlasts_departure (check->engine, check->node)))
     return;
   for (guint i = 0; i < nodes->len; i++)
     {

@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cs-engine-state.h"
 #include "cs-fencing-order.h"
+#include "cs-level.h"
 #include "cs-presence.h"
 #include "cs-quorum.h"
 
@@ -229,4 +230,21 @@ cs_quorum_survives_next (CsEngine *self)
         return FALSE;
     }
   return TRUE;
+}
+
+/* Whether the other nodes need no witness after a clean shutdown of @node, because it gives up its vote. */
+gboolean
+cs_quorum_outlasts_departure (CsEngine *self, CsNode *node)
+{
+  g_autoptr (GPtrArray) voters = cs_quorum_list_voters (self);
+
+  for (guint i = 0; i < voters->len; i++)
+    {
+      CsNode *voter = voters->pdata[i];
+      CsMember *member = cs_membership_find (self->presence->membership, voter->id);
+
+      if (member == NULL || member->is_full || (voter != node && !(cs_node_is_admitted (voter) && voter->is_synced)))
+        return FALSE;
+    }
+  return witness_votes (self) && voters->len > 1 && self->presence->membership->level >= CS_LEVEL_5;
 }

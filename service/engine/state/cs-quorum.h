@@ -42,5 +42,6 @@ gboolean        cs_quorum_has_device           (CsEngine *engine);
 gboolean        cs_quorum_check_votes          (CsEngine *engine, guint votes, GError **error);
 
 gboolean cs_quorum_survives_next (CsEngine *self);
+gboolean cs_quorum_outlasts_departure (CsEngine *self, CsNode *node);
 
 G_END_DECLS
