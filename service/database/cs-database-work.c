@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-database-private.h"
+#include "cs-replica-departure.h"
 #include "cs-discarded.h"
 #include "cs-event.h"
 #include "cs-log-table.h"
@@ -168,11 +169,23 @@ tell_discarded (CsDatabase     *self,
   cs_database_notice (self, CS_EVENT_WARNING, "changes-discarded", message);
 }
 
-/* The tree is what the replica goes on with, before it goes on. */
+/* Whether both trees end with the same clean shutdown of this node. The other nodes have then overruled no data. */
+static gboolean
+agree_on_departure (CsDatabase *self, CsTree *installed)
+{
+  CsWanted before = { self->identity.node }, after = { self->identity.node };
+
+  cs_replica_read_departure (&before, self->tree);
+  cs_replica_read_departure (&after, installed);
+  return before.left != 0 && before.left == after.left;
+}
+
+/* Hands the installed tree to the replica before it continues. */
 static void
 take_over (CsDatabase     *self,
            CsDatabaseWork *work)
 {
+  work->installed.is_overruled &= !agree_on_departure (self, work->installed.tree);
   work->operation->start = g_steal_pointer (&work->installed.start);
   work->operation->start->incarnation = self->identity.incarnation;
   self->handed = work->operation->start->applied;

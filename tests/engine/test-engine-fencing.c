@@ -313,6 +313,16 @@ restart_all_but (guint late)
       team_power_on (team, i);
 }
 
+START_TEST (a_node_without_quorum_promises_no_end_of_its_wait)
+{
+  begin ();
+  restart_all_but (2);
+  team_power_off (team, 1);
+  team_run (team, 60000);
+  ck_assert_str_eq (team_group (team, 3, "web")->reason, "owner “n2” is unreachable");
+}
+END_TEST
+
 START_TEST (when_all_start_who_boots_last_is_not_cut_off)
 {
   begin ();
@@ -441,7 +451,7 @@ main (void)
     who_gives_no_answer_has_failed, the_next_leader_goes_on, contact_that_is_lost_for_a_moment_begins_nothing_anew,
     an_operator_has_a_node_cut_off, a_rebooted_node_stays_out_until_its_slow_agent_ends,
     the_node_that_leads_can_be_cut_off_too, a_node_that_comes_back_in_time_is_let_in,
-    a_node_whose_corosync_is_started_anew_is_not_cut_off, a_node_whose_corosync_stays_away_is_cut_off_in_the_end, when_all_start_who_boots_last_is_not_cut_off,
+    a_node_whose_corosync_is_started_anew_is_not_cut_off, a_node_whose_corosync_stays_away_is_cut_off_in_the_end, a_node_without_quorum_promises_no_end_of_its_wait, when_all_start_who_boots_last_is_not_cut_off,
     when_all_start_who_does_not_boot_is_cut_off_in_the_end, who_was_to_be_cut_off_before_all_start_is_not, without_devices_nothing_is_done, devices_are_asked_from_time_to_time,
     a_node_that_does_not_rejoin_is_reported_as_lost, devices_are_checked, who_was_started_anew_unnoticed_gives_no_answer,
   };

@@ -126,7 +126,7 @@ cs_listening_look (CsEngine *self)
   if (overruling != NULL)
     {
       listening->since_us = 0;
-      why = g_strdup_printf (_("quorum was forced, and this node is waiting for the new database from “%s”"), overruling);
+      why = g_strdup_printf (_("the cluster has continued without this node, which is waiting for the new database from “%s”"), overruling);
     }
   else if (!listening->is_over)
     {

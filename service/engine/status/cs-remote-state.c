@@ -102,7 +102,9 @@ cs_remote_state_why_silent (CsEngine *self, CsGroup *group, CsGroupState *state,
       CS_FORMAT (_("unmanaged because the cluster service on node “%s” was stopped with its resources left running"),
                     cs_node_get_name (owner)),
                  _("on that node, run: systemctl start clusterd"));
-  if (!owner->is_up && cs_presence_get_awaited (self, owner->id) > self->now.steady_us)
+  /* Without quorum, nothing happens when that time is over. */
+  if (!owner->is_up && self->presence->membership->has_quorum
+      && cs_presence_get_awaited (self, owner->id) > self->now.steady_us)
     return cs_why_printf (_("the cluster is starting and waits up to 30 seconds for owner “%s” to boot"),
                              cs_node_get_name (owner));
   return cs_why_printf (_("owner “%s” is unreachable"), cs_node_get_name (owner));
