@@ -13,6 +13,7 @@ simulate_sources = files(
   'sim-groups.c',
   'sim-guest-faults.c',
   'sim-guests.c',
+  'sim-handover.c',
   'sim-links.c',
   'sim-machine.c',
   'sim-manual.c',
@@ -52,6 +53,8 @@ test('simulate-cluster-fast', simulate_cluster, args: '--fast', suite: 'simulati
 test('simulate-cluster-operator', simulate_cluster, args: '--operator', suite: 'simulation', timeout: 400)
 test('simulate-cluster-guests', simulate_cluster, args: '--guests', suite: 'simulation', timeout: 400)
 test('simulate-cluster-unfenced', simulate_cluster, args: ['--unfenced', '--count=20'], suite: 'simulation', timeout: 400)
+test('simulate-cluster-handover', simulate_cluster, args: ['--handover', '--count=20'], suite: 'simulation', timeout: 400)
+test('simulate-cluster-handover-long', simulate_cluster, args: ['--handover', '--count=300', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
 test('simulate-cluster-unfenced-long', simulate_cluster, args: ['--unfenced', '--count=400', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
 test('simulate-cluster-guests-long', simulate_cluster, args: ['--guests', '--count=2000', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
 test('simulate-cluster-operator-long', simulate_cluster, args: ['--operator', '--count=2000', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)

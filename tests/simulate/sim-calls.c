@@ -141,6 +141,8 @@ sim_call_make (Sim     *self,
   if (tag != SIM_CALL_ANY || (self->is_healed && self->now > self->healed_at + LAST_US))
     return;
   sim_queue_push (&self->queue, self->now + sim_random_spread (&self->random, self->story->call_us / 8, self->story->call_us * 2), SIM_CALL, 0, 0);
+  if (self->is_quiet)
+    return;
   if (self->calls->len > 1 && sim_random_hits (&self->random, 120))
     {
       call = get_call (self, self->calls->len - sim_random_draw (&self->random, MIN (self->calls->len - 1, 30)));

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "sim-handover.h"
 #include "sim-machine.h"
 
 /*
@@ -133,6 +134,8 @@ overrule (Sim     *sim,
 
       if (call->applied <= kept)
         continue;
+      if (sim->forced == 0)
+        sim_violate (sim, "a node that starts alone discards call %u", call->number);
       call->overruled = call->applied;
       call->applied = call->index = 0;
     }
@@ -151,7 +154,7 @@ sim_force_write (SimNode           *node,
 {
   Sim *sim = node->sim;
 
-  if (operation->generation > sim->generation && node->number == sim->forced)
+  if (operation->generation > sim->generation && (node->number == sim->forced || sim_handover_is_used (sim->story)))
     overrule (sim, count_kept (node));
   else if (operation->kind == CS_OPERATION_INSTALL && node->disk->generation < sim->generation)
     sim->counts[SIM_COUNT_OVERRULED]++;

@@ -22,6 +22,8 @@ typedef enum
   SIM_MANUAL_WORK,
   SIM_GUEST_WORK,
   SIM_GUEST_FAULT,
+  SIM_HANDOVER_WORK,
+  SIM_EXIT,
   SIM_FORCE,   /* an operator who forces the quorum looks how far that is */
 } SimEventKind;
 

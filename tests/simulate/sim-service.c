@@ -3,6 +3,7 @@
 
 #include "cs-database-private.h"
 #include "sim-guests.h"
+#include "sim-handover.h"
 
 /* In the place of CsService: it owns the product's CsCluster, and is the host of the product's loop. */
 
@@ -218,7 +219,7 @@ restart_cb (CsAction *action,
   machine_of (user_data)->service.wants_restart = TRUE;
 }
 
-/* Only stories with guests ask for a shutdown. */
+/* Only stories with guests or a handover ask for a shutdown. */
 static void
 exit_cb (CsAction *action,
          gpointer  user_data)
@@ -227,6 +228,8 @@ exit_cb (CsAction *action,
 
   if (self->team->has_guests)
     sim_guests_exit (self->node);
+  else if (sim_handover_is_used (self->node->sim->story))
+    sim_queue_push (&self->node->sim->queue, self->node->sim->now, SIM_EXIT, self->node->number, 2 * self->node->life);
   else
     sim_violate (self->node->sim, "the engine of %u decides on action %d without a cause", self->node->number, action->kind);
 }

@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "sim.h"
+#include "sim-handover.h"
 
 /* What a seed decides. Each has its own weather: few kinds of faults or many, rare or often, a good network or a bad one. */
 
@@ -131,7 +131,7 @@ draw_witness (SimStory *self)
   SimRandom random = { self->seed * 31 + 17 };
   guint n_faults;
 
-  self->has_witness = self->n_nodes % 2 == 0 && sim_random_hits (&random, 500);
+  self->has_witness = self->n_nodes % 2 == 0 && (sim_random_hits (&random, 500) || sim_handover_is_used (self));
   n_faults = self->has_witness ? sim_random_draw (&random, 6) : 0;
   for (guint i = 0; i < n_faults && self->n_faults < SIM_FAULTS_MAX; i++)
     {
@@ -242,8 +242,8 @@ sim_story_draw (SimStory *self,
   SimRandom random = { seed };
 
   *self = (SimStory) { .seed = seed, .way = way, .calm_at = CALM_US, .end_at = END_US };
-  self->n_nodes = self->n_voters = draw_nodes (&random, way);
-  self->has_votes = sim_random_hits (&random, 300);
+  self->n_nodes = self->n_voters = sim_handover_is_used (self) ? 2 : draw_nodes (&random, way);
+  self->has_votes = sim_random_hits (&random, 300) && !sim_handover_is_used (self);
   if (self->n_nodes > 2 && sim_random_hits (&random, 200))
     self->n_voters -= 1 + sim_random_draw (&random, self->n_nodes - 2);
   self->loss = sim_random_hits (&random, 300) ? sim_random_spread (&random, 1, 100) : 0;
@@ -264,6 +264,8 @@ sim_story_draw (SimStory *self,
     self->has_watchdogs = self->fence_levels = 0;
   if ((way & SIM_GUESTS) != 0)
     thin_out (self, &random);
+  if (sim_handover_is_used (self))
+    sim_handover_draw (self, &random);
 }
 
 static int

@@ -132,6 +132,7 @@ typedef enum
 enum
 {
   SIM_MUTANT_MASK = 0xff,
+  SIM_HANDOVER = 1 << 13,       /* two nodes with a witness are shut down and started, see sim-handover.c */
   SIM_ONLY_LINKS = 1 << 14,     /* only stories with dependencies between plain groups */
   SIM_GUESTS = 1 << 15,         /* the groups are guests that migrate live, see sim-guests.c */
   SIM_ONLY_WITNESS = 1 << 16,   /* only stories with a witness are told */

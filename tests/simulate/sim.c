@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "sim-guests.h"
+#include "sim-handover.h"
 #include "sim-machine.h"
 #include "sim-manual.h"
 
@@ -123,7 +124,7 @@ set_up (Sim *self)
       node->number = i;
       node->disk = fake_disk_new ();
       node->disk->node = i;
-      if (story->has_weights || sim_guests_are_used (story) || (story->has_witness && story->seed % 8 != 0))
+      if (story->has_weights || sim_guests_are_used (story) || sim_handover_is_used (story) || (story->has_witness && story->seed % 8 != 0))
         node->disk->level = CS_MESSAGE_LEVEL;
       g_free (node->disk->database);
       node->disk->database = g_strdup_printf ("db%u-0", i);
@@ -202,6 +203,10 @@ operate (Sim            *self,
     sim_guests_work (self);
   else if (event->kind == SIM_GUEST_FAULT)
     sim_guests_strike (self, (guint) event->tag);
+  else if (event->kind == SIM_HANDOVER_WORK)
+    sim_handover_work (self, event->tag);
+  else if (event->kind == SIM_EXIT)
+    sim_handover_exit (&self->nodes[event->node], event->tag);
   else
     g_assert_not_reached ();
 }
@@ -354,6 +359,8 @@ sim_story_run (const SimStory *story,
     sim_queue_push (&self.queue, 0, SIM_MANUAL_WORK, 0, 0);
   if (sim_guests_are_used (story))
     sim_queue_push (&self.queue, 0, SIM_GUEST_WORK, 0, 0);
+  if (sim_handover_is_used (story))
+    sim_queue_push (&self.queue, 8 * SIM_S, SIM_HANDOVER_WORK, 0, 0);
   run (&self);
   for (guint i = 0; counts != NULL && i < SIM_N_COUNTS; i++)
     counts[i] += self.counts[i];

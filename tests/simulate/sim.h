@@ -231,6 +231,7 @@ struct _Sim
   guint32 forced;      /* the node on which an operator forces the quorum; 0: none */
   guint64 generation;  /* of @entries */
   guint64 overruled;   /* so much was committed in the generation before */
+  gboolean is_quiet;   /* clients make no calls */
   gboolean was_at_rest;
   gboolean is_over;
 

@@ -67,7 +67,7 @@ explain (const SimTotal *total,
   sim_story_print (&story);
   sim_runner_try (&story, violation, sizeof violation, FALSE);
   printf ("so it still fails: %s\nall that happens in it: simulate-cluster --seed %" G_GUINT64_FORMAT " --story%s\n", violation, total->failed_seed,
-          (way & SIM_UNFENCED) != 0 ? " --unfenced" : (way & SIM_GUESTS) != 0 ? " --guests" : (way & SIM_MANUAL) != 0 ? " --operator" : (way & SIM_FAST) != 0 ? " --fast" : way == SIM_ENGINES ? " --engines" : "");
+          (way & SIM_HANDOVER) != 0 ? " --handover" : (way & SIM_UNFENCED) != 0 ? " --unfenced" : (way & SIM_GUESTS) != 0 ? " --guests" : (way & SIM_MANUAL) != 0 ? " --operator" : (way & SIM_FAST) != 0 ? " --fast" : way == SIM_ENGINES ? " --engines" : "");
 }
 
 /* Where nothing happens nothing is proved. */
@@ -102,6 +102,12 @@ run_seeds (guint64 first,
       explain (&total, way);
       return FALSE;
     }
+  if ((way & SIM_HANDOVER) != 0)
+    {
+      printf ("%" G_GUINT64_FORMAT " seeds: no rule was broken, and the node that stopped first started alone in %" G_GUINT64_FORMAT "\n", total.done,
+              total.counts[SIM_COUNT_FORCED]);
+      return total.counts[SIM_COUNT_FORCED] > 0 && total.done >= count;
+    }
   has_all = print_counts (&total, way);
   printf ("%" G_GUINT64_FORMAT " seeds from %" G_GUINT64_FORMAT " on, %d s each or more, in %.1f s: no rule was broken\n", total.done, first,
           SIM_STORY_S, (g_get_monotonic_time () - began_us) / 1e6);
@@ -135,7 +141,7 @@ main (int    argc,
   gboolean is_slow = g_getenv ("CLUSTER_TEST_SANITIZED") != NULL;
   g_autoptr(GError) error = NULL;
   gint64 seed = 1000, count = -1, seconds = -1;
-  gboolean told = FALSE, shortens = FALSE, has_engines = FALSE, is_fast = FALSE, has_operator = FALSE, has_guests = FALSE, is_unfenced = FALSE;
+  gboolean told = FALSE, shortens = FALSE, has_engines = FALSE, is_fast = FALSE, has_operator = FALSE, has_guests = FALSE, is_unfenced = FALSE, hands_over = FALSE;
   guint way;
   const GOptionEntry entries[] = {
     { "seed", 0, 0, G_OPTION_ARG_INT64, &seed, "Begin with this seed", "N" },
@@ -148,6 +154,7 @@ main (int    argc,
     { "operator", 0, 0, G_OPTION_ARG_NONE, &has_operator, "Whole services, and an operator who works by hand in maintenance mode", NULL },
     { "guests", 0, 0, G_OPTION_ARG_NONE, &has_guests, "Whole services, and guests that migrate live", NULL },
     { "unfenced", 0, 0, G_OPTION_ARG_NONE, &is_unfenced, "Whole services without fencing, and groups that are safe without it", NULL },
+    { "handover", 0, 0, G_OPTION_ARG_NONE, &hands_over, "Two whole services with a witness that shut down one after the other", NULL },
     { NULL },
   };
   g_autoptr(GOptionContext) context = g_option_context_new (NULL);
@@ -163,6 +170,8 @@ main (int    argc,
     way = SIM_ENGINES | SIM_GUESTS;
   if (is_unfenced)
     way = SIM_ENGINES | SIM_UNFENCED;
+  if (hands_over)
+    way = SIM_ENGINES | SIM_HANDOVER;
   if (count < 0)
     count = seconds >= 0 ? 0 : (has_engines ? ENOUGH : has_guests ? 30 : 100) / (is_slow ? 20 : 1);
   if (seconds < 0)
