@@ -11,6 +11,35 @@
 
 #define INDENT 28
 
+/* A task for which there are several verbs. The help teaches one command, and lists the others as rarely needed. */
+typedef struct
+{
+  const char *command;
+  const char *help;
+  const char *others[5];
+} Task;
+
+static const Task tasks[] = {
+  { "maintenance on [GROUP]", N_("Suspend recovery while you work by hand. To end it, use “maintenance off”."),
+    { "group hold", "group release", "resource maintenance" } },
+  { "node drain NODE", N_("Move all groups off a node. To use the node again, use “node resume”."),
+    { "pause", "node pause", "node stop", "node start" } },
+  { "online GROUP", N_("Clear a failure and start the group again, after you have repaired the cause."),
+    { "group clear", "resource reset" } },
+};
+
+/* Returns: (nullable): the task, if @verb is not the usual way to do it */
+static const Task *
+find_usual_way (const CliVerb *verb)
+{
+  g_autofree char *words = verb->noun != NULL ? g_strjoin (" ", verb->noun, verb->name, NULL) : g_strdup (verb->name);
+
+  for (gsize i = 0; i < G_N_ELEMENTS (tasks); i++)
+    if (g_strv_contains (tasks[i].others, words))
+      return &tasks[i];
+  return NULL;
+}
+
 /* Text in lines that fit, each but the first after @indent columns. */
 static void
 print_wrapped (CliContext *context,
@@ -69,12 +98,20 @@ print_options (CliContext *context,
 
 static void
 print_verbs (CliContext    *context,
-             const CliNoun *noun)
+             const CliNoun *noun,
+             gboolean       rare)
 {
+  gboolean needs_heading = rare;
+
   for (const CliVerb *verb = noun->verbs; verb->name != NULL; verb++)
     {
       g_autofree char *usage = cli_verb_get_usage (verb);
 
+      if ((find_usual_way (verb) != NULL) != rare)
+        continue;
+      if (needs_heading)
+        cli_terminal_print (&context->out, CLI_COLOUR_BOLD, "\n%s\n", _("Rarely needed"));
+      needs_heading = FALSE;
       print_item (context, usage, _(verb->help));
     }
 }
@@ -122,6 +159,7 @@ cli_help_print_verb (CliContext    *context,
   g_autofree char *usage = cli_verb_get_usage (verb);
   g_auto(GStrv) examples = verb->examples != NULL ? g_strsplit (verb->examples, "\n", -1) : NULL;
   const CliKind *kind = verb->noun != NULL ? cluster_kind_find (verb->noun) : NULL;
+  const Task *task = find_usual_way (verb);
 
   cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _("Examples\n"));
   for (guint i = 0; examples != NULL && examples[i] != NULL; i++)
@@ -132,6 +170,11 @@ cli_help_print_verb (CliContext    *context,
   if (verb->call != NULL)
     cli_terminal_print (&context->out, CLI_COLOUR_DIM, _("D-Bus method: org.cluster.%s%s\n"),
                         strchr (verb->call, '.') != NULL ? "" : "Group.", verb->call);
+  if (task != NULL)
+    {
+      cli_terminal_print (&context->out, CLI_COLOUR_BOLD, "\n%s\n", _("The usual way"));
+      print_item (context, task->command, _(task->help));
+    }
   if ((verb->options & ~CLI_OPTION_NAME_NEEDED) != 0)
     {
       cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _("\nOptions\n"));
@@ -153,12 +196,15 @@ print_all (CliContext *context)
   cli_terminal_print (&context->out, CLI_COLOUR_NONE, "\n");
   cli_terminal_print (&context->out, CLI_COLOUR_NONE,
                       _("Usage: cluster [NOUN] VERB [NAME…] [PROPERTY=VALUE…] [OPTION…]\n"));
+  cli_terminal_print (&context->out, CLI_COLOUR_BOLD, "\n%s\n", _("Maintenance and repair"));
+  for (gsize i = 0; i < G_N_ELEMENTS (tasks); i++)
+    print_item (context, tasks[i].command, _(tasks[i].help));
   for (const CliNoun *noun = context->nouns; noun->verbs != NULL; noun++)
     {
       if (noun->name == NULL)
         {
           cli_terminal_print (&context->out, CLI_COLOUR_BOLD, "\n%s\n", _(noun->help));
-          print_verbs (context, noun);
+          print_verbs (context, noun, FALSE);
           cli_terminal_print (&context->out, CLI_COLOUR_BOLD,
                               _("\n"
                                 "Nouns (run “cluster help NOUN” to list their verbs)\n"));
@@ -237,7 +283,8 @@ cli_help_run (CliCommand  *command,
   else if (noun != NULL)
     {
       cli_terminal_print (&context->out, CLI_COLOUR_BOLD, "%s: %s\n", noun->name, _(noun->help));
-      print_verbs (context, noun);
+      print_verbs (context, noun, FALSE);
+      print_verbs (context, noun, TRUE);
     }
   else
     print_all (context);

@@ -271,6 +271,15 @@ class Shown(ClusterCase):
         self.assertIn("+more", self.check_line("config diff -", 1, given="[group SQL]\nmore\n"))
         self.check_line("config diff /does/not/exist", 2)
 
+    def test_help_teaches_one_way(self):
+        overview = self.check_line("help")
+        for usual, rare in (("maintenance on", "group hold"), ("node drain", "node pause"), ("online GROUP", "resource reset")):
+            self.assertIn(usual, overview)
+            self.assertIn(usual, self.check_line(f"help {rare}").partition("The usual way")[2])
+            common, _, others = self.check_line(f"help {rare.split()[0]}").partition("Rarely needed")
+            self.assertEqual((f"  {rare} " in common, f"  {rare} " in others), (False, True), rare)
+        self.assertNotIn("  pause ", overview)
+
     def test_help(self):
         self.assertIn("FailoverPeriodMs", self.check_line("help group set"))
         self.assertEqual(self.check_line("group set --help"), self.check_line("help group set"))
