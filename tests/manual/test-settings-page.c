@@ -1,0 +1,193 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <gmodule.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster-plain-value.h"
+#include "cluster-setting.h"
+#include "cs-type-description.h"
+
+/*
+ * Checks that docs/settings.md agrees with the property tables and the built-in modules. With --write, it updates the
+ * page instead. The text before MARKER is written by hand.
+ *
+ * usage: test-settings-page [--write] PAGE DESCRIPTOR...
+ */
+
+#define MARKER "<!-- The rest of this page is generated. To update it, run: ./dev docs -->\n"
+#define HEADINGS "\n| Setting | Default | Values | Meaning |\n|---|---|---|---|\n"
+
+static const struct
+{
+  ClusterKind kind;
+  const char *title;
+  const char *command;
+} sections[] = {
+  { CLUSTER_KIND_CLUSTER, "Cluster", "cluster set" },
+  { CLUSTER_KIND_NODE, "Nodes", "node set NODE" },
+  { CLUSTER_KIND_NETWORK, "Networks", "network set NETWORK" },
+  { CLUSTER_KIND_FENCE_DEVICE, "Fence devices", "fence set DEVICE" },
+  { CLUSTER_KIND_ALERT, "Alerts", "alert set ALERT" },
+  { CLUSTER_KIND_GROUP, "Groups", "group set GROUP" },
+  { CLUSTER_KIND_RESOURCE, "Resources", "resource set RESOURCE" },
+  { CLUSTER_KIND_RESOURCE_TYPE, "Resource types", "type set TYPE" },
+};
+
+static char *
+format_value (const ClusterSetting *setting, GVariant *value)
+{
+  if (g_variant_is_of_type (value, G_VARIANT_TYPE_ARRAY) && g_variant_n_children (value) == 0)
+    return g_strdup ("");
+  if (setting->unit == NULL && g_str_equal (setting->type, "u") && g_variant_get_uint32 (value) == G_MAXUINT32)
+    return g_strdup ("unlimited");
+  return cluster_plain_value_format (setting->name, setting->unit, value);
+}
+
+static char *
+format_bound (const ClusterSetting *setting, gint64 bound)
+{
+  g_autoptr(GVariant) value = g_variant_ref_sink (g_variant_new_int64 (bound));
+
+  return bound == 0 ? g_strdup ("0") : cluster_plain_value_format (setting->name, setting->unit, value);
+}
+
+static char *
+describe_values (const ClusterSetting *setting)
+{
+  gboolean is_time = cluster_plain_value_get_time_unit (setting->name, setting->unit) != 0;
+  g_autofree char *minimum = NULL, *maximum = NULL;
+
+  if (setting->choices != NULL)
+    {
+      g_auto(GStrv) choices = g_strsplit (setting->choices, "|", -1);
+      g_autofree char *list = g_strjoinv ("`, `", choices);
+
+      return g_strdup_printf ("`%s`", list);
+    }
+  if (g_str_equal (setting->type, "b"))
+    return g_strdup ("`yes`, `no`");
+  if (g_str_equal (setting->type, "s"))
+    return g_strdup ("text");
+  if (g_str_equal (setting->type, "(ii)"))
+    return g_strdup ("hours");
+  if (*setting->type == 'a')
+    return g_strdup (setting->type[1] == '{' ? "dictionary" : "list");
+  minimum = format_bound (setting, setting->minimum);
+  maximum = format_bound (setting, setting->maximum);
+  if (setting->maximum != 0 && setting->maximum < G_MAXINT32)
+    return g_strdup_printf ("%s to %s", minimum, maximum);
+  if (setting->minimum != 0)
+    return g_strdup_printf ("at least %s", minimum);
+  return g_strdup (is_time ? "duration" : "number");
+}
+
+static void
+add_row (GString *page, const ClusterSetting *setting, guint flags)
+{
+  g_autoptr(GVariant) value = cluster_setting_get_default (setting);
+  g_autofree char *fallback = value != NULL ? format_value (setting, value) : g_strdup ("");
+  g_autofree char *values = describe_values (setting);
+
+  g_string_append_printf (page, "| `%s`%s | ", setting->name, flags & CLUSTER_PROPERTY_RESTART ? " (restart)" : "");
+  if (flags & CLUSTER_PROPERTY_REQUIRED)
+    g_string_append (page, "required ");
+  else if (*fallback != '\0')
+    g_string_append_printf (page, "`%s` ", fallback);
+  g_string_append_printf (page, "| %s | %s |\n", flags & CLUSTER_PROPERTY_SECRET ? "secret" : values,
+                          setting->description);
+}
+
+static void
+add_common_settings (GString *page)
+{
+  for (gsize i = 0; i < G_N_ELEMENTS (sections); i++)
+    {
+      g_string_append_printf (page, "\n## %s\n\n    cluster %s NAME=VALUE\n" HEADINGS, sections[i].title,
+                              sections[i].command);
+      for (const ClusterSetting *row = cluster_setting_list (sections[i].kind); row->name != NULL; row++)
+        if (row->access == CLUSTER_ACCESS_WRITABLE && !g_str_equal (row->name, "Description"))
+          add_row (page, row, 0);
+    }
+}
+
+static void
+add_type (GString *page, const ClusterResourceTable *table)
+{
+  static const char *const times[] = { "LooksAlivePollIntervalMs", "IsAlivePollIntervalMs", "PendingTimeoutMs",
+                                       "DeadlockTimeoutMs" };
+  g_autoptr(GVariant) description = g_variant_ref_sink (cs_type_description_from_table (table));
+
+  g_string_append_printf (page, "\n### %s\n\n%s. Defaults:", table->type_name, table->description);
+  for (gsize i = 0; i < G_N_ELEMENTS (times); i++)
+    {
+      g_autoptr(GVariant) value = g_variant_lookup_value (description, times[i], NULL);
+      g_autofree char *text = cluster_plain_value_format (times[i], "ms", value);
+
+      g_string_append_printf (page, " `%s=%s`%s", times[i], text, i + 1 < G_N_ELEMENTS (times) ? "," : ".\n" HEADINGS);
+    }
+  for (const ClusterPropertySpec *spec = table->properties; spec->name != NULL; spec++)
+    {
+      const ClusterSetting setting = {
+        spec->name,    spec->type, spec->fallback,          spec->min, spec->max,
+        spec->choices, spec->unit, CLUSTER_ACCESS_WRITABLE, 1,         spec->description
+      };
+
+      add_row (page, &setting, spec->flags);
+    }
+}
+
+static void
+add_module (GString *page, const char *directory, const char *descriptor)
+{
+  g_autoptr(GKeyFile) keys = g_key_file_new ();
+  g_autofree char *name = NULL, *path = NULL;
+  g_auto(GStrv) types = NULL;
+  gpointer startup = NULL;
+  GModule *module;
+
+  if (!g_key_file_load_from_file (keys, descriptor, G_KEY_FILE_NONE, NULL))
+    g_error ("cannot read %s", descriptor);
+  name = g_key_file_get_string (keys, "Resource Type", "Module", NULL);
+  types = g_key_file_get_string_list (keys, "Resource Type", "Types", NULL, NULL);
+  path = g_build_filename (directory, name, NULL);
+  module = g_module_open (path, G_MODULE_BIND_LOCAL);
+  if (module == NULL || !g_module_symbol (module, CLUSTER_RESOURCE_STARTUP_SYMBOL, &startup))
+    g_error ("%s", g_module_error ());
+  g_module_make_resident (module);
+  for (guint i = 0; types[i] != NULL; i++)
+    add_type (page, ((ClusterResourceStartup) startup) (types[i], CLUSTER_RESOURCE_ABI, CLUSTER_RESOURCE_ABI, NULL));
+}
+
+int
+main (int argc, char **argv)
+{
+  gboolean write = argc > 1 && g_str_equal (argv[1], "--write");
+  g_autofree char *old = NULL;
+  g_autoptr(GString) page = NULL;
+  g_autoptr(GError) error = NULL;
+  char **arguments = argv + 1 + write;
+
+  if (g_strv_length (arguments) < 2 || !g_file_get_contents (arguments[0], &old, NULL, NULL) || !strstr (old, MARKER))
+    {
+      g_printerr ("usage: test-settings-page [--write] PAGE DESCRIPTOR...\nPAGE must have the line: " MARKER);
+      return EXIT_FAILURE;
+    }
+  page = g_string_new_len (old, strstr (old, MARKER) - old + (gssize) strlen (MARKER));
+  add_common_settings (page);
+  g_string_append (page, "\n## Built-in types\n\n    cluster resource set RESOURCE NAME=VALUE\n");
+  for (guint i = 1; arguments[i] != NULL; i++)
+    {
+      g_autofree char *directory = g_path_get_dirname (arguments[i]);
+
+      add_module (page, directory, arguments[i]);
+    }
+  if (g_str_equal (page->str, old) || (write && g_file_set_contents (arguments[0], page->str, -1, &error)))
+    return EXIT_SUCCESS;
+  if (error != NULL)
+    g_printerr ("%s\n", error->message);
+  else
+    g_printerr ("%s is out of date. To update it, run: ./dev docs\n", arguments[0]);
+  return EXIT_FAILURE;
+}
