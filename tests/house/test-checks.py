@@ -348,6 +348,15 @@ class Reference(Fixture):
         self.assert_refused("reference", "lib/one")
 
 
+class Links(Fixture):
+    def test_links_and_index(self):
+        self.write("docs/README.md", "[A](a.md#the-nodes-votes) [Web](https://example.org/x.md) `[x](code)`\n")
+        self.write("docs/a.md", "# A\n\n## The node's `Votes`\n\n[Up](#a)\n")
+        self.assert_accepted("links")
+        self.write("docs/b.md", "[Old](a.md#gone) [Lost](c.md)\n")
+        self.assert_refused("links", "no heading for #gone", "c.md does not exist", "b.md is not listed")
+
+
 class Summary(Fixture):
     def run_summary(self):
         done = subprocess.run([sys.executable, HERE.parent / "summary.py", f"a={self.root}"], capture_output=True,
