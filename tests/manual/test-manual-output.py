@@ -46,7 +46,8 @@ class Output(unittest.TestCase):
 
     def test_pages(self) -> None:
         environment = self.start_demo()
-        blocks = [block for page in SOURCE.glob("docs/*.md") for block in BLOCK.findall(page.read_text(encoding="utf-8"))]
+        pages = [page.read_text(encoding="utf-8") for page in SOURCE.glob("docs/*.md")]
+        blocks = [block for page in pages for block in BLOCK.findall(page)]
         self.assertGreaterEqual(len(blocks), 3)
         # The demo's first reviews and health checks follow its start.
         deadline = time.monotonic() + LIMIT_S

@@ -41,7 +41,8 @@ class Table(unittest.TestCase):
         cells["address", "cable"].result = "FAILED"
         cells["address", "power"].result, cells["address", "power"].outage_s = "passed", 4.6
         self.assertEqual(matrix.format_markdown(cells).splitlines(),
-                         ["| Outage in s | hang | cable | power |", "|---|---|---|---|", "| address | – | FAILED | 5 |"])
+                         ["| Outage in s | hang | cable | power |", "|---|---|---|---|",
+                          "| address | – | FAILED | 5 |"])
 
 
 class Verdict(unittest.TestCase):
