@@ -101,6 +101,7 @@ static const Trial trials[] = {
   { "rename", "network office", NULL, NULL, "front", BECOMES, "Name", "'front'" },
   { "rename", "interface oak:0", NULL, NULL, "left", BECOMES, "Name", "'left'" },
   { "rename", "alert ops", NULL, NULL, "pager", BECOMES, "Name", "'pager'" },
+  { "remove-network", "network storage", NULL, NULL, NULL, VANISHES, "network storage", NULL },
   { "change-group", "resource book", "cluster group create shelf; cluster group create table; "
     "cluster resource create book --group=shelf --type=generic-application CommandLine=true", NULL, "table", CHANGES, "Group", NULL },
   { "add-checkpoint", "resource book", NULL, NULL, "/etc/motd", BECOMES, "Checkpoints", "/etc/motd" },
@@ -129,6 +130,7 @@ static const Trial trials[] = {
     "for group in vm-accounting vm-intranet vm-monitoring; do cluster group show $group -g OwnerNode; done | grep -vx oak", NULL },
   { "new-resource-type", "cluster", NULL, NULL, "acme-sql", PROVES, "cluster type show acme-sql -g Module | grep -x acme-sql.so", NULL },
   { "new-alert", "cluster", NULL, NULL, "\"it's new\"", APPEARS, "alert it's new", NULL },
+  { "add-network", "cluster", NULL, NULL, "'oak=10.1.0.1, elm=10.1.0.2, ash=10.1.0.3'", APPEARS, "network network-2", NULL },
   { "rotate-key", "cluster", NULL, NULL, NULL, PROVES, "cluster events | grep key-rotated", NULL },
   { "raise-level", "cluster", NULL, NULL, NULL, CHANGES, "ProtocolLevel", NULL },
   { "set-witness", "cluster", NULL, NULL, "/mnt/witness", BECOMES, "Witness", "/mnt/witness" },
