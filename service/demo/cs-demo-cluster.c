@@ -86,6 +86,13 @@ add_machine (CsDemoCluster *self,
   g_ptr_array_add (self->machines, cs_demo_machine_new (&self->place, node, name, cs_demo_monitors_new (self->rand, types, node)));
 }
 
+/* Returns the number of added resources that would cause as much work on three nodes. Every node has every resource. */
+guint
+cs_demo_options_get_load (const CsDemoOptions *self)
+{
+  return (self->n_resources + self->n_groups * CS_DEMO_SMALL_GROUP) * MAX (self->n_nodes, 3) / 3;
+}
+
 /**
  * cs_demo_cluster_new:
  * @options: what it is to be
@@ -107,11 +114,11 @@ cs_demo_cluster_new (const CsDemoOptions  *options,
   self->options = *options;
   self->rand = g_rand_new_with_seed (options->seed);
   self->machines = g_ptr_array_new_with_free_func ((GDestroyNotify) cs_demo_machine_free);
-  self->content = (CsDemoContent) { options->n_nodes, options->n_resources };
+  self->content = (CsDemoContent) { options->n_nodes, options->n_resources, options->n_groups };
   self->place.folder = g_strdup (folder);
   self->place.bus_address = g_strdup (bus_address);
   self->place.cluster_id = g_uuid_string_random ();
-  self->place.network = cs_demo_network_new (options->n_resources * PATIENCE_RESOURCE_MS);
+  self->place.network = cs_demo_network_new (cs_demo_options_get_load (options) * PATIENCE_RESOURCE_MS);
   self->place.found = cs_demo_content_add;
   self->place.found_data = &self->content;
   self->place.shut_down = shut_down_cb;

@@ -9,6 +9,7 @@ G_BEGIN_DECLS
  * CsDemoOptions:
  * @n_nodes: how many nodes
  * @n_resources: at least so many resources
+ * @n_groups: minimum number of groups
  * @seed: of everything that is left to chance
  * @ended: called when the cluster was shut down on request
  * @ended_data: for @ended
@@ -17,6 +18,7 @@ typedef struct
 {
   guint n_nodes;
   guint n_resources;
+  guint n_groups;
   guint32 seed;
   void (*ended) (gpointer data);
   gpointer ended_data;
@@ -29,6 +31,7 @@ typedef struct
  */
 typedef struct _CsDemoCluster CsDemoCluster;
 
+guint          cs_demo_options_get_load     (const CsDemoOptions *self);
 CsDemoCluster *cs_demo_cluster_new          (const CsDemoOptions *options, const char *folder, const char *bus_address, GError **error);
 void           cs_demo_cluster_free         (CsDemoCluster *self);
 void           cs_demo_cluster_set_pace     (CsDemoCluster *self, guint pace);

@@ -416,5 +416,7 @@ cs_demo_content_add (CsTransaction *first,
       n_resources += add_guest (first, number++, self->n_nodes, guest);
   for (; n_resources < self->n_resources; number++)
     n_resources += add_another (first, number, self->n_nodes, MIN (RESOURCES_PER_GROUP, self->n_resources - n_resources));
+  for (; number < self->n_groups; number++)
+    add_another (first, number, self->n_nodes, CS_DEMO_SMALL_GROUP);
   add_past (first, self->n_nodes);
 }

@@ -30,6 +30,7 @@
 #define SETTLE_MS 60000
 #define SETTLE_RESOURCE_MS 30 /* more for each resource that was asked for */
 #define RESOURCES_MAX 100000
+#define GROUPS_MAX 10000
 #define SHARED_IDLE_S 600
 #define QUICK 10 /* percent */
 
@@ -38,6 +39,7 @@ typedef struct
   CsDemoOptions options;
   int n_nodes;
   int n_resources;
+  int n_groups;
   int seed;
   int idle_s;
   char *address_file;
@@ -172,7 +174,7 @@ static gboolean
 settle_cb (gpointer user_data)
 {
   Program *program = user_data;
-  gint64 limit_us = program->started_us + (SETTLE_MS + (gint64) program->n_resources * SETTLE_RESOURCE_MS) * G_TIME_SPAN_MILLISECOND;
+  gint64 limit_us = program->started_us + (SETTLE_MS + (gint64) cs_demo_options_get_load (&program->options) * SETTLE_RESOURCE_MS) * G_TIME_SPAN_MILLISECOND;
 
   if (!cs_demo_cluster_is_settled (program->cluster) && g_get_monotonic_time () < limit_us)
     return G_SOURCE_CONTINUE;
@@ -289,13 +291,15 @@ check_options (Program  *program,
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("--nodes must be between 1 and %d"), CS_DEMO_NODES_MAX);
   else if (program->n_resources < 0 || program->n_resources > RESOURCES_MAX)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("--resources must be at most %d"), RESOURCES_MAX);
+  else if (program->n_groups < 0 || program->n_groups > GROUPS_MAX)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("--groups must be between 0 and %d"), GROUPS_MAX);
   else if (program->idle_s < 0)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("--idle must be a number of seconds"));
   else
     {
       if (program->is_shared && program->idle_s == 0)
         program->idle_s = SHARED_IDLE_S;
-      program->options = (CsDemoOptions) { program->n_nodes, program->n_resources, program->seed, ended_cb, program };
+      program->options = (CsDemoOptions) { program->n_nodes, program->n_resources, program->n_groups, program->seed, ended_cb, program };
       return TRUE;
     }
   return FALSE;
@@ -310,6 +314,7 @@ parse_options (Program   *program,
   const GOptionEntry entries[] = {
     { "nodes", 0, 0, G_OPTION_ARG_INT, &program->n_nodes, N_("Number of nodes (default: 3)"), N_("N") },
     { "resources", 0, 0, G_OPTION_ARG_INT, &program->n_resources, N_("Minimum number of resources"), N_("N") },
+    { "groups", 0, 0, G_OPTION_ARG_INT, &program->n_groups, N_("Minimum number of groups"), N_("N") },
     { "quiet", 0, 0, G_OPTION_ARG_NONE, &program->is_quiet, N_("Disable random failures, and start and stop resources quickly"), NULL },
     { "seed", 0, 0, G_OPTION_ARG_INT, &program->seed, N_("Random seed, for reproducible runs"), N_("N") },
     { "address", 0, 0, G_OPTION_ARG_FILENAME, &program->address_file, N_("Also write the bus address to this file"), N_("FILE") },

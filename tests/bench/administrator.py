@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Measures the window of Cluster Administrator on a demo cluster of three nodes with 10,000 resources,
-and its idle overview on one of 16 nodes and 500 groups.
+and its idle overview on one of 16 nodes and 500 groups with about 1,500 resources.
 
 usage: administrator.py FIGURES.json BUILD_DIRECTORY [--quick]
 """
@@ -13,8 +13,6 @@ import statistics
 import subprocess
 import sys
 import time
-
-from gi.repository import Gio, GLib
 
 RESOURCES = 10000
 RUNS = 5
@@ -47,26 +45,13 @@ def start_demo(build, *options):
         demo.stdin.close()
 
 
-def add_groups(address):
-    """Adds groups without resources, because the overview shows none, and 16 simulated nodes share one process."""
-    flags = Gio.DBusConnectionFlags.AUTHENTICATION_CLIENT | Gio.DBusConnectionFlags.MESSAGE_BUS_CONNECTION
-    bus = Gio.DBusConnection.new_for_address_sync(address, flags)
-    results = []
-    for number in range(IDLE_GROUPS):
-        bus.call("org.cluster.Service", "/org/cluster/Cluster", "org.cluster.Cluster", "CreateGroup",
-                 GLib.Variant("(sa{sv}a{sv})", (f"group-{number}", {}, {})), None, Gio.DBusCallFlags.NONE, 600_000, None,
-                 lambda _, result: results.append(result))
-        while number + 1 - len(results) >= (20 if number + 1 < IDLE_GROUPS else 1):
-            GLib.MainContext.default().iteration(True)
-    for result in results:
-        bus.call_finish(result)
-
-
 def measure_idle(build):
-    with start_demo(build, "--nodes", str(IDLE_NODES)) as address:
-        add_groups(address)
+    with start_demo(build, "--nodes", str(IDLE_NODES), "--groups", str(IDLE_GROUPS)) as address:
         figures = run(build, address, "--idle", str(IDLE_S))
     print(figures, file=sys.stderr)
+    # Two of the demo's examples are not online: one is offline, and one has failed.
+    if figures["nodes_up"] != IDLE_NODES or figures["groups_online"] < IDLE_GROUPS - 2:
+        sys.exit(f"the demo has not settled: {figures['nodes_up']} nodes are up, and {figures['groups_online']} groups are online")
     return figures["idle_percent"]
 
 

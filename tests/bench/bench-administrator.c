@@ -10,6 +10,7 @@
 #include "admin-application.h"
 #include "admin-memory.h"
 #include "admin-node-card.h"
+#include "admin-value.h"
 #include "admin-window.h"
 
 /*
@@ -290,20 +291,37 @@ run_for (guint seconds)
   g_main_loop_run (loop);
 }
 
+static guint
+count_in_state (GListModel *objects,
+                const char *state)
+{
+  guint count = 0;
+
+  for (guint i = 0; i < g_list_model_get_n_items (objects); i++)
+    {
+      g_autoptr(ClusterObject) object = g_list_model_get_item (objects, i);
+
+      count += admin_value_is (object, "State", state);
+    }
+  return count;
+}
+
 /* The share of a processor that all threads use while the overview is open. */
 static void
 measure_idle (Bench *bench,
               guint  seconds)
 {
-  GListModel *groups;
+  ClusterClient *client;
   double began_ms;
 
   look_for (bench, shows_nodes, "the overview");
   run_for (SETTLE_S);
   began_ms = get_ms (CLOCK_PROCESS_CPUTIME_ID);
   run_for (seconds);
-  groups = cluster_client_get_groups (admin_connection_get_client (admin_window_get_connection (bench->window)));
-  printf ("{\"idle_percent\": %.3f, \"groups\": %u}\n", (get_ms (CLOCK_PROCESS_CPUTIME_ID) - began_ms) / (seconds * 10.0), g_list_model_get_n_items (groups));
+  printf ("{\"idle_percent\": %.3f, ", (get_ms (CLOCK_PROCESS_CPUTIME_ID) - began_ms) / (seconds * 10.0));
+  client = admin_connection_get_client (admin_window_get_connection (bench->window));
+  printf ("\"nodes_up\": %u, \"groups_online\": %u}\n", count_in_state (cluster_client_get_nodes (client), "up"),
+          count_in_state (cluster_client_get_groups (client), "online"));
 }
 
 int

@@ -7,7 +7,7 @@ set -euo pipefail
 is_empty () { [ -z "$(ls -A "$TMPDIR")" ]; }
 
 step "options that are wrong"
-for options in "--nodes 0" "--nodes 65" "--nodes many" "--resources -1" "--idle -5" "--colour" "please"; do
+for options in "--nodes 0" "--nodes 65" "--nodes many" "--resources -1" "--groups -1" "--idle -5" "--colour" "please"; do
   status=0
   # shellcheck disable=SC2086
   said=$("$demo" $options </dev/null 2>&1) || status=$?
@@ -25,7 +25,8 @@ end_demo
 is_empty || die "it left something behind: $(ls -AR "$TMPDIR")"
 
 step "killed, it takes its bus along"
-start_demo --quiet --nodes 1
+start_demo --quiet --nodes 1 --groups 20
+[ "$(cluster -o name group list --no-legend | wc -l)" = 20 ] || die "not 20 groups: $(cluster group list)"
 bus=$(pgrep -P "$demo_process" dbus-daemon) || die "there is no bus below it"
 kill -KILL "$demo_process"
 within $limit_seconds ends "$bus" || die "its bus outlives it"
