@@ -102,7 +102,7 @@ find_target (const AdminAction *self,
 {
   ClusterClient *client = cluster_object_get_client (selected);
 
-  if (client == NULL || !cluster_client_get_connected (client) || cluster_client_get_silent (client) || admin_standing_has (client, ADMIN_STANDING_READ_ONLY))
+  if (!admin_standing_can_change (client) || cluster_client_get_silent (client))
     return NULL;
   if (admin_action_is_for (self, selected))
     return selected;

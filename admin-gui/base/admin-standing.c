@@ -12,6 +12,14 @@ admin_standing_has (ClusterClient *client, AdminStanding standing)
   return client != NULL && (GPOINTER_TO_UINT (g_object_get_data (G_OBJECT (client), KEY)) & standing) != 0;
 }
 
+/* Whether a button that changes the cluster can work. @client may be NULL. */
+gboolean
+admin_standing_can_change (ClusterClient *client)
+{
+  return client != NULL && cluster_client_get_connected (client)
+         && !admin_standing_has (client, ADMIN_STANDING_READ_ONLY);
+}
+
 /* Menus and buttons follow the signals of the client, so a change is announced as a change of its cluster. */
 void
 admin_standing_set (ClusterClient *client, AdminStanding standing, gboolean is_on)

@@ -13,6 +13,7 @@ typedef enum
 } AdminStanding;
 
 gboolean admin_standing_has (ClusterClient *client, AdminStanding standing);
+gboolean admin_standing_can_change (ClusterClient *client);
 void admin_standing_set (ClusterClient *client, AdminStanding standing, gboolean is_on);
 
 G_END_DECLS

@@ -285,8 +285,8 @@ admin_founding_wizard_add_actions (GtkApplication *application)
 }
 
 /* Real machines cannot join the demo or a snapshot. */
-static gboolean
-can_add_nodes (AdminConnection *connection)
+gboolean
+admin_founding_wizard_can_add (AdminConnection *connection)
 {
   ClusterClient *client = connection != NULL ? admin_connection_get_live_client (connection) : NULL;
 
@@ -305,7 +305,7 @@ add_node_cb (AdminContext *context)
 
   if (self != NULL)
     gtk_window_present (GTK_WINDOW (self));
-  if (self != NULL || !can_add_nodes (connection))
+  if (self != NULL || !admin_founding_wizard_can_add (connection))
     return;
   member = admin_machine_new_connected (remote != NULL ? admin_route_new_remote (remote) : admin_route_new_bus (NULL),
                                         admin_connection_get_live_client (connection));
@@ -315,14 +315,6 @@ add_node_cb (AdminContext *context)
   admin_founding_add_machine (self->founding, member);
   admin_wizard_set_connection (ADMIN_WIZARD (self), connection);
   start (self, _("_Add"), key);
-}
-
-static void
-update_add_node (AdminContext *context)
-{
-  GAction *action = g_action_map_lookup_action (G_ACTION_MAP (admin_context_get_window (context)), "add-node");
-
-  g_simple_action_set_enabled (G_SIMPLE_ACTION (action), can_add_nodes (admin_context_get_connection (context)));
 }
 
 /**
@@ -338,7 +330,4 @@ admin_add_node_action_add (AdminContext *context)
 
   g_signal_connect_object (action, "activate", G_CALLBACK (add_node_cb), context, G_CONNECT_SWAPPED);
   admin_context_add_action (context, action);
-  /* Every new page comes with a new selection. */
-  g_signal_connect_object (admin_context_get_selection (context), "items-changed", G_CALLBACK (update_add_node), context, G_CONNECT_SWAPPED);
-  update_add_node (context);
 }

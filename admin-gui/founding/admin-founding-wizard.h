@@ -14,6 +14,7 @@ void           admin_founding_wizard_show         (GtkApplication      *applicat
                                                    gboolean             joins);
 AdminFounding *admin_founding_wizard_get_founding (AdminFoundingWizard *self);
 void           admin_founding_wizard_add_actions  (GtkApplication      *application);
+gboolean       admin_founding_wizard_can_add      (AdminConnection     *connection);
 void           admin_add_node_action_add          (AdminContext        *context);
 
 G_END_DECLS

@@ -11,6 +11,7 @@
 #include "admin-remark.h"
 #include "admin-request-draft.h"
 #include "admin-sketch.h"
+#include "admin-standing.h"
 
 /* The dependencies between a group and other groups: a diagram, a row for each direct one, and buttons that change
  * them. */
@@ -97,7 +98,7 @@ update (AdminGroupLinks *self)
 
   admin_remark_fill (self->links, links);
   gtk_widget_set_visible (self->list, links->len > 0);
-  gtk_widget_set_sensitive (self->add, client != NULL && cluster_client_get_connected (client)
+  gtk_widget_set_sensitive (self->add, admin_standing_can_change (client)
                                          && g_list_model_get_n_items (cluster_client_get_groups (client)) > 1);
   draw (self);
 }

@@ -4,11 +4,13 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-health.h"
 #include "admin-history-view.h"
 #include "admin-object-choice.h"
 #include "admin-past-window.h"
 #include "admin-revision-list.h"
 #include "admin-revision-row.h"
+#include "admin-standing.h"
 
 /**
  * AdminHistoryView:
@@ -144,7 +146,7 @@ selection_changed_cb (AdminHistoryView *self)
   g_autoptr(GtkBitset) selected = gtk_selection_model_get_selection (self->selection);
   guint64 n = gtk_bitset_get_size (selected);
 
-  gtk_widget_set_sensitive (self->undo, n == 1);
+  gtk_widget_set_sensitive (self->undo, n == 1 && !admin_standing_has (admin_connection_get_client (self->connection), ADMIN_STANDING_READ_ONLY));
   gtk_widget_set_sensitive (self->look, n == 1);
   gtk_widget_set_sensitive (self->compare, n == 2);
 }
@@ -328,6 +330,7 @@ admin_history_view_new (AdminPage *page)
   filtered = G_LIST_MODEL (gtk_filter_list_model_new (g_object_ref (G_LIST_MODEL (self->revisions)), g_object_ref (self->filter)));
   self->selection = GTK_SELECTION_MODEL (gtk_multi_selection_new (filtered));
   build (self, admin_page_get_client (page), object == NULL);
+  g_signal_connect_object (admin_health_of (admin_page_get_client (page)), "changed", G_CALLBACK (selection_changed_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_swapped (self->selection, "selection-changed", G_CALLBACK (selection_changed_cb), self);
   g_signal_connect_swapped (self->selection, "items-changed", G_CALLBACK (selection_changed_cb), self);
   g_signal_connect_object (self->revisions, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);

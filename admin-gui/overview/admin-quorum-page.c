@@ -8,6 +8,7 @@
 #include "admin-nodes.h"
 #include "admin-quorum-page.h"
 #include "admin-remark-list.h"
+#include "admin-standing.h"
 #include "admin-summary.h"
 #include "admin-votes.h"
 #include "admin-what-if.h"
@@ -80,7 +81,7 @@ update_voters (AdminQuorumPage *self)
       adw_preferences_row_set_title (ADW_PREFERENCES_ROW (row), cluster_object_get_name (node));
       adw_action_row_set_subtitle (ADW_ACTION_ROW (row), state);
       gtk_button_set_label (GTK_BUTTON (button), verb);
-      gtk_widget_set_sensitive (button, are_several || votes == 0);
+      gtk_widget_set_sensitive (button, (are_several || votes == 0) && admin_standing_can_change (self->client));
       admin_accessible_set_name (button, spoken);
     }
 }
@@ -130,7 +131,7 @@ static void
 object_changed_cb (AdminQuorumPage *self,
                    ClusterObject   *object)
 {
-  if (CLUSTER_IS_NODE (object) || CLUSTER_IS_QUORUM (object))
+  if (CLUSTER_IS_NODE (object) || CLUSTER_IS_QUORUM (object) || CLUSTER_IS_CLUSTER (object))
     queue_update (self);
 }
 

@@ -9,6 +9,7 @@
 #include "admin-aftermath.h"
 #include "admin-explanation.h"
 #include "admin-fence-wizard.h"
+#include "admin-founding-wizard.h"
 #include "admin-object-wizard.h"
 #include "admin-offer.h"
 #include "admin-place.h"
@@ -100,6 +101,21 @@ enable (AdminActor *self,
   g_simple_action_set_enabled (G_SIMPLE_ACTION (g_action_map_lookup_action (G_ACTION_MAP (self->window), name)), is_enabled);
 }
 
+static AdminConnection *
+find_connection (AdminActor    *self,
+                 ClusterClient *client)
+{
+  for (guint i = 0; i < g_list_model_get_n_items (self->connections); i++)
+    {
+      g_autoptr(AdminConnection) connection = g_list_model_get_item (self->connections, i);
+
+      /* What was done is done to the cluster as it is, whatever is shown now. */
+      if (client != NULL && (admin_connection_get_live_client (connection) == client || admin_connection_get_client (connection) == client))
+        return connection;
+    }
+  return NULL;
+}
+
 /* Of a change that can be taken back or made again there may be none. */
 static AdminRequest *
 get_next (AdminActor        *self,
@@ -133,7 +149,9 @@ update (AdminActor *self)
   enable (self, "more", has_more);
   enable (self, "move-to", !is_read_only && !is_past);
   enable (self, "undo-revision", !is_read_only);
+  enable (self, "act-on", !is_read_only);
   enable (self, "new-application", !is_read_only);
+  enable (self, "add-node", !is_read_only && admin_founding_wizard_can_add (find_connection (self, self->client)));
   enable (self, "request", !is_read_only && !is_past && self->client != NULL && cluster_client_get_connected (self->client) && !cluster_client_get_silent (self->client));
   enable (self, "explain", can_explain);
   enable (self, "diff", can_explain && admin_action_can_compare (first));
@@ -159,21 +177,6 @@ update_soon (AdminActor *self)
 }
 
 /* ---- what was done ---- */
-
-static AdminConnection *
-find_connection (AdminActor    *self,
-                 ClusterClient *client)
-{
-  for (guint i = 0; i < g_list_model_get_n_items (self->connections); i++)
-    {
-      g_autoptr(AdminConnection) connection = g_list_model_get_item (self->connections, i);
-
-      /* What was done is done to the cluster as it is, whatever is shown now. */
-      if (client != NULL && (admin_connection_get_live_client (connection) == client || admin_connection_get_client (connection) == client))
-        return connection;
-    }
-  return NULL;
-}
 
 static void
 done (AdminActor   *self,

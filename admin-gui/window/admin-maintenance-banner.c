@@ -6,6 +6,7 @@
 #include "admin-health.h"
 #include "admin-maintenance-banner.h"
 #include "admin-maintenance.h"
+#include "admin-standing.h"
 
 /* Shown above every page of a cluster while the whole cluster is in maintenance mode. */
 struct _AdminMaintenanceBanner
@@ -31,7 +32,7 @@ update (AdminMaintenanceBanner *self)
 
   gtk_widget_set_visible (GTK_WIDGET (self), text != NULL);
   gtk_widget_set_tooltip_text (GTK_WIDGET (self), text);
-  gtk_widget_set_sensitive (self->end, text != NULL && cluster_client_get_connected (self->client));
+  gtk_widget_set_sensitive (self->end, text != NULL && admin_standing_can_change (self->client));
 }
 
 static void

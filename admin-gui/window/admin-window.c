@@ -383,11 +383,11 @@ admin_window_new (GtkApplication *application,
   admin_section_actions_add (self->context);
   admin_export_add_action (self->context);
   admin_application_action_add (self->context);
+  admin_add_node_action_add (self->context);
   admin_snapshot_actions_add (self->context);
   self->actor = admin_actor_new (GTK_APPLICATION_WINDOW (self), connections, G_LIST_MODEL (self->selection), ADW_TOAST_OVERLAY (self->toasts));
   admin_window_show (self, first, ADMIN_PLACE_CLUSTER);
   admin_validate_action_add (self->context);
-  admin_add_node_action_add (self->context);
   g_signal_connect_object (connections, "items-changed", G_CALLBACK (connections_changed_cb), self, G_CONNECT_SWAPPED);
   connections_changed_cb (self, 0, 0, g_list_model_get_n_items (connections));
   if (admin_settings_get () != NULL)

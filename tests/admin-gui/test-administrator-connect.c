@@ -223,14 +223,18 @@ START_TEST (test_read_only_is_told_and_can_be_unlocked)
   GtkWidget *unlock;
 
   fixture_wait (can_act, window);
+  ck_assert (g_action_group_get_action_enabled (G_ACTION_GROUP (window), "add-node"));
   admin_standing_set (admin_connection_get_client (admin_window_get_connection (window)), ADMIN_STANDING_READ_ONLY, TRUE);
   window_fixture_wait_for (window, "You have read-only access");
   fixture_wait (cannot_act, window);
   ck_assert (!g_action_group_get_action_enabled (G_ACTION_GROUP (window), "new-application"));
+  ck_assert (!g_action_group_get_action_enabled (G_ACTION_GROUP (window), "add-node"));
+  ck_assert (!g_action_group_get_action_enabled (G_ACTION_GROUP (window), "act-on"));
   unlock = gtk_widget_get_ancestor (window_fixture_find (GTK_WIDGET (window), "Unlock"), GTK_TYPE_BUTTON);
   g_signal_emit_by_name (unlock, "clicked");
   window_fixture_wait_until_gone (window, "You have read-only access");
   fixture_wait (can_act, window);
+  ck_assert (g_action_group_get_action_enabled (G_ACTION_GROUP (window), "add-node"));
 }
 END_TEST
 
