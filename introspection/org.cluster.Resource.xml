@@ -704,7 +704,8 @@
         sentences; `text` (s), both joined; `advice` (as), hints with commands; `state` (s), `since` (t), `rule` (s),
         `inputs` (a{sv}), and `steps` (aa{sv}), the steps that led to the state. A recorded decision and a 0.1
         service give no `summary` or `details`. The sentences are in English, and libcluster translates them
-        into the language of its caller
+        into the language of its caller. Since 0.4, `restates` (b) is present if the first sentence of `summary`
+        says only the state and the node
 
       Explains the current state of the resource, or a recorded decision.
     -->

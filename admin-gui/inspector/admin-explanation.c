@@ -154,6 +154,7 @@ show (AdminExplanation *self,
   g_autofree const char **summary = NULL;
   g_autofree char *flat = NULL;
   const char *text = "";
+  gboolean restates = FALSE;
 
   /* Somebody may be selecting it. */
   if (self->shown != NULL && g_variant_equal (self->shown, explanation))
@@ -162,8 +163,11 @@ show (AdminExplanation *self,
   self->shown = g_variant_ref (explanation);
   g_variant_lookup (explanation, "text", "&s", &text);
   g_variant_lookup (explanation, "summary", "^a&s", &summary);
-  flat = admin_value_flatten (summary != NULL ? g_strjoinv (" ", (char **) summary) : g_strdup (text));
+  /* The headline of the page or of the inspector already shows the state. */
+  g_variant_lookup (explanation, "restates", "b", &restates);
+  flat = admin_value_flatten (summary != NULL ? g_strjoinv (" ", (char **) summary + (restates && summary[0] != NULL)) : g_strdup (text));
   show_sentences (self, flat);
+  gtk_widget_set_visible (self->text, *flat != '\0');
   show_since (self);
   show_advice (self);
   show_details (self);

@@ -37,8 +37,9 @@ START_TEST (it_follows_the_selection)
   GtkSelectionModel *rows;
 
   select_object (find (CLUSTER_TYPE_GROUP, "database"));
-  wait_for (find_text ("Group “database”") && find_text ("cluster group explain database") && find_text ("Priority") && find_text ("Since "));
-  ck_assert_ptr_nonnull (strstr (gtk_label_get_text (GTK_LABEL (find_text ("Group “database”"))), ".\n \nIf “"));
+  wait_for (find_text ("If “") && find_text ("cluster group explain database") && find_text ("Priority") && find_text ("Since "));
+  ck_assert (g_str_has_prefix (gtk_label_get_text (GTK_LABEL (find_text ("If “"))), "If “"));
+  ck_assert_ptr_null (find_text ("is online on"));
   rows = gtk_column_view_get_model (find_type (admin_window_get_page (window), GTK_TYPE_COLUMN_VIEW));
   gtk_selection_model_select_item (rows, 0, TRUE);
   wait_for (find_text ("cluster resource explain database-address") && find_text ("Required By"));
@@ -75,7 +76,7 @@ START_TEST (it_says_why_not_there_and_leads_there)
   AdwActionRow *row;
 
   select_object (CLUSTER_OBJECT (group));
-  wait_for (find_text ("Group “wiki”"));
+  wait_for (find_text ("cluster group explain wiki") && find_text ("If “"));
   row = get_prospect (other);
   wait_for (g_str_has_prefix (adw_action_row_get_subtitle (row), "Estimated move time"));
   call (find (CLUSTER_TYPE_NODE, other), "Pause");

@@ -84,7 +84,7 @@ cs_explain_clone_state (CsEngine *self, CsGroup *clone, CsExplanation *explanati
   if (clone->state != CS_GROUP_ONLINE || clone->resources->len == 0)
     return FALSE;
 
-  cs_explain_lead (
+  cs_explain_state (
     explanation,
     g_dngettext (GETTEXT_PACKAGE, "Group “%s” is online on %u node.", "Group “%s” is online on %u nodes.", count),
     cs_group_get_name (clone), count);

@@ -151,7 +151,7 @@ explain_state (CsEngine      *self,
       cs_explain_lead (explanation, _("The state of “%s” is unknown: %s."), name, cause);
     }
   else if (resource->state == CS_RESOURCE_ONLINE && cs_decide_wants (self, resource))
-    cs_explain_lead (explanation, _("“%s” is online on node “%s”."), name, get_owner_name (self, resource));
+    cs_explain_state (explanation, _("“%s” is online on node “%s”."), name, get_owner_name (self, resource));
   else if (resource->state == CS_RESOURCE_ONLINE && cs_group_is_maintained (resource->group))
     cs_explain_lead (explanation, _("“%s” will stop when maintenance mode ends."), name);
   else if (resource->state == CS_RESOURCE_ONLINE)
@@ -259,7 +259,7 @@ lead_group_state (CsEngine      *self,
   else if (group->resources->len == 0)
     cs_explain_lead (explanation, _("Group “%s” has no resources."), name);
   else if (group->state == CS_GROUP_ONLINE && owner != NULL)
-    cs_explain_lead (explanation, _("Group “%s” is online on node “%s”."), name, cs_node_get_name (owner));
+    cs_explain_state (explanation, _("Group “%s” is online on node “%s”."), name, cs_node_get_name (owner));
   else if (group->state == CS_GROUP_OFFLINE && !cs_group_is_desired (group))
     cs_explain_lead (explanation, _("Group “%s” is offline, which is its desired state."), name);
   else

@@ -15,6 +15,7 @@ cs_explanation_init (CsExplanation *explanation)
   explanation->advice = g_ptr_array_new_with_free_func (g_free);
   explanation->steps = g_ptr_array_new ();
   explanation->room = CS_EXPLAIN_SUMMARY_MAX;
+  explanation->restates = FALSE;
 }
 
 /* Takes @sentence. Returns: whether it is new */
@@ -43,6 +44,20 @@ cs_explain_lead (CsExplanation *explanation, const char *format, ...)
   else if (add (explanation, explanation->summary, g_strdup_vprintf (format, arguments)))
     explanation->room--;
   va_end (arguments);
+}
+
+/* Like cs_explain_lead(), for a sentence that a client can omit if it already shows the state. */
+void
+cs_explain_state (CsExplanation *explanation, const char *format, ...)
+{
+  g_autofree char *sentence = NULL;
+  va_list arguments;
+
+  va_start (arguments, format);
+  sentence = g_strdup_vprintf (format, arguments);
+  va_end (arguments);
+  explanation->restates |= explanation->summary->len == 0 && explanation->room > 0;
+  cs_explain_lead (explanation, "%s", sentence);
 }
 
 /* Adds a sentence to the details. */
@@ -114,6 +129,8 @@ cs_explanation_end (CsExplanation *explanation, const char *state, gint64 since_
   insert_sentences (&result, "summary", explanation->summary, text);
   insert_sentences (&result, "details", explanation->details, text);
   insert_sentences (&result, "advice", explanation->advice, NULL);
+  if (explanation->restates)
+    g_variant_dict_insert (&result, "restates", "b", TRUE);
   g_variant_dict_insert (&result, "text", "s", text->str);
   g_variant_dict_insert (&result, "state", "s", state);
   g_variant_dict_insert (&result, "since", "t", (guint64) since_us);

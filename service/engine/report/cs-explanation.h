@@ -15,12 +15,14 @@ typedef struct
   GPtrArray *details;
   GPtrArray *advice;
   GPtrArray *steps;
-  guint room; /* how many more sentences may go into the summary */
+  guint room;        /* how many more sentences may go into the summary */
+  gboolean restates; /* the first sentence of the summary says only the state and the node */
 } CsExplanation;
 
 void cs_explanation_init (CsExplanation *explanation);
 GVariant *cs_explanation_end (CsExplanation *explanation, const char *state, gint64 since_us, GVariant *decision);
 void cs_explain_lead (CsExplanation *explanation, const char *format, ...) G_GNUC_PRINTF (2, 3);
+void cs_explain_state (CsExplanation *explanation, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void cs_explain_say (CsExplanation *explanation, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void cs_explain_advise (CsExplanation *explanation, const char *format, ...) G_GNUC_PRINTF (2, 3);
 char *cs_explain_take_cause (CsExplanation *explanation, const CsWhy *why);
