@@ -612,7 +612,8 @@
     <!--
       GetOutages:
       @filter: `since` (t: omits outages that ended earlier), `object` (o: a group), `limit` (u: 1,000 by default, at
-        most 10,000) and `periods` (b: also list the times in which a group was online, with the kind `online`)
+        most 10,000), `periods` (b: also list the times in which a group was online, with the kind `online`) and
+        `availability` (b: false leaves @availability empty, which saves work in a large cluster)
       @outages: for each outage, newest first: `group` (o), `name` (s), `kind` (s: `planned` or `unplanned`), `start` (t),
         `duration` (t, microseconds), `node` (s: the name of the node that served the group before), `cause` (s: a
         keyword) and `cause-text` (s). An outage that has ended also has `end` (t), `ended-by` (s: a keyword) and

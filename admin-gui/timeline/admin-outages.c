@@ -123,14 +123,15 @@ admin_outages_init (AdminOutages *self)
 {
 }
 
-/* With @has_periods, the list also has the times in which the groups were online. */
+/* With @has_periods, the list also has the times in which the groups were online, and the availability is fetched. */
 AdminOutages *
 admin_outages_new (ClusterClient *client, guint limit, gboolean has_periods)
 {
   AdminOutages *self = g_object_new (ADMIN_TYPE_OUTAGES, NULL);
 
   self->client = g_object_ref (client);
-  self->filter = g_variant_ref_sink (g_variant_new_parsed ("{'limit': <%u>, 'periods': <%b>}", limit, has_periods));
+  self->filter = g_variant_ref_sink (
+    g_variant_new_parsed ("{'limit': <%u>, 'periods': <%b>, 'availability': <%b>}", limit, has_periods, has_periods));
   g_signal_connect_object (client, "event", G_CALLBACK (news_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (client, "ready", G_CALLBACK (news_cb), self, G_CONNECT_SWAPPED);
   return self;

@@ -21,6 +21,15 @@ typedef struct
   int index;
 } Item;
 
+typedef struct
+{
+  guint64 since_us;
+  guint limit;
+  const char *object; /* (nullable) */
+  gboolean has_periods;
+  gboolean has_availability;
+} Filter;
+
 static int
 compare_items (gconstpointer first, gconstpointer second)
 {
@@ -131,52 +140,78 @@ describe_availability (const CsTrack *track, gint64 now_us)
   return g_variant_builder_end (&entry);
 }
 
-static void
-collect (GArray *items, const CsTrack *track, GVariant *filter, gint64 now_us)
+/* Keeps the newest @limit of @items, sorted. Returns the start of the oldest if there are that many, else 0. */
+static gint64
+keep_newest (GArray *items, guint limit)
 {
-  gboolean has_all = FALSE;
-  guint64 since_us = 0;
+  const Item *last;
 
-  g_variant_lookup (filter, "since", "t", &since_us);
-  g_variant_lookup (filter, "periods", "b", &has_all);
-  for (Item item = { track, 0 }; item.index < (int) track->periods->len; item.index++)
+  g_array_sort (items, compare_items);
+  if (items->len < limit || limit == 0)
+    return 0;
+  g_array_set_size (items, limit);
+  last = &g_array_index (items, Item, limit - 1);
+  return cs_periods_get (last->track->periods, last->index)->start_us;
+}
+
+/* Adds the periods of @track that @filter selects, unless they began before @oldest_us. */
+static void
+collect (GArray *items, const CsTrack *track, const Filter *filter, gint64 oldest_us, gint64 now_us)
+{
+  for (Item item = { track, (int) track->periods->len - 1 }; item.index >= 0; item.index--)
     {
       const CsPeriod *period = cs_periods_get (track->periods, item.index);
 
-      if ((guint64) cs_periods_get_end (track->periods, item.index, now_us) >= since_us
-          && (cs_period_is_outage (period) || (has_all && period->kind == CS_PERIOD_ONLINE)))
+      if (period->start_us < oldest_us)
+        return;
+      if ((guint64) cs_periods_get_end (track->periods, item.index, now_us) >= filter->since_us
+          && (cs_period_is_outage (period) || (filter->has_periods && period->kind == CS_PERIOD_ONLINE)))
         g_array_append_val (items, item);
     }
 }
 
-/* Returns the floating reply. */
+static Filter
+read_filter (GVariant *options)
+{
+  Filter filter = { .limit = LIMIT_DEFAULT, .has_availability = TRUE };
+
+  g_variant_lookup (options, "since", "t", &filter.since_us);
+  g_variant_lookup (options, "limit", "u", &filter.limit);
+  g_variant_lookup (options, "object", "&o", &filter.object);
+  g_variant_lookup (options, "periods", "b", &filter.has_periods);
+  g_variant_lookup (options, "availability", "b", &filter.has_availability);
+  filter.limit = MIN (filter.limit, LIMIT_MAX);
+  return filter;
+}
+
+/* Returns the floating reply. An open overview asks after every event, so old periods are not even collected. */
 GVariant *
-cs_outage_report_make (CsOutageLog *log, CsModel *model, GVariant *filter, gint64 now_us)
+cs_outage_report_make (CsOutageLog *log, CsModel *model, GVariant *options, gint64 now_us)
 {
   g_autoptr(GArray) items = g_array_new (FALSE, FALSE, sizeof (Item));
+  Filter filter = read_filter (options);
   GVariantBuilder outages, availability;
-  guint limit = LIMIT_DEFAULT;
-  const char *object = NULL;
+  gint64 oldest_us = 0;
 
-  g_variant_lookup (filter, "limit", "u", &limit);
-  g_variant_lookup (filter, "object", "&o", &object);
   g_variant_builder_init (&outages, G_VARIANT_TYPE ("aa{sv}"));
   g_variant_builder_init (&availability, G_VARIANT_TYPE ("aa{sv}"));
   for (GTreeNode *node = g_tree_upper_bound (log->tracks, CS_TRACK_OBSERVER); node != NULL;
        node = g_tree_node_next (node))
     {
       const CsTrack *track = g_tree_node_value (node);
-      g_autofree char *path = object != NULL ? cs_path_build (CS_OBJECT_GROUP, track->id) : NULL;
+      g_autofree char *path = filter.object != NULL ? cs_path_build (CS_OBJECT_GROUP, track->id) : NULL;
 
-      if (g_strcmp0 (path, object) != 0)
+      if (g_strcmp0 (path, filter.object) != 0)
         continue;
-      if (limit > 0)
-        collect (items, track, filter, now_us);
-      if (cs_model_get_group (model, track->id) != NULL)
+      if (filter.limit > 0)
+        collect (items, track, &filter, oldest_us, now_us);
+      if (items->len > 2 * filter.limit)
+        oldest_us = keep_newest (items, filter.limit);
+      if (filter.has_availability && cs_model_get_group (model, track->id) != NULL)
         g_variant_builder_add_value (&availability, describe_availability (track, now_us));
     }
-  g_array_sort (items, compare_items);
-  for (guint i = 0; i < MIN (items->len, MIN (limit, LIMIT_MAX)); i++)
+  keep_newest (items, filter.limit);
+  for (guint i = 0; i < items->len; i++)
     g_variant_builder_add_value (&outages, describe_period (&g_array_index (items, Item, i), now_us));
   return g_variant_new ("(aa{sv}aa{sv})", &outages, &availability);
 }

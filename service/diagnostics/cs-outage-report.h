@@ -6,6 +6,6 @@
 
 G_BEGIN_DECLS
 
-GVariant *cs_outage_report_make (CsOutageLog *log, CsModel *model, GVariant *filter, gint64 now_us);
+GVariant *cs_outage_report_make (CsOutageLog *log, CsModel *model, GVariant *options, gint64 now_us);
 
 G_END_DECLS

@@ -206,6 +206,38 @@ START_TEST (a_restart_leaves_a_gap_that_another_node_fills)
 }
 END_TEST
 
+/* Group N has an outage at the seconds N, N + 100 and N + 200. */
+START_TEST (a_limit_keeps_the_newest_outages_of_all_groups)
+{
+  g_autoptr(GVariant) filter =
+               g_variant_ref_sink (g_variant_new_parsed ("{'limit': <@u 4>, 'availability': <false>}"));
+  g_autoptr(GVariant) reply = NULL, outages = NULL, groups = NULL;
+
+  begin ();
+  for (int i = 0; i < 3 * 50; i++)
+    {
+      g_autofree char *id = g_strdup_printf ("%d", 1 + i % 50);
+      int start_s = 1 + i % 50 + i / 50 * 100;
+      gint64 start_us = start_s * G_TIME_SPAN_SECOND;
+
+      cs_periods_paint (cs_outage_log_get (record, id, id)->periods,
+                        CS_PERIOD (start_us, CS_PERIOD_UNPLANNED, "", "failover", ""), start_us + 1);
+    }
+  reply = g_variant_ref_sink (cs_outage_report_make (record, team->nodes[2].model, filter, team->now.wall_us));
+  g_variant_get (reply, "(@aa{sv}@aa{sv})", &outages, &groups);
+  ck_assert_uint_eq (g_variant_n_children (groups), 0);
+  ck_assert_uint_eq (g_variant_n_children (outages), 4);
+  for (guint i = 0; i < 4; i++)
+    {
+      g_autoptr(GVariant) outage = g_variant_get_child_value (outages, i);
+
+      ck_assert_uint_eq (get_seconds (outage, "start"), 250 - i);
+    }
+  cs_outage_recorder_free (recorder);
+  cs_outage_log_free (record);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -215,6 +247,7 @@ main (void)
     a_lost_replica_is_no_outage,
     time_without_quorum_is_unknown,
     a_restart_leaves_a_gap_that_another_node_fills,
+    a_limit_keeps_the_newest_outages_of_all_groups,
   };
 
   return team_check_run ("outages", tests, G_N_ELEMENTS (tests));
