@@ -685,7 +685,7 @@
 
       Since 0.4, the result and the plan have `summary` (s), the line that the undo gets in the history. The plan
       also has `confirmation` (s), which says what a client should ask its user for: `name` (the name of the
-      cluster), `yes` or `none`.
+      cluster), `yes`, `ask` (ask a person, but let a script continue) or `none`.
     -->
     <method name="Undo">
       <arg name="revision" type="t" direction="in"/>

@@ -58,7 +58,7 @@ cli_undo_confirm (CliCommand *command, CliCall *call, GError **error)
   CliContext *context = command->context;
   g_autoptr (GVariant) options = cli_call_make_options (command, error), plan = NULL;
   const char *need = "none", *summary = "";
-  gboolean is_confirmed = context->options->confirm != NULL, needs_name;
+  gboolean is_confirmed = context->options->confirm != NULL || context->options->yes, needs_name;
   gboolean is_repeatable = context->options->request_id != NULL;
   g_autofree char *question = NULL;
 
@@ -72,8 +72,9 @@ cli_undo_confirm (CliCommand *command, CliCall *call, GError **error)
   g_variant_lookup (plan, "summary", "&s", &summary);
   if (g_str_equal (need, "none") || strchr (summary, ' ') == NULL)
     return TRUE;
-  needs_name = g_str_equal (need, "name");
-  is_confirmed |= context->options->yes && !needs_name;
+  /* Scripts for 0.3 pass --yes at most. The service itself insists on the name to turn fencing off. */
+  needs_name = g_str_equal (need, "name") && !context->options->yes;
+  is_confirmed |= g_str_equal (need, "ask") && !cli_context_may_ask (context);
   if (!cli_context_is_json (context) && is_confirmed)
     cli_plan_print_warnings (&context->err, plan);
   else if (!cli_context_is_json (context))

@@ -83,6 +83,7 @@ assess (CsRequest *request, CsTransaction *undo, CsTree *tree, const char *undon
   gboolean needs_name = g_str_has_prefix (undone, "Restore /"), needs_yes = g_str_has_prefix (undone, "Import");
   gboolean deletes_group = FALSE, deletes_resource = FALSE;
   guint n_deleted_keys = 0;
+  const char *need;
 
   for (guint i = 0; i < undo->changes->len; i++)
     {
@@ -92,7 +93,7 @@ assess (CsRequest *request, CsTransaction *undo, CsTree *tree, const char *undon
       if (warning != NULL)
         g_ptr_array_add (warnings, warning);
       needs_name |= g_str_equal (change->key, "/cluster/FencingPolicy") && sets (change, "'none'");
-      needs_yes |= warning != NULL || (is_about (change, "/nodes/", "Stopped") && sets (change, "true"));
+      needs_yes |= is_about (change, "/nodes/", "Stopped") && sets (change, "true");
       if (change->kind != CS_CHANGE_DELETE)
         continue;
       deletes_group |= is_about (change, "/groups/", "Name");
@@ -100,12 +101,10 @@ assess (CsRequest *request, CsTransaction *undo, CsTree *tree, const char *undon
       n_deleted_keys += g_str_has_prefix (change->key, "/applications/");
     }
   needs_yes |= (deletes_group && deletes_resource) || n_deleted_keys > 1;
+  need = needs_name ? "name" : needs_yes ? "yes" : warnings->len > 0 ? "ask" : "none";
   cs_request_add_result (request, "warnings",
                          g_variant_new_strv ((const char *const *) warnings->pdata, warnings->len));
-  cs_request_add_result (request, "confirmation",
-                         g_variant_new_string (needs_name  ? "name"
-                                               : needs_yes ? "yes"
-                                                           : "none"));
+  cs_request_add_result (request, "confirmation", g_variant_new_string (need));
 }
 
 static void

@@ -123,6 +123,26 @@ class Scripting(ServiceCase):
         self.check("config undo --yes")
         self.check("group show doomed", 3)
 
+    def test_undo_keeps_scripts_for_earlier_releases_working(self):
+        self.check("fence create f --agent=fence_apc ip=192.0.2.1 username=u")
+        self.check("node fence-levels A f")
+        code, _, errors = run("undo")
+        self.assertEqual(code, 0, errors)
+        self.assertIn("Node “A” will have no fence device", errors)
+
+        self.check(f"database backup {PLACE}/undone.db")
+        self.check("group create younger")
+        self.check(f"database restore {PLACE}/undone.db --confirm=Finance")
+        self.check("undo", 6)
+        self.check("undo --confirm=Other", 6)
+        self.check("group show younger", 3)
+        self.check("undo --yes")
+        self.check("group show younger")
+
+        self.check("cluster set FencingPolicy=none --confirm=Finance")
+        self.check("cluster set FencingPolicy=")
+        self.check("undo --yes", 6)
+
     def test_write_errors(self):
         for line in ("status", "status --json", "config export --json", "group list --json=lines", "help", "events -f",
                      "status --follow"):
