@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """What scripts rely on, against the real service."""
 import json
+import pathlib
 import re
 import signal
 import subprocess
@@ -130,9 +131,11 @@ class Scripting(ServiceCase):
         self.assertEqual(code, 0, errors)
         self.assertIn("Node “A” will have no fence device", errors)
 
-        self.check(f"database backup {PLACE}/undone.db")
+        backups = pathlib.Path(PLACE, "backups")
+        backups.mkdir()
+        self.check(f"database backup {backups}")
         self.check("group create younger")
-        self.check(f"database restore {PLACE}/undone.db --confirm=Finance")
+        self.check(f"database restore {next(backups.glob('*.db'))} --confirm=Finance")
         self.check("undo", 6)
         self.check("undo --confirm=Other", 6)
         self.check("group show younger", 3)
