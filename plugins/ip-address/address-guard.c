@@ -159,7 +159,7 @@ readable_cb (int fd, GIOCondition condition, gpointer user_data)
           continue;
         if (meaning == ADDRESS_PACKET_OWNER)
           take_conflict (self, mac);
-        else if (self->may_announce) /* each time, because the last one counts: see address_guard_prompt() */
+        else if (self->may_announce) /* each time, because the last one counts: see address_guard_remove() */
           address_announce (&self->link, &self->entry);
       }
   return G_SOURCE_CONTINUE;
@@ -270,13 +270,22 @@ address_guard_free (AddressGuard *self)
   g_free (self);
 }
 
-/* This node has removed a copy that may have been stale, and that neighbors may have in their caches. A probe makes
- * the present owner announce the address: its guard does that for IPv4, and its kernel for IPv6. */
-void
-address_guard_prompt (const AddressPlace *place)
+/* Removes the address. Any copy may be stale, because a paused node does not know that it was replaced, and neighbors
+ * may have it in their caches. A probe makes the present owner announce the address: its guard does that for IPv4, and
+ * its kernel for IPv6. */
+gboolean
+address_guard_remove (const AddressOptions *options, GError **error)
 {
-  if (place->entry.family == AF_INET)
-    address_arp_probe (&place->link, &place->entry, TRUE);
+  AddressPlace place;
+  gboolean was_there = address_place_find (options, &place, NULL) && place.is_found && place.found.is_ours;
+
+  if (!address_place_remove (options, error))
+    return FALSE;
+  if (!was_there || !place.link.is_ethernet || options->n_announcements == 0)
+    return TRUE;
+  if (place.entry.family == AF_INET)
+    address_arp_probe (&place.link, &place.entry, TRUE);
   else
-    address_ndp_probe (&place->link, &place->entry);
+    address_ndp_probe (&place.link, &place.entry);
+  return TRUE;
 }

@@ -11,6 +11,6 @@ typedef struct _AddressGuard AddressGuard;
 
 AddressGuard *address_guard_new (ClusterResource *resource, const AddressOptions *options, const AddressPlace *place);
 void address_guard_free (AddressGuard *self);
-void address_guard_prompt (const AddressPlace *place);
+gboolean address_guard_remove (const AddressOptions *options, GError **error);
 
 G_END_DECLS

@@ -310,21 +310,6 @@ watch_address (ClusterResource       *resource,
   return TRUE;
 }
 
-/* Any copy may be stale, because a paused node does not know that it was replaced. */
-static gboolean
-remove_address (const AddressOptions  *options,
-                GError               **error)
-{
-  AddressPlace place;
-  gboolean was_there = address_place_find (options, &place, NULL) && place.is_found && place.found.is_ours;
-
-  if (!address_place_remove (options, error))
-    return FALSE;
-  if (was_there && place.link.is_ethernet && options->n_announcements > 0)
-    address_guard_prompt (&place);
-  return TRUE;
-}
-
 /* The watch ends first, so that it neither announces the address again nor reports its removal. If the removal fails, terminate repeats it. */
 static void
 conflict_cb (const GError *conflict,
@@ -335,7 +320,7 @@ conflict_cb (const GError *conflict,
 
   set_watch (resource, NULL, NULL);
   if (options != NULL)
-    remove_address (options, NULL);
+    address_guard_remove (options, NULL);
   cluster_resource_signal_failure (resource, "%s", conflict->message);
 }
 
@@ -372,7 +357,7 @@ address_online (ClusterResource  *resource,
       gboolean is_hopeless = g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED);
 
       g_propagate_error (error, g_steal_pointer (&problem));
-      remove_address (options, NULL);
+      address_guard_remove (options, NULL);
       return is_hopeless ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED;
     }
   if (!watch_address (resource, options, &place, error)
@@ -392,7 +377,7 @@ withdraw_address (ClusterResource       *resource,
 
   if (address_place_fetch (options, &entry, NULL) && !address_connections_reset (&entry, &problem))
     cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, "%s", problem->message);
-  return remove_address (options, error);
+  return address_guard_remove (options, error);
 }
 
 static ClusterResourceResult
