@@ -277,7 +277,7 @@ ask_in_thread (GTask        *task,
 {
   Question *question = data;
   GError *error = NULL;
-  GVariant *answer = cs_fence_client_call (question->client, question->message, &error);
+  GVariant *answer = cs_fence_client_call (question->client, question->message, NULL, &error);
 
   if (answer != NULL)
     g_task_return_pointer (task, answer, (GDestroyNotify) g_variant_unref);

@@ -82,6 +82,7 @@ cs_fence_agent_new (const char  *folder,
   self->lines = g_string_new (NULL);
   self->secrets = g_ptr_array_new_with_free_func (g_free);
   self->deadline_us = deadline_us;
+  self->caller_fd = -1;
   if (cs_fence_device_is_agent_name (name))
     return check_program (self->path, error) ? g_steal_pointer (&self) : NULL;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not a valid fence agent name. Fence agents are programs such as /usr/sbin/fence_ipmilan"), name);
@@ -186,13 +187,27 @@ start (CsFenceAgent  *self,
   return pid;
 }
 
+/* Waits for @fd. A withdrawal moves the deadline to now. A service that has died withdraws nothing. */
+static gboolean
+await_input (CsFenceAgent *self, int fd, gint64 timeout_ms)
+{
+  struct pollfd waits[] = { { .fd = fd, .events = POLLIN }, { .fd = self->caller_fd, .events = POLLRDHUP } };
+
+  if (poll (waits, G_N_ELEMENTS (waits), (int) MIN (timeout_ms, G_MAXINT)) <= 0)
+    return FALSE;
+  if (waits[1].revents == POLLRDHUP)
+    self->deadline_us = g_get_monotonic_time ();
+  else if (waits[1].revents != 0)
+    self->caller_fd = -1;
+  return waits[0].revents != 0;
+}
+
 /* TRUE: it closed its output in time. */
 static gboolean
 listen_to (CsFenceAgent *self,
            int           fd,
            GString      *text)
 {
-  struct pollfd wait = { .fd = fd, .events = POLLIN };
   char buffer[4096];
   gssize n;
 
@@ -200,8 +215,10 @@ listen_to (CsFenceAgent *self,
     {
       gint64 left_ms = (self->deadline_us - g_get_monotonic_time ()) / 1000;
 
-      if (left_ms <= 0 || (poll (&wait, 1, (int) MIN (left_ms, G_MAXINT)) <= 0 && errno != EINTR))
+      if (left_ms <= 0)
         return FALSE;
+      if (!await_input (self, fd, left_ms))
+        continue;
       n = read (fd, buffer, sizeof buffer);
       if (n <= 0)
         return TRUE;
@@ -215,7 +232,7 @@ wait_for (CsFenceAgent *self,
           GPid          pid,
           int          *status)
 {
-  struct pollfd wait = { .fd = (int) syscall (SYS_pidfd_open, pid, 0), .events = POLLIN };
+  int pidfd = (int) syscall (SYS_pidfd_open, pid, 0);
   gboolean has_ended;
 
   while (!(has_ended = waitpid (pid, status, WNOHANG) != 0))
@@ -224,10 +241,10 @@ wait_for (CsFenceAgent *self,
 
       if (left_ms <= 0)
         break;
-      poll (&wait, 1, (int) MIN (left_ms, wait.fd >= 0 ? G_MAXINT : 10));
+      await_input (self, pidfd, pidfd >= 0 ? left_ms : MIN (left_ms, 10));
     }
-  if (wait.fd >= 0)
-    close (wait.fd);
+  if (pidfd >= 0)
+    close (pidfd);
   return has_ended;
 }
 

@@ -15,6 +15,7 @@ G_BEGIN_DECLS
  * @lines: what it gets at its standard input, without the action
  * @secrets: (element-type utf8): what is not to be repeated from what it says
  * @deadline_us: monotonic time when it is killed
+ * @caller_fd: the socket on which the service can withdraw its request, or -1
  *
  * A fence agent that is about to be run.
  */
@@ -24,6 +25,7 @@ typedef struct
   GString *lines;
   GPtrArray *secrets;
   gint64 deadline_us;
+  int caller_fd;
 } CsFenceAgent;
 
 CsFenceAgent *cs_fence_agent_new  (const char *folder, const char *name, gint64 deadline_us, GError **error);

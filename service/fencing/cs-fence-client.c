@@ -3,6 +3,7 @@
 
 #include <gio/gunixsocketaddress.h>
 #include <glib/gi18n-lib.h>
+#include <sys/socket.h>
 
 #include "cluster-error.h"
 #include "cs-fence-client.h"
@@ -130,23 +131,33 @@ cs_fence_client_let_go (CsFenceClient *self)
   G_GNUC_UNUSED g_autoptr(GSocket) idle = exchange_idle (self, NULL);
 }
 
+static void
+withdraw_cb (GCancellable *withdrawal, gpointer socket)
+{
+  shutdown (g_socket_get_fd (socket), SHUT_WR);
+}
+
 static GVariant *
-converse (GSocket   *socket,
-          GVariant  *request,
-          GError   **error)
+converse (GSocket *socket, GVariant *request, GCancellable *withdrawal, GError **error)
 {
   g_autoptr(GVariant) parameters = g_variant_get_child_value (request, 5);
+  GVariant *answer;
+  gulong handler;
 
   g_socket_set_timeout (socket, TIMEOUT_S + cs_fence_parameters_get_wait_s (parameters));
   if (g_socket_send (socket, g_variant_get_data (request), g_variant_get_size (request), NULL, error) < 0)
     return NULL;
-  return read_answer (socket, error);
+  handler = withdrawal != NULL ? g_cancellable_connect (withdrawal, G_CALLBACK (withdraw_cb), socket, NULL) : 0;
+  answer = read_answer (socket, error);
+  g_cancellable_disconnect (withdrawal, handler);
+  return answer;
 }
 
 /**
  * cs_fence_client_call:
  * @self: a client
  * @request: %CS_FENCE_REQUEST_TYPE; a floating reference is taken over
+ * @withdrawal: (nullable): kills the agent, which is then reported as failed
  * @error: why not
  *
  * Has a fence agent run. Waits: for a thread of its own. The program stays for the next call: when a node is to be cut off, systemd may be slow to
@@ -157,6 +168,7 @@ converse (GSocket   *socket,
 GVariant *
 cs_fence_client_call (CsFenceClient  *self,
                       GVariant       *request,
+                      GCancellable   *withdrawal,
                       GError        **error)
 {
   g_autoptr(GVariant) owned = g_variant_ref_sink (request), answer = NULL, result = NULL;
@@ -165,16 +177,17 @@ cs_fence_client_call (CsFenceClient  *self,
   guint code;
 
   if (socket != NULL)
-    answer = converse (socket, owned, NULL);
+    answer = converse (socket, owned, withdrawal, NULL);
   if (answer == NULL) /* none waited, or it has ended meanwhile */
     {
       g_clear_object (&socket);
       socket = open_connection (self->path, error);
-      answer = socket != NULL ? converse (socket, owned, error) : NULL;
+      answer = socket != NULL ? converse (socket, owned, withdrawal, error) : NULL;
     }
   if (answer == NULL)
     return NULL;
-  before = exchange_idle (self, g_steal_pointer (&socket));
+  if (!g_cancellable_is_cancelled (withdrawal))
+    before = exchange_idle (self, g_steal_pointer (&socket));
   g_variant_get (answer, "(u&s@a{sv})", &code, &message, &result);
   if (code == 0)
     return g_steal_pointer (&result);

@@ -16,7 +16,7 @@ CsFenceClient *cs_fence_client_new    (const char *socket_path);
 CsFenceClient *cs_fence_client_ref    (CsFenceClient *self);
 void           cs_fence_client_unref  (CsFenceClient *self);
 void           cs_fence_client_let_go (CsFenceClient *self);
-GVariant      *cs_fence_client_call   (CsFenceClient *self, GVariant *request, GError **error);
+GVariant      *cs_fence_client_call   (CsFenceClient *self, GVariant *request, GCancellable *withdrawal, GError **error);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsFenceClient, cs_fence_client_unref)
 

@@ -16,6 +16,10 @@
 /* Groups of the node that was cut off start elsewhere now, and many power supplies want a pause. */
 #define ON_AFTER_US (2 * G_USEC_PER_SEC)
 #define WITHDRAWAL_POLL_US (100 * G_TIME_SPAN_MILLISECOND)
+/* A device may have accepted the order of an agent that was interrupted. It is watched for a short time, because the
+ * node stays out of the cluster meanwhile. A slower device is told later to switch the power on. */
+#define WATCH_US (5 * G_TIME_SPAN_SECOND)
+#define ON_AFTER_INTERRUPTION_US (30 * G_TIME_SPAN_SECOND)
 
 typedef struct
 {
@@ -26,6 +30,7 @@ typedef struct
   const char *target;
   GPtrArray *obeyed; /* (element-type GVariant): devices */
   GHashTable *rebooted; /* names of the devices that have reset the node, so that no `on` follows */
+  gboolean is_interrupted;
 } Work;
 
 static void
@@ -101,7 +106,7 @@ check_plugs (Work        *work,
   g_variant_iter_init (&iter, plugs);
   while (g_variant_iter_next (&iter, "{&s&s}", &node, &plug))
     {
-      g_autoptr(GVariant) result = cs_fence_client_call (work->client, g_variant_new ("(ssssu@a{ss})", "status", agent, node, plug, 0, parameters), error);
+      g_autoptr(GVariant) result = cs_fence_client_call (work->client, g_variant_new ("(ssssu@a{ss})", "status", agent, node, plug, 0, parameters), NULL, error);
       gboolean ignores_plug = FALSE;
 
       if (result == NULL)
@@ -121,7 +126,7 @@ check_plugs (Work        *work,
   return TRUE;
 }
 
-/* A running agent is never interrupted, and a level is never left half done: the node could stay without power. */
+/* A level is never left half done: the node could stay without power. */
 static gboolean
 await_delay (Work    *work,
              guint    delay_ms,
@@ -135,6 +140,30 @@ await_delay (Work    *work,
   return !g_cancellable_set_error_if_cancelled (withdrawal, error);
 }
 
+/* Returns whether @device has cut the power although its agent was killed. */
+static gboolean
+watch_interrupted (Work *work, GVariant *device, GError **error)
+{
+  gint64 until_us = g_get_monotonic_time () + WATCH_US;
+  g_autoptr (GVariant) parameters = NULL;
+  const char *agent, *plug;
+
+  g_variant_get (device, "(&s&s&s&su@a{ss})", NULL, &agent, &plug, NULL, NULL, &parameters);
+  for (gint64 left_us; (left_us = until_us - g_get_monotonic_time ()) > 0; g_usleep (WATCH_US / 10))
+    {
+      GVariant *request = g_variant_new ("(ssssu@a{ss})", "status", agent, work->target, plug,
+                                         (guint) (left_us / G_TIME_SPAN_MILLISECOND) + 1, parameters);
+      g_autoptr (GVariant) result = cs_fence_client_call (work->client, request, NULL, NULL);
+      const char *status;
+
+      if (result != NULL && g_variant_lookup (result, "status", "&s", &status) && g_str_equal (status, "off"))
+        return TRUE;
+    }
+  work->is_interrupted = TRUE;
+  g_ptr_array_add (work->obeyed, g_variant_ref (device));
+  return !g_cancellable_set_error_if_cancelled (work->withdrawal, error);
+}
+
 static gboolean
 call_device (const char  *operation,
              GVariant    *device,
@@ -144,6 +173,8 @@ call_device (const char  *operation,
   Work *work = user_data;
   const char *name, *agent, *plug, *action;
   g_autoptr(GVariant) parameters = NULL, result = NULL, plugs = g_variant_lookup_value (work->order, "plugs", G_VARIANT_TYPE ("a{ss}"));
+  g_autoptr(GError) failure = NULL;
+  GCancellable *withdrawal = NULL;
   gboolean is_rebooted = FALSE;
   guint delay_ms;
 
@@ -157,8 +188,14 @@ call_device (const char  *operation,
       if (!await_delay (work, delay_ms, error))
         return FALSE;
       operation = shares_level (work, device) ? "hold-off" : g_str_equal (action, "reboot") ? "reboot" : "off";
+      /* A late "on" for one of two power supplies could defeat a later order unnoticed. */
+      withdrawal = work->obeyed->len == 0 && !shares_level (work, device) ? work->withdrawal : NULL;
     }
-  result = cs_fence_client_call (work->client, g_variant_new ("(ssssu@a{ss})", operation, agent, work->target, plug, 0, parameters), error);
+  result = cs_fence_client_call (work->client, g_variant_new ("(ssssu@a{ss})", operation, agent, work->target, plug, 0, parameters), withdrawal, &failure);
+  if (result == NULL && g_cancellable_is_cancelled (withdrawal))
+    return watch_interrupted (work, device, error);
+  if (result == NULL)
+    g_propagate_error (error, g_steal_pointer (&failure));
   if (result == NULL || !check_power (work, agent, work->target, result, error))
     return FALSE;
   if (g_variant_lookup (result, "rebooted", "b", &is_rebooted) && is_rebooted)
@@ -173,9 +210,9 @@ switch_on_in_thread (gpointer data)
   Work *work = data;
   g_autofree char *message = NULL;
 
-  g_usleep (ON_AFTER_US);
+  g_usleep (work->is_interrupted ? ON_AFTER_INTERRUPTION_US : ON_AFTER_US);
   message = cs_fence_plan_switch_on (work->obeyed, call_device, work);
-  if (*message != '\0')
+  if (*message != '\0' && !work->is_interrupted)
     g_warning (_("Node “%s” was fenced but could not be powered on again: %s"), work->target, message);
   work_unref (work);
   return NULL;
@@ -209,7 +246,7 @@ run_in_thread (GTask        *task,
   g_variant_dict_insert (&result, "device", "s", device != NULL ? device : "");
   g_variant_dict_insert_value (&result, "failed", g_variant_new_strv ((const char *const *) failed->pdata, failed->len));
   g_variant_dict_insert (&result, "message", "s", message);
-  if (is_done && g_str_equal (verb, "fence"))
+  if ((is_done || work->is_interrupted) && g_str_equal (verb, "fence"))
     g_thread_unref (g_thread_new ("fence-on", switch_on_in_thread, g_atomic_rc_box_acquire (work)));
   g_task_return_pointer (task, g_variant_ref_sink (g_variant_dict_end (&result)), (GDestroyNotify) g_variant_unref);
 }
@@ -218,7 +255,7 @@ run_in_thread (GTask        *task,
  * cs_fence_executor_run_async:
  * @client: by which cluster-fence is asked
  * @order: `a{sv}`, see cs-fence-device.h
- * @withdrawal: (nullable): once it is cancelled, no further device is asked to fence
+ * @withdrawal: (nullable): once it is cancelled, the running agent is killed and no further device is asked to fence
  * @callback: called when it was done, or not
  * @user_data: for @callback
  *

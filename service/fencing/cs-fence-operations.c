@@ -29,6 +29,7 @@ typedef struct
   const char *plug;
   guint limit_ms;
   GVariant *parameters;
+  int caller_fd;
 } Request;
 
 /* Other than before when the agent was replaced. NULL: it is not there */
@@ -101,6 +102,7 @@ make_agent (Request          *self,
 
   if (agent == NULL)
     return NULL;
+  agent->caller_fd = self->caller_fd;
   g_variant_iter_init (&iter, self->parameters);
   while (g_variant_iter_next (&iter, "{&s&s}", &key, &value))
     if (cs_fence_usage_is_passed (metadata, key, value) && !cs_fence_agent_add (agent, key, value, self->places->secrets, error))
@@ -304,6 +306,7 @@ list_agents (const char  *folder,
  * cs_fence_operations_run:
  * @places: where agents and secrets are
  * @request: %CS_FENCE_REQUEST_TYPE
+ * @caller_fd: the connection that brought it
  * @error: why not
  *
  * Carries out one request. Waits for the agent.
@@ -313,10 +316,11 @@ list_agents (const char  *folder,
 GVariant *
 cs_fence_operations_run (const CsFencePlaces  *places,
                          GVariant             *request,
+                         int                   caller_fd,
                          GError              **error)
 {
   static const char *const operations[] = { "metadata", "monitor", "status", "off", "hold-off", "reboot", "on", "list", NULL };
-  Request self = { places };
+  Request self = { .places = places, .caller_fd = caller_fd };
   g_autoptr(GVariant) parameters = NULL;
   CsFenceMetadata *metadata;
 

@@ -12,6 +12,7 @@ G_BEGIN_DECLS
  * Three operations fence a node. `off` powers it off, or resets it if the agent cannot do more. `hold-off` never falls back to a reset. `reboot` is
  * like `off`, but resets the node if the agent prefers that. The result has `rebooted` (b) when no `on` has to follow.
  * `sbd` runs no agent: it succeeds if the sbd daemon of this node would obey the device.
+ * The service withdraws a request by shutting down the sending half of its connection. The agent is then killed.
  */
 
 /* Operation, agent, name of the node, plug, time limit in ms (0: from the agent's timeouts), parameters; then a #ClusterError and one more, or 0, a message, what came of it. */
@@ -31,6 +32,6 @@ typedef struct
   GHashTable *known;
 } CsFencePlaces;
 
-GVariant *cs_fence_operations_run (const CsFencePlaces *places, GVariant *request, GError **error);
+GVariant *cs_fence_operations_run (const CsFencePlaces *places, GVariant *request, int caller_fd, GError **error);
 
 G_END_DECLS

@@ -143,7 +143,7 @@ serve (Program *program,
     {
       g_autoptr(GError) error = NULL;
       g_autoptr(GVariant) request = may_ask (program, socket, &error) ? read_request (socket, &error) : NULL;
-      GVariant *result = request != NULL ? cs_fence_operations_run (&program->places, request, &error) : NULL;
+      GVariant *result = request != NULL ? cs_fence_operations_run (&program->places, request, g_socket_get_fd (socket), &error) : NULL;
 
       is_wanted = (result != NULL || error != NULL) && answer (socket, result, error) && request != NULL;
     }

@@ -270,7 +270,7 @@ prepare_in_thread (gpointer data)
   /* Whoever sets a device up, or tests it, is told what is wrong with its agent. */
   for (guint i = 0; agents[i] != NULL; i++)
     {
-      G_GNUC_UNUSED g_autoptr(GVariant) metadata = cs_fence_client_call (client, g_variant_new ("(ssssua{ss})", "metadata", agents[i], "", "", 0, NULL), NULL);
+      G_GNUC_UNUSED g_autoptr(GVariant) metadata = cs_fence_client_call (client, g_variant_new ("(ssssua{ss})", "metadata", agents[i], "", "", 0, NULL), NULL, NULL);
     }
   return NULL;
 }

@@ -115,7 +115,7 @@ ask (const char  *operation,
   for (;;)
     {
       g_autoptr(GError) problem = NULL;
-      GVariant *result = cs_fence_client_call (fixture.client, g_variant_new ("(ssssu@a{ss})", operation, name, "n2", "7", limit_ms, values), &problem);
+      GVariant *result = cs_fence_client_call (fixture.client, g_variant_new ("(ssssu@a{ss})", operation, name, "n2", "7", limit_ms, values), NULL, &problem);
 
       if (g_error_matches (problem, G_IO_ERROR, G_IO_ERROR_CONNECTION_REFUSED))
         continue;
@@ -326,6 +326,33 @@ START_TEST (a_withdrawn_order_does_not_outlast_its_delay)
 }
 END_TEST
 
+/* The agent hangs before it switches the power. With _i, the device has accepted its order all the same. */
+START_TEST (a_withdrawn_order_ends_its_agent)
+{
+  g_autoptr (GCancellable) withdrawal = g_cancellable_new ();
+  g_autofree char *child = g_build_filename (fixture.folder, "child", NULL);
+  g_autoptr (GVariant) outcome = NULL;
+  const char *message;
+  gboolean ok;
+
+  put (fixture.folder, "mode", "hang", 0644);
+  cs_fence_executor_run_async (fixture.client,
+                               g_variant_new_parsed ("{'verb': <'fence'>, 'target': <'n2'>, 'levels': <[[('a', "
+                                                     "'fence_lab', '7', 'off', uint32 0, {'power_timeout': '600'})]]>}"),
+                               withdrawal, keep_result, &outcome);
+  while (!g_file_test (child, G_FILE_TEST_EXISTS))
+    g_usleep (10 * G_TIME_SPAN_MILLISECOND);
+  put (fixture.folder, "mode", "well", 0644);
+  put (fixture.folder, "state", _i ? "off" : "on", 0644);
+  g_cancellable_cancel (withdrawal);
+  while (outcome == NULL)
+    g_main_context_iteration (NULL, TRUE);
+  ck_assert (g_variant_lookup (outcome, "ok", "b", &ok) && g_variant_lookup (outcome, "message", "&s", &message));
+  ck_assert_int_eq (ok, _i);
+  ck_assert_str_eq (message, "");
+}
+END_TEST
+
 START_TEST (an_agent_is_asked_for_the_actions_that_it_has)
 {
   g_autofree char *order = g_strdup_printf ("{'verb': <'%s'>, 'target': <'n2'>, 'levels': <[[%s]]>, 'plugs': <@a{ss} {%s}>}", orders[_i].verb, orders[_i].level, orders[_i].plugs);
@@ -403,6 +430,7 @@ main (int    argc,
   tcase_add_test (tcase, the_program_waits_for_the_next_call);
   tcase_add_loop_test (tcase, an_agent_is_asked_for_the_actions_that_it_has, 0, G_N_ELEMENTS (orders));
   tcase_add_test (tcase, a_withdrawn_order_does_not_outlast_its_delay);
+  tcase_add_loop_test (tcase, a_withdrawn_order_ends_its_agent, 0, 2);
   tcase_add_loop_test (tcase, the_rest_is_refused, 0, G_N_ELEMENTS (refused));
   tcase_add_loop_test (tcase, a_check_fails_if_a_running_node_is_reported_off, 0, 4);
   suite_add_tcase (suite, tcase);
