@@ -54,8 +54,8 @@
       @job: always `/`
       @result: `revision` (t), `plan` (a{sv}) if requested
 
-      Removes the network, which must have the highest Id. All nodes must be up and reach each other on another
-      network. No resource is stopped.
+      Removes the network, which must not be the first. All nodes must be up and reach each other on a network
+      with a lower Id. Each later network takes the Id before its own, and keeps its settings. No resource is stopped.
     -->
     <method name="Remove">
       <arg name="options" type="a{sv}" direction="in"/>

@@ -353,7 +353,7 @@ static const AdminAction actions[] = {
   },
   {
     .name = "remove-network", .label = N_("Remove Net_work…"), .verb = N_("Remove Network"),
-    .description = N_("Remove the last network between the nodes. Groups keep running."),
+    .description = N_("Remove a network between the nodes, except the first. Groups keep running."),
     .done = N_("Removed the network %s"),
     .menu = ADMIN_MENU_MORE, .scope = NETWORK,
     .method = "Remove",

@@ -82,7 +82,7 @@ const CliVerb cli_verbs_network[] = {
     "network add A=10.1.0.1 B=10.1.0.2" },
   { "network", "remove", "Network.Remove", NULL, { SELF ("network", "NETWORK") }, CHANGE,
     N_("Remove %s? The nodes then depend on their other networks."),
-    N_("Remove the last network between the nodes. Groups keep running."), "network remove network-0 --yes" },
+    N_("Remove a network between the nodes, except the first. Groups keep running."), "network remove network-0 --yes" },
   { "network", "rename", "Network.Rename", NULL, { SELF ("network", "NETWORK"), TEXT ("NAME") }, CHANGE, NULL,
     N_("Rename a network."), "network rename network-0 client" },
   { "network", "set", "Network.SetProperties", cli_settings_run_set, { SELF ("network", "NETWORK"), PROPERTIES },

@@ -54,20 +54,26 @@ cs_model_has_interface (CsModel    *self,
   return number < CS_NETWORKS_MAX && *get_address (self, node_id, number) != '\0';
 }
 
+/* After the removal of a network, Corosync still uses the old numbers for a moment, so the address counts first. */
 static GVariant *
-find_link (CsNode     *node,
-           const char *network)
+find_link (CsNode *node, const char *network, const char *address)
 {
+  g_autoptr (GVariant) numbered = NULL;
+
   for (gsize i = 0; node->links != NULL && i < g_variant_n_children (node->links); i++)
     {
-      g_autoptr(GVariant) link = g_variant_get_child_value (node->links, i);
+      g_autoptr (GVariant) link = g_variant_get_child_value (node->links, i);
+      const char *reported;
       guint32 number;
 
       g_variant_get_child (link, 0, "u", &number);
-      if (number == parse_number (network))
+      g_variant_get_child (link, 1, "&s", &reported);
+      if (g_str_equal (reported, address))
         return g_steal_pointer (&link);
+      if (numbered == NULL && number == parse_number (network))
+        numbered = g_steal_pointer (&link);
     }
-  return NULL;
+  return g_steal_pointer (&numbered);
 }
 
 /* What follows from its node: address, name, and how it is. */
@@ -76,11 +82,12 @@ cs_model_follow_node (CsModel            *self,
                       CsNetworkInterface *interface)
 {
   CsNode *node = cs_model_get_node (self, interface->node);
-  g_autoptr(GVariant) link = find_link (node, interface->network);
+  const char *address = get_address (self, interface->node, parse_number (interface->network));
+  g_autoptr(GVariant) link = find_link (node, interface->network, address);
 
   g_free (interface->address);
   g_free (interface->generated_name);
-  interface->address = g_strdup (get_address (self, interface->node, parse_number (interface->network)));
+  interface->address = g_strdup (address);
   interface->generated_name = g_strdup_printf ("%s:%s", cs_node_get_name (node), interface->network);
   cs_network_interface_tell (interface, link);
 }

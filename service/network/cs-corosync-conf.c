@@ -155,6 +155,36 @@ cs_corosync_conf_get_node (CsCorosyncConf *self,
 }
 
 /**
+ * cs_corosync_conf_drop_changed_links:
+ * @self: a configuration
+ * @id: a node
+ * @running: the addresses that Corosync now uses for that node
+ *
+ * Corosync refuses a reload that changes the addresses of a link, but lets one reload delete the link and the next one
+ * create it. This removes the first such link and all later ones from @self. Link 0 always stays.
+ */
+void
+cs_corosync_conf_drop_changed_links (CsCorosyncConf *self, guint32 id, const char *const *running)
+{
+  const CsCorosyncConfNode *own = cs_corosync_conf_get_node (self, id);
+  guint kept = 0;
+
+  while (own->addresses[kept] != NULL && g_strcmp0 (own->addresses[kept], running[kept]) == 0)
+    kept++;
+  if (kept == 0 || own->addresses[kept] == NULL || running[kept] == NULL)
+    return;
+  for (guint i = 0; i < self->nodes->len; i++)
+    {
+      char **addresses = ((CsCorosyncConfNode *) self->nodes->pdata[i])->addresses;
+
+      for (guint link = g_strv_length (addresses); link > kept; link--)
+        g_clear_pointer (&addresses[link - 1], g_free);
+    }
+  for (guint link = kept; link < G_N_ELEMENTS (self->priorities); link++)
+    self->priorities[link] = 0;
+}
+
+/**
  * cs_corosync_conf_is_name:
  * @name: a name
  *

@@ -82,6 +82,8 @@ void                cs_corosync_conf_priorities_from_variant (CsCorosyncConf *se
 GVariant           *cs_corosync_conf_nodes_to_variant   (CsCorosyncConf *self);
 gboolean            cs_corosync_conf_nodes_from_variant (CsCorosyncConf *self, GVariant *nodes, GError **error);
 
+void cs_corosync_conf_drop_changed_links (CsCorosyncConf *self, guint32 id, const char *const *running);
+
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsCorosyncConf, cs_corosync_conf_free)
 
 /* Of a list of nodes: number, name, votes, addresses. */

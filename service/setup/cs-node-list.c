@@ -354,6 +354,7 @@ cs_node_list_look (CsNodeList *self)
 {
   g_autoptr(CsCorosyncConf) conf = NULL;
   g_autoptr(GVariant) update = NULL;
+  CsDriverPeer *own;
 
   if (self->is_under_way || !cs_database_has_contact (self->database))
     return;
@@ -371,6 +372,9 @@ cs_node_list_look (CsNodeList *self)
   /* Who is still catching up sees lists of long ago go by. */
   if (!cs_database_is_synced (self->database) || is_known (self, conf))
     return;
+  own = cs_driver_facts_get_peer (cs_driver_get_facts (self->driver), self->node);
+  if (own != NULL && conf->nodes->len > 1) /* see needs_restart() */
+    cs_corosync_conf_drop_changed_links (conf, self->node, (const char *const *) own->addresses);
   update = make_update (conf);
   if (self->written == NULL && self->problem != NULL && g_get_monotonic_time () < self->written_us + OTHERS_WAIT_US)
     reload_after (self, OTHERS_WAIT_US, conf); /* it failed just now: not at once again */

@@ -30,6 +30,7 @@ lists () { [[ "$(on n1 cluster problems --json)" == *"$1"* ]]; }
 lacks () { ! lists "$1"; }
 start_times () { for node in n1 n2 n3; do sql $node "SELECT pg_postmaster_start_time()"; done; }
 has_links () { [ "$(on "$1" corosync-cfgtool -s | grep --count '^LINK')" = "$2" ]; }
+uses_addresses () { [ "$(on "$1" corosync-cfgtool -s | awk '$1 == "addr" { print $3 }' | xargs)" = "${*:2}" ]; }
 network_is () { [ "$(on n1 cluster network show "$1" -g State)" = "$2" ]; }
 has_token () { [[ "$(on "$1" corosync-cmapctl -g runtime.config.totem.token)" == *"= $2" ]]; }
 refuses ()
@@ -82,7 +83,7 @@ within 30 lacks probe-port-failed
 step "the network in use is removed and added again, and no server restarts"
 before=$(start_times)
 on n1 cluster network set network-0 Metric=10
-refuses "Only the last network" network remove network-0 --yes
+refuses "Corosync needs the first network" network remove network-0 --yes
 on n1 cluster network remove network-1 --yes
 for node in n1 n2 n3; do
   within 60 has_links $node 1
@@ -99,6 +100,19 @@ are_up n1 n2 n3 || wrong "the new network does not carry the cluster"
 refuses "No other network connects all nodes" network remove network-1 --yes
 "$lab" heal n3 0
 within 60 network_is network-0 up
+
+step "a network in the middle is removed, and the next one takes its place"
+for number in 1 2 3; do
+  on n$number sh -ec "ip address add 10.77.3.$number/24 dev \$(ip -o address show to 10.77.2.$number | cut -d ' ' -f 2)"
+done
+on n1 cluster network add n1=10.77.3.1 n2=10.77.3.2 n3=10.77.3.3
+on n1 cluster network rename network-2 third
+within 60 network_is third up
+on n1 cluster network remove network-1 --yes
+for node in n1 n2 n3; do
+  within 60 uses_addresses $node "10.77.1.${node#n}" "10.77.3.${node#n}"
+done
+within 60 network_is third up
 [ "$(start_times)" = "$before" ] || wrong "a server was restarted"
 
 step "with Detection=cloud, a pause of 30 s costs the primary nothing"

@@ -51,6 +51,26 @@ START_TEST (the_text_is_what_corosync_wants)
 }
 END_TEST
 
+START_TEST (a_link_is_deleted_before_it_gets_other_addresses)
+{
+  static const char *const running[][4] = {
+    { "10.0.0.1", "10.1.0.1", "fd00::1" }, /* the second network was removed */
+    { "10.0.0.1" },                        /* its link has been deleted */
+    { "10.0.0.1", "fd00::1", "10.1.0.1" }, /* the last network was removed */
+    { "10.9.0.1", "10.1.0.1" },
+  };
+  g_autoptr (CsCorosyncConf) conf = make_conf ();
+  g_autofree char *text = NULL;
+
+  conf->priorities[1] = 9;
+  cs_corosync_conf_drop_changed_links (conf, 1, running[_i]);
+  text = cs_corosync_conf_to_text (conf, NULL);
+  ck_assert_ptr_nonnull (strstr (text, "ring0_addr: 10.0.0.3"));
+  ck_assert_int_eq (strstr (text, "ring1_addr") == NULL, _i == 0);
+  ck_assert_int_eq (strstr (text, "linknumber: 1") == NULL, _i == 0);
+}
+END_TEST
+
 START_TEST (detection_sets_the_timers_of_every_link)
 {
   g_autoptr(CsCorosyncConf) conf = make_conf (), read = NULL;
@@ -361,6 +381,7 @@ main (void)
   int failed;
 
   tcase_add_test (tests, the_text_is_what_corosync_wants);
+  tcase_add_loop_test (tests, a_link_is_deleted_before_it_gets_other_addresses, 0, 4);
   tcase_add_test (tests, detection_sets_the_timers_of_every_link);
   tcase_add_test (tests, leases_grow_before_corosync_and_shrink_after_it);
   tcase_add_test (tests, no_other_node_has_the_local_host_name);

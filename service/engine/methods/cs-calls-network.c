@@ -12,6 +12,7 @@
 #include "cs-method-handlers.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
+#include "cs-phrase.h"
 
 /* Adds and removes networks. A network is a position in every node's Addresses, and corosync.conf follows those. */
 
@@ -155,32 +156,74 @@ cs_method_cluster_add_network (CsEngine *self, CsRequest *request)
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
 }
 
-/* Corosync cannot renumber its links while it runs, so only the last network can go. */
+/* Corosync needs link 0: it finds its own node by ring0_addr if the host name is not in its list, and it counts the
+ * nodes of that link to scale the token timeout (totemconfig.c). The networks after the removed one get new numbers, so
+ * Corosync recreates their links, and an earlier network must carry the cluster meanwhile. */
 static gboolean
-check_removal (CsEngine *self, const char *id, GError **error)
+check_removal (CsEngine *self, guint number, GError **error)
 {
   g_autoptr(GPtrArray) networks = cs_model_list (self->model, CS_OBJECT_NETWORK);
-  const CsNetwork *last = networks->pdata[networks->len - 1];
-  const char *name = cs_model_get_name (self->model, CS_OBJECT_NETWORK, id);
+  const char *name = cs_network_get_name (networks->pdata[number]);
 
   if (networks->len == 1)
     return REFUSE (CLUSTER_ERROR_CORE_OBJECT, _("“%s” is the only network, so it cannot be removed"), name);
-  if (!g_str_equal (last->id, id))
-    return REFUSE (CLUSTER_ERROR_INVALID_STATE, _("Only the last network can be removed, which is “%s”"),
-                                                   cs_model_get_name (self->model, CS_OBJECT_NETWORK, last->id));
-  for (guint i = 0; i + 1 < networks->len; i++)
+  if (number == 0)
+    return REFUSE (CLUSTER_ERROR_INVALID_STATE,
+                   _("Corosync needs the first network, so “%s” cannot be removed. To replace it, change the addresses "
+                     "of each node with “cluster node set-address”. To use it only as a standby, run: cluster network "
+                     "set %s Metric=10"),
+                   name, CS_WORD (name));
+  for (guint i = 0; i < number; i++)
     if (g_str_equal (((CsNetwork *) networks->pdata[i])->state, "up"))
       return TRUE;
+  if (number + 1 < networks->len)
+    return REFUSE (CLUSTER_ERROR_WOULD_LOSE_QUORUM,
+                   _("Removing “%s” briefly interrupts the later networks, and no earlier network connects all nodes. "
+                     "Repair one first. See: cluster interface list"),
+                   name);
   return REFUSE (CLUSTER_ERROR_WOULD_LOSE_QUORUM,
                  _("No other network connects all nodes, so they need “%s”. See: cluster interface list"), name);
 }
 
-static void
-delete_object (CsTransaction *change, CsObjectKind kind, const char *id)
+typedef struct
 {
-  g_autofree char *key = cs_engine_key (kind, id, NULL);
+  CsTransaction *change;
+  const char *from, *to;
+} Renumbering;
 
-  cs_transaction_delete_tree (change, key);
+static gboolean
+copy_key_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
+{
+  const Renumbering *renumbering = user_data;
+
+  cs_transaction_set (renumbering->change, CS_FORMAT ("%s/%s", renumbering->to, key + strlen (renumbering->from)),
+                      value);
+  return TRUE;
+}
+
+/* Replaces the settings of the object @id with those of @next_id, which need not exist. */
+static void
+take_settings (CsEngine *self, CsTransaction *change, CsObjectKind kind, const char *id, const char *next_id)
+{
+  g_autofree char *to = cs_engine_key (kind, id, NULL), *from = cs_engine_key (kind, next_id, "");
+
+  cs_transaction_delete_tree (change, to);
+  cs_tree_visit (cs_model_get_tree (self->model), from, copy_key_cb, &(Renumbering){ change, from, to });
+}
+
+/* The next network and its interfaces take the place of network @number. */
+static void
+move_up (CsEngine *self, CsTransaction *change, const GPtrArray *nodes, guint number)
+{
+  take_settings (self, change, CS_OBJECT_NETWORK, CS_FORMAT ("%u", number), CS_FORMAT ("%u", number + 1));
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      const CsNode *node = nodes->pdata[i];
+      g_autofree char *id = cs_network_interface_build_id (node->id, number);
+      g_autofree char *next_id = cs_network_interface_build_id (node->id, number + 1);
+
+      take_settings (self, change, CS_OBJECT_NETWORK_INTERFACE, id, next_id);
+    }
 }
 
 void
@@ -189,23 +232,23 @@ cs_method_network_remove (CsEngine *self, CsRequest *request)
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   g_autoptr(GError) error = NULL;
   g_autoptr(CsTransaction) change = begin_change (self, request, nodes, &error);
+  guint number = (guint) g_ascii_strtoull (request->object_id, NULL, 10);
 
-  if (change == NULL || !check_removal (self, request->object_id, &error))
+  if (change == NULL || !check_removal (self, number, &error))
     {
       cs_request_return_error (request, error);
       return;
     }
   for (guint i = 0; i < nodes->len; i++)
     {
-      CsNode *node = nodes->pdata[i];
-      g_autoptr(GPtrArray) addresses = dup_addresses (node);
-      g_autofree char *interface = cs_network_interface_build_id (node->id, addresses->len - 1);
+      g_autoptr(GPtrArray) addresses = dup_addresses (nodes->pdata[i]);
 
-      g_ptr_array_set_size (addresses, (int) addresses->len - 1);
-      set_addresses (change, node, addresses);
-      delete_object (change, CS_OBJECT_NETWORK_INTERFACE, interface);
+      if (number < addresses->len)
+        g_ptr_array_remove_index (addresses, number);
+      set_addresses (change, nodes->pdata[i], addresses);
     }
-  delete_object (change, CS_OBJECT_NETWORK, request->object_id);
+  for (guint i = number; cs_model_get_network (self->model, CS_FORMAT ("%u", i)) != NULL; i++)
+    move_up (self, change, nodes, i);
   change->summary = g_strdup_printf (_("Network “%s” removed"),
                                         cs_model_get_name (self->model, CS_OBJECT_NETWORK, request->object_id));
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);
