@@ -22,12 +22,12 @@ package ()
   (cd "$shared/repository" && dpkg-scanpackages --multiversion . >Packages)
 }
 
-# update_says TEXT
+# update_says TEXT [OPTION...]
 update_says ()
 {
   local said
 
-  said=$(on n1 timeout 300 cluster update --yes --reboot=never 2>&1) || true
+  said=$(on n1 timeout 300 cluster update --yes --reboot=never "${@:2}" 2>&1) || true
   echo "$said"
   [[ $said == *"$1"* ]] || wrong "the update does not say: $1"
   are_up n1 n2 || wrong "a node is not in service"
@@ -72,4 +72,9 @@ package lab-extra 2
 on n2 sh -c 'echo "DPkg::Pre-Invoke { false; };" >/etc/apt/apt.conf.d/lab'
 update_says "exit code 100"
 is_installed lab-extra 1 || wrong "lab-extra was changed"
+
+step "a custom command that cannot run leaves the node in service, unless it has changed a file"
+update_says "exit code 127" --command=/usr/local/sbin/missing
+[[ $(on n1 cluster update --yes --command='touch /etc/changed; /usr/local/sbin/missing' 2>&1 || true) == *"stays paused"* ]] ||
+  wrong "a changed node is back in service"
 step "done"

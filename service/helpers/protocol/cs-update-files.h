@@ -13,6 +13,6 @@
 
 /* A key file. cluster-setup writes Id, TimeoutMs, and for apt Stage (download, install, or empty for both).
  * cluster-update adds Started, and at the end Failure (empty after a success), RebootReason (empty if no reboot is
- * needed), and for apt Unchanged and KeptBack. */
+ * needed), Unchanged, and for apt KeptBack. */
 #define CS_UPDATE_STATUS "status"
 #define CS_UPDATE_GROUP "update"

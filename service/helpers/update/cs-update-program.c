@@ -96,9 +96,9 @@ join_outputs_cb (gpointer user_data)
   dup2 (STDOUT_FILENO, STDERR_FILENO);
 }
 
-/* Returns why the command failed, or an empty string. */
+/* Returns why the command failed, or an empty string. Sets @exit_code if the command exits. */
 static char *
-run_command (guint64 timeout_ms)
+run_command (guint64 timeout_ms, int *exit_code)
 {
   const char *words[] = { "/bin/sh", FILE_PATH (CS_UPDATE_COMMAND), NULL };
   g_autofree char *limit = cluster_duration_format_spaced (timeout_ms);
@@ -113,8 +113,9 @@ run_command (guint64 timeout_ms)
     return g_strdup_printf (_("The command did not finish within %s and was terminated"), limit);
   if (WIFSIGNALED (status))
     return g_strdup_printf (_("The command was killed by signal %d"), WTERMSIG (status));
-  if (WEXITSTATUS (status) != 0)
-    return g_strdup_printf (_("The command failed with exit code %d"), WEXITSTATUS (status));
+  *exit_code = WEXITSTATUS (status);
+  if (*exit_code != 0)
+    return g_strdup_printf (_("The command failed with exit code %d"), *exit_code);
   return g_strdup ("");
 }
 
@@ -132,6 +133,46 @@ digest_packages (void)
     n_entries++;
   digest = g_compute_checksum_for_string (G_CHECKSUM_SHA256, text, -1);
   return g_strdup_printf ("%s %u", digest, n_entries);
+}
+
+static gboolean
+has_same_packages (const char *digest)
+{
+  g_autofree char *now = digest_packages ();
+
+  return g_str_equal (digest, now) && !cluster_package_lock_is_held (CLUSTER_DPKG_LOCK);
+}
+
+/* Whether software and configuration are older than the status file, which was written just before the command began.
+ * Files that get the same coarse timestamp count as newer. */
+static gboolean
+has_same_files (void)
+{
+  static const char script[] = "since=$(($(stat --format=%Z \"$0\") - 1)) || exit\n"
+                               "for tree in /etc /usr /opt /boot /srv /var/www; do\n"
+                               "  [ ! -d $tree ] || set -- \"$@\" $tree/\n"
+                               "done\n"
+                               "new=$(timeout 60 find \"$@\" -xdev -newerct @$since -print -quit) && [ -z \"$new\" ]";
+  const char *words[] = { "/bin/sh", "-c", script, FILE_PATH (CS_UPDATE_STATUS), NULL };
+  int status = -1;
+
+  return g_spawn_sync ("/", (char **) words, NULL, G_SPAWN_DEFAULT, NULL, NULL, NULL, NULL, &status, NULL)
+         && status == 0;
+}
+
+/* Returns why the administrator's command failed, or an empty string. An error of apt (100), or a program that the
+ * shell cannot run (126, 127), says nothing about the node. Any other failure may be the command's verdict on it. */
+static char *
+run_custom (GKeyFile *status, guint64 timeout_ms)
+{
+  g_autofree char *before = digest_packages ();
+  int code = 0;
+  char *failure = run_command (timeout_ms, &code);
+
+  g_key_file_set_boolean (status, CS_UPDATE_GROUP, "Unchanged",
+                          (code == 100 || code == 126 || code == 127) && has_same_packages (before)
+                            && has_same_files ());
+  return failure;
 }
 
 static char *
@@ -153,19 +194,19 @@ read_kept_back (void)
 static char *
 run_apt (GKeyFile *status, const char *stage, guint64 timeout_ms)
 {
-  g_autofree char *before = digest_packages (), *after = NULL, *kept_back = NULL;
+  g_autofree char *before = digest_packages (), *kept_back = NULL;
   gboolean is_unchanged;
   char *failure;
+  int code;
 
   unlink (FILE_PATH (CS_UPDATE_CURRENT));
   unlink (FILE_PATH (CS_UPDATE_KEPT_BACK));
-  failure = run_command (timeout_ms);
-  after = digest_packages ();
+  failure = run_command (timeout_ms, &code);
   kept_back = read_kept_back ();
   if (g_str_equal (stage, "download"))
     is_unchanged = g_file_test (FILE_PATH (CS_UPDATE_CURRENT), G_FILE_TEST_EXISTS);
   else
-    is_unchanged = g_str_equal (before, after) && !cluster_package_lock_is_held (CLUSTER_DPKG_LOCK);
+    is_unchanged = has_same_packages (before);
   g_key_file_set_boolean (status, CS_UPDATE_GROUP, "Unchanged", is_unchanged);
   g_key_file_set_string (status, CS_UPDATE_GROUP, "KeptBack", kept_back);
   return failure;
@@ -181,7 +222,7 @@ run_once (GKeyFile *status, GError **error)
   g_key_file_set_boolean (status, CS_UPDATE_GROUP, "Started", TRUE);
   if (!g_key_file_save_to_file (status, FILE_PATH (CS_UPDATE_STATUS), error))
     return FALSE;
-  failure = stage != NULL ? run_apt (status, stage, timeout_ms) : run_command (timeout_ms);
+  failure = stage != NULL ? run_apt (status, stage, timeout_ms) : run_custom (status, timeout_ms);
   reboot_reason = cs_reboot_reason_find ();
   g_key_file_set_string (status, CS_UPDATE_GROUP, "Failure", failure);
   g_key_file_set_string (status, CS_UPDATE_GROUP, "RebootReason", reboot_reason);
