@@ -34,13 +34,12 @@ static const struct
 };
 
 static gboolean
-is_ended_by_sigterm (gpointer data)
+has_ended (gpointer data)
 {
-  kill (GPOINTER_TO_INT (data), SIGTERM);
   return !monitor_fixture_is_process (GPOINTER_TO_UINT (data));
 }
 
-/* As at the end of a shutdown */
+/* At the end of a shutdown, the signal is sent only once. */
 START_TEST (sigterm_ends_only_an_idle_monitor_without_a_service)
 {
   g_autoptr(CsReport) online = NULL;
@@ -56,7 +55,7 @@ START_TEST (sigterm_ends_only_an_idle_monitor_without_a_service)
   cs_report_free (monitor_fixture_expect_state (fixture, ID_A, CS_RESOURCE_OFFLINE));
   ck_assert (monitor_fixture_is_process (monitor));
   monitor_fixture_drop_pool (fixture);
-  monitor_fixture_wait (is_ended_by_sigterm, GUINT_TO_POINTER (monitor), "the end of the monitor");
+  monitor_fixture_wait (has_ended, GUINT_TO_POINTER (monitor), "the end of the monitor");
 }
 END_TEST
 

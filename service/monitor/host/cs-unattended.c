@@ -20,6 +20,7 @@
 /* Without a clusterd and without anything online a monitor has no purpose. */
 #define ORPHAN_MS 60000
 #define LOOK_MS 1000
+#define ENDING_MS 100
 /* What does not let itself be terminated in this time ends with the monitor. Others start nothing before 30 s are over (UnfencedTakeoverDelayMs). */
 #define TERMINATE_MS 10000
 
@@ -32,6 +33,7 @@ struct _CsUnattended
   gpointer user_data;
   guint orphan_id;           /* sources; 0: a clusterd is there, or they are done */
   guint lease_id;
+  gboolean is_told_to_end;
 };
 
 static gboolean
@@ -64,21 +66,30 @@ orphan_cb (gpointer user_data)
 {
   CsUnattended *self = user_data;
 
-  if (!is_idle (self) || has_news (self))
+  if (!is_idle (self) || (has_news (self) && !self->is_told_to_end))
     return G_SOURCE_CONTINUE;
   self->orphan_id = 0;
   self->leave (self->user_data);
   return G_SOURCE_REMOVE;
 }
 
-/* A monitor that was started during a shutdown has no stop job. systemd ends it last, by SIGTERM, and waits for it. */
+static void
+await_orphan (CsUnattended *self)
+{
+  g_clear_handle_id (&self->orphan_id, g_source_remove);
+  self->orphan_id = g_timeout_add (self->is_told_to_end ? ENDING_MS : ORPHAN_MS, orphan_cb, self);
+}
+
+/* A monitor that was started during a shutdown has no stop job. systemd ends it last, by a single SIGTERM, and waits
+ * 90 s for it. The signal can arrive before the monitor is idle or has noticed the end of clusterd. */
 static gboolean
 sigterm_cb (gpointer user_data)
 {
   CsUnattended *self = user_data;
 
-  if (self->orphan_id != 0 && is_idle (self))
-    self->leave (self->user_data);
+  self->is_told_to_end = TRUE;
+  if (self->orphan_id != 0)
+    await_orphan (self);
   return G_SOURCE_CONTINUE;
 }
 
@@ -170,8 +181,8 @@ cs_unattended_new (const char *run_dir,
 void
 cs_unattended_begin (CsUnattended *self)
 {
-  cs_unattended_end (self);
-  self->orphan_id = g_timeout_add (ORPHAN_MS, orphan_cb, self);
+  g_clear_handle_id (&self->lease_id, g_source_remove);
+  await_orphan (self);
   look_cb (self);
 }
 
@@ -184,6 +195,7 @@ cs_unattended_begin (CsUnattended *self)
 void
 cs_unattended_end (CsUnattended *self)
 {
+  self->is_told_to_end = FALSE;
   g_clear_handle_id (&self->orphan_id, g_source_remove);
   g_clear_handle_id (&self->lease_id, g_source_remove);
 }
