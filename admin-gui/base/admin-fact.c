@@ -90,6 +90,7 @@ static const AdminFact facts[] = {
   { "FenceDevice", N_("Fence Device"), "LastTest", N_("Last test") },
   { "FenceDevice", N_("Fence Device"), "Action", N_("Fence action") },
   { "FenceDevice", N_("Fence Device"), "DelayMs", N_("Delay") },
+  { "FenceDevice", N_("Fence Device"), "FenceTimeMs", N_("Measured fence time") },
   { "FenceDevice", N_("Fence Device"), "Plugs", N_("Plugs") },
   { "FenceDevice", N_("Fence Device"), "Description", N_("Description") },
   { "Alert", N_("Alert"), "Method", N_("Method") },

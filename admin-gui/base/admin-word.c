@@ -26,6 +26,7 @@ static const struct
   { "FailoverProtection", "partial", N_("Fails over only from nodes with fencing") },
   { "FailoverProtection", "safe", N_("Fails over without fencing") },
   { "FailoverProtection", "unfenced", N_("Fails over at the risk of split brain") },
+  { "FenceTimeMs", "0", N_("Not measured yet") },
   { "FencingState", "not-protected", N_("No node is protected") },
   { "FencingState", "partly-protected", N_("Some nodes") },
   { "FencingState", "protected", N_("All nodes") },
