@@ -24,20 +24,26 @@ begin (SimNode *self)
   sim_queue_push (&self->sim->queue, self->sim->now + draw_time (self), SIM_DISK, self->number, ++self->disk_life);
 }
 
-/* Takes what the replica wants done. */
-void
-sim_disk_take (SimNode *self)
+static void
+collect (SimNode *self, gboolean flush)
 {
   CsOperation *operation;
   CsReplicaTime now;
 
   sim_node_read_clock (self, &now);
-  while ((operation = cs_replica_collect (self->replica, &now, FALSE)) != NULL)
+  while ((operation = cs_replica_collect (self->replica, &now, flush)) != NULL)
     {
       g_queue_push_tail (&self->operations, operation);
       if (self->operations.length == 1)
         begin (self);
     }
+}
+
+/* Takes what the replica wants done. */
+void
+sim_disk_take (SimNode *self)
+{
+  collect (self, FALSE);
 }
 
 static void
@@ -167,6 +173,15 @@ sim_disk_done (SimNode *self)
   if (self->tears_next && !self->sim->story->has_witness)
     sim_fault_cut_power (self, SIM_S);
   else
+    finish (self);
+}
+
+/* A service that exits cleanly first stores what it has applied; as cs_database_close(). */
+void
+sim_disk_flush (SimNode *self)
+{
+  collect (self, TRUE);
+  while (self->operations.length > 0)
     finish (self);
 }
 

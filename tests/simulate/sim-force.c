@@ -157,5 +157,8 @@ sim_force_write (SimNode           *node,
   if (operation->generation > sim->generation && (node->number == sim->forced || sim_handover_is_used (sim->story)))
     overrule (sim, count_kept (node));
   else if (operation->kind == CS_OPERATION_INSTALL && node->disk->generation < sim->generation)
-    sim->counts[SIM_COUNT_OVERRULED]++;
+    {
+      sim->counts[SIM_COUNT_OVERRULED]++;
+      node->last_commit = node->last_applied = 0; /* it may have been running when the generation began */
+    }
 }

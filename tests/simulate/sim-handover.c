@@ -159,6 +159,7 @@ sim_handover_exit (SimNode *node, guint64 tag)
     return;
   if (tag % 2 == 1 && !cs_replica_is_handing_over (node->replica))
     {
+      sim_disk_flush (node);
       sim_fault_cut_power (node, SIM_S);
       return;
     }

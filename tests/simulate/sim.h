@@ -279,6 +279,7 @@ void      sim_node_answers    (SimNode *self, GQueue *answers);
 void      sim_disk_take       (SimNode *self);
 void      sim_disk_cut        (SimNode *self);
 void      sim_disk_done       (SimNode *self);
+void      sim_disk_flush      (SimNode *self);
 void      sim_disk_lose       (SimNode *self);
 void      sim_disk_hurry      (SimNode *self);
 
