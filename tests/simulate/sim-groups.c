@@ -137,7 +137,7 @@ sim_groups_check (SimNode *node)
       if (get_state (node, resources[i]) == MONITOR_DOWN)
         continue;
       check_group (node, i % SIM_GROUPS);
-      if (sim->ran_on[i] != 0 && sim->ran_on[i] != node->number)
+      if (sim->ran_on[i] != 0 && sim->ran_on[i] != node->number && node->tree != NULL) /* a stale copy may outlive its service */
         count_move (node, sim->ran_on[i]);
       sim->ran_on[i] = node->number;
     }
