@@ -168,11 +168,12 @@ check_removal (CsEngine *self, guint number, GError **error)
   if (networks->len == 1)
     return REFUSE (CLUSTER_ERROR_CORE_OBJECT, _("“%s” is the only network, so it cannot be removed"), name);
   if (number == 0)
-    return REFUSE (CLUSTER_ERROR_INVALID_STATE,
-                   _("Corosync needs the first network, so “%s” cannot be removed. To replace it, change the addresses "
+    return REFUSE (
+      CLUSTER_ERROR_INVALID_STATE,
+      _("Corosync needs the first network, so “%s” cannot be removed. To replace it, change the addresses "
                      "of each node with “cluster node set-address”. To use it only as a standby, run: cluster network "
                      "set %s Metric=10"),
-                   name, CS_WORD (name));
+         name, CS_WORD (name));
   for (guint i = 0; i < number; i++)
     if (g_str_equal (((CsNetwork *) networks->pdata[i])->state, "up"))
       return TRUE;
@@ -180,7 +181,7 @@ check_removal (CsEngine *self, guint number, GError **error)
     return REFUSE (CLUSTER_ERROR_WOULD_LOSE_QUORUM,
                    _("Removing “%s” briefly interrupts the later networks, and no earlier network connects all nodes. "
                      "Repair one first. See: cluster interface list"),
-                   name);
+                      name);
   return REFUSE (CLUSTER_ERROR_WOULD_LOSE_QUORUM,
                  _("No other network connects all nodes, so they need “%s”. See: cluster interface list"), name);
 }

@@ -153,7 +153,7 @@ has_same_files (void)
                                "  [ ! -d $tree ] || set -- \"$@\" $tree/\n"
                                "done\n"
                                "new=$(timeout 60 find \"$@\" -xdev -newerct @$since -print -quit) && [ -z \"$new\" ]";
-  const char *words[] = { "/bin/sh", "-c", script, FILE_PATH (CS_UPDATE_STATUS), NULL };
+  const char *stamp = FILE_PATH (CS_UPDATE_STATUS), *words[] = { "/bin/sh", "-c", script, stamp, NULL };
   int status = -1;
 
   return g_spawn_sync ("/", (char **) words, NULL, G_SPAWN_DEFAULT, NULL, NULL, NULL, NULL, &status, NULL)
