@@ -19,13 +19,19 @@ from schedule import Fault
 from witness_torture import SERVER, Watchdogs
 
 ACTIONS = ("switchover", "rolling-restart", "pause-replay")
+# WatchdogSec of clusterd.service
+SERVICE_WATCHDOG_S = 10
 
 
 class SmallSiteTorture(database_torture.DatabaseTorture):
-    def await_commits(self, nodes: list[str], situation: str) -> None:
-        """Waits until one of NODES has acknowledged a commit that began after this call."""
+    def await_commits(self, nodes: list[str], situation: str, later: dict[str, float] | None = None) -> None:
+        """Waits until one of NODES has acknowledged a commit that began after this call.
+
+        The commits of a node in LATER count too, from the time given there.
+        """
         began = time.time()
-        while all(self.commits.last_commit.get(database_torture.address_of(node), 0) < began for node in nodes):
+        since = {**dict.fromkeys(nodes, began), **(later or {})}
+        while all(self.commits.last_commit.get(database_torture.address_of(node), 0) < since[node] for node in since):
             if time.time() - began > self.recovery_seconds:
                 raise Failure(f"no commit for {self.recovery_seconds:g} s {situation}")
             time.sleep(0.1)
@@ -56,20 +62,25 @@ class UnfencedTorture(SmallSiteTorture):
         self.switch = machines.Switch(self.lab, self.tell, self.wrong)  # the cluster has no device that uses it
 
     def lose_for_long(self, source: random.Random) -> str:
-        """With `service`, only clusterd is paused, so the old primary stays within reach of replicas and clients."""
+        """With `service`, only clusterd is paused, so the old primary stays within reach of replicas and clients.
+
+        systemd then replaces clusterd. If no other node has taken over by then, the old primary may be chosen again.
+        """
         lost, others = self.primary, self.list_replicas()
+        later = {}
         kind = source.choice(["freeze", "freeze", "service", "cut", "power"])
         self.tell(f"the primary {lost} is lost: {kind}")
         if kind == "power":
             self.lab.turn_off(lost)
         elif kind == "service":
             self.faults.signal(lost, "STOP", "service")
+            later[lost] = time.time() + SERVICE_WATCHDOG_S + 1
         else:
             self.lab.lab(kind, lost)
         if source.random() < 0.5:
             pause = Fault(source.uniform(0, 5), source.uniform(0, 8), "freeze", source.choice(others), "")
             self.faults.run_round([pause])
-        self.await_commits(others, f"without {lost}")
+        self.await_commits(others, f"without {lost}", later)
         time.sleep(source.uniform(0, source.choice([1, 12])))
         if kind == "service":
             self.faults.signal(lost, "CONT", "service")
