@@ -78,6 +78,7 @@
 #include "cs-shutdown-state.h"
 #include "cs-shutdown.h"
 #include "cs-sickness.h"
+#include "cs-successor.h"
 #include "cs-survivor.h"
 #include "cs-timers.h"
 #include "cs-validate-reviews.h"
@@ -424,6 +425,7 @@ cs_engine_take_actions (CsEngine      *self,
   cs_review_schedule_look (self);
   cs_probes_look (self);
   cs_reach_keeper_look (self);
+  cs_successor_look (self);
   has_news = self->runs->dirty->len > 0;
   reconcile_dirty_groups (self, reconciled);
   cs_doubt_record_look (self, has_news);

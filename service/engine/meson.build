@@ -195,6 +195,7 @@ engine_dep = declare_dependency(
     'local/cs-self-fencing.c',
     'local/cs-sickness.c',
     'local/cs-stop-failure.c',
+    'local/cs-successor.c',
     'local/cs-upgrade-restart.c',
     'placement/cs-anchors.c',
     'placement/cs-anti-affinity.c',

@@ -373,6 +373,31 @@ START_TEST (several_primaries_are_on_different_nodes)
 }
 END_TEST
 
+/* n3 has just booted and has no score yet. Then it catches up, never does, or shuts down too. */
+START_TEST (a_shutdown_waits_for_a_replica_that_catches_up)
+{
+  for (guint variant = 0; variant < 3; variant++)
+    {
+      team_database ();
+      ck_assert_fine (team_do (team, 1, "node:n1", "Pause", NULL, "{'drain': <true>}"));
+      team_run (team, 2000);
+      team_score ("n3", "db-0", NULL);
+      team_run (team, 200);
+      cs_engine_shut_down (team->nodes[1].engine, TRUE, &team->now);
+      team_run (team, 20000);
+      ck_assert_primaries ("db-0", "n2");
+      ck_assert_runs_on ("db-ip", "n2");
+      if (variant == 0)
+        team_score ("n3", "db-0", "10");
+      if (variant == 2)
+        cs_engine_shut_down (team->nodes[2].engine, TRUE, &team->now);
+      team_run (team, variant == 1 ? 45000 : 5000);
+      ck_assert_primaries ("db-0", variant == 0 ? "n3" : "");
+      ck_assert_instances ("db-0", variant == 2 ? "" : "n3");
+    }
+}
+END_TEST
+
 int
 main (void)
 {
@@ -398,6 +423,7 @@ main (void)
     replicas_outlast_the_demotion,
     after_a_power_cut_the_best_node_is_waited_for,
     several_primaries_are_on_different_nodes,
+    a_shutdown_waits_for_a_replica_that_catches_up,
   };
 
   return team_check_run ("primaries", tests, G_N_ELEMENTS (tests));

@@ -16,6 +16,7 @@
 #include "cs-presence.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
+#include "cs-successor.h"
 
 /*
  * One group at a time: which resources are wanted online, which may start now because all they need is there, which must stop
@@ -46,7 +47,8 @@ may_host (CsEngine   *self,
 {
   CsNode *node = owner_of (self, resource);
 
-  return node == NULL || is_hosting (self, node) || cs_live_moves_keep_running (self, resource->group);
+  return node == NULL || is_hosting (self, node) || cs_live_moves_keep_running (self, resource->group)
+         || cs_successor_keeps_running (self, resource->group);
 }
 
 /* In maintenance mode, a resource stops only with its machine, or because other nodes may take it over. */

@@ -5,6 +5,14 @@
 
 G_BEGIN_DECLS
 
+/* Whether the primaries of a node that shuts down wait for a replica. */
+typedef enum
+{
+  CS_SUCCESSOR_UNKNOWN,
+  CS_SUCCESSOR_AWAITED,
+  CS_SUCCESSOR_SETTLED,
+} CsSuccessor;
+
 /* A clean shutdown of this node's service. */
 typedef struct _CsShutdown
 {
@@ -17,6 +25,7 @@ typedef struct _CsShutdown
   gint64 vote_until_us;     /* when the release of the vote is given up; 0: it has not been asked for */
   gboolean is_releasing;    /* that request is in flight */
   gboolean has_ended;       /* CS_ACTION_EXIT has been returned */
+  CsSuccessor successor;
 } CsShutdown;
 
 void cs_shutdown_begin (CsEngine *self, const char *reason, gboolean with_all);

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-engine-types.h"
+
+G_BEGIN_DECLS
+
+void cs_successor_look (CsEngine *self);
+gboolean cs_successor_keeps_running (CsEngine *self, CsGroup *group);
+
+G_END_DECLS
