@@ -266,6 +266,21 @@ START_TEST (a_review_that_keeps_failing_keeps_its_answer_and_is_a_problem)
 }
 END_TEST
 
+START_TEST (a_review_that_fails_without_quorum_is_no_problem)
+{
+  g_autofree char *problems = NULL;
+
+  begin ();
+  team_power_off (team, 1);
+  team_power_off (team, 3);
+  team->nodes[1].fails_probes = TRUE;
+  team_run (team, 3 * MINUTE_MS);
+  problems = team_list_problems (2);
+  ck_assert_contains (problems, "no-quorum");
+  ck_assert_ptr_null (strstr (problems, "resource-at-risk"));
+}
+END_TEST
+
 START_TEST (a_lost_answer_and_a_restarted_service_catch_up)
 {
   begin ();
@@ -424,6 +439,7 @@ main (void)
     moves_during_slow_reviews_are_neither_delayed_nor_taken_for_copies,
     an_unchanged_answer_causes_no_commit_and_no_message,
     a_review_that_keeps_failing_keeps_its_answer_and_is_a_problem,
+    a_review_that_fails_without_quorum_is_no_problem,
     a_lost_answer_and_a_restarted_service_catch_up,
     a_clone_is_reviewed_on_every_node,
     the_addresses_of_a_clone_are_reviewed_on_its_replicas,

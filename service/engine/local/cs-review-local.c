@@ -282,7 +282,8 @@ finish (CsEngine *self, CsReviewRun *review, CsResource *part, const CsReport *p
 
   if (!cs_local_state_is_up (part) || cs_engine_resource_run (part)->run != review->run)
     omitted |= 1U << CLUSTER_REVIEW_PENDING | 1U << CLUSTER_REVIEW_OLD_CODE;
-  review->n_failures = review->failure != NULL ? review->n_failures + 1 : 0;
+  /* Without quorum, a module cannot read the cluster database. That is no fault of the resource. */
+  review->n_failures = review->failure != NULL ? review->n_failures + self->presence->membership->has_quorum : 0;
   g_variant_builder_init (&items, G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE));
   add_items (&items, review->failure != NULL ? before : review->items, omitted);
   if (review->failure != NULL)
