@@ -307,6 +307,20 @@ needs_restart (CsNodeList     *self,
          && !g_strv_equal ((const char *const *) own->addresses, (const char *const *) ((CsCorosyncConfNode *) conf->nodes->pdata[0])->addresses);
 }
 
+/* Corosync also refuses the reload if only the address of another node has changed. */
+static void
+drop_changed_links (CsNodeList *self, CsCorosyncConf *conf)
+{
+  for (guint i = 0; i < conf->nodes->len; i++)
+    {
+      guint32 id = ((CsCorosyncConfNode *) conf->nodes->pdata[i])->id;
+      CsDriverPeer *peer = cs_driver_facts_get_peer (cs_driver_get_facts (self->driver), id);
+
+      if (peer != NULL)
+        cs_corosync_conf_drop_changed_links (conf, id, (const char *const *) peer->addresses);
+    }
+}
+
 static void
 reload_after (CsNodeList     *self,
               gint64          wait_us,
@@ -354,7 +368,6 @@ cs_node_list_look (CsNodeList *self)
 {
   g_autoptr(CsCorosyncConf) conf = NULL;
   g_autoptr(GVariant) update = NULL;
-  CsDriverPeer *own;
 
   if (self->is_under_way || !cs_database_has_contact (self->database))
     return;
@@ -372,9 +385,8 @@ cs_node_list_look (CsNodeList *self)
   /* Who is still catching up sees lists of long ago go by. */
   if (!cs_database_is_synced (self->database) || is_known (self, conf))
     return;
-  own = cs_driver_facts_get_peer (cs_driver_get_facts (self->driver), self->node);
-  if (own != NULL && conf->nodes->len > 1) /* see needs_restart() */
-    cs_corosync_conf_drop_changed_links (conf, self->node, (const char *const *) own->addresses);
+  if (conf->nodes->len > 1) /* see needs_restart() */
+    drop_changed_links (self, conf);
   update = make_update (conf);
   if (self->written == NULL && self->problem != NULL && g_get_monotonic_time () < self->written_us + OTHERS_WAIT_US)
     reload_after (self, OTHERS_WAIT_US, conf); /* it failed just now: not at once again */
