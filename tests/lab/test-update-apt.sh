@@ -70,7 +70,7 @@ package lab-extra 1
 on n2 dpkg --install /shared/repository/lab-extra_1.deb
 package lab-extra 2
 on n2 sh -c 'echo "DPkg::Pre-Invoke { false; };" >/etc/apt/apt.conf.d/lab'
-update_says "exit code 100"
+update_says "exit code 100: Problem executing scripts DPkg::Pre-Invoke"
 is_installed lab-extra 1 || wrong "lab-extra was changed"
 
 step "a custom command that cannot run leaves the node in service, unless it has changed a file"

@@ -190,14 +190,28 @@ read_kept_back (void)
   return g_string_free (names, FALSE);
 }
 
+/* Returns the first error that apt or dpkg has printed, or NULL. Later errors are usually its consequences. */
+static char *
+find_apt_error (void)
+{
+  g_autofree char *text = NULL, *valid = NULL;
+  g_autoptr (GRegex) pattern =
+    g_regex_new ("^(?:E: |dpkg: (?=error))\\K[ -~]{0,199}[^\\s:.[:cntrl:]]", G_REGEX_MULTILINE, 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
+
+  if (!g_file_get_contents (FILE_PATH (CS_UPDATE_OUTPUT), &text, NULL, NULL))
+    return NULL;
+  valid = g_utf8_make_valid (text, -1);
+  return g_regex_match (pattern, valid, 0, &match) ? g_match_info_fetch (match, 0) : NULL;
+}
+
 /* Returns why apt failed, or an empty string. After a timeout dpkg may still be running, with nothing recorded yet. */
 static char *
 run_apt (GKeyFile *status, const char *stage, guint64 timeout_ms)
 {
-  g_autofree char *before = digest_packages (), *kept_back = NULL;
+  g_autofree char *before = digest_packages (), *kept_back = NULL, *failure = NULL, *cause = NULL;
   gboolean is_unchanged;
-  char *failure;
-  int code;
+  int code = 0;
 
   unlink (FILE_PATH (CS_UPDATE_CURRENT));
   unlink (FILE_PATH (CS_UPDATE_KEPT_BACK));
@@ -209,7 +223,8 @@ run_apt (GKeyFile *status, const char *stage, guint64 timeout_ms)
     is_unchanged = has_same_packages (before);
   g_key_file_set_boolean (status, CS_UPDATE_GROUP, "Unchanged", is_unchanged);
   g_key_file_set_string (status, CS_UPDATE_GROUP, "KeptBack", kept_back);
-  return failure;
+  cause = code != 0 ? find_apt_error () : NULL;
+  return cause != NULL ? g_strdup_printf (_("apt failed with exit code %d: %s"), code, cause) : g_steal_pointer (&failure);
 }
 
 static gboolean
