@@ -113,6 +113,13 @@ for node in n1 n2 n3; do
   within 60 uses_addresses $node "10.77.1.${node#n}" "10.77.3.${node#n}"
 done
 within 60 network_is third up
+
+step "a network is added again at once, with another address for one node"
+on n3 sh -ec "ip address add 10.77.3.33/24 dev \$(ip -o address show to 10.77.2.3 | cut -d ' ' -f 2)"
+on n1 sh -ec 'cluster network remove third --yes; cluster network add n1=10.77.3.1 n2=10.77.3.2 n3=10.77.3.33'
+for node in n1 n2; do
+  within 60 on $node sh -c "corosync-cfgtool -n | grep -F -- '->10.77.3.33) enabled connected'"
+done
 [ "$(start_times)" = "$before" ] || wrong "a server was restarted"
 
 step "with Detection=cloud, a pause of 30 s costs the primary nothing"
