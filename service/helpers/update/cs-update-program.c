@@ -196,7 +196,7 @@ find_apt_error (void)
 {
   g_autofree char *text = NULL, *valid = NULL;
   g_autoptr (GRegex) pattern =
-    g_regex_new ("^(?:E: |dpkg: (?=error))\\K[ -~]{0,199}[^\\s:.[:cntrl:]]", G_REGEX_MULTILINE, 0, NULL);
+               g_regex_new ("^(?:E: |dpkg: (?=error))\\K[ -~]{0,199}[^\\s:.[:cntrl:]]", G_REGEX_MULTILINE, 0, NULL);
   g_autoptr (GMatchInfo) match = NULL;
 
   if (!g_file_get_contents (FILE_PATH (CS_UPDATE_OUTPUT), &text, NULL, NULL))
@@ -224,7 +224,8 @@ run_apt (GKeyFile *status, const char *stage, guint64 timeout_ms)
   g_key_file_set_boolean (status, CS_UPDATE_GROUP, "Unchanged", is_unchanged);
   g_key_file_set_string (status, CS_UPDATE_GROUP, "KeptBack", kept_back);
   cause = code != 0 ? find_apt_error () : NULL;
-  return cause != NULL ? g_strdup_printf (_("apt failed with exit code %d: %s"), code, cause) : g_steal_pointer (&failure);
+  return cause != NULL ? g_strdup_printf (_("apt failed with exit code %d: %s"), code, cause)
+                       : g_steal_pointer (&failure);
 }
 
 static gboolean
