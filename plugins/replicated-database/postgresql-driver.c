@@ -66,6 +66,15 @@
   "- coalesce(current_setting('reserved_connections', true)::int, 0) "                                                 \
   "FROM pg_stat_activity WHERE backend_type = 'client backend'"
 
+/* The first few roles and databases whose sessions do not wait until a replica has stored their commits. */
+#define UNWAITED_SQL                                                                                                   \
+  "SELECT string_agg(command, ' ') FROM (SELECT format('ALTER %s RESET synchronous_commit;', CASE "                    \
+  "WHEN setrole = 0 AND setdatabase <> 0 THEN 'DATABASE ' || quote_ident(datname) "                                    \
+  "ELSE 'ROLE ' || coalesce(nullif(setrole, 0)::regrole::text, 'ALL') "                                                \
+  "|| coalesce(' IN DATABASE ' || quote_ident(datname), '') END) AS command "                                          \
+  "FROM pg_db_role_setting LEFT JOIN pg_database d ON d.oid = setdatabase, unnest(setconfig) AS setting "              \
+  "WHERE setting ~* '^synchronous_commit=(?!(on|true|yes|1|remote_apply)$)' ORDER BY 1 LIMIT 5) AS commands"
+
 /* With logging_collector, the first line of current_logfiles names the file that has the server's messages. */
 #define LOG_TAIL_SCRIPT                                                                                                \
   "exec 2>/dev/null; cd \"$0\" && read -r kind file <current_logfiles && exec tail -n 12 -- \"$file\""
@@ -126,6 +135,23 @@ show_connections (PostgresqlServer *self)
                                    postgresql_link_is_true (full, 0, 0) ? message : NULL, NULL);
 }
 
+/* ALTER ROLE and ALTER DATABASE override the synchronous_commit that the cluster sets. */
+static void
+show_unwaited_commits (PostgresqlServer *self, gboolean is_primary)
+{
+  gboolean applies = is_primary && !replica_server_has_mode (&self->base, "asynchronous");
+  g_autoptr (PGresult) found = applies ? postgresql_server_query (self, NULL, UNWAITED_SQL, NULL) : NULL;
+  g_autofree char *message = NULL;
+
+  if (applies && found == NULL)
+    return;
+  if (applies && !PQgetisnull (found, 0, 0))
+    message = g_strdup_printf (_("A role or database has its own synchronous_commit, so a failover can lose its "
+                                 "acknowledged commits. To prevent that, run in psql: %s"),
+                                  PQgetvalue (found, 0, 0));
+  cluster_resource_set_degraded (self->base.resource, "asynchronous-commits", message, NULL);
+}
+
 static void
 review_storage (PostgresqlServer *self, gboolean is_primary)
 {
@@ -151,6 +177,7 @@ review (PostgresqlServer *self, gboolean is_primary)
   postgresql_site_review (self);
   postgresql_carry_offer (self);
   show_connections (self);
+  show_unwaited_commits (self, is_primary);
   if (pending != NULL)
     show_pending_restart (&self->base, PQgetvalue (pending, 0, 0));
   review_storage (self, is_primary);

@@ -49,6 +49,13 @@ within 30 is_degraded n2 replay-paused
 sql n2 "SELECT pg_wal_replay_resume()"
 within 30 has_figure db n2 lag-seconds '0$'
 
+step "a database's commits do not wait for a replica"
+sql n1 "ALTER DATABASE template1 SET synchronous_commit = off; ALTER ROLE ALL SET synchronous_commit = on"
+within 30 is_degraded n1 asynchronous-commits
+within 30 says 'psql: ALTER DATABASE template1 RESET synchronous_commit;$' problems
+sql n1 "ALTER DATABASE template1 RESET synchronous_commit; ALTER ROLE ALL RESET synchronous_commit"
+within 30 is_healthy
+
 step "the connection slots run out"
 on n1 systemd-run --unit=crowd --uid=postgres sh -c "echo '\\sleep 600 s' | pgbench -n -c 95 -f -"
 within 60 is_degraded n1 connections-full
