@@ -285,6 +285,20 @@ START_TEST (an_address_does_not_wait_for_a_crashed_instance)
 }
 END_TEST
 
+START_TEST (an_address_does_not_wait_for_an_instance_that_lost_its_lease)
+{
+  begin_proxy ();
+  team_monitor (team, 1, "proxy-0")->terminate_ms = 90000;
+  for (guint number = 1; number <= 3; number++)
+    team_disconnect (team, number);
+  team_run (team, TEAM_LEASE_MS + 2000);
+  for (guint number = 1; number <= 3; number++)
+    team_reconnect (team, number);
+  team_run (team, 3000);
+  ck_assert (serves (2, "vip-0") || serves (3, "vip-0"));
+}
+END_TEST
+
 START_TEST (an_address_leaves_an_instance_that_reports_an_outage)
 {
   CsReport *report;
@@ -416,6 +430,7 @@ main (void)
     the_settings_of_a_user_are_obeyed,
     an_address_leaves_a_sick_instance_at_once,
     an_address_does_not_wait_for_a_crashed_instance,
+    an_address_does_not_wait_for_an_instance_that_lost_its_lease,
     an_address_leaves_an_instance_that_reports_an_outage,
     nothing_happens_when_all_instances_are_sick,
     the_first_instance_that_recovers_gets_the_address,

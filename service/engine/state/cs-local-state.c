@@ -32,6 +32,7 @@ cs_engine_give_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
     {
       run->run++;
       run->order_us = self->now.steady_us;
+      run->is_forced = kind == CS_ORDER_TERMINATE;
     }
   if (kind == CS_ORDER_ONLINE)
     cs_activity_note_start (self);
