@@ -10,11 +10,15 @@
 #include "cs-listening.h"
 #include "cs-maintenance.h"
 #include "cs-pair.h"
+#include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-quorum.h"
 #include "cs-sequence.h"
 
 /* Problems with quorum and nodes. */
+
+/* With a slower detection, a lost node costs the others their quorum for long enough to be seen. */
+#define SLOW_DETECTION_MS 30000
 
 static gboolean
 witness_votes (CsEngine *engine)
@@ -40,6 +44,11 @@ describe_no_quorum (CsEngine *engine)
     return g_strdup (_("It refuses changes and takes over no groups. Nodes that it cannot reach may still be running. "
                        "Start them or check the network. If they are permanently lost, see Troubleshooting in the "
                        "manual."));
+  if (engine->presence->membership->detection_ms > SLOW_DETECTION_MS)
+    return g_strdup_printf (
+      _("No coordinator answers. A node may be paused or lost, and is shown as up until that is detected, which takes "
+        "%s. If this lasts longer, look for a full disk or a lost cluster database on each node."),
+         CS_DURATION (engine->presence->membership->detection_ms));
   return g_strdup (_("Enough nodes are reachable, but they have not elected a coordinator. If this lasts, look for a "
                      "full disk or a lost cluster database on each node. If too many databases are lost, power off "
                      "the unreachable nodes and name all others in: cluster quorum force NODE…"));
