@@ -27,6 +27,7 @@
 #include "cs-shutdown.h"
 #include "cs-step-check.h"
 #include "cs-survivor.h"
+#include "cs-unfenced.h"
 #include "cs-watch.h"
 
 /* Entry points for membership, leases and fencing. Each one notes the time and passes the event to its topic. */
@@ -172,6 +173,13 @@ gint64
 cs_engine_get_lease_end (CsEngine *self)
 {
   return self->lease->until_us;
+}
+
+/* Whether other nodes may be running @group already, although this node still holds its lease. */
+gboolean
+cs_engine_may_be_replaced (CsEngine *self, CsGroup *group)
+{
+  return cs_unfenced_may_be_replaced (self, group);
 }
 
 /* Whether other nodes may take over this node's groups once it has been silent for long enough. If so, its resources

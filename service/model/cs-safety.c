@@ -114,6 +114,15 @@ cs_safety_is_safe (CsModel *model, CsGroup *group)
          && !g_str_equal (cs_properties_get_string (cs_model_get_cluster (model), CS_CLUSTER_ON_LEASE_LOST), "keep");
 }
 
+/* Whether the service of @node was stopped. The node then has no lease that would end its resources. */
+gboolean
+cs_safety_has_left_running (const CsNode *node)
+{
+  guint64 ended = cs_properties_get_uint64 (&node->properties, CS_NODE_ENDED);
+
+  return ended != 0 && ended == cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION);
+}
+
 /* Returns how many safe groups @node owns. @n_others may be NULL. */
 guint
 cs_safety_count_owned (CsModel *model, const char *node, guint *n_others)
@@ -177,6 +186,24 @@ cs_safety_covers_cluster (CsModel *model)
   return has_any && has_spare_votes (model);
 }
 
+/* Whether @group, or its primary, was left running on a node whose service has stopped. */
+static gboolean
+is_left_running (CsModel *model, CsGroup *group)
+{
+  guint n_parts = group->primaries != NULL ? group->primaries->len : 1;
+
+  for (guint i = 0; i < n_parts; i++)
+    {
+      CsGroup *part = group->primaries != NULL ? group->primaries->pdata[i] : group;
+      CsNode *owner = cs_model_get_node (model, cs_group_get_owner (part));
+
+      if (owner != NULL && cs_safety_has_left_running (owner)
+          && !g_str_equal (cs_properties_get_string (&owner->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_DOWN))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Returns the property Group.FailoverProtection. */
 const char *
 cs_safety_get_protection (CsModel *model, CsGroup *group)
@@ -196,7 +223,7 @@ cs_safety_get_protection (CsModel *model, CsGroup *group)
     return "none";
   if (n_protected == n_hosts)
     return "fencing";
-  if (cs_safety_is_safe (model, group) && has_spare_votes (model))
+  if (cs_safety_is_safe (model, group) && has_spare_votes (model) && !is_left_running (model, group))
     return "safe";
   if (cs_safety_is_waived (model, group) && has_spare_votes (model))
     return "unfenced";
@@ -245,7 +272,8 @@ concerns_all_groups (const char *key)
   return g_strv_contains (keys, key)
          || (g_str_has_prefix (key, "/nodes/")
              && (g_str_has_suffix (key, "/Name") || g_str_has_suffix (key, "/Votes")
-                 || g_str_has_suffix (key, "/CanHost")));
+                 || g_str_has_suffix (key, "/CanHost") || g_str_has_suffix (key, "/Ended")
+                 || g_str_has_suffix (key, "/Incarnation")));
 }
 
 /* Returns whether @key can change whether a group is safe, and touches the group of a resource. */

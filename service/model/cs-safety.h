@@ -9,6 +9,7 @@ G_BEGIN_DECLS
 
 CsResource *cs_safety_find_unsafe (CsModel *model, CsGroup *group);
 gboolean cs_safety_is_safe (CsModel *model, CsGroup *group);
+gboolean cs_safety_has_left_running (const CsNode *node);
 guint cs_safety_count_owned (CsModel *model, const char *node, guint *n_others);
 gboolean cs_safety_is_waived (CsModel *model, const CsGroup *group);
 gboolean cs_safety_covers_cluster (CsModel *model);

@@ -315,3 +315,16 @@ team_start_all (Team *self)
   team_later (self, 0, NULL, beat_cb, NULL, NULL);
   team_run (self, 1000);
 }
+
+/* Stops the service as systemctl does, so its resources keep running. */
+void
+team_stop_service (Team *self, guint number)
+{
+  TeamNode *node = &self->nodes[number - 1];
+  CsAction leave = { .transaction = cs_engine_take_leave (node->engine, &self->now) };
+
+  g_assert (leave.transaction != NULL);
+  team_commit (node, &leave);
+  team_run (self, 100);
+  team_kill_service (self, number);
+}

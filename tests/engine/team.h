@@ -286,6 +286,7 @@ void      team_start_all    (Team *self);
 void      team_power_on     (Team *self, guint number);
 void      team_power_off    (Team *self, guint number);
 void      team_kill_service (Team *self, guint number);
+void      team_stop_service (Team *self, guint number);
 void      team_start_service (Team *self, guint number);
 void      team_start_engine (TeamNode *node, guint64 revision);
 void      team_disconnect   (Team *self, guint number);

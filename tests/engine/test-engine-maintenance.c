@@ -33,17 +33,6 @@ begin (guint n_nodes)
 }
 
 static void
-stop_service_of_n2 (void)
-{
-  CsAction leave = { .transaction = cs_engine_take_leave (team->nodes[1].engine, &team->now) };
-
-  ck_assert_ptr_nonnull (leave.transaction);
-  team_commit (&team->nodes[1], &leave);
-  team_run (team, 100);
-  team_kill_service (team, 2);
-}
-
-static void
 shut_down_n1 (void)
 {
   cs_engine_shut_down (team->nodes[0].engine, TRUE, &team->now);
@@ -56,7 +45,7 @@ START_TEST (a_service_may_stay_stopped)
   for (guint n_nodes = 2; n_nodes <= 3; n_nodes++)
     {
       begin (n_nodes);
-      stop_service_of_n2 ();
+      team_stop_service (team, 2);
       team_run (team, 300000);
       ck_assert_uint_eq (team->fences, 0);
       ck_assert_ptr_nonnull (strstr (team_group (team, 1, "web")->reason, "stopped with its resources left running"));
@@ -77,7 +66,7 @@ START_TEST (a_machine_without_its_service_can_die_or_be_cut_off)
   for (guint is_asked = 0; is_asked < 2; is_asked++)
     {
       begin (3);
-      stop_service_of_n2 ();
+      team_stop_service (team, 2);
       team_run (team, 60000);
       if (is_asked)
         ck_assert_fine (team_do (team, 1, "node:n2", "Fence", NULL, NULL));
@@ -319,7 +308,7 @@ START_TEST (a_stopped_service_knows_no_later_policy)
 {
   begin (3);
   team_set ("group:web", "{'AllowUnfencedTakeover': <true>}");
-  stop_service_of_n2 ();
+  team_stop_service (team, 2);
   team_run (team, 90000);
   ck_assert_fine (team_do (team, 1, "cluster", "SetProperties", g_variant_new_parsed ("({'FencingPolicy': <'none'>},)"), TEAM_CONFIRM));
   team_run (team, 90000);
@@ -331,7 +320,7 @@ END_TEST
 START_TEST (after_a_power_cut_a_stopped_service_is_not_waited_for)
 {
   begin (3);
-  stop_service_of_n2 ();
+  team_stop_service (team, 2);
   for (guint number = 1; number <= 3; number++)
     team_power_off (team, number);
   team->nodes[1].is_on = team->nodes[1].is_connected = TRUE;

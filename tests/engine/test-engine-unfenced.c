@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-engine-state.h"
+#include "cs-presence.h"
 #include "cs-protection.h"
 #include "cs-safety.h"
 #include "team-clones.h"
@@ -201,6 +203,47 @@ START_TEST (a_restart_of_corosync_moves_nothing)
 }
 END_TEST
 
+/* Asks n2 while its Corosync lists the first @n_machines of n2, n1 and n3. */
+static gboolean
+may_be_replaced (const char *group, guint n_machines)
+{
+  static const char *const ids[] = { "2", "1", "3" };
+  GPtrArray *machines = team->nodes[1].engine->presence->membership->machines;
+
+  g_ptr_array_set_size (machines, 0);
+  for (guint i = 0; i < n_machines; i++)
+    g_ptr_array_add (machines, g_strdup (ids[i]));
+  return cs_engine_may_be_replaced (team->nodes[1].engine, team_group (team, 2, group));
+}
+
+START_TEST (an_isolated_node_knows_that_a_safe_group_may_run_elsewhere)
+{
+  begin ();
+  team_make (team, "web", 1);
+  team_run (team, 1000);
+  ck_assert (!may_be_replaced ("vip", 3));
+  team->is_taken_over = TRUE;
+  team_disconnect (team, 2);
+  team_run (team, 1000);
+  ck_assert (!may_be_replaced ("vip", 0));
+  ck_assert (!may_be_replaced ("vip", 2));
+  ck_assert (!may_be_replaced ("web", 1));
+  ck_assert (may_be_replaced ("vip", 1));
+}
+END_TEST
+
+START_TEST (a_group_that_was_left_running_is_not_shown_as_safe)
+{
+  begin ();
+  team_stop_service (team, 2);
+  team_run (team, 2000);
+  ck_assert_str_eq (get_protection ("vip"), "none");
+  team_start_service (team, 2);
+  team_run (team, 2000);
+  ck_assert_str_eq (get_protection ("vip"), "safe");
+}
+END_TEST
+
 START_TEST (a_blocked_group_can_be_declared_safe)
 {
   begin ();
@@ -315,6 +358,8 @@ main (void)
     a_fence_device_is_used_and_its_failure_is_survived,
     a_copy_that_outlives_its_lease_needs_fencing,
     a_restart_of_corosync_moves_nothing,
+    an_isolated_node_knows_that_a_safe_group_may_run_elsewhere,
+    a_group_that_was_left_running_is_not_shown_as_safe,
     a_blocked_group_can_be_declared_safe,
     a_safe_copy_ends_with_the_lease_if_a_pair_may_grow,
     a_copy_that_needs_fencing_runs_on_if_a_pair_may_grow,

@@ -134,7 +134,7 @@ report_loss (CsDecision *self,
 {
   guint n_others, n_safe = cs_safety_count_owned (self->engine->model, node->id, &n_others);
 
-  if (n_safe == 0 || cs_unfenced_has_left_running (node))
+  if (n_safe == 0 || cs_safety_has_left_running (node))
     add_event (self, node, CS_EVENT_CRITICAL, "node-lost", _("Node “%s” was lost and is unclean. Its groups are blocked until it is known to be down"));
   else if (n_others > 0)
     add_event (self, node, CS_EVENT_CRITICAL, "node-lost", _("Node “%s” was lost and is unclean. Its groups that need fencing are blocked until it is known to be down"));

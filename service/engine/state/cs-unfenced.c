@@ -15,20 +15,11 @@
 /* A stale copy is expected for this long. No lease with the built-in timeouts is longer. */
 #define OVERLAP_US (3 * G_TIME_SPAN_MINUTE)
 
-/* Such a node has no lease that would end its resources. */
-gboolean
-cs_unfenced_has_left_running (const CsNode *node)
-{
-  guint64 ended = cs_properties_get_uint64 (&node->properties, CS_NODE_ENDED);
-
-  return ended != 0 && ended == cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION);
-}
-
 /* Whether a majority takes the safe @group from the lost @node, if no proof arrives. */
 gboolean
 cs_unfenced_is_enough (CsEngine *self, CsGroup *group, CsNode *node)
 {
-  return cs_safety_is_safe (self->model, group) && !cs_unfenced_has_left_running (node);
+  return cs_safety_is_safe (self->model, group) && !cs_safety_has_left_running (node);
 }
 
 /* Proof also rules out an address that answers twice, so it is worth waiting for. */
@@ -86,6 +77,29 @@ cs_unfenced_excuses (CsEngine *self, CsGroup *group, const CsNode *node)
   /* A service that is restarting, and a machine that boots with the whole cluster, will answer soon. */
   return cs_safety_is_safe (self->model, group) && !cs_presence_is_away (self, node->id)
          && cs_presence_get_awaited (self, node->id) <= self->now.steady_us;
+}
+
+/* Whether this node has lost a majority of the machines, which then takes the safe @group before the lease ends here.
+ * A service that is not connected to Corosync knows no machine, and concludes nothing. */
+gboolean
+cs_unfenced_may_be_replaced (CsEngine *self, CsGroup *group)
+{
+  const CsMembership *membership = self->presence->membership;
+  CsNode *here = cs_presence_get_local_node (self);
+  guint all = 0, absent = 0;
+
+  if (membership->has_quorum || here == NULL || !cs_membership_has_machine (membership, here->id))
+    return FALSE;
+  for (guint i = 0; i < membership->voters->len; i++)
+    {
+      const char *id = membership->voters->pdata[i];
+      gboolean is_present =
+        g_str_equal (id, CS_MEMBERSHIP_WITNESS) ? membership->has_witness : cs_membership_has_machine (membership, id);
+
+      all += cs_membership_get_votes (membership, id);
+      absent += is_present ? 0 : cs_membership_get_votes (membership, id);
+    }
+  return 2 * absent > all && cs_safety_is_safe (self->model, group) && !cs_protection_is_trusted (self->model, here);
 }
 
 /* Whether a node that was lost a moment ago, and was not fenced, may still run the safe @group. */
