@@ -11,9 +11,9 @@ static GVariant *translate (ClusterTranslator *translator, GVariant *value, gboo
 
 /* Keys whose strings are messages. */
 static const char *const message_keys[] = {
-  "DisplayName", "NetworkProblem", "Phase",   "Problem",  "Reason",  "StateDetail", "StatusInformation",
-  "advice",      "description",    "details", "excluded", "message", "summary",     "text",
-  "warnings",    "what",           "cause",   "remedy",   NULL,
+  "DisplayName", "NetworkProblem", "Phase",   "Problem",  "Reason",     "StateDetail", "StatusInformation",
+  "advice",      "description",    "details", "excluded", "message",    "summary",     "text",
+  "warnings",    "what",           "cause",   "remedy",   "cause-text", "ended-text",  NULL,
 };
 
 /* Keys whose values belong to users, whatever keys they contain. */
@@ -45,9 +45,10 @@ translate_entry (ClusterTranslator *translator, GVariant *dictionary, GVariant *
   /* Users write the description of every object except a resource type. */
   gboolean is_message = g_strv_contains (message_keys, name)
                         || (g_str_equal (name, "Description") && g_variant_lookup (dictionary, "Module", "&s", NULL));
-  /* In the reply of Compare, `text` is the contents of a file. */
+  /* In the reply of Compare, `text` is the contents of a file. The `cause` of an outage is a keyword. */
   gboolean is_data = g_strv_contains (data_keys, name)
-                     || (g_str_equal (name, "text") && g_variant_lookup (dictionary, "reference-text", "&s", NULL));
+                     || (g_str_equal (name, "text") && g_variant_lookup (dictionary, "reference-text", "&s", NULL))
+                     || (g_str_equal (name, "cause") && g_variant_lookup (dictionary, "cause-text", "&s", NULL));
   g_autoptr(GVariant) translated = is_data ? NULL : translate (translator, value, is_message);
 
   return translated != NULL ? g_variant_ref_sink (g_variant_new_dict_entry (key, translated)) : NULL;

@@ -72,6 +72,17 @@ START_TEST (only_messages_are_translated)
 }
 END_TEST
 
+START_TEST (an_outage_has_texts_and_keywords)
+{
+  g_autoptr (GVariant) value = g_variant_ref_sink (
+    g_variant_new_parsed ("{'cause': <'failed'>, 'cause-text': <'failed'>, 'ended-text': <'failed'>}"));
+  g_autoptr (GVariant) translated = cluster_translate_value (value);
+  g_autofree char *text = g_variant_print (translated, FALSE);
+
+  ck_assert_str_eq (text, "{'cause': <'failed'>, 'cause-text': <'ausgefallen'>, 'ended-text': <'ausgefallen'>}");
+}
+END_TEST
+
 START_TEST (libcluster_translates_replies_and_errors)
 {
   g_autoptr (ClusterClient) client = fixture_connect ();
@@ -97,6 +108,7 @@ run_suite (void)
 
   tcase_set_timeout (text, FIXTURE_LIMIT_S);
   tcase_add_loop_test (text, a_message_is_translated, 0, G_N_ELEMENTS (messages));
+  tcase_add_test (text, an_outage_has_texts_and_keywords);
   tcase_add_test (text, a_text_of_many_parts_does_not_spoil_the_next);
   tcase_add_test (text, only_messages_are_translated);
   suite_add_tcase (suite, text);
