@@ -46,6 +46,23 @@ add_outages (CsModel *model, CsTrack *track, gint64 now_us)
     }
 }
 
+/* Whether @service has recorded all groups of the table as online. A node learns that a little after their owners. */
+gboolean
+cs_demo_outages_can_add (CsService *service)
+{
+  CsOutageLog *log = cs_service_get_outage_log (service);
+
+  for (guint i = 0; i < G_N_ELEMENTS (outages); i++)
+    {
+      g_autofree char *id = cs_model_find (cs_service_get_model (service), CS_OBJECT_GROUP, outages[i].group);
+      const CsTrack *track = id != NULL ? g_tree_lookup (log->tracks, id) : NULL;
+
+      if (track == NULL || cs_periods_get (track->periods, (int) track->periods->len - 1)->kind != CS_PERIOD_ONLINE)
+        return FALSE;
+    }
+  return TRUE;
+}
+
 /* A group that is online now has been so for a month, apart from the outages of the table. */
 void
 cs_demo_outages_add (CsService *service, gint64 now_us)

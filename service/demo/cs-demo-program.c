@@ -159,6 +159,17 @@ tell_address (Program *program)
     go_on_alone ();
 }
 
+static gboolean
+is_ready (Program *program)
+{
+  GPtrArray *machines = cs_demo_cluster_get_machines (program->cluster);
+
+  for (guint i = 0; i < machines->len; i++)
+    if (cs_demo_machine_get_service (machines->pdata[i]) != NULL && !cs_demo_outages_can_add (cs_demo_machine_get_service (machines->pdata[i])))
+      return FALSE;
+  return cs_demo_cluster_is_settled (program->cluster);
+}
+
 static void
 add_outages (Program *program)
 {
@@ -176,7 +187,7 @@ settle_cb (gpointer user_data)
   Program *program = user_data;
   gint64 limit_us = program->started_us + (SETTLE_MS + (gint64) cs_demo_options_get_load (&program->options) * SETTLE_RESOURCE_MS) * G_TIME_SPAN_MILLISECOND;
 
-  if (!cs_demo_cluster_is_settled (program->cluster) && g_get_monotonic_time () < limit_us)
+  if (!is_ready (program) && g_get_monotonic_time () < limit_us)
     return G_SOURCE_CONTINUE;
   if (!program->is_quiet)
     cs_demo_cluster_set_pace (program->cluster, 100);
