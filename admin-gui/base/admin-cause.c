@@ -60,6 +60,13 @@ admin_cause_dup_reason (ClusterObject *object)
   return capitalize (admin_value_flatten (cause));
 }
 
+/* Whether a clause of @text begins with a command in quotation marks, which differ between languages. */
+static gboolean
+has_quoted_command (const char *text)
+{
+  return g_regex_match_simple ("(^|; )\\p{P}cluster drill ", text, 0, 0);
+}
+
 /* Returns @text without the sentences and clauses that advise a `cluster` command. The Administrator has an action for
  * each such command. */
 char *
@@ -67,7 +74,7 @@ admin_cause_dup_without_commands (const char *text)
 {
   GString *kept;
 
-  if (!cluster_plain_reason_has_command (text))
+  if (!cluster_plain_reason_has_command (text) && !has_quoted_command (text))
     return g_strdup (text);
   kept = g_string_new (NULL);
   for (const char *start = text, *end = text; *end != '\0'; start = end)
@@ -78,7 +85,7 @@ admin_cause_dup_without_commands (const char *text)
         end++;
       while (*end != '\0' && !(end - start >= 2 && end[-1] == ' ' && strchr (".;", end[-2]) != NULL));
       part = g_strndup (start, end - start);
-      if (!cluster_plain_reason_has_command (part))
+      if (!cluster_plain_reason_has_command (part) && !has_quoted_command (part))
         g_string_append (kept, part);
     }
   while (kept->len > 0 && strchr ("; ", kept->str[kept->len - 1]) != NULL)

@@ -81,6 +81,30 @@ show_sentences (AdminExplanation *self,
   gtk_label_set_markup (GTK_LABEL (self->text), markup->str);
 }
 
+/* Returns: (transfer full): @sentence without its advice for the command line; empty if nothing else is left */
+static char *
+dup_without_commands (const char *sentence)
+{
+  g_autofree char *kept = admin_cause_dup_without_commands (sentence);
+  gboolean is_cut = *kept != '\0' && !g_str_has_suffix (kept, ".") && !g_str_equal (kept, sentence);
+
+  return g_strconcat (kept, is_cut ? "." : "", NULL);
+}
+
+static char *
+join_summary (const char *const *sentences)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; sentences[i] != NULL; i++)
+    {
+      g_autofree char *sentence = dup_without_commands (sentences[i]);
+
+      g_string_append_printf (text, "%s%s", text->len > 0 && *sentence != '\0' ? " " : "", sentence);
+    }
+  return g_string_free (text, FALSE);
+}
+
 static void
 show_since (AdminExplanation *self)
 {
@@ -121,8 +145,13 @@ show_details (AdminExplanation *self)
   g_variant_lookup (self->shown, "details", "^a&s", &details);
   empty (box);
   for (guint i = 0; details != NULL && details[i] != NULL; i++)
-    gtk_widget_set_margin_top (add_text (box, details[i], NULL), 9);
-  gtk_widget_set_visible (self->details, details != NULL && details[0] != NULL);
+    {
+      g_autofree char *text = dup_without_commands (details[i]);
+
+      if (*text != '\0')
+        gtk_widget_set_margin_top (add_text (box, text, NULL), 9);
+    }
+  gtk_widget_set_visible (self->details, gtk_widget_get_first_child (box) != NULL);
 }
 
 static void
@@ -165,7 +194,7 @@ show (AdminExplanation *self,
   g_variant_lookup (explanation, "summary", "^a&s", &summary);
   /* The headline of the page or of the inspector already shows the state. */
   g_variant_lookup (explanation, "restates", "b", &restates);
-  flat = admin_value_flatten (summary != NULL ? g_strjoinv (" ", (char **) summary + (restates && summary[0] != NULL)) : g_strdup (text));
+  flat = admin_value_flatten (summary != NULL ? join_summary (summary + (restates && summary[0] != NULL)) : g_strdup (text));
   show_sentences (self, flat);
   gtk_widget_set_visible (self->text, *flat != '\0');
   show_since (self);

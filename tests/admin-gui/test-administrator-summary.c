@@ -242,6 +242,9 @@ START_TEST (test_commands_are_cut)
     { "To retry now, run: cluster resource online web", "" },
     { "The disk is full; to retry, run: cluster group online web", "The disk is full" },
     { "It is down. To start it, run: cluster node start a. Check its power.", "It is down. Check its power." },
+    { "Node “b” is untried; “cluster drill web” tests it.", "Node “b” is untried" },
+    { "„b“ ist unerprobt; „cluster drill web“ testet ihn.", "„b“ ist unerprobt" },
+    { "“cluster one” is offline.", "“cluster one” is offline." },
     { "Run this on it: systemctl restart clusterd", "Run this on it: systemctl restart clusterd" },
   };
 
