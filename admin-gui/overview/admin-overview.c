@@ -20,6 +20,8 @@
 #include "admin-summary.h"
 
 #define MAX_OUTAGES 5
+/* Every row makes the font of the wall display smaller. */
+#define MAX_OUTAGES_ON_WALL 3
 #define CARD_EMS 15
 #define SUMMARY_EMS 30
 /* More cards need several rows, and would push the problems off the screen. */
@@ -183,7 +185,7 @@ follow (AdminOverview *self, ClusterClient *client)
   self->client = g_object_ref (client);
   self->problems = admin_problem_list_new (!self->is_on_wall);
   gtk_box_append (GTK_BOX (self->problems_part), self->problems);
-  gtk_box_append (self->outages_part, admin_recent_outages_new (client, MAX_OUTAGES));
+  gtk_box_append (self->outages_part, admin_recent_outages_new (client, self->is_on_wall ? MAX_OUTAGES_ON_WALL : MAX_OUTAGES));
   g_signal_connect_swapped (admin_health_of (client), "changed", G_CALLBACK (update), self);
   update (self);
   return GTK_WIDGET (self);

@@ -20,6 +20,13 @@ cluster_availability_format (GVariant *entry)
   return g_strdup_printf ("%.3f %%", (double) (guint) (MAX (ratio, 0) * 100000) / 1000);
 }
 
+static char *
+join_units (guint large, const char *large_unit, guint small, const char *small_unit)
+{
+  return small == 0 ? g_strdup_printf ("%u %s", large, large_unit)
+                    : g_strdup_printf ("%u %s %u %s", large, large_unit, small, small_unit);
+}
+
 /* Gives at most two units. */
 char *
 cluster_availability_format_time (guint64 duration_us)
@@ -30,11 +37,13 @@ cluster_availability_format_time (guint64 duration_us)
     return g_strdup ("0 s");
   if (seconds == 0)
     return g_strdup_printf ("%u ms", (guint) (duration_us + 999) / 1000);
-  if (seconds < 60)
+  if (seconds < 10)
     return g_strdup_printf ("%.1f s", (double) duration_us / G_USEC_PER_SEC);
+  if (seconds < 60)
+    return g_strdup_printf ("%u s", seconds);
   if (seconds < 3600)
-    return g_strdup_printf ("%u min %u s", seconds / 60, seconds % 60);
+    return join_units (seconds / 60, "min", seconds % 60, "s");
   if (seconds < 86400)
-    return g_strdup_printf ("%u h %u min", seconds / 3600, seconds / 60 % 60);
-  return g_strdup_printf ("%u d %u h", seconds / 86400, seconds / 3600 % 24);
+    return join_units (seconds / 3600, "h", seconds / 60 % 60, "min");
+  return join_units (seconds / 86400, "d", seconds / 3600 % 24, "h");
 }
