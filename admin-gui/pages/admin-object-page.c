@@ -62,11 +62,23 @@ show_addresses (AdminObjectPage *self,
   gtk_widget_set_visible (self->addresses, list->len > 0);
 }
 
+/* Returns: (nullable): the headline of a cluster whose health is not known any more */
+static char *
+describe_loss (AdminObjectPage *self)
+{
+  AdminConnection *connection = admin_page_get_connection (ADMIN_PAGE (self));
+  GDateTime *lost_at = admin_connection_get_state (connection) == ADMIN_CONNECTION_LOST ? admin_connection_get_lost_at (connection) : NULL;
+  g_autofree char *time = lost_at != NULL ? g_date_time_format (lost_at, "%H:%M") : NULL;
+
+  return time != NULL ? g_strdup_printf (_("Unreachable since %s"), time) : NULL;
+}
+
 static void
 update (AdminObjectPage *self)
 {
   ClusterObject *object = admin_page_get_object (ADMIN_PAGE (self));
-  const AdminState *state = admin_health_get_state (object);
+  g_autofree char *loss = CLUSTER_IS_CLUSTER (object) ? describe_loss (self) : NULL;
+  const AdminState *state = loss != NULL ? admin_state_find ("unreachable") : admin_health_get_state (object);
   const char *classes[] = { state->style, NULL };
   g_autofree char *reason = admin_health_dup_details (object);
   g_autofree char *described = admin_health_dup_headline (object);
@@ -75,7 +87,7 @@ update (AdminObjectPage *self)
 
   gtk_image_set_from_icon_name (GTK_IMAGE (self->image), state->icon_name);
   gtk_widget_set_css_classes (self->image, classes);
-  gtk_label_set_text (GTK_LABEL (self->state), described);
+  gtk_label_set_text (GTK_LABEL (self->state), loss != NULL ? loss : described);
   gtk_label_set_text (GTK_LABEL (self->reason), reason != NULL ? reason : "");
   gtk_widget_set_visible (self->reason, reason != NULL);
   gtk_label_set_text (GTK_LABEL (self->problems), problems);
@@ -85,6 +97,13 @@ update (AdminObjectPage *self)
   /* Nothing stands between a failure and its remedy. */
   if (CLUSTER_IS_CLUSTER (object))
     gtk_widget_set_visible (self->buttons, state->severity != ADMIN_SEVERITY_ERROR);
+}
+
+static void
+connection_changed_cb (AdminObjectPage *self)
+{
+  if (cluster_object_get_client (admin_page_get_object (ADMIN_PAGE (self))) != NULL)
+    update (self);
 }
 
 static GtkWidget *
@@ -233,6 +252,8 @@ admin_object_page_constructed (GObject *object)
   /* A cause may also come from other objects: the resources of a group, or the quorum. */
   g_signal_connect_object (shown, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (admin_health_of (admin_page_get_client (ADMIN_PAGE (self))), "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+  if (CLUSTER_IS_CLUSTER (shown))
+    g_signal_connect_object (admin_page_get_connection (ADMIN_PAGE (self)), "notify::state", G_CALLBACK (connection_changed_cb), self, G_CONNECT_SWAPPED);
   update (self);
 }
 

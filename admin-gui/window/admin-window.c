@@ -134,6 +134,17 @@ object_removed_cb (AdminWindow   *self,
   admin_window_show (self, admin_window_get_connection (self), admin_place_above (G_OBJECT (object)));
 }
 
+/* It may have been renamed. */
+static void
+object_changed_cb (AdminWindow   *self,
+                   ClusterObject *object)
+{
+  AdminPage *page = admin_window_get_page (self);
+
+  if (page != NULL && admin_page_get_object (page) == object)
+    update_title (self);
+}
+
 static void
 client_changed_cb (AdminWindow     *self,
                    GParamSpec      *pspec,
@@ -144,6 +155,7 @@ client_changed_cb (AdminWindow     *self,
   if (client != NULL)
     {
       g_signal_connect_object (client, "object-removed", G_CALLBACK (object_removed_cb), self, G_CONNECT_SWAPPED);
+      g_signal_connect_object (client, "object-changed", G_CALLBACK (object_changed_cb), self, G_CONNECT_SWAPPED);
       g_signal_connect_object (client, "ready", G_CALLBACK (refresh), self, G_CONNECT_SWAPPED);
     }
   if (connection != admin_window_get_connection (self))

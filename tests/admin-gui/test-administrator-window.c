@@ -89,6 +89,31 @@ START_TEST (test_lost_and_back)
 }
 END_TEST
 
+START_TEST (test_lost_cluster_is_not_healthy)
+{
+  AdminWindow *window = window_fixture_open ();
+
+  window_fixture_wait_for (window, "The cluster is healthy");
+  fixture_stop_service ();
+  window_fixture_wait_for (window, "Unreachable since");
+  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "The cluster is healthy"));
+  fixture_start_service (0);
+  window_fixture_wait_for (window, "The cluster is healthy");
+}
+END_TEST
+
+START_TEST (test_title_follows_a_rename)
+{
+  AdminWindow *window = window_fixture_open ();
+
+  window_fixture_wait_for (window, "web");
+  window_fixture_show (window, GROUP);
+  window_fixture_set (GROUP, "org.cluster.Group", "{'Name': <'shop'>}");
+  window_fixture_wait_for (window, "shop");
+  ck_assert_str_eq (gtk_window_get_title (GTK_WINDOW (window)), "shop");
+}
+END_TEST
+
 /* The bus itself goes, and another comes: the same place is shown, of objects that are new. */
 START_TEST (test_another_bus)
 {
@@ -261,6 +286,8 @@ main (void)
   tcase_add_test (tcase, test_selection_follows);
   tcase_add_test (tcase, test_back_forward_up);
   tcase_add_test (tcase, test_lost_and_back);
+  tcase_add_test (tcase, test_lost_cluster_is_not_healthy);
+  tcase_add_test (tcase, test_title_follows_a_rename);
   tcase_add_test (tcase, test_another_bus);
   tcase_add_test (tcase, test_shown_object_is_deleted);
   tcase_add_test (tcase, test_actions_follow_the_cluster);
