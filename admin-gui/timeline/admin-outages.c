@@ -176,6 +176,31 @@ admin_outages_get_problem (AdminOutages *self)
   return self->problem;
 }
 
+static gboolean
+is_unplanned (ClusterOutage *outage)
+{
+  return g_str_equal (cluster_outage_get_kind (outage), "unplanned");
+}
+
+/* Returns: (transfer container): at most @count of @outages, in their order. Planned ones only fill the room that is
+ * left. */
+GPtrArray *
+admin_outages_choose (GPtrArray *outages, guint count)
+{
+  GPtrArray *chosen = g_ptr_array_new ();
+  guint room = count;
+
+  for (guint i = 0; i < outages->len && room > 0; i++)
+    room -= is_unplanned (outages->pdata[i]) ? 1 : 0;
+  for (guint i = 0; i < outages->len && chosen->len < count; i++)
+    if (is_unplanned (outages->pdata[i]) || room > 0)
+      {
+        room -= is_unplanned (outages->pdata[i]) ? 0 : 1;
+        g_ptr_array_add (chosen, outages->pdata[i]);
+      }
+  return chosen;
+}
+
 /* A current period is known until the time of the answer. */
 gint64
 admin_outage_get_end (ClusterOutage *outage)

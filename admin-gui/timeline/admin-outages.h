@@ -16,6 +16,7 @@ GVariant *admin_outages_get_availability (AdminOutages *self);
 gint64 admin_outages_get_time (AdminOutages *self);
 const char *admin_outages_get_problem (AdminOutages *self);
 
+GPtrArray *admin_outages_choose (GPtrArray *outages, guint count);
 gint64 admin_outage_get_end (ClusterOutage *outage);
 char *admin_outage_dup_title (ClusterOutage *outage);
 char *admin_outage_dup_details (ClusterOutage *outage);

@@ -8,6 +8,9 @@
 #include "admin-page.h"
 #include "admin-recent-outages.h"
 
+/* A drain causes a planned outage for each group, and the failures before it must still be among these. */
+#define N_FETCHED 200
+
 struct _AdminRecentOutages
 {
   AdwBin parent_instance;
@@ -15,6 +18,7 @@ struct _AdminRecentOutages
   ClusterClient *client;
   AdminOutages *outages;
   GtkListBox *list;
+  guint max_rows;
 };
 
 G_DEFINE_FINAL_TYPE (AdminRecentOutages, admin_recent_outages, ADW_TYPE_BIN)
@@ -38,11 +42,14 @@ show_row (AdminRecentOutages *self, guint index, const char *title, const char *
 static void
 update (AdminRecentOutages *self)
 {
-  GPtrArray *list = admin_outages_get_list (self->outages);
+  GPtrArray *all = admin_outages_get_list (self->outages);
+  g_autoptr(GPtrArray) list = all != NULL ? admin_outages_choose (all, self->max_rows) : NULL;
   const char *problem = admin_outages_get_problem (self->outages);
   guint n = list != NULL ? list->len : 0;
   GtkListBoxRow *row;
 
+  if (problem != NULL && !cluster_client_get_connected (self->client))
+    problem = _("Connecting…");
   for (guint i = 0; i < n; i++)
     {
       g_autofree char *title = admin_outage_dup_title (list->pdata[i]);
@@ -107,7 +114,8 @@ admin_recent_outages_new (ClusterClient *client, guint max_rows)
   AdminRecentOutages *self = g_object_new (ADMIN_TYPE_RECENT_OUTAGES, NULL);
 
   self->client = g_object_ref (client);
-  self->outages = admin_outages_new (client, max_rows, FALSE);
+  self->outages = admin_outages_new (client, N_FETCHED, FALSE);
+  self->max_rows = max_rows;
   g_signal_connect_object (self->outages, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
   update (self);
   return GTK_WIDGET (self);

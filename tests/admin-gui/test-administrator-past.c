@@ -42,6 +42,27 @@ find_chart (GtkWidget *widget)
   return found;
 }
 
+START_TEST (planned_outages_do_not_displace_failures)
+{
+  g_autoptr(AdminOutages) outages = admin_outages_new (get_client (), 100, FALSE);
+  g_autoptr(GPtrArray) few = NULL, more = NULL, reversed = g_ptr_array_new ();
+  GPtrArray *list;
+
+  admin_outages_set_watched (outages, TRUE);
+  wait_for ((list = admin_outages_get_list (outages)) != NULL);
+  /* The demo's two oldest outages are planned, and its four newest are not. */
+  for (guint i = list->len; i > 0; i--)
+    g_ptr_array_add (reversed, list->pdata[i - 1]);
+  few = admin_outages_choose (reversed, 3);
+  ck_assert_uint_eq (few->len, 3);
+  for (guint i = 0; i < few->len; i++)
+    ck_assert_str_eq (cluster_outage_get_kind (few->pdata[i]), "unplanned");
+  more = admin_outages_choose (reversed, list->len - 1);
+  ck_assert_uint_eq (more->len, list->len - 1);
+  ck_assert_str_eq (cluster_outage_get_kind (more->pdata[0]), "planned");
+}
+END_TEST
+
 /* The demo's clone had no primary for four minutes. */
 START_TEST (the_timeline_shows_the_outage_of_a_clone)
 {
@@ -109,6 +130,7 @@ past_suite (void)
   TCase *tcase = tcase_create ("demo");
 
   tcase_add_test (tcase, the_timeline_shows_the_outage_of_a_clone);
+  tcase_add_test (tcase, planned_outages_do_not_displace_failures);
   tcase_add_test (tcase, a_group_lists_the_events_of_its_resources);
   tcase_add_test (tcase, a_snapshot_goes_out_and_comes_back);
   tcase_set_timeout (tcase, 120);
