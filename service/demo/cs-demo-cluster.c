@@ -9,6 +9,8 @@
 
 /* All machines take turns in one process, and a turn of a large cluster takes its time, more so on a busy computer: none may be given up for it. */
 #define PATIENCE_RESOURCE_MS 5
+/* A transaction has a limited size. */
+#define GROUPS_AT_ONCE 1000
 
 struct _CsDemoCluster
 {
@@ -18,6 +20,7 @@ struct _CsDemoCluster
   CsDemoRoot *root;
   CsDemoWitness *witness;
   GRand *rand;
+  gboolean is_growing;
   GPtrArray *machines; /* (element-type CsDemoMachine) */
 };
 
@@ -114,7 +117,7 @@ cs_demo_cluster_new (const CsDemoOptions  *options,
   self->options = *options;
   self->rand = g_rand_new_with_seed (options->seed);
   self->machines = g_ptr_array_new_with_free_func ((GDestroyNotify) cs_demo_machine_free);
-  self->content = (CsDemoContent) { options->n_nodes, options->n_resources, options->n_groups };
+  self->content = (CsDemoContent) { options->n_nodes, options->n_resources };
   self->place.folder = g_strdup (folder);
   self->place.bus_address = g_strdup (bus_address);
   self->place.cluster_id = g_uuid_string_random ();
@@ -198,6 +201,38 @@ cs_demo_cluster_is_settled (CsDemoCluster *self)
       if (group->state == CS_GROUP_PENDING || group->state == CS_GROUP_UNKNOWN || (is_wanted && group->state == CS_GROUP_OFFLINE))
         return FALSE;
     }
+  return TRUE;
+}
+
+static void
+grown_cb (guint64       index,
+          const GError *error,
+          gpointer      user_data)
+{
+  CsDemoCluster *self = user_data;
+
+  self->is_growing = FALSE;
+  if (error != NULL)
+    g_warning ("The groups were not added: %s", error->message);
+}
+
+/*
+ * Adds the groups that the options ask for to a settled cluster. Returns whether some are still missing.
+ * They are not there from the start, because every node would examine all their problems whenever another node joins.
+ */
+gboolean
+cs_demo_cluster_grow (CsDemoCluster *self)
+{
+  CsService *service = cs_demo_machine_get_service (self->machines->pdata[0]);
+  g_autoptr(GPtrArray) groups = cs_model_list (cs_service_get_model (service), CS_OBJECT_GROUP);
+  CsTransaction *change;
+
+  if (self->is_growing || groups->len >= self->options.n_groups)
+    return self->is_growing;
+  change = cs_transaction_new ();
+  cs_demo_content_add_groups (change, self->options.n_nodes, groups->len, MIN (self->options.n_groups, groups->len + GROUPS_AT_ONCE));
+  self->is_growing = TRUE;
+  cs_database_submit (cs_service_get_database (service), change, 0, grown_cb, self);
   return TRUE;
 }
 

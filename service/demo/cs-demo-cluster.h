@@ -36,6 +36,7 @@ CsDemoCluster *cs_demo_cluster_new          (const CsDemoOptions *options, const
 void           cs_demo_cluster_free         (CsDemoCluster *self);
 void           cs_demo_cluster_set_pace     (CsDemoCluster *self, guint pace);
 gboolean       cs_demo_cluster_is_settled   (CsDemoCluster *self);
+gboolean       cs_demo_cluster_grow         (CsDemoCluster *self);
 gboolean       cs_demo_cluster_switch       (CsDemoCluster *self, const char *operation, const char *name);
 GPtrArray     *cs_demo_cluster_get_machines (CsDemoCluster *self);
 GRand         *cs_demo_cluster_get_rand     (CsDemoCluster *self);

@@ -390,6 +390,17 @@ add_past (CsTransaction *change,
     }
 }
 
+/* Adds small groups to a cluster that has @first groups, until it has @end. */
+void
+cs_demo_content_add_groups (CsTransaction *change,
+                            guint          n_nodes,
+                            guint          first,
+                            guint          end)
+{
+  for (guint number = first; number < end; number++)
+    add_another (change, number, n_nodes, CS_DEMO_SMALL_GROUP);
+}
+
 /**
  * cs_demo_content_add:
  * @first: the transaction that makes the cluster
@@ -416,7 +427,5 @@ cs_demo_content_add (CsTransaction *first,
       n_resources += add_guest (first, number++, self->n_nodes, guest);
   for (; n_resources < self->n_resources; number++)
     n_resources += add_another (first, number, self->n_nodes, MIN (RESOURCES_PER_GROUP, self->n_resources - n_resources));
-  for (; number < self->n_groups; number++)
-    add_another (first, number, self->n_nodes, CS_DEMO_SMALL_GROUP);
   add_past (first, self->n_nodes);
 }

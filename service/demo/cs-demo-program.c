@@ -187,7 +187,7 @@ settle_cb (gpointer user_data)
   Program *program = user_data;
   gint64 limit_us = program->started_us + (SETTLE_MS + (gint64) cs_demo_options_get_load (&program->options) * SETTLE_RESOURCE_MS) * G_TIME_SPAN_MILLISECOND;
 
-  if (!is_ready (program) && g_get_monotonic_time () < limit_us)
+  if ((!is_ready (program) || cs_demo_cluster_grow (program->cluster)) && g_get_monotonic_time () < limit_us)
     return G_SOURCE_CONTINUE;
   if (!program->is_quiet)
     cs_demo_cluster_set_pace (program->cluster, 100);

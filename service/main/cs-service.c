@@ -288,6 +288,13 @@ cs_service_start_finish (CsService     *self,
   return g_task_propagate_boolean (G_TASK (result), error);
 }
 
+/* The demo adds groups with it. */
+CsDatabase *
+cs_service_get_database (CsService *self)
+{
+  return self->database;
+}
+
 /**
  * cs_service_get_model:
  * @self: an open service

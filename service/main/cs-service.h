@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cs-database.h"
 #include "cs-driver.h"
 #include "cs-model.h"
 #include "cs-monitors.h"
@@ -82,6 +83,7 @@ CsService *cs_service_new          (const CsServiceOptions *options);
 gboolean   cs_service_open         (CsService *self, GDBusConnection *connection, GError **error);
 void       cs_service_start_async  (CsService *self, GAsyncReadyCallback callback, gpointer user_data);
 gboolean   cs_service_start_finish (CsService *self, GAsyncResult *result, GError **error);
+CsDatabase *cs_service_get_database (CsService *self);
 CsModel   *cs_service_get_model    (CsService *self);
 void       cs_service_shut_down    (CsService *self, gboolean with_machine);
 void       cs_service_leave        (CsService *self);
