@@ -9,6 +9,7 @@
 
 /* All machines take turns in one process, and a turn of a large cluster takes its time, more so on a busy computer: none may be given up for it. */
 #define PATIENCE_RESOURCE_MS 5
+#define FEW_NODES 5
 /* A transaction has a limited size. */
 #define GROUPS_AT_ONCE 1000
 
@@ -126,6 +127,8 @@ cs_demo_cluster_new (const CsDemoOptions  *options,
   self->place.found_data = &self->content;
   self->place.shut_down = shut_down_cb;
   self->place.shut_down_data = self;
+  /* Each node forecasts the loss of every node for its list of problems. */
+  self->place.extra_pauses = options->n_nodes > FEW_NODES ? options->n_nodes * options->n_nodes / FEW_NODES : 0;
   self->root = cs_demo_root_new (folder, asked_cb, task_cb, self, error);
   self->witness = self->root != NULL ? cs_demo_witness_new (folder, error) : NULL;
   if (self->witness == NULL)

@@ -191,6 +191,7 @@ begin_service (CsDemoMachine  *self,
     .found_data = self->place->found_data,
     .simulate_load = read_load_cb,
     .load_data = self,
+    .extra_pauses = self->place->extra_pauses,
   };
 
   self->bus = g_dbus_connection_new_for_address_sync (self->place->bus_address, G_DBUS_CONNECTION_FLAGS_AUTHENTICATION_CLIENT | G_DBUS_CONNECTION_FLAGS_MESSAGE_BUS_CONNECTION, NULL,

@@ -21,6 +21,7 @@ G_BEGIN_DECLS
  * @found_data: for @found
  * @shut_down: the cluster was shut down on request, and with it a machine, which is off now
  * @shut_down_data: for @shut_down
+ * @extra_pauses: see cs_problem_watch_slow_down()
  *
  * What all machines share; outlives them.
  */
@@ -38,6 +39,7 @@ typedef struct
   gpointer found_data;
   void (*shut_down) (gpointer data);
   gpointer shut_down_data;
+  guint extra_pauses;
 } CsDemoPlace;
 
 /**

@@ -28,7 +28,7 @@
 
 #define LOOK_MS 50
 #define SETTLE_MS 60000
-#define SETTLE_RESOURCE_MS 30 /* more for each resource that was asked for */
+#define SETTLE_RESOURCE_MS 100 /* more for each resource that was asked for */
 #define RESOURCES_MAX 100000
 #define GROUPS_MAX 10000
 #define SHARED_IDLE_S 600

@@ -154,6 +154,7 @@ cs_service_open (CsService        *self,
   node = self->identity != NULL ? g_strdup_printf ("%" PRIu32, self->identity->node) : g_strdup (CS_FIRST_NODE_ID);
   self->model = cs_model_new (node);
   self->engine = cs_engine_new (self->model);
+  cs_problem_watch_slow_down (self->engine, self->options.extra_pauses);
   self->loop = (CsLoop) { self->engine, &cs_service_loop_host, self };
   if (!open_database (self, error))
     return FALSE;

@@ -56,6 +56,7 @@ typedef void (*CsServiceFound) (CsTransaction *first, gpointer user_data);
  * @found_data: for @found
  * @simulate_load: (nullable): replaces the measurements of this machine
  * @load_data: for @simulate_load
+ * @extra_pauses: see cs_problem_watch_slow_down()
  */
 typedef struct
 {
@@ -77,6 +78,7 @@ typedef struct
   gpointer found_data;
   CsReadingFunc simulate_load;
   gpointer load_data;
+  guint extra_pauses;
 } CsServiceOptions;
 
 CsService *cs_service_new          (const CsServiceOptions *options);

@@ -25,7 +25,7 @@
 
 #define N_FRAMES 300       /* from the first row to the last: each shows other rows than the one before */
 #define N_CHANGES 9
-#define SETTLE_S 15
+#define SETTLE_S 30 /* a large demo updates its list of problems that rarely */
 #define LIMIT_S 120
 
 typedef struct _Bench Bench;

@@ -32,6 +32,7 @@ struct _CsProblemWatch
   guint64 n_examined; /* groups, over all runs of the rules */
   gint64 earliest_us; /* steady time of the next run of the rules */
   gint64 timer_us;
+  guint extra_pauses;
   gboolean is_started;
   gboolean is_stale;
   gboolean is_unpublished;
@@ -124,7 +125,7 @@ examine_scope (CsEngine *engine)
   for (guint i = 0; i < all->len; i++)
     n_objects += ((CsGroup *) all->pdata[i])->resources->len;
   self->n_examined += groups->len;
-  self->earliest_us = engine->now.steady_us + PAUSE_US + n_objects * PAUSE_PER_OBJECT_US;
+  self->earliest_us = engine->now.steady_us + (PAUSE_US + n_objects * PAUSE_PER_OBJECT_US) * (1 + self->extra_pauses);
   return set;
 }
 
@@ -155,6 +156,13 @@ void
 cs_problem_watch_start (CsEngine *engine)
 {
   engine->problems->is_started = TRUE;
+}
+
+/* Repeats the pause between two runs of the rules, for engines that share one thread. */
+void
+cs_problem_watch_slow_down (CsEngine *engine, guint extra_pauses)
+{
+  engine->problems->extra_pauses = extra_pauses;
 }
 
 /* @error is NULL if @part works. Returns whether that is news, so that the engine needs a turn. */

@@ -19,6 +19,7 @@ typedef enum
 CsProblemWatch *cs_problem_watch_new (CsEngine *engine);
 void cs_problem_watch_free (CsProblemWatch *self);
 void cs_problem_watch_start (CsEngine *engine);
+void cs_problem_watch_slow_down (CsEngine *engine, guint extra_pauses);
 gboolean cs_problem_watch_set_error (CsEngine *engine, CsOutside part, const char *error);
 void cs_problem_watch_note_group (CsEngine *engine, const CsGroup *group);
 void cs_problem_watch_note_key (CsEngine *engine, const char *key);
