@@ -60,7 +60,7 @@ picture operations F9 d a t a Return ctrl+j ctrl+shift+m agree
 
 cluster resource set vm-intranet-machine --private MigrationBandwidth=30
 picture migration \
-  "mousemove 790 246 mousedown 1 sleep 0.5 mousemove 830 246 sleep 0.5 mousemove 1050 272 sleep 1 mousemove 1060 272 sleep 1 mouseup 1 sleep 3" agree
+  "mousemove 655 252 mousedown 1 sleep 0.5 mousemove 700 252 sleep 0.5 mousemove 1050 272 sleep 1 mousemove 1060 272 sleep 1 mouseup 1 sleep 3" agree
 
 cluster operation wait "$("$build/cli/cluster" operation list | grep vm-intranet | grep -oE '[0-9]+' | sed -n 1p)"
 cluster resource set vm-intranet-machine --private MigrationBandwidth=0
