@@ -338,6 +338,8 @@ cli_config_run_undo (CliCommand  *command,
     return CLI_EXIT_USAGE;
   g_ptr_array_add (calls, cli_call_new (cluster_kind_find ("cluster"), CLUSTER_PATH, "cluster", "Undo",
                                         g_variant_new ("(@t)", number)));
+  if (last != NULL)
+    cli_undo_print_origin (command->context, last);
   if (!command->context->options->plan && !cli_undo_confirm (command, calls->pdata[0], error))
     return CLI_EXIT_GENERAL;
   return cli_change_run (command, calls, TRUE, error);

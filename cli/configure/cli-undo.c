@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli-plan.h"
+#include "cli-time.h"
 #include "cli-undo.h"
 
 /* The confirmation of an undo. The service's plan says which one it needs. */
@@ -42,13 +43,33 @@ make_question (CliContext *context, const char *summary)
                                                                 : _("Undo this change: %s?"), name);
 }
 
+/* Says who made the last @revision of the history, and when. It may be a colleague's, or an old one. */
+void
+cli_undo_print_origin (CliContext *context, GVariant *revision)
+{
+  const char *author = "";
+  guint64 number = 0, time_us = 0;
+  g_autofree char *time = NULL, *clean = NULL;
+
+  if (cli_context_is_json (context) || !g_variant_lookup (revision, "author", "&s", &author))
+    return;
+  g_variant_lookup (revision, "revision", "t", &number);
+  g_variant_lookup (revision, "time", "t", &time_us);
+  time = cli_time_format ((gint64) time_us, g_get_real_time ());
+  clean = cli_terminal_clean (&context->err, author);
+  cli_terminal_print (&context->err, CLI_COLOUR_NONE,
+                      _("The last change is revision %llu, made by %s at %s.\n"), (unsigned long long) number, clean,
+                         time);
+}
+
 /**
  * cli_undo_confirm:
  * @command: the command
  * @call: a call of Undo
  * @error: %CLI_EXIT_CONFIRMATION, or why the service refuses the undo
  *
- * Shows the plan and asks, if the undo has an effect that needs confirmation.
+ * Shows the plan and asks, if the undo has an effect that needs confirmation, or if a user at a terminal has named no
+ * revision.
  *
  * Returns: whether to make the call
  */
@@ -70,7 +91,8 @@ cli_undo_confirm (CliCommand *command, CliCall *call, GError **error)
     return is_repeatable;
   g_variant_lookup (plan, "confirmation", "&s", &need);
   g_variant_lookup (plan, "summary", "&s", &summary);
-  if (g_str_equal (need, "none") || strchr (summary, ' ') == NULL)
+  if ((g_str_equal (need, "none") && (command->words[0] != NULL || !cli_context_may_ask (context)))
+      || strchr (summary, ' ') == NULL)
     return TRUE;
   /* Scripts for 0.3 pass --yes at most. The service itself insists on the name to turn fencing off. */
   needs_name = g_str_equal (need, "name") && !context->options->yes;

@@ -5,6 +5,7 @@
 
 G_BEGIN_DECLS
 
+void cli_undo_print_origin (CliContext *context, GVariant *revision);
 gboolean cli_undo_confirm (CliCommand *command, CliCall *call, GError **error);
 
 G_END_DECLS

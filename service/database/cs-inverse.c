@@ -8,6 +8,7 @@
 
 #include "cluster-error.h"
 #include "cs-inverse.h"
+#include "cs-key.h"
 #include "cs-runtime.h"
 
 /* Named in an error; more would not help. */
@@ -109,6 +110,14 @@ is_wish_of_new (GTree      *changes,
   return (g_str_equal (name, "PersistentState") || g_str_equal (name, "OfflineUntil")) && made != NULL && made->before == NULL;
 }
 
+/* The service rewrites `Revised` of an object that exists, for example when a node rejoins. It is no setting. */
+static gboolean
+is_revision_mark (const char *key,
+                  GVariant   *present)
+{
+  return present != NULL && g_str_has_suffix (key, "/Revised") && cs_key_is_internal (key);
+}
+
 /**
  * cs_inverse_of_difference:
  * @tree: the tree as it is
@@ -139,7 +148,7 @@ cs_inverse_of_difference (CsTree    *tree,
       GVariant *present = cs_tree_lookup (tree, key, &written);
 
       /* Later changes that were undone themselves leave the value as it was. Who runs what now goes on changing: see cs_runtime_keep(). */
-      if (!cs_runtime_is_key (key) && !is_wish_of_new (changes, key))
+      if (!cs_runtime_is_key (key) && !is_revision_mark (key, present) && !is_wish_of_new (changes, key))
         {
           if (change->is_interrupted || (change->after != NULL ? present == NULL || !g_variant_equal (present, change->after) : present != NULL))
             note_conflict (conflicts, &count, tree, key);
