@@ -612,7 +612,9 @@
     <!--
       GetOutages:
       @filter: `since` (t: omits outages that ended earlier), `object` (o: a group), `limit` (u: 1,000 by default, at
-        most 10,000), `periods` (b: also list the times in which a group was online, with the kind `online`) and
+        most 10,000), `periods` (b: also list the times in which a group was online, with the kind `online`),
+        `gaps` (b: also list unknown times of 5 s or more, with the kind `unknown`), `until` (t: omits outages that
+        started later; @availability then covers the time from `since`, or 30 days, up to `until`) and
         `availability` (b: false leaves @availability empty, which saves work in a large cluster)
       @outages: for each outage, newest first: `group` (o), `name` (s), `kind` (s: `planned` or `unplanned`), `start` (t),
         `duration` (t, microseconds), `node` (s: the name of the node that served the group before), `cause` (s: a

@@ -65,6 +65,8 @@ add_outage (CliTable *table, CliContext *context, GVariant *outage)
   add_taken (table, cluster_availability_format_time (get_number (outage, "duration")));
   if (g_str_equal (kind, "planned"))
     cli_table_add (table, _("planned"), CLI_COLOUR_NONE);
+  else if (g_str_equal (kind, "unknown"))
+    cli_table_add (table, _("unknown"), CLI_COLOUR_WARNING);
   else
     cli_table_add (table, _("unplanned"), CLI_COLOUR_WARNING);
   add_text (table, context, outage, "cause-text");
@@ -121,7 +123,8 @@ print_tables (CliContext *context, const GPtrArray *outages, const GPtrArray *gr
   for (guint i = 0; i < 6; i++)
     {
       cli_table_add (first, _(headings[0][i]), CLI_COLOUR_BOLD);
-      cli_table_add (second, _(headings[1][i]), CLI_COLOUR_BOLD);
+      cli_table_add (second, i == 1 && context->options->until != NULL ? _("AVAILABILITY")
+                                                                       : _(headings[1][i]), CLI_COLOUR_BOLD);
     }
   for (guint i = outages->len; i-- > 0;)
     add_outage (first, context, outages->pdata[i]);
@@ -129,6 +132,8 @@ print_tables (CliContext *context, const GPtrArray *outages, const GPtrArray *gr
     add_availability (second, context, groups->pdata[i]);
   if (outages->len > 0)
     cli_table_print (first, &context->out, "", !context->options->no_legend);
+  else if (context->options->since != NULL || context->options->until != NULL)
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", _("No outages were recorded in this period."));
   else
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", _("No outages were recorded."));
   if (groups->len == 0)
@@ -180,6 +185,7 @@ cli_outages_run (CliCommand *command, GError **error)
   CliModel *model;
 
   g_variant_dict_insert (&filter, "limit", "u", G_MAXUINT32);
+  g_variant_dict_insert (&filter, "gaps", "b", TRUE);
   if (!cli_events_add_filter (context, &filter, error))
     return CLI_EXIT_USAGE;
   model = cli_context_get_model (context, error);

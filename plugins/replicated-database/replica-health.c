@@ -79,6 +79,8 @@ assess_primary (ReplicaInstance *self, GVariantDict *figures)
   if (!sample->has_replica_count)
     return;
   g_variant_dict_insert (figures, "replicas", "u", sample->replicas);
+  if (sample->stalled_us >= GRACE)
+    g_variant_dict_insert (figures, "stalled-seconds", "u", (guint) (sample->stalled_us / G_USEC_PER_SEC));
   g_variant_dict_insert (figures, "synchronous", "b", sample->replicas > 0 && self->record->rule.copies > 0);
   if (sample->replicas == 0 && replica_server_has_mode (self->server, "strict"))
     set_lasting_condition (self, OUTAGE, _("Writes have stopped, because strict replication needs a replica"), NULL);

@@ -40,6 +40,7 @@ typedef struct
   gint64 lag; /* in microseconds, if has_lag */
   gboolean has_lag;
   GError *unreachable; /* why it has not, or NULL */
+  gint64 stalled_us;   /* for so long the replicas have not confirmed what this primary wrote */
   gboolean has_replica_count;
   guint replicas; /* those that could succeed this primary */
 } ReplicaSample;
@@ -96,10 +97,11 @@ typedef struct
   /* As the primary */
   ReplicaRule applied;
   guint64 barrier;
-  guint64 unconfirmed;  /* the next position that the marker will call acknowledged */
-  GHashTable *seen;     /* node name -> the time at which it last streamed */
-  GHashTable *released; /* node name -> the time at which its planned stop was announced */
-  GHashTable *reach;    /* node name -> ReplicaReach, while it streams */
+  guint64 unconfirmed;   /* the next position that the marker will call acknowledged */
+  gint64 unconfirmed_us; /* when the primary was there */
+  GHashTable *seen;      /* node name -> the time at which it last streamed */
+  GHashTable *released;  /* node name -> the time at which its planned stop was announced */
+  GHashTable *reach;     /* node name -> ReplicaReach, while it streams */
 } ReplicaInstance;
 
 ReplicaInstance *replica_instance_new (const ReplicaDriver *driver, ClusterResource *resource);

@@ -167,10 +167,15 @@ static void
 note_acknowledged (ReplicaInstance *self, GHashTable *positions, guint64 present)
 {
   if (!is_confirmed (self, positions, self->unconfirmed))
-    return;
+    {
+      if (self->applied.copies > 0 && self->unconfirmed != 0)
+        self->sample.stalled_us = g_get_monotonic_time () - self->unconfirmed_us;
+      return;
+    }
   replica_custody_note_acknowledged (self->custody,
                                      is_confirmed (self, positions, present) ? present : self->unconfirmed);
   self->unconfirmed = present;
+  self->unconfirmed_us = g_get_monotonic_time ();
 }
 
 static gboolean

@@ -7,6 +7,7 @@
 #define GAP_MARGIN_US (5 * G_TIME_SPAN_SECOND)
 /* An answer to another node ends with the track that exceeds this. */
 #define PAGE_PERIODS 1000
+#define TEXT_CHARS_MAX 200
 
 static void
 track_free (gpointer data)
@@ -116,6 +117,23 @@ cs_outage_log_touch (CsOutageLog *self, CsTrack *track)
   cs_periods_expire (track->periods, 0, CS_OUTAGES_PERIODS_MAX);
   g_clear_pointer (&track->stored, g_variant_unref);
   self->is_unsaved = TRUE;
+}
+
+static char *
+shorten (const char *text)
+{
+  return g_utf8_substring (text, 0, MIN (g_utf8_strlen (text, -1), TEXT_CHARS_MAX));
+}
+
+/* Like cs_periods_paint(), and limits the length of the texts. */
+void
+cs_outage_log_paint (CsOutageLog *self, CsTrack *track, const CsPeriod *period, gint64 end_us)
+{
+  g_autofree char *text = shorten (period->text), *help = shorten (period->help);
+
+  cs_periods_paint (track->periods,
+                    &(CsPeriod){ period->start_us, period->kind, period->node, period->cause, text, help }, end_us);
+  cs_outage_log_touch (self, track);
 }
 
 /* Makes all time from @since_us on unknown. */

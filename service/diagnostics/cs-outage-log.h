@@ -31,6 +31,7 @@ CsOutageLog *cs_outage_log_new (void);
 void cs_outage_log_free (CsOutageLog *self);
 CsTrack *cs_outage_log_get (CsOutageLog *self, const char *id, const char *name);
 void cs_outage_log_touch (CsOutageLog *self, CsTrack *track);
+void cs_outage_log_paint (CsOutageLog *self, CsTrack *track, const CsPeriod *period, gint64 end_us);
 void cs_outage_log_lose_sight (CsOutageLog *self, gint64 since_us);
 void cs_outage_log_expire (CsOutageLog *self, gint64 now_us);
 GVariant *cs_outage_log_to_variant (CsOutageLog *self);

@@ -5,6 +5,7 @@
 
 #include "cs-clone.h"
 #include "cs-group-links.h"
+#include "cs-maintenance.h"
 #include "cs-outage-recorder.h"
 #include "cs-path.h"
 #include "cs-serving.h"
@@ -20,7 +21,6 @@
 #define LOSS_US (30 * G_TIME_SPAN_SECOND)
 /* The state of a group is unknown for a moment whenever it gets a new owner. */
 #define BLIP_US G_TIME_SPAN_SECOND
-#define TEXT_CHARS_MAX 200
 
 /* An event that can explain an outage. */
 typedef struct
@@ -36,6 +36,7 @@ typedef struct
   Clue request;
   gint64 blocked_us; /* since when it is blocked without a failure; 0: it is not */
   gint64 seen_us;    /* since when this node has observed it */
+  gint64 silent_us;  /* since when it may not have served, although no failure was declared; 0: no such sign */
 } Notes;
 
 struct CsOutageRecorder
@@ -47,6 +48,7 @@ struct CsOutageRecorder
   GHashTable *due;      /* set of the ids of the groups to look at */
   GHashTable *unsteady; /* set of the ids of the groups that can change without a signal */
   CsOutlook sight;
+  gboolean is_maintained; /* the cluster */
 };
 
 static const struct
@@ -68,6 +70,7 @@ static const struct
   { "restart-after-upgrade", "restart", FALSE },
   { "dependent-stopping", "dependency", FALSE },
   { "offline-requested", "offline", FALSE },
+  { "shutdown-requested", "offline", FALSE },
   { "online-requested", "start", FALSE },
 };
 
@@ -121,29 +124,13 @@ get_last (const CsTrack *track, int back)
   return cs_periods_get (track->periods, (int) track->periods->len - 1 - back);
 }
 
-static char *
-shorten (const char *text)
-{
-  return g_utf8_substring (text, 0, MIN (g_utf8_strlen (text, -1), TEXT_CHARS_MAX));
-}
-
-static void
-paint (CsOutageRecorder *self, CsTrack *track, const CsPeriod *period, gint64 end_us)
-{
-  g_autofree char *text = shorten (period->text), *help = shorten (period->help);
-
-  cs_periods_paint (track->periods,
-                    &(CsPeriod){ period->start_us, period->kind, period->node, period->cause, text, help }, end_us);
-  cs_outage_log_touch (self->log, track);
-}
-
 static void
 begin (CsOutageRecorder *self, CsTrack *track, const CsPeriod *period)
 {
   const CsPeriod *last = get_last (track, 0);
 
   if (last->kind != period->kind || (period->kind == CS_PERIOD_ONLINE && !g_str_equal (last->node, period->node)))
-    paint (self, track, period, G_MAXINT64);
+    cs_outage_log_paint (self->log, track, period, G_MAXINT64);
 }
 
 /* Returns the kind of the outage of a group that @group needs, or CS_PERIOD_ONLINE. Sets @name to that group's. */
@@ -183,12 +170,13 @@ explain (CsOutageRecorder *self, CsGroup *group, const CsTrack *track, Notes *no
     }
   else if (notes->blocked_us != 0 && now_us - notes->blocked_us >= BLOCKED_US)
     *outage = *CS_PERIOD (notes->blocked_us, CS_PERIOD_UNPLANNED, outage->node, "blocked", outage->text);
-  else if (last->kind == CS_PERIOD_UNPLANNED)
+  else if (get_last (track, last->kind == CS_PERIOD_UNKNOWN && now_us - last->start_us <= BLIP_US)->kind
+           == CS_PERIOD_UNPLANNED)
     outage->kind = CS_PERIOD_UNPLANNED;
   else if (notes->request.time_us > now_us - SLACK_US)
     *outage = *CS_PERIOD (now_us, CS_PERIOD_PLANNED, outage->node, notes->request.cause, notes->request.text);
   else if (last->kind == CS_PERIOD_UNKNOWN && track->periods->len > 1 && get_last (track, 1)->kind != CS_PERIOD_PLANNED
-           && !g_str_equal (outage->cause, "move") && now_us - last->start_us > BLIP_US)
+           && now_us - last->start_us > (g_str_equal (outage->cause, "move") ? BLOCKED_US : BLIP_US))
     *outage = *CS_PERIOD (now_us, CS_PERIOD_UNPLANNED, outage->node, "interrupted",
                           _("Not running after a loss of power, quorum or contact"));
 }
@@ -244,11 +232,11 @@ apply_failure (CsOutageRecorder *self,
     {
       if (found->start_us > failure->time_us - BLIP_US && !g_str_equal (found->cause, "offline"))
         outage.start_us = found->start_us;
-      paint (self, track, &outage, end_us);
+      cs_outage_log_paint (self->log, track, &outage, end_us);
     }
   else if (found->kind == CS_PERIOD_ONLINE && !cs_group_is_clone (group) && serving->state == CS_SERVING_ONLINE
            && serving->since_us > failure->time_us && found->start_us < failure->time_us)
-    paint (self, track, &outage, MIN (serving->since_us, now_us));
+    cs_outage_log_paint (self->log, track, &outage, MIN (serving->since_us, now_us));
   else if (!cs_period_is_outage (found) && now_us - failure->time_us < SLACK_US)
     return;
   failure->time_us = 0;
@@ -267,6 +255,28 @@ note_online (CsOutageRecorder *self, CsTrack *track, Notes *notes, const CsServi
   begin (self, track, CS_PERIOD (is_blip ? last->start_us : now_us, CS_PERIOD_ONLINE, serving->node, "", ""));
 }
 
+/* An unplanned outage starts with the first missed check or the silence of the node, not with their detection. */
+static void
+backdate (CsOutageRecorder *self, CsTrack *track, Notes *notes, const CsServing *serving, gint64 now_us)
+{
+  int back = get_last (track, 0)->kind == CS_PERIOD_ONLINE && serving->silent_us == 0;
+  CsPeriod outage = *get_last (track, back);
+  const CsPeriod *before = get_last (track, back + 1);
+  gint64 end_us = outage.start_us;
+
+  if (notes->silent_us == 0 && serving->silent_us != 0)
+    notes->silent_us =
+      MAX (now_us - serving->silent_us, (outage.kind == CS_PERIOD_ONLINE ? &outage : before)->start_us + 1);
+  if (notes->silent_us == 0)
+    return;
+  outage.start_us = notes->silent_us;
+  if (outage.kind == CS_PERIOD_UNPLANNED && before->kind == CS_PERIOD_ONLINE && outage.start_us < end_us)
+    cs_outage_log_paint (self->log, track, &outage, end_us);
+  if (outage.kind == CS_PERIOD_UNPLANNED || serving->state == CS_SERVING_STOPPED
+      || (back && notes->failure.time_us == 0))
+    notes->silent_us = 0;
+}
+
 static void
 look_at_group (CsOutageRecorder *self, CsGroup *group, gint64 now_us)
 {
@@ -281,10 +291,11 @@ look_at_group (CsOutageRecorder *self, CsGroup *group, gint64 now_us)
       if (self->sight != CS_OUTLOOK_ALL || !serving.is_awaited || !cs_period_is_outage (get_last (track, 0)))
         begin (self, track, CS_PERIOD (now_us, CS_PERIOD_UNKNOWN, "", "", ""));
     }
-  else
+  else if (!serving.is_idle || get_last (track, 0)->kind != CS_PERIOD_UNKNOWN)
     note_outage (self, group, track, &serving, now_us);
   if (notes->failure.time_us != 0)
     apply_failure (self, group, track, notes, &serving, now_us);
+  backdate (self, track, notes, &serving, now_us);
   if (serving.state > CS_SERVING_STOPPED || notes->failure.time_us != 0 || cs_group_is_clone (group))
     mark (self->unsteady, group->id);
 }
@@ -312,7 +323,7 @@ note_help (CsOutageRecorder *self, CsTrack *track, const char *cause, const char
   if (outage.kind != CS_PERIOD_UNPLANNED || (cause != NULL && !g_str_equal (cause, outage.cause)))
     return;
   outage.help = help;
-  paint (self, track, &outage, G_MAXINT64);
+  cs_outage_log_paint (self->log, track, &outage, G_MAXINT64);
 }
 
 static void
@@ -338,7 +349,8 @@ note_clue (CsOutageRecorder *self, CsGroup *group, GVariant *event, guint row, g
   if (clues[row].is_failure)
     return;
   if (last->kind == CS_PERIOD_PLANNED && now_us - last->start_us < BLIP_US && g_str_equal (last->cause, "restart"))
-    paint (self, track, CS_PERIOD (last->start_us, CS_PERIOD_PLANNED, last->node, clue->cause, message), G_MAXINT64);
+    cs_outage_log_paint (self->log, track,
+                         CS_PERIOD (last->start_us, CS_PERIOD_PLANNED, last->node, clue->cause, message), G_MAXINT64);
   else if (g_str_has_suffix (clues[row].kind, "-requested") && !g_str_equal (clue->cause, "offline"))
     note_help (self, track, NULL, _("requested by an operator"));
 }
@@ -362,6 +374,11 @@ changed_cb (CsModel *model, guint kind, const char *id, CsOutageRecorder *self)
 
   if (group != NULL)
     mark (self->due, group->id);
+  if (kind == CS_OBJECT_CLUSTER && cs_cluster_is_maintained (cs_model_get_cluster (model)) != self->is_maintained)
+    {
+      self->is_maintained = !self->is_maintained;
+      mark_all (self);
+    }
 }
 
 static void
@@ -420,6 +437,10 @@ cs_outage_recorder_add_event (CsOutageRecorder *self, GVariant *event, gint64 no
     if (g_str_equal (kind, clues[i].kind) && g_variant_lookup (event, "object", "&o", &path)
         && cs_path_parse (path, &object_kind, &id) && (group = find_group (self, object_kind, id)) != NULL)
       note_clue (self, group, event, i, now_us);
+    else if (g_str_equal (kind, clues[i].kind) && g_str_equal (kind, "shutdown-requested"))
+      for (GTreeNode *node = g_tree_node_first (self->log->tracks); node != NULL; node = g_tree_node_next (node))
+        if ((group = cs_model_get_group (self->model, g_tree_node_key (node))) != NULL)
+          note_clue (self, group, event, i, now_us);
 }
 
 /* Call this after each turn of the engine. It examines only the groups that have changed. */

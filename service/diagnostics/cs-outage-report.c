@@ -10,6 +10,8 @@
 /* Answers Cluster.GetOutages. */
 
 #define WINDOW_US (30 * G_TIME_SPAN_DAY)
+/* Shorter unknown times are not listed. A restart of the service leaves one. */
+#define GAP_US (5 * G_TIME_SPAN_SECOND)
 #define LIMIT_DEFAULT 1000
 #define LIMIT_MAX 10000
 
@@ -24,11 +26,46 @@ typedef struct
 typedef struct
 {
   guint64 since_us;
+  guint64 until_us;
+  gint64 from_us, to_us; /* the time that the availability covers */
+  gboolean has_gaps;
   guint limit;
   const char *object; /* (nullable) */
   gboolean has_periods;
   gboolean has_availability;
 } Filter;
+
+static void
+view_free (gpointer data)
+{
+  CsTrack *view = data;
+
+  g_array_unref (view->periods);
+  g_free (view);
+}
+
+/* Returns a copy of @track that borrows its strings. In it, unknown time that ends in an outage belongs to that outage,
+ * as after a power failure of all nodes. The record keeps the gap, because another node may still fill it. */
+static CsTrack *
+view_new (const CsTrack *track)
+{
+  CsTrack *view = g_memdup2 (track, sizeof *track);
+
+  view->periods = g_array_sized_new (FALSE, FALSE, sizeof (CsPeriod), track->periods->len);
+  for (int i = 0; i < (int) track->periods->len; i++)
+    {
+      const CsPeriod *next = cs_periods_get (track->periods, i + 1);
+      CsPeriodKind before = cs_periods_get (view->periods, (int) view->periods->len - 1)->kind;
+      CsPeriod period = *cs_periods_get (track->periods, i);
+
+      if (period.kind == CS_PERIOD_UNKNOWN && cs_period_is_outage (next)
+          && (before == next->kind || (before == CS_PERIOD_ONLINE && next->kind == CS_PERIOD_UNPLANNED)))
+        period = (CsPeriod){ period.start_us, next->kind, next->node, next->cause, next->text, next->help };
+      if (period.kind != before || !cs_period_is_outage (&period))
+        g_array_append_val (view->periods, period);
+    }
+  return view;
+}
 
 static int
 compare_items (gconstpointer first, gconstpointer second)
@@ -89,6 +126,8 @@ describe_period (const Item *item, gint64 now_us)
   const CsPeriod *period = cs_periods_get (periods, item->index);
   gint64 end_us = MAX (cs_periods_get_end (periods, item->index, now_us), period->start_us);
   gboolean is_over = item->index + 1 < (int) periods->len;
+  const CsPeriod
+    gap = { 0, CS_PERIOD_UNKNOWN, "", "unobserved", _("No node with quorum could observe the group"), "" };
   g_autofree char *ending = NULL;
   GVariantBuilder entry;
 
@@ -99,8 +138,10 @@ describe_period (const Item *item, gint64 now_us)
     cs_dictionary_add (&entry, "end", g_variant_new_uint64 ((guint64) end_us));
   cs_dictionary_add (&entry, "duration", g_variant_new_uint64 ((guint64) (end_us - period->start_us)));
   cs_dictionary_add (&entry, "node", g_variant_new_string (period->node));
-  if (!cs_period_is_outage (period))
+  if (period->kind == CS_PERIOD_ONLINE)
     return g_variant_builder_end (&entry);
+  if (period->kind == CS_PERIOD_UNKNOWN)
+    period = &gap;
   cs_dictionary_add (&entry, "cause", g_variant_new_string (period->cause));
   cs_dictionary_add (&entry, "cause-text", g_variant_new_string (period->text));
   if (!is_over)
@@ -114,18 +155,20 @@ describe_period (const Item *item, gint64 now_us)
 }
 
 static GVariant *
-describe_availability (const CsTrack *track, gint64 now_us)
+describe_availability (const CsTrack *track, gint64 from_us, gint64 to_us)
 {
   guint64 sums_us[CS_PERIOD_DELETED + 1] = { 0 }, counted_us;
   GVariantBuilder entry;
   guint count = 0;
 
-  for (int i = cs_periods_find (track->periods, now_us - WINDOW_US); i < (int) track->periods->len; i++)
+  for (int i = cs_periods_find (track->periods, from_us); i < (int) track->periods->len && from_us < to_us; i++)
     {
       const CsPeriod *period = cs_periods_get (track->periods, i);
-      gint64 end_us = MIN (cs_periods_get_end (track->periods, i, now_us), now_us);
+      gint64 end_us = MIN (cs_periods_get_end (track->periods, i, to_us), to_us);
 
-      sums_us[period->kind] += (guint64) MAX (0, end_us - MAX (period->start_us, now_us - WINDOW_US));
+      if (period->start_us > to_us)
+        break;
+      sums_us[period->kind] += (guint64) MAX (0, end_us - MAX (period->start_us, from_us));
       count += period->kind == CS_PERIOD_UNPLANNED;
     }
   sums_us[CS_PERIOD_UNKNOWN] += sums_us[CS_PERIOD_DELETED];
@@ -161,21 +204,29 @@ collect (GArray *items, const CsTrack *track, const Filter *filter, gint64 oldes
   for (Item item = { track, (int) track->periods->len - 1 }; item.index >= 0; item.index--)
     {
       const CsPeriod *period = cs_periods_get (track->periods, item.index);
+      gint64 end_us = cs_periods_get_end (track->periods, item.index, now_us);
+      gboolean is_gap = period->kind == CS_PERIOD_UNKNOWN && end_us - period->start_us >= GAP_US;
 
       if (period->start_us < oldest_us)
         return;
-      if ((guint64) cs_periods_get_end (track->periods, item.index, now_us) >= filter->since_us
-          && (cs_period_is_outage (period) || (filter->has_periods && period->kind == CS_PERIOD_ONLINE)))
+      if ((guint64) end_us >= filter->since_us && (guint64) period->start_us < filter->until_us
+          && (cs_period_is_outage (period) || (filter->has_gaps && is_gap)
+              || (filter->has_periods && period->kind == CS_PERIOD_ONLINE)))
         g_array_append_val (items, item);
     }
 }
 
 static Filter
-read_filter (GVariant *options)
+read_filter (GVariant *options, gint64 now_us)
 {
-  Filter filter = { .limit = LIMIT_DEFAULT, .has_availability = TRUE };
+  Filter filter = { .limit = LIMIT_DEFAULT, .has_availability = TRUE, .until_us = G_MAXUINT64 };
+  gboolean has_start = g_variant_lookup (options, "since", "t", &filter.since_us);
+  gboolean has_end = g_variant_lookup (options, "until", "t", &filter.until_us);
 
-  g_variant_lookup (options, "since", "t", &filter.since_us);
+  filter.to_us = (gint64) MIN (filter.until_us, (guint64) now_us);
+  filter.from_us =
+    has_start && has_end ? (gint64) MIN (filter.since_us, (guint64) filter.to_us) : filter.to_us - WINDOW_US;
+  g_variant_lookup (options, "gaps", "b", &filter.has_gaps);
   g_variant_lookup (options, "limit", "u", &filter.limit);
   g_variant_lookup (options, "object", "&o", &filter.object);
   g_variant_lookup (options, "periods", "b", &filter.has_periods);
@@ -189,7 +240,8 @@ GVariant *
 cs_outage_report_make (CsOutageLog *log, CsModel *model, GVariant *options, gint64 now_us)
 {
   g_autoptr(GArray) items = g_array_new (FALSE, FALSE, sizeof (Item));
-  Filter filter = read_filter (options);
+  g_autoptr(GPtrArray) views = g_ptr_array_new_with_free_func (view_free);
+  Filter filter = read_filter (options, now_us);
   GVariantBuilder outages, availability;
   gint64 oldest_us = 0;
 
@@ -198,17 +250,19 @@ cs_outage_report_make (CsOutageLog *log, CsModel *model, GVariant *options, gint
   for (GTreeNode *node = g_tree_upper_bound (log->tracks, CS_TRACK_OBSERVER); node != NULL;
        node = g_tree_node_next (node))
     {
-      const CsTrack *track = g_tree_node_value (node);
+      CsTrack *track = g_tree_node_value (node);
       g_autofree char *path = filter.object != NULL ? cs_path_build (CS_OBJECT_GROUP, track->id) : NULL;
 
       if (g_strcmp0 (path, filter.object) != 0)
         continue;
+      track = view_new (track);
+      g_ptr_array_add (views, track);
       if (filter.limit > 0)
         collect (items, track, &filter, oldest_us, now_us);
       if (items->len > 2 * filter.limit)
         oldest_us = keep_newest (items, filter.limit);
       if (filter.has_availability && cs_model_get_group (model, track->id) != NULL)
-        g_variant_builder_add_value (&availability, describe_availability (track, now_us));
+        g_variant_builder_add_value (&availability, describe_availability (track, filter.from_us, filter.to_us));
     }
   keep_newest (items, filter.limit);
   for (guint i = 0; i < items->len; i++)

@@ -89,7 +89,7 @@ DATABASE_METHOD ("org.cluster.Cluster", "Events", "()", VIEW, OPTIONS | LARGE, "
 ENGINE_METHOD ("org.cluster.Cluster", "GetProblems", "()", VIEW, 0, NULL, NULL, cs_method_cluster_get_problems)
 ENGINE_METHOD ("org.cluster.Cluster", "AcknowledgeProblem", "(s)", OPERATE, CHANGES, "until:t", NULL, cs_method_cluster_acknowledge_problem)
 ENGINE_METHOD ("org.cluster.Cluster", "UnacknowledgeProblem", "(s)", OPERATE, CHANGES, NULL, NULL, cs_method_cluster_unacknowledge_problem)
-SERVICE_METHOD ("org.cluster.Cluster", "GetOutages", "()", VIEW, OPTIONS | LARGE, "since:t limit:u object:o periods:b availability:b", NULL, cs_service_get_outages)
+SERVICE_METHOD ("org.cluster.Cluster", "GetOutages", "()", VIEW, OPTIONS | LARGE, "since:t until:t limit:u object:o periods:b gaps:b availability:b", NULL, cs_service_get_outages)
 SERVICE_METHOD ("org.cluster.Cluster", "GetStatistics", "()", VIEW, 0, NULL, NULL, get_statistics)
 DATABASE_METHOD ("org.cluster.Cluster", "History", "()", VIEW, OPTIONS | LARGE, "since:t until:t after:t before:t limit:u object:o", NULL, cs_database_calls_history)
 DATABASE_METHOD ("org.cluster.Cluster", "StateAt", "(t)", VIEW, OPTIONS | LARGE, "object:o", NULL, cs_database_calls_state_at)

@@ -111,6 +111,18 @@ class Scripting(ServiceCase):
         self.check("undo")
         self.assertEqual(self.export(), before)
 
+    def test_outages_of_a_period(self):
+        self.assertIn("No outages were recorded in this period.", self.check("outages --since 60d --until 30d"))
+
+    def test_undo_names_the_author_and_ignores_revision_marks(self):
+        self.check("group create marked Priority=5 Description=text")
+        self.check("group set marked Priority=")
+        plan = self.check("undo --plan")
+        self.assertRegex(plan, r"The last change is revision \d+, made by uid \d+")
+        self.check("group set marked Description=")
+        self.check("undo " + plan.partition("is revision ")[2].partition(",")[0])
+        self.assertEqual(self.get("group/marked", "Priority").strip(), "5")
+
     def test_undo_asks_as_the_direct_command_does(self):
         self.check("group create doomed")
         self.assertIn("Undone: Group “doomed” created", self.check("undo"))

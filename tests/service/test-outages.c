@@ -147,6 +147,165 @@ START_TEST (time_without_quorum_is_unknown)
 }
 END_TEST
 
+START_TEST (an_address_without_its_server_does_not_serve)
+{
+  g_autoptr(GVariant) availability = NULL;
+
+  begin ();
+  ck_assert_fine (team_do (team, 1, "resource:web-1", "Offline", NULL, NULL));
+  run (60);
+  ck_assert_int_eq (team_group (team, 3, "web")->state, CS_GROUP_PARTIAL);
+  ck_assert_fine (team_do (team, 1, "group:web", "Online", NULL, NULL));
+  run (10);
+  availability = end ("planned offline start;");
+  ck_assert_uint_ge (get_seconds (availability, "planned"), 59);
+}
+END_TEST
+
+START_TEST (maintenance_is_not_online_time)
+{
+  const char *objects[] = { "cluster", "group:web", "resource:web-1" };
+
+  begin ();
+  for (guint i = 0; i < 2 * G_N_ELEMENTS (objects); i++)
+    {
+      ck_assert_fine (team_do (team, 1, objects[i / 2], "SetMaintenance", g_variant_new ("(b)", i % 2 == 0), NULL));
+      run (10);
+    }
+  g_variant_unref (end ("planned maintenance start;planned maintenance start;planned maintenance start;"));
+}
+END_TEST
+
+/* Returns the start of the only outage. */
+static gint64
+get_start_us (void)
+{
+  const GArray *periods = cs_outage_log_get (record, team_group (team, 3, "web")->id, NULL)->periods;
+
+  return cs_periods_get (periods, (int) periods->len - 2)->start_us;
+}
+
+START_TEST (an_outage_starts_with_the_first_missed_check)
+{
+  gint64 missed_us;
+
+  team_begin (3);
+  team->has_checks = TRUE;
+  team_online ("web", 1);
+  watch ();
+  run (10);
+  team_monitor (team, 1, "web-0")->is_hung = TRUE;
+  while (team_resource (team, 3, "web-0")->check.state == CS_HEALTH_PASSING)
+    run (1);
+  missed_us = team->now.wall_us;
+  run (30);
+  ck_assert_int_le (ABS (get_start_us () - missed_us), S (1));
+  g_variant_unref (end ("unplanned resource-failed recovery;"));
+}
+END_TEST
+
+/* The team's nodes notice a loss at once, and are told that it takes 8 s. */
+START_TEST (an_outage_starts_before_the_loss_is_detected)
+{
+  gint64 lost_us;
+
+  begin ();
+  team->detection_ms = 8000;
+  run (20);
+  lost_us = team->now.wall_us;
+  team_power_off (team, 2);
+  run (30);
+  ck_assert_fine (team_do (team, 1, "node:n2", "ConfirmDown", NULL, TEAM_CONFIRM));
+  run (20);
+  ck_assert_int_le (ABS (get_start_us () - (lost_us - S (8))), S (1));
+  g_variant_unref (end ("unplanned node-lost failover;"));
+}
+END_TEST
+
+static void
+report_health (const char *health)
+{
+  TeamNode *node = &team->nodes[1];
+  TeamMonitor *monitor = team_monitor (team, 2, "web-1");
+  CsReport *report = cs_report_new (CS_REPORT_HEALTH, monitor->id, monitor->run);
+
+  report->health = g_variant_ref_sink (g_variant_new_parsed (health));
+  team_report (node, report);
+  run (10);
+}
+
+START_TEST (a_stall_that_the_module_reports_is_an_outage)
+{
+  g_autoptr(GVariant) availability = NULL;
+
+  begin ();
+  report_health ("([('lagging', 'Slow', '')], @a{sv} {})");
+  report_health ("([('outage', 'Writes have stopped', '')], @a{sv} {})");
+  report_health ("(@a(sss) [], @a{sv} {})");
+  report_health ("(@a(sss) [], {'stalled-seconds': <uint32 5>})");
+  report_health ("(@a(sss) [], @a{sv} {})");
+  availability = end ("unplanned stalled recovery;unplanned stalled recovery;");
+  ck_assert_uint_ge (get_seconds (availability, "unplanned"), 24);
+}
+END_TEST
+
+START_TEST (a_power_failure_of_the_majority_is_an_outage)
+{
+  g_autoptr(GVariant) availability = NULL;
+
+  begin ();
+  team_power_off (team, 1);
+  team_power_off (team, 2);
+  run (100);
+  team_power_on (team, 1);
+  team_power_on (team, 2);
+  run (60);
+  ck_assert_int_eq (team_group (team, 3, "web")->state, CS_GROUP_ONLINE);
+  availability = end ("unplanned interrupted recovery;");
+  ck_assert_uint_ge (get_seconds (availability, "unplanned"), 99);
+}
+END_TEST
+
+START_TEST (a_restart_of_the_service_is_no_outage)
+{
+  begin ();
+  team->hears_machines = TRUE;
+  team_kill_service (team, 2);
+  run (8);
+  team->nodes[1].attaches_late = TRUE;
+  team_start_service (team, 2);
+  run (2);
+  team_attach (&team->nodes[1]);
+  run (10);
+  g_variant_unref (end (""));
+}
+END_TEST
+
+START_TEST (the_availability_covers_a_chosen_period)
+{
+  g_autoptr(GVariant) filter = NULL, reply = NULL, outages = NULL, groups = NULL, availability = NULL;
+  guint64 since_us;
+
+  begin ();
+  ck_assert_fine (team_do (team, 1, "group:web", "Offline", NULL, NULL));
+  run (20);
+  since_us = (guint64) team->now.wall_us;
+  run (10);
+  ck_assert_fine (team_do (team, 1, "group:web", "Online", NULL, NULL));
+  run (30);
+  team_fail (team, 2, "web-1");
+  run (10);
+  filter = g_variant_ref_sink (g_variant_new_parsed ("{'since': <%t>, 'until': <%t>}", since_us, since_us + S (8)));
+  reply = g_variant_ref_sink (cs_outage_report_make (record, team->nodes[2].model, filter, team->now.wall_us));
+  g_variant_get (reply, "(@aa{sv}@aa{sv})", &outages, &groups);
+  availability = g_variant_get_child_value (groups, 0);
+  ck_assert_uint_eq (g_variant_n_children (outages), 1);
+  ck_assert_uint_eq (get_seconds (availability, "planned"), 8);
+  ck_assert_uint_eq (get_seconds (availability, "online") + get_seconds (availability, "unknown"), 0);
+  g_variant_unref (end ("planned offline start;unplanned resource-failed recovery;"));
+}
+END_TEST
+
 static void
 add (CsOutageLog *log, const char *id, guint second, CsPeriodKind kind)
 {
@@ -222,6 +381,8 @@ START_TEST (a_limit_keeps_the_newest_outages_of_all_groups)
 
       cs_periods_paint (cs_outage_log_get (record, id, id)->periods,
                         CS_PERIOD (start_us, CS_PERIOD_UNPLANNED, "", "failover", ""), start_us + 1);
+      cs_periods_paint (cs_outage_log_get (record, id, id)->periods,
+                        CS_PERIOD (start_us + 1, CS_PERIOD_ONLINE, "", "", ""), G_MAXINT64);
     }
   reply = g_variant_ref_sink (cs_outage_report_make (record, team->nodes[2].model, filter, team->now.wall_us));
   g_variant_get (reply, "(@aa{sv}@aa{sv})", &outages, &groups);
@@ -246,6 +407,14 @@ main (void)
     a_clone_without_a_primary_is_down,
     a_lost_replica_is_no_outage,
     time_without_quorum_is_unknown,
+    an_address_without_its_server_does_not_serve,
+    maintenance_is_not_online_time,
+    an_outage_starts_with_the_first_missed_check,
+    an_outage_starts_before_the_loss_is_detected,
+    a_stall_that_the_module_reports_is_an_outage,
+    a_power_failure_of_the_majority_is_an_outage,
+    a_restart_of_the_service_is_no_outage,
+    the_availability_covers_a_chosen_period,
     a_restart_leaves_a_gap_that_another_node_fills,
     a_limit_keeps_the_newest_outages_of_all_groups,
   };

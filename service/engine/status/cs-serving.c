@@ -96,11 +96,131 @@ conclude (CsServingState state, const char *cause, const char *text)
 }
 
 static CsServing
+conclude_unknown (gboolean is_awaited)
+{
+  CsServing serving = conclude (CS_SERVING_UNKNOWN, "", "");
+
+  serving.is_awaited = is_awaited;
+  return serving;
+}
+
+/* Returns the instance that runs beside @server, or NULL if @group is no clone. */
+static CsGroup *
+get_instance (CsGroup *group, CsGroup *server)
+{
+  return cs_group_is_clone (group) ? cs_clone_get_instance (group, cs_group_get_owner (server)) : NULL;
+}
+
+static gboolean
+has_missed (const CsGroup *group)
+{
+  for (guint i = 0; group != NULL && i < group->resources->len; i++)
+    {
+      const CsResource *resource = group->resources->pdata[i];
+
+      if (resource->check.acts && resource->check.state >= CS_HEALTH_MISSED)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Whether each running one of @servers has missed its last health check. */
+static gboolean
+have_all_missed (CsGroup *group, const GPtrArray *servers)
+{
+  for (guint i = 0; i < servers->len; i++)
+    if (is_running (servers->pdata[i]) && !has_missed (servers->pdata[i])
+        && !has_missed (get_instance (group, servers->pdata[i])))
+      return FALSE;
+  return servers->len > 0;
+}
+
+static gboolean
+is_maintained (CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    if (cs_resource_is_maintained (group->resources->pdata[i]))
+      return TRUE;
+  return cs_group_is_maintained (group);
+}
+
+/* Whether the plain @group runs only what its stopped resources need, such as an address without its server. */
+static gboolean
+is_hollow (CsGroup *group)
+{
+  if (cs_group_is_clone (group) || group->state != CS_GROUP_PARTIAL)
+    return FALSE;
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+
+      if (resource->state == CS_RESOURCE_ONLINE && resource->dependents->len == 0)
+        return FALSE;
+    }
+  return TRUE;
+}
+
+static gboolean
+has_stopped_resource (CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+
+      if (g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_PERSISTENT_STATE), "offline"))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Whether the owners of all @servers have just started their service. They have yet to say what runs there. */
+static gboolean
+are_joining (CsEngine *engine, const GPtrArray *servers)
+{
+  for (guint i = 0; i < servers->len; i++)
+    {
+      CsNode *owner = cs_model_get_node (engine->model, cs_group_get_owner (servers->pdata[i]));
+
+      if (owner == NULL || !cs_presence_is_member (engine, owner->id) || cs_node_is_admitted (owner))
+        return FALSE;
+    }
+  return servers->len > 0;
+}
+
+/* Sets @failed if the module of a resource of @group (nullable) says that it runs but does not serve. */
+static gboolean
+find_stall (const CsGroup *group, CsServing *failed)
+{
+  for (guint i = 0; group != NULL && i < group->resources->len; i++)
+    {
+      const CsResource *resource = group->resources->pdata[i];
+      const char *key, *message, *text = NULL;
+      guint stalled_s = 0;
+
+      if (resource->figures != NULL && g_variant_lookup (resource->figures, "stalled-seconds", "u", &stalled_s))
+        text = _("Commits wait for the replicas");
+      for (gsize j = 0; resource->degradations != NULL && j < g_variant_n_children (resource->degradations); j++)
+        {
+          g_variant_get_child (resource->degradations, j, "(&s&s&s)", &key, &message, NULL);
+          text = g_str_equal (key, "outage") ? message : text;
+        }
+      if (text == NULL)
+        continue;
+      cs_serving_clear (failed);
+      *failed = conclude (CS_SERVING_FAILED, "stalled", text);
+      failed->silent_us = stalled_s * G_TIME_SPAN_SECOND;
+      return TRUE;
+    }
+  return FALSE;
+}
+
+static CsServing
 judge_running (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
 {
   gboolean is_down;
   CsResource *sick = cs_serving_find_sick (group, &is_down);
   const char *node = NULL, *unreachable = NULL;
+  CsServing serving, stalled = { 0 };
 
   if (sick != NULL && is_down)
     {
@@ -117,14 +237,24 @@ judge_running (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
 
       if (verdict != NULL && (verdict->outage.why != NULL || verdict->no_gateway != NULL))
         unreachable = verdict->outage.why != NULL ? verdict->outage.why : verdict->no_gateway;
-      else if (is_running (server))
+      else if (is_running (server) && !find_stall (server, &stalled)
+               && !find_stall (get_instance (group, server), &stalled))
         node = cs_model_get_name (engine->model, CS_OBJECT_NODE, cs_group_get_owner (server));
     }
+  if (node == NULL && stalled.text != NULL && !is_maintained (group))
+    return stalled;
+  cs_serving_clear (&stalled);
   if (node == NULL && unreachable != NULL)
     return conclude (CS_SERVING_FAILED, "unreachable", unreachable);
+  if (is_maintained (group))
+    return conclude (CS_SERVING_STOPPED, "maintenance", _("Maintenance mode, in which failures are ignored"));
   if (node == NULL || (cs_group_is_clone (group) && !cs_group_is_promotable (group)))
     node = "";
-  return (CsServing){ CS_SERVING_ONLINE, node, cs_engine_group_run (group)->since_us, FALSE, "", g_strdup ("") };
+  serving = conclude (CS_SERVING_ONLINE, "", "");
+  serving.node = node;
+  serving.since_us = cs_engine_group_run (group)->since_us;
+  serving.silent_us = have_all_missed (group, servers) ? 1 : 0;
+  return serving;
 }
 
 /* Returns why @server has failed or was lost with its node, or NULL. */
@@ -154,7 +284,8 @@ static CsServing
 judge_down (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
 {
   const char *why = group->why != NULL ? group->why->cause : NULL, *cause;
-  gboolean is_moving = FALSE;
+  gboolean is_moving = FALSE, is_idle = servers->len > 0;
+  CsServing serving;
 
   for (guint i = 0; i < servers->len; i++)
     {
@@ -162,17 +293,27 @@ judge_down (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
       g_autofree char *failure = find_failure (engine, server, &cause);
 
       if (failure != NULL)
-        return conclude (CS_SERVING_FAILED, cause, failure);
+        {
+          CsServing failed = conclude (CS_SERVING_FAILED, cause, failure);
+
+          if (g_str_equal (cause, "node-lost"))
+            failed.silent_us = engine->presence->membership->detection_ms * G_TIME_SPAN_MILLISECOND;
+          return failed;
+        }
       if (server->state == CS_GROUP_UNKNOWN)
-        return (CsServing){ CS_SERVING_UNKNOWN, "", 0, cs_presence_is_member (engine, cs_group_get_owner (server)), "",
-                            g_strdup ("") };
+        return conclude_unknown (cs_presence_is_member (engine, cs_group_get_owner (server)));
       is_moving |= cs_ownership_is_moving (server);
+      is_idle &= *cs_group_get_owner (server) != '\0'
+                 && (server->state == CS_GROUP_OFFLINE || server->state == CS_GROUP_PARTIAL);
     }
   if (group->state == CS_GROUP_BLOCKED || group->state == CS_GROUP_FAILED || group->state == CS_GROUP_PARTIAL)
-    return conclude (CS_SERVING_BLOCKED, "blocked", why);
-  if (is_moving)
-    return conclude (CS_SERVING_PENDING, "move", _("Moving to another node"));
-  return conclude (CS_SERVING_PENDING, "restart", why != NULL ? why : _("Stopping or starting"));
+    serving = conclude (CS_SERVING_BLOCKED, "blocked", why);
+  else if (is_moving)
+    serving = conclude (CS_SERVING_PENDING, "move", _("Moving to another node"));
+  else
+    serving = conclude (CS_SERVING_PENDING, "restart", why != NULL ? why : _("Stopping or starting"));
+  serving.is_idle = is_idle && !is_moving;
+  return serving;
 }
 
 CsOutlook
@@ -191,9 +332,11 @@ cs_serving_judge (CsEngine *engine, CsGroup *group)
 {
   g_autoptr(GPtrArray) servers = list_servers (group);
 
-  if (group->resources->len > 0 && cs_serving_is_running (group))
+  if (cs_group_is_desired (group) && are_joining (engine, servers))
+    return conclude_unknown (TRUE);
+  if (group->resources->len > 0 && cs_serving_is_running (group) && !is_hollow (group))
     return judge_running (engine, group, servers);
-  if (!cs_group_is_desired (group) || group->resources->len == 0)
+  if (!cs_group_is_desired (group) || group->resources->len == 0 || (is_hollow (group) && has_stopped_resource (group)))
     return conclude (CS_SERVING_STOPPED, "offline", _("Taken offline"));
   if (cs_group_is_maintained (group) && group->state != CS_GROUP_UNKNOWN)
     return conclude (CS_SERVING_STOPPED, "maintenance", _("Maintenance mode"));
