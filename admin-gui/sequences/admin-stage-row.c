@@ -143,7 +143,8 @@ admin_stage_row_show (AdminStageRow *self, AdminStep *const *steps, guint n_step
   gboolean has_output = FALSE;
 
   for (guint i = 0; i < n_steps; i++)
-    has_output |= (g_str_equal (steps[i]->action, "command") || g_str_equal (steps[i]->action, "download")) && has_begun (steps[i]);
+    has_output |=
+      (g_str_equal (steps[i]->action, "command") || g_str_equal (steps[i]->action, "download")) && has_begun (steps[i]);
   g_free (self->node_path);
   self->node_path = g_strdup (steps[0]->node_path);
   g_object_set (self, "title", title, "subtitle", text, NULL);

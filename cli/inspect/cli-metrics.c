@@ -17,7 +17,7 @@ typedef struct
 {
   CliExposition out;
   CliModel *model;
-  GHashTable *counters; /* "PATH ACTIVITY" -> a{sv} from GetStatistics; NULL if the service has none */
+  GHashTable *counters;     /* "PATH ACTIVITY" -> a{sv} from GetStatistics; NULL if the service has none */
   GHashTable *availability; /* (nullable): group path -> a{sv} from GetOutages */
 } Metrics;
 

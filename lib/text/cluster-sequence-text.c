@@ -49,28 +49,33 @@ cluster_sequence_describe_state (const char *state)
 char *
 cluster_sequence_describe_step (const char *action, const char *group, const char *node)
 {
+  /* clang-format off */
   static const Wording of_group[] = {
     { "move", N_("Move “%s” to “%s”") },
-      { "check", N_("Check “%s” on “%s”") },
-        { "return", N_("Return “%s” to “%s”") }, { NULL },
-      };
+    { "check", N_("Check “%s” on “%s”") },
+    { "return", N_("Return “%s” to “%s”") },
+    { NULL },
+  };
   static const Wording of_node[] = {
     { "download", N_("Download the updates for “%s”") },
     { "ready", N_("Check that “%s” can be taken down") },
-      { "drain", N_("Drain “%s”") },
-        { "check", N_("Check the groups of “%s”") },
-          { "fence", N_("Fence “%s”") },
-            { "command", N_("Run the update command on “%s”") },
-              { "reboot", N_("Reboot “%s”") },
-                { "rejoin", N_("Wait for “%s” to rejoin") },
-                  { "resume", N_("Resume “%s”") },
-                    { "return", N_("Return the groups of “%s”") },
-                      { "health", N_("Wait until “%s” reports no fault") }, { NULL },
-                    };
+    { "drain", N_("Drain “%s”") },
+    { "check", N_("Check the groups of “%s”") },
+    { "fence", N_("Fence “%s”") },
+    { "command", N_("Run the update command on “%s”") },
+    { "reboot", N_("Reboot “%s”") },
+    { "rejoin", N_("Wait for “%s” to rejoin") },
+    { "resume", N_("Resume “%s”") },
+    { "return", N_("Return the groups of “%s”") },
+    { "health", N_("Wait until “%s” reports no fault") },
+    { NULL },
+  };
   static const Wording of_cluster[] = {
     { "return", N_("Return the groups to their nodes") },
-      { "health", N_("Wait until the cluster reports no fault") }, { NULL },
-    };
+    { "health", N_("Wait until the cluster reports no fault") },
+    { NULL },
+  };
+  /* clang-format on */
   gboolean has_group = group != NULL && *group != '\0';
   const char *format = find (has_group ? of_group : of_node, action, NULL);
 

@@ -209,7 +209,8 @@ START_TEST (the_restart_waits_for_an_update)
 
   begin (3);
   team_add_fencing ();
-  ck_assert_fine (team_do (team, team->leader, "cluster", "Update", NULL, "{'reboot': <'never'>, 'command': <'true'>}"));
+  ck_assert_fine (
+    team_do (team, team->leader, "cluster", "Update", NULL, "{'reboot': <'never'>, 'command': <'true'>}"));
   team_run (team, 10000);
   stops = count_steps (2, "stop");
   install (2, UPGRADED);

@@ -91,7 +91,7 @@ add_down (CsProblemSet *set, CsNode *node)
   else
     cs_problem_describe (
       problem, _("Power on the node. If it is running, check the cluster service on it: systemctl status clusterd"),
-      _("Node “%s” is down"), problem->name);
+                  _("Node “%s” is down"), problem->name);
   if (!g_str_equal (membership, CS_MEMBERSHIP_UP)
       && (g_str_equal (membership, CS_MEMBERSHIP_FENCED)
           || cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT) != 0))
