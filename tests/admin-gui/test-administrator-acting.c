@@ -255,7 +255,8 @@ START_TEST (states_are_explained)
 {
   select_object (find (CLUSTER_TYPE_GROUP, "web"));
   act ("explain");
-  wait_for (find_widget (gtk_window_get_focus (GTK_WINDOW (window)), "GtkLabel", "Group “web”") != NULL);
+  wait_for (find_widget (gtk_window_get_focus (GTK_WINDOW (window)), "GtkLabel", "Since ") != NULL);
+  ck_assert_ptr_null (find_widget (gtk_window_get_focus (GTK_WINDOW (window)), "GtkLabel", "is online on"));
   take_picture (GTK_WIDGET (window), "explain");
   select_object (find (CLUSTER_TYPE_RESOURCE_TYPE, "generic-application"));
   wait_for (!is_enabled ("explain"));
