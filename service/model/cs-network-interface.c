@@ -165,6 +165,8 @@ cs_network_interface_tell (CsNetworkInterface *self,
 char *
 cs_network_interface_explain (CsNetworkInterface *self)
 {
+  if (!self->is_told)
+    return g_strdup_printf (_("Corosync on the node does not use the address %s; check that /etc/corosync/corosync.conf can be written there, and the journals of clusterd and corosync"), self->address);
   if (*self->adapter == '\0')
     return g_strdup_printf (_("no network adapter on the node has the address %s; assign it to the correct adapter"), self->address);
   if (g_str_equal (self->link_state, "down"))

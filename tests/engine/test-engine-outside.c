@@ -228,6 +228,35 @@ START_TEST (the_links_of_a_joining_node_are_no_problem_at_first)
 }
 END_TEST
 
+static void
+report_both_networks (guint number, guint peer)
+{
+  g_autofree char *text = g_strdup_printf ("[(0, '10.0.0.%u', 24, 'eth0', 'up', [(%u, 100)]), "
+                                           "(1, '10.1.0.%u', 24, 'eth1', 'up', [(%u, 100)])]",
+                                           number, peer, number, peer);
+  g_autoptr(GVariant) links = g_variant_parse (CS_LINKS_TYPE, text, NULL, NULL, NULL);
+
+  for (guint i = 0; i < team->n_nodes; i++)
+    {
+      cs_model_set_links (team->nodes[i].model, team->nodes[number - 1].id, links);
+      team_flush (&team->nodes[i]);
+    }
+}
+
+START_TEST (a_network_that_corosync_has_not_loaded_is_a_problem)
+{
+  outside_begin (2, TRUE, FALSE);
+  outside_start_web (NULL);
+  ck_assert_fine (
+    team_do (team, 1, "cluster", "AddNetwork", g_variant_new_parsed ("(['n1=10.1.0.1', 'n2=10.1.0.2'],)"), NULL));
+  report_both_networks (1, 2);
+  outside_expect (15000, "n1", 0, "");
+  outside_expect (10000, "n1", 0, "interface-failed:n2:1:n2");
+  report_both_networks (2, 1);
+  outside_expect (1000, "n1", 0, "");
+}
+END_TEST
+
 START_TEST (a_check_command_is_observed_only_on_request)
 {
   outside_begin (3, TRUE, TRUE);
@@ -310,6 +339,7 @@ main (void)
     a_drill_fails_on_a_closed_port,
     settings_and_holds_prevent_the_move,
     the_links_of_a_joining_node_are_no_problem_at_first,
+    a_network_that_corosync_has_not_loaded_is_a_problem,
     a_check_command_is_observed_only_on_request,
     a_healthy_cluster_commits_nothing,
     the_request_follows_from_the_check,
