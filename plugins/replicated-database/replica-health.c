@@ -73,14 +73,16 @@ assess_primary (ReplicaInstance *self, GVariantDict *figures)
 {
   const ReplicaSample *sample = &self->sample;
   gboolean is_alone = sample->replicas == 0 && cluster_resource_get_max_instances (self->server->resource) > 1;
+  gint64 silent_us = self->silent_since != 0 ? g_get_monotonic_time () - self->silent_since : 0;
+  gint64 stalled_us = MAX (sample->stalled_us, silent_us);
 
-  if (self->server->outage != NULL)
-    set_condition (self, OUTAGE, self->server->outage, NULL);
+  if (self->server->outage != NULL || silent_us >= GRACE)
+    set_condition (self, OUTAGE, self->server->outage != NULL ? self->server->outage : self->status, NULL);
+  if (stalled_us >= GRACE)
+    g_variant_dict_insert (figures, "stalled-seconds", "u", (guint) (stalled_us / G_USEC_PER_SEC));
   if (!sample->has_replica_count)
     return;
   g_variant_dict_insert (figures, "replicas", "u", sample->replicas);
-  if (sample->stalled_us >= GRACE)
-    g_variant_dict_insert (figures, "stalled-seconds", "u", (guint) (sample->stalled_us / G_USEC_PER_SEC));
   g_variant_dict_insert (figures, "synchronous", "b", sample->replicas > 0 && self->record->rule.copies > 0);
   if (sample->replicas == 0 && replica_server_has_mode (self->server, "strict"))
     set_lasting_condition (self, OUTAGE, _("Writes have stopped, because strict replication needs a replica"), NULL);

@@ -199,6 +199,8 @@ fake_read (ReplicaServer *server, const char *name, ReplicaReading *reading, GEr
   const FakeNode *node = query (server, name, error);
   ReplicaReading found;
 
+  if (name == NULL)
+    server->resource->is_silent = error != NULL && g_error_matches (*error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT);
   if (node == NULL)
     return FALSE;
   found = (ReplicaReading){ .is_primary = node->server.is_primary,

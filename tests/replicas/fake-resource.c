@@ -196,6 +196,12 @@ cluster_resource_set_status (ClusterResource *resource, const char *name, GVaria
 void
 cluster_resource_set_figures (ClusterResource *resource, GVariant *figures)
 {
+  const char *role = "";
+  guint stalled_s;
+
+  if (resource->is_silent && figures != NULL && g_variant_lookup (figures, "role", "&s", &role)
+      && g_str_equal (role, "primary") && !g_variant_lookup (figures, "stalled-seconds", "u", &stalled_s))
+    world_violate ("a primary that does not respond reports no stall");
   cluster_resource_set_status (resource, "figures", figures);
 }
 
