@@ -5,6 +5,9 @@
 
 /* The states of other nodes' groups arrive a little after a node has rejoined. */
 #define GAP_MARGIN_US (5 * G_TIME_SPAN_SECOND)
+/* A clock that is further off was probably set wrong after much of the record was written. Converting that part would
+ * copy it to another time. */
+#define SHIFT_MAX_US G_TIME_SPAN_MINUTE
 /* An answer to another node ends with the track that exceeds this. */
 #define PAGE_PERIODS 1000
 #define TEXT_CHARS_MAX 200
@@ -51,21 +54,23 @@ clip (const CsTrack *track, const GArray *wanted, gint64 now_us)
   return part;
 }
 
-/* Returns the parts of @gaps in which this node was observing, as online periods. */
+/* Returns the parts of @gaps in which this node was observing, as online periods. @shift_us is added to @gaps. */
 static GArray *
-find_known (CsOutageLog *self, GVariant *gaps, gint64 now_us)
+find_known (CsOutageLog *self, GVariant *gaps, gint64 shift_us, gint64 now_us)
 {
   const GArray *sight = cs_outage_log_get (self, CS_TRACK_OBSERVER, NULL)->periods;
   GArray *known = cs_periods_new ();
   gint64 from_us, to_us;
   GVariantIter iter;
 
+  if (ABS (shift_us) > SHIFT_MAX_US)
+    return known;
   g_variant_iter_init (&iter, gaps);
   while (g_variant_iter_next (&iter, "(xx)", &from_us, &to_us))
     for (int i = 0; i < (int) sight->len; i++)
       {
-        gint64 start_us = MAX (from_us, cs_periods_get (sight, i)->start_us);
-        gint64 end_us = MIN (to_us, cs_periods_get_end (sight, i, now_us));
+        gint64 start_us = MAX (from_us + shift_us, cs_periods_get (sight, i)->start_us);
+        gint64 end_us = MIN (to_us + shift_us, cs_periods_get_end (sight, i, now_us));
 
         if (cs_periods_get (sight, i)->kind == CS_PERIOD_ONLINE && start_us < end_us)
           cs_periods_paint (known, CS_PERIOD (MAX (1, start_us - GAP_MARGIN_US), CS_PERIOD_ONLINE, "", "", ""),
@@ -226,11 +231,12 @@ cs_outage_log_list_gaps (CsOutageLog *self)
 
 /* Answers another node with what this one knows about its @gaps, for the tracks behind the id @after. Returns a
  * floating tuple of @now_us, the value of @after for the next page or "", and the tracks. The observer's track comes
- * last, so that an interrupted transfer leaves the gaps open. */
+ * last, so that an interrupted transfer leaves the gaps open. @then_us is the time on the asking node. */
 GVariant *
-cs_outage_log_extract (CsOutageLog *self, GVariant *gaps, const char *after, gint64 now_us)
+cs_outage_log_extract (CsOutageLog *self, GVariant *gaps, const char *after, gint64 then_us, gint64 now_us)
 {
-  g_autoptr(GArray) known = find_known (self, gaps, now_us);
+  gint64 shift_us = ABS (now_us - then_us) > CS_CLOCK_SLACK_US ? now_us - then_us : 0;
+  g_autoptr(GArray) known = find_known (self, gaps, shift_us, now_us);
   GTreeNode *node = g_tree_upper_bound (self->tracks, after);
   GVariantBuilder list;
   guint n_periods = 0;

@@ -7,6 +7,8 @@ G_BEGIN_DECLS
 
 #define CS_OUTAGES_KEPT_US (90 * G_TIME_SPAN_DAY)
 #define CS_OUTAGES_PERIODS_MAX 2000
+/* Two nodes whose clocks differ by less than this use each other's times unchanged. */
+#define CS_CLOCK_SLACK_US (2 * G_TIME_SPAN_SECOND)
 /* In place of a group's id: the track that is online while the node could observe the groups. */
 #define CS_TRACK_OBSERVER ""
 /* The id, name and periods of each track. */
@@ -37,7 +39,7 @@ void cs_outage_log_expire (CsOutageLog *self, gint64 now_us);
 GVariant *cs_outage_log_to_variant (CsOutageLog *self);
 void cs_outage_log_fill (CsOutageLog *self, GVariant *tracks, gint64 shift_us, gint64 now_us);
 GVariant *cs_outage_log_list_gaps (CsOutageLog *self);
-GVariant *cs_outage_log_extract (CsOutageLog *self, GVariant *gaps, const char *after, gint64 now_us);
+GVariant *cs_outage_log_extract (CsOutageLog *self, GVariant *gaps, const char *after, gint64 then_us, gint64 now_us);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsOutageLog, cs_outage_log_free)
 

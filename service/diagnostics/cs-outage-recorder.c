@@ -296,7 +296,8 @@ look_at_group (CsOutageRecorder *self, CsGroup *group, gint64 now_us)
   if (notes->failure.time_us != 0)
     apply_failure (self, group, track, notes, &serving, now_us);
   backdate (self, track, notes, &serving, now_us);
-  if (serving.state > CS_SERVING_STOPPED || notes->failure.time_us != 0 || cs_group_is_clone (group))
+  if (serving.state > CS_SERVING_STOPPED || notes->failure.time_us != 0 || notes->silent_us != 0
+      || cs_group_is_clone (group))
     mark (self->unsteady, group->id);
 }
 

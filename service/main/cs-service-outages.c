@@ -17,7 +17,6 @@
 #define SEEN_US (30 * G_TIME_SPAN_SECOND)
 #define SAVE_PAUSE_PER_GROUP_US (5 * G_TIME_SPAN_MILLISECOND)
 #define EXPIRE_US G_TIME_SPAN_HOUR
-#define CLOCK_SLACK_US (2 * G_TIME_SPAN_SECOND)
 
 struct CsOutages
 {
@@ -43,16 +42,15 @@ answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer
   g_autoptr(GVariant) tracks = NULL;
   gint64 now_us = g_get_real_time (), then_us;
   const char *after = "";
+  gboolean is_in_step;
 
   if (outages == NULL)
     return;
   if (result != NULL && g_variant_is_of_type (result, G_VARIANT_TYPE ("(xs" CS_TRACKS_TYPE ")")))
     {
       g_variant_get (result, "(x&s@" CS_TRACKS_TYPE ")", &then_us, &after, &tracks);
-      cs_outage_log_fill (
-        outages->log, tracks,
-        then_us < outages->asked_us - CLOCK_SLACK_US || then_us > now_us + CLOCK_SLACK_US ? now_us - then_us : 0,
-        now_us);
+      is_in_step = then_us >= outages->asked_us - CS_CLOCK_SLACK_US && then_us <= now_us + CS_CLOCK_SLACK_US;
+      cs_outage_log_fill (outages->log, tracks, is_in_step ? 0 : now_us - then_us, now_us);
     }
   if (*after != '\0')
     ask (self, after);
@@ -206,24 +204,18 @@ cs_service_get_outages (CsService *self, CsRequest *request)
                      cs_outage_report_make (self->outages->log, self->model, request->options, g_get_real_time ()));
 }
 
-/* Answers ask() of another node. Its gaps are converted to this node's clock if the two differ. */
+/* Answers ask() of another node. */
 void
 cs_service_read_outages (CsService *self, CsRequest *request)
 {
-  g_autoptr(GVariantIter) iter = NULL;
   g_autoptr(GVariant) gaps = NULL;
-  gint64 then_us, shift_us, from_us, to_us;
-  GVariantBuilder shifted;
   const char *after;
+  gint64 then_us;
 
   cs_service_look_at_outages (self);
-  g_variant_get (request->parameters, "(xa(xx)&s)", &then_us, &iter, &after);
-  shift_us = ABS (self->outages->looked_us - then_us) > CLOCK_SLACK_US ? self->outages->looked_us - then_us : 0;
-  g_variant_builder_init (&shifted, G_VARIANT_TYPE ("a(xx)"));
-  while (g_variant_iter_next (iter, "(xx)", &from_us, &to_us))
-    g_variant_builder_add (&shifted, "(xx)", from_us + shift_us, to_us + shift_us);
-  gaps = g_variant_ref_sink (g_variant_builder_end (&shifted));
-  cs_request_return (request, cs_outage_log_extract (self->outages->log, gaps, after, self->outages->looked_us));
+  g_variant_get (request->parameters, "(x@a(xx)&s)", &then_us, &gaps, &after);
+  cs_request_return (request,
+                     cs_outage_log_extract (self->outages->log, gaps, after, then_us, self->outages->looked_us));
 }
 
 /* The demo gives its groups a past. */

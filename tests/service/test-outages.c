@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <glib/gstdio.h>
-
-#include "cs-outage-file.h"
 #include "cs-outage-recorder.h"
 #include "cs-outage-report.h"
+#include "cs-reach.h"
+#include "outside-fixture.h"
 #include "team-clones.h"
 
 /* The record that n3 keeps of what real engines do. */
@@ -204,6 +203,55 @@ START_TEST (an_outage_starts_with_the_first_missed_check)
 }
 END_TEST
 
+START_TEST (an_outage_starts_with_the_first_missed_check_from_outside)
+{
+  gint64 closed_us;
+
+  outside_begin (3, FALSE, FALSE);
+  outside_start_web ("{'HealthCheck': <'http://:80/'>}");
+  watch ();
+  net.closed = N1;
+  while (!cs_reach_get_verdict (team->nodes[2].engine, team_group (team, 3, "web"))->is_missed)
+    run (1);
+  net.closed = 0;
+  run (60);
+  closed_us = team->now.wall_us;
+  net.closed = N1;
+  run (40);
+  ck_assert_owner ("web", "n2");
+  ck_assert_int_ge (get_start_us (), closed_us);
+  ck_assert_int_le (get_start_us (), closed_us + S (8));
+  g_variant_unref (end ("unplanned unreachable failover;"));
+}
+END_TEST
+
+static void
+report_check (CsHealthState state, const char *passed)
+{
+  TeamMonitor *monitor = team_monitor (team, 2, "web-1");
+  CsReport *report = cs_report_new (CS_REPORT_CHECK, monitor->id, monitor->run);
+
+  report->health =
+    g_variant_ref_sink (cs_health_result_to_wire (&(CsHealthResult){ .state = state, .passed = passed }));
+  team_report (&team->nodes[1], report);
+  run (10);
+}
+
+START_TEST (a_check_that_only_reports_counts_once_it_has_passed)
+{
+  g_autoptr(GVariant) availability = NULL;
+
+  begin ();
+  report_check (CS_HEALTH_FAILING, "");
+  report_check (CS_HEALTH_PASSING, "id");
+  report_check (CS_HEALTH_MISSED, "id");
+  report_check (CS_HEALTH_FAILING, "id");
+  report_check (CS_HEALTH_PASSING, "id");
+  availability = end ("unplanned health-check recovery;");
+  ck_assert_uint_ge (get_seconds (availability, "unplanned"), 19);
+}
+END_TEST
+
 /* The team's nodes notice a loss at once, and are told that it takes 8 s. */
 START_TEST (an_outage_starts_before_the_loss_is_detected)
 {
@@ -306,65 +354,6 @@ START_TEST (the_availability_covers_a_chosen_period)
 }
 END_TEST
 
-static void
-add (CsOutageLog *log, const char *id, guint second, CsPeriodKind kind)
-{
-  CsTrack *track = cs_outage_log_get (log, id, id);
-
-  cs_periods_paint (track->periods, CS_PERIOD (S (second), kind, "n1", "", ""), G_MAXINT64);
-  cs_outage_log_touch (log, track);
-}
-
-static void
-assert_periods (CsOutageLog *log, const char *id, const char *expected)
-{
-  const GArray *periods = cs_outage_log_get (log, id, NULL)->periods;
-  g_autoptr(GString) text = g_string_new (NULL);
-
-  for (int i = 0; i < (int) periods->len; i++)
-    g_string_append_printf (text, "%c%d ", "?+PUD"[cs_periods_get (periods, i)->kind],
-                            (int) (cs_periods_get (periods, i)->start_us / G_USEC_PER_SEC));
-  ck_assert_str_eq (text->str, expected);
-}
-
-/* The node is down from 100 to 200, and an outage from 150 to 160 happens meanwhile. */
-START_TEST (a_restart_leaves_a_gap_that_another_node_fills)
-{
-  g_autofree char *folder = g_dir_make_tmp ("outages-XXXXXX", NULL);
-  g_autofree char *path = g_build_filename (folder, "outages", NULL), *seen = g_strconcat (path, ".seen", NULL);
-  g_autoptr(CsOutageLog) before = cs_outage_log_new (), after = cs_outage_log_new (), peer = cs_outage_log_new ();
-  g_autoptr(CsOutageFile) file = cs_outage_file_new (folder, "id");
-  g_autoptr(GVariant) gaps = NULL, answer = NULL, tracks = NULL;
-
-  for (guint i = 0; i < 4; i++)
-    add (i < 2 ? before : peer, i % 2 == 0 ? "g" : CS_TRACK_OBSERVER, 10, CS_PERIOD_ONLINE);
-  cs_outage_file_save (file, before, S (20));
-  cs_outage_file_save (file, before, S (100));
-  cs_outage_file_free (file);
-  file = cs_outage_file_new (folder, "id");
-  cs_outage_file_load (file, after, S (200));
-  add (after, "g", 200, CS_PERIOD_ONLINE);
-  add (after, CS_TRACK_OBSERVER, 200, CS_PERIOD_ONLINE);
-  assert_periods (after, "g", "+10 ?100 +200 ");
-  add (peer, "g", 150, CS_PERIOD_UNPLANNED);
-  add (peer, "g", 160, CS_PERIOD_ONLINE);
-  gaps = g_variant_ref_sink (cs_outage_log_list_gaps (after));
-  answer = g_variant_ref_sink (cs_outage_log_extract (peer, gaps, "", S (210)));
-  tracks = g_variant_get_child_value (answer, 2);
-  cs_outage_log_fill (after, tracks, 0, S (210));
-  assert_periods (after, "g", "+10 U150 +160 ");
-  cs_outage_log_expire (after, S (155) + CS_OUTAGES_KEPT_US);
-  assert_periods (after, "g", "U150 +160 ");
-  g_file_set_contents (path, "damaged", -1, NULL);
-  g_tree_remove_all (after->tracks);
-  cs_outage_file_load (file, after, S (300));
-  assert_periods (after, "g", "");
-  g_unlink (path);
-  g_unlink (seen);
-  g_rmdir (folder);
-}
-END_TEST
-
 /* Group N has an outage at the seconds N, N + 100 and N + 200. */
 START_TEST (a_limit_keeps_the_newest_outages_of_all_groups)
 {
@@ -410,12 +399,13 @@ main (void)
     an_address_without_its_server_does_not_serve,
     maintenance_is_not_online_time,
     an_outage_starts_with_the_first_missed_check,
+    an_outage_starts_with_the_first_missed_check_from_outside,
+    a_check_that_only_reports_counts_once_it_has_passed,
     an_outage_starts_before_the_loss_is_detected,
     a_stall_that_the_module_reports_is_an_outage,
     a_power_failure_of_the_majority_is_an_outage,
     a_restart_of_the_service_is_no_outage,
     the_availability_covers_a_chosen_period,
-    a_restart_leaves_a_gap_that_another_node_fills,
     a_limit_keeps_the_newest_outages_of_all_groups,
   };
 

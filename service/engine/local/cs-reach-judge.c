@@ -200,6 +200,7 @@ judge_request (Judge *self, const CsReachRequest *request)
   if (sight != CS_SIGHT_LOST || !is_complete)
     {
       self->verdict->is_awaited |= has_passed && (sight == CS_SIGHT_MISSED || !is_complete);
+      self->verdict->is_missed |= has_passed && sight != CS_SIGHT_UNKNOWN;
       return FALSE;
     }
   why = g_strdup_printf (_("the request from node “%s” fails (%s)"), cs_node_get_name ((CsNode *) observer),

@@ -86,6 +86,7 @@ typedef struct
   CsReachFault outage;
   gboolean may_move;       /* the configuration allows a move for the outage */
   gboolean is_awaited;     /* a request that has passed before has no result on this owner yet */
+  gboolean is_missed;      /* such a request misses, but not yet for long enough to count */
   char *no_gateway;        /* (nullable): all nodes have lost it */
   char *unproven;          /* (nullable): why a request has never passed */
   char *culprit;           /* (nullable): id of the resource whose request fails */

@@ -111,6 +111,23 @@ get_instance (CsGroup *group, CsGroup *server)
   return cs_group_is_clone (group) ? cs_clone_get_instance (group, cs_group_get_owner (server)) : NULL;
 }
 
+/* A check that has never passed may be wrong. One that only reports tells the truth like any other. */
+static gboolean
+is_credible (const CsHealthResult *check)
+{
+  return check->acts || (check->passed != NULL && *check->passed != '\0');
+}
+
+static CsServing
+conclude_sick (CsResource *sick)
+{
+  g_autofree char *text =
+    g_strdup_printf (_("“%s” fails its health check: %s"), cs_resource_get_name (sick),
+                        sick->check.message != NULL ? sick->check.message : _("no reason was given"));
+
+  return conclude (CS_SERVING_FAILED, "health-check", text);
+}
+
 static gboolean
 has_missed (const CsGroup *group)
 {
@@ -118,20 +135,25 @@ has_missed (const CsGroup *group)
     {
       const CsResource *resource = group->resources->pdata[i];
 
-      if (resource->check.acts && resource->check.state >= CS_HEALTH_MISSED)
+      if (is_credible (&resource->check) && resource->check.state >= CS_HEALTH_MISSED)
         return TRUE;
     }
   return FALSE;
 }
 
-/* Whether each running one of @servers has missed its last health check. */
+/* Whether each running one of @servers has missed its last health check or its last check from outside. */
 static gboolean
-have_all_missed (CsGroup *group, const GPtrArray *servers)
+have_all_missed (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
 {
   for (guint i = 0; i < servers->len; i++)
-    if (is_running (servers->pdata[i]) && !has_missed (servers->pdata[i])
-        && !has_missed (get_instance (group, servers->pdata[i])))
-      return FALSE;
+    {
+      CsGroup *server = servers->pdata[i];
+      const CsReachVerdict *verdict = cs_reach_get_verdict (engine, server);
+
+      if (is_running (server) && !has_missed (server) && !has_missed (get_instance (group, server))
+          && (verdict == NULL || !verdict->is_missed))
+        return FALSE;
+    }
   return servers->len > 0;
 }
 
@@ -187,14 +209,16 @@ are_joining (CsEngine *engine, const GPtrArray *servers)
   return servers->len > 0;
 }
 
-/* Sets @failed if the module of a resource of @group (nullable) says that it runs but does not serve. */
+/* Sets @failed if a resource of @group (nullable) runs but does not serve, according to its module or its check. */
 static gboolean
 find_stall (const CsGroup *group, CsServing *failed)
 {
   for (guint i = 0; group != NULL && i < group->resources->len; i++)
     {
-      const CsResource *resource = group->resources->pdata[i];
+      CsResource *resource = group->resources->pdata[i];
       const char *key, *message, *text = NULL;
+      gboolean is_sick = resource->state == CS_RESOURCE_ONLINE && is_credible (&resource->check)
+                         && resource->check.state >= CS_HEALTH_FAILING;
       guint stalled_s = 0;
 
       if (resource->figures != NULL && g_variant_lookup (resource->figures, "stalled-seconds", "u", &stalled_s))
@@ -204,10 +228,10 @@ find_stall (const CsGroup *group, CsServing *failed)
           g_variant_get_child (resource->degradations, j, "(&s&s&s)", &key, &message, NULL);
           text = g_str_equal (key, "outage") ? message : text;
         }
-      if (text == NULL)
+      if (text == NULL && !is_sick)
         continue;
       cs_serving_clear (failed);
-      *failed = conclude (CS_SERVING_FAILED, "stalled", text);
+      *failed = text != NULL ? conclude (CS_SERVING_FAILED, "stalled", text) : conclude_sick (resource);
       failed->silent_us = stalled_s * G_TIME_SPAN_SECOND;
       return TRUE;
     }
@@ -223,13 +247,7 @@ judge_running (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
   CsServing serving, stalled = { 0 };
 
   if (sick != NULL && is_down)
-    {
-      g_autofree char *text =
-        g_strdup_printf (_("“%s” fails its health check: %s"), cs_resource_get_name (sick),
-                            sick->check.message != NULL ? sick->check.message : _("no reason was given"));
-
-      return conclude (CS_SERVING_FAILED, "health-check", text);
-    }
+    return conclude_sick (sick);
   for (guint i = 0; i < servers->len && node == NULL; i++)
     {
       CsGroup *server = servers->pdata[i];
@@ -253,7 +271,7 @@ judge_running (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
   serving = conclude (CS_SERVING_ONLINE, "", "");
   serving.node = node;
   serving.since_us = cs_engine_group_run (group)->since_us;
-  serving.silent_us = have_all_missed (group, servers) ? 1 : 0;
+  serving.silent_us = have_all_missed (engine, group, servers) ? 1 : 0;
   return serving;
 }
 
@@ -359,7 +377,7 @@ cs_serving_list_unreachable (CsEngine *engine)
     {
       const CsReachGroup *group = engine->reach->order->pdata[i];
 
-      if (group->verdict.outage.why != NULL || group->verdict.no_gateway != NULL)
+      if (group->verdict.outage.why != NULL || group->verdict.no_gateway != NULL || group->verdict.is_missed)
         g_ptr_array_add (ids, group->id);
     }
   return ids;
