@@ -30,12 +30,12 @@ static const struct
   { SIM_HALF_LEVELS, "one of two power supplies is switched off", "runs twice", 81 },
   { SIM_LYING_OPERATOR, "the quorum is forced while the others run", "", 19 },
   { SIM_MUTE_MONITORS, "nobody notices that a monitor died", "in the end", 4 },
-  { SIM_WIDE_TEARS | SIM_ONLY_WITNESS, "a torn write spoils the block before it", "torn write", 15 },
+  { SIM_WIDE_TEARS | SIM_ONLY_WITNESS, "a torn write spoils the block before it", "torn write", 12 },
 };
 
 /* In the order of mutants.py. */
 static const guint mutant_seeds[] = { 37, 1, 229, 132, 189, 1, 24, 50, 1, 38, 24, 1, 6, 229, 20, 15, 66, 5, 1317, 37, 120,
-                                      23, 159, 7, 4, 7, 104, 29, 23, 151, 253, 1693, 1, 20, 2, 2, 13, 2, 16, 6, 12 };
+                                      23, 159, 7, 4, 7, 701, 29, 23, 151, 253, 1693, 1, 20, 2, 2, 13, 2, 13, 6, 12 };
 
 static gboolean always_searches;
 
