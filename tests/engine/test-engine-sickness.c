@@ -299,6 +299,36 @@ START_TEST (an_address_does_not_wait_for_an_instance_that_lost_its_lease)
 }
 END_TEST
 
+START_TEST (an_address_does_not_wait_for_a_slow_start_after_a_lost_lease)
+{
+  begin_proxy ();
+  team_monitor (team, 1, "proxy-0")->online_ms = 90000;
+  for (guint number = 1; number <= 3; number++)
+    team_disconnect (team, number);
+  team_run (team, TEAM_LEASE_MS + 2000);
+  for (guint number = 1; number <= 3; number++)
+    team_reconnect (team, number);
+  team_run (team, 3000);
+  ck_assert (serves (2, "vip-0") || serves (3, "vip-0"));
+}
+END_TEST
+
+START_TEST (an_address_does_not_wait_for_a_stop_that_began_before_the_service)
+{
+  begin_proxy ();
+  team_monitor (team, 1, "proxy-0")->terminate_ms = 90000;
+  team_disconnect (team, 1);
+  team_disconnect (team, 2);
+  team_run (team, TEAM_LEASE_MS + 2000);
+  team_kill_service (team, 1);
+  team_reconnect (team, 1);
+  team_start_service (team, 1);
+  team_reconnect (team, 2);
+  team_run (team, 5000);
+  ck_assert (serves (2, "vip-0") || serves (3, "vip-0"));
+}
+END_TEST
+
 START_TEST (an_address_leaves_an_instance_that_reports_an_outage)
 {
   CsReport *report;
@@ -431,6 +461,8 @@ main (void)
     an_address_leaves_a_sick_instance_at_once,
     an_address_does_not_wait_for_a_crashed_instance,
     an_address_does_not_wait_for_an_instance_that_lost_its_lease,
+    an_address_does_not_wait_for_a_slow_start_after_a_lost_lease,
+    an_address_does_not_wait_for_a_stop_that_began_before_the_service,
     an_address_leaves_an_instance_that_reports_an_outage,
     nothing_happens_when_all_instances_are_sick,
     the_first_instance_that_recovers_gets_the_address,

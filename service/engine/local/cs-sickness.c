@@ -378,8 +378,7 @@ is_recovering (CsResource *resource)
   const CsResourceRun *run = cs_engine_resource_run (resource);
   const GArray *failures = resource->failures;
 
-  return run->is_failing || reports_outage (resource) || run->remains != CS_REMAINS_NONE
-         || (run->is_forced && resource->state == CS_RESOURCE_OFFLINE_PENDING)
+  return run->is_failing || reports_outage (resource) || run->remains != CS_REMAINS_NONE || run->is_forced
          || (resource->state != CS_RESOURCE_ONLINE && run->last_online.since_us != 0 && failures->len > 0
              && g_array_index (failures, gint64, failures->len - 1) >= run->last_online.since_us);
 }

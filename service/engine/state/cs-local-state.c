@@ -32,7 +32,7 @@ cs_engine_give_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
     {
       run->run++;
       run->order_us = self->now.steady_us;
-      run->is_forced = kind == CS_ORDER_TERMINATE;
+      run->is_forced = kind == CS_ORDER_TERMINATE || (kind == CS_ORDER_ONLINE && run->is_forced);
     }
   if (kind == CS_ORDER_ONLINE)
     cs_activity_note_start (self);
@@ -62,6 +62,7 @@ enter (CsResource *resource, CsResourceState state)
         : state != CS_RESOURCE_ONLINE && (state == CS_RESOURCE_OFFLINE || run->check.state != CS_HEALTH_FAILED))
     cs_health_result_set (&run->check, NULL);
   run->here = state;
+  run->is_forced &= state != CS_RESOURCE_ONLINE;
   if (state != CS_RESOURCE_ONLINE && state != CS_RESOURCE_ONLINE_PENDING)
     g_clear_pointer (&run->health, g_variant_unref);
 }
@@ -186,6 +187,8 @@ cs_local_state_attach (CsEngine *self, CsResource *resource, const CsReport *rep
   CsResourceRun *run = cs_engine_resource_run (resource);
 
   run->run = MAX (run->run, report->run);
+  /* A monitor terminates its resources by itself when the lease ends. */
+  run->is_forced |= report->state == CS_RESOURCE_OFFLINE_PENDING;
   enter (resource, CS_RESOURCE_UNKNOWN);
   cs_engine_set_state (self, resource, report->state, report->message);
 }

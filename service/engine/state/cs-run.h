@@ -121,7 +121,7 @@ typedef struct
   CsResourceState here; /* its state on this node, whichever node owns it */
   CsRemains remains;
   gboolean is_failing;  /* it failed, and its monitor is terminating it */
-  gboolean is_forced;   /* the last order was to terminate it */
+  gboolean is_forced;   /* it was terminated, and has not been online since */
   gboolean is_left;     /* see CS_ACTIVITY_LEFTOVER; it lasts through the next start or stop */
   guint64 run;          /* number of the last order */
   gint64 order_us;      /* steady time of the last order; 0: none */
