@@ -329,6 +329,20 @@ START_TEST (an_address_does_not_wait_for_a_stop_that_began_before_the_service)
 }
 END_TEST
 
+START_TEST (a_failed_primary_that_does_not_stop_is_an_outage)
+{
+  team_database ();
+  team_add_fencing ();
+  team_monitor (team, 2, "db-0")->terminate_ms = 90000;
+  team_fail (team, 2, "db-0");
+  team_run (team, 20000);
+  for (guint number = 1; number <= 3; number++)
+    team_assert_nodes (team_list_problems (number), "no-primary:db!", __LINE__);
+  team_run (team, 2 * MINUTE_MS);
+  team_assert_nodes (team_list_problems (1), "", __LINE__);
+}
+END_TEST
+
 START_TEST (an_address_leaves_an_instance_that_reports_an_outage)
 {
   CsReport *report;
@@ -463,6 +477,7 @@ main (void)
     an_address_does_not_wait_for_an_instance_that_lost_its_lease,
     an_address_does_not_wait_for_a_slow_start_after_a_lost_lease,
     an_address_does_not_wait_for_a_stop_that_began_before_the_service,
+    a_failed_primary_that_does_not_stop_is_an_outage,
     an_address_leaves_an_instance_that_reports_an_outage,
     nothing_happens_when_all_instances_are_sick,
     the_first_instance_that_recovers_gets_the_address,

@@ -67,6 +67,16 @@ is_recovering (CsGroup *group)
   return FALSE;
 }
 
+/* Whether a primary of @group was given up without a successor, and is slow to stop. Only then is there a reason. */
+static gboolean
+is_stuck_in_release (CsGroup *group)
+{
+  for (guint i = 0; cs_group_is_promotable (group) && group->reason != NULL && i < group->primaries->len; i++)
+    if (cs_ownership_is_released (group->primaries->pdata[i]))
+      return TRUE;
+  return FALSE;
+}
+
 /* An outage lasts through retries and failovers, until the group serves again. */
 static gboolean
 is_outage (CsProblemSet *set, const CsProblemSet *previous, CsGroup *group)
@@ -76,6 +86,7 @@ is_outage (CsProblemSet *set, const CsProblemSet *previous, CsGroup *group)
   if (!cs_group_is_desired (group) || group->resources->len == 0 || cs_serving_is_running (group))
     return FALSE;
   return !is_in_transit (group) || cs_problem_set_find_outage (previous, group) != NULL || is_recovering (group)
+         || is_stuck_in_release (group)
          || (cs_failed_starts_find (set->engine, group, cs_group_get_shown_owner (group), &start) && !start.is_missing);
 }
 
