@@ -153,23 +153,36 @@ judge_interface (CsNetworkInterface *interface,
   return "up";
 }
 
-static const char *
-judge_network (GPtrArray *all)
+/* Returns whether Corosync runs on the node of @interface, but has no link for it. */
+gboolean
+cs_model_is_interface_unused (CsModel                  *self,
+                              const CsNetworkInterface *interface)
 {
-  guint here = 0, up = 0, together = 0;
+  const CsNode *node = interface->is_told ? NULL : cs_model_get_node (self, interface->node);
+
+  return node != NULL && node->links != NULL && g_variant_n_children (node->links) > 0;
+}
+
+/* A new network is not up until every running node uses it. */
+static const char *
+judge_network (CsModel   *self,
+               GPtrArray *all)
+{
+  guint here = 0, up = 0, together = 0, unused = 0;
 
   for (guint i = 0; i < all->len; i++)
     {
       CsNetworkInterface *interface = all->pdata[i];
 
       here += interface->is_told ? 1 : 0;
+      unused += cs_model_is_interface_unused (self, interface) ? 1 : 0;
       up += g_str_equal (interface->state, "up") ? 1 : 0;
       together += interface->heard->len > 0 ? 1 : 0;
     }
   if (here == 0)
     return "unavailable";
   if (up == here)
-    return "up";
+    return unused == 0 ? "up" : "unavailable";
   return together > 0 ? "partitioned" : "down";
 }
 
@@ -215,7 +228,7 @@ judge (CsModel   *self,
       interface->state = state;
       cs_model_touch (self, CS_OBJECT_NETWORK_INTERFACE, interface->id);
     }
-  state = judge_network (all);
+  state = judge_network (self, all);
   if (g_str_equal (state, network->state) && (subnet == NULL || g_str_equal (subnet, network->address)))
     return;
   network->state = state;

@@ -70,6 +70,7 @@ GPtrArray *cs_model_get_clones (CsModel *self);
 GPtrArray *cs_model_get_retired (CsModel *self);
 GPtrArray      *cs_model_list_interfaces    (CsModel *self, const char *node, const char *network);
 CsNetworkInterface *cs_model_choose_interface (CsModel *self, const char *from, const char *to);
+gboolean cs_model_is_interface_unused (CsModel *self, const CsNetworkInterface *interface);
 char           *cs_model_find               (CsModel *self, CsObjectKind kind, const char *name);
 const char     *cs_model_get_name           (CsModel *self, CsObjectKind kind, const char *id);
 guint64         cs_model_get_object_revision (CsModel *self, CsObjectKind kind, const char *id);

@@ -252,8 +252,10 @@ START_TEST (a_network_that_corosync_has_not_loaded_is_a_problem)
   report_both_networks (1, 2);
   outside_expect (15000, "n1", 0, "");
   outside_expect (10000, "n1", 0, "interface-failed:n2:1:n2");
+  ck_assert_str_eq (cs_model_get_network (team->nodes[0].model, "1")->state, "unavailable");
   report_both_networks (2, 1);
   outside_expect (1000, "n1", 0, "");
+  ck_assert_str_eq (cs_model_get_network (team->nodes[0].model, "1")->state, "up");
 }
 END_TEST
 

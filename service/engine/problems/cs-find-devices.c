@@ -227,8 +227,8 @@ check_network (CsProblemSet *set, CsNetwork *network)
 
       if (settling_us > 0)
         cs_problem_set_expire_in (set, settling_us);
-      if ((!interface->is_told && !cs_reach_is_unused (set->engine, interface)) || g_str_equal (interface->state, "up")
-          || settling_us > 0)
+      if ((!interface->is_told && !cs_model_is_interface_unused (set->engine->model, interface))
+          || g_str_equal (interface->state, "up") || settling_us > 0)
         continue;
       why = cs_network_interface_explain (interface);
       problem = cs_problem_set_add (set, CS_PROBLEM_INTERFACE_FAILED, interface->path,

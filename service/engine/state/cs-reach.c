@@ -183,15 +183,6 @@ cs_reach_get_verdict (CsEngine *engine, CsGroup *group)
   return entry != NULL && entry->verdict.token == cs_ownership_get_token (engine, group) ? &entry->verdict : NULL;
 }
 
-/* Returns whether Corosync runs on the node of @interface, but has no link for it. */
-gboolean
-cs_reach_is_unused (CsEngine *engine, const CsNetworkInterface *interface)
-{
-  const CsNode *node = interface->is_told ? NULL : cs_model_get_node (engine->model, interface->node);
-
-  return node != NULL && node->links != NULL && g_variant_n_children (node->links) > 0;
-}
-
 /* Notes since when each interface has its state. Returns whether a state has changed. */
 gboolean
 cs_reach_follow_interfaces (CsEngine *engine)
@@ -204,7 +195,8 @@ cs_reach_follow_interfaces (CsEngine *engine)
       const CsNetworkInterface *interface = interfaces->pdata[i];
       Trouble *trouble = g_hash_table_lookup (engine->reach->interfaces, interface->id);
 
-      if ((!interface->is_told && !cs_reach_is_unused (engine, interface)) || g_str_equal (interface->state, "up"))
+      if ((!interface->is_told && !cs_model_is_interface_unused (engine->model, interface))
+          || g_str_equal (interface->state, "up"))
         {
           has_changed |= trouble != NULL && g_hash_table_remove (engine->reach->interfaces, interface->id);
           continue;
@@ -231,7 +223,7 @@ cs_reach_get_settling (CsEngine *engine, const CsNetworkInterface *interface)
   const Trouble *trouble = g_hash_table_lookup (engine->reach->interfaces, interface->id);
   gint64 joined_us = engine->presence->joined_us;
 
-  if (cs_reach_is_unused (engine, interface))
+  if (cs_model_is_interface_unused (engine->model, interface))
     return trouble != NULL ? MAX (trouble->state_us + RELOAD_US - engine->now.steady_us, 0) : RELOAD_US;
   if (!interface->is_told || g_str_equal (interface->state, "up") || *interface->adapter == '\0'
       || g_str_equal (interface->link_state, "down") || (trouble != NULL && trouble->since_us < joined_us - JOIN_US))

@@ -137,7 +137,6 @@ gboolean cs_reach_set_sighting (CsEngine *engine, const char *node, const char *
 const CsReachFault *cs_reach_get_fault (CsEngine *engine, const CsGroup *group, const char *node);
 const CsReachVerdict *cs_reach_get_verdict (CsEngine *engine, CsGroup *group);
 
-gboolean cs_reach_is_unused (CsEngine *engine, const CsNetworkInterface *interface);
 gboolean cs_reach_follow_interfaces (CsEngine *engine);
 gint64 cs_reach_get_settling (CsEngine *engine, const CsNetworkInterface *interface);
 gint64 cs_reach_get_failure_time (CsEngine *engine, const CsNetworkInterface *interface);
