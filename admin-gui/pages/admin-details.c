@@ -13,7 +13,7 @@
 #include "admin-parameter-group.h"
 #include "admin-related.h"
 
-/* What is to be known of an object, on one sheet: its parameters and figures, related objects, and its facts. */
+/* The details page of an object: its parameters, figures, related objects and properties. */
 
 /* Lists that may be long are views of their own: admin-views.c. */
 static const struct

@@ -80,7 +80,7 @@ cluster_resource_save_state (ClusterResource *resource, GVariant *state, guint64
  * Tells whether a node that was not fenced may still run a copy, until its lease ends. This concerns only resources
  * that are safe without fencing. Such a copy is no reason to fail the start.
  *
- * Returns: whether a stale copy is to be expected
+ * Returns: whether another node may still run a stale copy
  *
  * Since: 0.4
  */
