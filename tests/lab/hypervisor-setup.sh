@@ -56,8 +56,6 @@ u tss -
 END
 chroot "$root" install -d -o tss -g tss /var/lib/swtpm-localca
 systemctl --root="$root" --quiet enable libvirtd.service
-# In a container, the user manager can take two minutes to stop, which delays the next SSH login.
-systemctl --root="$root" --quiet mask user@.service
 
 # A container has no DMI table, and cannot give a guest its own cgroups, namespaces or AppArmor profile.
 echo 'host_uuid_source = "machine-id"' >>"$root/etc/libvirt/libvirtd.conf"

@@ -9,6 +9,8 @@ enabled_units=(dbus.socket polkit.service ssh.service clusterd.service)
 masked_units=(apt-daily.timer apt-daily-upgrade.timer console-getty.service e2scrub_all.timer getty.target man-db.timer
   dpkg-db-backup.timer fstrim.timer logrotate.timer systemd-firstboot.service systemd-machine-id-commit.service
   systemd-networkd.service systemd-networkd-wait-online.service systemd-resolved.service)
+# Without the unified cgroup hierarchy, the user manager takes two minutes to stop. That delays the next SSH login, or a shutdown.
+masked_units+=(user@.service)
 
 # furnish NODE: its root is this machine's own, never written to, with a layer of its own on top.
 furnish ()
