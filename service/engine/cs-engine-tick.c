@@ -56,6 +56,7 @@ timer_went_off (CsEngine *self, CsTimerKind kind, const char *id)
       if (group != NULL)
         end_start_delay (self, group);
       break;
+    case CS_TIMER_OVERDUE:
     case CS_TIMER_PENDING:
     case CS_TIMER_PROBE:
     case CS_TIMER_PROVIDER:

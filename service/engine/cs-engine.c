@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cs-abandon.h"
 #include "cs-action.h"
 #include "cs-activity.h"
 #include "cs-attribute-watch.h"
@@ -347,6 +348,7 @@ look_at_group (CsEngine *self,
   cs_handover_look (self, group);
   cs_room_keeper_note_group (self, group);
   cs_migration_steps_look (self, group);
+  cs_abandon_look (self, group);
   if (!cs_ownership_is_mine (self, group))
     {
       cs_last_ran_look (self, group);

@@ -138,6 +138,7 @@ engine_dep = declare_dependency(
     'membership/cs-self-fencing-wait.c',
     'membership/cs-shutdown.c',
     'membership/cs-survivor.c',
+    'local/cs-abandon.c',
     'local/cs-asked.c',
     'local/cs-attribute-watch.c',
     'local/cs-clone-release.c',

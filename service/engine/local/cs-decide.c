@@ -199,6 +199,8 @@ cs_decide_may_stop (CsEngine   *self,
     {
       CsResource *dependent = resource->dependents->pdata[i];
 
+      if (cs_engine_resource_run (dependent)->is_abandoned)
+        continue;
       if ((cs_resource_state_is_down (dependent->state) && !cs_decide_is_left_to_end (self, dependent)) || cs_dependencies_hold (self, dependent, is_online, resource))
         continue;
       /* An alternative that has failed in maintenance keeps the dependent online, and waiting for that would never end. */

@@ -57,7 +57,7 @@ send_away (CsEngine   *self,
   cs_ownership_require_node (self, change, place->node);
   cs_ownership_send (self, change, group, place->node, reason);
   cs_rescue_note_move (placement, change, group, place->node);
-  cs_failover_note (self, change, group, resource->state == CS_RESOURCE_FAILED);
+  cs_failover_note (self, change, group, resource->state == CS_RESOURCE_FAILED || resource->state == CS_RESOURCE_OFFLINE_PENDING);
   cs_transaction_add_event (change, event);
   g_variant_unref (event);
   cs_colocation_send_companions (placement, change, group, place->node, FALSE);

@@ -102,7 +102,7 @@ hand_over (CsEngine *self,
   CsTransaction *change;
 
   for (guint i = 0; i < movers->len; i++)
-    if (cs_activity_of_group (movers->pdata[i]) != CS_ACTIVITY_NONE || cs_engine_group_run (movers->pdata[i])->is_change_asked
+    if (!cs_activity_permits_handover (movers->pdata[i]) || cs_engine_group_run (movers->pdata[i])->is_change_asked
         || awaits_fencing (movers->pdata[i]) || cs_definition_sync_holds_move (self, movers->pdata[i])
         || cs_migration_is_active (movers->pdata[i]))
       return;
@@ -203,7 +203,7 @@ cs_moves_look (CsEngine *self,
 {
   if (!cs_ownership_is_moving (group) || cs_engine_group_run (group)->is_change_asked || awaits_fencing (group) || cs_migration_is_active (group))
     return;
-  if (!self->is_settled || cs_activity_of_group (group) != CS_ACTIVITY_NONE) /* before, what has not been found yet only looks down */
+  if (!self->is_settled || !cs_activity_permits_handover (group)) /* before, what has not been found yet only looks down */
     return;
   if (cs_ownership_is_released (group))
     let_go (self, group);

@@ -26,6 +26,7 @@
 #include "cs-probe-stray.h"
 #include "cs-probe-wait.h"
 #include "cs-run.h"
+#include "cs-safety.h"
 #include "cs-ties.h"
 #include "cs-timers.h"
 
@@ -277,7 +278,8 @@ note_obstacle (Decision *decision, CsResource *resource, CsNode *node, const CsP
       cs_why_printf (_("waiting for a stray copy of “%s” on node “%s” to stop"), name, cs_node_get_name (node));
 }
 
-/* Every copy of a starting resource is an obstacle, unless the owner is about to adopt it. */
+/* Every copy of a starting resource is an obstacle, unless the owner is about to adopt it. A safe group does not wait
+ * for a copy that another node cannot stop. */
 static void
 find_obstacles (Decision *decision)
 {
@@ -288,6 +290,9 @@ find_obstacles (Decision *decision)
         CsNode *node = decision->nodes->pdata[j];
         const CsProbeAnswer *copy = cs_probe_get_copy (decision->engine, resource, node);
 
+        if (copy != NULL && copy->result == CS_PROBE_STUCK && node != decision->owner
+            && cs_safety_is_safe (decision->engine->model, decision->group))
+          continue;
         if (copy != NULL
             && (node != decision->owner || !cs_probe_result_is_found (copy->result) || copy->is_kept
                 || cs_probe_get_entry (decision->engine, resource)->is_rejected))

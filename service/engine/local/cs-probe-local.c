@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-abandon.h"
 #include "cs-action.h"
 #include "cs-activity.h"
 #include "cs-clone.h"
@@ -99,10 +100,10 @@ begin (CsEngine *self, CsResource *resource, CsNode *here)
   else if (run->here == CS_RESOURCE_OFFLINE_PENDING && resource->group != NULL
            && !cs_ownership_may_run_here (self, resource->group))
     {
-      /* The previous service began this stop. The owner must still wait for it. */
+      /* The previous service began this stop, or the group has left without it. */
       entry->own.revision = entry->begun_revision;
       g_hash_table_add (self->probes->stopping, g_strdup (resource->id));
-      cs_probe_set_result (self, resource, CS_PROBE_STOPPING);
+      cs_probe_set_result (self, resource, cs_abandon_is_overdue (self, resource) ? CS_PROBE_STUCK : CS_PROBE_STOPPING);
     }
   else if (cs_migration_involves (self, resource)
            || (cs_activity_of_resource (resource) != CS_ACTIVITY_NONE && !needs_check (self, resource)))

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-abandon.h"
 #include "cs-activity.h"
 #include "cs-clone.h"
 #include "cs-doubt.h"
@@ -213,7 +214,7 @@ follow (CsEngine *self, CsResource *resource)
                            is_doubtful ? CS_PROBE_MANAGED : CS_PROBE_STOPPED); /* "stopped" would vouch for the check */
       return TRUE;
     }
-  if (run->remains && entry->own.result != CS_PROBE_STUCK)
+  if ((run->remains || cs_abandon_is_overdue (self, resource)) && entry->own.result != CS_PROBE_STUCK)
     cs_probe_set_result (self, resource, CS_PROBE_STUCK);
   /* A check that has never failed anywhere may be one that always passes. It must not block the group. */
   if (run->remains == CS_REMAINS_FOUND

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-abandon.h"
 #include "cs-activity.h"
 #include "cs-clone-placement.h"
 #include "cs-doubt.h"
@@ -26,7 +27,7 @@
 /*
  * Stands in for the monitor of a role resource. While the role resource is starting, this node's instance is promoted.
  * While it is stopping, the instance is demoted. It is offline only when the instance is a replica or has stopped, so
- * the role is never handed over while a primary may run here.
+ * the role is never handed over while a primary may run here. The exception is a safe primary that does not stop.
  */
 
 static void G_GNUC_PRINTF (5, 6)
@@ -298,6 +299,21 @@ demote_unexpected (CsEngine *self, CsResource *resource)
   give_order (self, resource, CS_ORDER_DEMOTE);
 }
 
+/* A safe primary whose termination is overdue counts as gone, like one on a lost node. */
+static void
+depose (CsEngine *self, CsResource *resource, CsResource *role)
+{
+  CsInstanceRun *run = cs_instances_get_run (self, resource);
+
+  run->role = CS_ROLE_NONE;
+  run->is_unsure = FALSE;
+  if (role == NULL || cs_engine_resource_run (role)->here != CS_RESOURCE_OFFLINE_PENDING)
+    return;
+  cs_notifications_withdraw (self, resource);
+  cs_abandon_record (self, resource);
+  settle (self, role, CS_RESOURCE_OFFLINE);
+}
+
 /* Brings a resource of this node's instance into the role that it should have. */
 void
 cs_roles_look (CsEngine *self, CsResource *resource)
@@ -314,7 +330,9 @@ cs_roles_look (CsEngine *self, CsResource *resource)
     }
   if (run->order != 0 || run->is_doomed)
     return;
-  if (role == NULL && cs_instance_may_be_primary (run->role))
+  if (cs_abandon_is_overdue (self, resource))
+    depose (self, resource, role);
+  else if (role == NULL && cs_instance_may_be_primary (run->role))
     demote_unexpected (self, resource);
   else if (role != NULL && cs_engine_resource_run (role)->here == CS_RESOURCE_ONLINE_PENDING)
     promote (self, resource, role);

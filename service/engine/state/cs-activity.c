@@ -36,6 +36,17 @@ cs_activity_of_group (const CsGroup *group)
   return get_highest (group->resources);
 }
 
+/* Whether nothing of @group is active here, except what cs-abandon.c has given up on. */
+gboolean
+cs_activity_permits_handover (const CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    if (cs_activity_of_resource (group->resources->pdata[i]) != CS_ACTIVITY_NONE
+        && !cs_engine_resource_run (group->resources->pdata[i])->is_abandoned)
+      return FALSE;
+  return TRUE;
+}
+
 CsActivity
 cs_activity_of_node (CsEngine *self)
 {

@@ -3,7 +3,7 @@
 
 #include "cs-engine-types.h"
 
-/* What is active on this node, whichever node owns it. Only CS_ACTIVITY_NONE permits a handover. */
+/* What is active on this node, whichever node owns it. */
 typedef enum
 {
   CS_ACTIVITY_NONE,
@@ -13,6 +13,7 @@ typedef enum
 
 CsActivity cs_activity_of_resource (CsResource *resource);
 CsActivity cs_activity_of_group (const CsGroup *group);
+gboolean cs_activity_permits_handover (const CsGroup *group);
 CsActivity cs_activity_of_node (CsEngine *self);
 gboolean cs_activity_needs_watchdog (CsEngine *self);
 void cs_activity_note_start (CsEngine *self);

@@ -137,6 +137,9 @@ typedef struct
   gboolean is_fencing_asked; /* while it remains: this node has asked to be fenced for that */
   guint n_reports_due;       /* while it remains: fencing waits for this many more failed stops */
   gint64 evacuation_us;      /* while it remains: steady time at which the other groups began to leave; or 0 */
+  /* Written by cs-abandon.c */
+  gint64 overdue_us;     /* while it is being terminated: steady time until which a safe group waits; else 0 */
+  gboolean is_abandoned; /* its group moves on without waiting for it */
   /* Written by cs-fence-on-failure.c */
   CsFenceStep fence_step;
   /* Written by cs-failure.c */

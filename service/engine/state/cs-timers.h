@@ -35,6 +35,7 @@ G_BEGIN_DECLS
  * @CS_TIMER_REVIEW: the next review is due, or Validate has waited long enough for the reviews
  * @CS_TIMER_DEFINITION: the definition of a resource is due to be synced, or has been waited for long enough
  * @CS_TIMER_SEQUENCE: the current step of a drill or an update is looked at again
+ * @CS_TIMER_OVERDUE: a safe group has waited long enough for the termination of a resource
  *
  * Purposes. There is one timer for each purpose and object.
  */
@@ -68,6 +69,7 @@ typedef enum
   CS_TIMER_REVIEW,
   CS_TIMER_DEFINITION,
   CS_TIMER_SEQUENCE,
+  CS_TIMER_OVERDUE,
 } CsTimerKind;
 
 typedef struct _CsTimers CsTimers;
