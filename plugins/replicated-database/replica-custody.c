@@ -8,6 +8,7 @@
 #include "cluster-error.h"
 #include "replica-custody.h"
 #include "replica-file.h"
+#include "replica-storage.h"
 #include "replica-stray.h"
 
 #define DIRECTORY_FILE "data-directory"
@@ -164,8 +165,8 @@ replica_custody_reserve (ReplicaCustody *self, const ReplicaRecord *record, GErr
   ReplicaMarker found, duplicate;
   gboolean is_ours;
 
-  if (!take_lock (self, 0, server->directory, error) || !take_lock (self, 1, port, error)
-      || !read_marker (server, server->directory, &found, error)
+  if (!replica_storage_check_mounted (server, error) || !take_lock (self, 0, server->directory, error)
+      || !take_lock (self, 1, port, error) || !read_marker (server, server->directory, &found, error)
       || !read_marker (server, server->state_directory, &duplicate, error)
       || !replica_custody_assess (self, record, &server->marker, error))
     return FALSE;

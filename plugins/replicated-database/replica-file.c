@@ -4,7 +4,9 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <glib/gi18n-lib.h>
+#include <mntent.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -213,4 +215,46 @@ replica_file_get_time (const char *path)
   if (stat (path, &status) != 0 || !S_ISREG (status.st_mode))
     return 0;
   return (guint64) status.st_mtim.tv_sec * G_TIME_SPAN_SECOND + (guint64) status.st_mtim.tv_nsec / 1000;
+}
+
+/* A path that does not exist is taken as it is written. */
+static char *
+resolve (const char *path)
+{
+  g_autofree char *real = realpath (path, NULL);
+
+  return g_canonicalize_filename (real != NULL ? real : path, "/");
+}
+
+static gboolean
+is_unmounted (const char *directory)
+{
+  struct statx status;
+
+  if (statx (AT_FDCWD, directory, AT_NO_AUTOMOUNT, 0, &status) < 0)
+    return errno == ENOENT;
+  return (status.stx_attributes_mask & ~status.stx_attributes & STATX_ATTR_MOUNT_ROOT) != 0;
+}
+
+char *
+replica_file_find_unmounted (const char *fstab, const char *path)
+{
+  g_autofree char *real = resolve (path), *inside = g_strconcat (real, "/", NULL);
+  FILE *table = setmntent (fstab, "re");
+  char line[4096], *found = NULL;
+  struct mntent entry;
+
+  if (table == NULL)
+    return NULL;
+  while (found == NULL && getmntent_r (table, &entry, line, sizeof line) != NULL)
+    {
+      /* Resolving the mount point of an unrelated file system could hang. */
+      g_autofree char *directory = g_canonicalize_filename (entry.mnt_dir, "/");
+      g_autofree char *prefix = g_strconcat (directory, "/", NULL);
+
+      if (g_str_has_prefix (inside, prefix) && hasmntopt (&entry, "noauto") == NULL && is_unmounted (directory))
+        found = g_steal_pointer (&directory);
+    }
+  endmntent (table);
+  return found;
 }

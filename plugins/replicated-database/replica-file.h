@@ -29,3 +29,5 @@ void replica_file_remove_lost_and_found (const char *directory, uid_t uid);
 GPtrArray *replica_file_list (const char *directory, const char *pattern);
 /* When a regular file was last written, in microseconds, or 0. */
 guint64 replica_file_get_time (const char *path);
+/* A mount point at or above @path that the file @fstab lists without noauto and that is not mounted, or NULL. */
+char *replica_file_find_unmounted (const char *fstab, const char *path);

@@ -80,6 +80,24 @@ replica_storage_is_mount_point (const char *path)
 }
 
 gboolean
+replica_storage_check_mounted (ReplicaServer *server, GError **error)
+{
+  g_autoptr (GPtrArray) places = server->driver->list_places (server);
+  g_autofree char *missing = NULL, *quoted = NULL;
+
+  for (guint i = 0; i < places->len && missing == NULL; i++)
+    missing = replica_file_find_unmounted ("/etc/fstab", places->pdata[i]);
+  if (missing == NULL)
+    return TRUE;
+  quoted = g_shell_quote (missing);
+  g_set_error (
+    error, G_IO_ERROR, G_IO_ERROR_NOT_MOUNTED,
+    _("%s is in /etc/fstab but is not mounted, so the database is not started there. To mount it, run: mount %s"),
+       missing, quoted);
+  return FALSE;
+}
+
+gboolean
 replica_storage_check_room (const char *path, guint64 needed, GError **error)
 {
   g_autofree char *size = g_format_size (needed);

@@ -19,6 +19,8 @@ GPtrArray *replica_storage_list_set_aside (ReplicaServer *server);
 /* The bytes that @path occupies, or 0. */
 guint64 replica_storage_measure (ReplicaServer *server, const char *path);
 gboolean replica_storage_is_mount_point (const char *path);
+/* Fails if a part of the data belongs on a file system from /etc/fstab that is not mounted. */
+gboolean replica_storage_check_mounted (ReplicaServer *server, GError **error);
 /* Fails with G_IO_ERROR_NO_SPACE if the file system of @path has less than @needed bytes free. */
 gboolean replica_storage_check_room (const char *path, guint64 needed, GError **error);
 /* G_MAXUINT64 if it is unknown. */

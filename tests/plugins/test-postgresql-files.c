@@ -8,6 +8,7 @@
 
 #include "postgresql-bundle.h"
 #include "postgresql-rules.h"
+#include "replica-file.h"
 
 /* The syntax of access rules, and carrying configuration files. One directory is the primary and then the replica. */
 
@@ -121,6 +122,32 @@ START_TEST (files_are_carried)
 }
 END_TEST
 
+static const struct
+{
+  const char *fstab, *path, *unmounted;
+} mounts[] = {
+  { "/dev/a /no/data ext4 nofail 0 0", "/no/data/15/main", "/no/data" },
+  { "/dev/a /no/data/ ext4 defaults", "/no/data", "/no/data" },
+  { "/dev/a / ext4 defaults\n/dev/b /no/my\\040data xfs defaults", "/no/my data/main", "/no/my data" },
+  { "/dev/a /proc/sys/kernel ext4 defaults", "/proc/sys/kernel/random", "/proc/sys/kernel" },
+  { "/dev/a /no/data ext4 defaults", "/no/database", NULL },
+  { "/dev/a /no/data ext4 noauto", "/no/data", NULL },
+  { "#/dev/a /no/data ext4 defaults\n/dev/b none swap sw", "/no/data", NULL },
+  { "proc /proc proc defaults", "/proc/sys", NULL },
+};
+
+START_TEST (missing_volumes_are_found)
+{
+  g_autofree char *fstab = NULL, *found = NULL;
+
+  close (g_file_open_tmp (NULL, &fstab, NULL));
+  ck_assert (g_file_set_contents (fstab, mounts[_i].fstab, -1, NULL));
+  found = replica_file_find_unmounted (fstab, mounts[_i].path);
+  unlink (fstab);
+  ck_assert_pstr_eq (found, mounts[_i].unmounted);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -132,6 +159,7 @@ main (void)
   tcase_set_timeout (all, 60);
   tcase_add_loop_test (all, rules_are_checked, 0, G_N_ELEMENTS (rules));
   tcase_add_loop_test (all, files_are_carried, 0, G_N_ELEMENTS (sites));
+  tcase_add_loop_test (all, missing_volumes_are_found, 0, G_N_ELEMENTS (mounts));
   suite_add_tcase (suite, all);
   srunner_run_all (runner, CK_ENV);
   failed = srunner_ntests_failed (runner);

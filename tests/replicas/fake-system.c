@@ -203,6 +203,12 @@ replica_storage_measure (ReplicaServer *server, const char *path)
 }
 
 gboolean
+replica_storage_check_mounted (ReplicaServer *server, GError **error)
+{
+  return TRUE;
+}
+
+gboolean
 replica_storage_is_writable (ReplicaServer *server)
 {
   return TRUE;
