@@ -73,6 +73,24 @@ has_witness (CliContext *context)
   return witness != NULL && g_variant_lookup (witness, "kind", "&s", &kind) && !g_str_equal (kind, "none");
 }
 
+/* Whether @call adds a resource to a group that fails over without fencing. */
+static gboolean
+extends_safe_group (CliContext    *context,
+                    const CliCall *call)
+{
+  const char *path = call->path;
+  const CliObject *group;
+  CliModel *model;
+
+  if (g_str_has_suffix (call->method, "MoveToGroup"))
+    g_variant_get_child (call->arguments, 0, "&o", &path);
+  else if (!g_str_has_suffix (call->method, "CreateResource"))
+    return FALSE;
+  model = cli_context_open_model (context, NULL);
+  group = model != NULL ? cli_model_get (model, path) : NULL;
+  return group != NULL && g_str_equal (cli_object_get_string (group, "FailoverProtection"), "safe");
+}
+
 /* Whether the cost of a change shows only when a node fails. */
 static gboolean
 has_hidden_cost (CliContext    *context,
@@ -99,7 +117,7 @@ warn_unasked (CliContext *context,
   gboolean is_costly = FALSE;
 
   for (guint i = 0; i < calls->len; i++)
-    is_costly |= has_hidden_cost (context, calls->pdata[i]);
+    is_costly |= has_hidden_cost (context, calls->pdata[i]) || extends_safe_group (context, calls->pdata[i]);
   if (context->options->strict || cli_context_is_json (context) || !is_costly)
     return;
   plan = cli_plan_fetch (context, calls, options, NULL);

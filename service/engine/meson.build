@@ -81,6 +81,7 @@ engine_dep = declare_dependency(
     'report/cs-plan-detection.c',
     'report/cs-plan-links.c',
     'report/cs-plan-moves.c',
+    'report/cs-plan-protection.c',
     'report/cs-plan-resources.c',
     'report/cs-plan-room.c',
     'report/cs-plan-votes.c',

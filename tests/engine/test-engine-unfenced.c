@@ -470,6 +470,48 @@ START_TEST (a_group_that_needs_fencing_waits_for_a_termination)
 }
 END_TEST
 
+static gboolean
+says (int code, const char *part)
+{
+  g_autofree char *text = NULL;
+
+  ck_assert_fine (code);
+  text = g_variant_print (team->result, FALSE);
+  return strstr (text, part) != NULL;
+}
+
+static gboolean
+warns_of_resource (const char *group, const char *values)
+{
+  return says (team_do (team, 1, group, "CreateResource",
+                        g_variant_new ("(ss@a{sv}a{sv})", "new", "app", g_variant_new_parsed (values), NULL),
+                        "{'plan': <true>}"),
+               "will need fencing");
+}
+
+START_TEST (a_plan_warns_when_a_group_stops_being_safe)
+{
+  begin_safe_database ();
+  add_safe_group ();
+  ck_assert (warns_of_resource ("group:vip", "{'SafeWithoutFencing': <'no'>}"));
+  ck_assert (warns_of_resource ("group:db", "{'SafeWithoutFencing': <'no'>}"));
+  ck_assert (!warns_of_resource ("group:vip", "{'SafeWithoutFencing': <'yes'>}"));
+  team_add_fencing ();
+  ck_assert (!warns_of_resource ("group:vip", "{'SafeWithoutFencing': <'no'>}"));
+}
+END_TEST
+
+START_TEST (an_empty_cluster_names_what_needs_no_fencing)
+{
+  team_begin (3);
+  team_run (team, 1000);
+  ck_assert (says (team_do (team, 1, "cluster", "GetProblems", NULL, NULL), "fail over without it"));
+  team_make (team, "web", 1);
+  team_run (team, 1000);
+  ck_assert (says (team_do (team, 1, "cluster", "GetProblems", NULL, NULL), "its groups are blocked"));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -495,6 +537,8 @@ main (void)
     a_safe_group_moves_although_a_stop_fails,
     a_safe_group_waits_for_a_clean_stop,
     a_group_that_needs_fencing_waits_for_a_termination,
+    a_plan_warns_when_a_group_stops_being_safe,
+    an_empty_cluster_names_what_needs_no_fencing,
   };
 
   return team_check_run ("engine-unfenced", tests, G_N_ELEMENTS (tests));

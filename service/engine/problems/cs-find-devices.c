@@ -140,6 +140,14 @@ advise_on_fencing (CsProblemSet *set, const GPtrArray *bare, gboolean *needs_onl
     : NULL;
 }
 
+static gboolean
+is_empty (CsModel *model)
+{
+  g_autoptr (GPtrArray) resources = cs_model_list (model, CS_OBJECT_RESOURCE);
+
+  return resources->len == 0;
+}
+
 /* @bare lists the nodes without any fencing. */
 static void
 add_no_fencing (CsProblemSet *set, const GPtrArray *bare, gboolean is_all, gboolean is_off)
@@ -160,6 +168,8 @@ add_no_fencing (CsProblemSet *set, const GPtrArray *bare, gboolean is_all, gbool
     }
   if (is_off)
     effect = _("If a node fails, groups that allow unfenced takeover fail over and risk split brain.");
+  else if (is_all && bare->len > 2 && is_empty (set->engine->model))
+    effect = _("Virtual IP addresses, load balancers and replicated PostgreSQL fail over without it. If a node fails, other groups are blocked until you confirm that the node is powered off.");
   else
     effect = advised = g_strjoin (" ", effect, advise_on_fencing (set, bare, &needs_only_witness), NULL);
   if (needs_only_witness)

@@ -205,7 +205,9 @@ count_crash (CsProblemSet *set, const GArray *starts, const CsFailedStart *crash
     }
   problem =
     cs_problem_set_add (set, CS_PROBLEM_RESOURCE_UNSTABLE, resource->path, cs_resource_get_name (resource), NULL);
-  cs_problem_describe (problem, crash->message, _("Resource “%s” keeps failing"), problem->name);
+  cs_problem_describe (problem, crash->message,
+                       _("Resource “%s” keeps failing, most recently on node “%s”"), problem->name,
+                          cs_node_get_name (crash->node));
   cs_problem_offer_on (problem, CS_REMEDY_LOG, resource->path, problem->name, cs_node_get_name (crash->node));
   cs_problem_offer_for (problem, CS_REMEDY_CLEAR, resource->group->path, cs_group_get_name (resource->group));
 }

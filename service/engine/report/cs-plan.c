@@ -243,6 +243,7 @@ make (CsEngine *self, CsTransaction *change, CsRequest *request, GPtrArray *afre
   CsDetection detection = cs_detection_get_configured (self->model);
   GVariantDict answer;
   g_autoptr(GVariant) effects = NULL;
+  g_autoptr(GPtrArray) safe = NULL;
 
   for (guint i = 0; afresh != NULL && i < afresh->len; i++)
     note_afresh (&plan, afresh->pdata[i]);
@@ -250,6 +251,7 @@ make (CsEngine *self, CsTransaction *change, CsRequest *request, GPtrArray *afre
     cs_plan_votes (&plan, request);
   set_scope (&plan, only);
   note_groups_before (&plan);
+  safe = cs_plan_list_safe (&plan);
   plan.trial = cs_trial_begin (self->model);
   cs_trial_apply (plan.trial, change);
   set_scope (&plan, only); /* the change may have created groups */
@@ -263,6 +265,7 @@ make (CsEngine *self, CsTransaction *change, CsRequest *request, GPtrArray *afre
   if (!plan.is_shutdown && only == NULL)
     cs_plan_room_note_reserve (&plan);
   cs_plan_detection (&plan, detection);
+  cs_plan_protection (&plan, safe);
   if (inspect != NULL)
     inspect (&plan, user_data);
   else
