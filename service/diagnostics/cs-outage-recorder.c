@@ -284,6 +284,11 @@ look_at_group (CsOutageRecorder *self, CsGroup *group, gint64 now_us)
   Notes *notes = get_notes (self, group->id, now_us);
   g_auto(CsServing) serving = cs_serving_judge (self->engine, group);
 
+  /* When an owner becomes reachable again, its outdated report shows its groups as online until the next one. */
+  if (serving.state > CS_SERVING_STOPPED && !g_str_equal (serving.cause, "move") && track->periods->len > 2
+      && get_last (track, 0)->kind == CS_PERIOD_ONLINE && get_last (track, 1)->kind == CS_PERIOD_UNKNOWN
+      && now_us - get_last (track, 0)->start_us <= BLIP_US)
+    begin (self, track, CS_PERIOD (get_last (track, 0)->start_us, CS_PERIOD_UNKNOWN, "", "", ""));
   if (serving.state == CS_SERVING_ONLINE)
     note_online (self, track, notes, &serving, now_us);
   else if (self->sight != CS_OUTLOOK_ALL || serving.state == CS_SERVING_UNKNOWN)

@@ -53,7 +53,8 @@ begin (void)
   watch ();
 }
 
-/* Compares the kind, cause and ending of all outages, oldest first. Returns the group's availability entry. */
+/* Compares the kind, cause and ending of all outages, oldest first, with @expected (nullable). Returns the group's
+ * availability entry. */
 static GVariant *
 end (const char *expected)
 {
@@ -75,7 +76,8 @@ end (const char *expected)
     }
   cs_outage_recorder_free (recorder);
   cs_outage_log_free (record);
-  ck_assert_str_eq (text->str, expected);
+  if (expected != NULL)
+    ck_assert_str_eq (text->str, expected);
   return g_variant_get_child_value (groups, 0);
 }
 
@@ -158,6 +160,51 @@ START_TEST (an_address_without_its_server_does_not_serve)
   run (10);
   availability = end ("planned offline start;");
   ck_assert_uint_ge (get_seconds (availability, "planned"), 59);
+}
+END_TEST
+
+/* Adds "helper" beside the server "web-1", and takes first the helper and then the server offline. */
+static void
+stop_helper_and_server (const char *dependency)
+{
+  g_autoptr(GVariant) availability = NULL;
+  const char *objects[] = { "resource:helper", "resource:web-1" };
+
+  ck_assert_fine (team_do (team, 1, "group:web", "CreateResource",
+                           g_variant_new_parsed ("('helper', 'app', @a{sv} {}, @a{sv} {})"), NULL));
+  ck_assert_fine (
+    team_do (team, 1, "resource:helper", "SetDependencyExpression", g_variant_new ("(s)", dependency), NULL));
+  ck_assert_fine (team_do (team, 1, "group:web", "Online", NULL, NULL));
+  team_run (team, 5000);
+  watch ();
+  team->online_ms = 0;
+  for (guint i = 0; i < G_N_ELEMENTS (objects); i++)
+    {
+      ck_assert_fine (team_do (team, 1, objects[i], "Offline", NULL, NULL));
+      run (60);
+      ck_assert_fine (team_do (team, 1, "group:web", "Online", NULL, NULL));
+      run (10);
+    }
+  availability = end (NULL);
+  ck_assert_uint_ge (get_seconds (availability, "planned"), 59);
+  ck_assert_uint_le (get_seconds (availability, "planned"), 65);
+  ck_assert_uint_eq (get_seconds (availability, "unplanned"), 0);
+}
+
+START_TEST (an_unrelated_resource_does_not_replace_the_server)
+{
+  team_begin (3);
+  team_online ("web", 2);
+  stop_helper_and_server ("");
+}
+END_TEST
+
+START_TEST (a_resource_without_a_check_does_not_replace_the_server)
+{
+  team_begin (3);
+  team_online ("web", 2);
+  team_set ("resource:web-1", "{'HealthCheck': <'http://:80/'>}");
+  stop_helper_and_server ("web-0");
 }
 END_TEST
 
@@ -297,6 +344,15 @@ START_TEST (a_stall_that_the_module_reports_is_an_outage)
 }
 END_TEST
 
+START_TEST (a_full_server_that_refuses_writes_is_an_outage)
+{
+  begin ();
+  report_health ("([('memory-full', 'Writes are refused', '')], @a{sv} {})");
+  report_health ("(@a(sss) [], @a{sv} {})");
+  g_variant_unref (end ("unplanned stalled recovery;"));
+}
+END_TEST
+
 START_TEST (a_power_failure_of_the_majority_is_an_outage)
 {
   g_autoptr(GVariant) availability = NULL;
@@ -307,6 +363,24 @@ START_TEST (a_power_failure_of_the_majority_is_an_outage)
   run (100);
   team_power_on (team, 1);
   team_power_on (team, 2);
+  run (60);
+  ck_assert_int_eq (team_group (team, 3, "web")->state, CS_GROUP_ONLINE);
+  availability = end ("unplanned interrupted recovery;");
+  ck_assert_uint_ge (get_seconds (availability, "unplanned"), 99);
+}
+END_TEST
+
+START_TEST (a_partition_of_all_nodes_is_an_outage)
+{
+  g_autoptr(GVariant) availability = NULL;
+
+  begin ();
+  team->gossip_ms = 100;
+  for (guint i = 1; i <= 3; i++)
+    team_disconnect (team, i);
+  run (100);
+  for (guint i = 1; i <= 3; i++)
+    team_reconnect (team, i);
   run (60);
   ck_assert_int_eq (team_group (team, 3, "web")->state, CS_GROUP_ONLINE);
   availability = end ("unplanned interrupted recovery;");
@@ -397,13 +471,17 @@ main (void)
     a_lost_replica_is_no_outage,
     time_without_quorum_is_unknown,
     an_address_without_its_server_does_not_serve,
+    an_unrelated_resource_does_not_replace_the_server,
+    a_resource_without_a_check_does_not_replace_the_server,
     maintenance_is_not_online_time,
     an_outage_starts_with_the_first_missed_check,
     an_outage_starts_with_the_first_missed_check_from_outside,
     a_check_that_only_reports_counts_once_it_has_passed,
     an_outage_starts_before_the_loss_is_detected,
     a_stall_that_the_module_reports_is_an_outage,
+    a_full_server_that_refuses_writes_is_an_outage,
     a_power_failure_of_the_majority_is_an_outage,
+    a_partition_of_all_nodes_is_an_outage,
     a_restart_of_the_service_is_no_outage,
     the_availability_covers_a_chosen_period,
     a_limit_keeps_the_newest_outages_of_all_groups,

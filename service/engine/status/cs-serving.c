@@ -166,20 +166,36 @@ is_maintained (CsGroup *group)
   return cs_group_is_maintained (group);
 }
 
-/* Whether the plain @group runs only what its stopped resources need, such as an address without its server. */
+/* Whether other resources depend on @resource, and none of them runs. */
+static gboolean
+is_unused (const CsResource *resource)
+{
+  for (guint i = 0; i < resource->dependents->len; i++)
+    if (((CsResource *) resource->dependents->pdata[i])->state == CS_RESOURCE_ONLINE)
+      return FALSE;
+  return resource->dependents->len > 0;
+}
+
+/* Whether the plain @group runs without its server: an address or a disk is unused, or all resources with a health
+ * check are stopped. */
 static gboolean
 is_hollow (CsGroup *group)
 {
+  gboolean has_check = FALSE, runs_check = FALSE;
+
   if (cs_group_is_clone (group) || group->state != CS_GROUP_PARTIAL)
     return FALSE;
   for (guint i = 0; i < group->resources->len; i++)
     {
       CsResource *resource = group->resources->pdata[i];
+      gboolean is_checked = *cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK) != '\0';
 
-      if (resource->state == CS_RESOURCE_ONLINE && resource->dependents->len == 0)
-        return FALSE;
+      if (resource->state == CS_RESOURCE_ONLINE && is_unused (resource))
+        return TRUE;
+      has_check |= is_checked;
+      runs_check |= is_checked && resource->state == CS_RESOURCE_ONLINE;
     }
-  return TRUE;
+  return has_check && !runs_check;
 }
 
 static gboolean
@@ -226,7 +242,7 @@ find_stall (const CsGroup *group, CsServing *failed)
       for (gsize j = 0; resource->degradations != NULL && j < g_variant_n_children (resource->degradations); j++)
         {
           g_variant_get_child (resource->degradations, j, "(&s&s&s)", &key, &message, NULL);
-          text = g_str_equal (key, "outage") ? message : text;
+          text = g_str_equal (key, "outage") || g_str_equal (key, "memory-full") ? message : text;
         }
       if (text == NULL && !is_sick)
         continue;
