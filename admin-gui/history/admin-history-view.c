@@ -151,6 +151,20 @@ selection_changed_cb (AdminHistoryView *self)
   gtk_widget_set_sensitive (self->compare, n == 2);
 }
 
+/* A list view keeps its rows in place, which would hide a new change above them. */
+static void
+items_changed_cb (AdminHistoryView *self,
+                  guint             position,
+                  guint             n_removed,
+                  guint             n_added)
+{
+  GtkAdjustment *scroll = gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (self->view));
+
+  if (gtk_widget_get_mapped (GTK_WIDGET (self)) && position == 0 && n_added > 0 && gtk_adjustment_get_value (scroll) < 1)
+    gtk_widget_activate_action (self->view, "list.scroll-to-item", "u", 0);
+  selection_changed_cb (self);
+}
+
 static void
 undo_cb (AdminHistoryView *self)
 {
@@ -332,7 +346,7 @@ admin_history_view_new (AdminPage *page)
   build (self, admin_page_get_client (page), object == NULL);
   g_signal_connect_object (admin_health_of (admin_page_get_client (page)), "changed", G_CALLBACK (selection_changed_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_swapped (self->selection, "selection-changed", G_CALLBACK (selection_changed_cb), self);
-  g_signal_connect_swapped (self->selection, "items-changed", G_CALLBACK (selection_changed_cb), self);
+  g_signal_connect_object (self->selection, "items-changed", G_CALLBACK (items_changed_cb), self, G_CONNECT_SWAPPED | G_CONNECT_AFTER);
   g_signal_connect_object (self->revisions, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
   selection_changed_cb (self);
   update (self);

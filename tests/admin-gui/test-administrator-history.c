@@ -110,6 +110,26 @@ START_TEST (changes_are_told_live_and_undone)
 }
 END_TEST
 
+START_TEST (the_newest_change_stays_in_view)
+{
+  GtkListView *list;
+
+  for (guint i = 0; i < 30; i++)
+    {
+      g_autofree char *name = g_strdup_printf ("old-%u", i);
+
+      make_group (name);
+    }
+  list = open_history ();
+  wait_for (reads (GTK_WIDGET (list), "Group “old-29” created"));
+  gtk_test_widget_wait_for_draw (GTK_WIDGET (window));
+  make_group ("newest");
+  wait_for (reads (GTK_WIDGET (list), "Group “newest” created"));
+  gtk_test_widget_wait_for_draw (GTK_WIDGET (window));
+  ck_assert (gtk_adjustment_get_value (gtk_scrollable_get_vadjustment (GTK_SCROLLABLE (list))) < 1);
+}
+END_TEST
+
 START_TEST (what_others_built_on_stays)
 {
   GtkListView *list;
@@ -290,6 +310,7 @@ history_suite (void)
   TCase *tcase = tcase_create ("window");
 
   tcase_add_test (tcase, changes_are_told_live_and_undone);
+  tcase_add_test (tcase, the_newest_change_stays_in_view);
   tcase_add_test (tcase, what_others_built_on_stays);
   tcase_add_test (tcase, the_past_is_shown_and_compared);
   tcase_add_test (tcase, any_change_can_be_chosen_to_be_undone);
