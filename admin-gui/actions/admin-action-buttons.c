@@ -84,6 +84,14 @@ update (AdminActionButtons *self)
     }
 }
 
+/* A change of the user's access is announced as a change of the cluster. */
+static void
+object_changed_cb (AdminActionButtons *self, ClusterObject *object)
+{
+  if (CLUSTER_IS_CLUSTER (object))
+    update (self);
+}
+
 static void
 clicked_cb (AdminActionButtons *self,
             GtkWidget          *button)
@@ -113,6 +121,8 @@ new_empty (ClusterObject *object)
   g_signal_connect_object (object, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
   for (guint i = 0; client != NULL && i < G_N_ELEMENTS (signals); i++)
     g_signal_connect_object (client, signals[i], G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+  if (client != NULL)
+    g_signal_connect_object (client, "object-changed", G_CALLBACK (object_changed_cb), self, G_CONNECT_SWAPPED);
   if (client != NULL && CLUSTER_IS_NODE (object))
     g_signal_connect_object (admin_health_of (client), "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
   return self;

@@ -8,6 +8,7 @@
 #include "admin-job-words.h"
 #include "admin-moment.h"
 #include "admin-operation-row.h"
+#include "admin-standing.h"
 #include "admin-state.h"
 
 /**
@@ -163,7 +164,8 @@ update (AdminOperationRow *self)
   gtk_widget_set_visible (self->phase, *phase != '\0');
   gtk_progress_bar_set_fraction (GTK_PROGRESS_BAR (self->progress), cluster_job_get_progress (self->job));
   gtk_widget_set_visible (self->progress, is_running);
-  gtk_widget_set_visible (self->cancel, is_running);
+  gtk_widget_set_visible (self->cancel,
+                          is_running && admin_standing_can_change (cluster_object_get_client (CLUSTER_OBJECT (self->job))));
   admin_accessible_set_name (GTK_WIDGET (self), spoken);
   admin_accessible_set_name (self->progress, title);
 }

@@ -10,6 +10,7 @@
 #include "admin-group-links.h"
 #include "admin-link-bar.h"
 #include "admin-outline-row.h"
+#include "admin-standing.h"
 #include "admin-wrap-layout.h"
 
 /**
@@ -205,9 +206,10 @@ static void
 selected_cb (AdminDependencyView *self)
 {
   gboolean is_selected = g_list_model_get_n_items (admin_graph_get_selected (ADMIN_GRAPH (self->graph))) > 0;
+  gboolean can_edit = is_selected && admin_standing_can_change (cluster_object_get_client (self->object));
 
-  gtk_widget_action_set_enabled (GTK_WIDGET (self), "graph.link", is_selected);
-  gtk_widget_action_set_enabled (GTK_WIDGET (self), "graph.unlink", is_selected);
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "graph.link", can_edit);
+  gtk_widget_action_set_enabled (GTK_WIDGET (self), "graph.unlink", can_edit);
 }
 
 static void
@@ -244,6 +246,8 @@ ensure_built (AdminDependencyView *self)
   adw_bin_set_child (ADW_BIN (self), outer);
   add_menu (self);
   g_signal_connect_object (admin_graph_get_selected (ADMIN_GRAPH (self->graph)), "items-changed", G_CALLBACK (selected_cb), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (admin_connection_get_client (self->connection), "object-changed", G_CALLBACK (selected_cb),
+                           self, G_CONNECT_SWAPPED);
   selected_cb (self);
   g_signal_connect_object (admin_picture_get_resources (self->picture), "items-changed", G_CALLBACK (picture_changed_cb), self, G_CONNECT_SWAPPED);
   picture_changed_cb (self);

@@ -5,6 +5,7 @@
 
 #include "admin-graph-private.h"
 #include "admin-resource-card.h"
+#include "admin-standing.h"
 
 /*
  * In the picture, a dependency is chosen by going to the card of the provider, or by dragging a line in the direction of the arrows: from the handle of the
@@ -141,7 +142,11 @@ static gboolean
 has_handle (AdminGraph *self,
             GtkWidget  *card)
 {
-  return self->draft == NULL && (card == self->hovered || (gtk_widget_get_state_flags (card) & GTK_STATE_FLAG_SELECTED) != 0);
+  ClusterObject *resource = admin_resource_card_get_resource (ADMIN_RESOURCE_CARD (card));
+
+  return self->draft == NULL
+         && (card == self->hovered || (gtk_widget_get_state_flags (card) & GTK_STATE_FLAG_SELECTED) != 0)
+         && admin_standing_can_change (cluster_object_get_client (resource));
 }
 
 static GtkWidget *

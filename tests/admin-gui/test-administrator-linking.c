@@ -2,8 +2,10 @@
 #include "config.h"
 
 #include "acting-fixture.h"
+#include "admin-action-buttons.h"
 #include "admin-dependency-view.h"
 #include "admin-resource-card.h"
+#include "admin-standing.h"
 
 /* Dependencies are made and ended in their picture, with keys alone, in the demo. */
 
@@ -196,6 +198,28 @@ START_TEST (an_alternative_is_added_and_removed)
 }
 END_TEST
 
+START_TEST (a_read_only_user_cannot_edit)
+{
+  ClusterClient *client;
+
+  open_picture ("mail");
+  client = cluster_object_get_client (CLUSTER_OBJECT (find (CLUSTER_TYPE_GROUP, "mail")));
+  gtk_widget_grab_focus (find_card ("mail-files"));
+  admin_standing_set (client, ADMIN_STANDING_READ_ONLY, TRUE);
+  gtk_widget_activate_action (find_card ("mail-files"), "graph.link", NULL);
+  ck_assert (!gtk_widget_is_sensitive (find_widget (GTK_WIDGET (window), "GtkButton", "Add Dependency…")));
+  ck_assert (find_text ("Select a resource with the arrow keys") == NULL);
+  for (GtkWidget *button = gtk_widget_get_first_child (find_child (GTK_WIDGET (window), ADMIN_TYPE_ACTION_BUTTONS));
+       button != NULL; button = gtk_widget_get_next_sibling (button))
+    ck_assert (!gtk_widget_is_sensitive (button));
+  take_picture (GTK_WIDGET (window), "link-read-only");
+  admin_standing_set (client, ADMIN_STANDING_READ_ONLY, FALSE);
+  press (GDK_KEY_l);
+  wait_for (is_dim ("mail-boxes"));
+  press (GDK_KEY_Escape);
+}
+END_TEST
+
 static Suite *
 linking_suite (void)
 {
@@ -205,6 +229,7 @@ linking_suite (void)
   tcase_add_test (tcase, a_need_is_added_and_taken_back);
   tcase_add_test (tcase, what_is_impossible_says_why);
   tcase_add_test (tcase, an_alternative_is_added_and_removed);
+  tcase_add_test (tcase, a_read_only_user_cannot_edit);
   tcase_set_timeout (tcase, 120);
   suite_add_tcase (suite, tcase);
   return suite;
