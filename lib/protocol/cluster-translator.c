@@ -171,6 +171,13 @@ try_parts (ClusterTranslator *self, const char *text, Reading *best)
       if (is_quoted || at[1] != ' ' || strchr (";:.", *at) == NULL)
         continue;
       left = read_part (self, text, at - text + kept);
+      /* The format of an error's prefix includes the colon and the space. */
+      if (left.score == 0 && *at == ':' && at[2] != '\0')
+        {
+          kept = 2;
+          g_free (left.text);
+          left = read_part (self, text, at - text + kept);
+        }
       right = read_part (self, at + 2, strlen (at + 2));
       if (left.score + right.score >= MAX (best->score, 1))
         {

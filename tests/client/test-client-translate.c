@@ -22,6 +22,7 @@ static const char *const messages[][2] = {
   { "the disk is 99% full", "die Platte ist zu 99 % voll" },
   { "revision 18446744073709551615 is gone", "Revision 18446744073709551615 ist weg" },
   { "failed", "ausgefallen" },
+  { "checking the plug of node “n1”: that is too long ago", "beim Prüfen von Knoten „n1“: das ist zu lange her" },
   /* Names are neither translated nor used as formats. */
   { "fix the cause, then run: cluster resource online failed",
     "beheben Sie die Ursache, dann: cluster resource online failed" },
