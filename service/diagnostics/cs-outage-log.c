@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-group-links.h"
 #include "cs-outage-log.h"
 
 /* The states of other nodes' groups arrive a little after a node has rejoined. */
@@ -139,6 +140,49 @@ cs_outage_log_paint (CsOutageLog *self, CsTrack *track, const CsPeriod *period, 
   cs_periods_paint (track->periods,
                     &(CsPeriod){ period->start_us, period->kind, period->node, period->cause, text, help }, end_us);
   cs_outage_log_touch (self, track);
+}
+
+/* Makes @period the current one, unless it only continues that. */
+void
+cs_outage_log_begin (CsOutageLog *self, CsTrack *track, const CsPeriod *period)
+{
+  const CsPeriod *last = cs_periods_get (track->periods, (int) track->periods->len - 1);
+
+  if (last->kind != period->kind || (period->kind == CS_PERIOD_ONLINE && !g_str_equal (last->node, period->node)))
+    cs_outage_log_paint (self, track, period, G_MAXINT64);
+}
+
+/* Notes @help in the current unplanned outage of @track, if it has one of that @cause (nullable). */
+void
+cs_outage_log_note_help (CsOutageLog *self, CsTrack *track, const char *cause, const char *help)
+{
+  CsPeriod outage = *cs_periods_get (track->periods, (int) track->periods->len - 1);
+
+  if (outage.kind != CS_PERIOD_UNPLANNED || (cause != NULL && !g_str_equal (cause, outage.cause)))
+    return;
+  outage.help = help;
+  cs_outage_log_paint (self, track, &outage, G_MAXINT64);
+}
+
+/* Returns the kind of the current outage of a group that @links require, or CS_PERIOD_ONLINE. Sets @name to its name.
+ */
+CsPeriodKind
+cs_outage_log_find_provider (CsOutageLog *self, const GArray *links, const char **name)
+{
+  CsPeriodKind worst = CS_PERIOD_ONLINE;
+
+  for (guint i = 0; i < links->len; i++)
+    {
+      const CsLink *link = &g_array_index (links, CsLink, i);
+      const CsTrack *track = g_tree_lookup (self->tracks, link->provider);
+      const CsPeriod *last = track != NULL ? cs_periods_get (track->periods, (int) track->periods->len - 1) : NULL;
+
+      if (last == NULL || (link->flags & CS_LINK_OPTIONAL) || !cs_period_is_outage (last) || last->kind <= worst)
+        continue;
+      worst = last->kind;
+      *name = track->name;
+    }
+  return worst;
 }
 
 /* Makes all time from @since_us on unknown. */

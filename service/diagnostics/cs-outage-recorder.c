@@ -48,6 +48,7 @@ struct CsOutageRecorder
   GHashTable *due;      /* set of the ids of the groups to look at */
   GHashTable *unsteady; /* set of the ids of the groups that can change without a signal */
   CsOutlook sight;
+  gint64 inquorate_us;    /* when this node last lost quorum */
   gboolean is_maintained; /* the cluster */
 };
 
@@ -124,36 +125,6 @@ get_last (const CsTrack *track, int back)
   return cs_periods_get (track->periods, (int) track->periods->len - 1 - back);
 }
 
-static void
-begin (CsOutageRecorder *self, CsTrack *track, const CsPeriod *period)
-{
-  const CsPeriod *last = get_last (track, 0);
-
-  if (last->kind != period->kind || (period->kind == CS_PERIOD_ONLINE && !g_str_equal (last->node, period->node)))
-    cs_outage_log_paint (self->log, track, period, G_MAXINT64);
-}
-
-/* Returns the kind of the outage of a group that @group needs, or CS_PERIOD_ONLINE. Sets @name to that group's. */
-static CsPeriodKind
-find_provider_outage (CsOutageRecorder *self, CsGroup *group, const char **name)
-{
-  const GArray *links = cs_group_links_get (self->model, group);
-  CsPeriodKind worst = CS_PERIOD_ONLINE;
-
-  for (guint i = 0; i < links->len; i++)
-    {
-      const CsLink *link = &g_array_index (links, CsLink, i);
-      const CsTrack *track = g_tree_lookup (self->log->tracks, link->provider);
-
-      if (track == NULL || (link->flags & CS_LINK_OPTIONAL) || !cs_period_is_outage (get_last (track, 0))
-          || get_last (track, 0)->kind <= worst)
-        continue;
-      worst = get_last (track, 0)->kind;
-      *name = track->name;
-    }
-  return worst;
-}
-
 /* Gives the reason that the events tell to an outage that has no failure in the states. */
 static void
 explain (CsOutageRecorder *self, CsGroup *group, const CsTrack *track, Notes *notes, CsPeriod *outage, char **text)
@@ -161,7 +132,7 @@ explain (CsOutageRecorder *self, CsGroup *group, const CsTrack *track, Notes *no
   const CsPeriod *last = get_last (track, 0);
   gint64 now_us = outage->start_us;
   const char *provider = NULL;
-  CsPeriodKind inherited = find_provider_outage (self, group, &provider);
+  CsPeriodKind inherited = cs_outage_log_find_provider (self->log, cs_group_links_get (self->model, group), &provider);
 
   if (provider != NULL)
     {
@@ -194,6 +165,9 @@ note_outage (CsOutageRecorder *self, CsGroup *group, CsTrack *track, const CsSer
     notes->blocked_us = serving->state == CS_SERVING_BLOCKED ? now_us : 0;
   if (serving->state == CS_SERVING_PENDING || serving->state == CS_SERVING_BLOCKED)
     explain (self, group, track, notes, &outage, &text);
+  /* Maintenance does not make the rest of an outage planned, once the lost node is back. */
+  if (g_str_equal (outage.cause, "maintenance") && g_str_equal (last->cause, "node-lost"))
+    return;
   /* The record of a new group starts when it first serves or fails. */
   if (track->periods->len == 0 && outage.kind == CS_PERIOD_PLANNED)
     return;
@@ -204,7 +178,7 @@ note_outage (CsOutageRecorder *self, CsGroup *group, CsTrack *track, const CsSer
   if (outage.kind == CS_PERIOD_UNPLANNED && last->kind == CS_PERIOD_PLANNED && g_str_equal (last->cause, "restart")
       && now_us - last->start_us <= BLIP_US)
     outage.start_us = last->start_us;
-  begin (self, track, &outage);
+  cs_outage_log_begin (self->log, track, &outage);
 }
 
 /* Makes the outage that the noted failure belongs to unplanned, or adds it if gossip has skipped it. */
@@ -252,7 +226,8 @@ note_online (CsOutageRecorder *self, CsTrack *track, Notes *notes, const CsServi
   notes->blocked_us = 0;
   if (last->kind != CS_PERIOD_ONLINE)
     notes->request.time_us = 0;
-  begin (self, track, CS_PERIOD (is_blip ? last->start_us : now_us, CS_PERIOD_ONLINE, serving->node, "", ""));
+  cs_outage_log_begin (self->log, track,
+                       CS_PERIOD (is_blip ? last->start_us : now_us, CS_PERIOD_ONLINE, serving->node, "", ""));
 }
 
 /* An unplanned outage starts with the first missed check or the silence of the node, not with their detection. */
@@ -273,8 +248,18 @@ backdate (CsOutageRecorder *self, CsTrack *track, Notes *notes, const CsServing 
   if (outage.kind == CS_PERIOD_UNPLANNED && before->kind == CS_PERIOD_ONLINE && outage.start_us < end_us)
     cs_outage_log_paint (self->log, track, &outage, end_us);
   if (outage.kind == CS_PERIOD_UNPLANNED || serving->state == CS_SERVING_STOPPED
-      || (back && notes->failure.time_us == 0))
+      || serving->state == CS_SERVING_UNCHECKED || (back && notes->failure.time_us == 0))
     notes->silent_us = 0;
+}
+
+/* A loss of quorum is noticed after the detection time. Only a plain group on this node surely served until then. */
+static gint64
+find_start_of_gap (CsOutageRecorder *self, CsGroup *group, const CsPeriod *last, gint64 now_us)
+{
+  if (last->kind != CS_PERIOD_ONLINE || now_us - self->inquorate_us > BLIP_US
+      || (group != NULL && g_str_equal (cs_group_get_owner (group), cs_model_get_local_node_id (self->model))))
+    return now_us;
+  return MAX (last->start_us + 1, self->inquorate_us - cs_serving_get_detection_us (self->engine));
 }
 
 static void
@@ -288,20 +273,26 @@ look_at_group (CsOutageRecorder *self, CsGroup *group, gint64 now_us)
   if (serving.state > CS_SERVING_STOPPED && !g_str_equal (serving.cause, "move") && track->periods->len > 2
       && get_last (track, 0)->kind == CS_PERIOD_ONLINE && get_last (track, 1)->kind == CS_PERIOD_UNKNOWN
       && now_us - get_last (track, 0)->start_us <= BLIP_US)
-    begin (self, track, CS_PERIOD (get_last (track, 0)->start_us, CS_PERIOD_UNKNOWN, "", "", ""));
-  if (serving.state == CS_SERVING_ONLINE)
+    cs_outage_log_begin (self->log, track, CS_PERIOD (get_last (track, 0)->start_us, CS_PERIOD_UNKNOWN, "", "", ""));
+  /* A primary without quorum has probably lost the replicas that its commits wait for. */
+  if (serving.state == CS_SERVING_ONLINE && (self->sight == CS_OUTLOOK_ALL || !cs_group_is_promotable (group)))
     note_online (self, track, notes, &serving, now_us);
+  else if (serving.state == CS_SERVING_UNCHECKED && self->sight == CS_OUTLOOK_ALL)
+    cs_outage_log_begin (self->log, track,
+                         CS_PERIOD (now_us, CS_PERIOD_UNCHECKED, serving.node, serving.cause, serving.text));
   else if (self->sight != CS_OUTLOOK_ALL || serving.state == CS_SERVING_UNKNOWN)
     {
       if (self->sight != CS_OUTLOOK_ALL || !serving.is_awaited || !cs_period_is_outage (get_last (track, 0)))
-        begin (self, track, CS_PERIOD (now_us, CS_PERIOD_UNKNOWN, "", "", ""));
+        cs_outage_log_begin (
+          self->log, track,
+          CS_PERIOD (find_start_of_gap (self, group, get_last (track, 0), now_us), CS_PERIOD_UNKNOWN, "", "", ""));
     }
   else if (!serving.is_idle || get_last (track, 0)->kind != CS_PERIOD_UNKNOWN)
     note_outage (self, group, track, &serving, now_us);
   if (notes->failure.time_us != 0)
     apply_failure (self, group, track, notes, &serving, now_us);
   backdate (self, track, notes, &serving, now_us);
-  if (serving.state > CS_SERVING_STOPPED || notes->failure.time_us != 0 || notes->silent_us != 0
+  if (serving.state > CS_SERVING_UNCHECKED || notes->failure.time_us != 0 || notes->silent_us != 0
       || cs_group_is_clone (group))
     mark (self->unsteady, group->id);
 }
@@ -315,21 +306,9 @@ look_at_id (CsOutageRecorder *self, const char *id, gint64 now_us)
   if (group != NULL)
     look_at_group (self, group, now_us);
   else if (track != NULL)
-    begin (self, track, CS_PERIOD (now_us, CS_PERIOD_DELETED, "", "", ""));
+    cs_outage_log_begin (self->log, track, CS_PERIOD (now_us, CS_PERIOD_DELETED, "", "", ""));
   if (group == NULL)
     g_hash_table_remove (self->notes, id);
-}
-
-/* Notes @help in the current unplanned outage of @track, if it has one of that @cause (nullable). */
-static void
-note_help (CsOutageRecorder *self, CsTrack *track, const char *cause, const char *help)
-{
-  CsPeriod outage = *get_last (track, 0);
-
-  if (outage.kind != CS_PERIOD_UNPLANNED || (cause != NULL && !g_str_equal (cause, outage.cause)))
-    return;
-  outage.help = help;
-  cs_outage_log_paint (self->log, track, &outage, G_MAXINT64);
 }
 
 static void
@@ -358,7 +337,7 @@ note_clue (CsOutageRecorder *self, CsGroup *group, GVariant *event, guint row, g
     cs_outage_log_paint (self->log, track,
                          CS_PERIOD (last->start_us, CS_PERIOD_PLANNED, last->node, clue->cause, message), G_MAXINT64);
   else if (g_str_has_suffix (clues[row].kind, "-requested") && !g_str_equal (clue->cause, "offline"))
-    note_help (self, track, NULL, _("requested by an operator"));
+    cs_outage_log_note_help (self->log, track, NULL, _("requested by an operator"));
 }
 
 /* Returns the configured group that the object with @path is or belongs to, or NULL. */
@@ -437,7 +416,7 @@ cs_outage_recorder_add_event (CsOutageRecorder *self, GVariant *event, gint64 no
     {
       g_variant_lookup (event, "message", "&s", &message);
       for (GTreeNode *node = g_tree_node_first (self->log->tracks); node != NULL; node = g_tree_node_next (node))
-        note_help (self, g_tree_node_value (node), "node-lost", message);
+        cs_outage_log_note_help (self->log, g_tree_node_value (node), "node-lost", message);
     }
   for (guint i = 0; i < G_N_ELEMENTS (clues); i++)
     if (g_str_equal (kind, clues[i].kind) && g_variant_lookup (event, "object", "&o", &path)
@@ -459,11 +438,15 @@ cs_outage_recorder_look (CsOutageRecorder *self, gint64 now_us)
 
   if (sight != self->sight)
     {
+      CsTrack *observer = cs_outage_log_get (self->log, CS_TRACK_OBSERVER, NULL);
+
+      self->inquorate_us = self->sight == CS_OUTLOOK_ALL ? now_us : 0;
       if (sight == CS_OUTLOOK_NONE)
         cs_outage_recorder_interrupt (self, now_us);
       self->sight = sight;
-      begin (self, cs_outage_log_get (self->log, CS_TRACK_OBSERVER, NULL),
-             CS_PERIOD (now_us, sight == CS_OUTLOOK_ALL ? CS_PERIOD_ONLINE : CS_PERIOD_UNKNOWN, "", "", ""));
+      cs_outage_log_begin (self->log, observer,
+                           CS_PERIOD (find_start_of_gap (self, NULL, get_last (observer, 0), now_us),
+                                      sight == CS_OUTLOOK_ALL ? CS_PERIOD_ONLINE : CS_PERIOD_UNKNOWN, "", "", ""));
       mark_all (self);
     }
   if (sight == CS_OUTLOOK_NONE)

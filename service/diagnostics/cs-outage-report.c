@@ -61,6 +61,8 @@ view_new (const CsTrack *track)
       if (period.kind == CS_PERIOD_UNKNOWN && cs_period_is_outage (next)
           && (before == next->kind || (before == CS_PERIOD_ONLINE && next->kind == CS_PERIOD_UNPLANNED)))
         period = (CsPeriod){ period.start_us, next->kind, next->node, next->cause, next->text, next->help };
+      if (period.kind == CS_PERIOD_UNCHECKED)
+        period.kind = CS_PERIOD_UNKNOWN;
       if (period.kind != before || !cs_period_is_outage (&period))
         g_array_append_val (view->periods, period);
     }
@@ -102,7 +104,7 @@ find_ending (const CsPeriod *outage, const CsPeriod *next, char **text)
     }
   if (is_elsewhere)
     {
-      *text = g_strdup_printf (_("Moved to %s"), next->node);
+      *text = g_strdup_printf (_("Moved to node %s"), next->node);
       return "move";
     }
   *text = *next->node != '\0' ? g_strdup_printf (_("Online again on %s"), next->node) : g_strdup (_("Online again"));
@@ -140,7 +142,7 @@ describe_period (const Item *item, gint64 now_us)
   cs_dictionary_add (&entry, "node", g_variant_new_string (period->node));
   if (period->kind == CS_PERIOD_ONLINE)
     return g_variant_builder_end (&entry);
-  if (period->kind == CS_PERIOD_UNKNOWN)
+  if (period->kind == CS_PERIOD_UNKNOWN && *period->cause == '\0')
     period = &gap;
   cs_dictionary_add (&entry, "cause", g_variant_new_string (period->cause));
   cs_dictionary_add (&entry, "cause-text", g_variant_new_string (period->text));
@@ -261,7 +263,7 @@ cs_outage_report_make (CsOutageLog *log, CsModel *model, GVariant *options, gint
         collect (items, track, &filter, oldest_us, now_us);
       if (items->len > 2 * filter.limit)
         oldest_us = keep_newest (items, filter.limit);
-      if (filter.has_availability && cs_model_get_group (model, track->id) != NULL)
+      if (filter.has_availability && (filter.object != NULL || cs_model_get_group (model, track->id) != NULL))
         g_variant_builder_add_value (&availability, describe_availability (track, filter.from_us, filter.to_us));
     }
   keep_newest (items, filter.limit);

@@ -75,7 +75,7 @@ cs_periods_from_variant (GVariant *value)
     {
       if (read.start_us <= cs_periods_get (self, (int) self->len - 1)->start_us)
         continue;
-      read.kind = kind <= CS_PERIOD_DELETED ? kind : CS_PERIOD_UNKNOWN;
+      read.kind = kind <= CS_PERIOD_UNCHECKED ? kind : CS_PERIOD_UNKNOWN;
       own = copy (&read, read.start_us);
       g_array_append_val (self, own);
     }

@@ -13,6 +13,7 @@ typedef enum
   CS_PERIOD_PLANNED,
   CS_PERIOD_UNPLANNED,
   CS_PERIOD_DELETED,
+  CS_PERIOD_UNCHECKED, /* reported as unknown; it was observed, so it is no gap */
 } CsPeriodKind;
 
 /* A time in which a group's service did not change. It ends where the next period starts. No string is NULL. */

@@ -4,91 +4,13 @@
 #include "cs-outage-recorder.h"
 #include "cs-outage-report.h"
 #include "cs-reach.h"
+#include "outage-fixture.h"
 #include "outside-fixture.h"
 #include "team-clones.h"
 
 /* The record that n3 keeps of what real engines do. */
 
 #define S(seconds) ((gint64) (seconds) *G_USEC_PER_SEC)
-
-static CsOutageLog *record;
-static CsOutageRecorder *recorder;
-static guint replayed;
-
-static void
-run (guint seconds)
-{
-  for (guint i = 0; i < seconds * 100; i++)
-    {
-      for (team_run (team, 10); replayed < team->nodes[2].applied; replayed++)
-        {
-          GPtrArray *events = ((TeamEntry *) team->log->pdata[replayed])->transaction->events;
-
-          for (guint j = 0; j < events->len; j++)
-            cs_outage_recorder_add_event (recorder, events->pdata[j], team->now.wall_us);
-        }
-      if (i % 100 == 0)
-        cs_outage_recorder_review (recorder);
-      cs_outage_recorder_look (recorder, team->now.wall_us);
-    }
-}
-
-static void
-watch (void)
-{
-  team->online_ms = 1000;
-  record = cs_outage_log_new ();
-  recorder = cs_outage_recorder_new (team->nodes[2].engine, record);
-  replayed = team->log->len;
-  run (5);
-}
-
-static void
-begin (void)
-{
-  team_begin (3);
-  team_online ("web", 2);
-  ck_assert_fine (team_do (team, 1, "group:web", "Move", team_path (team, "n2"), NULL));
-  team_run (team, 2000);
-  watch ();
-}
-
-/* Compares the kind, cause and ending of all outages, oldest first, with @expected (nullable). Returns the group's
- * availability entry. */
-static GVariant *
-end (const char *expected)
-{
-  g_autoptr(GVariant) filter = g_variant_ref_sink (g_variant_new ("a{sv}", NULL));
-  g_autoptr(GVariant) reply =
-               g_variant_ref_sink (cs_outage_report_make (record, team->nodes[2].model, filter, team->now.wall_us));
-  g_autoptr(GVariant) outages = g_variant_get_child_value (reply, 0), groups = g_variant_get_child_value (reply, 1);
-  g_autoptr(GString) text = g_string_new (NULL);
-
-  for (gsize i = g_variant_n_children (outages); i-- > 0;)
-    {
-      g_autoptr(GVariant) outage = g_variant_get_child_value (outages, i);
-      const char *kind = "", *cause = "", *ending = "-";
-
-      g_variant_lookup (outage, "kind", "&s", &kind);
-      g_variant_lookup (outage, "cause", "&s", &cause);
-      g_variant_lookup (outage, "ended-by", "&s", &ending);
-      g_string_append_printf (text, "%s %s %s;", kind, cause, ending);
-    }
-  cs_outage_recorder_free (recorder);
-  cs_outage_log_free (record);
-  if (expected != NULL)
-    ck_assert_str_eq (text->str, expected);
-  return g_variant_get_child_value (groups, 0);
-}
-
-static guint64
-get_seconds (GVariant *availability, const char *kind)
-{
-  guint64 time_us = 0;
-
-  ck_assert (g_variant_lookup (availability, kind, "t", &time_us));
-  return time_us / G_USEC_PER_SEC;
-}
 
 START_TEST (requests_are_planned_and_failures_are_not)
 {
@@ -101,7 +23,7 @@ START_TEST (requests_are_planned_and_failures_are_not)
   run (20);
   ck_assert_fine (team_do (team, 1, "group:web", "Online", NULL, NULL));
   run (20);
-  g_variant_unref (end ("planned move move;unplanned resource-failed recovery;planned offline start;"));
+  g_variant_unref (finish ("planned move move;unplanned resource-failed recovery;planned offline start;"));
 }
 END_TEST
 
@@ -115,7 +37,7 @@ START_TEST (a_clone_without_a_primary_is_down)
   run (240);
   ck_assert_fine (team_do (team, 1, "node:n2", "ConfirmDown", NULL, TEAM_CONFIRM));
   run (40);
-  availability = end ("unplanned node-lost failover;");
+  availability = finish ("unplanned node-lost failover;");
   ck_assert_uint_ge (get_seconds (availability, "unplanned"), 235);
   ck_assert_uint_eq (get_seconds (availability, "planned"), 0);
 }
@@ -129,7 +51,7 @@ START_TEST (a_lost_replica_is_no_outage)
   run (20);
   team_power_off (team, 1);
   run (30);
-  g_variant_unref (end (""));
+  g_variant_unref (finish (""));
 }
 END_TEST
 
@@ -142,7 +64,7 @@ START_TEST (time_without_quorum_is_unknown)
   run (100);
   team_reconnect (team, 3);
   run (10);
-  availability = end ("");
+  availability = finish ("");
   ck_assert_uint_le (get_seconds (availability, "online"), 20);
   ck_assert_uint_ge (get_seconds (availability, "unknown"), 30 * 86400 - 21);
 }
@@ -158,7 +80,7 @@ START_TEST (an_address_without_its_server_does_not_serve)
   ck_assert_int_eq (team_group (team, 3, "web")->state, CS_GROUP_PARTIAL);
   ck_assert_fine (team_do (team, 1, "group:web", "Online", NULL, NULL));
   run (10);
-  availability = end ("planned offline start;");
+  availability = finish ("planned offline start;");
   ck_assert_uint_ge (get_seconds (availability, "planned"), 59);
 }
 END_TEST
@@ -185,7 +107,7 @@ stop_helper_and_server (const char *dependency)
       ck_assert_fine (team_do (team, 1, "group:web", "Online", NULL, NULL));
       run (10);
     }
-  availability = end (NULL);
+  availability = finish (NULL);
   ck_assert_uint_ge (get_seconds (availability, "planned"), 59);
   ck_assert_uint_le (get_seconds (availability, "planned"), 65);
   ck_assert_uint_eq (get_seconds (availability, "unplanned"), 0);
@@ -208,9 +130,10 @@ START_TEST (a_resource_without_a_check_does_not_replace_the_server)
 }
 END_TEST
 
-START_TEST (maintenance_is_not_online_time)
+START_TEST (maintenance_is_unknown_time)
 {
   const char *objects[] = { "cluster", "group:web", "resource:web-1" };
+  g_autoptr(GVariant) availability = NULL;
 
   begin ();
   for (guint i = 0; i < 2 * G_N_ELEMENTS (objects); i++)
@@ -218,7 +141,27 @@ START_TEST (maintenance_is_not_online_time)
       ck_assert_fine (team_do (team, 1, objects[i / 2], "SetMaintenance", g_variant_new ("(b)", i % 2 == 0), NULL));
       run (10);
     }
-  g_variant_unref (end ("planned maintenance start;planned maintenance start;planned maintenance start;"));
+  availability = finish ("");
+  ck_assert_uint_le (get_seconds (availability, "online"), 35);
+  ck_assert_uint_ge (get_seconds (availability, "online"), 30);
+  ck_assert_uint_eq (get_seconds (availability, "planned"), 0);
+}
+END_TEST
+
+START_TEST (a_node_lost_in_maintenance_is_an_unplanned_outage)
+{
+  g_autoptr(GVariant) availability = NULL;
+
+  begin ();
+  ck_assert_fine (team_do (team, 1, "group:web", "SetMaintenance", g_variant_new ("(b)", TRUE), NULL));
+  run (20);
+  team_power_off (team, 2);
+  run (30);
+  team_power_on (team, 2);
+  run (30);
+  availability = finish ("unplanned node-lost -;");
+  ck_assert_uint_ge (get_seconds (availability, "unplanned"), 59);
+  ck_assert_uint_le (get_seconds (availability, "unplanned"), 65);
 }
 END_TEST
 
@@ -246,7 +189,7 @@ START_TEST (an_outage_starts_with_the_first_missed_check)
   missed_us = team->now.wall_us;
   run (30);
   ck_assert_int_le (ABS (get_start_us () - missed_us), S (1));
-  g_variant_unref (end ("unplanned resource-failed recovery;"));
+  g_variant_unref (finish ("unplanned resource-failed recovery;"));
 }
 END_TEST
 
@@ -268,7 +211,7 @@ START_TEST (an_outage_starts_with_the_first_missed_check_from_outside)
   ck_assert_owner ("web", "n2");
   ck_assert_int_ge (get_start_us (), closed_us);
   ck_assert_int_le (get_start_us (), closed_us + S (8));
-  g_variant_unref (end ("unplanned unreachable failover;"));
+  g_variant_unref (finish ("unplanned unreachable failover;"));
 }
 END_TEST
 
@@ -294,7 +237,7 @@ START_TEST (a_check_that_only_reports_counts_once_it_has_passed)
   report_check (CS_HEALTH_MISSED, "id");
   report_check (CS_HEALTH_FAILING, "id");
   report_check (CS_HEALTH_PASSING, "id");
-  availability = end ("unplanned health-check recovery;");
+  availability = finish ("unplanned health-check recovery;");
   ck_assert_uint_ge (get_seconds (availability, "unplanned"), 19);
 }
 END_TEST
@@ -313,7 +256,7 @@ START_TEST (an_outage_starts_before_the_loss_is_detected)
   ck_assert_fine (team_do (team, 1, "node:n2", "ConfirmDown", NULL, TEAM_CONFIRM));
   run (20);
   ck_assert_int_le (ABS (get_start_us () - (lost_us - S (8))), S (1));
-  g_variant_unref (end ("unplanned node-lost failover;"));
+  g_variant_unref (finish ("unplanned node-lost failover;"));
 }
 END_TEST
 
@@ -339,7 +282,7 @@ START_TEST (a_stall_that_the_module_reports_is_an_outage)
   report_health ("(@a(sss) [], @a{sv} {})");
   report_health ("(@a(sss) [], {'stalled-seconds': <uint32 5>})");
   report_health ("(@a(sss) [], @a{sv} {})");
-  availability = end ("unplanned stalled recovery;unplanned stalled recovery;");
+  availability = finish ("unplanned stalled recovery;unplanned stalled recovery;");
   ck_assert_uint_ge (get_seconds (availability, "unplanned"), 24);
 }
 END_TEST
@@ -349,7 +292,38 @@ START_TEST (a_full_server_that_refuses_writes_is_an_outage)
   begin ();
   report_health ("([('memory-full', 'Writes are refused', '')], @a{sv} {})");
   report_health ("(@a(sss) [], @a{sv} {})");
-  g_variant_unref (end ("unplanned stalled recovery;"));
+  g_variant_unref (finish ("unplanned stalled recovery;"));
+}
+END_TEST
+
+START_TEST (a_server_without_room_for_clients_is_not_online_time)
+{
+  g_autoptr(GVariant) availability = NULL;
+
+  begin ();
+  report_health ("([('connections-full', 'No slots', '')], @a{sv} {})");
+  report_health ("(@a(sss) [], @a{sv} {})");
+  ck_assert_str_eq (
+    cs_periods_get (cs_outage_log_get (record, team_group (team, 3, "web")->id, NULL)->periods, 1)->cause,
+    "connections-full");
+  availability = finish ("");
+  ck_assert_uint_le (get_seconds (availability, "online"), 15);
+}
+END_TEST
+
+START_TEST (a_loss_of_quorum_starts_before_it_is_detected)
+{
+  g_autoptr(GVariant) availability = NULL;
+
+  begin ();
+  team->detection_ms = 8000;
+  run (20);
+  team_power_off (team, 1);
+  team_power_off (team, 2);
+  run (30);
+  availability = finish ("");
+  ck_assert_uint_le (get_seconds (availability, "online"), 25 - 8);
+  ck_assert_uint_ge (get_seconds (availability, "online"), 25 - 9);
 }
 END_TEST
 
@@ -365,7 +339,7 @@ START_TEST (a_power_failure_of_the_majority_is_an_outage)
   team_power_on (team, 2);
   run (60);
   ck_assert_int_eq (team_group (team, 3, "web")->state, CS_GROUP_ONLINE);
-  availability = end ("unplanned interrupted recovery;");
+  availability = finish ("unplanned interrupted recovery;");
   ck_assert_uint_ge (get_seconds (availability, "unplanned"), 99);
 }
 END_TEST
@@ -383,7 +357,7 @@ START_TEST (a_partition_of_all_nodes_is_an_outage)
     team_reconnect (team, i);
   run (60);
   ck_assert_int_eq (team_group (team, 3, "web")->state, CS_GROUP_ONLINE);
-  availability = end ("unplanned interrupted recovery;");
+  availability = finish ("unplanned interrupted recovery;");
   ck_assert_uint_ge (get_seconds (availability, "unplanned"), 99);
 }
 END_TEST
@@ -399,7 +373,7 @@ START_TEST (a_restart_of_the_service_is_no_outage)
   run (2);
   team_attach (&team->nodes[1]);
   run (10);
-  g_variant_unref (end (""));
+  g_variant_unref (finish (""));
 }
 END_TEST
 
@@ -424,7 +398,7 @@ START_TEST (the_availability_covers_a_chosen_period)
   ck_assert_uint_eq (g_variant_n_children (outages), 1);
   ck_assert_uint_eq (get_seconds (availability, "planned"), 8);
   ck_assert_uint_eq (get_seconds (availability, "online") + get_seconds (availability, "unknown"), 0);
-  g_variant_unref (end ("planned offline start;unplanned resource-failed recovery;"));
+  g_variant_unref (finish ("planned offline start;unplanned resource-failed recovery;"));
 }
 END_TEST
 
@@ -473,7 +447,10 @@ main (void)
     an_address_without_its_server_does_not_serve,
     an_unrelated_resource_does_not_replace_the_server,
     a_resource_without_a_check_does_not_replace_the_server,
-    maintenance_is_not_online_time,
+    maintenance_is_unknown_time,
+    a_node_lost_in_maintenance_is_an_unplanned_outage,
+    a_server_without_room_for_clients_is_not_online_time,
+    a_loss_of_quorum_starts_before_it_is_detected,
     an_outage_starts_with_the_first_missed_check,
     an_outage_starts_with_the_first_missed_check_from_outside,
     a_check_that_only_reports_counts_once_it_has_passed,

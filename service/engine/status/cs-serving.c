@@ -225,6 +225,32 @@ are_joining (CsEngine *engine, const GPtrArray *servers)
   return servers->len > 0;
 }
 
+/* Returns the message of the degradation @wanted of @resource, or NULL. */
+static const char *
+find_degradation (const CsResource *resource, const char *wanted)
+{
+  for (gsize i = 0; resource->degradations != NULL && i < g_variant_n_children (resource->degradations); i++)
+    {
+      const char *key, *message;
+
+      g_variant_get_child (resource->degradations, i, "(&s&s&s)", &key, &message, NULL);
+      if (g_str_equal (key, wanted))
+        return message;
+    }
+  return NULL;
+}
+
+/* Returns a message if a resource of @group (nullable) has no room for new clients. Those it has may be served. */
+static const char *
+find_saturation (const CsGroup *group)
+{
+  const char *message = NULL;
+
+  for (guint i = 0; group != NULL && i < group->resources->len && message == NULL; i++)
+    message = find_degradation (group->resources->pdata[i], "connections-full");
+  return message;
+}
+
 /* Sets @failed if a resource of @group (nullable) runs but does not serve, according to its module or its check. */
 static gboolean
 find_stall (const CsGroup *group, CsServing *failed)
@@ -232,18 +258,16 @@ find_stall (const CsGroup *group, CsServing *failed)
   for (guint i = 0; group != NULL && i < group->resources->len; i++)
     {
       CsResource *resource = group->resources->pdata[i];
-      const char *key, *message, *text = NULL;
+      const char *text = find_degradation (resource, "outage");
       gboolean is_sick = resource->state == CS_RESOURCE_ONLINE && is_credible (&resource->check)
                          && resource->check.state >= CS_HEALTH_FAILING;
       guint stalled_s = 0;
 
-      if (resource->figures != NULL && g_variant_lookup (resource->figures, "stalled-seconds", "u", &stalled_s))
+      if (text == NULL)
+        text = find_degradation (resource, "memory-full");
+      if (resource->figures != NULL && g_variant_lookup (resource->figures, "stalled-seconds", "u", &stalled_s)
+          && text == NULL)
         text = _("Commits wait for the replicas");
-      for (gsize j = 0; resource->degradations != NULL && j < g_variant_n_children (resource->degradations); j++)
-        {
-          g_variant_get_child (resource->degradations, j, "(&s&s&s)", &key, &message, NULL);
-          text = g_str_equal (key, "outage") || g_str_equal (key, "memory-full") ? message : text;
-        }
       if (text == NULL && !is_sick)
         continue;
       cs_serving_clear (failed);
@@ -259,12 +283,12 @@ judge_running (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
 {
   gboolean is_down;
   CsResource *sick = cs_serving_find_sick (group, &is_down);
-  const char *node = NULL, *unreachable = NULL;
+  const char *node = NULL, *unreachable = NULL, *full = NULL;
   CsServing serving, stalled = { 0 };
 
   if (sick != NULL && is_down)
     return conclude_sick (sick);
-  for (guint i = 0; i < servers->len && node == NULL; i++)
+  for (guint i = 0; i < servers->len && (node == NULL || full != NULL); i++)
     {
       CsGroup *server = servers->pdata[i];
       const CsReachVerdict *verdict = cs_reach_get_verdict (engine, server);
@@ -273,18 +297,25 @@ judge_running (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
         unreachable = verdict->outage.why != NULL ? verdict->outage.why : verdict->no_gateway;
       else if (is_running (server) && !find_stall (server, &stalled)
                && !find_stall (get_instance (group, server), &stalled))
-        node = cs_model_get_name (engine->model, CS_OBJECT_NODE, cs_group_get_owner (server));
+        {
+          node = cs_model_get_name (engine->model, CS_OBJECT_NODE, cs_group_get_owner (server));
+          full = find_saturation (server);
+          full = full != NULL ? full : find_saturation (get_instance (group, server));
+        }
     }
   if (node == NULL && stalled.text != NULL && !is_maintained (group))
     return stalled;
   cs_serving_clear (&stalled);
   if (node == NULL && unreachable != NULL)
     return conclude (CS_SERVING_FAILED, "unreachable", unreachable);
-  if (is_maintained (group))
-    return conclude (CS_SERVING_STOPPED, "maintenance", _("Maintenance mode, in which failures are ignored"));
   if (node == NULL || (cs_group_is_clone (group) && !cs_group_is_promotable (group)))
     node = "";
-  serving = conclude (CS_SERVING_ONLINE, "", "");
+  if (is_maintained (group))
+    serving = conclude (CS_SERVING_UNCHECKED, "maintenance", _("Maintenance mode, in which failures are ignored"));
+  else if (full != NULL)
+    serving = conclude (CS_SERVING_UNCHECKED, "connections-full", full);
+  else
+    serving = conclude (CS_SERVING_ONLINE, "", "");
   serving.node = node;
   serving.since_us = cs_engine_group_run (group)->since_us;
   serving.silent_us = have_all_missed (engine, group, servers) ? 1 : 0;
@@ -331,7 +362,7 @@ judge_down (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
           CsServing failed = conclude (CS_SERVING_FAILED, cause, failure);
 
           if (g_str_equal (cause, "node-lost"))
-            failed.silent_us = engine->presence->membership->detection_ms * G_TIME_SPAN_MILLISECOND;
+            failed.silent_us = cs_serving_get_detection_us (engine);
           return failed;
         }
       if (server->state == CS_GROUP_UNKNOWN)
@@ -360,6 +391,27 @@ cs_serving_get_sight (CsEngine *engine)
   return engine->presence->membership->has_quorum && cs_node_is_admitted (here) ? CS_OUTLOOK_ALL : CS_OUTLOOK_RUNNING;
 }
 
+/* A node may have been down for this long when it counts as lost. */
+gint64
+cs_serving_get_detection_us (CsEngine *engine)
+{
+  return engine->presence->membership->detection_ms * G_TIME_SPAN_MILLISECOND;
+}
+
+static gboolean
+is_any_lost (CsEngine *engine, const GPtrArray *servers)
+{
+  for (guint i = 0; i < servers->len; i++)
+    {
+      const char *cause;
+      g_autofree char *failure = find_failure (engine, servers->pdata[i], &cause);
+
+      if (failure != NULL && g_str_equal (cause, "node-lost"))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* @group is a configured group. */
 CsServing
 cs_serving_judge (CsEngine *engine, CsGroup *group)
@@ -372,7 +424,7 @@ cs_serving_judge (CsEngine *engine, CsGroup *group)
     return judge_running (engine, group, servers);
   if (!cs_group_is_desired (group) || group->resources->len == 0 || (is_hollow (group) && has_stopped_resource (group)))
     return conclude (CS_SERVING_STOPPED, "offline", _("Taken offline"));
-  if (cs_group_is_maintained (group) && group->state != CS_GROUP_UNKNOWN)
+  if (cs_group_is_maintained (group) && group->state != CS_GROUP_UNKNOWN && !is_any_lost (engine, servers))
     return conclude (CS_SERVING_STOPPED, "maintenance", _("Maintenance mode"));
   return judge_down (engine, group, servers);
 }

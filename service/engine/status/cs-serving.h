@@ -16,7 +16,8 @@ typedef enum
 typedef enum
 {
   CS_SERVING_ONLINE,
-  CS_SERVING_STOPPED, /* on purpose */
+  CS_SERVING_STOPPED,   /* on purpose */
+  CS_SERVING_UNCHECKED, /* it runs, but nothing shows that clients are served */
   CS_SERVING_UNKNOWN,
   CS_SERVING_PENDING,
   CS_SERVING_BLOCKED,
@@ -40,6 +41,7 @@ gboolean cs_serving_is_any_running (const GPtrArray *parts);
 gboolean cs_serving_is_running (CsGroup *group);
 CsResource *cs_serving_find_sick (CsGroup *group, gboolean *is_down);
 CsOutlook cs_serving_get_sight (CsEngine *engine);
+gint64 cs_serving_get_detection_us (CsEngine *engine);
 CsServing cs_serving_judge (CsEngine *engine, CsGroup *group);
 void cs_serving_clear (CsServing *self);
 GPtrArray *cs_serving_list_unreachable (CsEngine *engine);
