@@ -89,7 +89,8 @@ print_value (GVariant *value)
 static void
 add_part (AdminDifference *difference,
           AdminLexicon    *lexicon,
-          const Part      *part)
+          const Part      *part,
+          Fate             fate)
 {
   const AdminDatabaseKey *key = part->key;
 
@@ -103,8 +104,9 @@ add_part (AdminDifference *difference,
     {
       g_autofree char *label = admin_lexicon_dup_label (lexicon, key->kind, key->id, key->property);
 
-      if (label != NULL)
-        admin_difference_add (difference, label, NULL, _("changed (secret)"));
+      /* The service also hides the ordinary parameters of a resource that does not exist. */
+      if (label != NULL && fate != FATE_IS_GONE)
+        admin_difference_add (difference, label, NULL, fate == FATE_IS_NEW ? _("value not shown") : _("changed (secret)"));
     }
   else
     admin_difference_add_value (difference, lexicon, key->kind, key->id, key->property, part->before, part->after);
@@ -130,16 +132,16 @@ admin_changes_describe (GVariant     *changes,
       g_auto(Part) part = { NULL };
       g_autofree char *object = NULL;
       AdminDifference *difference;
+      Fate fate;
 
       read_part (changes, i, &part);
       if (part.key == NULL)
         continue;
       object = name_object (part.key);
       difference = g_hash_table_lookup (known, object);
+      fate = GPOINTER_TO_INT (g_hash_table_lookup (fates, object));
       if (difference == NULL)
         {
-          Fate fate = GPOINTER_TO_INT (g_hash_table_lookup (fates, object));
-
           difference = admin_difference_new (part.key->kind != NULL ? admin_lexicon_dup_title (lexicon, part.key->kind, part.key->id) : g_strdup (part.key->id));
           if (fate != FATE_STAYS)
             admin_difference_set_fate (difference, fate == FATE_IS_GONE);
@@ -147,7 +149,7 @@ admin_changes_describe (GVariant     *changes,
           g_ptr_array_insert (all, fate == FATE_IS_GONE && g_strcmp0 (part.key->kind, "group") == 0 ? 0 : -1, difference);
           g_hash_table_insert (known, g_steal_pointer (&object), difference);
         }
-      add_part (difference, lexicon, &part);
+      add_part (difference, lexicon, &part, fate);
     }
   for (guint i = 0; i < all->len; i++)
     if (admin_difference_count (all->pdata[i]) > 0)

@@ -76,6 +76,7 @@ print_steps (CliContext *context,
 {
   g_autoptr(GVariant) steps = g_variant_lookup_value (plan, "steps", STEPS_TYPE);
   g_autoptr(GVariant) changes = g_variant_lookup_value (plan, "changes", G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr(GHashTable) names = cli_difference_list_names (changes);
   gsize n_steps = steps != NULL ? g_variant_n_children (steps) : 0;
   gsize n_changes = changes != NULL ? g_variant_n_children (changes) : 0, number = n_steps;
 
@@ -97,7 +98,7 @@ print_steps (CliContext *context,
   for (gsize i = 0; i < n_changes; i++)
     {
       g_autoptr(GVariant) change = g_variant_get_child_value (changes, i);
-      g_autofree char *text = cli_difference_format (cli_context_peek_model (context), change);
+      g_autofree char *text = cli_difference_format (cli_context_peek_model (context), names, change);
 
       if (text != NULL)
         print_line (context, ++number, text, 0);

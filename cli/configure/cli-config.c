@@ -110,6 +110,7 @@ list_changed_secrets (CliContext *context,
 {
   g_autoptr(GError) error = NULL;
   g_autoptr(GVariant) reply = NULL, result = NULL, plan = NULL, changes = NULL;
+  g_autoptr(GHashTable) names = NULL;
   GString *lines = g_string_new (NULL);
 
   if (cli_context_open_model (context, &error) != NULL)
@@ -125,10 +126,11 @@ list_changed_secrets (CliContext *context,
   result = g_variant_get_child_value (reply, 1);
   if (g_variant_lookup (result, "plan", "@a{sv}", &plan))
     g_variant_lookup (plan, "changes", "@aa{sv}", &changes);
+  names = cli_difference_list_names (changes);
   for (gsize i = 0; changes != NULL && i < g_variant_n_children (changes); i++)
     {
       g_autoptr(GVariant) change = g_variant_get_child_value (changes, i);
-      g_autofree char *line = g_variant_lookup (change, "secret", "b", NULL) ? cli_difference_format (context->model, change) : NULL;
+      g_autofree char *line = g_variant_lookup (change, "secret", "b", NULL) ? cli_difference_format (context->model, names, change) : NULL;
       g_autofree char *clean = line != NULL ? cli_terminal_clean (&context->out, line) : NULL;
 
       if (clean != NULL)
@@ -227,6 +229,7 @@ print_revision (CliContext *context,
                 GVariant   *revision)
 {
   g_autoptr(GVariant) changes = g_variant_lookup_value (revision, "changes", G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr(GHashTable) names = cli_difference_list_names (changes);
   const char *author = "", *host = "", *reason = "", *summary = "";
   guint64 number = 0, time_us = 0;
   g_autofree char *time = NULL, *clean = NULL, *clean_summary = NULL;
@@ -248,7 +251,7 @@ print_revision (CliContext *context,
   for (gsize i = 0; changes != NULL && i < g_variant_n_children (changes); i++)
     {
       g_autoptr(GVariant) change = g_variant_get_child_value (changes, i);
-      g_autofree char *text = cli_difference_format (context->model, change);
+      g_autofree char *text = cli_difference_format (context->model, names, change);
       g_autofree char *clean_text = text != NULL ? cli_terminal_clean (&context->out, text) : NULL;
 
       if (clean_text != NULL)

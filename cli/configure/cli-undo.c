@@ -11,6 +11,9 @@
 
 /* The confirmation of an undo. The service's plan says which one it needs. */
 
+static const char *const command_events[] = { "online-requested", "offline-requested", "move-requested",
+                                              "restart-requested", NULL };
+
 static gboolean
 ask_name (CliContext *context, const char *question, GError **error)
 {
@@ -43,6 +46,31 @@ make_question (CliContext *context, const char *summary)
                                                                 : _("Undo this change: %s?"), name);
 }
 
+/* Commands such as `offline` leave no revision, so the user may mean one of them. */
+static void
+warn_of_later_command (CliContext *context, guint64 since_us)
+{
+  GVariant *filter = g_variant_new_parsed ("({'since': <%t>},)", since_us + 1);
+  g_autoptr(GVariant) reply =
+               cli_context_call (context, "/org/cluster/Cluster", "Cluster", "Events", filter, "(aa{sv})", NULL);
+  g_autoptr(GVariant) events = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
+
+  for (gsize i = events != NULL ? g_variant_n_children (events) : 0; i-- > 0;)
+    {
+      g_autoptr(GVariant) event = g_variant_get_child_value (events, i);
+      const char *kind = "", *name = "";
+      g_autofree char *warning = NULL;
+
+      if (!g_variant_lookup (event, "kind", "&s", &kind) || !g_strv_contains (command_events, kind))
+        continue;
+      g_variant_lookup (event, "name", "&s", &name);
+      warning = g_strdup_printf (
+        _("“%s” was started, stopped or moved after this change. An undo reverts only configuration changes."), name);
+      cli_context_warn (context, warning);
+      return;
+    }
+}
+
 /* Says who made the last @revision of the history, and when. It may be a colleague's, or an old one. */
 void
 cli_undo_print_origin (CliContext *context, GVariant *revision)
@@ -60,6 +88,7 @@ cli_undo_print_origin (CliContext *context, GVariant *revision)
   cli_terminal_print (&context->err, CLI_COLOUR_NONE,
                       _("The last change is revision %llu, made by %s at %s.\n"), (unsigned long long) number, clean,
                          time);
+  warn_of_later_command (context, time_us);
 }
 
 /**

@@ -184,7 +184,7 @@ cli_events_add_filter (CliContext    *context,
   const struct { const char *name; const char *type; const char *text; } numbers[] = {
     { "after", "t", options->after }, { "limit", "u", options->limit },
   };
-  gint64 time_us;
+  gint64 time_us, since_us = G_MININT64;
 
   for (guint i = 0; i < G_N_ELEMENTS (times); i++)
     {
@@ -192,6 +192,13 @@ cli_events_add_filter (CliContext    *context,
         continue;
       if (!cli_time_parse (times[i].text, g_get_real_time (), FALSE, &time_us, error))
         return FALSE;
+      if (time_us < since_us)
+        {
+          g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--until (%s) is earlier than --since (%s)"),
+                       options->until, options->since);
+          return FALSE;
+        }
+      since_us = time_us;
       g_variant_dict_insert (filter, times[i].name, "t", (guint64) time_us);
     }
   for (guint i = 0; i < G_N_ELEMENTS (numbers); i++)

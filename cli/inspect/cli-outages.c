@@ -174,6 +174,38 @@ make_array (CliModel *model, const GPtrArray *entries)
   return array;
 }
 
+/* Returns the path of the newest group in the record that has @name, or NULL. */
+static char *
+find_recorded_group (CliContext *context, const char *name)
+{
+  GVariant *filter = g_variant_new_parsed ("{'limit': <%u>, 'periods': <true>, 'availability': <false>}", G_MAXUINT32);
+  g_autoptr(GVariant) reply = fetch (context, filter, NULL);
+  g_autoptr(GPtrArray) periods = reply != NULL ? list_entries (reply, 0) : NULL;
+  const char *recorded;
+  char *path;
+
+  for (guint i = 0; periods != NULL && i < periods->len; i++)
+    if (g_variant_lookup (periods->pdata[i], "name", "&s", &recorded) && g_str_equal (recorded, name)
+        && g_variant_lookup (periods->pdata[i], "group", "o", &path))
+      return path;
+  return NULL;
+}
+
+/* Returns the path of the group that the command names. A deleted group's full name wins over an abbreviation. */
+static char *
+find_group (CliCommand *command, CliModel *model, GError **error)
+{
+  const CliArgument *argument = &command->verb->arguments[0];
+  const char *word = command->words[0];
+  const CliObject *group = cli_model_find_exactly (model, argument->nouns, word, NULL);
+  char *deleted = group == NULL ? find_recorded_group (command->context, word) : NULL;
+
+  if (deleted != NULL)
+    return deleted;
+  group = cli_call_find_object (command, argument, word, error);
+  return group != NULL ? g_strdup (group->path) : NULL;
+}
+
 CliExit
 cli_outages_run (CliCommand *command, GError **error)
 {
@@ -193,11 +225,11 @@ cli_outages_run (CliCommand *command, GError **error)
     return CLI_EXIT_GENERAL;
   if (command->words[0] != NULL)
     {
-      const CliObject *group = cli_call_find_object (command, &command->verb->arguments[0], command->words[0], error);
+      g_autofree char *path = find_group (command, model, error);
 
-      if (group == NULL)
+      if (path == NULL)
         return CLI_EXIT_NOT_FOUND;
-      g_variant_dict_insert (&filter, "object", "o", group->path);
+      g_variant_dict_insert (&filter, "object", "o", path);
     }
   reply = fetch (context, g_variant_dict_end (&filter), error);
   if (reply == NULL)

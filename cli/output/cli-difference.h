@@ -5,7 +5,7 @@
 
 G_BEGIN_DECLS
 
-char *cli_difference_format (CliModel  *model,
-                             GVariant  *change);
+GHashTable *cli_difference_list_names (GVariant *changes);
+char *cli_difference_format (CliModel *model, GHashTable *names, GVariant *change);
 
 G_END_DECLS

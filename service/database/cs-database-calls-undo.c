@@ -107,6 +107,24 @@ assess (CsRequest *request, CsTransaction *undo, CsTree *tree, const char *undon
   cs_request_add_result (request, "confirmation", g_variant_new_string (need));
 }
 
+/* A drain is runtime state, which an undo keeps. It ends with the pause of its node, as it does when the node resumes.
+ */
+static void
+end_drains (CsTransaction *undo, CsTree *tree)
+{
+  for (guint i = undo->changes->len; i-- > 0;)
+    {
+      const CsChange *change = undo->changes->pdata[i];
+      g_autofree char *key = NULL;
+
+      if (!is_about (change, "/nodes/", "Paused") || sets (change, "true"))
+        continue;
+      key = g_strdup_printf ("%.*s/Drain", (int) (strrchr (change->key, '/') - change->key), change->key);
+      if (cs_tree_lookup (tree, key, NULL) != NULL)
+        cs_transaction_delete (undo, key);
+    }
+}
+
 static void
 undo_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
@@ -122,6 +140,7 @@ undo_cb (GObject *source, GAsyncResult *result, gpointer user_data)
       g_autofree char *undone = g_steal_pointer (&undo->summary);
 
       cs_runtime_keep (undo, tree);
+      end_drains (undo, tree);
       call->summary = summarize (call->request, undone);
       cs_request_add_result (call->request, "summary", g_variant_new_string (call->summary));
       if (call->request->plan)

@@ -88,6 +88,9 @@ START_TEST (secrets_and_data_are_told_apart)
   assert_changes ("[{'key': <'/resources/b1/private/Password'>, 'secret': <true>},"
                   " {'key': <'/applications/shop/color'>, 'before': <'blue'>, 'after': <'red'>}]",
                   "[Resource “b1”]\nPassword: changed (secret)\n[Application data]\nshop/color: blue → red");
+  assert_changes ("[{'key': <'/resources/b1/Name'>, 'after': <'ip'>},"
+                  " {'key': <'/resources/b1/private/Address'>, 'secret': <true>}]",
+                  "[Resource “ip”]\nCreated\nAddress: value not shown");
 }
 END_TEST
 

@@ -113,6 +113,41 @@ class Scripting(ServiceCase):
 
     def test_outages_of_a_period(self):
         self.assertIn("No outages were recorded in this period.", self.check("outages --since 60d --until 30d"))
+        self.assertIn("is earlier than --since", self.check("outages --since 30d --until 60d", 2))
+
+    def test_outages_of_a_deleted_group(self):
+        self.check("group create gone")
+        self.check("resource create nap --group=gone --type=generic-application 'CommandLine=/bin/sleep 600'")
+        self.check("group online gone")
+        self.check("group offline gone")
+        self.check("group delete gone --destroy --yes")
+        self.check("group create gone-too")
+        report = json.loads(self.check("outages gone --json"))
+        self.assertEqual({item["name"] for item in report["items"]}, {"gone"})
+        self.assertEqual([group["name"] for group in report["availability"]], ["gone"])
+        self.assertIn("never", run("outages never")[2])
+
+    def test_the_plan_for_undoing_a_deletion_names_the_objects(self):
+        self.check(APP.replace("app ", "base ", 1))
+        self.check("resource depend app base")
+        self.check("group delete web --destroy --yes")
+        plan = self.check("undo --plan")
+        self.assertIn("resource/app Group: - -> web", plan)
+        self.assertNotRegex(plan, r"[0-9a-f]{16}|secret")
+
+    def test_undo_warns_that_it_passes_over_a_command(self):
+        self.check("group create idle")
+        self.check("group online idle")
+        self.check("group set web Priority=5")
+        self.assertNotIn("only configuration", self.check("undo --plan"))
+        self.check("group offline idle")
+        self.assertIn("“idle” was started, stopped or moved after this change", self.check("undo --plan"))
+
+    def test_undoing_a_drain_ends_it(self):
+        self.check("group delete web --destroy --yes")
+        self.check("node drain A")
+        self.check("undo --yes")
+        self.assertEqual(self.get("node/A", "Drain").strip(), "none")
 
     def test_undo_names_the_author_and_ignores_revision_marks(self):
         self.check("group create marked Priority=5 Description=text")
