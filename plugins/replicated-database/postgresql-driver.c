@@ -245,13 +245,23 @@ note_own_refusal (PostgresqlServer *self, GError **error)
     }
 }
 
+/* The reading itself renews the local connection, because only its failure counts against the server. */
+static PGresult *
+query_state (PostgresqlServer *self, const char *node, GError **error)
+{
+  g_autoptr (PGresult) result = postgresql_server_query (self, node, READ_SQL, error);
+
+  if (result == NULL || !postgresql_link_is_true (result, 0, 6) || (node != NULL && self->is_streaming))
+    return g_steal_pointer (&result);
+  g_hash_table_remove (self->connections, node != NULL ? node : "");
+  return node != NULL ? g_steal_pointer (&result) : postgresql_server_query (self, NULL, READ_SQL, error);
+}
+
 static gboolean
 postgresql_read (ReplicaServer *server, const char *node, ReplicaReading *reading, GError **error)
 {
   PostgresqlServer *self = (PostgresqlServer *) server;
-  g_autoptr (PGresult) result = postgresql_access_write_password (self, error)
-                                  ? postgresql_server_query (self, node, READ_SQL, error)
-                                  : NULL;
+  g_autoptr (PGresult) result = postgresql_access_write_password (self, error) ? query_state (self, node, error) : NULL;
 
   if (result == NULL)
     {
@@ -273,8 +283,6 @@ postgresql_read (ReplicaServer *server, const char *node, ReplicaReading *readin
   reading->replayed = MIN (reading->replayed, reading->position);
   /* The log is flushed and sent up to the end of a record, or of a page. */
   reading->durable = reading->position % LOG_PAGE_BYTES != 0 ? reading->position : reading->replayed;
-  if (postgresql_link_is_true (result, 0, 6) && (node == NULL || !self->is_streaming))
-    g_hash_table_remove (self->connections, node != NULL ? node : "");
   return node != NULL || note_own_reading (self, result, reading, error);
 }
 
@@ -334,7 +342,14 @@ postgresql_follow (ReplicaServer *server, const char *node, GError **error)
   if (node != NULL && !end_old_sender (self, node, error))
     return FALSE;
   postgresql_config_set_upstream (self, node);
-  return postgresql_config_apply (self, error) && (node != NULL || await_disconnection (self, error));
+  if (!postgresql_config_apply (self, error))
+    return FALSE;
+  if (node == NULL)
+    return await_disconnection (self, error);
+  /* PostgreSQL connects to its upstream only when it has replayed all that it has, and commits may wait for that. */
+  if (!self->is_streaming)
+    postgresql_role_release_replay (self);
+  return TRUE;
 }
 
 static gboolean

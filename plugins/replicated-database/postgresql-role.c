@@ -59,7 +59,25 @@ await_primary (PostgresqlServer *self, guint64 *start, GError **error)
   return FALSE;
 }
 
-/* Neither a paused replay nor a long query on the replica may keep all other clients waiting. */
+/* Neither a paused replay nor a long query on the replica may keep all other clients waiting. @state is the result of
+ * REPLAY_SQL. */
+static gboolean
+release_replay (PostgresqlServer *self, const PGresult *state, GError **error)
+{
+  return (!postgresql_link_is_true (state, 0, 2)
+          || postgresql_server_execute (self, NULL, "SELECT pg_wal_replay_resume()", error))
+         && (!postgresql_link_is_true (state, 0, 3) || postgresql_server_execute (self, NULL, END_QUERIES_SQL, error));
+}
+
+void
+postgresql_role_release_replay (PostgresqlServer *self)
+{
+  g_autoptr (PGresult) state = postgresql_server_query (self, NULL, REPLAY_SQL, NULL);
+
+  if (state != NULL)
+    release_replay (self, state, NULL);
+}
+
 gboolean
 postgresql_role_finish_replay (ReplicaServer *server, GError **error)
 {
@@ -86,10 +104,7 @@ postgresql_role_finish_replay (ReplicaServer *server, GError **error)
                                _("PostgreSQL has stopped replaying its log"));
           return FALSE;
         }
-      else if ((postgresql_link_is_true (result, 0, 2)
-                && !postgresql_server_execute (self, NULL, "SELECT pg_wal_replay_resume()", error))
-               || (postgresql_link_is_true (result, 0, 3)
-                   && !postgresql_server_execute (self, NULL, END_QUERIES_SQL, error)))
+      else if (!release_replay (self, result, error))
         return FALSE;
     }
   while (replica_server_pause (server, POLL_MS, error));

@@ -100,3 +100,32 @@ before=$(count_commits)
 [ "$(count_commits)" = "$before" ] || wrong "a commit was acknowledged without a replica"
 on n1 cluster node resume n2
 verify_rows
+
+step "a replica whose replay is paused follows the new primary"
+on n1 cluster resource set db-server Settings.max_standby_streaming_delay=-1
+on n1 cluster node resume n3
+within 120 streams_to n1 2
+within 60 score_is n2 100
+sql n3 "SELECT pg_wal_replay_pause()"
+await_commits
+on n1 cluster promote db n2
+within 60 streams_to n2 2
+verify_rows
+
+step "so does a replica whose replay waits for a query"
+within 60 score_is n1 100
+on n3 systemd-run --quiet --collect --uid=postgres psql -X -c 'BEGIN; TABLE seed; SELECT pg_sleep(3600)'
+within 60 sql_says n3 "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'" 1
+sql n2 "TRUNCATE seed"
+within 60 sql_says n3 "SELECT wait_event_type FROM pg_stat_activity WHERE backend_type = 'startup'" Lock
+on n2 cluster promote db n1
+within 60 streams_to n1 2
+verify_rows
+
+step "a primary that serves its sessions but accepts no new one is reported, and replaced"
+within 60 score_is n2 100
+on n1 pkill -STOP --uid postgres --full bin/postgres
+# The module's other queries must not each wait for their own timeout first.
+within 35 lists "PostgreSQL does not respond"
+within 120 has_new_primary n2 n1
+verify_rows
