@@ -174,6 +174,10 @@ note_outage (CsOutageRecorder *self, CsGroup *group, CsTrack *track, const CsSer
   if (last->kind == CS_PERIOD_UNKNOWN && last->start_us > notes->seen_us
       && now_us - last->start_us <= (outage.kind == CS_PERIOD_UNPLANNED ? LOSS_US : BLIP_US))
     outage.start_us = last->start_us;
+  /* The verdict that caused a failover can be withdrawn a moment before the move is seen. */
+  if (g_str_equal (outage.cause, "move") && last->kind == CS_PERIOD_ONLINE && now_us - last->start_us <= BLIP_US
+      && get_last (track, 1)->kind == CS_PERIOD_UNPLANNED && g_str_equal (get_last (track, 1)->node, last->node))
+    outage = *CS_PERIOD (last->start_us, CS_PERIOD_UNPLANNED, outage.node, "failover", outage.text);
   /* A failed resource is stopped before it is shown as failed. */
   if (outage.kind == CS_PERIOD_UNPLANNED && last->kind == CS_PERIOD_PLANNED && g_str_equal (last->cause, "restart")
       && now_us - last->start_us <= BLIP_US)

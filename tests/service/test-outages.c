@@ -261,7 +261,7 @@ START_TEST (an_outage_starts_before_the_loss_is_detected)
 END_TEST
 
 static void
-report_health (const char *health)
+send_health (const char *health)
 {
   TeamNode *node = &team->nodes[1];
   TeamMonitor *monitor = team_monitor (team, 2, "web-1");
@@ -269,6 +269,12 @@ report_health (const char *health)
 
   report->health = g_variant_ref_sink (g_variant_new_parsed (health));
   team_report (node, report);
+}
+
+static void
+report_health (const char *health)
+{
+  send_health (health);
   run (10);
 }
 
@@ -284,6 +290,20 @@ START_TEST (a_stall_that_the_module_reports_is_an_outage)
   report_health ("(@a(sss) [], @a{sv} {})");
   availability = finish ("unplanned stalled recovery;unplanned stalled recovery;");
   ck_assert_uint_ge (get_seconds (availability, "unplanned"), 24);
+}
+END_TEST
+
+START_TEST (a_move_right_after_a_failure_belongs_to_its_outage)
+{
+  begin ();
+  report_health ("([('outage', 'Writes have stopped', '')], @a{sv} {})");
+  send_health ("(@a(sss) [], @a{sv} {})");
+  team_run (team, 300);
+  cs_outage_recorder_review (recorder);
+  cs_outage_recorder_look (recorder, team->now.wall_us);
+  ck_assert_fine (team_do (team, 1, "group:web", "Move", team_path (team, "n3"), NULL));
+  run (10);
+  g_variant_unref (finish ("unplanned stalled failover;"));
 }
 END_TEST
 
@@ -448,6 +468,7 @@ main (void)
     an_unrelated_resource_does_not_replace_the_server,
     a_resource_without_a_check_does_not_replace_the_server,
     maintenance_is_unknown_time,
+    a_move_right_after_a_failure_belongs_to_its_outage,
     a_node_lost_in_maintenance_is_an_unplanned_outage,
     a_server_without_room_for_clients_is_not_online_time,
     a_loss_of_quorum_starts_before_it_is_detected,
