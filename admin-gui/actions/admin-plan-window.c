@@ -216,6 +216,9 @@ planned_cb (GObject      *source,
     admin_plan_view_show_plan (ADMIN_PLAN_VIEW (self->plan), plan);
   else if (self->verdict == VERDICT_REFUSED)
     admin_plan_view_show_refusal (ADMIN_PLAN_VIEW (self->plan), error->message);
+  /* The plan's refusal takes the place of the same error from an attempt to send. */
+  if (self->verdict == VERDICT_REFUSED && g_str_equal (gtk_label_get_text (GTK_LABEL (self->error)), error->message))
+    gtk_widget_set_visible (self->error, FALSE);
   if (g_str_equal (admin_request_get_action (self->request)->method, "Undo"))
     show_request (self, plan != NULL && plan->deletes);
   send_if_confirmed (self);
