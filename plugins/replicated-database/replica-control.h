@@ -14,6 +14,8 @@
 #define REPLICA_FLAG_CONTEST "contest"
 /* The primary cannot connect to this node. */
 #define REPLICA_FLAG_BLOCKED "blocked"
+/* This replica runs and is on record, but cannot connect to the primary. */
+#define REPLICA_FLAG_SHUT_OUT "shut-out"
 
 /* May be called from any thread. */
 ClusterResourceResult

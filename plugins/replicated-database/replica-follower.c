@@ -231,17 +231,23 @@ stand_for_election (ReplicaInstance *self, const ReplicaReading *own)
   replica_instance_set_status (self, "%s", ballot.reason);
 }
 
-/* With strict replication, a primary that no replica reaches takes no commits, and its record keeps naming them. The
- * cluster can move the role away from it only while one of them has a score. */
+/* A primary that no replica reaches acknowledges no commits while its record names them. The cluster can move the role
+ * away from it only while one of them has a score. The primary must know the cause before it would continue alone. */
 static void
 wait_for_primary (ReplicaInstance *self, gboolean is_running)
 {
   const ReplicaRule *rule = &self->record->rule;
+  gboolean is_strict = replica_server_has_mode (self->server, "strict");
+  gint64 timeout = replica_server_get_deadline (self->server, 0), absence = g_get_monotonic_time () - self->healthy_at;
 
-  if (!is_running || !replica_server_has_mode (self->server, "strict") || rule->copies == 0
+  if (!is_running || !(is_strict || self->server->driver->has_log) || rule->copies == 0
       || !replica_rule_contains (rule, self->node))
-    withdraw_if_overdue (self);
-  else if (g_get_monotonic_time () > replica_server_get_deadline (self->server, self->healthy_at))
+    {
+      withdraw_if_overdue (self);
+      return;
+    }
+  self->sample.is_shut_out = !is_strict && absence > timeout / 2;
+  if (absence > timeout)
     {
       replica_instance_set_score (self, REPLICA_SCORE_BEHIND);
       replica_instance_set_state (self, REPLICA_STATE_JOINING);

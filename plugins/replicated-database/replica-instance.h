@@ -39,8 +39,9 @@ typedef struct
   guint64 primary_position;
   gint64 lag; /* in microseconds, if has_lag */
   gboolean has_lag;
-  GError *unreachable; /* why it has not, or NULL */
-  gint64 stalled_us;   /* for so long the replicas have not confirmed what this primary wrote */
+  GError *unreachable;  /* why it has not, or NULL */
+  gboolean is_shut_out; /* see REPLICA_FLAG_SHUT_OUT */
+  gint64 stalled_us;    /* for so long the replicas have not confirmed what this primary wrote */
   gboolean has_replica_count;
   guint replicas; /* those that could succeed this primary */
 } ReplicaSample;
@@ -61,8 +62,9 @@ typedef struct
   gint64 stamped_at;
   int stamping_since_s; /* atomic; the marker has waited to be written since then, or 0 */
   gboolean is_contesting;
-  GHashTable *routes;  /* see replica_reach_choose_routes() */
-  gint64 vacant_since; /* no round since then has seen a primary in the cluster, or 0 */
+  gboolean may_be_flagged; /* with REPLICA_FLAG_SHUT_OUT */
+  GHashTable *routes;      /* see replica_reach_choose_routes() */
+  gint64 vacant_since;     /* no round since then has seen a primary in the cluster, or 0 */
 
   /* Published values, to avoid repeating them */
   int score;

@@ -9,6 +9,8 @@
 #include "replica-reach.h"
 
 #define POLL_MS 20
+/* The checks from outside need about 15 s to move a group whose port is closed. */
+#define FAILOVER_WAIT (30 * G_TIME_SPAN_SECOND)
 
 /* The cluster does not announce that it has given a stop up, so a release expires. */
 static gboolean
@@ -31,6 +33,23 @@ mark_released (ReplicaInstance *self, const char *const *nodes)
     }
 }
 
+/* If a running replica cannot connect, clients may be unable to as well. A primary that continued alone could then not
+ * be replaced, so it first gives the cluster time for a failover. */
+static gboolean
+awaits_failover (ReplicaInstance *self, gint64 now)
+{
+  g_autofree char *node = NULL;
+  gboolean is_recent = FALSE;
+
+  for (guint i = 0; self->record->rule.copies > 0 && self->record->rule.nodes[i] != NULL; i++)
+    {
+      const gint64 *seen_at = g_hash_table_lookup (self->seen, self->record->rule.nodes[i]);
+
+      is_recent |= seen_at != NULL && now <= replica_server_get_deadline (self->server, *seen_at) + FAILOVER_WAIT;
+    }
+  return is_recent && (!replica_control_find_flag (self, REPLICA_FLAG_SHUT_OUT, &node, NULL) || node != NULL);
+}
+
 static void
 choose_target (ReplicaInstance *self, GHashTable *positions, ReplicaRule *target)
 {
@@ -49,7 +68,7 @@ choose_target (ReplicaInstance *self, GHashTable *positions, ReplicaRule *target
     if (now <= replica_server_get_deadline (self->server, *(gint64 *) seen_at))
       g_strv_builder_add (builder, node);
   nodes = g_strv_builder_end (builder);
-  if (nodes[0] == NULL && replica_server_has_mode (self->server, "strict"))
+  if (nodes[0] == NULL && (replica_server_has_mode (self->server, "strict") || awaits_failover (self, now)))
     replica_leader_make_rule (self, (const char *const *) self->record->rule.nodes, target);
   else
     replica_leader_make_rule (self, (const char *const *) nodes, target);

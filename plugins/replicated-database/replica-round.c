@@ -53,6 +53,17 @@ publish_contest (ReplicaInstance *self, const ReplicaMarker *marker, GError **er
   return TRUE;
 }
 
+/* A write that fails may have been committed. */
+static void
+publish_shut_out (ReplicaInstance *self)
+{
+  gboolean is_set = self->sample.is_shut_out;
+
+  if (is_set ? replica_control_has_flag (self, REPLICA_FLAG_SHUT_OUT) : !self->may_be_flagged)
+    return;
+  self->may_be_flagged = !replica_control_set_flag (self, REPLICA_FLAG_SHUT_OUT, is_set, NULL) || is_set;
+}
+
 static gboolean
 look_at_data (ReplicaInstance *self, GError **error)
 {
@@ -88,6 +99,7 @@ replica_round_begin (ReplicaInstance *self, GError **error)
   if (self->record != NULL)
     replica_instance_set_state (self, REPLICA_STATE_JOINING);
   self->advanced_at = g_get_monotonic_time ();
+  self->may_be_flagged = TRUE;
   return is_done;
 }
 
@@ -125,7 +137,10 @@ replica_round_run (ReplicaInstance *self, GError **error)
     replica_instance_set_status (self, "%s", problem->message);
   replica_instance_show_set_aside (self);
   if (!g_cancellable_is_cancelled (self->server->hurry))
-    replica_health_publish (self);
+    {
+      replica_health_publish (self);
+      publish_shut_out (self);
+    }
   if (self->is_ready || !replica_instance_is_overdue (self, self->advanced_at))
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,

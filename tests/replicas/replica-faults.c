@@ -289,8 +289,8 @@ replica_faults_lose_primary (void)
     primary->until.cable[0] = FOREVER;
   else if (kind == 1)
     close_port (primary, FOREVER);
-  /* A strict primary does not go on alone, so the cluster has time to notice. */
-  if (kind == 1 && g_str_equal (world.mode, "strict"))
+  /* The primary does not go on alone before the cluster has had time to notice. */
+  if (kind == 1 && (!world.is_redis || g_str_equal (world.mode, "strict")))
     fiber_sleep (draw_time (0, 30000));
   primary->until.address = FOREVER;
   if (kind > 1)

@@ -15,6 +15,7 @@
 /* A node whose promotion has failed is skipped for up to a minute, and a copy is retried after a growing pause. */
 #define RECOVERY_LIMIT SECONDS (240)
 #define TAKEOVER_LIMIT SECONDS (75)
+#define ALONE_LIMIT SECONDS (56)
 #define OPERATOR_PATIENCE SECONDS (20)
 
 static gboolean
@@ -129,6 +130,20 @@ lose_primary (void)
   recover (forces_quorum);
 }
 
+/* Only the replicas are shut out, so no failover comes. */
+static void
+shut_replicas_out (void)
+{
+  FakeNode *primary = world.owner;
+
+  world_tell (primary, "has its port closed for the replicas");
+  primary->until.port[0] = primary->until.port[1] = FOREVER;
+  fiber_sleep (ALONE_LIMIT);
+  if (!is_serving (fiber_now () - SECONDS (2)))
+    world_violate ("the primary has not continued without its replicas");
+  recover (FALSE);
+}
+
 /* The commits that the last primary takes by hand must be served afterwards. Those of a replica must be kept. */
 static void
 start_by_hand (void)
@@ -235,6 +250,8 @@ replica_story_run (guint32 seed, gboolean is_verbose, FakeCounts *counts)
       replica_drains_run ();
       recover (FALSE);
     }
+  if (world.violation == NULL && !world.is_redis && g_str_equal (world.mode, "synchronous") && chance (10))
+    shut_replicas_out ();
   fake_coordinator_stop ();
   FOR_EACH_NODE (node)
     {
