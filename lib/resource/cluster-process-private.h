@@ -14,6 +14,7 @@ void     cluster_process_tree_sweep    (const char      *run_directory,
 gboolean cluster_process_tree_delegate (uid_t            uid,
                                         gid_t            gid,
                                         GError         **error);
+void     cluster_process_tree_set_frozen (ClusterResource *resource, gboolean is_frozen);
 guint    cluster_process_reap_orphans  (void);
 void     cluster_process_forget        (ClusterResource *resource);
 

@@ -293,6 +293,27 @@ cluster_process_tree_is_empty (ClusterResource *resource)
 }
 
 /**
+ * cluster_process_tree_set_frozen: (skip)
+ * @resource: a resource
+ * @is_frozen: whether its processes are stopped or continue
+ *
+ * Uses signals, which also work without the unified cgroup hierarchy. A stopped process can still be killed.
+ */
+void
+cluster_process_tree_set_frozen (ClusterResource *resource, gboolean is_frozen)
+{
+  const Tree tree = get_tree (resource);
+
+  /* The second round finds the children that were forked during the first. */
+  for (guint round = 0; round < 2 && was_used (&tree); round++)
+    {
+      g_autoptr(GArray) members = list_members (&tree);
+
+      signal_members (members, is_frozen ? SIGSTOP : SIGCONT);
+    }
+}
+
+/**
  * cluster_process_tree_sweep: (skip)
  * @run_directory: the service's run directory
  * @resource_id: a resource whose monitor is dead

@@ -101,6 +101,8 @@ typedef struct
   CsRole role;          /* CS_ROLE_UNKNOWN from the order to promote or demote until it is done */
   gint64 busy_until_us; /* with role orders */
   gboolean is_maintained;
+  gboolean is_frozen;
+  guint thaws;          /* while it was up */
   gboolean is_gone;     /* it was stopped by hand, and the monitor has not noticed */
   CsRole hand_role;     /* likewise a role that was given by hand, or CS_ROLE_NONE */
   TeamGuest guest;

@@ -347,6 +347,21 @@ START_TEST (a_daemon_is_adopted)
 }
 END_TEST
 
+START_TEST (a_frozen_tree_handles_no_signal)
+{
+  g_autoptr(ClusterProcess) process = spawn (FALSE, stray, "say", "ready", NULL);
+  siginfo_t info;
+
+  ck_assert (module_host_wait_log (host, "ready", 5000));
+  cluster_process_tree_set_frozen (resource, TRUE);
+  ck_assert_int_eq (waitid (P_PID, (id_t) cluster_process_get_pid (process), &info, WSTOPPED), 0);
+  cluster_process_signal (process, SIGTERM);
+  ck_assert (!cluster_process_wait (process, 100, NULL, NULL));
+  cluster_process_tree_set_frozen (resource, FALSE);
+  ck_assert (cluster_process_wait (process, 5000, NULL, NULL));
+}
+END_TEST
+
 START_TEST (a_stranger_is_not_adopted)
 {
   g_autoptr(GError) error = NULL;
@@ -444,6 +459,7 @@ main (void)
   tcase_add_test (tests, what_refuses_to_die_is_killed);
   tcase_add_test (tests, a_daemon_is_found);
   tcase_add_test (tests, a_daemon_is_adopted);
+  tcase_add_test (tests, a_frozen_tree_handles_no_signal);
   tcase_add_test (tests, a_stranger_is_not_adopted);
   tcase_add_test (tests, a_dead_monitors_tree_is_swept);
   tcase_add_test (tests, another_resource_is_left_alone);

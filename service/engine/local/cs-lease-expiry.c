@@ -6,6 +6,7 @@
 #include "cs-activity.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
+#include "cs-instances.h"
 #include "cs-lease-expiry.h"
 #include "cs-lease.h"
 #include "cs-listening.h"
@@ -15,8 +16,11 @@
 #include "cs-run.h"
 #include "cs-self-fencing.h"
 #include "cs-timers.h"
+#include "cs-traits.h"
+#include "cs-unfenced.h"
 
-/* What this node may start under its lease, and what it terminates when the lease ends. */
+/* What this node may start under its lease, what it freezes while the lease is in doubt, and what it terminates when
+ * the lease ends. */
 
 #define REFUSE(why, reason) (CS_WHY_SET (why, reason), FALSE)
 
@@ -70,10 +74,12 @@ cs_lease_set (CsEngine *self, gint64 from_us, gint64 until_us, gboolean may_star
 {
   gboolean had_lease = self->now.steady_us < self->lease->until_us && !self->lease->is_over,
            has_lease = now->steady_us < until_us;
-  gboolean turns = had_lease != has_lease || (may_start && self->lease->is_start_awaited);
+  gboolean turns =
+    had_lease != has_lease || (may_start && (self->lease->is_start_awaited || self->lease->is_thaw_awaited));
 
   self->now = *now;
   self->lease->is_start_awaited &= !may_start;
+  self->lease->is_thaw_awaited &= !may_start;
   self->due->promise |= until_us - from_us != self->lease->until_us - self->lease->from_us;
   if (from_us != self->lease->from_us)
     cs_activity_recount (self);
@@ -120,4 +126,34 @@ cs_lease_ended (CsEngine *self)
         terminate_now (self, group->resources->pdata[j]);
     }
   cs_engine_mark_all (self);
+}
+
+/* A renewal comes with everything that the other nodes have decided meanwhile. */
+static gboolean
+is_renewed (CsEngine *self, gint64 since_us)
+{
+  return self->lease->may_start && self->lease->from_us > since_us && cs_lease_is_held (self);
+}
+
+/* An isolated node cannot tell whether the others replace its primary, or whether the network has failed for all of
+ * them. A frozen primary answers no client in the first case, and needs no restart in the second. */
+void
+cs_lease_look_at_instance (CsEngine *self, CsResource *resource)
+{
+  CsInstanceRun *run = cs_instances_get_run (self, resource);
+  gboolean was_frozen = run->frozen_us != 0;
+
+  if (cs_activity_of_resource (resource) == CS_ACTIVITY_NONE)
+    {
+      run->frozen_us = 0;
+      return;
+    }
+  if (cs_lease_runs_on (self) || (was_frozen && is_renewed (self, run->frozen_us)))
+    run->frozen_us = 0;
+  else if (!was_frozen && run->role == CS_ROLE_PRIMARY && cs_unfenced_may_be_replaced (self, resource->group)
+           && cs_resource_has_trait (resource, CS_TRAIT_FREEZE_WHEN_ISOLATED))
+    run->frozen_us = self->now.steady_us;
+  self->lease->is_thaw_awaited |= run->frozen_us != 0;
+  if (was_frozen != (run->frozen_us != 0))
+    cs_engine_give_order (self, resource, CS_ORDER_UPDATE);
 }

@@ -76,6 +76,7 @@ struct _CsHosted
   guint                  looks_alive_ms;
   guint                  is_alive_ms;
   gboolean               is_maintained;
+  gboolean               is_frozen;
   gint64                 looks_alive_due;
   gint64                 is_alive_due;
   gboolean               is_unconfirmed;    /* its start is to be checked, and that check has not ended yet */

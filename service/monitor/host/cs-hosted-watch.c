@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-process-private.h"
 #include "cs-checkpoint.h"
 #include "cs-entry-points.h"
 #include "cs-hosted-private.h"
@@ -15,6 +16,24 @@
  * than a check when a thousand modules' sources are polled. */
 #define CHECK_QUANTUM_US 100000
 #define CHECK_QUANTUM_MAX_US 1000000
+
+/* A process that is about to be killed must not run again. */
+static void
+set_frozen (CsHosted *self, gboolean is_frozen)
+{
+  ClusterResource *resource = self->instance.resource;
+
+  if (self->state == CS_RESOURCE_OFFLINE || self->state == CS_RESOURCE_FAILED)
+    self->is_frozen = FALSE;
+  else if (is_frozen != self->is_frozen && !self->is_terminating)
+    {
+      self->is_frozen = is_frozen;
+      cluster_process_tree_set_frozen (resource, is_frozen);
+      cluster_resource_log (resource, G_LOG_LEVEL_WARNING, "%s",
+                            is_frozen ? _("Frozen, because this node is isolated and another node may take over")
+                                      : _("No longer frozen"));
+    }
+}
 
 static guint
 get_number (GVariantDict *config,
@@ -113,6 +132,7 @@ cs_hosted_apply_config (CsHosted *self)
   gboolean was_maintained = self->is_maintained;
   gboolean is_maintained = FALSE;
 
+  set_frozen (self, g_variant_dict_contains (&config, "Frozen"));
   g_variant_dict_lookup (&config, "Maintenance", "b", &is_maintained);
   cluster_resource_set_clone (resource, clone);
   cs_checkpoints_give (self->instance.checkpoints, checkpoints);
