@@ -261,6 +261,16 @@ hinder_replica (FakeNode *node)
     node->until.lag = FOREVER;
 }
 
+/* The role stays vacant until the replicas' earlier scores have expired. */
+static void
+delay_promotion (gint64 lost_at)
+{
+  gint64 until = MAX (lost_at, fiber_now () + REPLICA_TIMEOUT) + SECONDS (5);
+
+  FOR_EACH_NODE (node)
+    node->until.ban = MAX (node->until.ban, until);
+}
+
 void
 replica_faults_lose_primary (void)
 {
@@ -298,6 +308,8 @@ replica_faults_lose_primary (void)
       fiber_sleep (kind == 2 ? draw_time (0, 1500) : 0);
       power_off (primary);
       primary->fence_at = fiber_now () + draw_time (1000, 25000);
+      if (kind == 2)
+        delay_promotion (primary->fence_at);
     }
   fiber_sleep (SECONDS (2));
   other->until.lag = 0;
