@@ -262,12 +262,15 @@ fetch (ReplicaServer *server, const char *primary, gboolean is_kept, GError **er
     return FALSE;
   source = resolve (server, primary, &network);
   run = source->server.run;
+  /* PostgreSQL's tools connect before they change a file. */
+  if (run == 0)
+    return fail (error, CLUSTER_ERROR_FAILED, "The source refuses the connection");
   fake_data_replace (node, source, is_kept);
   node->data.is_usable = FALSE;
   g_hash_table_remove (node->files, MARKER_PATH);
   if (!take_time (server, draw_time (200, 4000), error))
     return FALSE;
-  if (run == 0 || run != source->server.run || !world_has_path (node, source, network))
+  if (run != source->server.run || !world_has_path (node, source, network))
     return fail (error, CLUSTER_ERROR_FAILED, "The source has closed the connection");
   fake_data_replace (node, source, TRUE);
   node->data = source->data;
