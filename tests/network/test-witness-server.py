@@ -9,6 +9,7 @@ import resource
 import selectors
 import signal
 import socket
+import ssl
 import struct
 import subprocess
 import sys
@@ -134,6 +135,21 @@ class WitnessServer(ServerTest):
         for connection in reversed(silent):
             self.assertEqual(self.node.ask(), (w.OK, []))
             self.assertEqual(connection.recv(1), b"")
+
+    def test_stalled_handshakes_give_way(self):
+        hello = ssl.MemoryBIO()
+        with self.assertRaises(ssl.SSLWantReadError):
+            ssl.create_default_context().wrap_bio(ssl.MemoryBIO(), hello, server_hostname="witness").do_handshake()
+        data = hello.read()
+        stalled = [self.enterContext(socket.create_connection(self.server.address, timeout=25)) for _ in range(40)]
+        for number, connection in enumerate(stalled):
+            connection.sendall(data if number % 2 else data[:1])
+        self.assertEqual(self.connect().ask(), (w.OK, []))
+        self.assertEqual(self.node.ask(), (w.OK, []))
+        # GIO's pool has 10 threads, and adds more only after a handshake has had to wait for one.
+        tasks = pathlib.Path(f"/proc/{self.server.process.pid}/task")
+        names = subprocess.run(["cat", *tasks.glob("*/comm")], capture_output=True, text=True).stdout.split()
+        self.assertIn(sum(name.startswith("pool") for name in names), range(1, 20))
 
 
 class Long(ServerTest):

@@ -16,6 +16,12 @@
 /* A connection that has shown no valid key is closed after one to two periods. */
 #define PERIOD_S 5
 #define IDLE_TIMEOUT_S 30
+/* Each handshake occupies one of the 10 threads of GIO's pool, which grows only slowly. */
+#define HANDSHAKES_MAX 8
+/* After this time, a handshake gives way to a newer connection. */
+#define HANDSHAKE_GRACE_US (500 * G_TIME_SPAN_MILLISECOND)
+/* After this time a node has given up, so a handshake gives way to any connection. */
+#define HANDSHAKE_LIMIT_US (2 * G_TIME_SPAN_SECOND)
 
 typedef struct
 {
@@ -25,6 +31,8 @@ typedef struct
   GPtrArray *connections;
   GHashTable *stores;   /* by path */
   GHashTable *attempts; /* address → count in this period */
+  GQueue waiting;       /* for a handshake, newest first */
+  GQueue handshakes;    /* oldest first */
 } Listener;
 
 typedef struct
@@ -34,6 +42,8 @@ typedef struct
   char *address;
   guint64 number;
   guint periods;
+  GCond turn;            /* signaled when it may be able to begin its handshake */
+  gint64 handshake_us;   /* when it began */
   CsWitnessStore *store; /* NULL until it is authenticated */
 } Connection;
 
@@ -97,6 +107,70 @@ answer_next (Connection *connection, GIOStream *stream)
 }
 
 static void
+interrupt (Connection *connection)
+{
+  shutdown (g_socket_get_fd (g_socket_connection_get_socket (connection->tcp)), SHUT_RDWR);
+}
+
+static void
+wake_next (Listener *self)
+{
+  if (self->waiting.head != NULL)
+    g_cond_signal (&((Connection *) self->waiting.head->data)->turn);
+}
+
+static gint64
+get_end_us (const Connection *shaking, const Connection *waiting)
+{
+  return shaking->handshake_us + (shaking->number < waiting->number ? HANDSHAKE_GRACE_US : HANDSHAKE_LIMIT_US);
+}
+
+static int
+newest_first (gconstpointer a, gconstpointer b, gpointer user_data)
+{
+  return ((const Connection *) a)->number > ((const Connection *) b)->number ? -1 : 1;
+}
+
+/* The newest connection goes first, so that a node does not wait behind a backlog of stalled ones. */
+static void
+await_turn (Connection *connection)
+{
+  Listener *self = connection->listener;
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->mutex);
+
+  g_queue_insert_sorted (&self->waiting, connection, newest_first, NULL);
+  while (g_queue_peek_head (&self->waiting) != connection || self->handshakes.length >= HANDSHAKES_MAX)
+    {
+      const Connection *oldest = g_queue_peek_head (&self->handshakes);
+
+      if (g_queue_peek_head (&self->waiting) != connection)
+        g_cond_wait (&connection->turn, &self->mutex);
+      else if (g_get_monotonic_time () < get_end_us (oldest, connection))
+        g_cond_wait_until (&connection->turn, &self->mutex, get_end_us (oldest, connection));
+      else
+        interrupt (g_queue_pop_head (&self->handshakes));
+    }
+  connection->handshake_us = g_get_monotonic_time ();
+  g_queue_push_tail (&self->handshakes, g_queue_pop_head (&self->waiting));
+  wake_next (self);
+}
+
+static gboolean
+shake_hands (Connection *connection, GIOStream *stream)
+{
+  Listener *self = connection->listener;
+  gboolean is_done;
+
+  await_turn (connection);
+  is_done = g_tls_connection_handshake (G_TLS_CONNECTION (stream), NULL, NULL);
+  g_mutex_lock (&self->mutex);
+  g_queue_remove (&self->handshakes, connection);
+  wake_next (self);
+  g_mutex_unlock (&self->mutex);
+  return is_done;
+}
+
+static void
 serve (Connection *connection)
 {
   GSocket *socket = g_socket_connection_get_socket (connection->tcp);
@@ -105,14 +179,14 @@ serve (Connection *connection)
   g_autoptr(GError) error = NULL;
 
   g_socket_set_timeout (socket, IDLE_TIMEOUT_S);
-  /* Handshakes share GIO's thread pool, which silent connections must not fill. */
+  /* A silent connection does not take the place of a handshake. */
   if (!g_socket_condition_wait (socket, G_IO_IN, NULL, NULL) || g_socket_get_available_bytes (socket) <= 0)
     return;
   certificate = cs_witness_store_load_certificate (connection->listener->directory, &error);
   stream = certificate != NULL ? cs_witness_protocol_start_tls (connection->tcp, certificate, &error) : NULL;
   if (stream == NULL)
     g_message ("%s", error->message);
-  else if (g_tls_connection_handshake (G_TLS_CONNECTION (stream), NULL, NULL))
+  else if (shake_hands (connection, stream))
     while (answer_next (connection, stream))
       ;
   /* From here on period_cb() leaves the socket alone, which closes with the stream. */
@@ -127,6 +201,7 @@ connection_free (gpointer data)
   Connection *connection = data;
 
   g_object_unref (connection->tcp);
+  g_cond_clear (&connection->turn);
   g_free (connection->address);
   g_free (connection);
 }
@@ -155,6 +230,7 @@ incoming_cb (GSocketService *service, GSocketConnection *tcp, GObject *source, L
     return TRUE;
   connection = g_new0 (Connection, 1);
   connection->listener = self;
+  g_cond_init (&connection->turn);
   connection->tcp = g_object_ref (tcp);
   connection->address = g_inet_address_to_string (g_inet_socket_address_get_address (G_INET_SOCKET_ADDRESS (peer)));
   g_mutex_lock (&self->mutex);
@@ -184,7 +260,7 @@ period_cb (gpointer data)
       Connection *connection = self->connections->pdata[i];
 
       if (connection->store == NULL && ++connection->periods == 2)
-        shutdown (g_socket_get_fd (g_socket_connection_get_socket (connection->tcp)), SHUT_RDWR);
+        interrupt (connection);
     }
   g_mutex_unlock (&self->mutex);
   return G_SOURCE_CONTINUE;
