@@ -96,19 +96,37 @@ get_cluster (const CsNotice *notice, GVariant *event)
   return *name != '\0' ? name : cs_alert_get_text (notice->request, "cluster");
 }
 
+/* Returns: `trigger`, `acknowledge` or `resolve` */
+static const char *
+get_action (GVariant *event)
+{
+  const char *action = cs_alert_get_text (event, "action");
+
+  if (*action != '\0')
+    return action;
+  return cs_alert_incident_find_resolved (event) != NULL ? "resolve" : "trigger";
+}
+
+static gboolean
+is_resolution (GVariant *event)
+{
+  return g_str_equal (get_action (event), "resolve");
+}
+
 /* Events API v2. */
 static GVariant *
 new_pagerduty (const CsNotice *notice)
 {
   g_autofree char *incident = cs_alert_incident_new_key (notice->event);
-  g_autofree char *scoped = g_strconcat (incident, get_cluster (notice, notice->event), NULL);
+  g_autofree char *scoped =
+    g_strconcat (incident, get_cluster (notice, notice->event), cs_notice_get (notice, "opening"), NULL);
   g_autofree char *key = g_compute_checksum_for_string (G_CHECKSUM_SHA256, scoped, -1);
   g_autofree char *summary = cs_notice_summarize (notice), *time = cs_notice_format_utc (notice);
   const char *routing_key = cs_alert_get_text (notice->request, "RoutingKey");
-  const char *severity = cs_notice_get (notice, "severity");
+  const char *severity = cs_notice_get (notice, "severity"), *action = get_action (notice->event);
 
-  if (cs_alert_incident_find_resolved (notice->event) != NULL)
-    return g_variant_new_parsed ("{'routing_key': %s, 'event_action': 'resolve', 'dedup_key': %s}", routing_key, key);
+  if (!g_str_equal (action, "trigger"))
+    return g_variant_new_parsed ("{'routing_key': %s, 'event_action': %s, 'dedup_key': %s}", routing_key, action, key);
   if (strlen (summary) > PAGERDUTY_SUMMARY_BYTES)
     *g_utf8_prev_char (summary + PAGERDUTY_SUMMARY_BYTES + 1) = '\0';
   return g_variant_new_parsed ("{'routing_key': <%s>, 'event_action': <'trigger'>, 'dedup_key': <%s>, 'payload': <{"
@@ -178,22 +196,34 @@ has_same_labels (const CsNotice *notice, GVariant *opened)
   return g_variant_equal (before, now);
 }
 
+/* The end of an earlier incident is left out if a later one has the same labels. */
+static void
+add_repeated (GVariantBuilder *alerts, const CsNotice *notice, GVariant *events)
+{
+  g_autoptr(GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  for (gsize i = g_variant_n_children (events); i-- > 0;)
+    {
+      g_autoptr(GVariant) event = g_variant_get_child_value (events, i);
+      g_autoptr(GVariant) labels = g_variant_ref_sink (new_labels (notice, event));
+
+      if (g_hash_table_add (seen, g_variant_print (labels, FALSE)) || !is_resolution (event))
+        add_alert (alerts, notice, event, is_resolution (event));
+    }
+}
+
 /* API v2. A problem that is raised again with another severity replaces its earlier alert. */
 static GVariant *
 new_alertmanager (const CsNotice *notice)
 {
   g_autoptr(GVariant) opened = g_variant_lookup_value (notice->event, "opened", G_VARIANT_TYPE_VARDICT);
   g_autoptr(GVariant) repeated = g_variant_lookup_value (notice->event, "repeated", G_VARIANT_TYPE ("aa{sv}"));
-  gboolean is_resolved = cs_alert_incident_find_resolved (notice->event) != NULL;
+  gboolean is_resolved = is_resolution (notice->event);
   GVariantBuilder alerts;
 
   g_variant_builder_init (&alerts, G_VARIANT_TYPE ("aa{sv}"));
-  for (gsize i = 0; repeated != NULL && i < g_variant_n_children (repeated); i++)
-    {
-      g_autoptr(GVariant) event = g_variant_get_child_value (repeated, i);
-
-      add_alert (&alerts, notice, event, FALSE);
-    }
+  if (repeated != NULL)
+    add_repeated (&alerts, notice, repeated);
   if (opened != NULL && (is_resolved || !has_same_labels (notice, opened)))
     add_alert (&alerts, notice, opened, TRUE);
   if (repeated == NULL && (opened == NULL || !is_resolved))

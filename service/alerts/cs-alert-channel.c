@@ -9,6 +9,7 @@
 #include "cs-alert-queue.h"
 #include "cs-database-cluster.h"
 #include "cs-event.h"
+#include "cs-level.h"
 
 /*
  * Events are delivered one at a time and in order. After each, the coordinator commits the alert's cursor, and every
@@ -22,7 +23,6 @@
 #define THROTTLE_PATIENCE_S 300
 /* Alertmanager keeps its alerts only in memory, and expects clients to repeat them. */
 #define REPEAT_S 60
-#define REJECTIONS_MAX 10
 #define OWN_EVENTS_MAX 16
 #define COMMIT_MS 5000
 #define PAGE_SIZE 1000U
@@ -94,11 +94,17 @@ add_event (CsTransaction *change, CsAlert *alert, const char *severity, const ch
   g_free (message);
 }
 
+/* From protocol level 5, cs-incident-senders.c reports the problems to PagerDuty and Alertmanager. */
 static void
 enqueue (CsAlertChannel *self, CsAlert *alert, GVariant *event)
 {
-  cs_alert_queue_offer (&self->queue, alert, event,
-                        cs_alert_ledger_find (self->host->client.model, alert, event) != NULL);
+  gboolean is_open = cs_alert_ledger_find (self->host->client.model, alert, event) != NULL;
+
+  if (!is_open && cs_alert_is_about_problem (event) && cs_alert_follows_problems (alert)
+      && cs_level_is_reached (self->host->client.model, CS_LEVEL_5))
+    self->queue.seen = MAX (self->queue.seen, cs_alert_get_event_id (event));
+  else
+    cs_alert_queue_offer (&self->queue, alert, event, is_open);
 }
 
 static gboolean
@@ -112,11 +118,9 @@ is_about_alert (GVariant *event)
 
 /* A failure is itself an event for the other alerts. If only such events wait, reporting it could start a loop. */
 static gboolean
-is_worth_reporting (CsAlertChannel *self, guint pause_s)
+is_worth_reporting (CsAlertChannel *self, CsAlertResult result)
 {
-  gint64 delay_s = (g_get_monotonic_time () - self->first_attempt_us) / G_USEC_PER_SEC + pause_s;
-
-  if (self->host->is_stopping || delay_s < (self->is_throttled ? THROTTLE_PATIENCE_S : FAILURE_PATIENCE_S))
+  if (!cs_alert_has_failed (self->host, result, self->first_attempt_us))
     return FALSE;
   for (GList *link = self->queue.events.head; link != NULL; link = link->next)
     if (!is_about_alert (link->data))
@@ -187,12 +191,8 @@ remove_sent (CsAlertChannel *self, CsAlert *alert, CsTransaction *change)
 static void
 give_up (CsAlertChannel *self, CsAlert *alert, CsTransaction *change, const char *message)
 {
-  const char *kind = cs_alert_get_text (self->sending, "kind");
-
   if (!is_about_alert (self->sending))
-    add_event (change, alert, CS_EVENT_ERROR, "alert-dropped",
-               g_strdup_printf (_("Alert “%s” skipped an event of kind %s because it was rejected repeatedly: %s"),
-                                   cs_alert_get_name (alert), kind, message));
+    cs_alert_add_rejection (change, alert, cs_alert_get_text (self->sending, "kind"), message);
   remove_sent (self, alert, change);
 }
 
@@ -205,11 +205,11 @@ handle_result (CsAlertChannel *self, CsAlert *alert, CsAlertResult result, const
   guint back_off_s = MIN (1U << MIN (self->failures, 16), BACK_OFF_MAX_S);
 
   self->is_throttled = result >= CS_ALERT_THROTTLED;
-  if (is_delivered || is_worth_reporting (self, pause_s))
+  if (is_delivered || is_worth_reporting (self, result))
     cs_alert_add_outcome (change, self->host->client.model, alert, is_delivered ? NULL : message);
   if (is_delivered)
     remove_sent (self, alert, change);
-  else if (result == CS_ALERT_REJECTED && ++self->rejections >= REJECTIONS_MAX)
+  else if (result == CS_ALERT_REJECTED && ++self->rejections >= CS_ALERT_REJECTIONS_MAX)
     give_up (self, alert, change, message);
   else
     self->back_off_id = g_timeout_add (MAX (back_off_s, pause_s) * 1000, back_off_cb, self);
@@ -406,6 +406,18 @@ cs_alert_channel_run (CsAlertChannel *self)
     send_event (self, alert, event);
 }
 
+/* Whether attempts that began at a monotonic time, and have now ended with @result, make an alert count as failed. */
+gboolean
+cs_alert_has_failed (const CsAlertHost *host, CsAlertResult result, gint64 first_attempt_us)
+{
+  gint64 delay_s = (g_get_monotonic_time () - first_attempt_us) / G_USEC_PER_SEC;
+
+  if (host->is_stopping)
+    return FALSE;
+  return result >= CS_ALERT_THROTTLED ? delay_s + (result - CS_ALERT_THROTTLED) >= THROTTLE_PATIENCE_S
+                                      : delay_s >= FAILURE_PATIENCE_S;
+}
+
 /* Adds LastDelivery to @change, and an event if the state of the alert changes. @failure is %NULL after a success. */
 void
 cs_alert_add_outcome (CsTransaction *change, CsModel *model, CsAlert *alert, const char *failure)
@@ -428,4 +440,13 @@ cs_alert_add_outcome (CsTransaction *change, CsModel *model, CsAlert *alert, con
                g_strdup_printf (_("Alert “%s” could not be delivered: %s"), name, failure));
   else if (failure == NULL && *last_failure != '\0')
     add_event (change, alert, CS_EVENT_NOTICE, "alert-ready", g_strdup_printf (_("Alert “%s” works again"), name));
+}
+
+/* Adds to @change that an event of @kind is skipped. @message is the receiver's last answer. */
+void
+cs_alert_add_rejection (CsTransaction *change, CsAlert *alert, const char *kind, const char *message)
+{
+  add_event (change, alert, CS_EVENT_ERROR, "alert-dropped",
+             g_strdup_printf (_("Alert “%s” skipped an event of kind %s because it was rejected repeatedly: %s"),
+                                 cs_alert_get_name (alert), kind, message));
 }

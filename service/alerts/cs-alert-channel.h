@@ -6,6 +6,9 @@
 
 G_BEGIN_DECLS
 
+/* An event that the receiver has refused this often is skipped. */
+#define CS_ALERT_REJECTIONS_MAX 10
+
 /* What the channels of a node share. It outlives them. */
 typedef struct
 {
@@ -26,6 +29,8 @@ void cs_alert_channel_load (CsAlertChannel *self);
 void cs_alert_channel_update (CsAlertChannel *self);
 void cs_alert_channel_offer (CsAlertChannel *self, GVariant *event);
 void cs_alert_channel_run (CsAlertChannel *self);
+gboolean cs_alert_has_failed (const CsAlertHost *host, CsAlertResult result, gint64 first_attempt_us);
 void cs_alert_add_outcome (CsTransaction *change, CsModel *model, CsAlert *alert, const char *failure);
+void cs_alert_add_rejection (CsTransaction *change, CsAlert *alert, const char *kind, const char *message);
 
 G_END_DECLS

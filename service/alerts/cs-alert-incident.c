@@ -33,6 +33,14 @@ cs_alert_get_input (GVariant *event, const char *name)
   return inputs != NULL ? cs_alert_get_text (inputs, name) : "";
 }
 
+gboolean
+cs_alert_is_about_problem (GVariant *event)
+{
+  const char *kind = cs_alert_get_text (event, "kind");
+
+  return g_str_equal (kind, "problem-raised") || g_str_equal (kind, "problem-resolved");
+}
+
 /* Returns: (nullable): the type of incident that @event resolves */
 const CsAlertIncident *
 cs_alert_incident_find_resolved (GVariant *event)

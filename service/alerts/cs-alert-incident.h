@@ -16,6 +16,7 @@ typedef struct
 
 const char *cs_alert_get_text (GVariant *dictionary, const char *name);
 const char *cs_alert_get_input (GVariant *event, const char *name);
+gboolean cs_alert_is_about_problem (GVariant *event);
 const CsAlertIncident *cs_alert_incident_find_resolved (GVariant *event);
 gboolean cs_alert_incident_is_opened (GVariant *event);
 const char *cs_alert_incident_get_kind (GVariant *event);

@@ -18,8 +18,7 @@ new_key (CsAlert *alert, GVariant *event)
 {
   g_autofree char *incident = NULL;
 
-  if (!g_str_equal (cs_alert_get_text (event, "kind"), "problem-raised")
-      && !g_str_equal (cs_alert_get_text (event, "kind"), "problem-resolved"))
+  if (!cs_alert_is_about_problem (event))
     return NULL;
   incident = cs_alert_incident_new_key (event);
   return g_strconcat (CS_DELIVERIES_FOLDER, alert->id, "/Open/", incident, NULL);
@@ -81,6 +80,15 @@ cs_alert_ledger_record (CsModel *model, CsAlert *alert, GVariant *event, CsTrans
     cs_transaction_set (change, key, extend (event, "cluster", g_variant_new_string (cluster)));
   else if (key != NULL)
     cs_transaction_delete (change, key);
+}
+
+/* Adds to @change that the problem of @event is no longer open. */
+void
+cs_alert_ledger_forget (CsAlert *alert, GVariant *event, CsTransaction *change)
+{
+  g_autofree char *key = new_key (alert, event);
+
+  cs_transaction_delete (change, key);
 }
 
 /* Adds the events of the open problems to @events, without references. */

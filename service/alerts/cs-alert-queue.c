@@ -14,12 +14,6 @@ static const char *const incident_kinds[] = {
 };
 
 static gboolean
-manages_incidents (CsAlert *alert)
-{
-  return cs_alert_has_format (alert, "pagerduty") || cs_alert_has_format (alert, "alertmanager");
-}
-
-static gboolean
 is_chat (CsAlert *alert)
 {
   return cs_alert_has_format (alert, "slack") || cs_alert_has_format (alert, "teams");
@@ -36,7 +30,7 @@ passes_filters (CsAlert *alert, const char *severity, const char *kind)
     return FALSE;
   kinds = cs_properties_get_strv (&alert->properties, CS_ALERT_KINDS);
   if (kinds[0] == NULL)
-    return !(manages_incidents (alert) || is_chat (alert)) || g_strv_contains (incident_kinds, kind);
+    return !(cs_alert_follows_problems (alert) || is_chat (alert)) || g_strv_contains (incident_kinds, kind);
   class = cs_alert_class_find (kind);
   return g_strv_contains (kinds, kind) || (class != NULL && g_strv_contains (kinds, class->name));
 }
@@ -106,7 +100,7 @@ cs_alert_wants (CsAlert *alert, GVariant *event)
   /* The node sent this event when it happened, and has only now been able to record it. */
   if (*cs_alert_get_input (event, "late") != '\0')
     return FALSE;
-  if (resolved != NULL && (!resolved->is_implied || manages_incidents (alert))
+  if (resolved != NULL && (!resolved->is_implied || cs_alert_follows_problems (alert))
       && passes_filters (alert, resolved->severity != NULL ? resolved->severity : severity, resolved->opened_by))
     return TRUE;
   return passes_filters (alert, severity, kind);

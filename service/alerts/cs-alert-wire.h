@@ -9,7 +9,7 @@ G_BEGIN_DECLS
  * clusterd connects to cluster-alert, writes one request, and closes its direction of the socket.
  * The request has the properties of the alert, and `cluster` (s), `sender` (s: the node's name) and `event` (a{sv}).
  * The event may have `opened` (a{sv}), the event that opened its incident. Or it has only `repeated` (aa{sv}), the
- * events of all open incidents.
+ * events of all incidents. The event of an incident may have an `action` (s): `trigger`, `acknowledge` or `resolve`.
  * The reply is a CsAlertResult and a message.
  */
 #define CS_ALERT_REQUEST_TYPE G_VARIANT_TYPE_VARDICT

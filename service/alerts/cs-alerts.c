@@ -11,6 +11,7 @@
 #include "cs-alerts.h"
 #include "cs-database-cluster.h"
 #include "cs-event.h"
+#include "cs-incident-senders.h"
 #include "cs-outage.h"
 
 /* A new coordinator first deals with the failover, and lets its predecessor record the delivery that was under way. */
@@ -28,6 +29,7 @@ struct CsAlerts
   GHashTable *channels; /* alert id -> CsAlertChannel; NULL once closed */
   gboolean is_loaded;   /* host.last_event is known */
   gboolean is_cleanup_due;
+  CsIncidentSenders *incidents; /* (nullable): while this node is in charge */
   CsOutage *outage;
   gboolean had_quorum; /* since the last report */
   guint loss_delay_ms;
@@ -64,7 +66,7 @@ get_owner (const char *key)
 {
   gsize length = strlen (CS_DELIVERIES_FOLDER);
 
-  if (strncmp (key, CS_DELIVERIES_FOLDER, length) != 0)
+  if (strncmp (key, CS_DELIVERIES_FOLDER, length) != 0 || g_str_has_prefix (key, CS_INCIDENTS_FOLDER))
     return NULL;
   return g_strndup (key + length, strcspn (key + length, "/"));
 }
@@ -87,9 +89,9 @@ clean_up_cb (const char *key, GVariant *value, guint64 revision, gpointer user_d
 {
   Cleanup *cleanup = user_data;
   g_autofree char *id = get_owner (key);
-  CsAlert *alert = cs_model_get_alert (cleanup->model, id);
+  CsAlert *alert = id != NULL ? cs_model_get_alert (cleanup->model, id) : NULL;
 
-  if (alert == NULL || (!is_enabled (alert) && !g_str_has_suffix (key, "/Last")))
+  if (id != NULL && (alert == NULL || (!is_enabled (alert) && !g_str_has_suffix (key, "/Last"))))
     cs_transaction_delete (cleanup->change, key);
   return TRUE;
 }
@@ -116,6 +118,8 @@ run_cb (gpointer user_data)
   self->run_id = 0;
   if (self->host.is_in_charge && self->is_cleanup_due)
     clean_up (self);
+  if (self->incidents != NULL)
+    cs_incident_senders_run (self->incidents);
   g_hash_table_iter_init (&iter, self->channels);
   while (g_hash_table_iter_next (&iter, NULL, &channel))
     cs_alert_channel_run (channel);
@@ -197,6 +201,7 @@ take_charge_cb (gpointer user_data)
 
   self->charge_id = 0;
   self->host.is_in_charge = self->is_cleanup_due = TRUE;
+  self->incidents = cs_incident_senders_new (&self->host);
   schedule (self);
   return G_SOURCE_REMOVE;
 }
@@ -296,6 +301,7 @@ cs_alerts_close (CsAlerts *self)
   g_clear_handle_id (&self->run_id, g_source_remove);
   g_clear_handle_id (&self->charge_id, g_source_remove);
   g_clear_handle_id (&self->loss_id, g_source_remove);
+  g_clear_pointer (&self->incidents, cs_incident_senders_free);
   g_clear_pointer (&self->outage, cs_outage_close);
   g_clear_pointer (&self->channels, g_hash_table_unref);
   release (self);
@@ -324,7 +330,8 @@ cs_alerts_applied (CsAlerts *self, CsApplied *applied)
       const char *key = ((CsAppliedChange *) applied->changes->pdata[i])->key;
       g_autofree char *id = get_owner (key);
 
-      has_changed |= id != NULL || g_str_has_prefix (key, "/alerts/");
+      has_changed |= id != NULL || g_str_has_prefix (key, "/alerts/") || g_str_has_prefix (key, CS_OPEN_PROBLEMS_FOLDER)
+                     || g_str_has_prefix (key, CS_INCIDENTS_FOLDER);
       if (id != NULL && cs_model_get_alert (self->host.client.model, id) != NULL)
         cs_model_touch (self->host.client.model, CS_OBJECT_ALERT, id);
     }
@@ -348,6 +355,7 @@ cs_alerts_look_at_cluster (CsAlerts *self, gboolean has_votes)
   if (!cs_database_leads (self->host.database))
     {
       g_clear_handle_id (&self->charge_id, g_source_remove);
+      g_clear_pointer (&self->incidents, cs_incident_senders_free);
       self->host.is_in_charge = FALSE;
     }
   else if (!self->host.is_in_charge && self->charge_id == 0)

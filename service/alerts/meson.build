@@ -9,6 +9,8 @@ alerts_dep = declare_dependency(
     'cs-alert-ledger.c',
     'cs-alert-queue.c',
     'cs-alerts.c',
+    'cs-incident-list.c',
+    'cs-incident-senders.c',
     'cs-outage.c',
   ), include_directories: root_inc, dependencies: alerts_deps),
   include_directories: include_directories('.'),

@@ -31,7 +31,7 @@ cs_exposure_is_visible (const char *key,
     return FALSE; /* configuration files have passwords in them */
   if (g_str_has_prefix (key, CS_SEQUENCE_FOLDER))
     return FALSE; /* so may the command of an update */
-  if (g_str_equal (key, "/witness/Token"))
+  if (g_str_equal (key, "/witness/Token") || g_str_has_prefix (key, CS_RECEIVERS_FOLDER))
     return FALSE;
   if (!g_str_has_prefix (key, "/resources/") && !g_str_has_prefix (key, "/fence-devices/"))
     return TRUE;

@@ -298,6 +298,14 @@ cs_alert_has_format (CsAlert *self, const char *format)
   return g_str_equal (get (self, CS_ALERT_FORMAT), format);
 }
 
+/* Whether the alert is enabled, and its receiver keeps an incident for each problem. */
+gboolean
+cs_alert_follows_problems (CsAlert *self)
+{
+  return cs_properties_get_boolean (&self->properties, CS_ALERT_ENABLED)
+         && (cs_alert_has_format (self, "pagerduty") || cs_alert_has_format (self, "alertmanager"));
+}
+
 /* Returns: (transfer full): a message for each entry of Kinds that selects no event. These are only warnings, because
  * the configuration may come from another release. */
 GPtrArray *

@@ -223,9 +223,9 @@ class Alerts(ServiceCase):
         self.check("resource create app --group=web --type=generic-application CommandLine=/bin/false "
                    "RestartAction=none")
         run("online web")
-        # Problems of earlier tests may be resolved meanwhile.
+        # Problems of earlier tests may still be open.
         events = iter(self.receive, None)
-        raised = next(event for event in events if "payload" in event)
+        raised = next(event for event in events if event.get("payload", {}).get("component") == "web")
         self.assertEqual((raised["routing_key"], raised["event_action"]), ("k3y", "trigger"))
         self.assertEqual(raised["payload"]["severity"], "critical")
         wait_until(lambda: list_firing(url) == ["alert-test", raised["payload"]["class"]])

@@ -104,3 +104,6 @@ test('simulate-team', simulate_team, suite: ['engine', 'simulation'], timeout: 1
 
 test('engine-invariants', executable('test-engine-invariants', 'test-engine-invariants.c',
   include_directories: [root_inc, include_directories('../replication')], dependencies: team_dep), suite: 'engine')
+
+test('engine-open-problems', executable('test-engine-open-problems', 'test-engine-open-problems.c', include_directories: root_inc,
+  dependencies: [team_dep, alerts_dep]), suite: 'engine')
