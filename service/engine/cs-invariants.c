@@ -75,7 +75,8 @@ check_order (CsEngine *self, const CsOrder *order)
   name = cs_resource_get_name (resource);
   require (self->is_settled, name, "nothing is started before the monitors have reattached");
   require (cs_ownership_may_run_here (self, resource->group), name, "only a host of the group starts a resource");
-  require (cs_lease_is_held (self), name, "nothing is started without a lease");
+  require (cs_lease_is_held (self) || (order->kind == CS_ORDER_ONLINE && cs_lease_may_restart (self, resource)), name,
+           "nothing is started without a lease, except for a restart on one of two voters");
   require (cs_activity_needs_watchdog (self), name, "a node that starts a resource does not count as idle");
   if (order->kind == CS_ORDER_PROMOTE)
     require (cs_clone_get_primary (resource->group->clone, resource->group->node) != NULL, name,

@@ -23,8 +23,9 @@ struct _CsTrial
   guint64 revision;
   GHashTable *names; /* the model's index of names, set aside */
   GPtrArray *undos;
-  GHashTable *deleted; /* set of ids */
-  GHashTable *started; /* set of ids */
+  GHashTable *deleted;   /* set of ids */
+  GHashTable *started;   /* set of ids */
+  CsFenceDevice *device; /* (nullable) */
 };
 
 static void
@@ -83,6 +84,23 @@ cs_trial_begin (CsModel *model)
   return self;
 }
 
+/* Makes the trial apply changes of @device too. They must not delete it. */
+void
+cs_trial_include_device (CsTrial *self, CsFenceDevice *device)
+{
+  self->device = device;
+}
+
+static gboolean
+is_key_of_device (CsTrial *self, const char *key)
+{
+  CsObjectKind kind;
+  const char *id = self->device != NULL ? cs_kind_split_key (key, &kind) : NULL;
+
+  return id != NULL && kind == CS_OBJECT_FENCE_DEVICE && g_str_has_prefix (id, self->device->id)
+         && id[strlen (self->device->id)] == '/';
+}
+
 /* Returns: (nullable): where the revision of an object is kept, unless the trial has changed it */
 static guint64 *
 find_object_revision (CsTrial *self, CsObjectKind kind, const char *id)
@@ -126,9 +144,11 @@ apply_change (CsTrial *self, const CsChange *change)
   g_autofree char *id = cs_trial_split_key (change->key, &kind, &property);
   guint64 key_revision;
   GVariant *before = cs_tree_lookup (tree, change->key, &key_revision);
+  gboolean is_device = is_key_of_device (self, change->key);
   Undo *undo;
 
-  if ((id != NULL ? g_hash_table_contains (self->deleted, id) : !g_str_has_prefix (change->key, CS_ATTRIBUTES_FOLDER))
+  if ((id != NULL ? g_hash_table_contains (self->deleted, id)
+                  : !is_device && !g_str_has_prefix (change->key, CS_ATTRIBUTES_FOLDER))
       || before == change->value
       || (before != NULL && change->value != NULL && g_variant_equal (before, change->value)))
     return NULL;
@@ -140,6 +160,8 @@ apply_change (CsTrial *self, const CsChange *change)
   undo->change.before = before != NULL ? g_variant_ref (before) : NULL;
   undo->key_revision = key_revision;
   undo->object_revision = id != NULL ? find_object_revision (self, kind, id) : NULL;
+  if (is_device && self->device->revision <= self->revision)
+    undo->object_revision = &self->device->revision;
   undo->old_object_revision = undo->object_revision != NULL ? *undo->object_revision : 0;
   g_ptr_array_add (self->undos, undo);
   if (change->value != NULL)

@@ -15,6 +15,7 @@ G_BEGIN_DECLS
 typedef struct _CsTrial CsTrial;
 
 CsTrial *cs_trial_begin (CsModel *model);
+void cs_trial_include_device (CsTrial *self, CsFenceDevice *device);
 gboolean cs_trial_apply (CsTrial *self, CsTransaction *change);
 gboolean cs_trial_is_deleted (CsTrial *self, const char *id);
 void cs_trial_end (CsTrial *self);

@@ -72,6 +72,18 @@ answer_cb (Team     *self,
       cs_engine_fence_result (self->nodes[i].engine, order->id, ok, self->fence == FENCE_IS_NOT_ASKED ? "" : "switch", NULL, ok ? "" : "it does not answer", &self->now);
 }
 
+static void
+note_plug (Team *self, GVariant *order)
+{
+  g_autoptr(GVariant) levels = g_variant_lookup_value (order, "levels", NULL);
+  g_autoptr(GVariant) level = g_variant_n_children (levels) > 0 ? g_variant_get_child_value (levels, 0) : NULL;
+  const char *plug = "";
+
+  if (level != NULL)
+    g_variant_get_child (level, 0, "(&s&s&s&sua{ss})", NULL, NULL, &plug, NULL, NULL, NULL);
+  team_note (self, "the first device switches plug '%s'", plug);
+}
+
 void
 team_fence (TeamNode *node,
             GVariant *order)
@@ -98,7 +110,10 @@ team_fence (TeamNode *node,
   copy->boots = runs_there->boots;
   copy->target = cut_off != NULL ? cut_off->number : 0;
   if (g_str_equal (verb, "fence"))
-    self->fenced_from = runs_there->number;
+    {
+      self->fenced_from = runs_there->number;
+      note_plug (self, order);
+    }
   team_note (self, "%s asks %s for %s of %s", node->name, runs_there->name, verb, target);
   if (self->fence == FENCE_IS_MUTE)
     order_free (copy);

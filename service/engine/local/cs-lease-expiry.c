@@ -54,6 +54,8 @@ cs_lease_check (const CsRunCheck *check)
   CsEngine *self = check->engine;
   CsRunVerdict verdict = CS_RUN_ALLOWED;
 
+  if (check->question == CS_QUESTION_START && check->resource != NULL && cs_lease_may_restart (self, check->resource))
+    return CS_RUN_ALLOWED;
   if (check->question == CS_QUESTION_START)
     return !cs_ownership_is_mine (self, check->group) || cs_lease_may_start (self, check->why) ? CS_RUN_ALLOWED
                                                                                                : CS_RUN_WAITS;

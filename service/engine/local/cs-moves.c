@@ -12,6 +12,7 @@
 #include "cs-event.h"
 #include "cs-failover-history.h"
 #include "cs-live-moves.h"
+#include "cs-local-state.h"
 #include "cs-moves.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
@@ -52,6 +53,7 @@ cs_moves_commit (CsEngine      *self,
                  CsTransaction *change)
 {
   cs_engine_group_run (group)->is_change_asked = TRUE;
+  cs_local_state_note_change_asked (group);
   cs_engine_commit_own (self, change, committed, group->id);
 }
 

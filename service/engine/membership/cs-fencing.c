@@ -209,6 +209,7 @@ begin (CsEngine *self,
 {
   const char *executor = cs_fencing_choose_executor (self, node->id, run->tries);
   CsNode *runs_there = executor != NULL ? cs_model_get_node (self->model, executor) : NULL;
+  g_autoptr(GVariant) levels = runs_there != NULL ? cs_survivor_use_levels (self, node) : NULL;
   g_autofree char *message = NULL;
   guint limit_ms;
 
@@ -222,7 +223,7 @@ begin (CsEngine *self,
   run->executor = g_strdup (executor);
   run->incarnation = cs_membership_find (self->presence->membership, executor)->incarnation;
   run->was_silent = run->is_outlived = FALSE;
-  limit_ms = cs_fencing_give_order (self, run->order, "fence", executor, node, cs_fencing_make_levels (self, node));
+  limit_ms = cs_fencing_give_order (self, run->order, "fence", executor, node, levels);
   run->may_withdraw = !is_requested && runs_there->is_local;
   cs_fence_timing_begin (self, run->order, cs_node_is_admitted (node));
   run->begun_us = self->now.steady_us;
@@ -319,6 +320,8 @@ look_at (CsEngine        *self,
   Run *run = find_run (self, intent, cs_pair_get_lost (self));
   gint64 at_us;
 
+  if (self->survivor->levels != NULL && self->now.steady_us > run->turn_us) /* a correction ends the back-off */
+    run->next_us = MIN (run->next_us, cs_fence_turns_align (self, run->turn_us, self->now.steady_us));
   if (run->order != NULL)
     {
       is_silent (self, run, node, intent);
@@ -375,7 +378,7 @@ look_alone (CsEngine  *self,
             CsNode    *lost,
             GPtrArray *intents)
 {
-  if (!self->shutdown->is_begun && cs_fencing_has_levels (self, lost) && cs_pair_may_fence (self, lost))
+  if (!self->shutdown->is_begun && (cs_fencing_has_levels (self, lost) || self->survivor->levels != NULL) && cs_pair_may_fence (self, lost))
     look_at (self, intents->pdata[intents->len - 1], lost);
 }
 

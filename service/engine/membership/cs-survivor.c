@@ -17,6 +17,7 @@
 #include "cs-shutdown-state.h"
 #include "cs-survivor.h"
 #include "cs-timers.h"
+#include "cs-trial.h"
 
 /*
  * Going on without a majority. One of two voters whose other one has vanished can put nothing into the log before that one is known to be
@@ -25,13 +26,24 @@
 
 #define LEASE_AGE_MS 3000 /* twice the usual age of a lease when it is renewed */
 #define ANSWER_US (30 * G_USEC_PER_SEC)
+#define CORRECTION_US (55 * G_USEC_PER_SEC) /* clients wait a minute */
 #define ASK_AGAIN_US (5 * G_USEC_PER_SEC)
 
 void
 cs_survivor_clear (CsSurvivor *self)
 {
   g_clear_pointer (&self->request, cs_request_unref);
+  g_clear_pointer (&self->levels, g_variant_unref);
   g_clear_pointer (&self->message, g_free);
+}
+
+/* Returns the call that was waiting for quorum. */
+static CsRequest *
+take_request (CsSurvivor *self)
+{
+  g_clear_pointer (&self->levels, g_variant_unref);
+  self->is_tried = FALSE;
+  return g_steal_pointer (&self->request);
 }
 
 /* @failed: (out) (optional): the part of the sum that belongs to failed groups */
@@ -118,6 +130,11 @@ cs_survivor_failed (CsEngine   *self,
                     guint       tries,
                     const char *message)
 {
+  g_autoptr(CsRequest) request = self->survivor->is_tried ? take_request (self->survivor) : NULL;
+
+  if (request != NULL)
+    cs_request_return_new_error (request, CLUSTER_ERROR_NO_QUORUM,
+                                 _("Fencing failed with the new settings too, so this node has no quorum and has not saved them: %s"), message);
   self->survivor->tries = tries;
   g_free (self->survivor->message);
   self->survivor->message = g_strdup (message);
@@ -147,12 +164,16 @@ cs_survivor_go_on (CsEngine   *self,
 static void
 hold (CsEngine       *self,
       CsRequest      *request,
-      CsSurvivorGoOn  go_on)
+      CsSurvivorGoOn  go_on,
+      gint64          length_us)
 {
-  cs_survivor_clear (self->survivor);
+  g_autoptr(CsRequest) replaced = take_request (self->survivor);
+
+  if (replaced != NULL)
+    cs_request_return_new_error (replaced, CLUSTER_ERROR_NO_QUORUM, _("This node does not have quorum"));
   self->survivor->request = cs_request_ref (request);
   self->survivor->go_on = go_on;
-  self->survivor->until_us = self->now.steady_us + ANSWER_US;
+  self->survivor->until_us = self->now.steady_us + length_us;
   cs_timers_set (self->timers, CS_TIMER_FENCING, "survivor", self->survivor->until_us);
 }
 
@@ -166,7 +187,7 @@ cs_survivor_confirm (CsEngine       *self,
 
   if (cs_pair_is_synced (self))
     {
-      hold (self, request, go_on);
+      hold (self, request, go_on, ANSWER_US);
       act (self, CS_ACTION_SURVIVE, "operator");
       return;
     }
@@ -182,8 +203,54 @@ cs_survivor_force (CsEngine       *self,
                    CsSurvivorGoOn  go_on)
 {
   self->listening->is_over = TRUE; /* the others are off, by that word */
-  hold (self, request, go_on);
+  hold (self, request, go_on, ANSWER_US);
   act (self, CS_ACTION_FORCE, "operator");
+}
+
+/* Returns the fence levels of @lost after @change, or NULL if they are no correction. Another delay would move this
+ * node's order into the other node's turn. */
+static GVariant *
+make_corrected_levels (CsEngine *self, CsNode *lost, CsFenceDevice *device, CsTransaction *change)
+{
+  g_autoptr(GVariant) before = g_variant_ref_sink (cs_fencing_make_levels (self, lost)), after = NULL;
+  guint delay_ms = cs_fencing_get_device_delay_ms (self, lost);
+  CsTrial *trial = cs_trial_begin (self->model);
+
+  cs_trial_include_device (trial, device);
+  if (cs_trial_apply (trial, change) && cs_fencing_has_levels (self, lost)
+      && cs_fencing_get_device_delay_ms (self, lost) == delay_ms)
+    after = g_variant_ref_sink (cs_fencing_make_levels (self, lost));
+  cs_trial_end (trial);
+  return after != NULL && !g_variant_equal (before, after) ? g_steal_pointer (&after) : NULL;
+}
+
+/* One of two voters cannot commit the @change of a fence device that it needs to regain quorum. It fences with the new
+ * settings in its next turn instead, and calls @go_on once it has quorum. Returns whether it has taken @request. */
+gboolean
+cs_survivor_try_correction (CsEngine *self, CsRequest *request, CsTransaction *change, CsSurvivorGoOn go_on)
+{
+  CsSurvivor *survivor = self->survivor;
+  CsNode *lost = cs_pair_get_lost (self);
+  GVariant *levels;
+
+  if (lost == NULL || !cs_pair_may_fence (self, lost) || (survivor->request != NULL && survivor->levels == NULL))
+    return FALSE;
+  levels = make_corrected_levels (self, lost, cs_model_get_fence_device (self->model, request->object_id), change);
+  if (levels == NULL)
+    return FALSE;
+  hold (self, request, go_on, CORRECTION_US);
+  survivor->levels = levels;
+  return TRUE;
+}
+
+/* Returns the fence levels for an order against @target. The caller owns the reference. */
+GVariant *
+cs_survivor_use_levels (CsEngine *self, CsNode *target)
+{
+  if (self->survivor->levels == NULL || cs_pair_get_lost (self) != target)
+    return g_variant_ref_sink (cs_fencing_make_levels (self, target));
+  self->survivor->is_tried = TRUE;
+  return g_variant_ref (self->survivor->levels);
 }
 
 /* What waited until this node may decide. */
@@ -192,15 +259,17 @@ look_at_request (CsEngine *self,
                  gboolean  is_lost)
 {
   g_autoptr(CsRequest) request = NULL;
+  /* A correction can also be committed by the other node, if that has returned. */
+  gboolean is_rejoined = self->survivor->levels != NULL && cs_membership_is_pair (self->presence->membership) && cs_lease_is_held (self);
 
-  if (cs_presence_leads (self) && self->presence->membership->has_quorum && !is_lost)
+  if ((cs_presence_leads (self) || is_rejoined) && self->presence->membership->has_quorum && !is_lost)
     {
-      request = g_steal_pointer (&self->survivor->request);
+      request = take_request (self->survivor);
       self->survivor->go_on (self, request);
     }
   else if (self->now.steady_us >= self->survivor->until_us)
     {
-      request = g_steal_pointer (&self->survivor->request);
+      request = take_request (self->survivor);
       cs_request_return_new_error (request, CLUSTER_ERROR_TIMED_OUT, _("Timed out waiting for this node to regain "
                                                                        "quorum. Check “cluster quorum show” and "
                                                                        "“journalctl -u clusterd”, then try again"));
@@ -229,6 +298,6 @@ cs_survivor_went_on (CsEngine      *self,
 
   if (error == NULL || self->survivor->request == NULL)
     return;
-  request = g_steal_pointer (&self->survivor->request);
+  request = take_request (self->survivor);
   cs_request_return_error (request, error);
 }

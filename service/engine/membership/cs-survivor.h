@@ -14,6 +14,8 @@ void      cs_survivor_confirm      (CsEngine *engine, CsRequest *request, CsSurv
 void      cs_survivor_force        (CsEngine *engine, CsRequest *request, CsSurvivorGoOn go_on);
 void      cs_survivor_look         (CsEngine *engine);
 
+gboolean cs_survivor_try_correction (CsEngine *self, CsRequest *request, CsTransaction *change, CsSurvivorGoOn go_on);
+GVariant *cs_survivor_use_levels (CsEngine *self, CsNode *target);
 void cs_survivor_went_on (CsEngine *self, const GError *error);
 
 G_END_DECLS

@@ -15,6 +15,7 @@
 #include "cs-names.h"
 #include "cs-object-keys.h"
 #include "cs-plan.h"
+#include "cs-survivor.h"
 
 /* Turns a handler's transaction into a plan or a commit. */
 
@@ -108,6 +109,9 @@ cs_calls_submit (CsEngine *self,
       answer_plan (self, request, change, afresh);
       return;
     }
+  if (request->kind == CS_OBJECT_FENCE_DEVICE && !request->call->is_exclusive
+      && cs_survivor_try_correction (self, request, change, request->call->handler))
+    return;
   pending = new_pending (self, request, change);
   pending->job_kind = g_strdup (job_kind);
   pending->counts = g_strcmp0 (job_kind, "restart") == 0 ? cs_jobs_note_counts (self, request->object_id) : NULL;

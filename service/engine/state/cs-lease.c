@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-lease.h"
 #include "cs-maintenance-state.h"
 #include "cs-pair.h"
+#include "cs-run.h"
 
 gboolean
 cs_lease_is_held (CsEngine *self)
@@ -31,4 +33,18 @@ gboolean
 cs_lease_runs_on (CsEngine *self)
 {
   return cs_lease_always_keeps (self) || (self->lease->is_over ? self->lease->runs_on : cs_lease_may_run_on (self));
+}
+
+/* Whether one of two voters may start @resource again although its lease has ended. The other node starts the group
+ * only when this node is off, so a restart is as safe as running on. Storage is excluded, because its failure can be a
+ * lost reservation, which is the last protection after a false proof. So is a role, which needs the log. */
+gboolean
+cs_lease_may_restart (CsEngine *self, CsResource *resource)
+{
+  if (!self->lease->is_over || !self->lease->runs_on || !cs_pair_runs_on (self) || cs_pair_get_lost (self) == NULL)
+    return FALSE;
+  if (resource->is_role || (cs_resource_is_instance (resource) && cs_resource_is_promotable (resource->definition)))
+    return FALSE;
+  return cs_engine_resource_run (resource)->has_run && resource->type != NULL
+         && g_strcmp0 (resource->type->class_name, "storage") != 0;
 }

@@ -22,5 +22,6 @@ gboolean cs_lease_is_held (CsEngine *self);
 gboolean cs_lease_always_keeps (CsEngine *self);
 gboolean cs_lease_may_run_on (CsEngine *self);
 gboolean cs_lease_runs_on (CsEngine *self);
+gboolean cs_lease_may_restart (CsEngine *self, CsResource *resource);
 
 G_END_DECLS

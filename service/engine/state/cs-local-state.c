@@ -63,8 +63,21 @@ enter (CsResource *resource, CsResourceState state)
     cs_health_result_set (&run->check, NULL);
   run->here = state;
   run->is_forced &= state != CS_RESOURCE_ONLINE;
+  run->has_run |= state == CS_RESOURCE_ONLINE;
   if (state != CS_RESOURCE_ONLINE && state != CS_RESOURCE_ONLINE_PENDING)
     g_clear_pointer (&run->health, g_variant_unref);
+}
+
+/* A group that has stopped may be given away by a change whose outcome this node never learns. */
+void
+cs_local_state_note_change_asked (CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResourceRun *run = cs_engine_resource_run (group->resources->pdata[i]);
+
+      run->has_run = run->here == CS_RESOURCE_ONLINE;
+    }
 }
 
 /* Lets other nodes and clients see whether the resource has remains. Only for a resource that this node decides for. */

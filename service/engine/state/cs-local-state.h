@@ -20,6 +20,7 @@ void cs_local_state_terminate (CsEngine *self, CsResource *resource, const char 
 void cs_local_state_attach (CsEngine *self, CsResource *resource, const CsReport *report);
 void cs_local_state_set_failing (CsResource *resource, gboolean is_failing);
 void cs_local_state_set_left (CsResource *resource, gboolean is_left);
+void cs_local_state_note_change_asked (CsGroup *group);
 void cs_local_state_end_timing (CsResource *resource);
 void cs_remains_advance (CsEngine *self, CsResource *resource, CsRemains remains);
 gboolean cs_local_state_is_up (CsResource *resource);

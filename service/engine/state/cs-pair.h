@@ -16,8 +16,10 @@ typedef struct _CsSurvivor
   char *message;      /* (nullable): the last error */
   CsRequest *request; /* (nullable): a call that waits for quorum */
   CsSurvivorGoOn go_on;
-  gint64 until_us; /* when the call times out */
-  gint64 asked_us; /* when this node last asked to become the only voter */
+  GVariant *levels;  /* (nullable): the other node's fence levels as that call would change them */
+  gboolean is_tried; /* they have been used for an order */
+  gint64 until_us;   /* when the call times out */
+  gint64 asked_us;   /* when this node last asked to become the only voter */
 } CsSurvivor;
 
 gboolean cs_pair_has_left (CsEngine *self, CsNode *node);

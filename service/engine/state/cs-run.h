@@ -122,6 +122,7 @@ typedef struct
   CsRemains remains;
   gboolean is_failing;  /* it failed, and its monitor is terminating it */
   gboolean is_forced;   /* it was terminated, and has not been online since */
+  gboolean has_run;     /* it has been online here since this node last asked to change its group's ownership */
   gboolean is_left;     /* see CS_ACTIVITY_LEFTOVER; it lasts through the next start or stop */
   guint64 run;          /* number of the last order */
   gint64 order_us;      /* steady time of the last order; 0: none */
