@@ -12,13 +12,16 @@
 #define LATE_US (5 * G_USEC_PER_SEC)
 #define SAVE_US (2 * G_USEC_PER_SEC)
 #define LONG_AGO_US (G_MININT64 / 2)
-#define RECORD_TYPE "a(usx)" /* node, boot id, when it was heard */
+#define RECORD_TYPE "a(usxx)" /* node, boot id, when it was heard, offset of its clock */
+#define OLD_RECORD_TYPE "a(usx)" /* of release 0.3 */
 
 typedef struct
 {
   char *boot_id;       /* of the machine that is the node */
   guint64 incarnation; /* of its service */
   gint64 heard_us;     /* when it was heard last */
+  gint64 offset_us;    /* its wall clock minus this node's steady clock, at its last introduction; 0: unknown */
+  gboolean was_apart;  /* this node has lost all other nodes since then, as it does when it is paused */
   guint64 refused;     /* incarnation of a copy's service; 0: there is none */
   gboolean is_in_ring; /* it was heard in the present ring, which carries no message without every one of its machines */
   gboolean is_copy;    /* as another node knows: the node itself was never heard here */
@@ -70,15 +73,27 @@ ran_until (CsCopies    *self,
   return known->is_in_ring ? MAX (known->heard_us, self->said_us - self->detection_us - GAP_US) : known->heard_us;
 }
 
+/* The clocks of a paused virtual machine stand still, so a node that rebooted meanwhile seems to have run twice. A pause
+ * has two signs: this node has lost all others, and that node's wall clock has jumped ahead. */
+static gint64
+get_pause_us (const Known *known,
+              gint64       offset_us)
+{
+  if (!known->was_apart || known->offset_us == 0 || offset_us == 0 || offset_us - known->offset_us <= GAP_US)
+    return 0;
+  return offset_us - known->offset_us;
+}
+
 static gboolean
 is_copy (const Known *known,
          const char  *boot_id,
          gint64       up_us,
+         gint64       offset_us,
          gint64       now_us)
 {
   if (g_str_equal (known->boot_id, boot_id))
     return known->is_copy;
-  return !known->is_copy && now_us - known->heard_us < up_us - up_us / 100 - SLACK_US;
+  return !known->is_copy && now_us + get_pause_us (known, offset_us) - known->heard_us < up_us - up_us / 100 - SLACK_US;
 }
 
 static Known *
@@ -100,18 +115,27 @@ load (CsCopies *self)
 {
   g_autoptr(GVariant) record = NULL;
   g_autofree char *text = NULL;
-  const char *boot_id;
-  GVariantIter iter;
-  gint64 heard_us;
-  guint32 node;
 
-  if (self->path != NULL && g_file_get_contents (self->path, &text, NULL, NULL))
-    record = g_variant_parse (G_VARIANT_TYPE (RECORD_TYPE), text, NULL, NULL, NULL);
-  if (record == NULL)
+  if (self->path == NULL || !g_file_get_contents (self->path, &text, NULL, NULL))
     return;
-  g_variant_iter_init (&iter, record);
-  while (g_variant_iter_next (&iter, "(u&sx)", &node, &boot_id, &heard_us))
-    add (self, node, boot_id, heard_us);
+  record = g_variant_parse (G_VARIANT_TYPE (RECORD_TYPE), text, NULL, NULL, NULL);
+  if (record == NULL)
+    record = g_variant_parse (G_VARIANT_TYPE (OLD_RECORD_TYPE), text, NULL, NULL, NULL);
+  for (gsize i = 0; record != NULL && i < g_variant_n_children (record); i++)
+    {
+      g_autoptr(GVariant) entry = g_variant_get_child_value (record, i);
+      const char *boot_id;
+      guint32 node;
+      Known *known;
+
+      g_variant_get_child (entry, 0, "u", &node);
+      g_variant_get_child (entry, 1, "&s", &boot_id);
+      known = add (self, node, boot_id, 0);
+      known->was_apart = TRUE;
+      g_variant_get_child (entry, 2, "x", &known->heard_us);
+      if (g_variant_n_children (entry) > 3)
+        g_variant_get_child (entry, 3, "x", &known->offset_us);
+    }
 }
 
 static void
@@ -131,7 +155,8 @@ save (CsCopies *self)
   g_hash_table_iter_init (&iter, self->nodes);
   while (g_hash_table_iter_next (&iter, &node, &known))
     if (!((Known *) known)->is_copy)
-      g_variant_builder_add (&builder, "(usx)", GPOINTER_TO_UINT (node), ((Known *) known)->boot_id, ran_until (self, known));
+      g_variant_builder_add (&builder, "(usxx)", GPOINTER_TO_UINT (node), ((Known *) known)->boot_id, ran_until (self, known),
+                             ((Known *) known)->offset_us);
   record = g_variant_ref_sink (g_variant_builder_end (&builder));
   text = g_variant_print (record, FALSE);
   new_path = g_strconcat (self->path, ".new", NULL);
@@ -196,6 +221,7 @@ cs_copies_view (CsCopies     *self,
       Known *known = value;
 
       known->heard_us = ran_until (self, known);
+      known->was_apart |= view->was_evicted || view->machines->len <= 1;
       known->is_in_ring &= is_same_ring && cs_view_has_machine (view, GPOINTER_TO_UINT (node));
     }
   cs_view_free (self->view);
@@ -245,6 +271,7 @@ cs_copies_hear (CsCopies *self,
  * @incarnation: of its service
  * @boot_id: of its machine
  * @up_us: how long that machine has been running; 0: it does not say
+ * @clock_us: its wall clock; 0: it does not say
  * @now_us: as for cs_copies_hear()
  *
  * To be called when a service introduces itself.
@@ -257,19 +284,22 @@ cs_copies_meet (CsCopies   *self,
                 guint64     incarnation,
                 const char *boot_id,
                 gint64      up_us,
+                gint64      clock_us,
                 gint64      now_us)
 {
   Known *known = g_hash_table_lookup (self->nodes, GUINT_TO_POINTER (node));
-  gint64 said_us = said_at (self, now_us);
+  gint64 said_us = said_at (self, now_us), offset_us = clock_us != 0 ? clock_us - now_us : 0;
 
-  if (known != NULL && is_copy (known, boot_id, up_us, now_us))
+  if (known != NULL && is_copy (known, boot_id, up_us, offset_us, now_us))
     {
       known->refused = incarnation;
       return FALSE;
     }
   if (known != NULL && g_str_equal (known->boot_id, boot_id))
     said_us = MAX (said_us, known->heard_us);
-  add (self, node, boot_id, said_us)->incarnation = incarnation;
+  known = add (self, node, boot_id, said_us);
+  known->incarnation = incarnation;
+  known->offset_us = offset_us;
   return TRUE;
 }
 

@@ -17,7 +17,7 @@ CsCopies *cs_copies_new   (const char *path);
 void      cs_copies_free  (CsCopies *self);
 void      cs_copies_view  (CsCopies *self, const CsView *view, gint64 detection_us);
 gboolean  cs_copies_hear  (CsCopies *self, guint32 node, guint64 incarnation, gint64 now_us);
-gboolean  cs_copies_meet  (CsCopies *self, guint32 node, guint64 incarnation, const char *boot_id, gint64 up_us, gint64 now_us);
+gboolean  cs_copies_meet  (CsCopies *self, guint32 node, guint64 incarnation, const char *boot_id, gint64 up_us, gint64 clock_us, gint64 now_us);
 gboolean  cs_copies_learn (CsCopies *self, guint32 node, const char *boot_id);
 void cs_copies_note_fenced (CsCopies *self, guint32 node, guint64 incarnation);
 

@@ -138,12 +138,15 @@ is_genuine (CsPeers   *self,
   gint64 now_us = cs_boot_time_get ();
   const char *boot_id;
   guint64 up_us = 0;
+  gint64 clock_us = 0;
 
   if (message->type != CS_MESSAGE_MEMBER || !g_variant_is_of_type (message->payload, G_VARIANT_TYPE_VARDICT) ||
       !g_variant_lookup (message->payload, "boot-id", "&s", &boot_id))
     return cs_copies_hear (self->copies, message->from, message->incarnation, now_us);
   g_variant_lookup (message->payload, "up-us", "t", &up_us);
-  if (message->from == self->node || cs_copies_meet (self->copies, message->from, message->incarnation, boot_id, (gint64) MIN (up_us, G_MAXINT64), now_us))
+  g_variant_lookup (message->payload, "clock", "x", &clock_us);
+  if (message->from == self->node
+      || cs_copies_meet (self->copies, message->from, message->incarnation, boot_id, (gint64) MIN (up_us, G_MAXINT64), CLAMP (clock_us, 0, G_MAXINT64 / 4), now_us))
     return TRUE;
   cs_peers_send_new (self, CS_MESSAGE_COPY, message->from, g_variant_new_string (boot_id));
   leave_out (self, message->from);

@@ -14,6 +14,25 @@
 
 static CsCopies *copies;
 static char *path;
+static gint64 ahead_us; /* the other nodes' wall clocks have gained this much on the local steady clock */
+
+static gboolean
+meet (guint32 node, guint64 incarnation, const char *boot_id, gint64 up_us, gint64 now_us)
+{
+  return cs_copies_meet (copies, node, incarnation, boot_id, up_us, 1700000000 * S + now_us + ahead_us, now_us);
+}
+
+static void
+lose_all_and_return (void)
+{
+  g_autoptr(CsView) view = cs_view_new ();
+
+  view->ring_sequence = 9;
+  view->was_evicted = TRUE;
+  cs_view_add_machine (view, 2);
+  cs_view_add_machine (view, 3);
+  cs_copies_view (copies, view, 3 * S);
+}
 
 static void
 form_ring (guint64 sequence)
@@ -21,6 +40,7 @@ form_ring (guint64 sequence)
   g_autoptr(CsView) view = cs_view_new ();
 
   view->ring_sequence = sequence;
+  cs_view_add_machine (view, 2);
   cs_view_add_machine (view, 3);
   cs_copies_view (copies, view, 3 * S);
 }
@@ -37,8 +57,9 @@ setup (void)
 {
   g_close (g_file_open_tmp (NULL, &path, NULL), NULL);
   copies = cs_copies_new (path);
+  ahead_us = 0;
   form_ring (1);
-  ck_assert (cs_copies_meet (copies, 3, 7, "first", 20 * S, 100 * S));
+  ck_assert (meet (3, 7, "first", 20 * S, 100 * S));
   for (gint64 now = 100 * S; now <= 500 * S; now += S)
     ck_assert (cs_copies_hear (copies, 3, 7, now));
 }
@@ -54,22 +75,55 @@ teardown (void)
 START_TEST (a_fenced_node_rejoins_although_this_clock_stood_still)
 {
   cs_copies_note_fenced (copies, 3, 7);
-  ck_assert (cs_copies_meet (copies, 3, 8, "second", 70 * S, 540 * S));
+  ck_assert (meet (3, 8, "second", 70 * S, 540 * S));
+}
+END_TEST
+
+START_TEST (a_node_that_rebooted_during_a_pause_is_no_copy)
+{
+  ahead_us = 300 * S;
+  lose_all_and_return ();
+  if (_i == 1)
+    {
+      cs_copies_free (copies);
+      copies = cs_copies_new (path);
+    }
+  ck_assert (!meet (3, 8, "older than the pause", 400 * S, 502 * S));
+  ck_assert (meet (3, 9, "second", 200 * S, 503 * S));
+}
+END_TEST
+
+START_TEST (one_sign_of_a_pause_is_not_enough)
+{
+  if (_i == 0)
+    ahead_us = 3600 * S;
+  else
+    lose_all_and_return ();
+  ck_assert (!meet (3, 8, "copy", 30 * S, 505 * S));
+}
+END_TEST
+
+START_TEST (the_record_of_release_0_3_is_read)
+{
+  cs_copies_free (copies);
+  ck_assert (g_file_set_contents (path, "[(3, 'first', 500000000)]", -1, NULL));
+  copies = cs_copies_new (path);
+  ck_assert (!meet (3, 8, "copy", 30 * S, 505 * S));
 }
 END_TEST
 
 START_TEST (a_known_copy_does_not_replace_a_fenced_node)
 {
-  ck_assert (!cs_copies_meet (copies, 3, 8, "copy", 70 * S, 540 * S));
+  ck_assert (!meet (3, 8, "copy", 70 * S, 540 * S));
   cs_copies_note_fenced (copies, 3, 7);
-  ck_assert (!cs_copies_meet (copies, 3, 9, "copy", 80 * S, 550 * S));
+  ck_assert (!meet (3, 9, "copy", 80 * S, 550 * S));
 }
 END_TEST
 
 START_TEST (a_machine_that_was_started_anew_is_the_node)
 {
   ck_assert (cs_copies_hear (copies, 3, 8, 540 * S));
-  ck_assert (cs_copies_meet (copies, 3, 8, "second", 38 * S, 540 * S));
+  ck_assert (meet (3, 8, "second", 38 * S, 540 * S));
   ck_assert (cs_copies_hear (copies, 3, 8, 541 * S));
 }
 END_TEST
@@ -79,7 +133,7 @@ START_TEST (what_is_read_late_was_said_before)
 {
   ck_assert (cs_copies_hear (copies, 3, 7, 520 * S));
   ck_assert (cs_copies_hear (copies, 3, 7, 520 * S + 1000));
-  ck_assert (cs_copies_meet (copies, 3, 8, "second", 12 * S, 520 * S + 2000));
+  ck_assert (meet (3, 8, "second", 12 * S, 520 * S + 2000));
   ck_assert (cs_copies_hear (copies, 3, 8, 521 * S));
 }
 END_TEST
@@ -87,17 +141,17 @@ END_TEST
 START_TEST (a_copy_is_not)
 {
   ck_assert (cs_copies_hear (copies, 3, 8, 505 * S));
-  ck_assert (!cs_copies_meet (copies, 3, 8, "copy", 30 * S, 505 * S));
+  ck_assert (!meet (3, 8, "copy", 30 * S, 505 * S));
   ck_assert (!cs_copies_hear (copies, 3, 8, 506 * S));
   ck_assert (cs_copies_hear (copies, 3, 7, 507 * S));
-  ck_assert (!cs_copies_meet (copies, 3, 9, "copy", 60 * S, 535 * S));
+  ck_assert (!meet (3, 9, "copy", 60 * S, 535 * S));
 }
 END_TEST
 
 START_TEST (the_node_may_return_once_the_copy_is_off)
 {
-  ck_assert (!cs_copies_meet (copies, 3, 8, "copy", 30 * S, 505 * S));
-  ck_assert (cs_copies_meet (copies, 3, 8, "first", 600 * S, 600 * S));
+  ck_assert (!meet (3, 8, "copy", 30 * S, 505 * S));
+  ck_assert (meet (3, 8, "first", 600 * S, 600 * S));
   ck_assert (cs_copies_hear (copies, 3, 8, 601 * S));
 }
 END_TEST
@@ -106,8 +160,8 @@ START_TEST (the_next_service_knows_whom_this_one_heard)
 {
   cs_copies_free (copies);
   copies = cs_copies_new (path);
-  ck_assert (!cs_copies_meet (copies, 3, 8, "copy", 10 * S, 505 * S));
-  ck_assert (cs_copies_meet (copies, 3, 8, "second", 38 * S, 540 * S));
+  ck_assert (!meet (3, 8, "copy", 10 * S, 505 * S));
+  ck_assert (meet (3, 8, "second", 38 * S, 540 * S));
 }
 END_TEST
 
@@ -117,8 +171,8 @@ START_TEST (a_node_whose_service_is_stopped_still_runs)
   form_ring (1);
   hear_others_until (600 * S);
   form_ring (2);
-  ck_assert (!cs_copies_meet (copies, 3, 8, "copy", 30 * S, 601 * S));
-  ck_assert (cs_copies_meet (copies, 3, 8, "second", 5 * S, 602 * S));
+  ck_assert (!meet (3, 8, "copy", 30 * S, 601 * S));
+  ck_assert (meet (3, 8, "second", 5 * S, 602 * S));
 }
 END_TEST
 
@@ -128,18 +182,18 @@ START_TEST (in_another_ring_it_may_be_another_boot)
   form_ring (2);
   hear_others_until (600 * S);
   form_ring (2);
-  ck_assert (cs_copies_meet (copies, 3, 8, "second", 100 * S, 601 * S));
+  ck_assert (meet (3, 8, "second", 100 * S, 601 * S));
 }
 END_TEST
 
 START_TEST (who_never_heard_the_node_is_told)
 {
   ck_assert (!cs_copies_learn (copies, 3, "copy"));
-  ck_assert (cs_copies_meet (copies, 4, 8, "copy", 30 * S, 501 * S));
+  ck_assert (meet (4, 8, "copy", 30 * S, 501 * S));
   ck_assert (cs_copies_learn (copies, 4, "copy"));
   ck_assert (!cs_copies_hear (copies, 4, 8, 502 * S));
-  ck_assert (!cs_copies_meet (copies, 4, 9, "copy", 32 * S, 503 * S));
-  ck_assert (cs_copies_meet (copies, 4, 7, "first", 400 * S, 504 * S));
+  ck_assert (!meet (4, 9, "copy", 32 * S, 503 * S));
+  ck_assert (meet (4, 7, "first", 400 * S, 504 * S));
 }
 END_TEST
 
@@ -148,7 +202,7 @@ START_TEST (clocks_may_run_unevenly)
 {
   const gint64 month = 30 * 24 * 3600 * S;
 
-  ck_assert (cs_copies_meet (copies, 3, 8, "second", month + month / 10000, 500 * S + month));
+  ck_assert (meet (3, 8, "second", month + month / 10000, 500 * S + month));
 }
 END_TEST
 
@@ -180,6 +234,9 @@ main (void)
   tcase_add_test (tcase, a_machine_that_was_started_anew_is_the_node);
   tcase_add_test (tcase, what_is_read_late_was_said_before);
   tcase_add_test (tcase, a_copy_is_not);
+  tcase_add_loop_test (tcase, a_node_that_rebooted_during_a_pause_is_no_copy, 0, 2);
+  tcase_add_loop_test (tcase, one_sign_of_a_pause_is_not_enough, 0, 2);
+  tcase_add_test (tcase, the_record_of_release_0_3_is_read);
   tcase_add_test (tcase, a_fenced_node_rejoins_although_this_clock_stood_still);
   tcase_add_test (tcase, a_known_copy_does_not_replace_a_fenced_node);
   tcase_add_test (tcase, the_node_may_return_once_the_copy_is_off);
