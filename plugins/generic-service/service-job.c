@@ -7,13 +7,32 @@
 /* The end of a job is not announced while systemd re-executes itself, so a job is looked up at this interval. */
 #define JOB_POLL_US (5 * G_TIME_SPAN_SECOND)
 
-/* At a shutdown a unit's stop job waits for the end of clusterd, which waits for the unit. This mode lets that job run
- * now. */
+#define CLUSTERD_PATH "/org/freedesktop/systemd1/unit/clusterd_2eservice"
+
+/* Removing the package stops clusterd with its resources, although the machine stays up. */
+static gboolean
+has_clusterd_job (void)
+{
+  g_autoptr(GVariant) reply =
+               service_bus_call (CLUSTERD_PATH, "org.freedesktop.DBus.Properties", "Get",
+                                 g_variant_new ("(ss)", "org.freedesktop.systemd1.Unit", "Job"), "(v)", NULL);
+  g_autoptr(GVariant) job = NULL;
+  guint32 id = 0;
+
+  if (reply != NULL)
+    g_variant_get (reply, "(v)", &job);
+  if (job != NULL && g_variant_is_of_type (job, G_VARIANT_TYPE ("(uo)")))
+    g_variant_get_child (job, 0, "u", &id);
+  return id != 0;
+}
+
+/* While clusterd is being stopped, a unit's stop job waits for its end, and clusterd waits for the unit. This mode lets
+ * that job run now. */
 static GVariant *
 queue_job (const char *method, const char *unit, GError **error)
 {
-  const char *mode =
-    g_str_equal (method, "StopUnit") && service_bus_is_going_down (NULL) ? "ignore-dependencies" : "replace";
+  gboolean is_held_back = g_str_equal (method, "StopUnit") && (service_bus_is_going_down (NULL) || has_clusterd_job ());
+  const char *mode = is_held_back ? "ignore-dependencies" : "replace";
 
   return service_bus_call (NULL, NULL, method, g_variant_new ("(ss)", unit, mode), "(o)", error);
 }
