@@ -163,7 +163,7 @@ tell_discarded (CsDatabase     *self,
 
   if (work->discarded_path == NULL || work->outcome != CS_OUTCOME_STORED)
     return;
-  message = g_strdup_printf (_("Discarded changes that this node accepted while it was partitioned: %u. They were never committed or acknowledged to a client. A copy is in "
+  message = g_strdup_printf (_("Discarded changes that this node accepted before it lost contact with the others: %u. They were never committed or acknowledged to a client. A copy is in "
                                "%s"),
                              work->operation->discarded->len, work->discarded_path);
   cs_database_notice (self, CS_EVENT_WARNING, "changes-discarded", message);
