@@ -37,6 +37,7 @@ foreach file, folder : {
   'cluster-alert@.service': systemdunitdir,
   'cluster-fence.socket': systemdunitdir,
   'cluster-fence@.service': systemdunitdir,
+  'cluster-leave.service': systemdunitdir,
   'cluster-metrics.service': systemdunitdir,
   'cluster-metrics.timer': systemdunitdir,
   'cluster-probe.service': systemdunitdir,

@@ -73,6 +73,6 @@ within 30 has_voters n1 3
 events_are databases-differ 1 || wrong "it was said again"
 
 step "its service begins anew without Corosync: the group ends with the lease"
-on n2 sh -ec 'systemctl stop corosync; systemctl kill --signal KILL clusterd'
+on n2 sh -ec 'systemctl stop --job-mode=ignore-dependencies corosync; systemctl kill --signal KILL clusterd'
 within 30 eval '! application'
 step "done"

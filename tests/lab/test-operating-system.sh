@@ -1,8 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Tests that ordinary commands of the operating system keep working: restarts by a person or a package, and a shutdown
-# while clusterd is stopped.
+# Tests that ordinary commands of the operating system keep working: restarts by a person or a package, a stop of
+# Corosync, and a shutdown while clusterd is stopped.
 #
 #   test-operating-system.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -20,6 +20,9 @@ has_failed () { [ "$(failures "$1")" -gt "${2:-0}" ]; }
 is_active () { on "$1" systemctl is-active --quiet "$2"; }
 is_listed () { [[ $(on n1 cluster problems) == *"$1"* ]]; }
 is_settled () { is_active n1 "$1" && group_is n1 "$2" online n1 && ! is_listed "$1"; }
+# shellcheck disable=SC2016
+lease_is_over () { on "$1" awk '{ getline uptime <"/proc/uptime"; exit !(uptime * 1e6 > $1 + 3e6) }' /run/cluster/lease; }
+is_replaced () { [[ $(process_of_service n1 "$1") != @(0|"$2") ]]; }
 open_gate () { on "$1" timeout 60 sh -c 'rm /run/slow; : >/run/gate'; }
 never_failed () { ! has_failed "$1" || wrong "$1 has failed: $(on n1 cluster events "$1")"; }
 
@@ -96,6 +99,58 @@ within 60 eval 'on n1 cluster events back | grep stray'
 open_gate n2
 wait $restart || wrong "the restart was canceled"
 within 60 eval '! is_active n2 back'
+
+# leaves_cleanly NODE OTHER UNIT...
+leaves_cleanly ()
+{
+  rm -f "$shared/stops"
+  on "$1" systemctl stop "${@:3}"
+  [ "$(xargs <"$shared/stops")" = "front back" ] || wrong "stopping ${*:3} stopped: $(xargs <"$shared/stops")"
+  within 60 group_is "$2" apps online "$2"
+  within 60 node_is "$2" "$1" down
+}
+
+step "a restart of Corosync stops nothing, and a stop moves the groups first"
+front=$(process_of_service n1 front)
+on n1 systemctl restart corosync
+within 60 is_settled front apps
+[ "$(process_of_service n1 front)" = "$front" ] || wrong "a restart of Corosync restarted a resource"
+leaves_cleanly n1 n2 corosync
+on n1 systemctl start corosync
+within 60 node_is n2 n1 up
+
+step "it does so too if clusterd is stopped before Corosync, or together with it"
+on n2 systemctl stop clusterd
+leaves_cleanly n2 n1 corosync
+for units in "clusterd corosync" "corosync clusterd"; do
+  ! is_active n2 clusterd || wrong "clusterd was started again"
+  on n2 systemctl start corosync clusterd
+  within 60 node_is n1 n2 up
+  on n1 cluster move apps n2
+  # shellcheck disable=SC2086
+  leaves_cleanly n2 n1 $units
+done
+on n2 systemctl start corosync clusterd
+within 60 node_is n1 n2 up
+
+step "clusterd stops units in order when the package is removed"
+rm "$shared/stops"
+on n1 sh -ec 'touch /run/cluster/stop-resources; timeout 50 systemctl stop clusterd'
+[ "$(xargs <"$shared/stops")" = "front back" ] || wrong "the removal stopped: $(xargs <"$shared/stops")"
+on n1 systemctl start clusterd
+within 60 node_is n2 n1 up
+on n1 cluster move apps n1
+
+step "without quorum, one of two nodes restarts a failed resource"
+"$lab" kill n2
+within 60 is_listed "no quorum"
+within 60 lease_is_over n1
+front=$(process_of_service n1 front)
+on n1 kill -KILL "$front"
+within 60 is_replaced front "$front"
+"$lab" start n2
+within 60 node_is n1 n2 up
+within 60 is_settled front apps
 
 step "a shutdown while clusterd is stopped stops the resources in order, and the node leaves cleanly"
 on n1 systemctl stop clusterd

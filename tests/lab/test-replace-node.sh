@@ -59,7 +59,8 @@ rejoin "$token"
 on n1 grep -q 'ring0_addr: 10.77.1.33' /etc/corosync/corosync.conf || wrong "corosync.conf lacks the new address"
 
 step "it is lost, and reinstalled with the same addresses"
-on n3 sh -ec 'systemctl stop clusterd corosync; rm -rf /var/lib/cluster/* /etc/corosync/corosync.conf /etc/corosync/authkey'
+on n3 sh -ec 'systemctl stop clusterd; systemctl stop --job-mode=ignore-dependencies corosync;
+  rm -rf /var/lib/cluster/* /etc/corosync/corosync.conf /etc/corosync/authkey'
 within 60 node_is n1 n3 down
 token=$(on n1 cluster node replace n3 --confirm=lab)
 on n3 systemctl start clusterd

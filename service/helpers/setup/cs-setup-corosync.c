@@ -61,7 +61,8 @@ cs_setup_corosync_stop (const CsSetupPlaces  *places,
                         GError              **error)
 {
   static const char *const disable[] = { "busctl", "--quiet", "call", SYSTEMD, "DisableUnitFiles", "asb", "1", "corosync.service", "false", NULL };
-  static const char *const stop[] = { "systemctl", "stop", "corosync.service", NULL };
+  /* An ordinary stop would first stop clusterd, which is waiting for this call. */
+  static const char *const stop[] = { "systemctl", "stop", "--job-mode=ignore-dependencies", "corosync.service", NULL };
 
   return succeed (cs_setup_control (places, "stop", stop, error)) && (places->control != NULL || succeed (cs_setup_run (disable, error)));
 }
