@@ -8,6 +8,7 @@
 #include "cluster-error.h"
 #include "cs-database-calls-private.h"
 #include "cs-object-key.h"
+#include "cs-restore-staging.h"
 #include "cs-runtime.h"
 #include "cs-text.h"
 
@@ -88,21 +89,71 @@ cs_database_calls_backups (CsDatabaseCalls *self,
     cs_database_list_backups_async (self->database, directory[0] != '\0' ? directory : NULL, backups_cb, cs_database_call_new (self, request));
 }
 
+/* Returns NULL if it has answered the call with an error. */
+static CsTransaction *
+build_restore (CsDatabaseCall *call,
+               GAsyncResult   *result)
+{
+  g_autoptr(GError) error = NULL;
+  CsTransaction *transaction = cs_database_restore_finish (call->calls->database, result, &error);
+
+  if (transaction == NULL)
+    cs_request_return_error (call->request, error);
+  else
+    cs_runtime_keep (transaction, cs_database_get_tree (call->calls->database));
+  return transaction;
+}
+
+static void
+restore_rest_cb (GObject      *source,
+                 GAsyncResult *result,
+                 gpointer      user_data)
+{
+  CsDatabaseCall *call = user_data;
+  CsTransaction *transaction = build_restore (call, result);
+
+  if (transaction != NULL)
+    cs_database_calls_finish (call->calls, call->request, transaction, call->summary, TRUE);
+  cs_database_call_free (call);
+}
+
+/* The cluster may have changed during the staging, so the restore is built and checked again. */
+static void
+staged_cb (guint64       index,
+           const GError *error,
+           gpointer      user_data)
+{
+  CsDatabaseCall *call = user_data;
+  const char *path;
+
+  if (error != NULL)
+    {
+      cs_request_return_error (call->request, error);
+      cs_database_call_free (call);
+      return;
+    }
+  /* The expected revision was checked before the staging, which has changed it. */
+  if (call->request->expect_revision != 0)
+    call->request->expect_revision = index;
+  g_variant_get_child (call->request->parameters, 0, "&s", &path);
+  cs_database_restore_async (call->calls->database, path, restore_rest_cb, call);
+}
+
 static void
 restore_cb (GObject      *source,
             GAsyncResult *result,
             gpointer      user_data)
 {
   CsDatabaseCall *call = user_data;
-  g_autoptr(GError) error = NULL;
-  CsTransaction *transaction = cs_database_restore_finish (CS_DATABASE (source), result, &error);
+  CsRequest *request = call->request;
+  g_autoptr(CsTransaction) transaction = build_restore (call, result);
 
-  if (transaction == NULL)
-    cs_request_return_error (call->request, error);
-  else
+  if (transaction != NULL && !cs_restore_staging_is_needed (transaction))
+    cs_database_calls_finish (call->calls, request, g_steal_pointer (&transaction), call->summary, TRUE);
+  else if (transaction != NULL && cs_database_calls_admit (call->calls, request, transaction, TRUE))
     {
-      cs_runtime_keep (transaction, cs_database_get_tree (CS_DATABASE (source)));
-      cs_database_calls_finish (call->calls, call->request, transaction, call->summary, TRUE);
+      cs_restore_staging_run (call->calls->database, transaction, request->author, request->timeout_ms, staged_cb, call);
+      return;
     }
   cs_database_call_free (call);
 }

@@ -43,6 +43,8 @@ void            cs_database_call_free     (CsDatabaseCall *call);
 gboolean        cs_database_calls_is_visible  (CsDatabaseCalls *self, const char *key);
 gboolean        cs_database_calls_is_exported (const char *key, gpointer calls);
 gboolean        cs_database_calls_is_known    (CsDatabaseCalls *self, CsRequest *request);
+gboolean        cs_database_calls_admit       (CsDatabaseCalls *self, CsRequest *request, CsTransaction *transaction,
+                                               gboolean is_checked);
 void            cs_database_calls_finish      (CsDatabaseCalls *self, CsRequest *request, CsTransaction *transaction,
                                                const char *summary, gboolean is_checked);
 

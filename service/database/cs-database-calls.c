@@ -393,6 +393,19 @@ expect_revision (CsRequest     *request,
                                   request->expect_revision);
 }
 
+/* Whether @transaction may be submitted. If not, @request has been answered or will be dispatched again. */
+gboolean
+cs_database_calls_admit (CsDatabaseCalls *self,
+                         CsRequest       *request,
+                         CsTransaction   *transaction,
+                         gboolean         is_checked)
+{
+  expect_revision (request, transaction, is_checked);
+  if (self->check != NULL && !self->check (request, transaction, self->check_data))
+    return FALSE;
+  return !((is_checked && transaction->conditions->len > 0) || request->plan) || try_out (self, request, transaction);
+}
+
 /*
  * cs_database_calls_finish:
  * @transaction: (transfer full): what to do
@@ -410,10 +423,7 @@ cs_database_calls_finish (CsDatabaseCalls *self,
 {
   g_autoptr(CsTransaction) owned = transaction;
 
-  expect_revision (request, owned, is_checked);
-  if (self->check != NULL && !self->check (request, owned, self->check_data))
-    return;
-  if (((is_checked && owned->conditions->len > 0) || request->plan) && !try_out (self, request, owned))
+  if (!cs_database_calls_admit (self, request, owned, is_checked))
     return;
   if (is_checked)
     cs_request_add_result (request, "changed", g_variant_new_boolean (owned->changes->len > 0));

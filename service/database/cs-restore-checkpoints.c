@@ -6,14 +6,10 @@
 #include "cs-checkpoint.h"
 #include "cs-restore-checkpoints.h"
 
-/* A restore is one entry of the log, which must also hold the configuration. */
-#define BUDGET_BYTES (10UL * 1024 * 1024)
-
 typedef struct
 {
   CsTree *backup;
   CsTree *wanted;
-  gsize budget;
 } Restore;
 
 static gboolean
@@ -32,12 +28,10 @@ keep_cb (const char *key, GVariant *value, guint64 revision, gpointer wanted)
   return TRUE;
 }
 
-/* Copies the chunks with the @digests to the wanted tree, or only measures them. Returns: their size */
-static gsize
+/* Copies the chunks with the @digests to the wanted tree, or only looks for them. Returns: whether all exist */
+static gboolean
 take_chunks (Restore *self, const char *folder, char **digests, gboolean copy)
 {
-  gsize size = 0;
-
   for (guint i = 0; digests[i] != NULL; i++)
     {
       g_autofree char *key = g_strconcat (folder, "/chunks/", digests[i], NULL);
@@ -45,12 +39,11 @@ take_chunks (Restore *self, const char *folder, char **digests, gboolean copy)
       GVariant *chunk = cs_tree_lookup (self->backup, key, &revision);
 
       if (chunk == NULL)
-        return G_MAXSIZE;
-      size += g_variant_get_size (chunk);
+        return FALSE;
       if (copy)
         cs_tree_set (self->wanted, key, chunk, revision);
     }
-  return size;
+  return TRUE;
 }
 
 /* The nodes' records are left out, so each node has its first contact with this version. */
@@ -63,16 +56,14 @@ take_head_cb (const char *key, GVariant *value, guint64 revision, gpointer user_
   Restore *self = user_data;
   gboolean is_inherited;
   guint64 serial;
-  gsize size;
 
   if (!g_str_has_suffix (key, "/head") || !g_variant_is_of_type (value, G_VARIANT_TYPE (CS_CHECKPOINT_HEAD_TYPE))
       || cs_tree_lookup (self->wanted, key, NULL) != NULL)
     return TRUE;
   g_variant_get (value, "(ts^as@asb)", &serial, NULL, &current, NULL, &is_inherited);
-  size = take_chunks (self, folder, current, FALSE);
-  if (size > self->budget)
+  if (!take_chunks (self, folder, current, FALSE))
     return TRUE;
-  self->budget -= take_chunks (self, folder, current, TRUE);
+  take_chunks (self, folder, current, TRUE);
   head =
     g_variant_ref_sink (g_variant_new ("(ts^as@asb)", serial, "", current, g_variant_new_strv (NULL, 0), is_inherited));
   cs_tree_set (self->wanted, key, head, revision);
@@ -80,11 +71,11 @@ take_head_cb (const char *key, GVariant *value, guint64 revision, gpointer user_
 }
 
 /* Adds the versions of checkpoints to @wanted. Those that the cluster has stay as they are, like the files on its
- * nodes. The others come from @backup, as far as they fit. */
+ * nodes. The others come from @backup. */
 void
 cs_restore_checkpoints (CsTree *present, CsTree *backup, CsTree *wanted)
 {
-  Restore self = { backup, wanted, BUDGET_BYTES };
+  Restore self = { backup, wanted };
 
   cs_tree_visit (present, CS_CHECKPOINT_VERSIONS, keep_cb, wanted);
   cs_tree_visit (present, CS_CHECKPOINT_TROUBLES, keep_cb, wanted);

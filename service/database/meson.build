@@ -17,7 +17,7 @@ database_dep = declare_dependency(
  'cs-database-submit.c',
       'cs-database-witness.c', 'cs-database-work.c', 'cs-database.c', 'cs-discarded.c', 'cs-durable.c', 'cs-inverse.c', 'cs-log-table.c', 'cs-mark.c', 'cs-masked-changes.c', 'cs-meta.c',
       'cs-object-key.c', 'cs-opening.c', 'cs-query.c', 'cs-recovery.c', 'cs-reserve.c', 'cs-restore.c',
-      'cs-restore-checkpoints.c', 'cs-rows.c', 'cs-severity.c', 'cs-snapshot-fill.c', 'cs-snapshot-install.c',
+      'cs-restore-checkpoints.c', 'cs-restore-staging.c', 'cs-rows.c', 'cs-severity.c', 'cs-snapshot-fill.c', 'cs-snapshot-install.c',
       'cs-snapshot-maker.c', 'cs-sql-insert.c', 'cs-sql-table.c', 'cs-sql.c',
       'cs-state-lock.c', 'cs-store.c', 'cs-tables-write.c', 'cs-tables.c', 'cs-text-export.c', 'cs-text-import.c', 'cs-text-resolve.c', 'cs-wake.c'),
     include_directories: root_inc, dependencies: database_deps),

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cs-checkpoint.h"
 #include "cs-database-calls.h"
 #include "fixture.h"
 
@@ -263,6 +264,51 @@ START_TEST (a_restore_needs_the_name_and_a_backup)
 }
 END_TEST
 
+#define LARGE_FOLDER CS_CHECKPOINT_VERSIONS "r/hash"
+#define N_LARGE 18
+
+/* The first case needs two batches. Each of the others exceeds one entry of the log. */
+START_TEST (a_restore_brings_back_large_data)
+{
+  static const char *const prefixes[] = { LARGE_FOLDER "/chunks/", LARGE_FOLDER "/chunks/", "/applications/large/", "/checkpoints/r/" };
+  guint count = _i == 0 ? 2 : N_LARGE;
+  g_autofree char *bytes = g_malloc0 (CS_CHECKPOINT_VALUE_MAX), *parameters = g_strdup_printf ("('%s',)", fixture.directory);
+  g_autoptr(GVariant) value = g_variant_ref_sink (g_variant_new_fixed_array (G_VARIANT_TYPE_BYTE, bytes, CS_CHECKPOINT_VALUE_MAX, 1));
+  g_autoptr(GPtrArray) keys = g_ptr_array_new_with_free_func (g_free);
+  g_autofree char *backup = NULL, *restore = NULL, *options = NULL;
+  CsTransaction *loss = cs_transaction_new ();
+  const char *digests[N_LARGE];
+  g_auto(GStrv) parts = NULL;
+  guint64 revision;
+
+  for (guint i = 0; i < count; i++)
+    {
+      g_ptr_array_add (keys, g_strdup_printf ("%s%u", prefixes[_i], i));
+      digests[i] = strrchr (keys->pdata[i], '/') + 1;
+      fixture_set (&fixture, keys->pdata[i], value);
+    }
+  fixture_set (&fixture, LARGE_FOLDER "/head",
+               g_variant_new ("(ts@as@asb)", (guint64) 1, "1", g_variant_new_strv (digests, _i < 2 ? count : 0), g_variant_new_strv (NULL, 0), FALSE));
+  backup = must ("Cluster", "Backup", parameters, NULL);
+  parts = g_strsplit (strstr (backup, "'path': <'"), "'", 5);
+  restore = g_strdup_printf ("('%s',)", parts[3]);
+  cs_transaction_delete_tree (loss, "/checkpoints");
+  cs_transaction_delete_tree (loss, "/applications");
+  cs_database_submit (fixture.database, loss, 0, NULL, NULL);
+  MUST ("Database", "Set", "('/applications/later', <1>)", NULL);
+
+  revision = cs_database_get_revision (fixture.database);
+  options = g_strdup_printf ("{'confirm': <'demo'>, 'expect-revision': <uint64 %" G_GUINT64_FORMAT ">}", revision);
+  refused ("Cluster", "Restore", restore, "{'confirm': <'demo'>, 'expect-revision': <uint64 1>}", CLUSTER_ERROR_CONFLICT);
+  ck_assert_uint_eq (cs_database_get_revision (fixture.database), revision);
+  MUST ("Cluster", "Restore", restore, options);
+  for (guint i = 0; i < count; i++)
+    ck_assert_msg (cs_tree_lookup (cs_database_get_tree (fixture.database), keys->pdata[i], NULL) != NULL, "%s is missing", (char *) keys->pdata[i]);
+  ck_assert_ptr_nonnull (cs_tree_lookup (cs_database_get_tree (fixture.database), LARGE_FOLDER "/head", NULL));
+  refused ("Database", "Get", "('/applications/later',)", NULL, CLUSTER_ERROR_NOT_FOUND);
+}
+END_TEST
+
 /* As many at a time as one likes to read. */
 START_TEST (history_goes_back_in_steps)
 {
@@ -388,15 +434,17 @@ START_TEST (changes_and_events_are_listed)
 END_TEST
 
 int
-main (void)
+main (int    argc,
+      char **argv)
 {
+  gboolean is_long = g_strcmp0 (argv[1], "--long") == 0;
   Suite *suite = suite_create ("calls");
   TCase *tcase = tcase_create ("calls");
   SRunner *runner;
   int failed;
 
   tcase_add_checked_fixture (tcase, setup, teardown);
-  tcase_set_timeout (tcase, 30);
+  tcase_set_timeout (tcase, is_long ? 180 : 30);
   tcase_add_test (tcase, an_application_keeps_what_it_writes);
   tcase_add_test (tcase, cluster_objects_are_not_written_here);
   tcase_add_test (tcase, a_transaction_is_all_or_nothing);
@@ -404,6 +452,7 @@ main (void)
   tcase_add_test (tcase, a_secret_is_never_read_out);
   tcase_add_test (tcase, the_common_options_are_honoured);
   tcase_add_test (tcase, a_restore_needs_the_name_and_a_backup);
+  tcase_add_loop_test (tcase, a_restore_brings_back_large_data, 0, is_long ? 4 : 1);
   tcase_add_test (tcase, history_goes_back_in_steps);
   tcase_add_test (tcase, what_was_built_on_is_named);
   tcase_add_test (tcase, what_was_started_is_taken_back);
