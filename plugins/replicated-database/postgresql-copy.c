@@ -25,8 +25,6 @@
 /* Of a copy that was merely behind. It is kept only until the new copy streams, in case the primary is lost before. */
 #define OUTDATED_SUFFIX ".outdated-by-cluster-server"
 #define LOG_BYTES (32 << 20)
-/* What a copy leaves free on a file system that does not belong to the database. */
-#define RESERVE_BYTES (256 << 20)
 
 #define SIZES_SQL                                                                                                      \
   "SELECT pg_tablespace_location(oid), sum(pg_tablespace_size(oid)), "                                                 \
@@ -98,7 +96,7 @@ static gboolean
 check_room (ReplicaServer *server, GPtrArray *places, PGresult *sizes, gboolean keeps, GError **error)
 {
   g_autofree char *log = postgresql_data_dup_log_directory (server);
-  guint64 copied = RESERVE_BYTES;
+  guint64 copied = 0;
 
   if (log != NULL && keeps && can_link (log) && !replica_storage_check_room (log, LOG_BYTES, error))
     return FALSE;
@@ -118,7 +116,7 @@ check_room (ReplicaServer *server, GPtrArray *places, PGresult *sizes, gboolean 
       if (can_link (places->pdata[i]) || !has_contents (places->pdata[i]))
         continue;
       copied += replica_storage_measure (server, places->pdata[i]);
-      if (!replica_storage_check_room (parent, copied, error))
+      if (!replica_storage_check_room (parent, copied + replica_storage_get_reserve (parent), error))
         return FALSE;
     }
   return TRUE;

@@ -116,6 +116,16 @@ replica_storage_get_free_bytes (const char *path)
   return statvfs (path, &status) == 0 ? (guint64) status.f_bavail * status.f_frsize : G_MAXUINT64;
 }
 
+/* Twice the space at which cluster_free_space_is_low() begins to warn. */
+guint64
+replica_storage_get_reserve (const char *path)
+{
+  struct statvfs status;
+  guint64 size = statvfs (path, &status) == 0 ? (guint64) status.f_blocks * status.f_frsize : 0;
+
+  return CLAMP (size / 10, (guint64) 256 << 20, (guint64) 20 << 30);
+}
+
 static gboolean
 is_same_device (const char *path, const char *other)
 {

@@ -25,6 +25,8 @@ gboolean replica_storage_check_mounted (ReplicaServer *server, GError **error);
 gboolean replica_storage_check_room (const char *path, guint64 needed, GError **error);
 /* G_MAXUINT64 if it is unknown. */
 guint64 replica_storage_get_free_bytes (const char *path);
+/* The bytes that must stay free on a file system that does not belong to the database, such as the node's own. */
+guint64 replica_storage_get_reserve (const char *path);
 /* Reports a problem while the file system of one of the @places is nearly full. */
 void replica_storage_report_space (ReplicaServer *server, GPtrArray *places);
 /* Deletes a directory that the module has made next to a place, if it exists. */
