@@ -301,6 +301,30 @@ find_obstacle (ReplicaBallot *ballot, ReplicaInstance *self)
   return NULL;
 }
 
+/* The operator has accepted a loss of commits, but not a second server that may take writes. */
+static void
+force (ReplicaBallot *ballot, ReplicaInstance *self)
+{
+  g_autoptr (GError) error = NULL;
+  g_autofree char *node = NULL, *command = NULL;
+
+  if (replica_control_find_stray (self, &node, &error) && node == NULL)
+    {
+      ballot->verdict = REPLICA_VERDICT_PROMOTE;
+      ballot->is_forced = TRUE;
+      return;
+    }
+  ballot->is_blocked |= node != NULL;
+  g_free (ballot->reason);
+  command = replica_instance_format_probe (self);
+  ballot->reason =
+    node == NULL
+      ? g_strdup (error->message)
+      : g_strdup_printf (
+        _("A server that the cluster did not start is running on %s, so %s is not promoted. Stop it, and run: %s"),
+           node, self->node, command);
+}
+
 void
 replica_ballot_hold (ReplicaBallot *ballot, ReplicaInstance *self, const ReplicaReading *own)
 {
@@ -320,10 +344,7 @@ replica_ballot_hold (ReplicaBallot *ballot, ReplicaInstance *self, const Replica
     hold_election (ballot, self, own, command);
   if (ballot->verdict != REPLICA_VERDICT_PROMOTE && !ballot->has_writer && !replica_instance_lacks_data (self)
       && replica_control_has_flag (self, REPLICA_VERB_FORCE))
-    {
-      ballot->verdict = REPLICA_VERDICT_PROMOTE;
-      ballot->is_forced = TRUE;
-    }
+    force (ballot, self);
 }
 
 void

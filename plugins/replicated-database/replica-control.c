@@ -7,6 +7,8 @@
 #include "cluster-resource-attributes.h"
 #include "replica-control.h"
 
+#define STRAY "stray"
+
 /* A confirmation is about the data as the operator saw it, so it expires with the next promotion. */
 static char *
 format_confirmation (const ReplicaRecord *record)
@@ -161,5 +163,29 @@ replica_control_assign_flag (ReplicaInstance *self, const char *flag, const char
     if (g_strcmp0 (g_hash_table_lookup (values, nodes[i]), value) != 0
         && !write_flag (self, nodes[i], flag, value, error))
       return FALSE;
+  return values != NULL;
+}
+
+void
+replica_control_publish_stray (ReplicaInstance *self, gboolean exists)
+{
+  g_autoptr (GHashTable) values = list_flag (self, STRAY, NULL);
+  g_autofree char *name = replica_instance_name_attribute (self, STRAY);
+
+  if (exists != (values != NULL && g_hash_table_contains (values, self->node)))
+    cluster_resource_set_attribute (self->server->resource, NULL, name, exists ? "yes" : NULL,
+                                    CLUSTER_ATTRIBUTE_PRIVATE, NULL);
+}
+
+gboolean
+replica_control_find_stray (ReplicaInstance *self, char **node, GError **error)
+{
+  g_autoptr (GHashTable) values = list_flag (self, STRAY, error);
+  g_autoptr (GList) nodes = values != NULL ? g_hash_table_get_keys (values) : NULL;
+  g_auto (GStrv) active = cluster_resource_dup_nodes (self->server->resource, CLUSTER_NODES_ACTIVE);
+
+  for (GList *item = nodes; item != NULL && *node == NULL; item = item->next)
+    if (!g_str_equal (item->data, self->node) && !g_strv_contains ((const char *const *) active, item->data))
+      *node = g_strdup (item->data);
   return values != NULL;
 }

@@ -28,3 +28,8 @@ gboolean replica_control_find_flag (ReplicaInstance *self, const char *flag, cha
 /* Leaves @flag on exactly the @nodes, which may be NULL. */
 gboolean
 replica_control_assign_flag (ReplicaInstance *self, const char *flag, const char *const *nodes, GError **error);
+/* Tells the other nodes whether a server that the cluster did not start runs on this one. They may be unable to connect
+ * to it. Unlike a flag, this outlasts a promotion, and ends when the node is down. */
+void replica_control_publish_stray (ReplicaInstance *self, gboolean exists);
+/* Sets @node to another node that has published such a server and runs no instance, if there is one. */
+gboolean replica_control_find_stray (ReplicaInstance *self, char **node, GError **error);

@@ -353,6 +353,14 @@ replica_instance_show_set_aside (ReplicaInstance *self)
 }
 
 char *
+replica_instance_format_probe (ReplicaInstance *self)
+{
+  g_autofree char *resource = quote (cluster_resource_get_name (self->server->resource));
+
+  return g_strconcat ("cluster resource probe ", resource, NULL);
+}
+
+char *
 replica_instance_format_command (ReplicaInstance *self, const char *verb)
 {
   g_autofree char *resource = quote (cluster_resource_get_name (self->server->resource));

@@ -449,10 +449,12 @@ ClusterProbeResult
 replica_keeper_probe (ClusterResource *resource, char **finding, GError **error)
 {
   const Keeper *keeper = cluster_resource_get_instance (resource);
-  const ReplicaInstance *instance = keeper->instance;
+  ReplicaInstance *instance = keeper->instance;
   g_auto (GStrv) nodes = cluster_resource_dup_nodes (resource, CLUSTER_NODES_ALL);
+  gboolean has_stray = replica_server_recall (instance->server) && replica_custody_has_stray (instance->custody);
 
-  if (!replica_server_recall (instance->server) || !replica_custody_has_stray (instance->custody))
+  replica_control_publish_stray (instance, has_stray);
+  if (!has_stray)
     return CLUSTER_PROBE_STOPPED;
   if (g_strv_contains ((const char *const *) nodes, instance->node))
     return CLUSTER_PROBE_SHARED;

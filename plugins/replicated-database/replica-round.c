@@ -88,12 +88,14 @@ look_at_data (ReplicaInstance *self, GError **error)
 gboolean
 replica_round_begin (ReplicaInstance *self, GError **error)
 {
-  gboolean is_done;
+  gboolean is_done, has_stray;
 
   replica_instance_set_score (self, REPLICA_SCORE_NONE);
   replica_instance_set_state (self, "");
   is_done = replica_instance_load_record (self, error) && look_at_data (self, error);
-  if (!is_done && self->record != NULL && replica_custody_has_stray (self->custody))
+  has_stray = !is_done && replica_custody_has_stray (self->custody);
+  replica_control_publish_stray (self, has_stray);
+  if (has_stray && self->record != NULL)
     replica_control_set_flag (self, REPLICA_FLAG_CONTEST, TRUE, NULL);
   /* Elections wait for this, but not for a node that cannot start. */
   if (self->record != NULL)

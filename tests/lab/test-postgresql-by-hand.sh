@@ -137,6 +137,24 @@ on n1 cluster online db --no-wait
 expect_rows n2
 delete_set_aside
 
+step "force-promote also waits for such a server that the other nodes cannot connect to"
+on n1 cluster offline db
+as_postgres n1 sh -c "pg_ctlcluster $version main start -o '-c listen_addresses=localhost' && psql -c 'SELECT pg_promote()'"
+echo "work_mem = 16 MB" | on n1 tee "$etc/conf.d/typo.conf"
+on n1 cluster online db --no-wait
+within 120 explains n2 "The data of n1 was changed or restored outside the cluster"
+on n2 cluster resource control db-server force-promote node=n2
+within 120 explains n2 "A server that the cluster did not start is running on n1"
+primary_is n2 "" || wrong "there are two primaries"
+on n1 sh -c "kill -INT \$(head -n 1 $data/postmaster.pid)"
+within 60 on n1 test ! -e "$data/postmaster.pid"
+on n2 cluster resource probe db-server
+within 120 primary_is n2 n2
+on n1 rm "$etc/conf.d/typo.conf"
+on n1 cluster online db --no-wait
+expect_rows n2
+delete_set_aside
+
 step "the primary's directory is emptied"
 on n1 cluster offline db
 on n2 find "$data" -mindepth 1 -delete
