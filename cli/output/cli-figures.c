@@ -176,6 +176,18 @@ cli_figures_describe_checks (CliModel *model, const CliObject *resource, gboolea
   return (char **) g_ptr_array_free (g_steal_pointer (&lines), FALSE);
 }
 
+gboolean
+cli_figures_lacks_check (const CliObject *resource)
+{
+  g_autoptr(GVariant) values = cli_object_get (resource, "PrivateProperties");
+  const char *type = cli_object_get_string (resource, "Type"), *command = "";
+
+  if (values != NULL)
+    g_variant_lookup (values, "CheckCommand", "&s", &command);
+  return (g_str_equal (type, "generic-service") || g_str_equal (type, "generic-application"))
+         && *cli_object_get_string (resource, "HealthCheck") == '\0' && !g_shell_parse_argv (command, NULL, NULL, NULL);
+}
+
 void
 cli_figures_expose (CliExposition *out, CliModel *model, const CliObject *resource, const char *member)
 {

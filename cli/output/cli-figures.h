@@ -12,3 +12,5 @@ char **cli_figures_describe (CliModel *model, const CliObject *resource);
 void cli_figures_expose (CliExposition *out, CliModel *model, const CliObject *resource, const char *member);
 /* Returns a line for each node with the last result of the health check. @are_passing: there are some, and all pass. */
 char **cli_figures_describe_checks (CliModel *model, const CliObject *resource, gboolean *are_passing);
+/* Whether @resource counts as online as long as its process runs. */
+gboolean cli_figures_lacks_check (const CliObject *resource);

@@ -143,8 +143,12 @@ describe_resource (const CliOverview *self,
 {
   GString *text = g_string_new (cli_object_get_string (resource, "Type"));
 
-  if (is_passing)
+  if (is_passing && g_ascii_strncasecmp (cli_object_get_string (resource, "HealthCheck"), "tcp://", strlen ("tcp://")) == 0)
+    g_string_append (text, _("  only the port is checked"));
+  else if (is_passing)
     g_string_append (text, _("  check passing"));
+  else if (g_str_equal (cli_object_get_string (resource, "State"), "online") && cli_figures_lacks_check (resource))
+    g_string_append (text, _("  no health check"));
   if (cli_object_get_boolean (resource, "PrimaryOnly"))
     g_string_append (text, _("  primary only"));
   if (cli_object_get_boolean (resource, "Maintenance"))

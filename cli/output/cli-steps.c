@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cli-figures.h"
 #include "cli-json.h"
 #include "cli-state.h"
 #include "cli-steps.h"
@@ -53,17 +54,6 @@ is_moved (GPtrArray *steps, const CliObject *resource)
         && has (steps->pdata[i], "group", cli_object_get_string (resource, "Group")))
       return TRUE;
   return FALSE;
-}
-
-static gboolean
-lacks_check (const CliObject *resource)
-{
-  g_autoptr(GVariant) values = cli_object_get (resource, "PrivateProperties");
-  const char *command = values != NULL ? cli_steps_get_text (values, "CheckCommand") : "";
-
-  return (has (resource->properties, "Type", "generic-service")
-          || has (resource->properties, "Type", "generic-application"))
-         && *cli_object_get_string (resource, "HealthCheck") == '\0' && !g_shell_parse_argv (command, NULL, NULL, NULL);
 }
 
 static gboolean
@@ -176,7 +166,7 @@ void
 cli_steps_print_caveats (const CliTerminal *out, CliModel *model, GVariant *sequence)
 {
   g_autoptr(GPtrArray) steps = list_steps (sequence);
-  g_autofree char *unchecked = list_moved (out, model, steps, lacks_check);
+  g_autofree char *unchecked = list_moved (out, model, steps, cli_figures_lacks_check);
   g_autofree char *databases = list_moved (out, model, steps, is_postgresql);
 
   if (unchecked != NULL)

@@ -137,13 +137,39 @@ START_TEST (shell_syntax_is_refused_and_reported_where_it_is_stored)
 }
 END_TEST
 
+static gboolean
+is_advised (const char *part)
+{
+  g_autofree char *text = NULL;
+
+  ck_assert_fine (team_do (team, 1, "cluster", "Validate", NULL, NULL));
+  text = g_variant_print (team->result, FALSE);
+  return strstr (text, part) != NULL;
+}
+
+START_TEST (validation_names_the_servers_whose_hang_is_not_noticed)
+{
+  begin ("{'RestartAction': <'failover'>}");
+  team_add_type (team, "{'Name': <'app'>, 'Module': <'/a.so'>, 'Class': <'generic'>}");
+  team_add_type (team, "{'Name': <'vip'>, 'Module': <'/v.so'>, 'Class': <'network'>}");
+  ck_assert_fine (team_do (team, 1, "group:web", "CreateResource",
+                           g_variant_new_parsed ("('vip', 'vip', {'OutsideCheck': <'gateway'>}, @a{sv} {})"), NULL));
+  ck_assert (is_advised ("has no health check"));
+  team_set ("resource:web-0", "{'HealthCheck': <'tcp://:80'>}");
+  ck_assert (is_advised ("tests only the port") && !is_advised ("has no health check"));
+  team_set ("resource:web-0", "{'HealthCheck': <'socket://:80'>}");
+  ck_assert (!is_advised ("tests only the port"));
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = { one_pass_is_remembered_until_the_check_changes,
                                  a_check_that_only_reports_or_cannot_run_is_a_problem,
                                  an_operation_waits_until_the_process_has_settled,
-                                 shell_syntax_is_refused_and_reported_where_it_is_stored };
+                                 shell_syntax_is_refused_and_reported_where_it_is_stored,
+                                 validation_names_the_servers_whose_hang_is_not_noticed };
 
   return team_check_run ("engine-checks", tests, G_N_ELEMENTS (tests));
 }

@@ -2,9 +2,11 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 #include "cs-engine-state.h"
 #include "cs-findings.h"
+#include "cs-health-url.h"
 #include "cs-phrase.h"
 #include "cs-report-links.h"
 #include "cs-stop-failure.h"
@@ -37,14 +39,19 @@ validate_resource (CsEngine        *self,
   if (cs_properties_get_boolean (properties, CS_RESOURCE_FENCE_ON_FAILURE) && cs_stop_failure_get_means (self) == CS_STOP_FAILURE_CANNOT_FENCE)
     cs_validate_find (findings, resource->path, "warning", _("Fencing needs a second node, and a fence device or a watchdog."),
                       _("“%s” has FenceOnFailure, but this node cannot be fenced"), name);
+  if (g_ascii_strncasecmp (cs_properties_get_string (properties, CS_RESOURCE_HEALTH_CHECK), "tcp://", strlen ("tcp://")) == 0)
+    cs_validate_find (findings, resource->path, "info",
+                      CS_FORMAT (_("Use a URL of the server's protocol, or a command: cluster resource set %s HealthCheck=CHECK"), CS_WORD (name)),
+                      _("The health check of “%s” tests only the port, so it passes for a server that hangs"), name);
   cs_validate_agent (resource, findings);
 }
 
+/* The outside checks `gateway` and `none` ask no server. */
 static gboolean
 is_checked (const CsResource *resource)
 {
   return *cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK) != '\0'
-         || *cs_properties_get_string (&resource->properties, CS_RESOURCE_OUTSIDE_CHECK) != '\0'
+         || cs_health_is_url (cs_properties_get_string (&resource->properties, CS_RESOURCE_OUTSIDE_CHECK))
          || g_hash_table_contains (resource->private_properties, "CheckCommand");
 }
 
