@@ -22,6 +22,17 @@ begin (guint level)
   team_run (team, LONG_RUN_MS);
 }
 
+static guint n_fenced;
+
+static void
+count_fenced_cb (TeamNode *author, GVariant *event)
+{
+  const char *kind = "";
+
+  g_variant_lookup (event, "kind", "&s", &kind);
+  n_fenced += g_str_equal (kind, "node-fenced");
+}
+
 static gint64
 last_ran (const char *node)
 {
@@ -137,6 +148,34 @@ START_TEST (the_agent_may_answer_after_the_node_is_down)
 }
 END_TEST
 
+/* The bits of the index select two nodes, a requested fencing, a slow agent and a node with a group. */
+START_TEST (each_fencing_has_one_event)
+{
+  for (guint i = 0; i < 16; i++)
+    {
+      gboolean is_pair = (i & 1) != 0, is_requested = (i & 2) != 0;
+
+      team_begin (is_pair ? 2 : 3);
+      team_add_fencing ();
+      team_online ("web", 1);
+      if ((i & 8) != 0)
+        ck_assert_fine (team_do (team, 1, "group:web", "Move", team_path (team, "n2"), NULL));
+      team_run (team, 5000);
+      team->fence_ms = (i & 4) != 0 ? 10000 : 500;
+      team->fence_boot_ms = 0;
+      team->on_event = count_fenced_cb;
+      n_fenced = 0;
+      if (is_requested)
+        ck_assert_fine (team_do (team, 1, "node:n2", "Fence", NULL, TEAM_CONFIRM));
+      team_run (team, 1000);
+      if (team->nodes[1].is_on)
+        team_power_off (team, 2);
+      team_run (team, LONG_RUN_MS);
+      ck_assert_msg (n_fenced == MIN (team->fences, 1), "case %u: %u events, %u orders", i, n_fenced, team->fences);
+    }
+}
+END_TEST
+
 START_TEST (a_failed_record_is_written_again)
 {
   gint64 isolated_us;
@@ -212,7 +251,7 @@ main (void)
                                  an_exposed_lie_is_no_fencing,       a_confirmation_is_no_fencing,
                                  older_levels_record_nothing,        the_records_are_deleted_with_the_group,
                                  fencing_an_idle_node_is_recorded,   the_agent_may_answer_after_the_node_is_down,
-                                 a_failed_record_is_written_again };
+                                 a_failed_record_is_written_again,   each_fencing_has_one_event };
 
   return team_check_run ("engine-proof", tests, G_N_ELEMENTS (tests));
 }

@@ -47,6 +47,7 @@ typedef struct
   char *device;          /* (nullable): that says that it cut the node off */
   gint64 believed_us;    /* until then it is waited for that the node falls silent */
   gboolean is_certain;   /* and it has: the node is off */
+  gboolean is_reported;  /* the survivor of two nodes has recorded node-fenced */
   gboolean is_outlived;  /* the node was started anew since the attempt began */
   gboolean may_withdraw; /* this node runs the agents, and only because the node was lost */
 } Run;
@@ -222,7 +223,7 @@ begin (CsEngine *self,
   g_free (run->executor);
   run->executor = g_strdup (executor);
   run->incarnation = cs_membership_find (self->presence->membership, executor)->incarnation;
-  run->was_silent = run->is_outlived = FALSE;
+  run->was_silent = run->is_outlived = run->is_reported = FALSE;
   limit_ms = cs_fencing_give_order (self, run->order, "fence", executor, node, levels);
   run->may_withdraw = !is_requested && runs_there->is_local;
   cs_fence_timing_begin (self, run->order, cs_node_is_admitted (node));
@@ -244,6 +245,7 @@ confirm_alone (CsEngine *self,
       return;
     }
   g_hash_table_replace (self->fencing->results, g_strdup (run->id), g_strdup (run->device));
+  run->is_reported = run->is_reported || cs_fencing_report_if_idle (self, node, run->device);
   cs_survivor_go_on (self, run->device);
 }
 
@@ -274,7 +276,7 @@ confirm (CsEngine        *self,
       return;
     }
   if (!was_certain && *intent->author != '\0')
-    cs_fencing_record_success (self, node);
+    cs_fencing_record_success (self, node, run->is_reported ? NULL : run->device);
   run->is_certain = TRUE;
   self->due->coordinator |= !was_certain; /* it is said with where its groups go */
 }
@@ -446,8 +448,8 @@ cs_fencing_take_result (CsEngine          *self,
   const char *slash = strchr (id, '/');
   g_autofree char *intent_id = slash != NULL ? g_strndup (id, slash - id) : NULL;
   Run *run = intent_id != NULL ? g_hash_table_lookup (self->fencing->attempts, intent_id) : NULL;
-  CsNode *node;
-  g_autofree char *node_id = NULL;
+  g_autofree char *node_id = g_strndup (id, strcspn (id, "-"));
+  CsNode *node = cs_model_get_node (self->model, node_id);
 
   if (intent_id == NULL || cs_fencing_tested (self, id, ok, *device != '\0', message))
     return;
@@ -458,8 +460,6 @@ cs_fencing_take_result (CsEngine          *self,
         g_hash_table_replace (self->fencing->results, g_steal_pointer (&intent_id), g_strdup (device));
       return;
     }
-  node_id = g_strndup (intent_id, strcspn (intent_id, "-"));
-  node = cs_model_get_node (self->model, node_id);
   if (node == NULL)
     return;
   self->fencing->monitor_us = 0; /* what is known of devices is looked at anew */
@@ -471,7 +471,7 @@ cs_fencing_take_result (CsEngine          *self,
       return;
     }
   if (ok && cs_ownership_is_stopped (node) && (!cs_membership_has_machine (self->presence->membership, node->id) || is_anew (self, node)))
-    cs_fencing_record_success (self, node);
+    cs_fencing_record_success (self, node, device);
   g_clear_pointer (&run->order, g_free);
   run->device = ok ? g_strdup (device) : NULL;
   run->next_us = ok ? run->next_us : self->now.steady_us + RETRY_FIRST_US;

@@ -3,27 +3,33 @@
 
 #include <string.h>
 
+#include <glib/gi18n-lib.h>
+
 #include "cs-commit.h"
 #include "cs-engine-state.h"
+#include "cs-event.h"
 #include "cs-fencing-intent.h"
 #include "cs-level.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
+#include "cs-ownership.h"
 #include "cs-pair.h"
 #include "cs-presence.h"
+#include "cs-record.h"
 #include "cs-sequence.h"
 
 /*
- * That a node is to be cut off stands in the tree before anything is done about it: so the majority has agreed, and whoever leads next goes
- * on. It is taken out again when the node is known to have stopped, or came back before.
+ * That a node is to be cut off stands in the tree before anything is done about it: so the majority has agreed, and
+ * whoever leads next goes on. It is taken out again when the node is known to have stopped, or came back before.
  */
 
 #define FOLDER "/fencings/"
 
 /*
- * How long a cleanly stopped Corosync may take to return before its node is fenced. A restart takes two or three seconds, or more on a busy
- * machine. With two voters, the remaining node needs the rest of its lease (at least ten seconds long) for the fence device. If both nodes are
- * alive, it must also finish before the other may begin: see cs_survivor_get_delay_ms().
+ * How long a cleanly stopped Corosync may take to return before its node is fenced. A restart takes two or three
+ * seconds, or more on a busy machine. With two voters, the remaining node needs the rest of its lease (at least ten
+ * seconds long) for the fence device. If both nodes are alive, it must also finish before the other may begin: see
+ * cs_survivor_get_delay_ms().
  */
 #define RETURN_US (10 * G_USEC_PER_SEC)
 #define RETURN_TO_ONE_US (4500 * G_TIME_SPAN_MILLISECOND)
@@ -31,13 +37,13 @@
 char *
 cs_fencing_make_intent_id (CsNode *node)
 {
-  return g_strdup_printf ("%s-%" G_GUINT64_FORMAT, node->id, cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION));
+  return g_strdup_printf ("%s-%" G_GUINT64_FORMAT, node->id,
+                          cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION));
 }
 
 /* (transfer full): one that stands in no tree, since nothing can be put there before it is done. */
 CsFencingIntent *
-cs_fencing_intent_new (CsNode *node,
-                       guint   tries)
+cs_fencing_intent_new (CsNode *node, guint tries)
 {
   CsFencingIntent *self = g_new0 (CsFencingIntent, 1);
 
@@ -61,10 +67,7 @@ cs_fencing_intent_free (CsFencingIntent *self)
 }
 
 static gboolean
-collect (const char *key,
-         GVariant   *value,
-         guint64     revision,
-         gpointer    user_data)
+collect (const char *key, GVariant *value, guint64 revision, gpointer user_data)
 {
   g_auto(GStrv) parts = g_strsplit (key, "/", 4);
 
@@ -74,10 +77,7 @@ collect (const char *key,
 }
 
 static GVariant *
-look_up (CsEngine   *self,
-         const char *id,
-         const char *property,
-         const char *type)
+look_up (CsEngine *self, const char *id, const char *property, const char *type)
 {
   g_autofree char *key = g_strconcat (FOLDER, id, "/", property, NULL);
   GVariant *value = cs_tree_lookup (cs_model_get_tree (self->model), key, NULL);
@@ -86,16 +86,13 @@ look_up (CsEngine   *self,
 }
 
 gboolean
-cs_fencing_is_intended (CsEngine   *self,
-                        const char *id)
+cs_fencing_is_intended (CsEngine *self, const char *id)
 {
   return look_up (self, id, "Node", "s") != NULL;
 }
 
 static char *
-text_of (CsEngine   *self,
-         const char *id,
-         const char *property)
+text_of (CsEngine *self, const char *id, const char *property)
 {
   GVariant *value = look_up (self, id, property, "s");
 
@@ -103,8 +100,7 @@ text_of (CsEngine   *self,
 }
 
 static CsFencingIntent *
-read_intent (CsEngine   *self,
-             const char *id)
+read_intent (CsEngine *self, const char *id)
 {
   CsFencingIntent *intent = g_new0 (CsFencingIntent, 1);
   GVariant *incarnation = look_up (self, id, "Incarnation", "t"), *tries = look_up (self, id, "Tries", "u");
@@ -133,8 +129,7 @@ cs_fencing_list_intents (CsEngine *self)
 
 /* (transfer full) (nullable) */
 CsFencingIntent *
-cs_fencing_find_intent (CsEngine   *self,
-                        const char *node)
+cs_fencing_find_intent (CsEngine *self, const char *node)
 {
   g_autoptr(GPtrArray) intents = cs_fencing_list_intents (self);
 
@@ -145,10 +140,7 @@ cs_fencing_find_intent (CsEngine   *self,
 }
 
 static void
-set (CsTransaction *change,
-     const char    *id,
-     const char    *property,
-     GVariant      *value)
+set (CsTransaction *change, const char *id, const char *property, GVariant *value)
 {
   g_autofree char *key = g_strconcat (FOLDER, id, "/", property, NULL);
 
@@ -157,10 +149,7 @@ set (CsTransaction *change,
 
 /* The node is to be cut off, with the service that it has now. @author: empty: the cluster itself wants it. */
 void
-cs_fencing_intend (CsEngine      *self,
-                   CsTransaction *change,
-                   CsNode        *node,
-                   const char    *author)
+cs_fencing_intend (CsEngine *self, CsTransaction *change, CsNode *node, const char *author)
 {
   guint64 incarnation = cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION);
   g_autofree char *id = cs_fencing_make_intent_id (node);
@@ -190,7 +179,8 @@ is_lost (const CsNode *node)
   return g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_LOST);
 }
 
-/* As cs_fencing_intend(), but only this service makes an attempt, and only one. A miswired device must not hit the wrong machine twice. */
+/* As cs_fencing_intend(), but only this service makes an attempt, and only one. A miswired device must not hit the
+ * wrong machine twice. */
 void
 cs_fencing_intend_once (CsEngine *self, CsTransaction *change, CsNode *node, const char *author)
 {
@@ -227,8 +217,7 @@ cs_fencing_may_try (CsEngine *self, const CsNode *node, const char *id, guint tr
 
 /* Steady time until which a node whose Corosync was stopped in order is waited for; 0: it was lost. */
 gint64
-cs_fencing_get_return (CsEngine   *self,
-                       const char *node)
+cs_fencing_get_return (CsEngine *self, const char *node)
 {
   const gint64 *since_us = g_hash_table_lookup (self->presence->absent_since, node);
 
@@ -249,14 +238,37 @@ cs_fencing_target_responds (CsEngine *self, CsNode *node, CsFencingIntent *inten
              || (*boot_id != '\0' && g_strcmp0 (member->boot_id, boot_id) == 0));
 }
 
+/* @device has fenced @node. A node with groups gets this event when they fail over. Returns whether it was recorded. */
+gboolean
+cs_fencing_report_if_idle (CsEngine *self, CsNode *node, const char *device)
+{
+  const char *membership = cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP);
+  g_autoptr(GHashTable) hosts = cs_ownership_collect_hosts (self);
+  g_autofree char *basis = g_strconcat (CS_STOPPED_BY_FENCING, device, NULL), *message = NULL;
+
+  if (g_hash_table_contains (hosts, node->id) || g_str_equal (membership, CS_MEMBERSHIP_LOST)
+      || g_str_equal (membership, CS_MEMBERSHIP_FENCED))
+    return FALSE;
+  message =
+    g_strdup_printf (_("Node “%s” was fenced by device “%s”. It owned no groups"), cs_node_get_name (node), device);
+  cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "node-fenced", node->path,
+                                        cs_node_get_name (node), "Fencing",
+                                        g_variant_new_parsed ("{'basis': <%s>}", basis), message));
+  cs_engine_send_record (self);
+  return TRUE;
+}
+
 /* A node without groups counts as stopped as soon as it is gone, so no decision waits for its fence device. Call this
- * when the device has succeeded and the node has gone down. A fence drill has its own, stricter check. */
+ * when the device has succeeded and the node has gone down. A fence drill has its own, stricter check.
+ * @device is NULL if the event has been recorded. */
 void
-cs_fencing_record_success (CsEngine *self, CsNode *node)
+cs_fencing_record_success (CsEngine *self, CsNode *node, const char *device)
 {
   g_autoptr(CsSequence) sequence = cs_sequence_read_active (cs_model_get_tree (self->model));
   CsTransaction *change;
 
+  if (device != NULL)
+    cs_fencing_report_if_idle (self, node, device);
   if (!cs_level_is_reached (self->model, CS_LEVEL_4) || (sequence != NULL && sequence->kind == CS_SEQUENCE_FENCE_DRILL))
     return;
   change = cs_engine_new_change (self, NULL);

@@ -27,7 +27,8 @@ void cs_fencing_intend_once (CsEngine *self, CsTransaction *change, CsNode *node
 void cs_fencing_withdraw_once (CsEngine *self, CsTransaction *change, const CsNode *node);
 gboolean cs_fencing_may_try (CsEngine *self, const CsNode *node, const char *id, guint tries);
 void cs_fencing_record_failure (CsEngine *self, const char *id, guint tries, const char *message);
-void cs_fencing_record_success (CsEngine *self, CsNode *node);
+gboolean cs_fencing_report_if_idle (CsEngine *self, CsNode *node, const char *device);
+void cs_fencing_record_success (CsEngine *self, CsNode *node, const char *device);
 gint64 cs_fencing_get_return (CsEngine *self, const char *node);
 gboolean cs_fencing_target_responds (CsEngine *self, CsNode *node, CsFencingIntent *intent);
 
