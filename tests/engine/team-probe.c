@@ -205,7 +205,7 @@ team_probe_take (TeamNode *node, TeamMonitor *monitor, const CsOrder *order)
     g_variant_lookup (order->config, "Maintenance", "b", &monitor->is_maintained);
   if (order->kind == CS_ORDER_UPDATE || order->kind == CS_ORDER_ONLINE)
     {
-      gboolean is_frozen = g_variant_lookup (order->config, "Frozen", "b", NULL);
+      gboolean is_frozen = order->config != NULL && g_variant_lookup (order->config, "Frozen", "b", NULL);
 
       monitor->thaws += monitor->is_frozen && !is_frozen && monitor->state == MONITOR_UP;
       monitor->is_frozen = is_frozen;
