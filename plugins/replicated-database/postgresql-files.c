@@ -222,3 +222,22 @@ postgresql_files_parse_setting (const char *line, char **value)
   *value = g_string_free (text, FALSE);
   return g_ascii_strdown (name, -1);
 }
+
+char *
+postgresql_files_unquote (const char *value)
+{
+  g_autoptr (GMatchInfo) found = match ("^'((?:[^'\\\\]|\\\\.|'')*+)'\\s*(#.*)?\\z", value);
+  g_autofree char *quoted = g_match_info_matches (found) ? g_match_info_fetch (found, 1) : NULL, *plain = NULL;
+  g_autoptr (GString) escaped = g_string_new (NULL);
+
+  if (quoted == NULL)
+    return g_strdup (value);
+  for (const char *c = quoted; *c != '\0'; c++)
+    {
+      if (*c == '\\' || *c == '\'')
+        g_string_append (escaped, *++c == 'v' ? "" : "\\"); /* unlike C, PostgreSQL has no \v */
+      g_string_append_c (escaped, *c);
+    }
+  plain = g_strcompress (escaped->str);
+  return g_strdup (g_utf8_validate (plain, -1, NULL) ? plain : value);
+}

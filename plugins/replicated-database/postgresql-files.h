@@ -53,5 +53,7 @@ const PostgresqlFile *postgresql_files_find (const PostgresqlFiles *self, const 
 const char *postgresql_files_get (const PostgresqlFiles *self, const char *name, const char *fallback);
 /* Returns the name of the setting in lowercase, or NULL if @line has none. */
 char *postgresql_files_parse_setting (const char *line, char **value);
+/* Returns @value without the single quotes and escapes of postgresql.conf, if it is one such string. */
+char *postgresql_files_unquote (const char *value);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (PostgresqlFiles, postgresql_files_free)

@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "postgresql-restore.h"
 #include "postgresql-segment.h"
+#include "postgresql-settings.h"
 #include "postgresql-site.h"
 #include "replica-file.h"
 #include "replica-storage.h"
@@ -81,7 +82,7 @@ name_segment (const Source *source, guint64 number)
 static char *
 dup_command (PostgresqlServer *self)
 {
-  g_autoptr (GVariant) settings = cluster_resource_get_property (self->base.resource, "Settings");
+  g_autoptr (GVariant) settings = postgresql_settings_dup_property (self->base.resource);
   g_autofree char *config = postgresql_site_dup_config (self);
   g_autofree char *command = NULL;
   const char *name, *value;

@@ -11,6 +11,7 @@
 #include "postgresql-review.h"
 #include "postgresql-rules.h"
 #include "postgresql-server.h"
+#include "postgresql-settings.h"
 #include "postgresql-version.h"
 #include "replica-file.h"
 
@@ -170,7 +171,7 @@ add_overrides (const Site *site)
   ReplicaServer *server = &site->server->base;
   g_autofree char *text = replica_file_read (server->directory, AUTO_FILE, server->uid, NULL);
   g_auto (GStrv) lines = g_strsplit (text != NULL ? text : "", "\n", -1);
-  g_autoptr (GVariant) settings = cluster_resource_get_property (server->resource, "Settings");
+  g_autoptr (GVariant) settings = postgresql_settings_dup_property (server->resource);
   GTree *altered = g_tree_new_full ((GCompareDataFunc) (GCallback) strcmp, NULL, g_free, g_free);
   char *name, *value;
   GVariantIter iter;

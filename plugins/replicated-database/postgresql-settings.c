@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "postgresql-files.h"
 #include "postgresql-settings.h"
 #include "replica-file.h"
 
@@ -113,10 +114,32 @@ ask_server (GVariant *settings, guint version, GError **error)
   return FALSE;
 }
 
+/* A value may be copied from postgresql.conf with its quotes. */
+static GVariant *
+unquote_all (GVariant *settings)
+{
+  GVariantBuilder plain;
+  const char *name, *value;
+  GVariantIter iter;
+
+  g_variant_builder_init (&plain, G_VARIANT_TYPE ("a{ss}"));
+  for (g_variant_iter_init (&iter, settings); g_variant_iter_next (&iter, "{&s&s}", &name, &value);)
+    g_variant_builder_add (&plain, "{s@s}", name, g_variant_new_take_string (postgresql_files_unquote (value)));
+  return g_variant_ref_sink (g_variant_builder_end (&plain));
+}
+
+GVariant *
+postgresql_settings_dup_property (ClusterResource *resource)
+{
+  g_autoptr (GVariant) written = cluster_resource_get_property (resource, "Settings");
+
+  return unquote_all (written);
+}
+
 static void
 append_property (ClusterResource *resource, GString *text)
 {
-  g_autoptr (GVariant) settings = cluster_resource_get_property (resource, "Settings");
+  g_autoptr (GVariant) settings = postgresql_settings_dup_property (resource);
   const char *name, *value;
   GVariantIter iter;
 
@@ -185,8 +208,9 @@ postgresql_settings_share (PostgresqlServer *self)
 }
 
 gboolean
-postgresql_settings_check (GVariant *settings, guint version, GError **error)
+postgresql_settings_check (GVariant *written, guint version, GError **error)
 {
+  g_autoptr (GVariant) settings = unquote_all (written);
   const char *name, *value;
   GVariantIter iter;
 

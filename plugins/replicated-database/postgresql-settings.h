@@ -10,6 +10,8 @@
 #define POSTGRESQL_DEFAULT_SENDERS "max_wal_senders = 32\n"
 #define POSTGRESQL_DEFAULT_KEEP_SIZE "wal_keep_size = 1GB\n"
 
+/* Returns the property Settings, an a{ss}, with the values that the server gets. */
+GVariant *postgresql_settings_dup_property (ClusterResource *resource);
 /* Appends a line to a configuration file. */
 void postgresql_settings_append (GString *text, const char *name, const char *value);
 /* Appends every setting that overrides the site's files and does not depend on the other nodes. */
@@ -18,4 +20,4 @@ void postgresql_settings_append_overrides (PostgresqlServer *self, GString *text
  */
 void postgresql_settings_share (PostgresqlServer *self);
 /* Checks the property Settings, with this node's PostgreSQL if @version is not 0. */
-gboolean postgresql_settings_check (GVariant *settings, guint version, GError **error);
+gboolean postgresql_settings_check (GVariant *written, guint version, GError **error);

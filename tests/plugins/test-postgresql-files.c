@@ -148,6 +148,25 @@ START_TEST (missing_volumes_are_found)
 }
 END_TEST
 
+/* An entry of Settings, and the value that the server gets */
+static const char *const quoted[][2] = {
+  { "'%m [%p] '", "%m [%p] " },
+  { "'test ! -f /a/%f && cp %p /a/%f'  # comment", "test ! -f /a/%f && cp %p /a/%f" },
+  { "'it''s \\'a\\'\\t\\101\\v\\\\'", "it's 'a'\tAv\\" },
+  { "''", "" },
+  { "\"$user\", public", "\"$user\", public" },
+  { "'/my tools/archive' '%p'", "'/my tools/archive' '%p'" },
+  { "'open", "'open" },
+};
+
+START_TEST (quotes_mean_what_they_do_in_postgresql_conf)
+{
+  g_autofree char *value = postgresql_files_unquote (quoted[_i][0]);
+
+  ck_assert_str_eq (value, quoted[_i][1]);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -160,6 +179,7 @@ main (void)
   tcase_add_loop_test (all, rules_are_checked, 0, G_N_ELEMENTS (rules));
   tcase_add_loop_test (all, files_are_carried, 0, G_N_ELEMENTS (sites));
   tcase_add_loop_test (all, missing_volumes_are_found, 0, G_N_ELEMENTS (mounts));
+  tcase_add_loop_test (all, quotes_mean_what_they_do_in_postgresql_conf, 0, G_N_ELEMENTS (quoted));
   suite_add_tcase (suite, all);
   srunner_run_all (runner, CK_ENV);
   failed = srunner_ntests_failed (runner);
