@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-agent-fields.h"
+#include "cluster-plain-value.h"
 
 /* The fields of a fence device whose agent has told its parameters. */
 
@@ -103,6 +104,6 @@ admin_agent_fields_read (const AdminField *field,
   text = g_ascii_strdown (g_variant_get_string (value, NULL), -1);
   if (field->form == ADMIN_FIELD_SWITCH && (g_strv_contains (yes, text) || g_strv_contains (no, text)))
     return g_variant_ref_sink (g_variant_new_boolean (g_strv_contains (yes, text)));
-  typed = g_variant_parse (G_VARIANT_TYPE (field->type), text, NULL, NULL, NULL);
+  typed = cluster_plain_value_parse_variant (field->type, text, NULL);
   return typed != NULL ? typed : g_steal_pointer (&owned);
 }

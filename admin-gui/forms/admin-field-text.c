@@ -98,7 +98,8 @@ format_pairs (GVariant *table)
       const char *key, *value;
 
       g_variant_get_child (table, i, "{&s&s}", &key, &value);
-      if (strchr ("{@ \t", *key) != NULL || strpbrk (key, "=\n") != NULL || strchr (value, '\n') != NULL)
+      if (strchr ("{@ \t", *key) != NULL || strpbrk (key, "=\n") != NULL || strchr (value, '\n') != NULL
+          || g_ascii_isspace (key[strlen (key) - 1]) || g_ascii_isspace (*value))
         return g_variant_print (table, FALSE);
     }
   return join_pairs (table, "=", "\n");
@@ -287,7 +288,7 @@ parse_number (const AdminField  *field,
       digits = g_strdup_printf ("%" G_GUINT64_FORMAT, span_ms / get_unit_ms (field));
     }
   if (digits[strspn (digits, "-0123456789")] == '\0' && *digits != '\0')
-    value = g_variant_parse (G_VARIANT_TYPE (field->type), digits, NULL, NULL, NULL);
+    value = cluster_plain_value_parse_variant (field->type, digits, NULL);
   number = g_ascii_strtoll (digits, NULL, 10);
   if (value == NULL || ((field->minimum != 0 || field->maximum != 0) && (number < field->minimum || number > field->maximum)))
     return refuse_number (field, text, problem);
@@ -333,7 +334,7 @@ parse_other (const AdminField  *field,
              char             **problem)
 {
   g_autoptr(GError) error = NULL;
-  GVariant *value = g_variant_parse (G_VARIANT_TYPE (field->type), text, NULL, NULL, &error);
+  GVariant *value = cluster_plain_value_parse_variant (field->type, text, &error);
 
   if (value == NULL)
     *problem = g_strdup_printf (_("Invalid value for type “%s”: %s."), field->type, error->message);
@@ -359,7 +360,7 @@ parse_pairs (const char  *text,
           return NULL;
         }
       *sign = '\0';
-      g_variant_builder_add (&table, "{ss}", lines[i], sign + 1);
+      g_variant_builder_add (&table, "{ss}", g_strchomp (lines[i]), g_strchug (sign + 1));
     }
   return g_variant_builder_end (&table);
 }

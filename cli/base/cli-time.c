@@ -113,7 +113,8 @@ cli_time_parse (const char  *text,
     }
   if (parse_clock (text, now_us, ahead, time_us) || parse_date (text, time_us))
     return TRUE;
-  if (*text != '\0' && cli_time_parse_duration (*text == '+' || *text == '-' ? text + 1 : text, 0, &duration_us, NULL))
+  if (*text != '\0' && cli_time_parse_duration (*text == '+' || *text == '-' ? text + 1 : text, 0, &duration_us, NULL)
+      && duration_us <= G_MAXINT64 - now_us)
     {
       *time_us = (*text == '+' || (*text != '-' && ahead)) ? now_us + duration_us : now_us - duration_us;
       return TRUE;

@@ -159,6 +159,9 @@ cluster_duration_parse_entry (const char *text, guint64 *duration_ms)
   g_autofree char *plain = g_strdelimit (cluster_spelling_trim (text), ",", '.');
   gint64 duration_us = 0;
 
+  /* In “1,500 s” and “60.000 ms”, the separator may stand between thousands. */
+  if (g_regex_match_simple ("(?<![0-9])[1-9][0-9]{0,2}(,[0-9]{3}(?![0-9])|\\.[0-9]{3} *ms)", text, 0, 0))
+    return FALSE;
   /* A tiny fraction is rounded to zero, which the user did not mean. */
   if (!g_str_equal (plain, "0")
       && (!cluster_duration_parse (plain, 0, &duration_us, NULL) || duration_us % G_TIME_SPAN_MILLISECOND != 0

@@ -56,7 +56,7 @@ count_units (const char *name, gint64 unit_us, const char *text, GError **error)
   g_autofree char *step = NULL;
   gint64 duration_us;
 
-  if (g_regex_match_simple ("^[1-9][0-9]{0,2}\\.[0-9]{3}$", text, 0, 0))
+  if (g_regex_match_simple ("^[1-9][0-9]{0,2}\\.[0-9]{3}( *ms)?$", text, 0, 0))
     {
       g_set_error (
         error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
@@ -69,7 +69,7 @@ count_units (const char *name, gint64 unit_us, const char *text, GError **error)
       g_prefix_error (error, "%s: ", name);
       return NULL;
     }
-  if (duration_us % unit_us == 0)
+  if (duration_us % unit_us == 0 && (duration_us != 0 || strpbrk (text, "123456789") == NULL))
     return g_strdup_printf ("%" G_GINT64_FORMAT, duration_us / unit_us);
   step = cluster_duration_format (unit_us);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,

@@ -92,7 +92,8 @@ START_TEST (spans)
     { "10 s", 10000, "10 s" }, { "1h30min", 5400000, "1 h 30 min" }, { "1.5 s", 1500, "1 s 500 ms" }, { "1,5 s", 1500, "1 s 500 ms" },
     { "0", 0, "0 s" }, { "250 ms", 250, "250 ms" }, { "2 D", 172800000, "2 d" }, { " 7 min ", 420000, "7 min" },
   };
-  static const char *const bad[] = { "", "10", "s", "10 parsecs", "-1 s", "0x10 s", "1.2.3 s", "1 s 5", "0.0001 ms", "9e300 d", "99999999999999999999 d" };
+  static const char *const bad[] = { "", "10", "s", "10 parsecs", "-1 s", "0x10 s", "1.2.3 s", "1 s 5", "0.0001 ms", "9e300 d", "99999999999999999999 d",
+                                     "1,500 s", "60.000 ms" };
   guint64 ms;
 
   for (guint i = 0; i < G_N_ELEMENTS (good); i++)
@@ -179,6 +180,8 @@ START_TEST (declared_properties)
   ck_assert_int_eq (admin_property_get_field (admin_form_find (form, "Shape"))->form, ADMIN_FIELD_OTHER);
   ck_assert_ptr_null (admin_form_find (form, "FromTheFuture"));
   ck_assert_uint_eq (admin_form_count_edited (form), 0);
+  admin_property_set_text (admin_form_find (form, "RestartThreshold"), "010");
+  expect_command (form, "cluster resource set web RestartThreshold=10");
 }
 END_TEST
 
