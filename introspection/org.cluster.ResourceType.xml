@@ -42,7 +42,8 @@
 
     <!-- Properties: The declared private properties: `name` (s), `type` (s, a D-Bus signature), `default`
          (v), `minimum` (x), `maximum` (x), `choices` (as), `unit` (s), `flags` (as: required, secret,
-         restart-needed), `description` (s). -->
+         restart-needed, settings), `description` (s). The keys of a dictionary with the flag settings
+         ignore letter case and blanks. -->
     <property name="Properties" type="aa{sv}" access="read"/>
 
     <!-- Traits: The group `[Traits]` of the type's descriptor, which tells the service how to treat its

@@ -245,6 +245,7 @@ typedef enum
  * @CLUSTER_PROPERTY_SECRET: the value is hidden once it is set
  * @CLUSTER_PROPERTY_RESTART: a change takes effect the next time the resource comes online
  * @CLUSTER_PROPERTY_COMMAND: the value is a command that gets no shell, so the cluster refuses shell syntax in it. Since 0.4
+ * @CLUSTER_PROPERTY_SETTINGS: an `a{ss}` of an application's settings. Its keys ignore letter case and blanks, and its values keep final blanks. Since 0.4
  */
 typedef enum
 {
@@ -253,6 +254,7 @@ typedef enum
   CLUSTER_PROPERTY_SECRET = 1 << 1,
   CLUSTER_PROPERTY_RESTART = 1 << 2,
   CLUSTER_PROPERTY_COMMAND = 1 << 3,
+  CLUSTER_PROPERTY_SETTINGS = 1 << 4,
 } ClusterPropertyFlags;
 
 /**

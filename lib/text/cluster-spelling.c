@@ -79,6 +79,19 @@ cluster_spelling_is_property (const char *property, const char *written)
   return *written == '\0' && (*property == '\0' || g_str_equal (property, "Ms"));
 }
 
+/* Whether PostgreSQL or Samba takes both names for one setting. They ignore letter case and blanks. */
+gboolean
+cluster_spelling_is_same_setting (const char *a, const char *b)
+{
+  for (;; a++, b++)
+    {
+      a += strspn (a, " \t");
+      b += strspn (b, " \t");
+      if (*a == '\0' || g_ascii_tolower (*a) != g_ascii_tolower (*b))
+        return *a == *b;
+    }
+}
+
 /**
  * cluster_spelling_find_choice:
  * @choices: words separated by `|` or `,`

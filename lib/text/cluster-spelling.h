@@ -9,6 +9,7 @@ char *cluster_spelling_trim (const char *text);
 char *cluster_spelling_fold (const char *name);
 char *cluster_spelling_to_key (const char *name, char separator);
 gboolean cluster_spelling_is_property (const char *property, const char *written);
+gboolean cluster_spelling_is_same_setting (const char *a, const char *b);
 char *cluster_spelling_find_choice (const char *choices, const char *written);
 
 /**

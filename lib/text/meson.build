@@ -9,6 +9,7 @@ cluster_text_dep = declare_dependency(
     'cluster-fence-agents.c',
     'cluster-key-file.c',
     'cluster-line.c',
+    'cluster-password-name.c',
     'cluster-plain-list.c',
     'cluster-plain-reason.c',
     'cluster-plain-value.c',

@@ -34,7 +34,7 @@ static const ClusterPropertySpec properties[] = {
     N_("Users and @groups that may connect; all users if empty") },
   { "MaxUsers", "u", "0", 0, G_MAXINT32, NULL, NULL, RESTART,
     N_("Maximum number of connections, or 0 for no limit") },
-  { "Options", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, RESTART,
+  { "Options", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, CLUSTER_PROPERTY_SETTINGS | RESTART,
     N_("Other share parameters of smb.conf") },
   { NULL },
 };

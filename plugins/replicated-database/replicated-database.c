@@ -228,7 +228,7 @@ static const ClusterPropertySpec postgresql_properties[] = {
     N_("Networks from which clients may log in with a password") },
   { "AccessRules", "as", "@as []", 0, 0, NULL, NULL, 0,
     N_("Lines of pg_hba.conf for all nodes, which take precedence over the lines in that file") },
-  { "Settings", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, 0,
+  { "Settings", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, CLUSTER_PROPERTY_SETTINGS,
     N_("PostgreSQL settings for all nodes, which override postgresql.conf and ALTER SYSTEM") },
   { "CatchUpLimitMb", "u", "16384", 0, G_MAXINT32, NULL, "MiB", 0,
     N_("How much WAL each node keeps for an absent replica; 0 leaves that to wal_keep_size") },

@@ -43,6 +43,7 @@ engine_dep = declare_dependency(
     'gate/cs-gate-clones.c',
     'gate/cs-gate-declarations.c',
     'gate/cs-gate-commands.c',
+    'gate/cs-gate-entries.c',
     'gate/cs-gate-links.c',
     'gate/cs-gate-names.c',
     'gate/cs-gate-ports.c',

@@ -7,12 +7,14 @@
 #include "cluster-error.h"
 #include "cs-command-syntax.h"
 #include "cs-health-url.h"
+#include "cs-secret.h"
 
 /* Commands that get no shell. An operator or a variable in one would silently become an ordinary argument. */
 
 #define NAME_CHARACTERS G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_"
 
-/* Whether an argument is a script, as in sh -c "…" or perl -ne "…". Its interpreter expands the variables. */
+/* Whether an argument is a script, as in sh -c "…" or perl -ne "…". Its interpreter expands the variables.
+ * The path in test -e "$FILE" is none. */
 static gboolean
 has_script (const char *command)
 {
@@ -21,7 +23,8 @@ has_script (const char *command)
   if (!g_shell_parse_argv (command, NULL, &words, NULL))
     return FALSE;
   for (guint i = 1; words[i] != NULL; i++)
-    if (g_regex_match_simple ("^-[a-z]{0,3}[ce]$", words[i], 0, 0) && words[i + 1] != NULL)
+    if (g_regex_match_simple ("^-[a-z]{0,3}[ce]$", words[i], 0, 0) && words[i + 1] != NULL
+        && (g_str_has_suffix (words[i - 1], "sh") || !g_regex_match_simple ("^[\\w./${}-]+$", words[i + 1], 0, 0)))
       return TRUE;
   return FALSE;
 }
@@ -41,7 +44,7 @@ measure_operator (const char *at, gboolean begins_word)
 {
   if (at[0] == '&' && at[1] != '&' && at[1] != '>')
     return begins_word || at[1] == '\0' || g_ascii_isspace (at[1]);
-  if (begins_word && at[0] == '~' && at[1] == '/')
+  if (begins_word && at[0] == '~' && at[1 + strspn (at + 1, NAME_CHARACTERS "-")] == '/')
     return 1;
   return MIN (strspn (at, "&|;<>"), 2);
 }
@@ -52,18 +55,21 @@ cs_command_find_shell_syntax (const char *command)
 {
   const char *start = command + strspn (command, " \t\n");
   gsize name_length = strspn (start, NAME_CHARACTERS);
-  gboolean begins_word = TRUE;
+  gboolean begins_word = TRUE, is_script = strchr (command, '"') != NULL && has_script (command);
   char quote = '\0';
 
   if (name_length > 0 && start[name_length] == '=')
     return g_strndup (start, name_length + 1);
   if (*start == '(' || (*start == '!' && start[1] == ' '))
     return g_strndup (start, 1);
-  for (const char *at = start; *at != '\0' && !(quote == '\0' && begins_word && *at == '#'); at++)
+  for (const char *at = start; *at != '\0'; at++)
     {
-      gsize length = quote == '\0' ? measure_operator (at, begins_word) : 0;
+      gsize length;
 
-      if (length == 0 && quote != '\'' && measure_expansion (at) > 0 && (quote == '\0' || !has_script (command)))
+      if (begins_word && *at == '#' && (at = strchr (at, '\n')) == NULL)
+        break;
+      length = quote == '\0' ? measure_operator (at, begins_word) : 0;
+      if (length == 0 && quote != '\'' && measure_expansion (at) > 0 && (quote == '\0' || !is_script))
         length = measure_expansion (at);
       if (length > 0)
         return g_strndup (at, length);
@@ -86,7 +92,8 @@ cs_command_is_property (CsResourceType *type, const char *name, gboolean is_priv
 {
   const ClusterPropertySpec *spec = is_private && type != NULL ? cs_resource_type_find_spec (type, name) : NULL;
 
-  if (value == NULL || !g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
+  if (value == NULL || !g_variant_is_of_type (value, G_VARIANT_TYPE_STRING)
+      || g_str_equal (g_variant_get_string (value, NULL), CS_SECRET_PLACEHOLDER))
     return FALSE;
   if (is_private)
     return spec != NULL && (spec->flags & CLUSTER_PROPERTY_COMMAND) != 0;

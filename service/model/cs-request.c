@@ -7,6 +7,9 @@
 #include "cs-request.h"
 #include "cs-tree.h"
 
+/* Keeps the cost of a change with thousands of doubtful values linear. */
+#define WARNINGS_MAX 100
+
 static void
 read_options (CsRequest *self)
 {
@@ -158,6 +161,23 @@ cs_request_add_result (CsRequest  *self,
   g_variant_dict_insert_value (result, name, value);
   g_clear_pointer (&self->result, g_variant_unref);
   self->result = g_variant_ref_sink (g_variant_dict_end (result));
+}
+
+/* Adds to the result `warnings`. A request may be examined several times, so a known @warning is not repeated. */
+void
+cs_request_add_warning (CsRequest  *self,
+                        const char *warning)
+{
+  g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
+  g_auto(GStrv) earlier = NULL, all = NULL;
+
+  if (self->result != NULL && g_variant_lookup (self->result, "warnings", "^as", &earlier))
+    g_strv_builder_addv (builder, (const char **) earlier);
+  if (earlier != NULL && (g_strv_length (earlier) >= WARNINGS_MAX || g_strv_contains ((const char *const *) earlier, warning)))
+    return;
+  g_strv_builder_add (builder, warning);
+  all = g_strv_builder_end (builder);
+  cs_request_add_result (self, "warnings", g_variant_new_strv ((const char *const *) all, -1));
 }
 
 /**

@@ -149,6 +149,7 @@ CsRequest *cs_request_ref            (CsRequest *self);
 void       cs_request_unref          (CsRequest *self);
 void       cs_request_return         (CsRequest *self, GVariant *result);
 void       cs_request_add_result     (CsRequest *self, const char *name, GVariant *value);
+void       cs_request_add_warning    (CsRequest *self, const char *warning);
 void       cs_request_return_changed (CsRequest *self, const char *job_path, guint64 revision, const char *object_path);
 void       cs_request_return_error   (CsRequest *self, const GError *error);
 void       cs_request_return_new_error (CsRequest *self, int code, const char *format, ...) G_GNUC_PRINTF (3, 4);

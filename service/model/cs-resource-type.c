@@ -160,14 +160,14 @@ cs_resource_type_describe (CsResourceType *self,
 static GVariant *
 spec_to_row (const ClusterPropertySpec *spec)
 {
-  static const char *const flag_names[] = { "required", "secret", "restart-needed" };
+  static const char *const flag_names[] = { "required", "secret", "restart-needed", NULL, "settings" };
   g_autoptr(GVariant) fallback = spec->fallback != NULL ? g_variant_parse (G_VARIANT_TYPE (spec->type), spec->fallback, NULL, NULL, NULL) : NULL;
   g_auto(GStrv) choices = g_strsplit (spec->choices != NULL ? spec->choices : "", "|", -1);
   GVariantBuilder row, flags;
 
   g_variant_builder_init (&flags, G_VARIANT_TYPE_STRING_ARRAY);
   for (guint i = 0; i < G_N_ELEMENTS (flag_names); i++)
-    if (spec->flags & (1u << i))
+    if ((spec->flags & (1u << i)) && flag_names[i] != NULL)
       g_variant_builder_add (&flags, "s", flag_names[i]);
   g_variant_builder_init (&row, G_VARIANT_TYPE_VARDICT);
   g_variant_builder_add (&row, "{sv}", "name", g_variant_new_string (spec->name));

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cluster-password-name.h"
 #include "cs-entries.h"
 #include "cs-password.h"
 #include "cs-secret.h"
@@ -23,39 +24,6 @@ typedef struct
 } Visit;
 
 static gboolean
-has_any (const char *text, const char *const *words, gboolean (*match) (const char *, const char *))
-{
-  for (; *words != NULL; words++)
-    if (match (text, *words))
-      return TRUE;
-  return FALSE;
-}
-
-static gboolean
-contains (const char *text, const char *word)
-{
-  return strstr (text, word) != NULL;
-}
-
-/* OCF metadata has no flag for passwords, so their names decide. */
-static gboolean
-looks_like_password (const char *name)
-{
-  static const char *const anywhere[] = { "passwd", "password", "passphrase", "secret",
-                                          "apikey", "api_key",  "access_key", NULL };
-  static const char *const endings[] = { "pass", "pw", "pwd", "_token", "_cookie", "_credentials", "_community", NULL };
-  static const char *const harmless[] = {
-    "file", "_path", "_dir", "_script", "_command", "_use_empty", "bypass", NULL
-  };
-  g_autofree char *lower = g_ascii_strdown (name, -1);
-  g_autofree char *words = g_strdelimit (g_strconcat ("_", lower, NULL), "-.", '_');
-
-  if (has_any (words, harmless, g_str_has_suffix) || g_str_equal (name, "PWD") || g_str_equal (name, "OLDPWD"))
-    return FALSE;
-  return has_any (words, anywhere, contains) || has_any (words, endings, g_str_has_suffix);
-}
-
-static gboolean
 is_marked (const CsSecretRules *rules, const char *name)
 {
   if (rules->declared != NULL && g_strv_contains (rules->declared, name))
@@ -74,7 +42,8 @@ static gboolean
 is_secret_entry (const Visit *visit, const char *name)
 {
   return visit->is_all_secret
-         || (name != NULL && (is_marked (visit->rules, name) || (visit->rules->guesses && looks_like_password (name))));
+         || (name != NULL
+             && (is_marked (visit->rules, name) || (visit->rules->guesses && cluster_password_name_matches (name))));
 }
 
 /* The name is part of the syntax in an entry such as `username=a%b`. */

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 #include "cluster-error.h"
 #include "cs-engine-state.h"
@@ -13,17 +14,9 @@ static void
 warn_of_filter (CsRequest *request, CsAlert *alert)
 {
   g_autoptr(GPtrArray) warnings = cs_alert_list_filter_faults (alert);
-  g_auto(GStrv) earlier = NULL;
 
-  if (warnings->len == 0)
-    return;
-  if (request->result != NULL)
-    g_variant_lookup (request->result, "warnings", "^as", &earlier);
-  for (guint i = 0; earlier != NULL && earlier[i] != NULL; i++)
-    if (!g_ptr_array_find_with_equal_func (warnings, earlier[i], g_str_equal, NULL))
-      g_ptr_array_add (warnings, g_strdup (earlier[i]));
-  cs_request_add_result (request, "warnings",
-                         g_variant_new_strv ((const char *const *) warnings->pdata, warnings->len));
+  for (guint i = 0; i < warnings->len; i++)
+    cs_request_add_warning (request, warnings->pdata[i]);
 }
 
 static gboolean
@@ -51,6 +44,11 @@ check_alert_cb (const char *key, GVariant *value, guint64 revision, gpointer use
   cs_properties_load (&alert->properties, after, prefix);
   if (g_str_equal (parts.property, "Kinds") || g_str_equal (parts.property, "Severity"))
     warn_of_filter (gate->request, alert);
+  if (g_str_equal (parts.property, "Program")
+      && strchr (cs_properties_get_string (&alert->properties, CS_ALERT_PROGRAM), ' ') != NULL)
+    cs_request_add_warning (gate->request,
+                            _("An alert's Program takes no arguments, so its blanks are part of the path. "
+                                             "To pass values, set Recipient or Environment"));
   if (*cs_alert_get_name (alert) == '\0' || cs_alert_check (alert, &property, &gate->error))
     return TRUE;
   gate->key = cs_key_sibling (key, &parts, cs_alert_specs[property].name);

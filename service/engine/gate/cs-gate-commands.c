@@ -24,6 +24,35 @@ check_quotes (const char *name, const char *command, GError **error)
   return FALSE;
 }
 
+/* Some programs expand a pattern themselves, so it is not refused. */
+static void
+warn_of_pattern (CsGate *gate, const char *name, const char *command)
+{
+  g_autofree char *warning = NULL;
+
+  if (!g_regex_match_simple ("^[^'\"]*\\s/[^\\s'\"\\\\*]*+\\*", command, 0, 0))
+    return;
+  warning = g_strdup_printf (_("%s is run without a shell, so “*” is not expanded to file names"), name);
+  cs_request_add_warning (gate->request, warning);
+}
+
+/* A file may be the export of an older release, and must still load. The list of problems then reports the command. */
+static gboolean
+check_syntax (CsGate *gate, const char *object, const CsKey *parts, const char *command)
+{
+  const char *name = cs_overlay_get_string (gate->after, object, "Name");
+
+  if (!parts->is_private && !check_quotes (parts->property, command, &gate->error))
+    return FALSE;
+  warn_of_pattern (gate, parts->property, command);
+  if (cs_command_check (parts->property, command, &gate->error) || gate->source != CS_GATE_IMPORT)
+    return gate->error == NULL;
+  g_prefix_error (&gate->error, "%s: ", name != NULL ? name : parts->id);
+  cs_request_add_warning (gate->request, gate->error->message);
+  g_clear_error (&gate->error);
+  return TRUE;
+}
+
 /* A restore or an undo brings back what an older release has accepted. The list of problems then reports it. */
 gboolean
 cs_gate_check_command (CsGate *gate, const char *key, const CsKey *parts, GVariant *value)
@@ -40,8 +69,7 @@ cs_gate_check_command (CsGate *gate, const char *key, const CsKey *parts, GVaria
   type_name = cs_overlay_get_string (gate->after, object, "Type");
   if (cs_command_is_property (type_name != NULL ? cs_model_get_type_by_name (gate->engine->model, type_name) : NULL,
                               parts->property, parts->is_private, value))
-    return (parts->is_private || check_quotes (parts->property, text, &gate->error))
-           && cs_command_check (parts->property, text, &gate->error);
+    return check_syntax (gate, object, parts, text);
   if (!cs_key_is (parts, CS_OBJECT_RESOURCE, "HealthCheck"))
     return TRUE;
   url = cs_health_url_parse (text, NULL, &gate->error);

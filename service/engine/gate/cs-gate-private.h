@@ -22,6 +22,7 @@ gboolean cs_gate_check_deletion (CsGate *gate, const char *key, const CsKey *par
 gboolean cs_gate_check_conversion (CsGate *gate, const CsKey *parts);
 gboolean cs_gate_check_export (CsGate *gate, const CsKey *parts);
 gboolean cs_gate_check_command (CsGate *gate, const char *key, const CsKey *parts, GVariant *value);
+gboolean cs_gate_check_entries (CsGate *gate, const char *key, const CsKey *parts, GVariant *value);
 gboolean cs_gate_check_probe_port (CsGate *gate, const char *key, GVariant *value);
 gboolean cs_gate_check_links (CsGate *gate);
 gboolean cs_gate_check_rename (CsGate *gate, const CsKey *parts, const char *name);

@@ -62,6 +62,7 @@ check_value (CsGate *gate, const char *key, GVariant *value)
   return cs_schema_check (model, key, value,
                           parts.is_private ? cs_overlay_get_string (gate->after, object, "Type") : NULL, &gate->error)
          && cs_gate_check_declaration (&parts, value, &gate->error) && cs_gate_check_command (gate, key, &parts, value)
+         && cs_gate_check_entries (gate, key, &parts, value)
          && (gate->source == CS_GATE_CALL || cs_gate_check_references (gate, key, &parts, value));
 }
 
