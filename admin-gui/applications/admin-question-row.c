@@ -154,6 +154,7 @@ new_control (AdminQuestionRow *self)
       return new_lines (self);
     case CLUSTER_TEMPLATE_NUMBER:
     case CLUSTER_TEMPLATE_TEXT:
+    case CLUSTER_TEMPLATE_WORDS:
       break;
     }
   control = gtk_entry_new ();

@@ -284,6 +284,31 @@ normalize_choices (CliOptions *self)
     }
 }
 
+/* A repeated option overrides the earlier one. For these, the user means both, and one would be lost. */
+static gboolean
+check_not_repeated (char   **arguments,
+                    GError **error)
+{
+  static const char *const single[] = { "--command", "--fence", "--kind", "--mail", "--node", "--program", "--webhook" };
+  const char *given[G_N_ELEMENTS (single)] = { NULL };
+
+  for (; *arguments != NULL && !g_str_equal (*arguments, "--"); arguments++)
+    for (guint i = 0; i < G_N_ELEMENTS (single); i++)
+      {
+        const char *rest = g_str_has_prefix (*arguments, single[i]) ? *arguments + strlen (single[i]) : "-";
+        const char *value = *rest == '=' ? rest + 1 : *rest == '\0' ? arguments[1] : NULL;
+
+        if (value != NULL && given[i] != NULL && !g_str_equal (value, given[i]))
+          {
+            g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("%s can be given only once"), single[i]);
+            return FALSE;
+          }
+        if (value != NULL)
+          given[i] = value;
+      }
+  return TRUE;
+}
+
 /**
  * cli_options_parse:
  * @self: options none of which was given
@@ -299,6 +324,7 @@ cli_options_parse (CliOptions   *self,
 {
   g_autoptr(GOptionContext) context = g_option_context_new (NULL);
   g_autofree GOptionEntry *entries = g_new0 (GOptionEntry, G_N_ELEMENTS (options) + 1);
+  g_auto(GStrv) written = g_strdupv (*arguments);
   gboolean parsed;
 
   for (guint i = 0; i < G_N_ELEMENTS (options); i++)
@@ -311,7 +337,7 @@ cli_options_parse (CliOptions   *self,
   close_open_options (*arguments);
   g_option_context_set_help_enabled (context, FALSE);
   g_option_context_add_main_entries (context, entries, NULL);
-  parsed = g_option_context_parse_strv (context, arguments, error);
+  parsed = g_option_context_parse_strv (context, arguments, error) && check_not_repeated (written, error);
   if (!parsed && error != NULL && g_error_matches (*error, G_OPTION_ERROR, G_OPTION_ERROR_UNKNOWN_OPTION))
     suggest_option (*arguments, error);
   note_given (self);

@@ -435,7 +435,9 @@ cli_call_make_options (CliCommand  *command,
     {
       if (!cli_time_parse (options->until, g_get_real_time (), TRUE, &until_us, error))
         return NULL;
-      g_variant_dict_insert (&dict, "until", "t", (guint64) until_us);
+      if (until_us < g_get_real_time ())
+        cli_context_warn (command->context, _("The time in --until has passed, so the change ends at once."));
+      g_variant_dict_insert (&dict, "until", "t", (guint64) MAX (until_us, 1));
     }
   return g_variant_ref_sink (g_variant_dict_end (&dict));
 }

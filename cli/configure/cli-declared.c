@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #include "cli-contract.h"
@@ -48,9 +49,24 @@ cli_declared_find_dictionary (const CliObject *type, const char *written)
   return g_str_equal (signature, "a{ss}") ? g_steal_pointer (&declared) : NULL;
 }
 
+/* Blanks at the end of a setting matter, as in PostgreSQL's log_line_prefix. */
+static char *
+trim_entry (CliContext *context, const char *key, const char *text, gboolean is_setting)
+{
+  g_autofree char *trimmed = cluster_spelling_trim (text), *warning = NULL;
+  int n_blanks = *trimmed != '\0' ? (int) strspn (strstr (text, trimmed) + strlen (trimmed), " ") : 0;
+
+  if (is_setting || n_blanks == 0)
+    return g_strdup_printf ("%s%*s", trimmed, n_blanks, "");
+  warning = g_strdup_printf (_("The blanks at the end of %s were removed."), key);
+  cli_context_warn (context, warning);
+  return g_steal_pointer (&trimmed);
+}
+
 /* Sets or removes one entry of a dictionary in @values. The others come from there, or from @object. */
 void
-cli_declared_set_entry (GHashTable *values,
+cli_declared_set_entry (CliContext *context,
+                        GHashTable *values,
                         const CliObject *object,
                         GVariant *declared,
                         const char *key,
@@ -58,7 +74,8 @@ cli_declared_set_entry (GHashTable *values,
 {
   g_autoptr(GVariant) known = object != NULL ? cli_object_get (object, "PrivateProperties") : NULL, stored = NULL;
   g_auto(GVariantBuilder) entries = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
-  g_autofree char *trimmed = cluster_spelling_trim (text);
+  gboolean is_setting = cli_declared_has_flag (declared, "settings");
+  g_autofree char *trimmed = trim_entry (context, key, text, is_setting);
   const char *name = "", *other, *value;
   GVariant *before;
 
@@ -69,7 +86,7 @@ cli_declared_set_entry (GHashTable *values,
   for (gsize i = 0; before != NULL && i < g_variant_n_children (before); i++)
     {
       g_variant_get_child (before, i, "{&s&s}", &other, &value);
-      if (!g_str_equal (other, key))
+      if (is_setting ? !cluster_spelling_is_same_setting (other, key) : !g_str_equal (other, key))
         g_variant_builder_add (&entries, "{ss}", other, value);
     }
   if (*trimmed != '\0')

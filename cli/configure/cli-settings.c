@@ -10,6 +10,7 @@
 #include "cli-event-kinds.h"
 #include "cli-hints.h"
 #include "cli-json.h"
+#include "cli-secrets.h"
 #include "cli-settings.h"
 #include "cli-value.h"
 #include "cluster-plain-value.h"
@@ -30,6 +31,47 @@ cli_settings_free (CliSettings *self)
   g_free (self);
 }
 
+/* Returns whether an earlier word has asked for the default of @name, and withdraws that. */
+static gboolean
+withdraw_reset (CliSettings *self,
+                const char  *name)
+{
+  guint place;
+
+  if (!g_ptr_array_find_with_equal_func (self->reset, name, g_str_equal, &place))
+    return FALSE;
+  g_ptr_array_remove_index (self->reset, place);
+  return TRUE;
+}
+
+/* Sets @name in @values, or resets it if @text is NULL. Of several words for one property, the last counts. */
+static gboolean
+take_value (CliSettings  *self,
+            CliContext   *context,
+            GHashTable   *values,
+            const char   *name,
+            const char   *type,
+            const char   *unit,
+            const char   *text,
+            GError      **error)
+{
+  GVariant *earlier = g_hash_table_lookup (values, name);
+  GVariant *value = text != NULL ? cli_value_parse (name, type, unit, text, error) : NULL;
+  g_autofree char *warning = g_strdup_printf (_("%s is given more than once, and only the last value is used."), name);
+
+  if (text != NULL && value == NULL)
+    return FALSE;
+  if (earlier != NULL && (value == NULL || !g_variant_equal (earlier, value)))
+    cli_context_warn (context, warning);
+  withdraw_reset (self, name);
+  g_hash_table_remove (values, name);
+  if (value != NULL)
+    g_hash_table_insert (values, g_strdup (name), value);
+  else
+    g_ptr_array_add (self->reset, g_strdup (name));
+  return TRUE;
+}
+
 /* Sets or resets one property that the type of the resource declares. */
 static gboolean
 take_declared (CliSettings  *self,
@@ -40,17 +82,13 @@ take_declared (CliSettings  *self,
 {
   const char *name = "", *type = "s", *unit = NULL;
   g_autofree char *secret = NULL, *trimmed = NULL;
-  GVariant *value;
 
   g_variant_lookup (declared, "name", "&s", &name);
   g_variant_lookup (declared, "type", "&s", &type);
   g_variant_lookup (declared, "unit", "&s", &unit);
   if (*text == '\0')
-    {
-      g_ptr_array_add (self->reset, g_strdup (name));
-      return TRUE;
-    }
-  if (cli_declared_has_flag (declared, "secret"))
+    text = NULL;
+  else if (cli_declared_has_flag (declared, "secret"))
     {
       secret = cli_value_read_secret (context, name, text, error);
       if (secret == NULL)
@@ -59,15 +97,13 @@ take_declared (CliSettings  *self,
     }
   else
     text = trimmed = cluster_spelling_trim (text);
-  value = cli_value_parse (name, type, unit, text, error);
-  if (value != NULL)
-    g_hash_table_replace (self->private, g_strdup (name), value);
-  return value != NULL;
+  return take_value (self, context, self->private, name, type, unit, text, error);
 }
 
 /* A private property that nobody declares keeps the type it has; a new one is a string. */
 static gboolean
 take_free (CliSettings      *self,
+           CliContext       *context,
            const CliObject  *object,
            const char       *name,
            const char       *text,
@@ -75,17 +111,9 @@ take_free (CliSettings      *self,
 {
   g_autoptr(GVariant) known = object != NULL ? cli_object_get (object, "PrivateProperties") : NULL;
   g_autoptr(GVariant) before = known != NULL ? g_variant_lookup_value (known, name, NULL) : NULL;
-  GVariant *value;
 
-  if (*text == '\0')
-    {
-      g_ptr_array_add (self->reset, g_strdup (name));
-      return TRUE;
-    }
-  value = cli_value_parse (name, before != NULL ? g_variant_get_type_string (before) : "s", NULL, text, error);
-  if (value != NULL)
-    g_hash_table_replace (self->private, g_strdup (name), value);
-  return value != NULL;
+  return take_value (self, context, self->private, name, before != NULL ? g_variant_get_type_string (before) : "s", NULL,
+                     *text != '\0' ? text : NULL, error);
 }
 
 /* A fence agent takes text, whatever is shown of the value before. `?` asks for it, `-` and `@FILE` read it. */
@@ -98,7 +126,7 @@ take_parameter (CliSettings  *self,
 {
   g_autofree char *value = g_str_equal (text, "?") || g_str_equal (text, "-") || *text == '@' ? cli_value_read_secret (context, name, text, error) : g_strdup (text);
 
-  return value != NULL && take_free (self, NULL, name, value, error);
+  return value != NULL && take_free (self, context, NULL, name, value, error);
 }
 
 /* The type of a common property: from the contract, or of the cluster from its settings; %NULL when there is no such property. */
@@ -134,26 +162,6 @@ find_common (const CliKind   *kind,
   return NULL;
 }
 
-static gboolean
-take_common (CliSettings  *self,
-             const char   *name,
-             const char   *type,
-             const char   *text,
-             GError      **error)
-{
-  GVariant *value;
-
-  if (*text == '\0')
-    {
-      g_ptr_array_add (self->reset, g_strdup (name));
-      return TRUE;
-    }
-  value = cli_value_parse (name, type, NULL, text, error);
-  if (value != NULL)
-    g_hash_table_replace (self->common, g_strdup (name), value);
-  return value != NULL;
-}
-
 /* `delay` is also a parameter of fence agents, where a number means seconds. */
 static gboolean
 is_agent_delay (const CliKind *kind,
@@ -161,45 +169,6 @@ is_agent_delay (const CliKind *kind,
                 const char    *text)
 {
   return g_str_equal (kind->noun, "fence") && g_str_equal (written, "delay") && strpbrk (text, "0123456789") != NULL && text[strspn (text, "0123456789. ")] == '\0';
-}
-
-static gboolean
-reads_secret_itself (const CliKind   *kind,
-                     const CliObject *type,
-                     const char      *word)
-{
-  g_autofree char *written = g_strndup (word, strcspn (word, "="));
-  g_autoptr(GVariant) declared = cli_declared_find (type, written);
-
-  return g_str_equal (kind->noun, "fence") || (declared != NULL && cli_declared_has_flag (declared, "secret"));
-}
-
-/* A property that the user marked as secret can be read from a file too, and so can a webhook. Returns: (transfer full) (nullable): @word with the value */
-static char *
-read_marked (CliContext       *context,
-             const CliKind    *kind,
-             const CliObject  *object,
-             const char       *word,
-             GError          **error)
-{
-  g_autoptr(GVariant) settings = object != NULL ? cli_object_get (object, "Settings") : NULL;
-  g_autoptr(GVariant) marks = settings != NULL ? g_variant_lookup_value (settings, "SecretProperties", NULL)
-                              : object != NULL ? cli_object_get (object, "SecretProperties") : NULL;
-  g_autofree const char **names = marks != NULL ? g_variant_get_strv (marks, NULL) : NULL;
-  g_auto(GStrv) parts = g_strsplit (word, "=", 2);
-  g_autofree char *secret = NULL;
-  gboolean is_secret;
-
-  if (g_strv_length (parts) < 2 || (*parts[1] != '@' && !g_str_equal (parts[1], "-") && !g_str_equal (parts[1], "?")))
-    return g_strdup (word);
-  is_secret = kind->id == CLUSTER_KIND_ALERT
-              && (cli_contract_names_match ("Webhook", parts[0]) || cli_contract_names_match ("RoutingKey", parts[0]) || cli_contract_names_match ("Headers", parts[0]));
-  for (guint i = 0; names != NULL && names[i] != NULL; i++)
-    is_secret |= g_ascii_strcasecmp (names[i], parts[0]) == 0;
-  if (!is_secret)
-    return g_strdup (word);
-  secret = cli_value_read_secret (context, parts[0], parts[1], error);
-  return secret != NULL ? g_strconcat (parts[0], "=", secret, NULL) : NULL;
 }
 
 static gboolean
@@ -229,22 +198,24 @@ take_word (CliSettings      *self,
     {
       g_autofree char *number = g_strstrip (g_strdup (equals + 1)), *seconds = g_strconcat (number, "s", NULL);
 
-      return take_common (self, name, signature, seconds, error);
+      return take_value (self, context, self->common, name, signature, NULL, seconds, error);
     }
   if (signature != NULL)
-    return cli_hints_check_unit (context, name, written, equals + 1, error) && take_common (self, name, signature, equals + 1, error);
+    return cli_hints_check_unit (context, name, written, equals + 1, error)
+           && take_value (self, context, self->common, name, signature, NULL, equals[1] != '\0' ? equals + 1 : NULL, error);
   if (declared != NULL && g_variant_lookup (declared, "name", "s", &name))
     return cli_hints_check_unit (context, name, written, equals + 1, error) && take_declared (self, context, declared, equals + 1, error);
   dictionary = context->options->private ? NULL : cli_declared_find_dictionary (type, written);
   if (dictionary != NULL)
     {
-      cli_declared_set_entry (self->private, object, dictionary, strchr (written, '.') + 1, equals + 1);
+      g_variant_lookup (dictionary, "name", "s", &name);
+      cli_declared_set_entry (context, self->private, withdraw_reset (self, name) ? NULL : object, dictionary, strchr (written, '.') + 1, equals + 1);
       return TRUE;
     }
   if (g_str_equal (kind->noun, "fence"))
     return take_parameter (self, context, written, equals + 1, error);
   if (context->options->private)
-    return take_free (self, object, written, equals + 1, error);
+    return take_free (self, context, object, written, equals + 1, error);
   if (type != NULL)
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
                  _("This %s (type %s) has no property “%s”. To list the properties, run “cluster type show %s” and "
@@ -282,17 +253,20 @@ cli_settings_parse (CliContext       *context,
 {
   g_autoptr(CliSettings) self = g_new0 (CliSettings, 1);
   g_autoptr(GVariant) prefix_length = cli_declared_find (type, "PrefixLength");
+  g_autoptr(CliSecrets) secrets = cli_secrets_new (context, kind, object, words);
 
   self->common = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
   self->private = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
   self->reset = g_ptr_array_new_with_free_func (g_free);
-  for (; *words != NULL; words++)
+  for (guint i = 0; words[i] != NULL; i++)
     {
-      g_autofree char *word = reads_secret_itself (kind, type, *words) ? g_strdup (*words) : read_marked (context, kind, object, *words, error);
+      g_autofree char *word = cli_secrets_read_word (secrets, type, words[i], error);
 
       if (word == NULL || !take_word (self, context, kind, object, type, word, error))
         return NULL;
     }
+  if (!cli_secrets_read_entries (secrets, self->common, error) || !cli_secrets_read_entries (secrets, self->private, error))
+    return NULL;
   if (kind->id == CLUSTER_KIND_ALERT && !cli_event_kinds_check_list (context, g_hash_table_lookup (self->common, "Kinds"), error))
     return NULL;
   if (prefix_length != NULL && !cluster_plain_value_split_address (self->private, error))

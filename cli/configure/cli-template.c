@@ -6,6 +6,7 @@
 
 #include "cli-change.h"
 #include "cli-json.h"
+#include "cli-secrets.h"
 #include "cli-settings.h"
 #include "cli-table.h"
 #include "cli-template.h"
@@ -209,6 +210,25 @@ takes_several (const ClusterTemplate *template,
   return FALSE;
 }
 
+/* Returns the answer after @text. @earlier (nullable) comes from other --set options for the same question. */
+static char *
+add_answer (CliContext                    *context,
+            const ClusterTemplateQuestion *question,
+            const char                    *earlier,
+            const char                    *text)
+{
+  gboolean has_lines = question != NULL && question->form == CLUSTER_TEMPLATE_LINES;
+  g_autofree char *warning = NULL;
+
+  if (has_lines && g_regex_match_simple ("^\\w+=[^,\\n]*, *\\w+=", text, 0, 0))
+    warning = g_strdup_printf (_("A comma does not separate the entries of “%s”. For several entries, repeat --set."), question->id);
+  else if (!has_lines && question != NULL && earlier != NULL && !g_str_equal (earlier, text))
+    warning = g_strdup_printf (_("%s is given more than once, and only the last value is used."), question->id);
+  if (warning != NULL)
+    cli_context_warn (context, warning);
+  return has_lines && earlier != NULL ? g_strjoin ("\n", earlier, text, NULL) : g_strdup (text);
+}
+
 static GHashTable *
 read_answers (CliCommand             *command,
               const ClusterTemplate  *template,
@@ -239,7 +259,7 @@ read_answers (CliCommand             *command,
       else if (takes_several (template, id) && g_hash_table_contains (answers, id))
         answer = g_strjoin (",", g_hash_table_lookup (answers, id), equals + 1, NULL);
       else
-        answer = g_strdup (equals + 1);
+        answer = add_answer (command->context, question, g_hash_table_lookup (answers, id), equals + 1);
       if (answer == NULL)
         return NULL;
       g_hash_table_insert (answers, g_steal_pointer (&id), answer);
@@ -280,6 +300,31 @@ list_types (CliModel              *model,
   return types;
 }
 
+/* Reads the passwords that the answers name among the parameters of @resource. */
+static gboolean
+read_secrets (CliContext                *context,
+              ClusterBlueprintResource  *resource,
+              GError                   **error)
+{
+  g_autoptr(CliSecrets) secrets = cli_secrets_new (context, cluster_kind_find ("resource"), NULL, NULL);
+  g_auto(GVariantDict) values = G_VARIANT_DICT_INIT (NULL);
+
+  for (gsize i = 0; i < g_variant_n_children (resource->private_properties); i++)
+    {
+      g_autoptr(GVariant) written = NULL, value = NULL;
+      const char *name;
+
+      g_variant_get_child (resource->private_properties, i, "{&sv}", &name, &written);
+      value = cli_secrets_read_entries_of (secrets, name, written, error);
+      if (value == NULL)
+        return FALSE;
+      g_variant_dict_insert_value (&values, name, value);
+    }
+  g_variant_unref (resource->private_properties);
+  resource->private_properties = g_variant_ref_sink (g_variant_dict_end (&values));
+  return TRUE;
+}
+
 /**
  * cli_template_run_create:
  * @command: a command: a name and NAME=VALUE words, with --template
@@ -317,6 +362,11 @@ cli_template_run_create (CliCommand  *command,
   blueprint = cluster_blueprint_new (template, answers, types, error);
   if (blueprint == NULL)
     return CLI_EXIT_USAGE;
+  for (guint i = 0; i < blueprint->warnings->len; i++)
+    cli_context_warn (context, blueprint->warnings->pdata[i]);
+  for (guint i = 0; i < blueprint->resources->len; i++)
+    if (!read_secrets (context, blueprint->resources->pdata[i], error))
+      return CLI_EXIT_USAGE;
   cluster = cli_model_get_single (model, "cluster");
   if (cluster != NULL && cluster_template_checks_remove (blueprint, (guint) cli_object_get_number (cluster, "ProtocolLevel")))
     cli_terminal_print (&context->err, CLI_COLOUR_WARNING, "%s\n",

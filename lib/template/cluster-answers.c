@@ -11,6 +11,8 @@
 
 /* A default may name a question whose default names another one, and so on. */
 #define DEPTH_MAX 8
+/* A quoted value, or a word that begins with an operator or an expansion. Inside a word, these characters may be data. */
+#define SHELL_SYNTAX "(^|[\\s=])[\"']|(^|\\s)([0-9]?[<>]|[|&;`]|~/|\\$[({A-Za-z_])|&&|;(\\s|$)"
 
 static char *expand (GHashTable            *answers,
                      const ClusterTemplate *template,
@@ -330,6 +332,8 @@ check_form (const ClusterTemplateQuestion *question,
     return g_strdup (_("Enter a whole number."));
   if (question->form == CLUSTER_TEMPLATE_SWITCH && !g_str_equal (answer, "yes"))
     return g_strdup (_("Enter “yes” or “no”."));
+  if (question->form == CLUSTER_TEMPLATE_WORDS && g_regex_match_simple (SHELL_SYNTAX, answer, 0, 0))
+    return g_strdup (_("This text is only split at blanks. Quotes, variables and operators such as “&&” do not work, so put them in a script."));
   if (question->form != CLUSTER_TEMPLATE_CHOICE)
     return NULL;
   for (guint i = 0; i < question->choices->len; i++)

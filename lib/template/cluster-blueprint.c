@@ -57,6 +57,7 @@ cluster_blueprint_free (ClusterBlueprint *self)
   g_ptr_array_unref (self->resources);
   g_clear_pointer (&self->properties, g_variant_unref);
   g_ptr_array_unref (self->dependents);
+  g_ptr_array_unref (self->warnings);
   g_free (self);
 }
 
@@ -126,6 +127,37 @@ is_unanswered (Making                       *making,
   return g_strcmp0 (texts[0], "") == 0;
 }
 
+/* An older cluster may lack the property behind an optional question, so one without a value only gets a warning. */
+static gboolean
+skip_unknown (Making                         *making,
+              const ClusterTemplateResource  *from,
+              const ClusterTemplateSetting   *setting,
+              GVariant                       *table,
+              GError                        **error)
+{
+  ClusterSuggestion suggestion = { setting->name };
+  g_autoptr(GError) cause = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                                         _("Template “%s” sets property %s, which resource type “%s” does not have in this cluster"),
+                                         making->template->label, setting->name, from != NULL ? from->type : "group");
+
+  for (gsize i = 0; table != NULL && i < g_variant_n_children (table); i++)
+    {
+      g_autoptr(GVariant) row = g_variant_get_child_value (table, i);
+      const char *name;
+
+      if (g_variant_lookup (row, "name", "&s", &name))
+        cluster_suggestion_consider (&suggestion, g_intern_string (name));
+    }
+  cluster_suggestion_add_to_error (&suggestion, &cause);
+  if (!is_unanswered (making, setting))
+    {
+      g_propagate_error (error, g_steal_pointer (&cause));
+      return FALSE;
+    }
+  g_ptr_array_add (making->blueprint->warnings, g_strdup (cause->message));
+  return TRUE;
+}
+
 static gboolean
 add_setting (Making                        *making,
              const ClusterTemplateSetting  *setting,
@@ -189,16 +221,7 @@ build_properties (Making                         *making,
 
       if (setting->when != NULL && !cluster_answers_hold (making->answers, making->template, setting->when))
         continue;
-      /* An older cluster may lack the property behind an optional question. */
-      if (property.type == NULL && is_unanswered (making, setting))
-        continue;
-      if (property.type == NULL)
-        {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Template “%s” sets property %s, which resource type “%s” does not have in this cluster"),
-                       making->template->label, setting->name, from != NULL ? from->type : "group");
-          return NULL;
-        }
-      if (!add_setting (making, setting, &property, values, error))
+      if (property.type == NULL ? !skip_unknown (making, from, setting, table, error) : !add_setting (making, setting, &property, values, error))
         return NULL;
     }
   for (guint i = 0; from != NULL && table != NULL && from->generated[i] != NULL; i++)
@@ -373,6 +396,7 @@ make (const ClusterTemplate  *template,
   self->name = cluster_answers_get (answers, template, CLUSTER_TEMPLATE_NAME);
   self->resources = g_ptr_array_new_with_free_func (free_resource);
   self->dependents = g_ptr_array_new_with_free_func (free_group);
+  self->warnings = g_ptr_array_new_with_free_func (g_free);
   if (!add_groups (&making, error) && !takes_parts)
     return NULL;
   for (guint i = 0; i < template->resources->len; i++)

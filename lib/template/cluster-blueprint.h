@@ -45,6 +45,7 @@ typedef struct
  * @resources: (element-type ClusterBlueprintResource): each after those it needs, of all groups
  * @properties: (nullable): a{sv}: common properties of the application's group
  * @dependents: (element-type ClusterBlueprintGroup): further groups
+ * @warnings: (element-type utf8): properties of the template that are unknown, and have no value with these answers
  *
  * What a template makes of answers. The template must stay as long as it.
  */
@@ -54,6 +55,7 @@ typedef struct
   GPtrArray *resources;
   GVariant *properties;
   GPtrArray *dependents;
+  GPtrArray *warnings;
 } ClusterBlueprint;
 
 ClusterBlueprint *cluster_blueprint_new             (const ClusterTemplate  *template,

@@ -44,7 +44,7 @@ read_question (ClusterReader *reader,
                const char    *id)
 {
   static const char *const known[] = { "Name", "Comment", "Page", "Form", "Default", "Suggestions", "When", "Needs", "Required", "Advanced", "Choices", "Secret", NULL };
-  static const char *const pages[] = { "address", "storage", "program", NULL }, *const forms[] = { "text", "number", "switch", "choice", "lines", NULL };
+  static const char *const pages[] = { "address", "storage", "program", NULL }, *const forms[] = { "text", "number", "switch", "choice", "lines", "words", NULL };
   ClusterTemplateQuestion *question;
   guint page, form;
 
@@ -199,8 +199,13 @@ check_owner (ClusterReader *reader,
   g_autofree char *id = g_strndup (rest, strcspn (rest, " "));
   gboolean is_there = g_str_equal (kind, "Choice ") ? cluster_template_find_question (reader->template, id) != NULL
                                                     : cluster_template_find_resource (reader->template, id) != NULL;
+  g_autofree char *owner = g_strconcat ("Resource ", id, NULL);
 
-  return is_there || cluster_reader_fail (reader, section, NULL, _("this section refers to “%s”, which is not defined earlier in the template"), id);
+  if (!is_there)
+    return cluster_reader_fail (reader, section, NULL, _("this section refers to “%s”, which is not defined earlier in the template"), id);
+  if (!g_str_equal (kind, "Choice ") && !g_key_file_has_group (reader->file, owner))
+    return cluster_reader_fail (reader, section, NULL, _("this section must be in the same file as [%s]"), owner);
+  return !g_str_equal (kind, "Properties ") || g_str_equal (id, rest) || cluster_reader_fail (reader, section, NULL, _("only a Common section can have a label"));
 }
 
 /* That of a template counts for more than that of its parts, which are read first. */

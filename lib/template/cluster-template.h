@@ -28,6 +28,7 @@ typedef enum
  * @CLUSTER_TEMPLATE_SWITCH: `yes` or `no`, which counts as no answer
  * @CLUSTER_TEMPLATE_CHOICE: one of some words
  * @CLUSTER_TEMPLATE_LINES: several lines
+ * @CLUSTER_TEMPLATE_WORDS: one line that an agent splits at blanks, without quoting or other shell syntax
  *
  * What an answer looks like.
  */
@@ -38,6 +39,7 @@ typedef enum
   CLUSTER_TEMPLATE_SWITCH,
   CLUSTER_TEMPLATE_CHOICE,
   CLUSTER_TEMPLATE_LINES,
+  CLUSTER_TEMPLATE_WORDS,
 } ClusterTemplateForm;
 
 /**

@@ -12,6 +12,6 @@ test('cli-from-pacemaker', python3, args: files('test-from-pacemaker.py'), depen
 
 # The service as it is built.
 test('cli-road', bash, args: files('road-cli.sh'), suite: 'cli', timeout: 180)
-foreach name : ['capacity', 'configuration', 'group-dependencies', 'problems', 'scripting']
+foreach name : ['capacity', 'configuration', 'group-dependencies', 'problems', 'scripting', 'values']
   test('cli-' + name, bash, args: files('on-private-bus.sh', 'test-' + name + '.py'), suite: 'cli', timeout: 180)
 endforeach

@@ -175,6 +175,7 @@ START_TEST (bad_files_are_refused_by_name)
     { "[Template]\nName=x\n[Resource a]\nType=x\nNamePattern=x\n[Common a]\nGroup=x\n", "[Common a] Group", "cannot" },
     { "[Template]\nName=x\n[Resource a]\nType=x\nNamePattern=x\n[Properties a]\nP={b}\n", "[Properties a] P", "{b}" },
     { "[Template]\nName=x\n[Properties a]\nP=b\n", "[Properties a]", "“a”" },
+    { "[Template]\nName=x\n[Resource a]\nType=x\nNamePattern=x\n[Properties a more]\nP=b\n", "[Properties a more]", "label" },
     { "[Template]\nName=x\n[Rseource a]\nP=b\n", "[Rseource a]", "section" },
     { "[Template]\nName=x\n[Group]\nOwner=n1\n", "[Group] Owner", "cannot" },
     { "[Template]\nName=x\n[Group g]\nDependsOn=same-node\n", "[Group g] NamePattern", "missing" },
