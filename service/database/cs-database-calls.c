@@ -9,6 +9,7 @@
 #include "cs-database-calls-private.h"
 #include "cs-database-cluster.h"
 #include "cs-masked-changes.h"
+#include "cs-secret.h"
 
 #define DATABASE "org.cluster.Database"
 
@@ -286,8 +287,30 @@ submitted_cb (guint64       index,
   cs_database_call_free (call);
 }
 
+/* The model does not know a resource that the plan creates, so its type in @after says what is secret. */
+static gboolean
+is_plain_value_of_new_resource (CsDatabaseCalls       *self,
+                                CsTree                *after,
+                                const CsAppliedChange *change)
+{
+  g_autoptr(GVariant) shown = NULL;
+  g_autofree char *type_key = NULL;
+  GVariant *type;
+  CsKey parts;
+
+  if (self->model == NULL || change->before != NULL || change->after == NULL || !cs_key_parse (change->key, &parts)
+      || parts.kind != CS_OBJECT_RESOURCE || !parts.is_private || cs_model_get_resource (self->model, parts.id) != NULL)
+    return FALSE;
+  type_key = cs_key_sibling (change->key, &parts, "Type");
+  type = cs_tree_lookup (after, type_key, NULL);
+  shown = cs_secret_show (after, change->key, change->after, FALSE);
+  return shown != NULL && g_variant_equal (shown, change->after) && type != NULL && g_variant_is_of_type (type, G_VARIANT_TYPE_STRING)
+         && !cs_resource_type_is_secret (cs_model_get_type_by_name (self->model, g_variant_get_string (type, NULL)), parts.property);
+}
+
 static GVariant *
 render_changes (CsDatabaseCalls *self,
+                CsTree          *after,
                 CsApplied       *applied)
 {
   GVariantBuilder changes;
@@ -296,7 +319,7 @@ render_changes (CsDatabaseCalls *self,
   for (guint i = 0; i < applied->changes->len; i++)
     {
       CsAppliedChange *change = applied->changes->pdata[i];
-      gboolean is_visible = cs_database_calls_is_visible (self, change->key);
+      gboolean is_visible = cs_database_calls_is_visible (self, change->key) || is_plain_value_of_new_resource (self, after, change);
 
       g_variant_builder_open (&changes, G_VARIANT_TYPE_VARDICT);
       g_variant_builder_add (&changes, "{sv}", "action", g_variant_new_string (change->after != NULL ? "set" : "delete"));
@@ -343,7 +366,7 @@ return_plan (CsDatabaseCalls *self,
   const char *text;
 
   g_variant_dict_init (&plan, effects);
-  g_variant_dict_insert_value (&plan, "changes", cs_masked_changes_new (after, render_changes (self, applied)));
+  g_variant_dict_insert_value (&plan, "changes", cs_masked_changes_new (after, render_changes (self, after, applied)));
   add_warnings (&plan, request);
   for (guint i = 0; request->result != NULL && i < G_N_ELEMENTS (of_undo); i++)
     if (g_variant_lookup (request->result, of_undo[i], "&s", &text))

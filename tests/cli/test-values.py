@@ -57,6 +57,15 @@ class Values(ServiceCase):
         self.apply(self.empty)
         self.assertNotIn("shell", self.apply(export) + self.check("problems"))
 
+    def test_a_plan_shows_the_values_of_a_new_resource_but_no_secrets(self):
+        plan = self.apply("format = 2\n[resource new]\nType = generic-application\nGroup = web\n"
+                          "CommandLine = /bin/false\nEnvironment = DB_PASSWORD=sesame\n"
+                          "SecretProperties = StopCommand\nStopCommand = /bin/true sesame\n"
+                          "[resource db]\nType = postgresql-replicated\nGroup = web\nReplicationPassword = sesame\n",
+                          "--merge --plan")
+        self.assertIn("CommandLine: - -> /bin/false", plan)
+        self.assertNotIn("sesame", plan)
+
     def test_entries_read_passwords(self):
         for source in (f"@{PLACE}/password", "@password", "-"):
             self.check("resource set app Environment=")
