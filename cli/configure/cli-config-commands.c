@@ -6,6 +6,7 @@
 
 #include "cli-config.h"
 #include "cli-contract.h"
+#include "cli-export.h"
 #include "cli-json.h"
 #include "cli-script.h"
 #include "cluster-plain-value.h"
@@ -460,18 +461,19 @@ cli_config_run_commands (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
   g_autoptr(CliScript) script = cli_script_new ();
-  g_autoptr(GVariant) reply = NULL, keys = NULL;
+  g_autoptr(GVariant) reply = NULL;
   g_autoptr(GVariantDict) tree = NULL;
   g_autoptr(GPtrArray) nodes = NULL;
   Writer self = { .model = cli_context_get_model (context, error), .script = script };
+  const char *text;
 
   if (self.model == NULL)
     return CLI_EXIT_GENERAL;
-  reply = cli_context_call (context, "/org/cluster/Database", "Database", "Snapshot", g_variant_new ("(a{sv})", NULL), "(a{sv}t)", error);
+  reply = cli_context_call (context, "/org/cluster/Cluster", "Cluster", "Export", g_variant_new ("(a{sv})", NULL), "(s)", error);
   if (reply == NULL)
     return CLI_EXIT_GENERAL;
-  keys = g_variant_get_child_value (reply, 0);
-  self.tree = tree = g_variant_dict_new (keys);
+  g_variant_get (reply, "(&s)", &text);
+  self.tree = tree = cli_export_read_keys (text);
   self.nodes = nodes = cli_model_list (self.model, cluster_kind_find ("node"));
   for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
     {
