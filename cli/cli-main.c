@@ -170,6 +170,21 @@ finish_output (CliContext *context,
   return code == CLI_EXIT_DONE ? CLI_EXIT_GENERAL : code;
 }
 
+/* Every user can read a process's arguments, and `cluster update` may run for hours. */
+static void
+hide_update_command (char **argv)
+{
+  for (guint i = 1; argv[0] != NULL && argv[i] != NULL; i++)
+    {
+      char *command = g_str_has_prefix (argv[i], "--command=") ? strchr (argv[i], '=') + 1 : NULL;
+
+      if (g_str_equal (argv[i - 1], "--command"))
+        command = argv[i];
+      if (command != NULL)
+        memset (command, '*', strlen (command));
+    }
+}
+
 int
 main (int    argc,
       char **argv)
@@ -180,6 +195,7 @@ main (int    argc,
   g_auto(GStrv) words = g_strdupv (argv);
   CliExit code;
 
+  hide_update_command (argv);
   setlocale (LC_ALL, "");
   bindtextdomain (GETTEXT_PACKAGE, CLUSTER_LOCALE_DIR);
   bind_textdomain_codeset (GETTEXT_PACKAGE, "UTF-8");
