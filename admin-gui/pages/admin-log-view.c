@@ -34,6 +34,7 @@ struct _AdminLogView
   gboolean seeks_cause;    /* show the last failures if the next read has no lines */
   GtkWidget *nodes;
   GtkWidget *failures;
+  GtkWidget *remark;       /* visible if earlier lines are missing */
   GCancellable *asking;    /* (owned) (nullable) */
   GtkWidget *text;
 };
@@ -109,6 +110,7 @@ show_text (AdminLogView *self,
   GtkTextBuffer *buffer = gtk_text_view_get_buffer (GTK_TEXT_VIEW (self->text));
   GtkTextIter end;
 
+  gtk_widget_set_visible (self->remark, FALSE);
   gtk_text_buffer_set_text (buffer, "", -1);
   insert_lines (buffer, text);
   gtk_text_buffer_get_end_iter (buffer, &end);
@@ -126,6 +128,8 @@ append_text (AdminLogView *self,
 
   gtk_text_buffer_get_start_iter (buffer, &start);
   gtk_text_buffer_get_iter_at_line (buffer, &end, MAX (gtk_text_buffer_get_line_count (buffer) - 10 * MAX_LINES, 0));
+  if (!gtk_text_iter_equal (&start, &end))
+    gtk_widget_set_visible (self->remark, TRUE);
   gtk_text_buffer_delete (buffer, &start, &end);
   gtk_text_buffer_get_end_iter (buffer, &end);
   gtk_text_buffer_insert (buffer, &end, "\n", -1);
@@ -193,6 +197,19 @@ show_failures (AdminLogView *self,
   show_text (self, text->len > 0 ? text->str : _("No failure is recorded."));
 }
 
+/* A node's log and a service of release 0.3 do not say so, and then count as cut when they reach the limit. */
+static gboolean
+is_truncated (GVariant *reply)
+{
+  g_autoptr(GVariant) lines = g_variant_get_child_value (reply, 0);
+  g_autoptr(GVariant) result = g_variant_n_children (reply) > 1 ? g_variant_get_child_value (reply, 1) : NULL;
+  gboolean is_cut = g_variant_n_children (lines) >= MAX_LINES;
+
+  if (result != NULL)
+    g_variant_lookup (result, "truncated", "b", &is_cut);
+  return is_cut;
+}
+
 static void
 read_cb (GObject      *source,
          GAsyncResult *result,
@@ -228,6 +245,8 @@ read_cb (GObject      *source,
     show_text (self, text == NULL ? error->message : *text != '\0' ? text : _("The log is empty."));
   else if (text == NULL || *text != '\0')
     append_text (self, text != NULL ? text : error->message);
+  if (self->cursor == NULL && reply != NULL && is_truncated (reply))
+    gtk_widget_set_visible (self->remark, TRUE);
   if (reply != NULL && g_variant_is_of_type (reply, G_VARIANT_TYPE ("(asa{sv})")))
     follow (self, reply, *text != '\0');
 }
@@ -328,6 +347,8 @@ admin_log_view_init (AdminLogView *self)
   g_object_bind_property (self->failures, "active", self->nodes, "sensitive", G_BINDING_INVERT_BOOLEAN);
   g_signal_connect_object (self->failures, "toggled", G_CALLBACK (read_again), self, G_CONNECT_SWAPPED);
   gtk_box_append (GTK_BOX (bar), self->failures);
+  self->remark = g_object_new (GTK_TYPE_LABEL, "label", _("Earlier lines were left out."), "wrap", TRUE, "margin-start", 6, "visible", FALSE, NULL);
+  gtk_box_append (GTK_BOX (bar), self->remark);
   gtk_box_append (GTK_BOX (bar), again);
   gtk_box_append (GTK_BOX (box), bar);
   gtk_box_append (GTK_BOX (box), scrolled);

@@ -8,7 +8,12 @@
 #include "cli-sequence.h"
 #include "cli-time.h"
 #include "cli-update.h"
+#include "cluster-excerpt.h"
+#include "cluster-text-file.h"
 #include "cluster-translate.h"
+
+/* The service has a lower limit, and explains it. */
+#define COMMAND_FILE_MAX_BYTES ((gsize) 1024 * 1024)
 
 static gboolean
 add_timeout (GVariantDict *dict, const char *option, const char *text, GError **error)
@@ -42,13 +47,28 @@ check_usage (const CliOptions *options, GError **error)
   else if (options->reboot != NULL && !g_strv_contains (reboots, options->reboot))
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
                  _("%s must be one of %s, not “%s”"), "--reboot", "needed, always, never", options->reboot);
-  else if (options->command != NULL && options->command[strspn (options->command, " \t\r\n")] == '\0')
+  else
+    return TRUE;
+  return FALSE;
+}
+
+/* @given is the command, or @FILE. */
+static gboolean
+add_command (GVariantDict *dict, const char *given, GError **error)
+{
+  g_autoptr(GError) cause = NULL;
+  g_autofree char *text =
+    *given == '@' ? cluster_text_read_file (given + 1, COMMAND_FILE_MAX_BYTES, &cause) : g_strdup (given);
+
+  if (text == NULL)
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, "--command: %s", cause->message);
+  else if (text[strspn (text, " \t\r\n")] == '\0')
     g_set_error_literal (
       error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
       _("--command is empty. To upgrade with apt, omit the option. To run nothing, use --command=true"));
   else
-    return TRUE;
-  return FALSE;
+    g_variant_dict_insert (dict, "command", "s", text);
+  return g_variant_dict_contains (dict, "command");
 }
 
 static CliExit
@@ -60,10 +80,9 @@ start (CliCommand *command, GError **error)
   g_auto(GVariantDict) dict = G_VARIANT_DICT_INIT (NULL);
 
   if (!add_timeout (&dict, "command-timeout", options->command_timeout, error)
-      || !add_timeout (&dict, "reboot-timeout", options->reboot_timeout, error))
+      || !add_timeout (&dict, "reboot-timeout", options->reboot_timeout, error)
+      || (options->command != NULL && !add_command (&dict, options->command, error)))
     return CLI_EXIT_USAGE;
-  if (options->command != NULL)
-    g_variant_dict_insert (&dict, "command", "s", options->command);
   if (options->reboot != NULL)
     g_variant_dict_insert (&dict, "reboot", "s", options->reboot);
   if (options->allow_downtime)
@@ -116,6 +135,7 @@ show_log (CliContext *context, GError **error)
 
       json_object_set_object_member (document, "node", cli_json_reference (context->model, node->path));
       json_object_set_string_member (document, "output", output);
+      json_object_set_boolean_member (document, "truncated", g_str_has_prefix (output, CLUSTER_EXCERPT_DROPPED));
       cli_json_print (context, document);
     }
   else

@@ -8,8 +8,43 @@
 #include "cli-events.h"
 #include "cli-json.h"
 #include "cli-query.h"
+#include "cli-resource-log.h"
 #include "cli-time.h"
 #include "cli-value.h"
+
+/* The limits of Node.ReadLog. */
+#define LOG_LINES_DEFAULT 1000
+#define LOG_LINES_MAX 100000
+
+/* The reply cannot say whether there are earlier lines, so one that reaches its limit counts as cut. */
+static void
+print_log (CliContext *context,
+           GVariant   *reply,
+           guint       limit)
+{
+  g_autoptr(GVariant) lines = g_variant_get_child_value (reply, 0);
+  gboolean is_truncated = g_variant_n_children (lines) >= MIN (limit, LOG_LINES_MAX);
+  GVariantIter iter;
+  const char *line;
+
+  if (cli_context_is_json (context))
+    {
+      JsonObject *document = cli_json_document ("log");
+
+      cli_json_add (document, context->model, "lines", lines);
+      json_object_set_boolean_member (document, "truncated", is_truncated);
+      cli_json_print (context, document);
+      return;
+    }
+  for (g_variant_iter_init (&iter, lines); g_variant_iter_next (&iter, "&s", &line);)
+    {
+      g_autofree char *clean = cli_terminal_clean (&context->out, line);
+
+      cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", clean);
+    }
+  if (is_truncated)
+    cli_resource_log_remark_cut (context, lines);
+}
 
 /**
  * cli_query_run_log:
@@ -28,10 +63,8 @@ cli_query_run_log (CliCommand  *command,
   CliModel *model = cli_context_open_model (context, error);
   g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
   g_autoptr(GVariant) reply = NULL, priority = NULL;
-  g_autofree const char **lines = NULL;
   const CliObject *node = NULL, *cluster;
-  JsonObject *document;
-  JsonArray *items;
+  guint limit = LOG_LINES_DEFAULT;
 
   if (model == NULL || !cli_events_add_filter (context, &options, error))
     return CLI_EXIT_USAGE;
@@ -50,26 +83,12 @@ cli_query_run_log (CliCommand  *command,
                          _("This machine is not a cluster node. Name the node: cluster log NODE"));
   if (node == NULL)
     return CLI_EXIT_NOT_FOUND;
+  g_variant_dict_lookup (&options, "limit", "u", &limit);
   reply = cli_context_call (context, node->path, "Node", "ReadLog",
                             g_variant_new ("(@a{sv})", g_variant_dict_end (&options)), "(as)", error);
   if (reply == NULL)
     return CLI_EXIT_GENERAL;
-  g_variant_get (reply, "(^a&s)", &lines);
-  document = cli_json_document ("log");
-  items = json_array_new ();
-  for (guint i = 0; lines[i] != NULL; i++)
-    {
-      g_autofree char *clean = cli_terminal_clean (&context->out, lines[i]);
-
-      json_array_add_string_element (items, lines[i]);
-      if (!cli_context_is_json (context))
-        cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", clean);
-    }
-  json_object_set_array_member (document, "lines", items);
-  if (cli_context_is_json (context))
-    cli_json_print (context, document);
-  else
-    json_object_unref (document);
+  print_log (context, reply, limit);
   return CLI_EXIT_DONE;
 }
 

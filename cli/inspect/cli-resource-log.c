@@ -3,6 +3,7 @@
 
 #include <glib-unix.h>
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 #include "cli-call.h"
 #include "cli-events.h"
@@ -99,6 +100,14 @@ print_failures (Log *self, GVariant *failures, GVariant *filter, const char *ski
     }
 }
 
+static gboolean
+is_truncated (Log *self)
+{
+  gboolean is_set;
+
+  return g_variant_lookup (self->position, "truncated", "b", &is_set) && is_set;
+}
+
 /* @failures may be NULL. */
 static void
 show (Log *self, GVariant *lines, GVariant *failures)
@@ -109,11 +118,14 @@ show (Log *self, GVariant *lines, GVariant *failures)
   if (!cli_context_is_json (context))
     {
       print_lines (self, lines);
+      if (is_truncated (self))
+        cli_resource_log_remark_cut (context, lines);
       return;
     }
   document = cli_json_document ("log");
   json_object_set_string_member (document, "node", get_node_name (self, self->position));
   cli_json_add (document, context->model, "lines", lines);
+  json_object_set_boolean_member (document, "truncated", is_truncated (self));
   if (failures != NULL)
     cli_json_add (document, context->model, "failures", failures);
   if (context->options->follow)
@@ -168,8 +180,11 @@ static gboolean
 poll_cb (gpointer user_data)
 {
   Log *self = user_data;
-  g_autoptr(GVariant) lines = read_lines (self, self->position);
+  g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (self->position);
+  g_autoptr(GVariant) lines = NULL;
 
+  g_variant_dict_remove (&options, "truncated");
+  lines = read_lines (self, g_variant_dict_end (&options));
   if (lines != NULL && g_variant_n_children (lines) > 0)
     show (self, lines, NULL);
   if (lines == NULL || fflush (self->context->out.file) != 0 || ferror (self->context->out.file))
@@ -194,6 +209,26 @@ follow (Log *self)
     g_main_loop_run (self->loop);
   g_source_remove (timer);
   g_source_remove (interrupt);
+}
+
+/* Says that there are entries before @lines (`as`), unless the user has asked for exactly as many with -n. */
+void
+cli_resource_log_remark_cut (CliContext *context, GVariant *lines)
+{
+  gsize count = g_variant_n_children (lines);
+  g_autofree char *time = NULL;
+  const char *first;
+
+  if (count == 0 || (context->options->limit != NULL && g_ascii_strtoull (context->options->limit, NULL, 10) == count))
+    return;
+  g_variant_get_child (lines, 0, "&s", &first);
+  time = g_strndup (first, strspn (first, G_CSET_DIGITS "-:.TZ"));
+  fflush (context->out.file);
+  if (*time != '\0')
+    cli_terminal_print (&context->err, CLI_COLOUR_WARNING,
+                        _("Earlier lines were left out. To read them, add: --until=%s\n"), time);
+  else
+    cli_terminal_print (&context->err, CLI_COLOUR_WARNING, "%s\n", _("Earlier lines were left out."));
 }
 
 CliExit

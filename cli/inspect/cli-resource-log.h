@@ -3,4 +3,5 @@
 
 #include "cli-verb.h"
 
+void cli_resource_log_remark_cut (CliContext *context, GVariant *lines);
 CliExit cli_resource_log_run (CliCommand *command, GError **error);

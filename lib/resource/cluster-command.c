@@ -8,15 +8,7 @@
 
 #include "cluster-command.h"
 #include "cluster-error.h"
-
-static char *
-get_last_line (const char *text)
-{
-  g_autofree char *trimmed = g_strchomp (g_strdup (text));
-  const char *newline = strrchr (trimmed, '\n');
-
-  return g_strndup (newline != NULL ? newline + 1 : trimmed, 500);
-}
+#include "cluster-process-quote.h"
 
 /**
  * cluster_command_parse:
@@ -90,7 +82,6 @@ cluster_command_finish (ClusterProcess *process,
                         GCancellable *cancellable,
                         GError **error)
 {
-  g_autofree char *printed = NULL;
   g_autofree char *reason = NULL;
   g_autofree char *end = NULL;
 
@@ -102,8 +93,7 @@ cluster_command_finish (ClusterProcess *process,
     }
   if (cluster_process_get_wait_status (process) == 0)
     return TRUE;
-  printed = cluster_process_dup_output (process, 2);
-  reason = get_last_line (printed);
+  reason = cluster_process_quote_last_error (process);
   end = cluster_command_describe_end (cluster_process_get_wait_status (process));
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "'%.256s' %s%s%s", program, end, *reason != '\0' ? ": " : "",
                reason);

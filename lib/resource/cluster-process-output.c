@@ -68,8 +68,12 @@ log_lines (ClusterProcessOutput *output,
     }
   if (end - at >= LINE_MAX_BYTES || (is_end && end > at))
     {
-      log_line (output, at, end - at);
-      at = end;
+      /* A secret is not recognized in two parts, so a long line is split between words. */
+      const char *blank = is_end ? NULL : memrchr (at, ' ', end - at);
+      const char *split = blank != NULL ? blank + 1 : end;
+
+      log_line (output, at, split - at);
+      at = split;
     }
   g_string_erase (output->text, 0, at - output->text->str);
   if (output->text->len == 0)

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <systemd/sd-journal.h>
 
+#include "cluster-process-quote.h"
 #include "cluster-resource-health.h"
 #include "cluster-resource-private.h"
 
@@ -77,13 +78,10 @@ with_degradation (GVariant *list, const char *key, GVariant *entry)
   return g_variant_builder_end (&builder);
 }
 
-/* Secrets are hidden first, because half of a secret would not be recognized. */
 static GVariant *
 new_text (ClusterResource *resource, const char *text)
 {
-  g_autofree char *shown = resource->host->scrub != NULL ? resource->host->scrub (resource, text) : g_strdup (text);
-
-  return g_variant_new_take_string (g_utf8_make_valid (shown, (gssize) strnlen (shown, TEXT_BYTES_MAX)));
+  return g_variant_new_take_string (cluster_resource_quote (resource, text, TEXT_BYTES_MAX));
 }
 
 /**

@@ -90,4 +90,11 @@ cluster_resource_note_process (ClusterResource *resource, int pid, gboolean is_u
   g_atomic_int_set (&resource->is_unproven, is_unproven);
 }
 
+/* Returns: (transfer full): @text without secrets */
+static inline char *
+cluster_resource_scrub (ClusterResource *resource, const char *text)
+{
+  return resource->host->scrub != NULL ? resource->host->scrub (resource, text) : g_strdup (text);
+}
+
 G_END_DECLS

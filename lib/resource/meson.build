@@ -10,7 +10,7 @@ cluster_resource_lib = shared_library('cluster-resource',
   link_args: '-Wl,--version-script=' + meson.current_source_dir() / 'libcluster-resource.map',
   link_depends: 'libcluster-resource.map',
   include_directories: root_inc,
-  dependencies: [gio_dep, gio_unix_dep, cluster_error_dep, systemd_dep],
+  dependencies: [gio_dep, gio_unix_dep, cluster_error_dep, cluster_text_dep, systemd_dep],
   install: has_service,
 )
 

@@ -5,6 +5,7 @@ cluster_text_dep = declare_dependency(
     'cluster-availability.c',
     'cluster-duration.c',
     'cluster-event-kinds.c',
+    'cluster-excerpt.c',
     'cluster-expression.c',
     'cluster-fence-agents.c',
     'cluster-key-file.c',

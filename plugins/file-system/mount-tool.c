@@ -7,6 +7,7 @@
 #include <sys/wait.h>
 
 #include "cluster-error.h"
+#include "cluster-process-quote.h"
 #include "cluster-resource-health.h"
 #include "mount-tool.h"
 
@@ -16,9 +17,8 @@ static char *
 get_reason (ClusterProcess *process)
 {
   g_autofree char *printed = cluster_process_dup_output (process, 2);
-  const char *start = g_strchug (printed);
 
-  return g_strndup (start, MIN (strcspn (start, "\n"), 500));
+  return cluster_process_quote (process, g_strdelimit (g_strchug (printed), "\n", '\0'));
 }
 
 /**

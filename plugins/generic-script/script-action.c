@@ -7,6 +7,7 @@
 #include <sys/wait.h>
 
 #include "cluster-error.h"
+#include "cluster-process-quote.h"
 #include "cluster-process.h"
 #include "script-action.h"
 
@@ -84,15 +85,6 @@ build_environment (ClusterResource  *resource,
   return (char **) g_ptr_array_free (g_steal_pointer (&environment), FALSE);
 }
 
-static char *
-get_reason (ClusterProcess *process)
-{
-  g_autofree char *printed = cluster_process_dup_output (process, 2);
-  const char *newline = strrchr (g_strchomp (printed), '\n');
-
-  return g_strndup (newline != NULL ? newline + 1 : printed, 500);
-}
-
 static ScriptResult
 judge (ClusterProcess  *process,
        const char      *path,
@@ -104,7 +96,7 @@ judge (ClusterProcess  *process,
 
   if (status == 0)
     return SCRIPT_DONE;
-  reason = get_reason (process);
+  reason = cluster_process_quote_last_error (process);
   if (WIFSIGNALED (status))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("'%.256s %s' was killed by signal %d%s%s"), path, verb, WTERMSIG (status),
                  *reason != '\0' ? ": " : "", reason);

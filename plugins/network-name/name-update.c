@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-process-quote.h"
 #include "cluster-process.h"
 #include "name-query.h"
 #include "name-update.h"
@@ -60,9 +61,10 @@ is_unlike (const char *printed)
 static void
 set_update_error (GError            **error,
                   const NameOptions  *options,
-                  const char         *printed)
+                  ClusterProcess     *process)
 {
-  g_autofree char *text = g_strstrip (g_strdelimit (g_strndup (printed, 500), "\n", ' '));
+  g_autofree char *printed = cluster_process_dup_output (process, 2);
+  g_autofree char *text = g_strstrip (g_strdelimit (cluster_process_quote (process, printed), "\n", ' '));
 
   if (strstr (text, "REFUSED") != NULL || strstr (text, "NOTAUTH") != NULL || strstr (text, "BADKEY") != NULL || strstr (text, "BADSIG") != NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
@@ -113,7 +115,7 @@ send_update (ClusterResource    *resource,
   printed = cluster_process_dup_output (process, 2);
   if (is_unlike (printed))
     return UPDATE_UNLIKE;
-  set_update_error (error, options, printed);
+  set_update_error (error, options, process);
   return UPDATE_FAILED;
 }
 

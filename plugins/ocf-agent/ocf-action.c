@@ -7,6 +7,7 @@
 #include <sys/wait.h>
 
 #include "cluster-error.h"
+#include "cluster-process-quote.h"
 #include "ocf-action.h"
 #include "ocf-lsb.h"
 
@@ -51,7 +52,7 @@ get_start_exit (const GError *error)
  * ocf_action_get_reason:
  * @errors: what an agent printed to standard error
  *
- * Returns: (transfer full): its last reason; without one, its last line; at most 500 bytes, empty when it said nothing
+ * Returns: (transfer full): its last reason; without one, its last line; empty when it said nothing
  */
 char *
 ocf_action_get_reason (const char *errors)
@@ -72,7 +73,7 @@ ocf_action_get_reason (const char *errors)
     }
   if (reason == NULL)
     reason = last;
-  return g_strstrip (g_utf8_make_valid (reason, (gssize) MIN (strcspn (reason, "\n"), 500)));
+  return g_strstrip (g_utf8_make_valid (reason, (gssize) strcspn (reason, "\n")));
 }
 
 /* What the agent had to say goes to the journal; its reason is in the error. */
@@ -145,6 +146,7 @@ ocf_action_run (ClusterResource  *resource,
   };
   g_autoptr(GError) error = NULL;
   g_autoptr(ClusterProcess) process = cluster_process_spawn (resource, &options, &error);
+  g_autofree char *line = NULL;
   g_autofree char *errors = NULL;
   OcfExit code = OCF_ERR_GENERIC;
   int status;
@@ -163,7 +165,8 @@ ocf_action_run (ClusterResource  *resource,
     }
   errors = cluster_process_dup_output (process, 2);
   status = cluster_process_get_wait_status (process);
-  *reason = ocf_action_get_reason (errors);
+  line = ocf_action_get_reason (errors);
+  *reason = cluster_process_quote (process, line);
   if (WIFEXITED (status))
     code = call->identity->is_lsb ? ocf_lsb_translate (call->action, WEXITSTATUS (status)) : (OcfExit) WEXITSTATUS (status);
   if (code != OCF_SUCCESS && call->interval_ms == 0 && !((code == OCF_NOT_RUNNING || code == OCF_RUNNING_PROMOTED) && g_str_equal (call->action, "monitor")))

@@ -140,7 +140,7 @@ ocf_program_ask (const char *const *argv, guint timeout_ms, GError **error)
     }
   if (g_subprocess_get_successful (process))
     return g_utf8_make_valid (output, -1);
-  cause = g_utf8_make_valid (errors, (gssize) strnlen (errors, 512));
+  cause = g_utf8_make_valid (errors, -1);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
                _("%s failed: %s"), argv[0], g_strstrip (g_strdelimit (cause, "\n", ' ')));
   return NULL;

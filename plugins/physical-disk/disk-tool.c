@@ -7,16 +7,8 @@
 #include <sys/wait.h>
 
 #include "cluster-error.h"
+#include "cluster-process-quote.h"
 #include "disk-tool.h"
-
-static char *
-get_reason (ClusterProcess *process)
-{
-  g_autofree char *printed = cluster_process_dup_output (process, 2);
-  const char *newline = strrchr (g_strchomp (printed), '\n');
-
-  return g_strndup (newline != NULL ? newline + 1 : printed, 500);
-}
 
 /**
  * disk_tool_try:
@@ -55,7 +47,7 @@ disk_tool_try (ClusterResource    *resource,
   status = cluster_process_get_wait_status (process);
   result->code = WIFEXITED (status) ? WEXITSTATUS (status) : -1;
   result->output = cluster_process_dup_output (process, 1);
-  result->reason = get_reason (process);
+  result->reason = cluster_process_quote_last_error (process);
   return TRUE;
 }
 

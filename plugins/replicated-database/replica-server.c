@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-process-quote.h"
 #include "cluster-resource-health.h"
 #include "replica-server.h"
 
@@ -140,7 +141,7 @@ replica_server_show (ReplicaServer *server, const char *name, const char *text)
   GVariant *value = NULL;
 
   if (text != NULL && *text != '\0')
-    value = g_variant_new_take_string (g_utf8_make_valid (text, MIN ((gssize) strlen (text), STATUS_MAX)));
+    value = g_variant_new_take_string (cluster_resource_quote (server->resource, text, STATUS_MAX));
   cluster_resource_set_status (server->resource, name, value);
 }
 

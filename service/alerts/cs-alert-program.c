@@ -9,6 +9,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-excerpt.h"
 #include "cs-alert-delivery.h"
 
 /* cluster-alert: delivers one event. systemd connects its standard input and output to clusterd. */
@@ -40,11 +41,10 @@ serve (const char *sendmail)
       return FALSE;
     }
   result = cs_alert_deliver (request, sendmail, &error);
-  start = g_strndup (error != NULL ? error->message : "", MESSAGE_MAX);
+  start = cluster_excerpt_bytes (error != NULL ? error->message : "", MESSAGE_MAX);
   if (error != NULL)
     g_printerr ("cluster-alert: %s\n", error->message);
-  reply =
-    g_variant_ref_sink (g_variant_new ("(u@s)", result, g_variant_new_take_string (g_utf8_make_valid (start, -1))));
+  reply = g_variant_ref_sink (g_variant_new ("(us)", result, start));
   return fwrite (g_variant_get_data (reply), g_variant_get_size (reply), 1, stdout) == 1 && fflush (stdout) == 0;
 }
 

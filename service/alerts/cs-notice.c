@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cluster-excerpt.h"
 #include "cs-notice.h"
 
 void
@@ -77,7 +78,7 @@ cs_notice_summarize (const CsNotice *self)
 char *
 cs_notice_shorten (const char *text, glong characters)
 {
-  return g_utf8_substring (text, 0, MIN (characters, g_utf8_strlen (text, -1)));
+  return cluster_excerpt_characters (text, characters);
 }
 
 /* Returns: (transfer full): names and values in turn. All three methods deliver these fields. */

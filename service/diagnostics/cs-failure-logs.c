@@ -3,9 +3,11 @@
 
 #include <string.h>
 
+#include "cluster-excerpt.h"
 #include "cs-checkpoint.h"
 #include "cs-failure-logs.h"
 #include "cs-resource-journal.h"
+#include "cs-secret.h"
 
 /* The time of the failure, its message and the lines. */
 #define STORED_TYPE "(tsas)"
@@ -69,8 +71,7 @@ store (CsFailureLogs *self, char **lines)
 
   g_variant_builder_init (&kept, G_VARIANT_TYPE_STRING_ARRAY);
   for (guint i = 0; lines[i] != NULL; i++)
-    g_variant_builder_add_value (
-      &kept, g_variant_new_take_string (g_utf8_make_valid (lines[i], (gssize) strnlen (lines[i], LINE_BYTES_MAX))));
+    g_variant_builder_add_value (&kept, g_variant_new_take_string (cluster_excerpt_bytes (lines[i], LINE_BYTES_MAX)));
   g_variant_lookup (self->event, "message", "&s", &message);
   cs_transaction_add_condition (change, CS_CONDITION_EXISTS, name_key, NULL, 0);
   cs_transaction_set (change, key, g_variant_new (STORED_TYPE, get_time (self->event), message, &kept));
@@ -82,7 +83,7 @@ read_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   CsFailureLogs *self = user_data;
   g_autoptr(GError) error = NULL;
-  g_auto(GStrv) lines = cs_resource_journal_read_finish (result, NULL, &error);
+  g_auto(GStrv) lines = cs_resource_journal_read_finish (result, NULL, NULL, &error);
 
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED)) /* @self has been freed */
     return;
@@ -161,9 +162,23 @@ cs_failure_logs_add_event (CsFailureLogs *self, GVariant *event)
   schedule (self);
 }
 
-GVariant *
-cs_failure_logs_list (CsModel *model, const char *resource_id)
+/* Release 0.3 stored the lines of a unit as they were, and a value may have been marked as a secret since. */
+static GVariant *
+scrub_lines (GVariant *lines, GPtrArray *secrets)
 {
+  GVariantBuilder shown = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
+  GVariantIter iter;
+  const char *line;
+
+  for (g_variant_iter_init (&iter, lines); g_variant_iter_next (&iter, "&s", &line);)
+    g_variant_builder_add_value (&shown, g_variant_new_take_string (cs_secret_scrub (line, secrets)));
+  return g_variant_builder_end (&shown);
+}
+
+GVariant *
+cs_failure_logs_list (CsModel *model, CsResource *resource)
+{
+  g_autoptr(GPtrArray) secrets = cs_secret_list (resource);
   g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   GVariantBuilder failures;
 
@@ -171,17 +186,19 @@ cs_failure_logs_list (CsModel *model, const char *resource_id)
   for (guint i = 0; i < nodes->len; i++)
     {
       const CsNode *node = nodes->pdata[i];
-      g_autofree char *key = build_key (resource_id, node->id);
+      g_autofree char *key = build_key (resource->id, node->id);
       GVariant *stored = cs_tree_lookup (cs_model_get_tree (model), key, NULL);
       g_autoptr(GVariant) lines = NULL;
+      g_autofree char *shown = NULL;
       const char *message;
       guint64 time_us;
 
       if (stored == NULL || !g_variant_is_of_type (stored, G_VARIANT_TYPE (STORED_TYPE)))
         continue;
       g_variant_get (stored, "(t&s@as)", &time_us, &message, &lines);
+      shown = cs_secret_scrub (message, secrets);
       g_variant_builder_add_parsed (&failures, "{'node': <%o>, 'time': <%t>, 'message': <%s>, 'lines': <%@as>}",
-                                    node->path, time_us, message, lines);
+                                    node->path, time_us, shown, scrub_lines (lines, secrets));
     }
   return g_variant_builder_end (&failures);
 }

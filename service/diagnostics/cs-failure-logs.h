@@ -13,4 +13,4 @@ void cs_failure_logs_free (CsFailureLogs *self);
 /* Ignores everything but failures on this node. */
 void cs_failure_logs_add_event (CsFailureLogs *self, GVariant *event);
 /* Returns a floating `aa{sv}`: the `failures` of Resource.ReadLog. */
-GVariant *cs_failure_logs_list (CsModel *model, const char *resource_id);
+GVariant *cs_failure_logs_list (CsModel *model, CsResource *resource);

@@ -4,12 +4,18 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 #include <systemd/sd-journal.h>
+#include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-excerpt.h"
 #include "cs-journal.h"
+#include "cs-secret.h"
 
 #define LINES_DEFAULT 1000
 #define LINES_MAX 100000
+#define MESSAGE_BYTES_MAX 4096
+/* systemd puts the instances of cluster-resource-monitor@.service into this slice. */
+#define MONITOR_SLICE "system-cluster\\x2dresource\\x2dmonitor.slice"
 
 static GLogLevelFlags
 level_of (const char *severity)
@@ -74,13 +80,56 @@ format_line (guint64     time_us,
   return g_strdup_printf ("%s.%06uZ %s: %s", stamp, (guint) (time_us % G_USEC_PER_SEC), who, message);
 }
 
+/* Returns the current entry as a line, without @secrets (nullable) and without recognizable passwords. */
 char *
 cs_journal_format_entry (sd_journal *journal,
-                         guint64     time_us)
+                         guint64     time_us,
+                         GPtrArray  *secrets)
 {
   g_autofree char *who = cs_journal_read_field (journal, "SYSLOG_IDENTIFIER"), *message = cs_journal_read_field (journal, "MESSAGE");
+  g_autofree char *scrubbed = cs_secret_scrub (message != NULL ? message : "", secrets);
+  g_autofree char *shown = cluster_excerpt_bytes (scrubbed, MESSAGE_BYTES_MAX);
 
-  return format_line (time_us, who != NULL ? who : "?", message != NULL ? message : "");
+  return format_line (time_us, who != NULL ? who : "?", shown);
+}
+
+void
+cs_journal_match (sd_journal *journal,
+                  const char *field,
+                  const char *value)
+{
+  g_autofree char *text = g_strconcat (field, "=", value, NULL);
+
+  sd_journal_add_match (journal, text, 0);
+}
+
+/**
+ * cs_journal_match_own:
+ * @journal: a journal
+ * @field: a field that the writer of an entry sets
+ * @value: its value
+ * @has_other_users: whether a resource monitor that does not run as root may have written the entries
+ *
+ * Adds an alternative that selects these entries if the cluster has written them. Any user can set @field, but only
+ * journald sets the fields that begin with an underscore.
+ */
+void
+cs_journal_match_own (sd_journal *journal,
+                      const char *field,
+                      const char *value,
+                      gboolean    has_other_users)
+{
+  g_autofree char *own_uid = g_strdup_printf ("%u", geteuid ());
+
+  cs_journal_match (journal, field, value);
+  cs_journal_match (journal, "_UID", "0");
+  cs_journal_match (journal, "_UID", own_uid);
+  sd_journal_add_disjunction (journal);
+  if (!has_other_users)
+    return;
+  cs_journal_match (journal, field, value);
+  cs_journal_match (journal, "_SYSTEMD_SLICE", MONITOR_SLICE);
+  sd_journal_add_disjunction (journal);
 }
 
 /* Where the service is not started by systemd, or keeps no journal, there is not a single line, whenever it was. */
@@ -108,7 +157,7 @@ collect (sd_journal *journal,
       if (sd_journal_get_realtime_usec (journal, &time_us) < 0 || time_us < query->since)
         break;
       if (priority == NULL || (guint) g_ascii_strtoull (priority, NULL, 10) <= query->priority)
-        g_ptr_array_add (lines, cs_journal_format_entry (journal, time_us));
+        g_ptr_array_add (lines, cs_journal_format_entry (journal, time_us, NULL));
     }
   for (guint i = 0; i < lines->len / 2; i++)
     {
@@ -127,7 +176,6 @@ read_in_thread (GTask        *task,
                 gpointer      task_data,
                 GCancellable *cancellable)
 {
-  static const char *const matches[] = { "SYSLOG_IDENTIFIER=clusterd", "SYSLOG_IDENTIFIER=cluster-resource-monitor" };
   sd_journal *journal = NULL;
   int status = sd_journal_open (&journal, SD_JOURNAL_LOCAL_ONLY);
   GPtrArray *lines;
@@ -137,8 +185,8 @@ read_in_thread (GTask        *task,
       g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The journal of this machine cannot be read: %s"), g_strerror (-status));
       return;
     }
-  for (guint i = 0; i < G_N_ELEMENTS (matches); i++)
-    sd_journal_add_match (journal, matches[i], 0);
+  cs_journal_match_own (journal, "SYSLOG_IDENTIFIER", "clusterd", FALSE);
+  cs_journal_match_own (journal, "SYSLOG_IDENTIFIER", "cluster-resource-monitor", TRUE);
   if (!has_lines (journal))
     {
       sd_journal_close (journal);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cluster-excerpt.h"
 #include "cs-group-links.h"
 #include "cs-outage-log.h"
 
@@ -125,17 +126,12 @@ cs_outage_log_touch (CsOutageLog *self, CsTrack *track)
   self->is_unsaved = TRUE;
 }
 
-static char *
-shorten (const char *text)
-{
-  return g_utf8_substring (text, 0, MIN (g_utf8_strlen (text, -1), TEXT_CHARS_MAX));
-}
-
 /* Like cs_periods_paint(), and limits the length of the texts. */
 void
 cs_outage_log_paint (CsOutageLog *self, CsTrack *track, const CsPeriod *period, gint64 end_us)
 {
-  g_autofree char *text = shorten (period->text), *help = shorten (period->help);
+  g_autofree char *text = cluster_excerpt_characters (period->text, TEXT_CHARS_MAX);
+  g_autofree char *help = cluster_excerpt_characters (period->help, TEXT_CHARS_MAX);
 
   cs_periods_paint (track->periods,
                     &(CsPeriod){ period->start_us, period->kind, period->node, period->cause, text, help }, end_us);

@@ -150,10 +150,12 @@ resource_log_read (GObject      *source,
 {
   g_autoptr(LogReading) reading = user_data;
   g_autofree char *cursor = NULL;
-  g_auto(GStrv) lines = cs_resource_journal_read_finish (result, &cursor, &reading->error);
+  gboolean is_truncated;
+  g_auto(GStrv) lines = cs_resource_journal_read_finish (result, &cursor, &is_truncated, &reading->error);
 
   if (lines != NULL)
-    cs_request_return (reading->request, g_variant_new_parsed ("(%^as, {'node': <%o>, 'cursor': <%s>})", lines, reading->node, cursor));
+    cs_request_return (reading->request, g_variant_new_parsed ("(%^as, {'node': <%o>, 'cursor': <%s>, 'truncated': <%b>})",
+                                                               lines, reading->node, cursor, is_truncated));
   else
     cs_request_return_error (reading->request, reading->error);
 }
@@ -178,7 +180,7 @@ cs_outer_calls_read_resource_log (CsOuterCalls *self,
   if (resource == NULL)
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("The resource no longer exists"));
   else if (wants_failures (request))
-    cs_request_return (request, g_variant_new_parsed ("(@as [], {'failures': <%*>})", cs_failure_logs_list (self->model, resource->id)));
+    cs_request_return (request, g_variant_new_parsed ("(@as [], {'failures': <%*>})", cs_failure_logs_list (self->model, resource)));
   else if (g_variant_lookup (request->options, "node", "&o", &node) && !g_str_equal (node, here))
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("%s is not a node of this cluster"), node);
   else

@@ -7,11 +7,11 @@
 #include "cluster-error.h"
 #include "cs-journal.h"
 #include "cs-resource-journal.h"
+#include "cs-secret.h"
 #include "cs-traits.h"
 
 #define LINES_DEFAULT 1000
 /* A reply may have to travel to another node. */
-#define LINE_BYTES_MAX 4096
 #define REPLY_BYTES_MAX (512 << 10)
 /* How many of the latest entries of cluster_resource_add_log_unit() count. */
 #define DECLARATIONS_MAX 200
@@ -22,6 +22,8 @@ typedef struct
 {
   GPtrArray *ids; /* of the resource and its parts */
   GHashTable *units;
+  GPtrArray *secrets;
+  gboolean runs_as_root;
   guint64 since;
   guint64 until;
   guint limit;
@@ -29,6 +31,7 @@ typedef struct
   char *cursor; /* of the newest line that has been read, or NULL */
   GPtrArray *lines;
   gsize bytes;
+  gboolean is_truncated; /* a limit has left out earlier lines */
 } Reading;
 
 static void
@@ -38,17 +41,10 @@ reading_free (gpointer data)
 
   g_ptr_array_unref (self->ids);
   g_hash_table_unref (self->units);
+  g_ptr_array_unref (self->secrets);
   g_ptr_array_unref (self->lines);
   g_free (self->cursor);
   g_free (self);
-}
-
-static void
-match (sd_journal *journal, const char *field, const char *value)
-{
-  g_autofree char *text = g_strconcat (field, "=", value, NULL);
-
-  sd_journal_add_match (journal, text, 0);
 }
 
 /* Anyone can write to the journal, so only root may declare that a unit belongs to a resource. */
@@ -56,8 +52,8 @@ static void
 find_units (Reading *self, sd_journal *journal)
 {
   for (guint i = 0; i < self->ids->len; i++)
-    match (journal, "CLUSTER_LOG_OF", self->ids->pdata[i]);
-  match (journal, "_UID", "0");
+    cs_journal_match (journal, "CLUSTER_LOG_OF", self->ids->pdata[i]);
+  cs_journal_match (journal, "_UID", "0");
   sd_journal_seek_tail (journal);
   for (guint i = 0; i < DECLARATIONS_MAX && sd_journal_previous (journal) > 0; i++)
     {
@@ -76,14 +72,14 @@ select_entries (Reading *self, sd_journal *journal)
   gpointer unit;
 
   for (guint i = 0; i < self->ids->len; i++)
-    match (journal, "CLUSTER_RESOURCE_ID", self->ids->pdata[i]);
+    cs_journal_match_own (journal, "CLUSTER_RESOURCE_ID", self->ids->pdata[i], !self->runs_as_root);
   for (g_hash_table_iter_init (&iter, self->units); g_hash_table_iter_next (&iter, &unit, NULL);)
     {
       sd_journal_add_disjunction (journal);
-      match (journal, "_SYSTEMD_UNIT", unit);
+      cs_journal_match (journal, "_SYSTEMD_UNIT", unit);
       sd_journal_add_disjunction (journal);
-      match (journal, "UNIT", unit);
-      match (journal, "_UID", "0");
+      cs_journal_match (journal, "UNIT", unit);
+      cs_journal_match (journal, "_UID", "0");
     }
 }
 
@@ -99,11 +95,10 @@ get_time (sd_journal *journal)
 static void
 add_line (Reading *self, sd_journal *journal, int index)
 {
-  g_autofree char *line = cs_journal_format_entry (journal, get_time (journal));
-  gsize length = strnlen (line, LINE_BYTES_MAX);
+  char *line = cs_journal_format_entry (journal, get_time (journal), self->secrets);
 
-  g_ptr_array_insert (self->lines, index, g_utf8_make_valid (line, (gssize) length));
-  self->bytes += length;
+  g_ptr_array_insert (self->lines, index, line);
+  self->bytes += strlen (line);
 }
 
 static void
@@ -117,7 +112,10 @@ read_backward (Reading *self, sd_journal *journal)
     {
       if (self->cursor == NULL)
         sd_journal_get_cursor (journal, &self->cursor);
-      if (self->lines->len >= self->limit || self->bytes >= REPLY_BYTES_MAX || get_time (journal) < self->since)
+      if (get_time (journal) < self->since)
+        break;
+      self->is_truncated = self->lines->len >= self->limit || self->bytes >= REPLY_BYTES_MAX;
+      if (self->is_truncated)
         break;
       add_line (self, journal, 0);
     }
@@ -192,6 +190,8 @@ cs_resource_journal_read_async (CsResource *resource,
   self->ids = g_ptr_array_new_with_free_func (g_free);
   self->units = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->lines = g_ptr_array_new_null_terminated (1, g_free, TRUE);
+  self->secrets = cs_secret_list (resource);
+  self->runs_as_root = resource->type != NULL && g_strcmp0 (resource->type->run_as, "root") == 0;
   self->limit = LINES_DEFAULT;
   g_ptr_array_add (self->ids, g_strdup (resource->id));
   for (guint i = 0; i < resource->parts->len; i++)
@@ -208,7 +208,7 @@ cs_resource_journal_read_async (CsResource *resource,
 }
 
 char **
-cs_resource_journal_read_finish (GAsyncResult *result, char **cursor, GError **error)
+cs_resource_journal_read_finish (GAsyncResult *result, char **cursor, gboolean *is_truncated, GError **error)
 {
   Reading *self = g_task_get_task_data (G_TASK (result));
 
@@ -216,5 +216,7 @@ cs_resource_journal_read_finish (GAsyncResult *result, char **cursor, GError **e
     return NULL;
   if (cursor != NULL)
     *cursor = g_strdup (self->cursor != NULL ? self->cursor : "");
+  if (is_truncated != NULL)
+    *is_truncated = self->is_truncated;
   return g_strdupv ((char **) self->lines->pdata);
 }

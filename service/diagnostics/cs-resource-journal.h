@@ -14,5 +14,6 @@ void cs_resource_journal_read_async (CsResource *resource,
                                      GCancellable *cancellable,
                                      GAsyncReadyCallback callback,
                                      gpointer user_data);
-/* Returns the lines, oldest first. @cursor may be NULL, and is set to "" if nothing has been read yet. */
-char **cs_resource_journal_read_finish (GAsyncResult *result, char **cursor, GError **error);
+/* Returns the lines without secrets, oldest first. @cursor is set to "" if nothing has been read yet, and
+ * @is_truncated to whether a limit has left out earlier lines. Both may be NULL. */
+char **cs_resource_journal_read_finish (GAsyncResult *result, char **cursor, gboolean *is_truncated, GError **error);

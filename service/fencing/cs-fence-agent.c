@@ -18,6 +18,7 @@
 #include "cluster-secret.h"
 #include "cs-fence-agent.h"
 #include "cs-fence-device.h"
+#include "cs-secret.h"
 
 /*
  * A fence agent is run as it is: no arguments, nothing in its environment, what it is to do at its standard input, in a process group of its
@@ -248,13 +249,15 @@ wait_for (CsFenceAgent *self,
   return has_ended;
 }
 
+/* Metadata is XML, in which the usage of `--password=` would be taken for a password. */
 static char *
 without_secrets (CsFenceAgent *self,
+                 gboolean      is_metadata,
                  GString      *text)
 {
-  for (guint i = 0; i < self->secrets->len; i++)
-    g_string_replace (text, self->secrets->pdata[i], "***", 0);
-  return g_utf8_make_valid (text->str, text->len);
+  g_autofree char *valid = g_utf8_make_valid (text->str, text->len);
+
+  return is_metadata ? g_steal_pointer (&valid) : cs_secret_scrub (valid, self->secrets);
 }
 
 /**
@@ -291,7 +294,7 @@ cs_fence_agent_run (CsFenceAgent  *self,
   close (from);
   if (!is_in_time)
     waitpid (pid, &status, 0);
-  *output = without_secrets (self, text);
+  *output = without_secrets (self, g_str_equal (action, "metadata") && status == 0, text);
   if (!is_in_time)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("%s timed out: it did not finish “%s” and was killed"), self->path, action);
   else if (!WIFEXITED (status))

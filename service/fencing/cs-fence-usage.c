@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-excerpt.h"
 #include "cluster-fence-agents.h"
 #include "cs-fence-device.h"
 #include "cs-fence-parameters.h"
@@ -220,7 +221,7 @@ add_reason (GPtrArray *reasons, const char *line)
 {
   const char *level = strstr (line, "ERROR: ");
   const char *text = level != NULL && (level == line || g_ascii_isdigit (*line)) ? level + strlen ("ERROR: ") : line;
-  g_autofree char *reason = g_utf8_substring (text, 0, MIN (g_utf8_strlen (text, -1), REASON_LINE_CHARACTERS));
+  g_autofree char *reason = cluster_excerpt_characters (text, REASON_LINE_CHARACTERS);
 
   if (g_ptr_array_find_with_equal_func (reasons, reason, g_str_equal, NULL))
     return;

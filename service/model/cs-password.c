@@ -146,25 +146,94 @@ find_after (Span name, Span program)
   return nothing;
 }
 
+static gboolean
+follows (const char *text, Span name, const char *word)
+{
+  return ends_with ((Span){ text, name.start - text }, word);
+}
+
+/* The forms that only output has: `password: value`, `'password': 'value'`, SQL, and HTTP's basic authentication.
+ * Parsers call any word a token, and a sentence after a colon is an error message. */
+static Span
+find_printed (const char *text, Span name)
+{
+  const char *end = name.start + name.length;
+  gboolean is_password =
+    names_password (name) && !ends_with (name, "token") && !ends_with (name, "secret") && !follows (text, name, "/");
+  Span value;
+
+  if (equals (name, "Basic") && *end == ' ' && follows (text, name, "Authorization: "))
+    return read_until (end + 1, BLANKS QUOTES);
+  if (g_str_has_prefix (end, "': ") && names_password (name))
+    return read_value (end + strlen ("': "), ",}" BLANKS);
+  if (g_str_has_prefix (end, " '") || g_str_has_prefix (end, " \""))
+    return is_password || follows (text, name, "IDENTIFIED ") ? read_value (end + 1, "") : nothing;
+  if (!is_password || !g_str_has_prefix (end, ": ") || follows (text, name, "(using "))
+    return nothing;
+  value = read_value (end + strlen (": "), ",}" BLANKS);
+  return value.start[value.length] != ' ' ? value : nothing;
+}
+
+typedef struct
+{
+  const char *text;
+  gboolean is_output;
+  const char *at;
+  Span program;
+} Search;
+
+static gboolean
+find_next (Search *self, Span *password)
+{
+  static const char *const programs[] = { "curl", "mariadb", "mariadb-admin", "mysql", "mysqladmin", "redis-cli" };
+
+  while (*(self->at += strcspn (self->at, NAME_CHARACTERS)) != '\0')
+    {
+      Span name = { self->at, strspn (self->at, NAME_CHARACTERS) };
+
+      *password = find_after (name, self->program);
+      if (password->length == 0 && self->is_output)
+        *password = find_printed (self->text, name);
+      if (password->length > 0 && self->is_output)
+        password->length = MIN (password->length, read_until (password->start, "\n").length);
+      for (guint i = 0; i < G_N_ELEMENTS (programs); i++)
+        if (equals (name, programs[i]))
+          self->program = name;
+      self->at = password->length > 0 ? password->start + password->length : self->at + name.length;
+      if (password->length > 0)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* The cluster's own messages show these in place of a password. */
+static gboolean
+is_placeholder (Span value)
+{
+  return g_str_has_prefix (value.start, "(secret)") || g_str_has_prefix (value.start, "secret:")
+         || g_str_has_prefix (value.start, "@FILE") || equals (value, "?") || equals (value, "?'");
+}
+
 /* Returns: whether @text contains a password. A copy of each is added to @found (nullable). */
 gboolean
 cs_password_find (const char *text, GPtrArray *found)
 {
-  static const char *const programs[] = { "curl", "mariadb", "mariadb-admin", "mysql", "mysqladmin", "redis-cli" };
-  Span program = nothing;
+  Search search = { text, FALSE, text, nothing };
   gboolean has_any = FALSE;
 
-  for (const char *at = text; *(at += strcspn (at, NAME_CHARACTERS)) != '\0';)
-    {
-      Span name = { at, strspn (at, NAME_CHARACTERS) }, password = find_after (name, program);
-
-      for (guint i = 0; i < G_N_ELEMENTS (programs); i++)
-        if (equals (name, programs[i]))
-          program = name;
-      at = password.length > 0 ? password.start + password.length : at + name.length;
-      has_any |= password.length > 0;
-      if (password.length > 0 && found != NULL)
-        g_ptr_array_add (found, g_utf8_make_valid (password.start, (gssize) password.length));
-    }
+  for (Span password; find_next (&search, &password); has_any = TRUE)
+    if (found != NULL)
+      g_ptr_array_add (found, g_utf8_make_valid (password.start, (gssize) password.length));
   return has_any;
+}
+
+/* Sets the bytes of @covered to TRUE where @output, which a program has printed, has a password. */
+void
+cs_password_cover (const char *output, char *covered)
+{
+  Search search = { output, TRUE, output, nothing };
+
+  for (Span password; find_next (&search, &password);)
+    if (!is_placeholder (password))
+      memset (covered + (password.start - output), TRUE, password.length);
 }

@@ -241,6 +241,20 @@ cs_secret_collect (const CsSecretRules *rules,
   cs_entries_foreach (value, collect_cb, &visit);
 }
 
+/* Returns: (transfer full): the secrets that the database has for @resource, for cs_secret_scrub() */
+GPtrArray *
+cs_secret_list (CsResource *resource)
+{
+  CsSecretRules rules = cs_secret_rules_of_object (&resource->properties, TRUE);
+  GPtrArray *texts = g_ptr_array_new_with_free_func (g_free);
+  GHashTableIter iter;
+  gpointer name, value;
+
+  for (g_hash_table_iter_init (&iter, resource->private_properties); g_hash_table_iter_next (&iter, &name, &value);)
+    cs_secret_collect (&rules, resource->type, name, value, texts);
+  return texts;
+}
+
 static const char *
 find_placeholder_cb (const char *name, const char *text, gpointer user_data)
 {
@@ -283,23 +297,45 @@ cover (const char *message, const char *secret, char *covered)
     memset (covered + (at - message), TRUE, length);
 }
 
-/* Returns: (transfer full) (nullable): @message (nullable) with `***` for each of @texts in it, and for each of their
- * lines */
+/* A program may print a password as it is in a URL, or decode one that it got in a URL. */
+static void
+cover_spellings (const char *message, const char *secret, char *covered)
+{
+  g_autofree char *escaped = g_uri_escape_string (secret, NULL, FALSE);
+  g_autofree char *unescaped = g_uri_unescape_string (secret, NULL);
+
+  cover (message, secret, covered);
+  if (strlen (secret) >= SCRUBBED_LENGTH_MIN)
+    cover (message, escaped, covered);
+  if (unescaped != NULL && g_utf8_validate (unescaped, -1, NULL))
+    cover (message, unescaped, covered);
+}
+
+/**
+ * cs_secret_scrub:
+ * @message: (nullable): the output of a program, or a text that quotes it
+ * @texts: (nullable): the known secrets; each line of a secret counts by itself
+ *
+ * All output passes this function before it is cut, stored or shown.
+ *
+ * Returns: (transfer full) (nullable): @message with `***` for each of @texts and for each recognizable password
+ */
 char *
 cs_secret_scrub (const char *message, GPtrArray *texts)
 {
   g_autofree char *covered = NULL;
   GString *scrubbed;
 
-  if (message == NULL || texts->len == 0)
-    return g_strdup (message);
+  if (message == NULL)
+    return NULL;
   covered = g_malloc0 (strlen (message) + 1);
-  for (guint i = 0; i < texts->len; i++)
+  cs_password_cover (message, covered);
+  for (guint i = 0; texts != NULL && i < texts->len; i++)
     {
       g_auto(GStrv) lines = g_strsplit (texts->pdata[i], "\n", -1);
 
       for (guint j = 0; lines[j] != NULL; j++)
-        cover (message, lines[j], covered);
+        cover_spellings (message, lines[j], covered);
     }
   scrubbed = g_string_new (NULL);
   for (gsize i = 0; message[i] != '\0'; i++)

@@ -42,6 +42,7 @@ void cs_secret_collect (const CsSecretRules *rules,
                         const char *name,
                         GVariant *value,
                         GPtrArray *texts);
+GPtrArray *cs_secret_list (CsResource *resource);
 gboolean cs_secret_has_placeholder (GVariant *value);
 gboolean cs_secret_has_file (GVariant *value);
 char *cs_secret_scrub (const char *message, GPtrArray *texts);

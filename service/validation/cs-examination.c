@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cluster-error.h"
+#include "cluster-excerpt.h"
 #include "cs-examination.h"
 #include "cs-fence-check.h"
 #include "cs-secret.h"
@@ -11,6 +12,7 @@
  * does not answer finds no problem: a broken module must not keep an administrator from changing the configuration.
  */
 
+#define MESSAGE_BYTES_MAX 4096
 #define QUESTIONS_MAX 8
 #define TIMEOUT_MS 15000
 #define PROBLEMS_MAX 1000
@@ -86,9 +88,10 @@ add_problem (Question *question, const char *property, const char *message)
 {
   CsSubject *subject = question->subject;
   CsProblem *problem = g_new0 (CsProblem, 1);
+  g_autofree char *scrubbed = cs_secret_scrub (message, subject->secrets);
 
   *problem = (CsProblem){ subject->kind, g_strdup (subject->id), g_strdup (subject->name), g_strdup (property),
-                          cs_secret_scrub (message, subject->secrets) };
+                          cluster_excerpt_bytes (scrubbed, MESSAGE_BYTES_MAX) };
   g_ptr_array_add (question->examination->problems, problem);
   return problem;
 }

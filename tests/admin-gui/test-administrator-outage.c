@@ -222,6 +222,20 @@ has_text (gpointer buffer)
   return gtk_text_buffer_get_char_count (buffer) > 0;
 }
 
+START_TEST (test_log_says_that_it_is_cut)
+{
+  open_window ();
+  fixture_tell ("Answer",
+                g_variant_new_parsed ("('org.cluster.Resource.ReadLog', <(['a line'], {'truncated': <true>})>)"));
+  window_fixture_show (window, RESOURCE);
+  window_fixture_wait_for (window, "Dependencies");
+  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "Earlier lines were left out."));
+  ck_assert (gtk_widget_activate_action (GTK_WIDGET (admin_window_get_page (window)), "page.show-log", "s", ""));
+  window_fixture_wait_for (window, "Earlier lines were left out.");
+  take_picture (GTK_WIDGET (window), "log-cut");
+}
+END_TEST
+
 START_TEST (test_log_stays_at_its_end)
 {
   g_autofree char *line = g_strnfill (300, 'x');
@@ -258,6 +272,7 @@ main (void)
   tcase_add_test (tcase, test_one_failure_is_one_card);
   tcase_add_test (tcase, test_identical_problems_are_merged);
   tcase_add_test (tcase, test_degraded_resource_is_not_green);
+  tcase_add_test (tcase, test_log_says_that_it_is_cut);
   tcase_add_test (tcase, test_log_stays_at_its_end);
   return window_fixture_run (suite);
 }

@@ -200,7 +200,8 @@ class Service:
             return variant(CHANGE, ("/", result))
         special = getattr(self, f"answer_{method}", None)
         if method == "ReadLog" and interface.endswith("Resource"):
-            return variant(signature, (["one line", "another"], {}))
+            return variant(signature, (["2026-01-31T18:00:00.000001Z app: one line", "another"],
+                                       {"truncated": variant("b", "since" in arguments[0])}))
         if method == "StateAt":
             return self.managed()
         if special is not None:
@@ -290,9 +291,9 @@ class Service:
         return ([{"object": variant("o", path_of("group", f"{1:016x}")), "severity": variant("s", "warning"),
                   "what": variant("s", "one node only"), "advice": variant("s", "add one")}],)
 
-    @staticmethod
-    def answer_Export(arguments):
-        return ("[group SQL]\n",)
+    def answer_Export(self, arguments):
+        keys = [(*key.rsplit("/", 1), value) for key, value in self.answer_Snapshot(arguments)[0].items()]
+        return ("".join(f"[{section}]\n{name} = {value.print_(True)}\n" for section, name, value in keys),)
 
     @staticmethod
     def answer_Get(arguments):

@@ -254,6 +254,7 @@ class Shown(ClusterCase):
 
     def test_config_commands_make_it_again(self):
         lines = self.check_line("config commands").splitlines()
+        self.assertEqual(self.calls("Database.Snapshot"), [], "read-only users may not call it")
         self.assertIn("cluster cluster set EventsKept=100000", lines)
         self.assertIn("cluster group create SQL FailoverPeriodMs=6h Priority=2000", lines)
         self.assertIn("cluster resource set-dependencies web web-ip", lines)
@@ -264,11 +265,21 @@ class Shown(ClusterCase):
         self.check_line(web.removeprefix("cluster ").replace("Password=@FILE", ""))
         self.assertIn("\"it's a 'test'\"", self.last_call("Group.CreateResource")[1])
 
+    def test_a_log_says_that_it_is_cut(self):
+        for line in ("resource log web --since=1h", "resource log web --since=1h -n 8000"):
+            self.assertIn("left out. To read them, add: --until=2026-01-31T18:00:00.000001Z\n", self.run_line(line)[2])
+            self.assertTrue(self.check_json(line)["truncated"])
+        for line in ("resource log web", "resource log web --since=1h -n 2", "log A", "log A -n 2"):
+            self.assertEqual(self.run_line(line)[2], "")
+        self.assertEqual([self.check_json(line)["truncated"] for line in ("resource log web", "log A", "log A -n 2")],
+                         [False, False, True])
+
     def test_diff(self):
         file = self.log.parent / "same.conf"
-        file.write_text("[group SQL]\n")
+        text = self.check_line("config export")
+        file.write_text(text)
         self.assertEqual(self.check_line(f"config diff {file}"), "")
-        self.assertIn("+more", self.check_line("config diff -", 1, given="[group SQL]\nmore\n"))
+        self.assertIn("+more", self.check_line("config diff -", 1, given=text + "more\n"))
         self.check_line("config diff /does/not/exist", 2)
 
     def test_help_teaches_one_way(self):

@@ -1,6 +1,9 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The verbs drill, update and node ready, against the canned service. There, --reason chooses how a sequence ends."""
+import os
+import pathlib
+import signal
 import unittest
 
 from cluster_case import ClusterCase
@@ -28,6 +31,7 @@ class Sequences(ClusterCase):
         before = self.calls()
         for line in ("drill", "drill SQL --fence B", "drill SQL --status", "drill --cancel --plan", "update B",
                      "drill SQL --wait=soon", "update --reboot=maybe", "update --command=", "update --command=' '",
+                     "update --command=@/dev/null", "update --command=@/does/not/exist",
                      "update --cancel --plan", "update --status --log B", "update --command-timeout=0",
                      "update --reboot-timeout=50d"):
             self.check_line(line + " --yes", 2)
@@ -68,6 +72,25 @@ class Sequences(ClusterCase):
         self.check_line("update --cancel")
         self.check_line("update --status", 7)
         self.assertNotIn("Cluster update", self.check_line("status"))
+
+    def test_the_command_is_not_in_the_process_list(self):
+        seen = []
+
+        def look(pid):
+            seen.append(pathlib.Path(f"/proc/{pid}/cmdline").read_bytes())
+            os.kill(pid, signal.SIGTERM)
+
+        for words in (["--command=patch sesame"], ["--command", "patch sesame"]):
+            self.on_terminal("update", *words, keys=[(b"[y/N]", look)])
+            self.assertIn("'patch sesame'", self.last_call("Cluster.Update")[1])
+            self.assertIn(b"--command", seen[-1])
+            self.assertNotIn(b"sesame", seen[-1])
+
+    def test_the_command_comes_from_a_file(self):
+        file = self.log.parent / "patch.sh"
+        file.write_bytes(b"\xef\xbb\xbfone\r\ntwo\r\n")
+        self.check_line(f"update --plan --command=@{file}")
+        self.assertIn("'one\\ntwo\\n'", self.last_call("Cluster.Update")[1])
 
     def test_log_keeps_its_lines(self):
         self.assertEqual(self.check_line("update --log B"), "one\ttwo\n\\u001b[2J\n")

@@ -53,6 +53,18 @@ touch "$place/fail"
 cluster online db >"$place/failure" 2>&1 && die "the start did not fail"
 grep -q 'login failed: \*\*\* \*\*\*' "$place/failure" || die "the failure says: $(cat "$place/failure")"
 
+step "a password that the cluster does not know, and a secret where a line is cut"
+cat >"$place/talker" <<'SCRIPT'
+#!/bin/sh
+[ "$1" = online ] || exit 0
+printf 'no postgres://shop:Hunter4@db/shop %0456d %s %0100d\n' 0 "$CLUSTER_PARAM_passwd" 0 >&2
+exit 1
+SCRIPT
+chmod +x "$place/talker"
+cluster resource create talker --group g --type generic-script "ScriptPath=$place/talker" RestartAction=none Parameters=passwd=Hunter5Hunter5 >/dev/null
+cluster online talker >>"$place/failure" 2>&1 && die "the start did not fail"
+grep -q 'shop:\*\*\*@db/shop 0* \*\*\* 0*…' "$place/failure" || die "the failure says: $(cat "$place/failure")"
+
 step "nothing shows a secret"
 cluster snapshot save "$place/all.cluster-snapshot" >/dev/null
 { cluster config export && cluster config export --format=2; } >"$place/shown"
@@ -65,6 +77,8 @@ cluster group set g SecretProperties= >/dev/null
   cluster config apply "$place/all.conf" --plan --json
   cluster database list / --recursive --values
   cluster events
+  cluster problems --json || true
+  cluster explain talker
 } >>"$place/shown"
 grep -q '(secret)' "$place/signals" || die "no signal carried the parameters"
 ! grep Hunter "$place"/{shown,signals,failure,clusterd.log,all.cluster-snapshot} || die "a secret was shown"

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cluster-excerpt.h"
 #include "cluster-secret.h"
 #include "cs-password.h"
 #include "cs-secret.h"
@@ -128,6 +129,55 @@ START_TEST (overlapping_secrets_are_scrubbed)
 }
 END_TEST
 
+START_TEST (output_has_no_recognizable_password)
+{
+  static const char *const rows[][2] = {
+    { "cannot connect to postgres://shop:shop@db/shop", "cannot connect to postgres://shop:***@db/shop" },
+    { "host=db password=s3 port=1\nDB_TOKEN=k4", "host=db password=*** port=1\nDB_TOKEN=***" },
+    { "db_password: s3\n{'api_key': 'k 4', 'a': 1}", "db_password: ***\n{'api_key': '***', 'a': 1}" },
+    { "ALTER ROLE a PASSWORD 's 3'; IDENTIFIED BY 'k4'", "ALTER ROLE a PASSWORD '***'; IDENTIFIED BY '***'" },
+    { "> Authorization: Basic czM=\r\n", "> Authorization: Basic ***\r\n" },
+    { "password='s3\nnext line", "password='***\nnext line" },
+    { "known: p@ss/1, p%40ss%2F1, a b!", "known: ***, ***, ***" },
+    { "Access denied for user 'a'@'b' (using password: YES)", NULL },
+    { "cannot read the password: Permission denied", NULL },
+    { "/etc/passwd: busy\nunexpected token 'fi'\ninvalid token: expired", NULL },
+    { "set password=@FILE, 'password=?', passwd=secret:db or password = (secret)", NULL },
+  };
+  g_autoptr(GPtrArray) known = g_ptr_array_new ();
+
+  g_ptr_array_add (known, (gpointer) "p@ss/1");
+  g_ptr_array_add (known, (gpointer) "a%20b%21");
+  for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
+    {
+      g_autofree char *once = cs_secret_scrub (rows[i][0], known), *twice = cs_secret_scrub (once, NULL);
+
+      ck_assert_str_eq (once, rows[i][rows[i][1] != NULL]);
+      ck_assert_str_eq (twice, once);
+    }
+}
+END_TEST
+
+START_TEST (a_cut_is_marked)
+{
+  static const char *const rows[][3] = {
+    { "12345678", "12345678", "12345678" },
+    { "123456789", "12345…", "1234567…" },
+    { "äääää", "ää…", "äääää" },
+    { "123456\377", "12345…", "123456\357\277\275" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
+    {
+      g_autofree char *bytes = cluster_excerpt_bytes (rows[i][0], 8);
+      g_autofree char *characters = cluster_excerpt_characters (rows[i][0], 8);
+
+      ck_assert_str_eq (bytes, rows[i][1]);
+      ck_assert_str_eq (characters, rows[i][2]);
+    }
+}
+END_TEST
+
 START_TEST (files_are_read_as_editors_save_them)
 {
   static const struct
@@ -160,9 +210,17 @@ int
 main (void)
 {
   const TTest *const tests[] = {
-    passwords_are_recognized_inside_values, passwords_are_recognized_by_name, marked_values_are_masked,
-    passwords_are_found_anywhere,           passwords_are_recognized_by_name, marked_values_are_masked,
-    placeholders_keep_the_stored_value,     overlapping_secrets_are_scrubbed, files_are_read_as_editors_save_them,
+    passwords_are_recognized_inside_values,
+    passwords_are_recognized_by_name,
+    marked_values_are_masked,
+    passwords_are_found_anywhere,
+    passwords_are_recognized_by_name,
+    marked_values_are_masked,
+    placeholders_keep_the_stored_value,
+    overlapping_secrets_are_scrubbed,
+    output_has_no_recognizable_password,
+    a_cut_is_marked,
+    files_are_read_as_editors_save_them,
   };
 
   return gate_check_run ("secrets", tests, G_N_ELEMENTS (tests));

@@ -99,6 +99,26 @@ on n1 cluster online app
 on n1 sh -c 'cluster resource log ticker -f | grep -m 30 -o "tick [0-9]*$"' | diff - <(seq -f 'tick %g' 30)
 ! on n1 runuser -u nobody -- cluster resource log ticker || wrong "anybody can read the log"
 
+step "a log says that it is cut, and has neither secrets nor the lines of other users"
+on n1 sh -c 'cat >/etc/systemd/system/shop.service; systemctl daemon-reload' <<'UNIT'
+[Service]
+ExecStart=sh -c 'echo the-cause; seq 1000; echo known Hunter1, unknown amqp://a:Hunter2@mq; exec sleep infinity'
+UNIT
+on n1 cluster group create shop
+on n1 cluster resource create shop-unit --group=shop --type=generic-service ServiceName=shop 'CheckCommand=true --password=Hunter1'
+on n1 cluster move shop n1
+on n1 cluster online shop
+within 30 says 'known \*\*\*, unknown amqp://a:\*\*\*@mq' resource log shop-unit
+earlier=$(on n1 cluster resource log shop-unit 2>&1 | sed -n 's/^Earlier lines were left out.*: //p')
+says the-cause resource log shop-unit "$earlier" -n 2000
+says '"truncated" *: *true' resource log shop-unit --json >/dev/null
+printf 'MESSAGE=forged\nSYSLOG_IDENTIFIER=cluster-resource-monitor\nCLUSTER_RESOURCE_ID=%s\n' "$(on n1 cluster -g Id resource show shop-unit)" |
+  on n1 runuser -u nobody -- logger --journald
+within 30 on n1 journalctl --grep forged
+! says forged resource log shop-unit || wrong "another user's line is in the resource's log"
+! says forged log n1 || wrong "another user's line is in the node's log"
+on n1 cluster offline shop
+
 step "a failure keeps the server's own error"
 on n2 sh -c "echo nonsense >>$etc/pg_hba.conf; kill -QUIT \$(sed -n 1p $data/postmaster.pid)"
 within 60 says 'FATAL.*pg_hba.conf' resource log db-server

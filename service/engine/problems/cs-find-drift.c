@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-excerpt.h"
 #include "cs-clone.h"
 #include "cs-drift.h"
 #include "cs-engine-state.h"
@@ -34,13 +35,14 @@ describe (const GArray *differences, const char *reference, const char *node, gb
   for (guint i = 0; i < differences->len; i++)
     {
       const CsDifference *difference = &g_array_index (differences, CsDifference, i);
-      g_autofree char *sentence = NULL;
+      g_autofree char *sentence = NULL, *start = NULL;
 
       *has_files |= g_str_has_prefix (difference->name, CS_FACT_FILE);
       if (difference->is_implied || named++ >= DIFFERENCES_NAMED)
         continue;
       sentence = cs_drift_describe (difference, reference, node);
-      g_string_append_printf (text, "%s%.600s.", named > 1 ? " " : "", sentence);
+      start = cluster_excerpt_bytes (sentence, 600);
+      g_string_append_printf (text, "%s%s.", named > 1 ? " " : "", start);
     }
   if (named > DIFFERENCES_NAMED)
     g_string_append_printf (

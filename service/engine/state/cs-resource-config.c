@@ -112,8 +112,7 @@ GVariant *
 cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
 {
   CsNode *node = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
-  CsSecretRules rules = cs_secret_rules_of_object (&resource->properties, TRUE);
-  g_autoptr(GPtrArray) secrets = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr(GPtrArray) secrets = cs_secret_list (resource);
   GVariantBuilder config, private_properties;
   GHashTableIter iter;
   gpointer name, value;
@@ -121,10 +120,7 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
   g_variant_builder_init (&private_properties, G_VARIANT_TYPE_VARDICT);
   g_hash_table_iter_init (&iter, resource->private_properties);
   while (g_hash_table_iter_next (&iter, &name, &value))
-    {
-      cs_dictionary_add (&private_properties, name, value);
-      cs_secret_collect (&rules, resource->type, name, value, secrets);
-    }
+    cs_dictionary_add (&private_properties, name, value);
   g_variant_builder_init (&config, G_VARIANT_TYPE_VARDICT);
   cs_dictionary_add (&config, "Name", g_variant_new_string (cs_resource_get_name (resource)));
   cs_dictionary_add (&config, "Type", g_variant_new_string (cs_resource_get_type_name (resource)));

@@ -8,8 +8,11 @@
 #include <sys/wait.h>
 
 #include "cluster-duration.h"
+#include "cluster-excerpt.h"
 #include "cluster-package-lock.h"
+#include "cs-password.h"
 #include "cs-reboot-reason.h"
+#include "cs-secret.h"
 #include "cs-update-files.h"
 
 /* cluster-update: runs the command that cluster-setup has stored, and records its output and result. systemd ends the
@@ -17,9 +20,11 @@
 
 #define FILE_PATH(name) CLUSTER_STATE_DIR CS_UPDATE_DIR_SUFFIX "/" name
 #define OUTPUT_MAX (128 * 1024)
+#define LINE_MAX_BYTES 4096
 #define PIPE_SIZE (64 * 1024)
 #define POLL_MS 200
 #define KEPT_BACK_MAX 500 /* bytes */
+#define APT_ERROR_MAX 200 /* characters */
 #define DPKG_STATUS "/var/lib/dpkg/status"
 #define DPKG_JOURNAL "/var/lib/dpkg/updates"
 
@@ -27,9 +32,21 @@ typedef struct
 {
   int fd; /* -1 after the end of the output */
   GString *text;
+  GPtrArray *secrets; /* the passwords in the command */
   gboolean is_saved;
   gint64 saved_us;
 } Output;
+
+/* The rest of a line could begin with a part of a secret, so it is dropped too unless it is very long. */
+static void
+drop_start (GString *text)
+{
+  gsize count = text->len - OUTPUT_MAX + strlen (CLUSTER_EXCERPT_DROPPED);
+  const char *newline = memchr (text->str + count, '\n', LINE_MAX_BYTES);
+
+  g_string_erase (text, 0, newline != NULL ? newline + 1 - text->str : (gssize) count);
+  g_string_prepend (text, CLUSTER_EXCERPT_DROPPED);
+}
 
 static void
 read_output (Output *output, int timeout_ms)
@@ -46,13 +63,11 @@ read_output (Output *output, int timeout_ms)
       close (g_steal_fd (&output->fd));
       return;
     }
-  g_string_append_len (output->text, buffer, size);
+  for (gssize i = 0; i < size; i++)
+    g_string_append_c (output->text, buffer[i] != '\0' ? buffer[i] : '?');
   output->is_saved = FALSE;
   if (output->text->len > OUTPUT_MAX)
-    {
-      g_string_erase (output->text, 0, (gssize) output->text->len - OUTPUT_MAX);
-      g_string_overwrite (output->text, 0, "[earlier output was dropped]\n");
-    }
+    drop_start (output->text);
 }
 
 /* A full disk must not interrupt the command. */
@@ -60,13 +75,26 @@ static void
 save_output (Output *output)
 {
   g_autoptr(GError) error = NULL;
+  g_autofree char *scrubbed = NULL;
 
   if (output->is_saved)
     return;
-  if (!g_file_set_contents (FILE_PATH (CS_UPDATE_OUTPUT), output->text->str, (gssize) output->text->len, &error))
+  scrubbed = cs_secret_scrub (output->text->str, output->secrets);
+  if (!g_file_set_contents (FILE_PATH (CS_UPDATE_OUTPUT), scrubbed, -1, &error))
     g_printerr ("cluster-update: %s\n", error->message);
   output->is_saved = TRUE;
   output->saved_us = g_get_monotonic_time ();
+}
+
+static GPtrArray *
+list_secrets (void)
+{
+  GPtrArray *secrets = g_ptr_array_new_with_free_func (g_free);
+  g_autofree char *command = NULL;
+
+  if (g_file_get_contents (FILE_PATH (CS_UPDATE_COMMAND), &command, NULL, NULL))
+    cs_password_find (command, secrets);
+  return secrets;
 }
 
 /* Returns FALSE after a timeout. It waits for the process, because a daemon may keep the pipe open for ever. */
@@ -74,7 +102,8 @@ static gboolean
 follow (GPid pid, int fd, guint64 timeout_ms, int *status)
 {
   g_autoptr(GString) text = g_string_new (NULL);
-  Output output = { .fd = fd, .text = text };
+  g_autoptr(GPtrArray) secrets = list_secrets ();
+  Output output = { .fd = fd, .text = text, .secrets = secrets };
   gint64 start_us = g_get_monotonic_time ();
   gboolean has_ended;
 
@@ -194,15 +223,16 @@ read_kept_back (void)
 static char *
 find_apt_error (void)
 {
-  g_autofree char *text = NULL, *valid = NULL;
+  g_autofree char *text = NULL, *valid = NULL, *line = NULL;
   g_autoptr (GRegex) pattern =
-               g_regex_new ("^(?:E: |dpkg: (?=error))\\K[ -~]{0,199}[^\\s:.[:cntrl:]]", G_REGEX_MULTILINE, 0, NULL);
+               g_regex_new ("^(?:E: |dpkg: (?=error))\\K[ -~]*[^\\s:.[:cntrl:]]", G_REGEX_MULTILINE, 0, NULL);
   g_autoptr (GMatchInfo) match = NULL;
 
   if (!g_file_get_contents (FILE_PATH (CS_UPDATE_OUTPUT), &text, NULL, NULL))
     return NULL;
   valid = g_utf8_make_valid (text, -1);
-  return g_regex_match (pattern, valid, 0, &match) ? g_match_info_fetch (match, 0) : NULL;
+  line = g_regex_match (pattern, valid, 0, &match) ? g_match_info_fetch (match, 0) : NULL;
+  return line != NULL ? cluster_excerpt_characters (line, APT_ERROR_MAX) : NULL;
 }
 
 /* Returns why apt failed, or an empty string. After a timeout dpkg may still be running, with nothing recorded yet. */

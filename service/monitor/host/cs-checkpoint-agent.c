@@ -7,6 +7,7 @@
 #include "cs-checkpoint-agent.h"
 #include "cs-checkpoint-files.h"
 #include "cs-checkpoint-pass.h"
+#include "cs-hosted-secrets.h"
 #include "cs-monitor-ask.h"
 
 #define PACKAGES_FILE "/var/lib/dpkg/status"
@@ -56,14 +57,10 @@ host_log (ClusterResource *resource, GLogLevelFlags level, const char *message)
 static char *
 host_scrub (ClusterResource *resource, const char *text)
 {
-  g_autofree const char **secrets = NULL;
-  GString *scrubbed = g_string_new (text);
+  g_autoptr(CsHostedSecrets) secrets = cs_hosted_secrets_new ();
 
-  g_variant_lookup (resource->host_data, "Secrets", "^a&s", &secrets);
-  for (guint i = 0; secrets != NULL && secrets[i] != NULL; i++)
-    if (*secrets[i] != '\0')
-      g_string_replace (scrubbed, secrets[i], "***", 0);
-  return g_string_free (scrubbed, FALSE);
+  cs_hosted_secrets_take_config (secrets, resource->host_data, FALSE);
+  return cs_hosted_secrets_scrub (secrets, text);
 }
 
 static const ClusterResourceHost quiet_host = { .log = host_log, .scrub = host_scrub };

@@ -6,6 +6,7 @@
 #include <sys/wait.h>
 
 #include "cluster-command.h"
+#include "cluster-excerpt.h"
 #include "cluster-resource-private.h"
 #include "cs-configuration-test.h"
 #include "cs-redaction.h"
@@ -34,13 +35,13 @@ summarize (const char *output)
   g_autoptr(GString) text = g_string_new (NULL);
   guint shown = 0;
 
-  for (guint i = g_strv_length (lines); i > 0 && shown < LINES_SHOWN; i--)
+  for (guint i = g_strv_length (lines); i > 0 && shown <= LINES_SHOWN; i--)
     if (*g_strstrip (lines[i - 1]) != '\0')
       {
         g_string_prepend (text, shown++ > 0 ? "; " : "");
-        g_string_prepend (text, lines[i - 1]);
+        g_string_prepend (text, shown <= LINES_SHOWN ? lines[i - 1] : CLUSTER_EXCERPT_MARK);
       }
-  return g_utf8_substring (text->str, 0, MIN (g_utf8_strlen (text->str, -1), CHARACTERS_SHOWN));
+  return cluster_excerpt_characters (text->str, CHARACTERS_SHOWN);
 }
 
 static gboolean
@@ -96,7 +97,7 @@ run (ClusterResource *resource, GVariant *config, char **argv, GCancellable *can
 {
   g_auto(CsSideOutput) output = { 0 };
   g_autoptr(GError) error = NULL;
-  g_autofree char *end = NULL, *summary = NULL, *text = NULL, *shown = NULL;
+  g_autofree char *end = NULL, *summary = NULL, *text = NULL, *scrubbed = NULL, *shown = NULL;
 
   if (!cs_side_command_run (resource, (const char *const *) argv, cancellable, &output, &error))
     {
@@ -107,7 +108,8 @@ run (ClusterResource *resource, GVariant *config, char **argv, GCancellable *can
     return CS_CONFIGURATION_PASSED;
   text = drop_notices (*g_strstrip (output.errors) != '\0' ? output.errors : output.printed);
   end = cluster_command_describe_end (output.status);
-  shown = cs_redaction_dup_output (text);
+  scrubbed = cluster_resource_scrub (resource, text);
+  shown = cs_redaction_dup_output (scrubbed);
   summary = summarize (shown);
   *message = g_strdup_printf ("'%.256s' %s%s%s", argv[0], end, *summary != '\0' ? ": " : "", summary);
   if (misses_address (config, text) || misses_disk (config, text))
@@ -145,6 +147,6 @@ cs_configuration_test (ClusterResource *resource, GVariant *config, GCancellable
     return CS_CONFIGURATION_UNTESTED;
   result = run (resource, config, argv, cancellable, &said);
   if (said != NULL)
-    *message = resource->host->scrub != NULL ? resource->host->scrub (resource, said) : g_steal_pointer (&said);
+    *message = cluster_resource_scrub (resource, said);
   return result;
 }

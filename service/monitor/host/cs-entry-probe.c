@@ -53,6 +53,12 @@ host_set_status (ClusterResource *resource, const char *name, GVariant *value)
 {
 }
 
+static char *
+host_scrub (ClusterResource *resource, const char *text)
+{
+  return cs_hosted_secrets_scrub (resource->host_data, text);
+}
+
 /* A temporary instance has no state in the cluster, so only its log messages go anywhere. */
 static const ClusterResourceHost temporary_host = {
   .log = host_log,
@@ -62,6 +68,7 @@ static const ClusterResourceHost temporary_host = {
   .suspect = host_suspect,
   .quorum_lost = host_quorum_lost,
   .set_status = host_set_status,
+  .scrub = host_scrub,
 };
 
 static CsProbeResult

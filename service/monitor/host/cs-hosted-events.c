@@ -353,7 +353,7 @@ host_quorum_lost (ClusterResource *resource,
   DirectEvent *event = g_new0 (DirectEvent, 1);
 
   event->hosted = cs_hosted_ref (resource->host_data);
-  event->message = g_strdup (message);
+  event->message = cs_hosted_secrets_scrub (event->hosted->secrets, message);
   g_idle_add_full (G_PRIORITY_HIGH, direct_event_cb, event, direct_event_free);
 }
 
@@ -372,7 +372,7 @@ host_set_status (ClusterResource *resource,
   event = g_new0 (DirectEvent, 1);
   event->hosted = cs_hosted_ref (resource->host_data);
   event->name = g_strdup (name);
-  event->value = value != NULL ? g_variant_ref (value) : NULL;
+  event->value = value != NULL ? cs_hosted_secrets_scrub_string (event->hosted->secrets, value) : NULL;
   g_idle_add_full (G_PRIORITY_DEFAULT, direct_event_cb, event, direct_event_free);
 }
 

@@ -227,6 +227,12 @@ controlled_cb (CsCall   *call,
 
       call->error->message = cs_hosted_secrets_scrub (self->secrets, message);
     }
+  else if (call->output != NULL)
+    {
+      g_autoptr(GVariant) output = call->output;
+
+      call->output = cs_hosted_secrets_scrub_reply (self->secrets, output);
+    }
   wait->answer (call, wait->user_data);
   cs_hosted_call_ended (self);
   /* clusterd sends no close for a resource that was only probed. */

@@ -153,3 +153,45 @@ cs_hosted_secrets_scrub (CsHostedSecrets *self, const char *message)
 
   return cs_secret_scrub (message, self->texts);
 }
+
+/* Returns: (transfer full): @value, without secrets if it is a string. Safe from any thread. */
+GVariant *
+cs_hosted_secrets_scrub_string (CsHostedSecrets *self, GVariant *value)
+{
+  if (!g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
+    return g_variant_ref (value);
+  return g_variant_ref_sink (
+    g_variant_new_take_string (cs_hosted_secrets_scrub (self, g_variant_get_string (value, NULL))));
+}
+
+/* Returns: (transfer full): @reply (`a{sv}` or `aa{sv}`) of a control command, without secrets in the entries that
+ * quote a program: `message` and `output`, also in nested dictionaries. Other entries are data, and stay as they are.
+ */
+GVariant *
+cs_hosted_secrets_scrub_reply (CsHostedSecrets *self, GVariant *reply)
+{
+  gboolean is_list = g_variant_is_of_type (reply, G_VARIANT_TYPE ("aa{sv}"));
+  GVariantBuilder shown;
+
+  if (!is_list && !g_variant_is_of_type (reply, G_VARIANT_TYPE_VARDICT))
+    return g_variant_ref (reply);
+  g_variant_builder_init (&shown, g_variant_get_type (reply));
+  for (gsize i = 0; i < g_variant_n_children (reply); i++)
+    {
+      g_autoptr(GVariant) value = NULL, scrubbed = NULL;
+      const char *key = "";
+
+      if (is_list)
+        value = g_variant_get_child_value (reply, i);
+      else
+        g_variant_get_child (reply, i, "{&sv}", &key, &value);
+      scrubbed = g_str_equal (key, "message") || g_str_equal (key, "output")
+                   ? cs_hosted_secrets_scrub_string (self, value)
+                   : cs_hosted_secrets_scrub_reply (self, value);
+      if (is_list)
+        g_variant_builder_add_value (&shown, scrubbed);
+      else
+        g_variant_builder_add (&shown, "{sv}", key, scrubbed);
+    }
+  return g_variant_ref_sink (g_variant_builder_end (&shown));
+}

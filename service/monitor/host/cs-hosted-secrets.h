@@ -19,6 +19,8 @@ void cs_hosted_secrets_take_config (CsHostedSecrets *self, GVariant *config, gbo
 GVariant *cs_hosted_secrets_resolve (CsHostedSecrets *self, GVariant *values);
 const char *cs_hosted_secrets_get_problem (CsHostedSecrets *self, CsVerdict *verdict);
 char *cs_hosted_secrets_scrub (CsHostedSecrets *self, const char *message);
+GVariant *cs_hosted_secrets_scrub_string (CsHostedSecrets *self, GVariant *value);
+GVariant *cs_hosted_secrets_scrub_reply (CsHostedSecrets *self, GVariant *reply);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsHostedSecrets, cs_hosted_secrets_free)
 

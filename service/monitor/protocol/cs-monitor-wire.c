@@ -4,7 +4,9 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-excerpt.h"
 #include "cs-monitor-wire.h"
+#include "cs-secret.h"
 
 #define ID_LENGTH 16
 #define PROBE_TIMEOUT_MS 180000
@@ -25,21 +27,17 @@ cs_resource_id_is_valid (const char *id)
  * cs_wire_dup_message:
  * @message: (nullable): what a module said: any bytes
  *
- * Returns: (transfer full): it as valid UTF-8 of at most %CS_WIRE_MESSAGE_MAX bytes, empty for %NULL
+ * A monitor of an earlier release hides only the secrets that it was given, so the receiver calls this too.
+ *
+ * Returns: (transfer full): @message without recognizable passwords, as valid UTF-8 of at most %CS_WIRE_MESSAGE_MAX
+ *   bytes; empty for %NULL
  */
 char *
 cs_wire_dup_message (const char *message)
 {
-  g_autofree char *valid = NULL;
-  const char *end;
+  g_autofree char *scrubbed = cs_secret_scrub (message != NULL ? message : "", NULL);
 
-  if (message == NULL)
-    return g_strdup ("");
-  valid = g_utf8_make_valid (message, strnlen (message, CS_WIRE_MESSAGE_MAX));
-  if (strlen (valid) <= CS_WIRE_MESSAGE_MAX)
-    return g_steal_pointer (&valid);
-  end = g_utf8_find_prev_char (valid, valid + CS_WIRE_MESSAGE_MAX);
-  return g_strndup (valid, end - valid);
+  return cluster_excerpt_bytes (scrubbed, CS_WIRE_MESSAGE_MAX);
 }
 
 /**
