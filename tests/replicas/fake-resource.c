@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cluster-process-quote.h"
 #include "cluster-resource-health.h"
 #include "fake-world.h"
 
@@ -184,6 +185,12 @@ gboolean
 cluster_resource_report (ClusterResource *resource, guint checkpoint, const char *format, ...)
 {
   return !resource->is_dead;
+}
+
+char *
+cluster_resource_quote (ClusterResource *resource, const char *text, gsize max_bytes)
+{
+  return g_utf8_make_valid (text, (gssize) MIN (strlen (text), max_bytes));
 }
 
 void

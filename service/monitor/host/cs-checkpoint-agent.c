@@ -7,8 +7,8 @@
 #include "cs-checkpoint-agent.h"
 #include "cs-checkpoint-files.h"
 #include "cs-checkpoint-pass.h"
-#include "cs-hosted-secrets.h"
 #include "cs-monitor-ask.h"
+#include "cs-secret.h"
 
 #define PACKAGES_FILE "/var/lib/dpkg/status"
 /* Files are saved or replaced when they have not changed for this long, so that related changes travel together. */
@@ -57,10 +57,13 @@ host_log (ClusterResource *resource, GLogLevelFlags level, const char *message)
 static char *
 host_scrub (ClusterResource *resource, const char *text)
 {
-  g_autoptr(CsHostedSecrets) secrets = cs_hosted_secrets_new ();
+  g_autoptr(GPtrArray) secrets = g_ptr_array_new ();
+  g_autofree const char **listed = NULL;
 
-  cs_hosted_secrets_take_config (secrets, resource->host_data, FALSE);
-  return cs_hosted_secrets_scrub (secrets, text);
+  g_variant_lookup (resource->host_data, "Secrets", "^a&s", &listed);
+  for (guint i = 0; listed != NULL && listed[i] != NULL; i++)
+    g_ptr_array_add (secrets, (gpointer) listed[i]);
+  return cs_secret_scrub (text, secrets);
 }
 
 static const ClusterResourceHost quiet_host = { .log = host_log, .scrub = host_scrub };
