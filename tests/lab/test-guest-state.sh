@@ -112,7 +112,17 @@ on n1 virsh --quiet "destroy guest; start guest"
 is_refused n2 create /shared/guest.xml || wrong "the start on the standby was not refused"
 expect_guest guest n1 6
 
+step "ending maintenance with a healthy libvirtd keeps the guest"
+qemu=$(on n1 cat /run/libvirt/qemu/guest.pid)
+on n1 cluster maintenance off vm
+within 30 is_listed n1
+on n1 cluster online vm
+expect_guest guest n1 6
+[ "$(on n1 cat /run/libvirt/qemu/guest.pid)" = "$qemu" ] || wrong "the guest was restarted"
+
 step "while libvirtd hangs, its state is unknown, and it can still be stopped"
+on n1 cluster maintenance on vm
+within 10 is_released n1
 # The end of maintenance starts a probe, a review and a check, so several calls wait for the daemon at once.
 on n1 sh -ec 'cluster maintenance off vm; systemctl kill --kill-who=main --signal=STOP libvirtd'
 within 60 status_has n1 "state is unknown"
@@ -178,8 +188,10 @@ cluster resource depend after machine
 cluster online old
 END
 expect_guest old n1 1
+within 60 says "The guest can run twice" n2 cluster problems
 finds n1 "erases a guest's TPM" || wrong "validate does not warn"
 on n1 /usr/libexec/cluster/convert-to-virtual-machine machine
+! says "The guest can run twice" n1 cluster problems || wrong "the problem outlasts the conversion"
 expect_guest old n1 1
 converted=$(on n1 cluster resource show machine -g Type,State,RestartThreshold,DependencyExpression | xargs)
 [ "$converted" = "virtual-machine online 7 before" ] || wrong "the new resource has: $converted"
