@@ -86,6 +86,20 @@ check_programs (ClusterReview *review, GVariant *parameters)
     }
 }
 
+/* The agent has these faults with any parameters, so only the node that runs the guest reports them. */
+static void
+warn_of_virtual_domain (ClusterResource *resource, ClusterReview *review)
+{
+  g_autofree char *name = g_shell_quote (cluster_resource_get_name (resource));
+
+  cluster_review_add_warning (
+    review,
+    _("the agent VirtualDomain erases a guest's TPM and ignores a pause by a disk error. The guest can run twice after "
+      "“virsh migrate”, the loss of its definition file, or a network failure during a migration. To convert the "
+      "resource without a reboot, run as root on that node: %s %s"),
+      CLUSTER_LIBEXEC_DIR "/convert-to-virtual-machine", name);
+}
+
 void
 ocf_review (ClusterResource *resource, ClusterReview *review)
 {
@@ -97,4 +111,6 @@ ocf_review (ClusterResource *resource, ClusterReview *review)
     check_programs (review, parameters);
   if (g_str_has_suffix (agent, "heartbeat:podman") || g_str_has_suffix (agent, "heartbeat:docker"))
     check_image (review, strrchr (agent, ':') + 1, parameters);
+  if (g_str_has_suffix (agent, "heartbeat:VirtualDomain") && cluster_review_is_running (review))
+    warn_of_virtual_domain (resource, review);
 }

@@ -72,12 +72,6 @@ cs_validate_agent (CsResource *resource, GVariantBuilder *findings)
     validate_drbd (resource, findings);
   if (cs_validate_has_agent (resource, "heartbeat:exportfs") && resource->group != NULL)
     validate_export (resource, findings);
-  if (cs_validate_has_agent (resource, "heartbeat:VirtualDomain"))
-    cs_validate_find (
-      findings, resource->path, "warning",
-      _("Convert it to the type virtual-machine, which needs no reboot. The page “Coming from Pacemaker” of the manual has the command."),
-        _("“%s” uses the VirtualDomain agent, which erases a guest's TPM, ignores a pause by a disk error, and can start a second copy after “virsh migrate” or the loss of its definition file"),
-          cs_resource_get_name (resource));
   if (cs_validate_has_agent (resource, "heartbeat:nfsserver") && get_parameter (resource, "nfs_shared_infodir") != NULL
       && get_parameter (resource, "nfs_server_scope") == NULL)
     cs_validate_find (
