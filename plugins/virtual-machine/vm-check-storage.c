@@ -64,7 +64,7 @@ check_written (VmCheck *self, const VmDisk *disk)
   for (guint i = 0; disk->keys[i] != NULL; i++)
     is_recognized |= !vm_identity_is_local (disk->keys[i]);
   if (S_ISBLK (info.st_mode) && !is_recognized && !vm_identity_is_in_container ())
-    vm_finding_add (self, VM_ADVICE,
+    vm_finding_add (self, VM_RISK,
                     _("“%s” has no WWID or serial number, so the cluster cannot tell whether a guest on another node "
                       "uses it"),
                        disk->name);

@@ -16,6 +16,10 @@
 /* VIR_DOMAIN_PAUSED_API_ERROR, since libvirt 9.2: it could not resume the guest, for example after a snapshot. */
 #define PAUSED_API_ERROR 14
 
+static GMutex pings_lock; /* guards the next two */
+static guint busy_threads;
+static gint64 last_ping_at;
+
 static gboolean
 fail (GError **error, const char *message)
 {
@@ -86,13 +90,33 @@ check_disk_error (VmGuest *self, virDomain *domain, GError **error)
   return resume_after_error (self, domain, message, !is_full, error);
 }
 
+static void
+count_busy_thread (int change)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&pings_lock);
+
+  busy_threads += change;
+  last_ping_at = g_get_monotonic_time ();
+}
+
+/* Whether hung guests hold all ping threads, so that the other guests are not asked. */
+static gboolean
+are_pings_stuck (void)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&pings_lock);
+
+  return busy_threads == PING_THREADS && g_get_monotonic_time () - last_ping_at >= UNRESPONSIVE_US;
+}
+
 /* libvirt has to ask QEMU for the disk errors. */
 static void
 ping (gpointer domain, gpointer unused)
 {
   virDomainDiskError fault = { 0 };
 
+  count_busy_thread (1);
   virDomainGetDiskErrors (domain, &fault, 1, 0);
+  count_busy_thread (-1);
   g_free (fault.disk);
   virDomainFree (domain);
 }
@@ -207,7 +231,11 @@ vm_is_alive (ClusterResource *resource, GError **error)
 
   if (domain != NULL && virDomainGetState (domain, &state, &reason, 0) == 0)
     {
-      cluster_resource_set_degraded (resource, "libvirt", NULL, NULL);
+      gboolean is_unasked = state == VIR_DOMAIN_RUNNING && self->unresponsive_since == 0 && are_pings_stuck ();
+
+      cluster_resource_set_degraded (
+        resource, "libvirt",
+        is_unasked ? _("The guest's state is unknown, because hung guests on this node block its check") : NULL, NULL);
       return check_state (self, domain, state, reason, error);
     }
   if (domain != NULL)
