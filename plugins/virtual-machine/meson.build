@@ -29,6 +29,7 @@ module_sources = files(
   'vm-record.c',
   'vm-review.c',
   'vm-route.c',
+  'vm-sockets.c',
   'vm-state.c',
   'vm-transfer.c',
   'vm-users.c',

@@ -3,11 +3,7 @@
 
 #include <fcntl.h>
 #include <glib/gi18n-lib.h>
-#include <stdlib.h>
-#include <string.h>
 #include <sys/socket.h>
-#include <sys/stat.h>
-#include <sys/un.h>
 #include <unistd.h>
 
 #include "cluster-error.h"
@@ -95,34 +91,6 @@ run_events (gpointer unused)
   return NULL;
 }
 
-/* libvirt does not reveal a connection's socket. Returns: a duplicate of the newest socket to a libvirt daemon, or -1
- */
-static int
-dup_newest_socket (void)
-{
-  g_autoptr(GDir) descriptors = g_dir_open ("/proc/self/fd", 0, NULL);
-  const char *name;
-  ino_t newest = 0;
-  int found = -1;
-
-  while (descriptors != NULL && (name = g_dir_read_name (descriptors)) != NULL)
-    {
-      int fd = (int) strtol (name, NULL, 10);
-      struct sockaddr_un peer = { 0 };
-      socklen_t size = sizeof peer - 1;
-      struct stat status;
-
-      if (getpeername (fd, (struct sockaddr *) &peer, &size) == 0 && peer.sun_family == AF_UNIX
-          && strstr (peer.sun_path, "/libvirt/") != NULL && g_str_has_suffix (peer.sun_path, "-sock")
-          && fstat (fd, &status) == 0 && status.st_ino > newest)
-        {
-          newest = status.st_ino;
-          found = fd;
-        }
-    }
-  return found >= 0 ? fcntl (found, F_DUPFD_CLOEXEC, 0) : -1;
-}
-
 /* When the keepalive expires, libvirt 9.0 fails only one of the waiting calls. The others wait for the socket. */
 static void
 shut_down_socket (Link *link)
@@ -175,6 +143,7 @@ reopen (gpointer data)
 {
   Link *link = data;
   GError *error = NULL;
+  int fd;
 
   shut_down_socket (link);
   if (link->connection != NULL)
@@ -183,12 +152,12 @@ reopen (gpointer data)
         virConnectDomainEventDeregisterAny (link->connection, link->callbacks[i]);
       virConnectClose (link->connection);
     }
-  link->connection = virConnectOpen (link->uri);
+  link->connection = vm_sockets_connect (link->uri, &fd);
   if (link->connection == NULL)
     vm_libvirt_fail (&error, _("cannot connect to libvirt"));
   else
     {
-      link->socket = dup_newest_socket ();
+      link->socket = fd >= 0 ? fcntl (fd, F_DUPFD_CLOEXEC, 0) : -1;
       virConnectSetKeepAlive (link->connection, KEEPALIVE_INTERVAL_S, KEEPALIVE_COUNT);
       link->callbacks[0] = listen_to (link->connection, VIR_DOMAIN_EVENT_ID_LIFECYCLE, G_CALLBACK (lifecycle_cb));
       link->callbacks[1] = listen_to (link->connection, VIR_DOMAIN_EVENT_ID_REBOOT, G_CALLBACK (rebooted_cb));

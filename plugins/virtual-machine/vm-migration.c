@@ -182,6 +182,9 @@ vm_migrate_settle (ClusterResource *resource, const ClusterMigration *migration,
 
   if (!vm_admission_set (guest, VM_ADMIT_NOTHING, error))
     return CLUSTER_COPY_UNKNOWN;
+  /* The monitor that began the migration may have died. */
+  if (migration->is_source)
+    vm_sockets_end_handshakes (FALSE);
   copy = repeat (settle_once, guest, migration->is_source, g_get_monotonic_time () + SETTLE_US, error);
   if (copy == CLUSTER_COPY_RUNNING)
     g_atomic_int_set (&guest->is_leaving, FALSE);

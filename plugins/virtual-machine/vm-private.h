@@ -11,6 +11,9 @@ G_BEGIN_DECLS
 #define VM_DEFAULT_URI "qemu:///system"
 /* Where libvirt stores the definition of the guest with a given name. */
 #define VM_DEFINITION_PATH "/etc/libvirt/qemu/%s.xml"
+/* The ports on which QEMU receives a migration by default. */
+#define VM_FIRST_DATA_PORT 49152
+#define VM_LAST_DATA_PORT 49215
 #define VM_STATE_DIRECTORY CLUSTER_STATE_DIR "-guests"
 #define VM_RUN_DIRECTORY CLUSTER_RUN_DIR "-guests"
 
@@ -48,6 +51,11 @@ typedef struct
   guint64 io_count;        /* of QEMU at the last health check */
   VmAgentPing *agent_ping; /* (nullable) */
 } VmGuest;
+
+/* vm-sockets.c */
+
+virConnect *vm_sockets_connect (const char *uri, int *fd);
+void vm_sockets_end_handshakes (gboolean is_aborted);
 
 /* vm-libvirt.c */
 

@@ -15,8 +15,6 @@
 /* Each test is a login. At this rate, failures stay below the usual limit of fail2ban, five in ten minutes. */
 #define ROUTINE_AGE_US (3 * G_TIME_SPAN_MINUTE)
 #define TRIGGERED_AGE_US (3 * G_TIME_SPAN_SECOND)
-/* libvirt uses this port last, so a test disturbs no migration. */
-#define LAST_DATA_PORT 49215
 #define QEMU_SETTINGS "/etc/libvirt/qemu.conf"
 #define QEMU_CERTIFICATES "/etc/pki/qemu"
 
@@ -63,13 +61,13 @@ test_login (ClusterResource *resource, const char *uri, GError **error)
   return FALSE;
 }
 
-/* Nothing listens there, so a refusal shows that no firewall drops the packets. */
+/* libvirt uses this port last, so nothing listens there. A refusal shows that no firewall drops the packets. */
 static gboolean
 test_data_port (const char *host, GError **error)
 {
   g_autoptr(GSocketClient) client =
                g_object_new (G_TYPE_SOCKET_CLIENT, "timeout", TIMEOUT_S / 2, "enable-proxy", FALSE, NULL);
-  g_autoptr(GSocketConnectable) address = g_network_address_new (host, LAST_DATA_PORT);
+  g_autoptr(GSocketConnectable) address = g_network_address_new (host, VM_LAST_DATA_PORT);
   g_autoptr(GError) problem = NULL;
   g_autoptr(GSocketConnection) connection = g_socket_client_connect (client, address, NULL, &problem);
 

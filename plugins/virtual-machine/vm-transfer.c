@@ -11,6 +11,7 @@
 #define SAMPLE_US 500000
 #define RESTART_MS 10000
 #define ABORT_US 50000
+#define HANDSHAKE_POLL_US G_USEC_PER_SEC
 /* In MiB/s. libvirt has no value for "unlimited". */
 #define UNLIMITED_BANDWIDTH (1024UL * 1024)
 /* QEMU slows a busy guest down further after every few passes over its memory, until it reaches its limit. */
@@ -26,7 +27,8 @@ typedef struct
   guint flags;
   GError *error;
   gboolean has_lost_daemon;
-  int has_ended; /* (atomic) */
+  int has_ended;  /* (atomic) */
+  int is_aborted; /* (atomic) */
 } Transfer;
 
 typedef struct
@@ -216,6 +218,18 @@ check_progress (ClusterResource *resource, virDomain *domain, Progress *progress
   return FALSE;
 }
 
+/* This needs a thread, because a stuck handshake also blocks queries, and outlasts the abort of its job. */
+static gpointer
+handshake_thread (gpointer data)
+{
+  Transfer *self = data;
+
+  for (; !g_atomic_int_get (&self->has_ended); g_usleep (HANDSHAKE_POLL_US))
+    vm_sockets_end_handshakes (g_atomic_int_get (&self->is_aborted));
+  g_atomic_rc_box_release_full (self, transfer_clear);
+  return NULL;
+}
+
 /* Returns only when the request has reached libvirt, so that no job can begin after somebody has looked for one. */
 static void
 give_up (Transfer *self)
@@ -223,6 +237,7 @@ give_up (Transfer *self)
   while (!g_atomic_int_get (&self->has_ended) && virDomainIsActive (self->domain) != 0
          && vm_transfer_abort (self->domain, NULL) != VM_JOB_ABORTED)
     g_usleep (ABORT_US);
+  g_atomic_int_set (&self->is_aborted, TRUE);
 }
 
 /* An aborted job lasts until its target answers or times out. A request that waited behind it could not be aborted. */
@@ -241,6 +256,7 @@ wait_for_earlier_job (ClusterResource *resource, virDomain *domain, GError **err
             _("libvirt is still waiting for the target of an earlier migration; try again later, or restart libvirtd, which leaves its guests running"));
           return FALSE;
         }
+      vm_sockets_end_handshakes (TRUE);
       g_usleep (ABORT_US);
     }
   return TRUE;
@@ -321,6 +337,8 @@ vm_transfer_run (ClusterResource *resource, virDomain *domain, const char *host,
   apply_bandwidth (resource, domain, &progress);
   self = transfer_new (resource, domain, host);
   g_thread_unref (g_thread_new ("vm-transfer", transfer_thread, g_atomic_rc_box_acquire (self)));
+  if (g_str_has_prefix (self->uri, "qemu+tls:") || (self->flags & VIR_MIGRATE_TLS) != 0)
+    g_thread_unref (g_thread_new ("vm-handshake", handshake_thread, g_atomic_rc_box_acquire (self)));
   has_left = follow (self, resource, &progress, error);
   g_atomic_rc_box_release_full (self, transfer_clear);
   return has_left;

@@ -98,6 +98,19 @@ configure MigrationBandwidth=0 MigrationTransport=tls
 move_live guest n2
 configure MigrationChannel=tls
 move_live guest n1
+
+configure MigrationStallTimeoutMs=5s
+for ports in 16514 49152-49215; do
+  step "a TLS handshake on port $ports that is never answered does not block the guest"
+  # The target acknowledges the first message and then says nothing, so TCP never gives up.
+  on n2 nft "add table inet mute; add chain inet mute out { type filter hook output priority 0; }
+    add rule inet mute out tcp sport $ports meta length > 100 drop"
+  refuses "keeps running" n1 cluster move guest n2
+  within 60 says None n1 virsh domjobinfo guest
+  on n2 nft delete table inet mute
+  expect_only guest n1
+done
+configure MigrationStallTimeoutMs=1min
 configure MigrationTransport=ssh MigrationChannel=unencrypted
 move_live guest n2
 
