@@ -82,7 +82,7 @@
 
          A step has `action` (s), `state` (s: pending, running, done, failed or skipped), `message` (s), `node`
          and `group` (o: `/` for none), and `node-name` and `group-name` (s). A drill's actions are move, check
-         and return. A fence drill's are drain, fence, rejoin, resume, health, return and check.
+         and return. A fence drill's are drain, fence or watchdog, rejoin, resume, health, return and check.
 
          A step that moved one group has `outage-ms` (u): the time from the order to stop the group until it was
          reported online again. Clients may need longer to reconnect. It is missing if the group was already
@@ -838,7 +838,8 @@
     <!--
       Drill:
       @groups: online groups, or clones with primaries
-      @options: the common options (see org.cluster.Cluster)
+      @options: the common options (see org.cluster.Cluster), and `cold` (b): boot guests on each standby instead of
+        migrating them there. That needs protocol level 5
       @job: always `/`
       @result: `revision` (t), and `sequence` (a{sv}) in the format of Cluster.LastDrill. With the option `plan`,
         nothing starts, and `sequence` has the steps that would run

@@ -293,7 +293,8 @@
 
     <!--
       DrillFence:
-      @options: the common options (see org.cluster.Cluster)
+      @options: the common options (see org.cluster.Cluster), and `watchdog` (b): let the node's watchdog reset it
+        instead of using its fence devices. That needs protocol level 5
       @job: always `/`
       @result: `revision` (t), and `sequence` (a{sv}) in the format of Cluster.LastDrill. With the option `plan`,
         nothing starts, and `sequence` has the steps that would run

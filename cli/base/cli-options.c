@@ -130,6 +130,7 @@ static const Option options[] = {
   { "set", 0, AT (set), CLI_OPTION_TEMPLATE, N_("QUESTION=ANSWER"), N_("Answer a question of the template. Repeat for "
                                                                        "each question"), TRUE },
   { "fence", 0, AT (fence), CLI_OPTION_FENCE, N_("NODE"), N_("Drain this node and really fence it") },
+  { "watchdog", 0, AT (watchdog), CLI_OPTION_FENCE, NULL, N_("With --fence: let the node's watchdog reset it instead") },
   { "command", 0, AT (command), CLI_OPTION_UPDATE, N_("COMMAND"), N_("Run this shell command, or the one in @FILE, as root instead of upgrading with apt") },
   { "command-timeout", 0, AT (command_timeout), CLI_OPTION_UPDATE, N_("TIME"), N_("Time limit for the command on each node") },
   { "reboot", 0, AT (reboot), CLI_OPTION_UPDATE, N_("needed|always|never"), N_("When to reboot a node after the command (default: needed)") },

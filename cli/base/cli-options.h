@@ -174,6 +174,7 @@ typedef struct
   gboolean status;
   gboolean cancel;
   char *fence;
+  gboolean watchdog;
   char *command;
   char *command_timeout;
   char *reboot;

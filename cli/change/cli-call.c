@@ -395,6 +395,7 @@ cli_call_make_options (CliCommand  *command,
   add_text (&dict, "confirm", options->confirm);
   add_text (&dict, "failback", options->failback);
   add_switch (&dict, "cold", options->cold);
+  add_switch (&dict, "watchdog", options->watchdog);
   add_switch (&dict, "drain", options->drain || g_str_equal (command->verb->name, "drain"));
   add_switch (&dict, "destroy", options->destroy);
   add_switch (&dict, "same-node", options->same_node);

@@ -20,7 +20,9 @@ drill_fence (CliCommand *command, GError **error)
   call = cli_call_new_for_object (node, "DrillFence", NULL);
   name = cli_terminal_clean (&context->err, cli_object_get_name (node));
   question = g_strdup_printf (
-    _("Fence node “%s”? It stops without a clean shutdown. A misconfigured device may stop another machine."), name);
+    context->options->watchdog
+    ? _("Let the watchdog reset node “%s”? It stops without a clean shutdown.")
+    : _("Fence node “%s”? It stops without a clean shutdown. A misconfigured device may stop another machine."), name);
   return cli_sequence_start (command, "LastDrill", call, question, error);
 }
 
@@ -36,6 +38,12 @@ cli_drill_run (CliCommand *command, GError **error)
     {
       g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
                            _("Give exactly one of: GROUP… [--plan], --fence NODE [--plan], --status, --cancel"));
+      return CLI_EXIT_USAGE;
+    }
+  if ((options->watchdog && options->fence == NULL) || (options->cold && command->words[0] == NULL))
+    {
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
+                           _("--watchdog needs --fence NODE, and --cold needs a group"));
       return CLI_EXIT_USAGE;
     }
   if (attends)

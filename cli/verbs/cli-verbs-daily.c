@@ -58,11 +58,11 @@ const CliVerb cli_verbs_daily[] = {
     N_("Turn maintenance mode on or off for groups, or for the whole cluster. In maintenance mode, resources are not "
        "started, stopped or moved. When it ends, they are probed first."),
     "maintenance on --reason 'storage upgrade'\nmaintenance on SQL --until 2h\nmaintenance off" },
-  { NULL, "drill", "Cluster.Drill", cli_drill_run, { MAYBE_OBJECTS ("group", "GROUP") }, SEQUENCE | CLI_OPTION_FENCE,
+  { NULL, "drill", "Cluster.Drill", cli_drill_run, { MAYBE_OBJECTS ("group", "GROUP") }, SEQUENCE | CLI_OPTION_FENCE | CLI_OPTION_COLD,
     N_("Start the drill? Each move interrupts the group's service, unless it is a live migration."),
     N_("Rehearse a failover. Move groups to every node that could take them, check them there, and bring them back. "
        "With --fence, test the fencing of a node."),
-    "drill SQL --plan\ndrill SQL Files\ndrill --fence B\ndrill --status\ndrill --cancel" },
+    "drill SQL --plan\ndrill SQL Files\ndrill --fence B\ndrill --fence B --watchdog\ndrill --status\ndrill --cancel" },
   { NULL, "update", "Cluster.Update", cli_update_run, { { 0 } }, SEQUENCE | CLI_OPTION_UPDATE | CLI_OPTION_UPDATE_LOG | CLI_OPTION_DOWNTIME, NULL,
     N_("Patch the cluster, one node at a time. Each node is drained, upgraded, rebooted if needed, and resumed."),
     "update --plan\nupdate\nupdate --command=/usr/local/sbin/patch-node --reboot=always\nupdate --status\nupdate --log B" },

@@ -62,6 +62,7 @@ cluster_sequence_describe_step (const char *action, const char *group, const cha
     { "drain", N_("Drain “%s”") },
     { "check", N_("Check the groups of “%s”") },
     { "fence", N_("Fence “%s”") },
+    { "watchdog", N_("Let the watchdog reset “%s”") },
     { "command", N_("Run the update command on “%s”") },
     { "reboot", N_("Reboot “%s”") },
     { "rejoin", N_("Wait for “%s” to rejoin") },

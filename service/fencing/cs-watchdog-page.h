@@ -34,6 +34,7 @@ typedef enum
  * @lead_ms: the device is not fed for this long before the deadline; of cluster-watchdog. The page of version 0.1 ends before it, and it reads as 0
  * @padding: undefined in the page of version 0.2, which ends after it
  * @is_stopped: the device may be stopped, so a new deadline does not hold yet. cluster-watchdog clears it with a futex wake
+ * @test_before_us: clusterd asks for a test of the device, which must begin before this CLOCK_BOOTTIME. The page of version 0.3 ends before it
  *
  * What clusterd and cluster-watchdog share: one page of a file in memory, which outlives both of them. clusterd writes the deadline, then reads
  * the kind; cluster-watchdog takes back the kind, then reads the deadline: so one of them notices when the device is given up just as it is
@@ -50,6 +51,7 @@ typedef struct
   guint32 lead_ms;
   guint32 padding;
   guint32 is_stopped;
+  gint64 test_before_us;
 } CsWatchdogPage;
 
 G_END_DECLS

@@ -31,6 +31,7 @@
 #define IDLE_MS 1000
 #define WATCH_MS 50        /* between looks for a new deadline while the device counts down */
 #define LOOK_AGAIN_MS 10000 /* for a device that another program had */
+#define TEST_MARGIN_MS 2000 /* after the time at which the device should have reset the machine */
 #define FORGET_DEVICE "FDSTOREREMOVE=1\nFDNAME=device"
 
 typedef struct
@@ -44,6 +45,8 @@ typedef struct
   gboolean show_version;
   sigset_t signals;
   gboolean is_told_to_end;
+  gint64 test_until_us; /* the device is not fed until then; 0: no test is running */
+  gboolean has_failed_test;
 } Program;
 
 static gint64
@@ -186,7 +189,7 @@ switch_device (Program *program)
   if (program->device.fd < 0)
     return;
   tell_kind (program, program->device.kind);
-  if (get_deadline (program) == G_MAXINT64)
+  if (get_deadline (program) == G_MAXINT64 && program->test_until_us == 0)
     stop_device (program);
   else
     start_device (program);
@@ -235,6 +238,25 @@ find_device (Program *program)
     g_message (_("Using watchdog “%s”, which resets the machine after %u s"), program->device.name, program->device.reset_ms / 1000);
   else if (program->device.kind == CS_WATCHDOG_BUSY)
     g_message (_("Another program is using the watchdog (systemd's RuntimeWatchdogSec, corosync or sbd). Waiting for it to be released"));
+}
+
+/* A device that has not reset the machine protects nothing, so it is not used again until this program restarts. */
+static void
+run_test (Program *program)
+{
+  gint64 now_us = read_clock ();
+
+  if (program->device.fd < 0)
+    program->test_until_us = 0;
+  else if (program->test_until_us == 0 && now_us < __atomic_load_n (&program->page->test_before_us, __ATOMIC_SEQ_CST))
+    program->test_until_us = now_us + (gint64) (program->device.reset_ms + program->device.reset_ms / 20 + TEST_MARGIN_MS) * 1000;
+  if (program->test_until_us == 0 || now_us < program->test_until_us)
+    return;
+  program->has_failed_test = TRUE;
+  tell_kind (program, CS_WATCHDOG_NONE);
+  cs_watchdog_device_close (&program->device);
+  sd_notify (0, FORGET_DEVICE);
+  g_message (_("The watchdog “%s” did not reset the machine in a drill. To use it again, run: systemctl restart cluster-watchdog"), program->device.name);
 }
 
 /* Sleeps until the device is hungry, the deadline has come, or clusterd rings. */
@@ -289,11 +311,12 @@ run (Program *program)
 
       if (read_clock () >= get_deadline (program))
         end_machine (program);
+      run_test (program);
       switch_device (program);
-      if (read_clock () <= get_last_feed (program))
+      if (read_clock () <= get_last_feed (program) && program->test_until_us == 0)
         cs_watchdog_device_feed (&program->device);
       sleep_until_needed (program, bell);
-      if (program->device.fd >= 0 || read_clock () < look_us)
+      if (program->device.fd >= 0 || program->has_failed_test || read_clock () < look_us)
         continue;
       find_device (program);
       look_us = read_clock () + LOOK_AGAIN_MS * 1000;

@@ -200,3 +200,19 @@ cs_watchdog_reboot (CsWatchdog *self)
   __atomic_store_n (&self->page->deadline_us, 0, __ATOMIC_SEQ_CST);
   return ring_bell (self);
 }
+
+/**
+ * cs_watchdog_test:
+ * @self: a watchdog
+ *
+ * Asks cluster-watchdog to let the device expire. If the machine survives that, the kind becomes `none`.
+ */
+void
+cs_watchdog_test (CsWatchdog *self)
+{
+  find_page (self);
+  if (self->page == NULL)
+    return;
+  __atomic_store_n (&self->page->test_before_us, read_clock () + START_US, __ATOMIC_SEQ_CST);
+  ring_bell (self);
+}

@@ -17,6 +17,7 @@ void        cs_watchdog_free       (CsWatchdog *self);
 const char *cs_watchdog_get_kind   (CsWatchdog *self, guint *timeout_ms);
 gboolean    cs_watchdog_feed_until (CsWatchdog *self, gint64 deadline_us);
 gboolean    cs_watchdog_reboot     (CsWatchdog *self);
+void        cs_watchdog_test       (CsWatchdog *self);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsWatchdog, cs_watchdog_free)
 

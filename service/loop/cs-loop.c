@@ -34,6 +34,8 @@ find_action (const CsLoopHost *host, CsActionKind kind)
       return host->force;
     case CS_ACTION_REBOOT:
       return host->reboot;
+    case CS_ACTION_TEST_WATCHDOG:
+      return host->test_watchdog;
     case CS_ACTION_RESTART:
       return host->restart;
     case CS_ACTION_EXIT:

@@ -34,6 +34,7 @@ typedef struct
   CsLoopAction survive;
   CsLoopAction force;
   CsLoopAction reboot;
+  CsLoopAction test_watchdog;
   CsLoopAction restart;
   CsLoopAction exit;
 } CsLoopHost;

@@ -140,6 +140,16 @@ reboot_cb (CsAction *action,
 }
 
 static void
+test_watchdog_cb (CsAction *action,
+                  gpointer  user_data)
+{
+  CsService *self = user_data;
+
+  g_message (_("A drill is testing the watchdog, which will reset this machine"));
+  cs_watchdog_test (self->watchdog);
+}
+
+static void
 restart_cb (CsAction *action,
             gpointer  user_data)
 {
@@ -173,6 +183,7 @@ const CsLoopHost cs_service_loop_host = {
   .survive = survive_cb,
   .force = force_cb,
   .reboot = reboot_cb,
+  .test_watchdog = test_watchdog_cb,
   .restart = restart_cb,
   .exit = exit_cb,
 };

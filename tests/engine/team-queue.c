@@ -169,6 +169,7 @@ static const CsLoopHost team_host = {
   .survive = survive_cb,
   .force = survive_cb,
   .reboot = reboot_cb,
+  .test_watchdog = team_test_watchdog_cb,
   .restart = restart_cb,
   .exit = exit_cb,
 };

@@ -111,6 +111,29 @@ hungry_cb (Team     *self,
     bite (self, hunger->node);
 }
 
+static void
+tested_cb (Team     *self,
+           TeamNode *node,
+           gpointer  data)
+{
+  if (node->engine == NULL)
+    return;
+  if (self->late_ms == 0)
+    bite (self, node);
+  else
+    node->watchdog_ms = 0;
+}
+
+/* A late watchdog fails the test. */
+void
+team_test_watchdog_cb (CsAction *action,
+                       gpointer  user_data)
+{
+  TeamNode *node = user_data;
+
+  team_later (node->team, node->watchdog_ms, node, tested_cb, NULL, NULL);
+}
+
 /* Its service hangs, or with it all that feeds the watchdog. The others hear nothing of it, and it does not know. */
 void
 team_freeze (Team     *self,

@@ -312,6 +312,7 @@ void      team_flush        (TeamNode *node);
 gboolean  team_is_there     (TeamNode *node);
 const char *team_get_watchdog (guint *timeout_ms, gpointer user_data);
 gboolean  team_feed         (gint64 deadline_us, gpointer user_data);
+void      team_test_watchdog_cb (CsAction *action, gpointer user_data);
 void      team_reset        (TeamNode *node);
 void      team_freeze       (Team *self, guint number, gboolean with_machine);
 void      team_thaw         (Team *self, guint number);

@@ -52,19 +52,95 @@ START_TEST (a_device_that_hits_the_coordinator_is_not_tried_again)
 }
 END_TEST
 
-START_TEST (the_wrong_machine_does_not_count_as_fenced)
+/* The drill of n2 stops n1, which has just taken the group. */
+static void
+hit_wrong_machine (guint n_nodes)
 {
-  drill_begin_fence (3, "n2");
+  drill_begin_fence (n_nodes, "n2");
   team->fence = FENCE_LIES;
   drill_reach (2);
   ck_assert_owner ("web", "n1");
   team_run (team, 500);
   team_power_off (team, 1);
-  drill_assert_end ("failed", "ddfsdsds", "node “n1” went down");
-  ck_assert (team_has_event (team, "node-fenced", "n1"));
+}
+
+START_TEST (the_wrong_machine_is_fenced_only_on_request)
+{
+  hit_wrong_machine (3);
+  drill_assert_end ("failed", "ddfsdsss", "node “n1” went down");
+  team_run (team, 600000);
+  ck_assert_uint_eq (team->fences, 1);
+  ck_assert (!team_has_event (team, "node-fenced", "n1"));
   ck_assert_ptr_null (cs_tree_lookup (cs_model_get_tree (team->nodes[2].model), "/nodes/1/LastFenced", NULL));
-  assert_problems (3, "node-down:n1 >quorum-at-risk "
-                      "fence-device-failed:switch >fencing-failed:n1 >fencing-failed:n2 >fencing-failed:n3");
+  ck_assert_contains (team_list_problems (3), "fence-device-failed:switch");
+  team->fence = FENCE_WORKS;
+  ck_assert_fine (team_do (team, 3, "node:n1", "Fence", NULL, NULL));
+  team_run (team, 10000);
+  ck_assert (team_has_event (team, "node-fenced", "n1"));
+}
+END_TEST
+
+START_TEST (the_wrong_machine_releases_its_groups_when_it_boots)
+{
+  for (guint n_nodes = 2; n_nodes <= 3; n_nodes++)
+    {
+      hit_wrong_machine (n_nodes);
+      team_run (team, 120000);
+      ck_assert_uint_eq (team->fences, 1);
+      team_power_on (team, 1);
+      team_run (team, 120000);
+      ck_assert_msg (team->fences == 1, "%u nodes", n_nodes);
+      ck_assert_str_eq (drill_get_node_state ("1"), "up");
+      ck_assert_int_eq (team_group (team, 2, "web")->state, CS_GROUP_ONLINE);
+    }
+}
+END_TEST
+
+START_TEST (a_node_that_fails_during_a_good_drill_is_fenced)
+{
+  drill_set_up (5);
+  ck_assert_done (team_finish (1, "group:web", "Move", team_path (team, "n3")));
+  ck_assert_fine (team_do (team, 1, "node:n2", "DrillFence", NULL, NULL));
+  drill_reach (2);
+  team_run (team, 500);
+  team_power_off (team, 3);
+  team_run (team, 120000);
+  ck_assert (team_has_event (team, "node-fenced", "n3"));
+}
+END_TEST
+
+static int
+drill_watchdog (guint n_nodes, guint watchdog_ms)
+{
+  drill_set_up (n_nodes);
+  team->reboot_ms = 20000;
+  team->watchdog_ms = watchdog_ms;
+  for (guint i = 0; i < n_nodes; i++)
+    team->nodes[i].watchdog_ms = watchdog_ms;
+  team_run (team, 10000);
+  return team_do (team, 1, "node:n1", "DrillFence", NULL, "{'watchdog': <true>}");
+}
+
+START_TEST (a_watchdog_drill_resets_the_node_once)
+{
+  ck_assert_refused (drill_watchdog (2, 5000), CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_refused (drill_watchdog (3, 0), CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_fine (drill_watchdog (3, 5000));
+  drill_assert_end ("done", "dddddddd", "");
+  team_run (team, 60000);
+  ck_assert_uint_eq (team->resets, 1);
+  ck_assert_uint_eq (team->fences, 0);
+  ck_assert_runs_on ("web-1", "n1");
+  ck_assert_ptr_null (cs_tree_lookup (cs_model_get_tree (team->nodes[2].model), "/nodes/1/LastFenced", NULL));
+}
+END_TEST
+
+START_TEST (a_watchdog_that_does_not_reset_fails_the_drill)
+{
+  ck_assert_fine (drill_watchdog (3, 5000));
+  team->late_ms = 60000;
+  drill_assert_end ("failed", "ddfsdsds", "did not reset the node");
+  ck_assert_runs_on ("web-1", "n1");
 }
 END_TEST
 
@@ -168,7 +244,11 @@ main (void)
     a_fence_drill_reboots_one_node,
     a_bad_device_is_tried_once,
     a_device_that_hits_the_coordinator_is_not_tried_again,
-    the_wrong_machine_does_not_count_as_fenced,
+    the_wrong_machine_is_fenced_only_on_request,
+    the_wrong_machine_releases_its_groups_when_it_boots,
+    a_node_that_fails_during_a_good_drill_is_fenced,
+    a_watchdog_drill_resets_the_node_once,
+    a_watchdog_that_does_not_reset_fails_the_drill,
     a_node_that_was_only_unreachable_does_not_pass,
     a_pause_by_an_operator_outlasts_the_fence_drill,
     an_operators_reason_does_not_make_the_pause_a_drills,

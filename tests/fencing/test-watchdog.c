@@ -233,6 +233,23 @@ START_TEST (it_ends_the_machine_at_once_when_told_to)
 }
 END_TEST
 
+static gboolean
+is_given_up (gint64 ignored)
+{
+  guint timeout_ms;
+
+  return g_str_equal (cs_watchdog_get_kind (fixture.watchdog, &timeout_ms), "none");
+}
+
+START_TEST (a_test_lets_the_device_expire_and_gives_it_up_if_the_machine_survives)
+{
+  cs_watchdog_test (fixture.watchdog);
+  await (is_ended, 0);
+  ck_assert (!is_given_up (0));
+  await (is_given_up, 0);
+}
+END_TEST
+
 START_TEST (told_to_end_it_goes_on_as_long_as_somebody_counts_on_it)
 {
   ck_assert (cs_watchdog_feed_until (fixture.watchdog, now_us () + LIMIT_US));
@@ -274,6 +291,7 @@ main (int    argc,
     the_device_runs_only_while_there_is_a_deadline, it_ends_the_machine_when_the_time_is_over_and_not_before, it_ends_the_machine_at_once_when_told_to,
     told_to_end_it_goes_on_as_long_as_somebody_counts_on_it, its_successor_knows_the_time, the_device_is_not_fed_beyond_the_deadline,
     the_page_of_version_0_1_is_understood, a_deadline_is_refused_if_the_device_does_not_start,
+    a_test_lets_the_device_expire_and_gives_it_up_if_the_machine_survives,
   };
   Suite *suite = suite_create ("watchdog");
   TCase *cases = tcase_create ("watchdog");

@@ -69,7 +69,9 @@ echo well >"$power/mode"
 step "a device with swapped plugs"
 on n1 cluster fence set switch Plugs=n1=n1,n2=n3,n3=n2
 within 180 on n1 cluster node ready n3
+boot=$(boot_of n3)
 drill n1 7 --fence n3
+[ "$(boot_of n3)" = "$boot" ] || wrong "the swapped plugs have stopped n3 too"
 reports "failed +Fence n3.*n2 went down"
 ! was_fenced n3 || wrong "n3 counts as fenced"
 

@@ -74,6 +74,11 @@ within 30 is_fed_again
 [ "$(on n2 systemctl show --value --property NFileDescriptorStore cluster-watchdog)" = 1 ] || wrong "systemd does not hold the device"
 [ "$(starts)" = "$before" ] || wrong "the application was restarted"
 
+step "a drill lets the watchdog reset n3"
+on n1 cluster drill --fence n3 --watchdog --yes
+were_bites 2 || wrong "the watchdog has not acted"
+within 60 is_protected n1
+
 step "clusterd starts although cluster-watchdog cannot"
 on n3 sh -ec 'printf "[Service]\nExecStart=\nExecStart=/bin/false\n" >/etc/systemd/system/cluster-watchdog.service.d/wrong.conf
   systemctl daemon-reload; systemctl stop clusterd; systemctl kill cluster-watchdog'
@@ -83,5 +88,5 @@ has_no_watchdog () { [ "$(on n1 cluster node show n3 -g Watchdog)" = none ]; }
 within 60 has_no_watchdog
 
 step "never twice"
-were_bites 1 || wrong "a watchdog acted without need"
+were_bites 2 || wrong "a watchdog acted without need"
 [ ! -e "$shared/clashes" ] || wrong "the application was started while it ran elsewhere: $(cat "$shared/clashes")"

@@ -122,9 +122,9 @@ play_with_argument (Team *team, const char *verb, const char *argument)
   const TeamNode *node = find_node (team, argument);
   gint64 wait_us;
 
-  if (g_str_equal (verb, "drill") && team_group (team, 1, argument) != NULL)
+  if ((g_str_equal (verb, "drill") || g_str_equal (verb, "drill-cold")) && team_group (team, 1, argument) != NULL)
     return call (team, "cluster", "Drill", g_variant_new_parsed ("([%o],)", team_group (team, 1, argument)->path),
-                 NULL);
+                 g_str_equal (verb, "drill") ? NULL : "{'cold': <true>}");
   for (guint i = 0; i < G_N_ELEMENTS (calls); i++)
     if (g_str_equal (verb, calls[i].verb))
       return call (team, argument, calls[i].method,

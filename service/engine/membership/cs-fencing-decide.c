@@ -159,11 +159,17 @@ cs_fencing_describe (CsEngine *self, CsNode *node)
 
   g_autofree char *watchdog = cs_self_fencing_describe (self, node);
   g_autofree char *hazard = cs_fencing_describe_hazard (self, node);
+  g_autofree char *id = cs_fencing_make_intent_id (node);
 
   if (hazard != NULL && watchdog == NULL)
     return g_steal_pointer (&hazard);
   if (!cs_fencing_has_levels (self, node))
     return watchdog != NULL ? g_steal_pointer (&watchdog) : g_strdup (_("it has no fence device"));
+  if (cs_fencing_is_held (self, node, id))
+    return watchdog != NULL
+             ? g_steal_pointer (&watchdog)
+             : g_strdup (_("it is not fenced, because it went down in place of another node during a fence "
+                                          "drill. Power it on, and correct the plugs"));
   if (intent == NULL && cs_cluster_is_maintained (cs_model_get_cluster (self->model)))
     return g_strdup (_("fencing starts when maintenance mode ends"));
   if (intent == NULL)

@@ -15,6 +15,7 @@
 #include "cs-fencing-intent.h"
 #include "cs-fencing-order.h"
 #include "cs-fencing.h"
+#include "cs-level.h"
 #include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
@@ -240,10 +241,13 @@ cs_method_node_drill_fence (CsEngine  *self,
   CsNode *node = cs_model_get_node (self->model, request->object_id);
   g_autoptr(CsSequence) sequence = NULL;
   g_autoptr(GError) error = NULL;
+  gboolean tests_watchdog = FALSE;
 
-  if (!cs_calls_may_start_sequence (self, request) || !check_fence (self, request, node))
+  g_variant_lookup (request->options, "watchdog", "b", &tests_watchdog);
+  if (!cs_calls_may_start_sequence (self, request) || (!tests_watchdog && !check_fence (self, request, node)))
     return;
-  sequence = cs_fence_drill_plan (self, node, &error);
+  if (!tests_watchdog || cs_level_require (self->model, CS_LEVEL_5, _("A watchdog drill"), &error))
+    sequence = cs_fence_drill_plan (self, node, tests_watchdog, &error);
   if (sequence == NULL)
     cs_request_return_error (request, error);
   else

@@ -86,9 +86,13 @@ cs_method_cluster_drill (CsEngine *self, CsRequest *request)
   g_autoptr (CsSequence) sequence = cs_sequence_new (CS_SEQUENCE_DRILL);
   g_autofree const char **paths = NULL;
   g_autoptr (GError) error = NULL;
+  gboolean is_cold = FALSE;
 
   if (!cs_calls_may_start_sequence (self, request))
     return;
+  g_variant_lookup (request->options, "cold", "b", &is_cold);
+  if (is_cold && cs_level_require (self->model, CS_LEVEL_5, _("A drill that boots guests"), &error))
+    g_variant_dict_insert (sequence->data, "cold", "b", TRUE);
   g_variant_get (request->parameters, "(^a&o)", &paths);
   for (guint i = 0; paths[i] != NULL && error == NULL && sequence->steps->len <= MAX_DRILL_STEPS; i++)
     add_group (self, sequence, paths[i], &error);

@@ -8,6 +8,7 @@
 #include "cs-drill.h"
 #include "cs-engine-state.h"
 #include "cs-group-steps.h"
+#include "cs-live-moves.h"
 #include "cs-maintenance.h"
 #include "cs-migration.h"
 #include "cs-ownership.h"
@@ -49,12 +50,14 @@ watch_groups (CsStepRun *run)
 
 /* Unlike a failover, a drill displaces no group, because nothing would bring that group back. */
 static char *
-why_no_visit (CsEngine *self, CsGroup *group, CsNode *node)
+why_no_visit (CsEngine *self, const CsSequence *sequence, CsGroup *group, CsNode *node)
 {
   g_autoptr (GPtrArray) members = cs_ties_collect (self->model, group);
   g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
   char *why = cs_step_why_no_move (self, group, node);
 
+  if (why == NULL)
+    why = cs_live_moves_why_no_restart (self, group, g_variant_dict_contains (sequence->data, "cold"));
   for (guint i = 0; i < members->len && why == NULL; i++)
     {
       CsGroup *rival = cs_placement_find_rival (placement, members->pdata[i], node, CS_RIVAL_ENFORCED);
@@ -105,7 +108,7 @@ begin_move (CsStepRun *run)
     return cs_step_await_group (run, unsettled);
   if (g_str_equal (cs_group_get_owner (run->group), run->node->id))
     return cs_step_done (run);
-  why = why_no_visit (run->engine, run->group, run->node);
+  why = why_no_visit (run->engine, run->sequence, run->group, run->node);
   if (why != NULL)
     return cs_step_report (
       run, run->elapsed_ms < OBSTACLE_MS && !cs_ownership_is_stopped (run->node) ? CS_STEP_RUNNING : CS_STEP_FAILED,
@@ -306,7 +309,7 @@ add_steps (CsEngine *self, CsSequence *sequence, CsGroup *group)
       if (node == home)
         continue;
       move = cs_sequence_add (sequence, "move", node, group, timeout_ms);
-      why = why_no_visit (self, group, node);
+      why = why_no_visit (self, sequence, group, node);
       if (why == NULL)
         {
           cs_sequence_add (sequence, "check", node, group, timeout_ms);

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cs-action.h"
 #include "cs-engine-state.h"
 #include "cs-fence-drill.h"
 #include "cs-fence-targets.h"
@@ -15,10 +16,11 @@
 #include "cs-ownership-change.h"
 #include "cs-phrase.h"
 #include "cs-presence.h"
+#include "cs-protection.h"
 #include "cs-readiness.h"
 #include "cs-step-check.h"
 
-/* Drains a node, fences it once, and watches which machines go down. */
+/* Drains a node, fences it once or lets its watchdog expire, and watches which machines go down. */
 
 #define MOVE_TIMEOUT_MS 1800000
 #define FENCE_TIMEOUT_MS 600000
@@ -60,8 +62,9 @@ find_wrong_machine (const CsStepRun *run)
   return NULL;
 }
 
+/* Marks the step as ordered once the cluster can spare the node. */
 static CsStepState
-order_fencing (CsStepRun *run)
+prepare_reset (CsStepRun *run)
 {
   CsEngine *self = run->engine;
   g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
@@ -87,9 +90,18 @@ order_fencing (CsStepRun *run)
     }
   cs_step_once (run);
   cs_ownership_require_idle (self, run->change, run->node);
-  cs_fencing_intend_once (self, run->change, run->node,
-                          *run->sequence->user != '\0' ? run->sequence->user : "operator");
   return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the node to go down"));
+}
+
+static CsStepState
+order_fencing (CsStepRun *run)
+{
+  CsStepState state = prepare_reset (run);
+
+  if (cs_step_is_ordered (run->step))
+    cs_fencing_intend_once (run->engine, run->change, run->node,
+                            *run->sequence->user != '\0' ? run->sequence->user : "operator");
+  return state;
 }
 
 /* The devices reported success, but the step's message says otherwise. If a change of coordinator has lost the answer,
@@ -111,8 +123,8 @@ distrust_devices (CsStepRun *run)
   return CS_STEP_FAILED;
 }
 
-/* The cluster fences the wrong machine in turn, which may hit the drilled node. The groups must not return before that,
- * and such fencing proves nothing about the devices. */
+/* An agent that still runs may hit the drilled node too, so the groups must not return yet. While that node is up, the
+ * wrong machine is not fenced: see cs_fencing_is_held(). */
 static CsStepState
 await_agents (CsStepRun *run)
 {
@@ -131,7 +143,11 @@ await_agents (CsStepRun *run)
     return CS_STEP_RUNNING;
   for (guint i = 0; i < nodes->len; i++)
     if (nodes->pdata[i] != run->node && went_down (run, nodes->pdata[i]))
-      cs_ownership_drop (self, run->change, CS_OBJECT_NODE, ((CsNode *) nodes->pdata[i])->id, "LastFenced");
+      {
+        cs_ownership_drop (self, run->change, CS_OBJECT_NODE, ((CsNode *) nodes->pdata[i])->id, "LastFenced");
+        if (!went_down (run, run->node))
+          cs_fencing_hold (self, run->change, nodes->pdata[i]);
+      }
   return distrust_devices (run);
 }
 
@@ -168,11 +184,40 @@ run_fence (CsStepRun *run)
   return cs_step_report (run, CS_STEP_DONE, _("fenced by “%s”"), answer->devices);
 }
 
+static gboolean
+has_watchdog (CsNode *node)
+{
+  CsSelfFencing promise;
+
+  cs_protection_get_promise (node, &promise);
+  return promise.stops_ms != 0;
+}
+
+/* The node itself acts on this step: see cs_fence_drill_follow(). It gives up a watchdog that it has survived. */
+static CsStepState
+run_watchdog (CsStepRun *run)
+{
+  if (!cs_step_is_ordered (run->step))
+    {
+      g_variant_dict_insert (run->step->data, "incarnation", "t", run->node->incarnation);
+      return prepare_reset (run);
+    }
+  if (went_down (run, run->node))
+    return cs_step_done (run);
+  if (!has_watchdog (run->node))
+    return cs_step_report (
+      run, CS_STEP_FAILED,
+      _("the watchdog did not reset the node in time, and is no longer used; check its driver and "
+                             "the firmware settings"));
+  return CS_STEP_RUNNING;
+}
+
 /* Only a new boot ID proves that the machine was off, and not just unreachable. */
 static CsStepState
 run_rejoin (CsStepRun *run)
 {
-  g_autofree char *failure = find_wrong_machine (run);
+  gboolean uses_devices = cs_sequence_find (run->sequence, "fence", run->node->id) != NULL;
+  g_autofree char *failure = uses_devices ? find_wrong_machine (run) : NULL;
   const char *devices = "";
   guint64 fenced_us = 0;
 
@@ -183,8 +228,10 @@ run_rejoin (CsStepRun *run)
   if (failure != NULL)
     {
       cs_step_report (run, CS_STEP_FAILED, "%s", failure);
-      return distrust_devices (run);
+      return uses_devices ? distrust_devices (run) : CS_STEP_FAILED;
     }
+  if (!uses_devices)
+    return cs_node_is_admitted (run->node) ? cs_step_done (run) : CS_STEP_RUNNING;
   if (!cs_node_is_admitted (run->node))
     return cs_step_report (run, CS_STEP_RUNNING,
                            _("waiting for the node to boot; if its fence device leaves it off, power it on"));
@@ -211,21 +258,53 @@ is_cleanup (const CsSequence *sequence, const CsStep *step)
 }
 
 static const CsStepType steps[] = {
-  { "drain", cs_step_drain },         { "fence", run_fence },
-  { "rejoin", run_rejoin },           { "resume", run_resume },
-  { "health", cs_step_await_health }, { "return", cs_step_return },
-  { "check", cs_step_check_node },    { NULL },
+  { "drain", cs_step_drain },
+  { "fence", run_fence },
+  { "rejoin", run_rejoin },
+  { "resume", run_resume },
+  { "health", cs_step_await_health },
+  { "return", cs_step_return },
+  { "check", cs_step_check_node },
+  { "watchdog", run_watchdog },
+  { NULL },
 };
 
 const CsSequenceType cs_fence_drill_type = { steps, is_cleanup, NULL };
 
+/* Runs on every node when the record of the @active (nullable) sequence has changed. */
+void
+cs_fence_drill_follow (CsEngine *self, const CsSequence *active)
+{
+  const CsStep *step = active != NULL ? cs_sequence_get_current (active) : NULL;
+  const CsNode *here = cs_presence_get_local_node (self);
+  guint64 incarnation;
+
+  if (step != NULL && here != NULL && g_str_equal (step->action, "watchdog") && g_str_equal (step->node, here->id)
+      && cs_step_is_ordered (step) && g_variant_dict_lookup (step->data, "incarnation", "t", &incarnation)
+      && incarnation == here->incarnation)
+    cs_action_add (self, CS_ACTION_TEST_WATCHDOG, NULL);
+}
+
+static char *
+find_obstacle (CsEngine *self, CsNode *node, gboolean tests_watchdog)
+{
+  const CsMembership *membership = self->presence->membership;
+
+  if (!cs_node_is_admitted (node))
+    return g_strdup (_("it is not up"));
+  if (tests_watchdog && (membership->members->len < 2 || cs_membership_is_pair (membership)))
+    return g_strdup (_("a watchdog protects only three nodes, or two and a witness"));
+  if (tests_watchdog && !has_watchdog (node))
+    return g_strdup (_("it has no watchdog that the cluster can use"));
+  return cs_readiness_find_obstacle (self, node);
+}
+
 /* Returns NULL if the cluster cannot spare @node. */
 CsSequence *
-cs_fence_drill_plan (CsEngine *self, CsNode *node, GError **error)
+cs_fence_drill_plan (CsEngine *self, CsNode *node, gboolean tests_watchdog, GError **error)
 {
   g_autoptr (GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
-  g_autofree char *obstacle =
-    cs_node_is_admitted (node) ? cs_readiness_find_obstacle (self, node) : g_strdup (_("it is not up"));
+  g_autofree char *obstacle = find_obstacle (self, node, tests_watchdog);
   CsSequence *sequence;
 
   if (obstacle != NULL)
@@ -240,7 +319,7 @@ cs_fence_drill_plan (CsEngine *self, CsNode *node, GError **error)
       cs_step_note_home (self, sequence, groups->pdata[i], NULL);
   cs_sequence_add (sequence, "drain", node, NULL, MOVE_TIMEOUT_MS);
   cs_sequence_add (sequence, "check", node, NULL, MOVE_TIMEOUT_MS);
-  cs_sequence_add (sequence, "fence", node, NULL, FENCE_TIMEOUT_MS);
+  cs_sequence_add (sequence, tests_watchdog ? "watchdog" : "fence", node, NULL, FENCE_TIMEOUT_MS);
   cs_sequence_add (sequence, "rejoin", node, NULL, REJOIN_TIMEOUT_MS);
   cs_sequence_add (sequence, "resume", node, NULL, MOVE_TIMEOUT_MS);
   cs_sequence_add (sequence, "health", node, NULL, HEALTH_TIMEOUT_MS);

@@ -7,6 +7,7 @@ G_BEGIN_DECLS
 
 extern const CsSequenceType cs_fence_drill_type;
 
-CsSequence *cs_fence_drill_plan (CsEngine *self, CsNode *node, GError **error);
+void cs_fence_drill_follow (CsEngine *self, const CsSequence *active);
+CsSequence *cs_fence_drill_plan (CsEngine *self, CsNode *node, gboolean tests_watchdog, GError **error);
 
 G_END_DECLS

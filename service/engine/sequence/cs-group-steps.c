@@ -136,12 +136,19 @@ build_clock_name (CsEngine *self)
   return g_strdup_printf ("sent-%s-%" G_GUINT64_FORMAT, here->id, here->incarnation);
 }
 
+/* A guest has already booted at home, so it returns live. */
+static gboolean
+is_cold (const CsStepRun *run)
+{
+  return g_variant_dict_contains (run->sequence->data, "cold") && g_str_equal (run->step->action, "move");
+}
+
 static void
 start_clock (CsStepRun *run)
 {
   g_autofree char *name = build_clock_name (run->engine);
 
-  if (cs_migration_get_guest (run->engine, run->group) != NULL)
+  if (cs_migration_get_guest (run->engine, run->group) != NULL && !is_cold (run))
     g_variant_dict_insert (run->step->data, "live", "b", TRUE);
   else if (cs_step_is_settled (run->engine, run->group))
     g_variant_dict_insert (run->step->data, name, "x", run->engine->now.steady_us);
@@ -175,6 +182,8 @@ send_tie (CsStepRun *run, CsPlacement *placement, CsGroup *group, CsNode *node)
       cs_ownership_drop (self, run->change, CS_OBJECT_GROUP, member->id, "DrainedFrom");
       if (home.node != node || home.was_chosen)
         cs_engine_set (run->change, CS_OBJECT_GROUP, member->id, "ChosenOwner", g_variant_new_string (node->id));
+      if (is_cold (run))
+        cs_engine_set (run->change, CS_OBJECT_GROUP, member->id, "ColdMove", g_variant_new_boolean (TRUE));
       g_variant_dict_insert (run->step->data, member->id, "t", cs_model_get_revision (self->model));
     }
   if (group == run->group)

@@ -250,6 +250,7 @@ follow_records (CsEngine *self)
   active = cs_sequence_read_active (tree);
   self->sequence->is_active = active != NULL;
   cs_step_check_follow (self, active);
+  cs_fence_drill_follow (self, active);
   cs_model_touch (self->model, CS_OBJECT_CLUSTER, "");
 }
 

@@ -32,6 +32,8 @@ typedef enum
   /* Run a type control of cs-observation.h on this node. `status` is (ssa{sv}): the type, the verb and its input.
      Answer with cs_engine_observed() and `ticket`. */
   CS_ACTION_OBSERVE,
+  /* For a drill: stop feeding the watchdog. If the machine survives, it has no watchdog afterwards. */
+  CS_ACTION_TEST_WATCHDOG,
 } CsActionKind;
 
 /* The caller may steal `transaction` and `order`. Fields that the kind does not use are zero. */

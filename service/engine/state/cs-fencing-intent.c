@@ -202,17 +202,60 @@ cs_fencing_withdraw_once (CsEngine *self, CsTransaction *change, const CsNode *n
   cs_transaction_delete_tree (change, key);
 }
 
-/* Whether an attempt may begin after @tries failures. A lost node is always fenced. */
+/* Keeps the lost @node from being fenced, until an operator asks for it. */
+void
+cs_fencing_hold (CsEngine *self, CsTransaction *change, const CsNode *node)
+{
+  g_autoptr(CsFencingIntent) intent = cs_fencing_find_intent (self, node->id);
+  g_autofree char *key = intent != NULL ? g_strconcat (FOLDER, intent->id, "/Node", NULL) : NULL;
+
+  if (intent == NULL)
+    return;
+  cs_transaction_add_condition (change, CS_CONDITION_EXISTS, key, NULL, 0);
+  set (change, intent->id, "Held", g_variant_new_boolean (TRUE));
+}
+
+/* Whether a drill has ordered the fencing of a node other than @lost, and that node is still up. */
+static gboolean
+has_drill_missed (CsEngine *self, const CsNode *lost)
+{
+  g_autoptr(CsSequence) drill = cs_sequence_read_active (cs_model_get_tree (self->model));
+  const CsStep *step = drill != NULL ? cs_sequence_get_current (drill) : NULL;
+  g_autofree char *key = step != NULL ? g_strconcat ("boot-", step->node, NULL) : NULL;
+  const CsMember *target = step != NULL ? cs_membership_find (self->presence->membership, step->node) : NULL;
+  const char *boot_id;
+
+  return target != NULL && g_str_equal (step->action, "fence") && !g_str_equal (step->node, lost->id)
+         && g_variant_dict_lookup (drill->data, key, "&s", &boot_id) && g_strcmp0 (target->boot_id, boot_id) == 0;
+}
+
+/*
+ * Whether @node was lost in place of the node that a drill has fenced. The plugs are then wrong, so its own plug may
+ * stop yet another machine, and its success would prove nothing.
+ */
+gboolean
+cs_fencing_is_held (CsEngine *self, const CsNode *node, const char *id)
+{
+  g_autofree char *author = text_of (self, id, "Author");
+
+  return *author == '\0' && (look_up (self, id, "Held", "b") != NULL || has_drill_missed (self, node));
+}
+
+/* Whether an attempt may begin after @tries failures. There is no limit for a lost node. */
 gboolean
 cs_fencing_may_try (CsEngine *self, const CsNode *node, const char *id, guint tries)
 {
   GVariant *only_by = look_up (self, id, "OnlyBy", "s");
   g_autofree char *here = NULL;
 
+  if (cs_fencing_is_held (self, node, id))
+    return FALSE;
   if (only_by == NULL || is_lost (node) || cs_pair_get_lost (self) == node)
     return TRUE;
   here = cs_fencing_make_intent_id (cs_presence_get_local_node (self));
-  return tries == 0 && g_str_equal (g_variant_get_string (only_by, NULL), here);
+  /* Until this service is admitted, the log still has the incarnation of its predecessor. */
+  return tries == 0 && cs_node_is_admitted (cs_presence_get_local_node (self))
+         && g_str_equal (g_variant_get_string (only_by, NULL), here);
 }
 
 /* Steady time until which a node whose Corosync was stopped in order is waited for; 0: it was lost. */

@@ -25,6 +25,8 @@ CsFencingIntent *cs_fencing_find_intent (CsEngine *self, const char *node);
 void cs_fencing_intend (CsEngine *self, CsTransaction *change, CsNode *node, const char *author);
 void cs_fencing_intend_once (CsEngine *self, CsTransaction *change, CsNode *node, const char *author);
 void cs_fencing_withdraw_once (CsEngine *self, CsTransaction *change, const CsNode *node);
+void cs_fencing_hold (CsEngine *self, CsTransaction *change, const CsNode *node);
+gboolean cs_fencing_is_held (CsEngine *self, const CsNode *node, const char *id);
 gboolean cs_fencing_may_try (CsEngine *self, const CsNode *node, const char *id, guint tries);
 void cs_fencing_record_failure (CsEngine *self, const char *id, guint tries, const char *message);
 gboolean cs_fencing_report_if_idle (CsEngine *self, CsNode *node, const char *device);
