@@ -89,16 +89,22 @@ add_logged_cause (GError *error, gint64 began)
     g_strdup_printf ("--since=@%" G_GINT64_FORMAT ".%06d", began / G_USEC_PER_SEC, (int) (began % G_USEC_PER_SEC));
   g_autoptr (GSubprocess) journal =
                g_subprocess_new (G_SUBPROCESS_FLAGS_STDOUT_PIPE, NULL, "journalctl", "--quiet", "--unit=libvirtd",
-                                 "--unit=virtqemud", "--priority=err", "--output=cat", "--lines=2", since, NULL);
+                                 "--unit=virtqemud", "--priority=err", "--output=cat", "--lines=4", since, NULL);
   g_autofree char *logged = NULL, *message = NULL;
+  g_autoptr (GString) causes = g_string_new (NULL);
+  g_auto (GStrv) lines = NULL;
 
   if (journal == NULL || !g_subprocess_communicate_utf8 (journal, NULL, NULL, &logged, NULL, NULL))
     return;
-  logged[strcspn (logged, "\n")] = '\0';
-  if (strstr (error->message, g_strstrip (logged)) != NULL)
+  /* Other calls may have logged errors meanwhile, so any of the lines can be the cause. */
+  lines = g_strsplit (logged, "\n", -1);
+  for (guint i = 0; lines[i] != NULL; i++)
+    if (strstr (error->message, g_strstrip (lines[i])) == NULL && strstr (causes->str, lines[i]) == NULL)
+      g_string_append_printf (causes, "%s%s", causes->len > 0 ? "; " : "", lines[i]);
+  if (causes->len == 0)
     return;
   message = error->message;
-  error->message = g_strdup_printf (_("%s; before that, libvirt logged: %s"), message, logged);
+  error->message = g_strdup_printf (_("%s; before that, libvirt logged: %s"), message, causes->str);
 }
 
 /* libvirtd serves only five calls of a connection at a time, so this long one gets its own. */
