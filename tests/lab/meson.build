@@ -48,6 +48,7 @@ test('operating-system', bash, args: [files('test-operating-system.sh'), meson.p
 test('service-check', bash, args: [files('test-service-check.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('wedged-corosync', bash, args: [files('test-wedged-corosync.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 test('watchdogs', bash, args: [files('test-watchdog.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+test('watchdog-drill', bash, args: [files('test-watchdog.sh'), meson.project_build_root(), '--drill'], suite: ['lab', 'long'], timeout: 600)
 test('detection', bash, args: [files('test-detection.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600, is_parallel: false)
 test('cloud', bash, args: [files('test-cloud.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('late-message', bash, args: [files('test-late-message.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 300, is_parallel: false)

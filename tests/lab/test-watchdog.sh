@@ -4,7 +4,7 @@
 # Tests nodes without fence devices, whose watchdogs end them, with three booted machines: one loses its cables, one hangs. Its group starts elsewhere
 # when it is certain that it has ended there, not before, and never runs twice.
 #
-#   test-watchdog.sh BUILD_DIRECTORY
+#   test-watchdog.sh BUILD_DIRECTORY [--drill]
 set -euo pipefail
 
 here=$(dirname "$(readlink -f "$0")")
@@ -74,10 +74,14 @@ within 30 is_fed_again
 [ "$(on n2 systemctl show --value --property NFileDescriptorStore cluster-watchdog)" = 1 ] || wrong "systemd does not hold the device"
 [ "$(starts)" = "$before" ] || wrong "the application was restarted"
 
-step "a drill lets the watchdog reset n3"
-on n1 cluster drill --fence n3 --watchdog --yes
-were_bites 2 || wrong "the watchdog has not acted"
-within 60 is_protected n1
+resets=1
+if [ "${2:-}" = --drill ]; then
+  step "a drill lets the watchdog reset n3"
+  on n1 cluster drill --fence n3 --watchdog --yes
+  resets=2
+  were_bites $resets || wrong "the watchdog has not acted"
+  within 60 is_protected n1
+fi
 
 step "clusterd starts although cluster-watchdog cannot"
 on n3 sh -ec 'printf "[Service]\nExecStart=\nExecStart=/bin/false\n" >/etc/systemd/system/cluster-watchdog.service.d/wrong.conf
@@ -88,5 +92,5 @@ has_no_watchdog () { [ "$(on n1 cluster node show n3 -g Watchdog)" = none ]; }
 within 60 has_no_watchdog
 
 step "never twice"
-were_bites 2 || wrong "a watchdog acted without need"
+were_bites $resets || wrong "a watchdog acted without need"
 [ ! -e "$shared/clashes" ] || wrong "the application was started while it ran elsewhere: $(cat "$shared/clashes")"
