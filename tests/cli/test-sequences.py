@@ -30,6 +30,7 @@ class Sequences(ClusterCase):
     def test_bad_usage_calls_nothing(self):
         before = self.calls()
         for line in ("drill", "drill SQL --fence B", "drill SQL --status", "drill --cancel --plan", "update B",
+                     "drill SQL --watchdog", "drill --fence B --cold",
                      "drill SQL --wait=soon", "update --reboot=maybe", "update --command=", "update --command=' '",
                      "update --command=@/dev/null", "update --command=@/does/not/exist",
                      "update --cancel --plan", "update --status --log B", "update --command-timeout=0",
