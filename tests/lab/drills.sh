@@ -25,7 +25,7 @@ fail_to_fence ()
   local boot
 
   boot=$(boot_of n3)
-  within 180 on n1 cluster node ready n3
+  within 180 on n1 cluster drill --fence n3 --plan
   drill n1 7 --fence n3
   reports "failed +Fence n3.*$1"
   [ "$(boot_of n3)" = "$boot" ] || wrong "n3 has rebooted"

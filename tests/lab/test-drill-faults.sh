@@ -68,7 +68,7 @@ echo well >"$power/mode"
 
 step "a device with swapped plugs"
 on n1 cluster fence set switch Plugs=n1=n1,n2=n3,n3=n2
-within 180 on n1 cluster node ready n3
+within 180 on n1 cluster drill --fence n3 --plan
 boot=$(boot_of n3)
 drill n1 7 --fence n3
 [ "$(boot_of n3)" = "$boot" ] || wrong "the swapped plugs have stopped n3 too"
@@ -80,7 +80,7 @@ within 120 on n1 cluster fence set switch Plugs=
 # If n2 ran the agent, it cut its own power before it could restore it.
 on n2 true || on n1 fence_lab <<<$'action=on\nplug=n2\npasswd=hush'
 within 180 are_up n1 n2 n3
-within 180 on n1 cluster node ready n3
+within 180 on n1 cluster drill --fence n3 --plan
 drill n1 0 --fence n3
 was_fenced n3 || wrong "the fencing is not recorded"
 verify_rows
