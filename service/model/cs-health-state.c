@@ -18,8 +18,8 @@ cs_health_result_set (CsHealthResult *self, GVariant *wire)
     return TRUE;
   self->wire = g_variant_ref (wire);
   g_variant_get_data (wire); /* serializing it later would free the borrowed strings */
-  g_variant_get (wire, "(ybbbu&s&s)", &state, &self->acts, &self->has_timed_out, &self->is_settling, &self->window_ms,
-                 &self->message, &self->passed);
+  g_variant_get (wire, "(ybbbbu&s&s)", &state, &self->acts, &self->has_timed_out, &self->is_settling, &self->sees_work,
+                 &self->window_ms, &self->message, &self->passed);
   self->state = state <= CS_HEALTH_FAILED ? state : CS_HEALTH_UNKNOWN;
   return TRUE;
 }
@@ -29,7 +29,7 @@ GVariant *
 cs_health_result_to_wire (const CsHealthResult *self)
 {
   return g_variant_new (CS_HEALTH_RESULT_TYPE, (guchar) self->state, self->acts, self->has_timed_out, self->is_settling,
-                        self->window_ms, self->message != NULL ? self->message : "",
+                        self->sees_work, self->window_ms, self->message != NULL ? self->message : "",
                         self->passed != NULL ? self->passed : "");
 }
 

@@ -6,7 +6,7 @@
 G_BEGIN_DECLS
 
 /* A CsHealthResult on the wire and in gossip: state, acts, has_timed_out, is_settling, window_ms, message, passed. */
-#define CS_HEALTH_RESULT_TYPE "(ybbbuss)"
+#define CS_HEALTH_RESULT_TYPE "(ybbbbuss)"
 
 /* The state of a resource's health check. The values are on the wire, and rise with the severity. */
 typedef enum
@@ -30,6 +30,7 @@ typedef struct
   gboolean acts;          /* FALSE if it only reports, or has yet to pass with this configuration */
   gboolean has_timed_out; /* the last miss was a timeout */
   gboolean is_settling;   /* the process has just started, and nothing shows yet that it will stay */
+  gboolean sees_work;     /* the monitor knows the process, so it reports the progress of a crash recovery */
   guint window_ms;        /* the interval times the number of misses */
   const char *message;    /* (nullable) */
   const char *passed;     /* (nullable): the ID of the configuration with which it has passed in this run */

@@ -35,6 +35,7 @@ report_check (TeamNode *node, TeamMonitor *monitor, CsHealthState state)
 {
   CsHealthResult result = { .state = state,
                             .acts = TRUE,
+                            .sees_work = !monitor->is_old,
                             .has_timed_out = monitor->is_hung,
                             .window_ms = INTERVAL_MS * MISSES,
                             .message = state == CS_HEALTH_PASSING ? NULL

@@ -26,6 +26,7 @@
 #include "cs-retry.h"
 #include "cs-run.h"
 #include "cs-sickness.h"
+#include "cs-ties.h"
 #include "cs-timers.h"
 
 /*
@@ -123,14 +124,27 @@ has_own_timeout (const CsResource *resource)
              && cs_properties_get_uint (&resource->type->properties, CS_RESOURCE_TYPE_PENDING_TIMEOUT) != 0);
 }
 
-/* Whether a start has waited long enough for its check. Without an earlier start to compare with, only the monitor's
- * PendingTimeoutMs applies. */
+static gboolean
+has_action (CsResource *resource, const char *action)
+{
+  return g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_RESTART_ACTION), action);
+}
+
+static gboolean
+can_leave (CsEngine *self, CsResource *resource)
+{
+  return has_action (resource, "failover") && cs_failover_get_target (self, resource->group, FALSE) != NULL;
+}
+
+/* Whether a start has waited long enough for its check. A first start, and one with a PendingTimeoutMs of its own, may
+ * just be slow. Such a start ends early only if it is idle and another node can be tried. */
 static gboolean
 is_overdue (CsEngine *self, CsResource *resource)
 {
   const CsResourceRun *run = cs_engine_resource_run (resource);
   gint64 timeout_us = cs_resource_get_effective (resource, CS_RESOURCE_PENDING_TIMEOUT) * G_TIME_SPAN_MILLISECOND;
   gint64 limit_us = MAX (run->order_us, run->progress_us) + timeout_us - MARGIN_US;
+  gint64 idle_us = MAX (run->sickness.starting_us, run->progress_us);
   gboolean is_recovery =
     resource->failures->len > 0 || cs_last_online_has_failed (cs_resource_get_definition (resource), 0);
   /* The window says how much patience the service deserves. */
@@ -138,11 +152,14 @@ is_overdue (CsEngine *self, CsResource *resource)
   gint64 wait_us = MAX (is_recovery ? least_us : PATIENCE_US,
                         cs_monitoring_expected_ms (resource, TRUE) * G_TIME_SPAN_MILLISECOND * 3);
 
-  if (run->starts.count == 0)
-    return FALSE;
-  if (!has_own_timeout (resource))
-    limit_us = MIN (limit_us, MAX (run->sickness.starting_us, run->progress_us) + wait_us);
-  return has_come (self, resource, limit_us);
+  if (run->starts.count > 0 && !has_own_timeout (resource))
+    return has_come (self, resource, MIN (limit_us, idle_us + wait_us));
+  wait_us = MAX (MAX (wait_us, PATIENCE_US), resource->check.window_ms * G_TIME_SPAN_MILLISECOND);
+  if ((resource->check.sees_work || !has_own_timeout (resource)) && has_come (self, resource, idle_us + wait_us)
+      && can_leave (self, resource))
+    return TRUE;
+  /* The monitor fails a first start, so that a wrong configuration is an error. */
+  return run->starts.count > 0 && has_come (self, resource, limit_us);
 }
 
 static void
@@ -185,11 +202,15 @@ keep (CsEngine *self, CsResource *resource)
 {
   CsSickness *sickness = &cs_engine_resource_run (resource)->sickness;
   gint64 limit_us = cs_properties_get_uint (&resource->properties, CS_RESOURCE_RETRY_PERIOD) * G_TIME_SPAN_MILLISECOND;
+  gint64 period_us = (gint64) cs_properties_get_uint64 (&resource->group->properties, CS_GROUP_FAILOVER_PERIOD)
+                     * G_TIME_SPAN_MILLISECOND;
   g_autofree char *cause = describe (resource);
 
   sickness->is_kept = TRUE;
   sickness->is_restarted = FALSE;
   sickness->retry_us = self->now.steady_us + MIN (REST_US << MIN (sickness->waits, 10), limit_us);
+  if (resource->group->clone == NULL && cs_ties_find_primary (self->model, resource->group) != NULL)
+    sickness->retry_us = MAX (sickness->retry_us, self->now.steady_us + period_us); /* a retry is a switchover */
   sickness->waits++;
   record (self, resource, CS_EVENT_ERROR, "kept-running",
           CS_FORMAT (_("%s; it keeps running, because no restart or failover is left to try"), cause));
@@ -207,18 +228,6 @@ is_restless (CsEngine *self, const CsGroup *group)
   for (guint i = 0; i < group->failovers->len; i++)
     count += g_array_index (group->failovers, gint64, i) > cs_agreed_time_get (self) - REST_US;
   return count > nodes->len;
-}
-
-static gboolean
-has_action (CsResource *resource, const char *action)
-{
-  return g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_RESTART_ACTION), action);
-}
-
-static gboolean
-can_leave (CsEngine *self, CsResource *resource)
-{
-  return has_action (resource, "failover") && cs_failover_get_target (self, resource->group, FALSE) != NULL;
 }
 
 static gboolean

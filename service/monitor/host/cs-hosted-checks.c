@@ -114,6 +114,7 @@ tell (CsHosted *self, gint64 now, gboolean is_fatal)
     {
       result.state = is_fatal ? CS_HEALTH_FAILED : checks->is_paused ? CS_HEALTH_PAUSED : cs_checker_get_state (worst);
       result.acts = acts (self, worst);
+      result.sees_work = g_atomic_int_get (&self->instance.resource->main_pid) > 0;
       result.has_timed_out = worst->answer == CS_ANSWER_TIMED_OUT || worst->is_unresponsive;
       result.window_ms = (guint) MIN ((guint64) worst->spec->interval_ms * worst->spec->misses, G_MAXUINT32);
       result.passed = own != NULL && own->has_passed ? own->spec->id : NULL;
