@@ -275,7 +275,7 @@ GArray *
 application_probe_find (ClusterResource *resource, const ApplicationOptions *options, int *supervised)
 {
   GArray *pids = find_matches (options);
-  g_autoptr(ApplicationOptions) executed = pids->len == 0 ? application_wrapper_resolve (resource) : NULL;
+  g_autoptr(ApplicationOptions) executed = pids->len == 0 ? application_wrapper_resolve (resource, FALSE) : NULL;
 
   if (executed != NULL)
     {
@@ -348,6 +348,42 @@ application_probe_read_other_command (const ApplicationOptions *options, int pid
   return has_command_line (options, pid, argv) ? NULL : g_steal_pointer (&argv);
 }
 
+/* A title is padded to the length of what it has overwritten. */
+static gboolean
+has_title (char **argv, char **title)
+{
+  g_autofree char *one = g_strjoinv (" ", argv), *other = g_strjoinv (" ", title);
+
+  return g_str_equal (g_strchomp (one), g_strchomp (other));
+}
+
+/* Another instance of the program may have the same title, and a title overwrites the environment that would tell them
+ * apart. So such a process is only reported. */
+static void
+review_titles (ClusterResource *resource, const ApplicationOptions *options, ClusterReview *review)
+{
+  g_autoptr(GArray) commands = list_commands ();
+  g_autoptr(ApplicationOptions) titled = NULL;
+
+  for (guint i = 0; i < commands->len; i++)
+    {
+      const Command *command = &g_array_index (commands, Command, i);
+
+      if ((command->argv[1] != NULL && *command->argv[1] != '\0') || !runs_program (command->pid, options->argv[0]))
+        continue;
+      if (titled == NULL && (titled = application_wrapper_resolve (resource, TRUE)) == NULL)
+        return;
+      g_clear_pointer (&titled->environment, g_strfreev);
+      if (!has_title (command->argv, titled->argv) || !has_surroundings (titled, command->pid))
+        continue;
+      cluster_review_add_warning (review,
+                                  _("process %d looks like a stray copy. It is left running, because the program "
+                                    "changes its command line. Stop the process, or set PidFile"),
+                                     command->pid);
+      return;
+    }
+}
+
 void
 application_probe_review (ClusterResource *resource, ClusterReview *review)
 {
@@ -358,6 +394,8 @@ application_probe_review (ClusterResource *resource, ClusterReview *review)
     return;
   if (cluster_review_is_running (review))
     application_wrapper_learn (resource, options);
+  else if (options->pid_file == NULL)
+    review_titles (resource, options, review);
   if (options->user != NULL && lacks_user (options->user))
     cluster_review_add_obstacle (
       review, _("user '%.64s' does not exist on this node; create the user or choose a different one"), options->user);

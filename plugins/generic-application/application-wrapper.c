@@ -95,19 +95,20 @@ application_wrapper_learn (ClusterResource *resource, const ApplicationOptions *
   G_LOCK (unlearned);
   pid = unlearned != NULL ? GPOINTER_TO_INT (g_hash_table_lookup (unlearned, cluster_resource_get_id (resource))) : 0;
   G_UNLOCK (unlearned);
-  state = pid != 0 && may_be_wrapper (options) ? describe (options, pid) : NULL;
+  state = pid != 0 && (options->pid_file == NULL || may_be_wrapper (options)) ? describe (options, pid) : NULL;
   saved = state != NULL ? cluster_resource_load_state (resource, &revision, NULL, NULL) : NULL;
   if (saved != NULL
       && (g_variant_equal (saved, state) || cluster_resource_save_state (resource, state, revision, NULL)))
     application_wrapper_set_main (resource, 0);
 }
 
-/* Returns the options of the resource as its wrapper has changed them, or NULL if it has no wrapper. */
+/* Returns the options of the resource as its wrapper has changed them, or NULL if it has no wrapper. With @is_title,
+ * this is instead about a program that has rewritten its own command line. */
 ApplicationOptions *
-application_wrapper_resolve (ClusterResource *resource)
+application_wrapper_resolve (ClusterResource *resource, gboolean is_title)
 {
   g_autoptr(ApplicationOptions) options = application_options_read (resource, NULL);
-  g_autoptr(GVariant) state = options != NULL && may_be_wrapper (options)
+  g_autoptr(GVariant) state = options != NULL && may_be_wrapper (options) != is_title
                                  ? cluster_resource_load_state (resource, NULL, NULL, NULL)
                                  : NULL;
   g_auto(GStrv) wrapper = NULL, executed = NULL;

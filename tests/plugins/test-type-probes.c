@@ -9,6 +9,7 @@
 #include "cable-fixture.h"
 #include "cluster-error.h"
 #include "cluster-resource-private.h"
+#include "cluster-review-private.h"
 #include "mount-fixture.h"
 
 /* What the types count as a copy of a resource, and what they leave alone. */
@@ -207,6 +208,56 @@ START_TEST (a_daemon_is_adopted_by_its_pid_file_and_watched)
 }
 END_TEST
 
+static GVariant *saved_state;
+
+static GVariant *
+keep_state (gpointer unused,
+            const char *method,
+            GVariant *arguments,
+            GVariant *options,
+            GCancellable *cancellable,
+            GError **error)
+{
+  if (g_variant_lookup (options, "revision", "t", NULL))
+    {
+      g_clear_pointer (&saved_state, g_variant_unref);
+      saved_state = g_variant_lookup_value (options, "value", NULL);
+    }
+  return g_variant_ref_sink (
+    g_variant_new ("(@a{sv}tb)", saved_state != NULL ? saved_state : g_variant_new ("a{sv}", NULL), (guint64) 1, TRUE));
+}
+
+static guint
+count_findings (ModuleHost *host, gboolean is_running)
+{
+  g_autoptr(ClusterReview) review = cluster_review_new (g_variant_new_parsed ("{'Running': <%b>}", is_running));
+
+  module_host_get_table (host)->review (module_host_get_resource (host), review);
+  return review->items->len;
+}
+
+START_TEST (a_copy_that_has_changed_its_title_is_reported_and_left_running)
+{
+  int number = (int) getpid ();
+  g_autofree char *wait =
+    g_strdup_printf ("until pgrep -f '^titled %d' >%s/pid; do :; done", number, fixture.directory);
+  g_autoptr(ModuleHost) host =
+               open_resource ("generic-application", "{'CommandLine': <'perl %s/titled'>}", fixture.directory);
+
+  ck_assert (fixture_run ("echo '$0 = \"titled %d\"; sleep 60' >%s/titled", number, fixture.directory));
+  module_host_get_resource (host)->ask = keep_state;
+  fixture_bring_online (host);
+  ck_assert (fixture_run ("%s", wait));
+  ck_assert_uint_eq (count_findings (host, TRUE), 0);
+  fixture_take_offline (host);
+  ck_assert (fixture_run ("setsid --fork perl %s/titled >/dev/null 2>&1; %s", fixture.directory, wait));
+  ck_assert_uint_eq (count_findings (host, FALSE), 1);
+  ck_assert_int_eq (probe (host), CLUSTER_PROBE_STOPPED);
+  ck_assert (fixture_run ("kill $(cat %s/pid)", fixture.directory));
+  g_variant_unref (saved_state);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -231,6 +282,7 @@ main (void)
   tcase_add_loop_test (tests, a_mount_is_found_while_its_disk_is_offline, 0, 2);
   tcase_add_loop_test (tests, only_a_matching_process_is_stopped, 0, G_N_ELEMENTS (processes));
   tcase_add_test (tests, a_daemon_is_adopted_by_its_pid_file_and_watched);
+  tcase_add_test (tests, a_copy_that_has_changed_its_title_is_reported_and_left_running);
   suite_add_tcase (suite, tests);
   runner = srunner_create (suite);
   srunner_run_all (runner, CK_ENV);
