@@ -75,6 +75,8 @@ choose_round (CsEngine *self, CsResource *resource)
 
   if (retry->waits == 0 || needed->len == 1)
     rest_us = retry->waits < 2 ? 0 : MIN (rest_us, REST_US);
+  else if (cs_ties_find_primary (self->model, resource->group) != NULL)
+    return retry->outage_us; /* no further switchover until FailoverPeriodMs has passed */
   return MAX (retry->outage_us, cs_agreed_time_get (self) - rest_us);
 }
 
