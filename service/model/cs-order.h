@@ -74,6 +74,7 @@ cs_order_kind_is_migration (CsOrderKind kind)
  *   for online: RecentlyOnline b, see cluster_resource_was_recently_online(), MayOverlap b, see cluster_resource_may_overlap(),
  *   and Priority u, by which starts take turns;
  *   for update: Frozen b (its processes are stopped until an update lacks this key);
+ *   for online and update: AcceptRole b (a check that finds the other role reports the state again, instead of a failure);
  *   for terminate: Confirmed b, see cs_order_is_confirmed();
  *   for online and offline of a copy that a probe found: Found b; for these and for probe: NodeAddresses as, Disks as, and Twin b (another resource with the
  *   same identifying properties belongs on this node);

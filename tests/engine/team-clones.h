@@ -27,4 +27,6 @@ char *team_explain (guint number, const char *object);
   ck_assert_msg ((text) != NULL && strstr (text, part) != NULL, "“%s” is not in “%s”", part,                           \
                  (text) != NULL ? (text) : "")
 
+void team_poll (TeamNode *node, const char *name);
+
 G_END_DECLS

@@ -4,6 +4,7 @@
 #include "cluster-review-kind.h"
 #include "cs-clone.h"
 #include "cs-probe-state.h"
+#include "team-clones.h"
 #include "team-hypervisor.h"
 
 /* Copies that the cluster did not start, and the probes that find them. */
@@ -122,18 +123,44 @@ examine (TeamNode *node, CsReport *report)
     report->role = role;
 }
 
+static gboolean
+accepts_role (TeamNode *node, const char *id)
+{
+  g_autoptr (GVariant) config = node->engine != NULL ? cs_engine_get_config (node->engine, id) : NULL;
+
+  return config != NULL && g_variant_lookup (config, "AcceptRole", "b", NULL);
+}
+
 /* A monitor checks its resource when it leaves maintenance. */
 static void
 check_ends (Team *self, TeamNode *node, gpointer id)
 {
   TeamMonitor *monitor = g_hash_table_lookup (node->monitors, id);
 
-  if (monitor != NULL && monitor->state == MONITOR_UP && !monitor->is_maintained
-      && (monitor->is_gone || monitor->hand_role != CS_ROLE_NONE))
+  if (monitor == NULL || monitor->state != MONITOR_UP || monitor->is_maintained)
+    return;
+  if (!monitor->is_gone && monitor->hand_role != CS_ROLE_NONE && accepts_role (node, id))
+    {
+      CsReport *report = cs_report_new (CS_REPORT_STATE, monitor->id, monitor->run);
+
+      report->state = CS_RESOURCE_ONLINE;
+      report->role = monitor->role = monitor->hand_role;
+      monitor->hand_role = CS_ROLE_NONE;
+      team_report (node, report);
+    }
+  else if (monitor->is_gone || monitor->hand_role != CS_ROLE_NONE)
     {
       monitor->role = monitor->is_gone ? monitor->role : CS_ROLE_UNKNOWN;
       team_monitor_fail (node, monitor);
     }
+}
+
+/* The regular check of a resource is due. */
+void
+team_poll (TeamNode *node, const char *name)
+{
+  check_ends (node->team, node, team_monitor (node->team, node->number, name)->id);
+  team_flush (node);
 }
 
 static void

@@ -125,6 +125,63 @@ START_TEST (a_failed_probe_blocks_until_it_works_or_is_overridden)
 }
 END_TEST
 
+START_TEST (an_expired_override_does_not_return_with_the_service)
+{
+  team_clones_begin (3);
+  team_make (team, "web", 1);
+  team->nodes[2].fails_probes = TRUE;
+  ck_assert_fine (team_do (team, 1, "resource:web-0", "ConfirmOffline", NULL,
+                           "{'confirm': <'test'>, 'node': <@o '/org/cluster/node/3'>}"));
+  ask ("group:web", "Online", NULL);
+  team_kill_service (team, 1);
+  team_start_service (team, 1);
+  team_run (team, 60000);
+  ck_assert_group ("web", "blocked");
+  ck_assert_fine (team_do (team, 1, "resource:web-0", "ConfirmOffline", NULL,
+                           "{'confirm': <'test'>, 'node': <@o '/org/cluster/node/3'>}"));
+  team_run (team, 2000);
+  ck_assert_group ("web", "online");
+}
+END_TEST
+
+START_TEST (a_failed_join_blocks_only_a_takeover)
+{
+  team_clones_begin (3);
+  ask ("cluster", "AddNode", g_variant_new_parsed ("('n4', {'Addresses': <['192.0.2.4']>})"));
+  team_place ("web", 1, "n1");
+  team_place ("old", 1, "n1");
+  ask ("group:web", "Online", NULL);
+  ck_assert_runs_on ("web-0", "n1");
+  set_mode (TRUE);
+  team_by_hand (&team->nodes[0], "web-0", FALSE, CS_ROLE_NONE);
+  ask ("group:old", "Online", NULL);
+  set_mode (FALSE);
+  team_place ("new", 1, "n1");
+  ask ("group:new", "Online", NULL);
+  team_run (team, 60000);
+  ck_assert_runs_on ("web-0", "n1");
+  ck_assert_runs_on ("new-0", "n1");
+  ck_assert_group ("old", "blocked");
+}
+END_TEST
+
+START_TEST (a_lost_node_says_beforehand_that_it_blocks_first_starts)
+{
+  g_autofree char *before = NULL, *after = NULL;
+
+  team_clones_begin (3);
+  team_power_off (team, 3);
+  team_run (team, 60000);
+  ck_assert_fine (team_do (team, 1, "cluster", "GetProblems", NULL, NULL));
+  before = g_variant_print (team->result, FALSE);
+  ck_assert_contains (before, "cluster node confirm-down n3");
+  ask ("node:n3", "ConfirmDown", NULL);
+  ck_assert_fine (team_do (team, 1, "cluster", "GetProblems", NULL, NULL));
+  after = g_variant_print (team->result, FALSE);
+  ck_assert_ptr_null (strstr (after, "confirm-down"));
+}
+END_TEST
+
 START_TEST (a_new_resource_that_waits_does_not_delay_the_others)
 {
   begin_web ();
@@ -383,6 +440,9 @@ main (void)
     a_group_in_doubt_is_not_stopped_for_a_move,
     a_later_failover_waits_for_no_probe,
     a_failed_probe_blocks_until_it_works_or_is_overridden,
+    an_expired_override_does_not_return_with_the_service,
+    a_failed_join_blocks_only_a_takeover,
+    a_lost_node_says_beforehand_that_it_blocks_first_starts,
     a_new_resource_that_waits_does_not_delay_the_others,
     same_node_groups_are_adopted_together,
     a_copy_waits_for_the_attribute_of_its_rule,

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "team-by-hand.h"
+#include "team-problems.h"
 
 /* Clones adopt the instances and roles that exist. */
 
@@ -134,6 +135,76 @@ START_TEST (what_a_dead_monitor_left_is_probed)
 }
 END_TEST
 
+static guint accepting; /* a bit for each node whose monitor of db-0 accepts a role */
+
+static void
+note_acceptance (TeamNode *node, const CsOrder *order)
+{
+  if (order->kind != CS_ORDER_UPDATE || !g_variant_lookup (order->config, "Clone", "@a{sv}", NULL))
+    return;
+  accepting &= ~(1U << (node->number - 1));
+  accepting |= (guint) g_variant_lookup (order->config, "AcceptRole", "b", NULL) << (node->number - 1);
+}
+
+/* The monitors notice the roles in either order, or not before the hold ends. */
+START_TEST (a_switchover_during_a_hold_is_adopted)
+{
+  for (guint variant = 0; variant < 9; variant++)
+    {
+      team_database ();
+      team->on_order = note_acceptance;
+      ask ("group:db", "Hold", NULL);
+      ck_assert_uint_eq (accepting, 7);
+      team_by_hand (&team->nodes[1], "db-0", TRUE, CS_ROLE_REPLICA);
+      team_by_hand (&team->nodes[0], "db-0", TRUE, CS_ROLE_PRIMARY);
+      if (variant % 3 < 2)
+        team->nodes[variant % 3].probe_ms = 4000;
+      for (guint i = 0; i < 2 && variant < 6; i++)
+        {
+          team_poll (&team->nodes[(variant / 3 + i) % 2], "db-0");
+          team_run (team, 30000);
+        }
+      ask ("group:db", "Release", NULL);
+      team_run (team, 90000);
+      ck_assert_primaries ("db-0", "n1");
+      ck_assert_runs_on ("db-ip", "n1");
+      ck_assert_msg (strstr (team->steps->str, "mote") == NULL, "%u: %s", variant, team->steps->str);
+      ck_assert (!team_has_event (team, "resource-failed", "db-0"));
+      ck_assert_uint_eq (accepting, 0);
+    }
+}
+END_TEST
+
+START_TEST (a_hold_does_not_protect_a_second_primary)
+{
+  team_database ();
+  ask ("group:db", "Hold", NULL);
+  team_by_hand (&team->nodes[0], "db-0", TRUE, CS_ROLE_PRIMARY);
+  team_poll (&team->nodes[0], "db-0");
+  team_run (team, 3000);
+  g_clear_pointer (&team->violation, g_free); /* the operator has made the second primary */
+  team_run (team, 3000);
+  ck_assert_primaries ("db-0", "n2");
+}
+END_TEST
+
+START_TEST (a_demotion_during_a_hold_is_an_outage)
+{
+  g_autofree char *problems = NULL;
+
+  team_database ();
+  ask ("group:db", "Hold", NULL);
+  team_by_hand (&team->nodes[1], "db-0", TRUE, CS_ROLE_REPLICA);
+  team_poll (&team->nodes[1], "db-0");
+  team_run (team, 30000);
+  problems = team_list_problems (3);
+  ck_assert_contains (problems, "no-primary:db");
+  ask ("group:db", "Release", NULL);
+  team_run (team, 30000);
+  ck_assert_primaries ("db-0", "n2");
+}
+END_TEST
+
 int
 main (void)
 {
@@ -141,6 +212,8 @@ main (void)
     what_a_dead_monitor_left_is_probed,           a_switchover_by_hand_is_adopted_with_its_dependents,
     a_promotion_by_hand_outlasts_the_old_primary, a_limited_clone_is_adopted_where_it_runs,
     a_promotion_waits_for_the_last_primary,       a_failover_checks_the_roles_of_a_resource_in_maintenance,
+    a_switchover_during_a_hold_is_adopted,        a_hold_does_not_protect_a_second_primary,
+    a_demotion_during_a_hold_is_an_outage,
   };
 
   return team_check_run ("engine-roles-by-hand", tests, G_N_ELEMENTS (tests));

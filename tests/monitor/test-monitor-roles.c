@@ -281,6 +281,17 @@ START_TEST (a_check_finds_a_wrong_role)
 }
 END_TEST
 
+START_TEST (a_check_during_a_hold_reports_the_other_role)
+{
+  start ("promote-hurries", CLONE ", 'IsAlivePollIntervalMs': <uint32 50>, 'AcceptRole': <true>");
+  monitor_fixture_wait_trace (fixture, "is_alive", 2);
+  write_file (".role", "primary");
+  expect_online_as (CS_ROLE_PRIMARY);
+  write_file (".role", "replica");
+  expect_online_as (CS_ROLE_REPLICA);
+}
+END_TEST
+
 START_TEST (the_role_survives_a_restart_of_clusterd)
 {
   guint64 run;
@@ -351,6 +362,7 @@ main (void)
   tcase_add_test (tests, terminate_answers_all_orders);
   tcase_add_loop_test (tests, a_dead_monitor_is_answered_for, 0, 2);
   tcase_add_loop_test (tests, a_check_finds_a_wrong_role, 0, 2);
+  tcase_add_test (tests, a_check_during_a_hold_reports_the_other_role);
   tcase_add_test (tests, the_role_survives_a_restart_of_clusterd);
   tcase_add_loop_test (tests, a_stray_primary_is_adopted_or_demoted, 0, 2);
   tcase_add_test (tests, a_probe_reports_a_missing_secret);

@@ -33,9 +33,10 @@ static void
 answer (CsEngine *self, CsResource *resource, CsProbeResult result, const char *message)
 {
   CsProbeEntry *entry = cs_probe_get_entry (self, resource);
-  gboolean was_unchecked = cs_doubt_awaits_check (self, resource);
+  gboolean was_unchecked = cs_doubt_awaits_check (self, resource) || entry->was_held;
 
   entry->serial = 0;
+  entry->was_held = FALSE;
   entry->own.revision = entry->begun_revision;
   entry->was_stopped |= result == CS_PROBE_STOPPED;
   g_free (entry->own.message);
@@ -64,7 +65,8 @@ needs_check (CsEngine *self, CsResource *resource)
   if (cs_activity_of_resource (resource) == CS_ACTIVITY_LEFTOVER)
     return cs_doubt_is_open_here (self, resource);
   return cs_local_state_is_up (resource) && cs_level_is_reached (self->model, CS_LEVEL_4)
-         && (cs_resource_is_maintained (resource) || cs_doubt_is_open_here (self, resource));
+         && (cs_resource_is_maintained (resource) || cs_doubt_is_open_here (self, resource)
+             || cs_doubt_accepts_role (self, resource));
 }
 
 static gboolean
@@ -74,7 +76,8 @@ is_probed_here (CsEngine *self, CsResource *resource, CsNode *here)
 
   /* The health check works for types without a probe too. */
   if (cs_probe_applies (self, resource, here)
-      || (cs_local_state_is_up (resource) && cs_doubt_is_open_here (self, resource)))
+      || (cs_local_state_is_up (resource)
+          && (cs_doubt_is_open_here (self, resource) || cs_doubt_accepts_role (self, resource))))
     return TRUE;
   /* A copy does not stop when its node ceases to be a possible owner. */
   return resource->type->can_probe && cs_probe_was_ever_started (resource)

@@ -4,14 +4,17 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-asked.h"
+#include "cs-clone.h"
 #include "cs-doubt.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-instances.h"
 #include "cs-key.h"
 #include "cs-lease-expiry.h"
 #include "cs-lease.h"
 #include "cs-level.h"
+#include "cs-local-state.h"
 #include "cs-monitoring.h"
 #include "cs-object-keys.h"
 #include "cs-ownership.h"
@@ -159,6 +162,22 @@ resource_changed (CsEngine *self, const char *id, const char *property, GVariant
     invalidate (self, resource);
 }
 
+/* See cs_doubt_accepts_role(). */
+static void
+note_hold (CsEngine *self, CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+
+      if (!cs_instances_is_local (self, resource) || !cs_resource_is_promotable (resource->definition))
+        continue;
+      cs_probe_get_entry (self, resource)->was_held =
+        !cs_group_is_held (group) && cs_probe_is_desired (resource) && cs_local_state_is_up (resource);
+      cs_monitoring_changed (self, resource);
+    }
+}
+
 static void
 group_changed (CsEngine *self, const char *id, const char *property, GVariant *value)
 {
@@ -170,6 +189,8 @@ group_changed (CsEngine *self, const char *id, const char *property, GVariant *v
       g_hash_table_remove (self->probes->gates, id);
       return;
     }
+  if (g_str_equal (property, "Hold") && cs_level_is_reached (self->model, CS_LEVEL_5) && cs_probe_is_enabled (self))
+    note_hold (self, group);
   /* Older nodes do not know these triggers, and would never answer. */
   for (guint i = 0; i < group->resources->len && (is_released || g_str_equal (property, "Owner"))
                     && cs_level_is_reached (self->model, CS_LEVEL_4);
@@ -342,6 +363,8 @@ probe_all_here (CsEngine *self, CsProbeAwait awaits)
           entry->needed_revision = MAX (entry->needed_revision, cs_doubt_get_round (self, resource));
         probe_here (self, resource, awaits);
       }
+  if (self->probes->is_start_due)
+    self->probes->start_revision = cs_model_get_revision (self->model);
   self->probes->is_start_due = self->probes->is_rejoin_due = self->probes->was_isolated = FALSE;
 }
 

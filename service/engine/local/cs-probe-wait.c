@@ -69,7 +69,7 @@ is_required (CsEngine *self, CsResource *resource, CsResource *part, CsNode *nod
   gboolean is_first = !cs_probe_was_ever_started (resource), is_member = node->is_local || cs_node_is_admitted (node);
 
   if ((!is_first && !(is_member && entry->awaits == CS_AWAIT_MEMBERS))
-      || cs_doubt_is_excused (self, part, node, entry->needed_revision))
+      || cs_doubt_is_excused (self, part, node, MAX (entry->needed_revision, self->probes->start_revision)))
     return FALSE;
   if (last != NULL) /* with one node, the start itself gives the better error */
     return last->result == CS_PROBE_UNKNOWN ? !is_only_node (self) : !cs_probe_answer_is_plain (last);

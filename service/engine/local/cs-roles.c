@@ -23,6 +23,7 @@
 #include "cs-record.h"
 #include "cs-roles.h"
 #include "cs-run.h"
+#include "cs-timers.h"
 
 /*
  * Stands in for the monitor of a role resource. While the role resource is starting, this node's instance is promoted.
@@ -114,6 +115,21 @@ take_answer (CsEngine *self, CsResource *resource, const CsReport *report)
     run->is_doomed = cs_engine_resource_run (resource)->here == CS_RESOURCE_ONLINE;
 }
 
+/* An operator has changed the role during a hold. Probes show whether that was a switchover, or has left two primaries.
+ */
+static void
+take_role_by_hand (CsEngine *self, CsResource *resource, CsRole role)
+{
+  const GPtrArray *parts = resource->definition->parts;
+
+  cs_instances_get_run (self, resource)->role = role;
+  if (role != CS_ROLE_PRIMARY)
+    return;
+  for (guint i = 0; i < parts->len; i++)
+    cs_probe_get_entry (self, parts->pdata[i])->needed_revision = cs_model_get_revision (self->model) + 1;
+  cs_probe_record (self, resource, CS_EVENT_INFO, CS_PROBE_REQUESTED, _("Probe requested"));
+}
+
 /* Notes what a report says about roles. Call this before cs_monitoring_report(). */
 void
 cs_roles_report (CsEngine *self, const CsReport *report)
@@ -147,6 +163,11 @@ cs_roles_report (CsEngine *self, const CsReport *report)
       run->wants_notify = report->wants_notify;
       run->is_unsure = run->is_doomed = FALSE;
     }
+  else if (report->kind == CS_REPORT_STATE && report->state == CS_RESOURCE_ONLINE && run->order == 0
+           && report->run == cs_engine_resource_run (resource)->run && cs_local_state_is_up (resource)
+           && ((report->role == CS_ROLE_PRIMARY && run->role == CS_ROLE_REPLICA)
+               || (report->role == CS_ROLE_REPLICA && run->role == CS_ROLE_PRIMARY)))
+    take_role_by_hand (self, resource, report->role);
   else if (report->kind == CS_REPORT_FAILED && report->role == CS_ROLE_UNKNOWN
            && report->run == cs_engine_resource_run (resource)->run)
     run->role = CS_ROLE_UNKNOWN; /* it may have been promoted by hand, which holds up any other promotion */
@@ -251,6 +272,23 @@ demote (CsEngine *self, CsResource *resource, CsResource *role)
     end_left (self, resource);
 }
 
+/* Whether the owner of @primary may have been demoted by hand during a hold. It gives the role up after the hold. */
+static gboolean
+may_be_switched_over (CsEngine *self, CsResource *resource, CsGroup *primary, CsNode *owner)
+{
+  CsResource *other = cs_resource_get_part (resource->definition, cs_clone_get_instance (primary->clone, owner->id));
+  const CsInstanceStatus *status = other != NULL ? cs_instances_get_current (self, other) : NULL;
+
+  if (!cs_group_is_held (primary) && cs_probe_get_entry (self, resource)->doubted_until_us <= self->now.steady_us)
+    return FALSE;
+  if (status != NULL && cs_probe_is_answered (self, other, owner)
+      && (status->role == CS_ROLE_PRIMARY
+          || cs_resource_get_part (resource->definition, primary)->state == CS_RESOURCE_ONLINE_PENDING))
+    return FALSE;
+  cs_timers_set (self->timers, CS_TIMER_INSTANCE, resource->id, self->now.steady_us + G_TIME_SPAN_SECOND);
+  return TRUE;
+}
+
 /* Whether a primary that runs here without the role has it already, or can still get it. */
 static gboolean
 may_get_role (CsEngine *self, CsResource *resource)
@@ -261,7 +299,8 @@ may_get_role (CsEngine *self, CsResource *resource)
   g_autofree char *why_not = NULL;
 
   /* Without a lease, the database may be outdated. */
-  if (!cs_lease_may_start (self, NULL) || cs_clone_get_primary (clone, here->id) != NULL || cs_group_is_held (clone)
+  if (!cs_lease_may_start (self, NULL) || cs_clone_get_primary (clone, here->id) != NULL
+      || (cs_group_is_held (clone) && (vacant != NULL || !cs_doubt_accepts_role (self, resource)))
       || cs_resource_is_maintained (resource) || cs_doubt_awaits_check (self, resource))
     return TRUE;
   /* After a switchover by hand, the old primary stays in doubt until it has given up the role. */
@@ -269,7 +308,9 @@ may_get_role (CsEngine *self, CsResource *resource)
     {
       CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (clone->primaries->pdata[i]));
 
-      if (owner != NULL && (cs_ownership_is_stopped (owner) || cs_doubt_is_open (self, resource, owner)))
+      if (owner != NULL
+          && (cs_ownership_is_stopped (owner) || cs_doubt_is_open (self, resource, owner)
+              || may_be_switched_over (self, resource, clone->primaries->pdata[i], owner)))
         return TRUE;
     }
   if (vacant == NULL)

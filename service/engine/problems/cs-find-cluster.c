@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-doubt.h"
 #include "cs-engine-state.h"
 #include "cs-fencing-decide.h"
 #include "cs-find.h"
@@ -79,19 +80,33 @@ add_unclean (CsProblemSet *set, CsNode *node)
   return problem;
 }
 
+/* A node that was lost, and that no device has fenced, may be running a copy of any new resource. */
+static char *
+advise_on_down (CsEngine *engine, CsNode *node)
+{
+  if (cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT) == 0 || cs_doubt_is_node_off (engine, node)
+      || cs_membership_has_machine (engine->presence->membership, node->id)
+      || !cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST))
+    return g_strdup (
+      _("Power on the node. If it is running, check the cluster service on it: systemctl status clusterd"));
+  return g_strdup_printf (
+    _("The node may still be running, so new resources that need fencing cannot start. Power it on, or check the "
+      "cluster service on it: systemctl status clusterd. If it stays powered off, run: cluster node confirm-down %s"),
+       CS_WORD (cs_node_get_name (node)));
+}
+
 /* A clean shutdown is only a warning, so that a reboot pages nobody. */
 static CsProblem *
 add_down (CsProblemSet *set, CsNode *node)
 {
   CsProblem *problem = cs_problem_set_add_for_node (set, CS_PROBLEM_NODE_DOWN, node);
   const char *membership = cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP);
+  g_autofree char *advice = advise_on_down (set->engine, node);
 
   if (cs_node_is_unreachable (node))
     cs_problem_describe (problem, NULL, _("Node “%s” is unreachable"), problem->name);
   else
-    cs_problem_describe (
-      problem, _("Power on the node. If it is running, check the cluster service on it: systemctl status clusterd"),
-                  _("Node “%s” is down"), problem->name);
+    cs_problem_describe (problem, advice, _("Node “%s” is down"), problem->name);
   if (!g_str_equal (membership, CS_MEMBERSHIP_UP)
       && (g_str_equal (membership, CS_MEMBERSHIP_FENCED)
           || cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT) != 0))

@@ -172,13 +172,30 @@ cs_doubt_is_waived (CsEngine *self, CsResource *resource, const CsNode *node, gu
   return waived != NULL && g_variant_lookup (waived, node->id, "t", &revision) && revision >= since;
 }
 
+/* A machine that has never joined is like any other outside the cluster. The exception is a takeover in maintenance
+ * mode, where the previous cluster manager may be running the resource on it. */
+static gboolean
+is_outsider (CsEngine *self, CsResource *definition, const CsNode *node)
+{
+  if (node->is_up || node->is_local || *cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP) != '\0'
+      || cs_membership_has_machine (self->presence->membership, node->id))
+    return FALSE;
+  for (guint i = 0; i < definition->parts->len; i++)
+    if (cs_probe_was_ever_started (definition->parts->pdata[i]))
+      return TRUE;
+  return cs_probe_was_ever_started (definition)
+         || (!cs_resource_is_maintained (definition)
+             && cs_doubt_get_round (self, definition)
+                  < cs_engine_get_revision (self, CS_OBJECT_RESOURCE, definition->id, "Type"));
+}
+
 /* Whether @node need not say if it runs @resource. An operator's confirmation counts from revision @since on. */
 gboolean
 cs_doubt_is_excused (CsEngine *self, CsResource *resource, const CsNode *node, guint64 since)
 {
   CsResource *definition = cs_resource_get_definition (resource);
 
-  if (cs_doubt_is_waived (self, resource, node, since))
+  if (cs_doubt_is_waived (self, resource, node, since) || is_outsider (self, definition, node))
     return TRUE;
   return definition->group == NULL || !cs_resource_allows_owner (definition, node->id)
          || !cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST)
@@ -246,6 +263,16 @@ gboolean
 cs_doubt_may_run_anywhere (CsEngine *self, CsResource *resource)
 {
   return resource != NULL && (cs_resource_is_maintained (resource) || cs_doubt_find_node (self, resource, "") != NULL);
+}
+
+/* Whether the monitor of @resource accepts a role that was changed by hand: during a hold, and until the probe after
+ * it. */
+gboolean
+cs_doubt_accepts_role (CsEngine *self, CsResource *resource)
+{
+  return cs_resource_is_instance (resource) && cs_resource_is_promotable (resource->definition)
+         && cs_level_is_reached (self->model, CS_LEVEL_5)
+         && (cs_group_is_held (resource->group) || cs_probe_get_entry (self, resource)->was_held);
 }
 
 /* Whether @resource counts as online on this node, but has not been checked since maintenance ended. Its monitor stays

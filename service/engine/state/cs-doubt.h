@@ -43,6 +43,7 @@ gboolean cs_doubt_is_open_here (CsEngine *self, CsResource *resource);
 gboolean cs_doubt_is_node_awaited (CsEngine *self, const CsNode *node);
 CsNode *cs_doubt_find_node (CsEngine *self, CsResource *resource, const char *except);
 gboolean cs_doubt_may_run_anywhere (CsEngine *self, CsResource *resource);
+gboolean cs_doubt_accepts_role (CsEngine *self, CsResource *resource);
 gboolean cs_doubt_awaits_check (CsEngine *self, CsResource *resource);
 
 G_END_DECLS

@@ -430,8 +430,10 @@ cs_probes_note_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
   CsProbeEntry *entry = g_hash_table_lookup (self->probes->entries, resource->id);
   gboolean has_copy = cs_probes_has_copy (self, resource);
 
-  if (entry == NULL || kind == CS_ORDER_UPDATE
-      || (entry->serial == 0 && !cs_probe_result_is_found (entry->own.result) && entry->own.result != CS_PROBE_GONE))
+  if (entry == NULL || kind == CS_ORDER_UPDATE)
+    return;
+  entry->was_held = FALSE;
+  if (entry->serial == 0 && !cs_probe_result_is_found (entry->own.result) && entry->own.result != CS_PROBE_GONE)
     return;
   if (kind == CS_ORDER_ONLINE && has_copy)
     cs_probe_record (self, resource, CS_EVENT_NOTICE, "resource-adopted",

@@ -78,6 +78,7 @@ typedef struct
   gboolean is_unproven;      /* that, or it may be only an agent with wrong settings that fails every action */
   gboolean is_reported;      /* the event about the tolerated copy on this node has been raised */
   gboolean was_stopped;      /* some probe has answered "stopped", so its check can tell nodes apart */
+  gboolean was_held;         /* a hold has ended, and the probe after it has not */
   gboolean has_twin;         /* another resource with the same identity belongs on this node */
   guint pass;                /* for which @is_adoptable was computed */
   gboolean is_adoptable;
@@ -112,8 +113,9 @@ typedef struct _CsProbes
   guint64 last_serial;
   guint64 last_number;
   guint last_pass;
-  gint64 joins_end_us;   /* steady time until which some node counts as just joined */
-  gboolean is_start_due; /* the service has started and has not probed yet */
+  guint64 start_revision; /* of the database when the service first probed; earlier triggers are unknown */
+  gint64 joins_end_us;    /* steady time until which some node counts as just joined */
+  gboolean is_start_due;  /* the service has started and has not probed yet */
   gboolean is_rejoin_due;
   gboolean was_isolated; /* this node has lost its lease since it last probed everything */
 } CsProbes;

@@ -29,9 +29,31 @@ cs_serving_is_any_running (const GPtrArray *parts)
   return FALSE;
 }
 
+/* During a hold, a node keeps the primary role although its instance was demoted by hand. */
+static gboolean
+has_only_replicas (CsGroup *clone)
+{
+  gboolean has_replica = FALSE;
+
+  for (guint i = 0; i < clone->instances->len; i++)
+    {
+      const GPtrArray *resources = ((CsGroup *) clone->instances->pdata[i])->resources;
+
+      for (guint j = 0; j < resources->len; j++)
+        {
+          if (((CsResource *) resources->pdata[j])->is_primary)
+            return FALSE;
+          has_replica |= ((CsResource *) resources->pdata[j])->is_replica;
+        }
+    }
+  return has_replica;
+}
+
 gboolean
 cs_serving_is_running (CsGroup *group)
 {
+  if (cs_group_is_promotable (group) && cs_group_is_held (group) && has_only_replicas (group))
+    return FALSE;
   if (!cs_group_is_clone (group) || group->state == CS_GROUP_ONLINE)
     return is_running (group);
   return cs_serving_is_any_running (cs_group_is_promotable (group) ? group->primaries : group->instances);

@@ -58,6 +58,7 @@ typedef struct
  * @result: what came of it
  * @is_alive: of a check
  * @role: what the module said when it was last asked for the role of a running copy
+ * @accepts_role: for a check: the other role is no failure, and is put into @role
  * @copy: what `migrate_settle` found
  * @is_quiet: it has found nothing that would be new: nobody waits to hear of it
  * @error: (nullable): why it failed
@@ -89,6 +90,7 @@ struct _CsCall
   ClusterResourceResult result;
   gboolean is_alive;
   ClusterRole role;
+  gboolean accepts_role;
   ClusterCopyState copy;
   gboolean is_quiet;
   GError *error;

@@ -149,6 +149,12 @@ cs_entry_check_role (CsCall *call)
   role = cs_entry_ask_role (call, call->instance->resource, &call->error);
   if (role == assigned)
     return TRUE;
+  if (call->accepts_role && (role == CLUSTER_ROLE_PRIMARY || role == CLUSTER_ROLE_REPLICA))
+    {
+      call->role = role;
+      g_atomic_int_set (&call->instance->resource->role, (int) role);
+      return TRUE;
+    }
   g_atomic_int_set (&call->instance->resource->role, CLUSTER_ROLE_UNKNOWN);
   if (call->error == NULL)
     g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,

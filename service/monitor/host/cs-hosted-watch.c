@@ -248,6 +248,8 @@ checked_cb (CsCall   *call,
   /* An offline that waits is as good as what a failure would bring. */
   if (!call->is_alive && self->state == CS_RESOURCE_ONLINE && !self->is_terminating && self->next == NULL && !self->is_closing)
     cs_hosted_fail (self, call->error->message);
+  else if (call->role != CLUSTER_ROLE_NONE && self->state == CS_RESOURCE_ONLINE && !self->is_terminating)
+    cs_hosted_report (self, CS_REPORT_STATE, self->message);
   cs_hosted_call_ended (self);
   cs_hosted_unref (self);
 }
@@ -273,6 +275,7 @@ cs_hosted_check (CsHosted *self,
   if (!is_quick && (!self->is_unconfirmed || now >= self->is_alive_due))
     self->is_alive_due = next_thorough (self, now, 1.0);
   call = cs_hosted_new_call (self, cs_entry_check, checked_cb);
+  call->accepts_role = cs_hosted_get_role (self) != CS_ROLE_NONE && g_variant_lookup (self->config, "AcceptRole", "b", NULL);
   call->is_quick = is_quick;
   call->rank = rank;
   self->call = call;
