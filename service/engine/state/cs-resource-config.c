@@ -108,6 +108,16 @@ add_checkpoints (CsEngine *self, CsResource *resource, gboolean is_start, GVaria
     cs_dictionary_add (config, "CheckpointVersions", g_variant_new_boolean (TRUE));
 }
 
+static void
+add_instance (CsEngine *self, CsResource *resource, GVariantBuilder *config)
+{
+  cs_dictionary_add (config, "Clone", cs_clone_config_new (self, resource, NULL));
+  if (cs_instances_get_run (self, resource)->frozen_us != 0)
+    cs_dictionary_add (config, "Frozen", g_variant_new_boolean (TRUE));
+  if (cs_doubt_accepts_role (self, resource))
+    cs_dictionary_add (config, "AcceptRole", g_variant_new_boolean (TRUE));
+}
+
 GVariant *
 cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
 {
@@ -153,11 +163,7 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
   if (is_start && resource->group != NULL && cs_unfenced_may_overlap (self, resource->group))
     cs_dictionary_add (&config, "MayOverlap", g_variant_new_boolean (TRUE));
   if (cs_instances_is_local (self, resource))
-    cs_dictionary_add (&config, "Clone", cs_clone_config_new (self, resource, NULL));
-  if (cs_instances_is_local (self, resource) && cs_instances_get_run (self, resource)->frozen_us != 0)
-    cs_dictionary_add (&config, "Frozen", g_variant_new_boolean (TRUE));
-  if (cs_doubt_accepts_role (self, resource))
-    cs_dictionary_add (&config, "AcceptRole", g_variant_new_boolean (TRUE));
+    add_instance (self, resource, &config);
   add_declarations (resource, &config);
   cs_dictionary_add (&config, "AwaitCheck",
                      g_variant_new_boolean (!cs_engine_resource_run (resource)->sickness.is_kept));
