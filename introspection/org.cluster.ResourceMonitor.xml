@@ -189,14 +189,14 @@
     <!--
       Checked:
       @reports: for each report: the resource ID, then the state of its health check, whether the check acts, whether
-        it timed out, whether the process is still settling, the interval times the misses in milliseconds, the
-        message, and the ID of the configuration with which it has passed
+        it timed out, whether the process is still settling, whether the monitor can see its work, the interval times
+        the misses in milliseconds, the message, and the ID of the configuration with which it has passed
 
       Replaces the result of the health check of resources that are starting or online. It is in order with Reported,
       and is repeated after Attach. Since version 5, as are the keys `Check` and `AwaitCheck` of the configuration.
     -->
     <signal name="Checked">
-      <arg name="reports" type="a(s(ybbbuss))"/>
+      <arg name="reports" type="a(s(ybbbbuss))"/>
     </signal>
 
     <!--
