@@ -30,9 +30,6 @@ if [ -e "$source_dir/.git" ] && changes=$(git -C "$source_dir" status --porcelai
 fi
 
 step "building the packages from $tree"
-# Optimization, debug information, compression and the HTML manual take most of the time. The long tests include them.
-env -u G_DEBUG LC_ALL=C.UTF-8 CC="$source_dir/tests/runner/cc-with-pch.sh gcc" \
-  DEB_BUILD_OPTIONS="noopt noautodbgsym nodoc parallel=$(nproc)" DEB_CFLAGS_STRIP=-g DPKG_DEB_COMPRESSOR_TYPE=gzip DPKG_DEB_COMPRESSOR_LEVEL=1 \
-  nice "$tree/debian/build-packages.sh" "$output" >"$output/build.log" 2>&1 || { tail -n 60 "$output/build.log"; wrong "the packages do not build"; }
+build_quickly "$tree" "$output"
 rm -rf "$output/source"
 echo "$fingerprint" >"$output/fingerprint"

@@ -60,3 +60,26 @@ check_build_log ()
   check_no_warning "$1"
   ! grep -E -m 3 -- ' -o tests/' "$1" || wrong "the package build compiled tests"
 }
+
+# build_quickly TREE OUTPUT: runs TREE's own debian/build-packages.sh. The log is OUTPUT/build.log.
+# Optimization, debug information, compression and the HTML manual take most of the time, so they are left out.
+build_quickly ()
+{
+  env -u G_DEBUG LC_ALL=C.UTF-8 CC="$source_dir/tests/runner/cc-with-pch.sh gcc" \
+    DEB_BUILD_OPTIONS="noopt noautodbgsym nodoc parallel=$(nproc)" DEB_CFLAGS_STRIP=-g DPKG_DEB_COMPRESSOR_TYPE=gzip DPKG_DEB_COMPRESSOR_LEVEL=1 \
+    nice "$1/debian/build-packages.sh" "$2" >"$2/build.log" 2>&1 || { tail -n 60 "$2/build.log"; wrong "the packages do not build"; }
+}
+
+# make_keyring DIRECTORY: from now on, gpg uses only this new directory, which has the key lab@example.org.
+# The caller ends its agent with "gpgconf --kill gpg-agent".
+make_keyring ()
+{
+  export GNUPGHOME=$1
+  mkdir -m 700 "$GNUPGHOME"
+  gpg --batch --quiet --passphrase '' --quick-generate-key lab@example.org ed25519 sign never
+}
+
+need_repository_tools ()
+{
+  hash apt-ftparchive gpg gpgv || skip "needs: apt-get install apt-utils gpg gpg-agent gpgv"
+}
