@@ -5,6 +5,7 @@ test('package-contents', bash, args: [files('test-package-contents.sh'), meson.p
 test('package-lifecycle', bash, args: [files('test-package-lifecycle.sh'), meson.project_build_root()],
   suite: ['package', 'lab'], timeout: 1200, priority: 5)
 test('self-upgrade', bash, args: [files('test-self-upgrade.sh'), meson.project_build_root()], suite: 'long', timeout: 1800)
+test('release-upgrade', bash, args: [files('test-release-upgrade.sh'), meson.project_build_root()], suite: 'long', timeout: 3000)
 test('apt-repository', bash, args: files('test-apt-repository.sh'), suite: 'house', timeout: 120)
 test('package-names', bash, args: files('test-package-names.sh'), suite: 'house')
 test('ansible', bash, args: [files('test-ansible.sh'), meson.project_build_root()], suite: 'long', timeout: 1200)
