@@ -155,4 +155,4 @@ within 60 on n1 cluster check
 events=$(on n1 cluster events --json --limit=5000)
 [[ $events == *update-done* && ! $events =~ node-fenced|resource-failed ]] || wrong "a resource has failed, or a node was fenced"
 [ "$(count_logged --unit=clusterd --grep='resource monitor .* was killed')" = 0 ] || wrong "a monitor was killed"
-#EXPLORE
+step "done"
