@@ -109,7 +109,8 @@ step "a downgrade cleanly moves the resources that the new release has started, 
 on n1 cluster node drain "$primary"
 on n1 cluster node resume "$primary" --failback=immediately
 within 60 has_new_primary n1 "$primary"
-within 120 is_protected "$successor"
+within 120 streams_to "$successor" 2
+within 120 on n1 cluster node ready "$successor"
 on n1 cluster move db "$primary"
 within 60 primary_is n1 "$primary"
 within 120 is_protected "$primary"
@@ -118,6 +119,7 @@ apt_on "$primary" --allow-downgrades install cluster-{server,client}=0.3.0
 within 60 runs "$primary" 0.3.0
 within 60 has_new_primary n1 "$primary"
 primary=$successor
+within 120 streams_to "$primary" 2
 within 120 is_protected "$primary"
 group_is n1 web online "$primary" || on n1 cluster move web "$primary"
 within 120 on n1 cluster node ready "$primary"
