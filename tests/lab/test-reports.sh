@@ -21,7 +21,8 @@ says () { grep -E -- "$1" <<<"$(on n1 cluster "${@:2}" 2>&1)"; }
 has_figure () { says "resource=\"$1-server\",node=\"$2\",figure=\"$3\"} $4" metrics; }
 is_degraded () { says "node=\"$1\",key=\"$2\"" metrics; }
 is_healthy () { ! says '^cluster_resource_degraded' metrics; }
-firewall () { on n1 iptables "$1" INPUT ! -i lo -p tcp --dport 5432 -j REJECT --reject-with tcp-reset; }
+# Clients still reach the virtual IP address. Otherwise, the database would fail over.
+firewall () { on n1 iptables "$1" INPUT ! -i lo ! -d 10.77.1.100 -p tcp --dport 5432 -j REJECT --reject-with tcp-reset; }
 
 step "new databases stream without lag and are not degraded"
 boot_pair

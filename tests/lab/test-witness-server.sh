@@ -95,7 +95,8 @@ if $is_long; then
   writes n1 unplugged
   writes n2 unplugged
   shown=$(on n1 cluster node drain n2 --yes 2>&1)
-  [[ $shown == *"loses quorum"* ]] || wrong "$shown"
+  # A node that shuts down cleanly gives up its vote, as the next step shows.
+  [[ $shown == *"is paused"* && $shown != *"loses quorum"* ]] || wrong "$shown"
   on n1 cluster node resume n2
 
   step "a node leaves cleanly without the server, and the other continues"
