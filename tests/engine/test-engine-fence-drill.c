@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-pair.h"
 #include "cs-readiness.h"
 #include "drill-fixture.h"
 
@@ -76,6 +77,41 @@ START_TEST (the_wrong_machine_is_fenced_only_on_request)
   team->fence = FENCE_WORKS;
   ck_assert_fine (team_do (team, 3, "node:n1", "Fence", NULL, NULL));
   team_run (team, 10000);
+  ck_assert (team_has_event (team, "node-fenced", "n1"));
+}
+END_TEST
+
+START_TEST (the_wrong_machine_does_not_keep_a_safe_group)
+{
+  drill_set_up (3);
+  team_set ("resource:web-0", "{'SafeWithoutFencing': <'yes'>}");
+  team_set ("resource:web-1", "{'SafeWithoutFencing': <'yes'>}");
+  ck_assert_done (team_finish (1, "group:web", "Move", team_path (team, "n2")));
+  ck_assert_fine (team_do (team, 1, "node:n2", "DrillFence", NULL, NULL));
+  team->fence = FENCE_LIES;
+  drill_reach (2);
+  ck_assert_owner ("web", "n3");
+  team_run (team, 500);
+  team_power_off (team, 3);
+  team_run (team, 60000);
+  ck_assert_uint_eq (team->fences, 1);
+  ck_assert_int_eq (team_group (team, 1, "web")->state, CS_GROUP_ONLINE);
+  ck_assert_str_ne (team_owner (team, "web"), "n3");
+}
+END_TEST
+
+START_TEST (one_of_two_fences_the_wrong_machine_with_corrected_plugs)
+{
+  g_autoptr(CsWhy) why = NULL;
+
+  hit_wrong_machine (2);
+  team_run (team, 60000);
+  why = cs_pair_why (team->nodes[1].engine);
+  ck_assert_contains (cs_why_get_text (why), "during a fence drill");
+  team->fence = FENCE_WORKS;
+  team_do (team, 2, "fence-device:switch", "SetProperties",
+           g_variant_new_parsed ("({'Plugs': <{'n1': '7', 'n2': '8'}>},)"), NULL);
+  team_run (team, 50000);
   ck_assert (team_has_event (team, "node-fenced", "n1"));
 }
 END_TEST
@@ -245,6 +281,8 @@ main (void)
     a_bad_device_is_tried_once,
     a_device_that_hits_the_coordinator_is_not_tried_again,
     the_wrong_machine_is_fenced_only_on_request,
+    the_wrong_machine_does_not_keep_a_safe_group,
+    one_of_two_fences_the_wrong_machine_with_corrected_plugs,
     the_wrong_machine_releases_its_groups_when_it_boots,
     a_node_that_fails_during_a_good_drill_is_fenced,
     a_watchdog_drill_resets_the_node_once,

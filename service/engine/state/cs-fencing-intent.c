@@ -248,7 +248,8 @@ cs_fencing_may_try (CsEngine *self, const CsNode *node, const char *id, guint tr
   GVariant *only_by = look_up (self, id, "OnlyBy", "s");
   g_autofree char *here = NULL;
 
-  if (cs_fencing_is_held (self, node, id))
+  /* One of two voters may try the plugs that an operator has just corrected. */
+  if (cs_fencing_is_held (self, node, id) && self->survivor->levels == NULL)
     return FALSE;
   if (only_by == NULL || is_lost (node) || cs_pair_get_lost (self) == node)
     return TRUE;

@@ -128,7 +128,7 @@ cs_pair_why (CsEngine *self)
 {
   CsNode *lost = cs_pair_get_lost (self);
   const char *name = cs_node_get_name (lost);
-  g_autofree char *hazard = cs_fencing_describe_hazard (self, lost);
+  g_autofree char *hazard = cs_fencing_describe_hazard (self, lost), *id = cs_fencing_make_intent_id (lost);
 
   if (!cs_pair_is_synced (self))
     return cs_why_new (CS_FORMAT (
@@ -155,6 +155,10 @@ cs_pair_why (CsEngine *self)
       CS_FORMAT (_("no quorum without “%s”, and the quorum device is unreachable or votes for that node"), name),
                  CS_FORMAT (_("restore the device, or power that node off and run: cluster node confirm-down %s"),
                                CS_WORD (name)));
+  if (cs_fencing_is_held (self, lost, id))
+    return cs_why_new (
+      CS_FORMAT (_("no quorum without “%s”, which went down in place of this node during a fence drill"), name),
+                 CS_FORMAT (_("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (name)));
   if (self->survivor->tries > 0)
     return cs_why_printf (_("no quorum without “%s”, and fencing attempt %u failed: %s"), name, self->survivor->tries,
                              self->survivor->message);

@@ -29,7 +29,8 @@ expects_proof (CsEngine *self, CsNode *node)
   g_autoptr(CsFencingIntent) intent = cs_fencing_find_intent (self, node->id);
 
   return cs_protection_is_trusted (self->model, node)
-         || (cs_fencing_has_levels (self, node) && (intent == NULL || intent->tries == 0));
+         || (cs_fencing_has_levels (self, node)
+             && (intent == NULL || (intent->tries == 0 && !cs_fencing_is_held (self, node, intent->id))));
 }
 
 static gint64
