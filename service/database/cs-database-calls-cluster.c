@@ -113,7 +113,10 @@ restore_rest_cb (GObject      *source,
   CsTransaction *transaction = build_restore (call, result);
 
   if (transaction != NULL)
-    cs_database_calls_finish (call->calls, call->request, transaction, call->summary, TRUE);
+    {
+      cs_restore_staging_require_chunks (transaction, cs_database_get_tree (call->calls->database));
+      cs_database_calls_finish (call->calls, call->request, transaction, call->summary, TRUE);
+    }
   cs_database_call_free (call);
 }
 
@@ -132,7 +135,7 @@ staged_cb (guint64       index,
       cs_database_call_free (call);
       return;
     }
-  /* The expected revision was checked before the staging, which has changed it. */
+  /* The expected revision was checked with each batch of the staging, which has changed it. */
   if (call->request->expect_revision != 0)
     call->request->expect_revision = index;
   g_variant_get_child (call->request->parameters, 0, "&s", &path);

@@ -80,6 +80,49 @@ submit_next (guint64 index, const GError *error, gpointer user_data)
   g_free (self);
 }
 
+/* A batch expects the same revision as @restore, except of the keys that the batches change. */
+static CsTransaction *
+add_batch (Staging *self, const CsTransaction *restore, const char *author)
+{
+  CsTransaction *batch = cs_transaction_new ();
+
+  batch->author = g_strdup (author != NULL ? author : "-");
+  for (guint i = 0; i < restore->conditions->len; i++)
+    {
+      const CsCondition *condition = restore->conditions->pdata[i];
+
+      if (condition->kind == CS_CONDITION_UNCHANGED_SINCE
+          && !(self->changes_data && g_str_equal (condition->key, "/applications")))
+        cs_transaction_add_condition (batch, condition->kind, condition->key, NULL, condition->revision);
+    }
+  g_queue_push_tail (&self->batches, batch);
+  return batch;
+}
+
+/* Makes @restore fail if the staged chunks of its checkpoints are swept away as unused before it is committed. */
+void
+cs_restore_staging_require_chunks (CsTransaction *restore, CsTree *tree)
+{
+  for (guint i = 0; i < restore->changes->len; i++)
+    {
+      const CsChange *change = restore->changes->pdata[i];
+      g_autofree char *folder = g_path_get_dirname (change->key);
+      g_autofree const char **digests = NULL;
+
+      if (change->kind != CS_CHANGE_SET || !g_str_has_prefix (change->key, CS_CHECKPOINT_VERSIONS)
+          || !g_variant_is_of_type (change->value, G_VARIANT_TYPE (CS_CHECKPOINT_HEAD_TYPE)))
+        continue;
+      g_variant_get_child (change->value, 2, "^a&s", &digests);
+      for (guint j = 0; digests[j] != NULL; j++)
+        {
+          g_autofree char *key = g_strconcat (folder, "/chunks/", digests[j], NULL);
+
+          if (cs_tree_lookup (tree, key, NULL) != NULL)
+            cs_transaction_add_condition (restore, CS_CONDITION_EXISTS, key, NULL, 0);
+        }
+    }
+}
+
 gboolean
 cs_restore_staging_is_needed (const CsTransaction *restore)
 {
@@ -114,9 +157,7 @@ cs_restore_staging_run (CsDatabase *database,
         continue;
       if (batch == NULL || size >= BATCH_BYTES)
         {
-          batch = cs_transaction_new ();
-          batch->author = g_strdup (author != NULL ? author : "-");
-          g_queue_push_tail (&self->batches, batch);
+          batch = add_batch (self, restore, author);
           size = 0;
         }
       size += measure (change);

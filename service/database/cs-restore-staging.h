@@ -7,6 +7,7 @@
 
 G_BEGIN_DECLS
 
+void cs_restore_staging_require_chunks (CsTransaction *restore, CsTree *tree);
 gboolean cs_restore_staging_is_needed (const CsTransaction *restore);
 void cs_restore_staging_run (CsDatabase *database,
                              const CsTransaction *restore,
