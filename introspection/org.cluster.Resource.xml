@@ -682,10 +682,10 @@
       ReadLog:
       @options: `node` (o: by default the owner, or the primary of a clone), `since` (t), `until` (t), `limit` (u: the
         number of lines, by default 1000), `cursor` (s: return the lines that follow an earlier reply, regardless of
-        `since` and `until`), `failures` (b)
+        `since` and `until`), `failures` (b), `truncated` (b: ignored, so that @result can be passed back)
       @lines: the log lines, oldest first and without secrets; at most about 512 KiB. A line that was cut ends in `…`
       @result: `node` (o) and `cursor` (s); to follow the log, pass both to the next call. `truncated` (b): a limit has
-        left out earlier lines (since 0.4)
+        left out earlier lines (at protocol level 5)
 
       Reads the output of the resource's module, processes and systemd units from the journal of a node.
 

@@ -12,6 +12,7 @@
 #include "cli-time.h"
 
 #define FOLLOW_INTERVAL_MS 500
+#define LINES_DEFAULT 1000
 
 typedef struct
 {
@@ -100,12 +101,16 @@ print_failures (Log *self, GVariant *failures, GVariant *filter, const char *ski
     }
 }
 
+/* Below protocol level 5 the reply does not say, so one that reaches its limit counts as cut. */
 static gboolean
-is_truncated (Log *self)
+is_truncated (Log *self, GVariant *lines)
 {
-  gboolean is_set;
+  const char *limit = self->context->options->limit;
+  gboolean is_cut =
+    g_variant_n_children (lines) >= (limit != NULL ? g_ascii_strtoull (limit, NULL, 10) : LINES_DEFAULT);
 
-  return g_variant_lookup (self->position, "truncated", "b", &is_set) && is_set;
+  g_variant_lookup (self->position, "truncated", "b", &is_cut);
+  return is_cut;
 }
 
 /* @failures may be NULL. */
@@ -118,14 +123,14 @@ show (Log *self, GVariant *lines, GVariant *failures)
   if (!cli_context_is_json (context))
     {
       print_lines (self, lines);
-      if (is_truncated (self))
+      if (is_truncated (self, lines))
         cli_resource_log_remark_cut (context, lines);
       return;
     }
   document = cli_json_document ("log");
   json_object_set_string_member (document, "node", get_node_name (self, self->position));
   cli_json_add (document, context->model, "lines", lines);
-  json_object_set_boolean_member (document, "truncated", is_truncated (self));
+  json_object_set_boolean_member (document, "truncated", is_truncated (self, lines));
   if (failures != NULL)
     cli_json_add (document, context->model, "failures", failures);
   if (context->options->follow)
@@ -180,11 +185,8 @@ static gboolean
 poll_cb (gpointer user_data)
 {
   Log *self = user_data;
-  g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (self->position);
-  g_autoptr(GVariant) lines = NULL;
+  g_autoptr(GVariant) lines = read_lines (self, self->position);
 
-  g_variant_dict_remove (&options, "truncated");
-  lines = read_lines (self, g_variant_dict_end (&options));
   if (lines != NULL && g_variant_n_children (lines) > 0)
     show (self, lines, NULL);
   if (lines == NULL || fflush (self->context->out.file) != 0 || ferror (self->context->out.file))

@@ -8,6 +8,7 @@
 #include "cs-clone.h"
 #include "cs-failure-logs.h"
 #include "cs-journal.h"
+#include "cs-level.h"
 #include "cs-monitor-wire.h"
 #include "cs-outer-calls.h"
 #include "cs-resource-journal.h"
@@ -82,6 +83,7 @@ typedef struct
   CsRequest *request;
   GError *error;         /* (nullable): why the journal says nothing */
   char *node;            /* (nullable): the path of this node */
+  gboolean tells_cut;
 } LogReading;
 
 static void
@@ -153,9 +155,11 @@ resource_log_read (GObject      *source,
   gboolean is_truncated;
   g_auto(GStrv) lines = cs_resource_journal_read_finish (result, &cursor, &is_truncated, &reading->error);
 
-  if (lines != NULL)
+  if (lines != NULL && reading->tells_cut)
     cs_request_return (reading->request, g_variant_new_parsed ("(%^as, {'node': <%o>, 'cursor': <%s>, 'truncated': <%b>})",
                                                                lines, reading->node, cursor, is_truncated));
+  else if (lines != NULL)
+    cs_request_return (reading->request, g_variant_new_parsed ("(%^as, {'node': <%o>, 'cursor': <%s>})", lines, reading->node, cursor));
   else
     cs_request_return_error (reading->request, reading->error);
 }
@@ -188,6 +192,8 @@ cs_outer_calls_read_resource_log (CsOuterCalls *self,
       LogReading *reading = g_new (LogReading, 1);
 
       *reading = (LogReading) { g_object_ref (self->database), cs_request_ref (request), .node = g_steal_pointer (&here) };
+      /* Clients pass the whole result back as options, and a node of release 0.3 would refuse an unknown one. */
+      reading->tells_cut = cs_level_is_reached (self->model, CS_LEVEL_5);
       cs_resource_journal_read_async (resource, request->options, NULL, resource_log_read, reading);
     }
 }

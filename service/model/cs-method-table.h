@@ -220,7 +220,7 @@ SERVICE_METHOD ("org.cluster.Resource", "Reload", "()", OPERATE, CHANGES, NULL, 
 SERVICE_METHOD ("org.cluster.Resource", "Compare", "()", VIEW, OPTIONS, NULL, NULL, compare_resource)
 SERVICE_METHOD ("org.cluster.Resource", "Sync", "()", CONFIGURE, CHANGES, "from:o", NULL, sync_resource)
 SERVICE_METHOD ("org.cluster.Resource", "GetUsage", "()", VIEW, OPTIONS, "history:b node:o timeout-ms:u", route_to_node, get_usage)
-SERVICE_METHOD ("org.cluster.Resource", "ReadLog", "()", OPERATE, OPTIONS, "node:o since:t until:t limit:u cursor:s failures:b", route_to_node, read_resource_log)
+SERVICE_METHOD ("org.cluster.Resource", "ReadLog", "()", OPERATE, OPTIONS, "node:o since:t until:t limit:u cursor:s failures:b truncated:b", route_to_node, read_resource_log)
 SERVICE_METHOD ("org.cluster.Resource", "Control", "(sa{sv})", OPERATE, OPTIONS, "node:o timeout-ms:u", route_to_node, control)
 
 ENGINE_METHOD ("org.cluster.ResourceType", "SetProperties", "(a{sv})", CONFIGURE, CHANGES, "private:a{sv} reset:as", NULL, cs_method_set_properties)
