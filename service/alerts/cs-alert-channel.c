@@ -98,7 +98,8 @@ add_event (CsTransaction *change, CsAlert *alert, const char *severity, const ch
 static void
 enqueue (CsAlertChannel *self, CsAlert *alert, GVariant *event)
 {
-  gboolean is_open = cs_alert_ledger_find (self->host->client.model, alert, event) != NULL;
+  gboolean is_open = cs_alert_ledger_find (self->host->client.model, alert, event) != NULL
+                     || cs_alert_queue_has_problem_resolved_by (&self->queue, event);
 
   if (!is_open && cs_alert_is_about_problem (event) && cs_alert_follows_problems (alert)
       && cs_level_is_reached (self->host->client.model, CS_LEVEL_5))

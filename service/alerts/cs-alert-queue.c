@@ -35,8 +35,8 @@ passes_filters (CsAlert *alert, const char *severity, const char *kind)
   return g_strv_contains (kinds, kind) || (class != NULL && g_strv_contains (kinds, class->name));
 }
 
-static gboolean
-resolves_queued_problem (CsAlertQueue *self, GVariant *event)
+gboolean
+cs_alert_queue_has_problem_resolved_by (CsAlertQueue *self, GVariant *event)
 {
   const char *problem;
 
@@ -125,7 +125,7 @@ cs_alert_queue_offer (CsAlertQueue *self, CsAlert *alert, GVariant *event, gbool
   if (id <= self->seen)
     return;
   self->seen = id;
-  if (!is_open && !cs_alert_wants (alert, event) && !resolves_queued_problem (self, event))
+  if (!is_open && !cs_alert_wants (alert, event) && !cs_alert_queue_has_problem_resolved_by (self, event))
     return;
   if (note_repetition (self, alert, event))
     return;

@@ -19,6 +19,7 @@ typedef struct
 
 gboolean cs_alert_wants (CsAlert *alert, GVariant *event);
 guint64 cs_alert_get_event_id (GVariant *event);
+gboolean cs_alert_queue_has_problem_resolved_by (CsAlertQueue *self, GVariant *event);
 void cs_alert_queue_offer (CsAlertQueue *self, CsAlert *alert, GVariant *event, gboolean is_open);
 void cs_alert_queue_advance (CsAlertQueue *self, guint64 done);
 guint64 cs_alert_queue_get_position (CsAlertQueue *self);

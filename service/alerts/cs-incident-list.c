@@ -145,6 +145,9 @@ follow_problem (Update *self, const Incident *incident)
     }
   g_hash_table_remove (self->problems, id);
   is_changed = differ (before, problem, "message") || differ (before, problem, "severity");
+  /* If someone has resolved an acknowledged incident by hand, another trigger would page again. */
+  if (is_acknowledged (before) && is_acknowledged (problem) && !differ (before, problem, "severity"))
+    return;
   if (is_changed || is_acknowledged (before) != is_acknowledged (problem))
     store (self->change, incident->key,
            identify (problem, cs_alert_get_text (before, "cluster"), cs_alert_get_text (before, "name"),

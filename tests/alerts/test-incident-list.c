@@ -146,6 +146,8 @@ START_TEST (pagerduty_follows_text_severity_and_acknowledgement)
   assert_sent ("trigger 2 critical b, resolve 1");
   set_problem ("critical", "b", "yes");
   assert_sent ("acknowledge 2");
+  set_problem ("critical", "c", "yes");
+  assert_sent ("");
   set_problem ("warning", "b", "yes");
   assert_sent ("trigger 2 warning b, acknowledge 2");
   set_problem ("warning", "b", "");
