@@ -17,6 +17,7 @@
 /* Some waits of libvirt end only with their socket, which its API does not reveal. */
 
 #define CONTROL_PORT 16514
+#define PLAIN_PORT 16509
 /* libvirt's own keepalive gives up after this time, but it starts only after the login. */
 #define CONTROL_SILENCE_MS 30000
 /* QEMU serves none of the guest's I/O while it waits. */
@@ -147,6 +148,9 @@ socket_found_cb (struct nl_msg *message, void *user_data)
   struct inet_diag_req_v2 request = { found->idiag_family, IPPROTO_TCP, .id = found->id };
   Info info = { .words = { 0 } };
 
+  /* A client's own port can lie in the range of the data ports. */
+  if (g_ntohs (found->id.idiag_sport) == CONTROL_PORT || g_ntohs (found->id.idiag_sport) == PLAIN_PORT)
+    return NL_OK;
   if (attribute == NULL || !g_hash_table_contains (search->sockets, name))
     return NL_OK;
   nla_memcpy (&info, attribute, sizeof info);
