@@ -19,13 +19,17 @@ static gboolean
 has_script (const char *command)
 {
   g_auto(GStrv) words = NULL;
+  gboolean has_shell = FALSE;
 
   if (!g_shell_parse_argv (command, NULL, &words, NULL))
     return FALSE;
   for (guint i = 1; words[i] != NULL; i++)
-    if (g_regex_match_simple ("^-[a-z]{0,3}[ce]$", words[i], 0, 0) && words[i + 1] != NULL
-        && (g_str_has_suffix (words[i - 1], "sh") || !g_regex_match_simple ("^[\\w./${}-]+$", words[i + 1], 0, 0)))
-      return TRUE;
+    {
+      has_shell |= g_regex_match_simple ("(^|/)([a-z]*sh|su|runuser|flock)$", words[i - 1], 0, 0);
+      if (g_regex_match_simple ("^-[a-z]{0,3}[ce]$", words[i], 0, 0) && words[i + 1] != NULL
+          && (has_shell || !g_regex_match_simple ("^[\\w./${}-]+$", words[i + 1], 0, 0)))
+        return TRUE;
+    }
   return FALSE;
 }
 

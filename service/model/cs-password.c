@@ -194,7 +194,9 @@ find_next (Search *self, Span *password)
       *password = find_after (name, self->program);
       if (password->length == 0 && self->is_output)
         *password = find_printed (self->text, name);
-      if (password->length > 0 && self->is_output)
+      if (password->length >= LOOK_AHEAD_MAX && self->is_output)
+        password->length = strcspn (password->start, "\n");
+      else if (password->length > 0 && self->is_output)
         password->length = MIN (password->length, read_until (password->start, "\n").length);
       for (guint i = 0; i < G_N_ELEMENTS (programs); i++)
         if (equals (name, programs[i]))
@@ -234,6 +236,11 @@ cs_password_cover (const char *output, char *covered)
   Search search = { output, TRUE, output, nothing };
 
   for (Span password; find_next (&search, &password);)
-    if (!is_placeholder (password))
-      memset (covered + (password.start - output), TRUE, password.length);
+    {
+      /* The limit of the search can fall inside a UTF-8 character. */
+      while ((password.start[password.length] & 0xc0) == 0x80)
+        password.length++;
+      if (!is_placeholder (password))
+        memset (covered + (password.start - output), TRUE, password.length);
+    }
 }

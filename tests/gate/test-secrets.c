@@ -129,6 +129,18 @@ START_TEST (overlapping_secrets_are_scrubbed)
 }
 END_TEST
 
+START_TEST (a_very_long_password_is_hidden_whole)
+{
+  g_autoptr(GString) output = g_string_new ("password 'x");
+  g_autofree char *scrubbed = NULL;
+
+  for (guint i = 0; i < 2000; i++)
+    g_string_append (output, "ü");
+  scrubbed = cs_secret_scrub (g_string_append (output, "\nnext")->str, NULL);
+  ck_assert_str_eq (scrubbed, "password '***\nnext");
+}
+END_TEST
+
 START_TEST (output_has_no_recognizable_password)
 {
   static const char *const rows[][2] = {
@@ -218,6 +230,7 @@ main (void)
     marked_values_are_masked,
     placeholders_keep_the_stored_value,
     overlapping_secrets_are_scrubbed,
+    a_very_long_password_is_hidden_whole,
     output_has_no_recognizable_password,
     a_cut_is_marked,
     files_are_read_as_editors_save_them,

@@ -29,6 +29,8 @@ static const char *const commands[][2] = {
   { "test ! -e \"$FLAG\"", "$" },
   { "a # comment\nb", "\\n" },
   { "sh -c \"$SCRIPT\"", NULL },
+  { "/bin/bash -l -c \"$HOME/run\"", NULL },
+  { "runuser -l app -c \"$HOME/run\"", NULL },
   { "sh -c 'a' && b", "&&" },
   { "sh -c 'a && b $X'", NULL },
   { "bash -ec \"a | b $X\"", NULL },
