@@ -67,13 +67,16 @@ hit_wrong_machine (guint n_nodes)
 
 START_TEST (the_wrong_machine_is_fenced_only_on_request)
 {
+  g_autofree char *problems = NULL;
+
   hit_wrong_machine (3);
   drill_assert_end ("failed", "ddfsdsss", "node “n1” went down");
   team_run (team, 600000);
   ck_assert_uint_eq (team->fences, 1);
   ck_assert (!team_has_event (team, "node-fenced", "n1"));
   ck_assert_ptr_null (cs_tree_lookup (cs_model_get_tree (team->nodes[2].model), "/nodes/1/LastFenced", NULL));
-  ck_assert_contains (team_list_problems (3), "fence-device-failed:switch");
+  problems = team_list_problems (3);
+  ck_assert_contains (problems, "fence-device-failed:switch");
   team->fence = FENCE_WORKS;
   ck_assert_fine (team_do (team, 3, "node:n1", "Fence", NULL, NULL));
   team_run (team, 10000);
