@@ -20,9 +20,17 @@
 
 /* The engine reconciles the groups that a key in these folders concerns, if there are any. */
 static const char *const narrow_folders[] = {
-  "/groups/",           "/resources/",      "/durations/",          "/problems/raised/",     CS_ACKNOWLEDGEMENTS_FOLDER,
-  CS_ATTRIBUTES_FOLDER, CS_LAST_RAN_FOLDER, CS_CHECKPOINT_VERSIONS, CS_CHECKS_PASSED_FOLDER, CS_OPEN_PROBLEMS_FOLDER,
-  CS_INCIDENTS_FOLDER,
+  "/groups/",
+  "/resources/",
+  "/durations/",
+  "/problems/raised/",
+  CS_ACKNOWLEDGEMENTS_FOLDER,
+  CS_ATTRIBUTES_FOLDER,
+  CS_LAST_RAN_FOLDER,
+  CS_CHECKPOINT_VERSIONS,
+  CS_CHECKS_PASSED_FOLDER,
+  CS_OPEN_PROBLEMS_FOLDER,
+  (CS_INCIDENTS_FOLDER),
 };
 
 static int
