@@ -99,7 +99,7 @@ within 60 on n1 cluster promote cache n1
 "$lab" stop n3
 within 60 on n1 cluster acknowledge node-down:n3 --reason=repair
 # The virtual IP address stays open. Otherwise, the group would fail over.
-on n1 iptables -A INPUT -s 10.77.1.2 ! -d 10.77.1.101 -p tcp --dport 6379 -j DROP
+on n1 iptables -A INPUT ! -i lo ! -d 10.77.1.101 -p tcp --dport 6379 -j DROP
 within 60 on n1 sh -c 'cluster check | grep "CRITICAL.*cache-server"'
 lists n1:outage
 within 60 on n1 sh -c 'cluster events | grep "problem-raised.*cache-server.*degraded on node .*n2.*n1"'

@@ -45,7 +45,6 @@ within 60 votes_are n1 3
 on n2 cluster quorum witness server Host=$host Token=- <<<"$token"
 refusal=$(on n2 cluster quorum witness server Host=10.77.2.3 Token="$token" 2>&1) && wrong "a used token was accepted"
 [[ $refusal == *"enroll again"* ]] || wrong "$refusal"
-on n3 cp -a $store /root/backup
 
 if $is_long; then
   step "a server on a node, and a user name, are refused"
@@ -116,6 +115,7 @@ if $is_long; then
   within 30 has_voters n1 1
   on n1 cluster quorum witness server Host=$host
   within 30 has_records 1
+  on n3 cp -a $store /root/backup
   "$lab" start n2
   within 90 are_up n1 n2
   both_see voting
