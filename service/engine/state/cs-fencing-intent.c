@@ -19,8 +19,8 @@
 #include "cs-sequence.h"
 
 /*
- * That a node is to be cut off stands in the tree before anything is done about it: so the majority has agreed, and
- * whoever leads next goes on. It is taken out again when the node is known to have stopped, or came back before.
+ * The intent to fence a node is committed before any agent runs, so a majority has agreed to it and the next
+ * coordinator can continue. It is deleted when the node is known to have stopped, or has returned.
  */
 
 #define FOLDER "/fencings/"
