@@ -19,17 +19,16 @@
 #include "cs-sequence.h"
 
 /*
- * The intent to fence a node is committed before any agent runs, so a majority has agreed to it and the next
- * coordinator can continue. It is deleted when the node is known to have stopped, or has returned.
+ * That a node is to be cut off stands in the tree before anything is done about it: so the majority has agreed, and whoever leads next goes
+ * on. It is taken out again when the node is known to have stopped, or came back before.
  */
 
 #define FOLDER "/fencings/"
 
 /*
- * How long a cleanly stopped Corosync may take to return before its node is fenced. A restart takes two or three
- * seconds, or more on a busy machine. With two voters, the remaining node needs the rest of its lease (at least ten
- * seconds long) for the fence device. If both nodes are alive, it must also finish before the other may begin: see
- * cs_survivor_get_delay_ms().
+ * How long a cleanly stopped Corosync may take to return before its node is fenced. A restart takes two or three seconds, or more on a busy
+ * machine. With two voters, the remaining node needs the rest of its lease (at least ten seconds long) for the fence device. If both nodes are
+ * alive, it must also finish before the other may begin: see cs_survivor_get_delay_ms().
  */
 #define RETURN_US (10 * G_USEC_PER_SEC)
 #define RETURN_TO_ONE_US (4500 * G_TIME_SPAN_MILLISECOND)
@@ -37,13 +36,13 @@
 char *
 cs_fencing_make_intent_id (CsNode *node)
 {
-  return g_strdup_printf ("%s-%" G_GUINT64_FORMAT, node->id,
-                          cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION));
+  return g_strdup_printf ("%s-%" G_GUINT64_FORMAT, node->id, cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION));
 }
 
 /* (transfer full): one that stands in no tree, since nothing can be put there before it is done. */
 CsFencingIntent *
-cs_fencing_intent_new (CsNode *node, guint tries)
+cs_fencing_intent_new (CsNode *node,
+                       guint   tries)
 {
   CsFencingIntent *self = g_new0 (CsFencingIntent, 1);
 
@@ -67,7 +66,10 @@ cs_fencing_intent_free (CsFencingIntent *self)
 }
 
 static gboolean
-collect (const char *key, GVariant *value, guint64 revision, gpointer user_data)
+collect (const char *key,
+         GVariant   *value,
+         guint64     revision,
+         gpointer    user_data)
 {
   g_auto(GStrv) parts = g_strsplit (key, "/", 4);
 
@@ -77,7 +79,10 @@ collect (const char *key, GVariant *value, guint64 revision, gpointer user_data)
 }
 
 static GVariant *
-look_up (CsEngine *self, const char *id, const char *property, const char *type)
+look_up (CsEngine   *self,
+         const char *id,
+         const char *property,
+         const char *type)
 {
   g_autofree char *key = g_strconcat (FOLDER, id, "/", property, NULL);
   GVariant *value = cs_tree_lookup (cs_model_get_tree (self->model), key, NULL);
@@ -86,13 +91,16 @@ look_up (CsEngine *self, const char *id, const char *property, const char *type)
 }
 
 gboolean
-cs_fencing_is_intended (CsEngine *self, const char *id)
+cs_fencing_is_intended (CsEngine   *self,
+                        const char *id)
 {
   return look_up (self, id, "Node", "s") != NULL;
 }
 
 static char *
-text_of (CsEngine *self, const char *id, const char *property)
+text_of (CsEngine   *self,
+         const char *id,
+         const char *property)
 {
   GVariant *value = look_up (self, id, property, "s");
 
@@ -100,7 +108,8 @@ text_of (CsEngine *self, const char *id, const char *property)
 }
 
 static CsFencingIntent *
-read_intent (CsEngine *self, const char *id)
+read_intent (CsEngine   *self,
+             const char *id)
 {
   CsFencingIntent *intent = g_new0 (CsFencingIntent, 1);
   GVariant *incarnation = look_up (self, id, "Incarnation", "t"), *tries = look_up (self, id, "Tries", "u");
@@ -129,7 +138,8 @@ cs_fencing_list_intents (CsEngine *self)
 
 /* (transfer full) (nullable) */
 CsFencingIntent *
-cs_fencing_find_intent (CsEngine *self, const char *node)
+cs_fencing_find_intent (CsEngine   *self,
+                        const char *node)
 {
   g_autoptr(GPtrArray) intents = cs_fencing_list_intents (self);
 
@@ -140,7 +150,10 @@ cs_fencing_find_intent (CsEngine *self, const char *node)
 }
 
 static void
-set (CsTransaction *change, const char *id, const char *property, GVariant *value)
+set (CsTransaction *change,
+     const char    *id,
+     const char    *property,
+     GVariant      *value)
 {
   g_autofree char *key = g_strconcat (FOLDER, id, "/", property, NULL);
 
@@ -149,7 +162,10 @@ set (CsTransaction *change, const char *id, const char *property, GVariant *valu
 
 /* The node is to be cut off, with the service that it has now. @author: empty: the cluster itself wants it. */
 void
-cs_fencing_intend (CsEngine *self, CsTransaction *change, CsNode *node, const char *author)
+cs_fencing_intend (CsEngine      *self,
+                   CsTransaction *change,
+                   CsNode        *node,
+                   const char    *author)
 {
   guint64 incarnation = cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION);
   g_autofree char *id = cs_fencing_make_intent_id (node);
@@ -179,8 +195,7 @@ is_lost (const CsNode *node)
   return g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_LOST);
 }
 
-/* As cs_fencing_intend(), but only this service makes an attempt, and only one. A miswired device must not hit the
- * wrong machine twice. */
+/* As cs_fencing_intend(), but only this service makes an attempt, and only one. A miswired device must not hit the wrong machine twice. */
 void
 cs_fencing_intend_once (CsEngine *self, CsTransaction *change, CsNode *node, const char *author)
 {
@@ -261,7 +276,8 @@ cs_fencing_may_try (CsEngine *self, const CsNode *node, const char *id, guint tr
 
 /* Steady time until which a node whose Corosync was stopped in order is waited for; 0: it was lost. */
 gint64
-cs_fencing_get_return (CsEngine *self, const char *node)
+cs_fencing_get_return (CsEngine   *self,
+                       const char *node)
 {
   const gint64 *since_us = g_hash_table_lookup (self->presence->absent_since, node);
 
