@@ -24,6 +24,8 @@ struct _CsCorosyncGroup
   gboolean has_joined;
   gint64 join_at;
   gint64 regroup_us;
+  gint64 token_us;
+  gint64 awake_at;          /* when the thread last checked for a pause; 0: not yet */
 
   CsCorosyncPort *port;     /* (owned) */
   CsCorosyncInbox *inbox;   /* (owned) */
@@ -38,6 +40,17 @@ static gboolean
 is_gone (cs_error_t code)
 {
   return code != CS_OK && code != CS_ERR_TRY_AGAIN && code != CS_ERR_BUSY && code != CS_ERR_INTERRUPT;
+}
+
+/* The other nodes drop a node that is silent for longer than a token. The process can be suspended anywhere, also in the
+ * middle of a step, so this is checked before every message too. */
+static void
+notice_pause (CsCorosyncGroup *self,
+              gint64           now)
+{
+  if (self->awake_at != 0 && self->token_us != 0 && now - self->awake_at > self->token_us)
+    cs_view_builder_pause (self->builder, now);
+  self->awake_at = now;
 }
 
 /* Tells the view if it is time; always before anything that comes after it. */
@@ -61,13 +74,15 @@ deliver_cb (cpg_handle_t           handle,
             void                  *data,
             size_t                 length)
 {
+  gint64 now = cs_boot_time_get ();
   CsCorosyncGroup *self;
 
   cpg_context_get (handle, (void **) &self);
   if (self->is_over)
     return;
-  cs_view_builder_note_delivery (self->builder, cs_boot_time_get ());
-  settle (self, cs_boot_time_get ());
+  notice_pause (self, now);
+  cs_view_builder_note_delivery (self->builder, now);
+  settle (self, now);
   if (node == self->node && process == (uint32_t) getpid ())
     cs_corosync_outbox_came_back (self->outbox, data, length);
   if (cs_process_group_accepts (cs_view_builder_get_group (self->builder), node, process))
@@ -241,8 +256,10 @@ cs_corosync_group_step (CsCorosyncGroup *self,
                         gint64           now,
                         gboolean         with_votes)
 {
-  cs_error_t code = with_votes ? cs_corosync_votes_dispatch (self->votes) : CS_OK;
+  cs_error_t code;
 
+  notice_pause (self, cs_boot_time_get ());
+  code = with_votes ? cs_corosync_votes_dispatch (self->votes) : CS_OK;
   if (!is_gone (code))
     code = join (self, now);
   if (!is_gone (code))
@@ -254,20 +271,6 @@ cs_corosync_group_step (CsCorosyncGroup *self,
   settle (self, cs_boot_time_get ());
   cs_corosync_inbox_complain (self->inbox, now, cs_corosync_outbox_take_lost (self->outbox));
   return cs_corosync_outbox_is_stuck (self->outbox, now, self->regroup_us) ? CS_ERR_TIMEOUT : CS_OK;
-}
-
-/**
- * cs_corosync_group_pause:
- * @self: a group
- * @now: microseconds of CLOCK_BOOTTIME
- *
- * The thread did not go round for longer than a token.
- */
-void
-cs_corosync_group_pause (CsCorosyncGroup *self,
-                         gint64           now)
-{
-  cs_view_builder_pause (self->builder, now);
 }
 
 /**
@@ -306,6 +309,7 @@ void
 cs_corosync_group_set_timing (CsCorosyncGroup      *self,
                               const CsDriverTiming *timing)
 {
+  self->token_us = timing->token_ms * G_TIME_SPAN_MILLISECOND;
   self->regroup_us = (timing->detection_ms + timing->device_wait_ms) * G_TIME_SPAN_MILLISECOND;
   cs_view_builder_set_detection (self->builder, timing->detection_ms * G_TIME_SPAN_MILLISECOND);
 }

@@ -26,7 +26,6 @@ void             cs_corosync_group_free          (CsCorosyncGroup *self);
 void             cs_corosync_group_get_fds       (CsCorosyncGroup *self, struct pollfd *fds);
 gint64           cs_corosync_group_get_deadline  (CsCorosyncGroup *self);
 void             cs_corosync_group_set_timing    (CsCorosyncGroup *self, const CsDriverTiming *timing);
-void             cs_corosync_group_pause         (CsCorosyncGroup *self, gint64 now);
 cs_error_t       cs_corosync_group_step          (CsCorosyncGroup *self, gint64 now, gboolean with_votes);
 
 gboolean         cs_corosync_group_was_told      (CsCorosyncGroup *self);

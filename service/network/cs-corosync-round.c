@@ -35,7 +35,6 @@ struct _CsCorosyncRound
   gboolean has_messages_only; /* nothing else woke the thread */
   gint64 all_at;              /* until then that is reason enough to look at nothing else: messages come often */
   CsDriverVote vote;          /* as told to the device */
-  gint64 round_at;            /* when the thread was here last; 0: not yet */
   gint64 connect_at;
   gint64 back_off;
   gint64 facts_at;
@@ -221,18 +220,6 @@ step (CsCorosyncRound *self,
     }
 }
 
-/* The others give a node up that is silent for longer than a token. */
-static void
-notice_pause (CsCorosyncRound *self,
-              gint64           now)
-{
-  gint64 token_us = self->told_facts->timing.token_ms * G_TIME_SPAN_MILLISECOND;
-
-  if (self->group != NULL && self->round_at != 0 && token_us != 0 && now - self->round_at > token_us)
-    cs_corosync_group_pause (self->group, now);
-  self->round_at = now;
-}
-
 static int
 count_timeout (CsCorosyncRound *self,
                gint64           now)
@@ -295,7 +282,6 @@ cs_corosync_round_go (CsCorosyncRound *self)
   /* Read before the step, which then sends every frame that was queued before the port was closed. */
   if (self->close_at == 0 && cs_corosync_port_is_closing (self->port))
     self->close_at = now + CLOSE_US;
-  notice_pause (self, now);
   connect_if_due (self, now);
   step (self, now);
   tell_problem (self);

@@ -220,7 +220,12 @@ class CorosyncTest(unittest.TestCase):
         node.kill_corosync()
 
     def test_a_process_that_is_stopped_was_evicted(self):
+        # The signal should find the driver busy with messages.
+        self.n1.tell("many 3000 before")
+        self.n2.wait(lambda line: line.endswith(" before 1"), self.since(self.n2))
         os.kill(self.n2.process.pid, signal.SIGSTOP)
+        # Until the signal has stopped all threads, they still receive messages.
+        os.waitid(os.P_PID, self.n2.process.pid, os.WSTOPPED)
         self.n1.tell("many 50 while-away")
         self.n1.wait(lambda line: line.endswith("while-away 50"), self.since(self.n1))
         # Longer than a token; nobody tells that time has passed.
@@ -231,7 +236,8 @@ class CorosyncTest(unittest.TestCase):
         self.n2.wait_view(*EVERYBODY, since=self.since(self.n2), evicted=True)
         self.n2.wait(lambda line: line.endswith("while-away 50"), self.since(self.n2))
         lines = [line for _, line in self.n2.lines[self.since(self.n2):]]
-        self.assertTrue(lines[0].startswith("view") or lines[0].startswith("problem"), lines[:3])
+        first = next(line for line in lines if " evicted " in line or " while-away " in line)
+        self.assertTrue(first.startswith("view "), first)
 
 
 if __name__ == "__main__":
