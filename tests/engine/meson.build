@@ -52,7 +52,7 @@ test('engine-tied-primaries-long', tied_primaries, env: ['CLUSTER_SIMULATION_SEE
 
 foreach name : ['engine-update', 'engine-small-update']
   test(name, executable('test-' + name, 'test-' + name + '.c', 'update-fixture.c', include_directories: root_inc, dependencies: team_dep),
-    env: ['CK_TIMEOUT_MULTIPLIER=5'], suite: 'engine', timeout: 300)
+    env: ['CK_TIMEOUT_MULTIPLIER=5'], suite: name == 'engine-update' ? ['engine', 'slow'] : 'engine', timeout: 300)
 endforeach
 
 test('engine-fence-turns', executable('test-engine-fence-turns', 'test-engine-fence-turns.c', include_directories: root_inc, dependencies: team_dep),
@@ -78,11 +78,11 @@ foreach name : ['checks', 'problems', 'drift', 'clones', 'clone-reports', 'upgra
 endforeach
 
 engine_drill = executable('test-engine-drill', 'test-engine-drill.c', 'drill-fixture.c', include_directories: root_inc, dependencies: team_dep)
-test('engine-drill', engine_drill, suite: 'engine', timeout: 120)
+test('engine-drill', engine_drill, suite: ['engine', 'slow'], timeout: 120)
 test('engine-outside', executable('test-engine-outside', 'test-engine-outside.c', 'outside-fixture.c', 'drill-fixture.c', include_directories: root_inc,
   dependencies: team_dep), env: ['CK_TIMEOUT_MULTIPLIER=5'], suite: 'engine', timeout: 120)
 test('engine-fence-drill', executable('test-engine-fence-drill', 'test-engine-fence-drill.c', 'drill-fixture.c', include_directories: root_inc,
-  dependencies: team_dep), suite: 'engine', timeout: 120)
+  dependencies: team_dep), suite: ['engine', 'slow'], timeout: 120)
 test('engine-drill-long', engine_drill, env: ['CLUSTER_SIMULATION_SEEDS=200', 'CK_TIMEOUT_MULTIPLIER=10'], suite: 'long', timeout: 900)
 
 redundancy = executable('test-engine-redundancy', 'random-cluster.c', 'test-engine-redundancy.c', include_directories: root_inc, dependencies: team_dep)
