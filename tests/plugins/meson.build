@@ -76,6 +76,12 @@ if libvirt_dep.found() and get_option('test-build')
   test('guest-identity', executable('test-guest-identity', 'test-guest-identity.c', files('../../plugins/virtual-machine/vm-identity.c'),
     include_directories: [root_inc, include_directories('../../plugins/virtual-machine')], dependencies: [gio_dep, check_dep]),
     suite: 'plugins', env: test_env, timeout: 120)
+  guest_inc = [root_inc, include_directories('../../plugins/virtual-machine')]
+  test('guest-sockets', executable('test-guest-sockets', 'test-guest-sockets.c', include_directories: guest_inc,
+    dependencies: [cluster_resource_dep, check_dep, libvirt_dep, nl_route_dep]), suite: 'plugins', env: test_env)
+  test('guest-pings', executable('test-guest-pings', 'test-guest-pings.c', files('../../plugins/virtual-machine/vm-health.c'),
+    c_args: '-Dg_get_monotonic_time=read_simulated_clock', include_directories: guest_inc,
+    dependencies: [cluster_resource_dep, check_dep, libvirt_dep]), suite: 'plugins', env: test_env, timeout: 120)
   test('virtual-machine-type', executable('test-virtual-machine', 'test-virtual-machine.c', include_directories: root_inc,
     dependencies: [module_host_dep, libvirt_dep]), suite: 'plugins', env: test_env, depends: modules, timeout: 120)
 endif
