@@ -25,6 +25,7 @@ module_sources = files(
   'vm-lifecycle.c',
   'vm-media.c',
   'vm-migration.c',
+  'vm-node.c',
   'vm-process.c',
   'vm-record.c',
   'vm-review.c',

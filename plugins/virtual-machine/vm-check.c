@@ -95,6 +95,52 @@ is_on_local_file_system (const char *path)
   return FALSE;
 }
 
+/* Returns: (nullable): the first part of the running guest that libvirt refuses to migrate */
+static const char *
+find_bound_part (VmCheck *self, const char *live)
+{
+  /* clang-format off */
+  static const struct
+  {
+    const char *xpath;
+    const char *name;
+    gulong last_version; /* of libvirt that is known to refuse it, or 0 for all */
+  } parts[] = {
+    { VM_DEVICES "hostdev[@type!='usb'][not(teaming)]", N_("a device of its node") },
+    { VM_DEVICES "interface[@type='hostdev'][not(teaming)]", N_("a device of its node") },
+    { VM_DEVICES "disk[@type='nvme']", N_("a device of its node") },
+    { VM_DEVICES "disk/transient", N_("a transient disk") },
+    { VM_DEVICES "shmem[not(@role='master')]", N_("a shared memory device") },
+    { VM_DEVICES "filesystem/driver[@type='virtiofs']", N_("virtiofs"), 10000000 },
+    { "/domain[not(clock/timer[@name='tsc']/@frequency)]/cpu/feature[@name='invtsc'][@policy='require']",
+      N_("the CPU feature invtsc without a TSC frequency") },
+  };
+  /* clang-format on */
+  gulong version = 0;
+
+  virConnectGetLibVersion (self->connection, &version);
+  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
+    {
+      g_autofree char *found = vm_xml_get (live, parts[i].xpath);
+
+      if (found != NULL && (parts[i].last_version == 0 || version <= parts[i].last_version))
+        return _(parts[i].name);
+    }
+  return NULL;
+}
+
+/* Consumes @reason. A review reports it only if the guest has a node to migrate to. */
+static void
+add_bond (VmCheck *self, char *reason)
+{
+  g_autofree char *owned = reason;
+
+  if (self->review == NULL)
+    vm_finding_add (self, VM_ADVICE, "%s", reason);
+  else if (self->why_bound == NULL)
+    self->why_bound = g_steal_pointer (&owned);
+}
+
 /* Finds why libvirt would refuse to migrate a guest that runs on this node. Only a plan (@is_source) lists jobs. */
 static void
 check_departure (VmCheck *self, gboolean is_source)
@@ -102,28 +148,26 @@ check_departure (VmCheck *self, gboolean is_source)
   g_autofree char *uuid = vm_xml_get (self->definition, "/domain/uuid");
   g_autoptr(virDomain) domain = uuid != NULL ? vm_libvirt_look_up (self->connection, uuid, NULL) : NULL;
   g_autofree char *live = domain != NULL && virDomainIsActive (domain) == 1 ? virDomainGetXMLDesc (domain, 0) : NULL;
-  g_autofree char *device = vm_xml_get (live, VM_DEVICES "hostdev[@type='pci'][not(teaming)] | " VM_DEVICES
-                                                         "interface[@type='hostdev'][not(teaming)]");
   g_auto(GStrv) images = vm_xml_list (live, VM_DEVICES "disk[not(readonly)]/source/@file");
   g_autoptr(GError) busy = NULL;
+  const char *part;
 
-  if (is_source && live != NULL && !vm_transfer_check_idle (domain, &busy))
+  if (live == NULL)
+    return;
+  if (is_source && !vm_transfer_check_idle (domain, &busy))
     vm_finding_add (self, VM_ADVICE, "%s", busy->message);
-  self->cannot_leave = device != NULL;
-  if (device != NULL)
-    vm_finding_add (self, VM_ADVICE, _("the guest cannot migrate live, because it uses a PCI device of its node"));
-  if (live != NULL && virDomainSnapshotNum (domain, 0) > 0)
-    vm_finding_add (self, VM_ADVICE,
-                    _("the guest cannot migrate live while it has snapshots; see “virsh snapshot-list”"));
   for (guint i = 0; images[i] != NULL; i++)
     if (is_on_local_file_system (images[i]))
-      {
-        self->cannot_leave = TRUE;
-        vm_finding_add (
-          self, VM_ADVICE,
+      add_bond (
+        self,
+        g_strdup_printf (
           _("“%s” is on a local file system, so the guest cannot migrate, and another node would not have its data"),
-             images[i]);
-      }
+             images[i]));
+  part = find_bound_part (self, live);
+  if (part != NULL)
+    add_bond (self, g_strdup_printf (_("the guest cannot migrate live, because it uses %s"), part));
+  if (virDomainSnapshotNum (domain, 0) > 0)
+    add_bond (self, g_strdup (_("the guest cannot migrate live while it has snapshots; see “virsh snapshot-list”")));
 }
 
 /* A migration needs the devices of the running guest, which may differ from those of its next start. */
@@ -213,6 +257,7 @@ vm_check_clear (VmCheck *self)
   g_clear_pointer (&self->messages, g_hash_table_unref);
   g_clear_pointer (&self->connection, virConnectClose);
   g_clear_pointer (&self->definition, g_free);
+  g_clear_pointer (&self->why_bound, g_free);
   g_clear_pointer (&self->disks, g_ptr_array_unref);
 }
 

@@ -22,7 +22,7 @@ typedef struct
   virConnect *connection; /* (nullable) */
   char *definition;       /* (nullable) */
   GPtrArray *disks;       /* (nullable): VmDisk */
-  gboolean cannot_leave;  /* the guest runs here, and libvirt would never migrate it */
+  char *why_bound;        /* (nullable): the guest runs here, and libvirt would refuse to migrate it */
 } VmCheck;
 
 /* vm-finding.c */

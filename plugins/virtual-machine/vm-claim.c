@@ -14,7 +14,6 @@
  * one sees the other. A start that sees another one withdraws, and tries again after a random pause.
  */
 
-#define MANAGED_GUESTS CLUSTER_STATE_DIR "/guests"
 #define WAIT_US (2 * G_TIME_SPAN_MINUTE)
 #define PAUSE_MIN_MS 100
 #define PAUSE_MAX_MS 1000
@@ -55,15 +54,6 @@ conclude (Search *self, Verdict verdict, char *reason)
   self->verdict = verdict;
   other = self->reason;
   self->reason = reason;
-}
-
-static gboolean
-is_managed (const char *uuid)
-{
-  g_autofree char *list = NULL, *line = g_strconcat ("\n", uuid, NULL);
-
-  return *uuid != '\0' && g_file_get_contents (MANAGED_GUESTS, &list, NULL, NULL)
-         && (g_str_has_prefix (list, uuid) || strstr (list, line) != NULL);
 }
 
 /* An earlier release cannot list its guests, so their saved devices are looked up on this node. */
@@ -107,7 +97,7 @@ search_guest (Search *self, GVariant *node, GVariant *guest)
     return;
   /* The cluster knows that its own guests have stopped on a node that has left, and it starts no guest that a silent
    * node may still run. A review finds its own guest. */
-  if (is_past ? is_same || is_managed (uuid) : is_same && (is_silent || self->starter == NULL))
+  if (is_past ? is_same || vm_node_is_managed (uuid) : is_same && (is_silent || self->starter == NULL))
     return;
   if (*starter != '\0')
     conclude (self, VERDICT_UNKNOWN,

@@ -75,24 +75,6 @@ event_cb (int event, int detail, gpointer user_data)
   cluster_resource_suspect (guest->resource, _("libvirt has reported a change of the guest"));
 }
 
-/* At shutdown, systemd kills guests once this target has stopped, and clusterd is ordered to stop before it. */
-static void
-start_shutdown_target (void)
-{
-  g_autoptr(GDBusConnection) bus = NULL;
-  G_GNUC_UNUSED g_autoptr(GVariant) reply = NULL;
-  g_autofree char *address = g_dbus_address_get_for_bus_sync (G_BUS_TYPE_SYSTEM, NULL, NULL);
-
-  bus = g_dbus_connection_new_for_address_sync (
-    address, G_DBUS_CONNECTION_FLAGS_AUTHENTICATION_CLIENT | G_DBUS_CONNECTION_FLAGS_MESSAGE_BUS_CONNECTION, NULL, NULL,
-    NULL);
-  if (bus != NULL)
-    reply = g_dbus_connection_call_sync (bus, "org.freedesktop.systemd1", "/org/freedesktop/systemd1",
-                                         "org.freedesktop.systemd1.Manager", "StartUnit",
-                                         g_variant_new ("(ss)", "virt-guest-shutdown.target", "fail"), NULL,
-                                         G_DBUS_CALL_FLAGS_NO_AUTO_START, 2000, NULL, NULL);
-}
-
 /* Returns: whether the guest was undefined, and is not defined again yet */
 static gboolean
 stays_transient (VmKeeper *self, virDomain *domain, const char *live)
@@ -167,7 +149,7 @@ inspect (VmKeeper *self, virDomain *domain)
     cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, _("turned off libvirt's autostart for the guest"));
   report_figures (self->guest, domain, uuid, live);
   if (vm_process_exists (self->guest))
-    start_shutdown_target ();
+    vm_node_start_shutdown_target ();
   vm_state_report_demands (self->guest, live);
 }
 

@@ -45,6 +45,8 @@ lifecycle_cb (virConnect *connection, virDomain *domain, int event, int detail, 
   gpointer user_data, value;
 
   virDomainGetUUIDString (domain, uuid);
+  if (event == VM_EVENT_DEVICES_CHANGED || (event == VIR_DOMAIN_EVENT_STARTED && !vm_node_is_managed (uuid)))
+    vm_node_note_disk_change ();
   g_mutex_lock (&subscribers_lock);
   g_hash_table_iter_init (&iter, subscribers);
   while (g_hash_table_iter_next (&iter, &user_data, &value))

@@ -29,6 +29,7 @@ VmJob vm_transfer_abort (virDomain *domain, GError **error);
 
 char *vm_route_choose_host (ClusterResource *resource, const char *node, const char *address, GError **error);
 char *vm_route_build_uri (ClusterResource *resource, const char *host);
+guint64 vm_route_get_rate (ClusterResource *resource, const char *node, const char *address);
 gboolean
 vm_route_test (ClusterResource *resource, const char *node, const char *address, gboolean is_routine, GError **error);
 

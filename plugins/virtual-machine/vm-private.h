@@ -52,6 +52,14 @@ typedef struct
   VmAgentPing *agent_ping; /* (nullable) */
 } VmGuest;
 
+/* vm-node.c */
+
+void vm_node_start_shutdown_target (void);
+gboolean vm_node_is_leaving (void);
+gboolean vm_node_is_managed (const char *uuid);
+void vm_node_note_disk_change (void);
+guint vm_node_watch_disks (ClusterReview *review, guint age_ms);
+
 /* vm-sockets.c */
 
 virConnect *vm_sockets_connect (const char *uri, int *fd);

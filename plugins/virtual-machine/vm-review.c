@@ -14,6 +14,8 @@
 #define ROUTINE_AGE_MS 30000
 #define STANDBY_AGE_MS 120000
 #define TRIGGERED_AGE_MS 2000
+/* A node that shuts down migrates for 20 minutes. Half of that is left for the memory that changes meanwhile. */
+#define FIRST_PASS_S 600
 
 static gboolean
 get_flag (ClusterReview *review, const char *key)
@@ -78,36 +80,104 @@ find_user (ClusterResource *resource, GVariant *nodes, const GPtrArray *disks, c
   return fresh != NULL ? vm_claim_find_user (fresh, disks, uuid) : NULL;
 }
 
-static void
-check_routes (ClusterResource *resource, ClusterReview *review, GVariant *nodes)
+static gboolean
+is_target (GVariant *node)
 {
+  gboolean flag;
+
+  return g_variant_lookup (node, "target", "b", &flag) && flag;
+}
+
+/* Returns: the memory of the cluster's guests on this node, in bytes */
+static guint64
+sum_memory (ClusterResource *resource, GVariant *nodes)
+{
+  guint64 sum = 0;
+
   for (gsize i = 0; i < g_variant_n_children (nodes); i++)
     {
       g_autoptr(GVariant) node = g_variant_get_child_value (nodes, i);
-      g_autoptr(GError) error = NULL;
-      const char *name, *address;
-      gboolean is_target;
+      g_autoptr(GVariant) guests = g_variant_lookup_value (node, "guests", G_VARIANT_TYPE ("aa{sv}"));
+      const char *name, *uuid;
 
-      if (g_variant_lookup (node, "target", "b", &is_target) && is_target
-          && g_variant_lookup (node, "name", "&s", &name) && g_variant_lookup (node, "address", "&s", &address)
-          && !vm_route_test (resource, name, address, get_flag (review, "IsRoutineReview"), &error))
-        cluster_review_add_warning (
-          review, _("the guest cannot migrate to node “%s”, so a shutdown of this node may reboot it "
+      if (guests == NULL || !g_variant_lookup (node, "name", "&s", &name)
+          || !g_str_equal (name, cluster_resource_get_node_name (resource)))
+        continue;
+      for (gsize j = 0; j < g_variant_n_children (guests); j++)
+        {
+          g_autoptr(GVariant) guest = g_variant_get_child_value (guests, j);
+          guint64 memory;
+
+          if (g_variant_lookup (guest, "memory", "t", &memory) && g_variant_lookup (guest, "uuid", "&s", &uuid)
+              && vm_node_is_managed (uuid))
+            sum += memory;
+        }
+    }
+  return sum;
+}
+
+static void
+check_route (ClusterResource *resource, ClusterReview *review, GVariant *node, guint64 memory)
+{
+  g_autoptr(GError) error = NULL;
+  g_autofree char *size = NULL, *speed = NULL;
+  const char *name, *address;
+  guint64 rate;
+
+  if (!g_variant_lookup (node, "name", "&s", &name) || !g_variant_lookup (node, "address", "&s", &address))
+    return;
+  if (!vm_route_test (resource, name, address, get_flag (review, "IsRoutineReview"), &error))
+    {
+      cluster_review_add_warning (review,
+                                  _("the guest cannot migrate to node “%s”, so a shutdown of this node may reboot it "
                                       "(%s); repair the connection, or set AllowMigrate=no"),
-                     name, error->message);
+                                     name, error->message);
+      return;
+    }
+  rate = vm_route_get_rate (resource, name, address);
+  if (memory / rate <= FIRST_PASS_S)
+    return;
+  size = g_format_size_full (memory, G_FORMAT_SIZE_IEC_UNITS);
+  speed = g_format_size_full (rate, G_FORMAT_SIZE_IEC_UNITS);
+  cluster_review_add_warning (
+    review, _("this node's guests have %s of memory and migrate to node “%s” at %s/s at most, so a shutdown may "
+              "reboot them after 20 minutes; drain the node before a shutdown, or check MigrationBandwidth and "
+              "MigrationHosts"),
+               size, name, speed);
+}
+
+/* Reports why a shutdown of this node, the owner, would reboot a guest that is meant to migrate. */
+static void
+check_shutdown (ClusterResource *resource, VmCheck *check, guint age_ms)
+{
+  g_autoptr(GVariant) nodes = vm_claim_ask_nodes (resource, age_ms, NULL);
+  guint64 memory = nodes != NULL ? sum_memory (resource, nodes) : 0;
+
+  for (gsize i = 0; nodes != NULL && i < g_variant_n_children (nodes); i++)
+    {
+      g_autoptr(GVariant) node = g_variant_get_child_value (nodes, i);
+
+      if (!is_target (node))
+        continue;
+      if (check->why_bound != NULL)
+        {
+          cluster_review_add_warning (
+            check->review, _("%s. A shutdown of this node reboots the guest; to accept that, set AllowMigrate=no"),
+                              check->why_bound);
+          return;
+        }
+      check_route (resource, check->review, node, memory);
     }
 }
 
 /* A standby asks too, because after a failover its service may have no later answer from the lost node. */
 static void
-review_among_nodes (ClusterResource *resource, VmCheck *check, gboolean is_owner)
+check_users (ClusterResource *resource, VmCheck *check, guint age_ms)
 {
   ClusterReview *review = check->review;
-  guint age_ms = !is_owner ? STANDBY_AGE_MS : get_flag (review, "IsRoutineReview") ? ROUTINE_AGE_MS : TRIGGERED_AGE_MS;
   g_autofree char *uuid = vm_xml_get (check->definition, "/domain/uuid");
   g_autofree char *live = uuid != NULL && cluster_review_is_running (review) ? check_differences (check, uuid) : NULL;
-  g_autofree char *uri = cluster_resource_dup_string (resource, "Hypervisor");
-  g_autoptr(GVariant) nodes = vm_claim_ask_nodes (resource, age_ms, NULL);
+  g_autoptr(GVariant) nodes = vm_claim_ask_nodes (resource, vm_node_watch_disks (review, age_ms), NULL);
   g_autoptr(GPtrArray) present = vm_disks_list (live, check->connection);
   g_autofree char *at_start = find_user (resource, nodes, check->disks, uuid);
   g_autofree char *now = at_start == NULL ? find_user (resource, nodes, present, uuid) : NULL;
@@ -116,9 +186,22 @@ review_among_nodes (ClusterResource *resource, VmCheck *check, gboolean is_owner
     cluster_review_add_obstacle (review, "%s", at_start);
   if (now != NULL)
     cluster_review_add_warning (review, "%s", now);
-  if (nodes != NULL && is_owner && get_flag (review, "CanMigrate") && !check->cannot_leave
-      && g_str_has_prefix (uri, "qemu"))
-    check_routes (resource, review, nodes);
+}
+
+static void
+review_among_nodes (ClusterResource *resource, VmCheck *check, gboolean is_owner)
+{
+  ClusterReview *review = check->review;
+  guint age_ms = !is_owner ? STANDBY_AGE_MS : get_flag (review, "IsRoutineReview") ? ROUTINE_AGE_MS : TRIGGERED_AGE_MS;
+  g_autofree char *uri = cluster_resource_dup_string (resource, "Hypervisor");
+
+  if (!g_str_has_prefix (uri, "qemu"))
+    cluster_review_add_warning (review, _("only QEMU guests migrate live and are protected from a second start with "
+                                          "virsh; start this guest only through the cluster"));
+  if (is_owner && get_flag (review, "CanMigrate") && (check->why_bound != NULL || g_str_has_prefix (uri, "qemu")))
+    check_shutdown (resource, check, age_ms);
+  /* This comes last, because a disk that is attached during a review triggers no other one. */
+  check_users (resource, check, age_ms);
 }
 
 void

@@ -2,6 +2,8 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <ifaddrs.h>
+#include <netinet/in.h>
 #include <signal.h>
 #include <string.h>
 
@@ -100,6 +102,47 @@ test_certificates (GError **error)
   return TRUE;
 }
 
+/* Returns: (nullable): this node's address on the route to @host. Connecting a datagram socket sends nothing */
+static GSocketAddress *
+find_source (const char *host)
+{
+  g_autoptr(GSocketClient) client = g_object_new (G_TYPE_SOCKET_CLIENT, "type", G_SOCKET_TYPE_DATAGRAM, "timeout",
+                                                   TIMEOUT_S / 2, "enable-proxy", FALSE, NULL);
+  g_autoptr(GSocketConnectable) address = g_network_address_new (host, VM_LAST_DATA_PORT);
+  g_autoptr(GSocketConnection) connection = g_socket_client_connect (client, address, NULL, NULL);
+
+  return connection != NULL ? g_socket_connection_get_local_address (connection, NULL) : NULL;
+}
+
+static gboolean
+has_address (const struct ifaddrs *interface, GSocketAddress *address)
+{
+  g_autoptr(GSocketAddress) own = NULL;
+
+  if (interface->ifa_addr == NULL || interface->ifa_addr->sa_family != g_socket_address_get_family (address))
+    return FALSE;
+  own = g_socket_address_new_from_native (interface->ifa_addr, g_socket_address_get_native_size (address));
+  return g_inet_address_equal (g_inet_socket_address_get_address (G_INET_SOCKET_ADDRESS (own)),
+                               g_inet_socket_address_get_address (G_INET_SOCKET_ADDRESS (address)));
+}
+
+/* Returns: the speed of the interface that leads to @host in Mbit/s, or at most 0 if it is unknown */
+static gint64
+read_link_speed (const char *host)
+{
+  g_autoptr(GSocketAddress) source = find_source (host);
+  g_autofree char *path = NULL, *text = NULL;
+  struct ifaddrs *interfaces;
+
+  if (source == NULL || getifaddrs (&interfaces) != 0)
+    return 0;
+  for (const struct ifaddrs *each = interfaces; each != NULL && path == NULL; each = each->ifa_next)
+    if (has_address (each, source))
+      path = g_strdup_printf ("/sys/class/net/%.*s/speed", (int) strcspn (each->ifa_name, ":"), each->ifa_name);
+  freeifaddrs (interfaces);
+  return path != NULL && g_file_get_contents (path, &text, NULL, NULL) ? g_ascii_strtoll (text, NULL, 10) : 0;
+}
+
 /* Host keys and certificates usually belong to the name, so the address is the last choice. */
 char *
 vm_route_choose_host (ClusterResource *resource, const char *node, const char *address, GError **error)
@@ -132,6 +175,17 @@ vm_route_build_uri (ClusterResource *resource, const char *host)
            ? g_uri_join (G_URI_FLAGS_NONE, "qemu+tls", NULL, host, -1, "/system", NULL, NULL)
            : g_uri_join (G_URI_FLAGS_NONE, "qemu+ssh", NULL, host, -1, "/system",
                          "no_tty=1&command=cluster-migration-ssh", NULL);
+}
+
+/* Returns: the bytes per second that a migration to @node cannot exceed, or G_MAXUINT64 if no limit is known */
+guint64
+vm_route_get_rate (ClusterResource *resource, const char *node, const char *address)
+{
+  g_autofree char *host = vm_route_choose_host (resource, node, address, NULL);
+  gint64 megabits = host != NULL ? read_link_speed (host) : 0;
+  guint64 limit = (guint64) cluster_resource_get_integer (resource, "MigrationBandwidth") * 1024 * 1024;
+
+  return MIN (megabits > 0 ? (guint64) megabits * 1000 * 1000 / 8 : G_MAXUINT64, limit > 0 ? limit : G_MAXUINT64);
 }
 
 /*

@@ -7,6 +7,7 @@
 #include "vm-migration.h"
 #include "vm-xml.h"
 
+#define JOB_DISKS "/domain/devices/disk[source]/target/@dev"
 #define WAIT_MS 20
 #define SAMPLE_US 500000
 #define RESTART_MS 10000
@@ -16,6 +17,11 @@
 #define UNLIMITED_BANDWIDTH (1024UL * 1024)
 /* QEMU slows a busy guest down further after every few passes over its memory, until it reaches its limit. */
 #define FUTILE_PASSES 30
+/* The limits of the final pause while the node shuts down. After the longest one, a reboot would be no worse. */
+#define HURRIED_PASS 3
+#define HURRIED_DOWNTIME_MS 1000
+#define HURRIED_DOWNTIME_MAX_MS 30000
+#define END_JOBS_US (10 * G_TIME_SPAN_SECOND)
 
 /* libvirt's call blocks and cannot be interrupted, so it runs on a thread that may outlive the entry point. */
 typedef struct
@@ -44,6 +50,7 @@ typedef struct
   guint64 throttled_pass;
   gint64 advanced_at;
   gulong bandwidth;
+  gint64 downtime_ms;
   guint checkpoint;
   guint percent;
 } Progress;
@@ -171,6 +178,22 @@ apply_bandwidth (ClusterResource *resource, virDomain *domain, Progress *progres
     progress->bandwidth = bandwidth;
 }
 
+/* A node that shuts down reboots a guest that does not converge. So each further pass allows a longer final pause. */
+static void
+hurry (ClusterResource *resource, virDomain *domain, Progress *progress)
+{
+  gint64 downtime_ms = CLAMP (progress->downtime_ms * 4, HURRIED_DOWNTIME_MS, HURRIED_DOWNTIME_MAX_MS);
+
+  if (downtime_ms <= progress->downtime_ms || !vm_node_is_leaving ()
+      || virDomainMigrateSetMaxDowntime (domain, downtime_ms, 0) < 0)
+    return;
+  progress->downtime_ms = downtime_ms;
+  progress->advanced_at = g_get_monotonic_time ();
+  cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE,
+                        _("the node is shutting down, so the guest may be paused for %.1f s to finish its migration"),
+                           (double) downtime_ms / 1000);
+}
+
 static void
 report (ClusterResource *resource, Progress *progress)
 {
@@ -208,6 +231,8 @@ check_progress (ClusterResource *resource, virDomain *domain, Progress *progress
   is_futile = job.pass > progress->throttled_pass + FUTILE_PASSES;
   if (job.sent > progress->last.sent && !is_futile)
     progress->advanced_at = now;
+  if (job.pass >= HURRIED_PASS && job.pass > progress->last.pass)
+    hurry (resource, domain, progress);
   progress->last = job;
   report (resource, progress);
   if (now - progress->advanced_at < (gint64) timeout_ms * 1000)
@@ -300,13 +325,41 @@ follow (Transfer *self, ClusterResource *resource, Progress *progress, GError **
   return FALSE;
 }
 
+static void
+abort_jobs (virDomain *domain)
+{
+  g_autofree char *live = virDomainGetXMLDesc (domain, 0), *backup = virDomainBackupGetXMLDesc (domain, 0);
+  g_auto(GStrv) disks = vm_xml_list (live, JOB_DISKS);
+
+  if (backup != NULL)
+    virDomainAbortJob (domain);
+  for (guint i = 0; backup == NULL && disks[i] != NULL; i++)
+    virDomainBlockJobAbort (domain, disks[i], VIR_DOMAIN_BLOCK_JOB_ABORT_ASYNC);
+}
+
+/* A backup or block job cannot outlast the node's shutdown. Ending it first saves the guest a reboot. */
+static void
+end_jobs_for_shutdown (ClusterResource *resource, virDomain *domain)
+{
+  gint64 deadline = g_get_monotonic_time () + END_JOBS_US;
+
+  if (vm_transfer_check_idle (domain, NULL) || !vm_node_is_leaving ())
+    return;
+  cluster_resource_log (resource, G_LOG_LEVEL_WARNING,
+                        _("the node is shutting down, so the guest's backup or block job is canceled"));
+  abort_jobs (domain);
+  while (!vm_transfer_check_idle (domain, NULL) && g_get_monotonic_time () < deadline
+         && !cluster_resource_is_cancelled (resource))
+    g_usleep (ABORT_US);
+}
+
 /* Returns: FALSE while the running guest has a job because of which libvirt refuses to migrate it */
 gboolean
 vm_transfer_check_idle (virDomain *domain, GError **error)
 {
   g_autofree char *live = virDomainGetXMLDesc (domain, 0);
   g_autofree char *backup = live != NULL ? virDomainBackupGetXMLDesc (domain, 0) : NULL;
-  g_auto(GStrv) disks = vm_xml_list (live, "/domain/devices/disk[source]/target/@dev");
+  g_auto(GStrv) disks = vm_xml_list (live, JOB_DISKS);
   virDomainBlockJobInfo job;
 
   if (backup != NULL)
@@ -331,14 +384,15 @@ vm_transfer_check_idle (virDomain *domain, GError **error)
 gboolean
 vm_transfer_run (ClusterResource *resource, virDomain *domain, const char *host, GError **error)
 {
-  Progress progress = { 0 };
+  Progress progress = { .downtime_ms = cluster_resource_get_integer (resource, "MigrationDowntimeMs") };
   gboolean has_left;
   Transfer *self;
 
+  end_jobs_for_shutdown (resource, domain);
   if (!wait_for_earlier_job (resource, domain, error) || !vm_transfer_check_idle (domain, error))
     return FALSE;
   progress.advanced_at = g_get_monotonic_time ();
-  if (virDomainMigrateSetMaxDowntime (domain, cluster_resource_get_integer (resource, "MigrationDowntimeMs"), 0) < 0)
+  if (virDomainMigrateSetMaxDowntime (domain, progress.downtime_ms, 0) < 0)
     return vm_libvirt_fail (error, _("cannot prepare the guest for migration"));
   apply_bandwidth (resource, domain, &progress);
   self = transfer_new (resource, domain, host);

@@ -41,12 +41,12 @@ get_directory (const char *usual)
 }
 
 static GVariant *
-describe (const char *name, const char *uuid, const GPtrArray *disks, const char *starter)
+describe (const char *name, const char *uuid, const GPtrArray *disks, const char *starter, guint64 memory)
 {
   g_autofree char *valid = g_utf8_make_valid (name, -1);
 
-  return g_variant_new_parsed ("{'name': <%s>, 'uuid': <%s>, 'disks': %v, 'starter': <%s>}", valid,
-                               uuid != NULL ? uuid : "", vm_disks_serialize (disks), starter);
+  return g_variant_new_parsed ("{'name': <%s>, 'uuid': <%s>, 'disks': %v, 'starter': <%s>, 'memory': <%t>}", valid,
+                               uuid != NULL ? uuid : "", vm_disks_serialize (disks), starter, memory);
 }
 
 static void
@@ -173,6 +173,8 @@ add_process (GVariantBuilder *guests, const char *pid, const char *command, cons
   g_autoptr(GPtrArray) disks = NULL;
   g_auto(GStrv) names = vm_xml_list (status, "/domstatus/domain/name | /domstatus/domain/uuid");
   g_autofree char *unnamed = g_strdup_printf ("%s[%s]", command, pid);
+  g_autofree char *kib = vm_xml_get (status, "/domstatus/domain/currentMemory");
+  guint64 memory = kib != NULL ? g_ascii_strtoull (kib, NULL, 10) * 1024 : 0;
   gboolean is_named = g_strv_length (names) == 2;
 
   /* It has exited, and libvirtd has not noticed. */
@@ -180,7 +182,8 @@ add_process (GVariantBuilder *guests, const char *pid, const char *command, cons
     return;
   disks = vm_disks_list_open (status, files);
   add_other_files (disks, files);
-  g_variant_builder_add_value (guests, describe (is_named ? names[0] : unnamed, is_named ? names[1] : NULL, disks, ""));
+  g_variant_builder_add_value (guests,
+                               describe (is_named ? names[0] : unnamed, is_named ? names[1] : NULL, disks, "", memory));
 }
 
 static void
@@ -220,7 +223,8 @@ add_domains (GVariantBuilder *guests, const char *uri, GError **error)
       g_autofree char *live = virDomainGetXMLDesc (domain, 0), *uuid = vm_xml_get (live, "/domain/uuid");
       g_autoptr(GPtrArray) disks = vm_disks_list (live, connection);
 
-      g_variant_builder_add_value (guests, describe (virDomainGetName (domain), uuid, disks, ""));
+      g_variant_builder_add_value (guests,
+                                   describe (virDomainGetName (domain), uuid, disks, "", vm_xml_get_memory (live)));
     }
   return count >= 0 || vm_libvirt_fail (error, _("cannot list the guests"));
 }
@@ -235,8 +239,8 @@ vm_users_announce (VmGuest *guest, virDomain *domain, const GPtrArray *disks, GE
   char uuid[VIR_UUID_STRING_BUFLEN] = "";
 
   virDomainGetUUIDString (domain, uuid);
-  description =
-    g_variant_ref_sink (describe (virDomainGetName (domain), uuid, disks, cluster_resource_get_id (guest->resource)));
+  description = g_variant_ref_sink (
+    describe (virDomainGetName (domain), uuid, disks, cluster_resource_get_id (guest->resource), 0));
   text = g_variant_print (description, TRUE);
   self->path = vm_guest_build_path (guest, VM_RUN_DIRECTORY, SUFFIX);
   self->fd = -1;
@@ -261,7 +265,7 @@ vm_announcement_free (VmAnnouncement *self)
 
 /*
  * Returns: (transfer floating) (nullable): the answer to VM_USERS_VERB. Each of its `guests` has a `name`, a `uuid`,
- * `disks`, and as its `starter` the ID of the resource that is about to start it, if any.
+ * `disks`, `memory` in bytes, and as its `starter` the ID of the resource that is about to start it, if any.
  */
 GVariant *
 vm_users_list (const char *uri, GError **error)

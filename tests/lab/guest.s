@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# The disk of a lab guest: a boot sector, and counters that the host reads. make-guest.sh defines HERTZ and BALLAST_MIB.
+# The disk of a lab guest: a boot sector, and counters that the host reads. make-guest.sh defines HERTZ, BALLAST_MIB and BUSY.
 #
 #   byte 512   boots
 #   byte 516   timer ticks, over all boots
@@ -24,6 +24,10 @@
         mov $READ, %ah; call counters
         incl BOOTS
 tick:   incl TICKS
+        .if BUSY                                                # change every page of the ballast
+        mov $0x200000, %edi; mov $BALLAST_MIB << 8, %cx
+dirty:  incl (%edi); add $4096, %edi; loop dirty
+        .endif
         mov $WRITE, %ah; call counters
         mov $WAITS, %cx
 idle:   sti; hlt; loop idle

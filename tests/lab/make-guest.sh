@@ -4,6 +4,7 @@
 # Creates a guest on shared storage, in a lab that was booted with --setup hypervisor-setup.sh.
 #
 #   make-guest.sh NAME [--ballast MIB]   fill this much memory, so that a migration has something to copy (default: 0)
+#                      [--busy]          rewrite that memory at every tick, so that a slow migration never converges
 #                      [--hertz N]       write to the disk this often (default: 4)
 #                      [--tpm]           add an emulated TPM
 #                      [--nvram]         add a UEFI variable store; the firmware remains SeaBIOS, which boots faster
@@ -16,11 +17,12 @@ here=$(dirname "$(readlink -f "$0")")
 base=/tmp/cluster-${CLUSTER_LAB:-lab}
 name=${1:?which name?}
 file=$(cat "$base/disk")/shared/$name
-ballast=0 hertz=4 tpm='' firmware=''
+ballast=0 busy=0 hertz=4 tpm='' firmware=''
 shift
 while [ $# -gt 0 ]; do
   case $1 in
     --ballast) ballast=$2; shift ;;
+    --busy) busy=1 ;;
     --hertz) hertz=$2; shift ;;
     --tpm) tpm="<tpm model='tpm-tis'><backend type='emulator' version='2.0'/></tpm>" ;;
     --nvram) firmware="<loader readonly='yes' type='pflash'>/usr/share/seabios/bios-256k.bin</loader>
@@ -30,7 +32,7 @@ while [ $# -gt 0 ]; do
   shift
 done
 
-as --32 --defsym "HERTZ=$hertz" --defsym "BALLAST_MIB=$ballast" -o "$file.img" "$here/guest.s"
+as --32 --defsym "HERTZ=$hertz" --defsym "BALLAST_MIB=$ballast" --defsym "BUSY=$busy" -o "$file.img" "$here/guest.s"
 objcopy -O binary -j .text "$file.img"
 
 # libvirt refuses to migrate an image file on a local file system, so the disk is a loop device.

@@ -42,7 +42,18 @@ on n2 virsh --quiet destroy foreign
 on n1 cluster online one
 refuses "cluster offline one" n2 virsh start foreign
 
-step "it is found while its libvirtd hangs, and a start does not need that libvirtd"
+step "a disk that is attached to a running guest is a problem at once"
+define_copy n2 bystander '/<disk /,/<.disk>/d'
+on n2 virsh --quiet start bystander
+for _ in 1 2 3; do # a periodic review could find it once by chance
+  on n2 virsh --quiet attach-disk bystander /srv/alias vdb
+  within 10 says "in use by the guest “bystander”" n1 cluster problems
+  on n2 virsh --quiet 'destroy bystander; start bystander'
+  within 60 has_no_finding bystander
+done
+on n2 virsh --quiet 'destroy bystander; undefine bystander'
+
+step "another user is found while its libvirtd hangs, and a start does not need that libvirtd"
 on n2 sh -ec 'cd /etc/libvirt/hooks/qemu.d; chmod -x cluster-server; virsh --quiet start foreign; chmod +x cluster-server'
 on n2 systemctl kill --kill-who=main --signal=STOP libvirtd
 expect_finding "in use by the guest “foreign”"

@@ -1,7 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Hung QEMU processes, moves during a block copy or a backup, the revert of a snapshot, and an undone conversion.
+# Hung QEMU processes, moves during a block copy or a backup, the revert of a snapshot, an undone conversion,
+# and a shutdown with guests that an ordinary move could not migrate.
 #
 #   test-guest-health.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -84,3 +85,30 @@ cluster resource create machine --group old --type virtual-machine ConfigFile=/s
 cluster resource delete agent --yes
 END
 refuses "controls this guest now" n1 cluster config undo --yes
+
+step "a guest that would be rebooted by a shutdown is a problem"
+on n1 cluster online reverted
+within 60 says "A shutdown of this node reboots the guest" n1 cluster problems
+on n1 cluster offline reverted
+"$here/make-guest.sh" large
+sed -i 's#>32</memory>#>1024</memory>#' "$shared/large.xml"
+on n1 virsh --quiet "define /shared/large.xml; start large"
+adopt_guest n1 large
+! says "after 20 minutes" n1 cluster validate large || wrong "an unlimited migration counts as too slow"
+on n1 cluster resource set large-machine MigrationBandwidth=1 ForceStop=true
+within 60 says 'migrate to node “n2” at 1.0' n1 cluster problems
+on n1 cluster offline large
+
+step "a shutdown ends a block copy and a backup, and finishes a migration that does not converge"
+start_guest n1 busy --ballast 8 --busy --hertz 100
+adopt_guest n1 busy
+on n1 cluster resource set busy-machine MigrationBandwidth=2 MigrationDowntimeMs=1
+on n1 virsh blockcopy two vda /var/lib/libvirt/images/two.img --transient-job --wait
+on n1 virsh backup-begin three /shared/backup.xml
+on n1 cluster quorum votes n2 2 --yes # n2 needs quorum without n1
+on n1 cluster move busy n2 --no-wait
+within 60 says "guest slowed by" n1 cluster resource show busy-machine
+"$lab" stop n1
+expect_guest busy n2 1
+expect_guest two n2 2
+expect_guest three n2 2

@@ -6,6 +6,7 @@
 #include <glib/gstdio.h>
 #include <libvirt/libvirt.h>
 #include <string.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include "cluster-resource-private.h"
@@ -157,7 +158,8 @@ static gboolean
 finds (ClusterReviewKind kind, const char *text)
 {
   g_autoptr(ClusterReview) review = cluster_review_new (
-    g_variant_new_parsed ("{'Running': <true>, 'Private': <{'Domain': <'guest'>, 'Hypervisor': <'" URI "'>}>}"));
+    g_variant_new_parsed ("{'Running': <true>, 'CanMigrate': <true>, "
+                          "'Private': <{'Domain': <'guest'>, 'Hypervisor': <'" URI "'>}>}"));
 
   module_host_get_table (host)->review (module_host_get_resource (host), review);
   for (guint i = 0; i < review->items->len; i++)
@@ -329,6 +331,59 @@ START_TEST (a_review_finds_a_missing_secret)
 }
 END_TEST
 
+/* The device has a number for local use, and is never opened. */
+START_TEST (a_review_finds_a_disk_without_a_wwid)
+{
+  g_setenv ("CLUSTER_GUEST_ROOT", directory, TRUE);
+  ck_assert_int_eq (g_mkdir_with_parents ("sys/dev/block/60:0", 0700), 0);
+  ck_assert (g_file_set_contents ("sys/dev/block/60:0/dev", "60:0", -1, NULL));
+  ck_assert_int_eq (mknod ("lun", S_IFBLK | 0600, makedev (60, 0)), 0);
+  define ("<disk type='block'><driver type='raw'/><source dev='@/lun'/><target dev='vda'/></disk>");
+  ck_assert (finds (CLUSTER_REVIEW_WARNING, "/lun” has no WWID"));
+  ck_assert (g_file_set_contents ("sys/dev/block/60:0/wwid", "naa.61", -1, NULL));
+  ck_assert (!finds (CLUSTER_REVIEW_WARNING, "has no WWID"));
+}
+END_TEST
+
+static const struct
+{
+  const char *devices, *reason; /* without devices, the guest has a snapshot */
+} bonds[] = {
+  { RBD, NULL },
+  { "", "has snapshots" },
+  { "<hostdev mode='subsystem' type='pci'><source><address bus='6' slot='2' function='0'/></source></hostdev>",
+    "a device of its node" },
+  { "<hostdev mode='subsystem' type='usb'><source><address bus='1' device='2'/></source></hostdev>", NULL },
+  { "<disk type='network'><source protocol='rbd' name='pool/one'/><target dev='vda'/><transient/></disk>",
+    "a transient disk" },
+  { "<shmem name='ring'/>", "a shared memory device" },
+};
+
+START_TEST (a_review_finds_why_a_shutdown_would_reboot_the_guest)
+{
+  static const char *const with_target[] = { "{'name': <'n2'>, 'target': <true>}", NULL };
+  virDomain *domain;
+
+  define (bonds[_i].devices);
+  domain = virDomainLookupByName (connection, "guest");
+  ck_assert_int_eq (virDomainCreate (domain), 0);
+  if (*bonds[_i].devices == '\0')
+    ck_assert_int_eq (virDomainSnapshotFree (virDomainSnapshotCreateXML (domain, "<domainsnapshot/>", 0)), 0);
+  virDomainFree (domain);
+  ck_assert (!finds (CLUSTER_REVIEW_WARNING, "reboots the guest"));
+  other_nodes = with_target;
+  ck_assert_int_eq (finds (CLUSTER_REVIEW_WARNING, "reboots the guest"), bonds[_i].reason != NULL);
+  ck_assert (bonds[_i].reason == NULL || finds (CLUSTER_REVIEW_WARNING, bonds[_i].reason));
+}
+END_TEST
+
+START_TEST (a_review_says_that_only_qemu_has_the_hook)
+{
+  define (RBD);
+  ck_assert (finds (CLUSTER_REVIEW_WARNING, "protected from a second start"));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -346,6 +401,10 @@ main (void)
   tcase_add_test (tests, a_review_finds_what_a_restart_would_change);
   tcase_add_test (tests, a_review_finds_another_user_of_a_disk);
   tcase_add_test (tests, a_review_finds_a_missing_secret);
+  tcase_add_loop_test (tests, a_review_finds_why_a_shutdown_would_reboot_the_guest, 0, G_N_ELEMENTS (bonds));
+  tcase_add_test (tests, a_review_says_that_only_qemu_has_the_hook);
+  if (geteuid () == 0) /* for mknod() */
+    tcase_add_test (tests, a_review_finds_a_disk_without_a_wwid);
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_ENV);
   n_failed = srunner_ntests_failed (runner);
