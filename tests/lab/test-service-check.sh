@@ -64,6 +64,17 @@ within 30 is_restarted
 on n1 rm /etc/broken
 within 30 group_is n1 web online n1
 
+step "a unit that was stopped in maintenance is started afterwards, as planned, and has not failed"
+failures=$(on n1 cluster events --kind=resource-failed --severity=error)
+on n1 sh -ec 'cluster maintenance on web; systemctl stop nginx; cluster resource probe web-server'
+report=$(on n1 cluster maintenance off web --plan)
+echo "$report"
+reports 'web-server'
+on n1 cluster maintenance off web
+within 30 on n1 systemctl is-active nginx
+within 30 group_is n1 web online n1
+[ "$(on n1 cluster events --kind=resource-failed --severity=error)" = "$failures" ] || wrong "the stop counted as a failure"
+
 step "without a check, the plan says so"
 on n1 cluster resource set web-server CheckCommand= HealthCheck=
 drill n1 0 web --plan

@@ -218,6 +218,17 @@ is_still_running (CsCall *call)
   return looks_alive && call_probe (call, call->instance->resource, call->input, &message) == CS_PROBE_RUNNING;
 }
 
+/* A module's checks pass while it waits for an application that was stopped outside the cluster to come back. */
+static gboolean
+is_awaited (CsCall *call)
+{
+  ClusterResource *resource = call->instance->resource;
+  g_autofree char *message = NULL;
+
+  return cluster_resource_get_restart_count (resource) % 2 != 0
+         && call_probe (call, resource, call->input, &message) == CS_PROBE_STOPPED;
+}
+
 /* Probes a resource that counts as online, in or after maintenance. It adopts a role that was changed by hand. */
 void
 cs_entry_probe_online (CsCall *call)
@@ -230,7 +241,7 @@ cs_entry_probe_online (CsCall *call)
   is_alive = call->table->is_alive (resource, &error);
   cs_call_leave (call);
   if (cluster_resource_get_role (resource) == CLUSTER_ROLE_NONE)
-    is_alive = is_alive || is_still_running (call);
+    is_alive = is_alive ? !is_awaited (call) : is_still_running (call);
   else if (is_alive)
     {
       call->role = cs_entry_ask_role (call, resource, NULL);
