@@ -11,10 +11,13 @@
 #include "cluster-error.h"
 #include "cluster-process-launch.h"
 #include "cluster-process-output.h"
+#include "cluster-resource-private.h"
 
 /* The end of each stream that is kept, and the longest line that is logged as one. */
 #define CAPTURE_MAX (64 * 1024)
 #define LINE_MAX_BYTES 4096
+/* The longest secret that is recognized only when it is complete. */
+#define SECRET_MAX_BYTES 4096
 
 struct _ClusterProcessOutput
 {
@@ -41,6 +44,27 @@ close_fd (ClusterProcessOutput *output)
   output->fd = -1;
 }
 
+/* A part of a secret is not recognized, so this must precede every cut. The text may end inside a secret or a character. */
+static void
+hide_secrets (ClusterProcessOutput *output)
+{
+  g_autofree char *scrubbed = NULL;
+
+  for (gsize i = 0; i < output->text->len; i++)
+    if (output->text->str[i] == '\0')
+      output->text->str[i] = '?';
+  scrubbed = cluster_resource_scrub (output->resource, output->text->str);
+  g_string_assign (output->text, scrubbed);
+}
+
+static void
+keep_end (ClusterProcessOutput *output)
+{
+  hide_secrets (output);
+  if (output->text->len > CAPTURE_MAX)
+    g_string_erase (output->text, 0, output->text->len - CAPTURE_MAX);
+}
+
 static void
 log_line (ClusterProcessOutput *output,
           const char           *line,
@@ -52,28 +76,39 @@ log_line (ClusterProcessOutput *output,
     cluster_resource_log (output->resource, G_LOG_LEVEL_MESSAGE, "%s", valid);
 }
 
-/* Logs the complete lines and keeps the rest. */
+/* Returns the length of the first part of a long line. It ends after a word, or at least not inside a character or `***`. */
+static gsize
+measure_part (const char *line)
+{
+  const char *blank = memrchr (line, ' ', LINE_MAX_BYTES);
+  gsize length = LINE_MAX_BYTES;
+
+  while (length > LINE_MAX_BYTES - 3 && ((line[length] & 0xc0) == 0x80 || line[length] == '*'))
+    length--;
+  return blank != NULL ? (gsize) (blank + 1 - line) : length;
+}
+
+/* Logs the complete lines, and a long line in parts. The end of an incomplete line is kept, because it may be the start
+ * of a secret. */
 static void
 log_lines (ClusterProcessOutput *output,
            gboolean              is_end)
 {
-  const char *at = output->text->str;
-  const char *end = at + output->text->len;
-  const char *newline;
+  const char *at, *end;
 
-  while ((newline = memchr (at, '\n', end - at)) != NULL)
+  if (output->text->len > LINE_MAX_BYTES)
+    hide_secrets (output);
+  for (at = output->text->str, end = at + output->text->len; at < end;)
     {
-      log_line (output, at, newline - at);
-      at = newline + 1;
-    }
-  if (end - at >= LINE_MAX_BYTES || (is_end && end > at))
-    {
-      /* A secret is not recognized in two parts, so a long line is split between words. */
-      const char *blank = is_end ? NULL : memrchr (at, ' ', end - at);
-      const char *split = blank != NULL ? blank + 1 : end;
+      const char *newline = memchr (at, '\n', end - at);
+      gsize length = (newline != NULL ? newline : end) - at;
 
-      log_line (output, at, split - at);
-      at = split;
+      if (newline == NULL && !is_end && length < LINE_MAX_BYTES + SECRET_MAX_BYTES)
+        break;
+      if (length > LINE_MAX_BYTES)
+        length = measure_part (at);
+      log_line (output, at, length);
+      at += length + (at + length == newline);
     }
   g_string_erase (output->text, 0, at - output->text->str);
   if (output->text->len == 0)
@@ -206,7 +241,7 @@ cluster_process_output_read_captured (ClusterProcessOutput *output)
   /* At most what a pipe holds: a program that never stops printing does not keep the caller here. */
   for (guint i = 0; i < 2 * CAPTURE_MAX / 4096 && output->fd >= 0 && read_some (output) > 0; i++)
     if (output->text->len > 2 * CAPTURE_MAX)
-      g_string_erase (output->text, 0, output->text->len - CAPTURE_MAX);
+      keep_end (output);
 }
 
 /**
@@ -218,12 +253,11 @@ cluster_process_output_read_captured (ClusterProcessOutput *output)
 char *
 cluster_process_output_dup_text (ClusterProcessOutput *output)
 {
-  gsize skipped;
-
   if (output->text == NULL)
     return g_strdup ("");
-  skipped = output->text->len > CAPTURE_MAX ? output->text->len - CAPTURE_MAX : 0;
-  return g_utf8_make_valid (output->text->str + skipped, output->text->len - skipped);
+  if (output->text->len > CAPTURE_MAX)
+    keep_end (output);
+  return g_utf8_make_valid (output->text->str, output->text->len);
 }
 
 /**

@@ -82,3 +82,6 @@ endforeach
 test('configuration', executable('test-configuration', 'test-configuration.c', configuration_sources,
   include_directories: [root_inc, include_directories('../../service/monitor/host')],
   dependencies: [monitor_dep, cluster_command_dep, cluster_node_lines_dep, check_dep]), suite: 'monitor', timeout: 120)
+
+test('long-lines', executable('test-long-lines', 'test-long-lines.c', include_directories: root_inc, dependencies: [monitor_dep, check_dep]),
+  suite: 'monitor', timeout: 120)

@@ -37,13 +37,19 @@ typedef struct
   gint64 saved_us;
 } Output;
 
-/* The rest of a line could begin with a part of a secret, so it is dropped too unless it is very long. */
+/* A part of a secret is not recognized, so secrets are hidden before the cut. The rest of a line is dropped too, unless
+ * it is very long. */
 static void
-drop_start (GString *text)
+drop_start (GString *text, GPtrArray *secrets)
 {
-  gsize count = text->len - OUTPUT_MAX + strlen (CLUSTER_EXCERPT_DROPPED);
-  const char *newline = memchr (text->str + count, '\n', LINE_MAX_BYTES);
+  g_autofree char *scrubbed = cs_secret_scrub (text->str, secrets);
+  const char *newline;
+  gsize count;
 
+  if (g_string_assign (text, scrubbed)->len <= OUTPUT_MAX)
+    return;
+  count = text->len - OUTPUT_MAX + strlen (CLUSTER_EXCERPT_DROPPED);
+  newline = memchr (text->str + count, '\n', LINE_MAX_BYTES);
   g_string_erase (text, 0, newline != NULL ? newline + 1 - text->str : (gssize) count);
   g_string_prepend (text, CLUSTER_EXCERPT_DROPPED);
 }
@@ -67,7 +73,7 @@ read_output (Output *output, int timeout_ms)
     g_string_append_c (output->text, buffer[i] != '\0' ? buffer[i] : '?');
   output->is_saved = FALSE;
   if (output->text->len > OUTPUT_MAX)
-    drop_start (output->text);
+    drop_start (output->text, output->secrets);
 }
 
 /* A full disk must not interrupt the command. */
