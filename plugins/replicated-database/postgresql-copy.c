@@ -116,7 +116,7 @@ check_room (ReplicaServer *server, GPtrArray *places, PGresult *sizes, gboolean 
       if (can_link (places->pdata[i]) || !has_contents (places->pdata[i]))
         continue;
       copied += replica_storage_measure (server, places->pdata[i]);
-      if (!replica_storage_check_room (parent, copied + replica_storage_get_reserve (parent), error))
+      if (!replica_storage_check_spare_room (parent, copied, error))
         return FALSE;
     }
   return TRUE;

@@ -116,14 +116,14 @@ replica_storage_get_free_bytes (const char *path)
   return statvfs (path, &status) == 0 ? (guint64) status.f_bavail * status.f_frsize : G_MAXUINT64;
 }
 
-/* Twice the space at which cluster_free_space_is_low() begins to warn. */
-guint64
-replica_storage_get_reserve (const char *path)
+/* The reserve is twice the space at which cluster_free_space_is_low() begins to warn. */
+gboolean
+replica_storage_check_spare_room (const char *path, guint64 needed, GError **error)
 {
   struct statvfs status;
   guint64 size = statvfs (path, &status) == 0 ? (guint64) status.f_blocks * status.f_frsize : 0;
 
-  return CLAMP (size / 10, (guint64) 256 << 20, (guint64) 20 << 30);
+  return replica_storage_check_room (path, needed + CLAMP (size / 10, (guint64) 256 << 20, (guint64) 20 << 30), error);
 }
 
 static gboolean

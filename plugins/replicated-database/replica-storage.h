@@ -23,10 +23,10 @@ gboolean replica_storage_is_mount_point (const char *path);
 gboolean replica_storage_check_mounted (ReplicaServer *server, GError **error);
 /* Fails with G_IO_ERROR_NO_SPACE if the file system of @path has less than @needed bytes free. */
 gboolean replica_storage_check_room (const char *path, guint64 needed, GError **error);
+/* Likewise, but leaves a reserve on a file system that does not belong to the database, such as the node's own. */
+gboolean replica_storage_check_spare_room (const char *path, guint64 needed, GError **error);
 /* G_MAXUINT64 if it is unknown. */
 guint64 replica_storage_get_free_bytes (const char *path);
-/* The bytes that must stay free on a file system that does not belong to the database, such as the node's own. */
-guint64 replica_storage_get_reserve (const char *path);
 /* Reports a problem while the file system of one of the @places is nearly full. */
 void replica_storage_report_space (ReplicaServer *server, GPtrArray *places);
 /* Deletes a directory that the module has made next to a place, if it exists. */

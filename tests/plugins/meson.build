@@ -32,6 +32,14 @@ test('postgresql-files', executable('test-postgresql-files', 'test-postgresql-fi
   include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [cluster_node_lines_dep, cluster_resource_dep, check_dep]),
   suite: 'plugins', env: test_env)
 
+foreach module : modules
+  if module.name() == 'replicated-database'
+    test('replica-storage', executable('test-replica-storage', 'test-replica-storage.c', objects: module.extract_all_objects(recursive: false),
+      include_directories: [root_inc, include_directories('../../plugins/replicated-database')],
+      dependencies: [cluster_node_lines_dep, cluster_resource_dep, dependency('libpq'), check_dep]), suite: 'plugins', env: test_env)
+  endif
+endforeach
+
 test('multipath-map', executable('test-multipath-map', 'test-multipath-map.c', include_directories: root_inc, dependencies: [check_dep, cluster_multipath_dep]),
   suite: 'plugins', env: test_env)
 
