@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
+test('alert-channel', executable('test-alert-channel', 'test-alert-channel.c', include_directories: root_inc, dependencies: [alerts_dep, check_dep]),
+  suite: 'service')
 test('alert-queue', executable('test-alert-queue', 'test-alert-queue.c', include_directories: root_inc, dependencies: [alerts_dep, check_dep]),
   suite: 'service')
 test('incident-list', executable('test-incident-list', 'test-incident-list.c', include_directories: root_inc, dependencies: [alerts_dep, check_dep]),
