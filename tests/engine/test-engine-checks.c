@@ -155,6 +155,10 @@ START_TEST (validation_names_the_servers_whose_hang_is_not_noticed)
   ck_assert_fine (team_do (team, 1, "group:web", "CreateResource",
                            g_variant_new_parsed ("('vip', 'vip', {'OutsideCheck': <'gateway'>}, @a{sv} {})"), NULL));
   ck_assert (is_advised ("has no health check"));
+  team_set ("resource:web-0", "{'OutsideCheck': <'http://:80/'>}");
+  ck_assert (!is_advised ("has no health check"));
+  team_set ("resource:web-0", "{'OutsideCheck': <'tcp://:80'>}");
+  ck_assert (is_advised ("has no health check"));
   team_set ("resource:web-0", "{'HealthCheck': <'tcp://:80'>}");
   ck_assert (is_advised ("tests only the port") && !is_advised ("has no health check"));
   team_set ("resource:web-0", "{'HealthCheck': <'socket://:80'>}");

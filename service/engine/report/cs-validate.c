@@ -15,6 +15,13 @@
 
 /* Looks for what would hurt at the next failure. */
 
+static gboolean
+tests_only_port (const CsResource *resource,
+                 guint             property)
+{
+  return g_ascii_strncasecmp (cs_properties_get_string (&resource->properties, property), "tcp://", strlen ("tcp://")) == 0;
+}
+
 static void
 validate_resource (CsEngine        *self,
                    CsResource      *resource,
@@ -39,20 +46,24 @@ validate_resource (CsEngine        *self,
   if (cs_properties_get_boolean (properties, CS_RESOURCE_FENCE_ON_FAILURE) && cs_stop_failure_get_means (self) == CS_STOP_FAILURE_CANNOT_FENCE)
     cs_validate_find (findings, resource->path, "warning", _("Fencing needs a second node, and a fence device or a watchdog."),
                       _("“%s” has FenceOnFailure, but this node cannot be fenced"), name);
-  if (g_ascii_strncasecmp (cs_properties_get_string (properties, CS_RESOURCE_HEALTH_CHECK), "tcp://", strlen ("tcp://")) == 0)
+  if (tests_only_port (resource, CS_RESOURCE_HEALTH_CHECK))
     cs_validate_find (findings, resource->path, "info",
                       CS_FORMAT (_("Use a URL of the server's protocol, or a command: cluster resource set %s HealthCheck=CHECK"), CS_WORD (name)),
                       _("The health check of “%s” tests only the port, so it passes for a server that hangs"), name);
   cs_validate_agent (resource, findings);
 }
 
-/* The outside checks `gateway` and `none` ask no server. */
+/* The outside checks `gateway` and `none` ask no server, and the kernel answers `tcp://`. */
 static gboolean
 is_checked (const CsResource *resource)
 {
+  GVariant *command = g_hash_table_lookup (resource->private_properties, "CheckCommand");
+
   return *cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK) != '\0'
-         || cs_health_is_url (cs_properties_get_string (&resource->properties, CS_RESOURCE_OUTSIDE_CHECK))
-         || g_hash_table_contains (resource->private_properties, "CheckCommand");
+         || (cs_health_is_url (cs_properties_get_string (&resource->properties, CS_RESOURCE_OUTSIDE_CHECK))
+             && !tests_only_port (resource, CS_RESOURCE_OUTSIDE_CHECK))
+         || (command != NULL && g_variant_is_of_type (command, G_VARIANT_TYPE_STRING)
+             && g_shell_parse_argv (g_variant_get_string (command, NULL), NULL, NULL, NULL));
 }
 
 /* Whether the group has an address and an application, but nothing asks whether the application answers. */
