@@ -212,11 +212,12 @@ postgresql_server_clear (ReplicaServer *server)
   char *texts[] = { self->programs,         self->own_config,         self->hba_file,      self->ident_file,
                     self->socket_directory, self->socket_directories, self->upstream,      self->standby_names,
                     self->written_config,   self->written_password,   self->role_password, self->role_hash,
-                    self->own_slot,         self->standby_slots,      self->unarchived };
+                    self->own_slot,         self->standby_slots,      self->unarchived,    self->access_stamps };
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     g_free (texts[i]);
   g_free (self->upstream_conninfo);
+  g_strfreev (self->access_files);
   g_strfreev (self->environment);
   g_clear_pointer (&self->anchor, PQfinish);
   g_free (self->stored_copies);

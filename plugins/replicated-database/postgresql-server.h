@@ -57,7 +57,10 @@ typedef struct
   guint configured_limits[POSTGRESQL_N_LIMITS]; /* at the start */
   guint running_limits[POSTGRESQL_N_LIMITS];
 
-  gboolean uses_saved_site; /* postgresql-site.c */
+  /* postgresql-site.c */
+  gboolean uses_saved_site;
+  char **access_files; /* pg_hba.conf, pg_ident.conf and their includes */
+  char *access_stamps; /* of those and of the TLS files, at the last reload */
 
   /* postgresql-slots.c */
   char *own_slot;      /* on the primary, or NULL */

@@ -2,8 +2,11 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <signal.h>
+#include <stdint.h>
 
 #include "cluster-resource-health.h"
+#include "postgresql-files.h"
 #include "postgresql-settings.h"
 #include "postgresql-site.h"
 #include "replica-file.h"
@@ -12,6 +15,8 @@
   "SELECT coalesce(name, 'error'), setting FROM pg_file_settings WHERE name IS NULL OR "                               \
   "(sourcefile <> current_setting('config_file') AND sourcefile !~ '/(postgresql.auto|cluster-server).conf$') "        \
   "ORDER BY seqno"
+#define TLS_FILES_SQL                                                                                                  \
+  "SELECT current_setting('ssl_' || name) FROM unnest('{cert_file,key_file,ca_file,crl_file,crl_dir}'::text[]) name"
 
 char *
 postgresql_site_dup_config (PostgresqlServer *self)
@@ -37,6 +42,54 @@ postgresql_site_check (PostgresqlServer *self)
   cluster_resource_set_degraded (self->base.resource, "configuration", error != NULL ? error->message : NULL, NULL);
   if (error != NULL)
     cluster_resource_log (self->base.resource, G_LOG_LEVEL_WARNING, "%s", error->message);
+}
+
+/* The ctime also changes when a file is replaced by an older one, or becomes readable. */
+static void
+append_stamp (PostgresqlServer *self, GString *stamps, const char *name)
+{
+  g_autofree char *path = g_canonicalize_filename (name, self->base.directory);
+  struct stat status;
+
+  if (*name != '\0' && stat (path, &status) == 0)
+    g_string_append_printf (stamps, "%ju %jd.%ld\n", (uintmax_t) status.st_ino, (intmax_t) status.st_ctim.tv_sec,
+                            status.st_ctim.tv_nsec);
+}
+
+static char **
+list_access_files (PostgresqlServer *self)
+{
+  g_autoptr (PostgresqlFiles) files = postgresql_files_read (self->own_config, POSTGRESQL_ETC, self->base.user);
+  g_autoptr (GStrvBuilder) paths = g_strv_builder_new ();
+
+  g_strv_builder_add_many (paths, self->hba_file, self->ident_file, NULL);
+  for (guint i = 0; i < files->files->len; i++)
+    if (((PostgresqlFile *) files->files->pdata[i])->kind != POSTGRESQL_FILE_SETTINGS)
+      g_strv_builder_add (paths, ((PostgresqlFile *) files->files->pdata[i])->path);
+  for (guint i = 0; i < files->directories->len; i++)
+    g_strv_builder_add (paths, files->directories->pdata[i]);
+  for (guint i = 0; i < files->unread->len; i++)
+    g_strv_builder_add (paths, files->unread->pdata[i]);
+  return g_strv_builder_end (paths);
+}
+
+void
+postgresql_site_follow_access (PostgresqlServer *self)
+{
+  g_autoptr (PGresult) tls_files = postgresql_server_query (self, NULL, TLS_FILES_SQL, NULL);
+  g_autoptr (GString) stamps = g_string_new (NULL);
+
+  for (int row = 0; row < PQntuples (tls_files); row++)
+    append_stamp (self, stamps, PQgetvalue (tls_files, row, 0));
+  for (guint i = 0; self->access_files != NULL && self->access_files[i] != NULL; i++)
+    append_stamp (self, stamps, self->access_files[i]);
+  if (tls_files == NULL || self->base.process == NULL || g_strcmp0 (stamps->str, self->access_stamps) == 0)
+    return;
+  g_free (self->access_stamps);
+  self->access_stamps = g_strdup (stamps->str);
+  g_strfreev (self->access_files);
+  self->access_files = list_access_files (self);
+  cluster_process_signal (self->base.process, SIGHUP);
 }
 
 void

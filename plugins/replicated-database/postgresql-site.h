@@ -12,3 +12,5 @@ char *postgresql_site_dup_config (PostgresqlServer *self);
 void postgresql_site_check (PostgresqlServer *self);
 /* Asks the running server whether the files have changed, and saves them if they are good. */
 void postgresql_site_review (PostgresqlServer *self);
+/* Reloads the running server if its access rules or TLS files have changed. It ignores files with an error. */
+void postgresql_site_follow_access (PostgresqlServer *self);

@@ -24,6 +24,22 @@ is_refused () { ! logs_in "$1"; }
 both_say () { sql_says n1 "$1" "$2" && sql_says n2 "$1" "$2"; }
 set_work_mem () { for node in n1 n2; do append $node "$etc/conf.d/site.conf" "work_mem = $1"; done; }
 redis () { [[ "$(on "$1" redis-cli --no-auth-warning --user "$2" --pass "$3" "${@:4}" 2>&1)" != *@(WRONGPASS|NOPERM|ERR|refused)* ]]; }
+renew_certificate ()
+{
+  on n1 openssl req -x509 -newkey rsa:2048 -nodes -subj "/CN=$1" -keyout /shared/tls.pem -out /shared/tls.pem
+  for node in n1 n2; do on $node install -o postgres -m 600 /shared/tls.pem /var/lib/postgresql/; done
+}
+presents () { [[ "$(on n1 openssl s_client -starttls postgres -connect "$address:5432" </dev/null 2>&1)" == *"subject=CN"*"$1"* ]]; }
+# expect_reload COMMAND...: the cluster's own reloads must be over, or one of them would pass for that of the command.
+expect_reload ()
+{
+  local before
+
+  within 30 sql_says n1 "SELECT now() - pg_conf_load_time() > '4 s'" t
+  before=$(sql n1 "SELECT pg_conf_load_time()")
+  on n1 "$@"
+  within 30 sql_says n1 "SELECT pg_conf_load_time() > '$before'" t
+}
 # expect_problem TEXT REPAIR...
 expect_problem ()
 {
@@ -89,16 +105,41 @@ on n2 grep -q "^data_directory = '/var/lib/postgresql/own'" "$etc/postgresql.con
 sql n2 "ALTER SYSTEM SET jit = off"
 expect_problem "postgresql.auto.conf is" sql n2 "ALTER SYSTEM RESET jit"
 
-step "each way to reload reaches the servers"
+step "changed settings, access rules and certificates apply without a reload"
 set_work_mem 3MB
-on n1 cluster resource reload db-server
 within 30 both_say "SHOW work_mem" 3MB
-set_work_mem 6MB
-for node in n1 n2; do on $node systemctl reload postgresql; done
-within 30 both_say "SHOW work_mem" 6MB
-set_work_mem 7MB
-for node in n1 n2; do on $node pg_ctlcluster "$version" main reload; done
-within 30 both_say "SHOW work_mem" 7MB
+for node in n1 n2; do append $node "$etc/banned" app; done
+within 30 is_refused app
+for node in n1 n2; do on $node sed -i /app/d "$etc/banned"; done
+within 30 logs_in app
+for node in n1 n2; do on $node sed -i '/@banned/i host all app all reject' "$etc/pg_hba.conf"; done
+within 30 is_refused app
+for node in n1 n2; do on $node sed -i '/^host all app all reject/d' "$etc/pg_hba.conf"; done
+within 30 logs_in app
+renew_certificate first
+on n1 cluster resource set db-server Settings.ssl=on Settings.ssl_cert_file=/var/lib/postgresql/tls.pem \
+  Settings.ssl_key_file=/var/lib/postgresql/tls.pem
+within 30 presents first
+renew_certificate second
+within 30 presents second
+
+step "each way to reload reaches the server"
+expect_reload cluster resource reload db-server
+expect_reload systemctl reload postgresql
+expect_reload service postgresql reload
+expect_reload pg_ctlcluster "$version" main reload
+! on n1 systemctl reload "postgresql@$version-main" || wrong "the reload of an inactive unit has succeeded"
+! on n1 systemctl reload-or-restart "postgresql@$version-main" || wrong "the unit has started"
+expect_reload systemctl reload postgresql
+append n1 "$etc/conf.d/typo.conf" "work_mem = 16 MB"
+! on n1 systemctl reload postgresql || wrong "a reload that Debian's tools refuse has succeeded"
+on n1 rm "$etc/conf.d/typo.conf"
+
+step "a setting means what it does in postgresql.conf"
+on n1 cluster resource set db-server "Settings.log_line_prefix='%m [%p] it''s \\\\ #1 '" \
+  "Settings.search_path=\"\$user\", public, \"a b\""
+within 30 both_say "SELECT current_setting('log_line_prefix') || current_setting('search_path')" "%m [%p] it's \\ #1 \"\$user\", public, \"a b\""
+on n1 cluster resource set db-server Settings.log_line_prefix= Settings.search_path=
 
 step "errors and missing libraries are listed before the next start"
 append n1 "$etc/pg_hba.conf" "host all app all md5 map=staff"
