@@ -9,10 +9,11 @@ benchmark('commit', bench_commit, suite: 'bench', timeout: 300)
 
 falsify_database = executable('falsify-database', 'falsify-database.c', include_directories: root_inc, dependencies: database_test_dep)
 
-foreach name : ['calls', 'damage', 'database', 'log', 'nodes', 'nodes-damage', 'nodes-full', 'records', 'snapshot', 'sql-insert', 'text']
-  program = executable('test-' + name, 'test-' + name + '.c', include_directories: root_inc, dependencies: database_test_dep)
+foreach name : ['calls', 'damage', 'database', 'large-restore', 'log', 'nodes', 'nodes-damage', 'nodes-full', 'records', 'snapshot', 'sql-insert', 'text']
+  extra = name in ['calls', 'large-restore'] ? ['calls-fixture.c'] : []
+  program = executable('test-' + name, 'test-' + name + '.c', extra, include_directories: root_inc, dependencies: database_test_dep)
   test(name, program, suite: 'database', timeout: 120)
-  if name == 'calls'
-    test('calls-long', program, args: '--long', suite: ['database', 'long'], timeout: 600)
+  if name == 'large-restore'
+    test('large-restore-long', program, args: '--long', suite: ['database', 'long'], timeout: 600)
   endif
 endforeach
