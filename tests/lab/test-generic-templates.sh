@@ -26,6 +26,8 @@ bare_address=10.77.1.106
 httpd () { echo "httpd -f -p ${addresses[$1]}:80 -h /srv/$1"; }
 create () { make "$1" "$1" "$1" "/srv/$1" --set=address="${addresses[$1]}" "${@:2}"; }
 serves () { [ "$(on n3 curl --silent --max-time 5 "http://$1" | xargs)" = "$2" ]; }
+# says VERB PATTERN: n2 is not the owner.
+says () { { on n2 cluster "$1" || true; } | grep -- "$2"; }
 
 prepare ()
 {
@@ -85,6 +87,15 @@ on n1 cluster group create address --template=address --set=address=$bare_addres
 on n1 cluster group online address --wait
 on n1 cluster node resume n2
 check_pages n1 n1
+
+step "a server whose hang would not be noticed is marked"
+says status "service-service .*no health check"
+says status "program-program .*no health check"
+says validate "cluster group add-checks service"
+says validate "cluster group add-checks program"
+on n1 cluster resource set service-service HealthCheck=tcp://:80
+within 30 says status "service-service .*only the port is checked"
+says validate "service-service.* tests only the port"
 
 step "n1 loses power"
 take_over address "${!addresses[@]}"
