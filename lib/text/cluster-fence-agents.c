@@ -15,6 +15,7 @@
 typedef enum
 {
   BY_PLUG,    /* a plug of the device */
+  BY_OUTLET,  /* the same, for a power switch */
   BY_ADDRESS, /* the device controls one machine and ignores the plug */
   BY_CABLE,   /* the machine that is wired to the node that runs the agent */
 } Selection;
@@ -34,9 +35,10 @@ static const Agent agents[] = {
   { "idrac ilo3 ilo4 ilo5 imm ipmilan ipmilanplus", CLUSTER_FENCE_PROOF_POWER, BY_ADDRESS, "target" },
   { "redfish", CLUSTER_FENCE_PROOF_POWER, BY_ADDRESS, "systems_uri" },
   /* Power switches */
-  { "apc cdu lindypdu", CLUSTER_FENCE_PROOF_POWER, BY_PLUG, "switch" },
-  { "apc_snmp cyberpower_ssh eaton_snmp eaton_ssh emerson eps epsr2 ipdu netio powerman", CLUSTER_FENCE_PROOF_POWER },
-  { "raritan raritan_px3 tripplite_snmp wti", CLUSTER_FENCE_PROOF_POWER },
+  { "apc cdu lindypdu", CLUSTER_FENCE_PROOF_POWER, BY_OUTLET, "switch" },
+  { "apc_snmp cyberpower_ssh eaton_snmp eaton_ssh emerson eps epsr2 ipdu netio powerman", CLUSTER_FENCE_PROOF_POWER,
+    BY_OUTLET },
+  { "raritan raritan_px3 tripplite_snmp wti", CLUSTER_FENCE_PROOF_POWER, BY_OUTLET },
   /* Blade enclosures */
   { "bladecenter drac5 hds_cb hpblade ibmblade ilo_moonshot intelmodular", CLUSTER_FENCE_PROOF_POWER },
   { "cisco_ucs", CLUSTER_FENCE_PROOF_POWER, BY_PLUG, "suborg" },
@@ -192,6 +194,24 @@ gboolean
 cluster_fence_agent_needs_node_power (const char *agent)
 {
   return find_agent (agent)->selection == BY_ADDRESS;
+}
+
+/* Whether the device is known to work on an accepted order for a while. A power switch only opens a relay. */
+gboolean
+cluster_fence_agent_may_be_slow (const char *agent)
+{
+  const Agent *row = find_agent (agent);
+
+  return row->proof == CLUSTER_FENCE_PROOF_POWER && row->selection != BY_OUTLET;
+}
+
+/* Whether the agent reports a suspended machine as off, and resumes it with "on". fence_skalar and fence_vmware are
+ * left out: they also report the guests of a dead host as off, which could then not be fenced. */
+gboolean
+cluster_fence_agent_hides_suspension (const char *agent)
+{
+  return g_str_has_prefix (agent, PREFIX)
+         && has_word ("amt pve vbox virsh vmware_rest vmware_soap vmware_vcloud", agent + strlen (PREFIX));
 }
 
 /**
