@@ -152,11 +152,56 @@ START_TEST (the_order_is_withdrawn_when_the_node_returns)
 }
 END_TEST
 
+/* The device completes the withdrawn order, and the node is powered on again. */
+START_TEST (a_late_power_off_needs_no_operator)
+{
+  g_autofree char *problems = NULL;
+
+  begin_pair ();
+  team->fence_ms = 30000;
+  team->fence_boot_ms = 20000;
+  team_power_off (team, 2);
+  team_run (team, 10000);
+  team_power_on (team, 2);
+  team_run (team, 25000);
+  ck_assert (!team->nodes[1].is_on);
+  ck_assert_runs_on ("web-0", "n1");
+  team_run (team, 120000);
+  problems = team_list_problems (1);
+  ck_assert_str_eq (problems, "");
+}
+END_TEST
+
+START_TEST (a_device_that_may_be_slow_is_a_problem_until_it_is_timed)
+{
+  g_autofree char *before = NULL, *after = NULL;
+
+  team_begin (2);
+  team_online ("web", 1);
+  add_device ("pdu", "fence_wti", "node:n1", "([['pdu']],)");
+  add_device ("switch", "fence_aws", "node:n2", "([['switch']],)");
+  before = team_list_problems (1);
+  ck_assert_str_eq (before, "fencing-untimed:switch:n2");
+  team->fence_ms = 40000;
+  team->fence_boot_ms = 20000;
+  ck_assert_fine (team_do (team, 1, "node:n2", "DrillFence", NULL, TEAM_CONFIRM));
+  team_run (team, 180000);
+  after = team_list_problems (1);
+  ck_assert_str_eq (after, "");
+  team->fences = team->fence_boot_ms = 0;
+  team_disconnect (team, 2);
+  team_run (team, 180000);
+  ck_assert_uint_eq (team->fences, 1);
+}
+END_TEST
+
 START_TEST (a_controller_alone_does_not_cover_a_power_failure)
 {
   g_autofree char *alone = NULL, *together = NULL, *covered = NULL;
 
-  begin_pair ();
+  team_begin (3);
+  team_online ("web", 1);
+  team_add_fencing ();
   add_device ("bmc", "fence_ipmilan", "node:n2", "([['bmc']],)");
   alone = team_list_problems (1);
   ck_assert_str_eq (alone, "fencing-needs-power");
@@ -202,6 +247,8 @@ main (void)
     the_delay_of_one_device_does_not_make_the_turns_meet,
     a_retry_waits_for_the_own_turn,
     the_order_is_withdrawn_when_the_node_returns,
+    a_late_power_off_needs_no_operator,
+    a_device_that_may_be_slow_is_a_problem_until_it_is_timed,
     a_controller_alone_does_not_cover_a_power_failure,
     only_a_majority_calls_a_node_down,
   };

@@ -5,7 +5,9 @@
 
 #include "cs-engine-state.h"
 #include "cs-fence-targets.h"
+#include "cs-fence-turns.h"
 #include "cs-find.h"
+#include "cs-phrase.h"
 #include "cs-protection.h"
 #include "cs-reach.h"
 #include "cs-safety.h"
@@ -31,6 +33,23 @@ add_unproven (CsProblemSet *set, CsFenceDevice *device, CsNode *node)
   cs_problem_describe (
     problem, details, _("Fence device “%s” failed its last attempt to fence node “%s”"), problem->name, problem->node);
   cs_problem_offer_for (problem, CS_REMEDY_FENCE, node->path, problem->node);
+}
+
+static void
+check_fence_time (CsProblemSet *set, CsNode *node)
+{
+  CsFenceDevice *device = cs_fence_turns_find_risky (set->engine, node);
+  CsProblem *problem;
+
+  if (device == NULL)
+    return;
+  problem = cs_problem_set_add (set, CS_PROBLEM_FENCING_UNTIMED, device->path, cs_fence_device_get_name (device), node);
+  cs_problem_describe (
+    problem,
+    CS_FORMAT (_("If it needs about %s or longer, a network failure can make the two nodes power each other off."),
+                  CS_DURATION (cs_fence_turns_get_length_ms (set->engine))),
+               _("The time that fence device “%s” needs for node “%s” is unknown"), problem->name, problem->node);
+  cs_problem_offer_for (problem, CS_REMEDY_TIME_DEVICE, node->path, problem->node);
 }
 
 /* Returns the problem if @device has failed. */
@@ -203,6 +222,8 @@ check_fencing (CsProblemSet *set)
     check_fence_device (set, devices->pdata[i], nodes, faults);
   if (nodes->len < 2)
     return;
+  for (guint i = 0; i < nodes->len; i++)
+    check_fence_time (set, nodes->pdata[i]);
   cs_protection_get_state (model, unprotected);
   for (guint i = unprotected->len; i-- > 0;)
     {

@@ -37,7 +37,8 @@ validate_fence_time (CsEngine        *self,
 {
   CsFenceDevice *device = cs_fence_turns_find_unmeasured (self, node);
 
-  if (device == NULL || !cs_membership_is_pair (self->presence->membership))
+  /* A risky device is in the list of problems. */
+  if (device == NULL || !cs_membership_is_pair (self->presence->membership) || cs_fence_turns_find_risky (self, node) != NULL)
     return;
   cs_validate_find (findings, CLUSTER, "warning",
                     CS_FORMAT (_("Measure it, which reboots the node: cluster drill --fence %s"), CS_WORD (cs_node_get_name (node))),

@@ -71,10 +71,10 @@ cs_fence_turns_align (CsEngine *self, gint64 first_us, gint64 wanted_us)
   return first_us + (MAX (wanted_us - EARLY_US - first_us, 0) / round_us + 1) * round_us;
 }
 
-/* Returns a device in the first fence level of @node whose time the turns must guess, or NULL. A fence delay that the
- * administrator has set stands in for the measurement. With a quorum device, only one node fences. */
-CsFenceDevice *
-cs_fence_turns_find_unmeasured (CsEngine *self, CsNode *node)
+/* A fence delay that the administrator has set stands in for the measurement. With a quorum device, only one node
+ * fences. */
+static CsFenceDevice *
+find_unmeasured (CsEngine *self, CsNode *node, gboolean only_slow)
 {
   GVariant *levels = cs_properties_get (&node->properties, CS_NODE_FENCE_LEVELS);
   g_autofree const char **ids = NULL;
@@ -88,8 +88,30 @@ cs_fence_turns_find_unmeasured (CsEngine *self, CsNode *node)
       CsFenceDevice *device = cs_model_get_fence_device (self->model, ids[i]);
 
       if (device != NULL && cs_fence_targets_get_proof (device) != CLUSTER_FENCE_PROOF_DUMMY
-          && !cs_fence_time_read (self->model, ids[i]).is_proven)
+          && !cs_fence_time_read (self->model, ids[i]).is_proven
+          && (!only_slow
+              || cluster_fence_agent_may_be_slow (
+                cs_properties_get_string (&device->properties, CS_FENCE_DEVICE_AGENT))))
         return device;
     }
   return NULL;
+}
+
+/* Returns a device in the first fence level of @node whose time the turns must guess, or NULL. */
+CsFenceDevice *
+cs_fence_turns_find_unmeasured (CsEngine *self, CsNode *node)
+{
+  return find_unmeasured (self, node, FALSE);
+}
+
+/* Like cs_fence_turns_find_unmeasured(), if this cluster takes turns and the device could outlast the guess. */
+CsFenceDevice *
+cs_fence_turns_find_risky (CsEngine *self, CsNode *node)
+{
+  const CsMembership *membership = self->presence->membership;
+
+  if (!cs_membership_is_pair (membership) || !cs_level_is_reached (self->model, CS_LEVEL_5)
+      || !g_ptr_array_find_with_equal_func (membership->voters, node->id, g_str_equal, NULL))
+    return NULL;
+  return find_unmeasured (self, node, TRUE);
 }
