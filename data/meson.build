@@ -61,12 +61,13 @@ endforeach
 
 install_data('org.cluster.Service.conf', install_dir: datadir / 'dbus-1' / 'system.d')
 install_data('corosync-uidgid', rename: 'cluster', install_dir: sysconfdir / 'corosync' / 'uidgid.d', install_mode: 'rw-r--r--')
-install_data('corosync-restart.conf', rename: 'cluster-server.conf', install_dir: systemdunitdir / 'corosync.service.d')
+configure_file(input: 'corosync-restart.conf.in', output: 'cluster-server.conf', configuration: places, install: true,
+  install_dir: systemdunitdir / 'corosync.service.d', install_mode: 'rw-r--r--')
 foreach unit : ['nfs-idmapd', 'nfs-mountd', 'nfs-server', 'nfsdcld', 'rpc-statd', 'rpc-statd-notify']
   install_data('cluster-nfs.conf', install_dir: systemdunitdir / unit + '.service.d')
 endforeach
 install_data('cluster-postgresql.conf', install_dir: systemdunitdir / 'postgresql.service.d')
-install_data('cluster-shutdown', install_dir: libexecdir, install_mode: 'rwxr-xr-x')
+install_data('cluster-check-machine', 'cluster-shutdown', install_dir: libexecdir, install_mode: 'rwxr-xr-x')
 install_data('org.cluster.rules', install_dir: datadir / 'polkit-1' / 'rules.d')
 i18n.merge_file(input: 'org.cluster.policy.in', output: 'org.cluster.policy', po_dir: '../po',
   install: true, install_dir: datadir / 'polkit-1' / 'actions')

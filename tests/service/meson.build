@@ -33,3 +33,5 @@ test('service-outages', executable('test-outages', 'test-outages.c', 'outage-fix
   include_directories: root_inc, dependencies: [diagnostics_dep, team_dep]), suite: 'service')
 test('service-outage-log', executable('test-outage-log', 'test-outage-log.c', include_directories: root_inc,
   dependencies: [diagnostics_dep, team_dep]), suite: 'service')
+
+test('service-check-machine', files('test-check-machine.sh'), args: files('../../data/cluster-check-machine'), suite: 'service')
