@@ -18,12 +18,19 @@ expect ()
 {
   local status=0
 
-  echo "$2" >"$place/uuid"
-  PATH=$place:$PATH "$script" "$place" "$place/record" "$place/uuid" || status=$?
+  echo "$2" >"$place/product_uuid"
+  PATH=$place:$PATH "$script" "$place" "$place/record" "$place" || status=$?
   [ $status = "$1" ] || { echo "$3: exit status $status"; exit 1; }
 }
 
-ln -s /bin/false "$place/systemd-detect-virt"
+# platform VIRTUALIZATION VENDOR
+platform ()
+{
+  printf '#!/bin/sh\necho %s\n' "$1" | install /dev/stdin "$place/systemd-detect-virt"
+  echo "$2" >"$place/sys_vendor"
+}
+
+platform kvm QEMU
 expect 0 $copy "the template from which the machine was made"
 expect 0 $original "joining"
 touch "$place/node.conf"
@@ -37,5 +44,11 @@ expect 0 $copy "a confirmed replacement"
 expect 1 $original "the replaced machine"
 echo 0000 >"$place/record"
 expect 0 $original "a damaged record"
-ln -sf /bin/true "$place/systemd-detect-virt"
+platform lxc QEMU
 expect 0 $copy "a container on another host"
+platform xen Xen
+expect 0 $copy "a Xen guest with a new UUID"
+platform kvm DigitalOcean
+expect 0 $copy "a cloud's machine with a new UUID"
+platform none Supermicro
+expect 1 $copy "another physical machine"
