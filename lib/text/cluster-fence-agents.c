@@ -205,15 +205,6 @@ cluster_fence_agent_may_be_slow (const char *agent)
   return row->proof == CLUSTER_FENCE_PROOF_POWER && row->selection != BY_OUTLET;
 }
 
-/* Whether the agent reports a suspended machine as off, and resumes it with "on". fence_skalar and fence_vmware are
- * left out: they also report the guests of a dead host as off, which could then not be fenced. */
-gboolean
-cluster_fence_agent_hides_suspension (const char *agent)
-{
-  return g_str_has_prefix (agent, PREFIX)
-         && has_word ("amt pve vbox virsh vmware_rest vmware_soap vmware_vcloud", agent + strlen (PREFIX));
-}
-
 /**
  * cluster_fence_agent_list_targets:
  * @agent: name of a fence agent

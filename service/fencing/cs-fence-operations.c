@@ -204,22 +204,6 @@ make_fenced (const char *output,
   return g_variant_new_parsed ("{'status': <''>, 'output': <%s>, 'verified': <%b>, 'rebooted': <%b>}", output, is_verified, is_rebooted);
 }
 
-/* Agents send no command to a machine that they believe to be off. If that may be a suspended one, it could resume later
- * with its resources running, so it is first resumed here. Its groups have not failed over yet. */
-static gboolean
-power_off (Request *self, CsFenceAgent *agent, char **output, GError **error)
-{
-  if (run (self, agent, "off", output, error) < 0)
-    return FALSE;
-  if (!cluster_fence_agent_hides_suspension (self->agent) || strstr (*output, "Already OFF") == NULL)
-    return TRUE;
-  g_clear_pointer (output, g_free);
-  if (run (self, agent, "on", NULL, error) >= 0)
-    return run (self, agent, "off", output, error) >= 0;
-  g_prefix_error_literal (error, _("the machine is reported as off, but it cannot be started, so it may be suspended or on another host: "));
-  return FALSE;
-}
-
 static GVariant *
 fence (Request          *self,
        CsFenceMetadata  *metadata,
@@ -247,7 +231,7 @@ fence (Request          *self,
           return NULL;
         }
     }
-  if (!power_off (self, agent, &output, error) || !verify_off (self, metadata, agent, &is_verified, error))
+  if (run (self, agent, "off", &output, error) < 0 || !verify_off (self, metadata, agent, &is_verified, error))
     return NULL;
   return make_fenced (output, is_verified, FALSE);
 }

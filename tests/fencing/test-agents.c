@@ -187,46 +187,6 @@ START_TEST (an_agent_that_lies_is_found_out)
 }
 END_TEST
 
-/* Like the agents of fence-agents, it reports every state but "running" as off, and then sends no command. */
-static const char hypervisor[] = "#!/bin/sh\n"
-                                 "d=${0%/*}\n"
-                                 "case $(sed -n s/^action=//p):$(cat $d/state) in\n"
-                                 "metadata:*) echo action=metadata | $d/fence_lab ;;\n"
-                                 "off:running) printf destroyed >$d/state ;;\n"
-                                 "off:*) echo 'Success: Already OFF' ;;\n"
-                                 "on:elsewhere) exit 1 ;;\n"
-                                 "on:*) printf running >$d/state; printf 'on' >>$d/said ;;\n"
-                                 "status:running) ;;\n"
-                                 "status:*) exit 2 ;;\n"
-                                 "esac\n";
-
-static const struct
-{
-  const char *agent, *before, *after, *said;
-  gboolean is_fenced;
-} machines[] = {
-  { "fence_virsh", "running", "destroyed", "", TRUE },
-  { "fence_virsh", "saved", "destroyed", "on", TRUE },
-  { "fence_virsh", "elsewhere", "elsewhere", "", FALSE },
-  { "fence_apc", "off", "off", "", TRUE },
-};
-
-START_TEST (a_suspended_machine_does_not_count_as_off)
-{
-  g_autoptr (GVariant) result = NULL;
-  g_autofree char *state = NULL, *said = NULL;
-
-  put (fixture.folder, machines[_i].agent, hypervisor, 0755);
-  put (fixture.folder, "state", machines[_i].before, 0644);
-  result = ask ("off", machines[_i].agent, 0, "@a{ss} {}", NULL);
-  ck_assert_int_eq (result != NULL, machines[_i].is_fenced);
-  state = get ("state");
-  ck_assert_str_eq (state, machines[_i].after);
-  said = get ("said");
-  ck_assert_str_eq (said, machines[_i].said);
-}
-END_TEST
-
 START_TEST (an_agent_that_hangs_is_killed_with_all_it_started)
 {
   g_autoptr(GError) error = NULL;
@@ -465,7 +425,6 @@ main (int    argc,
   tcase_add_test (tcase, a_plug_counts_under_its_former_name);
   tcase_add_test (tcase, an_agent_is_asked_as_it_wants);
   tcase_add_loop_test (tcase, an_agent_that_lies_is_found_out, 0, 2);
-  tcase_add_loop_test (tcase, a_suspended_machine_does_not_count_as_off, 0, G_N_ELEMENTS (machines));
   tcase_add_test (tcase, an_agent_that_hangs_is_killed_with_all_it_started);
   tcase_add_test (tcase, what_it_says_is_told_without_secrets);
   tcase_add_test (tcase, the_program_waits_for_the_next_call);
