@@ -44,23 +44,37 @@ close_fd (ClusterProcessOutput *output)
   output->fd = -1;
 }
 
-/* A part of a secret is not recognized, so this must precede every cut. The text may end inside a secret or a character. */
-static void
-hide_secrets (ClusterProcessOutput *output)
+/* Hides the secrets in the first @length bytes, and returns their new length. A part of a secret is not recognized, so
+ * this must precede every cut. The bytes may end inside a character. */
+static gsize
+hide_secrets (ClusterProcessOutput *output,
+              gsize                 length)
 {
-  g_autofree char *scrubbed = NULL;
+  g_autofree char *start = NULL, *scrubbed = NULL;
 
-  for (gsize i = 0; i < output->text->len; i++)
+  for (gsize i = 0; i < length; i++)
     if (output->text->str[i] == '\0')
       output->text->str[i] = '?';
-  scrubbed = cluster_resource_scrub (output->resource, output->text->str);
-  g_string_assign (output->text, scrubbed);
+  start = g_strndup (output->text->str, length);
+  scrubbed = cluster_resource_scrub (output->resource, start);
+  g_string_prepend (g_string_erase (output->text, 0, length), scrubbed);
+  return strlen (scrubbed);
+}
+
+/* Returns the length of the complete lines, or of the whole text if its last line is too long to wait for. */
+static gsize
+measure_complete (const GString *text)
+{
+  const char *newline = memrchr (text->str, '\n', text->len);
+  gsize length = newline != NULL ? newline + 1 - text->str : 0;
+
+  return text->len - length < LINE_MAX_BYTES + SECRET_MAX_BYTES ? length : text->len;
 }
 
 static void
 keep_end (ClusterProcessOutput *output)
 {
-  hide_secrets (output);
+  hide_secrets (output, measure_complete (output->text));
   if (output->text->len > CAPTURE_MAX)
     g_string_erase (output->text, 0, output->text->len - CAPTURE_MAX);
 }
@@ -97,7 +111,7 @@ log_lines (ClusterProcessOutput *output,
   const char *at, *end;
 
   if (output->text->len > LINE_MAX_BYTES)
-    hide_secrets (output);
+    hide_secrets (output, is_end ? output->text->len : measure_complete (output->text));
   for (at = output->text->str, end = at + output->text->len; at < end;)
     {
       const char *newline = memchr (at, '\n', end - at);

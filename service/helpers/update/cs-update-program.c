@@ -42,11 +42,12 @@ typedef struct
 static void
 drop_start (GString *text, GPtrArray *secrets)
 {
-  g_autofree char *scrubbed = cs_secret_scrub (text->str, secrets);
-  const char *newline;
-  gsize count;
+  const char *newline = strrchr (text->str, '\n');
+  /* The last line may still end inside a secret. */
+  gsize count = newline != NULL && strlen (newline) < LINE_MAX_BYTES ? (gsize) (newline - text->str) : text->len;
+  g_autofree char *complete = g_strndup (text->str, count), *scrubbed = cs_secret_scrub (complete, secrets);
 
-  if (g_string_assign (text, scrubbed)->len <= OUTPUT_MAX)
+  if (g_string_prepend (g_string_erase (text, 0, (gssize) count), scrubbed)->len <= OUTPUT_MAX)
     return;
   count = text->len - OUTPUT_MAX + strlen (CLUSTER_EXCERPT_DROPPED);
   newline = memchr (text->str + count, '\n', LINE_MAX_BYTES);
