@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Each release, with its commit. README.md says how to add one.
-releases = {'0.1': 'ee51772', '0.2': 'dbbfc38f', '0.3': '175650d4'}
+# Each release, with its commit if that is known. README.md says how to add one.
+releases = {'0.1': 'ee51772', '0.2': 'dbbfc38f', '0.3': '175650d4', '0.4': ''}
 
 test('compat-type-table', executable('test-type-table', 'test-type-table.c', include_directories: root_inc, dependencies: [monitor_dep, check_dep]),
   suite: 'compat')
@@ -16,6 +16,8 @@ foreach version, commit : releases
     test('compat-interfaces-' + version, bash, args: [release_test, 'Interfaces'], suite: 'compat', timeout: 120)
     test('compat-data-' + version, bash, args: [release_test, 'StoredData'], suite: 'compat', timeout: 120)
     # The first run builds the release.
-    test('compat-old-client-' + version, bash, args: [release_test, 'OldClient'], suite: ['compat', 'lab'], timeout: 600)
+    if commit != ''
+      test('compat-old-client-' + version, bash, args: [release_test, 'OldClient'], suite: ['compat', 'lab'], timeout: 600)
+    endif
   endif
 endforeach

@@ -50,12 +50,24 @@ alert create pager --program=/bin/true --severity=error
 node set n1 Capacity=memory=4G,licenses=3
 group set web Demands=memory=64M,licenses=1
 resource set app CheckCommand=/bin/true
+resource set worker HealthCheck=/bin/true HealthCheckInterval=10s OnStrayCopy=ignore
+resource set address OutsideCheck=none SafeWithoutFencing=no
+resource set disk ConfigurationPaths=/etc/fstab Users=root
 acknowledge maintenance:reports --reason=planned --until=2126-01-01T00:00:00Z
 group online web
 """
 # libvirt's test driver forgets the guest with the process, so only the saved state can bring it back.
 GUEST = """<domain type='test'><name>guest</name><memory unit='MiB'>32</memory><os><type>hvm</type>
 <loader readonly='yes' type='pflash'>/dev/null</loader><nvram>/run/guest/variables</nvram></os></domain>
+"""
+OUTAGES = """
+group create web
+resource create app --group=web --type=generic-application 'CommandLine=sleep 100000' RestartAction=none
+online web
+resource restart app --yes
+resource fail app --yes
+online web
+offline web
 """
 NOUNS = ("group", "resource", "node", "type", "network", "interface", "fence", "template")
 # The output of a command with -g must stay the same. Of JSON, the keys and their types must.
@@ -95,6 +107,8 @@ capacity --json
 problems --json
 drill web --plan --json
 update --status --json
+resource show worker -g HealthCheck,OnStrayCopy
+outages --json
 """
 DEMO_SAMPLES = "".join(f"{noun} list --json\n" for noun in NOUNS) + """
 status --json
@@ -113,6 +127,7 @@ capacity --json
 drill mail sessions --plan --json
 acknowledge group-down:builds --reason=accepted
 drill --fence elm --plan --json
+outages --json
 """
 
 
@@ -201,6 +216,16 @@ def record_guest(tree, work, target):
     copy_database(state, target / "guest-state")
 
 
+def record_outages(tree, work, target):
+    state = work / "outages"
+    state.mkdir(mode=0o700)
+    with tree.service(state) as address:
+        cluster = tree.client(address)
+        for words in commands(OUTAGES):
+            cluster(*words)
+    shutil.copytree(state, target / "outages", ignore=lambda _, names: set(names) - {"outages"})
+
+
 def record_witness(tree, target):
     with contextlib.closing(Server(tree.find("cluster-witness-server"))) as server:
         node = server.enroll()
@@ -222,6 +247,7 @@ def main():
         record_frames(source, work, target)
         record_data(tree, work, target)
         record_guest(tree, work, target)
+        record_outages(tree, work, target)
         record_witness(tree, target)
 
 

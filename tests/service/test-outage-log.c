@@ -98,12 +98,45 @@ START_TEST (a_wrong_clock_does_not_copy_the_past)
 }
 END_TEST
 
+static gboolean
+describe_web (gpointer id, gpointer value, gpointer text)
+{
+  const CsTrack *track = value;
+
+  for (int i = 0; g_strcmp0 (track->name, "web") == 0 && i < (int) track->periods->len; i++)
+    {
+      const CsPeriod *period = cs_periods_get (track->periods, i);
+
+      g_string_append_printf (text, "%c%s/%s ", "?+PUD"[period->kind], period -> node, period -> cause);
+    }
+  return FALSE;
+}
+
+/* tests/compat/record.py restarts the group, fails it, starts it again and takes it offline. */
+START_TEST (the_record_of_release_0_4_is_read)
+{
+  g_autofree char *folder = g_build_filename (g_getenv ("CLUSTER_SOURCE_DIR"), "tests/compat/0.4/outages", NULL);
+  g_autofree char *path = g_build_filename (folder, "outages", NULL), *content = NULL;
+  g_autoptr(CsOutageLog) log = cs_outage_log_new ();
+  g_autoptr(GString) text = g_string_new (NULL);
+  g_autoptr(CsOutageFile) file = NULL;
+
+  ck_assert (g_file_get_contents (path, &content, NULL, NULL));
+  /* The cluster's id follows the checksum. */
+  file = cs_outage_file_new (folder, content + 64);
+  cs_outage_file_load (file, log, G_MAXINT64);
+  g_tree_foreach (log->tracks, describe_web, text);
+  ck_assert_str_eq (text->str, "+n1/ Pn1/restart +n1/ Un1/resource-failed +n1/ Pn1/offline ?/ ");
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = {
     a_restart_leaves_a_gap_that_another_node_fills,
     a_wrong_clock_does_not_copy_the_past,
+    the_record_of_release_0_4_is_read,
   };
 
   return team_check_run ("outage-log", tests, G_N_ELEMENTS (tests));
