@@ -3,7 +3,6 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-agreed-time.h"
 #include "cs-colocation.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
@@ -14,19 +13,15 @@
 #include "cs-local-state.h"
 #include "cs-moves.h"
 #include "cs-ownership-change.h"
-#include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-presence.h"
 #include "cs-rescue.h"
-#include "cs-retry-state.h"
 #include "cs-run.h"
-#include "cs-ties.h"
 
 /*
  * What becomes of a group when a resource of it cannot be kept online on its node. A group may always go to a node that it has not tried
  * in this round, so no threshold keeps it down while a healthy node could run it. FailoverThreshold limits how often within FailoverPeriod
  * it may go back to a node on which it has failed, without waiting for a retry (cs-retry.c), which begins the next round.
- * The exception is a group that would take a primary along: it gets one other node in each outage.
  */
 
 static GVariant *
@@ -69,42 +64,13 @@ send_away (CsEngine   *self,
   cs_moves_commit (self, group, change);
 }
 
-/* A fault that has followed a group to a second node is probably not local, and each further node would cost a healthy
- * primary a switchover. Returns: (transfer full) (nullable): why the group of @resource must not go to @target */
-static char *
-why_no_switchover (CsPlacement *placement, CsResource *resource, CsNode *target)
-{
-  CsEngine *self = placement->engine;
-  CsGroup *group = resource->group;
-  g_autoptr (GPtrArray) needed = cs_ties_list_needed_primaries (self->model, group);
-  gint64 outage_us = cs_agreed_time_get (self) - cs_retry_get_outage_begin (self, resource);
-  CsGroup *primary = NULL;
-
-  if (group->part != CS_PART_NONE || cs_failover_is_below_threshold (self, group))
-    return NULL;
-  for (guint i = 0; i < needed->len; i++)
-    if (!g_str_equal (cs_placement_get_place (placement, needed->pdata[i]), target->id))
-      primary = needed->pdata[i];
-  for (guint i = 0; primary != NULL && i < placement->nodes->len; i++)
-    {
-      CsNode *node = placement->nodes->pdata[i];
-
-      if (!g_str_equal (node->id, cs_group_get_owner (group)) && cs_failover_get_rest (self, group, node, outage_us) > 0)
-        return g_strdup_printf (
-          _("it also failed on node “%s”, so the primary of “%s” is not moved again (“cluster online %s” allows another try)"),
-          cs_node_get_name (node), cs_group_get_name (primary), CS_WORD (cs_group_get_name (group)));
-    }
-  return NULL;
-}
-
 /* @may_return: if no untried node is left, take one on which the group has failed. */
 static gboolean
-choose (CsEngine   *self,
-        CsResource *resource,
-        gboolean    may_return,
-        CsPlace    *place)
+choose (CsEngine *self,
+        CsGroup  *group,
+        gboolean  may_return,
+        CsPlace  *place)
 {
-  CsGroup *group = resource->group;
   g_autoptr(CsPlacement) placement = NULL;
 
   if (cs_group_is_held (group) || cs_presence_get_only_node (self) != NULL)
@@ -118,38 +84,32 @@ choose (CsEngine   *self,
       return FALSE;
     }
   placement = cs_placement_new (self, NULL);
-  if (cs_rescue_choose (placement, group, CS_PLACE_FAILURE, cs_group_get_owner (group), place) && !may_return)
-    {
-      place->why_not = why_no_switchover (placement, resource, place->node);
-      if (place->why_not != NULL)
-        place->node = NULL;
-    }
-  if (place->node != NULL || !may_return)
+  if (cs_rescue_choose (placement, group, CS_PLACE_FAILURE, cs_group_get_owner (group), place) || !may_return)
     return place->node != NULL;
   cs_place_clear (place);
   return cs_rescue_choose (placement, group, CS_PLACE_NODE_LOSS, cs_group_get_owner (group), place);
 }
 
-/* Returns: (transfer full) (nullable): why the group of @resource cannot fail over now */
+/* Returns: (transfer full) (nullable): why the group cannot fail over now */
 char *
-cs_failover_why_not (CsEngine   *self,
-                     CsResource *resource)
+cs_failover_why_not (CsEngine *self,
+                     CsGroup  *group)
 {
   g_auto(CsPlace) place = { NULL };
 
-  choose (self, resource, FALSE, &place);
+  choose (self, group, FALSE, &place);
   return g_steal_pointer (&place.why_not);
 }
 
 /* Returns: (nullable): the node to which cs_failover_begin() would send the group */
 CsNode *
-cs_failover_get_target (CsEngine   *self,
-                        CsResource *resource,
-                        gboolean    may_return)
+cs_failover_get_target (CsEngine *self,
+                        CsGroup  *group,
+                        gboolean  may_return)
 {
   g_auto(CsPlace) place = { NULL };
 
-  choose (self, resource, may_return, &place);
+  choose (self, group, may_return, &place);
   return place.node;
 }
 
@@ -163,7 +123,7 @@ cs_failover_begin (CsEngine        *self,
   g_autoptr(CsWhy) reason = NULL;
   g_auto(CsPlace) place = { NULL };
 
-  if (!choose (self, resource, cause != CS_FAILOVER_FAILED, &place))
+  if (!choose (self, resource->group, cause != CS_FAILOVER_FAILED, &place))
     {
       cs_failover_cancel (resource);
       return FALSE;

@@ -6,8 +6,8 @@
 
 G_BEGIN_DECLS
 
-char *cs_failover_why_not (CsEngine *self, CsResource *resource);
-CsNode *cs_failover_get_target (CsEngine *self, CsResource *resource, gboolean may_return);
+char *cs_failover_why_not (CsEngine *self, CsGroup *group);
+CsNode *cs_failover_get_target (CsEngine *self, CsGroup *group, gboolean may_return);
 gboolean cs_failover_begin (CsEngine *self, CsResource *resource, const char *why, CsFailoverCause cause);
 void cs_failover_cancel (CsResource *resource);
 

@@ -50,7 +50,7 @@ CsWhy *
 cs_retry_describe (CsEngine *self, CsResource *resource, gboolean awaits_failover)
 {
   const CsResourceRun *run = cs_engine_resource_run (resource);
-  g_autofree char *why_not = awaits_failover ? cs_failover_why_not (self, resource) : NULL;
+  g_autofree char *why_not = awaits_failover ? cs_failover_why_not (self, resource->group) : NULL;
   g_autofree char *cause = g_strjoin ("; ", run->retry.cause, why_not, NULL);
 
   if (run->retry_us == 0)

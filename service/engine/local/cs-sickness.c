@@ -133,7 +133,7 @@ has_action (CsResource *resource, const char *action)
 static gboolean
 can_leave (CsEngine *self, CsResource *resource)
 {
-  return has_action (resource, "failover") && cs_failover_get_target (self, resource, FALSE) != NULL;
+  return has_action (resource, "failover") && cs_failover_get_target (self, resource->group, FALSE) != NULL;
 }
 
 /* Whether a start has waited long enough for its check. A first start, and one with a PendingTimeoutMs of its own, may

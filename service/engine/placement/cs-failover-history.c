@@ -44,14 +44,6 @@ has_threshold (CsGroup *group)
   return cs_properties_get_uint (&group->properties, CS_GROUP_FAILOVER_THRESHOLD) != G_MAXUINT32;
 }
 
-/* Whether FailoverThreshold is set, and allows one more failover to any node. */
-gboolean
-cs_failover_is_below_threshold (CsEngine *self, CsGroup *group)
-{
-  return has_threshold (group)
-         && cs_failover_count (self, group) < cs_properties_get_uint (&group->properties, CS_GROUP_FAILOVER_THRESHOLD);
-}
-
 /* Agreed time of the last failure of the group on the node, or @begin_us if that is later. */
 static gint64
 last_failure_us (CsGroup *group, CsNode *node, gint64 begin_us)
@@ -91,11 +83,13 @@ cs_failover_get_barred (CsEngine *self, CsGroup *group, CsNode *node)
 char *
 cs_failover_why_not_again (CsEngine *self, CsGroup *group, CsNode *node)
 {
+  guint threshold = cs_properties_get_uint (&group->properties, CS_GROUP_FAILOVER_THRESHOLD);
   const CsGroupRun *run = cs_engine_group_run (group);
   gint64 round_us = cs_ownership_is_mine (self, group) ? run->round_us : run->said_round_us;
   gint64 begin_us = MAX (period_begin_us (self, group), round_us - 1);
 
-  if (last_failure_us (group, node, begin_us) == begin_us || cs_failover_is_below_threshold (self, group))
+  if (last_failure_us (group, node, begin_us) == begin_us
+      || (has_threshold (group) && cs_failover_count (self, group) < threshold))
     return NULL;
   return g_strdup (has_threshold (group) ? _("the group already failed there and has reached FailoverThreshold")
                                          : _("the group already failed there"));

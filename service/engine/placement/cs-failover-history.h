@@ -8,7 +8,6 @@ G_BEGIN_DECLS
 guint cs_failover_count (CsEngine *self, CsGroup *group);
 gint64 cs_failover_get_rest (CsEngine *self, CsGroup *group, CsNode *node, gint64 age_us);
 gint64 cs_failover_get_barred (CsEngine *self, CsGroup *group, CsNode *node);
-gboolean cs_failover_is_below_threshold (CsEngine *self, CsGroup *group);
 char *cs_failover_why_not_again (CsEngine *self, CsGroup *group, CsNode *node);
 void cs_failover_note (CsEngine *self, CsTransaction *change, CsGroup *group, gboolean has_failed);
 void cs_failover_backdate (CsEngine *self, CsTransaction *change, CsGroup *group, CsNode *node, gint64 age_us);

@@ -142,7 +142,7 @@ fail_over (CsPlan        *plan,
            CsTransaction *change)
 {
   CsGroup *group = resource->group;
-  CsNode *node = cs_failover_get_target (plan->engine, resource, may_return);
+  CsNode *node = cs_failover_get_target (plan->engine, group, may_return);
 
   if (node == NULL)
     return FALSE;

@@ -85,29 +85,12 @@ cs_retry_reset (CsEngine *self, CsResource *resource)
   retry->outage_us = cs_agreed_time_get (self);
 }
 
-static gboolean
-is_stable (CsEngine *self, const CsResource *resource)
-{
-  return resource->state == CS_RESOURCE_ONLINE && self->now.wall_us - resource->state_since_us >= STABLE_US;
-}
-
-/* Returns the agreed time before which failures of @resource belong to an earlier outage. It lies within the last
- * stable run, because the other nodes may hear of the end of that run only after the failover has been recorded. */
-gint64
-cs_retry_get_outage_begin (CsEngine *self, CsResource *resource)
-{
-  return is_stable (self, resource) ? cs_agreed_time_get (self) - STABLE_US / 2
-                                    : cs_engine_resource_run (resource)->retry.outage_us;
-}
-
 /* Call this before the state of @resource changes, whichever node owns it. */
 void
 cs_retry_note_leaving_state (CsEngine *self, CsResource *resource)
 {
-  if (!is_stable (self, resource))
-    return;
-  cs_retry_reset (self, resource);
-  cs_engine_resource_run (resource)->retry.outage_us = cs_retry_get_outage_begin (self, resource);
+  if (resource->state == CS_RESOURCE_ONLINE && self->now.wall_us - resource->state_since_us >= STABLE_US)
+    cs_retry_reset (self, resource);
 }
 
 /* See cs_retry_give_up(). */

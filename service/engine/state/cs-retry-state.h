@@ -9,7 +9,6 @@ gboolean cs_retry_is_allowed (CsResource *resource);
 gboolean cs_retry_awaits_failover (CsResource *resource);
 void cs_retry_cancel (CsEngine *self, CsResource *resource);
 void cs_retry_reset (CsEngine *self, CsResource *resource);
-gint64 cs_retry_get_outage_begin (CsEngine *self, CsResource *resource);
 void cs_retry_note_leaving_state (CsEngine *self, CsResource *resource);
 void cs_retry_unschedule (CsEngine *self, CsResource *resource);
 void cs_retry_back_off (CsEngine *self, CsResource *resource, const char *cause);
