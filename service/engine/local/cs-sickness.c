@@ -190,6 +190,8 @@ terminate (CsEngine *self, CsResource *resource, gboolean is_leaving)
   sickness->is_restarted = TRUE;
   sickness->is_leaving = is_leaving;
   sickness->is_kept = FALSE;
+  if (is_leaving && resource->state == CS_RESOURCE_ONLINE_PENDING)
+    cs_failed_starts_note_sick (self, resource, sickness->cause);
   record (self, resource, CS_EVENT_WARNING, "resource-failing", sickness->cause);
   cs_fence_on_failure_begin (self, resource);
   cs_local_state_terminate (self, resource, sickness->cause);
@@ -204,8 +206,12 @@ keep (CsEngine *self, CsResource *resource)
   gint64 limit_us = cs_properties_get_uint (&resource->properties, CS_RESOURCE_RETRY_PERIOD) * G_TIME_SPAN_MILLISECOND;
   gint64 period_us = (gint64) cs_properties_get_uint64 (&resource->group->properties, CS_GROUP_FAILOVER_PERIOD)
                      * G_TIME_SPAN_MILLISECOND;
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   g_autofree char *cause = describe (resource);
 
+  /* A check that passes nowhere says nothing about the nodes that the group has left. */
+  for (guint i = 0; i < nodes->len; i++)
+    cs_failed_starts_forget_sick (self, resource, ((CsNode *) nodes->pdata[i])->id);
   sickness->is_kept = TRUE;
   sickness->is_restarted = FALSE;
   sickness->retry_us = self->now.steady_us + MIN (REST_US << MIN (sickness->waits, 10), limit_us);
@@ -321,7 +327,7 @@ update (CsEngine *self, CsResource *resource, const Peers *peers)
 
   if (resource->state == CS_RESOURCE_OFFLINE_PENDING)
     return;
-  /* Only a fault that a restart has cured counts as a crash. The record of any other would outlast its cause. */
+  /* Only a fault that a restart has cured counts as a crash. */
   if (sickness->is_restarted && sickness->token == token && resource->state == CS_RESOURCE_ONLINE && is_well)
     cs_failed_starts_note_crash (self, resource, _("failed its health check until it was restarted"));
   if (sickness->token != token || sickness->asked_us != asked_us || !cs_decide_wants (self, resource)

@@ -20,6 +20,7 @@
 #define PROMOTION "/promotion"
 #define CRASH "/crash-"
 #define MISSING "/missing"
+#define CHECK "/check"
 /* A program that exits this soon after its start has not really started. */
 #define SHORT_RUN_US (2 * G_TIME_SPAN_SECOND)
 /* A failed start is reviewed within this time. */
@@ -136,6 +137,29 @@ cs_failed_starts_note_failure (CsEngine *self, CsResource *resource, const char 
     cs_failed_starts_note_crash (self, resource, message);
 }
 
+/* The group of @resource leaves this node, because a start has not passed the health check. */
+void
+cs_failed_starts_note_sick (CsEngine *self, CsResource *resource, const char *message)
+{
+  g_autofree char *prefix = build_key (resource, cs_model_get_local_node_id (self->model));
+  g_autofree char *key = g_strconcat (prefix, CHECK, NULL);
+
+  if (cs_level_is_reached (self->model, CS_LEVEL_5))
+    store (self, key, message);
+}
+
+/* Forgets that the health check of @resource failed on the node with the id @node. The record may still be on its way
+ * into the tree. */
+void
+cs_failed_starts_forget_sick (CsEngine *self, CsResource *resource, const char *node)
+{
+  g_autofree char *prefix = build_key (resource, node), *key = g_strconcat (prefix, CHECK, NULL);
+
+  if (cs_level_is_reached (self->model, CS_LEVEL_5)
+      && (resource->failures->len > 0 || cs_tree_lookup (cs_model_get_tree (self->model), key, NULL) != NULL))
+    cs_transaction_delete (get_change (self), key);
+}
+
 /* @message says which software of @resource the node with the id @node lacks. It is NULL if nothing is missing. */
 void
 cs_failed_starts_note_missing (CsEngine *self, CsResource *resource, const char *node, const char *message)
@@ -159,6 +183,7 @@ cs_failed_starts_note_success (CsEngine *self, CsResource *resource)
   g_autofree char *key = build_key (resource, cs_model_get_local_node_id (self->model));
 
   cs_failed_starts_note_missing (self, resource, cs_model_get_local_node_id (self->model), NULL);
+  cs_failed_starts_forget_sick (self, resource, cs_model_get_local_node_id (self->model));
   if (cs_level_is_reached (self->model, CS_LEVEL_4)
       && (resource->failures->len > 0 || cs_tree_lookup (cs_model_get_tree (self->model), key, NULL) != NULL))
     cs_transaction_delete (get_change (self), key);
@@ -255,9 +280,11 @@ cs_failed_starts_find (CsEngine *self, CsGroup *group, const char *node, CsFaile
   for (guint i = 0; i < group->resources->len; i++)
     {
       CsResource *resource = group->resources->pdata[i];
-      g_autofree char *key = build_key (resource, node);
+      g_autofree char *key = build_key (resource, node), *check_key = g_strconcat (key, CHECK, NULL);
 
-      if (unpack (self, resource->id, node, cs_tree_lookup (cs_model_get_tree (self->model), key, NULL), found))
+      if (unpack (self, resource->id, node, cs_tree_lookup (cs_model_get_tree (self->model), key, NULL), found)
+          || unpack (self, resource->id, node, cs_tree_lookup (cs_model_get_tree (self->model), check_key, NULL),
+                     found))
         return TRUE;
     }
   return cs_failed_starts_find_obstacle (self, group, node, found);

@@ -23,6 +23,8 @@ typedef struct
 
 void cs_failed_starts_note_crash (CsEngine *self, CsResource *resource, const char *message);
 void cs_failed_starts_note_failure (CsEngine *self, CsResource *resource, const char *message);
+void cs_failed_starts_note_sick (CsEngine *self, CsResource *resource, const char *message);
+void cs_failed_starts_forget_sick (CsEngine *self, CsResource *resource, const char *node);
 void cs_failed_starts_note_success (CsEngine *self, CsResource *resource);
 void cs_failed_starts_note_missing (CsEngine *self, CsResource *resource, const char *node, const char *message);
 void cs_failed_starts_note_repair (CsEngine *self, CsResource *resource, gint64 since_us);
