@@ -297,16 +297,22 @@ cover (const char *message, const char *secret, char *covered)
     memset (covered + (at - message), TRUE, length);
 }
 
-/* A program may print a password as it is in a URL, or decode one that it got in a URL. */
+/* A program may print a password as it is in a URL or in JSON, or decode one that it got in a URL. */
 static void
 cover_spellings (const char *message, const char *secret, char *covered)
 {
   g_autofree char *escaped = g_uri_escape_string (secret, NULL, FALSE);
   g_autofree char *unescaped = g_uri_unescape_string (secret, NULL);
+  g_autoptr(GString) quoted = g_string_new (secret);
 
+  g_string_replace (quoted, "\\", "\\\\", 0);
+  g_string_replace (quoted, "\"", "\\\"", 0);
   cover (message, secret, covered);
   if (strlen (secret) >= SCRUBBED_LENGTH_MIN)
-    cover (message, escaped, covered);
+    {
+      cover (message, escaped, covered);
+      cover (message, quoted->str, covered);
+    }
   if (unescaped != NULL && g_utf8_validate (unescaped, -1, NULL))
     cover (message, unescaped, covered);
 }

@@ -151,6 +151,7 @@ START_TEST (output_has_no_recognizable_password)
     { "> Authorization: Basic czM=\r\n", "> Authorization: Basic ***\r\n" },
     { "password='s3\nnext line", "password='***\nnext line" },
     { "known: p@ss/1, p%40ss%2F1, a b!", "known: ***, ***, ***" },
+    { "[\"Odd\\\"Qu\\\\x\"]", "[\"***\"]" },
     { "Access denied for user 'a'@'b' (using password: YES)", NULL },
     { "cannot read the password: Permission denied", NULL },
     { "/etc/passwd: busy\nunexpected token 'fi'\ninvalid token: expired", NULL },
@@ -160,6 +161,7 @@ START_TEST (output_has_no_recognizable_password)
 
   g_ptr_array_add (known, (gpointer) "p@ss/1");
   g_ptr_array_add (known, (gpointer) "a%20b%21");
+  g_ptr_array_add (known, (gpointer) "Odd\"Qu\\x");
   for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
     {
       g_autofree char *once = cs_secret_scrub (rows[i][0], known), *twice = cs_secret_scrub (once, NULL);
