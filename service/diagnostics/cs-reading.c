@@ -24,8 +24,9 @@ read_file (const char *proc, const char *name)
   g_autofree char *path = g_build_filename (proc, name, NULL);
   char *text = NULL;
 
-  g_file_get_contents (path, &text, NULL, NULL);
-  return text;
+  if (!g_file_get_contents (path, &text, NULL, NULL))
+    return NULL;
+  return g_steal_pointer (&text);
 }
 
 static guint64
