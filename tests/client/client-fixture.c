@@ -72,7 +72,7 @@ fixture_tell (const char *method,
 {
   g_autoptr(GError) error = NULL;
   g_autoptr(GVariant) reply = g_dbus_connection_call_sync (fixture.tester, "org.cluster.Service", "/org/cluster/Test", "org.cluster.Test", method,
-                                                           parameters, NULL, G_DBUS_CALL_FLAGS_NONE, -1, NULL, &error);
+                                                           parameters, NULL, G_DBUS_CALL_FLAGS_NONE, G_MAXINT, NULL, &error);
 
   ck_assert_msg (reply != NULL, "%s: %s", method, error != NULL ? error->message : "");
 }
