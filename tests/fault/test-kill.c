@@ -24,9 +24,9 @@
 #define IN_FLIGHT 8
 #define KILLS_A_DIRECTORY 100
 #define WAIT_MS 20000
-/* The longest life of a process that is killed: to begin with, and on a busy machine */
-#define LIFE_US 30000
-#define LIFE_MAX_US 240000
+/* A child that is killed while it writes first acknowledges this many transactions, and then lives for up to WRITE_US. */
+#define FIRST_WRITES 2
+#define WRITE_US 15000
 
 /* What a child tells: 'o': opened and checked, `number` is there; 'a': `number` was acknowledged; 's': `number` is submitted. */
 typedef struct
@@ -133,6 +133,27 @@ note_message (Ledger        *ledger,
   ledger->revision = MAX (ledger->revision, message->revision);
 }
 
+/* Returns how long the child took to open the database and acknowledge FIRST_WRITES transactions, or -1 if it did not. */
+static gint64
+wait_for_writes (int     fd,
+                 Ledger *ledger)
+{
+  gint64 begin = g_get_monotonic_time ();
+  struct pollfd poll_fd = { fd, POLLIN, 0 };
+  Message message;
+
+  for (guint writes = 0; writes < FIRST_WRITES; writes += message.what == 'a')
+    {
+      if (poll (&poll_fd, 1, WAIT_MS) != 1 || read (fd, &message, sizeof message) != sizeof message)
+        {
+          g_printerr ("a child stopped before it acknowledged %u transactions\n", FIRST_WRITES);
+          return -1;
+        }
+      note_message (ledger, &message);
+    }
+  return g_get_monotonic_time () - begin;
+}
+
 /* Reads what the child tells until the end, killing it when its time has come. Returns whether it ended as it should. */
 static gboolean
 watch_child (pid_t   pid,
@@ -167,11 +188,17 @@ watch_child (pid_t   pid,
   return WIFSIGNALED (status) && WTERMSIG (status) == SIGKILL;
 }
 
+/*
+ * Every other child is killed while it writes, and its start is timed. The next one is killed within that time, while it
+ * recovers the database. Both phases are thus hit equally often, however busy the machine is.
+ */
 static gboolean
 kill_one (const char *directory,
           Ledger     *ledger,
-          gint64      life_us)
+          double      fraction,
+          gint64     *start_us)
 {
+  gint64 phase_us = *start_us > 0 ? *start_us : WRITE_US;
   int fds[2];
   gboolean ok;
   pid_t pid;
@@ -185,7 +212,8 @@ kill_one (const char *directory,
       run_child (directory, *ledger, fds[1]);
     }
   close (fds[1]);
-  ok = watch_child (pid, fds[0], ledger, life_us);
+  *start_us = *start_us > 0 ? 0 : wait_for_writes (fds[0], ledger);
+  ok = watch_child (pid, fds[0], ledger, fraction * phase_us) && *start_us >= 0;
   close (fds[0]);
   return ok;
 }
@@ -214,7 +242,7 @@ main (int    argc,
   g_autoptr(GRand) rand = g_rand_new_with_seed (argc > 2 ? atoi (argv[2]) : 1);
   guint acknowledged = 0;
   guint done = 0;
-  gint32 life_us = LIFE_US;
+  gint64 start_us = 0;
   gboolean ok = TRUE;
 
   load_library ();
@@ -225,11 +253,8 @@ main (int    argc,
 
       fixture_init (&fixture, "/dev/shm");
       for (guint i = 0; i < KILLS_A_DIRECTORY && ok; i++, done++)
-        ok = kill_one (fixture.directory, &ledger, g_rand_int_range (rand, 0, life_us));
+        ok = kill_one (fixture.directory, &ledger, g_rand_double (rand), &start_us);
       acknowledged += ledger.acknowledged;
-      /* On a busy machine most would die before they have begun. */
-      if (acknowledged < 2 * done)
-        life_us = MIN (life_us * 2, LIFE_MAX_US);
       fixture_delete (fixture.directory);
       g_free (fixture.directory);
     }
