@@ -68,6 +68,7 @@ foreach unit : ['nfs-idmapd', 'nfs-mountd', 'nfs-server', 'nfsdcld', 'rpc-statd'
 endforeach
 install_data('cluster-postgresql.conf', install_dir: systemdunitdir / 'postgresql.service.d')
 install_data('cluster-check-machine', 'cluster-shutdown', install_dir: libexecdir, install_mode: 'rwxr-xr-x')
+install_data('cluster-no-sleep.conf', install_dir: libexecdir, install_mode: 'rw-r--r--')
 install_data('org.cluster.rules', install_dir: datadir / 'polkit-1' / 'rules.d')
 i18n.merge_file(input: 'org.cluster.policy.in', output: 'org.cluster.policy', po_dir: '../po',
   install: true, install_dir: datadir / 'polkit-1' / 'actions')

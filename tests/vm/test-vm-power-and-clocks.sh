@@ -1,8 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Tests that clock jumps disturb nothing, and that no acknowledged write to the cluster database or to PostgreSQL is
-# lost when both nodes and their storage lose power at once.
+# Tests that a node refuses to sleep, that clock jumps disturb nothing, and that no acknowledged write to the cluster
+# database or to PostgreSQL is lost when both nodes and their storage lose power at once.
 #
 #   test-vm-power-and-clocks.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -90,6 +90,12 @@ prepared postgresql
 on n1 cluster online db --wait
 within 120 ask 'create table rows (number integer)'
 owner=$(owner_of n1 db)
+
+step "a node refuses to sleep"
+can_suspend () { on "$1" busctl call org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager CanSuspend; }
+[ "$(can_suspend n3)" = 's "yes"' ] || wrong "a machine outside the cluster cannot sleep: $(can_suspend n3)"
+[ "$(can_suspend n1)" != 's "yes"' ] || wrong "a node offers to sleep"
+! on n1 systemctl suspend || wrong "a node was put to sleep"
 
 step "clock jumps in both directions interrupt nothing"
 before=$(list_incarnations)
