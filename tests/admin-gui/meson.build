@@ -170,9 +170,8 @@ if has_service
   test('administrator-jobs', bash,
     args: [files('../lab/test-administrator-jobs.sh'), meson.project_build_root()],
     depends: [admin_schemas, cluster_templates],
-    suite: 'lab',
+    suite: ['lab', 'long'],
     timeout: 900,
-    priority: 10,
   )
   test('founding', bash,
     args: [files('../lab/test-founding.sh'), meson.project_build_root(),

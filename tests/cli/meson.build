@@ -6,7 +6,8 @@ foreach name : ['line', 'platform', 'time', 'value']
   )
 endforeach
 foreach name : ['command', 'sequences', 'snapshots', 'terminal'] + (polkit_agent_dep.found() ? ['remote'] : [])
-  test('cli-' + name, python3, args: files('test-' + name + '.py'), depends: [cluster_command, cluster_bridge, cluster_templates], suite: 'cli', timeout: 180)
+  test('cli-' + name, python3, args: files('test-' + name + '.py'), depends: [cluster_command, cluster_bridge, cluster_templates],
+    suite: name == 'command' ? ['cli', 'slow'] : 'cli', timeout: 180)
 endforeach
 test('cli-from-pacemaker', python3, args: files('test-from-pacemaker.py'), depends: [cluster_command, cluster_from_pacemaker], suite: 'cli', timeout: 180)
 

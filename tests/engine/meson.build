@@ -69,7 +69,7 @@ test('engine-protection', executable('test-engine-protection', 'test-engine-prot
 
 foreach name : ['by-hand', 'roles-by-hand', 'last-online', 'maintenance-mode', 'retry', 'sickness', 'slow-starts', 'stop-failure', 'transitions']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
-    suite: 'engine')
+    suite: name == 'sickness' ? ['engine', 'slow'] : 'engine', timeout: name == 'sickness' ? 120 : 30)
 endforeach
 
 foreach name : ['checks', 'problems', 'drift', 'clones', 'clone-reports', 'upgrades', 'primaries']

@@ -27,10 +27,10 @@ test('migration-transports', bash, args: [files('test-migration-transports.sh'),
 test('upgrade-migration', bash, args: [files('test-upgrade-migration.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 test('office-servers', bash, args: [files('test-office-servers.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('cluster', bash, args: [files('test-cluster.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
-foreach name : ['postgresql-replicated', 'postgresql-by-hand', 'redis-replicated', 'redis-by-hand']
+foreach name : ['postgresql-replicated', 'redis-replicated']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
 endforeach
-foreach name : ['postgresql-recovery', 'postgresql-site', 'postgresql-backup', 'postgresql-logical', 'databases-alike', 'postgresql-catch-up', 'postgresql-switchover', 'postgresql-unfenced', 'redis-script', 'postgresql-major', 'database-packages', 'reports', 'hidden-faults', 'reviews', 'drift', 'update-load']
+foreach name : ['postgresql-by-hand', 'redis-by-hand', 'postgresql-recovery', 'postgresql-site', 'postgresql-backup', 'postgresql-logical', 'databases-alike', 'postgresql-catch-up', 'postgresql-switchover', 'postgresql-unfenced', 'redis-script', 'postgresql-major', 'database-packages', 'reports', 'hidden-faults', 'reviews', 'drift', 'update-load']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1500)
 endforeach
 test('probes', bash, args: [files('test-probes.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)

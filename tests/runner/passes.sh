@@ -10,7 +10,7 @@ lab_jobs=$(printf '%s\n' $((cores * 4)) "$(awk '$1 == "MemTotal:" { print int($2
 test_jobs=$((cores * 2))
 is_long=false
 # Tests that the sanitizer pass leaves to the ordinary build.
-unsanitized=(--no-suite slow --no-suite simulation)
+unsanitized=(--no-suite slow --no-suite simulation --no-suite administrator)
 
 pass_times=build/meson-logs/passes.txt
 

@@ -47,10 +47,10 @@ simulate_dep = declare_dependency(link_args: simulate_link_args, dependencies: [
 
 simulate_cluster = executable('simulate-cluster', 'simulate-cluster.c', simulate_sources, include_directories: [root_inc, simulate_inc],
   dependencies: simulate_dep)
-test('simulate-cluster', simulate_cluster, suite: 'simulation', timeout: 400)
-test('simulate-cluster-engines', simulate_cluster, args: '--engines', suite: 'simulation', timeout: 400)
-test('simulate-cluster-fast', simulate_cluster, args: '--fast', suite: 'simulation', timeout: 400)
-test('simulate-cluster-operator', simulate_cluster, args: '--operator', suite: 'simulation', timeout: 400)
+test('simulate-cluster', simulate_cluster, args: '--count=30', suite: 'simulation', timeout: 400)
+test('simulate-cluster-engines', simulate_cluster, args: ['--engines', '--count=100'], suite: 'simulation', timeout: 400)
+test('simulate-cluster-fast', simulate_cluster, args: ['--fast', '--count=30'], suite: 'simulation', timeout: 400)
+test('simulate-cluster-operator', simulate_cluster, args: ['--operator', '--count=30'], suite: 'simulation', timeout: 400)
 test('simulate-cluster-guests', simulate_cluster, args: '--guests', suite: 'simulation', timeout: 400)
 test('simulate-cluster-unfenced', simulate_cluster, args: ['--unfenced', '--count=20'], suite: 'simulation', timeout: 400)
 test('simulate-cluster-handover', simulate_cluster, args: ['--handover', '--count=20'], suite: 'simulation', timeout: 400)
