@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-doubt.h"
 #include "cs-level.h"
 #include "cs-proof.h"
 #include "team-check.h"
@@ -172,6 +173,9 @@ START_TEST (each_fencing_has_one_event)
         team_power_off (team, 2);
       team_run (team, LONG_RUN_MS);
       ck_assert_msg (n_fenced == MIN (team->fences, 1), "case %u: %u events, %u orders", i, n_fenced, team->fences);
+      ck_assert_msg (cs_doubt_is_node_off (team->nodes[0].engine, cs_model_get_node (team->nodes[0].model, "2"))
+                       == (team->fences > 0),
+                     "case %u: only a fencing proves that the node is off", i);
     }
 }
 END_TEST

@@ -55,6 +55,7 @@ within 90 are_up n1 n2
 within 30 has_voters n1 2
 within 30 value_is n2 alone
 within 10 were_cut 1
+[[ $(on n1 cluster events --kind=fencing-started) == *n2* ]] || wrong "the events from the time without quorum are lost"
 
 step "the other way round"
 "$lab" kill n1

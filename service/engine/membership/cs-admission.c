@@ -142,15 +142,31 @@ report_loss (CsDecision *self,
     add_event (self, node, CS_EVENT_CRITICAL, "node-lost", _("Node “%s” was lost. Its groups can fail over without fencing"));
 }
 
+/* Returns the device that has powered @node off, or NULL. The survivor of two nodes fences without an intent. */
+static const char *
+find_fencing_device (CsEngine *self,
+                     CsNode   *node)
+{
+  g_autofree char *id = cs_fencing_make_intent_id (node);
+  const char *device = cs_fencing_get_device (self, id);
+
+  return device != NULL || cs_membership_has_machine (self->presence->membership, node->id) ? device : g_hash_table_lookup (self->fencing->results, id);
+}
+
 static void
 miss (CsDecision *self,
       CsNode     *node,
       gboolean    owns)
 {
   gboolean has_left_ring = cs_membership_has_left_ring (self->engine->presence->membership, node->id);
+  const char *device = owns ? NULL : find_fencing_device (self->engine, node);
+  g_autofree char *basis = device != NULL ? g_strconcat (CS_STOPPED_BY_FENCING, device, NULL) : NULL;
 
   cs_decision_require_node (self, node);
-  cs_decision_set (self, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (owns ? CS_MEMBERSHIP_LOST : CS_MEMBERSHIP_DOWN));
+  if (basis != NULL)
+    cs_ownership_set_fenced (cs_decision_get_change (self), node, basis);
+  else
+    cs_decision_set (self, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (owns ? CS_MEMBERSHIP_LOST : CS_MEMBERSHIP_DOWN));
   cs_decision_set (self, CS_OBJECT_NODE, node->id, "LostAt", g_variant_new_uint64 (self->engine->now.wall_us));
   if (owns)
     g_hash_table_add (self->lost, node->id);

@@ -13,6 +13,7 @@
 #include "cs-pair.h"
 #include "cs-presence.h"
 #include "cs-quorum.h"
+#include "cs-record.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
 #include "cs-survivor.h"
@@ -276,13 +277,28 @@ look_at_request (CsEngine *self,
     }
 }
 
+/* A survivor has quorum a moment before its database accepts changes. */
+static gboolean
+has_coordinator (CsEngine *self)
+{
+  const CsMembership *membership = self->presence->membership;
+
+  return membership->leads || (membership->leader != NULL && !g_str_equal (membership->leader, cs_model_get_local_node_id (self->model)));
+}
+
 void
 cs_survivor_look (CsEngine *self)
 {
   CsNode *lost = cs_pair_get_lost (self);
 
-  if (lost == NULL && self->presence->membership->has_quorum)
-    self->survivor->asked_us = self->survivor->tries = 0;
+  if (lost == NULL && self->presence->membership->has_quorum && has_coordinator (self))
+    {
+      gboolean has_survived = self->survivor->asked_us != 0;
+
+      self->survivor->asked_us = self->survivor->tries = 0;
+      if (has_survived)
+        cs_engine_send_record (self); /* the events of the fencing precede the decisions that follow from it */
+    }
   else if (lost != NULL && cs_pair_has_left (self, lost) && cs_pair_is_synced (self) && self->is_started && !self->shutdown->is_begun)
     cs_survivor_go_on (self, "left in order");
   if (self->survivor->request != NULL)

@@ -415,8 +415,7 @@ note_down (CsEngine  *self,
   if (!cs_doubt_is_node_off (self, node))
     {
       cs_ownership_require_node (self, change, node);
-      cs_engine_set (change, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_FENCED));
-      cs_engine_set (change, CS_OBJECT_NODE, node->id, "StoppedBy", g_variant_new_string ("operator"));
+      cs_ownership_set_fenced (change, node, "operator");
     }
   add_unrecorded_loss (self, change, node);
   cs_calls_note_operator (self, change, request, "node-confirmed-down", _("An operator confirmed that the node is "

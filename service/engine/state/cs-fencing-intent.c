@@ -318,6 +318,23 @@ cs_fencing_report_if_idle (CsEngine *self, CsNode *node, const char *device)
   return TRUE;
 }
 
+/* A device that answers after its node was recorded as down still proves that the node is off. */
+static void
+prove_off (CsEngine *self, CsNode *node, const char *device)
+{
+  g_autofree char *basis = g_strconcat (CS_STOPPED_BY_FENCING, device, NULL);
+  CsTransaction *change;
+
+  if (!g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_DOWN)
+      || cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT) == 0
+      || cs_membership_has_machine (self->presence->membership, node->id))
+    return;
+  change = cs_engine_new_change (self, NULL);
+  cs_ownership_require_node (self, change, node);
+  cs_ownership_set_fenced (change, node, basis);
+  cs_engine_commit (self, change, NULL);
+}
+
 /* A node without groups counts as stopped as soon as it is gone, so no decision waits for its fence device. Call this
  * when the device has succeeded and the node has gone down. A fence drill has its own, stricter check.
  * @device is NULL if the event has been recorded. */
@@ -327,8 +344,8 @@ cs_fencing_record_success (CsEngine *self, CsNode *node, const char *device)
   g_autoptr(CsSequence) sequence = cs_sequence_read_active (cs_model_get_tree (self->model));
   CsTransaction *change;
 
-  if (device != NULL)
-    cs_fencing_report_if_idle (self, node, device);
+  if (device != NULL && cs_fencing_report_if_idle (self, node, device))
+    prove_off (self, node, device);
   if (!cs_level_is_reached (self->model, CS_LEVEL_4) || (sequence != NULL && sequence->kind == CS_SEQUENCE_FENCE_DRILL))
     return;
   change = cs_engine_new_change (self, NULL);

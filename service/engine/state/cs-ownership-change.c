@@ -163,6 +163,16 @@ cs_ownership_keep (CsEngine      *self,
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, group->id, "ColdMove");
 }
 
+/* Records the proof that @node has stopped, without an event. For @basis, see cs_ownership_add_stopped(). */
+void
+cs_ownership_set_fenced (CsTransaction *change,
+                         const CsNode  *node,
+                         const char    *basis)
+{
+  cs_engine_set (change, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_FENCED));
+  cs_engine_set (change, CS_OBJECT_NODE, node->id, "StoppedBy", g_variant_new_string (basis));
+}
+
 /*
  * It is known that all that ran on a lost node has stopped there. @basis: what it is known from: `fencing DEVICE`, `watchdog`. Its groups are
  * placed anew by the node that leads as soon as this is in the log.
@@ -179,8 +189,7 @@ cs_ownership_add_stopped (CsEngine      *self,
   g_variant_dict_init (&inputs, NULL);
   g_variant_dict_insert (&inputs, "basis", "s", basis);
   g_variant_dict_insert (&inputs, "incarnation", "t", cs_properties_get_uint64 (&node->properties, CS_NODE_INCARNATION));
-  cs_engine_set (change, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_FENCED));
-  cs_engine_set (change, CS_OBJECT_NODE, node->id, "StoppedBy", g_variant_new_string (basis));
+  cs_ownership_set_fenced (change, node, basis);
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "node-fenced", node->path, cs_node_get_name (node), "NodeStopped",
                                                   g_variant_dict_end (&inputs), message));
 }

@@ -18,6 +18,7 @@ void cs_ownership_send (CsEngine *self, CsTransaction *change, CsGroup *group, C
 void cs_ownership_call_back (CsEngine *self, CsTransaction *change, CsGroup *group);
 void cs_ownership_direct (CsEngine *self, CsTransaction *change, CsGroup *group, CsNode *node, const char *reason);
 void cs_ownership_keep (CsEngine *self, CsTransaction *change, CsGroup *group);
+void cs_ownership_set_fenced (CsTransaction *change, const CsNode *node, const char *basis);
 void cs_ownership_add_stopped (CsEngine *self, CsTransaction *change, CsNode *node, const char *basis);
 
 G_END_DECLS
