@@ -73,6 +73,30 @@ START_TEST (an_obstacle_is_a_problem_within_a_minute_and_ends_by_itself)
 }
 END_TEST
 
+START_TEST (a_restart_does_not_stop_what_cannot_start_again)
+{
+  begin ();
+  team_clone ("proxy", 0, 0);
+  call ("group:proxy", "Online", 5000);
+  team_review_finds (team, 1, "web-1", OBSTACLE);
+  team_review_finds (team, 3, "proxy-0", OBSTACLE);
+  team_run (team, MINUTE_MS);
+  for (const char *const *name = (const char *const[]){ "resource:web-0", "resource:web-1", "resource:proxy-0", NULL };
+       *name != NULL; name++)
+    {
+      ck_assert_refused (team_do (team, 2, *name, "Restart", NULL, NULL), CLUSTER_ERROR_INVALID_STATE);
+      ck_assert_ptr_nonnull (strstr (team_last_error (team), "the image is missing"));
+    }
+  ck_assert_uint_eq (count_orders (CS_ORDER_OFFLINE), 0);
+
+  team_review_finds (team, 1, "web-1", NOTHING);
+  team_review_finds (team, 2, "web-1", OBSTACLE);
+  g_free (validate (2));
+  call ("resource:web-1", "Restart", 5000);
+  ck_assert_uint_eq (count_orders (CS_ORDER_OFFLINE), 1);
+}
+END_TEST
+
 START_TEST (a_failover_avoids_an_obstacle_but_takes_the_last_node)
 {
   begin ();
@@ -428,6 +452,7 @@ main (void)
 {
   const TTest *const tests[] = {
     an_obstacle_is_a_problem_within_a_minute_and_ends_by_itself,
+    a_restart_does_not_stop_what_cannot_start_again,
     a_failover_avoids_an_obstacle_but_takes_the_last_node,
     a_failover_avoids_other_user_ids_but_not_other_files,
     a_failed_start_is_forgotten_with_the_obstacle_that_caused_it,

@@ -9,6 +9,7 @@
 #include "cs-calls-probe.h"
 #include "cs-calls-resource.h"
 #include "cs-calls-submit.h"
+#include "cs-clone.h"
 #include "cs-commit.h"
 #include "cs-decide.h"
 #include "cs-dependencies.h"
@@ -19,6 +20,7 @@
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-phrase.h"
+#include "cs-reviews.h"
 #include "cs-run.h"
 
 static CsResource *
@@ -176,6 +178,30 @@ cs_method_resource_offline (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), "offline", NULL, NULL);
 }
 
+/* Refuses @request if it would stop a resource that, by its last review, cannot start again on its node. */
+static gboolean
+check_restart (CsEngine  *self,
+               CsRequest *request)
+{
+  g_autoptr(GPtrArray) all = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE), stopped = g_ptr_array_new ();
+
+  collect_gone (self, resource_of (self, request), stopped);
+  for (guint i = 0; i < all->len; i++)
+    {
+      CsResource *part = all->pdata[i];
+      CsNode *node = part->state == CS_RESOURCE_ONLINE && part->group != NULL ? cs_model_get_node (self->model, cs_group_get_owner (part->group)) : NULL;
+      const char *obstacle = node != NULL ? cs_review_find (cs_reviews_get (self, part, node), CLUSTER_REVIEW_OBSTACLE) : NULL;
+
+      if (obstacle == NULL || !(g_ptr_array_find (stopped, part, NULL) || g_ptr_array_find (stopped, cs_resource_get_definition (part), NULL)))
+        continue;
+      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE,
+                                   _("Nothing was restarted, because “%s” could not start again on node “%s”: %s. After the repair, run: cluster validate %s"),
+                                   cs_resource_get_name (part), cs_node_get_name (node), obstacle, CS_WORD (cs_resource_get_name (part)));
+      return FALSE;
+    }
+  return TRUE;
+}
+
 void
 cs_method_resource_restart (CsEngine  *self,
                             CsRequest *request)
@@ -200,6 +226,8 @@ cs_method_resource_restart (CsEngine  *self,
                                                                            "not start again: %s"), cs_resource_get_name (resource), why_not->text);
       return;
     }
+  if (!check_restart (self, request))
+    return;
   change = cs_engine_new_change (self, request);
   g_ptr_array_add (afresh, resource);
   cs_calls_note_operator (self, change, request, "restart-requested", _("Restart requested"));
