@@ -80,6 +80,7 @@ static const struct
   const char *command; /* may have places for the name and the node */
 } remedies[] = {
   [CS_REMEDY_ONLINE] = { "bring-online", N_("Bring the group online"), "cluster group online %s" },
+  [CS_REMEDY_RETRY] = { "bring-online", N_("After a repair, try all nodes again"), "cluster group online %s" },
   [CS_REMEDY_EXPLAIN] = { "explain", N_("Show the details"), "cluster group explain %s" },
   [CS_REMEDY_CLEAR] = { "clear-failures", N_("After the repair, clear the failure"), "cluster group clear %s" },
   [CS_REMEDY_CLEAR_NODE] = { "clear-failures", N_("After the repair, clear the failure"), "cluster group clear %s --node=%s" },

@@ -78,6 +78,7 @@ typedef enum
 typedef enum
 {
   CS_REMEDY_ONLINE,
+  CS_REMEDY_RETRY,
   CS_REMEDY_EXPLAIN,
   CS_REMEDY_CLEAR,
   CS_REMEDY_CLEAR_NODE,
