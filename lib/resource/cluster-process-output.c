@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-excerpt.h"
 #include "cluster-process-launch.h"
 #include "cluster-process-output.h"
 #include "cluster-resource-private.h"
@@ -75,8 +76,10 @@ static void
 keep_end (ClusterProcessOutput *output)
 {
   hide_secrets (output, measure_complete (output->text));
-  if (output->text->len > CAPTURE_MAX)
-    g_string_erase (output->text, 0, output->text->len - CAPTURE_MAX);
+  if (output->text->len <= CAPTURE_MAX)
+    return;
+  g_string_erase (output->text, 0, output->text->len - CAPTURE_MAX);
+  g_string_overwrite (output->text, 0, CLUSTER_EXCERPT_MARK);
 }
 
 static void

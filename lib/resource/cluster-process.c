@@ -272,8 +272,8 @@ cluster_process_get_wait_status (ClusterProcess *process)
  * @process: a process that was spawned with @capture
  * @fd: 1 for standard output, 2 for standard error
  *
- * Returns: (transfer full): the last 64 KiB that cluster_process_wait() has read, as valid UTF-8; empty without
- *   @capture
+ * Returns: (transfer full): the last 64 KiB that cluster_process_wait() has read, as valid UTF-8, beginning with
+ *   “…” if there was more; empty without @capture
  */
 char *
 cluster_process_dup_output (ClusterProcess *process,

@@ -5,6 +5,7 @@
 #include <signal.h>
 #include <string.h>
 #include <sys/wait.h>
+#include <unistd.h>
 
 #include "cluster-error.h"
 #include "cluster-process-quote.h"
@@ -106,6 +107,22 @@ judge (ClusterProcess  *process,
   return WIFEXITED (status) && WEXITSTATUS (status) == EXIT_UNKNOWN_VERB ? SCRIPT_UNKNOWN_VERB : SCRIPT_FAILED;
 }
 
+static void
+log_output (ClusterResource *resource,
+            ClusterProcess  *process,
+            const char      *verb)
+{
+  for (int fd = STDOUT_FILENO; fd <= STDERR_FILENO; fd++)
+    {
+      g_autofree char *printed = cluster_process_dup_output (process, fd);
+      g_auto(GStrv) lines = g_strsplit (printed, "\n", -1);
+
+      for (guint i = 0; lines[i] != NULL; i++)
+        if (*lines[i] != '\0')
+          cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, "%s: %s", verb, lines[i]);
+    }
+}
+
 static ScriptResult
 get_start_result (const GError *error)
 {
@@ -141,6 +158,7 @@ script_action_run (ClusterResource  *resource,
   const ClusterProcessOptions options = { .argv = argv, .environment = (const char *const *) environment, .user = user, .capture = TRUE };
   g_autoptr(ClusterProcess) process = NULL;
   g_autoptr(GError) problem = NULL;
+  ScriptResult result = SCRIPT_FAILED;
 
   if (environment == NULL)
     return SCRIPT_INVALID;
@@ -153,14 +171,19 @@ script_action_run (ClusterResource  *resource,
   process = cluster_process_spawn (resource, &options, &problem);
   if (process == NULL)
     {
-      ScriptResult result = get_start_result (problem);
-
+      result = get_start_result (problem);
       g_propagate_error (error, g_steal_pointer (&problem));
       return result;
     }
   if (cluster_process_wait (process, timeout_ms, cancellable, error))
-    return judge (process, path, verb, error);
-  cluster_process_signal_group (process, SIGKILL);
-  g_prefix_error (error, "'%.256s %s': ", path, verb);
-  return SCRIPT_FAILED;
+    result = judge (process, path, verb, error);
+  else
+    {
+      cluster_process_signal_group (process, SIGKILL);
+      g_prefix_error (error, "'%.256s %s': ", path, verb);
+    }
+  /* The checks also fail at every probe of a standby. */
+  if (result == SCRIPT_FAILED && !g_str_has_suffix (verb, "-alive"))
+    log_output (resource, process, verb);
+  return result;
 }

@@ -181,6 +181,7 @@ START_TEST (the_end_of_much_output_is_kept)
   output = cluster_process_dup_output (process, 1);
   ck_assert_uint_le (strlen (output), 64 * 1024);
   ck_assert_uint_gt (strlen (output), 60 * 1024);
+  ck_assert (g_str_has_prefix (output, "…"));
   ck_assert (g_str_has_suffix (output, "\nthe end\n"));
 }
 END_TEST
