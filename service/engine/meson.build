@@ -68,6 +68,7 @@ engine_dep = declare_dependency(
     'jobs/cs-jobs-watch.c',
     'jobs/cs-jobs.c',
     'jobs/cs-migration-jobs.c',
+    'jobs/cs-probe-job.c',
     'jobs/cs-rebalance-job.c',
     'report/cs-explain-checks.c',
     'report/cs-explain-clone.c',

@@ -72,12 +72,30 @@ START_TEST (a_long_timeout_is_for_a_start_that_may_be_working)
 }
 END_TEST
 
+START_TEST (a_request_to_come_online_waits_for_the_retry)
+{
+  for (guint number = 1; number <= 2; number++)
+    {
+      begin ();
+      ck_assert_int_eq (team_finish (1, "group:web", "Online", NULL)->state, CS_JOB_DONE);
+      sicken (1);
+      sicken (2);
+      team_run (team, 60000);
+      ck_assert_owner ("web", "n2");
+      g_hash_table_remove_all (team->nodes[0].sick);
+      ck_assert_int_eq (team_finish (number, "group:web", "Online", NULL)->state, CS_JOB_DONE);
+      ck_assert (serves (1));
+    }
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = {
     an_idle_first_start_gives_way_to_another_node,
     a_long_timeout_is_for_a_start_that_may_be_working,
+    a_request_to_come_online_waits_for_the_retry,
   };
 
   return team_check_run ("engine-slow-starts", tests, G_N_ELEMENTS (tests));

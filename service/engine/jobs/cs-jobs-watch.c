@@ -19,8 +19,7 @@
 #include "cs-phrase.h"
 #include "cs-placement-rules.h"
 #include "cs-placement.h"
-#include "cs-probe-explain.h"
-#include "cs-probe-state.h"
+#include "cs-probe-job.h"
 #include "cs-providers.h"
 #include "cs-rebalance-job.h"
 #include "cs-run.h"
@@ -30,6 +29,8 @@
 /* Microseconds for each of them, ten times what it takes to look at it */
 #define PAUSE_US 10
 #define MAX_PAUSE_US (500 * G_TIME_SPAN_MILLISECOND)
+/* A request to come online makes the owner of a sick resource try again. Every node has seen that after this time. */
+#define RETRY_US (2 * G_TIME_SPAN_SECOND)
 
 /* Whether a job has come to its end, from what is known of the resources it is about, wherever they run. */
 
@@ -159,7 +160,7 @@ finish_if_complete (CsEngine *self,
     cs_jobs_progress (self, run, 1, why);
 }
 
-/* A resource that is kept running although it fails its health check has not reached its goal. Returns whether that has ended the job. */
+/* A resource that is kept running although it fails its health check has not reached its goal. Returns whether there is one. */
 static gboolean
 fail_if_sick (CsEngine        *self,
               CsJobRun        *run,
@@ -174,6 +175,13 @@ fail_if_sick (CsEngine        *self,
       if (node == NULL || resource->state != CS_RESOURCE_ONLINE
           || !(cs_health_is_failing (&resource->check) || (resource->check.acts && resource->check.state == CS_HEALTH_STARTING)))
         continue;
+      if (run->sick_us == 0)
+        run->sick_us = self->now.steady_us + RETRY_US;
+      if (self->now.steady_us < run->sick_us)
+        {
+          cs_timers_set (self->timers, CS_TIMER_JOB_LOOK, run->id, run->sick_us);
+          return TRUE;
+        }
       message = add_log_hint (CS_FORMAT (_("“%s” runs on node “%s”, but fails its health check: %s"), cs_resource_get_name (resource), node,
                                          resource->check.message != NULL ? resource->check.message : _("no reason was given")), resource, node);
       cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_FAILED, message);
@@ -392,59 +400,6 @@ watch_fencing (CsEngine *self,
     cs_jobs_finish (self, run, CS_JOB_DONE, 0, NULL);
 }
 
-/* Whether the cluster is still going to adopt or stop the copy. */
-static gboolean
-is_in_progress (CsEngine *self, CsResource *resource, const CsProbeAnswer *copy)
-{
-  if (copy->result == CS_PROBE_STUCK || copy->is_kept || (resource->group != NULL && cs_conditions_check (self, resource, CS_QUESTION_BLOCKED, CS_TOPIC_COPIES, NULL))
-      || cs_probe_is_tolerated (self, resource, copy))
-    return FALSE;
-  return copy->result == CS_PROBE_STOPPING || !cs_probe_is_desired (resource)
-         || (cs_decide_wants (self, resource) && !cs_decide_is_blocked (self, resource));
-}
-
-/* The job of the Probe method ends when every node has answered and every copy has been dealt with. */
-static void
-watch_probes (CsEngine *self, CsJobRun *run)
-{
-  CsResource *resource = cs_model_get_resource (self->model, run->target_id);
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  g_autofree char *results = NULL, *failure = NULL;
-  int code = -1;
-
-  if (resource == NULL)
-    {
-      cs_jobs_finish (self, run, CS_JOB_CANCELLED, CLUSTER_ERROR_FAILED, _("the resource was deleted"));
-      return;
-    }
-  for (guint i = 0; i < nodes->len; i++)
-    {
-      CsNode *node = nodes->pdata[i];
-      const CsProbeAnswer *answer = cs_probe_get_answer (self, cs_probes_get_part (resource, node), node),
-                          *copy = cs_probe_get_copy (self, cs_probes_get_part (resource, node), node);
-      gboolean is_missing = answer == NULL && cs_probe_applies (self, cs_probes_get_part (resource, node), node);
-      gint64 timeout_us = cs_resource_get_effective (resource, CS_RESOURCE_DEADLOCK_TIMEOUT) * G_TIME_SPAN_MILLISECOND;
-      gint64 until_us = is_missing ? cs_probe_get_deadline (self, cs_probes_get_part (resource, node), node) + timeout_us : 0;
-
-      if (until_us > self->now.steady_us)
-        cs_timers_set (self->timers, CS_TIMER_JOB_LOOK, run->id, until_us);
-      if (until_us > self->now.steady_us
-          || (answer != NULL && copy != NULL && is_in_progress (self, cs_probes_get_part (resource, node), copy)))
-        {
-          cs_jobs_progress (self, run, (double) i / nodes->len, cs_node_get_name (node));
-          return;
-        }
-      if (is_missing)
-        code = CLUSTER_ERROR_TIMED_OUT;
-      else if (answer != NULL ? answer->result == CS_PROBE_UNKNOWN || answer->result == CS_PROBE_STUCK : copy != NULL)
-        code = CLUSTER_ERROR_FAILED;
-    }
-  results = cs_probes_describe (self, resource, nodes);
-  failure = g_strdup_printf (_("“%s” may still run outside the cluster's control: %s"),
-                                cs_resource_get_name (resource), results);
-  cs_jobs_finish (self, run, code < 0 ? CS_JOB_DONE : CS_JOB_FAILED, MAX (code, 0), code < 0 ? results : failure);
-}
-
 /* @known: what was found out of resources before in this turn. */
 void
 cs_jobs_watch (CsEngine   *self,
@@ -460,7 +415,7 @@ cs_jobs_watch (CsEngine   *self,
   else if (run->waits == CS_WAITS_BALANCE)
     watch_rebalance (self, run);
   else if (run->waits == CS_WAITS_PROBED)
-    watch_probes (self, run);
+    cs_probe_job_watch (self, run);
   else if (run->kind == CS_OBJECT_NODE && run->waits == CS_WAITS_DOWN && !cs_migration_jobs_are_busy (self, run) && fail_migration (self, run))
     return;
   else

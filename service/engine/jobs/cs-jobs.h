@@ -41,6 +41,7 @@ typedef struct
   char *failure;       /* (nullable) move: the first failure on the target node */
   guint64 revision;    /* when it began */
   gint64 primary_us;   /* steady time until which it waits for a promotion score; 0: it has not waited */
+  gint64 sick_us;      /* steady time from which a failed health check ends it; 0: it has seen none */
   guint n_at_first;        /* empty: groups that were there */
   guint64 incarnation;     /* fenced: of the service that is to be cut off */
   gint64 look_us;          /* steady time before which it is not looked at again */
