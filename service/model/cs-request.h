@@ -139,6 +139,7 @@ struct _CsRequest
   gboolean answered;
   const struct _CsCall *call; /* the engine's row for the method, once it is dispatched */
   guint repeats; /* how often it was begun anew because something came between */
+  gboolean has_awaited_reviews;
   CsRequestAnswer answer;
   gpointer user_data;
 };

@@ -91,9 +91,13 @@ START_TEST (a_restart_does_not_stop_what_cannot_start_again)
 
   team_review_finds (team, 1, "web-1", NOTHING);
   team_review_finds (team, 2, "web-1", OBSTACLE);
-  g_free (validate (2));
   call ("resource:web-1", "Restart", 5000);
   ck_assert_uint_eq (count_orders (CS_ORDER_OFFLINE), 1);
+
+  team_review_finds (team, 1, "web-1", OBSTACLE);
+  ck_assert_refused (team_do (team, 2, "resource:web-1", "Restart", NULL, NULL), CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_fine (team_do (team, 1, "resource:web-1", "AddCheckpoint", g_variant_new ("(s)", "/etc/web"), NULL));
+  call ("resource:web-1", "Restart", 5000);
 }
 END_TEST
 

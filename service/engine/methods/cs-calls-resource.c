@@ -9,6 +9,7 @@
 #include "cs-calls-probe.h"
 #include "cs-calls-resource.h"
 #include "cs-calls-submit.h"
+#include "cs-calls.h"
 #include "cs-clone.h"
 #include "cs-commit.h"
 #include "cs-decide.h"
@@ -22,6 +23,7 @@
 #include "cs-phrase.h"
 #include "cs-reviews.h"
 #include "cs-run.h"
+#include "cs-validate-reviews.h"
 
 static CsResource *
 resource_of (CsEngine  *self,
@@ -178,7 +180,8 @@ cs_method_resource_offline (CsEngine  *self,
   cs_calls_submit (self, request, g_steal_pointer (&change), "offline", NULL, NULL);
 }
 
-/* Refuses @request if it would stop a resource that, by its last review, cannot start again on its node. */
+/* Refuses @request if it would stop a resource that, by its last review, cannot start again on its node. A start
+ * restores a resource's checkpoints, which may remove the obstacle. */
 static gboolean
 check_restart (CsEngine  *self,
                CsRequest *request)
@@ -192,11 +195,12 @@ check_restart (CsEngine  *self,
       CsNode *node = part->state == CS_RESOURCE_ONLINE && part->group != NULL ? cs_model_get_node (self->model, cs_group_get_owner (part->group)) : NULL;
       const char *obstacle = node != NULL ? cs_review_find (cs_reviews_get (self, part, node), CLUSTER_REVIEW_OBSTACLE) : NULL;
 
-      if (obstacle == NULL || !(g_ptr_array_find (stopped, part, NULL) || g_ptr_array_find (stopped, cs_resource_get_definition (part), NULL)))
+      if (obstacle == NULL || g_variant_n_children (cs_properties_get (&part->properties, CS_RESOURCE_CHECKPOINTS)) > 0
+          || !(g_ptr_array_find (stopped, part, NULL) || g_ptr_array_find (stopped, cs_resource_get_definition (part), NULL)))
         continue;
       cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE,
-                                   _("Nothing was restarted, because “%s” could not start again on node “%s”: %s. After the repair, run: cluster validate %s"),
-                                   cs_resource_get_name (part), cs_node_get_name (node), obstacle, CS_WORD (cs_resource_get_name (part)));
+                                   _("Nothing was restarted, because “%s” could not start again on node “%s”: %s"),
+                                   cs_resource_get_name (part), cs_node_get_name (node), obstacle);
       return FALSE;
     }
   return TRUE;
@@ -226,7 +230,7 @@ cs_method_resource_restart (CsEngine  *self,
                                                                            "not start again: %s"), cs_resource_get_name (resource), why_not->text);
       return;
     }
-  if (!check_restart (self, request))
+  if (cs_validations_await (self, request, resource->path, cs_calls_dispatch) || !check_restart (self, request))
     return;
   change = cs_engine_new_change (self, request);
   g_ptr_array_add (afresh, resource);

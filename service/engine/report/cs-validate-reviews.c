@@ -14,16 +14,19 @@
 #include "cs-validate-reviews.h"
 #include "cs-validate.h"
 
-/* Holds Validate until every node has reviewed the resources. Their answers reach it through the list of problems. */
+/* Holds a call until every node has reviewed the resources. Their answers reach Validate through the problems. */
 
 /* The answer must arrive within the 25 s that D-Bus clients wait by default. */
 #define PATIENCE_US (15 * G_TIME_SPAN_SECOND)
+/* A change may be urgent, and also needs time for its commit. */
+#define CHANGE_PATIENCE_US (5 * G_TIME_SPAN_SECOND)
 
 typedef struct
 {
   CsRequest *request;
   guint64 round;
   gint64 deadline_us;
+  CsValidationsGoOn go_on; /* NULL for Validate */
 } Validation;
 
 struct _CsValidations
@@ -109,7 +112,6 @@ answer (CsEngine *self, CsRequest *request, guint64 round)
                              _("Not all resources on node “%s” were checked: %s"), cs_node_get_name (node),
                                 _("the checks took too long"));
     }
-  cs_review_gossip_end_round (self, round);
   cs_request_return (request, g_variant_new ("(aa{sv})", &findings));
 }
 
@@ -137,21 +139,37 @@ cs_validations_free (CsValidations *self)
   g_free (self);
 }
 
+static void
+hold (CsEngine *self, CsRequest *request, const char *object, gint64 patience_us, CsValidationsGoOn go_on)
+{
+  Validation validation = { cs_request_ref (request), cs_review_gossip_begin_round (self, object),
+                            self->now.steady_us + patience_us, go_on };
+
+  g_queue_push_tail (&self->validations->waiting, g_memdup2 (&validation, sizeof validation));
+}
+
 /* Answers @request, a call of Cluster.Validate, now or later. */
 void
 cs_validations_begin (CsEngine *self, CsRequest *request)
 {
   const char *object = get_object (request);
-  Validation validation = { request, 0, self->now.steady_us + PATIENCE_US };
 
-  if (!self->reviews->is_enabled)
-    {
-      answer (self, request, 0);
-      return;
-    }
-  validation.round = cs_review_gossip_begin_round (self, object != NULL ? object : "");
-  cs_request_ref (request);
-  g_queue_push_tail (&self->validations->waiting, g_memdup2 (&validation, sizeof validation));
+  if (self->reviews->is_enabled)
+    hold (self, request, object != NULL ? object : "", PATIENCE_US, NULL);
+  else
+    answer (self, request, 0);
+}
+
+/* Returns whether @request waits for new reviews of the path @object. It is then passed to @go_on, and waits only once.
+ */
+gboolean
+cs_validations_await (CsEngine *self, CsRequest *request, const char *object, CsValidationsGoOn go_on)
+{
+  if (!self->reviews->is_enabled || request->plan || request->has_awaited_reviews)
+    return FALSE;
+  request->has_awaited_reviews = TRUE;
+  hold (self, request, object, CHANGE_PATIENCE_US, go_on);
+  return TRUE;
 }
 
 /* Runs at the end of every turn. */
@@ -159,22 +177,28 @@ void
 cs_validations_look (CsEngine *self)
 {
   GQueue *waiting = &self->validations->waiting;
+  gint64 deadline_us = G_MAXINT64;
 
-  if (g_queue_is_empty (waiting))
-    return;
   for (guint i = waiting->length; i > 0; i--)
     {
       Validation *validation = g_queue_pop_head (waiting);
 
       if (!is_finished (self, validation))
         {
+          deadline_us = MIN (deadline_us, validation->deadline_us);
           g_queue_push_tail (waiting, validation);
           continue;
         }
-      cs_problem_watch_refresh (self);
-      answer (self, validation->request, validation->round);
+      if (validation->go_on != NULL)
+        validation->go_on (self, validation->request);
+      else
+        {
+          cs_problem_watch_refresh (self);
+          answer (self, validation->request, validation->round);
+        }
+      cs_review_gossip_end_round (self, validation->round);
       validation_free (validation);
     }
-  if (!g_queue_is_empty (waiting))
-    cs_timers_set (self->timers, CS_TIMER_REVIEW, "validate", ((Validation *) waiting->head->data)->deadline_us);
+  if (deadline_us != G_MAXINT64)
+    cs_timers_set (self->timers, CS_TIMER_REVIEW, "validate", deadline_us);
 }
