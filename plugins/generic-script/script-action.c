@@ -13,6 +13,8 @@
 #include "script-action.h"
 
 #define EXIT_UNKNOWN_VERB 3
+/* Of each stream. More could reach the rate limit of the journal, which would drop the last lines. */
+#define LOGGED_LINES_MAX 200
 
 /* execve(2): one string, its name included, is at most 32 pages */
 #define VALUE_MAX_BYTES (128 * 1024 - 256)
@@ -116,8 +118,11 @@ log_output (ClusterResource *resource,
     {
       g_autofree char *printed = cluster_process_dup_output (process, fd);
       g_auto(GStrv) lines = g_strsplit (printed, "\n", -1);
+      guint count = g_strv_length (lines), first = count - MIN (count, LOGGED_LINES_MAX);
 
-      for (guint i = 0; lines[i] != NULL; i++)
+      if (first > 0)
+        cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, "%s: …", verb);
+      for (guint i = first; i < count; i++)
         if (*lines[i] != '\0')
           cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, "%s: %s", verb, lines[i]);
     }

@@ -150,8 +150,10 @@ START_TEST (failures_are_told)
 {
   g_autoptr(GError) error = NULL;
 
-  on_verb ("online", "echo first >&2; echo no disk today >&2; exit 9");
+  on_verb ("online", "seq 1000; echo first >&2; echo no disk today >&2; exit 9");
   fail_online (CLUSTER_RESOURCE_FAILED, "exit code 9: no disk today");
+  ck_assert (module_host_wait_log (host, "online: …", 1000));
+  ck_assert (module_host_wait_log (host, "online: 1000", 1000));
   ck_assert (module_host_wait_log (host, "online: first", 1000));
   module_host_terminate (host);
   on_verb ("online", "kill -9 $$");
