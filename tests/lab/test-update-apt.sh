@@ -65,6 +65,10 @@ update_says 'Process “sleep” still uses the old version of /usr/lib/lab-core
 is_installed lab-core 2 || wrong "lab-core was not upgraded"
 is_installed lab-client 2 || wrong "lab-client was not configured"
 
+# A node also sees the changes of the host, whose build directory may be in one of these.
+# shellcheck disable=SC2016
+on n1 sh -ec 'for tree in /opt /srv /var/www; do [ ! -d $tree ] || mount -t tmpfs tmpfs $tree; done'
+
 step "apt fails after the drain, before it changes a package"
 package lab-extra 1
 on n2 dpkg --install /shared/repository/lab-extra_1.deb
