@@ -56,6 +56,7 @@ cli_call_new_for_object (const CliObject *object,
 
   g_free (self->state);
   self->state = g_strdup (cli_object_get_string (object, "State"));
+  self->owner = g_strdup (cli_object_get_string (object, "OwnerNode"));
   return self;
 }
 
@@ -72,6 +73,7 @@ cli_call_free (CliCall *self)
   g_free (self->reference);
   g_free (self->method);
   g_free (self->state);
+  g_free (self->owner);
   g_variant_unref (self->arguments);
   g_clear_pointer (&self->options, g_variant_unref);
   g_free (self);

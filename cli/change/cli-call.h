@@ -13,6 +13,7 @@ G_BEGIN_DECLS
  * @method: the method
  * @arguments: its arguments without the options, a tuple
  * @state: the object's state before, empty where it has none
+ * @owner: (nullable): the path of the object's node before
  * @is_needless: the call is skipped because of --if-exists or --if-not-exists
  * @options: (nullable): `a{sv}`, options of its own beside those of the command line
  *
@@ -26,6 +27,7 @@ typedef struct
   char *method;
   GVariant *arguments;
   char *state;
+  char *owner;
   gboolean is_needless;
   GVariant *options;
 } CliCall;

@@ -152,14 +152,21 @@ find_run_time (const char *method)
 
 /* Whether the object was already in the state that the call leads to. */
 static gboolean
-was_already (const CliOutcome *self)
+was_already (const CliOutcome *self,
+             CliContext       *context)
 {
+  CliModel *model = cli_context_peek_model (context);
+  const CliObject *object = model != NULL ? cli_model_get (model, self->call->path) : NULL;
   int i = find_run_time (self->call->method);
   gboolean is_changed = !self->call->is_needless;
 
   if (self->result != NULL)
     g_variant_lookup (self->result, "changed", "b", &is_changed);
-  return !is_changed || (i >= 0 && run_time[i].state != NULL && g_str_equal (self->call->state, run_time[i].state));
+  if (!is_changed)
+    return TRUE;
+  /* A group that is online but fails its health check is tried again, and may move. */
+  return i >= 0 && run_time[i].state != NULL && g_str_equal (self->call->state, run_time[i].state)
+         && (object == NULL || g_strcmp0 (self->call->owner, cli_object_get_string (object, "OwnerNode")) == 0);
 }
 
 static char *
@@ -182,7 +189,7 @@ print_state (const CliOutcome *self,
     g_autofree char *instances = object != NULL ? cli_instances_describe (model, object) : NULL;
   g_autofree char *places = instances != NULL ? cli_terminal_clean (&context->out, instances) : NULL;
 
-  if (was_already (self))
+  if (was_already (self, context))
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s is already %s\n"), clean, state);
   else if (object == NULL)
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s: %s\n", clean, summarize (self->call));
@@ -234,7 +241,7 @@ print_result (const CliOutcome *self,
     }
   else if (g_str_equal (self->call->method, "Delete") && !g_str_equal (self->call->kind->noun, "database"))
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s deleted\n"), clean);
-  else if (was_already (self))
+  else if (was_already (self, context))
     cli_terminal_print (&context->out, CLI_COLOUR_NONE, _("%s: nothing to change\n"), clean);
   else if (g_variant_lookup (self->result, "summary", "&s", &message))
     {
@@ -317,8 +324,8 @@ make_json (const CliOutcome *self,
   json_object_set_string_member (json, "method", self->call->method);
   json_object_set_boolean_member (json, "done", self->error == NULL
                                   && (operation == NULL || !context->options->no_wait));
-  json_object_set_boolean_member (json, "already", self->error == NULL && was_already (self));
-  json_object_set_boolean_member (json, "changed", self->error == NULL && !was_already (self));
+  json_object_set_boolean_member (json, "already", self->error == NULL && was_already (self, context));
+  json_object_set_boolean_member (json, "changed", self->error == NULL && !was_already (self, context));
   if (operation != NULL)
     json_object_set_string_member (json, "operation", operation);
   else

@@ -189,6 +189,9 @@ class Service:
             state = self.objects[path][interface].get("State", variant("s", "")).unpack()
             wanted = {"Online": "online", "Offline": "offline", "Pause": "paused", "Resume": "up"}.get(method)
             result = {"revision": variant("t", 215)}
+            if method == "Online" and name == "SQL Server" and state == wanted:  # it fails its health check, and moves
+                self.change(path, interface, OwnerNode=path_of("node", 2))
+                state = "pending"
             if wanted is not None and state != wanted:
                 return variant(CHANGE, (self.start_job(path, interface, method, name), result))
             if method.startswith("Create") and interface != "Setup":

@@ -363,6 +363,10 @@ class Exits(ClusterCase):
         self.assertEqual(self.check_line("group online SQL"), "group/SQL is already online\n")
         self.assertTrue(self.check_json("group online SQL")["items"][0]["already"])
 
+    def test_online_reports_where_a_retry_has_led(self):
+        self.assertIn("is online on A", self.check_line("group online 'SQL Server'"))
+        self.assertIn("is online on B", self.check_line("group online 'SQL Server'"))
+
     def test_bulk(self):
         output = self.check_line("group online Files SQL Bad", 12)
         self.assertIn("group/Files is online", output)
