@@ -39,6 +39,16 @@ is_link_local (const AddressOptions *options)
   return options->family == AF_INET6 && options->bytes[0] == 0xfe && (options->bytes[1] & 0xc0) == 0x80;
 }
 
+/* A subnet of one or two addresses has no broadcast address (RFC 3021). */
+static gboolean
+is_broadcast (const AddressEntry *entry)
+{
+  guint32 address;
+
+  memcpy (&address, entry->bytes, sizeof address);
+  return entry->family == AF_INET && entry->prefix < 31 && (~g_ntohl (address) << entry->prefix) == 0;
+}
+
 static const AddressLink *
 find_link (GArray     *links,
            const char *name,
@@ -158,6 +168,13 @@ address_place_find (const AddressOptions  *options,
   place->entry.family = options->family;
   place->entry.prefix = options->prefix != 0 ? options->prefix : subnet->prefix;
   memcpy (place->entry.bytes, options->bytes, sizeof place->entry.bytes);
+  /* An address that is configured already must still be found by a probe. */
+  if (is_broadcast (&place->entry) && !place->is_found)
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                   _("%s is the broadcast address of its /%u subnet; choose a different address"), options->text, place->entry.prefix);
+      return FALSE;
+    }
   return TRUE;
 }
 

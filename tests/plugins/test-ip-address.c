@@ -186,6 +186,17 @@ START_TEST (the_nodes_own_address_is_not_touched)
 }
 END_TEST
 
+START_TEST (a_broadcast_address_is_refused)
+{
+  g_autoptr(ModuleHost) host = open_address ("{'Address': <'192.0.2.255'>, 'PrefixLength': <uint32 31>}");
+
+  fail_online ("{'Address': <'192.0.2.255'>}", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "broadcast address of its /24 subnet");
+  fail_online ("{'Address': <'192.0.2.7'>, 'PrefixLength': <uint32 30>}", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "/30 subnet");
+  bring_online (host);
+  ck_assert (is_present ("192.0.2.255/31"));
+}
+END_TEST
+
 /* A monitor died with the address on the interface; the next one goes on with it, or takes it away. */
 START_TEST (a_left_address_is_taken_over)
 {
@@ -395,6 +406,7 @@ main (void)
   tcase_add_test (tests, an_ipv6_conflict_is_found);
   tcase_add_test (tests, without_check_it_is_taken);
   tcase_add_test (tests, the_nodes_own_address_is_not_touched);
+  tcase_add_test (tests, a_broadcast_address_is_refused);
   tcase_add_test (tests, a_left_address_is_taken_over);
   tcase_add_test (tests, neighbours_stay);
   tcase_add_test (tests, what_cannot_come_online);
