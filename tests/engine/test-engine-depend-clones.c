@@ -310,6 +310,30 @@ START_TEST (a_clone_keeps_the_primaries_that_a_group_needs)
 }
 END_TEST
 
+START_TEST (what_if_names_a_sick_instance_on_the_new_node)
+{
+  g_autofree char *healthy = NULL, *sick = NULL;
+
+  team_clones_begin (3);
+  team->has_checks = TRUE;
+  team_add_fencing ();
+  team_clone ("proxy", 0, 0);
+  ck_assert_fine (team_ask ("proxy", "Online"));
+  team_online ("vip", 1);
+  ck_assert_fine (team_depend ("vip", "proxy", "{'same-node': <true>}"));
+  team_run (team, 60000);
+  healthy = what_if_down ("/org/cluster/node/1");
+  ck_assert_contains (healthy, "“vip” fails over to");
+  ck_assert_ptr_null (strstr (healthy, "health check"));
+
+  for (guint i = 1; i < 3; i++)
+    g_hash_table_add (team->nodes[i].sick, g_strdup ("proxy-0"));
+  team_run (team, 120000);
+  sick = what_if_down ("/org/cluster/node/1");
+  ck_assert_contains (sick, "“proxy” does not pass its health check on node “n");
+}
+END_TEST
+
 int
 main (void)
 {
@@ -329,6 +353,7 @@ main (void)
     for_primary_binds_only_the_primary,
     anti_affinity_keeps_only_the_primaries_apart,
     a_clone_keeps_the_primaries_that_a_group_needs,
+    what_if_names_a_sick_instance_on_the_new_node,
   };
 
   return team_check_run ("depend-clones", tests, G_N_ELEMENTS (tests));

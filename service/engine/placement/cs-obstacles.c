@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-anti-affinity.h"
+#include "cs-clone-placement.h"
 #include "cs-clone.h"
 #include "cs-colocation.h"
 #include "cs-doubt.h"
@@ -340,12 +341,30 @@ describe_provider (CsOutcomes *self, CsPlacement *placement, CsOutcome *outcome)
 }
 
 static char *
-describe_failed_start (CsEngine *engine, CsGroup *group, CsNode *node)
+describe_sick_provider (CsModel *model, CsGroup *group, CsNode *node)
+{
+  const GArray *links = cs_group_links_get (model, group);
+
+  for (guint i = 0; i < links->len; i++)
+    {
+      const CsLink *link = &g_array_index (links, CsLink, i);
+      CsGroup *provider = cs_model_get_group (model, link->provider);
+
+      if ((link->flags & CS_LINK_SAME_NODE) && provider != NULL && cs_group_is_clone (provider)
+          && cs_clone_placement_is_sick (provider, node->id))
+        return g_strdup_printf (_("“%s” does not pass its health check on node “%s”."), cs_group_get_name (provider),
+                                cs_node_get_name (node));
+    }
+  return NULL;
+}
+
+static char *
+describe_doubt (CsEngine *engine, CsGroup *group, CsNode *node)
 {
   CsFailedStart start;
 
   if (!cs_failed_starts_find (engine, group, node->id, &start))
-    return NULL;
+    return describe_sick_provider (engine->model, group, node);
   return g_strdup_printf (start.is_missing ? _("“%s” cannot start on node “%s”: %s.")
                                            : _("The last start of “%s” on node “%s” failed: %s."),
                                                 cs_resource_get_name (start.resource), cs_node_get_name (node),
@@ -362,7 +381,7 @@ describe (CsOutcomes *self, CsPlacement *placement, CsOutcome *outcome)
     {
     case CS_OBSTACLE_NONE:
       if (outcome->place.node != outcome->from)
-        outcome->doubt = describe_failed_start (self->engine, outcome->group, outcome->place.node);
+        outcome->doubt = describe_doubt (self->engine, outcome->group, outcome->place.node);
       break;
     case CS_OBSTACLE_HOLD:
       obstacle->reason = g_strdup (cs_group_is_maintained (outcome->group) ? _("the group is in maintenance mode")
@@ -398,7 +417,7 @@ describe (CsOutcomes *self, CsPlacement *placement, CsOutcome *outcome)
     }
 }
 
-/* Adds the reasons, the remedies and the failed starts to @outcomes. Call this last. */
+/* Adds the reasons, the remedies and the doubts to @outcomes. Call this last. */
 void
 cs_obstacles_describe (CsOutcomes *self, const GPtrArray *outcomes)
 {
