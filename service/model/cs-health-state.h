@@ -41,6 +41,13 @@ gboolean cs_health_result_set (CsHealthResult *self, GVariant *wire);
 GVariant *cs_health_result_to_wire (const CsHealthResult *self);
 const char *cs_health_state_to_string (CsHealthState state);
 
+/* Whether the resource is sick, or has not passed its check since it started. */
+static inline gboolean
+cs_health_is_unproven (const CsHealthResult *self)
+{
+  return self->acts && (self->state == CS_HEALTH_WAITING || self->state >= CS_HEALTH_STARTING);
+}
+
 /* Whether clients should prefer another instance. */
 static inline gboolean
 cs_health_is_sick (const CsHealthResult *self)

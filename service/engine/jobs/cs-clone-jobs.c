@@ -78,15 +78,22 @@ find_unrestarted (CsEngine *self, const CsJobRun *run, const CsResource *resourc
   return NULL;
 }
 
-/* Whether @resource has failed in its turn of a rolling restart. The other instances are then not restarted. */
+/* Whether it is the turn of @resource in a rolling restart. */
 gboolean
-cs_clone_jobs_halts_restart (CsEngine *self, CsResource *resource)
+cs_clone_jobs_is_restarting (CsEngine *self, CsResource *resource)
 {
   const CsInstanceStatus *status =
     cs_resource_is_instance (resource) ? cs_instances_get_current (self, resource) : NULL;
 
-  return status != NULL && status->is_restarting && status->phase == CS_INSTANCE_BLOCKED
-         && resource->state == CS_RESOURCE_FAILED;
+  return status != NULL && status->is_restarting;
+}
+
+/* Whether @resource has failed in its turn of a rolling restart. The other instances are then not restarted. */
+gboolean
+cs_clone_jobs_halts_restart (CsEngine *self, CsResource *resource)
+{
+  return cs_clone_jobs_is_restarting (self, resource) && resource->state == CS_RESOURCE_FAILED
+         && cs_instances_get_current (self, resource)->phase == CS_INSTANCE_BLOCKED;
 }
 
 static char *

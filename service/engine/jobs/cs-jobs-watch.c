@@ -160,11 +160,13 @@ finish_if_complete (CsEngine *self,
     cs_jobs_progress (self, run, 1, why);
 }
 
-/* A resource that is kept running although it fails its health check has not reached its goal. Returns whether there is one. */
+/* A resource that is kept running although it fails its health check has not reached its goal. Returns whether there is one.
+ * Unless @have_all_arrived, only an instance that holds up a rolling restart counts. */
 static gboolean
 fail_if_sick (CsEngine        *self,
               CsJobRun        *run,
-              const GPtrArray *scope)
+              const GPtrArray *scope,
+              gboolean         have_all_arrived)
 {
   for (guint i = 0; i < scope->len; i++)
     {
@@ -174,6 +176,8 @@ fail_if_sick (CsEngine        *self,
 
       if (node == NULL || resource->state != CS_RESOURCE_ONLINE
           || !(cs_health_is_failing (&resource->check) || (resource->check.acts && resource->check.state == CS_HEALTH_STARTING)))
+        continue;
+      if (!have_all_arrived && (run->counts == NULL || !cs_clone_jobs_is_restarting (self, resource) || !cs_jobs_has_arrived (self, run, resource)))
         continue;
       if (run->sick_us == 0)
         run->sick_us = self->now.steady_us + RETRY_US;
@@ -234,7 +238,7 @@ watch_resources (CsEngine   *self,
         stuck = scope->pdata[i];
         waiting = NULL;
       }
-  if (arrived == scope->len && fail_if_sick (self, run, scope))
+  if (fail_if_sick (self, run, scope, arrived == scope->len))
     return;
   if (arrived == scope->len)
     finish_if_complete (self, run);

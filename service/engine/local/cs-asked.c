@@ -59,13 +59,25 @@ begin_afresh (CsEngine   *self,
     }
 }
 
+/* An instance at which an earlier restart has halted, because it runs but is sick, takes its turn again. */
+static void
+queue_restart (CsEngine *self, CsResource *instance)
+{
+  CsInstanceRun *run = cs_instances_get_run (self, instance);
+
+  run->restart_due = cs_model_get_revision (self->model);
+  if (instance->state == CS_RESOURCE_ONLINE && cs_health_is_unproven (&instance->check)
+      && cs_engine_resource_run (instance)->times_online > run->restart_count)
+    run->is_restarting = FALSE;
+}
+
 static void
 begin_restart (CsEngine   *self,
                CsResource *resource)
 {
   begin_afresh (self, resource);
   if (cs_instances_is_local (self, resource) && is_meant (self))
-    cs_instances_get_run (self, resource)->restart_due = cs_model_get_revision (self->model);
+    queue_restart (self, resource);
   else if (cs_instances_is_local (self, resource))
     cs_instances_get_run (self, resource)->restarted = cs_model_get_revision (self->model);
   else if (is_meant (self) && cs_ownership_is_mine (self, resource->group) && !resource->is_role)

@@ -132,7 +132,16 @@ switches_over_first (CsEngine *self, CsResource *resource)
   return !run->keeps_role;
 }
 
-/* A restart that fails stays in progress, so the remaining instances are left alone. */
+static gboolean
+has_come_back (CsEngine *self, CsResource *resource)
+{
+  const CsResourceRun *own = cs_engine_resource_run (resource);
+
+  return own->times_online > cs_instances_get_run (self, resource)->restart_count && cs_local_state_is_up (resource)
+         && !own->check.is_settling && !cs_health_is_unproven (&own->check);
+}
+
+/* A restart stays in progress if it fails or does not pass the health check, so the other instances are left alone. */
 static void
 look_at_restart (CsEngine *self, CsResource *resource)
 {
@@ -143,9 +152,8 @@ look_at_restart (CsEngine *self, CsResource *resource)
   if (run->restart_due == 0)
     return;
   if (!is_wanted
-      || (run->is_restarting
-            ? own->times_online > run->restart_count && cs_local_state_is_up (resource) && !own->check.is_settling
-            : own->here == CS_RESOURCE_OFFLINE || own->here == CS_RESOURCE_FAILED))
+      || (run->is_restarting ? has_come_back (self, resource)
+                             : own->here == CS_RESOURCE_OFFLINE || own->here == CS_RESOURCE_FAILED))
     {
       run->restarted = run->restart_due;
       run->restart_due = 0;

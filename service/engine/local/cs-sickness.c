@@ -22,6 +22,7 @@
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-record.h"
+#include "cs-resource-config.h"
 #include "cs-retry-state.h"
 #include "cs-retry.h"
 #include "cs-run.h"
@@ -44,6 +45,9 @@
 #define MARGIN_US (500 * G_TIME_SPAN_MILLISECOND)
 /* The first wait before the other nodes are tried again. */
 #define REST_US (10 * G_TIME_SPAN_MINUTE)
+
+/* Starts on the last node that let a checkpoint try its good version, and return to the current one if that fails too. */
+#define FALLBACK_STARTS 2
 
 /* The other instances of a clone. */
 typedef struct
@@ -256,7 +260,7 @@ must_fail (CsResource *resource)
 static void
 act (CsEngine *self, CsResource *resource)
 {
-  const CsSickness *sickness = &cs_engine_resource_run (resource)->sickness;
+  CsSickness *sickness = &cs_engine_resource_run (resource)->sickness;
   gboolean is_retry =
     sickness->is_kept && cs_retry_is_allowed (resource) && has_come (self, resource, sickness->retry_us);
   gboolean has_served = resource->state == CS_RESOURCE_ONLINE && !sickness->is_kept;
@@ -272,6 +276,12 @@ act (CsEngine *self, CsResource *resource)
     terminate (self, resource, TRUE);
   else if (is_retry && can_restart (self, resource))
     terminate (self, resource, FALSE);
+  else if (!sickness->is_kept && sickness->fallback_starts < FALLBACK_STARTS
+           && cs_resource_config_has_fallback (self, resource) && can_restart (self, resource))
+    {
+      sickness->fallback_starts++;
+      terminate (self, resource, FALSE);
+    }
   else if (is_retry || !sickness->is_kept)
     keep (self, resource);
 }
@@ -398,6 +408,16 @@ is_recovering (CsResource *resource)
              && g_array_index (failures, gint64, failures->len - 1) >= run->last_online.since_us);
 }
 
+/* Whether a restart of @resource has missed the check for as long as a running one may. */
+static gboolean
+is_slow_to_return (CsEngine *self, CsResource *resource)
+{
+  const CsResourceRun *run = cs_engine_resource_run (resource);
+
+  return run->times_online > 0 && run->sickness.starting_us != 0
+         && has_come (self, resource, run->sickness.starting_us + get_window (resource));
+}
+
 /* @group belongs to another node, and may have changed. */
 void
 cs_sickness_note_peer (CsEngine *self, CsGroup *group)
@@ -424,7 +444,7 @@ cs_sickness_is_shunned (CsEngine *self, CsGroup *group)
 
       if (!cs_decide_wants (self, resource) || cs_resource_is_maintained (resource))
         continue;
-      if (is_recovering (resource)
+      if (is_recovering (resource) || is_slow_to_return (self, resource)
           || (sickness->was_shared ? is_proven_alone (self, resource) : sickness->alone_us != 0))
         return TRUE;
     }

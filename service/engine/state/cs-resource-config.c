@@ -49,6 +49,31 @@ cs_resource_config_list_checkpoints (CsEngine *self, CsResource *resource, gbool
   return g_variant_builder_end (&builder);
 }
 
+/* Whether a checkpoint of @resource has a good version that differs from its current one. */
+gboolean
+cs_resource_config_has_fallback (CsEngine *self, CsResource *resource)
+{
+  g_autofree const char **paths = cs_properties_get_strv (&resource->properties, CS_RESOURCE_CHECKPOINTS);
+
+  if (!cs_properties_get_boolean (&resource->properties, CS_RESOURCE_CHECKPOINT_FALLBACK))
+    return FALSE;
+  for (guint i = 0; paths[i] != NULL; i++)
+    {
+      g_autofree char *folder =
+        cs_checkpoint_build_folder (CS_CHECKPOINT_VERSIONS, cs_resource_get_definition (resource)->id, paths[i]);
+      g_autofree char *key = g_strconcat (folder, "/head", NULL);
+      GVariant *head = cs_tree_lookup (cs_model_get_tree (self->model), key, NULL);
+      g_autoptr(GVariant) current = NULL, good = NULL;
+
+      if (head == NULL || !g_variant_is_of_type (head, G_VARIANT_TYPE (CS_CHECKPOINT_HEAD_TYPE)))
+        continue;
+      g_variant_get (head, "(ts@as@asb)", NULL, NULL, &current, &good, NULL);
+      if (g_variant_n_children (good) > 0 && !g_variant_equal (good, current))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* The mount points and addresses that arrive with the group. A configuration test may fail without them. */
 static void
 add_group_places (CsGroup *group, GVariantBuilder *config)

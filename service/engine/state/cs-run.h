@@ -53,6 +53,7 @@ typedef struct
   char *cause;           /* (nullable): it is being terminated for its check, with this message */
   gboolean is_leaving;   /* with that: its group fails over without a restart */
   gboolean is_restarted; /* it has been terminated for its check, and has not been kept since */
+  guint fallback_starts; /* restarts that were made only for the good version of a checkpoint */
 } CsSickness;
 
 /* The last time that a resource was online on any node, see cs-last-online.c. */
