@@ -53,7 +53,7 @@ has_run (CsCheckpointSlot *self, gint64 duration_us)
 static gboolean
 is_sick (CsCheckpointSlot *self)
 {
-  return cs_health_is_sick (&cs_checkpoint_slot_get_resource (self)->check);
+  return cs_health_is_unproven (&cs_checkpoint_slot_get_resource (self)->check);
 }
 
 static void

@@ -144,6 +144,21 @@ within 30 has n1 /etc/app/conf good
 within 30 agree /etc/app
 on n1 cluster problems
 
+step "a version that starts but fails the health check on every node gives way too"
+page () { on "$(on n1 cluster group show web -g OwnerNode)" curl --silent --fail --max-time 2 http://localhost/; }
+on n1 cluster resource set nginx HealthCheck=http://localhost/
+on n1 cluster move web n1
+on n1 cluster resource restart nginx
+on n1 cluster resource restart nginx # a clean stop marks the version as good
+on n1 sed -i 's|/var/www/html;|/var/www/htlm;|' /etc/nginx/sites-available/default
+within 30 has n2 /etc/nginx htlm
+on n1 cluster resource restart nginx || true
+within 120 page
+is_reverted () { ! has n1 /etc/nginx/sites-available htlm; }
+within 30 is_reverted
+within 30 agree /etc/nginx
+within 30 is_listed checkpoint-replaced:nginx
+
 step "a removed checkpoint leaves the database"
 on n1 cluster resource remove-checkpoint server /etc/app
 on n1 cluster resource remove-checkpoint nginx /etc/nginx
