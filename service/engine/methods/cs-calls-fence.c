@@ -208,6 +208,11 @@ check_fence (CsEngine  *self,
                                  _("Node “%s” has no fence device. Create one with “cluster fence create”, then run: "
                                    "cluster node fence-levels %s DEVICE"),
                                  cs_node_get_name (node), CS_WORD (cs_node_get_name (node)));
+  else if (g_str_equal (membership, CS_MEMBERSHIP_DOWN) && cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT) != 0)
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE,
+                                 _("Node “%s” owned no groups when it was lost, so the cluster does not fence it. "
+                                   "If it is powered off, run: cluster node confirm-down %s"),
+                                 cs_node_get_name (node), CS_WORD (cs_node_get_name (node)));
   else if (!g_str_equal (membership, CS_MEMBERSHIP_UP) && !g_str_equal (membership, CS_MEMBERSHIP_LOST))
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("Node “%s” is already down and runs no "
                                                                          "resources"), cs_node_get_name (node));
