@@ -22,7 +22,8 @@ has_all_rows () { [ "$(sql "$1" 'SELECT count(*) FROM numbers')" = "$rows" ]; }
 streams () { [ "$(sql "$primary" "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'")" = 2 ]; }
 score_of () { on "$primary" cluster attribute get master-postgres --node="$1"; }
 is_candidate () { [[ "$(score_of "$1")" =~ ^[0-9]{3,}$ ]]; }
-server_of () { on "$1" pgrep --oldest -x postgres; }
+# Each action of pgsqlms also runs "postgres -C" to read settings.
+server_of () { on "$1" pgrep --oldest --full '^[^ ]*/postgres -D '; }
 has_new_server () { server_of "$1" && [ "$(server_of "$1")" != "$2" ]; }
 is_writable () { has_primary "$old" && has_address "$primary" && [ "$(sql "$primary" 'SELECT pg_is_in_recovery()')" = f ]; }
 

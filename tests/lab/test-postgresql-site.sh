@@ -90,12 +90,20 @@ for limit in 150 40; do
 done
 both_say "SHOW log_line_prefix" "it's, \\ #1" || wrong "the text of a setting was changed"
 
+step "a restart is refused if a review shows that it would fail"
+before=$(start_time n2)
+on n1 cluster resource set db-server Settings.shared_preload_libraries=missing
+! on n1 cluster resource restart db-server || wrong "the restart has succeeded"
+[ "$(start_time n2)" = "$before" ] || wrong "the replica was restarted"
+on n1 cluster resource set db-server Settings.shared_preload_libraries=
+
 step "a rolling restart stops at the first instance that does not come back"
 before=$(start_time n1)
-on n1 cluster resource set db-server Settings.shared_preload_libraries=missing RestartThreshold=1
+# No kernel has pages of this size, and only a start finds that out.
+on n1 cluster resource set db-server Settings.huge_pages=on Settings.huge_page_size=128kB RestartThreshold=1
 ! on n1 cluster resource restart db-server || wrong "the restart has succeeded"
 [ "$(start_time n1)" = "$before" ] || wrong "the primary was restarted"
-on n1 cluster resource set db-server Settings.shared_preload_libraries=
+on n1 cluster resource set db-server Settings.huge_pages= Settings.huge_page_size=
 on n1 cluster online db
 expect_rows n2
 
