@@ -51,7 +51,7 @@ has_run (CsCheckpointSlot *self, gint64 duration_us)
 }
 
 static gboolean
-is_sick (CsCheckpointSlot *self)
+is_unproven (CsCheckpointSlot *self)
 {
   return cs_health_is_unproven (&cs_checkpoint_slot_get_resource (self)->check);
 }
@@ -180,15 +180,15 @@ cs_checkpoint_trial_advance (CsCheckpointSlot *self)
 {
   gint64 needed_us = self->is_fallback ? FALLBACK_PROOF_US : PROOF_US;
 
-  self->has_served = self->trial != NULL && has_run (self, G_TIME_SPAN_SECOND) && !is_sick (self);
+  self->has_served = self->trial != NULL && has_run (self, G_TIME_SPAN_SECOND) && !is_unproven (self);
   if (self->trial != NULL && has_run (self, needed_us) && g_get_monotonic_time () - self->trial_us >= needed_us)
     {
-      if (!is_sick (self))
+      if (!is_unproven (self))
         prove (self);
-      else if (self->is_fallback)
+      else if (self->is_fallback && cs_health_is_sick (&cs_checkpoint_slot_get_resource (self)->check))
         fail (self);
     }
-  else if (self->trial == NULL && self->proven == NULL && has_run (self, PROOF_US) && !is_sick (self))
+  else if (self->trial == NULL && self->proven == NULL && has_run (self, PROOF_US) && !is_unproven (self))
     {
       g_autoptr(CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
 

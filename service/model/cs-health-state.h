@@ -41,11 +41,11 @@ gboolean cs_health_result_set (CsHealthResult *self, GVariant *wire);
 GVariant *cs_health_result_to_wire (const CsHealthResult *self);
 const char *cs_health_state_to_string (CsHealthState state);
 
-/* Whether the resource is sick, or has not passed its check since it started. */
+/* Whether the resource has a check that can be run, and no current result shows that it passes. */
 static inline gboolean
 cs_health_is_unproven (const CsHealthResult *self)
 {
-  return self->acts && (self->state == CS_HEALTH_WAITING || self->state >= CS_HEALTH_STARTING);
+  return self->acts && self->state >= CS_HEALTH_WAITING && self->state != CS_HEALTH_UNKNOWN;
 }
 
 /* Whether clients should prefer another instance. */

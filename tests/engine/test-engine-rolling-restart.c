@@ -25,9 +25,9 @@ count_starts (guint number)
   return cs_engine_resource_run (cs_resource_get_part (resource, instance))->times_online;
 }
 
-/* "vip" runs on n1, beside an instance of "proxy" that then does not pass its check after a restart. */
+/* "vip" runs on n1, beside "proxy". The instance on node @number does not pass its check after its restart. */
 static void
-begin_halted (void)
+begin_halted (guint number)
 {
   team_clones_begin (3);
   team->has_checks = TRUE;
@@ -39,14 +39,14 @@ begin_halted (void)
   ck_assert_runs_on ("vip-0", "n1");
 
   ck_assert_fine (team_do (team, 2, "resource:proxy-0", "Restart", NULL, NULL));
-  while (proxy (1)->state != MONITOR_STARTING)
+  while (proxy (number)->state != MONITOR_STARTING)
     team_run (team, 1);
-  g_hash_table_add (team->nodes[0].sick, g_strdup ("proxy-0"));
+  g_hash_table_add (team->nodes[number - 1].sick, g_strdup ("proxy-0"));
 }
 
 START_TEST (a_dependent_leaves_an_instance_that_does_not_come_back)
 {
-  begin_halted ();
+  begin_halted (1);
   team_run (team, 10000);
   ck_assert_runs_on ("vip-0", "n2");
 }
@@ -54,7 +54,7 @@ END_TEST
 
 START_TEST (the_other_instances_wait_until_it_is_healthy)
 {
-  begin_halted ();
+  begin_halted (1);
   team_run (team, 45000);
   ck_assert_int_eq (team_job (team)->state, CS_JOB_FAILED);
   team_run (team, MINUTE_MS);
@@ -70,16 +70,18 @@ START_TEST (a_new_request_restarts_it_again)
 {
   guint before;
 
-  begin_halted ();
+  begin_halted (2);
   team_run (team, 2 * MINUTE_MS);
-  before = count_starts (1);
+  before = count_starts (2);
   ck_assert_int_eq (team_finish (2, "resource:proxy-0", "Restart", NULL)->state, CS_JOB_FAILED);
-  ck_assert_uint_gt (count_starts (1), before);
-  ck_assert_uint_eq (count_starts (2) + count_starts (3), 2);
+  ck_assert_uint_gt (count_starts (2), before);
+  ck_assert_uint_eq (count_starts (1), 2);
+  ck_assert_uint_eq (count_starts (3), 1);
 
-  g_hash_table_remove_all (team->nodes[0].sick);
+  g_hash_table_remove_all (team->nodes[1].sick);
   ck_assert_done (team_finish (2, "resource:proxy-0", "Restart", NULL));
-  ck_assert_uint_ge (count_starts (2) + count_starts (3), 4);
+  ck_assert_uint_eq (count_starts (1), 3);
+  ck_assert_uint_eq (count_starts (3), 2);
 }
 END_TEST
 

@@ -59,16 +59,19 @@ begin_afresh (CsEngine   *self,
     }
 }
 
-/* An instance at which an earlier restart has halted, because it runs but is sick, takes its turn again. */
+/* An instance at which an earlier restart has halted, because it runs but is sick, keeps its turn and restarts again. */
 static void
 queue_restart (CsEngine *self, CsResource *instance)
 {
   CsInstanceRun *run = cs_instances_get_run (self, instance);
+  const CsResourceRun *own = cs_engine_resource_run (instance);
 
   run->restart_due = cs_model_get_revision (self->model);
-  if (instance->state == CS_RESOURCE_ONLINE && cs_health_is_unproven (&instance->check)
-      && cs_engine_resource_run (instance)->times_online > run->restart_count)
-    run->is_restarting = FALSE;
+  if (run->is_restarting && instance->state == CS_RESOURCE_ONLINE && own->times_online > run->restart_count)
+    {
+      run->restart_count = own->times_online;
+      cs_run_set_asked (instance, CS_ASK_RESTART, TRUE);
+    }
 }
 
 static void

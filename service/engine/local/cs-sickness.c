@@ -46,7 +46,7 @@
 /* The first wait before the other nodes are tried again. */
 #define REST_US (10 * G_TIME_SPAN_MINUTE)
 
-/* Starts on the last node that let a checkpoint try its good version, and return to the current one if that fails too. */
+/* More starts on the last node. A checkpoint tries its good version after two failed starts, one of them there. */
 #define FALLBACK_STARTS 2
 
 /* The other instances of a clone. */
