@@ -146,10 +146,11 @@ on n1 cluster problems
 
 step "a version that starts but fails the health check on every node gives way too"
 page () { on "$(on n1 cluster group show web -g OwnerNode)" curl --silent --fail --max-time 2 http://localhost/; }
-on n1 cluster resource set nginx HealthCheck=http://localhost/
 on n1 cluster move web n1
+on n1 ln -s ../sites-available/default /etc/nginx/sites-enabled/default
 on n1 cluster resource restart nginx
-on n1 cluster resource restart nginx # a clean stop marks the version as good
+on n1 cluster resource set nginx HealthCheck=http://localhost/
+sleep 15 # the check passes, and the version becomes the good one
 on n1 sed -i 's|/var/www/html;|/var/www/htlm;|' /etc/nginx/sites-available/default
 within 30 has n2 /etc/nginx htlm
 on n1 cluster resource restart nginx || true

@@ -44,6 +44,26 @@ echo "$status"
 [ "$(grep -c 'fails over without fencing' <<<"$status")" = 2 ] || wrong "status does not say that both groups fail over"
 [[ $status == *protected-by-quorum* && $status != *"Fencing is not"* ]] || wrong "the cluster counts as unprotected"
 
+step "a rolling restart halts at the first proxy that starts but does not serve"
+serve_from ()
+{
+  local node
+
+  for node in n1 n2 n3; do
+    on $node sh -c "sed -i 's|-h .*|-h $1|' /etc/systemd/system/proxy.service && systemctl daemon-reload"
+  done
+}
+list_others () { for node in n2 n3; do on $node systemctl show --property=MainPID proxy; done; }
+others=$(list_others)
+serve_from /srv
+! on n2 cluster resource restart proxy-proxy || wrong "the restart has succeeded"
+! on n2 cluster resource restart proxy-proxy || wrong "the second restart has succeeded"
+[ "$(list_others)" = "$others" ] || wrong "a healthy proxy was restarted"
+has_left n1 || wrong "the client is not served"
+serve_from /srv/www
+on n2 cluster resource restart proxy-proxy
+within 60 is_complete n1
+
 step "a power cut, and a first start while the node is dead"
 victim=$(server)
 "$lab" kill "$victim"

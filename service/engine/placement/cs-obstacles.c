@@ -353,7 +353,7 @@ describe_sick_provider (CsModel *model, CsGroup *group, CsNode *node)
       if ((link->flags & CS_LINK_SAME_NODE) && provider != NULL && cs_group_is_clone (provider)
           && cs_clone_placement_is_sick (provider, node->id))
         return g_strdup_printf (_("“%s” does not pass its health check on node “%s”."), cs_group_get_name (provider),
-                                cs_node_get_name (node));
+                                   cs_node_get_name (node));
     }
   return NULL;
 }
