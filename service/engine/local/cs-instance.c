@@ -136,9 +136,10 @@ static gboolean
 has_come_back (CsEngine *self, CsResource *resource)
 {
   const CsResourceRun *own = cs_engine_resource_run (resource);
+  const CsHealthResult *check = &own->check;
 
   return own->times_online > cs_instances_get_run (self, resource)->restart_count && cs_local_state_is_up (resource)
-         && !own->check.is_settling && !cs_health_is_unproven (&own->check);
+         && !check->is_settling && !cs_health_is_unproven (check);
 }
 
 /* A restart stays in progress if it fails or does not pass the health check, so the other instances are left alone. */
