@@ -20,6 +20,7 @@ typedef struct
 {
   char *uri;
   virConnect *connection; /* (nullable) */
+  virConnect *sentinel;   /* (nullable): an idle connection that only exchanges keepalive messages */
   int callbacks[4];
   int socket;           /* a duplicate of the connection's socket, or -1 */
   gint64 opening_since; /* 0 unless a thread is connecting */
@@ -93,7 +94,8 @@ run_events (gpointer unused)
   return NULL;
 }
 
-/* When the keepalive expires, libvirt 9.0 fails only one of the waiting calls. The others wait for the socket. */
+/* Fails all waiting calls. In libvirt 9.0, an expired keepalive fails only one, and leaves a watch on the socket that
+ * points into that thread's stack. The next waiting thread can crash on it, so the keepalive has its own connection. */
 static void
 shut_down_socket (Link *link)
 {
@@ -116,7 +118,9 @@ check_links_cb (int timer, void *unused)
     {
       Link *link = value;
 
-      if (link->opening_since == 0 && link->socket >= 0 && virConnectIsAlive (link->connection) != 1)
+      if (link->opening_since == 0 && link->socket >= 0
+          && (virConnectIsAlive (link->connection) != 1
+              || (link->sentinel != NULL && virConnectIsAlive (link->sentinel) != 1)))
         shut_down_socket (link);
     }
   g_mutex_unlock (&links_lock);
@@ -148,6 +152,7 @@ reopen (gpointer data)
   int fd;
 
   shut_down_socket (link);
+  g_clear_pointer (&link->sentinel, virConnectClose);
   if (link->connection != NULL)
     {
       for (guint i = 0; i < G_N_ELEMENTS (link->callbacks); i++)
@@ -160,7 +165,9 @@ reopen (gpointer data)
   else
     {
       link->socket = fd >= 0 ? fcntl (fd, F_DUPFD_CLOEXEC, 0) : -1;
-      virConnectSetKeepAlive (link->connection, KEEPALIVE_INTERVAL_S, KEEPALIVE_COUNT);
+      link->sentinel = link->socket >= 0 ? virConnectOpen (link->uri) : NULL;
+      virConnectSetKeepAlive (link->sentinel != NULL ? link->sentinel : link->connection, KEEPALIVE_INTERVAL_S,
+                              KEEPALIVE_COUNT);
       link->callbacks[0] = listen_to (link->connection, VIR_DOMAIN_EVENT_ID_LIFECYCLE, G_CALLBACK (lifecycle_cb));
       link->callbacks[1] = listen_to (link->connection, VIR_DOMAIN_EVENT_ID_REBOOT, G_CALLBACK (rebooted_cb));
       link->callbacks[2] = listen_to (link->connection, VIR_DOMAIN_EVENT_ID_DEVICE_ADDED, G_CALLBACK (device_cb));

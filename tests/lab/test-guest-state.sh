@@ -127,6 +127,7 @@ within 10 is_released n1
 on n1 sh -ec 'cluster maintenance off vm; systemctl kill --kill-who=main --signal=STOP libvirtd'
 within 60 status_has n1 "state is unknown"
 group_is n1 vm online n1 || wrong "the guest counts as failed"
+! says "raised signal" n1 cluster events || wrong "the resource monitor has crashed"
 on n1 cluster resource set vm-machine ForceStop=true
 on n1 cluster offline vm
 has_no_copy n1 guest || wrong "the guest still runs"
@@ -136,6 +137,8 @@ step "after a migration to a host without the hook, the group is blocked"
 on n1 virsh list
 within 60 on n1 cluster online vm
 expect_guest guest n1 7
+# Otherwise a review that happens to be due stops the copy on n2.
+on n1 cluster resource set vm-machine OnStrayCopy=ignore
 on n2 chmod -x /etc/libvirt/hooks/qemu.d/cluster-server
 on n1 virsh migrate --live guest qemu+ssh://n2/system
 within 30 status_has n1 "may still run on that host"
@@ -143,6 +146,7 @@ expect_guest guest n2 7
 on n2 sh -ec 'virsh destroy guest; chmod +x /etc/libvirt/hooks/qemu.d/cluster-server'
 on n1 cluster resource confirm-offline vm-machine --confirm=lab --yes --reason=test
 within 60 has_booted guest 8
+on n1 cluster resource set vm-machine OnStrayCopy=stop
 
 step "after a rename, it migrates under its new name"
 on n1 sh -ec 'cluster move vm n1; cluster offline vm; virsh domrename guest renamed; cluster online vm; cluster move vm n2'
