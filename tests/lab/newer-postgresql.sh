@@ -6,7 +6,7 @@
 # Otherwise it is Debian's, or conda-forge's, which is kept with the other caches.
 find_postgresql ()
 {
-  local variable=CLUSTER_POSTGRESQL_$1 cache=/var/cache/cluster-lab/postgresql-$1
+  local variable=CLUSTER_POSTGRESQL_$1 cache=/var/cache/cluster-lab-postgresql/$1
 
   prefix=${!variable:-/usr/lib/postgresql/$1}
   if [ ! -x "$prefix/bin/postgres" ] && command -v micromamba >/dev/null; then
