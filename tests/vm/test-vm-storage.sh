@@ -141,7 +141,7 @@ on n1 cluster resource set plain-files WriteCheck=yes
 "$lab" cut n1 2
 within 120 reports_lost_paths 3
 expect_undisturbed
-within 60 finds n2 '“reserved-disk” on node “n1”: 1 of 2 paths'
+within 60 finds n2 '“reserved-disk” is degraded on node “n1”: 1 of 2 paths'
 on n1 cluster resource set plain-files WriteCheck=no
 "$lab" heal n1 2
 within 120 reports_lost_paths 0
@@ -165,7 +165,7 @@ set_watchers CheckTimeoutMs=15s
 expect_owner n2
 for group in "${groups[@]}"; do on n2 grep -x "$(acknowledged n1 "$group")" "/srv/$group/log"; done
 if on n1 grep /srv/ /proc/mounts; then wrong "n1 still has a mount"; fi
-within 60 finds n2 '“reserved-disk” on node “n1”: all paths'
+within 60 finds n2 '“reserved” cannot start on node “n1”: “reserved-disk”: all paths'
 "$lab" heal n1 2
 "$lab" heal n1 3
 within 120 has_all_paths n1
