@@ -395,6 +395,21 @@ START_TEST (without_devices_nothing_is_done)
 }
 END_TEST
 
+START_TEST (fencing_a_lost_idle_node_is_refused_with_advice)
+{
+  begin ();
+  team_power_off (team, 3);
+  team_run (team, 60000);
+  ck_assert_refused (team_do (team, 1, "node:n3", "Fence", NULL, NULL), CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_ptr_nonnull (strstr (team_last_error (team), "cluster node confirm-down n3"));
+  ck_assert_fine (team_do (team, 1, "node:n3", "ConfirmDown", NULL, CONFIRM));
+  team_run (team, 1000);
+  ck_assert_refused (team_do (team, 1, "node:n3", "Fence", NULL, NULL), CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_ptr_nonnull (strstr (team_last_error (team), "already down"));
+  ck_assert_uint_eq (team->fences, 0);
+}
+END_TEST
+
 START_TEST (devices_are_asked_from_time_to_time)
 {
   CsFenceDevice *device;
@@ -454,6 +469,7 @@ main (void)
     a_node_whose_corosync_is_started_anew_is_not_cut_off, a_node_whose_corosync_stays_away_is_cut_off_in_the_end, a_node_without_quorum_promises_no_end_of_its_wait, when_all_start_who_boots_last_is_not_cut_off,
     when_all_start_who_does_not_boot_is_cut_off_in_the_end, who_was_to_be_cut_off_before_all_start_is_not, without_devices_nothing_is_done, devices_are_asked_from_time_to_time,
     a_node_that_does_not_rejoin_is_reported_as_lost, devices_are_checked, who_was_started_anew_unnoticed_gives_no_answer,
+    fencing_a_lost_idle_node_is_refused_with_advice,
   };
 
   return team_check_run ("engine-fencing", tests, G_N_ELEMENTS (tests));
