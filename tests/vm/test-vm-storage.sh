@@ -15,6 +15,8 @@ watchers=(reserved-disk plain-files volume-disk)
 has_working_paths () { [ "$(on "$1" dmsetup status --target multipath | grep -oE ':[0-9]+ A' | wc -l)" = "$2" ]; }
 has_all_paths () { has_working_paths "$1" 6; }
 reports_lost_paths () { [ "$(on n2 cluster problems | grep -c 'paths to disk')" = "$1" ]; }
+# Either the failed restart or a review can raise the problem.
+names_lost_disk () { grep '“reserved” .*on node “n1”.*: “reserved-disk”: all paths' <<<"$(on n2 cluster validate)"; }
 holder () { on "$1" mpathpersist --in --read-reservation "$(disk 0)" | grep -o 'Key.*'; }
 acknowledged () { on "$1" tail -n 1 "/run/acknowledged-$2"; }
 has_passed () { [ "$(acknowledged "$1" "$2")" -gt "$3" ]; }
@@ -165,7 +167,7 @@ set_watchers CheckTimeoutMs=15s
 expect_owner n2
 for group in "${groups[@]}"; do on n2 grep -x "$(acknowledged n1 "$group")" "/srv/$group/log"; done
 if on n1 grep /srv/ /proc/mounts; then wrong "n1 still has a mount"; fi
-within 60 finds n2 '“reserved” cannot start on node “n1”: “reserved-disk”: all paths'
+within 60 names_lost_disk
 "$lab" heal n1 2
 "$lab" heal n1 3
 within 120 has_all_paths n1
