@@ -18,8 +18,8 @@
  * disagreement prints the trace.
  */
 
-/* A watchdog takes the longest. */
-#define RECOVERY_MS 40000
+/* The longest wait is that of one of two nodes with a failed group: it fences after three turns of 15 s. */
+#define RECOVERY_MS 55000
 
 typedef struct
 {
@@ -266,8 +266,8 @@ END_TEST
 
 START_TEST (seeds_that_once_disagreed)
 {
-  static const guint seeds[] = { 38,  52,  156,  160,  166,  256,  502,  668,  742,  778, 816,
-                                 962, 990, 1090, 1110, 1158, 1318, 1648, 1718, 1788, 2488 };
+  static const guint seeds[] = { 38,  52,  156,  160,  166,  256,  502,  668,  742,  778,  816,
+                                 962, 990, 1090, 1110, 1158, 1318, 1424, 1648, 1718, 1788, 2488 };
   guint n_healthy = 0;
 
   for (guint i = 0; i < G_N_ELEMENTS (seeds) && g_getenv ("CLUSTER_SIMULATION_SEED") == NULL; i++)
