@@ -178,7 +178,7 @@ service_choices_find_problem (const char *unit,
   /* 'systemctl disable' does not reach what a generator enables. */
   if (g_str_equal (file_state, "enabled-runtime"))
     return g_strdup_printf (_("'%s' is configured to start at boot, so it runs on every node at once; turn that off in its own configuration on each node (for PostgreSQL "
-                              "on Debian, set 'manual' in start.conf)"), unit);
+                              "on Debian, set 'manual' in start.conf), and run: systemctl daemon-reload"), unit);
   if (g_str_equal (file_state, "enabled"))
     return g_strdup_printf (_("'%s' is enabled to start at boot, so it runs on every node at once; on each node, run: systemctl disable %s"), unit, unit);
   return find_family_problem (unit, family);

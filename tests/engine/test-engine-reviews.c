@@ -413,6 +413,24 @@ START_TEST (validate_and_problems_agree)
 }
 END_TEST
 
+START_TEST (validate_finds_a_shared_identity_offline_and_online)
+{
+  begin ();
+  for (guint node = 1; node <= 3; node++)
+    team_review_finds (team, node, "web-0", node == 2 ? "[(5, 'b', 'same ID')]" : "[(5, 'a', 'same ID')]");
+  for (guint i = 0; i < 2; i++)
+    {
+      g_autofree char *findings = NULL;
+
+      call ("group:web", i == 0 ? "Offline" : "Online", 5000);
+      findings = validate (2);
+      ck_assert (g_regex_match_simple ("'severity': <'error'>[^}]*Nodes “n1” and “n3”: same ID", findings, 0, 0));
+      ck_assert_ptr_eq (strstr (findings, "same ID"), g_strrstr (findings, "same ID"));
+      assert_problems (1, i == 0 ? "" : "identity-shared:web-0:n3");
+    }
+}
+END_TEST
+
 START_TEST (validate_names_a_node_that_does_not_answer)
 {
   g_autofree char *findings = NULL;
@@ -473,6 +491,7 @@ main (void)
     a_clone_is_reviewed_on_every_node,
     the_addresses_of_a_clone_are_reviewed_on_its_replicas,
     validate_and_problems_agree,
+    validate_finds_a_shared_identity_offline_and_online,
     validate_names_a_node_that_does_not_answer,
     a_large_cluster_slows_down_and_begins_with_the_next_target,
   };

@@ -26,11 +26,13 @@ validate_finds ()
   done
 }
 
+# DRBD was started by hand, so it is a stray copy until the group is online.
 storage_is_valid ()
 {
   local findings
 
-  findings=$(on n1 cluster validate) && ! grep -Ei 'lvm|drbd|were checked' <<<"$findings"
+  findings=$(on n1 cluster validate) && [ "$(grep -Eic 'lvm|drbd|postgresql|were checked' <<<"$findings")" = 2 ] \
+    && [ "$(grep -c 'A copy of “db-drbd” runs' <<<"$findings")" = 2 ]
 }
 
 prepare_lvm ()
@@ -68,7 +70,7 @@ END
 prepare_postgresql ()
 {
   on_both "cd /etc/postgresql/*/main; echo manual >start.conf; echo \"listen_addresses = '*'\" >>postgresql.conf
-    echo 'host all all 10.77.1.3/32 trust' >>pg_hba.conf"
+    echo 'host all all 10.77.1.3/32 trust' >>pg_hba.conf; systemctl daemon-reload"
 }
 
 open_vm_lab volumes "$1"
@@ -115,6 +117,7 @@ on n1 cluster move web n2
 on n1 cluster online web db
 has_primary n2 || on n1 cluster promote db n2
 within 120 sql 'select 1'
+! status_has n1 "outside the cluster's control" || wrong "DRBD is still listed as a stray copy"
 sql 'create table t as select 1'
 on n2 sh -c 'echo first >/srv/www/page'
 on n1 cluster move web n1

@@ -70,29 +70,12 @@ check_obstacles (CsProblemSet *set, CsResource *resource, CsNode *node, GVariant
   g_ptr_array_add (problem->related, g_strdup (resource->path));
 }
 
-/* Returns a warning if an earlier node of @nodes has one of the identities of the node at @index. */
-static char *
-find_shared_identity (CsEngine *engine, CsResource *resource, const GPtrArray *nodes, guint index)
-{
-  GVariant *answer = cs_reviews_get (engine, resource, nodes->pdata[index]);
-  CsReviewItem own, other;
-
-  for (gsize position = 0; cs_review_next (answer, &position, CLUSTER_REVIEW_IDENTITY, &own);)
-    for (guint i = 0; i < index; i++)
-      for (gsize at = 0;
-           cs_review_next (cs_reviews_get (engine, resource, nodes->pdata[i]), &at, CLUSTER_REVIEW_IDENTITY, &other);)
-        if (g_str_equal (own.name, other.name))
-          return g_strdup_printf (_("Nodes “%s” and “%s”: %s"), cs_node_get_name (nodes->pdata[i]),
-                                     cs_node_get_name (nodes->pdata[index]), own.text);
-  return NULL;
-}
-
 static void
 check_warnings (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes, guint index)
 {
   CsNode *node = nodes->pdata[index];
   g_autofree char *text = join (cs_reviews_get (set->engine, resource, node), CLUSTER_REVIEW_WARNING);
-  g_autofree char *shared = find_shared_identity (set->engine, resource, nodes, index);
+  g_autofree char *shared = cs_reviews_find_shared_identity (set->engine, resource, nodes, index);
   CsProblem *problem;
 
   if (text != NULL)

@@ -56,22 +56,22 @@ add_items (GVariantBuilder *findings, CsResource *resource, CsNode *node, GVaria
   CsReviewItem item;
 
   for (gsize position = 0; cs_review_next (answer, &position, kind, &item);)
-    cs_validate_find (findings, resource->path, "warning",
-                      CS_FORMAT (_("Correct this on node “%s”."), cs_node_get_name (node)),
-                                 _("“%s” on node “%s”: %s"), cs_resource_get_name (resource), cs_node_get_name (node),
-                                    item.text);
+    cs_validate_find (findings, resource->path, "warning", "",
+                      _("“%s” on node “%s”: %s"), cs_resource_get_name (resource), cs_node_get_name (node), item.text);
 }
 
 /* Adds what is no problem: advice, and what would hinder a resource that is meant to be offline. */
 static void
-add_advice (CsEngine *self, const char *object, CsNode *node, GVariantBuilder *findings)
+add_advice (CsEngine *self, const char *object, const GPtrArray *nodes, guint index, GVariantBuilder *findings)
 {
   g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  CsNode *node = nodes->pdata[index];
 
   for (guint i = 0; i < resources->len; i++)
     {
       CsResource *resource = resources->pdata[i];
       GVariant *answer = cs_reviews_get (self, resource, node);
+      g_autofree char *shared = NULL;
 
       if (answer == NULL
           || (object != NULL && !g_str_equal (object, resource->path) && !g_str_equal (object, resource->group->path)))
@@ -81,6 +81,9 @@ add_advice (CsEngine *self, const char *object, CsNode *node, GVariantBuilder *f
         continue;
       add_items (findings, resource, node, answer, CLUSTER_REVIEW_OBSTACLE);
       add_items (findings, resource, node, answer, CLUSTER_REVIEW_WARNING);
+      shared = cs_reviews_find_shared_identity (self, resource, nodes, index);
+      if (shared != NULL)
+        cs_validate_find (findings, resource->path, "error", "", "%s", shared);
     }
 }
 
@@ -105,7 +108,7 @@ answer (CsEngine *self, CsRequest *request, guint64 round)
     {
       CsNode *node = nodes->pdata[i];
 
-      add_advice (self, get_object (request), node, &findings);
+      add_advice (self, get_object (request), nodes, i, &findings);
       if (cs_review_gossip_is_awaited (self, round, node))
         cs_validate_find (&findings, node->path, "info",
                           _("Validate again, or validate one resource at a time."),

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
+
 #include "cs-clone.h"
 #include "cs-drift.h"
 #include "cs-due.h"
@@ -176,6 +178,23 @@ cs_reviews_have_other_ids (CsEngine *self, CsGroup *group, const CsNode *node)
         return TRUE;
     }
   return FALSE;
+}
+
+/* Returns a warning if an earlier node of @nodes has one of the identities of the node at @index. */
+char *
+cs_reviews_find_shared_identity (CsEngine *self, CsResource *resource, const GPtrArray *nodes, guint index)
+{
+  GVariant *answer = cs_reviews_get (self, resource, nodes->pdata[index]);
+  CsReviewItem own, other;
+
+  for (gsize position = 0; cs_review_next (answer, &position, CLUSTER_REVIEW_IDENTITY, &own);)
+    for (guint i = 0; i < index; i++)
+      for (gsize at = 0;
+           cs_review_next (cs_reviews_get (self, resource, nodes->pdata[i]), &at, CLUSTER_REVIEW_IDENTITY, &other);)
+        if (g_str_equal (own.name, other.name))
+          return g_strdup_printf (_("Nodes “%s” and “%s”: %s"), cs_node_get_name (nodes->pdata[i]),
+                                     cs_node_get_name (nodes->pdata[index]), own.text);
+  return NULL;
 }
 
 /* Finds the next item of @kind in @answer (nullable). Start with a @position of 0. The strings belong to @answer. */
