@@ -6,6 +6,7 @@
 #include "cs-inverse.h"
 #include "cs-key.h"
 #include "cs-maintenance.h"
+#include "cs-probe-adoption.h"
 #include "cs-probe-state.h"
 #include "cs-restore.h"
 #include "cs-runtime.h"
@@ -225,7 +226,9 @@ sim_manual_find_unrest (SimNode *node)
       CsResource *resource = all->pdata[i];
       const TeamMonitor *monitor = g_hash_table_lookup (host->monitors, resource->id);
 
-      if (!cs_probe_is_desired (resource) && !cs_probe_was_ever_started (resource))
+      /* Such a copy may be a service that someone is about to hand over, so the cluster only reports it. */
+      if (!cs_probe_was_ever_started (resource)
+          && (!cs_probe_is_desired (resource) || cs_probe_adoption_needs_offline_group (host->engine, resource->group)))
         continue;
       if (g_hash_table_contains (host->strays, resource->id) || cs_doubt_is_open_here (host->engine, resource)
           || (monitor != NULL && monitor->state == MONITOR_UP

@@ -36,6 +36,7 @@ static const struct
   { 1141, SIM_ENGINES | SIM_MANUAL }, /* a copy away from its provider does not send its group back and forth */
   { 1239, SIM_ENGINES | SIM_MANUAL }, /* a candidate with a witness repeats a lost proposal */
   { 1385, SIM_ENGINES | SIM_MANUAL }, /* maintenance that ends right after a restart leaves its resources in doubt */
+  { 1576, SIM_ENGINES | SIM_MANUAL }, /* a copy that was never started stays while a provider is offline */
   { 2036, SIM_ENGINES | SIM_MANUAL }, /* monitors leave maintenance when a restarted service replays its checks */
   { 2332, SIM_ENGINES | SIM_MANUAL }, /* likewise */
   { 1572, SIM_ENGINES | SIM_GUESTS }, /* a restarted service replays a watchdog promise that was withdrawn */
