@@ -271,7 +271,7 @@ note_obstacle (Decision *decision, CsResource *resource, CsNode *node, const CsP
   else if (copy->is_kept)
     decision->why =
       cs_why_new (CS_FORMAT (_("a stray copy of “%s” on node “%s” is left running"), name, cs_node_get_name (node)),
-                  CS_FORMAT (_("stop it there, then run: cluster resource probe %s"), CS_WORD (name)));
+                             CS_FORMAT (_("stop it there, then run: cluster resource probe %s"), CS_WORD (name)));
   else
     decision->why =
       cs_why_printf (_("waiting for a stray copy of “%s” on node “%s” to stop"), name, cs_node_get_name (node));
