@@ -115,9 +115,9 @@ cs_fence_timing_end (CsEngine *self, const char *order, const char *devices)
 }
 
 static void
-note_intent (CsEngine *self, const char *key)
+note_intent (CsEngine *self, const char *id)
 {
-  g_autofree char *node_id = g_strndup (key + strlen (INTENTS), strcspn (key + strlen (INTENTS), "-"));
+  g_autofree char *node_id = g_strndup (id, strcspn (id, "-"));
   g_autoptr (CsFencingIntent) intent = cs_fencing_find_intent (self, node_id);
   CsNode *node = cs_model_get_node (self->model, node_id);
 
@@ -130,8 +130,10 @@ note_intent (CsEngine *self, const char *key)
 void
 cs_fence_timing_applied (CsEngine *self, const char *key)
 {
+  g_return_if_fail (key != NULL);
+
   if (g_str_has_prefix (key, INTENTS))
-    note_intent (self, key);
+    note_intent (self, key + strlen (INTENTS));
   if (!g_str_has_prefix (key, CS_FENCE_TIME_PREFIX))
     return;
   key += strlen (CS_FENCE_TIME_PREFIX);
