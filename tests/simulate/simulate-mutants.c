@@ -12,7 +12,7 @@
  * The seed that found it last is tried first, unless --search is given. When that seed no longer does, put the one that is printed in its place. */
 
 #define SEEDS 2000
-#define SECONDS 60
+#define SECONDS G_MAXINT64 /* a time limit would make the result depend on the speed of the host */
 
 /* With words of the rule that must find it; none: any may. */
 static const struct
