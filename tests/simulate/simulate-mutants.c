@@ -29,7 +29,7 @@ static const struct
   { SIM_HASTY_DEVICES | SIM_ONLY_PAIRS, "one of two goes on before the fence device has answered", "runs twice", 89 },
   { SIM_HALF_LEVELS, "one of two power supplies is switched off", "runs twice", 81 },
   { SIM_LYING_OPERATOR, "the quorum is forced while the others run", "", 19 },
-  { SIM_MUTE_MONITORS, "nobody notices that a monitor died", "in the end", 4 },
+  { SIM_MUTE_MONITORS, "nobody notices that a monitor died", "does not tell a new monitor", 1 },
   { SIM_WIDE_TEARS | SIM_ONLY_WITNESS, "a torn write spoils the block before it", "torn write", 12 },
 };
 
