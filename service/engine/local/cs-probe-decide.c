@@ -6,6 +6,7 @@
 #include "cs-activity.h"
 #include "cs-colocation.h"
 #include "cs-commit.h"
+#include "cs-conditions.h"
 #include "cs-dependencies.h"
 #include "cs-doubt.h"
 #include "cs-engine-state.h"
@@ -227,7 +228,9 @@ decide_as_owner (Decision *decision)
   if (!cs_lease_may_start (self, NULL) || cs_engine_group_run (decision->group)->is_change_asked
       || cs_probe_adoption_is_early (self, decision->group))
     {
-      decision->why = cs_why_new (_("deciding whether to adopt a running copy"), NULL);
+      if (cs_conditions_check_group (self, decision->group, CS_QUESTION_START, CS_TOPIC_PROVIDERS, &decision->why)
+          == CS_RUN_ALLOWED)
+        decision->why = cs_why_new (_("deciding whether to adopt a running copy"), NULL);
       return;
     }
   ordered = cs_dependencies_order (self, decision->starting);
