@@ -228,7 +228,9 @@ sim_manual_find_unrest (SimNode *node)
 
       /* Such a copy may be a service that someone is about to hand over, so the cluster only reports it. */
       if (!cs_probe_was_ever_started (resource)
-          && (!cs_probe_is_desired (resource) || cs_probe_adoption_needs_offline_group (host->engine, resource->group)))
+          && (!cs_probe_is_desired (resource)
+              || (cs_probes_has_copy (host->engine, resource)
+                  && cs_probe_adoption_needs_offline_group (host->engine, resource->group))))
         continue;
       if (g_hash_table_contains (host->strays, resource->id) || cs_doubt_is_open_here (host->engine, resource)
           || (monitor != NULL && monitor->state == MONITOR_UP
