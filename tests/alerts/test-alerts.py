@@ -19,6 +19,8 @@ import urllib.request
 from real_service import BUILD, LIMIT_S, PLACE, ServiceCase, run, start_service, stop_service
 
 ODD = 'a "b" \\ <!here> $(id) ü\nBcc: x@example.org\n.\n'
+# A test passes every filter. This one keeps out the problems of earlier tests, which are resolved 10 s after they end.
+TESTS_ONLY = "--severity=notice --kind=hold"
 
 
 class Hook(http.server.BaseHTTPRequestHandler):
@@ -176,7 +178,7 @@ class Alerts(ServiceCase):
 
     def test_proxies(self):
         address = self.origin.removeprefix("http://")
-        self.check(f"alert create chat --webhook={self.origin}/hook")
+        self.check(f"alert create chat --webhook={self.origin}/hook {TESTS_ONLY}")
         for variables, path, login in [(f"HTTP_PROXY={address}", f"{self.origin}/hook", None),
                                        (f"all_proxy=u:p@q@{address}", f"{self.origin}/hook", "Basic dTpwQHE="),
                                        (f"http_proxy=http://u:p@{address},no_proxy=127.0.0.1", "/hook", None)]:
@@ -189,9 +191,9 @@ class Alerts(ServiceCase):
 
     def test_chat_formats_and_the_sender_of_mail(self):
         text = "[Finance] notice: node A: This is a test of the alert"
-        self.check(f"alert create slack --webhook={self.origin} Format=slack")
-        self.check(f"alert create teams --webhook={self.origin} Format=teams")
-        self.check("alert create ops --mail=ops MailFrom=ha@example.org")
+        self.check(f"alert create slack --webhook={self.origin} Format=slack {TESTS_ONLY}")
+        self.check(f"alert create teams --webhook={self.origin} Format=teams {TESTS_ONLY}")
+        self.check(f"alert create ops --mail=ops MailFrom=ha@example.org {TESTS_ONLY}")
         for name in ("slack", "teams", "ops"):
             self.check(f"alert test {name}")
         slack, (card,) = self.receive(), self.receive()["attachments"]
