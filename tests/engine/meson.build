@@ -37,7 +37,7 @@ test('simulate-engine', simulate_engine, suite: ['engine', 'simulation'], timeou
 
 foreach name : ['barred', 'conditions', 'definitions', 'failover', 'fencing', 'gathering', 'lies', 'listening', 'maintenance', 'members', 'moves', 'node-loss', 'placement', 'probe', 'probe-summary', 'proof', 'quorum', 'remains', 'reports', 'reviews', 'self-fencing', 'team-explain', 'weights']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
-    suite: name == 'failover' ? ['engine', 'slow'] : ['engine']) # it simulates days
+    suite: name == 'failover' ? ['engine', 'slow'] : ['engine'], timeout: name == 'failover' ? 120 : 30) # it simulates days
 endforeach
 
 foreach name : ['abandon', 'capacity', 'cost', 'crowded', 'conflicts', 'depend', 'depend-clones', 'freeze', 'layouts', 'live-moves', 'pair', 'priority', 'readiness', 'ties', 'unfenced']
