@@ -52,11 +52,21 @@ START_TEST (test_problems_come_and_go)
 }
 END_TEST
 
+/* Tab follows the positions of the widgets, so it needs a finished layout. */
+static gboolean
+has_allocated_chip (gpointer window)
+{
+  GtkWidget *chip = find_type (window, ADMIN_TYPE_GROUP_CHIP);
+
+  return chip != NULL && gtk_widget_get_width (chip) > 0;
+}
+
 START_TEST (test_keys_open_a_group)
 {
   AdminWindow *window = window_fixture_open ();
 
   window_fixture_wait_for (window, "Quorum and Networks");
+  fixture_wait (has_allocated_chip, window);
   while (!ADMIN_IS_GROUP_CHIP (gtk_window_get_focus (GTK_WINDOW (window))))
     ck_assert (gtk_widget_child_focus (GTK_WIDGET (window), GTK_DIR_TAB_FORWARD));
   ck_assert (gtk_widget_activate (gtk_window_get_focus (GTK_WINDOW (window))));
