@@ -115,9 +115,7 @@ if [ "$primary" = "$first" ]; then
   settle
 fi
 old=$primary
-for node in n1 n2 n3; do
-  "$lab" kill "$node"
-done
+"$lab" kill n1 n2 n3
 for node in $(others_of "$old"); do
   "$lab" start "$node"
 done
