@@ -188,7 +188,7 @@ for node in n1 n2 n3; do on "$node" systemctl start clusterd; done
 within 60 has_left n1 ""
 
 step "power is cut everywhere at once: all is as it was"
-for node in n1 n2 n3; do "$lab" kill "$node"; done
+"$lab" kill n1 n2 n3
 for node in n1 n2 n3; do "$lab" start "$node"; done
 within 60 are_up n1 n2 n3
 within 60 value_is n2 third

@@ -167,9 +167,7 @@ settle
 on n1 cluster resource set db-server CatchUpLimitMb=
 
 step "all nodes lose power, and the replicas return first"
-for node in "$one" "$primary" "$two"; do
-  "$lab" kill "$node"
-done
+"$lab" kill "$one" "$primary" "$two"
 "$lab" start "$one"
 "$lab" start "$two"
 within 240 has_new_primary "$one" "$primary"
@@ -178,9 +176,7 @@ start_fenced "$primary"
 settle
 
 step "all nodes lose power, and the primary returns with one replica"
-for node in "$primary" "$one" "$two"; do
-  "$lab" kill "$node"
-done
+"$lab" kill "$primary" "$one" "$two"
 "$lab" start "$two"
 "$lab" start "$primary"
 within 240 has_new_primary "$two" none

@@ -154,7 +154,7 @@ done
 on n3 cluster status
 
 step "a power cut of all: they find each other again"
-for node in n1 n2 n3; do "$lab" kill $node; done
+"$lab" kill n1 n2 n3
 for node in n1 n2 n3; do "$lab" start $node; done
 for node in n1 n2 n3; do within 60 is_up $node n3; done
 
