@@ -4,7 +4,7 @@
 # What ./dev bench does once everything is built: boots lab machines with Debian's Pacemaker and Cluster Server in them,
 # measures one after the other, then the window of the Administrator on a demo cluster, and prints the tables.
 #
-#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|sickness|one-node|three-nodes|postgresql|postgresql-clients|guests|nfs|scale|growth|reviews|decision|verbs|witness|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
+#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|sickness|one-node|three-nodes|postgresql|postgresql-clients|guests|nfs|scale|growth|reviews|decision|engine|verbs|witness|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
 #
 # Everything is measured unless some of it is named; three_nodes.py says which parts there are. What was measured earlier in the
 # same build directory is shown too. README.md describes --record. --quick measures less often, and nothing with 1000 resources.
@@ -24,11 +24,11 @@ for argument; do
     --record) record=(--record "$here/../../docs/measured.md") ;;
     scale) whole+=(growth reviews scale) ;;
     postgresql) whole+=(postgresql postgresql-clients) ;;
-    outage | sickness | one-node | three-nodes | postgresql-clients | guests | nfs | growth | reviews | decision | verbs | witness | administrator) whole+=("$argument") ;;
+    outage | sickness | one-node | three-nodes | postgresql-clients | guests | nfs | growth | reviews | decision | engine | verbs | witness | administrator) whole+=("$argument") ;;
     *) arguments+=("$argument") ;;
   esac
 done
-[ ${#whole[@]} -gt 0 ] || whole=(outage sickness one-node three-nodes postgresql postgresql-clients guests nfs growth reviews scale decision verbs witness administrator)
+[ ${#whole[@]} -gt 0 ] || whole=(outage sickness one-node three-nodes postgresql postgresql-clients guests nfs growth reviews scale decision engine verbs witness administrator)
 
 figures=$build/bench
 if [[ " ${arguments[*]} " == *" --quick "* ]]; then
@@ -178,6 +178,11 @@ measure_verbs ()
     >"$figures/verbs.md" || limit_status=$?
 }
 
+measure_engine ()
+{
+  "$here/engine.py" "$build/tests/engine/test-engine-scale" >"$figures/engine.md" || limit_status=$?
+}
+
 measure_witness ()
 {
   PYTHONPATH=$here/../network "$here/witness.py" "$build/service/helpers/cluster-witness-server" >"$figures/witness.md" || limit_status=$?
@@ -188,7 +193,7 @@ measure_administrator ()
   /usr/bin/python3 "$here/administrator.py" "$figures/administrator.json" "$build" "${arguments[@]}"
 }
 
-[ "${whole[*]}" = administrator ] || [ "${whole[*]}" = verbs ] || [ "${whole[*]}" = witness ] || install_tree
+[[ ${whole[*]} =~ ^(administrator|engine|verbs|witness)$ ]] || install_tree
 for part in "${whole[@]}"; do
   "measure_$part"
 done

@@ -7,14 +7,14 @@
 #include "team-check.h"
 #include "team-single.h"
 
+/* "./dev bench engine" reads the printed figures and compares them with their targets. */
+
 #define N_RESOURCES 1000
 
 /* Sanitizers make everything slower: then the figures mean nothing. */
 #if defined (__SANITIZE_ADDRESS__)
-#define SLOWNESS 50
 #define N_MANY 2000
 #else
-#define SLOWNESS 1
 #define N_MANY 10000
 #endif
 
@@ -25,6 +25,13 @@ get_cpu_us (void)
 
   clock_gettime (CLOCK_THREAD_CPUTIME_ID, &time);
   return (gint64) time.tv_sec * G_USEC_PER_SEC + time.tv_nsec / 1000;
+}
+
+static void
+print_figure (const char *name,
+              double      ms)
+{
+  printf ("%s: %.2f ms\n", name, ms);
 }
 
 /* Makes a group of @count resources straight in the database; @chain: each depends on the one before. */
@@ -80,7 +87,6 @@ time_call (const char *object,
       ck_assert_fine (team_do (team, 1, object, method, NULL, options));
       best_ms = MIN (best_ms, (get_cpu_us () - begin_us) / 1e3);
     }
-  printf ("%s of %s: %.2f ms\n", method, object, best_ms);
   return best_ms;
 }
 
@@ -101,51 +107,40 @@ time_plan (const char *object,
 
 START_TEST (a_thousand_side_by_side)
 {
-  double seconds;
-
   furnish (N_RESOURCES, FALSE);
-  ck_assert_double_lt (time_plan ("group:g", "Online", N_RESOURCES + 1), 10 * SLOWNESS);
-  seconds = go_online ();
-  printf ("%d resources side by side online: %.3f s of the engine\n", N_RESOURCES, seconds);
-  ck_assert_double_lt (seconds, 1 * SLOWNESS);
-  ck_assert_double_lt (time_plan ("group:g", "Offline", N_RESOURCES + 1), 10 * SLOWNESS);
-  ck_assert_double_lt (time_call ("group:g", "Explain", NULL), 100 * SLOWNESS);
-  ck_assert_double_lt (time_call ("cluster", "Explain", NULL), 100 * SLOWNESS);
-  ck_assert_double_lt (time_call ("cluster", "Validate", NULL), 200 * SLOWNESS);
+  print_figure ("independent, plan the start", time_plan ("group:g", "Online", N_RESOURCES + 1));
+  print_figure ("independent, start", go_online () * 1000);
+  print_figure ("independent, plan the stop", time_plan ("group:g", "Offline", N_RESOURCES + 1));
+  print_figure ("independent, explain the group", time_call ("group:g", "Explain", NULL));
+  print_figure ("independent, explain the cluster", time_call ("cluster", "Explain", NULL));
+  print_figure ("independent, validate", time_call ("cluster", "Validate", NULL));
 }
 END_TEST
 
 START_TEST (a_thousand_in_a_chain)
 {
-  double seconds;
-
   team->online_ms = 1;
   furnish (N_RESOURCES, TRUE);
-  ck_assert_double_lt (time_plan ("group:g", "Online", N_RESOURCES + 1), 30 * SLOWNESS);
-  ck_assert_double_lt (time_call ("resource:r999", "Online", "{'plan': <true>}"), 200 * SLOWNESS);
-  seconds = go_online ();
-  printf ("%d resources in a chain online: %.3f s of the engine\n", N_RESOURCES, seconds);
-  ck_assert_double_lt (seconds, 5 * SLOWNESS);
-  ck_assert_double_lt (time_call ("resource:r0", "Offline", "{'plan': <true>}"), 500 * SLOWNESS);
-  ck_assert_double_lt (time_call ("resource:r999", "Explain", NULL), 100 * SLOWNESS);
+  print_figure ("chain, plan the start", time_plan ("group:g", "Online", N_RESOURCES + 1));
+  print_figure ("chain, plan the start of the last resource", time_call ("resource:r999", "Online", "{'plan': <true>}"));
+  print_figure ("chain, start", go_online () * 1000);
+  print_figure ("chain, plan the stop of the first resource", time_call ("resource:r0", "Offline", "{'plan': <true>}"));
+  print_figure ("chain, explain the last resource", time_call ("resource:r999", "Explain", NULL));
 }
 END_TEST
 
 START_TEST (a_long_chain_is_checked)
 {
   gint64 begin_us;
-  double seconds;
   g_autoptr(GError) error = NULL;
 
   furnish (N_MANY, TRUE);
   begin_us = get_cpu_us ();
   ck_assert (cs_engine_check_tree (team->nodes->engine, cs_model_get_tree (team->nodes->model), NULL, &error));
-  seconds = (get_cpu_us () - begin_us) / 1e6;
-  printf ("a chain of %d checked: %.3f s\n", N_MANY, seconds);
-  ck_assert_double_lt (seconds, 10 * SLOWNESS);
+  print_figure ("long chain, check the configuration", (get_cpu_us () - begin_us) / 1e3);
   begin_us = get_cpu_us ();
   ck_assert_refused (team_do (team, 1, "resource:r0", "SetDependencyExpression", g_variant_new ("(s)", "r1999"), NULL), CLUSTER_ERROR_DEPENDENCY_CYCLE);
-  ck_assert_int_lt (get_cpu_us () - begin_us, 5 * SLOWNESS * G_USEC_PER_SEC);
+  print_figure ("long chain, refuse a cycle", (get_cpu_us () - begin_us) / 1e3);
 }
 END_TEST
 
