@@ -71,7 +71,8 @@ class Machine:
     def start_command(self, *command, **options):
         return subprocess.Popen(
             ["nsenter", "--target", str(self.init), "--mount", "--uts", "--ipc", "--net", "--pid", "--cgroup", "--root", "--wd",
-             "--", "env", "-i", "HOME=/root", "LANG=C.UTF-8", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", *command],
+             "--no-fork", "--", "/bin/sh", "-c", '"$@"; exit', "sh",  # see inside() in tests/lab/node.sh
+             "env", "-i", "HOME=/root", "LANG=C.UTF-8", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", *command],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, **options)
 
     def run(self, *command, stdin=None, check=True):

@@ -189,7 +189,9 @@ inside ()
   shift
   is_running "$node" || die "$node is off"
   init=$(init_of "$node")
-  nsenter --target "$init" --mount --uts --ipc --net --pid --cgroup --root --wd -- \
+  # A shell waits for the command. nsenter would stop itself when a freeze or a shutdown stops the command, and would
+  # never continue.
+  nsenter --target "$init" --mount --uts --ipc --net --pid --cgroup --root --wd --no-fork -- /bin/sh -c '"$@"; exit' sh \
     env -i HOME=/root LANG=C.UTF-8 PATH=/usr/sbin:/usr/bin:/sbin:/bin TERM="${TERM:-dumb}" "$@"
 }
 

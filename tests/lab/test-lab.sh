@@ -42,6 +42,12 @@ refuse hears n1 10.77.2.2
 "$lab" heal-all
 expect hears n1 10.77.2.2
 
+# A freeze stops and continues all processes of a node, and so does systemd at the end of a shutdown.
+code=0
+timeout --signal=KILL 30 "$lab" exec n1 sh -c \
+  '(until grep -q "^State:.T" /proc/$$/status; do sleep 0.1; done; sleep 0.5; kill -CONT $$) & kill -STOP $$; exit 7' || code=$?
+expect test "$code" = 7
+
 "$lab" exec n1 sh -c 'echo kept >/var/lib/kept && sync'
 "$lab" kill n1
 refuse hears n2 10.77.1.1

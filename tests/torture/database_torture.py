@@ -149,9 +149,8 @@ class DatabaseTorture(Torture):
 
     def run_command(self, node, words):
         """The cluster may refuse the command, and a fault may interrupt it."""
-        # nsenter must not wait for the command: it would stop itself when the node is frozen, and never continue.
-        _good, text = self.lab.inside(node, "setsid", "--fork", "sh", "-c", 'cluster "$@" >/dev/null && echo done',
-                                      "sh", *words, timeout=self.recovery_seconds)
+        _good, text = self.lab.inside(node, "sh", "-c", 'cluster "$@" >/dev/null && echo done', "sh", *words,
+                                      timeout=self.recovery_seconds)
         self.tell(f"cluster {' '.join(words)}: {text or 'interrupted'}")
 
     def inject_faults(self, planned):
