@@ -71,7 +71,7 @@ START_TEST (only_the_clients_of_the_address_are_reset)
   g_autoptr(ModuleHost) host = start_address (cases[_i].address);
   g_autoptr(GSocket) server = listen_on (cases[_i].listen);
   g_autoptr(GSocket) client = connect_to (server, cases[_i].address);
-  g_autoptr(GSocket) served = g_socket_accept (server, NULL, NULL);
+  G_GNUC_UNUSED g_autoptr(GSocket) served = g_socket_accept (server, NULL, NULL);
   g_autoptr(GSocket) bystander = connect_to (server, cases[_i].own);
   g_autoptr(GSocket) other = g_socket_accept (server, NULL, NULL);
   g_autoptr(GError) error = NULL;
@@ -90,7 +90,7 @@ END_TEST
 START_TEST (an_address_without_its_local_route_is_added_again)
 {
   const char *address = cases[_i].address;
-  g_autoptr(ModuleHost) dead = start_address (address);
+  G_GNUC_UNUSED g_autoptr(ModuleHost) dead = start_address (address);
   g_autoptr(ModuleHost) host = NULL;
   g_autoptr(GSocket) server = listen_on (cases[_i].listen);
   g_autoptr(GSocket) client = connect_to (server, address);
