@@ -11,6 +11,8 @@
 /* systemd keeps a link there for each unit that has processes, so its creation announces a start. */
 #define INVOCATION_LINK "/run/systemd/units/invocation:"
 #define UNIT_DIRECTORY "/etc/systemd/system/"
+/* systemd caches what it has read of a unit's files until the next daemon-reload, which recreates this directory. */
+#define GENERATOR_DIRECTORY "/run/systemd/generator"
 
 static void
 watch (ClusterReview *review, const char *prefix, const char *unit)
@@ -107,5 +109,6 @@ service_review (ClusterResource *resource, ClusterReview *review)
     watch (review, INVOCATION_LINK, ((ServiceMember *) family->pdata[i])->name);
   watch (review, UNIT_DIRECTORY, unit);
   watch (review, UNIT_DIRECTORY "multi-user.target.wants/", unit);
+  cluster_review_watch_path (review, GENERATOR_DIRECTORY);
   check_unit (review, unit, family);
 }

@@ -47,6 +47,12 @@ within 15 lists resource-at-risk:unit:n2
 on n2 systemctl --quiet disable app
 within 15 lacks resource-at-risk
 
+step "a change that systemd reports only after a daemon-reload"
+for change in enable:lists disable:lacks; do
+  on n1 sh -ec "systemctl --quiet --no-reload ${change%:*} app; cluster validate >/dev/null; systemctl daemon-reload"
+  within 15 "${change#*:}" resource-at-risk:unit:n1
+done
+
 step "a start that failed without a carrier is forgotten when the carrier returns"
 on n2 ip link set cl1 down
 on n1 cluster move app n2 && wrong "the address has started without a carrier"
