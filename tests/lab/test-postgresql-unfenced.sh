@@ -21,12 +21,16 @@ at_end () { [ -z "$writer" ] || kill "$writer" 2>/dev/null || true; }
 postmaster_of () { on "$1" sh -c 'head -n 1 /var/lib/postgresql/*/main/postmaster.pid'; }
 is_frozen () { on "$1" grep -q '^State:.T' "/proc/$2/status"; }
 await_frozen () { for _ in $(seq 200); do is_frozen "$@" && return; sleep 0.1; done; wrong "$1 was not frozen"; }
-# The session is open and its commit waits before the client cancels.
-cancel_commit ()
+# Commits until SIGINT, so one commit is waiting for a replica whenever the primary is isolated.
+start_psql ()
 {
-  as_client env PGPASSWORD=app timeout -k 30 -s INT "$2" psql -X -h "10.77.1.${1#n}" -U app postgres \
-    -c "SELECT pg_sleep(1)" -c "INSERT INTO numbers VALUES (-1)" 2>&1 || true
+  PGPASSWORD=app ip netns exec "cl-$CLUSTER_LAB-switches" timeout --foreground -k 60 300 \
+    psql -X -h "10.77.1.${1#n}" -U app postgres >"$rows.canceled" 2>&1 \
+    < <(yes "SELECT pg_sleep(0.05); INSERT INTO numbers VALUES (-1);" || true) &
+  client=$!
+  within 60 count_acknowledged
 }
+count_acknowledged () { grep -c "INSERT 0 1" "$rows.canceled"; }
 
 step "the template, and no other setting"
 CLUSTER_LAB_SERVICES=postgresql "$lab" up 3 --tree "$tree" --setup "$here/services-setup.sh"
@@ -54,19 +58,20 @@ within 60 is_protected "$primary"
 
 step "a client cancels its commit on an isolated primary, which returns before its lease ends"
 other=${others[0]}
-cancel_commit "$primary" 6 >"$rows.canceled" &
-client=$!
-sleep 0.3
+start_psql "$primary"
 "$lab" partition "$primary" "$(others_of "$primary" | paste -sd ,)"
 await_frozen "$primary" "$pid"
+# A commit that is canceled before the failure is detected can be lost; see docs/without-fencing.md.
+kill -INT "$client"
 within 60 has_new_primary "$other" "$primary"
 sleep 1
 "$lab" heal-all
-wait $client
-cat "$rows.canceled"
+wait "$client" || true
+tail "$rows.canceled"
+grep -qi "cancel request" "$rows.canceled" || wrong "the client had no commit to cancel"
 primary=$successor
 within 120 is_protected "$primary"
-! grep -q "INSERT 0 1" "$rows.canceled" || [ "$(sql "$primary" "SELECT count(*) FROM numbers WHERE n = -1")" = 1 ] \
+[ "$(sql "$primary" "SELECT count(*) FROM numbers WHERE n = -1")" -ge "$(count_acknowledged)" ] \
   || wrong "the canceled commit was acknowledged and lost"
 sql "$primary" "DELETE FROM numbers WHERE n = -1"
 
