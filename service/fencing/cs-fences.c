@@ -22,6 +22,14 @@ typedef struct
   guint asked;
 } Given;
 
+typedef struct
+{
+  GVariant *order;
+  GCancellable *withdrawal;
+  gboolean is_remote; /* another node gave the order */
+  char *repetition;   /* (nullable): the id of this node's order that gets the same result */
+} Running;
+
 struct _CsFences
 {
   grefcount references;
@@ -31,11 +39,22 @@ struct _CsFences
   CsFencesDone done; /* NULL: nobody listens any more */
   gpointer user_data;
   GHashTable *given;   /* id -> Given */
-  GHashTable *running; /* id -> GCancellable, of the orders that are carried out here */
+  GHashTable *running; /* id -> Running, of the orders that are carried out here */
   GQueue results;      /* GVariant, of those before them, the newest first */
   gboolean is_asking;
   guint ask_source;
 };
+
+static void
+running_free (gpointer data)
+{
+  Running *running = data;
+
+  g_variant_unref (running->order);
+  g_object_unref (running->withdrawal);
+  g_free (running->repetition);
+  g_free (running);
+}
 
 /**
  * cs_fences_new:
@@ -63,7 +82,7 @@ cs_fences_new (const char   *socket_path,
   self->done = done;
   self->user_data = user_data;
   self->given = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
-  self->running = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_object_unref);
+  self->running = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, running_free);
   return self;
 }
 
@@ -119,15 +138,9 @@ tell (CsFences *self,
 }
 
 static void
-carried_out (GObject      *source,
-             GAsyncResult *result,
-             gpointer      user_data)
+publish (CsFences *self, GVariant *outcome)
 {
-  CsFences *self = user_data;
-  g_autoptr(GVariant) outcome = cs_fence_executor_run_finish (result);
-
-  g_hash_table_remove (self->running, get_id (outcome));
-  g_queue_push_head (&self->results, g_variant_ref (outcome));
+  g_queue_push_head (&self->results, g_variant_ref_sink (outcome));
   if (self->results.length > MOST_RESULTS)
     g_variant_unref (g_queue_pop_tail (&self->results));
   if (self->done != NULL)
@@ -135,7 +148,81 @@ carried_out (GObject      *source,
       self->send (0, TRUE, outcome, self->user_data);
       tell (self, outcome);
     }
+}
+
+static void
+carried_out (GObject      *source,
+             GAsyncResult *result,
+             gpointer      user_data)
+{
+  CsFences *self = user_data;
+  g_autoptr(GVariant) outcome = cs_fence_executor_run_finish (result);
+  Running *running = g_hash_table_lookup (self->running, get_id (outcome));
+  g_autofree char *repetition = running != NULL ? g_steal_pointer (&running->repetition) : NULL;
+  GVariantDict copy;
+
+  g_hash_table_remove (self->running, get_id (outcome));
+  publish (self, outcome);
+  if (repetition != NULL)
+    {
+      g_variant_dict_init (&copy, outcome);
+      g_variant_dict_insert (&copy, "id", "s", repetition);
+      publish (self, g_variant_dict_end (&copy));
+    }
   unref (self);
+}
+
+static void
+carry_out (CsFences *self, GVariant *order, gboolean is_remote)
+{
+  Running *running = g_new0 (Running, 1);
+
+  *running = (Running){ g_variant_ref_sink (order), g_cancellable_new (), is_remote, NULL };
+  g_ref_count_inc (&self->references);
+  g_hash_table_replace (self->running, g_strdup (get_id (order)), running);
+  cs_fence_executor_run_async (self->client, order, running->withdrawal, carried_out, self);
+}
+
+/* Whether both orders fence the same incarnation of a node, which an id names before its slash, with the same devices. */
+static gboolean
+is_same_fencing (GVariant *first, GVariant *second)
+{
+  g_autoptr(GVariant) first_levels = g_variant_lookup_value (first, "levels", NULL);
+  g_autoptr(GVariant) second_levels = g_variant_lookup_value (second, "levels", NULL);
+  const char *first_verb = "", *second_verb = "";
+
+  g_variant_lookup (first, "verb", "&s", &first_verb);
+  g_variant_lookup (second, "verb", "&s", &second_verb);
+  return g_str_equal (first_verb, "fence") && g_str_equal (second_verb, "fence")
+         && strncmp (get_id (first), get_id (second), strcspn (get_id (first), "/") + 1) == 0
+         && first_levels != NULL && second_levels != NULL && g_variant_equal (first_levels, second_levels);
+}
+
+/* A leader that has itself fenced may be replaced before the agent confirms. Its successor repeats the order, which
+ * must not cut the power again. Only one order waits for another, so that an agent that hangs cannot block a retry. */
+static void
+carry_out_own (CsFences *self, GVariant *order)
+{
+  GHashTableIter iter;
+  Running *running;
+
+  g_hash_table_iter_init (&iter, self->running);
+  while (g_hash_table_iter_next (&iter, NULL, (gpointer *) &running))
+    if (running->is_remote && running->repetition == NULL && is_same_fencing (running->order, order))
+      {
+        running->repetition = g_strdup (get_id (order));
+        return;
+      }
+  carry_out (self, order, FALSE);
+}
+
+static void
+withdraw (CsFences *self, const char *id)
+{
+  Running *running = g_hash_table_lookup (self->running, id);
+
+  if (running != NULL)
+    g_cancellable_cancel (running->withdrawal);
 }
 
 /**
@@ -149,11 +236,7 @@ void
 cs_fences_ordered (CsFences *self,
                    GVariant *order)
 {
-  GCancellable *withdrawal = g_cancellable_new ();
-
-  g_ref_count_inc (&self->references);
-  g_hash_table_replace (self->running, g_strdup (get_id (order)), withdrawal);
-  cs_fence_executor_run_async (self->client, order, withdrawal, carried_out, self);
+  carry_out (self, order, TRUE);
 }
 
 /* A question travels as a result without an id: a version that knows no questions passes over it. */
@@ -208,9 +291,9 @@ cs_fences_give (CsFences *self,
 
   g_variant_lookup (order, "executor", "&s", &executor);
   if (g_variant_lookup (order, "withdrawn", "&s", &withdrawn))
-    g_cancellable_cancel (g_hash_table_lookup (self->running, withdrawn));
+    withdraw (self, withdrawn);
   else if (g_str_equal (executor, self->node_id) || !g_ascii_string_to_unsigned (executor, 10, 1, G_MAXUINT32, &node, NULL))
-    cs_fences_ordered (self, order);
+    carry_out_own (self, order);
   else
     send_order (self, (guint32) node, order);
 }

@@ -217,7 +217,10 @@ expect_served_by n1
 
 step "fence the node"
 take "cluster node fence n1"
+# Like a real BMC, the device confirms only after the others have elected a new leader.
+[ "$machines" = 2 ] || echo slow >"$power/mode"
 execute_and_answer "$(places)" "$command" y
+echo well >"$power/mode"
 run "cluster status"
 if [ "$machines" = 2 ]; then
   # Either node may get the group, depending on whether n1 boots within FenceDelay.

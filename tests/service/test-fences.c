@@ -13,7 +13,7 @@ typeof (cs_fence_executor_run_async) __wrap_cs_fence_executor_run_async;
 
 static CsFences *leader, *executor;
 static gboolean is_losing;
-static guint n_questions, n_runs;
+static guint n_questions, n_runs, n_repetitions_done;
 static GTask *run;
 static const char *outcome;
 
@@ -24,8 +24,8 @@ __wrap_cs_fence_executor_run_async (CsFenceClient       *client,
                                     GAsyncReadyCallback  callback,
                                     gpointer             user_data)
 {
-  n_runs++;
-  run = g_task_new (NULL, NULL, callback, user_data);
+  if (n_runs++ == 0)
+    run = g_task_new (NULL, NULL, callback, user_data);
 }
 
 static void
@@ -49,7 +49,10 @@ done_cb (const char *id,
          const char *message,
          gpointer    user_data)
 {
-  ck_assert_str_eq (id, "3-1/1-1");
+  if (g_str_equal (id, "3-1/2-1"))
+    n_repetitions_done += ok && user_data == &executor && g_str_equal (device, "board");
+  else
+    ck_assert_str_eq (id, "3-1/1-1");
   if (ok)
     ck_assert_pstr_eq (failed[0], "ipmi");
   if (user_data == &leader)
@@ -73,11 +76,17 @@ teardown (void)
 }
 
 static void
+give (CsFences *giver, const char *id, const char *verb, const char *levels)
+{
+  g_autoptr(GVariant) order = g_variant_ref_sink (g_variant_new_parsed ("{'id': <%s>, 'verb': <%s>, 'levels': <%s>, 'executor': <'2'>}", id, verb, levels));
+
+  cs_fences_give (giver, order);
+}
+
+static void
 give_order (void)
 {
-  g_autoptr(GVariant) order = g_variant_ref_sink (g_variant_new_parsed ("{'id': <'3-1/1-1'>, 'executor': <'2'>}"));
-
-  cs_fences_give (leader, order);
+  give (leader, "3-1/1-1", "fence", "board");
 }
 
 static void
@@ -131,6 +140,31 @@ START_TEST (slow_devices_are_waited_for)
 }
 END_TEST
 
+START_TEST (the_next_leader_does_not_cut_the_power_again)
+{
+  give_order ();
+  give (executor, "3-1/2-1", "fence", "board");
+  ck_assert_uint_eq (n_repetitions_done, 0);
+  let_devices_answer ();
+  ck_assert_uint_eq (n_runs, 1);
+  ck_assert_uint_eq (n_repetitions_done, 1);
+}
+END_TEST
+
+START_TEST (other_orders_and_retries_do_not_wait)
+{
+  give_order ();
+  give (executor, "3-12/2-2", "fence", "board");
+  give (executor, "4-1/2-3", "fence", "board");
+  give (executor, "3-1/2-4", "status", "board");
+  give (executor, "3-1/2-5", "fence", "corrected");
+  ck_assert_uint_eq (n_runs, 5);
+  give (executor, "3-1/2-1", "fence", "board");
+  give (executor, "3-1/2-6", "fence", "board");
+  ck_assert_uint_eq (n_runs, 6);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -144,6 +178,8 @@ main (void)
   tcase_add_test (tcase, a_lost_order_has_failed);
   tcase_add_test (tcase, a_lost_result_is_told_again);
   tcase_add_test (tcase, slow_devices_are_waited_for);
+  tcase_add_test (tcase, the_next_leader_does_not_cut_the_power_again);
+  tcase_add_test (tcase, other_orders_and_retries_do_not_wait);
   suite_add_tcase (suite, tcase);
   srunner_run_all (runner, CK_NORMAL);
   n_failed = srunner_ntests_failed (runner);
