@@ -19,6 +19,8 @@ observed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   g_autoptr(GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, NULL);
   CsClock now = cs_service_read_clock ();
 
+  if (self->engine == NULL) /* the service was closed meanwhile */
+    return;
   cs_engine_observed (self->engine, observation->ticket, output, &now);
   cs_service_schedule (self);
 }

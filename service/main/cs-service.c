@@ -364,6 +364,10 @@ cs_service_close (CsService *self)
   g_clear_pointer (&self->meter, cs_meter_free);
   g_clear_pointer (&self->failure_logs, cs_failure_logs_free);
   g_clear_pointer (&self->watchdog, cs_watchdog_free);
+  /* A pending call can keep the closed service alive, and its caller's objects still emit signals. */
+  g_signal_handlers_disconnect_by_data (self->options.monitors, self);
+  if (self->options.driver != NULL)
+    g_signal_handlers_disconnect_by_data (self->options.driver, self);
   g_clear_object (&self->monitors);
   g_clear_pointer (&self->checkpoint_sync, cs_checkpoint_sync_free);
   g_clear_pointer (&self->checkpoint_keeper, cs_checkpoint_keeper_free);

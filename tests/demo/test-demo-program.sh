@@ -24,6 +24,16 @@ end_demo
 [ $ended = 0 ] || die "it ended with $ended: $(cat "$place/demo.log")"
 is_empty || die "it left something behind: $(ls -AR "$TMPDIR")"
 
+step "a machine loses power while its service has calls pending"
+start_demo --quiet --nodes 3
+for pause in 0 0.01 0.02 0.05 0.1 0.2 0.4 0.8; do
+  printf 'off elm\non elm\noff elm\non elm\n' >&"${DEMO[1]}"
+  sleep $pause
+done
+within $limit_seconds cluster group create afterwards || die "it does not answer: $(cat "$place/demo.log")"
+end_demo
+[ $ended = 0 ] || die "it ended with $ended: $(cat "$place/demo.log")"
+
 step "killed, it takes its bus along"
 start_demo --quiet --nodes 1 --groups 20
 [ "$(cluster -o name group list --no-legend | wc -l)" = 20 ] || die "not 20 groups: $(cluster group list)"
