@@ -13,7 +13,7 @@
  *   view RING QUORATE EVICTED NODE...        message NODE SIZE TEXT        problem TEXT        links NODE/LINK=UP...
  *
  * Lines on its input: "send TEXT", "large BYTES TEXT" (a frame of that size that begins with TEXT), "many N TEXT" (TEXT
- * 1 … TEXT N), "hang MS" (the main loop does nothing for so long), "facts", "close". Usage: network-probe [BYTES that
+ * 1 … TEXT N), "hang" (the main loop stops), "continue", "facts", "close". Usage: network-probe [BYTES that
  * may be unread]
  */
 
@@ -117,13 +117,13 @@ obey (Probe *probe, const char *line)
 
         send_text (probe->driver, numbered, strlen (numbered) + 1);
       }
-  else if (sscanf (line, "hang %lu", &number) == 1)
-    g_usleep (number * 1000);
+  else if (g_str_has_prefix (line, "hang"))
+    g_poll (&(GPollFD){ .fd = STDIN_FILENO, .events = G_IO_IN }, 1, -1);
   else if (g_str_has_prefix (line, "facts"))
     print_facts (probe->driver);
   else if (g_str_has_prefix (line, "close"))
     g_main_loop_quit (probe->loop);
-  else
+  else if (!g_str_has_prefix (line, "continue"))
     printf ("what is '%s'?\n", g_strchomp ((char *) line));
 }
 

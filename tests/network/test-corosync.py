@@ -186,11 +186,12 @@ class CorosyncTest(unittest.TestCase):
         self.assertFalse([line for _, line in stranger.lines if line.startswith("view")])
 
     def test_a_process_that_does_not_read_leaves_until_it_has(self):
-        self.n2.tell("hang 4000")
+        self.n2.tell("hang")
         for _ in range(3):
             self.n1.tell("large 4000000 too-much")
         for probe in (self.n1, self.n3):
             probe.wait_view(1, 3, since=self.since(probe), quorate=True)
+        self.n2.tell("continue")
         self.n2.wait(lambda line: line.startswith("problem The cluster service cannot keep up"), self.since(self.n2))
         self.n2.wait_view(since=self.since(self.n2))
         self.n2.wait_view(*EVERYBODY, since=self.since(self.n2), quorate=True, evicted=True)
