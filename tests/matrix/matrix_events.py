@@ -23,8 +23,9 @@ Fault = Iterator[dict[Row, str]]
 SWITCH_REBOOT_S = 15
 OVERLOAD_S = 45
 # Makes an ext4 file system return I/O errors until it is mounted again (EXT4_IOC_SHUTDOWN).
+# The cluster then kills whatever uses the file system, including this program if it has not exited yet (status 137).
 FAIL_DISK = """mountpoint {0}; /usr/bin/python3 -c 'import fcntl, os, struct
-fcntl.ioctl(os.open("{0}", os.O_RDONLY), 0x8004587D, struct.pack("I", 1))'"""
+fcntl.ioctl(os.open("{0}", os.O_RDONLY), 0x8004587D, struct.pack("I", 1))' || [ $? = 137 ]"""
 
 UNDER_DPKG_LOCK = """import fcntl, subprocess, sys
 fcntl.lockf(lock := open("/var/lib/dpkg/lock", "w"), fcntl.LOCK_EX)
