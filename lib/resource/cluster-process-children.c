@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "config.h"
 
+#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -116,6 +117,15 @@ cluster_process_children_has (pid_t pid)
   return children != NULL && g_hash_table_contains (children, GINT_TO_POINTER (pid));
 }
 
+/* clusterd has none, although it kills what a dead monitor left behind. GLib waits for its children. */
+static gboolean
+can_have_orphans (void)
+{
+  int is_subreaper = 0;
+
+  return children != NULL || (prctl (PR_GET_CHILD_SUBREAPER, &is_subreaper, 0, 0, 0) == 0 && is_subreaper);
+}
+
 /* Returns: whether a child was reaped */
 static gboolean
 reap_one (void)
@@ -151,7 +161,7 @@ cluster_process_reap_orphans (void)
 
   g_rw_lock_writer_lock (&launching);
   g_mutex_lock (&lock);
-  while (reap_one ())
+  while (can_have_orphans () && reap_one ())
     n_reaped++;
   g_mutex_unlock (&lock);
   g_rw_lock_writer_unlock (&launching);

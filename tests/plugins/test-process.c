@@ -433,6 +433,22 @@ START_TEST (only_orphans_are_reaped)
 }
 END_TEST
 
+/* Monitors and alert programs are children of clusterd in sessions of their own. */
+START_TEST (only_a_subreaper_takes_unknown_children)
+{
+  gboolean is_subreaper = _i;
+  pid_t child = fork ();
+  siginfo_t info;
+
+  if (child == 0)
+    _exit (setsid () < 0);
+  ck_assert_int_eq (prctl (PR_SET_CHILD_SUBREAPER, is_subreaper), 0);
+  ck_assert_int_eq (waitid (P_PID, child, &info, WEXITED | WNOWAIT), 0);
+  ck_assert_uint_eq (cluster_process_reap_orphans (), is_subreaper ? 1 : 0);
+  ck_assert_int_eq (waitpid (child, NULL, 0), is_subreaper ? -1 : child);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -465,6 +481,7 @@ main (void)
   tcase_add_test (tests, a_dead_monitors_tree_is_swept);
   tcase_add_test (tests, another_resource_is_left_alone);
   tcase_add_test (tests, only_orphans_are_reaped);
+  tcase_add_loop_test (tests, only_a_subreaper_takes_unknown_children, 0, 2);
   suite_add_tcase (suite, tests);
 
   runner = srunner_create (suite);
