@@ -142,7 +142,8 @@ started_cb (GObject      *source,
 {
   g_autoptr(GError) error = NULL;
 
-  if (!cs_service_start_finish (CS_SERVICE (source), result, &error))
+  if (!cs_service_start_finish (CS_SERVICE (source), result, &error)
+      && !g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
     g_warning ("Cannot start a simulated cluster service: %s", error->message);
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <errno.h>
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
@@ -344,6 +345,8 @@ cs_service_close (CsService *self)
   g_clear_handle_id (&self->end_id, g_source_remove);
   self->is_running = FALSE;
   g_clear_pointer (&self->device_monitor, cs_device_monitor_free);
+  if (self->starting != NULL)
+    g_task_return_new_error (self->starting, G_IO_ERROR, G_IO_ERROR_CANCELLED, "%s", g_strerror (ECANCELED));
   g_clear_object (&self->starting);
   cs_service_end_reviews (self);
   cs_service_end_outages (self);
