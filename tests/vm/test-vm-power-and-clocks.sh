@@ -119,8 +119,10 @@ within 120 group_is n1 db online "$owner"
 step "all machines lose power during writes"
 for node in n1 n2 n3; do
   # Without periodic writeback, only a sync makes a write durable. An interval of 0 would wake the flusher at once.
-  on $node sh -ec 'sysctl -q vm.dirty_writeback_centisecs=360000 vm.dirty_expire_centisecs=360000; echo old >/var/lib/canary; sync
-    echo new 1<>/var/lib/canary; touch /run/hurry'
+  # The canary has its own disk, because writes to other files can also wake a disk's flusher.
+  on $node sh -ec 'sysctl -q vm.dirty_writeback_centisecs=360000 vm.dirty_expire_centisecs=360000; sync
+    mkfs.ext4 -q /dev/vdb; mount /dev/vdb /mnt; echo old >/mnt/canary; sync /mnt/canary /mnt
+    echo new 1<>/mnt/canary; touch /run/hurry'
 done
 on n3 sh -c "seq -f 'insert into rows values (%.0f) returning number;' 100000000 | ${psql[*]}" >"$records/rows" &
 within 300 has_records rows 100
@@ -134,7 +136,8 @@ step "the machines boot, with their clocks reset and their page caches lost"
 "$lab" start n3
 "$lab" start n1 n2
 for node in n1 n2 n3; do
-  [ "$(on $node cat /var/lib/canary)" = old ] || wrong "$node kept a write that was not synced"
+  canary=$(on $node sh -ec 'mount /dev/vdb /mnt; cat /mnt/canary')
+  [ "$canary" = old ] || wrong "the canary on $node is '$canary', not the synced value"
 done
 
 step "the cluster recovers by itself with every acknowledged write"
