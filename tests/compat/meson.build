@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Each release, with its commit if that is known. README.md says how to add one.
-releases = {'0.1': 'ee51772', '0.2': 'dbbfc38f', '0.3': '175650d4', '0.4': ''}
+releases = {'0.1': 'ee51772', '0.2': 'dbbfc38f', '0.3': '175650d4', '0.4': '964f8096'}
 
 test('compat-type-table', executable('test-type-table', 'test-type-table.c', include_directories: root_inc, dependencies: [monitor_dep, check_dep]),
   suite: 'compat')

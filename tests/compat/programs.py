@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Runs the programs of an installed tree, of any release, on a private bus."""
 import contextlib
+import hashlib
 import os
 import pathlib
 import shutil
@@ -11,6 +12,9 @@ import time
 
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 TIMEOUT_S = 120
+# The fixtures store these paths.
+GUEST_DIR = "/run/guest"
+CHECKPOINT_DIR = "/var/opt/fixture"
 sys.path.append(str(SOURCE / "tests/network"))  # for witness_server
 
 
@@ -19,17 +23,28 @@ def copy_database(source, target):
     target.chmod(0o700)
 
 
+def describe_files(directory: pathlib.Path) -> dict[str, str]:
+    """The mode and owners of everything below DIRECTORY, with a link's target or a file's checksum."""
+    def describe(path: pathlib.Path) -> str:
+        if path.is_symlink():
+            return f"link to {path.readlink()}"
+        content = "directory" if path.is_dir() else hashlib.sha256(path.read_bytes()).hexdigest()
+        return f"{path.stat().st_mode:o} {path.owner()}:{path.group()} {content}"
+
+    return {str(path.relative_to(directory)): describe(path) for path in sorted(directory.rglob("*"))}
+
+
 @contextlib.contextmanager
-def guest_directory():
-    """Yields an empty directory whose path is the same in every run. Needs a mount namespace."""
+def fixed_directory(path):
+    """Yields PATH as an empty directory, and hides the rest of its parent. Needs a mount namespace."""
     assert os.getpid() == 1, "run this as the first process of a namespace, as monitor/contained.sh does"
-    subprocess.run(["mount", "-t", "tmpfs", "tmpfs", "/run"], check=True)
+    directory = pathlib.Path(path)
+    subprocess.run(["mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", directory.parent], check=True)
     try:
-        directory = pathlib.Path("/run/guest")
         directory.mkdir()
         yield directory
     finally:
-        subprocess.run(["umount", "--lazy", "/run"], check=True)
+        subprocess.run(["umount", "--lazy", directory.parent], check=True)
 
 
 class Tree:
@@ -41,7 +56,7 @@ class Tree:
         self.libdir = self.find("libcluster-1.so.0").parent
         # Cgroups are named by resource id, and tests that run side by side open the same database.
         self.env = dict(os.environ, LD_LIBRARY_PATH=str(self.libdir), LC_ALL="C.UTF-8", CLUSTER_PROCESS_TREE="session",
-                        CLUSTER_GUEST_DIR="/run/guest",
+                        CLUSTER_GUEST_DIR=GUEST_DIR,
                         CLUSTER_TEMPLATE_PATH=str(self.find("web-server*").parent))
 
     def find(self, name):

@@ -17,7 +17,7 @@ import tempfile
 
 import interfaces
 from interfaces import output_of
-from programs import SOURCE, Tree, copy_database, guest_directory
+from programs import CHECKPOINT_DIR, GUEST_DIR, SOURCE, Tree, copy_database, describe_files, fixed_directory
 from witness_server import Server, block
 
 # The acknowledgement must not expire while the fixture is in use.
@@ -204,7 +204,7 @@ def record_data(tree, work, target):
 def record_guest(tree, work, target):
     state = work / "guest-state"
     state.mkdir(mode=0o700)
-    with guest_directory() as directory, tree.service(state) as address:
+    with fixed_directory(GUEST_DIR) as directory, tree.service(state) as address:
         cluster = tree.client(address)
         (directory / "guest.xml").write_text(GUEST)
         (directory / "variables").write_text("boot order")
@@ -214,6 +214,29 @@ def record_guest(tree, work, target):
         cluster("online", "vm")
         cluster("offline", "vm")
     copy_database(state, target / "guest-state")
+
+
+def record_checkpoint(tree: Tree, work: pathlib.Path, target: pathlib.Path) -> None:
+    state = work / "checkpoint-state"
+    state.mkdir(mode=0o700)
+    with fixed_directory(CHECKPOINT_DIR) as directory, tree.service(state) as address:
+        cluster = tree.client(address)
+        files = directory / "app"
+        (files / "sites").mkdir(parents=True)
+        # A chunk has at most 256 KiB.
+        (files / "sites/large").write_text("".join(f"{line:99}\n" for line in range(6000)))
+        (files / "enabled").symlink_to("sites/large")
+        (files / "key").write_text("first version")
+        (files / "key").chmod(0o640)
+        shutil.chown(files / "key", "daemon", "nogroup")
+        cluster("group", "create", "web")
+        cluster("resource", "create", "app", "--group=web", "--type=generic-application", "CommandLine=sleep 100000")
+        cluster("resource", "add-checkpoint", "app", files)
+        cluster("online", "web")
+        (files / "key").write_text("second version")
+        cluster("offline", "web")
+        write_json(target / "checkpoint.json", describe_files(files))
+    copy_database(state, target / "checkpoint-state")
 
 
 def record_outages(tree, work, target):
@@ -247,6 +270,7 @@ def main():
         record_frames(source, work, target)
         record_data(tree, work, target)
         record_guest(tree, work, target)
+        record_checkpoint(tree, work, target)
         record_outages(tree, work, target)
         record_witness(tree, target)
 

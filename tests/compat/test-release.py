@@ -18,7 +18,7 @@ import unittest
 
 import interfaces
 from interfaces import output_of
-from programs import SOURCE, Tree, copy_database, guest_directory
+from programs import CHECKPOINT_DIR, GUEST_DIR, SOURCE, Tree, copy_database, describe_files, fixed_directory
 from witness_server import OK, Server
 
 VERSION, COMMIT, PART = sys.argv[1:]
@@ -164,11 +164,20 @@ class StoredData(Installed):
     @unittest.skipIf(VERSION in ("0.1", "0.2"), "this release had no guests")
     def test_guest_starts_from_its_saved_state(self):
         copy_database(RELEASE / "guest-state", self.place / "state")
-        with guest_directory() as directory, self.tree.service(self.place / "state") as address:
+        with fixed_directory(GUEST_DIR) as directory, self.tree.service(self.place / "state") as address:
             cluster = self.tree.client(address)
             cluster("online", "vm")
             self.assertEqual((directory / "variables").read_text(), "boot order")
             cluster("offline", "vm")
+
+    @unittest.skipIf(VERSION in ("0.1", "0.2", "0.3"), "this release stored no checkpoints in chunks")
+    def test_checkpoint_is_restored_from_its_chunks(self) -> None:
+        copy_database(RELEASE / "checkpoint-state", self.place / "state")
+        with fixed_directory(CHECKPOINT_DIR) as directory, self.tree.service(self.place / "state") as address:
+            cluster = self.tree.client(address)
+            cluster("online", "web")
+            self.assertEqual(describe_files(directory / "app"), recorded("checkpoint.json"))
+            cluster("offline", "web")
 
     @unittest.skipIf(VERSION in ("0.1", "0.2"), "this release had no witness server")
     def test_witness_record(self):

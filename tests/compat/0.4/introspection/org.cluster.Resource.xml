@@ -321,7 +321,7 @@
       @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
       Restarts the resource and its dependents. Refused if the resource could not be started again, for
-      example on a paused node.
+      example on a paused node, or because a review has found an obstacle.
     -->
     <method name="Restart">
       <arg name="options" type="a{sv}" direction="in"/>
