@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 project('cluster-server', 'c',
-  version: '0.4.0',
+  version: '0.5.0',
   license: ['GPL-2.0-or-later', 'LGPL-2.1-or-later'],
   meson_version: '>= 1.0.0',
   default_options: ['c_std=gnu11', 'warning_level=2', 'buildtype=debugoptimized'],
