@@ -200,6 +200,18 @@
     </signal>
 
     <!--
+      Diagnosed:
+      @reports: for each report: the resource ID, then the result as in Checked, what its misses mean (a value of
+        `CsEvidence`), whether it has recently missed and passed in turn, and the URL that would replace an outdated check
+
+      Takes the place of Checked for a result with recent misses, if the configuration has the key `Diagnose`.
+      Since version 6.
+    -->
+    <signal name="Diagnosed">
+      <arg name="reports" type="a(s((ybbbbuss)ybs))"/>
+    </signal>
+
+    <!--
       MigrationReported:
       @reports: for each report: the fields of Reported, what the node holds of the resource, and whether the
         order succeeded

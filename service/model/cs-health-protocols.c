@@ -134,6 +134,8 @@ cs_health_judge_redis (const CsHealthUrl *url, const GString *reply, gboolean is
   if (*line != '-')
     return reject ("Redis", message);
   *message = g_utf8_make_valid (line + 1, (gssize) strcspn (line + 1, "\r\n"));
+  if (g_str_has_prefix (line, "-BUSY") || g_str_has_prefix (line, "-ERR max number of clients"))
+    return CS_ANSWER_CLOSED;
   return g_str_has_prefix (line, "-LOADING") ? CS_ANSWER_UNKNOWN : CS_ANSWER_MISSED;
 }
 

@@ -10,6 +10,7 @@
 #include "cs-health-url.h"
 
 #define HTTP_TOO_MANY_REQUESTS 429
+#define HTTP_SERVICE_UNAVAILABLE 503
 
 static void
 append_http_head (const CsHealthUrl *url, const char *method, GString *request)
@@ -94,6 +95,8 @@ judge_http (const CsHealthUrl *url, const GString *reply, gboolean is_end, char 
   *message = status != 0 ? g_strdup_printf ("HTTP %u", status) : g_strdup (_("the reply is not HTTP"));
   if (cs_health_url_accepts_status (url, status))
     return CS_ANSWER_PASSED;
+  if (status == HTTP_SERVICE_UNAVAILABLE)
+    return CS_ANSWER_CLOSED;
   /* A rate limit says nothing about the service, and a restart would not help. */
   return status == HTTP_TOO_MANY_REQUESTS ? CS_ANSWER_UNKNOWN : CS_ANSWER_MISSED;
 }

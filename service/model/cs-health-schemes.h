@@ -11,9 +11,11 @@ typedef enum
 {
   CS_ANSWER_PENDING, /* more bytes are needed */
   CS_ANSWER_PASSED,
-  CS_ANSWER_MISSED,
-  CS_ANSWER_TIMED_OUT, /* a miss too */
-  CS_ANSWER_UNKNOWN,   /* the check could not be run */
+  CS_ANSWER_UNKNOWN, /* the check could not be run */
+  CS_ANSWER_MISSED,  /* with an error. The following are misses too */
+  CS_ANSWER_CLOSED,  /* the server says that it is unavailable for a while */
+  CS_ANSWER_REFUSED, /* nothing listens */
+  CS_ANSWER_TIMED_OUT,
 } CsHealthAnswer;
 
 typedef enum

@@ -3,12 +3,28 @@
 
 #include "cs-health-state.h"
 
-/* Replaces @self with @wire, a %CS_HEALTH_RESULT_TYPE or NULL. Returns whether that has changed it. */
+/* A monitor of release 0.4 outlives the upgrade, and makes no diagnosis. */
+static CsEvidence
+guess_evidence (const CsHealthResult *self)
+{
+  if (self->has_timed_out)
+    return CS_EVIDENCE_HUNG;
+  return g_str_has_suffix (self->message, "HTTP 503") ? CS_EVIDENCE_CLOSED : CS_EVIDENCE_ERRORS;
+}
+
+/* Returns: (transfer full): the %CS_HEALTH_RESULT_TYPE in @wire, which is all that release 0.4 reads */
+GVariant *
+cs_health_wire_dup_plain (GVariant *wire)
+{
+  return g_variant_is_of_type (wire, G_VARIANT_TYPE (CS_HEALTH_DIAGNOSIS_TYPE)) ? g_variant_get_child_value (wire, 0) : g_variant_ref (wire);
+}
+
+/* Replaces @self with @wire, which has either type or is NULL. Returns whether that has changed it. */
 gboolean
 cs_health_result_set (CsHealthResult *self, GVariant *wire)
 {
-  g_autoptr(GVariant) before = NULL;
-  guchar state;
+  g_autoptr(GVariant) before = NULL, plain = NULL;
+  guchar state, evidence = CS_EVIDENCE_NONE;
 
   if (wire == NULL || self->wire == NULL ? wire == self->wire : g_variant_equal (wire, self->wire))
     return FALSE;
@@ -18,9 +34,14 @@ cs_health_result_set (CsHealthResult *self, GVariant *wire)
     return TRUE;
   self->wire = g_variant_ref (wire);
   g_variant_get_data (wire); /* serializing it later would free the borrowed strings */
-  g_variant_get (wire, "(ybbbbu&s&s)", &state, &self->acts, &self->has_timed_out, &self->is_settling, &self->sees_work,
+  plain = cs_health_wire_dup_plain (wire);
+  if (plain != wire)
+    g_variant_get (wire, "(*yb&s)", NULL, &evidence, &self->is_flaky, &self->new_check);
+  g_variant_get (plain, "(ybbbbu&s&s)", &state, &self->acts, &self->has_timed_out, &self->is_settling, &self->sees_work,
                  &self->window_ms, &self->message, &self->passed);
   self->state = state <= CS_HEALTH_FAILED ? state : CS_HEALTH_UNKNOWN;
+  if (self->state >= CS_HEALTH_MISSED)
+    self->evidence = cs_evidence_is_from_check (evidence) ? evidence : guess_evidence (self);
   return TRUE;
 }
 
@@ -28,9 +49,13 @@ cs_health_result_set (CsHealthResult *self, GVariant *wire)
 GVariant *
 cs_health_result_to_wire (const CsHealthResult *self)
 {
-  return g_variant_new (CS_HEALTH_RESULT_TYPE, (guchar) self->state, self->acts, self->has_timed_out, self->is_settling,
+  GVariant *plain = g_variant_new (CS_HEALTH_RESULT_TYPE, (guchar) self->state, self->acts, self->has_timed_out, self->is_settling,
                         self->sees_work, self->window_ms, self->message != NULL ? self->message : "",
                         self->passed != NULL ? self->passed : "");
+
+  if (self->evidence == CS_EVIDENCE_NONE && !self->is_flaky)
+    return plain;
+  return g_variant_new ("(*ybs)", plain, (guchar) self->evidence, self->is_flaky, self->new_check != NULL ? self->new_check : "");
 }
 
 const char *

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include <glib.h>
+#include "cs-evidence.h"
 
 G_BEGIN_DECLS
 
 /* A CsHealthResult on the wire and in gossip: state, acts, has_timed_out, is_settling, window_ms, message, passed. */
 #define CS_HEALTH_RESULT_TYPE "(ybbbbuss)"
+/* Since release 0.5, a result that has a diagnosis: the above, then evidence, is_flaky, new_check. */
+#define CS_HEALTH_DIAGNOSIS_TYPE "(" CS_HEALTH_RESULT_TYPE "ybs)"
 
 /* The state of a resource's health check. The values are on the wire, and rise with the severity. */
 typedef enum
@@ -34,11 +36,15 @@ typedef struct
   guint window_ms;        /* the interval times the number of misses */
   const char *message;    /* (nullable) */
   const char *passed;     /* (nullable): the ID of the configuration with which it has passed in this run */
+  CsEvidence evidence;    /* what the misses mean */
+  gboolean is_flaky;      /* it has recently missed and passed in turn, whatever its state is now */
+  const char *new_check;  /* (nullable): with %CS_EVIDENCE_OUTDATED, the URL at which the server listens now, or "" */
   GVariant *wire;         /* (nullable): owns the strings */
 } CsHealthResult;
 
 gboolean cs_health_result_set (CsHealthResult *self, GVariant *wire);
 GVariant *cs_health_result_to_wire (const CsHealthResult *self);
+GVariant *cs_health_wire_dup_plain (GVariant *wire);
 const char *cs_health_state_to_string (CsHealthState state);
 
 /* Whether the resource has a check that can be run, and no current result shows that it passes. */

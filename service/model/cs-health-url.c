@@ -193,6 +193,17 @@ cs_health_url_follow (const CsHealthUrl *self, const char *location)
   return g_steal_pointer (&next);
 }
 
+/* Returns: (nullable): the URL @text with another scheme and port */
+char *
+cs_health_url_rewrite (const char *text, const char *scheme, guint16 port)
+{
+  g_autofree char *host = NULL, *path = NULL, *query = NULL, *options = NULL;
+
+  if (!g_uri_split (text, G_URI_FLAGS_ENCODED, NULL, NULL, &host, NULL, &path, &query, &options, NULL))
+    return NULL;
+  return g_uri_join (G_URI_FLAGS_ENCODED, scheme, NULL, host, port, path, query, options);
+}
+
 CsHealthUrl *
 cs_health_url_ref (CsHealthUrl *self)
 {

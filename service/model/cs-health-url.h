@@ -25,6 +25,7 @@ gboolean cs_health_is_url (const char *check);
 CsHealthUrl *cs_health_url_parse (const char *text, const char *default_host, GError **error);
 CsHealthUrl *cs_health_url_parse_at (const char *text, const char *address, GError **error);
 CsHealthUrl *cs_health_url_follow (const CsHealthUrl *self, const char *location);
+char *cs_health_url_rewrite (const char *text, const char *scheme, guint16 port);
 CsHealthUrl *cs_health_url_ref (CsHealthUrl *self);
 void cs_health_url_unref (CsHealthUrl *self);
 gboolean cs_health_url_accepts_status (const CsHealthUrl *self, guint status);

@@ -22,7 +22,7 @@ typedef enum
 {
   CS_REQUEST_UNKNOWN,
   CS_REQUEST_PASSED,
-  CS_REQUEST_SLOW,    /* the port is open, and the server did not answer in time */
+  CS_REQUEST_SLOW,    /* the port is open, and the server is late or says that it is unavailable */
   CS_REQUEST_ERROR,   /* the server answered with an error */
   CS_REQUEST_RESET,   /* the port is reachable, and nothing listens there */
   CS_REQUEST_BLOCKED, /* no answer to the handshake, or an ICMP error */

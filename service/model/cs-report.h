@@ -31,7 +31,7 @@ G_BEGIN_DECLS
  * @CS_REPORT_MIGRATION_ANSWERED: the migration order @run has ended; see @succeeded, @copy and @message
  * @CS_REPORT_REVIEWED: the probe order @run, which had the key Review, has ended with @review, or has failed with @message
  * @CS_REPORT_REVIEW_DUE: a path that the last review named has changed
- * @CS_REPORT_CHECK: its health check has a new result, which is in @health as a %CS_HEALTH_RESULT_TYPE
+ * @CS_REPORT_CHECK: its health check has a new result, which is in @health as cs_health_result_to_wire() returns it
  */
 typedef enum
 {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cs-diagnosis.h"
 #include "cs-health-request.h"
 #include "cs-health-spec.h"
 #include "cs-health-state.h"
@@ -23,12 +24,21 @@ typedef struct
   void (*end_call) (CsHosted *hosted);
 } CsCheckerOwner;
 
+/* How long a server has not even answered a poke. */
+typedef enum
+{
+  CS_SILENCE_NONE,
+  CS_SILENCE_SHORT, /* enough to move an address */
+  CS_SILENCE_LONG,  /* enough to call it hung */
+} CsSilence;
+
 /* Runs one health check of a resource, one attempt at a time, and counts its misses. Times are monotonic microseconds.
  */
 typedef struct
 {
   const CsCheckerOwner *owner;
   CsHosted *hosted;
+  const int *pid; /* (atomic): of the resource's main process, or 0 */
   CsHealthSpec *spec;
 
   /* Set by its owner */
@@ -39,20 +49,28 @@ typedef struct
   char *message;         /* (nullable) */
   guint misses;
   gboolean has_passed;
-  gboolean is_unresponsive; /* the server has not even answered the poke */
+  CsSilence silence;
+  CsEvidence evidence;
+  char *new_check; /* (nullable): the URL at which the server listens instead */
+  CsDiagnosis diagnosis;
 
-  CsHealthRequest *request, *poke; /* (nullable) */
+  guint streaks;                /* of misses, since the last calm minute */
+  gint64 streak_at, missed_at; /* the first and the last miss of the latest one */
+  gint64 count_due;             /* a miss of an earlier attempt is not counted */
+
+  CsHealthRequest *request, *poke, *tls_poke; /* (nullable) */
   CsCheckCall *call;               /* (nullable) */
   gint64 began, poke_due;
   gint64 usual_us; /* how long the slowest recent pass took */
   guint pause_ms;  /* between two attempts while it is starting */
 } CsChecker;
 
-CsChecker *cs_checker_new (const CsCheckerOwner *owner, CsHosted *hosted, CsHealthSpec *spec);
+CsChecker *cs_checker_new (const CsCheckerOwner *owner, CsHosted *hosted, const int *pid, CsHealthSpec *spec);
 void cs_checker_free (CsChecker *self);
 void cs_checker_cancel (CsChecker *self);
 void cs_checker_reset (CsChecker *self);
 gint64 cs_checker_tick (CsChecker *self, gint64 now);
 CsHealthState cs_checker_get_state (const CsChecker *self);
+void cs_checker_fill_result (const CsChecker *self, gboolean with_diagnosis, CsHealthResult *result);
 
 G_END_DECLS

@@ -59,6 +59,7 @@ finish (CsHealthSpec *self, const char *target, const GError *error)
 {
   self->source = g_variant_ref_sink (g_variant_new ("(smsuuub)", target, self->id, self->interval_ms, self->timeout_ms,
                                                     self->misses, self->only_reports));
+  self->target = g_strdup (target);
   self->problem = error != NULL ? g_strdup (error->message) : NULL;
   if (self->url != NULL || self->argv != NULL || self->problem != NULL)
     return self;
@@ -84,6 +85,8 @@ cs_health_spec_new (CsInstance *instance, GVariant *config)
   g_variant_lookup (check, "Action", "&s", &action);
   g_variant_lookup (check, "Address", "&s", &address);
   g_variant_lookup (check, "Id", "s", &self->id);
+  g_variant_lookup (check, "HasOwnLimits", "b", &self->has_own_limits);
+  g_variant_lookup (check, "AsksHolder", "b", &self->asks_holder);
   g_variant_lookup (check, "HasPassed", "b", &self->is_trusted);
   self->only_reports = g_str_equal (action, "report");
   self->is_trusted |= g_str_equal (action, "recover");
@@ -134,6 +137,7 @@ spec_clear (gpointer data)
   g_clear_pointer (&self->url, cs_health_url_unref);
   g_strfreev (self->argv);
   g_strfreev (self->environment);
+  g_free (self->target);
   g_free (self->problem);
   g_free (self->user);
   g_free (self->directory);
@@ -155,7 +159,7 @@ cs_health_spec_has_lost_address (const CsHealthSpec *self)
   struct ifaddrs *all;
   gboolean is_here = FALSE;
 
-  if (self->url == NULL || !self->url->has_default_host || self->url->host == NULL)
+  if (self->url == NULL || !(self->url->has_default_host || self->asks_holder) || self->url->host == NULL)
     return FALSE;
   wanted = g_inet_address_new_from_string (self->url->host);
   if (wanted == NULL || g_inet_address_get_is_loopback (wanted) || getifaddrs (&all) != 0)

@@ -10,6 +10,7 @@ G_BEGIN_DECLS
 typedef struct
 {
   GVariant *source; /* everything that the fields below were made from */
+  char *target;     /* the URL or the command */
   CsHealthUrl *url; /* (nullable) */
   char **argv;      /* (nullable) */
   char *problem;    /* (nullable): why there is neither */
@@ -17,6 +18,8 @@ typedef struct
   char **environment;
   guint interval_ms, timeout_ms, misses;
   gboolean is_check_command; /* it is the module's CheckCommand, which also fails if it cannot be run */
+  gboolean has_own_limits;   /* a user has chosen the timeout or the misses, so even a hang takes all of them */
+  gboolean asks_holder;      /* the URL names a virtual IP address that follows the instances of this clone */
   gboolean only_reports;
   gboolean is_trusted; /* it acts without having passed in this run */
   char *id;            /* (nullable): of the configuration of a HealthCheck */

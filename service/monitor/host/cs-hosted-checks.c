@@ -114,13 +114,11 @@ tell (CsHosted *self, gint64 now, gboolean is_fatal)
     {
       result.state = is_fatal ? CS_HEALTH_FAILED : checks->is_paused ? CS_HEALTH_PAUSED : cs_checker_get_state (worst);
       result.acts = acts (self, worst);
-      result.sees_work = g_atomic_int_get (&self->instance.resource->main_pid) > 0;
-      result.has_timed_out = worst->answer == CS_ANSWER_TIMED_OUT || worst->is_unresponsive;
-      result.window_ms = (guint) MIN ((guint64) worst->spec->interval_ms * worst->spec->misses, G_MAXUINT32);
+      cs_checker_fill_result (worst, g_variant_lookup (self->config, "Diagnose", "b", NULL), &result);
       result.passed = own != NULL && own->has_passed ? own->spec->id : NULL;
     }
   if (result.state != before || result.has_timed_out != checks->told.has_timed_out
-      || now >= checks->told_at + MESSAGE_US)
+      || (result.evidence != CS_EVIDENCE_NONE && result.evidence != checks->told.evidence) || now >= checks->told_at + MESSAGE_US)
     {
       scrubbed = cs_hosted_secrets_scrub (self->secrets, worst != NULL ? worst->message : NULL);
       result.message = valid = scrubbed != NULL ? g_utf8_make_valid (scrubbed, -1) : NULL;
@@ -379,7 +377,7 @@ set_spec (CsHosted *self, guint index, CsHealthSpec *spec)
       return;
     }
   if (slot != NULL)
-    *slot = spec != NULL ? cs_checker_new (&owner, self, spec) : NULL;
+    *slot = spec != NULL ? cs_checker_new (&owner, self, &self->instance.resource->main_pid, spec) : NULL;
   if (old == NULL)
     return;
   if (spec != NULL)

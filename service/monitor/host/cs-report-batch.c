@@ -18,6 +18,8 @@ get_signal (GVariant *report)
     return "HealthReported";
   if (g_variant_is_of_type (report, G_VARIANT_TYPE (CS_WIRE_CHECK_REPORT)))
     return "Checked";
+  if (g_variant_is_of_type (report, G_VARIANT_TYPE (CS_WIRE_DIAGNOSIS_REPORT)))
+    return "Diagnosed";
   if (g_variant_is_of_type (report, G_VARIANT_TYPE (CS_WIRE_MIGRATION_REPORT)))
     return "MigrationReported";
   if (g_variant_is_of_type (report, G_VARIANT_TYPE (CS_WIRE_PROBE_REPORT)))

@@ -70,6 +70,7 @@ take_reports (CsMonitor *self,
   if (!g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_REPORT ")")) && !g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_ROLE_REPORT ")"))
       && !g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_HEALTH_REPORT ")"))
       && !g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_CHECK_REPORT ")"))
+      && !g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_DIAGNOSIS_REPORT ")"))
       && !g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_MIGRATION_REPORT ")"))
       && !g_variant_is_of_type (parameters, G_VARIANT_TYPE ("(a" CS_WIRE_PROBE_REPORT ")")))
     return;
@@ -147,7 +148,7 @@ signal_cb (GDBusConnection *connection,
   if (self->state < CS_MONITOR_READY || self->state > CS_MONITOR_LEAVING)
     return;
   if (g_str_equal (signal, "Reported") || g_str_equal (signal, "RolesReported") || g_str_equal (signal, "HealthReported")
-      || g_str_equal (signal, "Checked") || g_str_equal (signal, "MigrationReported") || g_str_equal (signal, "Probed"))
+      || g_str_equal (signal, "Checked") || g_str_equal (signal, "Diagnosed") || g_str_equal (signal, "MigrationReported") || g_str_equal (signal, "Probed"))
     take_reports (self, parameters);
   else if (g_str_equal (signal, "Saved"))
     take_saved (self, parameters);

@@ -72,7 +72,7 @@ conclude (CsHealthRequest *self, CsHealthAnswer answer, const char *outcome)
     return;
   self->done = NULL;
   /* Another machine may serve the target of a redirect, as when a proxy in front terminates TLS. */
-  if (answer == CS_ANSWER_MISSED && self->url->is_redirected && self->reply->len == 0)
+  if ((answer == CS_ANSWER_MISSED || answer == CS_ANSWER_REFUSED) && self->url->is_redirected && self->reply->len == 0)
     {
       answer = CS_ANSWER_PASSED;
       outcome = _("the target of the redirect is not served here");
@@ -97,7 +97,7 @@ fail (CsHealthRequest *self, const GError *error)
 {
   gboolean is_refused = g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CONNECTION_REFUSED);
 
-  conclude (self, is_local_error (self, error) ? CS_ANSWER_UNKNOWN : CS_ANSWER_MISSED,
+  conclude (self, is_local_error (self, error) ? CS_ANSWER_UNKNOWN : is_refused ? CS_ANSWER_REFUSED : CS_ANSWER_MISSED,
             is_refused ? _("connection refused") : error->message);
   request_free (self);
 }

@@ -157,7 +157,7 @@ cs_report_to_wire (const CsReport *report)
   if (report->kind == CS_REPORT_HEALTH)
     return g_variant_new ("(s@" CS_HEALTH_TYPE ")", report->resource_id, report->health != NULL ? report->health : g_variant_new (CS_HEALTH_TYPE, NULL, NULL));
   if (report->kind == CS_REPORT_CHECK)
-    return g_variant_new ("(s@" CS_HEALTH_RESULT_TYPE ")", report->resource_id, report->health);
+    return g_variant_new ("(s*)", report->resource_id, report->health);
   if (report->kind == CS_REPORT_PROBED)
     return g_variant_new (CS_WIRE_PROBE_REPORT, report->resource_id, report->run, report->probe, report->role, message);
   plain = g_variant_new (CS_WIRE_REPORT, report->kind, report->resource_id, report->run, report->state, report->verdict, report->checkpoint, message);
@@ -278,7 +278,7 @@ cs_report_from_wire (GVariant  *wire,
     return migration_report_from_wire (wire, error);
   if (g_variant_is_of_type (wire, G_VARIANT_TYPE (CS_WIRE_HEALTH_REPORT)))
     return health_report_from_wire (CS_REPORT_HEALTH, wire, error);
-  if (g_variant_is_of_type (wire, G_VARIANT_TYPE (CS_WIRE_CHECK_REPORT)))
+  if (g_variant_is_of_type (wire, G_VARIANT_TYPE (CS_WIRE_CHECK_REPORT)) || g_variant_is_of_type (wire, G_VARIANT_TYPE (CS_WIRE_DIAGNOSIS_REPORT)))
     return health_report_from_wire (CS_REPORT_CHECK, wire, error);
   if (g_variant_is_of_type (wire, G_VARIANT_TYPE (CS_WIRE_PROBE_REPORT)))
     return probe_report_from_wire (wire);

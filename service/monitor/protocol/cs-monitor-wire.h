@@ -31,6 +31,7 @@ G_BEGIN_DECLS
 #define CS_WIRE_MIGRATION_REPORT "(" CS_WIRE_REPORT "ub)"
 #define CS_WIRE_HEALTH_REPORT "(s" CS_HEALTH_TYPE ")"
 #define CS_WIRE_CHECK_REPORT "(s" CS_HEALTH_RESULT_TYPE ")"
+#define CS_WIRE_DIAGNOSIS_REPORT "(s" CS_HEALTH_DIAGNOSIS_TYPE ")"
 /* The answer to a probe order: resource ID, run number, result, role, message. */
 #define CS_WIRE_PROBE_REPORT "(stuus)"
 #define CS_WIRE_HELD_ROLES "a{s(ub)}"
