@@ -5,11 +5,11 @@
 #include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-engine.h"
-#include "cs-failure.h"
 #include "cs-jobs.h"
 #include "cs-lease-expiry.h"
 #include "cs-lease.h"
 #include "cs-ownership.h"
+#include "cs-recovery-state.h"
 #include "cs-remains.h"
 #include "cs-retry.h"
 #include "cs-run.h"
@@ -41,12 +41,10 @@ timer_went_off (CsEngine *self, CsTimerKind kind, const char *id)
 
   switch (kind)
     {
-    case CS_TIMER_RESTART:
-      if (resource != NULL)
-        cs_failure_end_delay (self, resource);
-      break;
     case CS_TIMER_RETRY:
-      if (resource != NULL)
+      if (resource != NULL && cs_recovery_is_at (resource, CS_RECOVERY_RESTARTING))
+        cs_recovery_schedule (self, resource, 0);
+      else if (resource != NULL)
         cs_retry_now (self, resource);
       break;
     case CS_TIMER_TERMINATE:

@@ -19,14 +19,6 @@
 #include "cs-doubt-record.h"
 #include "cs-doubt.h"
 #include "cs-drain.h"
-#include "cs-reach-gossip.h"
-#include "cs-reach-keeper.h"
-#include "cs-reach-observer.h"
-#include "cs-review-gossip.h"
-#include "cs-review-schedule.h"
-#include "cs-reviews.h"
-#include "cs-safety.h"
-#include "cs-step-check.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-engine.h"
@@ -62,23 +54,32 @@
 #include "cs-probe-state.h"
 #include "cs-probe-triggers.h"
 #include "cs-problem-watch.h"
+#include "cs-reach-gossip.h"
+#include "cs-reach-keeper.h"
+#include "cs-reach-observer.h"
 #include "cs-reason.h"
 #include "cs-reconcile.h"
 #include "cs-record.h"
 #include "cs-remote-state.h"
 #include "cs-resource-config.h"
 #include "cs-retry.h"
+#include "cs-review-gossip.h"
+#include "cs-review-schedule.h"
+#include "cs-reviews.h"
 #include "cs-rivals.h"
 #include "cs-roles.h"
 #include "cs-room-keeper.h"
 #include "cs-rule-moves.h"
 #include "cs-run.h"
+#include "cs-safety.h"
 #include "cs-sbd-check.h"
 #include "cs-self-fencing.h"
 #include "cs-sequence-driver.h"
 #include "cs-shutdown-state.h"
 #include "cs-shutdown.h"
+#include "cs-sick-instance.h"
 #include "cs-sickness.h"
+#include "cs-step-check.h"
 #include "cs-successor.h"
 #include "cs-survivor.h"
 #include "cs-timers.h"
@@ -353,7 +354,7 @@ look_at_group (CsEngine *self,
     {
       cs_last_ran_look (self, group);
       cs_remote_state_show_group (self, group);
-      cs_sickness_note_peer (self, group);
+      cs_sick_instance_note_peer (self, group);
       cs_probes_look_at_group (self, group);
       cs_definition_sync_look (self, group);
       return;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-recovery-state.h"
 #include "cs-run.h"
 #include "plan-check.h"
 #include "story.h"
@@ -76,7 +77,7 @@ is_retry_within (Team *team, guint ms)
 
   for (guint i = 0; i < resources->len; i++)
     {
-      gint64 retry_us = cs_engine_resource_run (resources->pdata[i])->retry_us;
+      gint64 retry_us = cs_retry_get_time (resources->pdata[i]);
 
       if (retry_us != 0 && retry_us < team->now.steady_us + (gint64) ms * 1000)
         return TRUE;

@@ -21,31 +21,48 @@ check_free (gpointer data)
   g_free (data);
 }
 
-static gboolean
-passes (TeamNode *node, const TeamMonitor *monitor)
+static CsEvidence
+get_evidence (TeamNode *node, const TeamMonitor *monitor)
 {
   CsResource *resource = node->model != NULL ? cs_model_get_resource (node->model, monitor->id) : NULL;
 
-  return !monitor->is_hung && monitor->busy_checks == 0
-         && (resource == NULL || !g_hash_table_contains (node->sick, cs_resource_get_name (resource)));
+  if (monitor->is_hung || monitor->busy_checks > 0)
+    return monitor->is_hung ? CS_EVIDENCE_HUNG : CS_EVIDENCE_NOT_LISTENING;
+  if (resource == NULL || !g_hash_table_contains (node->sick, cs_resource_get_name (resource)))
+    return CS_EVIDENCE_NONE;
+  return node->evidence != CS_EVIDENCE_NONE ? node->evidence : CS_EVIDENCE_ERRORS;
+}
+
+static gboolean
+passes (TeamNode *node, const TeamMonitor *monitor)
+{
+  return get_evidence (node, monitor) == CS_EVIDENCE_NONE;
 }
 
 static void
 report_check (TeamNode *node, TeamMonitor *monitor, CsHealthState state)
 {
+  static const char *const messages[CS_N_EVIDENCE] = {
+    [CS_EVIDENCE_HUNG] = "no answer", [CS_EVIDENCE_BUSY] = "no answer", [CS_EVIDENCE_STORAGE] = "no answer",
+    [CS_EVIDENCE_ERRORS] = "status 502", [CS_EVIDENCE_FLAKY] = "status 502", [CS_EVIDENCE_CLOSED] = "status 503",
+    [CS_EVIDENCE_NOT_LISTENING] = "connection refused", [CS_EVIDENCE_OUTDATED] = "connection refused",
+  };
+  CsEvidence evidence = get_evidence (node, monitor);
   CsHealthResult result = { .state = state,
                             .acts = TRUE,
                             .sees_work = !monitor->is_old,
-                            .has_timed_out = monitor->is_hung,
+                            .has_timed_out = g_strcmp0 (messages[evidence], "no answer") == 0,
                             .window_ms = INTERVAL_MS * MISSES,
-                            .message = state == CS_HEALTH_PASSING ? NULL
-                                       : monitor->is_hung         ? "no answer"
-                                                                  : "status 502" };
+                            .message = messages[evidence],
+                            .evidence = evidence,
+                            .is_flaky = node->evidence == CS_EVIDENCE_FLAKY,
+                            .new_check = evidence == CS_EVIDENCE_OUTDATED ? "http://:81/" : NULL };
   CsReport *report;
 
-  if (state == monitor->check)
+  if (state == monitor->check && evidence == monitor->evidence)
     return;
   monitor->check = state;
+  monitor->evidence = evidence;
   report = cs_report_new (CS_REPORT_CHECK, monitor->id, monitor->run);
   report->health = g_variant_ref_sink (cs_health_result_to_wire (&result));
   team_report (node, report);

@@ -108,6 +108,7 @@ typedef struct
   TeamGuest guest;
   CsHealthState check;  /* as last reported; see team-health.c */
   guint misses;
+  CsEvidence evidence;
   gboolean awaits_check;
   gboolean is_hung;     /* until it is stopped */
   guint busy_checks;    /* its next start misses so many checks, and reports progress */
@@ -157,6 +158,7 @@ typedef struct
   GHashTable *monitors;   /* id -> TeamMonitor */
   GHashTable *broken;     /* set of names of resources that cannot start here */
   GHashTable *sick;       /* set of names of resources that fail their health check here */
+  CsEvidence evidence;    /* how they fail it; by default with errors */
   GHashTable *stuck;      /* set of names of resources that cannot be stopped here */
   GHashTable *refused;    /* likewise, and say that trying here is useless */
   GHashTable *strays;     /* id -> CsProbeResult: copies that the cluster did not start */

@@ -78,7 +78,7 @@ show_another_state (void)
 static void
 delay_a_restart_without_a_timer (void)
 {
-  cs_engine_resource_run (team_resource (team, 1, "web-0"))->restart_us = team->now.steady_us + 1;
+  cs_engine_resource_run (team_resource (team, 1, "web-0"))->recovery.due_us = team->now.steady_us + 1;
   step (1);
 }
 
@@ -121,7 +121,7 @@ START_TEST (a_violated_invariant_aborts_a_test_build)
   expect_abort (outlive_the_lease, "the end of the lease terminates every resource");
   expect_abort (extend_the_lease_without_a_timer, "the end of the lease has a timer");
   expect_abort (show_another_state, "the owner shows the state that the resource has there");
-  expect_abort (delay_a_restart_without_a_timer, "a delayed restart has a timer");
+  expect_abort (delay_a_restart_without_a_timer, "a delayed restart or a retry has a timer");
   expect_abort (lose_a_touched_resource, "a touched resource is in a dirty group");
   expect_abort (keep_an_old_token, "the ownership token is the revision of Owner");
   expect_abort (await_no_commit, "a group waits only for a commit that is in flight");

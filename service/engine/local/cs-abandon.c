@@ -15,6 +15,8 @@
 #include "cs-ownership.h"
 #include "cs-probe-state.h"
 #include "cs-record.h"
+#include "cs-recovery-policy.h"
+#include "cs-recovery-state.h"
 #include "cs-run.h"
 #include "cs-safety.h"
 #include "cs-timers.h"
@@ -86,7 +88,7 @@ static gboolean
 must_fail_over (CsEngine *self, CsResource *resource)
 {
   return !cs_ownership_is_moving (resource->group) && !cs_engine_group_run (resource->group)->is_change_asked
-         && g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_RESTART_ACTION), "failover")
+         && cs_recovery_choose (resource, &(CsRecoveryCase){ .evidence = CS_EVIDENCE_STUCK, .can_move = TRUE }) == CS_RECOVERY_LEAVING
          && cs_engine_resource_run (resource)->fence_step == CS_FENCE_STEP_NONE && cs_decide_wants (self, resource)
          && cs_lease_may_start (self, NULL);
 }
@@ -111,8 +113,9 @@ look_at (CsEngine *self, CsResource *resource)
   run->is_abandoned = cs_ownership_is_moving (resource->group);
   if (run->is_abandoned && !was_abandoned)
     cs_abandon_record (self, resource);
-  if (resource->group->part == CS_PART_NONE && must_fail_over (self, resource))
-    cs_failover_begin (self, resource, _("does not stop"), CS_FAILOVER_FAILED);
+  if (resource->group->part == CS_PART_NONE && must_fail_over (self, resource)
+      && !cs_failover_begin (self, resource, CS_EVIDENCE_STUCK, _("does not stop"), FALSE) && cs_recovery_is_at (resource, CS_RECOVERY_LEAVING))
+    cs_recovery_end (self, resource);
 }
 
 /* Runs before @group is reconciled, whichever node owns it. */

@@ -14,8 +14,8 @@
 #include "cs-migration.h"
 #include "cs-object-keys.h"
 #include "cs-ownership.h"
+#include "cs-recovery-state.h"
 #include "cs-remains.h"
-#include "cs-retry-state.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
 #include "cs-timers.h"
@@ -46,14 +46,12 @@ static void
 begin_afresh (CsEngine   *self,
               CsResource *resource)
 {
-  CsResourceRun *run = cs_engine_resource_run (resource);
-
   if (is_meant (self) && cs_ownership_is_mine (self, resource->group))
     cs_failure_forget (self, resource);
   else
     {
       cs_run_set_asked (resource, CS_ASK_SUSPEND, FALSE);
-      cs_retry_note_remote (resource, FALSE, run->retry_us);
+      cs_recovery_note_remote (resource, CS_RECOVERY_NONE, CS_EVIDENCE_NONE, 0);
       cs_retry_reset (self, resource);
       cs_hearing_ask_anew (self, resource);
     }

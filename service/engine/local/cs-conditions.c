@@ -21,6 +21,7 @@
 #include "cs-probe-state.h"
 #include "cs-probe-wait.h"
 #include "cs-providers.h"
+#include "cs-recovery-state.h"
 #include "cs-rivals.h"
 #include "cs-room-grant.h"
 #include "cs-run.h"
@@ -113,7 +114,7 @@ check_restart_limit (const CsRunCheck *check)
 {
   const CsWhy *why = check->resource->why;
 
-  if (!cs_engine_resource_run (check->resource)->is_given_up)
+  if (!cs_recovery_is_at (check->resource, CS_RECOVERY_WAITING))
     return CS_RUN_ALLOWED;
   return CS_RUN_REFUSE (check, CS_RUN_BLOCKED,
                         why != NULL ? cs_why_copy (why)
@@ -123,7 +124,7 @@ check_restart_limit (const CsRunCheck *check)
 static CsRunVerdict
 check_restart_delay (const CsRunCheck *check)
 {
-  if (cs_engine_resource_run (check->resource)->restart_us == 0)
+  if (!cs_recovery_is_at (check->resource, CS_RECOVERY_RESTARTING) || cs_engine_resource_run (check->resource)->recovery.due_us == 0)
     return CS_RUN_ALLOWED;
   return CS_RUN_REFUSE (
     check, CS_RUN_WAITS,

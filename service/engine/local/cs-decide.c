@@ -14,6 +14,7 @@
 #include "cs-maintenance-state.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
+#include "cs-recovery-state.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
 #include "cs-successor.h"
@@ -168,7 +169,7 @@ cs_decide_stays (CsEngine   *self,
   run->mark = self->runs->mark;
   run->stays = FALSE; /* dependencies have no circle; should one ever be there, it stops */
   run->stays = ((run->asks & CS_ASK_SUSPEND) ? may_host (self, resource) : !(run->asks & CS_ASK_RESTART) && cs_decide_wants (self, resource)) && !must_stop (self, resource) &&
-               cs_dependencies_hold (self, resource, stays_online, NULL);
+               !cs_recovery_is_stopping (resource) && cs_dependencies_hold (self, resource, stays_online, NULL);
   return run->stays;
 }
 
@@ -255,7 +256,7 @@ gboolean
 cs_decide_is_blocked (CsEngine   *self,
                       CsResource *resource)
 {
-  return self->is_settled && cs_engine_resource_run (resource)->failover == CS_FAILOVER_NONE && !cs_ownership_is_moving (resource->group)
+  return self->is_settled && !cs_recovery_is_at (resource, CS_RECOVERY_LEAVING) && !cs_ownership_is_moving (resource->group)
          && cs_conditions_check (self, resource, CS_QUESTION_BLOCKED, CS_TOPICS_ALL, NULL) != CS_RUN_ALLOWED;
 }
 

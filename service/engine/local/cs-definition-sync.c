@@ -16,8 +16,8 @@
 #include "cs-ownership.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
+#include "cs-recovery-state.h"
 #include "cs-resource-config.h"
-#include "cs-retry.h"
 #include "cs-reviews.h"
 #include "cs-run.h"
 #include "cs-timers.h"
@@ -103,8 +103,8 @@ follow_conflict (CsEngine *self, CsResource *resource, CsDefinitionRun *sync)
   gboolean has_ended = sync->has_conflict && conflict == NULL;
 
   sync->has_conflict = conflict != NULL;
-  if (has_ended && cs_engine_resource_run (resource)->is_given_up && cs_ownership_is_mine (self, resource->group))
-    cs_retry_now (self, resource);
+  if (has_ended && cs_recovery_is_at (resource, CS_RECOVERY_WAITING) && cs_ownership_is_mine (self, resource->group))
+    cs_recovery_schedule (self, resource, self->now.steady_us);
 }
 
 static void

@@ -13,8 +13,10 @@
 #include "cs-local-state.h"
 #include "cs-moves.h"
 #include "cs-ownership-change.h"
+#include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-presence.h"
+#include "cs-recovery-state.h"
 #include "cs-rescue.h"
 #include "cs-run.h"
 
@@ -40,16 +42,17 @@ inputs_of (CsEngine   *self,
   return g_variant_dict_end (&inputs);
 }
 
-static void
-send_away (CsEngine   *self,
-           CsResource *resource,
-           CsPlace    *place,
-           const char *why)
+/* Returns the change that sends the group of @resource to @place, for cs_moves_commit(). The resource is leaving from now on. */
+CsTransaction *
+cs_failover_prepare (CsEngine   *self,
+                     CsResource *resource,
+                     CsEvidence  evidence,
+                     CsPlace    *place,
+                     const char *reason)
 {
   CsGroup *group = resource->group;
   CsTransaction *change = cs_engine_new_change (self, NULL);
   g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
-  g_autofree char *reason = g_strdup_printf (_("“%s”: %s"), cs_resource_get_name (resource), why);
   g_autofree char *message = g_strdup_printf (_("Group “%s” is failing over to node “%s”: %s"), cs_group_get_name (group), cs_node_get_name (place->node), reason);
   GVariant *event = g_variant_ref_sink (cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "failover", group->path, cs_group_get_name (group), place->rule,
                                                       inputs_of (self, group, place, resource), message));
@@ -57,11 +60,12 @@ send_away (CsEngine   *self,
   cs_ownership_require_node (self, change, place->node);
   cs_ownership_send (self, change, group, place->node, reason);
   cs_rescue_note_move (placement, change, group, place->node);
-  cs_failover_note (self, change, group, resource->state == CS_RESOURCE_FAILED || resource->state == CS_RESOURCE_OFFLINE_PENDING);
+  cs_failover_note (self, change, group, resource->state != CS_RESOURCE_OFFLINE);
   cs_transaction_add_event (change, event);
   g_variant_unref (event);
   cs_colocation_send_companions (placement, change, group, place->node, FALSE);
-  cs_moves_commit (self, group, change);
+  cs_recovery_enter (self, resource, CS_RECOVERY_LEAVING, evidence, NULL);
+  return change;
 }
 
 /* @may_return: if no untried node is left, take one on which the group has failed. */
@@ -115,28 +119,19 @@ cs_failover_get_target (CsEngine *self,
 
 /* The resource cannot be kept online here, and that affects its group: sends the group to the next node, if there is one. */
 gboolean
-cs_failover_begin (CsEngine        *self,
-                   CsResource      *resource,
-                   const char      *why,
-                   CsFailoverCause  cause)
+cs_failover_begin (CsEngine   *self,
+                   CsResource *resource,
+                   CsEvidence  evidence,
+                   const char *why,
+                   gboolean    may_return)
 {
-  g_autoptr(CsWhy) reason = NULL;
+  g_autoptr(CsWhy) reason = cs_why_new (why, NULL);
   g_auto(CsPlace) place = { NULL };
 
-  if (!choose (self, resource->group, cause != CS_FAILOVER_FAILED, &place))
-    {
-      cs_failover_cancel (resource);
-      return FALSE;
-    }
-  send_away (self, resource, &place, why);
-  cs_engine_resource_run (resource)->failover = cause;
-  reason = cs_why_new (why, NULL);
+  if (!choose (self, resource->group, may_return, &place))
+    return FALSE;
+  cs_moves_commit (self, resource->group,
+                   cs_failover_prepare (self, resource, evidence, &place, CS_FORMAT (_("“%s”: %s"), cs_resource_get_name (resource), why)));
   cs_engine_set_reason (self, resource, reason);
   return TRUE;
-}
-
-void
-cs_failover_cancel (CsResource *resource)
-{
-  cs_engine_resource_run (resource)->failover = CS_FAILOVER_NONE;
 }

@@ -18,16 +18,13 @@
 #include "cs-phrase.h"
 #include "cs-probe-state.h"
 #include "cs-record.h"
-#include "cs-retry-state.h"
+#include "cs-recovery-policy.h"
+#include "cs-recovery-state.h"
 #include "cs-retry.h"
 #include "cs-run.h"
-#include "cs-timers.h"
 
-/*
- * What a failure does. Source: Microsoft's rules for RestartAction, RestartThreshold, RestartPeriod and RetryPeriodOnFailure: so many
- * failures within a sliding window are answered by a restart in place; the next one affects the group, or not; cs-retry.c takes over
- * when neither helps.
- */
+/* Counts the failures of a resource, and takes the step that cs_recovery_choose() names once it is down. RestartAction, RestartThreshold,
+ * RestartPeriod and RetryPeriodOnFailure have Microsoft's meanings. */
 
 static gboolean
 is_recent (CsResource *resource,
@@ -80,13 +77,14 @@ decide (CsEngine   *self,
 static void
 give_up (CsEngine   *self,
          CsResource *resource,
+         CsEvidence  evidence,
          const char *rule,
          const char *why)
 {
   g_autoptr(CsWhy) reason = NULL;
 
-  cs_retry_give_up (self, resource, why);
-  reason = cs_retry_describe (self, resource, g_str_equal (rule, "FailoverImpossible"));
+  cs_retry_give_up (self, resource, evidence, why);
+  reason = cs_retry_describe (self, resource);
   cs_engine_set_reason (self, resource, reason);
   decide (self, resource, CS_EVENT_ERROR, "gave-up", rule, reason->text);
 }
@@ -98,7 +96,7 @@ describe_restart (CsEngine   *self,
 {
   g_autoptr(CsWhy) why_not = NULL;
 
-  if (cs_engine_resource_run (resource)->restart_us != 0 && !cs_decide_is_forbidden (self, resource))
+  if (cs_engine_resource_run (resource)->recovery.due_us != 0 && !cs_decide_is_forbidden (self, resource))
     return g_strdup_printf (_("restarting after a delay of %s (RestartDelayMs)"),
                             CS_DURATION (cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_DELAY)));
   if (cs_decide_is_forbidden (self, resource) || !cs_decide_is_satisfied (self, resource) || !cs_lease_is_held (self)
@@ -110,18 +108,16 @@ describe_restart (CsEngine   *self,
 static void
 restart (CsEngine   *self,
          CsResource *resource,
-         guint       count,
-         guint       threshold)
+         CsEvidence  evidence,
+         guint       count)
 {
-  CsResourceRun *run = cs_engine_resource_run (resource);
+  guint threshold = cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_THRESHOLD);
   guint delay_ms = count > 1 ? cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_DELAY) : 0;
   g_autofree char *when = NULL, *message = NULL;
 
+  cs_recovery_enter (self, resource, CS_RECOVERY_RESTARTING, evidence, NULL);
   if (delay_ms > 0)
-    {
-      run->restart_us = self->now.steady_us + (gint64) delay_ms * 1000;
-      cs_timers_set (self->timers, CS_TIMER_RESTART, resource->id, run->restart_us);
-    }
+    cs_recovery_schedule (self, resource, self->now.steady_us + (gint64) delay_ms * 1000);
   cs_decide_begin_pass (self);
   when = describe_restart (self, resource);
   message = g_strdup_printf (_("failure %u of the %u that are allowed within %s: %s"),
@@ -133,10 +129,11 @@ restart (CsEngine   *self,
 static void
 fail_over (CsEngine   *self,
            CsResource *resource,
+           CsEvidence  evidence,
            const char *why)
 {
-  if (!cs_failover_begin (self, resource, why, CS_FAILOVER_FAILED))
-    give_up (self, resource, "FailoverImpossible", why);
+  if (!cs_failover_begin (self, resource, evidence, why, FALSE))
+    give_up (self, resource, evidence, "FailoverImpossible", why);
 }
 
 /* Why an operator does not let it start on its node; NULL: nothing speaks against it. */
@@ -156,7 +153,7 @@ gboolean
 cs_failure_must_leave (CsNode     *owner,
                        CsResource *resource)
 {
-  return why_barred (owner, resource) != NULL && g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_RESTART_ACTION), "failover");
+  return why_barred (owner, resource) != NULL && cs_recovery_choose (resource, &(CsRecoveryCase){ .evidence = CS_EVIDENCE_BARRED, .can_move = TRUE }) == CS_RECOVERY_LEAVING;
 }
 
 /* What is to be started and may not be here takes its group to another node, if that may fail over. Returns: whether it does */
@@ -167,70 +164,74 @@ cs_failure_leave_barred_node (CsEngine   *self,
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (resource->group));
 
   return owner != NULL && owner->is_local && cs_failure_must_leave (owner, resource)
-         && cs_failover_begin (self, resource, why_barred (owner, resource), CS_FAILOVER_BARRED);
+         && cs_failover_begin (self, resource, CS_EVIDENCE_BARRED, why_barred (owner, resource), TRUE);
 }
 
-/* What the restart policy does about failure number @count within the window. */
-CsFailureResponse
-cs_failure_get_response (CsResource *resource,
-                         guint       count)
+/* Returns the step that one more crash would lead to. */
+CsRecoveryStep
+cs_failure_predict (CsResource *resource,
+                    gint64      wall_us)
 {
-  const char *action = cs_properties_get_string (&resource->properties, CS_RESOURCE_RESTART_ACTION);
-
-  if (!g_str_equal (action, "none") && count <= cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_THRESHOLD))
-    return CS_RESPONSE_RESTART;
-  return g_str_equal (action, "failover") ? CS_RESPONSE_FAIL_OVER : CS_RESPONSE_GIVE_UP;
+  return cs_recovery_choose (resource, &(CsRecoveryCase){ .evidence = CS_EVIDENCE_DEAD, .failures = cs_failure_count (resource, wall_us) + 1, .can_move = TRUE });
 }
 
-/* Whether another start on this node would only wait for the health check again. */
-static gboolean
-is_restart_useless (CsResource *resource)
+static CsRecoveryCase
+collect_facts (CsResource *resource,
+               CsVerdict   verdict)
 {
-  const CsSickness *sickness = &cs_engine_resource_run (resource)->sickness;
+  const CsResourceRun *run = cs_engine_resource_run (resource);
 
-  if (sickness->cause != NULL)
-    return sickness->is_leaving;
-  return resource->check.state == CS_HEALTH_FAILED && sickness->starting_us != 0 && resource->properties.values[CS_RESOURCE_RESTART_THRESHOLD] == NULL;
+  if (verdict == CS_VERDICT_NOT_ON_ANY_NODE || verdict == CS_VERDICT_NOT_ON_THIS_NODE)
+    return (CsRecoveryCase){ .evidence = verdict == CS_VERDICT_NOT_ON_ANY_NODE ? CS_EVIDENCE_MISCONFIGURED : CS_EVIDENCE_UNFIT_NODE };
+  if (cs_recovery_is_stopping (resource))
+    return (CsRecoveryCase){ .step = run->recovery.step, .evidence = run->recovery.evidence };
+  if (resource->check.state == CS_HEALTH_FAILED && run->starting_us != 0)
+    return (CsRecoveryCase){ .evidence = CS_EVIDENCE_DEMANDED, .is_start = TRUE };
+  return (CsRecoveryCase){ .evidence = CS_EVIDENCE_DEAD };
+}
+
+/* Returns why the resource is not restarted, and sets @rule to the setting that is responsible. */
+static char *
+describe_end (CsResource           *resource,
+              const CsRecoveryCase *facts,
+              const char          **rule)
+{
+  *rule = facts->evidence == CS_EVIDENCE_MISCONFIGURED ? "NotOnAnyNode" : "RestartAction";
+  if (facts->evidence == CS_EVIDENCE_MISCONFIGURED || facts->evidence == CS_EVIDENCE_UNFIT_NODE)
+    return g_strdup (cs_recovery_describe_evidence (facts->evidence));
+  if (cs_recovery_has_action (resource, "none"))
+    return g_strdup (_("automatic restart is off (RestartAction=none)"));
+  *rule = "RestartThreshold";
+  if (cs_evidence_is_from_check (facts->evidence))
+    return g_strdup (_("fails its health check on this node"));
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                       "failed %u time within %s (restart limit: %u)",
+                                       "failed %u times within %s (restart limit: %u)", facts->failures),
+                          facts->failures, CS_DURATION (cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_PERIOD)),
+                          cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_THRESHOLD));
 }
 
 static void
-act (CsEngine   *self,
-     CsResource *resource,
-     CsVerdict   verdict)
+act (CsEngine       *self,
+     CsResource     *resource,
+     CsRecoveryCase  facts)
 {
-  const char *action = cs_properties_get_string (&resource->properties, CS_RESOURCE_RESTART_ACTION);
-  guint threshold = cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_THRESHOLD);
-  guint count = cs_failure_count (resource, self->now.wall_us);
-  CsFailureResponse response = cs_failure_get_response (resource, count);
   g_autofree char *why = NULL;
+  CsRecoveryStep step;
+  const char *rule;
 
-  if (cs_group_is_held (resource->group) && !g_str_equal (action, "none"))
+  facts.failures = cs_failure_count (resource, self->now.wall_us);
+  facts.can_move = TRUE; /* fail_over() finds out */
+  step = cs_recovery_choose (resource, &facts);
+  why = describe_end (resource, &facts, &rule);
+  if (cs_group_is_held (resource->group) && !cs_recovery_has_action (resource, "none"))
     decide (self, resource, CS_EVENT_WARNING, "restart-held", "Hold", _("not restarted while the group is on hold"));
-  else if (verdict == CS_VERDICT_NOT_ON_ANY_NODE)
-    give_up (self, resource, "NotOnAnyNode", _("cannot start on any node with its current properties"));
-  else if (verdict == CS_VERDICT_NOT_ON_THIS_NODE && g_str_equal (action, "failover"))
-    fail_over (self, resource, _("cannot start on this node"));
-  else if (verdict == CS_VERDICT_NOT_ON_THIS_NODE)
-    give_up (self, resource, "RestartAction", _("cannot start on this node"));
-  else if (g_str_equal (action, "none"))
-    give_up (self, resource, "RestartAction", _("automatic restart is off (RestartAction=none)"));
-  else if (is_restart_useless (resource) && g_str_equal (action, "failover"))
-    fail_over (self, resource, _("fails its health check on this node"));
-  else if (response == CS_RESPONSE_RESTART && cs_failure_leave_barred_node (self, resource))
-    return;
-  else if (response == CS_RESPONSE_RESTART)
-    restart (self, resource, count, threshold);
-  else
-    {
-      why = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
-                                          "failed %u time within %s (restart limit: %u)",
-                                          "failed %u times within %s (restart limit: %u)", count),
-                             count, CS_DURATION (cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_PERIOD)), threshold);
-      if (response == CS_RESPONSE_FAIL_OVER)
-        fail_over (self, resource, why);
-      else
-        give_up (self, resource, "RestartThreshold", why);
-    }
+  else if (step == CS_RECOVERY_LEAVING)
+    fail_over (self, resource, facts.evidence, why);
+  else if (step == CS_RECOVERY_WAITING)
+    give_up (self, resource, facts.evidence, rule, why);
+  else if (!cs_failure_leave_barred_node (self, resource))
+    restart (self, resource, facts.evidence, facts.failures);
 }
 
 /* The resource is down, because it failed. @counts: it is its own failure, not that of its monitor. */
@@ -245,13 +246,15 @@ cs_failure_happened (CsEngine   *self,
   gboolean was_stopped = cs_probes_note_failure (self, resource), is_maintained = was_stopped || cs_resource_is_maintained (resource);
   /* A guest outlives its resource monitor. */
   GVariant *inputs = !counts && run->is_left && cs_resource_can_migrate (resource) ? g_variant_new_parsed ("{'keeps-running': <true>}") : NULL;
+  CsRecoveryCase facts = collect_facts (resource, verdict);
 
-  if (counts && !is_maintained && run->sickness.cause == NULL)
+  if (counts && !is_maintained && !cs_recovery_is_stopping (resource))
     cs_failed_starts_note_failure (self, resource, message);
   cs_engine_set_state (self, resource, CS_RESOURCE_FAILED, message);
   cs_engine_record (self, cs_event_new (self->now.wall_us, is_maintained ? CS_EVENT_NOTICE : CS_EVENT_ERROR, "resource-failed", resource->path,
                                         cs_resource_get_name (resource), NULL, inputs, message != NULL ? message : _("failed")));
-  run->restart_us = 0;
+  if (run->recovery.step != CS_RECOVERY_LEAVING && run->recovery.step != CS_RECOVERY_WAITING)
+    cs_recovery_end (self, resource);
   if (!cs_decide_wants (self, resource))
     return;
   if (counts && !was_stopped)
@@ -262,7 +265,7 @@ cs_failure_happened (CsEngine   *self,
       g_array_append_val (resource->failures, self->now.wall_us);
     }
   if (!is_maintained && !cs_ownership_is_moving (resource->group) && (counts || verdict != CS_VERDICT_NONE))
-    act (self, resource, verdict);
+    act (self, resource, facts);
 }
 
 /* Its group was to leave, and that came to nothing: it is tried again, with whoever is there now. */
@@ -275,21 +278,13 @@ cs_failure_go_on (CsEngine   *self,
 
   if (cs_ownership_is_moving (resource->group) || cs_engine_group_run (resource->group)->is_change_asked)
     return;
-  if (run->failover != CS_FAILOVER_BARRED)
+  if (run->recovery.evidence != CS_EVIDENCE_BARRED && !cs_evidence_is_from_outside (run->recovery.evidence))
     {
-      fail_over (self, resource, why);
+      fail_over (self, resource, run->recovery.evidence, why);
       return;
     }
-  cs_failover_cancel (resource); /* nothing is given up: it starts wherever it may first */
+  cs_recovery_end (self, resource); /* nothing is given up: it starts wherever it may first */
   cs_engine_mark_group (self, resource->group);
-}
-
-void
-cs_failure_end_delay (CsEngine   *self,
-                      CsResource *resource)
-{
-  cs_engine_resource_run (resource)->restart_us = 0;
-  cs_timers_clear (self->timers, CS_TIMER_RESTART, resource->id);
 }
 
 /* Ends whatever keeps the resource down after a failure or a canceled operation. Its history is kept. */
@@ -297,9 +292,7 @@ void
 cs_failure_cancel (CsEngine   *self,
                    CsResource *resource)
 {
-  cs_failure_end_delay (self, resource);
-  cs_retry_cancel (self, resource);
-  cs_failover_cancel (resource);
+  cs_recovery_end (self, resource);
   cs_run_set_asked (resource, CS_ASK_SUSPEND, FALSE);
 }
 

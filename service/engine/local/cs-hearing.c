@@ -141,7 +141,7 @@ take_word (GHashTable   *words,
     return FALSE;
   if (before != NULL && !before->is_asked_anew && before->round_us == word.round_us && has_same_bytes (before->said, word.said)
       && has_same_bytes (before->health, word.health) && has_same_bytes (before->parts, word.parts)
-      && has_same_bytes (before->check, word.check) && before->is_plain == word.is_plain)
+      && has_same_bytes (before->check, word.check) && before->is_plain == word.is_plain && before->step == word.step && before->evidence == word.evidence)
     {
       before->number = word.number;
       before->revision = word.revision;
@@ -202,6 +202,7 @@ take_items (CsEngine     *self,
   const char *parts_key = of_resources ? CS_GOSSIP_RESOURCE_PARTS : CS_GOSSIP_GROUP_PARTS;
   g_autoptr(GHashTable) parts = index_extras (status, parts_key, "a{s" CS_GOSSIP_PARTS_TYPE "}");
   g_autoptr(GHashTable) checks = index_extras (status, "checks", "a{s" CS_HEALTH_RESULT_TYPE "}");
+  g_autoptr(GHashTable) diagnoses = index_extras (status, "diagnoses", "a{s" CS_HEALTH_DIAGNOSIS_TYPE "}"), steps = index_extras (status, "steps", "a{s(yy)}");
 
   common.is_plain = !g_variant_lookup (status, parts_key, "*", NULL);
   for (gsize i = 0, count = g_variant_n_children (items); i < count; i++)
@@ -214,7 +215,11 @@ take_items (CsEngine     *self,
       word.said = said;
       word.parts = g_hash_table_lookup (parts, id);
       word.health = of_resources ? extra : NULL;
-      word.check = of_resources ? g_hash_table_lookup (checks, id) : NULL;
+      word.check = of_resources ? g_hash_table_lookup (g_hash_table_contains (diagnoses, id) ? diagnoses : checks, id) : NULL;
+      if (g_hash_table_contains (steps, id))
+        g_variant_get (g_hash_table_lookup (steps, id), "(yy)", &word.step, &word.evidence);
+      if (word.step >= CS_N_RECOVERY_STEPS || word.evidence >= CS_N_EVIDENCE)
+        word.step = word.evidence = 0;
       word.round_us = !of_resources && extra != NULL ? MAX (g_variant_get_int64 (extra), 0) : 0;
       if (take_word (of_resources ? heard->resources : heard->groups, id, word))
         mark (self, id, of_resources);

@@ -22,12 +22,13 @@ typedef struct
   gboolean is_cold_held; /* of a group; the rest is of a resource */
   const char *detail;
   GVariant *health; /* (owned) (nullable) */
-  GVariant *check;  /* (owned) (nullable): CS_HEALTH_RESULT_TYPE */
+  GVariant *check;  /* (owned) (nullable): for cs_health_result_set() */
   guint32 monitor_process;
   gsize n_failures;
   const gint64 *failures;
   guint64 times_online;
   gint64 retry_us;
+  guchar step, evidence;
   gboolean is_given_up;
   gboolean cannot_stop;
   gboolean is_asked_anew; /* a retry has been requested since, so it no longer counts as given up */

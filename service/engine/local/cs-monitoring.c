@@ -22,6 +22,7 @@
 #include "cs-object-keys.h"
 #include "cs-ownership.h"
 #include "cs-record.h"
+#include "cs-recovery-state.h"
 #include "cs-remains.h"
 #include "cs-run.h"
 #include "cs-secret.h"
@@ -148,9 +149,9 @@ went_offline (CsEngine   *self,
   CsResourceRun *run = cs_engine_resource_run (resource);
 
   note_duration (self, resource, FALSE);
-  if (run->sickness.cause != NULL)
+  if (cs_recovery_is_stopping (resource))
     {
-      cs_failure_happened (self, resource, CS_VERDICT_NONE, TRUE, run->sickness.cause);
+      cs_failure_happened (self, resource, CS_VERDICT_NONE, TRUE, run->recovery.cause);
       return;
     }
   if (run->asks & CS_ASK_FAILURE)

@@ -21,7 +21,7 @@
 #include "cs-record.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
-#include "cs-sickness.h"
+#include "cs-sick-instance.h"
 #include "cs-ties.h"
 
 /*
@@ -303,7 +303,7 @@ publish (CsEngine *self, CsGroup *group, const CsPhase *phase, const Survey *sur
   CsPhaseRun *run = &cs_engine_group_run (group)->phase;
   gboolean is_stalled =
     cs_group_is_desired (group) && !must_stop (self, group, CS_TOPIC_MOVE)
-    && ((run->supply != CS_SUPPLY_SERVING && survey->is_stuck) || cs_sickness_is_shunned (self, group));
+    && ((run->supply != CS_SUPPLY_SERVING && survey->is_stuck) || cs_sick_instance_is_shunned (self, group));
   CsPhaseKind kind = survey->is_wanted ? CS_PHASE_WAITING : CS_PHASE_OFFLINE;
 
   if (run->supply == CS_SUPPLY_SERVING)

@@ -8,6 +8,7 @@
 #include "cs-ownership.h"
 #include "cs-reach-judge.h"
 #include "cs-reach-targets.h"
+#include "cs-recovery-policy.h"
 
 /* Derives the verdict about a group from the sightings and the interfaces. A node is blamed only if another one does
  * better, so a fault of the whole network moves nothing. */
@@ -158,10 +159,11 @@ allows_move (Judge *self, const CsReachRequest *request)
   CsResource *address = cs_model_get_resource (self->engine->model, self->address->resource);
   CsResource *served = request != NULL ? cs_model_get_resource (self->engine->model, request->resource) : NULL;
 
-  return g_str_equal (cs_properties_get_string (&address->properties, CS_RESOURCE_RESTART_ACTION), "failover")
-         && (served == NULL
-             || !g_str_equal (cs_properties_get_string (&served->properties, CS_RESOURCE_HEALTH_CHECK_ACTION),
-                              "report"));
+  /* An instance never moves, so its RestartAction says nothing about the addresses that follow it. */
+  if (served != NULL && served->group == self->group && !cs_recovery_has_action (served, "failover"))
+    return FALSE;
+  return cs_recovery_has_action (address, "failover")
+         && (served == NULL || !g_str_equal (cs_properties_get_string (&served->properties, CS_RESOURCE_HEALTH_CHECK_ACTION), "report"));
 }
 
 /* Takes the reason in @outage. One that allows a move wins, and then the more severe one. */
@@ -179,6 +181,7 @@ note_outage (Judge *self, CsReachFault outage, const CsReachRequest *request)
   g_free (verdict->outage.why);
   g_free (verdict->culprit);
   verdict->outage = outage;
+  g_ptr_array_find (self->entry->addresses, self->address, &verdict->address);
   verdict->may_move = may_move;
   verdict->culprit = request != NULL ? g_strdup (request->resource) : NULL;
 }

@@ -8,12 +8,11 @@
 #include "cs-commit.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
-#include "cs-event.h"
 #include "cs-failover-history.h"
+#include "cs-failover.h"
 #include "cs-followers.h"
 #include "cs-live-moves.h"
 #include "cs-moves.h"
-#include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
 #include "cs-reach-judge.h"
@@ -21,6 +20,8 @@
 #include "cs-reach-observer.h"
 #include "cs-reach-targets.h"
 #include "cs-reachability.h"
+#include "cs-recovery-policy.h"
+#include "cs-recovery-state.h"
 #include "cs-rescue.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
@@ -162,56 +163,56 @@ choose (CsPlacement *placement, CsGroup *group, CsPlace *place)
              || cs_failover_get_rest (self, group, place->node, RETURN_US) == 0);
 }
 
-static void
-leave (CsEngine *self, const CsReachGroup *entry, CsGroup *group, GPtrArray *passing)
+/* Returns whether the group of @address leaves. */
+static gboolean
+leave (CsEngine *self, const CsReachGroup *entry, CsResource *address, CsEvidence evidence, GPtrArray *passing)
 {
+  CsGroup *group = address->group;
   g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
-  g_autofree char *why = NULL, *message = NULL, *key = cs_reach_dup_record_key (group);
-  g_autoptr(GVariant) record = NULL;
+  g_autofree char *why = NULL, *key = cs_reach_dup_record_key (group);
+  g_autoptr(GVariant) record = build_record (self, entry, group, passing, TRUE);
   g_auto(CsPlace) place = { NULL };
+  CsRecoveryCase facts = { .evidence = evidence, .is_running = TRUE, .has_moved = cs_reach_has_moved (self, group) };
   CsTransaction *change;
 
-  if (!choose (placement, group, &place))
-    return;
+  facts.can_move = !cs_group_is_held (group) && !cs_live_moves_are_paused (self, group) && choose (placement, group, &place);
+  if (cs_recovery_choose (address, &facts) != CS_RECOVERY_LEAVING)
+    return FALSE;
   why = g_strdup_printf (_("clients cannot reach it on node “%s”: %s"),
                             cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (group)),
                             entry->verdict.outage.why);
-  message = g_strdup_printf (_("Group “%s” is failing over to node “%s”: %s"), cs_group_get_name (group),
-                                cs_node_get_name (place.node), why);
-  change = cs_engine_new_change (self, NULL);
-  cs_ownership_require_node (self, change, place.node);
-  cs_ownership_send (self, change, group, place.node, why);
-  cs_rescue_note_move (placement, change, group, place.node);
-  cs_failover_note (self, change, group, TRUE);
-  if (entry->verdict.outage.kind == CS_REACH_PORT)
-    {
-      record = build_record (self, entry, group, passing, TRUE);
-      cs_transaction_set (change, key, record);
-    }
-  cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "failover", group->path,
-                                                  cs_group_get_name (group), CS_REACH_RULE, place.inputs, message));
-  cs_colocation_send_companions (placement, change, group, place.node, FALSE);
+  place.rule = CS_REACH_RULE;
+  change = cs_failover_prepare (self, address, evidence, &place, why);
+  if (evidence == CS_EVIDENCE_UNREACHABLE)
+    cs_transaction_set (change, key, record);
   cs_moves_commit (self, group, change);
+  return TRUE;
 }
 
-/* Returns the steady time at which to look again. */
+/* The address that clients cannot reach has the step of recovery. Returns the steady time at which to look again. */
 static gint64
-consider_leaving (CsEngine *self, const CsReachGroup *entry, CsGroup *group, GPtrArray *passing)
+recover (CsEngine *self, const CsReachGroup *entry, CsGroup *group, GPtrArray *passing)
 {
   CsReachKind kind = entry->verdict.outage.kind;
-  gint64 due_us = MAX (entry->outage_us + HOLD_US, entry->calm_us);
+  CsEvidence evidence = kind == CS_REACH_PORT ? CS_EVIDENCE_UNREACHABLE : CS_EVIDENCE_DISCONNECTED;
+  gint64 due_us = MAX (MAX (entry->outage_us + HOLD_US, entry->calm_us), kind == CS_REACH_GATEWAY ? entry->gateway_calm_us : 0);
 
+  for (guint i = 0; i < entry->addresses->len && !cs_ownership_is_moving (group) && !cs_engine_group_run (group)->is_change_asked; i++)
+    {
+      CsResource *address = cs_model_get_resource (self->model, ((CsReachAddress *) entry->addresses->pdata[i])->resource);
+      const CsRecovery *recovery = &cs_engine_resource_run (address)->recovery;
+      gboolean is_lost = kind != CS_REACH_FINE && i == entry->verdict.address;
+
+      if (is_lost && entry->outage_us != 0 && self->now.steady_us >= due_us && leave (self, entry, address, evidence, passing))
+        break;
+      if (cs_evidence_is_from_outside (recovery->evidence) && (!is_lost || recovery->step != CS_RECOVERY_REPORTING))
+        cs_recovery_end (self, address);
+      if (is_lost && recovery->step == CS_RECOVERY_NONE)
+        cs_recovery_enter (self, address, CS_RECOVERY_REPORTING, evidence, NULL);
+    }
   if (entry->outage_us == 0)
     return G_MAXINT64;
-  if (kind == CS_REACH_GATEWAY)
-    due_us = MAX (due_us, entry->gateway_calm_us);
-  if (self->now.steady_us < due_us)
-    return due_us;
-  /* A failed request does not show that another node would do better, so it is worth one move. */
-  if (!cs_group_is_held (group) && !cs_ownership_is_moving (group) && !cs_engine_group_run (group)->is_change_asked
-      && !cs_live_moves_are_paused (self, group) && (kind != CS_REACH_PORT || !cs_reach_has_moved (self, group)))
-    leave (self, entry, group, passing);
-  return self->now.steady_us + RECHECK_US;
+  return self->now.steady_us < due_us ? due_us : self->now.steady_us + RECHECK_US;
 }
 
 static gint64
@@ -227,7 +228,7 @@ look_at_group (CsEngine *self, CsReachGroup *entry, const GPtrArray *nodes, CsTr
   if (!cs_ownership_is_mine (self, group) || !self->presence->membership->has_quorum)
     return next_us;
   update_record (self, entry, group, passing, records);
-  leave_us = consider_leaving (self, entry, group, passing);
+  leave_us = recover (self, entry, group, passing);
   return MIN (next_us, leave_us);
 }
 

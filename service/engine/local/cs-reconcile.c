@@ -12,8 +12,8 @@
 #include "cs-probe-triggers.h"
 #include "cs-providers.h"
 #include "cs-reconcile.h"
+#include "cs-recovery-state.h"
 #include "cs-remains.h"
-#include "cs-retry-state.h"
 #include "cs-run.h"
 
 /* Brings the resources of a group that this node owns to their desired state. */
@@ -34,19 +34,19 @@ look_at_stopped (CsEngine *self, CsResource *resource)
     {
       if (resource->state == CS_RESOURCE_FAILED && !(run->asks & CS_ASK_SUSPEND))
         cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE, NULL);
-      if (run->is_given_up)
-        cs_retry_cancel (self, resource);
+      if (run->recovery.step == CS_RECOVERY_WAITING || run->recovery.step == CS_RECOVERY_RESTARTING)
+        cs_recovery_end (self, resource);
       cs_engine_set_reason (self, resource, NULL);
       return;
     }
-  if (run->failover != CS_FAILOVER_NONE)
+  if (run->recovery.step == CS_RECOVERY_LEAVING)
     {
       cs_failure_go_on (self, resource);
       return;
     }
   if (!cs_decide_may_start (self, resource, &why_not))
     {
-      if (run->is_given_up ? resource->reason == NULL
+      if (run->recovery.step == CS_RECOVERY_WAITING ? resource->reason == NULL
                            : !(cs_decide_is_due (self, resource) && cs_failure_leave_barred_node (self, resource)))
         cs_engine_set_reason (self, resource, why_not);
       return;
@@ -61,14 +61,17 @@ static void
 look_at_running (CsEngine *self, CsResource *resource)
 {
   gboolean is_starting = resource->state == CS_RESOURCE_ONLINE_PENDING;
+  const CsResourceRun *run = cs_engine_resource_run (resource);
+  /* A start that only waits for its health check has a running server, which gets a clean stop. */
+  gboolean is_up = run->starting_us != 0 && resource->check.evidence != CS_EVIDENCE_HUNG;
 
   if (!self->is_settled || cs_decide_stays (self, resource) || !cs_decide_may_stop (self, resource)
       || !cs_providers_may_stop (self, resource->group))
     return;
   if (!is_starting && !cs_instance_may_stop (self, resource))
     return;
-  cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, NULL);
-  cs_engine_give_order (self, resource, is_starting ? CS_ORDER_TERMINATE : CS_ORDER_OFFLINE);
+  cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, cs_recovery_is_stopping (resource) ? run->recovery.cause : NULL);
+  cs_engine_give_order (self, resource, is_starting && !is_up ? CS_ORDER_TERMINATE : CS_ORDER_OFFLINE);
   cs_probes_note_stop (self, resource);
 }
 

@@ -13,7 +13,7 @@
 #include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-record.h"
-#include "cs-retry-state.h"
+#include "cs-recovery-state.h"
 #include "cs-retry.h"
 #include "cs-run.h"
 #include "cs-ties.h"
@@ -25,6 +25,7 @@
  * except those that are resting after a failure in this outage.
  */
 
+#define FIRST_WAIT_MS 5000
 #define REST_US (2 * G_TIME_SPAN_MINUTE)
 
 static gboolean
@@ -33,13 +34,20 @@ is_owned_here (CsEngine *self, CsResource *resource)
   return resource->group != NULL && cs_ownership_is_mine (self, resource->group);
 }
 
+static gboolean
+is_given_up_here (CsResource *resource)
+{
+  return cs_recovery_is_at (resource, CS_RECOVERY_WAITING) && cs_engine_resource_run (resource)->recovery.cause != NULL;
+}
+
 /* Stops restarting @resource, and schedules the next retry if its configuration allows one. */
 void
-cs_retry_give_up (CsEngine *self, CsResource *resource, const char *cause)
+cs_retry_give_up (CsEngine *self, CsResource *resource, CsEvidence evidence, const char *cause)
 {
   CsGroupRun *group_run = cs_engine_group_run (resource->group);
 
-  cs_retry_back_off (self, resource, cause);
+  cs_recovery_enter (self, resource, CS_RECOVERY_WAITING, evidence, cause);
+  cs_retry_back_off (self, resource, FIRST_WAIT_MS);
   if (!group_run->has_given_up)
     group_run->candidates = cs_retry_get_candidates (self, resource->group);
   group_run->has_given_up = TRUE;
@@ -47,13 +55,13 @@ cs_retry_give_up (CsEngine *self, CsResource *resource, const char *cause)
 
 /* Returns: (transfer full): the current reason of a resource that this node has given up */
 CsWhy *
-cs_retry_describe (CsEngine *self, CsResource *resource, gboolean awaits_failover)
+cs_retry_describe (CsEngine *self, CsResource *resource)
 {
   const CsResourceRun *run = cs_engine_resource_run (resource);
-  g_autofree char *why_not = awaits_failover ? cs_failover_why_not (self, resource->group) : NULL;
-  g_autofree char *cause = g_strjoin ("; ", run->retry.cause, why_not, NULL);
+  g_autofree char *why_not = cs_retry_awaits_failover (resource) ? cs_failover_why_not (self, resource->group) : NULL;
+  g_autofree char *cause = g_strjoin ("; ", run->recovery.cause, why_not, NULL);
 
-  if (run->retry_us == 0)
+  if (run->recovery.due_us == 0)
     return cs_why_new (cause, CS_FORMAT (_("fix the cause, then run: cluster resource online %s"),
                                             CS_WORD (cs_resource_get_name (resource))));
   if (cs_group_is_held (resource->group))
@@ -95,22 +103,20 @@ cs_retry_now (CsEngine *self, CsResource *resource)
   CsResourceRun *run = cs_engine_resource_run (resource);
   CsGroup *group = resource->group;
   g_autofree char *cause = NULL;
+  CsEvidence evidence = run->recovery.evidence;
   gboolean fails_over;
 
-  if (!is_owned_here (self, resource) || run->retry.cause == NULL)
+  if (!is_owned_here (self, resource) || !is_given_up_here (resource))
     return;
   fails_over =
     run->retry.prefers_failover && !cs_ownership_is_moving (group) && !cs_engine_group_run (group)->is_change_asked;
-  cause = g_strdup (run->retry.cause);
-  cs_retry_cancel (self, resource);
+  cause = g_strdup (run->recovery.cause);
+  cs_recovery_end (self, resource);
   if (!cs_group_is_held (group))
     cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, CS_RETRY_EVENT, resource->path,
                                           cs_resource_get_name (resource), NULL, NULL, _("is being retried")));
-  if (!fails_over || !cs_failover_begin (self, resource, cause, CS_FAILOVER_RETRIED))
-    {
-      cs_failover_cancel (resource);
-      cs_engine_set_reason (self, resource, NULL);
-    }
+  if (!fails_over || !cs_failover_begin (self, resource, evidence, cause, TRUE))
+    cs_engine_set_reason (self, resource, NULL);
   cs_retry_begin_round (self, group, choose_round (self, resource));
   cs_engine_mark_group (self, group);
 }
@@ -151,14 +157,14 @@ cs_retry_look (CsEngine *self, CsGroup *group)
       CsResource *resource = group->resources->pdata[i];
       g_autoptr(CsWhy) reason = NULL;
 
-      if (cs_engine_resource_run (resource)->retry.cause == NULL)
+      if (!is_given_up_here (resource))
         continue;
       group_run->has_given_up = TRUE;
       if (gained != 0)
         cs_retry_bring_forward (self, resource, (gained & cs_retry_get_node_bit (cs_group_get_owner (group))) != 0);
       if (resource->state == CS_RESOURCE_OFFLINE_PENDING)
         continue;
-      reason = cs_retry_describe (self, resource, cs_retry_awaits_failover (resource));
+      reason = cs_retry_describe (self, resource);
       cs_engine_set_reason (self, resource, reason);
     }
 }
@@ -176,14 +182,12 @@ cs_retry_is_triggered_by (const char *property)
 void
 cs_retry_note_configuration (CsEngine *self, CsResource *resource, const char *property)
 {
-  CsResourceRun *run = cs_engine_resource_run (resource);
-
   if (!cs_retry_is_triggered_by (property))
     return;
   cs_retry_reset (self, resource);
-  if (run->retry.cause == NULL || resource->group == NULL)
+  if (!is_given_up_here (resource) || resource->group == NULL)
     return;
-  cs_retry_unschedule (self, resource);
+  cs_recovery_schedule (self, resource, 0);
   cs_engine_group_run (resource->group)->has_given_up = TRUE;
   if (cs_retry_is_allowed (resource))
     cs_retry_now (self, resource);

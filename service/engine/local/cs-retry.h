@@ -9,8 +9,8 @@ G_BEGIN_DECLS
 /* The kind of the event that records a retry. */
 #define CS_RETRY_EVENT "retry"
 
-void cs_retry_give_up (CsEngine *self, CsResource *resource, const char *cause);
-CsWhy *cs_retry_describe (CsEngine *self, CsResource *resource, gboolean awaits_failover);
+void cs_retry_give_up (CsEngine *self, CsResource *resource, CsEvidence evidence, const char *cause);
+CsWhy *cs_retry_describe (CsEngine *self, CsResource *resource);
 void cs_retry_begin_round (CsEngine *self, CsGroup *group, gint64 round_us);
 void cs_retry_now (CsEngine *self, CsResource *resource);
 gboolean cs_retry_is_triggered_by (const char *property);

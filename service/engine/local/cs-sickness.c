@@ -14,28 +14,26 @@
 #include "cs-fence-on-failure.h"
 #include "cs-last-online.h"
 #include "cs-lease.h"
-#include "cs-level.h"
 #include "cs-local-state.h"
 #include "cs-maintenance.h"
 #include "cs-migration.h"
 #include "cs-monitoring.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
+#include "cs-placement.h"
+#include "cs-reach.h"
 #include "cs-record.h"
+#include "cs-recovery-policy.h"
+#include "cs-recovery-state.h"
 #include "cs-resource-config.h"
-#include "cs-retry-state.h"
 #include "cs-retry.h"
 #include "cs-run.h"
+#include "cs-sick-instance.h"
 #include "cs-sickness.h"
 #include "cs-ties.h"
-#include "cs-timers.h"
 
-/*
- * What follows when a resource runs but fails its health check. The monitor only reports that. The engine takes the
- * cheapest step that can work: the dependents of an instance go to a healthy one; a resource that has served is
- * restarted; a start that does not pass the check is not repeated on the same node. When no step is left, the resource
- * keeps running, because the fault is probably somewhere else. Source: docs/recovery.md, "A failed health check".
- */
+/* Collects the facts about a resource that runs but fails its health check, and takes the step that cs_recovery_choose()
+ * names. cs-failure.c continues when the resource is down. */
 
 /* The least time that a planned start gets to pass its check, and the most that a check's interval adds to any wait. */
 #define PATIENCE_US (30 * G_TIME_SPAN_SECOND)
@@ -45,80 +43,8 @@
 #define MARGIN_US (500 * G_TIME_SPAN_MILLISECOND)
 /* The first wait before the other nodes are tried again. */
 #define REST_US (10 * G_TIME_SPAN_MINUTE)
-
-/* More starts on the last node. A checkpoint tries its good version after two failed starts, one of them there. */
-#define FALLBACK_STARTS 2
-
-/* The other instances of a clone. */
-typedef struct
-{
-  gboolean has_healthy;
-  gboolean has_sick;
-  gboolean has_hung; /* the check of a sick one got no answer */
-} Peers;
-
-static gboolean
-misses_check (const CsResource *resource)
-{
-  return cs_health_is_sick (&resource->check)
-         || (resource->check.acts
-             && (resource->check.state == CS_HEALTH_MISSED || resource->check.state == CS_HEALTH_STARTING));
-}
-
-/* A module reports this, for example, while systemd is slow to restart the unit. */
-static gboolean
-reports_outage (const CsResource *resource)
-{
-  const char *key;
-
-  for (gsize i = 0; resource->degradations != NULL && i < g_variant_n_children (resource->degradations); i++)
-    {
-      g_variant_get_child (resource->degradations, i, "(&s&s&s)", &key, NULL, NULL);
-      if (g_str_equal (key, "outage"))
-        return TRUE;
-    }
-  return FALSE;
-}
-
-static Peers
-survey_peers (CsGroup *group)
-{
-  Peers peers = { FALSE };
-
-  for (guint i = 0; group->part == CS_PART_INSTANCE && i < group->clone->instances->len; i++)
-    {
-      const CsGroup *peer = group->clone->instances->pdata[i];
-      gboolean is_sick = FALSE;
-
-      for (guint j = 0; peer != group && j < peer->resources->len; j++)
-        {
-          const CsResource *resource = peer->resources->pdata[j];
-
-          is_sick |= misses_check (resource) || reports_outage (resource);
-          peers.has_hung |= misses_check (resource) && resource->check.has_timed_out;
-        }
-      peers.has_sick |= is_sick;
-      peers.has_healthy |= peer != group && !is_sick && peer->state == CS_GROUP_ONLINE;
-    }
-  return peers;
-}
-
-static gint64
-get_window (const CsResource *resource)
-{
-  return MIN (resource->check.window_ms * G_TIME_SPAN_MILLISECOND, PATIENCE_US);
-}
-
-/* Whether the steady time @when_us has come. If not, the group is reconciled again at that time or earlier. */
-static gboolean
-has_come (CsEngine *self, const CsResource *resource, gint64 when_us)
-{
-  gint64 set_us = cs_timers_get (self->timers, CS_TIMER_PENDING, resource->id);
-
-  if (when_us > self->now.steady_us && (set_us <= self->now.steady_us || when_us < set_us))
-    cs_timers_set (self->timers, CS_TIMER_PENDING, resource->id, when_us);
-  return when_us <= self->now.steady_us;
-}
+/* How often a resource that is kept running looks for a node that has recovered. */
+#define LOOK_US (15 * G_TIME_SPAN_SECOND)
 
 static gboolean
 has_own_timeout (const CsResource *resource)
@@ -129,15 +55,9 @@ has_own_timeout (const CsResource *resource)
 }
 
 static gboolean
-has_action (CsResource *resource, const char *action)
-{
-  return g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_RESTART_ACTION), action);
-}
-
-static gboolean
 can_leave (CsEngine *self, CsResource *resource)
 {
-  return has_action (resource, "failover") && cs_failover_get_target (self, resource->group, FALSE) != NULL;
+  return cs_recovery_has_action (resource, "failover") && cs_failover_get_target (self, resource->group, FALSE) != NULL;
 }
 
 /* Whether a start has waited long enough for its check. A first start, and one with a PendingTimeoutMs of its own, may
@@ -148,7 +68,7 @@ is_overdue (CsEngine *self, CsResource *resource)
   const CsResourceRun *run = cs_engine_resource_run (resource);
   gint64 timeout_us = cs_resource_get_effective (resource, CS_RESOURCE_PENDING_TIMEOUT) * G_TIME_SPAN_MILLISECOND;
   gint64 limit_us = MAX (run->order_us, run->progress_us) + timeout_us - MARGIN_US;
-  gint64 idle_us = MAX (run->sickness.starting_us, run->progress_us);
+  gint64 idle_us = MAX (run->starting_us, run->progress_us);
   gboolean is_recovery =
     resource->failures->len > 0 || cs_last_online_has_failed (cs_resource_get_definition (resource), 0);
   /* The window says how much patience the service deserves. */
@@ -157,13 +77,13 @@ is_overdue (CsEngine *self, CsResource *resource)
                         cs_monitoring_expected_ms (resource, TRUE) * G_TIME_SPAN_MILLISECOND * 3);
 
   if (run->starts.count > 0 && !has_own_timeout (resource))
-    return has_come (self, resource, MIN (limit_us, idle_us + wait_us));
+    return cs_recovery_await (self, resource, MIN (limit_us, idle_us + wait_us));
   wait_us = MAX (MAX (wait_us, PATIENCE_US), resource->check.window_ms * G_TIME_SPAN_MILLISECOND);
-  if ((resource->check.sees_work || !has_own_timeout (resource)) && has_come (self, resource, idle_us + wait_us)
+  if ((resource->check.sees_work || !has_own_timeout (resource)) && cs_recovery_await (self, resource, idle_us + wait_us)
       && can_leave (self, resource))
     return TRUE;
   /* The monitor fails a first start, so that a wrong configuration is an error. */
-  return run->starts.count > 0 && has_come (self, resource, limit_us);
+  return run->starts.count > 0 && cs_recovery_await (self, resource, limit_us);
 }
 
 static void
@@ -183,49 +103,64 @@ describe (const CsResource *resource)
                              resource->check.message != NULL ? resource->check.message : _("no reason was given"));
 }
 
-/* cs_failure_happened() continues when the resource is down. */
+/* A clean stop is ordered when the group is reconciled, after the dependents have stopped. */
 static void
-terminate (CsEngine *self, CsResource *resource, gboolean is_leaving)
+stop (CsEngine *self, CsResource *resource, CsRecoveryStep step, CsEvidence evidence)
 {
-  CsSickness *sickness = &cs_engine_resource_run (resource)->sickness;
+  g_autofree char *cause = describe (resource);
 
-  g_free (sickness->cause);
-  sickness->cause = describe (resource);
-  sickness->is_restarted = TRUE;
-  sickness->is_leaving = is_leaving;
-  sickness->is_kept = FALSE;
-  if (is_leaving && resource->state == CS_RESOURCE_ONLINE_PENDING)
-    cs_failed_starts_note_sick (self, resource, sickness->cause);
-  record (self, resource, CS_EVENT_WARNING, "resource-failing", sickness->cause);
+  cs_recovery_enter (self, resource, step, evidence, cause);
+  if (step == CS_RECOVERY_STOPPING_TO_LEAVE)
+    cs_failed_starts_note_sick (self, resource, cause);
+  record (self, resource, CS_EVENT_WARNING, "resource-failing", cause);
   cs_fence_on_failure_begin (self, resource);
-  cs_local_state_terminate (self, resource, sickness->cause);
+  cs_engine_mark_group (self, resource->group);
+  if (!cs_recovery_kills (evidence))
+    return;
+  cs_local_state_terminate (self, resource, cause);
   cs_local_state_end_timing (resource);
   cs_local_state_set_failing (resource, TRUE);
 }
 
-static void
-keep (CsEngine *self, CsResource *resource)
+/* Counts the other nodes that could take @group, and on which neither a review nor an outside check finds a fault. */
+static guint
+count_standbys (CsEngine *self, CsGroup *group)
 {
-  CsSickness *sickness = &cs_engine_resource_run (resource)->sickness;
-  gint64 limit_us = cs_properties_get_uint (&resource->properties, CS_RESOURCE_RETRY_PERIOD) * G_TIME_SPAN_MILLISECOND;
-  gint64 period_us = (gint64) cs_properties_get_uint64 (&resource->group->properties, CS_GROUP_FAILOVER_PERIOD)
-                     * G_TIME_SPAN_MILLISECOND;
+  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
+  CsFailedStart obstacle;
+  guint count = 0;
+
+  for (guint i = 0; i < placement->nodes->len; i++)
+    {
+      CsNode *node = placement->nodes->pdata[i];
+      g_autofree char *why_not = cs_placement_why_not (placement, group, node);
+
+      count += why_not == NULL && !node->is_local && cs_reach_get_fault (self, group, node->id) == NULL
+               && !cs_failed_starts_find_obstacle (self, group, node->id, &obstacle);
+    }
+  return count;
+}
+
+static void
+keep (CsEngine *self, CsResource *resource, CsEvidence evidence)
+{
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  gint64 period_us = (gint64) cs_properties_get_uint64 (&resource->group->properties, CS_GROUP_FAILOVER_PERIOD) * G_TIME_SPAN_MILLISECOND;
   g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   g_autofree char *cause = describe (resource);
 
   /* A check that passes nowhere says nothing about the nodes that the group has left. */
   for (guint i = 0; i < nodes->len; i++)
     cs_failed_starts_forget_sick (self, resource, ((CsNode *) nodes->pdata[i])->id);
-  sickness->is_kept = TRUE;
-  sickness->is_restarted = FALSE;
-  sickness->retry_us = self->now.steady_us + MIN (REST_US << MIN (sickness->waits, 10), limit_us);
-  if (resource->group->clone == NULL && cs_ties_find_primary (self->model, resource->group) != NULL)
-    sickness->retry_us = MAX (sickness->retry_us, self->now.steady_us + period_us); /* a retry is a switchover */
-  sickness->waits++;
+  cs_recovery_enter (self, resource, CS_RECOVERY_KEPT, evidence, cause);
+  cs_retry_back_off (self, resource, REST_US / G_TIME_SPAN_MILLISECOND);
+  /* A retry would be a switchover. */
+  if (run->recovery.due_us != 0 && resource->group->clone == NULL && cs_ties_find_primary (self->model, resource->group) != NULL)
+    cs_recovery_schedule (self, resource, MAX (run->recovery.due_us, self->now.steady_us + period_us));
+  run->n_standbys = count_standbys (self, resource->group);
+  cs_recovery_await (self, resource, self->now.steady_us + LOOK_US);
   record (self, resource, CS_EVENT_ERROR, "kept-running",
           CS_FORMAT (_("%s; it keeps running, because no restart or failover is left to try"), cause));
-  cs_local_state_end_timing (resource);
-  cs_monitoring_changed (self, resource);
 }
 
 /* Whether the group has failed over so often that its check must be flapping. */
@@ -240,117 +175,87 @@ is_restless (CsEngine *self, const CsGroup *group)
   return count > nodes->len;
 }
 
+/* Whether a resource that is kept running has waited long enough, or another node has recovered. */
 static gboolean
-can_restart (CsEngine *self, CsResource *resource)
+is_retry_due (CsEngine *self, CsResource *resource)
 {
-  return cs_failure_get_response (resource, cs_failure_count (resource, self->now.wall_us) + 1) == CS_RESPONSE_RESTART
-         && !cs_decide_is_forbidden (self, resource);
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  guint before = run->n_standbys;
+
+  run->n_standbys = count_standbys (self, resource->group);
+  cs_recovery_await (self, resource, self->now.steady_us + LOOK_US);
+  return (run->recovery.due_us != 0 && self->now.steady_us >= run->recovery.due_us)
+         || (run->n_standbys > before && cs_recovery_has_action (resource, "failover") && !is_restless (self, resource->group));
 }
 
-/* FenceOnFailure needs a failure. RestartAction=none leaves a resource stopped if its CheckCommand fails. */
-static gboolean
-must_fail (CsResource *resource)
+static CsEvidence
+get_evidence (CsResource *resource)
 {
-  return resource->state == CS_RESOURCE_ONLINE
-         && (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_FENCE_ON_FAILURE)
-             || (has_action (resource, "none")
-                 && *cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK) == '\0'));
+  const CsResourceRun *run = cs_engine_resource_run (resource);
+  CsEvidence evidence = resource->check.evidence;
+
+  if (evidence != CS_EVIDENCE_HUNG && g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK_ACTION), "recover"))
+    return CS_EVIDENCE_DEMANDED;
+  /* It listened at the right place on its previous node, so the configuration of this one differs. */
+  if (evidence == CS_EVIDENCE_OUTDATED && !run->has_run && run->retry.last_run != evidence)
+    return CS_EVIDENCE_NOT_LISTENING;
+  return evidence;
 }
 
 static void
 act (CsEngine *self, CsResource *resource)
 {
-  CsSickness *sickness = &cs_engine_resource_run (resource)->sickness;
-  gboolean is_retry =
-    sickness->is_kept && cs_retry_is_allowed (resource) && has_come (self, resource, sickness->retry_us);
-  gboolean has_served = resource->state == CS_RESOURCE_ONLINE && !sickness->is_kept;
-  gboolean restarts_first =
-    has_served || (!sickness->is_kept && resource->properties.values[CS_RESOURCE_RESTART_THRESHOLD] != NULL);
+  const CsResourceRun *run = cs_engine_resource_run (resource);
+  CsRecoveryCase facts = { run->recovery.step, get_evidence (resource), .is_running = TRUE };
+  gboolean is_reported = facts.step == CS_RECOVERY_REPORTING && facts.evidence == run->recovery.evidence;
+  CsRecoveryStep step;
 
-  /* It has served since the group left the other nodes, so their faults were not this one. */
-  if (is_retry || (has_served && !is_restless (self, resource->group)))
-    cs_retry_begin_round (self, resource->group, cs_agreed_time_get (self));
-  if (must_fail (resource) || (restarts_first && can_restart (self, resource)))
-    terminate (self, resource, FALSE);
-  else if (can_leave (self, resource))
-    terminate (self, resource, TRUE);
-  else if (is_retry && can_restart (self, resource))
-    terminate (self, resource, FALSE);
-  else if (!sickness->is_kept && sickness->fallback_starts < FALLBACK_STARTS
-           && cs_resource_config_has_fallback (self, resource) && can_restart (self, resource))
-    {
-      sickness->fallback_starts++;
-      terminate (self, resource, FALSE);
-    }
-  else if (is_retry || !sickness->is_kept)
-    keep (self, resource);
-}
-
-/* Follows the time for which this instance has been sick while another is healthy. */
-static void
-compare (CsEngine *self, CsResource *resource, const Peers *peers)
-{
-  CsSickness *sickness = &cs_engine_resource_run (resource)->sickness;
-
-  if (!peers->has_healthy)
-    sickness->alone_us = 0;
-  if (!cs_health_is_sick (&resource->check))
+  if (facts.step == CS_RECOVERY_KEPT && facts.evidence == CS_EVIDENCE_HUNG && run->recovery.evidence != facts.evidence)
+    facts.step = CS_RECOVERY_NONE;
+  if (facts.step == CS_RECOVERY_KEPT && !is_retry_due (self, resource))
     return;
-  if (!peers->has_healthy)
-    sickness->was_shared |= peers->has_sick;
-  else if (sickness->alone_us == 0)
-    sickness->alone_us = self->now.steady_us;
+  facts.failures = cs_failure_count (resource, self->now.wall_us) + 1;
+  facts.is_start = resource->state != CS_RESOURCE_ONLINE;
+  facts.is_shared = cs_sick_instance_shares_fault (self, resource);
+  facts.is_forbidden = cs_decide_is_forbidden (self, resource);
+  facts.has_moved = !run->has_run && run->retry.last_run == facts.evidence;
+  facts.has_fallback = cs_resource_config_has_fallback (self, resource);
+  /* It has run here since the group left the other nodes, so their faults may be over. */
+  if (!facts.is_start && (facts.step == CS_RECOVERY_KEPT || (!is_reported && !is_restless (self, resource->group))))
+    cs_retry_begin_round (self, resource->group, cs_agreed_time_get (self));
+  facts.can_move = can_leave (self, resource);
+  step = cs_recovery_choose (resource, &facts);
+  if (step == CS_RECOVERY_KEPT)
+    keep (self, resource, facts.evidence);
+  else if (step != CS_RECOVERY_REPORTING)
+    stop (self, resource, step, facts.evidence);
+  else if (!is_reported)
+    cs_recovery_enter (self, resource, step, facts.evidence, NULL);
+  if (!facts.is_start || !cs_recovery_lets_run (resource))
+    return;
+  /* The start no longer waits for the check. */
+  cs_local_state_end_timing (resource);
+  cs_monitoring_changed (self, resource);
 }
 
-/* The other instances may notice a shared fault, or its end, up to one window later. */
-static gboolean
-is_proven_alone (CsEngine *self, CsResource *resource)
-{
-  const CsSickness *sickness = &cs_engine_resource_run (resource)->sickness;
-
-  return sickness->alone_us != 0 && has_come (self, resource, sickness->alone_us + get_window (resource));
-}
-
-/* Whether a fault of @resource may be the same as that of all other instances. A hang differs from an error. */
-static gboolean
-may_be_shared (CsEngine *self, CsResource *resource, const Peers *peers)
-{
-  if (peers->has_healthy)
-    return !is_proven_alone (self, resource);
-  return peers->has_sick && (peers->has_hung || !resource->check.has_timed_out);
-}
-
+/* Ends a step whose cause has passed. cs-reach-keeper.c ends its own. */
 static void
-forget (CsSickness *sickness)
+end_if_over (CsEngine *self, CsResource *resource)
 {
-  g_free (sickness->cause);
-  *sickness = (CsSickness){ .token = sickness->token, .asked_us = sickness->asked_us };
-}
+  const CsRecovery *recovery = &cs_engine_resource_run (resource)->recovery;
+  gboolean is_up = cs_local_state_is_up (resource), is_down = cs_resource_state_is_down (resource->state);
+  gboolean is_well = is_up && (resource->check.state == CS_HEALTH_PASSING || !resource->check.acts);
 
-static void
-update (CsEngine *self, CsResource *resource, const Peers *peers)
-{
-  CsSickness *sickness = &cs_engine_resource_run (resource)->sickness;
-  guint64 token = cs_ownership_get_token (self, resource->group);
-  gint64 asked_us = cs_engine_group_run (resource->group)->asked_us;
-  gboolean is_well = resource->check.state == CS_HEALTH_PASSING || !resource->check.acts;
-
-  if (resource->state == CS_RESOURCE_OFFLINE_PENDING)
+  if (recovery->step == CS_RECOVERY_NONE || (is_up && cs_evidence_is_from_outside (recovery->evidence)))
     return;
   /* Only a fault that a restart has cured counts as a crash. */
-  if (sickness->is_restarted && sickness->token == token && resource->state == CS_RESOURCE_ONLINE && is_well)
+  if (is_well && recovery->step == CS_RECOVERY_RESTARTING && cs_evidence_is_from_check (recovery->evidence))
     cs_failed_starts_note_crash (self, resource, _("failed its health check until it was restarted"));
-  if (sickness->token != token || sickness->asked_us != asked_us || !cs_decide_wants (self, resource)
-      || (resource->state == CS_RESOURCE_ONLINE && is_well))
-    forget (sickness);
-  sickness->token = token;
-  sickness->asked_us = asked_us;
-  g_clear_pointer (&sickness->cause, g_free);
-  if (resource->state != CS_RESOURCE_ONLINE_PENDING || resource->check.state < CS_HEALTH_STARTING)
-    sickness->starting_us = 0;
-  else if (sickness->starting_us == 0)
-    sickness->starting_us = self->now.steady_us;
-  compare (self, resource, peers);
+  if (is_well && recovery->step == CS_RECOVERY_KEPT)
+    cs_retry_reset (self, resource);
+  if (is_well || (is_down && (cs_recovery_lets_run (resource) || cs_recovery_is_stopping (resource)))
+      || (is_up && cs_recovery_is_stopping (resource) && cs_resource_is_maintained (resource)))
+    cs_recovery_end (self, resource);
 }
 
 static gboolean
@@ -364,23 +269,22 @@ may_act (CsEngine *self, CsResource *resource)
 }
 
 static void
-look_at (CsEngine *self, CsResource *resource, const Peers *peers)
+look_at (CsEngine *self, CsResource *resource)
 {
-  const CsSickness *sickness = &cs_engine_resource_run (resource)->sickness;
+  CsResourceRun *run = cs_engine_resource_run (resource);
 
-  update (self, resource, peers);
-  if (resource->state == CS_RESOURCE_ONLINE && cs_health_is_failing (&resource->check))
-    {
-      if (may_act (self, resource) && !may_be_shared (self, resource, peers))
-        act (self, resource);
-    }
-  else if (sickness->starting_us != 0 && !sickness->is_kept && may_act (self, resource) && is_overdue (self, resource))
-    {
-      if (peers->has_sick && !peers->has_healthy)
-        keep (self, resource);
-      else
-        act (self, resource);
-    }
+  if (resource->state == CS_RESOURCE_OFFLINE_PENDING)
+    return;
+  end_if_over (self, resource);
+  cs_sick_instance_compare (self, resource);
+  if (resource->state != CS_RESOURCE_ONLINE_PENDING || resource->check.state < CS_HEALTH_STARTING)
+    run->starting_us = 0;
+  else if (run->starting_us == 0)
+    run->starting_us = self->now.steady_us;
+  if (resource->state == CS_RESOURCE_ONLINE
+        ? cs_health_is_failing (&resource->check) && may_act (self, resource)
+        : run->starting_us != 0 && !cs_recovery_lets_run (resource) && may_act (self, resource) && is_overdue (self, resource))
+    act (self, resource);
 }
 
 /* Looks at a group of this node, before its phase is published and its resources are reconciled. */
@@ -390,63 +294,7 @@ cs_sickness_look (CsEngine *self, CsGroup *group)
   const CsGroupRun *run = cs_engine_group_run (group);
   g_autoptr (GPtrArray) resources =
                g_ptr_array_copy (run->is_dirty_whole ? group->resources : run->touched, NULL, NULL);
-  Peers peers = survey_peers (group);
 
   for (guint i = 0; i < resources->len; i++)
-    look_at (self, resources->pdata[i], &peers);
-}
-
-/* Whether @resource has stopped serving on this node without a request, and is not back yet. */
-static gboolean
-is_recovering (CsResource *resource)
-{
-  const CsResourceRun *run = cs_engine_resource_run (resource);
-  const GArray *failures = resource->failures;
-
-  return run->is_failing || reports_outage (resource) || run->remains != CS_REMAINS_NONE || run->is_forced
-         || (resource->state != CS_RESOURCE_ONLINE && run->last_online.since_us != 0 && failures->len > 0
-             && g_array_index (failures, gint64, failures->len - 1) >= run->last_online.since_us);
-}
-
-/* Whether a restart of @resource has missed the check for as long as a running one may. */
-static gboolean
-is_slow_to_return (CsEngine *self, CsResource *resource)
-{
-  const CsResourceRun *run = cs_engine_resource_run (resource);
-
-  return run->times_online > 0 && run->sickness.starting_us != 0
-         && has_come (self, resource, run->sickness.starting_us + get_window (resource));
-}
-
-/* @group belongs to another node, and may have changed. */
-void
-cs_sickness_note_peer (CsEngine *self, CsGroup *group)
-{
-  CsGroup *own = group->part == CS_PART_INSTANCE
-                   ? cs_clone_get_instance (group->clone, cs_model_get_local_node_id (self->model))
-                   : NULL;
-
-  for (guint i = 0; own != NULL && cs_ownership_is_mine (self, own) && i < own->resources->len; i++)
-    if (misses_check (own->resources->pdata[i]) || is_recovering (own->resources->pdata[i]))
-      cs_engine_touch_resource (self, own->resources->pdata[i]);
-}
-
-/* Whether the groups that need this node's instance @group should go to another, healthy instance. */
-gboolean
-cs_sickness_is_shunned (CsEngine *self, CsGroup *group)
-{
-  if (!survey_peers (group).has_healthy || !cs_level_is_reached (self->model, CS_LEVEL_5) || cs_group_is_held (group))
-    return FALSE;
-  for (guint i = 0; i < group->resources->len; i++)
-    {
-      CsResource *resource = group->resources->pdata[i];
-      const CsSickness *sickness = &cs_engine_resource_run (resource)->sickness;
-
-      if (!cs_decide_wants (self, resource) || cs_resource_is_maintained (resource))
-        continue;
-      if (is_recovering (resource) || is_slow_to_return (self, resource)
-          || (sickness->was_shared ? is_proven_alone (self, resource) : sickness->alone_us != 0))
-        return TRUE;
-    }
-  return FALSE;
+    look_at (self, resources->pdata[i]);
 }

@@ -6,7 +6,5 @@
 G_BEGIN_DECLS
 
 void cs_sickness_look (CsEngine *self, CsGroup *group);
-void cs_sickness_note_peer (CsEngine *self, CsGroup *group);
-gboolean cs_sickness_is_shunned (CsEngine *self, CsGroup *group);
 
 G_END_DECLS

@@ -145,7 +145,7 @@ static gboolean
 is_failing_over (CsGroup *group)
 {
   for (guint i = 0; i < group->resources->len; i++)
-    if (cs_engine_resource_run (group->resources->pdata[i])->failover != CS_FAILOVER_NONE)
+    if (cs_engine_resource_run (group->resources->pdata[i])->recovery.step == CS_RECOVERY_LEAVING)
       return TRUE;
   return FALSE;
 }

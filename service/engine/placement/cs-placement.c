@@ -17,7 +17,7 @@
 #include "cs-placement.h"
 #include "cs-preemption.h"
 #include "cs-presence.h"
-#include "cs-retry-state.h"
+#include "cs-recovery-state.h"
 #include "cs-shutdown-state.h"
 
 static guint64

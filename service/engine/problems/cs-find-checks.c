@@ -29,7 +29,7 @@ check_result (CsProblemSet *set, CsResource *resource)
   CsNode *node;
 
   if (resource->state != CS_RESOURCE_ONLINE
-      || (check->state != CS_HEALTH_UNKNOWN
+      || (check->state != CS_HEALTH_UNKNOWN && !check->is_flaky
           && (check->acts || check->state < (only_reports ? CS_HEALTH_FAILING : CS_HEALTH_SUSPECT))))
     return;
   node = cs_model_get_node (set->engine->model, cs_group_get_owner (resource->group));
@@ -40,6 +40,13 @@ check_result (CsProblemSet *set, CsResource *resource)
       problem = add_problem (set, CS_PROBLEM_CHECK_UNKNOWN, resource, node);
       cs_problem_describe (problem, check->message,
                            _("The health check of “%s” cannot be run on node “%s”"), problem->name, problem->node);
+    }
+  else if (check->is_flaky)
+    {
+      problem = add_problem (set, CS_PROBLEM_CHECK_FAILING, resource, node);
+      cs_problem_describe (problem, _("A restart or a move would probably not help. Check its back end"),
+                           _("Resource “%s” fails some of its health checks on node “%s”"), problem->name, problem->node);
+      cs_problem_offer (problem, CS_REMEDY_LOG);
     }
   else if (only_reports)
     {
@@ -54,7 +61,7 @@ check_result (CsProblemSet *set, CsResource *resource)
       cs_problem_describe (problem, check->message,
                            _("The health check of “%s” on node “%s” has never passed, so it starts no recovery"),
                               problem->name, problem->node);
-      cs_problem_offer (problem, CS_REMEDY_SET_CHECK);
+      cs_problem_offer_check (problem, resource);
     }
   cs_problem_offer (problem, CS_REMEDY_EXPLAIN_RESOURCE);
 }

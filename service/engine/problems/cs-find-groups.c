@@ -15,6 +15,7 @@
 #include "cs-migration.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
+#include "cs-recovery-state.h"
 #include "cs-run.h"
 #include "cs-serving.h"
 
@@ -42,10 +43,10 @@ check_sickness (CsProblemSet *set, CsGroup *group)
                                   is_down ? _("Group “%s” fails its health check")
                                           : _("An instance of group “%s” fails its health check"), problem->name);
   cs_problem_offer_on (problem, CS_REMEDY_LOG, sick->path, cs_resource_get_name (sick), cs_node_get_name (node));
-  if (is_down && !cs_group_is_clone (group))
+  if (is_down && !cs_group_is_clone (group) && !cs_recovery_is_at (sick, CS_RECOVERY_REPORTING))
     cs_problem_offer (problem, CS_REMEDY_RETRY);
   if (*cs_properties_get_string (&sick->properties, CS_RESOURCE_HEALTH_CHECK) != '\0')
-    cs_problem_offer_for (problem, CS_REMEDY_SET_CHECK, sick->path, cs_resource_get_name (sick));
+    cs_problem_offer_check (problem, sick);
   cs_problem_offer (problem, CS_REMEDY_EXPLAIN);
   return problem;
 }

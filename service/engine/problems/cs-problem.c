@@ -93,7 +93,7 @@ static const struct
   [CS_REMEDY_CONFIRM_ABSENT] = { "confirm-offline", N_("If the resource is not running there, confirm it"), "cluster resource confirm-offline %s --node=%s" },
   [CS_REMEDY_EXPLAIN_RESOURCE] = { "explain", N_("Show the details"), "cluster resource explain %s" },
   [CS_REMEDY_SHOW_RESOURCE] = { "properties", N_("Show its properties"), "cluster resource show %s" },
-  [CS_REMEDY_SET_CHECK] = { "properties", N_("If the service works, correct the check"), "cluster resource set %s HealthCheck=URL" },
+  [CS_REMEDY_SET_CHECK] = { "properties", N_("If the service works, correct the check"), "cluster resource set %s HealthCheck=%s" },
   [CS_REMEDY_CONFIRM_DOWN] = { "confirm-down", N_("If the node is powered off, confirm it"), "cluster node confirm-down %s" },
   [CS_REMEDY_EXPLAIN_NODE] = { "explain", N_("Show the details"), "cluster explain node/%s" },
   [CS_REMEDY_RESUME] = { "resume", N_("Resume the node"), "cluster node resume %s" },
@@ -211,8 +211,9 @@ cs_problem_offer_for (CsProblem *self, CsRemedy remedy, const char *path, const 
   cs_problem_offer_on (self, remedy, path, name, self->node);
 }
 
-void
-cs_problem_offer_on (CsProblem *self, CsRemedy remedy, const char *path, const char *name, const char *node)
+/* @value fills the second place of the command. */
+static void
+offer (CsProblem *self, CsRemedy remedy, const char *path, const char *name, const char *node, const char *value)
 {
   g_auto(GVariantBuilder) fields = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
 
@@ -223,8 +224,23 @@ cs_problem_offer_on (CsProblem *self, CsRemedy remedy, const char *path, const c
     cs_dictionary_add (&fields, "all-nodes", g_variant_new_boolean (remedy == CS_REMEDY_CLEAR));
   cs_dictionary_add (&fields, "description", g_variant_new_string (_(remedies[remedy].description)));
   cs_dictionary_add (&fields, "command",
-                     g_variant_new_printf (remedies[remedy].command, CS_WORD (name), CS_WORD (node)));
+                     g_variant_new_printf (remedies[remedy].command, CS_WORD (name), CS_WORD (value)));
   g_ptr_array_add (self->remedies, g_variant_ref_sink (g_variant_builder_end (&fields)));
+}
+
+void
+cs_problem_offer_on (CsProblem *self, CsRemedy remedy, const char *path, const char *name, const char *node)
+{
+  offer (self, remedy, path, name, node, node);
+}
+
+/* Adds the command that corrects the health check of @resource, with the new URL if its monitor has found one. */
+void
+cs_problem_offer_check (CsProblem *self, CsResource *resource)
+{
+  const char *url = resource->check.new_check;
+
+  offer (self, CS_REMEDY_SET_CHECK, resource->path, cs_resource_get_name (resource), self->node, url != NULL && *url != '\0' ? url : "URL");
 }
 
 /* Adds a control of the module, to be run on the problem's resource and node. */

@@ -5,8 +5,9 @@
 
 #include "cs-engine-state.h"
 #include "cs-explain-checks.h"
+#include "cs-recovery-policy.h"
 
-/* The last result of the health check of @resource, which is plain or a part of a cloned one. Unless it
+/* The step of recovery and the last health check of @resource, which is plain or a part of a cloned one. Unless it
  * @is_subject, a result that needs no attention is only a detail. */
 static void
 explain (CsEngine *self, CsResource *resource, gboolean is_subject, CsExplanation *explanation)
@@ -14,11 +15,15 @@ explain (CsEngine *self, CsResource *resource, gboolean is_subject, CsExplanatio
   void (*say) (CsExplanation *, const char *, ...) = is_subject ? cs_explain_lead : cs_explain_say;
   const CsHealthResult *check = &resource->check;
   const char *name = cs_resource_get_name (resource), *node, *action;
+  const CsRecovery *recovery = &cs_engine_resource_run (resource)->recovery;
 
+  node = resource->group != NULL ? cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (resource->group)) : NULL;
+  if (recovery->step != CS_RECOVERY_NONE && recovery->evidence != CS_EVIDENCE_NONE && node != NULL)
+    cs_explain_lead (explanation, _("Recovery of “%s” on node “%s”: %s. Evidence: %s."), name, node,
+                     cs_recovery_describe_step (recovery->step), cs_recovery_describe_evidence (recovery->evidence));
   /* The state of a resource that is starting or has failed already gives the result. */
   if (check->state == CS_HEALTH_NONE || resource->state != CS_RESOURCE_ONLINE)
     return;
-  node = cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (resource->group));
   action = cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK_ACTION);
   if (check->state == CS_HEALTH_PASSING)
     say (explanation, _("“%s” passes its health check on node “%s” (%s)."), name, node, check->message);

@@ -19,6 +19,7 @@
 #include "cs-probe-explain.h"
 #include "cs-probe-state.h"
 #include "cs-reason.h"
+#include "cs-recovery-state.h"
 #include "cs-report-links.h"
 #include "cs-run.h"
 
@@ -91,7 +92,7 @@ explain_down (CsEngine      *self,
               CsResource    *resource,
               CsExplanation *explanation)
 {
-  CsResourceRun *run = cs_engine_resource_run (resource);
+  gint64 retry_us = cs_retry_get_time (resource);
   g_autoptr(CsWhy) why_not = NULL;
 
   if (!cs_decide_wants (self, resource))
@@ -102,9 +103,9 @@ explain_down (CsEngine      *self,
     cs_explain_lead (explanation, _("“%s” is about to start."), cs_resource_get_name (resource));
   else
     lead_not_running (explanation, resource, why_not);
-  if (run->retry_us != 0)
-    cs_explain_lead (explanation, _("The next retry is in %s."), CS_DURATION ((run->retry_us - self->now.steady_us) / G_USEC_PER_SEC * 1000));
-  if (run->is_given_up && run->retry_us != 0)
+  if (retry_us != 0)
+    cs_explain_lead (explanation, _("The next retry is in %s."), CS_DURATION ((retry_us - self->now.steady_us) / G_USEC_PER_SEC * 1000));
+  if (retry_us != 0)
     cs_explain_advise (explanation, _("To retry now, run: cluster resource online %s"), CS_WORD (cs_resource_get_name (resource)));
 }
 

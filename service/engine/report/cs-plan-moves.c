@@ -25,9 +25,9 @@
 #include "cs-placement.h"
 #include "cs-plan-room.h"
 #include "cs-plan.h"
+#include "cs-recovery-state.h"
 #include "cs-relocation.h"
 #include "cs-rescue.h"
-#include "cs-retry-state.h"
 #include "cs-retry.h"
 #include "cs-rule-moves.h"
 #include "cs-run.h"
@@ -131,7 +131,7 @@ exceeds_threshold (CsPlan     *plan,
                    CsResource *resource)
 {
   return cs_plan_get_outlook (plan, resource)->fails && !cs_plan_get_group_outlook (plan, resource->group)->has_moved && !cs_plan_is_left_alone (plan, resource) &&
-         cs_failure_get_response (resource, cs_failure_count (resource, plan->engine->now.wall_us) + 1) == CS_RESPONSE_FAIL_OVER;
+         cs_failure_predict (resource, plan->engine->now.wall_us) == CS_RECOVERY_LEAVING;
 }
 
 static gboolean
@@ -254,7 +254,7 @@ retry (CsPlan        *plan,
     {
       CsResource *resource = group->resources->pdata[i];
 
-      if (cs_engine_resource_run (resource)->retry_us == 0 || cs_plan_get_outlook (plan, resource)->is_retried || !cs_decide_wants (plan->engine, resource))
+      if (cs_retry_get_time (resource) == 0 || cs_plan_get_outlook (plan, resource)->is_retried || !cs_decide_wants (plan->engine, resource))
         continue;
       if (is_on_owner)
         cs_plan_get_outlook (plan, resource)->is_retried = outlook->is_touched = TRUE;

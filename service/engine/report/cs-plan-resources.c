@@ -14,7 +14,7 @@
 #include "cs-plan-room.h"
 #include "cs-plan.h"
 #include "cs-probe-decide.h"
-#include "cs-retry-state.h"
+#include "cs-recovery-state.h"
 #include "cs-run.h"
 
 /*
@@ -117,8 +117,8 @@ static gboolean
 survives_failure (CsPlan *plan, CsResource *resource)
 {
   return cs_retry_is_allowed (resource)
-         || cs_failure_get_response (resource, cs_failure_count (resource, plan->engine->now.wall_us) + 1)
-              == CS_RESPONSE_RESTART;
+         || cs_failure_predict (resource, plan->engine->now.wall_us)
+              == CS_RECOVERY_RESTARTING;
 }
 
 /* Whether the state or the history of the resource on its present owner keeps it down. */
@@ -133,7 +133,7 @@ is_held_back (CsPlan *plan, CsResource *resource)
     return TRUE;
   if (outlook->fails)
     return !survives_failure (plan, resource);
-  return (run->is_given_up || (run->asks & CS_ASK_SUSPEND)) && !outlook->is_retried;
+  return (run->recovery.step == CS_RECOVERY_WAITING || (run->asks & CS_ASK_SUSPEND)) && !outlook->is_retried;
 }
 
 /*

@@ -10,7 +10,7 @@
 #include "cs-ownership.h"
 #include "cs-plan-room.h"
 #include "cs-plan.h"
-#include "cs-retry-state.h"
+#include "cs-recovery-state.h"
 #include "cs-retry.h"
 #include "cs-rules.h"
 #include "cs-run.h"
@@ -101,7 +101,7 @@ note_groups_before (CsPlan *plan)
       outlook->origin = cs_model_get_node (model, cs_group_get_owner (group));
       outlook->destination = cs_model_get_node (model, cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO));
       for (guint j = 0; j < group->resources->len && !outlook->has_given_up; j++)
-        outlook->has_given_up = cs_engine_resource_run (group->resources->pdata[j])->retry_us != 0;
+        outlook->has_given_up = cs_retry_get_time (group->resources->pdata[j]) != 0;
       if (outlook->has_given_up)
         outlook->candidates = cs_retry_get_candidates (plan->engine, group);
     }
@@ -174,7 +174,7 @@ note_object (CsPlan *plan, CsGroup *group, CsResource *resource, const char *pro
     note_asked (plan, group, resource, asked);
   else if (resource != NULL && cs_retry_is_triggered_by (property) && cs_retry_is_allowed (resource)
            && cs_resource_get_definition (resource)->revision == cs_model_get_revision (plan->engine->model))
-    cs_plan_get_outlook (plan, resource)->is_retried |= cs_engine_resource_run (resource)->is_given_up;
+    cs_plan_get_outlook (plan, resource)->is_retried |= cs_recovery_is_at (resource, CS_RECOVERY_WAITING);
 }
 
 static void

@@ -21,6 +21,7 @@
 #include "cs-problem.h"
 #include "cs-reach.h"
 #include "cs-reachability.h"
+#include "cs-recovery-state.h"
 #include "cs-run.h"
 #include "cs-step-check.h"
 #include "cs-ties.h"
@@ -333,7 +334,7 @@ cs_step_await_group (CsStepRun *run, CsGroup *group)
 
   cs_step_note_transfer (run, group);
   for (guint i = 0; i < group->resources->len && !cs_ownership_is_moving (group); i++)
-    is_hopeless |= cs_engine_resource_run (group->resources->pdata[i])->is_given_up;
+    is_hopeless |= cs_recovery_is_at (group->resources->pdata[i], CS_RECOVERY_WAITING);
   if (is_hopeless && group->reason != NULL)
     return cs_step_report (run, CS_STEP_FAILED,
                            _("“%s” did not come online: %s"), cs_group_get_name (group), group->reason);

@@ -5,8 +5,10 @@
 #include "cs-engine-state.h"
 #include "cs-gathering.h"
 #include "cs-gossip.h"
+#include "cs-level.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
+#include "cs-recovery-state.h"
 #include "cs-reviews.h"
 #include "cs-run.h"
 
@@ -69,7 +71,7 @@ cs_gossip_note_remote_round (CsGroup *group,
 /* The entries of the dictionaries that accompany the groups and resources of a status. */
 typedef struct
 {
-  GPtrArray *health, *rounds, *group_parts, *resource_parts, *checks;
+  GPtrArray *health, *rounds, *group_parts, *resource_parts, *checks, *diagnoses, *steps;
 } Extras;
 
 static void
@@ -127,9 +129,10 @@ add_resource (CsEngine        *self,
               const Extras    *extras)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
-  gint64 retry_us = run->retry_us != 0 ? self->now.wall_us + run->retry_us - self->now.steady_us : 0;
+  gint64 retry_us = cs_retry_get_time (resource) != 0 ? self->now.wall_us + cs_retry_get_time (resource) - self->now.steady_us : 0;
   gboolean is_pending = resource->state == CS_RESOURCE_ONLINE_PENDING || resource->state == CS_RESOURCE_OFFLINE_PENDING;
   guint64 token = cs_ownership_get_token (self, resource->group);
+  g_autoptr(GVariant) check = run->check.wire != NULL ? cs_health_wire_dup_plain (run->check.wire) : NULL;
 
   run->said_settled = is_pending ? 0 : token;
   g_variant_builder_open (resources, G_VARIANT_TYPE (CS_GOSSIP_RESOURCE_TYPE));
@@ -143,11 +146,15 @@ add_resource (CsEngine        *self,
   g_variant_builder_add_value (resources, g_variant_new_fixed_array (G_VARIANT_TYPE_INT64, resource->failures->data, resource->failures->len, sizeof (gint64)));
   g_variant_builder_add (resources, "t", run->times_online);
   g_variant_builder_add (resources, "x", retry_us);
-  g_variant_builder_add (resources, "b", run->is_given_up || ((run->asks & CS_ASK_SUSPEND) && resource->state != CS_RESOURCE_ONLINE));
+  g_variant_builder_add (resources, "b", run->recovery.step == CS_RECOVERY_WAITING || ((run->asks & CS_ASK_SUSPEND) && resource->state != CS_RESOURCE_ONLINE));
   g_variant_builder_close (resources);
   add_parts (extras->resource_parts, resource->id, resource->why, resource->cannot_stop);
   if (run->check.wire != NULL)
-    g_ptr_array_add (extras->checks, g_variant_new ("{s@" CS_HEALTH_RESULT_TYPE "}", resource->id, run->check.wire));
+    g_ptr_array_add (extras->checks, g_variant_new ("{s@" CS_HEALTH_RESULT_TYPE "}", resource->id, check));
+  if (check != run->check.wire && cs_level_is_reached (self->model, CS_LEVEL_6))
+    g_ptr_array_add (extras->diagnoses, g_variant_new ("{s*}", resource->id, run->check.wire));
+  if (run->recovery.step != CS_RECOVERY_NONE && cs_level_is_reached (self->model, CS_LEVEL_6))
+    g_ptr_array_add (extras->steps, g_variant_new ("{s(yy)}", resource->id, run->recovery.step, run->recovery.evidence));
   if (run->health != NULL)
     g_ptr_array_add (extras->health, g_variant_new ("{s@" CS_HEALTH_TYPE "}", resource->id, run->health));
 }
@@ -224,13 +231,22 @@ add_progress (CsEngine  *self,
     }
 }
 
+static void
+add_optional (GVariantDict    *status,
+              const char      *name,
+              const GPtrArray *entries)
+{
+  if (entries->len > 0)
+    g_variant_dict_insert_value (status, name, g_variant_new_array (NULL, (GVariant **) entries->pdata, entries->len));
+}
+
 /* Makes one action of all that is to be said. */
 void
 cs_gossip_flush (CsEngine *self)
 {
   CsMember *here = cs_membership_find (self->presence->membership, cs_model_get_local_node_id (self->model));
   g_auto(GVariantBuilder) groups = { 0 }, resources = { 0 };
-  g_autoptr(GPtrArray) health = NULL, rounds = NULL, progress = NULL, group_parts = NULL, resource_parts = NULL, checks = NULL;
+  g_autoptr(GPtrArray) health = NULL, rounds = NULL, progress = NULL, group_parts = NULL, resource_parts = NULL, checks = NULL, diagnoses = NULL, steps = NULL;
   Extras extras;
   GVariantDict status;
   guint count;
@@ -248,7 +264,9 @@ cs_gossip_flush (CsEngine *self)
   group_parts = g_ptr_array_new ();
   resource_parts = g_ptr_array_new ();
   checks = g_ptr_array_new ();
-  extras = (Extras){ health, rounds, group_parts, resource_parts, checks };
+  diagnoses = g_ptr_array_new ();
+  steps = g_ptr_array_new ();
+  extras = (Extras){ health, rounds, group_parts, resource_parts, checks, diagnoses, steps };
   add_progress (self, progress);
   count = self->gossip->sends_all ? add_all (self, &groups, &resources, &extras) : add_changed (self, &groups, &resources, &extras);
   g_hash_table_remove_all (self->gossip->groups);
@@ -264,14 +282,12 @@ cs_gossip_flush (CsEngine *self)
   g_variant_dict_insert_value (&status, "resources", g_variant_builder_end (&resources));
   g_variant_dict_insert_value (&status, CS_GOSSIP_GROUP_PARTS, new_parts (group_parts));
   g_variant_dict_insert_value (&status, CS_GOSSIP_RESOURCE_PARTS, new_parts (resource_parts));
-  if (health->len > 0)
-    g_variant_dict_insert_value (&status, "health", g_variant_new_array (NULL, (GVariant **) health->pdata, health->len));
-  if (checks->len > 0)
-    g_variant_dict_insert_value (&status, "checks", g_variant_new_array (NULL, (GVariant **) checks->pdata, checks->len));
-  if (rounds->len > 0)
-    g_variant_dict_insert_value (&status, "rounds", g_variant_new_array (NULL, (GVariant **) rounds->pdata, rounds->len));
-  if (progress->len > 0)
-    g_variant_dict_insert_value (&status, "progress", g_variant_new_array (NULL, (GVariant **) progress->pdata, progress->len));
+  add_optional (&status, "health", health);
+  add_optional (&status, "checks", checks);
+  add_optional (&status, "diagnoses", diagnoses);
+  add_optional (&status, "steps", steps);
+  add_optional (&status, "rounds", rounds);
+  add_optional (&status, "progress", progress);
   if (self->gossip->sends_all && self->reviews->is_enabled)
     g_variant_dict_insert (&status, "review-number", "t", self->reviews->last_number);
   if (self->gossip->has_machine_changed)

@@ -15,6 +15,8 @@ G_BEGIN_DECLS
  *                   how often it came online, when it is tried again (0: never), given up
  *   health          optional, a{s CS_HEALTH_TYPE}: for those of the above resources that report any
  *   checks          optional, a{s CS_HEALTH_RESULT_TYPE}: likewise
+ *   diagnoses       optional, from level 6, a{s CS_HEALTH_DIAGNOSIS_TYPE}: the full form of some of the checks
+ *   steps           optional, from level 6, a{s(yy)}: CsRecoveryStep and CsEvidence
  * The token is the index of the log entry that gave the group to its owner: what is said of another ownership does not count.
  */
 #define CS_GOSSIP_GROUP_TYPE "(styxsb)"

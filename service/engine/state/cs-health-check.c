@@ -5,6 +5,7 @@
 #include "cs-dependencies.h"
 #include "cs-dictionary.h"
 #include "cs-engine-state.h"
+#include "cs-group-links.h"
 #include "cs-health-check.h"
 #include "cs-health-url.h"
 #include "cs-record.h"
@@ -20,6 +21,14 @@ get_text (CsResource *resource, guint property)
   return cs_properties_get_string (&resource->properties, property);
 }
 
+static const char *
+get_address (const CsResource *resource)
+{
+  GVariant *value = g_hash_table_lookup (resource->private_properties, "Address");
+
+  return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) ? g_variant_get_string (value, NULL) : "";
+}
+
 /* Returns: (nullable): the virtual IP address that @resource depends on, directly or not. Of several, the one whose
  * resource has the first name, so that all nodes agree. */
 char *
@@ -32,14 +41,12 @@ cs_health_check_dup_address (CsEngine *self, CsResource *resource)
   for (guint i = 0; i < providers->len; i++)
     {
       CsResource *provider = providers->pdata[i];
-      GVariant *value = g_hash_table_lookup (provider->private_properties, "Address");
 
-      if (provider != resource && value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING)
-          && g_hostname_is_ip_address (g_variant_get_string (value, NULL))
+      if (provider != resource && g_hostname_is_ip_address (get_address (provider))
           && (name == NULL || g_strcmp0 (cs_resource_get_name (provider), name) < 0))
         {
           name = cs_resource_get_name (provider);
-          address = g_variant_get_string (value, NULL);
+          address = get_address (provider);
         }
     }
   return g_strdup (address);
@@ -53,6 +60,25 @@ dup_default_host (CsEngine *self, CsResource *resource)
   g_autoptr(CsHealthUrl) url = cs_health_is_url (check) ? cs_health_url_parse (check, NULL, NULL) : NULL;
 
   return url != NULL && url->has_default_host ? cs_health_check_dup_address (self, resource) : NULL;
+}
+
+/* Whether the check of an instance names a virtual IP address that follows its clone. It then tests only the holder. */
+static gboolean
+asks_holder (CsEngine *self, CsResource *resource)
+{
+  const char *check = get_text (resource, CS_RESOURCE_HEALTH_CHECK);
+  g_autoptr(CsHealthUrl) url = cs_resource_is_instance (resource) && cs_health_is_url (check) ? cs_health_url_parse (check, NULL, NULL) : NULL;
+  g_autoptr(GPtrArray) groups = url != NULL && url->host != NULL ? cs_group_links_list_dependents (self->model, resource->group) : NULL;
+
+  for (guint i = 0; groups != NULL && i < groups->len; i++)
+    {
+      const GPtrArray *resources = ((CsGroup *) groups->pdata[i])->resources;
+
+      for (guint j = 0; j < resources->len; j++)
+        if (g_ascii_strcasecmp (get_address (resources->pdata[j]), url->host) == 0)
+          return TRUE;
+    }
+  return FALSE;
 }
 
 /* The ID covers the settings that can make a healthy service miss its check. */
@@ -131,6 +157,9 @@ cs_health_check_add_config (CsEngine *self, CsResource *resource, GVariantBuilde
   cs_dictionary_add (&check, "Action", cs_properties_get (properties, CS_RESOURCE_HEALTH_CHECK_ACTION));
   cs_dictionary_add (&check, "Id", g_variant_new_string (id));
   cs_dictionary_add (&check, "HasPassed", g_variant_new_boolean (is_recorded (self, resource, id)));
+  cs_dictionary_add (&check, "AsksHolder", g_variant_new_boolean (asks_holder (self, resource)));
+  if (properties->values[CS_RESOURCE_HEALTH_CHECK_TIMEOUT] != NULL || properties->values[CS_RESOURCE_HEALTH_CHECK_MISSES] != NULL)
+    cs_dictionary_add (&check, "HasOwnLimits", g_variant_new_boolean (TRUE));
   if (host != NULL)
     cs_dictionary_add (&check, "Address", g_variant_new_string (host));
   cs_dictionary_add (config, "Check", g_variant_builder_end (&check));

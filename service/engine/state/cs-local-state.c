@@ -11,8 +11,8 @@
 #include "cs-local-state.h"
 #include "cs-ownership.h"
 #include "cs-probe-state.h"
+#include "cs-recovery-state.h"
 #include "cs-resource-config.h"
-#include "cs-retry-state.h"
 #include "cs-run.h"
 #include "cs-timers.h"
 
@@ -111,8 +111,8 @@ cs_engine_set_state (CsEngine *self, CsResource *resource, CsResourceState state
       if (state != CS_RESOURCE_OFFLINE && state != CS_RESOURCE_FAILED)
         cs_engine_set_reason (self, resource, NULL); /* it said why the resource was down */
       if ((state == CS_RESOURCE_ONLINE || state == CS_RESOURCE_ONLINE_PENDING)
-          && cs_engine_resource_run (resource)->retry.cause != NULL)
-        cs_retry_cancel (self, resource);
+          && cs_recovery_is_at (resource, CS_RECOVERY_WAITING))
+        cs_recovery_end (self, resource);
       cs_retry_note_leaving_state (self, resource);
       resource->state = state;
       resource->state_since_us = self->now.wall_us;

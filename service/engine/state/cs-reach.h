@@ -84,6 +84,7 @@ typedef struct
   guint64 token;     /* the members below @nodes are valid for this ownership token only */
   GHashTable *nodes; /* (nullable): node id -> CsReachFault */
   CsReachFault outage;
+  guint address;           /* of the outage: its index in CsReachGroup.addresses */
   gboolean may_move;       /* the configuration allows a move for the outage */
   gboolean is_awaited;     /* a request that has passed before has no result on this owner yet */
   gboolean is_missed;      /* such a request misses, but not yet for long enough to count */

@@ -16,6 +16,7 @@
 #include "cs-migration.h"
 #include "cs-mount-order.h"
 #include "cs-probe-state.h"
+#include "cs-recovery-state.h"
 #include "cs-resource-config.h"
 #include "cs-run.h"
 #include "cs-secret.h"
@@ -191,7 +192,8 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
     add_instance (self, resource, &config);
   add_declarations (resource, &config);
   cs_dictionary_add (&config, "AwaitCheck",
-                     g_variant_new_boolean (!cs_engine_resource_run (resource)->sickness.is_kept));
+                     g_variant_new_boolean (!cs_recovery_lets_run (resource)));
+  cs_dictionary_add (&config, "Diagnose", g_variant_new_boolean (TRUE));
   cs_health_check_add_config (self, resource, &config);
   cs_probes_add_config (self, resource, &config);
   cs_migration_add_config (self, resource, is_start, &config);

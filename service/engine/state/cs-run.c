@@ -14,8 +14,7 @@ resource_run_free (gpointer data)
 {
   CsResourceRun *run = data;
 
-  g_free (run->retry.cause);
-  g_free (run->sickness.cause);
+  g_free (run->recovery.cause);
   if (run->check.wire != NULL)
     g_variant_unref (run->check.wire);
   if (run->health != NULL)

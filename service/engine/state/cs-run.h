@@ -3,6 +3,7 @@
 
 #include "cs-copy-state.h"
 #include "cs-engine-types.h"
+#include "cs-evidence.h"
 
 G_BEGIN_DECLS
 
@@ -15,46 +16,40 @@ typedef struct
   guint ms[CS_DURATIONS_KEPT];
 } CsDurations;
 
-/**
- * CsRetry:
- * @cause: (nullable): why restarts were given up, for people
- * @wait_ms: the current back-off
- * @waits: number of back-offs in this outage; each is twice as long as the previous one
- * @early_retries: number of retries in this outage that an event brought forward
- * @early_us: steady time of the last such retry; it may be in the future
- * @outage_us: agreed time before which failures belong to an earlier outage
- * @prefers_failover: only another node has changed, so the next retry skips this node
- *
- * The retry state of a resource on this node. It survives moves of the group, so that a group that
- * fails on every node still backs off.
- */
-typedef struct
+/* How far the recovery of a resource has got. The values are in gossip, so add new ones at the end. */
+typedef enum
 {
-  char *cause;
-  guint wait_ms;
-  guint waits;
-  guint early_retries;
-  gint64 early_us;
-  gint64 outage_us;
-  gboolean prefers_failover;
-} CsRetry;
+  CS_RECOVERY_NONE,
+  CS_RECOVERY_REPORTING, /* it runs and does not serve, but the evidence permits no stop */
+  CS_RECOVERY_STOPPING_TO_RESTART,
+  CS_RECOVERY_STOPPING_TO_LEAVE,
+  CS_RECOVERY_RESTARTING, /* until it serves again */
+  CS_RECOVERY_LEAVING,    /* its group fails over */
+  CS_RECOVERY_WAITING,    /* it is down, and nothing is left to try before the next retry */
+  CS_RECOVERY_KEPT,       /* likewise, but it runs */
+  CS_N_RECOVERY_STEPS
+} CsRecoveryStep;
 
-/* How far the owner has got with a resource that fails its health check. The times are steady, and 0 if unset. */
+/* Other nodes have the step, the evidence and the time of a retry from the owner's gossip. */
 typedef struct
 {
-  guint64 token;         /* the ownership token that this is valid for */
-  gint64 asked_us;       /* CsGroupRun.asked_us at the last pass */
-  gint64 starting_us;    /* since when its start has been waiting for the check */
-  gint64 alone_us;       /* of an instance: since when it has been sick while another is healthy */
-  gboolean was_shared;   /* of an instance: all others have been sick too */
-  gboolean is_kept;      /* it is left running, because nothing is left to try */
-  gint64 retry_us;       /* with that: when the other nodes are tried again */
-  guint waits;           /* number of such retries; each wait is twice as long as the previous one */
-  char *cause;           /* (nullable): it is being terminated for its check, with this message */
-  gboolean is_leaving;   /* with that: its group fails over without a restart */
-  gboolean is_restarted; /* it has been terminated for its check, and has not been kept since */
-  guint fallback_starts; /* restarts that were made only for the good version of a checkpoint */
-} CsSickness;
+  CsRecoveryStep step;
+  CsEvidence evidence; /* that has led to the step */
+  char *cause;         /* (nullable): the same for people; only the owner has it */
+  gint64 due_us;       /* steady time of a delayed restart or of the next retry; 0: there is none */
+} CsRecovery;
+
+/* What a node remembers of an outage. It survives moves of the group, so that a group that fails on every node still backs off. */
+typedef struct
+{
+  CsEvidence last_run;       /* what its health check showed when it last stopped being online, on any node */
+  guint wait_ms;             /* the current back-off */
+  guint waits;               /* number of back-offs; each is twice as long as the previous one */
+  guint early_retries;       /* number of retries that an event brought forward */
+  gint64 early_us;           /* steady time of the last such retry; it may be in the future */
+  gint64 outage_us;          /* agreed time before which failures belong to an earlier outage */
+  gboolean prefers_failover; /* only another node has changed, so the next retry skips this node */
+} CsRetry;
 
 /* The last time that a resource was online on any node, see cs-last-online.c. */
 typedef struct
@@ -72,15 +67,6 @@ typedef enum
   CS_REMAINS_FOUND,
   CS_REMAINS_CONFIRMED, /* an operator has confirmed that it is gone */
 } CsRemains;
-
-/* Why a resource takes its group away from this node. */
-typedef enum
-{
-  CS_FAILOVER_NONE,
-  CS_FAILOVER_FAILED,  /* to a node on which the group has not failed */
-  CS_FAILOVER_RETRIED, /* it was given up here, and another node has changed */
-  CS_FAILOVER_BARRED,  /* it may not start here */
-} CsFailoverCause;
 
 /* How far FenceOnFailure has got. The resource neither restarts nor moves meanwhile. */
 typedef enum
@@ -144,13 +130,8 @@ typedef struct
   gboolean is_abandoned; /* its group moves on without waiting for it */
   /* Written by cs-fence-on-failure.c */
   CsFenceStep fence_step;
-  /* Written by cs-failure.c */
-  gint64 restart_us; /* steady time of the next restart; 0: none is due */
-  /* Written by cs-failover.c */
-  CsFailoverCause failover;
-  /* Written by cs-retry-state.c */
-  gboolean is_given_up; /* restarts are exhausted */
-  gint64 retry_us;      /* steady time of the next retry after giving up; 0: never */
+  /* Written by cs-recovery-state.c */
+  CsRecovery recovery;
   CsRetry retry;
   /* Written by cs-last-online.c */
   guint64 times_online;
@@ -161,7 +142,11 @@ typedef struct
   CsDurations starts, stops;
   gint64 progress_us; /* steady time at which a start last reported progress */
   /* Written by cs-sickness.c */
-  CsSickness sickness;
+  gint64 starting_us; /* steady time since which its start waits for the health check; else 0 */
+  guint n_standbys;   /* while it is kept: the other nodes on which nothing is known to be wrong */
+  /* Written by cs-sick-instance.c */
+  gint64 alone_us;     /* steady time since which this instance is sick while another is healthy; else 0 */
+  gboolean was_shared; /* all other instances have been sick too */
   /* Written by cs-definition-sync.c */
   CsDefinitionRun sync;
   /* Written by cs-dependencies.c */

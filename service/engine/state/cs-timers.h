@@ -7,8 +7,7 @@ G_BEGIN_DECLS
 
 /**
  * CsTimerKind:
- * @CS_TIMER_RESTART: restart a failed resource now
- * @CS_TIMER_RETRY: everything failed; start over
+ * @CS_TIMER_RETRY: restart or retry a failed resource now
  * @CS_TIMER_TERMINATE: another monitor is to end what remains of a resource
  * @CS_TIMER_START: start delay of a group is over
  * @CS_TIMER_GROUP_UNTIL: a hold, maintenance or a timed offline of a group may have ended; without an id, maintenance of the cluster
@@ -41,7 +40,6 @@ G_BEGIN_DECLS
  */
 typedef enum
 {
-  CS_TIMER_RESTART,
   CS_TIMER_RETRY,
   CS_TIMER_TERMINATE,
   CS_TIMER_START,

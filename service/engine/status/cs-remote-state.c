@@ -16,8 +16,8 @@
 #include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-presence.h"
+#include "cs-recovery-state.h"
 #include "cs-remote-state.h"
-#include "cs-retry-state.h"
 #include "cs-retry.h"
 #include "cs-rivals.h"
 #include "cs-run.h"
@@ -155,13 +155,12 @@ set_failures (CsResource *resource, const gint64 *times, gsize count, gboolean *
 static gboolean
 show_said (CsEngine *self, CsResource *resource, const CsGossipItem *word)
 {
-  CsResourceRun *run = cs_engine_resource_run (resource);
-  gboolean is_changed = FALSE, was_given_up = run->is_given_up;
+  gboolean is_changed = FALSE, was_given_up = cs_recovery_is_at (resource, CS_RECOVERY_WAITING);
+  CsRecoveryStep step = word->is_asked_anew ? CS_RECOVERY_NONE : word->is_given_up ? CS_RECOVERY_WAITING : word->step;
 
   cs_last_online_note_count (resource, word->times_online);
-  cs_retry_note_remote (resource, word->is_given_up && !word->is_asked_anew,
-                        word->retry_us != 0 ? self->now.steady_us + word->retry_us - self->now.wall_us : 0);
-  if (run->is_given_up && !was_given_up)
+  cs_recovery_note_remote (resource, step, word->evidence, word->retry_us != 0 ? self->now.steady_us + word->retry_us - self->now.wall_us : 0);
+  if (step == CS_RECOVERY_WAITING && !was_given_up)
     cs_retry_note_remote_give_up (self, resource->group);
   set_state (self, resource, MIN (word->state, CS_RESOURCE_UNKNOWN), word->since_us, &is_changed);
   set_text (&resource->detail, word->detail, &is_changed);
@@ -186,7 +185,7 @@ show_silence (CsEngine *self, CsResource *resource, const CsWhy *why, gboolean i
   is_changed |= cs_resource_set_health (resource, NULL);
   is_changed |= cs_health_result_set (&resource->check, NULL);
   resource->monitor_process = 0;
-  cs_retry_note_remote (resource, FALSE, 0);
+  cs_recovery_note_remote (resource, CS_RECOVERY_NONE, CS_EVIDENCE_NONE, 0);
   return is_changed;
 }
 
