@@ -67,9 +67,14 @@ test('engine-attributes', executable('test-engine-attributes', 'test-engine-attr
 test('engine-protection', executable('test-engine-protection', 'test-engine-protection.c', include_directories: root_inc, dependencies: team_dep),
   suite: 'engine')
 
-foreach name : ['by-hand', 'roles-by-hand', 'last-online', 'maintenance-mode', 'retry', 'rolling-restart', 'sickness', 'slow-starts', 'stop-failure', 'transitions']
+foreach name : ['by-hand', 'roles-by-hand', 'last-online', 'maintenance-mode', 'retry', 'rolling-restart', 'slow-starts', 'stop-failure', 'transitions']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
-    suite: name == 'sickness' ? ['engine', 'slow'] : 'engine', timeout: name == 'sickness' ? 120 : 30)
+    suite: 'engine')
+endforeach
+
+foreach name : ['recovery', 'sickness']
+  test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', 'sickness-fixture.c', include_directories: root_inc, dependencies: team_dep),
+    suite: ['engine', 'slow'], timeout: 120)
 endforeach
 
 foreach name : ['checks', 'problems', 'drift', 'clones', 'clone-reports', 'upgrades', 'primaries']

@@ -1,99 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-problem-watch.h"
-#include "team-problems.h"
+#include "sickness-fixture.h"
 
-/* Resources that run but fail their health check. The check runs every second, and three misses count. */
-
-#define MINUTE_MS 60000
-
-static guint n_moves, n_kills;
-
-static void
-event_cb (TeamNode *author, GVariant *event)
-{
-  const char *kind = "";
-
-  g_variant_lookup (event, "kind", "&s", &kind);
-  n_moves += g_str_equal (kind, "group-moved");
-  n_kills += g_str_equal (kind, "resource-failing");
-}
-
-static void
-begin (guint n_nodes)
-{
-  team_clones_begin (n_nodes);
-  team->has_checks = TRUE;
-  team->on_event = event_cb;
-  team_add_fencing ();
-  for (guint i = 0; i < n_nodes; i++)
-    cs_problem_watch_start (team->nodes[i].engine);
-}
-
-static void
-settle (void)
-{
-  team_run (team, MINUTE_MS);
-  n_moves = n_kills = 0;
-}
-
-/* "web" runs on n1. */
-static void
-begin_web (guint n_nodes)
-{
-  begin (n_nodes);
-  team_online ("web", 1);
-  settle ();
-}
-
-/* "vip" runs on n1, beside an instance of "proxy". */
-static void
-begin_proxy (void)
-{
-  begin (3);
-  team_clone ("proxy", 0, 0);
-  ck_assert_fine (team_ask ("proxy", "Online"));
-  team_online ("vip", 1);
-  ck_assert_fine (team_depend ("vip", "proxy", SAME_NODE));
-  settle ();
-  ck_assert_runs_on ("vip-0", "n1");
-}
-
-static void
-sicken (guint number, const char *resource)
-{
-  g_hash_table_add (team->nodes[number - 1].sick, g_strdup (resource));
-}
-
-static void
-sicken_all (const char *resource)
-{
-  for (guint i = 1; i <= team->n_nodes; i++)
-    sicken (i, resource);
-}
-
-static void
-cure (guint number)
-{
-  g_hash_table_remove_all (team->nodes[number - 1].sick);
-}
-
-static gboolean
-has_outage (guint number)
-{
-  g_autofree char *problems = team_list_problems (number);
-
-  return strchr (problems, '!') != NULL;
-}
-
-static gboolean
-serves (guint number, const char *resource)
-{
-  const TeamMonitor *monitor = team_monitor (team, number, resource);
-
-  return monitor->state == MONITOR_UP && monitor->check == CS_HEALTH_PASSING;
-}
+/* Resources that run but fail their health check. */
 
 START_TEST (a_restart_after_a_failure_is_an_outage_and_a_planned_one_is_not)
 {
@@ -117,7 +27,7 @@ START_TEST (a_hang_is_cured_by_a_restart)
   team_monitor (team, 1, "web-0")->is_hung = TRUE;
   team_run (team, 3500);
   ck_assert (serves (1, "web-0"));
-  ck_assert_uint_eq (n_kills, 1);
+  ck_assert_uint_eq (n_stops, 1);
   ck_assert_uint_eq (team->nodes[0].orders[CS_ORDER_OFFLINE], 0);
   for (guint i = 0; i < 2; i++)
     {
@@ -132,6 +42,7 @@ END_TEST
 START_TEST (a_restart_that_does_not_help_leads_away)
 {
   begin_web (3);
+  set_evidence (CS_EVIDENCE_NOT_LISTENING);
   sicken (1, "web-0");
   sicken (2, "web-0");
   team_run (team, 3500);
@@ -141,7 +52,7 @@ START_TEST (a_restart_that_does_not_help_leads_away)
       team_run (team, 100);
     }
   ck_assert (serves (3, "web-0"));
-  ck_assert_uint_eq (n_kills, 3);
+  ck_assert_uint_eq (n_stops, 3);
   team_run (team, MINUTE_MS);
   team_assert_nodes (team_list_problems (1), "standby-failed:web:n1 standby-failed:web:n2", __LINE__);
   cure (2);
@@ -154,21 +65,22 @@ END_TEST
 START_TEST (a_fault_on_every_node_leaves_the_service_running)
 {
   begin_web (3);
+  set_evidence (CS_EVIDENCE_NOT_LISTENING);
   sicken_all ("web-0");
   team_run (team, 9 * MINUTE_MS);
   ck_assert_uint_eq (n_moves, 2);
-  ck_assert_uint_eq (n_kills, 3);
+  ck_assert_uint_eq (n_stops, 3);
   ck_assert_seen (1, "web-0", "online");
   ck_assert (has_outage (1));
   ck_assert_int_eq (team_finish (1, "group:web", "Online", NULL)->state, CS_JOB_FAILED);
   team_run (team, MINUTE_MS);
   for (guint i = 1; i <= 3; i++)
     cure (i);
-  n_kills = 0;
+  n_stops = 0;
   team_run (team, 2000);
   team_assert_nodes (team_list_problems (1), "", __LINE__);
   team_run (team, 60 * MINUTE_MS);
-  ck_assert_uint_eq (n_kills, 0);
+  ck_assert_uint_eq (n_stops, 0);
 }
 END_TEST
 
@@ -199,6 +111,7 @@ END_TEST
 START_TEST (an_earlier_sickness_bars_no_node)
 {
   begin_web (3);
+  set_evidence (CS_EVIDENCE_NOT_LISTENING);
   sicken (1, "web-0");
   team_run (team, 10000);
   cure (1);
@@ -221,7 +134,7 @@ START_TEST (a_flapping_back_end_does_not_keep_the_group_moving)
       team_run (team, 10000);
     }
   ck_assert_uint_le (n_moves, 3);
-  ck_assert_uint_le (n_kills, 9);
+  ck_assert_uint_le (n_stops, 9);
   team_assert_nodes (team_list_problems (1), "", __LINE__);
 }
 END_TEST
@@ -233,7 +146,7 @@ START_TEST (a_start_that_makes_progress_is_not_interrupted)
   team_monitor (team, 1, "web-0")->busy_checks = 300;
   team_run (team, 305000);
   ck_assert (serves (1, "web-0"));
-  ck_assert_uint_eq (n_kills, 0);
+  ck_assert_uint_eq (n_stops, 0);
 }
 END_TEST
 
@@ -252,13 +165,13 @@ START_TEST (the_settings_of_a_user_are_obeyed)
   sicken (1, "web-0");
   team_run (team, 5 * MINUTE_MS);
   ck_assert_uint_eq (n_moves, 0);
-  ck_assert_uint_eq (n_kills, 1);
+  ck_assert_uint_eq (n_stops, 1);
 
   begin_web (2);
   ck_assert_fine (team_ask ("web", "Hold"));
   sicken (1, "web-0");
   team_run (team, 5 * MINUTE_MS);
-  ck_assert_uint_eq (n_kills, 0);
+  ck_assert_uint_eq (n_stops, 0);
   ck_assert (has_outage (2));
 }
 END_TEST
@@ -266,13 +179,14 @@ END_TEST
 START_TEST (an_address_leaves_a_sick_instance_at_once)
 {
   begin_proxy ();
-  team->terminate_ms = 20000;
+  set_evidence (CS_EVIDENCE_NOT_LISTENING);
+  team_monitor (team, 1, "proxy-0")->offline_ms = 20000;
   sicken (1, "proxy-0");
   team_run (team, 2500);
   ck_assert_owner ("vip", "n2");
   ck_assert (serves (2, "vip-0"));
   team_run (team, 5 * MINUTE_MS);
-  ck_assert_uint_eq (n_kills, 1);
+  ck_assert_uint_eq (n_stops, 1);
   ck_assert (!has_outage (1));
   cure (1);
   team_run (team, 5 * MINUTE_MS);
@@ -360,7 +274,7 @@ START_TEST (an_address_leaves_an_instance_that_reports_an_outage)
   team_flush (&team->nodes[0]);
   team_run (team, 500);
   ck_assert (serves (2, "vip-0"));
-  ck_assert_uint_eq (n_kills, 0);
+  ck_assert_uint_eq (n_stops, 0);
 }
 END_TEST
 
@@ -376,7 +290,7 @@ START_TEST (nothing_happens_when_all_instances_are_sick)
   team_run (team, 1000);
   cure (1);
   team_run (team, MINUTE_MS);
-  ck_assert_uint_eq (n_moves + n_kills, 0);
+  ck_assert_uint_eq (n_moves + n_stops, 0);
   team_assert_nodes (team_list_problems (1), "", __LINE__);
 }
 END_TEST
@@ -398,10 +312,10 @@ START_TEST (a_sick_instance_is_better_than_none)
   sicken (2, "proxy-0");
   sicken (3, "proxy-0");
   team_run (team, MINUTE_MS);
-  n_kills = 0;
+  n_stops = 0;
   team_monitor (team, 1, "proxy-0")->is_hung = TRUE;
   team_run (team, 5000);
-  ck_assert_uint_eq (n_kills, 1);
+  ck_assert_uint_eq (n_stops, 1);
   ck_assert (serves (1, "vip-0") && serves (1, "proxy-0"));
   team_power_off (team, 1);
   team_run (team, MINUTE_MS);
@@ -423,7 +337,7 @@ START_TEST (a_sick_primary_gives_way_to_a_replica)
   ck_assert_primaries ("db-0", "n1");
   team_run (team, 5 * MINUTE_MS);
   ck_assert_primaries ("db-0", "n1");
-  ck_assert_uint_eq (n_kills, 1);
+  ck_assert_uint_eq (n_stops, 1);
   ck_assert (!has_outage (1));
 }
 END_TEST

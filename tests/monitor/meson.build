@@ -36,6 +36,17 @@ foreach name : ['monitor-basics', 'monitor-checks', 'monitor-controls', 'monitor
   )
 endforeach
 
+test('monitor-diagnosis',
+  executable('test-diagnosis', 'test-diagnosis.c',
+    '../../service/monitor/host/cs-diagnosis.c',
+    '../../service/monitor/host/cs-process-sockets.c',
+    '../../service/monitor/host/cs-process-work.c',
+    include_directories: [root_inc, include_directories('../../service/monitor/host')],
+    dependencies: [monitor_dep, check_dep],
+  ),
+  suite: 'monitor',
+)
+
 test('vendor-example', files('contained.sh'),
   args: [files('vendor-example.sh'), meson.project_build_root(), meson.project_source_root(), prefix, libdir,
     executable('test-monitor-vendor', 'test-monitor-vendor.c',

@@ -11,12 +11,12 @@
 
 /* Health checks in a real monitor, with the module generic-application and a web server in this process. */
 
-#define AWAIT ", 'AwaitCheck': <true>"
+#define AWAIT ", 'AwaitCheck': <true>, 'Diagnose': <true>"
 
 static MonitorFixture *fixture;
 static GSocketService *server;
-static guint port;
-static int status;                        /* (atomic): 0 makes the server hang */
+static guint port, timeout_ms = 5000;
+static int status;                        /* (atomic): 0 makes the server hang; negative: for 3 of 4 requests */
 static int delay_ms, n_requests, n_pokes; /* (atomic) */
 static CsHealthResult result;
 
@@ -30,8 +30,12 @@ serve_cb (GThreadedSocketService *service, GSocketConnection *connection, GObjec
   gboolean is_poke;
 
   g_socket_receive (socket, request, sizeof request - 1, NULL, NULL);
+  if (strstr (request, " HTTP/") == NULL)
+    return TRUE;
   is_poke = strstr (request, "Content-Length") != NULL;
   g_atomic_int_inc (is_poke ? &n_pokes : &n_requests);
+  if (code < 0)
+    code = g_atomic_int_get (&n_requests) % 4 == 0 ? 200 : -code;
   if (code == 0)
     return g_socket_condition_wait (socket, G_IO_IN, NULL, NULL);
   g_usleep (is_poke ? 0 : (gulong) g_atomic_int_get (&delay_ms) * 1000);
@@ -89,8 +93,8 @@ give_check (CsOrderKind kind, const char *target, const char *action, const char
 {
   g_autofree char *url = g_strdup_printf ("http://:%u/?token=hush", port);
   g_autofree char *check = g_strdup_printf (
-    ", 'Check': <{'Target': <'%s'>, 'IntervalMs': <@u 100>, 'TimeoutMs': <@u 5000>, 'Misses': <@u 3>, 'Action': <'%s'>, 'Id': <'one'>}>%s",
-    target != NULL ? target : url, action, more);
+    ", 'Check': <{'Target': <'%s'>, 'IntervalMs': <@u 100>, 'TimeoutMs': <@u %u>, 'Misses': <@u 3>, 'Action': <'%s'>, 'Id': <'one'>}>%s",
+    target != NULL ? target : url, timeout_ms, action, more);
 
   give (kind, check, "");
 }
@@ -165,6 +169,7 @@ START_TEST (misses_in_a_row_are_reported_and_the_resource_runs_on)
   ck_assert_int_eq (take_result (), CS_HEALTH_SUSPECT);
   ck_assert_int_eq (take_result (), CS_HEALTH_FAILING);
   ck_assert_msg (g_str_has_suffix (result.message, "/: HTTP 502"), "%s", result.message);
+  ck_assert_int_eq (result.evidence, CS_EVIDENCE_ERRORS);
   await_requests ();
   ck_assert (!has_reported (CS_REPORT_CHECK, -1) && !has_reported (CS_REPORT_FAILED, -1));
   g_atomic_int_set (&status, 302);
@@ -196,6 +201,58 @@ START_TEST (a_slow_back_end_passes_and_a_hung_server_is_suspect)
   g_atomic_int_set (&status, 0);
   ck_assert_int_eq (take_result (), CS_HEALTH_SUSPECT);
   ck_assert (result.has_timed_out);
+  g_atomic_int_set (&n_requests, 0);
+  await_result (CS_HEALTH_FAILING);
+  ck_assert_int_eq (result.evidence, CS_EVIDENCE_HUNG);
+  ck_assert_int_lt (g_atomic_int_get (&n_requests), 2);
+}
+END_TEST
+
+START_TEST (a_failed_check_comes_with_its_evidence)
+{
+  static const CsEvidence expected[] = { CS_EVIDENCE_CLOSED, CS_EVIDENCE_BUSY, CS_EVIDENCE_NOT_LISTENING };
+
+  timeout_ms = _i == 1 ? 1000 : timeout_ms;
+  start_passing ();
+  if (_i == 2)
+    {
+      g_socket_service_stop (server);
+      g_socket_listener_close (G_SOCKET_LISTENER (server));
+    }
+  else
+    g_atomic_int_set (_i == 0 ? &status : &delay_ms, _i == 0 ? 503 : 30000);
+  await_result (CS_HEALTH_FAILING);
+  ck_assert_int_eq (result.evidence, expected[_i]);
+  if (_i == 2)
+    return;
+  /* The earlier misses do not count as errors. */
+  g_atomic_int_set (&status, 502);
+  g_atomic_int_set (&delay_ms, 0);
+  take_result ();
+  ck_assert_int_eq (result.evidence, CS_EVIDENCE_FLAKY);
+}
+END_TEST
+
+START_TEST (errors_that_come_and_go_are_flaky)
+{
+  start_passing ();
+  g_atomic_int_set (&status, -500);
+  while (take_result () != CS_HEALTH_PASSING || !result.is_flaky)
+    ;
+  g_atomic_int_set (&status, 500);
+  await_result (CS_HEALTH_FAILING);
+  ck_assert_int_eq (result.evidence, CS_EVIDENCE_FLAKY);
+}
+END_TEST
+
+/* Release 0.4 neither asks for a diagnosis nor makes one. */
+START_TEST (a_plain_result_still_shows_a_maintenance_page)
+{
+  g_atomic_int_set (&status, 503);
+  give_check (CS_ORDER_ONLINE, NULL, "recover", ", 'AwaitCheck': <true>");
+  await_result (CS_HEALTH_STARTING);
+  ck_assert_str_eq (g_variant_get_type_string (result.wire), "(ybbbbuss)");
+  ck_assert_int_eq (result.evidence, CS_EVIDENCE_CLOSED);
 }
 END_TEST
 
@@ -360,6 +417,9 @@ main (void)
   tcase_add_test (tests, misses_in_a_row_are_reported_and_the_resource_runs_on);
   tcase_add_loop_test (tests, a_default_check_acts_only_after_it_has_passed, 0, 2);
   tcase_add_test (tests, a_slow_back_end_passes_and_a_hung_server_is_suspect);
+  tcase_add_loop_test (tests, a_failed_check_comes_with_its_evidence, 0, 3);
+  tcase_add_test (tests, errors_that_come_and_go_are_flaky);
+  tcase_add_test (tests, a_plain_result_still_shows_a_maintenance_page);
   tcase_add_test (tests, a_stall_of_the_monitor_is_no_miss);
   tcase_add_loop_test (tests, a_start_waits_until_the_check_passes_or_is_no_longer_awaited, 0, 3);
   tcase_add_loop_test (tests, a_start_that_waits_ends, 0, 2);

@@ -112,6 +112,18 @@ judge (CsChecker *self, gint64 now)
   return self->answer == CS_ANSWER_CLOSED ? CS_EVIDENCE_CLOSED : judge_error (self);
 }
 
+/* The misses of an overloaded server change their kind. Evidence that would stop it must last by itself. */
+static gboolean
+is_too_new (const CsChecker *self, gint64 now)
+{
+  if (self->changed_at == 0 || self->spec->is_check_command)
+    return FALSE;
+  if (self->evidence == CS_EVIDENCE_ERRORS)
+    return now < self->changed_at + CALM_US;
+  return (self->evidence == CS_EVIDENCE_NOT_LISTENING || (self->evidence == CS_EVIDENCE_HUNG && !can_poke (self)))
+         && now < self->changed_at + get_interval_us (self) * self->spec->misses;
+}
+
 static void
 end_silence (CsChecker *self)
 {
@@ -261,7 +273,11 @@ take_answer (CsChecker *self, CsHealthAnswer answer, const char *message)
     self->misses = 0;
   if (answer == CS_ANSWER_MISSED && before != answer && self->streaks < FLAKY_STREAKS)
     poke_with_tls (self);
+  if (answer != before)
+    self->changed_at = before >= CS_ANSWER_MISSED && !self->is_starting ? now : 0;
   self->evidence = judge (self, now);
+  if (is_too_new (self, now))
+    self->evidence = CS_EVIDENCE_FLAKY;
   schedule (self, now);
   if (answer != CS_ANSWER_PASSED)
     return;

@@ -56,6 +56,7 @@ typedef struct
 
   guint streaks;                /* of misses, since the last calm minute */
   gint64 streak_at, missed_at; /* the first and the last miss of the latest one */
+  gint64 changed_at; /* when its misses last changed their kind; 0: they have not */
   gint64 count_due;             /* a miss of an earlier attempt is not counted */
 
   CsHealthRequest *request, *poke, *tls_poke; /* (nullable) */

@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <check.h>
+#include <gio/gio.h>
+#include <signal.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "cs-diagnosis.h"
+
+/* What the processes of a server show. The tests supply the time. */
+
+#define AT(seconds) ((1000 + (seconds)) * G_TIME_SPAN_SECOND)
+
+static CsDiagnosis diagnosis;
+static int child;
+
+static void
+teardown (void)
+{
+  if (child > 0 && kill (child, SIGKILL) == 0)
+    waitpid (child, NULL, 0);
+  cs_diagnosis_clear (&diagnosis);
+}
+
+/* The child has this process's sockets. */
+static void
+start_child (gboolean spins)
+{
+  g_autoptr(GArray) pids = NULL;
+
+  child = fork ();
+  ck_assert_int_ge (child, 0);
+  for (; child == 0; g_thread_yield ())
+    if (!spins)
+      pause ();
+  pids = cs_process_list_tree (child);
+  while (cs_process_find_wait (pids) != (spins ? CS_WAIT_PROCESSOR : CS_WAIT_EVENT))
+    g_thread_yield ();
+}
+
+static GSocket *
+open_socket (const char *host)
+{
+  GSocket *socket = g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_TCP, NULL);
+  g_autoptr(GSocketAddress) address = g_inet_socket_address_new_from_string (host, 0);
+
+  ck_assert (g_socket_bind (socket, address, FALSE, NULL));
+  return socket;
+}
+
+static GSocket *
+open_listener (guint16 *port)
+{
+  GSocket *socket = open_socket ("127.0.0.1");
+  g_autoptr(GSocketAddress) address = g_socket_get_local_address (socket, NULL);
+
+  ck_assert (g_socket_listen (socket, NULL));
+  *port = g_inet_socket_address_get_port (G_INET_SOCKET_ADDRESS (address));
+  return socket;
+}
+
+static GSocket *
+accept_client (GSocket *listener, GSocket *client)
+{
+  g_autoptr(GSocketAddress) address = g_socket_get_local_address (listener, NULL);
+
+  ck_assert (g_socket_connect (client, address, NULL, NULL));
+  return g_socket_accept (listener, NULL, NULL);
+}
+
+START_TEST (a_client_that_waits_gives_an_idle_server_a_minute)
+{
+  guint16 port;
+  g_autoptr(GSocket) listener = open_listener (&port), client = open_socket (_i == 0 ? "127.0.0.2" : "127.0.0.1");
+  G_GNUC_UNUSED g_autoptr(GSocket) accepted = accept_client (listener, client);
+  CsEvidence expected = _i == 0 ? CS_EVIDENCE_BUSY : CS_EVIDENCE_HUNG; /* the second client is the check itself */
+
+  start_child (FALSE);
+  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, port, AT (0)), expected);
+  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, port, AT (59)), expected);
+  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, port, AT (60)), CS_EVIDENCE_HUNG);
+  cs_diagnosis_note_answer (&diagnosis);
+  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, port, AT (61)), expected);
+}
+END_TEST
+
+START_TEST (a_server_that_finishes_requests_is_never_hung)
+{
+  guint16 port;
+  g_autoptr(GSocket) listener = open_listener (&port);
+
+  for (int seconds = 0; seconds < 600; seconds += 50)
+    {
+      g_autoptr(GSocket) client = open_socket ("127.0.0.2");
+      G_GNUC_UNUSED g_autoptr(GSocket) accepted = accept_client (listener, client);
+
+      ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, getpid (), port, AT (seconds)), CS_EVIDENCE_BUSY);
+    }
+}
+END_TEST
+
+START_TEST (a_server_that_computes_gets_three_minutes_unless_it_is_suspended)
+{
+  start_child (TRUE);
+  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, 0, AT (0)), CS_EVIDENCE_BUSY);
+  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, 0, AT (179)), CS_EVIDENCE_BUSY);
+  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, 0, AT (180)), CS_EVIDENCE_HUNG);
+  cs_diagnosis_note_answer (&diagnosis);
+  kill (child, SIGSTOP);
+  waitpid (child, NULL, WUNTRACED);
+  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, getpid (), 0, AT (200)), CS_EVIDENCE_HUNG);
+}
+END_TEST
+
+START_TEST (only_a_reload_or_restart_outdates_the_check)
+{
+  guint16 checked, other, added;
+  g_autoptr(GSocket) first = open_listener (&checked);
+  G_GNUC_UNUSED g_autoptr(GSocket) second = open_listener (&other);
+  GSocket *third;
+
+  cs_diagnosis_note_pass (&diagnosis, getpid ());
+  g_socket_close (first, NULL);
+  ck_assert_uint_eq (cs_diagnosis_find_new_port (&diagnosis, getpid ()), 0);
+  start_child (FALSE);
+  ck_assert_uint_eq (cs_diagnosis_find_new_port (&diagnosis, getpid ()), other);
+  third = open_listener (&added);
+  ck_assert_uint_eq (cs_diagnosis_find_new_port (&diagnosis, getpid ()), added);
+  ck_assert_uint_eq (cs_diagnosis_find_new_port (&diagnosis, 0), 0);
+  g_object_unref (third);
+}
+END_TEST
+
+int
+main (void)
+{
+  Suite *suite = suite_create ("diagnosis");
+  TCase *tests = tcase_create ("processes");
+  SRunner *runner = srunner_create (suite);
+  int n_failed;
+
+  tcase_set_timeout (tests, 30);
+  tcase_add_checked_fixture (tests, NULL, teardown);
+  tcase_add_loop_test (tests, a_client_that_waits_gives_an_idle_server_a_minute, 0, 2);
+  tcase_add_test (tests, a_server_that_finishes_requests_is_never_hung);
+  tcase_add_test (tests, a_server_that_computes_gets_three_minutes_unless_it_is_suspended);
+  tcase_add_test (tests, only_a_reload_or_restart_outdates_the_check);
+  suite_add_tcase (suite, tests);
+  srunner_run_all (runner, CK_ENV);
+  n_failed = srunner_ntests_failed (runner);
+  srunner_free (runner);
+  return n_failed == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
+}
