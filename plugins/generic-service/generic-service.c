@@ -185,27 +185,6 @@ watch_units (ClusterResource *resource,
   cluster_resource_add_source (resource, source);
 }
 
-/* A unit of Type=simple or exec is active before its program has read its configuration. */
-static void
-note_process (ClusterResource *resource,
-              GPtrArray       *units)
-{
-  for (guint i = 0; i < units->len; i++)
-    {
-      const ServiceMember *member = units->pdata[i];
-      g_autoptr(GVariant) pid = g_str_has_suffix (member->name, ".service") ? service_unit_get_own (member->name, member->path, "MainPID", "u", NULL) : NULL;
-      g_autoptr(GVariant) type = NULL;
-
-      if (pid == NULL || g_variant_get_uint32 (pid) == 0)
-        continue;
-      type = service_unit_get_own (member->name, member->path, "Type", "s", NULL);
-      cluster_resource_note_process (resource, (int) g_variant_get_uint32 (pid),
-                                     type != NULL && !cluster_resource_was_found (resource)
-                                       && g_strv_contains ((const char *const[]) { "simple", "exec", "idle", NULL }, g_variant_get_string (type, NULL)));
-      return;
-    }
-}
-
 /* While systemd does not answer, online and offline keep trying until PendingTimeoutMs cancels them. */
 static gboolean
 should_try_again (ClusterResource  *resource,
@@ -234,7 +213,7 @@ try_online (ClusterResource  *resource,
   if (vital == NULL)
     return FALSE;
   watch_units (resource, vital);
-  note_process (resource, vital);
+  service_start_note_process (resource, vital);
   /* The watch sees what happens from now on; this, what happened before. */
   if (!service_probe_check_units (resource, vital, error))
     return FALSE;

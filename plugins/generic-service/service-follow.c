@@ -312,6 +312,7 @@ service_follow_judge (ServiceFollow *self,
     }
   if (problem == NULL)
     {
+      service_start_note_process (self->resource, units);
       finish (self, root);
       return TRUE;
     }

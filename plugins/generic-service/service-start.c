@@ -4,6 +4,7 @@
 #include <glib/gstdio.h>
 
 #include "cluster-resource-private.h"
+#include "service-member.h"
 #include "service-start.h"
 #include "service-unit.h"
 
@@ -95,4 +96,25 @@ service_start_forget (ClusterResource *resource)
 
   g_unlink (file);
   g_rmdir (folder); /* when it was the last */
+}
+
+/* Tells the monitor the main process of @units. A unit of Type=simple or exec is active before its program has read its configuration. */
+void
+service_start_note_process (ClusterResource *resource,
+              GPtrArray       *units)
+{
+  for (guint i = 0; i < units->len; i++)
+    {
+      const ServiceMember *member = units->pdata[i];
+      g_autoptr(GVariant) pid = g_str_has_suffix (member->name, ".service") ? service_unit_get_own (member->name, member->path, "MainPID", "u", NULL) : NULL;
+      g_autoptr(GVariant) type = NULL;
+
+      if (pid == NULL || g_variant_get_uint32 (pid) == 0)
+        continue;
+      type = service_unit_get_own (member->name, member->path, "Type", "s", NULL);
+      cluster_resource_note_process (resource, (int) g_variant_get_uint32 (pid),
+                                     type != NULL && !cluster_resource_was_found (resource)
+                                       && g_strv_contains ((const char *const[]) { "simple", "exec", "idle", NULL }, g_variant_get_string (type, NULL)));
+      return;
+    }
 }

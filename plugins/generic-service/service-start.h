@@ -12,5 +12,6 @@ gboolean service_start_is_known (ClusterResource *resource,
 gboolean service_start_is_foreign (ClusterResource *resource,
                                    const char      *invocation);
 void     service_start_forget   (ClusterResource *resource);
+void service_start_note_process (ClusterResource *resource, GPtrArray *units);
 
 G_END_DECLS

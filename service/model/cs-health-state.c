@@ -16,7 +16,8 @@ guess_evidence (const CsHealthResult *self)
 GVariant *
 cs_health_wire_dup_plain (GVariant *wire)
 {
-  return g_variant_is_of_type (wire, G_VARIANT_TYPE (CS_HEALTH_DIAGNOSIS_TYPE)) ? g_variant_get_child_value (wire, 0) : g_variant_ref (wire);
+  return g_variant_is_of_type (wire, G_VARIANT_TYPE (CS_HEALTH_DIAGNOSIS_TYPE)) ? g_variant_get_child_value (wire, 0)
+                                                                                : g_variant_ref (wire);
 }
 
 /* Replaces @self with @wire, which has either type or is NULL. Returns whether that has changed it. */
@@ -49,13 +50,14 @@ cs_health_result_set (CsHealthResult *self, GVariant *wire)
 GVariant *
 cs_health_result_to_wire (const CsHealthResult *self)
 {
-  GVariant *plain = g_variant_new (CS_HEALTH_RESULT_TYPE, (guchar) self->state, self->acts, self->has_timed_out, self->is_settling,
-                        self->sees_work, self->window_ms, self->message != NULL ? self->message : "",
-                        self->passed != NULL ? self->passed : "");
+  GVariant *plain = g_variant_new (
+    CS_HEALTH_RESULT_TYPE, (guchar) self->state, self->acts, self->has_timed_out, self->is_settling, self->sees_work,
+    self->window_ms, self->message != NULL ? self->message : "", self->passed != NULL ? self->passed : "");
 
   if (self->evidence == CS_EVIDENCE_NONE && !self->is_flaky)
     return plain;
-  return g_variant_new ("(*ybs)", plain, (guchar) self->evidence, self->is_flaky, self->new_check != NULL ? self->new_check : "");
+  return g_variant_new ("(*ybs)", plain, (guchar) self->evidence, self->is_flaky,
+                        self->new_check != NULL ? self->new_check : "");
 }
 
 const char *

@@ -43,9 +43,14 @@ static void
 report_check (TeamNode *node, TeamMonitor *monitor, CsHealthState state)
 {
   static const char *const messages[CS_N_EVIDENCE] = {
-    [CS_EVIDENCE_HUNG] = "no answer", [CS_EVIDENCE_BUSY] = "no answer", [CS_EVIDENCE_STORAGE] = "no answer",
-    [CS_EVIDENCE_ERRORS] = "status 502", [CS_EVIDENCE_FLAKY] = "status 502", [CS_EVIDENCE_CLOSED] = "status 503",
-    [CS_EVIDENCE_NOT_LISTENING] = "connection refused", [CS_EVIDENCE_OUTDATED] = "connection refused",
+    [CS_EVIDENCE_HUNG] = "no answer",
+    [CS_EVIDENCE_BUSY] = "no answer",
+    [CS_EVIDENCE_STORAGE] = "no answer",
+    [CS_EVIDENCE_ERRORS] = "status 502",
+    [CS_EVIDENCE_FLAKY] = "status 502",
+    [CS_EVIDENCE_CLOSED] = "status 503",
+    [CS_EVIDENCE_NOT_LISTENING] = "connection refused",
+    [CS_EVIDENCE_OUTDATED] = "connection refused",
   };
   CsEvidence evidence = get_evidence (node, monitor);
   CsHealthResult result = { .state = state,

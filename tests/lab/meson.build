@@ -46,6 +46,7 @@ test('drill', bash, args: [files('test-drill.sh'), meson.project_build_root()], 
 test('drill-faults', bash, args: [files('test-drill-faults.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1500)
 test('operating-system', bash, args: [files('test-operating-system.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('service-check', bash, args: [files('test-service-check.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
+test('evidence', bash, args: [files('test-evidence.sh'), meson.project_build_root()], suite: 'lab', timeout: 600)
 test('wedged-corosync', bash, args: [files('test-wedged-corosync.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 test('watchdogs', bash, args: [files('test-watchdog.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('watchdog-drill', bash, args: [files('test-watchdog.sh'), meson.project_build_root(), '--drill'], suite: ['lab', 'long'], timeout: 600)

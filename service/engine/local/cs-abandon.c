@@ -88,7 +88,8 @@ static gboolean
 must_fail_over (CsEngine *self, CsResource *resource)
 {
   return !cs_ownership_is_moving (resource->group) && !cs_engine_group_run (resource->group)->is_change_asked
-         && cs_recovery_choose (resource, &(CsRecoveryCase){ .evidence = CS_EVIDENCE_STUCK, .can_move = TRUE }) == CS_RECOVERY_LEAVING
+         && cs_recovery_choose (resource, &(CsRecoveryCase){ .evidence = CS_EVIDENCE_STUCK, .can_move = TRUE })
+              == CS_RECOVERY_LEAVING
          && cs_engine_resource_run (resource)->fence_step == CS_FENCE_STEP_NONE && cs_decide_wants (self, resource)
          && cs_lease_may_start (self, NULL);
 }
@@ -114,7 +115,8 @@ look_at (CsEngine *self, CsResource *resource)
   if (run->is_abandoned && !was_abandoned)
     cs_abandon_record (self, resource);
   if (resource->group->part == CS_PART_NONE && must_fail_over (self, resource)
-      && !cs_failover_begin (self, resource, CS_EVIDENCE_STUCK, _("does not stop"), FALSE) && cs_recovery_is_at (resource, CS_RECOVERY_LEAVING))
+      && !cs_failover_begin (self, resource, CS_EVIDENCE_STUCK, _("does not stop"), FALSE)
+                             && cs_recovery_is_at (resource, CS_RECOVERY_LEAVING))
     cs_recovery_end (self, resource);
 }
 

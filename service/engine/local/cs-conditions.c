@@ -124,7 +124,8 @@ check_restart_limit (const CsRunCheck *check)
 static CsRunVerdict
 check_restart_delay (const CsRunCheck *check)
 {
-  if (!cs_recovery_is_at (check->resource, CS_RECOVERY_RESTARTING) || cs_engine_resource_run (check->resource)->recovery.due_us == 0)
+  if (!cs_recovery_is_at (check->resource, CS_RECOVERY_RESTARTING)
+      || cs_engine_resource_run (check->resource)->recovery.due_us == 0)
     return CS_RUN_ALLOWED;
   return CS_RUN_REFUSE (
     check, CS_RUN_WAITS,

@@ -163,7 +163,9 @@ allows_move (Judge *self, const CsReachRequest *request)
   if (served != NULL && served->group == self->group && !cs_recovery_has_action (served, "failover"))
     return FALSE;
   return cs_recovery_has_action (address, "failover")
-         && (served == NULL || !g_str_equal (cs_properties_get_string (&served->properties, CS_RESOURCE_HEALTH_CHECK_ACTION), "report"));
+         && (served == NULL
+             || !g_str_equal (cs_properties_get_string (&served->properties, CS_RESOURCE_HEALTH_CHECK_ACTION),
+                              "report"));
 }
 
 /* Takes the reason in @outage. One that allows a move wins, and then the more severe one. */

@@ -175,7 +175,8 @@ leave (CsEngine *self, const CsReachGroup *entry, CsResource *address, CsEvidenc
   CsRecoveryCase facts = { .evidence = evidence, .is_running = TRUE, .has_moved = cs_reach_has_moved (self, group) };
   CsTransaction *change;
 
-  facts.can_move = !cs_group_is_held (group) && !cs_live_moves_are_paused (self, group) && choose (placement, group, &place);
+  facts.can_move =
+    !cs_group_is_held (group) && !cs_live_moves_are_paused (self, group) && choose (placement, group, &place);
   if (cs_recovery_choose (address, &facts) != CS_RECOVERY_LEAVING)
     return FALSE;
   why = g_strdup_printf (_("clients cannot reach it on node “%s”: %s"),
@@ -195,15 +196,20 @@ recover (CsEngine *self, const CsReachGroup *entry, CsGroup *group, GPtrArray *p
 {
   CsReachKind kind = entry->verdict.outage.kind;
   CsEvidence evidence = kind == CS_REACH_PORT ? CS_EVIDENCE_UNREACHABLE : CS_EVIDENCE_DISCONNECTED;
-  gint64 due_us = MAX (MAX (entry->outage_us + HOLD_US, entry->calm_us), kind == CS_REACH_GATEWAY ? entry->gateway_calm_us : 0);
+  gint64 due_us =
+    MAX (MAX (entry->outage_us + HOLD_US, entry->calm_us), kind == CS_REACH_GATEWAY ? entry->gateway_calm_us : 0);
 
-  for (guint i = 0; i < entry->addresses->len && !cs_ownership_is_moving (group) && !cs_engine_group_run (group)->is_change_asked; i++)
+  for (guint i = 0;
+       i < entry->addresses->len && !cs_ownership_is_moving (group) && !cs_engine_group_run (group)->is_change_asked;
+       i++)
     {
-      CsResource *address = cs_model_get_resource (self->model, ((CsReachAddress *) entry->addresses->pdata[i])->resource);
+      CsResource *address =
+        cs_model_get_resource (self->model, ((CsReachAddress *) entry->addresses->pdata[i])->resource);
       const CsRecovery *recovery = &cs_engine_resource_run (address)->recovery;
       gboolean is_lost = kind != CS_REACH_FINE && i == entry->verdict.address;
 
-      if (is_lost && entry->outage_us != 0 && self->now.steady_us >= due_us && leave (self, entry, address, evidence, passing))
+      if (is_lost && entry->outage_us != 0 && self->now.steady_us >= due_us
+          && leave (self, entry, address, evidence, passing))
         break;
       if (cs_evidence_is_from_outside (recovery->evidence) && (!is_lost || recovery->step != CS_RECOVERY_REPORTING))
         cs_recovery_end (self, address);

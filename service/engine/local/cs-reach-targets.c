@@ -278,7 +278,8 @@ static gboolean
 is_well (CsResource *resource)
 {
   return resource != NULL && resource->state == CS_RESOURCE_ONLINE && !cs_resource_is_maintained (resource)
-         && !resource->check.is_flaky && (resource->check.state <= CS_HEALTH_PASSING || resource->check.state == CS_HEALTH_UNKNOWN);
+         && !resource->check.is_flaky
+         && (resource->check.state <= CS_HEALTH_PASSING || resource->check.state == CS_HEALTH_UNKNOWN);
 }
 
 /* Whether the owner finds nothing wrong with @address, and with the server of @request unless that is NULL. */

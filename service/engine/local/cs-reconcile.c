@@ -46,8 +46,9 @@ look_at_stopped (CsEngine *self, CsResource *resource)
     }
   if (!cs_decide_may_start (self, resource, &why_not))
     {
-      if (run->recovery.step == CS_RECOVERY_WAITING ? resource->reason == NULL
-                           : !(cs_decide_is_due (self, resource) && cs_failure_leave_barred_node (self, resource)))
+      if (run->recovery.step == CS_RECOVERY_WAITING
+            ? resource->reason == NULL
+            : !(cs_decide_is_due (self, resource) && cs_failure_leave_barred_node (self, resource)))
         cs_engine_set_reason (self, resource, why_not);
       return;
     }
@@ -70,7 +71,8 @@ look_at_running (CsEngine *self, CsResource *resource)
     return;
   if (!is_starting && !cs_instance_may_stop (self, resource))
     return;
-  cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING, cs_recovery_is_stopping (resource) ? run->recovery.cause : NULL);
+  cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING,
+                       cs_recovery_is_stopping (resource) ? run->recovery.cause : NULL);
   cs_engine_give_order (self, resource, is_starting && !is_up ? CS_ORDER_TERMINATE : CS_ORDER_OFFLINE);
   cs_probes_note_stop (self, resource);
 }

@@ -52,8 +52,8 @@ static const struct
   [CS_EVIDENCE_STUCK]         = { KILL,   NEVER, LIMIT, N_("does not stop") },
   [CS_EVIDENCE_UNREACHABLE]   = { STOP,   NEVER, ONCE,  N_("the requests of other nodes fail") },
   [CS_EVIDENCE_DISCONNECTED]  = { STOP,   NEVER, LIMIT, N_("its node has lost the clients' network") },
-  /* clang-format on */
-};
+                                  /* clang-format on */
+                                  };
 
 static Tries
 get_restarts (CsResource *resource, const CsRecoveryCase *facts)
@@ -71,18 +71,22 @@ static gboolean
 must_fail (CsResource *resource)
 {
   return cs_properties_get_boolean (&resource->properties, CS_RESOURCE_FENCE_ON_FAILURE)
-         || (cs_recovery_has_action (resource, "none") && *cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK) == '\0');
+         || (cs_recovery_has_action (resource, "none")
+             && *cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK) == '\0');
 }
 
 CsRecoveryStep
 cs_recovery_choose (CsResource *resource, const CsRecoveryCase *facts)
 {
   Tries restarts = get_restarts (resource, facts), moves = rules[facts->evidence].moves;
-  gboolean may_restart = restarts != NEVER && !facts->is_forbidden && !cs_recovery_has_action (resource, "none")
-                         && facts->failures <= cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_THRESHOLD);
-  gboolean may_move = facts->can_move && cs_recovery_has_action (resource, "failover") && (moves == LIMIT || (moves == ONCE && !facts->has_moved));
-  gboolean restarts_first = may_restart && facts->step != CS_RECOVERY_KEPT && facts->step != CS_RECOVERY_STOPPING_TO_LEAVE
-                            && (restarts == LIMIT || (restarts == ONCE && !facts->is_start) || facts->step == CS_RECOVERY_STOPPING_TO_RESTART);
+  gboolean may_restart =
+    restarts != NEVER && !facts->is_forbidden && !cs_recovery_has_action (resource, "none")
+    && facts->failures <= cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_THRESHOLD);
+  gboolean may_move = facts->can_move && cs_recovery_has_action (resource, "failover")
+                      && (moves == LIMIT || (moves == ONCE && !facts->has_moved));
+  gboolean restarts_first =
+    may_restart && facts->step != CS_RECOVERY_KEPT && facts->step != CS_RECOVERY_STOPPING_TO_LEAVE
+    && (restarts == LIMIT || (restarts == ONCE && !facts->is_start) || facts->step == CS_RECOVERY_STOPPING_TO_RESTART);
   gboolean falls_back = facts->is_start && facts->has_fallback && facts->failures <= FALLBACK_FAILURES;
 
   if (cs_evidence_is_from_outside (facts->evidence))
@@ -94,7 +98,8 @@ cs_recovery_choose (CsResource *resource, const CsRecoveryCase *facts)
     return CS_RECOVERY_REPORTING;
   if (restarts_first || (!facts->is_start && must_fail (resource)))
     return CS_RECOVERY_STOPPING_TO_RESTART;
-  if (restarts == LAST && !falls_back && cs_resource_is_instance (resource) && !cs_resource_is_promotable (resource->definition))
+  if (restarts == LAST && !falls_back && cs_resource_is_instance (resource)
+      && !cs_resource_is_promotable (resource->definition))
     return CS_RECOVERY_REPORTING;
   if (may_move)
     return CS_RECOVERY_STOPPING_TO_LEAVE;
@@ -125,14 +130,13 @@ const char *
 cs_recovery_describe_step (CsRecoveryStep step)
 {
   static const char *const names[CS_N_RECOVERY_STEPS] = {
-    [CS_RECOVERY_REPORTING] = N_("only reporting"),
-    [CS_RECOVERY_STOPPING_TO_RESTART] = N_("stopping for a restart"),
-    [CS_RECOVERY_STOPPING_TO_LEAVE] = N_("stopping for a failover"),
-    [CS_RECOVERY_RESTARTING] = N_("restarting"),
-    [CS_RECOVERY_LEAVING] = N_("failing over"),
-    [CS_RECOVERY_WAITING] = N_("waiting for a retry"),
-    [CS_RECOVERY_KEPT] = N_("kept running"),
-  };
+    [CS_RECOVERY_REPORTING] =
+      N_("only reporting"), [CS_RECOVERY_STOPPING_TO_RESTART] = N_("stopping for a restart"),
+                               [CS_RECOVERY_STOPPING_TO_LEAVE] = N_("stopping for a failover"),
+                                 [CS_RECOVERY_RESTARTING] = N_("restarting"), [CS_RECOVERY_LEAVING] =
+                                                    N_("failing over"), [CS_RECOVERY_WAITING] = N_("waiting for a retry"), [CS_RECOVERY_KEPT] =
+                                                                                                     N_("kept running"),
+                                                                           };
 
   return _(names[step]);
 }

@@ -24,7 +24,7 @@ typedef struct
   gboolean has_healthy;
   gboolean has_clean; /* a healthy one is not flaky either */
   gboolean has_sick;
-  gboolean has_hung; 
+  gboolean has_hung;
 } Peers;
 
 static gboolean
@@ -123,7 +123,8 @@ is_recovering (CsResource *resource)
   const CsResourceRun *run = cs_engine_resource_run (resource);
   const GArray *failures = resource->failures;
 
-  return run->is_failing || cs_recovery_is_stopping (resource) || reports_outage (resource) || run->remains != CS_REMAINS_NONE || run->is_forced
+  return run->is_failing || cs_recovery_is_stopping (resource) || reports_outage (resource)
+         || run->remains != CS_REMAINS_NONE || run->is_forced
          || (resource->state != CS_RESOURCE_ONLINE && run->last_online.since_us != 0 && failures->len > 0
              && g_array_index (failures, gint64, failures->len - 1) >= run->last_online.since_us);
 }
@@ -182,9 +183,11 @@ cs_sick_instance_is_shunned (CsEngine *self, CsGroup *group)
 
       /* A move would undo a change of the port. Such an instance only gets no new dependents. */
       if (!cs_decide_wants (self, resource) || cs_resource_is_maintained (resource)
-          || (resource->check.evidence == CS_EVIDENCE_OUTDATED && cs_local_state_is_up (resource) && has_dependent_here (self, group)))
+          || (resource->check.evidence == CS_EVIDENCE_OUTDATED && cs_local_state_is_up (resource)
+              && has_dependent_here (self, group)))
         continue;
-      if (is_recovering (resource) || is_slow_to_return (self, resource) || has_been_alone (self, resource, get_patience (resource, &peers)))
+      if (is_recovering (resource) || is_slow_to_return (self, resource)
+          || has_been_alone (self, resource, get_patience (resource, &peers)))
         return TRUE;
     }
   return FALSE;

@@ -32,8 +32,8 @@
 #include "cs-sickness.h"
 #include "cs-ties.h"
 
-/* Collects the facts about a resource that runs but fails its health check, and takes the step that cs_recovery_choose()
- * names. cs-failure.c continues when the resource is down. */
+/* Collects the facts about a resource that runs but fails its health check, and takes the step that
+ * cs_recovery_choose() names. cs-failure.c continues when the resource is down. */
 
 /* The least time that a planned start gets to pass its check, and the most that a check's interval adds to any wait. */
 #define PATIENCE_US (30 * G_TIME_SPAN_SECOND)
@@ -79,8 +79,8 @@ is_overdue (CsEngine *self, CsResource *resource)
   if (run->starts.count > 0 && !has_own_timeout (resource))
     return cs_recovery_await (self, resource, MIN (limit_us, idle_us + wait_us));
   wait_us = MAX (MAX (wait_us, PATIENCE_US), resource->check.window_ms * G_TIME_SPAN_MILLISECOND);
-  if ((resource->check.sees_work || !has_own_timeout (resource)) && cs_recovery_await (self, resource, idle_us + wait_us)
-      && can_leave (self, resource))
+  if ((resource->check.sees_work || !has_own_timeout (resource))
+      && cs_recovery_await (self, resource, idle_us + wait_us) && can_leave (self, resource))
     return TRUE;
   /* The monitor fails a first start, so that a wrong configuration is an error. */
   return run->starts.count > 0 && cs_recovery_await (self, resource, limit_us);
@@ -145,7 +145,8 @@ static void
 keep (CsEngine *self, CsResource *resource, CsEvidence evidence)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
-  gint64 period_us = (gint64) cs_properties_get_uint64 (&resource->group->properties, CS_GROUP_FAILOVER_PERIOD) * G_TIME_SPAN_MILLISECOND;
+  gint64 period_us = (gint64) cs_properties_get_uint64 (&resource->group->properties, CS_GROUP_FAILOVER_PERIOD)
+                     * G_TIME_SPAN_MILLISECOND;
   g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   g_autofree char *cause = describe (resource);
 
@@ -155,7 +156,8 @@ keep (CsEngine *self, CsResource *resource, CsEvidence evidence)
   cs_recovery_enter (self, resource, CS_RECOVERY_KEPT, evidence, cause);
   cs_retry_back_off (self, resource, REST_US / G_TIME_SPAN_MILLISECOND);
   /* A retry would be a switchover. */
-  if (run->recovery.due_us != 0 && resource->group->clone == NULL && cs_ties_find_primary (self->model, resource->group) != NULL)
+  if (run->recovery.due_us != 0 && resource->group->clone == NULL
+      && cs_ties_find_primary (self->model, resource->group) != NULL)
     cs_recovery_schedule (self, resource, MAX (run->recovery.due_us, self->now.steady_us + period_us));
   run->n_standbys = count_standbys (self, resource->group);
   cs_recovery_await (self, resource, self->now.steady_us + LOOK_US);
@@ -185,7 +187,8 @@ is_retry_due (CsEngine *self, CsResource *resource)
   run->n_standbys = count_standbys (self, resource->group);
   cs_recovery_await (self, resource, self->now.steady_us + LOOK_US);
   return (run->recovery.due_us != 0 && self->now.steady_us >= run->recovery.due_us)
-         || (run->n_standbys > before && cs_recovery_has_action (resource, "failover") && !is_restless (self, resource->group));
+         || (run->n_standbys > before && cs_recovery_has_action (resource, "failover")
+             && !is_restless (self, resource->group));
 }
 
 static CsEvidence
@@ -194,7 +197,8 @@ get_evidence (CsResource *resource)
   const CsResourceRun *run = cs_engine_resource_run (resource);
   CsEvidence evidence = resource->check.evidence;
 
-  if (evidence != CS_EVIDENCE_HUNG && g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK_ACTION), "recover"))
+  if (evidence != CS_EVIDENCE_HUNG
+      && g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK_ACTION), "recover"))
     return CS_EVIDENCE_DEMANDED;
   /* It listened at the right place on its previous node, so the configuration of this one differs. */
   if (evidence == CS_EVIDENCE_OUTDATED && !run->has_run && run->retry.last_run != evidence)
@@ -281,9 +285,9 @@ look_at (CsEngine *self, CsResource *resource)
     run->starting_us = 0;
   else if (run->starting_us == 0)
     run->starting_us = self->now.steady_us;
-  if (resource->state == CS_RESOURCE_ONLINE
-        ? cs_health_is_failing (&resource->check) && may_act (self, resource)
-        : run->starting_us != 0 && !cs_recovery_lets_run (resource) && may_act (self, resource) && is_overdue (self, resource))
+  if (resource->state == CS_RESOURCE_ONLINE ? cs_health_is_failing (&resource->check) && may_act (self, resource)
+                                            : run->starting_us != 0 && !cs_recovery_lets_run (resource)
+                                                && may_act (self, resource) && is_overdue (self, resource))
     act (self, resource);
 }
 

@@ -45,7 +45,8 @@ check_result (CsProblemSet *set, CsResource *resource)
     {
       problem = add_problem (set, CS_PROBLEM_CHECK_FAILING, resource, node);
       cs_problem_describe (problem, _("A restart or a move would probably not help. Check its back end"),
-                           _("Resource “%s” fails some of its health checks on node “%s”"), problem->name, problem->node);
+                                       _("Resource “%s” fails some of its health checks on node “%s”"), problem->name,
+                                          problem->node);
       cs_problem_offer (problem, CS_REMEDY_LOG);
     }
   else if (only_reports)

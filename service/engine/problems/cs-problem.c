@@ -240,7 +240,8 @@ cs_problem_offer_check (CsProblem *self, CsResource *resource)
 {
   const char *url = resource->check.new_check;
 
-  offer (self, CS_REMEDY_SET_CHECK, resource->path, cs_resource_get_name (resource), self->node, url != NULL && *url != '\0' ? url : "URL");
+  offer (self, CS_REMEDY_SET_CHECK, resource->path, cs_resource_get_name (resource), self->node,
+         url != NULL && *url != '\0' ? url : "URL");
 }
 
 /* Adds a control of the module, to be run on the problem's resource and node. */

@@ -17,10 +17,12 @@ explain (CsEngine *self, CsResource *resource, gboolean is_subject, CsExplanatio
   const char *name = cs_resource_get_name (resource), *node, *action;
   const CsRecovery *recovery = &cs_engine_resource_run (resource)->recovery;
 
-  node = resource->group != NULL ? cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (resource->group)) : NULL;
+  node = resource->group != NULL ? cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (resource->group))
+                                 : NULL;
   if (recovery->step != CS_RECOVERY_NONE && recovery->evidence != CS_EVIDENCE_NONE && node != NULL)
     cs_explain_lead (explanation, _("Recovery of “%s” on node “%s”: %s. Evidence: %s."), name, node,
-                     cs_recovery_describe_step (recovery->step), cs_recovery_describe_evidence (recovery->evidence));
+                                     cs_recovery_describe_step (recovery->step),
+                                     cs_recovery_describe_evidence (recovery->evidence));
   /* The state of a resource that is starting or has failed already gives the result. */
   if (check->state == CS_HEALTH_NONE || resource->state != CS_RESOURCE_ONLINE)
     return;

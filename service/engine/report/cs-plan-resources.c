@@ -117,8 +117,7 @@ static gboolean
 survives_failure (CsPlan *plan, CsResource *resource)
 {
   return cs_retry_is_allowed (resource)
-         || cs_failure_predict (resource, plan->engine->now.wall_us)
-              == CS_RECOVERY_RESTARTING;
+         || cs_failure_predict (resource, plan->engine->now.wall_us) == CS_RECOVERY_RESTARTING;
 }
 
 /* Whether the state or the history of the resource on its present owner keeps it down. */

@@ -67,8 +67,11 @@ static gboolean
 asks_holder (CsEngine *self, CsResource *resource)
 {
   const char *check = get_text (resource, CS_RESOURCE_HEALTH_CHECK);
-  g_autoptr(CsHealthUrl) url = cs_resource_is_instance (resource) && cs_health_is_url (check) ? cs_health_url_parse (check, NULL, NULL) : NULL;
-  g_autoptr(GPtrArray) groups = url != NULL && url->host != NULL ? cs_group_links_list_dependents (self->model, resource->group) : NULL;
+  g_autoptr(CsHealthUrl) url = cs_resource_is_instance (resource) && cs_health_is_url (check)
+                                  ? cs_health_url_parse (check, NULL, NULL)
+                                  : NULL;
+  g_autoptr(GPtrArray) groups =
+               url != NULL && url->host != NULL ? cs_group_links_list_dependents (self->model, resource->group) : NULL;
 
   for (guint i = 0; groups != NULL && i < groups->len; i++)
     {
@@ -158,7 +161,8 @@ cs_health_check_add_config (CsEngine *self, CsResource *resource, GVariantBuilde
   cs_dictionary_add (&check, "Id", g_variant_new_string (id));
   cs_dictionary_add (&check, "HasPassed", g_variant_new_boolean (is_recorded (self, resource, id)));
   cs_dictionary_add (&check, "AsksHolder", g_variant_new_boolean (asks_holder (self, resource)));
-  if (properties->values[CS_RESOURCE_HEALTH_CHECK_TIMEOUT] != NULL || properties->values[CS_RESOURCE_HEALTH_CHECK_MISSES] != NULL)
+  if (properties->values[CS_RESOURCE_HEALTH_CHECK_TIMEOUT] != NULL
+      || properties->values[CS_RESOURCE_HEALTH_CHECK_MISSES] != NULL)
     cs_dictionary_add (&check, "HasOwnLimits", g_variant_new_boolean (TRUE));
   if (host != NULL)
     cs_dictionary_add (&check, "Address", g_variant_new_string (host));

@@ -89,7 +89,8 @@ gboolean
 cs_recovery_is_stopping (CsResource *resource)
 {
   return cs_engine_resource_run (resource)->recovery.cause != NULL
-         && (cs_recovery_is_at (resource, CS_RECOVERY_STOPPING_TO_RESTART) || cs_recovery_is_at (resource, CS_RECOVERY_STOPPING_TO_LEAVE));
+         && (cs_recovery_is_at (resource, CS_RECOVERY_STOPPING_TO_RESTART)
+             || cs_recovery_is_at (resource, CS_RECOVERY_STOPPING_TO_LEAVE));
 }
 
 /* Whether @resource is left running although it does not serve. */

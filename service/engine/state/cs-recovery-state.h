@@ -5,7 +5,8 @@
 
 G_BEGIN_DECLS
 
-void cs_recovery_enter (CsEngine *self, CsResource *resource, CsRecoveryStep step, CsEvidence evidence, const char *cause);
+void
+cs_recovery_enter (CsEngine *self, CsResource *resource, CsRecoveryStep step, CsEvidence evidence, const char *cause);
 void cs_recovery_end (CsEngine *self, CsResource *resource);
 void cs_recovery_schedule (CsEngine *self, CsResource *resource, gint64 when_us);
 void cs_recovery_note_remote (CsResource *resource, CsRecoveryStep step, CsEvidence evidence, gint64 retry_us);

@@ -191,8 +191,7 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
   if (cs_instances_is_local (self, resource))
     add_instance (self, resource, &config);
   add_declarations (resource, &config);
-  cs_dictionary_add (&config, "AwaitCheck",
-                     g_variant_new_boolean (!cs_recovery_lets_run (resource)));
+  cs_dictionary_add (&config, "AwaitCheck", g_variant_new_boolean (!cs_recovery_lets_run (resource)));
   cs_dictionary_add (&config, "Diagnose", g_variant_new_boolean (TRUE));
   cs_health_check_add_config (self, resource, &config);
   cs_probes_add_config (self, resource, &config);

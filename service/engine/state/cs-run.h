@@ -39,7 +39,8 @@ typedef struct
   gint64 due_us;       /* steady time of a delayed restart or of the next retry; 0: there is none */
 } CsRecovery;
 
-/* What a node remembers of an outage. It survives moves of the group, so that a group that fails on every node still backs off. */
+/* What a node remembers of an outage. It survives moves of the group, so that a group that fails on every node still
+ * backs off. */
 typedef struct
 {
   CsEvidence last_run;       /* what its health check showed when it last stopped being online, on any node */

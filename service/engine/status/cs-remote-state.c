@@ -159,7 +159,8 @@ show_said (CsEngine *self, CsResource *resource, const CsGossipItem *word)
   CsRecoveryStep step = word->is_asked_anew ? CS_RECOVERY_NONE : word->is_given_up ? CS_RECOVERY_WAITING : word->step;
 
   cs_last_online_note_count (resource, word->times_online);
-  cs_recovery_note_remote (resource, step, word->evidence, word->retry_us != 0 ? self->now.steady_us + word->retry_us - self->now.wall_us : 0);
+  cs_recovery_note_remote (resource, step, word->evidence,
+                           word->retry_us != 0 ? self->now.steady_us + word->retry_us - self->now.wall_us : 0);
   if (step == CS_RECOVERY_WAITING && !was_given_up)
     cs_retry_note_remote_give_up (self, resource->group);
   set_state (self, resource, MIN (word->state, CS_RESOURCE_UNKNOWN), word->since_us, &is_changed);

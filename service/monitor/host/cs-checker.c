@@ -63,7 +63,8 @@ judge_silence (CsChecker *self, gint64 now)
 
   if (can_poke (self) && self->silence == CS_SILENCE_NONE)
     return CS_EVIDENCE_BUSY;
-  evidence = cs_diagnosis_judge_silence (&self->diagnosis, get_pid (self), self->spec->url != NULL ? self->spec->url->port : 0, now);
+  evidence = cs_diagnosis_judge_silence (&self->diagnosis, get_pid (self),
+                                         self->spec->url != NULL ? self->spec->url->port : 0, now);
   if (self->silence != CS_SILENCE_SHORT || evidence == CS_EVIDENCE_STORAGE)
     return evidence;
   /* Nothing is killed while the check is only suspect. */
@@ -104,7 +105,8 @@ judge (CsChecker *self, gint64 now)
   if (self->answer < CS_ANSWER_MISSED)
     return CS_EVIDENCE_NONE;
   if (self->spec->is_check_command)
-    return self->answer == CS_ANSWER_TIMED_OUT || judge_error (self) == CS_EVIDENCE_HUNG ? CS_EVIDENCE_HUNG : CS_EVIDENCE_DEMANDED;
+    return self->answer == CS_ANSWER_TIMED_OUT || judge_error (self) == CS_EVIDENCE_HUNG ? CS_EVIDENCE_HUNG
+                                                                                         : CS_EVIDENCE_DEMANDED;
   if (self->answer == CS_ANSWER_TIMED_OUT)
     return judge_silence (self, now);
   if (self->answer == CS_ANSWER_REFUSED)
@@ -153,7 +155,8 @@ poked_cb (CsHealthAnswer answer, const char *message, gpointer user_data)
   if (self->silence != CS_SILENCE_NONE || self->answer == CS_ANSWER_TIMED_OUT || self->evidence == CS_EVIDENCE_HUNG)
     self->evidence = judge_silence (self, g_get_monotonic_time ());
   /* More timeouts would add nothing to what the processes show. */
-  if (self->silence == CS_SILENCE_LONG && self->evidence == CS_EVIDENCE_HUNG && get_pid (self) > 0 && !spec->has_own_limits)
+  if (self->silence == CS_SILENCE_LONG && self->evidence == CS_EVIDENCE_HUNG && get_pid (self) > 0
+      && !spec->has_own_limits)
     self->misses = spec->misses;
   self->owner->wake (self->hosted);
 }
@@ -234,7 +237,8 @@ count_miss (CsChecker *self, gint64 now)
 static void
 schedule (CsChecker *self, gint64 now)
 {
-  gboolean repeats = self->spec->url != NULL && self->misses < self->spec->misses && (self->answer == CS_ANSWER_MISSED || self->answer == CS_ANSWER_CLOSED);
+  gboolean repeats = self->spec->url != NULL && self->misses < self->spec->misses
+                     && (self->answer == CS_ANSWER_MISSED || self->answer == CS_ANSWER_CLOSED);
 
   self->pause_ms = self->is_starting ? CLAMP (self->pause_ms * 3 / 2, FIRST_PAUSE_MS, LAST_PAUSE_MS) : 0;
   if (self->is_starting)
@@ -281,7 +285,8 @@ take_answer (CsChecker *self, CsHealthAnswer answer, const char *message)
   schedule (self, now);
   if (answer != CS_ANSWER_PASSED)
     return;
-  if (self->spec->url != NULL && (self->diagnosis.pids == NULL || before == CS_ANSWER_PENDING || before == CS_ANSWER_REFUSED))
+  if (self->spec->url != NULL
+      && (self->diagnosis.pids == NULL || before == CS_ANSWER_PENDING || before == CS_ANSWER_REFUSED))
     cs_diagnosis_note_pass (&self->diagnosis, get_pid (self));
   self->has_passed = TRUE;
   self->usual_us = MAX (now - self->began, self->usual_us * 9 / 10);
@@ -405,9 +410,7 @@ cs_checker_tick (CsChecker *self, gint64 now)
       return G_MAXINT64;
     }
   self->request = cs_health_request_start (self->spec->url, self->spec->timeout_ms, answered_cb, self);
-  self->poke_due = can_poke (self)
-                     ? now + MAX (POKE_MS * G_TIME_SPAN_MILLISECOND, self->usual_us * 3 / 2)
-                     : G_MAXINT64;
+  self->poke_due = can_poke (self) ? now + MAX (POKE_MS * G_TIME_SPAN_MILLISECOND, self->usual_us * 3 / 2) : G_MAXINT64;
   return self->poke_due;
 }
 

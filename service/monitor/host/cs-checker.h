@@ -54,13 +54,13 @@ typedef struct
   char *new_check; /* (nullable): the URL at which the server listens instead */
   CsDiagnosis diagnosis;
 
-  guint streaks;                /* of misses, since the last calm minute */
+  guint streaks;               /* of misses, since the last calm minute */
   gint64 streak_at, missed_at; /* the first and the last miss of the latest one */
-  gint64 changed_at; /* when its misses last changed their kind; 0: they have not */
-  gint64 count_due;             /* a miss of an earlier attempt is not counted */
+  gint64 changed_at;           /* when its misses last changed their kind; 0: they have not */
+  gint64 count_due;            /* a miss of an earlier attempt is not counted */
 
   CsHealthRequest *request, *poke, *tls_poke; /* (nullable) */
-  CsCheckCall *call;               /* (nullable) */
+  CsCheckCall *call;                          /* (nullable) */
   gint64 began, poke_due;
   gint64 usual_us; /* how long the slowest recent pass took */
   guint pause_ms;  /* between two attempts while it is starting */

@@ -81,7 +81,8 @@ cs_diagnosis_judge_silence (CsDiagnosis *self, int pid, guint16 port, gint64 now
     return CS_EVIDENCE_HUNG;
   if (now >= self->work.time + MEASURE_US)
     self->load = cs_process_work_measure (&self->work, pid, now);
-  if (follow_client (self, pids, port) || self->load == CS_LOAD_DISK || wait == CS_WAIT_FILE_SERVER || self->progress_at == 0)
+  if (follow_client (self, pids, port) || self->load == CS_LOAD_DISK || wait == CS_WAIT_FILE_SERVER
+      || self->progress_at == 0)
     self->progress_at = now;
   if (wait == CS_WAIT_FILE_SERVER)
     return CS_EVIDENCE_STORAGE;
@@ -90,8 +91,8 @@ cs_diagnosis_judge_silence (CsDiagnosis *self, int pid, guint16 port, gint64 now
   return self->client != 0 && now < self->progress_at + CLIENTS_US ? CS_EVIDENCE_BUSY : CS_EVIDENCE_HUNG;
 }
 
-/* Returns a port at which a server listens after a reload or a restart, or 0. Those leave a new listener or new workers.
- * A server that has only lost one of its listeners has neither. */
+/* Returns a port at which a server listens after a reload or a restart, or 0. Those leave a new listener or new
+ * workers. A server that has only lost one of its listeners has neither. */
 guint16
 cs_diagnosis_find_new_port (const CsDiagnosis *self, int pid)
 {

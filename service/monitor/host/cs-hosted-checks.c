@@ -118,7 +118,8 @@ tell (CsHosted *self, gint64 now, gboolean is_fatal)
       result.passed = own != NULL && own->has_passed ? own->spec->id : NULL;
     }
   if (result.state != before || result.has_timed_out != checks->told.has_timed_out
-      || (result.evidence != CS_EVIDENCE_NONE && result.evidence != checks->told.evidence) || now >= checks->told_at + MESSAGE_US)
+      || (result.evidence != CS_EVIDENCE_NONE && result.evidence != checks->told.evidence)
+      || now >= checks->told_at + MESSAGE_US)
     {
       scrubbed = cs_hosted_secrets_scrub (self->secrets, worst != NULL ? worst->message : NULL);
       result.message = valid = scrubbed != NULL ? g_utf8_make_valid (scrubbed, -1) : NULL;

@@ -79,11 +79,9 @@ GVariant *
 cs_outside_request_run (GVariant *input, GError **error)
 {
   static const CsRequestResult results[] = {
-    [CS_ANSWER_PASSED] = CS_REQUEST_PASSED,
-    [CS_ANSWER_MISSED] = CS_REQUEST_ERROR,
+    [CS_ANSWER_PASSED] = CS_REQUEST_PASSED,   [CS_ANSWER_MISSED] = CS_REQUEST_ERROR,
     [CS_ANSWER_CLOSED] = CS_REQUEST_SLOW, /* a maintenance page may exempt the owner's own address */
-    [CS_ANSWER_REFUSED] = CS_REQUEST_ERROR,
-    [CS_ANSWER_TIMED_OUT] = CS_REQUEST_SLOW,
+    [CS_ANSWER_REFUSED] = CS_REQUEST_ERROR,   [CS_ANSWER_TIMED_OUT] = CS_REQUEST_SLOW,
     [CS_ANSWER_UNKNOWN] = CS_REQUEST_UNKNOWN,
   };
   const char *text = "", *address = "";

@@ -38,7 +38,8 @@ add_line (char *line, GHashTable *inodes, GArray *sockets)
   found.port = (guint16) g_ascii_strtoull (columns[LOCAL_PORT], NULL, 16);
   found.is_listener = state == TCP_LISTEN;
   if (g_hash_table_contains (inodes, GUINT_TO_POINTER (found.inode))
-      && (found.is_listener || (state == TCP_ESTABLISHED && !g_str_equal (columns[LOCAL_ADDRESS], columns[PEER_ADDRESS]))))
+      && (found.is_listener
+          || (state == TCP_ESTABLISHED && !g_str_equal (columns[LOCAL_ADDRESS], columns[PEER_ADDRESS]))))
     g_array_append_val (sockets, found);
 }
 
@@ -68,7 +69,8 @@ cs_process_list_sockets (const GArray *pids)
       g_autoptr(GDir) descriptors = g_dir_open (folder, 0, NULL);
       const char *name;
 
-      for (guint j = 0; descriptors != NULL && j < DESCRIPTORS_MAX && (name = g_dir_read_name (descriptors)) != NULL; j++)
+      for (guint j = 0; descriptors != NULL && j < DESCRIPTORS_MAX && (name = g_dir_read_name (descriptors)) != NULL;
+           j++)
         {
           g_autofree char *path = g_build_filename (folder, name, NULL), *target = g_file_read_link (path, NULL);
 

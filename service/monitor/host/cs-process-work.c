@@ -52,10 +52,12 @@ find_wait (int thread)
 {
   g_autofree char *stat = read_proc (thread, "stat"), *stack = read_proc (thread, "stack");
   g_autofree char *last = read_proc (thread, "wchan"), *calls = g_strconcat (stack, " ", last, NULL);
-  static const char *const clients[] = { " nfs_", " nfs4_", " rpc_wait", " cifs_", " ceph_", " fuse_read", " request_wait_answer" };
+  static const char *const clients[] = { " nfs_",  " nfs4_",     " rpc_wait",           " cifs_",
+                                         " ceph_", " fuse_read", " request_wait_answer" };
   const char *state = strrchr (stat, ')') != NULL ? strrchr (stat, ')') : "";
 
-  if (g_ascii_strncasecmp (state, ") T", 3) == 0 || strstr (calls, "refrigerator") != NULL || strstr (calls, "do_freezer_trap") != NULL)
+  if (g_ascii_strncasecmp (state, ") T", 3) == 0 || strstr (calls, "refrigerator") != NULL
+      || strstr (calls, "do_freezer_trap") != NULL)
     return CS_WAIT_SUSPENDED;
   for (guint i = 0; i < G_N_ELEMENTS (clients); i++)
     if (strstr (calls, clients[i]) != NULL)

@@ -97,7 +97,10 @@ fail (CsHealthRequest *self, const GError *error)
 {
   gboolean is_refused = g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CONNECTION_REFUSED);
 
-  conclude (self, is_local_error (self, error) ? CS_ANSWER_UNKNOWN : is_refused ? CS_ANSWER_REFUSED : CS_ANSWER_MISSED,
+  conclude (self,
+            is_local_error (self, error) ? CS_ANSWER_UNKNOWN
+            : is_refused                 ? CS_ANSWER_REFUSED
+                                         : CS_ANSWER_MISSED,
             is_refused ? _("connection refused") : error->message);
   request_free (self);
 }
