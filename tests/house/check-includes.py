@@ -15,7 +15,8 @@ LAYERS = [["model"], ["engine", "replication", "trigger"], ["database", "network
           ["bus", "peers", "checkpoints", "alerts", "diagnostics", "helpers"], ["setup", "witness", "validation"], ["main"], ["demo"]]
 RANKS = {folder: rank for rank, layer in enumerate(LAYERS) for folder in layer}
 # service/engine/ from below. The files in that folder itself are on top.
-ENGINE_LAYERS = ["state", "placement", "local", "membership", "status", "problems", "report", "jobs", "sequence", "gate", "methods"]
+ENGINE_LAYERS = ["state", "placement", "local", "migration", "recovery", "probes", "reviews", "reconcile",
+                 "membership", "status", "problems", "report", "jobs", "sequence", "gate", "methods"]
 # The subfolders of these run in different processes, and share only protocol/.
 DIVIDED = {("service", "monitor"), ("service", "helpers")}
 # Code of helper processes, which clusterd must not include. The demo runs some of it in its own process.

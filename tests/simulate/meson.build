@@ -71,10 +71,10 @@ foreach name : ['apply', 'elect', 'follow', 'forward', 'heartbeat', 'log', 'prom
 endforeach
 mutated += 'mutated-cs-witness-block.c'
 originals += files('../../service/replication/cs-witness-block.c')
-foreach name : ['state/cs-phase.c', 'local/cs-phase-keeper.c', 'local/cs-providers.c',
+foreach name : ['state/cs-phase.c', 'reconcile/cs-phase-keeper.c', 'local/cs-providers.c',
                 'local/cs-probe-wait.c', 'state/cs-probe-state.c', 'state/cs-doubt.c',
-                'local/cs-roles.c', 'membership/cs-clone-decide.c',
-                'local/cs-migration-steps.c', 'state/cs-migration.c', 'membership/cs-node-loss.c', 'placement/cs-room.c', 'local/cs-room-grant.c']
+                'reconcile/cs-roles.c', 'membership/cs-clone-decide.c',
+                'migration/cs-migration-steps.c', 'state/cs-migration.c', 'membership/cs-node-loss.c', 'placement/cs-room.c', 'local/cs-room-grant.c']
   mutated += 'mutated-' + name.split('/')[1]
   originals += files('../../service/engine' / name)
 endforeach

@@ -14,13 +14,13 @@ FILES = ["cs-replica-apply.c", "cs-replica-elect.c", "cs-replica-follow.c", "cs-
          "cs-replica-log.c", "cs-replica-promise.c", "cs-replica-read.c", "cs-replica-store.c", "cs-replica-witness.c",
          "cs-replica-trust.c", "cs-witness-block.c"]
 # The faults of these files have names that start with "engine: ".
-FILES += ["../engine/state/cs-phase.c", "../engine/local/cs-phase-keeper.c", "../engine/local/cs-providers.c"]
+FILES += ["../engine/state/cs-phase.c", "../engine/reconcile/cs-phase-keeper.c", "../engine/local/cs-providers.c"]
 # And those of these with "clones: ".
-FILES += ["../engine/local/cs-roles.c", "../engine/membership/cs-clone-decide.c"]
+FILES += ["../engine/reconcile/cs-roles.c", "../engine/membership/cs-clone-decide.c"]
 # And those of these with "operator: ".
 FILES += ["../engine/local/cs-probe-wait.c", "../engine/state/cs-probe-state.c", "../engine/state/cs-doubt.c"]
 # And those of these with "guests: ".
-STEPS = "../engine/local/cs-migration-steps.c"
+STEPS = "../engine/migration/cs-migration-steps.c"
 FILES += [STEPS, "../engine/state/cs-migration.c", "../engine/membership/cs-node-loss.c", "../engine/placement/cs-room.c",
           "../engine/local/cs-room-grant.c"]
 
@@ -76,18 +76,18 @@ MUTANTS = [
     ("engine: a dependent starts without waiting for its provider",
      [("../engine/local/cs-providers.c", "if (awaited == NULL && is_cleared)",
        "if (%s || (awaited == NULL && is_cleared))"),
-      ("../engine/local/cs-phase-keeper.c", "is_unsupported = !cs_phase_is_supported",
+      ("../engine/reconcile/cs-phase-keeper.c", "is_unsupported = !cs_phase_is_supported",
        "is_unsupported = !%s && !cs_phase_is_supported")]),
     ("engine: a provider's record from before an outage is believed",
      [("../engine/state/cs-phase.c", "phase.is_current && phase.seen >= since",
        "(%s || (phase.is_current && phase.seen >= since))")]),
     ("engine: a provider does not answer a dependent that asks",
-     [("../engine/local/cs-phase-keeper.c", "its.kind == CS_PHASE_WAITING &&", "!%s && its.kind == CS_PHASE_WAITING &&")]),
+     [("../engine/reconcile/cs-phase-keeper.c", "its.kind == CS_PHASE_WAITING &&", "!%s && its.kind == CS_PHASE_WAITING &&")]),
     ("engine: a dependent keeps running without its provider",
      [("../engine/state/cs-phase.c", "&& cs_phase_kind_keeps_dependents (cs_phase_read (self, providers->pdata[i]).kind))",
        "&& (%s || cs_phase_kind_keeps_dependents (cs_phase_read (self, providers->pdata[i]).kind)))")]),
     ("clones: a primary hands over its role without being demoted",
-     [("../engine/local/cs-roles.c", "  run->order = cs_notifications_give_order",
+     [("../engine/reconcile/cs-roles.c", "  run->order = cs_notifications_give_order",
        "  if (%s && kind == CS_ORDER_DEMOTE)\n    {\n      run->role = CS_ROLE_REPLICA;\n"
        "      cs_notifications_end (self, resource, TRUE);\n      return;\n    }\n"
        "  run->order = cs_notifications_give_order")]),
@@ -106,7 +106,7 @@ MUTANTS = [
     ("operator: a restart of clusterd forgets the doubt",
      [("../engine/state/cs-doubt.c", "  self->doubts->last_round = cs_engine", "  if (%s)\n    return;\n  self->doubts->last_round = cs_engine")]),
     ("operator: the role that a probe finds is ignored",
-     [("../engine/local/cs-roles.c", "run->order == 0 && report->role != CS_ROLE_NONE", "!%s && run->order == 0 && report->role != CS_ROLE_NONE")]),
+     [("../engine/reconcile/cs-roles.c", "run->order == 0 && report->role != CS_ROLE_NONE", "!%s && run->order == 0 && report->role != CS_ROLE_NONE")]),
     ("the witness server lets a late write replace a newer one",
      [("cs-witness-block.c", "  if (connection < *writer)", "  if (%s)\n    *self = *offered;\n  if (connection < *writer)")]),
     ("the witness is trusted after it went back in time",

@@ -8,7 +8,7 @@ G_BEGIN_DECLS
 /*
  * Whether clients can reach the virtual IP addresses. Each node makes observations and gossips the resulting sightings.
  * From these and from the states of the interfaces, each node derives a verdict for every group that has an address.
- * The files local/cs-reach-*.c write this state.
+ * The files recovery/cs-reach-*.c write this state.
  */
 
 /* Stored by the id of a configured group: the keys of the requests that have passed, and whether the group has been

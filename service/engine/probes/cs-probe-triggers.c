@@ -3,7 +3,6 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-asked.h"
 #include "cs-clone.h"
 #include "cs-doubt.h"
 #include "cs-due.h"
