@@ -97,7 +97,7 @@ check_own_resource (CsEngine *self, CsResource *resource)
   require (run->recovery.step == CS_RECOVERY_KEPT
              || is_armed (self, CS_TIMER_RETRY, resource->id, run->recovery.due_us),
            name, "a delayed restart or a retry has a timer");
-  require ((run->recovery.step == CS_RECOVERY_NONE) == (run->recovery.evidence == CS_EVIDENCE_NONE), name,
+  require ((run->recovery.step == CS_RECOVERY_IDLE) == (run->recovery.evidence == CS_EVIDENCE_NONE), name,
            "a step of recovery has evidence");
 }
 

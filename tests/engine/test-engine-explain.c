@@ -67,7 +67,7 @@ START_TEST (the_summary_leads_with_the_cause)
   ck_assert_fine (team_do (team, 1, "resource:my db", "SetProperties", g_variant_new_parsed ("({'RestartAction': <'none'>},)"), NULL));
   team_monitor (team, 1, "my db")->fail_online = 100;
   bring ("group:g", "Online");
-  assert_lines ("group:g", "summary", "“my db” failed on node “n1”: cannot start.|“my db” is not running: automatic restart is off (RestartAction=none).");
+  assert_lines ("group:g", "summary", "“my db” failed on node “n1”: cannot start.|“my db” is not running: automatic restart is off (RestartAction=none).|Recovery of “my db” on node “n1”: given up. Evidence: it has exited or failed.");
   assert_lines ("group:g", "advice", "Fix the cause, then run: cluster resource online 'my db'|To read its log, run: cluster resource log 'my db'");
 }
 END_TEST

@@ -85,7 +85,7 @@ within 30 group_is n2 web online n2
 [ "$(on n1 systemctl show -P Result nginx)" = success ] || wrong "the stop was not clean"
 
 step "a check that names the virtual IP address blames its holder"
-on n1 sh -ec 'rm /etc/broken; cluster offline web; cluster group delete web --force --yes'
+on n1 sh -ec 'rm /etc/broken; cluster offline web; cluster group delete web --destroy --yes'
 configure n1 80
 configure n2 80
 on n1 cluster group create lb --template=load-balancer --set=address=$address --set=unit=nginx.service --set=check=http://$address/

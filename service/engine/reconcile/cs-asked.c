@@ -51,7 +51,7 @@ begin_afresh (CsEngine   *self,
   else
     {
       cs_run_set_asked (resource, CS_ASK_SUSPEND, FALSE);
-      cs_recovery_note_remote (resource, CS_RECOVERY_NONE, CS_EVIDENCE_NONE, 0);
+      cs_recovery_note_remote (resource, CS_RECOVERY_IDLE, CS_EVIDENCE_NONE, 0);
       cs_retry_reset (self, resource);
       cs_hearing_ask_anew (self, resource);
     }

@@ -205,7 +205,7 @@ recover (CsEngine *self, const CsReachGroup *entry, CsGroup *group, GPtrArray *p
     {
       CsResource *address =
         cs_model_get_resource (self->model, ((CsReachAddress *) entry->addresses->pdata[i])->resource);
-      const CsRecovery *recovery = &cs_engine_resource_run (address)->recovery;
+      const CsRecoveryRun *recovery = &cs_engine_resource_run (address)->recovery;
       gboolean is_lost = kind != CS_REACH_FINE && i == entry->verdict.address;
 
       if (is_lost && entry->outage_us != 0 && self->now.steady_us >= due_us
@@ -213,7 +213,7 @@ recover (CsEngine *self, const CsReachGroup *entry, CsGroup *group, GPtrArray *p
         break;
       if (cs_evidence_is_from_outside (recovery->evidence) && (!is_lost || recovery->step != CS_RECOVERY_REPORTING))
         cs_recovery_end (self, address);
-      if (is_lost && recovery->step == CS_RECOVERY_NONE)
+      if (is_lost && recovery->step == CS_RECOVERY_IDLE)
         cs_recovery_enter (self, address, CS_RECOVERY_REPORTING, evidence, NULL);
     }
   if (entry->outage_us == 0)

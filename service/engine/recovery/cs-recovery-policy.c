@@ -125,7 +125,7 @@ cs_recovery_describe_evidence (CsEvidence evidence)
   return _(rules[evidence].text);
 }
 
-/* @step is not %CS_RECOVERY_NONE. */
+/* @step is not %CS_RECOVERY_IDLE. */
 const char *
 cs_recovery_describe_step (CsRecoveryStep step)
 {
@@ -133,10 +133,12 @@ cs_recovery_describe_step (CsRecoveryStep step)
     [CS_RECOVERY_REPORTING] =
       N_("only reporting"), [CS_RECOVERY_STOPPING_TO_RESTART] = N_("stopping for a restart"),
                                [CS_RECOVERY_STOPPING_TO_LEAVE] = N_("stopping for a failover"),
-                                 [CS_RECOVERY_RESTARTING] = N_("restarting"), [CS_RECOVERY_LEAVING] =
-                                                    N_("failing over"), [CS_RECOVERY_WAITING] = N_("waiting for a retry"), [CS_RECOVERY_KEPT] =
-                                                                                                     N_("kept running"),
-                                                                           };
+                                 [CS_RECOVERY_RESTARTING] =
+                                   N_("restarting"), [CS_RECOVERY_LEAVING] =
+                                                        N_("failing over"), [CS_RECOVERY_WAITING] =
+                                                                               N_("given up"), [CS_RECOVERY_KEPT] =
+                                                                                                  N_("kept running"),
+                                                                               };
 
   return _(names[step]);
 }

@@ -144,7 +144,7 @@ void
 cs_sick_instance_compare (CsEngine *self, CsResource *resource)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
-  gboolean is_over = !misses_check (resource) && cs_recovery_is_at (resource, CS_RECOVERY_NONE);
+  gboolean is_over = !misses_check (resource) && cs_recovery_is_at (resource, CS_RECOVERY_IDLE);
   Peers peers = is_over ? (Peers){ FALSE } : survey_peers (resource->group);
 
   run->was_shared &= !is_over;

@@ -215,7 +215,7 @@ act (CsEngine *self, CsResource *resource)
   CsRecoveryStep step;
 
   if (facts.step == CS_RECOVERY_KEPT && facts.evidence == CS_EVIDENCE_HUNG && run->recovery.evidence != facts.evidence)
-    facts.step = CS_RECOVERY_NONE;
+    facts.step = CS_RECOVERY_IDLE;
   if (facts.step == CS_RECOVERY_KEPT && !is_retry_due (self, resource))
     return;
   facts.failures = cs_failure_count (resource, self->now.wall_us) + 1;
@@ -246,11 +246,11 @@ act (CsEngine *self, CsResource *resource)
 static void
 end_if_over (CsEngine *self, CsResource *resource)
 {
-  const CsRecovery *recovery = &cs_engine_resource_run (resource)->recovery;
+  const CsRecoveryRun *recovery = &cs_engine_resource_run (resource)->recovery;
   gboolean is_up = cs_local_state_is_up (resource), is_down = cs_resource_state_is_down (resource->state);
   gboolean is_well = is_up && (resource->check.state == CS_HEALTH_PASSING || !resource->check.acts);
 
-  if (recovery->step == CS_RECOVERY_NONE || (is_up && cs_evidence_is_from_outside (recovery->evidence)))
+  if (recovery->step == CS_RECOVERY_IDLE || (is_up && cs_evidence_is_from_outside (recovery->evidence)))
     return;
   /* Only a fault that a restart has cured counts as a crash. */
   if (is_well && recovery->step == CS_RECOVERY_RESTARTING && cs_evidence_is_from_check (recovery->evidence))

@@ -15,11 +15,11 @@ explain (CsEngine *self, CsResource *resource, gboolean is_subject, CsExplanatio
   void (*say) (CsExplanation *, const char *, ...) = is_subject ? cs_explain_lead : cs_explain_say;
   const CsHealthResult *check = &resource->check;
   const char *name = cs_resource_get_name (resource), *node, *action;
-  const CsRecovery *recovery = &cs_engine_resource_run (resource)->recovery;
+  const CsRecoveryRun *recovery = &cs_engine_resource_run (resource)->recovery;
 
   node = resource->group != NULL ? cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (resource->group))
                                  : NULL;
-  if (recovery->step != CS_RECOVERY_NONE && recovery->evidence != CS_EVIDENCE_NONE && node != NULL)
+  if (recovery->step != CS_RECOVERY_IDLE && recovery->evidence != CS_EVIDENCE_NONE && node != NULL)
     cs_explain_lead (explanation, _("Recovery of “%s” on node “%s”: %s. Evidence: %s."), name, node,
                                      cs_recovery_describe_step (recovery->step),
                                      cs_recovery_describe_evidence (recovery->evidence));

@@ -7,7 +7,8 @@ G_BEGIN_DECLS
 
 /* The values of the key Asked: a request to the owner that is no property. The owner acts when it applies the change.
  */
-#define CS_ASKED_AFRESH "afresh"   /* failures, delays and giving up are forgotten, also of what a resource depends on \
+#define CS_ASKED_AFRESH                                                                                                \
+  "afresh"                         /* failures, delays and giving up are forgotten, also of what a resource depends on \
                                     */
 #define CS_ASKED_RESET "reset"     /* of a resource: the same, of it alone */
 #define CS_ASKED_RESTART "restart" /* of a resource: down, then up */

@@ -45,7 +45,7 @@ cs_recovery_enter (CsEngine *self, CsResource *resource, CsRecoveryStep step, Cs
   CsResourceRun *run = cs_engine_resource_run (resource);
   char *before = run->recovery.cause;
 
-  run->recovery = (CsRecovery){ step, evidence, g_strdup (cause) };
+  run->recovery = (CsRecoveryRun){ step, evidence, g_strdup (cause) };
   g_free (before);
   cs_recovery_schedule (self, resource, 0);
 }
@@ -54,7 +54,7 @@ cs_recovery_enter (CsEngine *self, CsResource *resource, CsRecoveryStep step, Cs
 void
 cs_recovery_end (CsEngine *self, CsResource *resource)
 {
-  cs_recovery_enter (self, resource, CS_RECOVERY_NONE, CS_EVIDENCE_NONE, NULL);
+  cs_recovery_enter (self, resource, CS_RECOVERY_IDLE, CS_EVIDENCE_NONE, NULL);
 }
 
 /* Notes what the owner has reported. @retry_us is in this node's steady time. */
@@ -64,7 +64,7 @@ cs_recovery_note_remote (CsResource *resource, CsRecoveryStep step, CsEvidence e
   CsResourceRun *run = cs_engine_resource_run (resource);
 
   g_free (run->recovery.cause);
-  run->recovery = (CsRecovery){ step, evidence, NULL, retry_us };
+  run->recovery = (CsRecoveryRun){ step, evidence, NULL, retry_us };
 }
 
 /* Whether the steady time @when_us has come. If not, the group is reconciled again at that time or earlier. */

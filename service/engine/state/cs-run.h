@@ -19,7 +19,7 @@ typedef struct
 /* How far the recovery of a resource has got. The values are in gossip, so add new ones at the end. */
 typedef enum
 {
-  CS_RECOVERY_NONE,
+  CS_RECOVERY_IDLE,
   CS_RECOVERY_REPORTING, /* it runs and does not serve, but the evidence permits no stop */
   CS_RECOVERY_STOPPING_TO_RESTART,
   CS_RECOVERY_STOPPING_TO_LEAVE,
@@ -37,7 +37,7 @@ typedef struct
   CsEvidence evidence; /* that has led to the step */
   char *cause;         /* (nullable): the same for people; only the owner has it */
   gint64 due_us;       /* steady time of a delayed restart or of the next retry; 0: there is none */
-} CsRecovery;
+} CsRecoveryRun;
 
 /* What a node remembers of an outage. It survives moves of the group, so that a group that fails on every node still
  * backs off. */
@@ -132,7 +132,7 @@ typedef struct
   /* Written by cs-fence-on-failure.c */
   CsFenceStep fence_step;
   /* Written by cs-recovery-state.c */
-  CsRecovery recovery;
+  CsRecoveryRun recovery;
   CsRetry retry;
   /* Written by cs-last-online.c */
   guint64 times_online;

@@ -156,7 +156,7 @@ static gboolean
 show_said (CsEngine *self, CsResource *resource, const CsGossipItem *word)
 {
   gboolean is_changed = FALSE, was_given_up = cs_recovery_is_at (resource, CS_RECOVERY_WAITING);
-  CsRecoveryStep step = word->is_asked_anew ? CS_RECOVERY_NONE : word->is_given_up ? CS_RECOVERY_WAITING : word->step;
+  CsRecoveryStep step = word->is_asked_anew ? CS_RECOVERY_IDLE : word->is_given_up ? CS_RECOVERY_WAITING : word->step;
 
   cs_last_online_note_count (resource, word->times_online);
   cs_recovery_note_remote (resource, step, word->evidence,
@@ -186,7 +186,7 @@ show_silence (CsEngine *self, CsResource *resource, const CsWhy *why, gboolean i
   is_changed |= cs_resource_set_health (resource, NULL);
   is_changed |= cs_health_result_set (&resource->check, NULL);
   resource->monitor_process = 0;
-  cs_recovery_note_remote (resource, CS_RECOVERY_NONE, CS_EVIDENCE_NONE, 0);
+  cs_recovery_note_remote (resource, CS_RECOVERY_IDLE, CS_EVIDENCE_NONE, 0);
   return is_changed;
 }
 
