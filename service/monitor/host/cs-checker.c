@@ -127,8 +127,12 @@ is_too_new (const CsChecker *self, gint64 now)
 }
 
 static void
-end_silence (CsChecker *self)
+end_silence (CsChecker *self, CsHealthAnswer answer)
 {
+  if (answer < CS_ANSWER_MISSED)
+    self->hung_until = 0;
+  else if (self->evidence == CS_EVIDENCE_HUNG)
+    self->hung_until = g_get_monotonic_time ();
   self->silence = CS_SILENCE_NONE;
   cs_diagnosis_note_answer (&self->diagnosis);
 }
@@ -145,7 +149,7 @@ poked_cb (CsHealthAnswer answer, const char *message, gpointer user_data)
   if (cs_health_spec_has_lost_address (spec))
     return;
   if (answer != CS_ANSWER_TIMED_OUT)
-    end_silence (self);
+    end_silence (self, answer);
   else
     {
       self->silence = MIN (self->silence + 1, CS_SILENCE_LONG);
@@ -201,7 +205,10 @@ poke_with_tls (CsChecker *self)
 static CsHealthAnswer
 discount (CsChecker *self, CsHealthAnswer answer)
 {
-  gboolean was_silent = self->spec->asks_holder && self->evidence == CS_EVIDENCE_HUNG;
+  /* An address that is leaving resets its connections first, which ends the silence with an error. */
+  gboolean was_silent = self->spec->asks_holder
+                        && (self->evidence == CS_EVIDENCE_HUNG
+                            || (self->hung_until != 0 && self->began < self->hung_until + 2 * get_interval_us (self)));
 
   if ((answer < CS_ANSWER_MISSED && !was_silent) || !cs_health_spec_has_lost_address (self->spec))
     return answer;
@@ -209,6 +216,7 @@ discount (CsChecker *self, CsHealthAnswer answer)
     {
       g_clear_pointer (&self->poke, cs_health_request_cancel);
       self->silence = CS_SILENCE_LONG;
+      self->hung_until = g_get_monotonic_time ();
       set_message (self, g_strdup_printf (_("%s: the server does not respond"), self->spec->url->shown));
       return CS_ANSWER_TIMED_OUT;
     }
@@ -266,7 +274,7 @@ take_answer (CsChecker *self, CsHealthAnswer answer, const char *message)
   else if (answer != CS_ANSWER_TIMED_OUT)
     {
       g_clear_pointer (&self->poke, cs_health_request_cancel);
-      end_silence (self);
+      end_silence (self, answer);
     }
   self->is_starting &= answer >= CS_ANSWER_MISSED;
   if (now >= (self->misses > 0 ? self->streak_at : self->missed_at) + CALM_US || self->is_starting)
@@ -389,7 +397,7 @@ cs_checker_reset (CsChecker *self)
   self->answer = CS_ANSWER_PENDING;
   self->misses = self->pause_ms = self->streaks = 0;
   self->evidence = CS_EVIDENCE_NONE;
-  end_silence (self);
+  end_silence (self, CS_ANSWER_PENDING);
   self->due = 0;
 }
 

@@ -50,6 +50,7 @@ typedef struct
   guint misses;
   gboolean has_passed;
   CsSilence silence;
+  gint64 hung_until; /* when the server last looked hung, if it has not passed since; else 0 */
   CsEvidence evidence;
   char *new_check; /* (nullable): the URL at which the server listens instead */
   CsDiagnosis diagnosis;
