@@ -26,7 +26,7 @@ reason (const char *text)
   return g_variant_new_parsed ("{'reason': <%s>}", text);
 }
 
-START_TEST (a_change_is_answered_when_it_is_durable)
+START_TEST (a_change_without_a_job_is_complete_with_its_answer)
 {
   g_autoptr(ClusterClient) client = fixture_connect ();
   ClusterGroup *group = cluster_client_find_group (client, "web");
@@ -384,7 +384,7 @@ main (void)
   Suite *suite = suite_create ("client-calls");
   TCase *tcase = fixture_add_case (suite, "calls");
 
-  tcase_add_test (tcase, a_change_is_answered_when_it_is_durable);
+  tcase_add_test (tcase, a_change_without_a_job_is_complete_with_its_answer);
   tcase_add_test (tcase, a_job_can_be_waited_for);
   tcase_add_test (tcase, a_job_may_end_before_the_call_does);
   tcase_add_test (tcase, a_job_that_fails_says_why);

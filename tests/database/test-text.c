@@ -92,8 +92,16 @@ START_TEST (a_merge_leaves_alone_what_is_not_mentioned)
 {
   g_autoptr(CsTree) tree = make_tree ();
   g_autoptr(CsTransaction) transaction = import (tree, "# comment\r\nformat = 1\r\n\r\n[/groups/g1]\r\nPriority = uint32 6\r\n", TRUE);
+  g_autoptr(CsTree) before = make_tree ();
+  const char *const others[] = { "/cluster/Name", "/groups/g1/Name", "/groups/g1/with blank/a=b]", "/groups/g1/Zone",
+                                 "/resources/r1/Name", "/resources/r1/private/Password", "/applications/app/key" };
 
   ck_assert_uint_eq (transaction->changes->len, 1);
+  cs_applied_free (cs_transaction_apply (transaction, tree, 9, 9));
+  ck_assert_uint_eq (g_variant_get_uint32 (cs_tree_lookup (tree, "/groups/g1/Priority", NULL)), 6);
+  ck_assert_uint_eq (cs_tree_get_size (tree), G_N_ELEMENTS (others) + 1);
+  for (guint i = 0; i < G_N_ELEMENTS (others); i++)
+    ck_assert_msg (g_variant_equal (cs_tree_lookup (tree, others[i], NULL), cs_tree_lookup (before, others[i], NULL)), "%s changed", others[i]);
 }
 END_TEST
 
