@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # What ./dev run does once everything is built: a cluster of one on a private bus, in namespaces of its own, with a web
-# server and its address; kills the server and shows it come back.
+# server and its address; shows the server come back after a crash and after a hang.
 #
 #   run.sh BUILD_DIRECTORY [--administrator]
 #
@@ -109,8 +109,12 @@ start_bus ()
 # A module and its description are looked for in one folder.
 start_clusterd ()
 {
+  local type
+
   mkdir "$place/state" "$place/run" "$place/types"
-  install -m 644 "$build"/plugins/*.so "$build"/plugins/*.type "$place/types"
+  for type in generic-application ip-address; do
+    install -m 644 "$build/plugins/lib$type.so" "$build/plugins/$type.type" "$place/types"
+  done
   "$build/service/main/clusterd" --standalone --bus-address "$DBUS_SYSTEM_BUS_ADDRESS" --state-dir "$place/state" \
     --run-dir "$place/run" --resource-type-dir "$place/types" --resource-monitor "$build/service/monitor/cluster-resource-monitor" >"$place/clusterd.log" 2>&1 &
   gdbus wait --address "$DBUS_SYSTEM_BUS_ADDRESS" --timeout $limit_seconds org.cluster.Service >/dev/null \
@@ -146,27 +150,34 @@ bring_up ()
   try cluster resource create web-server --group web --type generic-application \
     "CommandLine=busybox httpd -f -p $address:80 -h $place/www" RestartThreshold=1000
   try cluster resource depend web-server web-address
+  try cluster resource set web-server HealthCheck=http://:80/ HealthCheckInterval=1s HealthCheckTimeout=1s
   try cluster group online web
   try cluster status
   try curl --silent --show-error "http://$address/"
   within $limit_seconds answers || die "the web server is online, but does not answer"
 }
 
-kill_and_see ()
+# A health check acts only after it has passed.
+is_guarded ()
 {
-  local killed began took
+  [[ $(cluster resource show web-server -g Health) == *"check=passing, check-acts=yes"* ]]
+}
 
-  killed=$(web_server) || die "the web server answers, but is not to be found"
-  say "Now the web server is killed"
+# break_and_see SIGNAL FAULT TITLE
+break_and_see ()
+{
+  local broken began took
+
+  within $limit_seconds is_guarded || die "the health check does not pass: $(cluster explain web-server)"
+  broken=$(web_server) || die "the web server answers, but is not to be found"
+  say "$3"
   began=$(now_ms)
-  try kill -KILL "$killed"
-  within $limit_seconds is_new_one "$killed" || die "the web server did not come back; clusterd says:
+  try kill "-$1" "$broken"
+  within $limit_seconds is_new_one "$broken" || die "the web server did not come back; clusterd says:
 $(tail -n 20 "$place/clusterd.log")"
   took=$(($(now_ms) - began))
-  say "It answers again, as process $(web_server), $took ms after process $killed was killed:"
+  say "It answers again, as process $(web_server), $took ms after the $2:"
   try curl --silent --show-error "http://$address/"
-  try cluster status
-  try cluster explain web-server
 }
 
 play ()
@@ -179,7 +190,8 @@ $(printf '\033[1mThe cluster runs until you leave this shell.\033[0m') What to t
   cluster group offline web               cluster group online web --plan
   cluster resource show web-server        cluster type list
   kill -KILL \$(pgrep -f httpd)            cluster events
-  cluster explain web-server              curl http://$address/
+  kill -STOP \$(pgrep -f httpd)            curl http://$address/
+  cluster explain web-server
   busctl --address=\$DBUS_SYSTEM_BUS_ADDRESS tree org.cluster.Service
 
 T
@@ -204,7 +216,9 @@ inside ()
   start_bus
   start_clusterd
   bring_up
-  kill_and_see
+  break_and_see KILL crash "Now the web server crashes"
+  break_and_see STOP hang "Now it hangs. Its process still exists, so only the health check can tell"
+  try cluster explain web-server
   [ -z "${CLUSTER_RUN_WINDOW:-}" ] || start_administrator
   if [ -t 0 ] && [ -t 1 ]; then
     play

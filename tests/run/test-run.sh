@@ -45,7 +45,9 @@ code=0
 "${as[@]}" "$here/run.sh" "$build" </dev/null >"$output" 2>&1 || code=$?
 cat "$output"
 [ $code = 0 ] || { echo "it did not come back: exit code $code"; exit 1; }
-grep -q 'It answers again' "$output" || { echo "it does not say that it came back"; exit 1; }
+for fault in crash hang; do
+  grep -q "It answers again.* after the $fault" "$output" || { echo "it does not say that it came back after the $fault"; exit 1; }
+done
 if grep -qs '^cluster-run ' /proc/mounts; then
   echo "something is still mounted"
   exit 1
