@@ -20,7 +20,7 @@ test_env = environment({
   'NO_COLOR': '1',
 })
 
-add_test_setup('plain', is_default: true, env: test_env, timeout_multiplier: 3, exclude_suites: ['bench', 'long'])
+add_test_setup('plain', is_default: true, env: test_env, timeout_multiplier: 3, exclude_suites: ['bench', 'long', 'seeded'])
 # For tests that are selected by name, which may be long ones.
 add_test_setup('any', env: test_env, timeout_multiplier: 3)
 
@@ -35,7 +35,7 @@ sanitizer_env.set('LSAN_OPTIONS', 'print_suppressions=0:suppressions='
 sanitizer_env.set('CK_TIMEOUT_MULTIPLIER', '6')
 sanitizer_env.set('CLUSTER_TEST_SANITIZED', '1')
 add_test_setup('sanitizer', env: sanitizer_env, timeout_multiplier: 6,
-  exclude_suites: ['bench', 'fault', 'house', 'lab', 'lint', 'long', 'measure'])
+  exclude_suites: ['bench', 'fault', 'house', 'lab', 'lint', 'long', 'measure', 'seeded'])
 
 folders = run_command(bash, '-c', 'cd "$1" && for f in */meson.build; do echo "${f%/*}"; done',
   'tests', meson.current_source_dir(), check: true).stdout().strip().split('\n')

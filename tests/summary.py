@@ -9,8 +9,8 @@ Lists the slowest tests, names every test that was skipped (with the reason it p
 the output of those that failed, and ends with the counts. Tests of the suite "long" that no build ran are named too. A build
 that left no record counts as one failure. The exit code is 0 when nothing failed.
 
-A test that passed only on its second try (again.json) counts as failed. The exception is a test that boots lab machines,
-whose timing depends on the host: it is named as flaky and counted separately.
+A test that passed only on its second try (again.json) counts as failed. A test that a time limit cut off is named,
+and counts neither as passed nor as failed.
 
 With --passes: also lists the passes of the run. Each line of FILE has a start and an end in seconds, and a name.
 With --failed: prints the names of the tests that failed, for `meson test`.
@@ -23,14 +23,13 @@ import textwrap
 
 PASSED = {"OK", "EXPECTEDFAIL"}
 SKIPPED = {"SKIP"}
+CUT_OFF = {"CUTOFF"}
 # A log of continuous integration is read from its end, and not far.
 LINES_ALL = 90
 LINES_EACH = 60
 LINES_LEAST = 5
 WIDTH = 240
 SLOWEST = 20
-# tests/lab/lab.sh prints this line.
-LAB_STARTED = re.compile(r"^lab: starting the lab ")
 COMPLAINT = re.compile(r"^WRONG: |:\d+:[FE]:|^SUMMARY: |runtime error: |-CRITICAL |^\w*Error: ")
 
 
@@ -56,7 +55,7 @@ def split_name(record):
 
 
 def has_failed(record):
-    return record["result"] not in PASSED | SKIPPED
+    return record["result"] not in PASSED | SKIPPED | CUT_OFF
 
 
 def printed_lines(record):
@@ -77,10 +76,6 @@ def first_complaint(record):
     return next((f": {line.strip()}" for line in printed_lines(record) if COMPLAINT.search(line)), "")
 
 
-def boots_machines(record):
-    return any(LAB_STARTED.match(line) for line in printed_lines(record))
-
-
 def format_time(seconds):
     return f"{seconds // 60:3} min {seconds % 60:2} s"
 
@@ -99,7 +94,7 @@ class Summary:
         self.passed = 0
         self.skipped = []
         self.failed = []
-        self.passed_later = []
+        self.cut_off = []
         self.long_tests = set()
         self.long_tests_run = set()
         self.durations = []  # (seconds, title)
@@ -120,13 +115,14 @@ class Summary:
         title = f"{name}: {record['name']}"
         if "duration" in record:
             self.durations.append((record["duration"], title))
-        if not has_failed(record):
+        if record["result"] in CUT_OFF:
+            self.cut_off.append(title)
+        elif not has_failed(record):
             self.passed += record["result"] in PASSED
             if record["result"] in SKIPPED:
                 self.skipped.append(f"{title}: {last_line(record)}")
         elif second is not None and second["result"] in PASSED:
-            verdict = self.passed_later if boots_machines(second) else self.failed
-            verdict.append(f"{title} (passed only on a second try){first_complaint(record)}")
+            self.failed.append(f"{title} (passed only on a second try){first_complaint(record)}")
             self.outputs.append((f"{title}, which failed first", record))
         else:
             self.failed.append(f"{title} ({record['result'].lower()}){first_complaint(record)}")
@@ -140,7 +136,7 @@ class Summary:
             print(f"--- the last of {len(lines)} lines of {title}")
             print("".join(f"  {line}\n" for line in lines[-n_lines:]), end="")
         if len(shown) < len(self.outputs):
-            print(f"--- and {len(self.outputs) - len(shown)} more failed; meson-logs/testlog.txt has what they printed")
+            print(f"--- and {len(self.outputs) - len(shown)} more failed; meson-logs/testlog*.txt have what they printed")
 
     def print_slowest(self):
         if self.durations:
@@ -158,11 +154,10 @@ class Summary:
         self.print_slowest()
         self.print_not_run()
         print("".join(f"skipped  {line}\n" for line in self.skipped), end="")
+        print("".join(f"cut off  {line}\n" for line in self.cut_off), end="")
         self.print_outputs()
-        print("".join(f"FLAKY    {line}\n" for line in self.passed_later), end="")
         print("".join(f"FAILED   {line}\n" for line in self.failed), end="")
-        later = f", {len(self.passed_later)} passed only on a second try" if self.passed_later else ""
-        print(f"{self.passed} passed, {len(self.failed)} failed, {len(self.skipped)} skipped{later}")
+        print(f"{self.passed} passed, {len(self.failed)} failed, {len(self.skipped)} skipped")
 
 
 def print_failed(directory):

@@ -182,7 +182,7 @@ if has_service
   )
 endif
 
-test('administrator-metainfo', bash, args: [files('check-metainfo.sh'), admin_metainfo], suite: 'administrator')
+test('administrator-metainfo', bash, args: [files('check-metainfo.sh'), admin_metainfo], suite: ['administrator', 'tier2'])
 
 foreach name : ['changes', 'form', 'layout', 'timeline']
   test('administrator-' + name,

@@ -9,7 +9,7 @@ foreach name : ['command', 'sequences', 'snapshots', 'terminal'] + (polkit_agent
   test('cli-' + name, python3, args: files('test-' + name + '.py'), depends: [cluster_command, cluster_bridge, cluster_templates],
     suite: name == 'command' ? ['cli', 'slow'] : 'cli', timeout: 180)
 endforeach
-test('cli-from-pacemaker', python3, args: files('test-from-pacemaker.py'), depends: [cluster_command, cluster_from_pacemaker], suite: 'cli', timeout: 180)
+test('cli-from-pacemaker', python3, args: files('test-from-pacemaker.py'), depends: [cluster_command, cluster_from_pacemaker], suite: ['cli', 'tier2'], timeout: 180)
 
 # The service as it is built.
 test('cli-road', bash, args: files('road-cli.sh'), suite: 'cli', timeout: 180)

@@ -77,7 +77,7 @@ if get_option('gir')
         '--config=' + meson.project_source_root() / 'docs' / 'libcluster.toml',
         '--output-dir=' + meson.current_build_dir() / 'reference',
         cluster_gir[0]],
-      suite: 'client',
+      suite: ['client', 'tier2'],
       timeout: 120,
     )
   endif

@@ -1,6 +1,11 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Each release, with its commit if that is known. README.md says how to add one.
 releases = {'0.1': 'ee51772', '0.2': 'dbbfc38f', '0.3': '175650d4', '0.4': '964f8096'}
+foreach version, commit : releases
+  if commit != ''
+    newest_release = version
+  endif
+endforeach
 
 test('compat-type-table', executable('test-type-table', 'test-type-table.c', include_directories: root_inc, dependencies: [monitor_dep, check_dep]),
   suite: 'compat')
@@ -17,7 +22,8 @@ foreach version, commit : releases
     test('compat-data-' + version, bash, args: [release_test, 'StoredData'], suite: 'compat', timeout: 120)
     # The first run builds the release.
     if commit != ''
-      test('compat-old-client-' + version, bash, args: [release_test, 'OldClient'], suite: ['compat', 'lab'], timeout: 600)
+      test('compat-old-client-' + version, bash, args: [release_test, 'OldClient'],
+        suite: ['compat', 'lab'] + (version == newest_release ? ['tier2'] : []), timeout: 600)
     endif
   endif
 endforeach

@@ -33,7 +33,7 @@ foreach name : ['application', 'calls', 'explain', 'failure', 'jobs', 'mounts', 
 endforeach
 
 simulate_engine = executable('simulate-engine', 'simulate-engine.c', 'simulation.c', 'story.c', 'team-rules.c', include_directories: root_inc, dependencies: team_dep)
-test('simulate-engine', simulate_engine, suite: ['engine', 'simulation'], timeout: 120)
+test('simulate-engine', simulate_engine, env: ['CLUSTER_SIMULATION_SEEDS=200'], suite: ['engine', 'simulation'], timeout: 120)
 
 foreach name : ['barred', 'conditions', 'definitions', 'failover', 'fencing', 'gathering', 'lies', 'listening', 'maintenance', 'members', 'moves', 'node-loss', 'placement', 'probe', 'probe-summary', 'proof', 'quorum', 'remains', 'reports', 'reviews', 'self-fencing', 'team-explain', 'weights']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
@@ -105,7 +105,7 @@ test('engine-team-scale', executable('test-engine-team-scale', 'test-engine-team
   suite: ['engine', 'measure'], is_parallel: false, priority: -10, env: ['G_SLICE=always-malloc'])
 
 simulate_team = executable('simulate-team', 'simulate-team.c', 'story.c', 'team-rules.c', 'team-simulation.c', include_directories: root_inc, dependencies: team_dep)
-test('simulate-team', simulate_team, suite: ['engine', 'simulation'], timeout: 120)
+test('simulate-team', simulate_team, env: ['CLUSTER_SIMULATION_SEEDS=10'], suite: ['engine', 'simulation'], timeout: 120)
 
 test('engine-invariants', executable('test-engine-invariants', 'test-engine-invariants.c',
   include_directories: [root_inc, include_directories('../replication')], dependencies: team_dep), suite: 'engine')

@@ -14,7 +14,7 @@ endif
 
 # Those of the package fence-agents, when they are there.
 test('fencing-real-agents', files('real-agents.sh'), args: executable('read-metadata', 'read-metadata.c', include_directories: root_inc, dependencies: fencing_dep),
-  suite: 'fencing', timeout: 180)
+  suite: ['fencing', 'tier2'], timeout: 180)
 
 # The linker sends it what it asks the kernel for.
 test('watchdog-device', executable('test-watchdog-device', 'test-watchdog-device.c', '../../service/fencing/cs-watchdog-device.c',

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-# Fuzzers, built with clang and -Dfuzz=true (./dev test does, in build-fuzz). Each is NAME.c with LLVMFuzzerTestOneInput
+# Fuzzers, built with clang and -Dfuzz=true (./dev test --tier2 does, in build-fuzz). Each is NAME.c with LLVMFuzzerTestOneInput
 # and, beside it, NAME.corpus/ with inputs to begin from. One line here makes it a test.
 fuzzers = {
   'fuzz-bus-options': [bus_dep],

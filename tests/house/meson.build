@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 test('checks', python3, args: files('test-checks.py'), suite: 'house', timeout: 60)
-test('calls', python3, args: files('test-calls.py'), suite: 'house', timeout: 60)
+test('house-calls', python3, args: files('test-calls.py'), suite: 'house', timeout: 60)
 test('owners', python3, args: files('test-owners.py'), suite: 'house')
 test('summary', python3, args: files('test-summary.py'), suite: 'house')
 foreach check : ['access-keys', 'contract', 'files', 'includes', 'links', 'owners', 'potfiles', 'reference', 'translations', 'type-names']

@@ -71,16 +71,16 @@ class Summary(unittest.TestCase):
                 self.assertLessEqual(len(lines) - n - 1, 100)
                 self.assertEqual(lines.count("  line 99"), min(n, 18))
 
-    def test_a_second_try_is_counted_apart_and_named(self):
+    def test_a_second_try_is_named(self):
         self.record("a", {"good": ("OK", ""), "late": ("FAIL", "too late\n"), "bad": ("FAIL", "wrong\n"),
                           "gone": ("TIMEOUT", "")})
         self.record("a", {"late": ("OK", BOOTED), "bad": ("FAIL", "wrong\n"), "gone": ("SKIP", "")}, base="again")
         code, lines = self.run_summary("first=a")
         self.assertEqual(code, 1)
-        self.assertEqual(lines[-4:], ["FLAKY    first: cluster-server:area / late (passed only on a second try)",
+        self.assertEqual(lines[-4:], ["FAILED   first: cluster-server:area / late (passed only on a second try)",
                                       "FAILED   first: cluster-server:area / bad (fail)",
                                       "FAILED   first: cluster-server:area / gone (timeout)",
-                                      "1 passed, 2 failed, 0 skipped, 1 passed only on a second try"])
+                                      "1 passed, 3 failed, 0 skipped"])
         self.assertIn("  too late", lines)
 
     def test_a_second_try_does_not_rescue_a_test_without_machines(self):
@@ -112,11 +112,11 @@ class Summary(unittest.TestCase):
             "               16 min 40 s  the whole run",
             "1 passed, 0 failed, 0 skipped"]))
 
-    def test_a_flaky_test_with_machines_does_not_change_the_exit_code(self):
+    def test_a_flaky_test_with_machines_fails_the_run(self):
         self.record("a", {"late": ("FAIL", "")})
         self.record("a", {"late": ("OK", BOOTED)}, base="again")
         code, lines = self.run_summary("first=a")
-        self.assertEqual((code, lines[-1]), (0, "0 passed, 0 failed, 0 skipped, 1 passed only on a second try"))
+        self.assertEqual((code, lines[-1]), (1, "0 passed, 1 failed, 0 skipped"))
 
     def test_long_tests_that_no_build_ran_are_named(self):
         tests = [{"name": name, "suite": ["cluster-server:lab", "cluster-server:long"]} for name in ("clones", "redis")]

@@ -95,7 +95,6 @@ make_base ()
   [ -e "$base" ] && die "the lab '$lab' is already up; stop it with: $0 down"
   $is_vm || command -v systemd-nspawn >/dev/null || die "systemd-nspawn is missing: apt-get install systemd-container"
 
-  # tests/summary.py recognizes the tests that boot machines by this line.
   say "starting the lab '$lab'"
   # Half a lab is of no use.
   trap '[ $? = 0 ] || verb_down' EXIT

@@ -13,10 +13,10 @@ test('units', bash, args: [files('test-units.sh'), meson.project_build_root()], 
 test('demo-group', bash, args: [files('test-demo-group.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 test('applications', bash, args: [files('test-applications.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('application-container', bash, args: [files('test-one-application.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
-foreach name : ['generic-templates', 'guest-capacity', 'guest-definition', 'guest-disks', 'guest-health', 'guest-state', 'checkpoints', 'upgrade-checkpoints', 'upgrade-guests']
+foreach name : ['generic-templates', 'guest-capacity', 'guest-definition', 'guest-health', 'guest-state', 'checkpoints', 'upgrade-checkpoints', 'upgrade-guests']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 endforeach
-foreach name : ['virtual-machine', 'live-migration']
+foreach name : ['virtual-machine', 'redis-replicated']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
 endforeach
 real_guest = [files('test-real-guest.sh'), meson.project_build_root()]
@@ -26,11 +26,15 @@ test('from-pacemaker', bash, args: [files('test-from-pacemaker.sh'), meson.proje
 test('migration-transports', bash, args: [files('test-migration-transports.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 test('upgrade-migration', bash, args: [files('test-upgrade-migration.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 test('office-servers', bash, args: [files('test-office-servers.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
-test('cluster', bash, args: [files('test-cluster.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
-foreach name : ['postgresql-replicated', 'redis-replicated']
-  test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
+test('cluster', bash, args: [files('test-cluster.sh'), meson.project_build_root()], suite: ['lab', 'tier1'], timeout: 600, priority: 20)
+foreach name : ['readme', 'postgresql-replicated', 'postgresql-unfenced']
+  test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'tier1'], timeout: 900, priority: 10)
 endforeach
-foreach name : ['postgresql-by-hand', 'redis-by-hand', 'postgresql-recovery', 'postgresql-site', 'postgresql-backup', 'postgresql-logical', 'databases-alike', 'postgresql-catch-up', 'postgresql-switchover', 'postgresql-unfenced', 'redis-script', 'postgresql-major', 'database-packages', 'reports', 'hidden-faults', 'reviews', 'drift', 'update-load']
+# These guard data.
+foreach name : ['guest-disks', 'live-migration', 'postgresql-by-hand']
+  test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'tier2'], timeout: 1500, priority: 20)
+endforeach
+foreach name : ['redis-by-hand', 'postgresql-recovery', 'postgresql-site', 'postgresql-backup', 'postgresql-logical', 'databases-alike', 'postgresql-catch-up', 'postgresql-switchover', 'redis-script', 'postgresql-major', 'database-packages', 'reports', 'hidden-faults', 'reviews', 'drift', 'update-load']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1500)
 endforeach
 test('probes', bash, args: [files('test-probes.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
@@ -39,16 +43,16 @@ test('site-outages', bash, args: [files('test-site-outages.sh'), meson.project_b
 test('group-dependencies', bash, args: [files('test-group-dependencies.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('connectivity', bash, args: [files('test-connectivity.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('outside', bash, args: [files('test-outside.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
-test('without-fencing', bash, args: [files('test-without-fencing.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
+test('without-fencing', bash, args: [files('test-without-fencing.sh'), meson.project_build_root()], suite: ['lab', 'tier1'], timeout: 600)
 test('clones', bash, args: [files('test-clones.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
-test('fencing', bash, args: [files('test-fencing.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+test('fencing', bash, args: [files('test-fencing.sh'), meson.project_build_root()], suite: ['lab', 'tier1'], timeout: 600, priority: 20)
 test('drill', bash, args: [files('test-drill.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('drill-faults', bash, args: [files('test-drill-faults.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1500)
 test('operating-system', bash, args: [files('test-operating-system.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('service-check', bash, args: [files('test-service-check.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('evidence', bash, args: [files('test-evidence.sh'), meson.project_build_root()], suite: 'lab', timeout: 600)
 test('wedged-corosync', bash, args: [files('test-wedged-corosync.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
-test('watchdogs', bash, args: [files('test-watchdog.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+test('watchdogs', bash, args: [files('test-watchdog.sh'), meson.project_build_root()], suite: ['lab', 'tier1'], timeout: 600, priority: 10)
 test('watchdog-drill', bash, args: [files('test-watchdog.sh'), meson.project_build_root(), '--drill'], suite: ['lab', 'long'], timeout: 600)
 test('detection', bash, args: [files('test-detection.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600, is_parallel: false)
 test('cloud', bash, args: [files('test-cloud.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
@@ -58,7 +62,7 @@ test('detection-load', bash, args: [files('test-detection-load.sh'), meson.proje
 test('upgrade', bash, args: [files('test-upgrade.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('upgrade-postgresql', bash, args: [files('test-upgrade-postgresql.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
 test('upgrade-site', bash, args: [files('test-upgrade-site.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
-test('upgrade-newest', bash, args: [files('test-upgrade-newest.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
+test('upgrade-newest', bash, args: [files('test-upgrade-newest.sh'), meson.project_build_root()], suite: ['lab', 'tier2'], timeout: 900, priority: 10)
 test('update', bash, args: [files('test-update.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('update-apt', bash, args: [files('test-update-apt.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 test('update-faults', bash, args: [files('test-update-faults.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1200)
@@ -66,10 +70,11 @@ test('witness', bash, args: [files('test-witness.sh'), meson.project_build_root(
 test('witness-server', bash, args: [files('test-witness-server.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 # The most important steps of these long tests.
 foreach name : ['guest-capacity', 'postgresql-recovery', 'update-faults', 'witness-server']
-  test(name + '-short', bash, args: [files('test-' + name + '.sh'), meson.project_build_root(), '--short'], suite: 'lab', timeout: 600, priority: 10)
+  test(name + '-short', bash, args: [files('test-' + name + '.sh'), meson.project_build_root(), '--short'],
+    suite: name == 'witness-server' ? ['lab', 'tier1'] : 'lab', timeout: 600, priority: 10)
 endforeach
 test('remote', bash, args: [files('test-remote.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
-test('quorum', bash, args: [files('test-quorum.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+test('quorum', bash, args: [files('test-quorum.sh'), meson.project_build_root()], suite: ['lab', 'tier1'], timeout: 600, priority: 20)
 test('replace-node', bash, args: [files('test-replace-node.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('qdevice', bash, args: [files('test-qdevice.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 wrong_clock = shared_module('wrong-clock', 'wrong-clock.c', include_directories: root_inc)

@@ -18,7 +18,8 @@ FIRST_RELEASE = "ee51772"
 # Copies of what a release installed or stored.
 RELEASE_FIXTURE = re.compile(r"tests/compat/\d")
 # Everything else in tests/ is test code, which needs no type annotations.
-TOOLS_IN_TESTS = ("tests/lint/lint.py",)
+TOOLS_IN_TESTS = ("tests/lint/lint.py", "tests/runner/list-targets.py", "tests/runner/results.py",
+                  "tests/runner/tiers.py")
 SKIPPED = 77
 # Headers that make clang-tidy faster.
 TIDY_INCLUDES = Path(__file__).resolve().parent / "include"

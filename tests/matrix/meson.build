@@ -3,5 +3,5 @@ test('fault-matrix-table', python3, args: ['-B', files('test-matrix-table.py')],
   env: {'PYTHONPATH': meson.current_source_dir() / '../bench'})
 fault_matrix = [files('../lab/test-fault-matrix.sh'), meson.project_build_root()]
 test('fault-matrix', bash, args: fault_matrix, suite: ['lab', 'long'], timeout: 7200, is_parallel: false)
-test('fault-matrix-short', bash, args: [fault_matrix, 'load-balancer', 'hang', 'errors', 'cable'], suite: 'lab', timeout: 600, priority: 10,
+test('fault-matrix-short', bash, args: [fault_matrix, 'load-balancer', 'hang', 'errors', 'cable'], suite: ['lab', 'tier1'], timeout: 600, priority: 10,
   env: {'CLUSTER_MATRIX_RESULTS': meson.project_build_root() / 'fault-matrix-short.json'})

@@ -67,7 +67,7 @@ foreach name : ['checkpoint-agent', 'checkpoint-chunks', 'checkpoint-copies', 'c
 endforeach
 checkpoint_host = static_library('checkpoint-host', checkpoint_host_sources, include_directories: root_inc, dependencies: [monitor_dep, cluster_command_dep, cluster_node_lines_dep])
 
-test('checkpoints', executable('test-checkpoints', 'test-checkpoints.c', link_with: checkpoint_host,
+test('monitor-checkpoints', executable('test-checkpoints', 'test-checkpoints.c', link_with: checkpoint_host,
   include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [monitor_dep, check_dep]), suite: 'monitor')
 
 test('checkpoint-passes', executable('test-checkpoint-passes', 'test-checkpoint-passes.c', link_with: checkpoint_host,

@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Runs ./dev run, ./dev package and ./dev test --quick on a minimal Debian 13, and installs the packages there.
+# Runs ./dev run, ./dev package and the fast tests on a minimal Debian 13, and installs the packages there.
 #
 # CLUSTER_DEBIAN_13_ROOT names a directory in which the system is kept for the next run. The sources are in its /src.
 set -euo pipefail
@@ -33,7 +33,8 @@ archive_sources | tar --extract --directory="$root/src" --touch
 
 run run './dev run'
 run package './dev package'
-run test './dev test --quick'
+# Unlike --quick, this includes the fast tests that need the packages of tier 2.
+run test "./dev test $(echo --no-suite={lab,simulation,fault,lint,slow})"
 run lintian 'lintian --allow-root --fail-on error build-package/*.deb'
 run install 'apt-get install --yes --no-install-recommends ./build-package/*.deb && cluster --demo status'
 run purge "apt-get purge --yes 'cluster-server*' cluster-administrator cluster-client"

@@ -63,7 +63,8 @@ foreach name : ['disk-reservation', 'file-system', 'file-system-users', 'generic
       extra += files('dns-fixture.c')
     endif
     type_test = executable('test-' + name, 'test-' + name + '.c', extra, include_directories: root_inc, dependencies: module_host_dep)
-    test(name, type_test, suite: 'plugins', env: type_env, depends: [stray, modules, ocf_compat], timeout: 120)
+    test(name, type_test, suite: name.startswith('network-name') ? ['plugins', 'tier2'] : 'plugins',
+      env: type_env, depends: [stray, modules, ocf_compat], timeout: 120)
   endif
 endforeach
 
@@ -77,9 +78,9 @@ test('ocf-storage', executable('test-ocf-storage', 'test-ocf-storage.c', ocf_sto
   include_directories: [root_inc, include_directories('../../plugins/ocf-agent')], dependencies: module_host_dep), suite: 'plugins', env: test_env, timeout: 120)
 
 if libvirt_dep.found() and get_option('test-build')
-  test('guest-disks', executable('test-guest-disks', 'test-guest-disks.c', include_directories: root_inc,
+  test('plugins-guest-disks', executable('test-guest-disks', 'test-guest-disks.c', include_directories: root_inc,
     dependencies: [module_host_dep, libvirt_dep]), suite: 'plugins', env: test_env, depends: modules, timeout: 120)
-  test('guest-definition', executable('test-guest-definition', 'test-guest-definition.c', include_directories: root_inc,
+  test('plugins-guest-definition', executable('test-guest-definition', 'test-guest-definition.c', include_directories: root_inc,
     dependencies: [module_host_dep, libvirt_dep]), suite: 'plugins', env: test_env, depends: modules, timeout: 120)
   test('guest-identity', executable('test-guest-identity', 'test-guest-identity.c', files('../../plugins/virtual-machine/vm-identity.c'),
     include_directories: [root_inc, include_directories('../../plugins/virtual-machine')], dependencies: [gio_dep, check_dep]),

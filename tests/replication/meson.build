@@ -3,7 +3,7 @@ test('replica', executable('test-replica', 'test-replica.c', 'fake-disk.c', incl
   dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 120)
 test('message', executable('test-message', 'test-message.c', include_directories: root_inc, dependencies: [replication_dep, check_dep]),
   suite: 'replication')
-test('cluster', executable('test-cluster', 'test-cluster.c', 'fake-team.c', 'fake-disk.c', 'fake-witness.c', include_directories: root_inc,
+test('replication-cluster', executable('test-cluster', 'test-cluster.c', 'fake-team.c', 'fake-disk.c', 'fake-witness.c', include_directories: root_inc,
   dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 120)
 test('voters', executable('test-voters', 'test-voters.c', 'fake-team.c', 'fake-disk.c', 'fake-witness.c', include_directories: root_inc,
   dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 240)
@@ -12,7 +12,7 @@ test('storm', executable('test-storm', 'test-storm.c', 'storm.c', 'fake-team.c',
   suite: 'replication', timeout: 300)
 test('levels', executable('test-levels', 'test-levels.c', 'fake-team.c', 'fake-disk.c', 'fake-witness.c', include_directories: root_inc,
   dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 120)
-test('witness', executable('test-witness', 'test-witness.c', 'fake-team.c', 'fake-disk.c', 'fake-witness.c', include_directories: root_inc,
+test('replication-witness', executable('test-witness', 'test-witness.c', 'fake-team.c', 'fake-disk.c', 'fake-witness.c', include_directories: root_inc,
   dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 120)
 test('weights', executable('test-weights', 'test-weights.c', 'fake-team.c', 'fake-disk.c', 'fake-witness.c', include_directories: root_inc,
   dependencies: [replication_dep, check_dep]), suite: 'replication', timeout: 120)

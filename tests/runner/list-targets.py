@@ -26,4 +26,5 @@ def list_targets(build: Path, names: set[str]) -> list[str]:
 
 
 if __name__ == "__main__":
-    print(*list_targets(Path(sys.argv[1]).resolve(), set(sys.stdin.read().splitlines())), sep="\n")
+    for file in list_targets(Path(sys.argv[1]).resolve(), set(sys.stdin.read().splitlines())):
+        print(file)

@@ -1,209 +1,287 @@
 # shellcheck shell=bash
 # SPDX-License-Identifier: GPL-2.0-or-later
-# The passes of ./dev test and their order. Sourced by dev, which provides say, configure and configure_for_tests.
+# The passes of ./dev test and their order. Sourced by dev, which provides say, die, need_tier and configure_for_tests.
+
+# shellcheck source=tests/runner/execute.sh
+. tests/runner/execute.sh
 
 cores=$(nproc)
 # A lab test uses about an eighth of a core, less than 1 GiB, and about two dozen inotify instances.
 lab_jobs=$(printf '%s\n' $((cores * 4)) "$(awk '$1 == "MemTotal:" { print int($2 / 2^20) + 1 }' /proc/meminfo)" \
   $(($(</proc/sys/fs/inotify/max_user_instances) / 24)) | sort -n | sed -n 1p)
+# Long labs are busier, and tier 2 has two queues of labs.
+half_lab_jobs=$((lab_jobs > 1 ? lab_jobs / 2 : 1))
 # Many of the other tests also wait.
 test_jobs=$((cores * 2))
-is_long=false
-# Tests that the sanitizer pass leaves to the ordinary build.
-unsanitized=(--no-suite slow --no-suite simulation --no-suite administrator)
+tier_2_seconds=1500
+second_try_seconds=300
 
-pass_times=build/meson-logs/passes.txt
+# From the command line.
+tier=1
+limit_seconds=''
+arguments=()
 
-# run_pass TITLE COMMAND...: records the time for summary.py.
-run_pass ()
+configure_build ()
 {
-  local start=$SECONDS code=0
+  local sanitizers=(-Dgir=false '-Db_sanitize=address,undefined' -Db_lundef=false) werror=false
 
-  say "$1 (after $((SECONDS / 60)) min $((SECONDS % 60)) s)"
-  "${@:2}" || code=$?
-  mkdir -p "${pass_times%/*}"
-  echo "$start $SECONDS $1" >>"$pass_times"
-  return $code
+  case $1 in
+    build) configure_for_tests gcc build ;;
+    build-asan)
+      # Optimizing takes longer than it saves in the short tests, and none of them uses the Administrator.
+      [ $tier != 2 ] || sanitizers+=(-Doptimization=0 -Dadministrator=disabled)
+      configure_for_tests gcc build-asan -Dadministrator=auto "${sanitizers[@]}"
+      ;;
+    build-fuzz)
+      # The code must have no warnings with clang 14.
+      [[ $(clang -dumpversion) != 14.* ]] || werror=true
+      configure_for_tests clang build-fuzz "${sanitizers[@]}" -Dadministrator=disabled -Dfuzz=true -Dwerror=$werror \
+        -Dc_args='-g1 -fsanitize=fuzzer-no-link'
+      ;;
+  esac || die "configuring $1 failed; see the errors above"
 }
 
-# run_tests DIRECTORY RECORD ARGUMENT...: leaves DIRECTORY/meson-logs/RECORD.json for summary.py.
-run_tests ()
+# list_tier DIRECTORY [NAME...]
+list_tier ()
 {
-  local directory=$1 record=$2 scratch lab
-  shift 2
-
-  # The path must be short, because sockets are created in it, and other users' processes need access.
-  scratch=$(mktemp -d /tmp/cl.XXXXXX)
-  chmod 755 "$scratch"
-  : >"$scratch/labs"
-  # libgda and Mesa would otherwise write to the home directory.
-  XDG_DATA_HOME=$scratch MESA_SHADER_CACHE_DISABLE=true CLUSTER_LAB_LIST=$scratch/labs TMPDIR=$scratch \
-    meson test -C "$directory" --logbase "$record" --no-rebuild --print-errorlogs --no-stdsplit "$@" </dev/null || true
-  # After a timeout or Ctrl+C, meson kills a test before it can remove its lab.
-  while read -r lab; do
-    [ ! -d "/tmp/cluster-$lab" ] || CLUSTER_LAB=$lab tests/lab/lab.sh down </dev/null || true
-  done <"$scratch/labs"
-  rm -rf --one-file-system "$scratch"
+  tests/runner/tiers.py -- "$1" $tier all "${@:2}"
+  [ $tier != 2 ] || tests/runner/tiers.py -- "$1" rotating all "${@:2}"
 }
 
-# Runs a few failed tests again, one at a time, to tell a flaky test from a broken one. The summary names both.
-run_failed_again ()
+# prepare DIRECTORY...
+prepare ()
+{
+  local directory name
+
+  for directory; do configure_build "$directory"; done
+  tests/runner/results.py begin "$@" || exit
+  for name in "${arguments[@]}"; do
+    [ -n "$(for directory; do list_tier "$directory" "$name"; done)" ] || die "'$name' is neither an option nor a test of this tier"
+  done
+}
+
+begin_run ()
+{
+  rm -f build{,-asan,-fuzz}/meson-logs/{testlog,again}* "$pass_times" "$interrupted"
+  catch_interrupt
+}
+
+# select_tests DIRECTORY KIND [TIER]: prints the names. The long run leaves out the tests that have a result.
+select_tests ()
+{
+  tests/runner/tiers.py --seed="$CLUSTER_SEED" "$1" "${3:-$tier}" "$2" "${arguments[@]}" \
+    | if [ $tier = all ]; then tests/runner/results.py due "$1" "$(seconds_left)"; else cat; fi
+}
+
+# build_tier DIRECTORY: a build that the deadline ends has not failed.
+build_tier ()
 {
   local names
 
-  mapfile -t names < <(/usr/bin/python3 tests/summary.py --failed "$1")
-  { [ ${#names[@]} = 0 ] || [ ${#names[@]} -gt 5 ]; } && return
-  run_pass "second try: ${names[*]}" run_tests "$1" again --setup any --num-processes 1 "${names[@]}"
-}
-
-forget_records ()
-{
-  rm -f build{,-asan,-fuzz}/meson-logs/{testlog,again}* "$pass_times"
-}
-
-list_tests () { meson test --no-rebuild --list -C "$@" | sed 's|^[^/]* / ||' | sort; }
-
-# build_tests DIRECTORY: builds what the tests named on the standard input need.
-build_tests ()
-{
-  /usr/bin/python3 tests/runner/list-targets.py "$1" | xargs --delimiter='\n' --exit --max-chars=1000000 ninja -C "$1"
-}
-
-# Prints the tests that run in the foreground after the labs. Except in the long run, a test that the sanitizer pass
-# runs is not repeated. The suites replication and database are, because they try fewer seeds with sanitizers.
-list_other_tests ()
-{
-  comm -23 <(list_tests build --no-suite lab --no-suite simulation --no-suite lint) \
-    <($is_long || list_tests build-asan --setup sanitizer "${unsanitized[@]}" --no-suite replication --no-suite database)
-}
-
-build_ordinary ()
-{
-  # The list of the other tests depends on both builds.
-  configure_for_tests gcc build-asan -Dgir=false -Db_sanitize=address,undefined -Db_lundef=false || return
-  configure_for_tests gcc build || return
-  if $is_long; then
-    ninja -C build
-  else
-    { list_tests build --suite lab --suite simulation --suite lint; list_other_tests; } | build_tests build
-  fi
-}
-
-build_with_sanitizers ()
-{
-  list_tests build-asan --setup sanitizer "${unsanitized[@]}" | build_tests build-asan
-}
-
-build_fuzzers ()
-{
-  local target=fuzzers werror=false
-
-  # The code must have no warnings with clang 14. The long run checks every target.
-  [[ $(clang -dumpversion) != 14.* ]] || werror=true
-  ! $is_long || target=all
-  configure_for_tests clang build-fuzz -Dgir=false -Dadministrator=disabled -Dfuzz=true -Db_sanitize=address,undefined \
-    -Dwerror=$werror -Db_lundef=false -Dc_args='-g1 -fsanitize=fuzzer-no-link' \
-    && ninja -C build-fuzz $target
+  names=$(list_tier "$1" "${arguments[@]}")
+  [ -n "$names" ] || return 0
+  case $1:$tier in
+    build-fuzz:2) until_deadline ninja -C "$1" fuzzers ;;
+    build-fuzz:all) until_deadline ninja -C "$1" ;; # finds clang's warnings in every target
+    *) build_tests "$1" <<<"$names" ;;
+  esac || is_over
 }
 
 # An error is shown when the pass that needs the build repeats it.
 build_ahead ()
 {
-  # The package tests are the longest chain of the lab pass, so their build does not share the processors with these.
-  tests/package/build-once.sh build || true
+  # The package tests wait for their build, so it does not share the processors with the others.
+  [ ${#arguments[@]} != 0 ] || until_deadline tests/package/build-once.sh build
   renice -n 19 -p "$BASHPID"
-  build_with_sanitizers || true
-  build_fuzzers || true
+  build_tier build-asan
+  build_tier build-fuzz
 } >/dev/null 2>&1
+
+# test_each KIND JOBS
+test_each () { run_each "testlog-$1" "$2" < <(select_tests build "$1"); }
+test_others () { run_batch build testlog --num-processes "$test_jobs" < <(select_tests build other); }
+test_build () { build_tier "$1" && run_batch "$1" testlog --num-processes "$test_jobs" < <(select_tests "$1" all); }
 
 # These tests only compute, so nothing in them depends on getting a processor in time.
 test_when_idle ()
 {
-  run_tests build testlog-compute --suite simulation --suite lint --no-suite long --num-processes "$cores" \
-    --wrapper "$PWD/tests/runner/when-idle.sh" --timeout-multiplier 30
+  run_batch build testlog-compute --num-processes "$cores" --wrapper "$PWD/tests/runner/when-idle.sh" --timeout-multiplier 30 \
+    < <(select_tests build compute)
 }
 
-test_others ()
+test_rotating ()
 {
-  local others
+  local deadline=$((SECONDS + limit_seconds / 3))
 
-  mapfile -t others < <(list_other_tests)
-  run_tests build testlog --no-suite lab --num-processes "$test_jobs" "${others[@]}" # some names are in two suites
+  run_each testlog-rotating "$half_lab_jobs" < <(select_tests build lab rotating)
 }
 
-test_with_sanitizers ()
+# Tier 1 has run these tests without sanitizers. They get the time that is left, but at least an eighth of the limit.
+# Meson may reorder its arguments, so they start in batches.
+test_sanitized ()
 {
-  build_with_sanitizers && run_tests build-asan testlog --setup sanitizer --num-processes "$test_jobs" "${unsanitized[@]}"
+  local names first deadline=0
+
+  build_tier build-asan || return
+  mapfile -t names < <(select_tests build-asan all)
+  deadline=$((SECONDS + limit_seconds / 8))
+  ((deadline >= limit_seconds)) || deadline=$limit_seconds
+  : >build-asan/meson-logs/testlog.json
+  for ((first = 0; first < ${#names[@]}; first += 100)); do
+    run_batch build-asan "testlog-$first" --num-processes "$test_jobs" < <(printf '%s\n' "${names[@]:first:100}")
+  done
+  ! is_over || echo "the time sufficed to start $(cat build-asan/meson-logs/testlog*.json | wc -l) of ${#names[@]} tests with sanitizers"
 }
 
-test_fuzzers ()
+# Runs a few failed tests again, to tell a flaky test from a broken one. Both fail the run.
+run_failed_again ()
 {
-  build_fuzzers && run_tests build-fuzz testlog --setup sanitizer --suite fuzz --num-processes "$test_jobs"
+  local names keeps_results=false deadline=$((SECONDS + second_try_seconds))
+
+  mapfile -t names < <(tests/summary.py --failed build)
+  { [ ${#names[@]} = 0 ] || [ ${#names[@]} -gt 5 ]; } && return
+  run_pass "second try: ${names[*]}" run_each again 1 < <(printf '%s\n' "${names[@]}")
 }
 
-run_all_tests ()
+summarize () { tests/summary.py --passes "$pass_times" ordinary=build "$@"; }
+
+test_tier_1 ()
 {
-  local builds
-
-  run_pass "in the background: the packages and the builds with sanitizers" build_ahead &
-  builds=$!
-  run_pass "in idle time: simulations and lint" test_when_idle &
-
-  run_pass "the lab tests" run_tests build testlog-lab --suite lab --no-suite long --num-processes "$lab_jobs"
-  run_pass "the other tests of the ordinary build" test_others
-  wait "$builds" || true
-  run_pass "the tests with sanitizers" test_with_sanitizers || true
-  run_pass "the fuzzers" test_fuzzers || true
-  wait
-
-  ! $is_long || run_pass "the long tests" run_tests build testlog-long --suite long
-  run_failed_again build
+  need_tier 1
+  prepare build
+  begin_run
+  if run_pass "the build" build_tier build; then
+    run_pass "in idle time: the simulations" test_when_idle &
+    run_pass "the labs" test_each lab "$lab_jobs"
+    run_pass "the other tests" test_others
+    wait_for_jobs
+    run_failed_again
+  fi
+  say "this was tier 1; ./dev test --tier2 has the linters, sanitizers, fuzzers, packages, slow tests and more labs"
+  summarize
 }
 
-summarize () { /usr/bin/python3 tests/summary.py --passes "$pass_times" "$@"; }
-
-test_all ()
+test_tier_2 ()
 {
-  run_pass "the ordinary build" build_ordinary && run_all_tests
-  summarize ordinary=build sanitizers=build-asan fuzzers=build-fuzz
+  local builds started=build/meson-logs/testlog-rotating.started
+
+  limit_seconds=${limit_seconds:-$tier_2_seconds}
+  need_tier 2
+  prepare build build-asan build-fuzz
+  begin_run
+  say "the seed is $CLUSTER_SEED"
+  if run_pass "the ordinary build" build_tier build; then
+    run_pass "in idle time: lint, and simulations with new seeds" test_when_idle &
+    run_pass "in the background: the packages and the builds with sanitizers" build_ahead &
+    builds=$!
+    run_pass "the labs of tier 2" test_each lab "$half_lab_jobs" &
+    run_pass "the rotating labs" test_rotating
+    wait $!
+    run_pass "the other tests of the ordinary build" test_others
+    wait "$builds"
+    run_pass "the fuzzers" test_build build-fuzz
+    wait_for_jobs
+    run_pass "the tests with sanitizers" test_sanitized
+    run_failed_again
+  fi
+  echo "to repeat this run:          ./dev test --tier2 --seed=$CLUSTER_SEED"
+  echo "to repeat the new seeds:     ./dev test --seed=$CLUSTER_SEED --suite seeded"
+  [ ! -e $started ] || echo "to repeat the rotating labs: ./dev test $(paste -sd ' ' $started)"
+  summarize sanitizers=build-asan fuzzers=build-fuzz
 }
 
-build_selected ()
+test_long ()
 {
-  configure_for_tests gcc build && list_tests build "$@" | build_tests build
+  local deadline=${limit_seconds:-0} code=0
+
+  need_tier long
+  prepare build build-asan build-fuzz
+  begin_run
+  if run_pass "the ordinary build" build_tier build; then
+    run_pass "the labs" test_each lab "$half_lab_jobs"
+    run_pass "the other tests of the ordinary build" test_others
+    run_pass "simulations, lint and the other long tests" test_each compute "$cores"
+    run_pass "the tests with sanitizers" test_build build-asan
+    run_pass "the fuzzers" test_build build-fuzz
+    run_pass "the tests that need the machine to themselves" test_each alone 1
+  fi
+  summarize sanitizers=build-asan fuzzers=build-fuzz || code=$?
+  say "with the results of earlier calls"
+  tests/runner/results.py status "${arguments[@]}" || return $((code ? code : $?))
+  return $code
 }
 
-# test_ordinary ARGUMENT...: one pass over the ordinary build.
-test_ordinary ()
+# test_selected ARGUMENT...: one call of meson in the ordinary build, with the packages of the selected tests' tiers.
+test_selected ()
 {
-  run_pass "the ordinary build" build_selected "$@" \
-    && run_pass "the tests" run_tests build testlog --num-processes "$test_jobs" "$@" \
-    && run_failed_again build
-  summarize ordinary=build
+  local names needed
+
+  # A test that is named may be a long one.
+  [[ $1 == -* ]] || set -- --setup any "$@"
+  for needed in 1 2 rotating long; do
+    [[ $needed = 1 || -n $(tests/runner/tiers.py build $needed all "${names[@]}") ]] || continue
+    need_tier $needed
+    configure_build build # a new package can add tests
+    mapfile -t names < <(meson test --no-rebuild --list -C build "$@" | sed -n 's|^[^/]* / ||p')
+    [ ${#names[@]} != 0 ] || die "these arguments select no test: ${arguments[*]}"
+  done
+  begin_run
+  if run_pass "the build" build_tests build < <(printf '%s\n' "${names[@]}"); then
+    run_pass "the tests" run_tests build testlog --num-processes "$test_jobs" "$@" || run_failed_again
+  fi
+  summarize
 }
 
-# run_passes [--quick | --vm | --long | ARGUMENT...]
+# The seed follows from the last commit that changed more than documentation.
+seed_of_commit ()
+{
+  local commit
+
+  commit=$(git log -1 --format=%H -- . ':!*.md' ':!docs' ':!NEWS' 2>/dev/null) || true
+  echo $((0x0${commit:0:7} + 100000))
+}
+
 run_passes ()
 {
-  forget_records
-  case ${1:-} in
-    '')
-      test_all
-      ;;
-    --long)
-      is_long=true
-      unsanitized=()
-      export CLUSTER_FUZZ_SECONDS=${CLUSTER_FUZZ_SECONDS:-60}
-      test_all
-      ;;
-    --vm)
-      test_ordinary --suite vm "${@:2}"
-      ;;
-    --quick)
-      test_ordinary --no-suite lab --no-suite simulation --no-suite fault --no-suite lint --no-suite slow "${@:2}"
-      ;;
-    *)
-      test_ordinary "$@"
-      ;;
-  esac
+  local argument action='' code=0
+  local -A unit_seconds=([s]=1 [m]=60 [h]=3600)
+
+  CLUSTER_SEED=$(seed_of_commit)
+  for argument; do
+    case $argument in
+      --tier2) tier=2 ;;
+      --long) tier=all; export CLUSTER_FUZZ_SECONDS=${CLUSTER_FUZZ_SECONDS:-60} ;;
+      --vm) arguments+=(--suite vm) ;;
+      --quick) arguments+=(--no-suite={lab,simulation,fault,lint,slow,tier2}) ;;
+      --list | --forget) action=${argument#--} ;;
+      --seed*)
+        [[ $argument =~ ^--seed=([1-9][0-9]{0,8})$ ]] || die "a seed is a positive number of up to 9 digits, as in --seed=1234"
+        CLUSTER_SEED=${BASH_REMATCH[1]}
+        ;;
+      --time-limit*)
+        [[ $argument =~ ^--time-limit=([1-9][0-9]{0,5})([smh])$ ]] || die "a time limit has the unit s, m or h, as in --time-limit=90m"
+        limit_seconds=$((BASH_REMATCH[1] * ${unit_seconds[${BASH_REMATCH[2]}]}))
+        ;;
+      *) arguments+=("$argument") ;;
+    esac
+  done
+  export CLUSTER_SEED
+  [[ -z $action || $tier = all ]] || die "--$action needs --long"
+  [[ -z $limit_seconds || $tier != 1 ]] || die "--time-limit needs --long or --tier2"
+
+  if [ -n "$action" ]; then
+    need_tier list
+    prepare build build-asan build-fuzz
+    tests/runner/results.py "$action" "${arguments[@]}"
+    return
+  fi
+  # A failed pass does not end the run. The summary decides.
+  case $tier:${#arguments[@]} in
+    1:0) test_tier_1 ;;
+    1:*) test_selected "${arguments[@]}" ;;
+    2:*) test_tier_2 ;;
+    *) test_long ;;
+  esac || code=$?
+  [ ! -e "$interrupted" ] || { rm "$interrupted"; die "the run was interrupted"; }
+  return $code
 }

@@ -85,3 +85,14 @@ simulate_mutants = executable('simulate-mutants', 'simulate-mutants.c', 'sim-no-
 # What the simulation is worth is measured in the ordinary build.
 test('simulate-mutants', simulate_mutants, suite: ['simulation', 'measure'], timeout: 480)
 test('simulate-mutants-long', simulate_mutants, args: '--search', suite: ['simulation', 'measure', 'long'], timeout: 1200)
+
+# The simulations again, with the seeds that follow from the commit.
+seeded = {'suite': ['simulation', 'seeded'], 'timeout': 400}
+with_seed = files('../runner/with-seed.sh')
+test('simulate-cluster-seeded', bash, args: [with_seed, simulate_cluster, '--count=30'], kwargs: seeded)
+foreach mode : ['engines', 'fast', 'operator', 'guests', 'unfenced', 'handover']
+  test('simulate-cluster-' + mode + '-seeded', bash, args: [with_seed, simulate_cluster, '--' + mode, '--count=30'], kwargs: seeded)
+endforeach
+test('simulate-replicas-seeded', bash, args: [with_seed, simulate_replicas, '--seeds=30'], kwargs: seeded)
+test('simulate-engine-seeded', bash, args: [with_seed, simulate_engine], env: ['CLUSTER_SIMULATION_SEEDS=30'], kwargs: seeded)
+test('simulate-team-seeded', bash, args: [with_seed, simulate_team, '--once'], kwargs: seeded)

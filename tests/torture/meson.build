@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 test('torture-checker', python3, args: ['-B', files('test-checker.py')], suite: 'torture')
-test('torture', bash, args: [files('test-torture.sh'), meson.project_build_root()], suite: 'lab', timeout: 400, priority: 10)
+test('torture', bash, args: [files('test-torture.sh'), meson.project_build_root()], suite: ['lab', 'tier1'], timeout: 400, priority: 10)
 test('torture-commits', python3, args: ['-B', files('test-commits.py')], suite: 'torture')
 test('torture-database', bash, args: [files('test-torture.sh'), meson.project_build_root(), '--database'], suite: ['lab', 'long'], timeout: 1200)
 test('torture-operator', bash, args: [files('test-torture.sh'), meson.project_build_root(), '--operator'], suite: ['lab', 'long'], timeout: 1200)
