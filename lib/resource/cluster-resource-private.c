@@ -128,8 +128,20 @@ cluster_resource_set_properties (ClusterResource           *resource,
   g_mutex_lock (&resource->lock);
   old = resource->properties;
   resource->properties = g_steal_pointer (&properties);
+  g_clear_pointer (&resource->stored, g_variant_unref);
+  resource->stored = values != NULL ? g_variant_ref (values) : NULL;
   g_mutex_unlock (&resource->lock);
   g_hash_table_unref (old);
+}
+
+/* Whether a user has set the private property @name. Such a value applies even where the default makes an exception. */
+gboolean
+cluster_resource_is_set (ClusterResource *resource,
+                         const char      *name)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&resource->lock);
+
+  return resource->stored != NULL && g_variant_lookup (resource->stored, name, "*", NULL);
 }
 
 /**
@@ -186,6 +198,7 @@ cluster_resource_free (ClusterResource *resource)
   g_free (resource->node_name);
   g_free (resource->run_directory);
   g_free (resource->remains);
+  g_clear_pointer (&resource->stored, g_variant_unref);
   g_clear_pointer (&resource->clone, g_variant_unref);
   g_strfreev (resource->environment);
   g_hash_table_unref (resource->properties);

@@ -61,6 +61,7 @@ struct _ClusterResource
 
   GMutex lock;                /* guards what is below */
   GHashTable *properties;     /* name -> GVariant, defaults already in */
+  GVariant *stored;           /* (nullable): a{sv}, the same without the defaults */
   GCancellable *cancellable;  /* cancelled by Terminate and Cancel; fresh at each Online and Offline */
   guint pending_timeout_ms;
   GVariant *clone;            /* (nullable): a{sv}, the key Clone of the latest order */
@@ -74,6 +75,7 @@ struct _ClusterResource
 ClusterResource *cluster_resource_new            (const ClusterResourceHost *host, gpointer host_data, const char *id, const char *name,
                                                   const char *type_name, const char *group_name, const char *node_name, const char *run_directory);
 void             cluster_resource_set_properties (ClusterResource *resource, const ClusterPropertySpec *specs, GVariant *values);
+gboolean         cluster_resource_is_set         (ClusterResource *resource, const char *name);
 void             cluster_resource_set_clone      (ClusterResource *resource, GVariant *clone);
 void             cluster_resource_renew_cancellable (ClusterResource *resource);
 char            *cluster_resource_take_remains   (ClusterResource *resource);

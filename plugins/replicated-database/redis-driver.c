@@ -7,6 +7,7 @@
 
 #include "cluster-error.h"
 #include "cluster-resource-health.h"
+#include "cluster-resource-private.h"
 #include "redis-access.h"
 #include "redis-data.h"
 #include "redis-driver.h"
@@ -87,7 +88,7 @@ report_memory (ReplicaServer *server, const char *info)
 }
 
 /* Redis runs one command at a time, and refuses all others once a script has exceeded busy-reply-threshold. It lets a
- * script be killed only if that has written nothing. Otherwise the server fails after CheckTimeoutMs. */
+ * script be killed only if that has written nothing. A script gets any time, unless a user has set CheckTimeoutMs. */
 static void
 note_blockage (RedisServer *self, const GError *problem)
 {
@@ -98,14 +99,18 @@ note_blockage (RedisServer *self, const GError *problem)
 
   if (server->outage == NULL)
     self->blocked_at = g_get_monotonic_time ();
-  if (is_script)
+  server->is_working = is_script && !cluster_resource_is_set (server->resource, "CheckTimeoutMs");
+  if (server->is_working)
+    server->outage = _("A script or function blocks Redis, so no client is served. "
+                       "To end it, send SCRIPT KILL or FUNCTION KILL, or set CheckTimeoutMs");
+  else if (is_script)
     server->outage = _("A script or function blocks Redis, so no client is served. "
                        "The cluster ends it or fails over within CheckTimeoutMs");
   else if (g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT))
     server->outage = _("Redis does not respond, so no client is served");
   else
     server->outage = NULL;
-  if (is_script && g_get_monotonic_time () - self->blocked_at >= limit / 2
+  if (is_script && !server->is_working && g_get_monotonic_time () - self->blocked_at >= limit / 2
       && (redis_server_send (self, REPLICA_ARGV ("SCRIPT", "KILL"), NULL)
           || redis_server_send (self, REPLICA_ARGV ("FUNCTION", "KILL"), NULL)))
     cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING, "%s",

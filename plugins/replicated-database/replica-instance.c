@@ -30,7 +30,8 @@ static void
 note_silence (ReplicaInstance *self, gint64 asked_at, const GError *problem)
 {
   gboolean is_starting = !self->has_served && g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY);
-  gboolean is_busy = g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_BUSY) && self->server->outage == NULL;
+  gboolean is_busy = g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_BUSY)
+                     && (self->server->outage == NULL || self->server->is_working);
 
   self->has_served |= problem == NULL;
   if (is_starting)

@@ -32,6 +32,7 @@ typedef struct
   char *unit;            /* the distribution's service, or NULL */
   char *obstacle;        /* what a switchover to this replica would lose, or NULL; set by shadow */
   const char *outage;    /* why the running server serves no client, or NULL; set by read */
+  gboolean is_working;   /* that outage is a client's request, which may take any time */
   guint version;         /* the major version, or 0 if the driver needs none */
   guint16 port;
   GHashTable *detours;         /* node name -> the address to use, because the port is closed at its first one */

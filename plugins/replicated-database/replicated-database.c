@@ -180,7 +180,7 @@ open_resource (ClusterResource *resource, GError **error)
 #define SECRET CLUSTER_PROPERTY_SECRET
 
 /* clang-format off */
-#define COMMON_PROPERTIES \
+#define COMMON_PROPERTIES(max_lag_ms) \
   { "Replication", "s", "'synchronous'", 0, 0, "synchronous|strict|asynchronous", NULL, 0, \
     N_("Whether writes need a replica: while one is available (synchronous), always (strict) or never (asynchronous)") }, \
   { "ReplicationPassword", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | SECRET, \
@@ -189,12 +189,12 @@ open_resource (ClusterResource *resource, GError **error)
     N_("Unique text under which the cluster stores the replication state; the resource name if empty") }, \
   { "ReplicaTimeoutMs", "u", "10000", 1000, 3600000, NULL, "ms", 0, \
     N_("How long writes wait for a replica that has disconnected") }, \
-  { "MaxLagMs", "u", "10000", 0, 86400000, NULL, "ms", 0, \
+  { "MaxLagMs", "u", max_lag_ms, 0, 86400000, NULL, "ms", 0, \
     N_("How far a replica may lag before it loses the read address; 0 for no limit") }, \
   { "CheckTimeoutMs", "u", "30000", 5000, 3600000, NULL, "ms", 0, \
     N_("How long the server may hang or refuse clients before it counts as failed") }, \
   { "RestartAfterUpgrade", "b", "true", 0, 0, NULL, NULL, 0, \
-    N_("Restart the servers one by one after an upgrade of their program or libraries; otherwise only report it") }
+    N_("Restart the servers one by one after an upgrade of their program; if set explicitly, also of a library") }
 
 #define COMMON_MEMBERS \
   .abi = CLUSTER_RESOURCE_ABI, \
@@ -238,7 +238,8 @@ static const ClusterPropertySpec postgresql_properties[] = {
     N_("The sslmode of the connections between the nodes") },
   { "ReplicationCaFile", "s", "''", 0, 0, NULL, NULL, 0,
     N_("CA certificate on each node, for verify-ca and verify-full") },
-    COMMON_PROPERTIES, { NULL },
+    /* A query may delay the replay for max_standby_streaming_delay, which is 30 s by default. */
+    COMMON_PROPERTIES ("60000"), { NULL },
 };
 
 static const ClusterPropertySpec redis_properties[] = {
@@ -253,7 +254,7 @@ static const ClusterPropertySpec redis_properties[] = {
     N_("Directory of the data on each node") },
   { "Service", "s", "'redis-server.service'", 0, 0, NULL, NULL, RESTART,
     N_("The distribution's service, which is stopped and disabled; empty if there is none") },
-    COMMON_PROPERTIES, { NULL },
+    COMMON_PROPERTIES ("10000"), { NULL },
 };
 
 static const ClusterResourceTable tables[] = {

@@ -6,6 +6,7 @@
 
 #include "cluster-package-lock.h"
 #include "cluster-replaced-code.h"
+#include "cluster-resource-private.h"
 #include "cluster-review-private.h"
 #include "replica-file.h"
 #include "upgrade-review.h"
@@ -55,12 +56,13 @@ find_server (const ReplicaDriver *driver, ClusterResource *resource)
 }
 
 static char *
-find_program (const char *pid)
+find_program (const char *pid, gboolean *is_replaced)
 {
   g_autofree char *link = g_strdup_printf ("/proc/%s/exe", pid);
   char *program = g_file_read_link (link, NULL);
 
-  if (program != NULL && g_str_has_suffix (program, DELETED))
+  *is_replaced = program != NULL && g_str_has_suffix (program, DELETED);
+  if (*is_replaced)
     program[strlen (program) - strlen (DELETED)] = '\0';
   return program;
 }
@@ -88,24 +90,34 @@ check_program (const ReplicaDriver *driver, ClusterResource *resource, const cha
   replica_server_free (server);
 }
 
+/* By default, only the server's own package restarts it, as on a plain Debian system. */
+static gboolean
+should_restart (ClusterResource *resource, gboolean is_upgraded)
+{
+  return cluster_resource_get_boolean (resource, "RestartAfterUpgrade")
+         && (is_upgraded || cluster_resource_is_set (resource, "RestartAfterUpgrade"));
+}
+
 void
 upgrade_review_run (const ReplicaDriver *driver, ClusterResource *resource, ClusterReview *review)
 {
   g_autofree char *pid = cluster_review_is_running (review) ? find_server (driver, resource) : NULL;
   g_autofree char *maps = pid != NULL ? read_process_file (pid, "maps") : NULL;
   g_autofree char *replaced = maps != NULL ? cluster_replaced_code_find (maps, NULL) : NULL;
-  g_autofree char *program = replaced != NULL ? find_program (pid) : NULL;
+  gboolean is_upgraded = FALSE;
+  g_autofree char *program = replaced != NULL ? find_program (pid, &is_upgraded) : NULL;
   g_autofree char *message = NULL;
   const char *name = CLUSTER_REVIEW_UPGRADED;
 
   if (program == NULL)
     return;
-  message = g_strdup_printf (g_str_equal (replaced, program) ? _("the program '%.256s' has been replaced")
-                                                             : _("the library '%.256s' has been replaced"), replaced);
+  if (is_upgraded)
+    message = g_strdup_printf (_("the program '%.256s' has been replaced"), program);
+  else
+    message = g_strdup_printf (_("the library '%.256s' has been replaced"), replaced);
   if (is_package_manager_busy (review))
     name = CLUSTER_REVIEW_UPGRADING;
   else
     check_program (driver, resource, program, review);
-  cluster_review_add (review, CLUSTER_REVIEW_PENDING,
-                      cluster_resource_get_boolean (resource, "RestartAfterUpgrade") ? name : "", message);
+  cluster_review_add (review, CLUSTER_REVIEW_PENDING, should_restart (resource, is_upgraded) ? name : "", message);
 }

@@ -22,6 +22,14 @@ reports () { [[ "$(on n1 cluster problems --json)" == *"$1"* ]]; }
 is_quiet () { ! reports restart-pending; }
 redis () { on n1 redis-cli -e -h 10.77.1.101 "$@"; }
 
+expect_only_problem ()
+{
+  within 60 reports "$1"
+  ! reports "automatic restart" || wrong "a restart waits"
+  ! reports "about to restart" || wrong "a restart is planned"
+  is_outdated n1 postgres || wrong "the server was restarted"
+}
+
 step "only the primary is upgraded: it switches over when dpkg has ended"
 boot_pair
 find_instance
@@ -39,14 +47,16 @@ within 120 is_current n1 postgres
 expect_rows n2
 within 60 is_quiet
 
-step "the setting turns the restart into a problem"
-on n1 cluster resource set db-server RestartAfterUpgrade=no
+step "a replaced library is only a problem"
 upgrade n1 library
-within 60 reports libssl.so
-! reports "automatic restart" || wrong "a restart waits"
-! reports "about to restart" || wrong "a restart is planned"
+expect_only_problem libssl.so
 
-step "a logical slot keeps the primary on its node"
+step "the setting turns the restart after an upgrade into a problem too"
+on n1 cluster resource set db-server RestartAfterUpgrade=no
+upgrade n1 postgresql
+expect_only_problem bin/postgres
+
+step "an explicit setting also restarts for a library, and a logical slot keeps the primary on its node"
 on n1 cluster resource set db-server Settings.wal_level=logical
 on n1 cluster resource restart db-server
 primary=$(primary_seen_by n1)

@@ -25,13 +25,21 @@ step "a pair with one key"
 boot_pair
 on n1 systemctl start redis-server
 within 60 on n1 redis-cli -e SET kept yes
-create_group db redis-replicated "$address" --set=anonymous=yes
-on n1 cluster resource set db-server CheckTimeoutMs=30s
+on n1 cluster group create db --template=redis-replicated --set=address="$address" --set=anonymous=yes
 on n1 cluster online db
 await_pair n1
 server=$(find_server)
 
-step "a function that only reads is killed, and the server stays"
+step "by default, a long script is reported and may finish"
+block EVAL 'local stop = redis.call("TIME")[1] + 45; redis.call("SET", "long", "begun")
+  while redis.call("TIME")[1] + 0 < stop do end; redis.call("SET", "long", "done")' 0
+within 60 is_critical
+within 90 is_over
+await_pair n1
+[ "$(redis GET long) $(find_server)" = "done $server" ] || wrong "the script was interrupted"
+
+step "with CheckTimeoutMs, a function that only reads is killed, and the server stays"
+on n1 cluster resource set db-server CheckTimeoutMs=30s
 redis FUNCTION LOAD $'#!lua name=lab\nredis.register_function("spin", function () while true do end end)'
 block FCALL spin 0
 within 60 is_critical

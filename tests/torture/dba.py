@@ -84,7 +84,7 @@ class Dba:
 
     def find_outdated_server(self):
         """Returns a sentence if the cluster has not restarted a server after an upgrade."""
-        script = "for pid in $(pgrep -x postgres); do grep -s ' /usr/.* (deleted)' /proc/$pid/maps; done; true"
+        script = "for pid in $(pgrep -x postgres); do grep -s '/postgres (deleted)' /proc/$pid/maps; done; true"
         for node in self.lab.names if self.is_upgraded else ():
             if self.lab.inside(node, "sh", "-c", script) != (True, ""):
                 return f"the server of {node} still runs files that were replaced"
@@ -205,7 +205,7 @@ class Dba:
         self.cable = None
 
     def do_upgrade_package(self):
-        """As unattended-upgrades does, on one node or on all. The cluster then restarts the servers."""
+        """As unattended-upgrades does, on one node or on all. Only a new program restarts the servers."""
         package = self.random.choice(["postgresql", "postgresql", "library"])
         self.is_upgraded = True
         for node in self.random.choice([[self.node], self.random.sample(self.lab.names, len(self.lab.names))]):
