@@ -253,7 +253,8 @@ static ClusterResourceResult
 service_offline (ClusterResource  *resource,
                  GError          **error)
 {
-  const ServiceLimit limit = { .cancellable = cluster_resource_get_cancellable (resource) };
+  ServiceProgress progress = { resource };
+  const ServiceLimit limit = { .cancellable = cluster_resource_get_cancellable (resource), .progress = &progress };
   g_autofree char *unit = get_unit (resource, NULL);
   GError *problem = NULL;
 
@@ -274,13 +275,14 @@ service_offline (ClusterResource  *resource,
   return CLUSTER_RESOURCE_DONE;
 }
 
-/* A clean stop that has begun, ours or anyone's, may take PendingTimeoutMs, unless the node loses its lease. Otherwise the processes are killed. */
+/* A clean stop that has begun, ours or anyone's, goes on until it has not advanced for PendingTimeoutMs, unless the node loses its lease. Otherwise the processes are killed. */
 static gboolean
 terminate_unit (ClusterResource  *resource,
                 const char       *unit,
                 GError          **error)
 {
-  ServiceLimit grace = { .resource = resource }, limit;
+  ServiceProgress progress = { resource }, commands = { resource, .is_forced = TRUE };
+  ServiceLimit grace = { .resource = resource, .progress = &progress }, limit = { .progress = &commands, .patience_us = TERMINATE_LIMIT_US };
   g_autoptr(GError) problem = NULL;
 
   if (get_grace (resource) == 0 && service_stop_is_under_way (resource, unit, &problem))
@@ -292,6 +294,7 @@ terminate_unit (ClusterResource  *resource,
     }
   g_clear_error (&problem);
   grace.deadline = get_grace (resource);
+  grace.patience_us = cluster_resource_get_pending_timeout_ms (resource) * G_TIME_SPAN_MILLISECOND;
   while (grace.deadline != 0 && service_limit_check (&grace, unit, NULL))
     {
       if (service_stop_cleanly (resource, unit, &grace, &problem))
@@ -307,7 +310,7 @@ terminate_unit (ClusterResource  *resource,
     }
   /* The next call must not take the stop job that follows the kill for a clean stop. */
   set_grace (resource, g_get_monotonic_time ());
-  limit = (ServiceLimit) { .deadline = g_get_monotonic_time () + TERMINATE_LIMIT_US };
+  limit.deadline = g_get_monotonic_time () + TERMINATE_LIMIT_US;
   return service_stop_by_force (resource, unit, &limit, error);
 }
 
@@ -399,6 +402,21 @@ service_looks_alive (ClusterResource *resource)
 }
 
 static ClusterResourceResult
+service_control (ClusterResource  *resource,
+                 const char       *verb,
+                 GVariant         *input,
+                 GVariant        **output,
+                 GError          **error)
+{
+  Service *service = cluster_resource_get_instance (resource);
+  g_autoptr(GPtrArray) units = ref_vital (resource);
+
+  if (!g_str_equal (verb, "start"))
+    return service_reload_control (resource, verb, input, output, error);
+  return service_follow_start (service->follow, units, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
+}
+
+static ClusterResourceResult
 service_type_control (const char  *type_name,
                       const char  *verb,
                       GVariant    *input,
@@ -412,7 +430,7 @@ static const ClusterPropertySpec properties[] = {
   { "ServiceName", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | CLUSTER_PROPERTY_RESTART, N_("Name of the systemd unit, such as nginx.service") },
   { "CheckCommand", "s", "''", 0, 0, NULL, NULL, CLUSTER_PROPERTY_COMMAND, N_("Health check command; exit code 0 means healthy. Startup waits until it succeeds") },
   { "CheckTimeoutMs", "u", "10000", 1, 3600000, NULL, "ms", 0, N_("Timeout for CheckCommand") },
-  { "StopGraceMs", "u", "5000", 0, 3600000, NULL, "ms", 0, N_("Time for which a unit that was stopped outside the cluster may stay stopped before that is a failure") },
+  { "StopGraceMs", "u", "3600000", 0, 86400000, NULL, "ms", 0, N_("Time after which a unit that was stopped outside the cluster is started again; if set explicitly, that counts as a failure") },
   { NULL },
 };
 
@@ -433,7 +451,7 @@ static const ClusterResourceTable table = {
   .review = service_review,
   .terminate = service_terminate,
   .looks_alive = service_looks_alive,
-  .resource_control = service_reload_control,
+  .resource_control = service_control,
   .is_alive = are_units_active,
   .resource_type_control = service_type_control,
 };

@@ -8,15 +8,23 @@
 #include "cluster-error.h"
 #include "cluster-package-lock.h"
 #include "cluster-resource-health.h"
+#include "cluster-resource-private.h"
 #include "service-bus.h"
 #include "service-claim.h"
 #include "service-family.h"
 #include "service-follow.h"
 #include "service-order.h"
+#include "service-progress.h"
 #include "service-start.h"
 #include "service-unit.h"
 
 #define POLL_US (200 * G_TIME_SPAN_MILLISECOND)
+/* A stopped unit announces its start. */
+#define STOPPED_POLL_US (2 * G_TIME_SPAN_SECOND)
+/* The longest pause between two steps of apt or systemd that belong together */
+#define STEP_US (5 * G_TIME_SPAN_SECOND)
+#define DPKG_NOTICE_US (2 * G_TIME_SPAN_SECOND)
+#define DPKG_STATUS "/var/lib/dpkg/status"
 /* A shorter restart, such as logrotate's every night, raises no alert. */
 #define OUTAGE_US (3 * G_TIME_SPAN_SECOND)
 
@@ -27,7 +35,10 @@ struct _ServiceFollow
   GSource *timer;     /* (nullable): NULL unless the resource is online */
   gint64 began;       /* monotonic microseconds; 0 if no restart is being followed */
   gint64 busy_at;     /* when systemd or dpkg was last seen at work */
-  gboolean saw_dpkg;  /* dpkg ran while a unit was stopped, and the cluster has not started that unit yet */
+  gint64 advanced_at; /* PendingTimeoutMs counts from here */
+  ServiceProgress progress;
+  gboolean is_outage;
+  gboolean saw_dpkg;  /* dpkg ran when a unit was stopped, and the cluster has not started that unit yet */
   gboolean has_asked; /* the cluster has started the units */
 };
 
@@ -41,15 +52,6 @@ typedef enum
   PHASE_BROKEN,
 } Phase;
 
-static guint64
-get_time (const ServiceMember *unit, const char *property)
-{
-  guint64 time = 0;
-
-  g_variant_lookup (unit->properties, property, "t", &time);
-  return time;
-}
-
 /* The state `failed` alone proves nothing: some programs exit with an error whenever they are stopped. */
 static Phase
 get_phase (const ServiceMember *unit)
@@ -60,7 +62,8 @@ get_phase (const ServiceMember *unit)
     return PHASE_BROKEN;
   if (service_member_is_running (unit))
     return g_str_equal (service_member_get_string (unit, "ActiveState"), "inactive") ? PHASE_QUEUED : PHASE_BUSY;
-  if (get_time (unit, "InactiveExitTimestampMonotonic") > get_time (unit, "ActiveExitTimestampMonotonic"))
+  if (service_member_get_time (unit, "InactiveExitTimestampMonotonic")
+      > service_member_get_time (unit, "ActiveExitTimestampMonotonic"))
     return PHASE_BROKEN; /* it was started again, and did not become active */
   return PHASE_STOPPED;
 }
@@ -85,11 +88,24 @@ read_worst (ServiceFollow *self, GPtrArray *units)
   return g_steal_pointer (&worst);
 }
 
+/* A short run may be over before the stop that it has ordered is noticed. */
+static gboolean
+has_dpkg_just_run (void)
+{
+  GStatBuf status;
+
+  return cluster_package_lock_is_held (CLUSTER_DPKG_LOCK)
+         || (g_stat (DPKG_STATUS, &status) == 0
+             && ABS (g_get_real_time () - status.st_mtime * G_USEC_PER_SEC) < DPKG_NOTICE_US);
+}
+
 static void
 begin (ServiceFollow *self, const char *unit)
 {
-  self->began = self->busy_at = g_get_monotonic_time ();
-  self->saw_dpkg = self->has_asked = FALSE;
+  self->began = self->busy_at = self->advanced_at = g_get_monotonic_time ();
+  self->progress = (ServiceProgress){ self->resource };
+  self->saw_dpkg = has_dpkg_just_run ();
+  self->has_asked = self->is_outage = FALSE;
   cluster_resource_set_restarting (self->resource, TRUE);
   cluster_resource_log (self->resource, G_LOG_LEVEL_MESSAGE,
                         _("'%s' is being stopped or restarted outside the cluster; waiting for it"), unit);
@@ -122,21 +138,20 @@ finish (ServiceFollow *self, const ServiceMember *root)
     }
 }
 
-/* @text: (transfer full): what the resource is waiting for */
+/* @text: (transfer full): what the resource is waiting for. @control (nullable) ends the wait. */
 static gboolean
-keep_waiting (ServiceFollow *self, char *text)
+keep_waiting (ServiceFollow *self, char *text, const char *control)
 {
   G_GNUC_UNUSED g_autofree char *owned = text;
 
   cluster_resource_set_status (self->resource, "Restarting", g_variant_new_string (text));
-  if (g_get_monotonic_time () - self->began >= OUTAGE_US)
-    cluster_resource_set_degraded (self->resource, "outage", text, NULL);
+  if (self->is_outage || g_get_monotonic_time () - self->began >= OUTAGE_US)
+    cluster_resource_set_degraded (self->resource, "outage", text, control);
   return TRUE;
 }
 
-/* Debian's packages do not start a disabled unit that they have stopped, and the cluster's units are disabled. */
 static void
-start_after_dpkg (ServiceFollow *self, GPtrArray *units)
+start_units (ServiceFollow *self, GPtrArray *units)
 {
   self->saw_dpkg = FALSE;
   self->has_asked = TRUE;
@@ -151,35 +166,77 @@ start_after_dpkg (ServiceFollow *self, GPtrArray *units)
     }
 }
 
+/* systemd also stops a unit when one that it needs has failed or disappeared. Nobody is at work then. */
 static gboolean
-judge_stopped (ServiceFollow *self, GPtrArray *units, const char *unit, GError **error)
+check_needs (const ServiceMember *unit, const char *property, GError **error)
 {
-  gint64 grace_us = cluster_resource_get_integer (self->resource, "StopGraceMs") * G_TIME_SPAN_MILLISECOND;
+  g_autofree const char **names = service_member_get_list (unit, property);
+
+  for (guint i = 0; names[i] != NULL; i++)
+    {
+      g_autoptr(ServiceMember) need = service_member_read (names[i], NULL);
+      const char *state = need != NULL ? service_member_get_string (need, "ActiveState") : "";
+
+      if (g_str_equal (state, "failed") || (g_str_equal (state, "inactive") && g_str_has_suffix (names[i], ".device")))
+        {
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+                       _("'%s' was stopped, because '%s' is %s"), unit->name, names[i], state);
+          return FALSE;
+        }
+    }
+  return TRUE;
+}
+
+/* Debian's packages do not start a disabled unit that they have stopped, and the cluster's units are disabled. */
+static gboolean
+await_packages (ServiceFollow *self, GPtrArray *units, const char *unit)
+{
   gint64 now = g_get_monotonic_time ();
-  gboolean is_over = now - self->busy_at >= grace_us;
 
   if (cluster_package_lock_is_held (CLUSTER_DPKG_LOCK))
-    {
-      self->saw_dpkg = TRUE;
-      self->busy_at = now;
-    }
+    self->busy_at = now;
   /* apt may be waiting for an answer from its user. */
-  else if (self->saw_dpkg && (is_over || !cluster_package_lock_is_held (CLUSTER_APT_LOCK)))
-    start_after_dpkg (self, units);
-  else if (is_over && !self->saw_dpkg)
+  else if (now - self->busy_at >= STEP_US || !cluster_package_lock_is_held (CLUSTER_APT_LOCK))
+    start_units (self, units);
+  return keep_waiting (self, g_strdup_printf (_("'%s' is stopped while packages are being installed"), unit), "start");
+}
+
+static gboolean
+judge_stopped (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit, GError **error)
+{
+  gint64 grace_us = cluster_resource_get_integer (self->resource, "StopGraceMs") * G_TIME_SPAN_MILLISECOND;
+  gint64 pending_us = cluster_resource_get_pending_timeout_ms (self->resource) * G_TIME_SPAN_MILLISECOND;
+  gint64 now = g_get_monotonic_time ();
+
+  if (self->has_asked && now - self->busy_at >= STEP_US)
     {
-      if (self->has_asked)
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                     _("'%s' did not start after packages were installed; for details, run: systemctl status %s"),
-                        unit, unit);
-      else
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                     _("'%s' was stopped outside the cluster; to keep it stopped, take the resource offline"), unit);
+      service_unit_set_inactive_error (error, unit->name, unit->path, _("was restarted, and failed to start"));
       return FALSE;
     }
-  if (self->saw_dpkg)
-    return keep_waiting (self, g_strdup_printf (_("'%s' is stopped while packages are being installed"), unit));
-  return keep_waiting (self, g_strdup_printf (_("'%s' is stopped"), unit));
+  if (self->has_asked)
+    return TRUE;
+  if (self->saw_dpkg && now - self->began < MAX (grace_us, pending_us))
+    return await_packages (self, units, unit->name);
+  if (self->saw_dpkg || now - self->busy_at >= grace_us)
+    {
+      if (cluster_resource_is_set (self->resource, "StopGraceMs"))
+        {
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+                       _("'%s' was stopped outside the cluster; to keep it stopped, take the resource offline"),
+                          unit->name);
+          return FALSE;
+        }
+      start_units (self, units);
+    }
+  else if (now - self->busy_at >= STEP_US)
+    {
+      if (!check_needs (unit, "BindsTo", error) || !check_needs (unit, "Requires", error))
+        return FALSE;
+      g_source_set_ready_time (self->timer, MIN (now + STOPPED_POLL_US, self->busy_at + grace_us));
+    }
+  return keep_waiting (
+    self, g_strdup_printf (
+            _("'%s' was stopped outside the cluster, and is started again after StopGraceMs"), unit->name), "start");
 }
 
 /* @problem: why a unit was found not to be running a moment ago */
@@ -196,14 +253,19 @@ judge_unit (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit, co
       service_unit_set_inactive_error (error, unit->name, unit->path, _("was restarted, and failed to start"));
       return FALSE;
     }
-  if (now - self->began >= limit_ms * G_TIME_SPAN_MILLISECOND)
+  /* Another instance can serve the clients, and a stop will take longer than a move of their address. */
+  self->is_outage |= cluster_resource_get_max_instances (self->resource) > 1
+                     && (phase == PHASE_STOPPED || service_member_has_job (unit, "stop"));
+  if (phase == PHASE_STOPPED || service_progress_sample (&self->progress))
+    self->advanced_at = now;
+  if (now - self->advanced_at >= limit_ms * G_TIME_SPAN_MILLISECOND)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
                    _("'%s' did not come back from a restart within %u ms (PendingTimeoutMs)"), unit->name, limit_ms);
       return FALSE;
     }
   if (phase == PHASE_STOPPED)
-    return judge_stopped (self, units, unit->name, error);
+    return judge_stopped (self, units, unit, error);
   /* Either it has just become active, which the next check sees, or it is active without its daemon. */
   if (phase == PHASE_ACTIVE && now - self->busy_at >= OUTAGE_US
       && g_str_equal (service_member_get_string (unit, "SubState"), "exited"))
@@ -214,7 +276,7 @@ judge_unit (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit, co
   if (phase == PHASE_ACTIVE)
     return TRUE;
   self->busy_at = now;
-  return keep_waiting (self, g_strdup_printf (_("'%s' is %s"), unit->name, state));
+  return keep_waiting (self, g_strdup_printf (_("'%s' is %s"), unit->name, state), NULL);
 }
 
 static gboolean
@@ -318,4 +380,20 @@ service_follow_judge (ServiceFollow *self,
     }
   g_source_set_ready_time (self->timer, g_get_monotonic_time () + POLL_US);
   return worst == NULL || judge_unit (self, units, worst, problem, error);
+}
+
+/* Ends the grace period of @units, which is NULL unless the resource is online. The next checks follow their start. */
+gboolean
+service_follow_start (ServiceFollow *self, GPtrArray *units, GError **error)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+
+  if (units == NULL || self->began == 0)
+    {
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+                           _("The resource is not waiting for a start on this node"));
+      return FALSE;
+    }
+  start_units (self, units);
+  return TRUE;
 }

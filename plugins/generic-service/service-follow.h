@@ -8,7 +8,7 @@ G_BEGIN_DECLS
 /**
  * ServiceFollow:
  *
- * Follows a restart of a resource's units that a package, logrotate or an operator has ordered.
+ * Follows a stop or restart of a resource's units that a package, logrotate or an operator has ordered.
  */
 typedef struct _ServiceFollow ServiceFollow;
 
@@ -21,5 +21,6 @@ gboolean service_follow_judge (ServiceFollow *self,
                                gboolean was_ordered,
                                const GError *problem,
                                GError **error);
+gboolean service_follow_start (ServiceFollow *self, GPtrArray *units, GError **error);
 
 G_END_DECLS

@@ -9,6 +9,13 @@
 
 #define SHORTEST_PAUSE_US (5 * G_TIME_SPAN_MILLISECOND)
 
+static gboolean
+is_advancing (const ServiceLimit *limit, gint64 now)
+{
+  return limit->progress != NULL && limit->progress->advanced_at != 0
+         && now - limit->progress->advanced_at < limit->patience_us;
+}
+
 /**
  * service_limit_check:
  * @limit: a limit
@@ -26,11 +33,15 @@ service_limit_check (const ServiceLimit *limit, const char *unit, GError **error
 
   if (g_cancellable_set_error_if_cancelled (limit->cancellable, error))
     return FALSE;
-  if (!is_urgent && (limit->deadline == 0 || now < limit->deadline))
+  if (!is_urgent && (limit->deadline == 0 || now < limit->deadline || is_advancing (limit, now)))
     {
-      /* A new checkpoint every second keeps DeadlockTimeoutMs from ending the wait. */
-      if (limit->resource != NULL)
-        cluster_resource_report (limit->resource, (guint) (now / G_TIME_SPAN_SECOND) + 1,
+      ClusterResource *resource = limit->progress != NULL && service_progress_sample (limit->progress)
+                                    ? limit->progress->resource
+                                    : limit->resource;
+
+      /* A new checkpoint keeps PendingTimeoutMs and DeadlockTimeoutMs from ending the wait. */
+      if (resource != NULL)
+        cluster_resource_report (resource, (guint) (now / G_TIME_SPAN_SECOND) + 1,
                                  _("systemd is stopping '%s'"), unit);
       return TRUE;
     }

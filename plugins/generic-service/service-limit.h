@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cluster-resource.h"
+#include "service-progress.h"
 
 G_BEGIN_DECLS
 
@@ -11,6 +11,8 @@ G_BEGIN_DECLS
  * @cancellable: (nullable): ends the wait
  * @resource: (nullable): a resource that is being terminated; the wait reports progress for it, and ends when it must
  *   stop at once
+ * @progress: (nullable): of a stop, which is reported to the monitor
+ * @patience_us: the wait outlasts @deadline until the stop has not advanced for this long
  *
  * How long to wait for systemd.
  */
@@ -19,6 +21,8 @@ typedef struct
   gint64 deadline;
   GCancellable *cancellable;
   ClusterResource *resource;
+  ServiceProgress *progress;
+  gint64 patience_us;
 } ServiceLimit;
 
 /* The longest time between two checks of a limit */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <string.h>
+
 #include "service-bus.h"
 #include "service-member.h"
 #include "service-unit.h"
@@ -92,6 +94,24 @@ service_member_get_flag (const ServiceMember *member, const char *property, gboo
   return fallback;
 }
 
+guint64
+service_member_get_time (const ServiceMember *member, const char *property)
+{
+  guint64 time = 0;
+
+  g_variant_lookup (member->properties, property, "t", &time);
+  return time;
+}
+
+/* Returns TimeoutStopSec= in microseconds, or G_MAXUINT64 if there is none. */
+guint64
+service_member_get_stop_timeout (const ServiceMember *member)
+{
+  g_autoptr(GVariant) timeout = service_unit_get_own (member->name, member->path, "TimeoutStopUSec", "t", NULL);
+
+  return timeout != NULL ? g_variant_get_uint64 (timeout) : G_MAXUINT64;
+}
+
 /* Returns the object of its queued or running job, or NULL. */
 const char *
 service_member_get_job (const ServiceMember *member)
@@ -101,6 +121,17 @@ service_member_get_job (const ServiceMember *member)
 
   g_variant_lookup (member->properties, "Job", "(u&o)", &id, &job);
   return id != 0 ? job : NULL;
+}
+
+/* @type is a JobType, such as "stop". */
+gboolean
+service_member_has_job (const ServiceMember *member, const char *type)
+{
+  const char *job = service_member_get_job (member);
+  g_autofree char *found =
+    job != NULL ? service_unit_get_property (job, "org.freedesktop.systemd1.Job", "JobType", NULL) : NULL;
+
+  return g_strcmp0 (found, type) == 0;
 }
 
 gboolean
@@ -178,24 +209,51 @@ service_member_has_lost_daemon (const ServiceMember *member, GError **error)
 }
 
 /**
- * service_member_has_processes:
+ * service_member_list_processes:
  * @member: a unit
  * @error: set if systemd does not answer
  *
  * With KillMode=process or none, processes outlive the stop of their unit.
  *
- * Returns: whether a process is in the unit's control group
+ * Returns: (element-type guint): the processes in the unit's control group
  */
-gboolean
-service_member_has_processes (const ServiceMember *member, GError **error)
+GArray *
+service_member_list_processes (const ServiceMember *member, GError **error)
 {
   g_autoptr(GError) problem = NULL;
   g_autoptr(GVariant) reply = service_bus_call (NULL, NULL, "GetUnitProcesses", g_variant_new ("(s)", member->name),
                                                  "(a(sus))", &problem);
   g_autoptr(GVariant) processes = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
+  GArray *pids = g_array_new (FALSE, FALSE, sizeof (guint));
 
   /* A refusal means that the unit was unloaded, which systemd does only when its control group is empty. */
   if (service_bus_is_unanswered (problem))
     g_propagate_error (error, g_steal_pointer (&problem));
-  return processes != NULL && g_variant_n_children (processes) > 0;
+  for (gsize i = 0; processes != NULL && i < g_variant_n_children (processes); i++)
+    {
+      guint pid;
+
+      g_variant_get_child (processes, i, "(&su&s)", NULL, &pid, NULL);
+      if (pid > 1)
+        g_array_append_val (pids, pid);
+    }
+  return pids;
+}
+
+/* Returns the number after @label in /proc/@pid/@file, or 0. */
+guint64
+service_member_read_process (guint pid, const char *file, const char *label)
+{
+  g_autofree char *path = g_strdup_printf ("/proc/%u/%s", pid, file), *text = NULL;
+  const char *found = g_file_get_contents (path, &text, NULL, NULL) ? strstr (text, label) : NULL;
+
+  return found != NULL ? g_ascii_strtoull (found + strlen (label), NULL, 10) : 0;
+}
+
+gboolean
+service_member_has_processes (const ServiceMember *member, GError **error)
+{
+  g_autoptr(GArray) pids = service_member_list_processes (member, error);
+
+  return pids->len > 0;
 }

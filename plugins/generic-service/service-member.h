@@ -37,12 +37,17 @@ const char *service_member_get_string (const ServiceMember *member, const char *
 const char **service_member_get_list (const ServiceMember *member, const char *property);
 gboolean service_member_lists (const ServiceMember *member, const char *property, const char *value);
 gboolean service_member_get_flag (const ServiceMember *member, const char *property, gboolean fallback);
+guint64 service_member_get_time (const ServiceMember *member, const char *property);
+guint64 service_member_get_stop_timeout (const ServiceMember *member);
 const char *service_member_get_job (const ServiceMember *member);
+gboolean service_member_has_job (const ServiceMember *member, const char *type);
 gboolean service_member_is_active (const ServiceMember *member);
 gboolean service_member_is_running (const ServiceMember *member);
 gboolean service_member_is_system_target (const ServiceMember *member);
 gboolean service_member_stands_for_others (const ServiceMember *member, GError **error);
 gboolean service_member_has_lost_daemon (const ServiceMember *member, GError **error);
+GArray *service_member_list_processes (const ServiceMember *member, GError **error);
+guint64 service_member_read_process (guint pid, const char *file, const char *label);
 gboolean service_member_has_processes (const ServiceMember *member, GError **error);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ServiceMember, service_member_unref)

@@ -6,6 +6,7 @@
 
 #include "cluster-error.h"
 #include "service-bus.h"
+#include "service-command.h"
 #include "service-family.h"
 #include "service-job.h"
 #include "service-stop.h"
@@ -14,6 +15,7 @@
 /* A unit that runs after this many stops is being restarted by something outside its family. */
 #define MAX_STOPS 3
 #define STRAY_START_US (20 * G_TIME_SPAN_SECOND)
+#define COMMAND_START_US G_TIME_SPAN_SECOND
 
 typedef struct
 {
@@ -119,7 +121,7 @@ static gboolean
 end_processes (Stop *stop, const ServiceMember *member, GError **error)
 {
   g_autoptr(GError) problem = NULL;
-  g_autoptr(GVariant) timeout = NULL;
+  guint64 timeout_us = G_MAXUINT64;
   gint64 since = g_get_monotonic_time ();
   gint64 began = 0;
 
@@ -128,11 +130,10 @@ end_processes (Stop *stop, const ServiceMember *member, GError **error)
       if (began == 0 && !stop->is_forced)
         {
           began = g_get_monotonic_time ();
-          timeout = service_unit_get_own (member->name, member->path, "TimeoutStopUSec", "t", NULL);
+          timeout_us = service_member_get_stop_timeout (member);
           send_signal (member, SIGTERM);
         }
-      else if (stop->is_forced
-               || (timeout != NULL && (guint64) (g_get_monotonic_time () - began) >= g_variant_get_uint64 (timeout)))
+      else if (stop->is_forced || (guint64) (g_get_monotonic_time () - began) >= timeout_us)
         send_signal (member, SIGKILL);
       if (!service_limit_pause (stop->limit, since, member->name, &problem))
         break;
@@ -143,6 +144,32 @@ end_processes (Stop *stop, const ServiceMember *member, GError **error)
   return FALSE;
 }
 
+/* systemd skips ExecStop= once the main process has been killed, so the command must begin first. It must not wait for
+ * the units that are ordered after this one. */
+static void
+begin_command (const ServiceMember *member)
+{
+  gint64 since = g_get_monotonic_time ();
+  const ServiceLimit limit = { since + COMMAND_START_US };
+  G_GNUC_UNUSED g_autoptr(GVariant) reply = NULL;
+
+  service_job_queue_stop (member->name);
+  reply =
+    service_bus_call (NULL, NULL, "StopUnit", g_variant_new ("(ss)", member->name, "ignore-dependencies"), NULL, NULL);
+  while (service_unit_is_active (member->path, NULL, NULL) && service_limit_pause (&limit, since, member->name, NULL))
+    continue;
+}
+
+/* The stop commands are spared, and systemd limits their time. */
+static void
+kill_member (const ServiceMember *member)
+{
+  if (service_member_is_active (member) && service_command_is_essential (member))
+    begin_command (member);
+  if (!service_member_is_running (member) || !service_command_kill_others (member))
+    send_signal (member, SIGKILL);
+}
+
 /* A socket with a stop job does not start its service again. */
 static void
 kill_family (GPtrArray *family)
@@ -151,7 +178,7 @@ kill_family (GPtrArray *family)
     if (((ServiceMember *) family->pdata[i])->is_trigger && service_member_is_running (family->pdata[i]))
       service_job_queue_stop (((ServiceMember *) family->pdata[i])->name);
   for (guint i = 0; i < family->len; i++)
-    send_signal (family->pdata[i], SIGKILL);
+    kill_member (family->pdata[i]);
 }
 
 static const ServiceMember *
@@ -161,6 +188,18 @@ find_running (GPtrArray *family)
     if (service_member_is_running (family->pdata[i]))
       return family->pdata[i];
   return NULL;
+}
+
+/* After a start that was refused, the state of the units is that of an earlier run. */
+static gboolean
+check_commands (ClusterResource *resource, GPtrArray *family, GError **error)
+{
+  gboolean has_run = cluster_resource_was_started (resource) || cluster_resource_was_found (resource);
+
+  for (guint i = 0; has_run && i < family->len; i++)
+    if (!service_command_check_finished (family->pdata[i], error))
+      return FALSE;
+  return TRUE;
 }
 
 static gboolean
@@ -196,7 +235,7 @@ stop_family (ClusterResource *resource, const char *unit, const ServiceLimit *li
   for (guint i = 0; i < family->len; i++)
     if (!end_processes (&stop, family->pdata[i], error))
       return FALSE;
-  return TRUE;
+  return check_commands (resource, family, error);
 }
 
 /**
@@ -204,7 +243,7 @@ stop_family (ClusterResource *resource, const char *unit, const ServiceLimit *li
  * @resource: a resource
  * @unit: its unit
  * @limit: how long to wait
- * @error: as service_job_run(); %CLUSTER_ERROR_FAILED if a unit keeps being started
+ * @error: as service_job_run(); %CLUSTER_ERROR_FAILED if a unit keeps being started, or its ExecStop= was killed
  *
  * Stops the unit's whole family.
  *
@@ -236,13 +275,13 @@ has_ended_unnoticed (ClusterResource *resource, const char *unit)
       if (service_member_has_processes (member, &error) || error != NULL)
         return FALSE;
     }
-  return family != NULL && find_running (family) != NULL;
+  return family != NULL && find_running (family) != NULL && check_commands (resource, family, NULL);
 }
 
 /**
  * service_stop_by_force:
  *
- * As service_stop_cleanly(), but kills all processes first.
+ * As service_stop_cleanly(), but first kills all processes except for the stop commands.
  */
 gboolean
 service_stop_by_force (ClusterResource *resource, const char *unit, const ServiceLimit *limit, GError **error)
@@ -294,12 +333,9 @@ service_stop_await_start (ClusterResource *resource, const char *unit)
 static gboolean
 is_stopping_cleanly (const ServiceMember *member)
 {
-  const char *job = service_member_get_job (member);
-  g_autofree char *type =
-    job != NULL ? service_unit_get_property (job, "org.freedesktop.systemd1.Job", "JobType", NULL) : NULL;
   g_autofree char *result = NULL;
 
-  if (g_strcmp0 (type, "stop") == 0 || g_strcmp0 (type, "restart") == 0)
+  if (service_member_has_job (member, "stop") || service_member_has_job (member, "restart"))
     return TRUE;
   if (!g_str_equal (service_member_get_string (member, "ActiveState"), "deactivating"))
     return FALSE;

@@ -33,6 +33,8 @@ unit back.service '[Service]' "$idle" "$gate" "ExecStop=/bin/sh -c 'echo back >>
 unit front.service '[Service]' "$idle" "ExecStop=/bin/sh -c 'sleep 1; echo front >>/shared/stops'"
 unit db.service '[Unit]' Wants=db@main.service StartLimitIntervalSec=0 '[Service]' Type=oneshot ExecStart=/bin/true RemainAfterExit=yes
 unit db@.service '[Unit]' PartOf=db.service Before=db.service StartLimitIntervalSec=0 '[Service]' "$idle"
+unit engine.service '[Service]' "$idle"
+unit bound.service '[Unit]' BindsTo=engine.service After=engine.service '[Service]' "$idle"
 unit proxy.service '[Service]' "$idle"
 unit flaky.service '[Unit]' StartLimitIntervalSec=0 '[Service]' "$idle" Restart=always 'ExecStartPre=/usr/bin/test ! -e /run/broken'
 "$lab" up 2 --tree "$tree"
@@ -43,7 +45,8 @@ resource front apps
 resource db apps StopGraceMs=60000
 on n1 cluster resource depend front back
 on n1 cluster group create other
-resource flaky other RestartThreshold=100
+resource flaky other RestartThreshold=100 StopGraceMs=5s
+resource bound other
 on n1 cluster group create proxies --clone
 resource proxy proxies
 for group in apps other; do on n1 cluster move $group n1; done
@@ -54,6 +57,25 @@ front=$(process_of_service n1 front)
 for _ in 1 2 3 4 5 6 7; do on n1 systemctl restart db proxy; on n1 systemctl restart db@main; on n2 systemctl restart proxy; done
 on n1 sh -c 'systemctl stop db; sleep 1; systemctl start db'
 within 60 is_settled db apps
+
+step "a unit stays stopped beyond PendingTimeoutMs and an unrelated run of dpkg, until the listed command starts it"
+on n1 cluster resource set back PendingTimeoutMs=5s
+on n1 systemctl stop back
+within 60 is_listed "cluster resource control back start"
+on n1 python3 - library --seconds 6 <"$here/replace-server.py"
+sleep 6
+! is_active n1 back || wrong "the unit was started during the backup"
+on n1 cluster resource set back PendingTimeoutMs=3min
+on n1 cluster resource control back start node=n1 --node=n1
+within 60 is_settled back apps
+
+step "an address leaves an instance that was stopped"
+on n1 cluster group create vip --template=address --set=address=10.77.1.100
+on n1 cluster group depend vip proxies --same-node
+on n1 sh -ec 'cluster move vip n1; cluster online vip; systemctl stop proxy'
+within 60 group_is n1 vip online n2
+! is_active n1 proxy || wrong "the instance was started"
+on n1 sh -ec 'systemctl start proxy; cluster offline vip'
 
 step "a slow restart is an outage while it lasts"
 on n1 sh -c 'touch /run/slow; systemctl --no-block restart back'
@@ -75,7 +97,11 @@ within 60 is_settled back apps
 for name in back db proxy; do never_failed $name; done
 [ "$(process_of_service n1 front)" = "$front" ] || wrong "a dependent was restarted"
 
-step "a stop, a crash, and a restart that does not come back are failures"
+step "a stop for a failed dependency or beyond an explicit StopGraceMs, a crash, and a failed restart are failures"
+sleep 2 # so that the stops are not attributed to dpkg
+on n1 systemctl kill --signal=KILL engine
+within 60 has_failed bound
+within 60 is_settled bound other
 on n1 systemctl stop flaky
 within 60 has_failed flaky
 within 60 is_settled flaky other

@@ -77,7 +77,8 @@ change_state (SystemdStandIn *self,
   g_cond_broadcast (&self->changed);
   g_mutex_unlock (&self->lock);
   g_dbus_connection_emit_signal (self->connection, NULL, path, "org.freedesktop.DBus.Properties", "PropertiesChanged",
-                                 g_variant_new_parsed ("('org.freedesktop.systemd1.Unit', {'ActiveState': <%s>}, @as [])", state), NULL);
+                                 g_variant_new_parsed ("('org.freedesktop.systemd1.Unit', {'ActiveState': <%s>, 'Job': <(%u, @o '/')>}, @as [])", state,
+                                                       (guint) g_str_equal (state, "deactivating")), NULL);
 }
 
 static void
