@@ -129,6 +129,10 @@
       node that may have guests: `name`, `address`, `target` (the resource could migrate there) and `state`. The state
       `answered` comes with `guests`, and so do `remembered` and `silent`, with the last answer of a node that has left
       or that may still run the cluster's guests. `unknown` comes with a `message`.
+
+      Release 0.5 adds `PollStandbys`, with the ID of a resource and the options `type` and `input`. It sends the type
+      the control verb `check-reach` on the other possible owners, and returns the names of those that reply with
+      `reachable`.
     -->
     <method name="Ask">
       <arg name="method" type="s" direction="in"/>

@@ -33,6 +33,11 @@ cluster_command_dep = declare_dependency(
   ),
 )
 
+cluster_reach_dep = declare_dependency(
+  link_with: static_library('cluster-reach', 'cluster-reach.c', include_directories: root_inc,
+    dependencies: cluster_resource_dep, gnu_symbol_visibility: 'hidden', pic: true),
+)
+
 cluster_node_lines_dep = declare_dependency(
   link_with: static_library('cluster-node-lines', 'cluster-node-lines.c',
     include_directories: root_inc,

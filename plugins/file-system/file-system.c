@@ -13,6 +13,7 @@
 #include "cluster-error.h"
 #include "cluster-multipath.h"
 #include "cluster-process.h"
+#include "cluster-reach.h"
 #include "cluster-resource-health.h"
 #include "mount-choices.h"
 #include "mount-nesting.h"
@@ -21,6 +22,7 @@
 #include "mount-probe.h"
 #include "mount-repair.h"
 #include "mount-review.h"
+#include "mount-server.h"
 #include "mount-source.h"
 #include "mount-stop.h"
 #include "mount-table.h"
@@ -40,8 +42,14 @@ static gpointer
 file_system_open (ClusterResource  *resource,
                   GError          **error)
 {
-  /* Everything is in the kernel's table; there is nothing to keep. */
-  return resource;
+  /* The time for mount_server_check(). Everything else is in the kernel's table. */
+  return g_new0 (gint64, 1);
+}
+
+static void
+file_system_close (ClusterResource *resource)
+{
+  g_free (cluster_resource_get_instance (resource));
 }
 
 static ClusterResourceResult
@@ -158,7 +166,7 @@ file_system_is_alive (ClusterResource  *resource,
   /* Some kernels, such as Debian's 6.1, still show "rw" after an error has made ext4 read-only. */
   options->is_written |= report_errors (resource, options->mount_point);
   if (fault == NULL)
-    return mount_paths_wait (resource, options, error) && mount_tool_check (resource, options, error);
+    return mount_paths_wait (resource, options, error) && mount_server_check (resource, options, cluster_resource_get_instance (resource), error);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "%s", fault);
   return FALSE;
 }
@@ -345,6 +353,7 @@ file_system_type_control (const char  *type_name,
     ClusterResourceResult (*run) (GVariant *input, GVariant **output, GError **error);
   } verbs[] = {
     { "check", mount_choices_check },
+    { CLUSTER_REACH_VERB, cluster_reach_control },
     { "choices", mount_choices_list },
     { "validate", mount_choices_validate },
   };
@@ -383,6 +392,7 @@ static const ClusterResourceTable table = {
   .flags = CLUSTER_RESOURCE_FLAG_STORAGE,
   .properties = properties,
   .open = file_system_open,
+  .close = file_system_close,
   .online = file_system_online,
   .offline = file_system_offline,
   .probe = mount_probe,

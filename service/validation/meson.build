@@ -11,6 +11,7 @@ validation_dep = declare_dependency(
     'cs-open-disks.c',
     'cs-plan-checks.c',
     'cs-reload.c',
+    'cs-standby-poll.c',
     'cs-sync.c',
     'cs-subjects.c',
   ), include_directories: root_inc, dependencies: validation_deps),
