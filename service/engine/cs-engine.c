@@ -287,6 +287,8 @@ cs_engine_report (CsEngine      *self,
       cs_local_state_take_health (self, report);
       if (resource != NULL && cs_instances_is_local (self, resource))
         cs_engine_touch_resource (self, resource); /* its dependents may have to leave */
+      if (resource != NULL && resource->group != NULL && cs_rule_moves_get_request (resource) != NULL)
+        cs_engine_mark_group (self, resource->group);
       cs_problem_watch_note_group (self, resource != NULL ? resource->group : NULL);
       return;
     }

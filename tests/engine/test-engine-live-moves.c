@@ -318,6 +318,51 @@ START_TEST (canceling_an_online_job_spares_a_resuming_guest)
 }
 END_TEST
 
+static void
+request_move (const char *nodes, const char *degradation)
+{
+  CsReport *report = cs_report_new (CS_REPORT_HEALTH, team_monitor (team, 1, "guest")->id, 0);
+
+  report->health =
+    g_variant_ref_sink (g_variant_new_parsed ("([(%s, 'no uplink', '')], {'move-to': <%s>})", degradation, nodes));
+  team_report (&team->nodes[0], report);
+  team_flush (&team->nodes[0]);
+}
+
+START_TEST (a_guest_migrates_only_to_a_node_that_its_module_names)
+{
+  begin (CS_LEVEL_5);
+  request_move ("n3", "outage");
+  expect_unharmed ("n1");
+
+  begin (CS_LEVEL_6);
+  request_move ("n7", "outage");
+  expect_unharmed ("n1");
+  ck_assert_fine (team_do (team, 1, "group:vm", "Hold", NULL, NULL));
+  request_move ("n7/n3", "uplink");
+  expect_unharmed ("n1");
+  ck_assert_fine (team_do (team, 1, "group:vm", "Release", NULL, NULL));
+  expect_unharmed ("n3");
+}
+END_TEST
+
+START_TEST (a_requested_move_reboots_only_after_two_failed_migrations_in_an_outage)
+{
+  begin (CS_LEVEL_6);
+  team->nodes[0].transfer_fault = TRANSFER_BREAKS;
+  request_move ("n3", "outage");
+  team_run (team, 60000);
+  expect_unharmed ("n1");
+  request_move ("n3", "uplink");
+  team_run (team, 300000);
+  expect_unharmed ("n1");
+  request_move ("n3", "outage");
+  team_run (team, 3000);
+  ck_assert_runs_on ("guest", "n3");
+  ck_assert_uint_eq (team->guest_boots, 2);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -337,6 +382,8 @@ main (void)
     below_level_4_only_a_cold_move_works,
     a_migrating_guest_cannot_be_changed,
     a_drain_tries_another_node_when_the_target_is_lost,
+    a_guest_migrates_only_to_a_node_that_its_module_names,
+    a_requested_move_reboots_only_after_two_failed_migrations_in_an_outage,
   };
 
   return team_check_run ("live-moves", tests, G_N_ELEMENTS (tests));
