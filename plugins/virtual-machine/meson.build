@@ -26,17 +26,21 @@ module_sources = files(
   'vm-media.c',
   'vm-migration.c',
   'vm-node.c',
+  'vm-ping.c',
   'vm-process.c',
   'vm-record.c',
+  'vm-rest.c',
   'vm-review.c',
   'vm-route.c',
   'vm-sockets.c',
   'vm-state.c',
+  'vm-storage.c',
   'vm-transfer.c',
+  'vm-uplink.c',
   'vm-users.c',
   'vm-xml.c',
 )
-module_dependencies = [cluster_command_dep, gio_unix_dep, libvirt_dep, nl_route_dep, dependency('libxml-2.0')]
+module_dependencies = [cluster_command_dep, cluster_reach_dep, gio_unix_dep, libvirt_dep, nl_route_dep, dependency('libxml-2.0')]
 configure_file(input: 'libvirt-hook.in', output: 'cluster-server', configuration: {'statedir': statedir, 'rundir': rundir},
   install: true, install_dir: sysconfdir / 'libvirt' / 'hooks' / 'qemu.d', install_mode: 'rwxr-xr-x')
 install_data('convert-to-virtual-machine', install_dir: libexecdir, install_mode: 'rwxr-xr-x')

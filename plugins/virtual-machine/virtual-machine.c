@@ -18,6 +18,8 @@ static const ClusterPropertySpec properties[] = {
   { "ForceStop", "b", "false", 0, 0, NULL, NULL, 0, N_("Power the guest off instead of shutting it down") },
   { "ShutdownTimeoutMs", "u", "120000", 0, 0, NULL, "ms", 0,
     N_("Time that the guest gets to shut down before it is powered off") },
+  { "StopGraceMs", "u", "3600000", 0, 0, NULL, "ms", 0,
+    N_("Time after which a guest that was shut down outside the cluster is started again") },
   { "DiskErrorTimeoutMs", "u", "120000", 0, 0, NULL, "ms", 0,
     N_("Time after which a pause by an I/O error is a failure; 0 means never") },
   { "AgentTimeoutMs", "u", "0", 0, 0, NULL, "ms", 0,
@@ -55,6 +57,15 @@ vm_close (ClusterResource *resource)
   vm_guest_free (guest);
 }
 
+static ClusterResourceResult
+control (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error)
+{
+  if (!g_str_equal (verb, "start"))
+    return vm_control (resource, verb, input, output, error);
+  return vm_rest_start (cluster_resource_get_instance (resource), error) ? CLUSTER_RESOURCE_DONE
+                                                                         : CLUSTER_RESOURCE_FAILED;
+}
+
 /* clang-format off */
 static const ClusterResourceTable table = {
   .abi = CLUSTER_RESOURCE_ABI,
@@ -74,7 +85,7 @@ static const ClusterResourceTable table = {
   .probe = vm_probe,
   .review = vm_review,
   .sync_definition = vm_sync_definition,
-  .resource_control = vm_control,
+  .resource_control = control,
   .is_alive = vm_is_alive,
   .resource_type_control = vm_type_control,
   .migrate_prepare = vm_migrate_prepare,

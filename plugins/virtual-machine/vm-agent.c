@@ -117,11 +117,11 @@ vm_agent_check (VmGuest *self, virDomain *domain, GError **error)
   if (state == PING_ANSWERED)
     {
       g_atomic_int_set (&self->has_agent, timeout_us > 0);
-      self->agent_silent_since = 0;
+      self->health.agent_silent_since = 0;
     }
-  else if (self->agent_silent_since == 0)
-    self->agent_silent_since = now;
-  else if (now - self->agent_silent_since >= timeout_us)
+  else if (self->health.agent_silent_since == 0)
+    self->health.agent_silent_since = now;
+  else if (now - self->health.agent_silent_since >= timeout_us)
     warning = _("The guest agent has not answered within AgentTimeoutMs");
   if (state == PING_UNANSWERED && !is_connected (domain))
     g_atomic_int_set (&self->has_agent, FALSE);

@@ -20,6 +20,15 @@ has_carrier (Link *link)
   return (rtnl_link_get_flags (link) & IFF_LOWER_UP) != 0;
 }
 
+static void
+count_uplink (VmCheck *self, gboolean is_up)
+{
+  if (is_up)
+    self->uplinks.n_up++;
+  else
+    self->uplinks.n_down++;
+}
+
 /* Any running guest gives a bridge a carrier, so only its other ports count. A routed bridge has none, on any node. */
 static void
 check_ports (VmCheck *self, Socket *socket, Link *bridge)
@@ -38,6 +47,8 @@ check_ports (VmCheck *self, Socket *socket, Link *bridge)
         is_connected |= has_carrier ((Link *) port);
       }
   nl_cache_free (links);
+  if (has_uplink)
+    count_uplink (self, is_connected);
   if (has_uplink && !is_connected)
     vm_finding_add (self, VM_OBSTACLE,
                     _("no port of the bridge “%s” has a carrier; check the cable and the switch"),
@@ -62,9 +73,13 @@ check_link (VmCheck *self, const char *name, gboolean is_bridge)
   else if ((rtnl_link_get_flags (link) & IFF_UP) == 0)
     vm_finding_add (self, VM_OBSTACLE, _("the guest needs the bridge or interface “%s”, which is down"), name);
   else if (is_bridge)
-    check_ports (self, socket, link);
+    {
+      check_ports (self, socket, link);
+      return;
+    }
   else if (!has_carrier (link))
     vm_finding_add (self, VM_OBSTACLE, _("the interface “%s” has no carrier; check the cable and the switch"), name);
+  count_uplink (self, link != NULL && has_carrier (link));
 }
 
 static void

@@ -5,6 +5,7 @@
 #include <linux/magic.h>
 #include <sys/vfs.h>
 
+#include "cluster-reach.h"
 #include "vm-check.h"
 #include "vm-disks.h"
 #include "vm-migration.h"
@@ -317,6 +318,17 @@ list_users (GVariant *input, GVariant **output, GError **error)
   return *output != NULL ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
 }
 
+static ClusterResourceResult
+check_reach (GVariant *input, GVariant **output, GError **error)
+{
+  const char *uri = get_text (input, "Hypervisor", VM_DEFAULT_URI);
+
+  if (get_text (input, "interfaces", NULL) == NULL)
+    return cluster_reach_control (input, output, error);
+  *output = g_variant_new_parsed ("{'reachable': <%b>}", is_local_uri (uri) && vm_uplink_is_present (uri, input));
+  return CLUSTER_RESOURCE_DONE;
+}
+
 ClusterResourceResult
 vm_type_control (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
@@ -328,6 +340,8 @@ vm_type_control (const char *type_name, const char *verb, GVariant *input, GVari
     return list_guests (input, output, error);
   if (g_str_equal (verb, VM_USERS_VERB))
     return list_users (input, output, error);
+  if (g_str_equal (verb, CLUSTER_REACH_VERB))
+    return check_reach (input, output, error);
   if (!g_strv_contains (checks, verb))
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   problems = vm_check_node (&check, verb);

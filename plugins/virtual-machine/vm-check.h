@@ -8,6 +8,13 @@ G_BEGIN_DECLS
 
 #define VM_DEVICES "/domain/devices/"
 
+/* The interfaces of a guest that lead to a port of the node, by the state of that port. */
+typedef struct
+{
+  guint n_up;
+  guint n_down;
+} VmUplinks;
+
 /* Whether a guest could start on this node, or migrate to it. */
 typedef struct
 {
@@ -23,6 +30,7 @@ typedef struct
   char *definition;       /* (nullable) */
   GPtrArray *disks;       /* (nullable): VmDisk */
   char *why_bound;        /* (nullable): the guest runs here, and libvirt would refuse to migrate it */
+  VmUplinks uplinks;
 } VmCheck;
 
 /* vm-finding.c */

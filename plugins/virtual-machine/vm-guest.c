@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-resource-health.h"
 #include "cluster-resource-private.h"
 #include "cluster-resource-state.h"
 #include "vm-private.h"
@@ -72,6 +73,7 @@ vm_guest_new (ClusterResource *resource)
 
   self->resource = resource;
   self->pidfd = -1;
+  self->ping = vm_ping_new ();
   g_mutex_init (&self->lock);
   return self;
 }
@@ -81,6 +83,9 @@ vm_guest_free (VmGuest *self)
 {
   g_clear_pointer (&self->agent_ping, g_atomic_rc_box_release);
   vm_guest_pin (self, NULL);
+  vm_ping_unref (self->ping);
+  g_clear_pointer (&self->figures, g_variant_unref);
+  g_free (self->move_to);
   g_mutex_clear (&self->lock);
   g_free (self);
 }
@@ -139,6 +144,41 @@ vm_guest_pin (VmGuest *self, const char *uuid)
     close (self->pidfd);
   self->pidfd = -1;
   g_mutex_unlock (&self->lock);
+}
+
+/* Call it with the lock held. */
+static void
+publish_figures (VmGuest *self)
+{
+  GVariantDict figures = G_VARIANT_DICT_INIT (self->figures);
+
+  if (self->move_to != NULL)
+    g_variant_dict_insert (&figures, "move-to", "s", self->move_to);
+  cluster_resource_set_figures (self->resource, g_variant_dict_end (&figures));
+}
+
+/* @figures is floating. */
+void
+vm_guest_set_figures (VmGuest *self, GVariant *figures)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+
+  g_clear_pointer (&self->figures, g_variant_unref);
+  self->figures = g_variant_ref_sink (figures);
+  publish_figures (self);
+}
+
+/* Asks the cluster to move the guest to one of @nodes. NULL withdraws the request. */
+void
+vm_guest_set_move_to (VmGuest *self, char **nodes)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+
+  if (nodes == NULL && self->move_to == NULL)
+    return;
+  g_free (self->move_to);
+  self->move_to = nodes != NULL ? g_strjoinv ("/", nodes) : NULL;
+  publish_figures (self);
 }
 
 gboolean

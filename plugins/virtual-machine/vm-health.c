@@ -5,20 +5,14 @@
 
 #include "cluster-error.h"
 #include "cluster-resource-health.h"
+#include "cluster-resource-private.h"
 #include "vm-private.h"
 
 #define RESUME_INTERVAL_US (4 * G_TIME_SPAN_SECOND)
-#define PING_INTERVAL_US (10 * G_TIME_SPAN_SECOND)
+#define SILENCE_US (8 * G_TIME_SPAN_SECOND)
 #define UNRESPONSIVE_US (20 * G_TIME_SPAN_SECOND)
-/* A hung QEMU blocks its ping, and libvirtd serves only five calls of a connection at a time. */
-#define PING_THREADS 2
-#define PINGS_WAITING_MAX 1000
 /* VIR_DOMAIN_PAUSED_API_ERROR, since libvirt 9.2: it could not resume the guest, for example after a snapshot. */
 #define PAUSED_API_ERROR 14
-
-static GMutex pings_lock; /* guards the next two */
-static guint busy_threads;
-static gint64 last_ping_at;
 
 static gboolean
 fail (GError **error, const char *message)
@@ -36,6 +30,13 @@ has_expired (VmGuest *self, gint64 *since, const char *property)
   if (*since == 0)
     *since = now;
   return timeout_ms > 0 && now - *since >= timeout_ms * G_TIME_SPAN_MILLISECOND;
+}
+
+/* Whether an outage of the storage on all nodes suspends the default of the timeout @property. */
+static gboolean
+is_excused (VmGuest *self, const char *property)
+{
+  return g_get_monotonic_time () < self->health.excused_until && !cluster_resource_is_set (self->resource, property);
 }
 
 static const char *
@@ -62,85 +63,36 @@ resume_after_error (VmGuest *self, virDomain *domain, const char *message, gbool
 {
   gint64 now = g_get_monotonic_time ();
 
-  if (self->disk_error_since == 0)
+  if (self->health.disk_error_since == 0)
     cluster_resource_log (self->resource, G_LOG_LEVEL_WARNING, "%s", message);
-  if (has_expired (self, &self->disk_error_since, "DiskErrorTimeoutMs") && may_fail)
+  if (has_expired (self, &self->health.disk_error_since, "DiskErrorTimeoutMs") && may_fail)
     return fail (error, message);
   cluster_resource_set_degraded (self->resource, "outage", message, NULL);
-  if (now - MAX (self->resumed_at, self->disk_error_since) >= RESUME_INTERVAL_US
+  if (now - MAX (self->health.resumed_at, self->health.disk_error_since) >= RESUME_INTERVAL_US
       && !g_atomic_int_get (&self->is_leaving))
     {
-      self->resumed_at = now;
+      self->health.resumed_at = now;
       virDomainResume (domain);
     }
   return TRUE;
 }
 
-/* A restart would not help if the storage is full. */
+/* A restart would not help if the storage is full. QEMU can name the disk only while its storage responds. */
 static gboolean
 check_disk_error (VmGuest *self, virDomain *domain, GError **error)
 {
+  g_autofree char *live = virDomainGetXMLDesc (domain, 0), *message = vm_storage_check (self, live, TRUE), *disk = NULL;
   virDomainDiskError fault = { 0 };
-  g_autofree char *disk = virDomainGetDiskErrors (domain, &fault, 1, 0) == 1 ? fault.disk : g_strdup ("?");
-  gboolean is_full = fault.error == VIR_DOMAIN_DISK_ERROR_NO_SPACE;
-  g_autofree char *message =
-    g_strdup_printf (is_full ? _("The guest is paused because the storage of its disk %s is full")
-                             : _("The guest is paused by an I/O error on its disk %s"), disk);
+  gboolean is_full = FALSE;
 
-  return resume_after_error (self, domain, message, !is_full, error);
-}
-
-static void
-count_busy_thread (int change)
-{
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&pings_lock);
-
-  busy_threads += change;
-  last_ping_at = g_get_monotonic_time ();
-}
-
-/* Whether hung guests hold all ping threads, so that the other guests are not asked. */
-static gboolean
-are_pings_stuck (void)
-{
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&pings_lock);
-
-  return busy_threads == PING_THREADS && g_get_monotonic_time () - last_ping_at >= UNRESPONSIVE_US;
-}
-
-/* libvirt has to ask QEMU for the disk errors. */
-static void
-ping (gpointer domain, gpointer unused)
-{
-  virDomainDiskError fault = { 0 };
-
-  count_busy_thread (1);
-  virDomainGetDiskErrors (domain, &fault, 1, 0);
-  count_busy_thread (-1);
-  g_free (fault.disk);
-  virDomainFree (domain);
-}
-
-/* libvirt calls a guest running without asking QEMU, but it does tell whether a request is unanswered. */
-static gboolean
-owes_answer (VmGuest *self, virDomain *domain)
-{
-  static GThreadPool *pings;
-  gint64 now = g_get_monotonic_time ();
-  virDomainControlInfo control;
-
-  if (!vm_guest_is_qemu (self) || virDomainGetControlInfo (domain, &control, 0) != 0)
-    return FALSE;
-  if (g_once_init_enter (&pings))
-    g_once_init_leave (&pings, g_thread_pool_new (ping, NULL, PING_THREADS, FALSE, NULL));
-  if (control.state == VIR_DOMAIN_CONTROL_OK && now - self->pinged_at >= PING_INTERVAL_US
-      && g_thread_pool_unprocessed (pings) < PINGS_WAITING_MAX)
+  if (message == NULL)
     {
-      self->pinged_at = now;
-      virDomainRef (domain);
-      g_thread_pool_push (pings, domain, NULL);
+      disk = virDomainGetDiskErrors (domain, &fault, 1, 0) == 1 ? fault.disk : g_strdup ("?");
+      is_full = fault.error == VIR_DOMAIN_DISK_ERROR_NO_SPACE;
+      message = g_strdup_printf (is_full ? _("The guest is paused because the storage of its disk %s is full")
+                                         : _("The guest is paused by an I/O error on its disk %s"), disk);
     }
-  return control.state == VIR_DOMAIN_CONTROL_OCCUPIED || control.state == VIR_DOMAIN_CONTROL_ERROR;
+  return resume_after_error (self, domain, message, !is_full && !is_excused (self, "DiskErrorTimeoutMs"), error);
 }
 
 /*
@@ -148,37 +100,94 @@ owes_answer (VmGuest *self, virDomain *domain)
  * the image. So it counts as hung only while it does no I/O. A process that is visibly blocked takes no ping thread.
  */
 static gboolean
-check_process (VmGuest *self, virDomain *domain, const char **outage, GError **error)
+is_hung (VmGuest *self, virDomain *domain)
 {
   VmActivity activity = vm_process_get_activity (self);
-  gboolean is_unresponsive = activity.is_blocked || owes_answer (self, domain);
-  gint64 now = g_get_monotonic_time ();
+  gboolean is_unresponsive =
+    activity.is_blocked || (vm_guest_is_qemu (self) && vm_ping_is_unanswered (self->ping, domain));
 
-  if (!is_unresponsive || activity.io_count != self->io_count)
-    self->hung_since = 0;
-  self->io_count = activity.io_count;
+  if (!is_unresponsive || activity.io_count != self->health.io_count)
+    self->health.hung_since = 0;
+  self->health.io_count = activity.io_count;
   if (!is_unresponsive)
-    {
-      self->unresponsive_since = 0;
-      return TRUE;
-    }
-  if (self->unresponsive_since == 0)
-    self->unresponsive_since = now;
-  if (now - self->unresponsive_since >= UNRESPONSIVE_US)
-    *outage = _("The guest's QEMU process does not respond. Check its storage");
-  return !has_expired (self, &self->hung_since, "HangTimeoutMs")
-         || fail (error, _("the guest's QEMU process is hung"));
+    self->health.unresponsive_since = 0;
+  else if (self->health.unresponsive_since == 0)
+    self->health.unresponsive_since = g_get_monotonic_time ();
+  return is_unresponsive && has_expired (self, &self->health.hung_since, "HangTimeoutMs");
+}
+
+static gboolean
+has_lasted (gint64 since, gint64 time_us)
+{
+  return since != 0 && g_get_monotonic_time () - since >= time_us;
+}
+
+/* Returns: (nullable): why a guest whose storage responds does not work */
+static char *
+find_outage (VmGuest *self, const char *live)
+{
+  g_autofree char *disk = vm_ping_dup_failing_disk (self->ping);
+  gboolean is_unresponsive = has_lasted (self->health.unresponsive_since, UNRESPONSIVE_US);
+  g_autofree char *network = vm_uplink_check (self, is_unresponsive ? NULL : live);
+
+  if (is_unresponsive)
+    return g_strdup (_("The guest's QEMU process does not respond. Check its storage"));
+  if (disk != NULL)
+    return g_strdup_printf (
+      _("The guest gets I/O errors from its disk %s. Repair the storage, and restart the guest if it "
+                              "does not recover"),
+         disk);
+  return g_steal_pointer (&network);
+}
+
+static gboolean
+check_running (VmGuest *self, virDomain *domain, GError **error)
+{
+  VmHealth *health = &self->health;
+  gboolean has_hung = is_hung (self, domain);
+  g_autofree char *live = virDomainGetXMLDesc (domain, 0);
+  g_autofree char *lost =
+    vm_storage_check (self, live, has_hung || has_lasted (health->unresponsive_since, SILENCE_US));
+  g_autofree char *outage = find_outage (self, lost == NULL ? live : NULL);
+  gboolean is_waiting = lost != NULL && g_get_monotonic_time () < health->excused_until;
+
+  if (has_hung && !is_excused (self, "HangTimeoutMs"))
+    return fail (error, _("the guest's QEMU process is hung"));
+  if (lost == NULL)
+    health->storage_silent_since = 0;
+  else if (has_expired (self, &health->storage_silent_since, "HangTimeoutMs") && !is_waiting
+           && health->unresponsive_since == 0)
+    return fail (error, lost);
+  cluster_resource_set_degraded (self->resource, "outage",
+                                 has_lasted (health->storage_silent_since, SILENCE_US) ? lost : outage, NULL);
+  /* A guest that waits for its disks cannot answer its HealthCheck, nor can its agent. */
+  cluster_resource_set_restarting (self->resource, is_waiting);
+  if (is_waiting)
+    health->agent_silent_since = 0;
+  return vm_agent_check (self, domain, error);
+}
+
+static void
+forget_running (VmGuest *self)
+{
+  VmHealth *health = &self->health;
+
+  health->agent_silent_since = health->unresponsive_since = health->hung_since = health->storage_silent_since = 0;
+  g_free (vm_uplink_check (self, NULL));
 }
 
 static gboolean
 check_stopped (VmGuest *self, int reason, GError **error)
 {
+  if (vm_rest_applies (self, reason))
+    return vm_rest_continue (self, error);
   /* libvirt may be about to start the process for the snapshot. */
-  if (reason == VIR_DOMAIN_SHUTOFF_FROM_SNAPSHOT && self->reverted_at == 0)
-    self->reverted_at = g_get_monotonic_time ();
-  if (reason == VIR_DOMAIN_SHUTOFF_FROM_SNAPSHOT && g_get_monotonic_time () - self->reverted_at < RESUME_INTERVAL_US)
+  if (reason == VIR_DOMAIN_SHUTOFF_FROM_SNAPSHOT && self->health.reverted_at == 0)
+    self->health.reverted_at = g_get_monotonic_time ();
+  if (reason == VIR_DOMAIN_SHUTOFF_FROM_SNAPSHOT
+      && g_get_monotonic_time () - self->health.reverted_at < RESUME_INTERVAL_US)
     return TRUE;
-  self->reverted_at = 0;
+  self->health.reverted_at = 0;
   if (reason == VIR_DOMAIN_SHUTOFF_MIGRATED && !g_atomic_int_get (&self->is_leaving))
     g_atomic_int_set (&self->has_escaped, TRUE);
   return fail (error, describe_stop (reason));
@@ -190,34 +199,37 @@ check_state (VmGuest *self, virDomain *domain, int state, int reason, GError **e
   gboolean is_paused = state == VIR_DOMAIN_PAUSED;
   const char *outage = NULL;
 
+  if (state != VIR_DOMAIN_RUNNING)
+    forget_running (self);
   if (state == VIR_DOMAIN_SHUTOFF)
     return check_stopped (self, reason, error);
-  self->reverted_at = 0;
+  if (is_paused && reason == VIR_DOMAIN_PAUSED_STARTING_UP)
+    return TRUE;
+  vm_rest_end (self);
+  self->health.reverted_at = 0;
   if (state == VIR_DOMAIN_CRASHED || (is_paused && reason == VIR_DOMAIN_PAUSED_CRASHED))
     return fail (error, describe_stop (VIR_DOMAIN_SHUTOFF_CRASHED));
   if (is_paused && reason == VIR_DOMAIN_PAUSED_WATCHDOG)
     return fail (error, _("the guest's watchdog has expired"));
-  if (state != VIR_DOMAIN_RUNNING)
-    self->agent_silent_since = self->unresponsive_since = self->hung_since = 0;
   if (is_paused && reason == PAUSED_API_ERROR)
     return resume_after_error (self, domain,
                                _("The guest is paused because an operation of libvirt has failed"), TRUE, error);
   if (is_paused && reason == VIR_DOMAIN_PAUSED_IOERROR)
     return check_disk_error (self, domain, error);
   /* The repeated request may still fail. */
-  if (self->disk_error_since != 0 && g_get_monotonic_time () - self->resumed_at < RESUME_INTERVAL_US)
+  if (self->health.disk_error_since != 0 && g_get_monotonic_time () - self->health.resumed_at < RESUME_INTERVAL_US)
     return TRUE;
-  self->disk_error_since = 0;
+  self->health.disk_error_since = 0;
   if (is_paused
       && (reason == VIR_DOMAIN_PAUSED_USER || reason == VIR_DOMAIN_PAUSED_UNKNOWN
           || reason == VIR_DOMAIN_PAUSED_FROM_SNAPSHOT || reason > PAUSED_API_ERROR))
     outage = _("The guest is paused. To continue it, use “virsh resume”");
   else if (state == VIR_DOMAIN_PMSUSPENDED)
     outage = _("The guest has suspended itself. To wake it, use “virsh dompmwakeup”");
-  else if (state == VIR_DOMAIN_RUNNING && !check_process (self, domain, &outage, error))
-    return FALSE;
+  else if (state == VIR_DOMAIN_RUNNING)
+    return check_running (self, domain, error);
   cluster_resource_set_degraded (self->resource, "outage", outage, NULL);
-  return state != VIR_DOMAIN_RUNNING || vm_agent_check (self, domain, error);
+  return TRUE;
 }
 
 gboolean
@@ -231,7 +243,8 @@ vm_is_alive (ClusterResource *resource, GError **error)
 
   if (domain != NULL && virDomainGetState (domain, &state, &reason, 0) == 0)
     {
-      gboolean is_unasked = state == VIR_DOMAIN_RUNNING && self->unresponsive_since == 0 && are_pings_stuck ();
+      gboolean is_unasked =
+        state == VIR_DOMAIN_RUNNING && self->health.unresponsive_since == 0 && vm_ping_are_all_stuck ();
 
       cluster_resource_set_degraded (
         resource, "libvirt",
@@ -241,8 +254,8 @@ vm_is_alive (ClusterResource *resource, GError **error)
   if (domain != NULL)
     vm_libvirt_fail (&problem, _("cannot read the guest's state"));
   if (problem->code == CLUSTER_ERROR_NOT_FOUND ? !vm_process_exists (self) : vm_process_has_exited (self))
-    return fail (error, describe_stop (VIR_DOMAIN_SHUTOFF_UNKNOWN));
-  self->agent_silent_since = self->unresponsive_since = self->hung_since = 0;
+    return check_stopped (self, VIR_DOMAIN_SHUTOFF_UNKNOWN, error);
+  forget_running (self);
   message = g_strdup_printf (_("The guest's state is unknown: %s"), problem->message);
   cluster_resource_set_degraded (resource, "libvirt", message, NULL);
   return TRUE;

@@ -48,12 +48,18 @@ wake (VmKeeper *self, gboolean *flag)
   g_mutex_unlock (&self->lock);
 }
 
-/* "virsh snapshot-revert" replaces the QEMU process. The hook waits a moment for this admission. */
+/* "virsh snapshot-revert" replaces the QEMU process, and a script may start the guest right after its shutdown. The
+ * hook waits a moment for this admission, and libvirt answers no health check meanwhile. */
 static void
-admit_revert (VmGuest *guest)
+note_stop (VmGuest *guest, int detail)
 {
+  gboolean is_clean = detail == VIR_DOMAIN_EVENT_STOPPED_SAVED
+                      || (detail == VIR_DOMAIN_EVENT_STOPPED_SHUTDOWN && !g_atomic_int_get (&guest->is_stop_forced));
+
   g_atomic_int_set (&guest->has_agent, FALSE);
-  vm_admission_set (guest, VM_ADMIT_START, NULL);
+  vm_ping_reset (guest->ping);
+  if ((is_clean || detail == VIR_DOMAIN_EVENT_STOPPED_FROM_SNAPSHOT) && !g_atomic_int_get (&guest->is_stopping))
+    vm_admission_set (guest, VM_ADMIT_START, NULL);
 }
 
 static void
@@ -62,6 +68,15 @@ event_cb (int event, int detail, gpointer user_data)
   VmKeeper *self = user_data;
   VmGuest *guest = self->guest;
 
+  if (event == VM_EVENT_DISK_ERROR)
+    {
+      vm_ping_note_error (guest->ping, g_quark_to_string (detail));
+      return;
+    }
+  if (event == VM_EVENT_WATCHDOG || (event == VIR_DOMAIN_EVENT_SHUTDOWN && detail == VIR_DOMAIN_EVENT_SHUTDOWN_HOST))
+    g_atomic_int_set (&guest->is_stop_forced, TRUE);
+  else if (event == VIR_DOMAIN_EVENT_STARTED)
+    g_atomic_int_set (&guest->is_stop_forced, FALSE);
   if (event == VM_EVENT_REBOOTED)
     g_atomic_int_set (&guest->has_agent, FALSE);
   if (g_atomic_int_get (&guest->is_leaving))
@@ -69,8 +84,8 @@ event_cb (int event, int detail, gpointer user_data)
   if (event == VIR_DOMAIN_EVENT_STOPPED || event == VIR_DOMAIN_EVENT_STARTED)
     g_atomic_int_set (&guest->has_escaped,
                       event == VIR_DOMAIN_EVENT_STOPPED && detail == VIR_DOMAIN_EVENT_STOPPED_MIGRATED);
-  if (event == VIR_DOMAIN_EVENT_STOPPED && detail == VIR_DOMAIN_EVENT_STOPPED_FROM_SNAPSHOT)
-    admit_revert (guest);
+  if (event == VIR_DOMAIN_EVENT_STOPPED)
+    note_stop (guest, detail);
   wake (self, &self->has_event);
   cluster_resource_suspect (guest->resource, _("libvirt has reported a change of the guest"));
 }
@@ -128,7 +143,7 @@ report_figures (VmGuest *guest, virDomain *domain, const char *uuid, const char 
     g_variant_dict_insert (&figures, "process-id", "u", pid);
   if (addresses != NULL)
     g_variant_dict_insert (&figures, "addresses", "s", addresses);
-  cluster_resource_set_figures (guest->resource, g_variant_dict_end (&figures));
+  vm_guest_set_figures (guest, g_variant_dict_end (&figures));
 }
 
 static void
@@ -221,8 +236,11 @@ vm_keeper_start (VmGuest *guest, const char *uuid, VmSave mode)
   g_atomic_int_set (&guest->is_leaving, FALSE);
   g_atomic_int_set (&guest->has_escaped, FALSE);
   g_atomic_int_set (&guest->has_agent, FALSE);
-  guest->disk_error_since = guest->resumed_at = guest->agent_silent_since = 0;
-  guest->unresponsive_since = guest->hung_since = guest->reverted_at = 0;
+  g_atomic_int_set (&guest->is_stop_forced, FALSE);
+  g_atomic_int_set (&guest->is_stopping, FALSE);
+  guest->health = (VmHealth){ 0 };
+  vm_ping_reset (guest->ping);
+  vm_guest_set_move_to (guest, NULL);
   self->guest = guest;
   self->mode = mode;
   self->files = vm_firmware_list (NULL);

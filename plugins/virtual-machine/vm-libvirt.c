@@ -21,7 +21,7 @@ typedef struct
   char *uri;
   virConnect *connection; /* (nullable) */
   virConnect *sentinel;   /* (nullable): an idle connection that only exchanges keepalive messages */
-  int callbacks[4];
+  int callbacks[6];
   int socket;           /* a duplicate of the connection's socket, or -1 */
   gint64 opening_since; /* 0 unless a thread is connecting */
   GError *error;        /* of the last attempt */
@@ -71,6 +71,21 @@ static void
 device_cb (virConnect *connection, virDomain *domain, const char *alias, void *unused)
 {
   lifecycle_cb (connection, domain, VM_EVENT_DEVICES_CHANGED, 0, NULL);
+}
+
+static void
+watchdog_cb (virConnect *connection, virDomain *domain, int action, void *unused)
+{
+  if (action == VIR_DOMAIN_EVENT_WATCHDOG_POWEROFF || action == VIR_DOMAIN_EVENT_WATCHDOG_SHUTDOWN)
+    lifecycle_cb (connection, domain, VM_EVENT_WATCHDOG, 0, NULL);
+}
+
+/* A request that has paused the guest is repeated, so it has not failed yet. */
+static void
+disk_error_cb (virConnect *connection, virDomain *domain, const char *path, const char *alias, int action, void *unused)
+{
+  if (action != VIR_DOMAIN_EVENT_IO_ERROR_PAUSE && alias != NULL)
+    lifecycle_cb (connection, domain, VM_EVENT_DISK_ERROR, (int) g_quark_from_string (alias), NULL);
 }
 
 static int
@@ -172,6 +187,8 @@ reopen (gpointer data)
       link->callbacks[1] = listen_to (link->connection, VIR_DOMAIN_EVENT_ID_REBOOT, G_CALLBACK (rebooted_cb));
       link->callbacks[2] = listen_to (link->connection, VIR_DOMAIN_EVENT_ID_DEVICE_ADDED, G_CALLBACK (device_cb));
       link->callbacks[3] = listen_to (link->connection, VIR_DOMAIN_EVENT_ID_DEVICE_REMOVED, G_CALLBACK (device_cb));
+      link->callbacks[4] = listen_to (link->connection, VIR_DOMAIN_EVENT_ID_WATCHDOG, G_CALLBACK (watchdog_cb));
+      link->callbacks[5] = listen_to (link->connection, VIR_DOMAIN_EVENT_ID_IO_ERROR, G_CALLBACK (disk_error_cb));
     }
   g_mutex_lock (&links_lock);
   g_clear_error (&link->error);

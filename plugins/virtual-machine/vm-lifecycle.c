@@ -185,6 +185,7 @@ power_off (VmGuest *self, GError **error)
   const ClusterResourceHost *host = self->resource->host;
   VmSave mode;
 
+  g_atomic_int_set (&self->is_stopping, TRUE);
   vm_admission_set (self, VM_ADMIT_NOTHING, NULL);
   if (!vm_process_kill (self))
     {
@@ -194,7 +195,7 @@ power_off (VmGuest *self, GError **error)
       return FALSE;
     }
   mode = vm_keeper_stop (self);
-  /* Until now, the keeper could admit the revert of a snapshot. */
+  /* Until now, the keeper could admit a start. */
   vm_admission_set (self, VM_ADMIT_NOTHING, NULL);
   if (g_atomic_int_get (&self->has_escaped))
     {
@@ -236,6 +237,7 @@ vm_offline (ClusterResource *resource, GError **error)
 {
   VmGuest *self = cluster_resource_get_instance (resource);
 
+  g_atomic_int_set (&self->is_stopping, TRUE);
   if (g_atomic_int_get (&self->is_transient))
     vm_state_make_persistent (self, NULL);
   if (!cluster_resource_get_boolean (resource, "ForceStop"))

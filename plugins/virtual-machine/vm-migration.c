@@ -154,6 +154,9 @@ vm_migrate_to (ClusterResource *resource, const ClusterMigration *migration, GEr
     return CLUSTER_RESOURCE_FAILED;
   if (!vm_guest_is_qemu (guest))
     return refuse (error, _("only QEMU guests migrate live; set AllowMigrate=no, or move the group with --cold"));
+  if (guest->health.resting_since != 0)
+    return refuse (error,
+                   _("the guest was shut down outside the cluster; start it first, or move the group with --cold"));
   /* The target would resume it. */
   if (state != VIR_DOMAIN_RUNNING)
     return refuse (error, _("the guest is paused or shutting down, and only a running guest migrates"));
@@ -180,6 +183,9 @@ vm_migrate_settle (ClusterResource *resource, const ClusterMigration *migration,
   VmGuest *guest = cluster_resource_get_instance (resource);
   ClusterCopyState copy;
 
+  /* It was refused before any transfer, so the resource stays as it is. */
+  if (migration->is_source && guest->health.resting_since != 0 && !g_atomic_int_get (&guest->is_stopping))
+    return CLUSTER_COPY_RUNNING;
   if (!vm_admission_set (guest, VM_ADMIT_NOTHING, error))
     return CLUSTER_COPY_UNKNOWN;
   /* The monitor that began the migration may have died. */

@@ -9,6 +9,7 @@ test('install-packages', bash, args: files('test-install-packages.sh'), suite: '
 test('access', bash, args: [files('test-access.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 test('setup', bash, args: [files('test-setup.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('fence-agents', bash, args: [files('test-fence-agents.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
+test('unit-stops', bash, args: [files('test-unit-stops.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('units', bash, args: [files('test-units.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('demo-group', bash, args: [files('test-demo-group.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 test('applications', bash, args: [files('test-applications.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
@@ -19,6 +20,7 @@ endforeach
 foreach name : ['virtual-machine', 'redis-replicated']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
 endforeach
+test('guest-waits', bash, args: [files('test-guest-waits.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1200)
 real_guest = [files('test-real-guest.sh'), meson.project_build_root()]
 test('real-guest', bash, args: real_guest, suite: ['lab', 'long'], timeout: 2400)
 test('real-guest-debian-13', bash, args: [real_guest, 'trixie'], suite: ['lab', 'long'], timeout: 2400)

@@ -89,11 +89,19 @@ if libvirt_dep.found() and get_option('test-build')
   test('guest-sockets', executable('test-guest-sockets', 'test-guest-sockets.c', include_directories: guest_inc,
     dependencies: [cluster_resource_dep, check_dep, libvirt_dep, nl_route_dep]), suite: 'plugins', env: test_env)
   test('guest-pings', executable('test-guest-pings', 'test-guest-pings.c', files('../../plugins/virtual-machine/vm-health.c'),
+    files('../../plugins/virtual-machine/vm-ping.c', '../../plugins/virtual-machine/vm-xml.c'),
     c_args: '-Dg_get_monotonic_time=read_simulated_clock', include_directories: guest_inc,
-    dependencies: [cluster_resource_dep, check_dep, libvirt_dep]), suite: 'plugins', env: test_env, timeout: 120)
+    dependencies: [cluster_resource_dep, check_dep, libvirt_dep, dependency('libxml-2.0')]), suite: 'plugins', env: test_env, timeout: 120)
   test('virtual-machine-type', executable('test-virtual-machine', 'test-virtual-machine.c', include_directories: root_inc,
     dependencies: [module_host_dep, libvirt_dep]), suite: 'plugins', env: test_env, depends: modules, timeout: 120)
 endif
+
+test('service-grace', executable('test-service-grace', 'test-service-grace.c', 'systemd-stand-in.c', include_directories: root_inc,
+  dependencies: module_host_dep), suite: 'plugins', env: test_env, depends: modules, timeout: 60)
+
+test('file-server', executable('test-file-server', 'test-file-server.c', files('../../plugins/file-system/mount-server.c'),
+  include_directories: [root_inc, include_directories('../../plugins/file-system')],
+  dependencies: [module_host_dep, cluster_multipath_dep, cluster_reach_dep]), suite: 'plugins', env: test_env)
 
 election_test = executable('test-replica-election', 'test-replica-election.c', replica_election_sources,
   include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [glib_dep, check_dep])

@@ -197,6 +197,37 @@ START_TEST (a_stop_is_a_failure_and_a_pause_is_not)
 }
 END_TEST
 
+/* The wait ends 0: with a start by hand, 1: with the control verb, 2: after StopGraceMs, 3: with an offline. */
+START_TEST (a_clean_shutdown_is_no_failure)
+{
+  ClusterResource *resource = module_host_get_resource (host);
+  g_autofree char *admission = g_strdup_printf ("%s/%s.start", directory, resource->id);
+  g_autofree char *hasty =
+    g_strdup_printf ("{'ConfigFile': <'%s'>, 'Hypervisor': <'" URI "'>, 'StopGraceMs': <@u 0>}", config);
+  g_autoptr(GVariant) output = NULL;
+
+  run (module_host_online);
+  virDomainShutdown (domain);
+  ck_assert (module_host_wait_failure (host, 20000, NULL) && !module_host_is_certain (host));
+  ck_assert (module_host_is_alive (host, NULL));
+  ck_assert_int_eq (virDomainIsActive (domain), 0);
+  ck_assert (g_file_test (admission, G_FILE_TEST_EXISTS));
+  ck_assert_uint_eq (cluster_resource_get_restart_count (resource), 1);
+  if (_i == 0)
+    virDomainCreate (domain);
+  else if (_i == 1)
+    ck_assert_int_eq (module_host_control (host, "start", "{}", &output, NULL), CLUSTER_RESOURCE_DONE);
+  else if (_i == 2)
+    module_host_set (host, hasty);
+  else
+    run (module_host_offline);
+  ck_assert_int_eq (module_host_is_alive (host, NULL), _i != 3);
+  ck_assert_int_eq (module_host_control (host, "start", "{}", &output, NULL), CLUSTER_RESOURCE_FAILED);
+  ck_assert_int_eq (virDomainIsActive (domain), _i != 3);
+  ck_assert (!g_file_test (admission, G_FILE_TEST_EXISTS));
+}
+END_TEST
+
 START_TEST (a_check_names_what_is_missing)
 {
   g_autoptr(GVariant) output = NULL;
@@ -294,6 +325,7 @@ main (void)
   tcase_add_loop_test (tests, only_a_newer_config_file_is_applied, 0, 2);
   tcase_add_test (tests, adoption_leaves_the_running_state_alone);
   tcase_add_test (tests, a_stop_is_a_failure_and_a_pause_is_not);
+  tcase_add_loop_test (tests, a_clean_shutdown_is_no_failure, 0, 4);
   tcase_add_test (tests, a_check_names_what_is_missing);
   tcase_add_test (tests, a_check_finds_obstacles_to_a_migration);
   tcase_add_test (tests, the_guest_of_another_resource_is_left_alone);
