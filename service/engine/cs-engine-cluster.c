@@ -19,6 +19,7 @@
 #include "cs-retry.h"
 #include "cs-review-gossip.h"
 #include "cs-review-schedule.h"
+#include "cs-reviews.h"
 #include "cs-room-keeper.h"
 #include "cs-run.h"
 #include "cs-sbd-check.h"
@@ -148,6 +149,7 @@ cs_engine_machine_changed (CsEngine *self, gboolean may_be_own, const CsClock *n
 {
   self->now = *now;
   cs_retry_note_machine_change (self, may_be_own);
+  self->reviews->machine_changed_us = now->wall_us;
   cs_review_schedule_all (self);
 }
 

@@ -210,6 +210,7 @@ engine_dep = declare_dependency(
     'placement/cs-colocation.c',
     'placement/cs-failover-history.c',
     'placement/cs-first-owner.c',
+    'placement/cs-fitness.c',
     'placement/cs-followers.c',
     'placement/cs-forecast-moves.c',
     'placement/cs-forecast.c',

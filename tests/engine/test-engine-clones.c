@@ -42,7 +42,7 @@ START_TEST (a_counted_instance_finds_another_node)
   ck_assert_instances ("web-0", "n1");
   ck_assert_fine (team_do (team, 1, "node:n3", "ConfirmDown", NULL, TEAM_CONFIRM));
   team_run (team, 1000);
-  ck_assert_instances ("web-0", "n1 n2");
+  ck_assert_instances ("web-0", "n1 n4"); /* the last start on n2 failed */
   team_set ("group:web", "{'InstanceCount': <@u 4>}");
   team_run (team, 1000);
   ck_assert_instances ("web-0", "n1 n2 n4");

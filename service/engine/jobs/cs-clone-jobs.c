@@ -7,6 +7,7 @@
 #include "cs-clone-placement.h"
 #include "cs-clone-state.h"
 #include "cs-engine-state.h"
+#include "cs-failover-history.h"
 #include "cs-instances.h"
 #include "cs-object-keys.h"
 #include "cs-ownership.h"
@@ -56,7 +57,7 @@ cs_clone_jobs_why_not_moved (CsEngine *self, const CsJobRun *run, const char *wh
 {
   CsGroup *primary = cs_model_get_group (self->model, run->part_id);
 
-  if (primary != NULL && cs_clone_placement_get_back_off (self, primary, run->node_id) > 0)
+  if (primary != NULL && cs_failover_get_back_off (self, primary, run->node_id) > 0)
     return _("the promotion failed; for details, run: cluster events --kind promote-failed");
   return why_not != NULL ? why_not : _("a newer request or a failure moved it elsewhere");
 }

@@ -13,8 +13,7 @@
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-failback.h"
-#include "cs-failed-starts.h"
-#include "cs-failover-history.h"
+#include "cs-fitness.h"
 #include "cs-followers.h"
 #include "cs-live-moves.h"
 #include "cs-moves.h"
@@ -23,7 +22,6 @@
 #include "cs-ownership.h"
 #include "cs-placement-rules.h"
 #include "cs-placement.h"
-#include "cs-reachability.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
 #include "cs-ties.h"
@@ -86,14 +84,15 @@ static gboolean
 may_go_back_to (CsEngine    *self,
                 CsPlacement *placement,
                 CsGroup     *group,
-                CsNode      *node)
+                CsNode      *node,
+                gint64      *wait_us)
 {
   g_autofree char *why_not = NULL;
   g_autoptr(GPtrArray) members = NULL;
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
-  CsFailedStart start;
+  gint64 barred_us;
 
-  if (g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_FAILBACK), "none") || cs_failed_starts_find_obstacle (self, group, node->id, &start))
+  if (g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_FAILBACK), "none"))
     return FALSE;
   if (is_chosen (self, group) && cs_engine_get_revision (self, CS_OBJECT_NODE, node->id, "Membership") < cs_ownership_get_token (self, group))
     return FALSE;
@@ -102,32 +101,15 @@ may_go_back_to (CsEngine    *self,
   why_not = cs_placement_why_not (placement, group, node);
   if (why_not == NULL)
     why_not = cs_colocation_why_not (placement, group, node);
-  if (why_not == NULL)
-    why_not = cs_reachability_why_rather_not (placement, group, node);
   members = cs_ties_collect (self->model, group);
   for (guint i = 0; i < members->len; i++)
     if (cs_placement_would_share (placement, members->pdata[i], node)
         || (cs_parts[((CsGroup *) members->pdata[i])->part].is_scored && is_behind (self, members->pdata[i], node)))
       return FALSE;
-  return why_not == NULL;
-}
-
-/* Microseconds until no group of the tie has a recent failure on the node. */
-static gint64
-get_barred (CsEngine *self,
-            CsGroup  *group,
-            CsNode   *node)
-{
-  g_autoptr(GPtrArray) members = cs_ties_collect (self->model, group);
-  gint64 longest_us = 0;
-
-  for (guint i = 0; i < members->len; i++)
-    {
-      gint64 barred_us = cs_failover_get_barred (self, members->pdata[i], node);
-
-      longest_us = MAX (longest_us, barred_us);
-    }
-  return longest_us;
+  barred_us = why_not == NULL ? cs_fitness_get_wait (placement, group, node, CS_TO_IMPROVE) : G_MAXINT64;
+  if (barred_us != 0)
+    *wait_us = MIN (*wait_us, barred_us);
+  return barred_us == 0;
 }
 
 /* The node that the group's rules prefer most, if they prefer it to the owner. */
@@ -143,16 +125,10 @@ favorite_node (CsEngine    *self,
   for (guint i = 0; i < placement->nodes->len; i++)
     {
       CsNode *node = placement->nodes->pdata[i];
-      gint64 its_score = cs_placement_rules_get_score (self->model, group, node), barred_us;
+      gint64 its_score = cs_placement_rules_get_score (self->model, group, node);
 
-      if (its_score <= score || !may_go_back_to (self, placement, group, node))
+      if (its_score <= score || !may_go_back_to (self, placement, group, node, wait_us))
         continue;
-      barred_us = get_barred (self, group, node);
-      if (barred_us != 0)
-        {
-          *wait_us = MIN (*wait_us, barred_us);
-          continue;
-        }
       favorite = node;
       score = its_score;
     }
@@ -176,14 +152,9 @@ better_node (CsEngine    *self,
   for (guint i = 0; preferred[i] != NULL && !g_str_equal (preferred[i], cs_group_get_owner (group)); i++)
     {
       CsNode *node = cs_model_get_node (self->model, preferred[i]);
-      gint64 barred_us;
 
-      if (node == NULL || cs_placement_rules_get_score (self->model, group, node) < score || !may_go_back_to (self, placement, group, node))
-        continue;
-      barred_us = get_barred (self, group, node);
-      if (barred_us == 0)
+      if (node != NULL && cs_placement_rules_get_score (self->model, group, node) >= score && may_go_back_to (self, placement, group, node, wait_us))
         return node;
-      *wait_us = MIN (*wait_us, barred_us);
     }
   return NULL;
 }

@@ -19,22 +19,6 @@
 
 /* Keeps the cluster's own decisions from rebooting a guest, and from repeating a failed migration without end. */
 
-/* Whether @group still runs where its last migration failed. The loss of that target says nothing about other nodes. */
-static gboolean
-has_stayed (CsEngine *self, CsGroup *group)
-{
-  CsMigration migration = cs_migration_read (group);
-  CsResource *guest;
-  CsNode *target;
-
-  if (!cs_migration_has_failed (&migration))
-    return FALSE;
-  guest = cs_model_get_resource (self->model, migration.resource);
-  target = cs_model_get_node (self->model, migration.target);
-  return guest != NULL && guest->state == CS_RESOURCE_ONLINE && target != NULL && cs_node_is_admitted (target)
-         && !cs_migration_is_declined (self, group);
-}
-
 /* Returns why the cluster cannot migrate a running guest in the tie of @group at all, or NULL. */
 char *
 cs_live_moves_why_not (CsEngine *self, CsGroup *group)
@@ -83,7 +67,8 @@ cs_live_moves_are_paused (CsEngine *self, CsGroup *group)
   g_autofree char *conflict = cs_live_moves_why_no_restart (self, group, TRUE);
 
   for (guint i = 0; i < members->len; i++)
-    if (has_stayed (self, members->pdata[i]) && cs_migration_get_age (self, members->pdata[i]) < CS_MIGRATION_PAUSE_US)
+    if (cs_migration_has_stayed (self, members->pdata[i])
+        && cs_migration_get_age (self, members->pdata[i]) < CS_MIGRATION_PAUSE_US)
       return TRUE;
   return why_not != NULL || conflict != NULL;
 }
@@ -93,13 +78,9 @@ cs_live_moves_are_paused (CsEngine *self, CsGroup *group)
 gboolean
 cs_live_moves_choose (CsPlacement *placement, CsGroup *group, CsPlace *place)
 {
-  g_autoptr (GPtrArray) members = cs_ties_collect (placement->engine->model, group);
-
-  for (guint i = 0; i < members->len; i++)
-    if (has_stayed (placement->engine, members->pdata[i]))
-      placement->failed_targets |= cs_engine_group_run (members->pdata[i])->migration.failed_targets;
+  placement->is_live = TRUE;
   cs_placement_choose (placement, group, CS_PLACE_BEST, cs_group_get_owner (group), place);
-  placement->failed_targets = 0;
+  placement->is_live = FALSE;
   return place->node != NULL;
 }
 
@@ -125,7 +106,7 @@ cs_live_moves_why_no_drain (CsEngine *self, CsGroup *group)
   if (conflict != NULL)
     return conflict;
   for (guint i = 0; i < members->len; i++)
-    if (has_stayed (self, members->pdata[i]) && !has_untried_node (self, group))
+    if (cs_migration_has_stayed (self, members->pdata[i]) && !has_untried_node (self, group))
       return cs_migration_describe_failure (self, members->pdata[i]);
   return cs_live_moves_why_not (self, group);
 }

@@ -7,13 +7,12 @@
 #include "cs-colocation.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
-#include "cs-failover-history.h"
+#include "cs-fitness.h"
 #include "cs-live-moves.h"
 #include "cs-migration.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-placement-rules.h"
-#include "cs-reachability.h"
 #include "cs-rebalance.h"
 #include "cs-ties.h"
 
@@ -56,14 +55,13 @@ is_acceptable (CsPlacement *placement, CsGroup *group, CsNode *from, CsNode *to)
   g_autofree const char **preferred = cs_properties_get_strv (&group->properties, CS_GROUP_PREFERRED_OWNERS);
   g_autofree char *own = cs_placement_why_not (placement, group, to);
   g_autofree char *tied = own == NULL ? cs_colocation_why_not (placement, group, to) : NULL;
-  g_autofree char *unreachable = cs_reachability_why_rather_not (placement, group, to);
 
   if (g_strv_contains (preferred, from->id)
       && (!g_strv_contains (preferred, to->id)
           || cs_properties_get_boolean (&group->properties, CS_GROUP_AUTO_FAILBACK)))
     return FALSE;
-  return own == NULL && tied == NULL && unreachable == NULL && !cs_placement_is_crossed (placement, group, to)
-         && cs_failover_get_barred (placement->engine, group, to) == 0
+  return own == NULL && tied == NULL && !cs_placement_is_crossed (placement, group, to)
+         && cs_fitness_get_wait (placement, group, to, CS_TO_IMPROVE) == 0
          && cs_placement_rules_get_score (model, group, to) >= cs_placement_rules_get_score (model, group, from)
          && cs_anchors_count_preferred (placement, group, to) >= cs_anchors_count_preferred (placement, group, from);
 }

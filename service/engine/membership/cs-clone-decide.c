@@ -167,7 +167,7 @@ await_back_offs (CsPlacement *placement, CsGroup *primary, gboolean is_dependent
   for (guint i = 0; i < primary->clone->instances->len && primary->failovers->len > 0; i++)
     {
       gint64 wait_us =
-        cs_clone_placement_get_back_off (engine, primary, ((CsGroup *) primary->clone->instances->pdata[i])->node);
+        cs_failover_get_back_off (engine, primary, ((CsGroup *) primary->clone->instances->pdata[i])->node);
 
       if (wait_us > 0)
         cs_due_coordinate_at (engine, engine->now.steady_us + wait_us);

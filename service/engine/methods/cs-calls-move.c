@@ -11,6 +11,7 @@
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-fitness.h"
 #include "cs-followers.h"
 #include "cs-group-steps.h"
 #include "cs-level.h"
@@ -21,7 +22,6 @@
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-placement.h"
-#include "cs-reachability.h"
 #include "cs-ties.h"
 
 /* Calls that send a group to another node. */
@@ -57,7 +57,7 @@ take_named (CsEngine    *self,
   if (why_not == NULL)
     why_not = cs_colocation_why_not (placement, group, place->node);
   if (why_not == NULL)
-    why_not = cs_reachability_why_not (placement, group, place->node);
+    why_not = cs_fitness_why_barred (placement, group, place->node, CS_TO_OBEY);
   if (why_not == NULL)
     return TRUE;
   text = g_strdup_printf (group->clone != NULL ? _("node “%s” cannot be promoted: %s") : _("node “%s” cannot run it: %s"),

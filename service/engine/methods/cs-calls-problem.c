@@ -10,7 +10,6 @@
 #include "cs-engine-state.h"
 #include "cs-failed-starts.h"
 #include "cs-failover-history.h"
-#include "cs-followers.h"
 #include "cs-level.h"
 #include "cs-method-handlers.h"
 #include "cs-problem-watch.h"
@@ -154,9 +153,9 @@ cs_method_group_clear_failures (CsEngine *self, CsRequest *request)
   change = cs_engine_new_change (self, request);
   for (guint i = 0; i < group->resources->len; i++)
     cs_failed_starts_clear (self, change, group->resources->pdata[i], node);
-  cs_failover_backdate (self, change, group, node, CS_PULL_AGAIN_US);
+  cs_failover_backdate (self, change, group, node, CS_RECENT_FAILURE_US);
   for (guint i = 0; cs_group_is_clone (group) && i < group->primaries->len; i++)
-    cs_failover_backdate (self, change, group->primaries->pdata[i], node, CS_PULL_AGAIN_US);
+    cs_failover_backdate (self, change, group->primaries->pdata[i], node, CS_RECENT_FAILURE_US);
   cs_calls_note_operator (self, change, request, "failures-reset", _("Failed starts cleared"));
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }

@@ -275,12 +275,13 @@ note_record (Step *step)
     return;
   run->revision = revision;
   if (state == CS_MIGRATION_NONE)
-    run->failed_targets = 0;
+    g_clear_pointer (&run->failed_targets, g_hash_table_unref);
   else if (cs_migration_has_failed (&step->record) && run->failed_move != step->record.move)
     {
       run->failed_move = step->record.move;
-      run->has_failed_again = (run->failed_targets & cs_retry_get_node_bit (step->record.target)) != 0;
-      run->failed_targets |= cs_retry_get_node_bit (step->record.target);
+      if (run->failed_targets == NULL)
+        run->failed_targets = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+      run->has_failed_again = !g_hash_table_add (run->failed_targets, g_strdup (step->record.target));
     }
   run->seen_us = self->now.steady_us;
   run->work = CS_WORK_NEW;

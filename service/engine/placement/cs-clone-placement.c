@@ -3,7 +3,6 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cs-agreed-time.h"
 #include "cs-attributes.h"
 #include "cs-clone-placement.h"
 #include "cs-doubt.h"
@@ -19,11 +18,6 @@
 #include "cs-shutdown-state.h"
 
 /* Which nodes can own the parts of a clone, and which of them is promoted. */
-
-#define FIRST_BACK_OFF_US G_TIME_SPAN_SECOND
-#define LONGEST_BACK_OFF_US G_TIME_SPAN_MINUTE
-/* Older failures do not lengthen the back-off. */
-#define FAILURE_PERIOD_US (10 * G_TIME_SPAN_MINUTE)
 
 /* Whether @node owns a part other than @except, or is about to. */
 static gboolean
@@ -178,35 +172,6 @@ cs_clone_placement_why_no_switchover (CsPlacement *self, CsGroup *group, CsNode 
       || (owner->is_local && self->engine->shutdown->is_begun))
     return NULL;
   return g_strdup (objection);
-}
-
-/* Returns the microseconds for which @node is passed over because the role has failed there. */
-gint64
-cs_clone_placement_get_back_off (CsEngine *engine, CsGroup *primary, const char *node)
-{
-  gint64 now_us = cs_agreed_time_get (engine), last_us = 0, wait_us = 0, when_us;
-  GVariantIter iter;
-  const char *from;
-  gboolean has_failed;
-
-  g_variant_iter_init (&iter, cs_properties_get (&primary->properties, CS_GROUP_FAILOVERS));
-  while (g_variant_iter_next (&iter, "(x&sb)", &when_us, &from, &has_failed))
-    if (has_failed && g_str_equal (from, node) && when_us > now_us - FAILURE_PERIOD_US
-        && when_us < now_us + LONGEST_BACK_OFF_US)
-      {
-        last_us = MAX (last_us, when_us);
-        wait_us = CLAMP (2 * wait_us, FIRST_BACK_OFF_US, LONGEST_BACK_OFF_US);
-      }
-  return MAX (last_us + wait_us - now_us, 0);
-}
-
-/* Returns why the cluster does not choose @node by itself at the moment, or NULL. An operator may still name it. */
-char *
-cs_clone_placement_why_not_yet (CsEngine *engine, CsGroup *part, CsNode *node)
-{
-  if (part->part != CS_PART_PRIMARY || cs_clone_placement_get_back_off (engine, part, node->id) == 0)
-    return NULL;
-  return g_strdup (_("it failed as primary and is tried again shortly"));
 }
 
 /* Whether the instance of @clone on @node does not pass its health check. */

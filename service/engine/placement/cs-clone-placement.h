@@ -13,8 +13,6 @@ guint cs_clone_placement_count_instances (const CsPlacement *self, const CsGroup
 char *cs_clone_placement_why_not (CsPlacement *self, CsGroup *part, CsNode *node);
 const char *cs_clone_placement_get_objection (CsGroup *primary);
 char *cs_clone_placement_why_no_switchover (CsPlacement *self, CsGroup *group, CsNode *node);
-char *cs_clone_placement_why_not_yet (CsEngine *engine, CsGroup *part, CsNode *node);
-gint64 cs_clone_placement_get_back_off (CsEngine *engine, CsGroup *primary, const char *node);
 gboolean cs_clone_placement_is_sick (const CsGroup *clone, const char *node);
 gint64 cs_clone_placement_rank (CsEngine *engine, CsGroup *primary, CsNode *node);
 CsWhy *cs_clone_placement_why_wait (CsEngine *engine, CsGroup *primary, CsNode *best, gint64 *until_us);

@@ -9,6 +9,7 @@
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-failover-history.h"
+#include "cs-fitness.h"
 #include "cs-followers.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -191,11 +192,11 @@ has_provider_failed (CsPlacement *placement, CsGroup *group, CsNode *node)
 
   for (guint i = 1; i < needed->len; i++)
     {
-      gint64 rest_us = cs_failover_get_rest (engine, needed->pdata[i], node, CS_PULL_AGAIN_US);
+      gint64 rest_us = cs_fitness_get_wait (placement, needed->pdata[i], node, CS_TO_FOLLOW);
 
       if (rest_us == 0 || is_at (placement, needed->pdata[i], node))
         continue;
-      cs_placement_look_again (placement, MIN (rest_us, CS_PULL_AGAIN_US));
+      cs_placement_look_again (placement, MIN (rest_us, CS_RECENT_FAILURE_US));
       return TRUE;
     }
   return FALSE;

@@ -11,6 +11,9 @@
 
 /* A group's recent failovers, which bar nodes and count against FailoverThreshold. */
 
+#define FIRST_BACK_OFF_US G_TIME_SPAN_SECOND
+#define LONGEST_BACK_OFF_US G_TIME_SPAN_MINUTE
+
 /* The instances of a clone share one record. Returns the id of the group that stores it. */
 static const char *
 get_keeper (CsGroup *group)
@@ -72,11 +75,24 @@ cs_failover_get_rest (CsEngine *self, CsGroup *group, CsNode *node, gint64 age_u
   return (gint64) MIN ((guint64) last_failure_us (group, node, begin_us) - (guint64) begin_us, G_MAXINT64);
 }
 
-/* Microseconds until the last failure of the group on the node has left the window; 0: none is in it. */
+/* Returns the microseconds for which @node is passed over because the role has failed there. */
 gint64
-cs_failover_get_barred (CsEngine *self, CsGroup *group, CsNode *node)
+cs_failover_get_back_off (CsEngine *engine, CsGroup *primary, const char *node)
 {
-  return cs_failover_get_rest (self, group, node, cs_agreed_time_get (self) - period_begin_us (self, group));
+  gint64 now_us = cs_agreed_time_get (engine), last_us = 0, wait_us = 0, when_us;
+  GVariantIter iter;
+  const char *from;
+  gboolean has_failed;
+
+  g_variant_iter_init (&iter, cs_properties_get (&primary->properties, CS_GROUP_FAILOVERS));
+  while (g_variant_iter_next (&iter, "(x&sb)", &when_us, &from, &has_failed))
+    if (has_failed && g_str_equal (from, node) && when_us > now_us - CS_RECENT_FAILURE_US
+        && when_us < now_us + LONGEST_BACK_OFF_US)
+      {
+        last_us = MAX (last_us, when_us);
+        wait_us = CLAMP (2 * wait_us, FIRST_BACK_OFF_US, LONGEST_BACK_OFF_US);
+      }
+  return MAX (last_us + wait_us - now_us, 0);
 }
 
 /* Returns why a failover may not return to a node that it has tried, or NULL. */
@@ -95,22 +111,24 @@ cs_failover_why_not_again (CsEngine *self, CsGroup *group, CsNode *node)
                                          : _("the group already failed there"));
 }
 
-/* Counts a failover from the present owner. */
+/* Counts a failover from the present owner. If the group is leaving it after a failure, its fencing adds none. */
 void
 cs_failover_note (CsEngine *self, CsTransaction *change, CsGroup *group, gboolean has_failed)
 {
   gint64 begin_us = period_begin_us (self, group), when;
   GVariantBuilder builder;
   GVariantIter iter;
-  const char *from;
-  gboolean failed;
+  const char *from = "";
+  gboolean failed = FALSE;
 
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("a(xsb)"));
   g_variant_iter_init (&iter, cs_properties_get (&group->properties, CS_GROUP_FAILOVERS));
   while (g_variant_iter_next (&iter, "(x&sb)", &when, &from, &failed))
     if (when > begin_us)
       g_variant_builder_add (&builder, "(xsb)", when, from, failed);
-  g_variant_builder_add (&builder, "(xsb)", cs_agreed_time_get (self), cs_group_get_owner (group), has_failed);
+  if (has_failed || !failed || when <= begin_us || !g_str_equal (from, cs_group_get_owner (group))
+      || cs_engine_get_revision (self, CS_OBJECT_GROUP, group->id, "Failovers") <= cs_ownership_get_token (self, group))
+    g_variant_builder_add (&builder, "(xsb)", cs_agreed_time_get (self), cs_group_get_owner (group), has_failed);
   cs_engine_set (change, CS_OBJECT_GROUP, get_keeper (group), "Failovers", g_variant_builder_end (&builder));
 }
 
@@ -141,8 +159,9 @@ cs_failover_backdate (CsEngine *self, CsTransaction *change, CsGroup *group, CsN
   cs_transaction_set (change, key, after);
 }
 
-static gboolean
-is_failing_over (CsGroup *group)
+/* Whether the present move of @group has been counted as a failover. */
+gboolean
+cs_failover_is_counted (CsGroup *group)
 {
   for (guint i = 0; i < group->resources->len; i++)
     if (cs_engine_resource_run (group->resources->pdata[i])->recovery.step == CS_RECOVERY_LEAVING)
@@ -161,7 +180,7 @@ cs_failover_take_back (CsEngine *self, CsTransaction *change, CsGroup *group)
 
   if (count > 0)
     g_variant_get_child (all, count - 1, "(x&sb)", NULL, &from, NULL);
-  if (!g_str_equal (from, cs_group_get_owner (group)) || !is_failing_over (group))
+  if (!g_str_equal (from, cs_group_get_owner (group)) || !cs_failover_is_counted (group))
     return;
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("a(xsb)"));
   for (gsize i = 0; i + 1 < count; i++)

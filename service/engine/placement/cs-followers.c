@@ -6,7 +6,7 @@
 #include "cs-clone-placement.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
-#include "cs-failover-history.h"
+#include "cs-fitness.h"
 #include "cs-followers.h"
 #include "cs-ownership.h"
 #include "cs-phase.h"
@@ -104,7 +104,7 @@ cs_followers_why_no_pull (CsPlacement *placement, CsGroup *primary, CsNode *node
 char *
 cs_followers_why_not_again (CsPlacement *placement, CsGroup *primary, CsNode *node)
 {
-  if (!placement->ignores_failures && cs_failover_get_rest (placement->engine, primary, node, CS_PULL_AGAIN_US) > 0)
+  if (!placement->ignores_failures && cs_fitness_get_wait (placement, primary, node, CS_TO_FOLLOW) > 0)
     return g_strdup_printf (
       _("it recently failed as the primary of “%s” (“cluster group clear %s” allows another try)"),
          cs_group_get_name (primary), CS_WORD (cs_group_get_name (primary)));
@@ -198,8 +198,7 @@ cs_followers_get_wait (CsPlacement *placement, CsGroup *group)
   for (guint i = 0; members != NULL && i < members->len; i++)
     for (guint j = 0; j < placement->nodes->len; j++)
       {
-        gint64 rest_us =
-          cs_failover_get_rest (placement->engine, members->pdata[i], placement->nodes->pdata[j], CS_PULL_AGAIN_US);
+        gint64 rest_us = cs_fitness_get_wait (placement, members->pdata[i], placement->nodes->pdata[j], CS_TO_FOLLOW);
 
         if (rest_us > 0 && (wait_us == 0 || rest_us < wait_us))
           wait_us = rest_us;

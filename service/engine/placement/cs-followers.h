@@ -3,9 +3,6 @@
 
 #include "cs-placement.h"
 
-/* For this long, a dependent does not take a provider back to a node on which that provider has failed. */
-#define CS_PULL_AGAIN_US (10 * G_TIME_SPAN_MINUTE)
-
 gboolean cs_followers_is_vacant (CsPlacement *placement, CsGroup *group);
 gboolean cs_followers_pulls (CsPlacement *placement, CsGroup *group);
 gboolean cs_followers_is_stranded (CsPlacement *placement, CsGroup *member, CsGroup *primary);

@@ -4,6 +4,7 @@
 #include "cs-clone-placement.h"
 #include "cs-clone.h"
 #include "cs-engine-state.h"
+#include "cs-fitness.h"
 #include "cs-instance-choice.h"
 #include "cs-placement-rules.h"
 #include "cs-probe-state.h"
@@ -24,11 +25,12 @@ is_in_use (CsPlacement *placement, CsGroup *instance)
 static gint64
 score_instance (CsPlacement *placement, CsGroup *instance)
 {
-  CsModel *model = placement->engine->model;
+  CsNode *node = cs_model_get_node (placement->engine->model, instance->node);
+  gint64 score = cs_placement_rules_get_score (placement->engine->model, instance, node);
 
-  return is_in_use (placement, instance)
-           ? G_MAXINT64
-           : cs_placement_rules_get_score (model, instance, cs_model_get_node (model, instance->node));
+  if (is_in_use (placement, instance))
+    return G_MAXINT64;
+  return cs_fitness_rate (placement, instance, node) * G_MAXUINT32 + CLAMP (score, -G_MAXINT32, G_MAXINT32);
 }
 
 static gint64
@@ -44,8 +46,8 @@ rank_instance (CsPlacement *placement, CsGroup *instance)
   return rank * G_MAXINT - cs_placement_get_load (placement, node);
 }
 
-/* The first in this order gets an instance first and loses it last: one that is in use, then by the placement rules,
- * then by rank. */
+/* The first in this order gets an instance first and loses it last: one that is in use, then by fitness, by the
+ * placement rules and by rank. */
 static int
 compare_ranks (gconstpointer a, gconstpointer b, gpointer placement)
 {

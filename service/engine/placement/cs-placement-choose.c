@@ -10,28 +10,23 @@
 #include "cs-colocation.h"
 #include "cs-dictionary.h"
 #include "cs-engine-state.h"
-#include "cs-failed-starts.h"
-#include "cs-failover-history.h"
+#include "cs-fitness.h"
 #include "cs-followers.h"
 #include "cs-group-links.h"
 #include "cs-placement-rules.h"
 #include "cs-placement.h"
 #include "cs-preemption.h"
-#include "cs-reachability.h"
-#include "cs-reviews.h"
 #include "cs-spread.h"
 #include "cs-ties.h"
 
 /* Which of the nodes that can own a group gets it. Source: Microsoft's rules for the next owner. */
-
-/* For this long, a group that keeps failing displaces no rival from a node on which it has failed. */
-#define DISPLACE_AGAIN_US G_TIME_SPAN_HOUR
 
 /* One node as a group sees it. */
 typedef struct
 {
   CsNode *node;
   gboolean is_crossed;  /* has a group with a word in common */
+  gboolean is_fit;
 } Candidate;
 
 /* The list of the group: preferred owners in order, then the others by their numbers. @n_preferred: (out): how many of the former. */
@@ -71,6 +66,7 @@ collect (CsPlacement     *self,
   for (guint i = 0; i < list->len; i++)
     {
       Candidate candidate = { list->pdata[i], FALSE };
+      g_auto(CsFitness) fitness = { CS_FIT };
       g_autofree char *why = NULL;
 
       if (g_str_equal (candidate.node->id, from) && which != CS_PLACE_START)
@@ -78,10 +74,10 @@ collect (CsPlacement     *self,
       else
         why = cs_placement_why_not (self, group, candidate.node);
       if (why == NULL)
-        why = cs_clone_placement_why_not_yet (self->engine, group, candidate.node);
-      if (why == NULL && which == CS_PLACE_FAILURE)
-        why = cs_failover_why_not_again (self->engine, group, candidate.node);
-      if (why == NULL && which == CS_PLACE_FAILURE && cs_failover_get_rest (self->engine, group, candidate.node, DISPLACE_AGAIN_US) > 0)
+        fitness = cs_fitness_judge (self, group, candidate.node, 1 << which | (self->is_live ? CS_TO_MIGRATE : 0));
+      if (fitness.grade == CS_BARRED)
+        why = g_steal_pointer (&fitness.why);
+      if (why == NULL && which == CS_PLACE_FAILURE && cs_fitness_get_wait (self, group, candidate.node, CS_TO_DISPLACE) > 0)
         why = cs_colocation_why_displacing (self, group, candidate.node);
       if (why != NULL)
         {
@@ -89,6 +85,7 @@ collect (CsPlacement     *self,
             g_variant_builder_add (excluded, "{ss}", cs_node_get_name (candidate.node), why);
           continue;
         }
+      candidate.is_fit = fitness.grade == CS_FIT;
       candidate.is_crossed = cs_placement_would_share (self, group, candidate.node);
       g_array_append_val (candidates, candidate);
     }
@@ -226,14 +223,14 @@ keep_favorites (CsPlacement *self,
   return count > 1 && candidates->len == 1;
 }
 
-static gint64
-rate_by_obstacles (CsPlacement *self, CsGroup *group, CsNode *node)
+/* Keeps the fit candidates, or else the best of the last resorts. Returns: whether that decided the choice */
+static gboolean
+keep_fittest (CsPlacement *self, CsGroup *group, gint64 (*rate) (CsPlacement *, CsGroup *, CsNode *), GArray *candidates)
 {
-  CsFailedStart start;
-
-  if (cs_failed_starts_find_obstacle (self->engine, group, node->id, &start))
-    return 0;
-  return cs_reviews_have_other_ids (self->engine, group, node) ? 1 : 2;
+  for (guint i = 0; i < candidates->len; i++)
+    if (!g_array_index (candidates, Candidate, i).is_fit)
+      return keep_favorites (self, group, rate, candidates);
+  return FALSE;
 }
 
 /* Returns: (nullable): the rule that has left only one candidate */
@@ -242,8 +239,6 @@ apply_preferences (CsPlacement *self,
                    CsGroup     *group,
                    GArray      *candidates)
 {
-  if (cs_failed_starts_exist (self->engine) && keep_favorites (self, group, rate_by_obstacles, candidates))
-    return "NoObstacle";
   if (self->room_mode == CS_ROOM_DISPLACING && keep_favorites (self, group, rate_by_victims, candidates))
     return "Capacity";
   if (cs_group_links_has_any (self->engine->model, group) && keep_favorites (self, group, cs_anchors_count_preferred, candidates))
@@ -269,16 +264,6 @@ next_below (GPtrArray  *list,
   return NULL;
 }
 
-static gint64
-rate_by_last_start (CsPlacement *self,
-                    CsGroup     *group,
-                    CsNode      *node)
-{
-  CsFailedStart start;
-
-  return !cs_failed_starts_find (self->engine, group, node->id, &start);
-}
-
 static void
 pick_least_loaded (CsPlacement *self,
                    CsGroup     *group,
@@ -287,8 +272,6 @@ pick_least_loaded (CsPlacement *self,
 {
   g_autoptr(GPtrArray) nodes = g_ptr_array_sized_new (candidates->len);
 
-  if (cs_failed_starts_exist (self->engine))
-    keep_favorites (self, group, rate_by_last_start, candidates);
   for (guint i = 0; i < candidates->len; i++)
     g_ptr_array_add (nodes, g_array_index (candidates, Candidate, i).node);
   cs_spread_choose (self, group, nodes, place);
@@ -324,7 +307,7 @@ rank_alone (CsPlacement *self,
   return cs_clone_placement_rank (self->engine, primary, node);
 }
 
-/* The list of the group breaks ties. */
+/* The data comes first. Fitness breaks ties, and then the list of the group. */
 static CsNode *
 best_ranked (CsPlacement *self,
              CsGroup     *primary,
@@ -334,6 +317,7 @@ best_ranked (CsPlacement *self,
   g_autoptr(GArray) best = g_array_copy (candidates);
 
   keep_favorites (self, primary, rate, best);
+  keep_fittest (self, primary, cs_fitness_rate, best);
   return best->len > 0 ? g_array_index (best, Candidate, 0).node : NULL;
 }
 
@@ -467,17 +451,17 @@ cs_placement_choose (CsPlacement *self,
     narrow (self, group, cs_clone_placement_why_no_switchover, TRUE, candidates, &builder);
   place->node = keep_together (self, group, which, from, candidates, &builder);
   place->rule = "SameNode";
+  /* A start that may fail is worth a try before a rival is displaced. A start that clients cannot reach is not. */
   if (place->node == NULL && !is_election (group, which))
-    {
-      narrow (self, group, cs_reachability_why_not, which == CS_PLACE_BEST || which == CS_PLACE_FAILURE, candidates, &builder);
-      narrow (self, group, cs_reachability_why_rather_not, FALSE, candidates, &builder);
-    }
+    keep_fittest (self, group, cs_fitness_rate_reach, candidates);
   if (place->node == NULL && !is_election (group, which) && cs_group_links_is_any_enforcing (self->engine->model))
     narrow (self, group, cs_colocation_why_displacing, FALSE, candidates, &builder);
+  if (place->node == NULL && find_scored (self, group, which) == NULL && keep_fittest (self, group, cs_fitness_rate, candidates))
+    preference = "NoObstacle";
   if (place->node == NULL)
     keep_apart (candidates, &builder);
   excluded = g_variant_ref_sink (g_variant_builder_end (&builder));
-  if (place->node == NULL && find_scored (self, group, which) == NULL)
+  if (place->node == NULL && find_scored (self, group, which) == NULL && preference == NULL)
     preference = apply_preferences (self, group, candidates);
   if (place->node == NULL)
     pick (self, group, which, from, list, n_preferred, candidates, place);

@@ -9,6 +9,7 @@
 #include "cs-clone-placement.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
+#include "cs-failed-starts.h"
 #include "cs-group-links.h"
 #include "cs-level.h"
 #include "cs-local-state.h"
@@ -17,7 +18,6 @@
 #include "cs-placement.h"
 #include "cs-preemption.h"
 #include "cs-presence.h"
-#include "cs-recovery-state.h"
 #include "cs-shutdown-state.h"
 
 static guint64
@@ -153,6 +153,7 @@ cs_placement_new (CsEngine   *engine,
 
   self->engine = engine;
   self->admitted = admitted;
+  self->has_findings = cs_failed_starts_exist (engine);
   self->nodes = cs_model_list (engine->model, CS_OBJECT_NODE);
   g_ptr_array_sort (self->nodes, compare_numbers);
   self->loads = g_new0 (guint, self->nodes->len + 1);
@@ -227,8 +228,6 @@ why_node_cannot (CsPlacement *self,
 
   if (self->missing != NULL && g_hash_table_contains (self->missing, node->id))
     return g_strdup (_("it would also be down"));
-  if (self->failed_targets != 0 && (self->failed_targets & cs_retry_get_node_bit (node->id)) != 0)
-    return g_strdup (_("a live migration to it has failed"));
   if (!cs_node_is_admitted (node) && (self->admitted == NULL || !g_hash_table_contains (self->admitted, node->id)))
     return g_strdup_printf (_("its state is %s"), cs_node_describe_state (node));
   if (cs_properties_get_boolean (&node->properties, CS_NODE_STOPPED))

@@ -50,7 +50,8 @@ typedef enum
  * @owners: (nullable): only in a forecast: CsGroup → id of its supposed owner, or ""
  * @ready: (nullable): only in a forecast: set of the instances that have started on their supposed owners
  * @is_quiet: nobody reads the reasons and the inputs of a choice, which are costly
- * @failed_targets: nodes that are left out because a live migration to them has failed
+ * @is_live: guests must keep running, so a node to which their migration has failed is barred
+ * @has_findings: a failed start or a review may speak against some node
  * @nodes: (element-type CsNode): by their numbers
  * @is_counted: @loads is known; it is counted when it is first asked for
  * @loads: for each, how many groups that are to be online it has or is about to get
@@ -78,7 +79,8 @@ typedef struct
   GHashTable *owners;
   GHashTable *ready;
   gboolean is_quiet;
-  guint64 failed_targets;
+  gboolean is_live;
+  gboolean has_findings;
   GPtrArray *nodes;
   gboolean is_counted;
   guint *loads;

@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "cs-failover-history.h"
+#include "cs-fitness.h"
 #include "cs-preemption.h"
 
 /* Which groups give up their room for a group with a higher priority. */
-
-/* For this long, a group displaces nothing from a node on which it has failed. */
-#define DISPLACE_AGAIN_US G_TIME_SPAN_HOUR
 
 static gboolean
 can_yield (const CsRoom *room, const CsClaim *claim, const CsAccount *account)
@@ -30,7 +27,7 @@ make_room (CsEngine *engine, const CsRoom *room, const CsClaim *claim, CsAccount
   if (cs_room_fits (ledger, account, taken, &claim->amounts))
     return 0;
   if (claim->priority == ledger->lowest_priority || cs_group_is_held (claim->group)
-      || cs_failover_get_rest (engine, claim->group, account->node, DISPLACE_AGAIN_US) > 0)
+      || cs_fitness_get_wait (&(CsPlacement){ .engine = engine }, claim->group, account->node, CS_TO_DISPLACE) > 0)
     return -1;
   ranked = cs_account_rank_claims (account);
   for (guint i = 0; i < ranked->len && ((CsClaim *) ranked->pdata[i])->priority < claim->priority; i++)

@@ -5,7 +5,6 @@
 
 G_BEGIN_DECLS
 
-char *cs_reachability_why_not (CsPlacement *placement, CsGroup *group, CsNode *node);
 char *cs_reachability_why_rather_not (CsPlacement *placement, CsGroup *group, CsNode *node);
 
 G_END_DECLS

@@ -8,13 +8,12 @@
 #include "cs-clone.h"
 #include "cs-colocation.h"
 #include "cs-engine-state.h"
-#include "cs-failover-history.h"
+#include "cs-fitness.h"
 #include "cs-group-links.h"
 #include "cs-level.h"
 #include "cs-migration.h"
 #include "cs-ownership.h"
 #include "cs-phase.h"
-#include "cs-reachability.h"
 #include "cs-relocation-choice.h"
 #include "cs-ties.h"
 
@@ -96,18 +95,14 @@ may_approach (CsPlacement *placement, CsGroup *group, CsNode *node)
   g_autoptr(GPtrArray) members = cs_ties_collect (engine->model, group);
   g_autofree char *own = cs_placement_why_not (placement, group, node);
   g_autofree char *tied = cs_colocation_why_not (placement, group, node);
-  g_autofree char *unreachable = cs_reachability_why_rather_not (placement, group, node);
+  gint64 barred_us = cs_fitness_get_wait (placement, group, node, CS_TO_IMPROVE);
 
+  if (barred_us > 0)
+    cs_placement_look_again (placement, MIN (barred_us, LOOK_AGAIN_US));
   for (guint i = 0; i < members->len; i++)
-    {
-      gint64 barred_us = cs_failover_get_barred (engine, members->pdata[i], node);
-
-      if (barred_us > 0)
-        cs_placement_look_again (placement, MIN (barred_us, LOOK_AGAIN_US));
-      if (barred_us > 0 || cs_placement_find_rival (placement, members->pdata[i], node, CS_RIVAL_ANY) != NULL)
-        return FALSE;
-    }
-  return own == NULL && tied == NULL && unreachable == NULL;
+    if (cs_placement_find_rival (placement, members->pdata[i], node, CS_RIVAL_ANY) != NULL)
+      return FALSE;
+  return own == NULL && tied == NULL && barred_us == 0;
 }
 
 /* Moves @group to the node that has most of the providers that it prefers. */
@@ -189,7 +184,7 @@ is_worth_moving (CsRelocation *self, CsGroup *group, CsNode *node)
     if (is_chosen (placement, members->pdata[i]) || cs_placement_is_crossed (placement, members->pdata[i], node))
       return FALSE;
   for (guint i = 0; i < members->len; i++)
-    if (cs_failover_get_barred (engine, members->pdata[i], node) > 0
+    if ((i == 0 && cs_fitness_get_wait (placement, group, node, CS_TO_IMPROVE) > 0)
         || (self->is_in_window != NULL && !self->is_in_window (engine, members->pdata[i])))
       {
         cs_placement_look_again (placement, LOOK_AGAIN_US);

@@ -128,7 +128,7 @@ static CsPlaceCase
 get_case (CsPlacement *placement, CsGroup *group)
 {
   for (guint i = 0; i < placement->nodes->len && group->failovers->len > 0; i++)
-    if (cs_failover_get_barred (placement->engine, group, placement->nodes->pdata[i]) > 0)
+    if (cs_failover_get_rest (placement->engine, group, placement->nodes->pdata[i], CS_WHOLE_PERIOD_US) > 0)
       return CS_PLACE_FAILURE;
   return CS_PLACE_BEST;
 }

@@ -74,8 +74,8 @@ cs_fence_on_failure_look (CsEngine *self, CsResource *resource)
       message =
         g_strdup_printf (_("Node “%s” will be fenced because “%s” has failed on it (FenceOnFailure)"),
                             cs_node_get_name (cs_presence_get_local_node (self)), cs_resource_get_name (resource));
-      cs_engine_commit_own (self, cs_stop_failure_new_request (self, "FenceOnFailure", message), committed,
-                            resource->id);
+      cs_engine_commit_own (self, cs_stop_failure_new_request (self, resource->group, "FenceOnFailure", message),
+                            committed, resource->id);
     }
 }
 

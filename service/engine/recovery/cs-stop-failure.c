@@ -9,6 +9,7 @@
 #include "cs-engine-state.h"
 #include "cs-evacuation.h"
 #include "cs-event.h"
+#include "cs-failover-history.h"
 #include "cs-fencing-intent.h"
 #include "cs-fencing-order.h"
 #include "cs-group-links.h"
@@ -158,16 +159,20 @@ cs_stop_failure_get_means (CsEngine *self)
   return self->watch->timeout_ms != 0 ? CS_STOP_FAILURE_RESET : CS_STOP_FAILURE_CANNOT_FENCE;
 }
 
-/* Returns the transaction with which this node asks to be fenced because of the setting @rule. */
+/* Returns the transaction with which this node asks to be fenced because of the setting @rule. It counts as a
+ * failure of @group here, so that the node does not get the group straight back. */
 CsTransaction *
-cs_stop_failure_new_request (CsEngine *self, const char *rule, const char *message)
+cs_stop_failure_new_request (CsEngine *self, CsGroup *group, const char *rule, const char *message)
 {
   CsNode *here = cs_presence_get_local_node (self);
+  CsGroup *leaving = group->part == CS_PART_INSTANCE ? cs_clone_get_primary (group->clone, here->id) : group;
   CsTransaction *change;
 
   cs_engine_send_record (self);
   change = cs_engine_new_change (self, NULL);
   cs_ownership_require_node (self, change, here);
+  if (leaving != NULL && cs_ownership_is_mine (self, leaving) && !cs_failover_is_counted (leaving))
+    cs_failover_note (self, change, leaving, TRUE);
   if (cs_stop_failure_get_means (self) == CS_STOP_FAILURE_FENCE)
     cs_fencing_intend (self, change, here, rule);
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_CRITICAL, "fencing-wanted", here->path,
@@ -235,7 +240,8 @@ cs_stop_failure_look (CsEngine *self, CsResource *resource)
   run->is_fencing_asked = TRUE;
   message = g_strdup_printf (_("Node “%s” cannot stop “%s” and will be fenced (OnStopFailure)"),
                                 cs_node_get_name (here), cs_resource_get_name (resource));
-  cs_engine_commit_own (self, cs_stop_failure_new_request (self, "OnStopFailure", message), committed, resource->id);
+  cs_engine_commit_own (self, cs_stop_failure_new_request (self, resource->group, "OnStopFailure", message), committed,
+                        resource->id);
 }
 
 /* Another attempt to stop @resource has failed. Its monitor keeps trying, and reports each failure. */

@@ -28,7 +28,7 @@ typedef enum
 } CsStopFailure;
 
 CsStopFailure cs_stop_failure_get_means (CsEngine *self);
-CsTransaction *cs_stop_failure_new_request (CsEngine *self, const char *rule, const char *message);
+CsTransaction *cs_stop_failure_new_request (CsEngine *self, CsGroup *group, const char *rule, const char *message);
 CsStopFailure cs_stop_failure_choose (CsEngine *self, CsResource *resource);
 void cs_stop_failure_reported (CsEngine *self, CsResource *resource);
 void cs_stop_failure_look (CsEngine *self, CsResource *resource);

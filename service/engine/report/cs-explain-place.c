@@ -30,7 +30,7 @@ describe_rule (CsGroup       *group,
 {
   static const char *const words[][2] = {
     { "PreferredOwners", N_("preferred owner") },
-    { "NoObstacle", N_("the other nodes have obstacles or different user IDs") },
+    { "NoObstacle", N_("the other nodes are less fit") },
     { "PlacementRules", N_("placement rules") },
     { "PromotionScore", N_("promotion score") },
     { "NextNode", N_("next node") },

@@ -6,6 +6,7 @@
 #include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-explain.h"
+#include "cs-fitness.h"
 #include "cs-level.h"
 #include "cs-phrase.h"
 #include "cs-placement.h"
@@ -44,7 +45,36 @@ tell_standby (CsEngine *self, CsGroup *group, CsNode *node, gboolean is_next, Cs
                                                                      describe_age (self, time_us).text);
 }
 
-/* @group is a plain group or a primary role. Only @next, the target of a failover, can appear in the summary. */
+static void
+tell_fitness (CsPlacement *placement, CsGroup *group, CsNode *node, CsExplanation *explanation)
+{
+  static const struct
+  {
+    CsOccasion occasion;
+    CsGrade grade;
+    const char *format;
+  } cases[] = {
+    { CS_TO_START, CS_LAST_RESORT, N_("Node “%s” is a last resort for “%s” (%s): %s.") },
+      { CS_TO_FAIL_OVER, CS_BARRED, N_("Node “%s” is barred if a resource of “%s” fails (%s): %s.") },
+        { CS_TO_MIGRATE, CS_BARRED, N_("Node “%s” is barred for a drain of “%s” (%s): %s.") },
+          { CS_TO_IMPROVE, CS_BARRED, N_("Node “%s” is barred for a failback of “%s” (%s): %s.") },
+        };
+  gboolean fails_back = cs_properties_get_boolean (&group->properties, CS_GROUP_AUTO_FAILBACK);
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_auto(CsFitness) fitness = cs_fitness_judge (placement, group, node, cases[i].occasion);
+      g_autofree char *rest =
+        g_strdup_printf (_("for up to %s"), CS_DURATION ((fitness.rest_us / G_TIME_SPAN_MINUTE + 1) * 60000));
+
+      if (fitness.grade == cases[i].grade && (cases[i].occasion != CS_TO_IMPROVE || fails_back))
+        (cases[i].occasion & (CS_TO_START | CS_TO_IMPROVE) ? cs_explain_lead : cs_explain_say) (
+          explanation, _(cases[i].format), cs_node_get_name (node), cs_group_get_name (group),
+                          fitness.end != NULL ? _(fitness.end) : rest, fitness.why);
+    }
+}
+
+/* @group is a plain group or a primary role. @next is the target of a failover. */
 void
 cs_explain_standbys (CsEngine *self, CsGroup *group, const CsNode *next, CsExplanation *explanation)
 {
@@ -58,8 +88,10 @@ cs_explain_standbys (CsEngine *self, CsGroup *group, const CsNode *next, CsExpla
       CsNode *node = placement->nodes->pdata[i];
       g_autofree char *why_not = cs_placement_why_not (placement, group, node);
 
-      if (why_not == NULL && !g_str_equal (node->id, cs_group_get_owner (group)))
-        tell_standby (self, group, node, node == next, explanation);
+      if (why_not != NULL || g_str_equal (node->id, cs_group_get_owner (group)))
+        continue;
+      tell_fitness (placement, group, node, explanation);
+      tell_standby (self, group, node, node == next, explanation);
     }
 }
 

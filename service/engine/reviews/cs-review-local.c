@@ -14,6 +14,7 @@
 #include "cs-maintenance.h"
 #include "cs-migration-record.h"
 #include "cs-migration.h"
+#include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-probe-local.h"
@@ -24,6 +25,7 @@
 #include "cs-reviews.h"
 #include "cs-rules.h"
 #include "cs-run.h"
+#include "cs-traits.h"
 
 /*
  * One review on this node: the module's review, then a probe if the resource is not active here. The probe's result
@@ -34,6 +36,8 @@
 #define FAILURES_TOLERATED 1
 /* A copy that is back after each stop is then only reported. Its probe may pass on every node. */
 #define ESCALATIONS_MAX 5
+/* A failed start is reviewed within this time. */
+#define REVIEW_DELAY_US G_TIME_SPAN_MINUTE
 
 static CsNode *
 get_here (CsEngine *self)
@@ -258,15 +262,32 @@ is_repetition (GVariant *before, GVariant *after)
   return TRUE;
 }
 
-/* A start that failed on an obstacle says nothing about the node once the obstacle is gone. */
+/* A file, a package or a user has changed if the facts differ between two reviews as a standby. */
+static void
+follow_facts (CsEngine *self, CsReviewRun *review, CsResource *part, GVariant *before, GVariant *after)
+{
+  g_autoptr(GVariant) old_facts = cs_review_dup_facts (before), facts = cs_review_dup_facts (after);
+
+  if (!g_variant_equal (old_facts, facts))
+    review->changed_us = MAX (review->changed_us, review->standby_us);
+  review->standby_us = cs_ownership_is_mine (self, part->group) ? 0 : self->now.wall_us;
+}
+
+/* A passing review ends the record of a failed start if the obstacle of that time is gone, or if something that the
+ * start needs has changed since. Otherwise it only shows that reviews cannot see the cause. */
 static void
 follow_obstacle (CsEngine *self, CsReviewRun *review, CsResource *part, gboolean has_obstacle)
 {
+  gint64 device_us = cs_resource_has_trait (part, CS_TRAIT_NEEDS_DEVICE) ? self->reviews->machine_changed_us : 0;
+
   if (has_obstacle && review->blocked_since_us == 0)
     review->blocked_since_us = self->now.wall_us;
-  if (has_obstacle || review->blocked_since_us == 0)
+  if (has_obstacle || review->failure != NULL)
     return;
-  cs_failed_starts_note_repair (self, part, review->blocked_since_us);
+  if (review->blocked_since_us != 0)
+    cs_failed_starts_note_repair (self, part, review->blocked_since_us - REVIEW_DELAY_US, G_MAXINT64);
+  else if (review->standby_us != 0)
+    cs_failed_starts_note_repair (self, part, 0, MAX (review->changed_us, device_us));
   review->blocked_since_us = 0;
 }
 
@@ -293,6 +314,7 @@ finish (CsEngine *self, CsReviewRun *review, CsResource *part, const CsReport *p
   if (copy != NULL)
     g_variant_builder_add (&items, "(yss)", CLUSTER_REVIEW_COPY, "", copy);
   answer = g_variant_ref_sink (g_variant_builder_end (&items));
+  follow_facts (self, review, part, before, answer);
   if (!review->is_routine || !is_repetition (before, answer))
     cs_reviews_set (self, cs_model_get_local_node_id (self->model), review->id, answer);
   if (!cs_probe_applies (self, part, get_here (self)))

@@ -15,6 +15,8 @@ typedef struct
   char *failure;           /* (nullable): why there is none */
   gint64 began_us;         /* steady time */
   gint64 blocked_since_us; /* wall time since which there is an obstacle; 0: there is none */
+  gint64 standby_us;       /* wall time of the last review, if this node was a standby then; otherwise 0 */
+  gint64 changed_us;       /* wall time after which its settings or its facts last changed */
   guint n_failures;        /* reviews in a row without an answer */
   guint n_unknown;         /* probes in a row without an answer */
   gboolean is_due;         /* something has changed since the last review began */

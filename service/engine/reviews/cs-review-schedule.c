@@ -334,6 +334,8 @@ cs_review_schedule_applied (CsEngine *engine, const CsApplied *applied)
       group =
         cs_key_is (&parts, CS_OBJECT_GROUP, "PersistentState") ? cs_model_get_group (engine->model, parts.id) : NULL;
       note_change (engine, resource);
+      if (resource != NULL && strstr (key, "/private/") != NULL)
+        get_run (engine->review_schedule, resource->id)->changed_us = engine->now.wall_us;
       for (guint j = 0; group != NULL && j < group->resources->len; j++)
         note_change (engine, group->resources->pdata[j]);
       if (resource == NULL && cs_key_is (&parts, CS_OBJECT_RESOURCE, "Name"))

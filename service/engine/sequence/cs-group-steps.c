@@ -9,6 +9,7 @@
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-failed-starts.h"
+#include "cs-fitness.h"
 #include "cs-group-steps.h"
 #include "cs-key.h"
 #include "cs-migration.h"
@@ -20,7 +21,6 @@
 #include "cs-probe-state.h"
 #include "cs-problem.h"
 #include "cs-reach.h"
-#include "cs-reachability.h"
 #include "cs-recovery-state.h"
 #include "cs-run.h"
 #include "cs-step-check.h"
@@ -122,7 +122,7 @@ why_no_move (CsPlacement *placement, CsGroup *group, CsNode *node)
   if (why == NULL)
     why = cs_colocation_why_not (placement, group, node);
   if (why == NULL)
-    why = cs_reachability_why_not (placement, group, node);
+    why = cs_fitness_why_barred (placement, group, node, CS_TO_OBEY);
   for (guint i = 0; i < primaries->len && why == NULL; i++)
     why = why_no_switchover (primaries->pdata[i], node);
   return why;

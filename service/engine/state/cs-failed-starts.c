@@ -23,8 +23,6 @@
 #define CHECK "/check"
 /* A program that exits this soon after its start has not really started. */
 #define SHORT_RUN_US (2 * G_TIME_SPAN_SECOND)
-/* A failed start is reviewed within this time. */
-#define REVIEW_DELAY_US G_TIME_SPAN_MINUTE
 
 typedef struct
 {
@@ -189,18 +187,19 @@ cs_failed_starts_note_success (CsEngine *self, CsResource *resource)
     cs_transaction_delete (get_change (self), key);
 }
 
-/* An obstacle that reviews have seen on this node since the wall time @since_us is gone. If it was there when the last
- * start failed, it explains that failure. */
+/* Forgets the last start on this node if it failed between these wall times, because its cause has passed. */
 void
-cs_failed_starts_note_repair (CsEngine *self, CsResource *resource, gint64 since_us)
+cs_failed_starts_note_repair (CsEngine *self, CsResource *resource, gint64 from_us, gint64 to_us)
 {
   const char *node = cs_model_get_local_node_id (self->model);
-  g_autofree char *key = build_key (resource, node);
+  g_autofree char *start_key = build_key (resource, node), *check_key = g_strconcat (start_key, CHECK, NULL);
+  const char *keys[] = { start_key, check_key };
   CsFailedStart start;
 
-  if (unpack (self, resource->id, node, cs_tree_lookup (cs_model_get_tree (self->model), key, NULL), &start)
-      && since_us < (gint64) start.time_us + REVIEW_DELAY_US)
-    cs_transaction_delete (get_change (self), key);
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    if (unpack (self, resource->id, node, cs_tree_lookup (cs_model_get_tree (self->model), keys[i], NULL), &start)
+        && from_us < (gint64) start.time_us && (gint64) start.time_us < to_us)
+      cs_transaction_delete (get_change (self), keys[i]);
 }
 
 /* Returns an array of CsFailedStart. @cleanup (nullable) deletes the records of resources and nodes that are gone. */
@@ -272,9 +271,9 @@ cs_failed_starts_find_obstacle (CsEngine *self, CsGroup *group, const char *node
   return FALSE;
 }
 
-/* Whether the last start of a resource of @group failed on the node with the id @node, or the node lacks something. */
+/* Whether the last start of a resource of @group failed on the node with the id @node. */
 gboolean
-cs_failed_starts_find (CsEngine *self, CsGroup *group, const char *node, CsFailedStart *found)
+cs_failed_starts_find_failure (CsEngine *self, CsGroup *group, const char *node, CsFailedStart *found)
 {
   found->is_missing = FALSE;
   for (guint i = 0; i < group->resources->len; i++)
@@ -287,7 +286,14 @@ cs_failed_starts_find (CsEngine *self, CsGroup *group, const char *node, CsFaile
                      found))
         return TRUE;
     }
-  return cs_failed_starts_find_obstacle (self, group, node, found);
+  return FALSE;
+}
+
+gboolean
+cs_failed_starts_find (CsEngine *self, CsGroup *group, const char *node, CsFailedStart *found)
+{
+  return cs_failed_starts_find_failure (self, group, node, found)
+         || cs_failed_starts_find_obstacle (self, group, node, found);
 }
 
 /* Makes @change delete the records of @resource on @node, or on all nodes if that is NULL. */

@@ -27,11 +27,12 @@ void cs_failed_starts_note_sick (CsEngine *self, CsResource *resource, const cha
 void cs_failed_starts_forget_sick (CsEngine *self, CsResource *resource, const char *node);
 void cs_failed_starts_note_success (CsEngine *self, CsResource *resource);
 void cs_failed_starts_note_missing (CsEngine *self, CsResource *resource, const char *node, const char *message);
-void cs_failed_starts_note_repair (CsEngine *self, CsResource *resource, gint64 since_us);
+void cs_failed_starts_note_repair (CsEngine *self, CsResource *resource, gint64 from_us, gint64 to_us);
 GArray *cs_failed_starts_list (CsEngine *self, CsTransaction *cleanup);
 gboolean cs_failed_starts_may_be_on_storage (CsModel *model, CsResource *resource);
 gboolean cs_failed_starts_exist (CsEngine *self);
 gboolean cs_failed_starts_find_obstacle (CsEngine *self, CsGroup *group, const char *node, CsFailedStart *found);
+gboolean cs_failed_starts_find_failure (CsEngine *self, CsGroup *group, const char *node, CsFailedStart *found);
 gboolean cs_failed_starts_find (CsEngine *self, CsGroup *group, const char *node, CsFailedStart *found);
 void cs_failed_starts_clear (CsEngine *self, CsTransaction *change, CsResource *resource, CsNode *node);
 

@@ -198,3 +198,19 @@ cs_migration_add_config (CsEngine *self, CsResource *resource, gboolean is_start
   if (is_start)
     cs_dictionary_add (config, "Resume", g_variant_new_boolean (TRUE));
 }
+
+/* Whether @group still runs where its last migration failed. The loss of that target says nothing about other nodes. */
+gboolean
+cs_migration_has_stayed (CsEngine *self, CsGroup *group)
+{
+  CsMigration migration = cs_migration_read (group);
+  CsResource *guest;
+  CsNode *target;
+
+  if (!cs_migration_has_failed (&migration))
+    return FALSE;
+  guest = cs_model_get_resource (self->model, migration.resource);
+  target = cs_model_get_node (self->model, migration.target);
+  return guest != NULL && guest->state == CS_RESOURCE_ONLINE && target != NULL && cs_node_is_admitted (target)
+         && !cs_migration_is_declined (self, group);
+}

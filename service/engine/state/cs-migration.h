@@ -25,5 +25,6 @@ CsWhy *cs_migration_why (CsEngine *self, CsGroup *group);
 char *cs_migration_describe (CsEngine *self, CsGroup *group);
 char *cs_migration_describe_failure (CsEngine *self, CsGroup *group);
 void cs_migration_add_config (CsEngine *self, CsResource *resource, gboolean is_start, GVariantBuilder *config);
+gboolean cs_migration_has_stayed (CsEngine *self, CsGroup *group);
 
 G_END_DECLS

@@ -32,6 +32,7 @@ typedef struct _CsReviews
   GHashTable *nodes;   /* node id -> CsReviewer */
   GHashTable *changed; /* ids whose answer the other nodes have not been sent yet */
   guint64 last_number;
+  gint64 machine_changed_us; /* wall time at which this node last gained a link, an address or a disk */
 } CsReviews;
 
 CsReviews *cs_reviews_new (void);

@@ -30,6 +30,8 @@ group_run_free (gpointer data)
 
   g_ptr_array_unref (run->touched);
   g_free (run->migration.error);
+  if (run->migration.failed_targets != NULL)
+    g_hash_table_unref (run->migration.failed_targets);
   if (run->said != NULL)
     g_variant_unref (run->said);
   g_clear_pointer (&run->decision, g_variant_unref);

@@ -252,7 +252,7 @@ typedef struct
   guint percent; /* of the transfer; other nodes have it from gossip */
 
   gboolean is_host;          /* this node was allowed a copy at the last pass, even if it was not the owner */
-  guint64 failed_targets;    /* since the group last had no record; see cs_retry_get_node_bit() */
+  GHashTable *failed_targets; /* (nullable): set of node ids, since the group last had no record */
   guint64 failed_move;       /* the move that was counted there last */
   gboolean has_failed_again; /* its target was among them already */
   gboolean is_reclaimed;     /* a start has been tried since the guest was last online */

@@ -1,0 +1,210 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cluster-review-kind.h"
+#include "team-problems.h"
+
+/* Which nodes are a last resort or barred for a group, and until when. */
+
+#define assert_problems(expected) team_assert_nodes (team_list_problems (team->leader), expected, __LINE__)
+
+#define MINUTE_MS 60000
+
+/* "web" runs on n1 and prefers n2 next. "web-ip" needs a device. */
+static void
+begin (void)
+{
+  g_clear_pointer (&team, team_free);
+  team = team_new (3);
+  team->has_probes = team->has_reviews = TRUE;
+  team->steps = g_string_new (NULL);
+  team_add_type (team, "{'Name': <'vip'>, 'Module': <'/v.so'>, 'Traits': <{'NeedsDevice': 'true'}>, "
+                       "'Properties': <[('Interface', 's', <''>, int64 0, int64 0, '', '', uint32 0, 'Interface')]>}");
+  for (guint i = 0; i < 3; i++)
+    {
+      g_strfreev (team->nodes[i].types);
+      team->nodes[i].types = g_strsplit ("app vip", " ", -1);
+    }
+  team_start_all (team);
+  team->fence_boot_ms = 0;
+  team_add_fencing ();
+  team_make (team, "web", 1);
+  ck_assert_fine (team_do (team, 1, "group:web", "CreateResource",
+                           g_variant_new_parsed ("('web-ip', 'vip', @a{sv} {}, @a{sv} {})"), NULL));
+  team_prefer ("web", "/org/cluster/node/1", "/org/cluster/node/2");
+  ck_assert_fine (team_ask ("web", "Online"));
+  team_run (team, 5000);
+}
+
+/* Leaves "web" on n1, and nothing against n2 but the failed start. */
+static void
+fail_start_on_n2 (const char *resource)
+{
+  team_break (2, resource);
+  ck_assert_fine (team_move ("web", "n2"));
+  team_run (team, MINUTE_MS);
+  g_hash_table_remove_all (team->nodes[1].broken);
+  ck_assert_fine (team_move ("web", "n1"));
+  team_run (team, MINUTE_MS);
+  ck_assert_runs_on ("web-0", "n1");
+}
+
+static void
+assert_explained (const char *words)
+{
+  g_autofree char *text = team_explain (team->leader, "group:web");
+
+  ck_assert_contains (text, words);
+}
+
+static void
+drain (const char *node)
+{
+  ck_assert_fine (team_do (team, team->leader, node, "Pause", NULL, "{'drain': <true>}"));
+}
+
+START_TEST (a_failed_standby_is_the_last_resort_on_every_occasion)
+{
+  for (guint occasion = 0; occasion < 3; occasion++)
+    {
+      begin ();
+      fail_start_on_n2 ("web-0");
+      assert_explained ("Node “n2” is a last resort for “web” (until a start succeeds there");
+      team_break (1, "web-0");
+      if (occasion == 0)
+        team_fail (team, 1, "web-0");
+      else if (occasion == 1)
+        team_power_off (team, 1);
+      else
+        drain ("node:n1");
+      team_run (team, MINUTE_MS);
+      ck_assert_runs_on ("web-0", "n3");
+      drain ("node:n3");
+      team_run (team, MINUTE_MS);
+      ck_assert_runs_on ("web-0", "n2");
+    }
+}
+END_TEST
+
+START_TEST (a_provider_avoids_the_failed_standby_of_its_dependent)
+{
+  begin ();
+  fail_start_on_n2 ("web-0");
+  team_place ("db", 1, "n1");
+  team_prefer ("db", "/org/cluster/node/1", "/org/cluster/node/2");
+  ck_assert_fine (team_ask ("db", "Online"));
+  team_run (team, 5000);
+  ck_assert_fine (team_depend ("web", "db", SAME_NODE));
+  team_break (1, "db-0");
+  team_fail (team, 1, "db-0");
+  team_run (team, MINUTE_MS);
+  ck_assert_runs_on ("db-0", "n3");
+  ck_assert_runs_on ("web-0", "n3");
+}
+END_TEST
+
+START_TEST (a_new_instance_avoids_an_obstacle)
+{
+  begin ();
+  team_clone ("proxy", 1, 0);
+  team_prefer ("proxy", "/org/cluster/node/1", "/org/cluster/node/2");
+  ck_assert_fine (team_ask ("proxy", "Online"));
+  team_run (team, 5000);
+  team_review_finds (team, 1, "proxy-0", "[(0, '', 'the image is missing')]");
+  team_run (team, MINUTE_MS);
+  ck_assert_instances ("proxy-0", "n2");
+  team_power_off (team, 2);
+  team_run (team, MINUTE_MS);
+  ck_assert_instances ("proxy-0", "n3");
+}
+END_TEST
+
+START_TEST (a_node_that_was_fenced_for_a_group_does_not_get_it_back)
+{
+  for (guint variant = 0; variant < 4; variant++)
+    {
+      begin ();
+      team->fence_boot_ms = variant & 1 ? 20000 : 1;
+      team_set ("group:web", "{'AutoFailback': <true>}");
+      team_set ("resource:web-0", variant & 2 ? "{'FenceOnFailure': <true>}" : "{'OnStopFailure': <'fence'>}");
+      g_hash_table_add (team->nodes[0].stuck, g_strdup ("web-0"));
+      team_fail (team, 1, "web-0");
+      team_run (team, 2 * MINUTE_MS);
+      ck_assert_uint_eq (team->fences, 1);
+      ck_assert_runs_on ("web-0", "n2");
+      assert_explained ("Node “n1” is barred for a failback of “web” (for up to ");
+      assert_explained ("has failed over 1 time");
+    }
+}
+END_TEST
+
+START_TEST (a_recent_failure_counts_for_ten_minutes)
+{
+  for (guint minutes = 9; minutes <= 11; minutes += 2)
+    {
+      begin ();
+      team_set ("resource:web-0", "{'RestartThreshold': <uint32 0>}");
+      team_fail (team, 1, "web-0");
+      team_run (team, minutes * MINUTE_MS);
+      drain ("node:n2");
+      team_run (team, 5000);
+      ck_assert_runs_on ("web-0", minutes < 10 ? "n3" : "n1");
+    }
+}
+END_TEST
+
+START_TEST (a_returning_link_ends_only_the_failed_start_of_an_address)
+{
+  for (guint is_address = 0; is_address < 2; is_address++)
+    {
+      begin ();
+      fail_start_on_n2 (is_address ? "web-ip" : "web-0");
+      assert_problems ("standby-failed:web:n2");
+      cs_engine_machine_changed (team->nodes[1].engine, FALSE, &team->now);
+      team_flush (&team->nodes[1]);
+      team_run (team, 5000);
+      assert_problems (is_address ? "" : "standby-failed:web:n2");
+    }
+}
+END_TEST
+
+START_TEST (a_changed_file_or_setting_ends_a_failed_start)
+{
+  g_autofree char *fact = g_strdup_printf ("[(%d, 'file:/etc/web.conf', 'new')]", CLUSTER_REVIEW_FACT);
+
+  begin ();
+  fail_start_on_n2 ("web-0");
+  for (guint number = 1; number <= 3; number++)
+    team_review_finds (team, number, "web-0", fact);
+  team_run (team, MINUTE_MS);
+  assert_problems ("");
+
+  fail_start_on_n2 ("web-ip");
+  assert_problems ("standby-failed:web:n2");
+  ck_assert_fine (team_do (team, 1, "resource:web-ip", "SetPrivateProperties",
+                           g_variant_new_parsed ("({'Interface': <'eth1'>},)"), NULL));
+  ck_assert_fine (team_do (team, 1, "resource:web-ip", "Restart", NULL, NULL));
+  team_run (team, MINUTE_MS);
+  assert_problems ("");
+
+  /* An earlier change does not explain a new failure. */
+  fail_start_on_n2 ("web-ip");
+  assert_problems ("standby-failed:web:n2");
+}
+END_TEST
+
+int
+main (void)
+{
+  const TTest *const tests[] = {
+    a_failed_standby_is_the_last_resort_on_every_occasion,
+    a_provider_avoids_the_failed_standby_of_its_dependent,
+    a_new_instance_avoids_an_obstacle,
+    a_node_that_was_fenced_for_a_group_does_not_get_it_back,
+    a_recent_failure_counts_for_ten_minutes,
+    a_returning_link_ends_only_the_failed_start_of_an_address,
+    a_changed_file_or_setting_ends_a_failed_start,
+  };
+
+  return team_check_run ("engine-fitness", tests, G_N_ELEMENTS (tests));
+}
