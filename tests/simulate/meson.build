@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Whole clusters in one process. The disk is the one of the tests of the replica; monitors and watchdogs are those of the engine's.
-simulate_inc = include_directories('../replication', '../../service/replication')
+simulate_inc = include_directories('../replication', '../../service/monitor/host', '../../service/replication')
 simulate_sources = files(
   'sim-calls.c',
   'sim-capacity.c',
+  'sim-checks.c',
   'sim-clones.c',
   'sim-disk.c',
   'sim-driver.c',
@@ -14,6 +15,7 @@ simulate_sources = files(
   'sim-guest-faults.c',
   'sim-guests.c',
   'sim-handover.c',
+  'sim-harm.c',
   'sim-links.c',
   'sim-machine.c',
   'sim-manual.c',
@@ -27,6 +29,7 @@ simulate_sources = files(
   'sim-rules.c',
   'sim-runner.c',
   'sim-sectors.c',
+  'sim-servers.c',
   'sim-service.c',
   'sim-story.c',
   'sim-system.c',
@@ -40,10 +43,14 @@ simulate_sources = files(
 # What a service asks of its machine is answered by the simulated one: see SIM_WRAPS.
 simulate_link_args = []
 foreach name : ['clock_gettime', 'cs_copies_new', 'cs_lease_record_load', 'cs_lease_record_save', 'cs_machine_dup_boot_id', 'cs_machine_get_start',
-                'cs_fence_executor_run_async', 'cs_fence_executor_run_finish', 'g_get_monotonic_time', 'g_get_real_time', 'g_timeout_add_seconds', 'open64']
+                'cs_fence_executor_run_async', 'cs_fence_executor_run_finish', 'g_get_monotonic_time', 'g_get_real_time', 'g_timeout_add_seconds', 'open64',
+                'cs_health_request_start', 'cs_health_request_poke', 'cs_health_request_cancel', 'cs_health_spec_has_lost_address', 'g_random_double_range', 'team_health_start']
   simulate_link_args += '-Wl,--wrap=' + name
 endforeach
-simulate_dep = declare_dependency(link_args: simulate_link_args, dependencies: [team_dep, service_dep, witness_dep])
+simulate_checker = static_library('simulate-checker',
+  '../../service/monitor/host/cs-checker.c', '../../service/monitor/host/cs-diagnosis.c', '../../service/monitor/host/cs-health-spec.c',
+  include_directories: root_inc, dependencies: [monitor_dep, cluster_command_dep])
+simulate_dep = declare_dependency(link_args: simulate_link_args, link_with: simulate_checker, dependencies: [team_dep, service_dep, witness_dep])
 
 simulate_cluster = executable('simulate-cluster', 'simulate-cluster.c', simulate_sources, include_directories: [root_inc, simulate_inc],
   dependencies: simulate_dep)
@@ -74,7 +81,8 @@ originals += files('../../service/replication/cs-witness-block.c')
 foreach name : ['state/cs-phase.c', 'reconcile/cs-phase-keeper.c', 'local/cs-providers.c',
                 'local/cs-probe-wait.c', 'state/cs-probe-state.c', 'state/cs-doubt.c',
                 'reconcile/cs-roles.c', 'membership/cs-clone-decide.c',
-                'migration/cs-migration-steps.c', 'state/cs-migration.c', 'membership/cs-node-loss.c', 'placement/cs-room.c', 'local/cs-room-grant.c']
+                'migration/cs-migration-steps.c', 'state/cs-migration.c', 'membership/cs-node-loss.c', 'placement/cs-room.c', 'local/cs-room-grant.c',
+                'recovery/cs-recovery-policy.c', 'recovery/cs-sick-instance.c', 'recovery/cs-stop-failure.c', 'placement/cs-fitness.c']
   mutated += 'mutated-' + name.split('/')[1]
   originals += files('../../service/engine' / name)
 endforeach

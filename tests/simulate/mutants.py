@@ -23,6 +23,10 @@ FILES += ["../engine/local/cs-probe-wait.c", "../engine/state/cs-probe-state.c",
 STEPS = "../engine/migration/cs-migration-steps.c"
 FILES += [STEPS, "../engine/state/cs-migration.c", "../engine/membership/cs-node-loss.c", "../engine/placement/cs-room.c",
           "../engine/local/cs-room-grant.c"]
+# And those of these with "health: ", followed by the rule of sim-harm.c that must find them.
+POLICY = "../engine/recovery/cs-recovery-policy.c"
+INSTANCE = "../engine/recovery/cs-sick-instance.c"
+FILES += [POLICY, INSTANCE, "../engine/recovery/cs-stop-failure.c", "../engine/placement/cs-fitness.c"]
 
 # name, [(file, what is there, what is there with the fault)]; %s is the condition that the fault is switched on.
 MUTANTS = [
@@ -135,6 +139,28 @@ MUTANTS = [
       ("../engine/local/cs-room-grant.c", "if (claim == NULL || here == NULL)", "if (%s || claim == NULL || here == NULL)")]),
     ("guests: a start does not wait for its room to become free",
      [("../engine/local/cs-room-grant.c", "if (claim->group != except", "if (!%s && claim->group != except")]),
+    ("health: kill: a server that answers with errors is killed",
+     [(POLICY, "return rules[evidence].means == KILL", "return %s || rules[evidence].means == KILL")]),
+    ("health: stop: a busy server is restarted",
+     [(POLICY, "  if (cs_evidence_is_from_outside (facts->evidence))",
+       "  if (%s && facts->evidence == CS_EVIDENCE_BUSY)\n    return CS_RECOVERY_STOPPING_TO_RESTART;\n"
+       "  if (cs_evidence_is_from_outside (facts->evidence))")]),
+    ("health: stop: a server that answers 503 is restarted",
+     [(POLICY, "  if (cs_evidence_is_from_outside (facts->evidence))",
+       "  if (%s && facts->evidence == CS_EVIDENCE_CLOSED)\n    return CS_RECOVERY_STOPPING_TO_RESTART;\n"
+       "  if (cs_evidence_is_from_outside (facts->evidence))")]),
+    ("health: damping: a server with errors is tried on every node",
+     [(POLICY, "!facts->has_moved", "(%s || !facts->has_moved)")]),
+    ("health: recovery: a hung server is only reported",
+     [(POLICY, "|| facts->is_shared", "|| facts->is_shared || (%s && facts->evidence == CS_EVIDENCE_HUNG && facts->can_move)")]),
+    ("health: move: an address leaves although all instances are sick",
+     [(INSTANCE, "peer != group && !is_sick &&", "peer != group && (%s || !is_sick) &&")]),
+    ("health: damping: an address moves between flaky instances",
+     [(INSTANCE, "  if (!is_gone && !peers->has_clean)", "  if (%s && evidence == CS_EVIDENCE_FLAKY)\n    return 0;\n  if (!is_gone && !peers->has_clean)")]),
+    ("health: fence: a node is fenced although nothing waits",
+     [("../engine/recovery/cs-stop-failure.c", "&& !can_fencing_help (", "&& !%s && !can_fencing_help (")]),
+    ("health: standby: a failed start does not count against a node",
+     [("../engine/placement/cs-fitness.c", "!cs_failed_starts_find_failure (", "%s || !cs_failed_starts_find_failure (")]),
 ]
 
 

@@ -3,6 +3,7 @@
 
 #include "sim-guests.h"
 #include "sim-machine.h"
+#include "sim-servers.h"
 
 /* So long after all was mended nothing more is asked for. */
 #define LAST_US (12 * SIM_S)
@@ -42,6 +43,8 @@ add_names (Sim           *self,
     cs_transaction_set (transaction, "/witness/Id", g_variant_new_string (self->witness->id));
   if (sim_guests_are_used (self->story))
     sim_guests_add (self->story, transaction);
+  else if (self->sites != NULL)
+    sim_servers_add (self->story, transaction);
   else if ((self->story->way & SIM_ENGINES) != 0)
     sim_groups_add (self->story, transaction);
   if (self->story->fence_levels > 0)

@@ -3,6 +3,7 @@
 
 #include "sim-guests.h"
 #include "sim-machine.h"
+#include "sim-servers.h"
 
 /* What goes wrong, and how it ends. */
 
@@ -19,7 +20,7 @@ static const char *const names[SIM_N_FAULTS] = {
   [SIM_FAULT_ERROR] = "disk-error", [SIM_FAULT_LOSE] = "new-disk", [SIM_FAULT_COMPACT] = "compact", [SIM_FAULT_RESIGN] = "resign",
   [SIM_FAULT_VOTES] = "votes", [SIM_FAULT_CLOCK] = "clock", [SIM_FAULT_BLIND] = "blind", [SIM_FAULT_ONE_WAY] = "one-way", [SIM_FAULT_ASK] = "ask",
   [SIM_FAULT_DEVICE] = "fence-device", [SIM_FAULT_RESOURCE] = "resource", [SIM_FAULT_MONITOR] = "monitor", [SIM_FAULT_MAINTAIN] = "maintain",
-  [SIM_FAULT_FORCE] = "force", [SIM_FAULT_TEAR] = "tear",
+  [SIM_FAULT_FORCE] = "force", [SIM_FAULT_TEAR] = "tear", [SIM_FAULT_SERVER] = "server",
 };
 
 /* What ends later: the tag of its event. */
@@ -259,6 +260,8 @@ strike_service (Sim            *self,
     sim_force_begin (node);
   else if (fault->kind == SIM_FAULT_TEAR)
     node->tears_next = TRUE;
+  else if (fault->kind == SIM_FAULT_SERVER)
+    sim_servers_strike (self, fault);
   else
     sim_groups_fail (self, fault);
 }

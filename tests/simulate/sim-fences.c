@@ -6,6 +6,7 @@
 #include "cs-fence-executor.h"
 #include "cs-fence-plan.h"
 #include "sim-machine.h"
+#include "sim-servers.h"
 
 /*
  * Fence devices, in the place of the executor's thread; the product's plan says which is asked when. A machine has a management board, and
@@ -226,6 +227,8 @@ __wrap_cs_fence_executor_run_async (CsFenceClient       *client,
 
   if (g_variant_lookup (order, "verb", "&s", &verb) && g_str_equal (verb, "fence") && g_variant_lookup (order, "target", "&s", &target))
     self.target = &sim->nodes[atoi (target + 1)];
+  if (self.target != NULL && sim->sites != NULL)
+    sim_harm_check_fencing (self.target);
   g_ptr_array_add (sim->fencings, g_memdup2 (&self, sizeof self));
   sim_queue_push (&sim->queue, sim->now, SIM_FENCE, 0, self.number);
 }

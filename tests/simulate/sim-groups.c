@@ -127,6 +127,8 @@ sim_groups_check (SimNode *node)
 {
   Sim *sim = node->sim;
 
+  if (sim->sites != NULL)
+    return;
   if (sim_guests_are_used (sim->story))
     {
       sim_guests_check (node);

@@ -8,6 +8,7 @@
 #include "sim-guests.h"
 #include "sim-machine.h"
 #include "sim-manual.h"
+#include "sim-servers.h"
 
 /* A machine with monitors and a watchdog. What it runs goes on while its service is dead or stands still, until the watchdog bites. */
 
@@ -39,6 +40,8 @@ sim_machine_new (SimNode *node)
   self->team->on_order = self->team->has_probes ? sim_manual_check_order : NULL;
   if (sim_guests_are_used (node->sim->story))
     sim_guests_equip (self);
+  if (node->sim->sites != NULL)
+    sim_servers_equip (self);
   self->team->reboot_ms = 0;
   self->team->trace = node->sim->trace != NULL ? g_string_new (NULL) : NULL;
   self->host = &self->team->nodes[0];
@@ -53,6 +56,8 @@ void
 sim_machine_free (SimMachine *self)
 {
   sim_service_end (self);
+  for (SimSiteKind kind = 0; kind < SIM_N_SITES && self->node->sim->sites != NULL; kind++)
+    sim_checks_end (sim_server_get (self->node, kind));
   team_free (self->team);
   g_free (self);
   sim_here = NULL;

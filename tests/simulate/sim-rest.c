@@ -4,6 +4,7 @@
 #include "sim-guests.h"
 #include "sim-machine.h"
 #include "sim-manual.h"
+#include "sim-servers.h"
 
 /* When a story ends: a whole cluster must come to rest after all was mended, and is looked at until it has been so twice in a row. */
 
@@ -11,6 +12,8 @@
 
 /* From when nothing goes wrong any more. What a member said of itself and was lost is said again after a minute. */
 #define PATIENCE_US (66 * SIM_S)
+/* With default settings, the wait for a retry can be as long as the outage before it. */
+#define RETRY_PATIENCE_US (200 * SIM_S)
 
 /* Returns: (transfer full) (nullable): which resource of the node another node shows in a different state */
 static char *
@@ -56,7 +59,10 @@ find_unrest (SimNode *node)
     return unrest;
   if (!cs_properties_get_boolean (&here->properties, CS_NODE_PAUSED))
     {
-      unrest = sim_guests_are_used (node->sim->story) ? sim_guests_find_unrest (node) : sim_groups_find_unrest (node);
+      if (node->sim->sites != NULL)
+        unrest = sim_servers_find_unrest (node);
+      else
+        unrest = sim_guests_are_used (node->sim->story) ? sim_guests_find_unrest (node) : sim_groups_find_unrest (node);
       return unrest != NULL ? unrest : find_stale_status (node);
     }
   if (g_str_equal (cs_properties_get_string (&here->properties, CS_NODE_DRAIN), "draining"))
@@ -78,7 +84,7 @@ is_at_rest (Sim *sim)
     {
       g_autofree char *unrest = find_unrest (&sim->nodes[i]);
 
-      if (unrest != NULL && sim->now >= MAX (sim->healed_at, sim->busy_at) + PATIENCE_US)
+      if (unrest != NULL && sim->now >= MAX (sim->healed_at, sim->busy_at) + (sim->sites != NULL ? RETRY_PATIENCE_US : PATIENCE_US))
         sim_violate (sim, "%s", unrest);
       is_so &= unrest == NULL;
     }

@@ -61,7 +61,7 @@ try_seed (Worker  *worker,
   if ((way & SIM_ONLY_PAIRS) != 0 && (story.has_witness || story.n_nodes != 2))
     return TRUE;
   violation = sim_story_run (&story, worker->counts, &first, FALSE);
-  if (violation == NULL && seed % TWICE == 0 && (way & ~(SIM_ENGINES | SIM_GUESTS)) == 0)
+  if (violation == NULL && seed % TWICE == 0 && (way & ~(SIM_ENGINES | SIM_GUESTS | SIM_HEALTH)) == 0)
     {
       again = sim_story_run (&story, NULL, &second, FALSE);
       if (again != NULL || first != second)

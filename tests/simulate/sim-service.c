@@ -4,6 +4,7 @@
 #include "cs-database-private.h"
 #include "sim-guests.h"
 #include "sim-handover.h"
+#include "sim-servers.h"
 
 /* In the place of CsService: it owns the product's CsCluster, and is the host of the product's loop. */
 
@@ -57,6 +58,7 @@ static void
 open_cluster (SimMachine *self)
 {
   static const char *const types[] = { "app", NULL }, *const guest_types[] = { "guest", "guest-agent", "app", NULL };
+  static const char *const site_types[] = { "app", "vip", NULL };
   CsIdentity identity = { .cluster_id = (char *) SIM_CLUSTER_ID, .node = self->node->number };
   SimService *service = &self->service;
 
@@ -66,7 +68,7 @@ open_cluster (SimMachine *self)
   g_signal_connect_swapped (service->cluster, "fence", G_CALLBACK (fence_cb), service->fences);
   g_signal_connect_swapped (service->cluster, "decide", G_CALLBACK (sim_machine_enter), self);
   g_signal_connect_swapped (service->cluster, "heard", G_CALLBACK (sim_machine_enter), self);
-  cs_cluster_set_types (service->cluster, self->team->has_guests ? guest_types : types);
+  cs_cluster_set_types (service->cluster, self->team->has_guests ? guest_types : self->node->sim->sites != NULL ? site_types : types);
   g_assert_true (cs_cluster_open (service->cluster, NULL));
   /* Each message of a bundle is a step: the next one may bring other voters. */
   g_signal_connect_swapped (cs_cluster_get_peers (service->cluster), "message", G_CALLBACK (sim_rules_look), self->node);
@@ -78,6 +80,8 @@ sim_service_start (SimMachine *self)
   sim_machine_enter (self);
   team_start_engine (self->host, cs_replica_get_applied (self->node->replica));
   team_attach (self->host);
+  if (self->node->sim->sites != NULL)
+    sim_checks_repeat (self->node);
   self->service.database = cs_database_new ("/nonexistent");
   self->service.database->identity.node = self->node->number;
   self->service.database->incarnation = self->node->disk->incarnation;
@@ -241,6 +245,7 @@ const CsLoopHost sim_service_host = {
   .order = team_order_cb,
   .gossip = gossip_cb,
   .fence = give_fence_cb,
+  .observe = sim_checks_observe_cb,
   .survive = go_on_alone_cb,
   .force = go_on_alone_cb,
   .reboot = reboot_cb,

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "sim-handover.h"
+#include "sim-servers.h"
 
 /* What a seed decides. Each has its own weather: few kinds of faults or many, rare or often, a good network or a bad one. */
 
@@ -72,6 +73,13 @@ static const char *const counts[SIM_N_COUNTS] = {
   [SIM_COUNT_WENT_BACK] = "restores and undos",
   [SIM_COUNT_TORN_LOST] = "torn blocks of the witness that are lost",
   [SIM_COUNT_TORN_KEPT] = "that are kept",
+  [SIM_COUNT_HUNG_KILLED] = "hung servers killed",
+  [SIM_COUNT_ERRORS_LEFT] = "servers stopped for their errors",
+  [SIM_COUNT_PORT_LEFT] = "servers moved for a closed port",
+  [SIM_COUNT_ADDRESS_MOVED] = "addresses that left a running instance",
+  [SIM_COUNT_STANDBY_AVOIDED] = "failed standbys passed over",
+  [SIM_COUNT_STUCK_FENCED] = "nodes fenced for a failed stop",
+  [SIM_COUNT_OUTAGE_REPORTED] = "lasting outages reported",
   [SIM_COUNT_MIGRATED] = "live migrations",
   [SIM_COUNT_NO_ROOM] = "final checks that found a guest without room",
   [SIM_COUNT_SHUT_DOWN] = "clean shutdowns",
@@ -242,6 +250,11 @@ sim_story_draw (SimStory *self,
   SimRandom random = { seed };
 
   *self = (SimStory) { .seed = seed, .way = way, .calm_at = CALM_US, .end_at = END_US };
+  if ((way & SIM_HEALTH) != 0)
+    {
+      sim_servers_draw (self);
+      return;
+    }
   self->n_nodes = self->n_voters = sim_handover_is_used (self) ? 2 : draw_nodes (&random, way);
   self->has_votes = sim_random_hits (&random, 300) && !sim_handover_is_used (self);
   if (self->n_nodes > 2 && sim_random_hits (&random, 200))

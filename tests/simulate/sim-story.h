@@ -44,6 +44,7 @@ typedef enum
   SIM_FAULT_MAINTAIN,  /* an operator pauses, drains or resumes a node */
   SIM_FAULT_FORCE,     /* an operator switches all other machines off, and forces the quorum */
   SIM_FAULT_TEAR,      /* a machine loses power in the middle of its next write */
+  SIM_FAULT_SERVER,    /* see sim-servers.c */
   SIM_N_FAULTS,
 } SimFaultKind;
 
@@ -117,8 +118,16 @@ typedef enum
   SIM_COUNT_BY_HAND = SIM_N_ENGINE_COUNTS,
   SIM_COUNT_ADOPTED,
   SIM_COUNT_WENT_BACK,
-  SIM_N_MANUAL_COUNTS, /* what follows needs SIM_GUESTS */
-  SIM_COUNT_MIGRATED = SIM_N_MANUAL_COUNTS,
+  SIM_N_MANUAL_COUNTS, /* what follows needs SIM_HEALTH */
+  SIM_COUNT_HUNG_KILLED = SIM_N_MANUAL_COUNTS,
+  SIM_COUNT_ERRORS_LEFT,
+  SIM_COUNT_PORT_LEFT,
+  SIM_COUNT_ADDRESS_MOVED,
+  SIM_COUNT_STANDBY_AVOIDED,
+  SIM_COUNT_STUCK_FENCED,
+  SIM_COUNT_OUTAGE_REPORTED,
+  SIM_N_HEALTH_COUNTS, /* what follows needs SIM_GUESTS */
+  SIM_COUNT_MIGRATED = SIM_N_HEALTH_COUNTS,
   SIM_COUNT_NO_ROOM,
   SIM_COUNT_SHUT_DOWN,
   SIM_COUNT_HYPERVISOR_KILLED,
@@ -132,6 +141,7 @@ typedef enum
 enum
 {
   SIM_MUTANT_MASK = 0xff,
+  SIM_HEALTH = 1 << 12,         /* the groups are servers with health checks, see sim-servers.c */
   SIM_HANDOVER = 1 << 13,       /* two nodes with a witness are shut down and started, see sim-handover.c */
   SIM_ONLY_LINKS = 1 << 14,     /* only stories with dependencies between plain groups */
   SIM_GUESTS = 1 << 15,         /* the groups are guests that migrate live, see sim-guests.c */

@@ -5,6 +5,7 @@
 #include "sim-handover.h"
 #include "sim-machine.h"
 #include "sim-manual.h"
+#include "sim-servers.h"
 
 /* A cluster of several nodes in one process, on a clock that is not real. */
 
@@ -124,7 +125,7 @@ set_up (Sim *self)
       node->number = i;
       node->disk = fake_disk_new ();
       node->disk->node = i;
-      if (story->has_weights || sim_guests_are_used (story) || sim_handover_is_used (story) || (story->has_witness && story->seed % 8 != 0))
+      if (story->has_weights || (story->way & SIM_HEALTH) != 0 || sim_guests_are_used (story) || sim_handover_is_used (story) || (story->has_witness && story->seed % 8 != 0))
         node->disk->level = CS_MESSAGE_LEVEL;
       g_free (node->disk->database);
       node->disk->database = g_strdup_printf ("db%u-0", i);
@@ -205,6 +206,8 @@ operate (Sim            *self,
     sim_guests_strike (self, (guint) event->tag);
   else if (event->kind == SIM_HANDOVER_WORK)
     sim_handover_work (self, event->tag);
+  else if (event->kind == SIM_SERVER_LOOK)
+    sim_servers_look (self);
   else if (event->kind == SIM_EXIT)
     sim_handover_exit (&self->nodes[event->node], event->tag);
   else
@@ -312,6 +315,7 @@ clear (Sim *self)
       sim_network_empty (node);
       fake_disk_free (node->disk);
     }
+  sim_servers_close (self);
   sim_queue_clear (&self->queue);
   g_ptr_array_unref (self->fencings);
   g_clear_pointer (&self->backup, cs_tree_free);
@@ -361,6 +365,8 @@ sim_story_run (const SimStory *story,
     sim_queue_push (&self.queue, 0, SIM_GUEST_WORK, 0, 0);
   if (sim_handover_is_used (story))
     sim_queue_push (&self.queue, 8 * SIM_S, SIM_HANDOVER_WORK, 0, 0);
+  if ((story->way & SIM_HEALTH) != 0)
+    sim_servers_open (&self);
   run (&self);
   for (guint i = 0; counts != NULL && i < SIM_N_COUNTS; i++)
     counts[i] += self.counts[i];

@@ -31,6 +31,7 @@ enum
 
 typedef struct _Sim Sim;
 typedef struct _SimMachine SimMachine;
+typedef struct _SimSites SimSites;
 
 /* What the network carries; a GRcBox. */
 typedef struct
@@ -255,6 +256,7 @@ struct _Sim
   SimLinkState links[SIM_GROUPS + 1]; /* the last is for the clone */
   SimGuest guests[SIM_N_GUESTS];
   GHashTable *disks; /* (nullable): the guests' storage, which all teams share */
+  SimSites *sites;   /* (nullable): with SIM_HEALTH */
 
   guint64 hash;
   FILE *trace;

@@ -69,7 +69,7 @@ explain (const SimTotal *total,
   sim_story_print (&story);
   sim_runner_try (&story, violation, sizeof violation, FALSE);
   printf ("so it still fails: %s\nall that happens in it: simulate-cluster --seed %" G_GUINT64_FORMAT " --story%s\n", violation, total->failed_seed,
-          (way & SIM_HANDOVER) != 0 ? " --handover" : (way & SIM_UNFENCED) != 0 ? " --unfenced" : (way & SIM_GUESTS) != 0 ? " --guests" : (way & SIM_MANUAL) != 0 ? " --operator" : (way & SIM_FAST) != 0 ? " --fast" : way == SIM_ENGINES ? " --engines" : "");
+          (way & SIM_HEALTH) != 0 ? " --health" : (way & SIM_HANDOVER) != 0 ? " --handover" : (way & SIM_UNFENCED) != 0 ? " --unfenced" : (way & SIM_GUESTS) != 0 ? " --guests" : (way & SIM_MANUAL) != 0 ? " --operator" : (way & SIM_FAST) != 0 ? " --fast" : way == SIM_ENGINES ? " --engines" : "");
 }
 
 /* Where nothing happens nothing is proved. */
@@ -78,10 +78,10 @@ print_counts (const SimTotal *total,
               guint           way)
 {
   gboolean has_all = TRUE;
-  gboolean has_guests = (way & SIM_GUESTS) != 0;
+  gboolean has_guests = (way & SIM_GUESTS) != 0, has_checks = (way & SIM_HEALTH) != 0;
   SimCount end = (way & SIM_MANUAL) != 0 ? SIM_N_MANUAL_COUNTS : (way & SIM_ENGINES) != 0 ? SIM_N_ENGINE_COUNTS : SIM_N_REPLICA_COUNTS;
 
-  for (SimCount i = has_guests ? SIM_N_MANUAL_COUNTS : 0; i < (has_guests ? SIM_N_COUNTS : end); i++)
+  for (SimCount i = has_guests ? SIM_N_HEALTH_COUNTS : has_checks ? SIM_N_MANUAL_COUNTS : 0; i < (has_guests ? SIM_N_COUNTS : has_checks ? SIM_N_HEALTH_COUNTS : end); i++)
     {
       printf ("%12" G_GUINT64_FORMAT " %s\n", total->counts[i], sim_count_to_string (i));
       has_all = has_all && (total->counts[i] > 0 || ((way & SIM_MANUAL) != 0 && i < SIM_N_ENGINE_COUNTS));
@@ -143,7 +143,7 @@ main (int    argc,
   gboolean is_slow = g_getenv ("CLUSTER_TEST_SANITIZED") != NULL;
   g_autoptr(GError) error = NULL;
   gint64 seed = 1000, count = -1, seconds = -1;
-  gboolean told = FALSE, shortens = FALSE, has_engines = FALSE, is_fast = FALSE, has_operator = FALSE, has_guests = FALSE, is_unfenced = FALSE, hands_over = FALSE;
+  gboolean told = FALSE, shortens = FALSE, has_engines = FALSE, is_fast = FALSE, has_operator = FALSE, has_guests = FALSE, is_unfenced = FALSE, hands_over = FALSE, has_checks = FALSE;
   guint way;
   const GOptionEntry entries[] = {
     { "seed", 0, 0, G_OPTION_ARG_INT64, &seed, "Begin with this seed", "N" },
@@ -157,6 +157,7 @@ main (int    argc,
     { "guests", 0, 0, G_OPTION_ARG_NONE, &has_guests, "Whole services, and guests that migrate live", NULL },
     { "unfenced", 0, 0, G_OPTION_ARG_NONE, &is_unfenced, "Whole services without fencing, and groups that are safe without it", NULL },
     { "handover", 0, 0, G_OPTION_ARG_NONE, &hands_over, "Two whole services with a witness that shut down one after the other", NULL },
+    { "health", 0, 0, G_OPTION_ARG_NONE, &has_checks, "Whole services, and servers that hang, are busy or answer with errors", NULL },
     { NULL },
   };
   g_autoptr(GOptionContext) context = g_option_context_new (NULL);
@@ -174,6 +175,8 @@ main (int    argc,
     way = SIM_ENGINES | SIM_UNFENCED;
   if (hands_over)
     way = SIM_ENGINES | SIM_HANDOVER;
+  if (has_checks)
+    way = SIM_ENGINES | SIM_HEALTH;
   if (count < 0)
     count = seconds >= 0 ? 0 : (has_engines ? ENOUGH : has_guests ? 30 : 100) / (is_slow ? 20 : 1);
   if (seconds < 0)

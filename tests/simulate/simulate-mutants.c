@@ -63,6 +63,8 @@ is_found (guint mutant)
     way = SIM_ENGINES | SIM_MANUAL;
   if (g_str_has_prefix (sim_mutants[mutant - 1].name, "guests: "))
     way = SIM_ENGINES | SIM_GUESTS;
+  if (g_str_has_prefix (sim_mutants[mutant - 1].name, "health: "))
+    way = SIM_ENGINES | SIM_HEALTH;
   if (!sim_mutants[mutant - 1].is_made)
     {
       printf ("%u “%s” cannot be made: mutants.py does not find its place\n", mutant, sim_mutants[mutant - 1].name);
