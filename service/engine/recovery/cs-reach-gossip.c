@@ -39,7 +39,8 @@ cs_reach_gossip_flush (CsEngine *self)
   GHashTableIter iter;
   gpointer key;
 
-  if (keys == NULL || here == NULL || (!self->gossip->sends_all && g_hash_table_size (keys) == 0))
+  if (keys == NULL || here == NULL || self->presence->membership->members->len < 2
+      || (!self->gossip->sends_all && g_hash_table_size (keys) == 0))
     return;
   g_variant_builder_init (&sightings, G_VARIANT_TYPE (SIGHTINGS_TYPE));
   g_hash_table_iter_init (&iter, keys);
