@@ -222,7 +222,6 @@ engine_dep = declare_dependency(
     'placement/cs-placement-tags.c',
     'placement/cs-placement.c',
     'placement/cs-preemption.c',
-    'placement/cs-reachability.c',
     'placement/cs-relocation-choice.c',
     'placement/cs-rescue.c',
     'placement/cs-room.c',

@@ -17,6 +17,8 @@
 /* Whether a node is fit for a group, by what has gone wrong there. cs_placement_why_not() says whether it may own the
  * group at all. Source: docs/fitness.md. */
 
+#define FREE_FAILOVERS 4
+
 typedef struct
 {
   const CsPlacement *placement;
@@ -44,6 +46,13 @@ check_failure (Question *q)
 {
   q->rest_us = cs_failover_get_rest (q->engine, q->group, q->node, q->rest_us);
   return q->rest_us > 0 ? g_strdup_printf (_("“%s” recently failed there"), cs_group_get_name (q->group)) : NULL;
+}
+
+/* This bounds the moves if a fault comes and goes. */
+static char *
+check_repeated_failure (Question *q)
+{
+  return cs_failover_count (q->engine, q->group) >= FREE_FAILOVERS ? check_failure (q) : NULL;
 }
 
 static char *
@@ -119,13 +128,14 @@ static const struct
   { check_back_off, CHOICE, 0, FALSE },
   { check_round, CS_TO_FAIL_OVER, 0, FALSE, 0, N_("until the next retry") },
   { check_network, CS_TO_FAIL_OVER | CS_TO_MOVE | CS_TO_OBEY, CHOICE | CS_TO_BE_REACHED, TRUE, 0, UNTIL_REPAIRED },
-  { check_reach, CS_TO_IMPROVE, CHOICE | CS_TO_BE_REACHED, TRUE, 0, UNTIL_REPAIRED },
+  { check_reach, CS_TO_IMPROVE | CS_TO_ESCAPE, CHOICE | CS_TO_BE_REACHED, TRUE, 0, UNTIL_REPAIRED },
   { check_obstacle, CS_TO_IMPROVE, CHOICE, TRUE, 0, UNTIL_REPAIRED },
   { check_last_start, 0, CHOICE, TRUE, 0, N_("until a start succeeds there or a review sees a repair") },
   { check_ids, 0, CHOICE, TRUE, 0, UNTIL_REPAIRED },
   { check_failure, CS_TO_IMPROVE, 0, TRUE, CS_WHOLE_PERIOD_US },
   { check_failure, CS_TO_DISPLACE, 0, FALSE, G_TIME_SPAN_HOUR },
   { check_failure, CS_TO_FOLLOW, 0, FALSE, CS_RECENT_FAILURE_US },
+  { check_repeated_failure, CS_TO_ESCAPE, 0, FALSE, CS_RECENT_FAILURE_US },
   { check_failure, 0, CHOICE, TRUE, CS_RECENT_FAILURE_US },
 };
 

@@ -8,8 +8,8 @@
 #include "cs-commit.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
-#include "cs-failover-history.h"
 #include "cs-failover.h"
+#include "cs-fitness.h"
 #include "cs-followers.h"
 #include "cs-live-moves.h"
 #include "cs-moves.h"
@@ -19,7 +19,6 @@
 #include "cs-reach-keeper.h"
 #include "cs-reach-observer.h"
 #include "cs-reach-targets.h"
-#include "cs-reachability.h"
 #include "cs-recovery-policy.h"
 #include "cs-recovery-state.h"
 #include "cs-rescue.h"
@@ -36,10 +35,6 @@
 /* The other nodes get this long to report the same fault. */
 #define HOLD_US (2 * G_TIME_SPAN_SECOND)
 #define RECHECK_US (2 * G_TIME_SPAN_SECOND)
-/* After so many failovers within FailoverPeriodMs, a group returns to a node only when it has not failed there for a
- * while. That bounds the moves if a fault comes and goes. */
-#define FREE_FAILOVERS 4
-#define RETURN_US (10 * G_TIME_SPAN_MINUTE)
 
 static gboolean
 is_same_fault (const CsReachFault *one, const CsReachFault *other)
@@ -155,12 +150,10 @@ choose (CsPlacement *placement, CsGroup *group, CsPlace *place)
     }
   if (place->node == NULL)
     return FALSE;
-  why_not = cs_reachability_why_rather_not (placement, group, place->node);
+  why_not = cs_fitness_why_barred (placement, group, place->node, CS_TO_ESCAPE);
   if (why_not == NULL)
     why_not = cs_colocation_why_not_alone (placement, group, place->node);
-  return why_not == NULL && !cs_followers_await_promotion (placement, group, place->node)
-         && (cs_failover_count (self, group) < FREE_FAILOVERS
-             || cs_failover_get_rest (self, group, place->node, RETURN_US) == 0);
+  return why_not == NULL && !cs_followers_await_promotion (placement, group, place->node);
 }
 
 /* Returns whether the group of @address leaves. */
