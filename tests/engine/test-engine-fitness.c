@@ -193,6 +193,24 @@ START_TEST (a_changed_file_or_setting_ends_a_failed_start)
 }
 END_TEST
 
+START_TEST (a_resumed_node_is_tried_at_once_whatever_its_id)
+{
+  g_clear_pointer (&team, team_free);
+  team = team_new (2);
+  g_strlcpy (team->nodes[1].id, "129", sizeof team->nodes[1].id);
+  team->nodes[1].has_vote = FALSE;
+  team_start_all (team);
+  drain ("node:n2");
+  team_online ("web", 1);
+  team_break (1, "web-0");
+  team_fail (team, 1, "web-0");
+  team_run (team, 7 * MINUTE_MS);
+  ck_assert_fine (team_do (team, 1, "node:n2", "Resume", NULL, NULL));
+  team_run (team, 3000);
+  ck_assert_runs_on ("web-0", "n2");
+}
+END_TEST
+
 int
 main (void)
 {
@@ -204,6 +222,7 @@ main (void)
     a_recent_failure_counts_for_ten_minutes,
     a_returning_link_ends_only_the_failed_start_of_an_address,
     a_changed_file_or_setting_ends_a_failed_start,
+    a_resumed_node_is_tried_at_once_whatever_its_id,
   };
 
   return team_check_run ("engine-fitness", tests, G_N_ELEMENTS (tests));

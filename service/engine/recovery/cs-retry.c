@@ -49,7 +49,7 @@ cs_retry_give_up (CsEngine *self, CsResource *resource, CsEvidence evidence, con
   cs_recovery_enter (self, resource, CS_RECOVERY_WAITING, evidence, cause);
   cs_retry_back_off (self, resource, FIRST_WAIT_MS);
   if (!group_run->has_given_up)
-    group_run->candidates = cs_retry_get_candidates (self, resource->group);
+    cs_retry_update_candidates (self, resource->group, &group_run->candidates, NULL);
   group_run->has_given_up = TRUE;
 }
 
@@ -121,22 +121,29 @@ cs_retry_now (CsEngine *self, CsResource *resource)
   cs_engine_mark_group (self, group);
 }
 
-/* The set of nodes on which a retry of @group could run now. */
-guint64
-cs_retry_get_candidates (CsEngine *self, CsGroup *group)
+/* Sets @candidates to the ids of the nodes on which a retry of @group could run now. Returns whether one of them is new.
+ * @gains_owner (nullable) is set if that is the owner. */
+gboolean
+cs_retry_update_candidates (CsEngine *self, CsGroup *group, char ***candidates, gboolean *gains_owner)
 {
   g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
-  guint64 candidates = 0;
+  g_auto(GStrv) before = *candidates;
+  gboolean gains = FALSE;
 
-  for (guint i = 0; i < placement->nodes->len && !cs_group_is_held (group); i++)
+  *candidates = g_new0 (char *, placement->nodes->len + 1);
+  for (guint i = 0, count = 0; i < placement->nodes->len && !cs_group_is_held (group); i++)
     {
       CsNode *node = placement->nodes->pdata[i];
       g_autofree char *why_not = cs_placement_why_not (placement, group, node);
+      gboolean is_new = why_not == NULL && before != NULL && !g_strv_contains ((const char *const *) before, node->id);
 
       if (why_not == NULL)
-        candidates |= cs_retry_get_node_bit (node->id);
+        (*candidates)[count++] = g_strdup (node->id);
+      if (is_new && gains_owner != NULL && g_str_equal (node->id, cs_group_get_owner (group)))
+        *gains_owner = TRUE;
+      gains |= is_new;
     }
-  return candidates;
+  return gains;
 }
 
 /* Notices new possible owners for a group of this node, and keeps the reasons current. */
@@ -144,13 +151,11 @@ void
 cs_retry_look (CsEngine *self, CsGroup *group)
 {
   CsGroupRun *group_run = cs_engine_group_run (group);
-  guint64 candidates, gained;
+  gboolean gains, gains_owner = FALSE;
 
   if (!group_run->has_given_up || !group_run->is_dirty_whole)
     return;
-  candidates = cs_retry_get_candidates (self, group);
-  gained = candidates & ~group_run->candidates;
-  group_run->candidates = candidates;
+  gains = cs_retry_update_candidates (self, group, &group_run->candidates, &gains_owner);
   group_run->has_given_up = FALSE;
   for (guint i = 0; i < group->resources->len; i++)
     {
@@ -160,8 +165,8 @@ cs_retry_look (CsEngine *self, CsGroup *group)
       if (!is_given_up_here (resource))
         continue;
       group_run->has_given_up = TRUE;
-      if (gained != 0)
-        cs_retry_bring_forward (self, resource, (gained & cs_retry_get_node_bit (cs_group_get_owner (group))) != 0);
+      if (gains)
+        cs_retry_bring_forward (self, resource, gains_owner);
       if (resource->state == CS_RESOURCE_OFFLINE_PENDING)
         continue;
       reason = cs_retry_describe (self, resource);

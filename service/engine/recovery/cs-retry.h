@@ -14,7 +14,7 @@ CsWhy *cs_retry_describe (CsEngine *self, CsResource *resource);
 void cs_retry_begin_round (CsEngine *self, CsGroup *group, gint64 round_us);
 void cs_retry_now (CsEngine *self, CsResource *resource);
 gboolean cs_retry_is_triggered_by (const char *property);
-guint64 cs_retry_get_candidates (CsEngine *self, CsGroup *group);
+gboolean cs_retry_update_candidates (CsEngine *self, CsGroup *group, char ***candidates, gboolean *gains_owner);
 
 void cs_retry_look (CsEngine *self, CsGroup *group);
 void cs_retry_note_configuration (CsEngine *self, CsResource *resource, const char *property);

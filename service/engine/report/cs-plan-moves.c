@@ -247,10 +247,11 @@ retry (CsPlan        *plan,
        CsTransaction *change)
 {
   CsGroupOutlook *outlook = cs_plan_get_group_outlook (plan, group);
-  guint64 gained = outlook->has_given_up && !outlook->has_moved ? cs_retry_get_candidates (plan->engine, group) & ~outlook->candidates : 0;
-  gboolean is_on_owner = (gained & cs_retry_get_node_bit (cs_group_get_owner (group))) != 0;
+  g_auto(GStrv) candidates = g_strdupv (outlook->candidates);
+  gboolean is_on_owner = FALSE;
+  gboolean gains = outlook->has_given_up && !outlook->has_moved && cs_retry_update_candidates (plan->engine, group, &candidates, &is_on_owner);
 
-  for (guint i = 0; i < group->resources->len && gained != 0; i++)
+  for (guint i = 0; i < group->resources->len && gains; i++)
     {
       CsResource *resource = group->resources->pdata[i];
 

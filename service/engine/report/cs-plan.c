@@ -103,7 +103,7 @@ note_groups_before (CsPlan *plan)
       for (guint j = 0; j < group->resources->len && !outlook->has_given_up; j++)
         outlook->has_given_up = cs_retry_get_time (group->resources->pdata[j]) != 0;
       if (outlook->has_given_up)
-        outlook->candidates = cs_retry_get_candidates (plan->engine, group);
+        cs_retry_update_candidates (plan->engine, group, &outlook->candidates, NULL);
     }
 }
 
@@ -143,6 +143,13 @@ note_asked (CsPlan     *plan,
       cs_dependencies_collect (plan->engine, resource, CS_COLLECT_PROVIDERS, providers);
       begin_afresh (plan, group, providers);
     }
+}
+
+static void
+group_outlook_free (gpointer outlook)
+{
+  g_strfreev (((CsGroupOutlook *) outlook)->candidates);
+  g_free (outlook);
 }
 
 static void
@@ -233,7 +240,7 @@ note_change (CsPlan         *plan,
 static GVariant *
 make (CsEngine *self, CsTransaction *change, CsRequest *request, GPtrArray *afresh, CsPlanFunc inspect, gpointer user_data)
 {
-  g_autoptr(GHashTable) groups = g_hash_table_new_full (NULL, NULL, NULL, g_free);
+  g_autoptr(GHashTable) groups = g_hash_table_new_full (NULL, NULL, NULL, group_outlook_free);
   g_autoptr(GHashTable) resources = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   g_autoptr(GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autoptr(GPtrArray) notes = g_ptr_array_new_with_free_func (g_free);

@@ -34,7 +34,7 @@ typedef struct
   CsResource *guest;       /* nullable: the resource that migrates live */
   gboolean is_adopted;   /* it was given to the node on which it already runs */
   gboolean has_given_up; /* one of its resources waits for a retry */
-  guint64 candidates;    /* with that: cs_retry_get_candidates() before the change */
+  char **candidates;     /* with that: the nodes that could run it before the change */
   gboolean is_interrupted; /* a provider or a rival makes it stop */
   gboolean lacks_provider; /* a mandatory provider will not be online */
   gboolean awaits_provider; /* none of its resources can start, although running ones may continue */

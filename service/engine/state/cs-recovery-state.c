@@ -185,10 +185,3 @@ cs_retry_bring_forward (CsEngine *self, CsResource *resource, gboolean is_on_own
   retry->prefers_failover = !is_on_owner && (is_first_in_burst || retry->prefers_failover);
   cs_recovery_schedule (self, resource, MIN (run->recovery.due_us, retry->early_us));
 }
-
-/* The bit that stands for a node in the result of cs_retry_get_candidates(). */
-guint64
-cs_retry_get_node_bit (const char *node_id)
-{
-  return G_GUINT64_CONSTANT (1) << (g_ascii_strtoull (node_id, NULL, 10) % 64);
-}

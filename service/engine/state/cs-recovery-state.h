@@ -23,6 +23,4 @@ void cs_retry_note_leaving_state (CsEngine *self, CsResource *resource);
 void cs_retry_back_off (CsEngine *self, CsResource *resource, guint64 first_ms);
 void cs_retry_bring_forward (CsEngine *self, CsResource *resource, gboolean is_on_owner);
 
-guint64 cs_retry_get_node_bit (const char *node_id);
-
 G_END_DECLS

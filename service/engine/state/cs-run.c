@@ -29,6 +29,7 @@ group_run_free (gpointer data)
   CsGroupRun *run = data;
 
   g_ptr_array_unref (run->touched);
+  g_strfreev (run->candidates);
   g_free (run->migration.error);
   if (run->migration.failed_targets != NULL)
     g_hash_table_unref (run->migration.failed_targets);

@@ -281,7 +281,7 @@ typedef struct
   gint64 slow_us; /* steady time from which its pending state has a reason; 0: it is not pending */
   /* Written by cs-retry.c */
   gboolean has_given_up; /* one of its resources may be waiting for a retry */
-  guint64 candidates;    /* with has_given_up: the last result of cs_retry_get_candidates() */
+  char **candidates;     /* with has_given_up: see cs_retry_update_candidates() */
   gint64 round_us;       /* agreed time of the last retry; earlier failures bar no node */
   /* Written by cs-asked.c */
   gint64 asked_us; /* steady time of the last request to bring it online */
