@@ -217,15 +217,18 @@ is_awaited (CsEngine *self,
   return TRUE;
 }
 
-/* A node is kept out while its fence device is at work. One of two voters takes the quorum with it when the device acts, so its groups must leave before. */
+/* A node is kept out while its fence device is at work. One of two voters takes the quorum with it when the device acts, so its groups must leave before.
+ * A fenced node that is back before anybody has missed it never counts as lost, so only its reboot ends the fencing. */
 static void
 let_in (CsDecision     *self,
         CsNode         *node,
         const CsMember *member)
 {
+  gboolean was_fenced_unnoticed = !cs_decision_is_lost (self, node) && find_fencing_device (self->engine, node) != NULL;
+
   if (!cs_fencing_is_under_way (self->engine, node->id))
     admit (self, node, member);
-  else if (cs_membership_is_pair (self->engine->presence->membership) && has_rebooted (node, member) && !cs_ownership_is_stopped (node))
+  else if ((was_fenced_unnoticed || cs_membership_is_pair (self->engine->presence->membership)) && has_rebooted (node, member) && !cs_ownership_is_stopped (node))
     cs_decision_note_stopped (self, node, "reboot");
 }
 
