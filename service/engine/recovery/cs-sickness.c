@@ -21,6 +21,7 @@
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-placement.h"
+#include "cs-presence.h"
 #include "cs-reach.h"
 #include "cs-record.h"
 #include "cs-recovery-policy.h"
@@ -262,9 +263,14 @@ end_if_over (CsEngine *self, CsResource *resource)
     cs_recovery_end (self, resource);
 }
 
+/* A restarted service has its lease before it is admitted, but could neither restart nor move anything. */
 static gboolean
 may_act (CsEngine *self, CsResource *resource)
 {
+  CsNode *here = cs_presence_get_local_node (self);
+
+  if (here == NULL || !cs_node_is_admitted (here))
+    return FALSE;
   cs_decide_begin_pass (self);
   return self->is_settled && cs_lease_is_held (self) && resource->check.acts && cs_decide_stays (self, resource)
          && !cs_engine_resource_run (resource)->is_failing && !cs_resource_is_maintained (resource)
