@@ -23,7 +23,7 @@ FILES += ["../engine/local/cs-probe-wait.c", "../engine/state/cs-probe-state.c",
 STEPS = "../engine/migration/cs-migration-steps.c"
 FILES += [STEPS, "../engine/state/cs-migration.c", "../engine/membership/cs-node-loss.c", "../engine/placement/cs-room.c",
           "../engine/local/cs-room-grant.c"]
-# And those of these with "health: ", followed by the rule of sim-harm.c that must find them.
+# And those of these with "health: ", followed by the rule of sim-harm.c that they break.
 POLICY = "../engine/recovery/cs-recovery-policy.c"
 INSTANCE = "../engine/recovery/cs-sick-instance.c"
 FILES += [POLICY, INSTANCE, "../engine/recovery/cs-stop-failure.c", "../engine/placement/cs-fitness.c"]

@@ -45,6 +45,9 @@ static const struct
   { 1074, SIM_ENGINES | SIM_GUESTS }, /* the watchdog covers a copy that arrives after the target lost its lease */
   { 1834, SIM_ENGINES | SIM_GUESTS }, /* a provider that migrates back to a restarted node keeps its dependent running */
   { 1040, SIM_ENGINES | SIM_UNFENCED }, /* a stale copy runs on a node whose service was killed */
+  { 30, SIM_ENGINES | SIM_HEALTH },   /* a node that is alone does not send its sightings in every turn */
+  { 6, SIM_ENGINES | SIM_HEALTH },    /* a fenced node that is back before it was missed is admitted */
+  { 42, SIM_ENGINES | SIM_HEALTH },   /* a restarted service does not give up a hung server before it is admitted */
 };
 
 static void
