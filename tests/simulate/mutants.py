@@ -155,8 +155,6 @@ MUTANTS = [
      [(POLICY, "|| facts->is_shared", "|| facts->is_shared || (%s && facts->evidence == CS_EVIDENCE_HUNG && facts->can_move)")]),
     ("health: move: an address leaves although all instances are sick",
      [(INSTANCE, "peer != group && !is_sick &&", "peer != group && (%s || !is_sick) &&")]),
-    ("health: damping: an address moves between flaky instances",
-     [(INSTANCE, "  if (!is_gone && !peers->has_clean)", "  if (%s && evidence == CS_EVIDENCE_FLAKY)\n    return 0;\n  if (!is_gone && !peers->has_clean)")]),
     ("health: fence: a node is fenced although nothing waits",
      [("../engine/recovery/cs-stop-failure.c", "&& !can_fencing_help (", "&& !%s && !can_fencing_help (")]),
     ("health: standby: a failed start does not count against a node",

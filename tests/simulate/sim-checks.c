@@ -6,8 +6,9 @@
 #include "cs-process-sockets.h"
 #include "sim-servers.h"
 
-/* Runs the product's checker and diagnosis against the simulated servers, in the place of cs-hosted-checks.c. It answers
- * their requests and their questions about processes, and the checks from outside. A server's process ID is its port. */
+/* Runs the product's checker and diagnosis against the simulated servers, in the place of cs-hosted-checks.c. It
+ * answers their requests and their questions about processes, and the checks from outside. A server's process ID is its
+ * port. */
 
 #define ANSWER_MS 2
 #define POLL_MS 250
@@ -71,8 +72,9 @@ tell (SimServer *server)
   wire = g_variant_ref_sink (cs_health_result_to_wire (&result));
   if (!cs_health_result_set (&self->told, wire))
     return;
-  sim_note (server->node->sim, "check of %s on %u: %s, evidence %u%s", sim_site_specs[server->kind].server, server->node->number,
-            cs_health_state_to_string (result.state), result.evidence, result.is_flaky ? ", flaky" : "");
+  sim_note (server->node->sim, "check of %s on %u: %s, evidence %u%s", sim_site_specs[server->kind].server,
+            server->node->number, cs_health_state_to_string (result.state), result.evidence,
+            result.is_flaky ? ", flaky" : "");
   report = cs_report_new (CS_REPORT_CHECK, server->id, sim_server_get_monitor (server)->run);
   report->health = g_steal_pointer (&wire);
   team_report (sim_here->host, report);
@@ -126,7 +128,8 @@ set_alarm (SimServer *server, gint64 at_us)
 {
   server->check->alarm_us = at_us;
   if (at_us != G_MAXINT64)
-    team_later (sim_here->team, (guint) ((at_us - g_get_monotonic_time () + SIM_MS - 1) / SIM_MS), sim_here->host, tick_cb, server, NULL);
+    team_later (sim_here->team, (guint) ((at_us - g_get_monotonic_time () + SIM_MS - 1) / SIM_MS), sim_here->host,
+                tick_cb, server, NULL);
 }
 
 static void
@@ -207,8 +210,8 @@ static void
 answer_cb (Team *team, TeamNode *host, gpointer data)
 {
   static const char *const messages[] = {
-    [CS_ANSWER_PASSED] = "status 200", [CS_ANSWER_MISSED] = "status 500", [CS_ANSWER_CLOSED] = "status 503",
-    [CS_ANSWER_REFUSED] = "refused", [CS_ANSWER_TIMED_OUT] = "no answer",
+    [CS_ANSWER_PASSED] = "status 200", [CS_ANSWER_MISSED] = "status 500",   [CS_ANSWER_CLOSED] = "status 503",
+    [CS_ANSWER_REFUSED] = "refused",   [CS_ANSWER_TIMED_OUT] = "no answer",
   };
   const CsHealthRequest *request = data;
   gint64 rest_ms = (request->deadline_us - team->now.steady_us) / SIM_MS;
@@ -287,7 +290,9 @@ is_held_up (int pid, SimAilment ailment)
   const SimServer *server = find_server (pid);
   SimAilment present = sim_server_get_ailment (server);
 
-  return present == ailment || (present < SIM_HUNG && server->seen_at[ailment] != 0 && server->node->sim->now < server->seen_at[ailment] + SIM_S);
+  return present == ailment
+         || (present < SIM_HUNG && server->seen_at[ailment] != 0
+             && server->node->sim->now < server->seen_at[ailment] + SIM_S);
 }
 
 CsProcessWait
@@ -329,7 +334,8 @@ find_peer (SimNode *from, const char *address)
       gboolean has_it = g_str_equal (address, own);
 
       for (SimSiteKind kind = 0; kind < SIM_N_SITES; kind++)
-        has_it |= g_str_equal (address, sim_site_specs[kind].ip) && sim_server_get_address_state (sim_server_get (node, kind)) == MONITOR_UP;
+        has_it |= g_str_equal (address, sim_site_specs[kind].ip)
+                  && sim_server_get_address_state (sim_server_get (node, kind)) == MONITOR_UP;
       if (has_it && node->has_power && node->part == from->part)
         return node;
     }
@@ -394,12 +400,14 @@ sim_checks_observe_cb (CsAction *action, gpointer user_data)
   g_variant_get (action->status, "(&s&s@a{sv})", NULL, &verb, &input);
   g_variant_lookup (input, "peer", "&s", &peer);
   if (g_str_equal (verb, CS_OBSERVE_PATH))
-    observation.output = g_variant_new_parsed ("{'own-address': <%s>, 'gateway': <'192.0.2.254'>, 'gateway-level': <%u>, 'peer-answers': <%b>}", own,
+    observation.output = g_variant_new_parsed (
+      "{'own-address': <%s>, 'gateway': <'192.0.2.254'>, 'gateway-level': <%u>, 'peer-answers': <%b>}", own,
       node->part == 0 ? CS_GATEWAY_ANSWERS : CS_GATEWAY_SILENT, find_peer (node, peer) != NULL);
   else
     {
       result = observe_request (node, input);
-      observation.output = g_variant_new_parsed ("{'result': <%u>, 'message': <%s>}", result, result == CS_REQUEST_BLOCKED ? "blocked" : "no good answer");
+      observation.output = g_variant_new_parsed ("{'result': <%u>, 'message': <%s>}", result,
+                                                 result == CS_REQUEST_BLOCKED ? "blocked" : "no good answer");
     }
   g_variant_ref_sink (observation.output);
   team_later (host->team, result == CS_REQUEST_BLOCKED ? HANDSHAKE_MS : ANSWER_MS, host, observed_cb,

@@ -95,7 +95,8 @@ sim_harm_check_server_order (SimServer *server, const CsOrder *order)
     server->failed_start_at = sim_server_has (server, SIM_NO_START) ? sim->now : 0;
   if (!has_lease (server->node) || (order->kind != CS_ORDER_OFFLINE && order->kind != CS_ORDER_TERMINATE))
     return;
-  if (order->kind == CS_ORDER_TERMINATE && monitor->state == MONITOR_STOPPING && !monitor->is_failing && !is_stuck (server) && !was_lost (server->node))
+  if (order->kind == CS_ORDER_TERMINATE && monitor->state == MONITOR_STOPPING && !monitor->is_failing
+      && !is_stuck (server) && !was_lost (server->node))
     violate (server, "kill: a clean stop is cut short");
   if (!sim_checks_is_running (server))
     return;
@@ -221,7 +222,8 @@ follow_server (SimServer *server)
   /* The record of a failed start is lost with its node. */
   if (sim->sites->is_lost[server->node->number] && is_recent (sim, server->failed_start_at, OUTSIDE_LAG_US))
     server->failed_start_at = 0;
-  if (answers && !sim_server_has (server, SIM_FIREWALL) && server->node->part == 0 && sim_server_get_address_state (server) == MONITOR_UP)
+  if (answers && !sim_server_has (server, SIM_FIREWALL) && server->node->part == 0
+      && sim_server_get_address_state (server) == MONITOR_UP)
     get_site (server)->served_at = sim->now;
 }
 
@@ -240,7 +242,9 @@ check_report (SimServer *server, SimNode *asked)
       const char *id = "";
 
       g_variant_lookup (problem, "id", "&s", &id);
-      if (strstr (id, "standby") == NULL && (strstr (id, spec->group) != NULL || strstr (id, spec->address_group) != NULL || strstr (id, spec->server) != NULL))
+      if (strstr (id, "standby") == NULL
+          && (strstr (id, spec->group) != NULL || strstr (id, spec->address_group) != NULL
+              || strstr (id, spec->server) != NULL))
         return;
     }
   violate (server, "report: no problem shows a lasting outage");
@@ -282,7 +286,8 @@ check_outage (Sim *sim, SimSite *site)
     {
       if (sim->now > since + REPORT_US && site->reported_at < since && !sim->sites->is_lost[i])
         check_report (holder, &sim->nodes[i]);
-      if (sim->now > since + RECOVERY_US && !may_stay_down (holder) && is_clean_since (&site->servers[i], site->served_at - OUTSIDE_LAG_US))
+      if (sim->now > since + RECOVERY_US && !may_stay_down (holder)
+          && is_clean_since (&site->servers[i], site->served_at - OUTSIDE_LAG_US))
         violate (holder, "recovery: the site stays down while a healthy node is free");
     }
 }

@@ -15,7 +15,8 @@
 #define STREAK_MAX 6
 #define RESTART_THRESHOLD 3
 
-/* The number of a fault is the sum of an ailment, these flags and random higher bits. SIM_WELL is an operator's move. */
+/* The number of a fault is the sum of an ailment, these flags and random higher bits. SIM_WELL is an operator's move.
+ */
 enum
 {
   AILMENT_MASK = 15,
@@ -46,7 +47,8 @@ draw_ailment (SimStory *story, SimRandom *random, gint64 at, guint32 node)
   where |= sim_random_hits (random, 500) ? OF_PROXY : 0;
   add_fault (story, random, at, SIM_FAULT_SERVER, node, ailment | where);
   if (ailment >= SIM_NO_START)
-    add_fault (story, random, at + SIM_S, SIM_FAULT_SERVER, node, (ailment == SIM_NO_START ? SIM_DEAD : SIM_HUNG) | where);
+    add_fault (story, random, at + SIM_S, SIM_FAULT_SERVER, node,
+               (ailment == SIM_NO_START ? SIM_DEAD : SIM_HUNG) | where);
 }
 
 /* The network and the disks are good, so that the rules can demand much. */
@@ -130,9 +132,12 @@ sim_servers_add (const SimStory *story, CsTransaction *transaction)
     {
       add_resource (transaction, spec->server, "app", spec->group);
       add_resource (transaction, spec->address, "vip", spec->address_group);
-      cs_engine_set (transaction, CS_OBJECT_RESOURCE, spec->address, "private/Address", g_variant_new_string (spec->ip));
-      cs_engine_set (transaction, CS_OBJECT_RESOURCE, spec->server, "HealthCheck", g_variant_new_printf ("http://:%u/", spec->port));
-      cs_engine_set (transaction, CS_OBJECT_RESOURCE, spec->server, "HealthCheckIntervalMs", g_variant_new_uint32 (spec->interval_ms));
+      cs_engine_set (transaction, CS_OBJECT_RESOURCE, spec->address, "private/Address",
+                     g_variant_new_string (spec->ip));
+      cs_engine_set (transaction, CS_OBJECT_RESOURCE, spec->server, "HealthCheck",
+                     g_variant_new_printf ("http://:%u/", spec->port));
+      cs_engine_set (transaction, CS_OBJECT_RESOURCE, spec->server, "HealthCheckIntervalMs",
+                     g_variant_new_uint32 (spec->interval_ms));
     }
   cs_transaction_set (transaction, "/resources/httpd/DependencyExpression", g_variant_new_string ("webip"));
   cs_transaction_set (transaction, "/groups/proxy/Clone", g_variant_new_boolean (TRUE));
@@ -254,7 +259,8 @@ mend_processes (Sim *sim, SimSiteKind kind)
   for (guint32 i = 1; i <= sim->n_nodes; i++)
     is_shared &= sim_server_has (&servers[i], SIM_HUNG) || sim_server_has (&servers[i], SIM_DEAF);
   for (guint32 i = 1; i <= sim->n_nodes; i++)
-    for (SimAilment ailment = SIM_HUNG; ailment <= SIM_DEAF && (is_shared || servers[i].starts > RESTART_THRESHOLD); ailment++)
+    for (SimAilment ailment = SIM_HUNG; ailment <= SIM_DEAF && (is_shared || servers[i].starts > RESTART_THRESHOLD);
+         ailment++)
       servers[i].until[ailment] = MIN (servers[i].until[ailment], sim->now);
 }
 
@@ -294,7 +300,9 @@ sim_servers_find_unrest (SimNode *node)
       if (node->sim->sites->sites[kind].served_at < node->sim->now - LOOK_US || group->state != CS_GROUP_ONLINE)
         return g_strdup_printf ("%s does not serve in the end", group->id);
     }
-  return ailment != SIM_WELL ? g_strdup_printf ("the proxy on %u %s in the end", node->number, sim_ailment_to_string (ailment)) : NULL;
+  return ailment != SIM_WELL
+           ? g_strdup_printf ("the proxy on %u %s in the end", node->number, sim_ailment_to_string (ailment))
+           : NULL;
 }
 
 SimServer *
@@ -307,14 +315,17 @@ sim_server_get (SimNode *node, SimSiteKind kind)
 TeamMonitor *
 sim_server_get_monitor (const SimServer *self)
 {
-  return self->node->machine != NULL && self->id != NULL ? g_hash_table_lookup (self->node->machine->host->monitors, self->id) : NULL;
+  return self->node->machine != NULL && self->id != NULL
+           ? g_hash_table_lookup (self->node->machine->host->monitors, self->id)
+           : NULL;
 }
 
 MonitorState
 sim_server_get_address_state (const SimServer *self)
 {
   const SimMachine *machine = self->node->machine;
-  const TeamMonitor *monitor = machine != NULL ? g_hash_table_lookup (machine->host->monitors, sim_site_specs[self->kind].address) : NULL;
+  const TeamMonitor *monitor =
+    machine != NULL ? g_hash_table_lookup (machine->host->monitors, sim_site_specs[self->kind].address) : NULL;
 
   return monitor != NULL ? monitor->state : MONITOR_DOWN;
 }
@@ -352,7 +363,9 @@ sim_server_answer (SimServer *self, gboolean is_invalid)
     return CS_ANSWER_PASSED;
   if (ailment != SIM_FLAKY)
     return ailment == SIM_SLOW ? CS_ANSWER_TIMED_OUT : ailment == SIM_CLOSED ? CS_ANSWER_CLOSED : CS_ANSWER_MISSED;
-  self->error_streak = self->error_streak < STREAK_MAX && sim_random_hits (&self->node->sim->random, self->error_rate) ? self->error_streak + 1 : 0;
+  self->error_streak = self->error_streak < STREAK_MAX && sim_random_hits (&self->node->sim->random, self->error_rate)
+                         ? self->error_streak + 1
+                         : 0;
   return self->error_streak > 0 ? CS_ANSWER_MISSED : CS_ANSWER_PASSED;
 }
 
@@ -360,8 +373,8 @@ const char *
 sim_ailment_to_string (SimAilment ailment)
 {
   static const char *const texts[SIM_N_AILMENTS] = {
-    "is healthy", "is slow", "is saturated", "waits for storage", "answers 503", "answers errors", "is flaky", "hangs",
-    "does not listen", "does not run", "has a closed port", "cannot start", "cannot stop",
+    "is healthy", "is slow",         "is saturated", "waits for storage", "answers 503",  "answers errors", "is flaky",
+    "hangs",      "does not listen", "does not run", "has a closed port", "cannot start", "cannot stop",
   };
 
   return texts[ailment];

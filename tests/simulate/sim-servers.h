@@ -50,7 +50,7 @@ typedef struct
   /* What the rules remember */
   gint64 seen_at[SIM_N_AILMENTS];
   gint64 well_at, unwell_at; /* when it last could have served, and last failed to */
-  gint64 failed_start_at; /* 0: its last start has succeeded */
+  gint64 failed_start_at;    /* 0: its last start has succeeded */
   gboolean has_suffered;
   guint starts;
 } SimServer;

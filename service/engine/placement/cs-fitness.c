@@ -60,7 +60,8 @@ check_migration (Question *q)
 {
   GHashTable *targets = cs_engine_group_run (q->group)->migration.failed_targets;
 
-  if (targets == NULL || !g_hash_table_contains (targets, q->node->id) || !cs_migration_has_stayed (q->engine, q->group))
+  if (targets == NULL || !g_hash_table_contains (targets, q->node->id)
+      || !cs_migration_has_stayed (q->engine, q->group))
     return NULL;
   return g_strdup (_("a live migration to it has failed"));
 }
@@ -109,7 +110,8 @@ static char *
 check_ids (Question *q)
 {
   return q->placement->has_findings && cs_reviews_have_other_ids (q->engine, q->group, q->node)
-         ? g_strdup (_("its user or group IDs differ from the owner's")) : NULL;
+    ? g_strdup (_("its user or group IDs differ from the owner's"))
+    : NULL;
 }
 
 #define CHOICE (CS_TO_START | CS_TO_FAIL_OVER | CS_TO_MOVE)
@@ -125,19 +127,19 @@ static const struct
   const char *end;
 } rows[] = {
   { check_migration, CS_TO_MIGRATE, 0, TRUE, 0, N_("until the group has moved") },
-  { check_back_off, CHOICE, 0, FALSE },
-  { check_round, CS_TO_FAIL_OVER, 0, FALSE, 0, N_("until the next retry") },
-  { check_network, CS_TO_FAIL_OVER | CS_TO_MOVE | CS_TO_OBEY, CHOICE | CS_TO_BE_REACHED, TRUE, 0, UNTIL_REPAIRED },
-  { check_reach, CS_TO_IMPROVE | CS_TO_ESCAPE, CHOICE | CS_TO_BE_REACHED, TRUE, 0, UNTIL_REPAIRED },
-  { check_obstacle, CS_TO_IMPROVE, CHOICE, TRUE, 0, UNTIL_REPAIRED },
-  { check_last_start, 0, CHOICE, TRUE, 0, N_("until a start succeeds there or a review sees a repair") },
-  { check_ids, 0, CHOICE, TRUE, 0, UNTIL_REPAIRED },
-  { check_failure, CS_TO_IMPROVE, 0, TRUE, CS_WHOLE_PERIOD_US },
-  { check_failure, CS_TO_DISPLACE, 0, FALSE, G_TIME_SPAN_HOUR },
-  { check_failure, CS_TO_FOLLOW, 0, FALSE, CS_RECENT_FAILURE_US },
-  { check_repeated_failure, CS_TO_ESCAPE, 0, FALSE, CS_RECENT_FAILURE_US },
-  { check_failure, 0, CHOICE, TRUE, CS_RECENT_FAILURE_US },
-};
+    { check_back_off, CHOICE, 0, FALSE },
+    { check_round, CS_TO_FAIL_OVER, 0, FALSE, 0, N_("until the next retry") },
+      { check_network, CS_TO_FAIL_OVER | CS_TO_MOVE | CS_TO_OBEY, CHOICE | CS_TO_BE_REACHED, TRUE, 0, UNTIL_REPAIRED },
+      { check_reach, CS_TO_IMPROVE | CS_TO_ESCAPE, CHOICE | CS_TO_BE_REACHED, TRUE, 0, UNTIL_REPAIRED },
+      { check_obstacle, CS_TO_IMPROVE, CHOICE, TRUE, 0, UNTIL_REPAIRED },
+      { check_last_start, 0, CHOICE, TRUE, 0, N_("until a start succeeds there or a review sees a repair") },
+        { check_ids, 0, CHOICE, TRUE, 0, UNTIL_REPAIRED },
+        { check_failure, CS_TO_IMPROVE, 0, TRUE, CS_WHOLE_PERIOD_US },
+        { check_failure, CS_TO_DISPLACE, 0, FALSE, G_TIME_SPAN_HOUR },
+        { check_failure, CS_TO_FOLLOW, 0, FALSE, CS_RECENT_FAILURE_US },
+        { check_repeated_failure, CS_TO_ESCAPE, 0, FALSE, CS_RECENT_FAILURE_US },
+        { check_failure, 0, CHOICE, TRUE, CS_RECENT_FAILURE_US },
+    };
 
 /* The reason and the end are those of the first row with the resulting grade. Free it with cs_fitness_clear(). */
 CsFitness

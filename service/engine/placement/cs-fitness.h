@@ -17,7 +17,7 @@ typedef enum
   CS_TO_FOLLOW = 1 << 7,                                       /* a dependent takes it along */
   CS_TO_DISPLACE = 1 << 8,                                     /* another group would have to stop */
   CS_TO_BE_REACHED = 1 << 9,                                   /* only the clients' network matters */
-  CS_TO_ESCAPE = 1 << 10, /* clients cannot reach it on its owner */
+  CS_TO_ESCAPE = 1 << 10,                                      /* clients cannot reach it on its owner */
 } CsOccasion;
 
 typedef enum

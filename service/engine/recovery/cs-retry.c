@@ -121,7 +121,8 @@ cs_retry_now (CsEngine *self, CsResource *resource)
   cs_engine_mark_group (self, group);
 }
 
-/* Sets @candidates to the ids of the nodes on which a retry of @group could run now. Returns whether one of them is new.
+/* Sets @candidates to the ids of the nodes on which a retry of @group could run now. Returns whether one of them is
+ * new.
  * @gains_owner (nullable) is set if that is the owner. */
 gboolean
 cs_retry_update_candidates (CsEngine *self, CsGroup *group, char ***candidates, gboolean *gains_owner)

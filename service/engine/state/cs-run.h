@@ -251,12 +251,12 @@ typedef struct
   guint n_resumes;
   guint percent; /* of the transfer; other nodes have it from gossip */
 
-  gboolean is_host;          /* this node was allowed a copy at the last pass, even if it was not the owner */
+  gboolean is_host;           /* this node was allowed a copy at the last pass, even if it was not the owner */
   GHashTable *failed_targets; /* (nullable): set of node ids, since the group last had no record */
-  guint64 failed_move;       /* the move that was counted there last */
-  gboolean has_failed_again; /* its target was among them already */
-  gboolean is_reclaimed;     /* a start has been tried since the guest was last online */
-  gboolean could_migrate;    /* CanMigrate at the last pass */
+  guint64 failed_move;        /* the move that was counted there last */
+  gboolean has_failed_again;  /* its target was among them already */
+  gboolean is_reclaimed;      /* a start has been tried since the guest was last online */
+  gboolean could_migrate;     /* CanMigrate at the last pass */
 } CsMigrationRun;
 
 /* The runtime state of a group. The file that writes a nested struct writes all of its fields. */
