@@ -61,6 +61,8 @@ test('simulate-cluster-operator', simulate_cluster, args: ['--operator', '--coun
 test('simulate-cluster-guests', simulate_cluster, args: '--guests', suite: 'simulation', timeout: 400)
 test('simulate-cluster-unfenced', simulate_cluster, args: ['--unfenced', '--count=20'], suite: 'simulation', timeout: 400)
 test('simulate-cluster-handover', simulate_cluster, args: ['--handover', '--count=20'], suite: 'simulation', timeout: 400)
+test('simulate-cluster-health', simulate_cluster, args: ['--health', '--count=20'], suite: 'simulation', timeout: 400)
+test('simulate-cluster-health-long', simulate_cluster, args: ['--health', '--count=60', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
 test('simulate-cluster-handover-long', simulate_cluster, args: ['--handover', '--count=300', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
 test('simulate-cluster-unfenced-long', simulate_cluster, args: ['--unfenced', '--count=400', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
 test('simulate-cluster-guests-long', simulate_cluster, args: ['--guests', '--count=2000', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
