@@ -3,7 +3,7 @@
 #
 # Crosses every shipped template with the faults of a real site. tests/matrix/README.md describes the cells.
 #
-#   test-fault-matrix.sh BUILD_DIRECTORY [TEMPLATE]... [EVENT]...
+#   test-fault-matrix.sh BUILD_DIRECTORY [--twin] [TEMPLATE]... [EVENT]...
 #
 # Fails over templates: load-balancer
 set -euo pipefail
@@ -15,10 +15,12 @@ here=$(dirname "$(readlink -f "$0")")
 matrix () { PYTHONPATH=$here/../bench /usr/bin/python3 -B "$here/../matrix/matrix.py" "$1" "$results" "${@:2}"; }
 
 need_lab
-results=${CLUSTER_MATRIX_RESULTS:-$1/fault-matrix.json}
+count=3 name=fault-matrix
+[[ " $* " != *" --twin "* ]] || count=4 name=twin
+results=${CLUSTER_MATRIX_RESULTS:-$1/$name.json}
 sites=$(matrix plan "${@:2}")
 [ -n "$sites" ] || { matrix report; echo "none of these cells can run here"; exit 77; }
-open_lab matrix 3 "$1"
+open_lab matrix $count "$1"
 # shellcheck source=tests/matrix/matrix-lab.sh
 . "$here/../matrix/matrix-lab.sh"
 at_end () { remove_site; }

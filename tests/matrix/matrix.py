@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Selects, runs and prints cells of the fault matrix, for test-fault-matrix.sh.
 
-usage: matrix.py plan RESULTS [NAME]...       starts the file RESULTS, and prints each site with its templates
+usage: matrix.py plan RESULTS [NAME]...       starts the file RESULTS, and prints each site with its templates;
+                                              the name --twin selects the events of the twin test
        matrix.py run RESULTS SITE             runs the site's cells in the lab CLUSTER_LAB
        matrix.py report RESULTS               prints the table, and exits with 1 unless all cells that can run passed
        matrix.py markdown RESULTS             prints the table for docs/measured.md
@@ -18,6 +19,9 @@ from matrix_events import EVENTS, Event
 from matrix_rows import ROWS, Row
 from matrix_site import Site
 from matrix_trial import Cell, Trial
+from twin_events import TWIN_EVENTS, TwinEvent
+from twin_site import TwinSite
+from twin_trial import TwinTrial
 
 NOT_RUN = "not run"
 Cells = dict[tuple[str, str], Cell]
@@ -31,7 +35,7 @@ def store(path: pathlib.Path, cells: Cells) -> None:
     path.write_text(json.dumps([dataclasses.asdict(cell) for cell in cells.values()], indent=1) + "\n")
 
 
-def plan_cell(row: Row, event: Event) -> Cell:
+def plan_cell(row: Row, event: Event | TwinEvent) -> Cell:
     if row.skipped:
         return Cell(row.template, event.name, "skipped", row.skipped)
     if not event.applies(row):
@@ -43,11 +47,12 @@ def plan_cell(row: Row, event: Event) -> Cell:
 
 def plan(names: list[str]) -> Cells:
     """The named templates crossed with the named events. If none of a kind is named, all are meant."""
-    known = [row.template for row in ROWS] + [event.name for event in EVENTS]
+    columns = TWIN_EVENTS if "--twin" in names else EVENTS
+    known = [row.template for row in ROWS] + [event.name for event in columns] + ["--twin"]
     if unknown := [name for name in names if name not in known]:
         sys.exit(f"{unknown[0]} is neither a template nor an event. Choose from: {' '.join(known)}")
     rows = [row for row in ROWS if row.template in names] or ROWS
-    events = [event for event in EVENTS if event.name in names] or EVENTS
+    events = [event for event in columns if event.name in names] or columns
     return {(row.template, event.name): plan_cell(row, event) for row in rows for event in events}
 
 
@@ -61,16 +66,18 @@ def list_sites(cells: Cells) -> dict[str, list[Row]]:
 
 def run(path: pathlib.Path, name: str) -> None:
     cells = load(path)
-    site = Site(list_sites(cells)[name])
+    has_twin = any(cell.event == event.name for cell in cells.values() for event in TWIN_EVENTS)
+    events, make_site, make_trial = (TWIN_EVENTS, TwinSite, TwinTrial) if has_twin else (EVENTS, Site, Trial)
+    site = make_site(list_sites(cells)[name])
     site.start()
     troubles = site.settle()
-    for event in EVENTS:
+    for event in events:
         rows = [row for row in site.rows if (cell := cells.get((row.template, event.name))) and cell.result == NOT_RUN]
         for row in set(rows) & set(troubles):
             cells[row.template, event.name].reason = f"it was not healthy before the event: {troubles[row]}"
         if rows := [row for row in rows if row not in troubles]:
             print(f"== {time.strftime('%T')} {event.name}", flush=True)
-            played = Trial(site, event, rows).play()
+            played = make_trial(site, event, rows).play()
             troubles = site.settle(hopeless=troubles)
             for row, cell in played.items():
                 if row in troubles:
@@ -113,7 +120,8 @@ def report(cells: Cells) -> bool:
     for (subject, reason), names in excuses.items():
         print(f"{subject} for {' '.join(names)}: {reason}")
     bad = [cell for cell in cells.values() if cell.result in ("FAILED", NOT_RUN)]
-    print(*map(describe, bad), sep="\n")
+    excused = [cell for cell in cells.values() if cell.result in ("known", "safety")]
+    print(*map(describe, excused + bad), sep="\n")
     results = [cell.result for cell in cells.values()]
     print(", ".join(f"{results.count(result)} {result}" for result in sorted(set(results))))
     return not bad

@@ -1,10 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The clients of the fault matrix, and the back end of its web servers. They run on the clients' switch.
+"""The clients of the fault matrix. They run on the clients' switch.
 
 A request takes an address and a port. It raises OSError or SubprocessError if it is not served.
 """
 import ctypes
-import http.server
 import itertools
 import os
 import pathlib
@@ -18,12 +17,14 @@ from typing import NamedTuple
 from lab_machine import LAB
 
 CLIENT_ADDRESS = "10.77.1.200"
+TWIN_ADDRESS = "10.77.1.4"
 BACK_END_PORT = 8000
 SWITCHES = f"cl-{LAB}-switches"
 DISKS = pathlib.Path(f"/tmp/disks-{LAB}/cluster-{LAB}")  # matrix-lab.sh mounts them
 PAGE = b"A page\n"
 CLONE_NEWNET = 0x40000000
 TIMEOUT_S = 3
+RELAY_PORT = threading.Lock()  # the DHCP clients of the cluster and of the twin take turns
 
 Request = Callable[[str, int], None]
 
@@ -56,6 +57,10 @@ def get_page(address: str, port: int) -> None:
     require(answer[9:12] == b"200" and answer.endswith(PAGE), answer)
 
 
+def get_secure_page(address: str, port: int) -> None:
+    run("curl", "-fsS", "--insecure", "--noproxy", "*", f"https://{address}:{port}/")
+
+
 def set_key(address: str, port: int) -> None:
     answer = exchange(address, port, b"AUTH secret\r\nINCR visits\r\nQUIT\r\n")
     require(answer.startswith(b"+OK\r\n:"), answer)
@@ -85,7 +90,7 @@ def get_lease(address: str, port: int) -> None:
     transaction = os.urandom(4)
     hardware_address = b"\2\0\0\0\0\1".ljust(208, b"\0")
     header = b"\1\1\6\1" + transaction + bytes(16) + socket.inet_aton(CLIENT_ADDRESS) + hardware_address
-    with socket.socket(type=socket.SOCK_DGRAM) as relay:
+    with RELAY_PORT, socket.socket(type=socket.SOCK_DGRAM) as relay:
         relay.settimeout(TIMEOUT_S)
         relay.bind((CLIENT_ADDRESS, port))
 
@@ -99,10 +104,10 @@ def get_lease(address: str, port: int) -> None:
         require(b"\x35\1\5" in answer[240:], answer[240:])
 
 
-def watch_guest(_address: str, _port: int) -> None:
+def watch_guest(address: str, _port: int) -> None:
     """The lab's guest has no network. It counts on its disk instead, as guest.s describes."""
     def read(offset: int) -> bytes:
-        with open(DISKS / "shared/guest.img", "rb") as disk:
+        with open(DISKS / "shared" / ("twin.img" if address == TWIN_ADDRESS else "guest.img"), "rb") as disk:
             return os.pread(disk.fileno(), 4, offset)
     before = read(516)
     time.sleep(1)
@@ -138,33 +143,3 @@ class Client(threading.Thread):
 
     def list_since(self, since: float) -> list[Attempt]:
         return list(itertools.dropwhile(lambda attempt: attempt.ended < since, self.attempts))
-
-
-class BackEnd(http.server.ThreadingHTTPServer):
-    """Answers 503 to the addresses in refused. Create it on the clients' network."""
-
-    request_queue_size = 128
-
-    class Handler(http.server.BaseHTTPRequestHandler):
-        server: "BackEnd"
-
-        def do_HEAD(self) -> None:
-            self.send_response_only(503 if self.client_address[0] in self.server.refused else 200)
-            self.send_header("Content-Length", str(len(PAGE)))
-            self.end_headers()
-
-        def do_GET(self) -> None:
-            self.do_HEAD()
-            self.wfile.write(PAGE)
-
-    def __init__(self) -> None:
-        super().__init__((CLIENT_ADDRESS, BACK_END_PORT), self.Handler)
-        self.refused: set[str] = set()
-
-    def server_bind(self) -> None:
-        """Leaves out the base class's DNS query."""
-        self.socket.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        self.socket.bind(self.server_address)
-
-    def handle_error(self, request: object, client_address: object) -> None:
-        """A proxy that the test stops or kills resets its connections."""

@@ -36,7 +36,7 @@ class Expect(enum.Enum):
     RECOVERY = "The client fails, and is served again within the bound."
     SERVICE = "The client may fail, but for no longer than the bound."
     NO_FAILURE = "As SERVICE, and the cluster neither counts a failure nor moves a group that is not a clone."
-    REPORT = "Nothing can serve the client. A problem says so, and the group does not keep moving."
+    REPORT = "Nothing can serve the client. A problem says so, and the group moves once at most."
 
 
 @dataclasses.dataclass(frozen=True)
@@ -50,6 +50,7 @@ class Event:
     on_standby: bool = False  # the owner loses power after the fault
     is_reported: bool = False  # a problem must name the standby before that
     may_fence: bool = False
+    spares: Callable[[Row], bool] = lambda _row: False  # whose servers must not be stopped or restarted
 
 
 @contextlib.contextmanager
@@ -76,13 +77,13 @@ def hang(row: Row) -> tuple[str, str]:
 
 
 def answer_with_errors(site: Site, rows: list[Row]) -> Fault:
-    """A proxy loses its back end, and a server with a shared disk gets I/O errors from it."""
+    """A proxy gets errors from its back end, and a server with a shared disk gets I/O errors from it."""
     if any(row.has_back_end for row in rows):
-        site.back_end.refused = {f"10.77.1.{site.owner.number}"}
+        site.back_end.statuses = {f"10.77.1.{site.owner.number}": 500}
     with applied([site.owner], [row.errors or (FAIL_DISK.format(row.directory), "")
                                 for row in rows if not row.has_back_end]):
         yield {}
-    site.back_end.refused = set()
+    site.back_end.statuses = {}
 
 
 def kill_switch_port(site: Site, _rows: list[Row]) -> Fault:
@@ -237,10 +238,12 @@ def change_and_reload(site: Site, rows: list[Row]) -> Fault:
     run_together(reload, rows)
 
 
-def stop_back_end(site: Site, _rows: list[Row]) -> Fault:
-    site.back_end.refused = {f"10.77.1.{node.number}" for node in site.nodes}
-    yield {}
-    site.back_end.refused = set()
+def fail_back_end(status: int) -> Callable[[Site, list[Row]], Fault]:
+    def fault(site: Site, _rows: list[Row]) -> Fault:
+        site.back_end.statuses = {f"10.77.1.{node.number}": status for node in site.nodes}
+        yield {}
+        site.back_end.statuses = {}
+    return fault
 
 
 def reboot_switch(site: Site, _rows: list[Row]) -> Fault:
@@ -258,6 +261,7 @@ def overload(site: Site, _rows: list[Row]) -> Fault:
 
 
 NO_SERVER = "the cluster manages no server"
+NO_BACK_END = "it has no back end"
 NO_NETWORK = "the lab's guest has no network"
 NO_FIREWALL = "Kea's raw socket and a guest bypass the node's firewall"
 NO_CONFIGURATION = "it has no configuration file on the nodes"
@@ -267,9 +271,9 @@ EVENTS = (
     # On the owner
     Event("hang", run_on("owner", hang), Expect.RECOVERY, lambda row: row.process, NO_SERVER),
     Event("errors", answer_with_errors, Expect.RECOVERY, lambda row: row.has_back_end or row.directory or row.errors,
-          "it answers no requests of its own"),
+          "it answers no requests of its own", spares=lambda row: row.is_balancer),
     Event("firewall", lambda site, rows: close_ports(site.owner, rows), Expect.RECOVERY,
-          lambda row: row.is_tcp, NO_FIREWALL),
+          lambda row: row.is_tcp, NO_FIREWALL, spares=lambda row: row.is_balancer),
     Event("dead-port", kill_switch_port, Expect.RECOVERY, lambda row: row.port, NO_NETWORK),
     Event("cable", pull_cable, Expect.RECOVERY, lambda row: row.port, NO_NETWORK),
     Event("power", cut_power, Expect.RECOVERY, may_fence=True),
@@ -295,7 +299,10 @@ EVENTS = (
     Event("logrotate", administer(rotate_logs), Expect.NO_FAILURE, lambda row: row.logs, "it has no log file"),
     Event("restart", administer(lambda row: f"systemctl restart {row.unit}"), Expect.NO_FAILURE,
           lambda row: row.unit, "it has no unit"),
-    Event("back-end", stop_back_end, Expect.REPORT, lambda row: row.has_back_end, "it has no back end", watch_s=120),
+    Event("back-end", fail_back_end(503), Expect.REPORT, lambda row: row.has_back_end, NO_BACK_END, watch_s=120,
+          spares=lambda _row: True),
+    Event("all-errors", fail_back_end(500), Expect.REPORT, lambda row: row.has_back_end, NO_BACK_END, watch_s=120,
+          spares=lambda row: row.is_balancer),
     Event("switch", reboot_switch, Expect.SERVICE),
     Event("overload", overload, Expect.NO_FAILURE, watch_s=OVERLOAD_S),
 )

@@ -67,6 +67,14 @@ class Row:
     package: str = ""
     logs: tuple[str, str] | None = None  # the name in /etc/logrotate.d, and a log file
 
+    @property
+    def is_balancer(self) -> bool:
+        return self.is_clone and self.has_back_end
+
+    @property
+    def is_guest(self) -> bool:
+        return self.request is clients.watch_guest
+
 
 def write(path: str, text: str) -> str:
     return f"mkdir -p {pathlib.PurePath(path).parent}; cat >{path} <<'END'\n{text}\nEND\n"

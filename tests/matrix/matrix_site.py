@@ -11,7 +11,8 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple, TypeVar
 
 from lab_machine import CONTROL, Machine, wait_for
-from matrix_clients import DISKS, SWITCHES, BackEnd, Client, enter_switch
+from matrix_back_end import BackEnd
+from matrix_clients import DISKS, SWITCHES, Client, enter_switch
 from matrix_rows import STATELESS_S, Row
 
 Item = TypeVar("Item")
@@ -19,7 +20,7 @@ SETTLE_S = 150
 
 
 def run_together(job: Callable[[Item], Any], items: Iterable[Item]) -> list[Any]:
-    with ThreadPoolExecutor(16) as pool:
+    with ThreadPoolExecutor(32) as pool:
         return list(pool.map(job, items))
 
 
@@ -47,7 +48,7 @@ class Opinion(NamedTuple):
 class Site:
     def __init__(self, rows: list[Row]) -> None:
         self.rows = rows
-        self.nodes = Machine.list_all()
+        self.nodes = Machine.list_all()[:3]
         # Before each event, every group is on the owner, and would fail over to the standby.
         self.owner, self.standby, self.viewer = self.nodes
         self.clients = {row: Client(row.request, row.address, row.port, 0.25 if row.bound_s == STATELESS_S else 1)
@@ -64,14 +65,21 @@ class Site:
     def configure_switch(*command: str, text: str = "") -> None:
         subprocess.run(["ip", "netns", "exec", SWITCHES, *command], input=text, text=True, check=True)
 
+    def prepare(self, machine: Machine, row: Row) -> None:
+        shell(machine, row.prepare)
+
+    @staticmethod
+    def make_disk(machine: Machine, row: Row, name: str) -> str:
+        """Copies the row's directory to a new shared disk, and returns its device."""
+        owner = shell(machine, f"stat --format=%u:%g {row.directory}").strip()
+        shell(machine, f"mkfs.ext4 -q -E root_owner={owner} -d {row.directory} /shared/{name}.img 400M")
+        return "/srv/" + subprocess.check_output([CONTROL.with_name("share-disk.sh"), name, "/srv"], text=True).strip()
+
     def create(self, row: Row) -> None:
         answers = [*row.answers, *[f"address={row.address}"] * bool(row.address)]
-        run_together(lambda node: shell(node, row.prepare), self.nodes)
+        run_together(lambda node: self.prepare(node, row), self.nodes)
         if row.directory:
-            owner = shell(self.owner, f"stat --format=%u:%g {row.directory}").strip()
-            shell(self.owner, f"mkfs.ext4 -q -E root_owner={owner} -d {row.directory} /shared/{row.template}.img 400M")
-            device = subprocess.check_output([CONTROL.with_name("share-disk.sh"), row.template, "/srv"], text=True)
-            answers += [f"disk=/srv/{device.strip()}", f"directory={row.directory}"]
+            answers += [f"disk={self.make_disk(self.owner, row, row.template)}", f"directory={row.directory}"]
         create = ["cluster", "group", "create", row.template, f"--template={row.template}",
                   *(f"--set={answer}" for answer in answers)]
         # The modules describe their types in the background.
@@ -105,6 +113,16 @@ class Site:
     def runs(self, node: Machine, row: Row) -> bool:
         return bool(node.succeeds("pgrep", "--full", row.process))
 
+    @staticmethod
+    def identify_servers(machines: list[Machine], row: Row) -> set[tuple[str, str]]:
+        """The main process of the row's server on each machine that runs one."""
+        return {(machine.name, process) for machine in machines if row.process
+                for process in machine.run("pgrep", "--oldest", "--full", row.process, check=False).split()}
+
+    def concerns(self, row: Row, item: dict[str, Any]) -> bool:
+        """Whether a problem or an event is about the row, or about what all rows share."""
+        return is_about(row, item) or not any(is_about(other, item) for other in self.rows)
+
     def find_owner(self, row: Row) -> Machine | None:
         """Looks at the nodes, and does not ask the cluster."""
         def has_it(node: Machine) -> bool:
@@ -126,8 +144,7 @@ class Site:
     def find_trouble(self, row: Row, opinion: Opinion, resources: list[dict[str, Any]]) -> str:
         """Why the row is not ready for an event, or nothing."""
         attempts = self.clients[row].list_since(time.monotonic() - 4)
-        troubles = [describe_problem(problem) for problem in opinion.problems if is_about(row, problem)
-                    or not any(is_about(other, problem) for other in self.rows)]
+        troubles = [describe_problem(problem) for problem in opinion.problems if self.concerns(row, problem)]
         troubles += [f"the client fails: {attempt.error}" for attempt in attempts if attempt.error]
         # A check acts only after its first pass, which can come one interval after the start.
         troubles += [f"the check of {resource['name']} has not passed" for resource in resources

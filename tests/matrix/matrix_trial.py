@@ -19,7 +19,7 @@ POLL_S = 1.5
 class Cell:
     template: str
     event: str
-    result: str  # passed, FAILED, n/a, skipped or "not run"
+    result: str  # passed, FAILED, n/a, skipped or "not run"; in the twin test also known or safety
     reason: str = ""
     outage_s: float = 0
     check: str = ""  # what cluster check said, in order
@@ -65,8 +65,7 @@ def judge(row: Row, expect: Expect, record: Record) -> str:
     if expect is Expect.REPORT:
         if record.find_longest_gap(record.reported) > row.bound_s:
             return f"the client failed for over {row.bound_s} s without a critical problem"
-        # Each node may be tried once, and the group may then return to the first.
-        return f"it kept moving: {' '.join(record.owners)}" if len(record.owners) > 4 else ""
+        return f"it kept moving: {' '.join(record.owners)}" if len(record.owners) > 2 else ""
     if record.outage_s > row.bound_s or not record.is_served:
         errors = [attempt.error for attempt in record.attempts if attempt.error] or ["no answer"]
         return f"the client was not served again within {row.bound_s} s: {errors[-1]}"
@@ -136,6 +135,7 @@ class Trial:
                                if item["kind"] == "resource-failed" and is_about(row, item)]
 
     def play(self) -> dict[Row, Cell]:
+        spared = {row: self.site.identify_servers(self.site.nodes, row) for row in filter(self.event.spares, self.rows)}
         with contextlib.ExitStack() as repairs:
             complaints = [repairs.enter_context(contextlib.contextmanager(self.event.fault)(self.site, self.rows))]
             if self.event.is_reported:
@@ -143,6 +143,8 @@ class Trial:
             if self.event.on_standby:
                 repairs.enter_context(contextlib.contextmanager(cut_power)(self.site, self.rows))
             self.watch()
+            complaints.append({row: "a server that answered was stopped" for row, servers in spared.items()
+                               if servers - self.site.identify_servers(self.site.nodes, row)})
         if (fenced := self.site.list_fenced()[self.fenced:]) and not self.event.may_fence:
             complaints.append(dict.fromkeys(self.rows, f"{fenced[0]} was fenced; run the cell alone to find the cause"))
         return {row: self.make_cell(row, [found.get(row, "") for found in complaints]) for row in self.rows}

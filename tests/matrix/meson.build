@@ -1,7 +1,17 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 test('fault-matrix-table', python3, args: ['-B', files('test-matrix-table.py')], suite: 'house',
   env: {'PYTHONPATH': meson.current_source_dir() / '../bench'})
+test('twin-judge', python3, args: ['-B', files('test-twin-judge.py')], suite: 'house',
+  env: {'PYTHONPATH': meson.current_source_dir() / '../bench'})
 fault_matrix = [files('../lab/test-fault-matrix.sh'), meson.project_build_root()]
+foreach part, cells : {
+  'web-server': ['web-server', 'self-update', 'maintenance', 'port', 'https', 'flaky', 'busy'],
+  'load-balancer-work': ['load-balancer', 'self-update', 'maintenance', 'disable', 'port', 'https'],
+  'load-balancer-trouble': ['load-balancer', 'flaky', 'busy'],
+}
+  test('twin-' + part, bash, args: [fault_matrix, '--twin', cells], suite: ['lab', 'long'], timeout: 1800,
+    env: {'CLUSTER_MATRIX_RESULTS': meson.project_build_root() / 'twin-' + part + '.json'})
+endforeach
 test('fault-matrix', bash, args: fault_matrix, suite: ['lab', 'long'], timeout: 7200, is_parallel: false)
 test('fault-matrix-short', bash, args: [fault_matrix, 'load-balancer', 'hang', 'errors', 'cable'], suite: ['lab', 'tier1'], timeout: 600, priority: 10,
   env: {'CLUSTER_MATRIX_RESULTS': meson.project_build_root() / 'fault-matrix-short.json'})

@@ -28,7 +28,7 @@ class Table(unittest.TestCase):
             self.assertEqual([row.template for row in ROWS].count(template), 1, f"{template} in matrix_rows.py")
 
     def test_a_cell_that_is_left_out_says_why(self) -> None:
-        for cell in matrix.plan([]).values():
+        for cell in (matrix.plan([]) | matrix.plan(["--twin"])).values():
             self.assertEqual(bool(cell.reason), cell.result != matrix.NOT_RUN, cell)
 
     def test_names_select_cells(self) -> None:
@@ -59,7 +59,8 @@ class Verdict(unittest.TestCase):
     def test_outage_without_remedy_is_reported_throughout(self) -> None:
         self.assertEqual(judge(ROW, Expect.REPORT, record("-" * 30, reported=[8, 16, 24])), "")
         self.assertIn("without a critical", judge(ROW, Expect.REPORT, record("-" * 30, reported=[8, 16])))
-        self.assertIn("kept moving", judge(ROW, Expect.REPORT, record("-" * 9, owners=["n1", "n2"] * 3)))
+        self.assertIn("kept moving", judge(ROW, Expect.REPORT, record("-" * 9, owners=["n1", "n2", "n3"])))
+        self.assertEqual(judge(ROW, Expect.REPORT, record("-" * 9, owners=["n1", "n2"])), "")
 
     def test_routine_work_is_no_failure(self) -> None:
         self.assertEqual(judge(ROW, Expect.NO_FAILURE, record("+--++++++", owners=["n1"])), "")
