@@ -189,7 +189,7 @@ void
 cs_checkpoint_sync_note_order (CsCheckpointSync *self, const CsOrder *order)
 {
   if (order->kind == CS_ORDER_OFFLINE || order->kind == CS_ORDER_TERMINATE)
-    end_trials (self, order->resource_id, order->kind == CS_ORDER_TERMINATE);
+    end_trials (self, order->resource_id, order->kind == CS_ORDER_TERMINATE || order->is_recovery);
 }
 
 void

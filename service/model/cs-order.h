@@ -101,6 +101,7 @@ typedef struct
   guint64 run;
   char *resource_id;
   GVariant *config;
+  gboolean is_recovery; /* it stops a resource that has failed its health check; monitors are not told */
 } CsOrder;
 
 CsOrder *cs_order_new  (CsOrderKind kind, const char *resource_id, guint64 run, GVariant *config);

@@ -31,8 +31,8 @@ cs_action_add (CsEngine *self, CsActionKind kind, GVariant *status)
   return action;
 }
 
-void
+CsOrder *
 cs_action_add_order (CsEngine *self, CsOrderKind kind, const char *resource_id, guint64 run, GVariant *config)
 {
-  cs_action_add (self, CS_ACTION_ORDER, NULL)->order = cs_order_new (kind, resource_id, run, config);
+  return cs_action_add (self, CS_ACTION_ORDER, NULL)->order = cs_order_new (kind, resource_id, run, config);
 }

@@ -49,6 +49,6 @@ typedef struct
 
 void cs_action_free (CsAction *action);
 CsAction *cs_action_add (CsEngine *self, CsActionKind kind, GVariant *status);
-void cs_action_add_order (CsEngine *self, CsOrderKind kind, const char *resource_id, guint64 run, GVariant *config);
+CsOrder *cs_action_add_order (CsEngine *self, CsOrderKind kind, const char *resource_id, guint64 run, GVariant *config);
 
 G_END_DECLS

@@ -27,6 +27,7 @@ cs_engine_give_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
     kind == CS_ORDER_ONLINE || kind == CS_ORDER_UPDATE
     || (kind == CS_ORDER_TERMINATE && (run->is_left || run->remains == CS_REMAINS_CONFIRMED))
     || (kind == CS_ORDER_OFFLINE && (cs_probes_has_copy (self, resource) || cs_resource_is_instance (resource)));
+  CsOrder *order;
 
   if (kind != CS_ORDER_UPDATE)
     {
@@ -41,8 +42,9 @@ cs_engine_give_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
       cs_engine_touch_resource (self, cs_instances_get_local (self, resource));
       return;
     }
-  cs_action_add_order (self, kind, resource->id, run->run,
-                       needs_config ? cs_resource_config_new (self, resource, kind == CS_ORDER_ONLINE) : NULL);
+  order = cs_action_add_order (self, kind, resource->id, run->run,
+                               needs_config ? cs_resource_config_new (self, resource, kind == CS_ORDER_ONLINE) : NULL);
+  order->is_recovery = cs_recovery_is_stopping (resource);
   cs_probes_note_order (self, resource, kind);
 }
 
