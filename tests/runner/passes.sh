@@ -13,7 +13,7 @@ lab_jobs=$(printf '%s\n' $((cores * 4)) "$(awk '$1 == "MemTotal:" { print int($2
 half_lab_jobs=$((lab_jobs > 1 ? lab_jobs / 2 : 1))
 # Many of the other tests also wait.
 test_jobs=$((cores * 2))
-tier_2_seconds=1500
+rotation_seconds=500
 second_try_seconds=300
 
 # From the command line.
@@ -111,26 +111,9 @@ test_when_idle ()
 
 test_rotating ()
 {
-  local deadline=$((SECONDS + limit_seconds / 3))
+  local deadline=$((SECONDS + ${limit_seconds:-$rotation_seconds}))
 
   run_each testlog-rotating "$half_lab_jobs" < <(select_tests build lab rotating)
-}
-
-# Tier 1 has run these tests without sanitizers. They get the time that is left, but at least an eighth of the limit.
-# Meson may reorder its arguments, so they start in batches.
-test_sanitized ()
-{
-  local names first deadline=0
-
-  build_tier build-asan || return
-  mapfile -t names < <(select_tests build-asan all)
-  deadline=$((SECONDS + limit_seconds / 8))
-  ((deadline >= limit_seconds)) || deadline=$limit_seconds
-  : >build-asan/meson-logs/testlog.json
-  for ((first = 0; first < ${#names[@]}; first += 100)); do
-    run_batch build-asan "testlog-$first" --num-processes "$test_jobs" < <(printf '%s\n' "${names[@]:first:100}")
-  done
-  ! is_over || echo "the time sufficed to start $(cat build-asan/meson-logs/testlog*.json | wc -l) of ${#names[@]} tests with sanitizers"
 }
 
 # Runs a few failed tests again, to tell a flaky test from a broken one. Both fail the run.
@@ -165,7 +148,6 @@ test_tier_2 ()
 {
   local builds started=build/meson-logs/testlog-rotating.started
 
-  limit_seconds=${limit_seconds:-$tier_2_seconds}
   need_tier 2
   prepare build build-asan build-fuzz
   begin_run
@@ -180,8 +162,8 @@ test_tier_2 ()
     run_pass "the other tests of the ordinary build" test_others
     wait "$builds"
     run_pass "the fuzzers" test_build build-fuzz
+    run_pass "the tests with sanitizers" test_build build-asan
     wait_for_jobs
-    run_pass "the tests with sanitizers" test_sanitized
     run_failed_again
   fi
   echo "to repeat this run:          ./dev test --tier2 --seed=$CLUSTER_SEED"

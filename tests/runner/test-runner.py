@@ -128,16 +128,14 @@ class Passes(unittest.TestCase):
         for name in "ab":
             self.add(name, "lab", HANGS)
         first = tiers.shuffle(["a", "b"], 5)[0]
-        self.assertEqual(self.dev("--tier2", "--seed=5", "--time-limit=60s"), [first])
+        self.assertEqual(self.dev("--tier2", "--seed=5", "--time-limit=20s"), [first])
         self.assertTrue((self.place / "tidied").exists())
         self.assertRegex(self.output, f"cut off .* / {first}\n")
         self.assertEqual(self.last_line, "2 passed, 0 failed, 0 skipped")  # the test "fuzz" in two builds
 
-    def test_sanitizers_get_the_time_that_is_left(self):
-        self.add("unit", "model", HANGS)
-        self.dev("--tier2", "--time-limit=8s", "unit")
-        self.assertIn("of 1 tests with sanitizers", self.output)
-        self.assertEqual(self.last_line, "0 passed, 0 failed, 0 skipped")
+    def test_the_time_limit_leaves_out_no_test_with_sanitizers(self):
+        self.add("unit", "model")
+        self.assertEqual(self.dev("--tier2", "--time-limit=1s", "unit"), ["unit-asan"])
 
     def test_the_long_run_resumes_after_its_time_limit(self):
         self.add("early", "lab")

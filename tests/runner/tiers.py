@@ -72,7 +72,7 @@ def shuffle(names: list[str], seed: int) -> list[str]:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--seed", type=int, default=0, help="shuffles the rotating labs and the tests with sanitizers")
+    parser.add_argument("--seed", type=int, default=0, help="shuffles the rotating labs")
     parser.add_argument("build", choices=["build", "build-asan", "build-fuzz"])
     parser.add_argument("tier", choices=["1", "2", "rotating", "long", "all"])
     parser.add_argument("kind", choices=["lab", "compute", "other", "alone", "all"])
@@ -82,8 +82,7 @@ def main() -> None:
     names = [test.name for test in load_tests(options.build)
              if options.tier in (test.tier, "all") and options.kind in (test.kind, "all")
              and (not options.names or test.name in options.names)]
-    is_shuffled = options.tier == "rotating" or options.build == "build-asan"
-    for name in shuffle(names, options.seed) if is_shuffled else names:
+    for name in shuffle(names, options.seed) if options.tier == "rotating" else names:
         print(name)
 
 
