@@ -98,7 +98,7 @@ cli_undo_print_origin (CliContext *context, GVariant *revision)
  * @error: %CLI_EXIT_CONFIRMATION, or why the service refuses the undo
  *
  * Shows the plan and asks, if the undo has an effect that needs confirmation, or if a user at a terminal has named no
- * revision.
+ * revision. A script gets the plan and continues, unless the undo needs the name of the cluster.
  *
  * Returns: whether to make the call
  */
@@ -132,5 +132,7 @@ cli_undo_confirm (CliCommand *command, CliCall *call, GError **error)
     cli_plan_print (context, plan);
   fflush (context->out.file);
   question = make_question (context, summary);
-  return needs_name ? ask_name (context, question, error) : is_confirmed || cli_context_ask (context, question, error);
+  if (needs_name)
+    return ask_name (context, question, error);
+  return is_confirmed || !cli_context_may_ask (context) || cli_context_ask (context, question, error);
 }

@@ -165,6 +165,24 @@ interrupt_cb (gpointer user_data)
   return quit_cb (self->loop);
 }
 
+/* A script that computes its period gets an empty list. The record of outages, which is asked for `gaps`, also gives
+ * the availability, and an empty period has none. */
+static gboolean
+accept_empty_period (CliContext    *context,
+                     GVariantDict  *filter,
+                     GError       **error)
+{
+  g_autofree char *text = g_strdup_printf (_("--until (%s) is earlier than --since (%s)"), context->options->until, context->options->since);
+
+  if (cli_context_may_ask (context) || g_variant_dict_contains (filter, "gaps"))
+    {
+      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, text);
+      return FALSE;
+    }
+  cli_context_warn (context, text);
+  return TRUE;
+}
+
 /**
  * cli_events_add_filter:
  * @context: a context
@@ -192,12 +210,8 @@ cli_events_add_filter (CliContext    *context,
         continue;
       if (!cli_time_parse (times[i].text, g_get_real_time (), FALSE, &time_us, error))
         return FALSE;
-      if (time_us < since_us)
-        {
-          g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--until (%s) is earlier than --since (%s)"),
-                       options->until, options->since);
-          return FALSE;
-        }
+      if (time_us < since_us && !accept_empty_period (context, filter, error))
+        return FALSE;
       since_us = time_us;
       g_variant_dict_insert (filter, times[i].name, "t", (guint64) time_us);
     }

@@ -63,6 +63,13 @@ class ServiceCase(unittest.TestCase):
         self.assertEqual(result, code, f"cluster {line}: {output}{errors}")
         return output + errors
 
+    def decline(self, line: str, code: int = 6) -> str:
+        """Runs the command on a terminal, answers no, and returns what the terminal shows."""
+        done = subprocess.run(["script", "--quiet", "--return", "--command", f"cluster {line}", "/dev/null"],
+                              input=b"n\n", capture_output=True, env=ENVIRONMENT, timeout=LIMIT_S, check=False)
+        self.assertEqual(done.returncode, code, done.stdout)
+        return done.stdout.decode()
+
     def apply(self, text: str, options: str = "", code: int = 0) -> str:
         return self.check(f"config apply - --yes {options}", code, text.encode())
 

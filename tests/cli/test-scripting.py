@@ -158,7 +158,7 @@ class Scripting(ServiceCase):
         self.check("undo " + plan.partition("is revision ")[2].partition(",")[0])
         self.assertEqual(self.get("group/marked", "Priority").strip(), "5")
 
-    def test_undo_asks_as_the_direct_command_does(self):
+    def test_undo_in_a_script_says_what_it_deletes(self):
         self.check("group create doomed")
         self.assertIn("Undone: Group “doomed” created", self.check("undo"))
         self.assertIn("Redone: Group “doomed” created", self.check("undo"))
@@ -166,10 +166,22 @@ class Scripting(ServiceCase):
         self.check("group delete doomed --destroy --yes")
         self.assertIn("Undone: Group “doomed” deleted", self.check("config undo"))
         self.assertIn("(deleted)", self.check("config undo --plan"))
-        self.assertIn("Redo this change: Group “doomed” deleted?", self.check("config undo", 6))
+        self.assertIn("Redo this change: Group “doomed” deleted?", self.decline("config undo"))
         self.check("group show doomed")
-        self.check("config undo --yes")
+        self.assertRegex(self.check("config undo"), r"(?s)part.*\(deleted\).*Redone: Group “doomed” deleted")
         self.check("group show doomed", 3)
+
+    def test_a_script_undoes_an_import(self) -> None:
+        for undo in ("undo", "undo --json"):
+            self.apply("format = 2\n[group imported]\n", "--merge")
+            self.check(undo)
+            self.check("group show imported", 3)
+
+    def test_an_empty_period_is_an_error_only_on_a_terminal(self) -> None:
+        line = "events --since 1h --until 2h"
+        self.assertIn("is earlier than --since", self.check(line))
+        self.assertEqual(json.loads(self.check(line + " --json"))["items"], [])
+        self.assertIn("is earlier than --since", self.decline(line, 2))
 
     def test_undo_keeps_scripts_for_earlier_releases_working(self):
         self.check("fence create f --agent=fence_apc ip=192.0.2.1 username=u")

@@ -35,7 +35,7 @@ mountpoint -q "$place/files" || die "its files are not mounted"
 step "one Undo takes it back, once it is offline"
 refused web cluster undo --yes
 cluster group offline web
-cluster undo --yes
+cluster undo </dev/null
 [ -z "$(cluster -g Name group list)$(cluster -g Name resource list)" ] || die "something is left"
 
 step "a script, and an agent"
