@@ -90,6 +90,19 @@ cs_command_find_shell_syntax (const char *command)
   return NULL;
 }
 
+/* Whether all shell syntax in @command may well be meant for the program: jdbc:h2:db;MODE=x, --match=a|b, Outer$Inner,
+ * <name>, ${app.home}, or the ";" that ends the arguments of find. */
+gboolean
+cs_command_may_be_literal (const char *command)
+{
+  g_autoptr(GRegex) literals = g_regex_new (
+    "(?<=[^\\s|;])[|;](?=[^\\s|;])|;$|(?<=\\w)\\$(?=\\w)|<[\\w@.-]+>|\\$(?=\\{\\w+\\.)", 0, 0, NULL);
+  g_autofree char *rest = g_regex_replace_literal (literals, command, -1, 0, "-", 0, NULL);
+  g_autofree char *syntax = cs_command_find_shell_syntax (rest != NULL ? rest : command);
+
+  return syntax == NULL;
+}
+
 /* Whether @value (nullable), the property @name of a resource of @type (nullable), is a command that gets no shell. */
 gboolean
 cs_command_is_property (CsResourceType *type, const char *name, gboolean is_private, GVariant *value)

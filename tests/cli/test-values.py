@@ -51,6 +51,14 @@ class Values(ServiceCase):
             self.assertIn("shell-syntax:app", self.check("problems"))
         self.check("resource set app StopSignal=SIGINT")
 
+    def test_an_argument_that_resembles_shell_syntax_gets_a_warning(self) -> None:
+        for argument in ("jdbc:h2:db;MODE=x", "--match=a|b", "Outer$Inner", "<a@example.org>", "-Dlog=${app.home}",
+                         "-exec rm {} ;"):
+            self.assertIn("without a shell", self.check(f"resource set app 'CommandLine=/bin/true {argument}'"))
+            self.assertEqual(self.private("app")["CommandLine"], f"/bin/true {argument}")
+        for argument in ("a;b >log", "a||b", "a | b", "a; b", "--home=$HOME", "${HOME}"):
+            self.check(f"resource set app 'CommandLine=/bin/true {argument}'", 2)
+
     def test_an_export_with_a_hidden_command_loads_elsewhere(self):
         self.check("resource set app 'CheckCommand=/bin/true postgres://shop:sesame@db/shop'")
         export = self.export()

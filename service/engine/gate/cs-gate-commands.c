@@ -36,7 +36,7 @@ warn_of_pattern (CsGate *gate, const char *name, const char *command)
   cs_request_add_warning (gate->request, warning);
 }
 
-/* A file may be the export of an older release, and must still load. The list of problems then reports the command. */
+/* The exports and working commands of release 0.3 must still load. The list of problems then reports the command. */
 static gboolean
 check_syntax (CsGate *gate, const char *object, const CsKey *parts, const char *command)
 {
@@ -45,7 +45,8 @@ check_syntax (CsGate *gate, const char *object, const CsKey *parts, const char *
   if (!parts->is_private && !check_quotes (parts->property, command, &gate->error))
     return FALSE;
   warn_of_pattern (gate, parts->property, command);
-  if (cs_command_check (parts->property, command, &gate->error) || gate->source != CS_GATE_IMPORT)
+  if (cs_command_check (parts->property, command, &gate->error)
+      || (gate->source != CS_GATE_IMPORT && !(parts->is_private && cs_command_may_be_literal (command))))
     return gate->error == NULL;
   g_prefix_error (&gate->error, "%s: ", name != NULL ? name : parts->id);
   cs_request_add_warning (gate->request, gate->error->message);
