@@ -91,7 +91,8 @@
 
     <!-- LastUpdate: The running or most recent update, in the format of LastDrill. The actions for each node are
          download (only with apt), ready, drain, check, command, reboot, rejoin, resume, health, return and check.
-         The last two steps have no node. When it has ended, `notes` (as) names the packages that apt has kept back
+         The last two steps have no node. In its plan and while it runs, `notes` (as) warns of broken fencing.
+         When it has ended, `notes` names the packages that apt has kept back
          and the groups that have not returned, if there are any. -->
     <property name="LastUpdate" type="a{sv}" access="read"/>
 

@@ -64,7 +64,11 @@ static void
 announce (CliCommand *command, const CliObject *cluster, GVariant *plan)
 {
   CliContext *context = command->context;
+  g_autofree const char **risks = NULL;
 
+  g_variant_lookup (plan, "notes", "^a&s", &risks);
+  for (guint i = 0; risks != NULL && risks[i] != NULL; i++)
+    cli_context_warn (context, risks[i]);
   if (cli_context_is_json (context))
     return;
   cli_steps_print_plan (&context->out, plan);

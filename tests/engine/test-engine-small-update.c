@@ -93,18 +93,20 @@ START_TEST (a_group_that_has_not_returned_is_named)
 }
 END_TEST
 
-START_TEST (broken_fencing_must_be_acknowledged)
+START_TEST (broken_fencing_is_a_warning)
 {
+  g_autofree const char **notes = NULL;
+
   update_begin (2);
   team->fence = FENCE_FAILS;
   team_add_fencing ();
   team_run (team, 10000);
-  ck_assert_refused (update_start (NULL), CLUSTER_ERROR_INVALID_STATE);
-  ck_assert_contains (team_last_error (team), "cluster acknowledge fence-device-failed:switch");
-  ck_assert_fine (team_do (team, 1, "cluster", "AcknowledgeProblem",
-                           g_variant_new ("(s)", "fence-device-failed:switch"), "{'reason': <'repair'>}"));
   ck_assert_fine (update_start (NULL));
+  update_run_until ("command", "1");
+  ck_assert (g_variant_dict_lookup (update->data, "notes", "^a&s", &notes));
+  ck_assert_contains (notes[0], "cluster acknowledge fence-device-failed:switch");
   update_expect_end ("done", "c1 r1 c2 r2", "");
+  ck_assert (!g_variant_dict_contains (update->data, "notes"));
 }
 END_TEST
 
@@ -160,7 +162,7 @@ main (void)
     a_node_that_was_left_half_installed_needs_a_success,
     kept_back_packages_are_named,
     a_group_that_has_not_returned_is_named,
-    broken_fencing_must_be_acknowledged,
+    broken_fencing_is_a_warning,
     the_paused_node_takes_over_after_its_command,
     a_half_installed_node_does_not_take_over,
     a_node_that_came_back_late_takes_over,

@@ -33,7 +33,7 @@ typedef struct
   gboolean allows_downtime;
   GPtrArray *obstacles;
   gboolean offers_downtime; /* the command has the option */
-  gboolean leaves_cleanly;  /* not so in a fence drill, which is also how a repair of fencing is proven */
+  gboolean leaves_cleanly;  /* not so in a fence drill */
 } Check;
 
 /* Takes @text. The parts of a clone can have the same obstacle. */
@@ -116,14 +116,6 @@ endangers_group (const CsProblem *problem)
     }
 }
 
-/* A device that no node relies on is only a warning. */
-static gboolean
-breaks_fencing (const CsProblem *problem)
-{
-  return (problem->kind == CS_PROBLEM_FENCE_DEVICE_FAILED && problem->rank != CS_RANK_WARNING)
-         || (problem->kind == CS_PROBLEM_FENCING_FAILED && problem->cause == NULL);
-}
-
 /* The groups no longer depend on such a node, and some of their problems last until it is back. */
 static gboolean
 has_drained (CsNode *node)
@@ -146,8 +138,7 @@ is_obstacle (const Check *check, const CsProblem *problem)
   if (problem == NULL || problem->acknowledgement != NULL || is_own_pause (check, problem))
     return FALSE;
   if (!has_drained (check->node))
-    return endangers_cluster (problem) || endangers_group (problem)
-           || (check->leaves_cleanly && breaks_fencing (problem));
+    return endangers_cluster (problem) || endangers_group (problem);
   /* The node may be needed to end an outage. */
   return endangers_cluster (problem)
          || (!check->allows_downtime
@@ -402,6 +393,27 @@ cs_readiness_list_faults (CsEngine *self)
   Check check = { .engine = self, .obstacles = g_ptr_array_new () };
 
   check_health (&check);
+  return end_check (&check);
+}
+
+/* Returns the faults of fencing. An update fences no node, so they matter only if one crashes meanwhile. */
+char **
+cs_readiness_list_risks (CsEngine *self)
+{
+  Check check = { .engine = self, .obstacles = g_ptr_array_new () };
+  g_autoptr (GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr (CsProblemSet) set = cs_problem_watch_find (self, groups);
+
+  for (guint i = 0; i < set->problems->len; i++)
+    {
+      const CsProblem *problem = set->problems->pdata[i];
+
+      /* A device that no node relies on is only a warning. */
+      if (problem->acknowledgement == NULL
+          && ((problem->kind == CS_PROBLEM_FENCE_DEVICE_FAILED && problem->rank != CS_RANK_WARNING)
+              || (problem->kind == CS_PROBLEM_FENCING_FAILED && problem->cause == NULL)))
+        add_problem (&check, problem);
+    }
   return end_check (&check);
 }
 

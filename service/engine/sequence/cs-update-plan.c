@@ -130,6 +130,7 @@ CsSequence *
 cs_update_plan (CsEngine *self, const CsUpdateOptions *options, GError **error)
 {
   g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_auto (GStrv) risks = cs_readiness_list_risks (self);
   CsSequence *sequence;
 
   g_ptr_array_sort_with_data (nodes, compare_nodes, self);
@@ -137,6 +138,8 @@ cs_update_plan (CsEngine *self, const CsUpdateOptions *options, GError **error)
     return NULL;
   sequence = cs_sequence_new (CS_SEQUENCE_UPDATE);
   cs_update_write_options (options, sequence->data);
+  if (risks[0] != NULL)
+    g_variant_dict_insert (sequence->data, "notes", "^as", risks);
   note_homes (self, sequence);
   for (guint i = 0; i < nodes->len; i++)
     add_node (self, sequence, nodes->pdata[i], options);

@@ -62,6 +62,7 @@ cs_update_result_write_note (CsEngine *self, CsSequence *update)
 {
   g_autoptr (GPtrArray) lines = g_ptr_array_new_with_free_func (g_free);
 
+  g_variant_dict_remove (update->data, "notes");
   add_kept_back (self, update, lines);
   if (*update->failure == '\0')
     add_strays (self, update, lines);
