@@ -142,9 +142,19 @@
 
       A faster alternative to GetManagedObjects for programs that display large clusters. One byte array is
       many times faster to send and parse than the same data as D-Bus values. Other programs should call
-      GetManagedObjects.
+      GetManagedObjects. Fails with Unsupported if the objects take more than 31 MiB.
     -->
     <method name="GetObjects">
+      <arg name="objects" type="ay" direction="out"/>
+    </method>
+
+    <!--
+      GetCompressedObjects:
+      @objects: the bytes of GetObjects, compressed in the zlib format
+
+      Lists a cluster that is too large for GetObjects, which is faster otherwise. Since 0.5.
+    -->
+    <method name="GetCompressedObjects">
       <arg name="objects" type="ay" direction="out"/>
     </method>
 

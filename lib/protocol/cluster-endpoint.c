@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "config.h"
 
+#include "cluster-compression.h"
 #include "cluster-endpoint.h"
 #include "cluster-translate.h"
 
 #define OBJECT_MANAGER "org.freedesktop.DBus.ObjectManager"
 #define OBJECTS_TYPE "a{oa{sa{sv}}}"
-
-static const ClusterKindInfo *const cluster_kind = &cluster_kinds[CLUSTER_KIND_CLUSTER];
+#define CLUSTER_PATH CLUSTER_ROOT_PATH "/Cluster"
+#define CLUSTER_INTERFACE "org.cluster.Cluster"
 
 /* Returns @address, or else CLUSTER_BUS_ADDRESS from the environment, or else NULL for the system bus. */
 const char *
@@ -88,54 +89,94 @@ cluster_endpoint_call_sync (const ClusterEndpoint *self,
   return translate_reply (reply, fault, cluster_translate_is_for (interface, method), error);
 }
 
+/* A method that lists all objects. */
+typedef struct
+{
+  const char *path, *interface, *name, *reply;
+} ListMethod;
+
 /*
  * GDBus allocates several values for each property in a reply, which takes seconds with ten thousand resources.
- * GetObjects avoids that by returning one serialized value. An older service only has GetManagedObjects.
+ * GetObjects avoids that by returning one serialized value. An older service only has GetManagedObjects, and the
+ * largest clusters fit a reply only when they are compressed.
  */
+static const ListMethod packed = { CLUSTER_PATH, CLUSTER_INTERFACE, "GetObjects", "(ay)" };
+static const ListMethod compressed = { CLUSTER_PATH, CLUSTER_INTERFACE, "GetCompressedObjects", "(ay)" };
+static const ListMethod managed = { CLUSTER_ROOT_PATH, OBJECT_MANAGER, "GetManagedObjects", "(" OBJECTS_TYPE ")" };
+
+typedef struct
+{
+  ClusterEndpoint endpoint;
+  const ListMethod *method;
+} Listing;
+
+/* Returns: (nullable): the method to try after @failed has returned @error */
+static const ListMethod *
+find_fallback (const ListMethod *failed, const GError *error)
+{
+  g_autofree char *name = g_dbus_error_get_remote_error (error);
+
+  if (failed != &managed && g_error_matches (error, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_METHOD))
+    return &managed;
+  return failed == &packed && g_strcmp0 (name, "org.cluster.Error.Unsupported") == 0 ? &compressed : NULL;
+}
+
 static GVariant *
-unpack_objects (GVariant *reply)
+unpack_objects (const ListMethod *method, GVariant *reply, GError **error)
 {
   g_autoptr(GVariant) content = g_variant_get_child_value (reply, 0);
   g_autoptr(GVariant) objects = NULL;
-  g_autoptr(GBytes) bytes = NULL;
+  g_autoptr(GBytes) sent = NULL, bytes = NULL;
 
-  if (!g_variant_is_of_type (content, G_VARIANT_TYPE_BYTESTRING))
+  if (method == &managed)
     return g_steal_pointer (&content);
-  bytes = g_variant_get_data_as_bytes (content);
+  sent = g_variant_get_data_as_bytes (content);
+  bytes = method == &compressed ? cluster_expand (sent, CLUSTER_EXPANDED_BYTES_MAX, error) : g_bytes_ref (sent);
+  if (bytes == NULL)
+    return NULL;
   objects = g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE (OBJECTS_TYPE), bytes, FALSE));
   return G_BYTE_ORDER == G_LITTLE_ENDIAN ? g_variant_get_normal_form (objects) : g_variant_byteswap (objects);
 }
 
 static void
-free_copy (gpointer data)
+free_listing (gpointer data)
 {
-  ClusterEndpoint *copy = data;
+  Listing *listing = data;
 
-  g_object_unref (copy->connection);
-  g_free ((char *) copy->owner);
-  g_free (copy);
+  g_object_unref (listing->endpoint.connection);
+  g_free ((char *) listing->endpoint.owner);
+  g_free (listing);
 }
 
-/* The task holds an endpoint until the fallback call has been made. */
+static void listed_cb (GObject *source, GAsyncResult *result, gpointer user_data);
+
+/* Takes @task. */
+static void
+request_list (GTask *task, const ListMethod *method)
+{
+  Listing *listing = g_task_get_task_data (task);
+
+  listing->method = method;
+  cluster_endpoint_call (&listing->endpoint, method->path, method->interface, method->name, NULL,
+                         G_VARIANT_TYPE (method->reply), g_task_get_cancellable (task), listed_cb, task);
+}
+
 static void
 listed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   g_autoptr(GTask) task = user_data;
-  const ClusterEndpoint *fallback = g_task_get_task_data (task);
+  const Listing *listing = g_task_get_task_data (task);
   g_autoptr(GError) error = NULL;
   g_autoptr(GVariant) reply = cluster_endpoint_call_finish (G_DBUS_CONNECTION (source), result, FALSE, &error);
+  GVariant *objects = reply != NULL ? unpack_objects (listing->method, reply, &error) : NULL;
+  const ListMethod *fallback = reply == NULL ? find_fallback (listing->method, error) : NULL;
 
-  if (reply != NULL)
-    g_task_return_pointer (task, unpack_objects (reply), (GDestroyNotify) g_variant_unref);
-  else if (fallback == NULL || !g_error_matches (error, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_METHOD))
-    g_task_return_error (task, g_steal_pointer (&error));
+  if (objects != NULL)
+    g_task_return_pointer (task, objects, (GDestroyNotify) g_variant_unref);
+  else if (fallback != NULL)
+    request_list (g_steal_pointer (&task), fallback);
   else
-    {
-      cluster_endpoint_call (fallback, CLUSTER_ROOT_PATH, OBJECT_MANAGER, "GetManagedObjects", NULL,
-                             G_VARIANT_TYPE ("(" OBJECTS_TYPE ")"), g_task_get_cancellable (task), listed_cb,
-                             g_object_ref (task));
-      g_task_set_task_data (task, NULL, NULL);
-    }
+    g_task_return_error (task, g_steal_pointer (&error));
 }
 
 /* Reads all objects. */
@@ -146,13 +187,13 @@ cluster_endpoint_list_async (const ClusterEndpoint *self,
                              gpointer user_data)
 {
   GTask *task = g_task_new (NULL, cancellable, callback, user_data);
-  ClusterEndpoint *copy = g_memdup2 (self, sizeof *self);
+  Listing *listing = g_new0 (Listing, 1);
 
-  g_object_ref (copy->connection);
-  copy->owner = g_strdup (self->owner);
-  g_task_set_task_data (task, copy, free_copy);
-  cluster_endpoint_call (self, cluster_kind->path, cluster_kind->interface, "GetObjects", NULL, G_VARIANT_TYPE ("(ay)"),
-                         cancellable, listed_cb, task);
+  listing->endpoint = *self;
+  listing->endpoint.owner = g_strdup (self->owner);
+  g_object_ref (self->connection);
+  g_task_set_task_data (task, listing, free_listing);
+  request_list (task, &packed);
 }
 
 /* Returns: (transfer full) (nullable): an `a{oa{sa{sv}}}` */
@@ -166,14 +207,17 @@ GVariant *
 cluster_endpoint_list_sync (const ClusterEndpoint *self, GCancellable *cancellable, GError **error)
 {
   g_autoptr(GError) fault = NULL;
-  g_autoptr(GVariant) reply =
-               cluster_endpoint_call_sync (self, cluster_kind->path, cluster_kind->interface, "GetObjects", NULL,
-                                           G_VARIANT_TYPE ("(ay)"), cancellable, &fault);
 
-  if (g_error_matches (fault, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_METHOD))
-    reply = cluster_endpoint_call_sync (self, CLUSTER_ROOT_PATH, OBJECT_MANAGER, "GetManagedObjects", NULL,
-                                        G_VARIANT_TYPE ("(" OBJECTS_TYPE ")"), cancellable, error);
-  else if (reply == NULL)
-    g_propagate_error (error, g_steal_pointer (&fault));
-  return reply != NULL ? unpack_objects (reply) : NULL;
+  for (const ListMethod *method = &packed; method != NULL; method = find_fallback (method, fault))
+    {
+      g_autoptr(GVariant) reply = NULL;
+
+      g_clear_error (&fault);
+      reply = cluster_endpoint_call_sync (self, method->path, method->interface, method->name, NULL,
+                                          G_VARIANT_TYPE (method->reply), cancellable, &fault);
+      if (reply != NULL)
+        return unpack_objects (method, reply, error);
+    }
+  g_propagate_error (error, g_steal_pointer (&fault));
+  return NULL;
 }

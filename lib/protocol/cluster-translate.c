@@ -159,7 +159,8 @@ gboolean
 cluster_translate_is_for (const char *interface, const char *method)
 {
   return g_str_has_prefix (interface, "org.cluster.") && !g_str_equal (interface, "org.cluster.Database")
-         && !g_str_equal (method, "Control") && !g_str_equal (method, "GetObjects") && !g_str_equal (method, "StateAt");
+         && !g_str_equal (method, "Control") && !g_str_has_suffix (method, "Objects")
+         && !g_str_equal (method, "StateAt");
 }
 
 /* Translates the message of an error that the service has sent, and keeps the prefix that GDBus gave it. */

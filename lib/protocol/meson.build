@@ -5,6 +5,7 @@ cluster_protocol_dep = declare_dependency(
     'cluster-cache.c',
     'cluster-catalog.c',
     'cluster-database-key.c',
+    'cluster-compression.c',
     'cluster-endpoint.c',
     'cluster-format.c',
     'cluster-job-result.c',

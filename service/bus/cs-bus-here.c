@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-compression.h"
 #include "cluster-error.h"
 #include "cs-bus-private.h"
 #include "cs-limits.h"
@@ -19,26 +20,51 @@ return_managed (CsBusCall *call,
   cs_bus_call_return (call, objects != NULL ? g_variant_new_tuple (&objects, 1) : NULL, error);
 }
 
+static GBytes *
+pack_objects (CsBusCall  *call,
+              gsize       size_max,
+              GError    **error)
+{
+  g_autoptr(GVariant) objects = cs_bus_objects_get_managed (call->bus->objects, size_max, error);
+  g_autoptr(GVariant) swapped = NULL;
+
+  if (objects == NULL)
+    return NULL;
+  g_variant_ref_sink (objects);
+  if (G_BYTE_ORDER != G_LITTLE_ENDIAN)
+    swapped = g_variant_byteswap (objects);
+  return g_variant_get_data_as_bytes (swapped != NULL ? swapped : objects);
+}
+
+static void
+return_bytes (CsBusCall *call,
+              GBytes    *bytes,
+              GError    *error)
+{
+  cs_bus_call_return (call, bytes != NULL ? g_variant_new ("(@ay)", g_variant_new_from_bytes (G_VARIANT_TYPE_BYTESTRING, bytes, TRUE)) : NULL, error);
+}
+
 static void
 return_packed (CsBusCall *call,
                GVariant  *parameters)
 {
   g_autoptr(GError) error = NULL;
   /* Bytes do not grow on the wire, so they may come close to the 32 MiB that the system bus allows. */
-  g_autoptr(GVariant) objects = cs_bus_objects_get_managed (call->bus->objects, CS_LIMIT_LISTING_REPLY_BYTES, &error);
-  g_autoptr(GVariant) swapped = NULL;
-  g_autoptr(GBytes) bytes = NULL;
+  g_autoptr(GBytes) bytes = pack_objects (call, CS_LIMIT_LISTING_REPLY_BYTES, &error);
 
-  if (objects == NULL)
-    {
-      cs_bus_call_return (call, NULL, error);
-      return;
-    }
-  g_variant_ref_sink (objects);
-  if (G_BYTE_ORDER != G_LITTLE_ENDIAN)
-    swapped = g_variant_byteswap (objects);
-  bytes = g_variant_get_data_as_bytes (swapped != NULL ? swapped : objects);
-  cs_bus_call_return (call, g_variant_new ("(@ay)", g_variant_new_from_bytes (G_VARIANT_TYPE_BYTESTRING, bytes, TRUE)), NULL);
+  return_bytes (call, bytes, error);
+}
+
+/* The reply must not be overtaken by a signal about a later change, so no thread does this. */
+static void
+return_compressed (CsBusCall *call,
+                   GVariant  *parameters)
+{
+  g_autoptr(GError) error = NULL;
+  g_autoptr(GBytes) plain = pack_objects (call, CLUSTER_EXPANDED_BYTES_MAX, &error);
+  g_autoptr(GBytes) bytes = plain != NULL ? cluster_compress (plain, CS_LIMIT_LISTING_REPLY_BYTES, &error) : NULL;
+
+  return_bytes (call, bytes, error);
 }
 
 static GVariant *

@@ -40,7 +40,7 @@ bus_dep = declare_dependency(
     'cs-bus-wire.c',
     'cs-bus.c',
     'cs-exposure.c',
-  ), include_directories: root_inc, dependencies: [model_dep, introspection_dep, cluster_relay_dep]),
+  ), include_directories: root_inc, dependencies: [model_dep, introspection_dep, cluster_protocol_dep, cluster_relay_dep]),
   include_directories: include_directories('.'),
-  dependencies: [model_dep, introspection_dep, cluster_relay_dep],
+  dependencies: [model_dep, introspection_dep, cluster_protocol_dep, cluster_relay_dep],
 )

@@ -63,6 +63,7 @@ ENGINE_METHOD ("org.cluster.Alert", "Delete", "()", ADMINISTER, CHANGES | EXCLUS
 
 ENGINE_METHOD ("org.cluster.Cluster", "Find", "(ss)", VIEW, 0, NULL, NULL, cs_method_cluster_find)
 BUS_METHOD ("org.cluster.Cluster", "GetObjects", "()", VIEW, 0, NULL, NULL, return_packed)
+BUS_METHOD ("org.cluster.Cluster", "GetCompressedObjects", "()", VIEW, 0, NULL, NULL, return_compressed)
 ENGINE_METHOD ("org.cluster.Cluster", "Rename", "(s)", CONFIGURE, CHANGES | EXCLUSIVE, NULL, NULL, cs_method_rename_object)
 ENGINE_METHOD ("org.cluster.Cluster", "SetProperties", "(a{sv})", CONFIGURE, CHANGES | FENCING_POLICY, "private:a{sv} reset:as", NULL, cs_method_set_properties)
 ENGINE_METHOD ("org.cluster.Cluster", "ResetProperties", "(as)", CONFIGURE, CHANGES, NULL, NULL, cs_method_reset_properties)

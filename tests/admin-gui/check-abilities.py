@@ -42,7 +42,7 @@ CALLED = {
     "admin-gui/applications/admin-application-wizard.c": ["Cluster.CreateApplication"],
     "lib/client/cluster-client-daily.c": ["Cluster.Events"],
     "lib/client/cluster-outage.c": ["Cluster.GetOutages"],
-    "lib/protocol/cluster-endpoint.c": ["Cluster.GetObjects"],
+    "lib/protocol/cluster-endpoint.c": ["Cluster.GetObjects", "Cluster.GetCompressedObjects"],
     "lib/extension/cluster-admin-inquiry.c": ["*.Control"],
 }
 

@@ -21,6 +21,9 @@ foreach name : ['calls', 'caller', 'fuzz', 'gate', 'introspection', 'limits', 'm
   )
 endforeach
 
+test('bus-largest', executable('test-bus-largest', 'test-bus-largest.c', include_directories: root_inc, dependencies: bus_test_dep),
+  suite: ['bus', 'slow'], timeout: 1200)
+
 test('method-table', executable('test-method-table', 'test-method-table.c', include_directories: root_inc, dependencies: [bus_dep, check_dep]),
   env: {'CLUSTER_INTROSPECTION_DIR': meson.project_source_root() / 'introspection'}, suite: 'bus')
 

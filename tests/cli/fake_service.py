@@ -11,6 +11,7 @@ import json
 import pathlib
 import sys
 import time
+import zlib
 
 from gi.repository import Gio, GLib
 
@@ -332,7 +333,12 @@ class Service:
                         return (path,)
         raise ValueError("NotFound", f"there is no {arguments[0]} {arguments[1]}")
 
+    def answer_GetCompressedObjects(self, arguments):
+        return (zlib.compress(self.managed().get_child_value(0).get_data_as_bytes().get_data()),)
+
     def answer_GetObjects(self, arguments):
+        if pathlib.Path(self.log.name).with_name("too-large").exists():
+            raise ValueError("Unsupported", "the objects do not fit a reply")
         return (self.managed().get_child_value(0).get_data_as_bytes().get_data(),)
 
     @staticmethod

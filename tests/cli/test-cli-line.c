@@ -86,7 +86,7 @@ END_TEST
 START_TEST (every_method_has_a_verb)
 {
   static const char *const reading[] = {
-    "Cluster.Find", "Cluster.GetObjects", "Cluster.CreateApplication", "Cluster.ResetProperties", "Cluster.SetPrivateProperties", "Cluster.Plan", "Cluster.Explain", "Cluster.Validate", "Cluster.Export",
+    "Cluster.Find", "Cluster.GetObjects", "Cluster.GetCompressedObjects", "Cluster.CreateApplication", "Cluster.ResetProperties", "Cluster.SetPrivateProperties", "Cluster.Plan", "Cluster.Explain", "Cluster.Validate", "Cluster.Export",
     "Cluster.Events", "Cluster.History", "Cluster.ListBackups", "Cluster.StateAt", "Cluster.CheckAccess", "Quorum.WhatIfDown", "Setup.Check", "Node.ReadLog", "Group.Plan",
     "Cluster.ListFenceAgents", "Cluster.DescribeFenceAgent", "Cluster.GetStatistics", "Cluster.GetOutages", "Cluster.GetProblems", "Cluster.ListAttributes", "Cluster.SetMaintenance", "Group.SetMaintenance",
     "Cluster.Apply", "Resource.CanDependOn", "Resource.Compare", "Resource.ResolveCheckpoint", "Resource.ReadLog", "Resource.ValidatePrivateProperties", "Job.Cancel", "Database.Get", "Database.GetMany", "Database.List",

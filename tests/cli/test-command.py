@@ -24,6 +24,14 @@ class Sent(ClusterCase):
         sent_path, sent = self.last_call(call)
         self.assertEqual((sent_path, self.plain(sent)), (path, self.plain(arguments)), line)
 
+    def test_a_large_cluster_is_listed_from_a_compressed_reply(self):
+        groups = self.check_line("group list -g Name")
+        mark = self.log.with_name("too-large")
+        mark.touch()
+        self.addCleanup(mark.unlink)
+        self.assertEqual(self.check_line("group list -g Name"), groups)
+        self.last_call("Cluster.GetCompressedObjects")
+
     def test_simple(self):
         self.check_call("move group/SQL C", "Group.Move", SQL, "(objectpath '/org/cluster/node/3', @a{sv} {})")
         self.check_call("group move SQL", "Group.Move", SQL, "(objectpath '/', @a{sv} {})")
