@@ -523,8 +523,8 @@
 
     <!--
       Export:
-      @options: `object` (o): only this object and its children; `format` (u): 1, the default, or 2, which
-        uses names and plain values; `proposed` (s): a text for Import, to export the configuration as it
+      @options: `object` (o): only this object and its children; `format` (u): 1, the default, or 2 or 3, which
+        use names and plain values; `proposed` (s): a text for Import, to export the configuration as it
         would be after importing it (not with `object`); `merge` (b): as for Import, with `proposed`
       @text: the configuration, without secrets
 
@@ -537,7 +537,7 @@
 
     <!--
       Import:
-      @text: a configuration in format 1 or 2
+      @text: a configuration in format 1, 2 or 3 (since 0.5)
       @options: the common options (see org.cluster.Cluster), and `merge` (b): keep everything that the text
         does not mention
       @job: the job that tracks the remaining work, or `/` if there is none

@@ -47,7 +47,7 @@ static const Option options[] = {
                                                                    "exist") },
   { "if-not-exists", 0, AT (if_not_exists), CLI_OPTION_IF_NOT_EXISTS, NULL, N_("Succeed without a change if the object "
                                                                                "already exists") },
-  { "format", 0, AT (format), CLI_OPTION_FORMAT, N_("1|2"), N_("Format 1 (default) lists database keys. Format 2 uses "
+  { "format", 0, AT (format), CLI_OPTION_FORMAT, N_("1|2|3"), N_("Format 1 (default) lists database keys. Formats 2 and 3 use "
                                                                "names and plain values") },
   { "wait", 0, AT (wait), CLI_OPTION_WAIT, N_("[=TIME]"),
     N_("Wait for the operation to finish (default), for at most TIME") },

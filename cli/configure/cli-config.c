@@ -81,9 +81,9 @@ cli_config_run_export (CliCommand  *command,
   const char *format = context->options->format != NULL ? context->options->format : "1";
   JsonObject *document;
 
-  if (!g_str_equal (format, "1") && !g_str_equal (format, "2"))
+  if (!g_str_equal (format, "1") && !g_str_equal (format, "2") && !g_str_equal (format, "3"))
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--format must be 1 or 2, not “%s”"), format);
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--format must be 1, 2 or 3, not “%s”"), format);
       return CLI_EXIT_USAGE;
     }
   if (command->words[0] != NULL && (object = cli_call_find_object (command, &command->verb->arguments[0],
@@ -159,7 +159,7 @@ cli_config_run_diff (CliCommand  *command,
 
   if (theirs == NULL)
     return CLI_EXIT_USAGE;
-  format = cluster_text_get_format (theirs) == 2 ? 2 : 1;
+  format = CLAMP (cluster_text_get_format (theirs), 1, 3);
   ours = export_text (command, NULL, format, NULL, error);
   if (ours == NULL)
     return CLI_EXIT_GENERAL;

@@ -69,7 +69,7 @@ const CliVerb cli_verbs_event[] = {
 const CliVerb cli_verbs_config[] = {
   { "config", "export", NULL, cli_config_run_export,
     { MAYBE_SELF ("group,resource,node,type,network,fence,alert", "OBJECT") }, CLI_OPTION_FORMAT, NULL,
-    N_("Print the configuration, without secrets."), "config export > cluster.conf\nconfig export --format=2 > cluster.conf\nconfig export SQL" },
+    N_("Print the configuration, without secrets."), "config export > cluster.conf\nconfig export --format=3 > cluster.conf\nconfig export SQL" },
   { "config", "diff", NULL, cli_config_run_diff, { FILE_NAME ("FILE") }, CLI_OPTION_MERGE, NULL,
     N_("Show what applying a file would change. Exit with 1 if there are differences."), "config diff cluster.conf" },
   { "config", "apply", "Cluster.Import", cli_config_run_apply, { FILE_NAME ("FILE") }, CHANGE | CLI_OPTION_MERGE,

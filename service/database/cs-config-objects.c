@@ -275,8 +275,8 @@ cs_config_objects_find_kind (const char *word, GError **error)
       return kind;
   for (const CsConfigKind *kind = cs_config_kinds; kind->word != NULL; kind++)
     cluster_suggestion_consider (&suggestion, kind->word);
-  cs_config_syntax_refuse (
-    error, _("“%s” is not a valid section type in format 2. A section header looks like [group NAME]"), word);
+  cs_config_syntax_refuse (error, _("“%s” is not a valid section type. A section header looks like [group NAME]"),
+                                     word);
   cluster_suggestion_add_to_error (&suggestion, error);
   return NULL;
 }

@@ -4,12 +4,13 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cluster-text-file.h"
 #include "cs-config-read.h"
 #include "cs-config-values.h"
 #include "cs-secret.h"
 #include "cs-text-private.h"
 
-/* Compares a file in format 2 with the configuration in force, and makes the transaction that applies it. */
+/* Compares a file in format 2 or 3 with the configuration in force, and makes the transaction that applies it. */
 
 typedef struct
 {
@@ -17,6 +18,7 @@ typedef struct
   const CsConfigImport *import;
   CsConfigObjects *objects;
   CsTransaction *change;
+  guint format;
   const CsConfigObject *scope; /* (nullable) */
   CsConfigValues *section;     /* the one that is being compared */
 } Reader;
@@ -93,14 +95,46 @@ build_dictionary (GHashTable *members, GVariant *kept)
   return cs_config_sort (dictionary);
 }
 
-/* A stored value that equals the default means the same as none, and stays. */
+/* Up to release 0.4, an export in format 2 left out all defaults. A missing line therefore keeps a stored one. */
 static void
-reset (Reader *self, const char *key, const ClusterPropertySpec *spec)
+reset (Reader *self, const char *key, const ClusterPropertySpec *spec, gboolean has_line)
 {
   GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
 
-  if (stored != NULL && !cs_config_is_default (spec, stored))
+  if (stored == NULL || (self->format < 3 && !has_line && cs_config_is_default (spec, stored)))
+    return;
+  if (!cs_config_means_unset (self->format, spec, stored))
     cs_transaction_delete (self->change, key);
+}
+
+static gboolean
+has_initial_value (Reader *self, const char *property)
+{
+  return self->section->initial != NULL && g_str_equal (self->section->initial->property, property);
+}
+
+/* For a property that the section does not mention. Returns FALSE in format 2, which keeps its released defaults. */
+static gboolean
+apply_initial_value (Reader *self, const char *key, const ClusterPropertySpec *spec)
+{
+  g_autoptr(GVariant) value = g_variant_ref_sink (g_variant_new_string (self->section->initial->value));
+  GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
+  gboolean is_stored = stored != NULL && g_variant_equal (stored, value);
+  g_autofree char *warning = NULL;
+
+  if (self->format >= 3)
+    {
+      if (!is_stored)
+        cs_transaction_set (self->change, key, value);
+      return TRUE;
+    }
+  warning = g_strdup_printf (
+    _("In format 2, a section without %s gets %s, while a command gives '%s'. Set the property, or use “format = 3”"),
+       spec->name, spec->fallback, self->section->initial->value);
+  if ((is_stored || self->section->object->is_new)
+      && !g_ptr_array_find_with_equal_func (self->import->warnings, warning, g_str_equal, NULL))
+    g_ptr_array_add (self->import->warnings, g_steal_pointer (&warning));
+  return FALSE;
 }
 
 static gboolean
@@ -118,7 +152,10 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
   cs_tree_set (self->import->lines, key, g_variant_new_boolean (TRUE), wanted->line);
   if (wanted->members != NULL)
     wanted->value = build_dictionary (wanted->members, self->import->is_merge ? stored : NULL);
-  is_empty = wanted->value == NULL || cs_config_is_default (wanted->spec, wanted->value);
+  /* The export of an object that lacks its initial value shows the default, and applying that is no change. */
+  is_empty =
+    wanted->value == NULL || cs_config_means_unset (self->format, wanted->spec, wanted->value)
+    || (stored == NULL && has_initial_value (self, path) && cs_config_is_default (wanted->spec, wanted->value));
   if (is_empty && is_essential (object, path))
     return cs_config_syntax_refuse (error, _("%s must not be empty"), path);
   if (stored != NULL && (is_empty || g_variant_get_size (wanted->value) <= 1)
@@ -128,7 +165,7 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
                 strrchr (key, '/') + 1);
   meant = is_empty ? NULL : cs_secret_unmask (wanted->value, g_str_has_prefix (path, "private/") ? stored : NULL);
   if (is_empty)
-    reset (self, key, wanted->spec);
+    reset (self, key, wanted->spec, TRUE);
   else if (stored == NULL || !(cs_text_means_the_same (key, stored, meant) || is_equivalent (stored, meant, reference)))
     {
       if (wanted->spec != NULL && !cs_property_check (wanted->spec, wanted->value, error))
@@ -146,7 +183,7 @@ reset_private (const char *key, GVariant *value, guint64 revision, gpointer user
   g_autofree char *path = g_strconcat ("private/", name, NULL);
 
   if (!g_hash_table_contains (self->section->values, path) && self->source->exported (key, self->source->user_data))
-    reset (self, key, cs_config_find_spec (self->section->declared, name));
+    reset (self, key, cs_config_find_spec (self->section->declared, name), FALSE);
   return TRUE;
 }
 
@@ -167,10 +204,13 @@ reset_unmentioned (Reader *self, GError **error)
       if (object->is_new && is_essential (object, spec->name))
         return cs_config_syntax_refuse (error, _("the %s “%s” has no %s"), object->kind->word, object->name,
                                                   spec->name);
+      if (has_initial_value (self, spec->name) && (object->is_new || !self->import->is_merge)
+          && apply_initial_value (self, key, spec))
+        continue;
       if (!self->import->is_merge && !is_essential (object, spec->name)
           && cs_tree_lookup (self->source->tree, key, NULL) != NULL
           && cs_config_has_property (self->source, object->kind, spec))
-        reset (self, key, spec);
+        reset (self, key, spec, FALSE);
     }
   if (!self->import->is_merge)
     cs_tree_visit (self->source->tree, folder, reset_private, self);
@@ -316,11 +356,11 @@ apply_objects (Reader *self, GError **error)
 /**
  * cs_config_read:
  * @source: the configuration in force
- * @text: a file that starts with `format = 2`, as cluster_text_decode() returns it
+ * @text: a file that starts with `format = 2` or `format = 3`, as cluster_text_decode() returns it
  * @import: how to apply it
  * @error: %CLUSTER_ERROR_INVALID_ARGUMENT, with the line
  *
- * Reads format 2; see docs/configuration.md. The result still has to pass the checks of every import.
+ * See docs/configuration.md. The result still has to pass the checks of every import.
  *
  * Returns: (transfer full) (nullable): the transaction that applies the file; empty if the file means what is in force
  */
@@ -331,7 +371,7 @@ cs_config_read (const CsConfigSource *source, const char *text, const CsConfigIm
   g_autoptr(CsConfigObjects) objects =
                sections != NULL ? cs_config_objects_new (source->model, sections, import->seed, error) : NULL;
   g_autoptr(CsTransaction) change = cs_transaction_new ();
-  Reader self = { source, import, objects, change };
+  Reader self = { source, import, objects, change, cluster_text_get_format (text) };
 
   if (objects == NULL || !read_head (&self, sections->pdata[0], error) || !apply_objects (&self, error))
     return NULL;

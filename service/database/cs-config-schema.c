@@ -9,7 +9,7 @@
 #include "cs-group-links.h"
 
 /*
- * What configuration format 2 knows beyond the property tables of the model. A new property needs nothing here, unless
+ * What formats 2 and 3 know beyond the property tables of the model. A new property needs nothing here, unless
  * it stores the ids of other objects.
  */
 
@@ -263,4 +263,43 @@ cs_config_is_default (const ClusterPropertySpec *spec, GVariant *value)
   if (spec != NULL && spec->fallback != NULL && (spec->flags & CLUSTER_PROPERTY_REQUIRED) == 0)
     fallback = g_variant_parse (G_VARIANT_TYPE (spec->type), spec->fallback, NULL, NULL, NULL);
   return fallback != NULL && g_variant_equal (fallback, value);
+}
+
+/**
+ * cs_config_means_unset:
+ * @format: 2 or 3
+ * @spec: (nullable): a property
+ * @value: a value
+ *
+ * A value that a user has set can act differently from the same value as a default. Format 3 therefore keeps all but
+ * empty ones. Format 2 keeps only those that recovery tells apart, so that its files do not begin to differ from the
+ * cluster.
+ *
+ * Returns: whether @value is neither exported nor stored
+ */
+gboolean
+cs_config_means_unset (guint format, const ClusterPropertySpec *spec, GVariant *value)
+{
+  static const char *const kept[] = { "HealthCheckAction",
+                                      "HealthCheckIntervalMs",
+                                      "HealthCheckMisses",
+                                      "HealthCheckTimeoutMs",
+                                      "PendingTimeoutMs",
+                                      "RestartThreshold",
+                                      NULL };
+
+  if (spec == NULL || !cs_config_is_default (spec, value))
+    return FALSE;
+  if (format < 3)
+    return !g_strv_contains (kept, spec->name);
+  return g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) ? *g_variant_get_string (value, NULL) == '\0'
+                                                             : g_variant_get_size (value) == 0;
+}
+
+/* Returns what a command would store in a new object of @kind, or NULL. @type (nullable) is that of a resource. */
+const CsInitialValue *
+cs_config_get_initial (const CsConfigSource *source, const CsConfigKind *kind, const CsResourceType *type)
+{
+  return kind->kind == CS_OBJECT_CLUSTER ? cs_initial_value_for_cluster ()
+                                         : cs_initial_value_for_resource (source->model, type);
 }

@@ -20,10 +20,12 @@ typedef struct
 typedef struct
 {
   const CsConfigSource *source;
+  guint format;
   GString *text;
   GPtrArray *objects;               /* (element-type Object) */
   const CsConfigKind *kind;         /* of the objects that are being collected or written */
   const ClusterPropertySpec *specs; /* (nullable): what the type of the resource that is being written declares */
+  const CsInitialValue *initial;    /* (nullable): of the object that is being written */
 } Writer;
 
 static void
@@ -138,10 +140,14 @@ write_common (Writer *self, const Object *object, const ClusterPropertySpec *spe
   g_autofree char *key = cs_config_kind_build_key (object->kind, object->id, spec->name);
   GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
   const CsConfigReference *reference = cs_config_find_reference (object->kind->kind, spec->name);
-  g_autoptr(GVariant) named = NULL, sorted = NULL, shown = NULL;
+  g_autoptr(GVariant) named = NULL, sorted = NULL, shown = NULL, fallback = NULL;
 
+  /* Without a line, the object would get the initial value. */
+  if (stored == NULL && self->format >= 3 && self->initial != NULL && g_str_equal (self->initial->property, spec->name))
+    stored = fallback = g_variant_parse (G_VARIANT_TYPE (spec->type), spec->fallback, NULL, NULL, NULL);
   if (stored == NULL || !g_variant_is_of_type (stored, G_VARIANT_TYPE (spec->type))
-      || !cs_config_has_property (self->source, object->kind, spec) || cs_config_is_default (spec, stored))
+      || !cs_config_has_property (self->source, object->kind, spec)
+      || cs_config_means_unset (self->format, spec, stored))
     return;
   named = reference != NULL ? cs_config_translate (reference, stored, id_to_name, self, NULL) : NULL;
   if (named != NULL && reference->is_set)
@@ -171,7 +177,7 @@ write_private (const char *key, GVariant *value, guint64 revision, gpointer user
       cs_config_syntax_append_value (self->text, name);
       g_string_append (self->text, " is a secret and stays in the database\n");
     }
-  else if (cs_config_is_default (spec, value))
+  else if (cs_config_means_unset (self->format, spec, value))
     return TRUE;
   else if (spec != NULL && cs_config_syntax_is_word (name) && cs_config_find_spec (common, name) == NULL
            && g_ascii_strcasecmp (name, "private") != 0)
@@ -210,6 +216,7 @@ write_object (Writer *self, const Object *object)
     type = cs_model_get_type_by_name (self->source->model, get_string (self->source, object->kind, object->id, "Type"));
   self->kind = object->kind;
   self->specs = type != NULL ? type->specs : NULL;
+  self->initial = cs_config_get_initial (self->source, object->kind, type);
   g_string_append (self->text, "\n[");
   append_header (self->text, object);
   header_end = g_string_append (self->text, "]\n")->len;
@@ -252,18 +259,20 @@ collect_scope (Writer *self, const char *scope)
 /**
  * cs_config_write:
  * @source: a configuration
+ * @format: 2 or 3
  * @scope: (nullable): the key of the only object to write; a group includes its resources
  *
- * Writes the configuration in format 2, without secrets and defaults. See docs/configuration.md.
+ * Writes the configuration without secrets. See docs/configuration.md.
  *
  * Returns: (transfer full): the text
  */
 char *
-cs_config_write (const CsConfigSource *source, const char *scope)
+cs_config_write (const CsConfigSource *source, guint format, const char *scope)
 {
   g_autoptr(GPtrArray) objects = g_ptr_array_new_with_free_func (free_object);
-  Writer self = { source, g_string_new ("# Cluster Server configuration\nformat = 2\n"), objects };
+  Writer self = { source, format, g_string_new (NULL), objects };
 
+  g_string_printf (self.text, "# Cluster Server configuration\nformat = %u\n", format);
   if (scope != NULL)
     collect_scope (&self, scope);
   for (self.kind = cs_config_kinds; scope == NULL && self.kind->word != NULL; self.kind++)

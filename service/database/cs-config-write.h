@@ -5,6 +5,6 @@
 
 G_BEGIN_DECLS
 
-char *cs_config_write (const CsConfigSource *source, const char *scope);
+char *cs_config_write (const CsConfigSource *source, guint format, const char *scope);
 
 G_END_DECLS

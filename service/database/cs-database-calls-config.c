@@ -15,7 +15,7 @@
 
 /* Chooses between the formats of configuration files for Export and Import. */
 
-#define LATEST_FORMAT 2
+#define LATEST_FORMAT 3
 /* Enough for any configuration within the limits of cs-limits.h. */
 #define SECTIONS_MAX 30000
 #define SETTINGS_MAX 330000
@@ -29,7 +29,7 @@ typedef struct
 } Proposal;
 
 static CsTransaction *
-read_format_2 (CsDatabaseCalls *self,
+read_sections (CsDatabaseCalls *self,
                CsTree *tree,
                CsRequest *request,
                const char *text,
@@ -89,12 +89,12 @@ read_text (CsDatabaseCalls *self, CsTree *tree, CsRequest *request, const char *
   if (cluster_text_get_format (text) > LATEST_FORMAT)
     {
       cs_config_syntax_refuse (
-        error, _("The configuration has format %u, and this release reads formats 1 and 2. Nothing was changed"),
+        error, _("The configuration has format %u, and this release reads formats 1 to 3. Nothing was changed"),
                   cluster_text_get_format (text));
       return NULL;
     }
-  if (cluster_text_get_format (text) == 2 && self->model != NULL)
-    change = read_format_2 (self, tree, request, text, is_merge, error);
+  if (cluster_text_get_format (text) >= 2 && self->model != NULL)
+    change = read_sections (self, tree, request, text, is_merge, error);
   else
     change =
       cs_text_import (tree, self->model, text, is_merge, cs_database_calls_is_exported, self, &request->lines, error);
@@ -126,7 +126,7 @@ is_proposal_exported (const char *key, gpointer user_data)
 static char *
 write_text (const CsConfigSource *source, guint format, const char *scope)
 {
-  return format == 2 ? cs_config_write (source, scope)
+  return format >= 2 ? cs_config_write (source, format, scope)
                      : cs_text_export (source->tree, scope, source->exported, source->user_data);
 }
 
@@ -161,7 +161,7 @@ write_proposal (CsDatabaseCalls *self, CsRequest *request, const char *text, gui
   return write_text (&source, format, NULL);
 }
 
-/* Returns the transaction that applies a file of either format, and notes the lines of its keys in @request. */
+/* Returns the transaction that applies a file of any format, and notes the lines of its keys in @request. */
 CsTransaction *
 cs_database_calls_read_text (CsDatabaseCalls *self, CsRequest *request, const char *written, GError **error)
 {
@@ -178,9 +178,9 @@ cs_database_calls_write_text (CsDatabaseCalls *self, CsRequest *request, const c
   guint format = 1;
 
   g_variant_lookup (request->options, "format", "u", &format);
-  if (format != 1 && (format != 2 || self->model == NULL))
+  if (format != 1 && (format == 0 || format > LATEST_FORMAT || self->model == NULL))
     {
-      cs_config_syntax_refuse (error, _("This release writes formats 1 and 2, not format %u"), format);
+      cs_config_syntax_refuse (error, _("This release writes formats 1 to 3, not format %u"), format);
       return NULL;
     }
   if (!g_variant_lookup (request->options, "proposed", "&s", &proposed))

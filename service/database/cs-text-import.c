@@ -61,7 +61,7 @@ read_section (Reader  *reader,
   gsize length = strlen (line);
 
   if (!reader->has_format)
-    return cs_text_fail (reader->line, error, _("the line “format = %s” must come first"), line[1] == '/' ? FORMAT : "2");
+    return cs_text_fail (reader->line, error, _("the line “format = %s” must come first"), line[1] == '/' ? FORMAT : "3");
   if (line[length - 1] != ']')
     return cs_text_fail (reader->line, error, _("a section header must end with “]”"));
   line[length - 1] = '\0';
@@ -87,7 +87,7 @@ read_head (Reader      *reader,
       g_autofree char *line = g_strconcat ("format = ", value, NULL);
 
       reader->has_format = cluster_text_get_format (line) == 1;
-      return reader->has_format || cs_text_fail (reader->line, error, _("format %s is not supported; use 1 or 2"), value);
+      return reader->has_format || cs_text_fail (reader->line, error, _("format %s is not supported; use 1, 2 or 3"), value);
     }
   if (g_str_equal (name, "scope") && reader->has_format && reader->file.scope == NULL)
     {

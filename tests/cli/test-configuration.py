@@ -13,6 +13,7 @@ from real_service import ENVIRONMENT, LIMIT_S, SOURCE, ServiceCase
 
 FIXTURE = (SOURCE / "tests/compat/0.2/format-2.conf").read_text()
 EXPORTED = (SOURCE / "tests/compat/0.2/format-2.exported").read_text()
+FORMAT_3 = (SOURCE / "tests/compat/format-3.conf").read_text()
 WEB = "format = 2\n[group web]\n[resource app]\nGroup = web\nType = generic-application\nCommandLine = /bin/true\n"
 
 
@@ -40,7 +41,7 @@ class Format2(ServiceCase):
 
     def test_default_export_is_format_1(self):
         self.assertIn("\nformat = 1\n", self.check("config export"))
-        self.check("config export --format=3", 2)
+        self.check("config export --format=4", 2)
 
     def test_format_1_takes_plain_booleans_and_durations(self):
         self.apply(FIXTURE)
@@ -65,7 +66,7 @@ class Format2(ServiceCase):
             self.assertFalse(self.changed(unicodedata.normalize("NFD", export)))
 
     def test_missing_format_line_is_named(self):
-        self.assertIn("format = 2", self.apply("[group web]\n", code=2))
+        self.assertIn("format = 3", self.apply("[group web]\n", code=2))
         self.assertIn("format = 1", self.apply("[/groups/a]\n", code=2))
 
     def test_diff_compares_meaning(self):
@@ -149,6 +150,53 @@ class Format2(ServiceCase):
         self.assertNotIn("sesame", self.apply(WEB + "StopCommand: sesame==\n", code=2))
         unmarked = self.check("config diff - --merge", 1, b"format = 2\n[resource app]\nSecretProperties =\n")
         self.assertNotIn("sesame", unmarked + self.check("config commands"))
+
+
+class Defaults(ServiceCase):
+    def exact(self) -> str:
+        return self.check("config export --format=3")
+
+    def test_format_3_gives_what_commands_give(self) -> None:
+        self.check("group create web Priority=2000")
+        self.check("resource create address --group=web --type=ip-address Address=192.0.2.50")
+        self.check("resource create fenced --group=web --type=ip-address Address=192.0.2.51 SafeWithoutFencing=no")
+        self.check("resource create app --group=web --type=generic-application CommandLine=/bin/true "
+                   "RestartThreshold=3 HealthCheckMisses=3")
+        by_commands = self.exact()
+        self.check("config diff -", 0, FORMAT_3.encode())
+        self.apply("format = 2\n[cluster]\n")
+        self.apply(FORMAT_3, "--strict")
+        self.assertEqual(self.exact(), by_commands)
+        self.assertEqual(self.get("resource/address", "SafeWithoutFencing"), "auto")
+        without = FORMAT_3.replace("RestartThreshold = 3\n", "")
+        self.assertIn("-RestartThreshold = 3", self.check("config diff -", 1, without.encode()))
+
+    def test_format_2_keeps_its_defaults_and_warns(self) -> None:
+        text = FORMAT_3.replace("format = 3", "format = 2")
+        for options in ("--plan", ""):
+            said = self.apply(text, options)
+            self.assertIn("without OnStopFailure gets 'block'", said)
+            self.assertIn("without SafeWithoutFencing gets 'no'", said)
+        self.apply(text, "--strict")
+        self.apply(FORMAT_3.replace("Priority = 2000", ""), "--merge")
+        self.assertEqual(self.get("resource/address", "SafeWithoutFencing"), "no")
+        old, commands = self.exact(), self.check("config commands")
+        self.assertIn("OnStopFailure = block", old)
+        self.apply(self.empty)
+        self.apply(old)
+        self.assertEqual(self.exact(), old)
+        self.apply(self.empty)
+        subprocess.run(["sh", "-ec", commands], env=ENVIRONMENT, stdout=subprocess.DEVNULL, timeout=LIMIT_S, check=True)
+        self.assertEqual(self.exact(), old)
+
+    def test_three_means_three_in_format_2(self) -> None:
+        self.apply(WEB + "RestartThreshold = 3\n")
+        self.assertIn("RestartThreshold = uint32 3", self.check("config export"))
+        # Release 0.4 exported this cluster without the line.
+        self.apply(WEB)
+        self.assertIn("RestartThreshold = 3", self.export())
+        self.apply(WEB + "RestartThreshold =\n")
+        self.assertNotIn("RestartThreshold", self.check("config export"))
 
 
 class RoundTrips(ServiceCase):

@@ -187,7 +187,8 @@ def record_data(tree, work, target):
         stored = json.dumps(samples(cluster, STORED_SAMPLES)).replace(str(state), "/var/lib/cluster")
         write_json(target / "stored-samples.json", json.loads(stored))
         (target / "export.txt").write_text(cluster("config", "export").stdout)
-        (target / "export-2.txt").write_text(cluster("config", "export", "--format=2").stdout)
+        for number in (2, 3):
+            (target / f"export-{number}.txt").write_text(cluster("config", "export", f"--format={number}").stdout)
         cluster("database", "backup", work)
         shutil.copy(next(work.glob("cluster-*.db")), target / "backup.db")
     copy_database(state, target / "state")

@@ -9,6 +9,9 @@ benchmark('commit', bench_commit, suite: 'bench', timeout: 300)
 
 falsify_database = executable('falsify-database', 'falsify-database.c', include_directories: root_inc, dependencies: database_test_dep)
 
+test('config-properties', executable('test-config-properties', 'test-config-properties.c', include_directories: root_inc,
+  dependencies: [bus_dep, database_dep, check_dep]), suite: 'database', timeout: 240)
+
 foreach name : ['calls', 'damage', 'database', 'large-restore', 'log', 'nodes', 'nodes-damage', 'nodes-full', 'records', 'snapshot', 'sql-insert', 'text']
   extra = name in ['calls', 'large-restore'] ? ['calls-fixture.c'] : []
   program = executable('test-' + name, 'test-' + name + '.c', extra, include_directories: root_inc, dependencies: database_test_dep)

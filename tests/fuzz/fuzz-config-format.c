@@ -79,18 +79,19 @@ LLVMFuzzerTestOneInput (const guint8 *data, gsize size)
   g_autofree char *text = cluster_text_decode ((const char *) data, size, NULL), *first = NULL, *second = NULL;
   g_autoptr(CsModel) model = NULL;
   CsConfigSource source = { .exported = is_exported };
+  guint format = text != NULL ? cluster_text_get_format (text) : 0;
 
-  if (text == NULL || cluster_text_get_format (text) != 2)
+  if (format != 2 && format != 3)
     return 0;
   source.model = model = make_model ();
   source.tree = cs_model_get_tree (model);
   if (!apply (&source, text, size % 2 == 0, "first"))
     return 0;
-  first = cs_config_write (&source, NULL);
+  first = cs_config_write (&source, format, NULL);
   g_assert (strstr (text, "sesame") != NULL || strstr (first, "sesame") == NULL);
   /* The export can be refused: the checks of the service, which are not run here, would have refused the file too. */
   apply (&source, first, FALSE, "second");
-  second = cs_config_write (&source, NULL);
+  second = cs_config_write (&source, format, NULL);
   g_assert (g_str_equal (first, second));
   return 0;
 }

@@ -10,12 +10,11 @@
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-fence-targets.h"
-#include "cs-level.h"
+#include "cs-initial-values.h"
 #include "cs-limits.h"
 #include "cs-object-keys.h"
 #include "cs-schema.h"
 #include "cs-syntax.h"
-#include "cs-traits.h"
 
 /* Names and values that calls bring: checked here, then put into the change. */
 
@@ -108,15 +107,13 @@ cs_calls_add_private (CsEngine        *self,
   return TRUE;
 }
 
-/* Sets the existing type of a new resource, whose common properties are @values. SafeWithoutFencing is stored here and
- * is not the default, so that the resources of earlier releases keep their behavior. */
+/* Sets the existing type of a new resource, whose common properties are @values. */
 void
 cs_calls_add_type (CsEngine *self, CsTransaction *change, const char *id, const char *type_name, GVariant *values)
 {
-  const CsResourceType *type = cs_model_get_type_by_name (self->model, type_name);
+  const CsInitialValue *initial = cs_initial_value_for_resource (self->model, cs_model_get_type_by_name (self->model, type_name));
 
   cs_engine_set (change, CS_OBJECT_RESOURCE, id, "Type", g_variant_new_string (type_name));
-  if (type->traits != NULL && g_hash_table_contains (type->traits, CS_TRAIT_SAFE_WITHOUT_FENCING)
-      && cs_level_is_reached (self->model, CS_LEVEL_5) && !g_variant_lookup (values, "SafeWithoutFencing", "&s", NULL))
-    cs_engine_set (change, CS_OBJECT_RESOURCE, id, "SafeWithoutFencing", g_variant_new_string ("auto"));
+  if (initial != NULL && !g_variant_lookup (values, initial->property, "&s", NULL))
+    cs_engine_set (change, CS_OBJECT_RESOURCE, id, initial->property, g_variant_new_string (initial->value));
 }

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-model.h"
+
+G_BEGIN_DECLS
+
+/* A common property that a new object stores. Its default differs, so that the objects of earlier releases keep their
+ * behavior. */
+typedef struct
+{
+  const char *property;
+  const char *value;
+} CsInitialValue;
+
+const CsInitialValue *cs_initial_value_for_cluster (void);
+const CsInitialValue *cs_initial_value_for_resource (CsModel *model, const CsResourceType *type);
+
+G_END_DECLS
