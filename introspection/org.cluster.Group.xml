@@ -165,7 +165,7 @@
     <property name="AllowUnfencedTakeover" type="b" access="read"/>
 
     <!-- ProbePort: A TCP port on which every node answers HTTP requests, or 0. The status is 200 where the group, an
-         instance of a clone, or the primary of a promotable clone is online under a lease, and 503 elsewhere.
+         instance of a clone, or the primary of a promotable clone serves under a lease, and 503 elsewhere.
          Needs protocol level 5. -->
     <property name="ProbePort" type="u" access="read"/>
 

@@ -75,8 +75,8 @@
          (its node is fenced) or `cluster` (the cluster's setting of this name applies). -->
     <property name="OnStopFailure" type="s" access="read"/>
 
-    <!-- ProbePort: A TCP port on which every node answers HTTP requests, or 0. The status is 200 where the resource is
-         online under a lease, and is the primary if it is promotable. Elsewhere it is 503. Needs protocol level 5. -->
+    <!-- ProbePort: A TCP port on which every node answers HTTP requests, or 0. The status is 200 where the resource
+         serves under a lease, and is the primary if it is promotable. Elsewhere it is 503. Needs protocol level 5. -->
     <property name="ProbePort" type="u" access="read"/>
 
     <!-- OutsideCheck: The request that other nodes make through the resource's virtual IP addresses, as a URL without

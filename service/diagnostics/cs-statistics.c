@@ -2,10 +2,13 @@
 #include "config.h"
 
 #include "cs-clone.h"
+#include "cs-engine-state.h"
 #include "cs-limits.h"
+#include "cs-serving.h"
 #include "cs-statistics.h"
 
-/* Durations are taken from the times in the events, so all nodes report the same values. */
+/* Durations are taken from the times in the events, so all nodes report the same values. The exception is a
+ * failover after which the group runs for a while without serving. */
 
 typedef enum
 {
@@ -31,15 +34,17 @@ typedef struct
 typedef struct
 {
   Counter counters[N_ACTIVITIES];
-  guint64 failed_us;  /* the last failure of the resource, or in the group */
-  guint64 online_us;  /* the last start in the group since its failover began; 0: none */
-  guint64 timed_us;   /* the end of the group's last failover, while later starts may still belong to it; else 0 */
-  guint64 vacated_us; /* when the clone lost a primary that has no successor yet; else 0 */
+  guint64 failed_us;   /* the last failure of the resource, or in the group */
+  guint64 online_us;   /* the last start in the group since its failover began; 0: none */
+  guint64 timed_us;    /* the end of the group's last failover, while later starts may still belong to it; else 0 */
+  guint64 vacated_us;  /* when the clone lost a primary that has no successor yet; else 0 */
+  gboolean is_stalled; /* the group has failed to serve since its last start */
   char vacated_on[CS_LIMIT_NAME_BYTES + 1]; /* the node of that primary, if it may be promoted again */
 } Record;
 
 struct CsStatistics
 {
+  CsEngine *engine;
   CsModel *model;
   GHashTable *records; /* object path -> Record */
   guint64 lost_us;     /* when a node was last lost; 0: it is back */
@@ -78,14 +83,16 @@ complete (Counter *counter, guint64 time_us)
 
 /* A clone has failed over when it has its primaries, even if a replica is missing. */
 static gboolean
-is_serving (CsGroup *group)
+is_serving (CsStatistics *self, CsGroup *group, Record *record)
 {
-  if (!cs_group_is_promotable (group))
-    return group->state == CS_GROUP_ONLINE;
-  for (guint i = 0; i < group->primaries->len; i++)
-    if (((CsGroup *) group->primaries->pdata[i])->state != CS_GROUP_ONLINE)
-      return FALSE;
-  return TRUE;
+  CsServing serving = cs_serving_judge (self->engine, group);
+  gboolean is_up;
+
+  record->is_stalled |= serving.state == CS_SERVING_FAILED && cs_serving_is_running (group);
+  is_up = cs_serving_is_up (serving);
+  for (guint i = 0; is_up && cs_group_is_promotable (group) && i < group->primaries->len; i++)
+    is_up = cs_serving_is_up (cs_serving_judge_server (self->engine, group->primaries->pdata[i]));
+  return is_up;
 }
 
 /* The state of a remote group and the events of its resources arrive separately, in either order. */
@@ -94,12 +101,14 @@ look_at_group (CsStatistics *self, CsGroup *group)
 {
   Record *record = g_hash_table_lookup (self->records, group->path);
 
-  if (record == NULL)
+  if (record == NULL || (record->counters[FAILOVER].since_us == 0 && record->timed_us == 0))
     return;
-  if (!is_serving (group))
+  if (!is_serving (self, group, record))
     record->timed_us = 0;
   else if (record->online_us != 0 && record->counters[FAILOVER].since_us != 0)
     {
+      if (record->is_stalled)
+        record->online_us = MAX (record->online_us, (guint64) self->engine->now.wall_us);
       complete (&record->counters[FAILOVER], record->online_us);
       record->timed_us = record->online_us;
     }
@@ -151,6 +160,7 @@ note_resource (CsStatistics *self, CsResource *resource, const char *kind, guint
     {
       of_group->online_us = time_us;
       of_group->failed_us = 0;
+      of_group->is_stalled = FALSE;
       look_at_group (self, resource->group);
     }
   else if (of_group != NULL)
@@ -195,6 +205,7 @@ note_group (CsStatistics *self, CsGroup *group, GVariant *event, const char *kin
     record->counters[FAILOVER].since_us = 0;
   else if (!g_str_equal (kind, "group-placed") && !g_str_has_prefix (kind, "move"))
     record->vacated_us = vacated_us;
+  look_at_group (self, group);
 }
 
 static void
@@ -223,8 +234,14 @@ note_node (CsStatistics *self, CsNode *node, const char *kind, guint64 time_us)
 static void
 changed_cb (CsModel *model, guint kind, const char *id, CsStatistics *self)
 {
+  CsResource *resource = kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (model, id) : NULL;
   CsGroup *group = kind == CS_OBJECT_GROUP ? cs_model_get_group (model, id) : NULL;
+  const Record *record =
+    resource != NULL && resource->group != NULL ? g_hash_table_lookup (self->records, resource->group->path) : NULL;
 
+  /* The end of a stall changes only the resource. */
+  if (record != NULL && record->is_stalled)
+    group = resource->group;
   if (group != NULL)
     look_at_group (self, group->clone != NULL ? group->clone : group);
 }
@@ -238,10 +255,12 @@ removed_cb (CsModel *model, guint kind, const char *id, CsStatistics *self)
 }
 
 CsStatistics *
-cs_statistics_new (CsModel *model)
+cs_statistics_new (CsEngine *engine)
 {
+  CsModel *model = cs_engine_get_model (engine);
   CsStatistics *self = g_new0 (CsStatistics, 1);
 
+  self->engine = engine;
   self->model = g_object_ref (model);
   self->records = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   g_signal_connect (model, "changed", G_CALLBACK (changed_cb), self);

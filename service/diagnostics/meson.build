@@ -12,6 +12,7 @@ diagnostics_dep = declare_dependency(
     'cs-outage-report.c',
     'cs-outer-calls.c',
     'cs-periods.c',
+    'cs-port-status.c',
     'cs-reading.c',
     'cs-resource-journal.c',
     'cs-statistics.c',

@@ -5,6 +5,7 @@
 #include <glib/gi18n-lib.h>
 #include <time.h>
 
+#include "cs-port-status.h"
 #include "cs-probe-port-wire.h"
 #include "cs-probe-port.h"
 #include "cs-probe-ports.h"
@@ -38,17 +39,6 @@ set_problem (CsProbePorts *self, const char *problem)
   self->problem_changed (self->user_data);
 }
 
-static gboolean
-is_serving (CsProbePorts *self, const CsProbePort *port)
-{
-  CsModel *model = cs_engine_get_model (self->engine);
-
-  return cs_probe_port_is_serving (port, model)
-         && !cs_engine_may_be_replaced (self->engine, port->kind == CS_OBJECT_GROUP
-                                                        ? cs_model_get_group (model, port->id)
-                                                        : cs_model_get_resource (model, port->id)->group);
-}
-
 static GVariant *
 list_states (CsProbePorts *self)
 {
@@ -59,7 +49,7 @@ list_states (CsProbePorts *self)
     {
       const CsProbePort *port = &g_array_index (self->ports, CsProbePort, i);
 
-      g_variant_builder_add (&states, "(qb)", port->port, is_serving (self, port));
+      g_variant_builder_add (&states, "(qb)", port->port, cs_port_status_is_up (self->engine, port));
     }
   return g_variant_ref_sink (g_variant_builder_end (&states));
 }

@@ -246,7 +246,7 @@ cs_service_start_async (CsService           *self,
   cs_service_watch_monitors (self);
   self->outer_calls = (CsOuterCalls) { self->model, self->engine, self->database, self->monitors };
   cs_service_begin_fences (self);
-  self->statistics = cs_statistics_new (self->model);
+  self->statistics = cs_statistics_new (self->engine);
   self->meter = cs_meter_new (self->model, self->options.simulate_load, self->options.load_data);
   cs_service_begin_outages (self);
   self->failure_logs = cs_failure_logs_new (self->model, self->database);

@@ -14,6 +14,5 @@ typedef struct
 } CsProbePort;
 
 GArray *cs_probe_port_list (CsModel *model);
-gboolean cs_probe_port_is_serving (const CsProbePort *self, CsModel *model);
 
 G_END_DECLS

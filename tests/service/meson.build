@@ -29,6 +29,9 @@ test('service-meter', executable('test-meter', 'test-meter.c', include_directori
 test('service-statistics', executable('test-statistics', 'test-statistics.c', include_directories: root_inc, dependencies: [diagnostics_dep, team_dep]),
   suite: 'service')
 
+test('service-serving', executable('test-serving', 'test-serving.c', '../engine/drill-fixture.c', include_directories: root_inc,
+  dependencies: [diagnostics_dep, team_dep]), suite: 'service')
+
 test('service-outages', executable('test-outages', 'test-outages.c', 'outage-fixture.c', '../engine/outside-fixture.c', '../engine/drill-fixture.c',
   include_directories: root_inc, dependencies: [diagnostics_dep, team_dep]), suite: 'service')
 test('service-outage-log', executable('test-outage-log', 'test-outage-log.c', include_directories: root_inc,

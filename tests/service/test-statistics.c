@@ -21,7 +21,7 @@ begin (void)
   team_run (team, 2000);
   team->online_ms = 1000;
   team->fence_ms = 3000;
-  statistics = cs_statistics_new (team->nodes[0].model);
+  statistics = cs_statistics_new (team->nodes[0].engine);
   replayed = team->log->len;
 }
 
@@ -89,10 +89,38 @@ START_TEST (a_restart_and_a_failover_are_timed_from_the_failure)
 }
 END_TEST
 
+static void
+report_health (guint number, const char *health)
+{
+  TeamMonitor *monitor = team_monitor (team, number, "web-0");
+  CsReport *report = cs_report_new (CS_REPORT_HEALTH, monitor->id, monitor->run);
+
+  report->health = g_variant_ref_sink (g_variant_new_parsed (health));
+  team_report (&team->nodes[number - 1], report);
+}
+
+START_TEST (a_failover_lasts_until_the_group_serves)
+{
+  begin ();
+  team->online_ms = 2000;
+  team_set ("resource:web-1", "{'RestartThreshold': <uint32 0>}");
+  team_fail (team, 2, "web-1");
+  run (3);
+  ck_assert_owner ("web", "n3");
+  report_health (3, "([('outage', 'Writes have stopped', '')], @a{sv} {})");
+  run (17);
+  team_run (team, 500);
+  report_health (3, "(@a(sss) [], @a{sv} {})");
+  run (5);
+  assert_counted ("failover", 1, 20);
+  cs_statistics_free (statistics);
+}
+END_TEST
+
 START_TEST (a_new_primary_is_a_failover_unless_it_was_requested)
 {
   team_database ();
-  statistics = cs_statistics_new (team->nodes[0].model);
+  statistics = cs_statistics_new (team->nodes[0].engine);
   replayed = team->log->len;
   team_fail (team, 1, "db-0");
   run (10);
@@ -113,6 +141,7 @@ main (void)
   const TTest *const tests[] = {
     a_failover_is_timed_from_the_loss_of_the_node,
     a_restart_and_a_failover_are_timed_from_the_failure,
+    a_failover_lasts_until_the_group_serves,
     a_new_primary_is_a_failover_unless_it_was_requested,
   };
 

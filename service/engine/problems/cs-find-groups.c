@@ -28,8 +28,8 @@
 static CsProblem *
 check_sickness (CsProblemSet *set, CsGroup *group)
 {
-  gboolean is_down;
-  CsResource *sick = cs_serving_find_sick (group, &is_down);
+  CsResource *sick = cs_serving_find_sick (group);
+  gboolean is_down = sick != NULL && !cs_serving_is_up (cs_serving_judge (set->engine, group));
   CsNode *node = sick != NULL ? cs_model_get_node (set->engine->model, cs_group_get_owner (sick->group)) : NULL;
   CsProblem *problem;
 

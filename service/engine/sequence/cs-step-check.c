@@ -13,6 +13,7 @@
 #include "cs-probe-state.h"
 #include "cs-reach.h"
 #include "cs-resource-config.h"
+#include "cs-serving.h"
 #include "cs-step-check.h"
 #include "cs-timers.h"
 
@@ -25,6 +26,8 @@
 #define RESULT_KEY "result-%s"
 /* A program that exits right after its start must not pass. */
 #define DWELL_MS 3000
+/* After a switchover, a database can stall until its replicas have followed. */
+#define STALL_MS 30000
 /* Set once the watched groups are online. The step's clock restarts then. */
 #define DWELL_KEY "dwelling"
 
@@ -229,9 +232,10 @@ cs_step_check_is_watching (const CsStepRun *run, const CsGroup *group)
   return get_checker (run->step->data, group) != NULL;
 }
 
-/* Ends a step whose health checks have passed, once the other nodes have reached the watched groups. */
+/* Ends a step whose health checks have passed, once the watched groups serve and other nodes have reached them.
+ * An update may have been allowed an outage, and waits for the problems in a step of its own. */
 static CsStepState
-await_outside_checks (CsStepRun *run, const GPtrArray *groups)
+await_service (CsStepRun *run, const GPtrArray *groups)
 {
   CsEngine *engine = run->engine;
   CsGroup *awaited = NULL;
@@ -240,16 +244,20 @@ await_outside_checks (CsStepRun *run, const GPtrArray *groups)
     {
       CsGroup *group = groups->pdata[i];
       const char *node = get_checker (run->step->data, group);
-      const CsReachVerdict *verdict;
+      const CsReachVerdict *verdict = cs_reach_get_verdict (engine, group);
+      g_auto (CsServing) serving = { 0 };
 
-      if (node == NULL || !is_on (group, node) || !g_hash_table_contains (engine->reach->groups, group->id))
+      if (node == NULL || !is_on (group, node))
         continue;
-      verdict = cs_reach_get_verdict (engine, group);
       if (verdict != NULL && verdict->outage.why != NULL)
         return cs_step_report (run, CS_STEP_FAILED,
                                _("“%s” is unreachable on node “%s”: %s"), cs_group_get_name (group),
                                   cs_model_get_name (engine->model, CS_OBJECT_NODE, node), verdict->outage.why);
-      if (verdict == NULL || verdict->is_awaited)
+      serving = cs_serving_judge_server (engine, group);
+      if (serving.state == CS_SERVING_FAILED && run->sequence->kind != CS_SEQUENCE_UPDATE)
+        return cs_step_report (run, run->elapsed_ms < STALL_MS ? CS_STEP_RUNNING : CS_STEP_FAILED,
+                               _("“%s” does not serve: %s"), cs_group_get_name (group), serving.text);
+      if (verdict != NULL ? verdict->is_awaited : g_hash_table_contains (engine->reach->groups, group->id))
         awaited = group;
     }
   if (awaited == NULL)
@@ -277,7 +285,7 @@ cs_step_check_run (CsStepRun *run)
         return cs_step_report (run, CS_STEP_FAILED, "%s", result);
     }
   if (is_complete)
-    return await_outside_checks (run, groups);
+    return await_service (run, groups);
   if (!g_variant_dict_contains (run->step->data, DWELL_KEY))
     {
       g_variant_dict_insert (run->step->data, DWELL_KEY, "b", TRUE);

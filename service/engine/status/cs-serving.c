@@ -7,12 +7,13 @@
 #include "cs-engine-state.h"
 #include "cs-maintenance.h"
 #include "cs-ownership.h"
+#include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-reach.h"
 #include "cs-run.h"
 #include "cs-serving.h"
 
-/* Whether a group serves its clients. The list of problems and the record of outages share these rules. */
+/* Whether a group serves its clients. Problems, outages, statistics, drills and ProbePort share this judgment. */
 
 static gboolean
 is_running (const CsGroup *group)
@@ -59,6 +60,13 @@ cs_serving_is_running (CsGroup *group)
   return cs_serving_is_any_running (cs_group_is_promotable (group) ? group->primaries : group->instances);
 }
 
+/* Returns the instance that runs beside @server, or NULL if that is no primary. */
+static CsGroup *
+get_instance (CsGroup *server)
+{
+  return server->part == CS_PART_PRIMARY ? cs_clone_get_instance (server->clone, cs_group_get_owner (server)) : NULL;
+}
+
 /* Returns a resource of the plain group or the part @group that runs but fails its health check, or NULL. */
 static CsResource *
 find_sick (const CsGroup *group)
@@ -73,14 +81,13 @@ find_sick (const CsGroup *group)
   return NULL;
 }
 
-/* Like find_sick(), for any defined group. Sets @is_down if no healthy instance or primary is left. */
+/* Like find_sick(), for any defined group. */
 CsResource *
-cs_serving_find_sick (CsGroup *group, gboolean *is_down)
+cs_serving_find_sick (CsGroup *group)
 {
   const GPtrArray *parts = cs_group_is_promotable (group) ? group->primaries : group->instances;
   CsResource *found = NULL;
 
-  *is_down = TRUE;
   if (!cs_group_is_clone (group))
     return find_sick (group);
   for (guint i = 0; i < group->instances->len && found == NULL; i++)
@@ -91,9 +98,8 @@ cs_serving_find_sick (CsGroup *group, gboolean *is_down)
       CsResource *sick = find_sick (part);
 
       if (sick == NULL)
-        sick = find_sick (cs_clone_get_instance (group, cs_group_get_owner (part)));
+        sick = find_sick (get_instance (part));
       found = sick != NULL ? sick : found;
-      *is_down &= sick != NULL || !is_running (part);
     }
   return found;
 }
@@ -126,66 +132,11 @@ conclude_unknown (gboolean is_awaited)
   return serving;
 }
 
-/* Returns the instance that runs beside @server, or NULL if @group is no clone. */
-static CsGroup *
-get_instance (CsGroup *group, CsGroup *server)
-{
-  return cs_group_is_clone (group) ? cs_clone_get_instance (group, cs_group_get_owner (server)) : NULL;
-}
-
 /* A check that has never passed may be wrong. One that only reports tells the truth like any other. */
 static gboolean
 is_credible (const CsHealthResult *check)
 {
   return check->acts || (check->passed != NULL && *check->passed != '\0');
-}
-
-static CsServing
-conclude_sick (CsResource *sick)
-{
-  g_autofree char *text =
-    g_strdup_printf (_("“%s” fails its health check: %s"), cs_resource_get_name (sick),
-                        sick->check.message != NULL ? sick->check.message : _("no reason was given"));
-
-  return conclude (CS_SERVING_FAILED, "health-check", text);
-}
-
-static gboolean
-has_missed (const CsGroup *group)
-{
-  for (guint i = 0; group != NULL && i < group->resources->len; i++)
-    {
-      const CsResource *resource = group->resources->pdata[i];
-
-      if (is_credible (&resource->check) && resource->check.state >= CS_HEALTH_MISSED)
-        return TRUE;
-    }
-  return FALSE;
-}
-
-/* Whether each running one of @servers has missed its last health check or its last check from outside. */
-static gboolean
-have_all_missed (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
-{
-  for (guint i = 0; i < servers->len; i++)
-    {
-      CsGroup *server = servers->pdata[i];
-      const CsReachVerdict *verdict = cs_reach_get_verdict (engine, server);
-
-      if (is_running (server) && !has_missed (server) && !has_missed (get_instance (group, server))
-          && (verdict == NULL || !verdict->is_missed))
-        return FALSE;
-    }
-  return servers->len > 0;
-}
-
-static gboolean
-is_maintained (CsGroup *group)
-{
-  for (guint i = 0; i < group->resources->len; i++)
-    if (cs_resource_is_maintained (group->resources->pdata[i]))
-      return TRUE;
-  return cs_group_is_maintained (group);
 }
 
 /* Whether other resources depend on @resource, and none of them runs. */
@@ -198,14 +149,14 @@ is_unused (const CsResource *resource)
   return resource->dependents->len > 0;
 }
 
-/* Whether the plain @group runs without its server: an address or a disk is unused, or all resources with a health
- * check are stopped. */
+/* Whether the plain group or the part @group runs without its server: an address or a disk is unused, or all
+ * resources with a health check are stopped. */
 static gboolean
 is_hollow (CsGroup *group)
 {
   gboolean has_check = FALSE, runs_check = FALSE;
 
-  if (cs_group_is_clone (group) || group->state != CS_GROUP_PARTIAL)
+  if (group->state != CS_GROUP_PARTIAL)
     return FALSE;
   for (guint i = 0; i < group->resources->len; i++)
     {
@@ -262,86 +213,106 @@ find_degradation (const CsResource *resource, const char *wanted)
   return NULL;
 }
 
-/* Returns a message if a resource of @group (nullable) has no room for new clients. Those it has may be served. */
-static const char *
-find_saturation (const CsGroup *group)
+/* Whether the running @resource serves, according to its check and its module. */
+CsServing
+cs_serving_judge_resource (CsResource *resource)
 {
-  const char *message = NULL;
+  const CsHealthResult *check = &resource->check;
+  const char *stall = find_degradation (resource, "outage"), *full = find_degradation (resource, "connections-full");
+  guint stalled_s = 0;
+  CsServing serving;
 
-  for (guint i = 0; group != NULL && i < group->resources->len && message == NULL; i++)
-    message = find_degradation (group->resources->pdata[i], "connections-full");
-  return message;
+  if (stall == NULL)
+    stall = find_degradation (resource, "memory-full");
+  if (resource->figures != NULL && g_variant_lookup (resource->figures, "stalled-seconds", "u", &stalled_s)
+      && stall == NULL)
+    stall = _("Commits wait for the replicas");
+  if (cs_resource_is_maintained (resource))
+    serving = conclude (CS_SERVING_UNCHECKED, "maintenance", _("Maintenance mode, in which failures are ignored"));
+  else if (resource->state == CS_RESOURCE_ONLINE && is_credible (check) && check->state >= CS_HEALTH_FAILING)
+    serving = conclude (CS_SERVING_FAILED, "health-check",
+                        CS_FORMAT (_("“%s” fails its health check: %s"), cs_resource_get_name (resource),
+                                      check->message != NULL ? check->message : _("no reason was given")));
+  else if (stall != NULL)
+    serving = conclude (CS_SERVING_FAILED, "stalled", stall);
+  else
+    serving =
+      full != NULL ? conclude (CS_SERVING_UNCHECKED, "connections-full", full) : conclude (CS_SERVING_ONLINE, "", "");
+  serving.silent_us = stalled_s * G_TIME_SPAN_SECOND;
+  return serving;
 }
 
-/* Sets @failed if a resource of @group (nullable) runs but does not serve, according to its module or its check. */
-static gboolean
-find_stall (const CsGroup *group, CsServing *failed)
+/* Replaces @kept with @other if @is_preferred, and frees the loser. */
+static void
+choose (CsServing *kept, CsServing other, gboolean is_preferred)
 {
-  for (guint i = 0; group != NULL && i < group->resources->len; i++)
-    {
-      CsResource *resource = group->resources->pdata[i];
-      const char *text = find_degradation (resource, "outage");
-      gboolean is_sick = resource->state == CS_RESOURCE_ONLINE && is_credible (&resource->check)
-                         && resource->check.state >= CS_HEALTH_FAILING;
-      guint stalled_s = 0;
-
-      if (text == NULL)
-        text = find_degradation (resource, "memory-full");
-      if (resource->figures != NULL && g_variant_lookup (resource->figures, "stalled-seconds", "u", &stalled_s)
-          && text == NULL)
-        text = _("Commits wait for the replicas");
-      if (text == NULL && !is_sick)
-        continue;
-      cs_serving_clear (failed);
-      *failed = text != NULL ? conclude (CS_SERVING_FAILED, "stalled", text) : conclude_sick (resource);
-      failed->silent_us = stalled_s * G_TIME_SPAN_SECOND;
-      return TRUE;
-    }
-  return FALSE;
+  cs_serving_clear (is_preferred ? kept : &other);
+  if (is_preferred)
+    *kept = other;
 }
 
+/* Whether @server, a plain group, an instance or a primary, serves on its owner. Its worst resource decides. */
+CsServing
+cs_serving_judge_server (CsEngine *engine, CsGroup *server)
+{
+  const CsReachVerdict *verdict = cs_reach_get_verdict (engine, server);
+  const char *owner = cs_model_get_name (engine->model, CS_OBJECT_NODE, cs_group_get_owner (server));
+  const CsGroup *parts[] = { server, get_instance (server), NULL };
+  gboolean has_missed = verdict != NULL && verdict->is_missed;
+  CsServing worst;
+
+  if (!is_running (server) || is_hollow (server))
+    return conclude (CS_SERVING_PENDING, "restart", _("Stopping or starting"));
+  worst = conclude (CS_SERVING_ONLINE, "", "");
+  for (guint i = 0; parts[i] != NULL; i++)
+    for (guint j = 0; j < parts[i]->resources->len; j++)
+      {
+        CsResource *resource = parts[i]->resources->pdata[j];
+        CsServing one = cs_serving_judge_resource (resource);
+
+        has_missed |= is_credible (&resource->check) && resource->check.state >= CS_HEALTH_MISSED;
+        choose (&worst, one, one.state > worst.state);
+      }
+  if (verdict != NULL && (verdict->outage.why != NULL || verdict->no_gateway != NULL))
+    choose (&worst,
+            conclude (CS_SERVING_FAILED, "unreachable",
+                      verdict->outage.why != NULL ? verdict->outage.why : verdict->no_gateway),
+            worst.state != CS_SERVING_FAILED);
+  if (worst.state == CS_SERVING_FAILED)
+    return worst;
+  worst.node = owner != NULL && server->part != CS_PART_INSTANCE ? owner : "";
+  worst.silent_us = has_missed ? 1 : 0;
+  return worst;
+}
+
+/* The best of the running @servers decides. */
 static CsServing
 judge_running (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
 {
-  gboolean is_down;
-  CsResource *sick = cs_serving_find_sick (group, &is_down);
-  const char *node = NULL, *unreachable = NULL, *full = NULL;
-  CsServing serving, stalled = { 0 };
+  CsServing best = conclude (CS_SERVING_PENDING, "restart", _("Stopping or starting"));
+  gboolean have_all_missed = TRUE;
 
-  if (sick != NULL && is_down)
-    return conclude_sick (sick);
-  for (guint i = 0; i < servers->len && (node == NULL || full != NULL); i++)
+  for (guint i = 0; i < servers->len; i++)
     {
-      CsGroup *server = servers->pdata[i];
-      const CsReachVerdict *verdict = cs_reach_get_verdict (engine, server);
+      CsServing one = cs_serving_judge_server (engine, servers->pdata[i]);
 
-      if (verdict != NULL && (verdict->outage.why != NULL || verdict->no_gateway != NULL))
-        unreachable = verdict->outage.why != NULL ? verdict->outage.why : verdict->no_gateway;
-      else if (is_running (server) && !find_stall (server, &stalled)
-               && !find_stall (get_instance (group, server), &stalled))
-        {
-          node = cs_model_get_name (engine->model, CS_OBJECT_NODE, cs_group_get_owner (server));
-          full = find_saturation (server);
-          full = full != NULL ? full : find_saturation (get_instance (group, server));
-        }
+      have_all_missed &= one.state > CS_SERVING_UNCHECKED || one.silent_us > 0;
+      choose (&best, one,
+              one.state != CS_SERVING_PENDING && (best.state == CS_SERVING_PENDING || one.state < best.state));
     }
-  if (node == NULL && stalled.text != NULL && !is_maintained (group))
-    return stalled;
-  cs_serving_clear (&stalled);
-  if (node == NULL && unreachable != NULL)
-    return conclude (CS_SERVING_FAILED, "unreachable", unreachable);
-  if (node == NULL || (cs_group_is_clone (group) && !cs_group_is_promotable (group)))
-    node = "";
-  if (is_maintained (group))
-    serving = conclude (CS_SERVING_UNCHECKED, "maintenance", _("Maintenance mode, in which failures are ignored"));
-  else if (full != NULL)
-    serving = conclude (CS_SERVING_UNCHECKED, "connections-full", full);
-  else
-    serving = conclude (CS_SERVING_ONLINE, "", "");
-  serving.node = node;
-  serving.since_us = cs_engine_group_run (group)->since_us;
-  serving.silent_us = have_all_missed (engine, group, servers) ? 1 : 0;
-  return serving;
+  if (best.state > CS_SERVING_UNCHECKED)
+    return best;
+  best.since_us = cs_engine_group_run (group)->since_us;
+  best.silent_us = have_all_missed ? 1 : 0;
+  return best;
+}
+
+/* Whether the judgment @serving, which this frees, lets clients use the server. */
+gboolean
+cs_serving_is_up (CsServing serving)
+{
+  cs_serving_clear (&serving);
+  return serving.state == CS_SERVING_ONLINE || serving.state == CS_SERVING_UNCHECKED;
 }
 
 /* Returns why @server has failed or was lost with its node, or NULL. */
@@ -439,12 +410,18 @@ CsServing
 cs_serving_judge (CsEngine *engine, CsGroup *group)
 {
   g_autoptr(GPtrArray) servers = list_servers (group);
+  gboolean has_hollow = FALSE, has_whole = FALSE;
 
+  for (guint i = 0; i < servers->len; i++)
+    {
+      has_hollow |= is_hollow (servers->pdata[i]);
+      has_whole |= is_running (servers->pdata[i]) && !is_hollow (servers->pdata[i]);
+    }
   if (cs_group_is_desired (group) && are_joining (engine, servers))
     return conclude_unknown (TRUE);
-  if (group->resources->len > 0 && cs_serving_is_running (group) && !is_hollow (group))
+  if (group->resources->len > 0 && cs_serving_is_running (group) && has_whole)
     return judge_running (engine, group, servers);
-  if (!cs_group_is_desired (group) || group->resources->len == 0 || (is_hollow (group) && has_stopped_resource (group)))
+  if (!cs_group_is_desired (group) || group->resources->len == 0 || (has_hollow && has_stopped_resource (group)))
     return conclude (CS_SERVING_STOPPED, "offline", _("Taken offline"));
   if (cs_group_is_maintained (group) && group->state != CS_GROUP_UNKNOWN && !is_any_lost (engine, servers))
     return conclude (CS_SERVING_STOPPED, "maintenance", _("Maintenance mode"));
