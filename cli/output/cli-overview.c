@@ -13,6 +13,7 @@
 #include "cli-steps.h"
 #include "cli-time.h"
 #include "cli-value.h"
+#include "cluster-problem-list.h"
 
 static void
 line (const CliOverview *self,
@@ -79,11 +80,25 @@ append_migration (GString         *text,
     g_string_append_printf (g_string_append (text, "  "), _("live migration to %s: %s"), cli_object_get_name (cli_model_get (model, target)), state);
 }
 
+/* Returns the paths of the groups that no node could take over. FailoverProtection knows only about fencing. */
+static GHashTable *
+collect_stranded (CliModel *model)
+{
+  static const char *const kinds[] = { "no-standby", "no-replica", NULL };
+  g_autoptr(GPtrArray) problems = cli_model_list_problems (model);
+  GHashTable *paths = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  for (guint i = 0; i < problems->len; i++)
+    if (g_strv_contains (kinds, cluster_problem_field (problems->pdata[i], "kind")))
+      g_hash_table_add (paths, g_strdup (cluster_problem_field (problems->pdata[i], "object")));
+  return paths;
+}
+
 /* A cluster of one node has no failover to speak of. */
 static void
-append_protection (GString         *text,
-                   CliModel        *model,
-                   const CliObject *group)
+append_protection (GString           *text,
+                   const CliOverview *self,
+                   const CliObject   *group)
 {
   static const struct
   {
@@ -96,11 +111,12 @@ append_protection (GString         *text,
     { "partial", N_("fails over only from nodes with fencing") },
     { "none", N_("no automatic failover") },
   };
-  g_autoptr(GPtrArray) nodes = cli_model_list (model, cluster_kind_find ("node"));
+  g_autoptr(GPtrArray) nodes = cli_model_list (self->model, cluster_kind_find ("node"));
+  gboolean is_stranded = g_hash_table_contains (self->stranded, group->path);
 
   for (guint i = 0; i < G_N_ELEMENTS (phrases) && nodes->len > 1; i++)
     if (g_str_equal (cli_object_get_string (group, "FailoverProtection"), phrases[i].value))
-      g_string_append_printf (text, "%s%s", text->len > 0 ? "  " : "", _(phrases[i].words));
+      g_string_append_printf (text, "%s%s", text->len > 0 ? "  " : "", is_stranded ? _("cannot fail over") : _(phrases[i].words));
 }
 
 static char *
@@ -132,7 +148,7 @@ describe_group (const CliOverview *self,
       append_details (text, hold);
     }
   else if (!cli_object_get_boolean (group, "InMaintenance"))
-    append_protection (text, self->model, group);
+    append_protection (text, self, group);
   return g_string_free (text, FALSE);
 }
 
@@ -412,10 +428,11 @@ cli_overview_print (CliOverview *self)
   const CliObject *cluster = cli_model_get_single (self->model, "cluster");
   g_autoptr(GHashTable) members = make_members (self->model);
   g_autoptr(GPtrArray) groups = cli_model_list (self->model, cluster_kind_find ("group"));
-  g_autoptr(GHashTable) troubled = cli_problems_collect_paths (self->model);
+  g_autoptr(GHashTable) troubled = cli_problems_collect_paths (self->model), stranded = collect_stranded (self->model);
 
   self->members = members;
   self->troubled = troubled;
+  self->stranded = stranded;
   if (cluster == NULL)
     {
       cli_terminal_print (&self->context->out, CLI_COLOUR_WARNING,

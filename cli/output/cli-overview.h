@@ -28,6 +28,7 @@ typedef struct
   /*< private >*/
   GHashTable *members; /* (element-type char* GPtrArray) resources by path of their group */
   GHashTable *troubled; /* paths of the objects that have a problem */
+  GHashTable *stranded; /* paths of the groups that cannot fail over */
 } CliOverview;
 
 void       cli_overview_print         (CliOverview *self);

@@ -27,6 +27,15 @@ owner_is web-shop oak || die "web-shop is not where it prefers to be"
 cluster move web-shop elm >/dev/null
 owner_is web-shop elm || die "it did not move"
 
+step "the status agrees with the problems on whether a group can fail over"
+wiki_is () { cluster status | grep " wiki  .*  $1$"; }
+cluster group depend wiki printing --start-only >/dev/null
+cluster group offline printing >/dev/null
+within $limit_seconds wiki_is "cannot fail over" || die "$(cluster status)"
+cluster group online printing >/dev/null
+within $limit_seconds wiki_is "fails over after fencing" || die "$(cluster status)"
+cluster group undepend wiki printing >/dev/null
+
 step "a clone switches over"
 cluster promote sessions elm >/dev/null
 [ "$(cluster -g Primaries group show sessions)" = elm ] || die "elm is not the primary: $(cluster explain sessions)"
