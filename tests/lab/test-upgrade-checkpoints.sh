@@ -40,7 +40,7 @@ move n2 'n1 n2'
 move n1 'n1 n2 n1'
 process=$(application n1)
 
-step "at level 5, the standbys get what the old monitor saves"
+step "at the new level, the standbys get what the old monitor saves"
 upgrade_node n3
 upgrade_node n1
 on n1 cluster cluster raise-level --yes
