@@ -155,6 +155,42 @@ START_TEST (a_primary_visits_every_replica)
 }
 END_TEST
 
+static void
+report_replica (const char *health)
+{
+  const TeamMonitor *monitor = team_find_instance (&team->nodes[0], "db-0");
+  CsReport *report = cs_report_new (CS_REPORT_HEALTH, monitor->id, monitor->run);
+
+  report->health = g_variant_parse (G_VARIANT_TYPE (CS_HEALTH_TYPE), health, NULL, NULL, NULL);
+  team_report (&team->nodes[0], report);
+  team_flush (&team->nodes[0]);
+  team_run (team, 1000);
+}
+
+static void
+begin_with_joining_replica (void)
+{
+  team_database ();
+  team_score ("n1", "db-0", NULL);
+  report_replica ("([('not-replicating', 'Copying', '')], {'replication': <'copying'>})");
+  ck_assert_fine (drill_start ("db", NULL));
+  team_run (team, 30000);
+  ck_assert_primaries ("db-0", "n2");
+}
+
+START_TEST (a_drill_waits_only_for_a_replica_that_has_just_started)
+{
+  begin_with_joining_replica ();
+  report_replica ("([], {'replication': <'streaming'>})");
+  team_score ("n1", "db-0", "5");
+  drill_assert_end ("done", "dddddd", "");
+
+  begin_with_joining_replica ();
+  drill_assert_end ("failed", "fsssss", "“n1”");
+  ck_assert_refused (drill_start ("db", NULL), CLUSTER_ERROR_INVALID_STATE);
+}
+END_TEST
+
 START_TEST (a_dependent_that_does_not_come_back_fails_the_drill)
 {
   drill_set_up (3);
@@ -325,6 +361,7 @@ main (void)
     a_shutdown_ends_the_drill,
     forced_quorum_or_a_deletion_ends_the_drill,
     a_primary_visits_every_replica,
+    a_drill_waits_only_for_a_replica_that_has_just_started,
     a_dependent_that_does_not_come_back_fails_the_drill,
     a_slow_dependent_is_observed_after_its_start,
     a_dependent_clone_must_regain_its_primary,

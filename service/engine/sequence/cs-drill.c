@@ -14,6 +14,7 @@
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-placement.h"
+#include "cs-run.h"
 #include "cs-step-check.h"
 #include "cs-step-dependents.h"
 #include "cs-ties.h"
@@ -264,6 +265,39 @@ has_broken_replica (CsPlacement *placement, CsGroup *group, CsNode *node)
   return FALSE;
 }
 
+/* An agent that reports nothing about its replication may never give this node a score. */
+static gboolean
+has_figures (const CsGroup *instance)
+{
+  for (guint i = 0; i < instance->resources->len; i++)
+    if (((CsResource *) instance->resources->pdata[i])->figures != NULL)
+      return TRUE;
+  return FALSE;
+}
+
+/* Whether @node has a replica that has just started, and has no score yet or does not replicate yet. The move waits for
+ * it. */
+static gboolean
+has_joining_replica (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  CsEngine *self = placement->engine;
+  g_autoptr (GPtrArray) primaries = cs_ties_list_primaries (self->model, group);
+  g_autofree char *absence = cs_placement_why_not (placement, NULL, node);
+
+  for (guint i = 0; i < primaries->len && absence == NULL; i++)
+    {
+      CsGroup *clone = ((CsGroup *) primaries->pdata[i])->clone, *instance = cs_clone_get_instance (clone, node->id);
+      int score;
+
+      if (instance != NULL && instance->state == CS_GROUP_ONLINE
+          && self->now.wall_us - cs_engine_group_run (instance)->since_us < OBSTACLE_MS * G_TIME_SPAN_MILLISECOND
+          && (cs_clone_get_score (self->model, clone, node->id, &score) ? cs_step_why_not_replicating (instance) != NULL
+                                                                        : has_figures (instance)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Notes the dependents that are online, and names them and the tied groups in the plan. */
 static void
 note_affected (CsEngine *self, CsSequence *sequence, CsGroup *group, CsStep *move)
@@ -309,7 +343,7 @@ add_steps (CsEngine *self, CsSequence *sequence, CsGroup *group)
       if (node == home)
         continue;
       move = cs_sequence_add (sequence, "move", node, group, timeout_ms);
-      why = why_no_visit (self, sequence, group, node);
+      why = has_joining_replica (placement, group, node) ? NULL : why_no_visit (self, sequence, group, node);
       if (why == NULL)
         {
           cs_sequence_add (sequence, "check", node, group, timeout_ms);
