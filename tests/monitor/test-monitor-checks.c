@@ -26,6 +26,7 @@ serve_cb (GThreadedSocketService *service, GSocketConnection *connection, GObjec
   GSocket *socket = g_socket_connection_get_socket (connection);
   char request[1024] = "";
   g_autofree char *reply = NULL;
+  int wait_ms = g_atomic_int_get (&delay_ms); /* first, because a test that changes both sets the status first */
   int code = g_atomic_int_get (&status);
   gboolean is_poke;
 
@@ -38,7 +39,7 @@ serve_cb (GThreadedSocketService *service, GSocketConnection *connection, GObjec
     code = g_atomic_int_get (&n_requests) % 4 == 0 ? 200 : -code;
   if (code == 0)
     return g_socket_condition_wait (socket, G_IO_IN, NULL, NULL);
-  g_usleep (is_poke ? 0 : (gulong) g_atomic_int_get (&delay_ms) * 1000);
+  g_usleep (is_poke ? 0 : (gulong) wait_ms * 1000);
   reply = g_strdup_printf ("HTTP/1.1 %d X\r\n\r\n", is_poke ? 400 : code);
   g_socket_send (socket, reply, strlen (reply), NULL, NULL);
   return TRUE;
