@@ -87,11 +87,18 @@ build_tier ()
   esac || is_over
 }
 
+# Beside running labs, these builds would use up the timeouts of the tests that wait for them. Those tests show any error.
+build_for_labs ()
+{
+  [ ${#arguments[@]} = 0 ] || return 0
+  until_deadline tests/compat/build-release.sh "$(sed -n "s/^releases = .*: '\([0-9a-f]\+\)'.*/\1/p" tests/compat/meson.build)" &
+  until_deadline tests/package/build-once.sh build
+  wait_for_jobs
+} >/dev/null 2>&1
+
 # An error is shown when the pass that needs the build repeats it.
 build_ahead ()
 {
-  # The package tests wait for their build, so it does not share the processors with the others.
-  [ ${#arguments[@]} != 0 ] || until_deadline tests/package/build-once.sh build
   renice -n 19 -p "$BASHPID"
   build_tier build-asan
   build_tier build-fuzz
@@ -146,19 +153,21 @@ test_tier_1 ()
 
 test_tier_2 ()
 {
-  local builds started=build/meson-logs/testlog-rotating.started
+  local builds labs started=build/meson-logs/testlog-rotating.started
 
   need_tier 2
   prepare build build-asan build-fuzz
   begin_run
   say "the seed is $CLUSTER_SEED"
   if run_pass "the ordinary build" build_tier build; then
+    run_pass "the packages and the newest release" build_for_labs
     run_pass "in idle time: lint, and simulations with new seeds" test_when_idle &
-    run_pass "in the background: the packages and the builds with sanitizers" build_ahead &
+    run_pass "in the background: the builds with sanitizers" build_ahead &
     builds=$!
     run_pass "the labs of tier 2" test_each lab "$half_lab_jobs" &
+    labs=$!
     run_pass "the rotating labs" test_rotating
-    wait $!
+    wait "$labs"
     run_pass "the other tests of the ordinary build" test_others
     wait "$builds"
     run_pass "the fuzzers" test_build build-fuzz
@@ -180,6 +189,7 @@ test_long ()
   prepare build build-asan build-fuzz
   begin_run
   if run_pass "the ordinary build" build_tier build; then
+    run_pass "the packages and the newest release" build_for_labs
     run_pass "the labs" test_each lab "$half_lab_jobs"
     run_pass "the other tests of the ordinary build" test_others
     run_pass "simulations, lint and the other long tests" test_each compute "$cores"
