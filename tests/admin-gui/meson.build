@@ -68,7 +68,7 @@ foreach name, fixture : {'administrator-acting': [acting_fixture], 'administrato
       'TEST_PROGRAM=' + executable('test-' + name, 'test-' + name + '.c', link_with: fixture,
         include_directories: root_inc, dependencies: [window_test_dep, json_glib_dep]).full_path(),
     ],
-    suite: 'administrator',
+    suite: ['administrator', 'tier2'],
     depends: [admin_schemas, cluster_templates],
     timeout: 180,
   )
@@ -79,7 +79,7 @@ foreach name : ['administrator-inspector', 'administrator-linking', 'administrat
       executable('test-' + name, 'test-' + name + '.c', link_with: acting_fixture, include_directories: root_inc, dependencies: window_test_dep),
       cluster_demo],
     env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
-    suite: 'administrator',
+    suite: ['administrator', 'tier2'],
     depends: admin_schemas,
     timeout: 180,
   )
@@ -90,7 +90,7 @@ guides_test = executable('test-administrator-guides', 'test-administrator-guides
 test('administrator-german', bash,
   args: [with_named_locale, 'bash', files('with-display.sh'), guides_test, cluster_demo, meson.project_build_root() / 'po'],
   env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
-  suite: 'administrator',
+  suite: ['administrator', 'tier2'],
   depends: admin_schemas,
   timeout: 120,
 )
@@ -98,7 +98,7 @@ test('administrator-guides', bash,
   args: [files('with-display.sh'), guides_test, cluster_demo],
   env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator',
     'CLUSTER_TEMPLATE_PATH=' + meson.project_build_root() / 'data' / 'templates'],
-  suite: 'administrator',
+  suite: ['administrator', 'tier2'],
   depends: [admin_schemas, cluster_templates],
   timeout: 240,
 )
@@ -110,7 +110,7 @@ foreach name : ['clones', 'sequences', 'storage', 'warnings', 'witness']
         include_directories: root_inc, dependencies: window_test_dep),
       cluster_demo],
     env: ['GSETTINGS_SCHEMA_DIR=' + meson.project_build_root() / 'data' / 'administrator'],
-    suite: name == 'sequences' ? ['administrator', 'slow'] : ['administrator'],
+    suite: name == 'sequences' ? ['administrator', 'slow'] : ['administrator', 'tier2'],
     depends: [admin_schemas, cluster_templates],
     timeout: 240,
   )
