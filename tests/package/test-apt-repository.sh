@@ -92,7 +92,7 @@ make_key expired@example.org ed25519 1d --faked-system-time=20200101T000000
 make_key weak@example.org rsa1024 never
 make_key other@example.org ed25519 30d
 # This copy cannot build, even if a check is missing.
-(cd "$source_dir" && cp --parents dev debian/publish-packages.sh tests/runner/{passes,package-names}.sh "$scratch")
+(cd "$source_dir" && cp --parents dev debian/publish-packages.sh tests/runner/{execute,passes,package-names}.sh "$scratch")
 package=(./dev package --repository="my repository")
 refuses "no secret key" "${package[@]}" --key missing@example.org
 refuses "expired on 2020-01-0" "${package[@]}" --key expired@example.org
