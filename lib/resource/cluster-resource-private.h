@@ -70,6 +70,8 @@ struct _ClusterResource
   guint restart_count;        /* see cluster_resource_get_restart_count() */
   char *remains;              /* (nullable): what Terminate could not end */
   char **environment;         /* (nullable): what every program of it finds in its environment, made for the first one; never changes */
+
+  int maintained_until_s;     /* (atomic): monotonic end of the last maintenance, G_MAXINT during one, or 0 */
 };
 
 ClusterResource *cluster_resource_new            (const ClusterResourceHost *host, gpointer host_data, const char *id, const char *name,
@@ -90,6 +92,13 @@ cluster_resource_note_process (ClusterResource *resource, int pid, gboolean is_u
 {
   g_atomic_int_set (&resource->main_pid, pid);
   g_atomic_int_set (&resource->is_unproven, is_unproven);
+}
+
+/* Whether the resource has been in maintenance since the monotonic time @time_us. Its end starts what was stopped, without a grace period. */
+static inline gboolean
+cluster_resource_was_maintained_since (ClusterResource *resource, gint64 time_us)
+{
+  return time_us / G_USEC_PER_SEC < g_atomic_int_get (&resource->maintained_until_s);
 }
 
 /* Returns: (transfer full): @text without secrets */

@@ -207,7 +207,10 @@ judge_stopped (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit,
   gint64 grace_us = cluster_resource_get_integer (self->resource, "StopGraceMs") * G_TIME_SPAN_MILLISECOND;
   gint64 pending_us = cluster_resource_get_pending_timeout_ms (self->resource) * G_TIME_SPAN_MILLISECOND;
   gint64 now = g_get_monotonic_time ();
+  gboolean was_maintained = cluster_resource_was_maintained_since (self->resource, self->began - STEP_US);
 
+  if (was_maintained && !cluster_resource_is_set (self->resource, "StopGraceMs"))
+    grace_us = STEP_US;
   if (self->has_asked && now - self->busy_at >= STEP_US)
     {
       service_unit_set_inactive_error (error, unit->name, unit->path, _("was restarted, and failed to start"));
@@ -219,7 +222,7 @@ judge_stopped (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit,
     return await_packages (self, units, unit->name);
   if (self->saw_dpkg || now - self->busy_at >= grace_us)
     {
-      if (cluster_resource_is_set (self->resource, "StopGraceMs"))
+      if (was_maintained || cluster_resource_is_set (self->resource, "StopGraceMs"))
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
                        _("'%s' was stopped outside the cluster; to keep it stopped, take the resource offline"),

@@ -5,16 +5,23 @@
 
 #include "cluster-error.h"
 #include "cluster-resource-health.h"
+#include "cluster-resource-private.h"
 #include "vm-private.h"
 
 /* After a clean shutdown, somebody may be copying the guest's disks. The resource stays online, so no other node starts
  * the guest, and the hook admits "virsh start" on this one. */
 
+/* A shutdown during maintenance is noticed within this time after its end. */
+#define NOTICE_US (5 * G_TIME_SPAN_SECOND)
+
 /* Whether a guest that is off for @reason, a virDomainShutoffReason, is left alone. */
 gboolean
 vm_rest_applies (VmGuest *self, int reason)
 {
-  if (g_atomic_int_get (&self->is_stop_forced) || g_atomic_int_get (&self->is_stopping))
+  gint64 since = self->health.resting_since != 0 ? self->health.resting_since : g_get_monotonic_time ();
+
+  if (g_atomic_int_get (&self->is_stop_forced) || g_atomic_int_get (&self->is_stopping)
+      || cluster_resource_was_maintained_since (self->resource, since - NOTICE_US))
     return FALSE;
   /* A start by hand may fail, and a restarted libvirtd has forgotten the reason. */
   if (reason == VIR_DOMAIN_SHUTOFF_FAILED || reason == VIR_DOMAIN_SHUTOFF_UNKNOWN

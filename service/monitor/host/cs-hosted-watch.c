@@ -138,6 +138,8 @@ cs_hosted_apply_config (CsHosted *self)
   cs_checkpoints_give (self->instance.checkpoints, checkpoints);
   cs_checkpoints_delegate (self->instance.checkpoints, self->context->checkpoints, resource->id, self->config);
   self->is_maintained = is_maintained;
+  if (is_maintained || was_maintained)
+    g_atomic_int_set (&self->instance.resource->maintained_until_s, is_maintained ? G_MAXINT : (int) (g_get_monotonic_time () / G_USEC_PER_SEC) + 1);
   self->pending_timeout_ms = get_number (&config, "PendingTimeoutMs", table->pending_timeout_ms, 180000);
   self->deadlock_timeout_ms = get_number (&config, "DeadlockTimeoutMs", table->deadlock_timeout_ms, 300000);
   self->looks_alive_ms = get_number (&config, "LooksAlivePollIntervalMs", table->looks_alive_poll_ms, 5000);
