@@ -2,14 +2,15 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Measures what a server that hangs or answers 502 costs its clients, and what the checks cost.
 
-usage: sickness.py FIGURES.json [proxy|web|cost|load]... [--quick] [--burners=N] [--list-labs]
+usage: sickness.py FIGURES.json [proxy|web|cost|flaky|load]... [--quick] [--burners=N] [--list-labs]
 
   proxy   the template load-balancer, beside keepalived
   web     the template web-server, beside Pacemaker
   cost    the CPU time of 100 checks a second, beside 10 of keepalived's
+  flaky   the load balancer and keepalived, while the back end fails 30 % of its requests for 10 minutes
   load    30 minutes with a slow back end, and with N busy processes on each node (default: 2 for each processor)
 
-All parts are measured unless some are named. --quick takes each outage once, and one minute of load.
+All parts are measured unless some are named. --quick takes each outage once, and one minute of flaky and load.
 """
 import argparse
 import json
@@ -28,7 +29,7 @@ from sickness_sides import SITE, ClusterServer, Keepalived, Pacemaker, SickSide
 from three_nodes import say
 
 LABS = {"proxy": ("proxy", "keepalived"), "web": ("web", "pacemaker", "tuned"), "cost": ("proxy", "keepalived"),
-        "load": ("proxy", "web")}
+        "flaky": ("proxy", "keepalived"), "load": ("proxy", "web")}
 # By lab: the number of runs, and the period of the checks in seconds. Pacemaker's runs take a minute each.
 SERIES = {"proxy": (7, 2), "keepalived": (7, 2), "web": (5, 2), "pacemaker": (3, 10), "tuned": (3, 10)}
 CHECKS = {"proxy": 100, "keepalived": 10}
@@ -66,6 +67,19 @@ def measure_series(side: SickSide, fault: str, repeats: int, period_s: float) ->
         if outages == [None]:
             break
     return outages
+
+
+def measure_flaky(side: SickSide, minutes: int) -> dict[str, int]:
+    """An address that is given up and returns to the same node has not moved."""
+    holders, began, moves = side.list_holders(), time.time(), 0
+    check(side.count_starts(0) >= len(side.machines), f"{side.lab}: the journal does not show the proxies' starts")
+    side.client.path("/run/back-end/flaky").touch()
+    while time.time() < began + 60 * minutes:
+        time.sleep(0.1)
+        if len(found := side.list_holders()) == 1 and found != holders:
+            holders, moves = found, moves + 1
+    side.client.path("/run/back-end/flaky").unlink()
+    return {"minutes": minutes, "moves": moves, "restarts": side.count_starts(began)}
 
 
 def measure_load(sides: list[ClusterServer], minutes: int, burners: int) -> dict[str, Any]:
@@ -106,6 +120,8 @@ def measure(options: argparse.Namespace, labs: list[str]) -> dict[str, Any]:
         if any(lab in LABS[part] for part in {"proxy", "web"} & set(options.parts)):
             for fault in "hang", "error":
                 figures[f"{lab} {fault}"] = measure_series(sides[lab], fault, 1 if options.quick else repeats, period_s)
+        if "flaky" in options.parts and lab in LABS["flaky"]:
+            figures[f"{lab} flaky"] = measure_flaky(sides[lab], 1 if options.quick else 10)
         if "cost" in options.parts and lab in CHECKS:
             sides[lab].run_checks(CHECKS[lab])
             figures[f"{lab} cpu"] = sides[lab].measure_cpu(CHECKS[lab], 5 if options.quick else 30)

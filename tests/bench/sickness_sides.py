@@ -42,6 +42,20 @@ class SickSide(Side):
         """Makes the cluster forget the fault, which is repaired."""
         raise NotImplementedError
 
+    def identify_servers(self) -> set[str]:
+        """Each start of a unit has a new invocation ID."""
+        return {machine.run("systemctl", "show", "--value", "--property=InvocationID", self.server).strip()
+                for machine in self.machines} - {""}
+
+    def count_starts(self, since: float) -> int:
+        """How often systemd has started the server, on all nodes."""
+        return sum(len(list(machine.log_lines(since, f"^Starting {self.server}.service"))) for machine in self.machines)
+
+    def list_holders(self) -> set[Machine]:
+        """The nodes that have the virtual IP address. This starts no process, so it can be called often."""
+        return {machine for machine in self.machines
+                if f"-- {SITE.address}\n" in pathlib.Path(f"/proc/{machine.init}/net/fib_trie").read_text()}
+
     def count_pages(self) -> int:
         return int(self.client.run("curl", "--silent", "--fail", f"http://{BACK_END}/count"))
 
@@ -85,11 +99,6 @@ class ClusterServer(SickSide, outage_sides.ClusterServer):
         self.ask("group", "clear", *self.ask("group", "list", "-g", "Name").split())
         self.ask("resource", "reset", *self.ask("resource", "list", "-g", "Name").split())
         self.settle()
-
-    def identify_servers(self) -> set[str]:
-        """Each start of a unit has a new invocation ID."""
-        return {machine.run("systemctl", "show", "--value", "--property=InvocationID", self.server).strip()
-                for machine in self.machines} - {""}
 
     def run_checks(self, count: int) -> None:
         self.ask("offline", *self.ask("group", "list", "-g", "Name").split())

@@ -113,6 +113,20 @@ class Report(unittest.TestCase):
         self.assertRegex(done.stderr, "^missed: The load balancer's proxy answers.*\n"
                          "missed: The web server hangs.*\nmissed: Restarts and moves.*\n$")
 
+    def test_hang_is_judged_beside_tuned_pacemaker(self):
+        for ours, is_missed in (10, False), (11, True):
+            figures = {"web hang": [ours], "pacemaker hang": [40], "tuned hang": [20]}
+            _page, done = record({"sickness": figures}, "sickness")
+            self.assertEqual("missed: The web server hangs" in done.stderr, is_missed)
+
+    def test_flaky_back_end_allows_one_move_and_no_restart(self):
+        for moves, restarts, is_missed in (1, 0, False), (2, 0, True), (0, 1, True):
+            figures = {"proxy flaky": {"minutes": 10, "moves": moves, "restarts": restarts},
+                       "keepalived flaky": {"minutes": 10, "moves": 30, "restarts": 0}}
+            _page, done = record({"sickness": figures}, "sickness")
+            self.assertIn(f"10 min: moves and restarts | {moves} and {restarts} | 30 and 0 |", done.stdout)
+            self.assertEqual("missed: The back end fails" in done.stderr, is_missed)
+
     def test_database_clients_are_judged_beside_patroni_and_our_power_cut(self):
         ours = {"pooled": [1], "drain": [0.02], "cable": [7], "power-cut": [3], "stuck": [0, 1], "lost": 0}
         theirs = {"pooled": [15], "drain": [0.03], "stuck": [0], "lost": 0}
