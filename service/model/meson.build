@@ -60,6 +60,7 @@ model_dep = declare_dependency(
     'cs-request.c',
     'cs-resource-state.c',
     'cs-resource-type.c',
+    'cs-resource-query.c',
     'cs-resource.c',
     'cs-rule-syntax.c',
     'cs-rules.c',

@@ -398,18 +398,6 @@ find (CsEngine   *self,
   return NULL;
 }
 
-static void
-cancel_move (CsEngine *self,
-             CsGroup  *group)
-{
-  CsTransaction *change = cs_engine_new_change (self, NULL);
-  g_autoptr(GPtrArray) movers = cs_ties_list_fellow_movers (self->model, group);
-
-  for (guint i = 0; i < movers->len; i++)
-    cs_ownership_call_back (self, change, movers->pdata[i]);
-  cs_moves_commit (self, group, change);
-}
-
 /* What this node does not run itself its owner is asked to leave as it is. */
 static void
 cancel_elsewhere (CsEngine     *self,
@@ -444,7 +432,7 @@ cs_jobs_stop (CsEngine   *self,
     return FALSE;
   group = run->waits == CS_WAITS_MOVE ? cs_jobs_get_moved (self, run) : NULL;
   if (group != NULL && cs_ownership_is_moving (group))
-    cancel_move (self, group);
+    cs_moves_call_back (self, group);
   if (run->waits == CS_WAITS_FENCED)
     cs_fencing_withdraw (self, run->target_id);
   if (run->waits == CS_WAITS_BALANCE)

@@ -14,6 +14,7 @@
 #include "cs-maintenance-state.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
+#include "cs-probe-state.h"
 #include "cs-recovery-state.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
@@ -72,15 +73,7 @@ gboolean
 cs_decide_wants (CsEngine   *self,
                  CsResource *resource)
 {
-  const char *own = cs_properties_get_string (&resource->properties, CS_RESOURCE_PERSISTENT_STATE);
-
-  if (resource->group == NULL || !may_host (self, resource))
-    return FALSE;
-  if (cs_ownership_is_cold_held (self, resource->group))
-    return FALSE;
-  if (g_str_equal (own, "group"))
-    return cs_properties_get_boolean (&resource->group->properties, CS_GROUP_PERSISTENT_STATE);
-  return g_str_equal (own, "online");
+  return cs_probe_is_desired (resource) && may_host (self, resource) && !cs_ownership_is_cold_held (self, resource->group);
 }
 
 /* The same for a group without resources, which other groups may wait for. */

@@ -67,6 +67,18 @@ cs_moves_commit_migration (CsEngine      *self,
   cs_moves_commit (self, group, change);
 }
 
+/* Cancels the move of @group and of the groups that move with it. */
+void
+cs_moves_call_back (CsEngine *self, CsGroup *group)
+{
+  g_autoptr(GPtrArray) movers = cs_ties_list_fellow_movers (self->model, group);
+  CsTransaction *change = cs_engine_new_change (self, NULL);
+
+  for (guint i = 0; i < movers->len; i++)
+    cs_ownership_call_back (self, change, movers->pdata[i]);
+  cs_moves_commit (self, group, change);
+}
+
 static void
 add_hand_over (CsEngine      *self,
                CsTransaction *change,

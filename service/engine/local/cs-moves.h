@@ -11,5 +11,6 @@ void cs_moves_commit_migration (CsEngine *self, CsGroup *group, CsTransaction *c
 void cs_moves_check_target (CsEngine *self, CsGroup *group);
 void cs_moves_look (CsEngine *self, CsGroup *group);
 char *cs_moves_why_not (CsPlacement *placement, CsGroup *group, CsNode *target);
+void cs_moves_call_back (CsEngine *self, CsGroup *group);
 
 G_END_DECLS

@@ -18,6 +18,7 @@
 #include "cs-ownership.h"
 #include "cs-placement-rules.h"
 #include "cs-rescue.h"
+#include "cs-resource-query.h"
 #include "cs-rule-moves.h"
 #include "cs-run.h"
 #include "cs-timers.h"
@@ -108,18 +109,6 @@ choose_requested (CsPlacement *placement, CsResource *resource, CsPlace *place)
   return place->node != NULL;
 }
 
-static gboolean
-has_outage (const CsResource *resource)
-{
-  const char *key = "";
-
-  for (gsize i = 0; resource->degradations != NULL && i < g_variant_n_children (resource->degradations)
-                    && !g_str_equal (key, "outage");
-       i++)
-    g_variant_get_child (resource->degradations, i, "(&s&s&s)", &key, NULL, NULL);
-  return g_str_equal (key, "outage");
-}
-
 /* Only an outage justifies a restart. One failed migration does not, because an operator may have canceled it. */
 static void
 follow_request (CsEngine *self, CsResource *resource)
@@ -136,7 +125,7 @@ follow_request (CsEngine *self, CsResource *resource)
   cs_timers_set (self->timers, CS_TIMER_PROVIDER, group->id, self->now.steady_us + REQUEST_POLL_US);
   if (!cs_level_is_reached (self->model, CS_LEVEL_6) || cs_group_is_held (group) || cs_resource_is_maintained (resource)
       || cs_ownership_is_moving (group) || cs_migration_is_active (group) || conflict != NULL
-      || (is_cold ? !has_outage (resource) : is_paused) || !choose_requested (placement, resource, &place))
+      || (is_cold ? cs_resource_find_degradation (resource, "outage") == NULL : is_paused) || !choose_requested (placement, resource, &place))
     return;
   why = g_strdup_printf (_("“%s” has lost a connection on its present node"), cs_resource_get_name (resource));
   change = new_move (placement, group, &place, "move-to", why);

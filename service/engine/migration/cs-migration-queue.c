@@ -61,17 +61,6 @@ have_companions_stopped (CsEngine *self, CsResource *guest)
 }
 
 static void
-call_back (CsEngine *self, CsGroup *group)
-{
-  g_autoptr(GPtrArray) movers = cs_ties_list_fellow_movers (self->model, group);
-  CsTransaction *change = cs_engine_new_change (self, NULL);
-
-  for (guint i = 0; i < movers->len; i++)
-    cs_ownership_call_back (self, change, movers->pdata[i]);
-  cs_moves_commit (self, group, change);
-}
-
-static void
 begin (CsEngine *self, CsGroup *group)
 {
   CsGroup *missing = cs_live_moves_find_missing_instance (self, group);
@@ -101,7 +90,7 @@ cs_migration_queue_look (CsEngine *self, CsGroup *group)
     return;
   if (cs_migration_has_failed (&migration) && cs_local_state_is_up (guest)
       && migration.move == cs_engine_get_revision (self, CS_OBJECT_GROUP, group->id, "MovingTo"))
-    call_back (self, group);
+    cs_moves_call_back (self, group);
   else if (cs_migration_is_active (group) || cs_group_is_maintained (group) || cs_probe_wait_holds_move (self, group))
     return;
   else if (cs_activity_of_resource (guest) == CS_ACTIVITY_LEFTOVER)

@@ -14,6 +14,7 @@
 #include "cs-placement-rules.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
+#include "cs-resource-query.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
 
@@ -144,20 +145,8 @@ cs_clone_placement_get_objection (CsGroup *primary)
 {
   const CsGroup *instance =
     primary->part == CS_PART_PRIMARY ? cs_clone_get_instance (primary->clone, cs_group_get_owner (primary)) : NULL;
-  const char *key, *message;
 
-  for (guint i = 0; instance != NULL && i < instance->resources->len; i++)
-    {
-      GVariant *degradations = ((CsResource *) instance->resources->pdata[i])->degradations;
-
-      for (gsize j = 0; degradations != NULL && j < g_variant_n_children (degradations); j++)
-        {
-          g_variant_get_child (degradations, j, "(&s&s&s)", &key, &message, NULL);
-          if (g_str_equal (key, "no-switchover"))
-            return message;
-        }
-    }
-  return NULL;
+  return instance != NULL ? cs_resources_find_degradation (instance->resources, "no-switchover") : NULL;
 }
 
 /* Why a planned move must not take @group to @node. A primary whose node is lost or shuts down cannot object. */

@@ -25,7 +25,6 @@
 typedef struct
 {
   CsNode *node;
-  gboolean is_crossed;  /* has a group with a word in common */
   gboolean is_fit;
 } Candidate;
 
@@ -86,10 +85,19 @@ collect (CsPlacement     *self,
           continue;
         }
       candidate.is_fit = fitness.grade == CS_FIT;
-      candidate.is_crossed = cs_placement_would_share (self, group, candidate.node);
       g_array_append_val (candidates, candidate);
     }
   return candidates;
+}
+
+static CsNode *
+candidate_with (GArray     *candidates,
+                const char *id)
+{
+  for (guint i = 0; i < candidates->len; i++)
+    if (g_str_equal (g_array_index (candidates, Candidate, i).node->id, id))
+      return g_array_index (candidates, Candidate, i).node;
+  return NULL;
 }
 
 /* Removes the nodes that @why_not objects to. Unless @is_strict, it removes none if it objects to all. */
@@ -157,30 +165,16 @@ keep_together (CsPlacement     *self,
 
       if (primary != NULL && members->pdata[i] != primary && !is_assigned)
         continue;
-      for (guint j = 0; j < candidates->len && (is_assigned || !g_str_equal (place, from)); j++)
-        if (g_str_equal (g_array_index (candidates, Candidate, j).node->id, place))
-          return g_array_index (candidates, Candidate, j).node;
+      if ((is_assigned || !g_str_equal (place, from)) && candidate_with (candidates, place) != NULL)
+        return candidate_with (candidates, place);
     }
   return NULL;
 }
 
-/* Groups with a word in common are kept apart, unless there is no other node. */
-static void
-keep_apart (GArray          *candidates,
-            GVariantBuilder *excluded)
+static char *
+why_crossed (CsPlacement *self, CsGroup *group, CsNode *node)
 {
-  guint crossed = 0;
-
-  for (guint i = 0; i < candidates->len; i++)
-    crossed += g_array_index (candidates, Candidate, i).is_crossed ? 1 : 0;
-  for (guint i = candidates->len; crossed < candidates->len && i-- > 0;)
-    if (g_array_index (candidates, Candidate, i).is_crossed)
-      {
-        g_variant_builder_add (excluded, "{ss}", cs_node_get_name (g_array_index (candidates, Candidate, i).node),
-                               _("it runs a group with the same AntiAffinity tag"));
-        g_array_remove_index (candidates, i);
-        crossed--;
-      }
+  return cs_placement_would_share (self, group, node) ? g_strdup (_("it runs a group with the same AntiAffinity tag")) : NULL;
 }
 
 static gint64
@@ -286,16 +280,6 @@ first_preferred (GPtrArray *list,
     for (guint j = 0; j < n_preferred; j++)
       if (g_array_index (candidates, Candidate, i).node == list->pdata[j])
         return g_array_index (candidates, Candidate, i).node;
-  return NULL;
-}
-
-static CsNode *
-candidate_with (GArray     *candidates,
-                const char *id)
-{
-  for (guint i = 0; i < candidates->len; i++)
-    if (g_str_equal (g_array_index (candidates, Candidate, i).node->id, id))
-      return g_array_index (candidates, Candidate, i).node;
   return NULL;
 }
 
@@ -459,7 +443,7 @@ cs_placement_choose (CsPlacement *self,
   if (place->node == NULL && find_scored (self, group, which) == NULL && keep_fittest (self, group, cs_fitness_rate, candidates))
     preference = "NoObstacle";
   if (place->node == NULL)
-    keep_apart (candidates, &builder);
+    narrow (self, group, why_crossed, FALSE, candidates, &builder);
   excluded = g_variant_ref_sink (g_variant_builder_end (&builder));
   if (place->node == NULL && find_scored (self, group, which) == NULL && preference == NULL)
     preference = apply_preferences (self, group, candidates);

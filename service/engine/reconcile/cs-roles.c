@@ -21,6 +21,7 @@
 #include "cs-phrase.h"
 #include "cs-probe-state.h"
 #include "cs-record.h"
+#include "cs-resource-query.h"
 #include "cs-roles.h"
 #include "cs-run.h"
 #include "cs-timers.h"
@@ -176,15 +177,6 @@ cs_roles_report (CsEngine *self, const CsReport *report)
   cs_engine_touch_resource (self, resource);
 }
 
-static gboolean
-has_online_dependent (const CsResource *role)
-{
-  for (guint i = 0; i < role->dependents->len; i++)
-    if (((CsResource *) role->dependents->pdata[i])->state == CS_RESOURCE_ONLINE)
-      return TRUE;
-  return FALSE;
-}
-
 /* This node owns @primary. A primary that the previous service or a probe has left here takes the role without a
  * promotion. */
 void
@@ -201,7 +193,8 @@ cs_roles_adopt (CsEngine *self, CsGroup *primary)
       if (run == NULL || cs_activity_of_resource (resource) == CS_ACTIVITY_NONE || find_engaged (resource) != NULL)
         continue;
       if (cs_local_state_is_up (resource)
-          && (run->role == CS_ROLE_PRIMARY || (run->role == CS_ROLE_NONE && has_online_dependent (role))))
+          && (run->role == CS_ROLE_PRIMARY
+              || (run->role == CS_ROLE_NONE && cs_resources_have_state (role->dependents, CS_RESOURCE_ONLINE))))
         settle (self, role, CS_RESOURCE_ONLINE);
       else if (run->is_unsure || cs_instance_may_be_primary (run->role))
         cs_local_state_set_left (role, TRUE);

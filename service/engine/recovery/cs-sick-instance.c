@@ -10,6 +10,7 @@
 #include "cs-maintenance.h"
 #include "cs-ownership.h"
 #include "cs-recovery-state.h"
+#include "cs-resource-query.h"
 #include "cs-sick-instance.h"
 
 /* Compares this node's instance of a clone with the others. Its dependents, such as addresses, leave it only for an
@@ -39,15 +40,7 @@ misses_check (const CsResource *resource)
 static gboolean
 reports_outage (const CsResource *resource)
 {
-  const char *key;
-
-  for (gsize i = 0; resource->degradations != NULL && i < g_variant_n_children (resource->degradations); i++)
-    {
-      g_variant_get_child (resource->degradations, i, "(&s&s&s)", &key, NULL, NULL);
-      if (g_str_equal (key, "outage"))
-        return TRUE;
-    }
-  return FALSE;
+  return cs_resource_find_degradation (resource, "outage") != NULL;
 }
 
 static Peers

@@ -8,6 +8,7 @@
 #include "cs-group-links.h"
 #include "cs-placement.h"
 #include "cs-plan.h"
+#include "cs-resource-query.h"
 
 /* Dependencies between groups in a plan: the order of the groups, and which of them follow a provider down and up. */
 
@@ -47,15 +48,6 @@ cs_plan_order_groups (CsPlan *plan)
   return order;
 }
 
-static gboolean
-is_running (CsGroup *group)
-{
-  for (guint i = 0; i < group->resources->len; i++)
-    if (((CsResource *) group->resources->pdata[i])->state == CS_RESOURCE_ONLINE)
-      return TRUE;
-  return FALSE;
-}
-
 /* Notes what the providers of @group do to it. Their outlooks must be complete. */
 void
 cs_plan_follow_providers (CsPlan *plan, CsGroup *group)
@@ -89,7 +81,9 @@ cs_plan_follow_providers (CsPlan *plan, CsGroup *group)
       cannot_start |= !is_served;
       cannot_restart |= !is_served && cs_link_is_binding (link);
     }
-  outlook->lacks_provider = cannot_start && (outlook->is_interrupted || outlook->has_moved || !is_running (group));
+  outlook->lacks_provider = cannot_start
+                            && (outlook->is_interrupted || outlook->has_moved
+                                || !cs_resources_have_state (group->resources, CS_RESOURCE_ONLINE));
   outlook->awaits_provider = outlook->lacks_provider || cannot_restart;
 }
 

@@ -22,6 +22,7 @@
 #include "cs-problem.h"
 #include "cs-reach.h"
 #include "cs-recovery-state.h"
+#include "cs-resource-query.h"
 #include "cs-run.h"
 #include "cs-step-check.h"
 #include "cs-ties.h"
@@ -250,19 +251,9 @@ return_group (CsStepRun *run, CsPlacement *placement, CsGroup *group, const Home
 const char *
 cs_step_why_not_replicating (const CsGroup *instance)
 {
-  for (guint i = 0; instance != NULL && i < instance->resources->len; i++)
-    {
-      GVariant *degradations = ((CsResource *) instance->resources->pdata[i])->degradations;
-      const char *key, *message;
+  const char *why = instance != NULL ? cs_resources_find_degradation (instance->resources, "not-replicating") : NULL;
 
-      for (gsize j = 0; degradations != NULL && j < g_variant_n_children (degradations); j++)
-        {
-          g_variant_get_child (degradations, j, "(&s&s&s)", &key, &message, NULL);
-          if (g_str_equal (key, "not-replicating") || g_str_equal (key, "not-promotable"))
-            return message;
-        }
-    }
-  return NULL;
+  return instance != NULL && why == NULL ? cs_resources_find_degradation (instance->resources, "not-promotable") : why;
 }
 
 char *

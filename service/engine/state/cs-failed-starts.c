@@ -38,14 +38,6 @@ build_key (CsResource *resource, const char *node)
                       NULL);
 }
 
-static CsTransaction *
-get_change (CsEngine *self)
-{
-  if (self->record->events == NULL)
-    self->record->events = cs_engine_new_change (self, NULL);
-  return self->record->events;
-}
-
 static gboolean
 unpack (CsEngine *self, const char *resource, const char *node, GVariant *value, CsFailedStart *start)
 {
@@ -106,7 +98,7 @@ static void
 store (CsEngine *self, const char *key, const char *message)
 {
   if (cs_level_is_reached (self->model, CS_LEVEL_4))
-    cs_transaction_set (get_change (self), key,
+    cs_transaction_set (cs_engine_get_record (self), key,
                         g_variant_new ("(ts)", (guint64) self->now.wall_us, message != NULL ? message : ""));
 }
 
@@ -155,7 +147,7 @@ cs_failed_starts_forget_sick (CsEngine *self, CsResource *resource, const char *
 
   if (cs_level_is_reached (self->model, CS_LEVEL_5)
       && (resource->failures->len > 0 || cs_tree_lookup (cs_model_get_tree (self->model), key, NULL) != NULL))
-    cs_transaction_delete (get_change (self), key);
+    cs_transaction_delete (cs_engine_get_record (self), key);
 }
 
 /* @message says which software of @resource the node with the id @node lacks. It is NULL if nothing is missing. */
@@ -169,9 +161,9 @@ cs_failed_starts_note_missing (CsEngine *self, CsResource *resource, const char 
   if (g_strcmp0 (known.message, message) == 0 || !cs_level_is_reached (self->model, CS_LEVEL_4))
     return;
   if (message == NULL)
-    cs_transaction_delete (get_change (self), key);
+    cs_transaction_delete (cs_engine_get_record (self), key);
   else
-    cs_transaction_set (get_change (self), key, g_variant_new ("(ts)", (guint64) self->now.wall_us, message));
+    store (self, key, message);
 }
 
 /* After a recent failure, the record may still be on its way into the tree. */
@@ -184,7 +176,7 @@ cs_failed_starts_note_success (CsEngine *self, CsResource *resource)
   cs_failed_starts_forget_sick (self, resource, cs_model_get_local_node_id (self->model));
   if (cs_level_is_reached (self->model, CS_LEVEL_4)
       && (resource->failures->len > 0 || cs_tree_lookup (cs_model_get_tree (self->model), key, NULL) != NULL))
-    cs_transaction_delete (get_change (self), key);
+    cs_transaction_delete (cs_engine_get_record (self), key);
 }
 
 /* Forgets the last start on this node if it failed between these wall times, because its cause has passed. */
@@ -199,7 +191,7 @@ cs_failed_starts_note_repair (CsEngine *self, CsResource *resource, gint64 from_
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
     if (unpack (self, resource->id, node, cs_tree_lookup (cs_model_get_tree (self->model), keys[i], NULL), &start)
         && from_us < (gint64) start.time_us && (gint64) start.time_us < to_us)
-      cs_transaction_delete (get_change (self), keys[i]);
+      cs_transaction_delete (cs_engine_get_record (self), keys[i]);
 }
 
 /* Returns an array of CsFailedStart. @cleanup (nullable) deletes the records of resources and nodes that are gone. */

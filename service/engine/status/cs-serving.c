@@ -10,6 +10,7 @@
 #include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-reach.h"
+#include "cs-resource-query.h"
 #include "cs-run.h"
 #include "cs-serving.h"
 
@@ -143,10 +144,7 @@ is_credible (const CsHealthResult *check)
 static gboolean
 is_unused (const CsResource *resource)
 {
-  for (guint i = 0; i < resource->dependents->len; i++)
-    if (((CsResource *) resource->dependents->pdata[i])->state == CS_RESOURCE_ONLINE)
-      return FALSE;
-  return resource->dependents->len > 0;
+  return resource->dependents->len > 0 && !cs_resources_have_state (resource->dependents, CS_RESOURCE_ONLINE);
 }
 
 /* Whether the plain group or the part @group runs without its server: an address or a disk is unused, or all
@@ -198,32 +196,17 @@ are_joining (CsEngine *engine, const GPtrArray *servers)
   return servers->len > 0;
 }
 
-/* Returns the message of the degradation @wanted of @resource, or NULL. */
-static const char *
-find_degradation (const CsResource *resource, const char *wanted)
-{
-  for (gsize i = 0; resource->degradations != NULL && i < g_variant_n_children (resource->degradations); i++)
-    {
-      const char *key, *message;
-
-      g_variant_get_child (resource->degradations, i, "(&s&s&s)", &key, &message, NULL);
-      if (g_str_equal (key, wanted))
-        return message;
-    }
-  return NULL;
-}
-
 /* Whether the running @resource serves, according to its check and its module. */
 CsServing
 cs_serving_judge_resource (CsResource *resource)
 {
   const CsHealthResult *check = &resource->check;
-  const char *stall = find_degradation (resource, "outage"), *full = find_degradation (resource, "connections-full");
+  const char *stall = cs_resource_find_degradation (resource, "outage"), *full = cs_resource_find_degradation (resource, "connections-full");
   guint stalled_s = 0;
   CsServing serving;
 
   if (stall == NULL)
-    stall = find_degradation (resource, "memory-full");
+    stall = cs_resource_find_degradation (resource, "memory-full");
   if (resource->figures != NULL && g_variant_lookup (resource->figures, "stalled-seconds", "u", &stalled_s)
       && stall == NULL)
     stall = _("Commits wait for the replicas");
