@@ -33,6 +33,12 @@ had (const SimServer *server, SimAilment ailment)
 }
 
 static gboolean
+answers (const SimServer *server)
+{
+  return sim_server_get_ailment (server) == SIM_WELL || sim_server_get_ailment (server) == SIM_FLAKY;
+}
+
+static gboolean
 has_lease (const SimNode *node)
 {
   return node->machine != NULL && node->machine->lease_us > node->sim->now + node->offset_us;
@@ -127,7 +133,7 @@ check_departure (SimServer *server)
     violate (server, "move: the address leaves an instance without a cause");
   else if (to == 0)
     violate (server, "move: the address is removed, and goes nowhere");
-  else if (!is_recent (sim, target->well_at, LAG_US))
+  else if (!is_recent (sim, target->well_at, LAG_US) && !answers (target))
     violate (target, "move: the address goes to an instance that does no better");
   else
     count_interruption (server, SIM_COUNT_ADDRESS_MOVED);
@@ -212,17 +218,16 @@ follow_server (SimServer *server)
 {
   Sim *sim = server->node->sim;
   SimAilment ailment = sim_server_get_ailment (server);
-  gboolean answers = ailment == SIM_WELL || ailment == SIM_FLAKY;
 
   for (SimAilment each = SIM_SLOW; each < SIM_N_AILMENTS; each++)
     if (each == ailment || sim_server_has (server, each))
       server->seen_at[each] = sim->now;
-  server->well_at = answers ? sim->now : server->well_at;
+  server->well_at = answers (server) ? sim->now : server->well_at;
   server->unwell_at = ailment != SIM_WELL ? sim->now : server->unwell_at;
   /* The record of a failed start is lost with its node. */
   if (sim->sites->is_lost[server->node->number] && is_recent (sim, server->failed_start_at, OUTSIDE_LAG_US))
     server->failed_start_at = 0;
-  if (answers && !sim_server_has (server, SIM_FIREWALL) && server->node->part == 0
+  if (answers (server) && !sim_server_has (server, SIM_FIREWALL) && server->node->part == 0
       && sim_server_get_address_state (server) == MONITOR_UP)
     get_site (server)->served_at = sim->now;
 }

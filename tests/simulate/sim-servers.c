@@ -238,6 +238,7 @@ sim_servers_strike (Sim *sim, const SimFault *fault)
   guint error_rate = 100 + sim_random_draw (&random, 400);
   g_autofree char *group = g_strconcat ("group:", sim_site_specs[kind].address_group, NULL);
 
+  sim_harm_look (sim); /* a server may have been well only since the last look */
   sim_harm_note_change (sim, kind);
   for (guint32 i = 1; i <= sim->n_nodes && ailment != SIM_WELL; i++)
     if ((fault->number & EVERYWHERE) || i == (fault->number & ON_HOLDER ? site->holder : fault->node))

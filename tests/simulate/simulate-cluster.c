@@ -45,6 +45,10 @@ static const struct
   { 1074, SIM_ENGINES | SIM_GUESTS }, /* the watchdog covers a copy that arrives after the target lost its lease */
   { 1834, SIM_ENGINES | SIM_GUESTS }, /* a provider that migrates back to a restarted node keeps its dependent running */
   { 1040, SIM_ENGINES | SIM_UNFENCED }, /* a stale copy runs on a node whose service was killed */
+  { 2026, SIM_ENGINES | SIM_HEALTH }, /* the rules see an instance that was well for a moment */
+  { 2174, SIM_ENGINES | SIM_HEALTH }, /* and one that has just started */
+  { 2115, SIM_ENGINES | SIM_HEALTH }, /* an address prefers a healthy instance to one that is starting */
+  { 2137, SIM_ENGINES | SIM_HEALTH }, /* an outside check moves no address to an instance that misses its check */
   { 30, SIM_ENGINES | SIM_HEALTH },   /* a node that is alone does not send its sightings in every turn */
   { 6, SIM_ENGINES | SIM_HEALTH },    /* a fenced node that is back before it was missed is admitted */
   { 42, SIM_ENGINES | SIM_HEALTH },   /* a restarted service does not give up a hung server before it is admitted */

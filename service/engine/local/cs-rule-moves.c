@@ -7,7 +7,7 @@
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
-#include "cs-failed-starts.h"
+#include "cs-fitness.h"
 #include "cs-followers.h"
 #include "cs-level.h"
 #include "cs-live-moves.h"
@@ -91,7 +91,6 @@ choose_requested (CsPlacement *placement, CsResource *resource, CsPlace *place)
 {
   g_auto(GStrv) names = g_strsplit (cs_rule_moves_get_request (resource), "/", -1);
   g_autoptr(GHashTable) others = g_hash_table_new (g_str_hash, g_str_equal);
-  CsFailedStart start;
 
   for (guint i = 0; i < placement->nodes->len; i++)
     {
@@ -99,7 +98,7 @@ choose_requested (CsPlacement *placement, CsResource *resource, CsPlace *place)
 
       if (!node->is_local
           && (!g_strv_contains ((const char *const *) names, cs_node_get_name (node))
-              || cs_failed_starts_find (placement->engine, resource->group, node->id, &start)))
+              || cs_fitness_get_wait (placement, resource->group, node, CS_TO_RECONNECT) > 0))
         g_hash_table_add (others, node->id);
     }
   placement->missing = others;
@@ -125,7 +124,8 @@ follow_request (CsEngine *self, CsResource *resource)
   cs_timers_set (self->timers, CS_TIMER_PROVIDER, group->id, self->now.steady_us + REQUEST_POLL_US);
   if (!cs_level_is_reached (self->model, CS_LEVEL_6) || cs_group_is_held (group) || cs_resource_is_maintained (resource)
       || cs_ownership_is_moving (group) || cs_migration_is_active (group) || conflict != NULL
-      || (is_cold ? cs_resource_find_degradation (resource, "outage") == NULL : is_paused) || !choose_requested (placement, resource, &place))
+      || (is_cold ? cs_resource_find_degradation (resource, "outage") == NULL : is_paused)
+      || !choose_requested (placement, resource, &place))
     return;
   why = g_strdup_printf (_("“%s” has lost a connection on its present node"), cs_resource_get_name (resource));
   change = new_move (placement, group, &place, "move-to", why);

@@ -3,12 +3,14 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-failed-starts.h"
 #include "cs-failover-history.h"
 #include "cs-fitness.h"
 #include "cs-group-links.h"
 #include "cs-migration.h"
+#include "cs-probe-state.h"
 #include "cs-reach.h"
 #include "cs-reviews.h"
 #include "cs-run.h"
@@ -114,6 +116,46 @@ check_ids (Question *q)
     : NULL;
 }
 
+/* Looks at the checked resources of the instances that the group would need on the node. */
+static char *
+check_instances (Question *q, gboolean wants_clean)
+{
+  const GArray *links = cs_group_links_get (q->engine->model, q->group);
+
+  for (guint i = 0; i < links->len && q->group->part == CS_PART_NONE; i++)
+    {
+      const CsLink *link = &g_array_index (links, CsLink, i);
+      CsGroup *clone = cs_model_get_group (q->engine->model, link->provider), *instance = NULL;
+
+      if (clone != NULL && !(link->flags & CS_LINK_PRIMARY)
+          && cs_group_links_is_anchor (q->engine->model, q->group, link))
+        instance = cs_clone_get_instance (clone, q->node->id);
+      for (guint j = 0; instance != NULL && j < instance->resources->len; j++)
+        {
+          CsResource *one = instance->resources->pdata[j];
+
+          if (*cs_properties_get_string (&one->properties, CS_RESOURCE_HEALTH_CHECK) != '\0'
+              && cs_probe_is_desired (one)
+              && (one->state != CS_RESOURCE_ONLINE || cs_health_is_sick (&one->check)
+                  || (wants_clean && one->check.is_flaky)))
+            return g_strdup_printf (_("“%s” does not pass its health check there"), cs_resource_get_name (one));
+        }
+    }
+  return NULL;
+}
+
+static char *
+check_sick_instance (Question *q)
+{
+  return check_instances (q, FALSE);
+}
+
+static char *
+check_flaky_instance (Question *q)
+{
+  return check_instances (q, TRUE);
+}
+
 #define CHOICE (CS_TO_START | CS_TO_FAIL_OVER | CS_TO_MOVE)
 #define UNTIL_REPAIRED N_("until it is repaired")
 
@@ -126,20 +168,24 @@ static const struct
   gint64 duration_us;
   const char *end;
 } rows[] = {
+  /* clang-format off */
   { check_migration, CS_TO_MIGRATE, 0, TRUE, 0, N_("until the group has moved") },
-    { check_back_off, CHOICE, 0, FALSE },
-    { check_round, CS_TO_FAIL_OVER, 0, FALSE, 0, N_("until the next retry") },
-      { check_network, CS_TO_FAIL_OVER | CS_TO_MOVE | CS_TO_OBEY, CHOICE | CS_TO_BE_REACHED, TRUE, 0, UNTIL_REPAIRED },
-      { check_reach, CS_TO_IMPROVE | CS_TO_ESCAPE, CHOICE | CS_TO_BE_REACHED, TRUE, 0, UNTIL_REPAIRED },
-      { check_obstacle, CS_TO_IMPROVE, CHOICE, TRUE, 0, UNTIL_REPAIRED },
-      { check_last_start, 0, CHOICE, TRUE, 0, N_("until a start succeeds there or a review sees a repair") },
-        { check_ids, 0, CHOICE, TRUE, 0, UNTIL_REPAIRED },
-        { check_failure, CS_TO_IMPROVE, 0, TRUE, CS_WHOLE_PERIOD_US },
-        { check_failure, CS_TO_DISPLACE, 0, FALSE, G_TIME_SPAN_HOUR },
-        { check_failure, CS_TO_FOLLOW, 0, FALSE, CS_RECENT_FAILURE_US },
-        { check_repeated_failure, CS_TO_ESCAPE, 0, FALSE, CS_RECENT_FAILURE_US },
-        { check_failure, 0, CHOICE, TRUE, CS_RECENT_FAILURE_US },
-    };
+  { check_back_off, CHOICE, 0, FALSE },
+  { check_round, CS_TO_FAIL_OVER, 0, FALSE, 0, N_("until the next retry") },
+  { check_network, CS_TO_FAIL_OVER | CS_TO_MOVE | CS_TO_OBEY, CHOICE | CS_TO_BE_REACHED, TRUE, 0, UNTIL_REPAIRED },
+  { check_reach, CS_TO_IMPROVE | CS_TO_ESCAPE | CS_TO_RETRY, CHOICE | CS_TO_BE_REACHED, TRUE, 0, UNTIL_REPAIRED },
+  { check_sick_instance, CS_TO_ESCAPE | CS_TO_RETRY, CHOICE, TRUE, 0, UNTIL_REPAIRED },
+  { check_obstacle, CS_TO_IMPROVE | CS_TO_RETRY | CS_TO_RECONNECT, CHOICE, TRUE, 0, UNTIL_REPAIRED },
+  { check_last_start, CS_TO_RECONNECT, CHOICE, TRUE, 0, N_("until a start succeeds there or a review sees a repair") },
+  { check_flaky_instance, 0, CHOICE, TRUE, 0, UNTIL_REPAIRED },
+  { check_ids, 0, CHOICE, TRUE, 0, UNTIL_REPAIRED },
+  { check_failure, CS_TO_IMPROVE, 0, TRUE, CS_WHOLE_PERIOD_US },
+  { check_failure, CS_TO_DISPLACE, 0, FALSE, G_TIME_SPAN_HOUR },
+  { check_failure, CS_TO_FOLLOW, 0, FALSE, CS_RECENT_FAILURE_US },
+  { check_repeated_failure, CS_TO_ESCAPE, 0, FALSE, CS_RECENT_FAILURE_US },
+  { check_failure, 0, CHOICE, TRUE, CS_RECENT_FAILURE_US },
+};
+/* clang-format on */
 
 /* The reason and the end are those of the first row with the resulting grade. Free it with cs_fitness_clear(). */
 CsFitness

@@ -18,6 +18,8 @@ typedef enum
   CS_TO_DISPLACE = 1 << 8,                                     /* another group would have to stop */
   CS_TO_BE_REACHED = 1 << 9,                                   /* only the clients' network matters */
   CS_TO_ESCAPE = 1 << 10,                                      /* clients cannot reach it on its owner */
+  CS_TO_RETRY = 1 << 11,                                       /* it is kept running, and waits for a node to recover */
+  CS_TO_RECONNECT = 1 << 12,                                   /* a module has lost a connection on its owner */
 } CsOccasion;
 
 typedef enum

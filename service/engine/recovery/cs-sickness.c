@@ -12,6 +12,7 @@
 #include "cs-failover.h"
 #include "cs-failure.h"
 #include "cs-fence-on-failure.h"
+#include "cs-fitness.h"
 #include "cs-last-online.h"
 #include "cs-lease.h"
 #include "cs-local-state.h"
@@ -22,7 +23,6 @@
 #include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-presence.h"
-#include "cs-reach.h"
 #include "cs-record.h"
 #include "cs-recovery-policy.h"
 #include "cs-recovery-state.h"
@@ -123,12 +123,11 @@ stop (CsEngine *self, CsResource *resource, CsRecoveryStep step, CsEvidence evid
   cs_local_state_set_failing (resource, TRUE);
 }
 
-/* Counts the other nodes that could take @group, and on which neither a review nor an outside check finds a fault. */
+/* Counts the other nodes that could take @group, and that have no known fault. */
 static guint
 count_standbys (CsEngine *self, CsGroup *group)
 {
   g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
-  CsFailedStart obstacle;
   guint count = 0;
 
   for (guint i = 0; i < placement->nodes->len; i++)
@@ -136,8 +135,7 @@ count_standbys (CsEngine *self, CsGroup *group)
       CsNode *node = placement->nodes->pdata[i];
       g_autofree char *why_not = cs_placement_why_not (placement, group, node);
 
-      count += why_not == NULL && !node->is_local && cs_reach_get_fault (self, group, node->id) == NULL
-               && !cs_failed_starts_find_obstacle (self, group, node->id, &obstacle);
+      count += why_not == NULL && !node->is_local && cs_fitness_get_wait (placement, group, node, CS_TO_RETRY) == 0;
     }
   return count;
 }
