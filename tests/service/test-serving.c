@@ -30,7 +30,8 @@ report_check (guint number, const char *resource, CsHealthResult result)
   report (number, resource, CS_REPORT_CHECK, cs_health_result_to_wire (&result));
 }
 
-/* @answers has a "+" for each node on which the ports of the group and the resource answer 200. */
+/* @answers has a "+" for each node on which the ports of the group and the resource answer 200, or a "~" if they do
+ * so although the server misses its check. */
 static void
 expect (const char *group, const char *resource, const char *answers)
 {
@@ -41,8 +42,8 @@ expect (const char *group, const char *resource, const char *answers)
       CsProbePort of_group = { 1, CS_OBJECT_GROUP, judged->id };
       CsProbePort of_resource = { 2, CS_OBJECT_RESOURCE, team_resource (team, i + 1, resource)->id };
 
-      ck_assert_int_eq (cs_port_status_is_up (engine, &of_group), answers[i] == '+');
-      ck_assert_int_eq (cs_port_status_is_up (engine, &of_resource), answers[i] == '+');
+      ck_assert_int_eq (cs_port_status_is_up (engine, &of_group), answers[i] != '-');
+      ck_assert_int_eq (cs_port_status_is_up (engine, &of_resource), answers[i] != '-');
       ck_assert_int_eq (cs_serving_is_up (cs_serving_judge (engine, judged)), strchr (answers, '+') != NULL);
     }
 }
@@ -63,6 +64,23 @@ START_TEST (a_port_follows_the_check_and_the_module)
   ck_assert_fine (team_do (team, 1, "group:web", "SetMaintenance", g_variant_new ("(b)", TRUE), NULL));
   team_run (team, 500);
   expect ("web", "web-1", "+--");
+}
+END_TEST
+
+START_TEST (a_busy_server_keeps_its_clients_unless_another_one_serves)
+{
+  const CsHealthResult busy = { .state = CS_HEALTH_FAILING, .acts = TRUE, .evidence = CS_EVIDENCE_BUSY };
+
+  drill_set_up (3);
+  report_check (1, "web-1", busy);
+  expect ("web", "web-1", "~--");
+  team_clone ("proxy", 0, 0);
+  ck_assert_done (team_finish (1, "group:proxy", "Online", NULL));
+  report_check (1, "proxy-0", busy);
+  report_check (2, "proxy-0", busy);
+  expect ("proxy", "proxy-0", "--+");
+  degrade (3, "proxy-0", "outage");
+  expect ("proxy", "proxy-0", "~~-");
 }
 END_TEST
 
@@ -118,11 +136,9 @@ int
 main (void)
 {
   const TTest *const tests[] = {
-    a_port_follows_the_check_and_the_module,
-    only_a_primary_that_serves_answers,
-    a_clone_is_down_when_its_instances_fail_in_different_ways,
-    a_drill_fails_where_the_group_does_not_serve,
-    a_drill_outlasts_a_short_stall,
+    a_port_follows_the_check_and_the_module,      a_busy_server_keeps_its_clients_unless_another_one_serves,
+    only_a_primary_that_serves_answers,           a_clone_is_down_when_its_instances_fail_in_different_ways,
+    a_drill_fails_where_the_group_does_not_serve, a_drill_outlasts_a_short_stall,
   };
 
   return team_check_run ("serving", tests, G_N_ELEMENTS (tests));

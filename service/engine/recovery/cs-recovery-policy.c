@@ -113,6 +113,13 @@ cs_recovery_kills (CsEvidence evidence)
   return rules[evidence].means == KILL;
 }
 
+/* Whether this evidence is only reported by default. */
+gboolean
+cs_recovery_spares (CsEvidence evidence)
+{
+  return evidence != CS_EVIDENCE_NONE && rules[evidence].means == REPORT;
+}
+
 gboolean
 cs_recovery_has_action (CsResource *resource, const char *action)
 {

@@ -22,6 +22,7 @@ typedef struct
 
 CsRecoveryStep cs_recovery_choose (CsResource *resource, const CsRecoveryCase *facts);
 gboolean cs_recovery_kills (CsEvidence evidence);
+gboolean cs_recovery_spares (CsEvidence evidence);
 gboolean cs_recovery_has_action (CsResource *resource, const char *action);
 const char *cs_recovery_describe_evidence (CsEvidence evidence);
 const char *cs_recovery_describe_step (CsRecoveryStep step);

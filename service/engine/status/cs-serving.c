@@ -201,7 +201,8 @@ CsServing
 cs_serving_judge_resource (CsResource *resource)
 {
   const CsHealthResult *check = &resource->check;
-  const char *stall = cs_resource_find_degradation (resource, "outage"), *full = cs_resource_find_degradation (resource, "connections-full");
+  const char *stall = cs_resource_find_degradation (resource, "outage"),
+             *full = cs_resource_find_degradation (resource, "connections-full");
   guint stalled_s = 0;
   CsServing serving;
 
@@ -221,6 +222,7 @@ cs_serving_judge_resource (CsResource *resource)
   else
     serving =
       full != NULL ? conclude (CS_SERVING_UNCHECKED, "connections-full", full) : conclude (CS_SERVING_ONLINE, "", "");
+  serving.evidence = serving.state == CS_SERVING_FAILED && stall == NULL ? check->evidence : CS_EVIDENCE_NONE;
   serving.silent_us = stalled_s * G_TIME_SPAN_SECOND;
   return serving;
 }

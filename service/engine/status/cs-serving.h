@@ -33,8 +33,9 @@ typedef struct
   gboolean is_awaited; /* unknown: its owner is reachable, and about to report */
   const char *cause;   /* not online: a keyword of Cluster.GetOutages */
   char *text;
-  gint64 silent_us; /* online or failed: for so long it may already not have served */
-  gboolean is_idle; /* pending or blocked: it looks like a group whose owner has yet to reattach to its monitors */
+  gint64 silent_us;    /* online or failed: for so long it may already not have served */
+  gboolean is_idle;    /* pending or blocked: it looks like a group whose owner has yet to reattach to its monitors */
+  CsEvidence evidence; /* if it has failed only by its health check */
 } CsServing;
 
 gboolean cs_serving_is_any_running (const GPtrArray *parts);
