@@ -42,7 +42,8 @@ cs_health_result_set (CsHealthResult *self, GVariant *wire)
                  &self->window_ms, &self->message, &self->passed);
   self->state = state <= CS_HEALTH_FAILED ? state : CS_HEALTH_UNKNOWN;
   if (self->state >= CS_HEALTH_MISSED)
-    self->evidence = cs_evidence_is_from_check (evidence) ? evidence : guess_evidence (self);
+    self->evidence =
+      cs_evidence_is_from_check (evidence) || evidence == CS_EVIDENCE_UNFIT_NODE ? evidence : guess_evidence (self);
   return TRUE;
 }
 

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-clone.h"
+#include "cs-level.h"
 #include "cs-reviews.h"
 #include "cs-standby-poll.h"
 
@@ -84,7 +85,8 @@ cs_standby_poll_answer (CsModel *model, CsForwardHandle carry_out, gpointer serv
   self = g_rc_box_new (Poll);
   *self = (Poll){ invocation, g_ptr_array_new_with_free_func (g_free) };
   nodes = cs_model_list (model, CS_OBJECT_NODE);
-  for (guint i = 0; i < nodes->len; i++)
+  /* Older nodes do not know the verb. */
+  for (guint i = 0; i < nodes->len && cs_level_is_reached (model, CS_LEVEL_6); i++)
     {
       CsNode *node = nodes->pdata[i];
       g_autoptr(CsRequest) request = NULL;

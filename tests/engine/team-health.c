@@ -46,6 +46,7 @@ report_check (TeamNode *node, TeamMonitor *monitor, CsHealthState state)
     [CS_EVIDENCE_HUNG] = "no answer",
     [CS_EVIDENCE_BUSY] = "no answer",
     [CS_EVIDENCE_STORAGE] = "no answer",
+    [CS_EVIDENCE_UNFIT_NODE] = "no answer",
     [CS_EVIDENCE_ERRORS] = "status 502",
     [CS_EVIDENCE_FLAKY] = "status 502",
     [CS_EVIDENCE_CLOSED] = "status 503",

@@ -48,6 +48,20 @@ START_TEST (a_server_that_a_restart_would_not_cure_is_only_reported)
 }
 END_TEST
 
+START_TEST (a_server_leaves_a_node_that_has_lost_its_storage)
+{
+  begin_web (2);
+  set_evidence (CS_EVIDENCE_STORAGE);
+  sicken (1, "web-0");
+  team_run (team, MINUTE_MS);
+  set_evidence (CS_EVIDENCE_UNFIT_NODE);
+  team_run (team, 10000);
+  ck_assert (serves (2, "web-0"));
+  ck_assert_uint_eq (n_stops, 1);
+  ck_assert_uint_eq (count_kills (), 0);
+}
+END_TEST
+
 START_TEST (a_maintenance_page_survives_a_crash_and_a_hang)
 {
   begin_web (2);
@@ -223,6 +237,7 @@ main (void)
 {
   const TTest *const tests[] = {
     a_server_that_a_restart_would_not_cure_is_only_reported,
+    a_server_leaves_a_node_that_has_lost_its_storage,
     a_maintenance_page_survives_a_crash_and_a_hang,
     a_server_with_errors_is_stopped_cleanly_and_tried_elsewhere_once,
     a_planned_move_to_broken_nodes_ends_where_the_server_works,

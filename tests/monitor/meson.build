@@ -39,10 +39,11 @@ endforeach
 test('monitor-diagnosis',
   executable('test-diagnosis', 'test-diagnosis.c',
     '../../service/monitor/host/cs-diagnosis.c',
+    '../../service/monitor/host/cs-file-servers.c',
     '../../service/monitor/host/cs-process-sockets.c',
     '../../service/monitor/host/cs-process-work.c',
     include_directories: [root_inc, include_directories('../../service/monitor/host')],
-    dependencies: [monitor_dep, check_dep],
+    dependencies: [monitor_dep, cluster_reach_dep, check_dep],
   ),
   suite: 'monitor',
 )

@@ -7,7 +7,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cluster-resource-private.h"
 #include "cs-diagnosis.h"
+#include "cs-file-servers.h"
 
 /* What the processes of a server show. The tests supply the time. */
 
@@ -133,6 +135,61 @@ START_TEST (only_a_reload_or_restart_outdates_the_check)
 }
 END_TEST
 
+static GVariant *
+answer_poll (gpointer standbys,
+             const char *method,
+             GVariant *arguments,
+             GVariant *options,
+             GCancellable *cancellable,
+             GError **error)
+{
+  return g_variant_parse (G_VARIANT_TYPE_STRING_ARRAY, standbys, NULL, NULL, NULL);
+}
+
+START_TEST (storage_is_lost_if_only_a_standby_reaches_it_for_30_s)
+{
+  guint16 port;
+  g_autoptr(GSocket) listener = open_listener (&port);
+  g_autofree char *mounts =
+    g_strdup_printf ("/dev/sda / ext4 rw 0 0\nnas:/a /a %s rw,port=%u,mountport=1,addr=127.0.0.1 0 0\n",
+                     _i == 0 ? "nfs4" : "cifs", port);
+  g_autoptr(GCancellable) cancellable = g_cancellable_new ();
+  ClusterResource resource = {
+    .id = (char *) "1", .type_name = (char *) "app", .cancellable = cancellable, .ask = answer_poll
+  };
+  const struct
+  {
+    int seconds;
+    const char *standbys;
+    gboolean answers, is_lost;
+  } steps[] = {
+    { -99, "['n2']", TRUE },
+    { -60, "['n2']", TRUE },
+    { -30, "['n2']" },
+    { -1, "['n2']" },
+    { 0, "['n2']", FALSE, TRUE },
+    /* After an outage of the server, this node gets two minutes to reconnect. */
+    { 0, "[]" },
+    { 10, "['n2']" },
+    { 110, "['n2']" },
+    { 160, "['n2']" },
+    { 190, "['n2']", FALSE, TRUE },
+  };
+  gint64 now = g_get_monotonic_time ();
+  CsFileServers servers = { .excused_until = G_MININT64 };
+
+  for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
+    {
+      if (!steps[i].answers)
+        g_socket_close (listener, NULL);
+      resource.ask_data = (gpointer) steps[i].standbys;
+      ck_assert_int_eq (
+        cs_file_servers_compare (&servers, &resource, mounts, now + steps[i].seconds * G_TIME_SPAN_SECOND),
+        steps[i].is_lost);
+    }
+}
+END_TEST
+
 int
 main (void)
 {
@@ -147,6 +204,7 @@ main (void)
   tcase_add_test (tests, a_server_that_finishes_requests_is_never_hung);
   tcase_add_test (tests, a_server_that_computes_gets_three_minutes_unless_it_is_suspended);
   tcase_add_test (tests, only_a_reload_or_restart_outdates_the_check);
+  tcase_add_loop_test (tests, storage_is_lost_if_only_a_standby_reaches_it_for_30_s, 0, 2);
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_ENV);
   n_failed = srunner_ntests_failed (runner);

@@ -4,6 +4,7 @@
 #include "cs-checker.h"
 #include "cs-observation.h"
 #include "cs-process-sockets.h"
+#include "cs-storage-watch.h"
 #include "sim-servers.h"
 
 /* Runs the product's checker and diagnosis against the simulated servers, in the place of cs-hosted-checks.c. It
@@ -268,6 +269,23 @@ gdouble
 __wrap_g_random_double_range (gdouble begin, gdouble end)
 {
   return begin + (end - begin) * (double) sim_random_draw (&sim_here->node->sim->random, 1000) / 1000;
+}
+
+/* The file server is slow, and every node reaches it. */
+void
+cs_storage_watch_look (CsChecker *checker, gint64 now)
+{
+}
+
+void
+cs_storage_watch_end (CsChecker *checker)
+{
+}
+
+gboolean
+cs_storage_watch_is_lost (const CsChecker *checker)
+{
+  return FALSE;
 }
 
 /* No check is a command. */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cs-checker.h"
+#include "cs-storage-watch.h"
 
 /* The shortest and the longest pause between two attempts during a start */
 #define FIRST_PAUSE_MS 20
@@ -369,6 +370,7 @@ cs_checker_free (CsChecker *self)
 {
   cs_checker_cancel (self);
   cs_health_spec_unref (self->spec);
+  cs_storage_watch_end (self);
   cs_diagnosis_clear (&self->diagnosis);
   g_free (self->new_check);
   g_free (self->message);
@@ -405,6 +407,7 @@ cs_checker_reset (CsChecker *self)
 gint64
 cs_checker_tick (CsChecker *self, gint64 now)
 {
+  cs_storage_watch_look (self, now);
   if (self->request != NULL && now >= self->poke_due)
     poke (self);
   if (self->request != NULL || self->call != NULL)
@@ -438,6 +441,15 @@ cs_checker_get_state (const CsChecker *self)
   return self->answer == CS_ANSWER_PASSED ? CS_HEALTH_PASSING : CS_HEALTH_UNKNOWN;
 }
 
+/* Returns: (nullable): what the last attempt has found */
+const char *
+cs_checker_get_message (const CsChecker *self)
+{
+  return self->evidence == CS_EVIDENCE_STORAGE && cs_storage_watch_is_lost (self)
+    ? _("it waits for a file server that only other nodes reach")
+    : self->message;
+}
+
 /* Sets the fields of @result that only a checker knows. */
 void
 cs_checker_fill_result (const CsChecker *self, gboolean with_diagnosis, CsHealthResult *result)
@@ -448,6 +460,8 @@ cs_checker_fill_result (const CsChecker *self, gboolean with_diagnosis, CsHealth
   if (!with_diagnosis)
     return;
   result->evidence = result->state >= CS_HEALTH_MISSED ? self->evidence : CS_EVIDENCE_NONE;
+  if (result->evidence == CS_EVIDENCE_STORAGE && cs_storage_watch_is_lost (self))
+    result->evidence = CS_EVIDENCE_UNFIT_NODE;
   result->is_flaky = self->streaks >= FLAKY_STREAKS;
   /* A query may hold a token, and the result is sent in alerts. */
   if (result->evidence == CS_EVIDENCE_OUTDATED && strchr (self->spec->target, '?') == NULL)

@@ -10,6 +10,7 @@
 G_BEGIN_DECLS
 
 typedef struct CsCheckCall CsCheckCall;
+typedef struct CsStorageWatch CsStorageWatch;
 
 /* What a checker needs from the resource that it checks. */
 typedef struct
@@ -54,6 +55,7 @@ typedef struct
   CsEvidence evidence;
   char *new_check; /* (nullable): the URL at which the server listens instead */
   CsDiagnosis diagnosis;
+  CsStorageWatch *storage; /* (nullable) */
 
   guint streaks;               /* of misses, since the last calm minute */
   gint64 streak_at, missed_at; /* the first and the last miss of the latest one */
@@ -73,6 +75,7 @@ void cs_checker_cancel (CsChecker *self);
 void cs_checker_reset (CsChecker *self);
 gint64 cs_checker_tick (CsChecker *self, gint64 now);
 CsHealthState cs_checker_get_state (const CsChecker *self);
+const char *cs_checker_get_message (const CsChecker *self);
 void cs_checker_fill_result (const CsChecker *self, gboolean with_diagnosis, CsHealthResult *result);
 
 G_END_DECLS

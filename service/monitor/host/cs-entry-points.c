@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cluster-process-private.h"
+#include "cluster-reach.h"
 #include "cluster-resource-private.h"
 #include "cs-entry-points.h"
 #include "cs-entry-probe.h"
@@ -400,6 +401,12 @@ cs_entry_type_control (CsCall *call)
       cs_call_enter (call, "resource_type_control");
       call->result = call->table->resource_type_control (call->table->type_name, call->verb, call->input, &call->output, &call->error);
       cs_call_leave (call);
+    }
+  /* For cs-file-servers.c, which works for any type. */
+  if (call->result == CLUSTER_RESOURCE_UNKNOWN_VERB && g_str_equal (call->verb, CLUSTER_REACH_VERB))
+    {
+      g_clear_error (&call->error);
+      call->result = cluster_reach_control (call->input, &call->output, &call->error);
     }
   take_control_result (call);
 }

@@ -121,7 +121,7 @@ tell (CsHosted *self, gint64 now, gboolean is_fatal)
       || (result.evidence != CS_EVIDENCE_NONE && result.evidence != checks->told.evidence)
       || now >= checks->told_at + MESSAGE_US)
     {
-      scrubbed = cs_hosted_secrets_scrub (self->secrets, worst != NULL ? worst->message : NULL);
+      scrubbed = cs_hosted_secrets_scrub (self->secrets, worst != NULL ? cs_checker_get_message (worst) : NULL);
       result.message = valid = scrubbed != NULL ? g_utf8_make_valid (scrubbed, -1) : NULL;
       checks->told_at = now;
     }

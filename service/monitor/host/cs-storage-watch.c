@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cs-file-servers.h"
+#include "cs-storage-watch.h"
+
+/* Runs cs_file_servers_compare() as the resource's call, while its check fails because of a file server. */
+
+#define PAUSE_US (5 * G_TIME_SPAN_SECOND)
+
+/* A GRcBox that the checker and the running call share. */
+struct CsStorageWatch
+{
+  const CsCheckerOwner *owner;
+  CsHosted *hosted;
+  gint64 due;
+  gboolean is_lost;
+
+  /* For the call's thread */
+  const int *pid;
+  CsFileServers servers;
+  gboolean result;
+};
+
+static void
+run_call (CsCall *call)
+{
+  CsStorageWatch *self = call->user_data;
+  g_autofree char *mounts = cs_file_servers_read_mounts (g_atomic_int_get (self->pid));
+
+  self->result = cs_file_servers_compare (&self->servers, call->instance->resource, mounts, g_get_monotonic_time ());
+}
+
+static void
+called_cb (CsCall *call, gpointer user_data)
+{
+  CsStorageWatch *self = user_data;
+
+  self->is_lost = self->result;
+  self->due = g_get_monotonic_time () + PAUSE_US;
+  self->owner->end_call (self->hosted);
+  g_rc_box_release (self);
+}
+
+/* Begins a comparison if one is due, and forgets the earlier ones when the wait is over. */
+void
+cs_storage_watch_look (CsChecker *checker, gint64 now)
+{
+  if (checker->evidence != CS_EVIDENCE_STORAGE || checker->is_starting || checker->misses == 0)
+    {
+      cs_storage_watch_end (checker);
+      return;
+    }
+  if (checker->storage == NULL)
+    checker->storage = g_rc_box_dup (sizeof (CsStorageWatch),
+                                     (&(CsStorageWatch){ checker->owner, checker->hosted, .pid = checker->pid }));
+  if (now >= checker->storage->due
+      && !checker->owner->begin_call (checker->hosted, run_call, called_cb, g_rc_box_acquire (checker->storage), FALSE))
+    g_rc_box_release (checker->storage);
+}
+
+void
+cs_storage_watch_end (CsChecker *checker)
+{
+  g_clear_pointer (&checker->storage, g_rc_box_release);
+}
+
+gboolean
+cs_storage_watch_is_lost (const CsChecker *checker)
+{
+  return checker->storage != NULL && checker->storage->is_lost;
+}
