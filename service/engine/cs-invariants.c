@@ -94,7 +94,7 @@ check_own_resource (CsEngine *self, CsResource *resource)
            name, "the owner shows the state that the resource has there");
   require (run->remains == CS_REMAINS_NONE || run->here == CS_RESOURCE_OFFLINE_PENDING, name,
            "a resource with remains is offline-pending");
-  require (run->recovery.step == CS_RECOVERY_KEPT
+  require (run->recovery.step == CS_RECOVERY_KEPT || run->recovery.step == CS_RECOVERY_REPORTING
              || is_armed (self, CS_TIMER_RETRY, resource->id, run->recovery.due_us),
            name, "a delayed restart or a retry has a timer");
   require ((run->recovery.step == CS_RECOVERY_IDLE) == (run->recovery.evidence == CS_EVIDENCE_NONE), name,

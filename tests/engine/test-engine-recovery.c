@@ -62,6 +62,33 @@ START_TEST (a_server_leaves_a_node_that_has_lost_its_storage)
 }
 END_TEST
 
+static void
+report_degradations (const char *resource, const char *list)
+{
+  TeamMonitor *monitor = team_monitor (team, 1, resource);
+  CsReport *report = cs_report_new (CS_REPORT_HEALTH, monitor->id, monitor->run);
+
+  report->health = g_variant_ref_sink (g_variant_new_parsed ("(%*, @a{sv} {})", g_variant_new_parsed (list)));
+  team_report (&team->nodes[0], report);
+}
+
+START_TEST (a_server_is_not_killed_while_its_disk_has_an_outage)
+{
+  begin (2);
+  team_online ("web", 3);
+  settle ();
+  report_degradations ("web-0", "[('outage', 'No node reaches it', '')]");
+  team_monitor (team, 1, "web-2")->is_hung = TRUE;
+  team_run (team, 10 * MINUTE_MS);
+  assert_explains ("group:web", "Evidence: it waits for storage");
+  report_degradations ("web-0", "@a(sss) []");
+  team_run (team, 2000);
+  ck_assert_uint_eq (count_kills (), 0);
+  team_run (team, 30000);
+  ck_assert_uint_eq (count_kills (), 1);
+}
+END_TEST
+
 START_TEST (a_maintenance_page_survives_a_crash_and_a_hang)
 {
   begin_web (2);
@@ -238,6 +265,7 @@ main (void)
   const TTest *const tests[] = {
     a_server_that_a_restart_would_not_cure_is_only_reported,
     a_server_leaves_a_node_that_has_lost_its_storage,
+    a_server_is_not_killed_while_its_disk_has_an_outage,
     a_maintenance_page_survives_a_crash_and_a_hang,
     a_server_with_errors_is_stopped_cleanly_and_tried_elsewhere_once,
     a_planned_move_to_broken_nodes_ends_where_the_server_works,

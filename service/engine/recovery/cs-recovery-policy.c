@@ -44,7 +44,7 @@ static const struct
   [CS_EVIDENCE_FLAKY]         = { REPORT, NEVER, NEVER, N_("its errors come and go") },
   [CS_EVIDENCE_NOT_LISTENING] = { STOP,   ONCE,  LIMIT, N_("it refuses connections") },
   [CS_EVIDENCE_OUTDATED]      = { REPORT, NEVER, NEVER, N_("it no longer listens where the check expects it") },
-  [CS_EVIDENCE_STORAGE]       = { REPORT, NEVER, NEVER, N_("it waits for a network file system") },
+  [CS_EVIDENCE_STORAGE]       = { REPORT, NEVER, NEVER, N_("it waits for storage or for a dependency") },
   [CS_EVIDENCE_DEMANDED]      = { STOP,   ONCE,  LIMIT, N_("it fails a check that demands recovery") },
   [CS_EVIDENCE_UNFIT_NODE]    = { STOP,   NEVER, LIMIT, N_("cannot start on this node") },
   [CS_EVIDENCE_MISCONFIGURED] = { STOP,   NEVER, NEVER, N_("cannot start on any node with its current properties") },

@@ -27,6 +27,7 @@
 #include "cs-recovery-policy.h"
 #include "cs-recovery-state.h"
 #include "cs-resource-config.h"
+#include "cs-resource-query.h"
 #include "cs-retry.h"
 #include "cs-run.h"
 #include "cs-sick-instance.h"
@@ -190,19 +191,59 @@ is_retry_due (CsEngine *self, CsResource *resource)
              && !is_restless (self, resource->group));
 }
 
+/* Whether a resource that @resource depends on, such as a disk, waits for the end of an outage. */
+static gboolean
+has_waiting_provider (CsResource *resource)
+{
+  g_autoptr(GPtrArray) affected = g_ptr_array_new ();
+  const GPtrArray *all = resource->group->resources;
+
+  for (guint i = 0; i < all->len; i++)
+    if (all->pdata[i] != resource && cs_resource_find_degradation (all->pdata[i], "outage") != NULL)
+      g_ptr_array_add (affected, all->pdata[i]);
+  for (guint i = 0; i < affected->len; i++)
+    {
+      const GPtrArray *dependents = ((CsResource *) affected->pdata[i])->dependents;
+
+      for (guint j = 0; j < dependents->len; j++)
+        if (!g_ptr_array_find (affected, dependents->pdata[j], NULL))
+          g_ptr_array_add (affected, dependents->pdata[j]);
+    }
+  return g_ptr_array_find (affected, resource, NULL);
+}
+
 static CsEvidence
 get_evidence (CsResource *resource)
 {
   const CsResourceRun *run = cs_engine_resource_run (resource);
   CsEvidence evidence = resource->check.evidence;
 
-  if (evidence != CS_EVIDENCE_HUNG
-      && g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK_ACTION), "recover"))
-    return CS_EVIDENCE_DEMANDED;
+  if (g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK_ACTION), "recover"))
+    return evidence == CS_EVIDENCE_HUNG ? evidence : CS_EVIDENCE_DEMANDED;
+  if (has_waiting_provider (resource))
+    return CS_EVIDENCE_STORAGE;
   /* It listened at the right place on its previous node, so the configuration of this one differs. */
   if (evidence == CS_EVIDENCE_OUTDATED && !run->has_run && run->retry.last_run != evidence)
     return CS_EVIDENCE_NOT_LISTENING;
   return evidence;
+}
+
+/* Whether a wait for storage has ended so recently that the check could not pass yet. */
+static gboolean
+is_catching_up (CsEngine *self, CsResource *resource, CsEvidence evidence)
+{
+  const CsRecoveryRun *recovery = &cs_engine_resource_run (resource)->recovery;
+
+  if (evidence == CS_EVIDENCE_STORAGE)
+    cs_recovery_await (self, resource, self->now.steady_us + LOOK_US);
+  if (recovery->step != CS_RECOVERY_REPORTING || recovery->evidence != CS_EVIDENCE_STORAGE
+      || evidence == CS_EVIDENCE_UNFIT_NODE)
+    return FALSE;
+  if (evidence == CS_EVIDENCE_STORAGE)
+    cs_recovery_schedule (self, resource, 0);
+  else if (recovery->due_us == 0)
+    cs_recovery_schedule (self, resource, self->now.steady_us + resource->check.window_ms * G_TIME_SPAN_MILLISECOND);
+  return self->now.steady_us < recovery->due_us;
 }
 
 static void
@@ -213,6 +254,8 @@ act (CsEngine *self, CsResource *resource)
   gboolean is_reported = facts.step == CS_RECOVERY_REPORTING && facts.evidence == run->recovery.evidence;
   CsRecoveryStep step;
 
+  if (is_catching_up (self, resource, facts.evidence))
+    return;
   if (facts.step == CS_RECOVERY_KEPT && facts.evidence == CS_EVIDENCE_HUNG && run->recovery.evidence != facts.evidence)
     facts.step = CS_RECOVERY_IDLE;
   if (facts.step == CS_RECOVERY_KEPT && !is_retry_due (self, resource))
