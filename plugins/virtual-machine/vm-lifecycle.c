@@ -240,7 +240,8 @@ vm_offline (ClusterResource *resource, GError **error)
   g_atomic_int_set (&self->is_stopping, TRUE);
   if (g_atomic_int_get (&self->is_transient))
     vm_state_make_persistent (self, NULL);
-  if (!cluster_resource_get_boolean (resource, "ForceStop"))
+  /* A suspended QEMU cannot pass on the request. */
+  if (!cluster_resource_get_boolean (resource, "ForceStop") && !vm_process_get_activity (self).is_suspended)
     shut_down (self);
   return power_off (self, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
 }

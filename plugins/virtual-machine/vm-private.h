@@ -140,8 +140,9 @@ gboolean vm_admission_set (VmGuest *self, VmAdmission admission, GError **error)
 
 typedef struct
 {
-  gboolean is_blocked; /* its main thread is stopped, frozen or waiting for storage */
-  guint64 io_count;    /* grows with every read and write */
+  gboolean is_blocked;   /* its main thread is stopped, frozen or waiting for storage */
+  guint64 io_count;      /* grows with every read and write */
+  gboolean is_suspended; /* by a signal */
 } VmActivity;
 
 gboolean vm_process_exists (VmGuest *self);

@@ -125,6 +125,7 @@ vm_process_get_activity (VmGuest *self)
 
   activity.is_blocked =
     status != NULL && g_regex_match_simple ("^State:\\s+[DTt]", status, G_REGEX_MULTILINE | G_REGEX_RAW, 0);
+  activity.is_suspended = status != NULL && strstr (status, "\nState:\tT") != NULL;
   for (const char *colon = io; colon != NULL && (colon = strchr (colon, ':')) != NULL; colon++)
     activity.io_count += g_ascii_strtoull (colon + 1, NULL, 10);
   return activity;
