@@ -10,14 +10,18 @@
 #include <unistd.h>
 
 #include "address-arp.h"
+#include "address-ndp.h"
 #include "address-path.h"
 #include "address-place.h"
 #include "cluster-error.h"
 
-/* The control "check-path": whether the gateway and another node answer on the interface of an address. */
+/* The controls "check-path" and "check-holder": whether the gateway answers on the interface of an address, and whether
+ * another node or another holder of the address does. */
 
 #define ATTEMPTS 2
 #define ATTEMPT_MS 300
+#define HOLDER_ATTEMPTS 3
+#define HOLDER_ATTEMPT_MS 70
 #define NDP_HOP_LIMIT 255
 
 /* The values of gateway-level. */
@@ -243,6 +247,110 @@ address_path_check (GVariant *input, GVariant **output, GError **error)
           g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot open a socket for ICMP"));
           return CLUSTER_RESOURCE_FAILED;
         }
+    }
+  *output = g_variant_ref_sink (g_variant_dict_end (answer));
+  return CLUSTER_RESOURCE_DONE;
+}
+
+/* Returns the best level of the default gateways on @link, in either family. */
+static Level
+check_gateways (const AddressLink *link)
+{
+  static const int families[] = { AF_INET, AF_INET6 };
+  Level best = LEVEL_NO_ROUTE;
+
+  for (gsize i = 0; i < G_N_ELEMENTS (families) && best < LEVEL_ON_LINK; i++)
+    {
+      AddressEntry own, gateway;
+      Level level;
+
+      if (find_own (&(AddressOptions){ .family = families[i] }, link, &own)
+          && address_kernel_find_gateway (&own, &gateway) && inquire (link, &own, &gateway, LEVEL_ON_LINK, &level))
+        best = MAX (best, level);
+    }
+  return best;
+}
+
+/* An internal network often has no router. The node's gateway on another interface then counts. */
+static Level
+check_any_gateway (const AddressLink *link)
+{
+  Level level = check_gateways (link);
+  g_autoptr(GArray) links = level == LEVEL_NO_ROUTE ? address_kernel_list_links (NULL) : NULL;
+
+  for (guint i = 0; links != NULL && i < links->len && level < LEVEL_ON_LINK; i++)
+    level = check_gateways (&g_array_index (links, AddressLink, i));
+  return level;
+}
+
+static gboolean
+receive_holder (Inquiry *self, guint8 *mac)
+{
+  gint64 end_us = g_get_monotonic_time () + HOLDER_ATTEMPT_MS * G_TIME_SPAN_MILLISECOND, left_us;
+  AddressPacket packet;
+
+  do
+    {
+      left_us = MAX (end_us - g_get_monotonic_time (), 0);
+      poll (&self->fds[1], 1, (int) ((left_us + 999) / 1000));
+      while (address_packet_receive (self->fds[1].fd, &packet))
+        if ((self->target.family == AF_INET ? address_arp_parse : address_ndp_parse) (&packet, &self->target, mac)
+              == ADDRESS_PACKET_OWNER
+            && !address_packet_is_local (self->link, mac))
+          return TRUE;
+    }
+  while (left_us > 0);
+  return FALSE;
+}
+
+/* The questions change no neighbor's entry for the address, and do not disturb a machine that is about to take it. */
+static void
+find_holder (const AddressPlace *place, GVariantDict *answer)
+{
+  gboolean is_ipv4 = place->entry.family == AF_INET, is_taken = FALSE;
+  Inquiry self = { .link = &place->link, .target = place->entry };
+  guint8 mac[ETH_ALEN];
+
+  self.fds[0].fd = open_icmp (self.link, self.target.family);
+  if (self.fds[0].fd < 0)
+    return;
+  if (!is_ipv4)
+    setsockopt (self.fds[0].fd, IPPROTO_IPV6, IPV6_MULTICAST_LOOP, &(int){ 0 }, sizeof (int));
+  self.fds[1] =
+    (struct pollfd){ (is_ipv4 ? address_arp_listen : address_ndp_listen) (self.link, &self.target), POLLIN };
+  for (guint i = 0; i < HOLDER_ATTEMPTS && self.fds[1].fd >= 0 && !is_taken; i++)
+    {
+      if (is_ipv4)
+        address_arp_probe (self.link, &self.target, FALSE);
+      else
+        send_solicitation (&self);
+      is_taken = receive_holder (&self, mac);
+    }
+  close (self.fds[0].fd);
+  if (self.fds[1].fd < 0)
+    return;
+  close (self.fds[1].fd);
+  g_variant_dict_insert (answer, "taken", "b", is_taken);
+  g_variant_dict_insert (answer, "senior", "b", is_taken && memcmp (mac, self.link->hardware, ETH_ALEN) < 0);
+}
+
+/* The gateway comes first, so that a link which has just returned is not taken for one on which nobody answers. */
+ClusterResourceResult
+address_path_check_holder (GVariant *input, GVariant **output, GError **error)
+{
+  g_autoptr(AddressOptions) options = address_options_parse (input, error);
+  g_autoptr(GVariantDict) answer = g_variant_dict_new (NULL);
+  AddressPlace place;
+
+  if (options == NULL)
+    return CLUSTER_RESOURCE_FAILED;
+  g_variant_lookup (input, "ConflictCheck", "b", &options->is_checked);
+  if (!address_place_find (options, &place, NULL) || !address_kernel_is_usable (&place.link))
+    g_variant_dict_insert (answer, "taken", "b", FALSE);
+  else if (options->is_checked && place.link.is_ethernet)
+    {
+      g_variant_dict_insert (answer, "gateway-level", "u", (guint) check_any_gateway (&place.link));
+      find_holder (&place, answer);
     }
   *output = g_variant_ref_sink (g_variant_dict_end (answer));
   return CLUSTER_RESOURCE_DONE;

@@ -6,5 +6,6 @@
 G_BEGIN_DECLS
 
 ClusterResourceResult address_path_check (GVariant *input, GVariant **output, GError **error);
+ClusterResourceResult address_path_check_holder (GVariant *input, GVariant **output, GError **error);
 
 G_END_DECLS

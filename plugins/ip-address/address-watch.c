@@ -194,8 +194,8 @@ announce_cb (gpointer user_data)
   gboolean goes_on;
 
   g_mutex_lock (&watcher->lock);
-  /* Freed while this was on its way */
-  if (!g_hash_table_contains (watcher->watches, watch))
+  /* Freed or renewed while this was on its way */
+  if (!g_hash_table_contains (watcher->watches, watch) || watch->timer != g_main_current_source ())
     {
       g_mutex_unlock (&watcher->lock);
       return G_SOURCE_REMOVE;
@@ -230,11 +230,33 @@ address_watch_new (const AddressLink   *link,
       return NULL;
     }
   watch = g_new0 (AddressWatch, 1);
+  watch->source = g_source_new (&event_source_funcs, sizeof (GSource));
+  address_watch_renew (watch, link, entry, n_announcements);
+  return watch;
+}
+
+static void
+clear_timer (AddressWatch *watch)
+{
+  if (watch->timer != NULL)
+    g_source_destroy (watch->timer);
+  g_clear_pointer (&watch->timer, g_source_unref);
+}
+
+/* Watches and announces the address on @link, which may have been created again. */
+void
+address_watch_renew (AddressWatch       *watch,
+                     const AddressLink  *link,
+                     const AddressEntry *entry,
+                     guint               n_announcements)
+{
+  Watcher *watcher = get_watcher ();
+
+  g_mutex_lock (&watcher->lock);
   watch->link = *link;
   watch->entry = *entry;
-  watch->source = g_source_new (&event_source_funcs, sizeof (GSource));
-  g_mutex_lock (&watcher->lock);
   g_hash_table_add (watcher->watches, watch);
+  clear_timer (watch);
   if (n_announcements > 1)
     {
       watch->n_announcements = n_announcements - 1;
@@ -245,7 +267,6 @@ address_watch_new (const AddressLink   *link,
   g_mutex_unlock (&watcher->lock);
   if (n_announcements > 0)
     address_announce (link, entry);
-  return watch;
 }
 
 /**
@@ -274,11 +295,7 @@ address_watch_free (AddressWatch *watch)
   g_mutex_lock (&watcher->lock);
   g_hash_table_remove (watcher->watches, watch);
   g_mutex_unlock (&watcher->lock);
-  if (watch->timer != NULL)
-    {
-      g_source_destroy (watch->timer);
-      g_source_unref (watch->timer);
-    }
+  clear_timer (watch);
   g_source_destroy (watch->source);
   g_source_unref (watch->source);
   g_free (watch);

@@ -16,6 +16,7 @@ AddressWatch *address_watch_new        (const AddressLink   *link,
                                         const AddressEntry  *entry,
                                         guint                n_announcements,
                                         GError             **error);
+void          address_watch_renew (AddressWatch *watch, const AddressLink *link, const AddressEntry *entry, guint n_announcements);
 GSource      *address_watch_get_source (AddressWatch        *watch);
 void          address_watch_free       (AddressWatch        *watch);
 GMainContext *address_watch_get_context (void);

@@ -6,7 +6,6 @@
 #include <netinet/in.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -14,11 +13,11 @@
 #include "address-choices.h"
 #include "address-connections.h"
 #include "address-guard.h"
+#include "address-keeper.h"
 #include "address-options.h"
 #include "address-path.h"
 #include "address-place.h"
 #include "address-probe.h"
-#include "address-watch.h"
 #include "cluster-error.h"
 
 /* Duplicate address detection takes one to two seconds (RFC 4862: a random delay up to one, then one to wait); the kernel cannot be hurried. */
@@ -30,28 +29,14 @@
 typedef struct
 {
   GMutex lock;
-  AddressWatch *watch; /* (nullable) (owned): guarded by @lock */
   AddressCheck *check; /* (nullable) (owned): continues in the background; guarded by @lock */
-  AddressGuard *guard; /* (nullable) (owned): guarded by @lock */
-  char interface[IFNAMSIZ];
+  AddressKeeper *keeper;
 } Address;
 
-static void
-set_watch (ClusterResource *resource,
-           AddressWatch    *watch,
-           AddressGuard    *guard)
+static AddressKeeper *
+get_keeper (ClusterResource *resource)
 {
-  Address *address = cluster_resource_get_instance (resource);
-  AddressWatch *old;
-
-  g_mutex_lock (&address->lock);
-  old = address->watch;
-  address->watch = watch;
-  g_clear_pointer (&address->guard, address_guard_free);
-  address->guard = guard;
-  g_mutex_unlock (&address->lock);
-  if (old != NULL)
-    address_watch_free (old);
+  return ((Address *) cluster_resource_get_instance (resource))->keeper;
 }
 
 static void
@@ -74,6 +59,7 @@ address_open (ClusterResource  *resource,
   Address *address = g_new0 (Address, 1);
 
   g_mutex_init (&address->lock);
+  address->keeper = address_keeper_new (resource);
   return address;
 }
 
@@ -83,7 +69,7 @@ address_close (ClusterResource *resource)
   Address *address = cluster_resource_get_instance (resource);
 
   set_check (resource, NULL);
-  set_watch (resource, NULL, NULL);
+  address_keeper_free (address->keeper);
   g_mutex_clear (&address->lock);
   g_free (address);
 }
@@ -247,67 +233,10 @@ add_address (ClusterResource       *resource,
 }
 
 static gboolean
-is_link_up (const char *interface)
-{
-  struct ifreq request = { 0 };
-  int fd = socket (AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-  gboolean is_up;
-
-  g_strlcpy (request.ifr_name, interface, sizeof request.ifr_name);
-  is_up = fd >= 0 && ioctl (fd, SIOCGIFFLAGS, &request) == 0 && (request.ifr_flags & IFF_UP) != 0 && (request.ifr_flags & IFF_RUNNING) != 0;
-  if (fd >= 0)
-    close (fd);
-  return is_up;
-}
-
-static gboolean
 address_is_alive (ClusterResource  *resource,
                   GError          **error)
 {
-  Address *address = cluster_resource_get_instance (resource);
-  g_autoptr(AddressOptions) options = address_options_read (resource, error);
-  AddressEntry entry;
-
-  if (options == NULL || !address_place_fetch (options, &entry, error))
-    return FALSE;
-  if ((entry.flags & IFA_F_DADFAILED) != 0)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("%s is also in use by another machine"), options->text);
-  else if (!is_link_up (address->interface))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("interface '%s' is down or has no carrier"), address->interface);
-  else
-    return TRUE;
-  return FALSE;
-}
-
-/* A notification may be older than the watch, or outdated by a later change. So it only triggers a health check. */
-static gboolean
-event_cb (gpointer user_data)
-{
-  cluster_resource_suspect (user_data, _("the address may have been removed, or its interface may have lost its carrier"));
-  return G_SOURCE_CONTINUE;
-}
-
-static gboolean
-watch_address (ClusterResource       *resource,
-               const AddressOptions  *options,
-               const AddressPlace    *place,
-               GError               **error)
-{
-  Address *address = cluster_resource_get_instance (resource);
-  AddressWatch *watch = address_watch_new (&place->link, &place->entry, options->n_announcements, error);
-  GSource *source;
-
-  if (watch == NULL)
-    return FALSE;
-  g_strlcpy (address->interface, place->link.name, sizeof address->interface);
-  source = address_watch_get_source (watch);
-  g_source_set_callback (source, event_cb, resource, NULL);
-  set_watch (resource, watch, options->is_checked && place->link.is_ethernet ? address_guard_new (resource, options, place) : NULL);
-  /* What was lost before the watch began is seen here. */
-  if (!address_is_alive (resource, error))
-    return FALSE;
-  cluster_resource_add_source (resource, source);
-  return TRUE;
+  return address_keeper_check (get_keeper (resource), error);
 }
 
 /* The watch ends first, so that it neither announces the address again nor reports its removal. If the removal fails, terminate repeats it. */
@@ -318,7 +247,7 @@ conflict_cb (const GError *conflict,
   ClusterResource *resource = user_data;
   g_autoptr(AddressOptions) options = address_options_read (resource, NULL);
 
-  set_watch (resource, NULL, NULL);
+  address_keeper_stop (get_keeper (resource));
   if (options != NULL)
     address_guard_remove (options, NULL);
   cluster_resource_signal_failure (resource, "%s", conflict->message);
@@ -360,7 +289,7 @@ address_online (ClusterResource  *resource,
       address_guard_remove (options, NULL);
       return is_hopeless ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED;
     }
-  if (!watch_address (resource, options, &place, error)
+  if (!address_keeper_start (get_keeper (resource), options, &place, error)
       || (check != NULL && !address_check_finish (check, conflict_cb, resource, cluster_resource_get_cancellable (resource), error)))
     return CLUSTER_RESOURCE_FAILED;
   set_check (resource, g_steal_pointer (&check));
@@ -387,7 +316,7 @@ address_offline (ClusterResource  *resource,
   g_autoptr(AddressOptions) options = address_options_read (resource, NULL);
 
   set_check (resource, NULL);
-  set_watch (resource, NULL, NULL);
+  address_keeper_stop (get_keeper (resource));
   /* With properties that cannot be understood it was never online. */
   if (options == NULL || (address_probe_claim (resource, options, error) && withdraw_address (resource, options, error)))
     return CLUSTER_RESOURCE_DONE;
@@ -410,9 +339,7 @@ address_terminate (ClusterResource *resource)
 static gboolean
 address_looks_alive (ClusterResource *resource)
 {
-  Address *address = cluster_resource_get_instance (resource);
-
-  return is_link_up (address->interface);
+  return address_keeper_looks_alive (get_keeper (resource));
 }
 
 static ClusterResourceResult
@@ -428,6 +355,7 @@ address_type_control (const char  *type_name,
     ClusterResourceResult (*run) (GVariant *input, GVariant **output, GError **error);
   } verbs[] = {
     { "check", address_choices_check },
+    { "check-holder", address_path_check_holder },
     { "check-link", address_probe_check_link },
     { "check-path", address_path_check },
     { "choices", address_choices_list },

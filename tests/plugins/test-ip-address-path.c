@@ -7,7 +7,7 @@
 #include "cable-fixture.h"
 #include "module-host.h"
 
-/* The control "check-path". The peer is the gateway. Loop tests run for IPv4 and for IPv6. */
+/* The controls "check-path" and "check-holder". The peer is the gateway. Loop tests run for IPv4 and for IPv6. */
 
 static const struct
 {
@@ -64,6 +64,35 @@ ignore_pings (int family, gboolean ignores)
   cable_on_peer (command);
 }
 
+static gboolean
+is_taken (int family, guint level)
+{
+  g_autofree char *input = g_strdup_printf ("{'Address': <'%s'>}", families[family].address);
+  g_autoptr(ModuleHost) host = module_host_new ("ip-address", "ip-address", "address", input);
+  g_autoptr(GVariant) output = NULL;
+  guint found_level = G_MAXUINT;
+  gboolean taken = FALSE;
+
+  ck_assert_int_eq (module_host_type_control (host, "check-holder", input, &output, NULL), CLUSTER_RESOURCE_DONE);
+  ck_assert (g_variant_lookup (output, "taken", "b", &taken));
+  g_variant_lookup (output, "gateway-level", "u", &found_level);
+  ck_assert_uint_eq (found_level, level);
+  return taken;
+}
+
+START_TEST (only_another_machine_counts_as_a_holder)
+{
+  g_autofree char *add = g_strdup_printf ("ip addr add %s/%s dev", families[_i].address, _i == 0 ? "24" : "64 nodad");
+  g_autofree char *on_peer = g_strconcat (add, " v1", NULL);
+
+  ck_assert (!is_taken (_i, 0));
+  ck_assert (cable_run ("%s v0 && ip route add default via 192.0.2.1", add));
+  ck_assert (!is_taken (_i, 3));
+  cable_on_peer (on_peer);
+  ck_assert (is_taken (_i, 3));
+}
+END_TEST
+
 START_TEST (the_level_says_how_far_the_node_gets)
 {
   const char *peer = families[_i].peer, *option = families[_i].option;
@@ -105,6 +134,7 @@ main (void)
   tcase_add_checked_fixture (tests, setup, NULL);
   tcase_set_timeout (tests, 30);
   tcase_add_loop_test (tests, the_level_says_how_far_the_node_gets, 0, 2);
+  tcase_add_loop_test (tests, only_another_machine_counts_as_a_holder, 0, 2);
   tcase_add_test (tests, a_node_in_another_subnet_has_no_answer);
   suite_add_tcase (suite, tests);
   runner = srunner_create (suite);

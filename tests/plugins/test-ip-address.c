@@ -10,6 +10,7 @@
 
 #include "cable-fixture.h"
 #include "cluster-error.h"
+#include "cluster-resource-private.h"
 #include "module-host.h"
 
 static gboolean
@@ -113,19 +114,53 @@ START_TEST (ipv6_without_check_does_not_wait)
 }
 END_TEST
 
-START_TEST (a_removal_is_an_event)
+static gboolean
+reports_no_link (ModuleHost *host)
 {
-  g_autoptr(ModuleHost) host = open_address ("{'Address': <'192.0.2.7'>, 'ConflictCheck': <false>}");
-  g_autofree char *message = NULL;
+  g_autoptr(GVariant) health = cluster_resource_dup_health (module_host_get_resource (host));
+  g_autofree char *text = health != NULL ? g_variant_print (health, FALSE) : g_strdup ("");
+
+  return strstr (text, "'outage'") != NULL && strstr (text, "'no-link'") != NULL;
+}
+
+/* Checks as a monitor does after each suspicion, until the module has repaired or reported the fault. */
+#define CHECK_UNTIL(host, condition) \
+  while (!(condition)) \
+    ck_assert (module_host_is_alive (host, NULL))
+
+START_TEST (an_address_outlasts_a_restart_of_networking)
+{
+  g_autoptr(ModuleHost) host = open_address (_i == 0 ? "{'Address': <'192.0.2.7'>}" : "{'Address': <'2001:db8::7'>}");
+  const char *address = _i == 0 ? "192.0.2.7" : "2001:db8::7";
+
+  bring_online (host);
+  ck_assert (cable_run ("ip addr flush dev v0 && ip link set v0 down"));
+  ck_assert (module_host_wait_failure (host, 20000, NULL));
+  ck_assert (!module_host_is_certain (host));
+  CHECK_UNTIL (host, reports_no_link (host));
+  setup ();
+  CHECK_UNTIL (host, !reports_no_link (host));
+  ck_assert (is_present (address));
+  module_host_terminate (host);
+  ck_assert (!module_host_is_alive (host, NULL));
+  ck_assert (!is_present (address));
+}
+END_TEST
+
+START_TEST (an_address_that_was_moved_by_hand_is_not_added_again)
+{
+  g_autoptr(ModuleHost) host = open_address ("{'Address': <'192.0.2.7'>}");
   g_autoptr(GError) error = NULL;
 
   bring_online (host);
   ck_assert (cable_run ("ip addr del 192.0.2.7/24 dev v0"));
-  ck_assert (module_host_wait_failure (host, 20000, &message));
-  ck_assert_msg (!module_host_is_certain (host), "%s", message);
-  ck_assert (!module_host_is_alive (host, &error));
-  module_host_terminate (host);
-  bring_online (host);
+  if (_i == 0)
+    cable_on_peer ("ip addr add 192.0.2.7/24 dev v1");
+  else
+    module_host_get_resource (host)->maintained_until_s = G_MAXINT;
+  while (module_host_is_alive (host, &error))
+    ck_assert (!is_present ("192.0.2.7"));
+  ck_assert_int_eq (error->code, _i == 0 ? CLUSTER_ERROR_CONFLICT : CLUSTER_ERROR_NOT_FOUND);
 }
 END_TEST
 
@@ -140,10 +175,9 @@ START_TEST (a_dead_link_is_an_event)
   cable_on_peer ("ip link set v1 down");
   ck_assert (module_host_wait_failure (host, 20000, &message));
   ck_assert_msg (!module_host_is_certain (host), "%s", message);
-  ck_assert (!module_host_is_alive (host, &error));
+  CHECK_UNTIL (host, reports_no_link (host));
   module_host_terminate (host);
   ck_assert (!is_present ("192.0.2.7"));
-  g_clear_error (&error);
   ck_assert_int_eq (module_host_online (host, &error), CLUSTER_RESOURCE_FAILED);
   ck_assert_msg (strstr (error->message, "carrier") != NULL, "%s", error->message);
 }
@@ -398,7 +432,8 @@ main (void)
   tcase_add_test (tests, ipv6_comes_and_goes);
   tcase_add_test (tests, ipv6_is_not_a_source_address);
   tcase_add_test (tests, ipv6_without_check_does_not_wait);
-  tcase_add_test (tests, a_removal_is_an_event);
+  tcase_add_loop_test (tests, an_address_outlasts_a_restart_of_networking, 0, 2);
+  tcase_add_loop_test (tests, an_address_that_was_moved_by_hand_is_not_added_again, 0, 2);
   tcase_add_test (tests, a_dead_link_is_an_event);
   tcase_add_test (tests, an_ipv4_conflict_is_found);
   tcase_add_test (tests, a_check_ignores_probes);
