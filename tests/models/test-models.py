@@ -54,6 +54,8 @@ def main():
     runs += [("commit", SMALL["commit"] + [f"-DWEIGHT={weight}"], False) for weight in (2, 3)]
     runs.append(("commit", SMALL["commit"] + ["-DWEIGHT=3", "-DBUG_HEADS"], True))
     runs.append(("owner", ["-DLEAD=0"], False))
+    runs += [("isolation", [f"-D{fault}"], fault != "SOUND") for fault in ("SOUND", "NORECORD", "NODOUBT", "OWNVIEW", "NOCOMPARE")]
+    runs += [("standin", [f"-D{fault}"], fault != "SOUND") for fault in ("SOUND", "NOGATEWAY", "NOCHECK", "STUBBORN", "SILENT")]
     runs.append(("qdevice", ["-DFORFEIT", "-DTIMELY"], False))
     runs.append(("migration", ["-DAGENT"], False))
     runs.append(("witness", SERVER, False))
