@@ -164,6 +164,10 @@
          proof that its previous owner has stopped. -->
     <property name="AllowUnfencedTakeover" type="b" access="read"/>
 
+    <!-- FailoverWithoutQuorum: Whether a node without quorum may take over the group's addresses. It does so if its own
+         instances are healthy, its gateway answers, and no machine answers for the addresses. Since 0.5. -->
+    <property name="FailoverWithoutQuorum" type="b" access="read"/>
+
     <!-- ProbePort: A TCP port on which every node answers HTTP requests, or 0. The status is 200 where the group, an
          instance of a clone, or the primary of a promotable clone serves under a lease, and 503 elsewhere.
          Needs protocol level 5. -->

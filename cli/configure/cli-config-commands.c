@@ -184,10 +184,13 @@ static void
 write_settings (Writer *self)
 {
   g_autoptr(GVariant) policy = get_stored (self, "", "FencingPolicy"), on_stop_failure = get_stored (self, "", "OnStopFailure");
+  g_autoptr(GVariant) on_lease_lost = get_stored (self, "", "OnLeaseLost");
 
   /* A new cluster stores another value than the default. */
   if (self->object->kind->id == CLUSTER_KIND_CLUSTER && on_stop_failure == NULL)
     write_command (self, "set", "OnStopFailure=");
+  if (self->object->kind->id == CLUSTER_KIND_CLUSTER && on_lease_lost == NULL)
+    write_command (self, "set", "OnLeaseLost=");
   begin (self, "set");
   if (policy != NULL && g_variant_is_of_type (policy, G_VARIANT_TYPE_STRING) && g_str_equal (g_variant_get_string (policy, NULL), "none"))
     cli_script_add_option (self->script, "confirm", cli_object_get_name (self->object));

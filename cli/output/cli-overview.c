@@ -119,6 +119,16 @@ append_protection (GString           *text,
       g_string_append_printf (text, "%s%s", text->len > 0 ? "  " : "", is_stranded ? _("cannot fail over") : _(phrases[i].words));
 }
 
+/* Whether @group runs without quorum, here or elsewhere. No problem then gives its reason. */
+static gboolean
+is_noteworthy (const CliObject *group)
+{
+  const char *state = cli_object_get_string (group, "State");
+
+  return *cli_object_get_string (group, "Reason") != '\0' && !cli_object_get_boolean (group, "Clone")
+         && (g_str_equal (state, "online") || (g_str_equal (state, "unknown") && cli_object_get_boolean (group, "FailoverWithoutQuorum")));
+}
+
 static char *
 describe_group (const CliOverview *self,
                 const CliObject   *group)
@@ -147,6 +157,8 @@ describe_group (const CliOverview *self,
       g_string_append (text, _("  on hold"));
       append_details (text, hold);
     }
+  else if (is_noteworthy (group))
+    g_string_append_printf (text, "  %s", cli_object_get_string (group, "Reason"));
   else if (!cli_object_get_boolean (group, "InMaintenance"))
     append_protection (text, self, group);
   return g_string_free (text, FALSE);
@@ -408,7 +420,7 @@ print_problems (const CliOverview *self)
 
   if (self->is_new && nodes->len == 1)
     cli_terminal_print (&self->context->out, CLI_COLOUR_WARNING,
-                        _("Failover needs more nodes. With three, virtual IP addresses, load balancers and replicated PostgreSQL fail over without fencing.\n"
+                        _("Failover needs more nodes. Without fencing, virtual IP addresses and load balancers need two, and replicated PostgreSQL needs three.\n"
                           "Other groups need fencing. Add a device with “cluster fence create DEVICE --agent=AGENT”, "
                           "then assign it with “cluster node fence-levels NODE DEVICE”. Two nodes with watchdogs can use a witness instead: "
                           "“cluster quorum witness server Host=HOST”.\n"));

@@ -45,8 +45,8 @@
        N_("Delay before a lost node is fenced, so that two nodes do not fence each other at once")) \
   ROW (CLUSTER_ALLOW_WEAK_WATCHDOG, "AllowWeakWatchdog", "b", "false", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("Accept software and virtual machine watchdogs for self-fencing")) \
-  ROW (CLUSTER_ON_LEASE_LOST, "OnLeaseLost", "s", "'terminate'", 0, 0, "terminate|keep", NULL, WRITABLE, 1, \
-       N_("Whether a node that loses contact with the majority terminates its groups or keeps them running")) \
+  ROW (CLUSTER_ON_LEASE_LOST, "OnLeaseLost", "s", "'terminate'", 0, 0, "terminate|keep|auto", NULL, WRITABLE, 1, \
+       N_("Whether a node without quorum terminates its groups, keeps them, or stops only those that it must (auto)")) \
   ROW (CLUSTER_ON_FENCED, "OnFenced", "s", "'panic'", 0, 0, "panic|stop", NULL, WRITABLE, 1, \
        N_("What a node does when it learns that it was fenced: hard reset (panic) or stop the cluster service " \
           "(stop)")) \
@@ -105,6 +105,8 @@
        N_("Whether groups fail back to the node automatically")) \
   ROW (NODE_FENCE_LEVELS, "FenceLevels", "aas", "@aas []", 0, 0, NULL, NULL, HIDDEN, 1, \
        N_("Fence devices that fence the node, by level")) \
+  ROW (NODE_LEASE_PROMISE, "LeasePromise", "(bas)", "(false, [])", 0, 0, NULL, NULL, HIDDEN, 1, \
+       N_("Whether the node keeps groups running without quorum, and those that it stops anyway")) \
   ROW (NODE_SELF_FENCING, "SelfFencing", "(sut)", "('none', 0, 0)", 0, 0, NULL, NULL, HIDDEN, 1, \
        N_("Self-fencing guarantee of the node's watchdog")) \
   ROW (NODE_ENDED, "Ended", "t", "0", 0, 0, NULL, NULL, HIDDEN, 1, \
@@ -148,6 +150,8 @@
        N_("Whether the group starts when the cluster starts")) \
   ROW (GROUP_ALLOW_UNFENCED_TAKEOVER, "AllowUnfencedTakeover", "b", "false", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("Allow failover from a lost node that was not fenced")) \
+  ROW (GROUP_FAILOVER_WITHOUT_QUORUM, "FailoverWithoutQuorum", "b", "false", 0, 0, NULL, NULL, WRITABLE, 6, \
+       N_("Let a node without quorum take over the group's addresses if no machine answers for them")) \
   ROW (GROUP_PROBE_PORT, "ProbePort", "u", "0", 0, 65535, NULL, NULL, WRITABLE, 5, \
        N_("TCP port that answers HTTP 200 only where the group or its primary serves; 0 means none")) \
   ROW (GROUP_TERMINATE_TIMEOUT, "TerminateTimeoutMs", "u", "5000", 100, 120000, NULL, "ms", WRITABLE, 1, \

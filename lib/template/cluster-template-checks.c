@@ -40,20 +40,37 @@ select_properties (GVariant *properties, gboolean wants_checks)
   return g_variant_ref_sink (g_variant_dict_end (&selected));
 }
 
+static void
+remove_if_too_new (GVariant **properties, const char *name, guint level)
+{
+  GVariantDict rest;
+
+  if (*properties == NULL || level >= cluster_setting_find (CLUSTER_KIND_GROUP, name)->level)
+    return;
+  g_variant_dict_init (&rest, *properties);
+  g_variant_dict_remove (&rest, name);
+  g_variant_unref (*properties);
+  *properties = g_variant_ref_sink (g_variant_dict_end (&rest));
+}
+
 /**
  * cluster_template_checks_remove:
  * @blueprint: an application that is about to be created
  * @level: the protocol level of the cluster
  *
- * Leaves out the checks if the cluster is too old for them.
+ * Leaves out the checks and FailoverWithoutQuorum if the cluster is too old for them.
  *
- * Returns: whether anything was left out
+ * Returns: whether a check was left out
  */
 gboolean
 cluster_template_checks_remove (ClusterBlueprint *blueprint, guint level)
 {
   gboolean has_removed = FALSE;
 
+  remove_if_too_new (&blueprint->properties, "FailoverWithoutQuorum", level);
+  for (guint i = 0; i < blueprint->dependents->len; i++)
+    remove_if_too_new (&((ClusterBlueprintGroup *) blueprint->dependents->pdata[i])->properties,
+                       "FailoverWithoutQuorum", level);
   if (level >= cluster_setting_find (CLUSTER_KIND_RESOURCE, "HealthCheck")->level)
     return FALSE;
   for (guint i = 0; i < blueprint->resources->len; i++)

@@ -12,9 +12,13 @@
 
 /* The properties of a group that belong to an application. The others belong to a site. */
 static const char *const properties[] = {
-  "Description",  "Clone",        "InstanceCount", "PrimaryCount",        "Notify",   "PlacementRules",
-  "PrimaryRules", "AutoFailback", "AntiAffinity",  "EnforceAntiAffinity", "Priority", "FailoverThreshold",
-  "Demands",
+  "Description",   "Clone",
+  "InstanceCount", "PrimaryCount",
+  "Notify",        "PlacementRules",
+  "PrimaryRules",  "AutoFailback",
+  "AntiAffinity",  "EnforceAntiAffinity",
+  "Priority",      "FailoverThreshold",
+  "Demands",       "FailoverWithoutQuorum",
 };
 
 static const char *const dependent_keys[] = { "NamePattern", "DependsOn", NULL };

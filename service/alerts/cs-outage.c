@@ -68,6 +68,25 @@ new_event (CsOutage *self, gint64 time_us, gboolean is_loss, GVariant *inputs, c
                        message);
 }
 
+#define NAMES_MAX 10
+
+/* Appends the names of the groups in @state. */
+static void
+append_groups (CsOutage *self, GString *text, CsGroupState state, const char *label)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  guint count = 0;
+
+  for (guint i = 0; i < groups->len && count <= NAMES_MAX; i++)
+    if (((CsGroup *) groups->pdata[i])->state == state)
+      {
+        if (count++ == 0)
+          g_string_append_printf (text, ". %s", label);
+        g_string_append_printf (text, count > 1 ? ", %s" : " %s",
+                                count > NAMES_MAX ? "…" : cs_group_get_name (groups->pdata[i]));
+      }
+}
+
 static char *
 describe_loss (CsOutage *self)
 {
@@ -83,7 +102,9 @@ describe_loss (CsOutage *self)
     }
   if (absent->len == 0)
     return g_strdup (_("The node has lost quorum and cannot start resources"));
-  return g_strdup_printf (_("The node has lost quorum and cannot start resources. Unreachable: %s"), absent->str);
+  append_groups (self, absent, CS_GROUP_BLOCKED, _("Blocked:"));
+  append_groups (self, absent, CS_GROUP_ONLINE, _("Still online:"));
+  return g_strdup_printf (_("The node has lost quorum. Unreachable: %s"), absent->str);
 }
 
 static void

@@ -54,7 +54,7 @@ cs_bus_clone_add_group (CsBusTable *values, CsModel *model, const CsGroup *group
       const char *role = cs_clone_get_role (instance);
       int score;
 
-      if (*cs_group_get_owner (instance) == '\0')
+      if (*cs_group_get_holder (instance) == '\0')
         continue;
       if (is_online (instance))
         g_ptr_array_add (online, instance->node);
@@ -84,7 +84,7 @@ cs_bus_clone_add_resource (CsBusTable *values, CsModel *model, CsResource *resou
 
       if (part == NULL)
         part = cs_resource_get_part (resource, cs_clone_get_primary (clone, instance->node));
-      if (part == NULL || *cs_group_get_owner (part->group) == '\0')
+      if (part == NULL || *cs_group_get_holder (part->group) == '\0')
         continue;
       open_entry (&entries, model, instance, cs_resource_state_to_string (part->state),
                   cs_resource_is_promotable (resource) ? cs_clone_get_role (instance) : "",

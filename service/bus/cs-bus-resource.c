@@ -58,7 +58,7 @@ add_health_entry (GVariantBuilder  *entries,
 
   if ((resource->degradations == NULL && resource->figures == NULL && resource->check.state == CS_HEALTH_NONE) || resource->group == NULL)
     return;
-  node = cs_model_get_node (model, cs_group_get_owner (resource->group));
+  node = cs_model_get_node (model, cs_group_get_holder (resource->group));
   if (node == NULL)
     return;
   g_variant_builder_open (entries, G_VARIANT_TYPE_VARDICT);

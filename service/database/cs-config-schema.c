@@ -300,6 +300,6 @@ cs_config_means_unset (guint format, const ClusterPropertySpec *spec, GVariant *
 const CsInitialValue *
 cs_config_get_initial (const CsConfigSource *source, const CsConfigKind *kind, const CsResourceType *type)
 {
-  return kind->kind == CS_OBJECT_CLUSTER ? cs_initial_value_for_cluster ()
+  return kind->kind == CS_OBJECT_CLUSTER ? cs_initial_value_for_cluster (source->model)
                                          : cs_initial_value_for_resource (source->model, type);
 }

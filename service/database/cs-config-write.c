@@ -143,7 +143,7 @@ write_common (Writer *self, const Object *object, const ClusterPropertySpec *spe
   g_autoptr(GVariant) named = NULL, sorted = NULL, shown = NULL, fallback = NULL;
 
   /* Without a line, the object would get the initial value. */
-  if (stored == NULL && self->format >= 3 && self->initial != NULL && g_str_equal (self->initial->property, spec->name))
+  if (stored == NULL && self->format >= 3 && cs_initial_value_find (self->initial, spec->name) != NULL)
     stored = fallback = g_variant_parse (G_VARIANT_TYPE (spec->type), spec->fallback, NULL, NULL, NULL);
   if (stored == NULL || !g_variant_is_of_type (stored, G_VARIANT_TYPE (spec->type))
       || !cs_config_has_property (self->source, object->kind, spec)

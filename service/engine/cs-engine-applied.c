@@ -331,6 +331,7 @@ cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
           any_given = TRUE;
           continue;
         }
+      self->due->lease_promise |= !cs_runtime_is_key (change->key);
       any_node |= g_str_has_prefix (change->key, "/nodes/");
       note_applied_change (self, change, told);
       cs_fencing_applied (self, change->key);

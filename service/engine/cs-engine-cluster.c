@@ -3,12 +3,16 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-activity.h"
+#include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-engine.h"
 #include "cs-failback.h"
 #include "cs-fencing.h"
 #include "cs-gossip.h"
+#include "cs-harmless.h"
 #include "cs-hearing.h"
+#include "cs-holder-check.h"
 #include "cs-lease-expiry.h"
 #include "cs-lease.h"
 #include "cs-maintenance-state.h"
@@ -105,6 +109,22 @@ cs_engine_leaves_running (CsEngine *self)
              || (self->watch->is_withdrawn && !g_str_equal (policy, "none")));
 }
 
+/* Whether the lease has ended with OnLeaseLost=auto, and all that had to stop has stopped. The rest may then outlive
+ * this service too. */
+gboolean
+cs_engine_is_past_lease (CsEngine *self)
+{
+  g_autoptr(GPtrArray) groups = NULL;
+
+  if (!self->lease->is_over || !self->is_settled || !cs_lease_is_selective (self))
+    return FALSE;
+  groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
+  for (guint i = 0; i < groups->len; i++)
+    if (cs_activity_of_group (groups->pdata[i]) != CS_ACTIVITY_NONE && !cs_lease_keeps (self, groups->pdata[i]))
+      return FALSE;
+  return TRUE;
+}
+
 /* Takes the @status of a CS_ACTION_GOSSIP on the node with the id @node. Malformed gossip is ignored. */
 void
 cs_engine_hear (CsEngine *self, const char *node, GVariant *status, const CsClock *now)
@@ -138,7 +158,8 @@ void
 cs_engine_observed (CsEngine *self, guint64 ticket, GVariant *output, const CsClock *now)
 {
   self->now = *now;
-  cs_observer_take (self, ticket, output);
+  if (!cs_holder_check_take (self, ticket, output))
+    cs_observer_take (self, ticket, output);
 }
 
 /* This machine has gained a link, an address or a disk. Failed resources are retried early, and the other nodes are
@@ -170,17 +191,35 @@ cs_engine_get_deadline (CsEngine *self)
   return cs_self_fencing_get_deadline (self);
 }
 
-/* Returns the steady time at which this node's lease ends, or G_MAXINT64 if it needs none. */
+/* Returns the steady time at which this node's lease ends, or G_MAXINT64 if it needs none. With OnLeaseLost=auto,
+ * that includes a node that has already stopped what needs one. */
 gint64
 cs_engine_get_lease_end (CsEngine *self)
 {
-  return self->lease->until_us;
+  return self->lease->is_over && cs_lease_is_selective (self) ? G_MAXINT64 : self->lease->until_us;
 }
 
-/* Whether other nodes may be running @group already, although this node still holds its lease. */
+/* Whether the resource types must be known before the engine is settled, because only harmless groups may keep running.
+ */
+gboolean
+cs_engine_needs_traits (CsEngine *self)
+{
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
+
+  for (guint i = 0; i < groups->len; i++)
+    if (((CsGroup *) groups->pdata[i])->stand_in != NULL
+        || (self->lease->is_over && cs_harmless_is_opted_in (self->model, groups->pdata[i])))
+      return TRUE;
+  return self->lease->is_over && cs_lease_is_selective (self);
+}
+
+/* Whether other nodes may be running @group in place of this node. Nothing replaces a harmless instance. */
 gboolean
 cs_engine_may_be_replaced (CsEngine *self, CsGroup *group)
 {
+  if (cs_lease_is_irrelevant (self, group))
+    return group->clone == NULL && !cs_group_is_clone (group)
+           && (cs_unfenced_may_be_replaced (self, group) || (self->lease->is_over && !cs_lease_runs_on (self)));
   return cs_unfenced_may_be_replaced (self, group);
 }
 

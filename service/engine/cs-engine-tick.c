@@ -54,6 +54,8 @@ timer_went_off (CsEngine *self, CsTimerKind kind, const char *id)
       if (group != NULL)
         end_start_delay (self, group);
       break;
+    case CS_TIMER_STAND_IN:
+    case CS_TIMER_LINK:
     case CS_TIMER_OVERDUE:
     case CS_TIMER_PENDING:
     case CS_TIMER_PROBE:
@@ -70,6 +72,7 @@ timer_went_off (CsEngine *self, CsTimerKind kind, const char *id)
       return;
     case CS_TIMER_MIGRATION:
     case CS_TIMER_TRY_AGAIN:
+      self->due->lease_promise = TRUE;
       cs_due_mark_all (self);
       cs_engine_mark_all (self);
       return;

@@ -4,15 +4,11 @@
 #include <string.h>
 
 #include "cluster-error.h"
-#include "cs-abandon.h"
 #include "cs-action.h"
 #include "cs-activity.h"
 #include "cs-attribute-watch.h"
 #include "cs-calls.h"
-#include "cs-clone-release.h"
-#include "cs-clone-state.h"
 #include "cs-commit.h"
-#include "cs-conditions.h"
 #include "cs-coordinator.h"
 #include "cs-deadlines.h"
 #include "cs-definition-sync.h"
@@ -20,6 +16,7 @@
 #include "cs-doubt.h"
 #include "cs-drain.h"
 #include "cs-due.h"
+#include "cs-engine-groups.h"
 #include "cs-engine-state.h"
 #include "cs-engine.h"
 #include "cs-failback.h"
@@ -27,28 +24,25 @@
 #include "cs-gathering.h"
 #include "cs-gossip.h"
 #include "cs-group-links.h"
-#include "cs-handover.h"
 #include "cs-hearing.h"
+#include "cs-holder-check.h"
 #include "cs-instance-gossip.h"
-#include "cs-instance.h"
 #include "cs-instances.h"
 #include "cs-invariants.h"
 #include "cs-jobs.h"
 #include "cs-last-ran.h"
 #include "cs-last-resort.h"
+#include "cs-lease-promise.h"
 #include "cs-lease.h"
 #include "cs-listening.h"
 #include "cs-local-state.h"
-#include "cs-migration-queue.h"
+#include "cs-lost-link.h"
 #include "cs-migration-steps.h"
 #include "cs-monitoring.h"
-#include "cs-moves.h"
 #include "cs-ownership.h"
 #include "cs-pair.h"
-#include "cs-phase-keeper.h"
 #include "cs-plan.h"
 #include "cs-presence.h"
-#include "cs-probe-decide.h"
 #include "cs-probe-gossip.h"
 #include "cs-probe-local.h"
 #include "cs-probe-state.h"
@@ -57,16 +51,11 @@
 #include "cs-reach-gossip.h"
 #include "cs-reach-keeper.h"
 #include "cs-reach-observer.h"
-#include "cs-reason.h"
-#include "cs-reconcile.h"
 #include "cs-record.h"
-#include "cs-remote-state.h"
 #include "cs-resource-config.h"
-#include "cs-retry.h"
 #include "cs-review-gossip.h"
 #include "cs-review-schedule.h"
 #include "cs-reviews.h"
-#include "cs-rivals.h"
 #include "cs-roles.h"
 #include "cs-room-keeper.h"
 #include "cs-rule-moves.h"
@@ -77,8 +66,7 @@
 #include "cs-sequence-driver.h"
 #include "cs-shutdown-state.h"
 #include "cs-shutdown.h"
-#include "cs-sick-instance.h"
-#include "cs-sickness.h"
+#include "cs-stand-in.h"
 #include "cs-step-check.h"
 #include "cs-successor.h"
 #include "cs-survivor.h"
@@ -117,6 +105,7 @@ cs_engine_new (CsModel *model)
   self->attributes = cs_attribute_watch_new ();
   self->reach = cs_reach_new ();
   self->observer = cs_observer_new ();
+  self->holder_checks = cs_holder_checks_new ();
   self->drain = g_new0 (CsDrain, 1);
   self->failback = g_new0 (CsFailback, 1);
   self->room = g_new0 (CsRoomKeeper, 1);
@@ -161,6 +150,7 @@ cs_engine_free (CsEngine *self)
   cs_attribute_watch_free (self->attributes);
   cs_reach_free (self->reach);
   cs_observer_free (self->observer);
+  cs_holder_checks_free (self->holder_checks);
   g_free (self->drain);
   g_free (self->failback);
   g_free (self->room);
@@ -181,23 +171,6 @@ cs_engine_get_model (CsEngine *self)
   return self->model;
 }
 
-static void
-derive_group_state (CsEngine *self,
-                    CsGroup  *group)
-{
-  CsGroupState state = cs_conditions_get_state (self, group);
-  g_autoptr(CsWhy) why = cs_reason_of_group (self, group, state);
-
-  cs_gathering_note (self, group, state);
-  if (state == group->state && cs_why_equal (why, group->why))
-    return;
-  cs_rivals_note_state (self, group, state);
-  cs_run_set_group_state (self, group, state, 0);
-  cs_why_store (&group->why, &group->reason, why);
-  cs_model_touch (self->model, CS_OBJECT_GROUP, group->id);
-  cs_gossip_note_group (self, group);
-}
-
 /**
  * cs_engine_start:
  * @self: an engine whose model is loaded
@@ -213,7 +186,7 @@ cs_engine_start (CsEngine      *self,
   g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   self->now = *now;
-  self->is_started = TRUE;
+  self->is_started = self->due->lease_promise = TRUE;
   cs_doubts_load (self);
   cs_safety_refresh_nodes (self->model);
   cs_probes_start (self);
@@ -276,6 +249,7 @@ cs_engine_report (CsEngine      *self,
   if (report->kind == CS_REPORT_SETTLED)
     {
       self->is_settled = TRUE;
+      self->settled_us = now->steady_us;
       cs_activity_note_stop (self);
       cs_engine_mark_all (self);
       return;
@@ -287,7 +261,7 @@ cs_engine_report (CsEngine      *self,
       cs_local_state_take_health (self, report);
       if (resource != NULL && cs_instances_is_local (self, resource))
         cs_engine_touch_resource (self, resource); /* its dependents may have to leave */
-      if (resource != NULL && resource->group != NULL && cs_rule_moves_get_request (resource) != NULL)
+      if (resource != NULL && resource->group != NULL && (cs_rule_moves_get_request (resource) != NULL || cs_lost_link_is_reported (resource)))
         cs_engine_mark_group (self, resource->group);
       cs_problem_watch_note_group (self, resource != NULL ? resource->group : NULL);
       return;
@@ -300,6 +274,8 @@ cs_engine_report (CsEngine      *self,
   if (cs_definition_sync_take_report (self, report) || cs_step_check_take_report (self, report)
       || cs_review_schedule_take_report (self, report))
     return;
+  if (report->kind == CS_REPORT_ATTACHED)
+    cs_stand_in_note_attached (self, report);
   cs_roles_report (self, report);
   if (report->kind == CS_REPORT_PROBED)
     cs_probes_report (self, report);
@@ -322,7 +298,7 @@ cs_engine_look (CsEngine      *self,
 {
   self->now = *now;
   cs_probes_note_types (self);
-  self->reach->is_stale = TRUE;
+  self->reach->is_stale = self->due->lease_promise = TRUE;
   cs_review_schedule_all (self);
   self->due->coordinator |= cs_model_get_clones (self->model)->len > 0 || cs_group_links_is_any_enforcing (self->model);
   cs_engine_mark_all (self);
@@ -342,68 +318,6 @@ cs_engine_get_config (CsEngine   *self,
   CsResource *resource = cs_model_get_resource (self->model, resource_id);
 
   return resource != NULL ? cs_resource_config_new (self, resource, FALSE) : NULL;
-}
-
-static void
-look_at_group (CsEngine *self,
-               CsGroup  *group)
-{
-  cs_handover_look (self, group);
-  cs_room_keeper_note_group (self, group);
-  cs_migration_steps_look (self, group);
-  cs_abandon_look (self, group);
-  if (!cs_ownership_is_mine (self, group))
-    {
-      cs_last_ran_look (self, group);
-      cs_remote_state_show_group (self, group);
-      cs_sick_instance_note_peer (self, group);
-      cs_probes_look_at_group (self, group);
-      cs_definition_sync_look (self, group);
-      return;
-    }
-  cs_probes_look_at_group (self, group);
-  cs_moves_check_target (self, group);
-  cs_rule_moves_look (self, group);
-  cs_retry_look (self, group);
-  if (group->part == CS_PART_PRIMARY && self->is_settled)
-    cs_roles_adopt (self, group);
-  cs_rivals_look (self, group);
-  cs_sickness_look (self, group);
-  cs_phase_keeper_look (self, group);
-  cs_reconcile_group (self, group);
-  derive_group_state (self, group);
-  cs_last_ran_look (self, group);
-  if (group->part != CS_PART_NONE)
-    cs_clone_release_look (self, group);
-  cs_migration_queue_look (self, group);
-  cs_definition_sync_look (self, group);
-  cs_moves_look (self, group);
-}
-
-/* Adds the ids of the groups to the set @reconciled, unless that is NULL. */
-static void
-reconcile_dirty_groups (CsEngine   *self,
-                        GHashTable *reconciled)
-{
-  while (self->runs->dirty->len > 0 || cs_room_keeper_look (self))
-    {
-      CsGroup *group = cs_engine_take_dirty (self);
-
-      if (group == NULL)
-        continue;
-      if (reconciled != NULL)
-        g_hash_table_add (reconciled, g_strdup (group->id));
-      cs_problem_watch_note_group (self, group);
-      cs_jobs_note_group (self, group);
-      if (cs_group_is_clone (group))
-        cs_clone_state_derive (self, group);
-      else
-        look_at_group (self, group);
-      if (group->part == CS_PART_INSTANCE)
-        cs_instance_look (self, group);
-      if (group->clone != NULL)
-        cs_engine_touch_group (self, group->clone);
-    }
 }
 
 /**
@@ -432,7 +346,7 @@ cs_engine_take_actions (CsEngine      *self,
   cs_reach_keeper_look (self);
   cs_successor_look (self);
   has_news = self->runs->dirty->len > 0;
-  reconcile_dirty_groups (self, reconciled);
+  cs_engine_reconcile_groups (self, reconciled);
   cs_doubt_record_look (self, has_news);
   cs_drain_look (self);
   cs_failback_look (self);
@@ -442,6 +356,7 @@ cs_engine_take_actions (CsEngine      *self,
   cs_sbd_check_look (self);
   cs_coordinator_look (self);
   cs_self_fencing_look (self);
+  cs_lease_promise_look (self);
   cs_jobs_look (self);
   cs_sequence_driver_look (self);
   cs_last_ran_retry (self);

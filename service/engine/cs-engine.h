@@ -30,6 +30,8 @@ void       cs_engine_set_lease    (CsEngine *self, gint64 from_us, gint64 until_
 void       cs_engine_set_watchdog (CsEngine *self, const char *watchdog, guint timeout_ms, const CsClock *now);
 gint64     cs_engine_get_deadline (CsEngine *self);
 gint64     cs_engine_get_lease_end (CsEngine *self);
+gboolean   cs_engine_is_past_lease (CsEngine *self);
+gboolean   cs_engine_needs_traits (CsEngine *self);
 gboolean   cs_engine_may_be_replaced (CsEngine *self, CsGroup *group);
 void       cs_engine_withdraw     (CsEngine *self, const CsClock *now);
 gboolean   cs_engine_is_counted_on (CsEngine *self);

@@ -6,6 +6,7 @@
 #include "cs-clone.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
+#include "cs-harmless.h"
 #include "cs-invariants.h"
 #include "cs-lease.h"
 #include "cs-object-keys.h"
@@ -76,8 +77,11 @@ check_order (CsEngine *self, const CsOrder *order)
   require (self->is_settled, name, "nothing is started before the monitors have reattached");
   require (cs_ownership_may_run_here (self, resource->group), name, "only a host of the group starts a resource");
   require (cs_lease_is_held (self) || (order->kind == CS_ORDER_ONLINE && cs_lease_may_restart (self, resource)), name,
-           "nothing is started without a lease, except for a restart on one of two voters");
-  require (cs_activity_needs_watchdog (self), name, "a node that starts a resource does not count as idle");
+           "nothing is started without a lease, except for a restart or a stand-in");
+  require (resource->group->stand_in == NULL || cs_harmless_is_group (self->model, resource->group), name,
+           "a stand-in starts only what is harmless");
+  require (cs_activity_needs_watchdog (self) || cs_lease_is_irrelevant (self, resource->group), name,
+           "a node that starts a resource does not count as idle");
   if (order->kind == CS_ORDER_PROMOTE)
     require (cs_clone_get_primary (resource->group->clone, resource->group->node) != NULL, name,
              "only the owner of a primary role promotes its instance");
@@ -111,7 +115,7 @@ check_resources (CsEngine *self, CsGroup *group)
   gboolean may_have_copy = is_host || !self->is_settled || cs_engine_group_run (group)->migration.is_host;
   /* Later, a monitor may reattach or OnLeaseLost may change, and the resources then stop in order. */
   gboolean has_lease_just_ended =
-    lease->is_over && lease->terminated_us == self->now.steady_us && !cs_lease_runs_on (self);
+    lease->is_over && lease->terminated_us == self->now.steady_us && !cs_lease_keeps (self, group);
 
   for (guint i = 0; i < group->resources->len; i++)
     {

@@ -144,7 +144,7 @@ report_cb (CsMonitors *monitors,
   CsClock now = cs_service_read_clock ();
 
   /* Until its module has been asked, a guest would look unable to migrate, and be stopped. */
-  if (report->kind == CS_REPORT_SETTLED && !self->are_types_known && is_any_group_moving (self))
+  if (report->kind == CS_REPORT_SETTLED && !self->are_types_known && (is_any_group_moving (self) || cs_engine_needs_traits (self->engine)))
     {
       self->is_settling = TRUE;
       return;

@@ -92,6 +92,8 @@ cs_service_leave (CsService *self)
 void
 cs_service_look_whether_withdrawn (CsService *self)
 {
+  if (cs_engine_is_past_lease (self->engine) && cs_lease_record_load_end (self->options.run_dir) != G_MAXINT64)
+    cs_lease_record_drop_end (self->options.run_dir);
   if (self->leaving_id == 0 || cs_engine_is_counted_on (self->engine))
     return;
   g_source_remove (self->leaving_id);

@@ -177,7 +177,7 @@ const char *
 cs_group_get_shown_owner (CsGroup *group)
 {
   if (!cs_group_is_clone (group))
-    return cs_group_get_owner (group);
+    return cs_group_get_holder (group);
   for (guint i = 0; i < group->primaries->len; i++)
     if (*cs_group_get_owner (group->primaries->pdata[i]) != '\0')
       return cs_group_get_owner (group->primaries->pdata[i]);

@@ -178,3 +178,10 @@ cs_group_is_desired (CsGroup *group)
 {
   return cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE);
 }
+
+/* Returns the id of the node that runs the group, as far as this node knows: its owner, unless this node stands in. */
+const char *
+cs_group_get_holder (CsGroup *self)
+{
+  return self->stand_in != NULL ? self->stand_in : cs_group_get_owner (self);
+}

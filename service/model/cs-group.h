@@ -76,6 +76,7 @@ extern const CsPartTraits cs_parts[];
  * @instances: (nullable) (element-type CsGroup): of a clone: one for each node, in the order of the nodes' ids
  * @primaries: (nullable) (element-type CsGroup): of a clone: its primary roles
  * @is_provisional: a trial has created this part
+ * @stand_in: (nullable): the id of this node, while it runs the group on its own judgment; see cs-stand-in.c
  * @engine: what the engine keeps about it
  */
 typedef struct _CsGroup
@@ -97,6 +98,7 @@ typedef struct _CsGroup
   GPtrArray *instances;
   GPtrArray *primaries;
   gboolean is_provisional;
+  const char *stand_in;
 
   gpointer engine;
   GDestroyNotify engine_free;
@@ -106,6 +108,7 @@ CsGroup    *cs_group_new             (const char *id, const CsPropertyTable *tab
 void        cs_group_free            (CsGroup *self);
 const char *cs_group_get_name        (CsGroup *self);
 const char *cs_group_get_owner       (CsGroup *self);
+const char *cs_group_get_holder      (CsGroup *self);
 const char *cs_group_state_to_string (CsGroupState state);
 CsGroupState cs_group_derive_state   (CsGroup *self);
 gboolean    cs_group_is_held         (CsGroup *self);

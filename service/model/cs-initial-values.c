@@ -7,12 +7,13 @@
 
 /* Commands and configuration files share these values. */
 
+/* @model is NULL for a cluster that is being created. */
 const CsInitialValue *
-cs_initial_value_for_cluster (void)
+cs_initial_value_for_cluster (CsModel *model)
 {
-  static const CsInitialValue fence = { "OnStopFailure", "fence" };
+  static const CsInitialValue fence = { "OnStopFailure", "fence" }, all = { "OnLeaseLost", "auto", &fence };
 
-  return &fence;
+  return model == NULL || cs_level_is_reached (model, CS_LEVEL_6) ? &all : &fence;
 }
 
 /* Returns NULL if a resource of @type (nullable) has none. */
@@ -24,4 +25,13 @@ cs_initial_value_for_resource (CsModel *model, const CsResourceType *type)
   if (type == NULL || type->traits == NULL || !cs_level_is_reached (model, CS_LEVEL_5))
     return NULL;
   return g_hash_table_contains (type->traits, CS_TRAIT_SAFE_WITHOUT_FENCING) ? &safe : NULL;
+}
+
+/* Returns the value of @property in the list @values (nullable), or NULL. */
+const char *
+cs_initial_value_find (const CsInitialValue *values, const char *property)
+{
+  while (values != NULL && !g_str_equal (values->property, property))
+    values = values->next;
+  return values != NULL ? values->value : NULL;
 }

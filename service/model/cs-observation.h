@@ -6,16 +6,17 @@
 G_BEGIN_DECLS
 
 /*
- * The two type controls with which a node looks at a virtual IP address from outside. See docs/outside-checks.md.
+ * The type controls with which a node looks at a virtual IP address from outside. See docs/outside-checks.md.
  *
  * The monitor host answers CS_OBSERVE_REQUEST for every type. Its input is url s, address s, timeout-ms u and
  * port-only b. Its output is result u (a CsRequestResult) and message s.
  *
  * A module of the class "network" may answer CS_OBSERVE_PATH. Its input is the private properties of the address, and
- * optionally peer s. Its output is described in docs/resource-api.md.
+ * optionally peer s. CS_OBSERVE_HOLDER takes the same properties. Their outputs are described in docs/resource-api.md.
  */
 #define CS_OBSERVE_REQUEST "org.cluster.request"
 #define CS_OBSERVE_PATH "check-path"
+#define CS_OBSERVE_HOLDER "check-holder"
 
 /* The values are on the wire. */
 typedef enum

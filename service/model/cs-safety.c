@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-group-links.h"
+#include "cs-harmless.h"
 #include "cs-key.h"
 #include "cs-level.h"
 #include "cs-model-private.h"
@@ -170,7 +171,7 @@ has_spare_votes (CsModel *model)
 gboolean
 cs_safety_covers_cluster (CsModel *model)
 {
-  gboolean has_any = FALSE;
+  gboolean has_any = FALSE, has_spare = has_spare_votes (model);
   GHashTableIter iter;
   CsGroup *group;
 
@@ -181,9 +182,11 @@ cs_safety_covers_cluster (CsModel *model)
         continue;
       if (has_any ? find_own_unsafe (group) != NULL : !cs_safety_is_safe (model, group))
         return FALSE;
+      if (!has_spare && !cs_harmless_needs_no_quorum (model, group))
+        return FALSE;
       has_any = TRUE;
     }
-  return has_any && has_spare_votes (model);
+  return has_any;
 }
 
 /* Whether @group, or its primary, was left running on a node whose service has stopped. */
@@ -224,6 +227,8 @@ cs_safety_get_protection (CsModel *model, CsGroup *group)
   if (n_protected == n_hosts)
     return "fencing";
   if (cs_safety_is_safe (model, group) && has_spare_votes (model) && !is_left_running (model, group))
+    return "safe";
+  if (!has_spare_votes (model) && cs_harmless_needs_no_quorum (model, group))
     return "safe";
   if (cs_safety_is_waived (model, group) && has_spare_votes (model))
     return "unfenced";
@@ -280,7 +285,9 @@ concerns_all_groups (const char *key)
 static gboolean
 note_group_key (CsModel *model, const char *key)
 {
-  static const char *const names[] = { "Group", "SafeWithoutFencing", "PossibleOwners", "DependsOn", "Clone", NULL };
+  static const char *const names[] = {
+    "Group", "SafeWithoutFencing", "PossibleOwners", "DependsOn", "Clone", "FailoverWithoutQuorum", NULL
+  };
   const CsResource *resource;
   CsKey parts;
 

@@ -65,6 +65,7 @@ model_dep = declare_dependency(
     'cs-rule-syntax.c',
     'cs-rules.c',
     'cs-runtime.c',
+    'cs-harmless.c',
     'cs-safety.c',
     'cs-schema.c',
     'cs-secret.c',

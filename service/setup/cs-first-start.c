@@ -18,15 +18,18 @@ make_cluster (const char *cluster_name,
 {
   CsTransaction *change = cs_transaction_new ();
   g_autofree char *name_key = g_strconcat ("/nodes/", node_id, "/Name", NULL);
-  const CsInitialValue *initial = cs_initial_value_for_cluster ();
-  g_autofree char *initial_key = g_strconcat ("/cluster/", initial->property, NULL);
 
   change->host = g_strdup (node_name);
   change->summary = g_strdup_printf (_("Cluster “%s” created with node “%s”"), cluster_name, node_name);
   cs_transaction_add_condition (change, CS_CONDITION_ABSENT, "/cluster/Name", NULL, 0);
   cs_transaction_set (change, "/cluster/Name", g_variant_new_string (cluster_name));
   cs_transaction_set (change, "/cluster/Id", g_variant_new_string (cluster_id));
-  cs_transaction_set (change, initial_key, g_variant_new_string (initial->value));
+  for (const CsInitialValue *initial = cs_initial_value_for_cluster (NULL); initial != NULL; initial = initial->next)
+    {
+      g_autofree char *key = g_strconcat ("/cluster/", initial->property, NULL);
+
+      cs_transaction_set (change, key, g_variant_new_string (initial->value));
+    }
   cs_transaction_set (change, name_key, g_variant_new_string (node_name));
   cs_transaction_add_event (change, cs_event_new (g_get_real_time (), CS_EVENT_NOTICE, "cluster-created", "/org/cluster/Cluster", cluster_name, NULL, NULL, change->summary));
   return change;

@@ -116,7 +116,7 @@ is_exact (guint format, const ClusterPropertySpec *spec, guint before)
     return before != DEFAULT
            && g_regex_match_simple ("^(RestartThreshold|PendingTimeout|HealthCheck.)", spec->name, 0, 0);
   return !g_regex_match_simple ("(''|\\[\\]|\\{\\})$", spec->fallback, 0, 0)
-         && !g_regex_match_simple ("OnStopFailure|SafeWithoutFencing", spec->name, 0, 0);
+         && !g_regex_match_simple ("OnLeaseLost|OnStopFailure|SafeWithoutFencing", spec->name, 0, 0);
 }
 
 static void

@@ -45,6 +45,12 @@ foreach name : ['abandon', 'capacity', 'cost', 'crowded', 'conflicts', 'depend',
     suite: 'engine')
 endforeach
 
+test('engine-isolation', executable('test-engine-isolation', 'test-engine-isolation.c', 'isolation-fixture.c', include_directories: root_inc,
+  dependencies: team_dep), env: ['CK_TIMEOUT_MULTIPLIER=5'], suite: 'engine', timeout: 120)
+stand_in = executable('test-engine-stand-in', 'test-engine-stand-in.c', 'isolation-fixture.c', include_directories: root_inc, dependencies: team_dep)
+test('engine-stand-in', stand_in, env: ['CK_TIMEOUT_MULTIPLIER=10'], suite: 'engine', timeout: 120)
+test('engine-stand-in-long', stand_in, env: ['CLUSTER_SIMULATION_SEEDS=300', 'CK_TIMEOUT_MULTIPLIER=100'], suite: ['simulation', 'long'], timeout: 1200)
+
 tied_primaries = executable('test-engine-tied-primaries', 'test-engine-tied-primaries.c', include_directories: root_inc, dependencies: team_dep)
 test('engine-tied-primaries', tied_primaries, suite: ['engine', 'slow'], timeout: 300)
 test('engine-tied-primaries-long', tied_primaries, env: ['CLUSTER_SIMULATION_SEEDS=250', 'CK_TIMEOUT_MULTIPLIER=20'],

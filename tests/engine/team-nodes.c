@@ -69,7 +69,7 @@ membership_of (Team     *self,
     if (self->nodes[i].has_left_ring)
       g_ptr_array_add (membership->left_ring, g_strdup (self->nodes[i].id));
   for (guint i = 0; i < self->n_nodes; i++)
-    if (self->hears_machines && self->nodes[i].is_on && self->nodes[i].is_connected)
+    if (self->hears_machines && self->nodes[i].is_on && (node->is_connected ? self->nodes[i].is_connected : &self->nodes[i] == node && !node->has_left_ring))
       g_ptr_array_add (membership->machines, g_strdup (self->nodes[i].id));
   membership->leads_since_us = membership->leads ? self->leads_since_us : 0;
   membership->has_votes = TRUE;

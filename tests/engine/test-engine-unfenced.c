@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-engine-state.h"
+#include "cs-level.h"
 #include "cs-presence.h"
 #include "cs-protection.h"
 #include "cs-safety.h"
@@ -165,9 +166,23 @@ START_TEST (a_node_that_returns_stops_its_copy_and_rejoins)
 }
 END_TEST
 
-START_TEST (a_fence_device_is_used_and_its_failure_is_survived)
+START_TEST (a_slow_fence_device_is_not_awaited)
 {
   begin ();
+  add_fence_device ();
+  team->fence_ms = 3000;
+  team_power_off (team, 2);
+  team_run (team, 1000);
+  ck_assert_uint_eq (team->fences, 1);
+  assert_taken_over ();
+}
+END_TEST
+
+START_TEST (level_5_awaits_the_first_attempt_at_fencing)
+{
+  begin ();
+  for (guint i = 0; i < team->n_nodes; i++)
+    cs_level_set (team->nodes[i].model, CS_LEVEL_5);
   add_fence_device ();
   team->fence_ms = 3000;
   team->fence = FENCE_FAILS;
@@ -355,7 +370,8 @@ main (void)
     the_protection_follows_the_groups,
     two_nodes_have_no_majority_to_take_over,
     a_node_that_returns_stops_its_copy_and_rejoins,
-    a_fence_device_is_used_and_its_failure_is_survived,
+    a_slow_fence_device_is_not_awaited,
+    level_5_awaits_the_first_attempt_at_fencing,
     a_copy_that_outlives_its_lease_needs_fencing,
     a_restart_of_corosync_moves_nothing,
     an_isolated_node_knows_that_a_safe_group_may_run_elsewhere,

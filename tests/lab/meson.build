@@ -46,6 +46,7 @@ test('group-dependencies', bash, args: [files('test-group-dependencies.sh'), mes
 test('connectivity', bash, args: [files('test-connectivity.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('outside', bash, args: [files('test-outside.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 test('without-fencing', bash, args: [files('test-without-fencing.sh'), meson.project_build_root()], suite: ['lab', 'tier1'], timeout: 600)
+test('without-quorum', bash, args: [files('test-without-quorum.sh'), meson.project_build_root()], suite: ['lab', 'tier2'], timeout: 600)
 test('clones', bash, args: [files('test-clones.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('fencing', bash, args: [files('test-fencing.sh'), meson.project_build_root()], suite: ['lab', 'tier1'], timeout: 600, priority: 20)
 test('drill', bash, args: [files('test-drill.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)

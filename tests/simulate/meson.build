@@ -59,6 +59,9 @@ test('simulate-cluster-engines', simulate_cluster, args: ['--engines', '--count=
 test('simulate-cluster-fast', simulate_cluster, args: ['--fast', '--count=30'], suite: 'simulation', timeout: 400)
 test('simulate-cluster-operator', simulate_cluster, args: ['--operator', '--count=30'], suite: 'simulation', timeout: 400)
 test('simulate-cluster-guests', simulate_cluster, args: '--guests', suite: 'simulation', timeout: 400)
+test('simulate-cluster-isolation', simulate_cluster, args: ['--isolation', '--count=20'], suite: 'simulation', timeout: 400)
+test('simulate-cluster-isolation-long', simulate_cluster, args: ['--isolation', '--count=300', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
+test('simulate-cluster-isolated-guests', simulate_cluster, args: ['--isolation', '--guests', '--count=10'], suite: 'simulation', timeout: 400)
 test('simulate-cluster-unfenced', simulate_cluster, args: ['--unfenced', '--count=20'], suite: 'simulation', timeout: 400)
 test('simulate-cluster-handover', simulate_cluster, args: ['--handover', '--count=20'], suite: 'simulation', timeout: 400)
 test('simulate-cluster-health', simulate_cluster, args: ['--health', '--count=20'], suite: 'simulation', timeout: 400)
@@ -82,7 +85,7 @@ mutated += 'mutated-cs-witness-block.c'
 originals += files('../../service/replication/cs-witness-block.c')
 foreach name : ['state/cs-phase.c', 'reconcile/cs-phase-keeper.c', 'local/cs-providers.c',
                 'local/cs-probe-wait.c', 'state/cs-probe-state.c', 'state/cs-doubt.c',
-                'reconcile/cs-roles.c', 'membership/cs-clone-decide.c',
+                'state/cs-lease.c', 'reconcile/cs-roles.c', 'membership/cs-clone-decide.c',
                 'migration/cs-migration-steps.c', 'state/cs-migration.c', 'membership/cs-node-loss.c', 'placement/cs-room.c', 'local/cs-room-grant.c',
                 'recovery/cs-recovery-policy.c', 'recovery/cs-sick-instance.c', 'recovery/cs-stop-failure.c', 'placement/cs-fitness.c']
   mutated += 'mutated-' + name.split('/')[1]

@@ -17,6 +17,9 @@ FILES = ["cs-replica-apply.c", "cs-replica-elect.c", "cs-replica-follow.c", "cs-
 FILES += ["../engine/state/cs-phase.c", "../engine/reconcile/cs-phase-keeper.c", "../engine/local/cs-providers.c"]
 # And those of these with "clones: ".
 FILES += ["../engine/reconcile/cs-roles.c", "../engine/membership/cs-clone-decide.c"]
+# And those of this one with "isolation: ".
+LEASE = "../engine/state/cs-lease.c"
+FILES += [LEASE]
 # And those of these with "operator: ".
 FILES += ["../engine/local/cs-probe-wait.c", "../engine/state/cs-probe-state.c", "../engine/state/cs-doubt.c"]
 # And those of these with "guests: ".
@@ -159,6 +162,10 @@ MUTANTS = [
      [("../engine/recovery/cs-stop-failure.c", "&& !can_fencing_help (", "&& !%s && !can_fencing_help (")]),
     ("health: standby: a failed start does not count against a node",
      [("../engine/placement/cs-fitness.c", "!cs_failed_starts_find_failure (", "%s || !cs_failed_starts_find_failure (")]),
+    ("isolation: a group that needs fencing counts as harmless",
+     [(LEASE, "? cs_harmless_is_group (", "? %s || cs_harmless_is_group (")]),
+    ("isolation: a group that needs fencing stops with the lease",
+     [(LEASE, "!self->lease->is_promising", "!%s && !self->lease->is_promising")]),
 ]
 
 

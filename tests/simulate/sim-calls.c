@@ -47,6 +47,8 @@ add_names (Sim           *self,
     sim_servers_add (self->story, transaction);
   else if ((self->story->way & SIM_ENGINES) != 0)
     sim_groups_add (self->story, transaction);
+  if ((self->story->way & SIM_ISOLATION) != 0)
+    cs_transaction_set (transaction, "/cluster/OnLeaseLost", g_variant_new_string ("auto"));
   if (self->story->fence_levels > 0)
     sim_fences_add (self, transaction);
 }

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-engine-state.h"
+#include "cs-lease.h"
+#include "cs-presence.h"
 #include "sim-clones.h"
 #include "sim-guests.h"
 #include "sim-links.h"
@@ -47,6 +50,8 @@ static gboolean
 is_safe (const SimStory *story,
          guint           group)
 {
+  if ((story->way & SIM_ISOLATION) != 0)
+    return group == SIM_GROUPS - 1;
   return (story->way & SIM_UNFENCED) != 0 && (group > 0 || story->seed % 2 == 0);
 }
 
@@ -121,6 +126,19 @@ check_group (SimNode *node,
       sim_violate (sim, "group %s runs twice, on %u and on %u", groups[group], sim->ran_on[i], node->number);
 }
 
+/* Without a watchdog, the end of a lease spares a group that needs fencing, once the node has said so in the log. */
+static void
+check_kept (SimNode *node)
+{
+  CsEngine *engine = node->machine->host->engine;
+  CsResource *resource = engine != NULL ? cs_model_get_resource (engine->model, resources[0]) : NULL;
+
+  if (resource != NULL && engine->lease->terminated_us == engine->now.steady_us && !engine->lease->is_promising
+      && g_strcmp0 (resource->detail, "terminated because this node lost quorum") == 0
+      && !cs_lease_is_stop_promised (cs_presence_get_local_node (engine), resource->group))
+    sim_violate (node->sim, "%u stops a group that no other node could take", node->number);
+}
+
 /* After each step in which @node can have started something. What starts or stops, or was left by a monitor, counts as running. */
 void
 sim_groups_check (SimNode *node)
@@ -143,7 +161,9 @@ sim_groups_check (SimNode *node)
         count_move (node, sim->ran_on[i]);
       sim->ran_on[i] = node->number;
     }
-  if (sim_manual_is_used (sim->story) || (sim->story->way & SIM_UNFENCED) != 0) /* the operator or a stale copy may break these rules */
+  if ((sim->story->way & SIM_ISOLATION) != 0 && !sim->story->has_watchdogs)
+    check_kept (node);
+  if (sim_manual_is_used (sim->story) || (sim->story->way & (SIM_UNFENCED | SIM_ISOLATION)) != 0) /* the operator or a stale copy may break these rules */
     return;
   sim_links_check (sim);
   sim_clones_check (sim);

@@ -218,6 +218,21 @@ draw_engines (SimStory  *self,
   self->call_us *= 10;
 }
 
+/* All nodes lose each other at once, for longer than a lease unless another fault joins them. */
+static void
+draw_switch_reboot (SimStory  *self,
+                    SimRandom *random)
+{
+  gint64 at = self->calm_at - sim_random_spread (random, 12 * SIM_S, 30 * SIM_S);
+
+  self->has_watchdogs = sim_random_hits (random, 400);
+  if (sim_random_hits (random, 400))
+    return;
+  self->n_faults = MIN (self->n_faults, SIM_FAULTS_MAX - self->n_nodes);
+  for (guint32 node = 1; node <= self->n_nodes; node++)
+    self->faults[self->n_faults++] = (SimFault) { at, SIM_FAULT_ISOLATE, node };
+}
+
 /* Guests bring their own faults, and need a cluster that works most of the time. */
 static void
 thin_out (SimStory  *self,
@@ -277,6 +292,8 @@ sim_story_draw (SimStory *self,
     self->has_watchdogs = self->fence_levels = 0;
   if ((way & SIM_GUESTS) != 0)
     thin_out (self, &random);
+  if ((way & SIM_ISOLATION) != 0)
+    draw_switch_reboot (self, &random);
   if (sim_handover_is_used (self))
     sim_handover_draw (self, &random);
 }

@@ -75,7 +75,8 @@ explain (const SimTotal *total,
   sim_runner_shorten (&story, 60);
   sim_story_print (&story);
   sim_runner_try (&story, violation, sizeof violation, FALSE);
-  printf ("so it still fails: %s\nall that happens in it: simulate-cluster --seed %" G_GUINT64_FORMAT " --story%s\n", violation, total->failed_seed,
+  printf ("so it still fails: %s\nall that happens in it: simulate-cluster --seed %" G_GUINT64_FORMAT " --story%s%s\n", violation, total->failed_seed,
+          (way & SIM_ISOLATION) != 0 ? " --isolation" : "",
           (way & SIM_HEALTH) != 0 ? " --health" : (way & SIM_HANDOVER) != 0 ? " --handover" : (way & SIM_UNFENCED) != 0 ? " --unfenced" : (way & SIM_GUESTS) != 0 ? " --guests" : (way & SIM_MANUAL) != 0 ? " --operator" : (way & SIM_FAST) != 0 ? " --fast" : way == SIM_ENGINES ? " --engines" : "");
 }
 
@@ -151,6 +152,7 @@ main (int    argc,
   g_autoptr(GError) error = NULL;
   gint64 seed = 1000, count = -1, seconds = -1;
   gboolean told = FALSE, shortens = FALSE, has_engines = FALSE, is_fast = FALSE, has_operator = FALSE, has_guests = FALSE, is_unfenced = FALSE, hands_over = FALSE, has_checks = FALSE;
+  gboolean isolates = FALSE;
   guint way;
   const GOptionEntry entries[] = {
     { "seed", 0, 0, G_OPTION_ARG_INT64, &seed, "Begin with this seed", "N" },
@@ -161,6 +163,7 @@ main (int    argc,
     { "engines", 0, 0, G_OPTION_ARG_NONE, &has_engines, "Whole services, with groups, watchdogs and fence devices", NULL },
     { "fast", 0, 0, G_OPTION_ARG_NONE, &is_fast, "The same, with the short leases of Detection=fast", NULL },
     { "operator", 0, 0, G_OPTION_ARG_NONE, &has_operator, "Whole services, and an operator who works by hand in maintenance mode", NULL },
+    { "isolation", 0, 0, G_OPTION_ARG_NONE, &isolates, "Whole services with OnLeaseLost=auto, and a switch that reboots; also with --guests", NULL },
     { "guests", 0, 0, G_OPTION_ARG_NONE, &has_guests, "Whole services, and guests that migrate live", NULL },
     { "unfenced", 0, 0, G_OPTION_ARG_NONE, &is_unfenced, "Whole services without fencing, and groups that are safe without it", NULL },
     { "handover", 0, 0, G_OPTION_ARG_NONE, &hands_over, "Two whole services with a witness that shut down one after the other", NULL },
@@ -184,6 +187,7 @@ main (int    argc,
     way = SIM_ENGINES | SIM_HANDOVER;
   if (has_checks)
     way = SIM_ENGINES | SIM_HEALTH;
+  way |= isolates ? SIM_ENGINES | SIM_ISOLATION : 0;
   if (count < 0)
     count = seconds >= 0 ? 0 : (has_engines ? ENOUGH : has_guests ? 30 : 100) / (is_slow ? 20 : 1);
   if (seconds < 0)

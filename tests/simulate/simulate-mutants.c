@@ -62,6 +62,8 @@ is_found (guint mutant)
     way = SIM_ENGINES | SIM_ONLY_CLONES;
   if (g_str_has_prefix (sim_mutants[mutant - 1].name, "operator: "))
     way = SIM_ENGINES | SIM_MANUAL;
+  if (g_str_has_prefix (sim_mutants[mutant - 1].name, "isolation: "))
+    way = SIM_ENGINES | SIM_ISOLATION;
   if (g_str_has_prefix (sim_mutants[mutant - 1].name, "guests: "))
     way = SIM_ENGINES | SIM_GUESTS;
   if (g_str_has_prefix (sim_mutants[mutant - 1].name, "health: "))

@@ -10,6 +10,7 @@
 #include "cs-definitions.h"
 #include "cs-engine-state.h"
 #include "cs-lease-expiry.h"
+#include "cs-lease.h"
 #include "cs-live-moves.h"
 #include "cs-local-state.h"
 #include "cs-maintenance-state.h"
@@ -31,7 +32,7 @@
 static CsNode *
 get_owner (const CsRunCheck *check)
 {
-  return cs_model_get_node (check->engine->model, cs_group_get_owner (check->group));
+  return cs_model_get_node (check->engine->model, cs_group_get_holder (check->group));
 }
 
 static CsWhy *
@@ -175,7 +176,7 @@ check_node (const CsRunCheck *check)
     return CS_RUN_ALLOWED;
   if (node == NULL)
     return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_new (_("the group has no owner"), NULL));
-  if (!node->is_up)
+  if (!node->is_up && !(node->is_local && cs_lease_may_restart (check->engine, check->resource)))
     return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_printf (_("node “%s” is not up"), cs_node_get_name (node)));
   if (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
     return CS_RUN_REFUSE (
@@ -197,7 +198,7 @@ check_rules (const CsRunCheck *check)
   CsModel *model = check->engine->model;
   CsRunVerdict verdict = CS_RUN_BLOCKED;
 
-  if (!cs_placement_rules_exclude_owner (model, check->group))
+  if (check->group->stand_in != NULL || !cs_placement_rules_exclude_owner (model, check->group))
     return CS_RUN_ALLOWED;
   if (check->question == CS_QUESTION_STAY && cs_placement_rules_evict (model, check->group)
       && !cs_live_moves_keep_running (check->engine, check->group))
@@ -296,6 +297,9 @@ static const struct
 static CsRunVerdict
 find (const CsRunCheck *check, CsRunTopic topics, CsRunVerdict wanted)
 {
+  /* The other conditions need the log. cs-stand-in.c has decided in their place. */
+  if (check->group->stand_in != NULL)
+    topics &= CS_TOPIC_CONTROL | CS_TOPIC_NODE | CS_TOPIC_DEPENDENCIES | CS_TOPIC_ORDER;
   for (gsize i = 0; i < G_N_ELEMENTS (conditions); i++)
     if ((conditions[i].questions & check->question) && (conditions[i].topic & topics))
       {

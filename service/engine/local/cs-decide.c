@@ -29,7 +29,7 @@ static CsNode *
 owner_of (CsEngine   *self,
           CsResource *resource)
 {
-  return resource->group != NULL ? cs_model_get_node (self->model, cs_group_get_owner (resource->group)) : NULL;
+  return resource->group != NULL ? cs_model_get_node (self->model, cs_group_get_holder (resource->group)) : NULL;
 }
 
 static gboolean

@@ -34,8 +34,12 @@ is_any_stopping (CsEngine *self)
   g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   for (guint i = 0; i < resources->len; i++)
-    if (cs_engine_resource_run (resources->pdata[i])->here == CS_RESOURCE_OFFLINE_PENDING)
-      return TRUE;
+    {
+      CsResource *resource = resources->pdata[i];
+
+      if (cs_engine_resource_run (resource)->here == CS_RESOURCE_OFFLINE_PENDING && (resource->group == NULL || !cs_lease_keeps (self, resource->group)))
+        return TRUE;
+    }
   return FALSE;
 }
 
@@ -87,7 +91,7 @@ cs_last_resort_look (CsEngine *self)
     }
   if (!counts_as_stopped (self))
     return;
-  is_down = cs_activity_of_node (self) == CS_ACTIVITY_NONE;
+  is_down = !cs_activity_is_dangerous (self);
   if ((!is_down || self->shutdown->is_begun) && !g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_ON_FENCED), "panic"))
     cs_shutdown_begin (self, _("the cluster considers this node fenced (OnFenced)"), FALSE);
   else if (is_down)

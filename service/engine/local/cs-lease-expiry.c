@@ -13,6 +13,7 @@
 #include "cs-local-state.h"
 #include "cs-ownership.h"
 #include "cs-pair.h"
+#include "cs-presence.h"
 #include "cs-run.h"
 #include "cs-self-fencing.h"
 #include "cs-timers.h"
@@ -52,8 +53,13 @@ CsRunVerdict
 cs_lease_check (const CsRunCheck *check)
 {
   CsEngine *self = check->engine;
+  const char *withheld = cs_engine_group_run (check->group)->stand_in.withheld;
   CsRunVerdict verdict = CS_RUN_ALLOWED;
 
+  if (withheld != NULL && cs_ownership_is_mine (self, check->group))
+    return CS_RUN_REFUSE (check,
+                          CS_RUN_MUST_STOP | (self->presence->membership->has_quorum ? CS_RUN_WAITS : CS_RUN_BLOCKED),
+                          cs_why_new (withheld, NULL));
   if (check->question == CS_QUESTION_START && check->resource != NULL && cs_lease_may_restart (self, check->resource))
     return CS_RUN_ALLOWED;
   if (check->question == CS_QUESTION_START)
@@ -63,7 +69,7 @@ cs_lease_check (const CsRunCheck *check)
     return CS_RUN_ALLOWED;
   if (check->resource == NULL && cs_properties_get_boolean (&check->group->properties, CS_GROUP_PERSISTENT_STATE))
     verdict |= CS_RUN_BLOCKED;
-  if (!cs_lease_runs_on (self) && cs_ownership_may_run_here (self, check->group))
+  if (cs_ownership_may_run_here (self, check->group) && !cs_lease_keeps (self, check->group))
     verdict |= CS_RUN_MUST_STOP;
   if (check->why != NULL)
     cs_lease_may_start (self, check->why);
@@ -108,7 +114,7 @@ terminate_now (CsEngine *self, CsResource *resource)
   cs_local_state_terminate (self, resource, _("terminated because this node lost quorum"));
 }
 
-/* Other nodes may now take over, so everything is terminated at once, regardless of dependencies. */
+/* What other nodes may now take over is terminated at once, regardless of dependencies. */
 void
 cs_lease_ended (CsEngine *self)
 {
@@ -120,11 +126,13 @@ cs_lease_ended (CsEngine *self)
   self->lease->is_over = TRUE;
   self->lease->terminated_us = self->is_settled ? self->now.steady_us : 0;
   groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
-  for (guint i = 0; i < groups->len && !cs_lease_runs_on (self); i++)
+  for (guint i = 0; i < groups->len; i++)
     {
       CsGroup *group = groups->pdata[i];
 
-      for (guint j = 0; j < group->resources->len && cs_ownership_may_run_here (self, group); j++)
+      if (!cs_ownership_may_run_here (self, group) || cs_lease_keeps (self, group))
+        continue;
+      for (guint j = 0; j < group->resources->len; j++)
         terminate_now (self, group->resources->pdata[j]);
     }
   cs_engine_mark_all (self);

@@ -144,7 +144,7 @@ cs_live_moves_keep_running (CsEngine *self, CsGroup *group)
       || cs_group_is_maintained (group))
     return FALSE;
   if (cs_ownership_is_moving (group) || cs_migration_is_active (group))
-    return !cs_migration_is_abandoned (self);
+    return !cs_migration_is_abandoned (self, group);
   placement = cs_placement_new (self, NULL);
   return !cs_group_is_held (group)
          && cs_placement_choose (placement, group, CS_PLACE_BEST, cs_group_get_owner (group), &place);

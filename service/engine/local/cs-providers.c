@@ -216,7 +216,7 @@ cs_providers_may_stop (CsEngine *self, CsGroup *group)
   const CsPhaseRun *run = &cs_engine_group_run (group)->phase;
 
   if (run->supply == CS_SUPPLY_SERVING || run->is_unrecorded || !cs_group_links_is_provider (self->model, group)
-      || !cs_lease_is_held (self))
+      || !cs_lease_is_held (self) || group->stand_in != NULL)
     return TRUE;
   return run->supply != CS_SUPPLY_WITHDRAWING && cs_phase_find_user (self, group, TRUE) == NULL;
 }

@@ -60,6 +60,15 @@ cs_self_fencing_has_group (CsEngine *self,
   return longest_ms != 0;
 }
 
+/* A promise stops groups, so OnLeaseLost=auto makes none that the cluster would not rely on. */
+static gboolean
+is_pointless (CsEngine *self)
+{
+  return cs_lease_runs_on (self)
+         || (cs_lease_is_selective (self) && g_strcmp0 (self->watch->watchdog, "hardware") != 0
+             && !cs_properties_get_boolean (cs_model_get_cluster (self->model), CS_CLUSTER_ALLOW_WEAK_WATCHDOG));
+}
+
 /* What this node can keep now; (transfer floating). */
 static GVariant *
 make_promise (CsEngine            *self,
@@ -71,10 +80,10 @@ make_promise (CsEngine            *self,
   gboolean is_idle = !cs_self_fencing_has_group (self, &terminate_ms);
 
   /* The only voter keeps its promise. It costs nothing while no other node can lead, and protects the node as soon as one returns. */
-  if (self->lease->until_us == G_MAXINT64 && !watch->is_withdrawn && watch->timeout_ms != 0 && !cs_lease_runs_on (self)
+  if (self->lease->until_us == G_MAXINT64 && !watch->is_withdrawn && watch->timeout_ms != 0 && !is_pointless (self)
       && before->generation == self->presence->membership->generation && cs_presence_get_only_node (self) == NULL)
     return g_variant_new ("(sut)", watch->watchdog, before->stops_ms, before->generation);
-  if (watch->is_withdrawn || watch->timeout_ms == 0 || lease_ms == 0 || self->lease->from_us == 0 || cs_lease_runs_on (self))
+  if (watch->is_withdrawn || watch->timeout_ms == 0 || lease_ms == 0 || self->lease->from_us == 0 || is_pointless (self))
     return g_variant_new ("(sut)", watch->watchdog != NULL ? watch->watchdog : "none", 0, self->presence->membership->generation);
   sum_ms = cs_protection_make_promise (lease_ms, terminate_ms, watch->timeout_ms);
   /* Without a group the last one's time is as good as any. */

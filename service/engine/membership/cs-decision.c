@@ -17,8 +17,11 @@ cs_decision_get_change (CsDecision *self)
 void
 cs_decision_require_node (CsDecision *self, CsNode *node)
 {
-  if (g_hash_table_add (self->required, node->id))
-    cs_ownership_require_node (self->engine, cs_decision_get_change (self), node);
+  if (!g_hash_table_add (self->required, node->id))
+    return;
+  cs_ownership_require_node (self->engine, cs_decision_get_change (self), node);
+  if (!node->is_up)
+    cs_ownership_require_same (self->engine, self->change, CS_OBJECT_NODE, node->id, "LeasePromise");
 }
 
 /* Whether the node is lost, or becomes lost with this decision. */

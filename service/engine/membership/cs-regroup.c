@@ -5,12 +5,16 @@
 #include "cs-engine-state.h"
 #include "cs-fencing.h"
 #include "cs-gossip.h"
+#include "cs-level.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
 #include "cs-regroup.h"
 #include "cs-run.h"
 
 /* Applies a change of membership to the nodes of the model. */
+
+/* Corosync can pass through smaller memberships while it forms a new one. */
+#define REGROUP_US G_TIME_SPAN_SECOND
 
 static void
 note_absence (CsEngine *self, CsNode *node)
@@ -106,6 +110,24 @@ has_other_machines (const CsMembership *before, const CsMembership *after)
   return FALSE;
 }
 
+/* Returns whether the reachable machines have lost or gained a majority. A survivor or an operator that changes the
+ * voters knows that the others are off, so that is no reunion. */
+static gboolean
+note_majority (CsEngine *self, const CsMembership *before)
+{
+  CsPresence *presence = self->presence;
+  gboolean is_minority = cs_presence_get_margin (self) <= 0;
+
+  if (is_minority == (presence->minority_us != 0))
+    return FALSE;
+  if (!is_minority && self->now.steady_us >= presence->minority_us + REGROUP_US
+      && cs_level_is_reached (self->model, CS_LEVEL_6) && before->voters->len == presence->membership->voters->len
+      && before->generation == presence->membership->generation && !cs_membership_is_pair (before))
+    presence->reunion_us = self->now.steady_us;
+  presence->minority_us = is_minority ? self->now.steady_us : 0;
+  return TRUE;
+}
+
 /* See cs_engine_set_membership(). */
 void
 cs_regroup_set_membership (CsEngine *self, const CsMembership *membership)
@@ -118,6 +140,7 @@ cs_regroup_set_membership (CsEngine *self, const CsMembership *membership)
   for (guint i = 0; i < membership->members->len; i++)
     cs_fencing_seen (self, membership->members->pdata[i]);
   is_changed = note_nodes (self, before);
+  is_changed |= note_majority (self, replaced);
   greet_newcomers (self, before);
   if (before == NULL || before->leads != membership->leads || before->has_quorum != membership->has_quorum
       || g_strcmp0 (before->leader, membership->leader) != 0 || before->voters->len != membership->voters->len

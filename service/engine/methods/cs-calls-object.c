@@ -9,7 +9,9 @@
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-explain.h"
+#include "cs-harmless.h"
 #include "cs-jobs.h"
+#include "cs-level.h"
 #include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
@@ -117,6 +119,26 @@ add_optional_changes (CsEngine       *self,
   return TRUE;
 }
 
+/* The setting is ignored wherever it cannot apply. This only tells the caller so. An empty group may still get its addresses. */
+static gboolean
+check_quorum_setting (CsEngine   *self,
+                      CsRequest  *request,
+                      GVariant   *values,
+                      GError    **error)
+{
+  CsGroup *group = request->kind == CS_OBJECT_GROUP ? cs_model_get_group (self->model, request->object_id) : NULL;
+  gboolean is_wanted = FALSE;
+  const char *why;
+
+  g_variant_lookup (values, "FailoverWithoutQuorum", "b", &is_wanted);
+  if (!is_wanted || group == NULL || group->resources->len == 0 || !cs_level_is_reached (self->model, CS_LEVEL_6))
+    return TRUE;
+  why = cs_harmless_why_needs_quorum (self->model, group);
+  if (why != NULL)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Group “%s” cannot fail over without quorum: %s"), cs_group_get_name (group), why);
+  return why == NULL;
+}
+
 void
 cs_method_set_properties (CsEngine  *self,
                           CsRequest *request)
@@ -126,7 +148,7 @@ cs_method_set_properties (CsEngine  *self,
   g_autoptr(GError) error = NULL;
 
   if (!cs_calls_add_properties (self, change, request->kind, request->object_id, values, &error) ||
-      !add_optional_changes (self, change, request, &error))
+      !add_optional_changes (self, change, request, &error) || !check_quorum_setting (self, request, values, &error))
     {
       cs_request_return_error (request, error);
       return;

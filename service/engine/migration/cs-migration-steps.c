@@ -346,7 +346,7 @@ cs_migration_steps_look (CsEngine *self, CsGroup *group)
   note_record (&step);
   step.run->is_host = cs_migration_is_active (group) && cs_ownership_may_run_here (self, group);
   set_timer (&step);
-  if ((step.run->is_host ? cs_migration_is_abandoned (self) : was_host) && !cs_ownership_is_mine (self, group))
+  if ((step.run->is_host ? cs_migration_is_abandoned (self, group) : was_host) && !cs_ownership_is_mine (self, group))
     terminate_copies (self, group);
   if (!step.run->is_host)
     return;

@@ -72,7 +72,7 @@ may_take (const CsForecast *self, CsGroup *group, CsNode *node)
   if (cs_ownership_is_stopped (node) || can_fence (engine, node))
     return TRUE;
   return self->quorum != CS_QUORUM_NEEDS_FENCING
-         && (cs_protection_is_trusted (engine->model, node) || cs_safety_is_waived (engine->model, group)
+         && (cs_protection_is_trusted (engine->model, node) || cs_unfenced_is_waived (engine, group, node)
              || cs_unfenced_is_enough (engine, group, node));
 }
 

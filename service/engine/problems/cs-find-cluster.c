@@ -42,7 +42,8 @@ describe_no_quorum (CsEngine *engine)
       _("Start another node, or repair the witness. Enrolling again needs quorum. If neither is possible, "
                        "power off the unreachable nodes and name all others in: cluster quorum force NODE…"));
   if (count.left < count.needed)
-    return g_strdup (_("It refuses changes and takes over no groups. Nodes that it cannot reach may still be running. "
+    return g_strdup (
+      _("It refuses changes and takes over only addresses. Nodes that it cannot reach may still be running. "
                        "Start them or check the network. If they are permanently lost, see Troubleshooting in the "
                        "manual."));
   if (engine->presence->membership->detection_ms > SLOW_DETECTION_MS)

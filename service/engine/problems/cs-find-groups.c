@@ -88,6 +88,8 @@ is_outage (CsProblemSet *set, const CsProblemSet *previous, CsGroup *group)
 
   if (!cs_group_is_desired (group) || group->resources->len == 0 || cs_serving_is_running (group))
     return FALSE;
+  if (cs_engine_group_run (group)->holder.answer >= CS_HOLDER_OTHER) /* a node that is out of reach has its addresses */
+    return FALSE;
   return !is_in_transit (group) || cs_problem_set_find_outage (previous, group) != NULL || is_recovering (group)
          || is_stuck_in_release (group)
          || (cs_failed_starts_find (set->engine, group, cs_group_get_shown_owner (group), &start) && !start.is_missing);

@@ -157,7 +157,7 @@ look_as_dependent (CsEngine *self, CsGroup *group, const Survey *survey)
 {
   CsPhaseRun *run = &cs_engine_group_run (group)->phase;
   gboolean is_unsupported = !cs_phase_is_supported (self, group), was_cleared = run->clearance == CS_CLEARANCE_GRANTED;
-  gboolean has_lease = cs_lease_is_held (self) || cs_lease_runs_on (self);
+  gboolean has_lease = cs_lease_is_held (self) || cs_lease_keeps (self, group);
 
   if (!survey->is_wanted || !has_lease || run->token != cs_ownership_get_token (self, group)
       || run->terminated_us != self->lease->terminated_us)

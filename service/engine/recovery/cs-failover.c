@@ -9,6 +9,7 @@
 #include "cs-event.h"
 #include "cs-failover-history.h"
 #include "cs-failover.h"
+#include "cs-lease.h"
 #include "cs-live-moves.h"
 #include "cs-local-state.h"
 #include "cs-moves.h"
@@ -77,7 +78,7 @@ choose (CsEngine *self,
 {
   g_autoptr(CsPlacement) placement = NULL;
 
-  if (cs_group_is_held (group) || cs_presence_get_only_node (self) != NULL)
+  if (cs_group_is_held (group) || cs_presence_get_only_node (self) != NULL || group->stand_in != NULL || !cs_lease_is_held (self))
     {
       place->why_not = g_strdup (cs_group_is_held (group) ? _("the group is on hold") : _("no other node can run the group"));
       return FALSE;

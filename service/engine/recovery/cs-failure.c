@@ -161,7 +161,7 @@ gboolean
 cs_failure_leave_barred_node (CsEngine   *self,
                               CsResource *resource)
 {
-  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (resource->group));
+  CsNode *owner = cs_model_get_node (self->model, cs_group_get_holder (resource->group));
 
   return owner != NULL && owner->is_local && cs_failure_must_leave (owner, resource)
          && cs_failover_begin (self, resource, CS_EVIDENCE_BARRED, why_barred (owner, resource), TRUE);

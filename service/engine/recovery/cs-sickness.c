@@ -310,10 +310,11 @@ may_act (CsEngine *self, CsResource *resource)
 {
   CsNode *here = cs_presence_get_local_node (self);
 
-  if (here == NULL || !cs_node_is_admitted (here))
+  if (!(here != NULL && cs_node_is_admitted (here) && cs_lease_is_held (self))
+      && !cs_lease_may_restart (self, resource))
     return FALSE;
   cs_decide_begin_pass (self);
-  return self->is_settled && cs_lease_is_held (self) && resource->check.acts && cs_decide_stays (self, resource)
+  return self->is_settled && resource->check.acts && cs_decide_stays (self, resource)
          && !cs_engine_resource_run (resource)->is_failing && !cs_resource_is_maintained (resource)
          && !cs_group_is_held (resource->group) && !cs_migration_is_active (resource->group)
          && !cs_ownership_is_moving (resource->group) && !cs_engine_group_run (resource->group)->is_change_asked;

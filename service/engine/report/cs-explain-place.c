@@ -19,8 +19,8 @@
 #include "cs-phrase.h"
 #include "cs-placement.h"
 #include "cs-rescue.h"
-#include "cs-safety.h"
 #include "cs-self-fencing-wait.h"
+#include "cs-unfenced.h"
 
 /* Where a group is, where it would go and why not elsewhere; what a node is doing. */
 
@@ -192,7 +192,7 @@ cs_explain_unclean_owner (CsEngine      *self,
     return FALSE;
   cs_explain_lead (explanation, _("Group “%s” is waiting for fencing of node “%s”, which was lost and may still be running it."),
                    cs_group_get_name (group), cs_node_get_name (owner));
-  if (cs_safety_is_waived (self->model, group))
+  if (cs_unfenced_is_waived (self, group, owner))
     cs_explain_lead (explanation, _("“%s” fails over without fencing after UnfencedTakeoverDelayMs (FencingPolicy=none)."), cs_group_get_name (group));
   else
     lead_fencing (self, owner, explanation);

@@ -190,7 +190,8 @@ has_watchdog (CsNode *node)
   CsSelfFencing promise;
 
   cs_protection_get_promise (node, &promise);
-  return promise.stops_ms != 0;
+  /* With OnLeaseLost=auto, a watchdog that is not trusted yet makes no promise. */
+  return promise.stops_ms != 0 || g_str_equal (promise.watchdog, "weak") || g_str_equal (promise.watchdog, "virtual");
 }
 
 /* The node itself acts on this step: see cs_fence_drill_follow(). It gives up a watchdog that it has survived. */

@@ -55,6 +55,25 @@ cs_activity_of_node (CsEngine *self)
   return get_highest (resources);
 }
 
+/* Whether anything is active here that must not run twice. Harmless groups count while the node has quorum, because
+ * only a working service gives up their addresses. */
+gboolean
+cs_activity_is_dangerous (CsEngine *self)
+{
+  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
+
+  for (guint i = 0; i < resources->len; i++)
+    {
+      CsResource *resource = resources->pdata[i];
+
+      if (cs_activity_of_resource (resource) != CS_ACTIVITY_NONE
+          && (resource->group == NULL || cs_lease_is_connected (self)
+              || !cs_lease_is_irrelevant (self, resource->group)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* This runs in every turn, so it uses a cached answer that the functions below maintain. */
 gboolean
 cs_activity_needs_watchdog (CsEngine *self)
@@ -109,7 +128,7 @@ may_receive_copy (CsEngine *self)
 void
 cs_activity_recount (CsEngine *self)
 {
-  self->watch->is_idle = self->is_settled && cs_activity_of_node (self) == CS_ACTIVITY_NONE && !may_receive_copy (self);
+  self->watch->is_idle = self->is_settled && !cs_activity_is_dangerous (self) && !may_receive_copy (self);
 }
 
 /* Runs at the end of a turn. */

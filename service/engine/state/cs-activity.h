@@ -15,6 +15,7 @@ CsActivity cs_activity_of_resource (CsResource *resource);
 CsActivity cs_activity_of_group (const CsGroup *group);
 gboolean cs_activity_permits_handover (const CsGroup *group);
 CsActivity cs_activity_of_node (CsEngine *self);
+gboolean cs_activity_is_dangerous (CsEngine *self);
 gboolean cs_activity_needs_watchdog (CsEngine *self);
 void cs_activity_note_start (CsEngine *self);
 void cs_activity_note_stop (CsEngine *self);

@@ -12,7 +12,8 @@ typedef struct _CsDue
   gint64 coordinator_us; /* steady time of the coordinator's next pass; G_MAXINT64: none */
   gboolean drain;
   gboolean failback;
-  gboolean promise; /* this node's self-fencing promise may have to change */
+  gboolean promise;       /* this node's self-fencing promise may have to change */
+  gboolean lease_promise; /* likewise its LeasePromise */
 } CsDue;
 
 void cs_due_coordinate_at (CsEngine *self, gint64 when_us);

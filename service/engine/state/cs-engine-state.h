@@ -13,6 +13,7 @@ struct _CsEngine
   GPtrArray *actions; /* CsAction, for the next cs_engine_take_actions() */
   gboolean is_started;
   gboolean is_settled; /* every monitor of the previous service has reattached or is gone */
+  gint64 settled_us;   /* steady time since which that is so */
 
   /* The state of each topic. Its type is defined in the topic's header, so only the topic's layer and those above it
    * can look inside. */
@@ -39,6 +40,7 @@ struct _CsEngine
   struct _CsAttributeWatch *attributes;
   struct _CsReach *reach;
   struct _CsObserver *observer;
+  struct _CsHolderChecks *holder_checks;
   struct _CsDrain *drain;
   struct _CsFailback *failback;
   struct _CsRoomKeeper *room;

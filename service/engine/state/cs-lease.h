@@ -16,12 +16,20 @@ typedef struct _CsLease
   gboolean is_thaw_awaited;  /* a frozen primary waits for a renewal */
   gboolean is_over;          /* it has ended, and the running resources have been dealt with */
   gboolean runs_on;          /* they were left running, because no other node can take them over */
+  gboolean is_promising;     /* a change of LeasePromise has been submitted, and its outcome is not known */
+  gboolean is_promise_sent;  /* its answer is awaited */
 } CsLease;
 
 gboolean cs_lease_is_held (CsEngine *self);
+gboolean cs_lease_is_connected (CsEngine *self);
 gboolean cs_lease_always_keeps (CsEngine *self);
 gboolean cs_lease_may_run_on (CsEngine *self);
 gboolean cs_lease_runs_on (CsEngine *self);
+gboolean cs_lease_is_selective (CsEngine *self);
+gboolean cs_lease_is_irrelevant (CsEngine *self, CsGroup *group);
+gboolean cs_lease_must_end (CsEngine *self, CsGroup *group);
+gboolean cs_lease_is_stop_promised (const CsNode *node, const CsGroup *group);
+gboolean cs_lease_keeps (CsEngine *self, CsGroup *group);
 gboolean cs_lease_may_restart (CsEngine *self, CsResource *resource);
 
 G_END_DECLS

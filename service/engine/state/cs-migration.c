@@ -37,13 +37,13 @@ cs_migration_get_age (CsEngine *self, CsGroup *group)
            : 0;
 }
 
-/* Whether this node must stop its copies without waiting for their migrations. */
+/* Whether this node must stop its copy of @group (nullable) without waiting for a migration. */
 gboolean
-cs_migration_is_abandoned (CsEngine *self)
+cs_migration_is_abandoned (CsEngine *self, CsGroup *group)
 {
   CsNode *here = cs_presence_get_local_node (self);
 
-  if (here == NULL || (!cs_lease_is_held (self) && !cs_lease_runs_on (self)))
+  if (here == NULL || (!cs_lease_is_held (self) && (group == NULL || !cs_lease_keeps (self, group))))
     return TRUE;
   return self->shutdown->is_begun
          && (!cs_lease_is_held (self) || !cs_node_is_admitted (here)
@@ -64,7 +64,7 @@ cs_migration_is_declined (CsEngine *self, CsGroup *group)
     return TRUE;
   if (!owner->is_local || !self->shutdown->is_begun)
     return FALSE;
-  return self->shutdown->is_cluster_wide || cs_migration_is_abandoned (self)
+  return self->shutdown->is_cluster_wide || cs_migration_is_abandoned (self, group)
          || !cs_level_is_reached (self->model, CS_LEVEL_4)
          || (cs_migration_has_failed (&migration) && cs_engine_group_run (group)->migration.has_failed_again
              && cs_migration_get_age (self, group) <= self->now.steady_us - self->shutdown->since_us);
@@ -111,7 +111,7 @@ cs_migration_awaits_log (CsEngine *self, CsResource *resource)
     return FALSE;
   if (here->incarnation != 0 && here->incarnation == cs_properties_get_uint64 (&here->properties, CS_NODE_INCARNATION))
     return FALSE;
-  return self->is_settled ? !cs_migration_is_abandoned (self) : !self->lease->is_over;
+  return self->is_settled ? !cs_migration_is_abandoned (self, resource->group) : !self->lease->is_over;
 }
 
 /* Whether only the migration gives orders about @resource, of which this node is the owner. */
@@ -122,7 +122,7 @@ cs_migration_controls (CsEngine *self, CsResource *resource)
 
   if (cs_migration_awaits_log (self, resource))
     return TRUE;
-  if (!cs_migration_involves (self, resource) || cs_migration_is_abandoned (self))
+  if (!cs_migration_involves (self, resource) || cs_migration_is_abandoned (self, resource->group))
     return FALSE;
   state = cs_migration_read (resource->group).state;
   return state != CS_MIGRATION_DISCARDING && state != CS_MIGRATION_RELEASING;

@@ -15,7 +15,7 @@ G_BEGIN_DECLS
 #define CS_MIGRATION_SHUTDOWN_US (20 * G_TIME_SPAN_MINUTE)
 
 gint64 cs_migration_get_age (CsEngine *self, CsGroup *group);
-gboolean cs_migration_is_abandoned (CsEngine *self);
+gboolean cs_migration_is_abandoned (CsEngine *self, CsGroup *group);
 gboolean cs_migration_is_declined (CsEngine *self, CsGroup *group);
 CsResource *cs_migration_get_guest (CsEngine *self, CsGroup *group);
 gboolean cs_migration_involves (CsEngine *self, CsResource *resource);

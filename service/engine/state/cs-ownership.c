@@ -13,14 +13,14 @@
 
 #define LOOK_AGAIN_US (60 * G_USEC_PER_SEC)
 
-/* Who runs a group: the node that the log names as its owner, and nobody else. */
+/* Who runs a group: the node that the log names as its owner. Only a harmless group can have a stand-in (cs-stand-in.c). */
 
 /* Whether this node decides for @group: it starts, stops and reports it. */
 gboolean
 cs_ownership_is_mine (CsEngine *self,
                       CsGroup  *group)
 {
-  return g_str_equal (cs_group_get_owner (group), cs_model_get_local_node_id (self->model));
+  return g_str_equal (cs_group_get_holder (group), cs_model_get_local_node_id (self->model));
 }
 
 /* Returns the nodes that may be running @group. Their leases and watchdogs cover it, they are fenced when they are lost,
@@ -44,7 +44,7 @@ gboolean
 cs_ownership_may_run_here (CsEngine *self,
                            CsGroup  *group)
 {
-  return g_strv_contains (cs_ownership_get_hosts (self, group).ids, cs_model_get_local_node_id (self->model));
+  return group->stand_in != NULL || g_strv_contains (cs_ownership_get_hosts (self, group).ids, cs_model_get_local_node_id (self->model));
 }
 
 /* Index of the log entry that gave the group to its owner. */

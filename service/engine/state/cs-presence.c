@@ -62,9 +62,40 @@ cs_presence_is_away (CsEngine   *self,
   return TRUE;
 }
 
+/* Returns the votes of the reachable machines less those of the others. A service that is not connected to Corosync
+ * knows no machine, and gets 1. */
+int
+cs_presence_get_margin (CsEngine *self)
+{
+  const CsMembership *membership = self->presence->membership;
+  int margin = 0;
+
+  if (membership->voters->len == 0 || !cs_membership_has_machine (membership, cs_model_get_local_node_id (self->model)))
+    return 1;
+  for (guint i = 0; i < membership->voters->len; i++)
+    {
+      const char *id = membership->voters->pdata[i];
+      gboolean is_present = g_str_equal (id, CS_MEMBERSHIP_WITNESS) ? membership->has_witness : cs_membership_has_machine (membership, id);
+
+      margin += (is_present ? 1 : -1) * (int) cs_membership_get_votes (membership, id);
+    }
+  return margin;
+}
+
+/* Whether @node was already absent when this node's majority formed again, and no majority has missed it. */
+static gboolean
+is_straggler (CsEngine *self,
+              CsNode   *node)
+{
+  gint64 *since_us = g_hash_table_lookup (self->presence->absent_since, node->id);
+
+  return self->presence->reunion_us != 0 && since_us != NULL && *since_us < self->presence->reunion_us
+         && g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_UP);
+}
+
 /*
  * Steady time until which an absent node is waited for before it counts as lost, or is cut off; 0: it is not. While the whole cluster starts, one
- * that was not heard of yet may still be booting.
+ * that was not heard of yet may still be booting. The ports of a switch that has rebooted return one by one, too.
  */
 gint64
 cs_presence_get_awaited (CsEngine   *self,
@@ -72,6 +103,8 @@ cs_presence_get_awaited (CsEngine   *self,
 {
   CsNode *known = cs_model_get_node (self->model, node);
 
+  if (known != NULL && is_straggler (self, known))
+    return MAX (self->presence->reunion_us, self->presence->cold_us) + CS_PRESENCE_BOOT_US;
   if (self->presence->cold_us == 0 || known == NULL || known->last_incarnation != 0)
     return 0;
   return self->presence->cold_us + CS_PRESENCE_BOOT_US;

@@ -19,6 +19,8 @@ typedef struct _CsPresence
   GHashTable *expected;     /* set of ids of the absent nodes that this node reported as expected to rejoin */
   gint64 joined_us;         /* steady time at which the last new service joined */
   gint64 cold_us;           /* steady time at which a cold start of the cluster was last seen; 0: never */
+  gint64 minority_us;       /* steady time since which the reachable machines are no majority; 0: they are */
+  gint64 reunion_us;        /* steady time at which they last became one again; 0: never */
 } CsPresence;
 
 CsPresence *cs_presence_new (void);
@@ -26,6 +28,7 @@ void cs_presence_free (CsPresence *self);
 gboolean cs_presence_leads (CsEngine *self);
 gboolean cs_presence_is_member (CsEngine *self, const char *node);
 gboolean cs_presence_is_away (CsEngine *self, const char *node);
+int cs_presence_get_margin (CsEngine *self);
 gint64 cs_presence_get_awaited (CsEngine *self, const char *node);
 gboolean cs_presence_has_type (CsEngine *self, const char *node, const char *type_name);
 gboolean cs_presence_goes_on (CsNode *node, const CsMember *member, gboolean owns);

@@ -186,7 +186,7 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
                        g_variant_new_uint32 (cs_ledger_get_priority (self->model, resource->group)));
   if (is_start && cs_last_online_is_recent (self, resource))
     cs_dictionary_add (&config, "RecentlyOnline", g_variant_new_boolean (TRUE));
-  if (is_start && resource->group != NULL && cs_unfenced_may_overlap (self, resource->group))
+  if (is_start && resource->group != NULL && cs_unfenced_may_overlap (self, resource))
     cs_dictionary_add (&config, "MayOverlap", g_variant_new_boolean (TRUE));
   if (cs_instances_is_local (self, resource))
     add_instance (self, resource, &config);

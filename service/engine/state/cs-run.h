@@ -259,6 +259,41 @@ typedef struct
   gboolean could_migrate;     /* CanMigrate at the last pass */
 } CsMigrationRun;
 
+/* Whether another machine answers for an address. For a group, the highest value among its addresses counts. */
+typedef enum
+{
+  CS_HOLDER_NOBODY,
+  CS_HOLDER_UNKNOWN,
+  CS_HOLDER_OTHER,
+  CS_HOLDER_SENIOR, /* it keeps the address if neither machine has quorum */
+} CsHolder;
+
+/* The checks for other holders of a group's addresses. */
+typedef struct
+{
+  /* The last complete round */
+  CsHolder answer;
+  guint n_alike;        /* rounds in a row with that answer; 0: there is none */
+  gboolean has_gateway; /* it answers */
+  gint64 ended_us;
+
+  /* The round in progress */
+  guint n_running;
+  CsHolder highest;
+  gboolean lacks_gateway;
+} CsHolderRun;
+
+/* What a node that lacks quorum, or has just regained it, has decided about a harmless group. All times are steady. */
+typedef struct
+{
+  const char *withheld; /* (nullable): why the group must not run here */
+  gboolean has_started; /* the group was not running here when quorum was lost */
+  gint64 released_us;   /* when it left a bad instance; 0: it has not, or another machine has taken it since */
+  gint64 declined_us;   /* when it last came back, because no other machine took it */
+  gint64 rejoined_us;   /* when quorum returned; 0: it has not */
+  gint64 claimed_us;    /* when this node last asked to become its owner */
+} CsStandInRun;
+
 /* The runtime state of a group. The file that writes a nested struct writes all of its fields. */
 typedef struct
 {
@@ -301,6 +336,12 @@ typedef struct
   CsRoomRun room;
   /* Written by cs-migration-steps.c */
   CsMigrationRun migration;
+  /* Written by cs-holder-check.c */
+  CsHolderRun holder;
+  /* Written by cs-stand-in.c */
+  CsStandInRun stand_in;
+  /* Written by cs-lost-link.c */
+  gint64 unlinked_us; /* steady time since which one of its addresses has no link; else 0 */
 } CsGroupRun;
 
 typedef struct _CsRuns

@@ -35,6 +35,8 @@ G_BEGIN_DECLS
  * @CS_TIMER_DEFINITION: the definition of a resource is due to be synced, or has been waited for long enough
  * @CS_TIMER_SEQUENCE: the current step of a drill or an update is looked at again
  * @CS_TIMER_OVERDUE: a safe group has waited long enough for the termination of a resource
+ * @CS_TIMER_STAND_IN: a node without quorum looks at a harmless group again
+ * @CS_TIMER_LINK: a group whose address has no link looks for another node again
  *
  * Purposes. There is one timer for each purpose and object.
  */
@@ -68,6 +70,8 @@ typedef enum
   CS_TIMER_DEFINITION,
   CS_TIMER_SEQUENCE,
   CS_TIMER_OVERDUE,
+  CS_TIMER_STAND_IN,
+  CS_TIMER_LINK,
 } CsTimerKind;
 
 typedef struct _CsTimers CsTimers;

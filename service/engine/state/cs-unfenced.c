@@ -4,7 +4,11 @@
 #include "cs-engine-state.h"
 #include "cs-fencing-intent.h"
 #include "cs-fencing-order.h"
+#include "cs-harmless.h"
+#include "cs-lease.h"
+#include "cs-level.h"
 #include "cs-presence.h"
+#include "cs-probe-state.h"
 #include "cs-protection.h"
 #include "cs-safety.h"
 #include "cs-unfenced.h"
@@ -15,19 +19,36 @@
 /* A stale copy is expected for this long. No lease with the built-in timeouts is longer. */
 #define OVERLAP_US (3 * G_TIME_SPAN_MINUTE)
 
+/* The configuration may have changed since @node was last in contact. */
+static gboolean
+may_keep_running (CsEngine *self, CsGroup *group, CsNode *node)
+{
+  return !cs_lease_is_stop_promised (node, group) && !cs_harmless_is_group (self->model, group);
+}
+
 /* Whether a majority takes the safe @group from the lost @node, if no proof arrives. */
 gboolean
 cs_unfenced_is_enough (CsEngine *self, CsGroup *group, CsNode *node)
 {
-  return cs_safety_is_safe (self->model, group) && !cs_safety_has_left_running (node);
+  return cs_safety_is_safe (self->model, group) && !cs_safety_has_left_running (node)
+         && !may_keep_running (self, group, node);
 }
 
-/* Proof also rules out an address that answers twice, so it is worth waiting for. */
+/* Likewise for a group with AllowUnfencedTakeover, after the delay. */
+gboolean
+cs_unfenced_is_waived (CsEngine *self, CsGroup *group, CsNode *node)
+{
+  return cs_safety_is_waived (self->model, group) && !may_keep_running (self, group, node);
+}
+
+/* Below level 6, a node with a trusted watchdog does not freeze its primary, so safe groups wait for proof. */
 static gboolean
 expects_proof (CsEngine *self, CsNode *node)
 {
   g_autoptr(CsFencingIntent) intent = cs_fencing_find_intent (self, node->id);
 
+  if (cs_level_is_reached (self->model, CS_LEVEL_6))
+    return FALSE;
   return cs_protection_is_trusted (self->model, node)
          || (cs_fencing_has_levels (self, node)
              && (intent == NULL || (intent->tries == 0 && !cs_fencing_is_held (self, node, intent->id))));
@@ -59,7 +80,7 @@ cs_unfenced_get_takeover_us (CsEngine *self, CsGroup *group, CsNode *node)
     return G_MAXINT64;
   if (cs_unfenced_is_enough (self, group, node) && !expects_proof (self, node))
     from_us = MAX (*since_us, cs_fencing_get_return (self, node->id));
-  if (cs_safety_is_waived (self->model, group))
+  if (cs_unfenced_is_waived (self, group, node))
     from_us = MIN (from_us, get_waived_us (self, node, *since_us));
   return from_us;
 }
@@ -81,32 +102,24 @@ cs_unfenced_excuses (CsEngine *self, CsGroup *group, const CsNode *node)
 }
 
 /* Whether this node has lost a majority of the machines, which then takes the safe @group before the lease ends here.
- * A service that is not connected to Corosync knows no machine, and concludes nothing. */
+ */
 gboolean
 cs_unfenced_may_be_replaced (CsEngine *self, CsGroup *group)
 {
   const CsMembership *membership = self->presence->membership;
   CsNode *here = cs_presence_get_local_node (self);
-  guint all = 0, absent = 0;
 
-  if (membership->has_quorum || here == NULL || !cs_membership_has_machine (membership, here->id))
-    return FALSE;
-  for (guint i = 0; i < membership->voters->len; i++)
-    {
-      const char *id = membership->voters->pdata[i];
-      gboolean is_present =
-        g_str_equal (id, CS_MEMBERSHIP_WITNESS) ? membership->has_witness : cs_membership_has_machine (membership, id);
-
-      all += cs_membership_get_votes (membership, id);
-      absent += is_present ? 0 : cs_membership_get_votes (membership, id);
-    }
-  return 2 * absent > all && cs_safety_is_safe (self->model, group) && !cs_protection_is_trusted (self->model, here);
+  return !membership->has_quorum && here != NULL && cs_presence_get_margin (self) < 0
+         && cs_safety_is_safe (self->model, group)
+         && (cs_level_is_reached (self->model, CS_LEVEL_6) || !cs_protection_is_trusted (self->model, here));
 }
 
-/* Whether a node that was lost a moment ago, and was not fenced, may still run the safe @group. */
+/* Whether a node that was lost a moment ago, and was not fenced, may still run the safe group of @resource. Any
+ * absent node may run a group that needs no lease. */
 gboolean
-cs_unfenced_may_overlap (CsEngine *self, CsGroup *group)
+cs_unfenced_may_overlap (CsEngine *self, CsResource *resource)
 {
+  CsGroup *group = resource->group;
   GHashTableIter iter;
   gpointer id, since_us;
 
@@ -115,6 +128,8 @@ cs_unfenced_may_overlap (CsEngine *self, CsGroup *group)
     {
       const CsNode *node = cs_model_get_node (self->model, id);
 
+      if (node != NULL && cs_lease_is_irrelevant (self, group) && cs_probe_was_ever_started (resource))
+        return TRUE;
       if (node != NULL && self->now.steady_us < *(gint64 *) since_us + OVERLAP_US
           && cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT) != 0
           && *cs_properties_get_string (&node->properties, CS_NODE_STOPPED_BY) == '\0')

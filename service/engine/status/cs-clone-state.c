@@ -20,13 +20,13 @@
 static gboolean
 is_owned (CsGroup *part)
 {
-  return *cs_group_get_owner (part) != '\0';
+  return *cs_group_get_holder (part) != '\0';
 }
 
 static char *
 locate (CsEngine *self, CsGroup *part, const char *text)
 {
-  const char *node = cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (part));
+  const char *node = cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_holder (part));
 
   return text != NULL && node != NULL ? g_strdup_printf (_("on node “%s”: %s"), node, text) : g_strdup (text);
 }

@@ -8,6 +8,7 @@
 #include "cs-local-state.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
+#include "cs-presence.h"
 #include "cs-reason.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
@@ -154,6 +155,11 @@ cs_reason_of_group (CsEngine *self, CsGroup *group, CsGroupState state)
 
   if (track_pending (self, group, state) && cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
     return describe_pending (self, group);
+  if (state == CS_GROUP_ONLINE && group->clone == NULL && group->stand_in != NULL
+      && !self->presence->membership->has_quorum)
+    return cs_why_new (cs_engine_group_run (group)->stand_in.has_started
+                       ? _("taken over without quorum, because no other machine answered for its addresses")
+                       : _("continues without quorum"), NULL);
   if (state == CS_GROUP_ONLINE || state == CS_GROUP_PENDING)
     return NULL;
   resource = state == CS_GROUP_BLOCKED ? cs_remains_find (group) : NULL;

@@ -63,8 +63,16 @@ CsWhy *
 cs_remote_state_why_silent (CsEngine *self, CsGroup *group, CsGroupState *state, gboolean *is_down)
 {
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
+  const char *withheld = cs_engine_group_run (group)->stand_in.withheld;
 
   *is_down = owner == NULL || cs_ownership_is_stopped (owner);
+  if (withheld != NULL && !self->presence->membership->has_quorum)
+    {
+      const CsHolderRun *holder = &cs_engine_group_run (group)->holder;
+
+      *state = holder->n_alike == 0 || holder->answer >= CS_HOLDER_OTHER ? CS_GROUP_UNKNOWN : CS_GROUP_BLOCKED;
+      return cs_why_new (withheld, NULL);
+    }
   if (*is_down && cs_migration_is_active (group))
     {
       *is_down = FALSE;
@@ -105,8 +113,10 @@ cs_remote_state_why_silent (CsEngine *self, CsGroup *group, CsGroupState *state,
   /* Without quorum, nothing happens when that time is over. */
   if (!owner->is_up && self->presence->membership->has_quorum
       && cs_presence_get_awaited (self, owner->id) > self->now.steady_us)
-    return cs_why_printf (_("the cluster is starting and waits up to 30 seconds for owner “%s” to boot"),
-                             cs_node_get_name (owner));
+    return cs_why_printf (owner->last_incarnation != 0
+                          ? _("quorum has returned, and the cluster waits up to 30 seconds for owner “%s” to rejoin")
+                          : _("the cluster is starting and waits up to 30 seconds for owner “%s” to boot"),
+                               cs_node_get_name (owner));
   return cs_why_printf (_("owner “%s” is unreachable"), cs_node_get_name (owner));
 }
 

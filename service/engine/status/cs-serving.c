@@ -241,7 +241,7 @@ CsServing
 cs_serving_judge_server (CsEngine *engine, CsGroup *server)
 {
   const CsReachVerdict *verdict = cs_reach_get_verdict (engine, server);
-  const char *owner = cs_model_get_name (engine->model, CS_OBJECT_NODE, cs_group_get_owner (server));
+  const char *owner = cs_model_get_name (engine->model, CS_OBJECT_NODE, cs_group_get_holder (server));
   const CsGroup *parts[] = { server, get_instance (server), NULL };
   gboolean has_missed = verdict != NULL && verdict->is_missed;
   CsServing worst;
