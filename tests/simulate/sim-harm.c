@@ -291,6 +291,9 @@ check_outage (Sim *sim, SimSite *site)
     {
       if (sim->now > since + REPORT_US && site->reported_at < since && !sim->sites->is_lost[i])
         check_report (holder, &sim->nodes[i]);
+      /* Outside checks do not stop a healthy server for a node on which it has just failed to start. */
+      if (sim_server_get_ailment (holder) == SIM_WELL && site->servers[i].failed_start_at != 0)
+        continue;
       if (sim->now > since + RECOVERY_US && !may_stay_down (holder)
           && is_clean_since (&site->servers[i], site->served_at - OUTSIDE_LAG_US))
         violate (holder, "recovery: the site stays down while a healthy node is free");

@@ -141,16 +141,27 @@ form (Sim   *self,
   sim_rings_tell (self, ring);
 }
 
+/* Once the others have left for a new ring, the last part of a partition looks sound, and gets no new view. Safety must not depend
+ * on views, so most ways keep that as a fault. Those that judge availability tell every part. */
+static gboolean
+needs_ring (SimNode *self,
+            guint    last_ring)
+{
+  return !is_sound (self) || ((self->sim->story->way & (SIM_HEALTH | SIM_ISOLATION)) != 0 && self->is_stalled && self->ring <= last_ring);
+}
+
 /* What broke has formed anew. */
 void
 sim_rings_form (Sim *self)
 {
+  guint last_ring = self->rings;
+
   if (self->ring_at == 0 || self->now < self->ring_at)
     return;
   self->ring_at = 0;
   sim_note (self, "rings form");
   for (guint32 i = 1; i <= self->n_nodes; i++)
-    if (is_there (&self->nodes[i]) && !is_sound (&self->nodes[i]))
+    if (is_there (&self->nodes[i]) && needs_ring (&self->nodes[i], last_ring))
       form (self, self->nodes[i].part);
   for (guint32 i = 1; i <= self->n_nodes; i++)
     if (is_there (&self->nodes[i]) && self->nodes[i].is_stalled)

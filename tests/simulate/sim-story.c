@@ -226,9 +226,13 @@ draw_switch_reboot (SimStory  *self,
   gint64 at = self->calm_at - sim_random_spread (random, 12 * SIM_S, 30 * SIM_S);
 
   self->has_watchdogs = sim_random_hits (random, 400);
-  if (sim_random_hits (random, 400))
-    return;
   self->n_faults = MIN (self->n_faults, SIM_FAULTS_MAX - self->n_nodes);
+  if (sim_random_hits (random, 400)) /* only one port fails, for long enough that a watchdog allows a takeover */
+    {
+      self->n_faults = MIN (self->n_faults, 4);
+      self->faults[self->n_faults++] = (SimFault) { self->calm_at - 32 * SIM_S, SIM_FAULT_ISOLATE, 1 + sim_random_draw (random, self->n_nodes) };
+      return;
+    }
   for (guint32 node = 1; node <= self->n_nodes; node++)
     self->faults[self->n_faults++] = (SimFault) { at, SIM_FAULT_ISOLATE, node };
 }

@@ -36,7 +36,7 @@ static const struct
 /* In the order of mutants.py. */
 static const guint mutant_seeds[] = { 37, 1, 229, 132, 189, 1, 24, 50, 1, 38, 24, 1, 6, 229, 20, 15, 66, 5, 1317, 37, 120,
                                       23, 159, 7, 4, 7, 701, 29, 23, 151, 253, 1693, 1, 23, 2, 2, 13, 2, 13, 6, 12,
-                                      2, 2, 2, 109, 1, 3, 259, 184 };
+                                      2, 2, 2, 109, 1, 3, 259, 184, 85, 4 };
 
 static gboolean always_searches;
 
