@@ -45,6 +45,7 @@ static const struct
   { 1074, SIM_ENGINES | SIM_GUESTS }, /* the watchdog covers a copy that arrives after the target lost its lease */
   { 1834, SIM_ENGINES | SIM_GUESTS }, /* a provider that migrates back to a restarted node keeps its dependent running */
   { 1040, SIM_ENGINES | SIM_UNFENCED }, /* a stale copy runs on a node whose service was killed */
+  { 1004, SIM_ENGINES | SIM_HEALTH }, /* errors after a restart lead to one move only */
   { 2005, SIM_ENGINES | SIM_HEALTH }, /* the others are told when the first node is isolated */
   { 2065, SIM_ENGINES | SIM_HEALTH }, /* a closed port, and the only other node has failed its start */
   { 2026, SIM_ENGINES | SIM_HEALTH }, /* the rules see an instance that was well for a moment */

@@ -141,6 +141,10 @@ cs_retry_reset (CsEngine *self, CsResource *resource)
 void
 cs_retry_note_leaving_state (CsEngine *self, CsResource *resource)
 {
+  /* A server that answers with errors after a restart gets one try elsewhere too. */
+  if (resource->state == CS_RESOURCE_ONLINE_PENDING && resource->check.evidence == CS_EVIDENCE_ERRORS
+      && resource->failures->len > 0)
+    cs_engine_resource_run (resource)->retry.last_run = CS_EVIDENCE_ERRORS;
   if (resource->state != CS_RESOURCE_ONLINE)
     return;
   cs_engine_resource_run (resource)->retry.last_run = resource->check.evidence;
