@@ -62,6 +62,7 @@ gint64          cs_database_get_last_heard  (CsDatabase            *self,
                                              guint32                node);
 const CsVoters *cs_database_get_voters      (CsDatabase            *self);
 CsWitnessDoubt cs_database_get_witness_doubt (CsDatabase *self);
+guint32 cs_database_get_rival (CsDatabase *self);
 gboolean cs_database_has_slow_witness (CsDatabase *self);
 void cs_database_hand_over (CsDatabase *self);
 gboolean cs_database_is_handing_over (CsDatabase *self);

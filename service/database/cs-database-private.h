@@ -66,7 +66,7 @@ typedef struct
 /* What listeners were last told. */
 typedef struct
 {
-  guint32 leader;
+  guint32 leader, rival;
   gboolean leads, is_open, has_contact, is_synced, is_evicted;
   guint64 epoch;
   gint64 lease_us;

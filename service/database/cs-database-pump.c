@@ -6,6 +6,7 @@
 #include "cs-database-cluster.h"
 #include "cs-database-private.h"
 #include "cs-event.h"
+#include "cs-replica-fork.h"
 
 /* What goes between the callers, the replica, the disk and the other nodes. */
 
@@ -110,6 +111,7 @@ cs_database_tell_standing (CsDatabase *self)
   gboolean is_led_otherwise, is_leased_otherwise;
 
   now.leader = cs_replica_get_leader (self->replica);
+  now.rival = cs_replica_get_rival (self->replica);
   now.leads = cs_replica_leads (self->replica);
   now.is_open = cs_replica_is_open (self->replica);
   now.has_contact = cs_replica_has_contact (self->replica);
@@ -119,7 +121,7 @@ cs_database_tell_standing (CsDatabase *self)
   now.lease_us = cs_replica_get_lease (self->replica, &now.lease_commit);
   is_led_otherwise = now.leader != last->leader || now.leads != last->leads || now.is_open != last->is_open
                      || now.has_contact != last->has_contact || now.is_synced != last->is_synced || now.is_evicted != last->is_evicted
-                     || now.epoch != last->epoch;
+                     || now.epoch != last->epoch || now.rival != last->rival;
   is_leased_otherwise = now.lease_us != last->lease_us || now.lease_commit != last->lease_commit;
   *last = now;
   if (self->has_new_voters)
@@ -176,7 +178,7 @@ heed_failure (CsDatabase *self)
 
   if (failure == NULL)
     return;
-  if (cs_replica_differs (self->replica) && has_other_voter (self))
+  if (cs_replica_differs (self->replica) && (has_other_voter (self) || cs_replica_get_winning_revision (self->replica) != 0))
     cs_database_renew (self, failure);
   else
     cs_database_fail (self, failure);

@@ -4,6 +4,7 @@
 #include "cs-database-cluster.h"
 #include "cs-database-private.h"
 #include "cs-event.h"
+#include "cs-replica-fork.h"
 
 /*
  * A database that differs from what the others agree on is put aside, and this node begins anew as one that learns from them: under
@@ -140,11 +141,12 @@ cs_database_renew (CsDatabase *self,
                    const char *damage)
 {
   Renewal *renewal = g_new0 (Renewal, 1);
+  guint64 winning = cs_replica_get_winning_revision (self->replica); /* another history may be shorter */
 
   renewal->database = g_object_ref (self);
   renewal->damage = g_strdup (damage);
   self->is_renewing = TRUE;
-  self->had_revision = MAX (self->had_revision, cs_database_get_revision (self));
+  self->had_revision = winning != 0 ? winning : MAX (self->had_revision, cs_database_get_revision (self));
   self->had_generation = cs_database_get_generation (self);
   cs_database_answer_all (self, CS_ANSWER_IN_DOUBT);
   for (guint i = 0; i < self->under_way->len; i++)

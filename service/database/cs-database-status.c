@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-database-private.h"
+#include "cs-replica-fork.h"
 
 /* Replica state that the other files of the database read. Nothing here calls back into them. */
 
@@ -40,4 +41,11 @@ CsWitnessState
 cs_database_get_witness_state (CsDatabase *self)
 {
   return self->replica != NULL ? cs_replica_get_witness_state (self->replica) : CS_WITNESS_NONE;
+}
+
+/* Returns a reachable node whose database has another history, or 0. A change emits `leader-changed`. */
+guint32
+cs_database_get_rival (CsDatabase *self)
+{
+  return self->replica != NULL ? cs_replica_get_rival (self->replica) : 0;
 }

@@ -12,6 +12,7 @@
 #include "cs-forward.h"
 #include "cs-lease-record.h"
 #include "cs-links.h"
+#include "cs-listening.h"
 #include "cs-machine.h"
 #include "cs-roll-call.h"
 
@@ -95,6 +96,7 @@ tell_engine (CsCluster *self)
   g_autoptr(CsMembership) membership = cs_roll_call_take (self->members, cs_engine_get_model (self->engine), self->database, self->peers);
   CsClock now = read_clock ();
 
+  cs_listening_set_rival (self->engine, cs_database_get_rival (self->database));
   cs_engine_set_membership (self->engine, membership, &now);
   tell_lease (self, cs_database_get_revision (self->database), &now);
   g_signal_emit (self, signals[DECIDE], 0);

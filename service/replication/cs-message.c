@@ -56,6 +56,7 @@ static const TypeInfo infos[] = {
   [CS_MESSAGE_SNAPSHOT_ACK] = { "snapshot-ack", "(tu)" },
   [CS_MESSAGE_SNAPSHOT_END] = { "snapshot-end", "(t)" },
   [CS_MESSAGE_BEAT] = { "beat", "(sttb)" },
+  [CS_MESSAGE_FORK] = { "fork", "(ttt)" },
   [CS_MESSAGE_STATUS] = { "status", "a{sv}" },
   [CS_MESSAGE_CALL] = { "call", "a{sv}" },
   [CS_MESSAGE_ANSWER] = { "answer", "a{sv}" },

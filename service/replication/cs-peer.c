@@ -43,6 +43,7 @@ cs_peer_forget (CsPeer *self)
   self->vote_epoch = self->match_epoch = self->match = self->next = self->heartbeat = self->suspect_epoch = 0;
   self->snapshot = CS_PEER_SNAPSHOT_NONE;
   self->check_index = self->request_sequence = 0;
+  self->fork = (CsPeerFork) { 0 };
 }
 
 /**

@@ -13,6 +13,17 @@ typedef enum
   CS_PEER_SNAPSHOT_SENDING,
 } CsPeerSnapshot;
 
+/* Whether that node has another history. See cs-replica-fork.c. */
+typedef struct
+{
+  guint64 doubt_epoch; /* it is ahead of this node, which leads that epoch */
+  gint64 doubted_at;
+  gboolean is_proven;
+  guint64 generation; /* of both nodes at the time of the proof */
+  gint64 told_at;
+  guint64 verdict; /* its history has won, and was committed up to this index; or 0 */
+} CsPeerFork;
+
 /**
  * CsPeer:
  * @node: a node
@@ -73,6 +84,7 @@ typedef struct
   guint64 check_index;
   gboolean checks;
   guint64 request_sequence;
+  CsPeerFork fork;
 } CsPeer;
 
 CsPeer *cs_peer_new          (guint32 node);

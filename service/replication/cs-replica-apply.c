@@ -300,7 +300,7 @@ tell (CsReplica *self,
   if (entry->sequence == 0)
     cs_replica_request_answer (self, entry->origin, answers, outcome->answer, outcome->index, outcome->condition, outcome->key);
   g_free (outcome->key);
-  if (entry->kind == CS_ENTRY_CONFIG && self->role == CS_ROLE_LEADER
+  if ((entry->kind == CS_ENTRY_CONFIG || entry->index == self->epoch_index) && self->role == CS_ROLE_LEADER
       && !cs_voters_contains (self->applied_voters, self->node, self->database))
     cs_replica_resign (self, &self->now);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-level.h"
 #include "cs-replica-private.h"
 
 /* Who leads: the one whose log goes furthest, when a majority promises to listen to nobody older. */
@@ -137,6 +138,23 @@ everybody_spoke (CsReplica *self)
 }
 
 /*
+ * Whether the voters lack entries that are committed here, which takes a restore from backups. This node then leads even without a vote,
+ * until they have the entries. Two nodes that were saved in turn would otherwise each wait for the other as the only voter.
+ */
+static gboolean
+has_lost_entries (CsReplica *self)
+{
+  for (guint i = 0; i < self->peers->len; i++)
+    {
+      CsPeer *peer = self->peers->pdata[i];
+
+      if (can_promise (self, peer) && peer->last_index >= self->commit && cs_replica_is_voter (self, peer->node, peer->database))
+        return FALSE;
+    }
+  return self->level >= CS_LEVEL_6;
+}
+
+/*
  * cs_replica_judge:
  * @is_final: no longer wait for those who have not said where they stand
  *
@@ -160,7 +178,7 @@ cs_replica_judge (CsReplica *self,
       self->propose_at = cs_replica_view_decides (self) && cs_replica_has_listener (self) ? now + RETRY_US : 0;
       return;
     }
-  if (self->is_full || self->is_installing || !cs_replica_is_voter (self, self->node, self->database))
+  if (self->is_full || self->is_installing || !(cs_replica_is_voter (self, self->node, self->database) || has_lost_entries (self)))
     {
       self->propose_at = now + 2 * self->timing.elect_us;
       return;

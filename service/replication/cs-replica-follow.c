@@ -6,6 +6,8 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-level.h"
+#include "cs-replica-fork.h"
 #include "cs-replica-private.h"
 
 /* A follower takes what its leader has, and says when it is on the disk. */
@@ -24,12 +26,19 @@ cs_replica_nack (CsReplica *self,
                    g_variant_new ("(uttt)", code, cs_log_get_last_epoch (&self->log), cs_log_get_last_index (&self->log), self->commit));
 }
 
+/* The leader, which has committed up to @commit, contradicts a committed entry. A deposed leader may do that with an uncommitted one. */
 static void
-fail_different (CsReplica *self,
-                guint64    index)
+refuse_different (CsReplica *self,
+                  guint64    index,
+                  guint64    commit)
 {
-  cs_replica_fail (self, TRUE, g_strdup_printf (_("entry %" PRIu64 " of the cluster database is committed on this node, but the coordinator has a different entry"),
-                                                index));
+  if (self->level < CS_LEVEL_6)
+    cs_replica_fail (self, TRUE, g_strdup_printf (_("entry %" PRIu64 " of the cluster database is committed on this node, but the coordinator has a different entry"),
+                                                  index));
+  else if (index <= commit || self->seen_epoch <= self->promised)
+    cs_replica_fork_prove (self, cs_replica_get_peer (self, self->leader));
+  else
+    cs_replica_candidate (self, CS_REASON_SUSPECT);
 }
 
 static void
@@ -70,10 +79,11 @@ read_entry (GVariant     *list,
   return g_steal_pointer (&entry);
 }
 
-/* Takes the entry if it is not there; what is there instead, and all behind it, goes. FALSE: this replica must not go on. */
+/* Takes the entry if it is not there; what is there instead, and all behind it, goes. FALSE: it contradicts a committed entry. */
 static gboolean
 take_entry (CsReplica *self,
-            CsEntry   *entry)
+            CsEntry   *entry,
+            guint64    commit)
 {
   if (entry->index <= self->log.base_index || cs_log_holds (&self->log, entry->index, entry->epoch, entry->hash))
     return TRUE;
@@ -81,7 +91,7 @@ take_entry (CsReplica *self,
     {
       if (entry->index <= self->commit)
         {
-          fail_different (self, entry->index);
+          refuse_different (self, entry->index, commit);
           return FALSE;
         }
       drop_from (self, entry->index);
@@ -109,13 +119,20 @@ take_entries (CsReplica    *self,
                             && !cs_log_holds (&self->log, entry->index, entry->epoch, entry->hash)))
         {
           if (entry != NULL)
-            fail_different (self, entry->index);
+            refuse_different (self, entry->index, commit);
           return;
         }
-      if (!take_entry (self, entry))
+      if (!take_entry (self, entry, commit))
         return;
       memcpy (hash, entry->hash, sizeof hash);
       previous = entry->index;
+    }
+  /* Nothing could be compared, so the entries may belong to another history. */
+  if (self->level >= CS_LEVEL_6 && MAX (self->match, previous) < self->log.base_index)
+    {
+      if (self->now.monotonic_us >= self->stated_at + self->timing.state_us / 5)
+        cs_replica_send_state (self, 0);
+      return;
     }
   self->match = MAX (self->match, previous);
   self->must_ack = TRUE;
@@ -183,7 +200,7 @@ cs_replica_hear_append (CsReplica       *self,
   else if (previous >= self->log.base_index && !cs_log_holds (&self->log, previous, epoch, hash))
     {
       if (previous <= self->commit)
-        fail_different (self, previous);
+        refuse_different (self, previous, commit);
       else
         cs_replica_nack (self, CS_NACK_CONFLICT);
     }

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "cs-replica-fork.h"
 #include "cs-replica-private.h"
 
 /*
@@ -198,7 +199,7 @@ cs_replica_begin_generation (CsReplica *self)
  * @answers: (element-type CsReplicaAnswer): answers are appended
  *
  * An operator says that this node goes on with what it has, whatever the others have: a new generation begins. Nodes of an older one are
- * overwritten when they return, and what only they had is lost. %CS_ANSWER_BUSY while there is a leader: then nothing has to be forced.
+ * overwritten when they return, and what only they had is lost. %CS_ANSWER_BUSY while there is a leader, unless another history competes with it.
  */
 void
 cs_replica_force (CsReplica           *self,
@@ -209,7 +210,7 @@ cs_replica_force (CsReplica           *self,
   CS_REPLICA_STEP (self);
 
   self->now = *now;
-  if (self->failure != NULL || self->is_full || self->is_installing || cs_replica_has_contact (self))
+  if (self->failure != NULL || self->is_full || self->is_installing || (cs_replica_has_contact (self) && cs_replica_get_rival (self) == 0))
     {
       cs_replica_answer (answers, token, self->failure != NULL ? CS_ANSWER_IN_DOUBT : self->is_full ? CS_ANSWER_FULL : CS_ANSWER_BUSY,
                          0, -1, NULL);

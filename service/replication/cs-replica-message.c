@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-replica-fork.h"
 #include "cs-replica-private.h"
 
 /* What comes from the others, and what goes to them. */
@@ -27,6 +28,7 @@ static const CsReplicaHear hears[] = {
   [CS_MESSAGE_SNAPSHOT_ACK] = cs_replica_hear_snapshot_ack,
   [CS_MESSAGE_SNAPSHOT_END] = cs_replica_hear_end,
   [CS_MESSAGE_BEAT] = cs_replica_hear_beat,
+  [CS_MESSAGE_FORK] = cs_replica_hear_fork,
 };
 
 /* A node whose service was started anew has forgotten what was not on its disk. */
@@ -79,6 +81,8 @@ cs_replica_message (CsReplica           *self,
     return;
   note_incarnation (self, peer, message->incarnation);
   self->seen_epoch = MAX (self->seen_epoch, message->epoch);
+  if (cs_replica_fork_drops (self, peer, message))
+    return;
   hears[message->type] (self, peer, message);
   if (self->failure == NULL)
     cs_replica_count (self);

@@ -129,7 +129,6 @@ typedef struct
   gint64 answered_at;
   gboolean is_listed; /* the leader counted the answer */
 } CsRound;
-
 #define CS_ROUNDS 4
 
 /* The digest of the tree when an index had been applied; a CHECK entry speaks of one of the last few. */
@@ -291,6 +290,7 @@ struct _CsReplica
   gboolean differs;
 
   /* the others */
+  guint n_nodes;           /* in the tree, with or without a vote */
   CsView *view;            /* (nullable): none heard of yet */
   GPtrArray *peers;        /* (element-type CsPeer), by node */
   GPtrArray *outbox;       /* (element-type CsMessage) */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-replica-fork.h"
 #include "cs-replica-private.h"
 
 /* A candidate asks, a voter promises or says why not; a leader gives up. */
@@ -162,7 +163,7 @@ cs_replica_hear_reject (CsReplica       *self,
   self->seen_epoch = MAX (self->seen_epoch, promised);
   if (message->epoch != self->promised)
     return;
-  if (self->role == CS_ROLE_LEADER && promised > self->promised && peer->is_present)
+  if (self->role == CS_ROLE_LEADER && promised > self->promised && peer->is_present && !cs_replica_fork_doubts (self, peer))
     cs_replica_transfer (self);
   else if (self->role == CS_ROLE_CANDIDATE && self->proposed == self->promised)
     {

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cs-replica-fork.h"
 #include "cs-replica-private.h"
 
 /* Who is there, and where everybody stands. */
@@ -79,7 +80,11 @@ note_state (CsReplica       *self,
   peer->lineage = g_strdup (lineage);
   cs_peer_set_database (peer, database);
   peer->has_state = TRUE;
+  /* A machine that was reverted with its memory has lost entries without a restart. */
+  if (peer->last_index < peer->match)
+    peer->match = 0;
   note_commit (self, peer, hash);
+  cs_replica_fork_compare (self, peer, hash);
 }
 
 void
@@ -91,7 +96,7 @@ cs_replica_hear_state (CsReplica       *self,
   self->seen_epoch = MAX (self->seen_epoch, peer->promised);
   if ((peer->flags & CS_STATE_ASKS) != 0 && self->now.monotonic_us >= self->stated_at + self->timing.state_us / 5)
     cs_replica_send_state (self, 0);
-  if (cs_replica_outlive (self, peer))
+  if (!peer->has_state || cs_replica_fork_doubts (self, peer) || cs_replica_outlive (self, peer))
     return;
   if (self->role == CS_ROLE_SYNC)
     cs_replica_judge (self, FALSE);

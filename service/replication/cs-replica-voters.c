@@ -53,11 +53,12 @@ read_votes (CsTree  *tree,
 
 /* (element-type CsWanted): the nodes that are to vote, ascending: those that have a name, and not no votes */
 static GArray *
-list_wanted (CsTree *tree)
+list_wanted (CsTree *tree, guint *n_nodes)
 {
   GArray *nodes = g_array_new (FALSE, FALSE, sizeof (CsWanted));
 
   cs_tree_visit (tree, NODES, note_node, nodes);
+  *n_nodes = nodes->len;
   for (guint i = nodes->len; i > 0; i--)
     {
       CsWanted *wanted = &g_array_index (nodes, CsWanted, i - 1);
@@ -99,7 +100,7 @@ cs_replica_voters_look (CsReplica       *self,
     return;
   look_for_witness (self, tree);
   g_clear_pointer (&self->wanted, g_array_unref);
-  self->wanted = list_wanted (tree);
+  self->wanted = list_wanted (tree, &self->n_nodes);
   self->is_voteless = read_votes (tree, self->node) == 0;
 }
 

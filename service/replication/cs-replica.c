@@ -5,6 +5,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-replica-fork.h"
 #include "cs-replica-private.h"
 
 static void
@@ -294,6 +295,7 @@ cs_replica_wake (CsReplica           *self,
   if (self->failure != NULL)
     return;
   cs_replica_elect_tick (self);
+  cs_replica_fork_tick (self);
   cs_replica_heartbeat_tick (self);
   cs_replica_feed_tick (self);
   cs_replica_snapshot_tick (self);

@@ -63,6 +63,8 @@ def main():
     runs += [("deposed", [size], False) for size in ("-DN=1", "-DN=3", "-DCOMMITS=2", "-DCANDIDATES=2")]
     runs.append(("deposed", ["-DCANDIDATES=2", "-DMUTANT=BLINDWIN"], True))
     runs += [("deposed", [f"-DMUTANT={fault}"], True) for fault in DEPOSED]
+    runs += [("restore", [f"-DN={size}"], False) for size in (2, 3, 4, 5)]
+    runs += [("restore", [f"-D{fault}"], True) for fault in ("HALF", "ACKED", "OBEYS")]
     runs.append((*DEEP, True))
     failed = 0
     for model, options, wanted in runs:

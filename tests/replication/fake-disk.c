@@ -394,3 +394,27 @@ fake_disk_start (FakeDisk *self,
   fake_disk_fill (self, tree);
   return cs_replica_new (start);
 }
+
+/* Returns a backup of the disk. */
+FakeDisk *
+fake_disk_copy (FakeDisk *self)
+{
+  g_autoptr(CsOperation) operation = cs_operation_new (0);
+  FakeDisk *copy = fake_disk_new ();
+
+  make_snapshot (self, operation);
+  operation->promised = self->promised;
+  install_snapshot (copy, operation);
+  g_free (copy->database);
+  copy->database = g_strdup (self->database);
+  copy->node = self->node;
+  copy->incarnation = self->incarnation;
+  copy->commit = self->commit;
+  copy->base_index = self->base_index;
+  copy->base_epoch = self->base_epoch;
+  copy->base_time_us = self->base_time_us;
+  memcpy (copy->base_hash, self->base_hash, sizeof copy->base_hash);
+  for (guint i = 0; i < self->log->len; i++)
+    g_ptr_array_add (copy->log, cs_entry_ref (self->log->pdata[i]));
+  return copy;
+}

@@ -36,6 +36,7 @@ typedef struct
 } FakeDisk;
 
 FakeDisk       *fake_disk_new   (void);
+FakeDisk       *fake_disk_copy  (FakeDisk *self);
 void            fake_disk_free  (FakeDisk *self);
 void            fake_disk_write (FakeDisk *self, const CsOperation *operation);
 CsOutcome       fake_disk_do    (FakeDisk *self, CsOperation *operation);

@@ -182,7 +182,7 @@ deliver (FakeTeam     *self,
         continue;
       frame = cs_message_to_frame (message, 1);
       received = cs_message_from_frame (frame, 1, message->from, NULL);
-      ck_assert_ptr_nonnull (received);
+      g_assert_nonnull (received);
       cs_replica_message (it->replica, &self->now, received, &answers);
       take_answers (self, i, &answers);
       fake_team_settle (self, i);
@@ -257,7 +257,7 @@ run_now (FakeTeam *self)
   while (goes_on)
     {
       goes_on = FALSE;
-      ck_assert_uint_lt (steps++, 100000);
+      g_assert_cmpuint (steps++, <, 100000);
       if ((message = g_queue_pop_head (&self->messages)) != NULL)
         {
           g_autofree char *text = steps > 99980 ? g_variant_print (message->payload, FALSE) : NULL;

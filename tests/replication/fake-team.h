@@ -66,7 +66,7 @@ typedef struct
   gint64 witness_us;    /* its round-trip time */
   guint written;        /* on it */
   gboolean (*drops) (const CsMessage *message, guint32 to);
-  guint counts[CS_MESSAGE_BEAT + 1]; /* messages sent, by type */
+  guint counts[CS_MESSAGE_FORK + 1]; /* messages sent, by type */
 } FakeTeam;
 
 FakeTeam *fake_team_new      (guint count, guint voters);

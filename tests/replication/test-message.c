@@ -123,13 +123,13 @@ END_TEST
 
 START_TEST (every_type_has_a_name_and_a_payload)
 {
-  for (CsMessageType type = CS_MESSAGE_STATE; type <= CS_MESSAGE_BEAT; type++)
+  for (CsMessageType type = CS_MESSAGE_STATE; type <= CS_MESSAGE_FORK; type++)
     {
       ck_assert_ptr_nonnull (cs_message_type_to_string (type));
       ck_assert (g_variant_type_string_is_valid (cs_message_type_get_payload (type)));
     }
   ck_assert_ptr_null (cs_message_type_to_string (0));
-  ck_assert_ptr_null (cs_message_type_get_payload (CS_MESSAGE_BEAT + 1));
+  ck_assert_ptr_null (cs_message_type_get_payload (CS_MESSAGE_FORK + 1));
   ck_assert_ptr_null (cs_message_type_get_payload (65535));
 }
 END_TEST

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cs-replica-fork.h"
 #include "sim-machine.h"
 
 /* What must always hold, as somebody sees it who sees everything. */
@@ -253,6 +254,8 @@ sim_rules_look (SimNode *self)
       sim_violate (self->sim, "node %u fails: %s", self->number, replica->failure);
       return;
     }
+  if (replica->generation == 0 && cs_replica_get_rival (replica) != 0)
+    sim_violate (self->sim, "node %u fails: it sees another history", self->number);
   note_lease (self); /* an overruled node gets leases too, and their length may change before it has caught up */
   if (is_overruled (self))
     return;

@@ -11,6 +11,7 @@
 #include "cs-doubt.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
+#include "cs-listening.h"
 #include "cs-method-handlers.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -112,7 +113,7 @@ check_force (CsEngine    *self,
         return FALSE;
       g_hash_table_add (named, node->id);
     }
-  if (self->presence->membership->has_quorum)
+  if (self->presence->membership->has_quorum && self->listening->rival == 0)
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("The cluster has quorum, so it cannot be "
                                                                            "forced. To confirm that a node is powered "

@@ -70,6 +70,27 @@ add_no_quorum (CsProblemSet *set, const char *reason)
   cs_problem_offer (problem, CS_REMEDY_QUORUM);
 }
 
+/* Each history may have a majority of its own voters, but neither acts on it. */
+static void
+add_rival (CsProblemSet *set)
+{
+  CsModel *model = set->engine->model;
+  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr(GString) command = g_string_new ("cluster quorum force");
+  g_autofree char *rival = cs_listening_dup_rival_name (set->engine), *details = NULL;
+
+  for (guint i = 0; i < nodes->len; i++)
+    if (((CsNode *) nodes->pdata[i])->is_up)
+      g_string_append_printf (command, " %s", CS_WORD (cs_node_get_name (nodes->pdata[i])));
+  details = g_strdup_printf (
+    _("This happens when machines are restored from backups. No group starts or fails over until one "
+                               "history is chosen. Start all nodes, and compare “cluster history” on them. Then run on the node "
+                               "whose history you want to keep: %s --confirm=%s"),
+       command->str, CS_WORD (cs_model_get_name (model, CS_OBJECT_CLUSTER, "")));
+  cs_problem_describe (cs_problem_set_add_for_cluster (set, CS_PROBLEM_NO_QUORUM), details,
+                       _("The cluster databases on this node and on “%s” have different histories"), rival);
+}
+
 static CsProblem *
 add_unclean (CsProblemSet *set, CsNode *node)
 {
@@ -238,7 +259,9 @@ cs_find_cluster_problems (CsProblemSet *set,
   if (corosync_error != NULL)
     cs_problem_describe (cs_problem_set_add_for_cluster (set, CS_PROBLEM_COROSYNC_FAILED), corosync_error,
                          _("Corosync does not work on this node"));
-  if (!membership->has_quorum)
+  if (set->engine->listening->rival != 0)
+    add_rival (set);
+  else if (!membership->has_quorum)
     add_no_quorum (set, quorum_error);
   if (witness_error != NULL)
     {

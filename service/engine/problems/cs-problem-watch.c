@@ -6,6 +6,7 @@
 #include "cs-find-room.h"
 #include "cs-find.h"
 #include "cs-level.h"
+#include "cs-listening.h"
 #include "cs-presence.h"
 #include "cs-problem-events.h"
 #include "cs-problem-scope.h"
@@ -60,6 +61,7 @@ make_fingerprint (CsEngine *engine)
       mix (&hash, g_str_hash (interface->state) + interface->heard->len);
     }
   mix (&hash, membership->has_quorum | membership->leads << 1 | membership->has_witness << 2 | membership->level << 3);
+  mix (&hash, engine->listening->rival);
   mix (&hash, membership->voters->len | membership->machines->len << 16);
   for (guint i = 0; i < membership->members->len; i++)
     {

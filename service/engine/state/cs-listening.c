@@ -117,7 +117,7 @@ void
 cs_listening_look (CsEngine *self)
 {
   CsListening *listening = self->listening;
-  g_autofree char *why = NULL;
+  g_autofree char *why = NULL, *rival = cs_listening_dup_rival_name (self);
   const char *overruling;
 
   if (!self->is_started)
@@ -128,6 +128,8 @@ cs_listening_look (CsEngine *self)
       listening->since_us = 0;
       why = g_strdup_printf (_("the cluster has continued without this node, which is waiting for the new database from “%s”"), overruling);
     }
+  else if (rival != NULL)
+    why = g_strdup_printf (_("the cluster database on “%s” has another history; see “cluster problems”"), rival);
   else if (!listening->is_over)
     {
       why = wait_for_others (self);
@@ -147,5 +149,22 @@ cs_listening_describe (CsEngine *self)
 {
   const char *why = self->listening->why;
 
-  return why != NULL && (self->presence->membership->has_quorum || find_overruling (self) != NULL) ? g_strdup (why) : NULL;
+  return why != NULL && (self->presence->membership->has_quorum || self->listening->rival != 0 || find_overruling (self) != NULL) ? g_strdup (why) : NULL;
+}
+
+/* While two histories compete, neither side may start or fence anything. */
+void
+cs_listening_set_rival (CsEngine *self, guint32 node)
+{
+  self->listening->rival = node;
+}
+
+/* Returns NULL if there is no rival, and its ID if this history does not know the node. */
+char *
+cs_listening_dup_rival_name (CsEngine *self)
+{
+  g_autofree char *id = self->listening->rival != 0 ? g_strdup_printf ("%u", self->listening->rival) : NULL;
+  const char *name = id != NULL ? cs_model_get_name (self->model, CS_OBJECT_NODE, id) : NULL;
+
+  return g_strdup (name != NULL ? name : id);
 }
