@@ -176,6 +176,17 @@ explain_refusal (ReplicaInstance *self, const ReplicaBallot *ballot, GHashTable 
   return explain_unproven (self, positions, command);
 }
 
+/* When every copy has answered, waiting cannot help. Only the most advanced one offers itself. */
+static char *
+explain_rollback (ReplicaInstance *self, const ReplicaBallot *ballot, const char *command)
+{
+  if (!g_str_equal (ballot->leader, self->node))
+    return g_strdup_printf (_("%s has newer data than %s"), ballot->leader, self->node);
+  return g_strdup_printf (_("The last primary, %s, has lost data, probably because it was restored from a backup. "
+                            "%s has the newest copy, but may lack acknowledged commits. To accept the loss, run: %s"),
+                             self->record->primary, self->node, command);
+}
+
 static void
 take_outcome (ReplicaBallot *ballot, ReplicaInstance *self, Poll *poll, ReplicaOutcome outcome)
 {
@@ -239,6 +250,9 @@ hold_election (ReplicaBallot *ballot, ReplicaInstance *self, const ReplicaReadin
     ballot->reason = g_strdup_printf (
       _("The data of %s was changed or restored outside the cluster. To set it aside and use the data of %s, run: %s"),
          rival, self->node, command);
+  else if (ballot->verdict == REPLICA_VERDICT_UNPROVEN && g_hash_table_size (positions) >= poll.election.n_copies
+           && g_hash_table_contains (positions, self->record->primary))
+    ballot->reason = explain_rollback (self, ballot, command);
   else if (ballot->verdict != REPLICA_VERDICT_PROMOTE)
     ballot->reason = explain_refusal (self, ballot, positions, command);
   g_free (poll.writable);
@@ -301,7 +315,23 @@ find_obstacle (ReplicaBallot *ballot, ReplicaInstance *self)
   return NULL;
 }
 
-/* The operator has accepted a loss of commits, but not a second server that may take writes. */
+/* After a restore of whole machines, one copy can be of a later generation than the record. It has won an election
+ * against the others, or followed the winner, so it has all their acknowledged commits. That does not hold if the
+ * record's primary has served since: it clears the flag. Nor does it after a forced quorum. */
+static gboolean
+is_only_newer_copy (ReplicaInstance *self, const ReplicaBallot *ballot)
+{
+  g_auto (GStrv) nodes = cluster_resource_dup_nodes (self->server->resource, CLUSTER_NODES_ALL);
+  g_autofree char *rival = NULL;
+
+  return self->record != NULL && replica_election_outdates_record (self->record, &self->server->marker)
+         && ballot->epoch == self->record->epoch
+         && g_strv_length (nodes) >= cluster_resource_get_max_instances (self->server->resource)
+         && have_all_looked (self, nodes) && replica_control_has_flag (self, REPLICA_FLAG_CONTEST)
+         && replica_control_find_flag (self, REPLICA_FLAG_CONTEST, &rival, NULL) && rival == NULL;
+}
+
+/* Promotes without an election, but not beside a second server that may take writes. */
 static void
 force (ReplicaBallot *ballot, ReplicaInstance *self)
 {
@@ -343,7 +373,7 @@ replica_ballot_hold (ReplicaBallot *ballot, ReplicaInstance *self, const Replica
   else
     hold_election (ballot, self, own, command);
   if (ballot->verdict != REPLICA_VERDICT_PROMOTE && !ballot->has_writer && !replica_instance_lacks_data (self)
-      && replica_control_has_flag (self, REPLICA_VERB_FORCE))
+      && (replica_control_has_flag (self, REPLICA_VERB_FORCE) || is_only_newer_copy (self, ballot)))
     force (ballot, self);
 }
 

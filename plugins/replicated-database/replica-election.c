@@ -122,6 +122,30 @@ replica_election_plan_join (const ReplicaRecord *record, const ReplicaMarker *ma
            : REPLICA_JOIN_SET_ASIDE;
 }
 
+gboolean
+replica_election_proves_loss (const ReplicaRecord *record, const ReplicaMarker *marker, guint64 position)
+{
+  const ReplicaBranch *branch = replica_record_find_branch (record, marker->generation);
+  guint64 oldest = record->generation;
+
+  if (marker->state != REPLICA_COPY_INTACT || !g_str_equal (marker->database, record->database))
+    return FALSE;
+  if (branch != NULL)
+    return position > branch->position && marker->acknowledged != G_MAXINT64
+           && (marker->acknowledged > branch->position || branch->tail == REPLICA_TAIL_NONE);
+  for (guint i = 0; i < REPLICA_BRANCHES_MAX && record->branches[i].generation != 0; i++)
+    oldest = record->branches[i].generation;
+  /* The history has skipped a whole generation. */
+  return marker->generation > oldest && marker->generation != record->generation;
+}
+
+gboolean
+replica_election_outdates_record (const ReplicaRecord *record, const ReplicaMarker *marker)
+{
+  return marker->state == REPLICA_COPY_INTACT && g_str_equal (marker->database, record->database)
+         && marker->generation > record->generation;
+}
+
 ReplicaOutcome
 replica_election_decide (const ReplicaElection *election)
 {

@@ -80,6 +80,14 @@ ReplicaData replica_election_classify (const ReplicaRecord *record, const Replic
  * nothing more. */
 ReplicaJoin replica_election_plan_join (const ReplicaRecord *record, const ReplicaMarker *marker, guint64 position);
 
+/* Whether a copy that ends at @position, or 0 if that is unknown, proves that a rollback has cost the primary
+ * acknowledged commits. A loss that an operator has accepted with force-promote does not count. */
+gboolean replica_election_proves_loss (const ReplicaRecord *record, const ReplicaMarker *marker, guint64 position);
+
+/* Whether the cluster has promoted or replicated this copy after the record was written, so that the record was rolled
+ * back. */
+gboolean replica_election_outdates_record (const ReplicaRecord *record, const ReplicaMarker *marker);
+
 /* The verdict is binding only if the servers that gave the positions confirm nothing more for the old primary. */
 ReplicaOutcome replica_election_decide (const ReplicaElection *election);
 

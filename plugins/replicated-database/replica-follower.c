@@ -181,7 +181,8 @@ serve_primary (ReplicaInstance *self, const ReplicaReading *own, const ReplicaRe
   ReplicaData data = replica_instance_classify (self);
   g_autofree char *command = NULL;
 
-  if (data == REPLICA_DATA_FOREIGN && self->has_data && !replica_takeover_is_former_replica (self))
+  if (data == REPLICA_DATA_FOREIGN && self->has_data && !replica_takeover_is_former_replica (self)
+      && !replica_election_outdates_record (self->record, &self->server->marker))
     {
       command = replica_instance_format_command (self, REPLICA_VERB_REBUILD);
       replica_instance_withdraw (self);

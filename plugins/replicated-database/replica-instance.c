@@ -322,6 +322,19 @@ replica_instance_report_status (ReplicaInstance *self)
 }
 
 /* The sizes are measured only when the list changes. */
+static void
+show_loss (ReplicaInstance *self, GPtrArray *paths)
+{
+  g_autofree char *message = NULL;
+
+  for (guint i = 0; i < paths->len && message == NULL; i++)
+    if (replica_storage_is_marked (self->server, paths->pdata[i], REPLICA_LEFTOVER_LOST))
+      message = g_strdup_printf (_("The database has continued from older data, probably because a machine was restored from a backup. "
+                                   "Commits that were acknowledged after that backup are missing. Recover them from this copy, then delete it: %s"),
+        (char *) paths->pdata[i]);
+  cluster_resource_set_degraded (self->server->resource, "commits-lost", message, NULL);
+}
+
 void
 replica_instance_show_set_aside (ReplicaInstance *self)
 {
@@ -332,7 +345,8 @@ replica_instance_show_set_aside (ReplicaInstance *self)
   gboolean needs_attention = FALSE;
 
   for (guint i = 0; i < paths->len; i++)
-    needs_attention |= replica_storage_needs_attention (self->server, paths->pdata[i]);
+    needs_attention |= replica_storage_needs_attention (self->server, paths->pdata[i])
+                       && !replica_storage_is_marked (self->server, paths->pdata[i], REPLICA_LEFTOVER_LOST);
   if (!needs_attention)
     cluster_resource_set_degraded (self->server->resource, "set-aside", NULL, NULL);
   if (g_strcmp0 (list, self->set_aside) == 0)
@@ -343,6 +357,7 @@ replica_instance_show_set_aside (ReplicaInstance *self)
 
       g_string_append_printf (text, "%s%s (%s)", text->len > 0 ? ", " : "", (char *) paths->pdata[i], size);
     }
+  show_loss (self, paths);
   replica_server_show (self->server, "data set aside", text->str);
   if (needs_attention)
     message = g_strdup_printf (

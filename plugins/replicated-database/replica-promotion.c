@@ -199,8 +199,11 @@ draft_record (ReplicaInstance *self, const ReplicaBallot *ballot)
   g_autofree char *database = is_known ? g_strdup (marker->database) : g_uuid_string_random ();
   ReplicaRecord *next = replica_record_new_next (self->record, database, self->node, ballot->epoch);
 
-  if (is_known && marker->generation >= next->generation)
-    next->base = next->generation = marker->generation + 1;
+  /* With the time, a record that was restored from a backup does not reuse the generation of a newer copy. */
+  next->generation = MAX (next->generation, (guint64) (g_get_real_time () / G_TIME_SPAN_SECOND));
+  if (is_known)
+    next->generation = MAX (next->generation, marker->generation + 1);
+  next->base = next->generation;
   return next;
 }
 

@@ -158,6 +158,8 @@ replica_rejoin_copy (ReplicaInstance *self, ReplicaDisposal disposal, GError **e
   g_autoptr (GError) problem = NULL;
   g_autoptr (GPtrArray) known = NULL;
   gboolean is_routine = is_left_by_failover (self);
+  gboolean is_loss = replica_election_proves_loss (self->record, &self->server->marker,
+                                                   self->server->driver->has_log ? self->sample.own.position : 0);
 
   if (!is_due (self, disposal))
     return TRUE;
@@ -170,7 +172,9 @@ replica_rejoin_copy (ReplicaInstance *self, ReplicaDisposal disposal, GError **e
     replica_storage_delete_expired (self->server);
   known = replica_storage_list_set_aside (self->server);
   self->has_copied = self->server->driver->copy (self->server, self->record->primary, disposal, &problem);
-  if (!self->has_data || is_routine)
+  if (is_loss)
+    replica_storage_mark (self->server, known, REPLICA_LEFTOVER_LOST);
+  else if (!self->has_data || is_routine)
     replica_storage_mark (self->server, known, self->has_data ? REPLICA_LEFTOVER_FAILOVER : REPLICA_LEFTOVER_EMPTY);
   return finish (self, problem, error) && replica_control_set_flag (self, REPLICA_VERB_REBUILD, FALSE, error)
          && replica_control_set_flag (self, REPLICA_FLAG_DISCARD, FALSE, error);

@@ -192,7 +192,9 @@ replica_storage_is_recent (const char *directory, const char *name)
 static char *
 name_mark (ReplicaLeftover kind, const char *path)
 {
-  return g_strconcat (kind == REPLICA_LEFTOVER_EMPTY ? "empty" : "failover", g_strrstr (path, ".replaced-"), NULL);
+  static const char *const names[] = { "empty", "failover", "lost" };
+
+  return g_strconcat (names[kind], g_strrstr (path, ".replaced-"), NULL);
 }
 
 void
@@ -219,11 +221,17 @@ has_expired (ReplicaServer *server, const char *path)
 }
 
 gboolean
+replica_storage_is_marked (ReplicaServer *server, const char *path, ReplicaLeftover kind)
+{
+  g_autofree char *name = name_mark (kind, path);
+
+  return replica_file_exists (server->state_directory, name);
+}
+
+gboolean
 replica_storage_needs_attention (ReplicaServer *server, const char *path)
 {
-  g_autofree char *name = name_mark (REPLICA_LEFTOVER_EMPTY, path);
-
-  return !replica_file_exists (server->state_directory, name) && !has_expired (server, path);
+  return !replica_storage_is_marked (server, path, REPLICA_LEFTOVER_EMPTY) && !has_expired (server, path);
 }
 
 void

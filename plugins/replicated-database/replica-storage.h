@@ -5,11 +5,12 @@
 
 #include "replica-server.h"
 
-/* Data that was set aside and does not have to wait for an operator. */
+/* What is known about data that was set aside. */
 typedef enum
 {
   REPLICA_LEFTOVER_EMPTY,    /* only an empty installation */
   REPLICA_LEFTOVER_FAILOVER, /* an intact copy that an automatic failover has outdated, and that cannot be rewound */
+  REPLICA_LEFTOVER_LOST,     /* it has acknowledged commits that the primary lacks */
 } ReplicaLeftover;
 
 /* What is appended to a path that is set aside now, such as .replaced-20260131-120000. */
@@ -37,6 +38,7 @@ gboolean replica_storage_is_writable (ReplicaServer *server);
 gboolean replica_storage_is_recent (const char *directory, const char *name);
 /* Records the @kind of whatever was set aside since @known was listed. */
 void replica_storage_mark (ReplicaServer *server, GPtrArray *known, ReplicaLeftover kind);
+gboolean replica_storage_is_marked (ReplicaServer *server, const char *path, ReplicaLeftover kind);
 /* Whether an operator should look at a path that was set aside. */
 gboolean replica_storage_needs_attention (ReplicaServer *server, const char *path);
 /* Deletes what earlier failovers have set aside, unless it is recent. */

@@ -132,6 +132,26 @@ START_TEST (classifies_data)
 }
 END_TEST
 
+START_TEST (reports_only_a_proven_loss)
+{
+  g_autoptr (ReplicaRecord) record = replica_record_parse (RECORD "replicas= copies=0 end=0 branches=6:50:1/4:40:2");
+  g_autoptr (ReplicaRecord) forced = replica_record_new_next (record, "d", "n2", 0);
+  ReplicaMarker *primary = MARKER (6, INTACT);
+
+  primary->acknowledged = 50;
+  ck_assert (!replica_election_proves_loss (record, primary, 60));
+  primary->acknowledged = 51;
+  ck_assert (replica_election_proves_loss (record, primary, 60));
+  ck_assert (!replica_election_proves_loss (forced, primary, 60));
+  ck_assert (!replica_election_proves_loss (record, MARKER (4, INTACT), 40));
+  ck_assert (replica_election_proves_loss (record, MARKER (4, INTACT), 41));
+  ck_assert (!replica_election_proves_loss (record, MARKER (4, DIVERGED), 41));
+  for (guint generation = 0; generation <= 8; generation++)
+    ck_assert_int_eq (replica_election_proves_loss (record, MARKER (generation, INTACT), 0),
+                      generation == 5 || generation == 8);
+}
+END_TEST
+
 START_TEST (rewinds_only_what_is_proven_unacknowledged)
 {
   g_autoptr (ReplicaRecord) record = replica_record_parse (RECORD "replicas= copies=0 end=0 branches=6:50:1/5:40:2");
@@ -292,6 +312,7 @@ main (void)
   tcase_add_test (all, first_promotion_protects_existing_data);
   tcase_add_test (all, drops_a_replica_at_once_if_enough_copies_remain);
   tcase_add_test (all, classifies_data);
+  tcase_add_test (all, reports_only_a_proven_loss);
   tcase_add_test (all, measures_lag_from_the_first_missing_position);
   tcase_add_test (all, limits_the_lag_without_flapping);
   tcase_add_test (all, rewinds_only_what_is_proven_unacknowledged);

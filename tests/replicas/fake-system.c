@@ -225,6 +225,12 @@ replica_storage_delete_expired (ReplicaServer *server)
 }
 
 gboolean
+replica_storage_is_marked (ReplicaServer *server, const char *path, ReplicaLeftover kind)
+{
+  return FALSE;
+}
+
+gboolean
 replica_storage_needs_attention (ReplicaServer *server, const char *path)
 {
   return FALSE;

@@ -46,7 +46,7 @@ check_copy (CsProblemSet *set, CsResource *resource)
       /* Each degradation is acknowledged and alerted separately. */
       problem->id = g_strconcat (id, ":", key, NULL);
       cs_problem_set_take (set, problem);
-      if (g_str_equal (key, "outage"))
+      if (g_str_equal (key, "outage") || g_str_equal (key, "commits-lost"))
         problem->rank = CS_RANK_CRITICAL;
       problem->cause = find_cause (set, resource->group, key);
       cs_problem_describe (problem, message,
