@@ -798,6 +798,25 @@
     </method>
 
     <!--
+      SetAddresses:
+      @addresses: `NODE=ADDRESS` for every node; with several networks, `NODE=ADDRESS,ADDRESS`
+      @options: the common options (see org.cluster.Cluster)
+      @job: always `/`
+      @result: empty
+
+      Tells this node the new addresses of all nodes, and restarts its Corosync. The call needs no quorum, and
+      must be repeated on every node. The addresses enter the cluster database when the nodes have quorum again.
+      It is refused if it would separate nodes that are in contact. Requires `confirm`. The option `plan` is not
+      supported. Since 0.5.
+    -->
+    <method name="SetAddresses">
+      <arg name="addresses" type="as" direction="in"/>
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
       RotateKey:
       @options: the common options (see org.cluster.Cluster)
       @job: the job that tracks the remaining work, or `/` if there is none

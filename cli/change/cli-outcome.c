@@ -67,6 +67,7 @@ static const struct
   { "UnacknowledgeProblem", N_("acknowledgement ended") },
   { "Restore", N_("backup restored") },
   { "RotateKey", N_("key replaced") },
+  { "SetAddresses", N_("addresses changed on this node. Every node needs the same command") },
   { "Set", N_("value set") },
   { "SetAttribute", N_("attribute set") },
   { "SetDependencyExpression", N_("dependencies set") },

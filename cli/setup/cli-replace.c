@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 #include "cli-call.h"
 #include "cli-change.h"
@@ -24,6 +25,27 @@ print_next_steps (CliContext *context, const char *cluster_name, gboolean is_sam
     cli_terminal_print (&context->err, CLI_COLOUR_NONE,
                         _("Check that the node's fence devices control the new machine. Then run on the new machine:\n"
                           "  cluster join --token=TOKEN\n"));
+}
+
+static CliExit
+set_all_addresses (CliCommand *command, GError **error)
+{
+  CliModel *model = cli_context_open_model (command->context, error);
+  const CliObject *cluster = model != NULL ? cli_model_get_single (model, "cluster") : NULL;
+  g_autoptr (GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
+  CliVerb verb = *command->verb;
+  CliCommand for_all = *command;
+
+  if (cluster == NULL)
+    {
+      if (model != NULL)
+        g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_GENERAL, _("This machine does not belong to a cluster"));
+      return CLI_EXIT_GENERAL;
+    }
+  verb.question = N_("Change the addresses of all nodes of %s? This restarts Corosync on this node.");
+  for_all.verb = &verb;
+  g_ptr_array_add (calls, cli_call_new_for_object (cluster, "SetAddresses", g_variant_new ("(^as)", command->words)));
+  return cli_change_run (&for_all, calls, TRUE, error);
 }
 
 /**
@@ -61,4 +83,17 @@ cli_replace_run (CliCommand *command, GError **error)
   if (code == CLI_EXIT_DONE && !is_local && !context->options->plan && !cli_context_is_json (context))
     print_next_steps (context, cluster_name, is_same_machine);
   return code;
+}
+
+/* `node set-address NODE ADDRESS…`, or `node set-address NODE=ADDRESS…` for all nodes. */
+CliExit
+cli_replace_set_address (CliCommand *command, GError **error)
+{
+  if (strchr (command->words[g_strv_length (command->words) - 1], '=') != NULL)
+    return set_all_addresses (command, error);
+  if (command->words[1] != NULL)
+    return cli_replace_run (command, error);
+  g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
+                       _("The address is missing. Give NODE ADDRESS…, or NODE=ADDRESS for all nodes"));
+  return CLI_EXIT_USAGE;
 }

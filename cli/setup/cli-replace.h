@@ -6,5 +6,6 @@
 G_BEGIN_DECLS
 
 CliExit cli_replace_run (CliCommand *command, GError **error);
+CliExit cli_replace_set_address (CliCommand *command, GError **error);
 
 G_END_DECLS

@@ -48,11 +48,12 @@ const CliVerb cli_verbs_node[] = {
     N_("Replace a node's machine and print a join token for the new one. The node keeps its name, owner lists and fence "
        "levels."),
     "node replace B --confirm=Finance\nnode replace B --address=10.0.0.7 --confirm=Finance" },
-  { "node", "set-address", "Node.Replace", cli_replace_run, { NODE, { CLI_ARGUMENT_TEXT, NULL, "ADDRESS", CLI_ARGUMENT_MANY } },
+  { "node", "set-address", "Node.Replace", cli_replace_set_address, { NODE, { CLI_ARGUMENT_TEXT, NULL, "ADDRESS", CLI_ARGUMENT_MANY | CLI_ARGUMENT_OPTIONAL } },
     CHANGE | CLI_OPTION_NAME_NEEDED, N_("Change the addresses of %s? It must then rejoin, unless it is the only node."),
     N_("Change a node's addresses, one for each network, and print a token for rejoining. The node keeps its name, "
-       "owner lists and fence levels."),
-    "node set-address B 10.0.0.7 --confirm=Finance" },
+       "owner lists and fence levels. After a move to another subnet, give NODE=ADDRESS[,ADDRESS…] for all nodes "
+       "instead, and run the command on each of them. That needs no quorum and no token."),
+    "node set-address B 10.0.0.7 --confirm=Finance\nnode set-address A=10.5.0.1 B=10.5.0.2 --confirm=Finance" },
   { "node", "fence", "Node.Fence", NULL, { NODE }, CHANGE, N_("Fence %s? Everything on it stops without a clean "
                                                               "shutdown."),
     N_("Fence a node with its fence devices."), "node fence B --yes" },

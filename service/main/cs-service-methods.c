@@ -58,6 +58,12 @@ rotate_key (CsService *self, CsRequest *request)
 }
 
 static void
+set_addresses (CsService *self, CsRequest *request)
+{
+  cs_readdress_begin (self->readdress, request);
+}
+
+static void
 write_key (CsService *self, CsRequest *request)
 {
   cs_rotate_key_write (self->rotate_key, request);
@@ -248,11 +254,13 @@ route_to_node (CsService *self, CsRequest *request)
 static gboolean
 route_force_quorum (CsService *self, CsRequest *request)
 {
+  gboolean has_quorum = cs_database_has_contact (self->database);
   g_autofree char *node = NULL;
 
-  if (self->cluster == NULL || cs_database_has_contact (self->database))
+  if (self->cluster == NULL || (has_quorum && cs_database_get_rival (self->database) == 0))
     return TRUE;
-  node = g_strdup_printf ("%" PRIu32, cs_database_get_foremost (self->database));
+  node = g_strdup_printf ("%" PRIu32, has_quorum ? cs_database_get_leader (self->database)
+                                                 : cs_database_get_foremost (self->database));
   return !cs_cluster_forward (self->cluster, request, node);
 }
 

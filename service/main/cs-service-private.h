@@ -25,6 +25,7 @@
 #include "cs-open-disks.h"
 #include "cs-outer-calls.h"
 #include "cs-probe-ports.h"
+#include "cs-readdress.h"
 #include "cs-rotate-key.h"
 #include "cs-service.h"
 #include "cs-setup-calls.h"
@@ -74,6 +75,7 @@ struct _CsService
   CsNodeList *node_list;   /* these five: NULL for this node alone */
   CsAddNode *add_node;
   CsRotateKey *rotate_key;
+  CsReaddress *readdress;
   CsWitness *witness;
   CsWitnessCalls *witness_calls;
   CsLinkNews *link_news;   /* NULL: this node alone */

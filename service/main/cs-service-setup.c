@@ -59,7 +59,8 @@ void
 cs_service_open_node_list (CsService *self,
                            CsDriver  *driver)
 {
-  self->node_list = cs_node_list_new (socket_of (self), self->identity, self->model, self->database, driver);
+  self->readdress = cs_readdress_new (socket_of (self), self->options.state_dir, self->model, self->database, driver);
+  self->node_list = cs_node_list_new (socket_of (self), self->identity, self->model, self->database, driver, self->readdress);
   self->add_node = cs_add_node_new (socket_of (self), self->identity, self->model, self->cluster, self->node_list, cs_service_call_engine, self);
   self->rotate_key = cs_rotate_key_new (socket_of (self), self->model, self->database, self->cluster);
   self->witness = cs_witness_new (self->options.witness_socket != NULL ? self->options.witness_socket : CS_WITNESS_SOCKET, self->identity->cluster_id, self->database, cs_service_show_witness, self);
@@ -72,6 +73,7 @@ cs_service_close_setup (CsService *self)
   g_clear_pointer (&self->witness_calls, cs_witness_calls_free);
   g_clear_pointer (&self->witness, cs_witness_free);
   g_clear_pointer (&self->rotate_key, cs_rotate_key_free);
+  g_clear_pointer (&self->readdress, cs_readdress_free);
   g_clear_pointer (&self->add_node, cs_add_node_free);
   g_clear_pointer (&self->node_list, cs_node_list_free);
   g_clear_pointer (&self->task_runner, cs_task_runner_free);

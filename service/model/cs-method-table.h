@@ -100,6 +100,7 @@ ENGINE_METHOD ("org.cluster.Cluster", "DeleteAttribute", "(ss)", CONFIGURE, CHAN
 ENGINE_METHOD ("org.cluster.Cluster", "ListAttributes", "()", VIEW, OPTIONS, "node:s name:s linearizable:b", cs_service_catch_up, cs_method_list_attributes)
 SERVICE_METHOD ("org.cluster.Cluster", "RaiseProtocolLevel", "()", ADMINISTER, CHANGES, NULL, NULL, raise_level)
 SERVICE_METHOD ("org.cluster.Cluster", "RotateKey", "()", ADMINISTER, CHANGES, NULL, require_network, rotate_key)
+SERVICE_METHOD ("org.cluster.Cluster", "SetAddresses", "(as)", ADMINISTER, CHANGES, NULL, require_network, set_addresses)
 ENGINE_METHOD ("org.cluster.Cluster", "SetMaintenance", "(b)", OPERATE, CHANGES, "until:t", NULL, cs_method_set_maintenance)
 ENGINE_METHOD ("org.cluster.Cluster", "Drill", "(ao)", OPERATE, CHANGES, "cold:b", NULL, cs_method_cluster_drill)
 ENGINE_METHOD ("org.cluster.Cluster", "Update", "()", FORCE, CHANGES, "command:s reboot:s command-timeout-ms:u reboot-timeout-ms:u allow-downtime:b", NULL, cs_method_cluster_update)

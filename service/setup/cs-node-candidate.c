@@ -49,6 +49,15 @@ are_others_up (CsNodeCandidate *self, CsModel *model, GError **error)
   return TRUE;
 }
 
+static gboolean
+is_isolated (GPtrArray *nodes)
+{
+  for (guint i = 0; i < nodes->len; i++)
+    if (((CsNode *) nodes->pdata[i])->is_up && !((CsNode *) nodes->pdata[i])->is_local)
+      return FALSE;
+  return nodes->len > 1;
+}
+
 /* Whether corosync.conf can be written with the machine in it */
 static gboolean
 fits (CsNodeCandidate *self, CsNodeList *list, GError **error)
@@ -140,9 +149,12 @@ cs_node_candidate_read (CsNodeCandidate *self, CsModel *model, CsNodeList *list,
       _("name: A node named “%1$s” already exists. A machine joins under its host name unless you choose another name "
         "with --node. To replace that node with this machine, first run: cluster node replace %1$s"),
          self->name);
-  else
-    return may_speak (self, list, error) && are_others_up (self, model, error)
-           && (self->waiting != NULL || fits (self, list, error));
+  else if (may_speak (self, list, error) && are_others_up (self, model, error))
+    return self->waiting != NULL || fits (self, list, error);
+  if (self->replaced != NULL && is_isolated (nodes) && g_variant_lookup (self->given, "Addresses", "as", NULL))
+    g_prefix_error_literal (
+      error, _("No other node is reachable. If all nodes have new addresses, list them all, on each node: "
+                                     "“cluster node set-address NODE=ADDRESS…”. "));
   return FALSE;
 }
 

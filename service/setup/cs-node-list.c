@@ -30,6 +30,7 @@ struct _CsNodeList
   CsModel *model;
   CsDatabase *database;
   CsDriver *driver;
+  CsReaddress *readdress;
   gboolean is_under_way;
   gboolean is_closed;
   guint again_id;
@@ -47,6 +48,7 @@ struct _CsNodeList
  * @model: the cluster
  * @database: knows whose disks count
  * @driver: knows what Corosync knows
+ * @readdress: (transfer none): lives as long
  *
  * Returns: (transfer full): a list that does nothing until cs_node_list_look()
  */
@@ -55,7 +57,8 @@ cs_node_list_new (const char       *setup_socket,
                   const CsIdentity *identity,
                   CsModel          *model,
                   CsDatabase       *database,
-                  CsDriver         *driver)
+                  CsDriver         *driver,
+                  CsReaddress      *readdress)
 {
   CsNodeList *self = g_rc_box_new0 (CsNodeList);
 
@@ -67,6 +70,7 @@ cs_node_list_new (const char       *setup_socket,
   self->model = g_object_ref (model);
   self->database = g_object_ref (database);
   self->driver = g_object_ref (driver);
+  self->readdress = readdress;
   return self;
 }
 
@@ -383,7 +387,7 @@ cs_node_list_look (CsNodeList *self)
       return;
     }
   /* Who is still catching up sees lists of long ago go by. */
-  if (!cs_database_is_synced (self->database) || is_known (self, conf))
+  if (!cs_database_is_synced (self->database) || !cs_readdress_settle (self->readdress) || is_known (self, conf))
     return;
   if (conf->nodes->len > 1) /* see needs_restart() */
     drop_changed_links (self, conf);

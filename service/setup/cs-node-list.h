@@ -6,6 +6,7 @@
 #include "cs-driver.h"
 #include "cs-identity.h"
 #include "cs-model.h"
+#include "cs-readdress.h"
 
 G_BEGIN_DECLS
 
@@ -16,7 +17,8 @@ G_BEGIN_DECLS
  */
 typedef struct _CsNodeList CsNodeList;
 
-CsNodeList     *cs_node_list_new  (const char *setup_socket, const CsIdentity *identity, CsModel *model, CsDatabase *database, CsDriver *driver);
+CsNodeList     *cs_node_list_new  (const char *setup_socket, const CsIdentity *identity, CsModel *model, CsDatabase *database, CsDriver *driver,
+                                   CsReaddress *readdress);
 void            cs_node_list_free (CsNodeList *self);
 void            cs_node_list_look (CsNodeList *self);
 CsCorosyncConf *cs_node_list_make (CsNodeList *self);

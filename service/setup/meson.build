@@ -8,6 +8,7 @@ node_setup_dep = declare_dependency(
     'cs-node-candidate.c',
     'cs-node-list.c',
     'cs-raise-level.c',
+    'cs-readdress.c',
     'cs-removal.c',
     'cs-rotate-key.c',
     'cs-setup-calls.c',

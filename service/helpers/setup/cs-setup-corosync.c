@@ -67,6 +67,14 @@ cs_setup_corosync_stop (const CsSetupPlaces  *places,
   return succeed (cs_setup_control (places, "stop", stop, error)) && (places->control != NULL || succeed (cs_setup_run (disable, error)));
 }
 
+gboolean
+cs_setup_corosync_is_active (const CsSetupPlaces *places)
+{
+  static const char *const is_active[] = { "systemctl", "--quiet", "is-active", "corosync.service", NULL };
+
+  return places->control != NULL || succeed (cs_setup_run (is_active, NULL));
+}
+
 static gboolean
 has_lockspaces (void)
 {
@@ -88,7 +96,6 @@ gboolean
 cs_setup_corosync_restart (const CsSetupPlaces  *places,
                            GError              **error)
 {
-  static const char *const is_active[] = { "systemctl", "--quiet", "is-active", "corosync.service", NULL };
   static const char *const kill[] = { "systemctl", "kill", "--signal=KILL", "corosync.service", NULL };
   static const char *const restart[] = { "systemctl", "restart", "corosync.service", NULL };
 
@@ -97,7 +104,7 @@ cs_setup_corosync_restart (const CsSetupPlaces  *places,
   if (has_lockspaces ())
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
                          _("DLM lockspaces (GFS2, lvmlockd) are in use on this node and would not survive a restart of Corosync. Reboot the node: systemctl reboot"));
-  else if (!succeed (cs_setup_run (is_active, NULL)))
+  else if (!cs_setup_corosync_is_active (places))
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("corosync.service is not active. Start it with: systemctl start corosync"));
   else
     return succeed (cs_setup_run (kill, error)) && succeed (cs_setup_run (restart, error));

@@ -361,6 +361,56 @@ identify (const CsSetupPlaces  *places,
   return write_conf (places, conf, error) ? restart (places, fields, error) : NULL;
 }
 
+static gboolean
+replace_addresses (CsCorosyncConf *conf, GVariant *addresses)
+{
+  for (gsize i = 0; i < g_variant_n_children (addresses); i++)
+    {
+      CsCorosyncConfNode *node;
+      guint32 id;
+
+      g_variant_get_child (addresses, i, "{uas}", &id, NULL);
+      node = cs_corosync_conf_get_node (conf, id);
+      if (node == NULL)
+        return FALSE;
+      g_strfreev (node->addresses);
+      g_variant_get_child (addresses, i, "{u^as}", NULL, &node->addresses);
+    }
+  return TRUE;
+}
+
+/* Gives all nodes new addresses. Corosync cannot reload those, and may have failed to start with the old ones. */
+static GVariant *
+readdress (const CsSetupPlaces  *places,
+           GVariant             *fields,
+           GError              **error)
+{
+  g_autoptr(CsCorosyncConf) conf = cs_setup_places_read_conf (places, error);
+  g_autoptr(GVariant) addresses = g_variant_lookup_value (fields, "addresses", G_VARIANT_TYPE ("a{uas}"));
+  CsSetupFile file = cs_setup_places_get_conf (places);
+  g_auto(CsSetupFindings) findings;
+  guint32 node = 0;
+
+  cs_setup_findings_init (&findings);
+  if (conf == NULL)
+    return NULL;
+  g_variant_lookup (fields, "node", "u", &node);
+  if (!conf->is_ours || cs_corosync_conf_get_node (conf, node) == NULL || addresses == NULL || !replace_addresses (conf, addresses))
+    {
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+                           _("corosync.conf was not created by Cluster Server, or does not list all nodes. Copy it from another node"));
+      return NULL;
+    }
+  cs_setup_check_addresses ((const char *const *) cs_corosync_conf_get_node (conf, node)->addresses, &findings);
+  if (!cs_setup_findings_are_good (&findings, error) || !write_conf (places, conf, error))
+    return NULL;
+  if (cs_setup_corosync_is_active (places) ? !look_up_flag (fields, "restart") || cs_setup_corosync_restart (places, error)
+                                           : cs_setup_corosync_start (places, error))
+    return empty ();
+  cs_setup_file_restore (&file);
+  return NULL;
+}
+
 /* First what says that it is a node: whenever it is cut off, it can be done again. */
 static GVariant *
 take_out (const CsSetupPlaces  *places,
@@ -388,7 +438,7 @@ static const struct
   { "check", check }, { "found", found }, { "join", join }, { "update", update }, { "read-key", read_key }, { "write-key", write_key }, { "reload", reload },
   { "restart", restart }, { "identify", identify }, { "leave", leave }, { "remove", take_out },
   { "start-command", cs_setup_update_start }, { "poll-command", cs_setup_update_poll }, { "reboot", cs_setup_update_reboot },
-  { "read-output", cs_setup_update_read_output },
+  { "read-output", cs_setup_update_read_output }, { "readdress", readdress },
 };
 
 /**
