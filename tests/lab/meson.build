@@ -83,6 +83,9 @@ test('qdevice', bash, args: [files('test-qdevice.sh'), meson.project_build_root(
 wrong_clock = shared_module('wrong-clock', 'wrong-clock.c', include_directories: root_inc)
 test('bad-nodes', bash, args: [files('test-bad-nodes.sh'), meson.project_build_root()], depends: wrong_clock, suite: 'lab', timeout: 300, priority: 10)
 test('healing', bash, args: [files('test-healing.sh'), meson.project_build_root()], depends: falsify_database, suite: 'lab', timeout: 300, priority: 10)
+foreach name : ['restored-site', 'restored-pair']
+  test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: 'lab', timeout: 900)
+endforeach
 getting_started = [files('test-getting-started.sh'), meson.project_build_root()]
 test('getting-started', bash, args: [getting_started, '3'], suite: 'lab', timeout: 600, priority: 10)
 test('getting-started-two-nodes', bash, args: [getting_started, '2'], suite: ['lab', 'long'], timeout: 600)
