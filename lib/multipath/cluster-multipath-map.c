@@ -26,6 +26,7 @@ map_free (gpointer data)
   ClusterMultipathMap *map = data;
 
   g_free (map->name);
+  g_free (map->uuid);
   g_free (map);
 }
 
@@ -61,7 +62,7 @@ read_status (const char *name)
 }
 
 static void
-add_map (GPtrArray *maps, const char *name)
+add_map (GPtrArray *maps, const char *name, const char *uuid)
 {
   g_autofree char *status = read_status (name);
   ClusterMultipathMap *map;
@@ -70,6 +71,7 @@ add_map (GPtrArray *maps, const char *name)
     return;
   map = g_new0 (ClusterMultipathMap, 1);
   map->name = g_strdup (name);
+  map->uuid = g_strdup (uuid);
   cluster_multipath_map_count_paths (map, status);
   g_ptr_array_add (maps, map);
 }
@@ -121,7 +123,7 @@ cluster_multipath_map_list (const char *device)
       if (name == NULL || uuid == NULL)
         continue;
       if (g_str_has_prefix (uuid, "mpath-"))
-        add_map (maps, name);
+        add_map (maps, name, uuid);
       else if (!is_mirror_part (name))
         add_lower_devices (devices, devices->pdata[i]);
     }

@@ -11,6 +11,7 @@ typedef struct
   char *name; /* as in /dev/mapper */
   guint n_paths;
   guint n_working;
+  char *uuid; /* unlike the name, it is the same on all nodes */
 } ClusterMultipathMap;
 
 GPtrArray *cluster_multipath_map_list (const char *device);

@@ -9,6 +9,7 @@
 #include "cluster-multipath-map.h"
 #include "cluster-multipath.h"
 #include "cluster-process.h"
+#include "cluster-reach.h"
 #include "cluster-resource-health.h"
 #include "cluster-resource-private.h"
 
@@ -130,4 +131,34 @@ cluster_multipath_restore_queueing (ClusterResource *resource, const char *devic
       if (map->n_working > 0 && g_file_test (marker, G_FILE_TEST_EXISTS) && run (resource, argv))
         g_unlink (marker);
     }
+}
+
+/* Returns: (nullable): a disk below @device that has no path, by a name that the other nodes have too */
+char *
+cluster_multipath_find_lost_disk (const char *device)
+{
+  g_autoptr(GPtrArray) maps = cluster_multipath_map_list (device);
+
+  for (guint i = 0; i < maps->len; i++)
+    {
+      const ClusterMultipathMap *map = maps->pdata[i];
+
+      if (map->n_working == 0)
+        return g_strconcat ("/dev/disk/by-id/dm-uuid-", map->uuid, NULL);
+    }
+  return NULL;
+}
+
+/* Like cluster_reach_control(), but queues no read on a disk without a path, which would keep the monitor from exiting.
+ */
+ClusterResourceResult
+cluster_multipath_control_reach (GVariant *input, GVariant **output, GError **error)
+{
+  const char *storage = "";
+
+  g_variant_lookup (input, "storage", "&s", &storage);
+  if (!g_str_has_prefix (storage, "/dev/") || cluster_multipath_is_reachable (storage, NULL))
+    return cluster_reach_control (input, output, error);
+  *output = g_variant_new_parsed ("{'reachable': <false>}");
+  return CLUSTER_RESOURCE_DONE;
 }

@@ -15,5 +15,7 @@ void cluster_multipath_report (ClusterResource *resource, const char *device);
 gboolean cluster_multipath_wait (ClusterResource *resource, const char *device, guint timeout_ms, GError **error);
 void cluster_multipath_fail_queued_io (ClusterResource *resource, const char *device);
 void cluster_multipath_restore_queueing (ClusterResource *resource, const char *device);
+char *cluster_multipath_find_lost_disk (const char *device);
+ClusterResourceResult cluster_multipath_control_reach (GVariant *input, GVariant **output, GError **error);
 
 G_END_DECLS

@@ -3,11 +3,13 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glib/gi18n-lib.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "cluster-reach.h"
+#include "cluster-resource-health.h"
 #include "cluster-resource-private.h"
 
 #define WAIT_S 3
@@ -146,12 +148,33 @@ cluster_reach_ask_standbys (ClusterResource *resource, GVariant *input)
 }
 
 /* Call it at each check while this node lacks @storage. Unless a standby reaches that, it advances @excused_until, the
- * monotonic time before which a failover would be pointless. */
-void
+ * monotonic time before which a failover would be pointless. Returns: whether that time is still ahead */
+gboolean
 cluster_reach_compare (ClusterResource *resource, const char *storage, gint64 *excused_until)
 {
   g_auto(GStrv) nodes = cluster_reach_ask_standbys (resource, g_variant_new_parsed ("{'storage': <%s>}", storage));
 
   if (nodes[0] == NULL)
     *excused_until = g_get_monotonic_time () + RECONNECT_US;
+  return g_get_monotonic_time () < *excused_until;
+}
+
+/* Whether a storage resource may outlast its check's timeout. A value that the user has set keeps its meaning. */
+gboolean
+cluster_reach_may_wait (ClusterResource *resource)
+{
+  return cluster_resource_was_started (resource) && !cluster_resource_is_cancelled (resource)
+         && !cluster_resource_is_set (resource, "CheckTimeoutMs");
+}
+
+/* Lists the wait for the storage of @path as an outage. NULL ends it. */
+void
+cluster_reach_report_wait (ClusterResource *resource, const char *path)
+{
+  g_autofree char *message = NULL;
+
+  if (path != NULL)
+    message = g_strdup_printf (
+      _("The storage of “%s” does not respond. A failover would not help, so the cluster waits"), path);
+  cluster_resource_set_degraded (resource, "outage", message, NULL);
 }

@@ -21,6 +21,8 @@ typedef enum
 ClusterReach cluster_reach_test (const char *storage);
 ClusterResourceResult cluster_reach_control (GVariant *input, GVariant **output, GError **error);
 char **cluster_reach_ask_standbys (ClusterResource *resource, GVariant *input);
-void cluster_reach_compare (ClusterResource *resource, const char *storage, gint64 *excused_until);
+gboolean cluster_reach_compare (ClusterResource *resource, const char *storage, gint64 *excused_until);
+gboolean cluster_reach_may_wait (ClusterResource *resource);
+void cluster_reach_report_wait (ClusterResource *resource, const char *path);
 
 G_END_DECLS

@@ -166,7 +166,7 @@ file_system_is_alive (ClusterResource  *resource,
   /* Some kernels, such as Debian's 6.1, still show "rw" after an error has made ext4 read-only. */
   options->is_written |= report_errors (resource, options->mount_point);
   if (fault == NULL)
-    return mount_paths_wait (resource, options, error) && mount_server_check (resource, options, cluster_resource_get_instance (resource), error);
+    return mount_server_check (resource, options, cluster_resource_get_instance (resource), error);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "%s", fault);
   return FALSE;
 }
@@ -353,7 +353,7 @@ file_system_type_control (const char  *type_name,
     ClusterResourceResult (*run) (GVariant *input, GVariant **output, GError **error);
   } verbs[] = {
     { "check", mount_choices_check },
-    { CLUSTER_REACH_VERB, cluster_reach_control },
+    { CLUSTER_REACH_VERB, cluster_multipath_control_reach },
     { "choices", mount_choices_list },
     { "validate", mount_choices_validate },
   };

@@ -85,3 +85,12 @@ mount_paths_fail_queued_io (ClusterResource *resource)
   if (mount_note_read (resource, &source))
     cluster_multipath_fail_queued_io (resource, source.path);
 }
+
+/* Returns: (nullable): cluster_multipath_find_lost_disk() for the mounted device */
+char *
+mount_paths_find_lost_disk (ClusterResource *resource)
+{
+  g_auto(MountSource) source = { 0 };
+
+  return mount_note_read (resource, &source) ? cluster_multipath_find_lost_disk (source.path) : NULL;
+}

@@ -1,17 +1,16 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <glib/gi18n-lib.h>
 #include <string.h>
 
 #include "cluster-error.h"
 #include "cluster-reach.h"
-#include "cluster-resource-health.h"
-#include "cluster-resource-private.h"
+#include "mount-paths.h"
 #include "mount-server.h"
 #include "mount-tool.h"
 
-/* Applications outlive the reboot of a file server, so its silence is a failure only if a failover would end it. */
+/* Applications outlive the reboot of a file server or a SAN, so its silence is a failure only if a failover would end
+ * it. */
 
 #define NFS_PORT "2049"
 #define SMB_PORT "445"
@@ -50,34 +49,29 @@ find_server (const MountOptions *options)
 static gboolean
 should_wait (ClusterResource *resource, const MountOptions *options, const GError *problem, gint64 *excused_until)
 {
-  g_autofree char *server = find_server (options);
+  g_autofree char *server = find_server (options), *disk = mount_paths_find_lost_disk (resource);
 
-  if (server == NULL || !cluster_resource_was_started (resource) || cluster_resource_is_cancelled (resource)
-      || cluster_resource_is_set (resource, "CheckTimeoutMs"))
+  if ((server == NULL && disk == NULL) || !cluster_reach_may_wait (resource))
     return FALSE;
   /* This node's network works, so the server is busy. An error, such as a stale handle, needs a new mount. */
-  if (cluster_reach_test (server) == CLUSTER_REACH_ANSWERS)
+  if (server != NULL && cluster_reach_test (server) == CLUSTER_REACH_ANSWERS)
     return !g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED);
-  cluster_reach_compare (resource, server, excused_until);
-  return g_get_monotonic_time () < *excused_until;
+  return cluster_reach_compare (resource, server != NULL ? server : disk, excused_until);
 }
 
-/* Like mount_tool_check(), but it only reports an outage of the file server. See cluster_reach_compare(). */
+/* Checks the paths and the file system, but only reports an outage that all nodes share. See cluster_reach_compare().
+ */
 gboolean
 mount_server_check (ClusterResource *resource, const MountOptions *options, gint64 *excused_until, GError **error)
 {
   g_autoptr(GError) problem = NULL;
-  g_autofree char *message = NULL;
+  gboolean responds = mount_paths_wait (resource, options, &problem) && mount_tool_check (resource, options, &problem);
 
-  if (!mount_tool_check (resource, options, &problem) && !should_wait (resource, options, problem, excused_until))
+  if (!responds && !should_wait (resource, options, problem, excused_until))
     {
       g_propagate_error (error, g_steal_pointer (&problem));
       return FALSE;
     }
-  if (problem != NULL)
-    message =
-      g_strdup_printf (_("The storage of “%s” does not respond. A failover would not help, so the cluster waits"),
-                          options->mount_point);
-  cluster_resource_set_degraded (resource, "outage", message, NULL);
+  cluster_reach_report_wait (resource, responds ? NULL : options->mount_point);
   return TRUE;
 }

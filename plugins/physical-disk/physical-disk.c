@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cluster-multipath.h"
 #include "cluster-process.h"
+#include "cluster-reach.h"
 #include "disk-choices.h"
 #include "disk-defense.h"
 #include "disk-image.h"
@@ -35,6 +36,7 @@ typedef struct
 {
   GMutex lock;
   DiskHold hold; /* guarded by @lock */
+  gint64 excused_until; /* see cluster_reach_compare() */
 } Disk;
 
 static const DiskHold no_hold = { .fd = -1 };
@@ -309,12 +311,35 @@ is_reserved (ClusterResource  *resource)
 }
 
 static gboolean
+check_device (ClusterResource *resource, const char *device, guint timeout_ms, GError **error)
+{
+  g_autoptr(DiskReservation) reservation = NULL;
+
+  if (!cluster_multipath_wait (resource, device, timeout_ms, error) || !disk_tool_read (resource, device, timeout_ms, error))
+    return FALSE;
+  if (!is_reserved (resource))
+    return TRUE;
+  reservation = disk_reservation_new (resource, device, timeout_ms);
+  return disk_reservation_is_held (reservation, error);
+}
+
+/* Silence is a failure only if a standby can read the disk. An I/O error or a lost reservation needs a new start. */
+static gboolean
+should_wait (ClusterResource *resource, const DiskOptions *options, const char *device, const GError *problem)
+{
+  Disk *disk = cluster_resource_get_instance (resource);
+  gboolean is_silent = g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT) || !cluster_multipath_is_reachable (device, NULL);
+
+  return is_silent && cluster_reach_may_wait (resource) && cluster_reach_compare (resource, options->path, &disk->excused_until);
+}
+
+static gboolean
 disk_is_alive (ClusterResource  *resource,
                GError          **error)
 {
   g_autoptr(DiskOptions) options = disk_options_read (resource, error);
   g_autofree char *device = dup_device (resource);
-  g_autoptr(DiskReservation) reservation = NULL;
+  g_autoptr(GError) problem = NULL;
 
   if (options == NULL)
     return FALSE;
@@ -324,12 +349,13 @@ disk_is_alive (ClusterResource  *resource,
       return FALSE;
     }
   cluster_multipath_report (resource, device);
-  if (!cluster_multipath_wait (resource, device, options->check_timeout_ms, error) || !disk_tool_read (resource, device, options->check_timeout_ms, error))
-    return FALSE;
-  if (!is_reserved (resource))
-    return TRUE;
-  reservation = disk_reservation_new (resource, device, options->check_timeout_ms);
-  return disk_reservation_is_held (reservation, error);
+  if (!check_device (resource, device, options->check_timeout_ms, &problem) && !should_wait (resource, options, device, problem))
+    {
+      g_propagate_error (error, g_steal_pointer (&problem));
+      return FALSE;
+    }
+  cluster_reach_report_wait (resource, problem != NULL ? options->path : NULL);
+  return TRUE;
 }
 
 /* Returns: whether this node has the disk now, and nobody else */
@@ -402,6 +428,7 @@ disk_type_control (const char  *type_name,
   } verbs[] = {
     { "check", disk_choices_check },
     { "check-paths", disk_paths_check },
+    { CLUSTER_REACH_VERB, cluster_multipath_control_reach },
     { "choices", disk_choices_list },
     { "validate", disk_choices_validate },
   };

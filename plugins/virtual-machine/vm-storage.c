@@ -75,8 +75,7 @@ vm_storage_check (VmGuest *self, const char *live, gboolean is_stalled)
     lost = find_lost_server (sources[i]);
   if (lost == NULL)
     return NULL;
-  cluster_reach_compare (self->resource, lost, &self->health.excused_until);
-  if (g_get_monotonic_time () < self->health.excused_until)
+  if (cluster_reach_compare (self->resource, lost, &self->health.excused_until))
     return g_strdup_printf (_("The storage of “%s” does not respond. A failover would not help, so the cluster waits"),
                                lost);
   return g_strdup_printf (_("The storage of “%s” does not respond on this node, but another node reaches it"), lost);

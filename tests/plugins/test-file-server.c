@@ -6,10 +6,11 @@
 #include "cluster-error.h"
 #include "cluster-resource-private.h"
 #include "module-host.h"
+#include "mount-paths.h"
 #include "mount-server.h"
 #include "mount-tool.h"
 
-/* Which failed checks of a network file system are failures. A socket on the loopback interface is the server. */
+/* Which failed checks of a file system are failures. A socket on the loopback interface is the server. */
 
 /* clang-format off */
 static const struct
@@ -28,11 +29,25 @@ static const struct
   { "127.0.0.1:/srv", CLUSTER_ERROR_FAILED, TRUE, "['n2']", "{}", FALSE },
   { "127.0.0.1:/srv", CLUSTER_ERROR_TIMED_OUT, FALSE, "@as []", "{'CheckTimeoutMs': <@u 40000>}", FALSE },
   { "/dev/sdz", CLUSTER_ERROR_TIMED_OUT, FALSE, "@as []", "{}", FALSE },
+  { "/dev/mapper/lost", CLUSTER_ERROR_NOT_FOUND, FALSE, "@as []", "{}", TRUE },
+  { "/dev/mapper/lost", CLUSTER_ERROR_NOT_FOUND, FALSE, "['n2']", "{}", FALSE },
 };
 /* clang-format on */
 
 static int check_error;
-static const char *standbys;
+static const char *standbys, *device;
+
+gboolean
+mount_paths_wait (ClusterResource *resource, const MountOptions *options, GError **error)
+{
+  return check_error != CLUSTER_ERROR_NOT_FOUND || mount_tool_check (resource, options, error);
+}
+
+char *
+mount_paths_find_lost_disk (ClusterResource *resource)
+{
+  return check_error == CLUSTER_ERROR_NOT_FOUND ? g_strdup (device) : NULL;
+}
 
 gboolean
 mount_tool_check (ClusterResource *resource, const MountOptions *options, GError **error)
@@ -79,6 +94,7 @@ START_TEST (it_fails_only_if_that_can_help)
   resource->was_started = TRUE;
   check_error = cases[_i].check_error;
   standbys = cases[_i].standbys;
+  device = cases[_i].device;
   ck_assert (!cases[_i].is_listening || g_socket_listen (server, NULL));
   ck_assert_int_eq (mount_server_check (resource, &options, &excused_until, NULL), cases[_i].waits);
   ck_assert_int_eq (resource->degradations != NULL, cases[_i].waits);

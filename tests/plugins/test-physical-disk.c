@@ -9,6 +9,7 @@
 #include <sys/mount.h>
 #include <unistd.h>
 
+#include "cluster-resource-private.h"
 #include "mount-fixture.h"
 
 /* Disks without reservations: files that stand for one, and a loop device as any block device is. */
@@ -79,6 +80,43 @@ START_TEST (an_image_comes_and_goes)
   fixture_bring_online (host);
   module_host_terminate (host);
   ck_assert (!is_attached ());
+}
+END_TEST
+
+static GVariant *
+poll_standbys (gpointer names, const char *method, GVariant *arguments, GVariant *options, GCancellable *cancellable, GError **error)
+{
+  return g_variant_parse (G_VARIANT_TYPE_STRING_ARRAY, names, NULL, NULL, NULL);
+}
+
+/* 0: no standby reads the disk; 1: one does; 2: none does, but the user has set the timeout. */
+START_TEST (silence_is_a_failure_only_if_a_failover_helps)
+{
+  g_autoptr(ModuleHost) host = open_disk (path, "");
+  ClusterResource *resource = module_host_get_resource (host);
+  g_autofree char *hasty = g_strdup_printf ("{'Path': <'%s'>, 'CheckTimeoutMs': <@u 100>}", path);
+  g_autofree char *usual = g_strdup_printf ("{'Path': <'%s'>}", path), *question = g_strdup_printf ("{'storage': <'%s'>}", path);
+  g_autofree char *programs = g_strconcat (fixture.directory, ":/usr/sbin:/usr/bin", NULL);
+  g_autoptr(GVariant) input = g_variant_parse (NULL, question, NULL, NULL, NULL), output = NULL;
+  gboolean is_reachable = FALSE;
+
+  fixture_bring_online (host);
+  module_host_get_table (host)->resource_type_control ("physical-disk", "check-reach", input, &output, NULL);
+  ck_assert (g_variant_lookup (output, "reachable", "b", &is_reachable) && is_reachable);
+  ck_assert (fixture_run ("printf '#!/bin/sh\\nexec sleep 60\\n' | install /dev/stdin '%s/dd'", fixture.directory));
+  resource->environment = g_environ_setenv (resource->environment, "PATH", programs, TRUE);
+  resource->ask = poll_standbys;
+  resource->ask_data = (gpointer) (_i == 1 ? "['n2']" : "[]");
+  module_host_set (host, hasty);
+  if (_i != 2) /* the short timeout then counts as the default */
+    g_clear_pointer (&resource->stored, g_variant_unref);
+  ck_assert_int_eq (module_host_is_alive (host, NULL), _i == 0);
+  ck_assert_int_eq (resource->degradations != NULL, _i == 0);
+  ck_assert (fixture_run ("rm '%s/dd'", fixture.directory));
+  module_host_set (host, usual);
+  ck_assert (module_host_is_alive (host, NULL));
+  ck_assert_ptr_null (resource->degradations);
+  fixture_take_offline (host);
 }
 END_TEST
 
@@ -302,6 +340,7 @@ main (void)
   tcase_add_checked_fixture (tests, setup, teardown);
   tcase_set_timeout (tests, 30);
   tcase_add_test (tests, an_image_comes_and_goes);
+  tcase_add_loop_test (tests, silence_is_a_failure_only_if_a_failover_helps, 0, 3);
   tcase_add_test (tests, an_image_is_for_one);
   tcase_add_test (tests, what_is_in_use_stays);
   tcase_add_test (tests, a_left_loop_device_is_taken_over);
