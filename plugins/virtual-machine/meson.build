@@ -26,8 +26,10 @@ module_sources = files(
   'vm-media.c',
   'vm-migration.c',
   'vm-node.c',
+  'vm-open-vswitch.c',
   'vm-ping.c',
   'vm-process.c',
+  'vm-queues.c',
   'vm-record.c',
   'vm-rest.c',
   'vm-review.c',
@@ -40,7 +42,8 @@ module_sources = files(
   'vm-users.c',
   'vm-xml.c',
 )
-module_dependencies = [cluster_command_dep, cluster_reach_dep, gio_unix_dep, libvirt_dep, nl_route_dep, dependency('libxml-2.0')]
+module_dependencies = [cluster_command_dep, cluster_reach_dep, gio_unix_dep, json_glib_dep, libvirt_dep, nl_route_dep,
+  dependency('libvirt-qemu'), dependency('libxml-2.0')]
 configure_file(input: 'libvirt-hook.in', output: 'cluster-server', configuration: {'statedir': statedir, 'rundir': rundir},
   install: true, install_dir: sysconfdir / 'libvirt' / 'hooks' / 'qemu.d', install_mode: 'rwxr-xr-x')
 install_data('convert-to-virtual-machine', install_dir: libexecdir, install_mode: 'rwxr-xr-x')

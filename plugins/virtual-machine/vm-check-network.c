@@ -21,34 +21,49 @@ has_carrier (Link *link)
 }
 
 static void
-count_uplink (VmCheck *self, gboolean is_up)
+count_uplink (VmUplinks *uplinks, gboolean is_up)
 {
   if (is_up)
-    self->uplinks.n_up++;
+    uplinks->n_up++;
   else
-    self->uplinks.n_down++;
+    uplinks->n_down++;
 }
 
-/* Any running guest gives a bridge a carrier, so only its other ports count. A routed bridge has none, on any node. */
+static gboolean
+is_linux_bridge (Link *link)
+{
+  return g_strcmp0 (rtnl_link_get_type (link), "bridge") == 0;
+}
+
+/* Any running guest gives a bridge a carrier, so only its other ports count. */
+static VmUplinks
+count_ports (Socket *socket, Link *bridge)
+{
+  VmUplinks ports = { 0 };
+  struct nl_cache *links;
+
+  if (!is_linux_bridge (bridge))
+    return vm_open_vswitch_count_ports (socket, rtnl_link_get_name (bridge));
+  if (rtnl_link_alloc_cache (socket, AF_UNSPEC, &links) != 0)
+    return ports;
+  for (struct nl_object *port = nl_cache_get_first (links); port != NULL; port = nl_cache_get_next (port))
+    if (rtnl_link_get_master ((Link *) port) == rtnl_link_get_ifindex (bridge)
+        && g_strcmp0 (rtnl_link_get_type ((Link *) port), "tun") != 0)
+      count_uplink (&ports, has_carrier ((Link *) port));
+  nl_cache_free (links);
+  return ports;
+}
+
+/* A routed bridge has no uplink, on any node. */
 static void
 check_ports (VmCheck *self, Socket *socket, Link *bridge)
 {
   g_autofree char *fact = g_strconcat ("bridge:", rtnl_link_get_name (bridge), NULL);
-  gboolean has_uplink = FALSE, is_connected = FALSE;
-  struct nl_cache *links;
+  VmUplinks ports = count_ports (socket, bridge);
+  gboolean has_uplink = ports.n_up + ports.n_down > 0, is_connected = ports.n_up > 0;
 
-  if (rtnl_link_alloc_cache (socket, AF_UNSPEC, &links) != 0)
-    return;
-  for (struct nl_object *port = nl_cache_get_first (links); port != NULL; port = nl_cache_get_next (port))
-    if (rtnl_link_get_master ((Link *) port) == rtnl_link_get_ifindex (bridge)
-        && g_strcmp0 (rtnl_link_get_type ((Link *) port), "tun") != 0)
-      {
-        has_uplink = TRUE;
-        is_connected |= has_carrier ((Link *) port);
-      }
-  nl_cache_free (links);
   if (has_uplink)
-    count_uplink (self, is_connected);
+    count_uplink (&self->uplinks, is_connected);
   if (has_uplink && !is_connected)
     vm_finding_add (self, VM_OBSTACLE,
                     _("no port of the bridge “%s” has a carrier; check the cable and the switch"),
@@ -68,9 +83,7 @@ check_link (VmCheck *self, const char *name, gboolean is_bridge)
     return;
   if (rtnl_link_get_kernel (socket, 0, name, &link) != 0)
     vm_finding_add (self, VM_OBSTACLE, _("the guest needs the bridge or interface “%s”, which does not exist"), name);
-  else if (is_bridge && g_strcmp0 (rtnl_link_get_type (link), "bridge") != 0)
-    return;
-  else if ((rtnl_link_get_flags (link) & IFF_UP) == 0)
+  else if ((rtnl_link_get_flags (link) & IFF_UP) == 0 && (!is_bridge || is_linux_bridge (link)))
     vm_finding_add (self, VM_OBSTACLE, _("the guest needs the bridge or interface “%s”, which is down"), name);
   else if (is_bridge)
     {
@@ -79,7 +92,7 @@ check_link (VmCheck *self, const char *name, gboolean is_bridge)
     }
   else if (!has_carrier (link))
     vm_finding_add (self, VM_OBSTACLE, _("the interface “%s” has no carrier; check the cable and the switch"), name);
-  count_uplink (self, link != NULL && has_carrier (link));
+  count_uplink (&self->uplinks, link != NULL && has_carrier (link));
 }
 
 static void

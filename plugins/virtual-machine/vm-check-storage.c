@@ -79,7 +79,14 @@ vm_check_storage (VmCheck *self, const char *text)
   g_auto(GStrv) paths =
             vm_xml_list (text, VM_DEVICES "emulator | " VM_DEVICES "filesystem[@type='mount']/source/@dir | "
                                           "/domain/os/*[self::loader or self::kernel or self::initrd]/text()");
+  g_autofree char *unwatched = vm_xml_get (
+    text, VM_DEVICES "disk[@type='network'][not(readonly)]/target[@bus!='virtio']"
+                     "[@bus!='scsi' or not(//controller[@type='scsi'][starts-with(@model, 'virtio')])]/@dev");
 
+  if (unwatched != NULL && self->review != NULL)
+    vm_finding_add (self, VM_ADVICE,
+                    _("a hang of the network disk %s would go unnoticed; attach it with virtio or virtio-scsi"),
+                       unwatched);
   for (guint i = 0; paths[i] != NULL; i++)
     if (!g_file_test (paths[i], G_FILE_TEST_EXISTS))
       vm_finding_add (self, VM_OBSTACLE, _("the guest needs “%s”, which does not exist"), paths[i]);

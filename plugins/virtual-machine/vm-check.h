@@ -44,6 +44,12 @@ typedef enum
 
 void vm_finding_add (VmCheck *self, VmSeverity severity, const char *format, ...) G_GNUC_PRINTF (3, 4);
 
+/* vm-open-vswitch.c */
+
+struct nl_sock;
+
+VmUplinks vm_open_vswitch_count_ports (struct nl_sock *kernel, const char *bridge);
+
 /* vm-check-storage.c, vm-check-network.c and vm-cpu.c. @text has the devices and the <os> to check. */
 
 void vm_check_space (VmCheck *self);

@@ -28,6 +28,8 @@ typedef struct
   Counters counters;
   gboolean has_error; /* an event has come since the last ping */
   gboolean is_failing;
+  VmQueues queues; /* zeros while it makes progress */
+  gboolean is_hanging;
 } Disk;
 
 /* An atomic reference-counted box. */
@@ -78,20 +80,34 @@ read_counters (virDomain *domain, const char *target, Counters *counters)
          && virTypedParamsGetLLong (values, count, VIR_DOMAIN_BLOCK_STATS_READ_REQ, &counters->reads) == 1;
 }
 
-/* libvirt sends no event for some network disks. A guest may stop writing after an error, so only a success ends it. */
-static void
+/* libvirt sends no event for some network disks. A guest may stop writing after an error, so only a success ends it.
+ * Returns: whether the disk has completed a request */
+static gboolean
 take_counters (VmPing *self, const char *alias, const char *target, Counters now)
 {
   G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
   Disk *disk = get_disk (self, alias);
   gboolean has_written = now.writes != disk->counters.writes;
+  gboolean has_progressed = has_written || now.reads != disk->counters.reads;
   gboolean is_failing =
     disk->has_error || (!has_written && (disk->is_failing || now.write_ns > disk->counters.write_ns));
 
-  if (has_written || now.reads != disk->counters.reads)
+  if (has_progressed)
     self->progressed_at = g_get_monotonic_time ();
   g_free (disk->target);
-  *disk = (Disk){ g_strdup (target), now, .is_failing = is_failing };
+  *disk =
+    (Disk){ g_strdup (target), now, .is_failing = is_failing, .queues = disk->queues, .is_hanging = disk->is_hanging };
+  return has_progressed;
+}
+
+static void
+take_queues (VmPing *self, const char *alias, VmQueues now)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  Disk *disk = get_disk (self, alias);
+
+  disk->is_hanging = now.pending > 0 && disk->queues.pending > 0 && now.completed == disk->queues.completed;
+  disk->queues = now;
 }
 
 static gboolean
@@ -113,7 +129,12 @@ ask (VmPing *self)
     read_counters (self->domain, "", &counters);
   for (guint i = 0; targets[i] != NULL && aliases[i] != NULL; i++)
     if (read_counters (self->domain, targets[i], &counters))
-      take_counters (self, aliases[i], targets[i], counters);
+      {
+        gboolean has_progressed = take_counters (self, aliases[i], targets[i], counters);
+
+        take_queues (self, aliases[i],
+                     has_progressed ? (VmQueues){ 0 } : vm_queues_read (self->domain, live, targets[i]));
+      }
   g_mutex_lock (&lock);
   g_hash_table_foreach_remove (self->disks, is_detached, aliases);
   g_mutex_unlock (&lock);
@@ -200,19 +221,39 @@ vm_ping_note_error (VmPing *self, const char *alias)
   get_disk (self, alias)->has_error = TRUE;
 }
 
+static gboolean
+fails (gpointer alias, gpointer disk, gpointer unused)
+{
+  return ((Disk *) disk)->is_failing;
+}
+
+static gboolean
+hangs (gpointer alias, gpointer disk, gpointer unused)
+{
+  return ((Disk *) disk)->is_hanging;
+}
+
+static char *
+dup_target (VmPing *self, GHRFunc matches)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  const Disk *disk = g_hash_table_find (self->disks, matches, NULL);
+
+  return disk != NULL ? g_strdup (disk->target) : NULL;
+}
+
 /* Returns: (nullable): the guest's name for a writable disk whose requests fail */
 char *
 vm_ping_dup_failing_disk (VmPing *self)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
-  GHashTableIter iter;
-  gpointer disk;
+  return dup_target (self, fails);
+}
 
-  g_hash_table_iter_init (&iter, self->disks);
-  while (g_hash_table_iter_next (&iter, NULL, &disk))
-    if (((Disk *) disk)->is_failing)
-      return g_strdup (((Disk *) disk)->target);
-  return NULL;
+/* Returns: (nullable): the same for a network disk whose requests have been pending from one ping to the next */
+char *
+vm_ping_dup_hanging_disk (VmPing *self)
+{
+  return dup_target (self, hangs);
 }
 
 /* Whether the last ping has found newly completed disk requests. */

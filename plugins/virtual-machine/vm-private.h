@@ -97,6 +97,16 @@ virDomain *vm_libvirt_look_up (virConnect *connection, const char *name_or_uuid,
 void vm_libvirt_subscribe (const char *uuid, VmEventFunc func, gpointer user_data);
 void vm_libvirt_unsubscribe (gpointer user_data);
 
+/* vm-queues.c: the requests of a network disk. */
+
+typedef struct
+{
+  gint64 pending;
+  gint64 completed; /* it wraps around */
+} VmQueues;
+
+VmQueues vm_queues_read (virDomain *domain, const char *live, const char *target);
+
 /* vm-ping.c: asks QEMU for its disk statistics in the background. Any thread may call these. */
 
 VmPing *vm_ping_new (void);
@@ -105,6 +115,7 @@ void vm_ping_reset (VmPing *self);
 gboolean vm_ping_is_unanswered (VmPing *self, virDomain *domain);
 void vm_ping_note_error (VmPing *self, const char *alias);
 char *vm_ping_dup_failing_disk (VmPing *self);
+char *vm_ping_dup_hanging_disk (VmPing *self);
 gboolean vm_ping_shows_progress (VmPing *self);
 gboolean vm_ping_are_all_stuck (void);
 

@@ -11,6 +11,8 @@
 /* A guest that completes no disk request may be idle, or may be waiting. A read of its disks tells which. */
 
 #define DISKS "/domain/devices/disk"
+/* After its disk has answered, the guest gets this time to catch up. */
+#define CATCH_UP_US (30 * G_TIME_SPAN_SECOND)
 
 static gboolean
 is_lost (const char *storage, gboolean is_stalled)
@@ -68,13 +70,22 @@ find_lost_server (const char *source)
 char *
 vm_storage_check (VmGuest *self, const char *live, gboolean is_stalled)
 {
-  g_auto(GStrv) sources = vm_xml_dump_all (is_stalled ? live : NULL, DISKS "[@type='network']/source");
+  g_autofree char *hanging = vm_ping_dup_hanging_disk (self->ping);
+  g_auto(GStrv) sources =
+            vm_xml_dump_all (is_stalled || hanging != NULL ? live : NULL, DISKS "[@type='network']/source");
   g_autofree char *lost = is_stalled || !vm_ping_shows_progress (self->ping) ? find_lost_path (live, is_stalled) : NULL;
 
   for (guint i = 0; lost == NULL && sources[i] != NULL; i++)
     lost = find_lost_server (sources[i]);
-  if (lost == NULL)
+  if (lost == NULL && hanging == NULL)
     return NULL;
+  if (lost == NULL)
+    {
+      /* Nothing shows that another node would get an answer. */
+      self->health.excused_until = MAX (self->health.excused_until, g_get_monotonic_time () + CATCH_UP_US);
+      return g_strdup_printf (
+        _("The guest waits for its network disk %s, which does not respond. Check the storage servers"), hanging);
+    }
   if (cluster_reach_compare (self->resource, lost, &self->health.excused_until))
     return g_strdup_printf (_("The storage of “%s” does not respond. A failover would not help, so the cluster waits"),
                                lost);

@@ -50,6 +50,15 @@ adopt_guest ()
   on "$1" cluster online "$2"
 }
 
+# run_guest NAME SED_SCRIPT: edits the definition from make-guest.sh, boots the guest on n1 and adopts it.
+run_guest ()
+{
+  sed -i "$2" "$shared/$1.xml"
+  on n1 virsh --quiet "define /shared/$1.xml; start $1"
+  within 60 has_booted "$1" 1
+  adopt_guest n1 "$1"
+}
+
 # says TEXT NODE COMMAND...
 says () { [[ "$(on "${@:2}" 2>&1 || true)" == *"$1"* ]]; }
 

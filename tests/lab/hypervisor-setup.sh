@@ -4,13 +4,15 @@
 # Gives a lab node Debian's libvirt, with UEFI firmware and a TPM emulator: for lab.sh up --setup.
 #
 # Installing libvirt's daemon would start services on the host and define a NAT network there. Its packages are
-# therefore unpacked into a cache, from which only the nodes get them.
+# therefore unpacked into a cache, from which only the nodes get them. CLUSTER_HYPERVISOR_PACKAGES names more.
 set -euo pipefail
 
 root=$1
 packages=(libvirt-daemon-system libvirt-clients qemu-system-x86 swtpm-tools ovmf)
+read -ra extras <<<"${CLUSTER_HYPERVISOR_PACKAGES:-}"
+packages+=("${extras[@]}")
 # The daemon must match the host's library.
-cache=/var/cache/cluster-lab-libvirt/$(dpkg-query --show --showformat '${Version}' libvirt0)
+cache=/var/cache/cluster-lab-libvirt/$(dpkg-query --show --showformat '${Version}' libvirt0)${extras[*]:+-${extras[*]}}
 
 download ()
 {

@@ -21,6 +21,7 @@ foreach name : ['virtual-machine', 'redis-replicated']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
 endforeach
 test('guest-waits', bash, args: [files('test-guest-waits.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1200)
+test('guest-blind-spots', bash, args: [files('test-guest-blind-spots.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1200)
 real_guest = [files('test-real-guest.sh'), meson.project_build_root()]
 test('real-guest', bash, args: real_guest, suite: ['lab', 'long'], timeout: 2400)
 test('real-guest-debian-13', bash, args: [real_guest, 'trixie'], suite: ['lab', 'long'], timeout: 2400)

@@ -21,15 +21,6 @@ has_failed () { says resource-failed n1 cluster events "$1-machine"; }
 signal_storage () { on "$2" systemctl kill --signal="$1" "storage-$3"; }
 at_end () { for node in n1 n2; do signal_storage CONT $node '*'; done; }
 
-# run_guest NAME SED_SCRIPT
-run_guest ()
-{
-  sed -i "$2" "$shared/$1.xml"
-  on n1 virsh --quiet "define /shared/$1.xml; start $1"
-  within 60 has_booted "$1" 1
-  adopt_guest n1 "$1"
-}
-
 # Each node reaches the guest's image through a FUSE daemon. While that is stopped, access blocks as with a silent NAS.
 run_guest_on_fuse ()
 {

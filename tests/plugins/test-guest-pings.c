@@ -98,6 +98,12 @@ vm_guest_is_qemu (VmGuest *self)
   return TRUE;
 }
 
+VmQueues
+vm_queues_read (virDomain *domain, const char *live, const char *target)
+{
+  return (VmQueues){ 0 };
+}
+
 VmActivity
 vm_process_get_activity (VmGuest *self)
 {
