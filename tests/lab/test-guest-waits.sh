@@ -109,3 +109,14 @@ refuses "start it first" n2 cluster move web n1
 guest_is n2 web "shut off" || wrong "the guest was started"
 on n2 cluster move web n1 --cold
 expect_guest web n1 6
+
+step "a guest that was shut down during maintenance gets no grace period"
+on n1 sh -ec 'cluster maintenance on web; virsh shutdown web'
+within 60 guest_is n1 web "shut off"
+on n1 cluster maintenance off web
+expect_guest web n1 7
+
+step "maintenance also ends a grace period that has begun"
+shut_down
+on n1 sh -ec 'cluster maintenance on web; cluster maintenance off web'
+expect_guest web n1 8
