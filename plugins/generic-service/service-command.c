@@ -12,6 +12,7 @@
 #define COMMANDS_TYPE "a(sasbttttuii)"
 /* systemd starts its timer shortly before the command, so a command that it ends has run for a little less. */
 #define TIMEOUT_SHARE 0.95
+#define CONTAINER_CLIENTS "\\b(docker|podman|nerdctl)\\b"
 
 /*
  * A forking or notifying service, and one that is stopped through its main process, is itself the server. Any other may
@@ -67,6 +68,42 @@ was_interrupted (const ServiceMember *member, GVariant *commands)
   return FALSE;
 }
 
+/* Whether the main process has ended without taking the application along. A container outlives its killed client. */
+static gboolean
+is_detached (const ServiceMember *member, GVariant *commands)
+{
+  g_autoptr(GVariant) remains = service_unit_get_own (member->name, member->path, "RemainAfterExit", "b", NULL);
+  g_autoptr(GVariant) code = service_unit_get_own (member->name, member->path, "ExecMainCode", "i", NULL);
+  g_autoptr(GVariant) status = service_unit_get_own (member->name, member->path, "ExecMainStatus", "i", NULL);
+  g_autofree char *text = g_variant_print (commands, FALSE);
+
+  if (remains == NULL || code == NULL || status == NULL)
+    return TRUE;
+  if (g_variant_get_int32 (code) == CLD_KILLED)
+    return g_regex_match_simple (CONTAINER_CLIENTS, text, 0, 0);
+  return g_variant_get_boolean (remains) && g_variant_get_int32 (status) == 0;
+}
+
+/* The prefix "-" says that a command's exit code does not matter. */
+static gboolean
+has_failed (const ServiceMember *member, GVariant *commands)
+{
+  g_autofree char *result = service_unit_dup_result (member->name, member->path);
+
+  for (gsize i = 0; i < g_variant_n_children (commands); i++)
+    {
+      gboolean is_ignored;
+      guint64 began;
+      int status;
+
+      g_variant_get_child (commands, i, "(sasbttttuii)", NULL, NULL, &is_ignored, NULL, &began, NULL, NULL, NULL, NULL,
+                           &status);
+      if (!is_ignored && (began != 0 ? status != 0 : g_strcmp0 (result, "exit-code") == 0))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Whether the application may run outside the unit's control group, so that only ExecStop= can end it. */
 gboolean
 service_command_is_essential (const ServiceMember *member)
@@ -107,7 +144,7 @@ service_command_kill_others (const ServiceMember *member)
  * @member: a unit that has no process left
  * @error: %CLUSTER_ERROR_FAILED, or as service_bus_call()
  *
- * Returns: %FALSE if the application may still run, because an essential ExecStop= was killed
+ * Returns: %FALSE if the application may still run, because an essential ExecStop= was killed or has failed
  */
 gboolean
 service_command_check_finished (const ServiceMember *member, GError **error)
@@ -125,6 +162,12 @@ service_command_check_finished (const ServiceMember *member, GError **error)
     g_set_error (&problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
                  _("the ExecStop= of '%s' was killed, so its application may still be running; "
                    "stop the application by hand, and check TimeoutStopSec="),
+                    member->name);
+  /* The stop command of an ordinary server also fails just because the server is gone. */
+  else if (commands != NULL && has_failed (member, commands) && is_detached (member, commands))
+    g_set_error (&problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+                 _("the ExecStop= of '%s' has failed, so its application may still be running; "
+                   "stop the application by hand, or write ExecStop=-COMMAND if the exit code does not matter"),
                     member->name);
   if (problem == NULL)
     return TRUE;

@@ -37,6 +37,10 @@ stack detached 20 "${detached[@]}"
 stack attached 20 'ExecStart=/bin/sleep infinity'
 stack slow 20 "${detached[@]}"
 stack late 600 "${detached[@]}" TimeoutStopSec=3
+stack refusing 0 "${detached[@]}" ExecStop= ExecStop=/bin/false
+stack client 0 'ExecStart=/bin/sleep infinity' ExecStop= 'ExecStop=/missing/docker stop client'
+unit tolerant "${detached[@]}" ExecStop=-/bin/false
+unit server 'ExecStart=/bin/sleep infinity' ExecStop=/bin/false
 unit daemon Type=forking "ExecStart=/bin/sh -c 'sleep infinity &'" 'ExecStop=/bin/sleep 600' TimeoutStopSec=3
 unit deaf "ExecStart=/bin/sh -c 'trap \"\" TERM; exec sleep infinity'" TimeoutStopSec=1h
 unit saving 'ExecStart=/bin/sh /etc/saving' KillMode=mixed TimeoutStopSec=1h
@@ -75,3 +79,16 @@ on n1 systemctl stop late-worker
 on n1 cluster resource confirm-offline late-unit --yes --confirm=lab --reason=test
 within 60 is_down late
 on n1 cluster online late
+
+step "an ExecStop that has failed proves nothing, unless the server was in the unit or the exit code is ignored"
+for name in refusing client tolerant server; do
+  run $name
+  on n1 cluster offline $name --no-wait
+done
+for name in refusing client; do within 60 has_remained $name; done
+for name in tolerant server; do
+  within 60 is_down $name
+  ! has_remained $name || wrong "the stop of $name has failed"
+done
+on n1 systemctl daemon-reload
+! on n1 cluster offline refusing --wait=12s || wrong "the stop has succeeded"
