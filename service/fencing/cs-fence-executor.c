@@ -10,6 +10,7 @@
 #include "cs-fence-executor.h"
 #include "cs-fence-operations.h"
 #include "cs-fence-plan.h"
+#include "cs-fence-targets.h"
 
 /* Carries an order out, in a thread of its own: agents take their time. */
 
@@ -31,6 +32,7 @@ typedef struct
   GPtrArray *obeyed; /* (element-type GVariant): devices */
   GHashTable *rebooted; /* names of the devices that have reset the node, so that no `on` follows */
   gboolean is_interrupted;
+  gboolean is_sbd_weak;
 } Work;
 
 static void
@@ -198,6 +200,7 @@ call_device (const char  *operation,
     g_propagate_error (error, g_steal_pointer (&failure));
   if (result == NULL || !check_power (work, agent, work->target, result, error))
     return FALSE;
+  g_variant_lookup (result, "weak", "b", &work->is_sbd_weak);
   if (g_variant_lookup (result, "rebooted", "b", &is_rebooted) && is_rebooted)
     g_hash_table_add (work->rebooted, g_strdup (name));
   return TRUE;
@@ -245,7 +248,7 @@ run_in_thread (GTask        *task,
   g_variant_dict_insert (&result, "ok", "b", is_done);
   g_variant_dict_insert (&result, "device", "s", device != NULL ? device : "");
   g_variant_dict_insert_value (&result, "failed", g_variant_new_strv ((const char *const *) failed->pdata, failed->len));
-  g_variant_dict_insert (&result, "message", "s", message);
+  g_variant_dict_insert (&result, "message", "s", work->is_sbd_weak ? CS_SBD_WEAK : message);
   if ((is_done || work->is_interrupted) && g_str_equal (verb, "fence"))
     g_thread_unref (g_thread_new ("fence-on", switch_on_in_thread, g_atomic_rc_box_acquire (work)));
   g_task_return_pointer (task, g_variant_ref_sink (g_variant_dict_end (&result)), (GDestroyNotify) g_variant_unref);

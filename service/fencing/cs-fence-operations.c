@@ -302,6 +302,17 @@ list_agents (const char  *folder,
   return g_variant_new_parsed ("{'agents': <%@as>}", g_variant_new_strv ((const char *const *) names->pdata, names->len));
 }
 
+static GVariant *
+check_sbd (Request *self, GError **error)
+{
+  CsSbdHost host = { "/proc", "/sys/class/watchdog", self->places->agents };
+  gboolean is_weak;
+  int status;
+
+  host.is_virtual = g_spawn_command_line_sync ("systemd-detect-virt --quiet --vm", NULL, NULL, &status, NULL) && status == 0;
+  return cs_sbd_daemon_check (&host, self->parameters, self->plug, &is_weak, error) ? g_variant_new_parsed ("{'weak': <%b>}", is_weak) : NULL;
+}
+
 /**
  * cs_fence_operations_run:
  * @places: where agents and secrets are
@@ -329,7 +340,7 @@ cs_fence_operations_run (const CsFencePlaces  *places,
   if (g_str_equal (self.operation, "agents"))
     return list_agents (places->agents, error);
   if (is (&self, "sbd"))
-    return cs_sbd_daemon_check ("/proc", places->agents, parameters, self.plug, error) ? g_variant_new ("a{sv}", NULL) : NULL;
+    return check_sbd (&self, error);
   if (!g_strv_contains (operations, self.operation))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not a valid fence agent operation"), self.operation);

@@ -11,7 +11,7 @@ G_BEGIN_DECLS
 /*
  * Three operations fence a node. `off` powers it off, or resets it if the agent cannot do more. `hold-off` never falls back to a reset. `reboot` is
  * like `off`, but resets the node if the agent prefers that. The result has `rebooted` (b) when no `on` has to follow.
- * `sbd` runs no agent: it succeeds if the sbd daemon of this node would obey the device.
+ * `sbd` runs no agent: it succeeds if the sbd daemon of this node would obey the device. The result has `weak` (b), about its watchdog.
  * The service withdraws a request by shutting down the sending half of its connection. The agent is then killed.
  */
 

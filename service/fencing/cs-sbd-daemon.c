@@ -18,9 +18,12 @@
 
 typedef struct
 {
+  const CsSbdHost *host;
   gboolean is_running;
-  gboolean has_watchdog;
+  char *watchdog;    /* (nullable): its directory in sysfs */
   GHashTable *slots; /* identity of a disk -> number of the slot, as text */
+  guint watchdog_s;  /* the longest in the headers of the disks */
+  guint msgwait_s;   /* the shortest */
 } Daemon;
 
 /* A disk has many names. */
@@ -34,8 +37,9 @@ identify_disk (const char *path)
   return g_strdup_printf ("%" G_GUINT64_FORMAT, (guint64) info.st_rdev);
 }
 
-static gboolean
-holds_watchdog (const char *process)
+/* /dev/watchdog is another name for the first device. */
+static char *
+find_watchdog (Daemon *self, const char *process)
 {
   g_autofree char *folder = g_build_filename (process, "fd", NULL);
   g_autoptr(GDir) dir = g_dir_open (folder, 0, NULL);
@@ -47,9 +51,10 @@ holds_watchdog (const char *process)
       g_autofree char *target = g_file_read_link (path, NULL);
 
       if (target != NULL && g_str_has_prefix (target, "/dev/watchdog"))
-        return TRUE;
+        return g_build_filename (self->host->watchdogs,
+                                 g_str_equal (target, "/dev/watchdog") ? "watchdog0" : target + strlen ("/dev/"), NULL);
     }
-  return FALSE;
+  return NULL;
 }
 
 static char *
@@ -76,7 +81,8 @@ inspect_process (Daemon *self, const char *process)
   if (g_str_has_prefix (title, INQUISITOR))
     {
       self->is_running = TRUE;
-      self->has_watchdog |= holds_watchdog (process);
+      if (self->watchdog == NULL)
+        self->watchdog = find_watchdog (self, process);
     }
   else if (slot != NULL)
     {
@@ -87,19 +93,27 @@ inspect_process (Daemon *self, const char *process)
     }
 }
 
-/* sbd limits the time that it waits for the disk. */
-static gboolean
-reads_slot (Daemon *self, const char *programs, const char *disk, const char *plug)
+/* sbd limits the time that it waits for the disk. Returns: (nullable): its output */
+static char *
+run_sbd (Daemon *self, const char *disk, const char *verb)
 {
-  g_autofree char *program = g_build_filename (programs, "sbd", NULL), *identity = identify_disk (disk);
-  g_autofree char *output = NULL, *wanted = NULL;
+  g_autofree char *program = g_build_filename (self->host->programs, "sbd", NULL);
+  const char *arguments[] = { program, "-d", disk, verb, NULL };
+  char *output = NULL;
+
+  g_spawn_sync ("/", (char **) arguments, NULL, G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL, &output, NULL, NULL, NULL);
+  return output;
+}
+
+static gboolean
+reads_slot (Daemon *self, const char *disk, const char *plug)
+{
+  g_autofree char *identity = identify_disk (disk), *wanted = NULL;
   const char *slot = g_hash_table_lookup (self->slots, identity);
-  const char *arguments[] = { program, "-d", disk, "list", NULL };
+  g_autofree char *output = slot != NULL ? run_sbd (self, disk, "list") : NULL;
   g_auto(GStrv) lines = NULL;
 
-  if (slot == NULL
-      || !g_spawn_sync ("/", (char **) arguments, NULL, G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL, &output, NULL, NULL,
-                        NULL))
+  if (output == NULL)
     return FALSE;
   wanted = g_strdup_printf ("%s\t%s\t", slot, plug);
   lines = g_strsplit (output, "\n", -1);
@@ -109,25 +123,70 @@ reads_slot (Daemon *self, const char *programs, const char *disk, const char *pl
   return FALSE;
 }
 
+static gboolean
+find_timeout (const char *header, const char *label, guint *seconds)
+{
+  const char *line = header != NULL ? strstr (header, label) : NULL, *colon = line != NULL ? strchr (line, ':') : NULL;
+
+  if (colon != NULL)
+    *seconds = (guint) g_ascii_strtoull (colon + 1, NULL, 10);
+  return colon != NULL;
+}
+
+static gboolean
+read_timeouts (Daemon *self, const char *disk)
+{
+  g_autofree char *header = run_sbd (self, disk, "dump");
+  guint watchdog_s, msgwait_s;
+
+  if (!find_timeout (header, "Timeout (watchdog)", &watchdog_s)
+      || !find_timeout (header, "Timeout (msgwait)", &msgwait_s))
+    return FALSE;
+  self->watchdog_s = MAX (self->watchdog_s, watchdog_s);
+  self->msgwait_s = MIN (self->msgwait_s, msgwait_s);
+  return TRUE;
+}
+
+/* The sender reports success after msgwait. A node that hangs or has lost the disks must have been reset by then. The
+ * driver may have another timeout than sbd asked for, and some Intel timers reset only when they expire twice. */
+static gboolean
+check_watchdog (Daemon *self, gboolean *is_weak, GError **error)
+{
+  g_autofree char *identity = read_entry (self->watchdog, "identity"),
+                  *timeout = read_entry (self->watchdog, "timeout");
+  guint device_s = (guint) g_ascii_strtoull (timeout, NULL, 10), timeout_s = MAX (device_s, self->watchdog_s);
+  gboolean counts_twice = g_str_has_prefix (identity, "iTCO_wdt") || g_str_has_prefix (identity, "wdat_wdt");
+
+  *is_weak = self->host->is_virtual || g_str_has_prefix (identity, "Software Watchdog");
+  if (self->msgwait_s >= (counts_twice ? 2 * timeout_s : timeout_s + 1))
+    return TRUE;
+  g_set_error (
+    error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+    _("sbd's msgwait of %u s can end before the watchdog, with its timeout of %u s, has reset the node; stop sbd, "
+                 "and initialize its disks again with “sbd -d DISK -1 %u -4 %u create”"),
+       self->msgwait_s, timeout_s, timeout_s, 2 * timeout_s);
+  return FALSE;
+}
+
 /* A message counts as delivered when it is on a majority of the disks. The daemon must read one disk of each majority.
  */
 static gboolean
-reads_enough_disks (Daemon *self, const char *programs, const char *devices, const char *plug)
+reads_enough_disks (Daemon *self, const char *devices, const char *plug)
 {
   g_auto(GStrv) disks = g_strsplit (devices, ",", -1);
   guint n_read = 0;
 
   for (guint i = 0; disks[i] != NULL; i++)
-    n_read += reads_slot (self, programs, g_strstrip (disks[i]), plug) ? 1 : 0;
+    n_read += reads_slot (self, g_strstrip (disks[i]), plug) && read_timeouts (self, disks[i]) ? 1 : 0;
   return n_read > 0 && 2 * n_read >= g_strv_length (disks);
 }
 
 /**
  * cs_sbd_daemon_check:
- * @proc: where procfs is mounted
- * @programs: the directory that contains sbd
+ * @host: this node
  * @parameters: `a{ss}`, of a fence_sbd device
  * @plug: the device's name for this node, unless @parameters has one
+ * @is_weak: (out): whether its watchdog can stop together with the node
  * @error: %CLUSTER_ERROR_FAILED
  *
  * Blocks while it reads the disks.
@@ -135,11 +194,12 @@ reads_enough_disks (Daemon *self, const char *programs, const char *devices, con
  * Returns: whether a message from the device would stop this node
  */
 gboolean
-cs_sbd_daemon_check (const char *proc, const char *programs, GVariant *parameters, const char *plug, GError **error)
+cs_sbd_daemon_check (const CsSbdHost *host, GVariant *parameters, const char *plug, gboolean *is_weak, GError **error)
 {
   g_autoptr(GHashTable) slots = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
-  g_autoptr(GDir) dir = g_dir_open (proc, 0, NULL);
-  Daemon self = { .slots = slots };
+  g_autoptr(GDir) dir = g_dir_open (host->proc, 0, NULL);
+  Daemon self = { host, .slots = slots, .msgwait_s = G_MAXUINT };
+  gboolean would_stop = FALSE;
   const char *name, *devices = "";
 
   g_variant_lookup (parameters, "devices", "&s", &devices);
@@ -147,19 +207,20 @@ cs_sbd_daemon_check (const char *proc, const char *programs, GVariant *parameter
   g_variant_lookup (parameters, "plug", "&s", &plug);
   while (dir != NULL && (name = g_dir_read_name (dir)) != NULL)
     {
-      g_autofree char *process = g_build_filename (proc, name, NULL);
+      g_autofree char *process = g_build_filename (host->proc, name, NULL);
 
       if (g_ascii_isdigit (*name))
         inspect_process (&self, process);
     }
   if (!self.is_running)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("sbd is not running on the node"));
-  else if (!self.has_watchdog)
+  else if (self.watchdog == NULL)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("sbd runs on the node without a watchdog"));
-  else if (!reads_enough_disks (&self, programs, devices, plug))
+  else if (!reads_enough_disks (&self, devices, plug))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
                  _("sbd on the node does not read the slot “%s” on %s"), plug, devices);
   else
-    return TRUE;
-  return FALSE;
+    would_stop = check_watchdog (&self, is_weak, error);
+  g_free (self.watchdog);
+  return would_stop;
 }

@@ -178,6 +178,19 @@ find_sbd_fault (CsFenceDevice *device, CsNode *node)
   return *fault != '\0' ? g_strdup (fault) : NULL;
 }
 
+static char *
+find_weak_sbd (CsModel *model, CsFenceDevice *device, CsNode *node)
+{
+  g_autoptr(GVariant) faults = g_variant_get_child_value (cs_properties_get (&node->properties, CS_NODE_SBD), 1);
+
+  if (cs_fence_targets_get_proof (device) != CLUSTER_FENCE_PROOF_SBD || !has_key (faults, CS_SBD_WEAK)
+      || cs_properties_get_boolean (cs_model_get_cluster (model), CS_CLUSTER_ALLOW_WEAK_WATCHDOG))
+    return NULL;
+  return g_strdup (
+    _("sbd has a software or virtual watchdog, which does not reset a hung or paused node; to accept that, "
+                     "run: cluster cluster set AllowWeakWatchdog=yes"));
+}
+
 /**
  * cs_fence_targets_find_hazard:
  * @model: the model
@@ -221,6 +234,7 @@ cs_fence_targets_find_fault (CsModel *model, CsFenceDevice *device, CsNode *node
   GVariant *plugs = cs_properties_get (&device->properties, CS_FENCE_DEVICE_PLUGS);
   g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   g_autofree char *unknown = NULL;
+  char *hazard;
 
   if (cs_fence_targets_get_proof (device) == CLUSTER_FENCE_PROOF_DUMMY)
     return g_strdup_printf (_("%s does not power off a machine"), get_agent (device));
@@ -229,7 +243,8 @@ cs_fence_targets_find_fault (CsModel *model, CsFenceDevice *device, CsNode *node
   if (unknown != NULL)
     return g_strdup_printf (_("Plugs has no entry for the node, but has entries that match no node name: %s"),
                                unknown);
-  return cs_fence_targets_find_hazard (model, device, node);
+  hazard = cs_fence_targets_find_hazard (model, device, node);
+  return hazard != NULL ? hazard : find_weak_sbd (model, device, node);
 }
 
 static gboolean

@@ -6,6 +6,9 @@
 
 G_BEGIN_DECLS
 
+/* The message of a passed check of sbd whose watchdog is not hardware, and the key for that in the property Sbd. */
+#define CS_SBD_WEAK "weak-watchdog"
+
 gboolean cs_fence_targets_has (CsFenceDevice *device, CsNode *node);
 ClusterFenceProof cs_fence_targets_get_proof (CsFenceDevice *device);
 char *cs_fence_targets_make_sbd_key (CsFenceDevice *device, CsNode *node);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-fence-targets.h"
 #include "team.h"
 
 /* Fence devices that do as they are told, or not. */
@@ -60,6 +61,7 @@ answer_cb (Team     *self,
 {
   Order *order = data;
   gboolean is_fence = g_str_equal (order->verb, "fence"), ok = self->fence != FENCE_FAILS && self->fence != FENCE_IS_NOT_ASKED;
+  const char *remark = self->fence == FENCE_IS_WEAK_SBD && g_str_equal (order->verb, "sbd") ? CS_SBD_WEAK : "";
 
   if (self->fence == FENCE_ONLY_ANSWERS)
     ok = g_str_equal (order->verb, "status") || g_str_equal (order->verb, "monitor");
@@ -69,7 +71,7 @@ answer_cb (Team     *self,
     cut (self, &self->nodes[order->target - 1]);
   for (guint i = 0; i < self->n_nodes; i++)
     if (self->nodes[i].engine != NULL && !self->nodes[i].is_frozen && (from == &self->nodes[i] || (from->is_connected && self->nodes[i].is_connected)))
-      cs_engine_fence_result (self->nodes[i].engine, order->id, ok, self->fence == FENCE_IS_NOT_ASKED ? "" : "switch", NULL, ok ? "" : "it does not answer", &self->now);
+      cs_engine_fence_result (self->nodes[i].engine, order->id, ok, self->fence == FENCE_IS_NOT_ASKED ? "" : "switch", NULL, ok ? remark : "it does not answer", &self->now);
 }
 
 static void

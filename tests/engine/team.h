@@ -36,6 +36,7 @@ typedef enum
   FENCE_IS_MUTE,  /* no answer ever comes */
   FENCE_ONLY_ANSWERS, /* status checks succeed, and everything else fails */
   FENCE_IS_NOT_ASKED, /* the order does not reach the node that runs the agent */
+  FENCE_IS_WEAK_SBD,  /* checks succeed, and find a software watchdog */
 } TeamFence;
 
 typedef enum

@@ -130,6 +130,19 @@ START_TEST (sbd_counts_only_while_the_node_confirms_it)
 }
 END_TEST
 
+START_TEST (sbd_with_a_weak_watchdog_counts_only_if_that_is_allowed)
+{
+  team_begin (3);
+  team->fence = FENCE_IS_WEAK_SBD;
+  protect ("fence_sbd");
+  team_run (team, 10000);
+  ck_assert_str_eq (get_state (), "not-protected");
+  team_set ("cluster", "{'AllowWeakWatchdog': <true>}");
+  team_run (team, 1000);
+  ck_assert_str_eq (get_state (), "protected");
+}
+END_TEST
+
 /* The failure outlasts the node's return and the periodic checks. */
 static void
 fail_attempt (guint n_nodes)
@@ -436,6 +449,7 @@ main (void)
     devices_with_one_target_do_not_fire_until_corrected,
     a_stored_parameter_can_void_the_proof,
     sbd_counts_only_while_the_node_confirms_it,
+    sbd_with_a_weak_watchdog_counts_only_if_that_is_allowed,
     a_failed_attempt_counts_until_the_device_fences,
     a_failed_attempt_without_quorum_counts_until_a_test,
     a_lost_check_is_repeated_and_is_no_failure,

@@ -112,24 +112,63 @@ remove_cb (const char *path, const struct stat *info, int type, struct FTW *walk
   return g_remove (path);
 }
 
-START_TEST (sbd_must_hold_a_watchdog_and_read_the_slot)
+/* The disk's header has a watchdog timeout of 5 s. */
+static const struct
+{
+  const char *identity, *timeout, *msgwait, *fault;
+  gboolean is_virtual, is_weak;
+} watchdogs[] = {
+  { "IPMI\n", "5\n", "10" },
+  { "IPMI\n", "5\n", "6" },
+  { "IPMI\n", "5\n", "5", "-1 5 -4 10 create" },
+  { "IPMI\n", "30\n", "10", "-1 30 -4 60 create" },
+  { "", "", "4", "msgwait of 4 s" },
+  { "iTCO_wdt\n", "5\n", "10" },
+  { "iTCO_wdt\n", "5\n", "9", "msgwait of 9 s" },
+  { "Software Watchdog\n", "5\n", "10", NULL, FALSE, TRUE },
+  { "i6300ESB timer\n", "5\n", "10", NULL, TRUE, TRUE },
+};
+
+static void
+check_sbd (int daemon, int watchdog, const char *fault)
 {
   g_autofree char *folder = g_dir_make_tmp ("sbd-XXXXXX", NULL), *fd = g_build_filename (folder, "7/fd/4", NULL);
-  g_autoptr(GVariant) parameters = g_variant_ref_sink (g_variant_new_parsed ("{'devices': %s}", daemons[_i].devices));
+  g_autoptr(GVariant) parameters =
+               g_variant_ref_sink (g_variant_new_parsed ("{'devices': %s}", daemons[daemon].devices));
+  g_autofree char *header = g_strdup_printf (
+    "Timeout (watchdog) : 5\nTimeout (loop)     : 1\nTimeout (msgwait)  : %s\n", watchdogs[watchdog].msgwait);
+  const CsSbdHost host = { folder, folder, folder, watchdogs[watchdog].is_virtual };
   g_autoptr(GError) error = NULL;
-  gboolean ok;
+  gboolean ok, is_weak = FALSE;
 
-  put (folder, "sbd", "#!/bin/sh\nprintf '0\\tn1\\tclear\\n1\\tn2\\tclear\\n'\n");
+  put (folder, "sbd", "#!/bin/sh\ncat $0.$3\n");
+  put (folder, "sbd.list", "0\tn1\tclear\n1\tn2\tclear\n");
+  put (folder, "sbd.dump", header);
+  put (folder, "watchdog0/identity", watchdogs[watchdog].identity);
+  put (folder, "watchdog0/timeout", watchdogs[watchdog].timeout);
   put (folder, "7/comm", "sbd\n");
-  put (folder, "7/cmdline", daemons[_i].title);
+  put (folder, "7/cmdline", daemons[daemon].title);
   put (folder, "7/fd/0", "");
-  ck_assert_int_eq (symlink (daemons[_i].open_file, fd), 0);
+  ck_assert_int_eq (symlink (daemons[daemon].open_file, fd), 0);
   put (folder, "8/comm", "sbd\n");
   put (folder, "8/cmdline", "sbd: watcher: /a - slot: 1 - uuid: 0");
-  ok = cs_sbd_daemon_check (folder, folder, parameters, daemons[_i].plug, &error);
+  ok = cs_sbd_daemon_check (&host, parameters, daemons[daemon].plug, &is_weak, &error);
   nftw (folder, remove_cb, 4, FTW_DEPTH | FTW_PHYS);
-  ck_assert_int_eq (ok, daemons[_i].fault == NULL);
-  ck_assert (ok || strstr (error->message, daemons[_i].fault) != NULL);
+  ck_assert_int_eq (ok, fault == NULL);
+  ck_assert (fault == NULL || strstr (error->message, fault) != NULL);
+  ck_assert_int_eq (is_weak, watchdogs[watchdog].is_weak);
+}
+
+START_TEST (sbd_must_hold_a_watchdog_and_read_the_slot)
+{
+  check_sbd (_i, 0, daemons[_i].fault);
+}
+END_TEST
+
+START_TEST (the_watchdog_must_expire_within_msgwait)
+{
+  check_sbd (0, _i, watchdogs[_i].fault);
+  check_sbd (1, _i, watchdogs[_i].fault);
 }
 END_TEST
 
@@ -146,6 +185,7 @@ main (void)
   tcase_add_test (tcase, some_parameters_void_the_proof);
   tcase_add_loop_test (tcase, targets_are_compared_across_devices, 0, G_N_ELEMENTS (pairs));
   tcase_add_loop_test (tcase, sbd_must_hold_a_watchdog_and_read_the_slot, 0, G_N_ELEMENTS (daemons));
+  tcase_add_loop_test (tcase, the_watchdog_must_expire_within_msgwait, 0, G_N_ELEMENTS (watchdogs));
   suite_add_tcase (suite, tcase);
   srunner_run_all (runner, CK_ENV);
   n_failed = srunner_ntests_failed (runner);

@@ -97,6 +97,8 @@ cs_sbd_check_take_result (CsEngine *self, const char *id, gboolean ok, const cha
     return FALSE;
   if (ok || *message != '\0')
     g_hash_table_replace (self->fencing->sbd_faults, g_strdup (key), g_strdup (ok ? "" : message));
+  if (ok && g_str_equal (message, CS_SBD_WEAK))
+    g_hash_table_replace (self->fencing->sbd_faults, g_strdup (CS_SBD_WEAK), g_strdup (""));
   g_hash_table_remove (self->fencing->sbd_orders, id);
   if (g_hash_table_size (self->fencing->sbd_orders) == 0 && can_report (self, here))
     report (self, here);
