@@ -19,7 +19,7 @@ expect ()
   local status=0
 
   echo "$2" >"$place/product_uuid"
-  PATH=$place:$PATH "$script" "$place" "$place/record" "$place" || status=$?
+  PATH=$place:$PATH "$script" "$place" "$place/record" "$place" "$place/net" || status=$?
   [ $status = "$1" ] || { echo "$3: exit status $status"; exit 1; }
 }
 
@@ -30,6 +30,15 @@ platform ()
   echo "$2" >"$place/sys_vendor"
 }
 
+# adapter NAME LAST_BYTE [ASSIGN_TYPE]
+adapter ()
+{
+  mkdir -p "$place/net/$1/device"
+  echo "52:54:00:00:00:$2" >"$place/net/$1/address"
+  echo "${3:-0}" >"$place/net/$1/addr_assign_type"
+}
+
+printf '#!/bin/sh\ncat %s\n' "$place/link" | install /dev/stdin "$place/ip"
 platform kvm QEMU
 expect 0 $copy "the template from which the machine was made"
 expect 0 $original "joining"
@@ -52,3 +61,22 @@ platform kvm DigitalOcean
 expect 0 $copy "a cloud's machine with a new UUID"
 platform none Supermicro
 expect 1 $copy "another physical machine"
+
+echo $original >"$place/record"
+adapter eth0 01; adapter eth1 02
+expect 0 $original "the record of release 0.4"
+adapter eth0 11; adapter eth1 12
+expect 1 $original "a copy that keeps the UUID"
+expect 1 "" "a copy without a UUID"
+adapter eth1 02
+expect 0 $original "one replaced adapter"
+adapter eth1 12
+expect 0 $original "the other one, later"
+adapter eth0 21 1; adapter eth1 22 1
+expect 0 $original "random addresses"
+echo "2: eth0: link/ether 52:54:00:00:00:21 brd ff:ff:ff:ff:ff:ff permaddr 52:54:00:00:00:11" >"$place/link"
+expect 0 $original "a bond"
+sed -i 's/11$/31/' "$place/link"
+expect 1 $original "a copy with a bond"
+platform microsoft Microsoft
+expect 0 $original "the dynamic addresses of Hyper-V"
