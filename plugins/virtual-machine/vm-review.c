@@ -170,6 +170,20 @@ check_shutdown (ClusterResource *resource, VmCheck *check, guint age_ms)
     }
 }
 
+static void
+report_unchecked (ClusterReview *review, GVariant *node)
+{
+  g_autoptr(GVariant) guests = g_variant_lookup_value (node, "guests", G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr(GVariant) first =
+               guests != NULL && g_variant_n_children (guests) > 0 ? g_variant_get_child_value (guests, 0) : NULL;
+  const char *name;
+
+  if (first != NULL && g_variant_lookup (first, "unchecked", "b", NULL) && g_variant_lookup (node, "name", "&s", &name))
+    cluster_review_add_warning (
+      review, _("node “%s” runs guests that could use the same disks unnoticed; install cluster-server-libvirt there"),
+                 name);
+}
+
 /* A standby asks too, because after a failover its service may have no later answer from the lost node. */
 static void
 check_users (ClusterResource *resource, VmCheck *check, guint age_ms)
@@ -186,6 +200,12 @@ check_users (ClusterResource *resource, VmCheck *check, guint age_ms)
     cluster_review_add_obstacle (review, "%s", at_start);
   if (now != NULL)
     cluster_review_add_warning (review, "%s", now);
+  for (gsize i = 0; nodes != NULL && i < g_variant_n_children (nodes); i++)
+    {
+      g_autoptr(GVariant) node = g_variant_get_child_value (nodes, i);
+
+      report_unchecked (review, node);
+    }
 }
 
 static void

@@ -90,7 +90,8 @@ find_witness (CsService *self, CsRequest *request)
 static void
 control (CsService *self, CsRequest *request)
 {
-  cs_outer_calls_control (&self->outer_calls, request);
+  if (!cs_open_disks_answer_unchecked (request))
+    cs_outer_calls_control (&self->outer_calls, request);
 }
 
 static void

@@ -18,6 +18,8 @@
 
 /* Together with the time for the way, this is less than the 10 s for which the module waits. */
 #define TIMEOUT_MS 5000
+/* The service of a node without the module answers this itself. */
+#define UNCHECKED_VERB "unchecked-guests"
 
 struct _CsOpenDisks
 {
@@ -50,6 +52,7 @@ typedef struct
   Round *round;
   char *node_id;
   char *key;
+  gboolean has_module;
 } Question;
 
 static void
@@ -177,6 +180,8 @@ take_answer (Question *question, GVariant *guests, const GError *error)
       g_hash_table_insert (self->owner->answers, g_strdup (question->key), g_memdup2 (&answer, sizeof answer));
       add_node (self, resource, node, "answered", "guests", guests);
     }
+  else if (!question->has_module)
+    return;
   else if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
     add_node (self, resource, node, "answered", "guests", list_saved_guests (model, resource, node));
   else
@@ -216,13 +221,16 @@ ask (Round *self, CsResource *resource, CsNode *node, GVariant *options)
     add_silent_node (self, resource, node, key, NULL);
   else if (last != NULL && self->began_us - last->asked_us < max_age_ms * G_TIME_SPAN_MILLISECOND)
     add_node (self, resource, node, "answered", "guests", last->guests);
-  else if (node->is_local || cs_presence_has_type (self->owner->engine, node->id, type))
+  else
     {
-      question = (Question){ self, g_strdup (node->id), g_steal_pointer (&key) };
-      request = cs_request_new (CS_OBJECT_RESOURCE_TYPE, type, "org.cluster.ResourceType", "Control",
-                                g_variant_new_parsed ("('open-disks', {'Hypervisor': <%s>})", hypervisor),
-                                g_variant_new_parsed ("{'node': <%o>, 'timeout-ms': <%u>}", node->path, TIMEOUT_MS),
-                                answered_cb, g_memdup2 (&question, sizeof question));
+      gboolean has_module = node->is_local || cs_presence_has_type (self->owner->engine, node->id, type);
+
+      question = (Question){ self, g_strdup (node->id), g_steal_pointer (&key), has_module };
+      request = cs_request_new (
+        CS_OBJECT_RESOURCE_TYPE, type, "org.cluster.ResourceType", "Control",
+        g_variant_new_parsed ("(%s, {'Hypervisor': <%s>})", has_module ? "open-disks" : UNCHECKED_VERB, hypervisor),
+        g_variant_new_parsed ("{'node': <%o>, 'timeout-ms': <%u>}", node->path, TIMEOUT_MS), answered_cb,
+        g_memdup2 (&question, sizeof question));
       self->pending++;
       self->owner->carry_out (request, self->owner->service);
     }
@@ -282,5 +290,31 @@ cs_open_disks_answer (CsOpenDisks *self, GDBusMethodInvocation *invocation)
   for (guint i = 0; i < nodes->len; i++)
     ask (round, resource, nodes->pdata[i], options);
   release (round);
+  return TRUE;
+}
+
+/* Only the module may read a guest's open files, but any user sees that QEMU runs. Returns: whether @request, a call of
+ * Control, asked for that */
+gboolean
+cs_open_disks_answer_unchecked (CsRequest *request)
+{
+  g_auto(GVariantBuilder) guests = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr(GDir) processes = NULL;
+  const char *verb, *pid;
+
+  g_variant_get_child (request->parameters, 0, "&s", &verb);
+  if (!g_str_equal (verb, UNCHECKED_VERB))
+    return FALSE;
+  processes = g_dir_open ("/proc", 0, NULL);
+  while (processes != NULL && (pid = g_dir_read_name (processes)) != NULL)
+    {
+      g_autofree char *path = g_build_filename ("/proc", pid, "comm", NULL), *command = NULL;
+
+      if (g_ascii_isdigit (*pid) && g_file_get_contents (path, &command, NULL, NULL)
+          && (g_str_has_prefix (command, "qemu-system") || g_str_equal (command, "qemu-kvm\n")
+              || g_str_equal (command, "kvm\n")))
+        g_variant_builder_add_parsed (&guests, "{'name': <%s>, 'unchecked': <true>}", pid);
+    }
+  cs_request_return (request, g_variant_new_parsed ("({'guests': %v},)", g_variant_builder_end (&guests)));
   return TRUE;
 }

@@ -11,5 +11,6 @@ typedef struct _CsOpenDisks CsOpenDisks;
 CsOpenDisks *cs_open_disks_new (CsEngine *engine, CsForwardHandle carry_out, gpointer service);
 void cs_open_disks_free (CsOpenDisks *self);
 gboolean cs_open_disks_answer (CsOpenDisks *self, GDBusMethodInvocation *invocation);
+gboolean cs_open_disks_answer_unchecked (CsRequest *request);
 
 G_END_DECLS

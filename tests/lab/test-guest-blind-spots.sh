@@ -69,3 +69,14 @@ expect_guest web n2 1
 within 180 says "but another node reaches it" n1 cluster events block-machine --kind=resource-failed
 on n1 nft delete table ip nbd
 within 180 has_booted block 2
+
+step "a node without the module is a problem, but only while it runs a guest"
+on n1 sh -ec 'cluster offline block; cluster offline web'
+on n2 sh -ec 'rm -r /usr/lib/*/cluster/resource-types/*virtual-machine.* /etc/libvirt/hooks; systemctl restart clusterd libvirtd'
+within 90 are_up n1 n2
+start_guest n2 foreign --hertz 1
+within 90 says "install cluster-server-libvirt" n1 cluster validate scsi
+within 60 is_listed "install cluster-server-libvirt"
+on n2 virsh destroy foreign
+within 90 eval '! says "install cluster-server-libvirt" n1 cluster validate scsi'
+on n1 sh -ec 'cluster offline scsi; cluster online scsi; cluster offline scsi'
