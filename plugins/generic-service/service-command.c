@@ -113,6 +113,21 @@ service_command_is_essential (const ServiceMember *member)
   return commands != NULL;
 }
 
+/* Whether a stopping unit has no command left to run, so that systemd only waits for the processes that it has killed.
+ */
+gboolean
+service_command_are_all_over (const ServiceMember *member)
+{
+  const char *state = service_member_get_string (member, "SubState");
+  g_autoptr(GVariant) later = NULL;
+  g_autoptr(GError) error = NULL;
+
+  if (!g_str_equal (state, "stop-sigkill"))
+    return g_str_equal (state, "final-sigkill");
+  later = service_unit_get_own (member->name, member->path, "ExecStopPost", COMMANDS_TYPE, &error);
+  return error == NULL && (later == NULL || g_variant_n_children (later) == 0);
+}
+
 /* Returns the ID of the stop command that is running, or 0. */
 guint
 service_command_get_process (const ServiceMember *member)

@@ -257,7 +257,7 @@ service_stop_cleanly (ClusterResource *resource, const char *unit, const Service
 
 /*
  * With cgroup v1 in a container, systemd can miss the end of a unit's last process. It then waits for TimeoutStopSec=
- * in the last step of the stop, although nothing is left.
+ * after its own SIGKILL, although nothing is left.
  */
 static gboolean
 has_ended_unnoticed (ClusterResource *resource, const char *unit)
@@ -269,8 +269,7 @@ has_ended_unnoticed (ClusterResource *resource, const char *unit)
     {
       const ServiceMember *member = family->pdata[i];
 
-      if (service_member_is_running (member)
-          && !g_str_equal (service_member_get_string (member, "SubState"), "final-sigkill"))
+      if (service_member_is_running (member) && !service_command_are_all_over (member))
         return FALSE;
       if (service_member_has_processes (member, &error) || error != NULL)
         return FALSE;

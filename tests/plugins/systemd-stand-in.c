@@ -204,7 +204,7 @@ unit_get (GDBusConnection *connection,
   if (g_str_equal (property, "Wants") || g_str_equal (property, "ConsistsOf"))
     return g_variant_new_parsed (g_str_equal (name, "app.service") ? "['worker.service']" : "@as []");
   if (g_str_equal (property, "SubState"))
-    return g_variant_new_string (g_str_has_prefix (unit, "stuck_empty") ? "final-sigkill" : "stop");
+    return g_variant_new_string (g_str_has_prefix (unit, "stuck_empty") ? "final-sigkill" : g_str_has_prefix (unit, "stuck_mixed") ? "stop-sigkill" : "stop");
   if (g_str_equal (property, "InvocationID"))
     return get_invocation (self, name);
   state = systemd_stand_in_get_state (self, name);

@@ -328,13 +328,13 @@ START_TEST (a_clean_stop_gets_its_time)
 }
 END_TEST
 
-/* Both units stay `deactivating` without a process. The second has not run its ExecStopPost= yet. */
+/* All units stay `deactivating` without a process. The second has not run its ExecStopPost= yet. */
 START_TEST (a_killed_unit_without_processes_has_stopped)
 {
-  g_autoptr(ModuleHost) host = open_service (_i == 0 ? "stuck-empty.service" : "stuck.service");
+  g_autoptr(ModuleHost) host = open_service (_i == 0 ? "stuck-empty.service" : _i == 1 ? "stuck.service" : "stuck-mixed.service");
 
   bring_online (host);
-  ck_assert_int_eq (module_host_terminate (host), _i == 0);
+  ck_assert_int_eq (module_host_terminate (host), _i != 1);
 }
 END_TEST
 
@@ -486,7 +486,7 @@ main (void)
   tcase_add_loop_test (tests, a_clean_stop_gets_its_time, 0, 3);
   tcase_add_test (tests, a_long_clean_stop_reports_progress);
   tcase_add_test (tests, a_part_may_be_another_resource);
-  tcase_add_loop_test (tests, a_killed_unit_without_processes_has_stopped, 0, 2);
+  tcase_add_loop_test (tests, a_killed_unit_without_processes_has_stopped, 0, 3);
   tcase_add_test (tests, systemd_starts_anew);
   tcase_add_test (tests, wizards_are_answered);
   tcase_add_test (tests, nobody_else_speaks_for_the_bus);
