@@ -5,6 +5,7 @@
 #include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
 
+#include "cluster-duration.h"
 #include "cluster-error.h"
 #include "cluster-package-lock.h"
 #include "cluster-resource-health.h"
@@ -208,6 +209,7 @@ judge_stopped (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit,
   gint64 pending_us = cluster_resource_get_pending_timeout_ms (self->resource) * G_TIME_SPAN_MILLISECOND;
   gint64 now = g_get_monotonic_time ();
   gboolean was_maintained = cluster_resource_was_maintained_since (self->resource, self->began - STEP_US);
+  g_autofree char *grace = cluster_duration_format_spaced (grace_us / G_TIME_SPAN_MILLISECOND);
 
   if (was_maintained && !cluster_resource_is_set (self->resource, "StopGraceMs"))
     grace_us = STEP_US;
@@ -238,8 +240,9 @@ judge_stopped (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit,
       g_source_set_ready_time (self->timer, MIN (now + STOPPED_POLL_US, self->busy_at + grace_us));
     }
   return keep_waiting (
-    self, g_strdup_printf (
-            _("'%s' was stopped outside the cluster, and is started again after StopGraceMs"), unit->name), "start");
+    self, g_strdup_printf (_("'%s' was stopped outside the cluster, and is started again after %s (StopGraceMs)"),
+                              unit->name, grace),
+                           "start");
 }
 
 /* @problem: why a unit was found not to be running a moment ago */

@@ -42,7 +42,7 @@ module_sources = files(
   'vm-users.c',
   'vm-xml.c',
 )
-module_dependencies = [cluster_command_dep, cluster_reach_dep, gio_unix_dep, json_glib_dep, libvirt_dep, nl_route_dep,
+module_dependencies = [cluster_command_dep, cluster_reach_dep, cluster_text_dep, gio_unix_dep, json_glib_dep, libvirt_dep, nl_route_dep,
   dependency('libvirt-qemu'), dependency('libxml-2.0')]
 configure_file(input: 'libvirt-hook.in', output: 'cluster-server', configuration: {'statedir': statedir, 'rundir': rundir},
   install: true, install_dir: sysconfdir / 'libvirt' / 'hooks' / 'qemu.d', install_mode: 'rwxr-xr-x')

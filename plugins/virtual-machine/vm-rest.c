@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-duration.h"
 #include "cluster-error.h"
 #include "cluster-resource-health.h"
 #include "cluster-resource-private.h"
@@ -34,8 +35,10 @@ vm_rest_applies (VmGuest *self, int reason)
 gboolean
 vm_rest_continue (VmGuest *self, GError **error)
 {
-  const char *message = _("The guest was shut down outside the cluster, and is started again after StopGraceMs");
   gint64 grace_us = cluster_resource_get_integer (self->resource, "StopGraceMs") * G_TIME_SPAN_MILLISECOND;
+  g_autofree char *grace = cluster_duration_format_spaced (grace_us / G_TIME_SPAN_MILLISECOND);
+  g_autofree char *message = g_strdup_printf (
+    _("The guest was shut down outside the cluster, and is started again after %s (StopGraceMs)"), grace);
   gint64 now = g_get_monotonic_time ();
 
   if (self->health.resting_since == 0)

@@ -205,6 +205,7 @@ START_TEST (a_clean_shutdown_is_no_failure)
   g_autofree char *hasty =
     g_strdup_printf ("{'ConfigFile': <'%s'>, 'Hypervisor': <'" URI "'>, 'StopGraceMs': <@u 0>}", config);
   g_autoptr(GVariant) output = NULL;
+  g_autofree char *listed = NULL;
 
   run (module_host_online);
   virDomainShutdown (domain);
@@ -213,6 +214,8 @@ START_TEST (a_clean_shutdown_is_no_failure)
   ck_assert_int_eq (virDomainIsActive (domain), 0);
   ck_assert (g_file_test (admission, G_FILE_TEST_EXISTS));
   ck_assert_uint_eq (cluster_resource_get_restart_count (resource), 1);
+  listed = g_variant_print (resource->degradations, FALSE);
+  ck_assert_ptr_nonnull (strstr (listed, "again after 1 h"));
   if (_i == 0)
     virDomainCreate (domain);
   else if (_i == 1)
