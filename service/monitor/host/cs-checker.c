@@ -57,13 +57,21 @@ set_message (CsChecker *self, char *message)
   self->message = message;
 }
 
+static CsProcessWait
+find_wait (int pid)
+{
+  g_autoptr(GArray) pids = cs_process_list_tree (pid);
+
+  return cs_process_find_wait (pids);
+}
+
 static CsEvidence
 judge_silence (CsChecker *self, gint64 now)
 {
   CsEvidence evidence;
 
   if (can_poke (self) && self->silence == CS_SILENCE_NONE)
-    return CS_EVIDENCE_BUSY;
+    return find_wait (get_pid (self)) == CS_WAIT_FILE_SERVER ? CS_EVIDENCE_STORAGE : CS_EVIDENCE_BUSY;
   evidence = cs_diagnosis_judge_silence (&self->diagnosis, get_pid (self),
                                          self->spec->url != NULL ? self->spec->url->port : 0, now);
   if (self->silence != CS_SILENCE_SHORT || evidence == CS_EVIDENCE_STORAGE)
@@ -90,8 +98,7 @@ judge_refusal (CsChecker *self)
 static CsEvidence
 judge_error (CsChecker *self)
 {
-  g_autoptr(GArray) pids = cs_process_list_tree (self->spec->url == NULL ? get_pid (self) : 0);
-  CsProcessWait wait = cs_process_find_wait (pids);
+  CsProcessWait wait = find_wait (self->spec->url == NULL ? get_pid (self) : 0);
 
   if (wait >= CS_WAIT_FILE_SERVER)
     return wait == CS_WAIT_SUSPENDED ? CS_EVIDENCE_HUNG : CS_EVIDENCE_STORAGE;
