@@ -14,7 +14,7 @@ test('units', bash, args: [files('test-units.sh'), meson.project_build_root()], 
 test('demo-group', bash, args: [files('test-demo-group.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 test('applications', bash, args: [files('test-applications.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('application-container', bash, args: [files('test-one-application.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
-foreach name : ['generic-templates', 'guest-capacity', 'guest-definition', 'guest-health', 'guest-state', 'checkpoints', 'upgrade-checkpoints', 'upgrade-guests']
+foreach name : ['generic-templates', 'lost-storage', 'guest-capacity', 'guest-definition', 'guest-health', 'guest-state', 'checkpoints', 'upgrade-checkpoints', 'upgrade-guests']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 endforeach
 foreach name : ['virtual-machine', 'redis-replicated']

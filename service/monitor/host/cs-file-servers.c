@@ -6,8 +6,8 @@
 #include "cluster-reach.h"
 #include "cs-file-servers.h"
 
-/* Finds out whether a failover would end a wait for NFS or SMB. The kernel does not tell which mount a process waits
- * for, so all of its mounts count. */
+/* Finds out whether a failover would end a wait for NFS, SMB or GlusterFS. The kernel does not tell which mount a
+ * process waits for, so all of its mounts count. */
 
 /* A shorter interruption costs the clients less than a failover. */
 #define LASTING_US (30 * G_TIME_SPAN_SECOND)
@@ -19,6 +19,8 @@ parse_server (const char *line)
   g_auto(GStrv) fields = g_strsplit (line, " ", -1), options = NULL;
   const char *address = NULL, *port;
 
+  if (g_strv_length (fields) >= 4 && g_str_equal (fields[2], "fuse.glusterfs"))
+    return g_strdup_printf ("%.*s:24007", (int) strcspn (fields[0], ":"), fields[0]);
   if (g_strv_length (fields) < 4
       || !g_strv_contains ((const char *[]){ "nfs", "nfs4", "cifs", "smb3", NULL }, fields[2]))
     return NULL;
