@@ -116,9 +116,11 @@ def renew_certificate(row: Row, server: Server) -> Work:
 
 
 def fill_workers(_row: Row, server: Server) -> Work:
-    """The first request must finish. A database refuses the last ones."""
+    """The first request must finish. A database refuses the last ones, which then wait for the usual client's slot."""
     return Work(f"""{server.slow} & first=$!; sleep 2
-      for other in $(seq 2 {server.workers}); do {server.slow} 2>/dev/null & done
+      for other in $(seq 2 {server.workers}); do
+        for try in 1 2 3 4 5; do {server.slow} 2>/dev/null && break; sleep 1; done &
+      done
       wait $first; wait""")
 
 
