@@ -73,6 +73,16 @@ configure n1 "8080 ssl"
 on n1 systemctl reload nginx
 expect_new_check https://:8080/
 
+step "a server that is slow to listen after a restart is only reported"
+configure n1 unix:/run/early
+on n1 systemctl restart nginx
+invocation=$(get_invocation n1)
+within 60 explains web "only reporting. Evidence: it is busy"
+configure n1 "8080 ssl"
+on n1 systemctl reload nginx
+within 30 passes
+! is_restarted n1 || wrong "the server was restarted"
+
 step "a hung server is restarted"
 on n1 systemctl kill --signal=STOP nginx
 within 30 is_restarted n1

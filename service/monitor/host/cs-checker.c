@@ -305,6 +305,7 @@ take_answer (CsChecker *self, CsHealthAnswer answer, const char *message)
       && (self->diagnosis.pids == NULL || before == CS_ANSWER_PENDING || before == CS_ANSWER_REFUSED))
     cs_diagnosis_note_pass (&self->diagnosis, get_pid (self));
   self->has_passed = TRUE;
+  self->patient_until = 0;
   self->usual_us = MAX (now - self->began, self->usual_us * 9 / 10);
 }
 
@@ -469,6 +470,9 @@ cs_checker_fill_result (const CsChecker *self, gboolean with_diagnosis, CsHealth
   result->evidence = result->state >= CS_HEALTH_MISSED ? self->evidence : CS_EVIDENCE_NONE;
   if (result->evidence == CS_EVIDENCE_STORAGE && cs_storage_watch_is_lost (self))
     result->evidence = CS_EVIDENCE_UNFIT_NODE;
+  if ((result->evidence == CS_EVIDENCE_HUNG || result->evidence == CS_EVIDENCE_NOT_LISTENING)
+      && g_get_monotonic_time () < self->patient_until)
+    result->evidence = CS_EVIDENCE_BUSY;
   result->is_flaky = self->streaks >= FLAKY_STREAKS;
   /* A query may hold a token, and the result is sent in alerts. */
   if (result->evidence == CS_EVIDENCE_OUTDATED && strchr (self->spec->target, '?') == NULL)

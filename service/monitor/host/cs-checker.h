@@ -45,6 +45,7 @@ typedef struct
   /* Set by its owner */
   gboolean is_starting; /* until it passes, it is repeated quickly and no miss counts */
   gint64 due;
+  gint64 patient_until; /* after a restart by the system, it may be starting until then or until it passes */
 
   CsHealthAnswer answer; /* the last one; pending if there is none */
   char *message;         /* (nullable) */

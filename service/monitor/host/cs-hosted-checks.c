@@ -267,6 +267,7 @@ follow_changes (CsHosted *self, gint64 now)
       cs_checker_reset (checker);
       checker->has_passed &= role == checks->role;
       checker->is_starting = has_restarted;
+      checker->patient_until = has_restarted ? now + self->pending_timeout_ms * G_TIME_SPAN_MILLISECOND : 0;
     }
   if (has_restarted)
     {
