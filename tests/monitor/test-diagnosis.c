@@ -72,7 +72,7 @@ accept_client (GSocket *listener, GSocket *client)
   return g_socket_accept (listener, NULL, NULL);
 }
 
-START_TEST (a_client_that_waits_gives_an_idle_server_a_minute)
+START_TEST (a_client_that_waits_gives_an_idle_server_ten_minutes)
 {
   guint16 port;
   g_autoptr(GSocket) listener = open_listener (&port), client = open_socket (_i == 0 ? "127.0.0.2" : "127.0.0.1");
@@ -81,10 +81,25 @@ START_TEST (a_client_that_waits_gives_an_idle_server_a_minute)
 
   start_child (FALSE);
   ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, port, AT (0)), expected);
-  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, port, AT (59)), expected);
-  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, port, AT (60)), CS_EVIDENCE_HUNG);
+  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, port, AT (599)), expected);
+  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, port, AT (600)), CS_EVIDENCE_HUNG);
   cs_diagnosis_note_answer (&diagnosis);
-  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, port, AT (61)), expected);
+  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, port, AT (601)), expected);
+}
+END_TEST
+
+START_TEST (a_download_is_progress)
+{
+  static const char block[16384];
+  guint16 port;
+  g_autoptr(GSocket) listener = open_listener (&port), client = open_socket ("127.0.0.2");
+  g_autoptr(GSocket) accepted = accept_client (listener, client);
+
+  start_child (FALSE);
+  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, port, AT (0)), CS_EVIDENCE_BUSY);
+  while (g_socket_send_with_blocking (accepted, block, sizeof block, FALSE, NULL, NULL) > 0)
+    continue;
+  ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, port, AT (700)), CS_EVIDENCE_BUSY);
 }
 END_TEST
 
@@ -200,7 +215,8 @@ main (void)
 
   tcase_set_timeout (tests, 30);
   tcase_add_checked_fixture (tests, NULL, teardown);
-  tcase_add_loop_test (tests, a_client_that_waits_gives_an_idle_server_a_minute, 0, 2);
+  tcase_add_loop_test (tests, a_client_that_waits_gives_an_idle_server_ten_minutes, 0, 2);
+  tcase_add_test (tests, a_download_is_progress);
   tcase_add_test (tests, a_server_that_finishes_requests_is_never_hung);
   tcase_add_test (tests, a_server_that_computes_gets_three_minutes_unless_it_is_suspended);
   tcase_add_test (tests, only_a_reload_or_restart_outdates_the_check);

@@ -8,28 +8,31 @@
  * process, or 0 if its module names none. */
 
 /* Slow requests in all workers look like a deadlock, and a long computation or a path failover of a disk looks like an
- * endless one. So each is given this much time. */
-#define CLIENTS_US G_TIME_SPAN_MINUTE
+ * endless one. So each is given this much time. The wait for requests also ends when their clients give up. */
+#define CLIENTS_US (10 * G_TIME_SPAN_MINUTE)
 #define WORK_US (3 * G_TIME_SPAN_MINUTE)
 #define MEASURE_US G_TIME_SPAN_SECOND
 
-/* Follows one client at @port. Returns whether the server has finished with the previous one. */
+/* Follows one client at @port. Returns whether the server has finished with the previous one, or sends to any. */
 static gboolean
 follow_client (CsDiagnosis *self, const GArray *pids, guint16 port)
 {
   g_autoptr(GHashTable) inodes = cs_process_list_sockets (pids);
   g_autoptr(GArray) sockets = cs_process_describe_sockets (inodes);
-  guint previous = self->client;
+  guint previous = self->client, unsent = self->unsent;
 
-  self->client = 0;
+  self->client = self->unsent = 0;
   for (guint i = 0; i < sockets->len; i++)
     {
       const CsTcpSocket *one = &g_array_index (sockets, CsTcpSocket, i);
 
-      if (!one->is_listener && one->port == port && (self->client == 0 || one->inode == previous))
+      if (one->is_listener || one->port != port)
+        continue;
+      self->unsent += one->unsent;
+      if (self->client == 0 || one->inode == previous)
         self->client = one->inode;
     }
-  return previous != 0 && !g_hash_table_contains (inodes, GUINT_TO_POINTER (previous));
+  return previous != 0 && (self->unsent != unsent || !g_hash_table_contains (inodes, GUINT_TO_POINTER (previous)));
 }
 
 static gboolean

@@ -18,6 +18,7 @@ typedef struct
   CsProcessWork work;
   CsLoad load;
   guint client; /* the inode of a connection that it has accepted, or 0 */
+  guint unsent; /* the sum for all its clients */
 } CsDiagnosis;
 
 void cs_diagnosis_clear (CsDiagnosis *self);

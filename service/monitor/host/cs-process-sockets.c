@@ -20,6 +20,7 @@ enum
   LOCAL_PORT = 2,
   PEER_ADDRESS = 3,
   STATE = 5,
+  SEND_QUEUE = 6,
   INODE = 13,
 };
 
@@ -36,6 +37,7 @@ add_line (char *line, GHashTable *inodes, GArray *sockets)
   state = g_ascii_strtoull (columns[STATE], NULL, 16);
   found.inode = (guint) g_ascii_strtoull (columns[INODE], NULL, 10);
   found.port = (guint16) g_ascii_strtoull (columns[LOCAL_PORT], NULL, 16);
+  found.unsent = (guint) g_ascii_strtoull (columns[SEND_QUEUE], NULL, 16);
   found.is_listener = state == TCP_LISTEN;
   if (g_hash_table_contains (inodes, GUINT_TO_POINTER (found.inode))
       && (found.is_listener

@@ -9,6 +9,7 @@ typedef struct
 {
   guint inode;
   guint16 port; /* the local one */
+  guint unsent; /* bytes that the peer has yet to take */
   gboolean is_listener;
 } CsTcpSocket;
 
