@@ -89,6 +89,40 @@ START_TEST (a_server_is_not_killed_while_its_disk_has_an_outage)
 }
 END_TEST
 
+START_TEST (errors_that_end_during_the_next_start_leave_no_problem)
+{
+  begin_web (2);
+  sicken_all ("web-0");
+  while (team_resource (team, 2, "web-0")->check.state != CS_HEALTH_STARTING)
+    team_run (team, 10);
+  cure (2);
+  team_run (team, MINUTE_MS);
+  ck_assert (serves (2, "web-0"));
+  team_assert_nodes (team_list_problems (1), "", __LINE__);
+}
+END_TEST
+
+START_TEST (an_outage_lasts_through_a_restart_by_the_system)
+{
+  TeamMonitor *monitor;
+  CsReport *report;
+
+  begin_web (2);
+  set_evidence (CS_EVIDENCE_CLOSED);
+  sicken (1, "web-0");
+  team_run (team, MINUTE_MS);
+  monitor = team_monitor (team, 1, "web-0");
+  report = cs_report_new (CS_REPORT_CHECK, monitor->id, monitor->run);
+  report->health = g_variant_ref_sink (cs_health_result_to_wire (&(CsHealthResult){ CS_HEALTH_PAUSED, TRUE }));
+  team_report (&team->nodes[0], report);
+  team_run (team, 20000);
+  ck_assert (has_outage (2));
+  cure (1);
+  team_run (team, 5000);
+  ck_assert (!has_outage (2));
+}
+END_TEST
+
 START_TEST (a_maintenance_page_survives_a_crash_and_a_hang)
 {
   begin_web (2);
@@ -266,6 +300,8 @@ main (void)
     a_server_that_a_restart_would_not_cure_is_only_reported,
     a_server_leaves_a_node_that_has_lost_its_storage,
     a_server_is_not_killed_while_its_disk_has_an_outage,
+    errors_that_end_during_the_next_start_leave_no_problem,
+    an_outage_lasts_through_a_restart_by_the_system,
     a_maintenance_page_survives_a_crash_and_a_hang,
     a_server_with_errors_is_stopped_cleanly_and_tried_elsewhere_once,
     a_planned_move_to_broken_nodes_ends_where_the_server_works,

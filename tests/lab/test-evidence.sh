@@ -42,6 +42,8 @@ expect_new_check ()
   invocation=$(get_invocation n1)
   within 60 explains web "only reporting. Evidence: it no longer listens"
   [[ $(on n2 cluster problems) == *"$command"* ]] || wrong "no problem offers: $command"
+  [[ $(on n2 cluster status) == *"$command"* ]] || wrong "the status lacks: $command"
+  explains web "$command" || wrong "the explanation lacks: $command"
   on n1 sh -c "$command"
   within 30 passes
   ! is_restarted n1 || wrong "the server was restarted"

@@ -42,10 +42,14 @@ check_sickness (CsProblemSet *set, CsGroup *group)
                                      sick->check.message != NULL ? sick->check.message : _("no reason was given")),
                                   is_down ? _("Group “%s” fails its health check")
                                           : _("An instance of group “%s” fails its health check"), problem->name);
+  /* The status shows only the first remedy. */
+  if (sick->check.evidence == CS_EVIDENCE_OUTDATED)
+    cs_problem_offer_check (problem, sick);
   cs_problem_offer_on (problem, CS_REMEDY_LOG, sick->path, cs_resource_get_name (sick), cs_node_get_name (node));
   if (is_down && !cs_group_is_clone (group) && !cs_recovery_is_at (sick, CS_RECOVERY_REPORTING))
     cs_problem_offer (problem, CS_REMEDY_RETRY);
-  if (*cs_properties_get_string (&sick->properties, CS_RESOURCE_HEALTH_CHECK) != '\0')
+  if (sick->check.evidence != CS_EVIDENCE_OUTDATED
+      && *cs_properties_get_string (&sick->properties, CS_RESOURCE_HEALTH_CHECK) != '\0')
     cs_problem_offer_check (problem, sick);
   cs_problem_offer (problem, CS_REMEDY_EXPLAIN);
   return problem;
@@ -80,16 +84,33 @@ is_stuck_in_release (CsGroup *group)
   return FALSE;
 }
 
+/* Whether a running resource has neither passed nor failed its check, as after a restart by the system. */
+static gboolean
+awaits_check (CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len && !cs_group_is_clone (group); i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+
+      if (resource->state == CS_RESOURCE_ONLINE && cs_health_is_unproven (&resource->check)
+          && !cs_health_is_failing (&resource->check) && !cs_resource_is_maintained (resource))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* An outage lasts through retries and failovers, until the group serves again. */
 static gboolean
 is_outage (CsProblemSet *set, const CsProblemSet *previous, CsGroup *group)
 {
   CsFailedStart start;
 
-  if (!cs_group_is_desired (group) || group->resources->len == 0 || cs_serving_is_running (group))
+  if (!cs_group_is_desired (group) || group->resources->len == 0)
     return FALSE;
   if (cs_engine_group_run (group)->holder.answer >= CS_HOLDER_OTHER) /* a node that is out of reach has its addresses */
     return FALSE;
+  if (cs_serving_is_running (group))
+    return awaits_check (group) && cs_problem_set_find_outage (previous, group) != NULL;
   return !is_in_transit (group) || cs_problem_set_find_outage (previous, group) != NULL || is_recovering (group)
          || is_stuck_in_release (group)
          || (cs_failed_starts_find (set->engine, group, cs_group_get_shown_owner (group), &start) && !start.is_missing);

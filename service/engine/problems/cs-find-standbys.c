@@ -155,7 +155,9 @@ check_failed_start (CsProblemSet *set, const CsFailedStart *start)
   gboolean runs_there =
     start->resource->state == CS_RESOURCE_ONLINE && g_str_equal (cs_group_get_owner (group), start->node->id);
   g_autofree char *details = g_strdup_printf (_("“%s”: %s"), resource, start->message);
-  const char *summary = _("The last start of group “%s” on node “%s” failed"), *cause = details;
+  const char *cause = details;
+  const char *summary = start->is_sick ? _("Group “%s” did not serve on node “%s”")
+                                       : _("The last start of group “%s” on node “%s” failed");
   CsProblem *problem;
 
   if (runs_there || !cs_group_is_desired (group) || !may_host (start->node, group)

@@ -120,8 +120,11 @@ restart (CsEngine   *self,
     cs_recovery_schedule (self, resource, self->now.steady_us + (gint64) delay_ms * 1000);
   cs_decide_begin_pass (self);
   when = describe_restart (self, resource);
-  message = g_strdup_printf (_("failure %u of the %u that are allowed within %s: %s"),
-                             count, threshold, CS_DURATION (cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_PERIOD)), when);
+  if (cs_evidence_is_from_check (evidence) && resource->properties.values[CS_RESOURCE_RESTART_THRESHOLD] == NULL)
+    message = g_strdup_printf ("%s: %s", cs_recovery_describe_evidence (evidence), when);
+  else
+    message = g_strdup_printf (_("failure %u of the %u that are allowed within %s: %s"),
+                               count, threshold, CS_DURATION (cs_properties_get_uint (&resource->properties, CS_RESOURCE_RESTART_PERIOD)), when);
   decide (self, resource, CS_EVENT_WARNING, "restart", "RestartThreshold", message);
 }
 

@@ -141,18 +141,25 @@ count_standbys (CsEngine *self, CsGroup *group)
   return count;
 }
 
+/* A fault that has followed the group says nothing about the nodes that it has left. */
+static void
+excuse_nodes (CsEngine *self, CsResource *resource)
+{
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+
+  for (guint i = 0; i < nodes->len; i++)
+    cs_failed_starts_forget_sick (self, resource, ((CsNode *) nodes->pdata[i])->id);
+}
+
 static void
 keep (CsEngine *self, CsResource *resource, CsEvidence evidence)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
   gint64 period_us = (gint64) cs_properties_get_uint64 (&resource->group->properties, CS_GROUP_FAILOVER_PERIOD)
                      * G_TIME_SPAN_MILLISECOND;
-  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   g_autofree char *cause = describe (resource);
 
-  /* A check that passes nowhere says nothing about the nodes that the group has left. */
-  for (guint i = 0; i < nodes->len; i++)
-    cs_failed_starts_forget_sick (self, resource, ((CsNode *) nodes->pdata[i])->id);
+  excuse_nodes (self, resource);
   cs_recovery_enter (self, resource, CS_RECOVERY_KEPT, evidence, cause);
   cs_retry_back_off (self, resource, REST_US / G_TIME_SPAN_MILLISECOND);
   /* A retry would be a switchover. */
@@ -333,6 +340,9 @@ look_at (CsEngine *self, CsResource *resource)
     run->starting_us = 0;
   else if (run->starting_us == 0)
     run->starting_us = self->now.steady_us;
+  if (run->starting_us != 0 && !run->has_run && resource->failures->len == 0
+      && run->retry.last_run == CS_EVIDENCE_ERRORS && resource->check.evidence == CS_EVIDENCE_ERRORS)
+    excuse_nodes (self, resource);
   if (resource->state == CS_RESOURCE_ONLINE ? cs_health_is_failing (&resource->check) && may_act (self, resource)
                                             : run->starting_us != 0 && !cs_recovery_lets_run (resource)
                                                 && may_act (self, resource) && is_overdue (self, resource))

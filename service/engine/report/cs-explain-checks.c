@@ -5,6 +5,7 @@
 
 #include "cs-engine-state.h"
 #include "cs-explain-checks.h"
+#include "cs-phrase.h"
 #include "cs-recovery-policy.h"
 
 /* The step of recovery and the last health check of @resource, which is plain or a part of a cloned one. Unless it
@@ -23,6 +24,9 @@ explain (CsEngine *self, CsResource *resource, gboolean is_subject, CsExplanatio
     cs_explain_lead (explanation, _("Recovery of “%s” on node “%s”: %s. Evidence: %s."), name, node,
                                      cs_recovery_describe_step (recovery->step),
                                      cs_recovery_describe_evidence (recovery->evidence));
+  if (check->new_check != NULL && *check->new_check != '\0')
+    cs_explain_lead (explanation, _("To update the check, run: cluster resource set %s HealthCheck=%s"),
+                                     CS_WORD (name), CS_WORD (check->new_check));
   /* The state of a resource that is starting or has failed already gives the result. */
   if (check->state == CS_HEALTH_NONE || resource->state != CS_RESOURCE_ONLINE)
     return;

@@ -56,6 +56,7 @@ list_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
   g_auto(GStrv) ids = g_strsplit (key + strlen (FOLDER), "/", 3);
   CsFailedStart start = { .is_promotion = g_str_has_suffix (key, PROMOTION),
                           .is_crash = strstr (key, CRASH) != NULL,
+                          .is_sick = g_str_has_suffix (key, CHECK),
                           .is_missing = g_str_has_suffix (key, MISSING) };
 
   if (g_strv_length (ids) >= 2 && unpack (listing->engine, ids[0], ids[1], value, &start))

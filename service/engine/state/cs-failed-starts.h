@@ -19,6 +19,7 @@ typedef struct
   gboolean is_promotion;
   gboolean is_missing; /* no start was tried, but the node lacks the software */
   gboolean is_crash;   /* the start succeeded, and the resource failed later */
+  gboolean is_sick;    /* it ran, and failed its health check */
 } CsFailedStart;
 
 void cs_failed_starts_note_crash (CsEngine *self, CsResource *resource, const char *message);
