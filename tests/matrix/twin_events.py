@@ -230,9 +230,10 @@ DIFFERENCES = (
     Difference(SAFETY, ("backup",), (RESULT,), OWN_START, REPLICATED),
     Difference(SAFETY, ("port",), (RESULT, CLIENTS), OWN_START, REPLICATED),
     Difference(SAFETY, ("deploy",), (RESULT,), OWN_START, ("redis-replicated",)),
+    Difference(SAFETY, NO_QUORUM, (NOISE,), "A loss of quorum is reported, because the cluster can no longer fail over"),
     # Known failures
-    Difference("quorum", NO_QUORUM, (SURVIVAL, CLIENTS, NOISE), "a node without quorum stops all its groups"),
     Difference("files", ("checkpoint",), (RESULT,), "a server is not reloaded when a checkpoint replaces its files"),
-    Difference("alerts", ("deploy", "checkpoint"), (NOISE,), "files that differ for a moment are reported as drift"),
+    Difference("alerts", ("deploy", "checkpoint", "certificate"), (NOISE,),
+               "files that differ for a moment are reported as drift"),
     Difference("alerts", ("networking",), (NOISE,), "an address or a link that returns at once is reported"),
 )
