@@ -130,6 +130,8 @@ const ClusterEventKind cluster_event_kinds[] = {
   { "watchdog", "warning" },
   { "watchdog-busy", "warning" },
   { "witness-changed", "notice" },
+  { "witness-resumed", "notice" },
+  { "witness-suspended", "notice" },
   { NULL },
 };
 

@@ -72,6 +72,7 @@
 #include "cs-survivor.h"
 #include "cs-timers.h"
 #include "cs-validate-reviews.h"
+#include "cs-witness-suspension.h"
 
 /* The engine keeps a reference to @model, and does nothing until cs_engine_start(). */
 CsEngine *
@@ -355,6 +356,7 @@ cs_engine_take_actions (CsEngine      *self,
   cs_fencing_record_attempts (self);
   cs_sbd_check_look (self);
   cs_coordinator_look (self);
+  cs_witness_suspension_look (self);
   cs_self_fencing_look (self);
   cs_lease_promise_look (self);
   cs_jobs_look (self);

@@ -143,6 +143,7 @@ engine_dep = declare_dependency(
     'membership/cs-self-fencing-wait.c',
     'membership/cs-shutdown.c',
     'membership/cs-survivor.c',
+    'membership/cs-witness-suspension.c',
     'reconcile/cs-asked.c',
     'reconcile/cs-clone-release.c',
     'reconcile/cs-handover.c',

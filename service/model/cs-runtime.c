@@ -31,7 +31,7 @@ cs_runtime_is_key (const char *key)
       g_str_has_prefix (key, CS_ATTRIBUTES_FOLDER) || g_str_has_prefix (key, "/problems/") || g_str_has_prefix (key, CS_SEQUENCE_FOLDER) ||
       g_str_has_prefix (key, "/deliveries/") || g_str_equal (key, "/cluster/Asked") || g_str_equal (key, "/cluster/Resumed") || g_str_equal (key, "/cluster/LastNodeId"))
     return TRUE;
-  if (g_str_has_prefix (key, CS_LAST_RAN_FOLDER) || g_str_has_prefix (key, CS_CHECKS_PASSED_FOLDER))
+  if (g_str_has_prefix (key, CS_LAST_RAN_FOLDER) || g_str_has_prefix (key, CS_CHECKS_PASSED_FOLDER) || g_str_equal (key, CS_WITNESS_SUSPENDED_KEY))
     return TRUE;
   if (!is_direct)
     return FALSE;

@@ -5,6 +5,9 @@
 
 G_BEGIN_DECLS
 
+/* Exists while the witness of two nodes must not vote. */
+#define CS_WITNESS_SUSPENDED_KEY "/witness/Suspended"
+
 /* The ID of the configuration with which a resource's check has passed, by the ID of the resource. */
 #define CS_CHECKS_PASSED_FOLDER "/checks-passed/"
 

@@ -37,8 +37,9 @@ add_votes (CsDatabase   *database,
   membership->device_wait_ms = facts != NULL ? facts->timing.device_wait_ms : 0;
   membership->detection_ms = facts != NULL ? facts->timing.detection_ms : 0;
   membership->has_witness = cs_database_get_witness_state (database) > CS_WITNESS_AHEAD;
-  /* Without a device both sides of two nodes are quorate for Corosync, or neither is, after a reload: that says nothing. */
-  membership->has_votes = facts == NULL || !facts->has_device || cs_peers_get_view (peers)->is_quorate;
+  /* Without a device both sides of two nodes are quorate for Corosync, or neither is, after a reload: that says nothing.
+   * Corosync also counts a witness until the reload after it has lost its vote. */
+  membership->has_votes = facts == NULL || !facts->has_device || facts->has_witness || cs_peers_get_view (peers)->is_quorate;
   for (guint i = 0; voters != NULL && i < voters->voters->len; i++)
     {
       CsVoter *voter = voters->voters->pdata[i];

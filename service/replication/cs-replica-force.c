@@ -65,7 +65,8 @@ is_one_of_two (CsReplica *self)
       if (peer != NULL && peer->is_present)
         return FALSE;
     }
-  return self->voters->voters->len == 2;
+  /* Until the removal of a third voter is committed, the other node may have a majority with it. */
+  return self->voters->voters->len == 2 && (self->voters_before == NULL || self->voters_before->voters->len <= 2);
 }
 
 /**

@@ -188,7 +188,7 @@ typedef struct
   gint64 due_at;
   gint64 waits_since;   /* entries wait for more than this leader; 0: none does */
   guint64 waits_commit;
-
+  gboolean is_suspended; /* the tree says that it must not vote beside two nodes */
   gboolean is_reached;
   gboolean is_overruled; /* somebody has written there whose database is not this one's */
   guint64 generation;   /* the highest in any block */

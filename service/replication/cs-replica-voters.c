@@ -6,6 +6,7 @@
 
 #include "cs-membership.h"
 #include "cs-replica-private.h"
+#include "cs-runtime.h"
 
 /* Who votes: the nodes of the tree, once each has caught up; one change at a time. */
 
@@ -79,6 +80,7 @@ look_for_witness (CsReplica *self,
   GVariant *witness = cs_tree_lookup (tree, WITNESS "Id", NULL);
 
   cs_replica_set_witness (self, witness != NULL && g_variant_is_of_type (witness, G_VARIANT_TYPE_STRING) ? g_variant_get_string (witness, NULL) : NULL);
+  self->witness.is_suspended = cs_tree_lookup (tree, CS_WITNESS_SUSPENDED_KEY, NULL) != NULL;
 }
 
 /* Looks at the tree when something about the nodes or the witness has changed. */
@@ -164,9 +166,28 @@ change_nodes (CsReplica *self,
   return FALSE;
 }
 
+/* Whether the witness must not be among @voters, although the nodes have an even number of votes. Its removal needs both
+ * nodes, and blocks the log until then, so it waits while one of them lacks a committed entry. */
+static gboolean
+is_witness_suspended (CsReplica *self, CsVoters *voters)
+{
+  gboolean votes = cs_voters_lookup (voters, CS_WITNESS_NODE) != NULL;
+
+  if (!self->witness.is_suspended || voters->voters->len != (votes ? 3 : 2))
+    return FALSE;
+  for (guint i = 0; votes && i < voters->voters->len; i++)
+    {
+      const CsVoter *voter = voters->voters->pdata[i];
+
+      if (voter->node != CS_WITNESS_NODE && cs_replica_get_acknowledged (voter, self) < self->commit)
+        return FALSE;
+    }
+  return TRUE;
+}
+
 /*
  * The witness votes when the nodes have an even number of votes: else it would only be one more that can fail. One that is away stays
- * what it is, for it comes back.
+ * what it is, unless the coordinator suspends it.
  */
 static gboolean
 change_witness (CsReplica *self,
@@ -175,7 +196,7 @@ change_witness (CsReplica *self,
   CsVoter *old = cs_voters_lookup (voters, CS_WITNESS_NODE);
   const char *wanted = self->witness.peer != NULL ? self->witness.peer->database : NULL;
 
-  if (!cs_voters_are_even (voters) || wanted == NULL)
+  if (!cs_voters_are_even (voters) || wanted == NULL || is_witness_suspended (self, voters))
     {
       cs_voters_remove (voters, CS_WITNESS_NODE);
       return old != NULL;

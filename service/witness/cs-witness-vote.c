@@ -7,11 +7,14 @@
 static CsDriverVote
 choose_vote (CsDatabase *database, CsPeers *peers, guint32 node)
 {
+  const CsVoters *voters = cs_database_get_voters (database);
   guint32 leader = cs_database_get_leader (database);
   gboolean hears_leader = cs_database_has_contact (database) && (leader == node || cs_peers_has (peers, leader));
 
   if (cs_driver_get_timing (cs_peers_get_driver (peers))->device_wait_ms != 0)
     return CS_DRIVER_VOTE_NONE; /* Corosync allows one quorum device, and the administrator has configured it */
+  if (voters == NULL || cs_voters_lookup ((CsVoters *) voters, CS_WITNESS_NODE) == NULL)
+    return CS_DRIVER_VOTE_NONE;
   switch (cs_database_get_witness_state (database))
     {
     case CS_WITNESS_VOTES:

@@ -11,13 +11,16 @@ here=$(dirname "$(readlink -f "$0")")
 # shellcheck source=tests/lab/machines.sh
 . "$here/machines.sh"
 open_lab witness 2 "$1"
+# shellcheck source=tests/lab/switch.sh
+. "$here/switch.sh"
+at_end () { disconnect_switch; }
 
 value_is () { [ "$(on "$1" cluster database get /applications/lab/value)" = "$2" ]; }
 writes () { on "$1" cluster database set /applications/lab/value "$2" --timeout 5s; }
 witness_is () { [[ "$(on "$1" cluster quorum show -g Witness)" == *"$2"* ]]; }
 
 step "two machines become one cluster"
-"$lab" up 2 --tree "$tree"
+"$lab" up 2 --tree "$tree" --setup "$here/fence-setup.sh"
 make_cluster 2
 
 step "a file that is not the same everywhere is no witness"
@@ -95,6 +98,47 @@ step "n1 is back: all is there"
 "$lab" start n1
 within 60 are_up n1 n2
 within 30 value_is n2 missed
+
+step "with fence devices, a witness that is away loses its vote, and regains it when it returns"
+connect_switch n1 n2
+on n1 cluster fence create switch --agent=fence_lab
+on n1 cluster fence set switch passwd=secret:switch Action=off
+on n1 cluster node fence-levels n1 switch
+on n1 cluster node fence-levels n2 switch
+on n1 cluster group create vip --template=address --set=address=10.77.1.100
+on n1 cluster online vip
+
+all_vote () { witness_is "$1" voting && has_voters "$1" 3 && votes_are "$1" 3; }
+is_pair () { witness_is "$1" away && has_voters "$1" 2 && survives_next "$1"; }
+on_both () { "$1" n1 && "$1" n2; }
+within 60 on_both all_vote
+mv "$shared/witness" "$shared/away"
+within 60 on_both is_pair
+on n1 cluster events | grep "vote is suspended" >/dev/null || wrong "no event reports the suspension"
+mv "$shared/away" "$shared/witness"
+within 60 on_both all_vote
+
+step "the owner loses power while the witness is away, and the other node fences it and takes over"
+mv "$shared/witness" "$shared/away"
+within 60 on_both is_pair
+lost=$(owner_of n1 vip)
+left=n1; [ "$lost" = n2 ] || left=n2
+"$lab" kill "$lost"
+within 90 writes $left "by fencing"
+within 30 group_is $left vip online $left
+were_cut 1 || wrong "$lost was not fenced exactly once"
+
+step "the fenced node cannot lead with the witness"
+"$lab" kill $left
+mv "$shared/away" "$shared/witness"
+echo on >"$power/$lost.is"
+"$lab" start "$lost"
+within 60 witness_is "$lost" waiting
+writes "$lost" stale && wrong "it took a write"
+"$lab" start $left
+within 60 are_up n1 n2
+within 30 value_is "$lost" "by fencing"
+within 60 on_both all_vote
 
 step "without a witness again"
 on n2 cluster quorum witness none

@@ -65,6 +65,9 @@ def main():
     runs += [("deposed", [f"-DMUTANT={fault}"], True) for fault in DEPOSED]
     runs += [("restore", [f"-DN={size}"], False) for size in (2, 3, 4, 5)]
     runs += [("restore", [f"-D{fault}"], True) for fault in ("HALF", "ACKED", "OBEYS")]
+    runs.append(("suspension", [], False))
+    runs += [("suspension", [f"-D{fault}"], True) for fault in ("EARLY", "LATE", "NOJOINT", "UNSYNCED", "REACH")]
+    runs += [("suspension", ["-DVOTING", f"-D{case}"], True) for case in ("STAYSOFF", "NODATA")]
     runs.append((*DEEP, True))
     failed = 0
     for model, options, wanted in runs:

@@ -4,6 +4,7 @@
 #include <check.h>
 #include <stdlib.h>
 
+#include "cs-replica-private.h"
 #include "fake-team.h"
 
 /* Voters that leave, and the last node's handover. The helpers write what the engine would. */
@@ -304,6 +305,80 @@ START_TEST (larger_clusters_shrink_when_it_helps)
 }
 END_TEST
 
+static gboolean
+survives (FakeTeam *team, guint32 node)
+{
+  GQueue answers = G_QUEUE_INIT;
+
+  stop (team, 3 - node);
+  cs_replica_survive (team->nodes[node].replica, &team->now, "switch", ++team->tokens, &answers);
+  g_queue_clear_full (&answers, (GDestroyNotify) cs_replica_answer_free);
+  fake_team_settle (team, node);
+  fake_team_run (team, 4 * SECOND);
+  return writes (team, node, DATA);
+}
+
+static void
+suspend_witness (FakeTeam *team, guint32 by)
+{
+  g_autoptr (CsTransaction) change = cs_transaction_new ();
+
+  cs_transaction_set (change, "/witness/Suspended", g_variant_new_boolean (TRUE));
+  commit (team, by, change);
+}
+
+START_TEST (a_survivor_needs_the_witness_unless_it_is_suspended)
+{
+  FakeTeam *team = gather (2, TRUE, 6);
+  gboolean is_suspended = _i / 2;
+
+  set_blind (team, TRUE);
+  if (is_suspended)
+    suspend_witness (team, 1);
+  ck_assert_int_eq (survives (team, 1 + _i % 2), is_suspended);
+  fake_team_free (team);
+}
+END_TEST
+
+static CsReplica *leading;
+
+static gboolean
+is_changing_voters (const CsMessage *message, guint32 to)
+{
+  return leading->config_index != 0 && to != message->from;
+}
+
+START_TEST (a_suspension_counts_only_when_it_is_committed)
+{
+  FakeTeam *team = gather (2, TRUE, 6);
+  guint32 leader = fake_team_leader (team);
+
+  set_blind (team, TRUE);
+  leading = team->nodes[leader].replica;
+  team->drops = is_changing_voters;
+  suspend_witness (team, leader);
+  team->drops = NULL;
+  ck_assert_uint_eq (leading->voters->voters->len, 2);
+  ck_assert_uint_eq (count_voters (team, leader), 3);
+  ck_assert (!survives (team, leader));
+  fake_team_free (team);
+}
+END_TEST
+
+START_TEST (a_suspension_leaves_a_witness_that_is_needed)
+{
+  FakeTeam *team = gather (2, TRUE, 6);
+  guint32 leader = fake_team_leader (team);
+
+  team->nodes[3 - leader].is_mute = TRUE;
+  suspend_witness (team, leader);
+  fake_team_run (team, 10 * SECOND);
+  stop (team, 3 - leader);
+  ck_assert (writes (team, leader, DATA));
+  fake_team_free (team);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -321,6 +396,9 @@ main (void)
   tcase_add_loop_test (tcase, an_offer_is_used_once, 0, 40);
   tcase_add_test (tcase, the_witness_stops_an_overruled_last_voter);
   tcase_add_loop_test (tcase, larger_clusters_shrink_when_it_helps, 3, 6);
+  tcase_add_loop_test (tcase, a_survivor_needs_the_witness_unless_it_is_suspended, 0, 4);
+  tcase_add_test (tcase, a_suspension_counts_only_when_it_is_committed);
+  tcase_add_test (tcase, a_suspension_leaves_a_witness_that_is_needed);
   tcase_set_timeout (tcase, 100);
   suite_add_tcase (suite, tcase);
   runner = srunner_create (suite);

@@ -32,6 +32,7 @@ simulate_sources = files(
   'sim-servers.c',
   'sim-service.c',
   'sim-story.c',
+  'sim-suspension.c',
   'sim-system.c',
   'sim-witness-faults.c',
   'sim-witness.c',
@@ -66,6 +67,8 @@ test('simulate-cluster-unfenced', simulate_cluster, args: ['--unfenced', '--coun
 test('simulate-cluster-handover', simulate_cluster, args: ['--handover', '--count=20'], suite: 'simulation', timeout: 400)
 test('simulate-cluster-health', simulate_cluster, args: ['--health', '--count=20'], suite: 'simulation', timeout: 400)
 test('simulate-cluster-health-long', simulate_cluster, args: ['--health', '--count=60', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
+test('simulate-cluster-suspension', simulate_cluster, args: ['--suspension', '--count=30'], suite: 'simulation', timeout: 400)
+test('simulate-cluster-suspension-long', simulate_cluster, args: ['--suspension', '--count=300', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
 test('simulate-cluster-handover-long', simulate_cluster, args: ['--handover', '--count=300', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
 test('simulate-cluster-unfenced-long', simulate_cluster, args: ['--unfenced', '--count=400', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
 test('simulate-cluster-guests-long', simulate_cluster, args: ['--guests', '--count=2000', '--seconds=1200'], suite: ['simulation', 'long'], timeout: 1200)
@@ -103,7 +106,7 @@ test('simulate-mutants-long', simulate_mutants, args: '--search', suite: ['simul
 seeded = {'suite': ['simulation', 'seeded'], 'timeout': 400}
 with_seed = files('../runner/with-seed.sh')
 test('simulate-cluster-seeded', bash, args: [with_seed, simulate_cluster, '--count=30'], kwargs: seeded)
-foreach mode : ['engines', 'fast', 'operator', 'guests', 'unfenced', 'handover']
+foreach mode : ['engines', 'fast', 'operator', 'guests', 'unfenced', 'handover', 'suspension']
   test('simulate-cluster-' + mode + '-seeded', bash, args: [with_seed, simulate_cluster, '--' + mode, '--count=30'], kwargs: seeded)
 endforeach
 test('simulate-replicas-seeded', bash, args: [with_seed, simulate_replicas, '--seeds=30'], kwargs: seeded)

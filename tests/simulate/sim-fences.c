@@ -7,6 +7,7 @@
 #include "cs-fence-plan.h"
 #include "sim-machine.h"
 #include "sim-servers.h"
+#include "sim-suspension.h"
 
 /*
  * Fence devices, in the place of the executor's thread; the product's plan says which is asked when. A machine has a management board, and
@@ -49,7 +50,8 @@ sim_fences_add (Sim           *sim,
       g_autofree char *name = g_strdup_printf ("/fence-devices/%s/Name", names[i]), *agent = g_strdup_printf ("/fence-devices/%s/Agent", names[i]);
 
       cs_transaction_set (transaction, name, g_variant_new_string (names[i]));
-      cs_transaction_set (transaction, agent, g_variant_new_string ("fence_dummy"));
+      /* A dummy agent does not replace a witness. */
+      cs_transaction_set (transaction, agent, g_variant_new_string (sim_suspension_is_used (sim->story) ? "fence_lab" : "fence_dummy"));
     }
   for (guint32 i = 1; i <= sim->n_nodes; i++)
     {

@@ -23,6 +23,7 @@ typedef enum
   SIM_GUEST_WORK,
   SIM_GUEST_FAULT,
   SIM_HANDOVER_WORK,
+  SIM_SUSPENSION_WORK,
   SIM_SERVER_LOOK,
   SIM_EXIT,
   SIM_FORCE,   /* an operator who forces the quorum looks how far that is */

@@ -5,6 +5,7 @@
 
 #include "sim-handover.h"
 #include "sim-servers.h"
+#include "sim-suspension.h"
 
 /* What a seed decides. Each has its own weather: few kinds of faults or many, rare or often, a good network or a bad one. */
 
@@ -132,6 +133,12 @@ draw_faults (SimStory  *self,
     }
 }
 
+static gboolean
+is_pair_with_witness (const SimStory *self)
+{
+  return sim_handover_is_used (self) || sim_suspension_is_used (self);
+}
+
 /* Of a source of its own: a story without a witness is what it was before there were any. */
 static void
 draw_witness (SimStory *self)
@@ -139,7 +146,7 @@ draw_witness (SimStory *self)
   SimRandom random = { self->seed * 31 + 17 };
   guint n_faults;
 
-  self->has_witness = self->n_nodes % 2 == 0 && (sim_random_hits (&random, 500) || sim_handover_is_used (self));
+  self->has_witness = self->n_nodes % 2 == 0 && (sim_random_hits (&random, 500) || is_pair_with_witness (self));
   n_faults = self->has_witness ? sim_random_draw (&random, 6) : 0;
   for (guint i = 0; i < n_faults && self->n_faults < SIM_FAULTS_MAX; i++)
     {
@@ -274,8 +281,8 @@ sim_story_draw (SimStory *self,
       sim_servers_draw (self);
       return;
     }
-  self->n_nodes = self->n_voters = sim_handover_is_used (self) ? 2 : draw_nodes (&random, way);
-  self->has_votes = sim_random_hits (&random, 300) && !sim_handover_is_used (self);
+  self->n_nodes = self->n_voters = is_pair_with_witness (self) ? 2 : draw_nodes (&random, way);
+  self->has_votes = sim_random_hits (&random, 300) && !is_pair_with_witness (self);
   if (self->n_nodes > 2 && sim_random_hits (&random, 200))
     self->n_voters -= 1 + sim_random_draw (&random, self->n_nodes - 2);
   self->loss = sim_random_hits (&random, 300) ? sim_random_spread (&random, 1, 100) : 0;
@@ -300,6 +307,8 @@ sim_story_draw (SimStory *self,
     draw_switch_reboot (self, &random);
   if (sim_handover_is_used (self))
     sim_handover_draw (self, &random);
+  if (sim_suspension_is_used (self))
+    sim_suspension_draw (self, &random);
 }
 
 static int

@@ -6,6 +6,7 @@
 #include "sim-machine.h"
 #include "sim-manual.h"
 #include "sim-servers.h"
+#include "sim-suspension.h"
 
 /* A cluster of several nodes in one process, on a clock that is not real. */
 
@@ -125,7 +126,8 @@ set_up (Sim *self)
       node->number = i;
       node->disk = fake_disk_new ();
       node->disk->node = i;
-      if (story->has_weights || (story->way & SIM_HEALTH) != 0 || sim_guests_are_used (story) || sim_handover_is_used (story) || (story->has_witness && story->seed % 8 != 0))
+      if (story->has_weights || (story->way & SIM_HEALTH) != 0 || sim_guests_are_used (story) || sim_handover_is_used (story)
+          || sim_suspension_is_used (story) || (story->has_witness && story->seed % 8 != 0))
         node->disk->level = CS_MESSAGE_LEVEL;
       g_free (node->disk->database);
       node->disk->database = g_strdup_printf ("db%u-0", i);
@@ -206,6 +208,8 @@ operate (Sim            *self,
     sim_guests_strike (self, (guint) event->tag);
   else if (event->kind == SIM_HANDOVER_WORK)
     sim_handover_work (self, event->tag);
+  else if (event->kind == SIM_SUSPENSION_WORK)
+    sim_suspension_work (self, event->tag);
   else if (event->kind == SIM_SERVER_LOOK)
     sim_servers_look (self);
   else if (event->kind == SIM_EXIT)
@@ -365,6 +369,8 @@ sim_story_run (const SimStory *story,
     sim_queue_push (&self.queue, 0, SIM_GUEST_WORK, 0, 0);
   if (sim_handover_is_used (story))
     sim_queue_push (&self.queue, 8 * SIM_S, SIM_HANDOVER_WORK, 0, 0);
+  if (sim_suspension_is_used (story))
+    sim_queue_push (&self.queue, SIM_S, SIM_SUSPENSION_WORK, 0, 0);
   if ((story->way & SIM_HEALTH) != 0)
     sim_servers_open (&self);
   run (&self);

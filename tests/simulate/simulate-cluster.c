@@ -80,6 +80,7 @@ explain (const SimTotal *total,
   sim_runner_try (&story, violation, sizeof violation, FALSE);
   printf ("so it still fails: %s\nall that happens in it: simulate-cluster --seed %" G_GUINT64_FORMAT " --story%s%s\n", violation, total->failed_seed,
           (way & SIM_ISOLATION) != 0 ? " --isolation" : "",
+          (way & SIM_SUSPENSION) != 0 ? " --suspension" :
           (way & SIM_HEALTH) != 0 ? " --health" : (way & SIM_HANDOVER) != 0 ? " --handover" : (way & SIM_UNFENCED) != 0 ? " --unfenced" : (way & SIM_GUESTS) != 0 ? " --guests" : (way & SIM_MANUAL) != 0 ? " --operator" : (way & SIM_FAST) != 0 ? " --fast" : way == SIM_ENGINES ? " --engines" : "");
 }
 
@@ -155,7 +156,7 @@ main (int    argc,
   g_autoptr(GError) error = NULL;
   gint64 seed = 1000, count = -1, seconds = -1;
   gboolean told = FALSE, shortens = FALSE, has_engines = FALSE, is_fast = FALSE, has_operator = FALSE, has_guests = FALSE, is_unfenced = FALSE, hands_over = FALSE, has_checks = FALSE;
-  gboolean isolates = FALSE;
+  gboolean isolates = FALSE, suspends = FALSE;
   guint way;
   const GOptionEntry entries[] = {
     { "seed", 0, 0, G_OPTION_ARG_INT64, &seed, "Begin with this seed", "N" },
@@ -169,6 +170,7 @@ main (int    argc,
     { "isolation", 0, 0, G_OPTION_ARG_NONE, &isolates, "Whole services with OnLeaseLost=auto, and a switch that reboots; also with --guests", NULL },
     { "guests", 0, 0, G_OPTION_ARG_NONE, &has_guests, "Whole services, and guests that migrate live", NULL },
     { "unfenced", 0, 0, G_OPTION_ARG_NONE, &is_unfenced, "Whole services without fencing, and groups that are safe without it", NULL },
+    { "suspension", 0, 0, G_OPTION_ARG_NONE, &suspends, "Two whole services with fence devices, and a witness that goes away", NULL },
     { "handover", 0, 0, G_OPTION_ARG_NONE, &hands_over, "Two whole services with a witness that shut down one after the other", NULL },
     { "health", 0, 0, G_OPTION_ARG_NONE, &has_checks, "Whole services, and servers that hang, are busy or answer with errors", NULL },
     { NULL },
@@ -186,8 +188,8 @@ main (int    argc,
     way = SIM_ENGINES | SIM_GUESTS;
   if (is_unfenced)
     way = SIM_ENGINES | SIM_UNFENCED;
-  if (hands_over)
-    way = SIM_ENGINES | SIM_HANDOVER;
+  if (hands_over || suspends)
+    way = SIM_ENGINES | (suspends ? SIM_SUSPENSION : SIM_HANDOVER);
   if (has_checks)
     way = SIM_ENGINES | SIM_HEALTH;
   way |= isolates ? SIM_ENGINES | SIM_ISOLATION : 0;

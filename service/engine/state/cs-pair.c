@@ -10,6 +10,7 @@
 #include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-quorum.h"
+#include "cs-runtime.h"
 #include "cs-safety.h"
 #include "cs-timers.h"
 
@@ -93,7 +94,8 @@ may_gain_majority (CsEngine *self)
       if (cs_properties_get_uint (&node->properties, CS_NODE_VOTES) != cs_quorum_get_votes (self, node))
         return TRUE;
     }
-  return cs_tree_lookup (cs_model_get_tree (self->model), "/witness/Id", NULL) != NULL;
+  return cs_tree_lookup (cs_model_get_tree (self->model), "/witness/Id", NULL) != NULL
+         && cs_tree_lookup (cs_model_get_tree (self->model), CS_WITNESS_SUSPENDED_KEY, NULL) == NULL;
 }
 
 /* Whether a majority would take a group from this node without proof that it has stopped. */
