@@ -20,7 +20,7 @@ import checker
 from commits import ADDRESS, Commits
 from dba import ACTIONS, Dba, Failure
 from faults import Faults
-from schedule import Fault
+from schedule import SWITCH_REBOOT, Fault, add_switch_reboot
 from torture import BAD_LINES, HEALED_SECONDS, HERE, Torture
 
 # The longest duration of each fault, in seconds.
@@ -167,6 +167,8 @@ class DatabaseTorture(Torture):
         # A primary that was started by hand has the only copy of its commits. Faults end with all cables in.
         if action in ("restart-by-hand", "pull-cable") or (action and source.random() < 0.4):
             planned = []
+        if SWITCH_REBOOT in self.kinds:
+            planned = add_switch_reboot(planned, source, number)
         self.tell(f"round {number}: {action or 'only faults'}; the primary is {self.primary}")
         self.injected.update(filter(None, [action, *(fault.kind for fault in planned)]))
         words = action and self.dba.act(action, nodes[0], nodes[1], source)

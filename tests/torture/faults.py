@@ -6,6 +6,8 @@ import time
 
 PROGRAMS = {"service": "clusterd", "corosync": "corosync", "monitor": "cluster-resource-monitor", "bus": "dbus-daemon", "postgres": "postgres"}
 DATABASE = "/var/lib/cluster"
+# The last port of a switch returns at most this long after the first.
+PORT_SPREAD_SECONDS = 15
 
 
 def address_of(group):
@@ -91,6 +93,21 @@ class Faults:
         time.sleep(fault.lasts)
         for node, cable in cables:
             self.machines.lab("heal", node, cable)
+
+    def do_switch_reboot(self, fault):
+        """All machines lose each other. Their ports return one by one."""
+        source, nodes = random.Random(fault.lasts), self.machines.list_plugged()
+        self.machines.set_forwarding(nodes, False)
+        end = time.monotonic() + fault.lasts
+        for node in nodes if fault.detail == "links-down" else []:
+            self.machines.lab("cut", node)
+        delays = [0, *sorted(source.uniform(0, PORT_SPREAD_SECONDS) for _ in nodes[1:])]
+        for node, delay in zip(source.sample(nodes, len(nodes)), delays):
+            time.sleep(max(0, end + delay - time.monotonic()))
+            if fault.detail == "links-down":
+                self.machines.lab("heal", node)
+            self.machines.set_forwarding([node], True)
+            self.tell(f"the ports of {node} are back")
 
     def do_reexec(self, fault):
         self.machines.inside(fault.node, "systemctl", "daemon-reexec")

@@ -33,6 +33,19 @@ class Machines:
     def is_on(self, node):
         return (self.base / node / "init").exists()
 
+    def list_plugged(self) -> list[str]:
+        """All machines on the switches, including a witness server."""
+        return [f"n{number + 1}" for number in range(int((self.base / "count").read_text()))]
+
+    def set_forwarding(self, nodes: list[str], forwards: bool) -> None:
+        """Opens or closes the switch ports of all NODES at once. Unlike a pulled cable, this outlasts a node's reboot."""
+        rules = "\n".join(f"delete table bridge closed_{node}" if forwards else f"""table bridge closed_{node} {{
+            chain from_node {{ type filter hook prerouting priority 0; iifname "{node}-*" drop; }}
+            chain to_node {{ type filter hook postrouting priority 0; oifname "{node}-*" drop; }}
+        }}""" for node in nodes)
+        subprocess.run(["ip", "netns", "exec", f"cl-{self.environment['CLUSTER_LAB']}-switches", "nft", "-f", "-"],
+                       input=rules + "\n", text=True, check=True)
+
     def note_power(self, node, state):
         """Sets the state of the node's outlet, which fence_lab reads."""
         (self.shared / "power" / f"{node}.is").write_text(state + "\n")

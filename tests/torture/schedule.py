@@ -34,6 +34,9 @@ KINDS = {
     "old-database": (2, 5, 30),
     "evict": (2, 1, 20),
 }
+# It can outlast a round, so it is drawn apart from the other kinds.
+SWITCH_REBOOT = "switch-reboot"
+ALL_KINDS = [*KINDS, SWITCH_REBOOT]
 
 
 class Fault:
@@ -80,7 +83,23 @@ def draw_round(source, nodes, kinds):
             faults.append(Fault(at, lasts, kind, source.choice(nodes), draw_detail(source, kind, nodes)))
 
 
+def draw_switch_reboot(source: random.Random, at: float = 0) -> Fault:
+    """The machines lose their links, or keep them as the guests of a hypervisor do."""
+    return Fault(at, source.uniform(20, 60), SWITCH_REBOOT, "all", source.choice(["links-down", "links-up"]))
+
+
+def add_switch_reboot(faults: list[Fault], source: random.Random, number: int) -> list[Fault]:
+    """In every second round, the switches reboot among the other faults."""
+    if number % 2 != 0:
+        return faults
+    reboot = draw_switch_reboot(source, source.uniform(0, max((fault.at for fault in faults), default=0)))
+    return sorted([*faults, reboot], key=lambda fault: fault.at)
+
+
 def draw(seed, number, nodes, kinds=None):
     """One round of a run. Each has kinds of its own: what never happens together hides what it does together."""
     source = random.Random(f"{seed}.{number}")
-    return draw_round(source, nodes, kinds or sorted(source.sample(sorted(KINDS), source.randint(3, len(KINDS)))))
+    kinds = kinds or [*sorted(source.sample(sorted(KINDS), source.randint(3, len(KINDS)))), SWITCH_REBOOT]
+    others = [kind for kind in kinds if kind != SWITCH_REBOOT]
+    faults = draw_round(source, nodes, others) if others else []
+    return add_switch_reboot(faults, source, number) if SWITCH_REBOOT in kinds else faults

@@ -15,7 +15,7 @@ import database_torture
 import machines
 from commits import Commits
 from dba import Failure
-from schedule import Fault
+from schedule import SWITCH_REBOOT, Fault
 from witness_torture import SERVER, Watchdogs
 
 ACTIONS = ("switchover", "rolling-restart", "pause-replay")
@@ -52,7 +52,7 @@ class SmallSiteTorture(database_torture.DatabaseTorture):
 class UnfencedTorture(SmallSiteTorture):
     MODE = " --unfenced"
     FAULTS = {**database_torture.FAULTS, "freeze": 40, "stop-service": 30, "stop-corosync": 30, "stop-monitor": 20}
-    KINDS = (*ACTIONS, *FAULTS)
+    KINDS = (*ACTIONS, *FAULTS, SWITCH_REBOOT)
 
     def __init__(self, arguments: argparse.Namespace) -> None:
         super().__init__(arguments)
@@ -91,7 +91,7 @@ class TwoNodeTorture(SmallSiteTorture):
     MODE = " --two-nodes"
     SETUP = "prepare-two-nodes.sh"
     NODES, SPARES = 2, 1
-    KINDS = (*ACTIONS, *database_torture.FAULTS)
+    KINDS = (*ACTIONS, *database_torture.FAULTS, SWITCH_REBOOT)
 
     def __init__(self, arguments: argparse.Namespace) -> None:
         super().__init__(arguments)

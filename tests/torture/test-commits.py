@@ -37,6 +37,17 @@ class Verdicts(unittest.TestCase):
         for timeline in (1, 2):
             self.assertIn("both writable", after("a 1 1 2 1", f"b {timeline} 3 4 2", "a 1 5 6 3").find_overlap())
 
+    def test_deposed_primary_answers_until_it_is_fenced(self):
+        self.assertIsNone(after("a 1 1 2 1", "b 2 3 4 2", "a 1 33 34 0").find_overlap())
+        self.assertIn("both writable", after("a 1 1 2 1", "b 2 3 4 2", "a 1 35 36 0").find_overlap())
+
+    def test_deposed_primary_acknowledges_nothing_after_the_promotion(self):
+        self.assertIn("both writable", after("a 1 1 2 1", "b 2 3 4 0", "a 1 5 6 2").find_overlap())
+
+    def test_second_primary_that_was_not_deposed(self):
+        self.assertIn("both writable", after("a 1 1 2 1", "b 1 3 4 0", "a 1 5 6 0").find_overlap())
+        self.assertIn("both writable", after("a 2 1 2 1", "b 1 3 4 0", "a 2 5 6 2").find_overlap())
+
     def test_without_fencing_only_commits_overlap(self):
         commits = Commits(is_fenced=False)
         commits.feed("a 1 1 2 1\nb 2 3 4 2\na 1 5 6 0\n")

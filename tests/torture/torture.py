@@ -232,6 +232,22 @@ class Torture:
         else:
             self.tell(f"daemon-reexec restarted none of {sum(map(len, before.values()))} processes")
 
+    def check_switch_reboot(self, hand: faults.Faults, number: int) -> bool:
+        """Reboots the switches of a healthy cluster, which must restart and fence nothing. Returns whether it has recovered."""
+        def observe() -> tuple[dict[str, list[str]], list[str]]:
+            return self.list_processes(), [(self.lab.base / node / "init").read_text().strip() for node in self.lab.names]
+
+        before = observe()
+        hand.run_round([schedule.draw_switch_reboot(random.Random(f"{self.seed}.{number}.switch"))])
+        self.injected[schedule.SWITCH_REBOOT] += 1
+        hand.heal()
+        if not self.await_health(hand):
+            return False
+        # Two nodes fence each other, because the lab's fence device needs no network, or their watchdogs stop them.
+        if len(self.lab.names) > 2 and (after := observe()) != before:
+            self.wrong(f"a switch reboot restarted a resource or a node: the processes were {before} and are {after}")
+        return True
+
     def strike(self, hand, planned):
         hand.run_round(planned)
 
@@ -249,7 +265,8 @@ class Torture:
         end, number = time.monotonic() + minutes * 60, 0
         while time.monotonic() < end:
             number += 1
-            planned = [fault for fault in schedule.draw(self.seed, number, self.lab.names, kinds) if time.monotonic() + fault.at < end]
+            planned = [fault for fault in schedule.draw(self.seed, number, self.lab.names, kinds)
+                       if time.monotonic() + fault.at + fault.lasts * (fault.kind == schedule.SWITCH_REBOOT) < end]
             unsafe = hand.find_unsafe(planned)
             self.tell(f"round {number}")
             if not self.inject(hand, [fault for fault in planned if fault not in unsafe]):
@@ -258,6 +275,9 @@ class Torture:
                 return
             if any(fault.kind == "reexec" for fault in planned):
                 self.check_reexec()
+            if (number % 3 == 1 and schedule.SWITCH_REBOOT in (kinds or schedule.ALL_KINDS) and time.monotonic() + schedule.ROUND_SECONDS < end
+                    and not self.check_switch_reboot(hand, number)):
+                return
         self.tell("the power is cut everywhere")
         (self.folder / "go").unlink()
         for node in self.lab.names:
@@ -296,7 +316,7 @@ class Torture:
 
 def parse_kinds(text):
     kinds = text.split(",")
-    if unknown := [kind for kind in kinds if kind not in schedule.KINDS]:
+    if unknown := [kind for kind in kinds if kind not in schedule.ALL_KINDS]:
         raise argparse.ArgumentTypeError(f"unknown kind of fault: {unknown[0]}")
     return kinds
 
@@ -307,7 +327,7 @@ def main(mode=Torture):
     parser.add_argument("minutes", type=float)
     parser.add_argument("--seed", type=int, default=random.randrange(1, 1000000))
     parser.add_argument("--nodes", type=int, default=3, choices=range(2, 10), metavar="N")
-    parser.add_argument("--kinds", type=parse_kinds, help="only these faults, separated by commas: " + ", ".join(schedule.KINDS))
+    parser.add_argument("--kinds", type=parse_kinds, help="only these faults, separated by commas: " + ", ".join(schedule.ALL_KINDS))
     parser.add_argument("--recovery-seconds", type=float, default=RECOVERY_SECONDS, help="time allowed until every group is online again")
     parser.add_argument("--keep", action="store_true", help="leave the machines as they are in the end")
     arguments = parser.parse_args()

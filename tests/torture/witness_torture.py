@@ -56,7 +56,7 @@ class WitnessTorture(torture.Torture):
     SETUP = "prepare-witness.sh"
     SPARES = 1
     # These faults end with an operator's command.
-    KINDS = [kind for kind in schedule.KINDS if kind not in ("evict", "old-database")]
+    KINDS = [kind for kind in schedule.ALL_KINDS if kind not in ("evict", "old-database")]
 
     def __init__(self, build: pathlib.Path, seed: int, _count: int, recovery_seconds: float) -> None:
         super().__init__(build, seed, 2, recovery_seconds)
