@@ -264,6 +264,8 @@ address_guard_free (AddressGuard *self)
 {
   G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
 
+  if (self->has_conflict)
+    cluster_resource_set_degraded (self->resource, DEGRADATION, NULL, NULL);
   g_queue_remove (&self->listener->guards, self);
   update_soon (self->listener);
   g_free (self->text);

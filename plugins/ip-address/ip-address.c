@@ -226,6 +226,8 @@ add_address (ClusterResource       *resource,
   if (!check_mark (options, &entry, error))
     return FALSE;
   cluster_resource_report (resource, 2, _("added %s to '%s'"), options->text, place->link.name);
+  if (cluster_resource_may_overlap (resource)) /* without quorum, the events reach the journal only later */
+    cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, _("added %s to '%s'"), options->text, place->link.name);
   if (options->family == AF_INET6 && kernel_checks && !wait_for_detection (resource, options, error))
     return FALSE;
   /* Terminate may have looked for the address just before it was there. */

@@ -77,7 +77,7 @@ make_no_quorum (CsDatabase *self)
     return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM,
                         _("All voters (%u) are reachable, but no coordinator has been elected yet. Nothing was changed. Try again in a few seconds"), voters->voters->len);
   return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM,
-                      _("No quorum: of %u votes, this node can reach %u and needs %u. Nothing was changed. Unreachable: %s. Start the missing voters or check the network"),
+                      _("No quorum: of %u votes, this node can reach %u and needs %u. Nothing was changed. Unreachable: %s. Start the missing voters or check the network. For other ways out, run: cluster problems"),
                       cs_voters_get_total (voters), present, cs_voters_get_majority (voters), missing);
 }
 

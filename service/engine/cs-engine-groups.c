@@ -63,6 +63,7 @@ look_at_group (CsEngine *self, CsGroup *group)
     {
       cs_retry_look (self, group);
       cs_sickness_look (self, group);
+      cs_phase_keeper_look (self, group);
       cs_reconcile_group (self, group);
       derive_group_state (self, group);
       return;

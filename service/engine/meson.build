@@ -154,6 +154,7 @@ engine_dep = declare_dependency(
     'reconcile/cs-notifications.c',
     'reconcile/cs-phase-keeper.c',
     'reconcile/cs-reconcile.c',
+    'reconcile/cs-stand-in-support.c',
     'reconcile/cs-stand-in.c',
     'reconcile/cs-roles.c',
     'reconcile/cs-upgrade-restart.c',

@@ -228,7 +228,7 @@ cs_safety_get_protection (CsModel *model, CsGroup *group)
     return "fencing";
   if (cs_safety_is_safe (model, group) && has_spare_votes (model) && !is_left_running (model, group))
     return "safe";
-  if (!has_spare_votes (model) && cs_harmless_needs_no_quorum (model, group))
+  if (cs_harmless_needs_no_quorum (model, group))
     return "safe";
   if (cs_safety_is_waived (model, group) && has_spare_votes (model))
     return "unfenced";

@@ -3,6 +3,7 @@
 
 #include "cs-harmless.h"
 #include "cs-safety.h"
+#include "cs-serving.h"
 #include "isolation-fixture.h"
 
 /* FailoverWithoutQuorum. */
@@ -146,6 +147,70 @@ START_TEST (a_takeover_needs_the_gateway_and_a_healthy_instance)
 }
 END_TEST
 
+START_TEST (a_rebooted_survivor_is_not_interrupted_when_the_other_returns)
+{
+  for (guint survivor = 1; survivor <= 2; survivor++)
+    {
+      guint stops;
+
+      begin (2);
+      team_power_off (team, 1);
+      team_power_off (team, 2);
+      team_power_on (team, survivor);
+      team_run (team, 60000);
+      stops = isolation_count_stops ();
+      team_power_on (team, 3 - survivor);
+      team_run (team, 30000);
+      ck_assert_holders ("vip", survivor == 1 ? "1" : "2");
+      ck_assert_uint_eq (isolation_count_stops (), stops);
+    }
+}
+END_TEST
+
+START_TEST (an_instance_that_a_person_has_repaired_is_adopted)
+{
+  begin (2);
+  team_power_off (team, 1);
+  team_run (team, 1000);
+  team_break (2, "lb-0");
+  team_fail (team, 2, "lb-0");
+  team_run (team, 200000);
+  ck_assert_holders ("vip", "");
+  g_hash_table_remove_all (team->nodes[1].broken);
+  team_by_hand (&team->nodes[1], "lb-0", TRUE, CS_ROLE_NONE);
+  team_run (team, 4000);
+  ck_assert_uint_eq (team->adoptions, 1);
+  ck_assert_holders ("vip", "2");
+}
+END_TEST
+
+START_TEST (a_lost_holder_whose_service_was_stopped_is_replaced)
+{
+  begin (3);
+  team_stop_service (team, 2);
+  team_run (team, 60000);
+  ck_assert_owner ("front", "n2");
+  team_power_off (team, 2);
+  team_run (team, 5000);
+  ck_assert_uint_eq (strlen (isolation_list_holders ("vip")), 1);
+}
+END_TEST
+
+START_TEST (an_instance_without_an_owner_counts_as_serving)
+{
+  begin (3);
+  cs_engine_shut_down (team->nodes[2].engine, TRUE, &team->now);
+  team_flush (&team->nodes[2]);
+  team_run (team, 30000);
+  for (guint number = 1; number <= 3; number++)
+    team_power_off (team, number);
+  team_power_on (team, 3);
+  team_run (team, 30000);
+  ck_assert_holders ("vip", "3");
+  ck_assert (cs_serving_is_running (team_group (team, 3, "lb")));
+}
+END_TEST
+
 START_TEST (an_existing_group_must_opt_in)
 {
   isolation_begin (2, NULL);
@@ -224,6 +289,10 @@ main (void)
     the_survivor_takes_over_commits_nothing_and_keeps_the_address,
     the_last_node_serves_after_a_reboot,
     a_takeover_needs_the_gateway_and_a_healthy_instance,
+    a_rebooted_survivor_is_not_interrupted_when_the_other_returns,
+    an_instance_that_a_person_has_repaired_is_adopted,
+    a_lost_holder_whose_service_was_stopped_is_replaced,
+    an_instance_without_an_owner_counts_as_serving,
     an_existing_group_must_opt_in,
     it_never_applies_beside_what_needs_fencing,
     one_of_two_holders_gives_way_before_quorum_returns,

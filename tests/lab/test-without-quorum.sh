@@ -75,6 +75,14 @@ for node in n1 n2; do on $node nft delete table inet test; done
 within 60 is_complete
 is_served_by n1 || wrong "the address has moved"
 
+step "a firewall on the holder drops everything except ARP"
+on n1 nft "table ip test { chain in { type filter hook input priority 0; iifname != lo drop; }; }"
+within 60 is_served_by n2
+on n1 nft delete table ip test
+within 60 is_complete
+within 30 is_owned_by n2
+on n1 cluster move lb-addresses n1
+
 step "the only switch reboots, and the standby's port returns first"
 for node in n1 n2; do "$lab" cut $node; done
 sleep 12
@@ -108,11 +116,13 @@ on n2 ip route add default via 10.77.1.200
 within 30 is_served_by n2
 
 step "the other node returns, and the addresses stay"
+on n2 systemd-run --quiet --property=StandardOutput=file:/shared/addresses ip monitor address
 proxy=$(process_of_service n2 proxy)
 boot n1
 within 120 is_complete
 within 30 is_owned_by n2
 is_served_by n2 || wrong "the addresses have moved"
 [ "$(process_of_service n2 proxy)" = "$proxy" ] || wrong "the survivor's proxy was restarted"
+[[ $(<"$shared/addresses") != *Deleted* ]] || wrong "an address was restarted"
 [[ $(on n1 cluster events) != *"is in use"* ]] || wrong "a start has met a conflict"
 step "done"

@@ -67,7 +67,7 @@ cs_holder_check_begin (CsEngine *self, CsGroup *group)
   if (run->n_running > 0)
     return;
   run->highest = CS_HOLDER_NOBODY;
-  run->lacks_gateway = FALSE;
+  run->lowest_level = CS_GATEWAY_ANSWERS;
   for (guint i = 0; i < group->resources->len; i++)
     if (cs_harmless_is_address (group->resources->pdata[i]) && cs_probe_is_desired (group->resources->pdata[i]))
       {
@@ -115,13 +115,14 @@ cs_holder_check_take (CsEngine *self, guint64 ticket, GVariant *output)
     return ticket >= FIRST_TICKET;
   if (output != NULL)
     g_variant_lookup (output, "gateway-level", "u", &level);
-  run->lacks_gateway |= level < CS_GATEWAY_ON_LINK;
+  run->lowest_level = MIN (run->lowest_level, level);
   run->highest = MAX (run->highest, parse_holder (output));
   if (--run->n_running > 0)
     return TRUE;
   run->n_alike = run->answer == run->highest ? run->n_alike + 1 : 1;
   run->answer = run->highest;
-  run->has_gateway = !run->lacks_gateway;
+  run->has_gateway = run->lowest_level >= CS_GATEWAY_ON_LINK;
+  run->n_unpinged = run->lowest_level == CS_GATEWAY_ON_LINK ? run->n_unpinged + 1 : 0;
   run->ended_us = self->now.steady_us;
   cs_engine_mark_group (self, group);
   return TRUE;

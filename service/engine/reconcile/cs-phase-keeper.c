@@ -328,9 +328,10 @@ cs_phase_keeper_look (CsEngine *self, CsGroup *group)
 
   if (!self->is_settled)
     return;
-  if (is_resuming (self, group))
+  if (is_resuming (self, group) || group->stand_in != NULL)
     {
-      /* A restarted service takes the pause for an outage until it has replayed the migration. */
+      /* A restarted service takes the pause for an outage until it has replayed the migration. A stand-in has
+       * already dealt with its dependents. */
       if (run->supply == CS_SUPPLY_WITHDRAWING && run->commit == CS_PHASE_COMMIT_NONE)
         run->supply = CS_SUPPLY_NONE;
       return;

@@ -14,19 +14,17 @@
 #include "cs-holder-check.h"
 #include "cs-lease-expiry.h"
 #include "cs-lease.h"
-#include "cs-local-state.h"
 #include "cs-moves.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
-#include "cs-phase.h"
 #include "cs-phrase.h"
 #include "cs-placement-rules.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
 #include "cs-record.h"
-#include "cs-resource-query.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
+#include "cs-stand-in-support.h"
 #include "cs-stand-in.h"
 #include "cs-timers.h"
 
@@ -48,14 +46,6 @@
 #define OFFER_PAUSE_US (5 * G_TIME_SPAN_MINUTE)
 /* After this time with quorum, the log decides again in any case. */
 #define SETTLE_US (10 * G_TIME_SPAN_SECOND)
-
-typedef enum
-{
-  INSTANCES_HEALTHY,
-  INSTANCES_UNPROVEN,
-  INSTANCES_SICK,
-  INSTANCES_DOWN,
-} Instances;
 
 static gboolean
 is_owner (CsEngine *self, CsGroup *group)
@@ -95,53 +85,6 @@ end (CsEngine *self, CsGroup *group)
   set (self, group, FALSE, NULL);
   cs_engine_group_run (group)->stand_in = (CsStandInRun){ NULL };
   cs_holder_check_forget (self, group);
-}
-
-/* Returns this node's instances of the clones that @group needs beside it. */
-static GPtrArray *
-list_instances (CsEngine *self, CsGroup *group)
-{
-  const GArray *links = cs_group_links_get (self->model, group);
-  GPtrArray *instances = g_ptr_array_new ();
-
-  for (guint i = 0; i < links->len; i++)
-    {
-      const CsLink *link = &g_array_index (links, CsLink, i);
-      CsGroup *provider = cs_model_get_group (self->model, link->provider);
-
-      if (cs_link_is_binding (link) && (link->flags & CS_LINK_SAME_NODE) && cs_group_is_clone (provider))
-        g_ptr_array_add (instances, cs_clone_get_instance (provider, cs_model_get_local_node_id (self->model)));
-    }
-  return instances;
-}
-
-static Instances
-judge_resource (CsResource *resource)
-{
-  if (!cs_local_state_is_up (resource) || cs_resource_find_degradation (resource, "outage") != NULL)
-    return INSTANCES_DOWN;
-  if (cs_health_is_sick (&resource->check))
-    return INSTANCES_SICK;
-  return cs_health_is_unproven (&resource->check) ? INSTANCES_UNPROVEN : INSTANCES_HEALTHY;
-}
-
-static Instances
-judge_instances (CsEngine *self, CsGroup *group)
-{
-  g_autoptr(GPtrArray) instances = list_instances (self, group);
-  Instances worst = INSTANCES_HEALTHY;
-
-  for (guint i = 0; i < instances->len; i++)
-    {
-      const CsGroup *instance = instances->pdata[i];
-
-      if (cs_activity_of_group (instance) == CS_ACTIVITY_NONE)
-        return INSTANCES_DOWN;
-      for (guint j = 0; j < instance->resources->len; j++)
-        if (cs_probe_is_desired (instance->resources->pdata[j]))
-          worst = MAX (worst, judge_resource (instance->resources->pdata[j]));
-    }
-  return worst;
 }
 
 /* Whether the configuration would let @group fail over to this node. */
@@ -194,19 +137,21 @@ why_not_start (CsEngine *self, CsGroup *group)
 {
   const CsGroupRun *run = cs_engine_group_run (group);
   gint64 released_us = run->stand_in.released_us;
-  Instances tolerated =
-    released_us != 0 && self->now.steady_us >= released_us + OFFER_US ? INSTANCES_SICK : INSTANCES_HEALTHY;
+  CsSupport tolerated =
+    released_us != 0 && self->now.steady_us >= released_us + OFFER_US ? CS_SUPPORT_SICK : CS_SUPPORT_HEALTHY;
 
   if (run->holder.answer != CS_HOLDER_NOBODY)
     return describe_holder (group);
   if (self->presence->membership->has_quorum
       || (self->lease->from_us == 0 && self->now.steady_us < self->settled_us + JOIN_US))
     return _("this node has not rejoined the cluster since its service started");
+  if (released_us == 0 && cs_properties_get_boolean (&cs_presence_get_local_node (self)->properties, CS_NODE_PAUSED))
+    return _("this node is paused, and can be resumed only when it has quorum again");
   if (released_us == 0 && !(cs_harmless_needs_no_quorum (self->model, group) && is_allowed (self, group)))
     return _("this node has no quorum, and the configuration does not let it take over");
   if (group->clone != NULL)
     return NULL;
-  if (judge_instances (self, group) > tolerated)
+  if (cs_stand_in_support_judge (self, group) > tolerated)
     return describe_instances ();
   if (!is_free (self, group))
     return describe_holder (group);
@@ -221,13 +166,11 @@ look_at_withheld (CsEngine *self, CsGroup *group)
   const char *why = why_not_start (self, group);
 
   if (cs_engine_group_run (group)->holder.answer >= CS_HOLDER_OTHER)
-    run->released_us = run->declined_us = 0;
+    run->released_us = 0;
   set (self, group, why == NULL, why);
   if (why != NULL || group->clone != NULL)
     return;
-  if (run->released_us != 0)
-    run->declined_us = self->now.steady_us;
-  else
+  if (run->released_us == 0)
     cs_engine_record (
       self, cs_event_new (
               self->now.wall_us, CS_EVENT_WARNING, "failover", group->path, cs_group_get_name (group),
@@ -257,12 +200,12 @@ static gboolean
 should_release (CsEngine *self, CsGroup *group)
 {
   const CsGroupRun *run = cs_engine_group_run (group);
-  Instances instances =
-    group->clone == NULL && !cs_group_is_held (group) ? judge_instances (self, group) : INSTANCES_HEALTHY;
+  CsSupport instances =
+    group->clone == NULL && !cs_group_is_held (group) ? cs_stand_in_support_judge (self, group) : CS_SUPPORT_HEALTHY;
 
-  return instances == INSTANCES_DOWN
-         || (instances == INSTANCES_SICK && run->holder.has_gateway && cs_harmless_needs_no_quorum (self->model, group)
-             && (run->stand_in.declined_us == 0 || self->now.steady_us >= run->stand_in.declined_us + OFFER_PAUSE_US));
+  return instances == CS_SUPPORT_DOWN
+         || (instances == CS_SUPPORT_SICK && run->holder.has_gateway && cs_harmless_needs_no_quorum (self->model, group)
+             && (run->stand_in.offered_us == 0 || self->now.steady_us >= run->stand_in.offered_us + OFFER_PAUSE_US));
 }
 
 static void
@@ -275,20 +218,10 @@ look_at_running (CsEngine *self, CsGroup *group)
   else if (should_release (self, group))
     {
       run->stand_in.released_us = self->now.steady_us;
+      if (cs_stand_in_support_judge (self, group) == CS_SUPPORT_SICK)
+        run->stand_in.offered_us = self->now.steady_us;
       set (self, group, FALSE, describe_instances ());
     }
-}
-
-/* Whether the log says that the instances for @group run on this node. */
-static gboolean
-are_instances_recorded (CsEngine *self, CsGroup *group)
-{
-  g_autoptr(GPtrArray) instances = list_instances (self, group);
-
-  for (guint i = 0; i < instances->len; i++)
-    if (is_involved (instances->pdata[i]) || cs_phase_read (self, instances->pdata[i]).kind != CS_PHASE_ONLINE)
-      return FALSE;
-  return TRUE;
 }
 
 static gboolean
@@ -329,7 +262,7 @@ settle (CsEngine *self, CsGroup *group)
            || (is_owner (self, group) ? is_free (self, group) || run->holder.answer == CS_HOLDER_UNKNOWN
                                       : runs_on_owner (self, group));
   if (is_owner (self, group))
-    return cs_lease_may_start (self, NULL) && are_instances_recorded (self, group);
+    return cs_lease_may_start (self, NULL) && cs_stand_in_support_is_recorded (self, group);
   if (group->clone != NULL) /* the coordinator assigns it */
     return FALSE;
   if (!cs_harmless_needs_no_quorum (self->model, group) || !is_allowed (self, group)
@@ -337,7 +270,7 @@ settle (CsEngine *self, CsGroup *group)
     return TRUE;
   /* Only a new answer leads to a claim, so that a refused claim is not repeated at once. */
   if (is_free (self, group) && run->holder.ended_us > MAX (run->stand_in.rejoined_us, run->stand_in.claimed_us)
-      && !run->is_change_asked && are_instances_recorded (self, group))
+      && !run->is_change_asked && cs_stand_in_support_is_recorded (self, group))
     claim (self, group);
   return FALSE;
 }
@@ -402,6 +335,7 @@ cs_stand_in_look (CsEngine *self, CsGroup *group)
     (group->stand_in != NULL ? look_at_running : look_at_withheld) (self, group);
   if (group->clone == NULL && self->now.steady_us >= run->holder.ended_us + POLL_US)
     cs_holder_check_begin (self, group);
-  if (group->clone == NULL || group->stand_in == NULL || self->presence->membership->has_quorum)
-    cs_timers_set (self->timers, CS_TIMER_STAND_IN, group->id, self->now.steady_us + POLL_US);
+  if (group->clone != NULL && (self->presence->minority_us != 0 || self->lease->is_over))
+    cs_stand_in_support_probe (self, group);
+  cs_timers_set (self->timers, CS_TIMER_STAND_IN, group->id, self->now.steady_us + POLL_US);
 }

@@ -275,12 +275,13 @@ typedef struct
   CsHolder answer;
   guint n_alike;        /* rounds in a row with that answer; 0: there is none */
   gboolean has_gateway; /* it answers */
+  guint n_unpinged;     /* rounds in a row in which it answered only on the link */
   gint64 ended_us;
 
   /* The round in progress */
   guint n_running;
   CsHolder highest;
-  gboolean lacks_gateway;
+  guint lowest_level; /* CsGatewayLevel */
 } CsHolderRun;
 
 /* What a node that lacks quorum, or has just regained it, has decided about a harmless group. All times are steady. */
@@ -289,7 +290,7 @@ typedef struct
   const char *withheld; /* (nullable): why the group must not run here */
   gboolean has_started; /* the group was not running here when quorum was lost */
   gint64 released_us;   /* when it left a bad instance; 0: it has not, or another machine has taken it since */
-  gint64 declined_us;   /* when it last came back, because no other machine took it */
+  gint64 offered_us;    /* when it was last released from an instance that still ran */
   gint64 rejoined_us;   /* when quorum returned; 0: it has not */
   gint64 claimed_us;    /* when this node last asked to become its owner */
 } CsStandInRun;

@@ -30,7 +30,8 @@ may_keep_running (CsEngine *self, CsGroup *group, CsNode *node)
 gboolean
 cs_unfenced_is_enough (CsEngine *self, CsGroup *group, CsNode *node)
 {
-  return cs_safety_is_safe (self->model, group) && !cs_safety_has_left_running (node)
+  return cs_safety_is_safe (self->model, group)
+         && (!cs_safety_has_left_running (node) || cs_harmless_needs_no_quorum (self->model, group))
          && !may_keep_running (self, group, node);
 }
 
@@ -128,6 +129,8 @@ cs_unfenced_may_overlap (CsEngine *self, CsResource *resource)
     {
       const CsNode *node = cs_model_get_node (self->model, id);
 
+      if (node != NULL && cs_safety_has_left_running (node) && cs_lease_is_irrelevant (self, group))
+        continue; /* without its service, it would never give way */
       if (node != NULL && cs_lease_is_irrelevant (self, group) && cs_probe_was_ever_started (resource))
         return TRUE;
       if (node != NULL && self->now.steady_us < *(gint64 *) since_us + OVERLAP_US

@@ -26,7 +26,7 @@ gboolean
 cs_serving_is_any_running (const GPtrArray *parts)
 {
   for (guint i = 0; i < parts->len; i++)
-    if (*cs_group_get_owner (parts->pdata[i]) != '\0' && is_running (parts->pdata[i]))
+    if (*cs_group_get_holder (parts->pdata[i]) != '\0' && is_running (parts->pdata[i]))
       return TRUE;
   return FALSE;
 }
@@ -190,7 +190,8 @@ are_joining (CsEngine *engine, const GPtrArray *servers)
     {
       CsNode *owner = cs_model_get_node (engine->model, cs_group_get_owner (servers->pdata[i]));
 
-      if (owner == NULL || !cs_presence_is_member (engine, owner->id) || cs_node_is_admitted (owner))
+      if (owner == NULL || !cs_presence_is_member (engine, owner->id) || cs_node_is_admitted (owner)
+          || ((CsGroup *) servers->pdata[i])->stand_in != NULL)
         return FALSE;
     }
   return servers->len > 0;
