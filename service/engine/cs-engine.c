@@ -68,6 +68,7 @@
 #include "cs-shutdown.h"
 #include "cs-stand-in.h"
 #include "cs-step-check.h"
+#include "cs-stray-record.h"
 #include "cs-successor.h"
 #include "cs-survivor.h"
 #include "cs-timers.h"
@@ -349,6 +350,7 @@ cs_engine_take_actions (CsEngine      *self,
   has_news = self->runs->dirty->len > 0;
   cs_engine_reconcile_groups (self, reconciled);
   cs_doubt_record_look (self, has_news);
+  cs_stray_record_look (self);
   cs_drain_look (self);
   cs_failback_look (self);
   cs_survivor_look (self);

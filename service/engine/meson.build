@@ -168,6 +168,7 @@ engine_dep = declare_dependency(
     'probes/cs-probe-local.c',
     'probes/cs-probe-stray.c',
     'probes/cs-probe-triggers.c',
+    'probes/cs-stray-record.c',
     'recovery/cs-abandon.c',
     'recovery/cs-evacuation.c',
     'recovery/cs-failover.c',

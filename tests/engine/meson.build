@@ -35,7 +35,7 @@ endforeach
 simulate_engine = executable('simulate-engine', 'simulate-engine.c', 'simulation.c', 'story.c', 'team-rules.c', include_directories: root_inc, dependencies: team_dep)
 test('simulate-engine', simulate_engine, env: ['CLUSTER_SIMULATION_SEEDS=200'], suite: ['engine', 'simulation'], timeout: 120)
 
-foreach name : ['barred', 'conditions', 'definitions', 'failover', 'fencing', 'gathering', 'lies', 'listening', 'maintenance', 'members', 'moves', 'node-loss', 'placement', 'probe', 'probe-summary', 'proof', 'quorum', 'remains', 'reports', 'reviews', 'self-fencing', 'team-explain', 'weights']
+foreach name : ['barred', 'conditions', 'definitions', 'failover', 'fencing', 'gathering', 'lies', 'listening', 'maintenance', 'members', 'moves', 'node-loss', 'placement', 'probe', 'probe-summary', 'stray-record', 'proof', 'quorum', 'remains', 'reports', 'reviews', 'self-fencing', 'team-explain', 'weights']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: name == 'failover' ? ['engine', 'slow'] : ['engine'], timeout: name == 'failover' ? 120 : 30) # it simulates days
 endforeach

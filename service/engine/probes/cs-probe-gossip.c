@@ -142,16 +142,10 @@ cs_probes_flush (CsEngine *self)
   cs_action_add (self, CS_ACTION_GOSSIP, g_variant_dict_end (&status));
 }
 
-/* A check that passes on every standby node is too little evidence to block a failover when such a node is down. */
 static void
 note_copy (CsProbePeer *peer, const char *id, const CsProbeAnswer *heard)
 {
-  gboolean is_copy = heard->result == CS_PROBE_PRESUMED
-                       ? heard->is_kept
-                       : cs_probe_result_is_found (heard->result) || heard->result == CS_PROBE_STOPPING
-                           || heard->result == CS_PROBE_STUCK;
-
-  if (is_copy)
+  if (cs_probe_answer_is_copy (heard))
     {
       CsProbeAnswer *copy = g_memdup2 (heard, sizeof *heard);
 

@@ -22,6 +22,7 @@
 #include "cs-probe-triggers.h"
 #include "cs-retry.h"
 #include "cs-run.h"
+#include "cs-stray-record.h"
 #include "cs-task.h"
 
 /*
@@ -281,6 +282,8 @@ cs_probes_applied (CsEngine *self, CsApplied *applied)
         resource_changed (self, parts[2], parts[3], change->after);
       else if (g_strv_length (parts) == 4 && g_str_equal (parts[1], "groups"))
         group_changed (self, parts[2], parts[3], change->after);
+      else if (g_strv_length (parts) == 4 && g_str_equal (parts[1], "nodes") && g_str_equal (parts[3], "Strays"))
+        cs_stray_record_load (self);
       else if (ends_work_here (self, change))
         self->probes->is_rejoin_due = TRUE;
     }
@@ -363,7 +366,10 @@ probe_all_here (CsEngine *self, CsProbeAwait awaits)
         probe_here (self, resource, awaits);
       }
   if (self->probes->is_start_due)
-    self->probes->start_revision = cs_model_get_revision (self->model);
+    {
+      self->probes->start_revision = cs_model_get_revision (self->model);
+      cs_stray_record_load (self);
+    }
   self->probes->is_start_due = self->probes->is_rejoin_due = self->probes->was_isolated = FALSE;
 }
 

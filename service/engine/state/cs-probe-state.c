@@ -32,6 +32,16 @@ cs_probe_answer_is_plain (const CsProbeAnswer *answer)
          && answer->result != CS_PROBE_STUCK && answer->result != CS_PROBE_GONE && answer->rejected_revision == 0;
 }
 
+/* A check that passes on every standby node is too little evidence to block a failover when such a node is down. */
+gboolean
+cs_probe_answer_is_copy (const CsProbeAnswer *answer)
+{
+  if (answer->result == CS_PROBE_PRESUMED)
+    return answer->is_kept;
+  return cs_probe_result_is_found (answer->result) || answer->result == CS_PROBE_STOPPING
+         || answer->result == CS_PROBE_STUCK;
+}
+
 static void
 entry_free (gpointer data)
 {
@@ -181,6 +191,7 @@ cs_probe_publish (CsEngine *self, CsResource *resource)
       self->probes->send_us = self->now.steady_us;
       g_hash_table_add (self->probes->notable, g_strdup (resource->id));
     }
+  self->probes->is_record_due |= g_hash_table_contains (self->probes->notable, resource->id);
   if (resource->group == NULL)
     return;
   cs_probe_watch_group (self, resource->group)->has_copies |= cs_probes_has_copy (self, resource);

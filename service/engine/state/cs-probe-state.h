@@ -118,10 +118,14 @@ typedef struct _CsProbes
   gboolean is_start_due;  /* the service has started and has not probed yet */
   gboolean is_rejoin_due;
   gboolean was_isolated; /* this node has lost its lease since it last probed everything */
+
+  gboolean is_record_due; /* this node's key Strays may be outdated */
+  gint64 record_us;       /* steady time at which it is compared; 0: not set */
 } CsProbes;
 
 void cs_probe_answer_free (gpointer data);
 gboolean cs_probe_answer_is_plain (const CsProbeAnswer *answer);
+gboolean cs_probe_answer_is_copy (const CsProbeAnswer *answer);
 CsProbeEntry *cs_probe_get_entry (CsEngine *engine, CsResource *resource);
 CsProbePeer *cs_probe_get_peer (CsEngine *engine, const char *node, guint64 incarnation);
 CsProbeGate *cs_probe_watch_group (CsEngine *engine, CsGroup *group);

@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "team-check.h"
+
+/* What a restarted service knows about the stray copies of an unreachable node. */
+
+static void
+ask (const char *object, const char *method, guint ms)
+{
+  ck_assert_fine (team_do (team, 1, object, method, NULL, NULL));
+  team_run (team, ms);
+}
+
+static void
+restart_services (void)
+{
+  for (guint node = 1; node <= 3; node += 2)
+    {
+      team_kill_service (team, node);
+      team_start_service (team, node);
+      team_run (team, 15000);
+    }
+}
+
+/* The group has run before, so its next start waits for no absent node. */
+static void
+leave_stuck_copy (void)
+{
+  team = team_new (3);
+  team->has_probes = TRUE;
+  team_start_all (team);
+  team_make (team, "web", 1);
+  ask ("group:web", "Online", 1000);
+  ask ("group:web", "Offline", 1000);
+  team_stray (team, 2, "web-0", CS_PROBE_RUNNING);
+  g_hash_table_add (team->nodes[1].stuck, g_strdup ("web-0"));
+  ask ("resource:web-0", "Probe", 3000);
+}
+
+static void
+lose_node_and_start (void)
+{
+  team_kill_service (team, 2);
+  team_disconnect (team, 2);
+  team_run (team, 30000);
+  restart_services ();
+  ask ("group:web", "Online", 30000);
+}
+
+START_TEST (a_copy_on_an_unreachable_node_outlasts_the_other_services)
+{
+  leave_stuck_copy ();
+  lose_node_and_start ();
+  ck_assert_uint_eq (team->doubled, 0);
+  ck_assert_ptr_nonnull (strstr (team_group (team, 3, "web")->reason, "may be running on unreachable node “n2”"));
+  team_power_off (team, 2);
+  ck_assert_fine (team_do (team, 1, "node:n2", "ConfirmDown", NULL, TEAM_CONFIRM));
+  ask ("group:web", "Offline", 3000);
+  restart_services ();
+  ask ("group:web", "Online", 3000);
+  ck_assert_runs_on ("web-0", "n1");
+}
+END_TEST
+
+START_TEST (a_copy_that_has_stopped_is_not_remembered)
+{
+  leave_stuck_copy ();
+  g_hash_table_remove_all (team->nodes[1].stuck);
+  team_run (team, 20000);
+  lose_node_and_start ();
+  ck_assert_runs_on ("web-0", "n1");
+}
+END_TEST
+
+int
+main (void)
+{
+  const TTest *const tests[] = {
+    a_copy_on_an_unreachable_node_outlasts_the_other_services,
+    a_copy_that_has_stopped_is_not_remembered,
+  };
+
+  return team_check_run ("engine-stray-record", tests, G_N_ELEMENTS (tests));
+}
