@@ -205,6 +205,14 @@ cluster_fence_agent_may_be_slow (const char *agent)
   return row->proof == CLUSTER_FENCE_PROOF_POWER && row->selection != BY_OUTLET;
 }
 
+/* Whether the agent also answers "off" for a machine whose memory its hypervisor has saved, and which "on" resumes. */
+gboolean
+cluster_fence_agent_calls_suspended_off (const char *agent)
+{
+  return g_str_has_prefix (agent, PREFIX)
+         && has_word ("pve skalar vbox virsh vmware vmware_rest vmware_soap vmware_vcloud", agent + strlen (PREFIX));
+}
+
 /**
  * cluster_fence_agent_list_targets:
  * @agent: name of a fence agent

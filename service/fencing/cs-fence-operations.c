@@ -18,6 +18,8 @@
 
 #define METADATA_MS 20000
 #define TRIES 3
+/* What the library of fence-agents prints when it has done nothing. */
+#define ALREADY_OFF "Success: Already OFF"
 #define LOOK_AGAIN_US (G_USEC_PER_SEC / 2)
 
 typedef struct
@@ -204,6 +206,21 @@ make_fenced (const char *output,
   return g_variant_new_parsed ("{'status': <''>, 'output': <%s>, 'verified': <%b>, 'rebooted': <%b>}", output, is_verified, is_rebooted);
 }
 
+/* A suspended machine would continue with its groups when it is next powered on, as after this fencing. Resuming it now,
+ * before they start elsewhere, lets the second "off" discard its memory. */
+static gboolean
+switch_off (Request *self, CsFenceAgent *agent, char **output, GError **error)
+{
+  if (run (self, agent, "off", output, error) < 0)
+    return FALSE;
+  if (!cluster_fence_agent_calls_suspended_off (self->agent) || strstr (*output, ALREADY_OFF) == NULL)
+    return TRUE;
+  if (run (self, agent, "on", NULL, error) >= 0)
+    return run (self, agent, "off", NULL, error) >= 0;
+  g_prefix_error (error, _("“%s” may only be suspended, and cannot be powered on and off to rule that out: "), self->plug);
+  return FALSE;
+}
+
 static GVariant *
 fence (Request          *self,
        CsFenceMetadata  *metadata,
@@ -231,7 +248,7 @@ fence (Request          *self,
           return NULL;
         }
     }
-  if (run (self, agent, "off", &output, error) < 0 || !verify_off (self, metadata, agent, &is_verified, error))
+  if (!switch_off (self, agent, &output, error) || !verify_off (self, metadata, agent, &is_verified, error))
     return NULL;
   return make_fenced (output, is_verified, FALSE);
 }

@@ -407,6 +407,44 @@ START_TEST (the_rest_is_refused)
 }
 END_TEST
 
+/* Like Debian's agents for hypervisors, this one knows only "running" and everything else. */
+static const char hypervisor[] = "#!/bin/sh\n"
+                                 "d=${0%/*}\n"
+                                 "case $(sed -n s/^action=//p):$(cat $d/state) in\n"
+                                 "metadata:*) echo action=metadata | $d/fence_lab ;;\n"
+                                 "off:running) printf off >$d/state; printf 'off ' >>$d/said ;;\n"
+                                 "off:*) echo 'Success: Already OFF' ;;\n"
+                                 "on:locked) exit 1 ;;\n"
+                                 "on:*) printf running >$d/state; printf 'on ' >>$d/said ;;\n"
+                                 "status:running) ;;\n"
+                                 "status:*) exit 2 ;;\n"
+                                 "esac\n";
+
+static const struct
+{
+  const char *agent, *state, *switches;
+  gboolean is_fenced;
+} machines[] = {
+  { "fence_virsh", "running", "off ", TRUE },
+  { "fence_virsh", "suspended", "on off ", TRUE },
+  { "fence_vmware_rest", "locked", "", FALSE },
+  { "fence_ipmilan", "off", "", TRUE },
+};
+
+START_TEST (a_suspended_machine_is_not_taken_for_off)
+{
+  g_autoptr(GVariant) result = NULL;
+  g_autofree char *said = NULL;
+
+  put (fixture.folder, machines[_i].agent, hypervisor, 0755);
+  put (fixture.folder, "state", machines[_i].state, 0644);
+  result = ask ("reboot", machines[_i].agent, 0, "@a{ss} {}", NULL);
+  said = get ("said");
+  ck_assert_int_eq (result != NULL, machines[_i].is_fenced);
+  ck_assert_str_eq (said, machines[_i].switches);
+}
+END_TEST
+
 int
 main (int    argc,
       char **argv)
@@ -433,6 +471,7 @@ main (int    argc,
   tcase_add_loop_test (tcase, a_withdrawn_order_ends_its_agent, 0, 2);
   tcase_add_loop_test (tcase, the_rest_is_refused, 0, G_N_ELEMENTS (refused));
   tcase_add_loop_test (tcase, a_check_fails_if_a_running_node_is_reported_off, 0, 4);
+  tcase_add_loop_test (tcase, a_suspended_machine_is_not_taken_for_off, 0, G_N_ELEMENTS (machines));
   suite_add_tcase (suite, tcase);
   runner = srunner_create (suite);
   srunner_run_all (runner, CK_ENV);

@@ -11,6 +11,7 @@ here=$(dirname "$(readlink -f "$0")")
 . "$here/machines.sh"
 # shellcheck source=tests/lab/guests.sh
 . "$here/guests.sh"
+[ -x /usr/sbin/fence_virsh ] || { echo "needs fence-agents"; exit 77; }
 open_lab blind-spots 2 "$1"
 
 is_listed () { says "$1" n1 cluster problems --json; }
@@ -80,3 +81,13 @@ within 60 is_listed "install cluster-server-libvirt"
 on n2 virsh destroy foreign
 within 90 eval '! says "install cluster-server-libvirt" n1 cluster validate scsi'
 on n1 sh -ec 'cluster offline scsi; cluster online scsi; cluster offline scsi'
+
+step "Debian's fence_virsh calls a saved machine off, and fencing discards its memory all the same"
+start_guest n1 node --hertz 1
+on n1 sh -ec 'cluster fence create host --agent=fence_virsh ip=127.0.0.1 username=root identity_file=/root/.ssh/id_ed25519 \
+    login_timeout=30 shell_timeout=30 Plugs=n2=node Action=off
+  cluster node fence-levels n2 host; cluster fence test host n2; virsh managedsave node; test -e /var/lib/libvirt/qemu/save/node.save'
+"$lab" kill n2
+within 180 says fence n1 cluster events n2 --kind=node-fenced
+guest_is n1 node "shut off" || wrong "the machine runs"
+on n1 test ! -e /var/lib/libvirt/qemu/save/node.save
