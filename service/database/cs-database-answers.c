@@ -20,7 +20,7 @@ compare_nodes (gconstpointer a,
   return (first > second) - (first < second);
 }
 
-/* The voters that are not there, as the network says; their names are not known here. @present: (out): the votes of the others */
+/* The voters that are not there, as the network says. @present: (out): the votes of the others */
 static char *
 list_missing (CsDatabase     *self,
               const CsVoters *voters,
@@ -44,10 +44,14 @@ list_missing (CsDatabase     *self,
   for (guint i = 0; i < nodes->len; i++)
     {
       guint32 node = g_array_index (nodes, guint32, i);
+      g_autofree char *key = g_strdup_printf ("/nodes/%u/Name", node);
+      GVariant *name = self->tree != NULL ? cs_tree_lookup (self->tree, key, NULL) : NULL;
 
       g_string_append (text, i > 0 ? ", " : "");
       if (node == CS_WITNESS_NODE)
         g_string_append (text, _("the witness"));
+      else if (name != NULL && g_variant_is_of_type (name, G_VARIANT_TYPE_STRING))
+        g_string_append (text, g_variant_get_string (name, NULL));
       else
         g_string_append_printf (text, _("node %u"), node);
     }

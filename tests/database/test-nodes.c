@@ -232,7 +232,7 @@ START_TEST (alone_it_says_who_is_missing)
   fixture_wait (&outcome);
   ck_assert_ptr_nonnull (outcome.error);
   ck_assert_msg (g_error_matches (outcome.error, CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM), "%s", outcome.error->message);
-  ck_assert_msg (strstr (outcome.error->message, "node 2, node 3") != NULL, "%s", outcome.error->message);
+  ck_assert_msg (strstr (outcome.error->message, "/nodes/2/Name, /nodes/3/Name") != NULL, "%s", outcome.error->message);
   ck_assert_msg (strstr (outcome.error->message, "of 3 votes") != NULL, "%s", outcome.error->message);
   outcome_clear (&outcome);
   cs_database_read_index (nodes.all[1].fixture.database, 300, outcome_cb, &outcome);
