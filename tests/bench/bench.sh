@@ -4,11 +4,11 @@
 # What ./dev bench does once everything is built: boots lab machines with Debian's Pacemaker and Cluster Server in them,
 # measures one after the other, then the window of the Administrator on a demo cluster, and prints the tables.
 #
-#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|sickness|one-node|three-nodes|postgresql|postgresql-clients|guests|nfs|scale|growth|reviews|decision|engine|verbs|witness|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
+#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|outage-quorum|sickness|one-node|three-nodes|postgresql|postgresql-clients|guests|nfs|scale|growth|reviews|decision|engine|verbs|witness|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
 #
 # Everything is measured unless some of it is named; three_nodes.py says which parts there are. What was measured earlier in the
 # same build directory is shown too. README.md describes --record. --quick measures less often, and nothing with 1000 resources.
-# scale includes growth and reviews, and postgresql includes postgresql-clients. database.py and database_clients.py have their options,
+# outage includes outage-quorum, scale includes growth and reviews, and postgresql includes postgresql-clients. database.py and database_clients.py have their options,
 # guests.py those of guests, and sickness.py those of sickness.
 # shellcheck disable=SC2317 # the functions are called as "measure_$part"
 set -euo pipefail
@@ -24,11 +24,12 @@ for argument; do
     --record) record=(--record "$here/../../docs/measured.md") ;;
     scale) whole+=(growth reviews scale) ;;
     postgresql) whole+=(postgresql postgresql-clients) ;;
-    outage | sickness | one-node | three-nodes | postgresql-clients | guests | nfs | growth | reviews | decision | engine | verbs | witness | administrator) whole+=("$argument") ;;
+    outage) whole+=(outage outage-quorum) ;;
+    outage-quorum | sickness | one-node | three-nodes | postgresql-clients | guests | nfs | growth | reviews | decision | engine | verbs | witness | administrator) whole+=("$argument") ;;
     *) arguments+=("$argument") ;;
   esac
 done
-[ ${#whole[@]} -gt 0 ] || whole=(outage sickness one-node three-nodes postgresql postgresql-clients guests nfs growth reviews scale decision engine verbs witness administrator)
+[ ${#whole[@]} -gt 0 ] || whole=(outage outage-quorum sickness one-node three-nodes postgresql postgresql-clients guests nfs growth reviews scale decision engine verbs witness administrator)
 
 figures=$build/bench
 if [[ " ${arguments[*]} " == *" --quick "* ]]; then
@@ -60,6 +61,8 @@ measure_outage ()
   /usr/bin/python3 "$here/outage.py" "$figures/outage.json" "${arguments[@]}"
   "$here/outage-labs.sh" down
 }
+
+measure_outage-quorum () { "$here/outage-quorum.sh" "$tree" "$figures" "${arguments[@]}"; }
 
 measure_sickness ()
 {

@@ -6,6 +6,7 @@
 #
 #   outage-labs.sh up BUILD_DIRECTORY TREE     TREE is the installed product
 #   outage-labs.sh sickness TREE NAME...       boots these labs of the sickness benchmark instead
+#   outage-labs.sh quorum TREE                 boots the labs of outage-quorum.sh instead
 #   outage-labs.sh down
 #
 # The names of the labs begin with CLUSTER_LAB. Their disks are under CLUSTER_BENCH_DISK (default: /var/tmp).
@@ -79,6 +80,27 @@ verb_up ()
   return $status
 }
 
+# boot_plain NAME COUNT TREE: a cluster with the default settings
+boot_plain ()
+{
+  boot "$1" --tree "$3"
+  CLUSTER_LAB=$prefix-$1 here=$here/../lab bash -euc '. "$here/machines.sh"; make_cluster "$0"' "$2" >/dev/null
+}
+
+verb_quorum ()
+{
+  local process status=0
+
+  install_peers keepalived nginx nftables
+  boot keepalived
+  boot_plain two 2 "$1" &
+  process=$!
+  boot_plain three 3 "$1" &
+  wait $! || status=1
+  wait $process || status=1
+  return $status
+}
+
 verb_sickness ()
 {
   local tree=$1 name process processes=() status=0
@@ -117,7 +139,7 @@ verb_down ()
 {
   local name
 
-  for name in cluster watchdog witness pacemaker fenced keepalived proxy web tuned; do
+  for name in two three cluster watchdog witness pacemaker fenced keepalived proxy web tuned; do
     remove "$name" &
   done
   wait

@@ -2,19 +2,22 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Requests a page every 10 ms until another node serves it, and prints the longest time without a page.
 
-usage: outage_client.py ADDRESS PORT NODE
+usage: outage_client.py ADDRESS PORT NODE [--count]
 
 Prints "ready" when NODE answers steadily. Prints the result as JSON when another node does. Every request has its own
 connection, and none waits for another, so a connection that hangs does not delay the next request.
+With --count, it runs until its input ends instead, and prints how many requests have failed.
 """
 import collections
 import itertools
 import json
 import re
+import select
 import selectors
 import socket
 import sys
 import time
+from typing import cast
 
 INTERVAL_S = 0.01
 ABANDON_S = 0.5  # before TCP repeats a SYN
@@ -88,6 +91,22 @@ class Client:
             seen = len(self.answers)
         sys.exit(f"no new node served {self.server} within {LIMIT_S} s; the last answer came from {node}")
 
+    def drain(self) -> None:
+        """Lets the open requests finish."""
+        deadline = time.monotonic() + ABANDON_S
+        while self.selector.get_map() and time.monotonic() < deadline:
+            for key, _events in self.selector.select(INTERVAL_S):
+                self.advance(cast(socket.socket, key.fileobj), key.data)
+
+    def count_failures(self) -> dict[str, int]:
+        self.drain()
+        self.requests.clear()
+        self.answers.clear()
+        while not select.select([sys.stdin], [], [], 0)[0]:
+            self.turn()
+        self.drain()
+        return {"requests": len(self.requests), "failed": len(self.requests) - len(self.answers)}
+
     def find_pause(self, near: float) -> float:
         """The longest time between two of the client's own requests, around that moment."""
         return max(later - earlier for earlier, later in itertools.pairwise(self.requests)
@@ -95,13 +114,16 @@ class Client:
 
 
 def main() -> None:
-    address, port, owner = sys.argv[1:]
+    address, port, owner = sys.argv[1:4]
     client = Client((address, int(port)))
     first = client.await_node(None)
     if first != owner:
         sys.exit(f"{address} is served by {first}, not by {owner}")
     del client.answers[:-1]
     print("ready", flush=True)
+    if "--count" in sys.argv[4:]:
+        print(json.dumps(client.count_failures()))
+        return
     successor = client.await_node(owner)
     began, ended = max(itertools.pairwise(when for when, _node in client.answers), key=lambda gap: gap[1] - gap[0])
     print(json.dumps({"began": began, "ended": ended, "node": successor,

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The table of the benchmark report on the outage that a client sees."""
 from statistics import median
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from report_table import NOT_APPLICABLE, Table, describe_runs, format_series
 
@@ -63,4 +63,16 @@ def make_outage_table(figures):
         table.add([row.label, *cells], target, is_met, row.is_recorded)
     for name in "cluster-server fenced", "cluster-server fast", "keepalived cut", "pacemaker fenced":
         table.details += f"Detection time of {name}: {figures['detection'][name]:.2f} s\n"
+    return table
+
+
+def make_quorum_table(figures: dict[str, Any]) -> Table:
+    ours, theirs = figures["cuts"]["cluster-server"], figures["cuts"]["keepalived"]
+    failed, requests = (sum(site[key] for site in figures["blocked"]) for key in ("failed", "requests"))
+    table = Table(f"{describe_runs([ours])} The ports are blocked once on two nodes, and once on three.",
+                  ["Load balancer", "Cluster Server", "keepalived"])
+    table.add(["Power cut of one of two plain machines: outage in s", format_series(ours, 2), format_series(theirs, 2)],
+              f"≤ {median(theirs):.2f} (keepalived)", median(ours) <= median(theirs), True)
+    table.add(["The cluster's ports are blocked for 60 s: failed requests", f"{failed:,} of {requests:,}",
+               NOT_APPLICABLE], "0", failed == 0, True)
     return table

@@ -122,6 +122,9 @@ class ClusterServer(Side):
         """Has default settings, and neither a fence device nor a watchdog."""
         self.protection = "protected-by-quorum"
         self.ask("cluster", "set", "FencingPolicy=required", "--confirm=lab", "--yes", "--reason", "a lab")
+        self.create_load_balancer()
+
+    def create_load_balancer(self) -> None:
         run_on_all(self.machines, "systemctl", "disable", "--now", "bench-web.service")
         self.ask("group", "create", "proxy", "--template=load-balancer", f"--set=address={VIRTUAL_IP.address}",
                  "--set=unit=bench-web.service", "--set=check=http://:8080/")

@@ -17,7 +17,7 @@ from functools import partial
 import report_rows as rows
 from database_report import make_database_clients_table, make_database_table
 from guest_report import make_guests_table
-from outage_report import make_outage_table
+from outage_report import make_outage_table, make_quorum_table
 from report_table import MISSING, NOT_APPLICABLE, Table, format_figure, format_table
 from scale_report import make_growth_table, make_reviews_table, make_scale_table
 from sickness_report import make_sickness_table
@@ -35,6 +35,7 @@ def make_comparison(definitions, runs, figures):
 
 PARTS = {
     "outage": ("Client outage", make_outage_table),
+    "outage-quorum": ("Client outage without quorum", make_quorum_table),
     "sickness": ("Sick servers", make_sickness_table),
     "postgresql": ("Replicated PostgreSQL", make_database_table),
     "postgresql-clients": ("Clients of replicated PostgreSQL", make_database_clients_table),

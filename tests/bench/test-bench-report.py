@@ -96,6 +96,14 @@ class Report(unittest.TestCase):
         self.assertNotIn("switchover", done.stderr)
         self.assertEqual(done.returncode, 1)
 
+    def test_loss_of_quorum_is_judged(self):
+        for outage, failed, misses in (3, 0, 0), (3.1, 0, 1), (3, 1, 1):
+            figures = {"cuts": {"cluster-server": [outage], "keepalived": [3]},
+                       "blocked": [{"requests": 10, "failed": 0}, {"requests": 10, "failed": failed}]}
+            page, done = record({"outage-quorum": figures}, "outage-quorum")
+            self.assertIn(f"failed requests | {failed} of 20 |", page)
+            self.assertEqual(done.stderr.count("missed:"), misses)
+
     def test_incomplete_part_is_refused(self):
         for part, kept in ("postgresql", "patroni"), ("guests", "pause"), ("one-node", "pacemaker"):
             page, done = record({part: {kept: RESULTS[part][kept]}}, part)
