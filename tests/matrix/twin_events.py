@@ -230,7 +230,8 @@ DIFFERENCES = (
     Difference(SAFETY, ("backup",), (RESULT,), OWN_START, REPLICATED),
     Difference(SAFETY, ("port",), (RESULT, CLIENTS), OWN_START, REPLICATED),
     Difference(SAFETY, ("deploy",), (RESULT,), OWN_START, ("redis-replicated",)),
-    Difference(SAFETY, NO_QUORUM, (NOISE,), "A loss of quorum is reported, because the cluster can no longer fail over"),
+    Difference(SAFETY, NO_QUORUM, (NOISE,),
+               "A loss of quorum is reported, because the cluster can no longer fail over"),
     # Known failures
     Difference("files", ("checkpoint",), (RESULT,), "a server is not reloaded when a checkpoint replaces its files"),
     Difference("alerts", ("deploy", "checkpoint", "certificate"), (NOISE,),
