@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-engine-state.h"
 #include "cs-harmless.h"
+#include "cs-presence.h"
+#include "cs-run.h"
 #include "cs-safety.h"
 #include "cs-serving.h"
 #include "isolation-fixture.h"
@@ -211,6 +214,20 @@ START_TEST (an_instance_without_an_owner_counts_as_serving)
 }
 END_TEST
 
+START_TEST (a_leader_does_not_wait_for_its_heartbeats_to_time_out)
+{
+  g_autoptr(CsMembership) view = NULL;
+
+  begin (2);
+  view = cs_membership_copy (team->nodes[0].engine->presence->membership);
+  g_ptr_array_set_size (view->machines, 1);
+  cs_engine_set_membership (team->nodes[0].engine, view, &team->now);
+  team_flush (&team->nodes[0]);
+  ck_assert (view->has_quorum);
+  ck_assert_contains (cs_engine_group_run (team_group (team, 1, "front"))->stand_in.withheld, "checking whether");
+}
+END_TEST
+
 START_TEST (an_existing_group_must_opt_in)
 {
   isolation_begin (2, NULL);
@@ -293,6 +310,7 @@ main (void)
     an_instance_that_a_person_has_repaired_is_adopted,
     a_lost_holder_whose_service_was_stopped_is_replaced,
     an_instance_without_an_owner_counts_as_serving,
+    a_leader_does_not_wait_for_its_heartbeats_to_time_out,
     an_existing_group_must_opt_in,
     it_never_applies_beside_what_needs_fencing,
     one_of_two_holders_gives_way_before_quorum_returns,

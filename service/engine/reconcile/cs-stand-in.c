@@ -142,7 +142,7 @@ why_not_start (CsEngine *self, CsGroup *group)
 
   if (run->holder.answer != CS_HOLDER_NOBODY)
     return describe_holder (group);
-  if (self->presence->membership->has_quorum
+  if ((self->presence->membership->has_quorum && self->presence->minority_us == 0)
       || (self->lease->from_us == 0 && self->now.steady_us < self->settled_us + JOIN_US))
     return _("this node has not rejoined the cluster since its service started");
   if (released_us == 0 && cs_properties_get_boolean (&cs_presence_get_local_node (self)->properties, CS_NODE_PAUSED))
@@ -287,8 +287,7 @@ applies (CsEngine *self, CsGroup *group)
 static void
 begin (CsEngine *self, CsGroup *group)
 {
-  gboolean is_isolated =
-    self->lease->is_over || (self->presence->minority_us != 0 && !self->presence->membership->has_quorum);
+  gboolean is_isolated = self->lease->is_over || self->presence->minority_us != 0;
 
   if ((!is_isolated && self->lease->from_us != 0) || cs_lease_is_connected (self) || !applies (self, group))
     return;

@@ -21,14 +21,15 @@ cs_lease_is_held (CsEngine *self)
   return self->now.steady_us < self->lease->until_us;
 }
 
-/* Whether this node is an admitted member of a majority. */
+/* Whether this node is an admitted member of a majority. A leader that has lost the others keeps its quorum for a few
+ * heartbeats, so the view counts too. */
 gboolean
 cs_lease_is_connected (CsEngine *self)
 {
   CsNode *here = cs_presence_get_local_node (self);
 
-  return self->presence->membership->has_quorum && cs_lease_is_held (self) && here != NULL
-         && cs_node_is_admitted (here);
+  return self->presence->membership->has_quorum && self->presence->minority_us == 0 && cs_lease_is_held (self)
+         && here != NULL && cs_node_is_admitted (here);
 }
 
 /* Whether OnLeaseLost leaves resources running when the lease ends. */
