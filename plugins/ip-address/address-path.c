@@ -208,6 +208,19 @@ insert_address (GVariantDict *answer, const char *key, const AddressEntry *entry
 }
 
 static gboolean
+has_any_gateway (int family)
+{
+  g_autoptr(GArray) entries = address_kernel_list_entries (family, NULL);
+  AddressEntry gateway;
+
+  for (guint i = 0; entries != NULL && i < entries->len; i++)
+    if (!g_array_index (entries, AddressEntry, i).is_ours
+        && address_kernel_find_gateway (&g_array_index (entries, AddressEntry, i), &gateway))
+      return TRUE;
+  return FALSE;
+}
+
+static gboolean
 check_link (const AddressLink *link, const AddressEntry *own, const char *peer, GVariantDict *answer)
 {
   AddressEntry target = *own;
@@ -220,6 +233,8 @@ check_link (const AddressLink *link, const AddressEntry *own, const char *peer, 
       if (!inquire (link, own, &target, LEVEL_ANSWERS, &level))
         return FALSE;
     }
+  else if (!has_any_gateway (AF_INET) && !has_any_gateway (AF_INET6))
+    g_variant_dict_insert (answer, "no-gateway", "b", TRUE);
   g_variant_dict_insert (answer, "gateway-level", "u", (guint) level);
   if (inet_pton (own->family, peer, target.bytes) == 1 && inquire (link, own, &target, LEVEL_ON_LINK, &level))
     g_variant_dict_insert (answer, "peer-answers", "b", level >= LEVEL_ON_LINK);

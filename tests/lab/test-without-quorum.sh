@@ -47,13 +47,14 @@ for node in n1 n2; do
     printf '[Service]\nExecStart=/bin/busybox httpd -f -p 8001 -h /srv/www\n' >/etc/systemd/system/proxy.service
     printf '[Service]\nExecStart=/bin/sleep infinity\n' >/etc/systemd/system/ledger.service
     systemctl daemon-reload
-    ip route add default via 10.77.1.200
     ip address add fd77::${node#n}/64 dev eth0 nodad"
 done
 on n1 sh -ec "cluster group create lb --template=load-balancer --set=address=$ipv4,$ipv6 --set=unit=proxy.service --set=check=http://:8001/
   cluster online lb
   cluster online lb-addresses
   cluster move lb-addresses n1"
+within 60 says n1 "it has no default gateway"
+for node in n1 n2; do on $node ip route add default via 10.77.1.200; done
 says n1 "fails over without fencing" || wrong "status does not say that the addresses fail over"
 on n1 sh -ec "cluster group create ledger --template=service --set=unit=ledger.service --set=address=10.77.1.11
   cluster move ledger n1

@@ -300,6 +300,7 @@ cs_find_quorum_risk (CsProblemSet *set)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
   const char *advice = _("Start the nodes that are down, or add a voting-only node.");
+  g_autofree char *gateway = NULL;
   CsProblem *problem;
 
   if (nodes->len < 2 || cs_quorum_survives_next (set->engine)
@@ -322,7 +323,9 @@ cs_find_quorum_risk (CsProblemSet *set)
   if (problem->cause != NULL && problem->cause->kind == CS_PROBLEM_WITNESS_FAILED && nodes->len == 2
       && witness_votes (set->engine) && set->engine->presence->membership->level < CS_LEVEL_5)
     advice = _("So can a clean shutdown. Before you shut down a node, repair the witness or run: cluster quorum witness none");
-  cs_problem_describe (problem, advice, _("The next node failure can cause loss of quorum"));
+  gateway = cs_find_missing_gateway (set, nodes);
+  cs_problem_describe (problem, gateway != NULL ? gateway : advice,
+                       _("The next node failure can cause loss of quorum"));
   if (cs_find_needs_witness (set))
     cs_problem_offer (problem, CS_REMEDY_ADD_WITNESS);
   cs_problem_offer (problem, CS_REMEDY_QUORUM);

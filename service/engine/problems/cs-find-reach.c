@@ -6,6 +6,8 @@
 #include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-find.h"
+#include "cs-harmless.h"
+#include "cs-observation.h"
 #include "cs-reach.h"
 
 /* Finds the groups that clients cannot reach, and the standbys on which they could not. */
@@ -94,4 +96,31 @@ cs_find_reach_problems (CsProblemSet *set, const GPtrArray *groups)
       for (guint j = 0; cs_group_is_clone (group) && j < group->primaries->len; j++)
         check_group (set, group->primaries->pdata[j], nodes);
     }
+}
+
+/* Returns why a lone node would not take over a group with FailoverWithoutQuorum, or NULL. */
+char *
+cs_find_missing_gateway (CsProblemSet *set, const GPtrArray *nodes)
+{
+  CsEngine *engine = set->engine;
+
+  for (guint i = 0; i < engine->reach->order->len; i++)
+    {
+      const CsReachGroup *entry = engine->reach->order->pdata[i];
+      CsGroup *group = cs_model_get_group (engine->model, entry->id);
+      const char *key = ((CsReachAddress *) entry->addresses->pdata[0])->path_key;
+
+      if (group == NULL || key == NULL || !cs_harmless_needs_no_quorum (engine->model, group))
+        continue;
+      for (guint j = 0; j < nodes->len; j++)
+        {
+          CsNode *node = nodes->pdata[j];
+          const CsSighting *path = cs_reach_get_sighting (engine, node->id, key);
+
+          if (path->sight != CS_SIGHT_MISSED && path->level < CS_GATEWAY_ON_LINK && *path->message != '\0')
+            return g_strdup_printf (_("Node “%s” could then not take over group “%s”: %s"), cs_node_get_name (node),
+                                       cs_group_get_name (group), path->message);
+        }
+    }
+  return NULL;
 }

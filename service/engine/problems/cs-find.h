@@ -23,6 +23,7 @@ void cs_find_review_problems (CsProblemSet *set, const GPtrArray *groups);
 void cs_find_definition_problems (CsProblemSet *set, const GPtrArray *groups);
 void cs_find_drift (CsProblemSet *set, const GPtrArray *groups);
 void cs_find_check_problems (CsProblemSet *set, const GPtrArray *groups);
+char *cs_find_missing_gateway (CsProblemSet *set, const GPtrArray *nodes);
 void cs_find_reach_problems (CsProblemSet *set, const GPtrArray *groups);
 void cs_find_degradations (CsProblemSet *set, const GPtrArray *groups);
 

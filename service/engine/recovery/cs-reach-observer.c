@@ -353,6 +353,8 @@ judge_path (CsEngine *engine, Watch *watch, GVariant *output)
       sight = !is_lost ? CS_SIGHT_MISSED : watch->best != 0 ? CS_SIGHT_LOST : CS_SIGHT_NEVER;
       message = describe_gateway (watch, gateway, level);
     }
+  else if (g_variant_lookup (output, "no-gateway", "b", NULL))
+    message = g_strdup (_("it has no default gateway"));
   return g_variant_new (CS_SIGHTING_TYPE, sight, level, hears_peer, G_GUINT64_CONSTANT (0), own,
                         message != NULL ? message : "");
 }
