@@ -63,6 +63,7 @@ NOT_FOR_PEOPLE = [
     "Cluster.GetProblems",  # the Administrator follows the property Problems
     "Cluster.GetStatistics",  # counters for Prometheus
     "Node.Replace",  # its result is a token for the command line of another machine
+    "Cluster.SetAddresses",  # typed on each machine in turn, after the addresses that the window connects to have changed
     "Resource.ReportDemands",  # for resource modules
     "Database.*",  # keys, for programs; people have properties, history, export and import
     "ResourceMonitor.*",  # between the service and its monitors
