@@ -125,6 +125,9 @@ def close(log: str, end: str, *names: str) -> None:
         for record in records:
             if record["result"] == "INTERRUPT" or record["returncode"] == ENDED_BY_TIMEOUT:
                 record["result"] = "CUTOFF"
+        # Meson records nothing if the signal arrives while it is starting the test.
+        if len(names) == 1 and not records and Path(log).exists():
+            records.append({"name": names[0], "result": "CUTOFF"})
     else:
         records += [{"name": name, "result": "NOTRUN"} for name in sorted(set(names) - set(map(name_of, records)))]
     Path(log).write_text("".join(json.dumps(record) + "\n" for record in records))

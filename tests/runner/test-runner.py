@@ -163,6 +163,12 @@ class Passes(unittest.TestCase):
         self.dev("--long", "--list")
         self.assertRegex(self.output, "never +cut off +build/hangs")
 
+    def test_a_test_that_meson_was_starting_is_cut_off(self):
+        log = self.place / "log.json"
+        log.touch()
+        subprocess.run(["tests/runner/results.py", "close", log, "cut", "hangs"], cwd=self.root, check=True)
+        self.assertEqual(log.read_text(), '{"name": "hangs", "result": "CUTOFF"}\n')
+
     def test_long_labs_run_side_by_side(self):
         os.mkfifo(self.place / "pipe")
         self.add("writes", "lab long", "echo >../../pipe")
