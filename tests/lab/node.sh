@@ -34,6 +34,8 @@ furnish ()
 
   rm -f "$root"/etc/corosync/corosync.conf* "$root"/etc/corosync/authkey*
   rm -rf "$root"/var/lib/corosync/*
+  # The host's login scripts would run at each SSH command and su, and can take seconds or wait for a stale lock.
+  rm -f "$root"/root/.{bashrc,bash_profile,bash_login,profile}
   let_in "$root"
   add_trees "$root"
 }
