@@ -74,7 +74,7 @@ def insert_postgresql(address: str, port: int) -> None:
 
 def insert_mariadb(address: str, port: int) -> None:
     run("mariadb", "--no-defaults", f"--host={address}", f"--port={port}", "--user=app", "--password=secret",
-        "--execute=INSERT INTO shop.visits VALUES (1)")
+        "--skip-ssl", "--execute=INSERT INTO shop.visits VALUES (1)")
 
 
 def put_file(address: str, port: int) -> None:
