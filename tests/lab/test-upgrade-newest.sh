@@ -92,8 +92,10 @@ cluster resource add-checkpoint sleeper /etc/app
 cluster move app n1
 cluster online app
 cluster resource fail sleeper --yes
-cluster online app
 END
+# The command returns while the resource is still stopping, and that failure would end the request to start it.
+within 60 group_is n1 app failed
+on n1 cluster online app
 within 60 group_is n1 proxy-addresses online
 group_is n1 proxy-addresses online n1 || on n1 cluster move proxy-addresses n1
 within 60 has_files n2 "$(files_on n1)"
