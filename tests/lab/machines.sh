@@ -29,6 +29,9 @@ close_lab ()
 {
   local code=$?
 
+  # The ERR trap does not see a command that fails inside a function.
+  [[ $code =~ ^(0|77)$ || ${FUNCNAME[1]:-} =~ ^(main|wrong)$ ]] \
+    || echo "WRONG: exit code $code in ${FUNCNAME[*]:1}, called from the lines ${BASH_LINENO[*]:1}"
   [ $code = 0 ] || tell_all "$machines"
   at_end || true
   "$lab" down || true
