@@ -67,6 +67,24 @@ START_TEST (a_request_that_fails_everywhere_is_reported_after_one_move)
 }
 END_TEST
 
+START_TEST (a_healthy_server_that_changes_its_port_is_only_reported)
+{
+  outside_begin (3, TRUE, TRUE);
+  outside_start_web ("{'HealthCheck': <'/usr/bin/mysqladmin ping'>, 'OutsideCheck': <'tcp://:3306'>}");
+  net.answer = CS_REQUEST_RESET;
+  outside_expect (300000, "n1", 0, "group-unreachable:web!");
+  /* A node on which the server has never listened is still left. */
+  ck_assert_fine (team_move ("web", "n2"));
+  outside_expect (120000, "n1", 1, NULL);
+
+  /* If the same request passes on the owner, the reset comes from its firewall. */
+  outside_begin (3, TRUE, TRUE);
+  outside_start_web (CHECKED);
+  net.answer = CS_REQUEST_RESET;
+  outside_expect (120000, "n2", 1, NULL);
+}
+END_TEST
+
 START_TEST (a_firewall_that_admits_only_clients_moves_nothing)
 {
   outside_begin (3, TRUE, TRUE);
@@ -331,6 +349,7 @@ main (void)
     placement_avoids_a_failed_interface_but_not_the_last_node,
     a_closed_port_moves_the_group_once,
     a_request_that_fails_everywhere_is_reported_after_one_move,
+    a_healthy_server_that_changes_its_port_is_only_reported,
     a_firewall_that_admits_only_clients_moves_nothing,
     a_faulty_observer_moves_nothing,
     a_dead_port_is_found_without_a_cluster_network,

@@ -210,7 +210,14 @@ judge_request (Judge *self, const CsReachRequest *request)
     }
   why = g_strdup_printf (_("the request from node “%s” fails (%s)"), cs_node_get_name ((CsNode *) observer),
                             sighting->message);
-  if (has_passed)
+  /* The server is well, and has stopped listening at that port. Someone has changed it, and a move would undo that. */
+  if (has_passed && request->is_separate && sighting->level != 0 && self->entry->passed_token == self->verdict->token)
+    {
+      char *hint = g_strdup_printf (_("%s; if the server has a new port, update OutsideCheck"), why);
+
+      note_outage (self, (CsReachFault){ CS_REACH_PORT, hint, FALSE }, request);
+    }
+  else if (has_passed)
     note_outage (self, (CsReachFault){ CS_REACH_PORT, g_steal_pointer (&why), sighting->is_sure }, request);
   else if (!request->is_guess && !g_hash_table_contains (self->proven, request->resource)
            && self->verdict->unproven == NULL)
@@ -340,5 +347,7 @@ cs_reach_judge (CsEngine *engine,
       self.ring = ring;
       judge_address (&self);
     }
+  if (passing->len > 0)
+    entry->passed_token = verdict->token;
   return self.next_us;
 }

@@ -371,8 +371,8 @@ judge_request (CsEngine *engine, Watch *watch, CsRequestResult result, const cha
   gboolean is_sure = count (engine, &watch->sure_misses, is_miss && is_connected, patience_us, factor);
   CsSight sight = is_lost ? CS_SIGHT_LOST : is_miss ? CS_SIGHT_MISSED : CS_SIGHT_GOOD;
 
-  return g_variant_new (CS_SIGHTING_TYPE, result == CS_REQUEST_UNKNOWN ? CS_SIGHT_UNKNOWN : sight, 0, is_sure,
-                        watch->token, "", is_miss ? message : "");
+  return g_variant_new (CS_SIGHTING_TYPE, result == CS_REQUEST_UNKNOWN ? CS_SIGHT_UNKNOWN : sight,
+                        result == CS_REQUEST_RESET, is_sure, watch->token, "", is_miss ? message : "");
 }
 
 /* Nothing listens on a standby, so a reset shows that its port is open. */

@@ -85,7 +85,7 @@ add_address (CsEngine *self, const GPtrArray *networks, CsResource *resource)
 static void
 add_request (CsEngine *self, CsReachAddress *address, CsResource *served)
 {
-  const char *setting = get_setting (served);
+  const char *setting = get_setting (served), *check = get_check (served);
   g_autofree char *url = NULL;
   CsReachRequest *request;
   gboolean is_guess;
@@ -93,7 +93,7 @@ add_request (CsEngine *self, CsReachAddress *address, CsResource *served)
   if (address->path_key == NULL)
     address->path_key =
       dup_key ("path", address, get_private (cs_model_get_resource (self->model, address->resource), "Interface"));
-  url = cs_outside_check_dup_url (setting, get_check (served), address->text, &is_guess);
+  url = cs_outside_check_dup_url (setting, check, address->text, &is_guess);
   if (url == NULL)
     return;
   request = g_new (CsReachRequest, 1);
@@ -102,6 +102,7 @@ add_request (CsEngine *self, CsReachAddress *address, CsResource *served)
   request->port_key = g_strconcat (request->key, "p", NULL);
   request->url = g_steal_pointer (&url);
   request->is_guess = is_guess;
+  request->is_separate = *check != '\0' && (is_guess || (*setting != '\0' && !g_str_equal (setting, check)));
   g_ptr_array_add (address->requests, request);
 }
 

@@ -35,7 +35,7 @@ typedef enum
 typedef struct
 {
   guint8 sight;        /* a CsSight */
-  guint8 level;        /* of a path: a CsGatewayLevel */
+  guint8 level;        /* of a path: a CsGatewayLevel. Of a request: 1 if nothing listens */
   gboolean is_sure;    /* of a path: the peer answers. Of a request: the observer was connected while it missed */
   guint64 token;       /* of a request: the ownership token of the group */
   const char *subject; /* of a path: the node's own address. Of a port: the id of the node that has it */
@@ -48,9 +48,10 @@ typedef struct
 {
   char *resource; /* id of the configured resource that serves it */
   char *url;
-  char *key;         /* of the sightings at the address; it changes with the configuration */
-  char *port_key;    /* of the sightings of the same port at the nodes' own addresses */
-  gboolean is_guess; /* nothing says that it is meant to work at this address */
+  char *key;            /* of the sightings at the address; it changes with the configuration */
+  char *port_key;       /* of the sightings of the same port at the nodes' own addresses */
+  gboolean is_guess;    /* nothing says that it is meant to work at this address */
+  gboolean is_separate; /* the owner has a health check, which asks something else */
 } CsReachRequest;
 
 typedef struct
@@ -100,6 +101,7 @@ typedef struct
   char *id;
   GPtrArray *addresses; /* CsReachAddress */
   CsReachVerdict verdict;
+  guint64 passed_token; /* the ownership token under which a request has last passed */
   /* steady times */
   gint64 outage_us;       /* since which the owner is the cause of an outage; 0: it is not */
   gint64 calm_us;         /* until which the network is recovering on all nodes */
