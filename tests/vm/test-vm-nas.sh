@@ -4,6 +4,7 @@
 # A guest and the file system below it outlive a pause of their NFS server, with the kernel's own client.
 # Meanwhile, two multipath disks have no path.
 # The only node is also the server. tests/lab/test-guest-waits.sh compares two nodes.
+# Without KVM, the node needs a processor to itself.
 #
 #   test-vm-nas.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -34,6 +35,7 @@ cat >"$shared/guest.xml" <<'END'
   <name>guest</name>
   <memory unit='MiB'>32</memory>
   <os><type arch='x86_64' machine='pc'>hvm</type></os>
+  <features><acpi/></features>
   <devices>
     <disk type='file'>
       <driver name='qemu' type='raw' cache='none'/><source file='/srv/nas/guest.img'/><target dev='vda' bus='virtio'/>
@@ -61,7 +63,7 @@ cluster resource create nas --group guest --type file-system Device=10.77.3.1:/s
 cluster resource depend guest-machine nas
 cluster online guest
 END
-within 300 has_booted guest 1
+within 300 has_ticked guest 3
 
 step "a disk and a file system are on multipath devices"
 on n1 sh -e <<'END'
