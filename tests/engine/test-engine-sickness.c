@@ -108,6 +108,24 @@ START_TEST (a_node_that_joins_is_tried_at_once)
 }
 END_TEST
 
+/* The check has not seen the repair yet. */
+START_TEST (resetting_the_failures_after_a_repair_moves_nothing)
+{
+  begin_web (3);
+  set_evidence (CS_EVIDENCE_ERRORS);
+  sicken_all ("web-0");
+  team_run (team, 2 * MINUTE_MS);
+  ck_assert_owner ("web", "n2");
+  ck_assert_fine (team_do (team, 1, "group:web", "ClearFailures", NULL, NULL));
+  ck_assert_fine (team_do (team, 1, "resource:web-0", "ResetFailures", NULL, NULL));
+  for (guint number = 1; number <= 3; number++)
+    cure (number);
+  team_run (team, MINUTE_MS);
+  ck_assert (serves (2, "web-0"));
+  team_assert_nodes (team_list_problems (1), "", __LINE__);
+}
+END_TEST
+
 START_TEST (an_earlier_sickness_bars_no_node)
 {
   begin_web (3);
@@ -388,6 +406,7 @@ main (void)
     a_fault_on_every_node_leaves_the_service_running,
     a_repaired_node_is_used_later,
     a_node_that_joins_is_tried_at_once,
+    resetting_the_failures_after_a_repair_moves_nothing,
     an_earlier_sickness_bars_no_node,
     a_flapping_back_end_does_not_keep_the_group_moving,
     a_start_that_makes_progress_is_not_interrupted,

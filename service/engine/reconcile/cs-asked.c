@@ -184,8 +184,10 @@ of_resource (CsEngine   *self,
     begin_failure (self, resource);
   else if (g_str_equal (what, CS_ASKED_GONE) && is_meant (self))
     cs_remains_confirm (self, resource);
-  else
+  else if (!g_str_equal (what, CS_ASKED_RESET) || !cs_recovery_is_at (resource, CS_RECOVERY_KEPT))
     begin_afresh (self, resource);
+  else if (is_meant (self) && cs_ownership_is_mine (self, resource->group))
+    cs_failure_clear_count (self, resource); /* a new recovery would stop it before its check has seen the repair */
   if (!g_str_equal (what, CS_ASKED_AFRESH))
     return;
   cs_dependencies_collect (self, resource, CS_COLLECT_PROVIDERS, all);

@@ -304,10 +304,16 @@ void
 cs_failure_forget (CsEngine   *self,
                    CsResource *resource)
 {
-  g_array_set_size (resource->failures, 0);
   cs_failure_cancel (self, resource);
   cs_retry_reset (self, resource);
   cs_engine_set_reason (self, resource, NULL);
+  cs_failure_clear_count (self, resource);
+}
+
+void
+cs_failure_clear_count (CsEngine *self, CsResource *resource)
+{
+  g_array_set_size (resource->failures, 0);
   cs_model_touch (self->model, CS_OBJECT_RESOURCE, resource->id);
   cs_gossip_note_resource (self, resource);
   cs_engine_mark_group (self, resource->group);

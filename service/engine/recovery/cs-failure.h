@@ -12,6 +12,7 @@ void
 cs_failure_happened (CsEngine *self, CsResource *resource, CsVerdict verdict, gboolean counts, const char *message);
 void cs_failure_go_on (CsEngine *self, CsResource *resource);
 void cs_failure_forget (CsEngine *self, CsResource *resource);
+void cs_failure_clear_count (CsEngine *self, CsResource *resource);
 void cs_failure_cancel (CsEngine *self, CsResource *resource);
 CsRecoveryStep cs_failure_predict (CsResource *resource, gint64 wall_us);
 
