@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-resource-health.h"
 #include "cluster-resource-private.h"
 #include "service-bus.h"
 #include "service-choices.h"
@@ -29,6 +30,7 @@ typedef struct
   char *claimed;       /* (nullable) (owned): the unit that this resource has claimed */
   gint64 grace_until;  /* until when a clean stop may take, monotonic microseconds; 0: none has begun */
   int is_unknown;      /* (atomic): systemd did not answer the last check */
+  gboolean was_ordered; /* taken from @watch, and not yet by a check; guarded by @lock */
 } Service;
 
 static void
@@ -43,6 +45,7 @@ set_watch (ClusterResource *resource,
   g_mutex_lock (&service->lock);
   old = service->watch;
   service->watch = watch;
+  service->was_ordered = FALSE;
   g_clear_pointer (&service->vital, g_ptr_array_unref);
   service->vital = vital != NULL ? g_ptr_array_ref (vital) : NULL;
   g_mutex_unlock (&service->lock);
@@ -141,6 +144,19 @@ get_unit (ClusterResource  *resource,
   return service_unit_parse_name (name, error);
 }
 
+/* A busy systemd takes seconds to describe a stop, and the health check must not undo it meanwhile.
+ * The next check takes the order, and service_follow_judge() ends the pause. */
+static void
+pause_for_order (ClusterResource *resource)
+{
+  Service *service = cluster_resource_get_instance (resource);
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&service->lock);
+
+  service->was_ordered |= service->watch != NULL && service_watch_take_order (service->watch);
+  if (service->was_ordered)
+    cluster_resource_set_restarting (resource, TRUE);
+}
+
 static gboolean
 state_cb (const char *path,
           const char *state,
@@ -149,6 +165,7 @@ state_cb (const char *path,
   ClusterResource *resource = user_data;
   g_autoptr(GPtrArray) vital = ref_vital (resource);
 
+  pause_for_order (resource);
   if (path == NULL)
     cluster_resource_suspect (resource, _("systemd was restarted"));
   for (guint i = 0; vital != NULL && i < vital->len; i++)
@@ -365,8 +382,10 @@ static gboolean
 take_order (Service *service)
 {
   G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&service->lock);
+  gboolean was_ordered = service->was_ordered;
 
-  return service->watch != NULL && service_watch_take_order (service->watch);
+  service->was_ordered = FALSE;
+  return (service->watch != NULL && service_watch_take_order (service->watch)) || was_ordered;
 }
 
 /* Only systemd's word that a unit is not active is a failure. An error is not. */
