@@ -16,6 +16,7 @@ foreach part, cells : {
   test('twin-' + part, bash, args: [fault_matrix, '--twin', cells], suite: ['lab', 'long'], timeout: 1800,
     env: {'CLUSTER_MATRIX_RESULTS': meson.project_build_root() / 'twin-' + part + '.json'})
 endforeach
+test('twin', bash, args: [fault_matrix, '--twin'], suite: ['lab', 'long'], timeout: 7200, is_parallel: false)
 test('fault-matrix', bash, args: fault_matrix, suite: ['lab', 'long'], timeout: 7200, is_parallel: false)
 test('fault-matrix-short', bash, args: [fault_matrix, 'load-balancer', 'hang', 'errors', 'cable'], suite: ['lab', 'tier1'], timeout: 600, priority: 10,
   env: {'CLUSTER_MATRIX_RESULTS': meson.project_build_root() / 'fault-matrix-short.json'})
