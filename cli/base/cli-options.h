@@ -122,6 +122,7 @@ typedef struct
   gboolean cold;
   char *failback;
   gboolean destroy;
+  gboolean keep_running;
   gboolean same_node;
   gboolean primary;
   gboolean optional;

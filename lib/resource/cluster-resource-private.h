@@ -49,6 +49,7 @@ struct _ClusterResource
   int was_found;              /* (atomic): see cluster_resource_was_found() */
   int was_recently_online;    /* (atomic): see cluster_resource_was_recently_online() */
   int may_overlap;            /* (atomic): see cluster_resource_may_overlap() */
+  int is_first_start;         /* (atomic): the cluster has never had the resource online, on any node */
   int role;                   /* (atomic): see cluster_resource_get_role() */
   int declines_notify;        /* (atomic): see cluster_resource_set_wants_notify() */
   int check_interval_ms;      /* (atomic): see cluster_resource_set_check_interval() */
