@@ -20,6 +20,11 @@ cluster_resource_dep = declare_dependency(
   dependencies: [gio_dep, gmodule_dep, cluster_error_dep],
 )
 
+cluster_udp_dep = declare_dependency(
+  link_with: static_library('cluster-udp', 'cluster-udp.c', include_directories: root_inc,
+    dependencies: gio_dep, gnu_symbol_visibility: 'hidden', pic: true),
+)
+
 if not has_service
   subdir_done()
 endif

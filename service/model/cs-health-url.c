@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cs-health-dns.h"
 #include "cs-health-url.h"
 
 #define MAX_REDIRECTS 4
@@ -90,7 +91,9 @@ take_target (CsHealthUrl *self, GUri *uri, const char *default_host, const char 
     return REFUSE (error, _("A %s:// check has only a host and a port"), self->scheme->name);
   if ((self->scheme->flags & CS_SCHEME_UNIX) && self->has_default_host && g_uri_get_port (uri) < 0 && strlen (path) > 1)
     return take_socket_path (self, uri, error);
-  if (!is_http && strlen (path) > 1)
+  if ((self->scheme->flags & CS_SCHEME_DNS_NAME) && strlen (path) > 1 && !cs_health_is_dns_name (path + 1))
+    return REFUSE (error, _("“%.64s” is not a domain name. Write the URL like dns://:53/www.example.com"), path + 1);
+  if (!(self->scheme->flags & (CS_SCHEME_HTTP | CS_SCHEME_DNS_NAME)) && strlen (path) > 1)
     return REFUSE (error, _("A %s:// check has only a host and a port"), self->scheme->name);
   if (port == 0)
     return REFUSE (error, _("The URL needs a port, as in %s://:8080"), self->scheme->name);

@@ -70,6 +70,12 @@ find_port (const char *command)
   return port;
 }
 
+static gboolean
+is_remote (const CsHealthUrl *url)
+{
+  return url->host != NULL && !(url->scheme->flags & CS_SCHEME_LOCAL);
+}
+
 gboolean
 cs_outside_check_validate (const char *setting, GError **error)
 {
@@ -80,7 +86,7 @@ cs_outside_check_validate (const char *setting, GError **error)
     return TRUE;
   if (cs_health_is_url (setting) && (url = cs_health_url_parse (setting, NULL, error)) == NULL)
     return FALSE;
-  if (url != NULL && url->host != NULL)
+  if (url != NULL && is_remote (url))
     return TRUE;
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                        _("Another node cannot make this request. Use a URL such as tcp://:3306, gateway or none"));
@@ -98,6 +104,6 @@ cs_outside_check_dup_url (const char *setting, const char *check, const char *ad
 
   *is_guess = *setting == '\0' && (url == NULL || g_strcmp0 (url->host, address) != 0);
   if (url != NULL)
-    return url->host != NULL ? g_strdup (text) : NULL;
+    return is_remote (url) ? g_strdup (text) : NULL;
   return port != 0 ? g_strdup_printf ("tcp://:%u", port) : NULL;
 }

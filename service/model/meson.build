@@ -20,6 +20,7 @@ model_dep = declare_dependency(
     'cs-fence-time.c',
     'cs-group-links.c',
     'cs-group.c',
+    'cs-health-dns.c',
     'cs-health-protocols.c',
     'cs-health-schemes.c',
     'cs-health-state.c',

@@ -13,7 +13,7 @@ monitor_protocol = static_library('cluster-monitor-protocol', files(
     'protocol/cs-type-table.c',
   ),
   include_directories: [root_inc, monitor_protocol_inc],
-  dependencies: [model_dep, cluster_resource_dep, cluster_table_dep, introspection_dep, gio_unix_dep],
+  dependencies: [model_dep, cluster_resource_dep, cluster_table_dep, cluster_udp_dep, introspection_dep, gio_unix_dep],
 )
 
 # clusterd's end.

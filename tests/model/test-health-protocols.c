@@ -50,6 +50,11 @@ static const struct
   { "smb://", BYTES ("\0\0\0\xca\xfeSMB\x40\0\0\0\0\0\0\0"), CS_ANSWER_PASSED },
   { "smb://", BYTES ("\0\0\0\x49\xfeSMB\x40\0\0\0\xbb\0\0\xc0"), CS_ANSWER_PASSED },
   { "smb://", BYTES ("\0\0\0\x49\xfeSMB\x40\0\0\0\x9a\0\0\xc0"), CS_ANSWER_MISSED },
+  { "dns://", BYTES ("cc\x80\5\0\1\0\0\0\0\0\0"), CS_ANSWER_PASSED },
+  { "dns://", BYTES ("cc\0\0\0\1\0\0\0\0\0\0"), CS_ANSWER_MISSED },
+  { "dns:///a.test", BYTES ("cc\x81\x80\0\1\0\0\0\0\0\0"), CS_ANSWER_PASSED },
+  { "dns:///a.test", BYTES ("cc\x81\x82\0\1\0\0\0\0\0\0"), CS_ANSWER_CLOSED },
+  { "dns:///a.test", BYTES ("cc\x81\x83\0\1\0\0\0\0\0\0"), CS_ANSWER_MISSED },
   { "socket://:22", BYTES (""), CS_ANSWER_PASSED },
 };
 

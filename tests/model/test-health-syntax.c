@@ -56,6 +56,8 @@ static const char *const urls[][3] = {
   { "http://a%0d%0ab/", NULL, "not a host" },
   { "http://host/#status=300-200", NULL, "option" },
   { "http://host/#top", NULL, "option" },
+  { "dns:///a..test", NULL, "not a domain name" },
+  { "udp://", NULL, "needs a port" },
   { "localhost:8080", NULL, "not supported" },
 };
 

@@ -36,6 +36,12 @@ foreach name : ['monitor-basics', 'monitor-checks', 'monitor-controls', 'monitor
   )
 endforeach
 
+test('monitor-udp',
+  executable('test-udp', 'test-udp.c', include_directories: root_inc, dependencies: [monitor_dep, check_dep]),
+  suite: 'monitor',
+  env: test_env,
+)
+
 test('monitor-diagnosis',
   executable('test-diagnosis', 'test-diagnosis.c',
     '../../service/monitor/host/cs-diagnosis.c',

@@ -74,6 +74,24 @@ test_port (const CsHealthUrl *url, char **message)
   return is_rejected || code == ETIMEDOUT || code == EHOSTUNREACH ? CS_REQUEST_BLOCKED : CS_REQUEST_UNKNOWN;
 }
 
+/* UDP has no handshake, so the request without its name stands in for one. Like a client, it does not see a reply from
+ * another address. */
+static CsRequestResult
+test_udp_port (const CsHealthUrl *url, guint timeout_ms, char **message)
+{
+  g_autofree char *text = g_strdup_printf ("%s://:%u", url->scheme->name, url->port), *outcome = NULL;
+  g_autoptr(CsHealthUrl) plain = cs_health_url_parse (text, url->host, NULL);
+  CsHealthAnswer answer = cs_health_request_run (plain, timeout_ms, &outcome);
+
+  if (answer == CS_ANSWER_PASSED)
+    return CS_REQUEST_PASSED;
+  *message = g_strdup_printf ("%s: %s", url->shown,
+                              answer == CS_ANSWER_REFUSED ? _("connection refused") : _("no UDP reply from that address"));
+  if (answer == CS_ANSWER_UNKNOWN)
+    return CS_REQUEST_UNKNOWN;
+  return answer == CS_ANSWER_REFUSED ? CS_REQUEST_RESET : CS_REQUEST_BLOCKED;
+}
+
 /* Answers CS_OBSERVE_REQUEST, and blocks meanwhile. Returns a full reference. */
 GVariant *
 cs_outside_request_run (GVariant *input, GError **error)
@@ -102,7 +120,7 @@ cs_outside_request_run (GVariant *input, GError **error)
                            _("the request needs a URL and an IP address"));
       return NULL;
     }
-  result = test_port (url, &message);
+  result = (url->scheme->flags & CS_SCHEME_UDP) ? test_udp_port (url, timeout_ms, &message) : test_port (url, &message);
   if (result == CS_REQUEST_PASSED && !is_port_only && url->scheme->judge != NULL)
     result = results[cs_health_request_run (url, timeout_ms, &message)];
   valid = g_utf8_make_valid (message != NULL ? message : "", -1);

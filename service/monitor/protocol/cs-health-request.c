@@ -9,6 +9,7 @@
 #include <sys/socket.h>
 
 #include "cluster-duration.h"
+#include "cluster-udp.h"
 #include "cs-health-request.h"
 
 /* The timeout is counted in slices, so a stall of this process costs the server at most one of them. */
@@ -17,6 +18,8 @@
 /* After the verdict, the rest of the reply is read within these limits. */
 #define DRAIN_MAX (256 * 1024)
 #define DRAIN_MS 1000
+/* A datagram can be lost, so it is repeated. */
+#define RESEND_MS 1000
 
 /* Exactly one asynchronous operation is pending at any time. The callback of the last one frees the request. */
 struct CsHealthRequest
@@ -33,6 +36,7 @@ struct CsHealthRequest
   GIOStream *stream; /* (nullable) */
   GString *request, *reply;
   gsize n_read;
+  gint64 unread_bytes; /* in the server's UDP socket, at the last look */
   char buffer[8192];
 };
 
@@ -112,6 +116,45 @@ set_timer (CsHealthRequest *self)
                            g_get_monotonic_time () + MIN (self->left_ms, SLICE_MS) * G_TIME_SPAN_MILLISECOND);
 }
 
+/* Returns -1 unless the server has a socket on this node. */
+static gint64
+count_unread (CsHealthRequest *self)
+{
+  g_autoptr(GSocketAddress) server = g_socket_get_remote_address (self->socket, NULL);
+
+  return server != NULL ? cluster_udp_count_unread (G_INET_SOCKET_ADDRESS (server)) : -1;
+}
+
+/* The queue of a busy server may never be empty, but only that of a hung one never shrinks. */
+static void
+judge_queue (CsHealthRequest *self)
+{
+  gint64 before = self->unread_bytes;
+
+  self->unread_bytes = count_unread (self);
+  if (self->unread_bytes < 0)
+    conclude (self, CS_ANSWER_UNKNOWN, _("the port's socket is not on this node"));
+  else if (self->unread_bytes == 0 || self->unread_bytes < before)
+    conclude (self, CS_ANSWER_PASSED, _("the server reads its requests"));
+  if (self->done == NULL)
+    g_cancellable_cancel (self->cancellable);
+}
+
+static gboolean
+send_datagram (CsHealthRequest *self, GError **error)
+{
+  return g_socket_send_with_blocking (self->socket, self->request->str, self->request->len, FALSE, NULL, error) >= 0;
+}
+
+static void
+follow_datagram (CsHealthRequest *self)
+{
+  if (self->url->scheme->flags & CS_SCHEME_LOCAL)
+    judge_queue (self);
+  else if ((self->timeout_ms - self->left_ms) % RESEND_MS == 0)
+    send_datagram (self, NULL);
+}
+
 static gboolean
 dispatch_timer (GSource *source, GSourceFunc callback, gpointer user_data)
 {
@@ -119,6 +162,8 @@ dispatch_timer (GSource *source, GSourceFunc callback, gpointer user_data)
   g_autofree char *duration = NULL, *outcome = NULL;
 
   self->left_ms -= MIN (self->left_ms, SLICE_MS);
+  if ((self->url->scheme->flags & CS_SCHEME_UDP) && self->stream != NULL && self->done != NULL)
+    follow_datagram (self);
   if (self->left_ms > 0)
     {
       set_timer (self);
@@ -182,7 +227,7 @@ read_cb (GObject *source, GAsyncResult *result, gpointer user_data)
       g_string_append_len (self->reply, self->buffer, count);
       if (follow_redirect (self))
         return;
-      judge (self, count == 0 || self->reply->len >= REPLY_MAX);
+      judge (self, count == 0 || self->reply->len >= REPLY_MAX || (self->url->scheme->flags & CS_SCHEME_UDP));
     }
   if (self->done != NULL || (count > 0 && (self->url->scheme->flags & CS_SCHEME_DRAIN) && self->n_read < DRAIN_MAX))
     read_more (self);
@@ -251,8 +296,11 @@ connected_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   self->stream = G_IO_STREAM (connection);
   if (connection != NULL)
     g_set_object (&self->socket, g_socket_connection_get_socket (connection));
-  if (connection == NULL || ((self->url->scheme->flags & CS_SCHEME_TLS) && !begin_tls (self, &error)))
+  if (connection == NULL || ((self->url->scheme->flags & CS_SCHEME_TLS) && !begin_tls (self, &error))
+      || ((self->url->scheme->flags & CS_SCHEME_UDP) && !send_datagram (self, &error)))
     fail (self, error);
+  else if (self->url->scheme->flags & CS_SCHEME_UDP)
+    read_more (self);
   else if (self->url->scheme->judge == NULL)
     {
       setsockopt (g_socket_get_fd (self->socket), SOL_SOCKET, SO_LINGER, &(struct linger){ .l_onoff = 1 },
@@ -310,6 +358,8 @@ connect_and_ask (CsHealthRequest *self)
     url->scheme->ask (url, self->request);
   if (target == NULL) /* the zone of an IPv6 address names no interface; the resolver reports that */
     target = g_network_address_new (url->host, url->port);
+  if (url->scheme->flags & CS_SCHEME_UDP)
+    g_socket_client_set_socket_type (client, G_SOCKET_TYPE_DATAGRAM);
   g_socket_client_set_enable_proxy (client, FALSE);
   g_signal_connect (client, "event", G_CALLBACK (event_cb), self);
   g_socket_client_connect_async (client, target, self->cancellable, connected_cb, self);
