@@ -18,6 +18,7 @@
 #include "cs-lost-link.h"
 #include "cs-migration-queue.h"
 #include "cs-migration-steps.h"
+#include "cs-move-wait.h"
 #include "cs-moves.h"
 #include "cs-ownership.h"
 #include "cs-phase-keeper.h"
@@ -80,6 +81,7 @@ look_at_group (CsEngine *self, CsGroup *group)
       cs_definition_sync_look (self, group);
       return;
     }
+  cs_move_wait_look (self, group);
   cs_probes_look_at_group (self, group);
   cs_moves_check_target (self, group);
   cs_rule_moves_look (self, group);

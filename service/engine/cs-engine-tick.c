@@ -56,6 +56,7 @@ timer_went_off (CsEngine *self, CsTimerKind kind, const char *id)
       break;
     case CS_TIMER_STAND_IN:
     case CS_TIMER_LINK:
+    case CS_TIMER_MOVE_WAIT:
     case CS_TIMER_OVERDUE:
     case CS_TIMER_PENDING:
     case CS_TIMER_PROBE:

@@ -201,6 +201,7 @@ engine_dep = declare_dependency(
     'local/cs-lease-expiry.c',
     'local/cs-lease-promise.c',
     'local/cs-live-moves.c',
+    'local/cs-move-wait.c',
     'local/cs-moves.c',
     'local/cs-probe-wait.c',
     'local/cs-providers.c',

@@ -99,12 +99,76 @@ START_TEST (only_a_preferred_owner_is_called_one)
 }
 END_TEST
 
+#define RUNS_JOB "([], {'move-wait-ms': <uint32 1800000>})"
+
+static void
+move_during_job (void)
+{
+  team_begin (3);
+  team_online ("web", 2);
+  report_health (1, "web-1", RUNS_JOB);
+  ck_assert_fine (team_move ("web", "n2"));
+  team_run (team, 20000);
+  ck_assert_seen (3, "web-0", "online");
+  ck_assert_runs_on ("web-1", "n1");
+}
+
+START_TEST (a_move_waits_for_a_job_until_its_end_its_limit_or_a_failure)
+{
+  move_during_job ();
+  report_health (1, "web-1", "([], {})");
+  team_run (team, 2000);
+  ck_assert_runs_on ("web-1", "n2");
+
+  move_during_job ();
+  team_run (team, 1770000);
+  ck_assert_runs_on ("web-1", "n1");
+  team_run (team, 20000);
+  ck_assert_runs_on ("web-1", "n2");
+  ck_assert_done (team_job (team));
+
+  move_during_job ();
+  team_fail (team, 1, "web-0");
+  team_run (team, 2000);
+  ck_assert_runs_on ("web-0", "n2");
+}
+END_TEST
+
+START_TEST (a_primary_and_its_clients_keep_running_for_the_job_of_a_follower)
+{
+  for (int is_drain = 0; is_drain < 2; is_drain++)
+    {
+      team_database ();
+      team_place ("backup", 1, "n2");
+      team_place ("shop", 1, "n1");
+      ck_assert_fine (team_depend ("backup", "db", "{'same-node': <true>, 'primary': <true>, 'follow-only': <true>}"));
+      ck_assert_fine (team_depend ("shop", "db", "{'primary': <true>}"));
+      ck_assert_done (team_finish (1, "group:backup", "Online", NULL));
+      ck_assert_done (team_finish (1, "group:shop", "Online", NULL));
+      report_health (2, "backup-0", RUNS_JOB);
+      ck_assert_fine (is_drain ? team_do (team, 1, "node:n2", "Pause", NULL, "{'drain': <true>}") : team_move ("db", "n3"));
+      team_run (team, 400000);
+      ck_assert_primaries ("db-0", "n2");
+      ck_assert_runs_on ("backup-0", "n2");
+      ck_assert_runs_on ("shop-0", "n1");
+      report_health (2, "backup-0", "([], {})");
+      team_run (team, 5000);
+      ck_assert_primaries ("db-0", "n3");
+      ck_assert_runs_on ("backup-0", "n3");
+    }
+}
+END_TEST
+
 int
 main (void)
 {
-  const TTest *const tests[] = { figures_reach_every_node_without_a_commit, health_ends_with_a_move_and_with_its_node,
-                                 a_failed_move_gives_its_cause, the_loss_of_one_of_two_nodes_is_recorded,
-                                 only_a_preferred_owner_is_called_one };
+  const TTest *const tests[] = { figures_reach_every_node_without_a_commit,
+                                 health_ends_with_a_move_and_with_its_node,
+                                 a_failed_move_gives_its_cause,
+                                 the_loss_of_one_of_two_nodes_is_recorded,
+                                 only_a_preferred_owner_is_called_one,
+                                 a_move_waits_for_a_job_until_its_end_its_limit_or_a_failure,
+                                 a_primary_and_its_clients_keep_running_for_the_job_of_a_follower };
 
   return team_check_run ("engine-reports", tests, G_N_ELEMENTS (tests));
 }

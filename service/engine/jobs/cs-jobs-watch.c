@@ -15,6 +15,7 @@
 #include "cs-jobs.h"
 #include "cs-migration-jobs.h"
 #include "cs-migration.h"
+#include "cs-move-wait.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-placement-rules.h"
@@ -273,6 +274,8 @@ watch_move (CsEngine   *self,
   else if (cs_ownership_is_moving (group) || cs_migration_jobs_are_busy (self, run))
     {
       message = cs_migration_describe (self, group);
+      if (message == NULL)
+        message = cs_move_wait_describe (self, group);
       cs_jobs_progress (self, run, cs_migration_jobs_get_progress (group),
                         message != NULL ? message : cs_ownership_is_moving (group) ? _("going offline") : _("waiting for tied groups"));
     }

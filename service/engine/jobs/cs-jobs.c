@@ -14,6 +14,7 @@
 #include "cs-jobs.h"
 #include "cs-migration-jobs.h"
 #include "cs-migration.h"
+#include "cs-move-wait.h"
 #include "cs-moves.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
@@ -460,8 +461,9 @@ cs_jobs_expired (CsEngine   *self,
                  const char *id)
 {
   CsJobRun *run = find (self, id);
+  g_autoptr(GPtrArray) scope = run != NULL ? cs_jobs_scope (self, run) : NULL;
 
-  if (run != NULL && cs_migration_jobs_advance (self, run))
+  if (run != NULL && (cs_migration_jobs_advance (self, run) || cs_move_wait_concerns (self, scope)))
     {
       gint64 limit_us = deadline_of (self, run);
 

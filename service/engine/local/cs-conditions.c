@@ -15,6 +15,7 @@
 #include "cs-local-state.h"
 #include "cs-maintenance-state.h"
 #include "cs-migration.h"
+#include "cs-move-wait.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-placement-rules.h"
@@ -56,7 +57,7 @@ stops_for_move (const CsRunCheck *check)
   CsResource *guest;
 
   if (!cs_ownership_is_moving (check->group) || cs_engine_group_run (check->group)->is_turning_back
-      || cs_probe_wait_holds_move (check->engine, check->group))
+      || cs_probe_wait_holds_move (check->engine, check->group) || cs_move_wait_holds (check->engine, check->group))
     return FALSE;
   guest = cs_migration_get_guest (check->engine, check->group);
   return guest == NULL || (check->resource != NULL && check->resource != guest);

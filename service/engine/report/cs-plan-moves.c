@@ -17,6 +17,7 @@
 #include "cs-local-state.h"
 #include "cs-maintenance.h"
 #include "cs-migration-change.h"
+#include "cs-move-wait.h"
 #include "cs-moves.h"
 #include "cs-node-loss.h"
 #include "cs-object-keys.h"
@@ -91,8 +92,10 @@ move (CsPlan        *plan,
 {
   CsGroupOutlook *outlook = cs_plan_get_group_outlook (plan, group);
   gboolean is_declined = cs_migration_is_declined (plan->engine, group) || (outlook->has_moved && outlook->guest == NULL);
-  g_autofree char *why_not = NULL;
+  g_autofree char *why_not = NULL, *wait = cs_plan_concerns (plan, group) ? cs_move_wait_describe (plan->engine, group) : NULL;
 
+  if (wait != NULL)
+    add_note (plan, g_steal_pointer (&wait));
   outlook->guest = is_declined ? NULL : cs_migration_get_guest (plan->engine, group);
   if (outlook->guest != NULL)
     {

@@ -311,6 +311,9 @@ typedef struct
   gboolean is_change_asked;  /* a change of its ownership is being committed */
   gboolean is_turning_back;  /* that change ends a move whose target cannot own the group */
   gboolean begins_migration; /* that change begins a migration */
+  /* Written by cs-move-wait.c */
+  guint64 awaited_move;  /* revision of the move that was last looked at */
+  gint64 waits_since_us; /* steady time since which that move waits for a job; else 0 */
   /* Written by cs-last-ran.c */
   gint64 runs_since_us; /* wall time since which it is online on this node; 0: it is not */
   /* Written by cs-reason.c */

@@ -37,6 +37,7 @@ G_BEGIN_DECLS
  * @CS_TIMER_OVERDUE: a safe group has waited long enough for the termination of a resource
  * @CS_TIMER_STAND_IN: a node without quorum looks at a harmless group again
  * @CS_TIMER_LINK: a group whose address has no link looks for another node again
+ * @CS_TIMER_MOVE_WAIT: a move looks again whether the job that it waits for has ended
  *
  * Purposes. There is one timer for each purpose and object.
  */
@@ -72,6 +73,7 @@ typedef enum
   CS_TIMER_OVERDUE,
   CS_TIMER_STAND_IN,
   CS_TIMER_LINK,
+  CS_TIMER_MOVE_WAIT,
 } CsTimerKind;
 
 typedef struct _CsTimers CsTimers;
