@@ -180,8 +180,11 @@ gboolean
 cli_figures_lacks_check (const CliObject *resource)
 {
   g_autoptr(GVariant) values = cli_object_get (resource, "PrivateProperties");
-  const char *type = cli_object_get_string (resource, "Type"), *command = "";
+  const char *type = cli_object_get_string (resource, "Type"), *command = "", *unit;
 
+  /* The result of each run shows whether a job works. */
+  if (values != NULL && g_variant_lookup (values, "ServiceName", "&s", &unit) && g_str_has_suffix (unit, ".timer"))
+    return FALSE;
   if (values != NULL)
     g_variant_lookup (values, "CheckCommand", "&s", &command);
   return (g_str_equal (type, "generic-service") || g_str_equal (type, "generic-application"))

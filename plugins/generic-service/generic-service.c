@@ -15,6 +15,7 @@
 #include "service-probe.h"
 #include "service-reload.h"
 #include "service-review.h"
+#include "service-schedule.h"
 #include "service-start.h"
 #include "service-stop.h"
 #include "service-unit.h"
@@ -24,6 +25,7 @@
 typedef struct
 {
   ServiceFollow *follow;
+  ServiceSchedule *schedule;
   GMutex lock;
   ServiceWatch *watch; /* (nullable) (owned): guarded by @lock, as what follows */
   GPtrArray *vital;    /* (nullable) (owned): ServiceMember: the units that @watch is for */
@@ -120,6 +122,7 @@ service_open (ClusterResource  *resource,
   g_mutex_init (&service->lock);
   resource->is_going_down = is_going_down;
   service->follow = service_follow_new (resource);
+  service->schedule = service_schedule_new (resource);
   return service;
 }
 
@@ -131,6 +134,7 @@ service_close (ClusterResource *resource)
   set_watch (resource, NULL, NULL);
   set_claim (resource, NULL);
   service_follow_free (service->follow);
+  service_schedule_free (service->schedule);
   g_mutex_clear (&service->lock);
   g_free (service);
 }
@@ -220,10 +224,11 @@ try_online (ClusterResource  *resource,
             gboolean         *is_started,
             GError          **error)
 {
+  Service *service = cluster_resource_get_instance (resource);
   g_autofree char *path = service_unit_find (unit, error);
   g_autoptr(GPtrArray) vital = NULL;
 
-  if (path == NULL)
+  if (path == NULL || !service_schedule_prepare (service->schedule, unit, error))
     return FALSE;
   cluster_resource_report (resource, 1, _("waiting for systemd to start '%s'"), unit);
   vital = service_launch (resource, unit, is_started, error);
@@ -235,7 +240,8 @@ try_online (ClusterResource  *resource,
   if (!service_probe_check_units (resource, vital, error))
     return FALSE;
   service_start_note (resource, path);
-  service_follow_enable (((Service *) cluster_resource_get_instance (resource))->follow);
+  service_follow_enable (service->follow);
+  service_schedule_start (service->schedule);
   return TRUE;
 }
 
@@ -270,6 +276,7 @@ static ClusterResourceResult
 service_offline (ClusterResource  *resource,
                  GError          **error)
 {
+  Service *service = cluster_resource_get_instance (resource);
   ServiceProgress progress = { resource };
   const ServiceLimit limit = { .cancellable = cluster_resource_get_cancellable (resource), .progress = &progress };
   g_autofree char *unit = get_unit (resource, NULL);
@@ -280,6 +287,7 @@ service_offline (ClusterResource  *resource,
   service_start_forget (resource);
   if (unit != NULL && cluster_resource_was_found (resource))
     service_stop_await_start (resource, unit);
+  service_schedule_finish (service->schedule);
   begin_grace (resource);
   /* With a name that cannot be one it was never online. */
   while (unit != NULL && !service_stop_cleanly (resource, unit, &limit, &problem))
@@ -288,6 +296,7 @@ service_offline (ClusterResource  *resource,
         g_propagate_error (error, problem);
         return CLUSTER_RESOURCE_FAILED;
       }
+  service_schedule_release (service->schedule);
   set_grace (resource, 0);
   return CLUSTER_RESOURCE_DONE;
 }
@@ -335,14 +344,19 @@ terminate_unit (ClusterResource  *resource,
 static void
 service_terminate (ClusterResource *resource)
 {
+  Service *service = cluster_resource_get_instance (resource);
   g_autofree char *unit = get_unit (resource, NULL);
   g_autoptr(GError) error = NULL;
 
   set_watch (resource, NULL, NULL);
   set_claim (resource, unit);
   service_start_forget (resource);
+  service_schedule_abort (service->schedule);
   if (unit == NULL || terminate_unit (resource, unit, &error))
-    set_grace (resource, 0);
+    {
+      service_schedule_release (service->schedule);
+      set_grace (resource, 0);
+    }
   else if (cluster_resource_was_started (resource) || (error->domain == CLUSTER_ERROR && error->code != CLUSTER_ERROR_NOT_READY))
     cluster_resource_signal_remains (resource, "%s", error->message);
   else
@@ -430,6 +444,8 @@ service_control (ClusterResource  *resource,
   Service *service = cluster_resource_get_instance (resource);
   g_autoptr(GPtrArray) units = ref_vital (resource);
 
+  if (g_str_equal (verb, "run-job") || g_str_equal (verb, "dismiss-job"))
+    return service_schedule_control (service->schedule, verb, error);
   if (!g_str_equal (verb, "start"))
     return service_reload_control (resource, verb, input, output, error);
   return service_follow_start (service->follow, units, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
@@ -450,6 +466,7 @@ static const ClusterPropertySpec properties[] = {
   { "CheckCommand", "s", "''", 0, 0, NULL, NULL, CLUSTER_PROPERTY_COMMAND, N_("Health check command; exit code 0 means healthy. Startup waits until it succeeds") },
   { "CheckTimeoutMs", "u", "10000", 1, 3600000, NULL, "ms", 0, N_("Timeout for CheckCommand") },
   { "StopGraceMs", "u", "3600000", 0, 86400000, NULL, "ms", 0, N_("Time after which a unit that was stopped outside the cluster is started again; if set explicitly, that counts as a failure") },
+  { "JobWaitMs", "u", "600000", 0, 86400000, NULL, "ms", 0, N_("Time that a planned move waits for the running job of a timer") },
   { NULL },
 };
 

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "service-application.h"
 #include "service-choices.h"
 #include "service-family.h"
 #include "service-review.h"
@@ -105,6 +106,7 @@ service_review (ClusterResource *resource, ClusterReview *review)
       cluster_review_set_unknown (review, error->message);
       return;
     }
+  service_application_review (family, review);
   for (guint i = 0; i < family->len && !cluster_review_is_running (review); i++)
     watch (review, INVOCATION_LINK, ((ServiceMember *) family->pdata[i])->name);
   watch (review, UNIT_DIRECTORY, unit);

@@ -15,6 +15,13 @@ build_key (const char *resource_id)
   return cs_checkpoint_build_key (resource_id, "state");
 }
 
+/* A resource that runs only with a primary takes its state from node to node. */
+static CsResource *
+get_keeper (CsResource *resource)
+{
+  return resource->group != NULL && resource->group->part == CS_PART_PRIMARY ? resource->definition : resource;
+}
+
 static void
 saved_cb (guint64 index, const GError *error, gpointer user_data)
 {
@@ -83,7 +90,7 @@ static void
 load (CsModel *model, CsResource *resource, GVariant *options, GDBusMethodInvocation *invocation)
 {
   guint64 revision = 0;
-  GVariant *state = resource != NULL ? cs_saved_state_look_up (model, resource->id, &revision) : NULL;
+  GVariant *state = resource != NULL ? cs_saved_state_look_up (model, get_keeper (resource)->id, &revision) : NULL;
   gboolean is_owner = resource != NULL && resource->group != NULL
                       && g_str_equal (cs_group_get_owner (resource->group), cs_model_get_local_node_id (model));
   const char *guest;
@@ -145,7 +152,7 @@ cs_saved_state_answer (CsModel *model, CsDatabase *database, GDBusMethodInvocati
   if (g_str_equal (method, "LoadState"))
     load (model, resource, options, invocation);
   else if (g_str_equal (method, "SaveState") && resource != NULL)
-    save (model, database, resource, options, invocation);
+    save (model, database, get_keeper (resource), options, invocation);
   else
     return FALSE;
   return TRUE;

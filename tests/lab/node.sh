@@ -145,6 +145,9 @@ power_on ()
     [ ! -e "$device" ] || arguments=(--bind="$device" "${arguments[@]}")
   done
 
+  # As on a real machine, a review can read the options of a server's socket.
+  arguments=(--system-call-filter=pidfd_getfd "${arguments[@]}")
+
   plug_in "$node"
   (
     (

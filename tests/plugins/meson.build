@@ -43,6 +43,15 @@ endforeach
 test('multipath-map', executable('test-multipath-map', 'test-multipath-map.c', include_directories: root_inc, dependencies: [check_dep, cluster_multipath_dep]),
   suite: 'plugins', env: test_env)
 
+test('service-runs',
+  executable('test-service-runs', 'test-service-runs.c', '../../plugins/generic-service/service-runs.c',
+    include_directories: [root_inc, include_directories('../../plugins/generic-service')],
+    dependencies: [glib_dep, check_dep],
+  ),
+  suite: 'plugins',
+  env: test_env,
+)
+
 type_env = test_env
 type_env.set('CLUSTER_OCF_COMPAT_DIR', meson.project_build_root() / 'plugins' / 'ocf-agent' / 'ocf-compat')
 foreach name : ['disk-reservation', 'file-system', 'file-system-users', 'generic-application', 'generic-script', 'generic-service', 'ip-address',

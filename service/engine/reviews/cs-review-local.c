@@ -10,6 +10,7 @@
 #include "cs-engine-state.h"
 #include "cs-failed-starts.h"
 #include "cs-group-links.h"
+#include "cs-health-check.h"
 #include "cs-local-state.h"
 #include "cs-maintenance.h"
 #include "cs-migration-record.h"
@@ -158,6 +159,7 @@ give_order (CsEngine *self, CsReviewRun *review, CsResource *part, gboolean is_p
       g_variant_dict_insert (&config, "Running", "b", cs_local_state_is_up (part));
       g_variant_dict_insert (&config, "MayLackStorage", "b", may_lack (self, definition, TRUE));
       g_variant_dict_insert (&config, "MayLackProviders", "b", may_lack (self, definition, FALSE));
+      g_variant_dict_insert_value (&config, "VirtualAddresses", cs_health_check_list_addresses (self, part));
       g_variant_dict_insert (&config, "NeedsOnlyDisks", "b", needs_only_disks (self, definition, disks));
       g_variant_dict_insert (&config, "CanMigrate", "b",
                              cs_resource_can_migrate (definition) && self->presence->membership->members->len > 1

@@ -8,6 +8,7 @@
 #include "cs-group-links.h"
 #include "cs-health-check.h"
 #include "cs-health-url.h"
+#include "cs-outside-check.h"
 #include "cs-record.h"
 #include "cs-runtime.h"
 
@@ -50,6 +51,27 @@ cs_health_check_dup_address (CsEngine *self, CsResource *resource)
         }
     }
   return g_strdup (address);
+}
+
+/* Returns: (transfer floating): the virtual IP addresses at which clients reach @resource, as `as`: those that it
+ * depends on, and those that follow its clone. There are none with OutsideCheck=none. */
+GVariant *
+cs_health_check_list_addresses (CsEngine *self, CsResource *resource)
+{
+  g_autoptr(GPtrArray) related = g_ptr_array_new (), addresses = g_ptr_array_new ();
+  g_autoptr(GPtrArray) followers = cs_resource_is_instance (resource)
+                                      ? cs_group_links_list_dependents (self->model, resource->group)
+                                      : NULL;
+
+  if (g_str_equal (get_text (resource, CS_RESOURCE_OUTSIDE_CHECK), CS_OUTSIDE_CHECK_NONE))
+    return g_variant_new_strv (NULL, 0);
+  cs_dependencies_collect (self, resource, CS_COLLECT_PROVIDERS, related);
+  for (guint i = 0; followers != NULL && i < followers->len; i++)
+    g_ptr_array_extend (related, ((CsGroup *) followers->pdata[i])->resources, NULL, NULL);
+  for (guint i = 0; i < related->len; i++)
+    if (g_hostname_is_ip_address (get_address (related->pdata[i])))
+      g_ptr_array_add (addresses, (gpointer) get_address (related->pdata[i]));
+  return g_variant_new_strv ((const char *const *) addresses->pdata, addresses->len);
 }
 
 /* Returns: (nullable): the address that replaces an empty host */

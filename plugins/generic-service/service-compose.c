@@ -1,0 +1,281 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gstdio.h>
+
+#include "service-compose.h"
+#include "service-unit.h"
+
+/* Returns: (nullable): the member of @node at @path, whose steps are separated by slashes, if it has @type */
+static JsonNode *
+find_node (JsonNode *node, const char *path, JsonNodeType type)
+{
+  g_auto(GStrv) steps = g_strsplit (path, "/", -1);
+
+  for (guint i = 0; node != NULL && steps[i] != NULL; i++)
+    node = JSON_NODE_HOLDS_OBJECT (node) ? json_object_get_member (json_node_get_object (node), steps[i]) : NULL;
+  return node != NULL && JSON_NODE_HOLDS (node, type) ? node : NULL;
+}
+
+static GList *
+list_elements (JsonNode *node, const char *path)
+{
+  JsonNode *array = find_node (node, path, JSON_NODE_ARRAY);
+
+  return array != NULL ? json_array_get_elements (json_node_get_array (array)) : NULL;
+}
+
+/* Takes @argv if it is like `docker compose … up` or `podman-compose … up`, also as the only command of `sh -c`. */
+static gboolean
+take_command (ServiceCompose *self, char **argv)
+{
+  g_auto(GStrv) script = NULL;
+  gboolean is_compose = FALSE;
+
+  if (g_strv_length (argv) == 3 && g_str_equal (argv[1], "-c") && strpbrk (argv[2], ";&|<>`(\n") == NULL
+      && g_shell_parse_argv (argv[2], NULL, &script, NULL))
+    argv = script + g_str_equal (script[0], "exec");
+  for (guint i = 0; argv[i] != NULL; i++)
+    {
+      is_compose |= g_regex_match_simple ("^compose$|(^|/)(docker|podman)-compose$", argv[i], 0, 0);
+      if (!is_compose || !(g_str_equal (argv[i], "up") || g_str_equal (argv[i], "start")))
+        continue;
+      self->selection = g_strdupv (argv + i + 1);
+      self->command = g_new0 (char *, i + 1);
+      for (guint j = 0; j < i; j++)
+        self->command[j] = g_strdup (argv[j]);
+      return TRUE;
+    }
+  return FALSE;
+}
+
+static gboolean
+find_command (ServiceCompose *self, const ServiceMember *unit)
+{
+  g_autoptr(GVariant) commands = g_str_has_suffix (unit->name, ".service")
+                                    ? service_unit_get_own (unit->name, unit->path, "ExecStart", "a(sasbttttuii)", NULL)
+                                    : NULL;
+
+  for (gsize i = 0; commands != NULL && i < g_variant_n_children (commands); i++)
+    {
+      g_autoptr(GVariant) command = g_variant_get_child_value (commands, i);
+      g_auto(GStrv) argv = NULL;
+
+      g_variant_get_child (command, 1, "^as", &argv);
+      if (take_command (self, argv))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static gboolean
+expand_cb (const GMatchInfo *match, GString *result, gpointer environment)
+{
+  g_autofree char *name = g_match_info_fetch (match, 1);
+  const char *value = g_environ_getenv (environment, name);
+
+  g_string_append (result, value != NULL ? value : "");
+  return FALSE;
+}
+
+static void
+expand_variables (ServiceCompose *self)
+{
+  g_autoptr(GRegex) variable = g_regex_new ("\\$\\{?(\\w+)\\}?", 0, 0, NULL);
+
+  for (guint i = 0; self->command[i] != NULL; i++)
+    {
+      g_autofree char *word = self->command[i];
+
+      self->command[i] = g_regex_replace_eval (variable, word, -1, 0, 0, expand_cb, self->context.environment, NULL);
+    }
+}
+
+/* Returns: (nullable): the value, if @words begin with the option @name or its @letter (nullable) */
+static const char *
+get_option (char **words, const char *name, const char *letter)
+{
+  if (g_str_equal (words[0], name) || g_strcmp0 (words[0], letter) == 0)
+    return words[1];
+  return g_str_has_prefix (words[0], name) && words[0][strlen (name)] == '=' ? words[0] + strlen (name) + 1 : NULL;
+}
+
+static void
+add_file (ServiceCompose *self, const char *name, const char *directory)
+{
+  g_autofree char *path = g_canonicalize_filename (name, directory);
+
+  if (g_file_test (path, G_FILE_TEST_EXISTS))
+    g_ptr_array_add (self->files, g_steal_pointer (&path));
+}
+
+static void
+read_options (ServiceCompose *self)
+{
+  const char *list = g_environ_getenv (self->context.environment, "COMPOSE_FILE"), *directory = NULL;
+  const char *project = g_environ_getenv (self->context.environment, "COMPOSE_PROJECT_NAME");
+  g_auto(GStrv) defaults = NULL;
+
+  for (char **word = self->command; *word != NULL; word++)
+    if (get_option (word, "--file", "-f") != NULL)
+      add_file (self, get_option (word, "--file", "-f"), self->context.directory);
+    else if (get_option (word, "--project-directory", NULL) != NULL)
+      directory = get_option (word, "--project-directory", NULL);
+    else if (get_option (word, "--project-name", "-p") != NULL)
+      project = get_option (word, "--project-name", "-p");
+  self->project = g_strdup (project);
+  self->directory = g_canonicalize_filename (directory != NULL ? directory : ".", self->context.directory);
+  if (list == NULL)
+    list = "compose.yaml:compose.yml:docker-compose.yaml:docker-compose.yml:compose.override.yaml:compose.override.yml:"
+           "docker-compose.override.yaml:docker-compose.override.yml";
+  defaults = g_strsplit (self->files->len == 0 ? list : "", ":", -1);
+  for (guint i = 0; defaults[i] != NULL; i++)
+    add_file (self, defaults[i], self->directory);
+  if (directory == NULL && self->files->len > 0)
+    {
+      g_free (self->directory);
+      self->directory = g_path_get_dirname (self->files->pdata[0]);
+    }
+  add_file (self, ".env", self->directory);
+}
+
+static const char *
+choose_engine (ServiceCompose *self)
+{
+  const char *host = g_environ_getenv (self->context.environment, "DOCKER_HOST");
+  g_autofree char *docker = g_find_program_in_path ("docker");
+
+  return docker == NULL || strstr (self->command[0], "podman") != NULL
+             || (host != NULL && strstr (host, "podman") != NULL)
+           ? "podman"
+           : "docker";
+}
+
+/* `compose run` makes one-off containers. */
+static gboolean
+belongs_to_stack (ServiceCompose *self, JsonNode *container)
+{
+  GStatBuf its, own;
+
+  if (g_ascii_strcasecmp (service_compose_get_text (container, SERVICE_COMPOSE_LABEL "oneoff"), "true") == 0)
+    return FALSE;
+  if (self->project != NULL)
+    return g_ascii_strcasecmp (service_compose_get_text (container, SERVICE_COMPOSE_LABEL "project"), self->project)
+           == 0;
+  return g_stat (service_compose_get_text (container, SERVICE_COMPOSE_LABEL "project.working_dir"), &its) == 0
+         && g_stat (self->directory, &own) == 0 && its.st_dev == own.st_dev && its.st_ino == own.st_ino;
+}
+
+static void
+add_port_cb (JsonObject *ports, const char *name, JsonNode *node, gpointer user_data)
+{
+  ServiceCompose *self = user_data;
+  g_autoptr(GList) bindings = list_elements (node, "");
+  guint16 port =
+    bindings != NULL ? (guint16) g_ascii_strtoull (service_compose_get_text (bindings->data, "HostPort"), NULL, 10) : 0;
+
+  if (port != 0 && g_str_has_suffix (name, "/tcp"))
+    g_array_append_val (self->ports, port);
+}
+
+static void
+add_container (ServiceCompose *self, JsonNode *container)
+{
+  JsonNode *ports = find_node (container, "HostConfig/PortBindings", JSON_NODE_OBJECT);
+  g_autoptr(GList) mounts = list_elements (container, "Mounts");
+  int pid = (int) service_compose_get_number (container, "State/Pid");
+
+  g_ptr_array_add (self->containers, json_node_copy (container));
+  if (pid > 0)
+    g_array_append_val (self->pids, pid);
+  if (ports != NULL)
+    json_object_foreach_member (json_node_get_object (ports), add_port_cb, self);
+  for (GList *link = mounts; link != NULL; link = link->next)
+    {
+      const char *source = service_compose_get_text (link->data, "Source");
+
+      if (service_compose_get_number (link->data, "RW") && g_file_test (source, G_FILE_TEST_IS_DIR)
+          && !g_ptr_array_find_with_equal_func (self->data, source, g_str_equal, NULL))
+        g_ptr_array_add (self->data, g_strdup (source));
+    }
+}
+
+static void
+read_containers (ServiceCompose *self)
+{
+  const char *const list[] = {
+    self->engine, "ps", "--all", "--quiet", "--filter=label=com.docker.compose.project", NULL
+  };
+  g_autofree char *ids = service_context_ask (&self->context, list, &self->error), *command = NULL, *text = NULL;
+  g_autoptr(JsonNode) root = NULL;
+  g_autoptr(GList) containers = NULL;
+  g_auto(GStrv) argv = NULL;
+
+  if (ids == NULL || *g_strstrip (ids) == '\0')
+    return;
+  command = g_strjoin ("\n", self->engine, "container", "inspect", ids, NULL);
+  argv = g_strsplit (command, "\n", -1);
+  text = service_context_ask (&self->context, (const char *const *) argv, &self->error);
+  root = text != NULL ? json_from_string (text, &self->error) : NULL;
+  containers = list_elements (root, "");
+  for (GList *link = containers; link != NULL; link = link->next)
+    if (belongs_to_stack (self, link->data))
+      add_container (self, link->data);
+}
+
+/* Returns NULL if @unit starts no stack. Otherwise it blocks while it asks the container engine. */
+ServiceCompose *
+service_compose_read (const ServiceMember *unit)
+{
+  g_autofree ServiceCompose *self = g_new0 (ServiceCompose, 1);
+
+  if (!find_command (self, unit))
+    return NULL;
+  self->files = g_ptr_array_new_with_free_func (g_free);
+  self->data = g_ptr_array_new_with_free_func (g_free);
+  self->containers = g_ptr_array_new_with_free_func ((GDestroyNotify) json_node_unref);
+  self->pids = g_array_new (FALSE, FALSE, sizeof (int));
+  self->ports = g_array_new (FALSE, FALSE, sizeof (guint16));
+  service_context_init (&self->context, unit);
+  expand_variables (self);
+  read_options (self);
+  self->engine = choose_engine (self);
+  if (service_member_is_active (unit))
+    read_containers (self);
+  return g_steal_pointer (&self);
+}
+
+void
+service_compose_free (ServiceCompose *self)
+{
+  service_context_clear (&self->context);
+  g_strfreev (self->command);
+  g_strfreev (self->selection);
+  g_free (self->directory);
+  g_free (self->project);
+  g_ptr_array_unref (self->files);
+  g_clear_error (&self->error);
+  g_ptr_array_unref (self->containers);
+  g_array_unref (self->pids);
+  g_array_unref (self->ports);
+  g_ptr_array_unref (self->data);
+  g_free (self);
+}
+
+/* @path is like "State/Status". Returns an empty string if there is no such text. */
+const char *
+service_compose_get_text (JsonNode *container, const char *path)
+{
+  JsonNode *node = find_node (container, path, JSON_NODE_VALUE);
+
+  return node != NULL && json_node_get_string (node) != NULL ? json_node_get_string (node) : "";
+}
+
+/* Returns 0 if there is no such number or boolean. */
+gint64
+service_compose_get_number (JsonNode *container, const char *path)
+{
+  JsonNode *node = find_node (container, path, JSON_NODE_VALUE);
+
+  return node != NULL ? json_node_get_int (node) : 0;
+}

@@ -1,0 +1,108 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Tests with the real systemd that the job of a timer runs once in the cluster, and that a run that goes wrong is a problem.
+#
+#   test-scheduled-jobs.sh BUILD_DIRECTORY
+set -euo pipefail
+
+[ -x /usr/lib/ocf/resource.d/heartbeat/Stateful ] || { echo "the package resource-agents is not installed"; exit 77; }
+here=$(dirname "$(readlink -f "$0")")
+# shellcheck source=tests/lab/machines.sh
+. "$here/machines.sh"
+open_lab jobs 3 "$1"
+
+# timer NAME LINE...: its job notes the node, lasts while /shared/NAME.busy exists, and fails if /shared/NAME.fails does.
+timer ()
+{
+  printf '%s\n' '[Timer]' AccuracySec=1ms "${@:2}" >"$shared/$1.timer"
+  printf '%s\n' '[Service]' Type=oneshot \
+    'ExecStart=/bin/sh -c "echo %H >>/shared/%N.runs; while [ -e /shared/%N.busy ]; do sleep 0.5; done; [ ! -e /shared/%N.fails ]"' \
+    >"$shared/$1.service"
+  : >"$shared/$1.runs"
+  for node in n1 n2 n3; do on $node cp "/shared/$1.timer" "/shared/$1.service" /etc/systemd/system; done
+}
+
+start_on_n1 ()
+{
+  on n1 cluster group create "$1" --template=service "--set=unit=$1.timer"
+  on n1 cluster group owners "$1" n1 n2
+  on n1 cluster move "$1" n1
+  on n1 cluster online "$1"
+}
+
+has_run_on () { [ "$(xargs <"$shared/$1.runs")" = "$2" ]; }
+is_listed () { [[ $(on n2 cluster problems) == *"job '$1.service'"*"$2"* ]]; }
+is_not_listed () { ! is_listed "$1" ""; }
+has_figure () { [[ $(on n2 cluster status | grep --after-context=1 " $1 .*generic-service") == *"$2"* ]]; }
+job_is () { [ "$(on "$1" systemctl show -P "$3" "$2.service")" = "$4" ]; }
+was_skipped () { [[ $(on "$1" journalctl --unit "$2.service") == *exec-condition* ]]; }
+primary_is () { [[ $(on n1 cluster group show db -g Primaries) == "$1" ]]; }
+
+"$lab" up 3 --tree "$tree"
+make_cluster 3
+on n1 cluster cluster set Detection=relaxed --yes
+
+step "a job that runs after each boot is not repeated by a move, and its failure stays listed"
+timer sweep OnBootSec=1 OnUnitActiveSec=1d
+touch "$shared/sweep.fails"
+start_on_n1 sweep
+within 60 is_listed sweep "has failed (exit-code)"
+on n1 cluster move sweep n2
+within 60 was_skipped n2 sweep
+within 60 is_listed sweep "has failed"
+has_run_on sweep n1
+
+step "a move waits for a run, whose success ends the problem"
+mv "$shared"/sweep.{fails,busy}
+on n1 cluster resource control sweep-service run-job
+within 60 has_figure sweep-service move-wait-ms
+[[ $(on n1 cluster move sweep n1 --plan 2>&1) == *"is running a job"* ]]
+on n1 cluster move sweep n1 --wait=8s || [ $? = 8 ]
+job_is n2 sweep SubState start
+rm "$shared/sweep.busy"
+within 60 group_is n1 sweep online n1
+within 60 has_figure sweep-service next-run
+within 60 is_not_listed sweep
+has_run_on sweep "n1 n2"
+
+step "after JobWaitMs, the run is interrupted"
+touch "$shared/sweep.busy"
+on n1 cluster resource set sweep-service JobWaitMs=2s
+on n1 cluster resource control sweep-service run-job
+within 60 has_run_on sweep "n1 n2 n1"
+on n1 cluster move sweep n2
+within 60 is_listed sweep interrupted
+on n1 cluster resource control sweep-service dismiss-job
+within 60 is_not_listed sweep
+
+step "a deleted resource leaves the job's unit as it was"
+rm "$shared/sweep.busy"
+on n1 cluster offline sweep
+on n1 cluster group delete sweep --destroy --yes
+for node in n1 n2; do within 60 job_is $node sweep DropInPaths ""; done
+
+step "a timer that belongs to a primary takes its record along"
+timer vacuum OnBootSec=1 OnUnitActiveSec=1d
+on n1 cluster group create db --clone --primaries=1
+on n1 cluster resource create db-server --group db --type ocf-agent Agent=ocf:heartbeat:Stateful
+on n1 cluster online db
+primary_is n2 || on n1 cluster promote db n2
+on n1 cluster resource create vacuum --group db --type generic-service ServiceName=vacuum.timer PrimaryOnly=yes
+on n1 cluster online vacuum
+within 60 has_run_on vacuum n2
+on n1 cluster promote db n3
+within 60 was_skipped n3 vacuum
+has_run_on vacuum n2
+
+step "an isolated node does not begin a run, and the next owner makes up for it"
+timer bills "OnCalendar=$(date --utc --date '40 seconds' +%T) UTC"
+start_on_n1 bills
+within 30 has_figure bills-service next-run
+"$lab" cut n1
+within 90 job_is n1 bills SubState condition
+"$lab" kill n1
+within 60 on n2 cluster node confirm-down n1 --confirm=lab --yes --reason "it is off"
+within 60 has_run_on bills n2
+within 60 has_figure bills-service next-run
+is_not_listed bills

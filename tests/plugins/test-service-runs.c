@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <check.h>
+
+#include "service-runs.h"
+
+/* A job that is due every day, as its timer goes from node to node. */
+
+#define DAY G_TIME_SPAN_DAY
+#define MINUTE G_TIME_SPAN_MINUTE
+
+static ServiceRuns runs;
+static ServiceSighting node;
+
+static ServiceStep
+decide (void)
+{
+  return service_runs_decide (&runs, &node);
+}
+
+static ServiceStep
+move_at (gint64 time)
+{
+  g_autoptr(GVariant) state = service_runs_dup_state (&runs);
+
+  node = (ServiceSighting){ .now = time, .schedule = node.schedule, .lateness_us = 10 * MINUTE };
+  service_runs_begin (&runs, state, &node);
+  node.is_armed = TRUE;
+  node.due = (time / DAY + 1) * DAY;
+  return decide ();
+}
+
+static ServiceStep
+start_at (gint64 time, gboolean is_by_timer)
+{
+  node.now = node.started = node.attempted = time;
+  node.triggered = is_by_timer ? time : node.triggered;
+  node.is_busy = node.is_at_gate = TRUE;
+  return decide ();
+}
+
+static void
+end_with (const char *result)
+{
+  node.attempted = ++node.now;
+  node.due = (node.now / DAY + 1) * DAY;
+  node.is_busy = node.is_at_gate = FALSE;
+  g_strlcpy (node.result, result, sizeof node.result);
+  ck_assert_int_eq (decide (), SERVICE_STEP_NONE);
+}
+
+static void
+begin_first_run (void)
+{
+  runs = (ServiceRuns){ 0 };
+  ck_assert_int_eq (move_at (DAY - MINUTE), SERVICE_STEP_NONE);
+  ck_assert_int_eq (start_at (DAY, TRUE), SERVICE_STEP_ADMIT);
+}
+
+START_TEST (an_early_run_is_skipped_unless_a_person_starts_it)
+{
+  end_with ("success");
+  ck_assert_int_eq (move_at (DAY + MINUTE), SERVICE_STEP_NONE);
+  ck_assert_int_eq (start_at (DAY + 2 * MINUTE, TRUE), SERVICE_STEP_SKIP);
+  end_with ("exec-condition");
+  ck_assert_int_eq (runs.record.due, 2 * DAY);
+  ck_assert_int_eq (start_at (DAY + 3 * MINUTE, FALSE), SERVICE_STEP_ADMIT);
+}
+END_TEST
+
+START_TEST (a_run_that_is_due_between_two_owners_is_made_up_for_once)
+{
+  end_with ("success");
+  ck_assert_int_eq (move_at (2 * DAY + MINUTE), SERVICE_STEP_START);
+  ck_assert_int_eq (move_at (2 * DAY + 2 * MINUTE), SERVICE_STEP_START);
+  ck_assert_int_eq (start_at (node.now + 1, FALSE), SERVICE_STEP_ADMIT);
+  end_with ("success");
+  ck_assert_int_eq (move_at (2 * DAY + 3 * MINUTE), SERVICE_STEP_NONE);
+  ck_assert_str_eq (runs.record.trouble, "");
+  node.schedule++;
+  ck_assert_int_eq (move_at (3 * DAY + MINUTE), SERVICE_STEP_NONE);
+}
+END_TEST
+
+START_TEST (trouble_lasts_until_a_run_succeeds)
+{
+  ck_assert_int_eq (move_at (DAY + MINUTE), SERVICE_STEP_NONE);
+  ck_assert_str_eq (runs.record.trouble, SERVICE_RUN_INTERRUPTED);
+  ck_assert_int_eq (move_at (2 * DAY + 11 * MINUTE), SERVICE_STEP_NONE);
+  ck_assert_str_eq (runs.record.trouble, SERVICE_RUN_MISSED);
+  node.now = node.triggered = 3 * DAY;
+  node.due = 4 * DAY;
+  ck_assert_int_eq (decide (), SERVICE_STEP_NONE);
+  ck_assert_str_eq (runs.record.trouble, SERVICE_RUN_UNSTARTED);
+  start_at (4 * DAY, TRUE);
+  end_with ("exit-code");
+  move_at (4 * DAY + MINUTE);
+  ck_assert_str_eq (runs.record.trouble, "exit-code");
+  start_at (5 * DAY, TRUE);
+  end_with ("success");
+  ck_assert_str_eq (runs.record.trouble, "");
+}
+END_TEST
+
+START_TEST (a_run_that_follows_without_a_pause_is_left_to_the_next_owner)
+{
+  ck_assert_int_eq (start_at (2 * DAY + MINUTE, TRUE), SERVICE_STEP_NONE);
+  ck_assert (!runs.record.is_running);
+  ck_assert_int_eq (move_at (2 * DAY + 2 * MINUTE), SERVICE_STEP_START);
+}
+END_TEST
+
+START_TEST (a_new_monitor_continues_with_the_state_of_0_5)
+{
+  g_autoptr(GVariant) state = g_variant_ref_sink (g_variant_new_parsed (
+    "{'schedule': <@u 0>, 'due': <@x 0>, 'started': <@x 86400000000>, 'running': <true>, 'trouble': <('timeout', @x 7)>}"));
+
+  service_runs_begin (&runs, state, &node);
+  ck_assert (runs.record.is_running);
+  ck_assert_str_eq (runs.record.trouble, "timeout");
+}
+END_TEST
+
+int
+main (void)
+{
+  Suite *suite = suite_create ("service-runs");
+  TCase *tests = tcase_create ("all");
+  SRunner *runner = srunner_create (suite);
+  int n_failed;
+
+  tcase_add_checked_fixture (tests, begin_first_run, NULL);
+  tcase_add_test (tests, an_early_run_is_skipped_unless_a_person_starts_it);
+  tcase_add_test (tests, a_run_that_is_due_between_two_owners_is_made_up_for_once);
+  tcase_add_test (tests, trouble_lasts_until_a_run_succeeds);
+  tcase_add_test (tests, a_run_that_follows_without_a_pause_is_left_to_the_next_owner);
+  tcase_add_test (tests, a_new_monitor_continues_with_the_state_of_0_5);
+  suite_add_tcase (suite, tests);
+  srunner_run_all (runner, CK_ENV);
+  n_failed = srunner_ntests_failed (runner);
+  srunner_free (runner);
+  return n_failed == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
+}
