@@ -345,12 +345,14 @@
     <!--
       Delete:
       @options: the common options (see org.cluster.Cluster), and `destroy` (b): also delete the resources,
-        which must be offline
+        which must be offline; `keep-running` (b): also delete the resources, but leave them running (since 0.5,
+        at protocol level 6)
       @job: the job that tracks the remaining work, or `/` if there is none
       @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
-      Deletes the group. Fails with NotEmpty if it has resources and `destroy` is not set, or if another
-      group depends on it.
+      Deletes the group. Fails with NotEmpty if it has resources and neither option is set, or if another
+      group depends on it. With `keep-running`, the result and the plan have `notes` (as), which say what
+      is done on the nodes, and `warnings` (as), which say what will not survive a reboot.
     -->
     <method name="Delete">
       <arg name="options" type="a{sv}" direction="in"/>

@@ -70,6 +70,7 @@ static const Option options[] = {
   { "failback", 0, AT (failback), CLI_OPTION_FAILBACK, N_("none|immediately|policy"),
     N_("Whether drained groups fail back to the node") },
   { "destroy", 0, AT (destroy), CLI_OPTION_DESTROY, NULL, N_("Also delete the group's resources, which must be offline") },
+  { "keep-running", 0, AT (keep_running), CLI_OPTION_DESTROY, NULL, N_("Also delete the group's resources, but leave them running outside the cluster") },
   { "same-node", 0, AT (same_node), CLI_OPTION_DEPENDENCY, NULL, N_("Run the group on the same node as the provider") },
   { "primary", 0, AT (primary), CLI_OPTION_DEPENDENCY, NULL, N_("Depend on the primary of a clone") },
   { "optional", 0, AT (optional), CLI_OPTION_DEPENDENCY, NULL, N_("Only order starts and stops; the group also runs without the provider") },

@@ -400,6 +400,7 @@ cli_call_make_options (CliCommand  *command,
   add_switch (&dict, "watchdog", options->watchdog);
   add_switch (&dict, "drain", options->drain || g_str_equal (command->verb->name, "drain"));
   add_switch (&dict, "destroy", options->destroy);
+  add_switch (&dict, "keep-running", options->keep_running);
   add_switch (&dict, "same-node", options->same_node);
   add_switch (&dict, "primary", options->primary);
   add_switch (&dict, "optional", options->optional);

@@ -38,7 +38,8 @@ confirm (CliCommand  *command,
     return g_variant_ref (options);
   if ((command->verb->options & CLI_OPTION_NAME_NEEDED) == 0 || context->options->confirm != NULL)
     {
-      question = g_strdup_printf (_(command->verb->question), first->reference);
+      question = g_strdup_printf (context->options->keep_running ? _("Delete %s, and leave its resources running without failover?") : _(command->verb->question),
+                                  first->reference);
       /* Who wrote the name of the cluster has answered already. */
       if (context->options->confirm == NULL && !cli_context_ask (context, question, error))
         return NULL;

@@ -8,6 +8,7 @@
 #include "cli-instances.h"
 #include "cli-json.h"
 #include "cli-outcome.h"
+#include "cli-plan.h"
 #include "cli-state.h"
 
 /* Methods after which the state of the object says what people want to know, and the state that they lead to. */
@@ -285,7 +286,10 @@ print_text (const CliOutcome *self,
   g_autofree const char **warnings = NULL;
 
   if (self->result != NULL)
-    g_variant_lookup (self->result, "warnings", "^a&s", &warnings);
+    {
+      cli_plan_print_notes (&context->out, self->result);
+      g_variant_lookup (self->result, "warnings", "^a&s", &warnings);
+    }
   for (guint i = 0; warnings != NULL && warnings[i] != NULL; i++)
     {
       g_autofree char *warning = cli_terminal_clean (&context->err, warnings[i]);

@@ -24,6 +24,7 @@ static const struct
   { "demote", N_("demote %s on %s") },
   { "test", N_("test the configuration of %s on %s") },
   { "reload", N_("reload %s on %s") },
+  { "hand-back", N_("leave %s running on %s") },
   { "copy", N_("copy %s to %s") },
   { "remove", N_("remove %s from %s") },
   { "configure", N_("configuration: %s") },
@@ -189,6 +190,22 @@ cli_plan_print_warnings (CliTerminal *terminal,
     }
 }
 
+/* Shows the `notes` of a plan or a result, a line for each. */
+void
+cli_plan_print_notes (CliTerminal *terminal,
+                      GVariant    *result)
+{
+  g_autofree const char **notes = NULL;
+
+  g_variant_lookup (result, "notes", "^a&s", &notes);
+  for (guint i = 0; notes != NULL && notes[i] != NULL; i++)
+    {
+      g_autofree char *clean = cli_terminal_clean (terminal, notes[i]);
+
+      cli_terminal_print (terminal, CLI_COLOUR_NONE, "%s\n", clean);
+    }
+}
+
 static void
 print_text (CliContext *context,
             GVariant   *plan)
@@ -205,6 +222,7 @@ print_text (CliContext *context,
     }
   print_steps (context, plan);
   print_moves (context, plan);
+  cli_plan_print_notes (&context->out, plan);
   g_variant_lookup (plan, "duration-ms", "u", &duration_ms);
   time = cli_time_format_duration ((gint64) duration_ms * 1000);
   if (duration_ms > 0 && is_measured (plan, NULL))

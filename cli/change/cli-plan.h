@@ -26,5 +26,6 @@ GVariant *cli_plan_fetch_one (CliContext  *context,
                               CliCall     *call,
                               GVariant    *options,
                               GError     **error);
+void cli_plan_print_notes (CliTerminal *terminal, GVariant *result);
 
 G_END_DECLS

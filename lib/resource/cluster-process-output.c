@@ -352,3 +352,32 @@ cluster_process_output_forget (ClusterResource *resource)
     g_hash_table_foreach_remove (reader->outputs, belongs_to, resource);
   g_mutex_unlock (&reader->lock);
 }
+
+/**
+ * cluster_process_output_reopen: (skip)
+ * @resource: a resource
+ *
+ * Returns: (transfer full): a new, blocking descriptor for each of its outputs that are sent to the log, or -1 for one that cannot be opened
+ */
+GArray *
+cluster_process_output_reopen (ClusterResource *resource)
+{
+  Reader *reader = g_once (&reader_once, start_reader, NULL);
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&reader->lock);
+  GArray *fds = g_array_new (FALSE, FALSE, sizeof (int));
+  ClusterProcessOutput *output;
+  GHashTableIter iter;
+
+  g_hash_table_iter_init (&iter, reader->outputs);
+  while (g_hash_table_iter_next (&iter, (gpointer *) &output, NULL))
+    if (output->resource == resource)
+      {
+        g_autofree char *path = g_strdup_printf ("/proc/self/fd/%d", output->fd);
+        int fd = open (path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+
+        if (fd >= 0)
+          fcntl (fd, F_SETFL, 0);
+        g_array_append_val (fds, fd);
+      }
+  return fds;
+}

@@ -21,6 +21,7 @@ char                 *cluster_process_output_dup_text      (ClusterProcessOutput
 void                  cluster_process_output_send_to_log   (ClusterProcessOutput *output);
 void                  cluster_process_output_free          (ClusterProcessOutput *output);
 void                  cluster_process_output_forget        (ClusterResource      *resource);
+GArray               *cluster_process_output_reopen        (ClusterResource      *resource);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ClusterProcessOutput, cluster_process_output_free)
 

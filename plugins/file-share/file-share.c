@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "cluster-hand-back.h"
 #include "cluster-process.h"
 #include "cluster-resource.h"
 #include "cluster-review.h"
@@ -245,6 +246,14 @@ share_open (ClusterResource *resource, GError **error)
 }
 
 static ClusterResourceResult
+share_control (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error)
+{
+  if (!g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
+    return CLUSTER_RESOURCE_UNKNOWN_VERB;
+  return cluster_hand_back_add (output, "warnings", _("the share will not survive a reboot. To keep it, move its definition from %s to smb.conf"), SHARE_FILES_DIRECTORY);
+}
+
+static ClusterResourceResult
 share_type_control (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
   g_autoptr(GVariant) invalid = NULL, problem = NULL;
@@ -297,6 +306,7 @@ static const ClusterResourceTable table = {
   .terminate = share_terminate,
   .looks_alive = share_looks_alive,
   .is_alive = share_is_alive,
+  .resource_control = share_control,
   .resource_type_control = share_type_control,
 };
 /* clang-format on */

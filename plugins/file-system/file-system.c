@@ -16,6 +16,7 @@
 #include "cluster-reach.h"
 #include "cluster-resource-health.h"
 #include "mount-choices.h"
+#include "mount-hand-back.h"
 #include "mount-nesting.h"
 #include "mount-note.h"
 #include "mount-paths.h"
@@ -399,6 +400,7 @@ static const ClusterResourceTable table = {
   .review = mount_review,
   .terminate = file_system_terminate,
   .is_alive = file_system_is_alive,
+  .resource_control = mount_hand_back_control,
   .resource_type_control = file_system_type_control,
 };
 

@@ -16,6 +16,7 @@
 #include "application-wrapper.h"
 #include "cluster-command.h"
 #include "cluster-error.h"
+#include "cluster-hand-back.h"
 #include "cluster-process-source.h"
 #include "cluster-process.h"
 #include "cluster-resource-files.h"
@@ -317,6 +318,8 @@ application_control (ClusterResource  *resource,
   Application *application = cluster_resource_get_instance (resource);
   g_autoptr(ApplicationOptions) options = NULL;
 
+  if (g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
+    return cluster_hand_back_add (output, "warnings", _("it will not start after a reboot, unless you enable a systemd unit for it"));
   if (!g_str_equal (verb, "reload"))
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   options = application_options_read (resource, error);

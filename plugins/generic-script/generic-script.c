@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-hand-back.h"
 #include "cluster-process.h"
 #include "cluster-review-private.h"
 #include "script-action.h"
@@ -193,6 +194,14 @@ find_problems (GVariant *properties,
 }
 
 static ClusterResourceResult
+script_control (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error)
+{
+  if (!g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
+    return CLUSTER_RESOURCE_UNKNOWN_VERB;
+  return cluster_hand_back_add (output, "warnings", _("it will not start after a reboot, unless you enable a systemd unit for it"));
+}
+
+static ClusterResourceResult
 script_type_control (const char  *type_name,
                      const char  *verb,
                      GVariant    *input,
@@ -243,6 +252,7 @@ static const ClusterResourceTable table = {
   .terminate = script_terminate,
   .looks_alive = script_looks_alive,
   .is_alive = script_is_alive,
+  .resource_control = script_control,
   .resource_type_control = script_type_control,
 };
 

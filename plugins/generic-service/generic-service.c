@@ -10,6 +10,7 @@
 #include "service-choices.h"
 #include "service-claim.h"
 #include "service-follow.h"
+#include "service-hand-back.h"
 #include "service-launch.h"
 #include "service-member.h"
 #include "service-probe.h"
@@ -446,6 +447,8 @@ service_control (ClusterResource  *resource,
 
   if (g_str_equal (verb, "run-job") || g_str_equal (verb, "dismiss-job"))
     return service_schedule_control (service->schedule, verb, error);
+  if (g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
+    return service_hand_back (resource, input, output, error);
   if (!g_str_equal (verb, "start"))
     return service_reload_control (resource, verb, input, output, error);
   return service_follow_start (service->follow, units, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;

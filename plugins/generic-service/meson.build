@@ -3,6 +3,6 @@ module_sources = files('generic-service.c', 'service-bus.c', 'service-choices.c'
 module_sources += files('service-application.c', 'service-compose-review.c', 'service-compose.c', 'service-context.c')
 module_sources += files('service-gate.c', 'service-runs.c', 'service-schedule.c', 'service-timer.c')
 module_sources += files('service-claim.c', 'service-follow.c', 'service-probe.c', 'service-reload.c', 'service-review.c')
-module_sources += files('service-family.c', 'service-job.c', 'service-launch.c', 'service-limit.c', 'service-member.c', 'service-stop.c')
+module_sources += files('service-family.c', 'service-hand-back.c', 'service-job.c', 'service-launch.c', 'service-limit.c', 'service-member.c', 'service-stop.c')
 module_sources += files('service-command.c', 'service-progress.c')
 module_dependencies = [cluster_bounded_call_dep, cluster_command_dep, cluster_text_dep, cluster_udp_dep, json_glib_dep]

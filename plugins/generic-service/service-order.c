@@ -10,6 +10,12 @@
 /* It is ordered after clusterd, and stops the resources if clusterd does not run. */
 #define SHUTDOWN "cluster-shutdown.service"
 
+static char *
+build_name (const char *unit)
+{
+  return g_strdelimit (g_strconcat (SERVICE_ORDER_PREFIX, unit, g_str_has_suffix (unit, ".service") ? "" : ".service", NULL), "@", ':');
+}
+
 /* Returns: (transfer full) (nullable): the units that are ordered directly after @unit; %NULL when systemd does not say */
 static GStrv
 list_followers (const char *unit)
@@ -73,11 +79,21 @@ service_order_before_cluster (GPtrArray *family)
     }
   if (held->len == 0)
     return;
-  name = g_strdelimit (g_strconcat (SERVICE_ORDER_PREFIX, unit, g_str_has_suffix (unit, ".service") ? "" : ".service", NULL), "@", ':');
+  name = build_name (unit);
   reply = service_bus_call (NULL, NULL, "StartTransientUnit",
                             g_variant_new_parsed ("(%s, 'fail', [('After', <%^as>), ('PartOf', <[%s]>), ('Before', <[%s, %s]>), ('RemainAfterExit', <true>),"
                                                   " ('CollectMode', <'inactive-or-failed'>), ('ExecStart', <[('/bin/true', ['true'], true)]>)], @a(sa(sv)) [])",
                                                   name, held->pdata, unit, CLUSTERD, SHUTDOWN),
                             NULL, NULL);
+  g_clear_pointer (&reply, g_variant_unref);
+}
+
+/* Undoes service_order_before_cluster() for a @unit that keeps running. */
+void
+service_order_forget (const char *unit)
+{
+  g_autofree char *name = build_name (unit);
+  GVariant *reply = service_bus_call (NULL, NULL, "StopUnit", g_variant_new ("(ss)", name, "replace"), NULL, NULL);
+
   g_clear_pointer (&reply, g_variant_unref);
 }

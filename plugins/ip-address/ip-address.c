@@ -19,6 +19,7 @@
 #include "address-place.h"
 #include "address-probe.h"
 #include "cluster-error.h"
+#include "cluster-hand-back.h"
 
 /* Duplicate address detection takes one to two seconds (RFC 4862: a random delay up to one, then one to wait); the kernel cannot be hurried. */
 #define DAD_LIMIT_MS 10000
@@ -344,6 +345,22 @@ address_looks_alive (ClusterResource *resource)
   return address_keeper_looks_alive (get_keeper (resource));
 }
 
+/* An address that is handed back keeps its mark, which older kernels cannot change without removing the address. */
+static ClusterResourceResult
+address_control (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error)
+{
+  g_autoptr(AddressOptions) options = NULL;
+  AddressPlace place;
+
+  if (!g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
+    return CLUSTER_RESOURCE_UNKNOWN_VERB;
+  options = address_options_read (resource, error);
+  if (options == NULL || !address_place_find (options, &place, error))
+    return CLUSTER_RESOURCE_FAILED;
+  return cluster_hand_back_add (output, "warnings", _("%s/%u will not survive a reboot or a restart of networking. To keep it, add it to the network configuration of '%s'"),
+                                options->text, place.entry.prefix, place.link.name);
+}
+
 static ClusterResourceResult
 address_type_control (const char  *type_name,
                       const char  *verb,
@@ -400,6 +417,7 @@ static const ClusterResourceTable table = {
   .terminate = address_terminate,
   .looks_alive = address_looks_alive,
   .is_alive = address_is_alive,
+  .resource_control = address_control,
   .resource_type_control = address_type_control,
 };
 

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-hand-back.h"
 #include "cluster-process.h"
 #include "cluster-resource-files.h"
 #include "name-choices.h"
@@ -194,6 +195,20 @@ name_terminate (ClusterResource *resource)
 }
 
 static ClusterResourceResult
+name_control (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error)
+{
+  g_autofree char *publish = cluster_resource_dup_string (resource, "Publish");
+
+  if (!g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
+    return CLUSTER_RESOURCE_UNKNOWN_VERB;
+  if (!g_str_equal (publish, "mdns"))
+    cluster_hand_back_add (output, "notes", _("its records stay in DNS, including the TXT record '_cluster' below the name"));
+  if (!g_str_equal (publish, "dns"))
+    cluster_hand_back_add (output, "warnings", _("the name is no longer announced by multicast DNS. To keep it, add it to /etc/avahi/hosts"));
+  return CLUSTER_RESOURCE_DONE;
+}
+
+static ClusterResourceResult
 name_type_control (const char  *type_name,
                    const char  *verb,
                    GVariant    *input,
@@ -253,6 +268,7 @@ static const ClusterResourceTable table = {
   .review = name_choices_review,
   .terminate = name_terminate,
   .is_alive = name_is_alive,
+  .resource_control = name_control,
   .resource_type_control = name_type_control,
 };
 

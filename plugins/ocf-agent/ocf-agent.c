@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-hand-back.h"
 #include "cluster-resource-health.h"
 #include "ocf-action.h"
 #include "ocf-control.h"
@@ -178,6 +179,8 @@ agent_control (ClusterResource  *resource,
   g_autofree char *reason = NULL;
   OcfExit code = OCF_ERR_UNIMPLEMENTED;
 
+  if (g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
+    return cluster_hand_back_add (output, "warnings", _("it will not start after a reboot, unless you enable a systemd unit for it"));
   if (!g_str_equal (verb, "reload"))
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   setup = ocf_instance_take_described_setup (resource, FALSE, error);

@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-hand-back.h"
 #include "cluster-multipath.h"
 #include "cluster-process.h"
 #include "cluster-reach.h"
@@ -414,6 +415,24 @@ disk_release (ClusterResource  *resource,
   return is_online ? CLUSTER_RESOURCE_DONE : disk_offline (resource, error);
 }
 
+/* A reservation that nobody renews could lock this node out after a reboot, so a hand-back releases it. */
+static ClusterResourceResult
+disk_control (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error)
+{
+  g_autofree char *device = dup_device (resource);
+
+  if (!g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
+    return CLUSTER_RESOURCE_UNKNOWN_VERB;
+  if (is_reserved (resource) && !cluster_hand_back_has (input, "plan"))
+    {
+      g_autoptr(DiskReservation) reservation = disk_reservation_new (resource, device, RELEASE_MS);
+
+      if (disk_release (resource, error) != CLUSTER_RESOURCE_DONE || !disk_reservation_release (reservation, error))
+        return CLUSTER_RESOURCE_FAILED;
+    }
+  return cluster_hand_back_add (output, "warnings", _("nothing keeps other nodes from using '%s' any more, and its name in /dev/cluster will not survive a reboot"), device);
+}
+
 static ClusterResourceResult
 disk_type_control (const char  *type_name,
                    const char  *verb,
@@ -469,6 +488,7 @@ static const ClusterResourceTable table = {
   .is_alive = disk_is_alive,
   .arbitrate = disk_arbitrate,
   .release = disk_release,
+  .resource_control = disk_control,
   .resource_type_control = disk_type_control,
 };
 

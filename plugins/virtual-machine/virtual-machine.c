@@ -5,6 +5,7 @@
 #include <libxml/parser.h>
 
 #include "cluster-error.h"
+#include "cluster-hand-back.h"
 #include "vm-migration.h"
 
 #define RESTART CLUSTER_PROPERTY_RESTART
@@ -58,8 +59,31 @@ vm_close (ClusterResource *resource)
 }
 
 static ClusterResourceResult
+hand_back (VmGuest *guest, GVariant *input, GVariant **output, GError **error)
+{
+  g_autoptr(virDomain) domain = vm_guest_look_up (guest, error);
+  gboolean is_at_boot = cluster_hand_back_has (input, "at-boot");
+
+  if (domain == NULL)
+    return CLUSTER_RESOURCE_FAILED;
+  if (!cluster_hand_back_has (input, "plan"))
+    {
+      if (virDomainIsPersistent (domain) == 0 && !vm_state_make_persistent (guest, error))
+        return CLUSTER_RESOURCE_FAILED;
+      /* The keeper would turn autostart off again. */
+      vm_keeper_stop (guest);
+      is_at_boot = is_at_boot && virDomainSetAutostart (domain, 1) == 0;
+    }
+  if (is_at_boot)
+    return cluster_hand_back_add (output, "notes", _("libvirt's autostart is turned on for the guest"));
+  return cluster_hand_back_add (output, "warnings", _("the guest will not start after a reboot. Once its storage is available at boot, run: virsh autostart %s"), virDomainGetName (domain));
+}
+
+static ClusterResourceResult
 control (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
+  if (g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
+    return hand_back (cluster_resource_get_instance (resource), input, output, error);
   if (!g_str_equal (verb, "start"))
     return vm_control (resource, verb, input, output, error);
   return vm_rest_start (cluster_resource_get_instance (resource), error) ? CLUSTER_RESOURCE_DONE

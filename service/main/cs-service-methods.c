@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cs-configuration-calls.h"
 #include "cs-database-cluster.h"
+#include "cs-hand-back.h"
 #include "cs-plan-checks.h"
 #include "cs-raise-level.h"
 #include "cs-service-private.h"
@@ -222,6 +223,17 @@ static gboolean
 check_values (CsService *self, CsRequest *request)
 {
   cs_inspector_query (self->inspector, request, cs_service_call_engine);
+  return FALSE;
+}
+
+static gboolean
+hand_back (CsService *self, CsRequest *request)
+{
+  gboolean keeps_running;
+
+  if (!g_variant_lookup (request->options, "keep-running", "b", &keeps_running) || !keeps_running)
+    return TRUE;
+  cs_hand_back_begin (self->model, request, cs_service_handle_request, G_OBJECT (self));
   return FALSE;
 }
 

@@ -137,7 +137,7 @@ ENGINE_METHOD ("org.cluster.Group", "Offline", "()", OPERATE, CHANGES, "until:t"
 ENGINE_METHOD ("org.cluster.Group", "Move", "(o)", OPERATE, CHANGES, "cold:b", NULL, cs_method_group_move)
 ENGINE_METHOD ("org.cluster.Group", "Promote", "(o)", OPERATE, CHANGES, "from:o", NULL, cs_method_group_move)
 ENGINE_METHOD ("org.cluster.Group", "TestFailover", "(o)", OPERATE, CHANGES, NULL, NULL, cs_method_group_test_failover)
-ENGINE_METHOD ("org.cluster.Group", "Delete", "()", CONFIGURE, CHANGES | EXCLUSIVE, "destroy:b", NULL, cs_method_group_delete)
+ENGINE_METHOD ("org.cluster.Group", "Delete", "()", CONFIGURE, CHANGES | EXCLUSIVE, "destroy:b keep-running:b", hand_back, cs_method_group_delete)
 ENGINE_METHOD ("org.cluster.Group", "SetPreferredOwners", "(ao)", CONFIGURE, CHANGES, NULL, NULL, cs_method_group_set_preferred_owners)
 ENGINE_METHOD ("org.cluster.Group", "AddDependency", "(o)", CONFIGURE, CHANGES | EXCLUSIVE, "same-node:b primary:b optional:b start-only:b for-primary:b follow-only:b prefer-node:b", NULL, cs_method_group_add_dependency)
 ENGINE_METHOD ("org.cluster.Group", "RemoveDependency", "(o)", CONFIGURE, CHANGES | EXCLUSIVE, NULL, NULL, cs_method_group_remove_dependency)

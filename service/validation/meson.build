@@ -6,6 +6,7 @@ validation_dep = declare_dependency(
     'cs-compare.c',
     'cs-examination.c',
     'cs-guest-checks.c',
+    'cs-hand-back.c',
     'cs-inspector.c',
     'cs-node-round.c',
     'cs-open-disks.c',

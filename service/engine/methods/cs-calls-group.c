@@ -16,6 +16,7 @@
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-jobs.h"
+#include "cs-maintenance-state.h"
 #include "cs-method-handlers.h"
 #include "cs-names.h"
 #include "cs-object-keys.h"
@@ -118,7 +119,9 @@ cs_method_group_delete (CsEngine  *self,
   CsGroup *group = group_of (self, request);
   g_autoptr(CsTransaction) change = NULL;
   g_autofree char *group_key = cs_engine_key (CS_OBJECT_GROUP, group->id, NULL);
-  gboolean destroy = FALSE;
+  /* Only validation/cs-hand-back.c can set this option. The monitors take the resources back when maintenance ends. */
+  gboolean is_handed_back = g_variant_lookup (request->options, "handed-back", "b", NULL) && (request->plan || cs_group_is_maintained (group));
+  gboolean destroy = is_handed_back;
 
   g_variant_lookup (request->options, "destroy", "b", &destroy);
   if (group->resources->len > 0 && !destroy)
@@ -140,7 +143,7 @@ cs_method_group_delete (CsEngine  *self,
       CsResource *resource = group->resources->pdata[i];
       g_autofree char *key = cs_engine_key (CS_OBJECT_RESOURCE, resource->id, NULL);
 
-      if (!cs_remains_are_none (self, resource))
+      if (!is_handed_back && !cs_remains_are_none (self, resource))
         {
           cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("“%s” is %s. Take group “%s” offline "
                                                                                "before deleting it: cluster group "

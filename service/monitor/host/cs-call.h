@@ -23,6 +23,7 @@ typedef struct _CsCallPool CsCallPool;
  * @checkpoints: (owned): files that go where it goes
  * @is_open: whether @open has succeeded and @close has not been called; atomic
  * @is_left: whether there may be something of it that another monitor started; atomic
+ * @handed_back: (nullable): the reply with which the module has given up the running resource. Only `close` is called after that; atomic
  * @refusal: (nullable): why the next online must fail without adopting the copy that was found
  * @refusal_result: the result of that online
  * @checks: (nullable): the CsHealthSpec that a drill's probe runs; changed only while no call is under way
@@ -37,6 +38,7 @@ typedef struct
   CsCheckpoints *checkpoints;
   gint is_open;
   gint is_left;
+  GVariant *handed_back;
   GVariant *found;
   GPtrArray *checks;
   char *refusal;

@@ -163,7 +163,7 @@ cs_entry_offline (CsCall *call)
       cs_entry_kill (call);
       return;
     }
-  if (!g_atomic_int_get (&call->instance->is_open))
+  if (!g_atomic_int_get (&call->instance->is_open) || g_atomic_pointer_get (&call->instance->handed_back) != NULL)
     {
       call->result = CLUSTER_RESOURCE_DONE;
       return;
@@ -193,7 +193,9 @@ cs_entry_offline (CsCall *call)
 void
 cs_entry_terminate (CsCall *call)
 {
-  if (g_atomic_int_get (&call->instance->is_left) ? cs_entry_open (call) : g_atomic_int_get (&call->instance->is_open))
+  if (g_atomic_pointer_get (&call->instance->handed_back) != NULL)
+    g_debug ("leaving '%s' running", call->instance->resource->name);
+  else if (g_atomic_int_get (&call->instance->is_left) ? cs_entry_open (call) : g_atomic_int_get (&call->instance->is_open))
     {
       cs_call_enter (call, "terminate");
       call->table->terminate (call->instance->resource);

@@ -237,6 +237,13 @@ cs_entry_probe_online (CsCall *call)
   g_autoptr (GError) error = NULL;
   gboolean is_alive;
 
+  /* The monitor adopts it again when maintenance ends. */
+  if (g_atomic_pointer_get (&call->instance->handed_back) != NULL)
+    {
+      call->role = cluster_resource_get_role (resource);
+      set_output (call, CS_PROBE_MANAGED, NULL);
+      return;
+    }
   cs_call_enter (call, "is_alive");
   is_alive = call->table->is_alive (resource, &error);
   cs_call_leave (call);

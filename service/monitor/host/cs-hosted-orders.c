@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-hand-back.h"
 #include "cluster-process-private.h"
 #include "cs-entry-points.h"
 #include "cs-entry-probe.h"
@@ -14,6 +15,14 @@ static gboolean
 is_stopped (CsHosted *self)
 {
   return self->state == CS_RESOURCE_OFFLINE || self->state == CS_RESOURCE_FAILED;
+}
+
+static gboolean
+has_flag (const CsOrder *order, const char *key)
+{
+  gboolean is_set;
+
+  return order->config != NULL && g_variant_lookup (order->config, key, "b", &is_set) && is_set;
 }
 
 static const char *
@@ -79,6 +88,7 @@ reopened_cb (CsCall   *call,
 
   set_config (self, self->next != NULL ? self->next->config : NULL);
   self->instance.resource = cs_hosted_new_resource (self, old->id);
+  g_clear_pointer (&self->instance.handed_back, g_variant_unref);
   cluster_process_forget (old);
   cluster_resource_free (old);
   cs_hosted_call_ended (self);
@@ -106,14 +116,12 @@ begin_online (CsHosted *self,
 {
   G_GNUC_UNUSED g_autoptr(CsOrder) owned = order;
   g_autofree char *problem = NULL;
-  gboolean is_recent = FALSE, may_overlap = FALSE, is_resume = FALSE;
+  gboolean is_resume = has_flag (order, "Resume");
   guint priority;
 
   self->run = order->run;
   self->start_rank = cs_order_lookup_priority (order, &priority) ? CS_RANK_START + priority : CS_RANK_URGENT;
   cs_hosted_take_config (self, order->config);
-  if (order->config != NULL)
-    g_variant_lookup (order->config, "Resume", "b", &is_resume);
   if (self->state == CS_RESOURCE_ONLINE && !(is_resume && self->migration.is_unsettled))
     {
       cs_hosted_enter (self, CS_RESOURCE_ONLINE, NULL);
@@ -138,12 +146,9 @@ begin_online (CsHosted *self,
   self->instance.refusal = g_steal_pointer (&problem);
   self->instance.refusal_result = self->verdict == CS_VERDICT_NOT_ON_ANY_NODE ? CLUSTER_RESOURCE_NOT_ON_ANY_NODE
                                   : self->verdict == CS_VERDICT_NOT_ON_THIS_NODE ? CLUSTER_RESOURCE_NOT_ON_THIS_NODE : CLUSTER_RESOURCE_FAILED;
-  if (order->config != NULL)
-    g_variant_lookup (order->config, "RecentlyOnline", "b", &is_recent);
-  g_atomic_int_set (&self->instance.resource->was_recently_online, is_recent);
-  if (order->config != NULL)
-    g_variant_lookup (order->config, "MayOverlap", "b", &may_overlap);
-  g_atomic_int_set (&self->instance.resource->may_overlap, may_overlap);
+  g_atomic_int_set (&self->instance.resource->was_recently_online, has_flag (order, "RecentlyOnline"));
+  g_atomic_int_set (&self->instance.resource->may_overlap, has_flag (order, "MayOverlap"));
+  g_atomic_int_set (&self->instance.resource->is_first_start, has_flag (order, "FirstStart"));
   self->state = CS_RESOURCE_ONLINE_PENDING;
   cs_hosted_begin_pending (self);
   cs_hosted_start_call (self, cs_entry_online, cs_hosted_operated);
@@ -178,16 +183,15 @@ static void
 begin_next (CsHosted *self)
 {
   CsOrder *order = self->next;
-  gboolean is_found = FALSE;
 
-  if (self->state != CS_RESOURCE_ONLINE && order->config != NULL && has_new_names (self, order->config))
+  if (self->state != CS_RESOURCE_ONLINE && order->config != NULL && (has_new_names (self, order->config) || self->instance.handed_back != NULL))
     {
       cs_hosted_start_call (self, cs_entry_close, reopened_cb);
       return;
     }
   self->next = NULL;
   g_clear_pointer (&self->instance.found, g_variant_unref);
-  if (order->config != NULL && is_stopped (self) && g_variant_lookup (order->config, "Found", "b", &is_found) && is_found)
+  if (is_stopped (self) && has_flag (order, "Found"))
     self->instance.found = g_variant_ref (order->config);
   if (order->kind == CS_ORDER_ONLINE)
     begin_online (self, order);
@@ -260,6 +264,8 @@ start_control (CsHosted *self,
                  _("'arbitrate' could take the device away from its owner; send it to the node where the resource is online"));
   else if (control->run == cs_entry_probe && !is_stopped (self) && g_variant_lookup (control->input, "Routine", "b", NULL))
     g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("the resource has started on this node"));
+  else if (g_str_equal (control->verb, CLUSTER_HAND_BACK_VERB) || (self->instance.handed_back != NULL && control->run != cs_entry_probe))
+    cs_hosted_admit_hand_back (self, control);
   else if (self->state != CS_RESOURCE_ONLINE && g_str_equal (control->verb, "reload"))
     g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("the resource is not online on this node"));
   else if (control->run == cs_entry_probe && !is_stopped (self))
@@ -335,6 +341,7 @@ cs_hosted_advance (CsHosted *self)
 {
   CsCall *control;
 
+  cs_hosted_take_back (self);
   cs_hosted_checks_wake (self);
   /* Some role orders are answered without a call. */
   while (self->call == NULL && self->next == NULL && !g_queue_is_empty (&self->role_orders))

@@ -165,6 +165,10 @@ void      cs_hosted_take_migration_progress (CsHosted *self, gint64 now);
 gint64    cs_hosted_tick_migration          (CsHosted *self, gint64 now);
 void      cs_hosted_begin_resume            (CsHosted *self, GVariant *config);
 
+/* cs-hosted-hand-back.c: leaving a resource running */
+void      cs_hosted_admit_hand_back (CsHosted *self, CsCall *control);
+void      cs_hosted_take_back       (CsHosted *self);
+
 /* cs-hosted-orders.c: what clusterd wants */
 void      cs_hosted_take_config     (CsHosted *self, GVariant *config);
 void      cs_hosted_advance         (CsHosted *self);

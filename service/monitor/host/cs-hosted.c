@@ -441,6 +441,7 @@ hosted_clear (gpointer data)
   cs_checkpoints_free (self->instance.checkpoints);
   g_clear_pointer (&self->config, g_variant_unref);
   g_clear_pointer (&self->instance.found, g_variant_unref);
+  g_clear_pointer (&self->instance.handed_back, g_variant_unref);
   g_free (self->instance.refusal);
   g_clear_pointer (&self->started, g_variant_unref);
   g_clear_pointer (&self->next, cs_order_free);

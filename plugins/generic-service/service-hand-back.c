@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <glib/gstdio.h>
+
+#include "service-bus.h"
+#include "service-hand-back.h"
+#include "service-member.h"
+#include "service-order.h"
+#include "service-start.h"
+#include "service-unit.h"
+
+/* Has a file for each adopted unit, with the units whose start at boot was turned off. */
+#define ADOPTED_DIRECTORY CLUSTER_STATE_DIR "-adopted"
+
+static gboolean
+has_install_section (const char *unit)
+{
+  g_autoptr(GVariant) reply = service_bus_call (NULL, NULL, "GetUnitFileState", g_variant_new ("(s)", unit), "(s)", NULL);
+  const char *state = "";
+
+  if (reply != NULL)
+    g_variant_get (reply, "(&s)", &state);
+  return g_str_equal (state, "disabled") || g_str_equal (state, "indirect") || g_str_has_prefix (state, "enabled");
+}
+
+/* Returns the units of @record, or else @unit, as far as they can be enabled. */
+static GStrv
+list_boot_units (const char *record, const char *unit)
+{
+  g_autoptr(GStrvBuilder) units = g_strv_builder_new ();
+  g_autofree char *text = NULL;
+  gboolean has_record = g_file_get_contents (record, &text, NULL, NULL) && g_utf8_validate (text, -1, NULL) && *g_strstrip (text) != '\0';
+  g_auto(GStrv) names = g_strsplit (has_record ? text : unit, "\n", -1);
+
+  for (guint i = 0; names[i] != NULL; i++)
+    if (has_install_section (names[i]))
+      g_strv_builder_add (units, names[i]);
+  return g_strv_builder_end (units);
+}
+
+static gboolean
+enable (char **units, GError **error)
+{
+  g_autoptr(GVariant) enabled = service_bus_call (NULL, NULL, "EnableUnitFiles", g_variant_new ("(^asbb)", units, FALSE, FALSE), NULL, error);
+  g_autoptr(GVariant) reloaded = enabled != NULL ? service_bus_call (NULL, NULL, "Reload", NULL, NULL, error) : NULL;
+
+  return reloaded != NULL;
+}
+
+ClusterResourceResult
+service_hand_back (ClusterResource *resource, GVariant *input, GVariant **output, GError **error)
+{
+  g_autofree char *name = cluster_resource_dup_string (resource, "ServiceName");
+  g_autofree char *unit = service_unit_parse_name (name, error), *record = NULL, *words = NULL;
+  g_autoptr(ServiceMember) member = unit != NULL ? service_member_read (unit, error) : NULL;
+  gboolean is_at_boot = cluster_hand_back_has (input, "at-boot");
+  g_auto(GStrv) units = NULL;
+
+  if (member == NULL)
+    return CLUSTER_RESOURCE_FAILED;
+  record = g_build_filename (ADOPTED_DIRECTORY, unit, NULL);
+  units = list_boot_units (record, member->name);
+  words = g_strjoinv (" ", units);
+  if (!cluster_hand_back_has (input, "plan"))
+    {
+      if (is_at_boot && units[0] != NULL && !enable (units, error))
+        return CLUSTER_RESOURCE_FAILED;
+      g_unlink (record);
+      service_order_forget (member->name);
+      service_start_forget (resource);
+    }
+  if (units[0] == NULL)
+    return cluster_hand_back_add (output, "warnings", _("'%s' cannot be enabled, so it starts after a reboot only if another unit pulls it in"), unit);
+  if (!is_at_boot)
+    return cluster_hand_back_add (output, "warnings", _("it will not start after a reboot, because its storage would be missing. Once that is mounted at boot, run: systemctl enable %s"), words);
+  return cluster_hand_back_add (output, "notes", _("the start at boot is turned on for %s"), words);
+}
