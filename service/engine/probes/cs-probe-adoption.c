@@ -15,12 +15,14 @@
 #include "cs-moves.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
+#include "cs-phrase.h"
 #include "cs-placement-rules.h"
 #include "cs-placement.h"
 #include "cs-presence.h"
 #include "cs-probe-adoption.h"
 #include "cs-probe-state.h"
 #include "cs-run.h"
+#include "cs-traits.h"
 
 /* Keeps a healthy copy from being stopped while it can still be adopted. */
 
@@ -143,6 +145,51 @@ cs_probe_adoption_needs_offline_group (CsEngine *self, CsGroup *group)
         }
     }
   return FALSE;
+}
+
+/* Returns the node with the only copy of a new server that cannot be adopted, or NULL. Once surplus copies have been
+ * told to stop, the last of them does not count. */
+static CsNode *
+find_original (CsEngine *self, CsResource *resource)
+{
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  const CsProbeEntry *entry = cs_probe_get_entry (self, resource);
+  CsNode *found = NULL;
+
+  if (!cs_probe_is_desired (resource) || cs_probe_was_ever_started (resource) || cs_resource_is_started (resource) || entry->is_adoptable || entry->is_rejected
+      || entry->own.rejected_revision != 0 || resource->type == NULL || g_strcmp0 (resource->type->class_name, "network") == 0)
+    return NULL;
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      const CsProbeAnswer *copy = cs_probe_get_copy (self, resource, nodes->pdata[i]);
+
+      if (copy != NULL && copy->result == CS_PROBE_RUNNING && found != NULL)
+        return NULL;
+      if (copy != NULL && copy->result == CS_PROBE_RUNNING)
+        found = nodes->pdata[i];
+    }
+  return found;
+}
+
+/* Such a server might lack its data after a restart on another node or on a new mount, so only an operator stops it.
+ * The copies must have been rated for @owner. Returns why @group may not start, or NULL. */
+CsWhy *
+cs_probe_adoption_guard_original (CsEngine *self, CsGroup *group, const CsNode *owner)
+{
+  gboolean keeps_files = !cs_ownership_is_moving (group);
+
+  for (guint i = 0; i < group->resources->len; i++)
+    keeps_files &= !cs_resource_has_trait (group->resources->pdata[i], CS_TRAIT_MOUNTS);
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsNode *node = find_original (self, group->resources->pdata[i]);
+      const char *name = cs_resource_get_name (group->resources->pdata[i]);
+
+      if (node != NULL && !(node == owner && keeps_files))
+        return cs_why_new (CS_FORMAT (_("the only copy of “%s” runs on node “%s” and cannot be adopted there, and a new one might lack its data"), name, cs_node_get_name (node)),
+                           CS_FORMAT (_("stop it, move its data, and bring the group online again. To stop it, run: cluster resource offline %s"), CS_WORD (name)));
+    }
+  return NULL;
 }
 
 /* Whether the node of @instance could own it if another node gave up its own. */

@@ -30,6 +30,7 @@
 #include "cs-safety.h"
 #include "cs-ties.h"
 #include "cs-timers.h"
+#include "cs-traits.h"
 
 /*
  * Decides from the answers of all nodes whether a group may start. The owner also decides which copies are adopted and
@@ -89,7 +90,7 @@ count_copies (Decision *decision, CsResource *resource)
   return count;
 }
 
-/* A copy that started without its disk or its address must be restarted.
+/* A copy that started without its disk or its address must be restarted, but a new address joins a running server.
  * A provider that cannot be probed gets the benefit of the doubt. Providers were rated before their dependents. */
 static gboolean
 is_provided (CsEngine *self, CsResource *provider, gpointer data)
@@ -105,7 +106,9 @@ is_provided (CsEngine *self, CsResource *provider, gpointer data)
   if (answer == NULL || answer->result == CS_PROBE_SHARED || answer->result == CS_PROBE_UNKNOWN
       || answer->result == CS_PROBE_SKIPPED)
     return TRUE;
-  return entry->pass == self->probes->last_pass && entry->is_adoptable;
+  return (entry->pass == self->probes->last_pass && entry->is_adoptable)
+         || (!cs_probe_was_ever_started (provider) && cs_resource_has_trait (provider, CS_TRAIT_PROVIDES_NO_FILES)
+             && cs_dependencies_hold (self, provider, is_provided, data));
 }
 
 /* Sets is_adoptable of every starting resource for @node. Returns: how many of them can be adopted there */
@@ -205,7 +208,9 @@ reject_copies (Decision *decision)
   CsEngine *self = decision->engine;
 
   rate_node (decision, decision->owner);
-  for (guint i = 0; i < decision->starting->len; i++)
+  decision->why = cs_probe_adoption_guard_original (self, decision->group, decision->owner);
+  decision->is_blocked = decision->is_for_new = decision->why != NULL;
+  for (guint i = 0; i < decision->starting->len && decision->why == NULL; i++)
     {
       CsResource *resource = decision->starting->pdata[i];
       CsProbeEntry *entry = cs_probe_get_entry (self, resource);

@@ -13,6 +13,7 @@
 #include "cs-maintenance.h"
 #include "cs-plan.h"
 #include "cs-presence.h"
+#include "cs-probe-adoption.h"
 #include "cs-probe-decide.h"
 #include "cs-probe-state.h"
 #include "cs-probe-stray.h"
@@ -89,7 +90,13 @@ note_group (CsPlan *plan, CsGroup *group, GPtrArray *nodes)
 {
   g_autoptr(GPtrArray) adopted = g_ptr_array_new ();
   CsNode *adopter = cs_probes_foresee (plan->engine, group, adopted);
+  CsWhy *why = adopter != NULL ? cs_probe_adoption_guard_original (plan->engine, group, adopter) : NULL;
 
+  if (why != NULL)
+    {
+      g_ptr_array_add (plan->notes, cs_why_free_to_text (why));
+      return;
+    }
   for (guint i = 0; i < group->resources->len; i++)
     for (guint j = 0; j < nodes->len; j++)
       {

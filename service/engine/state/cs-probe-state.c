@@ -424,6 +424,8 @@ cs_probes_add_config (CsEngine *self, CsResource *resource, GVariantBuilder *con
   CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
   gboolean has_copy = cs_probes_has_copy (self, resource);
 
+  if (!cs_probe_was_ever_started (resource))
+    cs_dictionary_add (config, "FirstStart", g_variant_new_boolean (TRUE));
   if (entry == NULL || here == NULL || (entry->serial == 0 && !has_copy))
     return;
   if (has_copy)
