@@ -17,6 +17,7 @@
 #include "cluster-resource-health.h"
 #include "mount-choices.h"
 #include "mount-hand-back.h"
+#include "mount-hidden.h"
 #include "mount-nesting.h"
 #include "mount-note.h"
 #include "mount-paths.h"
@@ -240,6 +241,7 @@ mount_it (ClusterResource     *resource,
 {
   g_autoptr(MountEntry) entry = mount_table_find_target (options->mount_point);
   ClusterResourceResult result = CLUSTER_RESOURCE_DONE;
+  g_auto(GStrv) hidden = NULL;
 
   if (entry != NULL && mount_entry_is_of (entry, source->path))
     {
@@ -263,13 +265,17 @@ mount_it (ClusterResource     *resource,
   if (!make_mount_point (options, error) || !check_links (options, error) || !check_covered (options, error))
     return CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
   check_namespace (resource);
+  hidden = mount_hidden_list (resource, options->mount_point);
   cluster_resource_report (resource, G_MAXINT, _("mounting '%s' on '%s'"), source->path, options->mount_point); /* above all of fsck */
   if (!mount_tool_mount (resource, options, source->path, error))
     return CLUSTER_RESOURCE_FAILED;
-  if (mount_nesting_check_hides_nothing (options->mount_point, error))
-    return CLUSTER_RESOURCE_DONE;
-  mount_stop (resource, options, TRUE, NULL);
-  return CLUSTER_RESOURCE_FAILED;
+  if (!mount_nesting_check_hides_nothing (options->mount_point, error))
+    result = CLUSTER_RESOURCE_FAILED;
+  else if (!mount_hidden_check (resource, hidden, error))
+    result = CLUSTER_RESOURCE_NOT_ON_ANY_NODE; /* another node would start without the data too */
+  if (result != CLUSTER_RESOURCE_DONE)
+    mount_stop (resource, options, TRUE, NULL);
+  return result;
 }
 
 static ClusterResourceResult
@@ -374,6 +380,7 @@ static const ClusterPropertySpec properties[] = {
   { "Options", "s", "''", 0, 0, NULL, NULL, RESTART, N_("Comma-separated mount options") },
   { "FsckPolicy", "s", "'auto'", 0, 0, MOUNT_FSCK_POLICIES, NULL, 0, N_("File system check before mounting: as at boot (auto), none (never) or full (force)") },
   { "CreateMountPoint", "b", "true", 0, 0, NULL, NULL, 0, N_("Create the mount point if it does not exist") },
+  { "HideExistingFiles", "b", "false", 0, 0, NULL, NULL, 0, N_("Allow the first mount to hide data in the mount point that the file system lacks") },
   { "KillUsers", "s", "'kill'", 0, 0, MOUNT_KILL_USERS, NULL, 0, N_("How to stop processes that block the unmount: not at all (none), SIGTERM (term), or SIGTERM and then SIGKILL "
                                                                     "(kill)") },
   { "StopTimeoutMs", "u", G_STRINGIFY (MOUNT_STOP_MS), 0, 86400000, NULL, "ms", 0, N_("Time allowed for processes that block the unmount to exit") },
