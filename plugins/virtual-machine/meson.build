@@ -28,6 +28,7 @@ module_sources = files(
   'vm-node.c',
   'vm-open-vswitch.c',
   'vm-ping.c',
+  'vm-places.c',
   'vm-process.c',
   'vm-queues.c',
   'vm-record.c',

@@ -121,7 +121,7 @@ check_network (VmCheck *self, const char *name)
 void
 vm_check_networks (VmCheck *self, const char *text)
 {
-  g_auto(GStrv) networks = vm_xml_list (text, VM_DEVICES "interface[@type='network']/source/@network");
+  g_auto(GStrv) networks = vm_xml_list (text, VM_DEVICES "interface[@type='network']/source/@network | " VM_DEVICES "graphics/listen/@network");
   g_auto(GStrv) filters = vm_xml_list (text, VM_DEVICES "interface/filterref/@filter");
 
   check_links (self, text, VM_DEVICES "interface[@type='bridge']/source/@bridge", TRUE);
@@ -137,4 +137,33 @@ vm_check_networks (VmCheck *self, const char *text)
                         _("the guest needs the network filter “%s”; add it with “virsh nwfilter-define”"), filters[i]);
       g_clear_pointer (&filter, virNWFilterFree);
     }
+}
+
+static gboolean
+can_listen_on (const char *host)
+{
+  g_autoptr(GResolver) resolver = g_resolver_get_default ();
+  g_autolist (GInetAddress) addresses = g_resolver_lookup_by_name (resolver, host, NULL, NULL);
+
+  for (GList *link = addresses; link != NULL; link = link->next)
+    {
+      g_autoptr(GSocket) socket = g_socket_new (g_inet_address_get_family (link->data), G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_DEFAULT, NULL);
+      g_autoptr(GSocketAddress) address = g_inet_socket_address_new (link->data, 0);
+
+      if (socket != NULL && g_socket_bind (socket, address, FALSE, NULL))
+        return TRUE;
+    }
+  /* Only QEMU knows some spellings, such as "0". */
+  return addresses == NULL;
+}
+
+/* VNC, SPICE and serial ports over TCP. The address of a libvirt network is chosen on each node. */
+void
+vm_check_consoles (VmCheck *self, const char *text)
+{
+  g_auto(GStrv) hosts = vm_xml_list (text, VM_DEVICES "graphics[not(listen)]/@listen | " VM_DEVICES "graphics/listen[@type='address']/@address | " VM_DEVICES "*/source[@mode='bind']/@host");
+
+  for (guint i = 0; hosts[i] != NULL; i++)
+    if (*hosts[i] != '\0' && !can_listen_on (hosts[i]))
+      vm_finding_add (self, VM_OBSTACLE, _("a console of the guest listens on %s, which is not an address of this node; change it to 127.0.0.1 with “virsh edit” on the owner, and restart the guest"), hosts[i]);
 }

@@ -8,10 +8,10 @@
 #include "cluster-reach.h"
 #include "vm-check.h"
 #include "vm-disks.h"
+#include "vm-identity.h"
 #include "vm-migration.h"
 #include "vm-xml.h"
 
-#define ZFS_SUPER_MAGIC 0x2fc12fc1
 #define VM_HOOK "/etc/libvirt/hooks/qemu.d/cluster-server"
 
 static const char *
@@ -181,7 +181,10 @@ check_devices (VmCheck *self)
                                           : g_strdup (self->definition);
 
   if (self->is_migration || !get_flag (self->input, "may-be-absent"))
-    vm_check_storage (self, text);
+    {
+      vm_check_storage (self, text);
+      vm_check_consoles (self, text);
+    }
   vm_check_secrets (self, text);
   vm_check_networks (self, text);
 }

@@ -56,6 +56,7 @@ void vm_check_space (VmCheck *self);
 void vm_check_storage (VmCheck *self, const char *text);
 void vm_check_secrets (VmCheck *self, const char *text);
 void vm_check_networks (VmCheck *self, const char *text);
+void vm_check_consoles (VmCheck *self, const char *text);
 void vm_check_machine (VmCheck *self);
 
 /* vm-check.c */

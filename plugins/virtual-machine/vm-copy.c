@@ -8,6 +8,7 @@
 #include "vm-copy.h"
 #include "vm-cpu.h"
 #include "vm-firmware.h"
+#include "vm-places.h"
 #include "vm-xml.h"
 
 /* README.md describes the holder, the stamps and the receipt. */
@@ -355,6 +356,7 @@ vm_copy_take (VmCopy *self, VmFiles files, GError **error)
   vm_record_set (record, "from-backup", NULL);
   if (self->is_active)
     take_hardware (record, self->domain);
+  vm_places_follow (record, self->domain, self->is_active);
   g_ptr_array_add (record->taken, vm_record_build_definition_path (record));
   self->standing = VM_COPY_CURRENT;
   return vm_copy_take_files (record, xml, files, error);

@@ -4,11 +4,13 @@
 #include <fcntl.h>
 #include <gio/gio.h>
 #include <linux/loop.h>
+#include <linux/magic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 #include "vm-identity.h"
@@ -288,6 +290,57 @@ vm_identity_of_path (const char *path)
     }
   close (fd);
   return keys != NULL ? finish (keys) : NULL;
+}
+
+/* Btrfs and ZFS show no device, but derive an ID from their UUID. Cloned nodes share that of the root file system. */
+static void
+add_pool (GPtrArray *keys, const char *directory, const struct stat *info)
+{
+  struct statfs system;
+  struct stat root;
+
+  if (stat (get_root (), &root) == 0 && root.st_dev != info->st_dev && statfs (directory, &system) == 0
+      && ((guint32) system.f_type == BTRFS_SUPER_MAGIC || system.f_type == ZFS_SUPER_MAGIC))
+    add_key (keys, "pool:%x:%x|inode:%" G_GUINT64_FORMAT, (guint) system.f_fsid.__val[0], (guint) system.f_fsid.__val[1], (guint64) info->st_ino);
+}
+
+/* Like vm_identity_of_path(), but the keys still match after a file was restored from a backup, or a DRBD device has
+ * grown. Unlike the rest of this file, it may wait for a file server. */
+char **
+vm_identity_of_place (const char *path)
+{
+  g_auto(GStrv) own = vm_identity_of_path (path);
+  g_autofree char *real = own != NULL ? realpath (path, NULL) : NULL;
+  g_autofree char *directory = real != NULL ? g_path_get_dirname (real) : NULL;
+  g_autoptr(GPtrArray) outer = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr(GRegex) unstable = NULL;
+  gboolean is_nfs = FALSE;
+  GPtrArray *keys;
+  struct stat info;
+
+  if (real == NULL)
+    return NULL;
+  keys = g_ptr_array_new ();
+  for (guint i = 0; own[i] != NULL; i++)
+    {
+      add_key (keys, "%s", own[i]);
+      is_nfs |= g_str_has_prefix (own[i], "nfs:");
+    }
+  if (g_file_test (real, G_FILE_TEST_IS_REGULAR) && stat (directory, &info) == 0)
+    {
+      add_file (outer, info.st_dev, info.st_ino, real);
+      add_pool (outer, directory, &info);
+      add_contained (keys, outer, strrchr (real, '/'));
+    }
+  /* With SMB and FUSE, each client may invent its own inode numbers. */
+  unstable = g_regex_new (is_nfs ? "^(drbd:\\w+):\\d+" : "^(drbd:\\w+|remote):\\d+", 0, 0, NULL);
+  for (guint i = 0; i < keys->len; i++)
+    {
+      g_autofree char *key = keys->pdata[i];
+
+      keys->pdata[i] = g_regex_replace (unstable, key, -1, 0, "\\1", 0, NULL);
+    }
+  return finish (keys);
 }
 
 static void

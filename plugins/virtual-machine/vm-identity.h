@@ -5,6 +5,8 @@
 
 G_BEGIN_DECLS
 
+#define ZFS_SUPER_MAGIC 0x2fc12fc1
+
 /*
  * The keys of a disk say what its name refers to. They are the same on every node that reaches the same storage, and
  * differ for local storage. A key continues that of the storage which contains the disk, after a "|". Nodes of
@@ -12,6 +14,7 @@ G_BEGIN_DECLS
  */
 
 char **vm_identity_of_path (const char *path);
+char **vm_identity_of_place (const char *path);
 char **vm_identity_of_network_disk (const char *protocol, const char *host, const char *port, const char *name);
 gboolean vm_identity_overlaps (const char *const *first, const char *const *second);
 gboolean vm_identity_is_local (const char *key);

@@ -8,6 +8,7 @@
 #include "vm-check.h"
 #include "vm-disks.h"
 #include "vm-migration.h"
+#include "vm-places.h"
 #include "vm-xml.h"
 
 /* All guests of a node share one round of answers, so that the cost does not grow with the square of their number. */
@@ -240,6 +241,8 @@ vm_review (ClusterResource *resource, ClusterReview *review)
     }
   cluster_review_add_problems (review, vm_check_node (&check, "check"), CLUSTER_REVIEW_WARNING);
   add_disks (review, check.disks);
+  if (!cluster_review_is_running (review) && !vm_places_check (resource, state, check.disks, &error))
+    cluster_review_add_obstacle (review, "%s", error->message);
   if (check.definition != NULL)
     review_among_nodes (resource, &check, is_owner);
 }

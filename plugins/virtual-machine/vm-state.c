@@ -8,6 +8,7 @@
 #include "cluster-review-private.h"
 #include "vm-conflict.h"
 #include "vm-firmware.h"
+#include "vm-places.h"
 #include "vm-xml.h"
 
 /* Keeps a guest defined on its owner and nowhere else. README.md has the rules. */
@@ -310,7 +311,10 @@ restore (VmRecord *record, Pass *pass, GError **error)
     return vm_record_commit (record, error) && vm_conflict_check (record, NULL, error);
   is_own = record->generation == 0 && (copy->standing == VM_COPY_CURRENT || copy->saved == NULL);
   record->is_managed = TRUE;
-  if (!define_for_start (copy, error) || !vm_copy_take (copy, VM_FILES_RESTORE | (is_own ? VM_FILES_TRUST : 0), error)
+  if (!define_for_start (copy, error) || !vm_places_admit (record, copy->local->xml, copy->connection, error))
+    return FALSE;
+  vm_places_save (record, copy->domain);
+  if (!vm_copy_take (copy, VM_FILES_RESTORE | (is_own ? VM_FILES_TRUST : 0), error)
       || !commit (copy, error) || !vm_record_confirm (record, error))
     return FALSE;
   pass->domain = g_steal_pointer (&copy->domain);
@@ -324,7 +328,7 @@ prepare_arrival (VmRecord *record, Pass *pass, GError **error)
 {
   g_autoptr(VmCopy) copy = vm_copy_new (record, error);
 
-  if (copy == NULL)
+  if (copy == NULL || !vm_places_admit (record, vm_record_get_text (record, "devices"), copy->connection, error))
     return FALSE;
   if (vm_conflict_note (copy))
     return vm_record_commit (record, error)
@@ -368,6 +372,12 @@ static gboolean
 use_local (VmRecord *record, Pass *pass, GError **error)
 {
   return choose (record, vm_conflict_use_local, error);
+}
+
+static gboolean
+use_disks (VmRecord *record, Pass *pass, GError **error)
+{
+  return vm_places_use_local (record, error);
 }
 
 /* Brings this node up to date for a start. Returns: (nullable): the guest. A conflict is CLUSTER_ERROR_INVALID_STATE */
@@ -427,6 +437,8 @@ vm_control (ClusterResource *resource, const char *verb, GVariant *input, GVaria
   PassFunc choice = is_local ? use_local : use_saved;
   Pass pass = { .node = here };
 
+  if (g_str_equal (verb, "use-disks"))
+    return run (cluster_resource_get_instance (resource), use_disks, &pass, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
   if (!is_local && !g_str_equal (verb, "use-saved"))
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   g_variant_lookup (input, "node", "&s", &pass.node);

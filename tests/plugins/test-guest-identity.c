@@ -109,6 +109,31 @@ START_TEST (storage_is_recognized_on_another_node)
 }
 END_TEST
 
+static char **
+locate_on (const char *node, const char *layout)
+{
+  g_strfreev (identify_on (node, layout));
+  return vm_identity_of_place ("one/disk");
+}
+
+START_TEST (a_restored_file_keeps_its_place)
+{
+  char **first = locate_on ("n1", layouts[_i].first);
+
+  ck_assert_int_eq (g_rename ("other", "one/disk"), 0);
+  ck_assert_int_eq (overlap (first, locate_on ("n2", layouts[_i].second)), layouts[_i].is_same);
+}
+END_TEST
+
+START_TEST (a_grown_drbd_device_keeps_its_place)
+{
+  char **first = locate_on ("n1", "disk drbd1 ''; put drbd1/size 100; top drbd1");
+
+  ck_assert (!overlap (g_strdupv (first), locate_on ("n2", "disk drbd2 ''; put drbd2/size 100; top drbd2")));
+  ck_assert (overlap (first, locate_on ("n3", "disk drbd1 ''; put drbd1/size 200; top drbd1")));
+}
+END_TEST
+
 START_TEST (a_lun_contains_its_volumes_and_files)
 {
   const char *layout = "disk session3/target1:0:0/1:0:0:7/block/a naa.61; "
@@ -153,6 +178,8 @@ main (void)
   tcase_add_checked_fixture (tests, setup, teardown);
   tcase_set_timeout (tests, 60);
   tcase_add_loop_test (tests, storage_is_recognized_on_another_node, 0, G_N_ELEMENTS (layouts));
+  tcase_add_loop_test (tests, a_restored_file_keeps_its_place, 0, G_N_ELEMENTS (layouts));
+  tcase_add_test (tests, a_grown_drbd_device_keeps_its_place);
   tcase_add_test (tests, a_lun_contains_its_volumes_and_files);
   tcase_add_test (tests, links_lead_to_the_same_file);
   tcase_add_test (tests, network_disks_have_several_spellings);
