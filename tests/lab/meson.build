@@ -41,6 +41,9 @@ foreach name : ['redis-by-hand', 'postgresql-recovery', 'postgresql-site', 'post
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1500)
 endforeach
 test('probes', bash, args: [files('test-probes.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
+foreach name : ['hand-back', 'guest-places']
+  test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
+endforeach
 test('site', bash, args: [files('test-site.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('site-outages', bash, args: [files('test-site-outages.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 test('group-dependencies', bash, args: [files('test-group-dependencies.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)

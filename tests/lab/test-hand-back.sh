@@ -1,0 +1,130 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Running servers enter and leave the cluster with their processes and their data.
+#
+#   test-hand-back.sh BUILD_DIRECTORY
+set -euo pipefail
+
+here=$(dirname "$(readlink -f "$0")")
+# shellcheck source=tests/lab/machines.sh
+. "$here/machines.sh"
+open_lab hand-back 2 "$1"
+
+mkdir -p "$tree/opt" "$tree/etc/systemd/system"
+printf '[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n' >"$tree/etc/systemd/system/app@.service"
+printf '#!/bin/sh\necho $$ >/run/talker.pid\nwhile sleep 1; do cat /run/word || true; done\n' >"$tree/opt/talker"
+chmod 755 "$tree/opt/talker"
+
+# expect TEXT NODE COMMAND...: whether it succeeds or not
+expect ()
+{
+  local output
+
+  output=$(on "${@:2}" 2>&1) || true
+  echo "$output"
+  [[ $output == *"$1"* ]] || wrong "${*:3} does not say '$1'"
+}
+add () { on n1 cluster resource create "$1-$2" --group "$1" --type "${@:3}"; }
+keeps_process () { [ "$(process_of_service "$1" "$2")" = "$pid" ] || wrong "$2 on $1 has lost its process"; }
+has_address () { [ -n "$(on "$1" ip -o address show to "$2")" ]; }
+hand_back () { on n1 cluster group delete "$1" --keep-running --yes; }
+
+"$lab" up 2 --tree "$tree"
+make_cluster 2
+on n1 cluster cluster set Detection=relaxed --yes
+
+step "a server keeps its process and its node when it gets an address"
+on n2 systemctl start app@web
+pid=$(process_of_service n2 app@web)
+on n1 cluster group create web
+add web address ip-address Address=10.77.1.80
+add web unit generic-service ServiceName=app@web
+on n1 sh -ec 'cluster resource depend web-unit web-address; cluster online web'
+group_is n1 web online n2
+keeps_process n2 app@web
+
+step "a plan and a refusal change nothing"
+add web talker generic-application CommandLine=/opt/talker
+on n1 cluster online web
+talker=$(on n2 cat /run/talker.pid)
+expect "10.77.1.80/24 will not survive a reboot" n1 cluster group delete web --keep-running --plan
+on n1 sh -ec 'cluster group create user; cluster group depend user web'
+expect user n1 cluster group delete web --keep-running --yes
+on n1 cluster group delete user
+expect "not in maintenance mode" n1 cluster resource control web-unit hand-back
+expect disabled n2 systemctl is-enabled app@web
+
+step "after an interrupted hand-back, the end of maintenance adopts the unit again"
+on n1 cluster maintenance on web
+within 30 on n1 cluster resource control web-unit hand-back
+on n1 cluster maintenance off web
+within 30 on n2 systemctl is-active cluster-order-app:web
+keeps_process n2 app@web
+on n1 cluster resource restart web-unit
+[ "$(process_of_service n2 app@web)" != "$pid" ] || wrong "the cluster does not control the unit"
+pid=$(process_of_service n2 app@web)
+
+step "the group is handed back"
+hand_back web
+web_pid=$pid
+on n2 systemctl is-enabled app@web
+expect disabled n1 systemctl is-enabled app@web
+
+step "a server survives an address that cannot start"
+on n1 systemctl start app@taken
+pid=$(process_of_service n1 app@taken)
+on n1 cluster group create taken
+add taken address ip-address Address=10.77.1.2
+add taken unit generic-service ServiceName=app@taken
+on n1 cluster resource depend taken-unit taken-address
+expect 10.77.1.2 n1 cluster online taken
+keeps_process n1 app@taken
+hand_back taken
+keeps_process n1 app@taken
+
+step "the only copy is not stopped for an empty disk, and the disk does not hide its data"
+on n2 sh -ec 'mkdir /srv/mail; echo hello >/srv/mail/ann; systemctl start app@mail'
+pid=$(process_of_service n2 app@mail)
+on n1 cluster group create mail
+add mail files file-system Device=mail FileSystemType=tmpfs MountPoint=/srv/mail
+add mail unit generic-service ServiceName=app@mail
+on n1 cluster resource depend mail-unit mail-files
+expect "the only copy" n1 cluster online mail
+expect "the only copy" n2 cluster online mail
+keeps_process n2 app@mail
+on n1 cluster offline mail
+expect "the only copy" n1 cluster online mail --plan
+on n1 cluster resource offline mail-unit
+expect "would hide data" n1 cluster online mail
+expect hello n2 cat /srv/mail/ann
+on n1 sh -ec 'cluster resource set mail-files HideExistingFiles=yes; cluster online mail'
+
+step "a unit that needs a mount is not enabled"
+expect "mail /srv/mail tmpfs defaults 0 0" n1 cluster group delete mail --keep-running --yes
+expect disabled n2 systemctl is-enabled app@mail
+
+step "a clone keeps its instances, its roles and the primary's address"
+on n1 cluster group create db --clone --primaries=1
+add db state ocf-agent Agent=ocf:heartbeat:Stateful Parameters=state=/run/db.state
+add db unit generic-service ServiceName=app@db
+add db address ip-address Address=10.77.1.81 PrimaryOnly=yes
+on n1 cluster online db
+primary=$(owner_of n1 db)
+roles=$(on n1 cat /run/db.state; on n2 cat /run/db.state)
+hand_back db
+
+step "everything outlives the cluster's service and its monitors"
+[ -z "$(on n1 cluster group list -g Name)" ] || wrong "a group is left"
+for node in n1 n2; do
+  [ "$(on $node systemctl show --value --property NRestarts clusterd)" = 0 ] || wrong "clusterd has crashed on $node"
+  on $node systemctl stop clusterd 'cluster-resource-monitor@*'
+  on $node sh -ec 'systemctl is-active app@db; systemctl is-enabled app@db'
+done
+pid=$web_pid keeps_process n2 app@web
+has_address n2 10.77.1.80
+has_address "$primary" 10.77.1.81
+[ "$(on n1 cat /run/db.state; on n2 cat /run/db.state)" = "$roles" ] || wrong "the roles have changed"
+on n2 sh -ec 'mountpoint /srv/mail; systemctl is-active app@mail; echo still-talking >/run/word'
+within 30 on n2 journalctl --identifier=web-talker --grep=still-talking
+on n2 kill -0 "$talker"
