@@ -3,3 +3,4 @@ module_sources = files('disk-choices.c', 'disk-defense.c', 'disk-image.c', 'disk
   'disk-topology.c', 'physical-disk.c')
 module_sources += files('disk-paths.c', 'disk-probe.c', 'disk-review.c')
 module_dependencies = [cluster_multipath_dep]
+module_sources += files('disk-verbs.c')

@@ -19,6 +19,7 @@
 #include "disk-reservation.h"
 #include "disk-review.h"
 #include "disk-tool.h"
+#include "disk-verbs.h"
 
 /* One command to the disk while nobody may wait long */
 #define RELEASE_MS 5000
@@ -431,31 +432,6 @@ disk_control (ClusterResource *resource, const char *verb, GVariant *input, GVar
         return CLUSTER_RESOURCE_FAILED;
     }
   return cluster_hand_back_add (output, "warnings", _("nothing keeps other nodes from using '%s' any more, and its name in /dev/cluster will not survive a reboot"), device);
-}
-
-static ClusterResourceResult
-disk_type_control (const char  *type_name,
-                   const char  *verb,
-                   GVariant    *input,
-                   GVariant   **output,
-                   GError     **error)
-{
-  static const struct
-  {
-    const char *verb;
-    ClusterResourceResult (*run) (GVariant *input, GVariant **output, GError **error);
-  } verbs[] = {
-    { "check", disk_choices_check },
-    { "check-paths", disk_paths_check },
-    { CLUSTER_REACH_VERB, cluster_multipath_control_reach },
-    { "choices", disk_choices_list },
-    { "validate", disk_choices_validate },
-  };
-
-  for (gsize i = 0; i < G_N_ELEMENTS (verbs); i++)
-    if (g_str_equal (verb, verbs[i].verb))
-      return verbs[i].run (input, output, error);
-  return CLUSTER_RESOURCE_UNKNOWN_VERB;
 }
 
 #define RESTART CLUSTER_PROPERTY_RESTART

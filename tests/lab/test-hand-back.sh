@@ -10,6 +10,7 @@ here=$(dirname "$(readlink -f "$0")")
 # shellcheck source=tests/lab/machines.sh
 . "$here/machines.sh"
 open_lab hand-back 2 "$1"
+need_file /usr/lib/ocf/resource.d/heartbeat/Stateful resource-agents
 
 mkdir -p "$tree/opt" "$tree/etc/systemd/system"
 printf '[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n' >"$tree/etc/systemd/system/app@.service"
