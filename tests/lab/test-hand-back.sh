@@ -10,7 +10,7 @@ here=$(dirname "$(readlink -f "$0")")
 # shellcheck source=tests/lab/machines.sh
 . "$here/machines.sh"
 open_lab hand-back 2 "$1"
-need_file /usr/lib/ocf/resource.d/heartbeat/Stateful resource-agents
+[ -e /usr/lib/ocf/resource.d/heartbeat/Stateful ] || { echo "needs resource-agents"; exit 77; }
 
 mkdir -p "$tree/opt" "$tree/etc/systemd/system"
 printf '[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n' >"$tree/etc/systemd/system/app@.service"
@@ -94,9 +94,9 @@ on n1 cluster resource depend mail-unit mail-files
 expect "the only copy" n1 cluster online mail
 expect "the only copy" n2 cluster online mail
 keeps_process n2 app@mail
-on n1 cluster offline mail
 expect "the only copy" n1 cluster online mail --plan
-on n1 cluster resource offline mail-unit
+on n1 sh -ec 'cluster offline mail; cluster move mail n2'
+within 30 on n2 sh -c '! systemctl is-active app@mail'
 expect "would hide data" n1 cluster online mail
 expect hello n2 cat /srv/mail/ann
 on n1 sh -ec 'cluster resource set mail-files HideExistingFiles=yes; cluster online mail'

@@ -10,9 +10,12 @@
 #include "cs-followers.h"
 #include "cs-group-links.h"
 #include "cs-object-keys.h"
+#include "cs-ownership.h"
 #include "cs-preemption.h"
+#include "cs-probe-state.h"
 #include "cs-rescue.h"
 #include "cs-ties.h"
+#include "cs-traits.h"
 
 /* Placing a group that would otherwise be down. Unlike a planned move, it may take the room of lower priorities. */
 
@@ -26,14 +29,35 @@ is_with_providers (CsPlacement *placement, CsGroup *group, CsNode *node)
   return why == NULL;
 }
 
+/* Another node would only send the group back to such a copy. */
+static gboolean
+awaits_adoption (CsEngine *engine, CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len && cs_ownership_is_mine (engine, group); i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+
+      if (cs_probes_has_copy (engine, resource) && cs_probe_is_desired (resource) && !cs_probe_was_ever_started (resource)
+          && cs_resource_has_trait (resource, CS_TRAIT_MAY_HAVE_LOCAL_DATA))
+        return cs_probe_get_entry (engine, resource)->is_adoptable;
+    }
+  return FALSE;
+}
+
 /* Like cs_placement_choose(). If no node has free room, it chooses one that can make room. A tie that still has its
  * node moves only to free room. */
 gboolean
 cs_rescue_choose (CsPlacement *placement, CsGroup *group, CsPlaceCase which, const char *from, CsPlace *place)
 {
-  gboolean is_found = cs_placement_choose (placement, group, which, from, place);
   g_autoptr(GPtrArray) tie = NULL;
+  gboolean is_found;
 
+  if (awaits_adoption (placement->engine, group))
+    {
+      *place = (CsPlace){ .why_not = g_strdup (_("a server that is yet to be adopted runs on its node")) };
+      return FALSE;
+    }
+  is_found = cs_placement_choose (placement, group, which, from, place);
   if (cs_placement_get_claim (placement, group) == NULL
       || (is_found && is_with_providers (placement, group, place->node)))
     return is_found;

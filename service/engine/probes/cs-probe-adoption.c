@@ -157,7 +157,7 @@ find_original (CsEngine *self, CsResource *resource)
   CsNode *found = NULL;
 
   if (!cs_probe_is_desired (resource) || cs_probe_was_ever_started (resource) || cs_resource_is_started (resource) || entry->is_adoptable || entry->is_rejected
-      || entry->own.rejected_revision != 0 || resource->type == NULL || g_strcmp0 (resource->type->class_name, "network") == 0)
+      || entry->own.rejected_revision != 0 || !cs_resource_has_trait (resource, CS_TRAIT_MAY_HAVE_LOCAL_DATA))
     return NULL;
   for (guint i = 0; i < nodes->len; i++)
     {
@@ -187,7 +187,7 @@ cs_probe_adoption_guard_original (CsEngine *self, CsGroup *group, const CsNode *
 
       if (node != NULL && !(node == owner && keeps_files))
         return cs_why_new (CS_FORMAT (_("the only copy of “%s” runs on node “%s” and cannot be adopted there, and a new one might lack its data"), name, cs_node_get_name (node)),
-                           CS_FORMAT (_("stop it, move its data, and bring the group online again. To stop it, run: cluster resource offline %s"), CS_WORD (name)));
+                           CS_FORMAT (_("stop it, move its data, and bring the group online again. To stop it, run: cluster offline %s"), CS_WORD (cs_group_get_name (group))));
     }
   return NULL;
 }

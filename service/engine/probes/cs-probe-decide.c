@@ -201,6 +201,14 @@ reject_elsewhere (CsEngine *self, CsResource *resource)
   cs_probe_publish (self, resource);
 }
 
+/* Every node draws this conclusion, because it may follow an operation on the group. */
+static void
+guard_original (Decision *decision, const CsNode *node)
+{
+  decision->why = cs_probe_adoption_guard_original (decision->engine, decision->group, node);
+  decision->is_blocked = decision->is_for_new = decision->why != NULL;
+}
+
 /* The group stays here: every copy must stop, except those on this node that can be adopted. */
 static void
 reject_copies (Decision *decision)
@@ -208,8 +216,7 @@ reject_copies (Decision *decision)
   CsEngine *self = decision->engine;
 
   rate_node (decision, decision->owner);
-  decision->why = cs_probe_adoption_guard_original (self, decision->group, decision->owner);
-  decision->is_blocked = decision->is_for_new = decision->why != NULL;
+  guard_original (decision, decision->owner);
   for (guint i = 0; i < decision->starting->len && decision->why == NULL; i++)
     {
       CsResource *resource = decision->starting->pdata[i];
@@ -382,6 +389,8 @@ decide (Decision *decision, gboolean has_copies)
     {
       if (decision->owner != NULL && decision->owner->is_local)
         decide_as_owner (decision);
+      else if (decision->owner != NULL && group->state == CS_GROUP_BLOCKED)
+        guard_original (decision, cs_probes_foresee (self, group, NULL));
       if (decision->why == NULL)
         find_obstacles (decision);
     }
@@ -430,7 +439,7 @@ cs_probes_look_at_group (CsEngine *self, CsGroup *group)
   g_ptr_array_unref (decision.nodes);
 }
 
-/* For a plan: adds the resources whose known copies would be adopted to @adopted. Returns: (nullable): their node */
+/* Adds the resources whose known copies would be adopted to @adopted (nullable). Returns: (nullable): their node */
 CsNode *
 cs_probes_foresee (CsEngine *self, CsGroup *group, GPtrArray *adopted)
 {
@@ -450,7 +459,7 @@ cs_probes_foresee (CsEngine *self, CsGroup *group, GPtrArray *adopted)
     is_up |= cs_probes_is_running (self, ordered->pdata[i]);
   node = is_up ? decision.owner : choose_node (&decision);
   rate_node (&decision, node);
-  for (guint i = 0; i < starting->len; i++)
+  for (guint i = 0; adopted != NULL && i < starting->len; i++)
     if (cs_probe_get_entry (self, starting->pdata[i])->is_adoptable)
       g_ptr_array_add (adopted, starting->pdata[i]);
   return node;
