@@ -250,7 +250,10 @@ share_control (ClusterResource *resource, const char *verb, GVariant *input, GVa
 {
   if (!g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
-  return cluster_hand_back_add (output, "warnings", _("the share will not survive a reboot. To keep it, move its definition from %s to smb.conf"), SHARE_FILES_DIRECTORY);
+  return cluster_hand_back_add (
+    output, "warnings",
+    _("the share will not survive a reboot. To keep it, move its definition from %s to smb.conf"),
+       SHARE_FILES_DIRECTORY);
 }
 
 static ClusterResourceResult

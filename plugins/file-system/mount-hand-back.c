@@ -23,7 +23,11 @@ dup_lasting_source (const char *device)
 
 /* /etc/fstab is left to the administrator, because a wrong line there can stop the node from booting. */
 ClusterResourceResult
-mount_hand_back_control (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error)
+mount_hand_back_control (ClusterResource *resource,
+                         const char *verb,
+                         GVariant *input,
+                         GVariant **output,
+                         GError **error)
 {
   g_autoptr(MountOptions) options = NULL;
   g_autofree char *source = NULL, *target = NULL;
@@ -37,6 +41,9 @@ mount_hand_back_control (ClusterResource *resource, const char *verb, GVariant *
   target = mnt_mangle (options->mount_point);
   if (!cluster_hand_back_has (input, "plan"))
     mount_note_remove (resource);
-  return cluster_hand_back_add (output, "warnings", _("the mount will not survive a reboot. To keep it, add this line to /etc/fstab on this node: %s %s %s %s 0 0"),
-    source, target, *options->type != '\0' ? options->type : "auto", *options->options != '\0' ? options->options : "defaults");
+  return cluster_hand_back_add (
+    output, "warnings",
+    _("the mount will not survive a reboot. To keep it, add this line to /etc/fstab on this node: %s %s %s %s 0 0"),
+       source, target, *options->type != '\0' ? options->type : "auto",
+       *options->options != '\0' ? options->options : "defaults");
 }

@@ -5,6 +5,10 @@
 
 G_BEGIN_DECLS
 
-ClusterResourceResult mount_hand_back_control (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error);
+ClusterResourceResult mount_hand_back_control (ClusterResource *resource,
+                                               const char *verb,
+                                               GVariant *input,
+                                               GVariant **output,
+                                               GError **error);
 
 G_END_DECLS

@@ -42,7 +42,8 @@ has_data (const char *path, guint *n_entries)
 GStrv
 mount_hidden_list (ClusterResource *resource, const char *mount_point)
 {
-  gboolean is_checked = g_atomic_int_get (&resource->is_first_start) && !cluster_resource_get_boolean (resource, "HideExistingFiles");
+  gboolean is_checked =
+    g_atomic_int_get (&resource->is_first_start) && !cluster_resource_get_boolean (resource, "HideExistingFiles");
   g_autoptr(GDir) entries = is_checked ? g_dir_open (mount_point, 0, NULL) : NULL;
   g_autoptr(GStrvBuilder) paths = g_strv_builder_new ();
   const char *name;
@@ -69,7 +70,9 @@ mount_hidden_check (ClusterResource *resource, char **paths, GError **error)
       example = g_filename_display_name (paths[i]);
   if (2 * n_missing <= g_strv_length (paths))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_EMPTY,
-    _("the mount would hide data that the file system lacks, such as '%s'; copy the data to it, or run: cluster resource set %s HideExistingFiles=yes"), example, name);
+  g_set_error (
+    error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_EMPTY,
+    _("the mount would hide data that the file system lacks, such as '%s'; copy the data to it, or run: cluster resource set %s HideExistingFiles=yes"),
+      example, name);
   return FALSE;
 }

@@ -17,7 +17,8 @@
 static gboolean
 has_install_section (const char *unit)
 {
-  g_autoptr(GVariant) reply = service_bus_call (NULL, NULL, "GetUnitFileState", g_variant_new ("(s)", unit), "(s)", NULL);
+  g_autoptr(GVariant) reply =
+               service_bus_call (NULL, NULL, "GetUnitFileState", g_variant_new ("(s)", unit), "(s)", NULL);
   const char *state = "";
 
   if (reply != NULL)
@@ -31,7 +32,8 @@ list_boot_units (const char *record, const char *unit)
 {
   g_autoptr(GStrvBuilder) units = g_strv_builder_new ();
   g_autofree char *text = NULL;
-  gboolean has_record = g_file_get_contents (record, &text, NULL, NULL) && g_utf8_validate (text, -1, NULL) && *g_strstrip (text) != '\0';
+  gboolean has_record =
+    g_file_get_contents (record, &text, NULL, NULL) && g_utf8_validate (text, -1, NULL) && *g_strstrip (text) != '\0';
   g_auto(GStrv) names = g_strsplit (has_record ? text : unit, "\n", -1);
 
   for (guint i = 0; names[i] != NULL; i++)
@@ -43,7 +45,8 @@ list_boot_units (const char *record, const char *unit)
 static gboolean
 enable (char **units, GError **error)
 {
-  g_autoptr(GVariant) enabled = service_bus_call (NULL, NULL, "EnableUnitFiles", g_variant_new ("(^asbb)", units, FALSE, FALSE), NULL, error);
+  g_autoptr(GVariant) enabled = service_bus_call (NULL, NULL, "EnableUnitFiles",
+                                                   g_variant_new ("(^asbb)", units, FALSE, FALSE), NULL, error);
   g_autoptr(GVariant) reloaded = enabled != NULL ? service_bus_call (NULL, NULL, "Reload", NULL, NULL, error) : NULL;
 
   return reloaded != NULL;
@@ -72,8 +75,13 @@ service_hand_back (ClusterResource *resource, GVariant *input, GVariant **output
       service_start_forget (resource);
     }
   if (units[0] == NULL)
-    return cluster_hand_back_add (output, "warnings", _("'%s' cannot be enabled, so it starts after a reboot only if another unit pulls it in"), unit);
+    return cluster_hand_back_add (
+      output, "warnings",
+      _("'%s' cannot be enabled, so it starts after a reboot only if another unit pulls it in"), unit);
   if (!is_at_boot)
-    return cluster_hand_back_add (output, "warnings", _("it will not start after a reboot, because its storage would be missing. Once that is mounted at boot, run: systemctl enable %s"), words);
+    return cluster_hand_back_add (
+      output, "warnings",
+      _("it will not start after a reboot, because its storage would be missing. Once that is mounted at boot, run: systemctl enable %s"),
+        words);
   return cluster_hand_back_add (output, "notes", _("the start at boot is turned on for %s"), words);
 }

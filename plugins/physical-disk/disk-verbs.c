@@ -8,11 +8,7 @@
 #include "disk-verbs.h"
 
 ClusterResourceResult
-disk_type_control (const char  *type_name,
-                   const char  *verb,
-                   GVariant    *input,
-                   GVariant   **output,
-                   GError     **error)
+disk_type_control (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
   static const struct
   {

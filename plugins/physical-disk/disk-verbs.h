@@ -5,6 +5,7 @@
 
 G_BEGIN_DECLS
 
-ClusterResourceResult disk_type_control (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error);
+ClusterResourceResult
+disk_type_control (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error);
 
 G_END_DECLS

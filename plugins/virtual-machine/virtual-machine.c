@@ -78,7 +78,10 @@ hand_back (VmGuest *guest, GVariant *input, GVariant **output, GError **error)
     }
   if (is_at_boot)
     return cluster_hand_back_add (output, "notes", _("libvirt's autostart is turned on for the guest"));
-  return cluster_hand_back_add (output, "warnings", _("the guest will not start after a reboot. Once its storage is available at boot, run: virsh autostart %s"), virDomainGetName (domain));
+  return cluster_hand_back_add (
+    output, "warnings",
+    _("the guest will not start after a reboot. Once its storage is available at boot, run: virsh autostart %s"),
+       virDomainGetName (domain));
 }
 
 static ClusterResourceResult

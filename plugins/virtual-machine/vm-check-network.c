@@ -121,7 +121,8 @@ check_network (VmCheck *self, const char *name)
 void
 vm_check_networks (VmCheck *self, const char *text)
 {
-  g_auto(GStrv) networks = vm_xml_list (text, VM_DEVICES "interface[@type='network']/source/@network | " VM_DEVICES "graphics/listen/@network");
+  g_auto(GStrv) networks = vm_xml_list (text, VM_DEVICES "interface[@type='network']/source/@network | " VM_DEVICES
+                                                          "graphics/listen/@network");
   g_auto(GStrv) filters = vm_xml_list (text, VM_DEVICES "interface/filterref/@filter");
 
   check_links (self, text, VM_DEVICES "interface[@type='bridge']/source/@bridge", TRUE);
@@ -147,7 +148,8 @@ can_listen_on (const char *host)
 
   for (GList *link = addresses; link != NULL; link = link->next)
     {
-      g_autoptr(GSocket) socket = g_socket_new (g_inet_address_get_family (link->data), G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_DEFAULT, NULL);
+      g_autoptr(GSocket) socket = g_socket_new (g_inet_address_get_family (link->data), G_SOCKET_TYPE_STREAM,
+                                                 G_SOCKET_PROTOCOL_DEFAULT, NULL);
       g_autoptr(GSocketAddress) address = g_inet_socket_address_new (link->data, 0);
 
       if (socket != NULL && g_socket_bind (socket, address, FALSE, NULL))
@@ -161,9 +163,14 @@ can_listen_on (const char *host)
 void
 vm_check_consoles (VmCheck *self, const char *text)
 {
-  g_auto(GStrv) hosts = vm_xml_list (text, VM_DEVICES "graphics[not(listen)]/@listen | " VM_DEVICES "graphics/listen[@type='address']/@address | " VM_DEVICES "*/source[@mode='bind']/@host");
+  g_auto(GStrv) hosts = vm_xml_list (text, VM_DEVICES "graphics[not(listen)]/@listen | " VM_DEVICES
+                                                       "graphics/listen[@type='address']/@address | " VM_DEVICES
+                                                       "*/source[@mode='bind']/@host");
 
   for (guint i = 0; hosts[i] != NULL; i++)
     if (*hosts[i] != '\0' && !can_listen_on (hosts[i]))
-      vm_finding_add (self, VM_OBSTACLE, _("a console of the guest listens on %s, which is not an address of this node; change it to 127.0.0.1 with “virsh edit” on the owner, and restart the guest"), hosts[i]);
+      vm_finding_add (
+        self, VM_OBSTACLE,
+        _("a console of the guest listens on %s, which is not an address of this node; change it to 127.0.0.1 with “virsh edit” on the owner, and restart the guest"),
+          hosts[i]);
 }

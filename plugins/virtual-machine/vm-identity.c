@@ -301,7 +301,8 @@ add_pool (GPtrArray *keys, const char *directory, const struct stat *info)
 
   if (stat (get_root (), &root) == 0 && root.st_dev != info->st_dev && statfs (directory, &system) == 0
       && ((guint32) system.f_type == BTRFS_SUPER_MAGIC || system.f_type == ZFS_SUPER_MAGIC))
-    add_key (keys, "pool:%x:%x|inode:%" G_GUINT64_FORMAT, (guint) system.f_fsid.__val[0], (guint) system.f_fsid.__val[1], (guint64) info->st_ino);
+    add_key (keys, "pool:%x:%x|inode:%" G_GUINT64_FORMAT, (guint) system.f_fsid.__val[0],
+             (guint) system.f_fsid.__val[1], (guint64) info->st_ino);
 }
 
 /* Like vm_identity_of_path(), but the keys still match after a file was restored from a backup, or a DRBD device has

@@ -57,7 +57,8 @@ save_devices (VmRecord *record, const char *devices, virConnect *connection, gbo
       if (is_compared (disk) && (known == NULL || replaces))
         keys = vm_identity_of_place (disk->path);
       if (keys != NULL && keys[0] != NULL)
-        g_variant_builder_add (&places, "{s(s^as)}", disk->name, cluster_resource_get_node_name (record->guest->resource), keys);
+        g_variant_builder_add (&places, "{s(s^as)}", disk->name,
+                               cluster_resource_get_node_name (record->guest->resource), keys);
       else if (known != NULL)
         g_variant_builder_add (&places, "{s*}", disk->name, known);
     }
@@ -86,7 +87,8 @@ vm_places_follow (VmRecord *record, virDomain *domain, gboolean is_active)
   if (devices == NULL)
     return;
   sources = g_strjoinv ("\n", names);
-  if (vm_record_set (record, "places-sources", g_variant_new_string (sources)) || (is_active && !vm_record_is_here (record, "places-node")))
+  if (vm_record_set (record, "places-sources", g_variant_new_string (sources))
+      || (is_active && !vm_record_is_here (record, "places-node")))
     save_devices (record, devices, virDomainGetConnect (domain), is_active);
   if (is_active)
     vm_record_set_text (record, "places-node", node);
@@ -118,11 +120,13 @@ vm_places_check (ClusterResource *resource, GVariant *state, const GPtrArray *di
       const VmDisk *disk = disks->pdata[i];
       g_autofree const char **keys = NULL;
 
-      if (!is_compared (disk) || !g_variant_lookup (places, disk->name, "(&s^a&s)", &node, &keys) || g_str_equal (node, here) || is_at (disk, keys))
+      if (!is_compared (disk) || !g_variant_lookup (places, disk->name, "(&s^a&s)", &node, &keys)
+          || g_str_equal (node, here) || is_at (disk, keys))
         continue;
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
+      g_set_error (
+        error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
         _("“%s” on this node is not the disk that the guest has on node “%s”; use shared storage. If it is the same disk, set CompareDisks=no. To continue from this copy, run: cluster resource control %s use-disks --node=%s"),
-        disk->name, node, name, here);
+          disk->name, node, name, here);
       return FALSE;
     }
   return TRUE;

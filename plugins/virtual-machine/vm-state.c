@@ -314,8 +314,8 @@ restore (VmRecord *record, Pass *pass, GError **error)
   if (!define_for_start (copy, error) || !vm_places_admit (record, copy->local->xml, copy->connection, error))
     return FALSE;
   vm_places_save (record, copy->domain);
-  if (!vm_copy_take (copy, VM_FILES_RESTORE | (is_own ? VM_FILES_TRUST : 0), error)
-      || !commit (copy, error) || !vm_record_confirm (record, error))
+  if (!vm_copy_take (copy, VM_FILES_RESTORE | (is_own ? VM_FILES_TRUST : 0), error) || !commit (copy, error)
+      || !vm_record_confirm (record, error))
     return FALSE;
   pass->domain = g_steal_pointer (&copy->domain);
   return TRUE;
@@ -438,7 +438,8 @@ vm_control (ClusterResource *resource, const char *verb, GVariant *input, GVaria
   Pass pass = { .node = here };
 
   if (g_str_equal (verb, "use-disks"))
-    return run (cluster_resource_get_instance (resource), use_disks, &pass, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
+    return run (cluster_resource_get_instance (resource), use_disks, &pass, error) ? CLUSTER_RESOURCE_DONE
+                                                                                   : CLUSTER_RESOURCE_FAILED;
   if (!is_local && !g_str_equal (verb, "use-saved"))
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   g_variant_lookup (input, "node", "&s", &pass.node);

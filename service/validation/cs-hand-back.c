@@ -111,7 +111,8 @@ answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer
 static void
 call (HandBack *self, const Copy *copy, const char *method, GVariant *parameters, GVariant *options, Step next)
 {
-  g_autoptr(CsRequest) request = cs_request_new (copy != NULL ? CS_OBJECT_RESOURCE : CS_OBJECT_GROUP, copy != NULL ? copy->id : self->request->object_id,
+  g_autoptr(CsRequest) request = cs_request_new (
+    copy != NULL ? CS_OBJECT_RESOURCE : CS_OBJECT_GROUP, copy != NULL ? copy->id : self->request->object_id,
     copy != NULL ? "org.cluster.Resource" : "org.cluster.Group", method, parameters, options, answered_cb, self);
 
   g_clear_pointer (&self->result, g_variant_unref);
@@ -128,9 +129,10 @@ static void
 fail (HandBack *self)
 {
   if (self->is_maintained)
-    cs_request_return_new_error (self->request, CLUSTER_ERROR_FAILED,
+    cs_request_return_new_error (
+      self->request, CLUSTER_ERROR_FAILED,
       _("%s. Group “%s” is now in maintenance mode. Repeat the command, or keep the group with: cluster maintenance off %s"),
-      self->error->message, self->name, CS_WORD (self->name));
+        self->error->message, self->name, CS_WORD (self->name));
   else
     cs_request_return_error (self->request, self->error);
 }
@@ -146,20 +148,26 @@ add_copy (HandBack *self, CsResource *resource)
     return TRUE;
   if (!node->is_up && resource->state != CS_RESOURCE_OFFLINE)
     g_set_error (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_NODE_DOWN,
-                 _("“%s” may be running on node “%s”, which is unreachable. Try again when it is up"), name, cs_node_get_name (node));
-  else if (cs_ownership_is_moving (resource->group) || (resource->state != CS_RESOURCE_ONLINE && !cs_resource_state_is_down (resource->state)))
-    g_set_error (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("“%s” is starting, stopping or moving. Try again when that has finished"), name);
+                 _("“%s” may be running on node “%s”, which is unreachable. Try again when it is up"), name,
+                    cs_node_get_name (node));
+  else if (cs_ownership_is_moving (resource->group)
+           || (resource->state != CS_RESOURCE_ONLINE && !cs_resource_state_is_down (resource->state)))
+    g_set_error (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+                 _("“%s” is starting, stopping or moving. Try again when that has finished"), name);
   else if (resource->is_role)
     return TRUE;
   else if (resource->state == CS_RESOURCE_ONLINE)
     {
-      Copy copy = { g_strdup (definition->id), g_strdup (definition->path), g_strdup (name), g_strdup (node->path), g_strdup (cs_node_get_name (node)) };
+      Copy copy = { g_strdup (definition->id), g_strdup (definition->path), g_strdup (name), g_strdup (node->path),
+                    g_strdup (cs_node_get_name (node)) };
 
       /* Replicas come first. */
       g_ptr_array_insert (self->copies, resource->is_replica ? 0 : -1, g_memdup2 (&copy, sizeof copy));
     }
   else
-    g_ptr_array_add (self->warnings, g_strdup_printf (_("“%s” is not online on node “%s”, so its start at boot is not restored"), name, cs_node_get_name (node)));
+    g_ptr_array_add (self->warnings,
+                     g_strdup_printf (_("“%s” is not online on node “%s”, so its start at boot is not restored"), name,
+                                         cs_node_get_name (node)));
   return self->error == NULL;
 }
 
@@ -170,7 +178,8 @@ has_storage (const CsGroup *group)
     {
       const CsResource *resource = group->resources->pdata[i];
 
-      if (cs_resource_has_trait (resource, CS_TRAIT_MOUNTS) || (resource->type != NULL && g_strcmp0 (resource->type->class_name, "storage") == 0))
+      if (cs_resource_has_trait (resource, CS_TRAIT_MOUNTS)
+          || (resource->type != NULL && g_strcmp0 (resource->type->class_name, "storage") == 0))
         return TRUE;
     }
   return FALSE;
@@ -189,7 +198,9 @@ examine_providers (HandBack *self, CsGroup *group)
 
       self->is_at_boot &= !has_storage (provider);
       if (provider != NULL)
-        g_ptr_array_add (self->warnings, g_strdup_printf (_("Group “%s” stays in the cluster, and may move or stop without “%s”"), cs_group_get_name (provider), self->name));
+        g_ptr_array_add (self->warnings,
+                         g_strdup_printf (_("Group “%s” stays in the cluster, and may move or stop without “%s”"),
+                                             cs_group_get_name (provider), self->name));
     }
 }
 
@@ -240,7 +251,8 @@ return_plan (HandBack *self)
   GVariant *plan = g_variant_new_parsed (
     "{'steps': %v, 'notes': %v, 'warnings': %v, 'duration-ms': <@u 0>, 'interruption-ms': <@a{su} {}>, "
     "'unmeasured': <@as []>, 'moves': <@aa{sv} []>, 'revision': <%t>}",
-    g_variant_new_array (G_VARIANT_TYPE ("(sossu)"), (GVariant **) self->steps->pdata, self->steps->len), pack (self->notes), pack (self->warnings), cs_model_get_revision (self->model));
+    g_variant_new_array (G_VARIANT_TYPE ("(sossu)"), (GVariant **) self->steps->pdata, self->steps->len),
+    pack (self->notes), pack (self->warnings), cs_model_get_revision (self->model));
 
   cs_request_return (self->request, g_variant_new_parsed ("(objectpath '/', {'plan': %v})", plan));
 }
@@ -298,11 +310,14 @@ after_control (HandBack *self)
       g_ptr_array_remove_index (self->copies, 0);
     }
   else if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
-    g_set_error (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
+    g_set_error (
+      &self->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
       _("“%s” cannot be left running on node “%s”: %s. If it has run since before an upgrade, restart or move it once. Otherwise, take it offline first"),
-      copy->name, copy->node, error->message);
-  else if (!self->is_maintained || !g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY) || ++self->retries > RETRIES_MAX)
-    g_set_error (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("“%s” cannot be left running on node “%s”: %s"), copy->name, copy->node, error->message);
+        copy->name, copy->node, error->message);
+  else if (!self->is_maintained || !g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY)
+           || ++self->retries > RETRIES_MAX)
+    g_set_error (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+                 _("“%s” cannot be left running on node “%s”: %s"), copy->name, copy->node, error->message);
   if (self->error != NULL)
     fail (self);
   else
@@ -315,8 +330,10 @@ ask_next (HandBack *self)
   const Copy *copy = self->copies->len > 0 ? self->copies->pdata[0] : NULL;
 
   if (copy != NULL)
-    call (self, copy, "Control", g_variant_new_parsed ("('hand-back', {'plan': <%b>, 'at-boot': <%b>})", !self->is_maintained, self->is_at_boot),
-          g_variant_new_parsed ("{'node': <%o>, 'timeout-ms': <%u>}", copy->node_path, CONTROL_TIMEOUT_MS), after_control);
+    call (
+      self, copy, "Control",
+      g_variant_new_parsed ("('hand-back', {'plan': <%b>, 'at-boot': <%b>})", !self->is_maintained, self->is_at_boot),
+      g_variant_new_parsed ("{'node': <%o>, 'timeout-ms': <%u>}", copy->node_path, CONTROL_TIMEOUT_MS), after_control);
   else if (self->is_maintained)
     call (self, NULL, "Delete", g_variant_new ("()"), g_variant_new_parsed ("{'handed-back': <true>}"), after_deletion);
   else if (!self->request->plan)
@@ -348,6 +365,8 @@ cs_hand_back_begin (CsModel *model, CsRequest *request, CsForwardHandle carry_ou
   self->steps = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   self->notes = g_ptr_array_new_with_free_func (g_free);
   self->warnings = g_ptr_array_new_with_free_func (g_free);
-  call (self, NULL, "Delete", g_variant_new ("()"),
-        g_variant_new_parsed ("{'handed-back': <true>, 'plan': <true>, 'expect-revision': <%t>}", request->expect_revision), ask_all);
+  call (
+    self, NULL, "Delete", g_variant_new ("()"),
+    g_variant_new_parsed ("{'handed-back': <true>, 'plan': <true>, 'expect-revision': <%t>}", request->expect_revision),
+    ask_all);
 }

@@ -130,54 +130,6 @@ START_TEST (a_copy_on_a_paused_node_is_stopped)
 }
 END_TEST
 
-static void
-begin_with_traits (const char *traits)
-{
-  g_autofree char *type = g_strdup_printf ("{'Name': <'app'>, 'Module': <'/app.so'>, 'CanProbe': <true>, 'Traits': <{'MayHaveLocalData': 'true'%s}>}", traits);
-
-  begin ();
-  team_add_type (team, type);
-  team_stray (team, 2, "web-1", CS_PROBE_RUNNING);
-}
-
-START_TEST (the_only_copy_with_data_stops_only_on_request)
-{
-  begin_with_traits ("");
-  ck_assert_fine (team_do (team, 3, "group:web", "Online", NULL, NULL));
-  team_run (team, 3000);
-  ck_assert_int_eq (team_job (team)->state, CS_JOB_FAILED);
-  ck_assert_uint_eq (count_orders (CS_ORDER_OFFLINE) + count_orders (CS_ORDER_ONLINE), 0);
-  ck_assert (plan_says ("Online", "the only copy of “web-1” runs on node “n2”"));
-  ask ("group:web", "Offline", 1000);
-  ask ("group:web", "Online", 1000);
-  assert_runs_once ("n1");
-}
-END_TEST
-
-START_TEST (the_last_of_two_copies_is_not_the_only_one)
-{
-  begin_with_traits ("");
-  team_stray (team, 3, "web-1", CS_PROBE_RUNNING);
-  ask ("group:web", "Online", 1000);
-  ck_assert_int_eq (team_job (team)->state, CS_JOB_DONE);
-  assert_runs_once ("n1");
-}
-END_TEST
-
-START_TEST (a_copy_keeps_its_node_while_its_new_address_fails)
-{
-  begin_with_traits (", 'ProvidesNoFiles': 'true'");
-  g_hash_table_add (team->nodes[1].broken, g_strdup ("web-0"));
-  ask ("group:web", "Online", 20000);
-  ck_assert_int_eq (team_job (team)->state, CS_JOB_FAILED);
-  ck_assert (!team_has_event (team, "failover", "web"));
-  g_hash_table_remove_all (team->nodes[1].broken);
-  ask ("group:web", "Online", 1000);
-  assert_runs_once ("n2");
-  ck_assert_uint_eq (team->adoptions, 1);
-}
-END_TEST
-
 START_TEST (dependents_stop_first)
 {
   begin ();
@@ -508,9 +460,6 @@ main (void)
     two_copies_are_both_stopped_before_the_start,
     a_copy_without_its_provider_is_restarted,
     a_copy_on_a_paused_node_is_stopped,
-    the_only_copy_with_data_stops_only_on_request,
-    the_last_of_two_copies_is_not_the_only_one,
-    a_copy_keeps_its_node_while_its_new_address_fails,
     dependents_stop_first,
     a_node_that_boots_stops_its_copy,
     a_rebooted_owner_stops_its_copy_before_the_group_starts,

@@ -3,7 +3,7 @@
 
 #include "team-check.h"
 
-/* What a restarted service knows about the stray copies of an unreachable node. */
+/* What a restarted service knows about the stray copies of an unreachable node, and the copies that may have the only data. */
 
 static void
 ask (const char *object, const char *method, guint ms)
@@ -73,10 +73,65 @@ START_TEST (a_copy_that_has_stopped_is_not_remembered)
 }
 END_TEST
 
+static void
+begin_with_traits (const char *traits)
+{
+  g_autofree char *type = g_strdup_printf (
+    "{'Name': <'app'>, 'Module': <'/app.so'>, 'CanProbe': <true>, 'Traits': <{'MayHaveLocalData': 'true'%s}>}", traits);
+
+  team = team_new (3);
+  team->has_probes = TRUE;
+  team_start_all (team);
+  team_make (team, "web", 2);
+  team_add_type (team, type);
+  team_stray (team, 2, "web-1", CS_PROBE_RUNNING);
+}
+
+START_TEST (the_only_copy_with_data_stops_only_on_request)
+{
+  begin_with_traits ("");
+  ck_assert_fine (team_do (team, 3, "group:web", "Online", NULL, NULL));
+  team_run (team, 3000);
+  ck_assert_int_eq (team_job (team)->state, CS_JOB_FAILED);
+  ck_assert (team_has_stray (team, 2, "web-1"));
+  ck_assert_runs_on ("web-0", "");
+  ask ("group:web", "Offline", 1000);
+  ask ("group:web", "Online", 1000);
+  ck_assert_runs_on ("web-1", "n1");
+}
+END_TEST
+
+START_TEST (the_last_of_two_copies_is_not_the_only_one)
+{
+  begin_with_traits ("");
+  team_stray (team, 3, "web-1", CS_PROBE_RUNNING);
+  ask ("group:web", "Online", 1000);
+  ck_assert_int_eq (team_job (team)->state, CS_JOB_DONE);
+  ck_assert_runs_on ("web-1", "n1");
+}
+END_TEST
+
+START_TEST (a_copy_keeps_its_node_while_its_new_address_fails)
+{
+  begin_with_traits (", 'ProvidesNoFiles': 'true'");
+  g_hash_table_add (team->nodes[1].broken, g_strdup ("web-0"));
+  ask ("group:web", "Online", 20000);
+  ck_assert_int_eq (team_job (team)->state, CS_JOB_FAILED);
+  ck_assert (!team_has_event (team, "failover", "web"));
+  g_hash_table_remove_all (team->nodes[1].broken);
+  ask ("group:web", "Online", 1000);
+  ck_assert_runs_on ("web-1", "n2");
+  ck_assert_uint_eq (team->adoptions, 1);
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = {
+    the_only_copy_with_data_stops_only_on_request,
+    the_last_of_two_copies_is_not_the_only_one,
+    a_copy_keeps_its_node_while_its_new_address_fails,
     a_copy_on_an_unreachable_node_outlasts_the_other_services,
     a_copy_that_has_stopped_is_not_remembered,
   };

@@ -118,7 +118,8 @@ hand_back db
 step "everything outlives the cluster's service and its monitors"
 [ -z "$(on n1 cluster group list -g Name)" ] || wrong "a group is left"
 for node in n1 n2; do
-  [ "$(on $node systemctl show --value --property NRestarts clusterd)" = 0 ] || wrong "clusterd has crashed on $node"
+  # The one restart followed "cluster create" or "cluster join".
+  [ "$(on $node systemctl show --value --property NRestarts clusterd)" = 1 ] || wrong "clusterd has crashed on $node"
   on $node systemctl stop clusterd 'cluster-resource-monitor@*'
   on $node sh -ec 'systemctl is-active app@db; systemctl is-enabled app@db'
 done

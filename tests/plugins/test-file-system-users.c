@@ -10,6 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cluster-resource-private.h"
 #include "mount-fixture.h"
 
 /* Who keeps a file system from being unmounted, and what becomes of them. */
@@ -345,6 +346,39 @@ START_TEST (who_uses_a_folder_of_a_longer_name_is_left_alone)
 }
 END_TEST
 
+static const struct
+{
+  const char *in_directory, *on_disk, *properties;
+  gboolean is_first_start, is_mounted;
+} coverings[] = {
+  { "echo mail >ann", ":", "", TRUE, FALSE },
+  { "echo mail >ann", "echo other >readme", "", TRUE, FALSE },
+  { "mkdir ann; echo mail >ann/1", "mkdir ann", "", TRUE, FALSE },
+  { "echo mail >ann; echo 1 >pid", "echo newer mail >ann", "", TRUE, TRUE },
+  { "mkdir ann; touch ann/lock", ":", "", TRUE, TRUE },
+  { "echo mail >ann", ":", ", 'HideExistingFiles': <true>", TRUE, TRUE },
+  { "echo mail >ann", ":", "", FALSE, TRUE },
+};
+
+START_TEST (the_first_mount_hides_no_data)
+{
+  g_autoptr(ModuleHost) host = fixture_new_host (coverings[_i].properties);
+
+  fixture_bring_online (host);
+  ck_assert (fixture_run ("cd %s && { %s; }", fixture.mount_point, coverings[_i].on_disk));
+  fixture_take_offline (host);
+  ck_assert (fixture_run ("cd %s && { %s; }", fixture.mount_point, coverings[_i].in_directory));
+  module_host_get_resource (host)->is_first_start = coverings[_i].is_first_start;
+  if (coverings[_i].is_mounted)
+    fixture_bring_online (host);
+  else
+    fixture_fail_online (host, CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "/ann'; copy the data");
+  ck_assert_int_eq (fixture_is_mounted (), coverings[_i].is_mounted);
+  fixture_take_offline (host);
+  ck_assert (fixture_run ("cd %s && rm -r ann && rm -f pid", fixture.mount_point));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -364,6 +398,7 @@ main (void)
   tcase_add_test (tests, users_are_asked_and_then_killed);
   tcase_add_test (tests, what_uses_the_files_below_is_not_covered);
   tcase_add_test (tests, a_container_with_the_same_path_is_left_alone);
+  tcase_add_loop_test (tests, the_first_mount_hides_no_data, 0, G_N_ELEMENTS (coverings));
   tcase_add_test (tests, users_are_spared);
   tcase_add_test (tests, users_are_only_asked);
   tcase_add_test (tests, terminate_kills_at_once);

@@ -34,39 +34,6 @@ START_TEST (it_comes_and_goes)
 }
 END_TEST
 
-static const struct
-{
-  const char *in_directory, *on_disk, *properties;
-  gboolean is_first_start, is_mounted;
-} coverings[] = {
-  { "echo mail >ann", ":", "", TRUE, FALSE },
-  { "echo mail >ann", "echo other >readme", "", TRUE, FALSE },
-  { "mkdir ann; echo mail >ann/1", "mkdir ann", "", TRUE, FALSE },
-  { "echo mail >ann; echo 1 >pid", "echo newer mail >ann", "", TRUE, TRUE },
-  { "mkdir ann; touch ann/lock", ":", "", TRUE, TRUE },
-  { "echo mail >ann", ":", ", 'HideExistingFiles': <true>", TRUE, TRUE },
-  { "echo mail >ann", ":", "", FALSE, TRUE },
-};
-
-START_TEST (the_first_mount_hides_no_data)
-{
-  g_autoptr(ModuleHost) host = fixture_new_host (coverings[_i].properties);
-
-  fixture_bring_online (host);
-  ck_assert (fixture_run ("cd %s && { %s; }", fixture.mount_point, coverings[_i].on_disk));
-  fixture_take_offline (host);
-  ck_assert (fixture_run ("cd %s && { %s; }", fixture.mount_point, coverings[_i].in_directory));
-  module_host_get_resource (host)->is_first_start = coverings[_i].is_first_start;
-  if (coverings[_i].is_mounted)
-    fixture_bring_online (host);
-  else
-    fixture_fail_online (host, CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "/ann'; copy the data");
-  ck_assert_int_eq (fixture_is_mounted (), coverings[_i].is_mounted);
-  fixture_take_offline (host);
-  ck_assert (fixture_run ("cd %s && rm -r ann && rm -f pid", fixture.mount_point));
-}
-END_TEST
-
 START_TEST (a_vanished_mount_is_an_event)
 {
   g_autoptr(ModuleHost) host = fixture_new_host ("");
@@ -481,7 +448,6 @@ main (void)
   tcase_add_checked_fixture (tests, fixture_renew, NULL);
   tcase_set_timeout (tests, 30);
   tcase_add_test (tests, it_comes_and_goes);
-  tcase_add_loop_test (tests, the_first_mount_hides_no_data, 0, G_N_ELEMENTS (coverings));
   tcase_add_test (tests, a_vanished_mount_is_an_event);
   tcase_add_test (tests, a_file_system_that_becomes_read_only_has_failed);
   tcase_add_test (tests, an_error_of_the_disk_is_found);

@@ -37,8 +37,8 @@ awaits_adoption (CsEngine *engine, CsGroup *group)
     {
       CsResource *resource = group->resources->pdata[i];
 
-      if (cs_probes_has_copy (engine, resource) && cs_probe_is_desired (resource) && !cs_probe_was_ever_started (resource)
-          && cs_resource_has_trait (resource, CS_TRAIT_MAY_HAVE_LOCAL_DATA))
+      if (cs_probes_has_copy (engine, resource) && cs_probe_is_desired (resource)
+          && !cs_probe_was_ever_started (resource) && cs_resource_has_trait (resource, CS_TRAIT_MAY_HAVE_LOCAL_DATA))
         return cs_probe_get_entry (engine, resource)->is_adoptable;
     }
   return FALSE;

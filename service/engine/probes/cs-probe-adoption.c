@@ -156,8 +156,9 @@ find_original (CsEngine *self, CsResource *resource)
   const CsProbeEntry *entry = cs_probe_get_entry (self, resource);
   CsNode *found = NULL;
 
-  if (!cs_probe_is_desired (resource) || cs_probe_was_ever_started (resource) || cs_resource_is_started (resource) || entry->is_adoptable || entry->is_rejected
-      || entry->own.rejected_revision != 0 || !cs_resource_has_trait (resource, CS_TRAIT_MAY_HAVE_LOCAL_DATA))
+  if (!cs_probe_is_desired (resource) || cs_probe_was_ever_started (resource) || cs_resource_is_started (resource)
+      || entry->is_adoptable || entry->is_rejected || entry->own.rejected_revision != 0
+      || !cs_resource_has_trait (resource, CS_TRAIT_MAY_HAVE_LOCAL_DATA))
     return NULL;
   for (guint i = 0; i < nodes->len; i++)
     {
@@ -186,8 +187,12 @@ cs_probe_adoption_guard_original (CsEngine *self, CsGroup *group, const CsNode *
       const char *name = cs_resource_get_name (group->resources->pdata[i]);
 
       if (node != NULL && !(node == owner && keeps_files))
-        return cs_why_new (CS_FORMAT (_("the only copy of “%s” runs on node “%s” and cannot be adopted there, and a new one might lack its data"), name, cs_node_get_name (node)),
-                           CS_FORMAT (_("stop it, move its data, and bring the group online again. To stop it, run: cluster offline %s"), CS_WORD (cs_group_get_name (group))));
+        return cs_why_new (CS_FORMAT (
+          _("the only copy of “%s” runs on node “%s” and cannot be adopted there, and a new one might lack its data"),
+             name, cs_node_get_name (node)),
+          CS_FORMAT (
+            _("stop it, move its data, and bring the group online again. To stop it, run: cluster offline %s"),
+               CS_WORD (cs_group_get_name (group))));
     }
   return NULL;
 }

@@ -24,8 +24,9 @@
 static gboolean
 call_systemd (GDBusConnection *bus, const char *method, GVariant *arguments, GUnixFDList *fds, GError **error)
 {
-  g_autoptr(GVariant) reply = g_dbus_connection_call_with_unix_fd_list_sync (bus, "org.freedesktop.systemd1", "/org/freedesktop/systemd1", "org.freedesktop.systemd1.Manager",
-    method, arguments, NULL, G_DBUS_CALL_FLAGS_NONE, CALL_TIMEOUT_MS, fds, NULL, NULL, error);
+  g_autoptr(GVariant) reply = g_dbus_connection_call_with_unix_fd_list_sync (
+    bus, "org.freedesktop.systemd1", "/org/freedesktop/systemd1", "org.freedesktop.systemd1.Manager", method, arguments,
+    NULL, G_DBUS_CALL_FLAGS_NONE, CALL_TIMEOUT_MS, fds, NULL, NULL, error);
 
   return reply != NULL;
 }
@@ -40,10 +41,14 @@ start_reader (GDBusConnection *bus, ClusterResource *resource, int fd, GError **
   if (fd < 0)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot open the output of its processes"));
   return fd >= 0 && g_unix_fd_list_append (fds, fd, error) == 0
-         && call_systemd (bus, "StartTransientUnit",
-              g_variant_new_parsed ("(%s, 'fail', [('StandardInputFileDescriptor', <handle 0>), ('StandardOutput', <'journal'>), ('SyslogIdentifier', <%s>), "
-                "('DefaultDependencies', <false>), ('CollectMode', <'inactive-or-failed'>), "
-                "('ExecStart', <[('/bin/cat', ['cat'], true)]>)], @a(sa(sv)) [])", unit, cluster_resource_get_name (resource)), fds, error);
+         && call_systemd (
+           bus, "StartTransientUnit",
+           g_variant_new_parsed (
+             "(%s, 'fail', [('StandardInputFileDescriptor', <handle 0>), ('StandardOutput', <'journal'>), ('SyslogIdentifier', <%s>), "
+             "('DefaultDependencies', <false>), ('CollectMode', <'inactive-or-failed'>), "
+             "('ExecStart', <[('/bin/cat', ['cat'], true)]>)], @a(sa(sv)) [])",
+             unit, cluster_resource_get_name (resource)),
+           fds, error);
 }
 
 static gboolean
@@ -75,15 +80,21 @@ move_processes (GDBusConnection *bus, ClusterResource *resource, const char *sco
 
       if (pids->len == 0)
         return TRUE;
-      list = g_variant_ref_sink (g_variant_new_fixed_array (G_VARIANT_TYPE_UINT32, pids->data, pids->len, sizeof (pid_t)));
+      list =
+        g_variant_ref_sink (g_variant_new_fixed_array (G_VARIANT_TYPE_UINT32, pids->data, pids->len, sizeof (pid_t)));
       g_clear_error (&problem);
       if (!call_systemd (bus, "AttachProcessesToUnit", g_variant_new ("(ss@au)", scope, "", list), NULL, NULL))
         call_systemd (bus, "StartTransientUnit",
-          g_variant_new_parsed ("(%s, 'fail', [('PIDs', %v), ('Description', <%s>), ('Delegate', <true>), ('TasksMax', <%t>), "
-            "('After', <['network.target', 'local-fs.target', 'remote-fs.target']>), "
-            "('CollectMode', <'inactive-or-failed'>)], @a(sa(sv)) [])", scope, list, cluster_resource_get_name (resource), G_MAXUINT64), NULL, &problem);
+                      g_variant_new_parsed (
+                        "(%s, 'fail', [('PIDs', %v), ('Description', <%s>), ('Delegate', <true>), ('TasksMax', <%t>), "
+                        "('After', <['network.target', 'local-fs.target', 'remote-fs.target']>), "
+                        "('CollectMode', <'inactive-or-failed'>)], @a(sa(sv)) [])",
+                        scope, list, cluster_resource_get_name (resource), G_MAXUINT64),
+                      NULL, &problem);
     }
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("systemd did not take over its processes: %s"), problem != NULL ? problem->message : g_strerror (ETIMEDOUT));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+               _("systemd did not take over its processes: %s"),
+                  problem != NULL ? problem->message : g_strerror (ETIMEDOUT));
   return FALSE;
 }
 
@@ -94,13 +105,17 @@ release_processes (CsCall *call, gboolean is_plan)
   g_autofree char *scope = g_strdup_printf ("handed-back-%.16s.scope", cluster_resource_get_id (resource));
   g_autoptr(GDBusConnection) bus = NULL;
 
-  if (geteuid () != 0 || cluster_process_cgroup_get_kind () == CLUSTER_PROCESS_CGROUP_NONE || !g_file_test ("/run/systemd/system", G_FILE_TEST_IS_DIR))
-    g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("its processes can leave the cluster only if systemd runs their resource monitor as root"));
+  if (geteuid () != 0 || cluster_process_cgroup_get_kind () == CLUSTER_PROCESS_CGROUP_NONE
+      || !g_file_test ("/run/systemd/system", G_FILE_TEST_IS_DIR))
+    g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+                         _("its processes can leave the cluster only if systemd runs their resource monitor as root"));
   else
     bus = g_bus_get_sync (G_BUS_TYPE_SYSTEM, NULL, &call->error);
-  if (bus == NULL || is_plan || !forward_output (bus, resource, &call->error) || !move_processes (bus, resource, scope, &call->error))
+  if (bus == NULL || is_plan || !forward_output (bus, resource, &call->error)
+      || !move_processes (bus, resource, scope, &call->error))
     return;
-  cluster_hand_back_add (&call->output, "notes", _("its processes log to the journal. To stop them, run: systemctl stop %s"), scope);
+  cluster_hand_back_add (&call->output, "notes",
+                         _("its processes log to the journal. To stop them, run: systemctl stop %s"), scope);
   g_variant_ref_sink (call->output);
 }
 

@@ -14,10 +14,13 @@
 void
 cs_hosted_admit_hand_back (CsHosted *self, CsCall *control)
 {
-  if (self->state != CS_RESOURCE_ONLINE || self->migration.is_unsettled || !g_str_equal (control->verb, CLUSTER_HAND_BACK_VERB))
-    g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _("the resource is not online on this node"));
+  if (self->state != CS_RESOURCE_ONLINE || self->migration.is_unsettled
+      || !g_str_equal (control->verb, CLUSTER_HAND_BACK_VERB))
+    g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+                 _("the resource is not online on this node"));
   else if (!self->is_maintained && !cluster_hand_back_has (control->input, "plan"))
-    g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("the resource is not in maintenance mode"));
+    g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
+                 _("the resource is not in maintenance mode"));
   else
     control->run = cs_entry_hand_back;
 }
@@ -29,12 +32,14 @@ cs_hosted_take_back (CsHosted *self)
   g_autoptr(CsOrder) waiting = NULL;
   GVariantDict config;
 
-  if (self->call != NULL || self->instance.handed_back == NULL || self->is_maintained || self->state != CS_RESOURCE_ONLINE || self->is_closing)
+  if (self->call != NULL || self->instance.handed_back == NULL || self->is_maintained
+      || self->state != CS_RESOURCE_ONLINE || self->is_closing)
     return;
   waiting = g_steal_pointer (&self->next);
   g_variant_dict_init (&config, self->config);
   g_variant_dict_insert (&config, "Found", "b", TRUE);
-  self->next = cs_order_new (waiting != NULL ? waiting->kind : CS_ORDER_ONLINE, self->instance.resource->id, waiting != NULL ? waiting->run : self->run, g_variant_dict_end (&config));
+  self->next = cs_order_new (waiting != NULL ? waiting->kind : CS_ORDER_ONLINE, self->instance.resource->id,
+                             waiting != NULL ? waiting->run : self->run, g_variant_dict_end (&config));
   self->state = CS_RESOURCE_OFFLINE;
   cs_hosted_unwatch (self);
   cs_hosted_drop_sources (self);
