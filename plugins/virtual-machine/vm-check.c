@@ -10,6 +10,7 @@
 #include "vm-disks.h"
 #include "vm-identity.h"
 #include "vm-migration.h"
+#include "vm-places.h"
 #include "vm-xml.h"
 
 #define VM_HOOK "/etc/libvirt/hooks/qemu.d/cluster-server"
@@ -171,6 +172,20 @@ check_departure (VmCheck *self, gboolean is_source)
     add_bond (self, g_strdup (_("the guest cannot migrate live while it has snapshots; see “virsh snapshot-list”")));
 }
 
+/* For the plan of a migration. A review knows its node and resource, and makes this check itself. */
+static void
+check_places (VmCheck *self)
+{
+  g_autofree char *difference = NULL;
+  gboolean is_compared = TRUE;
+
+  g_variant_lookup (self->input, "CompareDisks", "b", &is_compared);
+  if (self->is_migration && is_compared)
+    difference = vm_places_find_difference (self->input, self->disks, "");
+  if (difference != NULL)
+    vm_finding_add (self, VM_OBSTACLE, "%s", difference);
+}
+
 /* A migration needs the devices of the running guest, which may differ from those of its next start. */
 static void
 check_devices (VmCheck *self)
@@ -239,6 +254,7 @@ check_hypervisor (VmCheck *self, gboolean is_source)
     return;
   vm_check_space (self);
   check_devices (self);
+  check_places (self);
   vm_check_machine (self);
   check_local_definition (self);
 }

@@ -105,31 +105,42 @@ is_at (const VmDisk *disk, const char *const *saved)
   return keys == NULL; /* a missing disk is reported elsewhere */
 }
 
-/* Fails if one of @disks (nullable) is not the disk that another node has saved under its name in @state. */
-gboolean
-vm_places_check (ClusterResource *resource, GVariant *state, const GPtrArray *disks, GError **error)
+/* Describes the first of @disks (nullable) that is not what a node other than @here has saved under its name in @state.
+ * Returns NULL if there is none. */
+char *
+vm_places_find_difference (GVariant *state, const GPtrArray *disks, const char *here)
 {
   g_autoptr(GVariant) places = g_variant_lookup_value (state, "places", G_VARIANT_TYPE (PLACES_TYPE));
-  g_autofree char *name = g_shell_quote (cluster_resource_get_name (resource));
-  const char *here = cluster_resource_get_node_name (resource), *node;
 
-  if (places == NULL || disks == NULL || !cluster_resource_get_boolean (resource, "CompareDisks"))
-    return TRUE;
-  for (guint i = 0; i < disks->len; i++)
+  for (guint i = 0; places != NULL && disks != NULL && i < disks->len; i++)
     {
       const VmDisk *disk = disks->pdata[i];
       g_autofree const char **keys = NULL;
+      const char *node;
 
-      if (!is_compared (disk) || !g_variant_lookup (places, disk->name, "(&s^a&s)", &node, &keys)
-          || g_str_equal (node, here) || is_at (disk, keys))
-        continue;
-      g_set_error (
-        error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-        _("“%s” on this node is not the disk that the guest has on node “%s”; use shared storage. If it is the same disk, set CompareDisks=no. To continue from this copy, run: cluster resource control %s use-disks --node=%s"),
-          disk->name, node, name, here);
-      return FALSE;
+      if (is_compared (disk) && g_variant_lookup (places, disk->name, "(&s^a&s)", &node, &keys)
+          && !g_str_equal (node, here) && !is_at (disk, keys))
+        return g_strdup_printf (_("“%s” on this node is not the disk that the guest has on node “%s”"), disk->name,
+                                   node);
     }
-  return TRUE;
+  return NULL;
+}
+
+/* Fails if there is such a difference on this node. */
+gboolean
+vm_places_check (ClusterResource *resource, GVariant *state, const GPtrArray *disks, GError **error)
+{
+  const char *here = cluster_resource_get_node_name (resource);
+  g_autofree char *name = g_shell_quote (cluster_resource_get_name (resource)), *difference = NULL;
+
+  if (cluster_resource_get_boolean (resource, "CompareDisks"))
+    difference = vm_places_find_difference (state, disks, here);
+  if (difference != NULL)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
+                 _("%s; use shared storage. If it is the same disk, set CompareDisks=no. To continue from this "
+        "copy, run: cluster resource control %s use-disks --node=%s"),
+                    difference, name, here);
+  return difference == NULL;
 }
 
 /* The same for the disks of @xml (nullable), before a start or an incoming migration. */

@@ -9,6 +9,7 @@ G_BEGIN_DECLS
 
 void vm_places_save (VmRecord *record, virDomain *domain);
 void vm_places_follow (VmRecord *record, virDomain *domain, gboolean is_active);
+char *vm_places_find_difference (GVariant *state, const GPtrArray *disks, const char *here);
 gboolean vm_places_check (ClusterResource *resource, GVariant *state, const GPtrArray *disks, GError **error);
 gboolean vm_places_admit (VmRecord *record, const char *xml, virConnect *connection, GError **error);
 gboolean vm_places_use_local (VmRecord *record, GError **error);

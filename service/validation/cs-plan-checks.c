@@ -196,19 +196,22 @@ advance (Review *self)
 static GVariant *
 build_input (CsModel *model, CsResource *guest)
 {
-  static const char *const keys[] = { "definition", "cpu", "devices" };
+  static const char *const keys[] = { "definition", "cpu", "devices", "places" };
   GVariant *state = cs_saved_state_look_up (model, guest->id, NULL);
   GVariantDict input = G_VARIANT_DICT_INIT (NULL);
   GHashTableIter iter;
   gpointer name, value;
-  const char *text;
 
   g_hash_table_iter_init (&iter, guest->private_properties);
   while (g_hash_table_iter_next (&iter, &name, &value))
     g_variant_dict_insert_value (&input, name, value);
   for (guint i = 0; state != NULL && i < G_N_ELEMENTS (keys); i++)
-    if (g_variant_lookup (state, keys[i], "&s", &text))
-      g_variant_dict_insert (&input, keys[i], "s", text);
+    {
+      g_autoptr(GVariant) saved = g_variant_lookup_value (state, keys[i], NULL);
+
+      if (saved != NULL)
+        g_variant_dict_insert_value (&input, keys[i], saved);
+    }
   g_variant_dict_insert (&input, "may-be-absent", "b",
                          guest->expression != NULL || cs_group_links_has_any (model, guest->group));
   return g_variant_dict_end (&input);

@@ -3,7 +3,8 @@
 
 #include "team-check.h"
 
-/* What a restarted service knows about the stray copies of an unreachable node, and the copies that may have the only data. */
+/* What a restarted service knows about the stray copies of an unreachable node, and the copies that may have the only
+ * data. */
 
 static void
 ask (const char *object, const char *method, guint ms)
@@ -129,10 +130,8 @@ int
 main (void)
 {
   const TTest *const tests[] = {
-    the_only_copy_with_data_stops_only_on_request,
-    the_last_of_two_copies_is_not_the_only_one,
-    a_copy_keeps_its_node_while_its_new_address_fails,
-    a_copy_on_an_unreachable_node_outlasts_the_other_services,
+    the_only_copy_with_data_stops_only_on_request,     the_last_of_two_copies_is_not_the_only_one,
+    a_copy_keeps_its_node_while_its_new_address_fails, a_copy_on_an_unreachable_node_outlasts_the_other_services,
     a_copy_that_has_stopped_is_not_remembered,
   };
 

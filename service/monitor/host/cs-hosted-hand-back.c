@@ -24,23 +24,3 @@ cs_hosted_admit_hand_back (CsHosted *self, CsCall *control)
   else
     control->run = cs_entry_hand_back;
 }
-
-/* If the group stays in the cluster after all, its resource is treated like a copy that a probe has found. */
-void
-cs_hosted_take_back (CsHosted *self)
-{
-  g_autoptr(CsOrder) waiting = NULL;
-  GVariantDict config;
-
-  if (self->call != NULL || self->instance.handed_back == NULL || self->is_maintained
-      || self->state != CS_RESOURCE_ONLINE || self->is_closing)
-    return;
-  waiting = g_steal_pointer (&self->next);
-  g_variant_dict_init (&config, self->config);
-  g_variant_dict_insert (&config, "Found", "b", TRUE);
-  self->next = cs_order_new (waiting != NULL ? waiting->kind : CS_ORDER_ONLINE, self->instance.resource->id,
-                             waiting != NULL ? waiting->run : self->run, g_variant_dict_end (&config));
-  self->state = CS_RESOURCE_OFFLINE;
-  cs_hosted_unwatch (self);
-  cs_hosted_drop_sources (self);
-}

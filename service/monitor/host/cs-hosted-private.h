@@ -167,7 +167,6 @@ void      cs_hosted_begin_resume            (CsHosted *self, GVariant *config);
 
 /* cs-hosted-hand-back.c: leaving a resource running */
 void      cs_hosted_admit_hand_back (CsHosted *self, CsCall *control);
-void      cs_hosted_take_back       (CsHosted *self);
 
 /* cs-hosted-orders.c: what clusterd wants */
 void      cs_hosted_take_config     (CsHosted *self, GVariant *config);
@@ -197,6 +196,7 @@ void      cs_hosted_fail            (CsHosted              *self,
 void      cs_hosted_fail_now        (CsHosted              *self,
                                      const char            *message);
 void      cs_hosted_enter_online    (CsHosted              *self);
+void      cs_hosted_take_back       (CsHosted *self);
 
 const char      *cs_hosted_get_text     (GVariant   *config,
                                          const char *key);

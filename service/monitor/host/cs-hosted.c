@@ -463,3 +463,23 @@ cs_hosted_unref (CsHosted *self)
 {
   g_atomic_rc_box_release_full (self, hosted_clear);
 }
+
+/* When maintenance ends, a resource that was handed back is treated like a copy that a probe has found. */
+void
+cs_hosted_take_back (CsHosted *self)
+{
+  g_autoptr(CsOrder) waiting = NULL;
+  GVariantDict config;
+
+  if (self->call != NULL || self->instance.handed_back == NULL || self->is_maintained
+      || self->state != CS_RESOURCE_ONLINE || self->is_closing)
+    return;
+  waiting = g_steal_pointer (&self->next);
+  g_variant_dict_init (&config, self->config);
+  g_variant_dict_insert (&config, "Found", "b", TRUE);
+  self->next = cs_order_new (waiting != NULL ? waiting->kind : CS_ORDER_ONLINE, self->instance.resource->id,
+                             waiting != NULL ? waiting->run : self->run, g_variant_dict_end (&config));
+  self->state = CS_RESOURCE_OFFLINE;
+  cs_hosted_unwatch (self);
+  cs_hosted_drop_sources (self);
+}
