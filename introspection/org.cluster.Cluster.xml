@@ -273,6 +273,66 @@
     </method>
 
     <!--
+      ListCandidates:
+      @options: `node` (o): the node to look at instead of this one
+      @candidates: for each: `unit` (s), `description` (s), `members` (as: the units that belong to it) and `listeners`
+        (aa{sv}: `protocol` (s: tcp, udp or unix), `address` (s) and `port` (u))
+
+      Lists the running systemd units of a node that Adopt could take over: those that listen on a socket, and those in
+      /etc/systemd. Since 0.5; needs protocol level 6.
+    -->
+    <method name="ListCandidates">
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="candidates" type="aa{sv}" direction="out"/>
+    </method>
+
+    <!--
+      Adopt:
+      @units: 1 to 16 systemd units that run on the node
+      @options: the common options (see org.cluster.Cluster); `node` (o): where the units run, if not on this node;
+        `group` (s): the name of the new group; `addresses` (as): virtual IP addresses, each with an optional /PREFIX;
+        `data` (as): the mount points of shared disks, and "none" if each node keeps its own copy of all other data;
+        `check` (s): the health check of the first unit, or "none"; `clone` (b); `harmless-copies` (b);
+        `copy-configuration` (b); `with` (o): a group to follow; `primary` (b): follow the primary of that group
+      @job: always `/`
+      @result: `plan` (a{sv}); after an adoption also `revision` (t) and `object` (o), the group
+
+      Inspects the units, creates a group for them and brings it online without restarting them. It returns when the
+      group is online, or fails after it has undone its changes, so allow several minutes. A repeated call is refused,
+      whatever its `request-id` is. The caller must be allowed to configure and to operate.
+
+      The plan has `steps` (a(sossu)), `warnings` (as), `lacks` (aa{sv}: `node`, `message` and `command`) and `refusals`
+      (aa{sv}: `message`, and the `option` that it is about, or "units"). Unless the units themselves are refused, it
+      also has `group` (s), `node` (s), `may-be-harmless` (b: `harmless-copies` would enable a failover) and `units`
+      (aa{sv}: `unit`, `description`, `resource` and `check` (s); `packages`, `configuration`, `users` and `data` (as);
+      `listeners` as in ListCandidates).
+
+      With the option `plan`, a refusal is no error, so a wizard can repeat the call until none is left. Otherwise the
+      first refusal is the error InvalidState. Since 0.5; needs protocol level 6.
+    -->
+    <method name="Adopt">
+      <arg name="units" type="as" direction="in"/>
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
+      AdoptGuests:
+      @options: the common options (see org.cluster.Cluster)
+      @job: always `/`
+      @result: `plan` (a{sv}) as for Adopt, with one step for each guest; `revision` (t)
+
+      Like Adopt, for all libvirt guests of all nodes that are not in the cluster yet. Each gets a group with its name,
+      on its node, which is online if the guest runs. Since 0.5; needs protocol level 6.
+    -->
+    <method name="AdoptGuests">
+      <arg name="options" type="a{sv}" direction="in"/>
+      <arg name="job" type="o" direction="out"/>
+      <arg name="result" type="a{sv}" direction="out"/>
+    </method>
+
+    <!--
       CreateResourceType:
       @name: the type name that the module uses
       @display_name: the name to show to users

@@ -72,7 +72,7 @@ static const Option options[] = {
   { "destroy", 0, AT (destroy), CLI_OPTION_DESTROY, NULL, N_("Also delete the group's resources, which must be offline") },
   { "keep-running", 0, AT (keep_running), CLI_OPTION_DESTROY, NULL, N_("Also delete the group's resources, but leave them running outside the cluster") },
   { "same-node", 0, AT (same_node), CLI_OPTION_DEPENDENCY, NULL, N_("Run the group on the same node as the provider") },
-  { "primary", 0, AT (primary), CLI_OPTION_DEPENDENCY, NULL, N_("Depend on the primary of a clone") },
+  { "primary", 0, AT (primary), CLI_OPTION_DEPENDENCY | CLI_OPTION_ADOPT, NULL, N_("Depend on the primary of a clone") },
   { "optional", 0, AT (optional), CLI_OPTION_DEPENDENCY, NULL, N_("Only order starts and stops; the group also runs without the provider") },
   { "start-only", 0, AT (start_only), CLI_OPTION_DEPENDENCY, NULL, N_("Require the provider only to start; keep running when it stops") },
   { "for-primary", 0, AT (for_primary), CLI_OPTION_DEPENDENCY, NULL, N_("Apply the dependency to the clone's primary instead of its instances") },
@@ -124,8 +124,15 @@ static const Option options[] = {
                                                                      "Set by “cluster join”") },
   { "speaks", 0, AT (speaks), CLI_OPTION_CLOCK, N_("LEVEL/VERSION"), N_("The new node's protocol level and version, for "
                                                                         "a compatibility check. Set by “cluster join”") },
-  { "clone", 0, AT (clone), CLI_OPTION_CLONE, N_("[=COUNT]"), N_("Run the group on every eligible node, or on COUNT nodes") },
+  { "clone", 0, AT (clone), CLI_OPTION_CLONE | CLI_OPTION_ADOPT, N_("[=COUNT]"), N_("Run the group on every eligible node, or on COUNT nodes") },
   { "primaries", 0, AT (primaries), CLI_OPTION_CLONE, N_("N"), N_("Promote N instances of the clone to primary") },
+  { "data", 0, AT (data), CLI_OPTION_ADOPT, N_("none|DIRECTORY"),
+    N_("Let each node keep its own data, or move the shared disk that is mounted on DIRECTORY. Can be repeated"), TRUE },
+  { "check", 0, AT (check), CLI_OPTION_ADOPT, N_("CHECK"), N_("Use this URL or command as the first unit's health check, or “none”") },
+  { "with", 0, AT (with), CLI_OPTION_ADOPT, N_("GROUP"), N_("Run on the node of this group or, with --primary, of its primary") },
+  { "harmless-copies", 0, AT (harmless_copies), CLI_OPTION_ADOPT, NULL, N_("Two copies may run at once, so fail over without fencing") },
+  { "copy-configuration", 0, AT (copy_configuration), CLI_OPTION_ADOPT, NULL, N_("Copy the configuration to the other nodes") },
+  { "guests", 0, AT (guests), CLI_OPTION_GUESTS, NULL, N_("Adopt the libvirt guests of all nodes, running or not") },
   { "template", 0, AT (template), CLI_OPTION_TEMPLATE, N_("TEMPLATE"), N_("Create the group's resources from a "
                                                                           "template; see “cluster template list”") },
   { "set", 0, AT (set), CLI_OPTION_TEMPLATE, N_("QUESTION=ANSWER"), N_("Answer a question of the template. Repeat for "
@@ -370,7 +377,7 @@ cli_options_check (CliOptions  *self,
                    GError     **error)
 {
   for (guint i = 0; i < G_N_ELEMENTS (options); i++)
-    if ((self->given & options[i].bit & ~allowed) != 0 && is_given (self, &options[i]))
+    if ((self->given & options[i].bit) != 0 && (options[i].bit & allowed) == 0 && is_given (self, &options[i]))
       {
         g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” does not accept --%s. To list its options, run: "
                                                               "cluster help %s"), verb,
@@ -413,6 +420,8 @@ cli_options_list (guint64 bits)
                                          : g_strdup_printf ("--%s", options[i].name);
       help.argument = options[i].argument != NULL ? _(options[i].argument) : NULL;
       help.help = _(options[i].help);
+      if ((bits & CLI_OPTION_GUESTS) != 0 && (bits & CLI_OPTION_TOKEN) == 0 && options[i].bit == CLI_OPTION_ADDRESS)
+        help.help = _("A virtual IP address for the clients, with an optional /PREFIX. Can be repeated");
       g_array_append_val (list, help);
     }
   return list;

@@ -55,6 +55,8 @@ G_BEGIN_DECLS
 #define CLI_OPTION_NATIVE (G_GUINT64_CONSTANT (1) << 61)
 #define CLI_OPTION_VERBOSE (G_GUINT64_CONSTANT (1) << 45)
 #define CLI_OPTION_COLD (G_GUINT64_CONSTANT (1) << 46)
+#define CLI_OPTION_ADOPT (G_GUINT64_CONSTANT (1) << 47)
+#define CLI_OPTION_GUESTS (G_GUINT64_CONSTANT (1) << 49)
 #define CLI_OPTION_CLONE           (G_GUINT64_CONSTANT (1) << 48)
 #define CLI_OPTION_IF_EXISTS (G_GUINT64_CONSTANT (1) << 50)
 #define CLI_OPTION_IF_NOT_EXISTS (G_GUINT64_CONSTANT (1) << 51)
@@ -170,6 +172,12 @@ typedef struct
   char *speaks;
   char *clone;
   char *primaries;
+  char **data;
+  char *check;
+  char *with;
+  gboolean harmless_copies;
+  gboolean copy_configuration;
+  gboolean guests;
   char *template;
   char **set;
   gboolean status;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli-change.h"
+#include "cli-inspection.h"
 #include "cli-json.h"
 #include "cli-secrets.h"
 #include "cli-settings.h"
@@ -367,6 +368,8 @@ cli_template_run_create (CliCommand  *command,
   for (guint i = 0; i < blueprint->resources->len; i++)
     if (!read_secrets (context, blueprint->resources->pdata[i], error))
       return CLI_EXIT_USAGE;
+  if (!cli_inspection_confirm (context, blueprint, error))
+    return CLI_EXIT_CONFIRMATION;
   cluster = cli_model_get_single (model, "cluster");
   if (cluster != NULL && cluster_template_checks_remove (blueprint, (guint) cli_object_get_number (cluster, "ProtocolLevel")))
     cli_terminal_print (&context->err, CLI_COLOUR_WARNING, "%s\n",

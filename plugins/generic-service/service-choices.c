@@ -9,6 +9,7 @@
 #include "service-bus.h"
 #include "service-choices.h"
 #include "service-family.h"
+#include "service-inspect.h"
 #include "service-unit.h"
 
 typedef struct
@@ -232,7 +233,7 @@ service_choices_run (const char  *verb,
   if (g_str_equal (verb, "choices"))
     return list_services (output, error);
   if (!g_str_equal (verb, "validate") && !g_str_equal (verb, "check"))
-    return CLUSTER_RESOURCE_UNKNOWN_VERB;
+    return service_inspect_run (verb, input, output, error);
   *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%*>}", find_problems (input, g_str_equal (verb, "check"))));
   return CLUSTER_RESOURCE_DONE;
 }

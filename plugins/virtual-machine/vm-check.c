@@ -285,15 +285,16 @@ static void
 add_choice (GVariantBuilder *choices, virDomain *domain)
 {
   g_autofree char *memory = NULL, *description = NULL;
+  char uuid[VIR_UUID_STRING_BUFLEN];
   virDomainInfo info;
 
-  if (virDomainGetInfo (domain, &info) != 0)
+  if (virDomainGetInfo (domain, &info) != 0 || virDomainGetUUIDString (domain, uuid) != 0)
     return;
   memory = g_format_size_full ((guint64) info.maxMem * 1024, G_FORMAT_SIZE_IEC_UNITS);
   description = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u CPU, %s", "%u CPUs, %s", info.nrVirtCpu),
                                  info.nrVirtCpu, memory);
-  g_variant_builder_add_parsed (choices, "{'value': <%s>, 'description': <%s>, 'state': <%s>}",
-                                virDomainGetName (domain), description,
+  g_variant_builder_add_parsed (choices, "{'value': <%s>, 'uuid': <%s>, 'description': <%s>, 'state': <%s>}",
+                                virDomainGetName (domain), uuid, description,
                                 info.state == VIR_DOMAIN_SHUTOFF ? "shut off" : "running");
 }
 

@@ -293,6 +293,8 @@ char *
 cs_outer_calls_get_node (CsOuterCalls *self,
                          CsRequest    *request)
 {
+  if (g_str_equal (request->method, "Adopt") || g_str_equal (request->method, "ListCandidates"))
+    return node_of_control (self, request);
   if (g_str_equal (request->method, "GetUsage"))
     return request->kind == CS_OBJECT_NODE ? g_strdup (request->object_id) : node_of_control (self, request);
   if (g_str_equal (request->method, "ReadLog") && request->kind == CS_OBJECT_RESOURCE)

@@ -5,6 +5,8 @@
 #include <inttypes.h>
 
 #include "cluster-error.h"
+#include "cs-adoption.h"
+#include "cs-checkpoint-check.h"
 #include "cs-configuration-calls.h"
 #include "cs-database-cluster.h"
 #include "cs-hand-back.h"
@@ -176,6 +178,42 @@ read_update_log (CsService *self, CsRequest *request)
   cs_task_runner_read_log (self->task_runner, request);
 }
 
+static CsAdoptionHost
+get_adoption_host (CsService *self)
+{
+  return (CsAdoptionHost){ self->engine, cs_service_handle_request, G_OBJECT (self), &self->is_running };
+}
+
+static void
+list_candidates (CsService *self, CsRequest *request)
+{
+  CsAdoptionHost host = get_adoption_host (self);
+
+  cs_adoption_list_candidates (&host, request);
+}
+
+static void
+adopt_units (CsService *self, CsRequest *request)
+{
+  CsAdoptionHost host = get_adoption_host (self);
+
+  cs_adoption_adopt_units (&host, request);
+}
+
+static void
+adopt_guests (CsService *self, CsRequest *request)
+{
+  CsAdoptionHost host = get_adoption_host (self);
+
+  cs_adoption_adopt_guests (&host, request);
+}
+
+static void
+take_adoption_step (CsService *self, CsRequest *request)
+{
+  cs_adoption_serve_step (self->monitors, request);
+}
+
 static void
 get_statistics (CsService *self, CsRequest *request)
 {
@@ -208,6 +246,20 @@ static gboolean
 check_fence_agent (CsService *self, CsRequest *request)
 {
   return !cs_agent_calls_submit (self->agent_calls, request);
+}
+
+static void
+checkpoint_checked_cb (CsRequest *request, gpointer user_data)
+{
+  if (((CsService *) user_data)->is_running)
+    call_engine (user_data, request);
+}
+
+static gboolean
+check_checkpoint (CsService *self, CsRequest *request)
+{
+  cs_checkpoint_check_new_path (request, checkpoint_checked_cb, G_OBJECT (self));
+  return FALSE;
 }
 
 static gboolean
@@ -261,6 +313,15 @@ route_to_node (CsService *self, CsRequest *request)
       return FALSE;
     }
   return node == NULL || !cs_cluster_forward (self->cluster, request, node);
+}
+
+/* An adoption also brings its group online. It runs on the node of the units, which thereby becomes the owner. */
+static gboolean
+route_adoption (CsService *self, CsRequest *request)
+{
+  if (request->timeout_ms == 0)
+    request->timeout_ms = CS_ADOPTION_TIMEOUT_MS;
+  return cs_request_require (request, CS_RIGHT_OPERATE) && route_to_node (self, request);
 }
 
 /* Among the nodes that continue without quorum, the one with the newest database must begin. */

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # clusterd: everything below, put together.
-service_deps = [alerts_dep, checkpoints_dep, diagnostics_dep, loop_dep, node_setup_dep, validation_dep, witness_calls_dep]
+service_deps = [adoption_dep, alerts_dep, checkpoints_dep, diagnostics_dep, loop_dep, node_setup_dep, validation_dep, witness_calls_dep]
 service_dep = declare_dependency(
   link_with: static_library('cluster-service', files(
     'cs-probe-ports.c',

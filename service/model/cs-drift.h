@@ -27,6 +27,9 @@ G_BEGIN_DECLS
 #define CS_FACT_ACCOUNT "account:"
 #define CS_FACT_DECLARATIONS "declarations"
 
+/* data:PATH is a directory that would stay behind in a move. Only the node that runs the resource has this fact. */
+#define CS_FACT_DATA "data:"
+
 /* The value of a fact that could not be read. A name that is only a prefix marks all facts with that prefix. */
 #define CS_FACT_UNKNOWN "?"
 #define CS_FACT_MISSING "-"

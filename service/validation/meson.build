@@ -3,6 +3,7 @@
 validation_deps = [checkpoints_dep, fencing_dep, peers_dep]
 validation_dep = declare_dependency(
   link_with: static_library('cluster-service-validation', files(
+    'cs-checkpoint-check.c',
     'cs-compare.c',
     'cs-examination.c',
     'cs-guest-checks.c',

@@ -60,6 +60,7 @@ INSTEAD = {
 }
 
 NOT_FOR_PEOPLE = [
+    "Cluster.Adopt", "Cluster.AdoptGuests", "Cluster.ListCandidates",  # only the command line offers adoption so far
     "Cluster.GetProblems",  # the Administrator follows the property Problems
     "Cluster.GetStatistics",  # counters for Prometheus
     "Node.Replace",  # its result is a token for the command line of another machine

@@ -91,7 +91,7 @@ START_TEST (every_method_has_a_verb)
     "Cluster.ListFenceAgents", "Cluster.DescribeFenceAgent", "Cluster.GetStatistics", "Cluster.GetOutages", "Cluster.GetProblems", "Cluster.ListAttributes", "Cluster.SetMaintenance", "Group.SetMaintenance",
     "Cluster.Apply", "Resource.CanDependOn", "Resource.Compare", "Resource.ResolveCheckpoint", "Resource.ReadLog", "Resource.ValidatePrivateProperties", "Job.Cancel", "Database.Get", "Database.GetMany", "Database.List",
     "Database.ChangesSince", "Database.GetRequest", "Database.Snapshot", "Database.Flush", "Resource.ReportDemands",
-    "Cluster.CancelSequence", "Node.CheckReadiness", "Node.DrillFence", "Node.ReadUpdateLog", "Cluster.SetAddresses", NULL,
+    "Cluster.CancelSequence", "Node.CheckReadiness", "Node.DrillFence", "Node.ReadUpdateLog", "Cluster.SetAddresses", "Cluster.AdoptGuests", "Cluster.ListCandidates", NULL,
   };
   static const char *const of_many[] = { "ResetProperties", "SetPrivateProperties", "Explain", "Control", "GetUsage", NULL };
 

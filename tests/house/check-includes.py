@@ -12,7 +12,7 @@ import sys
 
 # service/ from below; folders of one layer do not know each other.
 LAYERS = [["model"], ["engine", "replication", "trigger"], ["database", "network", "monitor", "fencing", "loop"],
-          ["bus", "peers", "checkpoints", "alerts", "diagnostics", "helpers"], ["setup", "witness", "validation"], ["main"], ["demo"]]
+          ["bus", "peers", "checkpoints", "alerts", "diagnostics", "helpers"], ["setup", "witness", "validation", "adoption"], ["main"], ["demo"]]
 RANKS = {folder: rank for rank, layer in enumerate(LAYERS) for folder in layer}
 # service/engine/ from below. The files in that folder itself are on top.
 ENGINE_LAYERS = ["state", "placement", "local", "migration", "recovery", "probes", "reviews", "reconcile",

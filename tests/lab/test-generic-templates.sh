@@ -92,7 +92,7 @@ step "a server whose hang would not be noticed is marked"
 says status "service-service .*no health check"
 says status "program-program .*no health check"
 says validate "cluster group add-checks service"
-says validate "cluster group add-checks program"
+says validate "cluster resource set program-program HealthCheck="
 on n1 cluster resource set service-service HealthCheck=tcp://:80
 within 30 says status "service-service .*only the port is checked"
 says validate "service-service.* tests only the port"

@@ -67,6 +67,12 @@ check_list (guint row, GVariant *value, GError **error)
       if (i == ENTRIES_MAX)
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                      _("%s can have at most %d entries"), lists[row].property, ENTRIES_MAX);
+      else if (!lists[row].is_valid (entries[i]) && g_str_has_prefix (entries[i], "unit:")
+               && strpbrk (entries[i], " ,;") != NULL)
+        g_set_error (
+          error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+          _("“%s” is not the name of one unit. For a group with several units, run: cluster adopt UNIT UNIT"),
+             entries[i] + strlen ("unit:"));
       else if (!lists[row].is_valid (entries[i]))
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                      _("“%s” is not valid in %s. %s"), entries[i], lists[row].property, _(lists[row].advice));

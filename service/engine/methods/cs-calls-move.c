@@ -9,6 +9,7 @@
 #include "cs-clone.h"
 #include "cs-colocation.h"
 #include "cs-commit.h"
+#include "cs-drift.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-fitness.h"
@@ -22,6 +23,7 @@
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-placement.h"
+#include "cs-reviews.h"
 #include "cs-ties.h"
 
 /* Calls that send a group to another node. */
@@ -179,6 +181,22 @@ choose_method (CsEngine      *self,
 }
 
 static void
+warn_about_data (CsEngine  *self,
+                 CsRequest *request,
+                 CsGroup   *group)
+{
+  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
+  CsReviewItem item;
+
+  for (guint i = 0; owner != NULL && i < group->resources->len; i++)
+    for (gsize position = 0; cs_review_next (cs_reviews_get (self, group->resources->pdata[i], owner), &position, CLUSTER_REVIEW_FACT, &item);)
+      if (g_str_has_prefix (item.name, CS_FACT_DATA))
+        cs_request_add_warning (request, CS_FORMAT (_("The data in %s stays on node “%s”. To return to it, run: cluster move %s %s"),
+                                                    item.name + strlen (CS_FACT_DATA), cs_node_get_name (owner),
+                                                    CS_WORD (cs_group_get_name (group)), CS_WORD (cs_node_get_name (owner))));
+}
+
+static void
 send (CsEngine    *self,
       CsRequest   *request,
       CsPlaceCase  which,
@@ -213,6 +231,7 @@ send (CsEngine    *self,
     }
   if (!check_owner (self, request, group))
     return;
+  warn_about_data (self, request, group);
   change = cs_engine_new_change (self, request);
   if (request->plan)
     change->summary = g_strdup_printf (_("Move of group “%s” to node “%s” requested"), cs_group_get_name (group), cs_node_get_name (place.node));

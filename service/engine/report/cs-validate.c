@@ -85,6 +85,24 @@ lacks_check (const CsGroup *group)
   return has_address && has_application;
 }
 
+/* "add-checks" can find a check for any running unit, but not for other programs. */
+static CsPhrase
+advise_check (CsGroup *group)
+{
+  const char *application = "RESOURCE";
+
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      CsResource *resource = group->resources->pdata[i];
+
+      if (cs_resource_get_trait_value (resource, CS_TRAIT_UNIT) != NULL)
+        return cs_phrase_format (_("Add one with: cluster group add-checks %s"), CS_WORD (cs_group_get_name (group)));
+      if (resource->type != NULL && g_strcmp0 (resource->type->class_name, "generic") == 0)
+        application = cs_resource_get_name (resource);
+    }
+  return cs_phrase_format (_("Name a URL or a command with: cluster resource set %s HealthCheck=CHECK"), CS_WORD (application));
+}
+
 static void
 validate_group (CsEngine        *self,
                 CsGroup         *group,
@@ -99,7 +117,7 @@ validate_group (CsEngine        *self,
                       _("Group “%s” still fails over with FailoverThreshold=0, because the threshold does not stop a "
                         "failover to a node that has not been tried"), cs_group_get_name (group));
   if (lacks_check (group))
-    cs_validate_find (findings, group->path, "info", CS_FORMAT (_("Add one with: cluster group add-checks %s"), CS_WORD (cs_group_get_name (group))),
+    cs_validate_find (findings, group->path, "info", advise_check (group).text,
                       _("Group “%s” has no health check, so a server that runs but does not answer may count as healthy"), cs_group_get_name (group));
   cs_validate_links (self, group, findings);
   cs_validate_rules (self, group, findings);

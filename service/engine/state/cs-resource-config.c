@@ -97,9 +97,42 @@ add_group_places (CsGroup *group, GVariantBuilder *config)
   cs_dictionary_add (config, "GroupAddresses", g_variant_builder_end (&addresses));
 }
 
+static gboolean
+may_move (CsEngine *self, CsGroup *group)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  guint count = 0;
+
+  if (group == NULL || cs_properties_get_boolean (&group->properties, CS_GROUP_CLONE))
+    return FALSE;
+  for (guint i = 0; i < nodes->len; i++)
+    count += cs_group_allows_owner (group, ((CsNode *) nodes->pdata[i])->id) ? 1 : 0;
+  return count > 1;
+}
+
+/* With unit:NAME in Packages, reviews inspect that unit. Returns whether they do. */
+static gboolean
+add_inspection (CsEngine *self, CsResource *resource, GVariantBuilder *config)
+{
+  GVariant *packages = cs_properties_get (&resource->properties, CS_RESOURCE_PACKAGES);
+  const char *entry;
+
+  for (gsize i = 0; i < g_variant_n_children (packages) && cs_level_is_reached (self->model, CS_LEVEL_6); i++)
+    {
+      g_variant_get_child (packages, i, "&s", &entry);
+      if (!g_str_has_prefix (entry, "unit:"))
+        continue;
+      cs_dictionary_add (config, "InspectedUnit", g_variant_new_string (entry + strlen ("unit:")));
+      if (may_move (self, cs_resource_get_definition (resource)->group))
+        cs_dictionary_add (config, "MayMove", g_variant_new_boolean (TRUE));
+      return TRUE;
+    }
+  return FALSE;
+}
+
 /* Adds what must be the same on all nodes. Most resources declare nothing. */
 static void
-add_declarations (CsResource *resource, GVariantBuilder *config)
+add_declarations (CsEngine *self, CsResource *resource, GVariantBuilder *config)
 {
   static const struct
   {
@@ -118,7 +151,7 @@ add_declarations (CsResource *resource, GVariantBuilder *config)
       cs_dictionary_add (config, lists[i].key, cs_properties_get (&resource->properties, lists[i].property));
   if (*test != '\0')
     cs_dictionary_add (config, "ConfigurationTest", g_variant_new_string (test));
-  if (*test != '\0'
+  if (add_inspection (self, resource, config) || *test != '\0'
       || g_variant_n_children (cs_properties_get (&resource->properties, CS_RESOURCE_CONFIGURATION_PATHS)) > 0)
     {
       cs_dictionary_add (config, "CheckpointPaths", cs_properties_get (&resource->properties, CS_RESOURCE_CHECKPOINTS));
@@ -190,7 +223,7 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
     cs_dictionary_add (&config, "MayOverlap", g_variant_new_boolean (TRUE));
   if (cs_instances_is_local (self, resource))
     add_instance (self, resource, &config);
-  add_declarations (resource, &config);
+  add_declarations (self, resource, &config);
   cs_dictionary_add (&config, "AwaitCheck", g_variant_new_boolean (!cs_recovery_lets_run (resource)));
   cs_dictionary_add (&config, "Diagnose", g_variant_new_boolean (TRUE));
   cs_health_check_add_config (self, resource, &config);

@@ -47,7 +47,7 @@ cs_checkpoint_check_directory (const char         *path,
   if (!S_ISDIR (info->st_mode))
     return cs_checkpoint_fail (error, path, _("this component of the checkpoint path is not a directory; use a path without symbolic links"));
   if ((info->st_uid != 0 && info->st_uid != geteuid ()) || (info->st_mode & 0022) != 0)
-    return cs_checkpoint_fail (error, path, _("other users can modify this directory; make root its owner, and remove their write permission with chmod go-w"));
+    return cs_checkpoint_fail (error, path, _("other users can modify this directory; if it holds configuration, make root its owner and run chmod go-w, but if a service writes its data there, remove the checkpoint and use a shared disk"));
   return TRUE;
 }
 

@@ -174,6 +174,9 @@ append_declarations (GString *text, GVariant *config)
   static const char *const keys[] = { "ConfigurationPaths",  "Packages",        "Users",
                                       "AcceptedDifferences", "CheckpointPaths", "MountPoints" };
 
+  /* A monitor of release 0.4 inspects nothing, so its facts must not be compared with ours. */
+  if (g_variant_lookup (config, "InspectedUnit", "s", NULL))
+    g_string_append (text, "InspectedUnit");
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
     {
       g_autoptr(GVariant) value = g_variant_lookup_value (config, keys[i], NULL);

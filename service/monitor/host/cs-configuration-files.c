@@ -15,6 +15,7 @@
 #include "cs-configuration-files.h"
 #include "cs-drift.h"
 #include "cs-unit-files.h"
+#include "cs-unit-inspection.h"
 
 /* Besides the temporary files that checkpoints skip: the backups of editors, people and package managers. */
 static gboolean
@@ -188,6 +189,7 @@ add_module_files (CsConfigurationFiles *self, GVariant *config)
   if (files == NULL)
     return;
   g_ptr_array_extend_and_steal (self->roots, list_paths (files, "paths"));
+  g_variant_lookup (files, "failure", "s", &self->problem);
   if (g_variant_lookup (files, "node-lines", "&s", &text))
     self->node_lines = cluster_node_lines_compile (text);
   if (g_variant_lookup (files, "directory", "&s", &text))
@@ -208,7 +210,8 @@ dup_text (GBytes *content)
 GVariant *
 cs_configuration_files_ask_module (const ClusterResourceTable *table, ClusterResource *resource, GVariant *config)
 {
-  g_autoptr(GVariant) files = table->list_configuration != NULL ? table->list_configuration (resource) : NULL;
+  g_autoptr(GVariant) files = table->list_configuration != NULL ? table->list_configuration (resource)
+                                                                 : cs_unit_inspection_list_files (table, config);
   GVariantDict all;
 
   if (files == NULL)

@@ -8,6 +8,7 @@
 #include "cs-configuration-files.h"
 #include "cs-configuration-review.h"
 #include "cs-drift.h"
+#include "cs-unit-inspection.h"
 
 /* A monitor is not told when a resource that it has only reviewed is deleted. */
 #define FORGET_US G_TIME_SPAN_DAY
@@ -136,6 +137,7 @@ cs_configuration_review_run (CsConfigurationReview *self,
   add_facts (review, config, found);
   if (warning != NULL)
     cluster_review_add_warning (review, "%s", warning);
+  cs_unit_inspection_review (config, review);
   add_test (facts, resource, review);
   give_back (self, cluster_resource_get_id (resource), facts);
 }

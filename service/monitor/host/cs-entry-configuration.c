@@ -10,13 +10,18 @@
 #include "cs-configuration-copy.h"
 #include "cs-configuration-facts.h"
 #include "cs-entry-configuration.h"
+#include "cs-health-request.h"
 #include "cs-hosted-secrets.h"
 #include "cs-redaction.h"
 #include "cs-review-call.h"
+#include "cs-side-command.h"
 
-/* The steps of Resource.Reload, Compare and Sync that need no instance of the resource. See CS_WIRE_CONFIGURATION_VERB.
+/* The steps of Resource.Reload, Compare and Sync, and of Cluster.Adopt, that need no instance of the resource. See
+ * CS_WIRE_CONFIGURATION_VERB.
  */
 
+#define REQUEST_MS 3000
+#define SYSTEMCTL_MS 95000 /* more than systemd's default for a stop */
 #define TEXT_MAX ((gsize) 256 * 1024)
 #define TEXTS_MAX ((gsize) 2 * 1024 * 1024)
 
@@ -147,15 +152,6 @@ write_files (const Step *step, GError **error)
   return cs_configuration_copy_write (list, step->input, CS_CONFIGURATION_BACKUPS, error);
 }
 
-static const struct
-{
-  const char *name;
-  GVariant *(*take) (const Step *step, GError **error);
-} steps[] = {
-  { "test", run_test },   { "list", list_facts },   { "show", show_files },
-  { "read", read_files }, { "write", write_files },
-};
-
 static const char *
 get_text (GVariant *dictionary, const char *key)
 {
@@ -164,6 +160,56 @@ get_text (GVariant *dictionary, const char *key)
   g_variant_lookup (dictionary, key, "&s", &text);
   return text;
 }
+
+/* Makes the request of a health check whose default host is `address`. */
+static GVariant *
+make_request (const Step *step, GError **error)
+{
+  g_autoptr(CsHealthUrl) url =
+               cs_health_url_parse (get_text (step->input, "url"), get_text (step->input, "address"), error);
+  g_autofree char *message = NULL, *valid = NULL;
+
+  if (url == NULL)
+    return NULL;
+  if (cs_health_request_run (url, REQUEST_MS, &message) == CS_ANSWER_PASSED)
+    return g_variant_new ("a{sv}", NULL);
+  valid = g_utf8_make_valid (message != NULL ? message : url->shown, -1);
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, valid);
+  return NULL;
+}
+
+/* Unlike systemd's methods, systemctl also enables and disables init scripts. */
+static GVariant *
+run_systemctl (const Step *step, GError **error)
+{
+  g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
+  g_auto(CsSideOutput) output = { 0 };
+  g_autofree const char **units = NULL;
+  g_autofree char *valid = NULL;
+  g_auto(GStrv) argv = NULL;
+
+  g_strv_builder_add_many (builder, "systemctl", "--quiet", "--", get_text (step->input, "verb"), NULL);
+  if (g_variant_lookup (step->input, "units", "^a&s", &units))
+    g_strv_builder_addv (builder, units);
+  argv = g_strv_builder_end (builder);
+  if (!cs_side_command_run_for (step->resource, (const char *const *) argv, SYSTEMCTL_MS, NULL, &output, error))
+    return NULL;
+  if (output.status == 0)
+    return g_variant_new ("a{sv}", NULL);
+  valid = g_utf8_make_valid (output.errors, -1);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, "systemctl %s: %s", get_text (step->input, "verb"),
+               g_strstrip (valid));
+  return NULL;
+}
+
+static const struct
+{
+  const char *name;
+  GVariant *(*take) (const Step *step, GError **error);
+} steps[] = {
+  { "test", run_test },     { "list", list_facts },      { "show", show_files },         { "read", read_files },
+  { "write", write_files }, { "request", make_request }, { "systemctl", run_systemctl },
+};
 
 static void
 take_step (CsCall *call)

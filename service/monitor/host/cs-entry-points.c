@@ -10,8 +10,10 @@
 #include "cs-entry-points.h"
 #include "cs-entry-probe.h"
 #include "cs-entry-role.h"
+#include "cs-monitor-wire.h"
 #include "cs-observation.h"
 #include "cs-outside-request.h"
+#include "cs-unit-inspection.h"
 
 /* A control's answer goes through clusterd to whoever asked: a bound on what a module can make them carry. */
 #define OUTPUT_MAX (1024 * 1024)
@@ -396,6 +398,11 @@ cs_entry_type_control (CsCall *call)
   if (g_str_equal (call->verb, CS_OBSERVE_REQUEST))
     {
       call->output = cs_outside_request_run (call->input, &call->error);
+      call->result = call->output != NULL ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
+    }
+  else if (g_str_equal (call->verb, CS_WIRE_CHOOSE_CHECK_VERB))
+    {
+      call->output = cs_unit_inspection_choose_check (call->table, call->input, &call->error);
       call->result = call->output != NULL ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
     }
   else if (call->table->resource_type_control != NULL)

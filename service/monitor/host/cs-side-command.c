@@ -22,22 +22,23 @@ cs_side_output_clear (CsSideOutput *self)
 }
 
 /*
- * Runs a command on behalf of @resource, and blocks for up to 30 s. The command has a process tree of its own, so it
- * may run beside any entry point. Returns FALSE if it could not start or did not end.
+ * Runs a command on behalf of @resource, and blocks for up to @timeout_ms. The command has a process tree of its own,
+ * so it may run beside any entry point. Returns FALSE if it could not start or did not end.
  */
 gboolean
-cs_side_command_run (ClusterResource *resource,
-                     const char *const *argv,
-                     GCancellable *cancellable,
-                     CsSideOutput *output,
-                     GError **error)
+cs_side_command_run_for (ClusterResource *resource,
+                         const char *const *argv,
+                         guint timeout_ms,
+                         GCancellable *cancellable,
+                         CsSideOutput *output,
+                         GError **error)
 {
   g_autofree char *id = g_strdup_printf ("%08x%08x", g_random_int (), g_random_int ());
   ClusterResource *tree = cluster_resource_new (&silent_host, NULL, id, resource->name, resource->type_name,
                                                 resource->group_name, resource->node_name, resource->run_directory);
   ClusterProcessOptions options = { .argv = argv, .capture = TRUE };
   ClusterProcess *process = cluster_process_spawn (tree, &options, error);
-  gboolean has_ended = process != NULL && cluster_process_wait (process, TIMEOUT_MS, cancellable, error);
+  gboolean has_ended = process != NULL && cluster_process_wait (process, timeout_ms, cancellable, error);
 
   if (has_ended)
     *output = (CsSideOutput){ cluster_process_get_wait_status (process), cluster_process_dup_output (process, 1),
@@ -47,4 +48,15 @@ cs_side_command_run (ClusterResource *resource,
   cluster_process_forget (tree);
   cluster_resource_free (tree);
   return has_ended;
+}
+
+/* The same for up to 30 s. */
+gboolean
+cs_side_command_run (ClusterResource *resource,
+                     const char *const *argv,
+                     GCancellable *cancellable,
+                     CsSideOutput *output,
+                     GError **error)
+{
+  return cs_side_command_run_for (resource, argv, TIMEOUT_MS, cancellable, output, error);
 }

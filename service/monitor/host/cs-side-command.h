@@ -13,6 +13,12 @@ typedef struct
 } CsSideOutput;
 
 void cs_side_output_clear (CsSideOutput *self);
+gboolean cs_side_command_run_for (ClusterResource *resource,
+                                  const char *const *argv,
+                                  guint timeout_ms,
+                                  GCancellable *cancellable,
+                                  CsSideOutput *output,
+                                  GError **error);
 gboolean cs_side_command_run (ClusterResource *resource,
                               const char *const *argv,
                               GCancellable *cancellable,

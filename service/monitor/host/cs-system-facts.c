@@ -83,8 +83,10 @@ list_packages (GVariant *config)
   g_autoptr(GStrvBuilder) names = g_strv_builder_new ();
   g_autofree const char **declared = NULL, **listed = NULL;
 
-  if (g_variant_lookup (config, "Packages", "^a&s", &declared))
-    g_strv_builder_addv (names, declared);
+  g_variant_lookup (config, "Packages", "^a&s", &declared);
+  for (guint i = 0; declared != NULL && declared[i] != NULL; i++)
+    if (!g_str_has_prefix (declared[i], CS_UNIT_PREFIX))
+      g_strv_builder_add (names, declared[i]);
   if (module != NULL && g_variant_lookup (module, "packages", "^a&s", &listed))
     g_strv_builder_addv (names, listed);
   return g_strv_builder_end (names);

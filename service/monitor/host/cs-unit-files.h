@@ -5,7 +5,7 @@
 
 G_BEGIN_DECLS
 
-/* In ConfigurationPaths and Users, this prefix is followed by the name of a systemd unit. */
+/* In ConfigurationPaths, Packages and Users, this prefix is followed by the name of a systemd unit. */
 #define CS_UNIT_PREFIX "unit:"
 
 void cs_unit_files_add_paths (const char *unit, GPtrArray *paths);

@@ -48,6 +48,9 @@ G_BEGIN_DECLS
  * a{sv}, input a{sv}. Only clusterd may send it, because the output can hold secrets. Since version 5. */
 #define CS_WIRE_CONFIGURATION_VERB "org.cluster.configuration"
 
+/* For a type with the verb `inspect`, whose input it takes. The output is the common properties of a health check. */
+#define CS_WIRE_CHOOSE_CHECK_VERB "org.cluster.choose-check"
+
 /* The longest message of a report, in bytes: more than anybody reads, less than what would fill clusterd. */
 #define CS_WIRE_MESSAGE_MAX 4096
 /* The largest health report, in bytes. The limits of the Resource API keep a module below it. */

@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cli-verb.h"
+
+G_BEGIN_DECLS
+
+CliExit cli_adopt_run (CliCommand *command, GError **error);
+
+G_END_DECLS

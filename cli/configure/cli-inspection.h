@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cli-context.h"
+#include "cluster-blueprint.h"
+
+G_BEGIN_DECLS
+
+GVariant *cli_inspection_choose_check (CliContext *context, const CliObject *group, const CliObject *resource);
+gboolean cli_inspection_confirm (CliContext *context, const ClusterBlueprint *blueprint, GError **error);
+
+G_END_DECLS

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "service-survey.h"
+
+G_BEGIN_DECLS
+
+/* The parts of an inspection, in the order in which they must run. All of them block. */
+
+/* service-inspect-packages.c */
+void service_inspect_package (ServiceSurvey *survey, const char *path, gboolean is_unit_file);
+
+/* service-inspect-configuration.c */
+void service_inspect_configuration (ServiceSurvey *survey);
+
+/* service-inspect-processes.c */
+void service_inspect_processes (ServiceSurvey *survey);
+
+/* service-inspect-sockets.c */
+void service_inspect_sockets (ServiceSurvey *survey, GVariantDict *result);
+
+/* service-inspect-data.c */
+void service_inspect_add_data (ServiceSurvey *survey, const char *path);
+void service_inspect_data (ServiceSurvey *survey);
+gboolean service_inspect_has_files (const char *directory);
+GVariant *service_inspect_list_content (ServiceSurvey *survey);
+
+/* service-inspect-mounts.c */
+void service_inspect_skip_remote_mounts (ServiceSurvey *survey);
+GVariant *service_inspect_list_mounts (ServiceSurvey *survey);
+
+/* service-inspect-role.c */
+const char *service_inspect_why_essential (ServiceSurvey *survey);
+void service_inspect_relations (ServiceSurvey *survey, GVariantDict *result);
+
+G_END_DECLS

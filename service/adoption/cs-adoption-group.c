@@ -1,0 +1,200 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <string.h>
+
+#include "cluster-expression.h"
+#include "cs-adoption-private.h"
+
+/* Turns the findings into the arguments of Cluster.CreateApplication. */
+
+#define RESOURCES_TYPE G_VARIANT_TYPE ("a(sssa{sv}a{sv})")
+
+const char *
+cs_adoption_get_unit (CsAdoption *self, guint unit)
+{
+  return cs_adoption_get_text (self->units[unit], "unit");
+}
+
+/* Returns "openvpn-office" for openvpn@office.service. */
+const char *
+cs_adoption_get_stem (CsAdoption *self, guint unit)
+{
+  char *stem = cs_adoption_keep (self, g_strdup (cs_adoption_get_unit (self, unit))), *suffix = strrchr (stem, '.');
+
+  if (suffix != NULL)
+    *suffix = '\0';
+  return g_strdelimit (stem, "@:\\", '-');
+}
+
+const char *
+cs_adoption_name_service (CsAdoption *self, guint unit)
+{
+  const char *word = g_str_has_suffix (cs_adoption_get_unit (self, unit), ".timer") ? "timer" : "service";
+
+  return cs_adoption_format (self, "%s-%s", self->group, unit == 0 ? word : cs_adoption_get_stem (self, unit));
+}
+
+const char *
+cs_adoption_name_numbered (CsAdoption *self, const char *word, guint index)
+{
+  return index == 0 ? cs_adoption_format (self, "%s-%s", self->group, word)
+                    : cs_adoption_format (self, "%s-%s-%u", self->group, word, index + 1);
+}
+
+/* Whether @directory is on a file system that moves with the group. */
+gboolean
+cs_adoption_is_shared (CsAdoption *self, const char *directory)
+{
+  for (guint i = 0; i < self->mounts->len; i++)
+    if (g_str_has_prefix (CS_FORMAT ("%s/", directory),
+                          CS_FORMAT ("%s/", cs_adoption_get_text (self->mounts->pdata[i], "path"))))
+      return TRUE;
+  return FALSE;
+}
+
+static void
+append (CsAdoption *self, GVariantDict *properties, const char *name, const char *prefix, const char *entry)
+{
+  g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
+  g_auto(GStrv) before = NULL, after = NULL;
+
+  if (g_variant_dict_lookup (properties, name, "^as", &before))
+    g_strv_builder_addv (builder, (const char **) before);
+  g_strv_builder_add (builder, cs_adoption_format (self, "%s%s", prefix, entry));
+  after = g_strv_builder_end (builder);
+  g_variant_dict_insert (properties, name, "^as", after);
+}
+
+static void
+declare_unit (CsAdoption *self, GVariantDict *properties, GVariant *unit, const char *paths, gboolean with_users)
+{
+  CS_EACH_TEXT (path, self, unit, paths)
+    append (self, properties, "ConfigurationPaths", "", *path);
+  CS_EACH_TEXT (member, self, unit, "members")
+    append (self, properties, "ConfigurationPaths", "unit:", *member);
+  CS_EACH_TEXT (package, self, unit, "packages")
+    append (self, properties, "Packages", "", *package);
+  CS_EACH_TEXT (user, self, unit, "users")
+    if (with_users)
+      append (self, properties, "Users", "", *user);
+}
+
+/* Returns all that is compared between the nodes before the resources exist. */
+GVariant *
+cs_adoption_declare (CsAdoption *self)
+{
+  g_auto(GVariantDict) config = G_VARIANT_DICT_INIT (NULL);
+
+  g_variant_dict_insert (&config, "Name", "s", self->group);
+  for (guint i = 0; i < self->n_units; i++)
+    declare_unit (self, &config, self->units[i], "paths", TRUE);
+  for (guint i = 0; i < self->mounts->len; i++)
+    append (self, &config, "MountPoints", "", cs_adoption_get_text (self->mounts->pdata[i], "path"));
+  return cs_adoption_hold (self, g_variant_dict_end (&config));
+}
+
+/* The IDs of users matter only for files that move between nodes. */
+static GVariant *
+build_properties (CsAdoption *self, guint unit)
+{
+  g_auto(GVariantDict) properties = G_VARIANT_DICT_INIT (self->checks[unit]);
+  GVariant *options = self->request->options;
+
+  declare_unit (self, &properties, self->units[unit], "configuration", self->mounts->len > 0);
+  append (self, &properties, "Packages", "unit:", cs_adoption_get_unit (self, unit));
+  CS_EACH_TEXT (directory, self, self->units[unit], "data")
+    if (!cs_adoption_is_shared (self, *directory))
+      append (self, &properties, "AcceptedDifferences", "data:", *directory);
+  if (cs_adoption_get_flag (options, "harmless-copies") || cs_adoption_get_flag (options, "clone"))
+    g_variant_dict_insert (&properties, "SafeWithoutFencing", "s", "yes");
+  if (self->addresses->len == 0)
+    g_variant_dict_remove (&properties, "OutsideCheck");
+  return g_variant_dict_end (&properties);
+}
+
+static void
+add_clause (GPtrArray *clauses, const char *provider)
+{
+  GPtrArray *clause = g_ptr_array_new ();
+
+  g_ptr_array_add (clause, (gpointer) provider);
+  g_ptr_array_add (clauses, clause);
+}
+
+typedef enum
+{
+  UNLISTED,
+  WAITING,
+  LISTED,
+} Progress;
+
+/* Adds the units that @unit requires first. */
+static void
+add_service (CsAdoption *self, GVariantBuilder *resources, guint unit, Progress *progress)
+{
+  g_autoptr(GPtrArray) clauses = g_ptr_array_new_with_free_func ((GDestroyNotify) g_ptr_array_unref);
+
+  if (progress[unit] != UNLISTED)
+    return;
+  progress[unit] = WAITING;
+  for (guint i = 0; i < self->addresses->len && !cs_adoption_get_flag (self->request->options, "clone"); i++)
+    add_clause (clauses, cs_adoption_name_numbered (self, "address", i));
+  for (guint i = 0; i < self->mounts->len; i++)
+    add_clause (clauses, cs_adoption_name_numbered (self, "files", i));
+  for (guint i = 0; i < self->n_units; i++)
+    if (g_strv_contains (cs_adoption_get_texts (self, self->units[unit], "requires"), cs_adoption_get_unit (self, i)))
+      {
+        add_service (self, resources, i, progress);
+        if (progress[i] == LISTED)
+          add_clause (clauses, cs_adoption_name_service (self, i));
+      }
+  g_variant_builder_add_parsed (resources, "(%s, %s, %s, %@a{sv}, {'ServiceName': <%s>})",
+                                cs_adoption_name_service (self, unit), CS_ADOPTION_UNIT_TYPE,
+                                cs_adoption_keep (self, cluster_expression_format (clauses)),
+                                build_properties (self, unit), cs_adoption_get_unit (self, unit));
+  progress[unit] = LISTED;
+}
+
+/* The kernel lists the node's own addresses among the options of a network file system. */
+static void
+add_mount (CsAdoption *self, GVariantBuilder *resources, guint index)
+{
+  GVariant *mount = self->mounts->pdata[index];
+  g_autoptr(GRegex) own = g_regex_new (",(client|mount)?addr=[^,]*", 0, 0, NULL);
+  g_autofree char *options = g_regex_replace_literal (own, cs_adoption_get_text (mount, "options"), -1, 0, "", 0, NULL);
+
+  g_variant_builder_add_parsed (
+    resources,
+    "(%s, 'file-system', '', @a{sv} {}, {'Device': <%s>, 'MountPoint': <%s>, 'FileSystemType': <%s>, 'Options': <%s>})",
+    cs_adoption_name_numbered (self, "files", index), cs_adoption_get_text (mount, "device"),
+    cs_adoption_get_text (mount, "path"), cs_adoption_get_text (mount, "type"), options);
+}
+
+/* Returns a floating tuple. */
+GVariant *
+cs_adoption_build_group (CsAdoption *self)
+{
+  g_auto(GVariantBuilder) resources = G_VARIANT_BUILDER_INIT (RESOURCES_TYPE);
+  g_auto(GVariantBuilder) followers = G_VARIANT_BUILDER_INIT (RESOURCES_TYPE);
+  g_auto(GVariantDict) properties = G_VARIANT_DICT_INIT (NULL);
+  gboolean is_clone = cs_adoption_get_flag (self->request->options, "clone");
+  g_autofree Progress *progress = g_new0 (Progress, self->n_units);
+
+  for (guint i = 0; i < self->addresses->len; i++)
+    g_variant_builder_add_parsed (
+      is_clone ? &followers : &resources, "(%s, %s, '', {'OutsideCheck': <'gateway'>}, %@a{sv})",
+      cs_adoption_name_numbered (self, "address", i), CS_ADOPTION_ADDRESS_TYPE, self->addresses->pdata[i]);
+  for (guint i = 0; i < self->mounts->len; i++)
+    add_mount (self, &resources, i);
+  for (guint i = 0; i < self->n_units; i++)
+    add_service (self, &resources, i, progress);
+  if (is_clone)
+    g_variant_dict_insert (&properties, "Clone", "b", TRUE);
+  if (is_clone && self->addresses->len > 0)
+    g_variant_dict_insert_value (&properties, "Dependents",
+                                 g_variant_new_parsed ("[(%s, 'same-node', {'FailoverWithoutQuorum': <true>}, %*)]",
+                                                       cs_adoption_name_numbered (self, "addresses", 0),
+                                                       g_variant_builder_end (&followers)));
+  return g_variant_new ("(s@a{sv}a(sssa{sv}a{sv}))", self->group, g_variant_dict_end (&properties), &resources);
+}

@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-adoption.h"
+#include "cs-phrase.h"
+
+G_BEGIN_DECLS
+
+#define CS_ADOPTION_UNIT_TYPE "generic-service"
+#define CS_ADOPTION_ADDRESS_TYPE "ip-address"
+
+/* Iterates over the strings or the dictionaries that @key of @dictionary lists. */
+#define CS_EACH_TEXT(item, self, dictionary, key)                                                                      \
+  for (const char **item = cs_adoption_get_texts (self, dictionary, key); *item != NULL; item++)
+#define CS_EACH_ENTRY(item, self, dictionary, key)                                                                     \
+  for (GVariant **item = cs_adoption_get_entries (self, dictionary, key); *item != NULL; item++)
+
+typedef struct _CsAdoption CsAdoption;
+typedef void (*CsAdoptionStage) (CsAdoption *self);
+
+/* Returns NULL when the object with @id is as wanted, or else what is wrong with it. */
+typedef const char *(*CsErrandTest) (CsAdoption *self, const char *id);
+
+/* One method call, or one wait. */
+typedef struct _CsErrand
+{
+  CsAdoption *adoption;
+  CsObjectKind kind;
+  const char *name;   /* of the object, which need not exist yet */
+  const char *method; /* NULL for a wait */
+  GVariant *arguments;
+  GVariant *options;
+  const char *node; /* (nullable): the name of the node that is asked */
+  CsErrandTest test;
+  guint patience_s;       /* it is repeated for so long while it fails */
+  const char *failure;    /* (nullable): precedes its error */
+  struct _CsErrand *undo; /* (nullable): runs if this or a later errand fails */
+  GVariant *output;       /* (nullable): a{sv}, the last value of the answer */
+  GError *error;
+} CsErrand;
+
+typedef struct
+{
+  const char *name;
+  const char *path;
+  CsErrand **units;     /* the inspection of each unit */
+  CsErrand **addresses; /* the check of each address */
+  CsErrand *facts;
+  GVariant *changes;  /* (nullable): a(sb), the files that a copy changes, and whether each is wanted */
+  GVariant *reversal; /* the same to undo it */
+  CsErrand *new_files;
+  CsErrand *old_files;
+} CsAdoptionNode;
+
+/* One call of Adopt, AdoptGuests or ListCandidates. All that it points to lives as long as it does. */
+struct _CsAdoption
+{
+  CsAdoptionHost host;
+  CsRequest *request;
+  CsModel *model;
+  CsAdoptionNode *nodes; /* this node, and then the others that can host groups */
+  guint n_nodes;
+
+  const char *group;
+  guint n_units;
+  GVariant **units;  /* their inspections on this node */
+  GVariant **checks; /* the properties of their health checks */
+  CsErrand **choices;
+  GPtrArray *addresses; /* the private properties of each */
+  GPtrArray *mounts;    /* those of an inspection that move with the group */
+  guint destination;    /* the node of the group that the units follow */
+  GVariant *declarations;
+  CsErrand *rehearsal;
+
+  GPtrArray *steps; /* the parts of the plan, as GVariant */
+  GPtrArray *warnings;
+  GPtrArray *lacks;
+  GPtrArray *refusals;
+  GVariant *findings; /* (nullable): a{sv}, the rest of the plan */
+
+  GQueue script; /* CsErrand */
+  GQueue undoing;
+  gint64 since_us;
+  GString *failure; /* (nullable): the script has failed, and is being undone */
+  gboolean has_remains;
+
+  /*< private >*/
+  GPtrArray *memory;
+  GPtrArray *values;
+  GPtrArray *errands;
+  guint pending;
+  CsAdoptionStage next;
+};
+
+/* cs-adoption.c */
+CsAdoption *cs_adoption_new (const CsAdoptionHost *host, CsRequest *request);
+gpointer cs_adoption_keep (CsAdoption *self, gpointer memory);
+GVariant *cs_adoption_hold (CsAdoption *self, GVariant *value);
+const char *cs_adoption_format (CsAdoption *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
+const char *cs_adoption_get_text (GVariant *dictionary, const char *key);
+gboolean cs_adoption_get_flag (GVariant *dictionary, const char *key);
+const char **cs_adoption_get_texts (CsAdoption *self, GVariant *dictionary, const char *key);
+GVariant **cs_adoption_get_entries (CsAdoption *self, GVariant *dictionary, const char *key);
+CsErrand *
+cs_errand_new (CsAdoption *self, CsObjectKind kind, const char *name, const char *method, GVariant *arguments);
+CsErrand *cs_errand_new_control (CsAdoption *self, guint node, const char *type, const char *verb, GVariant *input);
+CsErrand *cs_errand_new_step (CsAdoption *self, guint node, const char *step, GVariant *input);
+CsErrand *cs_errand_send (CsErrand *errand);
+void cs_adoption_then (CsAdoption *self, guint delay_ms, CsAdoptionStage next);
+gboolean cs_adoption_fail_if_unanswered (CsAdoption *self);
+
+/* cs-adoption-plan.c */
+void cs_adoption_add_step (CsAdoption *self, const char *verb, const char *name, guint node);
+void cs_adoption_warn (CsAdoption *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
+void cs_adoption_refuse (CsAdoption *self, const char *option, const char *format, ...) G_GNUC_PRINTF (3, 4);
+void cs_adoption_add_lack (CsAdoption *self, guint node, const char *message, const char *command);
+gboolean cs_adoption_end_with_plan (CsAdoption *self);
+void cs_adoption_succeed (CsAdoption *self);
+
+/* cs-adoption-script.c */
+CsErrand *cs_adoption_queue (CsAdoption *self, CsErrand *errand);
+CsErrand *cs_adoption_queue_undo (CsAdoption *self, CsErrand *errand);
+void cs_adoption_queue_creation (CsAdoption *self, const char *group, GVariant *arguments);
+void cs_adoption_queue_start (CsAdoption *self, const char *group);
+CsErrand *cs_errand_new_deletion (CsAdoption *self, const char *group, const char *option);
+CsErrand *cs_errand_new_wait (CsAdoption *self, CsObjectKind kind, const char *name, CsErrandTest test);
+const char *cs_adoption_test_online (CsAdoption *self, const char *id);
+void cs_adoption_run_script (CsAdoption *self);
+
+/* cs-adoption-group.c */
+const char *cs_adoption_get_unit (CsAdoption *self, guint unit);
+const char *cs_adoption_get_stem (CsAdoption *self, guint unit);
+const char *cs_adoption_name_service (CsAdoption *self, guint unit);
+const char *cs_adoption_name_numbered (CsAdoption *self, const char *word, guint index);
+gboolean cs_adoption_is_shared (CsAdoption *self, const char *directory);
+GVariant *cs_adoption_declare (CsAdoption *self);
+GVariant *cs_adoption_build_group (CsAdoption *self);
+
+/* cs-adoption-refusals.c */
+const char *cs_adoption_find_manager (CsAdoption *self, GVariant *unit);
+void cs_adoption_judge_units (CsAdoption *self);
+
+/* cs-adoption-data.c */
+void cs_adoption_judge_data (CsAdoption *self);
+
+/* cs-adoption-addresses.c */
+gboolean cs_adoption_read_addresses (CsAdoption *self);
+gboolean cs_adoption_has_address (CsAdoption *self, guint address);
+void cs_adoption_judge_addresses (CsAdoption *self);
+
+/* cs-adoption-standby.c */
+void cs_adoption_judge_standby (CsAdoption *self, guint node);
+
+/* cs-adoption-takeover.c */
+void cs_adoption_queue_takeover (CsAdoption *self);
+
+G_END_DECLS

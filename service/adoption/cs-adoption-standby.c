@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#include "cs-adoption-private.h"
+#include "cs-drift.h"
+
+/* What another node lacks to run the units, and which of its files a copy changes. */
+
+static const char *
+fetch_command (CsAdoption *self, const char *path)
+{
+  return cs_adoption_format (self, "rsync -aRL %s:%s /", CS_WORD (self->nodes[0].name), CS_WORD (path));
+}
+
+/* Debian starts and enables a service when it is installed. */
+static const char *
+install_command (CsAdoption *self, const CsDifference *difference)
+{
+  const char *package = difference->name + strlen (CS_FACT_PACKAGE);
+  const char *command = cs_adoption_format (self, "apt-get install %s=%s", package, difference->expected);
+
+  for (guint i = 0; i < self->n_units && difference->found == NULL; i++)
+    if (g_strv_contains (cs_adoption_get_texts (self, self->units[i], "packages"), package))
+      CS_EACH_TEXT (unit, self, self->units[i], "enabled")
+        command = cs_adoption_format (self, "%s && systemctl disable --now %s", command, CS_WORD (*unit));
+  return command;
+}
+
+/* The fact is "UID 101 and GID 102". */
+static const char *
+user_command (CsAdoption *self, const CsDifference *difference)
+{
+  g_auto(GStrv) words = g_strsplit (difference->expected, " ", -1);
+  const char *user = cs_adoption_format (self, "%s", CS_WORD (difference->name + strlen (CS_FACT_USER)));
+
+  if (self->mounts->len == 0 || g_strv_length (words) != 5)
+    return cs_adoption_format (self, "useradd --system %s", user);
+  return cs_adoption_format (self,
+                             difference->found == NULL ? "groupadd --gid %s %s && useradd --system --uid %s --gid %s %s"
+                                                       : "groupmod --gid %s %s && usermod --uid %s --gid %s %s",
+                             words[4], user, words[1], words[4], user);
+}
+
+static const char *
+sync_command (CsAdoption *self, const char *name)
+{
+  guint unit = 0;
+
+  for (guint i = self->n_units; i > 0; i--)
+    {
+      g_autoptr(GVariant) paths = g_variant_lookup_value (self->units[i - 1], "paths", G_VARIANT_TYPE_STRING_ARRAY);
+
+      if (cs_drift_is_accepted (paths, name) || strstr (name, cs_adoption_get_unit (self, i - 1)) != NULL)
+        unit = i - 1;
+    }
+  return cs_adoption_format (self, "cluster resource sync %s --from=%s",
+                             CS_WORD (cs_adoption_name_service (self, unit)), CS_WORD (self->nodes[0].name));
+}
+
+static void
+add_difference (CsAdoption *self, guint node, const CsDifference *difference, const char *command)
+{
+  g_autofree char *message = cs_drift_describe (difference, self->nodes[0].name, self->nodes[node].name);
+
+  cs_adoption_add_lack (self, node, message, command);
+}
+
+/* Returns whether something with @prefix is missing altogether. */
+static gboolean
+judge_system (CsAdoption *self, guint node, const GArray *differences, const char *prefix)
+{
+  gboolean is_missing = FALSE, is_user = g_str_equal (prefix, CS_FACT_USER);
+
+  for (guint i = 0; i < differences->len; i++)
+    {
+      const CsDifference *difference = &g_array_index (differences, CsDifference, i);
+
+      if (!g_str_has_prefix (difference->name, prefix) || difference->expected == NULL
+          || (is_user && difference->found != NULL && self->mounts->len == 0))
+        continue;
+      add_difference (self, node, difference, (is_user ? user_command : install_command) (self, difference));
+      is_missing |= difference->found == NULL;
+    }
+  return is_missing;
+}
+
+static void
+judge_files (CsAdoption *self, guint node, const GArray *differences, gboolean copies)
+{
+  g_auto(GVariantBuilder) changes = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
+  g_auto(GVariantBuilder) reversal = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
+  guint count = 0;
+
+  for (guint i = 0; i < differences->len; i++)
+    {
+      const CsDifference *difference = &g_array_index (differences, CsDifference, i);
+      const char *path = cs_drift_get_subject (difference->name);
+      gboolean is_file = g_str_has_prefix (difference->name, CS_FACT_FILE);
+
+      if (g_str_has_prefix (difference->name, CS_FACT_MENTION))
+        add_difference (self, node, difference, fetch_command (self, path));
+      if (is_file && !copies && !difference->is_implied)
+        add_difference (self, node, difference, sync_command (self, difference->name));
+      if (!is_file || !copies)
+        continue;
+      g_variant_builder_add (&changes, "(sb)", path, difference->expected != NULL);
+      g_variant_builder_add (&reversal, "(sb)", path, difference->found != NULL);
+      if (!difference->is_implied)
+        cs_adoption_add_step (self, difference->expected != NULL ? "copy" : "remove", path, node);
+      count++;
+    }
+  if (count == 0)
+    return;
+  self->nodes[node].changes = cs_adoption_hold (self, g_variant_builder_end (&changes));
+  self->nodes[node].reversal = cs_adoption_hold (self, g_variant_builder_end (&reversal));
+}
+
+/* Whether a mount of @unit's node has the same value of @key as @mount. */
+static gboolean
+has_mount (CsAdoption *self, GVariant *unit, GVariant *mount, const char *key)
+{
+  CS_EACH_ENTRY (other, self, unit, "mounts")
+    if (g_str_equal (cs_adoption_get_text (*other, key), cs_adoption_get_text (mount, key)))
+      return TRUE;
+  return FALSE;
+}
+
+static void
+judge_storage (CsAdoption *self, guint node, guint unit)
+{
+  GVariant *theirs = self->nodes[node].units[unit]->output;
+  const char *name = self->nodes[node].name;
+
+  CS_EACH_TEXT (path, self, theirs, "absent")
+    if (g_str_has_prefix (*path, "/dev/"))
+      cs_adoption_refuse (self, "data",
+                          _("Node “%s” does not have the disk %s. Connect it there. For LVM or DRBD, use the "
+                                          "template “service”"),
+                             name, *path);
+    else
+      cs_adoption_add_lack (self, node,
+                            CS_FORMAT (_("%s is missing on %s"), *path, name), fetch_command (self, *path));
+  CS_EACH_ENTRY (mount, self, self->units[unit], "mounts")
+    {
+      const char *path = cs_adoption_get_text (*mount, "path"), *device = cs_adoption_get_text (*mount, "device");
+      gboolean is_remote = cs_adoption_get_flag (*mount, "remote"), moves = cs_adoption_is_shared (self, path);
+
+      if (moves && has_mount (self, theirs, *mount, "device"))
+        cs_adoption_refuse (self, "data", _("%s is also mounted on node “%s”. Unmount it there"), device, name);
+      if (!moves && is_remote && cs_adoption_get_flag (*mount, "used") && !has_mount (self, theirs, *mount, "path"))
+        cs_adoption_add_lack (self, node,
+                              CS_FORMAT (_("%s is not mounted on %s. Add it to /etc/fstab there"), path, name),
+                                         CS_FORMAT ("mount --mkdir %s %s", CS_WORD (device), CS_WORD (path)));
+    }
+}
+
+/* Files that are copied before their package is installed would make dpkg ask questions. */
+static void
+judge_facts (CsAdoption *self, guint node)
+{
+  g_autoptr(GVariant) ours = g_variant_lookup_value (self->nodes[0].facts->output, "facts", G_VARIANT_TYPE ("a{ss}"));
+  g_autoptr(GVariant) theirs =
+               g_variant_lookup_value (self->nodes[node].facts->output, "facts", G_VARIANT_TYPE ("a{ss}"));
+  g_autoptr(GArray) differences = ours != NULL && theirs != NULL ? cs_drift_compare (ours, theirs, NULL) : NULL;
+  gboolean copies = cs_adoption_get_flag (self->request->options, "copy-configuration");
+
+  if (differences == NULL)
+    return;
+  if (!judge_system (self, node, differences, CS_FACT_PACKAGE))
+    {
+      copies &= !judge_system (self, node, differences, CS_FACT_USER);
+      judge_files (self, node, differences, copies);
+      return;
+    }
+  for (guint i = 0; i < self->n_units; i++)
+    cs_adoption_add_lack (self, node,
+                          _("The configuration can be copied after the installation"),
+                             sync_command (self, cs_adoption_get_unit (self, i)));
+}
+
+void
+cs_adoption_judge_standby (CsAdoption *self, guint node)
+{
+  judge_facts (self, node);
+  for (guint i = 0; i < self->n_units; i++)
+    {
+      const char *unit = cs_adoption_get_unit (self, i);
+
+      if (g_str_equal (cs_adoption_get_text (self->nodes[node].units[i]->output, "load-state"), "masked"))
+        cs_adoption_add_lack (self, node,
+                              CS_FORMAT (_("%s is masked on %s"), unit, self->nodes[node].name),
+                                         CS_FORMAT ("systemctl unmask %s", CS_WORD (unit)));
+      judge_storage (self, node, i);
+    }
+  for (guint i = 0; i < self->addresses->len; i++)
+    CS_EACH_ENTRY (problem, self, self->nodes[node].addresses[i]->output, "problems")
+      cs_adoption_add_lack (self, node, cs_adoption_get_text (*problem, "message"), "");
+}

@@ -1,0 +1,162 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Tests the findings, options and refusals of "cluster adopt", and that a failed adoption changes nothing.
+#
+#   test-adopt-command.sh BUILD_DIRECTORY
+# shellcheck disable=SC2016
+set -euo pipefail
+
+here=$(dirname "$(readlink -f "$0")")
+# shellcheck source=tests/lab/machines.sh
+. "$here/machines.sh"
+for program in nginx sshd busybox curl; do
+  command -v $program >/dev/null || { echo "needs $program"; exit 77; }
+done
+
+both () { on n1 "$@"; on n2 "$@"; }
+lists () { [[ $(on n1 cluster problems --json) =~ $1 ]]; }
+is_quiet () { ! lists 'configuration-differs|standby-failed|resource-at-risk|stray-copy'; }
+unit_is () { [ "$(on "$1" sh -c "echo \$(systemctl is-active $2) \$(systemctl is-enabled $2)")" = "$3" ]; }
+serves () { [ "$(on n2 curl --noproxy '*' -fsS -m 5 "http://$1/")" = "$2" ]; }
+
+# says CODE PATTERN ARGUMENT...: "cluster" on n1 exits with CODE, and its output matches. The output stays in $said.
+says ()
+{
+  local code=0
+  said=$(on n1 cluster "${@:3}" 2>&1 </dev/null) || code=$?
+  echo "$said"
+  [ $code = "$1" ] || wrong "exit code $code instead of $1: ${*:3}"
+  [[ $said =~ $2 ]] || wrong "no match for '$2': ${*:3}"
+}
+
+# install_site NODE NAME [ADDRESS:]PORT: an in-house web server with settings and data.
+install_site ()
+{
+  on "$1" sh -ec "mkdir -p /etc/$2 /srv/$2; echo '# $1' >/etc/$2/httpd.conf; echo $1 >/srv/$2/index.html
+    printf '%s\n' [Service] 'ExecStart=/bin/busybox httpd -f -p $3 -c /etc/$2/httpd.conf -h /srv/$2' \
+      [Install] WantedBy=multi-user.target >/etc/systemd/system/$2.service; systemctl enable --now $2"
+}
+
+# All that an adoption of the wiki could change.
+describe ()
+{
+  on n1 cluster group list -o name
+  process_of_service n1 wiki
+  both sh -c 'systemctl is-active wiki; systemctl is-enabled wiki; grep -r "" /etc/wiki | sort; ip -4 -brief address'
+}
+
+open_lab adopt 2 "$1"
+"$lab" up 2 --tree "$tree"
+make_cluster 2
+on n1 cluster cluster set Detection=relaxed --yes
+
+step "the candidates"
+install_site n1 wiki 8001
+install_site n2 wiki 8001
+install_site n1 private 127.0.0.1:8002
+on n1 sh -ec 'echo new >/etc/wiki/added; systemctl start nginx'
+on n2 sh -ec 'echo old >/etc/wiki/surplus'
+says 0 'nginx.service +80/tcp +[a-z, -]*web-server.*wiki.service +8001/tcp' adopt
+[[ ! $said =~ ssh|corosync|dbus|clusterd ]] || wrong "a unit of the machine is a candidate"
+
+step "refusals"
+before=$(describe)
+says 5 'Every node needs ssh.service' adopt ssh --yes
+says 5 'Every node needs corosync.service' adopt corosync --yes
+says 5 'does not exist' adopt nothing --yes
+says 5 'not running on node .n2' adopt nginx --node=n2 --yes
+says 2 'not a valid systemd unit name' adopt 'a b' --yes
+says 2 'not an IP address' adopt wiki --address=wiki --yes
+says 5 'data in /srv/wiki.*--data=none' adopt wiki --yes
+says 5 'not the mount point' adopt wiki --data=/srv/wiki --yes
+says 5 'in use' adopt wiki --address=10.77.1.2 --data=none --yes
+says 5 'port 8002 of 127.0.0.1' adopt private --address=10.77.1.10 --data=none --yes
+says 2 'one unit' group create two --template=service --set=unit='wiki.service private.service'
+says 0 'Every node needs ssh.service' group create login --template=service --set=unit=ssh --plan
+
+step "the plan"
+says 0 'http://:8001/.*/etc/wiki.*/srv/wiki.*Stop wiki.service on n2.*/etc/wiki/added is missing on n2' \
+  adopt wiki --address=10.77.1.10 --data=none --plan
+says 0 '"packages":\["nginx"[^]]*\],.*' adopt nginx --data=none --plan --json=short
+[[ $said == *'"/etc/nginx"'* && $said == *'"/var/www/html"'* && $said == *'"users":["www-data"]'* ]] || wrong "nginx was not understood"
+[ "$(describe)" = "$before" ] || wrong "a plan or a refusal has changed something"
+
+step "a check that fails at the address is undone"
+before=$(describe)
+says 7 'was undone.*404' adopt wiki --address=10.77.1.10 --data=none --check=http://:8001/absent --yes
+[ "$(describe)" = "$before" ] || wrong "$(describe)"
+
+step "a failure after the standby was changed is undone"
+before=$(describe)
+on n2 sh -ec 'mkdir /run/systemd/system/wiki.service.d; cd /run/systemd/system/wiki.service.d
+  printf "[Service]\nKillMode=process\nExecStop=/bin/sh -c \"sleep 600 & echo \$\$! >/run/left\"\n" >stray.conf; systemctl daemon-reload'
+says 7 'was undone.*still runs on node .n2' adopt wiki --address=10.77.1.10 --data=none --copy-configuration --yes
+[ "$(describe)" = "$before" ] || wrong "$(describe)"
+on n2 sh -ec 'rm -r /run/systemd/system/wiki.service.d; systemctl daemon-reload; kill $(cat /run/left)'
+
+step "two units and two addresses, adopted from another node"
+pid=$(process_of_service n1 wiki)
+on n2 sh -ec 'mkdir /srv/private; echo n2 >/srv/private/index.html'
+on n2 cluster adopt wiki private --node=n1 --address=10.77.1.10 --address=10.77.2.10/24 --data=none --copy-configuration --harmless-copies --yes
+[ "$(process_of_service n1 wiki)" = "$pid" ] || wrong "the wiki was restarted"
+unit_is n1 wiki 'active disabled'
+unit_is n2 wiki 'inactive disabled'
+serves 10.77.2.10:8001 n1
+says 0 '^yes$' resource show wiki-private -g SafeWithoutFencing
+says 0 'No differences' resource diff wiki-service
+says 5 'already belongs to group' adopt wiki --group=again --yes
+within 60 is_quiet
+on n1 cluster move wiki n2
+serves 10.77.1.10:8001 n2
+
+step "a timer follows a group"
+on n1 sh -ec 'cd /etc/systemd/system; printf "[Service]\nType=oneshot\nExecStart=/bin/sleep 1\n" >report.service
+  printf "[Timer]\nOnCalendar=yearly\n[Install]\nWantedBy=timers.target\n" >report.timer; systemctl enable --now report.timer'
+says 7 'report.timer is missing on n2.*was undone' adopt report.timer --with=wiki --yes
+unit_is n1 report.timer 'active enabled'
+on n1 cluster adopt report.timer --with=wiki --copy-configuration --yes
+within 30 group_is n1 report online n2
+unit_is n1 report.timer 'inactive disabled'
+
+step "a clone"
+both sh -c 'hostname >/var/www/html/index.html'
+pid=$(process_of_service n1 nginx)
+on n1 cluster adopt nginx --clone --address=10.77.1.11 --data=none --yes
+within 60 group_is n1 nginx online
+[ "$(process_of_service n1 nginx)" = "$pid" ] || wrong "nginx was restarted"
+serves 10.77.1.11 n1
+on n1 cluster move nginx-addresses n2
+serves 10.77.1.11 n2
+
+step "a shared disk"
+device=$(on n1 sh -ec 'mkfs.ext4 -q /shared/shop 20M >&2; losetup --find --show /shared/shop')
+at_end () { losetup --detach "$device"; }
+# The nodes run no udev.
+both sh -ec "mkdir -p /dev/disk/by-uuid; ln -s $device /dev/disk/by-uuid/\$(blkid -o value -s UUID $device)"
+on n1 mount --mkdir "$device" /srv/shop
+install_site n1 shop 8003
+pid=$(process_of_service n1 shop)
+says 5 'Only one node' adopt shop --data=/srv/shop --harmless-copies --yes
+on n1 cluster adopt shop --data=/srv/shop --address=10.77.1.12 --copy-configuration --yes
+[ "$(process_of_service n1 shop)" = "$pid" ] || wrong "the shop was restarted"
+on n1 cluster move shop n2
+serves 10.77.1.12:8003 n1
+
+step "the reviews of a group from the template"
+install_site n1 notes 8004
+install_site n2 notes 8004
+both systemctl disable --now notes
+on n1 cluster group create notes --template=service --set=unit=notes.service
+on n1 cluster online notes
+within 60 lists 'the data in /srv/notes stays behind'
+within 60 lists '/etc/notes/httpd.conf has different contents'
+says 0 'data in /srv/notes stays on node' move notes n2
+on n1 cluster move notes n1
+on n1 cluster resource accept notes-service data:/srv/notes
+on n1 cluster resource sync notes-service
+within 60 is_quiet
+on n1 cluster group add-checks notes
+says 0 '^http://:8004/$' resource show notes-service -g HealthCheck
+on n1 chown www-data /srv/notes
+says 2 'not for data' resource add-checkpoint notes-service /srv/notes
