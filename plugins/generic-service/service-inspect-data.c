@@ -112,7 +112,8 @@ add_named (ServiceSurvey *survey, const char *path)
 {
   static const char *const published[] = { "/srv", "/var/www", NULL };
 
-  if ((g_hash_table_size (survey->uids) == 0 || service_path_matches (path, published)) && may_be_data (survey, path) && g_file_test (path, G_FILE_TEST_IS_DIR))
+  if ((g_hash_table_size (survey->uids) == 0 || service_path_matches (path, published)) && may_be_data (survey, path)
+      && g_file_test (path, G_FILE_TEST_IS_DIR))
     service_inspect_add_data (survey, path);
   else
     add_if_writable (survey, path, TRUE);
