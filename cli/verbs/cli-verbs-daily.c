@@ -45,7 +45,7 @@ const CliVerb cli_verbs_daily[] = {
       | CLI_OPTION_STRICT | CLI_OPTION_REASON, NULL,
     N_("Take over running systemd units as a new group, without restarting them. Without a unit, list the candidates."),
     "adopt\nadopt mosquitto.service --address=192.0.2.10 --data=none --plan\nadopt unbound --clone --address=192.0.2.53 --data=none\n"
-    "adopt backup.timer --with=db --primary\nadopt --guests" },
+    "adopt backup.timer --with=SQL --primary\nadopt --guests" },
   { NULL, "capacity", NULL, cli_capacity_run, { { 0 } }, 0, NULL,
     N_("Show the capacities of the nodes, and how much of them the groups use."),
     "capacity\ncapacity --json" },

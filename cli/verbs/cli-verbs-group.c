@@ -21,7 +21,7 @@ const CliVerb cli_verbs_group[] = {
   { "group", "delete", "Group.Delete", NULL, { SELVES ("group", "GROUP") }, CHANGE | CLI_OPTION_IF_EXISTS | CLI_OPTION_DESTROY,
     N_("Delete %s and all its resources?"),
     N_("Delete groups. A group with resources requires --destroy and must be offline, or requires --keep-running."),
-    "group delete SQL\ngroup delete SQL --destroy --yes\ngroup delete web --keep-running --plan" },
+    "group delete SQL\ngroup delete SQL --destroy --yes\ngroup delete Web --keep-running --plan" },
   { "group", "rename", "Group.Rename", NULL, { SELF ("group", "GROUP"), TEXT ("NAME") }, CHANGE, NULL,
     N_("Rename a group."),
     "group rename SQL 'SQL Server'" },
