@@ -469,7 +469,7 @@
 
       `moves` (aa{sv}) lists the groups that change owner, with `object` (o), `name` (s) and the node names
       `from` (s) and `to` (s), which are empty for no owner. The plan also has `warnings` (as) and `revision`
-      (t).
+      (t). Since 0.5 it may have `notes` (as): changes on the nodes that need no action.
 
       For methods that only change the database, such as Import, Undo and those of org.cluster.Database,
       `changes` (aa{sv}) has `action` (s: set or delete), `key` (s) and, unless the value is secret, `before`

@@ -108,6 +108,15 @@ has_hidden_cost (CliContext    *context,
   return g_variant_lookup (values, "Detection", "&s", NULL);
 }
 
+/* Whether @call creates a replicated group, whose first start may change a server that is in use. */
+static gboolean
+may_take_over (const CliCall *call)
+{
+  g_autoptr(GVariant) group = g_str_equal (call->method, "CreateApplication") ? g_variant_get_child_value (call->arguments, 1) : NULL;
+
+  return group != NULL && g_variant_lookup (group, "PrimaryCount", "u", NULL);
+}
+
 /* Prints the plan's warnings for such a change. If there is no plan, the call itself will say why. */
 static void
 warn_unasked (CliContext *context,
@@ -118,12 +127,14 @@ warn_unasked (CliContext *context,
   gboolean is_costly = FALSE;
 
   for (guint i = 0; i < calls->len; i++)
-    is_costly |= has_hidden_cost (context, calls->pdata[i]) || extends_safe_group (context, calls->pdata[i]);
+    is_costly |= has_hidden_cost (context, calls->pdata[i]) || extends_safe_group (context, calls->pdata[i]) || may_take_over (calls->pdata[i]);
   if (context->options->strict || cli_context_is_json (context) || !is_costly)
     return;
   plan = cli_plan_fetch (context, calls, options, NULL);
-  if (plan != NULL)
-    cli_plan_print_warnings (&context->err, plan);
+  if (plan == NULL)
+    return;
+  cli_plan_print_notes (&context->err, plan);
+  cli_plan_print_warnings (&context->err, plan);
 }
 
 /* --strict: what a plan warns of is not done. */

@@ -65,8 +65,12 @@ format_hba (PostgresqlServer *self, const char *old)
     if (strstr (lines[i], POSTGRESQL_MARK) == NULL && (lines[i + 1] != NULL || *lines[i] != '\0'))
       g_string_append_printf (text, "%s\n", lines[i]);
   for (guint i = 0; clients != NULL && clients[i] != NULL; i++)
-    if (postgresql_access_is_client (clients[i]) && !g_str_equal (clients[i], "none"))
-      g_string_append_printf (text, "host all all %s scram-sha-256" POSTGRESQL_MARK "\n", clients[i]);
+    {
+      const char *client = postgresql_access_resolve_client (clients[i], self->admits_subnet);
+
+      if (client != NULL)
+        g_string_append_printf (text, "host all all %s scram-sha-256" POSTGRESQL_MARK "\n", client);
+    }
   return g_string_free (text, FALSE);
 }
 
@@ -76,7 +80,32 @@ postgresql_access_is_client (const char *client)
   g_autoptr (GInetAddressMask) mask =
                strchr (client, '/') != NULL ? g_inet_address_mask_new_from_string (client, NULL) : NULL;
 
-  return mask != NULL || g_strv_contains (REPLICA_ARGV ("samenet", "samehost", "all", "none"), client);
+  return mask != NULL || g_strv_contains (REPLICA_ARGV ("auto", "samenet", "samehost", "all", "none"), client);
+}
+
+const char *
+postgresql_access_resolve_client (const char *client, gboolean admits_subnet)
+{
+  if (g_str_equal (client, "auto"))
+    return admits_subnet ? "samenet" : NULL;
+  return postgresql_access_is_client (client) && !g_str_equal (client, "none") ? client : NULL;
+}
+
+/* The line of a deleted group or an interrupted first start stays. */
+gboolean
+postgresql_access_needs_subnet (const PostgresqlFiles *files)
+{
+  gboolean has_rules = files->access_error != NULL;
+
+  for (guint i = 0; i < files->files->len; i++)
+    {
+      const PostgresqlFile *file = files->files->pdata[i];
+
+      if (strstr (file->text, "\nhost all all samenet scram-sha-256" POSTGRESQL_MARK) != NULL)
+        return TRUE;
+      has_rules |= file->kind == POSTGRESQL_FILE_ACCESS && postgresql_rules_admit_network (file->text);
+    }
+  return !has_rules;
 }
 
 gboolean

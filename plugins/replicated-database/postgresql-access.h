@@ -8,8 +8,12 @@
 
 #define POSTGRESQL_PEER_LINE "local postgres postgres peer" POSTGRESQL_MARK "\n"
 
-/* Whether @client can stand in the address column of pg_hba.conf. */
+/* Whether @client is valid in the property Clients. */
 gboolean postgresql_access_is_client (const char *client);
+/* The address that @client stands for in pg_hba.conf, or NULL. */
+const char *postgresql_access_resolve_client (const char *client, gboolean admits_subnet);
+/* Whether no client could reach the virtual address with the site's rules alone. */
+gboolean postgresql_access_needs_subnet (const PostgresqlFiles *files);
 gboolean postgresql_access_write_password (PostgresqlServer *self, GError **error);
 gboolean postgresql_access_update_hba (PostgresqlServer *self);
 /* On the primary. Creates the role, and undoes changes that would lock the replicas out. */

@@ -23,9 +23,12 @@
 #include "postgresql-site.h"
 #include "postgresql-slot-problems.h"
 #include "postgresql-slots.h"
+#include "postgresql-terms.h"
 #include "postgresql-upgrade.h"
+#include "replica-file.h"
 #include "replica-storage.h"
 #include "replica-stray.h"
+#include "site-units.h"
 
 #define POLL_MS 5
 #define REVIEW_INTERVAL (G_TIME_SPAN_SECOND * 3 / 2)
@@ -75,6 +78,9 @@
   "FROM pg_db_role_setting LEFT JOIN pg_database d ON d.oid = setdatabase, unnest(setconfig) AS setting "              \
   "WHERE setting ~* '^synchronous_commit=(?!(on|true|yes|1|remote_apply)$)' ORDER BY 1 LIMIT 5) AS commands"
 
+/* The module's own session overrides the setting. */
+#define READ_ONLY_SQL "SELECT sourcefile FROM pg_file_settings WHERE applied AND lower(name) = 'default_transaction_read_only' AND setting ~* '^(on|[ty1])'"
+
 /* With logging_collector, the first line of current_logfiles names the file that has the server's messages. */
 #define LOG_TAIL_SCRIPT                                                                                                \
   "exec 2>/dev/null; cd \"$0\" && read -r kind file <current_logfiles && exec tail -n 12 -- \"$file\""
@@ -84,11 +90,13 @@ static gboolean
 postgresql_locate (ReplicaServer *server, GError **error)
 {
   PostgresqlServer *self = (PostgresqlServer *) server;
+  g_autofree char *instance = cluster_resource_dup_string (server->resource, "Instance");
+  g_autofree char *rivals = postgresql_server_dup_rivals (instance);
 
   if (postgresql_server_locate (server, error))
-    return TRUE;
+    return site_units_check_rivals (server, rivals, error);
   /* The cause may be an earlier value of Settings. */
-  if (self->own_config != NULL)
+  if (self->own_config != NULL && replica_file_exists (server->state_directory, REPLICA_DIRECTORY_FILE))
     postgresql_settings_share (self);
   return FALSE;
 }
@@ -153,6 +161,19 @@ show_unwaited_commits (PostgresqlServer *self, gboolean is_primary)
 }
 
 static void
+show_read_only (PostgresqlServer *self, gboolean is_primary)
+{
+  g_autoptr (PGresult) found = is_primary ? postgresql_server_query (self, NULL, READ_ONLY_SQL, NULL) : NULL;
+  g_autofree char *message = NULL;
+
+  /* The generated file has it from the property Settings, which applies to all nodes. */
+  if (PQntuples (found) > 0 && !g_str_has_prefix (PQgetvalue (found, 0, 0), REPLICA_RUN_DIRECTORY))
+    message = g_strdup_printf (_("%s sets default_transaction_read_only, so this primary refuses writes. Remove the setting, or apply it to all nodes with the property Settings"), PQgetvalue (found, 0, 0));
+  if (found != NULL || !is_primary)
+    cluster_resource_set_degraded (self->base.resource, "read-only", message, NULL);
+}
+
+static void
 review_storage (PostgresqlServer *self, gboolean is_primary)
 {
   g_autoptr (GPtrArray) places = postgresql_data_list_places (&self->base);
@@ -179,6 +200,7 @@ review (PostgresqlServer *self, gboolean is_primary)
   postgresql_carry_offer (self);
   show_connections (self);
   show_unwaited_commits (self, is_primary);
+  show_read_only (self, is_primary);
   if (pending != NULL)
     show_pending_restart (&self->base, PQgetvalue (pending, 0, 0));
   review_storage (self, is_primary);
@@ -200,7 +222,7 @@ postgresql_maintain (ReplicaServer *server, gboolean is_primary, GError **error)
 
   if (!postgresql_config_write (self, error))
     return FALSE;
-  if (is_primary && !self->is_version_recorded && !postgresql_version_record (server, error))
+  if (is_primary && !self->is_version_recorded && (!postgresql_version_record (server, error) || !postgresql_terms_record (self, error)))
     return FALSE;
   self->is_version_recorded = is_primary;
   postgresql_slot_problems_update (self, is_primary);

@@ -187,6 +187,29 @@ postgresql_files_free (PostgresqlFiles *self)
   g_free (self);
 }
 
+void
+postgresql_files_add_settings (GHashTable *settings, const char *text)
+{
+  g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
+
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      char *value, *name = postgresql_files_parse_setting (lines[i], &value);
+
+      if (name != NULL)
+        g_hash_table_insert (settings, name, value);
+    }
+}
+
+void
+postgresql_files_add_altered (PostgresqlFiles *self)
+{
+  g_autofree char *path = g_build_filename (postgresql_files_get (self, "data_directory", "/"), POSTGRESQL_AUTO_FILE, NULL);
+  g_autofree char *text = site_file_read (path, self->user, NULL, NULL);
+
+  postgresql_files_add_settings (self->settings, text != NULL ? text : "");
+}
+
 const PostgresqlFile *
 postgresql_files_find (const PostgresqlFiles *self, const char *path)
 {

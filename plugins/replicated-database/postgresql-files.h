@@ -6,6 +6,7 @@
 #include "site-file.h"
 
 #define POSTGRESQL_ETC "/etc/postgresql/"
+#define POSTGRESQL_AUTO_FILE "postgresql.auto.conf"
 #define POSTGRESQL_MARK " # managed by Cluster Server"
 
 /* The settings that each node keeps. The cluster overrides the last three. */
@@ -48,6 +49,10 @@ typedef struct
 /* Reads as @user. @root is POSTGRESQL_ETC, except in tests. */
 PostgresqlFiles *postgresql_files_read (const char *config, const char *root, const char *user);
 void postgresql_files_free (PostgresqlFiles *self);
+/* Adds the settings in @text to a table like the member of that name. */
+void postgresql_files_add_settings (GHashTable *settings, const char *text);
+/* Adds the settings of ALTER SYSTEM. */
+void postgresql_files_add_altered (PostgresqlFiles *self);
 /* NULL if the file was not read. */
 const PostgresqlFile *postgresql_files_find (const PostgresqlFiles *self, const char *path);
 const char *postgresql_files_get (const PostgresqlFiles *self, const char *name, const char *fallback);

@@ -9,7 +9,9 @@
 #include "postgresql-config.h"
 #include "postgresql-data.h"
 #include "postgresql-process.h"
+#include "postgresql-settings.h"
 #include "postgresql-site.h"
+#include "postgresql-terms.h"
 #include "replica-file.h"
 #include "replica-stray.h"
 
@@ -24,13 +26,12 @@ static const struct
 {
   const char *name;
   const char *label; /* in the output of pg_controldata */
-  guint least;
 } limits[POSTGRESQL_N_LIMITS] = {
-  { "max_connections", "max_connections setting:", 0 },
-  { "max_locks_per_transaction", "max_locks_per_xact setting:", 0 },
-  { "max_prepared_transactions", "max_prepared_xacts setting:", 0 },
-  { "max_wal_senders", "max_wal_senders setting:", 10 },
-  { "max_worker_processes", "max_worker_processes setting:", 0 },
+  { "max_connections", "max_connections setting:" },
+  { "max_locks_per_transaction", "max_locks_per_xact setting:" },
+  { "max_prepared_transactions", "max_prepared_xacts setting:" },
+  { "max_wal_senders", "max_wal_senders setting:" },
+  { "max_worker_processes", "max_worker_processes setting:" },
 };
 
 static guint
@@ -46,6 +47,7 @@ static gboolean
 add_limits (PostgresqlServer *self, const char *config, gboolean is_standby, GStrvBuilder *arguments, GError **error)
 {
   g_autofree char *control = is_standby ? postgresql_server_read_control (self, NULL) : NULL;
+  guint n_copies = cluster_resource_get_max_instances (self->base.resource);
 
   for (guint i = 0; i < POSTGRESQL_N_LIMITS; i++)
     {
@@ -56,7 +58,7 @@ add_limits (PostgresqlServer *self, const char *config, gboolean is_standby, GSt
       if (text == NULL)
         return FALSE;
       value = (guint) g_ascii_strtoull (text, NULL, 10);
-      self->configured_limits[i] = MAX (value, limits[i].least);
+      self->configured_limits[i] = g_str_equal (limits[i].name, "max_wal_senders") ? postgresql_settings_count_senders (value, n_copies) : value;
       self->running_limits[i] = MAX (self->configured_limits[i], required);
       option = g_strdup_printf ("--%s=%u", limits[i].name, self->running_limits[i]);
       if (self->running_limits[i] != value)
@@ -138,7 +140,7 @@ postgresql_process_start (PostgresqlServer *self, PostgresqlMode mode, const cha
   if (is_standby)
     postgresql_config_set_rule (self, NULL);
   g_strv_builder_add_many (arguments, program, "-D", server->directory, option, NULL);
-  if (!check_tablespaces (self, error) || !postgresql_config_write (self, error)
+  if (!check_tablespaces (self, error) || !postgresql_terms_load (self, error) || !postgresql_config_write (self, error)
       || !add_limits (self, config, is_standby, arguments, error)
       || !(is_standby ? replica_file_write (server->directory, "standby.signal", "", server->uid, server->gid, error)
                       : replica_file_remove (server->directory, "standby.signal", server->uid, error)))

@@ -15,7 +15,6 @@
 #include "postgresql-version.h"
 #include "replica-file.h"
 
-#define AUTO_FILE "postgresql.auto.conf"
 #define NAMES_MAX 200
 
 /* A rule that can never match has an error too, but also a type. Since version 16, the views name the file. */
@@ -169,7 +168,7 @@ static GTree *
 add_overrides (const Site *site)
 {
   ReplicaServer *server = &site->server->base;
-  g_autofree char *text = replica_file_read (server->directory, AUTO_FILE, server->uid, NULL);
+  g_autofree char *text = replica_file_read (server->directory, POSTGRESQL_AUTO_FILE, server->uid, NULL);
   g_auto (GStrv) lines = g_strsplit (text != NULL ? text : "", "\n", -1);
   g_autoptr (GVariant) settings = postgresql_settings_dup_property (server->resource);
   GTree *altered = g_tree_new_full ((GCompareDataFunc) (GCallback) strcmp, NULL, g_free, g_free);
@@ -196,7 +195,7 @@ add_altered_fact (const Site *site, GTree *altered, ClusterReview *review)
 {
   g_autofree char *key = cluster_resource_dup_string (site->server->base.resource, "ReplicationPassword");
   g_autoptr (GString) names = g_string_new (NULL), all = g_string_new (NULL);
-  g_autofree char *path = g_build_filename (site->server->base.directory, AUTO_FILE, NULL), *digest = NULL;
+  g_autofree char *path = g_build_filename (site->server->base.directory, POSTGRESQL_AUTO_FILE, NULL), *digest = NULL;
 
   if (key == NULL)
     return;
@@ -209,7 +208,7 @@ add_altered_fact (const Site *site, GTree *altered, ClusterReview *review)
     }
   digest = g_compute_hmac_for_string (G_CHECKSUM_SHA256, (const guchar *) key, strlen (key), all->str, -1);
   g_string_append_printf (names, " (%.8s)", digest);
-  cluster_review_add_fact (review, AUTO_FILE, all->len > 0 ? names->str : "");
+  cluster_review_add_fact (review, POSTGRESQL_AUTO_FILE, all->len > 0 ? names->str : "");
 }
 
 /* Searches as PostgreSQL does. Returns the path at which a missing library is expected, or NULL if it exists. */

@@ -140,6 +140,17 @@ is_ldap_complete (const char *rule)
   return binds != searches && !(has_attribute && has_filter) && (searches || !(has_attribute || has_filter));
 }
 
+/* Returns the fields of the rule that begins at @index, and moves that to the rule's last line. */
+static char **
+read_rule (char **lines, guint *index)
+{
+  g_autoptr (GString) line = g_string_new (g_strchomp (lines[*index]));
+
+  while (g_str_has_suffix (line->str, "\\") && lines[*index + 1] != NULL)
+    g_string_append (g_string_truncate (line, line->len - 1), g_strchomp (lines[++*index]));
+  return split_fields (line->str);
+}
+
 gboolean
 postgresql_rules_check (const char *rule, GError **error)
 {
@@ -182,14 +193,10 @@ postgresql_rules_check_file (const char *path, const char *text, guint *count, G
 
   for (guint i = 0; lines[i] != NULL; i++)
     {
-      g_autoptr (GString) line = g_string_new (g_strchomp (lines[i]));
       guint number = i + 1, method;
-      g_auto (GStrv) fields = NULL;
+      g_auto (GStrv) fields = read_rule (lines, &i);
       char **options;
 
-      while (g_str_has_suffix (line->str, "\\") && lines[i + 1] != NULL)
-        g_string_append (g_string_truncate (line, line->len - 1), g_strchomp (lines[++i]));
-      fields = split_fields (line->str);
       *count += fields[0] != NULL;
       if (fields[0] == NULL || g_str_has_prefix (fields[0], "include") || parse_rule (fields, &method, &options, error))
         continue;
@@ -197,4 +204,23 @@ postgresql_rules_check_file (const char *path, const char *text, guint *count, G
       return FALSE;
     }
   return TRUE;
+}
+
+gboolean
+postgresql_rules_admit_network (const char *text)
+{
+  g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
+
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      g_auto (GStrv) fields = read_rule (lines, &i);
+      char **options;
+      guint method;
+
+      if (parse_rule (fields, &method, &options, NULL) && !g_str_equal (fields[0], "local")
+          && !g_str_equal (methods[method].name, "reject")
+          && !matches ("127\\.[0-9.]+(/([89]|[0-9]{2}))?|::1(/128)?|localhost", fields[3]))
+        return TRUE;
+    }
+  return FALSE;
 }

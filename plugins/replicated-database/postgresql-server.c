@@ -59,6 +59,20 @@ get_session_options (PostgresqlServer *self)
   return self->version >= 17 ? SESSION_OPTIONS " -c transaction_timeout=0" : SESSION_OPTIONS;
 }
 
+/* Commits must not wait for a dead replica. Other receivers of WAL keep the site's timeout. */
+static void
+append_sender_timeout (PostgresqlServer *self, GString *options)
+{
+  g_autoptr (GVariant) settings = cluster_resource_get_property (self->base.resource, "Settings");
+  const char *name;
+  GVariantIter iter;
+
+  for (g_variant_iter_init (&iter, settings); g_variant_iter_next (&iter, "{&s&s}", &name, NULL);)
+    if (g_ascii_strcasecmp (name, "wal_sender_timeout") == 0)
+      return;
+  g_string_append_printf (options, " -c wal_sender_timeout=%u", (guint) cluster_resource_get_integer (self->base.resource, "ReplicaTimeoutMs"));
+}
+
 /* A WAL sender also answers queries, and does not count against max_connections. */
 static PGconn *
 connect_to (PostgresqlServer *self, const char *node, GCancellable *cancellable, gboolean *is_sender, GError **error)
@@ -257,6 +271,12 @@ postgresql_server_requires_tls (PostgresqlServer *self)
 }
 
 char *
+postgresql_server_dup_rivals (const char *instance)
+{
+  return g_strdup_printf ("{patroni,patroni@*-%s,pgautofailover}", instance);
+}
+
+char *
 postgresql_server_get_program (PostgresqlServer *self, const char *name)
 {
   return g_build_filename (self->programs, name, NULL);
@@ -281,8 +301,10 @@ postgresql_server_dup_conninfo (PostgresqlServer *self, const char *node, GError
   conninfo = g_string_new (NULL);
   g_string_printf (conninfo,
                    "hostaddr=%s port=%u user=" REPLICA_USER " passfile=%s/pgpass connect_timeout=5 keepalives_idle=10 "
-                   "keepalives_interval=5 keepalives_count=2 " COMMON_OPTIONS " sslmode=%s options='%s'",
+                   "keepalives_interval=5 keepalives_count=2 " COMMON_OPTIONS " sslmode=%s options='%s",
                    address, self->base.port, self->base.run_directory, mode, get_session_options (self));
+  append_sender_timeout (self, conninfo);
+  g_string_append_c (conninfo, '\'');
   append_parameter (conninfo, "host", g_str_equal (mode, "verify-full") ? node : address);
   if (g_str_has_prefix (mode, "verify"))
     append_parameter (conninfo, "sslrootcert", authority);

@@ -52,6 +52,11 @@ typedef struct
   gboolean is_paused;        /* replay was paused at the last reading */
   guint64 waiting_at;        /* the position at which backends last waited for the log's disk */
 
+  /* postgresql-terms.c */
+  gboolean has_terms;        /* the next two are final */
+  gboolean admits_subnet;    /* the meaning of "auto" in Clients */
+  gboolean has_old_defaults; /* a release before 0.5 has taken the database over */
+
   /* postgresql-process.c */
   PostgresqlMode mode;
   guint configured_limits[POSTGRESQL_N_LIMITS]; /* at the start */
@@ -94,6 +99,8 @@ char *postgresql_server_read_setting (PostgresqlServer *self, const char *config
 /* The generation that the server belongs to, or is about to start. */
 guint64 postgresql_server_get_generation (PostgresqlServer *self);
 gboolean postgresql_server_requires_tls (PostgresqlServer *self);
+/* The pattern for site-units.h. */
+char *postgresql_server_dup_rivals (const char *instance);
 char *postgresql_server_get_program (PostgresqlServer *self, const char *name);
 char *postgresql_server_get_config (PostgresqlServer *self);
 /* The connection string for the replication user on @node. */

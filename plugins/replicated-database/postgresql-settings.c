@@ -9,8 +9,6 @@
 #include "postgresql-settings.h"
 #include "replica-file.h"
 
-#define SHARED_FILE "cluster-server.conf"
-
 typedef enum
 {
   USE_ALWAYS,
@@ -25,17 +23,17 @@ static const struct
   const char *name;
   const char *value;
   Use use;
+  const char *stock; /* PostgreSQL's default, if it differs */
 } table[] = {
-  { "listen_addresses", "*", USE_ALWAYS },
+  { "listen_addresses", "*", USE_ALWAYS, "localhost" },
   { "full_page_writes", "on", USE_ALWAYS },
-  { "wal_log_hints", "on", USE_ALWAYS },
+  { "wal_log_hints", "on", USE_ALWAYS, "off" },
   { "recovery_min_apply_delay", "0", USE_ALWAYS },
   { "recovery_target_action", "promote", USE_ALWAYS },
   { "archive_cleanup_command", "", USE_ALWAYS },
   { "wal_receiver_status_interval", "10s", USE_ALWAYS },
   { "fsync", "on", USE_UNLESS_SET },
-  { "default_transaction_read_only", "off", USE_UNLESS_SET },
-  { "wal_retrieve_retry_interval", "500", USE_UNLESS_SET },
+  { "wal_retrieve_retry_interval", "500ms", USE_UNLESS_SET, "5s" },
   { "recovery_target", "", USE_STREAMING },
   { "recovery_target_lsn", "", USE_STREAMING },
   { "recovery_target_name", "", USE_STREAMING },
@@ -136,8 +134,8 @@ postgresql_settings_dup_property (ClusterResource *resource)
   return unquote_all (written);
 }
 
-static void
-append_property (ClusterResource *resource, GString *text)
+void
+postgresql_settings_append_property (ClusterResource *resource, GString *text)
 {
   g_autoptr (GVariant) settings = postgresql_settings_dup_property (resource);
   const char *name, *value;
@@ -173,15 +171,16 @@ postgresql_settings_append_overrides (PostgresqlServer *self, GString *text)
     if (table[i].use != USE_RESERVED && (table[i].use != USE_STREAMING || !is_recovery))
       postgresql_settings_append (text, table[i].name, table[i].value);
   postgresql_settings_append (text, "hot_standby", is_recovery ? "off" : "on");
-  postgresql_settings_append (text, "wal_sender_timeout", timeout);
-  postgresql_settings_append (text, "wal_receiver_timeout", timeout);
+  /* On a primary, it would apply to the site's subscriptions. */
+  if (self->upstream != NULL)
+    postgresql_settings_append (text, "wal_receiver_timeout", timeout);
   if (self->version < 16)
     postgresql_settings_append (text, "promote_trigger_file", "");
   if (self->has_minimal_log)
     postgresql_settings_append (text, "wal_level", "replica");
   if (!replica_server_has_mode (&self->base, "asynchronous"))
     postgresql_settings_append (text, "synchronous_commit", self->awaits_apply ? "remote_apply" : "on");
-  append_property (resource, text);
+  postgresql_settings_append_property (resource, text);
   if (postgresql_server_requires_tls (self))
     postgresql_settings_append (text, "ssl", "on");
   /* An archive may hang, or hold a timeline that the primary has never had. */
@@ -189,22 +188,60 @@ postgresql_settings_append_overrides (PostgresqlServer *self, GString *text)
     postgresql_settings_append (text, "restore_command", "");
 }
 
+/* Other spellings of a boolean are not a change. */
+static gboolean
+is_same (const char *site, const char *value)
+{
+  return g_ascii_strcasecmp (site, value) == 0
+         || (g_str_equal (value, "on") && g_regex_match_simple ("^(t|y|1$)", site, G_REGEX_CASELESS | G_REGEX_RAW, 0));
+}
+
+static void
+append_change (GString *text, const PostgresqlFiles *site, const char *name, const char *stock, const char *value)
+{
+  if (!is_same (postgresql_files_get (site, name, stock != NULL ? stock : value), value))
+    postgresql_settings_append (text, name, value);
+}
+
+void
+postgresql_settings_append_changes (GString *text, const PostgresqlFiles *site, gboolean is_synchronous)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (table); i++)
+    if (table[i].use != USE_RESERVED)
+      append_change (text, site, table[i].name, table[i].stock, table[i].value);
+  append_change (text, site, "hot_standby", NULL, "on");
+  append_change (text, site, "promote_trigger_file", NULL, "");
+  if (is_same (postgresql_files_get (site, "wal_level", ""), "minimal"))
+    postgresql_settings_append (text, "wal_level", "replica");
+  if (is_synchronous && !is_same (postgresql_files_get (site, "synchronous_commit", ""), "remote_apply"))
+    append_change (text, site, "synchronous_commit", NULL, "on");
+  if (postgresql_files_get (site, "wal_keep_size", NULL) == NULL)
+    g_string_append (text, POSTGRESQL_DEFAULT_KEEP_SIZE);
+}
+
+/* A base backup takes two senders. PostgreSQL's default leaves room for further nodes. */
+guint
+postgresql_settings_count_senders (guint configured, guint n_copies)
+{
+  return configured >= 2 * n_copies ? configured : MAX (2 * n_copies, 10);
+}
+
 void
 postgresql_settings_share (PostgresqlServer *self)
 {
   g_autofree char *parent = g_path_get_dirname (self->own_config);
   g_autofree char *directory = g_build_filename (parent, "conf.d", NULL);
-  g_autofree char *old = replica_file_read (directory, SHARED_FILE, self->base.uid, NULL);
-  g_autoptr (GString) text = g_string_new ("# Generated by Cluster Server from the property Settings.\n");
+  g_autofree char *old = replica_file_read (directory, POSTGRESQL_SHARED_FILE, self->base.uid, NULL);
+  g_autoptr (GString) text = g_string_new ("# Generated by Cluster Server from the property Settings.\nlisten_addresses = '*'\n");
   g_autofree char *site = replica_file_read (self->base.run_directory, POSTGRESQL_SAVED_FILE, self->base.uid, NULL);
 
-  if (site != NULL && strstr (site, "max_wal_senders = ") == NULL)
-    g_string_append (text, POSTGRESQL_DEFAULT_SENDERS);
+  if (self->has_old_defaults && site != NULL && strstr (site, "max_wal_senders = ") == NULL)
+    g_string_append (text, POSTGRESQL_OLD_SENDERS);
   if (site != NULL && !g_regex_match_simple ("^wal_keep_size = ", site, G_REGEX_MULTILINE | G_REGEX_RAW, 0))
     g_string_append (text, POSTGRESQL_DEFAULT_KEEP_SIZE);
-  append_property (self->base.resource, text);
+  postgresql_settings_append_property (self->base.resource, text);
   if (g_strcmp0 (old, text->str) != 0)
-    replica_file_write (directory, SHARED_FILE, text->str, self->base.uid, self->base.gid, NULL);
+    replica_file_write (directory, POSTGRESQL_SHARED_FILE, text->str, self->base.uid, self->base.gid, NULL);
 }
 
 gboolean

@@ -8,6 +8,7 @@
 
 #include "cluster-error.h"
 #include "redis-config.h"
+#include "replica-file.h"
 #include "site-file.h"
 
 #define INCLUDES_MAX 100
@@ -19,12 +20,13 @@ typedef struct
   GQueue pending;      /* the lines that are left to read */
   GString *lines;      /* those that were read */
   GStrvBuilder *files; /* including any that cannot be read */
+  const char *user;
 } Reader;
 
 static char **
 read_lines (Reader *reader, const char *path, GError **error)
 {
-  g_autofree char *text = site_file_read (path, "redis", NULL, error);
+  g_autofree char *text = site_file_read (path, reader->user, NULL, error);
 
   g_strv_builder_add (reader->files, path);
   return text != NULL ? g_strsplit (text, "\n", -1) : NULL;
@@ -58,7 +60,7 @@ store (GHashTable *site, char **words)
   if (g_ascii_strcasecmp (words[0], "rename-command") == 0 && words[2] != NULL)
     g_hash_table_insert (site, g_strconcat (RENAMED, command, NULL), g_strdup (words[2]));
   else
-    g_hash_table_insert (site, g_ascii_strdown (words[0], -1), g_strdup (words[1]));
+    g_hash_table_insert (site, redis_config_dup_name (words[0]), g_strdup (words[1]));
 }
 
 /* The module follows a renamed command, but the replicas themselves do not. */
@@ -100,8 +102,8 @@ append_setting (GString *text, const char *name, const char *value)
   g_string_append_c (text, '\n');
 }
 
-static gboolean
-is_user (char **words, const char *name)
+gboolean
+redis_config_is_user (char **words, const char *name)
 {
   return g_strv_length (words) >= 2 && g_ascii_strcasecmp (words[0], "user") == 0 && g_str_equal (words[1], name);
 }
@@ -120,7 +122,7 @@ add_acl_file (Reader *reader, GError **error)
     {
       g_auto (GStrv) words = g_strsplit (g_strstrip (lines[i]), " ", -1);
 
-      if (*lines[i] == '\0' || *lines[i] == '#' || is_user (words, REPLICA_USER))
+      if (*lines[i] == '\0' || *lines[i] == '#' || redis_config_is_user (words, REPLICA_USER))
         continue;
       if (!g_str_equal (words[0], "user"))
         {
@@ -138,7 +140,7 @@ add_acl_file (Reader *reader, GError **error)
 }
 
 static GHashTable *
-read_site (const char *path, GStrvBuilder *files, GError **error)
+read_site (const RedisLayout *layout, GStrvBuilder *files, GError **error)
 {
   static const char *const defaults[][3] = { { "port", "6379" },
                                              { "save", "3600" },
@@ -147,9 +149,9 @@ read_site (const char *path, GStrvBuilder *files, GError **error)
                                              { "appendfilename", "appendonly.aof" } };
   g_autoptr (GHashTable) site = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   g_autoptr (GString) lines = g_string_new (NULL);
-  Reader reader = { site, G_QUEUE_INIT, lines, files };
+  Reader reader = { site, G_QUEUE_INIT, lines, files, layout->name };
   g_autofree char *unsupported = NULL;
-  gboolean is_read = include (&reader, path, error);
+  gboolean is_read = include (&reader, layout->config, error);
   guint n_includes = 0;
 
   for (guint i = 0; i < G_N_ELEMENTS (defaults); i++)
@@ -160,7 +162,7 @@ read_site (const char *path, GStrvBuilder *files, GError **error)
       g_auto (GStrv) words = redis_config_split_line (g_strstrip (line));
       gboolean has_value = g_strv_length (words) >= 2;
 
-      if (!is_read || *line == '\0' || *line == '#' || is_user (words, REPLICA_USER))
+      if (!is_read || *line == '\0' || *line == '#' || redis_config_is_user (words, REPLICA_USER))
         continue;
       if (has_value && g_ascii_strcasecmp (words[0], "include") == 0)
         is_read = ++n_includes > INCLUDES_MAX || include (&reader, words[1], error);
@@ -176,8 +178,18 @@ read_site (const char *path, GStrvBuilder *files, GError **error)
   if (unsupported == NULL)
     return g_steal_pointer (&site);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("The cluster cannot replicate Redis with “%s” in %s. Remove that setting"), unsupported, path);
+               _("The cluster cannot replicate Redis with “%s” in %s. Remove that setting"), unsupported, layout->config);
   return NULL;
+}
+
+char *
+redis_config_dup_name (const char *directive)
+{
+  GString *name = g_string_ascii_down (g_string_new (directive));
+
+  g_string_replace (name, "slave", "replica", 0);
+  g_string_replace (name, "primary", "master", 0);
+  return g_string_free (name, FALSE);
 }
 
 char **
@@ -205,18 +217,18 @@ redis_config_split_line (const char *line)
 }
 
 GHashTable *
-redis_config_read (const char *path, GError **error)
+redis_config_read (const RedisLayout *layout, GError **error)
 {
   g_autoptr (GStrvBuilder) files = g_strv_builder_new ();
 
-  return read_site (path, files, error);
+  return read_site (layout, files, error);
 }
 
 char **
-redis_config_list_files (const char *path)
+redis_config_list_files (const RedisLayout *layout)
 {
   g_autoptr (GStrvBuilder) files = g_strv_builder_new ();
-  G_GNUC_UNUSED g_autoptr (GHashTable) site = read_site (path, files, NULL);
+  G_GNUC_UNUSED g_autoptr (GHashTable) site = read_site (layout, files, NULL);
 
   return g_strv_builder_end (files);
 }
@@ -253,6 +265,31 @@ redis_config_is_own (GHashTable *site, ReplicaServer *server)
          || g_strcmp0 (directory, server->directory) == 0;
 }
 
+gboolean
+redis_config_check_takeover (GHashTable *site, const RedisLayout *layout, GError **error)
+{
+  const char *directory = redis_config_get (site, "dir");
+  g_autofree char *configured = g_path_is_absolute (directory) ? realpath (directory, NULL) : NULL;
+  g_autofree char *real = realpath (layout->directory, NULL);
+  guint port = (guint) g_ascii_strtoull (redis_config_get (site, "port"), NULL, 10);
+  gboolean is_elsewhere = configured != NULL && g_strcmp0 (configured, real) != 0;
+
+  if (replica_file_exists (layout->directory, REPLICA_MARKER_FILE))
+    return TRUE;
+  if (is_elsewhere && layout->is_stock_directory)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                 _("%s has “dir %s”. Set the property DataDirectory to the same directory"), layout->config, configured);
+  else if (is_elsewhere || layout->has_port || port == layout->port)
+    return TRUE;
+  else if (port == 0)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                 _("%s has “port 0”, but replication needs a port without TLS. To open one, set the property Port (--set=port=)"), layout->config);
+  else
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                 _("%s has “port %u”. Create the group with --set=port=%u, or set Port=%u and OutsideCheck=tcp://:%u"), layout->config, port, port, port, port);
+  return FALSE;
+}
+
 /* docs/redis.md gives the reason for each setting. */
 char *
 redis_config_format_overrides (GHashTable *site,
@@ -260,7 +297,7 @@ redis_config_format_overrides (GHashTable *site,
                                const char *address,
                                const char *password,
                                const char *replication_password,
-                               gboolean has_log)
+                               gboolean has_log, gboolean is_anonymous)
 {
   g_autofree char *hash = g_compute_checksum_for_string (G_CHECKSUM_SHA256, replication_password, -1);
   GString *text = g_string_new (NULL);
@@ -286,7 +323,7 @@ redis_config_format_overrides (GHashTable *site,
                           "appendfsync always\nno-appendfsync-on-rewrite no\naof-load-truncated yes\n"
                           "stop-writes-on-bgsave-error no\nshutdown-on-sigint nosave now force\n",
                           server->port,
-                          cluster_resource_get_boolean (server->resource, "AllowAnonymous") ? "no" : "yes", hash);
+                          is_anonymous ? "no" : "yes", hash);
   return g_string_free (text, FALSE);
 }
 
@@ -309,7 +346,7 @@ redis_config_format_site (GHashTable *site, const char *password)
     {
       g_auto (GStrv) words = redis_config_split_line (lines[i]);
 
-      if (*password == '\0' || !is_user (words, "default"))
+      if (*password == '\0' || !redis_config_is_user (words, "default"))
         {
           g_string_append_printf (text, "%s\n", lines[i]);
           continue;

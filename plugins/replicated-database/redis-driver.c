@@ -12,6 +12,7 @@
 #include "redis-data.h"
 #include "redis-driver.h"
 #include "replica-storage.h"
+#include "site-units.h"
 
 #define POLL_MS 10
 
@@ -23,6 +24,15 @@ field_is (const char *info, const char *name, const char *value)
   g_autofree char *field = redis_link_get_field (info, name);
 
   return g_str_equal (field, value);
+}
+
+static void
+redis_init (ReplicaServer *server)
+{
+  RedisServer *self = (RedisServer *) server;
+
+  self->layout = redis_layout_new_for_resource (server->resource);
+  server->user = self->layout->name;
 }
 
 static void
@@ -39,6 +49,7 @@ redis_clear (ReplicaServer *server)
   g_free (self->password);
   g_free (self->client_password);
   g_free (self->copies);
+  redis_layout_free (self->layout);
   g_clear_pointer (&self->site, g_hash_table_unref);
   g_clear_pointer (&self->links, g_hash_table_unref);
 }
@@ -143,7 +154,10 @@ redis_read (ReplicaServer *server, const char *node, ReplicaReading *reading, GE
       return FALSE;
     }
   if (node == NULL)
-    report_memory (server, info);
+    {
+      report_memory (server, info);
+      server->is_last_resort = field_is (info, "slave_priority", "0");
+    }
   *reading = (ReplicaReading){
     .is_primary = field_is (info, "role", "master"),
     .is_streaming = field_is (info, "master_link_status", "up"),
@@ -308,16 +322,16 @@ redis_demote (ReplicaServer *server, guint64 *end, GError **error)
 
 const ReplicaDriver redis_driver = {
   .size = sizeof (RedisServer),
-  .user = "redis",
-  .process_name = "^redis-server$",
+  .process_name = "^(redis|valkey)-server$",
   .stop_signal = SIGTERM,
+  .init = redis_init,
   .locate = redis_server_locate,
   .disconnect = redis_disconnect,
   .clear = redis_clear,
   .examine = redis_data_examine,
   .measure = redis_data_measure,
   .save_stray = redis_server_save_stray,
-  .prepare = redis_server_prepare,
+  .prepare = site_units_disable,
   .list_places = redis_data_list_places,
   .inspect = redis_data_inspect,
   .start = redis_data_load,

@@ -15,19 +15,11 @@
 #define LAST_LINE "port end-of-test"
 /* Redis acts on the first two while it reads them. The cluster overrides all of them. */
 #define NODE_SETTINGS                                                                                                  \
-  "dir|logfile|bind|pidfile|replicaof|slaveof|masterauth|masteruser|(?:replica|slave)-announce-(?:ip|port)"
+  "dir|logfile|bind|pidfile|replicaof|slaveof|(?:master|primary)(?:auth|user)|(?:replica|slave)-announce-(?:ip|port)"
 #define DIGEST_LENGTH 8
-#define NODE_LINES "^\\s*#?\\s*(" NODE_SETTINGS ")\\s"
+#define NODE_LINES "^\\s*#?\\s*(" NODE_SETTINGS "|(?:replica|slave)-priority)\\s"
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ReplicaServer, replica_server_free)
-
-static GHashTable *
-read_site (ClusterResource *resource, GError **error)
-{
-  g_autofree char *path = cluster_resource_dup_string (resource, "ConfigFile");
-
-  return redis_config_read (path, error);
-}
 
 /* The error names only the directive, because its value may be a secret. */
 static gboolean
@@ -35,7 +27,7 @@ test_lines (ReplicaServer *server, const char *text, GError **error)
 {
   g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
   g_autoptr (GRegex) skipped = g_regex_new (NODE_LINES, G_REGEX_RAW | G_REGEX_CASELESS, 0, NULL);
-  g_autofree char *path = cluster_resource_dup_string (server->resource, "ConfigFile");
+  const RedisLayout *layout = ((RedisServer *) server)->layout;
   g_autoptr (GString) input = g_string_new (NULL);
   g_autoptr (GError) problem = NULL;
 
@@ -43,7 +35,7 @@ test_lines (ReplicaServer *server, const char *text, GError **error)
     if (!g_regex_match (skipped, lines[i], 0, NULL))
       g_string_append_printf (input, "%s\n", lines[i]);
   g_string_append (input, LAST_LINE "\n");
-  g_free (replica_server_run (server, server->user, REPLICA_ARGV ("redis-server", "-"), input->str, &problem));
+  g_free (replica_server_run (server, server->user, REPLICA_ARGV (layout->program, "-"), input->str, &problem));
   for (guint i = 0; problem != NULL && lines[i] != NULL; i++)
     {
       g_autofree char *quoted = g_strdup_printf (">>> '%s' ", lines[i]);
@@ -53,7 +45,7 @@ test_lines (ReplicaServer *server, const char *text, GError **error)
         continue;
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                    _("Redis rejects “%.*s” in %s or a file that it names: %s"), (int) strcspn (lines[i], " \t"),
-                      lines[i], path, found + strlen (quoted));
+                      lines[i], layout->config, found + strlen (quoted));
       return FALSE;
     }
   return TRUE;
@@ -110,13 +102,12 @@ static gboolean
 apply (RedisServer *self, const char *name, const char *const *values, GHashTable *wanted, GHashTable *overrides)
 {
   g_autofree char *value = values != NULL ? g_strjoinv (" ", (char **) values) : NULL;
-  g_autoptr (GString) alias = g_string_new (name);
+  g_autofree char *alias = redis_config_dup_name (name);
 
-  g_string_replace (alias, "slave", "replica", 0);
   if (g_str_has_prefix (name, "user "))
     return set_user (self, name + strlen ("user "), values, NULL);
-  if ((g_hash_table_contains (overrides, alias->str) && !g_str_equal (name, "rename-command"))
-      || g_str_has_prefix (alias->str, "min-replicas-")
+  if ((g_hash_table_contains (overrides, alias) && !g_str_equal (name, "rename-command"))
+      || g_str_has_prefix (alias, "min-replicas-")
       || (g_str_equal (name, "requirepass") && g_hash_table_contains (wanted, "user default")))
     return TRUE;
   return value != NULL && redis_server_send (self, REPLICA_ARGV ("CONFIG", "SET", name, value), NULL);
@@ -127,7 +118,7 @@ apply (RedisServer *self, const char *name, const char *const *values, GHashTabl
 static void
 apply_changes (RedisServer *self, const char *old_text, GString *loaded, GString *left)
 {
-  g_autofree char *own = redis_config_format_overrides (self->site, &self->base, "", self->client_password, "", TRUE);
+  g_autofree char *own = redis_config_format_overrides (self->site, &self->base, "", self->client_password, "", TRUE, FALSE);
   g_autoptr (GHashTable) old = index_lines (old_text), wanted = index_lines (loaded->str),
                          overrides = index_lines (own);
   g_autoptr (GList) names = g_list_sort (g_list_concat (g_hash_table_get_keys (old), g_hash_table_get_keys (wanted)),
@@ -223,13 +214,13 @@ void
 redis_review_run (ClusterResource *resource, ClusterReview *review)
 {
   g_autoptr (ReplicaServer) server = replica_server_new (&redis_driver, resource);
-  g_autofree char *path = cluster_resource_dup_string (resource, "ConfigFile");
+  const RedisLayout *layout = ((RedisServer *) server)->layout;
   g_autoptr (GHashTable) site = NULL;
   g_autoptr (GError) error = NULL;
 
-  if (cluster_review_may_lack_storage (review) || !g_file_test (path, G_FILE_TEST_EXISTS))
+  if (cluster_review_may_lack_storage (review) || !g_file_test (layout->config, G_FILE_TEST_EXISTS))
     return;
-  site = read_site (resource, &error);
+  site = redis_config_read (layout, &error);
   if (site == NULL || !test_lines (server, redis_config_get (site, REDIS_CONFIG_LINES), &error))
     cluster_review_add_obstacle (review, "%s", error->message);
   if (site != NULL && cluster_review_is_running (review))
@@ -240,10 +231,11 @@ redis_review_run (ClusterResource *resource, ClusterReview *review)
 GVariant *
 redis_review_list_files (ClusterResource *resource)
 {
-  g_autofree char *config = cluster_resource_dup_string (resource, "ConfigFile");
+  g_autoptr (RedisLayout) layout = redis_layout_new_for_resource (resource);
+  const char *config = layout->config;
   g_autofree char *parent = g_path_get_dirname (config), *directory = g_build_filename (parent, "/", NULL);
-  g_auto (GStrv) files = redis_config_list_files (config);
-  gboolean is_own = g_str_has_prefix (directory, "/etc/redis/");
+  g_auto (GStrv) files = redis_config_list_files (layout);
+  gboolean is_own = g_str_has_prefix (directory, "/etc/redis/") || g_str_has_prefix (directory, "/etc/valkey/");
   GVariantBuilder paths, mentions;
   GVariantDict answer;
 

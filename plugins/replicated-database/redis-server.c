@@ -11,6 +11,7 @@
 #include "cluster-error.h"
 #include "redis-server.h"
 #include "replica-file.h"
+#include "site-units.h"
 
 #define POLL_MS 20
 #define SAVE_TIMEOUT_S 600
@@ -36,7 +37,7 @@ make_socket_directory (RedisServer *self)
 {
   g_autofree char *directory = g_path_get_dirname (redis_config_get (self->site, "unixsocket"));
 
-  if (g_regex_match_simple ("^(/var)?/run/redis[^/]*$", directory, G_REGEX_RAW, 0) && mkdir (directory, 0755) == 0
+  if (g_regex_match_simple ("^(/var)?/run/(redis|valkey)[^/]*$", directory, G_REGEX_RAW, 0) && mkdir (directory, 0755) == 0
       && chown (directory, self->base.uid, self->base.gid) == 0)
     chmod (directory, 02755);
 }
@@ -108,9 +109,8 @@ redis_server_start (RedisServer *self, gboolean has_log, GError **error)
   ReplicaServer *server = &self->base;
   g_autofree char *address =
     replica_server_dup_address (server, cluster_resource_get_node_name (server->resource), error);
-  g_autofree char *config = cluster_resource_dup_string (server->resource, "ConfigFile");
   /* The files may have been reloaded since the resource started. */
-  g_autoptr (GHashTable) current = redis_config_read (config, NULL);
+  g_autoptr (GHashTable) current = redis_config_read (self->layout, NULL);
   GHashTable *site = current != NULL ? current : self->site;
   g_autofree char *lines = NULL, *overrides = NULL, *text = NULL;
 
@@ -119,47 +119,35 @@ redis_server_start (RedisServer *self, gboolean has_log, GError **error)
                               server->uid, server->gid, error))
     return FALSE;
   lines = redis_config_format_site (site, self->client_password);
-  overrides = redis_config_format_overrides (site, server, address, self->client_password, self->password, has_log);
+  overrides = redis_config_format_overrides (site, server, address, self->client_password, self->password, has_log, cluster_resource_get_boolean (server->resource, "AllowAnonymous"));
   text = g_strconcat (lines, overrides, NULL);
   self->access_checked_at = 0;
   make_socket_directory (self);
   /* Without a file, CONFIG REWRITE fails instead of saving changes that the next start would drop. */
   return replica_server_spawn (
-    server, (ClusterProcessOptions){ .argv = REPLICA_ARGV ("redis-server", "-"), .input = text }, error);
+    server, (ClusterProcessOptions){ .argv = REPLICA_ARGV (self->layout->program, "-"), .input = text }, error);
 }
 
 gboolean
 redis_server_locate (ReplicaServer *server, GError **error)
 {
   RedisServer *self = (RedisServer *) server;
-  g_autofree char *config = cluster_resource_dup_string (server->resource, "ConfigFile");
-  g_autofree char *unit = cluster_resource_dup_string (server->resource, "Service");
-  g_autofree char *configured = NULL, *real = NULL;
+  const RedisLayout *layout = self->layout;
 
   self->links = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) redis_link_free);
   self->password = cluster_resource_dup_string (server->resource, "ReplicationPassword");
   self->client_password = cluster_resource_dup_string (server->resource, "Password");
   if (self->client_password == NULL)
     self->client_password = g_strdup ("");
-  self->site = redis_config_read (config, error);
-  server->port = (guint16) cluster_resource_get_integer (server->resource, "Port");
-  server->directory = cluster_resource_dup_string (server->resource, "DataDirectory");
-  server->unit = unit != NULL && *unit != '\0' ? g_steal_pointer (&unit) : NULL;
+  self->site = redis_config_read (self->layout, error);
+  server->port = layout->port;
+  server->directory = g_strdup (layout->directory);
   if (self->site == NULL || !check_owner (self, error))
     return FALSE;
   /* With another port and directory, the distribution's server is another database. */
-  if (g_strcmp0 (server->unit, "redis-server.service") == 0 && !redis_config_is_own (self->site, server))
-    g_clear_pointer (&server->unit, g_free);
-  /* The existing data would be left behind, and the clients would get an empty database. */
-  configured = realpath (redis_config_get (self->site, "dir"), NULL);
-  real = realpath (server->directory, NULL);
-  if (!g_str_equal (server->directory, "/var/lib/redis") || !g_path_is_absolute (redis_config_get (self->site, "dir"))
-      || configured == NULL || g_strcmp0 (configured, real) == 0
-      || replica_file_exists (server->directory, REPLICA_MARKER_FILE))
-    return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("%s has “dir %s”. Set the property DataDirectory to the same directory"), config, configured);
-  return FALSE;
+  if (*layout->unit != '\0' && (!layout->is_stock_unit || redis_config_is_own (self->site, server)))
+    server->unit = g_strdup (layout->unit);
+  return redis_config_check_takeover (self->site, layout, error) && site_units_check_rivals (server, REDIS_RIVALS, error);
 }
 
 /* A server without persistence would lose everything when it stops. */
@@ -185,18 +173,9 @@ redis_server_save_stray (ReplicaServer *server, GError **error)
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-    _("The Redis server in %s keeps its data only in memory, and the cluster cannot save it. Stop it with: redis-cli shutdown save"),
-      server->directory);
+    _("The Redis server in %s keeps its data only in memory, and the cluster cannot save it. Stop it with: %s-cli shutdown save"),
+      server->directory, server->user);
   return FALSE;
-}
-
-gboolean
-redis_server_prepare (ReplicaServer *server, GError **error)
-{
-  return server->unit == NULL
-         || !replica_server_call (server, NULL, REPLICA_ARGV ("systemctl", "is-enabled", "--quiet", "--", server->unit),
-                                  NULL)
-         || replica_server_call (server, NULL, REPLICA_ARGV ("systemctl", "disable", "--", server->unit), error);
 }
 
 /* The data is in the append-only file or unchanged, so SIGINT is set to take no snapshot. */

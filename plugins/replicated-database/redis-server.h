@@ -8,10 +8,13 @@
 
 /* In the run directory: the site's lines that the server uses. */
 #define REDIS_LOADED_FILE "loaded.conf"
+/* The pattern for site-units.h. */
+#define REDIS_RIVALS "{redis,valkey}-sentinel{,@*}"
 
 typedef struct
 {
   ReplicaServer base;
+  RedisLayout *layout;
   GHashTable *site;      /* see redis_config_read() */
   char *password;        /* what the replication user has on the local server */
   char *client_password; /* the property Password when the resource started, or empty */
@@ -32,5 +35,4 @@ gboolean redis_server_start (RedisServer *self, gboolean has_log, GError **error
 /* Operations of the driver */
 gboolean redis_server_locate (ReplicaServer *server, GError **error);
 gboolean redis_server_save_stray (ReplicaServer *server, GError **error);
-gboolean redis_server_prepare (ReplicaServer *server, GError **error);
 gboolean redis_server_stop (ReplicaServer *server, GError **error);

@@ -11,7 +11,6 @@
 #include "replica-storage.h"
 #include "replica-stray.h"
 
-#define DIRECTORY_FILE "data-directory"
 #define RELEASE_GRACE_MS 2000
 
 struct _ReplicaCustody
@@ -188,7 +187,7 @@ replica_custody_take (ReplicaCustody *self, GError **error)
   if (!replica_stray_stop (server, cluster_resource_get_pending_timeout_ms (server->resource), server->ending, error))
     return FALSE;
   g_atomic_int_set (&self->is_taken, TRUE);
-  replica_file_write (server->state_directory, DIRECTORY_FILE, server->directory, server->uid, server->gid, NULL);
+  replica_file_write (server->state_directory, REPLICA_DIRECTORY_FILE, server->directory, server->uid, server->gid, NULL);
   if (!server->driver->prepare (server, error))
     return FALSE;
   replica_server_examine (server);
@@ -212,7 +211,7 @@ replica_custody_has_stray (ReplicaCustody *self)
   ReplicaServer *server = self->server;
 
   if (server->directory == NULL && server->state_directory != NULL)
-    server->directory = replica_file_read (server->state_directory, DIRECTORY_FILE, server->uid, NULL);
+    server->directory = replica_file_read (server->state_directory, REPLICA_DIRECTORY_FILE, server->uid, NULL);
   return server->directory != NULL && server->process == NULL && replica_stray_exists (server, NULL)
          && !replica_stray_has_other_owner (server);
 }

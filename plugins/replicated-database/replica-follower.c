@@ -104,7 +104,7 @@ report_streaming (ReplicaInstance *self, const ReplicaReading *own)
   const char *primary = self->record->primary;
   g_autoptr (GError) error = NULL;
   const char *obstacle = find_obstacle (self);
-  int score = self->is_close ? REPLICA_SCORE_READY : REPLICA_SCORE_BEHIND;
+  int score = self->is_close && !self->server->is_last_resort ? REPLICA_SCORE_READY : REPLICA_SCORE_BEHIND;
 
   if (!own->is_streaming)
     {
@@ -216,7 +216,7 @@ stand_for_election (ReplicaInstance *self, const ReplicaReading *own)
   self->is_ready |= own != NULL || self->server->process == NULL;
   if (ballot.verdict == REPLICA_VERDICT_PROMOTE)
     {
-      int score = find_obstacle (self) != NULL ? REPLICA_SCORE_BEHIND : REPLICA_SCORE_AHEAD;
+      int score = find_obstacle (self) != NULL || self->server->is_last_resort ? REPLICA_SCORE_BEHIND : REPLICA_SCORE_AHEAD;
 
       self->healthy_at = g_get_monotonic_time ();
       replica_instance_set_score (self, was_primary || ballot.is_forced ? REPLICA_SCORE_PRIMARY : score);

@@ -16,6 +16,7 @@
 #define PAUSE_MIN_MS 20
 #define PAUSE_MAX_MS 1000
 #define OBSERVE_MS 200
+#define LEND_WAIT (15 * G_TIME_SPAN_SECOND)
 /* Published values are written again after this time, in case somebody has deleted them. */
 #define REPUBLISH_INTERVAL (10 * G_TIME_SPAN_SECOND)
 
@@ -444,24 +445,12 @@ replica_keeper_notify (ClusterResource *resource, ClusterNotifyPhase phase, Clus
   return CLUSTER_RESOURCE_DONE;
 }
 
-/* An instance examines and stops a stray server when it starts. On a node without one, nothing would. */
 ClusterProbeResult
 replica_keeper_probe (ClusterResource *resource, char **finding, GError **error)
 {
   const Keeper *keeper = cluster_resource_get_instance (resource);
-  ReplicaInstance *instance = keeper->instance;
-  g_auto (GStrv) nodes = cluster_resource_dup_nodes (resource, CLUSTER_NODES_ALL);
-  gboolean has_stray = replica_server_recall (instance->server) && replica_custody_has_stray (instance->custody);
 
-  replica_control_publish_stray (instance, has_stray);
-  if (!has_stray)
-    return CLUSTER_PROBE_STOPPED;
-  if (g_strv_contains ((const char *const *) nodes, instance->node))
-    return CLUSTER_PROBE_SHARED;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-               _("a server runs in %s, although this node has no instance. Stop it, or resume the node"),
-                  instance->server->directory);
-  return CLUSTER_PROBE_UNKNOWN;
+  return replica_round_probe (keeper->instance, error);
 }
 
 ClusterRole
@@ -482,4 +471,21 @@ replica_keeper_control (ClusterResource *resource, const char *verb, GVariant *i
     return replica_upgrade_prepare (keeper->driver, resource, g_atomic_pointer_get (&keeper->thread) != NULL, output,
                                     error);
   return replica_control_run (keeper->instance, verb, input, output, error);
+}
+
+gboolean
+replica_keeper_lend (ClusterResource *resource, ReplicaWork work, gpointer data, gboolean is_last, GError **error)
+{
+  Keeper *keeper = cluster_resource_get_instance (resource);
+  GThread *thread = NULL;
+  gboolean is_done;
+
+  if (!take_turn (keeper, g_get_monotonic_time () + LEND_WAIT, error))
+    return FALSE;
+  is_done = work (keeper->instance->server, keeper->instance->is_primary, data, error);
+  if (is_done && is_last)
+    thread = interrupt (keeper);
+  end_turn (keeper);
+  g_clear_pointer (&thread, g_thread_join);
+  return is_done;
 }

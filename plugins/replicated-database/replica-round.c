@@ -178,3 +178,21 @@ replica_round_check_writes (ReplicaInstance *self, GError **error)
       self->server->directory);
   return FALSE;
 }
+
+/* An instance examines and stops a stray server when it starts. On a node without one, nothing would. */
+ClusterProbeResult
+replica_round_probe (ReplicaInstance *self, GError **error)
+{
+  g_auto (GStrv) nodes = cluster_resource_dup_nodes (self->server->resource, CLUSTER_NODES_ALL);
+  gboolean has_stray = replica_server_recall (self->server) && replica_custody_has_stray (self->custody);
+
+  replica_control_publish_stray (self, has_stray);
+  if (!has_stray)
+    return CLUSTER_PROBE_STOPPED;
+  if (g_strv_contains ((const char *const *) nodes, self->node))
+    return CLUSTER_PROBE_SHARED;
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
+               _("a server runs in %s, although this node has no instance. Stop it, or resume the node"),
+                  self->server->directory);
+  return CLUSTER_PROBE_UNKNOWN;
+}

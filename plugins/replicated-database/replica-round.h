@@ -14,3 +14,5 @@ gboolean replica_round_run (ReplicaInstance *self, GError **error);
 void replica_round_observe (ReplicaInstance *self);
 /* Fails if the data directory has taken no write for CheckTimeoutMs. May be called from any thread. */
 gboolean replica_round_check_writes (ReplicaInstance *self, GError **error);
+/* In place of the rounds, while the resource is offline. */
+ClusterProbeResult replica_round_probe (ReplicaInstance *self, GError **error);

@@ -73,6 +73,8 @@ replica_server_new (const ReplicaDriver *driver, ClusterResource *resource)
   server->ending = g_cancellable_new ();
   server->hurry = g_cancellable_new ();
   server->detours = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  if (driver->init != NULL)
+    driver->init (server);
   return server;
 }
 

@@ -10,6 +10,8 @@
 
 #define REPLICA_USER "cluster_replication"
 #define REPLICA_RUN_DIRECTORY "/run/cluster-replicated"
+/* In the state directory, once the data has been taken over: its path. */
+#define REPLICA_DIRECTORY_FILE "data-directory"
 #define REPLICA_PEER_TIMEOUT_MS 2000
 #define REPLICA_LOCAL_TIMEOUT_MS 5000
 
@@ -33,6 +35,7 @@ typedef struct
   char *obstacle;        /* what a switchover to this replica would lose, or NULL; set by shadow */
   const char *outage;    /* why the running server serves no client, or NULL; set by read */
   gboolean is_working;   /* that outage is a client's request, which may take any time */
+  gboolean is_last_resort; /* the site wants any other replica to be promoted first */
   guint version;         /* the major version, or 0 if the driver needs none */
   guint16 port;
   GHashTable *detours;         /* node name -> the address to use, because the port is closed at its first one */
@@ -88,6 +91,8 @@ struct _ReplicaDriver
    * and acknowledges a commit only when the rule is met. */
   gboolean has_log;
 
+  /* Completes a new server, and may choose another user. May be NULL. */
+  void (*init) (ReplicaServer *server);
   /* Sets the version for locate, and provides an instance of it. With @may_change, the property wins over the version
    * that the database has. @is_upgraded says that this node has converted its data to it. May be NULL. */
   gboolean (*choose_version) (ReplicaServer *server, gboolean may_change, gboolean *is_upgraded, GError **error);

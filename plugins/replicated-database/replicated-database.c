@@ -8,12 +8,18 @@
 #include "cluster-review-private.h"
 #include "postgresql-access.h"
 #include "postgresql-driver.h"
+#include "postgresql-hand-back.h"
+#include "postgresql-plan.h"
 #include "postgresql-review.h"
 #include "postgresql-rules.h"
 #include "postgresql-settings.h"
 #include "redis-driver.h"
+#include "redis-hand-back.h"
+#include "redis-plan.h"
 #include "redis-review.h"
+#include "redis-server.h"
 #include "replica-keeper.h"
+#include "site-units.h"
 #include "upgrade-review.h"
 
 #define POSTGRESQL_TYPE "postgresql-replicated"
@@ -83,7 +89,7 @@ check_postgresql (GVariantBuilder *problems, GVariant *properties, guint used, g
   g_variant_lookup (properties, "Clients", "^a&s", &clients);
   for (guint i = 0; clients != NULL && clients[i] != NULL; i++)
     if (!postgresql_access_is_client (clients[i]))
-      add_problem (problems, "Clients", _("use a network such as 192.0.2.0/24, or samenet, samehost, all or none"));
+      add_problem (problems, "Clients", _("use a network such as 192.0.2.0/24, or auto, samenet, samehost, all or none"));
   check_access_rules (problems, properties);
   if (used == 0)
     used = postgresql_version_find (instance, version, NULL);
@@ -101,7 +107,8 @@ static void
 check_redis (GVariantBuilder *problems, GVariant *properties, gboolean is_local)
 {
   static const char *const paths[] = { "ConfigFile", "DataDirectory" };
-  g_autofree char *server = is_local ? g_find_program_in_path ("redis-server") : NULL;
+  g_autoptr (RedisLayout) layout = is_local ? redis_layout_new (properties) : NULL;
+  g_autofree char *server = is_local ? g_find_program_in_path (layout->program) : NULL;
 
   if (is_local && server == NULL)
     add_problem (problems, "Service", _("Redis is not installed on this node"));
@@ -116,6 +123,25 @@ check_redis (GVariantBuilder *problems, GVariant *properties, gboolean is_local)
     }
 }
 
+static char *
+find_rivals (const char *type_name, GVariant *properties)
+{
+  return g_str_equal (type_name, POSTGRESQL_TYPE) ? postgresql_plan_find_rivals (properties) : site_units_describe_rivals (REDIS_RIVALS);
+}
+
+static ClusterResourceResult
+plan_takeover (const char *type_name, GVariant *input, GVariant **output)
+{
+  g_autoptr (SiteNotes) notes = site_notes_new ();
+  g_autofree char *rivals = find_rivals (type_name, input);
+
+  (g_str_equal (type_name, POSTGRESQL_TYPE) ? postgresql_plan_describe : redis_plan_describe) (input, notes);
+  if (rivals != NULL)
+    site_notes_add (notes->warnings, "%s", rivals);
+  *output = site_notes_dup_output (notes);
+  return CLUSTER_RESOURCE_DONE;
+}
+
 static ClusterResourceResult
 control_type (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
@@ -123,6 +149,8 @@ control_type (const char *type_name, const char *verb, GVariant *input, GVariant
   const char *password = get_text (input, "ReplicationPassword", "unset");
   gboolean is_local = g_str_equal (verb, "check");
 
+  if (g_str_equal (verb, "plan-takeover"))
+    return plan_takeover (type_name, input, output);
   if (!is_local && !g_str_equal (verb, "validate"))
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   if (*password == '\0' || strpbrk (password, "\r\n") != NULL)
@@ -140,8 +168,11 @@ review_resource (ClusterResource *resource, ClusterReview *review)
 {
   g_autoptr(GVariant) input = cluster_review_dup_input (review, resource);
   gboolean is_local = !cluster_review_may_lack_storage (review);
+  g_autofree char *rivals = find_rivals (cluster_resource_get_type_name (resource), input);
   GVariantBuilder problems;
 
+  if (rivals != NULL)
+    cluster_review_add_warning (review, "%s", rivals);
   g_variant_builder_init (&problems, G_VARIANT_TYPE ("aa{sv}"));
   if (is_postgresql (resource))
     check_postgresql (&problems, input, postgresql_version_choose (resource, NULL), is_local);
@@ -163,11 +194,15 @@ list_configuration (ClusterResource *resource)
 static ClusterResourceResult
 control_resource (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
-  if (!g_str_equal (verb, "reload"))
+  gboolean is_done;
+
+  if (g_str_equal (verb, "reload"))
+    is_done = (is_postgresql (resource) ? postgresql_review_reload : redis_review_reload) (resource, error);
+  else if (g_str_equal (verb, "hand-back"))
+    is_done = site_hand_back_run (resource, is_postgresql (resource) ? postgresql_hand_back : redis_hand_back, input, output, error);
+  else
     return replica_keeper_control (resource, verb, input, output, error);
-  return (is_postgresql (resource) ? postgresql_review_reload : redis_review_reload) (resource, error)
-           ? CLUSTER_RESOURCE_DONE
-           : CLUSTER_RESOURCE_FAILED;
+  return is_done ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
 }
 
 static gpointer
@@ -224,8 +259,8 @@ static const ClusterPropertySpec postgresql_properties[] = {
     N_("Name of the PostgreSQL instance, as pg_lsclusters shows it") },
   { "Version", "u", "0", 0, 99, NULL, NULL, RESTART,
     N_("Major version for the first start or for an upgrade; 0 keeps the version that is in use") },
-  { "Clients", "as", "['samenet']", 0, 0, NULL, NULL, 0,
-    N_("Networks from which clients may log in with a password") },
+  { "Clients", "as", "['auto']", 0, 0, NULL, NULL, 0,
+    N_("Networks from which clients may log in with a password; auto means samenet if pg_hba.conf had no network rules at the first start") },
   { "AccessRules", "as", "@as []", 0, 0, NULL, NULL, 0,
     N_("Lines of pg_hba.conf for all nodes, which take precedence over the lines in that file") },
   { "Settings", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, CLUSTER_PROPERTY_SETTINGS,
@@ -249,7 +284,7 @@ static const ClusterPropertySpec redis_properties[] = {
     N_("Accept clients from the network although no password is set") },
   { "Port", "u", "6379", 1, 65535, NULL, NULL, RESTART, N_("TCP port of the server") },
   { "ConfigFile", "s", "'/etc/redis/redis.conf'", 0, 0, NULL, NULL, RESTART,
-    N_("Configuration file of the server") },
+    N_("Configuration file of the server; with Valkey, this and the next two defaults have valkey in place of redis") },
   { "DataDirectory", "s", "'/var/lib/redis'", 0, 0, NULL, NULL, RESTART,
     N_("Directory of the data on each node") },
   { "Service", "s", "'redis-server.service'", 0, 0, NULL, NULL, RESTART,

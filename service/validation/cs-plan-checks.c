@@ -8,8 +8,9 @@
 #include "cs-guest-checks.h"
 #include "cs-plan-checks.h"
 #include "cs-saved-state.h"
+#include "cs-traits.h"
 
-/* Asks the nodes of a planned live migration, or of a guest's planned boot, and adds their objections to the plan. */
+/* Asks the nodes about a planned live migration, a guest's boot or the takeover of a server, and adds their answers to the plan. */
 
 #define IN_FLIGHT_MAX 16
 #define TIMEOUT_MS 5000
@@ -25,6 +26,7 @@ typedef struct
   GObject *service;
   GQueue waiting; /* Question */
   GPtrArray *warnings;
+  GPtrArray *remarks; /* Remark */
   guint in_flight;
   gboolean is_advancing;
   gint64 deadline_us;
@@ -39,6 +41,15 @@ typedef struct
   char *node_path;
   GVariant *arguments;
 } Question;
+
+/* What one or more nodes have said about a takeover. */
+typedef struct
+{
+  const char *key; /* in the plan */
+  char *name;
+  char *text;
+  GList *nodes; /* their names, sorted */
+} Remark;
 
 /* @result is that of a Plan method, or of a changing method with the option `plan`. Returns its plan, or NULL. */
 static GVariant *
@@ -64,21 +75,78 @@ replace (GVariant *values, const char *name, GVariant *value)
   return g_variant_dict_end (&changed);
 }
 
-static GVariant *
-add_warnings (GVariant *result, const GPtrArray *added)
+static void
+remark_free (gpointer data)
 {
-  g_autoptr(GVariant) plan = get_plan (result), values = NULL;
-  g_autofree const char **before = NULL;
-  GVariantBuilder warnings;
-  GVariant *reviewed;
+  Remark *remark = data;
 
-  g_variant_builder_init (&warnings, G_VARIANT_TYPE_STRING_ARRAY);
-  g_variant_lookup (plan, "warnings", "^a&s", &before);
+  g_free (remark->name);
+  g_free (remark->text);
+  g_list_free_full (remark->nodes, g_free);
+  g_free (remark);
+}
+
+static gboolean
+are_remarks_equal (gconstpointer a, gconstpointer b)
+{
+  const Remark *one = a, *other = b;
+
+  return g_str_equal (one->name, other->name) && g_str_equal (one->text, other->text);
+}
+
+static void
+add_remarks (const Question *question, GVariant *output, const char *key)
+{
+  GPtrArray *remarks = question->review->remarks;
+  g_autofree char **texts = NULL;
+
+  if (output == NULL || !g_variant_lookup (output, key, "^a&s", &texts))
+    return;
+  for (guint i = 0; texts[i] != NULL; i++)
+    {
+      guint index = remarks->len;
+      Remark *remark;
+
+      if (!g_ptr_array_find_with_equal_func (remarks, &(Remark){ key, question->name, texts[i] }, are_remarks_equal, &index))
+        g_ptr_array_add (remarks, g_memdup2 (&(Remark){ key, g_strdup (question->name), g_strdup (texts[i]) }, sizeof *remark));
+      remark = remarks->pdata[index];
+      remark->nodes = g_list_insert_sorted (remark->nodes, g_strdup (question->node_name), (GCompareFunc) g_strcmp0);
+    }
+}
+
+/* Returns @plan with a longer list under @key. @added may be NULL. */
+static GVariant *
+extend (GVariant *plan, const char *key, const GPtrArray *added, const GPtrArray *remarks)
+{
+  GVariantBuilder texts = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
+  g_autofree const char **before = NULL;
+
+  g_variant_lookup (plan, key, "^a&s", &before);
   for (guint i = 0; before != NULL && before[i] != NULL; i++)
-    g_variant_builder_add (&warnings, "s", before[i]);
-  for (guint i = 0; i < added->len; i++)
-    g_variant_builder_add (&warnings, "s", added->pdata[i]);
-  reviewed = replace (plan, "warnings", g_variant_builder_end (&warnings));
+    g_variant_builder_add (&texts, "s", before[i]);
+  for (guint i = 0; added != NULL && i < added->len; i++)
+    g_variant_builder_add (&texts, "s", added->pdata[i]);
+  for (guint i = 0; i < remarks->len; i++)
+    {
+      const Remark *remark = remarks->pdata[i];
+      g_autoptr (GString) nodes = g_string_new (NULL);
+
+      for (GList *node = remark->nodes; node != NULL; node = node->next)
+        g_string_append_printf (nodes, node->prev != NULL ? ", %s" : "%s", (char *) node->data);
+      if (g_str_equal (remark->key, key))
+        g_variant_builder_add_value (&texts, g_variant_new_printf (_("“%s” on %s: %s"), remark->name, nodes->str, remark->text));
+    }
+  return replace (plan, key, g_variant_builder_end (&texts));
+}
+
+static GVariant *
+add_answers (const Review *self)
+{
+  GVariant *result = self->result;
+  g_autoptr(GVariant) plan = get_plan (result), values = NULL;
+  g_autoptr(GVariant) noted = g_variant_ref_sink (extend (plan, "notes", NULL, self->remarks));
+  GVariant *reviewed = extend (noted, "warnings", self->warnings, self->remarks);
+
   if (g_variant_n_children (result) == 1)
     return g_variant_new_tuple (&reviewed, 1);
   values = g_variant_get_child_value (result, 1);
@@ -140,6 +208,8 @@ answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer
       g_ptr_array_add (self->warnings,
                        g_strdup_printf (_("“%s” on node “%s”: %s"), question->name, question->node_name, message));
     }
+  add_remarks (question, output, "notes");
+  add_remarks (question, output, "warnings");
   if (error != NULL && !g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
     note_silent (question, error->message);
   question_free (question);
@@ -184,10 +254,11 @@ advance (Review *self)
   if (self->in_flight > 0)
     return;
   cs_request_return (self->request,
-                     self->warnings->len > 0 ? add_warnings (self->result, self->warnings) : self->result);
+                     self->warnings->len + self->remarks->len > 0 ? add_answers (self) : self->result);
   cs_request_unref (self->request);
   g_variant_unref (self->result);
   g_ptr_array_unref (self->warnings);
+  g_ptr_array_unref (self->remarks);
   g_object_unref (self->service);
   g_free (self);
 }
@@ -218,19 +289,56 @@ build_input (CsModel *model, CsResource *guest)
 }
 
 static void
+queue_question (Review *self, const char *type, const char *name, const CsNode *node, const char *verb, GVariant *input)
+{
+  Question question = { self, g_strdup (type), g_strdup (name), g_strdup (cs_node_get_name ((CsNode *) node)), g_strdup (node->path),
+                        g_variant_ref_sink (g_variant_new ("(s@a{sv})", verb, input)) };
+
+  g_queue_push_tail (&self->waiting, g_memdup2 (&question, sizeof question));
+}
+
+static void
 add_question (Review *self, CsModel *model, CsResource *guest, const CsNode *node, const char *verb)
 {
-  Question question;
+  if (node != NULL && node->is_up)
+    queue_question (self, cs_resource_get_type_name (guest), cs_resource_get_name (guest), node, verb, build_input (model, guest));
+}
 
-  if (node == NULL || !node->is_up)
-    return;
-  question = (Question){ self,
-                         g_strdup (cs_resource_get_type_name (guest)),
-                         g_strdup (cs_resource_get_name (guest)),
-                         g_strdup (cs_node_get_name ((CsNode *) node)),
-                         g_strdup (node->path),
-                         g_variant_ref_sink (g_variant_new ("(s@a{sv})", verb, build_input (model, guest))) };
-  g_queue_push_tail (&self->waiting, g_memdup2 (&question, sizeof question));
+static gboolean
+takes_over (const CsResourceType *type)
+{
+  return type != NULL && type->traits != NULL && g_strcmp0 (g_hash_table_lookup (type->traits, CS_TRAIT_TAKES_OVER), "true") == 0;
+}
+
+static void
+add_takeover (Review *self, const CsResourceType *type, const char *name, const CsNode *node, GVariant *properties, guint n_copies)
+{
+  g_autoptr (GVariant) owned = g_variant_ref_sink (properties);
+
+  if (node != NULL && node->is_up)
+    queue_question (self, type->name, name, node, "plan-takeover", replace (owned, "copies", g_variant_new_uint32 (n_copies)));
+}
+
+/* The resources of CreateApplication are not in the model yet. */
+static void
+add_application (Review *self, CsModel *model)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr(GVariantIter) resources = NULL;
+  g_autoptr(GVariant) group = NULL;
+  const char *name, *type_name;
+  GVariant *properties;
+  guint n_copies = 0;
+
+  g_variant_get (self->request->parameters, "(&s@a{sv}a(sssa{sv}a{sv}))", NULL, &group, &resources);
+  g_variant_lookup (group, "InstanceCount", "u", &n_copies);
+  while (g_variant_iter_loop (resources, "(&s&s&s@a{sv}@a{sv})", &name, &type_name, NULL, NULL, &properties))
+    {
+      const CsResourceType *type = cs_model_get_type_by_name (model, type_name);
+
+      for (guint i = 0; takes_over (type) && i < nodes->len; i++)
+        add_takeover (self, type, name, nodes->pdata[i], properties, n_copies != 0 ? n_copies : nodes->len);
+    }
 }
 
 static void
@@ -250,6 +358,8 @@ add_step (Review *self, CsModel *model, GVariant *steps, gsize index)
       target = nodes->pdata[i];
   if (g_str_equal (action, "online") && guest->type->can_migrate && guest->type->migrates_by_default)
     add_question (self, model, guest, target, "check");
+  if (g_str_equal (action, "online") && takes_over (guest->type))
+    add_takeover (self, guest->type, cs_resource_get_name (guest), target, build_input (model, guest), guest->parts->len);
   if (!g_str_equal (action, "migrate"))
     return;
   add_question (self, model, guest, target, "check-migration");
@@ -257,12 +367,12 @@ add_step (Review *self, CsModel *model, GVariant *steps, gsize index)
 }
 
 static gboolean
-has_guests (CsModel *model)
+has_subjects (CsModel *model)
 {
   g_autoptr(GPtrArray) types = cs_model_list (model, CS_OBJECT_RESOURCE_TYPE);
 
   for (guint i = 0; i < types->len; i++)
-    if (((CsResourceType *) types->pdata[i])->can_migrate && ((CsResourceType *) types->pdata[i])->resources->len > 0)
+    if ((((CsResourceType *) types->pdata[i])->can_migrate || takes_over (types->pdata[i])) && ((CsResourceType *) types->pdata[i])->resources->len > 0)
       return TRUE;
   return FALSE;
 }
@@ -277,7 +387,8 @@ cs_plan_checks_review (CsEngine *engine,
                        GObject *service)
 {
   CsModel *model = cs_engine_get_model (engine);
-  g_autoptr(GVariant) plan = has_guests (model) ? get_plan (result) : NULL;
+  gboolean is_creation = g_str_equal (request->method, "CreateApplication");
+  g_autoptr(GVariant) plan = is_creation || has_subjects (model) ? get_plan (result) : NULL;
   g_autoptr(GVariant) steps =
                plan != NULL ? g_variant_lookup_value (plan, "steps", G_VARIANT_TYPE ("a(sossu)")) : NULL;
   Review *self;
@@ -294,8 +405,11 @@ cs_plan_checks_review (CsEngine *engine,
                     carry_out,
                     g_object_ref (service),
                     .warnings = g_ptr_array_new_with_free_func (g_free),
+                    .remarks = g_ptr_array_new_with_free_func (remark_free),
                     .deadline_us = g_get_monotonic_time () + TOTAL_US };
   for (gsize i = 0; i < g_variant_n_children (steps); i++)
     add_step (self, model, steps, i);
+  if (is_creation)
+    add_application (self, model);
   advance (self);
 }

@@ -60,6 +60,7 @@ is_checked (const CsResource *resource)
   GVariant *command = g_hash_table_lookup (resource->private_properties, "CheckCommand");
 
   return *cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK) != '\0'
+         || cs_resource_has_trait (resource, CS_TRAIT_CHECKS_ITSELF)
          || (cs_health_is_url (cs_properties_get_string (&resource->properties, CS_RESOURCE_OUTSIDE_CHECK))
              && !tests_only_port (resource, CS_RESOURCE_OUTSIDE_CHECK))
          || (command != NULL && g_variant_is_of_type (command, G_VARIANT_TYPE_STRING)
