@@ -63,6 +63,7 @@ changed_cb (GObject *group)
   Rows *rows = g_object_get_data (group, KEY);
   gboolean is_server = adw_combo_row_get_selected (ADW_COMBO_ROW (rows->kind)) == KIND_SERVER;
   g_autofree char *place = dup_text (is_server ? rows->host : rows->path), *token = dup_text (rows->token);
+  const char *at = is_server && place != NULL ? strrchr (place, '@') : NULL; /* only the enrollment needs the user */
 
   stop_enrolling (rows);
   gtk_widget_set_visible (rows->path, !is_server);
@@ -70,7 +71,7 @@ changed_cb (GObject *group)
   gtk_widget_set_visible (rows->status, is_server);
   gtk_widget_set_visible (rows->token, is_server);
   admin_request_set (rows->request, ADMIN_CHOICE_TYPE, is_server ? "server" : NULL);
-  admin_request_set (rows->request, ADMIN_CHOICE_TEXT, place);
+  admin_request_set (rows->request, ADMIN_CHOICE_TEXT, at != NULL ? at + 1 : place);
   admin_request_set (rows->request, ADMIN_CHOICE_CONTENT, is_server ? token : NULL);
   show_status (rows, _("Logs in to the server as root and gets a token. Without SSH, run "
                        "“cluster-witness-server enroll” there and paste the token below."));
@@ -108,7 +109,8 @@ static void
 enroll_cb (GObject *group)
 {
   Rows *rows = g_object_get_data (group, KEY);
-  const char *hosts[] = { admin_request_get (rows->request, ADMIN_CHOICE_TEXT), NULL };
+  g_autofree char *host = dup_text (rows->host);
+  const char *hosts[] = { host, NULL };
   g_autoptr(ClusterRemote) remote = cluster_remote_new (hosts);
   g_autoptr(GTask) task = NULL;
 

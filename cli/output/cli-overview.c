@@ -412,14 +412,33 @@ print_maintenance (const CliOverview *self,
   cli_terminal_print (out, CLI_COLOUR_WARNING, "%s\n", clean);
 }
 
+/* Only its groups will show whether a new cluster needs fencing. Returns whether that problem was listed. */
+static gboolean
+remove_premature (const CliOverview *self,
+                  GPtrArray         *problems)
+{
+  g_autoptr(GPtrArray) resources = cli_model_list (self->model, cluster_kind_find ("resource"));
+  guint before = problems->len;
+
+  for (guint i = before; resources->len == 0 && i-- > 0;)
+    if (g_str_has_prefix (cluster_problem_field (problems->pdata[i], "id"), "no-fencing")
+        || g_str_has_prefix (cluster_problem_field (problems->pdata[i], "caused-by"), "no-fencing"))
+      g_ptr_array_remove_index (problems, i);
+  return problems->len < before;
+}
+
 static void
 print_problems (const CliOverview *self)
 {
   g_autoptr(GPtrArray) problems = cli_model_list_problems (self->model);
   g_autoptr(GPtrArray) nodes = cli_model_list (self->model, cluster_kind_find ("node"));
 
+  if (self->is_new && remove_premature (self, problems))
+    cli_terminal_print (&self->context->out, CLI_COLOUR_NONE,
+                        nodes->len == 2 ? _("Virtual IP addresses and load balancers can now fail over. Replicated PostgreSQL needs a third node or a witness, and other groups need fencing.\n")
+                                        : _("Virtual IP addresses, load balancers and replicated PostgreSQL can now fail over. Other groups need fencing.\n"));
   if (self->is_new && nodes->len == 1)
-    cli_terminal_print (&self->context->out, CLI_COLOUR_WARNING,
+    cli_terminal_print (&self->context->out, CLI_COLOUR_NONE,
                         _("Failover needs more nodes. Without fencing, virtual IP addresses and load balancers need two, and replicated PostgreSQL needs three.\n"
                           "Other groups need fencing. Add a device with “cluster fence create DEVICE --agent=AGENT”, "
                           "then assign it with “cluster node fence-levels NODE DEVICE”. Two nodes with watchdogs can use a witness instead: "

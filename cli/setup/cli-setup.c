@@ -19,6 +19,7 @@
 #define SETUP "/org/cluster/Setup"
 #define START_LIMIT_US (90 * G_USEC_PER_SEC)
 #define LOOK_AGAIN_US (G_USEC_PER_SEC / 5)
+#define FIRST_PORT 5405
 #define TOKEN_MAX (256 * 1024)
 
 /* Machines become nodes: the service on each does it, and ssh brings the one what the other says. */
@@ -163,6 +164,30 @@ call (CliCommand  *command,
   return reply != NULL;
 }
 
+/* The host name may not resolve on another machine, and root may be unable to log in. */
+static void
+describe_join (CliContext  *context,
+               char       **addresses)
+{
+  g_autoptr(GPtrArray) interfaces = cli_model_list (context->model, cluster_kind_find ("interface"));
+  const char *user = context->options->host == NULL ? g_getenv ("SUDO_USER") : NULL;
+  const char *host = addresses[0] != NULL ? addresses[0]
+                     : interfaces->len > 0 ? cli_object_get_string (interfaces->pdata[0], "Address") : g_get_host_name ();
+  g_autoptr(GString) ports = g_string_new (G_STRINGIFY (FIRST_PORT)), command = g_string_new (NULL);
+  guint n_networks = g_strv_length (addresses);
+
+  if (user != NULL)
+    g_string_printf (command, "sudo cluster join %s@%s", user, host);
+  else
+    g_string_printf (command, "cluster join %s", host);
+  if (n_networks > 1)
+    g_string_append_printf (ports, "-%u", FIRST_PORT + n_networks - 1);
+  for (guint i = 0; n_networks > 1 && i < n_networks; i++)
+    g_string_append_printf (command, " --address=ADDRESS%u", i + 1);
+  cli_terminal_print (&context->out, CLI_COLOUR_NONE,
+                      _("To add a node, allow UDP %s and TCP 22 between the nodes, then run on the new machine: %s\n"), ports->str, command->str);
+}
+
 /**
  * cli_setup_run_create:
  * @command: a command: the name of the cluster
@@ -193,9 +218,7 @@ cli_setup_run_create (CliCommand  *command,
     return CLI_EXIT_GENERAL;
   code = show_cluster (context, done, error);
   if (code == CLI_EXIT_DONE && !cli_context_is_json (context))
-    cli_terminal_print (&context->out, CLI_COLOUR_NONE,
-                        _("To add a node, allow UDP ports 5405 to 5412 between the nodes, then run on the new machine: "
-                          "cluster join %s\n"), g_get_host_name ());
+    describe_join (context, addresses);
   if (code == CLI_EXIT_DONE && !cli_context_is_json (context))
     cli_platform_describe (context);
   return code;

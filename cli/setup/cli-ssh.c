@@ -6,11 +6,14 @@
 
 #include "cli-exit.h"
 #include "cli-ssh.h"
+#include "cluster-ssh-caller.h"
 
 #define SSH_PORT 22
 #define SSH_FAILED 255
 
 #define READY "cluster-join-ready"
+/* sudo reports an attempt by a user who may not use it, so those who need none make none. */
+#define CHOOSE_SUDO "{ [ \"$(id -u)\" = 0 ] || id -nG | grep -qw cluster-admin || ! sudo -n -l cluster >/dev/null 2>&1 || set -- sudo -n; }"
 
 /*
  * The far side's shell puts the words together again. It says when it is there, and gets the time only then: however long the
@@ -19,7 +22,7 @@
 static char *
 quote_all (const char *const *words)
 {
-  GString *line = g_string_new ("echo " READY " && read -r clock && exec");
+  GString *line = g_string_new (CHOOSE_SUDO " && echo " READY " && read -r clock && exec \"$@\"");
 
   for (; *words != NULL; words++)
     {
@@ -35,11 +38,13 @@ static GSubprocess *
 start (const char  *host,
        const char  *line,
        gboolean     may_ask,
+       gboolean     is_for_caller,
        GError     **error)
 {
   const char *words[] = { "ssh", "-T", "-o", "ConnectTimeout=10", "-o", may_ask ? "BatchMode=no" : "BatchMode=yes", "--", host, line, NULL };
+  g_auto(GStrv) wrapped = is_for_caller ? cluster_ssh_caller_wrap (words) : NULL;
 
-  return g_subprocess_newv (words, G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE, error);
+  return g_subprocess_newv (wrapped != NULL ? (const char *const *) wrapped : words, G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE, error);
 }
 
 /* Whatever a profile there may write first is passed over. Byte by byte: what comes behind it is read by another. */
@@ -59,6 +64,52 @@ await_ready (GSubprocess *process)
   return FALSE;
 }
 
+/* ssh gives the cause last, after any banner and notes about host keys. */
+static const char *
+find_cause (char *said)
+{
+  if (g_str_has_suffix (said, "."))
+    said[strlen (said) - 1] = '\0';
+  if (*said == '\0')
+    return _("this user may not run commands");
+  return strrchr (said, '\n') != NULL ? strrchr (said, '\n') + 1 : said;
+}
+
+/* @is_ready: (out): whether the command was started */
+static char *
+run (const char  *host,
+     const char  *line,
+     gboolean     may_ask,
+     gboolean     is_for_caller,
+     gboolean    *is_ready,
+     GError     **error)
+{
+  g_autofree char *output = NULL, *said = NULL, *clock = NULL;
+  g_autoptr(GSubprocess) process = start (host, line, may_ask, is_for_caller, error);
+  int status;
+
+  *is_ready = process != NULL && await_ready (process);
+  clock = *is_ready ? g_strdup_printf ("%" G_GINT64_FORMAT "\n", g_get_real_time ()) : NULL;
+  if (process == NULL || !g_subprocess_communicate_utf8 (process, clock, NULL, &output, &said, error))
+    return NULL;
+  g_strstrip (said);
+  status = g_subprocess_get_if_exited (process) ? g_subprocess_get_exit_status (process) : -1;
+  if (*is_ready && status == 0)
+    return g_steal_pointer (&output);
+  if (!*is_ready || status == SSH_FAILED)
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE,
+                 _("network: Cannot connect to “%s” with ssh: %s. Joining needs TCP port 22, and a login as root or "
+                   "as a user with sudo: “sudo cluster join USER@HOST”. Without ssh, run “cluster node add NAME --address=ADDRESS” on that node, then "
+                   "“cluster join --token=TOKEN” here"), host, find_cause (said));
+  else if (status == CLI_EXIT_NOT_PERMITTED)
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
+                 _("“%s” is not authorized to add a node. That needs sudo without a password, or the group cluster-admin. Or run "
+                   "“sudo cluster node add NAME --address=ADDRESS” on that node, then “cluster join --token=TOKEN” here"), host);
+  else
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, "%s: %s", host, g_strdelimit (said, "\r\n", ' '));
+  return NULL;
+}
+
 /**
  * cli_ssh_run:
  * @host: another machine, as ssh(1) takes it
@@ -76,26 +127,17 @@ cli_ssh_run (const char         *host,
              gboolean            may_ask,
              GError            **error)
 {
-  g_autofree char *line = quote_all (words), *output = NULL, *said = NULL;
-  g_autofree char *clock = NULL;
-  g_autoptr(GSubprocess) process = start (host, line, may_ask, error);
+  g_autofree char *line = quote_all (words);
+  gboolean is_for_caller = cluster_ssh_caller_applies (host), is_ready;
+  g_autoptr(GError) first = NULL, second = NULL;
+  char *output = run (host, line, may_ask, is_for_caller, &is_ready, &first);
 
-  if (process == NULL)
-    return NULL;
-  clock = await_ready (process) ? g_strdup_printf ("%" G_GINT64_FORMAT "\n", g_get_real_time ()) : NULL;
-  if (!g_subprocess_communicate_utf8 (process, clock, NULL, &output, &said, error))
-    return NULL;
-  g_strstrip (said);
-  if (g_subprocess_get_if_exited (process) && g_subprocess_get_exit_status (process) == 0)
-    return g_steal_pointer (&output);
-  if (g_subprocess_get_if_exited (process) && g_subprocess_get_exit_status (process) == SSH_FAILED)
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE,
-                 _("network: Cannot connect to “%s” with ssh: %s. Joining requires an ssh login as a cluster "
-                   "administrator. Without ssh, run “cluster node add NAME --address=ADDRESS” on that node, then "
-                   "“cluster join --token=TOKEN” here"), host, said);
-  else
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, "%s: %s", host, said);
-  return NULL;
+  /* The key may be root's. */
+  if (is_for_caller && !is_ready)
+    output = run (host, line, FALSE, FALSE, &is_ready, &second);
+  if (output == NULL)
+    g_propagate_error (error, is_ready && second != NULL ? g_steal_pointer (&second) : g_steal_pointer (&first));
+  return output;
 }
 
 /**

@@ -56,7 +56,7 @@ enroll (CliContext  *context,
   token = cluster_remote_enroll_witness (remote, NULL, &cause);
   if (token == NULL)
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
-                 _("%s. Without ssh, run “cluster-witness-server enroll” there as root, and enter its token here: "
+                 _("%s. To log in as a user with sudo, write Host=USER@HOST. Without ssh, run “cluster-witness-server enroll” there as root, and enter its token here: "
                    "cluster quorum witness server Host=%s 'Token=?'"), cause->message, machine);
   return token;
 }
@@ -82,6 +82,16 @@ add_token (CliCommand    *command,
   if (token != NULL)
     g_variant_dict_insert (properties, "Token", "s", token);
   return token != NULL;
+}
+
+/* The user name is only for the enrollment. */
+static void
+remove_user (GVariantDict *properties)
+{
+  g_autofree char *host = NULL;
+
+  if (g_variant_dict_lookup (properties, "Host", "s", &host) && strchr (host, '@') != NULL)
+    g_variant_dict_insert (properties, "Host", "s", strrchr (host, '@') + 1);
 }
 
 /**
@@ -114,6 +124,7 @@ cli_witness_run (CliCommand  *command,
     }
   if (g_strcmp0 (kind, "server") == 0 && !add_token (command, &properties, error))
     return CLI_EXIT_REFUSED;
+  remove_user (&properties);
   g_ptr_array_add (calls, make_call (kind != NULL ? kind : command->words[0], g_variant_dict_end (&properties)));
   return cli_change_run (command, calls, TRUE, error);
 }

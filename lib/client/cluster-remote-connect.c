@@ -7,6 +7,7 @@
 #include "cluster-client-private.h"
 #include "cluster-remote-answer.h"
 #include "cluster-remote-private.h"
+#include "cluster-ssh-caller.h"
 #include "cluster-ssh.h"
 
 /* One node after the other, until one has a cluster service. */
@@ -381,11 +382,13 @@ cluster_remote_connect_sync (ClusterRemote  *self,
 
 /**
  * cluster_remote_enroll_witness:
- * @self: a remote whose first host is a witness server, written as for `SetWitness`: `HOST` or `HOST:PORT`
+ * @self: a remote whose first host is a witness server, written as for `SetWitness`: `HOST` or `HOST:PORT`. Since 0.5,
+ *   `USER@` may precede it
  * @cancellable: (nullable): a #GCancellable
  * @error: return location for an error
  *
- * Logs in to the witness server as root with ssh, and creates a record for one cluster. Blocks.
+ * Logs in to the witness server with ssh, and creates a record for one cluster. Blocks. The default user is root, and
+ * any other needs sudo without a password.
  *
  * Returns: (transfer full): the secret `Token` for `SetWitness`, or %NULL on error
  *
@@ -397,19 +400,30 @@ cluster_remote_enroll_witness (ClusterRemote  *self,
                                GError        **error)
 {
   g_autoptr(GSocketConnectable) address = NULL;
-  g_autofree char *login = NULL;
+  g_autofree char *user = NULL, *login = NULL;
+  g_autoptr(GError) cause = NULL;
+  const char *host, *at;
   ClusterSsh ssh;
+  char *token;
 
   g_return_val_if_fail (CLUSTER_IS_REMOTE (self), NULL);
-  if (strchr (cluster_remote_get_hosts (self)[0], '@') != NULL)
-    {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("Specify the witness server without a user name. Enrolling always logs in as root"));
-      return NULL;
-    }
-  address = g_network_address_parse (cluster_remote_get_hosts (self)[0], 0, error);
+  host = cluster_remote_get_hosts (self)[0];
+  at = strrchr (host, '@');
+  address = g_network_address_parse (at != NULL ? at + 1 : host, 0, error);
   if (address == NULL)
     return NULL;
-  login = g_strconcat ("root@", g_network_address_get_hostname (G_NETWORK_ADDRESS (address)), NULL);
-  ssh = (ClusterSsh) { login, cluster_remote_get_askpass (self), cluster_remote_get_interactive (self), ONLY_TIMEOUT_S };
-  return cluster_ssh_enroll (&ssh, cancellable, error);
+  user = at != NULL ? g_strndup (host, at - host) : g_strdup ("root");
+  login = g_strconcat (user, "@", g_network_address_get_hostname (G_NETWORK_ADDRESS (address)), NULL);
+  ssh = (ClusterSsh) { login, cluster_remote_get_askpass (self), cluster_remote_get_interactive (self), ONLY_TIMEOUT_S,
+                       cluster_ssh_caller_applies (login) };
+  token = cluster_ssh_enroll (&ssh, cancellable, &cause);
+  /* The key may be root's. */
+  if (ssh.is_for_caller && g_error_matches (cause, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED))
+    {
+      ssh.is_for_caller = ssh.may_ask = FALSE;
+      token = cluster_ssh_enroll (&ssh, cancellable, NULL);
+    }
+  if (token == NULL)
+    g_propagate_error (error, g_steal_pointer (&cause));
+  return token;
 }

@@ -11,6 +11,7 @@
 
 #include "cluster-error.h"
 #include "cluster-heard-stream.h"
+#include "cluster-ssh-caller.h"
 #include "cluster-ssh.h"
 
 /* ssh itself goes to the node, with everything a person has set up for it, and runs the node's end of the connection. */
@@ -92,6 +93,7 @@ start (const ClusterSsh  *self,
     "-o", "LogLevel=INFO", "-o", "RemoteCommand=none", "-o", self->may_ask ? "BatchMode=no" : "BatchMode=yes", "--", self->host, command, NULL,
   };
   g_autoptr(GSubprocessLauncher) launcher = g_subprocess_launcher_new (G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_PIPE);
+  g_auto(GStrv) wrapped = self->is_for_caller ? cluster_ssh_caller_wrap (words) : NULL;
 
   g_subprocess_launcher_set_child_setup (launcher, ignore_interrupts, NULL, NULL);
   if (self->askpass != NULL)
@@ -101,7 +103,7 @@ start (const ClusterSsh  *self,
     }
   if (said >= 0)
     g_subprocess_launcher_take_stderr_fd (launcher, fcntl (said, F_DUPFD_CLOEXEC, 3));
-  return g_subprocess_launcher_spawnv (launcher, words, error);
+  return g_subprocess_launcher_spawnv (launcher, wrapped != NULL ? (const char *const *) wrapped : words, error);
 }
 
 /* Waits until there is something to read: who types a password may take long, a machine may not. */
@@ -263,7 +265,9 @@ cluster_ssh_enroll (const ClusterSsh  *self,
                     GError           **error)
 {
   int said = open_said ();
-  GSubprocess *process = start (self, "echo " ENROLLING " && exec cluster-witness-server enroll 2>&1", said, error);
+  g_autofree char *command = g_strdup_printf ("echo " ENROLLING " && exec %scluster-witness-server enroll 2>&1",
+                                              g_str_has_prefix (self->host, "root@") ? "" : "sudo -n ");
+  GSubprocess *process = start (self, command, said, error);
   g_autofree char *output = NULL, *last = NULL;
   g_autoptr(GError) cause = NULL;
   gboolean is_logged_in = process != NULL && await_greeting (self, process, cancellable, &cause) != NULL;
@@ -275,12 +279,16 @@ cluster_ssh_enroll (const ClusterSsh  *self,
   else if (process != NULL && g_subprocess_communicate_utf8 (process, "", cancellable, &output, NULL, error))
     {
       last = find_last_line (output);
-      if (!is_logged_in)
+      if (!is_logged_in && g_subprocess_get_if_exited (process) && g_subprocess_get_exit_status (process) != SSH_FAILED)
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, _("“%s” may not run commands"), self->host);
+      else if (!is_logged_in)
         explain_failure (self, process, said, &step, error);
       else if (g_subprocess_get_successful (process))
         token = g_steal_pointer (&last);
       else if (g_str_has_prefix (last, "cluster-witness-server: "))
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "%s: %s", self->host, last);
+      else if (strstr (last, "sudo") != NULL && !g_str_has_prefix (last, "sudo: cluster-witness-server"))
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("“%s” needs sudo without a password (%s)"), self->host, last);
       else
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
                      _("Cannot enroll on “%s” (%s). Check that the package cluster-witness-server is installed there"), self->host, last);

@@ -11,6 +11,7 @@ G_BEGIN_DECLS
  * @askpass: (nullable): asks the questions of ssh; %NULL: ssh does as it does elsewhere
  * @may_ask: whether anybody may be asked
  * @timeout_s: how long the host may take to answer
+ * @is_for_caller: ssh runs as the user who called sudo
  */
 typedef struct
 {
@@ -18,6 +19,7 @@ typedef struct
   const char *askpass;
   gboolean may_ask;
   guint timeout_s;
+  gboolean is_for_caller;
 } ClusterSsh;
 
 /*

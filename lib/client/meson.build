@@ -80,12 +80,17 @@ cluster_sources = files(
   'cluster-watch.c',
 )
 
+# Private to libcluster and the command.
+cluster_ssh_caller_lib = static_library('cluster-ssh-caller', 'cluster-ssh-caller.c',
+  include_directories: root_inc, dependencies: gio_dep, gnu_symbol_visibility: 'hidden', pic: true)
+
 # What is public is declared so in its header.
 cluster_lib = shared_library('cluster-1', cluster_sources,
   version: '0.0.0',
   gnu_symbol_visibility: 'hidden',
   link_args: '-Wl,--version-script=' + meson.current_source_dir() / 'libcluster.map',
   link_depends: 'libcluster.map',
+  link_with: cluster_ssh_caller_lib,
   include_directories: root_inc,
   dependencies: [gio_dep, gio_unix_dep, cluster_error_dep, cluster_protocol_dep, cluster_relay_dep, cluster_subscription_dep, cluster_text_dep, introspection_dep],
   install: true,
