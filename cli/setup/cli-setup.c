@@ -185,7 +185,9 @@ describe_join (CliContext  *context,
   for (guint i = 0; n_networks > 1 && i < n_networks; i++)
     g_string_append_printf (command, " --address=ADDRESS%u", i + 1);
   cli_terminal_print (&context->out, CLI_COLOUR_NONE,
-                      _("To add a node, allow UDP %s and TCP 22 between the nodes, then run on the new machine: %s\n"), ports->str, command->str);
+                      n_networks > 1 ? _("To add a node, allow UDP ports %s and TCP port 22 between the nodes, then run on the new machine: %s\n")
+                                     : _("To add a node, allow UDP port %s and TCP port 22 between the nodes, then run on the new machine: %s\n"),
+                      ports->str, command->str);
 }
 
 /**

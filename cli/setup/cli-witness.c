@@ -7,6 +7,7 @@
 #include "cli-plan.h"
 #include "cli-value.h"
 #include "cli-witness.h"
+#include "cluster-error.h"
 #include "cluster-spelling.h"
 
 static const char *
@@ -54,9 +55,11 @@ enroll (CliContext  *context,
     return NULL;
   cluster_remote_set_interactive (remote, cli_context_may_ask (context));
   token = cluster_remote_enroll_witness (remote, NULL, &cause);
+  if (at == NULL && g_error_matches (cause, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED))
+    cli_context_warn (context, _("To log in as a user with sudo instead of root, write Host=USER@HOST."));
   if (token == NULL)
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
-                 _("%s. To log in as a user with sudo, write Host=USER@HOST. Without ssh, run “cluster-witness-server enroll” there as root, and enter its token here: "
+                 _("%s. Without ssh, run “cluster-witness-server enroll” there as root, and enter its token here: "
                    "cluster quorum witness server Host=%s 'Token=?'"), cause->message, machine);
   return token;
 }

@@ -100,7 +100,7 @@ const CliVerb cli_verbs_setup[] = {
   { "setup", "create", "Setup.Create", cli_setup_run_create, { TEXT ("NAME") }, CREATING, NULL,
     N_("Create a cluster with this machine as its first node. Nothing is changed unless all checks pass."), "setup create Finance --address=10.0.0.1" },
   { "setup", "join", "Setup.Join", cli_setup_run_join, { MAYBE_TEXT ("HOST") }, JOINING, NULL,
-    N_("Join this machine to a cluster, through ssh to one of its nodes or with a join token."), "setup join fin-a\nsetup join --token-file=/root/token" },
+    N_("Join this machine to a cluster, through ssh to one of its nodes or with a join token."), "setup join fin-a\nsetup join debian@fin-a\nsetup join --token-file=/root/token" },
   { "setup", "remove", "Setup.Remove", cli_setup_run_remove, { { 0 } }, CHANGE | CLI_OPTION_NAME_NEEDED,
     N_("Remove this machine from its cluster and discard its cluster configuration?"),
     N_("Remove this machine from its cluster."), "setup remove --confirm=Finance" },

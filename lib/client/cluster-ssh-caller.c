@@ -55,7 +55,8 @@ find_agent (void)
 gboolean
 cluster_ssh_caller_applies (const char *host)
 {
-  return geteuid () == 0 && has_id ("SUDO_UID", 1) && has_id ("SUDO_GID", 0) && strchr (host, '@') != NULL && !g_str_has_prefix (host, "root@");
+  return geteuid () == 0 && has_id ("SUDO_UID", 1) && has_id ("SUDO_GID", 0) && strchr (host, '@') != NULL
+         && !g_str_has_prefix (host, "root@");
 }
 
 char **
@@ -64,7 +65,8 @@ cluster_ssh_caller_wrap (const char *const *argv)
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   g_autofree char *agent = find_agent ();
 
-  g_strv_builder_add_many (builder, "setpriv", "--reuid", g_getenv ("SUDO_UID"), "--regid", g_getenv ("SUDO_GID"), "--init-groups", "--reset-env", "env", agent, NULL);
+  g_strv_builder_add_many (builder, "setpriv", "--reuid", g_getenv ("SUDO_UID"), "--regid", g_getenv ("SUDO_GID"),
+                           "--init-groups", "--reset-env", "env", agent, NULL);
   g_strv_builder_addv (builder, (const char **) argv);
   return g_strv_builder_end (builder);
 }

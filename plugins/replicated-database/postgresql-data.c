@@ -150,8 +150,9 @@ disable_service (PostgresqlServer *self, GError **error)
     server, NULL,
     REPLICA_ARGV ("systemctl", "start", "--no-block", "--job-mode=ignore-requirements", "postgresql.service"), NULL);
   return g_strcmp0 (start, manual) == 0
-         || (replica_server_call (server, NULL, REPLICA_ARGV ("systemctl", "disable", "--no-reload", "--", server->unit), error)
- && replica_file_write (directory, "start.conf", manual, server->uid, server->gid, error)
+         || (replica_server_call (server, NULL,
+                                  REPLICA_ARGV ("systemctl", "disable", "--no-reload", "--", server->unit), error)
+             && replica_file_write (directory, "start.conf", manual, server->uid, server->gid, error)
              && replica_server_call (server, NULL, REPLICA_ARGV ("systemctl", "daemon-reload"), error));
 }
 

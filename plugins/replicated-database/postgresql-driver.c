@@ -79,7 +79,8 @@
   "WHERE setting ~* '^synchronous_commit=(?!(on|true|yes|1|remote_apply)$)' ORDER BY 1 LIMIT 5) AS commands"
 
 /* The module's own session overrides the setting. */
-#define READ_ONLY_SQL "SELECT sourcefile FROM pg_file_settings WHERE applied AND lower(name) = 'default_transaction_read_only' AND setting ~* '^(on|[ty1])'"
+#define READ_ONLY_SQL                                                                                                  \
+  "SELECT sourcefile FROM pg_file_settings WHERE applied AND lower(name) = 'default_transaction_read_only' AND setting ~* '^(on|[ty1])'"
 
 /* With logging_collector, the first line of current_logfiles names the file that has the server's messages. */
 #define LOG_TAIL_SCRIPT                                                                                                \
@@ -168,7 +169,8 @@ show_read_only (PostgresqlServer *self, gboolean is_primary)
 
   /* The generated file has it from the property Settings, which applies to all nodes. */
   if (PQntuples (found) > 0 && !g_str_has_prefix (PQgetvalue (found, 0, 0), REPLICA_RUN_DIRECTORY))
-    message = g_strdup_printf (_("%s sets default_transaction_read_only, so this primary refuses writes. Remove the setting, or apply it to all nodes with the property Settings"), PQgetvalue (found, 0, 0));
+    message = g_strdup_printf (_("%s sets default_transaction_read_only, so this primary refuses writes. Remove the setting, or apply it to all nodes with the property Settings"),
+      PQgetvalue (found, 0, 0));
   if (found != NULL || !is_primary)
     cluster_resource_set_degraded (self->base.resource, "read-only", message, NULL);
 }
@@ -222,7 +224,8 @@ postgresql_maintain (ReplicaServer *server, gboolean is_primary, GError **error)
 
   if (!postgresql_config_write (self, error))
     return FALSE;
-  if (is_primary && !self->is_version_recorded && (!postgresql_version_record (server, error) || !postgresql_terms_record (self, error)))
+  if (is_primary && !self->is_version_recorded
+      && (!postgresql_version_record (server, error) || !postgresql_terms_record (self, error)))
     return FALSE;
   self->is_version_recorded = is_primary;
   postgresql_slot_problems_update (self, is_primary);

@@ -204,7 +204,8 @@ postgresql_files_add_settings (GHashTable *settings, const char *text)
 void
 postgresql_files_add_altered (PostgresqlFiles *self)
 {
-  g_autofree char *path = g_build_filename (postgresql_files_get (self, "data_directory", "/"), POSTGRESQL_AUTO_FILE, NULL);
+  g_autofree char *path =
+    g_build_filename (postgresql_files_get (self, "data_directory", "/"), POSTGRESQL_AUTO_FILE, NULL);
   g_autofree char *text = site_file_read (path, self->user, NULL, NULL);
 
   postgresql_files_add_settings (self->settings, text != NULL ? text : "");

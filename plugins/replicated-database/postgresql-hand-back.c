@@ -12,10 +12,13 @@
 
 #define PASSWORD_FILE "replication.pgpass"
 /* A limit that was raised for replication. Any standby needs it again at its next start. */
-#define LIMITS_SQL "SELECT name, setting FROM pg_settings WHERE name ~ '^max_' " \
-  "AND (source = 'command line' OR sourcefile = current_setting('config_file') OR sourcefile ~ '/" POSTGRESQL_SHARED_FILE "$')"
+#define LIMITS_SQL                                                                                                        \
+  "SELECT name, setting FROM pg_settings WHERE name ~ '^max_' "                                                           \
+  "AND (source = 'command line' OR sourcefile = current_setting('config_file') OR sourcefile ~ '/" POSTGRESQL_SHARED_FILE \
+  "$')"
 /* Only the cluster advances its slots, so they would fill the disk. */
-#define DROP_SQL "SELECT pg_terminate_backend(active_pid, 1000), pg_drop_replication_slot(slot_name) FROM pg_replication_slots " \
+#define DROP_SQL                                                                                                       \
+  "SELECT pg_terminate_backend(active_pid, 1000), pg_drop_replication_slot(slot_name) FROM pg_replication_slots "      \
   "WHERE starts_with(slot_name, '" POSTGRESQL_SLOT_PREFIX "') AND NOT temporary"
 
 static gboolean
@@ -25,11 +28,17 @@ write_file (ReplicaServer *server, const char *directory, const char *name, cons
 }
 
 static void
-append_replication (PostgresqlServer *self, const PostgresqlFiles *site, const char *etc, gboolean is_strict, GString *text)
+append_replication (PostgresqlServer *self,
+                    const PostgresqlFiles *site,
+                    const char *etc,
+                    gboolean is_strict,
+                    GString *text)
 {
-  const char *const *cleared = REPLICA_ARGV ("synchronous_standby_names", "synchronized_standby_slots", "primary_slot_name", "primary_conninfo");
+  const char *const *cleared =
+    REPLICA_ARGV ("synchronous_standby_names", "synchronized_standby_slots", "primary_slot_name", "primary_conninfo");
   g_autofree char *name = postgresql_server_name_standby (self, cluster_resource_get_node_name (self->base.resource));
-  g_autofree char *old = g_build_filename (self->base.run_directory, "pgpass", NULL), *new = g_build_filename (etc, PASSWORD_FILE, NULL);
+  g_autofree char *old = g_build_filename (self->base.run_directory, "pgpass", NULL),
+                  *new = g_build_filename (etc, PASSWORD_FILE, NULL);
   g_autoptr (GString) conninfo = g_string_new (self->upstream_conninfo);
 
   for (guint i = 0; cleared[i] != NULL; i++)
@@ -56,7 +65,9 @@ save_settings (PostgresqlServer *self, const char *etc, gboolean is_primary, GEr
 
   if (limits == NULL)
     return FALSE;
-  old = replica_file_exists (server->directory, POSTGRESQL_AUTO_FILE) ? replica_file_read (server->directory, POSTGRESQL_AUTO_FILE, server->uid, error) : g_strdup ("");
+  old = replica_file_exists (server->directory, POSTGRESQL_AUTO_FILE)
+          ? replica_file_read (server->directory, POSTGRESQL_AUTO_FILE, server->uid, error)
+          : g_strdup ("");
   if (old == NULL)
     return FALSE;
   text = g_string_append (g_string_new (old), "\n# The settings that this server had in Cluster Server\n");
@@ -110,9 +121,11 @@ release (PostgresqlServer *self, const SiteHandBack *order, GError **error)
 
   /* After an error, the next round writes the cluster's configuration again. */
   g_clear_pointer (&self->written_config, g_free);
-  if ((!order->is_primary && !save_password (server, etc, error)) || !postgresql_server_execute (self, NULL, DROP_SQL, error)
+  if ((!order->is_primary && !save_password (server, etc, error))
+      || !postgresql_server_execute (self, NULL, DROP_SQL, error)
       || (order->is_at_boot && !enable_service (server, etc, error)) || !site_units_prepare_successor (server, error)
-      || !save_settings (self, etc, order->is_primary, error) || !write_file (server, server->run_directory, "postgresql.conf", config, error))
+      || !save_settings (self, etc, order->is_primary, error)
+      || !write_file (server, server->run_directory, "postgresql.conf", config, error))
     {
       write_file (server, etc, "start.conf", "manual\n", NULL);
       site_units_disable (server, NULL);

@@ -28,14 +28,18 @@ describe_access (const PostgresqlFiles *files, GVariant *input, SiteNotes *notes
     }
   site_notes_add (notes->notes, _("The role %s is created, and may log in only from the nodes."), REPLICA_USER);
   if (networks->len > 0)
-    site_notes_add (notes->notes, _("If this node is the first primary, pg_hba.conf admits every role with a password from: %s. The property Clients (--set=clients=none) prevents that."), networks->str);
+    site_notes_add (
+      notes->notes,
+      _("If this node is the first primary, pg_hba.conf admits every role with a password from: %s. The property Clients (--set=clients=none) prevents that."),
+        networks->str);
 }
 
 /* The site's values are left out, because commands and connection strings may have secrets. */
 static void
 describe_settings (const PostgresqlFiles *files, GVariant *input, SiteNotes *notes)
 {
-  const char *const *managed = REPLICA_ARGV ("synchronous_standby_names", "synchronized_standby_slots", "primary_conninfo", "primary_slot_name");
+  const char *const *managed =
+    REPLICA_ARGV ("synchronous_standby_names", "synchronized_standby_slots", "primary_conninfo", "primary_slot_name");
   g_autoptr (GString) changes = g_string_new (NULL), list = g_string_new (NULL);
   g_autoptr (GVariant) settings = g_variant_lookup_value (input, "Settings", G_VARIANT_TYPE ("a{ss}"));
   const char *mode = "", *configured = postgresql_files_get (files, "max_wal_senders", "10");
@@ -62,7 +66,9 @@ describe_settings (const PostgresqlFiles *files, GVariant *input, SiteNotes *not
     g_variant_lookup (settings, "max_wal_senders", "&s", &configured);
   senders = (guint) g_ascii_strtoull (configured + (*configured == '\''), NULL, 10);
   if (postgresql_settings_count_senders (senders, n_copies) != senders)
-    site_notes_add (notes->notes, _("max_wal_senders rises from %u to %u. A standby outside the cluster needs as much."), senders, postgresql_settings_count_senders (senders, n_copies));
+    site_notes_add (notes->notes,
+                    _("max_wal_senders rises from %u to %u. A standby outside the cluster needs as much."), senders,
+                       postgresql_settings_count_senders (senders, n_copies));
 }
 
 /* postmaster.opts has each argument of the last start in double quotes. */
@@ -71,19 +77,25 @@ describe_options (const PostgresqlFiles *files, const char *directory, SiteNotes
 {
   g_autofree char *path = g_build_filename (directory, "postmaster.opts", NULL);
   g_autofree char *text = site_file_read (path, files->user, NULL, NULL);
-  g_autoptr (GRegex) regex = g_regex_new ("\"(?:--|-c(?:\" \")?)(?!config.file)([\\w.-]+)=([^\"]*)|\"(-[^cD-])", G_REGEX_RAW, 0, NULL);
+  g_autoptr (GRegex) regex = g_regex_new ("\"(?:--|-c(?:\" \")?)(?!config.file)([\\w.-]+)=([^\"]*)|\"(-[^cD-])",
+                                          G_REGEX_RAW, 0, NULL);
   g_autoptr (GString) list = g_string_new (NULL);
   g_autoptr (GMatchInfo) match = NULL;
 
-  for (g_regex_match (regex, text != NULL ? text : "", 0, &match); g_match_info_matches (match); g_match_info_next (match, NULL))
+  for (g_regex_match (regex, text != NULL ? text : "", 0, &match); g_match_info_matches (match);
+       g_match_info_next (match, NULL))
     {
-      g_autofree char *name = g_match_info_expand_references (match, "\\1\\3", NULL), *value = g_match_info_fetch (match, 2);
+      g_autofree char *name = g_match_info_expand_references (match, "\\1\\3", NULL),
+                      *value = g_match_info_fetch (match, 2);
 
       if (g_strcmp0 (postgresql_files_get (files, name, NULL), value) != 0)
         site_notes_append (list, "%s", name);
     }
   if (list->len > 0)
-    site_notes_add (notes->warnings, _("The server was started with options that the cluster does not pass: %s. Put them into postgresql.conf."), list->str);
+    site_notes_add (
+      notes->warnings,
+      _("The server was started with options that the cluster does not pass: %s. Put them into postgresql.conf."),
+         list->str);
 }
 
 void
@@ -107,8 +119,9 @@ postgresql_plan_describe (GVariant *input, SiteNotes *notes)
   if (replica_file_exists (server.directory, REPLICA_MARKER_FILE))
     return;
   site_notes_add (notes->notes, replica_stray_exists (&server, NULL)
-    ? _("PostgreSQL %u on port %s restarts when the group goes online, and no longer starts at boot.")
-    : _("PostgreSQL %u on port %s is started only by the cluster."), version, postgresql_files_get (files, "port", "5432"));
+                  ? _("PostgreSQL %u on port %s restarts when the group goes online, and no longer starts at boot.")
+                  : _("PostgreSQL %u on port %s is started only by the cluster."), version,
+                       postgresql_files_get (files, "port", "5432"));
   describe_settings (files, input, notes);
   describe_access (files, input, notes);
   describe_options (files, server.directory, notes);

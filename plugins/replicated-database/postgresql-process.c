@@ -58,7 +58,8 @@ add_limits (PostgresqlServer *self, const char *config, gboolean is_standby, GSt
       if (text == NULL)
         return FALSE;
       value = (guint) g_ascii_strtoull (text, NULL, 10);
-      self->configured_limits[i] = g_str_equal (limits[i].name, "max_wal_senders") ? postgresql_settings_count_senders (value, n_copies) : value;
+      self->configured_limits[i] =
+        g_str_equal (limits[i].name, "max_wal_senders") ? postgresql_settings_count_senders (value, n_copies) : value;
       self->running_limits[i] = MAX (self->configured_limits[i], required);
       option = g_strdup_printf ("--%s=%u", limits[i].name, self->running_limits[i]);
       if (self->running_limits[i] != value)

@@ -70,7 +70,8 @@ append_sender_timeout (PostgresqlServer *self, GString *options)
   for (g_variant_iter_init (&iter, settings); g_variant_iter_next (&iter, "{&s&s}", &name, NULL);)
     if (g_ascii_strcasecmp (name, "wal_sender_timeout") == 0)
       return;
-  g_string_append_printf (options, " -c wal_sender_timeout=%u", (guint) cluster_resource_get_integer (self->base.resource, "ReplicaTimeoutMs"));
+  g_string_append_printf (options, " -c wal_sender_timeout=%u",
+                          (guint) cluster_resource_get_integer (self->base.resource, "ReplicaTimeoutMs"));
 }
 
 /* A WAL sender also answers queries, and does not count against max_connections. */

@@ -45,7 +45,8 @@ postgresql_terms_record (PostgresqlServer *self, GError **error)
   g_autofree char *name = self->has_terms ? NULL : name_attribute (self, "clients");
 
   if (name != NULL)
-    self->has_terms = cluster_resource_set_attribute (self->base.resource, CLUSTER_ATTRIBUTE_CLUSTER, name,
-      self->admits_subnet ? "samenet" : "none", CLUSTER_ATTRIBUTE_PERMANENT, error);
+    self->has_terms =
+      cluster_resource_set_attribute (self->base.resource, CLUSTER_ATTRIBUTE_CLUSTER, name,
+                                      self->admits_subnet ? "samenet" : "none", CLUSTER_ATTRIBUTE_PERMANENT, error);
   return self->has_terms;
 }

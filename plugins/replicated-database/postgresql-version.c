@@ -133,9 +133,10 @@ postgresql_version_check_installed (guint version, GError **error)
 
   if (g_file_test (program, G_FILE_TEST_IS_EXECUTABLE))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-               _("PostgreSQL %u is not installed on this node. Install the package postgresql-%u, from the PostgreSQL project's apt repository if this Debian release has another version"),
-                  version, version);
+  g_set_error (
+    error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
+    _("PostgreSQL %u is not installed on this node. Install the package postgresql-%u, from the PostgreSQL project's apt repository if this Debian release has another version"),
+      version, version);
   return FALSE;
 }
 

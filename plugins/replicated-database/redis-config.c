@@ -178,7 +178,8 @@ read_site (const RedisLayout *layout, GStrvBuilder *files, GError **error)
   if (unsupported == NULL)
     return g_steal_pointer (&site);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("The cluster cannot replicate Redis with “%s” in %s. Remove that setting"), unsupported, layout->config);
+               _("The cluster cannot replicate Redis with “%s” in %s. Remove that setting"), unsupported,
+                  layout->config);
   return NULL;
 }
 
@@ -278,15 +279,19 @@ redis_config_check_takeover (GHashTable *site, const RedisLayout *layout, GError
     return TRUE;
   if (is_elsewhere && layout->is_stock_directory)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("%s has “dir %s”. Set the property DataDirectory to the same directory"), layout->config, configured);
+                 _("%s has “dir %s”. Set the property DataDirectory to the same directory"), layout->config,
+                    configured);
   else if (is_elsewhere || layout->has_port || port == layout->port)
     return TRUE;
   else if (port == 0)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("%s has “port 0”, but replication needs a port without TLS. To open one, set the property Port (--set=port=)"), layout->config);
+    g_set_error (
+      error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+      _("%s has “port 0”, but replication needs a port without TLS. To open one, set the property Port (--set=port=)"),
+         layout->config);
   else
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("%s has “port %u”. Create the group with --set=port=%u, or set Port=%u and OutsideCheck=tcp://:%u"), layout->config, port, port, port, port);
+                 _("%s has “port %u”. Create the group with --set=port=%u, or set Port=%u and OutsideCheck=tcp://:%u"),
+                    layout->config, port, port, port, port);
   return FALSE;
 }
 
@@ -297,7 +302,8 @@ redis_config_format_overrides (GHashTable *site,
                                const char *address,
                                const char *password,
                                const char *replication_password,
-                               gboolean has_log, gboolean is_anonymous)
+                               gboolean has_log,
+                               gboolean is_anonymous)
 {
   g_autofree char *hash = g_compute_checksum_for_string (G_CHECKSUM_SHA256, replication_password, -1);
   GString *text = g_string_new (NULL);
@@ -322,8 +328,7 @@ redis_config_format_overrides (GHashTable *site,
                           "repl-diskless-sync-delay 0\nrepl-diskless-load disabled\nrepl-backlog-ttl 0\n"
                           "appendfsync always\nno-appendfsync-on-rewrite no\naof-load-truncated yes\n"
                           "stop-writes-on-bgsave-error no\nshutdown-on-sigint nosave now force\n",
-                          server->port,
-                          is_anonymous ? "no" : "yes", hash);
+                          server->port, is_anonymous ? "no" : "yes", hash);
   return g_string_free (text, FALSE);
 }
 

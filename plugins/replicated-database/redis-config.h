@@ -42,4 +42,5 @@ char *redis_config_format_overrides (GHashTable *site,
                                      const char *address,
                                      const char *password,
                                      const char *replication_password,
-                                     gboolean has_log, gboolean is_anonymous);
+                                     gboolean has_log,
+                                     gboolean is_anonymous);

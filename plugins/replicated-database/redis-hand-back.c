@@ -14,13 +14,14 @@
 /* In the data directory, for a server that the distribution's service cannot run. */
 #define OWN_FILE "handed-back.conf"
 /* The overrides that only a server under the cluster needs. */
-#define DROPPED "^(daemonize|supervised|pidfile|logfile|replicaof|rename-command|shutdown-on-sigint|replica-announce-\\w+|user) "
+#define DROPPED                                                                                                        \
+  "^(daemonize|supervised|pidfile|logfile|replicaof|rename-command|shutdown-on-sigint|replica-announce-\\w+|user) "
 
 typedef struct
 {
   RedisServer *server;
   GHashTable *site;
-  char **files;      /* the ACL file is the last */
+  char **files; /* the ACL file is the last */
   GString *settings;
   GString *users;
 } Job;
@@ -65,9 +66,11 @@ static void
 collect_settings (Job *job, const char *info)
 {
   RedisServer *self = job->server;
-  g_autofree char *overrides = redis_config_format_overrides (job->site, &self->base, "", self->client_password, self->password,
-    strstr (info, "aof_enabled:1") != NULL, cluster_resource_get_boolean (self->base.resource, "AllowAnonymous"));
-  g_autofree char *host = redis_link_get_field (info, "master_host"), *port = redis_link_get_field (info, "master_port");
+  g_autofree char *overrides = redis_config_format_overrides (
+    job->site, &self->base, "", self->client_password, self->password, strstr (info, "aof_enabled:1") != NULL,
+    cluster_resource_get_boolean (self->base.resource, "AllowAnonymous"));
+  g_autofree char *host = redis_link_get_field (info, "master_host"),
+                  *port = redis_link_get_field (info, "master_port");
   g_auto (GStrv) lines = g_strsplit (g_strchomp (overrides), "\n", -1);
 
   for (guint i = 0; lines[i] != NULL; i++)
@@ -81,14 +84,18 @@ collect_settings (Job *job, const char *info)
 static gboolean
 collect_users (Job *job, GError **error)
 {
-  g_autofree char *users = redis_link_list (g_hash_table_lookup (job->server->links, ""),
-    REPLICA_ARGV (redis_config_get_command (job->server->site, "ACL"), "LIST"), NULL, error);
+  g_autofree char *users =
+    redis_link_list (g_hash_table_lookup (job->server->links, ""),
+                     REPLICA_ARGV (redis_config_get_command (job->server->site, "ACL"), "LIST"), NULL, error);
   g_auto (GStrv) lines = g_strsplit (users != NULL ? users : "", "\n", -1);
-  gboolean has_default = *redis_config_get (job->site, "aclfile") != '\0'
-    || g_regex_match_simple ("^(?i:user)\\s+[\"']?default[\"']?\\s", redis_config_get (job->site, REDIS_CONFIG_LINES), G_REGEX_RAW | G_REGEX_MULTILINE, 0);
+  gboolean has_default =
+    *redis_config_get (job->site, "aclfile") != '\0'
+    || g_regex_match_simple ("^(?i:user)\\s+[\"']?default[\"']?\\s", redis_config_get (job->site, REDIS_CONFIG_LINES),
+                             G_REGEX_RAW | G_REGEX_MULTILINE, 0);
 
   for (guint i = 0; lines[i] != NULL; i++)
-    if (g_str_has_prefix (lines[i], "user " REPLICA_USER " ") || (has_default && g_str_has_prefix (lines[i], "user default ")))
+    if (g_str_has_prefix (lines[i], "user " REPLICA_USER " ")
+        || (has_default && g_str_has_prefix (lines[i], "user default ")))
       g_string_append_printf (job->users, "%s\n", lines[i]);
   return users != NULL;
 }
@@ -105,7 +112,8 @@ remove_conflicts (const char *old)
       g_auto (GStrv) words = redis_config_split_line (lines[i]);
       g_autofree char *name = redis_config_dup_name (words[0]);
 
-      if (!g_str_equal (name, "replicaof") && !redis_config_is_user (words, REPLICA_USER) && !redis_config_is_user (words, "default"))
+      if (!g_str_equal (name, "replicaof") && !redis_config_is_user (words, REPLICA_USER)
+          && !redis_config_is_user (words, "default"))
         g_string_append_printf (text, "%s\n", lines[i]);
     }
   return text;
@@ -124,7 +132,8 @@ update_file (const Job *job, const char *path, const char *settings, const char 
     return old != NULL;
   /* The settings include passwords. */
   if (*settings != '\0' && stat (path, &status) == 0 && (status.st_mode & S_IROTH) != 0)
-    site_file_set_rights (path, server->uid, &(struct stat){ .st_uid = status.st_uid, .st_gid = server->gid, .st_mode = 0640 });
+    site_file_set_rights (path, server->uid,
+                          &(struct stat){ .st_uid = status.st_uid, .st_gid = server->gid, .st_mode = 0640 });
   return replica_file_write (directory, backup, old, server->uid, server->gid, error)
          && replica_file_write (directory, name, text->str, server->uid, server->gid, error);
 }
@@ -135,7 +144,8 @@ update_site (const Job *job, GError **error)
   guint with_users = *redis_config_get (job->site, "aclfile") != '\0' ? g_strv_length (job->files) - 1 : 0;
 
   for (guint i = 0; job->files[i] != NULL; i++)
-    if (!update_file (job, job->files[i], i == 0 ? job->settings->str : "", i == with_users ? job->users->str : "", error))
+    if (!update_file (job, job->files[i], i == 0 ? job->settings->str : "", i == with_users ? job->users->str : "",
+                      error))
       return FALSE;
   return site_units_prepare_successor (&job->server->base, error);
 }
@@ -166,16 +176,19 @@ describe (const Job *job, const SiteHandBack *order, const char *info)
       site_hand_back_describe_unit (server, order);
     }
   else
-    site_notes_add (order->notes->warnings, _("The server keeps running, but does not start at boot. Give it a unit that runs this as user “%s”: %s %s/%s"),
-      server->user, job->server->layout->program, server->directory, OWN_FILE);
+    site_notes_add (
+      order->notes->warnings,
+      _("The server keeps running, but does not start at boot. Give it a unit that runs this as user “%s”: %s %s/%s"),
+         server->user, job->server->layout->program, server->directory, OWN_FILE);
 }
 
 gboolean
 redis_hand_back (ReplicaServer *server, const SiteHandBack *order, GError **error)
 {
   RedisServer *self = (RedisServer *) server;
-  g_auto (Job) job = { self, redis_config_read (self->layout, error), redis_config_list_files (self->layout),
-    g_string_new ("\n# The settings that this server had in Cluster Server\n"), g_string_new (NULL) };
+  g_auto (Job)
+            job = { self, redis_config_read (self->layout, error), redis_config_list_files (self->layout),
+                    g_string_new ("\n# The settings that this server had in Cluster Server\n"), g_string_new (NULL) };
   g_autofree char *info = job.site != NULL ? redis_server_call (self, NULL, REPLICA_ARGV ("INFO"), error) : NULL;
   const char *copies = order->is_primary && replica_server_has_mode (server, "strict") ? self->copies : "0";
 

@@ -18,7 +18,8 @@ belongs_to (const char *path, const char *user)
   char buffer[4096];
   struct stat status;
 
-  return getpwnam_r (user, &entry, buffer, sizeof buffer, &found) == 0 && found != NULL && stat (path, &status) == 0 && status.st_uid == entry.pw_uid;
+  return getpwnam_r (user, &entry, buffer, sizeof buffer, &found) == 0 && found != NULL && stat (path, &status) == 0
+         && status.st_uid == entry.pw_uid;
 }
 
 /* The evidence for one of the two, in falling order of weight. The marker keeps a database with its server when the
@@ -56,7 +57,8 @@ redis_layout_new (GVariant *properties)
   guint valkey = rate ("valkey", properties), port = 6379;
   const char *name = valkey > 0 && valkey > rate ("redis", properties) ? "valkey" : "redis";
   g_autofree char *config = g_strdup_printf ("/etc/%s/%s.conf", name, name);
-  g_autofree char *directory = g_strconcat ("/var/lib/", name, NULL), *unit = g_strconcat (name, "-server.service", NULL);
+  g_autofree char *directory = g_strconcat ("/var/lib/", name, NULL),
+                  *unit = g_strconcat (name, "-server.service", NULL);
   RedisLayout *self = g_new0 (RedisLayout, 1);
 
   self->name = name;

@@ -11,7 +11,8 @@
 #include "replica-stray.h"
 
 /* Secrets, roles and the way in which the process runs. The notes cover these in words. */
-#define UNLISTED "^(dir|user|master.*|replicaof|replica-announce-.*|rename-command|daemonize|supervised|pidfile|logfile)$"
+#define UNLISTED                                                                                                       \
+  "^(dir|user|master.*|replicaof|replica-announce-.*|rename-command|daemonize|supervised|pidfile|logfile)$"
 /* The cluster's value is not Redis's default. */
 #define UNUSUAL "^(appendonly|appendfsync|stop-writes-on-bgsave-error|repl-diskless-sync-delay|repl-backlog-ttl)$"
 
@@ -36,22 +37,33 @@ describe_settings (GHashTable *site, ReplicaServer *server, gboolean is_anonymou
   if (list->len > 0)
     site_notes_add (notes->notes, _("These settings change: %s."), list->str);
   if (g_str_equal (redis_config_get (site, "replica-priority"), "0"))
-    site_notes_add (notes->notes, "%s", _("With replica-priority 0, this node is promoted only as a last resort. To rule that out, set the group's PrimaryRules."));
+    site_notes_add (
+      notes->notes, "%s",
+      _("With replica-priority 0, this node is promoted only as a last resort. To rule that out, set the group's PrimaryRules."));
 }
 
 static void
 describe_access (GHashTable *site, GVariant *input, gboolean is_anonymous, SiteNotes *notes)
 {
   gboolean has_login = *redis_config_get (site, "requirepass") != '\0'
-    || g_regex_match_simple ("^user\\s+\"?default\\b(?!.*\\bon\\b.*nopass)", redis_config_get (site, REDIS_CONFIG_LINES), G_REGEX_RAW | G_REGEX_MULTILINE | G_REGEX_CASELESS, 0);
+                       || g_regex_match_simple ("^user\\s+\"?default\\b(?!.*\\bon\\b.*nopass)",
+                                                redis_config_get (site, REDIS_CONFIG_LINES),
+                                                G_REGEX_RAW | G_REGEX_MULTILINE | G_REGEX_CASELESS, 0);
   const char *password = "";
 
   g_variant_lookup (input, "Password", "&s", &password);
-  site_notes_add (notes->notes, _("The user %s is created. The log goes to the journal, and CONFIG REWRITE, ACL SAVE and FAILOVER stop working."), REPLICA_USER);
+  site_notes_add (
+    notes->notes,
+    _("The user %s is created. The log goes to the journal, and CONFIG REWRITE, ACL SAVE and FAILOVER stop working."),
+       REPLICA_USER);
   if (*password != '\0' && has_login)
-    site_notes_add (notes->notes, "%s", _("The property Password enables the user “default” and replaces its passwords. To keep them, use --set=keep-logins=yes instead."));
+    site_notes_add (
+      notes->notes, "%s",
+      _("The property Password enables the user “default” and replaces its passwords. To keep them, use --set=keep-logins=yes instead."));
   else if (*password == '\0' && !has_login && !is_anonymous)
-    site_notes_add (notes->warnings, "%s", _("The configuration has no password for clients, so the server will not start. Copy the configuration of the existing server, or set the property Password."));
+    site_notes_add (
+      notes->warnings, "%s",
+      _("The configuration has no password for clients, so the server will not start. Copy the configuration of the existing server, or set the property Password."));
 }
 
 void
@@ -72,7 +84,8 @@ redis_plan_describe (GVariant *input, SiteNotes *notes)
       return;
     }
   g_variant_lookup (input, "AllowAnonymous", "b", &is_anonymous);
-  site_notes_add (notes->notes, replica_stray_exists (&server, NULL)
+  site_notes_add (
+    notes->notes, replica_stray_exists (&server, NULL)
     ? _("%s restarts with %s when the group goes online, and no longer starts at boot. First save any changes from CONFIG SET or ACL SETUSER.")
     : _("%s is started only by the cluster, with %s."), layout->program, layout->config);
   describe_settings (site, &server, is_anonymous, notes);

@@ -118,7 +118,8 @@ apply (RedisServer *self, const char *name, const char *const *values, GHashTabl
 static void
 apply_changes (RedisServer *self, const char *old_text, GString *loaded, GString *left)
 {
-  g_autofree char *own = redis_config_format_overrides (self->site, &self->base, "", self->client_password, "", TRUE, FALSE);
+  g_autofree char *own =
+    redis_config_format_overrides (self->site, &self->base, "", self->client_password, "", TRUE, FALSE);
   g_autoptr (GHashTable) old = index_lines (old_text), wanted = index_lines (loaded->str),
                          overrides = index_lines (own);
   g_autoptr (GList) names = g_list_sort (g_list_concat (g_hash_table_get_keys (old), g_hash_table_get_keys (wanted)),

@@ -37,8 +37,8 @@ make_socket_directory (RedisServer *self)
 {
   g_autofree char *directory = g_path_get_dirname (redis_config_get (self->site, "unixsocket"));
 
-  if (g_regex_match_simple ("^(/var)?/run/(redis|valkey)[^/]*$", directory, G_REGEX_RAW, 0) && mkdir (directory, 0755) == 0
-      && chown (directory, self->base.uid, self->base.gid) == 0)
+  if (g_regex_match_simple ("^(/var)?/run/(redis|valkey)[^/]*$", directory, G_REGEX_RAW, 0)
+      && mkdir (directory, 0755) == 0 && chown (directory, self->base.uid, self->base.gid) == 0)
     chmod (directory, 02755);
 }
 
@@ -119,7 +119,8 @@ redis_server_start (RedisServer *self, gboolean has_log, GError **error)
                               server->uid, server->gid, error))
     return FALSE;
   lines = redis_config_format_site (site, self->client_password);
-  overrides = redis_config_format_overrides (site, server, address, self->client_password, self->password, has_log, cluster_resource_get_boolean (server->resource, "AllowAnonymous"));
+  overrides = redis_config_format_overrides (site, server, address, self->client_password, self->password, has_log,
+                                             cluster_resource_get_boolean (server->resource, "AllowAnonymous"));
   text = g_strconcat (lines, overrides, NULL);
   self->access_checked_at = 0;
   make_socket_directory (self);
@@ -147,7 +148,8 @@ redis_server_locate (ReplicaServer *server, GError **error)
   /* With another port and directory, the distribution's server is another database. */
   if (*layout->unit != '\0' && (!layout->is_stock_unit || redis_config_is_own (self->site, server)))
     server->unit = g_strdup (layout->unit);
-  return redis_config_check_takeover (self->site, layout, error) && site_units_check_rivals (server, REDIS_RIVALS, error);
+  return redis_config_check_takeover (self->site, layout, error)
+         && site_units_check_rivals (server, REDIS_RIVALS, error);
 }
 
 /* A server without persistence would lose everything when it stops. */

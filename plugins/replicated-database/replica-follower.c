@@ -216,7 +216,8 @@ stand_for_election (ReplicaInstance *self, const ReplicaReading *own)
   self->is_ready |= own != NULL || self->server->process == NULL;
   if (ballot.verdict == REPLICA_VERDICT_PROMOTE)
     {
-      int score = find_obstacle (self) != NULL || self->server->is_last_resort ? REPLICA_SCORE_BEHIND : REPLICA_SCORE_AHEAD;
+      int score =
+        find_obstacle (self) != NULL || self->server->is_last_resort ? REPLICA_SCORE_BEHIND : REPLICA_SCORE_AHEAD;
 
       self->healthy_at = g_get_monotonic_time ();
       replica_instance_set_score (self, was_primary || ballot.is_forced ? REPLICA_SCORE_PRIMARY : score);

@@ -27,4 +27,5 @@ ClusterResourceResult replica_keeper_control (ClusterResource *resource,
 typedef gboolean (*ReplicaWork) (ReplicaServer *server, gboolean is_primary, gpointer data, GError **error);
 
 /* Calls @work between two rounds. If @is_last and it succeeds, the server is no longer watched. */
-gboolean replica_keeper_lend (ClusterResource *resource, ReplicaWork work, gpointer data, gboolean is_last, GError **error);
+gboolean
+replica_keeper_lend (ClusterResource *resource, ReplicaWork work, gpointer data, gboolean is_last, GError **error);

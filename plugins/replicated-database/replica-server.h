@@ -28,15 +28,15 @@ typedef struct
   const char *user;
   uid_t uid;
   gid_t gid;
-  char *directory;       /* the data directory */
-  char *run_directory;   /* for generated configuration */
-  char *state_directory; /* for what a restore of the data must not change */
-  char *unit;            /* the distribution's service, or NULL */
-  char *obstacle;        /* what a switchover to this replica would lose, or NULL; set by shadow */
-  const char *outage;    /* why the running server serves no client, or NULL; set by read */
-  gboolean is_working;   /* that outage is a client's request, which may take any time */
+  char *directory;         /* the data directory */
+  char *run_directory;     /* for generated configuration */
+  char *state_directory;   /* for what a restore of the data must not change */
+  char *unit;              /* the distribution's service, or NULL */
+  char *obstacle;          /* what a switchover to this replica would lose, or NULL; set by shadow */
+  const char *outage;      /* why the running server serves no client, or NULL; set by read */
+  gboolean is_working;     /* that outage is a client's request, which may take any time */
   gboolean is_last_resort; /* the site wants any other replica to be promoted first */
-  guint version;         /* the major version, or 0 if the driver needs none */
+  guint version;           /* the major version, or 0 if the driver needs none */
   guint16 port;
   GHashTable *detours;         /* node name -> the address to use, because the port is closed at its first one */
   ReplicaMarker marker;        /* replica-custody.c stores it */

@@ -89,7 +89,8 @@ check_postgresql (GVariantBuilder *problems, GVariant *properties, guint used, g
   g_variant_lookup (properties, "Clients", "^a&s", &clients);
   for (guint i = 0; clients != NULL && clients[i] != NULL; i++)
     if (!postgresql_access_is_client (clients[i]))
-      add_problem (problems, "Clients", _("use a network such as 192.0.2.0/24, or auto, samenet, samehost, all or none"));
+      add_problem (problems, "Clients",
+                   _("use a network such as 192.0.2.0/24, or auto, samenet, samehost, all or none"));
   check_access_rules (problems, properties);
   if (used == 0)
     used = postgresql_version_find (instance, version, NULL);
@@ -126,7 +127,8 @@ check_redis (GVariantBuilder *problems, GVariant *properties, gboolean is_local)
 static char *
 find_rivals (const char *type_name, GVariant *properties)
 {
-  return g_str_equal (type_name, POSTGRESQL_TYPE) ? postgresql_plan_find_rivals (properties) : site_units_describe_rivals (REDIS_RIVALS);
+  return g_str_equal (type_name, POSTGRESQL_TYPE) ? postgresql_plan_find_rivals (properties)
+                                                  : site_units_describe_rivals (REDIS_RIVALS);
 }
 
 static ClusterResourceResult
@@ -199,7 +201,8 @@ control_resource (ClusterResource *resource, const char *verb, GVariant *input, 
   if (g_str_equal (verb, "reload"))
     is_done = (is_postgresql (resource) ? postgresql_review_reload : redis_review_reload) (resource, error);
   else if (g_str_equal (verb, "hand-back"))
-    is_done = site_hand_back_run (resource, is_postgresql (resource) ? postgresql_hand_back : redis_hand_back, input, output, error);
+    is_done = site_hand_back_run (resource, is_postgresql (resource) ? postgresql_hand_back : redis_hand_back, input,
+                                  output, error);
   else
     return replica_keeper_control (resource, verb, input, output, error);
   return is_done ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;

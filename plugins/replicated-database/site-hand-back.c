@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-hand-back.h"
 #include "replica-file.h"
 #include "replica-keeper.h"
 #include "site-hand-back.h"
@@ -17,9 +18,12 @@ static void
 describe_replication (ReplicaServer *server, SiteNotes *notes)
 {
   if (replica_server_has_mode (server, "strict"))
-    site_notes_add (notes->warnings, "%s", _("Writes still need a replica. To end that, set Replication=synchronous before the hand-back."));
+    site_notes_add (notes->warnings, "%s",
+                    _("Writes still need a replica. To end that, set Replication=synchronous before the hand-back."));
   else if (cluster_resource_get_max_instances (server->resource) > 1)
-    site_notes_add (notes->notes, "%s", _("The server stays the primary. Writes no longer wait for the replicas, and nothing fails over."));
+    site_notes_add (
+      notes->notes, "%s",
+      _("The server stays the primary. Writes no longer wait for the replicas, and nothing fails over."));
 }
 
 static gboolean
@@ -29,7 +33,8 @@ hand_back (ReplicaServer *server, gboolean is_primary, gpointer data, GError **e
 
   job->order.is_primary = is_primary;
   if (server->process == NULL)
-    site_notes_add (job->order.notes->warnings, _("No server runs in %s, and none starts there at boot."), server->directory);
+    site_notes_add (job->order.notes->warnings, _("No server runs in %s, and none starts there at boot."),
+                                                   server->directory);
   else if (!replica_server_check_running (server, error) || !job->func (server, &job->order, error))
     return FALSE;
   if (is_primary)
@@ -44,13 +49,15 @@ hand_back (ReplicaServer *server, gboolean is_primary, gpointer data, GError **e
 }
 
 gboolean
-site_hand_back_run (ClusterResource *resource, SiteHandBackFunc func, GVariant *input, GVariant **output, GError **error)
+site_hand_back_run (ClusterResource *resource,
+                    SiteHandBackFunc func,
+                    GVariant *input,
+                    GVariant **output,
+                    GError **error)
 {
   g_autoptr (SiteNotes) notes = site_notes_new ();
-  Job job = { { .notes = notes }, func };
+  Job job = { { cluster_hand_back_has (input, "plan"), cluster_hand_back_has (input, "at-boot"), .notes = notes }, func };
 
-  g_variant_lookup (input, "plan", "b", &job.order.is_plan);
-  g_variant_lookup (input, "at-boot", "b", &job.order.is_at_boot);
   if (!replica_keeper_lend (resource, hand_back, &job, !job.order.is_plan, error))
     return FALSE;
   *output = site_notes_dup_output (notes);
@@ -63,6 +70,10 @@ site_hand_back_describe_unit (ReplicaServer *server, const SiteHandBack *order)
   if (order->is_at_boot)
     site_notes_add (order->notes->notes, _("%s starts at boot."), server->unit);
   else
-    site_notes_add (order->notes->warnings, _("%s does not start at boot. Once its file systems are in /etc/fstab, run: systemctl enable %s"), server->unit, server->unit);
-  site_notes_add (order->notes->notes, _("The server keeps its process, outside that unit. To restart it there, run: systemctl restart %s"), server->unit);
+    site_notes_add (order->notes->warnings,
+                    _("%s does not start at boot. Once its file systems are in /etc/fstab, run: systemctl enable %s"),
+                       server->unit, server->unit);
+  site_notes_add (order->notes->notes,
+                  _("The server keeps its process, outside that unit. To restart it there, run: systemctl restart %s"),
+                     server->unit);
 }

@@ -17,6 +17,10 @@ typedef struct
 /* The part that depends on the kind of server. After an error, the cluster continues to manage the server. */
 typedef gboolean (*SiteHandBackFunc) (ReplicaServer *server, const SiteHandBack *order, GError **error);
 
-gboolean site_hand_back_run (ClusterResource *resource, SiteHandBackFunc func, GVariant *input, GVariant **output, GError **error);
+gboolean site_hand_back_run (ClusterResource *resource,
+                             SiteHandBackFunc func,
+                             GVariant *input,
+                             GVariant **output,
+                             GError **error);
 /* Tells how the distribution's service relates to the server from now on. */
 void site_hand_back_describe_unit (ReplicaServer *server, const SiteHandBack *order);

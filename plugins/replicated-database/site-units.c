@@ -28,7 +28,8 @@ list_units (const char *places, const char *pattern)
       const char *path = found.gl_pathv[i];
       gboolean is_active = g_str_has_prefix (path, ACTIVE);
       const char *name = is_active ? path + strlen (ACTIVE) : strrchr (path, '/') + 1;
-      g_autofree char *own = g_build_filename ("/etc/systemd/system", name, NULL), *target = g_file_read_link (own, NULL);
+      g_autofree char *own = g_build_filename ("/etc/systemd/system", name, NULL),
+                      *target = g_file_read_link (own, NULL);
       /* The link outlasts the removal of the package, and masking. */
       gboolean can_start = g_file_test (path, G_FILE_TEST_EXISTS) && g_strcmp0 (target, "/dev/null") != 0;
 
@@ -46,19 +47,22 @@ site_units_describe_rivals (const char *pattern)
 
   if (units == NULL)
     return NULL;
-  return g_strdup_printf (_("%s is running or starts at boot, and could promote a second primary. To turn it off, run: systemctl disable --now %s"), units, units);
+  return g_strdup_printf (_("%s is running or starts at boot, and could promote a second primary. To turn it off, run: systemctl disable --now %s"),
+    units, units);
 }
 
 gboolean
 site_units_check_rivals (ReplicaServer *server, const char *pattern, GError **error)
 {
-  g_autofree char *units = replica_file_exists (server->directory, REPLICA_MARKER_FILE) ? NULL : list_units (ACTIVE, pattern);
+  g_autofree char *units =
+    replica_file_exists (server->directory, REPLICA_MARKER_FILE) ? NULL : list_units (ACTIVE, pattern);
 
   if (units == NULL || !replica_stray_exists (server, NULL))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-               _("%s is running, so the server in %s is not taken over. If it manages another database, stop this server yourself. Otherwise run on every node: systemctl disable --now %s"),
-               units, server->directory, units);
+  g_set_error (
+    error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+    _("%s is running, so the server in %s is not taken over. If it manages another database, stop this server yourself. Otherwise run on every node: systemctl disable --now %s"),
+      units, server->directory, units);
   return FALSE;
 }
 
@@ -86,16 +90,20 @@ gboolean
 site_units_prepare_successor (ReplicaServer *server, GError **error)
 {
   int pid = cluster_process_get_pid (server->process);
-  g_autofree char *directory = g_strdup_printf ("/run/systemd/system/%s%s.d", server->unit, g_str_has_suffix (server->unit, ".service") ? "" : ".service");
+  g_autofree char *directory = g_strdup_printf ("/run/systemd/system/%s%s.d", server->unit,
+                                                g_str_has_suffix (server->unit, ".service") ? "" : ".service");
   g_autofree char *path = g_build_filename (directory, "cluster-hand-back.conf", NULL);
   g_autofree char *status = g_strdup_printf ("/proc/%d/stat", pid), *text = NULL;
-  g_autofree char *began = replica_server_run (server, NULL, REPLICA_ARGV ("cut", "-d", " ", "-f22", status), NULL, error);
+  g_autofree char *began =
+    replica_server_run (server, NULL, REPLICA_ARGV ("cut", "-d", " ", "-f22", status), NULL, error);
 
   if (began == NULL)
     return FALSE;
-  text = g_strdup_printf ("# Stops the server that Cluster Server has handed back.\n[Service]\n"
-    "ExecStartPre=+/bin/sh -c 'runs () { cut -d\" \" -f3,22 %s 2>/dev/null | grep -qx \"[^Z] %s\"; }; "
-    "runs && kill -%d %d; while runs; do sleep 0.1; done'\n", status, g_strstrip (began), server->driver->stop_signal, pid);
+  text =
+    g_strdup_printf ("# Stops the server that Cluster Server has handed back.\n[Service]\n"
+                     "ExecStartPre=+/bin/sh -c 'runs () { cut -d\" \" -f3,22 %s 2>/dev/null | grep -qx \"[^Z] %s\"; }; "
+                     "runs && kill -%d %d; while runs; do sleep 0.1; done'\n",
+                     status, g_strstrip (began), server->driver->stop_signal, pid);
   g_mkdir_with_parents (directory, 0755);
   return g_file_set_contents_full (path, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0644, error)
          && replica_server_call (server, NULL, REPLICA_ARGV ("systemctl", "daemon-reload"), error);

@@ -135,7 +135,8 @@ find_after (Span name, Span program)
 
   if (*end == ':')
     return g_str_has_prefix (end, "://") ? find_in_url (end + strlen ("://")) : find_without_scheme (end + 1);
-  if (names_password (name) || ((equals (program, "redis-cli") || equals (program, "valkey-cli")) && equals (name, "-a")))
+  if (names_password (name)
+      || ((equals (program, "redis-cli") || equals (program, "valkey-cli")) && equals (name, "-a")))
     return read_value_of (name);
   if (ends_with (name, "user") || ends_with (name, "username") || equals (name, "-u"))
     return take_after (read_value_of (name), equals (program, "curl") ? ':' : '%');
@@ -185,7 +186,8 @@ typedef struct
 static gboolean
 find_next (Search *self, Span *password)
 {
-  static const char *const programs[] = { "curl", "mariadb", "mariadb-admin", "mysql", "mysqladmin", "redis-cli", "valkey-cli" };
+  static const char *const programs[] = { "curl",       "mariadb",   "mariadb-admin", "mysql",
+                                          "mysqladmin", "redis-cli", "valkey-cli" };
 
   while (*(self->at += strcspn (self->at, NAME_CHARACTERS)) != '\0')
     {

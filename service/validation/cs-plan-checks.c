@@ -10,7 +10,8 @@
 #include "cs-saved-state.h"
 #include "cs-traits.h"
 
-/* Asks the nodes about a planned live migration, a guest's boot or the takeover of a server, and adds their answers to the plan. */
+/* Asks the nodes about a planned live migration, a guest's boot or the takeover of a server, and adds their answers to
+ * the plan. */
 
 #define IN_FLIGHT_MAX 16
 #define TIMEOUT_MS 5000
@@ -107,8 +108,10 @@ add_remarks (const Question *question, GVariant *output, const char *key)
       guint index = remarks->len;
       Remark *remark;
 
-      if (!g_ptr_array_find_with_equal_func (remarks, &(Remark){ key, question->name, texts[i] }, are_remarks_equal, &index))
-        g_ptr_array_add (remarks, g_memdup2 (&(Remark){ key, g_strdup (question->name), g_strdup (texts[i]) }, sizeof *remark));
+      if (!g_ptr_array_find_with_equal_func (remarks, &(Remark){ key, question->name, texts[i] }, are_remarks_equal,
+                                             &index))
+        g_ptr_array_add (remarks,
+                         g_memdup2 (&(Remark){ key, g_strdup (question->name), g_strdup (texts[i]) }, sizeof *remark));
       remark = remarks->pdata[index];
       remark->nodes = g_list_insert_sorted (remark->nodes, g_strdup (question->node_name), (GCompareFunc) g_strcmp0);
     }
@@ -134,7 +137,8 @@ extend (GVariant *plan, const char *key, const GPtrArray *added, const GPtrArray
       for (GList *node = remark->nodes; node != NULL; node = node->next)
         g_string_append_printf (nodes, node->prev != NULL ? ", %s" : "%s", (char *) node->data);
       if (g_str_equal (remark->key, key))
-        g_variant_builder_add_value (&texts, g_variant_new_printf (_("“%s” on %s: %s"), remark->name, nodes->str, remark->text));
+        g_variant_builder_add_value (
+          &texts, g_variant_new_printf (_("“%s” on %s: %s"), remark->name, nodes->str, remark->text));
     }
   return replace (plan, key, g_variant_builder_end (&texts));
 }
@@ -253,8 +257,7 @@ advance (Review *self)
   self->is_advancing = FALSE;
   if (self->in_flight > 0)
     return;
-  cs_request_return (self->request,
-                     self->warnings->len + self->remarks->len > 0 ? add_answers (self) : self->result);
+  cs_request_return (self->request, self->warnings->len + self->remarks->len > 0 ? add_answers (self) : self->result);
   cs_request_unref (self->request);
   g_variant_unref (self->result);
   g_ptr_array_unref (self->warnings);
@@ -291,7 +294,11 @@ build_input (CsModel *model, CsResource *guest)
 static void
 queue_question (Review *self, const char *type, const char *name, const CsNode *node, const char *verb, GVariant *input)
 {
-  Question question = { self, g_strdup (type), g_strdup (name), g_strdup (cs_node_get_name ((CsNode *) node)), g_strdup (node->path),
+  Question question = { self,
+                        g_strdup (type),
+                        g_strdup (name),
+                        g_strdup (cs_node_get_name ((CsNode *) node)),
+                        g_strdup (node->path),
                         g_variant_ref_sink (g_variant_new ("(s@a{sv})", verb, input)) };
 
   g_queue_push_tail (&self->waiting, g_memdup2 (&question, sizeof question));
@@ -301,22 +308,30 @@ static void
 add_question (Review *self, CsModel *model, CsResource *guest, const CsNode *node, const char *verb)
 {
   if (node != NULL && node->is_up)
-    queue_question (self, cs_resource_get_type_name (guest), cs_resource_get_name (guest), node, verb, build_input (model, guest));
+    queue_question (self, cs_resource_get_type_name (guest), cs_resource_get_name (guest), node, verb,
+                    build_input (model, guest));
 }
 
 static gboolean
 takes_over (const CsResourceType *type)
 {
-  return type != NULL && type->traits != NULL && g_strcmp0 (g_hash_table_lookup (type->traits, CS_TRAIT_TAKES_OVER), "true") == 0;
+  return type != NULL && type->traits != NULL
+         && g_strcmp0 (g_hash_table_lookup (type->traits, CS_TRAIT_TAKES_OVER), "true") == 0;
 }
 
 static void
-add_takeover (Review *self, const CsResourceType *type, const char *name, const CsNode *node, GVariant *properties, guint n_copies)
+add_takeover (Review *self,
+              const CsResourceType *type,
+              const char *name,
+              const CsNode *node,
+              GVariant *properties,
+              guint n_copies)
 {
   g_autoptr (GVariant) owned = g_variant_ref_sink (properties);
 
   if (node != NULL && node->is_up)
-    queue_question (self, type->name, name, node, "plan-takeover", replace (owned, "copies", g_variant_new_uint32 (n_copies)));
+    queue_question (self, type->name, name, node, "plan-takeover",
+                    replace (owned, "copies", g_variant_new_uint32 (n_copies)));
 }
 
 /* The resources of CreateApplication are not in the model yet. */
@@ -359,7 +374,8 @@ add_step (Review *self, CsModel *model, GVariant *steps, gsize index)
   if (g_str_equal (action, "online") && guest->type->can_migrate && guest->type->migrates_by_default)
     add_question (self, model, guest, target, "check");
   if (g_str_equal (action, "online") && takes_over (guest->type))
-    add_takeover (self, guest->type, cs_resource_get_name (guest), target, build_input (model, guest), guest->parts->len);
+    add_takeover (self, guest->type, cs_resource_get_name (guest), target, build_input (model, guest),
+                  guest->group->instances != NULL ? guest->group->instances->len : 1);
   if (!g_str_equal (action, "migrate"))
     return;
   add_question (self, model, guest, target, "check-migration");
@@ -372,7 +388,8 @@ has_subjects (CsModel *model)
   g_autoptr(GPtrArray) types = cs_model_list (model, CS_OBJECT_RESOURCE_TYPE);
 
   for (guint i = 0; i < types->len; i++)
-    if ((((CsResourceType *) types->pdata[i])->can_migrate || takes_over (types->pdata[i])) && ((CsResourceType *) types->pdata[i])->resources->len > 0)
+    if ((((CsResourceType *) types->pdata[i])->can_migrate || takes_over (types->pdata[i]))
+        && ((CsResourceType *) types->pdata[i])->resources->len > 0)
       return TRUE;
   return FALSE;
 }

@@ -34,6 +34,17 @@ switch_to () { on n1 cluster promote db "$1"; await_pair "$1"; }
 cut_power () { "$lab" kill "$1"; within 60 on "$(other_than "$1")" cluster node confirm-down "$1" --yes --confirm=lab; }
 has_set_aside () { on "$1" sh -c "ls -d $data.replaced-*" >/dev/null 2>&1; }
 delete_set_aside () { for node in n1 n2; do on "$node" sh -c "rm -rf $data.replaced-*"; done; }
+has_problem () { [[ "$(on n1 cluster problems | tr -s ' \n' ' ')" == *"$1"* ]]; }
+lacks_problem () { ! has_problem "$1"; }
+
+# expect_lines TEXT PATTERN...
+expect_lines ()
+{
+  local pattern
+
+  echo "$1"
+  for pattern in "${@:2}"; do grep -e "$pattern" <<<"$1" >/dev/null || wrong "no line matches: $pattern"; done
+}
 
 # ---- PostgreSQL ----
 

@@ -113,6 +113,16 @@ add_witness_server ()
 
 survives_next () { [ "$(on "$1" cluster quorum show -g SurvivesNext)" = yes ]; }
 
+# download_package NAME: puts Debian's package into /shared of a running lab, or skips the test.
+download_package ()
+{
+  local cache=/var/cache/cluster-lab/packages
+
+  mkdir -p $cache
+  compgen -G "$cache/$1_*.deb" || (cd $cache && apt-get -qq download "$1") || { machines=0; echo "cannot download $1"; exit 77; }
+  cp "$cache/$1"_*.deb "$shared"
+}
+
 # install_tree NODE: installs $tree on a running node.
 # Puts each file in place by renaming it, as dpkg does: polkit reads a rule file as soon as it appears.
 install_tree ()

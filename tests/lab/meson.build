@@ -40,6 +40,13 @@ endforeach
 foreach name : ['redis-by-hand', 'postgresql-recovery', 'postgresql-site', 'postgresql-backup', 'postgresql-logical', 'databases-alike', 'postgresql-catch-up', 'postgresql-switchover', 'redis-script', 'postgresql-major', 'database-packages', 'reports', 'hidden-faults', 'reviews', 'drift', 'update-load']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1500)
 endforeach
+# These download packages.
+foreach name : ['cloud-image', 'postgresql-takeover']
+  test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1900)
+endforeach
+foreach name : ['redis', 'valkey']
+  test(name + '-takeover', bash, args: [files('test-redis-takeover.sh'), meson.project_build_root(), name], suite: ['lab', 'long'], timeout: 1900)
+endforeach
 test('probes', bash, args: [files('test-probes.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 foreach name : ['hand-back', 'guest-places']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)

@@ -21,6 +21,14 @@ read_address=10.77.1.101
 signal () { on "$1" pkill "-$2" --uid postgres --full "$3"; }
 has_table () { [ "$(sql "$1" "SELECT to_regclass('$2') IS NOT NULL")" = t ]; }
 has_kept () { on "$1" sh -c 'ls -d /var/lib/postgresql/*/main.replaced-*/PG_VERSION'; }
+streams_with () { [[ $(sql "$1" "SELECT conninfo FROM pg_stat_wal_receiver WHERE status = 'streaming'") == *"wal_sender_timeout=$2"* ]]; }
+# The replicas reconnect with the new value.
+set_replica_timeout ()
+{
+  on n1 cluster resource set db-server "ReplicaTimeoutMs=${1}ms"
+  within 60 streams_with "$one" "$1"
+  within 60 streams_with "$two" "$1"
+}
 generation () { on "$1" cluster attribute list --json | grep -o 'generation=[0-9]* base' | sed -n 1p; }
 has_other_generation () { [[ "$(generation "$1")" =~ ^generation ]] && [ "$(generation "$1")" != "$2" ]; }
 reads_from_replica ()
@@ -103,7 +111,7 @@ if $is_long; then
 fi
 
 step "$one lags when $primary loses power: $two takes over"
-on n1 cluster resource set db-server ReplicaTimeoutMs=2min
+set_replica_timeout 120000
 signal "$one" STOP walreceiver
 await_commits
 "$lab" kill "$primary"
@@ -127,7 +135,7 @@ on "$old" sh -c 'grep COMMIT /var/lib/postgresql/*/main.replaced-wal-*/commits.t
 on "$old" sh -c 'grep -q unreplicated /var/lib/postgresql/*/main.replaced-wal-*/0*' || wrong "the diverged WAL was not kept"
 ! on "$old" sh -c 'grep pg_waldump /var/lib/postgresql/*/main.replaced-wal-*/commits.txt' || wrong "the diverged WAL is unreadable"
 within 30 finds "$old" "main.replaced-wal-"
-on n1 cluster resource set db-server ReplicaTimeoutMs=10s
+set_replica_timeout 10000
 
 $is_long || exit 0
 

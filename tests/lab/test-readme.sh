@@ -34,7 +34,7 @@ is_healthy () { are_up "${nodes[@]}" && is_protected "$(primary_seen_by n1)" && 
 type_on ()
 {
   step "$1# $2"
-  on "$1" env SHELL=/bin/bash TERM=dumb script --quiet --return --command "$2" /dev/null <<<y || wrong "exit status $?: $2"
+  on "$1" env SHELL=/bin/bash TERM=dumb script --quiet --return --command "$2" /dev/null <<<y | tee -a "$shared/typed" || wrong "exit status $?: $2"
 }
 
 # publish VERSION: the nodes' only repository has one package.
@@ -96,6 +96,13 @@ for node in "${nodes[@]}"; do
   [ "$(on "$node" dpkg-query --show lab-patch)" = $'lab-patch\t2' ] || wrong "$node was not patched"
 done
 within 60 is_healthy
+
+step "nothing is left to warn about"
+! grep "Fencing is not configured" "$shared/typed" || wrong "a command asks for fencing"
+within 60 on n1 cluster check
+advice=$(on n1 cluster validate)
+echo "$advice"
+[[ $advice != *add-checks* ]] || wrong "validate asks for a check that no template has"
 ROW_CLIENT_PAUSE_S=0.1 start_writer "$(primary_seen_by n1)"
 
 step "the primary loses power"

@@ -103,3 +103,4 @@ for node in n1 n2 n3; do module_is "$node" new; done
 on n1 cluster resource set db-server SafeWithoutFencing=auto
 [ "$(list_copies)" = "$copies" ] || wrong "a node has copied the database again"
 verify_rows
+[ "$(ask_all 'SHOW max_wal_senders' | sort -u)" = 32 ] || wrong "the new module has changed a limit"

@@ -47,15 +47,15 @@ refusal=$(on n2 cluster quorum witness server Host=10.77.2.3 Token="$token" 2>&1
 [[ $refusal == *"enroll again"* ]] || wrong "$refusal"
 
 if $is_long; then
-  step "a server on a node, and a user name, are refused"
+  step "a server on a node, and an unknown user, are refused"
   on n1 systemctl start cluster-witness-server.socket
   on n1 ip address add 10.77.1.99/24 dev eth0
   for address in 10.77.1.1 10.77.1.99; do
     refusal=$(on n2 cluster quorum witness server Host=$address Token="$(on n1 cluster-witness-server enroll)" 2>&1) && wrong "$address was accepted"
     [[ $refusal == *"is a node"* ]] || wrong "$refusal"
   done
-  refusal=$(on n2 cluster quorum witness server Host=admin@$host 2>&1) && wrong "a user name was accepted"
-  [[ $refusal == *"without a user name"*"Host=$host"* ]] || wrong "$refusal"
+  refusal=$(on n2 cluster quorum witness server Host=admin@$host 2>&1) && wrong "an unknown user was accepted"
+  [[ $refusal == *"Login to"*"Host=$host"* ]] || wrong "$refusal"
 fi
 
 step "the key cannot be read"

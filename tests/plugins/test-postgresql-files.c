@@ -51,6 +51,26 @@ START_TEST (rules_are_checked)
 }
 END_TEST
 
+static const struct
+{
+  const char *text;
+  gboolean admits_network;
+} access_files[] = {
+  { "local all all peer\nhost all all 127.0.0.1/32 md5\r\nhost replication all ::1/128 md5", FALSE },
+  { "host all all 127.0.0.1 255.255.255.255 md5\nhost all all localhost md5\n", FALSE },
+  { "# host all all all md5\nhost all former all reject\n", FALSE },
+  { "local all all peer\r\n\thostssl shop app 192.0.2.0/24 cert # the shop\r\n", TRUE },
+  { "host replication backup \\\n  backup.example.org md5", TRUE },
+  { "host \"a b\", c all ::/0 md5", TRUE },
+  { "host all all 127.0.0.1/0 md5", TRUE },
+};
+
+START_TEST (network_rules_are_found)
+{
+  ck_assert_int_eq (postgresql_rules_admit_network (access_files[_i].text), access_files[_i].admits_network);
+}
+END_TEST
+
 static void
 shell (const char *top, const char *script)
 {
@@ -177,6 +197,7 @@ main (void)
 
   tcase_set_timeout (all, 60);
   tcase_add_loop_test (all, rules_are_checked, 0, G_N_ELEMENTS (rules));
+  tcase_add_loop_test (all, network_rules_are_found, 0, G_N_ELEMENTS (access_files));
   tcase_add_loop_test (all, files_are_carried, 0, G_N_ELEMENTS (sites));
   tcase_add_loop_test (all, missing_volumes_are_found, 0, G_N_ELEMENTS (mounts));
   tcase_add_loop_test (all, quotes_mean_what_they_do_in_postgresql_conf, 0, G_N_ELEMENTS (quoted));
