@@ -206,7 +206,10 @@ address_place_fetch (const AddressOptions  *options,
           return TRUE;
         }
     }
-  if (entries != NULL)
+  if (entries != NULL && g_file_test ("/run/systemd/netif/state", G_FILE_TEST_EXISTS))
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
+                 _("address %s is not configured on this node; if systemd-networkd has removed it, set KeepConfiguration=static in the .network file"), options->text);
+  else if (entries != NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("address %s is not configured on this node"), options->text);
   return FALSE;
 }
