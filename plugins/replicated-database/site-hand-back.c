@@ -56,7 +56,8 @@ site_hand_back_run (ClusterResource *resource,
                     GError **error)
 {
   g_autoptr (SiteNotes) notes = site_notes_new ();
-  Job job = { { cluster_hand_back_has (input, "plan"), cluster_hand_back_has (input, "at-boot"), .notes = notes }, func };
+  Job job = { { cluster_hand_back_has (input, "plan"), cluster_hand_back_has (input, "at-boot"), .notes = notes },
+              func };
 
   if (!replica_keeper_lend (resource, hand_back, &job, !job.order.is_plan, error))
     return FALSE;

@@ -71,7 +71,7 @@ for node in "${nodes[@]}"; do
   on "$node" grep PRETTY_NAME /etc/os-release
   [ $# = 0 ] || on "$node" sh -c 'DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends /shared/*.deb'
   on "$node" sh -e <<END
-printf 'frontend web\n bind :80\n http-request return status 200 content-type text/plain string $node\n' >>/etc/haproxy/haproxy.cfg
+printf 'frontend web\n bind :80\n http-request return status 200 content-type text/plain lf-string %%H\n' >>/etc/haproxy/haproxy.cfg
 systemctl --quiet disable --now haproxy
 echo 'table inet site { chain input { type filter hook input priority 0; policy drop; iif lo accept
   ct state established,related accept; udp dport 5405 accept; tcp dport { 22, 80, 5432 } accept; }; }' >/etc/nftables.conf
