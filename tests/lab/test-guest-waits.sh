@@ -33,6 +33,8 @@ run_guest_on_fuse ()
     within 60 on $node test -s "/srv/$1.img"
   done
   run_guest "$1" "s#type='block'#type='file'#; s#dev='/srv/$1'#file='/srv/$1.img'#"
+  # Nothing shows that the two daemons export the same disk.
+  on n1 cluster resource set "$1-machine" CompareDisks=no
 }
 
 shut_down () { on n1 virsh shutdown web; within 60 is_listed "cluster resource control web-machine start"; }
