@@ -204,6 +204,18 @@ check_devices (VmCheck *self)
   vm_check_networks (self, text);
 }
 
+/* A restart uses the owner's definition, which is saved only a moment after an edit. */
+static char *
+dup_next_definition (VmCheck *self, const char *saved)
+{
+  gboolean is_running = self->review != NULL && cluster_review_is_running (self->review);
+  g_autofree char *uuid = is_running ? vm_xml_get (saved, "/domain/uuid") : NULL;
+  g_autoptr(virDomain) domain = uuid != NULL ? vm_libvirt_look_up (self->connection, uuid, NULL) : NULL;
+  char *local = domain != NULL ? virDomainGetXMLDesc (domain, VIR_DOMAIN_XML_INACTIVE) : NULL;
+
+  return local != NULL ? local : g_strdup (saved);
+}
+
 /* A guest has to be defined on only one node, so finding nothing is not a problem. */
 static char *
 find_definition (VmCheck *self)
@@ -212,7 +224,7 @@ find_definition (VmCheck *self)
   g_autoptr(virDomain) domain = NULL;
 
   if (saved != NULL)
-    return g_strdup (saved);
+    return dup_next_definition (self, saved);
   if (path != NULL)
     {
       g_autoptr(GError) error = NULL;
