@@ -44,6 +44,14 @@ skip_algorithm (const char *id)
   return g_str_has_prefix (id, "sha256:") ? id + strlen ("sha256:") : id;
 }
 
+/* A command that has timed out on a busy node shows no fault, so the last answer stays. */
+static void
+note_timeout (ClusterReview *review, const GError *error)
+{
+  if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT))
+    cluster_review_set_unknown (review, error->message);
+}
+
 /* Returns: (nullable): the ID that @image has on this node */
 static const char *
 check_image (Check *check, const char *image)
@@ -56,6 +64,7 @@ check_image (Check *check, const char *image)
   if (g_hash_table_contains (check->images, image))
     return g_hash_table_lookup (check->images, image);
   id = service_context_ask (&check->stack->context, argv, &error);
+  note_timeout (check->review, error);
   g_hash_table_insert (check->images, g_strdup (image), id);
   if (id != NULL)
     cluster_review_add_fact (check->review, fact, skip_algorithm (g_strstrip (id)));
@@ -159,11 +168,13 @@ read_services (const ServiceCompose *stack, ClusterReview *review)
   g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
   g_autofree char *text = NULL, *command = NULL;
   g_auto(GStrv) argv = NULL;
+  g_autoptr(GError) error = NULL;
 
   g_strv_builder_addv (builder, (const char **) stack->command);
   g_strv_builder_add (builder, "config");
   argv = g_strv_builder_end (builder);
-  text = service_context_ask (&stack->context, (const char *const *) argv, NULL);
+  text = service_context_ask (&stack->context, (const char *const *) argv, &error);
+  note_timeout (review, error);
   if (text != NULL)
     return dup_match ("^services:(\n(?s:.*?))(?=^\\S|\\z)", text);
   command = g_strjoinv (" ", argv);
@@ -192,6 +203,7 @@ service_compose_review (const ServiceCompose *stack, const ServiceMember *unit, 
   /* A container that is removed between the two commands is no fault. */
   if (check.is_up && stack->error != NULL && !g_error_matches (stack->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
     cluster_review_add_warning (review, _("the containers cannot be listed: %s"), stack->error->message);
+  note_timeout (review, stack->error);
   check.is_up &= stack->error == NULL;
   for (guint i = 1; i + 1 < g_strv_length (parts); i += 2)
     check_service (&check, parts[i], parts[i + 1]);

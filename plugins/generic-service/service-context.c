@@ -3,6 +3,7 @@
 
 #include <grp.h>
 #include <pwd.h>
+#include <sys/wait.h>
 
 #include "cluster-command.h"
 #include "cluster-error.h"
@@ -90,6 +91,16 @@ become_user (gpointer data)
     _exit (EXIT_NO_USER);
 }
 
+static int
+classify (int status, const char *errors)
+{
+  if (WIFSIGNALED (status) || WEXITSTATUS (status) == 128 + SIGKILL)
+    return CLUSTER_ERROR_TIMED_OUT;
+  if (g_regex_match_simple ("no such (image|object|container)|not known", errors, G_REGEX_CASELESS | G_REGEX_RAW, 0))
+    return CLUSTER_ERROR_NOT_FOUND;
+  return CLUSTER_ERROR_FAILED;
+}
+
 void
 service_context_init (ServiceContext *self, const ServiceMember *unit)
 {
@@ -128,13 +139,8 @@ service_context_ask (const ServiceContext *self, const char *const *argv, GError
     return NULL;
   if (status == 0)
     return g_utf8_make_valid (output, -1);
-  /* Only the error's code uses its output, which can quote a secret from the environment. */
+  /* The message leaves out the output, which can quote a secret from the environment. */
   end = cluster_command_describe_end (status);
-  g_set_error (
-    error, CLUSTER_ERROR,
-    g_regex_match_simple ("no such (image|object|container)|not known", errors, G_REGEX_CASELESS | G_REGEX_RAW, 0)
-      ? CLUSTER_ERROR_NOT_FOUND
-      : CLUSTER_ERROR_FAILED,
-    "'%s' %s", argv[0], end);
+  g_set_error (error, CLUSTER_ERROR, classify (status, errors), "'%s' %s", argv[0], end);
   return NULL;
 }
