@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
 
+#include "cluster-command.h"
 #include "service-bus.h"
 #include "service-hand-back.h"
 #include "service-member.h"
@@ -13,6 +14,24 @@
 
 /* Has a file for each adopted unit, with the units whose start at boot was turned off. */
 #define ADOPTED_DIRECTORY CLUSTER_STATE_DIR "-adopted"
+#define SYSTEMCTL_MS 50000
+
+static gboolean
+is_init_script (const ServiceMember *member)
+{
+  return g_str_has_prefix (service_member_get_string (member, "SourcePath"), "/etc/init.d/");
+}
+
+/* Only systemctl can do this; systemd itself refuses. */
+static gboolean
+enable_init_script (ClusterResource *resource, const char *unit, GError **error)
+{
+  const char *const argv[] = { "systemctl", "enable", "--", unit, NULL };
+  const ClusterProcessOptions options = { .argv = argv, .capture = TRUE };
+  g_autoptr(ClusterProcess) process = cluster_process_spawn (resource, &options, error);
+
+  return process != NULL && cluster_command_finish (process, argv[0], SYSTEMCTL_MS, NULL, error);
+}
 
 static gboolean
 has_install_section (const char *unit)
@@ -64,11 +83,13 @@ service_hand_back (ClusterResource *resource, GVariant *input, GVariant **output
   if (member == NULL)
     return CLUSTER_RESOURCE_FAILED;
   record = g_build_filename (ADOPTED_DIRECTORY, unit, NULL);
-  units = list_boot_units (record, member->name);
+  units =
+    is_init_script (member) ? g_strdupv ((char *[]){ member->name, NULL }) : list_boot_units (record, member->name);
   words = g_strjoinv (" ", units);
   if (!cluster_hand_back_has (input, "plan"))
     {
-      if (is_at_boot && units[0] != NULL && !enable (units, error))
+      if (is_at_boot && units[0] != NULL
+          && !(is_init_script (member) ? enable_init_script (resource, units[0], error) : enable (units, error)))
         return CLUSTER_RESOURCE_FAILED;
       g_unlink (record);
       service_order_forget (member->name);
