@@ -17,6 +17,8 @@
 #define GATE_POLL_MS 200
 #define BUSY_POLL_MS 2000
 #define IDLE_POLL_MS 20000
+/* The monitor passes figures on at most four times a second. */
+#define ANNOUNCE_US (600 * G_TIME_SPAN_MILLISECOND)
 /* A restart of the cluster service is no problem. */
 #define DELAY_NOTICE_US (30 * G_TIME_SPAN_SECOND)
 
@@ -36,6 +38,7 @@ struct ServiceSchedule
   char *job;            /* (nullable) */
   char *job_path;
   ServiceRuns runs;
+  gint64 announced_at; /* monotonic time since which the figures show a run that has yet to begin; else 0 */
   GVariant *stored;
 };
 
@@ -76,7 +79,7 @@ report (ServiceSchedule *self)
     g_variant_dict_insert_value (&figures, "last-run", g_variant_new_take_string (format_time (record->started)));
   if (record->due != 0)
     g_variant_dict_insert_value (&figures, "next-run", g_variant_new_take_string (format_time (record->due)));
-  if (record->is_running)
+  if (record->is_running || self->announced_at != 0)
     g_variant_dict_insert (&figures, "move-wait-ms", "u",
                            (guint) cluster_resource_get_integer (self->resource, "JobWaitMs"));
   cluster_resource_set_figures (self->resource, g_variant_dict_end (&figures));
@@ -125,6 +128,19 @@ take_step (ServiceSchedule *self, ServiceStep step, const ServiceMember *job)
     service_gate_pass (self->gate, step == SERVICE_STEP_SKIP ? job->invocation : NULL);
 }
 
+/* A move waits only for a run that the engine knows of. Returns whether a new run must stay at the gate for that. */
+static gboolean
+is_announcing (ServiceSchedule *self, gboolean is_new_run)
+{
+  gint64 now = g_get_monotonic_time ();
+
+  if (!is_new_run)
+    self->announced_at = 0;
+  else if (self->announced_at == 0)
+    self->announced_at = now;
+  return is_new_run && now < self->announced_at + ANNOUNCE_US;
+}
+
 /* Returns the milliseconds until the next look. */
 static guint
 look (ServiceSchedule *self)
@@ -142,6 +158,11 @@ look (ServiceSchedule *self)
     *self->runs.record.trouble = '\0';
   next = self->runs;
   step = service_runs_decide (&next, &sighting);
+  if (is_announcing (self, step == SERVICE_STEP_ADMIT && next.record.started != self->runs.record.started))
+    {
+      take_step (self, SERVICE_STEP_NONE, job);
+      return GATE_POLL_MS;
+    }
   /* Another node would repeat a run that the cluster does not know of. */
   if (store (self, &next, &error) || step != SERVICE_STEP_ADMIT)
     {
@@ -258,6 +279,7 @@ take_over (ServiceSchedule *self, GError **error)
   if (gate == NULL)
     return FALSE;
   self->job_path = g_strdup (job->path);
+  self->announced_at = 0;
   service_runs_begin (&self->runs, self->stored, &sighting);
   if (!sighting.is_armed && g_variant_n_children (self->stored) > 0)
     service_timer_forget_stamp (self->timer);

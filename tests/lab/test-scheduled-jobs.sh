@@ -56,7 +56,7 @@ has_run_on sweep n1
 step "a move waits for a run, whose success ends the problem"
 mv "$shared"/sweep.{fails,busy}
 on n1 cluster resource control sweep-service run-job
-within 60 has_figure sweep-service move-wait-ms
+within 60 has_run_on sweep "n1 n2"
 [[ $(on n1 cluster move sweep n1 --plan 2>&1) == *"is running a job"* ]]
 on n1 cluster move sweep n1 --wait=8s || [ $? = 8 ]
 job_is n2 sweep SubState start
