@@ -9,7 +9,7 @@ G_BEGIN_DECLS
 
 #define CLUSTER_HAND_BACK_VERB "hand-back"
 
-/* @flag is "plan" or "at-boot". */
+/* @flag is "plan" or "at-boot" in the input, or "has-unit" in the output. */
 static inline gboolean
 cluster_hand_back_has (GVariant *input, const char *flag)
 {

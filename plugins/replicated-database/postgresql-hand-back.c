@@ -123,7 +123,7 @@ release (PostgresqlServer *self, const SiteHandBack *order, GError **error)
   g_clear_pointer (&self->written_config, g_free);
   if ((!order->is_primary && !save_password (server, etc, error))
       || !postgresql_server_execute (self, NULL, DROP_SQL, error)
-      || (order->is_at_boot && !enable_service (server, etc, error)) || !site_units_prepare_successor (server, error)
+      || (order->is_at_boot && !enable_service (server, etc, error))
       || !save_settings (self, etc, order->is_primary, error)
       || !write_file (server, server->run_directory, "postgresql.conf", config, error))
     {
@@ -151,6 +151,8 @@ postgresql_hand_back (ReplicaServer *server, const SiteHandBack *order, GError *
     site_notes_add (order->notes->notes, _("The server stays a replica of %s."), self->upstream);
   else if (!order->is_primary)
     site_notes_add (order->notes->warnings, "%s", _("The server has no primary, and stays read-only."));
-  site_hand_back_describe_unit (server, order);
-  return order->is_plan || release (self, order, error);
+  if (!order->is_plan && !release (self, order, error))
+    return FALSE;
+  site_hand_back_use_unit (server, order);
+  return TRUE;
 }

@@ -103,7 +103,7 @@ postgresql_plan_describe (GVariant *input, SiteNotes *notes)
 {
   ReplicaServer server = { .driver = &postgresql_driver };
   g_autoptr (PostgresqlFiles) files = NULL;
-  g_autofree char *config = NULL;
+  g_autofree char *config = NULL, *unit = NULL;
   const char *instance = "main";
   guint version = 0;
 
@@ -125,6 +125,8 @@ postgresql_plan_describe (GVariant *input, SiteNotes *notes)
   describe_settings (files, input, notes);
   describe_access (files, input, notes);
   describe_options (files, server.directory, notes);
+  unit = g_strdup_printf ("postgresql@%u-%s", version, instance);
+  site_units_describe_overrides (unit, notes);
 }
 
 char *

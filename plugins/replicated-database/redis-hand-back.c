@@ -147,7 +147,7 @@ update_site (const Job *job, GError **error)
     if (!update_file (job, job->files[i], i == 0 ? job->settings->str : "", i == with_users ? job->users->str : "",
                       error))
       return FALSE;
-  return site_units_prepare_successor (&job->server->base, error);
+  return TRUE;
 }
 
 static gboolean
@@ -171,15 +171,27 @@ describe (const Job *job, const SiteHandBack *order, const char *info)
   else if (!order->is_primary)
     site_notes_add (order->notes->notes, _("The server stays a replica of %s."), host);
   if (has_service (job))
-    {
-      site_notes_add (order->notes->notes, _("The settings are appended to %s."), job->files[0]);
-      site_hand_back_describe_unit (server, order);
-    }
+    site_notes_add (order->notes->notes, _("The settings are appended to %s."), job->files[0]);
   else
     site_notes_add (
       order->notes->warnings,
       _("The server keeps running, but does not start at boot. Give it a unit that runs this as user “%s”: %s %s/%s"),
          server->user, job->server->layout->program, server->directory, OWN_FILE);
+}
+
+static gboolean
+release (Job *job, const SiteHandBack *order, const char *info, GError **error)
+{
+  RedisServer *self = job->server;
+  const char *copies = order->is_primary && replica_server_has_mode (&self->base, "strict") ? self->copies : "0";
+
+  collect_settings (job, info);
+  g_string_append_printf (job->settings, "min-replicas-to-write %s\n", copies);
+  if (!redis_server_send (self, REPLICA_ARGV ("CONFIG", "SET", "min-replicas-to-write", copies), error))
+    return FALSE;
+  if (!has_service (job))
+    return write_own_file (job, error);
+  return update_site (job, error) && (!order->is_at_boot || site_units_enable (&self->base, error));
 }
 
 gboolean
@@ -190,18 +202,13 @@ redis_hand_back (ReplicaServer *server, const SiteHandBack *order, GError **erro
             job = { self, redis_config_read (self->layout, error), redis_config_list_files (self->layout),
                     g_string_new ("\n# The settings that this server had in Cluster Server\n"), g_string_new (NULL) };
   g_autofree char *info = job.site != NULL ? redis_server_call (self, NULL, REPLICA_ARGV ("INFO"), error) : NULL;
-  const char *copies = order->is_primary && replica_server_has_mode (server, "strict") ? self->copies : "0";
 
   if (info == NULL || !collect_users (&job, error))
     return FALSE;
   describe (&job, order, info);
-  if (order->is_plan)
-    return TRUE;
-  collect_settings (&job, info);
-  g_string_append_printf (job.settings, "min-replicas-to-write %s\n", copies);
-  if (!redis_server_send (self, REPLICA_ARGV ("CONFIG", "SET", "min-replicas-to-write", copies), error))
+  if (!order->is_plan && !release (&job, order, info, error))
     return FALSE;
-  if (!has_service (&job))
-    return write_own_file (&job, error);
-  return update_site (&job, error) && (!order->is_at_boot || site_units_enable (server, error));
+  if (has_service (&job))
+    site_hand_back_use_unit (server, order);
+  return TRUE;
 }

@@ -9,6 +9,7 @@
 #include "redis-plan.h"
 #include "replica-file.h"
 #include "replica-stray.h"
+#include "site-units.h"
 
 /* Secrets, roles and the way in which the process runs. The notes cover these in words. */
 #define UNLISTED                                                                                                       \
@@ -90,4 +91,5 @@ redis_plan_describe (GVariant *input, SiteNotes *notes)
     : _("%s is started only by the cluster, with %s."), layout->program, layout->config);
   describe_settings (site, &server, is_anonymous, notes);
   describe_access (site, input, is_anonymous, notes);
+  site_units_describe_overrides (layout->unit, notes);
 }

@@ -7,6 +7,7 @@
 #include "replica-file.h"
 #include "replica-keeper.h"
 #include "site-hand-back.h"
+#include "site-units.h"
 
 typedef struct
 {
@@ -66,15 +67,21 @@ site_hand_back_run (ClusterResource *resource,
 }
 
 void
-site_hand_back_describe_unit (ReplicaServer *server, const SiteHandBack *order)
+site_hand_back_use_unit (ReplicaServer *server, const SiteHandBack *order)
 {
+  g_autoptr (GError) error = NULL;
+
   if (order->is_at_boot)
     site_notes_add (order->notes->notes, _("%s starts at boot."), server->unit);
   else
     site_notes_add (order->notes->warnings,
                     _("%s does not start at boot. Once its file systems are in /etc/fstab, run: systemctl enable %s"),
                        server->unit, server->unit);
-  site_notes_add (order->notes->notes,
-                  _("The server keeps its process, outside that unit. To restart it there, run: systemctl restart %s"),
-                     server->unit);
+  order->notes->has_unit = order->is_plan || site_units_attach_server (server, &error);
+  if (order->notes->has_unit)
+    site_notes_add (order->notes->notes, _("The server keeps its process. To stop it, run: systemctl stop %s"),
+                                            server->unit);
+  else
+    site_notes_add (order->notes->warnings, _("The server runs outside %s, so stop it before you start that unit: %s"),
+                                               server->unit, error->message);
 }

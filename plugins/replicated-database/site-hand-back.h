@@ -22,5 +22,5 @@ gboolean site_hand_back_run (ClusterResource *resource,
                              GVariant *input,
                              GVariant **output,
                              GError **error);
-/* Tells how the distribution's service relates to the server from now on. */
-void site_hand_back_describe_unit (ReplicaServer *server, const SiteHandBack *order);
+/* The last step: puts the server under the distribution's service, and says so. A failure is only a warning. */
+void site_hand_back_use_unit (ReplicaServer *server, const SiteHandBack *order);

@@ -48,7 +48,8 @@ site_notes_append (GString *list, const char *format, ...)
 GVariant *
 site_notes_dup_output (const SiteNotes *self)
 {
-  return g_variant_ref_sink (g_variant_new_parsed (
-    "{'notes': %v, 'warnings': %v}", g_variant_new_strv ((const char *const *) self->notes->pdata, self->notes->len),
-    g_variant_new_strv ((const char *const *) self->warnings->pdata, self->warnings->len)));
+  return g_variant_ref_sink (
+    g_variant_new_parsed ("{'has-unit': <%b>, 'notes': %v, 'warnings': %v}", self->has_unit,
+                          g_variant_new_strv ((const char *const *) self->notes->pdata, self->notes->len),
+                          g_variant_new_strv ((const char *const *) self->warnings->pdata, self->warnings->len)));
 }

@@ -9,6 +9,7 @@ typedef struct
 {
   GPtrArray *notes;    /* what changes */
   GPtrArray *warnings; /* what the operator should act on */
+  gboolean has_unit;   /* the notes name the unit that stops the server */
 } SiteNotes;
 
 SiteNotes *site_notes_new (void);

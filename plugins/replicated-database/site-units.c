@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <glob.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "cluster-error.h"
 #include "replica-file.h"
@@ -85,26 +86,64 @@ site_units_enable (ReplicaServer *server, GError **error)
   return replica_server_call (server, NULL, REPLICA_ARGV ("systemctl", "enable", "--", server->unit), error);
 }
 
-/* The drop-in outlasts the process, so it compares the start time as well as the PID. */
-gboolean
-site_units_prepare_successor (ReplicaServer *server, GError **error)
+static char *
+complete_name (const char *unit)
 {
-  int pid = cluster_process_get_pid (server->process);
-  g_autofree char *directory = g_strdup_printf ("/run/systemd/system/%s%s.d", server->unit,
-                                                g_str_has_suffix (server->unit, ".service") ? "" : ".service");
-  g_autofree char *path = g_build_filename (directory, "cluster-hand-back.conf", NULL);
-  g_autofree char *status = g_strdup_printf ("/proc/%d/stat", pid), *text = NULL;
-  g_autofree char *began =
-    replica_server_run (server, NULL, REPLICA_ARGV ("cut", "-d", " ", "-f22", status), NULL, error);
+  return g_strconcat (unit, g_str_has_suffix (unit, ".service") ? "" : ".service", NULL);
+}
 
-  if (began == NULL)
-    return FALSE;
-  text =
-    g_strdup_printf ("# Stops the server that Cluster Server has handed back.\n[Service]\n"
-                     "ExecStartPre=+/bin/sh -c 'runs () { cut -d\" \" -f3,22 %s 2>/dev/null | grep -qx \"[^Z] %s\"; }; "
-                     "runs && kill -%d %d; while runs; do sleep 0.1; done'\n",
-                     status, g_strstrip (began), server->driver->stop_signal, pid);
+/* systemd cannot adopt a process, so the service runs a shell in its place. That passes signals on, and exits with the
+ * server. Its working directory tells the server from a later process with the same PID. */
+static char *
+format_stand_in (ReplicaServer *server)
+{
+  return g_strdup_printf (
+    "[Service]\nType=exec\nPIDFile=\nWatchdogSec=0\nExecCondition=\nExecStartPre=\nExecStartPost=\nExecStart=\n"
+    "ExecStart=+:/bin/sh -c 'cd /proc/$1 || exit; pause=1; "
+    "runs () { read -r _ _ state _ <stat && [ $state != Z ]; } 2>/dev/null; "
+    "trap \"pause=0.1; runs && kill -%d $1\" TERM INT; trap \"runs && kill -HUP $1\" HUP; "
+    "while runs; do sleep $pause; done 2>/dev/null; exit 0' handed-back-server %d\n",
+    server->driver->stop_signal, cluster_process_get_pid (server->process));
+}
+
+/* The drop-in applies to this one start. */
+gboolean
+site_units_attach_server (ReplicaServer *server, GError **error)
+{
+  const char *const *reload = REPLICA_ARGV ("systemctl", "daemon-reload");
+  g_autofree char *unit = complete_name (server->unit), *text = format_stand_in (server);
+  g_autofree char *directory = g_strdup_printf ("/run/systemd/system/%s.d", unit);
+  g_autofree char *path = g_build_filename (directory, "zz-cluster-hand-back.conf", NULL);
+  gboolean is_started;
+
   g_mkdir_with_parents (directory, 0755);
-  return g_file_set_contents_full (path, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0644, error)
-         && replica_server_call (server, NULL, REPLICA_ARGV ("systemctl", "daemon-reload"), error);
+  is_started =
+    g_file_set_contents_full (path, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0644, error)
+    && replica_server_call (server, NULL, reload, error)
+    && replica_server_call (server, NULL,
+                            REPLICA_ARGV ("systemctl", "start", "--job-mode=ignore-dependencies", "--", unit), error);
+  unlink (path);
+  rmdir (directory);
+  return replica_server_call (server, NULL, reload, is_started ? error : NULL) && is_started;
+}
+
+void
+site_units_describe_overrides (const char *unit, SiteNotes *notes)
+{
+  g_autofree char *name = complete_name (unit);
+  g_autofree char *pattern = g_strdup_printf ("/etc/systemd/system{,.control}/{%s,%.*s@.service}{,.d/*.conf}", name,
+                                              (int) strcspn (name, "@"), name);
+  g_autoptr (GString) list = g_string_new (NULL);
+  glob_t found = { 0 };
+
+  glob (pattern, GLOB_BRACE, NULL, &found);
+  for (gsize i = 0; i < found.gl_pathc; i++)
+    if (g_file_test (found.gl_pathv[i], G_FILE_TEST_IS_REGULAR))
+      site_notes_append (list, "%s", found.gl_pathv[i]);
+  globfree (&found);
+  if (list->len > 0)
+    site_notes_add (
+      notes->warnings,
+      _("The cluster runs the server outside %s, so the limits and other settings in these files do not apply: %s"),
+         name, list->str);
 }

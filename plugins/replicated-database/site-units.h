@@ -4,6 +4,7 @@
 /* The site's systemd units: the distribution's service, and other managers of the database. */
 
 #include "replica-server.h"
+#include "site-notes.h"
 
 /* @pattern matches the units of other managers, as in a shell with braces. Returns a warning if one of them runs or
  * starts at boot, or NULL. */
@@ -15,5 +16,7 @@ gboolean site_units_is_enabled (ReplicaServer *server, const char *unit);
 /* These act on the distribution's service. */
 gboolean site_units_disable (ReplicaServer *server, GError **error);
 gboolean site_units_enable (ReplicaServer *server, GError **error);
-/* Until the next boot, a start of the service first stops the running server cleanly. Otherwise it would fail. */
-gboolean site_units_prepare_successor (ReplicaServer *server, GError **error);
+/* Makes the service active for the running server, so that systemctl stops, reloads and restarts it. */
+gboolean site_units_attach_server (ReplicaServer *server, GError **error);
+/* Warns if the site has changed @unit, which a takeover stops using. */
+void site_units_describe_overrides (const char *unit, SiteNotes *notes);

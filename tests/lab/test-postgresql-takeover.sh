@@ -50,10 +50,11 @@ echo "hostssl postgres app 10.77.1.0/24 scram-sha-256" | on n1 tee -a "$etc/pg_h
 on n1 pg_ctlcluster "$version" main start -o '-c temp_buffers=9MB'
 sql n1 "CREATE TABLE t (n int); CREATE ROLE app LOGIN PASSWORD 'secret'; ALTER ROLE postgres PASSWORD 'secret'"
 expect_access 10.77.1.1
+on n1 systemctl set-property "postgresql@$version-main" TasksMax=500
 create=(cluster group create db --template=postgresql-replicated --set=address="$address")
 within 60 on n1 "${create[@]}" --plan
 plan=('on n1: PostgreSQL .* restarts' 'on n1: .*listen_addresses=\*.*synchronous_commit=on' 'on n1: .*options.*: temp_buffers\.'
-  'on n2: .*samenet' "on n2: .*disable --now patroni@$version-main.service\$")
+  'on n1: .*do not apply: .*TasksMax.conf$' 'on n2: .*samenet' "on n2: .*disable --now patroni@$version-main.service\$")
 expect_lines "$(on n1 "${create[@]}" --plan)" "${plan[@]}"
 expect_lines "$(on n1 "${create[@]}" 2>&1)" "${plan[@]}"
 said=$(on n1 cluster online db --plan)
@@ -92,6 +93,18 @@ expect_plain_pair
 expect_access "$address"
 [ "$(list_servers)" = "$servers" ] || wrong "a server was restarted"
 for node in n1 n2; do sql_says $node 'SELECT count(*) FROM pg_replication_slots' 0 || wrong "$node keeps WAL for ever"; done
+
+step "the distribution's service starts, reloads and stops the servers that it was handed"
+sql n1 'ALTER SYSTEM SET deadlock_timeout = 2000'
+on n1 systemctl start "postgresql@$version-main"
+on n1 systemctl reload "postgresql@$version-main"
+within 30 sql_says n1 'SHOW deadlock_timeout' 2s
+sql n1 'ALTER SYSTEM RESET deadlock_timeout'
+[ "$(list_servers)" = "$servers" ] || wrong "a server was restarted"
+on n1 systemctl stop "postgresql@$version-main"
+on n1 test ! -e "$data/postmaster.pid" || wrong "the server has not stopped cleanly"
+[ "$(on n1 systemctl show -P ActiveState "postgresql@$version-main")" = inactive ] || wrong "the unit has failed"
+on n1 systemctl start "postgresql@$version-main"
 
 step "the settings survive a restart of the unit and a power cut, and commits need no replica"
 on n2 systemctl restart "postgresql@$version-main"

@@ -116,9 +116,16 @@ on n1 cluster group delete db --keep-running --yes
 expect_pair n1
 [ "$(list_servers)" = "$servers" ] || wrong "a server was restarted"
 
+step "the distribution's service restarts a server that crashes, and stops the other"
+on n2 kill -KILL "$(ask n2 INFO server | tr -d '\r' | sed -n 's/^process_id://p')"
+expect_pair n1
+on n1 systemctl stop "$name-server"
+! ask n1 PING || wrong "the server still runs"
+[ "$(on n1 systemctl show -P ActiveState "$name-server")" = inactive ] || wrong "the unit has failed"
+
 step "the keys and settings survive a restart of the unit and a power cut, and writes need no replica"
 "$lab" kill n2
-on n1 systemctl restart "$name-server"
+on n1 systemctl start "$name-server"
 within 30 ask n1 CONFIG REWRITE
 ask n1 SET "key$((++keys))" x
 "$lab" start n2

@@ -112,7 +112,7 @@ release_processes (CsCall *call, gboolean is_plan)
   else
     bus = g_bus_get_sync (G_BUS_TYPE_SYSTEM, NULL, &call->error);
   if (bus == NULL || is_plan || !forward_output (bus, resource, &call->error)
-      || !move_processes (bus, resource, scope, &call->error))
+      || !move_processes (bus, resource, scope, &call->error) || cluster_hand_back_has (call->output, "has-unit"))
     return;
   cluster_hand_back_add (&call->output, "notes",
                          _("its processes log to the journal. To stop them, run: systemctl stop %s"), scope);
