@@ -156,12 +156,55 @@ plan_node (CsRoundNode *node, GVariantBuilder *steps, GPtrArray *paths)
   return has_steps;
 }
 
+static gboolean
+is_packaged (CsRoundNode *node, const char *path)
+{
+  g_autofree const char **paths = NULL;
+
+  return g_variant_lookup (node->output, "packaged", "^a&s", &paths) && g_strv_contains (paths, path);
+}
+
+/* A package's files outside /etc must match its programs, so this round accepts their differences. Returns whether
+ * there are any. */
+static gboolean
+leave_packaged (CsNodeRound *round)
+{
+  gboolean has_any = FALSE;
+
+  for (guint i = 0; round->reference != NULL && i < round->nodes->len; i++)
+    {
+      CsRoundNode *node = round->nodes->pdata[i];
+      g_autoptr(GArray) files = list_files (node);
+      g_autoptr(GVariant) before = round->accepted;
+      GVariantBuilder accepted = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
+      g_autofree const char **names = g_variant_get_strv (before, NULL);
+
+      for (guint j = 0; names[j] != NULL; j++)
+        g_variant_builder_add (&accepted, "s", names[j]);
+      for (guint j = 0; j < files->len; j++)
+        {
+          const char *path = cs_drift_get_subject (g_array_index (files, CsDifference, j).name);
+
+          if (!is_packaged (node, path) && !is_packaged (round->reference, path))
+            continue;
+          g_variant_builder_add (&accepted, "s", path);
+          has_any = TRUE;
+          cs_node_round_warn (
+            round,
+            _("%s belongs to a package, so it is not copied. Install the same version on all nodes, and keep your own changes in /etc"),
+              path);
+        }
+      round->accepted = g_variant_ref_sink (g_variant_builder_end (&accepted));
+    }
+  return has_any;
+}
+
 static void
 read_files (CsNodeRound *round)
 {
   g_auto(GVariantBuilder) steps = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sossu)"));
   g_autoptr(GPtrArray) paths = g_ptr_array_new ();
-  gboolean has_steps = FALSE;
+  gboolean has_steps = FALSE, has_packaged;
 
   if (round->reference->error != NULL)
     {
@@ -169,12 +212,13 @@ read_files (CsNodeRound *round)
       return;
     }
   cs_node_round_take_facts (round);
+  has_packaged = leave_packaged (round);
   for (guint i = 0; round->reference != NULL && i < round->nodes->len; i++)
     has_steps |= plan_node (round->nodes->pdata[i], &steps, paths);
   if (round->request->plan)
     cs_node_round_return_plan (round, &steps);
   else if (!has_steps)
-    cs_node_round_return (round, FALSE, _("No files differ"));
+    cs_node_round_return (round, FALSE, has_packaged ? _("No file was changed") : _("No files differ"));
   else
     {
       cs_node_round_ask (
@@ -196,7 +240,7 @@ list_facts (CsNodeRound *round)
       return;
     }
   for (guint i = 0; i < round->nodes->len; i++)
-    cs_node_round_ask (round->nodes->pdata[i], "list", NULL);
+    cs_node_round_ask (round->nodes->pdata[i], "list", g_variant_new_parsed ("{'packaged': <true>}"));
   cs_node_round_then (round, read_files);
 }
 

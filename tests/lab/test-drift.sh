@@ -80,6 +80,15 @@ within 60 lists 'first.conf is missing on n2'
 on n1 cluster resource sync web-server
 within 20 agrees
 
+step "a package's unit is left alone, but not the site's file next to it"
+unit=/usr/lib/systemd/system/nginx.service
+on n2 sh -ec "echo '# newer' >>$unit; mkdir $unit.d; touch $unit.d/site.conf"
+says 0 "$unit belongs to a package" on n1 cluster resource sync web-server --plan
+[[ $said != *"copy $unit"* ]] || wrong "the plan copies the unit"
+says 0 '2 files on n2' on n1 cluster resource sync web-server
+on n2 sh -ec "test ! -e $unit.d; grep newer $unit; sed -i /newer/d $unit"
+within 60 agrees
+
 step "a directory that belongs to the application, and an accepted difference"
 on n1 sh -c 'echo "host all all 10.77.1.0/24 scram-sha-256" >>/etc/postgresql/15/main/pg_hba.conf'
 within 60 lists 'pg_hba.conf has different contents'

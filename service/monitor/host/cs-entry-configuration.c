@@ -15,6 +15,7 @@
 #include "cs-redaction.h"
 #include "cs-review-call.h"
 #include "cs-side-command.h"
+#include "cs-system-facts.h"
 
 /* The steps of Resource.Reload, Compare and Sync, and of Cluster.Adopt, that need no instance of the resource. See
  * CS_WIRE_CONFIGURATION_VERB.
@@ -58,9 +59,23 @@ list_facts (const Step *step, GError **error)
   g_autoptr(CsConfigurationFacts) collector = cs_configuration_facts_new (CS_CONFIGURATION_KEY_FILE);
   g_autofree char *warning = NULL;
   g_autoptr(GVariant) facts = cs_configuration_facts_collect (collector, step->resource, step->config, &warning);
+  g_auto(GVariantDict) output = G_VARIANT_DICT_INIT (NULL);
+  g_auto(GStrv) packaged = NULL;
 
-  return warning != NULL ? g_variant_new_parsed ("{'facts': %v, 'warning': <%s>}", facts, warning)
-                         : g_variant_new_parsed ("{'facts': %v}", facts);
+  g_variant_dict_insert_value (&output, "facts", facts);
+  if (warning != NULL)
+    g_variant_dict_insert (&output, "warning", "s", warning);
+  if (!g_variant_lookup (step->input, "packaged", "b", NULL))
+    return g_variant_dict_end (&output);
+  packaged = cs_system_facts_list_packaged (step->resource, facts);
+  if (packaged == NULL)
+    {
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
+                           _("dpkg-query cannot tell which files belong to packages"));
+      return NULL;
+    }
+  g_variant_dict_insert (&output, "packaged", "^as", packaged);
+  return g_variant_dict_end (&output);
 }
 
 static char *

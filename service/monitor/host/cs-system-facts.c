@@ -121,6 +121,51 @@ cs_system_facts_add_packages (CsSystemFacts *self, ClusterResource *resource, GV
     }
 }
 
+/* With a merged /usr, dpkg may know a file by its old path. */
+static const char *
+skip_usr (const char *path)
+{
+  return g_str_has_prefix (path, "/usr/") ? path + strlen ("/usr") : path;
+}
+
+/* Returns the files in @facts that a Debian package has installed outside /etc, or NULL if dpkg does not answer. */
+char **
+cs_system_facts_list_packaged (ClusterResource *resource, GVariant *facts)
+{
+  g_autoptr(GStrvBuilder) command = g_strv_builder_new (), packaged = g_strv_builder_new ();
+  g_autoptr(GPtrArray) paths = g_ptr_array_new ();
+  g_autofree char *owners = NULL;
+  g_auto(GStrv) argv = NULL;
+  const char *name, *value;
+  GVariantIter iter;
+
+  g_strv_builder_add_many (command, "dpkg-query", "--search", "--", NULL);
+  for (g_variant_iter_init (&iter, facts); g_variant_iter_next (&iter, "{&s&s}", &name, &value);)
+    if (g_str_has_prefix (name, CS_FACT_FILE "/") && !g_str_has_prefix (name, CS_FACT_FILE "/etc/")
+        && !g_str_has_prefix (value, "d:"))
+      {
+        const char *path = cs_drift_get_subject (name);
+
+        g_ptr_array_add (paths, (gpointer) path);
+        g_strv_builder_add_many (command, path, skip_usr (path), NULL);
+      }
+  argv = g_strv_builder_end (command);
+  owners = paths->len > 0 && g_file_test (DPKG_STATUS, G_FILE_TEST_EXISTS)
+             ? ask (resource, (const char *const *) argv, 1)
+             : g_strdup ("");
+  if (owners == NULL)
+    return NULL;
+  for (guint i = 0; i < paths->len; i++)
+    {
+      g_autofree char *line = g_strconcat (": ", paths->pdata[i], "\n", NULL);
+      g_autofree char *old_line = g_strconcat (": ", skip_usr (paths->pdata[i]), "\n", NULL);
+
+      if (strstr (owners, line) != NULL || strstr (owners, old_line) != NULL)
+        g_strv_builder_add (packaged, paths->pdata[i]);
+    }
+  return g_strv_builder_end (packaged);
+}
+
 static int
 compare_ids (const void *a, const void *b)
 {
