@@ -102,6 +102,7 @@ step "nothing is left to warn about"
 within 60 on n1 cluster check
 advice=$(on n1 cluster validate)
 echo "$advice"
+! grep -E '^(warning|error) ' <<<"$advice" || wrong "validate warns"
 [[ $advice != *add-checks* ]] || wrong "validate asks for a check that no template has"
 ROW_CLIENT_PAUSE_S=0.1 start_writer "$(primary_seen_by n1)"
 

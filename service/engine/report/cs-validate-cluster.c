@@ -46,7 +46,7 @@ validate_fence_time (CsEngine        *self,
                     cs_fence_device_get_name (device), cs_node_get_name (node), CS_DURATION (cs_fence_turns_get_length_ms (self)));
 }
 
-/* A node is given its addresses when it joins; an adapter below an address can be doubled at any time. */
+/* One network is no warning: a bond, a hypervisor or a cloud may make it redundant, and the cluster cannot see that. */
 static void
 validate_ways (CsEngine        *self,
                GVariantBuilder *findings)
@@ -54,10 +54,10 @@ validate_ways (CsEngine        *self,
   g_autoptr(GPtrArray) networks = cs_model_list (self->model, CS_OBJECT_NETWORK);
   CsNetwork *only = networks->len == 1 ? networks->pdata[0] : NULL;
 
+  cs_validate_begin (findings, only == NULL ? _("The nodes are connected by more than one network") : NULL);
   if (only != NULL)
-    cs_validate_find (findings, only->path, "warning", _("Bond two adapters on separate switches on each node, or give "
-                                                         "each node an address on a second network."),
-                      _("Network “%s” is the only link between the nodes and a single point of failure"), cs_network_get_name (only));
+    cs_validate_find (findings, only->path, "info", _("If it depends on one switch, bond two adapters on separate switches on each node."),
+                      _("Network “%s” is the only link between the nodes"), cs_network_get_name (only));
 }
 
 static void
@@ -155,7 +155,6 @@ cs_validate_cluster (CsEngine        *self,
     }
   cs_validate_begin (findings, NULL);
   validate_alerts (self, only_object, findings);
-  cs_validate_begin (findings, nodes->len > 1 ? _("The nodes are connected by more than one network") : NULL);
   if (nodes->len > 1 && only_object == NULL)
     validate_ways (self, findings);
   cs_validate_begin (findings, _("No node has a wrong clock or an invalid number of votes"));
