@@ -88,6 +88,17 @@ show_votes (CsService *self)
   cs_bus_set_fact (self->bus, CLUSTER, "DetectionTimeMs", g_variant_new_uint32 (timing->detection_ms + timing->device_wait_ms));
 }
 
+/* Until Corosync answers, the bus would show the quorum of a standalone cluster. */
+static void
+show_no_votes (CsService *self)
+{
+  const CsVoters *voters = cs_database_get_voters (self->database);
+
+  cs_bus_set_fact (self->bus, QUORUM, "Quorate", g_variant_new_boolean (FALSE));
+  cs_bus_set_fact (self->bus, QUORUM, "Votes", g_variant_new_uint32 (0));
+  cs_bus_set_fact (self->bus, QUORUM, "ExpectedVotes", g_variant_new_uint32 (voters != NULL ? cs_voters_get_total (voters) : 0));
+}
+
 static void
 set_lease (CsService *self)
 {
@@ -328,6 +339,7 @@ cs_service_open_cluster (CsService  *self,
   g_signal_connect_object (self->cluster, "heard", G_CALLBACK (cs_service_schedule), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->cluster, "request", G_CALLBACK (request_cb), self, 0);
   g_signal_connect_object (self->cluster, "stranger", G_CALLBACK (stranger_cb), self, 0);
+  show_no_votes (self);
   cs_service_watch_fences (self);
   g_signal_connect_object (driver, "links", G_CALLBACK (cs_service_look_at_cluster), self, G_CONNECT_SWAPPED);
   cs_service_watch_network (self);

@@ -168,7 +168,7 @@ cs_network_interface_explain (CsNetworkInterface *self)
   if (!self->is_told)
     return g_strdup_printf (_("Corosync on the node does not use the address %s; check that /etc/corosync/corosync.conf can be written there, and the journals of clusterd and corosync"), self->address);
   if (*self->adapter == '\0')
-    return g_strdup_printf (_("no network adapter on the node has the address %s; assign it to the correct adapter, or use “cluster node set-address” if the node has moved"), self->address);
+    return g_strdup_printf (_("no network adapter on the node has the address %s; assign it to the correct adapter, use “cluster node set-address” if the node has moved, or “cluster setup remove” on a machine that is a copy of the node"), self->address);
   if (g_str_equal (self->link_state, "down"))
     return g_strdup_printf (_("adapter %s has no link; check its cable and the switch"), self->adapter);
   if (self->heard->len == 0)

@@ -25,7 +25,7 @@ describe_code (cs_error_t code)
     case CS_ERR_LIBRARY:
     case CS_ERR_NOT_EXIST:
     case CS_ERR_BAD_HANDLE:
-      return g_strdup (_("Corosync is not running on this node, so the node is not a cluster member. Check “journalctl -u corosync”, then run: systemctl start corosync"));
+      return g_strdup (_("Corosync is not running on this node, so the node is not a cluster member. Check “journalctl -u corosync”, then run “systemctl start corosync”. If this machine is a copy of a node, run “cluster setup remove” instead, and join it as a new node"));
     default:
       return g_strdup_printf (_("Cannot communicate with Corosync, so this node is not a cluster member: %s. Retrying"), cs_strerror (code));
     }

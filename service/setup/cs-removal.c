@@ -40,8 +40,9 @@ cs_removal_check (CsModel *model, gboolean has_quorum, GError **error)
       }
   if (nodes->len < 2 || cs_model_get_node (model, own) == NULL || !has_quorum)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-               _("This node is still a member of the cluster. On another node, first run: cluster node evict %s"),
-                  cs_model_get_name (model, CS_OBJECT_NODE, own));
+  g_set_error (
+    error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+    _("This node is still a member of the cluster. If this machine is only a copy of the node, give it its own address, reboot it and try again. Otherwise, on another node, first run: cluster node evict %s"),
+      cs_model_get_name (model, CS_OBJECT_NODE, own));
   return FALSE;
 }

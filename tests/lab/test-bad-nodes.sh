@@ -17,6 +17,7 @@ state=/var/lib/cluster
 
 has_event () { [[ "$(on n1 cluster events -n 200)" =~ \ $1\ +$2\  ]]; }
 survives () { [ "$(on n1 cluster quorum show -g SurvivesNext)" = "$1" ]; }
+is_told_to_leave () { [[ "$(on "$1" cluster problems)" == *"cluster setup remove"* ]]; }
 # while_stopped NODE COMMANDS
 while_stopped () { on "$1" sh -ec "systemctl stop clusterd; $2; systemctl start clusterd"; }
 
@@ -73,8 +74,17 @@ within 30 has_event database-recovered n2
 [ "$(on n2 cluster database get /applications/lab/value)" = kept ] || wrong "a write is lost"
 within 30 survives yes
 
-step "a copy of n3 takes its place on the network, after all services were started anew: it is left out"
+step "a copy of n3 with its own name and addresses claims no quorum, and its advice works"
 on n1 cluster move app n3
+while_stopped n3 "tar -C / -cf /shared/copy.tar .$state ./etc/corosync"
+while_stopped n4 "tar -C / -xf /shared/copy.tar"
+within 60 is_told_to_leave n4
+[ "$(on n4 cluster quorum show -g Quorate,Votes,ExpectedVotes | xargs)" = "no 0 3" ] || wrong "$(on n4 cluster quorum show)"
+on n4 cluster setup remove --confirm=lab --yes
+within 60 are_up n1 n2 n3
+within 30 group_is n1 app online n3
+
+step "a copy of n3 takes its place on the network, after all services were started anew: it is left out"
 on n4 systemctl stop clusterd
 on n3 systemctl stop clusterd
 on n3 tar -C / -c ".$state" ./etc/corosync | on n4 tar -C / -x
