@@ -95,7 +95,7 @@ postgresql_locate (ReplicaServer *server, GError **error)
   g_autofree char *rivals = postgresql_server_dup_rivals (instance);
 
   if (postgresql_server_locate (server, error))
-    return site_units_check_rivals (server, rivals, error);
+    return site_units_check_rivals (server, rivals, "patroni.dynamic.json", error);
   /* The cause may be an earlier value of Settings. */
   if (self->own_config != NULL && replica_file_exists (server->state_directory, REPLICA_DIRECTORY_FILE))
     postgresql_settings_share (self);

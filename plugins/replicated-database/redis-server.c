@@ -149,7 +149,7 @@ redis_server_locate (ReplicaServer *server, GError **error)
   if (*layout->unit != '\0' && (!layout->is_stock_unit || redis_config_is_own (self->site, server)))
     server->unit = g_strdup (layout->unit);
   return redis_config_check_takeover (self->site, layout, error)
-         && site_units_check_rivals (server, REDIS_RIVALS, error);
+         && site_units_check_rivals (server, REDIS_RIVALS, NULL, error);
 }
 
 /* A server without persistence would lose everything when it stops. */

@@ -53,17 +53,23 @@ site_units_describe_rivals (const char *pattern)
 }
 
 gboolean
-site_units_check_rivals (ReplicaServer *server, const char *pattern, GError **error)
+site_units_check_rivals (ReplicaServer *server, const char *pattern, const char *claim, GError **error)
 {
   g_autofree char *units =
     replica_file_exists (server->directory, REPLICA_MARKER_FILE) ? NULL : list_units (ACTIVE, pattern);
 
-  if (units == NULL || !replica_stray_exists (server, NULL))
+  if (units != NULL && claim != NULL && replica_file_exists (server->directory, claim))
+    g_set_error (
+      error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+      _("%s is running, so the server in %s is not taken over. If it manages another database, delete %s there. Otherwise run on every node, the primary last: systemctl disable --now %s"),
+        units, server->directory, claim, units);
+  else if (units != NULL && replica_stray_exists (server, NULL))
+    g_set_error (
+      error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+      _("%s is running, so the server in %s is not taken over. If it manages another database, stop this server yourself. Otherwise run on every node: systemctl disable --now %s"),
+        units, server->directory, units);
+  else
     return TRUE;
-  g_set_error (
-    error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-    _("%s is running, so the server in %s is not taken over. If it manages another database, stop this server yourself. Otherwise run on every node: systemctl disable --now %s"),
-      units, server->directory, units);
   return FALSE;
 }
 

@@ -9,8 +9,9 @@
 /* @pattern matches the units of other managers, as in a shell with braces. Returns a warning if one of them runs or
  * starts at boot, or NULL. */
 char *site_units_describe_rivals (const char *pattern);
-/* Refuses to take a running server away from a running manager, which would answer with a failover. */
-gboolean site_units_check_rivals (ReplicaServer *server, const char *pattern, GError **error);
+/* Refuses to take a running server away from a running manager, which would answer with a failover. A stopped server is
+ * refused too if its directory has the manager's file @claim (nullable). */
+gboolean site_units_check_rivals (ReplicaServer *server, const char *pattern, const char *claim, GError **error);
 gboolean site_units_is_enabled (ReplicaServer *server, const char *unit);
 
 /* These act on the distribution's service. */

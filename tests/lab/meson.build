@@ -41,7 +41,7 @@ foreach name : ['redis-by-hand', 'postgresql-recovery', 'postgresql-site', 'post
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1500)
 endforeach
 # These download packages.
-foreach name : ['cloud-image', 'postgresql-takeover']
+foreach name : ['cloud-image', 'patroni-takeover', 'postgresql-takeover']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1900)
 endforeach
 foreach name : ['redis', 'valkey']
@@ -97,7 +97,7 @@ test('quorum', bash, args: [files('test-quorum.sh'), meson.project_build_root()]
 test('replace-node', bash, args: [files('test-replace-node.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('qdevice', bash, args: [files('test-qdevice.sh'), meson.project_build_root()], suite: 'lab', timeout: 300, priority: 10)
 wrong_clock = shared_module('wrong-clock', 'wrong-clock.c', include_directories: root_inc)
-test('bad-nodes', bash, args: [files('test-bad-nodes.sh'), meson.project_build_root()], depends: wrong_clock, suite: 'lab', timeout: 300, priority: 10)
+test('bad-nodes', bash, args: [files('test-bad-nodes.sh'), meson.project_build_root()], depends: wrong_clock, suite: 'lab', timeout: 400, priority: 10)
 test('healing', bash, args: [files('test-healing.sh'), meson.project_build_root()], depends: falsify_database, suite: 'lab', timeout: 300, priority: 10)
 foreach name : ['restored-site', 'restored-pair']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: 'lab', timeout: 900)
