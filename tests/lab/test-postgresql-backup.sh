@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # Follows the manual's procedures for pgBackRest: archiving across a switchover and a failover while the archive hangs,
-# a replica from a backup, and a restore to a point in time.
+# a replica from a backup, a restore to a point in time, and a timer that follows the primary.
 #
 #   test-postgresql-backup.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -19,6 +19,15 @@ backrest () { as_postgres "$1" pgbackrest --stanza=db "${@:2}"; }
 # finish_segment NODE: sets segment to the one with the last rows.
 finish_segment () { segment=$(sql "$1" "SELECT pg_walfile_name(pg_switch_wal())"); }
 is_archived () { [ -n "$(find "$shared/repo" -name "$1-*")" ]; }
+count_backups () { grep -c backup-archive-start "$shared/repo/backup/db/backup.info"; }
+has_backups () { [ "$(count_backups)" = "$backups" ] && [ "$(on "$1" systemctl show -P ActiveState backup.service)" = inactive ]; }
+# expect_backup NODE: it has the timer, and takes one more backup.
+expect_backup ()
+{
+  backups=$((backups + 1))
+  within 120 has_backups "$1"
+  on "$1" systemctl is-active backup.timer
+}
 
 step "archiving is turned on, and a backup is taken"
 boot_pair
@@ -88,3 +97,19 @@ add_rows n1
 switch_to n2
 expect_rows n2
 backrest n2 check
+
+step "the manual's timer takes backups on the primary, also after a switchover and a failover"
+manual=$here/../../docs/scheduled-jobs.md
+awk -v to="$shared" '/^[^ ]/ { file = "" } sub("^    # /etc/systemd/system", "") { file = to $0; next } file { print substr($0, 5) >file }' "$manual"
+for node in n1 n2; do on $node cp /shared/backup.{service,timer} /etc/systemd/system; done
+backups=$(count_backups)
+on n2 sh -exc "$(sed -n '/^Then, on the primary/,/run-job/s/^    //p' "$manual" | sed '/cluster adopt/s/$/ --yes/')"
+expect_backup n2
+switch_to n1
+within 60 on n1 cluster resource control backup-timer run-job
+expect_backup n1
+! on n2 systemctl is-active backup.timer || wrong "the replica still has the timer"
+cut_power n1
+within 120 has_new_primary n2 n1
+within 60 on n2 cluster resource control backup-timer run-job
+expect_backup n2
