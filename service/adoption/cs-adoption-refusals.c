@@ -75,7 +75,10 @@ judge_unit (CsAdoption *self, guint index)
                                          "Give the application a separate unit, and adopt that"),
                            name, essential);
   else if (manager != NULL)
-    cs_adoption_refuse (self, "units", _("%s already belongs to group “%s”"), name, manager);
+    cs_adoption_refuse (
+      self, "units",
+      _("%s already belongs to group “%s”. To adopt it again, first run: cluster group delete %s --keep-running"),
+         name, manager, CS_WORD (manager));
   else if (!cs_adoption_get_flag (unit, "running"))
     cs_adoption_refuse (self, "units",
                         _("%s is not running on node “%s”, so it cannot be inspected. Name its node with "
@@ -148,13 +151,19 @@ cs_adoption_judge_units (CsAdoption *self)
 {
   CsNode *node = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
   g_autofree char *existing = cs_model_find (self->model, CS_OBJECT_GROUP, self->group);
-  const char *provider;
+  const char *provider, *trial = cs_adoption_name_numbered (self, "trial", 0);
+  g_autofree char *remains = cs_model_find (self->model, CS_OBJECT_GROUP, trial);
 
   for (guint i = 0; i < self->n_units; i++)
     judge_unit (self, i);
   if (existing != NULL && self->refusals->len == 0)
     cs_adoption_refuse (self, "group",
                         _("Group “%s” already exists. Choose another name with --group=NAME"), self->group);
+  if (remains != NULL)
+    cs_adoption_refuse (
+      self, "group",
+      _("Group “%s” exists. If an interrupted adoption has left it, run: cluster offline %s && cluster group delete %s --destroy"),
+        trial, CS_WORD (trial), CS_WORD (trial));
   if (node == NULL || !cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST)
       || cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
     cs_adoption_refuse (self, "node",

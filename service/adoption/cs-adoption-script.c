@@ -131,6 +131,23 @@ judge_errand (CsAdoption *self)
   cs_adoption_run_script (self);
 }
 
+/* The first reviews may have seen units that still started at boot. */
+static void
+review_group (CsAdoption *self)
+{
+  g_autofree char *id = self->group != NULL ? cs_model_find (self->model, CS_OBJECT_GROUP, self->group) : NULL;
+
+  if (id != NULL)
+    {
+      CsErrand *errand = cs_errand_new (self, CS_OBJECT_CLUSTER, "", "Validate", NULL);
+
+      errand->options =
+        cs_adoption_hold (self, g_variant_new_parsed ("{'object': <%o>}", cs_model_get_group (self->model, id)->path));
+      cs_errand_send (errand);
+    }
+  cs_adoption_then (self, 0, cs_adoption_succeed);
+}
+
 void
 cs_adoption_run_script (CsAdoption *self)
 {
@@ -138,7 +155,7 @@ cs_adoption_run_script (CsAdoption *self)
   if (!g_queue_is_empty (get_queue (self)))
     send_errand (self);
   else if (self->failure == NULL)
-    cs_adoption_succeed (self);
+    review_group (self);
   else
     cs_request_return_new_error (self->request, CLUSTER_ERROR_MODULE_FAILED,
                                  self->has_remains ? _("The adoption failed. %s")

@@ -8,7 +8,8 @@
 #include "cs-health-url.h"
 #include "cs-probe-state.h"
 
-/* The script that adopts units. The steps that are likely to fail come before the cluster controls the service. */
+/* The script that adopts units. The steps that are likely to fail come before the cluster controls the service.
+ * clusterd may end after any step, so a unit starts at boot whenever the cluster is not bound to start it. */
 
 #define ANSWER_S 6
 
@@ -104,7 +105,6 @@ queue_node (CsAdoption *self, guint index)
 
       if (g_str_has_suffix (own[0], ".timer"))
         active = g_strv_contains (active, own[0]) ? own : none;
-      queue_systemctl (self, index, "disable", "enable", cs_adoption_get_texts (self, unit, "enabled"));
       queue_systemctl (self, index, "stop", "start", must_stop ? active : none);
     }
   if (node->changes == NULL)
@@ -113,6 +113,19 @@ queue_node (CsAdoption *self, guint index)
   cs_adoption_queue (self, new_write (self, index, node->changes, node->new_files))->undo =
     new_write (self, index, node->reversal, node->old_files);
   cs_adoption_queue (self, new_systemctl (self, index, "daemon-reload", none));
+}
+
+/* Each call makes systemd reload, so there is one for all units. */
+static void
+queue_disabling (CsAdoption *self, guint node)
+{
+  g_autoptr(GPtrArray) enabled = g_ptr_array_new_null_terminated (1, NULL, TRUE);
+
+  for (guint i = 0; i < self->n_units; i++)
+    CS_EACH_TEXT (unit, self, self->nodes[node].units[i]->output, "enabled")
+      g_ptr_array_add (enabled, (gpointer) *unit);
+  if (enabled->len > 0)
+    queue_systemctl (self, node, "disable", "enable", (const char **) enabled->pdata);
 }
 
 /* The engine restarts a resource unless its probes find exactly one copy, and that one is healthy. */
@@ -196,7 +209,8 @@ queue_unit_reset (CsAdoption *self, guint node, guint unit)
 
   if (!has_new_files && !g_str_equal (cs_adoption_get_text (before, "load-state"), "loaded"))
     return;
-  cs_adoption_queue_undo (self, new_systemctl (self, node, "disable", own));
+  if (!g_strv_contains (cs_adoption_get_texts (self, before, "enabled"), own[0]))
+    cs_adoption_queue_undo (self, new_systemctl (self, node, "disable", own));
   cs_adoption_queue_undo (
     self,
     new_systemctl (self, node, cs_adoption_get_flag (before, "running") && !has_new_files ? "start" : "stop", own));
@@ -262,6 +276,8 @@ cs_adoption_queue_takeover (CsAdoption *self)
         cs_adoption_get_unit (self, j), i);
   queue_retreat (self, followers);
   cs_adoption_queue_start (self, self->group);
+  for (guint i = 0; i < self->n_nodes; i++)
+    queue_disabling (self, i);
   if (self->destination != 0)
     queue_move (self);
   if (followers != NULL)
