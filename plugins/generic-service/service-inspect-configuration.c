@@ -128,7 +128,10 @@ read_mentions (ServiceSurvey *survey, const char *path, guint *budget)
     return;
   --*budget;
   if (S_ISREG (info.st_mode) && info.st_size <= FILE_SIZE_MAX && g_file_get_contents (path, &text, NULL, NULL))
-    service_survey_scan (survey, text, survey->mentions);
+    {
+      service_survey_scan (survey, text, survey->mentions);
+      service_survey_scan_homes (survey, text);
+    }
   if (S_ISDIR (info.st_mode) && !g_file_test (path, G_FILE_TEST_IS_SYMLINK))
     directory = g_dir_open (path, 0, NULL);
   while (directory != NULL && *budget > 0 && (name = g_dir_read_name (directory)) != NULL)

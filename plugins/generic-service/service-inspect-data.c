@@ -14,37 +14,37 @@
 #define TOP_ENTRIES_MAX 512
 
 /* Source: the Filesystem Hierarchy Standard. */
-static const char *const without_data[] = { "/bin",       "/boot",
-                                            "/dev",       "/etc",
-                                            "/lib",       "/lib64",
-                                            "/proc",      "/run",
-                                            "/sbin",      "/sys",
-                                            "/tmp",       "/usr/bin",
-                                            "/usr/lib*",  "/usr/local/*bin",
-                                            "/usr/sbin",  "/usr/share",
-                                            "/var/cache", "/var/lib/containers",
-                                            "/var/lock",  "/var/log",
-                                            "/var/run",   "/var/tmp",
-                                            "*.log",      "*.pid",
-                                            "*/log",      "*/logs",
+static const char *const without_data[] = { "/bin",
+                                            "/boot",
+                                            "/dev",
+                                            "/etc",
+                                            "/lib",
+                                            "/lib64",
+                                            "/proc",
+                                            "/run",
+                                            "/sbin",
+                                            "/sys",
+                                            "/tmp",
+                                            "/usr/bin",
+                                            "/usr/lib*",
+                                            "/usr/local/*bin",
+                                            "/usr/sbin",
+                                            "/usr/share",
+                                            "/var/lib/containers",
+                                            "/var/lock",
+                                            "/var/log",
+                                            "/var/run",
+                                            "/var/tmp",
+                                            "*.log",
+                                            "*.pid",
+                                            "*/log",
+                                            "*/logs",
                                             NULL };
-static const char *const common[] = { "/",
-                                      "/home",
-                                      "/media",
-                                      "/mnt",
-                                      "/opt",
-                                      "/root",
-                                      "/srv",
-                                      "/usr",
-                                      "/usr/local",
-                                      "/var",
-                                      "/var/lib",
-                                      "/var/lib/misc",
-                                      "/var/lib/private",
-                                      "/var/local",
-                                      "/var/opt",
-                                      "/var/spool",
-                                      NULL };
+static const char *const common[] = {
+  "/",          "/home",      "/media",     "/mnt",       "/opt",     "/root",         "/srv",
+  "/usr",       "/usr/local", "/var",       "/var/cache", "/var/lib", "/var/lib/misc", "/var/lib/private",
+  "/var/local", "/var/opt",   "/var/spool", NULL
+};
 
 static gboolean
 may_be_data (ServiceSurvey *survey, const char *path)
@@ -135,6 +135,28 @@ search (ServiceSurvey *survey, const char *top)
       add_if_writable (survey, children->pdata[i], FALSE);
 }
 
+/* Users come and go, so /home as a whole is the data. */
+static void
+search_homes (ServiceSurvey *survey)
+{
+  g_autofree char *top =
+    survey->in_homes->len > 0 && !service_set_covers (survey->skipped, "/home") ? realpath ("/home", NULL) : NULL;
+  g_autoptr(GPtrArray) homes =
+               top != NULL && !service_set_covers (survey->skipped, top) ? list_children (top, TOP_ENTRIES_MAX) : NULL;
+
+  for (guint i = 0; homes != NULL && i < homes->len; i++)
+    for (guint j = 0; j < survey->in_homes->len; j++)
+      {
+        g_autofree char *path = g_build_filename (homes->pdata[i], survey->in_homes->pdata[j], NULL);
+
+        if (!may_be_data (survey, path) || !g_file_test (path, G_FILE_TEST_EXISTS))
+          continue;
+        service_set_add_tree (survey->data, top);
+        service_set_add (survey->written, path);
+        return;
+      }
+}
+
 void
 service_inspect_data (ServiceSurvey *survey)
 {
@@ -146,32 +168,63 @@ service_inspect_data (ServiceSurvey *survey)
     add_named (survey, survey->arguments->pdata[i]);
   for (guint i = 0; i < survey->mentions->len; i++)
     add_named (survey, survey->mentions->pdata[i]);
+  search_homes (survey);
 }
 
-/* Whether @directory holds more than empty files and directories. A tree that is too large to tell does. */
-gboolean
-service_inspect_has_files (const char *directory)
+/* Whether @directory holds more than empty files and directories. A tree that is too large to tell does. Sets
+ * @is_owned if the service's users own some of it. */
+static gboolean
+has_files (ServiceSurvey *survey, const char *directory, gboolean *is_owned)
 {
   g_autoptr(GPtrArray) paths = service_set_new ();
+  gboolean is_filled = FALSE;
   struct stat info;
 
   service_set_add (paths, directory);
-  for (guint i = 0; i < paths->len; i++)
+  for (guint i = 0; i < paths->len && !(is_filled && *is_owned); i++)
     {
-      if (lstat (paths->pdata[i], &info) != 0)
+      if (service_set_covers (survey->skipped, paths->pdata[i]) || lstat (paths->pdata[i], &info) != 0)
         continue;
-      if ((S_ISREG (info.st_mode) && info.st_size > 0) || paths->len > TOP_ENTRIES_MAX)
-        return TRUE;
-      if (S_ISDIR (info.st_mode))
+      is_filled |= (S_ISREG (info.st_mode) && info.st_size > 0) || paths->len > TOP_ENTRIES_MAX;
+      *is_owned |=
+        survey->is_stack ? info.st_uid != 0 : g_hash_table_contains (survey->uids, GUINT_TO_POINTER (info.st_uid));
+      if (S_ISDIR (info.st_mode) && paths->len <= TOP_ENTRIES_MAX)
         g_ptr_array_extend_and_steal (paths, list_children (paths->pdata[i], TOP_ENTRIES_MAX));
     }
-  return FALSE;
+  return is_filled;
+}
+
+/* Returns the data that has files, as an a{ss}. Each directory is "written" by the service, or only "named" by it, or
+ * "doubtful" because it may be a cache or shared. */
+GVariant *
+service_inspect_rate_data (ServiceSurvey *survey)
+{
+  static const char *const state[] = { "/var/lib", "/var/mail", "/var/opt", "/var/spool", NULL };
+  GVariantBuilder filled = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
+
+  for (guint i = 0; i < survey->data->len; i++)
+    {
+      const char *path = survey->data->pdata[i];
+      gboolean is_written = service_path_matches (path, state);
+
+      for (guint j = 0; j < survey->written->len; j++)
+        is_written |=
+          service_path_is_within (survey->written->pdata[j], path) && may_be_data (survey, survey->written->pdata[j]);
+      if (!has_files (survey, path, &is_written))
+        continue;
+      if (service_path_is_within (path, "/var/cache") || !service_inspect_is_on_own_disk (survey, path))
+        g_variant_builder_add (&filled, "{ss}", path, "doubtful");
+      else
+        g_variant_builder_add (&filled, "{ss}", path, is_written ? "written" : "named");
+    }
+  return g_variant_builder_end (&filled);
 }
 
 /* Returns the existing paths that the service names and that no package usually supplies, such as a document root. */
 GVariant *
 service_inspect_list_content (ServiceSurvey *survey)
 {
+  static const char *const created[] = { "/var/cache", "/var/lib", "/var/spool", NULL };
   g_autoptr(GPtrArray) content = service_set_new ();
   const GPtrArray *sets[] = { survey->arguments, survey->mentions };
 
@@ -181,8 +234,8 @@ service_inspect_list_content (ServiceSurvey *survey)
         const char *path = sets[i]->pdata[j];
 
         if ((may_be_data (survey, path) || g_str_has_prefix (path, "/usr/local/"))
-            && !service_set_covers (survey->configuration, path) && !g_str_has_prefix (path, "/var/lib/")
-            && !g_str_has_prefix (path, "/var/spool/") && g_file_test (path, G_FILE_TEST_EXISTS))
+            && !service_set_covers (survey->configuration, path) && !service_path_matches (path, created)
+            && g_file_test (path, G_FILE_TEST_EXISTS))
           service_set_add (content, path);
       }
   return service_set_to_variant (content);

@@ -4,6 +4,7 @@
 #include <gio/gunixmounts.h>
 #include <mntent.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -11,11 +12,14 @@
 
 /* The mounted disks and network file systems that could hold a service's data. */
 
+static const char *const own[] = { "/", "/boot", "/usr", "/var", "/var/lib", "/var/log", NULL };
+
 static gboolean
 is_remote (GUnixMountEntry *mount)
 {
-  static const char *const types[] = { "nfs",        "nfs4", "cifs",  "smb3",   "ceph", "fuse.ceph*", "fuse.glusterfs",
-                                       "fuse.sshfs", "gfs2", "ocfs2", "autofs", NULL };
+  static const char *const types[] = { "nfs",        "nfs4",           "cifs",       "smb3",   "ceph",
+                                       "fuse.ceph*", "fuse.glusterfs", "fuse.sshfs", "gfs2",   "ocfs2",
+                                       "lustre",     "virtiofs",       "9p",         "autofs", NULL };
 
   return service_path_matches (g_unix_mount_get_fs_type (mount), types);
 }
@@ -79,11 +83,26 @@ is_used (ServiceSurvey *survey, const char *path)
   return FALSE;
 }
 
+/* A file system that is not mounted at boot may belong to another group, or to the host of a container. */
+gboolean
+service_inspect_is_on_own_disk (ServiceSurvey *survey, const char *path)
+{
+  const char *deepest = "/";
+
+  for (GList *item = survey->mounts; item != NULL; item = item->next)
+    {
+      const char *top = g_unix_mount_get_mount_path (item->data);
+
+      if (service_path_is_within (path, top) && strlen (top) > strlen (deepest))
+        deepest = top;
+    }
+  return g_strv_contains (own, deepest) || is_mounted_at_boot (deepest);
+}
+
 /* Returns an aa{sv}. Bind mounts are left out. */
 GVariant *
 service_inspect_list_mounts (ServiceSurvey *survey)
 {
-  static const char *const own[] = { "/", "/boot", "/usr", "/var", "/var/lib", "/var/log", NULL };
   GVariantBuilder mounts = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
 
   for (GList *item = survey->mounts; item != NULL; item = item->next)
@@ -105,4 +124,16 @@ service_inspect_list_mounts (ServiceSurvey *survey)
                                     is_remote (item->data), is_mounted_at_boot (path), is_used (survey, path));
     }
   return g_variant_builder_end (&mounts);
+}
+
+/* Returns the directory or the device @path as service_inspect_list_mounts() would spell it. */
+char *
+service_inspect_resolve (ServiceSurvey *survey, const char *path)
+{
+  g_autofree char *plain = g_canonicalize_filename (path, "/");
+  g_autofree char *real = service_set_covers (survey->skipped, plain) ? NULL : realpath (plain, NULL);
+
+  if (real == NULL || !g_utf8_validate (real, -1, NULL))
+    return g_steal_pointer (&plain);
+  return g_str_has_prefix (real, "/dev/") ? find_stable_name (real) : g_steal_pointer (&real);
 }

@@ -91,6 +91,8 @@ add_shipped (ServiceSurvey *survey, const char *list)
   for (char *line = strtok_r (text, "\n", &rest); line != NULL; line = strtok_r (NULL, "\n", &rest))
     if (g_str_has_prefix (line, "/etc/") || g_str_has_prefix (line, "/var/") || g_str_has_prefix (line, "/srv/"))
       service_set_add (survey->shipped, line);
+    else if (g_str_equal (line, "/usr/sbin/sendmail")) /* any mail server, by the Filesystem Hierarchy Standard */
+      service_set_add (survey->mentions, "/var/mail");
 }
 
 /* Adds the package of a unit file or a program. A program with another name than the unit is usually an interpreter,

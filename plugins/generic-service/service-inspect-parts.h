@@ -22,12 +22,14 @@ void service_inspect_sockets (ServiceSurvey *survey, GVariantDict *result);
 /* service-inspect-data.c */
 void service_inspect_add_data (ServiceSurvey *survey, const char *path);
 void service_inspect_data (ServiceSurvey *survey);
-gboolean service_inspect_has_files (const char *directory);
+GVariant *service_inspect_rate_data (ServiceSurvey *survey);
 GVariant *service_inspect_list_content (ServiceSurvey *survey);
 
 /* service-inspect-mounts.c */
 void service_inspect_skip_remote_mounts (ServiceSurvey *survey);
+gboolean service_inspect_is_on_own_disk (ServiceSurvey *survey, const char *path);
 GVariant *service_inspect_list_mounts (ServiceSurvey *survey);
+char *service_inspect_resolve (ServiceSurvey *survey, const char *path);
 
 /* service-inspect-role.c */
 const char *service_inspect_why_essential (ServiceSurvey *survey);

@@ -38,7 +38,7 @@ read_descriptors (ServiceSurvey *survey, guint pid, GPtrArray *written)
 }
 
 static void
-read_unit (ServiceSurvey *survey, const ServiceMember *member, GPtrArray *written)
+read_unit (ServiceSurvey *survey, const ServiceMember *member)
 {
   g_autoptr(GArray) pids = service_member_list_processes (member, NULL);
 
@@ -48,20 +48,18 @@ read_unit (ServiceSurvey *survey, const ServiceMember *member, GPtrArray *writte
 
       g_array_append_val (survey->pids, pid);
       service_survey_add_user (survey, NULL, (guint) service_member_read_process (pid, "status", "\nUid:"));
-      read_descriptors (survey, pid, written);
+      read_descriptors (survey, pid, survey->written);
     }
 }
 
 void
 service_inspect_processes (ServiceSurvey *survey)
 {
-  g_autoptr(GPtrArray) written = service_set_new ();
-
   for (guint i = 0; i < survey->pids->len; i++)
     read_descriptors (survey, g_array_index (survey->pids, guint, i), NULL);
   for (guint i = 0; i < survey->family->len && !survey->is_stack; i++)
     if (service_member_is_running (survey->family->pdata[i]))
-      read_unit (survey, survey->family->pdata[i], written);
-  for (guint i = 0; i < written->len; i++)
-    service_inspect_add_data (survey, written->pdata[i]);
+      read_unit (survey, survey->family->pdata[i]);
+  for (guint i = 0; i < survey->written->len; i++)
+    service_inspect_add_data (survey, survey->written->pdata[i]);
 }

@@ -130,12 +130,12 @@ exists (const char *pattern)
 }
 
 static GVariant *
-select_paths (const GPtrArray *paths, gboolean (*test) (const char *path), gboolean wanted)
+select_paths (const GPtrArray *paths, gboolean must_exist)
 {
   g_autoptr(GPtrArray) selected = service_set_new ();
 
   for (guint i = 0; i < paths->len; i++)
-    if (test (paths->pdata[i]) == wanted)
+    if (exists (paths->pdata[i]) == must_exist)
       service_set_add (selected, paths->pdata[i]);
   return service_set_to_variant (selected);
 }
@@ -180,6 +180,19 @@ list_misdirected (ServiceSurvey *survey, GVariant *input)
   return g_variant_builder_end (&all);
 }
 
+static GVariant *
+resolve_places (ServiceSurvey *survey, GVariant *input)
+{
+  g_auto(GVariantDict) resolved = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr(GPtrArray) places = service_set_new ();
+
+  add_input (places, input, "places");
+  for (guint i = 0; i < places->len; i++)
+    g_variant_dict_insert_value (&resolved, places->pdata[i],
+                                 g_variant_new_take_string (service_inspect_resolve (survey, places->pdata[i])));
+  return g_variant_dict_end (&resolved);
+}
+
 static void
 add_details (ServiceSurvey *survey, GVariant *input, GVariantDict *result)
 {
@@ -191,10 +204,11 @@ add_details (ServiceSurvey *survey, GVariant *input, GVariantDict *result)
   g_variant_dict_insert (result, "load-state", "s", service_member_get_string (unit, "LoadState"));
   g_variant_dict_insert (result, "file-state", "s", service_member_get_string (unit, "UnitFileState"));
   g_variant_dict_insert (result, "running", "b", service_member_is_active (unit));
-  g_variant_dict_insert_value (result, "configuration", select_paths (survey->configuration, exists, TRUE));
-  g_variant_dict_insert_value (result, "absent", select_paths (expected, exists, FALSE));
+  g_variant_dict_insert_value (result, "configuration", select_paths (survey->configuration, TRUE));
+  g_variant_dict_insert_value (result, "absent", select_paths (expected, FALSE));
   g_variant_dict_insert_value (result, "content", service_inspect_list_content (survey));
   g_variant_dict_insert_value (result, "mounts", service_inspect_list_mounts (survey));
+  g_variant_dict_insert_value (result, "places", resolve_places (survey, input));
   g_variant_dict_insert_value (result, "misdirected", list_misdirected (survey, input));
   service_inspect_sockets (survey, result);
   service_inspect_relations (survey, result);
@@ -215,7 +229,7 @@ inspect (GVariant *input, GError **error)
   if (!read_units (&survey, name, error) || !read_files (&survey, error))
     return NULL;
   service_inspect_processes (&survey);
-  if (service_member_is_running (survey.family->pdata[0]) && !survey.is_stack)
+  if (!survey.is_stack || !service_member_is_running (survey.family->pdata[0]))
     service_inspect_data (&survey);
   essential = service_inspect_why_essential (&survey);
   g_variant_dict_insert (&result, "essential", "s", essential != NULL ? essential : "");
@@ -223,7 +237,7 @@ inspect (GVariant *input, GError **error)
   g_variant_dict_insert_value (&result, "paths", service_set_to_variant (survey.configuration));
   g_variant_dict_insert_value (&result, "users", service_set_to_variant (survey.users));
   g_variant_dict_insert_value (&result, "data", service_set_to_variant (survey.data));
-  g_variant_dict_insert_value (&result, "filled", select_paths (survey.data, service_inspect_has_files, TRUE));
+  g_variant_dict_insert_value (&result, "filled", service_inspect_rate_data (&survey));
   if (!is_brief)
     add_details (&survey, input, &result);
   return g_variant_dict_end (&result);

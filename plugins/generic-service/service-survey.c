@@ -9,6 +9,7 @@
 #include "service-survey.h"
 
 #define SET_MAX 2000
+#define IN_HOMES_MAX 16
 #define SEPARATORS " \t\r\n\"';:,=|@()[]<>"
 #define NOBODY 65534
 
@@ -25,6 +26,8 @@ service_survey_init (ServiceSurvey *self)
     .mentions = service_set_new (),
     .configuration = service_set_new (),
     .data = service_set_new (),
+    .written = service_set_new (),
+    .in_homes = service_set_new (),
     .users = service_set_new (),
     .pids = g_array_new (FALSE, FALSE, sizeof (int)),
     .published = g_array_new (FALSE, FALSE, sizeof (guint16)),
@@ -37,8 +40,9 @@ service_survey_init (ServiceSurvey *self)
 void
 service_survey_clear (ServiceSurvey *self)
 {
-  GPtrArray *arrays[] = { self->family,    self->skipped,  self->names,         self->packages, self->shipped,
-                          self->arguments, self->mentions, self->configuration, self->data,     self->users };
+  GPtrArray *arrays[] = { self->family,  self->skipped,   self->names,    self->packages,
+                          self->shipped, self->arguments, self->mentions, self->configuration,
+                          self->data,    self->users,     self->written,  self->in_homes };
 
   for (guint i = 0; i < G_N_ELEMENTS (arrays); i++)
     g_clear_pointer (&arrays[i], g_ptr_array_unref);
@@ -93,6 +97,8 @@ service_survey_scan (ServiceSurvey *self, const char *text, GPtrArray *paths)
 
       if (*at == '#' || (begins_word && (*at == ';' || g_str_has_prefix (at, "//"))))
         length = strcspn (at, "\n");
+      else if (g_str_has_prefix (at, "///")) /* as in sqlite:///srv/app.db */
+        length = strspn (at, "/") - 1;
       else if (*at == '/' && g_ascii_isalnum (at[1]))
         {
           g_autofree char *word = g_strndup (at, strcspn (at, SEPARATORS "%$*?{"));
@@ -103,6 +109,24 @@ service_survey_scan (ServiceSurvey *self, const char *text, GPtrArray *paths)
       else if (length == 5 && strspn (at, G_CSET_DIGITS) == length)
         g_hash_table_add (self->numbers, GUINT_TO_POINTER (g_ascii_strtoull (at, NULL, 10)));
       at += MAX (length, 1);
+    }
+}
+
+/* Finds NAME in ~/NAME, %h/NAME, $HOME/NAME and /home/%u/NAME, and in a setting such as "home_mailbox = NAME". */
+void
+service_survey_scan_homes (ServiceSurvey *self, const char *text)
+{
+  g_autoptr(GRegex) regex = g_regex_new ("(?:#|^[ \\t]*(?:;|//)).*|(?:(?:~|%h|[$%]\\{?home\\}?|/home/[%$*][^/\\s]*)/"
+                                          "|^home_\\w+ *= *)(\\w[\\w.-]*)",
+                                          G_REGEX_CASELESS | G_REGEX_MULTILINE | G_REGEX_RAW, 0, NULL);
+  g_autoptr(GMatchInfo) match = NULL;
+
+  for (g_regex_match (regex, text, 0, &match); g_match_info_matches (match); g_match_info_next (match, NULL))
+    {
+      g_autofree char *name = g_match_info_fetch (match, 1);
+
+      if (name != NULL && self->in_homes->len < IN_HOMES_MAX)
+        service_set_add (self->in_homes, name);
     }
 }
 

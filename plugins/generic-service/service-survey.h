@@ -18,6 +18,8 @@ typedef struct
   GPtrArray *mentions;      /* the paths that the configuration names */
   GPtrArray *configuration; /* files, directories and patterns, which need not exist */
   GPtrArray *data;          /* directories */
+  GPtrArray *written;       /* the files that are open for writing */
+  GPtrArray *in_homes;      /* the names in users' home directories that the configuration names */
   GPtrArray *users;         /* without root */
   GArray *pids;             /* int */
   GArray *published;        /* guint16: the TCP ports of containers */
@@ -33,6 +35,7 @@ void service_survey_clear (ServiceSurvey *self);
 void service_survey_add_user (ServiceSurvey *self, const char *name, guint uid);
 gboolean service_survey_is_named (const ServiceSurvey *self, const char *file_name);
 void service_survey_scan (ServiceSurvey *self, const char *text, GPtrArray *paths);
+void service_survey_scan_homes (ServiceSurvey *self, const char *text);
 
 GPtrArray *service_set_new (void);
 void service_set_add (GPtrArray *set, const char *text);

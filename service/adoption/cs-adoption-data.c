@@ -5,7 +5,8 @@
 
 #include "cs-adoption-private.h"
 
-/* The option `data`. A path names a mounted shared disk, and a word says what happens to all other data. */
+/* The option `data`. A path names a mounted shared disk or its mount point, and a word says what happens to all other
+ * data. */
 
 static void
 judge_mount (CsAdoption *self, GVariant *mount)
@@ -27,28 +28,75 @@ judge_mount (CsAdoption *self, GVariant *mount)
   g_ptr_array_add (self->mounts, mount);
 }
 
+/* Returns the directories with data that are on none of the shared disks. */
+static GPtrArray *
+list_local (CsAdoption *self)
+{
+  GPtrArray *local = g_ptr_array_new_null_terminated (1, NULL, TRUE);
+
+  for (guint i = 0; i < self->n_units; i++)
+    CS_EACH_TEXT (directory, self, self->units[i], "data")
+      if (!cs_adoption_is_shared (self, *directory)
+          && !g_ptr_array_find_with_equal_func (local, *directory, g_str_equal, NULL))
+        g_ptr_array_add (local, (gpointer) *directory);
+  return local;
+}
+
+/* Data cannot be copied while the service writes it, and an adoption never stops the service. */
+static void
+refuse_unmounted (CsAdoption *self, const char *word, gboolean is_disk)
+{
+  g_autoptr(GPtrArray) data = list_local (self);
+  const char *found = data->len == 1 ? data->pdata[0] : "DIRECTORY", *units = "", *commands;
+  const char *disk = cs_adoption_format (self, "%s", CS_WORD (is_disk ? word : "DISK"));
+  const char *directory = cs_adoption_format (self, "%s", CS_WORD (is_disk ? found : word));
+
+  for (guint i = 0; i < self->n_units; i++)
+    units = cs_adoption_format (self, "%s %s", units, CS_WORD (cs_adoption_get_unit (self, i)));
+  commands = cs_adoption_format (
+    self, "mount %s /mnt && systemctl stop%s && cp -a %s/. /mnt && umount /mnt && mount %s %s && systemctl start%s",
+    disk, units, directory, disk, directory, units);
+  cs_adoption_refuse (
+    self, "data",
+    is_disk
+    ? _("The disk %s is not mounted, so the service's data is not on it. To move the data to an empty file system there, run: %s")
+    : _("%s is not the mount point of a shared disk. To move the data to a disk with an empty file system, run: %s"),
+         word, commands);
+}
+
 static void
 add_shared (CsAdoption *self, const char *word)
 {
-  g_autofree char *path = g_canonicalize_filename (word, "/");
+  g_autoptr(GVariant) places = g_variant_lookup_value (self->units[0], "places", G_VARIANT_TYPE_VARDICT);
+  const char *path = places != NULL ? cs_adoption_get_text (places, word) : word, *above = NULL;
 
   CS_EACH_ENTRY (mount, self, self->units[0], "mounts")
-    if (g_str_equal (cs_adoption_get_text (*mount, "path"), path)
-        && !g_str_equal (cs_adoption_get_text (*mount, "type"), "autofs"))
-      {
-        judge_mount (self, *mount);
-        return;
-      }
-  cs_adoption_refuse (self, "data",
-                      _("%s is not the mount point of a shared disk. Stop the service, copy its data to the "
-                                      "disk, mount the disk in its place, start the service, and name that directory"),
-                         path);
+    {
+      const char *top = cs_adoption_get_text (*mount, "path");
+
+      if (g_str_equal (cs_adoption_get_text (*mount, "type"), "autofs"))
+        continue;
+      if (g_str_equal (top, path) || g_str_equal (cs_adoption_get_text (*mount, "device"), path))
+        {
+          judge_mount (self, *mount);
+          return;
+        }
+      if (g_str_has_prefix (path, CS_FORMAT ("%s/", top)))
+        above = top;
+    }
+  if (above != NULL)
+    cs_adoption_refuse (
+      self, "data",
+      _("%s is only a part of the file system %s. If all of it may move with the group, use --data=%s"), word, above,
+         CS_WORD (above));
+  else
+    refuse_unmounted (self, word, g_str_has_prefix (path, "/dev/"));
 }
 
 void
 cs_adoption_judge_data (CsAdoption *self)
 {
-  g_autoptr(GPtrArray) local = g_ptr_array_new_null_terminated (1, NULL, TRUE);
+  g_autoptr(GPtrArray) local = NULL;
   g_autofree char *list = NULL;
   gboolean may_stay = FALSE;
   guint n_refusals = self->refusals->len;
@@ -60,12 +108,8 @@ cs_adoption_judge_data (CsAdoption *self)
       may_stay = TRUE;
     else
       cs_adoption_refuse (self, "data",
-                          _("--data=%s is not valid. Use “none”, or the mount point of a shared disk"), *word);
-  for (guint i = 0; i < self->n_units; i++)
-    CS_EACH_TEXT (directory, self, self->units[i], "data")
-      if (!cs_adoption_is_shared (self, *directory)
-          && !g_ptr_array_find_with_equal_func (local, *directory, g_str_equal, NULL))
-        g_ptr_array_add (local, (gpointer) *directory);
+                          _("--data=%s is not valid. Use “none”, or a shared disk or its mount point"), *word);
+  local = list_local (self);
   if (local->len == 0 || self->refusals->len > n_refusals)
     return;
   list = g_strjoinv (", ", (char **) local->pdata);

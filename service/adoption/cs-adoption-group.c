@@ -5,6 +5,7 @@
 
 #include "cluster-expression.h"
 #include "cs-adoption-private.h"
+#include "cs-drift.h"
 
 /* Turns the findings into the arguments of Cluster.CreateApplication. */
 
@@ -103,9 +104,8 @@ build_properties (CsAdoption *self, guint unit)
 
   declare_unit (self, &properties, self->units[unit], "configuration", self->mounts->len > 0);
   append (self, &properties, "Packages", "unit:", cs_adoption_get_unit (self, unit));
-  CS_EACH_TEXT (directory, self, self->units[unit], "data")
-    if (!cs_adoption_is_shared (self, *directory))
-      append (self, &properties, "AcceptedDifferences", "data:", *directory);
+  if (g_strv_contains (cs_adoption_get_texts (self, options, "data"), "none"))
+    append (self, &properties, "AcceptedDifferences", "", CS_FACT_ALL_DATA);
   if (cs_adoption_get_flag (options, "harmless-copies") || cs_adoption_get_flag (options, "clone"))
     g_variant_dict_insert (&properties, "SafeWithoutFencing", "s", "yes");
   if (self->addresses->len == 0)

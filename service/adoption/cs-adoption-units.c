@@ -189,9 +189,10 @@ ask_here (CsAdoption *self, const char *verb, const char *unit)
 
   for (guint i = 0; i < self->addresses->len; i++)
     addresses[i] = cs_adoption_get_text (self->addresses->pdata[i], "Address");
-  return cs_errand_send (
-    cs_errand_new_control (self, 0, CS_ADOPTION_UNIT_TYPE, verb,
-                           g_variant_new_parsed ("{'ServiceName': <%s>, 'addresses': <%^as>}", unit, addresses)));
+  return cs_errand_send (cs_errand_new_control (
+    self, 0, CS_ADOPTION_UNIT_TYPE, verb,
+    g_variant_new_parsed ("{'ServiceName': <%s>, 'addresses': <%^as>, 'places': <%^as>}", unit, addresses,
+                          cs_adoption_get_texts (self, self->request->options, "data"))));
 }
 
 /* The option `check` is the first unit's, except that "none" is for all. */

@@ -27,8 +27,14 @@ G_BEGIN_DECLS
 #define CS_FACT_ACCOUNT "account:"
 #define CS_FACT_DECLARATIONS "declarations"
 
-/* data:PATH is a directory that would stay behind in a move. Only the node that runs the resource has this fact. */
+/* data:PATH is a directory that would stay behind in a move. Only the owner has this fact, with one of these values. */
 #define CS_FACT_DATA "data:"
+#define CS_DATA_WRITTEN "written"   /* the service writes there */
+#define CS_DATA_NAMED "named"       /* it may only read there, as in a document root */
+#define CS_DATA_DOUBTFUL "doubtful" /* a cache, or a mount that may be shared */
+#define CS_FACT_ALL_DATA "data:*"   /* in AcceptedDifferences */
+/* standby-data:PATH is such a directory with files in it, on a node that does not run the resource. */
+#define CS_FACT_STANDBY_DATA "standby-data:"
 
 /* The value of a fact that could not be read. A name that is only a prefix marks all facts with that prefix. */
 #define CS_FACT_UNKNOWN "?"

@@ -211,6 +211,120 @@ START_TEST (a_resumed_node_is_tried_at_once_whatever_its_id)
 }
 END_TEST
 
+static void
+report_data (guint number, const char *prefix, const char *kind)
+{
+  g_autofree char *fact = g_strdup_printf ("[(%d, '%s:/srv/web', '%s')]", CLUSTER_REVIEW_FACT, prefix, kind);
+
+  team_review_finds (team, number, "web-0", fact);
+}
+
+/* The data appears after the last review. n2 has no files there, and n3 has some. */
+static void
+begin_with_data (const char *kind)
+{
+  begin ();
+  team_set ("resource:web-0", "{'Packages': <['unit:web.service']>}");
+  team_run (team, 5000);
+  report_data (1, "data", kind);
+  report_data (2, "other", "");
+  report_data (3, "standby-data", "filled");
+}
+
+static void
+accept_data (void)
+{
+  ck_assert_fine (team_do (team, 2, "resource:web-0", "SetProperties",
+                           g_variant_new_parsed ("({'AcceptedDifferences': <['data:*']>},)"), NULL));
+}
+
+START_TEST (written_data_refuses_a_move_and_a_drain_until_it_is_accepted)
+{
+  begin_with_data ("written");
+  ck_assert_refused (team_move ("web", "n3"), CLUSTER_ERROR_NOT_POSSIBLE_OWNER);
+  ck_assert_contains (team_last_error (team), "cluster resource accept web-0 data:/srv/web");
+
+  begin_with_data ("written");
+  ck_assert_refused (team_do (team, 2, "node:n1", "Pause", NULL, "{'drain': <true>}"),
+                     CLUSTER_ERROR_NOT_POSSIBLE_OWNER);
+  accept_data ();
+  drain ("node:n1");
+  team_run (team, 5000);
+  ck_assert_runs_on ("web-0", "n2");
+}
+END_TEST
+
+START_TEST (other_data_bars_at_most_an_empty_node)
+{
+  begin_with_data ("named");
+  ck_assert_refused (team_move ("web", "n2"), CLUSTER_ERROR_NOT_POSSIBLE_OWNER);
+  drain ("node:n1");
+  team_run (team, 5000);
+  ck_assert_runs_on ("web-0", "n3");
+
+  begin_with_data ("doubtful");
+  ck_assert_fine (team_move ("web", "n2"));
+}
+END_TEST
+
+START_TEST (a_failed_service_stays_with_its_data)
+{
+  begin_with_data ("written");
+  team_run (team, MINUTE_MS);
+  team_break (1, "web-0");
+  report_data (1, "standby-data", "filled");
+  team_fail (team, 1, "web-0");
+  team_run (team, 20 * MINUTE_MS);
+  ck_assert_owner ("web", "n1");
+  assert_explained ("cluster resource accept web-0 data:/srv/web");
+  accept_data ();
+  ck_assert_fine (team_move ("web", "n2"));
+  team_run (team, MINUTE_MS);
+  ck_assert_runs_on ("web-0", "n2");
+}
+END_TEST
+
+START_TEST (a_failed_service_goes_to_the_data_of_an_earlier_run)
+{
+  begin_with_data ("doubtful");
+  ck_assert_fine (team_move ("web", "n3"));
+  team_run (team, MINUTE_MS);
+  ck_assert_fine (team_move ("web", "n1"));
+  report_data (1, "data", "written");
+  team_run (team, MINUTE_MS);
+  team_break (1, "web-0");
+  team_fail (team, 1, "web-0");
+  team_run (team, MINUTE_MS);
+  ck_assert_runs_on ("web-0", "n3");
+}
+END_TEST
+
+START_TEST (data_waits_for_a_reboot_but_not_for_a_lost_node)
+{
+  for (guint returns = 0; returns < 2; returns++)
+    {
+      begin_with_data ("written");
+      team_run (team, MINUTE_MS);
+      cs_engine_shut_down (team->nodes[0].engine, TRUE, &team->now);
+      team_flush (&team->nodes[0]);
+      team_run (team, MINUTE_MS);
+      team_power_off (team, 1);
+      team_run (team, MINUTE_MS);
+      ck_assert_runs_on ("web-0", "");
+      assert_explained ("cluster resource accept web-0 data:/srv/web");
+      if (returns)
+        team_power_on (team, 1);
+      else
+        accept_data ();
+      team_run (team, MINUTE_MS);
+      ck_assert_runs_on ("web-0", returns ? "n1" : "n2");
+    }
+  team_power_off (team, 1);
+  team_run (team, MINUTE_MS);
+  ck_assert_runs_on ("web-0", "n2");
+}
+END_TEST
+
 int
 main (void)
 {
@@ -223,6 +337,11 @@ main (void)
     a_returning_link_ends_only_the_failed_start_of_an_address,
     a_changed_file_or_setting_ends_a_failed_start,
     a_resumed_node_is_tried_at_once_whatever_its_id,
+    written_data_refuses_a_move_and_a_drain_until_it_is_accepted,
+    other_data_bars_at_most_an_empty_node,
+    a_failed_service_stays_with_its_data,
+    a_failed_service_goes_to_the_data_of_an_earlier_run,
+    data_waits_for_a_reboot_but_not_for_a_lost_node,
   };
 
   return team_check_run ("engine-fitness", tests, G_N_ELEMENTS (tests));

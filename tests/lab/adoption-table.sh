@@ -22,6 +22,9 @@ table=(
   'timer|report.timer||'
   'compose|shop|^/busybox.httpd|'
 )
+# A directory that the plan must name.
+declare -A data=([apache]=/var/www [mail]=/home [bind]=/var/cache/bind [mosquitto]=/var/lib/mosquitto [ldap]=/var/lib/ldap
+  [prometheus]=/var/lib/prometheus [compose]=/srv/shop/www)
 
 # write FILE LINE...
 write () { printf '%s\n' "${@:2}" | install -D -m 644 /dev/stdin "$1"; }

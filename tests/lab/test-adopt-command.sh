@@ -95,11 +95,27 @@ says 7 'was undone.*still runs on node .n2' adopt wiki --address=10.77.1.10 --da
 [ "$(describe)" = "$before" ] || wrong "$(describe)"
 on n2 sh -ec 'rm -r /run/systemd/system/wiki.service.d; systemctl daemon-reload; kill $(cat /run/left)'
 
+step "clusterd ends during an adoption"
+on n2 sh -ec 'mkfifo /run/gate; mkdir /run/systemd/system/wiki.service.d
+  printf "[Service]\nExecStop=/bin/cat /run/gate\n" >/run/systemd/system/wiki.service.d/slow.conf; systemctl daemon-reload'
+on n1 cluster adopt wiki --data=none --yes &
+adoption=$!
+within 60 unit_is n2 wiki 'deactivating enabled'
+on n1 systemctl kill --kill-who=main --signal=KILL clusterd
+if wait $adoption; then wrong "the adoption succeeded"; fi
+on n2 sh -ec 'echo >/run/gate; rm -r /run/systemd/system/wiki.service.d; systemctl daemon-reload; systemctl start wiki'
+within 60 are_up n1 n2
+unit_is n1 wiki 'active enabled'
+says 5 'cluster group delete wiki --keep-running' adopt wiki --data=none --yes
+on n1 cluster group delete wiki --keep-running --yes
+[ "$(describe)" = "$before" ] || wrong "$(describe)"
+
 step "two units and two addresses, adopted from another node"
 pid=$(process_of_service n1 wiki)
 on n2 sh -ec 'mkdir /srv/private; echo n2 >/srv/private/index.html'
 on n2 cluster adopt wiki private --node=n1 --address=10.77.1.10 --address=10.77.2.10/24 --data=none --copy-configuration --harmless-copies --yes
 [ "$(process_of_service n1 wiki)" = "$pid" ] || wrong "the wiki was restarted"
+if lists 'start at boot'; then wrong "an outdated problem is listed"; fi
 unit_is n1 wiki 'active disabled'
 unit_is n2 wiki 'inactive disabled'
 serves 10.77.2.10:8001 n1
@@ -134,11 +150,13 @@ device=$(on n1 sh -ec 'mkfs.ext4 -q /shared/shop 20M >&2; losetup --find --show 
 at_end () { losetup --detach "$device"; }
 # The nodes run no udev.
 both sh -ec "mkdir -p /dev/disk/by-uuid; ln -s $device /dev/disk/by-uuid/\$(blkid -o value -s UUID $device)"
-on n1 mount --mkdir "$device" /srv/shop
 install_site n1 shop 8003
+says 5 'is not mounted.*run: (mount.*start shop.service)' adopt shop --data="$device" --yes
+on n1 sh -ec "${BASH_REMATCH[1]}"
+says 5 'only a part.*--data=/srv/shop' adopt shop --data=/srv/shop/lost+found --yes
 pid=$(process_of_service n1 shop)
 says 5 'Only one node' adopt shop --data=/srv/shop --harmless-copies --yes
-on n1 cluster adopt shop --data=/srv/shop --address=10.77.1.12 --copy-configuration --yes
+on n1 cluster adopt shop --data="$device" --address=10.77.1.12 --copy-configuration --yes
 [ "$(process_of_service n1 shop)" = "$pid" ] || wrong "the shop was restarted"
 on n1 cluster move shop n2
 serves 10.77.1.12:8003 n1
@@ -153,7 +171,11 @@ within 60 lists 'the data in /srv/notes stays behind'
 within 60 lists '/etc/notes/httpd.conf has different contents'
 says 0 'data in /srv/notes stays on node' move notes n2
 on n1 cluster move notes n1
+on n2 rm /srv/notes/index.html
+says 5 'would stay on node .n1.*resource accept notes-service data:/srv/notes' move notes n2
+says 5 'would stay on node .n1' drill notes --yes
 on n1 cluster resource accept notes-service data:/srv/notes
+on n1 cluster drill notes --yes
 on n1 cluster resource sync notes-service
 within 60 is_quiet
 on n1 cluster group add-checks notes

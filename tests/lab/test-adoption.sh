@@ -35,6 +35,17 @@ is_clone () { [[ ${options[*]} == *--clone* ]]; }
 address_group () { if is_clone; then echo "$name-addresses"; else echo "$name"; fi; }
 holder () { owner_of n2 "$(address_group)"; }
 
+# The client's own error, and what the cluster and the servers say.
+show_evidence ()
+{
+  serves
+  echo "The client now exits with $?; load: $(</proc/loadavg)"
+  on n2 cluster explain "$name"
+  for node in n1 n2; do
+    for unit in "${units[@]}"; do on $node journalctl --no-pager --lines=30 --unit="${unit%.timer}*"; done
+  done
+}
+
 # for_each_row FUNCTION: calls it with the variables name, units, victims, options and address.
 for_each_row ()
 {
@@ -50,7 +61,7 @@ for_each_row ()
     step "$name: $1"
     # In the background, because "set -e" has no effect within a condition.
     "$1" &
-    wait $! || { failures[$name]=$1; echo "WRONG: $name: $1"; on n2 cluster explain "$name" || true; }
+    wait $! || { failures[$name]=$1; echo "WRONG: $name: $1"; show_evidence || true; }
   done
 }
 
@@ -76,6 +87,7 @@ adopt ()
     on n1 systemctl restart "${units[@]}"
     within 60 serves 10.77.1.1
   fi
+  [[ ! -v data[$name] || $(on n1 "${command[@]}" --plan) == *"data in ${data[$name]} on n1"* ]] || wrong "${data[$name]} was not found"
   before=$(runs_of n1)
   on n1 "${command[@]}"
   within 60 group_is n1 "$(address_group)" online n1

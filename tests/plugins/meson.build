@@ -43,6 +43,19 @@ endforeach
 test('multipath-map', executable('test-multipath-map', 'test-multipath-map.c', include_directories: root_inc, dependencies: [check_dep, cluster_multipath_dep]),
   suite: 'plugins', env: test_env)
 
+inspection_sources = ['test-service-inspection.c']
+foreach part : ['inspect-configuration', 'inspect-data', 'inspect-mounts', 'inspect-packages', 'survey']
+  inspection_sources += '../../plugins/generic-service/service-@0@.c'.format(part)
+endforeach
+test('service-inspection',
+  executable('test-service-inspection', inspection_sources,
+    include_directories: [root_inc, include_directories('../../plugins/generic-service')],
+    dependencies: [gio_unix_dep, check_dep],
+  ),
+  suite: 'plugins',
+  env: test_env,
+)
+
 test('service-runs',
   executable('test-service-runs', 'test-service-runs.c', '../../plugins/generic-service/service-runs.c',
     include_directories: [root_inc, include_directories('../../plugins/generic-service')],

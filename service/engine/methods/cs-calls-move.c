@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cs-calls-move.h"
 #include "cs-calls-submit.h"
+#include "cs-calls.h"
 #include "cs-clone.h"
 #include "cs-colocation.h"
 #include "cs-commit.h"
@@ -17,6 +18,7 @@
 #include "cs-group-steps.h"
 #include "cs-level.h"
 #include "cs-live-moves.h"
+#include "cs-local-data.h"
 #include "cs-method-handlers.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -25,6 +27,7 @@
 #include "cs-placement.h"
 #include "cs-reviews.h"
 #include "cs-ties.h"
+#include "cs-validate-reviews.h"
 
 /* Calls that send a group to another node. */
 
@@ -190,10 +193,27 @@ warn_about_data (CsEngine  *self,
 
   for (guint i = 0; owner != NULL && i < group->resources->len; i++)
     for (gsize position = 0; cs_review_next (cs_reviews_get (self, group->resources->pdata[i], owner), &position, CLUSTER_REVIEW_FACT, &item);)
-      if (g_str_has_prefix (item.name, CS_FACT_DATA))
+      if (g_str_has_prefix (item.name, CS_FACT_DATA) && !cs_local_data_is_accepted (group->resources->pdata[i], item.name))
         cs_request_add_warning (request, CS_FORMAT (_("The data in %s stays on node “%s”. To return to it, run: cluster move %s %s"),
                                                     item.name + strlen (CS_FACT_DATA), cs_node_get_name (owner),
                                                     CS_WORD (cs_group_get_name (group)), CS_WORD (cs_node_get_name (owner))));
+}
+
+/* Data may have appeared since the last review. Returns whether @request waits for new reviews, because it would move
+ * @group, or the groups of @node, or any group if both are NULL. */
+gboolean
+cs_calls_await_data (CsEngine  *self,
+                     CsRequest *request,
+                     CsGroup   *group,
+                     CsNode    *node)
+{
+  g_autoptr(GPtrArray) groups = group != NULL ? cs_ties_collect (self->model, group) : cs_model_list (self->model, CS_OBJECT_GROUP);
+  const char *object = NULL;
+
+  for (guint i = 0; i < groups->len; i++)
+    if ((node == NULL || cs_local_data_get_node (self, groups->pdata[i]) == node) && cs_local_data_is_possible (groups->pdata[i]))
+      object = object == NULL ? ((CsGroup *) groups->pdata[i])->path : "";
+  return object != NULL && cs_validations_await (self, request, object, cs_calls_dispatch);
 }
 
 static void
@@ -211,7 +231,7 @@ send (CsEngine    *self,
   g_variant_get (request->parameters, "(&o)", &path);
   if (cs_group_is_clone (group) || g_str_equal (request->method, "Promote"))
     group = choose_primary (self, request, group, path);
-  if (group == NULL)
+  if (group == NULL || cs_calls_await_data (self, request, group, NULL))
     return;
   if (!g_str_equal (path, "/") && !take_named (self, request, placement, group, path, &place))
     return;

@@ -7,10 +7,12 @@
 #include "cs-activity.h"
 #include "cs-clone.h"
 #include "cs-doubt.h"
+#include "cs-drift.h"
 #include "cs-engine-state.h"
 #include "cs-failed-starts.h"
 #include "cs-group-links.h"
 #include "cs-health-check.h"
+#include "cs-local-data.h"
 #include "cs-local-state.h"
 #include "cs-maintenance.h"
 #include "cs-migration-record.h"
@@ -231,6 +233,18 @@ add_items (GVariantBuilder *items, GVariant *answer, guint omitted)
     }
 }
 
+/* Only a running service shows all its data. It is still there while the service is down. */
+static void
+keep_data (GVariantBuilder *items, GVariant *before, GVariant *after)
+{
+  g_autoptr(GVariant) facts = cs_review_dup_facts (after);
+  CsReviewItem item;
+
+  for (gsize position = 0; cs_review_next (before, &position, CLUSTER_REVIEW_FACT, &item);)
+    if (g_str_has_prefix (item.name, CS_FACT_DATA) && !g_variant_lookup (facts, item.name, "&s", NULL))
+      g_variant_builder_add (items, "(yss)", CLUSTER_REVIEW_FACT, item.name, item.text);
+}
+
 static gboolean
 differs_only_in_numbers (const char *first, const char *second)
 {
@@ -299,11 +313,12 @@ finish (CsEngine *self, CsReviewRun *review, CsResource *part, const CsReport *p
 {
   const char *copy = probed != NULL ? take_probe (self, review, part, probed) : NULL;
   GVariant *before = get_answer (self, review->id);
+  gboolean saw_run = cs_local_state_is_up (part) && cs_engine_resource_run (part)->run == review->run;
   guint omitted = 1U << CLUSTER_REVIEW_COPY;
   g_autoptr(GVariant) answer = NULL;
   GVariantBuilder items;
 
-  if (!cs_local_state_is_up (part) || cs_engine_resource_run (part)->run != review->run)
+  if (!saw_run)
     omitted |= 1U << CLUSTER_REVIEW_PENDING | 1U << CLUSTER_REVIEW_OLD_CODE;
   /* Without quorum, a module cannot read the cluster database. That is no fault of the resource. */
   review->n_failures = review->failure != NULL ? review->n_failures + self->presence->membership->has_quorum : 0;
@@ -313,6 +328,8 @@ finish (CsEngine *self, CsReviewRun *review, CsResource *part, const CsReport *p
     g_variant_builder_add (&items, "(yss)",
                            review->n_failures > FAILURES_TOLERATED ? CLUSTER_REVIEW_WARNING : CLUSTER_REVIEW_ADVICE,
                            "failure", CS_FORMAT (_("the review failed: %s"), review->failure));
+  else if (!saw_run && cs_local_data_get_node (self, part->group) == get_here (self))
+    keep_data (&items, before, review->items);
   if (copy != NULL)
     g_variant_builder_add (&items, "(yss)", CLUSTER_REVIEW_COPY, "", copy);
   answer = g_variant_ref_sink (g_variant_builder_end (&items));

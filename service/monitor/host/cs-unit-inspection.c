@@ -51,13 +51,28 @@ is_provided_for (GVariant *config, const char *directory)
          || cs_drift_is_accepted (checkpoints, directory);
 }
 
+static void
+add_data (ClusterReview *review, const char *resource, const char *directory, const char *kind)
+{
+  gboolean is_running = cluster_review_is_running (review);
+  g_autofree char *fact = g_strconcat (is_running ? CS_FACT_DATA : CS_FACT_STANDBY_DATA, directory, NULL);
+  g_autofree char *quoted_resource = g_shell_quote (resource), *quoted_fact = g_shell_quote (fact);
+
+  cluster_review_add_fact (review, fact, is_running ? kind : "filled");
+  if (is_running)
+    cluster_review_add_warning (
+      review, _("the data in %s stays behind when the group moves or fails over; put it on a shared disk or, if "
+                                  "each node may keep its own, run: cluster resource accept %s %s"),
+                 directory, quoted_resource, quoted_fact);
+}
+
 /* @config includes the answer of cs_unit_inspection_list_files(). */
 void
 cs_unit_inspection_review (GVariant *config, ClusterReview *review)
 {
   g_autoptr(GVariant) files = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
-  g_autofree const char **filled = NULL;
-  const char *unit, *text, *name = "";
+  g_autoptr(GVariantIter) filled = NULL;
+  const char *unit, *directory, *text, *name = "";
 
   if (files == NULL || !g_variant_lookup (config, "InspectedUnit", "&s", &unit))
     return;
@@ -70,21 +85,10 @@ cs_unit_inspection_review (GVariant *config, ClusterReview *review)
     cluster_review_add_warning (review, _("every node needs '%s', because %s, but the cluster runs it on only one; "
                                           "use a separate unit for the application"),
                                            unit, text);
-  if (cluster_review_is_running (review))
-    g_variant_lookup (files, "filled", "^a&s", &filled);
-  for (guint i = 0; filled != NULL && filled[i] != NULL; i++)
-    {
-      g_autofree char *resource = g_shell_quote (name), *directory = g_shell_quote (filled[i]);
-      g_autofree char *fact = g_strconcat (CS_FACT_DATA, filled[i], NULL);
-
-      if (is_provided_for (config, filled[i]))
-        continue;
-      cluster_review_add_fact (review, fact, "local");
-      cluster_review_add_warning (review,
-                                  _("the data in %s stays behind when the group moves; put it on a shared disk or, if "
-                                      "each node may keep its own, run: cluster resource accept %s data:%s"),
-                                     filled[i], resource, directory);
-    }
+  if (g_variant_lookup (files, "filled", "a{ss}", &filled))
+    while (g_variant_iter_next (filled, "{&s&s}", &directory, &text))
+      if (!is_provided_for (config, directory))
+        add_data (review, name, directory, text);
 }
 
 /* Answers CS_WIRE_CHOOSE_CHECK_VERB. Returns a full reference. */

@@ -1,0 +1,222 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <check.h>
+#include <fcntl.h>
+#include <sched.h>
+#include <stdio.h>
+#include <sys/inotify.h>
+#include <sys/mount.h>
+#include <unistd.h>
+
+#include "service-inspect-parts.h"
+
+/* Inspects the package "post" on a small machine: empty file systems in a private mount namespace. */
+
+#define USER 4321
+#define UNIT "/lib/systemd/system/post.service"
+
+static const char *const tops[] = { "/etc", "/home", "/srv", "/var" };
+static ServiceSurvey survey;
+
+static void
+put (const char *path, const char *text, uid_t owner)
+{
+  g_autofree char *directory = g_path_get_dirname (path);
+
+  ck_assert_int_eq (g_mkdir_with_parents (directory, 0755), 0);
+  ck_assert (g_file_set_contents_full (path, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0644, NULL));
+  ck_assert_int_eq (chown (path, owner, 0), 0);
+}
+
+static void
+set_up (void)
+{
+  ck_assert_int_eq (unshare (CLONE_NEWNS), 0);
+  for (guint i = 0; i < G_N_ELEMENTS (tops); i++)
+    ck_assert_int_eq (mount ("none", tops[i], "tmpfs", 0, "mode=755"), 0);
+  put ("/etc/fstab", "none /home tmpfs defaults\nnone /srv/ tmpfs defaults\n", 0);
+  put ("/var/lib/dpkg/status", "Package: post\nPriority: optional\n\nPackage: dash\nPriority: required\n", 0);
+  put ("/var/lib/dpkg/info/post:amd64.list", UNIT "\n/etc/post\n/etc/pam.d/post\n/etc/monit/post\n/usr/sbin/sendmail\n",
+       0);
+  put ("/var/lib/dpkg/info/dash.list", "/bin/dash\n", 0);
+  put ("/var/lib/dpkg/info/perl.list", "/usr/bin/perl\n/etc/perl\n", 0);
+  service_survey_init (&survey);
+  g_hash_table_add (survey.uids, GUINT_TO_POINTER (USER));
+  service_inspect_package (&survey, "/usr" UNIT, TRUE);
+}
+
+static void
+tear_down (void)
+{
+  service_survey_clear (&survey);
+  for (guint i = 0; i < G_N_ELEMENTS (tops); i++)
+    umount2 (tops[i], MNT_DETACH);
+}
+
+static void
+assert_value (GVariant *floating, const char *expected)
+{
+  g_autoptr(GVariant) value = g_variant_ref_sink (floating);
+  g_autofree char *text = g_variant_print (value, FALSE);
+
+  ck_assert_str_eq (text, expected);
+}
+
+static void
+assert_data (const char *configuration, const char *expected)
+{
+  put ("/etc/post/main.conf", configuration, 0);
+  g_ptr_array_set_size (survey.data, 0);
+  g_ptr_array_set_size (survey.in_homes, 0);
+  service_inspect_configuration (&survey);
+  service_inspect_data (&survey);
+  assert_value (service_set_to_variant (survey.data), expected);
+}
+
+START_TEST (paths_are_found_outside_comments)
+{
+  service_survey_scan (&survey,
+                       "# /no\n; /no\n// /no\nroot \"/a/b/\"; # /no\n--db=sqlite:////c/d.db http://no/no\n"
+                       "maildir:/e/%d/%n /f/../g /h\xff /",
+                       survey.mentions);
+  assert_value (service_set_to_variant (survey.mentions), "['/a/b', '/c/d.db', '/e', '/g', '/var/mail']");
+}
+END_TEST
+
+START_TEST (the_files_of_the_machine_and_of_interpreters_are_no_configuration)
+{
+  service_inspect_package (&survey, "/usr/bin/dash", FALSE);
+  service_inspect_package (&survey, "/usr/bin/perl", FALSE);
+  service_survey_scan (&survey, "/etc/hosts /etc/ssh/key /srv/run.sh /usr/share/post.conf", survey.arguments);
+  service_inspect_configuration (&survey);
+  assert_value (service_set_to_variant (survey.packages), "['perl', 'post']");
+  assert_value (service_set_to_variant (survey.configuration),
+                "['/etc/default/post', '/etc/post', '/etc/post.conf', '/srv/run.sh']");
+  ck_assert (!survey.is_base_system);
+}
+END_TEST
+
+START_TEST (data_is_found_by_owner_and_by_name)
+{
+  put ("/var/lib/queue/1", "x", USER);
+  put ("/var/lib/other/1", "x", USER + 1);
+  put ("/var/mail/ann", "x", USER + 1);
+  put ("/var/spool/post/lock", "", USER);
+  put ("/var/log/post/today", "x", USER);
+  put ("/srv/pages/index.html", "x", 0);
+  put ("/srv/wiki/a/b/upload", "x", USER);
+  put ("/srv/unused/index.html", "x", 0);
+  put ("/etc/post/sites-available/old", "/srv/unused", 0);
+  assert_data ("/srv/pages /srv/wiki /var/log/post",
+               "['/srv/pages', '/srv/wiki', '/var/lib/queue', '/var/mail', '/var/spool/post']");
+  assert_value (service_inspect_rate_data (&survey),
+                "{'/srv/pages': 'named', '/srv/wiki': 'written', '/var/lib/queue': 'written', '/var/mail': 'written'}");
+}
+END_TEST
+
+START_TEST (a_cache_counts_only_if_it_is_named)
+{
+  put ("/var/cache/post/zone", "x", USER);
+  assert_data ("", "[]");
+  assert_data ("options { directory \"/var/cache/post\"; };", "['/var/cache/post']");
+  assert_value (service_inspect_rate_data (&survey), "{'/var/cache/post': 'doubtful'}");
+}
+END_TEST
+
+START_TEST (mailboxes_are_found_in_home_directories)
+{
+  static const char *const settings[] = { "mail_location = maildir:~/Maildir",
+                                          "# \xff\nhome_mailbox = Maildir/",
+                                          "%h/Maildir",
+                                          "%{home}/Maildir",
+                                          "directory = $home/Maildir",
+                                          "/home/%u/Maildir" };
+
+  put ("/home/ann/Maildir/new/1", "x", USER + 1);
+  put ("/home/ann/.profile", "x", USER + 1);
+  assert_data ("# ~/Maildir\n ; ~/Maildir\n~/mail ~/.profile", "[]");
+  for (guint i = 0; i < G_N_ELEMENTS (settings); i++)
+    assert_data (settings[i], "['/home']");
+  assert_value (service_inspect_rate_data (&survey), "{'/home': 'written'}");
+  service_set_add (survey.skipped, "/home");
+  assert_data (settings[0], "[]");
+}
+END_TEST
+
+START_TEST (data_on_other_mounts_does_not_hold_a_group)
+{
+  put ("/srv/wiki/disk/page", "x", USER);
+  put ("/etc/fstab", "none /srv tmpfs noauto\n", 0);
+  assert_data ("/srv/wiki", "['/srv/wiki']");
+  assert_value (service_inspect_rate_data (&survey), "{'/srv/wiki': 'doubtful'}");
+  service_set_add (survey.skipped, "/srv/wiki/disk");
+  assert_value (service_inspect_rate_data (&survey), "{}");
+  ck_assert_int_eq (symlink ("/srv/wiki/disk", "/var/lib/post"), 0);
+  assert_data ("/var/lib/post", "['/srv/wiki']");
+  assert_value (g_variant_new_take_string (service_inspect_resolve (&survey, "/var/lib/post/")), "'/srv/wiki/disk'");
+}
+END_TEST
+
+/* Returns the bytes of inotify's events for what an inspection opens in a directory with @count subdirectories. */
+static gssize
+measure_opens (guint count)
+{
+  int watch = inotify_init1 (IN_NONBLOCK);
+  char events[65536];
+  gssize size;
+
+  for (guint i = 0; i < count; i++)
+    {
+      g_autofree char *path = g_strdup_printf ("/srv/pages/%u", i);
+
+      g_mkdir_with_parents (path, 0755);
+    }
+  ck_assert_int_ge (inotify_add_watch (watch, "/srv/pages", IN_OPEN | IN_CLOSE), 0);
+  assert_data ("/srv/pages", "['/srv/pages']");
+  assert_value (service_inspect_rate_data (&survey), "{'/srv/pages': 'named'}");
+  size = read (watch, events, sizeof events);
+  close (watch);
+  return size;
+}
+
+START_TEST (ten_times_the_data_costs_no_more)
+{
+  gssize small = measure_opens (600);
+
+  ck_assert (small > 0 && small < 1000);
+  ck_assert_int_eq (measure_opens (6000), small);
+}
+END_TEST
+
+int
+main (void)
+{
+  Suite *suite;
+  TCase *tests;
+  SRunner *runner;
+  int n_failed;
+
+  if (unshare (CLONE_NEWNS) != 0 || mount (NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
+    {
+      puts ("needs root, for a mount namespace");
+      return 77;
+    }
+  suite = suite_create ("service-inspection");
+  tests = tcase_create ("all");
+  runner = srunner_create (suite);
+  tcase_set_timeout (tests, 30);
+  tcase_add_checked_fixture (tests, set_up, tear_down);
+  tcase_add_test (tests, paths_are_found_outside_comments);
+  tcase_add_test (tests, the_files_of_the_machine_and_of_interpreters_are_no_configuration);
+  tcase_add_test (tests, data_is_found_by_owner_and_by_name);
+  tcase_add_test (tests, a_cache_counts_only_if_it_is_named);
+  tcase_add_test (tests, mailboxes_are_found_in_home_directories);
+  tcase_add_test (tests, data_on_other_mounts_does_not_hold_a_group);
+  tcase_add_test (tests, ten_times_the_data_costs_no_more);
+  suite_add_tcase (suite, tests);
+  srunner_run_all (runner, CK_ENV);
+  n_failed = srunner_ntests_failed (runner);
+  srunner_free (runner);
+  return n_failed == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
+}
