@@ -18,6 +18,7 @@
 /* After the verdict, the rest of the reply is read within these limits. */
 #define DRAIN_MAX (256 * 1024)
 #define DRAIN_MS 1000
+#define CLEAN_UP_MS 1000
 /* A datagram can be lost, so it is repeated. */
 #define RESEND_MS 1000
 
@@ -424,19 +425,34 @@ ran_cb (CsHealthAnswer answer, const char *message, gpointer user_data)
   *outcome->message = g_strdup (message);
 }
 
+static gboolean
+expire_cb (gpointer user_data)
+{
+  return G_SOURCE_REMOVE;
+}
+
 /* Makes one request, and blocks until it has ended. */
 CsHealthAnswer
 cs_health_request_run (CsHealthUrl *url, guint timeout_ms, char **message)
 {
   g_autoptr(GMainContext) context = g_main_context_new ();
   Outcome outcome = { CS_ANSWER_PENDING, message };
+  g_autoptr(GSource) limit = NULL;
   GCancellable *alive;
 
   g_main_context_push_thread_default (context);
   alive = cs_health_request_start (url, timeout_ms, ran_cb, &outcome)->cancellable;
   g_object_add_weak_pointer (G_OBJECT (alive), (gpointer *) &alive);
-  while (alive != NULL)
+  while (outcome.answer == CS_ANSWER_PENDING)
     g_main_context_iteration (context, TRUE);
+  /* After a connection to an unreachable host, GSocketClient may never release the cancellable. */
+  limit = g_timeout_source_new (DRAIN_MS + CLEAN_UP_MS);
+  g_source_set_callback (limit, expire_cb, NULL, NULL);
+  g_source_attach (limit, context);
+  while (alive != NULL && !g_source_is_destroyed (limit))
+    g_main_context_iteration (context, TRUE);
+  g_source_destroy (limit);
+  g_clear_weak_pointer (&alive);
   g_main_context_pop_thread_default (context);
   return outcome.answer;
 }
