@@ -137,8 +137,8 @@ static gboolean
 is_wildcard_server (const Listener *listener, GPtrArray *owned)
 {
   /* These protocols have no reply, or accept one from any address: DHCP, SNMP traps, syslog, SSDP, NetFlow, mDNS,
-   * sFlow, StatsD, GELF and collectd. */
-  static const guint16 exempt[] = { 67, 68, 546, 547, 162, 514, 1900, 2055, 5353, 6343, 8125, 12201, 25826 };
+   * sFlow, StatsD, GELF and collectd. TFTP replies from a new socket. */
+  static const guint16 exempt[] = { 67, 68, 69, 546, 547, 162, 514, 1900, 2055, 5353, 6343, 8125, 12201, 25826 };
 
   if (!g_inet_address_get_is_any (listener->address) || is_ephemeral (listener->port))
     return FALSE;
@@ -295,8 +295,10 @@ cluster_udp_find_misdirected (const GArray *pids, const char *virtual_address)
 char *
 cluster_udp_describe (guint16 port, const char *virtual_address)
 {
-  return g_strdup_printf (_("replies from UDP port %u leave from the node's own address instead of %s, so clients "
+  return g_strdup_printf (
+    _("replies from UDP port %u leave from the node's own address instead of %s, so clients "
                             "discard them; turn on the server's setting for several addresses, such as "
-                            "'interface-automatic: yes' in Unbound or 'multihome' in OpenVPN, and restart it"),
-                             port, virtual_address);
+                            "'interface-automatic: yes' in Unbound or 'multihome' in OpenVPN, or bind it to that address, "
+"and restart it"),
+       port, virtual_address);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glob.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -90,9 +91,11 @@ add_shipped (ServiceSurvey *survey, const char *path)
 {
   g_autofree char *top = service_path_cut (path, g_str_has_prefix (path, "/etc/default/") ? 3 : 2);
 
-  if (g_str_has_prefix (path, "/etc/")
-      && (has_named_part (survey, top)
-          || (!has_named_part (survey, path) && g_file_test (path, G_FILE_TEST_IS_REGULAR))))
+  if (g_str_has_prefix (path, "/etc/pam.d/")) /* it decides who may log in to this service */
+    service_set_add_tree (survey->configuration, path);
+  else if (g_str_has_prefix (path, "/etc/")
+           && (has_named_part (survey, top)
+               || (!has_named_part (survey, path) && g_file_test (path, G_FILE_TEST_IS_REGULAR))))
     add (survey, top);
 }
 
@@ -142,11 +145,24 @@ read_mentions (ServiceSurvey *survey, const char *path, guint *budget)
     }
 }
 
+static void
+read_matches (ServiceSurvey *survey, const char *pattern, guint *budget)
+{
+  glob_t found = { 0 };
+
+  if (!service_set_covers (survey->skipped, pattern) && glob (pattern, GLOB_NOESCAPE, NULL, &found) == 0)
+    for (gsize i = 0; i < found.gl_pathc; i++)
+      read_mentions (survey, found.gl_pathv[i], budget);
+  globfree (&found);
+}
+
 void
 service_inspect_configuration (ServiceSurvey *survey)
 {
   /* Installation scripts and people create these without telling dpkg. */
-  static const char *const usual[][2] = { { "/etc/", "" }, { "/etc/", ".conf" }, { "/etc/default/", "" } };
+  static const char *const usual[][2] = {
+    { "/etc/", "" }, { "/etc/", ".*" }, { "/etc/", "d.*" }, { "/etc/default/", "" }
+  };
   guint budget = FILES_MAX;
 
   for (guint i = 0; i < survey->shipped->len; i++)
@@ -160,6 +176,13 @@ service_inspect_configuration (ServiceSurvey *survey)
 
         add (survey, path);
       }
+  for (guint i = 0; i < survey->packages->len; i++)
+    {
+      g_autofree char *path = g_strconcat ("/etc/", survey->packages->pdata[i], ".conf", NULL);
+
+      if (!service_set_covers (survey->names, survey->packages->pdata[i]))
+        add (survey, path);
+    }
   for (guint i = 0; i < survey->configuration->len; i++)
-    read_mentions (survey, survey->configuration->pdata[i], &budget);
+    read_matches (survey, survey->configuration->pdata[i], &budget);
 }

@@ -141,18 +141,37 @@ list_back_ends (ServiceSurvey *survey)
   return service_set_to_variant (units);
 }
 
-/* Adds `members`, `enabled`, `active`, `requires`, `required-by` and `back-ends` to @result. */
+/* Whether clients reach @service through the socket unit @member, which a start of @service would leave stopped. */
+static gboolean
+is_entrance (const ServiceMember *service, const ServiceMember *member)
+{
+  g_autoptr(GVariant) entries = NULL;
+  const char *address = "/";
+
+  if (member->is_started || !g_str_has_suffix (member->name, ".socket") || !service_member_is_active (member)
+      || !service_member_lists (member, "Triggers", service->name))
+    return FALSE;
+  entries = service_unit_get_own (member->name, member->path, "Listen", "a(ss)", NULL);
+  for (gsize i = 0; entries != NULL && i < g_variant_n_children (entries) && strchr (address, ':') == NULL; i++)
+    g_variant_get_child (entries, i, "(&s&s)", NULL, &address);
+  return strchr (address, ':') != NULL
+         || !g_str_equal (service_member_get_string (service, "UnitFileState"), "enabled");
+}
+
+/* Adds `members`, `sockets`, `enabled`, `active`, `requires`, `required-by` and `back-ends` to @result. */
 void
 service_inspect_relations (ServiceSurvey *survey, GVariantDict *result)
 {
   g_autoptr(GPtrArray) members = service_set_new (), enabled = service_set_new (), active = service_set_new ();
-  g_autoptr(GPtrArray) providers = service_set_new (), dependents = service_set_new ();
+  g_autoptr(GPtrArray) providers = service_set_new (), dependents = service_set_new (), sockets = service_set_new ();
 
   for (guint i = 0; i < survey->family->len; i++)
     {
       const ServiceMember *member = survey->family->pdata[i];
 
       service_set_add (members, member->name);
+      if (is_entrance (survey->family->pdata[0], member))
+        service_set_add (sockets, member->name);
       if (starts_at_boot (survey, member))
         service_set_add (enabled, member->name);
       if (service_member_is_running (member))
@@ -161,6 +180,7 @@ service_inspect_relations (ServiceSurvey *survey, GVariantDict *result)
       add_related (survey, member, "RequiredBy", dependents);
     }
   g_variant_dict_insert_value (result, "members", service_set_to_variant (members));
+  g_variant_dict_insert_value (result, "sockets", service_set_to_variant (sockets));
   g_variant_dict_insert_value (result, "enabled", service_set_to_variant (enabled));
   g_variant_dict_insert_value (result, "active", service_set_to_variant (active));
   g_variant_dict_insert_value (result, "requires", service_set_to_variant (providers));

@@ -33,6 +33,20 @@ read_commands (ServiceSurvey *survey, GVariant *settings)
     }
 }
 
+/* A unit often starts only if its configuration exists. */
+static void
+read_conditions (ServiceSurvey *survey, const ServiceMember *member)
+{
+  g_autoptr(GVariantIter) conditions = NULL;
+  gboolean is_negated;
+  const char *path;
+
+  if (g_variant_lookup (member->properties, "Conditions", "a(sbbsi)", &conditions))
+    while (g_variant_iter_next (conditions, "(&sbb&si)", NULL, NULL, &is_negated, &path, NULL))
+      if (!is_negated && g_str_has_prefix (path, "/etc/"))
+        service_survey_scan (survey, path, survey->arguments);
+}
+
 /* The containers of a Compose stack run outside its unit. Returns whether @member starts one. */
 static gboolean
 read_stack (ServiceSurvey *survey, const ServiceMember *member)
@@ -65,6 +79,7 @@ read_settings (ServiceSurvey *survey, const ServiceMember *member, GError **erro
   if (settings == NULL)
     return FALSE;
   read_commands (survey, settings);
+  read_conditions (survey, member);
   if (!read_stack (survey, member) && g_variant_lookup (settings, "WorkingDirectory", "&s", &directory))
     service_survey_scan (survey, directory, survey->arguments);
   if (g_variant_lookup (settings, "User", "&s", &user) && *user != '\0')

@@ -190,6 +190,48 @@ judge_listeners (CsAdoption *self, const char *address)
             fault != NULL ? fault : CS_FORMAT (_("No port was found that answers at %s"), address));
 }
 
+static gboolean
+files_contain (const CsErrand *reading, const char *address)
+{
+  g_autoptr(GRegex) regex = g_regex_new (CS_FORMAT ("\\b\\Q%s\\E\\b", address), G_REGEX_RAW, 0, NULL);
+  gssize size = (gssize) g_variant_get_size (reading->output);
+
+  return size > 0 && g_regex_match_full (regex, g_variant_get_data (reading->output), size, 0, 0, NULL, NULL);
+}
+
+/* Returns an address of @node on which the units listen, and that is in @files but not in @others. Or else NULL. */
+static const char *
+find_configured_address (CsAdoption *self, guint node, const CsErrand *files, const CsErrand *others)
+{
+  for (guint i = 0; i < self->n_units; i++)
+    CS_EACH_ENTRY (listener, self, self->nodes[node].units[i]->output, "listeners")
+      {
+        const char *bound = cs_adoption_get_text (*listener, "address");
+
+        if (is_own_address (bound) && !is_virtual (self, bound) && files_contain (files, bound)
+            && !files_contain (others, bound))
+          return bound;
+      }
+  return NULL;
+}
+
+/* Refuses to replace the address on which @node serves by that of this node. The files must have been read. */
+void
+cs_adoption_judge_copy (CsAdoption *self, guint node)
+{
+  const CsAdoptionNode *other = &self->nodes[node];
+  const char *ours =
+    other->changes != NULL ? find_configured_address (self, 0, other->new_files, other->old_files) : NULL;
+  const char *theirs = ours != NULL ? find_configured_address (self, node, other->old_files, other->new_files) : NULL;
+
+  if (theirs != NULL)
+    cs_adoption_refuse (
+      self, "copy-configuration",
+      _("The copy would make node “%s” listen on %s instead of its own %s. Leave out --copy-configuration. "
+      "Then accept the file with the address (cluster resource accept), and copy the others (cluster resource sync)"),
+        other->name, ours, theirs);
+}
+
 void
 cs_adoption_judge_addresses (CsAdoption *self)
 {

@@ -147,6 +147,7 @@ void cs_adoption_judge_data (CsAdoption *self);
 gboolean cs_adoption_read_addresses (CsAdoption *self);
 gboolean cs_adoption_has_address (CsAdoption *self, guint address);
 void cs_adoption_judge_addresses (CsAdoption *self);
+void cs_adoption_judge_copy (CsAdoption *self, guint node);
 
 /* cs-adoption-standby.c */
 void cs_adoption_judge_standby (CsAdoption *self, guint node);

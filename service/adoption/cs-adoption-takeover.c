@@ -18,13 +18,13 @@ queue_requests (CsAdoption *self, const char *address)
 {
   for (guint i = 0; i < self->n_units; i++)
     {
-      const char *url = cs_adoption_get_text (self->checks[i], "HealthCheck");
+      const char *check = cs_adoption_get_text (self->checks[i], "HealthCheck");
       CsErrand *errand;
 
-      if (!cs_health_is_url (url))
+      if (*check == '\0')
         continue;
-      errand =
-        cs_errand_new_step (self, 0, "request", g_variant_new_parsed ("{'url': <%s>, 'address': <%s>}", url, address));
+      errand = cs_errand_new_step (self, 0, cs_health_is_url (check) ? "request" : "command",
+                                   g_variant_new_parsed ("{'check': <%s>, 'address': <%s>}", check, address));
       errand->patience_s = ANSWER_S;
       errand->failure =
         cs_adoption_format (self, _("%s does not answer at %s. Let it accept requests for all addresses, or "

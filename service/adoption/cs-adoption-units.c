@@ -54,6 +54,8 @@ conclude (CsAdoption *self)
 
   if (cs_adoption_fail_if_unanswered (self))
     return;
+  for (guint i = 1; i < self->n_nodes; i++)
+    cs_adoption_judge_copy (self, i);
   if (self->rehearsal->error != NULL && self->refusals->len == 0)
     cs_adoption_refuse (self, "group", "%s", self->rehearsal->error->message);
   if (self->n_nodes == 2 && cs_adoption_get_flag (self->request->options, "harmless-copies")
@@ -187,8 +189,10 @@ ask_here (CsAdoption *self, const char *verb, const char *unit)
 {
   g_autofree const char **addresses = g_new0 (const char *, self->addresses->len + 1);
 
-  for (guint i = 0; i < self->addresses->len; i++)
-    addresses[i] = cs_adoption_get_text (self->addresses->pdata[i], "Address");
+  /* A server may be bound to an address that is not here yet. No request reaches it there. */
+  for (guint i = 0, count = 0; i < self->addresses->len; i++)
+    if (!g_str_equal (verb, CS_WIRE_CHOOSE_CHECK_VERB) || cs_adoption_has_address (self, i))
+      addresses[count++] = cs_adoption_get_text (self->addresses->pdata[i], "Address");
   return cs_errand_send (cs_errand_new_control (
     self, 0, CS_ADOPTION_UNIT_TYPE, verb,
     g_variant_new_parsed ("{'ServiceName': <%s>, 'addresses': <%^as>, 'places': <%^as>}", unit, addresses,
@@ -228,6 +232,27 @@ judge_here (CsAdoption *self)
   cs_adoption_then (self, 0, judge_nodes);
 }
 
+/* A socket starts its service, but the service does not start its socket. */
+static void
+follow_sockets (CsAdoption *self)
+{
+  if (cs_adoption_fail_if_unanswered (self))
+    return;
+  for (guint i = 0; i < self->n_units; i++)
+    {
+      const char **sockets = cs_adoption_get_texts (self, self->nodes[0].units[i]->output, "sockets");
+
+      if (sockets[0] != NULL && sockets[1] != NULL)
+        cs_adoption_refuse (
+          self, "units",
+          _("%s has several sockets, such as %s, which would not start after a move. List them in its Requires="),
+             cs_adoption_get_text (self->nodes[0].units[i]->output, "unit"), sockets[0]);
+      else if (sockets[0] != NULL)
+        self->nodes[0].units[i] = ask_here (self, "inspect", sockets[0]);
+    }
+  cs_adoption_then (self, 0, judge_here);
+}
+
 static void
 inspect_here (CsAdoption *self)
 {
@@ -247,7 +272,7 @@ inspect_here (CsAdoption *self)
   self->nodes[0].units = new_errands (self, self->n_units);
   for (guint i = 0; i < self->n_units; i++)
     self->nodes[0].units[i] = ask_here (self, "inspect", names[i]);
-  cs_adoption_then (self, 0, judge_here);
+  cs_adoption_then (self, 0, follow_sockets);
 }
 
 void

@@ -85,6 +85,7 @@ says 0 '"packages":\["nginx"[^]]*\],.*' adopt nginx --data=none --plan --json=sh
 step "a check that fails at the address is undone"
 before=$(describe)
 says 7 'was undone.*404' adopt wiki --address=10.77.1.10 --data=none --check=http://:8001/absent --yes
+says 7 'was undone.*/srv/absent' adopt wiki --data=none --check='/bin/ls /srv/absent' --yes
 [ "$(describe)" = "$before" ] || wrong "$(describe)"
 
 step "a failure after the standby was changed is undone"
@@ -145,6 +146,19 @@ serves 10.77.1.11 n1
 on n1 cluster move nginx-addresses n2
 serves 10.77.1.11 n2
 
+step "a copy would replace a node's own address"
+for number in 1 2; do install_site n$number names 10.77.1.$number:8005; done
+says 5 'listen on 10.77.1.1 instead of its own 10.77.1.2' adopt names --clone --data=none --copy-configuration --yes
+
+step "a service that its socket starts, at an address that is not there yet"
+on n1 sh -ec 'cd /etc/systemd/system; echo ann >/etc/relay.users; echo on >/etc/forwarding
+  printf "%s\n" [Socket] ListenStream=10.77.1.13:8006 FreeBind=yes [Install] WantedBy=sockets.target >relay.socket
+  printf "%s\n" [Unit] ConditionPathExists=/etc/forwarding [Service] "ExecStart=/lib/systemd/systemd-socket-proxyd 127.0.0.1:80" >relay.service
+  systemctl enable --now relay.socket; systemctl start relay'
+says 0 'Copy /etc/relay.users.*Take over relay.socket' adopt relay --address=10.77.1.13 --copy-configuration --yes
+on n1 cluster move relay n2
+serves 10.77.1.13:8006 n2
+
 step "a shared disk"
 device=$(on n1 sh -ec 'mkfs.ext4 -q /shared/shop 20M >&2; losetup --find --show /shared/shop')
 at_end () { losetup --detach "$device"; }
@@ -156,7 +170,7 @@ on n1 sh -ec "${BASH_REMATCH[1]}"
 says 5 'only a part.*--data=/srv/shop' adopt shop --data=/srv/shop/lost+found --yes
 pid=$(process_of_service n1 shop)
 says 5 'Only one node' adopt shop --data=/srv/shop --harmless-copies --yes
-on n1 cluster adopt shop --data="$device" --address=10.77.1.12 --copy-configuration --yes
+on n1 cluster adopt shop --check='/bin/ls /srv/shop' --data="$device" --address=10.77.1.12 --copy-configuration --yes
 [ "$(process_of_service n1 shop)" = "$pid" ] || wrong "the shop was restarted"
 on n1 cluster move shop n2
 serves 10.77.1.12:8003 n1

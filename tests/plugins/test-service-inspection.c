@@ -91,8 +91,9 @@ START_TEST (the_files_of_the_machine_and_of_interpreters_are_no_configuration)
   service_survey_scan (&survey, "/etc/hosts /etc/ssh/key /srv/run.sh /usr/share/post.conf", survey.arguments);
   service_inspect_configuration (&survey);
   assert_value (service_set_to_variant (survey.packages), "['perl', 'post']");
-  assert_value (service_set_to_variant (survey.configuration),
-                "['/etc/default/post', '/etc/post', '/etc/post.conf', '/srv/run.sh']");
+  assert_value (
+    service_set_to_variant (survey.configuration),
+    "['/etc/default/post', '/etc/pam.d/post', '/etc/perl.conf', '/etc/post', '/etc/post.*', '/etc/postd.*', '/srv/run.sh']");
   ck_assert (!survey.is_base_system);
 }
 END_TEST
@@ -108,7 +109,9 @@ START_TEST (data_is_found_by_owner_and_by_name)
   put ("/srv/wiki/a/b/upload", "x", USER);
   put ("/srv/unused/index.html", "x", 0);
   put ("/etc/post/sites-available/old", "/srv/unused", 0);
-  assert_data ("/srv/pages /srv/wiki /var/log/post",
+  put ("/var/lib/cluster-replicated/db", "x", USER);
+  put ("/etc/postd.conf", "path = /srv/wiki", 0);
+  assert_data ("/srv/pages /var/log/post",
                "['/srv/pages', '/srv/wiki', '/var/lib/queue', '/var/mail', '/var/spool/post']");
   assert_value (service_inspect_rate_data (&survey),
                 "{'/srv/pages': 'named', '/srv/wiki': 'written', '/var/lib/queue': 'written', '/var/mail': 'written'}");

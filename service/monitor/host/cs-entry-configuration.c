@@ -181,7 +181,7 @@ static GVariant *
 make_request (const Step *step, GError **error)
 {
   g_autoptr(CsHealthUrl) url =
-               cs_health_url_parse (get_text (step->input, "url"), get_text (step->input, "address"), error);
+               cs_health_url_parse (get_text (step->input, "check"), get_text (step->input, "address"), error);
   g_autofree char *message = NULL, *valid = NULL;
 
   if (url == NULL)
@@ -190,6 +190,25 @@ make_request (const Step *step, GError **error)
     return g_variant_new ("a{sv}", NULL);
   valid = g_utf8_make_valid (message != NULL ? message : url->shown, -1);
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, valid);
+  return NULL;
+}
+
+/* Runs a health check that is a command. */
+static GVariant *
+run_check (const Step *step, GError **error)
+{
+  g_auto(CsSideOutput) output = { 0 };
+  g_autofree char *valid = NULL;
+  g_auto(GStrv) argv = NULL;
+
+  if (!g_shell_parse_argv (get_text (step->input, "check"), NULL, &argv, error)
+      || !cs_side_command_run (step->resource, (const char *const *) argv, NULL, &output, error))
+    return NULL;
+  if (output.status == 0)
+    return g_variant_new ("a{sv}", NULL);
+  valid = g_strstrip (g_utf8_make_valid (output.errors, -1));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, "%s: %s", argv[0],
+               *valid != '\0' ? valid : _("the check failed"));
   return NULL;
 }
 
@@ -223,7 +242,7 @@ static const struct
   GVariant *(*take) (const Step *step, GError **error);
 } steps[] = {
   { "test", run_test },     { "list", list_facts },      { "show", show_files },         { "read", read_files },
-  { "write", write_files }, { "request", make_request }, { "systemctl", run_systemctl },
+  { "write", write_files }, { "request", make_request }, { "systemctl", run_systemctl }, { "command", run_check },
 };
 
 static void
