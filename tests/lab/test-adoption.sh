@@ -38,7 +38,7 @@ holder () { owner_of n2 "$(address_group)"; }
 # The client's own error, and what the cluster and the servers say.
 show_evidence ()
 {
-  serves
+  serves "$address"
   echo "The client now exits with $?; load: $(</proc/loadavg)"
   on n2 cluster explain "$name"
   for node in n1 n2; do

@@ -6,7 +6,6 @@
 #include "cluster-error.h"
 #include "cs-calls-move.h"
 #include "cs-calls-submit.h"
-#include "cs-calls.h"
 #include "cs-clone.h"
 #include "cs-colocation.h"
 #include "cs-commit.h"
@@ -27,7 +26,6 @@
 #include "cs-placement.h"
 #include "cs-reviews.h"
 #include "cs-ties.h"
-#include "cs-validate-reviews.h"
 
 /* Calls that send a group to another node. */
 
@@ -199,21 +197,27 @@ warn_about_data (CsEngine  *self,
                                                     CS_WORD (cs_group_get_name (group)), CS_WORD (cs_node_get_name (owner))));
 }
 
-/* Data may have appeared since the last review. Returns whether @request waits for new reviews, because it would move
- * @group, or the groups of @node, or any group if both are NULL. */
-gboolean
-cs_calls_await_data (CsEngine  *self,
-                     CsRequest *request,
-                     CsGroup   *group,
-                     CsNode    *node)
+/* Data may have appeared since the last review. Returns the path of the group to review before @request moves it, "" for
+ * all groups, or NULL. */
+const char *
+cs_calls_choose_review (CsEngine  *self,
+                        CsRequest *request)
 {
-  g_autoptr(GPtrArray) groups = group != NULL ? cs_ties_collect (self->model, group) : cs_model_list (self->model, CS_OBJECT_GROUP);
+  CsNode *node = request->kind == CS_OBJECT_NODE ? cs_model_get_node (self->model, request->object_id) : NULL;
+  g_autoptr(GPtrArray) groups = NULL;
   const char *object = NULL;
+  gboolean drains = FALSE;
 
-  for (guint i = 0; i < groups->len; i++)
+  if (node != NULL)
+    g_variant_lookup (request->options, "drain", "b", &drains);
+  if (request->kind == CS_OBJECT_GROUP && (g_str_equal (request->method, "Move") || g_str_equal (request->method, "TestFailover")))
+    groups = cs_ties_collect (self->model, cs_model_get_group (self->model, request->object_id));
+  else if (drains || g_str_equal (request->method, "Drill"))
+    groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  for (guint i = 0; groups != NULL && i < groups->len; i++)
     if ((node == NULL || cs_local_data_get_node (self, groups->pdata[i]) == node) && cs_local_data_is_possible (groups->pdata[i]))
       object = object == NULL ? ((CsGroup *) groups->pdata[i])->path : "";
-  return object != NULL && cs_validations_await (self, request, object, cs_calls_dispatch);
+  return object;
 }
 
 static void
@@ -231,7 +235,7 @@ send (CsEngine    *self,
   g_variant_get (request->parameters, "(&o)", &path);
   if (cs_group_is_clone (group) || g_str_equal (request->method, "Promote"))
     group = choose_primary (self, request, group, path);
-  if (group == NULL || cs_calls_await_data (self, request, group, NULL))
+  if (group == NULL)
     return;
   if (!g_str_equal (path, "/") && !take_named (self, request, placement, group, path, &place))
     return;

@@ -7,6 +7,6 @@ G_BEGIN_DECLS
 
 void cs_calls_send_group (CsEngine *self, CsTransaction *change, CsGroup *group, CsNode *node, const char *reason);
 void cs_calls_find_host (CsEngine *self, CsTransaction *change, CsRequest *request, CsGroup *group);
-gboolean cs_calls_await_data (CsEngine *self, CsRequest *request, CsGroup *group, CsNode *node);
+const char *cs_calls_choose_review (CsEngine *self, CsRequest *request);
 
 G_END_DECLS

@@ -4,7 +4,6 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
-#include "cs-calls-move.h"
 #include "cs-calls-submit.h"
 #include "cs-commit.h"
 #include "cs-drain.h"
@@ -119,8 +118,6 @@ cs_method_node_pause (CsEngine  *self,
   g_variant_lookup (request->options, "drain", "b", &drain);
   g_variant_lookup (request->options, "cold", "b", &is_cold);
   g_variant_lookup (request->options, "until", "t", &until);
-  if (drain && cs_calls_await_data (self, request, NULL, node))
-    return;
   why_not = drain ? why_no_way_out (self, node) : NULL;
   if (why_not != NULL)
     {

@@ -4,7 +4,6 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
-#include "cs-calls-move.h"
 #include "cs-calls-sequence.h"
 #include "cs-calls-submit.h"
 #include "cs-commit.h"
@@ -89,7 +88,7 @@ cs_method_cluster_drill (CsEngine *self, CsRequest *request)
   g_autoptr (GError) error = NULL;
   gboolean is_cold = FALSE;
 
-  if (!cs_calls_may_start_sequence (self, request) || cs_calls_await_data (self, request, NULL, NULL))
+  if (!cs_calls_may_start_sequence (self, request))
     return;
   g_variant_lookup (request->options, "cold", "b", &is_cold);
   if (is_cold && cs_level_require (self->model, CS_LEVEL_5, _("A drill that boots guests"), &error))

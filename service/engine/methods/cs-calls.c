@@ -7,6 +7,7 @@
 
 #include "cluster-error.h"
 #include "cs-calls-maintenance.h"
+#include "cs-calls-move.h"
 #include "cs-calls.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
@@ -15,6 +16,7 @@
 #include "cs-method.h"
 #include "cs-phrase.h"
 #include "cs-plan.h"
+#include "cs-validate-reviews.h"
 
 /* Calls from the bus: found in the method table, checked, and passed to their handlers. */
 
@@ -77,6 +79,8 @@ run_call (CsEngine     *self,
           const CsCall *call,
           CsRequest    *request)
 {
+  const char *reviewed;
+
   if (request->kind != CS_OBJECT_CLUSTER && cs_model_get_name (self->model, request->kind, request->object_id) == NULL)
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("The %s with the ID “%s” no longer exists"), cs_path_kind_to_string (request->kind),
@@ -84,6 +88,9 @@ run_call (CsEngine     *self,
       return;
     }
   if (!check_revision (self, request) || !cs_calls_pass_maintenance (self, request))
+    return;
+  reviewed = cs_calls_choose_review (self, request);
+  if (reviewed != NULL && cs_validations_await (self, request, reviewed, cs_calls_dispatch))
     return;
   request->call = call;
   if (request->read_cpu_time != NULL)
