@@ -23,6 +23,7 @@ module_sources = files(
   'vm-keeper.c',
   'vm-libvirt.c',
   'vm-lifecycle.c',
+  'vm-likeness.c',
   'vm-media.c',
   'vm-migration.c',
   'vm-node.c',

@@ -17,7 +17,7 @@ static const ClusterPropertySpec properties[] = {
     N_("File with the definition, for a guest that is not defined in libvirt") },
   { "Hypervisor", "s", "'" VM_DEFAULT_URI "'", 0, 0, NULL, NULL, RESTART, N_("libvirt URI of the local hypervisor") },
   { "CompareDisks", "b", "true", 0, 0, NULL, NULL, 0,
-    N_("Start or migrate the guest only where its writable disks are recognized as the same disks") },
+    N_("Keep the guest off nodes where a writable disk is another disk, and report disks that cannot be compared") },
   { "ForceStop", "b", "false", 0, 0, NULL, NULL, 0, N_("Power the guest off instead of shutting it down") },
   { "ShutdownTimeoutMs", "u", "120000", 0, 0, NULL, "ms", 0,
     N_("Time that the guest gets to shut down before it is powered off") },

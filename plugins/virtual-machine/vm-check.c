@@ -181,7 +181,7 @@ check_places (VmCheck *self)
 
   g_variant_lookup (self->input, "CompareDisks", "b", &is_compared);
   if (self->is_migration && is_compared)
-    difference = vm_places_find_difference (self->input, self->disks, "");
+    difference = vm_places_find_difference (self->input, self->disks);
   if (difference != NULL)
     vm_finding_add (self, VM_OBSTACLE, "%s", difference);
 }

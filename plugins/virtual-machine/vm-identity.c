@@ -23,8 +23,9 @@
 
 static void add_device (GPtrArray *keys, const char *directory, const char *node);
 
-static const char *
-get_root (void)
+/* Returns the directory that has /sys, /proc and /etc. Tests simulate them. */
+const char *
+vm_identity_get_root (void)
 {
 #if CLUSTER_TEST_BUILD
   if (g_getenv ("CLUSTER_GUEST_ROOT") != NULL)
@@ -67,7 +68,7 @@ finish (GPtrArray *keys)
 static void
 add_local (GPtrArray *keys, const char *what)
 {
-  g_autofree char *boot = vm_identity_is_in_container () ? NULL : read_value (get_root (), BOOT_ID);
+  g_autofree char *boot = vm_identity_is_in_container () ? NULL : read_value (vm_identity_get_root (), BOOT_ID);
 
   add_key (keys, LOCAL "%s:%s", boot != NULL ? boot : "container", what);
 }
@@ -84,7 +85,8 @@ static void
 add_remote_file (GPtrArray *keys, char **mount, char **source, const char *path, guint64 inode)
 {
   g_autofree char *root = g_strcompress (mount[3]), *point = g_strcompress (mount[4]);
-  g_autofree char *from = g_strcompress (source[1]), *volumes = read_value (get_root (), "proc/fs/nfsfs/volumes");
+  g_autofree char *from = g_strcompress (source[1]),
+                  *volumes = read_value (vm_identity_get_root (), "proc/fs/nfsfs/volumes");
   const char *export = strchr (g_str_has_prefix (from, "//") ? from + 2 : from, '/');
   const char *tail = strrchr (from, ':') != NULL ? strrchr (from, ':') + 1 : from;
   g_autofree char *joined = g_build_filename ("/", export != NULL ? export : tail, root, path + strlen (point), NULL);
@@ -105,7 +107,7 @@ add_remote_file (GPtrArray *keys, char **mount, char **source, const char *path,
 static void
 add_if_remote (GPtrArray *keys, const char *device, const char *path, guint64 inode)
 {
-  g_autofree char *table = read_value (get_root (), "proc/self/mountinfo");
+  g_autofree char *table = read_value (vm_identity_get_root (), "proc/self/mountinfo");
   g_auto(GStrv) lines = g_strsplit (table != NULL ? table : "", "\n", -1);
 
   for (guint i = 0; lines[i] != NULL; i++)
@@ -130,7 +132,7 @@ build_device_directory (guint major_number, guint minor_number)
 {
   g_autofree char *number = g_strdup_printf ("%u:%u", major_number, minor_number);
 
-  return g_build_filename (get_root (), "sys/dev/block", number, NULL);
+  return g_build_filename (vm_identity_get_root (), "sys/dev/block", number, NULL);
 }
 
 /* @path has no symbolic links. */
@@ -180,7 +182,7 @@ add_iscsi_lun (GPtrArray *keys, const char *directory)
 
   if (g_strv_length (parts) < 3)
     return;
-  session = g_build_filename (get_root (), "sys/class/iscsi_session", parts[1], NULL);
+  session = g_build_filename (vm_identity_get_root (), "sys/class/iscsi_session", parts[1], NULL);
   target = read_value (session, "targetname");
   if (target != NULL)
     add_key (keys, "iscsi:%s/%s", target, parts[2]);
@@ -299,7 +301,7 @@ add_pool (GPtrArray *keys, const char *directory, const struct stat *info)
   struct statfs system;
   struct stat root;
 
-  if (stat (get_root (), &root) == 0 && root.st_dev != info->st_dev && statfs (directory, &system) == 0
+  if (stat (vm_identity_get_root (), &root) == 0 && root.st_dev != info->st_dev && statfs (directory, &system) == 0
       && ((guint32) system.f_type == BTRFS_SUPER_MAGIC || system.f_type == ZFS_SUPER_MAGIC))
     add_key (keys, "pool:%x:%x|inode:%" G_GUINT64_FORMAT, (guint) system.f_fsid.__val[0],
              (guint) system.f_fsid.__val[1], (guint64) info->st_ino);
@@ -448,7 +450,7 @@ vm_identity_is_local (const char *key)
 gboolean
 vm_identity_is_in_container (void)
 {
-  g_autofree char *path = g_build_filename (get_root (), BOOT_ID, NULL);
+  g_autofree char *path = g_build_filename (vm_identity_get_root (), BOOT_ID, NULL);
   g_autofree char *directory = g_path_get_dirname (path);
   struct stat file, parent;
 

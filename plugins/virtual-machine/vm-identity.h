@@ -13,6 +13,7 @@ G_BEGIN_DECLS
  * different releases compare keys, so their form must not change.
  */
 
+const char *vm_identity_get_root (void);
 char **vm_identity_of_path (const char *path);
 char **vm_identity_of_place (const char *path);
 char **vm_identity_of_network_disk (const char *protocol, const char *host, const char *port, const char *name);

@@ -5,7 +5,7 @@
 
 #include "cluster-error.h"
 #include "vm-disks.h"
-#include "vm-identity.h"
+#include "vm-likeness.h"
 #include "vm-places.h"
 #include "vm-xml.h"
 
@@ -55,7 +55,7 @@ save_devices (VmRecord *record, const char *devices, virConnect *connection, gbo
       if (!g_hash_table_add (seen, disk->name))
         continue;
       if (is_compared (disk) && (known == NULL || replaces))
-        keys = vm_identity_of_place (disk->path);
+        keys = vm_likeness_describe (disk->path);
       if (keys != NULL && keys[0] != NULL)
         g_variant_builder_add (&places, "{s(s^as)}", disk->name,
                                cluster_resource_get_node_name (record->guest->resource), keys);
@@ -94,62 +94,112 @@ vm_places_follow (VmRecord *record, virDomain *domain, gboolean is_active)
     vm_record_set_text (record, "places-node", node);
 }
 
-static gboolean
-is_at (const VmDisk *disk, const char *const *saved)
+typedef struct
 {
-  g_auto(GStrv) keys = vm_identity_of_place (disk->path);
+  VmLikeness likeness;
+  char *text; /* NULL for the same disks */
+} Verdict;
 
-  for (guint i = 0; keys != NULL && keys[i] != NULL; i++)
-    if (g_strv_contains (saved, keys[i]))
-      return TRUE;
-  return keys == NULL; /* a missing disk is reported elsewhere */
-}
-
-/* Describes the first of @disks (nullable) that is not what a node other than @here has saved under its name in @state.
- * Returns NULL if there is none. */
-char *
-vm_places_find_difference (GVariant *state, const GPtrArray *disks, const char *here)
+/* A missing disk is reported elsewhere. */
+static VmLikeness
+compare_disk (const GPtrArray *disks, const char *name, const char *const *saved, gboolean is_migration)
 {
-  g_autoptr(GVariant) places = g_variant_lookup_value (state, "places", G_VARIANT_TYPE (PLACES_TYPE));
-
-  for (guint i = 0; places != NULL && disks != NULL && i < disks->len; i++)
+  for (guint i = 0; i < disks->len; i++)
     {
       const VmDisk *disk = disks->pdata[i];
-      g_autofree const char **keys = NULL;
-      const char *node;
+      g_auto(GStrv) keys =
+                is_compared (disk) && g_str_equal (disk->name, name) ? vm_likeness_describe (disk->path) : NULL;
 
-      if (is_compared (disk) && g_variant_lookup (places, disk->name, "(&s^a&s)", &node, &keys)
-          && !g_str_equal (node, here) && !is_at (disk, keys))
-        return g_strdup_printf (_("“%s” on this node is not the disk that the guest has on node “%s”"), disk->name,
-                                   node);
+      if (keys != NULL)
+        return vm_likeness_compare (saved, (const char *const *) keys, is_migration);
     }
-  return NULL;
+  return VM_LIKENESS_SAME;
 }
 
-/* Fails if there is such a difference on this node. */
-gboolean
-vm_places_check (ClusterResource *resource, GVariant *state, const GPtrArray *disks, GError **error)
+/* Returns the worst result for the disks that a node other than @here has saved in @state. @disks is NULL if this node
+ * may get its storage only together with the group. */
+static Verdict
+compare (GVariant *state, const GPtrArray *disks, const char *here, gboolean is_migration)
+{
+  g_autoptr(GVariant) places = g_variant_lookup_value (state, "places", G_VARIANT_TYPE (PLACES_TYPE));
+  Verdict worst = { VM_LIKENESS_SAME };
+
+  for (gsize i = 0; places != NULL && i < g_variant_n_children (places); i++)
+    {
+      g_autofree const char **keys = NULL;
+      const char *name, *node;
+      VmLikeness likeness;
+
+      g_variant_get_child (places, i, "{&s(&s^a&s)}", &name, &node, &keys);
+      if (g_str_equal (node, here))
+        continue;
+      likeness = disks != NULL ? compare_disk (disks, name, keys, is_migration) : vm_likeness_predict (keys);
+      if (likeness <= worst.likeness)
+        continue;
+      g_free (worst.text);
+      worst.likeness = likeness;
+      worst.text = g_strdup_printf (
+        likeness == VM_LIKENESS_DIFFERENT
+        ? _("“%s” on this node is not the disk that the guest has on node “%s”")
+        : _("no ID shows whether “%s” on this node is the disk that the guest has on node “%s”"), name, node);
+    }
+  return worst;
+}
+
+/* Like compare(), and the text includes the remedy. */
+static Verdict
+judge (ClusterResource *resource, GVariant *state, const GPtrArray *disks, gboolean is_migration)
 {
   const char *here = cluster_resource_get_node_name (resource);
-  g_autofree char *name = g_shell_quote (cluster_resource_get_name (resource)), *difference = NULL;
+  g_autofree char *name = g_shell_quote (cluster_resource_get_name (resource)), *cause = NULL;
+  Verdict verdict = { VM_LIKENESS_SAME };
 
   if (cluster_resource_get_boolean (resource, "CompareDisks"))
-    difference = vm_places_find_difference (state, disks, here);
-  if (difference != NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                 _("%s; use shared storage. If it is the same disk, set CompareDisks=no. To continue from this "
-        "copy, run: cluster resource control %s use-disks --node=%s"),
-                    difference, name, here);
-  return difference == NULL;
+    verdict = compare (state, disks, here, is_migration);
+  cause = g_steal_pointer (&verdict.text);
+  if (verdict.likeness == VM_LIKENESS_DIFFERENT)
+    verdict.text = g_strdup_printf (_("%s; use shared storage. If it is the same disk, set CompareDisks=no. To continue from this copy, run: cluster resource control %s use-disks --node=%s"),
+      cause, name, here);
+  else if (verdict.likeness == VM_LIKENESS_UNKNOWN)
+    verdict.text = g_strdup_printf (_("%s, and a failover would use it. If it is another disk, rename it. If it is shared or replicated, run: cluster resource set %s CompareDisks=no"),
+      cause, name);
+  return verdict;
 }
 
-/* The same for the disks of @xml (nullable), before a start or an incoming migration. */
+/* For the plan of a migration to this node. Returns: (nullable): which of @disks is not the one saved in @state */
+char *
+vm_places_find_difference (GVariant *state, const GPtrArray *disks)
+{
+  Verdict verdict = compare (state, disks, "", TRUE);
+  g_autofree char *text = verdict.text;
+
+  return verdict.likeness == VM_LIKENESS_DIFFERENT ? g_steal_pointer (&text) : NULL;
+}
+
+/* Reports a disk that differs on this node, or cannot be compared. @disks is NULL if they were not examined. */
+void
+vm_places_review (ClusterResource *resource, GVariant *state, const GPtrArray *disks, ClusterReview *review)
+{
+  Verdict verdict = judge (resource, state, disks, FALSE);
+  g_autofree char *text = verdict.text;
+
+  if (verdict.likeness == VM_LIKENESS_DIFFERENT)
+    cluster_review_add_obstacle (review, "%s", text);
+  else if (verdict.likeness == VM_LIKENESS_UNKNOWN)
+    cluster_review_add_warning (review, "%s", text);
+}
+
+/* Before a start or an incoming migration. Fails only on evidence that a disk of @xml (nullable) is another disk. */
 gboolean
-vm_places_admit (VmRecord *record, const char *xml, virConnect *connection, GError **error)
+vm_places_admit (VmRecord *record, const char *xml, virConnect *connection, gboolean is_migration, GError **error)
 {
   g_autoptr(GPtrArray) disks = vm_disks_list (xml, connection);
+  Verdict verdict = judge (record->guest->resource, record->saved, disks, is_migration);
+  g_autofree char *text = verdict.text;
 
-  return vm_places_check (record->guest->resource, record->saved, disks, error);
+  if (verdict.likeness == VM_LIKENESS_DIFFERENT)
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, text);
+  return verdict.likeness != VM_LIKENESS_DIFFERENT;
 }
 
 /* The verb "use-disks". The disks that the guest had before are refused from now on. */

@@ -241,8 +241,8 @@ vm_review (ClusterResource *resource, ClusterReview *review)
     }
   cluster_review_add_problems (review, vm_check_node (&check, "check"), CLUSTER_REVIEW_WARNING);
   add_disks (review, check.disks);
-  if (!cluster_review_is_running (review) && !vm_places_check (resource, state, check.disks, &error))
-    cluster_review_add_obstacle (review, "%s", error->message);
+  if (!cluster_review_is_running (review))
+    vm_places_review (resource, state, check.disks, review);
   if (check.definition != NULL)
     review_among_nodes (resource, &check, is_owner);
 }

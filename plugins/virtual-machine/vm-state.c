@@ -311,7 +311,7 @@ restore (VmRecord *record, Pass *pass, GError **error)
     return vm_record_commit (record, error) && vm_conflict_check (record, NULL, error);
   is_own = record->generation == 0 && (copy->standing == VM_COPY_CURRENT || copy->saved == NULL);
   record->is_managed = TRUE;
-  if (!define_for_start (copy, error) || !vm_places_admit (record, copy->local->xml, copy->connection, error))
+  if (!define_for_start (copy, error) || !vm_places_admit (record, copy->local->xml, copy->connection, FALSE, error))
     return FALSE;
   vm_places_save (record, copy->domain);
   if (!vm_copy_take (copy, VM_FILES_RESTORE | (is_own ? VM_FILES_TRUST : 0), error) || !commit (copy, error)
@@ -328,7 +328,7 @@ prepare_arrival (VmRecord *record, Pass *pass, GError **error)
 {
   g_autoptr(VmCopy) copy = vm_copy_new (record, error);
 
-  if (copy == NULL || !vm_places_admit (record, vm_record_get_text (record, "devices"), copy->connection, error))
+  if (copy == NULL || !vm_places_admit (record, vm_record_get_text (record, "devices"), copy->connection, TRUE, error))
     return FALSE;
   if (vm_conflict_note (copy))
     return vm_record_commit (record, error)

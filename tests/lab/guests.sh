@@ -59,6 +59,20 @@ run_guest ()
   adopt_guest n1 "$1"
 }
 
+# Each node reaches the guest's image through a FUSE daemon. While that is stopped, access blocks as with a silent NAS.
+run_guest_on_fuse ()
+{
+  local node
+
+  for node in n1 n2; do
+    on $node sh -ec "[ -e /dev/fuse ] || mknod /dev/fuse c 10 229; touch /srv/$1.img
+      systemd-run --quiet --unit=storage-$1 qemu-storage-daemon --blockdev host_device,node-name=disk,filename=/srv/$1,cache.direct=on,locking=off \
+        --export fuse,id=disk,node-name=disk,mountpoint=/srv/$1.img,writable=on,allow-other=on"
+    within 60 on $node test -s "/srv/$1.img"
+  done
+  run_guest "$1" "s#type='block'#type='file'#; s#dev='/srv/$1'#file='/srv/$1.img'#"
+}
+
 # says TEXT NODE COMMAND...
 says () { [[ "$(on "${@:2}" 2>&1 || true)" == *"$1"* ]]; }
 

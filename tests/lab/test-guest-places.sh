@@ -45,6 +45,16 @@ on n2 virsh --quiet 'destroy one; start one'
 expect_guest one n2 2
 on n2 virsh --quiet destroy one
 
+step "a shared disk without an ID is a problem, and still moves"
+"$here/make-guest.sh" nameless
+run_guest_on_fuse nameless
+within 60 says "no ID shows" n1 cluster problems
+on n1 cluster move nameless n2 --cold
+expect_guest nameless n2 2
+on n1 cluster resource set nameless-machine CompareDisks=no
+within 60 on n1 sh -c '! cluster problems | grep "no ID shows"'
+on n1 cluster offline nameless
+
 step "a guest on a local image waits for its node"
 image=/var/lib/libvirt/images/other.img
 for node in n1 n2; do on $node install -m 666 /shared/other.img $image; done

@@ -21,22 +21,6 @@ has_failed () { says resource-failed n1 cluster events "$1-machine"; }
 signal_storage () { on "$2" systemctl kill --signal="$1" "storage-$3"; }
 at_end () { for node in n1 n2; do signal_storage CONT $node '*'; done; }
 
-# Each node reaches the guest's image through a FUSE daemon. While that is stopped, access blocks as with a silent NAS.
-run_guest_on_fuse ()
-{
-  local node
-
-  for node in n1 n2; do
-    on $node sh -ec "[ -e /dev/fuse ] || mknod /dev/fuse c 10 229; touch /srv/$1.img
-      systemd-run --quiet --unit=storage-$1 qemu-storage-daemon --blockdev host_device,node-name=disk,filename=/srv/$1,cache.direct=on,locking=off \
-        --export fuse,id=disk,node-name=disk,mountpoint=/srv/$1.img,writable=on,allow-other=on"
-    within 60 on $node test -s "/srv/$1.img"
-  done
-  run_guest "$1" "s#type='block'#type='file'#; s#dev='/srv/$1'#file='/srv/$1.img'#"
-  # Nothing shows that the two daemons export the same disk.
-  on n1 cluster resource set "$1-machine" CompareDisks=no
-}
-
 shut_down () { on n1 virsh shutdown web; within 60 is_listed "cluster resource control web-machine start"; }
 
 step "two nodes with four guests"

@@ -105,6 +105,7 @@ if libvirt_dep.found() and get_option('test-build')
   test('plugins-guest-definition', executable('test-guest-definition', 'test-guest-definition.c', include_directories: root_inc,
     dependencies: [module_host_dep, libvirt_dep]), suite: 'plugins', env: test_env, depends: modules, timeout: 120)
   test('guest-identity', executable('test-guest-identity', 'test-guest-identity.c', files('../../plugins/virtual-machine/vm-identity.c'),
+    files('../../plugins/virtual-machine/vm-likeness.c'),
     include_directories: [root_inc, include_directories('../../plugins/virtual-machine')], dependencies: [gio_dep, check_dep]),
     suite: 'plugins', env: test_env, timeout: 120)
   guest_inc = [root_inc, include_directories('../../plugins/virtual-machine')]

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "vm-identity.h"
+#include "vm-likeness.h"
 
 /*
  * Whether two nodes take one file for the same disk. Each node is a directory with a simulated /sys and /proc, which
@@ -22,6 +23,8 @@
   "part () { put $1/p$2/dev $1p$2; put $1/p$2/partition $2; }; "                                                       \
   "top () { ln -s ../../devices/$1 ../dev/block/$number; }; "                                                          \
   "mounted () { echo \"1 1 $number / $directory$3 rw - $1 $2 rw\" >../../proc/self/mountinfo; }; "                     \
+  "as_root () { echo \"1 1 $number / / rw - $1 root rw\" >>../../proc/self/mountinfo; }; "                             \
+  "fstab () { put ../../etc/fstab \"$2LABEL=a $directory auto $1 0 0\"; }; "                                           \
   "volume () { echo \"v4 $1  801 $number $2 no\" >../../proc/fs/nfsfs/volumes; }; "
 
 static const struct
@@ -134,6 +137,53 @@ START_TEST (a_grown_drbd_device_keeps_its_place)
 }
 END_TEST
 
+/* clang-format off */
+static const struct
+{
+  const char *first, *second; /* NULL for the same layout */
+  VmLikeness predicted, at_start, at_migration;
+} pairs[] = {
+#define SAME VM_LIKENESS_SAME
+#define UNKNOWN VM_LIKENESS_UNKNOWN
+#define OTHER VM_LIKENESS_DIFFERENT
+  { "disk a naa.61; top a", NULL, SAME, SAME, SAME },
+  { "disk a naa.61; top a", "disk a naa.62; top a", SAME, OTHER, OTHER },
+  { "disk a naa.61; top a", "disk a ''; top a", SAME, UNKNOWN, UNKNOWN },
+  { "disk a ''; top a", NULL, UNKNOWN, UNKNOWN, UNKNOWN },
+  { "disk zd16 ''; top zd16", NULL, UNKNOWN, UNKNOWN, OTHER },
+  { "disk a ''; map v LVM-x a; top v", "disk a ''; map v LVM-y a; top v", SAME, OTHER, OTHER },
+  { "disk a ''; map v LVM-x a; top v; as_root ext4", NULL, OTHER, OTHER, OTHER }, /* cloned nodes */
+  { "mounted xfs a ''; fstab defaults", NULL, OTHER, OTHER, OTHER },
+  { "mounted xfs a ''; fstab defaults '#'", NULL, UNKNOWN, UNKNOWN, UNKNOWN },
+  { "mounted xfs a ''; fstab rw,noauto", NULL, UNKNOWN, UNKNOWN, UNKNOWN },
+  { "mounted ocfs2 a ''; fstab defaults", NULL, UNKNOWN, UNKNOWN, UNKNOWN },
+  { "mounted nfs4 filer:/a ''; as_root ext4; fstab defaults", NULL, SAME, SAME, SAME },
+  { "mounted nfs4 filer:/a ''", "as_root ext4", SAME, OTHER, OTHER }, /* the export is not mounted */
+  { "mounted virtiofs one ''", "mounted virtiofs two ''", SAME, UNKNOWN, UNKNOWN },
+  { "disk a naa.61; map drbd1 '' a; put drbd1/size 9; top drbd1",
+    "disk a naa.62; map drbd2 '' a; put drbd2/size 9; top drbd2", SAME, UNKNOWN, UNKNOWN },
+};
+/* clang-format on */
+
+static char **
+describe_on (const char *node, const char *layout)
+{
+  g_strfreev (identify_on (node, layout));
+  return vm_likeness_describe ("link/disk");
+}
+
+START_TEST (disks_differ_only_on_evidence)
+{
+  g_auto(GStrv) one = describe_on ("n1", pairs[_i].first);
+  g_auto(GStrv) two = describe_on ("n2", pairs[_i].second != NULL ? pairs[_i].second : pairs[_i].first);
+  const char *const *first = (const char *const *) one, *const *second = (const char *const *) two;
+
+  ck_assert_int_eq (vm_likeness_predict (first), pairs[_i].predicted);
+  ck_assert_int_eq (vm_likeness_compare (first, second, FALSE), pairs[_i].at_start);
+  ck_assert_int_eq (vm_likeness_compare (second, first, TRUE), pairs[_i].at_migration);
+}
+END_TEST
+
 START_TEST (a_lun_contains_its_volumes_and_files)
 {
   const char *layout = "disk session3/target1:0:0/1:0:0:7/block/a naa.61; "
@@ -180,6 +230,7 @@ main (void)
   tcase_add_loop_test (tests, storage_is_recognized_on_another_node, 0, G_N_ELEMENTS (layouts));
   tcase_add_loop_test (tests, a_restored_file_keeps_its_place, 0, G_N_ELEMENTS (layouts));
   tcase_add_test (tests, a_grown_drbd_device_keeps_its_place);
+  tcase_add_loop_test (tests, disks_differ_only_on_evidence, 0, G_N_ELEMENTS (pairs));
   tcase_add_test (tests, a_lun_contains_its_volumes_and_files);
   tcase_add_test (tests, links_lead_to_the_same_file);
   tcase_add_test (tests, network_disks_have_several_spellings);

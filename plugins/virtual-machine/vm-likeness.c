@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+
+#include "vm-identity.h"
+#include "vm-likeness.h"
+
+/* A mark says what kind of storage a disk is. Marks are saved among its keys, so their form must not change. */
+#define MARK "is:"
+#define MARK_OWN "is:own" /* on a file system that belongs to one node */
+#define MARK_LOOP "is:loop"
+#define MARK_ZVOL "is:zvol"
+
+/* Two disks that have IDs of the same kind, and share none, are different. */
+static const char *const id_kinds[] = { "wwid:", "iscsi:", "rbd:", "LVM-", "pool:", "nfs:", MARK_LOOP };
+
+static gboolean
+has_kind (const char *const *keys, const char *prefix)
+{
+  for (guint i = 0; keys[i] != NULL; i++)
+    if (g_str_has_prefix (keys[i], prefix))
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns the groups of each match of @pattern in the file @name, as a GStrv. Group 2 is a mount point. */
+static GPtrArray *
+read_table (const char *name, const char *pattern)
+{
+  g_autofree char *path = g_build_filename (vm_identity_get_root (), name, NULL), *text = NULL;
+  g_autoptr(GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE | G_REGEX_RAW, 0, NULL);
+  GPtrArray *rows = g_ptr_array_new_with_free_func ((GDestroyNotify) g_strfreev);
+  g_autoptr(GMatchInfo) match = NULL;
+
+  g_regex_match (regex, g_file_get_contents (path, &text, NULL, NULL) ? text : "", 0, &match);
+  for (; g_match_info_matches (match); g_match_info_next (match, NULL))
+    {
+      char **row = g_match_info_fetch_all (match);
+      g_autofree char *escaped = row[2], *point = g_strcompress (escaped);
+
+      row[2] = g_strconcat (point, g_str_has_suffix (point, "/") ? "" : "/", NULL);
+      g_ptr_array_add (rows, row);
+    }
+  return rows;
+}
+
+static gboolean
+is_needed_at_boot (const char *point)
+{
+  g_autoptr(GPtrArray) entries = read_table ("etc/fstab", "^\\h*([^#\\s]\\S*)\\h+(/\\S*)\\h+\\S+\\h+(\\S+)");
+
+  for (guint i = 0; i < entries->len; i++)
+    {
+      char **entry = entries->pdata[i];
+
+      if (g_str_equal (entry[2], point) && !g_regex_match_simple ("noauto|nofail|automount", entry[3], G_REGEX_RAW, 0))
+        return TRUE;
+    }
+  return g_str_equal (point, "/");
+}
+
+/* A file system that only one machine can mount, and without which this one does not boot, cannot fail over. */
+static gboolean
+is_on_own_file_system (const char *file)
+{
+  g_autoptr(GPtrArray) mounts = read_table ("proc/self/mountinfo", "^\\d+ \\d+ (\\S+) \\S+ (\\S+) .*? - (\\S+)");
+  g_autofree char *real = realpath (file, NULL), *path = g_strconcat (real != NULL ? real : file, "/", NULL);
+  char **top = NULL;
+
+  for (guint i = 0; i < mounts->len; i++)
+    {
+      char **mount = mounts->pdata[i];
+
+      if (g_str_has_prefix (path, mount[2]) && (top == NULL || strlen (mount[2]) >= strlen (top[2])))
+        top = mount;
+    }
+  if (top == NULL || !g_regex_match_simple ("^(ext[234]|xfs|btrfs|zfs|f2fs|overlay|tmpfs)$", top[3], G_REGEX_RAW, 0))
+    return FALSE;
+  for (guint i = 0; i < mounts->len; i++)
+    {
+      char **mount = mounts->pdata[i];
+
+      if (g_str_equal (mount[1], top[1]) && is_needed_at_boot (mount[2]))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static void
+mark_device (GStrvBuilder *keys, dev_t device)
+{
+  g_autofree char *link =
+    g_strdup_printf ("%s/sys/dev/block/%u:%u", vm_identity_get_root (), major (device), minor (device));
+  g_autofree char *target = g_file_read_link (link, NULL);
+
+  if (target != NULL && g_regex_match_simple ("/loop\\d+(/|$)", target, G_REGEX_RAW, 0))
+    g_strv_builder_add (keys, MARK_LOOP);
+  if (target != NULL && g_regex_match_simple ("/zd\\d+(/|$)", target, G_REGEX_RAW, 0))
+    g_strv_builder_add (keys, MARK_ZVOL);
+}
+
+/* Returns: (nullable): the keys and marks of @path, if it exists. It may wait for a file server. */
+char **
+vm_likeness_describe (const char *path)
+{
+  g_auto(GStrv) place = vm_identity_of_place (path);
+  g_autoptr(GStrvBuilder) keys = g_strv_builder_new ();
+  struct stat info;
+  gboolean is_own;
+
+  if (place == NULL || stat (path, &info) != 0)
+    return NULL;
+  is_own = S_ISREG (info.st_mode) && is_on_own_file_system (path);
+  /* Nodes that were cloned from one image have the same IDs on their own disks. */
+  for (guint i = 0; place[i] != NULL; i++)
+    if (!is_own || vm_identity_is_local (place[i]))
+      g_strv_builder_add (keys, place[i]);
+  if (is_own)
+    g_strv_builder_add (keys, MARK_OWN);
+  mark_device (keys, S_ISBLK (info.st_mode) ? info.st_rdev : info.st_dev);
+  return g_strv_builder_end (keys);
+}
+
+/* Compares two nodes' descriptions. @is_simultaneous: both nodes have their disk now, as in a live migration. */
+VmLikeness
+vm_likeness_compare (const char *const *first, const char *const *second, gboolean is_simultaneous)
+{
+  for (guint i = 0; first[i] != NULL; i++)
+    if (!g_str_has_prefix (first[i], MARK) && g_strv_contains (second, first[i]))
+      return VM_LIKENESS_SAME;
+  if (has_kind (first, MARK_OWN) || has_kind (second, MARK_OWN))
+    return VM_LIKENESS_DIFFERENT;
+  /* Only one node at a time imports a ZFS pool. */
+  if (is_simultaneous && has_kind (first, MARK_ZVOL) && has_kind (second, MARK_ZVOL))
+    return VM_LIKENESS_DIFFERENT;
+  /* The disks below DRBD always differ, and each node may choose its own minor number. */
+  if (has_kind (first, "drbd:") && has_kind (second, "drbd:"))
+    return VM_LIKENESS_UNKNOWN;
+  for (guint i = 0; i < G_N_ELEMENTS (id_kinds); i++)
+    if (has_kind (first, id_kinds[i]) && has_kind (second, id_kinds[i]))
+      return VM_LIKENESS_DIFFERENT;
+  return VM_LIKENESS_UNKNOWN;
+}
+
+/* Returns the best result that a comparison can have on a node that does not have the disk yet. */
+VmLikeness
+vm_likeness_predict (const char *const *keys)
+{
+  if (has_kind (keys, MARK_OWN))
+    return VM_LIKENESS_DIFFERENT;
+  for (guint i = 0; i < G_N_ELEMENTS (id_kinds); i++)
+    if (has_kind (keys, id_kinds[i]))
+      return VM_LIKENESS_SAME;
+  return has_kind (keys, "drbd:") || has_kind (keys, "remote:") ? VM_LIKENESS_SAME : VM_LIKENESS_UNKNOWN;
+}
