@@ -5,6 +5,9 @@
 
 /* A move that waits for a job must see a pause before the next run. */
 #define REST_US (2 * G_TIME_SPAN_SECOND)
+/* A run that cannot be recorded begins this late. A node that takes over sooner knows that it has not begun. */
+#define HOLD_US G_TIME_SPAN_MINUTE
+#define CLOCK_ERROR_US (5 * G_TIME_SPAN_SECOND)
 
 static void
 set_trouble (ServiceRuns *self, const char *trouble, gint64 time)
@@ -55,6 +58,18 @@ decide_idle (ServiceRuns *self, const ServiceSighting *sighting)
   return self->asked != 0 ? SERVICE_STEP_START : SERVICE_STEP_NONE;
 }
 
+/* Whether the last owner may have begun the run that is due. An interval timer would never elapse again without a run.
+ */
+static gboolean
+is_uncertain (const ServiceRecord *record, const ServiceSighting *sighting)
+{
+  if (record->holder == 0 || record->due == 0 || sighting->is_armed || sighting->is_interval
+      || record->schedule != sighting->schedule)
+    return FALSE;
+  return (record->holder == sighting->node ? sighting->stamped : sighting->now)
+         > record->due + HOLD_US - CLOCK_ERROR_US;
+}
+
 /* Continues with the saved @state, before the timer is started. A timer that is armed already is being adopted. */
 void
 service_runs_begin (ServiceRuns *self, GVariant *state, const ServiceSighting *sighting)
@@ -64,6 +79,7 @@ service_runs_begin (ServiceRuns *self, GVariant *state, const ServiceSighting *s
 
   *self = (ServiceRuns){ .triggered = sighting->triggered };
   g_variant_lookup (state, "schedule", "u", &record->schedule);
+  g_variant_lookup (state, "holder", "u", &record->holder);
   g_variant_lookup (state, "due", "x", &record->due);
   g_variant_lookup (state, "started", "x", &record->started);
   g_variant_lookup (state, "running", "b", &record->is_running);
@@ -74,6 +90,12 @@ service_runs_begin (ServiceRuns *self, GVariant *state, const ServiceSighting *s
       set_trouble (self, SERVICE_RUN_INTERRUPTED, record->started);
       record->is_running = FALSE;
     }
+  if (is_uncertain (record, sighting))
+    {
+      set_trouble (self, SERVICE_RUN_UNCERTAIN, record->due);
+      record->due = 0;
+    }
+  record->holder = sighting->node;
   self->inherited = record->due;
   self->seen = sighting->is_armed && sighting->started > record->started ? 0 : sighting->started;
 }
@@ -118,6 +140,20 @@ service_runs_decide (ServiceRuns *self, const ServiceSighting *sighting)
   return sighting->is_busy || !sighting->is_armed ? SERVICE_STEP_NONE : decide_idle (self, sighting);
 }
 
+/* Whether the run at the gate may begin although the cluster still has the state @stored. That is so if no later owner
+ * would make up for it. A run that is early was started by a person. */
+gboolean
+service_runs_may_go_unrecorded (GVariant *stored, const ServiceSighting *sighting)
+{
+  guint holder = 0;
+  gint64 due = 0;
+
+  g_variant_lookup (stored, "holder", "u", &holder);
+  g_variant_lookup (stored, "due", "x", &due);
+  return due == 0 || sighting->now < due - CLOCK_ERROR_US
+         || (holder == sighting->node && sighting->now >= due + HOLD_US);
+}
+
 /* Returns the record as an `a{sv}`. Later releases read it, so entries are only added. */
 GVariant *
 service_runs_dup_state (const ServiceRuns *self)
@@ -125,6 +161,7 @@ service_runs_dup_state (const ServiceRuns *self)
   const ServiceRecord *record = &self->record;
 
   return g_variant_ref_sink (g_variant_new_parsed (
-    "{'schedule': <%u>, 'due': <%x>, 'started': <%x>, 'running': <%b>, 'trouble': <(%s, %x)>}", record->schedule,
-    record->due, record->started, record->is_running, record->trouble, record->trouble_time));
+    "{'schedule': <%u>, 'due': <%x>, 'started': <%x>, 'running': <%b>, 'trouble': <(%s, %x)>, 'holder': <%u>}",
+    record->schedule, record->due, record->started, record->is_running, record->trouble, record->trouble_time,
+    record->holder));
 }

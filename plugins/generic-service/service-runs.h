@@ -9,14 +9,17 @@
 typedef struct
 {
   gint64 now;
-  guint schedule;     /* a hash of the timer's settings */
-  gint64 due;         /* when the timer elapses next, without a random delay. It is outdated while the job is busy */
-  gint64 lateness_us; /* how late a run may begin; G_MAXINT64 for any time */
-  gint64 triggered;   /* when the timer last elapsed on this node */
-  gint64 started;     /* identifies the job's last run on this node */
-  gint64 attempted;   /* when systemd last checked the job's conditions, or ended it */
-  gboolean is_armed;  /* the timer is active */
-  gboolean is_busy;   /* the job is queued or runs */
+  guint schedule;       /* a hash of the timer's settings */
+  gint64 due;           /* when the timer elapses next, without a random delay. It is outdated while the job is busy */
+  gint64 lateness_us;   /* how late a run may begin; G_MAXINT64 for any time */
+  gint64 triggered;     /* when the timer last elapsed on this node */
+  gint64 started;       /* identifies the job's last run on this node */
+  gint64 attempted;     /* when systemd last checked the job's conditions, or ended it */
+  gint64 stamped;       /* no unrecorded run has begun on this node since then; it outlasts a reboot */
+  guint node;           /* a hash of this node's name, and not 0 */
+  gboolean is_interval; /* the timer counts from a boot or an earlier run */
+  gboolean is_armed;    /* the timer is active */
+  gboolean is_busy;     /* the job is queued or runs */
   gboolean is_at_gate;
   char result[32]; /* of the last run that has ended */
 } ServiceSighting;
@@ -25,6 +28,7 @@ typedef struct
 typedef struct
 {
   guint schedule;
+  guint holder; /* the node that may begin unrecorded runs; 0 after a clean stop */
   gint64 due;
   gint64 started;
   gboolean is_running;
@@ -34,6 +38,7 @@ typedef struct
 
 #define SERVICE_RUN_INTERRUPTED "interrupted"
 #define SERVICE_RUN_MISSED "missed"
+#define SERVICE_RUN_UNCERTAIN "uncertain"
 #define SERVICE_RUN_UNSTARTED "unstarted"
 
 typedef struct
@@ -49,7 +54,7 @@ typedef struct
 typedef enum
 {
   SERVICE_STEP_NONE,
-  SERVICE_STEP_ADMIT, /* let the run at the gate begin, once the record is stored */
+  SERVICE_STEP_ADMIT, /* let the run at the gate begin, once the record is stored or service_runs_may_go_unrecorded() */
   SERVICE_STEP_SKIP,
   SERVICE_STEP_START,
 } ServiceStep;
@@ -60,4 +65,5 @@ typedef enum
 void service_runs_begin (ServiceRuns *self, GVariant *state, const ServiceSighting *sighting);
 void service_runs_note_end (ServiceRuns *self, const ServiceSighting *sighting);
 ServiceStep service_runs_decide (ServiceRuns *self, const ServiceSighting *sighting);
+gboolean service_runs_may_go_unrecorded (GVariant *stored, const ServiceSighting *sighting);
 GVariant *service_runs_dup_state (const ServiceRuns *self);

@@ -19,8 +19,8 @@
 #define IDLE_POLL_MS 20000
 /* The monitor passes figures on at most four times a second. */
 #define ANNOUNCE_US (600 * G_TIME_SPAN_MILLISECOND)
-/* A restart of the cluster service is no problem. */
-#define DELAY_NOTICE_US (30 * G_TIME_SPAN_SECOND)
+/* The usual wait of a run that cannot be recorded is no problem. */
+#define DELAY_NOTICE_US (80 * G_TIME_SPAN_SECOND)
 
 struct ServiceSchedule
 {
@@ -42,6 +42,16 @@ struct ServiceSchedule
   GVariant *stored;
 };
 
+static ServiceMember *
+sight (ServiceSchedule *self, ServiceSighting *sighting, GError **error)
+{
+  ServiceMember *job = service_timer_sight (self->timer, self->job, sighting, error);
+
+  sighting->node = MAX (g_str_hash (cluster_resource_get_node_name (self->resource)), 1);
+  sighting->stamped = service_timer_read_stamp (self->timer);
+  return job;
+}
+
 static char *
 format_time (gint64 time)
 {
@@ -62,6 +72,9 @@ describe_trouble (ServiceSchedule *self)
     return g_strdup_printf (_("The job '%s' of %s was interrupted, and may not have finished"), self->job, time);
   if (g_str_equal (trouble, SERVICE_RUN_MISSED))
     return g_strdup_printf (_("The job '%s' of %s was missed, because its timer was not online"), self->job, time);
+  if (g_str_equal (trouble, SERVICE_RUN_UNCERTAIN))
+    return g_strdup_printf (_("The job '%s' of %s may not have run, because its node was unreachable"), self->job,
+                               time);
   if (g_str_equal (trouble, SERVICE_RUN_UNSTARTED))
     return g_strdup_printf (_("The job '%s' of %s was missed, because systemd could not start it"), self->job, time);
   return g_strdup_printf (_("The job '%s' of %s has failed (%s)"), self->job, time, trouble);
@@ -146,7 +159,7 @@ static guint
 look (ServiceSchedule *self)
 {
   ServiceSighting sighting;
-  g_autoptr(ServiceMember) job = service_timer_sight (self->timer, self->job, &sighting, NULL);
+  g_autoptr(ServiceMember) job = sight (self, &sighting, NULL);
   g_autoptr(GError) error = NULL;
   g_autofree char *delay = NULL;
   ServiceRuns next;
@@ -163,9 +176,11 @@ look (ServiceSchedule *self)
       take_step (self, SERVICE_STEP_NONE, job);
       return GATE_POLL_MS;
     }
-  /* Another node would repeat a run that the cluster does not know of. */
-  if (store (self, &next, &error) || step != SERVICE_STEP_ADMIT)
+  if (store (self, &next, &error) || step != SERVICE_STEP_ADMIT
+      || service_runs_may_go_unrecorded (self->stored, &sighting))
     {
+      if (error != NULL && step == SERVICE_STEP_ADMIT)
+        service_timer_write_stamp (self->timer);
       self->runs = next;
       take_step (self, step, job);
     }
@@ -274,7 +289,7 @@ take_over (ServiceSchedule *self, GError **error)
         return FALSE;
       g_clear_error (error);
     }
-  job = service_timer_sight (self->timer, self->job, &sighting, error);
+  job = sight (self, &sighting, error);
   gate = job != NULL ? service_gate_new (job->name, error) : NULL;
   if (gate == NULL)
     return FALSE;
@@ -330,7 +345,7 @@ service_schedule_finish (ServiceSchedule *self)
   join (self);
   do
     {
-      g_autoptr(ServiceMember) job = service_timer_sight (self->timer, self->job, &sighting, NULL);
+      g_autoptr(ServiceMember) job = sight (self, &sighting, NULL);
 
       if (job == NULL || g_atomic_int_get (&self->is_stopped))
         return;
@@ -342,6 +357,7 @@ service_schedule_finish (ServiceSchedule *self)
     (sighting.is_at_gate || (self->runs.record.is_running && sighting.now - sighting.started < SERVICE_SHORT_RUN_US))
     && g_get_monotonic_time () < deadline
     && cluster_command_pause (GATE_POLL_MS, cluster_resource_get_cancellable (self->resource)));
+  self->runs.record.holder = 0;
   store (self, &self->runs, NULL);
   if (self->runs.record.is_running)
     cluster_resource_log (self->resource, G_LOG_LEVEL_WARNING, _("the job '%s' is being interrupted"), self->job);

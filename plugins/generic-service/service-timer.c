@@ -12,6 +12,13 @@
 
 /* Without Persistent=, a run is made up for after a move or a failover, but not at any time of the day. */
 #define LATENESS_US (10 * G_TIME_SPAN_MINUTE)
+#define STAMPS "/var/lib/systemd/timers"
+
+static char *
+build_stamp_path (const ServiceMember *timer)
+{
+  return g_strconcat (STAMPS "/stamp-", timer->name, NULL);
+}
 
 static gint64
 get_time (GVariant *properties, const char *name)
@@ -61,7 +68,8 @@ take_timer (ServiceSighting *sighting, GVariant *properties)
     sighting->triggered = get_time (properties, "LastTriggerUSec");
   g_variant_lookup (properties, "Persistent", "b", &is_persistent);
   add_entries (sighting, properties, "TimersCalendar", 0);
-  is_persistent |= add_entries (sighting, properties, "TimersMonotonic", boot_time) > 0;
+  sighting->is_interval = add_entries (sighting, properties, "TimersMonotonic", boot_time) > 0;
+  is_persistent |= sighting->is_interval;
   sighting->lateness_us =
     is_persistent ? G_MAXINT64
                   : LATENESS_US + get_time (properties, "RandomizedDelayUSec") + get_time (properties, "AccuracyUSec");
@@ -137,7 +145,27 @@ service_timer_sight (const ServiceMember *timer, const char *job_name, ServiceSi
 void
 service_timer_forget_stamp (const ServiceMember *timer)
 {
-  g_autofree char *path = g_strconcat ("/var/lib/systemd/timers/stamp-", timer->name, NULL);
+  g_autofree char *path = build_stamp_path (timer);
 
   g_unlink (path);
+}
+
+/* Notes on this node's disk that a run begins. systemd reads only the time of the file. */
+void
+service_timer_write_stamp (const ServiceMember *timer)
+{
+  g_autofree char *path = build_stamp_path (timer);
+
+  g_mkdir_with_parents (STAMPS, 0755);
+  g_file_set_contents_full (path, "\n", 1, G_FILE_SET_CONTENTS_CONSISTENT | G_FILE_SET_CONTENTS_DURABLE, 0644, NULL);
+}
+
+/* Returns the time of the stamp in microseconds, or 0. */
+gint64
+service_timer_read_stamp (const ServiceMember *timer)
+{
+  g_autofree char *path = build_stamp_path (timer);
+  GStatBuf info;
+
+  return g_stat (path, &info) == 0 ? info.st_mtime * G_TIME_SPAN_SECOND : 0;
 }

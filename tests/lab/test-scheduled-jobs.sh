@@ -95,14 +95,25 @@ on n1 cluster promote db n3
 within 60 was_skipped n3 vacuum
 has_run_on vacuum n2
 
-step "an isolated node does not begin a run, and the next owner makes up for it"
-timer bills "OnCalendar=$(date --utc --date '40 seconds' +%T) UTC"
-start_on_n1 bills
-within 30 has_figure bills-service next-run
+step "an isolated node runs a job a minute late, and the next owner makes up only for a run that cannot have begun"
+timer wages "OnCalendar=$(date --utc --date '45 seconds' +%T) UTC" Persistent=true
+timer bills "OnCalendar=$(date --utc --date '120 seconds' +%T) UTC"
+for name in wages bills; do
+  start_on_n1 $name
+  within 30 has_figure $name-service next-run
+done
 "$lab" cut n1
+within 150 has_run_on wages n1
 within 90 job_is n1 bills SubState condition
 "$lab" kill n1
 within 60 on n2 cluster node confirm-down n1 --confirm=lab --yes --reason "it is off"
 within 60 has_run_on bills n2
 within 60 has_figure bills-service next-run
 is_not_listed bills
+within 60 is_listed wages "may not have run"
+has_run_on wages n1
+
+step "a job runs while the cluster service is stopped"
+on n2 systemctl stop clusterd
+on n2 timeout 60 systemctl start bills.service
+has_run_on bills "n2 n2"

@@ -20,15 +20,24 @@ decide (void)
 }
 
 static ServiceStep
-move_at (gint64 time)
+take_over_at (gint64 time, guint name, gint64 stamped)
 {
   g_autoptr(GVariant) state = service_runs_dup_state (&runs);
 
-  node = (ServiceSighting){ .now = time, .schedule = node.schedule, .lateness_us = 10 * MINUTE };
+  node = (ServiceSighting){
+    .now = time, .node = name, .stamped = stamped, .schedule = node.schedule, .lateness_us = 10 * MINUTE
+  };
   service_runs_begin (&runs, state, &node);
   node.is_armed = TRUE;
   node.due = (time / DAY + 1) * DAY;
   return decide ();
+}
+
+static ServiceStep
+move_at (gint64 time)
+{
+  runs.record.holder = 0;
+  return take_over_at (time, node.node + 1, 0);
 }
 
 static ServiceStep
@@ -111,10 +120,35 @@ START_TEST (a_run_that_follows_without_a_pause_is_left_to_the_next_owner)
 }
 END_TEST
 
+/* The owner is isolated before a run, and is fenced 0, 20, 40… seconds after it was due. */
+START_TEST (exactly_one_node_runs_a_job_that_cannot_be_recorded)
+{
+  g_autoptr(GVariant) stored = NULL;
+  gboolean has_begun;
+
+  end_with ("success");
+  stored = service_runs_dup_state (&runs);
+  node.now = 2 * DAY + _i * MINUTE / 3;
+  has_begun = service_runs_may_go_unrecorded (stored, &node);
+  ck_assert_int_eq (has_begun, _i >= 3);
+  ck_assert_int_eq (take_over_at (node.now, node.node + 1, 0), has_begun ? SERVICE_STEP_NONE : SERVICE_STEP_START);
+  ck_assert_str_eq (runs.record.trouble, has_begun ? SERVICE_RUN_UNCERTAIN : "");
+  ck_assert (!service_runs_may_go_unrecorded (stored, &node));
+}
+END_TEST
+
+START_TEST (after_a_power_cut_the_owner_knows_whether_it_began_a_run)
+{
+  end_with ("success");
+  ck_assert_int_eq (take_over_at (2 * DAY + 5 * MINUTE, node.node, DAY), SERVICE_STEP_START);
+  ck_assert_int_eq (take_over_at (2 * DAY + 7 * MINUTE, node.node, 2 * DAY + 6 * MINUTE), SERVICE_STEP_NONE);
+}
+END_TEST
+
 START_TEST (a_new_monitor_continues_with_the_state_of_0_5)
 {
   g_autoptr(GVariant) state = g_variant_ref_sink (g_variant_new_parsed (
-    "{'schedule': <@u 0>, 'due': <@x 0>, 'started': <@x 86400000000>, 'running': <true>, 'trouble': <('timeout', @x 7)>}"));
+    "{'schedule': <@u 0>, 'due': <@x 0>, 'started': <@x 86400000000>, 'running': <true>, 'trouble': <('timeout', @x 7)>, 'holder': <@u 1>}"));
 
   service_runs_begin (&runs, state, &node);
   ck_assert (runs.record.is_running);
@@ -135,6 +169,8 @@ main (void)
   tcase_add_test (tests, a_run_that_is_due_between_two_owners_is_made_up_for_once);
   tcase_add_test (tests, trouble_lasts_until_a_run_succeeds);
   tcase_add_test (tests, a_run_that_follows_without_a_pause_is_left_to_the_next_owner);
+  tcase_add_loop_test (tests, exactly_one_node_runs_a_job_that_cannot_be_recorded, 0, 6);
+  tcase_add_test (tests, after_a_power_cut_the_owner_knows_whether_it_began_a_run);
   tcase_add_test (tests, a_new_monitor_continues_with_the_state_of_0_5);
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_ENV);
