@@ -14,6 +14,7 @@
 #include "service-launch.h"
 #include "service-member.h"
 #include "service-probe.h"
+#include "service-properties.h"
 #include "service-reload.h"
 #include "service-review.h"
 #include "service-schedule.h"
@@ -378,21 +379,6 @@ set_unknown (ClusterResource *resource,
     cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("the unit's state is unknown, so it is left running: %s"), problem->message);
 }
 
-static GPtrArray *
-read_own_unit (ClusterResource  *resource,
-               GError          **error)
-{
-  g_autofree char *unit = get_unit (resource, error);
-  ServiceMember *member = unit != NULL ? service_member_read (unit, error) : NULL;
-  GPtrArray *units;
-
-  if (member == NULL)
-    return NULL;
-  units = g_ptr_array_new_with_free_func (service_member_unref);
-  g_ptr_array_add (units, member);
-  return units;
-}
-
 static gboolean
 take_order (Service *service)
 {
@@ -415,7 +401,7 @@ are_units_active (ClusterResource  *resource,
 
   if (units == NULL)
     {
-      units = read_own_unit (resource, error);
+      units = service_properties_read_unit (resource, error);
       return units != NULL && service_probe_check_units (resource, units, error);
     }
   if (service_probe_check_units (resource, units, &problem) || !g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED))
@@ -464,15 +450,6 @@ service_type_control (const char  *type_name,
   return service_choices_run (verb, input, output, error);
 }
 
-static const ClusterPropertySpec properties[] = {
-  { "ServiceName", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | CLUSTER_PROPERTY_RESTART, N_("Name of the systemd unit, such as nginx.service") },
-  { "CheckCommand", "s", "''", 0, 0, NULL, NULL, CLUSTER_PROPERTY_COMMAND, N_("Health check command; exit code 0 means healthy. Startup waits until it succeeds") },
-  { "CheckTimeoutMs", "u", "10000", 1, 3600000, NULL, "ms", 0, N_("Timeout for CheckCommand") },
-  { "StopGraceMs", "u", "3600000", 0, 86400000, NULL, "ms", 0, N_("Time after which a unit that was stopped outside the cluster is started again; if set explicitly, that counts as a failure") },
-  { "JobWaitMs", "u", "600000", 0, 86400000, NULL, "ms", 0, N_("Time that a planned move waits for the running job of a timer") },
-  { NULL },
-};
-
 static const ClusterResourceTable table = {
   .abi = CLUSTER_RESOURCE_ABI,
   .size = sizeof (ClusterResourceTable),
@@ -481,7 +458,7 @@ static const ClusterResourceTable table = {
   .description = N_("A service that is started and stopped through systemd"),
   .version = PACKAGE_VERSION,
   .flags = CLUSTER_RESOURCE_FLAG_CHECK_COMMAND,
-  .properties = properties,
+  .properties = service_properties,
   .open = service_open,
   .close = service_close,
   .online = service_online,

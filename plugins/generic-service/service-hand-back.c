@@ -2,18 +2,15 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <glib/gstdio.h>
 
 #include "cluster-command.h"
 #include "service-bus.h"
+#include "service-family.h"
 #include "service-hand-back.h"
-#include "service-member.h"
 #include "service-order.h"
 #include "service-start.h"
 #include "service-unit.h"
 
-/* Has a file for each adopted unit, with the units whose start at boot was turned off. */
-#define ADOPTED_DIRECTORY CLUSTER_STATE_DIR "-adopted"
 #define SYSTEMCTL_MS 50000
 
 static gboolean
@@ -45,19 +42,27 @@ has_install_section (const char *unit)
   return g_str_equal (state, "disabled") || g_str_equal (state, "indirect") || g_str_has_prefix (state, "enabled");
 }
 
-/* Returns the units of @record, or else @unit, as far as they can be enabled. */
+/* Returns BootUnits, as far as they can be enabled. If that is empty or was meant for another ServiceName, returns the
+ * unit and its active sockets instead. */
 static GStrv
-list_boot_units (const char *record, const char *unit)
+list_boot_units (ClusterResource *resource, GPtrArray *family)
 {
+  g_auto(GStrv) names = cluster_resource_dup_strv (resource, "BootUnits");
   g_autoptr(GStrvBuilder) units = g_strv_builder_new ();
-  g_autofree char *text = NULL;
-  gboolean has_record =
-    g_file_get_contents (record, &text, NULL, NULL) && g_utf8_validate (text, -1, NULL) && *g_strstrip (text) != '\0';
-  g_auto(GStrv) names = g_strsplit (has_record ? text : unit, "\n", -1);
+  gboolean is_known = FALSE;
 
   for (guint i = 0; names[i] != NULL; i++)
+    is_known |= service_family_find (family, names[i]) != NULL;
+  for (guint i = 0; is_known && names[i] != NULL; i++)
     if (has_install_section (names[i]))
       g_strv_builder_add (units, names[i]);
+  for (guint i = 0; !is_known && i < family->len; i++)
+    {
+      const ServiceMember *member = family->pdata[i];
+
+      if ((i == 0 || (member->is_trigger && service_member_is_active (member))) && has_install_section (member->name))
+        g_strv_builder_add (units, member->name);
+    }
   return g_strv_builder_end (units);
 }
 
@@ -75,23 +80,21 @@ ClusterResourceResult
 service_hand_back (ClusterResource *resource, GVariant *input, GVariant **output, GError **error)
 {
   g_autofree char *name = cluster_resource_dup_string (resource, "ServiceName");
-  g_autofree char *unit = service_unit_parse_name (name, error), *record = NULL, *words = NULL;
-  g_autoptr(ServiceMember) member = unit != NULL ? service_member_read (unit, error) : NULL;
+  g_autofree char *unit = service_unit_parse_name (name, error), *words = NULL;
+  g_autoptr(GPtrArray) family = unit != NULL ? service_family_read (resource, unit, error) : NULL;
+  const ServiceMember *member = family != NULL ? family->pdata[0] : NULL;
   gboolean is_at_boot = cluster_hand_back_has (input, "at-boot");
   g_auto(GStrv) units = NULL;
 
   if (member == NULL)
     return CLUSTER_RESOURCE_FAILED;
-  record = g_build_filename (ADOPTED_DIRECTORY, unit, NULL);
-  units =
-    is_init_script (member) ? g_strdupv ((char *[]){ member->name, NULL }) : list_boot_units (record, member->name);
+  units = is_init_script (member) ? g_strdupv ((char *[]){ member->name, NULL }) : list_boot_units (resource, family);
   words = g_strjoinv (" ", units);
   if (!cluster_hand_back_has (input, "plan"))
     {
       if (is_at_boot && units[0] != NULL
           && !(is_init_script (member) ? enable_init_script (resource, units[0], error) : enable (units, error)))
         return CLUSTER_RESOURCE_FAILED;
-      g_unlink (record);
       service_order_forget (member->name);
       service_start_forget (resource);
     }

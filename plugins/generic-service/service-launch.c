@@ -84,6 +84,21 @@ prepare (ClusterResource *resource, GPtrArray *family, const ServiceLimit *limit
     }
 }
 
+/* Adoption has disabled these sockets, so systemd may not have loaded them, and they are not in the family yet. */
+static void
+start_adopted_triggers (ClusterResource *resource, const ServiceMember *root, const ServiceLimit *limit)
+{
+  g_auto(GStrv) names = cluster_resource_dup_strv (resource, "BootUnits");
+
+  for (guint i = 0; names[i] != NULL; i++)
+    {
+      g_autoptr(ServiceMember) unit = service_member_read (names[i], NULL);
+
+      if (unit != NULL && service_member_lists (unit, "Triggers", root->name))
+        g_free (service_job_run ("StartUnit", unit->name, limit, NULL));
+    }
+}
+
 static gboolean
 start (ClusterResource *resource, const char *unit, const ServiceLimit *limit, gboolean *is_started, GError **error)
 {
@@ -104,6 +119,7 @@ start (ClusterResource *resource, const char *unit, const ServiceLimit *limit, g
   if (method == NULL)
     return FALSE;
   prepare (resource, family, limit);
+  start_adopted_triggers (resource, root, limit);
   result = service_job_run (method, unit, limit, error);
   if (result == NULL)
     return FALSE;

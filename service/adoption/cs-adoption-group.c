@@ -149,10 +149,11 @@ add_service (CsAdoption *self, GVariantBuilder *resources, guint unit, Progress 
         if (progress[i] == LISTED)
           add_clause (clauses, cs_adoption_name_service (self, i));
       }
-  g_variant_builder_add_parsed (resources, "(%s, %s, %s, %@a{sv}, {'ServiceName': <%s>})",
+  g_variant_builder_add_parsed (resources, "(%s, %s, %s, %@a{sv}, {'ServiceName': <%s>, 'BootUnits': <%^as>})",
                                 cs_adoption_name_service (self, unit), CS_ADOPTION_UNIT_TYPE,
                                 cs_adoption_keep (self, cluster_expression_format (clauses)),
-                                build_properties (self, unit), cs_adoption_get_unit (self, unit));
+                                build_properties (self, unit), cs_adoption_get_unit (self, unit),
+                                cs_adoption_get_texts (self, self->units[unit], "enabled"));
   progress[unit] = LISTED;
 }
 
