@@ -171,10 +171,19 @@ add_copy (HandBack *self, CsResource *resource)
   return self->error == NULL;
 }
 
+/* Whether @group (nullable) has storage, or depends on such a group through any number of others. */
 static gboolean
-has_storage (const CsGroup *group)
+needs_storage (CsModel *model, CsGroup *group, GHashTable *seen)
 {
-  for (guint i = 0; group != NULL && i < group->resources->len; i++)
+  const GArray *links;
+
+  if (group == NULL || !g_hash_table_add (seen, group))
+    return FALSE;
+  links = cs_group_links_get (model, group);
+  for (guint i = 0; i < links->len; i++)
+    if (needs_storage (model, cs_model_get_group (model, g_array_index (links, CsLink, i).provider), seen))
+      return TRUE;
+  for (guint i = 0; i < group->resources->len; i++)
     {
       const CsResource *resource = group->resources->pdata[i];
 
@@ -190,18 +199,30 @@ static void
 examine_providers (HandBack *self, CsGroup *group)
 {
   const GArray *links = cs_group_links_get (self->model, group);
+  g_autoptr(GHashTable) seen = g_hash_table_new (NULL, NULL);
 
-  self->is_at_boot = !has_storage (group);
+  self->is_at_boot = !needs_storage (self->model, group, seen);
   for (guint i = 0; i < links->len; i++)
     {
       CsGroup *provider = cs_model_get_group (self->model, g_array_index (links, CsLink, i).provider);
 
-      self->is_at_boot &= !has_storage (provider);
       if (provider != NULL)
         g_ptr_array_add (self->warnings,
                          g_strdup_printf (_("Group “%s” stays in the cluster, and may move or stop without “%s”"),
                                              cs_group_get_name (provider), self->name));
     }
+}
+
+/* A cloud's load balancer sends clients only to a node that answers on this port. */
+static gboolean
+check_probe_port (HandBack *self, guint port, const char *kind, const char *name)
+{
+  if (port != 0)
+    g_set_error (
+      &self->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+      _("The probe port %u of “%s” would close, and the load balancer would stop sending clients. Let it probe the server's own port, and run: cluster %s set %s ProbePort=0"),
+        port, name, kind, CS_WORD (name));
+  return port == 0;
 }
 
 static gboolean
@@ -217,10 +238,15 @@ list_copies (HandBack *self)
   g_ptr_array_set_size (self->notes, 0);
   g_ptr_array_set_size (self->warnings, 0);
   examine_providers (self, group);
+  if (!check_probe_port (self, cs_properties_get_uint (&group->properties, CS_GROUP_PROBE_PORT), "group", self->name))
+    return FALSE;
   for (guint i = 0; i < group->resources->len; i++)
     {
       CsResource *resource = group->resources->pdata[i];
 
+      if (!check_probe_port (self, cs_properties_get_uint (&resource->properties, CS_RESOURCE_PROBE_PORT), "resource",
+                             cs_resource_get_name (resource)))
+        return FALSE;
       if (!cs_resource_is_cloned (resource) && !add_copy (self, resource))
         return FALSE;
       for (guint j = 0; j < resource->parts->len; j++)

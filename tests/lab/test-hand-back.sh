@@ -11,11 +11,23 @@ here=$(dirname "$(readlink -f "$0")")
 . "$here/machines.sh"
 open_lab hand-back 2 "$1"
 [ -e /usr/lib/ocf/resource.d/heartbeat/Stateful ] || { echo "needs resource-agents"; exit 77; }
+[[ -x /usr/sbin/smbd && -x /usr/bin/smbclient ]] || { echo "needs samba and smbclient"; exit 77; }
 
 mkdir -p "$tree/opt" "$tree/etc/systemd/system"
 printf '[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n' >"$tree/etc/systemd/system/app@.service"
 printf '#!/bin/sh\necho $$ >/run/talker.pid\nwhile sleep 1; do cat /run/word || true; done\n' >"$tree/opt/talker"
-chmod 755 "$tree/opt/talker"
+cat >"$tree/opt/script" <<'END'
+#!/bin/sh
+case $1 in
+  online) sleep infinity & echo $! >/run/script.pid ;;
+  is-alive) xargs kill -0 </run/script.pid ;;
+  offline | terminate | close) rm -f /run/script.pid ;;
+  *) exit 3 ;;
+esac
+END
+chmod 755 "$tree"/opt/{talker,script}
+printf '[Socket]\nListenStream=7070\n[Install]\nWantedBy=sockets.target\n' >"$tree/etc/systemd/system/door.socket"
+printf '[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n' >"$tree/etc/systemd/system/door.service"
 
 # expect TEXT NODE COMMAND...: whether it succeeds or not
 expect ()
@@ -52,7 +64,9 @@ talker=$(on n2 cat /run/talker.pid)
 expect "10.77.1.80/24 will not survive a reboot" n1 cluster group delete web --keep-running --plan
 on n1 sh -ec 'cluster group create user; cluster group depend user web'
 expect user n1 cluster group delete web --keep-running --yes
-on n1 cluster group delete user
+on n1 sh -ec 'cluster group delete user; cluster group set web ProbePort=59999'
+expect "cluster group set web ProbePort=0" n1 cluster group delete web --keep-running --yes
+on n1 cluster group set web ProbePort=0
 expect "not in maintenance mode" n1 cluster resource control web-unit hand-back
 expect disabled n2 systemctl is-enabled app@web
 
@@ -101,7 +115,13 @@ expect "would hide data" n1 cluster online mail
 expect hello n2 cat /srv/mail/ann
 on n1 sh -ec 'cluster resource set mail-files HideExistingFiles=yes; cluster online mail'
 
-step "a unit that needs a mount is not enabled"
+step "a unit that needs a mount is not enabled, even through other groups"
+on n1 sh -ec 'cluster group create near; cluster group create far; cluster group depend near mail; cluster group depend far near'
+for name in near far; do
+  add $name unit generic-service ServiceName=app@$name
+  on n1 cluster online $name
+done
+for name in far near; do expect "run: systemctl enable app@$name" n1 cluster group delete $name --keep-running --yes; done
 expect "mail /srv/mail tmpfs defaults 0 0" n1 cluster group delete mail --keep-running --yes
 expect disabled n2 systemctl is-enabled app@mail
 
@@ -114,6 +134,28 @@ on n1 cluster online db
 primary=$(owner_of n1 db)
 roles=$(on n1 cat /run/db.state; on n2 cat /run/db.state)
 hand_back db
+
+step "an adopted service takes its socket along, and gets back its own way of starting"
+on n1 sh -ec 'systemctl enable --now door.socket; systemctl start door; cluster adopt door.service --check=none --yes; cluster move door n2'
+on n2 systemctl is-active door.socket
+hand_back door
+on n2 systemctl is-enabled door.socket
+expect disabled n2 systemctl is-enabled door.service
+
+step "a disk, its Samba share and a script are handed back"
+mkfs.ext4 -q "$shared/office.img" 20M
+device=/dev/$("$here/share-disk.sh" office /dev)
+on n2 sh -ec 'mkdir /srv/office; printf "[global]\nmap to guest = bad user\ninclude = /run/cluster-shares/smb.conf\n" >/etc/samba/smb.conf'
+on n1 sh -ec 'cluster group create office; cluster move office n2'
+add office files file-system "Device=$device" FileSystemType=ext4 MountPoint=/srv/office
+add office server generic-service ServiceName=smbd
+add office share file-share ShareName=texts Path=/srv/office 'Options=guest ok=yes'
+add office script generic-script ScriptPath=/opt/script
+on n1 sh -ec 'cluster resource depend office-server office-files; cluster resource depend office-share office-server; cluster online office'
+on n2 sh -c 'echo dear-ann >/srv/office/letter'
+samba_pid=$(process_of_service n2 smbd)
+advice=$(hand_back office 2>&1)
+echo "$advice"
 
 step "everything outlives the cluster's service and its monitors"
 [ -z "$(on n1 cluster group list -g Name)" ] || wrong "a group is left"
@@ -130,3 +172,18 @@ has_address "$primary" 10.77.1.81
 on n2 sh -ec 'mountpoint /srv/mail; systemctl is-active app@mail; echo still-talking >/run/word'
 within 30 on n2 journalctl --identifier=web-talker --grep=still-talking
 on n2 kill -0 "$talker"
+on n2 /opt/script is-alive
+pid=$samba_pid keeps_process n2 smbd
+expect dear-ann n1 smbclient --no-pass //10.77.1.2/texts --command='get letter -'
+
+step "after a reboot, the units run as promised, and the printed advice restores the share"
+sed -n 's|.*/etc/fstab on this node: ||p' <<<"$advice" | on n2 tee --append /etc/fstab
+on n2 sh -ec "cat /run/cluster-shares/*.share >>/etc/samba/smb.conf; $(grep -o 'systemctl enable .*' <<<"$advice")"
+"$lab" stop n2
+"$lab" start n2
+on n1 systemctl start clusterd
+within 90 are_up n1 n2
+for unit in app@web app@db door.socket smbd; do within 60 on n2 systemctl is-active $unit; done
+expect inactive n2 systemctl is-active app@mail
+! has_address n2 10.77.1.80 || wrong "the address has returned"
+expect dear-ann n1 smbclient --no-pass //10.77.1.2/texts --command='get letter -'
