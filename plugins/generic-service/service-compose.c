@@ -5,6 +5,7 @@
 
 #include "service-compose.h"
 #include "service-unit.h"
+#include "service-wrapper.h"
 
 /* Returns: (nullable): the member of @node at @path, whose steps are separated by slashes, if it has @type */
 static JsonNode *
@@ -25,28 +26,19 @@ list_elements (JsonNode *node, const char *path)
   return array != NULL ? json_array_get_elements (json_node_get_array (array)) : NULL;
 }
 
-/* Takes @argv if it is like `docker compose … up` or `podman-compose … up`, also as the only command of `sh -c`. */
+/* Takes the command that @argv runs, if that is like `docker compose … up`. */
 static gboolean
 take_command (ServiceCompose *self, char **argv)
 {
-  g_auto(GStrv) script = NULL;
-  gboolean is_compose = FALSE;
+  guint verb = 0;
 
-  if (g_strv_length (argv) == 3 && g_str_equal (argv[1], "-c") && strpbrk (argv[2], ";&|<>`(\n") == NULL
-      && g_shell_parse_argv (argv[2], NULL, &script, NULL))
-    argv = script + g_str_equal (script[0], "exec");
-  for (guint i = 0; argv[i] != NULL; i++)
-    {
-      is_compose |= g_regex_match_simple ("^compose$|(^|/)(docker|podman)-compose$", argv[i], 0, 0);
-      if (!is_compose || !(g_str_equal (argv[i], "up") || g_str_equal (argv[i], "start")))
-        continue;
-      self->selection = g_strdupv (argv + i + 1);
-      self->command = g_new0 (char *, i + 1);
-      for (guint j = 0; j < i; j++)
-        self->command[j] = g_strdup (argv[j]);
-      return TRUE;
-    }
-  return FALSE;
+  self->command = service_wrapper_find_compose (argv, &self->context.directory, &self->context.environment, &verb);
+  if (self->command == NULL)
+    return FALSE;
+  self->selection = g_strdupv (self->command + verb + 1);
+  for (guint i = verb; self->command[i] != NULL; i++)
+    g_clear_pointer (&self->command[i], g_free);
+  return TRUE;
 }
 
 static gboolean
@@ -62,33 +54,14 @@ find_command (ServiceCompose *self, const ServiceMember *unit)
       g_auto(GStrv) argv = NULL;
 
       g_variant_get_child (command, 1, "^as", &argv);
+      if (!service_wrapper_is_candidate (argv))
+        continue;
+      service_context_init (&self->context, unit);
       if (take_command (self, argv))
         return TRUE;
+      service_context_clear (&self->context);
     }
   return FALSE;
-}
-
-static gboolean
-expand_cb (const GMatchInfo *match, GString *result, gpointer environment)
-{
-  g_autofree char *name = g_match_info_fetch (match, 1);
-  const char *value = g_environ_getenv (environment, name);
-
-  g_string_append (result, value != NULL ? value : "");
-  return FALSE;
-}
-
-static void
-expand_variables (ServiceCompose *self)
-{
-  g_autoptr(GRegex) variable = g_regex_new ("\\$\\{?(\\w+)\\}?", 0, 0, NULL);
-
-  for (guint i = 0; self->command[i] != NULL; i++)
-    {
-      g_autofree char *word = self->command[i];
-
-      self->command[i] = g_regex_replace_eval (variable, word, -1, 0, 0, expand_cb, self->context.environment, NULL);
-    }
 }
 
 /* Returns: (nullable): the value, if @words begin with the option @name or its @letter (nullable) */
@@ -236,8 +209,6 @@ service_compose_read (const ServiceMember *unit)
   self->containers = g_ptr_array_new_with_free_func ((GDestroyNotify) json_node_unref);
   self->pids = g_array_new (FALSE, FALSE, sizeof (int));
   self->ports = g_array_new (FALSE, FALSE, sizeof (guint16));
-  service_context_init (&self->context, unit);
-  expand_variables (self);
   read_options (self);
   self->engine = choose_engine (self);
   if (service_member_is_active (unit))

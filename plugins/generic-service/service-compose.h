@@ -10,7 +10,7 @@ typedef struct
 {
   ServiceContext context;
   const char *engine; /* docker or podman */
-  char **command;     /* the words of ExecStart= before `up` */
+  char **command;     /* the words of the Compose command before `up` */
   char **selection;   /* the words after it, which may name services */
   char *directory;    /* of the project */
   char *project;      /* (nullable): its name, if the command gives one */

@@ -149,8 +149,10 @@ set_up_compose ()
   write /srv/shop/www/index.html shop
   write /srv/shop/docker-compose.yml services: "  web: {$common, command: /busybox httpd -f -p 8080 -h /www, volumes: ['./www:/www']}" \
     "  worker: {$common, command: /busybox sleep 99999}" "  migrate: {$common, command: /busybox true}"
+  write /srv/shop/start '#!/bin/sh -e' 'cd /srv/shop' 'docker-compose up -d'
+  chmod +x /srv/shop/start
   write /etc/systemd/system/shop.service '[Unit]' {Requires,After}=podman.socket '[Service]' Type=oneshot RemainAfterExit=yes \
-    WorkingDirectory=/srv/shop Environment=DOCKER_HOST=unix:///run/podman/podman.sock 'ExecStart=/usr/bin/docker-compose up -d' \
+    WorkingDirectory=/srv/shop Environment=DOCKER_HOST=unix:///run/podman/podman.sock ExecStart=/srv/shop/start \
     'ExecStop=/usr/bin/docker-compose down' '[Install]' WantedBy=multi-user.target
 }
 ask_compose () { [ "$(get "http://$1:8080/")" = shop ]; }

@@ -65,6 +65,15 @@ test('service-runs',
   env: test_env,
 )
 
+test('service-wrapper',
+  executable('test-service-wrapper', 'test-service-wrapper.c', '../../plugins/generic-service/service-wrapper.c',
+    include_directories: [root_inc, include_directories('../../plugins/generic-service')],
+    dependencies: [glib_dep, check_dep],
+  ),
+  suite: 'plugins',
+  env: test_env,
+)
+
 type_env = test_env
 type_env.set('CLUSTER_OCF_COMPAT_DIR', meson.project_build_root() / 'plugins' / 'ocf-agent' / 'ocf-compat')
 foreach name : ['disk-reservation', 'file-system', 'file-system-users', 'generic-application', 'generic-script', 'generic-service', 'ip-address',
