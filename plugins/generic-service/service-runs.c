@@ -140,6 +140,19 @@ service_runs_decide (ServiceRuns *self, const ServiceSighting *sighting)
   return sighting->is_busy || !sighting->is_armed ? SERVICE_STEP_NONE : decide_idle (self, sighting);
 }
 
+/* Decides about the run at the gate while the timer stops. One that is not recorded yet is left to the next owner. */
+ServiceStep
+service_runs_decide_last (ServiceRuns *self, const ServiceSighting *sighting)
+{
+  ServiceRuns otherwise = *self;
+
+  if (self->record.is_running)
+    return SERVICE_STEP_ADMIT;
+  if (service_runs_decide (&otherwise, sighting) != SERVICE_STEP_SKIP)
+    self->record.due = sighting->started;
+  return SERVICE_STEP_SKIP;
+}
+
 /* Whether the run at the gate may begin although the cluster still has the state @stored. That is so if no later owner
  * would make up for it. A run that is early was started by a person. */
 gboolean

@@ -65,5 +65,6 @@ typedef enum
 void service_runs_begin (ServiceRuns *self, GVariant *state, const ServiceSighting *sighting);
 void service_runs_note_end (ServiceRuns *self, const ServiceSighting *sighting);
 ServiceStep service_runs_decide (ServiceRuns *self, const ServiceSighting *sighting);
+ServiceStep service_runs_decide_last (ServiceRuns *self, const ServiceSighting *sighting);
 gboolean service_runs_may_go_unrecorded (GVariant *stored, const ServiceSighting *sighting);
 GVariant *service_runs_dup_state (const ServiceRuns *self);

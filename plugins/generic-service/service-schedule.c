@@ -351,7 +351,7 @@ service_schedule_finish (ServiceSchedule *self)
         return;
       service_runs_note_end (&self->runs, &sighting);
       if (sighting.is_at_gate)
-        take_step (self, self->runs.record.is_running ? SERVICE_STEP_ADMIT : SERVICE_STEP_SKIP, job);
+        take_step (self, service_runs_decide_last (&self->runs, &sighting), job);
     }
   while (
     (sighting.is_at_gate || (self->runs.record.is_running && sighting.now - sighting.started < SERVICE_SHORT_RUN_US))

@@ -145,6 +145,16 @@ START_TEST (after_a_power_cut_the_owner_knows_whether_it_began_a_run)
 }
 END_TEST
 
+START_TEST (a_requested_run_that_a_move_overtakes_is_made_up_for)
+{
+  end_with ("success");
+  node.now = node.started = DAY + MINUTE;
+  node.is_busy = node.is_at_gate = TRUE;
+  ck_assert_int_eq (service_runs_decide_last (&runs, &node), SERVICE_STEP_SKIP);
+  ck_assert_int_eq (move_at (DAY + 2 * MINUTE), SERVICE_STEP_START);
+}
+END_TEST
+
 START_TEST (a_new_monitor_continues_with_the_state_of_0_5)
 {
   g_autoptr(GVariant) state = g_variant_ref_sink (g_variant_new_parsed (
@@ -171,6 +181,7 @@ main (void)
   tcase_add_test (tests, a_run_that_follows_without_a_pause_is_left_to_the_next_owner);
   tcase_add_loop_test (tests, exactly_one_node_runs_a_job_that_cannot_be_recorded, 0, 6);
   tcase_add_test (tests, after_a_power_cut_the_owner_knows_whether_it_began_a_run);
+  tcase_add_test (tests, a_requested_run_that_a_move_overtakes_is_made_up_for);
   tcase_add_test (tests, a_new_monitor_continues_with_the_state_of_0_5);
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_ENV);
