@@ -373,13 +373,28 @@ ask_next (HandBack *self)
     }
 }
 
+/* A deletion would advise removing the dependency, after which an address could move away from its server. */
+static gboolean
+check_dependents (CsModel *model, CsGroup *group, GError **error)
+{
+  const GPtrArray *ids = group != NULL ? cs_group_links_get_dependent_ids (model, group) : NULL;
+  const char *name = ids != NULL && ids->len > 0 ? cs_model_get_name (model, CS_OBJECT_GROUP, ids->pdata[0]) : NULL;
+
+  if (name != NULL)
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_EMPTY,
+                 _("Group “%s” depends on “%s”. Hand it back first: cluster group delete %s --keep-running"), name,
+                    cs_group_get_name (group), CS_WORD (name));
+  return name == NULL;
+}
+
 void
 cs_hand_back_begin (CsModel *model, CsRequest *request, CsForwardHandle carry_out, GObject *service)
 {
   g_autoptr(GError) error = NULL;
   HandBack *self;
 
-  if (!cs_level_require (model, CS_LEVEL_6, _("Deleting a group that keeps running"), &error))
+  if (!cs_level_require (model, CS_LEVEL_6, _("Deleting a group that keeps running"), &error)
+                         || !check_dependents (model, cs_model_get_group (model, request->object_id), &error))
     {
       cs_request_return_error (request, error);
       return;

@@ -63,7 +63,7 @@ on n1 cluster online web
 talker=$(on n2 cat /run/talker.pid)
 expect "10.77.1.80/24 will not survive a reboot" n1 cluster group delete web --keep-running --plan
 on n1 sh -ec 'cluster group create user; cluster group depend user web'
-expect user n1 cluster group delete web --keep-running --yes
+expect "cluster group delete user --keep-running" n1 cluster group delete web --keep-running --yes
 on n1 sh -ec 'cluster group delete user; cluster group set web ProbePort=59999'
 expect "cluster group set web ProbePort=0" n1 cluster group delete web --keep-running --yes
 on n1 cluster group set web ProbePort=0
@@ -149,7 +149,7 @@ on n2 sh -ec 'mkdir /srv/office; printf "[global]\nmap to guest = bad user\nincl
 on n1 sh -ec 'cluster group create office; cluster move office n2'
 add office files file-system "Device=$device" FileSystemType=ext4 MountPoint=/srv/office
 add office server generic-service ServiceName=smbd
-add office share file-share ShareName=texts Path=/srv/office 'Options=guest ok=yes'
+add office share file-share ShareName=texts Path=/srv/office GuestAccess=yes
 add office script generic-script ScriptPath=/opt/script
 on n1 sh -ec 'cluster resource depend office-server office-files; cluster resource depend office-share office-server; cluster online office'
 on n2 sh -c 'echo dear-ann >/srv/office/letter'
@@ -186,4 +186,5 @@ within 90 are_up n1 n2
 for unit in app@web app@db door.socket smbd; do within 60 on n2 systemctl is-active $unit; done
 expect inactive n2 systemctl is-active app@mail
 ! has_address n2 10.77.1.80 || wrong "the address has returned"
+on n2 mount --all # in a container, systemd skips the devices of fstab
 expect dear-ann n1 smbclient --no-pass //10.77.1.2/texts --command='get letter -'
