@@ -299,29 +299,20 @@ START_TEST (a_failed_service_goes_to_the_data_of_an_earlier_run)
 }
 END_TEST
 
-START_TEST (data_waits_for_a_reboot_but_not_for_a_lost_node)
+START_TEST (data_does_not_hold_the_group_of_a_node_that_is_down)
 {
-  for (guint returns = 0; returns < 2; returns++)
+  for (guint is_clean = 0; is_clean < 2; is_clean++)
     {
       begin_with_data ("written");
       team_run (team, MINUTE_MS);
-      cs_engine_shut_down (team->nodes[0].engine, TRUE, &team->now);
+      if (is_clean)
+        cs_engine_shut_down (team->nodes[0].engine, TRUE, &team->now);
       team_flush (&team->nodes[0]);
       team_run (team, MINUTE_MS);
       team_power_off (team, 1);
       team_run (team, MINUTE_MS);
-      ck_assert_runs_on ("web-0", "");
-      assert_explained ("cluster resource accept web-0 data:/srv/web");
-      if (returns)
-        team_power_on (team, 1);
-      else
-        accept_data ();
-      team_run (team, MINUTE_MS);
-      ck_assert_runs_on ("web-0", returns ? "n1" : "n2");
+      ck_assert_runs_on ("web-0", "n2");
     }
-  team_power_off (team, 1);
-  team_run (team, MINUTE_MS);
-  ck_assert_runs_on ("web-0", "n2");
 }
 END_TEST
 
@@ -341,7 +332,7 @@ main (void)
     other_data_bars_at_most_an_empty_node,
     a_failed_service_stays_with_its_data,
     a_failed_service_goes_to_the_data_of_an_earlier_run,
-    data_waits_for_a_reboot_but_not_for_a_lost_node,
+    data_does_not_hold_the_group_of_a_node_that_is_down,
   };
 
   return team_check_run ("engine-fitness", tests, G_N_ELEMENTS (tests));

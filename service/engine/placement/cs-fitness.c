@@ -124,14 +124,12 @@ check_data (Question *q)
   return q->placement->has_findings ? cs_local_data_why_not (q->engine, q->group, q->node, FALSE) : NULL;
 }
 
-/* A clean shutdown is no loss. */
+/* A clean shutdown counts too, because the reviews of a node do not survive its reboot. */
 static gboolean
 is_lost (const CsPlacement *placement, CsNode *node)
 {
   if (placement->missing != NULL && g_hash_table_contains (placement->missing, node->id))
     return TRUE;
-  if (g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP), CS_MEMBERSHIP_DOWN))
-    return g_variant_get_uint64 (cs_properties_get (&node->properties, CS_NODE_LOST_AT)) != 0;
   return !node->is_up || !cs_node_is_admitted (node);
 }
 

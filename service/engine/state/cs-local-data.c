@@ -59,8 +59,7 @@ cs_local_data_get_node (CsEngine *self, CsGroup *group)
                             *id != '\0' ? id : cs_properties_get_string (&group->properties, CS_GROUP_LAST_OWNER));
 }
 
-/* Returns the data that @target lacks and the fix, or NULL. With @may_be_older, any files in its place will do. The
- * last review of a node that has left still counts. */
+/* Returns the data that @target lacks and the fix, or NULL. With @may_be_older, any files in its place will do. */
 char *
 cs_local_data_why_not (CsEngine *self, CsGroup *group, const CsNode *target, gboolean may_be_older)
 {
