@@ -65,6 +65,21 @@ START_TEST (without_failback_they_stay_where_they_are)
 }
 END_TEST
 
+START_TEST (a_node_can_be_evicted_as_soon_as_its_stop_has_ended)
+{
+  team_begin (3);
+  team_online ("web", 1);
+  ck_assert_fine (team_do (team, 3, "group:web", "Offline", NULL, NULL));
+  team_run (team, 2000);
+  ck_assert_fine (team_do (team, 3, "node:n1", "Stop", NULL, NULL));
+  ck_assert_ptr_nonnull (team_job (team));
+  for (guint ms = 0; ms < 2000 && team_job (team)->state != CS_JOB_DONE; ms++)
+    team_run (team, 1);
+  ck_assert_int_eq (team_job (team)->state, CS_JOB_DONE);
+  ck_assert_fine (team_do (team, 3, "node:n1", "Evict", NULL, TEAM_CONFIRM));
+}
+END_TEST
+
 START_TEST (a_stopped_node_is_empty_until_it_is_started)
 {
   team_begin (3);
@@ -327,7 +342,7 @@ main (void)
     what_failed_for_good_comes_online_when_another_node_asks,
     groups_that_share_a_word_are_kept_apart, names_are_given_once, two_nodes_do_not_close_a_circle_together, nodes_are_added_and_evicted,
     evict_warns_and_leaves_no_reference, a_replaced_node_keeps_its_settings, an_offline_group_waits_for_the_successor,
-    of_two_clocks_that_differ_both_are_named,
+    of_two_clocks_that_differ_both_are_named, a_node_can_be_evicted_as_soon_as_its_stop_has_ended,
     what_has_not_left_yet_stays_when_all_is_to_come_back,
   };
 

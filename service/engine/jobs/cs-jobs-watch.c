@@ -10,6 +10,7 @@
 #include "cs-decide.h"
 #include "cs-definitions.h"
 #include "cs-dependencies.h"
+#include "cs-drain.h"
 #include "cs-engine-state.h"
 #include "cs-fencing-intent.h"
 #include "cs-jobs.h"
@@ -142,13 +143,25 @@ fail (CsEngine   *self,
   cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_FAILED, hinted != NULL ? hinted : message);
 }
 
-/* A clone may still lack instances or a primary. */
+/* Returns: (nullable): what a job still waits for when its resources have arrived. A stopped node may own groups, and a
+ * clone may lack instances or a primary. */
+static char *
+why_wait (CsEngine *self, CsJobRun *run, gboolean *is_hopeless)
+{
+  CsNode *node = run->kind == CS_OBJECT_NODE ? cs_model_get_node (self->model, run->target_id) : NULL;
+
+  *is_hopeless = FALSE;
+  if (node != NULL && run->waits == CS_WAITS_DOWN && cs_drain_is_handing_over (self, node))
+    return g_strdup (_("handing over its groups"));
+  return cs_clone_jobs_why_wait (self, run, is_hopeless);
+}
+
 static void
 finish_if_complete (CsEngine *self,
                     CsJobRun *run)
 {
   gboolean is_hopeless;
-  g_autofree char *why = cs_clone_jobs_why_wait (self, run, &is_hopeless);
+  g_autofree char *why = why_wait (self, run, &is_hopeless);
   g_autofree char *restarted = cs_migration_jobs_why_restarted (self, run);
 
   if (restarted != NULL)
@@ -454,6 +467,6 @@ cs_jobs_is_there (CsEngine *self,
   for (guint i = 0; i < scope->len; i++)
     if (!cs_jobs_has_arrived (self, run, scope->pdata[i]) || cs_health_is_failing (&((CsResource *) scope->pdata[i])->check))
       return FALSE;
-  why = cs_clone_jobs_why_wait (self, run, &is_hopeless);
+  why = why_wait (self, run, &is_hopeless);
   return why == NULL;
 }

@@ -192,6 +192,30 @@ cs_drain_look (CsEngine *self)
     end_drain (self, here, drain.n_left);
 }
 
+/* Whether @node is stopped, and has yet to hand over a group. */
+gboolean
+cs_drain_is_handing_over (CsEngine *self, CsNode *node)
+{
+  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
+
+  if (!node->is_up || !cs_node_is_admitted (node) || !cs_properties_get_boolean (&node->properties, CS_NODE_STOPPED))
+    return FALSE;
+  for (guint i = 0; i < groups->len; i++)
+    {
+      CsGroup *group = groups->pdata[i];
+      g_auto(CsPlace) place = { NULL };
+
+      if (g_str_equal (cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO), node->id))
+        return TRUE;
+      if (g_strv_contains (cs_ownership_get_hosts (self, group).ids, node->id)
+          && (cs_ownership_is_moving (group) || cs_migration_is_active (group)
+              || cs_drain_choose (placement, group, &place) == CS_DRAIN_LEAVES))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* The pause of the node has run out. */
 void
 cs_drain_forget (CsEngine      *self,

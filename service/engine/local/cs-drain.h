@@ -20,6 +20,7 @@ typedef enum
 
 void cs_drain_add_outcome (CsEngine *self, CsTransaction *change, CsNode *node, guint n_left);
 void cs_drain_look (CsEngine *self);
+gboolean cs_drain_is_handing_over (CsEngine *self, CsNode *node);
 void cs_drain_forget (CsEngine *self, CsTransaction *change, CsNode *node);
 CsDrainChoice cs_drain_choose (CsPlacement *placement, CsGroup *group, CsPlace *place);
 void cs_drain_forget_failed_migrations (CsEngine *self, CsTransaction *change, CsNode *node);
