@@ -73,6 +73,9 @@ struct _ClusterResource
   char **environment;         /* (nullable): what every program of it finds in its environment, made for the first one; never changes */
 
   int maintained_until_s;     /* (atomic): monotonic end of the last maintenance, G_MAXINT during one, or 0 */
+  /* (nullable): set in `open` if the application's processes do not show a wait for storage. It is called between the
+   * misses of a HealthCheck, may block, and pauses the check with cluster_resource_set_restarting(). */
+  void (*check_storage) (ClusterResource *resource);
 };
 
 ClusterResource *cluster_resource_new            (const ClusterResourceHost *host, gpointer host_data, const char *id, const char *name,

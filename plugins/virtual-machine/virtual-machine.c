@@ -6,6 +6,7 @@
 
 #include "cluster-error.h"
 #include "cluster-hand-back.h"
+#include "cluster-resource-private.h"
 #include "vm-migration.h"
 
 #define RESTART CLUSTER_PROPERTY_RESTART
@@ -48,6 +49,7 @@ static const ClusterPropertySpec properties[] = {
 static gpointer
 vm_open (ClusterResource *resource, GError **error)
 {
+  resource->check_storage = vm_check_storage_now;
   return vm_guest_new (resource);
 }
 

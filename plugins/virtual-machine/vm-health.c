@@ -68,6 +68,7 @@ resume_after_error (VmGuest *self, virDomain *domain, const char *message, gbool
   if (has_expired (self, &self->health.disk_error_since, "DiskErrorTimeoutMs") && may_fail)
     return fail (error, message);
   cluster_resource_set_degraded (self->resource, "outage", message, NULL);
+  cluster_resource_set_restarting (self->resource, TRUE);
   if (now - MAX (self->health.resumed_at, self->health.disk_error_since) >= RESUME_INTERVAL_US
       && !g_atomic_int_get (&self->is_leaving))
     {
@@ -259,4 +260,18 @@ vm_is_alive (ClusterResource *resource, GError **error)
   message = g_strdup_printf (_("The guest's state is unknown: %s"), problem->message);
   cluster_resource_set_degraded (resource, "libvirt", message, NULL);
   return TRUE;
+}
+
+/* The regular checks take half a minute to notice silent storage, and a HealthCheck can fail sooner. */
+void
+vm_check_storage_now (ClusterResource *resource)
+{
+  VmGuest *self = cluster_resource_get_instance (resource);
+  g_autoptr(virDomain) domain = vm_guest_look_up (self, NULL);
+  g_autoptr(GError) error = NULL;
+
+  if (domain != NULL && vm_guest_is_qemu (self))
+    vm_ping_refresh (self->ping, domain);
+  if (!vm_is_alive (resource, &error))
+    cluster_resource_signal_failure (resource, "%s", error->message);
 }

@@ -10,6 +10,8 @@
 #define INTERVAL_US (10 * G_TIME_SPAN_SECOND)
 #define STUCK_US (20 * G_TIME_SPAN_SECOND)
 #define PROGRESS_US (16 * G_TIME_SPAN_SECOND)
+/* For a refresh: how long a ping may take, and how long a disk's requests may be pending */
+#define PATIENCE_US (2 * G_TIME_SPAN_SECOND)
 /* A hung QEMU blocks its ping, and libvirtd serves only five calls of a connection at a time. */
 #define THREADS 2
 #define STATISTICS_MAX 16
@@ -45,6 +47,7 @@ static GMutex lock; /* guards all pings, and the next three */
 static GThreadPool *pool;
 static guint busy_threads;
 static gint64 last_ping_at;
+static GCond answered;
 
 static void
 disk_free (gpointer disk)
@@ -154,18 +157,19 @@ run (gpointer data, gpointer unused)
   g_mutex_lock (&lock);
   busy_threads--;
   self->domain = NULL;
+  g_cond_broadcast (&answered);
   g_mutex_unlock (&lock);
   vm_ping_unref (self);
   virDomainFree (domain);
 }
 
 static void
-send_if_due (VmPing *self, virDomain *domain)
+send_if_due (VmPing *self, virDomain *domain, gint64 interval_us)
 {
   G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
   gint64 now = g_get_monotonic_time ();
 
-  if (self->domain != NULL || now - self->sent_at < INTERVAL_US)
+  if (self->domain != NULL || now - self->sent_at < interval_us)
     return;
   if (pool == NULL)
     pool = g_thread_pool_new (run, NULL, THREADS, FALSE, NULL);
@@ -209,7 +213,7 @@ vm_ping_is_unanswered (VmPing *self, virDomain *domain)
   if (virDomainGetControlInfo (domain, &control, 0) != 0)
     return FALSE;
   if (control.state == VIR_DOMAIN_CONTROL_OK)
-    send_if_due (self, domain);
+    send_if_due (self, domain, INTERVAL_US);
   return control.state == VIR_DOMAIN_CONTROL_OCCUPIED || control.state == VIR_DOMAIN_CONTROL_ERROR;
 }
 
@@ -254,6 +258,42 @@ char *
 vm_ping_dup_hanging_disk (VmPing *self)
 {
   return dup_target (self, hangs);
+}
+
+static gboolean
+has_pending (gpointer alias, gpointer disk, gpointer unused)
+{
+  return ((Disk *) disk)->queues.pending > 0;
+}
+
+/* Pings, waits for the answer, and forgets the progress so far. */
+static void
+ping_now (VmPing *self, virDomain *domain)
+{
+  gint64 deadline = g_get_monotonic_time () + PATIENCE_US;
+
+  send_if_due (self, domain, 0);
+  g_mutex_lock (&lock);
+  while (self->domain != NULL && g_cond_wait_until (&answered, &lock, deadline))
+    continue;
+  self->progressed_at = 0;
+  g_mutex_unlock (&lock);
+}
+
+/* Replaces what earlier pings have found. It takes one ping to count past requests, one to see that others are pending,
+ * and one to see that those hang. Blocks. */
+void
+vm_ping_refresh (VmPing *self, virDomain *domain)
+{
+  g_autofree char *waiting = NULL;
+
+  ping_now (self, domain);
+  ping_now (self, domain);
+  waiting = dup_target (self, has_pending);
+  if (waiting == NULL)
+    return;
+  g_usleep (PATIENCE_US);
+  ping_now (self, domain);
 }
 
 /* Whether the last ping has found newly completed disk requests. */

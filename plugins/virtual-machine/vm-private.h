@@ -113,6 +113,7 @@ VmPing *vm_ping_new (void);
 void vm_ping_unref (VmPing *self);
 void vm_ping_reset (VmPing *self);
 gboolean vm_ping_is_unanswered (VmPing *self, virDomain *domain);
+void vm_ping_refresh (VmPing *self, virDomain *domain);
 void vm_ping_note_error (VmPing *self, const char *alias);
 char *vm_ping_dup_failing_disk (VmPing *self);
 char *vm_ping_dup_hanging_disk (VmPing *self);
@@ -201,6 +202,7 @@ ClusterResourceResult vm_online (ClusterResource *resource, GError **error);
 ClusterResourceResult vm_offline (ClusterResource *resource, GError **error);
 void vm_terminate (ClusterResource *resource);
 ClusterProbeResult vm_probe (ClusterResource *resource, char **finding, GError **error);
+void vm_check_storage_now (ClusterResource *resource);
 gboolean vm_is_alive (ClusterResource *resource, GError **error);
 ClusterResourceResult
 vm_type_control (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error);

@@ -41,9 +41,12 @@ signal_storage KILL n1 broken
 within 60 is_listed "I/O errors from its disk vda"
 on n1 sh -ec 'cluster resource set broken-machine ForceStop=yes; cluster offline broken'
 
-step "one guest's storage falls silent on both nodes"
+step "one guest's storage falls silent on both nodes, and its quick health check misses"
+on n1 cluster resource set everywhere-machine HealthCheck='/usr/bin/test ! -e /run/silent' HealthCheckInterval=1s
+within 60 says passing n1 cluster resource show everywhere-machine --json
 signal_storage STOP n2 everywhere
 signal_storage STOP n1 everywhere
+on n1 touch /run/silent
 within 90 is_listed "A failover would not help"
 
 step "meanwhile, another guest stays off after a shutdown, and only its owner may start it"
@@ -82,6 +85,7 @@ expect_guest web n2 5
 within 60 is_over "lost its uplink"
 
 step "the first guest continues when its storage returns"
+on n1 rm /run/silent
 signal_storage CONT n2 everywhere
 signal_storage CONT n1 everywhere
 expect_guest everywhere n1 1

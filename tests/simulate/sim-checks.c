@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cluster-resource-private.h"
 #include "cs-checker.h"
 #include "cs-observation.h"
 #include "cs-process-sockets.h"
@@ -28,7 +29,7 @@ struct _SimCheck
 {
   GVariant *config;
   CsChecker *checker; /* NULL until the process has started */
-  int pid;
+  ClusterResource resource;
   CsHealthResult told;
   gint64 alarm_us, progress_us;
 };
@@ -151,8 +152,9 @@ __wrap_team_health_start (TeamNode *host, TeamMonitor *monitor)
 
       if (sim_server_get_monitor (server) != monitor)
         continue;
-      self->pid = (int) sim_site_specs[kind].port;
-      self->checker = cs_checker_new (&owner, (CsHosted *) server, &self->pid, cs_health_spec_new (NULL, self->config));
+      self->resource.main_pid = (int) sim_site_specs[kind].port;
+      self->checker =
+        cs_checker_new (&owner, (CsHosted *) server, &self->resource, cs_health_spec_new (NULL, self->config));
       self->checker->is_starting = self->checker->spec->is_trusted;
       server->failed_start_at = 0;
       wake_cb ((CsHosted *) server);
@@ -269,6 +271,12 @@ gdouble
 __wrap_g_random_double_range (gdouble begin, gdouble end)
 {
   return begin + (end - begin) * (double) sim_random_draw (&sim_here->node->sim->random, 1000) / 1000;
+}
+
+gboolean
+cs_storage_watch_ask_module (CsChecker *checker, gint64 now)
+{
+  return FALSE;
 }
 
 /* The file server is slow, and every node reaches it. */

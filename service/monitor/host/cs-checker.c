@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cluster-resource-private.h"
 #include "cs-checker.h"
 #include "cs-storage-watch.h"
 
@@ -40,7 +41,7 @@ get_interval_us (const CsChecker *self)
 static int
 get_pid (const CsChecker *self)
 {
-  return g_atomic_int_get (self->pid);
+  return g_atomic_int_get (&self->resource->main_pid);
 }
 
 static gboolean
@@ -362,13 +363,13 @@ start_call (CsChecker *self)
 
 /* @spec: (transfer full). The first attempt is due at once. */
 CsChecker *
-cs_checker_new (const CsCheckerOwner *owner, CsHosted *hosted, const int *pid, CsHealthSpec *spec)
+cs_checker_new (const CsCheckerOwner *owner, CsHosted *hosted, ClusterResource *resource, CsHealthSpec *spec)
 {
   CsChecker *self = g_new0 (CsChecker, 1);
 
   self->owner = owner;
   self->hosted = hosted;
-  self->pid = pid;
+  self->resource = resource;
   self->spec = spec;
   return self;
 }
@@ -379,6 +380,7 @@ cs_checker_free (CsChecker *self)
   cs_checker_cancel (self);
   cs_health_spec_unref (self->spec);
   cs_storage_watch_end (self);
+  g_clear_pointer (&self->question, g_rc_box_release);
   cs_diagnosis_clear (&self->diagnosis);
   g_free (self->new_check);
   g_free (self->message);
@@ -422,6 +424,8 @@ cs_checker_tick (CsChecker *self, gint64 now)
     return self->request != NULL ? self->poke_due : G_MAXINT64;
   if (now < self->due)
     return self->due;
+  if (cs_storage_watch_ask_module (self, now))
+    return G_MAXINT64;
   self->began = now;
   if (self->spec->url == NULL)
     {

@@ -39,7 +39,7 @@ typedef struct
 {
   const CsCheckerOwner *owner;
   CsHosted *hosted;
-  const int *pid; /* (atomic): of the resource's main process, or 0 */
+  ClusterResource *resource;
   CsHealthSpec *spec;
 
   /* Set by its owner */
@@ -56,7 +56,9 @@ typedef struct
   CsEvidence evidence;
   char *new_check; /* (nullable): the URL at which the server listens instead */
   CsDiagnosis diagnosis;
-  CsStorageWatch *storage; /* (nullable) */
+  CsStorageWatch *storage;  /* (nullable) */
+  CsStorageWatch *question; /* (nullable): the call in which the module checks its storage */
+  gint64 asked_at;          /* when the last one began */
 
   guint streaks;               /* of misses, since the last calm minute */
   gint64 streak_at, missed_at; /* the first and the last miss of the latest one */
@@ -70,7 +72,8 @@ typedef struct
   guint pause_ms;  /* between two attempts while it is starting */
 } CsChecker;
 
-CsChecker *cs_checker_new (const CsCheckerOwner *owner, CsHosted *hosted, const int *pid, CsHealthSpec *spec);
+CsChecker *
+cs_checker_new (const CsCheckerOwner *owner, CsHosted *hosted, ClusterResource *resource, CsHealthSpec *spec);
 void cs_checker_free (CsChecker *self);
 void cs_checker_cancel (CsChecker *self);
 void cs_checker_reset (CsChecker *self);

@@ -379,7 +379,7 @@ set_spec (CsHosted *self, guint index, CsHealthSpec *spec)
       return;
     }
   if (slot != NULL)
-    *slot = spec != NULL ? cs_checker_new (&owner, self, &self->instance.resource->main_pid, spec) : NULL;
+    *slot = spec != NULL ? cs_checker_new (&owner, self, self->instance.resource, spec) : NULL;
   if (old == NULL)
     return;
   if (spec != NULL)
