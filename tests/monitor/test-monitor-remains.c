@@ -174,7 +174,8 @@ END_TEST
 static guint
 come_online_apart (void)
 {
-  monitor_fixture_run (fixture, ID_A, "", "exec sleep 1000", ", 'SeparateMonitor': <true>");
+  /* A shell that executes another program has no mark meanwhile, so this one blocks in a builtin. */
+  monitor_fixture_run (fixture, ID_A, "", "read line <>/dev/ptmx", ", 'SeparateMonitor': <true>");
   monitor_fixture_expect_online (fixture, ID_A);
   monitor_fixture_wait_marked (ID_A, 1);
   return cs_monitor_pool_get_process (fixture->pool, ID_A);
