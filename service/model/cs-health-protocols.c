@@ -177,3 +177,18 @@ cs_health_judge_socket (const CsHealthUrl *url, const GString *reply, gboolean i
 {
   return CS_ANSWER_PASSED;
 }
+
+/* FTP, SMTP and NNTP greet with a code of three digits. 4xx is a temporary refusal, and 5xx is a permanent one.
+ * Source: RFC 5321, section 4.2.1. */
+CsHealthAnswer
+cs_health_judge_greeting (const CsHealthUrl *url, const GString *reply, gboolean is_end, char **message)
+{
+  gsize digits = strspn (reply->str, "0123456789");
+
+  if (digits == reply->len && digits <= 3 && !is_end)
+    return CS_ANSWER_PENDING;
+  if (digits != 3 || strchr (" -\r\n", reply->str[3]) == NULL || (reply->str[0] != '4' && reply->str[0] != '5'))
+    return CS_ANSWER_PASSED;
+  *message = g_strdup_printf (_("the server greets with the error %.3s"), reply->str);
+  return reply->str[0] == '4' ? CS_ANSWER_CLOSED : CS_ANSWER_MISSED;
+}

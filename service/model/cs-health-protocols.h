@@ -17,6 +17,7 @@ CsHealthAnswer
 cs_health_judge_postgresql (const CsHealthUrl *url, const GString *reply, gboolean is_end, char **message);
 CsHealthAnswer cs_health_judge_redis (const CsHealthUrl *url, const GString *reply, gboolean is_end, char **message);
 CsHealthAnswer cs_health_judge_smb (const CsHealthUrl *url, const GString *reply, gboolean is_end, char **message);
+CsHealthAnswer cs_health_judge_greeting (const CsHealthUrl *url, const GString *reply, gboolean is_end, char **message);
 CsHealthAnswer cs_health_judge_socket (const CsHealthUrl *url, const GString *reply, gboolean is_end, char **message);
 
 G_END_DECLS

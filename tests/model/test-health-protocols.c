@@ -55,6 +55,12 @@ static const struct
   { "dns:///a.test", BYTES ("cc\x81\x80\0\1\0\0\0\0\0\0"), CS_ANSWER_PASSED },
   { "dns:///a.test", BYTES ("cc\x81\x82\0\1\0\0\0\0\0\0"), CS_ANSWER_CLOSED },
   { "dns:///a.test", BYTES ("cc\x81\x83\0\1\0\0\0\0\0\0"), CS_ANSWER_MISSED },
+  { "greeting://:21", BYTES ("220 "), CS_ANSWER_PASSED },
+  { "greeting://:21", BYTES ("421 "), CS_ANSWER_CLOSED },
+  { "greeting://:21", BYTES ("500 "), CS_ANSWER_MISSED },
+  { "greeting://:25", BYTES ("554-"), CS_ANSWER_MISSED },
+  { "greeting://:25", BYTES ("5000"), CS_ANSWER_PASSED },
+  { "greeting://:143", BYTES ("*"), CS_ANSWER_PASSED },
   { "socket://:22", BYTES (""), CS_ANSWER_PASSED },
 };
 

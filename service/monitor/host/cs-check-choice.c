@@ -112,7 +112,7 @@ try_listener (gpointer data)
       if (scheme != NULL && scheme->port == trial->port && attempt (trial, scheme->name, "", PROOF_PROTOCOL, &answer))
         return NULL;
     }
-  if (is_tcp && !greets (trial) && try_http (trial))
+  if (is_tcp && (greets (trial) ? attempt (trial, "greeting", "", PROOF_CONNECTION, &answer) : try_http (trial)))
     return NULL;
   if (!attempt (trial, "socket", "", PROOF_CONNECTION, &answer) && is_tcp)
     attempt (trial, "tcp", "", PROOF_PORT, &answer);
