@@ -167,6 +167,22 @@ report_replica (const char *health)
   team_run (team, 1000);
 }
 
+START_TEST (a_drill_ends_when_the_replicas_have_followed)
+{
+  g_autoptr(CsSequence) active = NULL;
+
+  team_database ();
+  ck_assert_fine (drill_start ("db", NULL));
+  drill_reach (5);
+  report_replica ("([], {'replication': <'waiting'>})");
+  team_run (team, 15000);
+  active = cs_sequence_read_active (cs_model_get_tree (team->nodes[0].model));
+  ck_assert_ptr_nonnull (active);
+  report_replica ("([], {'replication': <'streaming'>})");
+  drill_assert_end ("done", "dddddd", "");
+}
+END_TEST
+
 static void
 begin_with_joining_replica (void)
 {
@@ -361,6 +377,7 @@ main (void)
     a_shutdown_ends_the_drill,
     forced_quorum_or_a_deletion_ends_the_drill,
     a_primary_visits_every_replica,
+    a_drill_ends_when_the_replicas_have_followed,
     a_drill_waits_only_for_a_replica_that_has_just_started,
     a_dependent_that_does_not_come_back_fails_the_drill,
     a_slow_dependent_is_observed_after_its_start,

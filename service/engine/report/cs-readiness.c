@@ -448,3 +448,15 @@ cs_readiness_list_node_faults (CsEngine *self, CsNode *node)
     }
   return end_check (&check);
 }
+
+/* Whether a replica of @clone cannot yet stand in for its primary. */
+gboolean
+cs_readiness_is_catching_up (CsEngine *self, const CsGroup *clone)
+{
+  g_autoptr(GPtrArray) obstacles = g_ptr_array_new_with_free_func (g_free);
+  Check check = { .engine = self, .obstacles = obstacles };
+
+  for (guint i = 0; i < clone->resources->len; i++)
+    check_replicas (&check, clone->resources->pdata[i]);
+  return obstacles->len > 0;
+}

@@ -12,6 +12,7 @@
 #include "cs-phrase.h"
 #include "cs-probe-state.h"
 #include "cs-reach.h"
+#include "cs-readiness.h"
 #include "cs-resource-config.h"
 #include "cs-serving.h"
 #include "cs-step-check.h"
@@ -257,6 +258,9 @@ await_service (CsStepRun *run, const GPtrArray *groups)
       if (serving.state == CS_SERVING_FAILED && run->sequence->kind != CS_SEQUENCE_UPDATE)
         return cs_step_report (run, run->elapsed_ms < STALL_MS ? CS_STEP_RUNNING : CS_STEP_FAILED,
                                _("“%s” does not serve: %s"), cs_group_get_name (group), serving.text);
+      if (group->part == CS_PART_PRIMARY && run->sequence->kind != CS_SEQUENCE_UPDATE && run->elapsed_ms < STALL_MS
+          && cs_readiness_is_catching_up (engine, group->clone))
+        return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the replicas of “%s”"), cs_group_get_name (group));
       if (verdict != NULL ? verdict->is_awaited : g_hash_table_contains (engine->reach->groups, group->id))
         awaited = group;
     }
