@@ -27,7 +27,7 @@ typedef enum
   CS_SCHEME_UNIX = 1 << 4,  /* SCHEME:///PATH names a Unix socket */
   CS_SCHEME_UDP = 1 << 5,
   CS_SCHEME_DNS_NAME = 1 << 6, /* the URL may have a domain name as its path */
-  CS_SCHEME_LOCAL = 1 << 7, /* there is no reply, and only the server's own node sees that the request was read */
+  CS_SCHEME_LOCAL = 1 << 7,    /* there is no reply, and only the server's own node sees that the request was read */
 } CsSchemeFlags;
 
 /* A protocol of health checks. The functions only make and read bytes; cs-health-request.c does the I/O. */

@@ -146,7 +146,8 @@ START_TEST (a_primary_and_its_clients_keep_running_for_the_job_of_a_follower)
       ck_assert_done (team_finish (1, "group:backup", "Online", NULL));
       ck_assert_done (team_finish (1, "group:shop", "Online", NULL));
       report_health (2, "backup-0", RUNS_JOB);
-      ck_assert_fine (is_drain ? team_do (team, 1, "node:n2", "Pause", NULL, "{'drain': <true>}") : team_move ("db", "n3"));
+      ck_assert_fine (is_drain ? team_do (team, 1, "node:n2", "Pause", NULL, "{'drain': <true>}")
+                               : team_move ("db", "n3"));
       team_run (team, 400000);
       ck_assert_primaries ("db-0", "n2");
       ck_assert_runs_on ("backup-0", "n2");

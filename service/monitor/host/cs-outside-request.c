@@ -85,8 +85,9 @@ test_udp_port (const CsHealthUrl *url, guint timeout_ms, char **message)
 
   if (answer == CS_ANSWER_PASSED)
     return CS_REQUEST_PASSED;
-  *message = g_strdup_printf ("%s: %s", url->shown,
-                              answer == CS_ANSWER_REFUSED ? _("connection refused") : _("no UDP reply from that address"));
+  *message =
+    g_strdup_printf ("%s: %s", url->shown,
+                     answer == CS_ANSWER_REFUSED ? _("connection refused") : _("no UDP reply from that address"));
   if (answer == CS_ANSWER_UNKNOWN)
     return CS_REQUEST_UNKNOWN;
   return answer == CS_ANSWER_REFUSED ? CS_REQUEST_RESET : CS_REQUEST_BLOCKED;
