@@ -775,7 +775,8 @@
       @options: the common options; `lifetime` (s): `permanent` (default), `reboot` or `private`; `delay-ms`
         (u): placement keeps the old value for this long; `state` (b): an agent writes the value, so it is not
         part of the configuration; `linearizable` (b): see ListAttributes; `expected` (s, since 0.4): the call
-        fails with Conflict unless the attribute has this value, or is not set if this is empty
+        fails with Conflict unless the attribute has this value, or is not set if this is empty; `unless-node` (s,
+        since 0.5): it fails with Conflict if that node has the attribute, so two nodes cannot mark each other
       @job: always `/`
       @result: `revision` (t), `changed` (b) if it is false, `plan` (a{sv}) if requested
 

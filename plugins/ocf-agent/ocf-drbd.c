@@ -12,6 +12,7 @@
 /* Checks that ocf:linbit:drbd omits. Its monitor succeeds whatever the state of the replication. */
 
 #define HANDLER CLUSTER_LIBEXEC_DIR "/drbd-fence-peer"
+#define RESUME_TIMEOUT_MS 30000
 
 static gboolean
 has_line (const char *text, const char *pattern)
@@ -24,7 +25,12 @@ check_config (OcfStorageCheck *check, const char *name, const char *config)
 {
   g_autofree char *handler = ocf_storage_extract (config, "^\\s*fence-peer\\s+\"?(/\\S*/drbd-fence-peer)\"?;");
 
-  if (!has_line (config, "^\\s*fencing\\s+resource-(only|and-stonith);"))
+  if (has_line (config, "^\\s*fencing\\s+resource-only;"))
+    ocf_storage_report (check, FALSE,
+                        _("DRBD resource '%s' acknowledges writes before its peer is marked as outdated, so a "
+      "failover can lose them; set: fencing resource-and-stonith;"),
+                           name);
+  else if (!has_line (config, "^\\s*fencing\\s+resource-and-stonith;"))
     ocf_storage_report (check, FALSE,
                         _("DRBD resource '%s' has no fencing policy, so a node with outdated data can be "
       "promoted; set: fencing resource-and-stonith;"),
@@ -133,14 +139,30 @@ ocf_drbd_find_degradation (const char *name, const char **key)
   return g_strdup (_("the DRBD primary has lost its disk; for details, run: journalctl -k"));
 }
 
+/* Completes the work of a fence handler that has given up. The handler logs why it cannot. */
+static gboolean
+resume_io (const char *name)
+{
+  g_autofree char *variable = g_strconcat ("DRBD_RESOURCE=", name, NULL);
+  const char *handler = HANDLER;
+  g_autofree char *output =
+    ocf_program_ask ((const char *[]){ "env", variable, handler, "--resume", NULL }, RESUME_TIMEOUT_MS, NULL);
+
+  return output != NULL;
+}
+
 gboolean
 ocf_drbd_check_health (ClusterResource *resource, GVariant *parameters, GError **error)
 {
   static const char *const keys[] = { "outage", "no-replica", "not-replicating" };
-  const char *key;
-  g_autofree char *message =
-    ocf_drbd_find_degradation (ocf_storage_get_parameter (parameters, "drbd_resource", ""), &key);
+  const char *name = ocf_storage_get_parameter (parameters, "drbd_resource", ""), *key;
+  g_autofree char *message = ocf_drbd_find_degradation (name, &key);
 
+  if (g_strcmp0 (key, "outage") == 0 && resume_io (name))
+    {
+      g_free (message);
+      message = ocf_drbd_find_degradation (name, &key);
+    }
   if (key == NULL)
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, message);

@@ -98,7 +98,7 @@ SERVICE_METHOD ("org.cluster.Cluster", "GetStatistics", "()", VIEW, 0, NULL, NUL
 DATABASE_METHOD ("org.cluster.Cluster", "History", "()", VIEW, OPTIONS | LARGE, "since:t until:t after:t before:t limit:u object:o", NULL, cs_database_calls_history)
 DATABASE_METHOD ("org.cluster.Cluster", "StateAt", "(t)", VIEW, OPTIONS | LARGE, "object:o", NULL, cs_database_calls_state_at)
 DATABASE_METHOD ("org.cluster.Cluster", "Undo", "(t)", CONFIGURE, CHANGES, "earlier:at", NULL, cs_database_calls_undo)
-ENGINE_METHOD ("org.cluster.Cluster", "SetAttribute", "(sss)", CONFIGURE, CHANGES, "lifetime:s delay-ms:u state:b linearizable:b expected:s", cs_service_catch_up, cs_method_change_attribute)
+ENGINE_METHOD ("org.cluster.Cluster", "SetAttribute", "(sss)", CONFIGURE, CHANGES, "lifetime:s delay-ms:u state:b linearizable:b expected:s unless-node:s", cs_service_catch_up, cs_method_change_attribute)
 ENGINE_METHOD ("org.cluster.Cluster", "DeleteAttribute", "(ss)", CONFIGURE, CHANGES, "lifetime:s delay-ms:u state:b linearizable:b", cs_service_catch_up, cs_method_change_attribute)
 ENGINE_METHOD ("org.cluster.Cluster", "ListAttributes", "()", VIEW, OPTIONS, "node:s name:s linearizable:b", cs_service_catch_up, cs_method_list_attributes)
 SERVICE_METHOD ("org.cluster.Cluster", "RaiseProtocolLevel", "()", ADMINISTER, CHANGES, NULL, NULL, raise_level)

@@ -160,6 +160,19 @@ START_TEST (a_write_can_require_the_old_value)
 }
 END_TEST
 
+START_TEST (two_nodes_cannot_mark_each_other)
+{
+  team_begin (3);
+  team_call (team, 2, "cluster", "SetAttribute", g_variant_new ("(sss)", "n3", "mark", "1"),
+             "{'state': <true>, 'unless-node': <'n2'>}");
+  team_call (team, 3, "cluster", "SetAttribute", g_variant_new ("(sss)", "n2", "mark", "1"),
+             "{'state': <true>, 'unless-node': <'n3'>}");
+  team_run (team, 2000);
+  ck_assert_int_eq ((stored ("2", "mark") != NULL) + (stored ("3", "mark") != NULL), 1);
+  ck_assert_refused (try_set ("n1", "mark", "1", "{'unless-node': <'n9'>}"), CLUSTER_ERROR_NOT_FOUND);
+}
+END_TEST
+
 START_TEST (bad_input_is_refused)
 {
   g_autofree char *large = g_strnfill (CS_ATTRIBUTE_VALUE_MAX + 1, 'x');
@@ -356,6 +369,7 @@ main (void)
     concurrent_configuration_loses_nothing,
     lifetimes_end_with_the_node,
     a_write_can_require_the_old_value,
+    two_nodes_cannot_mark_each_other,
     bad_input_is_refused,
     an_old_cluster_refuses_attributes_and_rules,
     a_flapping_attribute_is_recorded_again_after_a_rest,

@@ -29,6 +29,7 @@ case $1 in
   dump) echo "resource r0 { }" ;;
   attach) set_role Secondary ;;
   secondary) set_role Secondary ;;
+  resume-io) rm "$state/suspended-$self" ;;
   down) rm -f "$state/$self" ;;
   primary)
     [ "$peer_role" != Primary ] || exit 11
@@ -41,7 +42,7 @@ case $1 in
       || echo "_volume=0 _role=$role _peer=$peer_role _cstate=$connection _disk=UpToDate _pdsk=$peer_disk; _sh_status_process"
     ;;
   events2)
-    echo "exists resource name:r0 role:$role suspended:no"
+    echo "exists resource name:r0 role:$role suspended:$(cat "$state/suspended-$self" 2>/dev/null || echo no)"
     echo "exists connection name:r0 conn-name:peer connection:$connection role:$peer_role"
     echo "exists device name:r0 volume:0 minor:0 disk:UpToDate"
     echo "exists peer-device name:r0 conn-name:peer volume:0 replication:Off peer-disk:$peer_disk resync-suspended:no"

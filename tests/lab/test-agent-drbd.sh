@@ -70,6 +70,29 @@ done
 step "the handler promises nothing that no rule enforces"
 resource=r handler_exits 1 n1
 
+step "of two nodes that fence each other, exactly one wins"
+touch "$drbd/cut"
+# Another resource's marks move no primary.
+on n1 sh -ec "cluster group create race; cluster group set race 'PrimaryRules=forbid defined drbd-outdated-race'"
+codes=$(for node in n1 n2; do
+  { on $node env DRBD_RESOURCE=race /usr/libexec/cluster/drbd-fence-peer || echo $?; } &
+done | sort | xargs)
+[ "$codes" = "4 6" ] || wrong "the handlers exited with $codes"
+
+step "after the handler has given up, I/O resumes without a person, but only once the peer is marked"
+on n1 cluster group set data PrimaryRules=
+echo fencing >"$drbd/suspended-n1"
+handler_exits 1 n1
+within 90 on n3 sh -c 'cluster status | grep "DRBD has suspended I/O"'
+[ -e "$drbd/suspended-n1" ] || wrong "I/O has resumed while the peer could be promoted"
+on n1 cluster group set data 'PrimaryRules=forbid defined drbd-outdated-r0'
+within 90 test ! -e "$drbd/suspended-n1"
+is_marked n2 n1
+echo user,fencing >"$drbd/suspended-n1"
+handler_exits 1 n1 --resume
+rm "$drbd/suspended-n1" "$drbd/cut"
+within 120 is_unmarked n2
+
 step "the replication link breaks: the peer is marked, and cannot be promoted or mark the primary"
 touch "$drbd/cut"
 handler_exits 4 n1

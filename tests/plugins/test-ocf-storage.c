@@ -99,7 +99,7 @@ static const struct
 {
   const char *right, *wrong, *expected;
 } drbd_cases[] = {
-  { "resource-and-stonith", "resource-only" },
+  { "resource-and-stonith", "resource-only", "failover can lose them" },
   { "resource-and-stonith", "dont-care", "no fencing policy" },
   { "drbd-fence-peer;", "crm-fence-peer.sh;", "s fence handler" },
   { "drbd-fence-peer;", "absent/drbd-fence-peer;", "s fence handler" },

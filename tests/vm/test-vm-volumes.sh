@@ -136,6 +136,16 @@ on n1 cluster attribute get drbd-outdated-r0 --node=n2
 "$lab" heal n2 3
 within 180 is_redundant
 
+step "the handler gives up: I/O resumes without a person once the peer can be marked"
+on n1 cluster group set db PrimaryRules=
+"$lab" cut n2 3
+within 180 status_has n1 'DRBD has suspended I/O'
+on n1 cluster group set db 'PrimaryRules=forbid defined drbd-outdated-r0'
+sql 'create table resumed ()'
+on n1 cluster attribute get drbd-outdated-r0 --node=n2
+"$lab" heal n2 3
+within 180 is_redundant
+
 step "n1 loses power: no acknowledged write is lost"
 sql 'insert into t values (3)'
 on n1 sh -c 'echo second >/srv/www/page; sync /srv/www/page'

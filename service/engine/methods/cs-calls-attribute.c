@@ -25,6 +25,7 @@ typedef struct
   const char *name;
   const char *value;    /* empty: the attribute is deleted */
   const char *expected; /* NULL, or the value that it must have; empty: it must not be set */
+  const char *unless;   /* NULL, or the id of a node that must not have the attribute */
   CsAttributeLifetime lifetime;
   gboolean has_lifetime;
   gboolean is_state; /* written by an agent, so it leaves the configuration alone */
@@ -104,6 +105,22 @@ check_expected (const Write *write, GError **error)
 }
 
 static gboolean
+read_unless (CsEngine *self, CsRequest *request, Write *write, GError **error)
+{
+  const char *name;
+
+  if (!g_variant_lookup (request->options, "unless-node", "&s", &name))
+    return TRUE;
+  write->unless = find_node (self, name, error);
+  if (write->unless == NULL)
+    return FALSE;
+  if (cs_attributes_lookup (self->model, write->unless, write->name).value == NULL)
+    return TRUE;
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("Attribute “%s” is set on “%s”"), write->name, name);
+  return FALSE;
+}
+
+static gboolean
 read_write (CsEngine *self, CsRequest *request, Write *write, GError **error)
 {
   const char *node_name;
@@ -120,7 +137,7 @@ read_write (CsEngine *self, CsRequest *request, Write *write, GError **error)
       || !read_options (request, write, error))
     return FALSE;
   write->old = cs_attributes_lookup (self->model, write->node, write->name);
-  return check_expected (write, error) && check_room (self, write, error);
+  return check_expected (write, error) && read_unless (self, request, write, error) && check_room (self, write, error);
 }
 
 static gboolean
@@ -252,6 +269,8 @@ submit (CsEngine *self, CsRequest *request, const Write *write)
   cs_transaction_add_condition (change, CS_CONDITION_EXISTS, name_key, NULL, 0);
   if (write->expected != NULL)
     cs_attributes_require_same (self->model, change, write->node, write->name);
+  if (write->unless != NULL)
+    cs_attributes_require_same (self->model, change, write->unless, write->name);
   pending = g_new0 (CsPending, 1);
   pending->request = cs_request_ref (request);
   pending->is_exclusive = is_configuration;
