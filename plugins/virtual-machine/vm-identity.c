@@ -346,6 +346,29 @@ vm_identity_of_place (const char *path)
   return finish (keys);
 }
 
+/* Returns the keys of all disks and logical volumes that this node has now. It opens none of them. */
+char **
+vm_identity_of_attached (void)
+{
+  g_autofree char *all = g_build_filename (vm_identity_get_root (), "sys/dev/block", NULL);
+  g_autoptr(GDir) entries = g_dir_open (all, 0, NULL);
+  GPtrArray *keys = g_ptr_array_new ();
+  const char *number;
+
+  while (entries != NULL && (number = g_dir_read_name (entries)) != NULL)
+    {
+      g_autofree char *link = g_build_filename (all, number, NULL), *real = realpath (link, NULL);
+      g_autofree char *uuid = read_value (link, "dm/uuid");
+
+      add_local (keys, number);
+      if (real != NULL)
+        add_hardware (keys, real);
+      if (uuid != NULL)
+        add_key (keys, "%s", uuid);
+    }
+  return finish (keys);
+}
+
 static void
 resolved_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {

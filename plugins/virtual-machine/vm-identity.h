@@ -16,6 +16,7 @@ G_BEGIN_DECLS
 const char *vm_identity_get_root (void);
 char **vm_identity_of_path (const char *path);
 char **vm_identity_of_place (const char *path);
+char **vm_identity_of_attached (void);
 char **vm_identity_of_network_disk (const char *protocol, const char *host, const char *port, const char *name);
 gboolean vm_identity_overlaps (const char *const *first, const char *const *second);
 gboolean vm_identity_is_local (const char *key);

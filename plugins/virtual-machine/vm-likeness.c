@@ -13,6 +13,7 @@
 #define MARK_OWN "is:own" /* on a file system that belongs to one node */
 #define MARK_LOOP "is:loop"
 #define MARK_ZVOL "is:zvol"
+#define MARK_NODE "is:on:" /* followed by the name of a node that has had this disk */
 
 /* Two disks that have IDs of the same kind, and share none, are different. */
 static const char *const id_kinds[] = { "wwid:", "iscsi:", "rbd:", "LVM-", "pool:", "nfs:", MARK_LOOP };
@@ -113,7 +114,8 @@ vm_likeness_describe (const char *path)
 
   if (place == NULL || stat (path, &info) != 0)
     return NULL;
-  is_own = S_ISREG (info.st_mode) && is_on_own_file_system (path);
+  /* DRBD may be mounted over a file system that /etc/fstab names. */
+  is_own = S_ISREG (info.st_mode) && !has_kind ((const char *const *) place, "drbd:") && is_on_own_file_system (path);
   /* Nodes that were cloned from one image have the same IDs on their own disks. */
   for (guint i = 0; place[i] != NULL; i++)
     if (!is_own || vm_identity_is_local (place[i]))
@@ -145,14 +147,44 @@ vm_likeness_compare (const char *const *first, const char *const *second, gboole
   return VM_LIKENESS_UNKNOWN;
 }
 
-/* Returns the best result that a comparison can have on a node that does not have the disk yet. */
-VmLikeness
-vm_likeness_predict (const char *const *keys)
+/* Returns @keys. If @former is the same disk, it adds marks for @former_node and the nodes that had it before. */
+char **
+vm_likeness_inherit (const char *const *keys, const char *const *former, const char *former_node)
 {
+  g_autoptr(GStrvBuilder) all = g_strv_builder_new ();
+  g_autofree char *mark = g_strconcat (MARK_NODE, former_node, NULL);
+
+  g_strv_builder_addv (all, (const char **) keys);
+  if (vm_likeness_compare (former, keys, FALSE) != VM_LIKENESS_SAME)
+    return g_strv_builder_end (all);
+  for (guint i = 0; former[i] != NULL; i++)
+    if (g_str_has_prefix (former[i], MARK_NODE) && !g_str_equal (former[i], mark))
+      g_strv_builder_add (all, former[i]);
+  g_strv_builder_add (all, mark);
+  return g_strv_builder_end (all);
+}
+
+static gboolean
+is_attached (const char *const *keys)
+{
+  g_auto(GStrv) attached = vm_identity_of_attached ();
+
+  return vm_identity_overlaps (keys, (const char *const *) attached);
+}
+
+/* Returns what to expect on this node, named @here, which gets the disk only together with the guest's group. */
+VmLikeness
+vm_likeness_predict (const char *const *keys, const char *here)
+{
+  g_autofree char *mark = g_strconcat (MARK_NODE, here, NULL);
+
   if (has_kind (keys, MARK_OWN))
     return VM_LIKENESS_DIFFERENT;
+  /* These keys come from names that the group uses on every node. */
+  if (has_kind (keys, "drbd:") || has_kind (keys, "remote:") || has_kind (keys, "rbd:"))
+    return VM_LIKENESS_SAME;
   for (guint i = 0; i < G_N_ELEMENTS (id_kinds); i++)
     if (has_kind (keys, id_kinds[i]))
-      return VM_LIKENESS_SAME;
-  return has_kind (keys, "drbd:") || has_kind (keys, "remote:") ? VM_LIKENESS_SAME : VM_LIKENESS_UNKNOWN;
+      return g_strv_contains (keys, mark) || is_attached (keys) ? VM_LIKENESS_SAME : VM_LIKENESS_UNSEEN;
+  return VM_LIKENESS_UNKNOWN;
 }

@@ -11,11 +11,13 @@ typedef enum
 {
   VM_LIKENESS_SAME,
   VM_LIKENESS_UNKNOWN,
+  VM_LIKENESS_UNSEEN, /* a prediction: the disk has an ID, which the node is not known to reach */
   VM_LIKENESS_DIFFERENT,
 } VmLikeness;
 
 char **vm_likeness_describe (const char *path);
 VmLikeness vm_likeness_compare (const char *const *first, const char *const *second, gboolean is_simultaneous);
-VmLikeness vm_likeness_predict (const char *const *keys);
+char **vm_likeness_inherit (const char *const *keys, const char *const *former, const char *former_node);
+VmLikeness vm_likeness_predict (const char *const *keys, const char *here);
 
 G_END_DECLS

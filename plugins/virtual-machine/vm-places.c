@@ -38,6 +38,20 @@ dup_devices (virDomain *domain)
   return g_string_free (g_string_append (devices, "</devices>"), FALSE);
 }
 
+/* @known (nullable) is the saved entry of the disk at @path. Returns: (nullable): the keys to save instead */
+static char **
+describe (const char *path, GVariant *known)
+{
+  g_auto(GStrv) keys = vm_likeness_describe (path);
+  g_autofree const char **former = NULL;
+  const char *node;
+
+  if (keys == NULL || known == NULL)
+    return g_steal_pointer (&keys);
+  g_variant_get (known, "(&s^a&s)", &node, &former);
+  return vm_likeness_inherit ((const char *const *) keys, former, node);
+}
+
 static void
 save_devices (VmRecord *record, const char *devices, virConnect *connection, gboolean replaces)
 {
@@ -55,7 +69,7 @@ save_devices (VmRecord *record, const char *devices, virConnect *connection, gbo
       if (!g_hash_table_add (seen, disk->name))
         continue;
       if (is_compared (disk) && (known == NULL || replaces))
-        keys = vm_likeness_describe (disk->path);
+        keys = describe (disk->path, known);
       if (keys != NULL && keys[0] != NULL)
         g_variant_builder_add (&places, "{s(s^as)}", disk->name,
                                cluster_resource_get_node_name (record->guest->resource), keys);
@@ -133,14 +147,15 @@ compare (GVariant *state, const GPtrArray *disks, const char *here, gboolean is_
       g_variant_get_child (places, i, "{&s(&s^a&s)}", &name, &node, &keys);
       if (g_str_equal (node, here))
         continue;
-      likeness = disks != NULL ? compare_disk (disks, name, keys, is_migration) : vm_likeness_predict (keys);
+      likeness = disks != NULL ? compare_disk (disks, name, keys, is_migration) : vm_likeness_predict (keys, here);
       if (likeness <= worst.likeness)
         continue;
       g_free (worst.text);
       worst.likeness = likeness;
       worst.text = g_strdup_printf (
-        likeness == VM_LIKENESS_DIFFERENT
-        ? _("“%s” on this node is not the disk that the guest has on node “%s”")
+        likeness == VM_LIKENESS_DIFFERENT ? _("“%s” on this node is not the disk that the guest has on node “%s”")
+                                          : likeness == VM_LIKENESS_UNSEEN
+        ? _("this node does not see the storage that holds “%s” on node “%s”")
         : _("no ID shows whether “%s” on this node is the disk that the guest has on node “%s”"), name, node);
     }
   return worst;
@@ -158,8 +173,11 @@ judge (ClusterResource *resource, GVariant *state, const GPtrArray *disks, gbool
     verdict = compare (state, disks, here, is_migration);
   cause = g_steal_pointer (&verdict.text);
   if (verdict.likeness == VM_LIKENESS_DIFFERENT)
-    verdict.text = g_strdup_printf (_("%s; use shared storage. If it is the same disk, set CompareDisks=no. To continue from this copy, run: cluster resource control %s use-disks --node=%s"),
+    verdict.text = g_strdup_printf (_("%s; use shared storage. If it is the same disk or is replicated, set CompareDisks=no. To continue from this copy, run: cluster resource control %s use-disks --node=%s"),
       cause, name, here);
+  else if (verdict.likeness == VM_LIKENESS_UNSEEN)
+    verdict.text = g_strdup_printf (_("%s, and the guest will not start on a disk with another ID. If the group attaches that storage, move it here once. If it is replicated, run: cluster resource set %s CompareDisks=no"),
+      cause, name);
   else if (verdict.likeness == VM_LIKENESS_UNKNOWN)
     verdict.text = g_strdup_printf (_("%s, and a failover would use it. If it is another disk, rename it. If it is shared or replicated, run: cluster resource set %s CompareDisks=no"),
       cause, name);
@@ -185,7 +203,7 @@ vm_places_review (ClusterResource *resource, GVariant *state, const GPtrArray *d
 
   if (verdict.likeness == VM_LIKENESS_DIFFERENT)
     cluster_review_add_obstacle (review, "%s", text);
-  else if (verdict.likeness == VM_LIKENESS_UNKNOWN)
+  else if (verdict.likeness != VM_LIKENESS_SAME)
     cluster_review_add_warning (review, "%s", text);
 }
 

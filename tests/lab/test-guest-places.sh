@@ -45,6 +45,21 @@ on n2 virsh --quiet 'destroy one; start one'
 expect_guest one n2 2
 on n2 virsh --quiet destroy one
 
+step "storage that comes with the group is a problem on a node that neither sees it nor has had it"
+start_guest n1 late
+adopt_guest n1 late
+on n2 mount -t tmpfs none /sys/dev/block
+on n1 sh -ec 'cluster resource create attach --group=late --type=generic-application "CommandLine=/bin/sleep infinity"
+  cluster online attach; cluster resource depend late-machine attach'
+within 60 says "does not see the storage" n1 cluster problems
+on n2 umount /sys/dev/block
+on n1 cluster move late n2 --cold
+expect_guest late n2 2
+on n1 mount -t tmpfs none /sys/dev/block
+! says "does not see the storage" n1 cluster validate late || wrong "n1 has had the disk"
+on n1 umount /sys/dev/block
+on n1 cluster offline late
+
 step "a shared disk without an ID is a problem, and still moves"
 "$here/make-guest.sh" nameless
 run_guest_on_fuse nameless

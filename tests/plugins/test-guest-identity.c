@@ -145,13 +145,15 @@ static const struct
 } pairs[] = {
 #define SAME VM_LIKENESS_SAME
 #define UNKNOWN VM_LIKENESS_UNKNOWN
+#define UNSEEN VM_LIKENESS_UNSEEN
 #define OTHER VM_LIKENESS_DIFFERENT
   { "disk a naa.61; top a", NULL, SAME, SAME, SAME },
-  { "disk a naa.61; top a", "disk a naa.62; top a", SAME, OTHER, OTHER },
-  { "disk a naa.61; top a", "disk a ''; top a", SAME, UNKNOWN, UNKNOWN },
+  { "disk a naa.61; top a", "disk a naa.62; top a", UNSEEN, OTHER, OTHER },
+  { "disk a naa.61; top a", "disk a ''; top a", UNSEEN, UNKNOWN, UNKNOWN },
   { "disk a ''; top a", NULL, UNKNOWN, UNKNOWN, UNKNOWN },
   { "disk zd16 ''; top zd16", NULL, UNKNOWN, UNKNOWN, OTHER },
-  { "disk a ''; map v LVM-x a; top v", "disk a ''; map v LVM-y a; top v", SAME, OTHER, OTHER },
+  { "disk a ''; map v LVM-x a; top v", "disk a ''; map v LVM-y a; top v", UNSEEN, OTHER, OTHER },
+  { "disk a ''; map v LVM-x a; top v", NULL, SAME, SAME, SAME },
   { "disk a ''; map v LVM-x a; top v; as_root ext4", NULL, OTHER, OTHER, OTHER }, /* cloned nodes */
   { "mounted xfs a ''; fstab defaults", NULL, OTHER, OTHER, OTHER },
   { "mounted xfs a ''; fstab defaults '#'", NULL, UNKNOWN, UNKNOWN, UNKNOWN },
@@ -178,9 +180,42 @@ START_TEST (disks_differ_only_on_evidence)
   g_auto(GStrv) two = describe_on ("n2", pairs[_i].second != NULL ? pairs[_i].second : pairs[_i].first);
   const char *const *first = (const char *const *) one, *const *second = (const char *const *) two;
 
-  ck_assert_int_eq (vm_likeness_predict (first), pairs[_i].predicted);
+  ck_assert_int_eq (vm_likeness_predict (first, "n2"), pairs[_i].predicted);
   ck_assert_int_eq (vm_likeness_compare (first, second, FALSE), pairs[_i].at_start);
   ck_assert_int_eq (vm_likeness_compare (second, first, TRUE), pairs[_i].at_migration);
+}
+END_TEST
+
+START_TEST (a_node_that_has_had_the_disk_need_not_see_it)
+{
+  g_auto(GStrv) lun = describe_on ("n1", "disk a naa.61; top a"), other = describe_on ("n4", "disk a naa.62; top a");
+  g_auto(GStrv) on_n2 = vm_likeness_inherit ((const char **) lun, (const char **) lun, "n1");
+  g_auto(GStrv) on_n3 = vm_likeness_inherit ((const char **) lun, (const char **) on_n2, "n2");
+  g_auto(GStrv) replaced = vm_likeness_inherit ((const char **) other, (const char **) on_n3, "n3");
+
+  g_strfreev (identify_on ("diskless", ""));
+  ck_assert_int_eq (vm_likeness_predict ((const char **) on_n3, "n1"), SAME);
+  ck_assert_int_eq (vm_likeness_predict ((const char **) on_n3, "n2"), SAME);
+  ck_assert_int_eq (vm_likeness_predict ((const char **) on_n3, "n4"), UNSEEN);
+  ck_assert_int_eq (vm_likeness_predict ((const char **) replaced, "n1"), UNSEEN);
+}
+END_TEST
+
+/* A directory of the volume is bound over the images, which had a file system of their own. */
+#define BOUND_DRBD                                                                                                     \
+  "map drbd7 '' v; put drbd7/size 9; top drbd7; fstab defaults; "                                                      \
+  "printf '1 1 %s rw - ext4 a rw\\n' '999:1 / /' \"999:2 / $directory\" \"$number / /run/volume\" "                    \
+  "\"$number /images $directory\" >../../proc/self/mountinfo"
+
+START_TEST (an_image_on_drbd_is_the_same_disk_on_each_primary)
+{
+  g_auto(GStrv) one = describe_on ("n1", "disk a naa.61; map v LVM-x a; " BOUND_DRBD);
+  g_auto(GStrv) two = describe_on ("n2", "disk a naa.62; map v LVM-y a; " BOUND_DRBD);
+  g_auto(GStrv) unmounted = describe_on ("n3", "disk a naa.63; top a; as_root ext4");
+
+  ck_assert_int_eq (vm_likeness_predict ((const char **) one, "n3"), SAME);
+  ck_assert_int_eq (vm_likeness_compare ((const char **) one, (const char **) two, FALSE), SAME);
+  ck_assert_int_eq (vm_likeness_compare ((const char **) one, (const char **) unmounted, FALSE), OTHER);
 }
 END_TEST
 
@@ -231,6 +266,8 @@ main (void)
   tcase_add_loop_test (tests, a_restored_file_keeps_its_place, 0, G_N_ELEMENTS (layouts));
   tcase_add_test (tests, a_grown_drbd_device_keeps_its_place);
   tcase_add_loop_test (tests, disks_differ_only_on_evidence, 0, G_N_ELEMENTS (pairs));
+  tcase_add_test (tests, a_node_that_has_had_the_disk_need_not_see_it);
+  tcase_add_test (tests, an_image_on_drbd_is_the_same_disk_on_each_primary);
   tcase_add_test (tests, a_lun_contains_its_volumes_and_files);
   tcase_add_test (tests, links_lead_to_the_same_file);
   tcase_add_test (tests, network_disks_have_several_spellings);
