@@ -75,6 +75,24 @@ says 5 'port 8002 of 127.0.0.1' adopt private --address=10.77.1.10 --data=none -
 says 2 'one unit' group create two --template=service --set=unit='wiki.service private.service'
 says 0 'Every node needs ssh.service' group create login --template=service --set=unit=ssh --plan
 
+step "a UDP server on all addresses is refused, except for TFTP, which replies from a new socket"
+cat >"$shared/udp.py" <<'END'
+import socket, sys
+server = socket.socket(type=socket.SOCK_DGRAM)
+server.bind(("", int(sys.argv[1])))
+while True:
+    server.recv(512)
+END
+for port in 69 70; do
+  on n1 sh -ec "printf '[Service]\nExecStart=/usr/bin/python3 - $port\nStandardInput=file:/shared/udp.py\n' \
+    >/etc/systemd/system/udp$port.service; systemctl start udp$port"
+  within 30 on n1 sh -c "ss -Hlun sport = $port | grep ."
+done
+says 5 'replies from UDP port 70' adopt udp70 --address=10.77.1.10 --data=none --plan
+says 0 'udp://:69' adopt udp69 --address=10.77.1.10 --data=none --plan
+[[ $said != *"replies from UDP"* ]] || wrong "the plan warns about TFTP"
+on n1 systemctl stop udp69 udp70
+
 step "the plan"
 says 0 'http://:8001/.*/etc/wiki.*/srv/wiki.*Stop wiki.service on n2.*/etc/wiki/added is missing on n2' \
   adopt wiki --address=10.77.1.10 --data=none --plan
