@@ -151,8 +151,12 @@ service_gate_dup_last_result (const char *unit)
 void
 service_gate_uninstall (const char *unit)
 {
-  g_autofree char *path = build_path (unit, DROP_IN);
+  g_autofree char *path = build_path (unit, DROP_IN), *lock = build_path (unit, LOCK);
+  g_autofree char *result = build_path (unit, RESULT);
 
-  if (!service_bus_is_going_down (NULL) && g_unlink (path) == 0)
-    reload (NULL);
+  if (service_bus_is_going_down (NULL) || g_unlink (path) != 0)
+    return;
+  reload (NULL);
+  g_unlink (lock);
+  g_unlink (result);
 }
