@@ -118,6 +118,7 @@
       Version 4 adds `LoadState` and `SaveState`. Their argument is the ID of a resource, and the option `type` is
       its type, which the module must implement. `SaveState` also has the options `value` and `revision`.
       With the option `guest`, a UUID, `LoadState` fails if another resource has run that guest.
+      With `level` (since 0.5), it fails unless all nodes are known to support that protocol level.
 
       Version 5 adds three methods for a resource whose configuration has `CheckpointVersions`. Their arguments
       are its ID and the path of a checkpoint, and they need the option `type`. `LoadCheckpoint` returns the

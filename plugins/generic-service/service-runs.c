@@ -58,16 +58,30 @@ decide_idle (ServiceRuns *self, const ServiceSighting *sighting)
   return self->asked != 0 ? SERVICE_STEP_START : SERVICE_STEP_NONE;
 }
 
-/* Whether the last owner may have begun the run that is due. An interval timer would never elapse again without a run.
- */
-static gboolean
-is_uncertain (const ServiceRecord *record, const ServiceSighting *sighting)
+/* Plans the run after one that began, or may have begun, at @time. Without this, OnBootSec= would repeat that run, and
+ * an interval alone would never elapse on this node. */
+static void
+continue_after (ServiceRuns *self, gint64 time, const ServiceSighting *sighting)
 {
-  if (record->holder == 0 || record->due == 0 || sighting->is_armed || sighting->is_interval
-      || record->schedule != sighting->schedule)
-    return FALSE;
-  return (record->holder == sighting->node ? sighting->stamped : sighting->now)
-         > record->due + HOLD_US - CLOCK_ERROR_US;
+  self->record.due = sighting->interval_us != 0 ? time + sighting->interval_us : 0;
+  self->is_estimated = TRUE;
+}
+
+/* Gives up the run that is due if an earlier owner may have begun it without a record. */
+static void
+inherit (ServiceRuns *self, const ServiceSighting *sighting)
+{
+  ServiceRecord *record = &self->record;
+  gboolean is_mixed = record->is_mixed || sighting->is_mixed;
+  gint64 latest = record->holder == sighting->node && !is_mixed ? sighting->stamped : sighting->now;
+  gint64 hold_us = record->due != 0 && !is_mixed ? HOLD_US : 0;
+
+  if (record->due == 0 && record->started != 0)
+    continue_after (self, record->started, sighting);
+  if (record->due == 0 || (record->holder == 0 && !is_mixed) || latest <= record->due + hold_us - CLOCK_ERROR_US)
+    return;
+  set_trouble (self, is_mixed ? SERVICE_RUN_UNRECORDED : SERVICE_RUN_UNCERTAIN, record->due);
+  continue_after (self, latest, sighting);
 }
 
 /* Continues with the saved @state, before the timer is started. A timer that is armed already is being adopted. */
@@ -83,17 +97,15 @@ service_runs_begin (ServiceRuns *self, GVariant *state, const ServiceSighting *s
   g_variant_lookup (state, "due", "x", &record->due);
   g_variant_lookup (state, "started", "x", &record->started);
   g_variant_lookup (state, "running", "b", &record->is_running);
+  g_variant_lookup (state, "mixed", "b", &record->is_mixed);
   if (g_variant_lookup (state, "trouble", "(sx)", &trouble, &record->trouble_time))
     set_trouble (self, trouble, record->trouble_time);
+  if (!sighting->is_armed && record->schedule == sighting->schedule)
+    inherit (self, sighting);
   if (record->is_running && !(sighting->is_armed && sighting->started >= record->started))
     {
       set_trouble (self, SERVICE_RUN_INTERRUPTED, record->started);
       record->is_running = FALSE;
-    }
-  if (is_uncertain (record, sighting))
-    {
-      set_trouble (self, SERVICE_RUN_UNCERTAIN, record->due);
-      record->due = 0;
     }
   record->holder = sighting->node;
   self->inherited = record->due;
@@ -124,6 +136,11 @@ service_runs_note_end (ServiceRuns *self, const ServiceSighting *sighting)
 ServiceStep
 service_runs_decide (ServiceRuns *self, const ServiceSighting *sighting)
 {
+  if (self->is_estimated && sighting->calendar_due != 0
+      && (self->inherited == 0 || sighting->calendar_due < self->inherited))
+    self->inherited = sighting->calendar_due;
+  self->is_estimated = FALSE;
+  self->record.is_mixed = sighting->is_mixed;
   if (self->record.schedule != sighting->schedule)
     self->inherited = 0;
   self->record.schedule = sighting->schedule;
@@ -174,7 +191,8 @@ service_runs_dup_state (const ServiceRuns *self)
   const ServiceRecord *record = &self->record;
 
   return g_variant_ref_sink (g_variant_new_parsed (
-    "{'schedule': <%u>, 'due': <%x>, 'started': <%x>, 'running': <%b>, 'trouble': <(%s, %x)>, 'holder': <%u>}",
+    "{'schedule': <%u>, 'due': <%x>, 'started': <%x>, 'running': <%b>, 'trouble': <(%s, %x)>, 'holder': <%u>, "
+    "'mixed': <%b>}",
     record->schedule, record->due, record->started, record->is_running, record->trouble, record->trouble_time,
-    record->holder));
+    record->holder, record->is_mixed));
 }

@@ -9,17 +9,19 @@
 typedef struct
 {
   gint64 now;
-  guint schedule;       /* a hash of the timer's settings */
-  gint64 due;           /* when the timer elapses next, without a random delay. It is outdated while the job is busy */
-  gint64 lateness_us;   /* how late a run may begin; G_MAXINT64 for any time */
-  gint64 triggered;     /* when the timer last elapsed on this node */
-  gint64 started;       /* identifies the job's last run on this node */
-  gint64 attempted;     /* when systemd last checked the job's conditions, or ended it */
-  gint64 stamped;       /* no unrecorded run has begun on this node since then; it outlasts a reboot */
-  guint node;           /* a hash of this node's name, and not 0 */
-  gboolean is_interval; /* the timer counts from a boot or an earlier run */
-  gboolean is_armed;    /* the timer is active */
-  gboolean is_busy;     /* the job is queued or runs */
+  guint schedule;      /* a hash of the timer's settings */
+  gint64 due;          /* when the timer elapses next, without a random delay. It is outdated while the job is busy */
+  gint64 calendar_due; /* the same for OnCalendar= alone */
+  gint64 interval_us;  /* the shortest time that the timer counts from an earlier run, or 0 */
+  gint64 lateness_us;  /* how late a run may begin; G_MAXINT64 for any time */
+  gint64 triggered;    /* when the timer last elapsed on this node */
+  gint64 started;      /* identifies the job's last run on this node */
+  gint64 attempted;    /* when systemd last checked the job's conditions, or ended it */
+  gint64 stamped;      /* no unrecorded run has begun on this node since then; it outlasts a reboot */
+  guint node;          /* a hash of this node's name, and not 0 */
+  gboolean is_mixed;   /* a node has a release that records no runs */
+  gboolean is_armed;   /* the timer is active */
+  gboolean is_busy;    /* the job is queued or runs */
   gboolean is_at_gate;
   char result[32]; /* of the last run that has ended */
 } ServiceSighting;
@@ -32,13 +34,15 @@ typedef struct
   gint64 due;
   gint64 started;
   gboolean is_running;
-  char trouble[32]; /* empty, a SERVICE_RUN_ word, or systemd's result of a failed run */
+  gboolean is_mixed; /* the next owner may record no runs */
+  char trouble[32];  /* empty, a SERVICE_RUN_ word, or systemd's result of a failed run */
   gint64 trouble_time;
 } ServiceRecord;
 
 #define SERVICE_RUN_INTERRUPTED "interrupted"
 #define SERVICE_RUN_MISSED "missed"
 #define SERVICE_RUN_UNCERTAIN "uncertain"
+#define SERVICE_RUN_UNRECORDED "unrecorded"
 #define SERVICE_RUN_UNSTARTED "unstarted"
 
 typedef struct
@@ -49,6 +53,7 @@ typedef struct
   gint64 triggered; /* the last elapse that was dealt with */
   gint64 asked;     /* when the cluster started the job, until that run begins */
   gint64 rests_until;
+  gboolean is_estimated; /* @inherited does not consider the calendar yet, which only an armed timer shows */
 } ServiceRuns;
 
 typedef enum

@@ -29,6 +29,13 @@ get_time (GVariant *properties, const char *name)
   return time <= G_MAXINT64 / 2 ? (gint64) time : 0;
 }
 
+static void
+take_interval (ServiceSighting *sighting, guint64 interval_us)
+{
+  if (interval_us <= G_MAXINT64 / 2 && (sighting->interval_us == 0 || (gint64) interval_us < sighting->interval_us))
+    sighting->interval_us = (gint64) interval_us;
+}
+
 /* Adds the entries of the list @name. @offset_us converts their times to the wall clock. Returns their number. */
 static gsize
 add_entries (ServiceSighting *sighting, GVariant *properties, const char *name, gint64 offset_us)
@@ -40,10 +47,13 @@ add_entries (ServiceSighting *sighting, GVariant *properties, const char *name, 
     {
       g_autoptr(GVariant) setting = NULL;
       g_autofree char *text = NULL;
+      const char *base;
       guint64 next;
       gint64 due;
 
-      g_variant_get_child (entries, i, "(&s@?t)", NULL, &setting, &next);
+      g_variant_get_child (entries, i, "(&s@?t)", &base, &setting, &next);
+      if (g_str_has_prefix (base, "OnUnit") && g_variant_is_of_type (setting, G_VARIANT_TYPE_UINT64))
+        take_interval (sighting, g_variant_get_uint64 (setting));
       text = g_variant_print (setting, FALSE);
       sighting->schedule += g_str_hash (text);
       due = next != 0 && next <= G_MAXINT64 / 2 ? (gint64) next + offset_us : 0;
@@ -68,8 +78,8 @@ take_timer (ServiceSighting *sighting, GVariant *properties)
     sighting->triggered = get_time (properties, "LastTriggerUSec");
   g_variant_lookup (properties, "Persistent", "b", &is_persistent);
   add_entries (sighting, properties, "TimersCalendar", 0);
-  sighting->is_interval = add_entries (sighting, properties, "TimersMonotonic", boot_time) > 0;
-  is_persistent |= sighting->is_interval;
+  sighting->calendar_due = sighting->due;
+  is_persistent |= add_entries (sighting, properties, "TimersMonotonic", boot_time) > 0;
   sighting->lateness_us =
     is_persistent ? G_MAXINT64
                   : LATENESS_US + get_time (properties, "RandomizedDelayUSec") + get_time (properties, "AccuracyUSec");

@@ -80,7 +80,10 @@ step "a deleted resource leaves the job's unit as it was"
 rm "$shared/sweep.busy"
 on n1 cluster offline sweep
 on n1 cluster group delete sweep --destroy --yes
-for node in n1 n2; do within 60 job_is $node sweep DropInPaths ""; done
+for node in n1 n2; do
+  within 60 job_is $node sweep DropInPaths ""
+  within 60 on $node rmdir /run/systemd/system/sweep.service.d
+done
 
 step "a timer that belongs to a primary takes its record along"
 timer vacuum OnBootSec=1 OnUnitActiveSec=1d
@@ -98,12 +101,14 @@ has_run_on vacuum n2
 step "an isolated node runs a job a minute late, and the next owner makes up only for a run that cannot have begun"
 timer wages "OnCalendar=$(date --utc --date '45 seconds' +%T) UTC" Persistent=true
 timer bills "OnCalendar=$(date --utc --date '120 seconds' +%T) UTC"
-for name in wages bills; do
+timer index OnBootSec=1 OnUnitInactiveSec=45
+for name in wages bills index; do
   start_on_n1 $name
   within 30 has_figure $name-service next-run
 done
 "$lab" cut n1
 within 150 has_run_on wages n1
+within 90 has_run_on index "n1 n1"
 within 90 job_is n1 bills SubState condition
 "$lab" kill n1
 within 60 on n2 cluster node confirm-down n1 --confirm=lab --yes --reason "it is off"
@@ -112,6 +117,10 @@ within 60 has_figure bills-service next-run
 is_not_listed bills
 within 60 is_listed wages "may not have run"
 has_run_on wages n1
+within 30 is_listed index "may not have run"
+within 30 was_skipped n2 index
+has_run_on index "n1 n1"
+within 90 has_run_on index "n1 n1 n2"
 
 step "a job runs while the cluster service is stopped"
 on n2 systemctl stop clusterd

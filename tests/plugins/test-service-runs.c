@@ -12,6 +12,7 @@
 
 static ServiceRuns runs;
 static ServiceSighting node;
+static gboolean has_calendar;
 
 static ServiceStep
 decide (void)
@@ -24,12 +25,16 @@ take_over_at (gint64 time, guint name, gint64 stamped)
 {
   g_autoptr(GVariant) state = service_runs_dup_state (&runs);
 
-  node = (ServiceSighting){
-    .now = time, .node = name, .stamped = stamped, .schedule = node.schedule, .lateness_us = 10 * MINUTE
-  };
+  node = (ServiceSighting){ .now = time,
+                            .node = name,
+                            .stamped = stamped,
+                            .schedule = node.schedule,
+                            .lateness_us = 10 * MINUTE,
+                            .interval_us = node.interval_us,
+                            .is_mixed = node.is_mixed };
   service_runs_begin (&runs, state, &node);
   node.is_armed = TRUE;
-  node.due = (time / DAY + 1) * DAY;
+  node.due = node.calendar_due = has_calendar ? (time / DAY + 1) * DAY : 0;
   return decide ();
 }
 
@@ -63,6 +68,8 @@ static void
 begin_first_run (void)
 {
   runs = (ServiceRuns){ 0 };
+  node = (ServiceSighting){ 0 };
+  has_calendar = TRUE;
   ck_assert_int_eq (move_at (DAY - MINUTE), SERVICE_STEP_NONE);
   ck_assert_int_eq (start_at (DAY, TRUE), SERVICE_STEP_ADMIT);
 }
@@ -145,6 +152,62 @@ START_TEST (after_a_power_cut_the_owner_knows_whether_it_began_a_run)
 }
 END_TEST
 
+/* OnBootSec= elapses at once on a new owner. */
+static void
+assert_next_run_at (gint64 time)
+{
+  ck_assert_int_eq (start_at (node.now + 1, TRUE), SERVICE_STEP_SKIP);
+  end_with ("exec-condition");
+  node.due = 0;
+  node.now = time - 1;
+  ck_assert_int_eq (decide (), SERVICE_STEP_NONE);
+  node.now = time;
+  ck_assert_int_eq (decide (), SERVICE_STEP_START);
+}
+
+/* The first run began at DAY. */
+static const struct
+{
+  gint64 interval_us;
+  gboolean has_calendar, has_ended;
+  gint64 fenced, next;
+  const char *trouble;
+} isolations[] = {
+  { DAY, FALSE, TRUE, DAY + MINUTE, 2 * DAY, "" },
+  { DAY, FALSE, TRUE, 2 * DAY + 2 * MINUTE, 3 * DAY + 2 * MINUTE, SERVICE_RUN_UNCERTAIN },
+  { DAY, TRUE, TRUE, 2 * DAY + 2 * MINUTE, 3 * DAY, SERVICE_RUN_UNCERTAIN },
+  { 0, TRUE, TRUE, 2 * DAY + 2 * MINUTE, 3 * DAY, SERVICE_RUN_UNCERTAIN },
+  { DAY, FALSE, FALSE, DAY + MINUTE, 2 * DAY, SERVICE_RUN_INTERRUPTED },
+  { DAY, FALSE, FALSE, 2 * DAY + 1, 3 * DAY + 1, SERVICE_RUN_INTERRUPTED },
+};
+
+START_TEST (a_timer_continues_after_the_last_run_that_an_isolated_node_may_have_begun)
+{
+  if (isolations[_i].has_ended)
+    end_with ("success");
+  node.interval_us = isolations[_i].interval_us;
+  has_calendar = isolations[_i].has_calendar;
+  ck_assert_int_eq (take_over_at (isolations[_i].fenced, node.node + 1, 0), SERVICE_STEP_NONE);
+  ck_assert_str_eq (runs.record.trouble, isolations[_i].trouble);
+  assert_next_run_at (isolations[_i].next);
+}
+END_TEST
+
+/* The cluster is mixed when the timer leaves (bit 0), and when it returns (bit 1). */
+START_TEST (a_run_that_an_earlier_release_may_have_begun_is_not_repeated)
+{
+  node.is_mixed = (_i & 1) != 0;
+  end_with ("success");
+  node.is_mixed = (_i & 2) != 0;
+  node.interval_us = DAY;
+  has_calendar = FALSE;
+  ck_assert_int_eq (move_at (2 * DAY + 1), SERVICE_STEP_NONE);
+  ck_assert_str_eq (runs.record.trouble, SERVICE_RUN_UNRECORDED);
+  assert_next_run_at (3 * DAY + 1);
+  ck_assert_int_eq (move_at (3 * DAY + 2), node.is_mixed ? SERVICE_STEP_NONE : SERVICE_STEP_START);
+}
+END_TEST
+
 START_TEST (a_requested_run_that_a_move_overtakes_is_made_up_for)
 {
   end_with ("success");
@@ -181,6 +244,9 @@ main (void)
   tcase_add_test (tests, a_run_that_follows_without_a_pause_is_left_to_the_next_owner);
   tcase_add_loop_test (tests, exactly_one_node_runs_a_job_that_cannot_be_recorded, 0, 6);
   tcase_add_test (tests, after_a_power_cut_the_owner_knows_whether_it_began_a_run);
+  tcase_add_loop_test (tests, a_timer_continues_after_the_last_run_that_an_isolated_node_may_have_begun, 0,
+                       G_N_ELEMENTS (isolations));
+  tcase_add_loop_test (tests, a_run_that_an_earlier_release_may_have_begun_is_not_repeated, 1, 4);
   tcase_add_test (tests, a_requested_run_that_a_move_overtakes_is_made_up_for);
   tcase_add_test (tests, a_new_monitor_continues_with_the_state_of_0_5);
   suite_add_tcase (suite, tests);
