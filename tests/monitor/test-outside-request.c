@@ -5,6 +5,7 @@
 #include <gio/gio.h>
 #include <string.h>
 
+#include "cs-health-request.h"
 #include "cs-observation.h"
 #include "cs-outside-request.h"
 
@@ -103,6 +104,51 @@ START_TEST (a_request_without_an_address_is_refused)
 }
 END_TEST
 
+static gpointer
+close_late (gpointer server)
+{
+  g_usleep (G_USEC_PER_SEC / 2);
+  g_socket_close (server, NULL);
+  return NULL;
+}
+
+static guint
+count_descriptors (void)
+{
+  g_autoptr(GDir) directory = g_dir_open ("/proc/self/fd", 0, NULL);
+  guint count = 0;
+
+  while (g_dir_read_name (directory) != NULL)
+    count++;
+  return count;
+}
+
+/* A full backlog drops the first SYN, and the next is refused. So the error comes after GSocketClient has looked for
+ * another address, as it does for an unreachable host. */
+START_TEST (a_request_ends_when_its_connection_fails_late)
+{
+  guint port;
+  g_autoptr(GSocket) server = bind_port (&port);
+  g_autoptr(GSocket) waiting = g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_TCP, NULL);
+  g_autoptr(GSocketAddress) address = g_socket_get_local_address (server, NULL);
+  g_autofree char *text = g_strdup_printf ("tcp://:%u", port), *message = NULL;
+  g_autoptr(CsHealthUrl) url = cs_health_url_parse (text, "127.0.0.1", NULL);
+  GThread *closer;
+  guint n_open;
+
+  cs_health_request_run (url, 20000, &message); /* GLib opens its own descriptors */
+  g_clear_pointer (&message, g_free);
+  n_open = count_descriptors ();
+  g_socket_set_listen_backlog (server, 0);
+  ck_assert (g_socket_listen (server, NULL) && g_socket_connect (waiting, address, NULL, NULL));
+  ck_assert (g_socket_condition_wait (server, G_IO_IN, NULL, NULL));
+  closer = g_thread_new ("closer", close_late, server);
+  ck_assert_int_eq (cs_health_request_run (url, 20000, &message), CS_ANSWER_REFUSED);
+  g_thread_join (closer);
+  ck_assert_uint_eq (count_descriptors (), n_open - 1);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -115,6 +161,7 @@ main (void)
   tcase_add_test (tests, a_slow_server_is_told_from_a_closed_port);
   tcase_add_loop_test (tests, the_last_reply_decides, 0, G_N_ELEMENTS (dialogs));
   tcase_add_test (tests, a_request_without_an_address_is_refused);
+  tcase_add_test (tests, a_request_ends_when_its_connection_fails_late);
   suite_add_tcase (suite, tests);
   runner = srunner_create (suite);
   srunner_run_all (runner, CK_ENV);

@@ -289,11 +289,14 @@ static void
 connected_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   CsHealthRequest *self = user_data;
-  GSocketConnection *connection;
+  GSocketConnection *connection = NULL;
   g_autoptr(GError) error = NULL;
 
   g_signal_handlers_disconnect_by_data (source, self);
-  connection = g_socket_client_connect_finish (G_SOCKET_CLIENT (source), result, &error);
+  if (G_IS_SOCKET_CLIENT (source))
+    connection = g_socket_client_connect_finish (G_SOCKET_CLIENT (source), result, &error);
+  else if (g_socket_connection_connect_finish (G_SOCKET_CONNECTION (source), result, &error))
+    connection = g_object_ref (G_SOCKET_CONNECTION (source));
   self->stream = G_IO_STREAM (connection);
   if (connection != NULL)
     g_set_object (&self->socket, g_socket_connection_get_socket (connection));
@@ -344,6 +347,23 @@ new_target (const CsHealthUrl *url)
   return g_network_address_new (url->host, url->port);
 }
 
+/* GSocketClient leaks its task, and with it the main context, if a connection fails after more than 250 ms. An IP
+ * address does not need it. Returns whether the attempt has begun. */
+static gboolean
+connect_directly (CsHealthRequest *self, GSocketAddress *address, GSocketType type)
+{
+  g_autoptr(GSocket) socket =
+               g_socket_new (g_socket_address_get_family (address), type, G_SOCKET_PROTOCOL_DEFAULT, NULL);
+  g_autoptr(GSocketConnection) connection = NULL;
+
+  if (socket == NULL)
+    return FALSE;
+  connection = g_socket_connection_factory_create_connection (socket);
+  event_cb (NULL, G_SOCKET_CLIENT_CONNECTING, NULL, G_IO_STREAM (connection), self);
+  g_socket_connection_connect_async (connection, address, self->cancellable, connected_cb, self);
+  return TRUE;
+}
+
 static void
 connect_and_ask (CsHealthRequest *self)
 {
@@ -361,6 +381,9 @@ connect_and_ask (CsHealthRequest *self)
     target = g_network_address_new (url->host, url->port);
   if (url->scheme->flags & CS_SCHEME_UDP)
     g_socket_client_set_socket_type (client, G_SOCKET_TYPE_DATAGRAM);
+  if (G_IS_INET_SOCKET_ADDRESS (target)
+      && connect_directly (self, G_SOCKET_ADDRESS (target), g_socket_client_get_socket_type (client)))
+    return;
   g_socket_client_set_enable_proxy (client, FALSE);
   g_signal_connect (client, "event", G_CALLBACK (event_cb), self);
   g_socket_client_connect_async (client, target, self->cancellable, connected_cb, self);
@@ -445,7 +468,7 @@ cs_health_request_run (CsHealthUrl *url, guint timeout_ms, char **message)
   g_object_add_weak_pointer (G_OBJECT (alive), (gpointer *) &alive);
   while (outcome.answer == CS_ANSWER_PENDING)
     g_main_context_iteration (context, TRUE);
-  /* After a connection to an unreachable host, GSocketClient may never release the cancellable. */
+  /* For a host name, GSocketClient may never release the cancellable. See connect_directly(). */
   limit = g_timeout_source_new (DRAIN_MS + CLEAN_UP_MS);
   g_source_set_callback (limit, expire_cb, NULL, NULL);
   g_source_attach (limit, context);
