@@ -30,6 +30,28 @@ control_done (GObject      *source,
     cs_request_return_error (request, error);
 }
 
+/* The remedy of a degradation gets its node as input, so that the command names the node only once. */
+static void
+complete_remedy (CsOuterCalls  *self,
+                 CsResource    *resource,
+                 const char    *verb,
+                 GVariant     **input)
+{
+  const char *here = cs_model_get_local_node_id (self->model), *remedy;
+  g_auto(GVariantDict) words = G_VARIANT_DICT_INIT (*input);
+
+  if (g_variant_dict_contains (&words, "node") || resource->degradations == NULL || !g_str_equal (cs_group_get_owner (resource->group), here))
+    return;
+  for (gsize i = 0; i < g_variant_n_children (resource->degradations); i++)
+    {
+      g_variant_get_child (resource->degradations, i, "(&s&s&s)", NULL, NULL, &remedy);
+      if (g_str_equal (remedy, verb))
+        g_variant_dict_insert (&words, "node", "s", cs_model_get_name (self->model, CS_OBJECT_NODE, here));
+    }
+  g_variant_unref (*input);
+  *input = g_variant_ref_sink (g_variant_dict_end (&words));
+}
+
 /* Answers Control. */
 void
 cs_outer_calls_control (CsOuterCalls *self,
@@ -57,6 +79,8 @@ cs_outer_calls_control (CsOuterCalls *self,
   if (resource != NULL)
     {
       resource = cs_resource_get_part_on (resource, cs_model_get_local_node_id (self->model));
+      if (g_variant_lookup (request->options, "node", "&o", NULL))
+        complete_remedy (self, resource, verb, &input);
       type = resource->type;
       config = g_variant_ref_sink (cs_engine_get_config (self->engine, resource->id));
     }

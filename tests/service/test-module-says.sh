@@ -33,9 +33,12 @@ within $limit_seconds has_metrics 'busy=1 cache=1 sessions=7' || die "wrong metr
 end_service KILL
 start_service "$place/state"
 within $limit_seconds has_metrics 'busy=1 cache=1 sessions=7' || die "they did not outlast the service: $(cluster metrics)"
-offers_remedy () { [[ $(cluster problems) == *"the cache is cold"*"cluster resource control talker warm node="* ]]; }
+offers_remedy () { [[ $(cluster problems) == *"the cache is cold"*"cluster resource control talker warm --node="* ]]; }
 within $limit_seconds offers_remedy || die "no remedy in: $(cluster problems)"
-cluster resource control talker warm >/dev/null
+node=$(cluster node list -o name | sed 's|^node/||')
+names_node () { cluster resource control talker "$1" "--node=$node" --json | grep "\"node\" *: *\"$node\"" >/dev/null; }
+! names_node degrade || die "a control that is no remedy got more input"
+names_node warm || die "the remedy did not get its node"
 within $limit_seconds has_metrics 'busy=1 sessions=7' || die "the degradation has not ended: $(cluster metrics)"
 cluster resource restart talker >/dev/null
 within $limit_seconds has_metrics '' || die "figures have outlasted a restart: $(cluster metrics)"
