@@ -25,6 +25,13 @@
 /* What a node does with a copy that its own probe found: stop it, leave it running, or hold it for the owner of the
  * group to decide. */
 
+/* A copy of such a resource is expected: every adoption begins with one. */
+static gboolean
+is_new (CsResource *resource)
+{
+  return !cs_probe_is_desired (resource) && !cs_probe_was_ever_started (resource);
+}
+
 /* Returns: (nullable): why the cluster must not stop the copy, with the command that changes this */
 char *
 cs_probe_stray_why_protected (CsEngine *self, CsResource *resource, gboolean is_offline_asked)
@@ -38,7 +45,7 @@ cs_probe_stray_why_protected (CsEngine *self, CsResource *resource, gboolean is_
   if (cs_group_is_held (resource->group))
     return g_strdup_printf (_("its group is on hold. To release the group, run: cluster group release %s"),
                                CS_WORD (cs_group_get_name (resource->group)));
-  if (!cs_probe_is_desired (resource) && !cs_probe_was_ever_started (resource) && !is_offline_asked)
+  if (is_new (resource) && !is_offline_asked)
     return g_strdup_printf (
       _("the cluster has never started this resource. To adopt the copy, run: cluster resource online %s. To stop it, "
         "run: cluster resource offline %s"),
@@ -178,7 +185,7 @@ cs_probe_stray_look (CsEngine *self, CsResource *resource)
       entry->own.is_kept = why != NULL;
       cs_probe_publish (self, resource);
       if (why != NULL)
-        cs_probe_record (self, resource, CS_EVENT_WARNING, "stray-copy",
+        cs_probe_record (self, resource, is_new (resource) ? CS_EVENT_NOTICE : CS_EVENT_WARNING, "stray-copy",
                          _("A stray copy runs on node “%s” (%s). It is left running because %s"),
                             cs_probe_get_local_name (self), get_finding (entry), why);
     }
