@@ -160,7 +160,7 @@ pause_for_order (ClusterResource *resource)
 
   service->was_ordered |= service->watch != NULL && service_watch_take_order (service->watch);
   if (service->was_ordered)
-    cluster_resource_set_restarting (resource, TRUE);
+    service_follow_note_order (service->follow);
 }
 
 static gboolean
@@ -169,6 +169,7 @@ state_cb (const char *path,
           gpointer    user_data)
 {
   ClusterResource *resource = user_data;
+  Service *service = cluster_resource_get_instance (resource);
   g_autoptr(GPtrArray) vital = ref_vital (resource);
 
   pause_for_order (resource);
@@ -183,7 +184,7 @@ state_cb (const char *path,
       /* This event may hide that of another unit, so they are all checked. */
       if (i > 0 && service_claim_covers (resource, member))
         cluster_resource_suspect (resource, _("'%s', which belongs to another resource, is %s"), member->name, state);
-      else if (*state == '\0')
+      else if (*state == '\0' || service_follow_take_exit (service->follow))
         cluster_resource_suspect (resource, _("the state of '%s' has changed"), member->name);
       else
         cluster_resource_signal_failure (resource, _("'%s' is %s"), member->name, state);

@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
 
@@ -11,8 +10,8 @@
 
 /*
  * A resource claims its unit before it gives systemd a job for it. Another resource that pulls the unit in therefore
- * finds the claim by the time it sees the unit stop. A claim is the empty file RUN_DIR/service-claims/UNIT, so that
- * it is seen from every resource monitor.
+ * finds the claim by the time it sees the unit stop. A claim is the file RUN_DIR/service-claims/UNIT, so that it is
+ * seen from every resource monitor. It holds the name of the group.
  */
 #define FOLDER "service-claims"
 
@@ -24,14 +23,13 @@ service_claim_add (ClusterResource *resource, const char *unit)
 {
   g_autofree char *folder = g_build_filename (resource->run_directory, FOLDER, NULL);
   g_autofree char *file = g_build_filename (folder, unit, NULL);
-  int fd = -1;
+  gboolean is_written = FALSE;
 
-  for (guint i = 0; i < MAX_ATTEMPTS && fd < 0; i++)
+  for (guint i = 0; i < MAX_ATTEMPTS && !is_written; i++)
     if (g_mkdir_with_parents (folder, 0755) == 0)
-      fd = g_open (file, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
-  if (fd >= 0)
-    g_close (fd, NULL);
-  else
+      is_written = g_file_set_contents_full (file, cluster_resource_get_group_name (resource), -1,
+                                             G_FILE_SET_CONTENTS_NONE, 0644, NULL);
+  if (!is_written)
     cluster_resource_log (resource, G_LOG_LEVEL_WARNING,
                           _("cannot create %s: %s; a resource that pulls in '%s' will fail when that unit stops"),
                              file, g_strerror (errno), unit);
@@ -75,4 +73,27 @@ service_claim_covers (ClusterResource *resource, ServiceMember *member)
   if (found)
     g_atomic_int_set (&member->is_claimed, TRUE);
   return found;
+}
+
+/* Whether the group of @resource has an active server on this node, other than @unit. Blocks. */
+gboolean
+service_claim_has_neighbor (ClusterResource *resource, const ServiceMember *unit)
+{
+  g_autofree char *folder = g_build_filename (resource->run_directory, FOLDER, NULL);
+  g_autoptr(GDir) claims = g_dir_open (folder, 0, NULL);
+  const char *name;
+
+  while (claims != NULL && (name = g_dir_read_name (claims)) != NULL)
+    {
+      g_autofree char *file = g_build_filename (folder, name, NULL), *group = NULL;
+      g_autoptr(ServiceMember) other = NULL;
+
+      if ((g_str_has_suffix (name, ".service") || g_str_has_suffix (name, ".socket"))
+          && g_file_get_contents (file, &group, NULL, NULL)
+          && g_str_equal (group, cluster_resource_get_group_name (resource)))
+        other = service_member_read (name, NULL);
+      if (other != NULL && !g_str_equal (other->path, unit->path) && service_member_is_active (other))
+        return TRUE;
+    }
+  return FALSE;
 }

@@ -32,11 +32,14 @@
 struct _ServiceFollow
 {
   ClusterResource *resource;
+  int recent_until_s; /* (atomic): an exit before this monotonic time may belong to a restart */
+  int has_exited;     /* (atomic): such an exit has not been excused */
   GMutex lock;        /* guards what follows; held during calls, so that no unit is started after a terminate */
   GSource *timer;     /* (nullable): NULL unless the resource is online */
   gint64 began;       /* monotonic microseconds; 0 if no restart is being followed */
   gint64 busy_at;     /* when systemd or dpkg was last seen at work */
   gint64 advanced_at; /* PendingTimeoutMs counts from here */
+  gint64 broken_at;   /* since when a failed restart is waiting for its repair, or 0 */
   ServiceProgress progress;
   gboolean is_outage;
   gboolean saw_dpkg;  /* dpkg ran when a unit was stopped, and the cluster has not started that unit yet */
@@ -67,6 +70,22 @@ get_phase (const ServiceMember *unit)
       > service_member_get_time (unit, "ActiveExitTimestampMonotonic"))
     return PHASE_BROKEN; /* it was started again, and did not become active */
   return PHASE_STOPPED;
+}
+
+static gboolean
+is_recent (ServiceFollow *self)
+{
+  return g_get_monotonic_time () / G_USEC_PER_SEC <= g_atomic_int_get (&self->recent_until_s);
+}
+
+/* Whether a failed restart is left to the person who ordered it, because a failover would end healthy servers. */
+static gboolean
+awaits_repair (ServiceFollow *self, GPtrArray *units)
+{
+  if (self->broken_at == 0 && cluster_resource_get_max_instances (self->resource) == 0
+      && service_claim_has_neighbor (self->resource, units->pdata[0]))
+    self->broken_at = g_get_monotonic_time ();
+  return self->broken_at != 0 && !cluster_resource_was_maintained_since (self->resource, self->broken_at - STEP_US);
 }
 
 /* Returns the unit that is in the worst state now, or NULL if systemd does not answer. */
@@ -107,7 +126,7 @@ begin (ServiceFollow *self, const char *unit)
   self->progress = (ServiceProgress){ self->resource };
   self->saw_dpkg = has_dpkg_just_run ();
   self->has_asked = self->is_outage = FALSE;
-  cluster_resource_set_restarting (self->resource, TRUE);
+  service_follow_note_order (self);
   cluster_resource_log (self->resource, G_LOG_LEVEL_MESSAGE,
                         _("'%s' is being stopped or restarted outside the cluster; waiting for it"), unit);
 }
@@ -119,6 +138,7 @@ finish (ServiceFollow *self, const ServiceMember *root)
   g_autoptr(GPtrArray) family = NULL;
 
   self->began = 0;
+  g_atomic_int_set (&self->recent_until_s, (g_get_monotonic_time () + STEP_US) / G_USEC_PER_SEC);
   service_start_note (self->resource, root->path);
   cluster_resource_set_restarting (self->resource, FALSE);
   cluster_resource_set_status (self->resource, "Restarting", NULL);
@@ -245,6 +265,29 @@ judge_stopped (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit,
                            "start");
 }
 
+static gboolean
+judge_broken (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit, GError **error)
+{
+  gint64 grace_ms = cluster_resource_get_integer (self->resource, "StopGraceMs");
+  gint64 now = g_get_monotonic_time ();
+  g_autofree char *grace = cluster_duration_format_spaced (grace_ms);
+  char *text;
+
+  if (!awaits_repair (self, units) || now - MIN (self->began, self->broken_at) >= grace_ms * G_TIME_SPAN_MILLISECOND)
+    {
+      service_unit_set_inactive_error (error, unit->name, unit->path, _("was restarted, and failed to start"));
+      return FALSE;
+    }
+  self->advanced_at = self->busy_at = now;
+  self->is_outage = TRUE;
+  g_source_set_ready_time (self->timer, now + STOPPED_POLL_US);
+  text = g_strdup_printf (
+    _("'%s' was restarted outside the cluster, and failed to start. Recovery waits up to %s "
+                            "(StopGraceMs), because the group's other units are running. Repair the unit, or move the group"),
+       unit->name, grace);
+  return keep_waiting (self, text, "start");
+}
+
 /* @problem: why a unit was found not to be running a moment ago */
 static gboolean
 judge_unit (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit, const GError *problem, GError **error)
@@ -254,11 +297,9 @@ judge_unit (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit, co
   gint64 now = g_get_monotonic_time ();
   Phase phase = get_phase (unit);
 
-  if (phase == PHASE_BROKEN)
-    {
-      service_unit_set_inactive_error (error, unit->name, unit->path, _("was restarted, and failed to start"));
-      return FALSE;
-    }
+  if (phase == PHASE_BROKEN
+      || (phase == PHASE_STOPPED && service_member_has_failed_within (unit, STEP_US) && awaits_repair (self, units)))
+    return judge_broken (self, units, unit, error);
   /* Another instance can serve the clients, and a stop will take longer than a move of their address. */
   self->is_outage |= cluster_resource_get_max_instances (self->resource) > 1
                      && (phase == PHASE_STOPPED || service_member_has_job (unit, "stop"));
@@ -336,7 +377,9 @@ service_follow_disable (ServiceFollow *self)
   if (self->timer != NULL)
     g_source_destroy (self->timer);
   g_clear_pointer (&self->timer, g_source_unref);
-  self->began = 0;
+  self->began = self->broken_at = 0;
+  g_atomic_int_set (&self->recent_until_s, 0);
+  g_atomic_int_set (&self->has_exited, FALSE);
   cluster_resource_set_restarting (self->resource, FALSE);
 }
 
@@ -362,14 +405,30 @@ service_follow_judge (ServiceFollow *self,
 {
   G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
   gboolean is_down = g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED);
+  gboolean has_exited = g_atomic_int_get (&self->has_exited);
   const ServiceMember *root = units->pdata[0];
   g_autoptr(ServiceMember) worst = NULL;
 
-  if (is_down)
+  if (is_down || has_exited)
     worst = read_worst (self, units);
   /* The signal is lost if systemd re-executes itself. */
   was_ordered |= worst != NULL && get_phase (worst) != PHASE_ACTIVE && get_phase (worst) != PHASE_BROKEN
                  && service_member_get_job (worst) != NULL;
+  if (self->began == 0 && g_get_monotonic_time () - self->busy_at >= 2 * STEP_US)
+    self->broken_at = 0;
+  if (worst != NULL && is_recent (self)
+      && (service_member_has_failed_within (worst, STEP_US)
+          || (self->broken_at != 0 && get_phase (worst) != PHASE_STOPPED))
+      && awaits_repair (self, units))
+    {
+      g_atomic_int_set (&self->has_exited, FALSE);
+      was_ordered = TRUE; /* the last restart has failed after all */
+    }
+  else if (has_exited)
+    {
+      service_unit_set_inactive_error (error, root->name, root->path, _("was restarted, and failed to start"));
+      return FALSE;
+    }
   if (was_ordered && self->began == 0 && self->timer != NULL)
     begin (self, root->name);
   if (self->began == 0)
@@ -401,5 +460,23 @@ service_follow_start (ServiceFollow *self, GPtrArray *units, GError **error)
       return FALSE;
     }
   start_units (self, units);
+  return TRUE;
+}
+
+/* A job has stopped a unit. Does not block. */
+void
+service_follow_note_order (ServiceFollow *self)
+{
+  g_atomic_int_set (&self->recent_until_s, G_MAXINT);
+  cluster_resource_set_restarting (self->resource, TRUE);
+}
+
+/* A unit has ended by itself. Returns whether the next check judges that, as part of a restart. Does not block. */
+gboolean
+service_follow_take_exit (ServiceFollow *self)
+{
+  if (!is_recent (self))
+    return FALSE;
+  g_atomic_int_set (&self->has_exited, TRUE);
   return TRUE;
 }

@@ -22,5 +22,7 @@ gboolean service_follow_judge (ServiceFollow *self,
                                const GError *problem,
                                GError **error);
 gboolean service_follow_start (ServiceFollow *self, GPtrArray *units, GError **error);
+void service_follow_note_order (ServiceFollow *self);
+gboolean service_follow_take_exit (ServiceFollow *self);
 
 G_END_DECLS

@@ -257,3 +257,16 @@ service_member_has_processes (const ServiceMember *member, GError **error)
 
   return pids->len > 0;
 }
+
+/* Whether its last run was that short, and exited with an error. Blocks.
+ * A unit with Type=simple is active before it has read its configuration. */
+gboolean
+service_member_has_failed_within (const ServiceMember *unit, gint64 limit_us)
+{
+  static const char *const results[] = { "exit-code", "start-limit-hit", NULL };
+  gint64 run_us = (gint64) service_member_get_time (unit, "ActiveExitTimestampMonotonic")
+                  - (gint64) service_member_get_time (unit, "ActiveEnterTimestampMonotonic");
+  g_autofree char *result = run_us >= 0 && run_us < limit_us ? service_unit_dup_result (unit->name, unit->path) : NULL;
+
+  return result != NULL && g_strv_contains (results, result);
+}

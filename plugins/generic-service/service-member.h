@@ -49,6 +49,7 @@ gboolean service_member_has_lost_daemon (const ServiceMember *member, GError **e
 GArray *service_member_list_processes (const ServiceMember *member, GError **error);
 guint64 service_member_read_process (guint pid, const char *file, const char *label);
 gboolean service_member_has_processes (const ServiceMember *member, GError **error);
+gboolean service_member_has_failed_within (const ServiceMember *unit, gint64 limit_us);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ServiceMember, service_member_unref)
 

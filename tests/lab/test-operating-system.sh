@@ -33,6 +33,7 @@ unit back.service '[Service]' "$idle" "$gate" "ExecStop=/bin/sh -c 'echo back >>
 unit front.service '[Service]' "$idle" "ExecStop=/bin/sh -c 'sleep 1; echo front >>/shared/stops'"
 unit db.service '[Unit]' Wants=db@main.service StartLimitIntervalSec=0 '[Service]' Type=oneshot ExecStart=/bin/true RemainAfterExit=yes
 unit db@.service '[Unit]' PartOf=db.service Before=db.service StartLimitIntervalSec=0 '[Service]' "$idle"
+unit picky.service '[Service]' "ExecStart=/bin/sh -c '[ ! -e /run/early-typo ] || exit 1; [ -e /run/late-typo ] || exec sleep infinity; sleep 2; exit 1'" 'ExecStartPre=/usr/bin/test ! -e /run/typo'
 unit engine.service '[Service]' "$idle"
 unit bound.service '[Unit]' BindsTo=engine.service After=engine.service '[Service]' "$idle"
 unit proxy.service '[Service]' "$idle"
@@ -66,7 +67,7 @@ on n1 python3 - library --seconds 6 <"$here/replace-server.py"
 sleep 6
 ! is_active n1 back || wrong "the unit was started during the backup"
 on n1 cluster resource set back PendingTimeoutMs=3min
-on n1 cluster resource control back start node=n1 --node=n1
+on n1 cluster resource control back start --node=n1
 within 60 is_settled back apps
 
 step "an address leaves an instance that was stopped"
@@ -82,6 +83,27 @@ on n1 sh -c 'touch /run/slow; systemctl --no-block restart back'
 within 60 is_listed "'back.service' is activating"
 open_gate n1
 within 60 is_settled back apps
+
+step "a restart that fails, at once or soon, waits for its repair beside healthy units"
+resource picky apps
+on n1 cluster resource online picky
+within 60 is_settled picky apps
+for typo in typo early-typo late-typo; do
+  on n1 sh -c "touch /run/$typo; systemctl --no-block restart picky"
+  within 60 is_listed "'picky.service' was restarted outside the cluster, and failed to start"
+  sleep 6
+  on n1 sh -ec "rm /run/$typo; cluster resource control picky start --node=n1"
+  within 60 is_settled picky apps
+done
+never_failed picky
+on n1 sh -ec 'cluster resource offline picky; cluster resource delete picky --yes'
+
+step "without such units, it fails over"
+on n1 cluster group create alone
+resource picky alone
+on n1 sh -ec 'cluster move alone n1; cluster online alone; touch /run/late-typo; systemctl --no-block restart picky'
+within 60 group_is n1 alone online n2
+on n1 cluster offline alone
 
 step "the cluster starts a disabled unit that a package has stopped"
 on n1 bash -e <<'END'
