@@ -75,5 +75,6 @@ cluster_database_key_is_internal (const char *key)
   if (cluster_database_key_parse (key, &id, &property) != NULL)
     return g_strv_contains (internal_properties, property);
   return g_str_equal (key, "/structure") || g_str_has_prefix (key, "/names/") || g_str_has_prefix (key, "/last-ran/")
-         || g_str_has_prefix (key, "/durations/") || g_str_has_prefix (key, "/checks-passed/");
+         || g_str_has_prefix (key, "/durations/") || g_str_has_prefix (key, "/checks-passed/")
+         || g_str_has_prefix (key, "/local-data/");
 }

@@ -219,6 +219,8 @@ note_applied_change (CsEngine *self, const CsAppliedChange *change, GHashTable *
       cs_engine_mark_group (self, resource->group);
       cs_monitoring_changed (self, resource);
     }
+  if (g_str_has_prefix (change->key, CS_LOCAL_DATA_FOLDER))
+    cs_due_mark_all (self);
   if (g_str_has_prefix (change->key, CS_LAST_RAN_FOLDER) && cs_model_get_group (self->model, parts[2]) != NULL)
     cs_model_touch (self->model, CS_OBJECT_GROUP, parts[2]);
   cs_attribute_watch_applied (self, change);
@@ -228,6 +230,7 @@ note_applied_change (CsEngine *self, const CsAppliedChange *change, GHashTable *
     return;
   /* These can make a node possible for a group that waits to fail back or to leave. */
   if (g_str_equal (parts[3], "AntiAffinity") || g_str_equal (parts[3], "PossibleOwners")
+      || g_str_equal (parts[3], "AcceptedDifferences") || g_str_equal (parts[3], "Packages")
       || (g_str_equal (parts[3], "Group") && change->before != NULL))
     cs_due_mark_all (self);
   if (g_str_equal (parts[1], "resources") && g_str_equal (parts[3], "Group"))

@@ -10,6 +10,8 @@ G_BEGIN_DECLS
 
 /* The ID of the configuration with which a resource's check has passed, by the ID of the resource. */
 #define CS_CHECKS_PASSED_FOLDER "/checks-passed/"
+/* For each resource, the data that keeps its group on its node. */
+#define CS_LOCAL_DATA_FOLDER "/local-data/"
 
 gboolean cs_runtime_is_key (const char *key);
 void     cs_runtime_clear_parts (CsTransaction *change, CsTree *tree, const char *group);

@@ -235,7 +235,7 @@ static void
 accept_data (void)
 {
   ck_assert_fine (team_do (team, 2, "resource:web-0", "SetProperties",
-                           g_variant_new_parsed ("({'AcceptedDifferences': <['data:*']>},)"), NULL));
+                           g_variant_new_parsed ("({'AcceptedDifferences': <['data:/srv/web']>},)"), NULL));
 }
 
 START_TEST (written_data_refuses_a_move_and_a_drain_until_it_is_accepted)
@@ -284,33 +284,168 @@ START_TEST (a_failed_service_stays_with_its_data)
 }
 END_TEST
 
-START_TEST (a_failed_service_goes_to_the_data_of_an_earlier_run)
+static void
+lose_n1 (gboolean is_clean)
+{
+  team_run (team, MINUTE_MS);
+  if (is_clean)
+    cs_engine_shut_down (team->nodes[0].engine, TRUE, &team->now);
+  team_flush (&team->nodes[0]);
+  team_run (team, MINUTE_MS);
+  team_power_off (team, 1);
+  report_data (1, "standby-data", "filled");
+  team_run (team, MINUTE_MS);
+}
+
+static void
+assert_waits_for_n1 (void)
+{
+  ck_assert_runs_on ("web-0", "");
+  ck_assert_int_eq (team_group (team, 2, "web")->state, CS_GROUP_BLOCKED);
+  ck_assert_contains (team_group (team, 2, "web")->reason, "waiting for node “n1”, which has the data in /srv/web");
+  assert_explained ("cluster resource accept web-0 data:/srv/web");
+}
+
+static void
+reboot_standbys (void)
+{
+  team_power_off (team, 2);
+  team_power_off (team, 3);
+  team_run (team, 5000);
+  team_power_on (team, 2);
+  team_power_on (team, 3);
+  team_run (team, 2 * MINUTE_MS);
+}
+
+START_TEST (a_group_waits_for_the_node_with_its_data)
+{
+  for (guint is_clean = 0; is_clean < 2; is_clean++)
+    {
+      begin_with_data ("written");
+      team_prefer ("web", "/org/cluster/node/2", "/org/cluster/node/3");
+      team_run (team, MINUTE_MS);
+      assert_problems ("no-standby:web");
+      lose_n1 (is_clean);
+      assert_waits_for_n1 ();
+      reboot_standbys ();
+      assert_waits_for_n1 ();
+      ck_assert_refused (team_move ("web", "n3"), CLUSTER_ERROR_NOT_POSSIBLE_OWNER);
+      team_power_on (team, 1);
+      team_run (team, MINUTE_MS);
+      ck_assert_runs_on ("web-0", "n1");
+    }
+}
+END_TEST
+
+START_TEST (the_data_of_an_earlier_run_must_be_accepted)
 {
   begin_with_data ("doubtful");
   ck_assert_fine (team_move ("web", "n3"));
-  team_run (team, MINUTE_MS);
+  team_run (team, 2 * MINUTE_MS);
   ck_assert_fine (team_move ("web", "n1"));
   report_data (1, "data", "written");
-  team_run (team, MINUTE_MS);
-  team_break (1, "web-0");
-  team_fail (team, 1, "web-0");
+  lose_n1 (FALSE);
+  assert_waits_for_n1 ();
+  accept_data ();
+  team_run (team, 3000);
+  ck_assert_runs_on ("web-0", "n2");
+}
+END_TEST
+
+START_TEST (a_waiting_group_starts_where_its_documents_appear)
+{
+  begin_with_data ("named");
+  report_data (3, "other", "");
+  lose_n1 (FALSE);
+  reboot_standbys ();
+  assert_waits_for_n1 ();
+  report_data (3, "standby-data", "filled");
   team_run (team, MINUTE_MS);
   ck_assert_runs_on ("web-0", "n3");
 }
 END_TEST
 
-START_TEST (data_does_not_hold_the_group_of_a_node_that_is_down)
+START_TEST (caches_former_data_and_uninspected_units_fail_over)
 {
-  for (guint is_clean = 0; is_clean < 2; is_clean++)
+  for (guint variant = 0; variant < 3; variant++)
+    {
+      begin_with_data (variant == 0 ? "doubtful" : "written");
+      team_run (team, MINUTE_MS);
+      if (variant == 1)
+        report_data (1, "other", "");
+      if (variant == 2)
+        team_set ("resource:web-0", "{'Packages': <['web']>}");
+      team_run (team, MINUTE_MS);
+      assert_problems ("");
+      lose_n1 (FALSE);
+      ck_assert_runs_on ("web-0", "n2");
+    }
+}
+END_TEST
+
+START_TEST (an_offline_group_leaves_its_data_only_for_a_named_node)
+{
+  for (guint is_lost = 0; is_lost < 2; is_lost++)
     {
       begin_with_data ("written");
       team_run (team, MINUTE_MS);
-      if (is_clean)
-        cs_engine_shut_down (team->nodes[0].engine, TRUE, &team->now);
-      team_flush (&team->nodes[0]);
+      ck_assert_fine (team_ask ("web", "Offline"));
+      team_run (team, 5000);
+      if (is_lost)
+        {
+          lose_n1 (FALSE);
+          team_ask ("web", "Online");
+          team_run (team, 5000);
+          assert_waits_for_n1 ();
+          ck_assert_fine (team_ask ("web", "Offline"));
+        }
+      else
+        {
+          drain ("node:n1");
+          team_run (team, 5000);
+          ck_assert_int_eq (team_job (team)->state, CS_JOB_FAILED);
+          ck_assert_owner ("web", "n1");
+        }
+      ck_assert_fine (team_move ("web", "n3"));
+      team_run (team, 5000);
+      ck_assert_fine (team_ask ("web", "Online"));
+      team_run (team, 5000);
+      ck_assert_runs_on ("web-0", "n3");
+    }
+}
+END_TEST
+
+START_TEST (a_primary_fails_over_without_a_follower_that_has_data)
+{
+  for (guint variant = 0; variant < 4; variant++)
+    {
+      begin_with_data ("written");
+      team_clone ("db", 0, 1);
+      team_score ("n1", "db-0", "100");
+      team_score ("n2", "db-0", "10");
+      ck_assert_done (team_finish (1, "group:db", "Online", NULL));
+      team_run (team, 6000);
+      ck_assert_fine (team_depend ("web", "db",
+                                   variant % 2 == 0
+                                     ? "{'same-node': <true>, 'primary': <true>}"
+                                     : "{'same-node': <true>, 'primary': <true>, 'follow-only': <true>}"));
       team_run (team, MINUTE_MS);
-      team_power_off (team, 1);
-      team_run (team, MINUTE_MS);
+      if (variant < 2)
+        {
+          lose_n1 (FALSE);
+          assert_waits_for_n1 ();
+        }
+      else
+        {
+          team_break (1, "db-0");
+          team_fail (team, 1, "db-0");
+          team_run (team, MINUTE_MS);
+        }
+      ck_assert_primaries ("db-0", "n2");
+      ck_assert_runs_on ("web-0", "");
+      assert_explained ("cluster resource accept web-0 data:/srv/web");
+      accept_data ();
+      team_run (team, 5000);
       ck_assert_runs_on ("web-0", "n2");
     }
 }
@@ -331,8 +466,12 @@ main (void)
     written_data_refuses_a_move_and_a_drain_until_it_is_accepted,
     other_data_bars_at_most_an_empty_node,
     a_failed_service_stays_with_its_data,
-    a_failed_service_goes_to_the_data_of_an_earlier_run,
-    data_does_not_hold_the_group_of_a_node_that_is_down,
+    a_group_waits_for_the_node_with_its_data,
+    the_data_of_an_earlier_run_must_be_accepted,
+    a_waiting_group_starts_where_its_documents_appear,
+    caches_former_data_and_uninspected_units_fail_over,
+    an_offline_group_leaves_its_data_only_for_a_named_node,
+    a_primary_fails_over_without_a_follower_that_has_data,
   };
 
   return team_check_run ("engine-fitness", tests, G_N_ELEMENTS (tests));

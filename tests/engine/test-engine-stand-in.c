@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cluster-review-kind.h"
 #include "cs-engine-state.h"
 #include "cs-harmless.h"
 #include "cs-presence.h"
@@ -112,6 +113,22 @@ START_TEST (the_survivor_takes_over_commits_nothing_and_keeps_the_address)
   ck_assert_owner ("front", "n1");
   ck_assert_seen (2, "vip", "online");
   ck_assert_uint_eq (isolation_count_stops (), stops);
+}
+END_TEST
+
+START_TEST (a_survivor_takes_over_nothing_whose_data_it_lacks)
+{
+  g_autofree char *fact = g_strdup_printf ("[(%d, 'data:/srv/web', 'written')]", CLUSTER_REVIEW_FACT);
+
+  begin (2);
+  team->has_reviews = TRUE;
+  cs_engine_enable_reviews (team->nodes[1].engine);
+  team_review_finds (team, 2, "vip", fact);
+  team_set ("resource:vip", "{'Packages': <['unit:web.service']>}");
+  team_run (team, 60000);
+  team_power_off (team, 2);
+  team_run (team, 60000);
+  ck_assert_holders ("vip", "");
 }
 END_TEST
 
@@ -304,6 +321,7 @@ main (void)
 {
   const TTest *const tests[] = {
     the_survivor_takes_over_commits_nothing_and_keeps_the_address,
+    a_survivor_takes_over_nothing_whose_data_it_lacks,
     the_last_node_serves_after_a_reboot,
     a_takeover_needs_the_gateway_and_a_healthy_instance,
     a_rebooted_survivor_is_not_interrupted_when_the_other_returns,

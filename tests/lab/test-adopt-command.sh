@@ -134,6 +134,7 @@ pid=$(process_of_service n1 wiki)
 on n2 sh -ec 'mkdir /srv/private; echo n2 >/srv/private/index.html'
 on n2 cluster adopt wiki private --node=n1 --address=10.77.1.10 --address=10.77.2.10/24 --data=none --copy-configuration --harmless-copies --yes
 [ "$(process_of_service n1 wiki)" = "$pid" ] || wrong "the wiki was restarted"
+if on n1 cluster events wiki-service --severity=warning | grep stray-copy; then wrong "the adoption has warned of its own service"; fi
 if lists 'start at boot'; then wrong "an outdated problem is listed"; fi
 unit_is n1 wiki 'active disabled'
 unit_is n2 wiki 'inactive disabled'
@@ -206,6 +207,7 @@ on n1 cluster move notes n1
 on n2 rm /srv/notes/index.html
 says 5 'would stay on node .n1.*resource accept notes-service data:/srv/notes' move notes n2
 says 5 'would stay on node .n1' drill notes --yes
+within 60 lists 'notes. cannot fail over'
 on n1 cluster resource accept notes-service data:/srv/notes
 on n1 cluster drill notes --yes
 on n1 cluster resource sync notes-service

@@ -54,6 +54,7 @@ take_named (CsEngine    *self,
     return FALSE;
   place->rule = "operator";
   placement->ignores_failures = group->part == CS_PART_PRIMARY;
+  placement->leaves_data = cs_group_is_desired (group) ? NULL : group; /* the operator may have copied it */
   if (g_str_equal (place->node->id, cs_group_get_owner (group)))
     return TRUE;
   why_not = cs_placement_why_not (placement, group, place->node);

@@ -9,10 +9,8 @@
 #include "cs-failover-history.h"
 #include "cs-fitness.h"
 #include "cs-group-links.h"
-#include "cs-local-data.h"
 #include "cs-migration.h"
 #include "cs-probe-state.h"
-#include "cs-proof.h"
 #include "cs-reach.h"
 #include "cs-reviews.h"
 #include "cs-run.h"
@@ -118,35 +116,6 @@ check_ids (Question *q)
     : NULL;
 }
 
-static char *
-check_data (Question *q)
-{
-  return q->placement->has_findings ? cs_local_data_why_not (q->engine, q->group, q->node, FALSE) : NULL;
-}
-
-/* A clean shutdown counts too, because the reviews of a node do not survive its reboot. */
-static gboolean
-is_lost (const CsPlacement *placement, CsNode *node)
-{
-  if (placement->missing != NULL && g_hash_table_contains (placement->missing, node->id))
-    return TRUE;
-  return !node->is_up || !cs_node_is_admitted (node);
-}
-
-/* An inspection can be wrong, and here that would cost an outage. So it holds back neither the group of a lost node nor
- * a primary, and the data of an earlier run is good enough. */
-static char *
-check_data_for_recovery (Question *q)
-{
-  g_autofree char *why = check_data (q);
-
-  if (why == NULL || is_lost (q->placement, cs_local_data_get_node (q->engine, q->group))
-      || cs_ties_find_primary (q->engine->model, q->group) != NULL)
-    return NULL;
-  return cs_local_data_why_not (q->engine, q->group, q->node,
-                                cs_proof_get_last_ran (q->engine->model, q->group, q->node->id).time_us != 0);
-}
-
 /* Looks at the checked resources of the instances that the group would need on the node. */
 static char *
 check_instances (Question *q, gboolean wants_clean)
@@ -188,7 +157,6 @@ check_flaky_instance (Question *q)
 }
 
 #define CHOICE (CS_TO_START | CS_TO_FAIL_OVER | CS_TO_MOVE)
-#define UNTIL_ACCEPTED N_("until the data is shared or accepted")
 #define UNTIL_REPAIRED N_("until it is repaired")
 
 /* The worst comes first. FailoverPeriodMs limits each duration. */
@@ -201,8 +169,6 @@ static const struct
   const char *end;
 } rows[] = {
   /* clang-format off */
-  { check_data, CS_TO_MOVE | CS_TO_OBEY | CS_TO_IMPROVE, 0, TRUE, 0, UNTIL_ACCEPTED },
-  { check_data_for_recovery, CS_TO_START | CS_TO_FAIL_OVER | CS_TO_FOLLOW | CS_TO_RETRY, 0, TRUE, 0, UNTIL_ACCEPTED },
   { check_migration, CS_TO_MIGRATE, 0, TRUE, 0, N_("until the group has moved") },
   { check_back_off, CHOICE, 0, FALSE },
   { check_round, CS_TO_FAIL_OVER, 0, FALSE, 0, N_("until the next retry") },

@@ -12,6 +12,7 @@
 #include "cs-failed-starts.h"
 #include "cs-group-links.h"
 #include "cs-level.h"
+#include "cs-local-data.h"
 #include "cs-local-state.h"
 #include "cs-placement-rules.h"
 #include "cs-placement-tags.h"
@@ -363,7 +364,7 @@ ask_about (CsPlacement *self,
     {
       CsResource *resource = group->resources->pdata[i];
 
-      if (resource->type == NULL || !has_type (self->choosy, resource->type) ||
+      if (resource->type == NULL || !has_type (self->choosy, resource->type) || cs_local_data_applies (resource) ||
           g_variant_n_children (cs_properties_get (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS)) > 0)
         g_ptr_array_add (self->choosy, resource);
     }
@@ -390,6 +391,21 @@ why_no_room (CsPlacement *self,
   return cs_room_why_not (self->room, group, node);
 }
 
+/* The target of a move was judged when it was chosen. Call ask_about() first. */
+static char *
+why_data_stays (CsPlacement *self,
+                CsGroup     *group,
+                CsNode      *node)
+{
+  char *why = NULL;
+
+  if (group == self->leaves_data || g_str_equal (cs_properties_get_string (&group->properties, CS_GROUP_MOVING_TO), node->id))
+    return NULL;
+  for (guint i = 0; i < self->choosy->len && why == NULL; i++)
+    why = cs_local_data_why_not (self->engine, self->choosy->pdata[i], node);
+  return why;
+}
+
 /**
  * cs_placement_why_not:
  * @self: a placement
@@ -412,6 +428,8 @@ cs_placement_why_not (CsPlacement *self,
     why = why_resource_cannot (self, self->choosy->pdata[i], node);
   if (why == NULL)
     why = cs_placement_rules_why_not (self->engine->model, group, node);
+  if (why == NULL)
+    why = why_data_stays (self, group, node);
   if (why == NULL)
     why = why_rival_forbids (self, group, node);
   if (why == NULL && group->part != CS_PART_NONE)

@@ -51,6 +51,7 @@ typedef enum
  * @ready: (nullable): only in a forecast: set of the instances that have started on their supposed owners
  * @is_quiet: nobody reads the reasons and the inputs of a choice, which are costly
  * @is_live: guests must keep running, so a node to which their migration has failed is barred
+ * @leaves_data: (nullable): a group that may go to a node without its local data
  * @has_findings: a failed start or a review may speak against some node
  * @nodes: (element-type CsNode): by their numbers
  * @is_counted: @loads is known; it is counted when it is first asked for
@@ -80,6 +81,7 @@ typedef struct
   GHashTable *ready;
   gboolean is_quiet;
   gboolean is_live;
+  const CsGroup *leaves_data;
   gboolean has_findings;
   GPtrArray *nodes;
   gboolean is_counted;

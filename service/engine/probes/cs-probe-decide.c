@@ -111,14 +111,24 @@ is_provided (CsEngine *self, CsResource *provider, gpointer data)
              && cs_dependencies_hold (self, provider, is_provided, data));
 }
 
+/* A copy that runs already may have the newest data, as after a move by hand. */
+static gboolean
+can_own (CsEngine *self, CsGroup *group, CsNode *node)
+{
+  g_autoptr(CsPlacement) placement = cs_placement_new_for_adoption (self);
+  g_autofree char *why_not = NULL;
+
+  placement->leaves_data = group;
+  why_not = cs_placement_why_not (placement, group, node);
+  return why_not == NULL;
+}
+
 /* Sets is_adoptable of every starting resource for @node. Returns: how many of them can be adopted there */
 static guint
 rate_node (Decision *decision, CsNode *node)
 {
   CsEngine *self = decision->engine;
-  g_autoptr(CsPlacement) placement = cs_placement_new_for_adoption (self);
-  g_autofree char *why_not = cs_placement_why_not (placement, decision->group, node);
-  gboolean is_allowed = why_not == NULL && !cs_ownership_is_moving (decision->group)
+  gboolean is_allowed = can_own (self, decision->group, node) && !cs_ownership_is_moving (decision->group)
                         && !cs_probe_adoption_needs_offline_group (self, decision->group);
   guint count = 0;
 

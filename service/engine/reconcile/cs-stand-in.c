@@ -14,6 +14,7 @@
 #include "cs-holder-check.h"
 #include "cs-lease-expiry.h"
 #include "cs-lease.h"
+#include "cs-local-data.h"
 #include "cs-moves.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
@@ -93,11 +94,13 @@ is_allowed (CsEngine *self, CsGroup *group)
 {
   CsNode *here = cs_presence_get_local_node (self);
   g_autofree char *rule = cs_placement_rules_why_not (self->model, group, here);
+  g_autoptr(CsWhy) data = cs_local_data_why_waiting (self, group, here);
   const CsProperties *node = &here->properties, *own = &group->properties;
 
-  if (rule != NULL || self->shutdown->is_begun || cs_group_is_held (group) || !cs_group_allows_owner (group, here->id)
-      || !cs_properties_get_boolean (node, CS_NODE_CAN_HOST) || cs_properties_get_boolean (node, CS_NODE_PAUSED)
-      || cs_properties_get_boolean (node, CS_NODE_STOPPED) || cs_properties_get_uint (own, CS_GROUP_PRIORITY) == 0)
+  if (rule != NULL || data != NULL || self->shutdown->is_begun || cs_group_is_held (group)
+      || !cs_group_allows_owner (group, here->id) || !cs_properties_get_boolean (node, CS_NODE_CAN_HOST)
+      || cs_properties_get_boolean (node, CS_NODE_PAUSED) || cs_properties_get_boolean (node, CS_NODE_STOPPED)
+      || cs_properties_get_uint (own, CS_GROUP_PRIORITY) == 0)
     return FALSE;
   if (self->lease->from_us == 0 && g_str_equal (cs_properties_get_string (own, CS_GROUP_COLD_START), "never"))
     return FALSE;

@@ -7,7 +7,6 @@
 #include "cs-activity.h"
 #include "cs-clone.h"
 #include "cs-doubt.h"
-#include "cs-drift.h"
 #include "cs-engine-state.h"
 #include "cs-failed-starts.h"
 #include "cs-group-links.h"
@@ -24,6 +23,7 @@
 #include "cs-probe-state.h"
 #include "cs-probe-twin.h"
 #include "cs-resource-config.h"
+#include "cs-resource-query.h"
 #include "cs-review-local.h"
 #include "cs-reviews.h"
 #include "cs-rules.h"
@@ -233,18 +233,6 @@ add_items (GVariantBuilder *items, GVariant *answer, guint omitted)
     }
 }
 
-/* Only a running service shows all its data. It is still there while the service is down. */
-static void
-keep_data (GVariantBuilder *items, GVariant *before, GVariant *after)
-{
-  g_autoptr(GVariant) facts = cs_review_dup_facts (after);
-  CsReviewItem item;
-
-  for (gsize position = 0; cs_review_next (before, &position, CLUSTER_REVIEW_FACT, &item);)
-    if (g_str_has_prefix (item.name, CS_FACT_DATA) && !g_variant_lookup (facts, item.name, "&s", NULL))
-      g_variant_builder_add (items, "(yss)", CLUSTER_REVIEW_FACT, item.name, item.text);
-}
-
 static gboolean
 differs_only_in_numbers (const char *first, const char *second)
 {
@@ -328,8 +316,8 @@ finish (CsEngine *self, CsReviewRun *review, CsResource *part, const CsReport *p
     g_variant_builder_add (&items, "(yss)",
                            review->n_failures > FAILURES_TOLERATED ? CLUSTER_REVIEW_WARNING : CLUSTER_REVIEW_ADVICE,
                            "failure", CS_FORMAT (_("the review failed: %s"), review->failure));
-  else if (!saw_run && cs_local_data_get_node (self, part->group) == get_here (self))
-    keep_data (&items, before, review->items);
+  else if (saw_run && cs_resource_find_degradation (part, "outage") == NULL) /* a stopped unit hides some data */
+    cs_local_data_store (self, part, review->items);
   if (copy != NULL)
     g_variant_builder_add (&items, "(yss)", CLUSTER_REVIEW_COPY, "", copy);
   answer = g_variant_ref_sink (g_variant_builder_end (&items));

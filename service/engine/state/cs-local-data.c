@@ -6,25 +6,102 @@
 
 #include "cs-drift.h"
 #include "cs-engine-state.h"
+#include "cs-level.h"
 #include "cs-local-data.h"
 #include "cs-phrase.h"
 #include "cs-probe-state.h"
+#include "cs-record.h"
 #include "cs-reviews.h"
+#include "cs-runtime.h"
 
-/* Whether a group would start without its data on another node, by the reviews of its inspected units. Source:
- * docs/drift.md. */
+/* Whether a group would start without its data on another node, by the reviews of its inspected units. Reviews end with
+ * their node, so the owner also stores its findings in the database, in the format of a review. They name no node: the
+ * data is with the owner, or else the last one. Source: docs/drift.md. */
 
-/* Whether the @answer of a standby shows no files in @directory. Without an answer, that is unknown. */
+/* Whether the @answer (nullable) of a standby shows files in @directory. */
 static gboolean
-is_empty (GVariant *answer, const char *directory)
+has_files (GVariant *answer, const char *directory)
 {
   CsReviewItem item;
 
   for (gsize position = 0; cs_review_next (answer, &position, CLUSTER_REVIEW_FACT, &item);)
     if ((g_str_has_prefix (item.name, CS_FACT_STANDBY_DATA) || g_str_has_prefix (item.name, CS_FACT_DATA))
         && g_str_has_prefix (CS_FORMAT ("%s/", directory), CS_FORMAT ("%s/", strchr (item.name, ':') + 1)))
-      return FALSE;
-  return answer != NULL;
+      return TRUE;
+  return FALSE;
+}
+
+static gboolean
+is_binding (const CsReviewItem *fact)
+{
+  return g_str_has_prefix (fact->name, CS_FACT_DATA) && !g_str_equal (fact->text, CS_DATA_DOUBTFUL);
+}
+
+static GVariant *
+get_stored (CsEngine *self, CsResource *resource)
+{
+  GVariant *value =
+    cs_tree_lookup (cs_model_get_tree (self->model), CS_FORMAT (CS_LOCAL_DATA_FOLDER "%s", resource->id), NULL);
+
+  return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE)) ? value : NULL;
+}
+
+/* Adds the directories in @findings (nullable) that @target lacks. The strings belong to @findings. */
+static void
+add_lacking (CsEngine *self, CsResource *resource, GVariant *findings, const CsNode *target, GPtrArray *directories)
+{
+  CsReviewItem item;
+
+  for (gsize position = 0; cs_review_next (findings, &position, CLUSTER_REVIEW_FACT, &item);)
+    {
+      const char *directory = is_binding (&item) ? item.name + strlen (CS_FACT_DATA) : NULL;
+
+      if (directory != NULL && !cs_local_data_is_accepted (resource, item.name)
+          && (g_str_equal (item.text, CS_DATA_WRITTEN)
+              || !has_files (cs_reviews_get (self, resource, target), directory))
+          && !g_ptr_array_find_with_equal_func (directories, directory, g_str_equal, NULL))
+        g_ptr_array_add (directories, (gpointer) directory);
+    }
+}
+
+/* Returns the directories that @target lacks, or NULL. Sets @command to the one that accepts this. */
+static char *
+describe_lack (CsEngine *self, CsResource *resource, const CsNode *target, char **command)
+{
+  CsNode *node = cs_local_data_applies (resource) ? cs_local_data_get_node (self, resource->group) : NULL;
+  g_autoptr(GPtrArray) directories = NULL;
+  GString *words;
+
+  if (node == NULL || node == target)
+    return NULL;
+  directories = g_ptr_array_new_null_terminated (1, NULL, TRUE);
+  add_lacking (self, resource, get_stored (self, resource), target, directories);
+  add_lacking (self, resource, cs_reviews_get (self, resource, node), target, directories); /* it may be newer */
+  if (directories->len == 0)
+    return NULL;
+  words = g_string_new (CS_FORMAT ("cluster resource accept %s", CS_WORD (cs_resource_get_name (resource))));
+  for (guint i = 0; i < directories->len; i++)
+    g_string_append_printf (words, " %s", CS_WORD (CS_FORMAT (CS_FACT_DATA "%s", (char *) directories->pdata[i])));
+  *command = g_string_free (words, FALSE);
+  return g_strjoinv (", ", (char **) directories->pdata);
+}
+
+/* Whether data of @resource would keep its group on its node. An offline resource holds back no running group. */
+gboolean
+cs_local_data_applies (CsResource *resource)
+{
+  GVariant *packages = cs_properties_get (&resource->properties, CS_RESOURCE_PACKAGES);
+  CsGroup *group = resource->group;
+  const char *entry;
+
+  for (gsize i = 0; group != NULL && group->part == CS_PART_NONE && i < g_variant_n_children (packages); i++)
+    {
+      g_variant_get_child (packages, i, "&s", &entry);
+      if (g_str_has_prefix (entry, "unit:"))
+        return !cs_local_data_is_accepted (resource, CS_FACT_ALL_DATA)
+               && (cs_probe_is_desired (resource) || !cs_group_is_desired (group));
+    }
+  return FALSE;
 }
 
 gboolean
@@ -38,14 +115,8 @@ gboolean
 cs_local_data_is_possible (CsGroup *group)
 {
   for (guint i = 0; i < group->resources->len && cs_group_is_desired (group); i++)
-    {
-      CsResource *resource = group->resources->pdata[i];
-      g_autofree const char **packages = cs_properties_get_strv (&resource->properties, CS_RESOURCE_PACKAGES);
-
-      for (guint j = 0; packages[j] != NULL; j++)
-        if (g_str_has_prefix (packages[j], "unit:") && !cs_local_data_is_accepted (resource, CS_FACT_ALL_DATA))
-          return TRUE;
-    }
+    if (cs_local_data_applies (group->resources->pdata[i]))
+      return TRUE;
   return FALSE;
 }
 
@@ -59,30 +130,51 @@ cs_local_data_get_node (CsEngine *self, CsGroup *group)
                             *id != '\0' ? id : cs_properties_get_string (&group->properties, CS_GROUP_LAST_OWNER));
 }
 
-/* Returns the data that @target lacks and the fix, or NULL. With @may_be_older, any files in its place will do. */
-char *
-cs_local_data_why_not (CsEngine *self, CsGroup *group, const CsNode *target, gboolean may_be_older)
+/* @answer is this node's review of the running @resource. If the commit fails, the next review repeats it. */
+void
+cs_local_data_store (CsEngine *self, CsResource *resource, GVariant *answer)
 {
-  CsNode *node = cs_local_data_get_node (self, group);
-  const CsReviewer *reviewer =
-    node != NULL && node != target ? g_hash_table_lookup (self->reviews->nodes, node->id) : NULL;
+  GVariantBuilder facts = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE));
+  GVariant *before = get_stored (self, resource);
+  g_autoptr(GVariant) after = NULL;
   CsReviewItem item;
 
-  for (guint i = 0; reviewer != NULL && i < group->resources->len; i++)
-    {
-      CsResource *resource = group->resources->pdata[i];
-      GVariant *answer = g_hash_table_lookup (reviewer->answers, resource->id);
+  for (gsize position = 0; cs_review_next (answer, &position, CLUSTER_REVIEW_FACT, &item);)
+    if (is_binding (&item))
+      g_variant_builder_add (&facts, "(yss)", CLUSTER_REVIEW_FACT, item.name, item.text);
+  after = g_variant_ref_sink (g_variant_builder_end (&facts));
+  if (cs_level_is_reached (self->model, CS_LEVEL_6)
+      && (before != NULL ? !g_variant_equal (before, after) : g_variant_n_children (after) > 0))
+    cs_transaction_set (cs_engine_get_record (self), CS_FORMAT (CS_LOCAL_DATA_FOLDER "%s", resource->id), after);
+}
 
-      for (gsize position = 0; cs_review_next (answer, &position, CLUSTER_REVIEW_FACT, &item);)
-        if (g_str_has_prefix (item.name, CS_FACT_DATA) && !g_str_equal (item.text, CS_DATA_DOUBTFUL)
-            && cs_probe_is_desired (resource) && !cs_local_data_is_accepted (resource, item.name)
-            && ((g_str_equal (item.text, CS_DATA_WRITTEN) && !may_be_older)
-                || is_empty (cs_reviews_get (self, resource, target), item.name + strlen (CS_FACT_DATA))))
-          return g_strdup_printf (
-            _("the data in %s would stay on node “%s”; put it on a shared disk or, if each node may "
-                                    "keep its own, run: cluster resource accept %s %s"),
-               item.name + strlen (CS_FACT_DATA), cs_node_get_name (node), CS_WORD (cs_resource_get_name (resource)),
-               CS_WORD (item.name));
+/* Returns the data of @resource that @target lacks and the fix, or NULL. */
+char *
+cs_local_data_why_not (CsEngine *self, CsResource *resource, const CsNode *target)
+{
+  g_autofree char *command = NULL, *lack = describe_lack (self, resource, target, &command);
+
+  if (lack == NULL)
+    return NULL;
+  return g_strdup_printf (_("the data in %s would stay on node “%s”; put it on a shared disk or, if each node may "
+                            "keep its own, run: %s"),
+                             lack, cs_node_get_name (cs_local_data_get_node (self, resource->group)), command);
+}
+
+/* Likewise, for a @group that is down. */
+CsWhy *
+cs_local_data_why_waiting (CsEngine *self, CsGroup *group, const CsNode *target)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      g_autofree char *command = NULL, *lack = describe_lack (self, group->resources->pdata[i], target, &command);
+      g_autofree char *cause = NULL;
+
+      if (lack == NULL)
+        continue;
+      cause = g_strdup_printf (_("waiting for node “%s”, which has the data in %s"),
+                                  cs_node_get_name (cs_local_data_get_node (self, group)), lack);
+      return cs_why_new (cause, CS_FORMAT (_("to start without that data, run: %s"), command));
     }
   return NULL;
 }

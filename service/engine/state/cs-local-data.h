@@ -2,12 +2,16 @@
 #pragma once
 
 #include "cs-engine-types.h"
+#include "cs-why.h"
 
 G_BEGIN_DECLS
 
+gboolean cs_local_data_applies (CsResource *resource);
 gboolean cs_local_data_is_accepted (CsResource *resource, const char *fact);
 gboolean cs_local_data_is_possible (CsGroup *group);
 CsNode *cs_local_data_get_node (CsEngine *self, CsGroup *group);
-char *cs_local_data_why_not (CsEngine *self, CsGroup *group, const CsNode *target, gboolean may_be_older);
+void cs_local_data_store (CsEngine *self, CsResource *resource, GVariant *answer);
+char *cs_local_data_why_not (CsEngine *self, CsResource *resource, const CsNode *target);
+CsWhy *cs_local_data_why_waiting (CsEngine *self, CsGroup *group, const CsNode *target);
 
 G_END_DECLS

@@ -7,8 +7,10 @@
 #include "cs-drift.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
+#include "cs-phrase.h"
 #include "cs-reviews.h"
 #include "cs-run.h"
+#include "cs-runtime.h"
 
 static void
 reviewer_free (gpointer data)
@@ -72,6 +74,8 @@ cs_reviews_set (CsEngine *self, const char *node, const char *id, GVariant *answ
   if (is_empty ? before == NULL : before != NULL && g_variant_equal (before, owned))
     return FALSE;
   self->due->failback |= cs_review_find (before, CLUSTER_REVIEW_OBSTACLE) != NULL;
+  if (cs_tree_lookup (cs_model_get_tree (self->model), CS_FORMAT (CS_LOCAL_DATA_FOLDER "%s", id), NULL) != NULL)
+    cs_due_mark_all (self); /* the node may have the files that a group waits for */
   if (resource != NULL)
     cs_engine_mark_group (self, resource->group);
   if (g_str_equal (node, cs_model_get_local_node_id (self->model)))

@@ -9,6 +9,7 @@
 #include "cs-hearing.h"
 #include "cs-last-online.h"
 #include "cs-listening.h"
+#include "cs-local-data.h"
 #include "cs-maintenance-state.h"
 #include "cs-migration.h"
 #include "cs-ownership.h"
@@ -54,7 +55,10 @@ why_unplaced (CsEngine *self, CsGroup *group, CsNode *owner)
   placement = cs_placement_new (self, NULL);
   if (cs_placement_is_possible (placement, group))
     return cs_why_new (_("about to be assigned to a node"), NULL);
-  cs_placement_choose (placement, group, CS_PLACE_START, from, &place);
+  placement->leaves_data = group;
+  placement->is_recovery = TRUE;
+  if (cs_placement_choose (placement, group, CS_PLACE_START, from, &place))
+    return cs_local_data_why_waiting (self, group, place.node);
   return cs_why_take (g_steal_pointer (&place.why_not));
 }
 
