@@ -133,7 +133,7 @@ test('service-grace', executable('test-service-grace', 'test-service-grace.c', '
 
 test('file-server', executable('test-file-server', 'test-file-server.c', files('../../plugins/file-system/mount-server.c'),
   include_directories: [root_inc, include_directories('../../plugins/file-system')],
-  dependencies: [module_host_dep, cluster_multipath_dep, cluster_reach_dep]), suite: 'plugins', env: test_env)
+  dependencies: [module_host_dep, cluster_mount_dep, cluster_reach_dep]), suite: 'plugins', env: test_env)
 
 election_test = executable('test-replica-election', 'test-replica-election.c', replica_election_sources,
   include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [glib_dep, check_dep])

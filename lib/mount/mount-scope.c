@@ -1,4 +1,4 @@
-/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "config.h"
 
 #include <fcntl.h>
@@ -35,13 +35,14 @@ copy_clear (gpointer data)
  * mount_scope_new:
  * @mount_point: full path
  * @source: what the resource mounts; must outlive the scope
+ * @is_exclusive: whether older mounts of a block device also count as copies
  *
  * Call it before unmounting: the order of the mounts tells whether the device was in use before the resource's mount.
  *
  * Returns: (transfer full): a scope that is empty until mount_scope_refresh()
  */
 MountScope *
-mount_scope_new (const char *mount_point, const MountSource *source)
+mount_scope_new (const char *mount_point, const MountSource *source, gboolean is_exclusive)
 {
   MountScope *self = g_new0 (MountScope, 1);
   g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
@@ -57,7 +58,7 @@ mount_scope_new (const char *mount_point, const MountSource *source)
   self->is_exclusive = source->is_block && stat (source->path, &info) == 0;
   if (self->is_exclusive)
     self->device = info.st_rdev;
-  for (guint i = 0; self->is_exclusive && i < table->len && table->pdata[i] != own; i++)
+  for (guint i = 0; !is_exclusive && self->is_exclusive && i < table->len && table->pdata[i] != own; i++)
     self->is_exclusive = !mount_entry_is_of (table->pdata[i], source->path);
   return self;
 }

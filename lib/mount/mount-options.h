@@ -1,4 +1,4 @@
-/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
 #include "cluster-multipath.h"
@@ -18,6 +18,7 @@ G_BEGIN_DECLS
  * @is_read_only: whether @options ask for that
  * @is_lazy: whether it is detached in the end although it is in use
  * @is_written: whether a check writes
+ * @is_exclusive: whether every mount of the device belongs to the resource; not a property
  * @stop_timeout_ms: time those who use it get
  * @check_timeout_ms: time one check may take
  *
@@ -35,6 +36,7 @@ typedef struct
   gboolean is_read_only;
   gboolean is_lazy;
   gboolean is_written;
+  gboolean is_exclusive;
   guint stop_timeout_ms;
   guint check_timeout_ms;
 } MountOptions;

@@ -1,4 +1,4 @@
-/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
@@ -303,9 +303,10 @@ mount_stop (ClusterResource     *resource,
       mount_source_clear (&self.source);
       self.source.is_block = FALSE;
     }
-  self.scope = mount_scope_new (options->mount_point, &self.source);
+  self.scope = mount_scope_new (options->mount_point, &self.source, options->is_exclusive);
   /* An earlier attempt may have unmounted it here, and not have got the device back. */
-  is_stopped = (!is_mounted (&self) && !cluster_resource_was_started (resource)) || (unmount (&self, error) && wait_until_free (&self, error));
+  is_stopped = (!options->is_exclusive && !is_mounted (&self) && !cluster_resource_was_started (resource))
+               || (unmount (&self, error) && wait_until_free (&self, error));
   mount_scope_free (self.scope);
   mount_source_clear (&self.source);
   if (is_stopped)

@@ -1,4 +1,4 @@
-/* SPDX-License-Identifier: GPL-2.0-or-later */
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
 #include "mount-source.h"
@@ -26,7 +26,7 @@ typedef struct
   char *target;
 } MountCopy;
 
-MountScope *mount_scope_new (const char *mount_point, const MountSource *source);
+MountScope *mount_scope_new (const char *mount_point, const MountSource *source, gboolean is_exclusive);
 void mount_scope_free (MountScope *self);
 void mount_scope_refresh (MountScope *self);
 gboolean mount_scope_has_file (MountScope *self, const char *link);
