@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include <glib.h>
+
+G_BEGIN_DECLS
+
+/* An entry of the property Directories */
+typedef struct
+{
+  char *key;  /* its name on the volume: the configured path, URI-escaped */
+  char *path; /* where that path leads on this node; it may not exist */
+} VolumeDirectory;
+
+/* The checks that hold on every node */
+gboolean volume_directories_validate (const char *const *directories, GError **error);
+/* Follows the symbolic links in @directory. */
+char *volume_directories_locate (const char *directory, GError **error);
+/* Returns a VolumeDirectory for each of @directories that is not inside another. */
+GPtrArray *volume_directories_resolve (const char *const *directories, GError **error);
+/* Whether nothing is mounted below @path, where the volume would hide it. */
+gboolean volume_directories_check_plain (const char *path, GError **error);
+
+G_END_DECLS

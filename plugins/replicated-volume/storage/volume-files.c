@@ -1,0 +1,300 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <fcntl.h>
+#include <glib/gi18n-lib.h>
+#include <string.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include "cluster-resource-health.h"
+#include "cluster-resource-state.h"
+#include "volume-directories.h"
+#include "volume-files.h"
+#include "volume-import.h"
+#include "volume-originals.h"
+#include "volume-root.h"
+#include "volume-tool.h"
+
+/*
+ * Each directory gets an empty, read-only guard, and the volume's directory on top. When a failed volume is unmounted
+ * before its servers have stopped, the guard keeps them from acknowledging writes to the node's own disk.
+ */
+
+#define STATE_DIRECTORIES "directories"
+#define FULL_BLOCKS 256
+
+static gboolean
+is_guard (const VolumeSite *site, const MountEntry *entry)
+{
+  g_autofree char *source = g_strconcat (VOLUME_GUARD_PREFIX, site->id, NULL);
+
+  return entry != NULL && g_strcmp0 (entry->source, source) == 0;
+}
+
+static void
+remove_guards (const VolumeSite *site)
+{
+  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+
+  for (guint i = table->len; i-- > 0;)
+    {
+      const MountEntry *entry = table->pdata[i];
+      g_autoptr(MountEntry) top = is_guard (site, entry) ? mount_table_find_target (entry->target) : NULL;
+
+      if (is_guard (site, top))
+        umount2 (entry->target, MNT_DETACH | UMOUNT_NOFOLLOW);
+    }
+}
+
+/* @path need not exist. */
+static gboolean
+is_on_volume (const VolumeSite *site, const char *path)
+{
+  g_autofree char *parent = g_path_get_dirname (path);
+  struct stat info;
+
+  return stat (path, &info) == 0 ? info.st_dev == volume_root_get_device (site)
+                                 : !g_str_equal (parent, path) && is_on_volume (site, parent);
+}
+
+/* An imported directory stays in use while Directories names it, a part of it, or a directory above it. */
+static gboolean
+is_wanted (const VolumeSite *site, const char *directory)
+{
+  for (guint i = 0; site->directories != NULL && site->directories[i] != NULL; i++)
+    {
+      g_autofree char *listed =
+        g_canonicalize_filename (site->directories[i] + strspn (site->directories[i], "/"), "/");
+
+      if (mount_path_is_within (listed, directory) || mount_path_is_within (directory, listed))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static gboolean
+bind_directory (const VolumeSite *site, const char *key, const char *directory, GError **error)
+{
+  g_autofree char *source = volume_root_build_path (site, VOLUME_ROOT_DATA, key),
+                  *guard = g_strconcat (VOLUME_GUARD_PREFIX, site->id, NULL);
+  g_autofree char *path = volume_directories_locate (directory, error);
+  g_autoptr(GError) problem = NULL;
+  struct stat wanted, found;
+  struct statvfs below;
+  gulong limits;
+
+  if (path == NULL)
+    return FALSE;
+  if (is_on_volume (site, path))
+    return (stat (source, &wanted) == 0 && stat (path, &found) == 0 && wanted.st_ino == found.st_ino)
+           || volume_fail (
+             error, CLUSTER_ERROR_CONFLICT,
+             _("'%s' leads into another directory of the volume, unlike at the import; check its symbolic links"),
+                directory);
+  if (g_mkdir_with_parents (path, 0755) != 0 || statvfs (path, &below) != 0)
+    return volume_fail_on_path (error, path);
+  if (!volume_directories_check_plain (path, error))
+    return FALSE;
+  if (!volume_originals_retire (site, path, volume_root_get_serial (site), &problem))
+    cluster_resource_log (site->resource, G_LOG_LEVEL_WARNING,
+                          _("the original files stay below the mount: %s"), problem->message);
+  /* These flags of statvfs() and mount() have the same values. */
+  limits = below.f_flag & (ST_NOSUID | ST_NODEV | ST_NOEXEC);
+  return (mount (guard, path, "tmpfs", MS_RDONLY, "size=4k,mode=0") == 0
+          && mount (source, path, NULL, MS_BIND, NULL) == 0
+          && (limits == 0 || mount (NULL, path, NULL, MS_REMOUNT | MS_BIND | limits, NULL) == 0))
+         || volume_fail_on_path (error, path);
+}
+
+/* The order of the keys puts a directory before the symbolic links in it. */
+static gboolean
+bind_imported (const VolumeSite *site, GError **error)
+{
+  g_autoptr(GPtrArray) keys = volume_root_list_keys (site, error);
+
+  for (guint i = 0; keys != NULL && i < keys->len; i++)
+    {
+      g_autofree char *directory = g_uri_unescape_string (keys->pdata[i], NULL);
+
+      if (is_wanted (site, directory) && !bind_directory (site, keys->pdata[i], directory, error))
+        return FALSE;
+    }
+  return keys != NULL;
+}
+
+/* Only the node on which the service ran last has the current files of a directory that is not on the volume. */
+static gboolean
+import_added (const VolumeSite *site, gboolean ran_here, GError **error)
+{
+  g_autoptr(GPtrArray) added = volume_directories_resolve (site->directories, error);
+
+  if (added == NULL)
+    return FALSE;
+  for (guint i = added->len; i-- > 0;)
+    if (is_on_volume (site, ((VolumeDirectory *) added->pdata[i])->path))
+      g_ptr_array_remove_index (added, i);
+  if (added->len > 0 && !ran_here)
+    return volume_fail (
+      error, CLUSTER_ERROR_INVALID_STATE,
+      _("the group has moved since '%s' was added; restart the group on the node that has the current files"),
+         ((VolumeDirectory *) added->pdata[0])->path);
+  return added->len == 0 || volume_import_add (site, added, error);
+}
+
+/* Overwrites the file in place, which also works on a full file system. */
+static gboolean
+note_node (const VolumeSite *site, gboolean *ran_here, GError **error)
+{
+  const char *node = cluster_resource_get_node_name (site->resource);
+  g_autofree char *file = volume_root_build_path (site, VOLUME_ROOT_LAST_NODE, NULL), *last = NULL;
+  gboolean is_written;
+  int fd;
+
+  *ran_here = g_file_get_contents (file, &last, NULL, NULL) && g_str_equal (last, node);
+  if (*ran_here)
+    return TRUE;
+  fd = open (file, O_WRONLY | O_CREAT | O_DSYNC | O_CLOEXEC, 0600);
+  is_written = (fd >= 0 && write (fd, node, strlen (node) + 1) > 0) || volume_fail_on_path (error, file);
+  if (fd >= 0)
+    close (fd);
+  return is_written;
+}
+
+/* Tells the standby which directories are on the volume. */
+static gboolean
+publish (const VolumeSite *site, GError **error)
+{
+  guint64 revision = 0;
+  g_autoptr(GPtrArray) keys = volume_root_list_keys (site, error);
+  g_autoptr(GVariant) saved =
+               keys != NULL ? cluster_resource_load_state (site->resource, &revision, NULL, error) : NULL;
+  g_autoptr(GVariantDict) state = g_variant_dict_new (saved);
+  g_autoptr(GVariant) before = g_variant_dict_lookup_value (state, STATE_DIRECTORIES, NULL), now = NULL;
+
+  if (saved == NULL)
+    return FALSE;
+  now = g_variant_ref_sink (g_variant_new ("(t@as)", volume_root_get_serial (site),
+                                           g_variant_new_strv ((const char *const *) keys->pdata, keys->len)));
+  g_variant_dict_insert_value (state, STATE_DIRECTORIES, now);
+  return (before != NULL && g_variant_equal (before, now))
+         || cluster_resource_save_state (site->resource, g_variant_dict_end (state), revision, error);
+}
+
+gboolean
+volume_files_mount (const VolumeSite *site, GError **error)
+{
+  g_autoptr(GError) problem = NULL;
+  gboolean ran_here = FALSE;
+
+  remove_guards (site);
+  if (!volume_root_mount (site, error) || !note_node (site, &ran_here, error) || !bind_imported (site, error))
+    return FALSE;
+  if (!import_added (site, ran_here, &problem))
+    g_prefix_error (&problem, _("a directory is not replicated: "));
+  cluster_resource_set_degraded (site->resource, "directories", problem != NULL ? problem->message : NULL, NULL);
+  if (!bind_imported (site, error))
+    return FALSE;
+  g_clear_error (&problem);
+  /* The first attempt can collide with another save. The next mount tries again. */
+  if (!publish (site, NULL) && !publish (site, &problem))
+    cluster_resource_log (site->resource, G_LOG_LEVEL_WARNING,
+                          _("cannot tell the standby which directories are imported: %s"), problem->message);
+  return TRUE;
+}
+
+gboolean
+volume_files_unmount (const VolumeSite *site, gboolean is_final, GError **error)
+{
+  if (!volume_root_unmount (site, is_final, error))
+    return FALSE;
+  if (!is_final)
+    remove_guards (site);
+  cluster_resource_set_degraded (site->resource, "disk-full", NULL, NULL);
+  cluster_resource_set_degraded (site->resource, "directories", NULL, NULL);
+  return TRUE;
+}
+
+gboolean
+volume_files_is_mounted (const VolumeSite *site)
+{
+  g_autoptr(MountEntry) root = volume_root_find (site);
+
+  return root != NULL;
+}
+
+gboolean
+volume_files_check (const VolumeSite *site, GError **error)
+{
+  g_autoptr(MountEntry) root = volume_root_find (site);
+  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  g_autofree char *full = NULL, *group = g_shell_quote (cluster_resource_get_group_name (site->resource));
+  struct statvfs info;
+
+  if (root == NULL)
+    return volume_fail (error, CLUSTER_ERROR_FAILED, _("the volume was unmounted outside the cluster"));
+  if (root->is_read_only || volume_root_is_shut_down (root->target))
+    return volume_fail (error, CLUSTER_ERROR_FAILED,
+                        _("the volume's file system is no longer writable; for the cause, run: journalctl -k"));
+  for (guint i = 0; i < table->len; i++)
+    {
+      const MountEntry *entry = table->pdata[i];
+      g_autoptr(MountEntry) top = is_guard (site, entry) ? mount_table_find_target (entry->target) : NULL;
+
+      if (top != NULL && top->device != root->device)
+        return volume_fail (error, CLUSTER_ERROR_FAILED, _("the volume is no longer mounted on '%s'"), entry->target);
+    }
+  /* The other copy is just as full, so this is no failure. */
+  if (statvfs (root->target, &info) == 0 && (info.f_bavail < FULL_BLOCKS || info.f_favail == 0))
+    full = g_strdup_printf (_("the volume is full; delete files, or run: cluster volume grow %s SIZE"), group);
+  cluster_resource_set_degraded (site->resource, "disk-full", full, NULL);
+  return TRUE;
+}
+
+gboolean
+volume_files_get_space (const VolumeSite *site, guint64 *used_bytes, guint64 *free_bytes)
+{
+  g_autoptr(MountEntry) root = volume_root_find (site);
+  struct statvfs info;
+
+  if (root == NULL || statvfs (root->target, &info) != 0)
+    return FALSE;
+  *used_bytes = (guint64) (info.f_blocks - info.f_bfree) * info.f_frsize;
+  *free_bytes = (guint64) info.f_bavail * info.f_frsize;
+  return TRUE;
+}
+
+gboolean
+volume_files_grow (const VolumeSite *site, GError **error)
+{
+  return volume_tool_follow (site, VOLUME_ARGV ("resize2fs", site->device), NULL, NULL, NULL, error);
+}
+
+void
+volume_files_tend_standby (const VolumeSite *site)
+{
+  g_autoptr(GVariant) state = NULL;
+  g_autofree const char **keys = NULL;
+  g_autofree char *message = NULL;
+  guint64 serial;
+
+  if (volume_root_get_device (site) != 0)
+    return;
+  remove_guards (site);
+  state = cluster_resource_load_state (site->resource, NULL, NULL, NULL);
+  if (state == NULL || !g_variant_lookup (state, STATE_DIRECTORIES, "(t^a&s)", &serial, &keys))
+    return;
+  for (guint i = g_strv_length ((char **) keys); i-- > 0;)
+    {
+      g_autoptr(GError) error = NULL;
+      g_autofree char *directory = g_uri_unescape_string (keys[i], NULL);
+      g_autofree char *path =
+        directory != NULL && is_wanted (site, directory) ? volume_directories_locate (directory, NULL) : NULL;
+
+      if (path != NULL && !volume_originals_retire (site, path, serial, &error) && message == NULL)
+        message = g_strdup_printf (_("a server on this node could serve outdated files: %s"), error->message);
+    }
+  cluster_resource_set_degraded (site->resource, "directories", message, NULL);
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "volume-site.h"
+
+G_BEGIN_DECLS
+
+/* The file system above DRBD. Each function can be repeated after an interruption. */
+
+/* On the primary, once the import is recorded: checks and mounts the file system, and covers the directories. */
+gboolean volume_files_mount (const VolumeSite *site, GError **error);
+/* Ends the users, and returns when the device is free. It must not be suspended. With @is_final, the users get no
+ * time, and the directories stay read-only for servers that have yet to stop, until volume_files_tend_standby() or a
+ * call without @is_final. */
+gboolean volume_files_unmount (const VolumeSite *site, gboolean is_final, GError **error);
+/* Does not touch the device. */
+gboolean volume_files_is_mounted (const VolumeSite *site);
+/* Whether the mounts are in place and writable. Sets the degradation "disk-full". Does not touch the device. */
+gboolean volume_files_check (const VolumeSite *site, GError **error);
+/* Does not touch the device. FALSE if it is not mounted. */
+gboolean volume_files_get_space (const VolumeSite *site, guint64 *used_bytes, guint64 *free_bytes);
+/* Grows the mounted file system to the size of the device. */
+gboolean volume_files_grow (const VolumeSite *site, GError **error);
+/* On a replica, at its start and with each health check: moves the originals of imported directories aside. */
+void volume_files_tend_standby (const VolumeSite *site);
+
+G_END_DECLS

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "volume-site.h"
+
+G_BEGIN_DECLS
+
+/* The logical volumes below DRBD. Sizes are the property Size in bytes. */
+
+typedef struct
+{
+  char *path;
+  char *metadata_path;
+  gboolean is_imported;
+  gboolean is_blank; /* it has no metadata yet, although it may hold remains of a removed volume */
+} VolumeBacking;
+
+void volume_backing_free (VolumeBacking *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (VolumeBacking, volume_backing_free)
+
+gboolean volume_pool_parse_size (const char *text, guint64 *size, GError **error);
+
+/* Activates the logical volume, in whichever pool. CLUSTER_ERROR_NOT_FOUND: this node has none. */
+VolumeBacking *volume_pool_find (const VolumeSite *site, GError **error);
+/* The same, but creates a missing one in @pool: a volume group, an empty disk, or NULL if the node names none. */
+VolumeBacking *volume_pool_provide (const VolumeSite *site, const char *pool, guint64 size, GError **error);
+/* Ends is_blank. Call it after the metadata is written, and before the first attach. */
+gboolean volume_pool_mark_initialized (const VolumeSite *site, GError **error);
+/* Sets is_imported. Call it on each node once the import is recorded. */
+gboolean volume_pool_mark_imported (const VolumeSite *site, GError **error);
+/* Does nothing if it is large enough. */
+gboolean volume_pool_extend (const VolumeSite *site, guint64 size, GError **error);
+/* Turns the detached logical volume, if any, into a kept one, so that volume_pool_provide() creates another. */
+gboolean volume_pool_set_aside (const VolumeSite *site, GError **error);
+
+/* Whether volume_pool_provide() could provide the volume @id. Sets @free_bytes in any case, and changes nothing. */
+gboolean volume_pool_check (const char *pool, const char *id, guint64 size, guint64 *free_bytes, GError **error);
+
+G_END_DECLS

@@ -1,0 +1,306 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <netinet/in.h>
+#include <string.h>
+#include <sys/socket.h>
+
+#include "cluster-free-space.h"
+#include "cluster-resource-attributes.h"
+#include "volume-directories.h"
+#include "volume-durability.h"
+#include "volume-hand-back.h"
+#include "volume-lvm.h"
+#include "volume-originals.h"
+#include "volume-pool.h"
+#include "volume-preflight.h"
+#include "volume-root.h"
+#include "volume-survey.h"
+
+#define FIRST_PORT 7700
+#define MODPROBE_TIMEOUT_MS 60000
+#define CONNECT_TIMEOUT_S 4
+#define SURVEY_US (5 * G_TIME_SPAN_SECOND)
+/* The journal and the inodes take the rest. */
+#define USABLE_PERCENT 90
+
+static const char *
+get_string (GVariant *input, const char *key)
+{
+  const char *value = "";
+
+  g_variant_lookup (input, key, "&s", &value);
+  return value;
+}
+
+/* Takes the error, if there is one. */
+static void
+add_problem (GVariantBuilder *problems, const char *property, GError **error)
+{
+  if (*error != NULL)
+    g_variant_builder_add_parsed (problems, "{'property': <%s>, 'message': <%s>}", property, (*error)->message);
+  g_clear_error (error);
+}
+
+/* A directory whose data is on another volume looks empty, and must not be imported as such. */
+static gboolean
+check_directory (const char *path, const char *id, GError **error)
+{
+  g_autofree char *successor = volume_originals_dup_successor (path);
+  g_autoptr(GPtrArray) list = successor != NULL && !g_str_equal (successor, id) ? volume_lvm_list (NULL) : NULL;
+  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  const VolumeStored *stored = list != NULL ? volume_lvm_pick (list, successor) : NULL;
+
+  if (stored != NULL)
+    return volume_fail (
+      error, CLUSTER_ERROR_EXISTS,
+      _("the data of '%s' is on the volume '%s' (%s); delete that volume, or copy the data back and remove the file %s"),
+        path, stored->id, stored->path, VOLUME_ORIGINALS_NOTE);
+  for (guint i = 0; i < table->len; i++)
+    {
+      const MountEntry *entry = table->pdata[i];
+
+      if (entry->source != NULL && g_str_has_prefix (entry->source, VOLUME_GUARD_PREFIX)
+          && mount_path_is_within (path, entry->target))
+        return volume_fail (error, CLUSTER_ERROR_EXISTS, _("another volume is mounted on '%s'"), entry->target);
+    }
+  return volume_directories_check_plain (path, error);
+}
+
+static void
+check_data (GVariant *input, guint64 size, GVariantBuilder *problems, GVariantDict *reply)
+{
+  VolumeSurvey survey = { .deadline = g_get_monotonic_time () + SURVEY_US };
+  g_autofree const char **listed = NULL;
+  g_autoptr(GPtrArray) directories = NULL;
+  g_autoptr(GError) error = NULL;
+  gboolean is_source = FALSE;
+
+  g_variant_lookup (input, "Directories", "^a&s", &listed);
+  g_variant_lookup (input, "is-source", "b", &is_source);
+  directories = volume_directories_resolve (listed, &error);
+  for (guint i = 0; directories != NULL && i < directories->len; i++)
+    {
+      const VolumeDirectory *directory = directories->pdata[i];
+
+      check_directory (directory->path, get_string (input, "Name"), &error);
+      volume_survey_add (&survey, directory->path, NULL, error == NULL ? &error : NULL);
+      add_problem (problems, "Directories", &error);
+    }
+  add_problem (problems, "Directories", &error);
+  if (is_source && size > 0)
+    volume_survey_check_fit (&survey, size / 100 * USABLE_PERCENT, size / VOLUME_BYTES_PER_INODE, &error);
+  add_problem (problems, "Size", &error);
+  g_variant_dict_insert (reply, "data-files", "t", survey.n_files);
+  g_variant_dict_insert (reply, "data-bytes", "t", survey.bytes);
+}
+
+static void
+check_pool (GVariant *input, guint64 size, GVariantBuilder *problems, GVariantDict *reply)
+{
+  g_autoptr(GError) error = NULL;
+  guint64 free_bytes = 0;
+
+  if (volume_preflight_check_software (&error))
+    volume_pool_check (get_string (input, "pool"), get_string (input, "Name"), size, &free_bytes, &error);
+  add_problem (problems, "", &error);
+  g_variant_dict_insert (reply, "free-bytes", "t", free_bytes);
+}
+
+static void
+check_create (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
+{
+  g_autoptr(GError) error = NULL;
+  guint32 port = FIRST_PORT;
+  guint64 size = 0;
+
+  volume_pool_parse_size (get_string (input, "Size"), &size, &error);
+  add_problem (problems, "Size", &error);
+  check_pool (input, size, problems, reply);
+  check_data (input, size, problems, reply);
+  g_variant_lookup (input, "port", "u", &port);
+  if (*get_string (input, "peer") != '\0')
+    volume_preflight_check_port (get_string (input, "peer"), port, &error);
+  add_problem (problems, "", &error);
+}
+
+static void
+validate (GVariant *input, GVariantBuilder *problems)
+{
+  g_autofree const char **directories = NULL;
+  g_autoptr(GError) error = NULL;
+
+  volume_pool_parse_size (get_string (input, "Size"), &(guint64){ 0 }, &error);
+  add_problem (problems, "Size", &error);
+  g_variant_lookup (input, "Directories", "^a&s", &directories);
+  volume_directories_validate (directories, &error);
+  add_problem (problems, "Directories", &error);
+}
+
+static gboolean
+list_stored (GVariantDict *reply, GError **error)
+{
+  g_autofree char *program = g_find_program_in_path ("lvm");
+  g_autoptr(GPtrArray) list = program != NULL ? volume_lvm_list (error) : g_ptr_array_new ();
+  g_autoptr(GVariantBuilder) volumes = g_variant_builder_new (G_VARIANT_TYPE ("aa{sv}"));
+
+  for (guint i = 0; list != NULL && i < list->len; i++)
+    {
+      const VolumeStored *stored = list->pdata[i];
+
+      g_variant_builder_add_parsed (
+        volumes, "{'name': <%s>, 'id': <%s>, 'path': <%s>, 'size-bytes': <%t>, 'in-use': <%b>, 'replaced': <%b>}",
+        stored->id, stored->id, stored->path, stored->size, stored->is_open,
+        volume_lvm_pick (list, stored->id) != stored);
+    }
+  g_variant_dict_insert_value (reply, "volumes", g_variant_builder_end (volumes));
+  return list != NULL;
+}
+
+static gboolean
+delete_stored (const char *path, GError **error)
+{
+  g_autoptr(GPtrArray) list = volume_lvm_list (error);
+
+  for (guint i = 0; list != NULL && i < list->len; i++)
+    {
+      const VolumeStored *stored = list->pdata[i];
+
+      if (!g_str_equal (stored->path, path))
+        continue;
+      if (stored->is_open)
+        return volume_fail (error, CLUSTER_ERROR_BUSY, _("'%s' is in use, so it is not deleted"), path);
+      if (volume_lvm_pick (list, stored->id) == stored)
+        volume_hand_back_revoke (&(VolumeSite){ .id = stored->id });
+      return volume_lvm_run (
+        VOLUME_ARGV ("lvremove", "--yes", path, stored->metadata_size > 0 ? stored->metadata_path : NULL), error);
+    }
+  return list != NULL
+         && volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
+                         _("'%s' is not a volume that the cluster has created on this node"), path);
+}
+
+/* A node that lacks a copy needs room for one. */
+static gboolean
+review_pool (ClusterResource *resource, const char *id, GError **error)
+{
+  g_autofree char *text = cluster_resource_dup_string (resource, "Size"), *pool = NULL;
+  g_autoptr(GPtrArray) list = volume_lvm_list (error);
+  guint64 size = 0;
+
+  if (list == NULL || volume_lvm_pick (list, id) != NULL
+      || !cluster_resource_get_attribute (resource, NULL, "volume-pool", &pool, NULL))
+    return list != NULL;
+  return volume_pool_parse_size (text, &size, error) && volume_pool_check (pool, id, size, &(guint64){ 0 }, error);
+}
+
+static gboolean
+review_directories (const char *const *listed, GError **error)
+{
+  g_autoptr(GPtrArray) directories = volume_directories_resolve (listed, error);
+
+  for (guint i = 0; directories != NULL && i < directories->len; i++)
+    if (!volume_directories_check_plain (((VolumeDirectory *) directories->pdata[i])->path, error))
+      return FALSE;
+  return directories != NULL;
+}
+
+ClusterResourceResult
+volume_preflight_control (const char *verb, GVariant *input, GVariant **output, GError **error)
+{
+  g_autoptr(GVariantBuilder) problems = g_variant_builder_new (G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr(GVariantDict) reply = g_variant_dict_new (NULL);
+  gboolean is_done = TRUE;
+
+  if (g_str_equal (verb, "validate") || g_str_equal (verb, "check"))
+    validate (input, problems);
+  else if (g_str_equal (verb, "check-create"))
+    check_create (input, problems, reply);
+  else if (g_str_equal (verb, "check-pool"))
+    check_pool (input, 0, problems, reply);
+  else if (g_str_equal (verb, "list-stored"))
+    is_done = list_stored (reply, error);
+  else if (g_str_equal (verb, "delete-stored"))
+    is_done = delete_stored (get_string (input, "path"), error);
+  else
+    return CLUSTER_RESOURCE_UNKNOWN_VERB;
+  if (!is_done)
+    return CLUSTER_RESOURCE_FAILED;
+  g_variant_dict_insert_value (reply, "problems", g_variant_builder_end (problems));
+  *output = g_variant_dict_end (reply);
+  return CLUSTER_RESOURCE_DONE;
+}
+
+void
+volume_preflight_review (ClusterResource *resource, const char *id, ClusterReview *review)
+{
+  g_auto(GStrv) directories = cluster_resource_dup_strv (resource, "Directories");
+  g_autofree char *path = volume_root_build_path (&(VolumeSite){ .id = id }, NULL, NULL);
+  g_autofree char *group = g_shell_quote (cluster_resource_get_group_name (resource));
+  g_autoptr(MountEntry) root = mount_table_find_target (path);
+  g_autoptr(GError) error = NULL;
+
+  if (!volume_preflight_check_software (&error)
+      || (!cluster_review_is_running (review) && !review_pool (resource, id, &error))
+      || (root == NULL && !review_directories ((const char *const *) directories, &error)))
+    cluster_review_add_obstacle (review, "%s", error->message);
+  if (root != NULL && cluster_free_space_is_low (path))
+    cluster_review_add_warning (
+      review, _("the volume is nearly full; delete files, or run: cluster volume grow %s SIZE"), group);
+  if (directories != NULL)
+    volume_durability_review ((const char *const *) directories, review);
+}
+
+gboolean
+volume_preflight_check_software (GError **error)
+{
+  static const char *const programs[][2] = { { "drbdsetup", "drbd-utils" },
+                                             { "mkfs.ext4", "e2fsprogs" },
+                                             { "modprobe", "kmod" },
+                                             { "lvm", "lvm2" },
+                                             { "rsync", "rsync" } };
+  g_autoptr(GString) missing = g_string_new (NULL);
+
+  for (gsize i = 0; i < G_N_ELEMENTS (programs); i++)
+    {
+      g_autofree char *path = g_find_program_in_path (programs[i][0]);
+
+      if (path == NULL)
+        g_string_append_printf (missing, " %s", programs[i][1]);
+    }
+  if (missing->len > 0)
+    return volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
+                        _("this node lacks programs that replicated volumes need; run: apt install%s"), missing->str);
+  return g_file_test ("/proc/drbd", G_FILE_TEST_EXISTS)
+         || volume_tool_run (VOLUME_ARGV ("modprobe", "--dry-run", "drbd"), MODPROBE_TIMEOUT_MS, NULL, NULL)
+         || volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
+                         _("the running kernel has no module 'drbd'; boot a kernel that has it, such as Debian's"));
+}
+
+/* The other node answers with a reset if nothing listens. A firewall is silent, or answers with ICMP. */
+gboolean
+volume_preflight_check_port (const char *address, guint port, GError **error)
+{
+  g_autoptr(GSocketAddress) peer = g_inet_socket_address_new_from_string (address, port);
+  g_autoptr(GSocket) probe = NULL;
+  g_autoptr(GError) problem = NULL;
+  gboolean is_ipv6 = strchr (address, ':') != NULL;
+
+  if (peer == NULL)
+    return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.64s' is not an IP address"), address);
+  probe = g_socket_new (g_socket_address_get_family (peer), G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_TCP, error);
+  if (probe == NULL
+      || !g_socket_set_option (probe, is_ipv6 ? IPPROTO_IPV6 : IPPROTO_IP, is_ipv6 ? IPV6_RECVERR : IP_RECVERR, 1,
+                               error))
+    return FALSE;
+  g_socket_set_timeout (probe, CONNECT_TIMEOUT_S);
+  if (g_socket_connect (probe, peer, NULL, &problem)
+      || (g_error_matches (problem, G_IO_ERROR, G_IO_ERROR_CONNECTION_REFUSED)
+          && recvmsg (g_socket_get_fd (probe), &(struct msghdr){ 0 }, MSG_ERRQUEUE | MSG_DONTWAIT) < 0))
+    return TRUE;
+  return volume_fail (
+    error, CLUSTER_ERROR_FAILED,
+    _("cannot reach TCP port %u of %s, which replication needs; open it in the firewalls of both nodes"), port,
+       address);
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cluster-review.h"
+
+G_BEGIN_DECLS
+
+/* The type's verbs "validate", "check-create", "check-pool", "list-stored" and "delete-stored". */
+ClusterResourceResult volume_preflight_control (const char *verb, GVariant *input, GVariant **output, GError **error);
+/* The module's review. @id is that of the site. */
+void volume_preflight_review (ClusterResource *resource, const char *id, ClusterReview *review);
+/* Whether the kernel module and the programs are installed. */
+gboolean volume_preflight_check_software (GError **error);
+/* Fails if a firewall blocks @port of the other node. Nothing needs to listen there. Takes up to 4 s. */
+gboolean volume_preflight_check_port (const char *address, guint port, GError **error);
+
+G_END_DECLS

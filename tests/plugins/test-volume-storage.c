@@ -1,0 +1,454 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <check.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "cluster-resource-private.h"
+#include "cluster-review-private.h"
+#include "mount-fixture.h"
+#include "volume-directories.h"
+#include "volume-disk.h"
+#include "volume-durability.h"
+#include "volume-files.h"
+#include "volume-import.h"
+#include "volume-pool.h"
+#include "volume-tool.h"
+#include "volume-users.h"
+
+/* A loop device stands in for DRBD. Its image is on a file system of its own, and freezing that suspends it. The
+ * originals are on the fixture's device, at /mnt. */
+
+#define ROOT "/run/cluster-volumes/shop"
+#define SH(...) ck_assert (fixture_run (__VA_ARGS__))
+#define PASSES(call) check_result (call, NULL, __LINE__)
+#define FAILS(call, text) check_result (call, text, __LINE__)
+#define IMPORT(is_last) volume_import_run (&site, is_last, NULL, NULL, &error)
+
+static ModuleHost *host;
+static VolumeSite site = { .id = "shop" };
+static const char *directories[5];
+static GVariant *state;
+static GError *error;
+
+static void
+check_result (gboolean is_done, const char *text, int line)
+{
+  const char *message = error != NULL ? error->message : "no error";
+
+  ck_assert_msg (text == NULL ? is_done && error == NULL : !is_done && strstr (message, text) != NULL, "line %d: %s",
+                 line, message);
+  g_clear_error (&error);
+}
+
+static GVariant *
+answer (gpointer data, const char *method, GVariant *arguments, GVariant *options, GCancellable *stop, GError **unused)
+{
+  if (g_str_equal (method, "SaveState"))
+    {
+      g_variant_unref (state);
+      state = g_variant_lookup_value (options, "value", NULL);
+    }
+  return g_variant_ref_sink (g_variant_new ("(@a{sv}tb)", state, (guint64) 0, TRUE));
+}
+
+static gboolean
+is_degraded (const char *text)
+{
+  g_autofree char *all =
+    site.resource->degradations != NULL ? g_variant_print (site.resource->degradations, FALSE) : NULL;
+
+  return all != NULL && strstr (all, text) != NULL;
+}
+
+static void
+set_up (void)
+{
+  SH (
+    "fsfreeze -u /run/disk 2>/dev/null; umount -qA %s; while umount -qR /mnt 2>/dev/null; do :; done; blkdiscard -f %s 2>/dev/null",
+    site.device, site.device);
+  SH ("mkfs.ext4 -qF -I 256 %s && mount %s /mnt && mkdir /mnt/a && echo old >/mnt/a/file", fixture.device,
+      fixture.device);
+  host = module_host_new (NULL, "replicated-volume", "shop-volume", "@a{sv} {}");
+  state = g_variant_ref_sink (g_variant_new_parsed ("{'secret': <'kept'>}"));
+  site.resource = module_host_get_resource (host);
+  site.resource->ask = answer;
+  site.directories = directories;
+  directories[0] = "/mnt/a";
+}
+
+static void
+tear_down (void)
+{
+  PASSES (volume_files_unmount (&site, FALSE, &error));
+  SH ("! grep cluster-volume /proc/self/mountinfo");
+  module_host_free (host);
+}
+
+static void
+restart (void)
+{
+  PASSES (volume_files_unmount (&site, FALSE, &error));
+  PASSES (volume_files_mount (&site, &error));
+  PASSES (volume_files_check (&site, &error));
+}
+
+static void
+take_over (void)
+{
+  PASSES (IMPORT (TRUE));
+  restart ();
+}
+
+/* Returns when @script has printed something. */
+static GPid
+start (const char *script)
+{
+  GPid pid;
+  int output;
+
+  ck_assert (g_spawn_async_with_pipes (NULL, (char **) VOLUME_ARGV ("/bin/sh", "-c", script), NULL,
+                                       G_SPAWN_DO_NOT_REAP_CHILD, NULL, NULL, &pid, NULL, &output, NULL, NULL));
+  ck_assert_int_eq (read (output, &(char){ 0 }, 1), 1);
+  close (output);
+  return pid;
+}
+
+static void
+assert_killed (GPid pid)
+{
+  int status;
+
+  ck_assert_int_eq (waitpid (pid, &status, 0), pid);
+  ck_assert_int_eq (status, SIGKILL);
+}
+
+static char *
+map (const char *path)
+{
+  int fd = open (path, O_RDWR);
+  char *bytes = mmap (NULL, 4, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+
+  close (fd);
+  return bytes;
+}
+
+START_TEST (everything_arrives)
+{
+  const char *pack =
+    "tar -C /mnt -cS --sort=name --acls --xattrs --xattrs-include='*' --pax-option=delete=atime,delete=ctime,exthdr.name=x --exclude=sparse a 'b [*] %é'";
+
+  SH (
+    "set -e; cd /mnt; mkdir a/in 'b [*] %%é'; ln -s b* link; ln a/file link/hard; cd a; truncate -s 1G sparse; mkfifo pipe;"
+    "touch -- \"$(printf -- '-x\\n\\377')\"; ln -s /nowhere dangling; chown 123:456 . file; chmod 2750 . file; setfacl -m u:77:r file;"
+    "setfacl -dm g:78:rx .; python3 -c 'import os; [os.setxattr(p, n + \".x\", b\"1\") for p in (\".\", \"file\") for n in (\"user\", \"security\")]'");
+  SH ("%s >/run/before", pack);
+  memcpy (directories, VOLUME_ARGV ("/mnt/a/in", "/mnt//a/", "/mnt/link", "/mnt/new/one"), sizeof directories);
+  PASSES (IMPORT (FALSE));
+  take_over ();
+  SH ("%s | cmp - /run/before", pack);
+  SH (
+    "cd /mnt; [ \"$(stat -c '%%s %%b' a/sparse)\" = '1073741824 0' ] && mountpoint -q a && mountpoint -q link/ && mountpoint -q new/one");
+  PASSES (volume_files_unmount (&site, FALSE, &error));
+  SH ("cd /mnt; grep -qx old a.before-cluster/file && [ ! -e a/file -a -d a/in -a -s a/README.cluster-volume ]");
+  ck_assert (g_variant_lookup (state, "secret", "s", NULL));
+}
+END_TEST
+
+START_TEST (the_last_pass_misses_no_change)
+{
+  char *bytes = map ("/mnt/a/file");
+
+  SH ("cd /mnt/a; mkdir x y; for f in same edited gone kind x/f y/f; do echo $f >$f; touch -d @1 $f; done");
+  bytes[0] = 'b';
+  /* Younger files are always copied again. */
+  g_usleep (2 * G_TIME_SPAN_SECOND);
+  PASSES (IMPORT (FALSE));
+  SH ("debugfs -R 'stat incoming/%%2Fmnt%%2Fa/same' %s 2>&1 | grep crtime >/run/before", site.device);
+  bytes[1] = 'a';
+  FAILS (IMPORT (TRUE), "'/mnt/a/file' is still open for writing");
+  munmap (bytes, 4);
+  SH ("cd /mnt/a; echo EDITED >edited; touch -d @1 edited; rm gone kind; mkdir kind; mv x z; mv y x; mv z y");
+  take_over ();
+  SH ("diff -r /mnt/a /mnt/a.before-cluster && grep -qx bad /mnt/a/file");
+  SH ("debugfs -R 'stat data/%%2Fmnt%%2Fa/same' %s 2>&1 | grep crtime | cmp - /run/before", site.device);
+}
+END_TEST
+
+START_TEST (a_refused_import_changes_nothing)
+{
+  GPid user = start ("exec setsid sh -c 'exec 3</mnt/a/file; echo; exec sleep 60'");
+
+  FAILS (IMPORT (TRUE), "still in use by");
+  ck_assert_int_eq (waitpid (user, NULL, WNOHANG), 0);
+  kill (user, SIGKILL);
+  assert_killed (user);
+  SH ("mkdir /mnt/a/in && mount -t tmpfs none /mnt/a/in && fallocate -l 40M /mnt/a/in/large");
+  FAILS (IMPORT (FALSE), "would hide");
+  directories[0] = "/mnt/a/in";
+  FAILS (IMPORT (FALSE), "choose a larger size");
+  SH ("rm /mnt/a/in/large");
+  user = start ("echo; while :; do : >/mnt/a/in/job; done");
+  ck_assert (!IMPORT (TRUE) && error->code == CLUSTER_ERROR_BUSY);
+  g_clear_error (&error);
+  kill (user, SIGKILL);
+  assert_killed (user);
+  SH ("mkfs.ext4 -qF -L other %s >/dev/null", site.device);
+  FAILS (IMPORT (FALSE), "does not belong");
+  SH ("grep -qx old /mnt/a/file && [ $(e2label %s) = other ]", site.device);
+}
+END_TEST
+
+START_TEST (an_import_is_repeatable_until_the_first_use)
+{
+  PASSES (IMPORT (TRUE));
+  SH ("echo second >/mnt/a/file");
+  take_over ();
+  SH ("grep -qx second /mnt/a/file && echo third >/mnt/a/file");
+  PASSES (IMPORT (FALSE));
+  take_over ();
+  SH ("grep -qx third /mnt/a/file");
+}
+END_TEST
+
+START_TEST (a_mount_point_keeps_its_originals_inside)
+{
+  directories[0] = "/mnt";
+  SH ("mount -o remount,noexec /mnt");
+  take_over ();
+  SH ("grep -qx old /mnt/a/file && findmnt -O noexec %s /mnt >/dev/null", site.device);
+  PASSES (volume_files_unmount (&site, FALSE, &error));
+  SH ("grep -qx old /mnt/.before-cluster/a/file && [ ! -e /mnt/a/file ]");
+}
+END_TEST
+
+START_TEST (a_directory_is_added_where_the_service_ran)
+{
+  take_over ();
+  PASSES (volume_files_unmount (&site, FALSE, &error));
+  /* From here on, this is the other node. */
+  site.resource->node_name[0]++;
+  SH ("cd /mnt; rm -r a*; mkdir a b; echo stale >a/file; echo added >b/file");
+  directories[1] = "/mnt/b";
+  volume_files_tend_standby (&site);
+  SH ("cd /mnt; [ ! -e a/file -a -e b/file ] && grep -qx stale a.before-cluster/file");
+  restart ();
+  ck_assert (is_degraded ("has moved since"));
+  SH ("grep -qx old /mnt/a/file && ! mountpoint -q /mnt/b");
+  restart ();
+  ck_assert (!is_degraded (""));
+  SH ("grep -qx added /mnt/b/file && mountpoint -q /mnt/b");
+  directories[0] = "/mnt";
+  restart ();
+  ck_assert (is_degraded ("not replicated"));
+  SH ("grep -qx old /mnt/a/file");
+}
+END_TEST
+
+START_TEST (only_a_full_volume_stays_healthy)
+{
+  take_over ();
+  SH ("! cat /dev/zero >/mnt/a/large 2>/dev/null");
+  site.resource->node_name[0]++;
+  restart ();
+  ck_assert (is_degraded ("disk-full"));
+  SH ("umount /mnt/a");
+  FAILS (volume_files_check (&site, &error), "no longer mounted on '/mnt/a'");
+  restart ();
+  SH ("mount -o remount,ro " ROOT);
+  FAILS (volume_files_check (&site, &error), "no longer writable");
+  restart ();
+}
+END_TEST
+
+START_TEST (the_device_is_released_in_every_namespace)
+{
+  GPid user, contained, bystander;
+
+  take_over ();
+  user = start ("cd /mnt/a; echo; exec sleep 60");
+  contained = start ("exec unshare -m sh -c 'exec 3>>/mnt/a/file; echo; exec sleep 60'");
+  bystander = start ("exec unshare -m sh -c 'echo; exec sleep 60'");
+  SH ("umount " ROOT);
+  PASSES (volume_files_unmount (&site, TRUE, &error));
+  assert_killed (user);
+  assert_killed (contained);
+  SH ("e2fsck -p %s >/dev/null && ! touch /mnt/a/late 2>/dev/null", site.device);
+  ck_assert_int_eq (waitpid (bystander, NULL, WNOHANG), 0);
+  kill (bystander, SIGKILL);
+  assert_killed (bystander);
+  SH ("mount %s /mnt/a.before-cluster", site.device);
+  PASSES (volume_files_unmount (&site, TRUE, &error));
+  SH ("umount /mnt/a.before-cluster");
+}
+END_TEST
+
+START_TEST (no_frozen_write_is_acknowledged)
+{
+  GPid writers[2];
+
+  take_over ();
+  SH ("cd /mnt/a; cp file 0; cp file 1; sync -f .; fsfreeze -f /run/disk");
+  for (int i = 0; i < 2; i++)
+    {
+      writers[i] = fork ();
+      if (writers[i] == 0 && i == 0)
+        _exit (write (open ("/mnt/a/0", O_WRONLY | O_SYNC), "x", 1) != 1);
+      if (writers[i] == 0)
+        _exit (msync (memset (map ("/mnt/a/1"), 'x', 1), 4, MS_SYNC));
+      SH ("until grep -q '^State:.D' /proc/%d/status; do sleep 0.01; done", writers[i]);
+    }
+  PASSES (volume_users_silence (&site, &error));
+  ck_assert_int_eq (open ("/mnt/a/file", O_WRONLY), -1);
+  FAILS (volume_files_check (&site, &error), "no longer writable");
+  SH ("fsfreeze -u /run/disk");
+  assert_killed (writers[0]);
+  assert_killed (writers[1]);
+  restart ();
+  SH ("grep -qx old /mnt/a/file");
+}
+END_TEST
+
+START_TEST (a_kernel_user_forbids_the_thaw)
+{
+  take_over ();
+  SH ("cd /mnt; mkdir top low a/up a/work; %s",
+      _i == 0 ? "mkfs.ext2 -q a/image 1M >/dev/null && mount -o loop a/image top"
+              : "mount -t overlay -o lowerdir=/mnt/low,upperdir=/mnt/a/up,workdir=/mnt/a/work none top");
+  FAILS (volume_users_silence (&site, &error), _i == 0 ? "/dev/loop" : "overlayfs");
+  SH ("umount /mnt/top");
+}
+END_TEST
+
+START_TEST (only_an_empty_unused_disk_is_taken)
+{
+  guint64 size;
+  int fd = open (site.device, O_WRONLY);
+
+  FAILS (volume_disk_check_empty (site.device, &size, &error), "in use");
+  close (fd);
+  PASSES (volume_disk_check_empty (site.device, &size, &error));
+  ck_assert_uint_eq (size, 32 << 20);
+  FAILS (volume_disk_check_empty (fixture.device, &size, &error), "in use");
+  FAILS (volume_disk_check_empty (fixture.image, &size, &error), "not a disk");
+  SH ("echo x | dd of=%s seek=2047 status=none", site.device);
+  FAILS (volume_disk_check_empty (site.device, &size, &error), "unknown data");
+  SH ("mkfs.ext4 -qF %s", site.device);
+  FAILS (volume_disk_check_empty (site.device, &size, &error), "(ext4)");
+}
+END_TEST
+
+START_TEST (bad_input_is_refused)
+{
+  static const char *const paths[][2] = { { "", "absolute" },
+                                          { "/mnt/../etc", "absolute" },
+                                          { "//", "its own" },
+                                          { "/var/lib/", "its own" },
+                                          { "/run/x", "its own" },
+                                          { "/mnt/system", "its own '/etc'" },
+                                          { "/mnt/a/file", "not a directory" },
+                                          { "/mnt/circle", "not a directory" },
+                                          { "/mnt/foreign/x", "belong to root" } };
+  static const char *const sizes[] = { "", "20", "-1G", "31M", "1e3G", "1025T", "20GG" };
+  guint64 size;
+
+  SH ("cd /mnt; ln -s ../etc system; ln -s circle circle; ln -s a foreign; chown -h 1 foreign");
+  for (gsize i = 0; i < G_N_ELEMENTS (paths); i++)
+    FAILS (volume_directories_resolve (VOLUME_ARGV (paths[i][0]), &error) != NULL, paths[i][1]);
+  for (gsize i = 0; i < G_N_ELEMENTS (sizes); i++)
+    FAILS (volume_pool_parse_size (sizes[i], &size, &error), "not a size");
+  PASSES (volume_pool_parse_size ("1.5 GiB", &size, &error));
+  ck_assert_uint_eq (size, 1536 << 20);
+}
+END_TEST
+
+/* A directory, a file in it, safe settings, a command that makes them unsafe, and the remedy */
+static const char *const servers[][5] = {
+  { "/etc/mysql", "my.cnf", "[mysqld]\ndatadir=/mnt/a", "echo innodb-flush-log-at-trx-commit=2 >>my.cnf",
+    "trx_commit = 1" },
+  { "/etc/samba", "smb.conf", "[s]\npath=/mnt/a/s\n[global]", "echo strict sync=no >>smb.conf", "strict sync = yes" },
+  { "/etc/postgresql", "15/a/postgresql.conf", "data_directory='/mnt/a'", "echo fsync=off >>15/a/postgresql.conf",
+    "fsync = on" },
+  { "/etc/postgresql", "15/a/postgresql.conf", "data_directory='/mnt/a'",
+    "echo \"synchronous_commit = 'off'\" >/mnt/a/postgresql.auto.conf", "synchronous_commit = on" },
+};
+
+START_TEST (a_server_must_sync)
+{
+  const char *const *server = servers[_i];
+  g_autoptr(ClusterReview) review = cluster_review_new (state);
+
+  SH ("mount -t tmpfs none %s && cd %s && mkdir -p 15/a && echo \"%s\" >%s", server[0], server[0], server[2],
+      server[1]);
+  volume_durability_review (directories, review);
+  SH ("cd %s && %s", server[0], server[3]);
+  volume_durability_review (VOLUME_ARGV ("/mnt/b"), review);
+  ck_assert_uint_eq (review->items->len, 0);
+  volume_durability_review (directories, review);
+  SH ("umount %s", server[0]);
+  ck_assert_uint_eq (review->items->len, 1);
+  ck_assert (g_str_has_suffix (g_array_index (review->items, ClusterReviewItem, 0).text, server[4]));
+}
+END_TEST
+
+static int
+run_tests (void)
+{
+  Suite *suite = suite_create ("volume-storage");
+  TCase *tests = tcase_create ("files");
+  SRunner *runner = srunner_create (suite);
+  int n_failed;
+
+  tcase_add_checked_fixture (tests, set_up, tear_down);
+  tcase_set_timeout (tests, 60);
+  tcase_add_test (tests, everything_arrives);
+  tcase_add_test (tests, the_last_pass_misses_no_change);
+  tcase_add_test (tests, a_refused_import_changes_nothing);
+  tcase_add_test (tests, an_import_is_repeatable_until_the_first_use);
+  tcase_add_test (tests, a_mount_point_keeps_its_originals_inside);
+  tcase_add_test (tests, a_directory_is_added_where_the_service_ran);
+  tcase_add_test (tests, only_a_full_volume_stays_healthy);
+  tcase_add_test (tests, the_device_is_released_in_every_namespace);
+  tcase_add_test (tests, no_frozen_write_is_acknowledged);
+  tcase_add_loop_test (tests, a_kernel_user_forbids_the_thaw, 0, 2);
+  tcase_add_test (tests, only_an_empty_unused_disk_is_taken);
+  tcase_add_test (tests, bad_input_is_refused);
+  tcase_add_loop_test (tests, a_server_must_sync, 0, G_N_ELEMENTS (servers));
+  suite_add_tcase (suite, tests);
+  srunner_run_all (runner, CK_ENV);
+  n_failed = srunner_ntests_failed (runner);
+  srunner_free (runner);
+  return n_failed == 0 ? 0 : 1;
+}
+
+int
+main (int argc, char **argv)
+{
+  g_autofree char *device = NULL;
+  int status = 77;
+
+  /* The tests kill processes, so they get a PID namespace, with a shell as its init. */
+  if (argc == 1 && fixture_run ("unshare --pid --fork --mount-proc true"))
+    execlp ("unshare", "unshare", "--pid", "--kill-child", "--mount-proc", "sh", "-c", "\"$0\" inside; exit", argv[0],
+            NULL);
+  if (
+    fixture_open () && argc > 1
+    && fixture_run (
+      "which rsync setfacl my_print_defaults pg_conftool testparm >/dev/null && mount -t tmpfs none /run && cd /run && mkdir disk"
+      " && mkfs.ext4 -q image 64M >/dev/null && mount -o loop image disk && truncate -s 32M disk/volume")
+    && volume_tool_run (VOLUME_ARGV ("losetup", "--find", "--show", "/run/disk/volume"), 60000, &device, NULL))
+    {
+      site.device = g_strstrip (device);
+      status = run_tests ();
+      fixture_run ("fsfreeze -u /run/disk 2>/dev/null; losetup --detach %s", device);
+    }
+  else
+    puts ("needs root, loop devices, rsync, acl, MariaDB, PostgreSQL and Samba");
+  fixture_close ();
+  return status;
+}
