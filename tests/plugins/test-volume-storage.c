@@ -141,19 +141,19 @@ map (const char *path)
 START_TEST (everything_arrives)
 {
   const char *pack =
-    "tar -C /mnt -cS --sort=name --acls --xattrs --xattrs-include='*' --pax-option=delete=atime,delete=ctime,exthdr.name=x --exclude=sparse a 'b [*] %é'";
+    "tar -C /mnt -cS --sort=name --acls --xattrs --xattrs-include='*' --pax-option=delete=atime,delete=ctime,exthdr.name=x --exclude=sparse a 'b [*] %é' | sort";
 
   SH (
-    "set -e; cd /mnt; mkdir a/in 'b [*] %%é'; ln -s b* link; ln a/file link/hard; cd a; truncate -s 1G sparse; mkfifo pipe;"
+    "set -e; cd /mnt; mkdir a/in 'b [*] %%é'; ln -s b* link; ln a/file link/hard; cd a; truncate -s 48M sparse; mkfifo pipe;"
     "touch -- \"$(printf -- '-x\\n\\377')\"; ln -s /nowhere dangling; chown 123:456 . file; chmod 2750 . file; setfacl -m u:77:r file;"
-    "setfacl -dm g:78:rx .; python3 -c 'import os; [os.setxattr(p, n + \".x\", b\"1\") for p in (\".\", \"file\") for n in (\"user\", \"security\")]'");
+    "setfacl -dm g:78:rx .; /usr/bin/python3 -c 'import os; [os.setxattr(p, n + \".x\", b\"1\") for p in (\".\", \"file\") for n in (\"user\", \"security\")]'");
   SH ("%s >/run/before", pack);
   memcpy (directories, VOLUME_ARGV ("/mnt/a/in", "/mnt//a/", "/mnt/link", "/mnt/new/one"), sizeof directories);
   PASSES (IMPORT (FALSE));
   take_over ();
   SH ("%s | cmp - /run/before", pack);
   SH (
-    "cd /mnt; [ \"$(stat -c '%%s %%b' a/sparse)\" = '1073741824 0' ] && mountpoint -q a && mountpoint -q link/ && mountpoint -q new/one");
+    "cd /mnt; [ \"$(stat -c '%%s %%b' a/sparse)\" = '50331648 0' ] && mountpoint -q a && mountpoint -q link/ && mountpoint -q new/one");
   PASSES (volume_files_unmount (&site, FALSE, &error));
   SH ("cd /mnt; grep -qx old a.before-cluster/file && [ ! -e a/file -a -d a/in -a -s a/README.cluster-volume ]");
   ck_assert (g_variant_lookup (state, "secret", "s", NULL));
@@ -371,7 +371,8 @@ END_TEST
 static const char *const servers[][5] = {
   { "/etc/mysql", "my.cnf", "[mysqld]\ndatadir=/mnt/a", "echo innodb-flush-log-at-trx-commit=2 >>my.cnf",
     "trx_commit = 1" },
-  { "/etc/samba", "smb.conf", "[s]\npath=/mnt/a/s\n[global]", "echo strict sync=no >>smb.conf", "strict sync = yes" },
+  { "/etc/samba", "smb.conf", "[global]\n[s]\npath=/mnt/a/s", "sed -i '1a strict sync=no' smb.conf",
+    "strict sync = yes" },
   { "/etc/postgresql", "15/a/postgresql.conf", "data_directory='/mnt/a'", "echo fsync=off >>15/a/postgresql.conf",
     "fsync = on" },
   { "/etc/postgresql", "15/a/postgresql.conf", "data_directory='/mnt/a'",
@@ -441,7 +442,7 @@ main (int argc, char **argv)
     && fixture_run (
       "which rsync setfacl my_print_defaults pg_conftool testparm >/dev/null && mount -t tmpfs none /run && cd /run && mkdir disk"
       " && mkfs.ext4 -q image 64M >/dev/null && mount -o loop image disk && truncate -s 32M disk/volume")
-    && volume_tool_run (VOLUME_ARGV ("losetup", "--find", "--show", "/run/disk/volume"), 60000, &device, NULL))
+    && g_spawn_command_line_sync ("losetup --find --show /run/disk/volume", &device, NULL, NULL, NULL))
     {
       site.device = g_strstrip (device);
       status = run_tests ();

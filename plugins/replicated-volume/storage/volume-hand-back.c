@@ -8,9 +8,9 @@
 
 #include "cluster-hand-back.h"
 #include "volume-hand-back.h"
-#include "volume-lvm.h"
 #include "volume-pool.h"
 #include "volume-root.h"
+#include "volume-tool.h"
 
 /*
  * DRBD keeps its metadata elsewhere, so the logical volume can be mounted directly. A unit does that
@@ -77,9 +77,9 @@ install_unit (const VolumeSite *site, const char *device, GError **error)
                           "Wants=%s.device\nAfter=%s.device local-fs.target\n"
                           "Before=sysinit.target systemd-tmpfiles-setup.service\nConditionPathIsMountPoint=!%s\n\n"
                           "[Service]\nType=oneshot\nRemainAfterExit=yes\n"
-                          "ExecStart=-lvm lvchange --addtag " VOLUME_TAG_BYPASSED " %s\nExecStart=-e2fsck -p %s\n"
+                          "ExecStart=-e2fsck -p %s\n"
                           "ExecStart=mount -t ext4 -o X-mount.mkdir=0700 %s %s\n",
-                          device, device_unit->str, device_unit->str, root, device, device, device, root);
+                          device, device_unit->str, device_unit->str, root, device, device, root);
   append_binds (unit, site);
   g_string_append (unit, "\n[Install]\nWantedBy=sysinit.target\n");
   if (g_mkdir_with_parents (WANTS, 0755) != 0 || (symlink (file, link) != 0 && errno != EEXIST))

@@ -3,11 +3,13 @@
 
 #include <errno.h>
 #include <glib/gi18n-lib.h>
+#include <linux/limits.h>
 #include <linux/magic.h>
 #include <stdio.h>
 #include <sys/stat.h>
 #include <sys/statfs.h>
 #include <sys/wait.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 #include "volume-directories.h"
@@ -48,13 +50,31 @@ make_directory (const VolumeSite *site, const char *name, GError **error)
   return g_mkdir_with_parents (path, 0700) == 0 || volume_fail_on_path (error, path);
 }
 
+/* For a listed directory itself, rsync has read the extended attributes of the link. */
 static gboolean
-complete (const VolumeSite *site, const char *key, GError **error)
+copy_attributes (const char *from, const char *to)
 {
-  g_autofree char *source = volume_root_build_path (site, VOLUME_ROOT_INCOMING, key),
-                  *target = volume_root_build_path (site, VOLUME_ROOT_DATA, key);
+  g_autofree char *names = g_malloc (XATTR_LIST_MAX), *value = g_malloc (XATTR_SIZE_MAX);
+  gssize length = listxattr (from, names, XATTR_LIST_MAX);
 
-  return rename (source, target) == 0 || volume_fail_on_path (error, target);
+  for (gssize at = 0; at < length; at += (gssize) strlen (names + at) + 1)
+    {
+      gssize size = getxattr (from, names + at, value, XATTR_SIZE_MAX);
+
+      if (size < 0 || (setxattr (to, names + at, value, size, 0) != 0 && errno != ENOTSUP))
+        return FALSE;
+    }
+  return length >= 0 || errno == ENOTSUP;
+}
+
+static gboolean
+complete (const VolumeSite *site, const VolumeDirectory *directory, GError **error)
+{
+  g_autofree char *source = volume_root_build_path (site, VOLUME_ROOT_INCOMING, directory->key),
+                  *target = volume_root_build_path (site, VOLUME_ROOT_DATA, directory->key);
+
+  return (copy_attributes (directory->path, source) && rename (source, target) == 0)
+         || volume_fail_on_path (error, target);
 }
 
 static gboolean
@@ -150,7 +170,8 @@ build_command (const Pass *self, GError **error)
 
   g_strv_builder_add_many (builder, "rsync", "--archive", "--hard-links", "--acls", "--xattrs", "--sparse",
                            "--numeric-ids", "--modify-window=-1", "--delete-before", "--relative",
-                           "--exclude=/*/" VOLUME_ORIGINALS_NOTE, "--exclude=/*/" VOLUME_ORIGINALS_SUFFIX "*", NULL);
+                           "--filter=-x btrfs.*", "--filter=-x system.*", "--exclude=/*/" VOLUME_ORIGINALS_NOTE,
+                           "--exclude=/*/" VOLUME_ORIGINALS_SUFFIX "*", NULL);
   for (guint i = 0; i < self->directories->len; i++)
     {
       const VolumeDirectory *directory = self->directories->pdata[i];
@@ -221,7 +242,7 @@ run_pass (Pass *self, GError **error)
   if (!check_unchanged (self, error))
     return FALSE;
   for (guint i = 0; i < self->directories->len; i++)
-    if (!complete (site, ((VolumeDirectory *) self->directories->pdata[i])->key, error))
+    if (!complete (site, self->directories->pdata[i], error))
       return FALSE;
   return sync_files (site, root, error);
 }

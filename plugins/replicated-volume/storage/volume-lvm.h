@@ -11,7 +11,6 @@ G_BEGIN_DECLS
 #define VOLUME_TAG_BLANK "cluster-blank"
 #define VOLUME_TAG_INCOMPLETE "cluster-incomplete"
 #define VOLUME_TAG_REPLACED "cluster-replaced"
-#define VOLUME_TAG_BYPASSED "cluster-bypassed" /* it has been mounted without DRBD */
 
 /* A logical volume that the cluster has created, and a second one for DRBD's metadata */
 typedef struct

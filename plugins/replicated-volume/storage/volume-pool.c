@@ -154,6 +154,10 @@ read_pool (Pool *self, const char *pool, const VolumeStored *stored, guint64 siz
                         _("this node has no pool for volumes; run: cluster volume pool NODE VOLUME-GROUP-OR-DISK"));
   if (!(*pool == '/' ? read_disk (self, pool, error) : read_group (self, pool, error)))
     return FALSE;
+  if (size > 0 && stored != NULL && round_up (self, size) < stored->size
+      && !volume_lvm_has_tag (stored, VOLUME_TAG_INCOMPLETE))
+    return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT,
+                        _("a volume cannot shrink; choose a size of at least %uM"), (guint) (stored->size / MIB));
   return size == 0 || check_room (pool, self->free_bytes, measure (self, stored, size), error);
 }
 
@@ -225,14 +229,6 @@ activate (const VolumeStored *stored, GError **error)
 {
   VolumeBacking *backing;
 
-  if (volume_lvm_has_tag (stored, VOLUME_TAG_BYPASSED))
-    {
-      volume_fail (
-        error, CLUSTER_ERROR_INVALID_STATE,
-        _("'%s' was handed back and has been used without replication; delete the group, and create a volume with another name"),
-          stored->path);
-      return NULL;
-    }
   if (stored->metadata_size == 0 && !create_metadata (stored, error))
     return NULL;
   if (!stored->is_active

@@ -84,7 +84,7 @@ check_data (GVariant *input, guint64 size, GVariantBuilder *problems, GVariantDi
     {
       const VolumeDirectory *directory = directories->pdata[i];
 
-      check_directory (directory->path, get_string (input, "Name"), &error);
+      check_directory (directory->path, get_string (input, "VolumeName"), &error);
       volume_survey_add (&survey, directory->path, NULL, error == NULL ? &error : NULL);
       add_problem (problems, "Directories", &error);
     }
@@ -96,16 +96,22 @@ check_data (GVariant *input, guint64 size, GVariantBuilder *problems, GVariantDi
   g_variant_dict_insert (reply, "data-bytes", "t", survey.bytes);
 }
 
-static void
-check_pool (GVariant *input, guint64 size, GVariantBuilder *problems, GVariantDict *reply)
+/* Returns the size, or 0. */
+static guint64
+check_pool (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
 {
   g_autoptr(GError) error = NULL;
-  guint64 free_bytes = 0;
+  guint64 free_bytes = 0, size = 0;
+
+  if (g_variant_lookup (input, "Size", "s", NULL))
+    volume_pool_parse_size (get_string (input, "Size"), &size, &error);
+  add_problem (problems, "Size", &error);
 
   if (volume_preflight_check_software (&error))
-    volume_pool_check (get_string (input, "pool"), get_string (input, "Name"), size, &free_bytes, &error);
+    volume_pool_check (get_string (input, "pool"), get_string (input, "VolumeName"), size, &free_bytes, &error);
   add_problem (problems, "", &error);
   g_variant_dict_insert (reply, "free-bytes", "t", free_bytes);
+  return size;
 }
 
 static void
@@ -113,11 +119,8 @@ check_create (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
 {
   g_autoptr(GError) error = NULL;
   guint32 port = FIRST_PORT;
-  guint64 size = 0;
+  guint64 size = check_pool (input, problems, reply);
 
-  volume_pool_parse_size (get_string (input, "Size"), &size, &error);
-  add_problem (problems, "Size", &error);
-  check_pool (input, size, problems, reply);
   check_data (input, size, problems, reply);
   g_variant_lookup (input, "port", "u", &port);
   if (*get_string (input, "peer") != '\0')
@@ -218,7 +221,7 @@ volume_preflight_control (const char *verb, GVariant *input, GVariant **output, 
   else if (g_str_equal (verb, "check-create"))
     check_create (input, problems, reply);
   else if (g_str_equal (verb, "check-pool"))
-    check_pool (input, 0, problems, reply);
+    check_pool (input, problems, reply);
   else if (g_str_equal (verb, "list-stored"))
     is_done = list_stored (reply, error);
   else if (g_str_equal (verb, "delete-stored"))
