@@ -18,6 +18,7 @@
 #include "volume-files.h"
 #include "volume-import.h"
 #include "volume-pool.h"
+#include "volume-preflight.h"
 #include "volume-tool.h"
 #include "volume-users.h"
 
@@ -193,11 +194,10 @@ START_TEST (a_refused_import_changes_nothing)
   directories[0] = "/mnt/a/in";
   FAILS (IMPORT (FALSE), "choose a larger size");
   SH ("rm /mnt/a/in/large");
-  user = start ("echo; while :; do : >/mnt/a/in/job; done");
-  ck_assert (!IMPORT (TRUE) && error->code == CLUSTER_ERROR_BUSY);
-  g_clear_error (&error);
-  kill (user, SIGKILL);
-  assert_killed (user);
+  SH ("printf '#!/bin/sh\\n/usr/bin/rsync \"$@\" && touch /mnt/a/in/late' | install /dev/stdin /run/rsync"
+      " && mount -t tmpfs none /usr/local/sbin && mv /run/rsync /usr/local/sbin");
+  FAILS (IMPORT (TRUE), "files changed during the last pass");
+  SH ("umount /usr/local/sbin");
   SH ("mkfs.ext4 -qF -L other %s >/dev/null", site.device);
   FAILS (IMPORT (FALSE), "does not belong");
   SH ("grep -qx old /mnt/a/file && [ $(e2label %s) = other ]", site.device);
@@ -367,6 +367,32 @@ START_TEST (bad_input_is_refused)
 }
 END_TEST
 
+static void
+assert_preflight_says (const char *text, gboolean is_said)
+{
+  g_autoptr(GVariant) input = g_variant_ref_sink (g_variant_new_parsed (
+    "{'Size': <'32M'>, 'Directories': <['/mnt/a']>, 'owners': <{'user ann': @u 2000, 'group root': 0}>}"));
+  g_autoptr(GVariant) output = NULL;
+  g_autofree char *reply = NULL;
+
+  PASSES (volume_preflight_control ("check-create", input, &output, &error) == CLUSTER_RESOURCE_DONE);
+  reply = g_variant_print (output, FALSE);
+  ck_assert_msg ((strstr (reply, text) != NULL) == is_said, "%s: %s", text, reply);
+}
+
+START_TEST (the_accounts_must_work_on_both_nodes)
+{
+  SH ("echo ann:x:2000:0::/mnt/a: >/run/passwd && mount --bind /run/passwd /etc/passwd && chown 2000 /mnt/a/file");
+  assert_preflight_says ("'user ann': ", TRUE);
+  assert_preflight_says ("other IDs", FALSE);
+  SH ("echo ann:x:2001:0::/mnt/a: >/run/passwd && mkdir /mnt/a/.ssh && touch /mnt/a/.ssh/authorized_keys");
+  assert_preflight_says ("usermod --uid 2000 ann", TRUE);
+  assert_preflight_says ("ann could not log in", TRUE);
+  FAILS (IMPORT (TRUE), "ann could not log in");
+  SH ("umount /etc/passwd");
+}
+END_TEST
+
 /* A directory, a file in it, safe settings, a command that makes them unsafe, and the remedy */
 static const char *const servers[][5] = {
   { "/etc/mysql", "my.cnf", "[mysqld]\ndatadir=/mnt/a", "echo innodb-flush-log-at-trx-commit=2 >>my.cnf",
@@ -419,6 +445,7 @@ run_tests (void)
   tcase_add_loop_test (tests, a_kernel_user_forbids_the_thaw, 0, 2);
   tcase_add_test (tests, only_an_empty_unused_disk_is_taken);
   tcase_add_test (tests, bad_input_is_refused);
+  tcase_add_test (tests, the_accounts_must_work_on_both_nodes);
   tcase_add_loop_test (tests, a_server_must_sync, 0, G_N_ELEMENTS (servers));
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_ENV);

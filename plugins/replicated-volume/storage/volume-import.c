@@ -12,6 +12,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+#include "volume-accounts.h"
 #include "volume-directories.h"
 #include "volume-import.h"
 #include "volume-originals.h"
@@ -102,7 +103,7 @@ prepare (const Pass *self, const char *path, GError **error)
                         _("'%s' has already been imported; restore its former entry in Directories"), path);
   if (g_mkdir_with_parents (path, 0755) != 0)
     return volume_fail_on_path (error, path);
-  return volume_directories_check_plain (path, error)
+  return volume_directories_check_plain (path, error) && volume_accounts_check_logins (path, error)
          && (self->is_last ? volume_originals_check_unused (path, error) : sync_files (self->site, path, error));
 }
 

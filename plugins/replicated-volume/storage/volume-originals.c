@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "mount-users.h"
+#include "volume-accounts.h"
 #include "volume-directories.h"
 #include "volume-originals.h"
 #include "volume-tool.h"
@@ -142,7 +143,8 @@ volume_originals_retire (const VolumeSite *site, const char *path, guint64 seria
 
   if (volume_originals_are_retired (path, serial) || !g_file_test (path, G_FILE_TEST_IS_DIR))
     return TRUE;
-  if (!volume_directories_check_plain (path, error) || !volume_originals_check_unused (path, error))
+  if (!volume_directories_check_plain (path, error) || !volume_accounts_check_logins (path, error)
+      || !volume_originals_check_unused (path, error))
     return FALSE;
   base = build_base (path);
   kept = choose_name (base);

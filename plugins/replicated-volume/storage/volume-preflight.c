@@ -5,9 +5,10 @@
 #include <netinet/in.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/statvfs.h>
 
-#include "cluster-free-space.h"
 #include "cluster-resource-attributes.h"
+#include "volume-accounts.h"
 #include "volume-directories.h"
 #include "volume-durability.h"
 #include "volume-hand-back.h"
@@ -65,13 +66,14 @@ check_directory (const char *path, const char *id, GError **error)
           && mount_path_is_within (path, entry->target))
         return volume_fail (error, CLUSTER_ERROR_EXISTS, _("another volume is mounted on '%s'"), entry->target);
     }
-  return volume_directories_check_plain (path, error);
+  return volume_directories_check_plain (path, error) && volume_accounts_check_logins (path, error);
 }
 
 static void
 check_data (GVariant *input, guint64 size, GVariantBuilder *problems, GVariantDict *reply)
 {
-  VolumeSurvey survey = { .deadline = g_get_monotonic_time () + SURVEY_US };
+  g_autoptr(GHashTable) users = g_hash_table_new (NULL, NULL), groups = g_hash_table_new (NULL, NULL);
+  VolumeSurvey survey = { .users = users, .groups = groups, .deadline = g_get_monotonic_time () + SURVEY_US };
   g_autofree const char **listed = NULL;
   g_autoptr(GPtrArray) directories = NULL;
   g_autoptr(GError) error = NULL;
@@ -94,6 +96,7 @@ check_data (GVariant *input, guint64 size, GVariantBuilder *problems, GVariantDi
   add_problem (problems, "Size", &error);
   g_variant_dict_insert (reply, "data-files", "t", survey.n_files);
   g_variant_dict_insert (reply, "data-bytes", "t", survey.bytes);
+  g_variant_dict_insert_value (reply, "owners", volume_accounts_describe (users, groups));
 }
 
 /* Returns the size, or 0. */
@@ -101,6 +104,7 @@ static guint64
 check_pool (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
 {
   g_autoptr(GError) error = NULL;
+  g_autoptr(GVariant) owners = g_variant_lookup_value (input, "owners", G_VARIANT_TYPE ("a{su}"));
   guint64 free_bytes = 0, size = 0;
 
   if (g_variant_lookup (input, "Size", "s", NULL))
@@ -109,6 +113,9 @@ check_pool (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
 
   if (volume_preflight_check_software (&error))
     volume_pool_check (get_string (input, "pool"), get_string (input, "VolumeName"), size, &free_bytes, &error);
+  add_problem (problems, "", &error);
+  if (owners != NULL)
+    volume_accounts_compare (owners, &error);
   add_problem (problems, "", &error);
   g_variant_dict_insert (reply, "free-bytes", "t", free_bytes);
   return size;
@@ -242,15 +249,17 @@ volume_preflight_review (ClusterResource *resource, const char *id, ClusterRevie
   g_autofree char *path = volume_root_build_path (&(VolumeSite){ .id = id }, NULL, NULL);
   g_autofree char *group = g_shell_quote (cluster_resource_get_group_name (resource));
   g_autoptr(MountEntry) root = mount_table_find_target (path);
+  struct statvfs info;
   g_autoptr(GError) error = NULL;
 
   if (!volume_preflight_check_software (&error)
       || (!cluster_review_is_running (review) && !review_pool (resource, id, &error))
       || (root == NULL && !review_directories ((const char *const *) directories, &error)))
     cluster_review_add_obstacle (review, "%s", error->message);
-  if (root != NULL && cluster_free_space_is_low (path))
+  if (root != NULL && statvfs (path, &info) == 0
+      && (info.f_bavail < info.f_blocks / 10 || info.f_favail < info.f_files / 10))
     cluster_review_add_warning (
-      review, _("the volume is nearly full; delete files, or run: cluster volume grow %s SIZE"), group);
+      review, _("the volume is over 90 %% full; delete files, or run: cluster volume grow %s SIZE"), group);
   if (directories != NULL)
     volume_durability_review ((const char *const *) directories, review);
 }

@@ -9,7 +9,7 @@ G_BEGIN_DECLS
 typedef struct
 {
   ClusterResource *resource;
-  const char *id;                 /* the property Name */
+  const char *id;                 /* the property VolumeName */
   const char *device;             /* the replicated device; the pool does not need it */
   const char *const *directories; /* the property Directories */
   GCancellable *cancellable;      /* may be NULL */

@@ -58,6 +58,15 @@ has_writer (int directory, const char *name)
   return is_written;
 }
 
+static void
+note_owner (VolumeSurvey *self, const struct stat *info)
+{
+  if (self->users == NULL)
+    return;
+  g_hash_table_add (self->users, GUINT_TO_POINTER (info->st_uid));
+  g_hash_table_add (self->groups, GUINT_TO_POINTER (info->st_gid));
+}
+
 /* Closes @fd and @copy. Either is -1 if the directory could not be opened, and errno says why for @fd. */
 static gboolean walk (VolumeSurvey *self, const char *path, int fd, int copy, gboolean is_top, GError **error);
 
@@ -72,6 +81,7 @@ visit (VolumeSurvey *self, const char *parent, int fd, int copy, const char *nam
     return errno == ENOENT || volume_fail_on_path (error, path);
   stamp = make_stamp (path, &info);
   self->digest += stamp;
+  note_owner (self, &info);
   self->n_inodes += S_ISDIR (info.st_mode) ? 1 : 1.0 / (double) MAX (info.st_nlink, 1);
   if (++self->n_entries % ENTRIES_PER_REPORT == 0 && self->site != NULL)
     volume_tool_report (self->site, _("looking for changed files"));
@@ -126,7 +136,10 @@ gboolean
 volume_survey_add (VolumeSurvey *self, const char *path, const char *copy, GError **error)
 {
   int copy_fd = copy != NULL ? open (copy, OPEN_DIRECTORY) : -1;
+  struct stat info;
 
+  if (stat (path, &info) == 0)
+    note_owner (self, &info);
   return walk (self, path, open (path, OPEN_DIRECTORY), copy_fd, TRUE, error);
 }
 

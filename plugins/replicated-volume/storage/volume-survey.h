@@ -15,6 +15,8 @@ typedef struct
   GBytes *copied;           /* the sorted stamps of the files whose copies can stay */
   GArray *stamps;           /* receives the stamps of the files whose ctime is before @settled */
   gint64 settled;           /* seconds since the epoch */
+  GHashTable *users;        /* with @groups, receives the IDs of the owners */
+  GHashTable *groups;
 
   guint64 n_entries;
   double n_inodes; /* hard links share one */
