@@ -253,6 +253,8 @@ END_TEST
 START_TEST (only_a_full_volume_stays_healthy)
 {
   take_over ();
+  PASSES (volume_files_grow (&site, &error));
+  SH ("dumpe2fs -h %s 2>&1 | grep -x 'Block count: *%d' >/dev/null", site.device, (31 << 20) / 4096);
   SH ("! cat /dev/zero >/mnt/a/large 2>/dev/null");
   site.resource->node_name[0]++;
   restart ();

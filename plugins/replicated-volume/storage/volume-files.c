@@ -269,7 +269,10 @@ volume_files_get_space (const VolumeSite *site, guint64 *used_bytes, guint64 *fr
 gboolean
 volume_files_grow (const VolumeSite *site, GError **error)
 {
-  return volume_tool_follow (site, VOLUME_ARGV ("resize2fs", site->device), NULL, NULL, NULL, error);
+  g_autofree char *size = volume_root_measure (site, error);
+
+  return size != NULL
+         && volume_tool_follow (site, VOLUME_ARGV ("resize2fs", site->device, size), NULL, NULL, NULL, error);
 }
 
 void

@@ -22,6 +22,8 @@
 #define MAGIC "\x53\xef"
 #define LABEL_OFFSET 0x478
 #define LABEL_LENGTH 16
+/* An attach of DRBD can lose the out-of-sync bits of the device's last 256 KiB, so no data goes there. */
+#define UNUSED_BYTES (1 << 20)
 #define LIST_TIMEOUT_MS 60000
 
 static MountOptions *
@@ -52,11 +54,25 @@ volume_root_build_path (const VolumeSite *site, const char *name, const char *ke
   return g_build_filename (VOLUME_ROOTS, site->id, name, key, NULL);
 }
 
+char *
+volume_root_measure (const VolumeSite *site, GError **error)
+{
+  int fd = open (site->device, O_RDONLY | O_CLOEXEC);
+  gint64 size = fd >= 0 ? lseek (fd, 0, SEEK_END) : -1;
+
+  if (fd >= 0)
+    close (fd);
+  if (size > UNUSED_BYTES)
+    return g_strdup_printf ("%" G_GINT64_FORMAT "K", (size - UNUSED_BYTES) / 1024);
+  volume_fail (error, CLUSTER_ERROR_FAILED, _("cannot read the size of '%s'"), site->device);
+  return NULL;
+}
+
 /* An interrupted creation can leave a file system that is too small or half replicated, so it is not mounted. */
 gboolean
 volume_root_format (const VolumeSite *site, gboolean keeps_copy, GError **error)
 {
-  g_autofree char *label = g_strndup (site->id, LABEL_LENGTH), *entries = NULL;
+  g_autofree char *label = g_strndup (site->id, LABEL_LENGTH), *entries = NULL, *size = NULL;
   char start[LABEL_OFFSET + LABEL_LENGTH];
   int fd = open (site->device, O_RDONLY | O_CLOEXEC);
   gssize length = fd >= 0 ? read (fd, start, sizeof start) : -1;
@@ -78,11 +94,13 @@ volume_root_format (const VolumeSite *site, gboolean keeps_copy, GError **error)
           || (keeps_copy && strstr (entries, "/" VOLUME_ROOT_STAMPS "/") != NULL))
         return TRUE;
     }
-  return volume_tool_follow (site,
-                             VOLUME_ARGV ("mkfs.ext4", "-qF", "-b", "4096", "-I", "256", "-i",
-                                          G_STRINGIFY (VOLUME_BYTES_PER_INODE), "-m", "0", "-e", "remount-ro", "-E",
-                                          "nodiscard", "-L", label, site->device),
-                             NULL, NULL, NULL, error);
+  size = volume_root_measure (site, error);
+  return size != NULL
+         && volume_tool_follow (site,
+                                VOLUME_ARGV ("mkfs.ext4", "-qF", "-b", "4096", "-I", "256", "-i",
+                                             G_STRINGIFY (VOLUME_BYTES_PER_INODE), "-m", "0", "-e", "remount-ro", "-E",
+                                             "nodiscard", "-L", label, site->device, size),
+                                NULL, NULL, NULL, error);
 }
 
 gboolean

@@ -19,6 +19,8 @@ G_BEGIN_DECLS
 
 /* The path of the root, of its entry @name, or of @key in that. Either may be NULL. */
 char *volume_root_build_path (const VolumeSite *site, const char *name, const char *key);
+/* The size that the file system should have, as an argument for mkfs and resize2fs */
+char *volume_root_measure (const VolumeSite *site, GError **error);
 /* Makes a new file system, unless this one has been in use or, with @keeps_copy, holds a complete pass. */
 gboolean volume_root_format (const VolumeSite *site, gboolean keeps_copy, GError **error);
 gboolean volume_root_mount (const VolumeSite *site, GError **error);
