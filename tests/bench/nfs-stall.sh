@@ -23,20 +23,9 @@ resources=(
   "cluster nfs-notify address=$address"
 )
 
-# The nodes have no route to a mirror, so the host downloads the packages that they lack.
-install_pacemaker ()
+boot_pacemaker ()
 {
-  local node
-
-  mkdir -p "$work/partial"
-  on n1 cat /var/lib/dpkg/status >"$work/status"
-  apt-get -qq install --download-only --no-install-recommends -o "Dir::State::status=$work/status" \
-    -o "Dir::Cache=$work" -o "Dir::Cache::archives=$work" -o APT::Sandbox::User=root pacemaker pacemaker-cli-utils
-  for node in n1 n2; do
-    (cd "$work" && tar -c ./*.deb) \
-      | on $node sh -ec 'cd /var/tmp; tar -xm; dpkg --force-unsafe-io -i *.deb >/dev/null; systemctl start pacemaker' &
-  done
-  wait
+  on_each 'systemctl start pacemaker' n1 n2
   within 300 on n1 sh -c 'crm_mon -1 | grep "Online: . n1 n2"'
 }
 
@@ -109,7 +98,7 @@ work=$(mktemp -d)
 at_end () { rm -rf "$work"; }
 prepared pair
 make_nfs_disk
-install_pacemaker
+boot_pacemaker
 create_groups
 
 active=${turns[0]}

@@ -32,6 +32,8 @@
 #
 #   lab.sh console NODE            print the output of the serial console
 #   lab.sh monitor NODE COMMAND    send a command to QEMU's monitor
+#   lab.sh fail-disk NODE DISK     fail all I/O to a disk, such as vdd, until the node's next power cut
+#   lab.sh client COMMAND...       run a program of the nodes' system without emulation, at the address 10.77.1.254
 #   lab.sh save NAME               save the running lab with its memory; restore NAME then replaces "up"
 #   lab.sh install DIR             copy the changed files of DIR to all nodes, and restart the cluster's daemons
 #

@@ -42,12 +42,12 @@ close_vm_lab ()
 }
 
 # prepared NAME: calls make_NAME and saves the lab, or restores the lab that an earlier call saved. The saved lab is
-# reused until the image, the target or the text of make_NAME or make_pair changes.
+# reused until the image, the target or the text of make_NAME, make_pair or make_trio changes.
 prepared ()
 {
   local saved lock
 
-  saved=$image/$1-$(declare -f make_pair "make_$1" | cat - "$here/iscsi-target.sh" | sha256sum | cut -c 1-12)
+  saved=$image/$1-$(declare -f make_pair make_trio "make_$1" | cat - "$here/iscsi-target.sh" | sha256sum | cut -c 1-12)
   exec {lock}>"$saved.lock"
   flock "$lock"
   if [ ! -d "$saved" ]; then
@@ -80,9 +80,7 @@ ExecStart=/usr/local/sbin/lab-target
 WantedBy=multi-user.target
 END
   make_cluster 2
-  on n1 cluster fence create switch --agent=fence_vm
-  on n1 cluster node fence-levels n1 switch
-  on n1 cluster node fence-levels n2 switch
+  add_fence_device n1 n2
 }
 
 # disk 0|1|2: prints the path of that iSCSI disk on n1 and n2.
@@ -100,5 +98,38 @@ attach_disks ()
     done
     on $node systemctl restart open-iscsi
     within 120 on $node sh -c "udevadm settle; sync; ls $(disk 0) $(disk 1) $(disk 2)"
+  done
+}
+
+# n1, n2 and n3 form a cluster without a fence device.
+make_trio ()
+{
+  "$lab" up 3 --vm "${product[@]}" --setup "$here/vm-lean-setup.sh"
+  make_cluster 3
+}
+
+# add_fence_device NODE...
+add_fence_device ()
+{
+  local node
+
+  on n1 cluster fence create switch --agent=fence_vm
+  for node; do
+    on n1 cluster node fence-levels "$node" switch
+  done
+}
+
+# on_each SCRIPT [NODE]...: runs a shell script on these nodes at once (default: all three).
+on_each ()
+{
+  local node job jobs=()
+
+  [ $# -gt 1 ] || set -- "$1" n1 n2 n3
+  for node in "${@:2}"; do
+    on "$node" sh -ec "$1" &
+    jobs+=($!)
+  done
+  for job in "${jobs[@]}"; do
+    wait "$job"
   done
 }

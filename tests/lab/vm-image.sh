@@ -7,6 +7,7 @@
 #   vm-image.sh [PACKAGE_DIRECTORY]
 #
 # CLUSTER_VM_CACHE is the cache (default: /var/cache/cluster-lab). CLUSTER_VM_PACKAGES names more Debian packages.
+# CLUSTER_VM_KERNEL names another Debian release, such as trixie, to take the kernel from.
 set -euo pipefail
 shopt -s nullglob
 
@@ -52,6 +53,10 @@ configure_system ()
   printf '%s\n' 'UsePAM no' 'KexAlgorithms curve25519-sha256' 'HostKey /etc/ssh/ssh_host_ed25519_key' \
     'SetEnv LANG=C.UTF-8' 'LogLevel ERROR' 'MaxSessions 100' >"$root/etc/ssh/sshd_config.d/lab.conf"
   : >"$root/root/.bashrc"
+  in_root "$root" postconf myhostname=mail.example 'mydestination=mail.example, localhost'
+  # The default log of 96 MiB takes long to copy.
+  printf '%s\n' '[mysqld]' innodb_log_file_size=8M skip_name_resolve >"$root/etc/mysql/mariadb.conf.d/90-lab.cnf"
+  in_root "$root" mariadbd --user=mysql --bootstrap </dev/null
 }
 
 make_initrd ()
@@ -96,6 +101,7 @@ build_image ()
   mount -t overlay overlay -o "lowerdir=$cache/system,upperdir=$image/layer,workdir=$image/work" "$root"
   trap 'umount "$root"' EXIT
   [ ${#extras[@]} = 0 ] || in_root "$root" apt-get -qq update
+  [ -z "${CLUSTER_VM_KERNEL:-}" ] || "$here/vm-kernel.sh" "$root" "$CLUSTER_VM_KERNEL"
   install_packages
   configure_system
   cp "$root"/boot/vmlinuz-* "$image/vmlinuz"
@@ -115,7 +121,7 @@ build_image ()
 
 image=$cache/image-$({
   cat "$here"/vm-{packages.txt,image.sh,init.sh,qemu.sh} "${products[@]}"
-  echo "${extras[*]}"
+  echo "${extras[*]}" "${CLUSTER_VM_KERNEL:-}"
   "${qemu[0]}" --version
 } | sha256sum | cut -c 1-12)
 root=$image/root

@@ -14,7 +14,7 @@ tell_qemu () { echo "${*:2}" | socat -t 300 - "UNIX:$base/$1/monitor" | sed '1,2
 suspend_node () { ! is_running "$1" || tell_qemu "$1" stop; }
 resume_node () { ! is_running "$1" || tell_qemu "$1" cont; }
 
-# The switches' namespace has no route to the outside. Its only address is on the control network.
+# The switches' namespace has no route to the outside. It has an address on the control network, and one for clients.
 lay_switches ()
 {
   local cable number
@@ -28,6 +28,7 @@ lay_switches ()
     done
   done | in_switches ip -batch -
   in_switches ip address add 10.77.0.254/24 dev switch4
+  in_switches ip address add 10.77.1.254/24 dev switch0
   setsid nsenter --net="/run/netns/$switches" socat -lf "$base/fence-errors" -t 60 \
     TCP-LISTEN:7000,bind=10.77.0.254,fork,reuseaddr "EXEC:$here/lab.sh answer-fence" </dev/null >>"$base/fence.log" 2>&1 &
   echo $! >"$base/fence.pid"
@@ -69,7 +70,7 @@ furnish ()
 
   qemu-img create -q -f qcow2 -F raw -b "$image/root.img" "$disk/vda.qcow2"
   for name in "${vm_disks[@]:1}"; do
-    qemu-img create -q -f qcow2 "$disk/$name.qcow2" 256M
+    qemu-img create -q -f qcow2 "$disk/$name.qcow2" "${vm_disk_sizes[$name]}"
   done
 }
 

@@ -9,7 +9,8 @@ kernel_options="console=ttyS0 loglevel=5 systemd.show_status=error net.ifnames=0
 no_timer_check tsc=reliable cryptomgr.notests init_on_alloc=0 hardened_usercopy=off randomize_kstack_offset=off \
 nowatchdog transparent_hugepage=never modprobe.blacklist=i6300esb,ipmi_si,floppy,ata_piix,ata_generic,psmouse,pcspkr,i2c_piix4"
 vm_cables=(0 1 2 3 4)
-vm_disks=(vda vdb vdc)
+vm_disks=(vda vdb vdc vdd vde)
+declare -A vm_disk_sizes=([vdb]=256M [vdc]=256M [vdd]=80G [vde]=80G)
 
 # list_devices NODE DISK_DIRECTORY: prints QEMU's options, one on each line.
 list_devices ()
@@ -24,6 +25,6 @@ list_devices ()
   done
   # The host survives a node's power cut, so the host's cache is as durable as a disk.
   for disk in "${vm_disks[@]}"; do
-    printf '%s\n' -drive "file=$2/$1/$disk.qcow2,if=virtio,cache=unsafe"
+    printf '%s\n' -drive "file=$2/$1/$disk.qcow2,id=$disk,if=virtio,cache=unsafe,discard=unmap,detect-zeroes=unmap"
   done
 }

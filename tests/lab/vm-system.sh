@@ -14,27 +14,14 @@ here=$(dirname "$(readlink -f "$0")")
 . "$here/../package/debootstrap.sh"
 root=${1:?which directory?}
 
-# Unpacks the kernel instead of installing it, because the lab has its own, much faster, initial RAM disk.
-unpack_kernel ()
-{
-  in_root "$1" bash -euo pipefail <<'END'
-cd /tmp
-package=$(apt-cache depends linux-image-amd64 | awk '/Depends: linux-image/ { print $2 }')
-apt-get -qq download "$package"
-dpkg --fsys-tarfile "$package"_*.deb \
-  | tar -C / -x --keep-directory-symlink --exclude={sound,drivers/{gpu,media,net/wireless,net/ethernet}}
-rm "$package"_*.deb
-depmod "${package#linux-image-}"
-END
-}
-
 if [ ! -d "$root" ]; then
   need_debootstrap
   rm -rf --one-file-system "$root.new"
-  bootstrap "$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)" "$root.new"
+  suite=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
+  bootstrap "$suite" "$root.new"
   printf 'path-exclude=/usr/share/%s/*\n' man locale >"$root.new/etc/dpkg/dpkg.cfg.d/smaller"
-  install_in "$root.new" kmod
-  unpack_kernel "$root.new"
+  install_in "$root.new" kmod xz-utils
+  "$here/vm-kernel.sh" "$root.new" "$suite"
   mv "$root.new" "$root"
 else
   in_root "$root" apt-get -qq update

@@ -5,6 +5,20 @@
 
 verb_console () { known "$1"; cat "$base/$1/console"; }
 verb_monitor () { known "$1"; tell_qemu "$@"; }
+verb_fail-disk () { known "$1"; tell_qemu "$1" drive_del "${2:?which disk?}"; }
+
+# Runs a program of the nodes' image on the host's processor, which is much faster than an emulated one.
+verb_client ()
+{
+  mkdir -p "$base/client"
+  # shellcheck disable=SC2016
+  exec nsenter --net="/run/netns/$switches" unshare --mount bash -ec 'mount -t tmpfs client "$0"; cd "$0"
+    mkdir layer work root
+    mount -t overlay overlay -o "lowerdir=$1/layer:$1/../system,upperdir=layer,workdir=work" root
+    mount --bind "$2" root/shared
+    mount -t proc proc root/proc
+    exec chroot root "${@:3}"' "$base/client" "$(<"$base/image")" "$(<"$base/disk")/shared" "${@:?which command?}"
+}
 
 # Answers one request of fence_vm with the agent's exit code.
 verb_answer-fence ()
