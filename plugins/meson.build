@@ -21,10 +21,9 @@ endif
 if not has_service
   subdir_done()
 endif
-subdir('replicated-volume/storage')
 libvirt_dep = dependency('libvirt', version: '>= 8.0', required: get_option('libvirt'))
 foreach name : ['file-share', 'file-system', 'generic-application', 'generic-script', 'generic-service', 'ip-address', 'network-name', 'ocf-agent', 'physical-disk',
-                'replicated-database'] + (libvirt_dep.found() ? ['virtual-machine'] : [])
+                'replicated-database', 'replicated-volume'] + (libvirt_dep.found() ? ['virtual-machine'] : [])
   if fs.exists(name / 'meson.build')
     module_sources = []
     module_dependencies = []

@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cs-checkpoint.h"
+#include "cs-clone.h"
 #include "cs-level.h"
 #include "cs-saved-state.h"
 
@@ -16,11 +17,16 @@ build_key (const char *resource_id)
   return cs_checkpoint_build_key (resource_id, "state");
 }
 
-/* A resource that runs only with a primary takes its state from node to node. */
+/* A resource that runs only with a primary takes its state from node to node. The instances of a promotable
+ * resource share theirs. */
 static CsResource *
 get_keeper (CsResource *resource)
 {
-  return resource->group != NULL && resource->group->part == CS_PART_PRIMARY ? resource->definition : resource;
+  if (resource->group == NULL || resource->definition == NULL)
+    return resource;
+  if (resource->group->part == CS_PART_PRIMARY || cs_resource_is_promotable (resource->definition))
+    return resource->definition;
+  return resource;
 }
 
 static void

@@ -200,11 +200,12 @@ cs_clone_config_new (CsEngine *self, CsResource *resource, GVariant *lists)
   cs_dictionary_add (&config, "Notify", cs_properties_get (&clone->properties, CS_GROUP_NOTIFY));
   cs_dictionary_add (&config, "Addresses", list_addresses (self, clone));
   cs_dictionary_add (&config, "AllAddresses", list_all_addresses (self, resource));
+  cs_dictionary_add (&config, "DetectionMs", g_variant_new_uint32 (self->presence->membership->detection_ms));
   cs_dictionary_add_all (&config, lists);
   return g_variant_builder_end (&config);
 }
 
-/* Returns a number that changes with the present lists and addresses of @resource, and is never 0. */
+/* Returns a number that changes with the present lists, addresses and detection time of @resource, and is never 0. */
 guint64
 cs_clone_config_get_fingerprint (CsEngine *self, CsResource *resource)
 {
@@ -224,5 +225,5 @@ cs_clone_config_get_fingerprint (CsEngine *self, CsResource *resource)
                                                    : 3)
               + (*cs_group_get_owner (instance) != '\0' ? 4 : 0);
     }
-  return print * 2 + 1;
+  return (print * 31 + self->presence->membership->detection_ms) * 2 + 1;
 }

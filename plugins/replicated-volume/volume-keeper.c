@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <poll.h>
+#include <sys/eventfd.h>
+#include <unistd.h>
+
+#include "volume-chores.h"
+#include "volume-keeper.h"
+#include "volume-netlink.h"
+#include "volume-notes.h"
+#include "volume-round.h"
+#include "volume-tool.h"
+
+/* The record sends no events. After a change, the pause between rounds starts short and grows. */
+#define PAUSE_MIN_MS 50
+#define PAUSE_SUSPENDED_MS 200
+#define PAUSE_MAX_MS 1000
+
+struct _VolumeKeeper
+{
+  VolumeInstance *instance;
+  int lock_fd;
+  int round_fd;
+  int chore_fd;
+  int is_stopping; /* atomic */
+  GThread *rounds;
+  GThread *chores;
+};
+
+/* Returns whether something has happened. */
+static gboolean
+rest (VolumeKeeper *self, int events, int pause_ms)
+{
+  struct pollfd fds[] = { { self->round_fd, POLLIN, 0 }, { events, POLLIN, 0 } };
+  gboolean is_woken;
+  eventfd_t count;
+
+  poll (fds, G_N_ELEMENTS (fds), pause_ms);
+  is_woken = eventfd_read (self->round_fd, &count) == 0;
+  return (fds[1].revents != 0 && volume_netlink_drain (events)) || is_woken;
+}
+
+static int
+get_longest_pause (VolumeInstance *instance)
+{
+  VOLUME_LOCK (instance);
+
+  return instance->view.state.is_suspended && !g_cancellable_is_cancelled (instance->ending) ? PAUSE_SUSPENDED_MS
+                                                                                             : PAUSE_MAX_MS;
+}
+
+static gpointer
+run_rounds (gpointer data)
+{
+  VolumeKeeper *self = data;
+  int events = -1, pause_ms = PAUSE_MIN_MS;
+
+  while (!g_atomic_int_get (&self->is_stopping))
+    {
+      g_autoptr(GError) error = NULL;
+      int longest_ms;
+
+      if (events < 0)
+        events = volume_netlink_watch ();
+      volume_round_run (self->instance, &error);
+      eventfd_write (self->chore_fd, 1);
+      longest_ms = g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT) ? PAUSE_MIN_MS
+                                                                                  : get_longest_pause (self->instance);
+      pause_ms = MIN (pause_ms * 3, longest_ms);
+      if (rest (self, events, pause_ms))
+        pause_ms = PAUSE_MIN_MS;
+    }
+  if (events >= 0)
+    close (events);
+  return NULL;
+}
+
+static gpointer
+run_chores (gpointer data)
+{
+  VolumeKeeper *self = data;
+  eventfd_t count;
+
+  while (!g_atomic_int_get (&self->is_stopping))
+    if (eventfd_read (self->chore_fd, &count) == 0 && volume_chores_run (self->instance))
+      volume_keeper_wake (self);
+  return NULL;
+}
+
+VolumeKeeper *
+volume_keeper_new (VolumeInstance *instance, GError **error)
+{
+  int lock_fd = volume_notes_lock (instance->name, error);
+  VolumeKeeper *self;
+
+  if (lock_fd < 0)
+    return NULL;
+  self = g_new0 (VolumeKeeper, 1);
+  self->instance = volume_instance_ref (instance);
+  self->lock_fd = lock_fd;
+  self->round_fd = eventfd (0, EFD_CLOEXEC | EFD_NONBLOCK);
+  self->chore_fd = eventfd (0, EFD_CLOEXEC);
+  if (self->round_fd >= 0 && self->chore_fd >= 0)
+    return self;
+  volume_fail_on_path (error, "eventfd");
+  volume_keeper_free (self);
+  return NULL;
+}
+
+void
+volume_keeper_start (VolumeKeeper *self)
+{
+  if (self->rounds != NULL)
+    return;
+  self->rounds = g_thread_new ("volume-rounds", run_rounds, self);
+  self->chores = g_thread_new ("volume-chores", run_chores, self);
+}
+
+void
+volume_keeper_free (VolumeKeeper *self)
+{
+  g_atomic_int_set (&self->is_stopping, TRUE);
+  volume_keeper_wake (self);
+  g_clear_pointer (&self->rounds, g_thread_join);
+  g_cancellable_cancel (self->instance->ending);
+  eventfd_write (self->chore_fd, 1);
+  g_clear_pointer (&self->chores, g_thread_join);
+  close (self->round_fd);
+  close (self->chore_fd);
+  volume_notes_unlock (self->lock_fd);
+  volume_instance_unref (self->instance);
+  g_free (self);
+}
+
+void
+volume_keeper_wake (VolumeKeeper *self)
+{
+  eventfd_write (self->round_fd, 1);
+}

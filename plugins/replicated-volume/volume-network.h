@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cluster-resource.h"
+
+G_BEGIN_DECLS
+
+/* The address, the port and the secret of a volume's connection. */
+
+/* This node's address in the subnet Network, or in the cluster's first network. @known stays while it fits. */
+char *volume_network_dup_address (ClusterResource *resource, const char *known, GError **error);
+/* Reserves the property Port, or a free port, in the whole cluster. Returns 0 after an error. */
+guint volume_network_reserve_port (ClusterResource *resource, const char *name, GError **error);
+/* The secret is in the resource's saved state, which nobody can view. The first caller creates it. */
+char *volume_network_dup_secret (ClusterResource *resource, GError **error);
+guint volume_network_get_detection_ms (ClusterResource *resource);
+
+G_END_DECLS
