@@ -262,6 +262,11 @@
       groups that are created in the same revision and depend on this one. Each has its name, the kind of
       dependency in the words of DependsOn, its common properties and its resources. Unless its dependency is
       optional, such a group starts as soon as this one is online.
+
+      Since 0.5, the common properties of a resource may have `PossibleOwners` (as), with the names of nodes.
+      For a `replicated-volume`, the cluster completes them and its `Source`, and checks both nodes first. The plan is then
+      like that of Adopt. With the option `start` (b), which only such an application may have, the call also brings the
+      group online. It returns when the data has been copied, or fails after it has undone its changes.
     -->
     <method name="CreateApplication">
       <arg name="name" type="s" direction="in"/>
@@ -293,7 +298,9 @@
         `group` (s): the name of the new group; `addresses` (as): virtual IP addresses, each with an optional /PREFIX;
         `data` (as): the mount points of shared disks, and "none" if each node keeps its own copy of all other data;
         `check` (s): the health check of the first unit, or "none"; `clone` (b); `harmless-copies` (b);
-        `copy-configuration` (b); `with` (o): a group to follow; `primary` (b): follow the primary of that group
+        `copy-configuration` (b); `with` (o): a group to follow; `primary` (b): follow the primary of that group;
+        `size` (s) and `second-node` (s: its name) for the volume that "replicated" in `data` creates. Paths in `data`
+        are then further directories for that volume, and the units restart once
       @job: always `/`
       @result: `plan` (a{sv}); after an adoption also `revision` (t) and `object` (o), the group
 

@@ -175,6 +175,8 @@ typedef struct
   char **data;
   char *check;
   char *with;
+  char *size;
+  char *second_node;
   gboolean harmless_copies;
   gboolean copy_configuration;
   gboolean guests;

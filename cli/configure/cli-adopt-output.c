@@ -195,18 +195,27 @@ static const char *
 get_step_format (const char *verb)
 {
   static const char *const formats[][2] = {
+    /* clang-format off */
     { "create", N_("Create group “%s” on %s") },
-      { "leave", N_("Leave the data in %s on %s; each node keeps its own") },
-        { "copy", N_("Copy %s to %s") },
-          { "remove", N_("Remove %s from %s") },
-            { "disable", N_("Turn off the start of %s at boot on %s") },
-              { "stop", N_("Stop %s on %s") },
-                { "start", N_("Start %s on %s") },
-                  { "adopt", N_("Take over %s on %s without an interruption") },
-                    { "adopt-offline", N_("Take over %s on %s, and leave it off") },
-                      { "move", N_("Move group “%s” to %s") },
-                        { "add-address", N_("Add the address %s on %s") },
-                      };
+    { "leave", N_("Leave the data in %s on %s; each node keeps its own") },
+    { "copy", N_("Copy %s to %s") },
+    { "remove", N_("Remove %s from %s") },
+    { "disable", N_("Turn off the start of %s at boot on %s") },
+    { "stop", N_("Stop %s on %s") },
+    { "start", N_("Start %s on %s") },
+    { "adopt", N_("Take over %s on %s without an interruption") },
+    { "adopt-offline", N_("Take over %s on %s, and leave it off") },
+    { "move", N_("Move group “%s” to %s") },
+    { "add-address", N_("Add the address %s on %s") },
+    { "create-volume", N_("Create a replicated volume of %s on %s; its traffic is not encrypted") },
+    { "open-volume", N_("Use the data of the kept volume “%s” on %s; nothing is copied") },
+    { "import", N_("Copy %s from %s to the volume, while the application keeps running") },
+    { "last-pass", N_("Stop “%s” on %s for the last pass of the copy, and start it on the volume") },
+    { "keep-originals", N_("Keep the original files as %s on %s") },
+    { "unfenced", N_("Let “%s” fail over to %s without fencing. No synced write is lost, but for some seconds an "
+                     "isolated node can serve old data, accept writes that it does not sync, and contact other systems") },
+                                    /* clang-format on */
+                                  };
 
   for (guint i = 0; i < G_N_ELEMENTS (formats); i++)
     if (g_str_equal (formats[i][0], verb))
@@ -266,7 +275,7 @@ print_lacks (CliContext *context, const GPtrArray *lacks)
         print_line (context, CLI_COLOUR_NONE, _("    On %s, run: %s"), node, command);
       else
         print_line (context, CLI_COLOUR_NONE,
-                    context->options->copy_configuration
+                    context->options->copy_configuration || context->options->template != NULL
                     ? _("    Afterward, run: %s")
                     : _("    Add --copy-configuration, or run afterward: %s"), command);
     }

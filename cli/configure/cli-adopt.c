@@ -4,7 +4,9 @@
 #include <glib/gi18n-lib.h>
 
 #include "cli-adopt-output.h"
+#include "cli-adopt-progress.h"
 #include "cli-adopt.h"
+#include "cli-call.h"
 
 /* `cluster adopt` fetches the plan, shows it, asks, and has the service carry it out. */
 
@@ -45,7 +47,11 @@ static GVariant *
 make_options (CliContext *context, gboolean is_plan, GError **error)
 {
   const CliOptions *options = context->options;
-  const char *texts[][2] = { { "group", options->group }, { "check", options->check }, { "reason", options->reason } };
+  const char *texts[][2] = { { "group", options->group },
+                             { "check", options->check },
+                             { "reason", options->reason },
+                             { "size", options->size },
+                             { "second-node", options->second_node } };
   const char *flags[] = { is_plan ? "plan" : NULL, options->clone != NULL ? "clone" : NULL,
                           options->primary ? "primary" : NULL, options->harmless_copies ? "harmless-copies" : NULL,
                           options->copy_configuration ? "copy-configuration" : NULL };
@@ -85,20 +91,38 @@ list_candidates (CliContext *context, GError **error)
   return CLI_EXIT_DONE;
 }
 
-/* Returns the plan, which has been carried out unless @is_plan. */
 static GVariant *
-call (CliCommand *command, gboolean is_plan, GError **error)
+make_parameters (CliCommand *command, GVariant *application, gboolean is_plan, GError **error)
 {
-  CliContext *context = command->context;
-  GVariant *options = make_options (context, is_plan, error), *plan;
-  gboolean has_units = !context->options->guests;
-  g_autoptr(GVariant) reply = NULL, result = NULL;
+  g_autoptr(GVariant) common = application != NULL ? cli_call_make_options (command, error) : NULL;
+  g_auto(GVariantDict) all = G_VARIANT_DICT_INIT (common);
+  GVariant *options = application == NULL ? make_options (command->context, is_plan, error) : NULL;
 
   if (options != NULL)
-    reply = cli_context_call (context, "/org/cluster/Cluster", "Cluster", has_units ? "Adopt" : "AdoptGuests",
-                              has_units ? g_variant_new ("(^as@a{sv})", command->words, options)
-                                        : g_variant_new_tuple (&options, 1),
-                              "(oa{sv})", error);
+    return command->context->options->guests ? g_variant_new_tuple (&options, 1)
+                                             : g_variant_new ("(^as@a{sv})", command->words, options);
+  if (common == NULL)
+    return NULL;
+  g_variant_dict_insert (&all, "start", "b", TRUE);
+  g_variant_dict_insert (&all, "plan", "b", is_plan);
+  return cli_call_join (application, g_variant_dict_end (&all));
+}
+
+/* Returns the plan. With @agreed, the plan that the user has seen, it has been carried out. */
+static GVariant *
+call (CliCommand *command, GVariant *application, GVariant *agreed, GError **error)
+{
+  CliContext *context = command->context;
+  GVariant *parameters = make_parameters (command, application, agreed == NULL, error), *plan;
+  const char *method = application != NULL ? "CreateApplication" : context->options->guests ? "AdoptGuests" : "Adopt";
+  g_autoptr(GVariant) reply = NULL, result = NULL;
+
+  if (parameters == NULL)
+    return NULL;
+  if (agreed != NULL && (application != NULL || context->options->size != NULL))
+    reply = cli_adopt_call_with_progress (context, cli_adopt_get_text (agreed, "group"), method, parameters, error);
+  else
+    reply = cli_context_call (context, "/org/cluster/Cluster", "Cluster", method, parameters, "(oa{sv})", error);
   if (reply == NULL)
     return NULL;
   result = g_variant_get_child_value (reply, 1);
@@ -130,7 +154,7 @@ check_plan (CliContext *context, GVariant *plan, GError **error)
 }
 
 static CliExit
-carry_out (CliCommand *command, GVariant *plan, GError **error)
+carry_out (CliCommand *command, GVariant *application, GVariant *plan, GError **error)
 {
   CliContext *context = command->context;
   g_autofree char *group =
@@ -141,13 +165,15 @@ carry_out (CliCommand *command, GVariant *plan, GError **error)
   g_variant_lookup (plan, "may-be-harmless", "b", &may_be_harmless);
   if (may_be_harmless && !context->options->yes && cli_context_may_ask (context))
     context->options->harmless_copies = cli_context_ask (
-      context, _("Is it harmless if two nodes run this at the same time? The group then fails over without fencing."),
-                  NULL);
-  if (!cli_context_ask (context, _("Carry out this plan?"), error))
+      context, context->options->size != NULL
+      ? _("Should the group fail over without fencing, as the warning describes?")
+      : _("Is it harmless if two nodes run this at the same time? The group then fails over without fencing."), NULL);
+  if ((application == NULL || cli_context_may_ask (context))
+      && !cli_context_ask (context, _("Carry out this plan?"), error))
     return CLI_EXIT_CONFIRMATION;
   if (context->options->timeout == NULL)
     context->connection->timeout_ms = TIMEOUT_MS;
-  done = call (command, FALSE, error);
+  done = call (command, application, plan, error);
   if (done == NULL)
     return CLI_EXIT_GENERAL;
   if (cli_context_is_json (context))
@@ -163,17 +189,13 @@ carry_out (CliCommand *command, GVariant *plan, GError **error)
   return CLI_EXIT_DONE;
 }
 
+/* @application: (nullable): the arguments of CreateApplication, for a template with a replicated volume */
 CliExit
-cli_adopt_run (CliCommand *command, GError **error)
+cli_adopt_run_plan (CliCommand *command, GVariant *application, GError **error)
 {
   CliContext *context = command->context;
-  g_autoptr(GVariant) plan = NULL;
+  g_autoptr(GVariant) plan = call (command, application, NULL, error);
 
-  if (!check_usage (command, error) || cli_context_open_model (context, error) == NULL)
-    return CLI_EXIT_GENERAL;
-  if (command->words[0] == NULL && !context->options->guests)
-    return list_candidates (context, error);
-  plan = call (command, TRUE, error);
   if (plan == NULL)
     return CLI_EXIT_GENERAL;
   if (!cli_context_is_json (context))
@@ -184,5 +206,16 @@ cli_adopt_run (CliCommand *command, GError **error)
     return CLI_EXIT_REFUSED;
   if (count (plan, "steps") == 0 && !cli_context_is_json (context))
     cli_terminal_print (&context->err, CLI_COLOUR_NONE, "%s\n", _("There is nothing to adopt."));
-  return context->options->plan || count (plan, "steps") == 0 ? CLI_EXIT_DONE : carry_out (command, plan, error);
+  return context->options->plan || count (plan, "steps") == 0 ? CLI_EXIT_DONE
+                                                              : carry_out (command, application, plan, error);
+}
+
+CliExit
+cli_adopt_run (CliCommand *command, GError **error)
+{
+  if (!check_usage (command, error) || cli_context_open_model (command->context, error) == NULL)
+    return CLI_EXIT_GENERAL;
+  if (command->words[0] == NULL && !command->context->options->guests)
+    return list_candidates (command->context, error);
+  return cli_adopt_run_plan (command, NULL, error);
 }

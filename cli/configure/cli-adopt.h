@@ -5,6 +5,7 @@
 
 G_BEGIN_DECLS
 
+CliExit cli_adopt_run_plan (CliCommand *command, GVariant *application, GError **error);
 CliExit cli_adopt_run (CliCommand *command, GError **error);
 
 G_END_DECLS

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cli-adopt.h"
 #include "cli-change.h"
 #include "cli-inspection.h"
 #include "cli-json.h"
@@ -17,6 +18,7 @@
 #include "cluster-spelling.h"
 #include "cluster-template-checks.h"
 #include "cluster-template-list.h"
+#include "cluster-volume-record.h"
 
 static void
 print_list (CliContext *context,
@@ -376,5 +378,9 @@ cli_template_run_create (CliCommand  *command,
                         _("This cluster's protocol level is too low for the template's checks. After the upgrade, add them with “cluster group add-checks”."));
   g_ptr_array_add (calls, cli_call_new (cluster_kind_find ("cluster"), "/org/cluster/Cluster", reference, "CreateApplication",
                                         cluster_blueprint_to_arguments (blueprint, cli_settings_to_variant (settings->common))));
+  for (guint i = 0; i < blueprint->resources->len; i++)
+    if (g_str_equal (((ClusterBlueprintResource *) blueprint->resources->pdata[i])->from->type, CLUSTER_VOLUME_TYPE)
+        && cli_model_lookup (model, cluster_kind_find ("group"), blueprint->name) == NULL)
+      return cli_adopt_run_plan (command, ((CliCall *) calls->pdata[0])->arguments, error);
   return cli_change_run (command, calls, TRUE, error);
 }

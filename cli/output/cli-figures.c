@@ -92,6 +92,30 @@ add_guest (GPtrArray *words, GVariantDict *figures)
     g_ptr_array_add (words, name);
 }
 
+/* `cluster volume show` has the details. */
+static void
+add_volume (GPtrArray *words, GVariantDict *figures)
+{
+  static const char *const details[] = { "has-data", "imported", "out-of-sync-bytes", "resync-percent", "verified-at",
+                                         "device",   "port" };
+  g_autofree char *disk = NULL;
+  guint64 bytes;
+  guint percent;
+
+  if (!g_variant_dict_contains (figures, "imported"))
+    return;
+  if (take (figures, "disk", "s", &disk))
+    g_ptr_array_add (words, g_strdup_printf (_("disk %s"), disk));
+  if (take (figures, "size-bytes", "t", &bytes))
+    g_ptr_array_add (words, g_format_size_full (bytes, G_FORMAT_SIZE_IEC_UNITS));
+  if (take (figures, "import-percent", "u", &percent))
+    g_ptr_array_add (words, g_strdup_printf (_("%u%% imported"), percent));
+  if (take (figures, "verify-percent", "u", &percent))
+    g_ptr_array_add (words, g_strdup_printf (_("%u%% verified"), percent));
+  for (guint i = 0; i < G_N_ELEMENTS (details); i++)
+    g_variant_dict_remove (figures, details[i]);
+}
+
 static char *
 describe (CliModel *model, GVariant *figures)
 {
@@ -103,6 +127,7 @@ describe (CliModel *model, GVariant *figures)
 
   add_replication (words, rest);
   add_guest (words, rest);
+  add_volume (words, rest);
   g_variant_dict_remove (rest, "process-id");
   for (g_variant_iter_init (&iter, figures); g_variant_iter_loop (&iter, "{&sv}", &name, &value);)
     if (g_variant_dict_contains (rest, name))

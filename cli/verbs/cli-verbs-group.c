@@ -14,7 +14,7 @@ const CliVerb cli_verbs_group[] = {
   { "group", "show", NULL, cli_show_run, { SELF ("group", "GROUP") }, 0, NULL, N_("Show all properties of a group."),
     "group show SQL\ngroup show SQL -g State" },
   { "group", "create", "Cluster.CreateGroup", cli_create_run_group, { TEXT ("NAME"), MAYBE_PROPERTIES }, CHANGE | CLI_OPTION_IF_NOT_EXISTS | CLI_OPTION_TEMPLATE | CLI_OPTION_CLONE, NULL,
-    N_("Create a group, either empty or from a template. The new group is offline."),
+    N_("Create a group, either empty or from a template. The new group is offline, unless it gets a replicated volume."),
     "group create SQL\ngroup create Files Priority=3000 AutoFailback=yes FailbackWindow=22-6\n"
     "group create proxy --clone\ngroup create db --clone --primaries=1\n"
     "group create web --template=web-server --set=address=192.0.2.10 --set=unit=nginx.service" },

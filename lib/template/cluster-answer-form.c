@@ -17,6 +17,13 @@ as_word (const char *answer)
   return g_shell_quote (answer);
 }
 
+/* A list property gets one item for each line. */
+static char *
+as_items (const char *answer)
+{
+  return g_strdelimit (g_strdup (answer), ",", '\n');
+}
+
 /* The instance of a systemd unit as a path, like %I: postgresql@15-main.service has 15/main. */
 static char *
 as_instance (const char *unit)
@@ -90,7 +97,7 @@ find_form (const char *name)
 {
   static const Form forms[] = {
     { "", g_strdup },  { "path", as_path },       { "word", as_word },           { "instance", as_instance },
-    { "url", as_url }, { "command", as_command }, { "published", as_published },
+    { "url", as_url }, { "command", as_command }, { "published", as_published }, { "items", as_items },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (forms); i++)
@@ -102,12 +109,14 @@ find_form (const char *name)
 gboolean
 cluster_answer_form_is_known (const char *form)
 {
-  return find_form (form) != NULL;
+  return *form == '-' || find_form (form) != NULL;
 }
 
-/* Returns: (transfer full): @answer in the known @form. No answer stays empty. */
+/* Returns: (transfer full): @answer in the known @form. No answer stays empty, or becomes the TEXT of `-TEXT`. */
 char *
 cluster_answer_form_apply (const char *form, const char *answer)
 {
+  if (*form == '-')
+    return g_strdup (*answer != '\0' ? answer : form + 1);
   return *answer != '\0' ? find_form (form)->apply (answer) : g_strdup ("");
 }

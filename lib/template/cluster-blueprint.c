@@ -75,7 +75,8 @@ find_property (GVariant   *table,
 {
   /* Secrets are declared by the resource type. */
   for (const ClusterSetting *common = cluster_setting_list (CLUSTER_KIND_RESOURCE); table == NULL && common->name != NULL; common++)
-    if (common->access == CLUSTER_ACCESS_WRITABLE && !g_str_equal (common->name, "SecretProperties") && cluster_spelling_is_property (common->name, written))
+    if ((common->access == CLUSTER_ACCESS_WRITABLE || g_str_equal (common->name, "PossibleOwners"))
+        && !g_str_equal (common->name, "SecretProperties") && cluster_spelling_is_property (common->name, written))
       return (Property) { common->name, common->type, common->unit };
   for (gsize i = 0; table != NULL && i < g_variant_n_children (table); i++)
     {

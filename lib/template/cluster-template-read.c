@@ -222,6 +222,27 @@ read_preparation (ClusterReader *reader,
   return TRUE;
 }
 
+/* Replaces the defaults of earlier questions, such as those of a part. */
+static gboolean
+read_defaults (ClusterReader *reader,
+               const char    *section)
+{
+  g_auto(GStrv) ids = g_key_file_get_keys (reader->file, section, NULL, NULL);
+
+  for (guint i = 0; ids[i] != NULL; i++)
+    {
+      ClusterTemplateQuestion *question = cluster_template_find_question (reader->template, ids[i]);
+
+      if (question == NULL)
+        return cluster_reader_fail (reader, section, ids[i], _("question “%s” is not defined"), ids[i]);
+      g_free (question->fallback);
+      question->fallback = cluster_reader_get_text (reader, section, ids[i]);
+      if (!cluster_reader_check_pattern (reader, section, ids[i], question->fallback))
+        return FALSE;
+    }
+  return TRUE;
+}
+
 static gboolean
 read_section (ClusterReader *reader,
               const char    *section)
@@ -232,6 +253,8 @@ read_section (ClusterReader *reader,
     return TRUE;
   if (g_str_equal (section, "Preparation"))
     return read_preparation (reader, section);
+  if (g_str_equal (section, "Defaults"))
+    return read_defaults (reader, section);
   if (g_str_equal (section, "Common"))
     return read_common (reader, section, reader->template->resource_properties);
   if (g_str_equal (section, "Group") || g_str_has_prefix (section, "Group "))
@@ -264,7 +287,7 @@ load (const char  *path,
   static const char *const words[] = {
     "Template", "Preparation", "Question", "Choice", "Resource", "Common", "Properties", "Name", "Comment", "Icon", "Category", "Parts", "Page", "Form",
     "Default", "Suggestions", "When", "Needs", "Required", "Advanced", "Choices", "Type", "NamePattern", "Depends", "Check",
-    "Secret", "Group", "DependsOn", "Generate", "Provides", "Include", "Each", NULL,
+    "Secret", "Group", "DependsOn", "Generate", "Provides", "Include", "Each", "Defaults", NULL,
   };
   g_autoptr(GKeyFile) file = g_key_file_new ();
   g_autoptr(GError) cause = NULL;

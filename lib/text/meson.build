@@ -18,6 +18,7 @@ cluster_text_dep = declare_dependency(
     'cluster-spelling.c',
     'cluster-text-diff.c',
     'cluster-text-file.c',
+    'cluster-volume-record.c',
     include_directories: root_inc,
     dependencies: [gio_dep, cluster_error_dep],
     gnu_symbol_visibility: 'hidden',

@@ -240,7 +240,8 @@ cs_adoption_judge_addresses (CsAdoption *self)
       const char *address = cs_adoption_get_text (self->addresses->pdata[i], "Address");
 
       judge_vacancy (self, i, address);
-      judge_listeners (self, address);
+      if (self->n_units > 0 && cs_adoption_get_flag (self->units[0], "running"))
+        judge_listeners (self, address);
     }
   for (guint i = 0; i < self->n_units; i++)
     CS_EACH_ENTRY (port, self, self->units[i], "misdirected")

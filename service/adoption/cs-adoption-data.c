@@ -6,7 +6,7 @@
 #include "cs-adoption-private.h"
 
 /* The option `data`. A path names a mounted shared disk or its mount point, and a word says what happens to all other
- * data. */
+ * data. With the word `replicated`, a path names a directory for the new volume. */
 
 static void
 judge_mount (CsAdoption *self, GVariant *mount)
@@ -42,7 +42,7 @@ list_local (CsAdoption *self)
   return local;
 }
 
-/* Data cannot be copied while the service writes it, and an adoption never stops the service. */
+/* Data cannot be copied while the service writes it, and only a volume lets an adoption stop the service. */
 static void
 refuse_unmounted (CsAdoption *self, const char *word, gboolean is_disk)
 {
@@ -93,6 +93,34 @@ add_shared (CsAdoption *self, const char *word)
     refuse_unmounted (self, word, g_str_has_prefix (path, "/dev/"));
 }
 
+/* With `none`, only the named directories are replicated. */
+static void
+add_volume (CsAdoption *self, const char **words)
+{
+  GVariant *options = self->request->options;
+  g_autoptr(GPtrArray) found = list_local (self);
+  g_auto(GVariantDict) properties = G_VARIANT_DICT_INIT (NULL);
+  const char **owners = cs_adoption_keep (self, g_new0 (const char *, 2));
+
+  if (*cs_adoption_get_text (options, "size") == '\0')
+    cs_adoption_refuse (self, "size", "%s", _("--data=replicated needs the size of the volume, such as --size=20G"));
+  if (cs_adoption_get_flag (options, "clone") || g_variant_lookup (options, "with", "&o", NULL))
+    cs_adoption_refuse (self, "data", "%s",
+                        _("A group with a volume runs on the node of its primary copy. Leave out --clone and --with"));
+  for (guint i = 0; i < found->len && !g_strv_contains (words, "none"); i++)
+    cs_adoption_append (self, &properties, "Directories", "", found->pdata[i]);
+  for (guint i = 0; words[i] != NULL; i++)
+    if (*words[i] == '/')
+      cs_adoption_append (self, &properties, "Directories", "", words[i]);
+  g_variant_dict_insert (&properties, "VolumeName", "s",
+                         g_strdelimit (cs_adoption_keep (self, g_strdup (self->group)), " /", '_'));
+  g_variant_dict_insert (&properties, "Size", "s", cs_adoption_get_text (options, "size"));
+  g_variant_lookup (options, "second-node", "&s", &owners[0]);
+  cs_adoption_set_volume (self, cs_adoption_name_numbered (self, "volume", 0),
+                          cs_adoption_hold (self, g_variant_dict_end (&properties)), owners);
+  self->volume.is_unfenced = cs_adoption_get_flag (options, "harmless-copies");
+}
+
 void
 cs_adoption_judge_data (CsAdoption *self)
 {
@@ -100,15 +128,22 @@ cs_adoption_judge_data (CsAdoption *self)
   g_autofree char *list = NULL;
   gboolean may_stay = FALSE;
   guint n_refusals = self->refusals->len;
+  const char **words = cs_adoption_get_texts (self, self->request->options, "data");
 
-  CS_EACH_TEXT (word, self, self->request->options, "data")
-    if (**word == '/')
+  if (g_strv_contains (words, "replicated"))
+    add_volume (self, words);
+  else if (g_variant_lookup (self->request->options, "size", "&s", NULL)
+           || g_variant_lookup (self->request->options, "second-node", "&s", NULL))
+    cs_adoption_refuse (self, "size", "%s", _("--size and --second-node need --data=replicated"));
+  for (const char **word = words; *word != NULL; word++)
+    if (**word == '/' && self->volume.resource == NULL)
       add_shared (self, *word);
     else if (g_str_equal (*word, "none"))
       may_stay = TRUE;
-    else
+    else if (**word != '/' && !g_str_equal (*word, "replicated"))
       cs_adoption_refuse (self, "data",
-                          _("--data=%s is not valid. Use “none”, or a shared disk or its mount point"), *word);
+                          _("--data=%s is not valid. Use “none”, “replicated”, or a shared disk or its mount point"),
+                             *word);
   local = list_local (self);
   if (local->len == 0 || self->refusals->len > n_refusals)
     return;
@@ -116,7 +151,8 @@ cs_adoption_judge_data (CsAdoption *self)
   if (!may_stay)
     cs_adoption_refuse (self, "data",
                         _("The data in %s would not reach the other nodes. Add --data=none if each node may "
-                                        "keep its own, or --data=DIRECTORY for a shared disk that is mounted there"),
+                                        "keep its own, --data=replicated with --size to replicate it, "
+"or --data=DIRECTORY for a shared disk that is mounted there"),
                            list);
   for (guint i = 0; may_stay && i < local->len; i++)
     cs_adoption_add_step (self, "leave", local->pdata[i], 0);

@@ -33,6 +33,8 @@ cs_adoption_name_service (CsAdoption *self, guint unit)
 {
   const char *word = g_str_has_suffix (cs_adoption_get_unit (self, unit), ".timer") ? "timer" : "service";
 
+  if (self->servers != NULL)
+    return self->servers[unit];
   return cs_adoption_format (self, "%s-%s", self->group, unit == 0 ? word : cs_adoption_get_stem (self, unit));
 }
 
@@ -43,6 +45,12 @@ cs_adoption_name_numbered (CsAdoption *self, const char *word, guint index)
                     : cs_adoption_format (self, "%s-%s-%u", self->group, word, index + 1);
 }
 
+gboolean
+cs_adoption_moves_files (CsAdoption *self)
+{
+  return self->mounts->len > 0 || self->volume.resource != NULL;
+}
+
 /* Whether @directory is on a file system that moves with the group. */
 gboolean
 cs_adoption_is_shared (CsAdoption *self, const char *directory)
@@ -51,11 +59,15 @@ cs_adoption_is_shared (CsAdoption *self, const char *directory)
     if (g_str_has_prefix (CS_FORMAT ("%s/", directory),
                           CS_FORMAT ("%s/", cs_adoption_get_text (self->mounts->pdata[i], "path"))))
       return TRUE;
+  CS_EACH_TEXT (top, self, self->volume.properties, "Directories")
+    if (g_str_has_prefix (CS_FORMAT ("%s/", directory), CS_FORMAT ("%s/", *top)))
+      return TRUE;
   return FALSE;
 }
 
-static void
-append (CsAdoption *self, GVariantDict *properties, const char *name, const char *prefix, const char *entry)
+/* Adds an entry to the list @name. */
+void
+cs_adoption_append (CsAdoption *self, GVariantDict *properties, const char *name, const char *prefix, const char *entry)
 {
   g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
   g_auto(GStrv) before = NULL, after = NULL;
@@ -71,14 +83,14 @@ static void
 declare_unit (CsAdoption *self, GVariantDict *properties, GVariant *unit, const char *paths, gboolean with_users)
 {
   CS_EACH_TEXT (path, self, unit, paths)
-    append (self, properties, "ConfigurationPaths", "", *path);
+    cs_adoption_append (self, properties, "ConfigurationPaths", "", *path);
   CS_EACH_TEXT (member, self, unit, "members")
-    append (self, properties, "ConfigurationPaths", "unit:", *member);
+    cs_adoption_append (self, properties, "ConfigurationPaths", "unit:", *member);
   CS_EACH_TEXT (package, self, unit, "packages")
-    append (self, properties, "Packages", "", *package);
+    cs_adoption_append (self, properties, "Packages", "", *package);
   CS_EACH_TEXT (user, self, unit, "users")
     if (with_users)
-      append (self, properties, "Users", "", *user);
+      cs_adoption_append (self, properties, "Users", "", *user);
 }
 
 /* Returns all that is compared between the nodes before the resources exist. */
@@ -91,7 +103,9 @@ cs_adoption_declare (CsAdoption *self)
   for (guint i = 0; i < self->n_units; i++)
     declare_unit (self, &config, self->units[i], "paths", TRUE);
   for (guint i = 0; i < self->mounts->len; i++)
-    append (self, &config, "MountPoints", "", cs_adoption_get_text (self->mounts->pdata[i], "path"));
+    cs_adoption_append (self, &config, "MountPoints", "", cs_adoption_get_text (self->mounts->pdata[i], "path"));
+  CS_EACH_TEXT (directory, self, self->volume.properties, "Directories")
+    cs_adoption_append (self, &config, "MountPoints", "", *directory);
   return cs_adoption_hold (self, g_variant_dict_end (&config));
 }
 
@@ -102,10 +116,12 @@ build_properties (CsAdoption *self, guint unit)
   g_auto(GVariantDict) properties = G_VARIANT_DICT_INIT (self->checks[unit]);
   GVariant *options = self->request->options;
 
-  declare_unit (self, &properties, self->units[unit], "configuration", self->mounts->len > 0);
-  append (self, &properties, "Packages", "unit:", cs_adoption_get_unit (self, unit));
+  declare_unit (self, &properties, self->units[unit], "configuration", cs_adoption_moves_files (self));
+  if (self->volume.resource != NULL)
+    g_variant_dict_insert (&properties, "PrimaryOnly", "b", TRUE);
+  cs_adoption_append (self, &properties, "Packages", "unit:", cs_adoption_get_unit (self, unit));
   if (g_strv_contains (cs_adoption_get_texts (self, options, "data"), "none"))
-    append (self, &properties, "AcceptedDifferences", "", CS_FACT_ALL_DATA);
+    cs_adoption_append (self, &properties, "AcceptedDifferences", "", CS_FACT_ALL_DATA);
   if (cs_adoption_get_flag (options, "harmless-copies") || cs_adoption_get_flag (options, "clone"))
     g_variant_dict_insert (&properties, "SafeWithoutFencing", "s", "yes");
   if (self->addresses->len == 0)
@@ -142,6 +158,8 @@ add_service (CsAdoption *self, GVariantBuilder *resources, guint unit, Progress 
     add_clause (clauses, cs_adoption_name_numbered (self, "address", i));
   for (guint i = 0; i < self->mounts->len; i++)
     add_clause (clauses, cs_adoption_name_numbered (self, "files", i));
+  if (self->volume.resource != NULL)
+    add_clause (clauses, self->volume.resource);
   for (guint i = 0; i < self->n_units; i++)
     if (g_strv_contains (cs_adoption_get_texts (self, self->units[unit], "requires"), cs_adoption_get_unit (self, i)))
       {
@@ -183,14 +201,23 @@ cs_adoption_build_group (CsAdoption *self)
   g_autofree Progress *progress = g_new0 (Progress, self->n_units);
 
   for (guint i = 0; i < self->addresses->len; i++)
-    g_variant_builder_add_parsed (
-      is_clone ? &followers : &resources, "(%s, %s, '', {'OutsideCheck': <'gateway'>}, %@a{sv})",
-      cs_adoption_name_numbered (self, "address", i), CS_ADOPTION_ADDRESS_TYPE, self->addresses->pdata[i]);
+    g_variant_builder_add_parsed (is_clone ? &followers : &resources, "(%s, %s, '', %@a{sv}, %@a{sv})",
+                                  cs_adoption_name_numbered (self, "address", i), CS_ADOPTION_ADDRESS_TYPE,
+                                  g_variant_new_parsed (self->volume.resource != NULL
+                                                          ? "{'OutsideCheck': <'gateway'>, 'PrimaryOnly': <true>}"
+                                                          : "{'OutsideCheck': <'gateway'>}"),
+                                  self->addresses->pdata[i]);
+  if (self->volume.resource != NULL)
+    {
+      g_variant_builder_add_value (&resources, cs_adoption_build_volume (self, NULL, ""));
+      g_variant_dict_insert (&properties, "InstanceCount", "u", 2);
+      g_variant_dict_insert (&properties, "PrimaryCount", "u", 1);
+    }
   for (guint i = 0; i < self->mounts->len; i++)
     add_mount (self, &resources, i);
   for (guint i = 0; i < self->n_units; i++)
     add_service (self, &resources, i, progress);
-  if (is_clone)
+  if (is_clone || self->volume.resource != NULL)
     g_variant_dict_insert (&properties, "Clone", "b", TRUE);
   if (is_clone && self->addresses->len > 0)
     g_variant_dict_insert_value (&properties, "Dependents",

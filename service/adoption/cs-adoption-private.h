@@ -8,6 +8,8 @@ G_BEGIN_DECLS
 
 #define CS_ADOPTION_UNIT_TYPE "generic-service"
 #define CS_ADOPTION_ADDRESS_TYPE "ip-address"
+/* An option of CreateApplication that no client can set: the volume has its nodes. */
+#define CS_ADOPTION_PLACED "volume-placed"
 
 /* Iterates over the strings or the dictionaries that @key of @dictionary lists. */
 #define CS_EACH_TEXT(item, self, dictionary, key)                                                                      \
@@ -33,6 +35,7 @@ typedef struct _CsErrand
   const char *node; /* (nullable): the name of the node that is asked */
   CsErrandTest test;
   guint patience_s;       /* it is repeated for so long while it fails */
+  gboolean is_barrier;    /* if it fails, nothing more is undone */
   const char *failure;    /* (nullable): precedes its error */
   struct _CsErrand *undo; /* (nullable): runs if this or a later errand fails */
   GVariant *output;       /* (nullable): a{sv}, the last value of the answer */
@@ -46,19 +49,32 @@ typedef struct
   CsErrand **units;     /* the inspection of each unit */
   CsErrand **addresses; /* the check of each address */
   CsErrand *facts;
+  CsErrand *space;    /* the check for a new volume */
   GVariant *changes;  /* (nullable): a(sb), the files that a copy changes, and whether each is wanted */
   GVariant *reversal; /* the same to undo it */
   CsErrand *new_files;
   CsErrand *old_files;
 } CsAdoptionNode;
 
-/* One call of Adopt, AdoptGuests or ListCandidates. All that it points to lives as long as it does. */
+/* A new replicated volume. */
+typedef struct
+{
+  const char *resource;   /* its name; NULL if there is no volume */
+  GVariant *properties;   /* the private ones */
+  const char **owners;    /* the nodes that the caller has named */
+  gboolean is_kept;       /* it has the data of a deleted group already */
+  gboolean is_unfenced;   /* the group fails over without fencing */
+  gboolean needs_fencing; /* it cannot opt in to that */
+} CsAdoptionVolume;
+
+/* One call of Adopt, AdoptGuests, ListCandidates or CreateApplication. All that it points to lives as long as it does.
+ */
 struct _CsAdoption
 {
   CsAdoptionHost host;
   CsRequest *request;
   CsModel *model;
-  CsAdoptionNode *nodes; /* this node, and then the others that can host groups */
+  CsAdoptionNode *nodes; /* this node and the others that can host groups; later the two of a volume, source first */
   guint n_nodes;
 
   const char *group;
@@ -71,6 +87,8 @@ struct _CsAdoption
   guint destination;    /* the node of the group that the units follow */
   GVariant *declarations;
   CsErrand *rehearsal;
+  CsAdoptionVolume volume;
+  const char **servers; /* (nullable): the names of the resources, if a template has chosen them */
 
   GPtrArray *steps; /* the parts of the plan, as GVariant */
   GPtrArray *warnings;
@@ -122,16 +140,24 @@ CsErrand *cs_adoption_queue (CsAdoption *self, CsErrand *errand);
 CsErrand *cs_adoption_queue_undo (CsAdoption *self, CsErrand *errand);
 void cs_adoption_queue_creation (CsAdoption *self, const char *group, GVariant *arguments);
 void cs_adoption_queue_start (CsAdoption *self, const char *group);
+CsErrand *cs_errand_new_creation (CsAdoption *self, GVariant *arguments, gboolean is_plan);
+CsErrand *cs_errand_new_systemctl (CsAdoption *self, guint node, const char *verb, const char **units);
 CsErrand *cs_errand_new_deletion (CsAdoption *self, const char *group, const char *option);
 CsErrand *cs_errand_new_wait (CsAdoption *self, CsObjectKind kind, const char *name, CsErrandTest test);
 const char *cs_adoption_test_online (CsAdoption *self, const char *id);
 void cs_adoption_run_script (CsAdoption *self);
 
 /* cs-adoption-group.c */
+void cs_adoption_append (CsAdoption *self,
+                         GVariantDict *properties,
+                         const char *name,
+                         const char *prefix,
+                         const char *entry);
 const char *cs_adoption_get_unit (CsAdoption *self, guint unit);
 const char *cs_adoption_get_stem (CsAdoption *self, guint unit);
 const char *cs_adoption_name_service (CsAdoption *self, guint unit);
 const char *cs_adoption_name_numbered (CsAdoption *self, const char *word, guint index);
+gboolean cs_adoption_moves_files (CsAdoption *self);
 gboolean cs_adoption_is_shared (CsAdoption *self, const char *directory);
 GVariant *cs_adoption_declare (CsAdoption *self);
 GVariant *cs_adoption_build_group (CsAdoption *self);
@@ -154,5 +180,23 @@ void cs_adoption_judge_standby (CsAdoption *self, guint node);
 
 /* cs-adoption-takeover.c */
 void cs_adoption_queue_takeover (CsAdoption *self);
+void cs_adoption_queue_volume (CsAdoption *self, GVariant *arguments);
+
+/* cs-adoption-units.c */
+void cs_adoption_survey_node (CsAdoption *self, guint index);
+
+/* cs-adoption-volume.c */
+const char *cs_adoption_read_record (CsAdoption *self, const char *key);
+const char *cs_adoption_join_directories (CsAdoption *self);
+void cs_adoption_set_volume (CsAdoption *self, const char *resource, GVariant *properties, const char **owners);
+void cs_adoption_check_space (CsAdoption *self);
+gboolean cs_adoption_place_volume (CsAdoption *self, const char *source);
+void cs_adoption_judge_volume (CsAdoption *self);
+GVariant *cs_adoption_build_volume (CsAdoption *self, GVariant *common, const char *dependencies);
+
+/* cs-adoption-import.c */
+void cs_adoption_queue_volume_creation (CsAdoption *self, GVariant *arguments);
+void cs_adoption_queue_import (CsAdoption *self);
+void cs_adoption_queue_arrival (CsAdoption *self);
 
 G_END_DECLS

@@ -27,6 +27,23 @@ cs_adoption_queue_undo (CsAdoption *self, CsErrand *errand)
   return errand;
 }
 
+CsErrand *
+cs_errand_new_creation (CsAdoption *self, GVariant *arguments, gboolean is_plan)
+{
+  CsErrand *errand = cs_errand_new (self, CS_OBJECT_CLUSTER, "", "CreateApplication", arguments);
+
+  errand->options =
+    cs_adoption_hold (self, g_variant_new_parsed ("{'plan': <%b>, %s: <true>}", is_plan, CS_ADOPTION_PLACED));
+  return errand;
+}
+
+CsErrand *
+cs_errand_new_systemctl (CsAdoption *self, guint node, const char *verb, const char **units)
+{
+  return cs_errand_new_step (self, node, "systemctl",
+                             g_variant_new_parsed ("{'verb': <%s>, 'units': <%^as>}", verb, units));
+}
+
 /* A deletion is refused while a resource is still starting or stopping, so it is repeated. */
 CsErrand *
 cs_errand_new_deletion (CsAdoption *self, const char *group, const char *option)
@@ -72,7 +89,7 @@ cs_adoption_test_online (CsAdoption *self, const char *id)
 void
 cs_adoption_queue_creation (CsAdoption *self, const char *group, GVariant *arguments)
 {
-  cs_adoption_queue (self, cs_errand_new (self, CS_OBJECT_CLUSTER, "", "CreateApplication", arguments));
+  cs_adoption_queue (self, cs_errand_new_creation (self, arguments, FALSE));
   cs_adoption_queue_undo (self, cs_errand_new_deletion (self, group, "destroy"));
 }
 
@@ -128,6 +145,8 @@ judge_errand (CsAdoption *self)
     g_queue_push_head (&self->undoing, errand->undo);
   if (has_failed)
     note_failure (self, errand);
+  if (has_failed && errand->is_barrier)
+    g_queue_clear (&self->undoing);
   cs_adoption_run_script (self);
 }
 
@@ -137,7 +156,7 @@ review_group (CsAdoption *self)
 {
   g_autofree char *id = self->group != NULL ? cs_model_find (self->model, CS_OBJECT_GROUP, self->group) : NULL;
 
-  if (id != NULL)
+  if (id != NULL && cs_group_is_desired (cs_model_get_group (self->model, id)))
     {
       CsErrand *errand = cs_errand_new (self, CS_OBJECT_CLUSTER, "", "Validate", NULL);
 

@@ -36,7 +36,7 @@ user_command (CsAdoption *self, const CsDifference *difference)
   g_auto(GStrv) words = g_strsplit (difference->expected, " ", -1);
   const char *user = cs_adoption_format (self, "%s", CS_WORD (difference->name + strlen (CS_FACT_USER)));
 
-  if (self->mounts->len == 0 || g_strv_length (words) != 5)
+  if (!cs_adoption_moves_files (self) || g_strv_length (words) != 5)
     return cs_adoption_format (self, "useradd --system %s", user);
   return cs_adoption_format (self,
                              difference->found == NULL ? "groupadd --gid %s %s && useradd --system --uid %s --gid %s %s"
@@ -79,7 +79,7 @@ judge_system (CsAdoption *self, guint node, const GArray *differences, const cha
       const CsDifference *difference = &g_array_index (differences, CsDifference, i);
 
       if (!g_str_has_prefix (difference->name, prefix) || difference->expected == NULL
-          || (is_user && difference->found != NULL && self->mounts->len == 0))
+          || (is_user && difference->found != NULL && !cs_adoption_moves_files (self)))
         continue;
       add_difference (self, node, difference, (is_user ? user_command : install_command) (self, difference));
       is_missing |= difference->found == NULL;

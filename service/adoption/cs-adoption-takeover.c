@@ -63,19 +63,12 @@ queue_trial (CsAdoption *self)
   cs_adoption_queue (self, cs_errand_new_deletion (self, group, "destroy"));
 }
 
-static CsErrand *
-new_systemctl (CsAdoption *self, guint node, const char *verb, const char **units)
-{
-  return cs_errand_new_step (self, node, "systemctl",
-                             g_variant_new_parsed ("{'verb': <%s>, 'units': <%^as>}", verb, units));
-}
-
 static void
 queue_systemctl (CsAdoption *self, guint node, const char *verb, const char *opposite, const char **units)
 {
   if (units[0] != NULL)
-    cs_adoption_queue (self, new_systemctl (self, node, verb, units))->undo =
-      new_systemctl (self, node, opposite, units);
+    cs_adoption_queue (self, cs_errand_new_systemctl (self, node, verb, units))->undo =
+      cs_errand_new_systemctl (self, node, opposite, units);
   for (guint i = 0; units[i] != NULL; i++)
     cs_adoption_add_step (self, verb, units[i], node);
 }
@@ -109,10 +102,10 @@ queue_node (CsAdoption *self, guint index)
     }
   if (node->changes == NULL)
     return;
-  cs_adoption_queue_undo (self, new_systemctl (self, index, "daemon-reload", none));
+  cs_adoption_queue_undo (self, cs_errand_new_systemctl (self, index, "daemon-reload", none));
   cs_adoption_queue (self, new_write (self, index, node->changes, node->new_files))->undo =
     new_write (self, index, node->reversal, node->old_files);
-  cs_adoption_queue (self, new_systemctl (self, index, "daemon-reload", none));
+  cs_adoption_queue (self, cs_errand_new_systemctl (self, index, "daemon-reload", none));
 }
 
 /* Each call makes systemd reload, so there is one for all units. */
@@ -210,10 +203,10 @@ queue_unit_reset (CsAdoption *self, guint node, guint unit)
   if (!has_new_files && !g_str_equal (cs_adoption_get_text (before, "load-state"), "loaded"))
     return;
   if (!g_strv_contains (cs_adoption_get_texts (self, before, "enabled"), own[0]))
-    cs_adoption_queue_undo (self, new_systemctl (self, node, "disable", own));
+    cs_adoption_queue_undo (self, cs_errand_new_systemctl (self, node, "disable", own));
   cs_adoption_queue_undo (
-    self,
-    new_systemctl (self, node, cs_adoption_get_flag (before, "running") && !has_new_files ? "start" : "stop", own));
+    self, cs_errand_new_systemctl (self, node,
+                                   cs_adoption_get_flag (before, "running") && !has_new_files ? "start" : "stop", own));
 }
 
 static const char *
@@ -245,6 +238,18 @@ queue_retreat (CsAdoption *self, const char *followers)
                                                  "SetDependencyExpression", g_variant_new ("(s)", "")));
 }
 
+/* @arguments are those of CreateApplication. */
+void
+cs_adoption_queue_volume (CsAdoption *self, GVariant *arguments)
+{
+  queue_node (self, 1);
+  cs_adoption_queue_volume_creation (self, arguments);
+  cs_adoption_queue_import (self);
+  for (guint i = 0; i < self->n_nodes; i++)
+    queue_disabling (self, i);
+  cs_adoption_queue_arrival (self);
+}
+
 void
 cs_adoption_queue_takeover (CsAdoption *self)
 {
@@ -253,6 +258,11 @@ cs_adoption_queue_takeover (CsAdoption *self)
     is_clone && self->addresses->len > 0 ? cs_adoption_name_numbered (self, "addresses", 0) : NULL;
 
   queue_trial (self);
+  if (self->volume.resource != NULL)
+    {
+      cs_adoption_queue_volume (self, cs_adoption_build_group (self));
+      return;
+    }
   cs_adoption_queue_creation (self, self->group, cs_adoption_build_group (self));
   if (followers != NULL)
     cs_adoption_queue_undo (self, cs_errand_new_deletion (self, followers, "destroy"));

@@ -58,12 +58,14 @@ conclude (CsAdoption *self)
     cs_adoption_judge_copy (self, i);
   if (self->rehearsal->error != NULL && self->refusals->len == 0)
     cs_adoption_refuse (self, "group", "%s", self->rehearsal->error->message);
-  if (self->n_nodes == 2 && cs_adoption_get_flag (self->request->options, "harmless-copies")
-      && !cs_adoption_get_flag (self->request->options, "clone") && !cs_engine_survives_next (self->host.engine))
+  if (self->volume.resource != NULL)
+    cs_adoption_judge_volume (self);
+  else if (self->n_nodes == 2 && cs_adoption_get_flag (self->request->options, "harmless-copies")
+           && !cs_adoption_get_flag (self->request->options, "clone") && !cs_engine_survives_next (self->host.engine))
     cs_adoption_warn (
       self, "%s",
       _("One of two nodes has no quorum, so the group cannot fail over yet. Add a witness or a third node, or use --clone"));
-  if (lacks_fencing (self))
+  if (lacks_fencing (self) && self->volume.resource == NULL)
     cs_adoption_warn (
       self, "%s",
       self->mounts->len > 0
@@ -144,9 +146,7 @@ judge_nodes (CsAdoption *self)
       node->new_files = read_files (self, 0, node->changes);
       node->old_files = read_files (self, i, node->reversal);
     }
-  self->rehearsal = cs_errand_new (self, CS_OBJECT_CLUSTER, "", "CreateApplication", cs_adoption_build_group (self));
-  self->rehearsal->options = cs_adoption_hold (self, g_variant_new_parsed ("{'plan': <true>}"));
-  cs_errand_send (self->rehearsal);
+  self->rehearsal = cs_errand_send (cs_errand_new_creation (self, cs_adoption_build_group (self), TRUE));
   cs_adoption_then (self, 0, conclude);
 }
 
@@ -167,8 +167,8 @@ inspect_standby (CsAdoption *self, guint node, guint unit)
                                                                       g_variant_builder_end (&expected))));
 }
 
-static void
-survey_node (CsAdoption *self, guint index)
+void
+cs_adoption_survey_node (CsAdoption *self, guint index)
 {
   CsAdoptionNode *node = &self->nodes[index];
 
@@ -211,6 +211,19 @@ choose_checks (CsAdoption *self)
 }
 
 static void
+survey (CsAdoption *self)
+{
+  if (cs_adoption_fail_if_unanswered (self)
+      || (self->volume.resource != NULL && !cs_adoption_place_volume (self, self->nodes[0].name)))
+    return;
+  self->declarations = cs_adoption_declare (self);
+  choose_checks (self);
+  for (guint i = 0; i < self->n_nodes; i++)
+    cs_adoption_survey_node (self, i);
+  cs_adoption_then (self, 0, judge_nodes);
+}
+
+static void
 judge_here (CsAdoption *self)
 {
   if (cs_adoption_fail_if_unanswered (self))
@@ -225,11 +238,9 @@ judge_here (CsAdoption *self)
     return;
   cs_adoption_add_step (self, "create", self->group, 0);
   cs_adoption_judge_data (self);
-  self->declarations = cs_adoption_declare (self);
-  choose_checks (self);
-  for (guint i = 0; i < self->n_nodes; i++)
-    survey_node (self, i);
-  cs_adoption_then (self, 0, judge_nodes);
+  if (self->volume.resource != NULL && self->refusals->len == 0)
+    cs_adoption_check_space (self);
+  cs_adoption_then (self, 0, survey);
 }
 
 /* A socket starts its service, but the service does not start its socket. */

@@ -97,6 +97,7 @@ cs_adoption_new (const CsAdoptionHost *host, CsRequest *request)
   };
   g_object_ref (host->service);
   list_nodes (self);
+  self->volume.properties = cs_adoption_hold (self, g_variant_new ("a{sv}", NULL));
   return self;
 }
 

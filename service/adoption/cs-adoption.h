@@ -9,6 +9,7 @@ G_BEGIN_DECLS
 
 /* How long another node waits for an adoption that it has forwarded. */
 #define CS_ADOPTION_TIMEOUT_MS (15 * 60 * 1000)
+#define CS_IMPORT_TIMEOUT_MS (7 * 24 * 60 * 60 * 1000)
 
 /* What an adoption needs of the service. */
 typedef struct
@@ -21,6 +22,7 @@ typedef struct
 
 void cs_adoption_adopt_units (const CsAdoptionHost *host, CsRequest *request);
 void cs_adoption_adopt_guests (const CsAdoptionHost *host, CsRequest *request);
+gboolean cs_adoption_take_application (const CsAdoptionHost *host, CsRequest *request);
 void cs_adoption_list_candidates (const CsAdoptionHost *host, CsRequest *request);
 void cs_adoption_serve_step (CsMonitors *monitors, CsRequest *request);
 

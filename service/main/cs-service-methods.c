@@ -320,8 +320,17 @@ static gboolean
 route_adoption (CsService *self, CsRequest *request)
 {
   if (request->timeout_ms == 0)
-    request->timeout_ms = CS_ADOPTION_TIMEOUT_MS;
+    request->timeout_ms =
+      g_variant_lookup (request->options, "size", "&s", NULL) ? CS_IMPORT_TIMEOUT_MS : CS_ADOPTION_TIMEOUT_MS;
   return cs_request_require (request, CS_RIGHT_OPERATE) && route_to_node (self, request);
+}
+
+static gboolean
+provide_volume (CsService *self, CsRequest *request)
+{
+  CsAdoptionHost host = get_adoption_host (self);
+
+  return !cs_adoption_take_application (&host, request);
 }
 
 /* Among the nodes that continue without quorum, the one with the newest database must begin. */

@@ -30,6 +30,9 @@ G_BEGIN_DECLS
 #define CS_TRAIT_DISK "DiskProperty"
 #define CS_TRAIT_UNIT "UnitProperty"
 
+/* A list of strings; see cs-volumes.h */
+#define CS_TRAIT_DIRECTORIES "DirectoriesProperty"
+
 const char *cs_resource_get_trait (const CsResource *resource, const char *trait);
 gboolean cs_resource_has_trait (const CsResource *resource, const char *trait);
 const char *cs_resource_get_trait_value (const CsResource *resource, const char *trait);

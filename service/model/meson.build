@@ -77,6 +77,7 @@ model_dep = declare_dependency(
     'cs-transaction.c',
     'cs-tree.c',
     'cs-trial.c',
+    'cs-volumes.c',
     'cs-usage.c',
     'cs-value.c',
     'cs-why.c',

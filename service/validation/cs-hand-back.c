@@ -11,6 +11,7 @@
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-traits.h"
+#include "cs-volumes.h"
 
 /*
  * Group.Delete with `keep-running` is a series of ordinary calls. It plans the deletion and each hand-back, turns on
@@ -175,6 +176,7 @@ add_copy (HandBack *self, CsResource *resource)
 static gboolean
 needs_storage (CsModel *model, CsGroup *group, GHashTable *seen)
 {
+  gboolean is_handed_back = g_hash_table_size (seen) == 0;
   const GArray *links;
 
   if (group == NULL || !g_hash_table_add (seen, group))
@@ -187,6 +189,9 @@ needs_storage (CsModel *model, CsGroup *group, GHashTable *seen)
     {
       const CsResource *resource = group->resources->pdata[i];
 
+      /* A volume that is handed back is mounted at boot. That of another group stays in the cluster. */
+      if (is_handed_back && cs_resource_is_volume (resource))
+        continue;
       if (cs_resource_has_trait (resource, CS_TRAIT_MOUNTS)
           || (resource->type != NULL && g_strcmp0 (resource->type->class_name, "storage") == 0))
         return TRUE;

@@ -207,6 +207,78 @@ START_TEST (a_drill_waits_only_for_a_replica_that_has_just_started)
 }
 END_TEST
 
+/* The primary is on n2, and the only other copy has been resynchronizing for a while. */
+static void
+begin_resynchronization (void)
+{
+  team_database ();
+  ck_assert_fine (
+    team_do (team, 1, "resource:db-0", "RemovePossibleOwner", g_variant_new ("(o)", "/org/cluster/node/3"), NULL));
+  team_score ("n1", "db-0", NULL);
+  report_replica ("([], {'replication': <'copying'>, 'resync-percent': <@u 5>})");
+  team_run (team, 200000);
+}
+
+static void
+end_resynchronization (void)
+{
+  ck_assert_primaries ("db-0", "n2");
+  report_replica ("([], {'replication': <'streaming'>, 'disk': <'up-to-date'>})");
+  team_run (team, 5000);
+  team_score ("n1", "db-0", "5");
+}
+
+START_TEST (a_drill_waits_for_a_long_resynchronization)
+{
+  begin_resynchronization ();
+  ck_assert_fine (drill_start ("db", NULL));
+  team_run (team, 1500000);
+  end_resynchronization ();
+  drill_assert_end ("done", "ddsdd", "");
+}
+END_TEST
+
+static const char *
+get_drain (void)
+{
+  return cs_properties_get_string (&cs_model_get_node (team->nodes[0].model, "2")->properties, CS_NODE_DRAIN);
+}
+
+START_TEST (a_drain_waits_for_a_resynchronization_unless_it_breaks_off)
+{
+  for (guint succeeds = 0; succeeds <= 1; succeeds++)
+    {
+      begin_resynchronization ();
+      ck_assert_fine (team_do (team, 1, "node:n2", "Pause", NULL, "{'drain': <true>}"));
+      team_run (team, 300000);
+      ck_assert_str_eq (get_drain (), "draining");
+      if (succeeds)
+        end_resynchronization ();
+      else
+        report_replica ("([], {'replication': <'streaming'>, 'disk': <'failed'>})");
+      team_run (team, 10000);
+      ck_assert_str_eq (get_drain (), succeeds ? "drained" : "failed");
+      ck_assert_primaries ("db-0", succeeds ? "n1" : "n2");
+    }
+}
+END_TEST
+
+START_TEST (a_group_is_pending_during_an_import)
+{
+  team_clones_begin (3);
+  team_clone ("db", 0, 1);
+  ck_assert_fine (team_ask ("db", "Online"));
+  team_run (team, 3000);
+  report_replica ("([], {'imported': <false>})");
+  for (guint node = 1; node <= 3; node++)
+    ck_assert_int_eq (team_group (team, node, "db")->state, CS_GROUP_PENDING);
+  ck_assert_refused (drill_start ("db", NULL), CLUSTER_ERROR_INVALID_STATE);
+  report_replica ("([('import-failed', 'No space', '')], {'imported': <false>})");
+  for (guint node = 1; node <= 3; node++)
+    ck_assert_int_eq (team_group (team, node, "db")->state, CS_GROUP_PARTIAL);
+}
+END_TEST
+
 START_TEST (a_dependent_that_does_not_come_back_fails_the_drill)
 {
   drill_set_up (3);
@@ -379,6 +451,9 @@ main (void)
     a_primary_visits_every_replica,
     a_drill_ends_when_the_replicas_have_followed,
     a_drill_waits_only_for_a_replica_that_has_just_started,
+    a_drill_waits_for_a_long_resynchronization,
+    a_drain_waits_for_a_resynchronization_unless_it_breaks_off,
+    a_group_is_pending_during_an_import,
     a_dependent_that_does_not_come_back_fails_the_drill,
     a_slow_dependent_is_observed_after_its_start,
     a_dependent_clone_must_regain_its_primary,

@@ -74,6 +74,8 @@ boot (const char *config, const char *const *events, GError **error)
   team->has_checks = g_strv_contains (events, CHECKS);
   team->fence_ms = FENCE_MS;
   team->reboot_ms = 0;
+  team_add_type (team, "{'Name': <'volume'>, 'Module': <'/v.so'>, 'CanProbe': <true>, 'CanPromote': <true>, 'Traits': "
+                       "<{'DirectoriesProperty': 'Directories', 'Mounts': 'true', 'SafeWithoutFencing': 'true'}>}");
   team_start_all (team);
   if (!apply_config (&team->nodes[0], config, error))
     return NULL;

@@ -89,7 +89,7 @@ play_on_resource (Team *team, const char *verb, const char *resource, TeamNode *
   else if (g_str_equal (verb, "kill-monitor"))
     team_lose (team, node->number, resource, FALSE);
   else if (g_str_equal (verb, "start-by-hand"))
-    team_stray (team, node->number, resource, CS_PROBE_RUNNING);
+    team_by_hand (node, resource, TRUE, CS_ROLE_NONE);
   else if (g_str_equal (verb, "break-start"))
     g_hash_table_add (node->broken, g_strdup (resource));
   else if (g_str_equal (verb, "break-check"))

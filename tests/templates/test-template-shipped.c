@@ -48,7 +48,7 @@ static void
 load_types (void)
 {
   static const char *const names[] = { "file-system", "generic-application", "generic-script", "generic-service", "ip-address", "network-name", "ocf-agent", "physical-disk",
-                                       "postgresql-replicated", "redis-replicated", "virtual-machine" };
+                                       "postgresql-replicated", "redis-replicated", "replicated-volume", "virtual-machine" };
 
   if (types != NULL)
     return;
@@ -221,6 +221,15 @@ static const struct
       "'a-address & a-drbd & a-files', {", "'/dev/drbd/by-res/r0/0'" }, "PlacementRules" },
   { "storage-type=drbd drbd-resource=r0 drbd-node=n1 drbd-peer=n3 disk=/dev/sdb", { "require #uname = 'n1' or #uname = 'n3'" }, "a-disk" },
   { "storage-type=drbd drbd-resource=r0 drbd-node=n1", { "(drbd-peer): A value is required" }, "a-drbd" },
+  { "storage-type=replicated size=1G directory=/srv directories=/a,/b second-node=n2",
+    { "<['/srv', '/a', '/b']>", "'PossibleOwners': <['n2']>", "'generic-service', 'a-volume'", "'InstanceCount': <uint32 2>" }, "SafeWithoutFencing" },
+  { "storage-type=replicated directory=/srv", { "(size): A value is required" }, "a-volume" },
+  { "storage-type=replicated size=1G address=192.0.2.1", { "<['/var/lib/mysql']>", "'SafeWithoutFencing': <'yes'>", "'a-address & a-volume'" }, "Rules", "mariadb" },
+  { "storage-type=replicated size=1G address=192.0.2.1 way=agent data=/db without-fencing=no", { "<['/db']>" }, "SafeWithoutFencing", "mariadb" },
+  { "storage-type=drbd drbd-resource=r0 address=192.0.2.1", { "a-drbd" }, "SafeWithoutFencing", "mariadb" },
+  { "storage-type=replicated size=1G address=192.0.2.1 unit=postgresql@16-x", { "<['/var/lib/postgresql/16/x']>", "'SafeWithoutFencing': <'yes'>" }, "a-files", "postgresql" },
+  { "storage-type=replicated size=1G address=192.0.2.1 directory=/srv", { "<['/srv', '/var/lib/samba']>", "'SafeWithoutFencing': <'yes'>" }, "a-files", "samba-share" },
+  { "storage-type=replicated size=1G domain=g directory=/srv", { "'virtual-machine', 'a-volume'" }, "SafeWithoutFencing", "virtual-machine" },
   { "storage-type=drbd directory=/srv", { "(drbd-resource): A value is required" }, "a-drbd" },
   { "storage-type=lvm lvm-group=vg directory=/srv", { "(lvm-volume): A value is required" }, "a-lvm" },
 };

@@ -20,6 +20,7 @@
 #include "cs-room-grant.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
+#include "cs-volumes.h"
 
 /*
  * A node that is drained, stopped or about to leave sends its groups away: all at once, the important ones first. What nobody else can own,
@@ -70,6 +71,8 @@ cs_drain_choose (CsPlacement *placement,
       cs_placement_choose (placement, group, CS_PLACE_BEST, cs_group_get_owner (group), place);
     }
   placement->room_mode = CS_ROOM_FREE;
+  if (place->node == NULL && !is_pinned && !placement->engine->shutdown->is_begun && cs_group_is_resynchronizing (placement->engine->model, group))
+    return CS_DRAIN_WAITS;
   return place->node != NULL || is_pinned ? CS_DRAIN_LEAVES : CS_DRAIN_STAYS;
 }
 
@@ -118,6 +121,11 @@ look_at_group (CsEngine    *self,
     return; /* it has nowhere to go, and nothing of it runs */
   choice = cs_drain_choose (placement, group, &place);
   drain->n_left += choice == CS_DRAIN_STAYS && group->resources->len > 0 ? 1 : 0;
+  if (choice == CS_DRAIN_WAITS && group->part == CS_PART_PRIMARY)
+    {
+      drain->n_moving++;
+      cs_engine_try_again (self);
+    }
   if (choice != CS_DRAIN_LEAVES)
     return;
   if (drain->change == NULL)

@@ -14,7 +14,7 @@ typedef struct _CsDrain
 typedef enum
 {
   CS_DRAIN_LEAVES, /* to the chosen node; without one, it stops and has no owner */
-  CS_DRAIN_WAITS,  /* an instance stays until its primary role has left, and that counts for both */
+  CS_DRAIN_WAITS,  /* an instance stays until its primary role has left, and that role until a resynchronization ends */
   CS_DRAIN_STAYS,
 } CsDrainChoice;
 

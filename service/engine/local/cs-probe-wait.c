@@ -16,6 +16,7 @@
 #include "cs-probe-wait.h"
 #include "cs-run.h"
 #include "cs-timers.h"
+#include "cs-volumes.h"
 
 /* Which answers a group waits for before it starts. */
 
@@ -278,7 +279,7 @@ cs_probe_wait_check (const CsRunCheck *check)
   if (gate == NULL || gate->why == NULL)
     return CS_RUN_ALLOWED;
   if (check->question == CS_QUESTION_START && gate->is_for_new && resource != NULL
-      && (resource->is_role || cs_probe_was_ever_started (resource)))
+      && ((resource->is_role && !cs_resource_is_volume (resource)) || cs_probe_was_ever_started (resource)))
     return CS_RUN_ALLOWED;
   return CS_RUN_REFUSE (check, gate->is_blocked ? CS_RUN_BLOCKED : CS_RUN_WAITS, cs_why_copy (gate->why));
 }

@@ -111,6 +111,48 @@ check_resource_name (Making      *making,
   return FALSE;
 }
 
+/* Removes the entry @name from @values and returns it. */
+static GVariant *
+take_entry (GVariant   **values,
+            const char  *name)
+{
+  GVariant *entry = g_variant_lookup_value (*values, name, NULL);
+  GVariantDict rest;
+
+  if (entry == NULL)
+    return NULL;
+  g_variant_dict_init (&rest, *values);
+  g_variant_dict_remove (&rest, name);
+  g_variant_unref (*values);
+  *values = g_variant_ref_sink (g_variant_dict_end (&rest));
+  return entry;
+}
+
+/* Takes the names of the PossibleOwners out of @values. */
+static gboolean
+add_owners (Making      *making,
+            const char  *id,
+            GVariant   **values,
+            GError     **error)
+{
+  g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func (g_free);
+  g_auto(GStrv) names = NULL;
+
+  if (!g_variant_lookup (*values, "PossibleOwners", "^as", &names))
+    return TRUE;
+  g_variant_unref (take_entry (values, "PossibleOwners"));
+  for (guint i = 0; names[i] != NULL; i++)
+    {
+      g_ptr_array_add (ids, cs_model_find (making->engine->model, CS_OBJECT_NODE, names[i]));
+      if (ids->pdata[i] != NULL)
+        continue;
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("Node “%s” does not exist"), names[i]);
+      return FALSE;
+    }
+  cs_engine_set (making->change, CS_OBJECT_RESOURCE, id, "PossibleOwners", g_variant_new_strv ((const char *const *) ids->pdata, ids->len));
+  return TRUE;
+}
+
 static gboolean
 add_resource (Making      *making,
               GVariant    *resource,
@@ -123,7 +165,7 @@ add_resource (Making      *making,
   g_variant_get (resource, "(&s&s&s@a{sv}@a{sv})", &name, &type_name, &dependencies, &values, &private_values);
   if (!check_type (making, name, type_name, error) || !check_resource_name (making, name, error) || !add_dependencies (making, name, id, dependencies, error))
     return FALSE;
-  if (!cs_calls_add_properties (making->engine, making->change, CS_OBJECT_RESOURCE, id, values, error) ||
+  if (!add_owners (making, id, &values, error) || !cs_calls_add_properties (making->engine, making->change, CS_OBJECT_RESOURCE, id, values, error) ||
       !cs_calls_add_private (making->engine, making->change, CS_OBJECT_RESOURCE, id, cs_model_get_type_by_name (making->engine->model, type_name), private_values, error))
     {
       g_prefix_error (error, _("“%s”: "), name);
@@ -217,22 +259,6 @@ add_dependents (Making      *making,
   return TRUE;
 }
 
-/* Removes the entry Dependents from @values and returns it. */
-static GVariant *
-take_dependents (GVariant **values)
-{
-  GVariant *dependents = g_variant_lookup_value (*values, "Dependents", NULL);
-  GVariantDict rest;
-
-  if (dependents == NULL)
-    return NULL;
-  g_variant_dict_init (&rest, *values);
-  g_variant_dict_remove (&rest, "Dependents");
-  g_variant_unref (*values);
-  *values = g_variant_ref_sink (g_variant_dict_end (&rest));
-  return dependents;
-}
-
 void
 cs_method_cluster_create_application (CsEngine  *self,
                                       CsRequest *request)
@@ -246,7 +272,7 @@ cs_method_cluster_create_application (CsEngine  *self,
   const char *name;
 
   g_variant_get (request->parameters, "(&s@a{sv}@a(sssa{sv}a{sv}))", &name, &values, &resources);
-  dependents = take_dependents (&values);
+  dependents = take_entry (&values, "Dependents");
   if (!cs_calls_check_name (self, CS_OBJECT_GROUP, name, &error) ||
       !cs_calls_add_properties (self, change, CS_OBJECT_GROUP, request->new_id, values, &error) || !add_resources (&making, resources, &error) ||
       !add_dependents (&making, name, dependents, &error))

@@ -24,6 +24,7 @@
 #include "cs-phrase.h"
 #include "cs-remains.h"
 #include "cs-runtime.h"
+#include "cs-volumes.h"
 
 static CsGroup *
 group_of (CsEngine  *self,
@@ -152,6 +153,8 @@ cs_method_group_delete (CsEngine  *self,
                                                                              CS_WORD (cs_group_get_name (group)));
           return;
         }
+      if (cs_resource_is_volume (resource))
+        cs_request_add_warning (request, CS_FORMAT (_("The data of “%s” is kept. To see it, run: cluster volume list"), cs_resource_get_name (resource)));
       cs_names_release (self, change, CS_OBJECT_RESOURCE, resource->id);
       cs_transaction_delete_tree (change, key);
       cs_runtime_forget_resource (change, resource->id);

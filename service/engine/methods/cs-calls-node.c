@@ -17,6 +17,7 @@
 #include "cs-readiness.h"
 #include "cs-sequence.h"
 #include "cs-ties.h"
+#include "cs-volumes.h"
 
 /* If the node runs something, and nothing of it could go elsewhere, returns the first group's reason. Otherwise NULL. */
 static char *
@@ -36,7 +37,7 @@ why_no_way_out (CsEngine *self,
         continue;
       if (cs_parts[group->part].is_pinned) /* it just stops */
         continue;
-      if (cs_placement_choose (placement, group, CS_PLACE_BEST, node->id, &place))
+      if (cs_placement_choose (placement, group, CS_PLACE_BEST, node->id, &place) || cs_group_is_resynchronizing (self->model, group))
         return NULL;
       if (why == NULL)
         why = g_strdup_printf (_("“%s” cannot move: %s"), cs_group_get_name (group), place.why_not);

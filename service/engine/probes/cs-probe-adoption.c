@@ -23,6 +23,7 @@
 #include "cs-probe-state.h"
 #include "cs-run.h"
 #include "cs-traits.h"
+#include "cs-volumes.h"
 
 /* Keeps a healthy copy from being stopped while it can still be adopted. */
 
@@ -179,6 +180,8 @@ cs_probe_adoption_guard_original (CsEngine *self, CsGroup *group, const CsNode *
 {
   gboolean keeps_files = !cs_ownership_is_moving (group);
 
+  if (cs_group_has_volume (group)) /* the promotion brings the data along */
+    return NULL;
   for (guint i = 0; i < group->resources->len; i++)
     keeps_files &= !cs_resource_has_trait (group->resources->pdata[i], CS_TRAIT_MOUNTS);
   for (guint i = 0; i < group->resources->len; i++)

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-activity.h"
+#include "cs-clone.h"
 #include "cs-colocation.h"
 #include "cs-commit.h"
 #include "cs-conditions.h"
@@ -31,6 +32,7 @@
 #include "cs-ties.h"
 #include "cs-timers.h"
 #include "cs-traits.h"
+#include "cs-volumes.h"
 
 /*
  * Decides from the answers of all nodes whether a group may start. The owner also decides which copies are adopted and
@@ -103,6 +105,8 @@ is_provided (CsEngine *self, CsResource *provider, gpointer data)
     return FALSE;
   if (cs_probes_is_running (self, provider))
     return decision->rated == decision->owner;
+  if (provider->is_role && cs_resource_is_volume (provider)) /* the promotion would cover the files of the copy */
+    return cs_resource_get_part_on (provider->definition, decision->rated->id)->is_primary;
   if (answer == NULL || answer->result == CS_PROBE_SHARED || answer->result == CS_PROBE_UNKNOWN
       || answer->result == CS_PROBE_SKIPPED)
     return TRUE;

@@ -18,6 +18,7 @@
 #include "cs-step-check.h"
 #include "cs-step-dependents.h"
 #include "cs-ties.h"
+#include "cs-volumes.h"
 
 /* Tries a group on each of its standby nodes. */
 
@@ -110,6 +111,12 @@ begin_move (CsStepRun *run)
   if (g_str_equal (cs_group_get_owner (run->group), run->node->id))
     return cs_step_done (run);
   why = why_no_visit (run->engine, run->sequence, run->group, run->node);
+  if (why != NULL && cs_group_is_resynchronizing (run->engine->model, run->group))
+    {
+      run->is_progressing = TRUE;
+      return cs_step_report (run, CS_STEP_RUNNING,
+                             _("waiting for the replicas of “%s”"), cs_group_get_name (run->group));
+    }
   if (why != NULL)
     return cs_step_report (
       run, run->elapsed_ms < OBSTACLE_MS && !cs_ownership_is_stopped (run->node) ? CS_STEP_RUNNING : CS_STEP_FAILED,
@@ -289,6 +296,8 @@ has_joining_replica (CsPlacement *placement, CsGroup *group, CsNode *node)
       CsGroup *clone = ((CsGroup *) primaries->pdata[i])->clone, *instance = cs_clone_get_instance (clone, node->id);
       int score;
 
+      if (instance != NULL && instance->state == CS_GROUP_ONLINE && cs_group_is_resynchronizing (self->model, instance))
+        return TRUE;
       if (instance != NULL && instance->state == CS_GROUP_ONLINE
           && self->now.wall_us - cs_engine_group_run (instance)->since_us < OBSTACLE_MS * G_TIME_SPAN_MILLISECOND
           && (cs_clone_get_score (self->model, clone, node->id, &score) ? cs_step_why_not_replicating (instance) != NULL

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-engine-state.h"
 #include "cs-step.h"
+#include "cs-volumes.h"
 
 CsStepState
 cs_step_report (CsStepRun *run, CsStepState state, const char *format, ...)
@@ -49,6 +51,9 @@ CsStepState
 cs_step_await_none (CsStepRun *run, char **list)
 {
   g_auto (GStrv) reasons = list;
+  g_autoptr (GPtrArray) groups = cs_model_list (run->engine->model, CS_OBJECT_GROUP);
 
+  for (guint i = 0; i < groups->len && reasons[0] != NULL && run->elapsed_ms > run->step->timeout_ms / 2; i++)
+    run->is_progressing |= cs_group_is_resynchronizing (run->engine->model, groups->pdata[i]);
   return reasons[0] == NULL ? cs_step_done (run) : cs_step_report (run, CS_STEP_RUNNING, "%s", reasons[0]);
 }

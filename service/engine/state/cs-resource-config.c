@@ -21,6 +21,7 @@
 #include "cs-run.h"
 #include "cs-secret.h"
 #include "cs-unfenced.h"
+#include "cs-volumes.h"
 
 /* The configuration that a resource monitor gets with an order. */
 
@@ -87,7 +88,10 @@ add_group_places (CsGroup *group, GVariantBuilder *config)
       CsResource *resource = group->resources->pdata[i];
       GVariant *address = g_hash_table_lookup (resource->private_properties, "Address");
       g_autofree char *path = cs_mount_order_dup_path (resource);
+      g_auto(GStrv) directories = cs_volume_dup_directories (resource);
 
+      for (guint j = 0; directories[j] != NULL; j++)
+        g_variant_builder_add (&paths, "s", directories[j]);
       if (path != NULL)
         g_variant_builder_add (&paths, "s", path);
       if (address != NULL && g_variant_is_of_type (address, G_VARIANT_TYPE_STRING))

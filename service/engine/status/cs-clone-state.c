@@ -14,6 +14,7 @@
 #include "cs-reason.h"
 #include "cs-run.h"
 #include "cs-timers.h"
+#include "cs-volumes.h"
 
 /* The state of a clone and of its resources follows from the states of their parts. */
 
@@ -158,6 +159,9 @@ cs_clone_state_why_vacant (CsEngine *self, CsGroup *primary, gboolean *is_pendin
   if (cs_group_is_held (primary) && *last != '\0')
     return cs_why_new (_("no instance is promoted while the group is on hold"),
                           CS_FORMAT (_("run: cluster group release %s"), CS_WORD (cs_group_get_name (primary))));
+  *is_pending = cs_group_is_importing (primary->clone);
+  if (*is_pending)
+    return cs_why_new (_("the data is being copied to its new volume"), NULL);
   if (!cs_placement_choose (placement, primary, CS_PLACE_START, last, &place))
     return cs_why_take (g_steal_pointer (&place.why_not));
   *is_pending = TRUE;

@@ -1,0 +1,349 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cli-adopt-output.h"
+#include "cli-change.h"
+#include "cli-json.h"
+#include "cli-volume.h"
+#include "cluster-volume-record.h"
+
+/* The verbs of `cluster volume` that change something. They set properties, and send control verbs to the module. */
+
+#define CONTROL_TIMEOUT_MS 100000
+
+/* @node may be NULL. @input is floating. */
+static GVariant *
+control (CliContext *context,
+         const CliObject *object,
+         const CliObject *node,
+         const char *verb,
+         GVariant *input,
+         GError **error)
+{
+  g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr(GVariant) reply = NULL;
+
+  g_variant_dict_insert (&options, "timeout-ms", "u", CONTROL_TIMEOUT_MS);
+  if (node != NULL)
+    g_variant_dict_insert (&options, "node", "o", node->path);
+  reply =
+    cli_context_call (context, object->path, object->kind->name, "Control",
+                      g_variant_new ("(s@a{sv}@a{sv})", verb, input, g_variant_dict_end (&options)), "(a{sv})", error);
+  return reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
+}
+
+/* Sends @verb to the type on @node. A problem in the reply is an error. */
+static GVariant *
+ask_node (CliContext *context, const CliObject *node, const char *verb, GVariant *input, GError **error)
+{
+  g_autoptr(GVariant) owned = g_variant_ref_sink (input);
+  const CliObject *type = cli_model_find_exactly (context->model, "type", CLUSTER_VOLUME_TYPE, error);
+  g_autoptr(GVariant) output = type != NULL ? control (context, type, node, verb, owned, error) : NULL;
+  g_autoptr(GPtrArray) problems = output != NULL ? cli_adopt_get_list (output, "problems") : NULL;
+
+  if (problems == NULL || problems->len == 0)
+    return g_steal_pointer (&output);
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
+               _("Node “%s” cannot hold the volume: %s"), cli_object_get_name (node),
+                  cli_adopt_get_text (problems->pdata[0], "message"));
+  return NULL;
+}
+
+/* Whether @node has the software and the space for a copy of @resource. @size may be NULL. */
+static gboolean
+check_node (CliContext *context, const CliObject *resource, const CliObject *node, const char *size, GError **error)
+{
+  g_autoptr(GVariant) properties = cli_object_get (resource, "PrivateProperties"),
+                       attributes = cli_object_get (node, "Attributes"), output = NULL;
+  const char *pool = "";
+
+  if (attributes != NULL)
+    g_variant_lookup (attributes, CLUSTER_VOLUME_POOL, "&s", &pool);
+  output = ask_node (context, node, "check-pool",
+                     g_variant_new_parsed ("{'pool': <%s>, 'node': <%s>, 'VolumeName': <%s>, 'Size': <%s>}", pool,
+                                           cli_object_get_name (node), cli_adopt_get_text (properties, "VolumeName"),
+                                           size != NULL ? size : cli_adopt_get_text (properties, "Size")),
+                     error);
+  return output != NULL;
+}
+
+static const CliObject *
+find_resource (CliCommand *command, GError **error)
+{
+  g_autoptr(GVariant) volume = cli_volume_find (command->context, command->words[0], error);
+
+  if (volume == NULL)
+    return NULL;
+  if (*cli_adopt_get_text (volume, "resource") != '\0')
+    return cli_model_find_exactly (command->context->model, "resource", cli_adopt_get_text (volume, "resource"), error);
+  g_set_error (
+    error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
+    _("No group uses the volume “%s”. First create a group of that name with --set=storage-type=replicated"),
+       command->words[0]);
+  return NULL;
+}
+
+static CliExit
+report (CliContext *context, const char *message)
+{
+  g_autofree char *clean = cli_terminal_clean (&context->out, message);
+  JsonObject *document;
+
+  if (!cli_context_is_json (context))
+    {
+      cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", clean);
+      return CLI_EXIT_DONE;
+    }
+  document = cli_json_document ("volume-change");
+  json_object_set_string_member (document, "message", message);
+  cli_json_print (context, document);
+  return CLI_EXIT_DONE;
+}
+
+static CliExit
+run_call (CliCommand *command, CliCall *call, GError **error)
+{
+  g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
+
+  g_ptr_array_add (calls, call);
+  return cli_change_run (command, calls, TRUE, error);
+}
+
+CliExit
+cli_volume_run_pool (CliCommand *command, GError **error)
+{
+  CliModel *model = cli_context_get_model (command->context, error);
+  const CliObject *node = model != NULL ? cli_model_find (model, "node", command->words[0], error) : NULL;
+  g_autofree char *reference = NULL;
+  g_autoptr(GVariant) output = NULL;
+
+  if (node != NULL)
+    output = ask_node (command->context, node, "check-pool", g_variant_new_parsed ("{'pool': <%s>}", command->words[1]),
+                       error);
+  if (output == NULL)
+    return CLI_EXIT_GENERAL;
+  reference = cli_object_get_reference (node);
+  return run_call (
+    command,
+    cli_call_new (cluster_kind_find ("cluster"), "/org/cluster/Cluster", reference, "SetAttribute",
+                  g_variant_new ("(sss)", cli_object_get_name (node), CLUSTER_VOLUME_POOL, command->words[1])),
+    error);
+}
+
+CliExit
+cli_volume_run_grow (CliCommand *command, GError **error)
+{
+  const CliObject *resource = find_resource (command, error);
+  g_autoptr(GPtrArray) owners = resource != NULL ? cli_adopt_get_list (resource->properties, "PossibleOwners") : NULL;
+
+  if (resource == NULL)
+    return CLI_EXIT_GENERAL;
+  for (guint i = 0; i < owners->len; i++)
+    {
+      const CliObject *node = cli_model_get (command->context->model, g_variant_get_string (owners->pdata[i], NULL));
+
+      if (node != NULL && !check_node (command->context, resource, node, command->words[1], error))
+        return CLI_EXIT_GENERAL;
+    }
+  return run_call (command,
+                   cli_call_new_for_object (resource, "SetPrivateProperties",
+                                            g_variant_new_parsed ("({'Size': <%s>},)", command->words[1])),
+                   error);
+}
+
+/* Does nothing if @node (nullable) is as wanted already, so that an interrupted replacement can be repeated. */
+static gboolean
+set_owner (CliContext *context, const CliObject *resource, const CliObject *node, gboolean is_wanted, GError **error)
+{
+  g_autoptr(GVariant) reply = NULL;
+  g_autofree const char **owners = NULL;
+
+  if (node == NULL || !g_variant_lookup (resource->properties, "PossibleOwners", "^a&o", &owners)
+      || (owners[0] == NULL || g_strv_contains (owners, node->path)) == is_wanted)
+    return TRUE;
+  reply = cli_context_call (context, resource->path, "Resource", is_wanted ? "AddPossibleOwner" : "RemovePossibleOwner",
+                            g_variant_new ("(oa{sv})", node->path, NULL), "(oa{sv})", error);
+  return reply != NULL;
+}
+
+/* The old node may have been removed from the cluster. */
+CliExit
+cli_volume_run_replace (CliCommand *command, GError **error)
+{
+  CliContext *context = command->context;
+  const char *old = command->words[1], *new = command->words[2] != NULL ? command->words[2] : old;
+  const CliObject *resource = find_resource (command, error);
+  const CliObject *node = resource != NULL ? cli_model_find_exactly (context->model, "node", new, error) : NULL;
+  g_autofree char *question = g_strdup_printf (
+    _("Give up the copy of “%s” on node “%s”? The volume has one copy until the new one is complete."),
+       command->words[0], old);
+  gboolean moves = !g_str_equal (old, new);
+  g_autoptr(GVariant) output = NULL;
+
+  if (node == NULL || (moves && !check_node (context, resource, node, NULL, error))
+      || !cli_context_ask (context, question, error))
+    return CLI_EXIT_GENERAL;
+  output = control (context, resource, NULL, "replace",
+                    g_variant_new_parsed ("{'node': <%s>, 'new-node': <%s>}", old, new), error);
+  if (output == NULL || !set_owner (context, resource, node, TRUE, error)
+      || (moves && !set_owner (context, resource, cli_model_lookup (context->model, node->kind, old), FALSE, error)))
+    return CLI_EXIT_GENERAL;
+  return report (context, cli_adopt_get_text (output, "message"));
+}
+
+CliExit
+cli_volume_run_verify (CliCommand *command, GError **error)
+{
+  const CliObject *resource = find_resource (command, error);
+  g_autoptr(GVariant) output = resource != NULL ? control (command->context, resource, NULL, "verify",
+                                                            g_variant_new ("a{sv}", NULL), error)
+                                                 : NULL;
+
+  return output != NULL ? report (command->context, cli_adopt_get_text (output, "message")) : CLI_EXIT_GENERAL;
+}
+
+CliExit
+cli_volume_run_use (CliCommand *command, GError **error)
+{
+  CliContext *context = command->context;
+  const CliObject *resource = find_resource (command, error);
+  const CliObject *node =
+    resource != NULL ? cli_model_find_exactly (context->model, "node", command->words[1], error) : NULL;
+  g_autofree char *question =
+    g_strdup_printf (_("Continue “%s” with the copy on node “%s”? Data that only the other copy has is lost."),
+                        command->words[0], command->words[1]);
+  g_autoptr(GVariant) output = NULL;
+
+  if (node != NULL && cli_context_ask (context, question, error))
+    output = control (context, resource, node, "use",
+                      g_variant_new_parsed ("{'node': <%s>}", cli_object_get_name (node)), error);
+  return output != NULL ? report (context, cli_adopt_get_text (output, "message")) : CLI_EXIT_GENERAL;
+}
+
+/* A logical volume that is about to be destroyed. */
+typedef struct
+{
+  const CliObject *node;
+  const char *path; /* interned */
+} Stored;
+
+/* Adds what @node stores of the volume @name, except for a copy that a group has. @volume may be NULL. */
+static gboolean
+find_stored (CliContext *context,
+             const CliObject *node,
+             const char *name,
+             GVariant *volume,
+             GArray *found,
+             GError **error)
+{
+  g_autoptr(GVariant) output = ask_node (context, node, "list-stored", g_variant_new ("a{sv}", NULL), error);
+  g_autoptr(GPtrArray) entries = output != NULL ? cli_adopt_get_list (output, "volumes") : NULL;
+  g_autoptr(GPtrArray) copies = volume != NULL && *cli_adopt_get_text (volume, "resource") != '\0'
+                                   ? cli_adopt_get_list (volume, "copies")
+                                   : NULL;
+  /* Without a full record, as after a restore, any node may have the group's data. */
+  gboolean is_needed =
+    copies != NULL && (copies->len < 2 || cli_volume_lookup (copies, "node", cli_object_get_name (node)) != NULL);
+
+  for (guint i = 0; entries != NULL && i < entries->len; i++)
+    {
+      Stored stored = { node, g_intern_string (cli_adopt_get_text (entries->pdata[i], "path")) };
+      gboolean is_replaced = FALSE, is_in_use = FALSE;
+
+      g_variant_lookup (entries->pdata[i], "replaced", "b", &is_replaced);
+      g_variant_lookup (entries->pdata[i], "in-use", "b", &is_in_use);
+      if (!g_str_equal (cli_adopt_get_text (entries->pdata[i], "id"), name) || (is_needed && !is_replaced))
+        continue;
+      if (is_in_use)
+        {
+          g_set_error (
+            error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
+            _("%s is in use on node “%s”, so nothing was deleted. Unmount it, or name another node with --node"),
+               stored.path, cli_object_get_name (node));
+          return FALSE;
+        }
+      g_array_append_val (found, stored);
+    }
+  return output != NULL;
+}
+
+static gboolean
+destroy (CliContext *context, const GArray *found, GError **error)
+{
+  g_autoptr(GString) list = g_string_new (NULL);
+  g_autofree char *question = NULL;
+  const Stored *stored = (const Stored *) (gconstpointer) found->data;
+
+  for (guint i = 0; i < found->len; i++)
+    g_string_append_printf (list, "%s%s:%s", i > 0 ? ", " : "", cli_object_get_name (stored[i].node), stored[i].path);
+  question = g_strdup_printf (_("Destroy all data in %s?"), list->str);
+  if (found->len > 0 && !cli_context_ask (context, question, error))
+    return FALSE;
+  for (guint i = 0; i < found->len; i++)
+    {
+      g_autoptr(GVariant) output = ask_node (context, stored[i].node, "delete-stored",
+                                              g_variant_new_parsed ("{'path': <%s>}", stored[i].path), error);
+
+      if (output == NULL)
+        return FALSE;
+    }
+  return TRUE;
+}
+
+static gboolean
+delete_attribute (CliContext *context, const char *name, GError **error)
+{
+  g_autoptr(GError) cause = NULL;
+  g_autoptr(GVariant) reply = cli_context_call (context, "/org/cluster/Cluster", "Cluster", "DeleteAttribute",
+                                                 g_variant_new ("(ssa{sv})", "", name, NULL), "(oa{sv})", &cause);
+
+  if (reply != NULL || cli_exit_from_error (cause) == CLI_EXIT_NOT_FOUND)
+    return TRUE;
+  g_propagate_error (error, g_steal_pointer (&cause));
+  return FALSE;
+}
+
+static gboolean
+forget (CliContext *context, GVariant *volume, GError **error)
+{
+  g_autofree char *record = g_strconcat (CLUSTER_VOLUME_RECORD_PREFIX, cli_adopt_get_text (volume, "name"), NULL),
+                  *claim = NULL;
+  guint port = 0;
+
+  g_variant_lookup (volume, "port", "u", &port);
+  claim = g_strdup_printf (CLUSTER_VOLUME_PORT_PREFIX "%u", port);
+  return delete_attribute (context, record, error) && delete_attribute (context, claim, error);
+}
+
+CliExit
+cli_volume_run_delete (CliCommand *command, GError **error)
+{
+  CliContext *context = command->context;
+  const char *name = command->words[0], *only = context->options->node;
+  g_autoptr(GPtrArray) volumes = cli_volume_list (context, error), nodes = NULL;
+  g_autoptr(GArray) found = g_array_new (FALSE, FALSE, sizeof (Stored));
+  GVariant *volume = volumes != NULL ? cli_volume_lookup (volumes, "name", name) : NULL;
+  const char *group = volume != NULL ? cli_adopt_get_text (volume, "group") : "";
+  gboolean forgets = volume != NULL && *group == '\0' && only == NULL;
+  g_autofree char *message = NULL;
+
+  if (volumes == NULL || (only != NULL && cli_model_find_exactly (context->model, "node", only, error) == NULL))
+    return CLI_EXIT_GENERAL;
+  nodes = cli_model_list (context->model, cluster_kind_find ("node"));
+  for (guint i = 0; i < nodes->len; i++)
+    if ((only == NULL || g_str_equal (only, cli_object_get_name (nodes->pdata[i])))
+        && !find_stored (context, nodes->pdata[i], name, volume, found, error))
+      return CLI_EXIT_GENERAL;
+  if (found->len == 0 && *group != '\0')
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
+                 _("Group “%s” uses this volume. Delete the group first"), group);
+  else if (found->len == 0 && !forgets)
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND,
+                 _("There is no volume “%s”. To list the volumes, run: cluster volume list"), name);
+  else if (destroy (context, found, error) && (!forgets || forget (context, volume, error)))
+    message = g_strdup_printf (ngettext ("Deleted %u copy of “%s”.", "Deleted %u copies of “%s”.", found->len),
+                               found->len, name);
+  return message != NULL ? report (context, message) : CLI_EXIT_GENERAL;
+}

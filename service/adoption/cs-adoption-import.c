@@ -1,0 +1,173 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+
+#include "cluster-volume-record.h"
+#include "cs-adoption-private.h"
+#include "cs-attributes.h"
+#include "cs-clone.h"
+#include "cs-resource-query.h"
+
+/* The part of a script that moves data to a new volume. The module makes the first copy, and the engine then stops the
+ * server and orders the promotion, which is the last pass. So an import continues without the script, which only waits
+ * for it and undoes a failure. */
+
+/* How long nothing may be under way. */
+#define IDLE_S 180
+
+static gboolean
+is_imported (CsAdoption *self)
+{
+  return g_str_equal (cs_adoption_read_record (self, "phase"), "ready");
+}
+
+static const char *
+give_up (CsAdoption *self, const char *why)
+{
+  ((CsErrand *) g_queue_peek_head (&self->script))->patience_s = 0;
+  return why;
+}
+
+/* Returns why @part has failed, or NULL. Work in progress has its own timeout, so it restarts the script's. */
+static const char *
+watch_part (CsAdoption *self, CsResource *part)
+{
+  const char *failure = cs_resource_find_degradation (part, "import-failed");
+  const char *node = cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (part->group));
+  guint percent;
+
+  if (part->state == CS_RESOURCE_ONLINE_PENDING || part->state == CS_RESOURCE_OFFLINE_PENDING
+      || (part->figures != NULL && g_variant_lookup (part->figures, "import-percent", "u", &percent) && percent < 100))
+    self->since_us = g_get_monotonic_time ();
+  if (failure == NULL && part->state == CS_RESOURCE_FAILED)
+    failure = part->detail != NULL ? part->detail : _("no reason was given");
+  if (failure == NULL)
+    return NULL;
+  return cs_adoption_format (self, _("“%s” failed on node “%s”: %s"), cs_resource_get_name (part),
+                                      node != NULL ? node : self->nodes[0].name, failure);
+}
+
+/* Returns what the group with @id waits for, and ends the wait after a failure. */
+static const char *
+watch_group (CsAdoption *self, const char *id)
+{
+  CsGroup *group = cs_model_get_group (self->model, id);
+  const char *failure = cs_group_is_desired (group) ? NULL : _("The group was taken offline");
+
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      const GPtrArray *parts = ((CsResource *) group->resources->pdata[i])->parts;
+
+      for (guint j = 0; j < parts->len && failure == NULL; j++)
+        failure = watch_part (self, parts->pdata[j]);
+    }
+  if (failure != NULL)
+    return give_up (self, failure);
+  return group->reason != NULL && *group->reason != '\0' ? group->reason : _("The group did not come online");
+}
+
+static const char *
+test_imported (CsAdoption *self, const char *id)
+{
+  return is_imported (self) ? NULL : watch_group (self, id);
+}
+
+static const char *
+test_serving (CsAdoption *self, const char *id)
+{
+  const CsGroup *group = cs_model_get_group (self->model, id);
+
+  return cs_group_is_promotable (group) && ((CsGroup *) group->primaries->pdata[0])->state == CS_GROUP_ONLINE
+           ? NULL
+           : watch_group (self, id);
+}
+
+static const char *
+test_originals_current (CsAdoption *self, const char *id)
+{
+  if (!is_imported (self))
+    return NULL;
+  return cs_adoption_format (self, _("the data is on the volume now. Fix the cause, and run: cluster online %s"),
+                                      CS_WORD (self->group));
+}
+
+static const char *
+test_offline (CsAdoption *self, const char *id)
+{
+  CsResource *volume = cs_model_get_resource (self->model, id);
+
+  for (guint i = 0; i < volume->parts->len; i++)
+    if (!cs_resource_state_is_down (((CsResource *) volume->parts->pdata[i])->state))
+      return _("the volume did not stop");
+  return NULL;
+}
+
+/* Once the import is recorded, the originals may be outdated. */
+static void
+queue_barrier (CsAdoption *self)
+{
+  CsErrand *errand = cs_adoption_queue_undo (self, cs_errand_new (self, CS_OBJECT_CLUSTER, "", NULL, NULL));
+
+  errand->test = test_originals_current;
+  errand->is_barrier = TRUE;
+}
+
+static void
+queue_attribute_deletion (CsAdoption *self, const char *prefix, const char *name)
+{
+  g_autofree char *attribute = g_strconcat (prefix, name, NULL);
+
+  if (cs_attributes_lookup (self->model, "", attribute).value != NULL)
+    cs_adoption_queue (
+      self, cs_errand_new (self, CS_OBJECT_CLUSTER, "", "DeleteAttribute", g_variant_new ("(ss)", "", attribute)));
+}
+
+/* The errands that undo it run from the last to the first. They leave the unfinished volume, whose space the next
+ * attempt uses. That attempt may have other nodes, so it begins with a new record. */
+void
+cs_adoption_queue_volume_creation (CsAdoption *self, GVariant *arguments)
+{
+  cs_adoption_queue (self, cs_errand_new_creation (self, arguments, FALSE));
+  if (g_str_equal (cs_adoption_read_record (self, "phase"), "new"))
+    {
+      queue_attribute_deletion (self, CLUSTER_VOLUME_PORT_PREFIX, cs_adoption_read_record (self, "port"));
+      queue_attribute_deletion (self, CLUSTER_VOLUME_RECORD_PREFIX,
+                                cs_adoption_get_text (self->volume.properties, "VolumeName"));
+    }
+  for (guint i = 0; i < self->n_nodes; i++)
+    cs_adoption_add_step (self, self->volume.is_kept ? "open-volume" : "create-volume",
+                          cs_adoption_get_text (self->volume.properties, self->volume.is_kept ? "VolumeName" : "Size"), i);
+  for (guint i = 0; i < self->n_units; i++)
+    if (cs_adoption_get_flag (self->units[i], "running"))
+      cs_adoption_queue_undo (
+        self, cs_errand_new_systemctl (self, 0, "start", (const char *[]){ cs_adoption_get_unit (self, i), NULL }));
+  cs_adoption_queue_undo (self, cs_errand_new_deletion (self, self->group, "destroy"));
+  queue_barrier (self);
+  cs_adoption_queue_undo (self, cs_errand_new_wait (self, CS_OBJECT_RESOURCE, self->volume.resource, test_offline))
+    ->patience_s = IDLE_S;
+  cs_adoption_queue_undo (self, cs_errand_new (self, CS_OBJECT_GROUP, self->group, "Offline", NULL));
+  queue_barrier (self);
+}
+
+void
+cs_adoption_queue_import (CsAdoption *self)
+{
+  cs_adoption_queue (self, cs_errand_new (self, CS_OBJECT_GROUP, self->group, "Online", NULL));
+  cs_adoption_queue (self, cs_errand_new_wait (self, CS_OBJECT_GROUP, self->group, test_imported))->patience_s = IDLE_S;
+  if (self->volume.is_kept)
+    return;
+  cs_adoption_add_step (self, "import", cs_adoption_join_directories (self), 0);
+  cs_adoption_add_step (self, "last-pass", self->group, 0);
+  for (guint i = 0; i < self->n_nodes; i++)
+    cs_adoption_add_step (self, "keep-originals", "DIRECTORY.before-cluster", i);
+}
+
+void
+cs_adoption_queue_arrival (CsAdoption *self)
+{
+  for (guint i = 0; i < self->addresses->len; i++)
+    cs_adoption_add_step (self, "add-address", cs_adoption_get_text (self->addresses->pdata[i], "Address"), 0);
+  queue_barrier (self);
+  cs_adoption_queue (self, cs_errand_new_wait (self, CS_OBJECT_GROUP, self->group, test_serving))->patience_s = IDLE_S;
+}

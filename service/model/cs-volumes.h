@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-model.h"
+
+G_BEGIN_DECLS
+
+/* A volume is a promotable resource with the trait DirectoriesProperty. Its promotion covers these directories, and the
+ * first one copies their contents. */
+
+gboolean cs_resource_is_volume (const CsResource *resource);
+char **cs_volume_dup_directories (const CsResource *resource);
+gboolean cs_group_has_volume (const CsGroup *group);
+gboolean cs_group_is_resynchronizing (CsModel *model, const CsGroup *group);
+gboolean cs_group_is_importing (const CsGroup *group);
+
+G_END_DECLS
