@@ -1,0 +1,82 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-2.0-or-later
+"""Commits numbered rows to MariaDB, and finds those that were acknowledged and then lost.
+
+  commit_client.py write LOG ADDRESS...   append "NUMBER TIME ADDRESS NODE" to LOG for each acknowledged commit
+  commit_client.py lost LOG ADDRESS       print the lines of LOG whose rows the server lacks
+
+The first address is the virtual one. The others are those of the nodes, and also reach a deposed primary.
+"""
+import itertools
+import pathlib
+import sys
+import threading
+import time
+from collections.abc import Iterator
+from typing import Any
+
+import pymysql
+
+
+def connect(address: str, timeout: float) -> Any:
+    return pymysql.connect(host=address, user="lab", database="lab", autocommit=True, connect_timeout=timeout,
+                           read_timeout=900).cursor()
+
+
+class Writer:
+    """Replaces a connection that stalls, but still waits for its answer, because a late acknowledgment counts too."""
+
+    def __init__(self, log: pathlib.Path, numbers: Iterator[int], address: str, patience: float) -> None:
+        self.log, self.numbers, self.address, self.patience = log, numbers, address, patience
+        self.thread = threading.Thread()
+        self.deadline = 0.0
+
+    def commit_until_replaced(self) -> None:
+        try:
+            cursor = connect(self.address, 0.5)
+            cursor.execute("select @@hostname")
+            node, = cursor.fetchone()
+            while True:
+                number = next(self.numbers)
+                cursor.execute(f"insert into commits values ({number})")
+                with self.log.open("a") as log:
+                    log.write(f"{number} {time.monotonic():.3f} {self.address} {node}\n")
+                if self.thread is not threading.current_thread():
+                    cursor.connection.close()
+                    return
+                self.deadline = time.monotonic() + self.patience
+                time.sleep(0.25)
+        except (pymysql.Error, OSError):
+            time.sleep(self.patience / 10)
+
+    def reconnect_if_stalled(self) -> None:
+        if not self.thread.is_alive() or time.monotonic() > self.deadline:
+            self.deadline = time.monotonic() + self.patience
+            self.thread = threading.Thread(target=self.commit_until_replaced, daemon=True)
+            self.thread.start()
+
+
+def write(log: pathlib.Path, *addresses: str) -> None:
+    numbers = itertools.count(time.time_ns() // 1_000_000)
+    writers = [Writer(log, numbers, address, 20 if index else 2) for index, address in enumerate(addresses)]
+    while True:
+        for writer in writers:
+            writer.reconnect_if_stalled()
+        time.sleep(0.05)
+
+
+def print_lost(log: pathlib.Path, address: str) -> None:
+    acknowledged = log.read_text().split("\n")[:-1]
+    cursor = connect(address, 60)
+    cursor.execute("select number from commits")
+    found = {number for number, in cursor}
+    for line in acknowledged:
+        if int(line.split()[0]) not in found:
+            print(line)
+
+
+if __name__ == "__main__":
+    if sys.argv[1] == "write":
+        write(pathlib.Path(sys.argv[2]), *sys.argv[3:])
+    else:
+        print_lost(pathlib.Path(sys.argv[2]), sys.argv[3])
