@@ -9,9 +9,11 @@
 #include "cs-last-resort.h"
 #include "cs-lease.h"
 #include "cs-run.h"
+#include "cs-safety.h"
 #include "cs-self-fencing.h"
 #include "cs-shutdown-state.h"
 #include "cs-timers.h"
+#include "cs-volumes.h"
 #include "cs-watch.h"
 
 /*
@@ -28,6 +30,15 @@ end (CsEngine     *self,
   self->watch->has_ended = TRUE;
 }
 
+/* A suspended volume can take long to give up. If no node waits for that, a reset would only end the other groups. */
+static gboolean
+may_linger (CsEngine *self, CsGroup *group)
+{
+  return cs_lease_keeps (self, group)
+         || (cs_group_has_volume (group->clone != NULL ? group->clone : group) && cs_safety_is_safe (self->model, group)
+             && !cs_self_fencing_is_counted_on (self));
+}
+
 static gboolean
 is_any_stopping (CsEngine *self)
 {
@@ -37,7 +48,7 @@ is_any_stopping (CsEngine *self)
     {
       CsResource *resource = resources->pdata[i];
 
-      if (cs_engine_resource_run (resource)->here == CS_RESOURCE_OFFLINE_PENDING && (resource->group == NULL || !cs_lease_keeps (self, resource->group)))
+      if (cs_engine_resource_run (resource)->here == CS_RESOURCE_OFFLINE_PENDING && (resource->group == NULL || !may_linger (self, resource->group)))
         return TRUE;
     }
   return FALSE;
