@@ -8,9 +8,13 @@
 #include "volume-copy.h"
 #include "volume-tool.h"
 
-#define MAX_ATTEMPTS 8
-
 typedef gboolean (*Edit) (VolumeInstance *self, VolumeRecord *next, GVariant *input, GError **error);
+
+typedef struct
+{
+  Edit edit;
+  GVariant *input;
+} Command;
 
 static gboolean
 find_node (const VolumeRecord *record, GVariant *input, int *slot, GError **error)
@@ -125,26 +129,20 @@ give_up_peer (VolumeInstance *self, VolumeRecord *next, GVariant *input, GError 
 }
 
 static gboolean
+store_edit (VolumeInstance *self, gpointer data, GError **error)
+{
+  const Command *command = data;
+  VolumeRecord next = self->view.record;
+
+  if (!next.is_ready)
+    return volume_fail (error, CLUSTER_ERROR_INVALID_STATE, _("The volume is still being created"));
+  return command->edit (self, &next, command->input, error) && volume_instance_write (self, &next, error);
+}
+
+static gboolean
 apply (VolumeInstance *self, Edit edit, GVariant *input, GError **error)
 {
-  for (guint attempt = 1;; attempt++)
-    {
-      g_autoptr(GError) problem = NULL;
-      VolumeRecord next;
-
-      if (!volume_instance_read (self, error))
-        return FALSE;
-      next = self->view.record;
-      if (!next.is_ready)
-        return volume_fail (error, CLUSTER_ERROR_INVALID_STATE, _("The volume is still being created"));
-      if (edit (self, &next, input, &problem) && volume_instance_write (self, &next, &problem))
-        return TRUE;
-      if (attempt == MAX_ATTEMPTS || !g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT))
-        {
-          g_propagate_error (error, g_steal_pointer (&problem));
-          return FALSE;
-        }
-    }
+  return volume_instance_change (self, store_edit, &(Command){ edit, input }, error);
 }
 
 ClusterResourceResult

@@ -72,10 +72,9 @@ make_blank (VolumeInstance *self, const VolumeBacking *backing, guint64 size, GE
 {
   VolumeSite site = volume_instance_get_site (self);
 
-  if ((!backing->is_blank && !volume_pool_extend (&site, size, error))
-      || !volume_programs_create_metadata (&self->drbd, backing, error))
+  if (!volume_pool_extend (&site, size, error) || !volume_programs_create_metadata (&self->drbd, backing, error))
     return FALSE;
-  self->size = volume_instance_get_wanted_size (self);
+  self->size = size;
   return !backing->is_blank || volume_pool_mark_initialized (&site, error);
 }
 
@@ -171,6 +170,10 @@ volume_copy_demote (VolumeInstance *self, GError **error)
   gint64 deadline = g_get_monotonic_time () + BUSY_WAIT;
   g_autoptr(GError) problem = NULL;
 
+  /* The rules for connecting are stricter for a secondary. */
+  if (!volume_instance_observe (self, error)
+      || (self->view.state.link == VOLUME_LINK_CONNECTING && !volume_instance_act (self, VOLUME_DRBD_CUT, error)))
+    return FALSE;
   while (!volume_instance_act (self, VOLUME_DRBD_DEMOTE, &problem))
     {
       if (problem->code != CLUSTER_ERROR_BUSY || self->view.state.is_suspended || g_get_monotonic_time () > deadline)

@@ -19,7 +19,8 @@ enum { DISK_PATH = 1, DISK_METADATA, DISK_METADATA_INDEX, DISK_FENCING = 7, DISK
        DISK_MAX_RATE, DISK_MIN_RATE };
 enum { NET_SECRET = 1, NET_HMAC, NET_VERIFY_HASH = 4, NET_PROTOCOL = 6, NET_CONNECT_INTERVAL, NET_TIMEOUT,
        NET_PING_INTERVAL, NET_PING_TIMEOUT, NET_KO_COUNT = 13, NET_MAX_BUFFERS, NET_SOCKET_CHECK = 34 };
-enum { STATE_BITS = 2, STATE_SECTORS, STATE_UUIDS = 7, STATE_OUT_OF_SYNC = 10, STATE_RESYNC_TOTAL };
+enum { STATE_BITS = 2, STATE_SECTORS, STATE_UUIDS = 7, STATE_OUT_OF_SYNC = 10, STATE_RESYNC_TOTAL, STATE_READ = 17,
+       STATE_WRITTEN, STATE_REQUESTS = 21, STATE_PEER_REQUESTS };
 enum { CONN_CONNECTED = 10, CONN_VERIFY_SOURCE = 18, CONN_VERIFY_TARGET };
 enum { CODE_IN_USE = -12, CODE_NO_ERROR = 101, CODE_UNKNOWN_MINOR = 127 };
 /* clang-format on */
@@ -277,6 +278,8 @@ decode (const VolumeDrbd *self, const VolumeMessage *status, VolumeState *state)
   state->is_blank = state->uuid == UUID_BLANK;
   state->is_ahead = uuids[1] != 0;
   state->capacity = get_count (status, STATE_SECTORS) * 512;
+  state->disk_activity = get_count (status, STATE_READ) + get_count (status, STATE_WRITTEN);
+  state->awaits_disk = get_count (status, STATE_REQUESTS) != 0 && get_count (status, STATE_PEER_REQUESTS) == 0;
   state->out_of_sync = left * BYTES_PER_BIT;
   if (state->link == VOLUME_LINK_VERIFYING)
     state->percent = read_verified_percent (self);

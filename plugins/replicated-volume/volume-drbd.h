@@ -41,7 +41,9 @@ typedef struct
   guint64 uuid;
   guint64 capacity; /* this and the next are bytes */
   guint64 out_of_sync;
-  guint percent; /* of copying or verifying */
+  guint64 disk_activity; /* changes when the disk completes a request */
+  gboolean awaits_disk;  /* requests are open, and none of them waits for the peer */
+  guint percent;         /* of copying or verifying */
 } VolumeState;
 
 typedef struct

@@ -3,11 +3,13 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-error.h"
 #include "cluster-resource-health.h"
 #include "volume-health.h"
 #include "volume-network.h"
 
 #define STALL_GRACE (3 * G_TIME_SPAN_SECOND)
+#define DISK_GRACE (30 * G_TIME_SPAN_SECOND)
 #define GRACE (10 * G_TIME_SPAN_SECOND)
 
 G_GNUC_PRINTF (5, 6)
@@ -29,10 +31,25 @@ has_lasted (gint64 since, gint64 time)
   return g_get_monotonic_time () - since >= time;
 }
 
+/* The cluster reports these itself. */
+static gboolean
+is_cluster_trouble (const GError *error)
+{
+  return g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM)
+         || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY)
+         || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT);
+}
+
 static gboolean
 is_redundant (const VolumeView *view)
 {
   return view->record.current == VOLUME_BOTH && volume_rules_is_in_sync (view);
+}
+
+static gboolean
+is_stalled (VolumeInstance *self)
+{
+  return has_lasted (self->writable_at, self->view.state.is_suspended ? STALL_GRACE : DISK_GRACE);
 }
 
 static const char *
@@ -89,7 +106,7 @@ publish_figures (VolumeInstance *self)
   if (!view->record.is_ready && view->state.is_primary)
     g_variant_dict_insert (&figures, "import-percent", "u",
                            self->is_copied ? 100 : g_atomic_int_get (&self->import_percent));
-  if (has_lasted (self->writable_at, STALL_GRACE))
+  if (is_stalled (self))
     g_variant_dict_insert (&figures, "stalled-seconds", "u",
                            (guint) ((g_get_monotonic_time () - self->writable_at) / G_USEC_PER_SEC));
   cluster_resource_set_figures (self->resource, g_variant_dict_end (&figures));
@@ -103,8 +120,14 @@ report_as_primary (VolumeInstance *self, const char *peer)
   gboolean is_alone = is_serving && view->record.current == VOLUME_ONLY (view->slot);
   g_autofree char *amount = g_format_size_full (view->state.out_of_sync, G_FORMAT_SIZE_IEC_UNITS);
 
-  report (self, "outage", NULL, has_lasted (self->writable_at, STALL_GRACE),
-          _("Writes are suspended until this node reaches the copy on %s or the cluster's majority"), peer);
+  if (!view->state.is_suspended)
+    report (
+      self, "outage", NULL, is_stalled (self),
+      _("The disk below the volume does not answer. If the copy on %s is current, power off this node to fail over"),
+         peer);
+  else
+    report (self, "outage", NULL, is_stalled (self),
+            _("Writes are suspended until this node reaches the copy on %s or the cluster's majority"), peer);
   report (self, "no-switchover", NULL, is_alone,
           _("The volume has only one current copy. It cannot move or fail over until the copy on %s has caught up"),
              peer);
@@ -160,8 +183,10 @@ volume_health_publish (VolumeInstance *self, const GError *trouble)
   const VolumeSlot *slots = view->record.slots;
   gint64 now = g_get_monotonic_time ();
 
-  self->untroubled_at = trouble == NULL ? now : self->untroubled_at;
-  self->writable_at = !view->state.is_suspended ? now : self->writable_at;
+  self->untroubled_at = trouble == NULL || is_cluster_trouble (trouble) ? now : self->untroubled_at;
+  if (!view->state.is_suspended && (!view->state.awaits_disk || view->state.disk_activity != self->disk_activity))
+    self->writable_at = now;
+  self->disk_activity = view->state.disk_activity;
   self->connected_at = view->state.link >= VOLUME_LINK_CONNECTED ? now : self->connected_at;
   self->redundant_at = is_redundant (view) ? now : self->redundant_at;
   report (self, "replication", NULL, trouble != NULL && has_lasted (self->untroubled_at, GRACE), "%s",

@@ -9,6 +9,8 @@
 #include "volume-programs.h"
 #include "volume-tool.h"
 
+#define MAX_ATTEMPTS 8
+
 static void
 clear (gpointer data)
 {
@@ -153,6 +155,8 @@ volume_instance_accept (VolumeInstance *self, const char *text, GError **error)
   g_autoptr(GError) problem = NULL;
   VolumeRecord record;
 
+  if (text != NULL && g_strcmp0 (text, self->text) == 0)
+    return volume_instance_observe (self, error);
   if (!volume_record_parse (&record, text, &problem))
     return volume_fail (error, problem->code,
                         _("%s. To rebuild it from the copies, run: cluster attribute delete volume.%s"),
@@ -162,11 +166,25 @@ volume_instance_accept (VolumeInstance *self, const char *text, GError **error)
 }
 
 gboolean
-volume_instance_read (VolumeInstance *self, GError **error)
+volume_instance_change (VolumeInstance *self, VolumeStep step, gpointer data, GError **error)
 {
-  g_autofree char *text = NULL;
+  /* The record that is known is usually the latest, and a write fails if it is not. */
+  if (!self->is_in_doubt && volume_instance_observe (self, NULL) && step (self, data, NULL))
+    return TRUE;
+  for (guint attempt = 1;; attempt++)
+    {
+      g_autoptr(GError) problem = NULL;
+      g_autofree char *text = NULL;
 
-  return volume_instance_fetch (self, &text, error) && volume_instance_accept (self, text, error);
+      if (volume_instance_fetch (self, &text, &problem) && volume_instance_accept (self, text, &problem)
+          && step (self, data, &problem))
+        return TRUE;
+      if (attempt == MAX_ATTEMPTS || !g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT))
+        {
+          g_propagate_error (error, g_steal_pointer (&problem));
+          return FALSE;
+        }
+    }
 }
 
 gboolean

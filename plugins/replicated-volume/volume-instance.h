@@ -57,9 +57,12 @@ typedef struct
   gint64 score_at;
   gint64 connected_at;
   gint64 writable_at;
+  guint64 disk_activity;
   gint64 untroubled_at;
   gint64 redundant_at;
 } VolumeInstance;
+
+typedef gboolean (*VolumeStep) (VolumeInstance *self, gpointer data, GError **error);
 
 #define VOLUME_LOCK(instance) G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&(instance)->lock)
 
@@ -85,8 +88,8 @@ gboolean volume_instance_observe (VolumeInstance *self, GError **error);
 gboolean volume_instance_act (VolumeInstance *self, VolumeDrbdAction action, GError **error);
 /* Takes over a fetched record, and then observes. */
 gboolean volume_instance_accept (VolumeInstance *self, const char *text, GError **error);
-/* Fetches and accepts. */
-gboolean volume_instance_read (VolumeInstance *self, GError **error);
+/* Runs @step, which must write the record to succeed, and repeats it if another node has changed that. */
+gboolean volume_instance_change (VolumeInstance *self, VolumeStep step, gpointer data, GError **error);
 /* Stores @next as the next generation. CLUSTER_ERROR_CONFLICT: the record has changed since it was read. */
 gboolean volume_instance_write (VolumeInstance *self, const VolumeRecord *next, GError **error);
 /* Stores the message of @error (nullable) in @member, and logs it if it is new. */

@@ -16,6 +16,7 @@
 #define PAUSE_MIN_MS 50
 #define PAUSE_SUSPENDED_MS 200
 #define PAUSE_MAX_MS 1000
+#define PAUSE_STEADY_MS 2000
 
 struct _VolumeKeeper
 {
@@ -28,26 +29,38 @@ struct _VolumeKeeper
   GThread *chores;
 };
 
+/* While both copies are current and connected, not even a change of the roles needs a round. */
+static int
+get_longest_pause (VolumeInstance *instance)
+{
+  VOLUME_LOCK (instance);
+  const VolumeView *view = &instance->view;
+
+  if (!volume_instance_observe (instance, NULL) || g_cancellable_is_cancelled (instance->ending))
+    return PAUSE_MAX_MS;
+  if (view->record.current == VOLUME_BOTH && volume_rules_is_in_sync (view) && !instance->is_in_doubt)
+    return PAUSE_STEADY_MS;
+  return view->state.is_suspended ? PAUSE_SUSPENDED_MS : PAUSE_MAX_MS;
+}
+
 /* Returns whether something has happened. */
 static gboolean
 rest (VolumeKeeper *self, int events, int pause_ms)
 {
   struct pollfd fds[] = { { self->round_fd, POLLIN, 0 }, { events, POLLIN, 0 } };
-  gboolean is_woken;
+  gint64 end_ms = g_get_monotonic_time () / 1000 + pause_ms;
   eventfd_t count;
 
-  poll (fds, G_N_ELEMENTS (fds), pause_ms);
-  is_woken = eventfd_read (self->round_fd, &count) == 0;
-  return (fds[1].revents != 0 && volume_netlink_drain (events)) || is_woken;
-}
+  while (pause_ms > 0 && poll (fds, G_N_ELEMENTS (fds), pause_ms) > 0)
+    {
+      gboolean has_event = fds[1].revents != 0 && volume_netlink_drain (events);
 
-static int
-get_longest_pause (VolumeInstance *instance)
-{
-  VOLUME_LOCK (instance);
-
-  return instance->view.state.is_suspended && !g_cancellable_is_cancelled (instance->ending) ? PAUSE_SUSPENDED_MS
-                                                                                             : PAUSE_MAX_MS;
+      if (eventfd_read (self->round_fd, &count) == 0
+          || (has_event && get_longest_pause (self->instance) != PAUSE_STEADY_MS))
+        return TRUE;
+      pause_ms = (int) (end_ms - g_get_monotonic_time () / 1000);
+    }
+  return FALSE;
 }
 
 static gpointer
@@ -58,16 +71,15 @@ run_rounds (gpointer data)
 
   while (!g_atomic_int_get (&self->is_stopping))
     {
-      g_autoptr(GError) error = NULL;
+      gboolean is_done;
       int longest_ms;
 
       if (events < 0)
         events = volume_netlink_watch ();
-      volume_round_run (self->instance, &error);
+      is_done = volume_round_run (self->instance, NULL);
       eventfd_write (self->chore_fd, 1);
-      longest_ms = g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT) ? PAUSE_MIN_MS
-                                                                                  : get_longest_pause (self->instance);
-      pause_ms = MIN (pause_ms * 3, longest_ms);
+      longest_ms = get_longest_pause (self->instance);
+      pause_ms = is_done && longest_ms == PAUSE_STEADY_MS ? longest_ms : MIN (pause_ms * 3, longest_ms);
       if (rest (self, events, pause_ms))
         pause_ms = PAUSE_MIN_MS;
     }

@@ -10,32 +10,11 @@
 #include "volume-role.h"
 #include "volume-tool.h"
 
-#define MAX_ATTEMPTS 8
-
-typedef gboolean (*Step) (VolumeInstance *self, GError **error);
-
-/* Runs @step on the latest record, and again if the other node changes that meanwhile. */
-static gboolean
-repeat (VolumeInstance *self, Step step, GError **error)
-{
-  for (guint attempt = 1;; attempt++)
-    {
-      g_autoptr(GError) problem = NULL;
-
-      if (!g_cancellable_set_error_if_cancelled (self->ending, &problem) && volume_instance_read (self, &problem)
-          && step (self, &problem))
-        return TRUE;
-      if (attempt == MAX_ATTEMPTS || !g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT))
-        {
-          g_propagate_error (error, g_steal_pointer (&problem));
-          return FALSE;
-        }
-    }
-}
-
 static gboolean
 check_promotable (VolumeInstance *self, GError **error)
 {
+  if (g_cancellable_set_error_if_cancelled (self->ending, error))
+    return FALSE;
   return volume_rules_may_promote (&self->view)
          || volume_fail (error, CLUSTER_ERROR_INVALID_STATE,
                          _("This node's copy of the volume may lack the latest writes"));
@@ -44,7 +23,7 @@ check_promotable (VolumeInstance *self, GError **error)
 /* Beside a secondary, DRBD itself keeps out a second primary. Otherwise the old primary may still run, and this change
  * of the record competes with the one that would let it resume. */
 static gboolean
-claim (VolumeInstance *self, GError **error)
+claim (VolumeInstance *self, gpointer data, GError **error)
 {
   const VolumeView *view = &self->view;
   const VolumeState *state = &view->state;
@@ -67,7 +46,7 @@ claim (VolumeInstance *self, GError **error)
 }
 
 static gboolean
-record_import (VolumeInstance *self, GError **error)
+record_import (VolumeInstance *self, gpointer data, GError **error)
 {
   VolumeRecord next = self->view.record;
 
@@ -83,7 +62,7 @@ finish_import (VolumeInstance *self, GError **error)
   gboolean is_done = volume_import_run (&site, TRUE, NULL, NULL, &problem);
   VOLUME_LOCK (self);
 
-  if (is_done && repeat (self, record_import, &problem))
+  if (is_done && volume_instance_change (self, record_import, NULL, &problem))
     return TRUE;
   volume_instance_keep_error (self, &self->import_error, problem);
   g_propagate_error (error, g_steal_pointer (&problem));
@@ -95,7 +74,7 @@ volume_role_take (VolumeInstance *self, GError **error)
 {
   VOLUME_LOCK (self);
 
-  if (repeat (self, claim, error))
+  if (volume_instance_change (self, claim, NULL, error))
     return TRUE;
   if (self->view.state.is_primary)
     volume_copy_demote (self, NULL);

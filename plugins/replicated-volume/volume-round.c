@@ -14,7 +14,7 @@
 
 #define SCORE 100
 /* In case somebody has deleted it */
-#define SCORE_INTERVAL (10 * G_TIME_SPAN_SECOND)
+#define SCORE_INTERVAL (30 * G_TIME_SPAN_SECOND)
 #define RESIZE_WAIT (60 * G_TIME_SPAN_SECOND)
 
 /* The cluster cannot stop a server whose I/O is suspended, and in maintenance mode it does not try. */
@@ -58,6 +58,8 @@ plan_growth (VolumeInstance *self, VolumeRecord *next)
 {
   guint64 room = MIN (next->slots[0].size, next->slots[1].size);
 
+  if (!volume_rules_is_in_sync (&self->view))
+    self->resized_for = 0;
   if (!is_idle_writer (&self->view) || room <= self->view.state.capacity)
     return FALSE;
   if (room != self->resized_for || g_get_monotonic_time () < self->resizing_until)
@@ -107,9 +109,11 @@ agree (VolumeInstance *self, GError **error)
            && (view->state.disk == VOLUME_DISK_NONE || volume_instance_act (self, VOLUME_DRBD_RESUME, error));
   if (grows)
     {
+      if (!volume_instance_act (self, VOLUME_DRBD_RESIZE, error))
+        return FALSE;
       self->resized_for = MIN (next.slots[0].size, next.slots[1].size);
       self->resizing_until = g_get_monotonic_time () + RESIZE_WAIT;
-      return volume_instance_act (self, VOLUME_DRBD_RESIZE, error);
+      return TRUE;
     }
   if (request != VOLUME_REQUEST_VERIFY)
     return request == VOLUME_REQUEST_NONE || volume_instance_act (self, VOLUME_DRBD_CUT, error);

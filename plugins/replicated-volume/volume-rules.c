@@ -72,6 +72,9 @@ volume_rules_may_connect (const VolumeView *view)
     return FALSE;
   if (!volume_rules_is_current (view))
     return TRUE;
+  /* If this copy has missed the end of a resynchronization, DRBD can take the other for newer. It spares a primary. */
+  if (view->record.is_ready && view->record.current != VOLUME_BOTH && view->state.is_ahead && !view->state.is_primary)
+    return FALSE;
   return !view->record.is_sealed
          && (view->state.disk == VOLUME_DISK_UP_TO_DATE || view->record.writer == VOLUME_NOBODY);
 }

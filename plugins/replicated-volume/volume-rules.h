@@ -6,7 +6,7 @@
 
 G_BEGIN_DECLS
 
-/* The decisions on which the data depends. They are pure, and tests/models/volume.pml has the same ones. */
+/* The decisions on which the data depends. They are pure, and tests/models/volume.pml checks them. */
 
 /* The state must have been observed after the record was read. */
 typedef struct
