@@ -26,6 +26,8 @@ FAULTS = {
     "migration": ["TAKEPAUSED", "ABSENTLEFT", "NOABORT", "NOPROOF", "NOCOMPARE", "NODISCARD", "NOSTANDIN", "STOPBOTH", "FORGET"],
 }
 DEPOSED = ["NOSEAL", "UNSEALED", "NODETACH", "REATTACH", "BLINDRULE", "BLINDSEAL", "IGNORED", "RELEASE", "TIGHTEN", "FEWER"]
+VOLUME = ["RESOURCEONLY", "GIVEUP", "NOSILENCE", "HANDSHAKE", "LONER", "INDOUBT", "ALONE", "UNPROVEN", "BLIND", "NOBUMP", "HEARSAY",
+          "IOERROR"]
 # This one takes five leaders one after the other.
 DEEP = ("commit", ["-DMAXE=5", "-DMAXI=2", "-DNV=2", "-DFIG8", "-DBUG_OLDCOMMIT"])
 
@@ -68,6 +70,8 @@ def main():
     runs.append(("suspension", [], False))
     runs += [("suspension", [f"-D{fault}"], True) for fault in ("EARLY", "LATE", "NOJOINT", "UNSYNCED", "REACH")]
     runs += [("suspension", ["-DVOTING", f"-D{case}"], True) for case in ("STAYSOFF", "NODATA")]
+    runs.append(("volume", [], False))
+    runs += [("volume", [f"-D{fault}"], True) for fault in VOLUME]
     runs.append((*DEEP, True))
     failed = 0
     for model, options, wanted in runs:

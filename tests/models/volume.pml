@@ -17,7 +17,6 @@
  *   LONER         a candidate that has sealed the record connects before it has been promoted
  *   INDOUBT       a copy connects while its change of the record may still arrive
  *   ALONE         the only current copy is promoted after a reboot, although the other had caught up
- *   LEAVE         a rebooted copy takes itself out of the record
  *   UNPROVEN      a rebooted copy is promoted although the record also names the other
  *   BLIND         the record is changed without a comparison
  *   NOBUMP        a primary that is recorded as alone resumes without raising the generation
@@ -241,11 +240,7 @@ end:
 
   /* Reports, admissions and exclusions */
   :: d_step { is_idle && (!joined[n] || live != own_live || (sealed && primary[n] && writer == n)) ->
-#ifdef LEAVE
-      send ((current == BOTH && !joined[n] -> BOTH - ME : current), writer, IDLE) }
-#else
       send (current, writer, IDLE) }
-#endif
   :: d_step { is_idle && current == ME && in_sync && peer_is_live && !sees_primary[n] -> send (BOTH, writer, IDLE) }
   :: d_step { is_idle && primary[n] && writer == n && current == BOTH && disk[n] == UPTODATE && pdsk[n] < UNKNOWN ->
       send (ME, n, IDLE) }
