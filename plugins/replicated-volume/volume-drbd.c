@@ -38,6 +38,9 @@ enum { CODE_IN_USE = -12, CODE_NO_ERROR = 101, CODE_UNKNOWN_MINOR = 127 };
 #define METADATA_EXTERNAL (-2)
 #define ROLE_PRIMARY 1
 #define SUSPENDED_BITS (1u << 17 | 1u << 21 | 1u << 22)
+#define OWN_DISK(bits) ((bits) >> 9 & 15)
+#define DETACH_WAIT (30 * G_TIME_SPAN_SECOND)
+#define DETACH_PAUSE_US 10000
 #define UUID_BLANK 4
 #define BYTES_PER_BIT 4096
 #define NO_MINOR G_MAXUINT32
@@ -205,6 +208,31 @@ promote_alone (const VolumeDrbd *self, GError **error)
   return call (PRIMARY, self->minor, &message, error);
 }
 
+/* The disk is only Failed when the request returns. Until it is gone, resuming would still write a new UUID to it. */
+static gboolean
+detach (const VolumeDrbd *self, GError **error)
+{
+  gint64 deadline = g_get_monotonic_time () + DETACH_WAIT;
+  VolumeMessage message = { 0 };
+
+  put_force (&message, IN_DETACH, TRUE);
+  if (!call (DETACH, self->minor, &message, error))
+    return FALSE;
+  while (g_get_monotonic_time () < deadline)
+    {
+      VolumeMessage status = { 0 };
+      guint32 bits = 0;
+
+      if (!call (GET_STATUS, self->minor, &status, error))
+        return FALSE;
+      volume_netlink_get (&status, IN_STATE, STATE_BITS, &bits, sizeof bits);
+      if (OWN_DISK (bits) == VOLUME_DISK_NONE)
+        return TRUE;
+      g_usleep (DETACH_PAUSE_US);
+    }
+  return volume_fail (error, CLUSTER_ERROR_TIMED_OUT, _("The disk below the volume does not answer"));
+}
+
 static gboolean
 verify (const VolumeDrbd *self, GError **error)
 {
@@ -271,7 +299,7 @@ decode (const VolumeDrbd *self, const VolumeMessage *status, VolumeState *state)
   state->is_primary = (bits & 3) == ROLE_PRIMARY;
   state->is_peer_primary = (bits >> 2 & 3) == ROLE_PRIMARY;
   state->link = decode_link (bits >> 4 & 31);
-  state->disk = decode_disk (bits >> 9 & 15);
+  state->disk = decode_disk (OWN_DISK (bits));
   state->peer_disk = decode_disk (bits >> 13 & 15);
   state->is_suspended = (bits & SUSPENDED_BITS) != 0;
   state->uuid = uuids[0] & ~(guint64) 1; /* the lowest bit is the role */
@@ -382,8 +410,7 @@ volume_drbd_act (const VolumeDrbd *self, VolumeDrbdAction action, GError **error
     case VOLUME_DRBD_CUT:
       return disconnect (self, action == VOLUME_DRBD_CUT, error);
     case VOLUME_DRBD_DETACH:
-      put_force (&message, IN_DETACH, TRUE);
-      return call (DETACH, self->minor, &message, error);
+      return detach (self, error);
     case VOLUME_DRBD_RESUME:
       return call (RESUME_IO, self->minor, &message, error);
     case VOLUME_DRBD_RESIZE:
