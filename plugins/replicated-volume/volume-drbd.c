@@ -208,6 +208,18 @@ promote_alone (const VolumeDrbd *self, GError **error)
   return call (PRIMARY, self->minor, &message, error);
 }
 
+/* For the figures that the status lacks */
+static guint
+read_figure (const VolumeDrbd *self, const char *label)
+{
+  g_autofree char *heading = g_strdup_printf ("\n%2u: cs:", self->minor);
+  g_autofree char *text = NULL;
+  const char *at = g_file_get_contents ("/proc/drbd", &text, NULL, NULL) ? strstr (text, heading) : NULL;
+
+  at = at != NULL ? strstr (at, label) : NULL;
+  return at != NULL ? g_ascii_strtoull (at + strlen (label), NULL, 10) : 0;
+}
+
 /* The disk is only Failed when the request returns. Until it is gone, resuming would still write a new UUID to it. */
 static gboolean
 detach (const VolumeDrbd *self, GError **error)
@@ -215,8 +227,11 @@ detach (const VolumeDrbd *self, GError **error)
   gint64 deadline = g_get_monotonic_time () + DETACH_WAIT;
   VolumeMessage message = { 0 };
 
+  /* The kernel panics if the disk completes a request that the detach has abandoned. */
+  while (read_figure (self, " lo:") > 0 && g_get_monotonic_time () < deadline)
+    g_usleep (DETACH_PAUSE_US);
   put_force (&message, IN_DETACH, TRUE);
-  if (!call (DETACH, self->minor, &message, error))
+  if (g_get_monotonic_time () < deadline && !call (DETACH, self->minor, &message, error))
     return FALSE;
   while (g_get_monotonic_time () < deadline)
     {
@@ -247,18 +262,6 @@ verify (const VolumeDrbd *self, GError **error)
   volume_netlink_put (&message, VERIFY_START, &start, sizeof start);
   volume_netlink_put (&message, VERIFY_STOP, &stop, sizeof stop);
   return call (START_VERIFY, self->minor, &message, error);
-}
-
-/* Netlink does not have this figure. */
-static guint
-read_verified_percent (const VolumeDrbd *self)
-{
-  g_autofree char *heading = g_strdup_printf ("%u: cs:Verify", self->minor);
-  g_autofree char *text = NULL;
-  const char *at = g_file_get_contents ("/proc/drbd", &text, NULL, NULL) ? strstr (text, heading) : NULL;
-
-  at = at != NULL ? strstr (at, "verified:") : NULL;
-  return at != NULL ? g_ascii_strtoull (at + strlen ("verified:"), NULL, 10) : 0;
 }
 
 static guint64
@@ -310,7 +313,7 @@ decode (const VolumeDrbd *self, const VolumeMessage *status, VolumeState *state)
   state->awaits_disk = get_count (status, STATE_REQUESTS) != 0 && get_count (status, STATE_PEER_REQUESTS) == 0;
   state->out_of_sync = left * BYTES_PER_BIT;
   if (state->link == VOLUME_LINK_VERIFYING)
-    state->percent = read_verified_percent (self);
+    state->percent = read_figure (self, "verified:");
   else if (total > left)
     state->percent = (total - left) * 100 / total;
 }
