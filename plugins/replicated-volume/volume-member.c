@@ -8,6 +8,8 @@
 #include "volume-notes.h"
 #include "volume-tool.h"
 
+#define REFUSAL_WAIT (60 * G_TIME_SPAN_SECOND)
+
 static int
 find_slot (VolumeInstance *self, const VolumeRecord *record)
 {
@@ -18,14 +20,17 @@ find_slot (VolumeInstance *self, const VolumeRecord *record)
   return slot != VOLUME_NOBODY ? slot : volume_record_find (record, "");
 }
 
-/* A copy that was in use on its own is current, unless a person has overruled the record. */
+/* A copy that was in use on its own is current, unless a person has overruled the record. DRBD may refuse it on
+ * one side only, while the other side keeps waiting. */
 static gboolean
 has_diverged (VolumeInstance *self)
 {
   const VolumeView *view = &self->view;
+  gboolean is_ignored =
+    g_get_monotonic_time () - self->connected_at > REFUSAL_WAIT && view->record.writer == 1 - view->slot;
 
   return view->state.is_ahead && !volume_rules_is_current (view) && view->state.link < VOLUME_LINK_CONNECTED
-         && (self->n_attempts > 1 || view->record.slots[view->slot].state == VOLUME_COPY_DIVERGED);
+         && (self->n_attempts > 1 || is_ignored || view->record.slots[view->slot].state == VOLUME_COPY_DIVERGED);
 }
 
 static VolumeCopyState

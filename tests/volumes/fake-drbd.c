@@ -105,7 +105,7 @@ shake_hands (Machine *m, Machine *peer)
   else if (is_source (peer, m) || (peer->drbd.is_primary && !m->drbd.is_primary))
     return;
   else if (m->disk.uuid != peer->disk.uuid || peer->drbd.is_primary)
-    m->drbd.link = peer->drbd.link = VOLUME_LINK_NONE;
+    m->drbd.link = VOLUME_LINK_NONE;
   else if (m->drbd.is_suspended && peer->drbd.disk == VOLUME_DISK_CONSISTENT)
     thaw (m);
   else
