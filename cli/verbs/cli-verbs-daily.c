@@ -89,7 +89,7 @@ const CliVerb cli_verbs_daily[] = {
     CLI_OPTION_SINCE | CLI_OPTION_UNTIL | CLI_OPTION_LIMIT | CLI_OPTION_PRIORITY, NULL,
     N_("Show the log of the cluster service on a node."), "log\nlog B --since 10min\nlog -n 20 --priority=4" },
   { NULL, "problems", NULL, cli_check_run_problems, { { 0 } }, 0, NULL,
-    N_("List outages and everything that would prevent a failover, with causes and remedies."), "problems\nproblems --json" },
+    N_("List outages and the known obstacles to a failover, with causes and remedies."), "problems\nproblems --json" },
   { NULL, "outages", NULL, cli_outages_run, { MAYBE_SELF ("group", "GROUP") }, CLI_OPTION_SINCE | CLI_OPTION_UNTIL | CLI_OPTION_LIMIT, NULL,
     N_("List past and current outages with their causes, and each group's availability over 30 days, or from --since to --until."),
     "outages\noutages SQL --since 7d\noutages --since 2026-01-01 --until 2026-02-01\noutages --json" },
