@@ -7,7 +7,7 @@
 #include "cluster-fence-agents.h"
 
 /* The agents of Debian 12 (fence-agents 4.12.1, fence-virt and pacemaker), and some of later releases. To classify an
- * agent, read what its "off" does and when its "status" answers "off". See docs/fence-agents.md. */
+ * agent, read what its "off" does and when its "status" answers "off". See docs/protection.md. */
 
 #define PREFIX "fence_"
 

@@ -140,6 +140,32 @@ expect_failover ()
   group_is "$1" web online "$successor" || wrong "web did not stay on $successor"
 }
 
+# Without fence devices, the test starts the node again. With them, the cluster does.
+pull_the_plug ()
+{
+  local crashed viewer=n1 earlier_cuts successor
+
+  step "pull the plug"
+  skip "echo c >/proc/sysrq-trigger" "it would crash this machine, so the lab kills the node instead"
+  crashed=$(places)
+  [ "$crashed" != n1 ] || viewer=n2
+  if [ "$machines" = 2 ]; then
+    earlier_cuts=$(cuts)
+    "$lab" kill "$crashed"
+    expect_failover "$crashed" "$viewer" $((earlier_cuts + 1))
+  else
+    "$lab" kill "$crashed"
+    within 90 has_left "$viewer" "$crashed"
+    successor=$(owner_of "$viewer" web)
+    expect_served_by "$successor"
+    "$lab" start "$crashed"
+    within 90 are_up "${nodes[@]}"
+    group_is "$crashed" web online "$successor" || wrong "web did not stay on $successor"
+  fi
+  run "cluster move web n1"
+  expect_served_by n1
+}
+
 step "boot $machines nodes, each with a simulated BMC"
 install -D -m 755 "$here/fence_lab" "$tree/usr/sbin/fence_lab"
 install -m 755 "$here/fence_lab_ipmi" "$tree/usr/sbin/fence_ipmilan"
@@ -149,8 +175,9 @@ connect_switch "${nodes[@]}"
 
 step "install the packages"
 skip "apt install ./cluster-" "the nodes have the installed tree, and tests/package tests the packages"
-skip "apt install fence-agents" "the nodes cannot reach a mirror, and have the programs of this machine"
-run "systemctl disable --now nginx"
+for node in "${nodes[@]}"; do
+  on "$node" systemctl --quiet enable --now nginx # as its package does
+done
 run "hostname >"
 
 step "open the firewall"
@@ -170,7 +197,41 @@ run "cluster status"
 within 60 are_up "${nodes[@]}"
 [ "$(on n1 cluster cluster show -g FencingState)" = not-protected ] || wrong "the cluster does not report missing fencing"
 
+step "adopt the web server"
+process=$(process_of_service n1 nginx)
+take "cluster adopt nginx"
+execute_and_answer "$(places)" "$command" y
+take "while sleep 1; do curl"
+start_client
+expect_served_by n1
+[ "$(process_of_service n1 nginx)" = "$process" ] || wrong "nginx was restarted"
+! on n2 systemctl --quiet is-active nginx || wrong "nginx still runs on n2"
+
+step "drill"
+take "cluster drill web"
+execute_and_answer "$(places)" "$command" y
+expect_served_by n1
+for node in "${nodes[@]}"; do
+  grep -qE "done +Check .*web.* on .*$node" "$shared/terminal" || wrong "the drill did not check $node"
+done
+
+step "kill the application"
+process=$(process_of_service n1 nginx)
+run "systemctl kill"
+run "cluster events web-service"
+within 60 is_another_process n1 nginx "$process"
+expect_served_by n1
+
+plug_position=$position
+if [ "$machines" = 2 ]; then
+  skip "echo c" "two nodes need fencing first"
+  skip "cluster move" "it follows the crash"
+else
+  pull_the_plug
+fi
+
 step "configure fencing"
+skip "apt install fence-agents" "the nodes cannot reach a mirror, and have the programs of this machine"
 first=$position
 for node in "${nodes[@]}"; do
   position=$first
@@ -190,38 +251,13 @@ else
   skip "cluster cluster set FenceDelay" "it is for two nodes"
 fi
 
-step "add the web server"
-run "cluster group create web"
-run "cluster online web"
-for resource in web-address web-server; do
-  [ "$(on n1 cluster resource show $resource -g State)" = online ] || wrong "$resource is not online"
-done
-run "cluster validate"
-run "curl"
-take "while sleep 1; do curl"
-start_client
-expect_served_by "$(owner_of n1 web)"
-
-step "move the group"
-run "cluster move web n2"
-expect_served_by n2
-run "cluster move web n1"
-expect_served_by n1
-
-step "kill the application"
-process=$(process_of_service n1 nginx)
-run "systemctl kill"
-run "cluster events web-server"
-within 60 is_another_process n1 nginx "$process"
-expect_served_by n1
-
 step "fence the node"
+run "cluster resource set web-service"
 take "cluster node fence n1"
 # Like a real BMC, the device confirms only after the others have elected a new leader.
 [ "$machines" = 2 ] || echo slow >"$power/mode"
 execute_and_answer "$(places)" "$command" y
 echo well >"$power/mode"
-run "cluster status"
 if [ "$machines" = 2 ]; then
   # Either node may get the group, depending on whether n1 boots within FenceDelay.
   within 90 are_up "${nodes[@]}"
@@ -232,14 +268,9 @@ else
   expect_failover n1 n2 1
 fi
 
-step "crash the node"
-skip "echo c >/proc/sysrq-trigger" "it would crash this machine, so the lab kills the node instead"
-crashed=$(places)
-viewer=n1
-[ "$crashed" != n1 ] || viewer=n2
-earlier_cuts=$(cuts)
-"$lab" kill "$crashed"
-expect_failover "$crashed" "$viewer" $((earlier_cuts + 1))
-
 [ $position = ${#page[@]} ] || wrong "the page has a command that this test neither runs nor skips: ${page[position]}"
+if [ "$machines" = 2 ]; then
+  position=$plug_position
+  pull_the_plug
+fi
 step "done"

@@ -61,7 +61,7 @@ other=${others[0]}
 start_psql "$primary"
 "$lab" partition "$primary" "$(others_of "$primary" | paste -sd ,)"
 await_frozen "$primary" "$pid"
-# A commit that is canceled before the failure is detected can be lost; see docs/without-fencing.md.
+# A commit that is canceled before the failure is detected can be lost; see docs/protection.md.
 kill -INT "$client"
 within 60 has_new_primary "$other" "$primary"
 sleep 1

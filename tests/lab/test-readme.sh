@@ -22,8 +22,10 @@ shift
 nodes=(n1 n2 n3)
 proxy_address=10.77.1.10
 address=10.77.1.11
-mapfile -t commands < <(awk '/^    / { print substr($0, 5); found = 1; next } found { exit }' "$here/../../README.md" |
-  sed 's/192\.0\.2\./10.77.1./g')
+# block NUMBER: prints that code block of the README.
+block () { awk -v RS= -v wanted="$1" '/^    / && ++count == wanted' "$here/../../README.md" | sed 's/^ *//; s/192\.0\.2\./10.77.1./g'; }
+# The second block sets up the cluster that the first one uses.
+mapfile -t commands < <(block 2; block 1)
 
 at_end () { [ -z "$writer" ] || kill "$writer" 2>/dev/null || true; }
 proxy () { as_client curl --noproxy '*' -fsS -m 1 http://$proxy_address/; }
@@ -72,7 +74,8 @@ for node in "${nodes[@]}"; do
   [ $# = 0 ] || on "$node" sh -c 'DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends /shared/*.deb'
   on "$node" sh -e <<END
 printf 'frontend web\n bind :80\n http-request return status 200 content-type text/plain lf-string %%H\n' >>/etc/haproxy/haproxy.cfg
-systemctl --quiet disable --now haproxy
+systemctl --quiet enable haproxy
+systemctl restart haproxy
 echo 'table inet site { chain input { type filter hook input priority 0; policy drop; iif lo accept
   ct state established,related accept; udp dport 5405 accept; tcp dport { 22, 80, 5432 } accept; }; }' >/etc/nftables.conf
 systemctl --quiet enable --now nftables
