@@ -75,6 +75,10 @@ volume_rules_may_connect (const VolumeView *view)
   /* If this copy has missed the end of a resynchronization, DRBD can take the other for newer. It spares a primary. */
   if (view->record.is_ready && view->record.current != VOLUME_BOTH && view->state.is_ahead && !view->state.is_primary)
     return FALSE;
+  /* The peer may be halfway through a promotion. Either copy can start alone, and a handshake could split them. */
+  if (view->record.is_ready && view->state.disk == VOLUME_DISK_CONSISTENT && volume_rules_is_proven (view)
+      && view->record.current == VOLUME_BOTH && view->record.slots[1 - view->slot].state == VOLUME_COPY_LIVE)
+    return FALSE;
   return !view->record.is_sealed
          && (view->state.disk == VOLUME_DISK_UP_TO_DATE || view->record.writer == VOLUME_NOBODY);
 }

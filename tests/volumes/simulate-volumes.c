@@ -239,8 +239,11 @@ check_rare_rules (void)
   EXPECT (volume_rules_may_connect (&view));
   view.state.disk = VOLUME_DISK_CONSISTENT;
   EXPECT (!volume_rules_may_connect (&view));
-  view.record.current = VOLUME_ONLY (view.slot);
   view.record.writer = VOLUME_NOBODY;
+  view.is_intact = TRUE;
+  EXPECT (!volume_rules_may_connect (&view) && volume_rules_may_promote (&view));
+  view.is_intact = FALSE;
+  view.record.current = VOLUME_ONLY (view.slot);
   EXPECT (volume_rules_may_connect (&view) && !volume_rules_may_promote (&view));
   view.record.is_sealed = TRUE;
   EXPECT (!volume_rules_may_connect (&view) && volume_rules_may_promote (&view));
