@@ -69,7 +69,7 @@ find_known (CsOutageLog *self, GVariant *gaps, gint64 shift_us, gint64 now_us)
     return known;
   g_variant_iter_init (&iter, gaps);
   while (g_variant_iter_next (&iter, "(xx)", &from_us, &to_us))
-    for (int i = 0; i < (int) sight->len; i++)
+    for (int i = cs_periods_find (sight, from_us + shift_us); i <= cs_periods_find (sight, to_us + shift_us); i++)
       {
         gint64 start_us = MAX (from_us + shift_us, cs_periods_get (sight, i)->start_us);
         gint64 end_us = MIN (to_us + shift_us, cs_periods_get_end (sight, i, now_us));
@@ -79,6 +79,23 @@ find_known (CsOutageLog *self, GVariant *gaps, gint64 shift_us, gint64 now_us)
                             MIN (end_us + GAP_MARGIN_US, now_us));
       }
   return known;
+}
+
+/* The shift is an estimate, which differs at each exchange. A short period amid unknown time would therefore be copied
+ * to a new place each time, so it is left out. */
+static void
+shift_periods (GArray *periods, gint64 shift_us)
+{
+  for (int i = 0; i < (int) periods->len; i++)
+    {
+      CsPeriod *period = &g_array_index (periods, CsPeriod, i);
+
+      if (cs_periods_get (periods, i - 1)->kind == CS_PERIOD_UNKNOWN
+          && cs_periods_get (periods, i + 1)->kind == CS_PERIOD_UNKNOWN
+          && cs_periods_get_end (periods, i, G_MAXINT64) - period->start_us < CS_CLOCK_SLACK_US)
+        period->kind = CS_PERIOD_UNKNOWN;
+      period->start_us += shift_us;
+    }
 }
 
 CsOutageLog *
@@ -248,8 +265,8 @@ cs_outage_log_fill (CsOutageLog *self, GVariant *tracks, gint64 shift_us, gint64
       g_autoptr(GArray) other = cs_periods_from_variant (value);
       CsTrack *track = cs_outage_log_get (self, id, g_tree_lookup (self->tracks, id) == NULL ? name : NULL);
 
-      for (guint i = 0; i < other->len; i++)
-        g_array_index (other, CsPeriod, i).start_us += shift_us;
+      if (shift_us != 0)
+        shift_periods (other, shift_us);
       if (cs_periods_fill (track->periods, other, now_us))
         cs_outage_log_touch (self, track);
     }

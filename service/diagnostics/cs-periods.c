@@ -116,11 +116,18 @@ cs_periods_get_end (const GArray *self, int index, gint64 now_us)
 int
 cs_periods_find (const GArray *self, gint64 time_us)
 {
-  int index = (int) self->len - 1;
+  int low = 0, high = (int) self->len;
 
-  while (index >= 0 && cs_periods_get (self, index)->start_us > time_us)
-    index--;
-  return index;
+  while (low < high)
+    {
+      int middle = (low + high) / 2;
+
+      if (cs_periods_get (self, middle)->start_us > time_us)
+        high = middle;
+      else
+        low = middle + 1;
+    }
+  return low - 1;
 }
 
 gboolean

@@ -98,6 +98,31 @@ START_TEST (a_wrong_clock_does_not_copy_the_past)
 }
 END_TEST
 
+/* One node had quorum for a moment. The clocks differ by 10 s, and each answer has another delay. */
+START_TEST (exchanges_do_not_multiply_a_short_period)
+{
+  g_autoptr(CsOutageLog) first = cs_outage_log_new (), second = cs_outage_log_new ();
+  CsOutageLog *logs[] = { first, second };
+  const gint64 now_us[] = { S (300), S (310) };
+
+  add (first, CS_TRACK_OBSERVER, 100, CS_PERIOD_ONLINE);
+  cs_outage_log_lose_sight (first, S (100) + 1);
+  add (first, CS_TRACK_OBSERVER, 200, CS_PERIOD_ONLINE);
+  add (second, CS_TRACK_OBSERVER, 210, CS_PERIOD_ONLINE);
+  for (guint round = 0; round < 10; round++)
+    {
+      guint i = round % 2;
+      g_autoptr(GVariant) gaps = g_variant_ref_sink (cs_outage_log_list_gaps (logs[i]));
+      g_autoptr(GVariant) answer =
+                   g_variant_ref_sink (cs_outage_log_extract (logs[!i], gaps, "", now_us[i], now_us[!i]));
+      g_autoptr(GVariant) tracks = g_variant_get_child_value (answer, 2);
+
+      cs_outage_log_fill (logs[i], tracks, now_us[i] - now_us[!i] + (100 << round), now_us[i]);
+    }
+  assert_periods (first, CS_TRACK_OBSERVER, "+100 ?100 +200 ");
+}
+END_TEST
+
 static gboolean
 describe_web (gpointer id, gpointer value, gpointer text)
 {
@@ -136,6 +161,7 @@ main (void)
   const TTest *const tests[] = {
     a_restart_leaves_a_gap_that_another_node_fills,
     a_wrong_clock_does_not_copy_the_past,
+    exchanges_do_not_multiply_a_short_period,
     the_record_of_release_0_4_is_read,
   };
 
