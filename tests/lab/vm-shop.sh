@@ -75,13 +75,7 @@ check_commits ()
 
 status_has () { [[ $(on "${2:-n3}" cluster status) =~ $1 ]]; }
 drbd_shows () { on "$1" grep -E "$2" /proc/drbd; }
-# await_drbd NODE PATTERN: polls on the node, which costs less than a login for each try.
-await_drbd ()
-{
-  # shellcheck disable=SC2016
-  on "$1" timeout 400 bash -c 'until [[ -e /proc/drbd && $(</proc/drbd) =~ $0 ]]; do read -t 0.5 <> <(:); done' "$2" \
-    || wrong "DRBD on $1 does not show $2"
-}
+await_drbd () { within 400 drbd_shows "$@"; }
 
 has_two_copies () { [[ $(on n1 cluster attribute get "volume.$1") =~ current=n./n. ]] && group_is n1 "$1" online; }
 await_two_copies () { within 400 has_two_copies "$1"; }
