@@ -145,7 +145,7 @@ check_plan (CliContext *context, GVariant *plan, GError **error)
   g_autoptr(GString) text = g_string_new (NULL);
 
   for (guint i = 0; i < refusals->len; i++)
-    g_string_append_printf (text, "%s%s", i > 0 ? "\n" : "", cli_adopt_get_text (refusals->pdata[i], "message"));
+    g_string_append_printf (text, "%s%s", i > 0 ? ". " : "", cli_adopt_get_text (refusals->pdata[i], "message"));
   if (text->len == 0 && context->options->strict && count (plan, "warnings") + count (plan, "lacks") > 0)
     g_string_append (text, _("The plan has warnings and --strict is set. Nothing was changed"));
   if (text->len > 0)

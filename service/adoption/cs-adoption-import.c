@@ -113,14 +113,16 @@ queue_barrier (CsAdoption *self)
   errand->is_barrier = TRUE;
 }
 
+/* @node is a name, or empty for the cluster. */
 static void
-queue_attribute_deletion (CsAdoption *self, const char *prefix, const char *name)
+queue_attribute_deletion (CsAdoption *self, const char *node, const char *prefix, const char *name)
 {
+  g_autofree char *id = *node != '\0' ? cs_model_find (self->model, CS_OBJECT_NODE, node) : g_strdup ("");
   g_autofree char *attribute = g_strconcat (prefix, name, NULL);
 
-  if (cs_attributes_lookup (self->model, "", attribute).value != NULL)
+  if (id != NULL && cs_attributes_lookup (self->model, id, attribute).value != NULL)
     cs_adoption_queue (
-      self, cs_errand_new (self, CS_OBJECT_CLUSTER, "", "DeleteAttribute", g_variant_new ("(ss)", "", attribute)));
+      self, cs_errand_new (self, CS_OBJECT_CLUSTER, "", "DeleteAttribute", g_variant_new ("(ss)", node, attribute)));
 }
 
 /* The errands that undo it run from the last to the first. They leave the unfinished volume, whose space the next
@@ -129,15 +131,19 @@ void
 cs_adoption_queue_volume_creation (CsAdoption *self, GVariant *arguments)
 {
   cs_adoption_queue (self, cs_errand_new_creation (self, arguments, FALSE));
+  /* An earlier group's promotion score would stop the server before the first copy. */
+  for (guint i = 0; i < self->n_nodes; i++)
+    queue_attribute_deletion (self, self->nodes[i].name, CS_ATTRIBUTE_SCORE_PREFIX, self->volume.resource);
   if (g_str_equal (cs_adoption_read_record (self, "phase"), "new"))
     {
-      queue_attribute_deletion (self, CLUSTER_VOLUME_PORT_PREFIX, cs_adoption_read_record (self, "port"));
-      queue_attribute_deletion (self, CLUSTER_VOLUME_RECORD_PREFIX,
+      queue_attribute_deletion (self, "", CLUSTER_VOLUME_PORT_PREFIX, cs_adoption_read_record (self, "port"));
+      queue_attribute_deletion (self, "", CLUSTER_VOLUME_RECORD_PREFIX,
                                 cs_adoption_get_text (self->volume.properties, "VolumeName"));
     }
   for (guint i = 0; i < self->n_nodes; i++)
     cs_adoption_add_step (self, self->volume.is_kept ? "open-volume" : "create-volume",
-                          cs_adoption_get_text (self->volume.properties, self->volume.is_kept ? "VolumeName" : "Size"), i);
+                          cs_adoption_get_text (self->volume.properties, self->volume.is_kept ? "VolumeName" : "Size"),
+                          i);
   for (guint i = 0; i < self->n_units; i++)
     if (cs_adoption_get_flag (self->units[i], "running"))
       cs_adoption_queue_undo (

@@ -131,7 +131,8 @@ cs_adoption_set_volume (CsAdoption *self, const char *resource, GVariant *proper
 static const char *
 find_address (CsAdoption *self, CsNode *node)
 {
-  g_autoptr(GInetAddressMask) network = g_inet_address_mask_new_from_string (cs_adoption_get_text (self->volume.properties, "Network"), NULL);
+  g_autoptr(GInetAddressMask) network =
+               g_inet_address_mask_new_from_string (cs_adoption_get_text (self->volume.properties, "Network"), NULL);
   g_autofree const char **addresses = cs_properties_get_strv (&node->properties, CS_NODE_ADDRESSES);
 
   for (guint i = 0; addresses[i] != NULL; i++)
@@ -151,7 +152,8 @@ check_node (CsAdoption *self, guint index, gboolean is_chosen)
   CsNode *node = get_node (self, index), *peer = is_chosen ? get_node (self, 1 - index) : NULL;
   const char *pool = node != NULL ? cs_attributes_get (self->model, node->id, CLUSTER_VOLUME_POOL) : NULL;
   const char *address = peer != NULL ? find_address (self, peer) : NULL;
-  g_autoptr(GVariant) accounts = is_chosen && index == 1 ? g_variant_lookup_value (self->nodes[0].space->output, "owners", NULL) : NULL;
+  g_autoptr(GVariant) accounts =
+               is_chosen && index == 1 ? g_variant_lookup_value (self->nodes[0].space->output, "owners", NULL) : NULL;
 
   if (accounts != NULL)
     g_variant_dict_insert_value (&input, "owners", accounts);
@@ -265,7 +267,9 @@ judge_failover (CsAdoption *self)
   if (is_protected)
     return;
   if (!cs_engine_survives_next (self->host.engine))
-    cs_adoption_refuse (self, "data", "%s", _("One node alone would have no quorum, so even the loss of the standby would stop all writes. "
+    cs_adoption_refuse (
+      self, "data", "%s",
+      _("One node alone would have no quorum, so even the loss of the standby would stop all writes. "
     "Add a witness or a third node, or set up fencing"));
   else if (!self->volume.is_unfenced && self->volume.needs_fencing)
     cs_adoption_warn (
@@ -303,9 +307,8 @@ cs_adoption_judge_volume (CsAdoption *self)
                name, cs_adoption_get_unit (self, j), self->nodes[i].name);
     }
   if (cs_adoption_is_shared (self, "/home"))
-    cs_adoption_warn (
-      self, "%s",
-      _("/home moves with the group. The standby then lacks its users' files, and a move ends their "
+    cs_adoption_warn (self, "%s",
+                      _("/home moves with the group. The standby then lacks its users' files, and a move ends their "
 "sessions. To replicate less, name each directory with --data, and add --data=none"));
   judge_failover (self);
 }

@@ -3,6 +3,7 @@
 
 #include "cs-path.h"
 #include "cs-resource.h"
+#include "cs-traits.h"
 
 #define SHORTEST_MS 10 /* the original's lower bound of intervals and time limits */
 
@@ -147,7 +148,17 @@ cs_resource_allows_owner (const CsResource *self,
                           const char       *node)
 {
   g_autofree const char **possible = cs_properties_get_strv (&self->properties, CS_RESOURCE_POSSIBLE_OWNERS);
+  gboolean follows = self->group != NULL && cs_properties_get_boolean (&self->properties, CS_RESOURCE_PRIMARY_ONLY);
 
+  /* A node without a copy of the group's volume is neither probed nor reviewed. */
+  for (guint i = 0; follows && i < self->group->resources->len; i++)
+    {
+      const CsResource *other = self->group->resources->pdata[i];
+
+      if (cs_resource_get_trait (other, CS_TRAIT_DIRECTORIES) != NULL && !cs_properties_get_boolean (&other->properties, CS_RESOURCE_PRIMARY_ONLY)
+          && !cs_resource_allows_owner (other, node))
+        return FALSE;
+    }
   return possible[0] == NULL || g_strv_contains (possible, node);
 }
 

@@ -42,7 +42,8 @@ is_catching_up (CsModel *model, CsResource *copy)
 
   if (copy->figures == NULL || !cs_resource_is_instance (copy) || copy->is_primary)
     return FALSE;
-  if (g_variant_lookup (copy->figures, "resync-percent", "u", NULL) || cs_resource_find_degradation (copy, "catching-up") != NULL)
+  if (g_variant_lookup (copy->figures, "resync-percent", "u", NULL)
+      || cs_resource_find_degradation (copy, "catching-up") != NULL)
     return TRUE;
   g_variant_lookup (copy->figures, "replication", "&s", &state);
   g_variant_lookup (copy->figures, "disk", "&s", &disk);

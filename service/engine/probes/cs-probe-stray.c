@@ -46,8 +46,7 @@ cs_probe_stray_why_protected (CsEngine *self, CsResource *resource, gboolean is_
   if (cs_group_is_held (resource->group))
     return g_strdup_printf (_("its group is on hold. To release the group, run: cluster group release %s"),
                                CS_WORD (cs_group_get_name (resource->group)));
-  if (!cs_probe_is_desired (resource) && !cs_probe_was_ever_started (resource) && !cs_resource_is_instance (resource)
-      && cs_group_has_volume (resource->group))
+  if (is_new (resource) && !cs_resource_is_instance (resource) && cs_group_has_volume (resource->group))
     return g_strdup_printf (_("the cluster has never started it on its volume. To do that, run: cluster online %s"),
                                CS_WORD (cs_group_get_name (resource->group)));
   if (is_new (resource) && !is_offline_asked)

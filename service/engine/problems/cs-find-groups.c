@@ -18,6 +18,7 @@
 #include "cs-recovery-state.h"
 #include "cs-run.h"
 #include "cs-serving.h"
+#include "cs-volumes.h"
 
 /* Problems with the states of groups and resources. */
 
@@ -171,6 +172,8 @@ check_state (CsProblemSet *set, const CsProblemSet *previous, CsGroup *group)
   const char *summary = _("Group “%s” is partially online");
   CsProblem *problem;
 
+  if (group->state == CS_GROUP_PENDING && cs_group_is_importing (group))
+    return check_wait (set, group);
   if (is_outage (set, previous, group))
     return add_outage (set, group);
   if (group->state == CS_GROUP_ONLINE || group->state == CS_GROUP_OFFLINE
