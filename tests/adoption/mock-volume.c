@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include "cluster-resource-attributes.h"
+#include "cluster-resource-health.h"
+
+/* Stands in for replicated-volume in containers, which have no DRBD. The "volume" is a directory in /shared, its nodes
+ * are n1 and n2, and it has one directory. The files /shared/slow, fail-copy and fail-last-pass steer an import. */
+
+static const ClusterPropertySpec properties[] = {
+  { "VolumeName", "s", "''", 0, 0, NULL, NULL, 0, "Name" },
+  { "Size", "s", "''", 0, 0, NULL, NULL, 0, "Size" },
+  { "Directories", "as", "@as []", 0, 0, NULL, NULL, 0, "Directories" },
+  { "Source", "s", "''", 0, 0, NULL, NULL, 0, "Source" },
+  { "Network", "s", "''", 0, 0, NULL, NULL, 0, "Network" },
+  { NULL },
+};
+
+/* @script gets the volume's name as $0, and the directory as $1. */
+static ClusterResourceResult
+run (ClusterResource *resource, const char *script, GError **error)
+{
+  g_autofree char *name = cluster_resource_dup_string (resource, "VolumeName");
+  g_auto(GStrv) directories = cluster_resource_dup_strv (resource, "Directories");
+  const char *argv[] = { "/bin/sh", "-ec", script, name, directories[0], NULL };
+  int status;
+
+  return g_spawn_sync (NULL, (char **) argv, NULL, 0, NULL, NULL, NULL, NULL, &status, error)
+             && g_spawn_check_wait_status (status, error)
+           ? CLUSTER_RESOURCE_DONE
+           : CLUSTER_RESOURCE_FAILED;
+}
+
+static gboolean
+exists (const char *path)
+{
+  return g_file_test (path, G_FILE_TEST_EXISTS);
+}
+
+static gboolean
+is_alive (ClusterResource *resource, GError **error)
+{
+  g_autofree char *name = cluster_resource_dup_string (resource, "VolumeName"),
+                  *source = cluster_resource_dup_string (resource, "Source");
+  g_autofree char *path = g_strconcat ("/shared/volume.", name, NULL), *key = g_path_get_basename (path);
+  gboolean is_source = g_str_equal (source, cluster_resource_get_node_name (resource)), is_ready = exists (path);
+  gboolean is_copied = is_source && !exists ("/shared/slow") && !exists ("/shared/fail-copy");
+  g_autofree char *record =
+    g_strdup_printf ("format=1 port=7700 phase=%s current=n1/n2 node0=n1 node1=n2", is_ready ? "ready" : "new");
+
+  if (is_source)
+    cluster_resource_set_attribute (resource, "", key, record, CLUSTER_ATTRIBUTE_PERMANENT, NULL);
+  cluster_resource_set_figures (
+    resource, is_ready ? g_variant_new_parsed ("{'imported': <true>, 'synchronous': <true>}")
+                       : g_variant_new_parsed ("{'imported': <false>, 'import-percent': <%u>}", is_copied ? 100 : 40));
+  if (!is_ready && exists ("/shared/fail-copy"))
+    cluster_resource_set_degraded (resource, "import-failed", "The first copy has failed", NULL);
+  if (is_ready || is_copied)
+    cluster_resource_set_promotion_score (resource, NULL, 100, CLUSTER_ATTRIBUTE_REBOOT, NULL);
+  return TRUE;
+}
+
+static gpointer
+open_volume (ClusterResource *resource, GError **error)
+{
+  return resource;
+}
+
+static ClusterResourceResult
+promote (ClusterResource *resource, GError **error)
+{
+  if (!exists ("/shared/fail-last-pass"))
+    return run (resource, "[ -e /shared/volume.$0 ] || cp -a $1 /shared/volume.$0; mount --bind /shared/volume.$0 $1",
+                error);
+  cluster_resource_set_degraded (resource, "import-failed", "The last pass has failed", NULL);
+  g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_FAILED, "The last pass has failed");
+  return CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
+}
+
+static ClusterResourceResult
+unmount (ClusterResource *resource, GError **error)
+{
+  return run (resource, "! mountpoint -q $1 || umount $1", error);
+}
+
+static void
+terminate (ClusterResource *resource)
+{
+  unmount (resource, NULL);
+}
+
+static ClusterRole
+get_role (ClusterResource *resource, GError **error)
+{
+  return run (resource, "exec mountpoint -q $1", NULL) == CLUSTER_RESOURCE_DONE ? CLUSTER_ROLE_PRIMARY
+                                                                                : CLUSTER_ROLE_REPLICA;
+}
+
+static ClusterResourceResult
+control_type (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error)
+{
+  *output = g_variant_new ("a{sv}", NULL);
+  return CLUSTER_RESOURCE_DONE;
+}
+
+static const ClusterResourceTable table = {
+  .abi = CLUSTER_RESOURCE_ABI,
+  .size = sizeof (ClusterResourceTable),
+  .type_name = "replicated-volume",
+  .display_name = "Mock Volume",
+  .description = "A directory that all nodes of a lab share",
+  .version = "1.0",
+  .flags = CLUSTER_RESOURCE_FLAG_CONFIRM | CLUSTER_RESOURCE_FLAG_STORAGE,
+  .properties = properties,
+  .is_alive_poll_ms = 2000,
+  .open = open_volume,
+  .online = unmount,
+  .offline = unmount,
+  .terminate = terminate,
+  .is_alive = is_alive,
+  .promote = promote,
+  .demote = unmount,
+  .role = get_role,
+  .resource_type_control = control_type,
+};
+
+const ClusterResourceTable *
+cluster_resource_startup (const char *type_name, guint abi_min, guint abi_max, GError **error)
+{
+  return &table;
+}

@@ -1,0 +1,106 @@
+#!/bin/bash
+# SPDX-License-Identifier: GPL-2.0-or-later
+#
+# Tests how an adoption waits for an import and undoes it. The volume is a mock; tests/vm has the real one.
+#
+#   test-volume-adoption.sh BUILD_DIRECTORY MOCK_MODULE
+set -euo pipefail
+
+here=$(dirname "$(readlink -f "$0")")/../lab
+# shellcheck source=tests/lab/machines.sh
+. "$here/machines.sh"
+for program in busybox curl; do
+  command -v $program >/dev/null || { echo "needs $program"; exit 77; }
+done
+
+adopt=(adopt wiki --address=10.77.1.101 --data=replicated --size=1G --harmless-copies --yes)
+is_quiet () { [[ ! $(on n1 cluster problems --json) =~ wiki ]]; }
+serves () { [ "$(on n3 curl --noproxy '*' -fsS -m 5 "http://$1:8001/")" = "$2" ]; }
+
+# says CODE PATTERN ARGUMENT...: "cluster" on n1 exits with CODE, and its output matches.
+says ()
+{
+  local code=0 said
+
+  said=$(on n1 cluster "${@:3}" 2>&1 </dev/null) || code=$?
+  echo "$said"
+  [[ $code = "$1" && $said =~ $2 ]] || wrong "expected $1 and '$2', but got $code from: ${*:3}"
+}
+
+check_undone ()
+{
+  says 0 'wiki +- +unfinished' volume list
+  within 20 serves 10.77.1.1 n1
+  within 20 serves 10.77.1.2 n2
+  on n1 systemctl is-enabled wiki
+}
+
+open_lab volume-adoption 3 "$1"
+cp "$2" "$(find "$tree" -name libreplicated-volume.so)"
+"$lab" up 3 --tree "$tree"
+make_cluster 3
+on n1 cluster cluster set Detection=relaxed --yes
+for node in n1 n2; do
+  on $node sh -ec "mkdir /srv/wiki; echo $node >/srv/wiki/index.html
+    printf '%s\n' [Service] 'ExecStart=/bin/busybox httpd -f -p 8001 -h /srv/wiki' \
+      [Install] WantedBy=multi-user.target >/etc/systemd/system/wiki.service; systemctl enable --now wiki"
+done
+process=$(process_of_service n1 wiki)
+
+step "refusals"
+says 5 'needs the size' adopt wiki --data=replicated
+says 5 'need --data=replicated' adopt wiki --data=none --size=1G
+says 5 'Name one other node' "${adopt[@]}" --second-node=n1
+says 5 'n9.* cannot hold' "${adopt[@]}" --second-node=n9
+says 5 'not clear which node' group create wiki --template=service --set={unit=wiki,storage-type=replicated,size=1G,directory=/srv/wiki}
+
+step "a first copy that fails or is canceled does not interrupt the server"
+touch "$shared/fail-copy"
+says 7 'was undone.*first copy has failed' "${adopt[@]}"
+check_undone
+mv "$shared/fail-copy" "$shared/slow"
+says 7 'Copying the data: 40%.*was undone.*taken offline' "${adopt[@]}" &
+adoption=$!
+within 90 on n1 sh -c 'cluster problems | grep "being copied to its new volume"'
+on n1 cluster offline wiki --no-wait
+wait "$adoption"
+check_undone
+[ "$(process_of_service n1 wiki)" = "$process" ] || wrong "the server was restarted"
+
+step "after a failed last pass, it runs on its own files again"
+mv "$shared/slow" "$shared/fail-last-pass"
+says 7 'was undone.*last pass has failed' "${adopt[@]}"
+check_undone
+
+step "the next attempt begins with a first copy again, and passes a drill"
+mv "$shared/fail-last-pass" "$shared/slow"
+process=$(process_of_service n1 wiki)
+says 0 'volume of 1G on n1, n2.*is online' "${adopt[@]}" &
+adoption=$!
+within 90 on n1 sh -c 'cluster problems | grep "being copied to its new volume"'
+[ "$(process_of_service n1 wiki)" = "$process" ] || wrong "the server was stopped before the first copy had ended"
+rm "$shared/slow"
+wait "$adoption"
+says 0 '' drill wiki --yes
+within 60 is_quiet
+says 0 'fails over without fencing' status
+says 0 '"state":"healthy"' volume show wiki --json
+says 0 '' volume grow wiki 2G
+says 5 'uses this volume' volume delete wiki --yes
+says 0 '' move wiki n2
+serves 10.77.1.101 n1
+! on n2 systemctl is-enabled wiki || wrong "the unit still starts at boot"
+
+step "the volume of a deleted group is used again, unless it would hide a running server's files"
+says 0 '' offline wiki
+says 0 'is kept' group delete wiki --destroy --yes
+on n1 sh -ec 'echo stale >/srv/wiki/index.html; systemctl start wiki'
+says 5 'would hide' "${adopt[@]}"
+on n1 systemctl stop wiki
+says 0 'kept volume' group create wiki --template=service \
+  --set={unit=wiki,storage-type=replicated,size=1G,directory=/srv/wiki,address=10.77.1.101}
+within 20 serves 10.77.1.101 n1
+says 0 '' offline wiki
+says 0 '' group delete wiki --destroy --yes
+says 0 'Deleted' volume delete wiki --yes
+says 0 '^$' volume list --no-legend
