@@ -234,9 +234,9 @@
   ROW (RESOURCE_DEADLOCK_TIMEOUT, "DeadlockTimeoutMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", WRITABLE, 1, \
        N_("Time after which a call in the resource monitor counts as hung; 0 uses the type's default")) \
   ROW (RESOURCE_LOOKS_ALIVE_POLL, "LooksAlivePollIntervalMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", WRITABLE, 1, \
-       N_("Interval between quick health checks; 0 uses the type's default")) \
+       N_("Interval between LooksAlive checks; 0 uses the type's default")) \
   ROW (RESOURCE_IS_ALIVE_POLL, "IsAlivePollIntervalMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", WRITABLE, 1, \
-       N_("Interval between thorough health checks; 0 uses the type's default")) \
+       N_("Interval between IsAlive checks; 0 uses the type's default")) \
   ROW (RESOURCE_HEALTH_CHECK, "HealthCheck", "s", "''", 0, 0, NULL, NULL, WRITABLE, 5, \
        N_("Request that shows whether the resource serves clients: a URL such as http://:80/, or a command")) \
   ROW (RESOURCE_HEALTH_CHECK_INTERVAL, "HealthCheckIntervalMs", "u", "2000", 100, 86400000, NULL, "ms", WRITABLE, 5, \
@@ -300,9 +300,9 @@
   ROW (RESOURCE_TYPE_MODULE, "Module", "s", "''", 0, 0, NULL, NULL, READ_ONLY, 1, \
        N_("Module that provides the type; detected if empty")) \
   ROW (RESOURCE_TYPE_LOOKS_ALIVE_POLL, "LooksAlivePollIntervalMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", WRITABLE, \
-       1, N_("Interval between quick health checks; 0 uses the module's default")) \
+       1, N_("Interval between LooksAlive checks; 0 uses the module's default")) \
   ROW (RESOURCE_TYPE_IS_ALIVE_POLL, "IsAlivePollIntervalMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", WRITABLE, 1, \
-       N_("Interval between thorough health checks; 0 uses the module's default")) \
+       N_("Interval between IsAlive checks; 0 uses the module's default")) \
   ROW (RESOURCE_TYPE_PENDING_TIMEOUT, "PendingTimeoutMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", WRITABLE, 1, \
        N_("Time that a start or stop may go without progress; 0 uses the module's default")) \
   ROW (RESOURCE_TYPE_DEADLOCK_TIMEOUT, "DeadlockTimeoutMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", WRITABLE, 1, \
@@ -351,7 +351,7 @@
   ROW (ALERT_SEVERITY, "Severity", "s", "'warning'", 0, 0, "info|notice|warning|error|critical", NULL, WRITABLE, 1, \
        N_("Lowest severity that is delivered")) \
   ROW (ALERT_KINDS, "Kinds", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 1, \
-       N_("Kinds of events that are delivered; empty means all")) \
+       N_("Kinds of events that are delivered; if empty, they depend on the receiver")) \
   ROW (ALERT_ENABLED, "Enabled", "b", "true", 0, 0, NULL, NULL, WRITABLE, 1, N_("Whether events are delivered")) \
   ROW (ALERT_TIMEOUT, "TimeoutMs", "u", "30000", 1000, 600000, NULL, "ms", WRITABLE, 1, \
        N_("Time limit for one delivery")) \

@@ -385,8 +385,8 @@ static const ClusterPropertySpec properties[] = {
                                                                     "(kill)") },
   { "StopTimeoutMs", "u", G_STRINGIFY (MOUNT_STOP_MS), 0, 86400000, NULL, "ms", 0, N_("Time allowed for processes that block the unmount to exit") },
   { "LazyUnmount", "b", "false", 0, 0, NULL, NULL, 0, N_("Detach a busy file system as a last resort. Writes can continue, so never use this with a shared disk") },
-  { "WriteCheck", "b", "false", 0, 0, NULL, NULL, 0, N_("Write a small file during each thorough health check") },
-  { "CheckTimeoutMs", "u", G_STRINGIFY (MOUNT_CHECK_MS), 1, 3600000, NULL, "ms", 0, N_("Timeout for a health check") },
+  { "WriteCheck", "b", "false", 0, 0, NULL, NULL, 0, N_("Write a small file during each IsAlive check") },
+  { "CheckTimeoutMs", "u", G_STRINGIFY (MOUNT_CHECK_MS), 1, 3600000, NULL, "ms", 0, N_("Timeout for a periodic check") },
   { NULL },
 };
 

@@ -383,7 +383,7 @@ static const ClusterPropertySpec properties[] = {
   { "StopCommand", "s", "''", 0, 0, NULL, NULL, CLUSTER_PROPERTY_COMMAND, N_("Command that stops the program, used instead of StopSignal") },
   { "ReloadSignal", "s", "'none'", 0, 0, APPLICATION_RELOAD_SIGNALS, NULL, 0, N_("Signal that makes the main process reload its configuration") },
   { "ReloadCommand", "s", "''", 0, 0, NULL, NULL, CLUSTER_PROPERTY_COMMAND, N_("Command that makes the program reload its configuration, used instead of ReloadSignal") },
-  { "CheckCommand", "s", "''", 0, 0, NULL, NULL, CLUSTER_PROPERTY_COMMAND, N_("Health check command; exit code 0 means healthy. Startup waits until it succeeds") },
+  { "CheckCommand", "s", "''", 0, 0, NULL, NULL, CLUSTER_PROPERTY_COMMAND, N_("Command for IsAlive; exit code 0 means healthy. Startup waits until it succeeds") },
   { "CheckTimeoutMs", "u", "10000", 1, 3600000, NULL, "ms", 0, N_("Timeout for CheckCommand") },
   { NULL },
 };

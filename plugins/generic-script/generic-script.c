@@ -231,7 +231,7 @@ static const ClusterPropertySpec properties[] = {
   { "ScriptPath", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | RESTART, N_("Absolute path of the script, which receives the action as its argument") },
   { "Parameters", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, RESTART, N_("Parameters passed to the script as CLUSTER_PARAM_NAME environment variables") },
   { "User", "s", "''", 0, 0, NULL, NULL, RESTART, N_("User to run the script as; root if empty") },
-  { "CheckTimeoutMs", "u", "20000", 1, 3600000, NULL, "ms", 0, N_("Timeout for the looks-alive and is-alive health checks") },
+  { "CheckTimeoutMs", "u", "20000", 1, 3600000, NULL, "ms", 0, N_("Timeout for the looks-alive and is-alive checks") },
   { NULL },
 };
 

@@ -11,7 +11,7 @@ const ClusterPropertySpec service_properties[] = {
   { "ServiceName", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | CLUSTER_PROPERTY_RESTART,
     N_("Name of the systemd unit, such as nginx.service") },
     { "CheckCommand", "s", "''", 0, 0, NULL, NULL, CLUSTER_PROPERTY_COMMAND,
-      N_("Health check command; exit code 0 means healthy. Startup waits until it succeeds") },
+      N_("Command for IsAlive; exit code 0 means healthy. Startup waits until it succeeds") },
       { "CheckTimeoutMs", "u", "10000", 1, 3600000, NULL, "ms", 0, N_("Timeout for CheckCommand") },
         { "StopGraceMs", "u", "3600000", 0, 86400000, NULL, "ms", 0,
           N_("Time after which a unit that was stopped outside the cluster is started again; if set explicitly, that counts as a failure") },

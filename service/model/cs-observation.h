@@ -6,7 +6,7 @@
 G_BEGIN_DECLS
 
 /*
- * The type controls with which a node looks at a virtual IP address from outside. See docs/outside-checks.md.
+ * The type controls with which a node looks at a virtual IP address from outside. See docs/recovery.md.
  *
  * The monitor host answers CS_OBSERVE_REQUEST for every type. Its input is url s, address s, timeout-ms u and
  * port-only b. Its output is result u (a CsRequestResult) and message s.

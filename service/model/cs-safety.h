@@ -5,7 +5,7 @@
 
 G_BEGIN_DECLS
 
-/* A resource is safe if a copy that still runs on an isolated node does no harm. See docs/without-fencing.md. */
+/* A resource is safe if a copy that still runs on an isolated node does no harm. See docs/protection.md. */
 
 CsResource *cs_safety_find_unsafe (CsModel *model, CsGroup *group);
 gboolean cs_safety_is_safe (CsModel *model, CsGroup *group);

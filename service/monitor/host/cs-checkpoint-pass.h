@@ -7,7 +7,7 @@
 G_BEGIN_DECLS
 
 /* One pass brings one checkpoint of this node into step with the cluster's version. It keeps no state: clusterd has
- * the node's record. docs/checkpoints.md has the rules. */
+ * the node's record. docs/drift.md has the rules. */
 typedef struct
 {
   ClusterResource *resource; /* gives the names, and asks clusterd */
