@@ -5,9 +5,9 @@
 
 #include "cluster-error.h"
 #include "cs-checkpoint.h"
-#include "cs-clone.h"
 #include "cs-level.h"
 #include "cs-saved-state.h"
+#include "cs-traits.h"
 
 /* A module's state is stored among its resource's checkpoints, so it is never shown and is deleted with them. */
 
@@ -17,14 +17,14 @@ build_key (const char *resource_id)
   return cs_checkpoint_build_key (resource_id, "state");
 }
 
-/* A resource that runs only with a primary takes its state from node to node. The instances of a promotable
- * resource share theirs. */
+/* A resource that runs only with a primary takes its state from node to node. Each instance of a clone has its
+ * own, unless its type says otherwise. */
 static CsResource *
 get_keeper (CsResource *resource)
 {
   if (resource->group == NULL || resource->definition == NULL)
     return resource;
-  if (resource->group->part == CS_PART_PRIMARY || cs_resource_is_promotable (resource->definition))
+  if (resource->group->part == CS_PART_PRIMARY || cs_resource_has_trait (resource->definition, CS_TRAIT_SHARES_STATE))
     return resource->definition;
   return resource;
 }

@@ -23,6 +23,7 @@ G_BEGIN_DECLS
 #define CS_TRAIT_FREEZE_WHEN_ISOLATED "FreezeWhenIsolated"
 #define CS_TRAIT_CHECKS_ITSELF "ChecksItself"
 #define CS_TRAIT_TAKES_OVER "TakesOver"
+#define CS_TRAIT_SHARES_STATE "SharesState"
 
 /* For cs_resource_get_trait_value(): `PROPERTY`, or `PROPERTY.KEY` for an entry of a map */
 #define CS_TRAIT_MOUNT_POINT "MountPointProperty"
