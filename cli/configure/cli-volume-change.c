@@ -51,22 +51,46 @@ ask_node (CliContext *context, const CliObject *node, const char *verb, GVariant
   return NULL;
 }
 
-/* Whether @node has the software and the space for a copy of @resource. @size may be NULL. */
+/* Whether @node has the software, the space and the network for a copy of @resource. @changes is floating, and
+ * overrides its properties. */
 static gboolean
-check_node (CliContext *context, const CliObject *resource, const CliObject *node, const char *size, GError **error)
+check_node (CliContext *context, const CliObject *resource, const CliObject *node, GVariant *changes, GError **error)
 {
   g_autoptr(GVariant) properties = cli_object_get (resource, "PrivateProperties"),
-                       attributes = cli_object_get (node, "Attributes"), output = NULL;
-  const char *pool = "";
+                       attributes = cli_object_get (node, "Attributes"), owned = g_variant_ref_sink (changes),
+                       output = NULL;
+  g_auto(GVariantDict) input = G_VARIANT_DICT_INIT (properties);
+  const char *pool = "", *key;
+  GVariantIter iter;
+  GVariant *value;
 
   if (attributes != NULL)
     g_variant_lookup (attributes, CLUSTER_VOLUME_POOL, "&s", &pool);
-  output = ask_node (context, node, "check-pool",
-                     g_variant_new_parsed ("{'pool': <%s>, 'node': <%s>, 'VolumeName': <%s>, 'Size': <%s>}", pool,
-                                           cli_object_get_name (node), cli_adopt_get_text (properties, "VolumeName"),
-                                           size != NULL ? size : cli_adopt_get_text (properties, "Size")),
-                     error);
+  g_variant_dict_insert (&input, "pool", "s", pool);
+  g_variant_dict_insert (&input, "node", "s", cli_object_get_name (node));
+  for (g_variant_iter_init (&iter, owned); g_variant_iter_loop (&iter, "{&sv}", &key, &value);)
+    g_variant_dict_insert_value (&input, key, value);
+  output = ask_node (context, node, "check-pool", g_variant_dict_end (&input), error);
   return output != NULL;
+}
+
+/* The old copy is kept, so the new one needs its full size even on the same node. */
+static gboolean
+check_replacement (CliCommand *command, const CliObject *resource, const CliObject *node, GError **error)
+{
+  g_autoptr(GVariant) volume = cli_volume_find (command->context, command->words[0], error);
+  g_autoptr(GPtrArray) copies = volume != NULL ? cli_adopt_get_list (volume, "copies") : NULL;
+  const char *peer = "";
+  guint port = 0;
+
+  if (volume == NULL)
+    return FALSE;
+  g_variant_lookup (volume, "port", "u", &port);
+  for (guint i = 0; i < copies->len; i++)
+    if (!g_str_equal (cli_adopt_get_text (copies->pdata[i], "node"), command->words[1]))
+      peer = cli_adopt_get_text (copies->pdata[i], "address");
+  return check_node (command->context, resource, node,
+                     g_variant_new_parsed ("{'VolumeName': <''>, 'peer': <%s>, 'port': <%u>}", peer, port), error);
 }
 
 static const CliObject *
@@ -144,7 +168,9 @@ cli_volume_run_grow (CliCommand *command, GError **error)
     {
       const CliObject *node = cli_model_get (command->context->model, g_variant_get_string (owners->pdata[i], NULL));
 
-      if (node != NULL && !check_node (command->context, resource, node, command->words[1], error))
+      if (node != NULL
+          && !check_node (command->context, resource, node, g_variant_new_parsed ("{'Size': <%s>}", command->words[1]),
+                          error))
         return CLI_EXIT_GENERAL;
     }
   return run_call (command,
@@ -182,7 +208,7 @@ cli_volume_run_replace (CliCommand *command, GError **error)
   gboolean moves = !g_str_equal (old, new);
   g_autoptr(GVariant) output = NULL;
 
-  if (node == NULL || (moves && !check_node (context, resource, node, NULL, error))
+  if (node == NULL || !check_replacement (command, resource, node, error)
       || !cli_context_ask (context, question, error))
     return CLI_EXIT_GENERAL;
   output = control (context, resource, NULL, "replace",

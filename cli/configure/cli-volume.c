@@ -28,7 +28,7 @@ find_figures (CliModel *model, const CliObject *resource, const char *node_name)
 static guint
 add_copies (GVariantDict *volume, CliModel *model, const CliObject *resource, const char *record)
 {
-  static const char *const keys[][2] = { { "node0", "size0" }, { "node1", "size1" } };
+  static const char *const keys[][3] = { { "node0", "size0", "address0" }, { "node1", "size1", "address1" } };
   GVariantBuilder copies = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
   g_autofree char *names = cluster_volume_record_get (record, "current");
   g_auto(GStrv) current = g_strsplit (names, "/", -1);
@@ -37,7 +37,8 @@ add_copies (GVariantDict *volume, CliModel *model, const CliObject *resource, co
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
     {
       g_autofree char *node = cluster_volume_record_get (record, keys[i][0]),
-                      *size = cluster_volume_record_get (record, keys[i][1]);
+                      *size = cluster_volume_record_get (record, keys[i][1]),
+                      *address = cluster_volume_record_get (record, keys[i][2]);
       g_autoptr(GVariant) figures = find_figures (model, resource, node);
       g_auto(GVariantDict) copy = G_VARIANT_DICT_INIT (figures);
       guint64 bytes = g_ascii_strtoull (size, NULL, 10);
@@ -47,6 +48,7 @@ add_copies (GVariantDict *volume, CliModel *model, const CliObject *resource, co
       if (bytes != 0 && (least == 0 || bytes < least))
         least = bytes;
       g_variant_dict_insert (&copy, "node", "s", node);
+      g_variant_dict_insert (&copy, "address", "s", address);
       g_variant_dict_insert (&copy, "current", "b", g_strv_contains ((const char *const *) current, node));
       g_variant_builder_add_value (&copies, g_variant_dict_end (&copy));
     }
@@ -59,21 +61,23 @@ static const char *
 get_state (GVariantDict *volume, guint n_current)
 {
   g_autoptr(GVariant) copies = g_variant_dict_lookup_value (volume, "copies", NULL);
-  guint n_running = 0, n_synchronous = 0;
+  guint n_running = 0, n_sound = 0;
 
   for (gsize i = 0; i < g_variant_n_children (copies); i++)
     {
       g_autoptr(GVariant) copy = g_variant_get_child_value (copies, i);
       gboolean is_synchronous = FALSE;
+      guint64 differing = 0;
 
       if (g_variant_lookup (copy, "resync-percent", "u", NULL))
         return "resynchronizing";
       n_running += g_variant_lookup (copy, "synchronous", "b", &is_synchronous) ? 1 : 0;
-      n_synchronous += is_synchronous ? 1 : 0;
+      g_variant_lookup (copy, "out-of-sync-bytes", "t", &differing);
+      n_sound += is_synchronous && differing == 0 && !g_variant_lookup (copy, "stalled-seconds", "u", NULL) ? 1 : 0;
     }
   if (n_running == 0)
     return "offline";
-  return n_synchronous == 2 && n_current == 2 ? "healthy" : "degraded";
+  return n_sound == 2 && n_current == 2 ? "healthy" : "degraded";
 }
 
 static GVariant *

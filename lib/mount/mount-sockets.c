@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "config.h"
 
+#include <fcntl.h>
 #include <linux/sockios.h>
 #include <string.h>
 #include <sys/ioctl.h>
@@ -102,35 +103,29 @@ open_bound_file (pid_t pid, int fd)
 }
 
 /**
- * mount_sockets_is_in_scope:
+ * mount_sockets_open_file:
  * @self: sockets
- * @scope: mounts
  * @pid: a process
  * @fd: one of its descriptors, a socket
  * @inode: the inode number of the socket, in decimal
  *
- * Returns: whether the socket is bound to a file on one of the mounts
+ * Returns: an O_PATH descriptor of the file to which the socket is bound, or -1
  */
-gboolean
-mount_sockets_is_in_scope (MountSockets *self, MountScope *scope, pid_t pid, int fd, const char *inode)
+int
+mount_sockets_open_file (MountSockets *self, pid_t pid, int fd, const char *inode)
 {
   g_autofree char *link = NULL;
   const char *path;
-  gboolean is_in_scope;
   int file;
 
   if (pid != self->last_pid)
     read_namespace (self, pid);
   path = g_hash_table_lookup (self->paths, inode);
   if (path == NULL)
-    return FALSE;
+    return -1;
   file = open_bound_file (pid, fd);
   if (file >= 0)
-    link = g_strdup_printf (MOUNT_OWN_PROCESS "/fd/%d", file);
-  else
-    link = g_strdup_printf ("/proc/%d/%s/%s", (int) pid, *path == '/' ? "root" : "cwd", path);
-  is_in_scope = mount_scope_has_file (scope, link);
-  if (file >= 0)
-    close (file);
-  return is_in_scope;
+    return file;
+  link = g_strdup_printf ("/proc/%d/%s/%s", (int) pid, *path == '/' ? "root" : "cwd", path);
+  return open (link, O_PATH | O_CLOEXEC);
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "mount-scope.h"
+#include <glib.h>
+#include <sys/types.h>
 
 G_BEGIN_DECLS
 
@@ -15,7 +16,7 @@ typedef struct _MountSockets MountSockets;
 
 MountSockets *mount_sockets_new (void);
 void mount_sockets_free (MountSockets *self);
-gboolean mount_sockets_is_in_scope (MountSockets *self, MountScope *scope, pid_t pid, int fd, const char *inode);
+int mount_sockets_open_file (MountSockets *self, pid_t pid, int fd, const char *inode);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (MountSockets, mount_sockets_free)
 

@@ -24,7 +24,7 @@
 typedef struct
 {
   MountScope *scope;
-  MountSockets *sockets;
+  MountSockets *sockets; /* NULL: they do not count */
   const char *mount_point;
   const struct statx *directory; /* in a container the same path may be something else */
 } Place;
@@ -66,16 +66,27 @@ points_into (const char  *link,
 {
   char target[PATH_MAX];
   ssize_t length = readlink (link, target, sizeof target - 1);
+  g_autofree char *bound = NULL;
+  gboolean is_inside;
+  int file;
 
   if (length <= 0)
     return FALSE;
   target[length] = '\0';
-  if (place->scope == NULL)
+  if (*target == '/' && place->scope == NULL)
     return mount_path_is_within (target, place->mount_point) && is_covered (link, target, place->directory);
-  if (!g_str_has_prefix (target, SOCKET_PREFIX))
-    return *target == '/' && mount_scope_has_file (place->scope, link);
+  if (*target == '/')
+    return mount_scope_has_file (place->scope, link);
+  if (place->sockets == NULL || !g_str_has_prefix (target, SOCKET_PREFIX))
+    return FALSE;
   target[length - 1] = '\0';
-  return mount_sockets_is_in_scope (place->sockets, place->scope, pid, fd, target + strlen (SOCKET_PREFIX));
+  file = mount_sockets_open_file (place->sockets, pid, fd, target + strlen (SOCKET_PREFIX));
+  if (file < 0)
+    return FALSE;
+  bound = g_strdup_printf (MOUNT_OWN_PROCESS "/fd/%d", file);
+  is_inside = points_into (bound, pid, -1, place);
+  close (file);
+  return is_inside;
 }
 
 static gboolean
@@ -205,6 +216,7 @@ is_empty (const char *directory)
 /**
  * mount_users_list_covered:
  * @mount_point: full path of a directory on which nothing is mounted yet
+ * @with_sockets: whether a Unix socket in the directory counts as a use
  *
  * Looks for programs that use what is in the directory, and would go on doing so under the mount. Those with a terminal do not count: a shell that
  * stands there does no harm.
@@ -212,10 +224,12 @@ is_empty (const char *directory)
  * Returns: (transfer full) (element-type pid_t): the processes
  */
 GArray *
-mount_users_list_covered (const char *mount_point)
+mount_users_list_covered (const char *mount_point,
+                          gboolean    with_sockets)
 {
+  g_autoptr(MountSockets) sockets = with_sockets ? mount_sockets_new () : NULL;
   struct statx directory;
-  const Place place = { .mount_point = mount_point, .directory = &directory };
+  const Place place = { .sockets = sockets, .mount_point = mount_point, .directory = &directory };
 
   if (is_empty (mount_point) || !ask_kernel (mount_point, &directory))
     return g_array_new (FALSE, FALSE, sizeof (pid_t));

@@ -209,7 +209,7 @@ static gboolean
 check_covered (const MountOptions  *options,
                GError             **error)
 {
-  g_autoptr(GArray) users = mount_users_list_covered (options->mount_point);
+  g_autoptr(GArray) users = mount_users_list_covered (options->mount_point, FALSE);
   g_autofree char *text = mount_users_describe (users);
 
   if (users->len == 0)

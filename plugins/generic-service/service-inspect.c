@@ -212,9 +212,12 @@ static void
 add_details (ServiceSurvey *survey, GVariant *input, GVariantDict *result)
 {
   const ServiceMember *unit = survey->family->pdata[0];
-  g_autoptr(GPtrArray) expected = service_set_new ();
+  g_autoptr(GPtrArray) expected = service_set_new (), family = service_set_new ();
 
   add_input (expected, input, "expected");
+  for (guint i = 0; i < survey->family->len; i++)
+    service_set_add (family, ((const ServiceMember *) survey->family->pdata[i])->name);
+  g_variant_dict_insert_value (result, "family", service_set_to_variant (family));
   describe_unit (unit, result);
   g_variant_dict_insert (result, "load-state", "s", service_member_get_string (unit, "LoadState"));
   g_variant_dict_insert (result, "file-state", "s", service_member_get_string (unit, "UnitFileState"));

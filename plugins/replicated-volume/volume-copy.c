@@ -68,6 +68,16 @@ find_or_create (VolumeInstance *self, guint64 size, GError **error)
 }
 
 static gboolean
+replace_backing (VolumeInstance *self, guint64 size, GError **error)
+{
+  VolumeSite site = volume_instance_get_site (self);
+  g_autofree char *pool = NULL;
+
+  return cluster_resource_get_attribute (self->resource, NULL, "volume-pool", &pool, error)
+         && volume_pool_replace (&site, pool, size, error);
+}
+
+static gboolean
 make_blank (VolumeInstance *self, const VolumeBacking *backing, guint64 size, GError **error)
 {
   VolumeSite site = volume_instance_get_site (self);
@@ -106,7 +116,7 @@ open_copy (VolumeInstance *self, GError **error)
 
   volume_instance_set_minor (self, record->port);
   if (is_ordered && slot->state == VOLUME_COPY_REPLACED
-      && (!volume_pool_set_aside (&site, error) || !write_note (self, "order", slot->order, error)))
+      && (!replace_backing (self, size, error) || !write_note (self, "order", slot->order, error)))
     return FALSE;
   backing = find_or_create (self, size, error);
   if (backing == NULL)
@@ -115,8 +125,10 @@ open_copy (VolumeInstance *self, GError **error)
   is_leftover = !backing->is_imported && !record->is_ready && record->current == 0;
   if ((backing->is_blank || is_ordered || is_leftover) && !make_blank (self, backing, size, error))
     return FALSE;
+  if (!write_note (self, "order", slot->order, error) || !attach (self, backing, error))
+    return FALSE;
   volume_hand_back_revoke (&site);
-  return write_note (self, "order", slot->order, error) && attach (self, backing, error);
+  return TRUE;
 }
 
 gboolean

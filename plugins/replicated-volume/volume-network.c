@@ -2,59 +2,17 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <ifaddrs.h>
-#include <netinet/in.h>
 #include <sys/random.h>
 
 #include "cluster-resource-attributes.h"
 #include "cluster-resource-private.h"
 #include "cluster-resource-state.h"
+#include "cluster-volume-record.h"
 #include "volume-network.h"
+#include "volume-subnet.h"
 #include "volume-tool.h"
 
-/* Manual configurations of DRBD begin at 7788. */
-#define FIRST_PORT 7700
-#define LAST_PORT 7787
 #define DEFAULT_DETECTION_MS 2400
-
-static char *
-format_if_within (struct sockaddr *native, GInetAddressMask *subnet)
-{
-  g_autoptr(GSocketAddress) address = NULL;
-  GInetAddress *host;
-
-  if (native == NULL || native->sa_family != g_inet_address_mask_get_family (subnet))
-    return NULL;
-  address = g_socket_address_new_from_native (native, native->sa_family == AF_INET ? sizeof (struct sockaddr_in)
-                                                                                   : sizeof (struct sockaddr_in6));
-  host = g_inet_socket_address_get_address (G_INET_SOCKET_ADDRESS (address));
-  return g_inet_address_mask_matches (subnet, host) ? g_inet_address_to_string (host) : NULL;
-}
-
-static char *
-find_in_subnet (const char *network, const char *known, GError **error)
-{
-  g_autoptr(GInetAddressMask) subnet = g_inet_address_mask_new_from_string (network, NULL);
-  struct ifaddrs *list;
-  char *best = NULL;
-
-  if (subnet != NULL && getifaddrs (&list) == 0)
-    {
-      for (const struct ifaddrs *entry = list; entry != NULL; entry = entry->ifa_next)
-        {
-          g_autofree char *text = format_if_within (entry->ifa_addr, subnet);
-
-          if (best != NULL && g_strcmp0 (text, known) != 0)
-            continue;
-          g_free (best);
-          best = g_steal_pointer (&text);
-        }
-      freeifaddrs (list);
-    }
-  if (best == NULL)
-    volume_fail (error, CLUSTER_ERROR_NOT_FOUND, _("This node has no address in the volume's network %s"), network);
-  return best;
-}
 
 static gboolean
 is_free (guint port)
@@ -73,7 +31,7 @@ volume_network_dup_address (ClusterResource *resource, const char *known, GError
   char *address;
 
   if (*network != '\0')
-    return find_in_subnet (network, known, error);
+    return volume_subnet_find_address (network, known, error);
   address = cluster_resource_dup_node_address (resource, cluster_resource_get_node_name (resource));
   if (address == NULL)
     volume_fail (error, CLUSTER_ERROR_NOT_FOUND, _("This node has no cluster address. Set the property Network"));
@@ -84,10 +42,11 @@ guint
 volume_network_reserve_port (ClusterResource *resource, const char *name, GError **error)
 {
   guint wanted = cluster_resource_get_integer (resource, "Port");
+  guint last = wanted != 0 ? wanted : CLUSTER_VOLUME_LAST_PORT;
 
-  for (guint port = wanted != 0 ? wanted : FIRST_PORT; port <= (wanted != 0 ? wanted : LAST_PORT); port++)
+  for (guint port = wanted != 0 ? wanted : CLUSTER_VOLUME_FIRST_PORT; port <= last; port++)
     {
-      g_autofree char *attribute = g_strdup_printf ("volume-port.%u", port);
+      g_autofree char *attribute = g_strdup_printf (CLUSTER_VOLUME_PORT_PREFIX "%u", port);
       g_autofree char *owner = NULL;
 
       if (!cluster_resource_get_attribute (resource, CLUSTER_ATTRIBUTE_CLUSTER, attribute, &owner, error))

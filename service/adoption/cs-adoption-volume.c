@@ -127,41 +127,56 @@ cs_adoption_set_volume (CsAdoption *self, const char *resource, GVariant *proper
     cs_adoption_refuse (self, "data", "%s", _("A replicated volume needs two nodes that can host groups. Add a node"));
 }
 
-/* Returns NULL if replication uses a network in which the cluster does not know the address of @node. */
-static const char *
-find_address (CsAdoption *self, CsNode *node)
+/* The module takes the first port that no volume has claimed. */
+static guint
+foresee_port (CsAdoption *self)
 {
-  g_autoptr(GInetAddressMask) network =
-               g_inet_address_mask_new_from_string (cs_adoption_get_text (self->volume.properties, "Network"), NULL);
-  g_autofree const char **addresses = cs_properties_get_strv (&node->properties, CS_NODE_ADDRESSES);
+  guint port = 0;
 
-  for (guint i = 0; addresses[i] != NULL; i++)
+  g_variant_lookup (self->volume.properties, "Port", "u", &port);
+  if (port == 0 && self->volume.is_kept)
+    port = g_ascii_strtoull (cs_adoption_read_record (self, "port"), NULL, 10);
+  for (guint next = CLUSTER_VOLUME_FIRST_PORT; port == 0; next++)
     {
-      g_autoptr(GInetAddress) address = g_inet_address_new_from_string (addresses[i]);
+      const char *owner =
+        cs_attributes_lookup (self->model, "", CS_FORMAT (CLUSTER_VOLUME_PORT_PREFIX "%u", next)).value;
 
-      if (address != NULL && (network == NULL || g_inet_address_mask_matches (network, address)))
-        return addresses[i];
+      if (owner == NULL || g_str_equal (owner, cs_adoption_get_text (self->volume.properties, "VolumeName")))
+        port = next;
     }
-  return NULL;
+  return port;
 }
 
+/* Returns the address at which node @index replicates, or an empty string. @answer is from its first check. */
+static const char *
+find_address (CsAdoption *self, guint index, GVariant *answer)
+{
+  CsNode *node = get_node (self, index);
+  g_autofree const char **addresses = NULL;
+
+  if (node == NULL || *cs_adoption_get_text (self->volume.properties, "Network") != '\0')
+    return cs_adoption_get_text (answer, "address");
+  addresses = cs_properties_get_strv (&node->properties, CS_NODE_ADDRESSES);
+  return addresses[0] != NULL ? addresses[0] : "";
+}
+
+/* @peer is NULL in the first check. In the second, it is the first answer of the volume's other node. */
 static void
-check_node (CsAdoption *self, guint index, gboolean is_chosen)
+check_node (CsAdoption *self, guint index, GVariant *peer)
 {
   g_auto(GVariantDict) input = G_VARIANT_DICT_INIT (self->volume.properties);
-  CsNode *node = get_node (self, index), *peer = is_chosen ? get_node (self, 1 - index) : NULL;
+  CsNode *node = get_node (self, index);
   const char *pool = node != NULL ? cs_attributes_get (self->model, node->id, CLUSTER_VOLUME_POOL) : NULL;
-  const char *address = peer != NULL ? find_address (self, peer) : NULL;
-  g_autoptr(GVariant) accounts =
-               is_chosen && index == 1 ? g_variant_lookup_value (self->nodes[0].space->output, "owners", NULL) : NULL;
+  g_autoptr(GVariant) accounts = peer != NULL && index == 1 ? g_variant_lookup_value (peer, "owners", NULL) : NULL;
 
   if (accounts != NULL)
     g_variant_dict_insert_value (&input, "owners", accounts);
   g_variant_dict_insert (&input, "pool", "s", pool != NULL ? pool : "");
   g_variant_dict_insert (&input, "node", "s", self->nodes[index].name);
-  g_variant_dict_insert (&input, "is-source", "b", is_chosen && index == 0 && !self->volume.is_kept);
-  if (address != NULL)
-    g_variant_dict_insert (&input, "peer", "s", address);
+  g_variant_dict_insert (&input, "is-kept", "b", self->volume.is_kept);
+  g_variant_dict_insert (&input, "is-source", "b", peer != NULL && index == 0 && !self->volume.is_kept);
+  g_variant_dict_insert (&input, "peer", "s", peer != NULL ? find_address (self, 1 - index, peer) : "");
+  g_variant_dict_insert (&input, "port", "u", foresee_port (self));
   self->nodes[index].space = cs_errand_send (
     cs_errand_new_control (self, index, CLUSTER_VOLUME_TYPE, "check-create", g_variant_dict_end (&input)));
 }
@@ -172,7 +187,7 @@ cs_adoption_check_space (CsAdoption *self)
 {
   for (guint i = 0; i < self->n_nodes; i++)
     {
-      check_node (self, i, FALSE);
+      check_node (self, i, NULL);
       if (self->nodes[i].units != NULL)
         continue;
       self->nodes[i].units = cs_adoption_keep (self, g_new0 (CsErrand *, self->n_units));
@@ -239,6 +254,8 @@ choose_second (CsAdoption *self)
 gboolean
 cs_adoption_place_volume (CsAdoption *self, const char *source)
 {
+  GVariant *first_answer;
+
   if (self->refusals->len == 0)
     move_node (self, source, 0);
   if (self->refusals->len == 0)
@@ -250,8 +267,9 @@ cs_adoption_place_volume (CsAdoption *self, const char *source)
     }
   self->n_nodes = 2;
   set_property (self, "Source", g_variant_new_string (source));
-  check_node (self, 1, TRUE); /* it needs the source's first answer */
-  check_node (self, 0, TRUE);
+  first_answer = self->nodes[0].space->output;
+  check_node (self, 0, self->nodes[1].space->output);
+  check_node (self, 1, first_answer);
   return TRUE;
 }
 
@@ -283,6 +301,24 @@ judge_failover (CsAdoption *self)
                is_template (self) ? "--set=without-fencing=yes" : "--harmless-copies");
 }
 
+/* Such a service would lose its files or sockets, and every move would end it. */
+static void
+refuse_other_services (CsAdoption *self, const CsAdoptionNode *node)
+{
+  g_autoptr(GHashTable) known = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < self->n_units; i++)
+    CS_EACH_TEXT (member, self, node->units[i]->output, "family")
+      g_hash_table_add (known, (char *) *member);
+  CS_EACH_ENTRY (service, self, node->space->output, "services")
+    if (self->n_units > 0 && g_hash_table_add (known, (char *) cs_adoption_get_text (*service, "unit")))
+      cs_adoption_refuse (self, "data",
+                          _("%s also uses %s on node “%s”. Adopt it with this group, stop it, or move its files and "
+                            "sockets elsewhere"),
+                             cs_adoption_get_text (*service, "unit"), cs_adoption_get_text (*service, "directory"),
+                             node->name);
+}
+
 /* Judges the answers to cs_adoption_place_volume(). */
 void
 cs_adoption_judge_volume (CsAdoption *self)
@@ -298,6 +334,7 @@ cs_adoption_judge_volume (CsAdoption *self)
         cs_adoption_refuse (self, "data",
                             _("Node “%s” cannot hold the volume: %s"), self->nodes[i].name,
                                cs_adoption_get_text (*problem, "message"));
+      refuse_other_services (self, &self->nodes[i]);
       for (guint j = 0; j < self->n_units && self->volume.is_kept; j++)
         if (cs_adoption_get_flag (self->nodes[i].units[j]->output, "running"))
           cs_adoption_refuse (

@@ -189,6 +189,11 @@ START_TEST (a_refused_import_changes_nothing)
   ck_assert_int_eq (waitpid (user, NULL, WNOHANG), 0);
   kill (user, SIGKILL);
   assert_killed (user);
+  user = start ("exec setsid /usr/bin/python3 -uc 'import socket, time; s = socket.socket(socket.AF_UNIX);"
+                " s.bind(\"/mnt/a/milter\"); print(); time.sleep(60)'");
+  FAILS (IMPORT (TRUE), "still in use by python3");
+  kill (user, SIGKILL);
+  assert_killed (user);
   SH ("mkdir /mnt/a/in && mount -t tmpfs none /mnt/a/in && fallocate -l 40M /mnt/a/in/large");
   FAILS (IMPORT (FALSE), "would hide");
   directories[0] = "/mnt/a/in";

@@ -75,9 +75,9 @@ volume_pool_extend (const VolumeSite *site, guint64 size, GError **error)
 }
 
 gboolean
-volume_pool_set_aside (const VolumeSite *site, GError **error)
+volume_pool_replace (const VolumeSite *site, const char *pool, guint64 size, GError **error)
 {
-  site->resource->disk.exists = FALSE;
+  site->resource->disk = (Disk){ .exists = TRUE, .size = size };
   return TRUE;
 }
 

@@ -254,19 +254,6 @@ volume_files_check (const VolumeSite *site, GError **error)
 }
 
 gboolean
-volume_files_get_space (const VolumeSite *site, guint64 *used_bytes, guint64 *free_bytes)
-{
-  g_autoptr(MountEntry) root = volume_root_find (site);
-  struct statvfs info;
-
-  if (root == NULL || statvfs (root->target, &info) != 0)
-    return FALSE;
-  *used_bytes = (guint64) (info.f_blocks - info.f_bfree) * info.f_frsize;
-  *free_bytes = (guint64) info.f_bavail * info.f_frsize;
-  return TRUE;
-}
-
-gboolean
 volume_files_grow (const VolumeSite *site, GError **error)
 {
   g_autofree char *size = volume_root_measure (site, error);

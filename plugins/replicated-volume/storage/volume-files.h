@@ -17,8 +17,6 @@ gboolean volume_files_unmount (const VolumeSite *site, gboolean is_final, GError
 gboolean volume_files_is_mounted (const VolumeSite *site);
 /* Whether the mounts are in place and writable. Sets the degradation "disk-full". Does not touch the device. */
 gboolean volume_files_check (const VolumeSite *site, GError **error);
-/* Does not touch the device. FALSE if it is not mounted. */
-gboolean volume_files_get_space (const VolumeSite *site, guint64 *used_bytes, guint64 *free_bytes);
 /* Grows the mounted file system to the size of the device. */
 gboolean volume_files_grow (const VolumeSite *site, GError **error);
 /* On a replica, at its start and with each health check: moves the originals of imported directories aside. */

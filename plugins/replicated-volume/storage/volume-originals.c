@@ -127,7 +127,7 @@ volume_originals_are_retired (const char *path, guint64 serial)
 gboolean
 volume_originals_check_unused (const char *path, GError **error)
 {
-  g_autoptr(GArray) users = mount_users_list_covered (path);
+  g_autoptr(GArray) users = mount_users_list_covered (path, TRUE);
   g_autofree char *names = mount_users_describe (users);
 
   return users->len == 0

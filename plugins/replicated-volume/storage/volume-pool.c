@@ -328,19 +328,28 @@ volume_pool_extend (const VolumeSite *site, guint64 size, GError **error)
          && extend (stored->path, stored->size, size, error);
 }
 
+/* The disk of the old copy may be unable to store the tag. The new copy counts anyway, because it is the newest. */
 gboolean
-volume_pool_set_aside (const VolumeSite *site, GError **error)
+volume_pool_replace (const VolumeSite *site, const char *pool_name, guint64 size, GError **error)
 {
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&creation_lock);
   g_autoptr(GPtrArray) list = volume_lvm_list (error);
-  VolumeStored *stored;
+  VolumeStored *stored = require (site, list, NULL);
+  g_auto(Pool) pool = { 0 };
 
+  if (list == NULL || !read_pool (&pool, pool_name, NULL, 0, error))
+    return FALSE;
+  /* An interrupted attempt has made it. */
+  if (stored != NULL && volume_lvm_has_tag (stored, VOLUME_TAG_BLANK) && g_strcmp0 (stored->group, pool.group) == 0)
+    g_ptr_array_remove (list, stored);
+  else if (!create_volume (site, pool_name, size, error))
+    return FALSE;
   while ((stored = require (site, list, NULL)) != NULL)
     {
-      if (!volume_lvm_run (VOLUME_ARGV ("lvchange", "--addtag", VOLUME_TAG_REPLACED, stored->path), error))
-        return FALSE;
+      volume_lvm_run (VOLUME_ARGV ("lvchange", "--addtag", VOLUME_TAG_REPLACED, stored->path), NULL);
       g_ptr_array_remove (list, stored);
     }
-  return list != NULL;
+  return TRUE;
 }
 
 gboolean

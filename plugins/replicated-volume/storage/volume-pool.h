@@ -30,8 +30,8 @@ gboolean volume_pool_mark_initialized (const VolumeSite *site, GError **error);
 gboolean volume_pool_mark_imported (const VolumeSite *site, GError **error);
 /* Does nothing if it is large enough. */
 gboolean volume_pool_extend (const VolumeSite *site, guint64 size, GError **error);
-/* Turns the detached logical volume, if any, into a kept one, so that volume_pool_provide() creates another. */
-gboolean volume_pool_set_aside (const VolumeSite *site, GError **error);
+/* Creates a blank logical volume in @pool, and turns the detached one, if any, into a kept one. */
+gboolean volume_pool_replace (const VolumeSite *site, const char *pool, guint64 size, GError **error);
 
 /* Whether volume_pool_provide() could provide the volume @id. Sets @free_bytes in any case, and changes nothing. */
 gboolean volume_pool_check (const char *pool, const char *id, guint64 size, guint64 *free_bytes, GError **error);

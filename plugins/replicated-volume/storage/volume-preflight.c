@@ -2,12 +2,12 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <netinet/in.h>
-#include <string.h>
-#include <sys/socket.h>
+#include <stdlib.h>
 #include <sys/statvfs.h>
+#include <systemd/sd-login.h>
 
 #include "cluster-resource-attributes.h"
+#include "mount-users.h"
 #include "volume-accounts.h"
 #include "volume-directories.h"
 #include "volume-durability.h"
@@ -17,11 +17,10 @@
 #include "volume-pool.h"
 #include "volume-preflight.h"
 #include "volume-root.h"
+#include "volume-subnet.h"
 #include "volume-survey.h"
 
-#define FIRST_PORT 7700
 #define MODPROBE_TIMEOUT_MS 60000
-#define CONNECT_TIMEOUT_S 4
 #define SURVEY_US (5 * G_TIME_SPAN_SECOND)
 /* The journal and the inodes take the rest. */
 #define USABLE_PERCENT 90
@@ -69,11 +68,28 @@ check_directory (const char *path, const char *id, GError **error)
   return volume_directories_check_plain (path, error) && volume_accounts_check_logins (path, error);
 }
 
+/* The caller knows which of them stop with the group. Containers and guests run in scopes, and are left out. */
+static void
+add_services (const char *path, GVariantBuilder *services)
+{
+  g_autoptr(GArray) users = mount_users_list_covered (path, TRUE);
+
+  for (guint i = 0; i < users->len; i++)
+    {
+      char *unit = NULL;
+
+      if (sd_pid_get_unit (g_array_index (users, pid_t, i), &unit) >= 0 && g_str_has_suffix (unit, ".service"))
+        g_variant_builder_add_parsed (services, "{'unit': <%s>, 'directory': <%s>}", unit, path);
+      free (unit);
+    }
+}
+
 static void
 check_data (GVariant *input, guint64 size, GVariantBuilder *problems, GVariantDict *reply)
 {
   g_autoptr(GHashTable) users = g_hash_table_new (NULL, NULL), groups = g_hash_table_new (NULL, NULL);
   VolumeSurvey survey = { .users = users, .groups = groups, .deadline = g_get_monotonic_time () + SURVEY_US };
+  GVariantBuilder services = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
   g_autofree const char **listed = NULL;
   g_autoptr(GPtrArray) directories = NULL;
   g_autoptr(GError) error = NULL;
@@ -89,6 +105,7 @@ check_data (GVariant *input, guint64 size, GVariantBuilder *problems, GVariantDi
       check_directory (directory->path, get_string (input, "VolumeName"), &error);
       volume_survey_add (&survey, directory->path, NULL, error == NULL ? &error : NULL);
       add_problem (problems, "Directories", &error);
+      add_services (directory->path, &services);
     }
   add_problem (problems, "Directories", &error);
   if (is_source && size > 0)
@@ -97,6 +114,22 @@ check_data (GVariant *input, guint64 size, GVariantBuilder *problems, GVariantDi
   g_variant_dict_insert (reply, "data-files", "t", survey.n_files);
   g_variant_dict_insert (reply, "data-bytes", "t", survey.bytes);
   g_variant_dict_insert_value (reply, "owners", volume_accounts_describe (users, groups));
+  g_variant_dict_insert_value (reply, "services", g_variant_builder_end (&services));
+}
+
+static void
+check_link (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
+{
+  const char *network = get_string (input, "Network"), *peer = get_string (input, "peer");
+  g_autoptr(GError) error = NULL;
+  g_autofree char *address = *network != '\0' ? volume_subnet_find_address (network, NULL, &error) : NULL;
+  guint32 port;
+
+  if (address != NULL)
+    g_variant_dict_insert (reply, "address", "s", address);
+  if (error == NULL && *peer != '\0' && g_variant_lookup (input, "port", "u", &port))
+    volume_subnet_check_port (peer, port, &error);
+  add_problem (problems, "", &error);
 }
 
 /* Returns the size, or 0. */
@@ -118,21 +151,41 @@ check_pool (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
     volume_accounts_compare (owners, &error);
   add_problem (problems, "", &error);
   g_variant_dict_insert (reply, "free-bytes", "t", free_bytes);
+  check_link (input, problems, reply);
   return size;
+}
+
+/* A complete copy is used as it is, so it would take the place of the files that the caller wants to import. */
+static gboolean
+check_stored (const char *id, gboolean is_kept, GError **error)
+{
+  g_autoptr(GPtrArray) list = volume_lvm_list (NULL);
+  const VolumeStored *stored = list != NULL ? volume_lvm_pick (list, id) : NULL;
+
+  if (stored == NULL || volume_lvm_has_tag (stored, VOLUME_TAG_INCOMPLETE))
+    return TRUE;
+  if (!is_kept)
+    return volume_fail (error, CLUSTER_ERROR_EXISTS,
+                        _("%s has the data of an earlier volume '%s', of which the cluster has no record; choose "
+                          "another name for the group, or destroy that data with: cluster volume delete %s"),
+                           stored->path, id, id);
+  return !stored->is_open
+         || volume_fail (error, CLUSTER_ERROR_BUSY,
+                         _("the kept volume is in use outside the cluster; disable its servers and "
+                           "cluster-volume-%s.service, and reboot that node"),
+                            id);
 }
 
 static void
 check_create (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
 {
   g_autoptr(GError) error = NULL;
-  guint32 port = FIRST_PORT;
-  guint64 size = check_pool (input, problems, reply);
+  gboolean is_kept = FALSE;
 
-  check_data (input, size, problems, reply);
-  g_variant_lookup (input, "port", "u", &port);
-  if (*get_string (input, "peer") != '\0')
-    volume_preflight_check_port (get_string (input, "peer"), port, &error);
+  g_variant_lookup (input, "is-kept", "b", &is_kept);
+  check_stored (get_string (input, "VolumeName"), is_kept, &error);
   add_problem (problems, "", &error);
+  check_data (input, check_pool (input, problems, reply), problems, reply);
 }
 
 static void
@@ -288,31 +341,4 @@ volume_preflight_check_software (GError **error)
          || volume_tool_run (VOLUME_ARGV ("modprobe", "--dry-run", "drbd"), MODPROBE_TIMEOUT_MS, NULL, NULL)
          || volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
                          _("the running kernel has no module 'drbd'; boot a kernel that has it, such as Debian's"));
-}
-
-/* The other node answers with a reset if nothing listens. A firewall is silent, or answers with ICMP. */
-gboolean
-volume_preflight_check_port (const char *address, guint port, GError **error)
-{
-  g_autoptr(GSocketAddress) peer = g_inet_socket_address_new_from_string (address, port);
-  g_autoptr(GSocket) probe = NULL;
-  g_autoptr(GError) problem = NULL;
-  gboolean is_ipv6 = strchr (address, ':') != NULL;
-
-  if (peer == NULL)
-    return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.64s' is not an IP address"), address);
-  probe = g_socket_new (g_socket_address_get_family (peer), G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_TCP, error);
-  if (probe == NULL
-      || !g_socket_set_option (probe, is_ipv6 ? IPPROTO_IPV6 : IPPROTO_IP, is_ipv6 ? IPV6_RECVERR : IP_RECVERR, 1,
-                               error))
-    return FALSE;
-  g_socket_set_timeout (probe, CONNECT_TIMEOUT_S);
-  if (g_socket_connect (probe, peer, NULL, &problem)
-      || (g_error_matches (problem, G_IO_ERROR, G_IO_ERROR_CONNECTION_REFUSED)
-          && recvmsg (g_socket_get_fd (probe), &(struct msghdr){ 0 }, MSG_ERRQUEUE | MSG_DONTWAIT) < 0))
-    return TRUE;
-  return volume_fail (
-    error, CLUSTER_ERROR_FAILED,
-    _("cannot reach TCP port %u of %s, which replication needs; open it in the firewalls of both nodes"), port,
-       address);
 }

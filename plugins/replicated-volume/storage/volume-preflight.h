@@ -11,7 +11,5 @@ ClusterResourceResult volume_preflight_control (const char *verb, GVariant *inpu
 void volume_preflight_review (ClusterResource *resource, const char *id, ClusterReview *review);
 /* Whether the kernel module and the programs are installed. */
 gboolean volume_preflight_check_software (GError **error);
-/* Fails if a firewall blocks @port of the other node. Nothing needs to listen there. Takes up to 4 s. */
-gboolean volume_preflight_check_port (const char *address, guint port, GError **error);
 
 G_END_DECLS

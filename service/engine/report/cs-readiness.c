@@ -94,8 +94,8 @@ endangers_cluster (const CsProblem *problem)
 static gboolean
 endangers_group (const CsProblem *problem)
 {
-  static const char *const degradations[] = { "outage",         "no-replica", "not-replicating",
-                                              "not-promotable", "catching-up", "disk-failed",   NULL };
+  static const char *const degradations[] = { "outage",      "no-replica",  "not-replicating", "not-promotable",
+                                              "catching-up", "disk-failed", "copies-differ",   NULL };
 
   switch ((int) problem->kind)
     {

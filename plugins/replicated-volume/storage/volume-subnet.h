@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include <glib.h>
+
+G_BEGIN_DECLS
+
+/* Returns an address that this node has in @network. It prefers @known, which may be NULL. */
+char *volume_subnet_find_address (const char *network, const char *known, GError **error);
+/* Fails if a firewall blocks @port of the other node. Nothing needs to listen there. Takes up to 4 s. */
+gboolean volume_subnet_check_port (const char *address, guint port, GError **error);
+
+G_END_DECLS
