@@ -133,3 +133,13 @@ on_each ()
     wait "$job"
   done
 }
+
+# is_refused PATTERN COMMAND...: the command must fail, and its output must match.
+is_refused ()
+{
+  local output
+
+  ! output=$("${@:2}" 2>&1) || wrong "not refused: ${*:2}: $output"
+  echo "$output"
+  [[ $output =~ $1 ]] || wrong "the refusal does not say '$1'"
+}

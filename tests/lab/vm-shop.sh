@@ -99,6 +99,8 @@ run_steps ()
   done
 }
 
+try_move () { on n3 cluster move shop "$secondary"; await_commits "$secondary"; }
+
 # limit_replication RATE: slows down the traffic from $primary to $secondary.
 limit_replication () { on "$primary" tc qdisc replace dev eth$replication_cable root tbf rate "$1" burst 64k latency 200ms; }
 unlimit_replication () { on "$primary" tc qdisc delete dev eth$replication_cable root; }

@@ -50,7 +50,6 @@ check_stale_copy_waits ()
   "$lab" start "$primary"
 }
 
-try_move () { on n3 cluster move shop "$secondary"; await_commits "$secondary"; }
 try_cluster-network () { depose part_primary heal; }
 try_both-networks () { depose isolate_primary heal; }
 try_pause () { depose freeze_primary thaw_primary; }
