@@ -41,6 +41,7 @@ PARTS = {
     "postgresql-clients": ("Clients of replicated PostgreSQL", make_database_clients_table),
     "guests": ("Virtual machines", make_guests_table),
     "nfs": ("NFS share", partial(make_comparison, rows.NFS, "Both clusters run the same agents on the same virtual machines.")),
+    "volumes": ("Replicated volumes", partial(make_comparison, rows.VOLUMES, "The nodes are emulated virtual machines.")),
     "one-node": ("One node", partial(make_comparison, rows.ONE_NODE, "One run for memory, CPU and 1000 OCF resources, otherwise medians of 3 to 5.")),
     "three-nodes": ("Three nodes", partial(make_comparison, rows.THREE_NODES, "One run for 1000 resources, otherwise medians of 5 to 45.")),
     "scale": ("Scale", make_scale_table),

@@ -2,7 +2,8 @@
 """The rows and targets of the tables that have one figure for each product."""
 
 # The rows that --record writes, by the name of Cluster Server's figure
-RECORDED = {"ocf_100_s", "memory_empty_mb", "memory_1000_mb", "cpu_managers_percent", "cpu_agents_percent", "stall_3_s", "stall_4_s"}
+RECORDED = {"ocf_100_s", "memory_empty_mb", "memory_1000_mb", "cpu_managers_percent", "cpu_agents_percent", "stall_3_s", "stall_4_s",
+            "volume_power_s", "volume_move_s", "volume_writes"}
 
 
 def at_most(limit):
@@ -15,6 +16,14 @@ def at_least(limit):
 
 def share(part):
     return lambda ours, theirs: theirs is not None and ours <= theirs / part
+
+
+def below_theirs(ours, theirs):
+    return theirs is not None and ours < theirs
+
+
+def at_least_share(part):
+    return lambda ours, theirs: theirs is not None and ours >= theirs * part
 
 
 def beside_agents(part, calls):
@@ -78,6 +87,12 @@ THREE_NODES = [
 NFS = [
     ("Stall of an NFS 3 client in a planned move", "stall_3_s", "stall_3_s", "s", "≤ Pacemaker", share(1)),
     ("Stall of an NFS 4.2 client in a planned move", "stall_4_s", "stall_4_s", "s", "≤ Pacemaker", share(1)),
+]
+
+VOLUMES = [
+    ("Outage in a power cut", "volume_power_s", "volume_power_s", "s", "< Pacemaker", below_theirs),
+    ("Outage in a move", "volume_move_s", "volume_move_s", "s", "< Pacemaker", below_theirs),
+    ("Synced writes, beside Pacemaker's manually configured DRBD", "volume_writes", "volume_writes", "/s", "≥ 95 %", at_least_share(0.95)),
 ]
 
 DECISION = [
