@@ -21,6 +21,8 @@ LIMIT_S = 30
 class ClusterCase(unittest.TestCase):
     """One bus and one service for all tests of a class; a class that changes much starts its own."""
 
+    service_options = ()
+
     @classmethod
     def setUpClass(cls):
         cls.directory = tempfile.TemporaryDirectory(prefix="cluster-cli-")
@@ -43,7 +45,7 @@ class ClusterCase(unittest.TestCase):
     @classmethod
     def start_service(cls):
         service = subprocess.Popen(["/usr/bin/python3", SOURCE / "tests" / "cli" / "fake_service.py", cls.address,
-                                    SOURCE / "introspection", cls.log], stdout=subprocess.PIPE, text=True)
+                                    SOURCE / "introspection", cls.log, *cls.service_options], stdout=subprocess.PIPE, text=True)
         assert service.stdout.readline().strip() == "ready"
         return service
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """A cluster service with canned objects, made from the contract's XML.
 
-usage: fake_service.py ADDRESS INTROSPECTION_DIRECTORY LOG
+usage: fake_service.py ADDRESS INTROSPECTION_DIRECTORY LOG [--volume]
 
 Prints "ready" once it has its name on the bus. Each call is a line of JSON in LOG. What it answers depends on names: the
 group Slow never finishes, Bad fails, Locked is not permitted, and so on; see ERRORS.
@@ -125,6 +125,12 @@ class Service:
                      Reason="esc \033[31m and\nline" if state == "failed" else "node C is unclean" if state == "blocked" else "",
                      PrivateProperties={"CommandLine": variant("s", "it's a 'test'"), "Password": variant("b", True)}
                      if name == "web" else {})
+
+    def make_volume(self):
+        self.add(path_of("resource_type", "replicated_2dvolume"), "ResourceType", Name="replicated-volume")
+        self.add(path_of("resource", "b" * 16), "Resource", Id="b" * 16, Name="files-volume", State="offline",
+                 Type="replicated-volume", Group=path_of("group", f"{2:016x}"),
+                 PrivateProperties={"VolumeName": variant("s", "Files"), "Size": variant("s", "20G")})
 
     def make_rest(self, node):
         network, adapter = path_of("network", "1"), path_of("network_interface", "1")
@@ -431,4 +437,7 @@ class Reply:
 
 
 if __name__ == "__main__":
-    Service(sys.argv[2], sys.argv[3]).run(sys.argv[1])
+    service = Service(sys.argv[2], sys.argv[3])
+    if "--volume" in sys.argv[4:]:
+        service.make_volume()
+    service.run(sys.argv[1])

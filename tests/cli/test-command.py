@@ -140,6 +140,8 @@ class Sent(ClusterCase):
 class Examples(ClusterCase):
     """The table of verbs."""
 
+    service_options = ("--volume",)
+
     def test_every_example_works(self):
         """Each verb's examples are command lines that parse and send, and each verb answers JSON."""
         document = self.check_json("help")
