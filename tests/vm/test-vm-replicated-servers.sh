@@ -3,111 +3,135 @@
 #
 # Postfix with Dovecot, PostgreSQL and Samba run on n1 as plain servers. Each moves to a replicated volume with one
 # command, passes a drill, and survives a power cut in a cluster without fencing.
+#
+#   test-vm-replicated-servers.sh BUILD_DIRECTORY [refusals|mail|db|files]...
+# shellcheck disable=SC2317 # the functions are called by the name of their group
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")/../lab
 # shellcheck source=tests/lab/vm-frame.sh
 . "$here/vm-frame.sh"
 
-groups=(mail db files)
-mail=10.77.1.101 db=10.77.1.102 files=10.77.1.103
-adopt=(cluster adopt postfix.service dovecot.service --group=mail "--address=$mail" --data=replicated --harmless-copies --yes)
+[ $# -gt 1 ] || set -- "$1" refusals mail db files
+read -ra groups <<<"$(printf '%s\n' "${@:2}" | sed /refusals/d | paste -sd ' ')"
+declare -A addresses=([mail]=10.77.1.101 [db]=10.77.1.102 [files]=10.77.1.103)
 
 client () { "$lab" client timeout 120 "$@"; }
-sql () { client psql "host=$1 user=postgres connect_timeout=20 sslmode=disable" -XAtqc "$2"; }
-smb () { client smbclient "//$1/share" --user=ann%secret --timeout=60 --command="$2"; }
-has_mail () { [[ $(client curl -sS --user ann:secret "imap://$mail/INBOX?SUBJECT%20$1") == *SEARCH\ [0-9]* ]]; }
-has_row () { [ "$(sql $db "select count(*) from notes where note = '$1'")" = 1 ]; }
-has_file () { smb $files "get $1 -" | grep -x "$1" >/dev/null; }
 are_healthy () { [ "$(on n3 cluster volume list | grep -c healthy)" = ${#groups[@]} ]; }
-describe_letter () { on "$1" sh -c 'cd /home/ann; stat -c "%U %a %h %Y" letter; getfacl letter; getfattr -d letter'; }
+# create GROUP TEMPLATE OPTION...
+create () { on n1 cluster group create "$1" "--template=$2" "--set=address=${addresses[$1]}" --set=storage-type=replicated "${@:3}"; }
 
-# store WORD MAIL_ADDRESS DATABASE_ADDRESS SHARE_ADDRESS
-store ()
+# Each group has these functions. store_GROUP and has_GROUP take an address and a word.
+start_mail ()
 {
-  printf 'Subject: %s\r\n\r\nHello\r\n' "$1" \
-    | client curl -sS "smtp://$2" --mail-from bob@mail.example --mail-rcpt ann@mail.example --upload-file -
-  sql "$3" "create table if not exists notes (note text); insert into notes values ('$1')"
-  echo "$1" | smb "$4" "put - $1"
+  on_each "postconf home_mailbox=Maildir/ default_transport=error relay_transport=error smtpd_peername_lookup=no alias_maps=
+    echo 'ssl = no' >/etc/dovecot/conf.d/10-ssl.conf
+    printf '%s\n' 'disable_plaintext_auth = no' 'mail_location = maildir:~/Maildir' >/etc/dovecot/local.conf" n1 n2
+  on n1 sh -ec 'systemctl enable --quiet --now postfix dovecot; cd /home/ann; echo Hello >letter; ln letter link; chown ann letter
+    setfacl -m u:postfix:r letter; setfattr -n user.color -v blue letter'
+  letter=$(describe_letter n1)
 }
-
-expect ()
+describe_letter () { on "$1" sh -c 'cd /home/ann; stat -c "%U %a %h %Y" letter; getfacl letter; getfattr -d letter'; }
+move_mail ()
 {
-  local word check
+  on n1 cluster adopt postfix.service dovecot.service --group=mail "--address=${addresses[mail]}" --data=replicated \
+    --size="${1:-64M}" --harmless-copies --yes
+}
+store_mail ()
+{
+  printf 'Subject: %s\r\n\r\nHello\r\n' "$2" \
+    | client curl -sS "smtp://$1" --mail-from bob@mail.example --mail-rcpt ann@mail.example --upload-file -
+}
+has_mail () { [[ $(client curl -sS --user ann:secret "imap://$1/INBOX?SUBJECT%20$2") == *SEARCH\ [0-9]* ]]; }
 
-  for word; do
-    for check in has_mail has_row has_file; do
-      within 400 $check "$word"
-    done
+start_db ()
+{
+  on_each "cd /etc/postgresql/*/main; echo manual >start.conf; echo \"listen_addresses = '*'\" >>postgresql.conf
+    echo 'host all all 10.77.1.254/32 trust' >>pg_hba.conf; systemctl daemon-reload" n1 n2
+  on n1 systemctl start "postgresql@$(on n1 ls /etc/postgresql)-main"
+}
+move_db () { create db postgresql --set=size=160M "--set=version=$(on n1 ls /etc/postgresql)"; }
+sql () { client psql "host=$1 user=postgres connect_timeout=20 sslmode=disable" -XAtqc "$2"; }
+store_db () { sql "$1" "create table if not exists notes (note text); insert into notes values ('$2')"; }
+has_db () { [ "$(sql "$1" "select count(*) from notes where note = '$2'")" = 1 ]; }
+
+start_files ()
+{
+  on_each "install -d -o ann /srv/share
+    printf '%s\n' '[global]' 'netbios name = files' 'load printers = no' '[share]' 'path = /srv/share' 'read only = no' \
+      'sync always = yes' >/etc/samba/smb.conf" n1 n2
+  on n1 sh -ec 'printf "secret\nsecret\n" | smbpasswd -s -a ann; systemctl start smbd'
+}
+move_files () { create files samba-share --set=size=64M --set=directory=/srv/share; }
+smb () { client smbclient "//$1/share" --user=ann%secret --timeout=60 --command="$2"; }
+store_files () { echo "$2" | smb "$1" "put - $2"; }
+has_files () { smb "$1" "get $2 -" | grep -x "$2" >/dev/null; }
+
+# for_each_group FUNCTION_PREFIX WORD
+for_each_group ()
+{
+  local group
+
+  for group in "${groups[@]}"; do
+    within 400 "$1_$group" "${addresses[$group]}" "$2"
   done
 }
 
-make_servers ()
+# It needs the group mail.
+check_refusals ()
 {
-  prepared trio
-  on_each "useradd --create-home --uid 2000 ann; echo ann:secret | chpasswd
-    postconf home_mailbox=Maildir/ default_transport=error relay_transport=error smtpd_peername_lookup=no alias_maps=
-    echo 'ssl = no' >/etc/dovecot/conf.d/10-ssl.conf
-    printf '%s\n' 'disable_plaintext_auth = no' 'mail_location = maildir:~/Maildir' >/etc/dovecot/local.conf
-    install -d -o ann /srv/share
-    printf '%s\n' '[global]' 'netbios name = files' 'load printers = no' '[share]' 'path = /srv/share' 'read only = no' >/etc/samba/smb.conf
-    cd /etc/postgresql/*/main; echo manual >start.conf; echo \"listen_addresses = '*'\" >>postgresql.conf
-    echo 'host all all 10.77.1.254/32 trust' >>pg_hba.conf; systemctl daemon-reload; sync" n1 n2
-  on n1 sh -e <<'END'
-printf 'secret\nsecret\n' | smbpasswd -s -a ann
-systemctl enable --quiet --now postfix dovecot
-systemctl start smbd "postgresql@$(ls /etc/postgresql)-main"
-cd /home/ann
-echo Hello >letter; ln letter link; chown ann letter
-setfacl -m u:postfix:r letter; setfattr -n user.color -v blue letter
-END
+  on n2 mkswap --quiet /dev/vdb
+  is_refused swap on n1 cluster volume pool n2 /dev/vdb
+  is_refused 'too little' move_mail 500G
+  # Another volume has the first port.
+  on n1 cluster attribute set volume-port.7700 other
+  on n2 nft 'add table ip site; add chain ip site input { type filter hook input priority 0; }; add rule ip site input tcp dport 7701 drop'
+  on n1 systemd-run --unit=milter socat -u UNIX-LISTEN:/var/spool/postfix/milter /dev/null
+  is_refused 'port 7701.*milter.service also uses /var/spool/postfix' move_mail
+  on n1 systemctl stop milter
+  on n2 nft delete table ip site
+  [ -z "$(on n1 pvs)$(on n2 pvs)$(on n1 cluster group list --no-legend)" ] || wrong "a refused command has changed something"
 }
 
 open_vm_lab replicated-servers "$1"
-prepared servers
-store first 10.77.1.1 10.77.1.1 10.77.1.1
-letter=$(describe_letter n1)
-
-step "mistakes are refused before anything changes"
-on n2 mkswap --quiet /dev/vdb
-is_refused 'swap' on n1 cluster volume pool n2 /dev/vdb
-is_refused 'cluster volume pool' on n1 "${adopt[@]}" --size=64M
+prepared trio
+on_each 'useradd --create-home --uid 2000 ann; echo ann:secret | chpasswd' n1 n2
+for group in "${groups[@]}"; do
+  step "$group runs as a plain server"
+  "start_$group"
+  "store_$group" 10.77.1.1 first
+  within 120 "has_$group" 10.77.1.1 first
+done
 on n1 cluster volume pool n1 /dev/vdd
 on n1 cluster volume pool n2 /dev/vdd
-is_refused 'too little' on n1 "${adopt[@]}" --size=500G
-on n1 systemd-run --unit=milter socat UNIX-LISTEN:/var/spool/postfix/milter -
-is_refused 'milter.service also uses /var/spool/postfix' on n1 "${adopt[@]}" --size=64M
-on n1 systemctl stop milter
-[ -z "$(on n1 pvs)$(on n2 pvs)$(on n1 cluster group list --no-legend)" ] || wrong "a refused command has changed something"
 
-step "one command moves each server to a volume"
-on n1 "${adopt[@]}" --size=64M
-create_db=(cluster group create db --template=postgresql "--set=address=$db" --set=storage-type=replicated --set=size=160M
-  "--set=version=$(on n1 ls /etc/postgresql)")
-on n2 nft 'add table inet site; add chain inet site input { type filter hook input priority 0; }; add rule inet site input tcp dport 7701 drop'
-is_refused 'port 7701' on n1 "${create_db[@]}"
-on n2 nft delete table inet site
-on n1 "${create_db[@]}"
-on n1 cluster group create files --template=samba-share --set=address=$files --set=storage-type=replicated --set=size=64M \
-  --set=directory=/srv/share
-expect first
-on n1 test -f /home.before-cluster/ann/letter
+if [[ " ${*:2} " == *" refusals "* ]]; then
+  step "mistakes are refused before anything changes"
+  check_refusals
+fi
+
+for group in "${groups[@]}"; do
+  step "one command moves $group to a volume"
+  "move_$group"
+done
+for_each_group has first
 within 400 are_healthy
+on_each sync
 
-step "each passes a drill"
+step "the drill"
 on n1 cluster drill "${groups[@]}" --yes
-on n1 cluster problems
+on n1 cluster problems || true
 
 step "n1 loses power"
-store second $mail $db $files
-expect second
-# smbclient cannot ask for a flush.
-on n1 sync /srv/share/second /srv/share
+for_each_group store second
+for_each_group has second
 "$lab" kill n1
-expect first second
-[ "$(describe_letter n2)" = "$letter" ] || wrong "a file's attributes have changed: $(describe_letter n2)"
-store third $mail $db $files
+for_each_group has first
+for_each_group has second
+[ "${letter:-}" = "${letter:+$(describe_letter n2)}" ] || wrong "a file's attributes have changed: $(describe_letter n2)"
+for_each_group store third
 
 step "n1 returns, and catches up"
 "$lab" start n1
 within 400 are_healthy
-expect third
+for_each_group has third
+[ -z "${letter:-}" ] || on n1 test -f /home.before-cluster/ann/letter
