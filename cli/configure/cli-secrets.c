@@ -10,6 +10,7 @@
 #include "cli-value.h"
 #include "cluster-password-name.h"
 #include "cluster-plain-value.h"
+#include "cluster-setting.h"
 
 #define MARKS "SecretProperties"
 
@@ -58,8 +59,9 @@ cli_secrets_new (CliContext *context, const CliKind *kind, const CliObject *obje
   if (object != NULL)
     add_marks (self,
                settings != NULL ? g_variant_lookup_value (settings, MARKS, NULL) : cli_object_get (object, MARKS));
-  if (kind->id == CLUSTER_KIND_ALERT)
-    add_marks (self, g_variant_ref_sink (g_variant_new_parsed ("['Webhook', 'RoutingKey', 'Headers']")));
+  for (const ClusterSetting *setting = cluster_setting_list (kind->id); setting->name != NULL; setting++)
+    if (setting->is_secret)
+      g_ptr_array_add (self->marks, g_strdup (setting->name));
   for (guint i = 0; words != NULL && words[i] != NULL; i++)
     {
       g_auto(GStrv) parts = g_strsplit (words[i], "=", 2);

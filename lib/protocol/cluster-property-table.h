@@ -12,7 +12,11 @@
  * - the allowed values of a string, separated by "|", or NULL;
  * - its unit, or NULL;
  * - its access: WRITABLE with SetProperties, READ_ONLY if a method of its own changes it, or HIDDEN if the bus does not
- *   show the stored value;
+ *   show the stored value. A writable property with free text says instead what the text can hold:
+ *   - PLAIN: no secret, so it is always shown;
+ *   - GUARDED: perhaps a password, as a URL can. It is hidden if it has one, or if SecretProperties names it;
+ *   - COMMAND: a command that gets no shell. It is guarded too, and shell syntax is refused;
+ *   - SECRET: always a secret;
  * - the protocol level that any value but the default needs;
  * - its description.
  */
@@ -25,8 +29,8 @@
 #define CLUSTER_CLUSTER_PROPERTIES(ROW) \
   ROW (CLUSTER_NAME, "Name", "s", "''", 0, 0, NULL, NULL, READ_ONLY, 1, N_("Name of the cluster")) \
   ROW (CLUSTER_ID, "Id", "s", "''", 0, 0, NULL, NULL, READ_ONLY, 1, N_("Permanent unique ID of the cluster")) \
-  ROW (CLUSTER_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, WRITABLE, 1, N_("Free-form description")) \
-  ROW (CLUSTER_SECRET_PROPERTIES, "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (CLUSTER_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, PLAIN, 1, N_("Free-form description")) \
+  ROW (CLUSTER_SECRET_PROPERTIES, "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Private properties and parameters whose values are never shown")) \
   ROW (CLUSTER_EVENTS_KEPT, "EventsKept", "u", "100000", 100, 10000000, NULL, NULL, WRITABLE, 1, \
        N_("Number of events to keep")) \
@@ -54,7 +58,7 @@
        N_("Action when a resource cannot be stopped: block its group or fence its node")) \
   ROW (CLUSTER_PARALLEL_MIGRATIONS, "ParallelMigrations", "u", "2", 1, 16, NULL, NULL, WRITABLE, 4, \
        N_("Number of live migrations that a node sends at a time")) \
-  ROW (CLUSTER_ATTRIBUTES, "Attributes", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, WRITABLE, 3, \
+  ROW (CLUSTER_ATTRIBUTES, "Attributes", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, PLAIN, 3, \
        N_("Configured cluster-wide attributes")) \
   ROW (CLUSTER_LAST_NODE_ID, "LastNodeId", "u", "0", 0, 0, NULL, NULL, HIDDEN, 1, \
        N_("Highest node ID ever assigned")) \
@@ -67,8 +71,8 @@
 
 #define CLUSTER_NODE_PROPERTIES(ROW) \
   ROW (NODE_NAME, "Name", "s", "''", 0, 0, NULL, NULL, READ_ONLY, 1, N_("Name of the node")) \
-  ROW (NODE_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, WRITABLE, 1, N_("Free-form description")) \
-  ROW (NODE_SECRET_PROPERTIES, "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (NODE_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, PLAIN, 1, N_("Free-form description")) \
+  ROW (NODE_SECRET_PROPERTIES, "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Private properties and parameters whose values are never shown")) \
   ROW (NODE_PAUSED, "Paused", "b", "false", 0, 0, NULL, NULL, HIDDEN, 1, \
        N_("The node accepts no new groups; persists across restarts")) \
@@ -82,9 +86,9 @@
   ROW (NODE_VOTES, "Votes", "u", "1", 0, CLUSTER_LIMIT_VOTES, NULL, NULL, HIDDEN, 1, N_("Number of quorum votes")) \
   ROW (NODE_CAN_HOST, "CanHost", "b", "true", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("Whether groups may be placed on the node; groups that already run there stay until they are moved")) \
-  ROW (NODE_ATTRIBUTES, "Attributes", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, WRITABLE, 3, \
+  ROW (NODE_ATTRIBUTES, "Attributes", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, PLAIN, 3, \
        N_("Configured attributes of the node, for placement rules")) \
-  ROW (NODE_CAPACITY, "Capacity", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, WRITABLE, 4, \
+  ROW (NODE_CAPACITY, "Capacity", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, PLAIN, 4, \
        N_("Limits for the demands of the node's groups, such as memory=64G,cpu=32")) \
   ROW (NODE_DETECTED_CAPACITY, "DetectedCapacity", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, HIDDEN, 1, \
        N_("Memory and CPUs that the node has detected")) \
@@ -116,8 +120,8 @@
 
 #define CLUSTER_GROUP_PROPERTIES(ROW) \
   ROW (GROUP_NAME, "Name", "s", "''", 0, 0, NULL, NULL, READ_ONLY, 1, N_("Name of the group")) \
-  ROW (GROUP_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, WRITABLE, 1, N_("Free-form description")) \
-  ROW (GROUP_SECRET_PROPERTIES, "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (GROUP_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, PLAIN, 1, N_("Free-form description")) \
+  ROW (GROUP_SECRET_PROPERTIES, "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Private properties and parameters whose values are never shown")) \
   ROW (GROUP_PERSISTENT_STATE, "PersistentState", "b", "false", 0, 0, NULL, NULL, READ_ONLY, 1, \
        N_("Desired state: whether the group should be online; persists across restarts")) \
@@ -134,13 +138,13 @@
        N_("Start and end hour of the daily failback window; -1 allows any time")) \
   ROW (GROUP_PRIORITY, "Priority", "u", "2000", 0, 4999, NULL, NULL, WRITABLE, 1, \
        N_("Groups with a higher priority start first; 0 disables automatic start")) \
-  ROW (GROUP_ANTI_AFFINITY, "AntiAffinity", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (GROUP_ANTI_AFFINITY, "AntiAffinity", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Anti-affinity tags; groups that share a tag are kept on different nodes")) \
-  ROW (GROUP_PLACEMENT_RULES, "PlacementRules", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 3, \
+  ROW (GROUP_PLACEMENT_RULES, "PlacementRules", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 3, \
        N_("Rules on node attributes that require, forbid or prefer nodes")) \
-  ROW (GROUP_PRIMARY_RULES, "PrimaryRules", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 3, \
+  ROW (GROUP_PRIMARY_RULES, "PrimaryRules", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 3, \
        N_("Rules on node attributes for the primary of a promotable clone")) \
-  ROW (GROUP_DEMANDS, "Demands", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, WRITABLE, 4, \
+  ROW (GROUP_DEMANDS, "Demands", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, PLAIN, 4, \
        N_("Capacity that the group needs on its node, such as memory=4G,cpu=2")) \
   ROW (GROUP_AWAITS_ROOM, "AwaitsRoom", "b", "false", 0, 0, NULL, NULL, HIDDEN, 1, \
        N_("The group is stopped until a node has room for it")) \
@@ -201,8 +205,8 @@
 
 #define CLUSTER_RESOURCE_PROPERTIES(ROW) \
   ROW (RESOURCE_NAME, "Name", "s", "''", 0, 0, NULL, NULL, READ_ONLY, 1, N_("Name of the resource")) \
-  ROW (RESOURCE_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, WRITABLE, 1, N_("Free-form description")) \
-  ROW (RESOURCE_SECRET_PROPERTIES, "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (RESOURCE_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, PLAIN, 1, N_("Free-form description")) \
+  ROW (RESOURCE_SECRET_PROPERTIES, "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Private properties and parameters whose values are never shown")) \
   ROW (RESOURCE_TYPE, "Type", "s", "''", 0, 0, NULL, NULL, READ_ONLY, 1, N_("Resource type")) \
   ROW (RESOURCE_GROUP, "Group", "s", "''", 0, 0, NULL, NULL, HIDDEN, 1, N_("Group that contains the resource")) \
@@ -237,7 +241,7 @@
        N_("Interval between LooksAlive checks; 0 uses the type's default")) \
   ROW (RESOURCE_IS_ALIVE_POLL, "IsAlivePollIntervalMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", WRITABLE, 1, \
        N_("Interval between IsAlive checks; 0 uses the type's default")) \
-  ROW (RESOURCE_HEALTH_CHECK, "HealthCheck", "s", "''", 0, 0, NULL, NULL, WRITABLE, 5, \
+  ROW (RESOURCE_HEALTH_CHECK, "HealthCheck", "s", "''", 0, 0, NULL, NULL, COMMAND, 5, \
        N_("Request that shows whether the resource serves clients: a URL such as http://:80/, or a command")) \
   ROW (RESOURCE_HEALTH_CHECK_INTERVAL, "HealthCheckIntervalMs", "u", "2000", 100, 86400000, NULL, "ms", WRITABLE, 5, \
        N_("Interval between two runs of HealthCheck")) \
@@ -267,18 +271,18 @@
           "node")) \
   ROW (RESOURCE_PROBE_PORT, "ProbePort", "u", "0", 0, 65535, NULL, NULL, WRITABLE, 5, \
        N_("TCP port that answers HTTP 200 only where the resource is online; 0 means none")) \
-  ROW (RESOURCE_OUTSIDE_CHECK, "OutsideCheck", "s", "''", 0, 0, NULL, NULL, WRITABLE, 5, \
+  ROW (RESOURCE_OUTSIDE_CHECK, "OutsideCheck", "s", "''", 0, 0, NULL, NULL, GUARDED, 5, \
        N_("Request that other nodes make through the virtual IP address: a URL, gateway or none; empty follows " \
           "HealthCheck")) \
-  ROW (RESOURCE_CONFIGURATION_PATHS, "ConfigurationPaths", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 5, \
+  ROW (RESOURCE_CONFIGURATION_PATHS, "ConfigurationPaths", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 5, \
        N_("Files and directories that must be the same on all possible owners")) \
-  ROW (RESOURCE_CONFIGURATION_TEST, "ConfigurationTest", "s", "''", 0, 0, NULL, NULL, WRITABLE, 5, \
+  ROW (RESOURCE_CONFIGURATION_TEST, "ConfigurationTest", "s", "''", 0, 0, NULL, NULL, COMMAND, 5, \
        N_("Command that exits with 0 if the application accepts its configuration")) \
-  ROW (RESOURCE_PACKAGES, "Packages", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 5, \
+  ROW (RESOURCE_PACKAGES, "Packages", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 5, \
        N_("Packages that must have the same version on all possible owners")) \
-  ROW (RESOURCE_USERS, "Users", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 5, \
+  ROW (RESOURCE_USERS, "Users", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 5, \
        N_("Users and @groups that must have the same ID on all possible owners")) \
-  ROW (RESOURCE_ACCEPTED_DIFFERENCES, "AcceptedDifferences", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 5, \
+  ROW (RESOURCE_ACCEPTED_DIFFERENCES, "AcceptedDifferences", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 5, \
        N_("Files, packages and users that are meant to differ between nodes")) \
   ROW (RESOURCE_PRIMARY_ONLY, "PrimaryOnly", "b", "false", 0, 0, NULL, NULL, WRITABLE, 3, \
        N_("In a clone with primaries, run the resource only on a primary")) \
@@ -293,9 +297,9 @@
           "leaves it to the resource type"))
 
 #define CLUSTER_RESOURCE_TYPE_PROPERTIES(ROW) \
-  ROW (RESOURCE_TYPE_DISPLAY_NAME, "DisplayName", "s", "''", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (RESOURCE_TYPE_DISPLAY_NAME, "DisplayName", "s", "''", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Display name; if empty, the module's default is used")) \
-  ROW (RESOURCE_TYPE_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (RESOURCE_TYPE_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Free-form description; if empty, the module's default is used")) \
   ROW (RESOURCE_TYPE_MODULE, "Module", "s", "''", 0, 0, NULL, NULL, READ_ONLY, 1, \
        N_("Module that provides the type; detected if empty")) \
@@ -307,12 +311,12 @@
        N_("Time that a start or stop may go without progress; 0 uses the module's default")) \
   ROW (RESOURCE_TYPE_DEADLOCK_TIMEOUT, "DeadlockTimeoutMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", WRITABLE, 1, \
        N_("Time after which a call into the module counts as hung; 0 uses the module's default")) \
-  ROW (RESOURCE_TYPE_ADMIN_EXTENSIONS, "AdminExtensions", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (RESOURCE_TYPE_ADMIN_EXTENSIONS, "AdminExtensions", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Extension modules for Cluster Administrator"))
 
 #define CLUSTER_NETWORK_PROPERTIES(ROW) \
   ROW (NETWORK_NAME, "Name", "s", "''", 0, 0, NULL, NULL, READ_ONLY, 1, N_("Name of the network")) \
-  ROW (NETWORK_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, WRITABLE, 1, N_("Free-form description")) \
+  ROW (NETWORK_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, PLAIN, 1, N_("Free-form description")) \
   ROW (NETWORK_ROLE, "Role", "s", "'both'", 0, 0, "internal|both", NULL, WRITABLE, 1, \
        N_("Whether the network carries only cluster traffic (internal) or also client traffic (both)")) \
   ROW (NETWORK_METRIC, "Metric", "u", "0", 0, 254, NULL, NULL, WRITABLE, 1, \
@@ -321,52 +325,52 @@
 #define CLUSTER_NETWORK_INTERFACE_PROPERTIES(ROW) \
   ROW (NETWORK_INTERFACE_NAME, "Name", "s", "''", 0, 0, NULL, NULL, READ_ONLY, 1, \
        N_("Name of the network interface")) \
-  ROW (NETWORK_INTERFACE_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (NETWORK_INTERFACE_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Free-form description"))
 
 #define CLUSTER_FENCE_DEVICE_PROPERTIES(ROW) \
   ROW (FENCE_DEVICE_NAME, "Name", "s", "''", 0, 0, NULL, NULL, READ_ONLY, 1, N_("Name of the fence device")) \
-  ROW (FENCE_DEVICE_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (FENCE_DEVICE_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Free-form description")) \
-  ROW (FENCE_DEVICE_SECRET_PROPERTIES, "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (FENCE_DEVICE_SECRET_PROPERTIES, "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Private properties and parameters whose values are never shown")) \
   ROW (FENCE_DEVICE_AGENT, "Agent", "s", "''", 0, 0, NULL, NULL, READ_ONLY, 1, N_("Name of the fence agent")) \
   ROW (FENCE_DEVICE_ACTION, "Action", "s", "'reboot'", 0, 0, "reboot|off", NULL, WRITABLE, 1, \
        N_("Whether a fenced node is powered on again (reboot) or left off (off)")) \
   ROW (FENCE_DEVICE_DELAY, "DelayMs", "u", "0", 0, 600000, NULL, "ms", WRITABLE, 1, \
        N_("Delay before this device fences a node, so that two nodes do not fence each other at once")) \
-  ROW (FENCE_DEVICE_PLUGS, "Plugs", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (FENCE_DEVICE_PLUGS, "Plugs", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Plug or port of each node on the device; defaults to the node name")) \
   ROW (FENCE_DEVICE_LAST_TEST, "LastTest", "a{sv}", "@a{sv} {}", 0, 0, NULL, NULL, HIDDEN, 1, \
        N_("Result of the last test"))
 
 #define CLUSTER_ALERT_PROPERTIES(ROW) \
   ROW (ALERT_NAME, "Name", "s", "''", 0, 0, NULL, NULL, READ_ONLY, 3, N_("Name of the alert")) \
-  ROW (ALERT_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, WRITABLE, 1, N_("Free-form description")) \
-  ROW (ALERT_SECRET_PROPERTIES, "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (ALERT_DESCRIPTION, "Description", "s", "''", 0, 0, NULL, NULL, PLAIN, 1, N_("Free-form description")) \
+  ROW (ALERT_SECRET_PROPERTIES, "SecretProperties", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Entries of Environment whose values are never shown")) \
-  ROW (ALERT_PROGRAM, "Program", "s", "''", 0, 0, NULL, NULL, WRITABLE, 1, N_("Program to run for each event")) \
-  ROW (ALERT_WEBHOOK, "Webhook", "s", "''", 0, 0, NULL, NULL, WRITABLE, 1, N_("URL to post each event to")) \
-  ROW (ALERT_MAIL, "Mail", "s", "''", 0, 0, NULL, NULL, WRITABLE, 1, N_("Address to mail each event to")) \
+  ROW (ALERT_PROGRAM, "Program", "s", "''", 0, 0, NULL, NULL, GUARDED, 1, N_("Program to run for each event")) \
+  ROW (ALERT_WEBHOOK, "Webhook", "s", "''", 0, 0, NULL, NULL, SECRET, 1, N_("URL to post each event to")) \
+  ROW (ALERT_MAIL, "Mail", "s", "''", 0, 0, NULL, NULL, PLAIN, 1, N_("Address to mail each event to")) \
   ROW (ALERT_SEVERITY, "Severity", "s", "'warning'", 0, 0, "info|notice|warning|error|critical", NULL, WRITABLE, 1, \
        N_("Lowest severity that is delivered")) \
-  ROW (ALERT_KINDS, "Kinds", "as", "@as []", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (ALERT_KINDS, "Kinds", "as", "@as []", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Kinds of events that are delivered; if empty, they depend on the receiver")) \
   ROW (ALERT_ENABLED, "Enabled", "b", "true", 0, 0, NULL, NULL, WRITABLE, 1, N_("Whether events are delivered")) \
   ROW (ALERT_TIMEOUT, "TimeoutMs", "u", "30000", 1000, 600000, NULL, "ms", WRITABLE, 1, \
        N_("Time limit for one delivery")) \
-  ROW (ALERT_RECIPIENT, "Recipient", "s", "''", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (ALERT_RECIPIENT, "Recipient", "s", "''", 0, 0, NULL, NULL, GUARDED, 1, \
        N_("Passed to the program as CRM_alert_recipient")) \
-  ROW (ALERT_TIMESTAMP_FORMAT, "TimestampFormat", "s", "'%H:%M:%S.%06N'", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (ALERT_TIMESTAMP_FORMAT, "TimestampFormat", "s", "'%H:%M:%S.%06N'", 0, 0, NULL, NULL, PLAIN, 1, \
        N_("Format of CRM_alert_timestamp")) \
-  ROW (ALERT_ENVIRONMENT, "Environment", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, WRITABLE, 1, \
+  ROW (ALERT_ENVIRONMENT, "Environment", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, GUARDED, 1, \
        N_("Environment variables for the delivery")) \
   ROW (ALERT_FORMAT, "Format", "s", "'json'", 0, 0, "json|slack|teams|pagerduty|alertmanager", NULL, WRITABLE, 4, \
        N_("Body that the webhook expects")) \
-  ROW (ALERT_HEADERS, "Headers", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, WRITABLE, 4, \
+  ROW (ALERT_HEADERS, "Headers", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, SECRET, 4, \
        N_("Additional HTTP headers for the webhook")) \
-  ROW (ALERT_ROUTING_KEY, "RoutingKey", "s", "''", 0, 0, NULL, NULL, WRITABLE, 4, \
+  ROW (ALERT_ROUTING_KEY, "RoutingKey", "s", "''", 0, 0, NULL, NULL, SECRET, 4, \
        N_("Integration key for PagerDuty")) \
-  ROW (ALERT_MAIL_FROM, "MailFrom", "s", "''", 0, 0, NULL, NULL, WRITABLE, 4, N_("Sender address of the mail"))
+  ROW (ALERT_MAIL_FROM, "MailFrom", "s", "''", 0, 0, NULL, NULL, PLAIN, 4, N_("Sender address of the mail"))
 
 /* clang-format on */

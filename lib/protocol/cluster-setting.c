@@ -9,9 +9,26 @@
 
 /* The clients' view of cluster-property-table.h. */
 
+#define CLUSTER_ACCESS_PLAIN CLUSTER_ACCESS_WRITABLE
+#define CLUSTER_ACCESS_GUARDED CLUSTER_ACCESS_WRITABLE
+#define CLUSTER_ACCESS_COMMAND CLUSTER_ACCESS_WRITABLE
+#define CLUSTER_ACCESS_SECRET CLUSTER_ACCESS_WRITABLE
+
+enum
+{
+  ROW_WRITABLE,
+  ROW_READ_ONLY,
+  ROW_HIDDEN,
+  ROW_PLAIN,
+  ROW_GUARDED,
+  ROW_COMMAND,
+  ROW_SECRET,
+};
+
 /* clang-format off */
 #define ROW(id, name, type, fallback, minimum, maximum, choices, unit, access, level, description) \
-  { name, type, fallback, minimum, maximum, choices, unit, CLUSTER_ACCESS_##access, level, description },
+  { name, type, fallback, minimum, maximum, choices, unit, CLUSTER_ACCESS_##access, level, description, \
+    ROW_##access == ROW_SECRET },
 #define KIND(id, ...) [CLUSTER_KIND_##id] = (const ClusterSetting[]) { CLUSTER_##id##_PROPERTIES (ROW) { NULL } },
 
 static const ClusterSetting *const tables[CLUSTER_N_KINDS] = { KIND (CLUSTER) CLUSTER_STORED_KINDS (KIND) };

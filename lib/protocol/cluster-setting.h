@@ -25,6 +25,7 @@ typedef struct
   ClusterAccess access;
   guint level;
   const char *description;
+  gboolean is_secret; /* whatever its value is */
 } ClusterSetting;
 
 const ClusterSetting *cluster_setting_list (ClusterKind kind);

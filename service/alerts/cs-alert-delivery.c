@@ -190,7 +190,7 @@ static GPtrArray *
 list_secrets (GVariant *request)
 {
   g_autoptr(GVariant) marks = g_variant_lookup_value (request, CS_SECRET_MARKS, G_VARIANT_TYPE_STRING_ARRAY);
-  CsSecretRules rules = { .marks = marks, .guesses = TRUE, .declared = cs_alert_secret_properties };
+  CsSecretRules rules = { .marks = marks, .guesses = TRUE, .common = cs_alert_specs };
   GPtrArray *secrets = g_ptr_array_new_with_free_func (g_free);
   GVariantIter iter;
   const char *name;

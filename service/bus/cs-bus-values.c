@@ -10,7 +10,7 @@
  * @values: a table that is being filled
  * @properties: common properties of an object
  *
- * Adds every property that is not hidden, in the order of its table.
+ * Adds every property that is not hidden, in the order of its table and without its secrets.
  */
 void
 cs_bus_values_add_common (CsBusTable         *values,
@@ -18,7 +18,11 @@ cs_bus_values_add_common (CsBusTable         *values,
 {
   for (guint i = 0; i < properties->count; i++)
     if ((properties->specs[i].flags & CS_PROPERTY_HIDDEN) == 0)
-      cs_bus_table_add (values, properties->specs[i].name, cs_properties_get (properties, i));
+      {
+        g_autoptr(GVariant) shown = cs_secret_show_common (properties, i);
+
+        cs_bus_table_add (values, properties->specs[i].name, shown);
+      }
 }
 
 /**

@@ -17,11 +17,6 @@
 #define FILTER_FAULTS_MAX 10
 #define ALPHANUMERIC G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS
 
-/* clang-format off */
-/* clang-format on */
-
-const char *const cs_alert_secret_properties[] = { "Webhook", "Headers", "RoutingKey", NULL };
-
 static const char *
 get (CsAlert *self, guint property)
 {
@@ -79,17 +74,17 @@ describe_unmatched_kind (CsAlert *self, const char *written)
   return g_strdup_printf (_("Alert “%s” selects the unknown event kind “%s”"), name, written);
 }
 
-/* The following return why the property is invalid, or NULL. */
+/* The following return why the property is invalid, or NULL. A placeholder comes from an export of another cluster, and
+ * Validate reports it. */
 
 static const char *
 find_program_fault (CsAlert *self)
 {
   const char *path = get (self, CS_ALERT_PROGRAM);
 
-  return *path == '\0' || *path == '/' ? NULL : _("Program must be an absolute path");
+  return *path == '\0' || *path == '/' || g_str_equal (path, CS_SECRET_PLACEHOLDER) ? NULL : _("Program must be an absolute path");
 }
 
-/* The placeholder comes from an export of another cluster. Validate reports it. */
 static const char *
 find_webhook_fault (CsAlert *self)
 {
@@ -228,9 +223,10 @@ char *
 cs_alert_describe_target (CsAlert *self)
 {
   g_autoptr(GUri) uri = parse_webhook (get (self, CS_ALERT_WEBHOOK));
+  g_autoptr(GVariant) program = cs_secret_show_common (&self->properties, CS_ALERT_PROGRAM);
 
   if (uri == NULL)
-    return g_strconcat (get (self, CS_ALERT_PROGRAM), get (self, CS_ALERT_MAIL), NULL);
+    return g_strconcat (g_variant_get_string (program, NULL), get (self, CS_ALERT_MAIL), NULL);
   /* With an unescaped slash in the password, a part of the password is taken for the host. */
   if (g_uri_get_user (uri) != NULL && strchr (g_uri_get_path (uri), '@') != NULL)
     return g_strdup (CS_SECRET_PLACEHOLDER);

@@ -24,7 +24,6 @@ enum
 #define CS_OPEN_PROBLEMS_FOLDER "/problems/open/"
 
 extern const ClusterPropertySpec cs_alert_specs[];
-extern const char *const cs_alert_secret_properties[];
 
 /* Where events are sent, and which ones. */
 typedef struct

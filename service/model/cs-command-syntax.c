@@ -114,8 +114,10 @@ cs_command_is_property (CsResourceType *type, const char *name, gboolean is_priv
     return FALSE;
   if (is_private)
     return spec != NULL && (spec->flags & CLUSTER_PROPERTY_COMMAND) != 0;
-  return g_str_equal (name, "ConfigurationTest")
-         || (g_str_equal (name, "HealthCheck") && !cs_health_is_url (g_variant_get_string (value, NULL)));
+  for (spec = cs_resource_specs; spec->name != NULL; spec++)
+    if ((spec->flags & CLUSTER_PROPERTY_COMMAND) != 0 && g_str_equal (spec->name, name))
+      return !g_str_equal (name, "HealthCheck") || !cs_health_is_url (g_variant_get_string (value, NULL));
+  return FALSE;
 }
 
 /* @name is the property that holds @command. */

@@ -85,15 +85,9 @@ cs_model_init (CsModel *self)
   self->group_links = cs_group_links_new ();
   self->names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   self->cluster_private = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
-  cs_property_table_init (&self->tables[CS_OBJECT_CLUSTER], cs_cluster_specs);
-  cs_property_table_init (&self->tables[CS_OBJECT_NODE], cs_node_specs);
-  cs_property_table_init (&self->tables[CS_OBJECT_GROUP], cs_group_specs);
-  cs_property_table_init (&self->tables[CS_OBJECT_RESOURCE], cs_resource_specs);
-  cs_property_table_init (&self->tables[CS_OBJECT_RESOURCE_TYPE], cs_resource_type_specs);
-  cs_property_table_init (&self->tables[CS_OBJECT_FENCE_DEVICE], cs_fence_device_specs);
-  cs_property_table_init (&self->tables[CS_OBJECT_ALERT], cs_alert_specs);
-  cs_property_table_init (&self->tables[CS_OBJECT_NETWORK], cs_network_specs);
-  cs_property_table_init (&self->tables[CS_OBJECT_NETWORK_INTERFACE], cs_network_interface_specs);
+  for (CsObjectKind kind = 0; kind < CS_N_OBJECT_KINDS; kind++)
+    if (cs_common_specs[kind] != NULL)
+      cs_property_table_init (&self->tables[kind], cs_common_specs[kind]);
   cs_properties_init (&self->cluster, &self->tables[CS_OBJECT_CLUSTER]);
 }
 

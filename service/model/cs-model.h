@@ -34,6 +34,8 @@ enum
 };
 
 extern const ClusterPropertySpec cs_cluster_specs[];
+/* The common properties of each kind; NULL for a kind that is not in the database. */
+extern const ClusterPropertySpec *const cs_common_specs[CS_N_OBJECT_KINDS];
 
 CsModel        *cs_model_new                (const char *local_node_id);
 CsTree         *cs_model_get_tree           (CsModel *self);

@@ -12,6 +12,10 @@ G_BEGIN_DECLS
  * @CS_PROPERTY_WRITABLE: SetProperties changes it
  * @CS_PROPERTY_READ_ONLY: not for SetProperties; a method of its own changes it
  * @CS_PROPERTY_HIDDEN: kept in the database, not a property on the bus
+ * @CS_PROPERTY_PLAIN: free text that is always shown
+ * @CS_PROPERTY_GUARDED: free text that can hold secrets
+ * @CS_PROPERTY_COMMAND: a guarded command
+ * @CS_PROPERTY_SECRET: guarded, and always a secret
  *
  * Flags of a common property, beside those of #ClusterPropertyFlags.
  */
@@ -20,6 +24,10 @@ typedef enum
   CS_PROPERTY_WRITABLE = 0,
   CS_PROPERTY_READ_ONLY = 1 << 8,
   CS_PROPERTY_HIDDEN = 1 << 9,
+  CS_PROPERTY_PLAIN = 1 << 10,
+  CS_PROPERTY_GUARDED = 1 << 11,
+  CS_PROPERTY_COMMAND = CS_PROPERTY_GUARDED | CLUSTER_PROPERTY_COMMAND,
+  CS_PROPERTY_SECRET = CS_PROPERTY_GUARDED | CLUSTER_PROPERTY_SECRET,
 } CsPropertyFlags;
 
 /* The flags from this bit on hold a protocol level. Below that level, the gate accepts only the property's default. */

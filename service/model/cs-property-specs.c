@@ -22,3 +22,15 @@ const ClusterPropertySpec cs_network_specs[] = TABLE (CLUSTER_NETWORK_PROPERTIES
 const ClusterPropertySpec cs_network_interface_specs[] = TABLE (CLUSTER_NETWORK_INTERFACE_PROPERTIES);
 const ClusterPropertySpec cs_fence_device_specs[] = TABLE (CLUSTER_FENCE_DEVICE_PROPERTIES);
 const ClusterPropertySpec cs_alert_specs[] = TABLE (CLUSTER_ALERT_PROPERTIES);
+
+const ClusterPropertySpec *const cs_common_specs[CS_N_OBJECT_KINDS] = {
+  [CS_OBJECT_CLUSTER] = cs_cluster_specs,
+  [CS_OBJECT_NODE] = cs_node_specs,
+  [CS_OBJECT_GROUP] = cs_group_specs,
+  [CS_OBJECT_RESOURCE] = cs_resource_specs,
+  [CS_OBJECT_RESOURCE_TYPE] = cs_resource_type_specs,
+  [CS_OBJECT_FENCE_DEVICE] = cs_fence_device_specs,
+  [CS_OBJECT_ALERT] = cs_alert_specs,
+  [CS_OBJECT_NETWORK] = cs_network_specs,
+  [CS_OBJECT_NETWORK_INTERFACE] = cs_network_interface_specs,
+};

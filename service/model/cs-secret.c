@@ -5,11 +5,13 @@
 
 #include "cluster-password-name.h"
 #include "cs-entries.h"
+#include "cs-health-url.h"
 #include "cs-password.h"
 #include "cs-secret.h"
 #include "cs-value.h"
 
-/* Secrets inside private properties: passwords among the parameters of an agent, and whatever the user marked. */
+/* Secrets inside private properties, and inside the common ones that the property table guards: passwords in commands,
+ * URLs and parameters, and whatever the user marked. */
 
 /* Masking a shorter secret would garble every message. */
 #define SCRUBBED_LENGTH_MIN 3
@@ -24,9 +26,18 @@ typedef struct
 } Visit;
 
 static gboolean
+has_flag (const ClusterPropertySpec *specs, const char *name, guint flag)
+{
+  for (const ClusterPropertySpec *spec = specs; spec != NULL && spec->name != NULL; spec++)
+    if ((spec->flags & flag) != 0 && g_str_equal (spec->name, name))
+      return TRUE;
+  return FALSE;
+}
+
+static gboolean
 is_marked (const CsSecretRules *rules, const char *name)
 {
-  if (rules->declared != NULL && g_strv_contains (rules->declared, name))
+  if (has_flag (rules->common, name, CLUSTER_PROPERTY_SECRET))
     return TRUE;
   for (gsize i = 0; rules->marks != NULL && i < g_variant_n_children (rules->marks); i++)
     {
@@ -69,19 +80,16 @@ is_worth_hiding (const char *text)
   return *text != '\0' && !g_str_has_prefix (text, CS_SECRET_FILE_PREFIX);
 }
 
-/* Whether the property can hold secrets: any private one, and those with credentials for an alert. */
 gboolean
 cs_secret_can_be_in (const CsKey *parts)
 {
-  return parts->is_private || cs_key_is (parts, CS_OBJECT_ALERT, "Environment")
-         || cs_key_is (parts, CS_OBJECT_ALERT, "Recipient")
-         || (parts->kind == CS_OBJECT_ALERT && g_strv_contains (cs_alert_secret_properties, parts->property));
+  return parts->is_private || has_flag (cs_common_specs[parts->kind], parts->property, CS_PROPERTY_GUARDED);
 }
 
 CsSecretRules
 cs_secret_rules_of_object (const CsProperties *properties, gboolean is_resource)
 {
-  CsSecretRules rules = { NULL, is_resource };
+  CsSecretRules rules = { NULL, is_resource, properties->specs };
 
   for (guint i = 0; i < properties->count; i++)
     if (properties->values[i] != NULL && g_str_equal (properties->specs[i].name, CS_SECRET_MARKS))
@@ -109,7 +117,7 @@ cs_secret_rules_of_key (CsTree *tree, const char *key, const CsKey *parts, gbool
 
   return (CsSecretRules){ marks != NULL && g_variant_is_of_type (marks, G_VARIANT_TYPE_STRING_ARRAY) ? marks : NULL,
                           parts->kind == CS_OBJECT_RESOURCE || parts->kind == CS_OBJECT_ALERT,
-                          parts->kind == CS_OBJECT_ALERT ? cs_alert_secret_properties : NULL };
+                          cs_common_specs[parts->kind] };
 }
 
 static const char *
@@ -131,7 +139,7 @@ has_unnamed_password (GVariant *value)
   return FALSE;
 }
 
-/* Returns: (transfer full) (nullable): the private property @name with placeholders for its secrets; %NULL if it must
+/* Returns: (transfer full) (nullable): the property @name with placeholders for its secrets; %NULL if it must
  * be hidden as a whole */
 GVariant *
 cs_secret_mask (const CsSecretRules *rules, const char *name, GVariant *value)
@@ -167,6 +175,20 @@ cs_secret_show (CsTree *tree, const char *key, GVariant *value, gboolean is_past
     return g_variant_ref (value);
   rules = cs_secret_rules_of_key (tree, key, &parts, is_past);
   return cs_secret_mask (&rules, parts.property, value);
+}
+
+/* Returns: (transfer full): a common property as clients may see it; its default if it must be hidden as a whole */
+GVariant *
+cs_secret_show_common (const CsProperties *properties, guint property)
+{
+  GVariant *value = cs_properties_get (properties, property), *shown;
+  CsSecretRules rules;
+
+  if ((properties->specs[property].flags & CS_PROPERTY_GUARDED) == 0 || properties->values[property] == NULL)
+    return g_variant_ref (value);
+  rules = cs_secret_rules_of_object (properties, TRUE);
+  shown = cs_secret_mask (&rules, properties->specs[property].name, value);
+  return shown != NULL ? shown : g_variant_ref (properties->defaults[property]);
 }
 
 static const char *
@@ -213,6 +235,19 @@ cs_secret_is_emptied (const CsSecretRules *rules, const char *name, GVariant *va
   return visit.is_found;
 }
 
+/* Messages name a URL with another host, or without its query. */
+static void
+collect_url_parts (const char *text, GPtrArray *texts)
+{
+  g_autofree char *path = NULL, *query = NULL;
+
+  if (!cs_health_is_url (text) || !g_uri_split (text, G_URI_FLAGS_ENCODED, NULL, NULL, NULL, NULL, &path, &query, NULL, NULL))
+    return;
+  g_ptr_array_add (texts, g_steal_pointer (&path));
+  if (query != NULL)
+    g_ptr_array_add (texts, g_steal_pointer (&query));
+}
+
 static const char *
 collect_cb (const char *name, const char *text, gpointer user_data)
 {
@@ -224,7 +259,7 @@ collect_cb (const char *name, const char *text, gpointer user_data)
   return NULL;
 }
 
-/* Adds the secrets in a private property of a resource of @type (nullable) to @texts, for cs_secret_scrub(). */
+/* Adds the secrets in a property of a resource of @type (nullable) to @texts, for cs_secret_scrub(). */
 void
 cs_secret_collect (const CsSecretRules *rules,
                    CsResourceType *type,
@@ -245,13 +280,22 @@ cs_secret_collect (const CsSecretRules *rules,
 GPtrArray *
 cs_secret_list (CsResource *resource)
 {
-  CsSecretRules rules = cs_secret_rules_of_object (&resource->properties, TRUE);
+  const CsProperties *common = &resource->properties;
+  CsSecretRules rules = cs_secret_rules_of_object (common, TRUE);
   GPtrArray *texts = g_ptr_array_new_with_free_func (g_free);
   GHashTableIter iter;
   gpointer name, value;
 
   for (g_hash_table_iter_init (&iter, resource->private_properties); g_hash_table_iter_next (&iter, &name, &value);)
     cs_secret_collect (&rules, resource->type, name, value, texts);
+  for (guint i = 0; i < common->count; i++)
+    {
+      if (common->values[i] == NULL || (common->specs[i].flags & CS_PROPERTY_GUARDED) == 0)
+        continue;
+      cs_secret_collect (&rules, NULL, common->specs[i].name, common->values[i], texts);
+      if (is_marked (&rules, common->specs[i].name) && g_variant_is_of_type (common->values[i], G_VARIANT_TYPE_STRING))
+        collect_url_parts (g_variant_get_string (common->values[i], NULL), texts);
+    }
   return texts;
 }
 

@@ -15,17 +15,17 @@ G_BEGIN_DECLS
 
 /**
  * CsSecretRules:
- * @marks: (nullable): `as`, the names of private properties and of entries in them that the user marked
+ * @marks: (nullable): `as`, the names of properties and of entries in them that the user marked
  * @guesses: whether entries with names like `password` count as secrets without a mark
- * @declared: (nullable): the properties that are always secret
+ * @common: (nullable): the common properties of the object, of which some are always secret
  *
- * What is secret in the private properties of one object, apart from the properties that are declared secret.
+ * What is secret in the properties of one object, apart from those that a type or a fence agent declares secret.
  */
 typedef struct
 {
   GVariant *marks;
   gboolean guesses;
-  const char *const *declared;
+  const ClusterPropertySpec *common;
 } CsSecretRules;
 
 gboolean cs_secret_can_be_in (const CsKey *parts);
@@ -35,6 +35,7 @@ char *cs_secret_build_past_marks_key (const char *key, const CsKey *parts);
 
 GVariant *cs_secret_mask (const CsSecretRules *rules, const char *name, GVariant *value);
 GVariant *cs_secret_show (CsTree *tree, const char *key, GVariant *value, gboolean is_past);
+GVariant *cs_secret_show_common (const CsProperties *properties, guint property);
 GVariant *cs_secret_unmask (GVariant *value, GVariant *stored);
 gboolean cs_secret_is_emptied (const CsSecretRules *rules, const char *name, GVariant *value, GVariant *stored);
 void cs_secret_collect (const CsSecretRules *rules,
