@@ -28,5 +28,6 @@ char *team_explain (guint number, const char *object);
                  (text) != NULL ? (text) : "")
 
 void team_poll (TeamNode *node, const char *name);
+void team_apply_at_once (TeamNode *node);
 
 G_END_DECLS

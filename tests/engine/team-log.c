@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "team.h"
+#include "team-clones.h"
 
 #define NOT_AWAITED G_MAXUINT64 /* in place of the ticket of a commit that is answered as in doubt */
 
@@ -190,6 +190,15 @@ apply_one (TeamNode  *node,
   if (applied->failed_condition >= 0)
     error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, "condition %d", applied->failed_condition);
   cs_engine_committed (node->engine, entry->ticket, error != NULL ? 0 : index, error, &self->now);
+}
+
+/* A busy service applies all that is committed before its engine takes a turn. */
+void
+team_apply_at_once (TeamNode *node)
+{
+  node->stall_until_us = 0;
+  while (node->applied < node->team->log->len)
+    apply_one (node, node->team->log->pdata[node->applied]);
 }
 
 /* The node applies what it has not yet. */

@@ -64,6 +64,58 @@ START_TEST (a_replaced_primary_never_runs_again)
 }
 END_TEST
 
+/* The node rejoins, and applies what it has missed only @delay_ms later. It may have its instance back by then. */
+static void
+rejoin_busy (guint delay_ms)
+{
+  TeamNode *node = &team->nodes[1];
+
+  node->stall_until_us = team->now.steady_us + (delay_ms + 1) * G_TIME_SPAN_MILLISECOND;
+  team_reconnect (team, 2);
+  team_run (team, delay_ms);
+  team_apply_at_once (node);
+  team_beat (team);
+  team_run (team, 10000);
+}
+
+static void
+replace_primary (void)
+{
+  begin (TYPE (FREEZES));
+  isolate (2);
+  team_score ("n2", "db-0", "1");
+  team_run (team, 4000);
+  ck_assert (get_server (2)->is_frozen && get_server (3)->role == CS_ROLE_PRIMARY);
+}
+
+static void
+assert_restarted_as_replica (void)
+{
+  ck_assert_uint_eq (get_server (2)->thaws, 0);
+  ck_assert_primaries ("db-0", "n3");
+  ck_assert (get_server (2)->state == MONITOR_UP && !get_server (2)->is_frozen);
+}
+
+START_TEST (a_busy_node_does_not_thaw_a_replaced_primary)
+{
+  for (guint delay_ms = 0; delay_ms <= 2000; delay_ms += 500)
+    {
+      replace_primary ();
+      rejoin_busy (delay_ms);
+      assert_restarted_as_replica ();
+    }
+}
+END_TEST
+
+START_TEST (a_setting_that_keeps_resources_does_not_thaw_a_replaced_primary)
+{
+  replace_primary ();
+  team_set ("cluster", "{'OnLeaseLost': <'keep'>}");
+  rejoin_busy (1000);
+  assert_restarted_as_replica ();
+}
+END_TEST
+
 START_TEST (a_primary_continues_after_the_whole_network_has_failed)
 {
   guint64 run;
@@ -106,6 +158,8 @@ main (void)
 {
   const TTest *const tests[] = {
     a_replaced_primary_never_runs_again,
+    a_busy_node_does_not_thaw_a_replaced_primary,
+    a_setting_that_keeps_resources_does_not_thaw_a_replaced_primary,
     a_primary_continues_after_the_whole_network_has_failed,
     nothing_else_is_frozen,
   };

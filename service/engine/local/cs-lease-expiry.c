@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-activity.h"
+#include "cs-clone.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-instances.h"
@@ -11,6 +12,7 @@
 #include "cs-lease.h"
 #include "cs-listening.h"
 #include "cs-local-state.h"
+#include "cs-object-keys.h"
 #include "cs-ownership.h"
 #include "cs-pair.h"
 #include "cs-presence.h"
@@ -142,7 +144,37 @@ cs_lease_ended (CsEngine *self)
 static gboolean
 is_renewed (CsEngine *self, gint64 since_us)
 {
-  return self->lease->may_start && self->lease->from_us > since_us && cs_lease_is_held (self);
+  return self->lease->may_start && self->lease->from_us > since_us && cs_lease_is_connected (self);
+}
+
+/* The revision that gave this node the primary role of @resource, or 0 if it does not have that role. */
+static guint64
+get_role_token (CsEngine *self, CsResource *resource)
+{
+  CsGroup *primary = cs_clone_get_primary (resource->group->clone, resource->group->node);
+
+  return primary != NULL ? cs_engine_get_revision (self, CS_OBJECT_GROUP, primary->id, "Owner") : 0;
+}
+
+/* A frozen primary may hold a request to cancel a commit, and would then acknowledge that commit. So it runs again only
+ * if it has had the role without a break. The owners alone do not show that: a busy node applies many changes at once,
+ * and may have lost its groups and got them back. */
+static void
+look_at_frozen (CsEngine *self, CsResource *resource, CsInstanceRun *run)
+{
+  const CsResourceRun *own = cs_engine_resource_run (resource);
+
+  if (own->here == CS_RESOURCE_OFFLINE_PENDING && own->is_forced)
+    return;
+  if (run->frozen_token == 0 || run->frozen_token != get_role_token (self, resource))
+    cs_local_state_terminate (self, resource, _("terminated because it lost the primary role while it was frozen"));
+  else if (self->lease->is_over)
+    terminate_now (self, resource);
+  else if (is_renewed (self, run->frozen_us))
+    {
+      run->frozen_us = 0;
+      cs_engine_give_order (self, resource, CS_ORDER_UPDATE);
+    }
 }
 
 /* An isolated node cannot tell whether the others replace its primary, or whether the network has failed for all of
@@ -151,19 +183,18 @@ void
 cs_lease_look_at_instance (CsEngine *self, CsResource *resource)
 {
   CsInstanceRun *run = cs_instances_get_run (self, resource);
-  gboolean was_frozen = run->frozen_us != 0;
 
   if (cs_activity_of_resource (resource) == CS_ACTIVITY_NONE)
-    {
-      run->frozen_us = 0;
-      return;
-    }
-  if (cs_lease_runs_on (self) || (was_frozen && is_renewed (self, run->frozen_us)))
     run->frozen_us = 0;
-  else if (!was_frozen && run->role == CS_ROLE_PRIMARY && cs_unfenced_may_be_replaced (self, resource->group)
+  else if (run->frozen_us != 0)
+    look_at_frozen (self, resource, run);
+  else if (run->role == CS_ROLE_PRIMARY && !cs_lease_runs_on (self)
+           && cs_unfenced_may_be_replaced (self, resource->group)
            && cs_resource_has_trait (resource, CS_TRAIT_FREEZE_WHEN_ISOLATED))
-    run->frozen_us = self->now.steady_us;
+    {
+      run->frozen_us = self->now.steady_us;
+      run->frozen_token = get_role_token (self, resource);
+      cs_engine_give_order (self, resource, CS_ORDER_UPDATE);
+    }
   self->lease->is_thaw_awaited |= run->frozen_us != 0;
-  if (was_frozen != (run->frozen_us != 0))
-    cs_engine_give_order (self, resource, CS_ORDER_UPDATE);
 }

@@ -18,8 +18,8 @@
 
 /* Changes to a resource's state on this node, and orders to its monitor. */
 
-void
-cs_engine_give_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
+static void
+give_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
   /* A new monitor that cleans up after a dead one does not know the resource yet. */
@@ -46,6 +46,19 @@ cs_engine_give_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
                                needs_config ? cs_resource_config_new (self, resource, kind == CS_ORDER_ONLINE) : NULL);
   order->is_recovery = cs_recovery_is_stopping (resource);
   cs_probes_note_order (self, resource, kind);
+}
+
+/* A frozen instance is not stopped cleanly, because it would have to run for that. */
+void
+cs_engine_give_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
+{
+  CsInstanceRun *instance = cs_instances_is_local (self, resource) ? cs_instances_get_run (self, resource) : NULL;
+
+  if (instance != NULL && kind == CS_ORDER_ONLINE)
+    instance->frozen_us = 0;
+  if (instance != NULL && kind == CS_ORDER_OFFLINE && instance->frozen_us != 0)
+    kind = CS_ORDER_TERMINATE;
+  give_order (self, resource, kind);
 }
 
 static void

@@ -371,6 +371,14 @@ tick_checkpoints (CsHosted *self,
   return self->look_due;
 }
 
+/* A new clusterd does not know under which role the resource was frozen, so its first update would thaw it. */
+void
+cs_hosted_end_if_frozen (CsHosted *self)
+{
+  if (self->is_frozen)
+    cs_hosted_abandon (self, _("terminated because the cluster service restarted while it was frozen"));
+}
+
 /**
  * cs_hosted_repeat:
  * @self: a resource
