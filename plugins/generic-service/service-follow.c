@@ -108,13 +108,34 @@ read_worst (ServiceFollow *self, GPtrArray *units)
   return g_steal_pointer (&worst);
 }
 
+/* dpkg-reconfigure runs a package's scripts without dpkg's lock. Testing debconf's lock would make it fail. */
+static gboolean
+is_dpkg_running (void)
+{
+  g_autoptr(GDir) processes = NULL;
+  const char *pid;
+
+  if (cluster_package_lock_is_held (CLUSTER_DPKG_LOCK))
+    return TRUE;
+  processes = g_dir_open ("/proc", 0, NULL);
+  while (processes != NULL && (pid = g_dir_read_name (processes)) != NULL)
+    {
+      g_autofree char *path = g_build_filename ("/proc", pid, "comm", NULL), *name = NULL;
+
+      if (g_ascii_isdigit (*pid) && g_file_get_contents (path, &name, NULL, NULL)
+          && g_str_equal (name, "dpkg-reconfigur\n"))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* A short run may be over before the stop that it has ordered is noticed. */
 static gboolean
 has_dpkg_just_run (void)
 {
   GStatBuf status;
 
-  return cluster_package_lock_is_held (CLUSTER_DPKG_LOCK)
+  return is_dpkg_running ()
          || (g_stat (DPKG_STATUS, &status) == 0
              && ABS (g_get_real_time () - status.st_mtime * G_USEC_PER_SEC) < DPKG_NOTICE_US);
 }
@@ -214,7 +235,7 @@ await_packages (ServiceFollow *self, GPtrArray *units, const char *unit)
 {
   gint64 now = g_get_monotonic_time ();
 
-  if (cluster_package_lock_is_held (CLUSTER_DPKG_LOCK))
+  if (is_dpkg_running ())
     self->busy_at = now;
   /* apt may be waiting for an answer from its user. */
   else if (now - self->busy_at >= STEP_US || !cluster_package_lock_is_held (CLUSTER_APT_LOCK))

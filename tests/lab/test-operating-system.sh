@@ -116,6 +116,9 @@ chmod +x preinst postinst
 dpkg-deb --build /tmp/back && dpkg --install /tmp/back.deb
 END
 within 60 is_settled back apps
+sleep 2 # so that the next stop is not attributed to that run of dpkg
+on n1 dpkg-reconfigure --frontend=noninteractive back
+within 60 is_settled back apps
 for name in back db proxy; do never_failed $name; done
 [ "$(process_of_service n1 front)" = "$front" ] || wrong "a dependent was restarted"
 
