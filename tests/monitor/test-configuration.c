@@ -97,6 +97,7 @@ static const struct
 } changes[] = {
   { "touch app/main; cp app/main app/main~; touch app/main.dpkg-old app/.main.swp app/cluster-server.conf; mkfifo app/fifo",
     "", "" },
+  { "mkdir app/data.before-cluster; touch app/data.before-cluster/old", "", "" },
   { "echo c >app/main", "/app/main has different contents on n2 and n1.", "" },
   { "chmod 600 app/main", "/app/main has mode 0600 on n2, and 0644 on n1.", "" },
   { "ln -sf main app/link", "/app/link is a link to main on n2, and a link to sites/one on n1.", "" },

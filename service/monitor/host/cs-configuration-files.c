@@ -17,13 +17,13 @@
 #include "cs-unit-files.h"
 #include "cs-unit-inspection.h"
 
-/* Besides the temporary files that checkpoints skip: the backups of editors, people and package managers. */
+/* Besides the temporary files that checkpoints skip: the backups of editors, people, package managers and imports. */
 static gboolean
 is_leftover (const char *name)
 {
-  static const char *const patterns[] = { "*~",        "#*#",       "*.bak",    "*.bak[.-]*", "*.orig",
-                                          "*.old",     "*.save",    "*.dpkg-*", "*.ucf-*",    "*.rpmnew",
-                                          "*.rpmsave", "*.rpmorig", ".git" };
+  static const char *const patterns[] = { "*~",        "#*#",       "*.bak",    "*.bak[.-]*",       "*.orig",
+                                          "*.old",     "*.save",    "*.dpkg-*", "*.ucf-*",          "*.rpmnew",
+                                          "*.rpmsave", "*.rpmorig", ".git",     "*.before-cluster*" };
 
   for (guint i = 0; i < G_N_ELEMENTS (patterns); i++)
     if (fnmatch (patterns[i], name, 0) == 0)
