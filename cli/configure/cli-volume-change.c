@@ -12,6 +12,8 @@
 /* The verbs of `cluster volume` that change something. They set properties, and send control verbs to the module. */
 
 #define CONTROL_TIMEOUT_MS 100000
+#define GROWTH_WAIT (300 * G_TIME_SPAN_SECOND)
+#define GROWTH_PAUSE_US 500000
 
 /* @node may be NULL. @input is floating. */
 static GVariant *
@@ -74,13 +76,30 @@ check_node (CliContext *context, const CliObject *resource, const CliObject *nod
   return output != NULL;
 }
 
+/* Returns the owners of the data, as the node @name has them. The list is empty if that node cannot tell. */
+static GVariant *
+ask_for_owners (CliContext *context, const CliObject *resource, const char *name)
+{
+  const CliObject *node = cli_model_lookup (context->model, cluster_kind_find ("node"), name);
+  const CliObject *type = cli_model_find_exactly (context->model, "type", CLUSTER_VOLUME_TYPE, NULL);
+  g_autoptr(GVariant) properties = cli_object_get (resource, "PrivateProperties"), output = NULL;
+  GVariant *owners = NULL;
+
+  if (node != NULL && type != NULL && properties != NULL)
+    output = control (context, type, node, "check-create", properties, NULL);
+  if (output != NULL)
+    owners = g_variant_lookup_value (output, "owners", NULL);
+  return owners != NULL ? owners : g_variant_ref_sink (g_variant_new ("a(suuss)", NULL));
+}
+
 /* The old copy is kept, so the new one needs its full size even on the same node. */
 static gboolean
 check_replacement (CliCommand *command, const CliObject *resource, const CliObject *node, GError **error)
 {
   g_autoptr(GVariant) volume = cli_volume_find (command->context, command->words[0], error);
   g_autoptr(GPtrArray) copies = volume != NULL ? cli_adopt_get_list (volume, "copies") : NULL;
-  const char *peer = "";
+  g_autoptr(GVariant) owners = NULL;
+  const char *peer = "", *peer_node = "";
   guint port = 0;
 
   if (volume == NULL)
@@ -88,24 +107,28 @@ check_replacement (CliCommand *command, const CliObject *resource, const CliObje
   g_variant_lookup (volume, "port", "u", &port);
   for (guint i = 0; i < copies->len; i++)
     if (!g_str_equal (cli_adopt_get_text (copies->pdata[i], "node"), command->words[1]))
-      peer = cli_adopt_get_text (copies->pdata[i], "address");
-  return check_node (command->context, resource, node,
-                     g_variant_new_parsed ("{'VolumeName': <''>, 'peer': <%s>, 'port': <%u>}", peer, port), error);
+      {
+        peer = cli_adopt_get_text (copies->pdata[i], "address");
+        peer_node = cli_adopt_get_text (copies->pdata[i], "node");
+      }
+  owners = ask_for_owners (command->context, resource, peer_node);
+  return check_node (
+    command->context, resource, node,
+    g_variant_new_parsed ("{'VolumeName': <''>, 'peer': <%s>, 'port': <%u>, 'owners': %v}", peer, port, owners), error);
 }
 
 static const CliObject *
-find_resource (CliCommand *command, GError **error)
+find_resource (CliContext *context, const char *name, GError **error)
 {
-  g_autoptr(GVariant) volume = cli_volume_find (command->context, command->words[0], error);
+  g_autoptr(GVariant) volume = cli_volume_find (context, name, error);
 
   if (volume == NULL)
     return NULL;
   if (*cli_adopt_get_text (volume, "resource") != '\0')
-    return cli_model_find_exactly (command->context->model, "resource", cli_adopt_get_text (volume, "resource"), error);
+    return cli_model_find_exactly (context->model, "resource", cli_adopt_get_text (volume, "resource"), error);
   g_set_error (
     error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
-    _("No group uses the volume “%s”. First create a group of that name with --set=storage-type=replicated"),
-       command->words[0]);
+    _("No group uses the volume “%s”. First create a group of that name with --set=storage-type=replicated"), name);
   return NULL;
 }
 
@@ -156,11 +179,37 @@ cli_volume_run_pool (CliCommand *command, GError **error)
     error);
 }
 
+/* The nodes grow their copies, then DRBD and then the file system, which is no operation of the cluster. */
+static CliExit
+await_growth (CliContext *context, const char *name, const char *size, GError **error)
+{
+  for (gint64 end = g_get_monotonic_time () + GROWTH_WAIT; g_get_monotonic_time () < end; g_usleep (GROWTH_PAUSE_US))
+    {
+      const CliObject *resource = find_resource (context, name, error);
+      g_autoptr(GVariant) output = NULL;
+      gboolean is_growing = FALSE;
+
+      if (resource != NULL)
+        output = control (context, resource, NULL, "growth", g_variant_new_parsed ("{'Size': <%s>}", size), error);
+      if (output == NULL)
+        return CLI_EXIT_GENERAL;
+      g_variant_lookup (output, "growing", "b", &is_growing);
+      if (!is_growing)
+        return cli_context_is_json (context) ? CLI_EXIT_DONE : report (context, cli_adopt_get_text (output, "message"));
+    }
+  g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_RUNNING,
+                       _("The volume has not reached its new size yet. For the reason, run: cluster problems"));
+  return CLI_EXIT_GENERAL;
+}
+
 CliExit
 cli_volume_run_grow (CliCommand *command, GError **error)
 {
-  const CliObject *resource = find_resource (command, error);
+  const CliObject *resource = find_resource (command->context, command->words[0], error);
   g_autoptr(GPtrArray) owners = resource != NULL ? cli_adopt_get_list (resource->properties, "PossibleOwners") : NULL;
+  const CliOptions *options = command->context->options;
+  gboolean waits;
+  CliExit code;
 
   if (resource == NULL)
     return CLI_EXIT_GENERAL;
@@ -173,10 +222,13 @@ cli_volume_run_grow (CliCommand *command, GError **error)
                           error))
         return CLI_EXIT_GENERAL;
     }
-  return run_call (command,
+  waits = !options->plan && !options->no_wait && g_str_equal (cli_object_get_string (resource, "State"), "online");
+  code = run_call (command,
                    cli_call_new_for_object (resource, "SetPrivateProperties",
                                             g_variant_new_parsed ("({'Size': <%s>},)", command->words[1])),
                    error);
+  return code == CLI_EXIT_DONE && waits ? await_growth (command->context, command->words[0], command->words[1], error)
+                                        : code;
 }
 
 /* Does nothing if @node (nullable) is as wanted already, so that an interrupted replacement can be repeated. */
@@ -200,7 +252,7 @@ cli_volume_run_replace (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
   const char *old = command->words[1], *new = command->words[2] != NULL ? command->words[2] : old;
-  const CliObject *resource = find_resource (command, error);
+  const CliObject *resource = find_resource (command->context, command->words[0], error);
   const CliObject *node = resource != NULL ? cli_model_find_exactly (context->model, "node", new, error) : NULL;
   g_autofree char *question = g_strdup_printf (
     _("Give up the copy of “%s” on node “%s”? The volume has one copy until the new one is complete."),
@@ -222,7 +274,7 @@ cli_volume_run_replace (CliCommand *command, GError **error)
 CliExit
 cli_volume_run_verify (CliCommand *command, GError **error)
 {
-  const CliObject *resource = find_resource (command, error);
+  const CliObject *resource = find_resource (command->context, command->words[0], error);
   g_autoptr(GVariant) output = resource != NULL ? control (command->context, resource, NULL, "verify",
                                                             g_variant_new ("a{sv}", NULL), error)
                                                  : NULL;
@@ -234,7 +286,7 @@ CliExit
 cli_volume_run_use (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
-  const CliObject *resource = find_resource (command, error);
+  const CliObject *resource = find_resource (command->context, command->words[0], error);
   const CliObject *node =
     resource != NULL ? cli_model_find_exactly (context->model, "node", command->words[1], error) : NULL;
   g_autofree char *question =

@@ -21,10 +21,23 @@ add_cells (CliContext *context, CliTable *table, const char *const *cells, CliCo
     }
 }
 
+/* Only the primary knows it. */
+static char *
+describe_use (GPtrArray *copies)
+{
+  guint percent;
+
+  for (guint i = 0; i < copies->len; i++)
+    if (g_variant_lookup (copies->pdata[i], "used-percent", "u", &percent))
+      return g_strdup_printf ("%u%%", percent);
+  return g_strdup ("");
+}
+
 static void
 print_volumes (CliContext *context, GVariant **volumes, guint count)
 {
-  const char *headings[] = { _("NAME"), _("GROUP"), _("STATE"), _("SIZE"), _("NODES"), _("DIRECTORIES"), NULL };
+  const char *headings[] = {
+    _("NAME"), _("GROUP"), _("STATE"), _("SIZE"), _("USED"), _("NODES"), _("DIRECTORIES"), NULL };
   g_autoptr(CliTable) table = cli_table_new (G_N_ELEMENTS (headings) - 1);
 
   add_cells (context, table, headings, CLI_COLOUR_BOLD);
@@ -32,7 +45,7 @@ print_volumes (CliContext *context, GVariant **volumes, guint count)
     {
       g_autoptr(GPtrArray) copies = cli_adopt_get_list (volumes[i], "copies");
       g_autoptr(GString) nodes = g_string_new (NULL);
-      g_autofree char *size = NULL, *joined = NULL;
+      g_autofree char *size = NULL, *joined = NULL, *used = describe_use (copies);
       g_auto(GStrv) directories = NULL;
       guint64 bytes = 0;
 
@@ -44,8 +57,8 @@ print_volumes (CliContext *context, GVariant **volumes, guint count)
         g_string_append_printf (nodes, j > 0 ? ", %s" : "%s", cli_adopt_get_text (copies->pdata[j], "node"));
       add_cells (context, table,
                  (const char *[]){ cli_adopt_get_text (volumes[i], "name"), cli_adopt_get_text (volumes[i], "group"),
-                                   cli_adopt_get_text (volumes[i], "state"), bytes != 0 ? size : "", nodes->str, joined,
-                                   NULL },
+                                   cli_adopt_get_text (volumes[i], "state"), bytes != 0 ? size : "", used, nodes->str,
+                                   joined, NULL },
                  CLI_COLOUR_NONE);
     }
   cli_table_print (table, &context->out, "", !context->options->no_legend);

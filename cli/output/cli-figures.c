@@ -108,6 +108,8 @@ add_volume (GPtrArray *words, GVariantDict *figures)
     g_ptr_array_add (words, g_strdup_printf (_("disk %s"), disk));
   if (take (figures, "size-bytes", "t", &bytes))
     g_ptr_array_add (words, g_format_size_full (bytes, G_FORMAT_SIZE_IEC_UNITS));
+  if (take (figures, "used-percent", "u", &percent))
+    g_ptr_array_add (words, g_strdup_printf (_("%u%% used"), percent));
   if (take (figures, "import-percent", "u", &percent))
     g_ptr_array_add (words, g_strdup_printf (_("%u%% imported"), percent));
   if (take (figures, "verify-percent", "u", &percent))

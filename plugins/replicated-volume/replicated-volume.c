@@ -148,10 +148,13 @@ is_alive (ClusterResource *resource, GError **error)
   if (g_cancellable_is_cancelled (instance->ending))
     return volume_fail (error, CLUSTER_ERROR_FAILED, _("This node has stopped using the volume"));
   site = volume_instance_get_site (instance);
-  if (g_atomic_int_get (&instance->is_serving))
-    return volume_files_check (&site, error);
-  volume_files_tend_standby (&site);
-  return TRUE;
+  if (!g_atomic_int_get (&instance->is_serving))
+    {
+      volume_files_tend_standby (&site);
+      return TRUE;
+    }
+  g_atomic_int_set (&instance->used_percent, volume_files_get_used_percent (&site));
+  return volume_files_check (&site, error);
 }
 
 static ClusterResourceResult
@@ -248,7 +251,7 @@ static const ClusterPropertySpec properties[] = {
     N_("Directories whose contents are on the volume") },
   { "Source", "s", "''", 0, 0, NULL, NULL, 0, N_("Node whose files are copied into a new volume") },
   { "Network", "s", "''", 0, 0, NULL, NULL, 0,
-    N_("Subnet for replication, such as 192.0.2.0/24; the cluster's first network if empty") },
+    N_("Subnet for replication, such as 192.0.2.0/24; if empty, the first cluster network that works") },
   { "Port", "u", "0", 0, 65535, NULL, NULL, 0,
     N_("TCP port for replication, and DRBD's minor number; 0 chooses one from 7700 to 7787") },
   { NULL },

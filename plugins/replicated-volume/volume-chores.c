@@ -9,6 +9,7 @@
 #include "volume-role.h"
 
 #define RETRY_INTERVAL (30 * G_TIME_SPAN_SECOND)
+#define TOUCH_INTERVAL (20 * G_TIME_SPAN_SECOND)
 
 typedef void (*Chore) (VolumeInstance *self, const VolumeSite *site, guint64 size);
 
@@ -77,6 +78,14 @@ grow_file_system (VolumeInstance *self, const VolumeSite *site, guint64 size)
     postpone (self);
 }
 
+/* DRBD notices a failed disk only when it uses it, and an idle application may write nothing for days. */
+static void
+test_disks (VolumeInstance *self, const VolumeSite *site)
+{
+  volume_files_touch (site);
+  self->touch_at = g_get_monotonic_time () + TOUCH_INTERVAL;
+}
+
 static Chore
 choose (VolumeInstance *self, guint64 *size)
 {
@@ -104,6 +113,16 @@ choose (VolumeInstance *self, guint64 *size)
   return NULL;
 }
 
+/* A failure of the only current disk is left to the application, which may still serve from memory. */
+static gboolean
+is_test_due (VolumeInstance *self)
+{
+  VOLUME_LOCK (self);
+
+  return g_atomic_int_get (&self->is_serving) && !g_cancellable_is_cancelled (self->ending)
+         && volume_rules_is_in_sync (&self->view) && g_get_monotonic_time () >= self->touch_at;
+}
+
 gboolean
 volume_chores_run (VolumeInstance *self)
 {
@@ -113,5 +132,7 @@ volume_chores_run (VolumeInstance *self)
 
   if (chore != NULL)
     chore (self, &site, size);
+  else if (is_test_due (self))
+    test_disks (self, &site);
   return chore != NULL;
 }

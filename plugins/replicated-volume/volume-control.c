@@ -6,6 +6,7 @@
 
 #include "volume-control.h"
 #include "volume-copy.h"
+#include "volume-pool.h"
 #include "volume-tool.h"
 
 typedef gboolean (*Edit) (VolumeInstance *self, VolumeRecord *next, GVariant *input, GError **error);
@@ -84,6 +85,7 @@ replace (VolumeInstance *self, VolumeRecord *next, GVariant *input, GError **err
     return volume_fail (error, CLUSTER_ERROR_INVALID_STATE,
                         _("The volume is in use on %s. Move its group first"), node);
   keep_only (next, 1 - slot);
+  next->verified_at = 0;
   next->slots[slot] = (VolumeSlot){ 0 };
   g_strlcpy (next->slots[slot].node, new_node, VOLUME_WORD_SIZE);
   volume_record_order (next, slot, VOLUME_COPY_REPLACED);
@@ -145,6 +147,30 @@ apply (VolumeInstance *self, Edit edit, GVariant *input, GError **error)
   return volume_instance_change (self, store_edit, &(Command){ edit, input }, error);
 }
 
+/* Answers "growing" while the volume is on its way to the Size in @input, and otherwise with a message. */
+static gboolean
+describe_growth (VolumeInstance *self, GVariant *input, GVariant **output, GError **error)
+{
+  const VolumeView *view = &self->view;
+  const char *text = NULL, *message = NULL;
+  guint64 size;
+
+  g_variant_lookup (input, "Size", "&s", &text);
+  if (!volume_pool_parse_size (text, &size, error))
+    return FALSE;
+  if (!g_atomic_int_get (&self->is_serving))
+    message = _("The volume will grow when its group has a primary.");
+  else if (view->record.capacity >= size)
+    message = _("The volume has its new size.");
+  else if (self->growth_error != NULL && self->failed_size == size)
+    return volume_fail (error, CLUSTER_ERROR_FAILED, _("The volume cannot grow: %s"), self->growth_error);
+  else if (view->state.capacity < size && !volume_rules_is_in_sync (view))
+    message = _("The volume will grow when both copies are current.");
+  *output = g_variant_ref_sink (
+    g_variant_new_parsed ("{'growing': <%b>, 'message': <%s>}", message == NULL, message != NULL ? message : ""));
+  return TRUE;
+}
+
 ClusterResourceResult
 volume_control_run (VolumeInstance *self, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
@@ -161,6 +187,8 @@ volume_control_run (VolumeInstance *self, const char *verb, GVariant *input, GVa
         };
   VOLUME_LOCK (self);
 
+  if (g_str_equal (verb, "growth"))
+    return describe_growth (self, input, output, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
   for (guint i = 0; i < G_N_ELEMENTS (verbs); i++)
     {
       if (!g_str_equal (verb, verbs[i].verb))

@@ -35,6 +35,7 @@ enum { CODE_IN_USE = -12, CODE_NO_ERROR = 101, CODE_UNKNOWN_MINOR = 127 };
 #define FENCING_NONE 0
 #define FENCING_SUSPENDS 2 /* resource-and-stonith */
 #define PROTOCOL_C 3
+#define SEND_TIMEOUT_TENTHS 20
 #define METADATA_EXTERNAL (-2)
 #define ROLE_PRIMARY 1
 #define SUSPENDED_BITS (1u << 17 | 1u << 21 | 1u << 22)
@@ -83,7 +84,8 @@ put_address (VolumeMessage *message, guint16 type, const char *text, guint port,
   return TRUE;
 }
 
-/* A silent peer is dropped after the detection time, and one whose disk hangs after three times that, or 12 s. */
+/* A silent peer is dropped after the detection time, and one whose disk hangs after three times that, or 12 s.
+ * The kernel finishes dropping a peer only when a blocked send has timed out, so that timeout is short. */
 static void
 put_timeouts (VolumeMessage *message, guint detection_ms)
 {
@@ -92,8 +94,8 @@ put_timeouts (VolumeMessage *message, guint detection_ms)
   volume_netlink_begin (message, IN_NET);
   put_number (message, NET_PING_INTERVAL, 1);
   put_number (message, NET_PING_TIMEOUT, CLAMP (tenths - 10, 5, 300));
-  put_number (message, NET_TIMEOUT, CLAMP (tenths, 40, 300));
-  put_number (message, NET_KO_COUNT, 3);
+  put_number (message, NET_TIMEOUT, SEND_TIMEOUT_TENTHS);
+  put_number (message, NET_KO_COUNT, 3 * CLAMP (tenths, 40, 300) / SEND_TIMEOUT_TENTHS);
 }
 
 static const char *

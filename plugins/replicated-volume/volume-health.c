@@ -94,6 +94,8 @@ publish_figures (VolumeInstance *self)
   if (view->state.disk != VOLUME_DISK_NONE)
     g_variant_dict_insert (&figures, "out-of-sync-bytes", "t", view->state.out_of_sync);
   if (is_serving)
+    g_variant_dict_insert (&figures, "used-percent", "u", g_atomic_int_get (&self->used_percent));
+  if (is_serving)
     g_variant_dict_insert (&figures, "replicas", "u", is_redundant (view) ? 1 : 0);
   if (view->state.link == VOLUME_LINK_COPYING)
     g_variant_dict_insert (&figures, "resync-percent", "u", view->state.percent);

@@ -20,7 +20,8 @@ typedef struct
   int is_started;
   char *refusal; /* why the start has failed; set before is_started */
   int import_percent;
-  int n_writes; /* attempts to change the record */
+  int used_percent; /* while it serves */
+  int n_writes;     /* attempts to change the record */
 
   /* Protects the rest. Its holder never waits for the file system, because only a round can end a suspension. */
   GMutex lock;
@@ -51,6 +52,8 @@ typedef struct
   guint64 covered; /* the capacity to which the file system was grown */
   guint64 resized_for;
   gint64 resizing_until;
+
+  gint64 touch_at; /* only the chores use it */
 
   /* Only the rounds use these. */
   gboolean has_score;

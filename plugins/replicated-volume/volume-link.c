@@ -47,7 +47,7 @@ volume_link_tend (VolumeInstance *self, GError **error)
       self->detection_ms = connection.detection_ms;
       return volume_drbd_set_timeouts (&self->drbd, connection.detection_ms, error);
     }
-  address = volume_network_dup_address (self->resource, connection.address, error);
+  address = volume_network_dup_address (self->resource, connection.address, NULL, error);
   if (address == NULL || view->state.link != VOLUME_LINK_NONE || *connection.peer_address == '\0')
     return address != NULL;
   g_free (self->connection);

@@ -103,7 +103,9 @@ volume_member_report (VolumeInstance *self, VolumeRecord *next)
 {
   const VolumeView *view = &self->view;
   VolumeSlot *slot = &next->slots[view->slot];
-  g_autofree char *address = volume_network_dup_address (self->resource, slot->address, NULL);
+  /* A connection that works keeps its network, because a change would leave one current copy for a moment. */
+  const char *peer = view->state.link < VOLUME_LINK_CONNECTED ? next->slots[1 - view->slot].node : NULL;
+  g_autofree char *address = volume_network_dup_address (self->resource, slot->address, peer, NULL);
 
   if (address != NULL)
     g_strlcpy (slot->address, address, VOLUME_WORD_SIZE);

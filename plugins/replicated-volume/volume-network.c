@@ -24,15 +24,31 @@ is_free (guint port)
   return !g_file_test (device, G_FILE_TEST_EXISTS) && (socket == NULL || g_socket_bind (socket, any, TRUE, NULL));
 }
 
-char *
-volume_network_dup_address (ClusterResource *resource, const char *known, GError **error)
+/* Returns this node's address in the network by which the cluster reaches @peer, unless that is the first one. */
+static char *
+find_detour (ClusterResource *resource, const char *peer)
 {
+  g_auto(GStrv) addresses = cluster_resource_dup_node_addresses (resource, peer);
+  g_autofree char *first = cluster_resource_dup_node_address (resource, peer);
+
+  return g_strcmp0 (addresses[0], first) != 0 ? volume_subnet_find_source (addresses[0]) : NULL;
+}
+
+char *
+volume_network_dup_address (ClusterResource *resource, const char *known, const char *peer, GError **error)
+{
+  const char *node = cluster_resource_get_node_name (resource);
   g_autofree char *network = cluster_resource_dup_string (resource, "Network");
+  g_auto(GStrv) own = cluster_resource_dup_node_addresses (resource, node);
   char *address;
 
   if (*network != '\0')
     return volume_subnet_find_address (network, known, error);
-  address = cluster_resource_dup_node_address (resource, cluster_resource_get_node_name (resource));
+  address = peer != NULL ? find_detour (resource, peer) : g_strdup (known);
+  if (address != NULL && g_strv_contains ((const char *const *) own, address))
+    return address;
+  g_free (address);
+  address = cluster_resource_dup_node_address (resource, node);
   if (address == NULL)
     volume_fail (error, CLUSTER_ERROR_NOT_FOUND, _("This node has no cluster address. Set the property Network"));
   return address;

@@ -105,6 +105,7 @@ volume_role_promote (VolumeInstance *self, GError **error)
   g_atomic_int_set (&self->may_be_mounted, TRUE);
   if (g_cancellable_set_error_if_cancelled (self->ending, error) || !volume_files_mount (&site, error))
     return CLUSTER_RESOURCE_FAILED;
+  g_atomic_int_set (&self->used_percent, volume_files_get_used_percent (&site));
   g_mutex_lock (&self->lock);
   self->is_imported = TRUE;
   g_atomic_int_set (&self->is_serving, TRUE);

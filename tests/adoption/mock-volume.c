@@ -103,6 +103,18 @@ control_type (const char *type_name, const char *verb, GVariant *input, GVariant
   return CLUSTER_RESOURCE_DONE;
 }
 
+/* Only the second question finds the growth complete. */
+static ClusterResourceResult
+control_resource (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error)
+{
+  static int n_questions;
+
+  if (!g_str_equal (verb, "growth"))
+    return CLUSTER_RESOURCE_UNKNOWN_VERB;
+  *output = g_variant_new_parsed (n_questions++ == 0 ? "{'growing': <true>}" : "{'message': <'It has grown.'>}");
+  return CLUSTER_RESOURCE_DONE;
+}
+
 static const ClusterResourceTable table = {
   .abi = CLUSTER_RESOURCE_ABI,
   .size = sizeof (ClusterResourceTable),
@@ -121,6 +133,7 @@ static const ClusterResourceTable table = {
   .promote = promote,
   .demote = unmount,
   .role = get_role,
+  .resource_control = control_resource,
   .resource_type_control = control_type,
 };
 

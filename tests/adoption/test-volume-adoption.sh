@@ -85,7 +85,7 @@ says 0 '' drill wiki --yes
 within 60 is_quiet
 says 0 'fails over without fencing' status
 says 0 '"state":"healthy"' volume show wiki --json
-says 0 '' volume grow wiki 2G
+says 0 'has grown' volume grow wiki 2G
 says 5 'uses this volume' volume delete wiki --yes
 says 0 '' move wiki n2
 serves 10.77.1.101 n1

@@ -22,7 +22,7 @@ make_manual_drbd ()
 {
   local timeouts
 
-  timeouts=$(on n1 drbdsetup show --show-defaults all | grep -E '^\s*(ping-int|ping-timeout|timeout)\s')
+  timeouts=$(on n1 drbdsetup show --show-defaults all | grep -E '^\s*(ping-int|ping-timeout|timeout|ko-count)\s')
   cat >"$shared/r0.res" <<END
 resource r0 {
   device /dev/drbd0; disk /dev/manual/r0; meta-disk internal;
@@ -47,6 +47,8 @@ measure_writes ()
   on n1 python3 - $write_rounds <<'END' | tee /dev/stderr | while read -r side rate; do echo "$rate" >>"$work/$side-writes"; done
 import os, sys, time
 sides = [("cluster-server", "/var/lib/mysql/probe"), ("pacemaker", "/mnt/probe")]
+for side, path in sides:
+    assert os.major(os.stat(os.path.dirname(path)).st_dev) == 147, f"{path} is not on DRBD"
 for turn in range(int(sys.argv[1])):
     for side, path in sides[::-1] if turn % 2 else sides:
         file = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_DSYNC)
@@ -177,6 +179,8 @@ prepared shop
 await_two_copies shop
 
 step "synced writes"
+on n3 cluster move shop n1
+await_two_copies shop
 make_manual_drbd
 measure_writes
 on n1 sh -ec 'rm /var/lib/mysql/probe /mnt/probe; umount /mnt; drbdadm secondary r0'

@@ -96,6 +96,7 @@ restart (void)
 {
   PASSES (volume_files_unmount (&site, FALSE, &error));
   PASSES (volume_files_mount (&site, &error));
+  volume_files_touch (&site);
   PASSES (volume_files_check (&site, &error));
 }
 
@@ -378,7 +379,8 @@ static void
 assert_preflight_says (const char *text, gboolean is_said)
 {
   g_autoptr(GVariant) input = g_variant_ref_sink (g_variant_new_parsed (
-    "{'Size': <'32M'>, 'Directories': <['/mnt/a']>, 'owners': <{'user ann': @u 2000, 'group root': 0}>}"));
+    "{'Size': <'32M'>, 'Directories': <['/mnt/a']>, 'owners': <[('user ann', @u 2000, @u 7777, '/a b', '/bin/sh'), "
+    "('group root', 0, 0, '', '')]>}"));
   g_autoptr(GVariant) output = NULL;
   g_autofree char *reply = NULL;
 
@@ -390,13 +392,14 @@ assert_preflight_says (const char *text, gboolean is_said)
 START_TEST (the_accounts_must_work_on_both_nodes)
 {
   SH ("echo ann:x:2000:0::/mnt/a: >/run/passwd && mount --bind /run/passwd /etc/passwd && chown 2000 /mnt/a/file");
-  assert_preflight_says ("'user ann': ", TRUE);
+  assert_preflight_says ("('user ann', ", TRUE);
   assert_preflight_says ("other IDs", FALSE);
   SH ("echo ann:x:2001:0::/mnt/a: >/run/passwd && mkdir /mnt/a/.ssh && touch /mnt/a/.ssh/authorized_keys");
-  assert_preflight_says ("usermod --uid 2000 ann", TRUE);
+  assert_preflight_says ("usermod --uid 2000 'ann'", TRUE);
   assert_preflight_says ("ann could not log in", TRUE);
   FAILS (IMPORT (TRUE), "ann could not log in");
   SH ("umount /etc/passwd");
+  assert_preflight_says ("useradd --uid 2000 --gid 7777 --home-dir '/a b' --shell '/bin/sh' 'ann'", TRUE);
 }
 END_TEST
 

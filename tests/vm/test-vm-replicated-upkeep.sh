@@ -13,11 +13,11 @@ here=$(dirname "$(readlink -f "$0")")/../lab
 . "$here/vm-shop.sh"
 
 steps=("${@:2}")
-[ $# -gt 1 ] || steps=(drill grow verify drain new-disk forced-quorum hand-back new-node)
+[ $# -gt 1 ] || steps=(drill grow verify drain lan-cable new-disk forced-quorum hand-back new-node)
 
 is_listed () { [[ $(on "$primary" cluster problems) =~ $1 ]]; }
 is_not_listed () { ! is_listed "$1"; }
-volume_has () { [[ $(on "$primary" cluster volume show shop --json) =~ $1 ]]; }
+volume_has () { [[ $(on "$primary" cluster volume show shop --json) =~ $1 ]] || { echo "The volume lacks $1"; false; }; }
 has_size () { [ "$(on "$primary" df --block-size=1M --output=size /var/lib/mysql | sed 1d)" -ge "$1" ]; }
 list_copies () { on "$1" lvs --noheadings --options lv_path @cluster-volume=shop; }
 has_primary () { [ "$(on "$1" cluster group show shop -g Primaries)" = "$1" ]; }
@@ -32,7 +32,8 @@ try_grow ()
   server=$(server_id)
   is_refused 'too little' on n3 cluster volume grow shop 500G
   on n3 cluster volume grow shop 260M
-  within 300 has_size 200
+  has_size 200 || wrong "the command has not waited for the file system"
+  volume_has '"used_percent":[1-9]'
   [ "$(server_id)" = "$server" ] || wrong "the server was restarted"
   await_two_copies shop
   try_move
@@ -56,7 +57,7 @@ try_verify ()
   within 300 is_not_listed 'copies differ'
   await_two_copies shop
   on "$secondary" dd if="$copy" bs=4k skip="$block" count=1 iflag=direct status=none | on "$primary" cmp - /var/lib/mysql/sample
-  volume_has verified-at
+  volume_has verified_at
 }
 
 try_drain ()
@@ -75,10 +76,27 @@ try_drain ()
   on "$secondary" rm /var/lib/mysql/ballast
 }
 
+# By default, replication shares the clients' cable. It must continue over the second network for the group to move.
+try_lan-cable ()
+{
+  on n3 cluster resource set shop-volume Network=
+  within 120 volume_has '"address":"10.77.1.1".*"10.77.1.2"|"address":"10.77.1.2".*"10.77.1.1"'
+  await_two_copies shop
+  "$lab" cut "$primary" 0
+  await_commits "$secondary"
+  "$lab" heal "$primary" 0
+  on n3 cluster resource set shop-volume Network=10.77.3.0/24
+  within 120 volume_has '"address":"10.77.3.[12]".*"10.77.3.[12]"'
+}
+
+# The disk fails while the application writes nothing.
 try_new-disk ()
 {
+  stop_client
+  on "$primary" sync
   "$lab" fail-disk "$secondary" vdd
   within 120 is_listed "cluster volume replace '?shop'? $secondary"
+  start_client
   volume_has '"degraded"'
   on n3 cluster volume pool "$secondary" /dev/vdb
   is_refused 'too little' on n3 cluster volume replace shop "$secondary" --yes

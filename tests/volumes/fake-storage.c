@@ -123,7 +123,7 @@ volume_notes_set (const char *name, const char *key, const char *value, GError *
 }
 
 char *
-volume_network_dup_address (ClusterResource *resource, const char *known, GError **error)
+volume_network_dup_address (ClusterResource *resource, const char *known, const char *peer, GError **error)
 {
   return g_strdup (resource->name);
 }
@@ -167,6 +167,20 @@ volume_files_unmount (const VolumeSite *site, gboolean is_final, GError **error)
 {
   site->resource->is_mounted = site->resource->has_users = FALSE;
   return TRUE;
+}
+
+guint
+volume_files_get_used_percent (const VolumeSite *site)
+{
+  return 0;
+}
+
+void
+volume_files_touch (const VolumeSite *site)
+{
+  for (Machine *m = world.machines; m < world.machines + 2; m++)
+    if (m->disk.is_broken)
+      fake_drbd_fail_disk (m);
 }
 
 gboolean

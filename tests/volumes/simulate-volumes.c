@@ -115,7 +115,12 @@ replace_disk (void)
   fake_drbd_fail_disk (N1);
   EXPECT (serves (N2) && reports (N1, "disk-failed"));
   EXPECT (!world_control (N1, "replace", "n2") && !world_control (N1, "replace", "n9"));
-  EXPECT (world_control (N2, "replace", "n1"));
+  EXPECT (world_control (N2, "replace", "n1") && heals ());
+  /* The application does not find this one. */
+  EXPECT (world_control (N2, "verify", "") && heals () && get_record ().verified_at > 0);
+  N1->disk.is_broken = TRUE;
+  EXPECT (serves (N2) && reports (N1, "disk-failed") && get_record ().current == VOLUME_ONLY (N2->instance->view.slot));
+  EXPECT (world_control (N2, "replace", "n1") && get_record ().verified_at == 0);
 }
 
 static void

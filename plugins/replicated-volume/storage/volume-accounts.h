@@ -7,7 +7,10 @@ G_BEGIN_DECLS
 
 /* The accounts of this node that an import concerns */
 
-/* Returns a floating a{su} from "user NAME" and "group NAME" to the IDs in these sets that have a name. */
+/* "user NAME" or "group NAME", its ID, and a user's primary group, home directory and shell */
+#define VOLUME_OWNERS_TYPE "a(suuss)"
+
+/* Returns a floating list of the IDs in these sets that have a name. The users' primary groups are added to @groups. */
 GVariant *volume_accounts_describe (GHashTable *users, GHashTable *groups);
 /* Whether this node has the same IDs as @owners, the description from another node. */
 gboolean volume_accounts_compare (GVariant *owners, GError **error);

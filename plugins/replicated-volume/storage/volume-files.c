@@ -25,6 +25,7 @@
 
 #define STATE_DIRECTORIES "directories"
 #define FULL_BLOCKS 256
+#define TOUCH_TIMEOUT_MS 600000
 
 static gboolean
 is_guard (const VolumeSite *site, const MountEntry *entry)
@@ -251,6 +252,29 @@ volume_files_check (const VolumeSite *site, GError **error)
     full = g_strdup_printf (_("the volume is full; delete files, or run: cluster volume grow %s SIZE"), group);
   cluster_resource_set_degraded (site->resource, "disk-full", full, NULL);
   return TRUE;
+}
+
+guint
+volume_files_get_used_percent (const VolumeSite *site)
+{
+  g_autofree char *root = volume_root_build_path (site, NULL, NULL);
+  struct statvfs info;
+  guint64 used;
+
+  if (statvfs (root, &info) != 0 || info.f_blocks == 0)
+    return 0;
+  used = info.f_blocks - info.f_bfree;
+  return used * 100 / (used + info.f_bavail);
+}
+
+/* An unmount can end a child process like any other user. DRBD reports what goes wrong. */
+void
+volume_files_touch (const VolumeSite *site)
+{
+  g_autofree char *file = volume_root_build_path (site, VOLUME_ROOT_LAST_NODE, NULL);
+  g_autofree char *source = g_strconcat ("if=", file, NULL), *target = g_strconcat ("of=", file, NULL);
+
+  volume_tool_run (VOLUME_ARGV ("dd", source, target, "conv=nocreat,notrunc,fdatasync"), TOUCH_TIMEOUT_MS, NULL, NULL);
 }
 
 gboolean

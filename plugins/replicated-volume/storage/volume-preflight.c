@@ -137,7 +137,7 @@ static guint64
 check_pool (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
 {
   g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) owners = g_variant_lookup_value (input, "owners", G_VARIANT_TYPE ("a{su}"));
+  g_autoptr(GVariant) owners = g_variant_lookup_value (input, "owners", G_VARIANT_TYPE (VOLUME_OWNERS_TYPE));
   guint64 free_bytes = 0, size = 0;
 
   if (g_variant_lookup (input, "Size", "s", NULL))

@@ -51,6 +51,20 @@ volume_subnet_find_address (const char *network, const char *known, GError **err
   return best;
 }
 
+char *
+volume_subnet_find_source (const char *address)
+{
+  g_autoptr(GSocketAddress) peer = g_inet_socket_address_new_from_string (address, 1), source = NULL;
+  g_autoptr(GSocket) probe = NULL;
+
+  if (peer != NULL)
+    probe = g_socket_new (g_socket_address_get_family (peer), G_SOCKET_TYPE_DATAGRAM, G_SOCKET_PROTOCOL_UDP, NULL);
+  if (probe != NULL && g_socket_connect (probe, peer, NULL, NULL))
+    source = g_socket_get_local_address (probe, NULL);
+  return source != NULL ? g_inet_address_to_string (g_inet_socket_address_get_address (G_INET_SOCKET_ADDRESS (source)))
+                        : NULL;
+}
+
 /* The other node answers with a reset if nothing listens. A firewall is silent, or answers with ICMP. */
 gboolean
 volume_subnet_check_port (const char *address, guint port, GError **error)
