@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <gio/gunixmounts.h>
+#include <glib/gi18n-lib.h>
 #include <string.h>
 #include <sys/wait.h>
 
@@ -10,10 +11,14 @@
 #include "cluster-resource-private.h"
 #include "cs-configuration-test.h"
 #include "cs-redaction.h"
+#include "cs-secret.h"
 #include "cs-side-command.h"
 
 #define LINES_SHOWN 4
 #define CHARACTERS_SHOWN 600
+/* A line that reports an error, or names a place in a file. */
+#define FAULT_PATTERN                                                                                                  \
+  "\\b(alert|emerg|crit|fatal|err(or)?|fail\\w*|invalid|unknown|unexpected|cannot|line \\d+)\\b|/\\S+:\\d+"
 
 /* Returns @output without the lines that the server itself marks as harmless, unless nothing else is left. */
 static char *
@@ -27,20 +32,28 @@ drop_notices (const char *output)
   return rest != NULL && *g_strstrip (rest) != '\0' ? g_steal_pointer (&rest) : g_steal_pointer (&valid);
 }
 
-/* Joins the last lines of @output. Servers name the faulty line shortly before their verdict. */
+/* Joins the first error, the line after it, and the verdict at the end. Later errors often only follow from the first.
+ */
 static char *
 summarize (const char *output)
 {
-  g_auto(GStrv) lines = g_strsplit (output, "\n", -1);
+  g_autoptr(GRegex) fault = g_regex_new (FAULT_PATTERN, G_REGEX_CASELESS, 0, NULL);
+  g_autofree char *stripped = g_strstrip (g_strdup (output));
+  g_auto(GStrv) lines = g_regex_split_simple ("[ \\t\\r]*+\\n\\s*", stripped, 0, 0);
   g_autoptr(GString) text = g_string_new (NULL);
-  guint shown = 0;
+  guint count = g_strv_length (lines), first = 0;
 
-  for (guint i = g_strv_length (lines); i > 0 && shown <= LINES_SHOWN; i--)
-    if (*g_strstrip (lines[i - 1]) != '\0')
-      {
-        g_string_prepend (text, shown++ > 0 ? "; " : "");
-        g_string_prepend (text, shown <= LINES_SHOWN ? lines[i - 1] : CLUSTER_EXCERPT_MARK);
-      }
+  while (first + LINES_SHOWN < count && !g_regex_match (fault, lines[first], 0, NULL))
+    first++;
+  if (first > 0)
+    g_string_append (text, CLUSTER_EXCERPT_MARK);
+  for (guint i = first; i < count; i++)
+    {
+      gboolean is_shown = i < first + LINES_SHOWN / 2 || i + LINES_SHOWN / 2 >= count;
+
+      if (is_shown || i == first + LINES_SHOWN / 2)
+        g_string_append_printf (text, "%s%s", text->len > 0 ? "; " : "", is_shown ? lines[i] : CLUSTER_EXCERPT_MARK);
+    }
   return cluster_excerpt_characters (text->str, CHARACTERS_SHOWN);
 }
 
@@ -138,6 +151,13 @@ cs_configuration_test (ClusterResource *resource, GVariant *config, GCancellable
   *message = NULL;
   if (config != NULL)
     g_variant_lookup (config, "ConfigurationTest", "&s", &command);
+  if (g_strcmp0 (command, CS_SECRET_PLACEHOLDER) == 0)
+    {
+      *message = g_strdup_printf (
+        _("The secret %s is not set, because exports do not contain secrets. Set it with “cluster resource set”"),
+           "ConfigurationTest");
+      return CS_CONFIGURATION_UNKNOWN;
+    }
   if (!cluster_command_parse ("ConfigurationTest", command, &argv, &error))
     {
       *message = g_strdup (error->message);

@@ -90,7 +90,7 @@ dup_shown_text (const Step *step, const CsConfigurationFiles *list, const char *
     return NULL;
   g_variant_get (entry, "(&su&s&s@ay)", NULL, &mode, NULL, NULL, &data);
   content = g_variant_get_data_as_bytes (data);
-  if (S_ISREG (mode) && g_bytes_get_size (content) <= TEXT_MAX)
+  if (S_ISREG (mode) && g_bytes_get_size (content) <= TEXT_MAX && cs_redaction_is_public (path))
     common = cs_configuration_files_dup_common (list, content);
   if (common != NULL)
     text = cs_redaction_dup_text (path, mode, common);
