@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 test('manual-output', python3, args: files('test-manual-output.py'), suite: 'manual', depends: [cluster_demo, cluster_command], timeout: 60)
+test('manual-rights', python3, args: files('test-rights.py'), suite: 'manual')
 
 # The page lists every built-in type, so all modules must be built.
 if libvirt_dep.found()
