@@ -91,6 +91,15 @@ static const AdminAction actions[] = {
     .command = "%k sync %o --from=%n", .fuss = ADMIN_FUSS_ASK,
   },
   {
+    .name = "accept", .label = N_("Accept Differences…"), .verb = N_("Accept Differences"),
+    .description = N_("Stop comparing the files, packages and users that differ between the nodes now. Nothing is "
+                      "copied, so after a failover the service runs with those of its new node."),
+    .done = N_("Accepted the differences of %s"),
+    .scope = RESOURCE,
+    .method = "SetProperties",
+    .command = "%k accept %o", .fuss = ADMIN_FUSS_ASK,
+  },
+  {
     .name = "resolve-local", .label = N_("Use Changes on All Nodes…"), .verb = N_("Use Changes"),
     .description = N_("Save the changes of this node in the checkpoint, and copy them to all nodes."),
     .done = N_("Resolved checkpoint %s"),

@@ -134,6 +134,15 @@ build_levels (const char *text)
   return g_variant_new ("(@aas)", levels);
 }
 
+/* @text (nullable) is the new value of AcceptedDifferences, an `as` as text. */
+static GVariant *
+build_accepted (const char *text)
+{
+  g_autoptr(GVariant) names = text != NULL ? g_variant_parse (G_VARIANT_TYPE_STRING_ARRAY, text, NULL, NULL, NULL) : NULL;
+
+  return names != NULL ? g_variant_new_parsed ("({'AcceptedDifferences': %v},)", names) : g_variant_new ("(a{sv})", NULL);
+}
+
 /* Returns: an empty tuple for any other @argument */
 static GVariant *
 build_other (const AdminChoices *self,
@@ -212,7 +221,7 @@ admin_choices_get_arguments (const AdminChoices *self,
     case ADMIN_ARGUMENT_SURVIVORS:
       return build_nodes (self->values[ADMIN_CHOICE_NODES]);
     default:
-      return build_other (self, action->argument);
+      return g_str_equal (action->name, "accept") ? build_accepted (content) : build_other (self, action->argument);
     }
 }
 

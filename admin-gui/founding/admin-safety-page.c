@@ -76,11 +76,11 @@ admin_safety_page_init (AdminSafetyPage *self)
   adw_preferences_group_set_description (self->choice, _("Without a shared disk, use a witness server on another machine: choose Set Witness once the nodes are running."));
   adw_preferences_group_add (self->choice, self->witness);
   adw_preferences_group_set_title (fencing, _("Fencing"));
-  adw_preferences_group_set_description (fencing, _("The applications of a failed node fail over only after they are "
-                                                    "known to have stopped. A watchdog on the node guarantees this "
-                                                    "after a few seconds. A fence device does so immediately by "
-                                                    "powering off the node. Set up fencing for the new nodes once "
-                                                    "they are running."));
+  adw_preferences_group_set_description (fencing, _("With three nodes, virtual IP addresses, load balancers and "
+                                                    "replicated PostgreSQL fail over without fencing. Virtual "
+                                                    "machines, shared disks and Redis need a watchdog on each node or "
+                                                    "a fence device, which you can set up once the nodes are running. "
+                                                    "The overview then says which applications need it."));
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), self->votes);
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), self->choice);
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (self), fencing);

@@ -66,6 +66,76 @@ new_action_button (const AdminAction *action, ClusterObject *target, const char 
   return new_request_button (request, label);
 }
 
+/* Returns the value of AcceptedDifferences that also covers what the @reply of Compare lists, as text. */
+static char *
+dup_accepted (ClusterObject *resource, GVariant *reply)
+{
+  g_autoptr(GVariant) before = cluster_object_get_value (resource, "AcceptedDifferences"), all = NULL;
+  g_autoptr(GVariant) differences = g_variant_get_child_value (reply, 0);
+  g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
+  char *name;
+
+  for (gsize i = 0; before != NULL && i < g_variant_n_children (before); i++)
+    {
+      g_variant_get_child (before, i, "s", &name);
+      g_ptr_array_add (names, name);
+    }
+  for (gsize i = 0; i < g_variant_n_children (differences); i++)
+    {
+      g_autoptr(GVariant) difference = g_variant_get_child_value (differences, i);
+      const char *found = cluster_problem_field (difference, "name");
+
+      if (!g_ptr_array_find_with_equal_func (names, found, g_str_equal, NULL))
+        g_ptr_array_add (names, g_strdup (found));
+    }
+  all = g_variant_ref_sink (g_variant_new_strv ((const char *const *) names->pdata, names->len));
+  return g_variant_print (all, TRUE);
+}
+
+/* The card may have been replaced by now, so the answer goes to its window. */
+static void
+compared_cb (GObject *source, GAsyncResult *result, gpointer user_data)
+{
+  g_autoptr(GtkWidget) window = user_data;
+  g_autoptr(GError) error = NULL;
+  g_autoptr(GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
+  g_autoptr(AdminRequest) request = new_request (admin_action_find ("accept"), CLUSTER_OBJECT (source));
+  g_autofree char *accepted = reply != NULL ? dup_accepted (CLUSTER_OBJECT (source), reply) : NULL;
+
+  if (!gtk_widget_get_realized (window))
+    return;
+  if (reply == NULL)
+    {
+      admin_context_add_toast (admin_context_for_widget (window), admin_toast_new_problem (error->message));
+      return;
+    }
+  admin_request_set (request, ADMIN_CHOICE_CONTENT, accepted);
+  gtk_widget_activate_action_variant (window, "win.request", admin_request_save (request));
+}
+
+static void
+accept_cb (GtkWidget *button, ClusterObject *resource)
+{
+  GtkRoot *window = gtk_widget_get_root (button);
+
+  if (G_IS_ACTION_GROUP (window) && !g_action_group_get_action_enabled (G_ACTION_GROUP (window), "request"))
+    admin_context_add_toast (admin_context_for_widget (button),
+                             admin_toast_new_problem (_("This window cannot change the cluster at present")));
+  else
+    cluster_object_query_async (resource, "Compare", NULL, NULL, NULL, compared_cb, g_object_ref (window));
+}
+
+/* A problem does not list all differences, so the nodes are compared before the change is planned. */
+static GtkWidget *
+new_accept_button (const AdminAction *action, ClusterObject *resource)
+{
+  GtkWidget *button = admin_page_button_new (NULL, _(action->label), FALSE);
+
+  gtk_widget_set_tooltip_text (button, _(action->description));
+  g_signal_connect_object (button, "clicked", G_CALLBACK (accept_cb), resource, 0);
+  return button;
+}
+
 /* Returns: (nullable): the action that carries out @remedy */
 static const AdminAction *
 find_action (ClusterClient *client, GVariant *remedy)
@@ -185,6 +255,8 @@ admin_remedy_button_new (ClusterClient *client, GVariant *remedy)
     node = "";
   if (action != NULL && (action->scope & ADMIN_SCOPE_CLUSTER) && (action->scope & ADMIN_SCOPE_BELOW))
     target = CLUSTER_OBJECT (cluster_client_get_cluster (client));
+  if (target != NULL && g_str_equal (name, "accept"))
+    return new_accept_button (action, target);
   if (target != NULL && action != NULL && admin_action_is_for (action, target))
     return action->argument == ADMIN_ARGUMENT_CONTROL
              ? admin_remedy_button_new_control (target, cluster_problem_field (remedy, "control"), node)

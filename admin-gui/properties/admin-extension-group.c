@@ -56,6 +56,7 @@ admin_extension_group_new (AdminEditor           *editor,
 {
   AdminExtensionGroup *self = g_object_new (ADMIN_TYPE_EXTENSION_GROUP, NULL);
   ClusterResourceType *type = CLUSTER_IS_RESOURCE_OBJECT (object) ? cluster_resource_object_get_resource_type (CLUSTER_RESOURCE_OBJECT (object)) : NULL;
+  g_autofree char *title = g_markup_escape_text (admin_extension_get_title (extension), -1);
   g_autoptr(GError) error = NULL;
   GtkWidget *widget = NULL;
 
@@ -66,7 +67,7 @@ admin_extension_group_new (AdminEditor           *editor,
     }
   if (widget == NULL)
     widget = admin_extension_notice_new (extension, error);
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (self), admin_extension_get_title (extension));
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (self), title);
   if (widget != NULL)
     adw_preferences_group_add (ADW_PREFERENCES_GROUP (self), widget);
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (self), admin_covered_problems_new (admin_editor_get_form (editor)));

@@ -63,10 +63,11 @@ admin_property_section_new (AdminEditor *editor,
 {
   GPtrArray *properties = admin_form_get_properties (admin_editor_get_form (editor));
   g_autoptr(GPtrArray) advanced = g_ptr_array_new ();
+  g_autofree char *markup = g_markup_escape_text (title, -1);
   GtkWidget *group = adw_preferences_group_new ();
 
   gtk_widget_set_visible (group, FALSE);
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), title);
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (group), markup);
   for (guint i = 0; i < properties->len; i++)
     {
       const AdminField *field = admin_property_get_field (properties->pdata[i]);

@@ -87,11 +87,13 @@ void
 admin_vendor_group_set (AdminVendorGroup *self,
                         ClusterAdminPage *page)
 {
+  g_autofree char *title = g_markup_escape_text (page != NULL ? cluster_admin_page_get_title (page) : "", -1);
+
   if (self->page != NULL)
     g_signal_handlers_disconnect_by_data (self->page, self);
   adw_bin_set_child (ADW_BIN (self->place), page != NULL ? cluster_admin_page_get_widget (page) : NULL);
   g_set_object (&self->page, page);
-  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (self), page != NULL ? cluster_admin_page_get_title (page) : "");
+  adw_preferences_group_set_title (ADW_PREFERENCES_GROUP (self), title);
   gtk_widget_set_visible (GTK_WIDGET (self), page != NULL);
   if (page != NULL)
     g_signal_connect_object (page, "notify::problem", G_CALLBACK (problem_changed_cb), self, G_CONNECT_SWAPPED);

@@ -157,6 +157,14 @@ START_TEST (drift_is_shown_and_ended)
   take_picture (main_window, "drift");
   expect_differences ("-workers = 8\n+workers = 2\n", "differences");
 
+  click (main_window, "Accept Differences…");
+  wait_for (says (get_question (), "/drifted/app.conf"));
+  ck_assert (says (get_question (), "resource accept shop-server"));
+  take_picture (get_question (), "accept");
+  click (get_question (), "Accept Differences");
+  wait_for (!says (main_window, "Show Differences"));
+  change (server, "SetProperties", "({'AcceptedDifferences': <@as []>},)");
+
   click (main_window, "Copy Files from oak…");
   wait_for (says (get_question (), "Copy /drifted/app.conf to elm"));
   ck_assert (says (get_question (), "resource sync shop-server --from=oak"));
