@@ -154,7 +154,7 @@ ocf_action_run (ClusterResource  *resource,
   *reason = NULL;
   if (process == NULL)
     {
-      *reason = g_strdup (error->message);
+      *reason = g_file_test (argv[0], G_FILE_TEST_EXISTS) ? g_strdup (error->message) : ocf_identity_describe_absence (call->identity);
       return get_start_exit (error);
     }
   if (!wait_for_agent (resource, call, process, cancellable, reason))

@@ -160,8 +160,9 @@ ocf_catalog_get_since (const OcfIdentity  *identity,
 
   if (stat (identity->path, &file) != 0)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("agent '%s' is not installed on this node: %s: %s; install the agent"), identity->text,
-                   identity->path, g_strerror (errno));
+      g_autofree char *text = errno == ENOENT ? ocf_identity_describe_absence (identity) : g_strdup_printf ("%s: %s", identity->path, g_strerror (errno));
+
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, text);
       return NULL;
     }
   g_mutex_lock (&lock);

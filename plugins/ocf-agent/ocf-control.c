@@ -311,12 +311,13 @@ find_storage_problems (GVariantBuilder   *problems,
                        GVariant          *input)
 {
   g_autoptr(GVariant) parameters = g_variant_lookup_value (input, "Parameters", G_VARIANT_TYPE ("a{ss}"));
+  g_autofree char *absence = ocf_identity_describe_absence (identity);
   OcfStorageCheck check = { .parameters = parameters, .problems = problems };
 
   g_variant_lookup (input, "may-be-absent", "b", &check.may_be_absent);
   g_variant_lookup (input, "disk-count", "u", &check.n_disks);
   if (!g_file_test (identity->path, G_FILE_TEST_EXISTS))
-    ocf_storage_report (&check, TRUE, _("agent '%s' is not installed"), identity->text);
+    ocf_storage_report (&check, TRUE, "%s", absence);
   else if (g_str_equal (identity->text, "ocf:heartbeat:LVM-activate"))
     ocf_lvm_check (&check);
   else if (g_str_equal (identity->text, "ocf:linbit:drbd"))

@@ -132,3 +132,19 @@ ocf_identity_free (OcfIdentity *identity)
   g_free (identity->path);
   g_free (identity);
 }
+
+/* Returns: (transfer full): a message for an agent that this node lacks. It names the Debian package of the provider. */
+char *
+ocf_identity_describe_absence (const OcfIdentity *identity)
+{
+  static const char *const packages[][2] = {
+    { "heartbeat", "resource-agents" },
+    { "linbit", "drbd-utils" },
+    { "pacemaker", "pacemaker-resource-agents" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (packages); i++)
+    if (g_strcmp0 (identity->provider, packages[i][0]) == 0)
+      return g_strdup_printf (_("agent '%s' is not installed; check its name, or install the package %s"), identity->text, packages[i][1]);
+  return g_strdup_printf (_("agent '%s' is not installed: %s does not exist"), identity->text, identity->path);
+}

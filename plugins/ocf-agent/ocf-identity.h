@@ -29,6 +29,7 @@ typedef struct
 OcfIdentity *ocf_identity_parse     (const char   *text,
                                      GError      **error);
 GPtrArray   *ocf_identity_list      (void);
+char        *ocf_identity_describe_absence (const OcfIdentity *identity);
 void         ocf_identity_free      (OcfIdentity  *identity);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (OcfIdentity, ocf_identity_free)

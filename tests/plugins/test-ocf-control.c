@@ -80,6 +80,7 @@ START_TEST (what_cannot_start)
     { "{'Agent': <'ocf:heartbeat:.ocf-shellfuncs'>}", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "shellfuncs" },
     { "{'Agent': <'systemd:nginx'>}", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "not installed" },
     { "{'Agent': <'ocf:heartbeat:NoSuchAgent'>}", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "NoSuchAgent" },
+    { "{'Agent': <'ocf:heartbeat:NoSuchAgent'>}", CLUSTER_RESOURCE_NOT_ON_THIS_NODE, "package resource-agents" },
     { "{'Agent': <'ocf:heartbeat:Dummy'>, 'Parameters': <{'a=b': 'c'}>}", CLUSTER_RESOURCE_NOT_ON_ANY_NODE, "a=b" },
   };
 

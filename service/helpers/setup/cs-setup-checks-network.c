@@ -212,15 +212,21 @@ cs_setup_check_peers (const char *const *from,
                       const char *const *to,
                       CsSetupFindings   *findings)
 {
+  guint count = g_strv_length ((char **) from);
+  g_autofree char *ports = count > 1 ? g_strdup_printf (_("UDP ports %u to %u"), COROSYNC_PORT, COROSYNC_PORT + count - 1)
+                                     : g_strdup_printf (_("UDP port %u"), COROSYNC_PORT);
+  g_autofree char *allow = g_strdup_printf (_("Allow %s between the nodes"), ports);
+  g_autofree char *check = g_strdup_printf (_("Check the addresses, cables, routes and firewalls (%s between the nodes)"), ports);
+
   for (guint i = 0; from[i] != NULL && to[i] != NULL; i++)
     {
       if (answers (from[i], to[i], COROSYNC_PORT) || refuses_datagram (from[i], to[i], COROSYNC_PORT + i))
         continue;
       if (answers (from[i], to[i], SSH_PORT))
-        cs_setup_findings_add (findings, "warning", "network", _("Allow UDP ports 5405 to 5412 between the nodes"),
+        cs_setup_findings_add (findings, "warning", "network", allow,
                                _("%s is reachable from %s, but a firewall appears to block cluster traffic"), to[i], from[i]);
       else
-        cs_setup_findings_add (findings, "error", "network", _("Check the addresses, cables, routes and firewalls (UDP ports 5405 to 5412 between the nodes)"),
+        cs_setup_findings_add (findings, "error", "network", check,
                                _("%s is unreachable from %s"), to[i], from[i]);
     }
 }

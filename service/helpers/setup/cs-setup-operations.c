@@ -89,7 +89,7 @@ become_node (const CsSetupPlaces  *places,
     {
       if (!is_founder && !cs_setup_corosync_meets_others (places, MEET_TIMEOUT_MS))
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT,
-                     _("network: Corosync is running but found no other node within %d s. Allow UDP ports 5405 to 5412 between the nodes, and check whether the cluster key "
+                     _("network: Corosync is running but found no other node within %d s. Allow UDP port 5405 between the nodes (5406 in a second network, and so on), and check whether the cluster key "
                        "changed after the join token was created"),
                      MEET_TIMEOUT_MS / 1000);
       else if (write_identity (places, token, is_founder, error))
