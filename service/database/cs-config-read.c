@@ -149,6 +149,7 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
   GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
   g_autoptr(GVariant) meant = NULL;
   gboolean is_empty;
+  CsKey parts;
 
   if (!cs_tree_key_check (key, error))
     return FALSE;
@@ -166,7 +167,9 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
     return cs_config_syntax_refuse (
       error, _("%s is a secret and cannot be deleted with an empty value. Remove the line to keep the secret"),
                 strrchr (key, '/') + 1);
-  meant = is_empty ? NULL : cs_secret_unmask (wanted->value, g_str_has_prefix (path, "private/") ? stored : NULL);
+  meant = is_empty ? NULL
+                   : cs_secret_unmask (wanted->value,
+                                       cs_key_parse (key, &parts) && cs_secret_can_be_in (&parts) ? stored : NULL);
   if (is_empty)
     reset (self, key, wanted->spec, TRUE);
   else if (stored == NULL || !(cs_text_means_the_same (key, stored, meant) || is_equivalent (stored, meant, reference)))

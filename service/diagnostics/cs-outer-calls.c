@@ -323,7 +323,8 @@ cs_outer_calls_get_node (CsOuterCalls *self,
     return request->kind == CS_OBJECT_NODE ? g_strdup (request->object_id) : node_of_control (self, request);
   if (g_str_equal (request->method, "ReadLog") && request->kind == CS_OBJECT_RESOURCE)
     return wants_failures (request) ? NULL : node_of_control (self, request);
-  if (g_str_equal (request->method, "ReadLog") || g_str_equal (request->method, "ReadUpdateLog"))
+  if (g_str_equal (request->method, "ReadLog") || g_str_equal (request->method, "ReadUpdateLog")
+      || g_str_equal (request->method, "FindUsedPorts"))
     return g_strdup (request->object_id);
   if (g_str_equal (request->method, "ResolveCheckpoint") && g_variant_lookup (request->options, "node", "&o", NULL))
     return node_of_control (self, request);

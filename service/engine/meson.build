@@ -47,6 +47,7 @@ engine_dep = declare_dependency(
     'gate/cs-gate-commands.c',
     'gate/cs-gate-entries.c',
     'gate/cs-gate-links.c',
+    'gate/cs-gate-marks.c',
     'gate/cs-gate-names.c',
     'gate/cs-gate-ports.c',
     'gate/cs-gate-references.c',

@@ -13,6 +13,8 @@
 /* Limits a lease that never ends, as on a single node. */
 #define VALID_MAX_US (10 * G_TIME_SPAN_SECOND)
 #define UNANSWERED_MAX 10
+/* cluster-probe closes a port within this time after the last table that had it. */
+#define CLOSING_S 3
 
 struct _CsProbePorts
 {
@@ -20,10 +22,11 @@ struct _CsProbePorts
   GSocketAddress *address;
   CsProbePortsFunc problem_changed;
   gpointer user_data;
-  GArray *ports;   /* CsProbePort */
-  GSocket *socket; /* (nullable) */
-  GVariant *sent;  /* (nullable): the ports of the last table */
-  char *problem;   /* (nullable) */
+  GArray *ports;      /* CsProbePort */
+  GHashTable *sent_s; /* port -> the monotonic time in seconds of the last table that had it */
+  GSocket *socket;    /* (nullable) */
+  GVariant *sent;     /* (nullable): the ports of the last table */
+  char *problem;      /* (nullable) */
   gboolean is_stale;
   guint unanswered; /* intervals since the last reply */
   guint timer_id;
@@ -39,17 +42,29 @@ set_problem (CsProbePorts *self, const char *problem)
   self->problem_changed (self->user_data);
 }
 
+static guint8
+describe_replica (CsProbePorts *self, const CsProbePort *port)
+{
+  CsReplicaStatus status;
+
+  if (!cs_port_status_is_replica (self->engine, port, &status))
+    return 0;
+  return CS_PROBE_REPLICA | (status.is_synchronous ? CS_PROBE_SYNCHRONOUS : 0)
+         | cs_probe_port_encode_lag (status.lag_bytes);
+}
+
 static GVariant *
 list_states (CsProbePorts *self)
 {
   GVariantBuilder states;
 
-  g_variant_builder_init (&states, G_VARIANT_TYPE ("a(qb)"));
+  g_variant_builder_init (&states, G_VARIANT_TYPE (CS_PROBE_PORT_ENTRIES_TYPE));
   for (guint i = 0; i < self->ports->len; i++)
     {
       const CsProbePort *port = &g_array_index (self->ports, CsProbePort, i);
 
-      g_variant_builder_add (&states, "(qb)", port->port, cs_port_status_is_up (self->engine, port));
+      g_variant_builder_add (&states, "(qby)", port->port, cs_port_status_is_up (self->engine, port),
+                             describe_replica (self, port));
     }
   return g_variant_ref_sink (g_variant_builder_end (&states));
 }
@@ -76,7 +91,10 @@ send_table (CsProbePorts *self)
   until_us = MIN (cs_engine_get_lease_end (self->engine), now.tv_sec * G_TIME_SPAN_SECOND + VALID_MAX_US);
   g_clear_pointer (&self->sent, g_variant_unref);
   self->sent = list_states (self);
-  table = g_variant_ref_sink (g_variant_new ("(x@a(qb))", until_us, self->sent));
+  table = g_variant_ref_sink (g_variant_new ("(x@" CS_PROBE_PORT_ENTRIES_TYPE ")", until_us, self->sent));
+  for (guint i = 0; i < self->ports->len; i++)
+    g_hash_table_insert (self->sent_s, GUINT_TO_POINTER (g_array_index (self->ports, CsProbePort, i).port),
+                         GUINT_TO_POINTER (g_get_monotonic_time () / G_TIME_SPAN_SECOND));
   if ((self->socket == NULL && !connect_socket (self))
       || g_socket_send (self->socket, g_variant_get_data (table), g_variant_get_size (table), NULL, NULL) < 0)
     g_clear_object (&self->socket);
@@ -143,6 +161,7 @@ cs_probe_ports_new (CsEngine *engine, const char *socket_path, CsProbePortsFunc 
   self->problem_changed = problem_changed;
   self->user_data = user_data;
   self->ports = g_array_new (FALSE, FALSE, sizeof (CsProbePort));
+  self->sent_s = g_hash_table_new (NULL, NULL);
   cs_probe_ports_reload (self);
   return self;
 }
@@ -155,6 +174,7 @@ cs_probe_ports_free (CsProbePorts *self)
   g_clear_object (&self->socket);
   g_clear_pointer (&self->sent, g_variant_unref);
   g_array_unref (self->ports);
+  g_hash_table_unref (self->sent_s);
   g_object_unref (self->address);
   g_free (self->problem);
   g_free (self);
@@ -177,6 +197,16 @@ cs_probe_ports_update (CsProbePorts *self)
 
   if (states != NULL && !g_variant_equal (states, self->sent))
     send_table (self);
+}
+
+/* Whether a listener on @port may be that of cluster-probe. */
+gboolean
+cs_probe_ports_may_hold (CsProbePorts *self, guint16 port)
+{
+  gpointer sent_s;
+
+  return g_hash_table_lookup_extended (self->sent_s, GUINT_TO_POINTER (port), NULL, &sent_s)
+         && g_get_monotonic_time () / G_TIME_SPAN_SECOND <= (gint64) GPOINTER_TO_UINT (sent_s) + CLOSING_S;
 }
 
 /* Returns: (nullable): why this node does not answer on all ports */

@@ -15,6 +15,7 @@ cs_probe_ports_new (CsEngine *engine, const char *socket_path, CsProbePortsFunc 
 void cs_probe_ports_free (CsProbePorts *self);
 void cs_probe_ports_reload (CsProbePorts *self);
 void cs_probe_ports_update (CsProbePorts *self);
+gboolean cs_probe_ports_may_hold (CsProbePorts *self, guint16 port);
 const char *cs_probe_ports_get_problem (CsProbePorts *self);
 
 G_END_DECLS

@@ -11,6 +11,7 @@
 #include "cs-database-cluster.h"
 #include "cs-hand-back.h"
 #include "cs-plan-checks.h"
+#include "cs-port-poll.h"
 #include "cs-raise-level.h"
 #include "cs-service-private.h"
 
@@ -88,6 +89,19 @@ static void
 find_witness (CsService *self, CsRequest *request)
 {
   cs_witness_calls_find (self->witness_calls, request);
+}
+
+/* The listeners of this machine mean nothing to a simulated node, which has no @probe_ports. */
+static gboolean
+is_own_port_cb (guint16 port, gpointer probe_ports)
+{
+  return probe_ports == NULL || cs_probe_ports_may_hold (probe_ports, port);
+}
+
+static void
+find_used_ports (CsService *self, CsRequest *request)
+{
+  cs_port_poll_answer (request, is_own_port_cb, self->probe_ports);
 }
 
 static void

@@ -133,9 +133,8 @@ take_text (CsHealthUrl *self, const char *text, const char *default_host, const 
                                names);
     }
   if (g_uri_get_userinfo (uri) != NULL)
-    return REFUSE (error,
-                   _("The URL cannot contain a user or password, because every reader of the configuration sees "
-                            "it. Status 401 passes. To log in, use a command such as curl -fsS --netrc URL"));
+    return REFUSE (error, _("The URL cannot contain a user or password, because the check does not log "
+                            "in. Status 401 passes. To log in, use a command such as curl -fsS --netrc URL"));
   return take_target (self, uri, default_host, address, error);
 }
 

@@ -245,6 +245,7 @@ BUS_METHOD ("org.freedesktop.DBus.Properties", "Get", "(ss)", VIEW, 0, NULL, NUL
 BUS_METHOD ("org.freedesktop.DBus.Properties", "GetAll", "(s)", VIEW, 0, NULL, NULL, return_all)
 
 PEER_METHOD ("org.cluster.Cluster", "ReadOutages", "(xa(xx)s)", NONE, 0, NULL, NULL, cs_service_read_outages)
+PEER_METHOD ("org.cluster.Node", "FindUsedPorts", "(aq)", NONE, 0, NULL, route_to_node, find_used_ports)
 PEER_METHOD ("org.cluster.Quorum", "FindWitness", "(ss)", NONE, 0, NULL, NULL, find_witness)
 PEER_METHOD ("org.cluster.Quorum", "FindWitnessServer", "(sss)", NONE, 0, NULL, NULL, find_witness)
 PEER_METHOD ("org.cluster.Resource", "TakeStep", "(sa{sv})", NONE, 0, NULL, route_to_node, take_step)

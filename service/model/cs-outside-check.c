@@ -6,6 +6,7 @@
 
 #include "cluster-error.h"
 #include "cs-outside-check.h"
+#include "cs-secret.h"
 
 /* The property OutsideCheck, and the request that follows from HealthCheck if it is empty. */
 
@@ -58,16 +59,30 @@ find_word_port (const char *word, const char *next)
   return 0;
 }
 
-/* Quotes only separate words here, so that the script of `sh -c` is searched too. */
+/* Returns: (element-type guint16): the ports that @check, a URL or a command, names. Quotes only separate words here,
+ * so that the script of `sh -c` is searched too. */
+GArray *
+cs_outside_check_list_ports (const char *check)
+{
+  g_auto(GStrv) words = g_regex_split_simple ("[\\s'\";|&]+", check, 0, 0);
+  GArray *ports = g_array_new (FALSE, FALSE, sizeof (guint16));
+
+  for (guint i = 0; words[i] != NULL; i++)
+    {
+      guint16 port = find_word_port (words[i], words[i + 1]);
+
+      if (port != 0)
+        g_array_append_val (ports, port);
+    }
+  return ports;
+}
+
 static guint16
 find_port (const char *command)
 {
-  g_auto(GStrv) words = g_regex_split_simple ("[\\s'\";|&]+", command, 0, 0);
-  guint16 port = 0;
+  g_autoptr(GArray) ports = cs_outside_check_list_ports (command);
 
-  for (guint i = 0; words[i] != NULL && port == 0; i++)
-    port = find_word_port (words[i], words[i + 1]);
-  return port;
+  return ports->len > 0 ? g_array_index (ports, guint16, 0) : 0;
 }
 
 static gboolean
@@ -82,7 +97,7 @@ cs_outside_check_validate (const char *setting, GError **error)
   g_autoptr(CsHealthUrl) url = NULL;
 
   if (*setting == '\0' || g_str_equal (setting, CS_OUTSIDE_CHECK_NONE)
-      || g_str_equal (setting, CS_OUTSIDE_CHECK_GATEWAY))
+      || g_str_equal (setting, CS_OUTSIDE_CHECK_GATEWAY) || g_str_equal (setting, CS_SECRET_PLACEHOLDER))
     return TRUE;
   if (cs_health_is_url (setting) && (url = cs_health_url_parse (setting, NULL, error)) == NULL)
     return FALSE;

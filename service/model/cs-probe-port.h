@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-model.h"
+#include "cs-overlay.h"
 
 G_BEGIN_DECLS
 
@@ -13,6 +14,15 @@ typedef struct
   char *id;
 } CsProbePort;
 
+/* A resource whose configuration names a port for its server. */
+typedef struct
+{
+  char *id;
+  char *property;
+} CsPortUser;
+
 GArray *cs_probe_port_list (CsModel *model);
+GArray *cs_probe_port_list_added (CsOverlay *after);
+GHashTable *cs_port_user_map (CsModel *model, CsOverlay *after, CsTree *keys);
 
 G_END_DECLS

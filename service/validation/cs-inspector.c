@@ -7,6 +7,7 @@
 #include "cs-guest-checks.h"
 #include "cs-inspector.h"
 #include "cs-path.h"
+#include "cs-port-poll.h"
 #include "cs-subjects.h"
 
 struct _CsInspector
@@ -27,6 +28,7 @@ typedef struct
   GCancellable *cancellable;
   CsRequest *request;
   GPtrArray *subjects;
+  GArray *ports;    /* (nullable): CsProbePort, those that the change adds */
   GQueue held;      /* CsRequest: later calls of the same caller for the same resource */
   GVariant *answer; /* (nullable): aa{sv}, what the engine found */
 } Inspection;
@@ -48,6 +50,7 @@ inspection_free (Inspection *self)
   cs_request_unref (self->request);
   g_queue_clear_full (&self->held, (GDestroyNotify) cs_request_unref);
   g_clear_pointer (&self->subjects, g_ptr_array_unref);
+  g_clear_pointer (&self->ports, g_array_unref);
   g_clear_pointer (&self->answer, g_variant_unref);
   g_object_unref (self->cancellable);
   g_free (self);
@@ -82,6 +85,14 @@ refuse (CsRequest *request, const CsProblem *problem)
   cs_request_refuse_key (request, problem->key != NULL ? problem->key : key, error);
 }
 
+/* Lets the later calls go ahead, once the call of @self has been refused or passed on. */
+static void
+release_held (Inspection *self)
+{
+  for (GList *l = self->held.head; l != NULL; l = l->next)
+    cs_inspector_admit (self->inspector, l->data);
+}
+
 static void
 change_examined_cb (GPtrArray *problems, gpointer user_data)
 {
@@ -96,8 +107,24 @@ change_examined_cb (GPtrArray *problems, gpointer user_data)
     refuse (self->request, problems->pdata[0]);
   else
     inspector->pass (self->request, inspector->user_data);
-  for (GList *l = self->held.head; l != NULL; l = l->next)
-    cs_inspector_admit (inspector, l->data);
+  release_held (self);
+}
+
+static void
+ports_polled_cb (const char *key, const GError *error, gpointer user_data)
+{
+  g_autoptr(Inspection) self = user_data;
+
+  if (g_cancellable_is_cancelled (self->cancellable))
+    return;
+  if (error == NULL)
+    {
+      examine (g_steal_pointer (&self), change_examined_cb);
+      return;
+    }
+  g_ptr_array_remove_fast (self->inspector->changes, self);
+  cs_request_refuse_key (self->request, key, error);
+  release_held (self);
 }
 
 static gboolean
@@ -108,7 +135,8 @@ begin_cb (gpointer user_data)
   if (g_cancellable_is_cancelled (self->cancellable))
     inspection_free (self);
   else
-    examine (self, change_examined_cb);
+    cs_port_poll_run (self->inspector->model, self->request, self->ports, self->inspector->pass,
+                      self->inspector->user_data, ports_polled_cb, self);
   return G_SOURCE_REMOVE;
 }
 
@@ -118,14 +146,19 @@ inspect_cb (CsRequest *request, CsOverlay *after, gpointer user_data)
 {
   CsInspector *self = user_data;
   g_autoptr(GPtrArray) subjects = cs_subjects_of_change (self->model, after, request);
+  g_autoptr(GArray) ports = cs_probe_port_list_added (after);
   Inspection *inspection;
 
-  if (subjects->len == 0)
+  /* A backup cannot be edited. The list of problems reports a port that cannot be opened. */
+  if (g_str_equal (request->method, "Restore"))
+    g_array_set_size (ports, 0);
+  if (subjects->len == 0 && ports->len == 0)
     return TRUE;
   if (g_cancellable_is_cancelled (self->cancellable))
     return FALSE;
   inspection = inspection_new (self, request);
   inspection->subjects = g_steal_pointer (&subjects);
+  inspection->ports = g_steal_pointer (&ports);
   g_ptr_array_add (self->changes, inspection);
   g_idle_add_full (G_PRIORITY_DEFAULT, begin_cb, inspection, NULL);
   return FALSE;

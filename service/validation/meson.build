@@ -12,6 +12,7 @@ validation_dep = declare_dependency(
     'cs-node-round.c',
     'cs-open-disks.c',
     'cs-plan-checks.c',
+    'cs-port-poll.c',
     'cs-reload.c',
     'cs-standby-poll.c',
     'cs-sync.c',

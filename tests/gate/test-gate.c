@@ -148,6 +148,69 @@ START_TEST (import_can_mark_secrets)
 }
 END_TEST
 
+static gboolean
+set (const char *key, const char *value)
+{
+  return change_with ("SetProperties", NULL, key, g_variant_new_parsed (value));
+}
+
+START_TEST (a_mark_must_have_an_effect)
+{
+  begin (STORED "[/resources/r/private]\nParameters = {'users': 'a'}\n");
+  ck_assert (set ("/resources/r/SecretProperties", "['healthcheck', 'Users', 'pin']"));
+  ck_assert (!set ("/resources/r/SecretProperties", "['Description']"));
+  ck_assert_ptr_nonnull (strstr (refusal, "cannot hide Description"));
+  ck_assert (!set ("/resources/r/SecretProperties", "['configuration-test']"));
+  ck_assert_ptr_nonnull (strstr (refusal, "Did you mean “ConfigurationTest”"));
+  ck_assert (!set ("/fence-devices/f/SecretProperties", "['Plugs']"));
+  ck_assert (import_as (0, NULL, "[/resources/r]\nSecretProperties = ['Packages']"));
+  ck_assert (set ("/resources/r/SecretProperties", "['Packages', 'OutsideCheck']"));
+}
+END_TEST
+
+START_TEST (a_probe_port_belongs_to_nothing_else)
+{
+  static const char *const users[] = {
+    "[/resources/r]\nHealthCheck = 'http://:80/'",
+    "[/resources/r]\nHealthCheck = 'http://shop.test/up'",
+    "[/resources/r]\nHealthCheck = \"sh -c 'nc -z localhost 25 && curl http://localhost/'\"",
+    "[/resources/r]\nOutsideCheck = 'tcp://:80'",
+    "[/resources/r/private]\nCheckCommand = 'redis-cli -p 80 ping'",
+    "[/resources/r/private]\nPort = uint32 80",
+    "[/resources/r]\nProbePort = uint32 80",
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (users); i++)
+    {
+      g_autofree char *stored = g_strconcat (STORED, users[i], NULL);
+      g_autofree char *both = g_strconcat ("[/groups/g]\nProbePort = uint32 80\n", users[i], NULL);
+
+      begin (STORED);
+      cs_level_set (model, CS_LEVEL_5);
+      ck_assert_msg (!import_as (0, NULL, both) && strstr (refusal, " 80") != NULL, "%s: %s", users[i], refusal);
+      begin (stored);
+      cs_level_set (model, CS_LEVEL_5);
+      ck_assert_msg (!set ("/groups/g/ProbePort", "uint32 80") && strstr (refusal, "“r”") != NULL, "%s", users[i]);
+      ck_assert (set ("/groups/g/ProbePort", "uint32 8008"));
+    }
+  ck_assert (!set ("/resources/r/HealthCheck", "'http://:8008/'"));
+  ck_assert_ptr_nonnull (strstr (refusal, "the ProbePort of “web”"));
+}
+END_TEST
+
+START_TEST (a_stored_probe_port_of_a_server_is_reported)
+{
+  g_autoptr(GVariant) findings = NULL;
+  g_autofree char *text = NULL;
+
+  begin (STORED "[/resources/r]\nHealthCheck = 'http://:80/'\nProbePort = uint32 80\n");
+  findings = cs_gate_audit (engine);
+  text = g_variant_print (findings, FALSE);
+  ck_assert_ptr_nonnull (strstr (text, "cluster resource set r ProbePort=0"));
+  ck_assert (set ("/resources/r/ProbePort", "uint32 0"));
+}
+END_TEST
+
 START_TEST (import_uses_declared_types)
 {
   begin (STORED);
@@ -380,6 +443,9 @@ main (void)
     import_names_the_bad_line,
     import_refuses_look_alike_names,
     import_can_mark_secrets,
+    a_mark_must_have_an_effect,
+    a_probe_port_belongs_to_nothing_else,
+    a_stored_probe_port_of_a_server_is_reported,
     import_uses_declared_types,
     import_needs_the_rights_of_its_changes,
     required_keys_cannot_be_deleted,

@@ -65,6 +65,40 @@ cluster resource create talker --group g --type generic-script "ScriptPath=$plac
 cluster online talker >>"$place/failure" 2>&1 && die "the start did not fail"
 grep -q 'shop:\*\*\*@db/shop 0* \*\*\* 0*…' "$place/failure" || die "the failure says: $(cat "$place/failure")"
 
+step "checks and tests hide their secrets, and keep them through an export"
+cat >"$place/check" <<SCRIPT
+#!/bin/sh
+echo "\$*" >>"$place/checked"
+echo "denied: \$2" >&2
+exit 1
+SCRIPT
+chmod +x "$place/check"
+cluster group create h >/dev/null
+cluster resource create app --group h --type generic-application 'CommandLine=sleep 600' "HealthCheck=$place/check --password Hunter6" \
+  "ConfigurationTest=env PGPASSWORD=Hunter7 true" 'OutsideCheck=http://:8080/?token=Hunter8' >/dev/null
+cluster config export --format=3 >"$place/checks.conf"
+grep -q 'HealthCheck = (secret)' "$place/checks.conf" || die "the export has no placeholder"
+cluster config diff "$place/checks.conf" || die "the export differs from the cluster"
+cluster resource set app 'HealthCheck=(secret)' 'OutsideCheck=(secret)' HealthCheckIntervalMs=100 >/dev/null
+cluster online app >/dev/null
+says_denied () { [[ $(cluster problems 2>&1) == *'denied: ***'* ]]; }
+within "$limit_seconds" says_denied || die "the problems are: $(cluster problems)"
+[ "$(sort -u "$place/checked")" = '--password Hunter6' ] || die "the check got: $(cat "$place/checked")"
+cluster problems >>"$place/failure" || true
+
+step "a mark hides a check that has no recognizable password"
+refused 'cannot hide Description' cluster resource set app SecretProperties=Description
+cluster resource set app SecretProperties=HealthCheck HealthCheck=http://:1/Hunter9 >/dev/null
+says_refused () { [[ $(cluster problems 2>&1) == *'127.0.0.1:1***'* ]]; }
+within "$limit_seconds" says_refused || die "the problems are: $(cluster problems)"
+{ cluster problems || true; cluster explain app; cluster resource show app; } >>"$place/failure"
+cluster offline app >/dev/null
+
+step "an export loads where its secrets are not stored"
+sed -n '/^format/p; /^\[group h]/,/^$/p; /^\[resource app]/,/^$/p' "$place/checks.conf" | sed 's/ h\b/ copy/; s/ app]/ app-copy]/' >"$place/copy.conf"
+cluster config apply "$place/copy.conf" --merge --yes >/dev/null
+[[ $(cluster validate 2>&1) == *'a secret in HealthCheck is not set'* ]] || die "the missing secret is not reported"
+
 step "nothing shows a secret"
 cluster snapshot save "$place/all.cluster-snapshot" >/dev/null
 { cluster config export && cluster config export --format=2; } >"$place/shown"
@@ -79,6 +113,8 @@ cluster group set g SecretProperties= >/dev/null
   cluster events
   cluster problems --json || true
   cluster explain talker
+  cluster resource log app
+  cluster validate || true
 } >>"$place/shown"
 grep -q '(secret)' "$place/signals" || die "no signal carried the parameters"
 ! grep Hunter "$place"/{shown,signals,failure,clusterd.log,all.cluster-snapshot} || die "a secret was shown"

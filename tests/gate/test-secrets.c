@@ -5,6 +5,7 @@
 
 #include "cluster-excerpt.h"
 #include "cluster-secret.h"
+#include "cs-kind.h"
 #include "cs-password.h"
 #include "cs-secret.h"
 #include "gate-fixture.h"
@@ -220,6 +221,55 @@ START_TEST (files_are_read_as_editors_save_them)
 }
 END_TEST
 
+static gboolean
+is_free_text (const ClusterPropertySpec *spec)
+{
+  return strchr (spec->type, 's') != NULL && spec->choices == NULL
+         && (spec->flags & (CS_PROPERTY_READ_ONLY | CS_PROPERTY_HIDDEN)) == 0;
+}
+
+START_TEST (every_text_says_whether_it_holds_secrets)
+{
+  for (CsObjectKind kind = 0; kind < CS_N_OBJECT_KINDS; kind++)
+    for (const ClusterPropertySpec *spec = cs_common_specs[kind]; spec != NULL && spec->name != NULL; spec++)
+      {
+        g_autofree char *words = g_strconcat (spec->name, " ", spec->description, NULL);
+        gboolean is_guarded = (spec->flags & CS_PROPERTY_GUARDED) != 0;
+
+        ck_assert_msg (is_free_text (spec) == (is_guarded || (spec->flags & CS_PROPERTY_PLAIN) != 0),
+                       "%s: free text, and nothing else, is PLAIN, GUARDED, COMMAND or SECRET", spec->name);
+        ck_assert_msg (!is_free_text (spec) || is_guarded
+                         || !g_regex_match_simple ("(?i)command|url|program|\\bscript|password|token", words, 0, 0),
+                       "%s holds a command or a URL, so it cannot be PLAIN", spec->name);
+        /* The bus masks the common properties of these kinds by the rules of a resource. */
+        ck_assert_msg (!is_guarded || kind == CS_OBJECT_RESOURCE || kind == CS_OBJECT_ALERT,
+                       "%s: check that the bus and the messages of its kind hide secrets", spec->name);
+      }
+}
+END_TEST
+
+START_TEST (every_guarded_property_hides_a_password)
+{
+  g_autoptr(CsTree) tree = cs_tree_new ();
+  guint count = 0;
+
+  for (CsObjectKind kind = 0; kind < CS_N_OBJECT_KINDS; kind++)
+    for (const ClusterPropertySpec *spec = cs_common_specs[kind]; spec != NULL && spec->name != NULL; spec++)
+      if ((spec->flags & CS_PROPERTY_GUARDED) != 0)
+        {
+          g_autofree char *key = g_strconcat (cs_kinds[kind].folder, "a/", spec->name, NULL);
+          gboolean is_string = g_str_equal (spec->type, "s");
+          g_autoptr(GVariant) value = g_variant_ref_sink (
+            g_variant_new_parsed (is_string ? "'http://h/?token=s3'" : "{'a': 'http://h/?token=s3'}"));
+
+          for (gboolean is_past = FALSE; is_past <= TRUE; is_past++)
+            assert_text (cs_secret_show (tree, key, value, is_past), is_string ? "'(secret)'" : "{'a': '(secret)'}");
+          count++;
+        }
+  ck_assert_uint_ge (count, 9);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -235,6 +285,8 @@ main (void)
     a_very_long_password_is_hidden_whole,
     output_has_no_recognizable_password,
     a_cut_is_marked,
+    every_text_says_whether_it_holds_secrets,
+    every_guarded_property_hides_a_password,
     files_are_read_as_editors_save_them,
   };
 

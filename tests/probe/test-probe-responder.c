@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cs-probe-port-wire.h"
 #include "cs-probe-responder.h"
 #include "model-check.h"
 
@@ -20,7 +21,8 @@ find_free_port (void)
 static gsize
 set_port (CsProbeResponder *responder, guint16 port, gboolean serves, gint64 until_us)
 {
-  g_autoptr(GVariant) table = g_variant_ref_sink (g_variant_new_parsed ("(%x, [(%q, %b)])", until_us, port, serves));
+  g_autoptr(GVariant) table =
+               g_variant_ref_sink (g_variant_new_parsed ("(%x, [(%q, %b, byte 0)])", until_us, port, serves));
   g_autoptr(GVariant) reply = g_variant_ref_sink (cs_probe_responder_set_table (responder, table));
 
   return g_variant_n_children (reply);
@@ -75,6 +77,66 @@ START_TEST (it_answers_200_only_while_serving_under_a_lease)
 }
 END_TEST
 
+/* For a primary, a synchronous replica, a replica that is 3 MiB behind, and a node that does not serve. */
+static const char *const paths[][2] = {
+  { "/", "+---" },
+  { "/primary", "+---" },
+  { "/master", "+---" },
+  { "/leader", "+---" },
+  { "/read-write", "+---" },
+  { "/health", "+---" },
+  { "/replica", "-++-" },
+  { "/replica/", "-++-" },
+  { "http://db:8008/replica", "-++-" },
+  { "/replica?lag=4MB", "-++-" },
+  { "/replica?a=b&lag=2097152", "-+--" },
+  { "/replica?lag=0", "-+--" },
+  { "/replica?lag=some", "-++-" },
+  { "/replica?%zz", "-++-" },
+  { "/read-only", "+++-" },
+  { "/read-only?lag=16kB", "++--" },
+  { "/sync", "-+--" },
+  { "/asynchronous", "--+-" },
+  { "/read-only-sync", "++--" },
+  { "/standby-leader", "----" },
+};
+
+START_TEST (the_path_selects_the_role)
+{
+  const guint8 replicas[] = { 0, CS_PROBE_REPLICA | CS_PROBE_SYNCHRONOUS,
+                              CS_PROBE_REPLICA | cs_probe_port_encode_lag (3 << 20), 0 };
+  g_autoptr(CsProbeResponder) responder = cs_probe_responder_new ();
+  guint16 port = find_free_port ();
+
+  for (guint i = 0; i < G_N_ELEMENTS (replicas); i++)
+    {
+      g_autoptr(GVariant) table = g_variant_ref_sink (
+        g_variant_new_parsed ("(%x, [(%q, %b, %y)])", G_MAXINT64, port, i == 0, replicas[i]));
+
+      g_variant_unref (g_variant_ref_sink (cs_probe_responder_set_table (responder, table)));
+      for (guint j = 0; j < G_N_ELEMENTS (paths); j++)
+        {
+          g_autofree char *request = g_strdup_printf ("GET %s HTTP/1.1\r\n\r\n", paths[j][0]);
+
+          ck_assert_msg (ask (port, request) == (paths[j][1][i] == '+' ? 200 : 503), "%s on node %u", paths[j][0], i);
+        }
+    }
+}
+END_TEST
+
+START_TEST (release_0_4_reads_the_table)
+{
+  g_autoptr(GVariant) table =
+               g_variant_ref_sink (g_variant_new_parsed ("(int64 7, [(uint16 1, false, byte 0xff), (2, true, 0)])"));
+  g_autoptr(GBytes) data = g_variant_get_data_as_bytes (table);
+  g_autoptr(GVariant) old = g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE ("(xa(qb))"), data, FALSE));
+  g_autofree char *text = g_variant_print (old, FALSE);
+
+  ck_assert_str_eq (g_variant_get_type_string (table), CS_PROBE_PORT_TABLE_TYPE);
+  ck_assert_str_eq (text, "(7, [(1, false), (2, true)])");
+}
+END_TEST
+
 START_TEST (bad_requests_are_refused)
 {
   g_autoptr(CsProbeResponder) responder = cs_probe_responder_new ();
@@ -118,8 +180,12 @@ END_TEST
 int
 main (void)
 {
-  const TTest *const tests[] = { it_answers_200_only_while_serving_under_a_lease, bad_requests_are_refused,
-                                 idle_connections_do_not_keep_a_probe_out, a_port_in_use_is_reported_and_opened_later };
+  const TTest *const tests[] = { it_answers_200_only_while_serving_under_a_lease,
+                                 bad_requests_are_refused,
+                                 the_path_selects_the_role,
+                                 release_0_4_reads_the_table,
+                                 idle_connections_do_not_keep_a_probe_out,
+                                 a_port_in_use_is_reported_and_opened_later };
 
   return model_check_run ("probe-responder", tests, G_N_ELEMENTS (tests));
 }

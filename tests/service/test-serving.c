@@ -94,6 +94,32 @@ START_TEST (only_a_primary_that_serves_answers)
 }
 END_TEST
 
+/* @answers has a "+" for each node on which "db" and its resource serve as replicas. */
+static void
+expect_replicas (const char *answers)
+{
+  for (guint i = 0; i < team->n_nodes; i++)
+    {
+      CsProbePort of_group = { 1, CS_OBJECT_GROUP, team_group (team, i + 1, "db")->id };
+      CsProbePort of_resource = { 2, CS_OBJECT_RESOURCE, team_resource (team, i + 1, "db-0")->id };
+      CsReplicaStatus status;
+
+      ck_assert_int_eq (cs_port_status_is_replica (team->nodes[i].engine, &of_group, &status), answers[i] == '+');
+      ck_assert_int_eq (cs_port_status_is_replica (team->nodes[i].engine, &of_resource, &status), answers[i] == '+');
+    }
+}
+
+START_TEST (only_a_replica_that_serves_readers_answers_as_one)
+{
+  team_database ();
+  expect_replicas ("+-+");
+  degrade (1, "db-0", "lagging");
+  expect_replicas ("--+");
+  report_check (3, "db-0", (CsHealthResult){ .state = CS_HEALTH_FAILING, .passed = "id" });
+  expect_replicas ("---");
+}
+END_TEST
+
 START_TEST (a_clone_is_down_when_its_instances_fail_in_different_ways)
 {
   g_autofree char *problems = NULL;
@@ -136,9 +162,13 @@ int
 main (void)
 {
   const TTest *const tests[] = {
-    a_port_follows_the_check_and_the_module,      a_busy_server_keeps_its_clients_unless_another_one_serves,
-    only_a_primary_that_serves_answers,           a_clone_is_down_when_its_instances_fail_in_different_ways,
-    a_drill_fails_where_the_group_does_not_serve, a_drill_outlasts_a_short_stall,
+    a_port_follows_the_check_and_the_module,
+    a_busy_server_keeps_its_clients_unless_another_one_serves,
+    only_a_primary_that_serves_answers,
+    a_clone_is_down_when_its_instances_fail_in_different_ways,
+    a_drill_fails_where_the_group_does_not_serve,
+    a_drill_outlasts_a_short_stall,
+    only_a_replica_that_serves_readers_answers_as_one,
   };
 
   return team_check_run ("serving", tests, G_N_ELEMENTS (tests));

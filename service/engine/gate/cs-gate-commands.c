@@ -8,6 +8,7 @@
 #include "cs-engine-state.h"
 #include "cs-gate-private.h"
 #include "cs-health-url.h"
+#include "cs-secret.h"
 
 /* The commands and the health check of a resource. */
 
@@ -71,7 +72,7 @@ cs_gate_check_command (CsGate *gate, const char *key, const CsKey *parts, GVaria
   if (cs_command_is_property (type_name != NULL ? cs_model_get_type_by_name (gate->engine->model, type_name) : NULL,
                               parts->property, parts->is_private, value))
     return check_syntax (gate, object, parts, text);
-  if (!cs_key_is (parts, CS_OBJECT_RESOURCE, "HealthCheck"))
+  if (!cs_key_is (parts, CS_OBJECT_RESOURCE, "HealthCheck") || g_str_equal (text, CS_SECRET_PLACEHOLDER))
     return TRUE;
   url = cs_health_url_parse (text, NULL, &gate->error);
   g_prefix_error_literal (&gate->error, "HealthCheck: ");

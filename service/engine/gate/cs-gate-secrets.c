@@ -30,8 +30,8 @@ check_not_emptied (CsGate *gate, const CsChange *one, const CsKey *parts, GVaria
   CsModel *model = gate->engine->model;
   CsSecretRules rules = cs_secret_rules_of_key (cs_model_get_tree (model), one->key, parts, FALSE);
 
-  /* An alert must have one method, so its Webhook can be emptied only by a change that sets another. */
-  if (parts->kind == CS_OBJECT_ALERT && g_str_equal (parts->property, "Webhook"))
+  /* An alert must have one method, so that can be emptied only by a change that sets another. */
+  if (cs_key_is (parts, CS_OBJECT_ALERT, "Webhook") || cs_key_is (parts, CS_OBJECT_ALERT, "Program"))
     return TRUE;
   if (!cs_secret_is_emptied (&rules, is_declared_secret (model, parts) ? NULL : parts->property, one->value, stored))
     return TRUE;

@@ -62,7 +62,7 @@ check_value (CsGate *gate, const char *key, GVariant *value)
   return cs_schema_check (model, key, value,
                           parts.is_private ? cs_overlay_get_string (gate->after, object, "Type") : NULL, &gate->error)
          && cs_gate_check_declaration (&parts, value, &gate->error) && cs_gate_check_command (gate, key, &parts, value)
-         && cs_gate_check_entries (gate, key, &parts, value)
+         && cs_gate_check_entries (gate, key, &parts, value) && cs_gate_check_marks (gate, key, &parts, value)
          && (gate->source == CS_GATE_CALL || cs_gate_check_references (gate, key, &parts, value));
 }
 
@@ -91,9 +91,6 @@ check_written_cb (const char *key, GVariant *value, guint64 revision, gpointer u
 
   if (is_valid && is_property && cs_key_is (&parts, parts.kind, "Name"))
     is_valid = cs_gate_check_rename (walk->gate, &parts, g_variant_get_string (value, NULL));
-  if (is_valid && is_property && cs_key_is (&parts, parts.kind, "ProbePort")
-      && g_variant_is_of_type (value, G_VARIANT_TYPE_UINT32) && g_variant_get_uint32 (value) != 0)
-    is_valid = cs_gate_check_probe_port (walk->gate, key, value);
   if (is_valid && is_property && parts.is_private && strncmp (key, walk->measured, parts.object_length + 1) != 0)
     {
       walk->measured = key;
@@ -240,9 +237,9 @@ examine (CsGate *gate, CsTransaction *change)
   if (!cs_gate_keep_secrets (gate, change))
     return FALSE;
   gate->after = cs_overlay_new (cs_model_get_tree (gate->engine->model), change);
-  if (!check_keys (gate) || !cs_gate_check_links (gate) || !cs_gate_check_alerts (gate)
-      || !cs_gate_check_clones (gate, change) || !cs_gate_authorize (gate) || !pass_inspection (gate)
-      || !check_whole (gate))
+  if (!check_keys (gate) || !cs_gate_check_probe_ports (gate) || !cs_gate_check_links (gate)
+      || !cs_gate_check_alerts (gate) || !cs_gate_check_clones (gate, change) || !cs_gate_authorize (gate)
+      || !pass_inspection (gate) || !check_whole (gate))
     return FALSE;
   cs_gate_remember_marks (gate, change);
   if (!gate->request->plan)

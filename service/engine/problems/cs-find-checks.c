@@ -78,13 +78,13 @@ check_command (CsResource *resource, const char *name, gboolean is_private, GVar
 static void
 check_commands (CsProblemSet *set, CsResource *resource)
 {
-  static const guint common[] = { CS_RESOURCE_HEALTH_CHECK, CS_RESOURCE_CONFIGURATION_TEST };
   const ClusterPropertySpec *spec = resource->type != NULL ? resource->type->specs : NULL;
   g_autoptr(GError) error = NULL;
   CsProblem *problem;
 
-  for (guint i = 0; i < G_N_ELEMENTS (common) && error == NULL; i++)
-    check_command (resource, cs_resource_specs[common[i]].name, FALSE, resource->properties.values[common[i]], &error);
+  for (guint i = 0; i < resource->properties.count && error == NULL; i++)
+    if (cs_resource_specs[i].flags & CLUSTER_PROPERTY_COMMAND)
+      check_command (resource, cs_resource_specs[i].name, FALSE, resource->properties.values[i], &error);
   for (; spec != NULL && spec->name != NULL && error == NULL; spec++)
     if (spec->flags & CLUSTER_PROPERTY_COMMAND)
       check_command (resource, spec->name, TRUE, g_hash_table_lookup (resource->private_properties, spec->name),

@@ -10,6 +10,8 @@
 #include "cs-findings.h"
 #include "cs-kind.h"
 #include "cs-object-keys.h"
+#include "cs-phrase.h"
+#include "cs-probe-port.h"
 #include "cs-schema.h"
 #include "cs-secret.h"
 #include "cs-validate.h"
@@ -116,6 +118,32 @@ audit_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data
   return audit->count < FINDINGS_MAX;
 }
 
+static void
+audit_probe_ports (Audit *audit)
+{
+  g_autoptr(GArray) ports = cs_probe_port_list (audit->model);
+  g_autoptr(CsTransaction) nothing = cs_transaction_new ();
+  g_autoptr(CsOverlay) present = cs_overlay_new (cs_model_get_tree (audit->model), nothing);
+  g_autoptr(GHashTable) users = ports->len > 0 ? cs_port_user_map (audit->model, present, present->base) : NULL;
+
+  for (guint i = 0; i < ports->len; i++)
+    {
+      const CsProbePort *port = &g_array_index (ports, CsProbePort, i);
+      const CsPortUser *user = g_hash_table_lookup (users, GUINT_TO_POINTER (port->port));
+      const char *name = cs_model_get_name (audit->model, port->kind, port->id);
+      g_autofree char *path = cs_path_build (port->kind, port->id);
+
+      if (user == NULL || (audit->only_object != NULL && !g_str_equal (audit->only_object, path)))
+        continue;
+      cs_validate_find (
+        audit->findings, path, "warning",
+        CS_FORMAT (_("Choose another port, or run: cluster %s set %s ProbePort=0"), cs_kinds[port->kind].noun,
+                      CS_WORD (name)),
+                   _("The cluster listens on the ProbePort %u of “%s”, so the server of “%s” cannot use that port"),
+                      port->port, name, cs_model_get_name (audit->model, CS_OBJECT_RESOURCE, user->id));
+    }
+}
+
 void
 cs_validate_stored (CsEngine *self, const char *only_object, GVariantBuilder *findings)
 {
@@ -127,4 +155,5 @@ cs_validate_stored (CsEngine *self, const char *only_object, GVariantBuilder *fi
       && (kind == CS_OBJECT_GROUP || kind == CS_OBJECT_RESOURCE))
     prefix = cs_engine_key (kind, id, "");
   cs_tree_visit (cs_model_get_tree (self->model), prefix != NULL ? prefix : "", audit_cb, &audit);
+  audit_probe_ports (&audit);
 }

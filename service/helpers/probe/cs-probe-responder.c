@@ -13,7 +13,7 @@
 struct _CsProbeResponder
 {
   GHashTable *listeners; /* port -> GSocketService */
-  GHashTable *serving;   /* set of ports */
+  GHashTable *entries;   /* port -> CsProbePortEntry */
   gint64 until_us;
   GQueue clients; /* Client, oldest first */
 };
@@ -45,15 +45,79 @@ finish (Client *client, const char *status)
   g_free (client);
 }
 
+/* Reads the limit in `lag=16MB` like PostgreSQL's sizes. Like Patroni, it takes any other text for no limit. */
+static guint64
+parse_lag_limit (const char *query)
+{
+  static const char *const units[] = { "B", "kB", "MB", "GB", "TB" };
+  g_autoptr(GHashTable) parameters = g_uri_parse_params (query, -1, "&", G_URI_PARAMS_WWW_FORM, NULL);
+  const char *text = parameters != NULL ? g_hash_table_lookup (parameters, "lag") : NULL;
+  char *unit = NULL;
+  double number = text != NULL && g_ascii_isdigit (*text) ? g_ascii_strtod (text, &unit) : 0;
+
+  for (guint i = 0; unit != NULL && i < G_N_ELEMENTS (units) && number < (double) G_MAXINT64; i++)
+    {
+      if (*g_strchug (unit) == '\0' || g_ascii_strcasecmp (unit, units[i]) == 0)
+        return (guint64) number;
+      number *= 1024;
+    }
+  return G_MAXUINT64;
+}
+
+/* @target is that of the request. The paths are the health checks of Patroni's REST API. Any other path asks for the
+ * primary, as all paths did in release 0.4. That includes /health, because load balancers send writes there. */
+static gboolean
+is_wanted (const CsProbePortEntry *entry, const char *target)
+{
+  static const struct
+  {
+    const char *path;
+    gboolean primary, synchronous, asynchronous;
+  } roles[] = {
+    { "/replica", FALSE, TRUE, TRUE },
+    { "/read-only", TRUE, TRUE, TRUE },
+    { "/sync", FALSE, TRUE, FALSE },
+    { "/synchronous", FALSE, TRUE, FALSE },
+    { "/quorum", FALSE, TRUE, FALSE },
+    { "/async", FALSE, FALSE, TRUE },
+    { "/asynchronous", FALSE, FALSE, TRUE },
+    { "/read-only-sync", TRUE, TRUE, FALSE },
+    { "/read-only-synchronous", TRUE, TRUE, FALSE },
+    { "/read-only-quorum", TRUE, TRUE, FALSE },
+    { "/standby-leader", FALSE, FALSE, FALSE },
+    { "/standby_leader", FALSE, FALSE, FALSE },
+  };
+  g_autofree char *path = NULL, *query = NULL;
+
+  if (!g_uri_split (target, G_URI_FLAGS_ENCODED | G_URI_FLAGS_PARSE_RELAXED, NULL, NULL, NULL, NULL, &path, &query,
+                    NULL, NULL))
+    return entry->serves;
+  if (g_str_has_suffix (path, "/"))
+    path[strlen (path) - 1] = '\0';
+  for (guint i = 0; i < G_N_ELEMENTS (roles); i++)
+    {
+      if (!g_str_equal (path, roles[i].path))
+        continue;
+      if ((entry->replica & CS_PROBE_REPLICA) == 0)
+        return entry->serves && roles[i].primary;
+      return ((entry->replica & CS_PROBE_SYNCHRONOUS) != 0 ? roles[i].synchronous : roles[i].asynchronous)
+             && (query == NULL || cs_probe_port_decode_lag (entry->replica) <= parse_lag_limit (query));
+    }
+  return entry->serves;
+}
+
 /* The lease is compared now, so that a hung or stopped clusterd leaves no stale answer. */
 static gboolean
-is_serving (CsProbeResponder *self, guint16 port)
+is_serving (Client *client, gsize line_length)
 {
+  const CsProbePortEntry *entry = g_hash_table_lookup (client->responder->entries, GUINT_TO_POINTER (client->port));
+  g_autofree char *line = g_utf8_make_valid (client->request, (gssize) line_length);
+  g_auto(GStrv) words = g_strsplit (line, " ", 3);
   struct timespec now;
 
   clock_gettime (CLOCK_BOOTTIME, &now);
-  return now.tv_sec * G_TIME_SPAN_SECOND + now.tv_nsec / 1000 < self->until_us
-         && g_hash_table_contains (self->serving, GUINT_TO_POINTER (port));
+  return now.tv_sec * G_TIME_SPAN_SECOND + now.tv_nsec / 1000 < client->responder->until_us && entry != NULL
+         && is_wanted (entry, g_strv_length (words) == 3 ? words[1] : "/");
 }
 
 static gboolean
@@ -70,8 +134,9 @@ choose_status (Client *client)
 
   if (line_end != NULL && !contains (client->request, line_end - client->request, " HTTP/1."))
     return "400 Bad Request";
-  if (contains (client->request, client->length, "\n\r\n") || contains (client->request, client->length, "\n\n"))
-    return is_serving (client->responder, client->port) ? "200 OK" : "503 Service Unavailable";
+  if (line_end != NULL
+      && (contains (client->request, client->length, "\n\r\n") || contains (client->request, client->length, "\n\n")))
+    return is_serving (client, line_end - client->request) ? "200 OK" : "503 Service Unavailable";
   return client->length == sizeof client->request ? "431 Request Header Fields Too Large" : NULL;
 }
 
@@ -155,7 +220,7 @@ cs_probe_responder_new (void)
   CsProbeResponder *self = g_new0 (CsProbeResponder, 1);
 
   self->listeners = g_hash_table_new_full (NULL, NULL, NULL, close_listener);
-  self->serving = g_hash_table_new (NULL, NULL);
+  self->entries = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   return self;
 }
 
@@ -165,7 +230,7 @@ cs_probe_responder_free (CsProbeResponder *self)
   while (self->clients.length > 0)
     finish (g_queue_peek_head (&self->clients), "503 Service Unavailable");
   g_hash_table_unref (self->listeners);
-  g_hash_table_unref (self->serving);
+  g_hash_table_unref (self->entries);
   g_free (self);
 }
 
@@ -176,15 +241,16 @@ cs_probe_responder_set_table (CsProbeResponder *self, GVariant *table)
 {
   g_autoptr(GHashTable) old = self->listeners;
   g_autoptr(GPtrArray) errors = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr(GVariantIter) iter = NULL;
-  gboolean serves;
-  guint16 port;
+  g_autoptr(GVariant) list = g_variant_get_child_value (table, 1);
+  gsize count;
+  const CsProbePortEntry *entries = g_variant_get_fixed_array (list, &count, sizeof (CsProbePortEntry));
 
   self->listeners = g_hash_table_new_full (NULL, NULL, NULL, close_listener);
-  g_hash_table_remove_all (self->serving);
-  g_variant_get (table, CS_PROBE_PORT_TABLE_TYPE, &self->until_us, &iter);
-  while (g_variant_iter_next (iter, "(qb)", &port, &serves))
+  g_hash_table_remove_all (self->entries);
+  g_variant_get_child (table, 0, "x", &self->until_us);
+  for (gsize i = 0; i < count; i++)
     {
+      guint16 port = entries[i].port;
       g_autoptr(GError) error = NULL;
       gpointer listener = NULL;
 
@@ -194,8 +260,7 @@ cs_probe_responder_set_table (CsProbeResponder *self, GVariant *table)
         g_ptr_array_add (errors, g_strdup_printf ("ProbePort %u: %s", port, error->message));
       if (listener != NULL)
         g_hash_table_insert (self->listeners, GUINT_TO_POINTER (port), listener);
-      if (listener != NULL && serves)
-        g_hash_table_add (self->serving, GUINT_TO_POINTER (port));
+      g_hash_table_insert (self->entries, GUINT_TO_POINTER (port), g_memdup2 (&entries[i], sizeof entries[i]));
     }
   return g_variant_new_strv ((const char *const *) errors->pdata, errors->len);
 }

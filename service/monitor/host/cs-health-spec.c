@@ -12,6 +12,7 @@
 #include "cluster-resource-private.h"
 #include "cs-health-request.h"
 #include "cs-health-spec.h"
+#include "cs-secret.h"
 
 /* The timeout is counted in slices, so a stall of the monitor costs the command at most one of them. */
 #define SLICE_MS 250
@@ -90,7 +91,12 @@ cs_health_spec_new (CsInstance *instance, GVariant *config)
   g_variant_lookup (check, "HasPassed", "b", &self->is_trusted);
   self->only_reports = g_str_equal (action, "report");
   self->is_trusted |= g_str_equal (action, "recover");
-  if (cs_health_is_url (target))
+  if (g_str_equal (target, CS_SECRET_PLACEHOLDER))
+    g_set_error (
+      &error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+      _("The secret %s is not set, because exports do not contain secrets. Set it with “cluster resource set”"),
+         "HealthCheck");
+  else if (cs_health_is_url (target))
     self->url = cs_health_url_parse (target, address, &error);
   else
     take_command (self, instance, "HealthCheck", target, &error);

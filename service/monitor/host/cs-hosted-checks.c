@@ -115,6 +115,7 @@ tell (CsHosted *self, gint64 now, gboolean is_fatal)
       result.state = is_fatal ? CS_HEALTH_FAILED : checks->is_paused ? CS_HEALTH_PAUSED : cs_checker_get_state (worst);
       result.acts = acts (self, worst);
       cs_checker_fill_result (worst, g_variant_lookup (self->config, "Diagnose", "b", NULL), &result);
+      result.new_check = cs_hosted_secrets_are_in (self->secrets, result.new_check) ? NULL : result.new_check;
       result.passed = own != NULL && own->has_passed ? own->spec->id : NULL;
     }
   if (result.state != before || result.has_timed_out != checks->told.has_timed_out

@@ -154,6 +154,15 @@ cs_hosted_secrets_scrub (CsHostedSecrets *self, const char *message)
   return cs_secret_scrub (message, self->texts);
 }
 
+/* For a @text (nullable) that is of no use unless it is shown whole, such as the URL in a remedy. */
+gboolean
+cs_hosted_secrets_are_in (CsHostedSecrets *self, const char *text)
+{
+  g_autofree char *scrubbed = cs_hosted_secrets_scrub (self, text);
+
+  return g_strcmp0 (scrubbed, text) != 0;
+}
+
 /* Returns: (transfer full): @value, without secrets if it is a string. Safe from any thread. */
 GVariant *
 cs_hosted_secrets_scrub_string (CsHostedSecrets *self, GVariant *value)

@@ -19,6 +19,7 @@ void cs_hosted_secrets_take_config (CsHostedSecrets *self, GVariant *config, gbo
 GVariant *cs_hosted_secrets_resolve (CsHostedSecrets *self, GVariant *values);
 const char *cs_hosted_secrets_get_problem (CsHostedSecrets *self, CsVerdict *verdict);
 char *cs_hosted_secrets_scrub (CsHostedSecrets *self, const char *message);
+gboolean cs_hosted_secrets_are_in (CsHostedSecrets *self, const char *text);
 GVariant *cs_hosted_secrets_scrub_string (CsHostedSecrets *self, GVariant *value);
 GVariant *cs_hosted_secrets_scrub_reply (CsHostedSecrets *self, GVariant *reply);
 

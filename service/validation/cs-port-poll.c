@@ -1,0 +1,171 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <glib/gi18n-lib.h>
+#include <netinet/tcp.h>
+#include <stdio.h>
+
+#include "cluster-error.h"
+#include "cs-kind.h"
+#include "cs-level.h"
+#include "cs-port-poll.h"
+
+/* Asks every node whether a program listens on a port that is about to become a ProbePort. */
+
+#define TIMEOUT_MS 3000
+
+/* A reference-counted box that gives its verdict when it is freed. */
+typedef struct
+{
+  CsRequest *request;
+  GArray *ports; /* CsProbePort */
+  CsPortPollDone done;
+  gpointer user_data;
+  char *key;
+  GError *error;
+} Poll;
+
+typedef struct
+{
+  Poll *poll;
+  char *node;
+} Question;
+
+static void
+finish (gpointer data)
+{
+  Poll *self = data;
+
+  self->done (self->key, self->error, self->user_data);
+  cs_request_unref (self->request);
+  g_array_unref (self->ports);
+  g_clear_error (&self->error);
+  g_free (self->key);
+}
+
+/* A silent node must not keep an administrator from changing the configuration. */
+static void
+warn_of_silence (Poll *self, const char *node)
+{
+  g_autofree char *warning =
+    g_strdup_printf (_("Node “%s” could not be asked whether the ProbePort is free there"), node);
+
+  cs_request_add_warning (self->request, warning);
+}
+
+static void
+take_port (Poll *self, guint16 number, const char *node)
+{
+  for (guint i = 0; i < self->ports->len && self->error == NULL; i++)
+    {
+      const CsProbePort *port = &g_array_index (self->ports, CsProbePort, i);
+
+      if (port->port != number)
+        continue;
+      self->key = g_strconcat (cs_kinds[port->kind].folder, port->id, "/ProbePort", NULL);
+      g_set_error (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+                   _("Port %u is in use on node “%s”. The cluster itself listens on a ProbePort on every node, so "
+                     "choose a port that no server needs"),
+                      number, node);
+    }
+}
+
+static void
+answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer user_data)
+{
+  g_autofree Question *question = user_data;
+  g_autoptr(GVariantIter) used = NULL;
+  guint16 number;
+
+  if (result != NULL && g_variant_is_of_type (result, G_VARIANT_TYPE ("(aq)")))
+    g_variant_get (result, "(aq)", &used);
+  else
+    warn_of_silence (question->poll, question->node);
+  while (used != NULL && g_variant_iter_next (used, "q", &number))
+    take_port (question->poll, number, question->node);
+  g_free (question->node);
+  g_rc_box_release_full (question->poll, finish);
+}
+
+static CsRequest *
+new_request (Poll *self, CsNode *node)
+{
+  Question question = { g_rc_box_acquire (self), g_strdup (cs_node_get_name (node)) };
+  GVariantBuilder numbers = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aq"));
+
+  for (guint i = 0; i < self->ports->len; i++)
+    g_variant_builder_add (&numbers, "q", g_array_index (self->ports, CsProbePort, i).port);
+  return cs_request_new (CS_OBJECT_NODE, node->id, "org.cluster.Node", "FindUsedPorts",
+                         g_variant_new ("(aq)", &numbers), g_variant_new_parsed ("{'timeout-ms': <%u>}", TIMEOUT_MS),
+                         answered_cb, g_memdup2 (&question, sizeof question));
+}
+
+/* Examines the @ports that @request sets, and calls @done once, perhaps at once. @carry_out gets @service, and handles
+ * a request on the node that it names. */
+void
+cs_port_poll_run (CsModel *model,
+                  CsRequest *request,
+                  GArray *ports,
+                  CsForwardHandle carry_out,
+                  gpointer service,
+                  CsPortPollDone done,
+                  gpointer user_data)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  Poll *self = g_rc_box_new (Poll);
+
+  *self = (Poll){ cs_request_ref (request), g_array_ref (ports), done, user_data };
+  for (guint i = 0; i < nodes->len && ports->len > 0; i++)
+    {
+      CsNode *node = nodes->pdata[i];
+      g_autoptr(CsRequest) question = NULL;
+
+      if (node->is_local || (node->is_up && cs_level_is_reached (model, CS_LEVEL_6)))
+        carry_out (question = new_request (self, node), service);
+      else
+        warn_of_silence (self, cs_node_get_name (node));
+    }
+  g_rc_box_release_full (self, finish);
+}
+
+/* The kernel lists the listeners first, so the connections of a busy server are not read. Source: its
+ * proc_net_tcp.rst. */
+static void
+add_listeners (const char *path, GHashTable *ports)
+{
+  FILE *table = fopen (path, "re");
+  char line[256];
+
+  if (table == NULL)
+    return;
+  while (fgets (line, sizeof line, table) != NULL)
+    {
+      /* The columns are the number, two addresses with their ports, and the state. */
+      g_auto(GStrv) columns = g_regex_split_simple ("[ :]+", g_strchug (line), 0, 0);
+
+      if (!g_ascii_isdigit (*line) || g_strv_length (columns) < 6)
+        continue;
+      if (g_ascii_strtoull (columns[5], NULL, 16) != TCP_LISTEN)
+        break;
+      g_hash_table_add (ports, GUINT_TO_POINTER (g_ascii_strtoull (columns[2], NULL, 16)));
+    }
+  (void) fclose (table);
+}
+
+/* Answers Node.FindUsedPorts with those of its TCP ports on which another program listens on this machine. */
+void
+cs_port_poll_answer (CsRequest *request, CsPortIsOwn is_own, gpointer user_data)
+{
+  GVariantBuilder used = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aq"));
+  g_autoptr(GHashTable) listeners = g_hash_table_new (NULL, NULL);
+  g_autoptr(GVariantIter) asked = NULL;
+  guint16 port;
+
+  add_listeners ("/proc/net/tcp", listeners);
+  add_listeners ("/proc/net/tcp6", listeners);
+  g_variant_get (request->parameters, "(aq)", &asked);
+  while (g_variant_iter_next (asked, "q", &port))
+    if (g_hash_table_contains (listeners, GUINT_TO_POINTER (port)) && !is_own (port, user_data))
+      g_variant_builder_add (&used, "q", port);
+  cs_request_return (request, g_variant_new ("(aq)", &used));
+}
