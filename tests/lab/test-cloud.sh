@@ -23,7 +23,8 @@ at_end ()
   disconnect_switch
 }
 
-status_of () { as_client curl --noproxy '*' --silent --max-time 5 --output /dev/null --write-out '%{http_code}' "http://10.77.1.${1#n}:$2/" || true; }
+# status_of NODE PORT[/PATH]
+status_of () { as_client curl --noproxy '*' --silent --max-time 5 --output /dev/null --write-out '%{http_code}' "http://10.77.1.${1#n}:$2" || true; }
 statuses_are () { [ "$(status_of n1 "$1") $(status_of n2 "$1") $(status_of n3 "$1")" = "$2" ]; }
 balancer_reaches () { [ "$(as_client env PGPASSWORD=app psql -XAtq -h 127.0.0.1 -p 6432 -U app postgres -c 'SELECT inet_server_addr()')" = "10.77.1.${1#n}" ]; }
 lists () { [[ "$(on n1 cluster problems --json)" == *"$1"* ]]; }
@@ -52,6 +53,9 @@ on n1 sh -ec 'cluster group set db ProbePort=8008; cluster resource set db-addre
 refuses "already has the ProbePort 8008" resource set db-server ProbePort=8008
 within 30 statuses_are 8008 "200 503 503"
 within 30 statuses_are 81 "200 503 503"
+within 30 statuses_are 8008/primary "200 503 503"
+within 30 statuses_are 8008/replica "503 200 200"
+within 30 statuses_are '8008/read-only?lag=1GB' "200 200 200"
 
 step "HAProxy follows a switchover"
 cat >"$rows.cfg" <<END
@@ -71,11 +75,22 @@ within 30 balancer_reaches n1
 on n1 cluster promote db n2
 within 30 statuses_are 8008 "503 200 503"
 within 30 statuses_are 81 "503 200 503"
+within 30 statuses_are 8008/replica "200 503 200"
 within 30 balancer_reaches n2
 within 120 is_protected n2
 
-step "a port that another program has is a problem"
-on n1 cluster resource set db-address ProbePort=5432
+step "a port that another program has is refused, or else a problem"
+refuses "Port 5432" resource set db-address ProbePort=5432
+on n3 systemd-run --quiet --unit=ports --service-type=notify --property=NotifyAccess=all python3 -c '
+import socket, subprocess, time
+listener, bound = socket.create_server(("127.0.0.1", 8009)), socket.socket()
+bound.bind(("", 8010))
+subprocess.run(["systemd-notify", "--ready"])
+time.sleep(600)'
+refuses 'Port 8009 is in use on node “n3”' resource set db-address ProbePort=8009 --plan
+refuses 'Port 8009 is in use on node “n3”' group set db ProbePort=8009
+on n1 sh -ec 'cluster resource set db-address ProbePort=; cluster resource set db-address ProbePort=81'
+on n1 cluster resource set db-address ProbePort=8010
 within 30 lists probe-port-failed:n3
 on n1 cluster resource set db-address ProbePort=
 within 30 lacks probe-port-failed

@@ -348,6 +348,10 @@ static const struct
   { "/a.conf", 0644, "DB_PASS=x\nrequirepass x\n", "DB_PASS (secret)\nrequirepass (secret)\n" },
   { "/a.conf", 0644, "  stats auth a:x\n\"api_key\": \"x\"\n", "  stats auth (secret)\n\"api_key\" (secret)\n" },
   { "/a.conf", 0644, "url=pg://a:x@b/c\nann:$6$saltsalt$x\n", "url=pg://a: (secret)\nann: (secret)\n" },
+  { "/a.conf", 0644, "url=https://x@b/c\nssh://git@b/c\n", "url=https:// (secret)\nssh://git@b/c\n" },
+  { "/a.yaml", 0644, "db:\n  password:\n    x\n  port: 1\n", "db:\n  password (secret)\n  port: 1\n" },
+  { "/a.yaml", 0644, "token: |\r\n  x\r\n\r\n  y\r\nport: 1\r\n", "token (secret)\nport: 1\r\n" },
+  { "/a.yaml", 0644, "passwords:\n- x\n- y\nports:\n- 1\n", "passwords (secret)\nports:\n- 1\n" },
 };
 
 START_TEST (secrets_are_not_shown)
@@ -359,7 +363,25 @@ START_TEST (secrets_are_not_shown)
 }
 END_TEST
 
+START_TEST (a_file_that_others_cannot_reach_is_not_public)
+{
+  g_autofree char *inside = g_build_filename (top, "app", "main", NULL);
+
+  ck_assert (cs_redaction_is_public ("/etc/passwd"));
+  ck_assert (!cs_redaction_is_public ("/etc/shadow"));
+  shell ("chmod 700 .; chmod 644 app/main");
+  ck_assert (!cs_redaction_is_public (inside));
+}
+END_TEST
+
 static const char *const outputs[][2] = {
+  { "refusing to run as uid=0(root) gid=0(root), 'port=80'", NULL },
+  { "bad DN uid=ann,pin=1234", "bad DN uid=ann,pin=(secret)" },
+  { "Reading\nParsing\n[ALERT] parsing [/a.cfg:35]: unmatched quote at position 14:\n  stats auth \"a:x\n             ^\n"
+    "[ALERT] no proxy\n[ALERT] Errors found\n[ALERT] Fatal errors\n",
+    "…; [ALERT] parsing [/a.cfg:35]: unmatched quote at position 14:; stats auth (secret); …; [ALERT] Errors found; "
+    "[ALERT] Fatal errors" },
+  { "a\nb\n\nc\nd\ne\n", "…; b; c; d; e" },
   { "mysqld: unknown variable 'pasword=x y'", "mysqld: unknown variable 'pasword=(secret)'" },
   { "can't parse 'requirepass x' in line 3", "can't parse 'requirepass (secret)' in line 3" },
   { "bad line 3: token = x", "bad line 3: token = (secret)" },
@@ -398,6 +420,7 @@ main (void)
   tcase_add_test (all, a_sync_keeps_the_settings_of_the_node);
   tcase_add_test (all, a_sync_stays_within_the_declared_paths);
   tcase_add_loop_test (all, secrets_are_not_shown, 0, G_N_ELEMENTS (texts));
+  tcase_add_test (all, a_file_that_others_cannot_reach_is_not_public);
   tcase_add_loop_test (all, a_failed_test_shows_no_secret, 0, G_N_ELEMENTS (outputs));
   tcase_add_loop_test (all, files_that_the_configuration_names_are_compared, 0, G_N_ELEMENTS (mentions));
   suite_add_tcase (suite, all);
