@@ -17,6 +17,8 @@
 
 /* The buttons that remedy a problem. */
 
+#define NAMES_SHOWN 5
+
 static AdminRequest *
 new_request (const AdminAction *action, ClusterObject *target)
 {
@@ -66,30 +68,51 @@ new_action_button (const AdminAction *action, ClusterObject *target, const char 
   return new_request_button (request, label);
 }
 
-/* Returns the value of AcceptedDifferences that also covers what the @reply of Compare lists, as text. */
-static char *
-dup_accepted (ClusterObject *resource, GVariant *reply)
+/* Returns the names in the @reply of Compare, each once. */
+static GPtrArray *
+list_differences (GVariant *reply)
 {
-  g_autoptr(GVariant) before = cluster_object_get_value (resource, "AcceptedDifferences"), all = NULL;
   g_autoptr(GVariant) differences = g_variant_get_child_value (reply, 0);
-  g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
-  char *name;
+  GPtrArray *names = g_ptr_array_new_with_free_func (g_free);
 
-  for (gsize i = 0; before != NULL && i < g_variant_n_children (before); i++)
-    {
-      g_variant_get_child (before, i, "s", &name);
-      g_ptr_array_add (names, name);
-    }
   for (gsize i = 0; i < g_variant_n_children (differences); i++)
     {
       g_autoptr(GVariant) difference = g_variant_get_child_value (differences, i);
-      const char *found = cluster_problem_field (difference, "name");
+      const char *name = cluster_problem_field (difference, "name");
 
-      if (!g_ptr_array_find_with_equal_func (names, found, g_str_equal, NULL))
-        g_ptr_array_add (names, g_strdup (found));
+      if (!g_ptr_array_find_with_equal_func (names, name, g_str_equal, NULL))
+        g_ptr_array_add (names, g_strdup (name));
     }
-  all = g_variant_ref_sink (g_variant_new_strv ((const char *const *) names->pdata, names->len));
-  return g_variant_print (all, TRUE);
+  return names;
+}
+
+/* Returns a request that adds @names to AcceptedDifferences. Its subject lists the first of them. */
+static AdminRequest *
+new_accept_request (ClusterObject *resource, const GPtrArray *names)
+{
+  g_autoptr(GVariant) before = cluster_object_get_value (resource, "AcceptedDifferences"), after = NULL;
+  g_autofree const char **accepted = before != NULL ? g_variant_get_strv (before, NULL) : NULL;
+  g_autoptr(GString) subject = g_string_new (cluster_object_get_name (resource));
+  AdminRequest *request = new_request (admin_action_find ("accept"), resource);
+  GVariantBuilder all = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
+  guint n_more = names->len - MIN (names->len, NAMES_SHOWN);
+  g_autofree char *text = NULL;
+
+  for (guint i = 0; accepted != NULL && accepted[i] != NULL; i++)
+    g_variant_builder_add (&all, "s", accepted[i]);
+  for (guint i = 0; i < names->len; i++)
+    {
+      g_variant_builder_add (&all, "s", names->pdata[i]);
+      if (i < NAMES_SHOWN)
+        g_string_append_printf (subject, "%s%s", i == 0 ? " (" : ", ", (char *) names->pdata[i]);
+    }
+  if (n_more > 0)
+    g_string_append_printf (subject, g_dngettext (GETTEXT_PACKAGE, " and %u more", " and %u more", n_more), n_more);
+  after = g_variant_ref_sink (g_variant_builder_end (&all));
+  text = g_variant_print (after, TRUE);
+  admin_request_set (request, ADMIN_CHOICE_TEXT, g_string_append (subject, names->len > 0 ? ")" : "")->str);
+  admin_request_set (request, ADMIN_CHOICE_CONTENT, text);
+  return request;
 }
 
 /* The card may have been replaced by now, so the answer goes to its window. */
@@ -99,8 +122,8 @@ compared_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   g_autoptr(GtkWidget) window = user_data;
   g_autoptr(GError) error = NULL;
   g_autoptr(GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
-  g_autoptr(AdminRequest) request = new_request (admin_action_find ("accept"), CLUSTER_OBJECT (source));
-  g_autofree char *accepted = reply != NULL ? dup_accepted (CLUSTER_OBJECT (source), reply) : NULL;
+  g_autoptr(GPtrArray) names = reply != NULL ? list_differences (reply) : NULL;
+  g_autoptr(AdminRequest) request = names != NULL ? new_accept_request (CLUSTER_OBJECT (source), names) : NULL;
 
   if (!gtk_widget_get_realized (window))
     return;
@@ -109,7 +132,6 @@ compared_cb (GObject *source, GAsyncResult *result, gpointer user_data)
       admin_context_add_toast (admin_context_for_widget (window), admin_toast_new_problem (error->message));
       return;
     }
-  admin_request_set (request, ADMIN_CHOICE_CONTENT, accepted);
   gtk_widget_activate_action_variant (window, "win.request", admin_request_save (request));
 }
 
