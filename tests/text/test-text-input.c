@@ -8,6 +8,7 @@
 #include "cluster-key-file.h"
 #include "cluster-plain-value.h"
 #include "cluster-spelling.h"
+#include "cluster-text-diff.h"
 #include "cluster-text-file.h"
 
 #define BYTES(literal) literal, sizeof (literal) - 1
@@ -194,6 +195,21 @@ START_TEST (only_close_words_are_suggested)
 }
 END_TEST
 
+static const char *const differences[][3] = {
+  { "a\n", "a\n", "" },
+  { "a\n", "b\n", "--- x\n+++ y\n@@ -1 +1 @@\n-a\n+b\n" },
+  { "a\n\nb\n", "", "--- x\n+++ y\n@@ -1,3 +0,0 @@\n-a\n-\n-b\n" },
+  { "", "a", "--- x\n+++ y\n@@ -0,0 +1 @@\n+a\n\\ No newline at end of file\n" },
+};
+
+START_TEST (a_missing_text_is_compared_like_any_other)
+{
+  g_autofree char *output = cluster_text_diff ("x", differences[_i][0], "y", differences[_i][1], NULL);
+
+  ck_assert_str_eq (output, differences[_i][2]);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -209,6 +225,7 @@ main (void)
   tcase_add_loop_test (tcase, values_are_read_and_written, 0, G_N_ELEMENTS (values));
   tcase_add_loop_test (tcase, missing_units_are_noticed, 0, G_N_ELEMENTS (units));
   tcase_add_test (tcase, only_close_words_are_suggested);
+  tcase_add_loop_test (tcase, a_missing_text_is_compared_like_any_other, 0, G_N_ELEMENTS (differences));
   suite_add_tcase (suite, tcase);
   srunner_run_all (runner, CK_ENV);
   failed = srunner_ntests_failed (runner);
