@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
+#include <string.h>
 
 #include "cluster-error.h"
 #include "cluster-spelling.h"
@@ -121,7 +122,8 @@ choice_is_known (const char *choices,
  * @spec: (nullable): a property
  * @value: a value for it
  *
- * Returns: (transfer full): @value; a choice that differs only in letter case or blanks is spelled as in the table
+ * Returns: (transfer full): @value; a choice that differs only in letter case or blanks is spelled as in the table, and a plain number
+ *   gets the type of the property if it fits
  */
 GVariant *
 cs_property_spell (const ClusterPropertySpec *spec,
@@ -129,6 +131,14 @@ cs_property_spell (const ClusterPropertySpec *spec,
 {
   char *choice = NULL;
 
+  /* gdbus and most language bindings send a number without a type as an int32. */
+  if (spec != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_INT32) && strchr ("utxd", *spec->type) != NULL)
+    {
+      g_autofree char *text = g_variant_print (value, FALSE);
+      GVariant *number = g_variant_parse (G_VARIANT_TYPE (spec->type), text, NULL, NULL, NULL);
+
+      return number != NULL ? number : g_variant_ref (value);
+    }
   if (spec != NULL && spec->choices != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
     choice = cluster_spelling_find_choice (spec->choices, g_variant_get_string (value, NULL));
   return choice != NULL ? g_variant_ref_sink (g_variant_new_take_string (choice)) : g_variant_ref (value);

@@ -91,6 +91,9 @@ START_TEST (properties_are_refused)
   ck_assert_refused (set ("resource:server", "{'Group': <'x'>}"), CLUSTER_ERROR_INVALID_ARGUMENT);
   ck_assert_refused (set ("resource:server", "{'RestartThreshold': <uint32 7>, 'Nonsense': <1>}"), CLUSTER_ERROR_INVALID_ARGUMENT);
   ck_assert_uint_eq (cs_properties_get_uint (&team_resource (team, 1, "server")->properties, CS_RESOURCE_RESTART_THRESHOLD), 3);
+  ck_assert_refused (set ("resource:server", "{'RestartThreshold': <-1>}"), CLUSTER_ERROR_INVALID_ARGUMENT);
+  ck_assert_fine (set ("resource:server", "{'RestartThreshold': <5>}"));
+  ck_assert_uint_eq (cs_properties_get_uint (&team_resource (team, 1, "server")->properties, CS_RESOURCE_RESTART_THRESHOLD), 5);
 }
 END_TEST
 
