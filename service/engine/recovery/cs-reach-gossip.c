@@ -6,6 +6,7 @@
 #include "cs-gossip.h"
 #include "cs-presence.h"
 #include "cs-reach-gossip.h"
+#include "cs-secret.h"
 
 /*
  * Sends this node's sightings to the others, and receives theirs. The message is an a{sv} with "incarnation" (t),
@@ -20,11 +21,64 @@ typedef struct
   guint64 number;
 } Position;
 
+/* Returns the resource whose check is observed under @key, or NULL. */
+static CsResource *
+find_checked (CsEngine *self, const char *key)
+{
+  for (guint i = 0; i < self->reach->order->len; i++)
+    {
+      const GPtrArray *addresses = ((CsReachGroup *) self->reach->order->pdata[i])->addresses;
+
+      for (guint j = 0; j < addresses->len; j++)
+        {
+          const GPtrArray *requests = ((CsReachAddress *) addresses->pdata[j])->requests;
+
+          for (guint k = 0; k < requests->len; k++)
+            {
+              const CsReachRequest *request = requests->pdata[k];
+
+              if (g_str_equal (request->key, key) || g_str_equal (request->port_key, key))
+                return cs_model_get_resource (self->model, request->resource);
+            }
+        }
+    }
+  return NULL;
+}
+
+/* The message of a sighting quotes the URL, and the monitor that wrote it does not know the resource's secrets.
+ * Returns a floating reference. */
+static GVariant *
+hide_secrets (CsEngine *self, const char *key, GVariant *wire)
+{
+  g_autoptr(GVariant) owned = g_variant_ref_sink (wire);
+  g_autoptr(GPtrArray) secrets = NULL;
+  g_autofree char *shown = NULL;
+  gsize last = g_variant_n_children (owned) - 1;
+  GVariantBuilder fields;
+  CsResource *resource;
+  const char *message;
+
+  g_variant_get_child (owned, last, "&s", &message);
+  resource = *message != '\0' ? find_checked (self, key) : NULL;
+  secrets = resource != NULL ? cs_secret_list (resource) : NULL;
+  shown = cs_secret_scrub (message, secrets);
+  g_variant_builder_init (&fields, g_variant_get_type (owned));
+  for (gsize i = 0; i < last; i++)
+    {
+      g_autoptr(GVariant) field = g_variant_get_child_value (owned, i);
+
+      g_variant_builder_add_value (&fields, field);
+    }
+  g_variant_builder_add (&fields, "s", shown);
+  return g_variant_builder_end (&fields);
+}
+
 /* Sets a sighting of this node, like cs_reach_set_sighting(), and has it sent if it has changed. */
 void
 cs_reach_gossip_publish (CsEngine *self, const char *key, GVariant *wire)
 {
-  if (cs_reach_set_sighting (self, cs_model_get_local_node_id (self->model), key, wire))
+  if (cs_reach_set_sighting (self, cs_model_get_local_node_id (self->model), key,
+                             wire != NULL ? hide_secrets (self, key, wire) : NULL))
     g_hash_table_add (self->reach->unsent, g_strdup (key));
 }
 
