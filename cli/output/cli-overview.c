@@ -80,43 +80,15 @@ append_migration (GString         *text,
     g_string_append_printf (g_string_append (text, "  "), _("live migration to %s: %s"), cli_object_get_name (cli_model_get (model, target)), state);
 }
 
-/* Returns the paths of the groups that no node could take over. FailoverProtection knows only about fencing. */
-static GHashTable *
-collect_stranded (CliModel *model)
-{
-  static const char *const kinds[] = { "no-standby", "no-replica", NULL };
-  g_autoptr(GPtrArray) problems = cli_model_list_problems (model);
-  GHashTable *paths = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-
-  for (guint i = 0; i < problems->len; i++)
-    if (g_strv_contains (kinds, cluster_problem_field (problems->pdata[i], "kind")))
-      g_hash_table_add (paths, g_strdup (cluster_problem_field (problems->pdata[i], "object")));
-  return paths;
-}
-
-/* A cluster of one node has no failover to speak of. */
 static void
 append_protection (GString           *text,
                    const CliOverview *self,
                    const CliObject   *group)
 {
-  static const struct
-  {
-    const char *value;
-    const char *words;
-  } phrases[] = {
-    { "fencing", N_("fails over after fencing") },
-    { "safe", N_("fails over without fencing") },
-    { "unfenced", N_("fails over at the risk of split brain") },
-    { "partial", N_("fails over only from nodes with fencing") },
-    { "none", N_("no automatic failover") },
-  };
-  g_autoptr(GPtrArray) nodes = cli_model_list (self->model, cluster_kind_find ("node"));
-  gboolean is_stranded = g_hash_table_contains (self->stranded, group->path);
+  const char *words = cli_outlook_describe_failover (self->outlook, group);
 
-  for (guint i = 0; i < G_N_ELEMENTS (phrases) && nodes->len > 1; i++)
-    if (g_str_equal (cli_object_get_string (group, "FailoverProtection"), phrases[i].value))
-      g_string_append_printf (text, "%s%s", text->len > 0 ? "  " : "", is_stranded ? _("cannot fail over") : _(phrases[i].words));
+  if (words != NULL)
+    g_string_append_printf (text, "%s%s", text->len > 0 ? "  " : "", words);
 }
 
 /* Whether @group runs without quorum, here or elsewhere. No problem then gives its reason. */
@@ -278,7 +250,7 @@ print_group (const CliOverview *self,
 {
   g_autoptr(GPtrArray) resources = list_resources (self, group);
   g_autofree char *text = describe_group (self, group), *deeper = g_strconcat (indent, "  ", NULL);
-  const char *state = cli_object_get_string (group, "State");
+  const char *state = cli_outlook_get_state (self->outlook, group);
 
   if (resources->len == 0 && (!name_matches (self, group) || (self->problems && !cli_problems_concern (self->troubled, group))))
     return;
@@ -459,11 +431,12 @@ cli_overview_print (CliOverview *self)
   const CliObject *cluster = cli_model_get_single (self->model, "cluster");
   g_autoptr(GHashTable) members = make_members (self->model);
   g_autoptr(GPtrArray) groups = cli_model_list (self->model, cluster_kind_find ("group"));
-  g_autoptr(GHashTable) troubled = cli_problems_collect_paths (self->model), stranded = collect_stranded (self->model);
+  g_autoptr(GHashTable) troubled = cli_problems_collect_paths (self->model);
+  g_autoptr(CliOutlook) outlook = cluster != NULL ? cli_outlook_new (self->context, self->model) : NULL;
 
   self->members = members;
   self->troubled = troubled;
-  self->stranded = stranded;
+  self->outlook = outlook;
   if (cluster == NULL)
     {
       cli_terminal_print (&self->context->out, CLI_COLOUR_WARNING,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cli-context.h"
+#include "cli-outlook.h"
 
 G_BEGIN_DECLS
 
@@ -28,7 +28,7 @@ typedef struct
   /*< private >*/
   GHashTable *members; /* (element-type char* GPtrArray) resources by path of their group */
   GHashTable *troubled; /* paths of the objects that have a problem */
-  GHashTable *stranded; /* paths of the groups that cannot fail over */
+  CliOutlook *outlook;
 } CliOverview;
 
 void       cli_overview_print         (CliOverview *self);

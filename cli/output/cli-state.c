@@ -15,6 +15,7 @@ static const CliState states[] = {
   { "cancelled", "◌", "o", CLI_COLOUR_DIM, 0 },
   { "failed", "✖", "x", CLI_COLOUR_ERROR, 2 },
   { "down", "✖", "x", CLI_COLOUR_ERROR, 2 },
+  { "not serving", "✖", "x", CLI_COLOUR_ERROR, 2 },
   { "unreachable", "✖", "x", CLI_COLOUR_ERROR, 2 },
   { "unclean", "✖", "x", CLI_COLOUR_ERROR, 2 },
   { "partial", "▲", "!", CLI_COLOUR_WARNING, 1 },

@@ -3,9 +3,10 @@
 """Every command shows the same problems, against the real service."""
 import json
 import re
+import time
 import unittest
 
-from real_service import SOURCE, ServiceCase, run
+from real_service import PLACE, SOURCE, ServiceCase, run
 
 
 class Problems(ServiceCase):
@@ -38,6 +39,27 @@ class Problems(ServiceCase):
                 with self.subTest(command):
                     code, _, errors = run(command.replace("%s", "absent").replace("AGENT", "fence_absent"))
                     self.assertNotEqual(code, 2, errors)
+
+    def await_status(self, pattern):
+        deadline = time.monotonic() + 120
+        while not re.search(pattern, status := self.check("status")):
+            self.assertLess(time.monotonic(), deadline, status)
+            time.sleep(0.1)
+
+    def test_a_clone_that_serves_nobody_is_not_shown_as_online(self):
+        (page := PLACE / "page").touch()
+        self.check("group create shop")
+        self.check("group set shop Clone=yes")
+        self.check("resource create till --group=shop --type=generic-application 'CommandLine=/bin/sleep 600'")
+        self.check(f"resource set till 'HealthCheck=test -e {page}' HealthCheckInterval=200ms HealthCheckAction=report")
+        self.check("group online shop")
+        self.await_status(r"shop +online .*\n.*check passing")
+        page.unlink()
+        self.await_status(r"shop +not serving ")
+        self.assertEqual(self.check("group show shop -g State"), "online\n")
+        page.touch()
+        self.await_status(r"shop +online ")
+        self.check("group offline shop")
 
     def test_acknowledgement(self):
         self.hold()

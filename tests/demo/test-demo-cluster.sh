@@ -36,6 +36,14 @@ cluster group online printing >/dev/null
 within $limit_seconds wiki_is "fails over after fencing" || die "$(cluster status)"
 cluster group undepend wiki printing >/dev/null
 
+step "the forecast also covers a group that is down, for which no problem speaks of a standby"
+builds_is () { cluster status | grep "^  . builds  .*  $1$"; }
+for node in oak elm; do cluster node pause $node >/dev/null; done
+within $limit_seconds builds_is "cannot fail over" || die "$(cluster status)"
+for node in oak elm; do cluster node resume $node >/dev/null; done
+within $limit_seconds builds_is "fails over after fencing" || die "$(cluster status)"
+cluster status | grep " reports  *offline  on [a-z]*$" >/dev/null || die "an offline group fails over: $(cluster status)"
+
 step "a clone switches over"
 cluster promote sessions elm >/dev/null
 [ "$(cluster -g Primaries group show sessions)" = elm ] || die "elm is not the primary: $(cluster explain sessions)"

@@ -39,9 +39,10 @@ on n1 cluster group create proxy --template=load-balancer --set=address=$address
   --set=check=http://:8001/
 on n1 cluster online proxy
 within 60 server
+both_fail_over () { [ "$(on n1 cluster status | grep -c 'fails over without fencing')" = 2 ]; }
+within 60 both_fail_over
 status=$(on n1 cluster status)
 echo "$status"
-[ "$(grep -c 'fails over without fencing' <<<"$status")" = 2 ] || wrong "status does not say that both groups fail over"
 [[ $status == *protected-by-quorum* && $status != *"Fencing is not"* ]] || wrong "the cluster counts as unprotected"
 
 step "a rolling restart halts at the first proxy that starts but does not serve"
