@@ -22,6 +22,13 @@ typedef struct
   GVariant *stored; /* (nullable): the same as an element of CS_TRACKS_TYPE */
 } CsTrack;
 
+/* With @back 0, returns the current period. */
+static inline const CsPeriod *
+cs_track_get_last (const CsTrack *track, int back)
+{
+  return cs_periods_get (track->periods, (int) track->periods->len - 1 - back);
+}
+
 /* The past of all groups, as one node knows it. Call cs_outage_log_touch() after changing a track. */
 typedef struct
 {

@@ -7,6 +7,7 @@
 #include "cs-group-links.h"
 #include "cs-maintenance.h"
 #include "cs-outage-recorder.h"
+#include "cs-outage-start.h"
 #include "cs-path.h"
 #include "cs-serving.h"
 
@@ -118,18 +119,11 @@ mark_all (CsOutageRecorder *self)
     mark (self->due, g_tree_node_key (node));
 }
 
-/* With @back 0, returns the current period. */
-static const CsPeriod *
-get_last (const CsTrack *track, int back)
-{
-  return cs_periods_get (track->periods, (int) track->periods->len - 1 - back);
-}
-
 /* Gives the reason that the events tell to an outage that has no failure in the states. */
 static void
 explain (CsOutageRecorder *self, CsGroup *group, const CsTrack *track, Notes *notes, CsPeriod *outage, char **text)
 {
-  const CsPeriod *last = get_last (track, 0);
+  const CsPeriod *last = cs_track_get_last (track, 0);
   gint64 now_us = outage->start_us;
   const char *provider = NULL;
   CsPeriodKind inherited = cs_outage_log_find_provider (self->log, cs_group_links_get (self->model, group), &provider);
@@ -141,12 +135,13 @@ explain (CsOutageRecorder *self, CsGroup *group, const CsTrack *track, Notes *no
     }
   else if (notes->blocked_us != 0 && now_us - notes->blocked_us >= BLOCKED_US)
     *outage = *CS_PERIOD (notes->blocked_us, CS_PERIOD_UNPLANNED, outage->node, "blocked", outage->text);
-  else if (get_last (track, last->kind == CS_PERIOD_UNKNOWN && now_us - last->start_us <= BLIP_US)->kind
+  else if (cs_track_get_last (track, last->kind == CS_PERIOD_UNKNOWN && now_us - last->start_us <= BLIP_US)->kind
            == CS_PERIOD_UNPLANNED)
     outage->kind = CS_PERIOD_UNPLANNED;
   else if (notes->request.time_us > now_us - SLACK_US)
     *outage = *CS_PERIOD (now_us, CS_PERIOD_PLANNED, outage->node, notes->request.cause, notes->request.text);
-  else if (last->kind == CS_PERIOD_UNKNOWN && track->periods->len > 1 && get_last (track, 1)->kind != CS_PERIOD_PLANNED
+  else if (last->kind == CS_PERIOD_UNKNOWN && track->periods->len > 1
+           && cs_track_get_last (track, 1)->kind != CS_PERIOD_PLANNED
            && now_us - last->start_us > (g_str_equal (outage->cause, "move") ? BLOCKED_US : BLIP_US))
     *outage = *CS_PERIOD (now_us, CS_PERIOD_UNPLANNED, outage->node, "interrupted",
                           _("Not running after a loss of power, quorum or contact"));
@@ -156,7 +151,8 @@ static void
 note_outage (CsOutageRecorder *self, CsGroup *group, CsTrack *track, const CsServing *serving, gint64 now_us)
 {
   Notes *notes = get_notes (self, group->id, now_us);
-  const CsPeriod *last = get_last (track, 0), *known = last->kind == CS_PERIOD_UNKNOWN ? get_last (track, 1) : last;
+  const CsPeriod *last = cs_track_get_last (track, 0),
+                 *known = last->kind == CS_PERIOD_UNKNOWN ? cs_track_get_last (track, 1) : last;
   CsPeriod outage = *CS_PERIOD (now_us, serving->state == CS_SERVING_FAILED ? CS_PERIOD_UNPLANNED : CS_PERIOD_PLANNED,
                                 known->node, serving->cause, serving->text);
   g_autofree char *text = NULL;
@@ -176,7 +172,8 @@ note_outage (CsOutageRecorder *self, CsGroup *group, CsTrack *track, const CsSer
     outage.start_us = last->start_us;
   /* The verdict that caused a failover can be withdrawn a moment before the move is seen. */
   if (g_str_equal (outage.cause, "move") && last->kind == CS_PERIOD_ONLINE && now_us - last->start_us <= BLIP_US
-      && get_last (track, 1)->kind == CS_PERIOD_UNPLANNED && g_str_equal (get_last (track, 1)->node, last->node))
+      && cs_track_get_last (track, 1)->kind == CS_PERIOD_UNPLANNED
+      && g_str_equal (cs_track_get_last (track, 1)->node, last->node))
     outage = *CS_PERIOD (last->start_us, CS_PERIOD_UNPLANNED, outage.node, "failover", outage.text);
   /* A failed resource is stopped before it is shown as failed. */
   if (outage.kind == CS_PERIOD_UNPLANNED && last->kind == CS_PERIOD_PLANNED && g_str_equal (last->cause, "restart")
@@ -223,7 +220,7 @@ apply_failure (CsOutageRecorder *self,
 static void
 note_online (CsOutageRecorder *self, CsTrack *track, Notes *notes, const CsServing *serving, gint64 now_us)
 {
-  const CsPeriod *last = get_last (track, 0);
+  const CsPeriod *last = cs_track_get_last (track, 0);
   gboolean is_blip =
     last->kind == CS_PERIOD_UNKNOWN && last->start_us > notes->seen_us && now_us - last->start_us <= BLIP_US;
 
@@ -232,28 +229,6 @@ note_online (CsOutageRecorder *self, CsTrack *track, Notes *notes, const CsServi
     notes->request.time_us = 0;
   cs_outage_log_begin (self->log, track,
                        CS_PERIOD (is_blip ? last->start_us : now_us, CS_PERIOD_ONLINE, serving->node, "", ""));
-}
-
-/* An unplanned outage starts with the first missed check or the silence of the node, not with their detection. */
-static void
-backdate (CsOutageRecorder *self, CsTrack *track, Notes *notes, const CsServing *serving, gint64 now_us)
-{
-  int back = get_last (track, 0)->kind == CS_PERIOD_ONLINE && serving->silent_us == 0;
-  CsPeriod outage = *get_last (track, back);
-  const CsPeriod *before = get_last (track, back + 1);
-  gint64 end_us = outage.start_us;
-
-  if (notes->silent_us == 0 && serving->silent_us != 0)
-    notes->silent_us =
-      MAX (now_us - serving->silent_us, (outage.kind == CS_PERIOD_ONLINE ? &outage : before)->start_us + 1);
-  if (notes->silent_us == 0)
-    return;
-  outage.start_us = notes->silent_us;
-  if (outage.kind == CS_PERIOD_UNPLANNED && before->kind == CS_PERIOD_ONLINE && outage.start_us < end_us)
-    cs_outage_log_paint (self->log, track, &outage, end_us);
-  if (outage.kind == CS_PERIOD_UNPLANNED || serving->state == CS_SERVING_STOPPED
-      || serving->state == CS_SERVING_UNCHECKED || (back && notes->failure.time_us == 0))
-    notes->silent_us = 0;
 }
 
 /* A loss of quorum is noticed after the detection time. Only a plain group on this node surely served until then. */
@@ -272,12 +247,18 @@ look_at_group (CsOutageRecorder *self, CsGroup *group, gint64 now_us)
   CsTrack *track = cs_outage_log_get (self->log, group->id, cs_group_get_name (group));
   Notes *notes = get_notes (self, group->id, now_us);
   g_auto(CsServing) serving = cs_serving_judge (self->engine, group);
+  const CsPeriod *last = cs_track_get_last (track, 0);
 
+  if (self->sight == CS_OUTLOOK_ALL
+      && (last->kind != CS_PERIOD_UNKNOWN || (last->start_us > notes->seen_us && now_us - last->start_us <= LOSS_US)))
+    cs_outage_start_note_departure (self->log, self->engine, group, &serving, notes->failure.time_us != 0, now_us);
   /* When an owner becomes reachable again, its outdated report shows its groups as online until the next one. */
   if (serving.state > CS_SERVING_STOPPED && !g_str_equal (serving.cause, "move") && track->periods->len > 2
-      && get_last (track, 0)->kind == CS_PERIOD_ONLINE && get_last (track, 1)->kind == CS_PERIOD_UNKNOWN
-      && now_us - get_last (track, 0)->start_us <= BLIP_US)
-    cs_outage_log_begin (self->log, track, CS_PERIOD (get_last (track, 0)->start_us, CS_PERIOD_UNKNOWN, "", "", ""));
+      && cs_track_get_last (track, 0)->kind == CS_PERIOD_ONLINE
+      && cs_track_get_last (track, 1)->kind == CS_PERIOD_UNKNOWN
+      && now_us - cs_track_get_last (track, 0)->start_us <= BLIP_US)
+    cs_outage_log_begin (self->log, track,
+                         CS_PERIOD (cs_track_get_last (track, 0)->start_us, CS_PERIOD_UNKNOWN, "", "", ""));
   /* A primary without quorum has probably lost the replicas that its commits wait for. */
   if (serving.state == CS_SERVING_ONLINE && (self->sight == CS_OUTLOOK_ALL || !cs_group_is_promotable (group)))
     note_online (self, track, notes, &serving, now_us);
@@ -286,16 +267,16 @@ look_at_group (CsOutageRecorder *self, CsGroup *group, gint64 now_us)
                          CS_PERIOD (now_us, CS_PERIOD_UNCHECKED, serving.node, serving.cause, serving.text));
   else if (self->sight != CS_OUTLOOK_ALL || serving.state == CS_SERVING_UNKNOWN)
     {
-      if (self->sight != CS_OUTLOOK_ALL || !serving.is_awaited || !cs_period_is_outage (get_last (track, 0)))
-        cs_outage_log_begin (
-          self->log, track,
-          CS_PERIOD (find_start_of_gap (self, group, get_last (track, 0), now_us), CS_PERIOD_UNKNOWN, "", "", ""));
+      if (self->sight != CS_OUTLOOK_ALL || !serving.is_awaited || !cs_period_is_outage (cs_track_get_last (track, 0)))
+        cs_outage_log_begin (self->log, track,
+                             CS_PERIOD (find_start_of_gap (self, group, cs_track_get_last (track, 0), now_us),
+                                        CS_PERIOD_UNKNOWN, "", "", ""));
     }
-  else if (!serving.is_idle || get_last (track, 0)->kind != CS_PERIOD_UNKNOWN)
+  else if (!serving.is_idle || cs_track_get_last (track, 0)->kind != CS_PERIOD_UNKNOWN)
     note_outage (self, group, track, &serving, now_us);
   if (notes->failure.time_us != 0)
     apply_failure (self, group, track, notes, &serving, now_us);
-  backdate (self, track, notes, &serving, now_us);
+  cs_outage_start_backdate (self->log, track, &serving, &notes->silent_us, notes->failure.time_us != 0, now_us);
   if (serving.state > CS_SERVING_UNCHECKED || notes->failure.time_us != 0 || notes->silent_us != 0
       || cs_group_is_clone (group))
     mark (self->unsteady, group->id);
@@ -321,7 +302,7 @@ note_clue (CsOutageRecorder *self, CsGroup *group, GVariant *event, guint row, g
   CsTrack *track = cs_outage_log_get (self->log, group->id, cs_group_get_name (group));
   Notes *notes = get_notes (self, group->id, now_us);
   Clue *clue = clues[row].is_failure ? &notes->failure : &notes->request;
-  const CsPeriod *last = get_last (track, 0);
+  const CsPeriod *last = cs_track_get_last (track, 0);
   const char *message = "";
   guint64 time_us = 0;
 
@@ -356,13 +337,34 @@ find_group (CsOutageRecorder *self, CsObjectKind kind, const char *id)
   return group != NULL && group->clone != NULL ? group->clone : group;
 }
 
+/* The groups that ran beside a failed resource, and depend on its group, stop or leave because of that failure. */
+static void
+note_clue_for_followers (CsOutageRecorder *self, CsGroup *group, GVariant *event, guint row, gint64 now_us)
+{
+  const GPtrArray *ids = cs_group_links_get_dependent_ids (self->model, group);
+  const char *node = NULL;
+
+  for (guint i = 0; i < ids->len && g_variant_lookup (event, "node", "&s", &node); i++)
+    {
+      CsGroup *follower = cs_model_get_group (self->model, ids->pdata[i]);
+      const CsTrack *track = g_tree_lookup (self->log->tracks, ids->pdata[i]);
+
+      if (track != NULL && follower != NULL && cs_outage_start_is_follower (self->model, follower, group)
+          && g_str_equal (cs_track_get_last (track, 0)->node, node))
+        note_clue (self, follower, event, row, now_us);
+    }
+}
+
 static void
 changed_cb (CsModel *model, guint kind, const char *id, CsOutageRecorder *self)
 {
   CsGroup *group = find_group (self, kind, id);
+  const GPtrArray *dependents = group != NULL ? cs_group_links_get_dependent_ids (model, group) : NULL;
 
   if (group != NULL)
     mark (self->due, group->id);
+  for (guint i = 0; dependents != NULL && i < dependents->len; i++)
+    mark (self->due, dependents->pdata[i]);
   if (kind == CS_OBJECT_CLUSTER && cs_cluster_is_maintained (cs_model_get_cluster (model)) != self->is_maintained)
     {
       self->is_maintained = !self->is_maintained;
@@ -425,7 +427,11 @@ cs_outage_recorder_add_event (CsOutageRecorder *self, GVariant *event, gint64 no
   for (guint i = 0; i < G_N_ELEMENTS (clues); i++)
     if (g_str_equal (kind, clues[i].kind) && g_variant_lookup (event, "object", "&o", &path)
         && cs_path_parse (path, &object_kind, &id) && (group = find_group (self, object_kind, id)) != NULL)
-      note_clue (self, group, event, i, now_us);
+      {
+        note_clue (self, group, event, i, now_us);
+        if (object_kind == CS_OBJECT_RESOURCE && clues[i].is_failure)
+          note_clue_for_followers (self, group, event, i, now_us);
+      }
     else if (g_str_equal (kind, clues[i].kind) && g_str_equal (kind, "shutdown-requested"))
       for (GTreeNode *node = g_tree_node_first (self->log->tracks); node != NULL; node = g_tree_node_next (node))
         if ((group = cs_model_get_group (self->model, g_tree_node_key (node))) != NULL)
@@ -449,7 +455,7 @@ cs_outage_recorder_look (CsOutageRecorder *self, gint64 now_us)
         cs_outage_recorder_interrupt (self, now_us);
       self->sight = sight;
       cs_outage_log_begin (self->log, observer,
-                           CS_PERIOD (find_start_of_gap (self, NULL, get_last (observer, 0), now_us),
+                           CS_PERIOD (find_start_of_gap (self, NULL, cs_track_get_last (observer, 0), now_us),
                                       sight == CS_OUTLOOK_ALL ? CS_PERIOD_ONLINE : CS_PERIOD_UNKNOWN, "", "", ""));
       mark_all (self);
     }

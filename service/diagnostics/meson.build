@@ -10,6 +10,7 @@ diagnostics_dep = declare_dependency(
     'cs-outage-log.c',
     'cs-outage-recorder.c',
     'cs-outage-report.c',
+    'cs-outage-start.c',
     'cs-outer-calls.c',
     'cs-periods.c',
     'cs-port-status.c',

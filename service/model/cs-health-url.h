@@ -5,6 +5,9 @@
 
 G_BEGIN_DECLS
 
+/* A late answer is no miss. After this time the server is poked, and it is suspect if that takes as long again. */
+#define CS_HEALTH_POKE_MS 750
+
 /* The target of a health check that needs no process. It is reference-counted, and never changes. */
 struct CsHealthUrl
 {

@@ -74,6 +74,16 @@ get_sighting (Judge *self, const CsNode *node, const char *key)
   return sighting;
 }
 
+/* Notes when @sighting began to miss. One that is lost may have a cause of its own, such as the observer's firewall. */
+static void
+note_miss (Judge *self, const CsSighting *sighting, guint64 took_ms)
+{
+  gint64 began_us = MAX (1, sighting->since_us - (gint64) MIN (took_ms, G_MAXUINT32) * G_TIME_SPAN_MILLISECOND);
+
+  if (sighting->sight == CS_SIGHT_MISSED && (self->verdict->missed_us == 0 || began_us < self->verdict->missed_us))
+    self->verdict->missed_us = began_us;
+}
+
 static void
 judge_gateways (Judge *self)
 {
@@ -100,6 +110,8 @@ judge_gateways (Judge *self)
       const CsNode *node = self->ring->pdata[i];
       const CsSighting *path = get_sighting (self, node, self->address->path_key);
 
+      if (best == 0 || g_str_equal (node->id, self->owner))
+        note_miss (self, path, 0);
       if ((path->sight == CS_SIGHT_LOST || path->sight == CS_SIGHT_NEVER) && path->level < best)
         blame (self, node->id, CS_REACH_GATEWAY, TRUE, g_strdup (path->message));
     }
@@ -188,6 +200,20 @@ note_outage (Judge *self, CsReachFault outage, const CsReachRequest *request)
   verdict->culprit = request != NULL ? g_strdup (request->resource) : NULL;
 }
 
+static void
+note_misses (Judge *self, const CsReachRequest *request)
+{
+  self->verdict->is_missed = TRUE;
+  for (int i = 1; i <= CS_REACH_OBSERVERS; i++)
+    {
+      const CsNode *node = cs_reach_get_neighbor (self->ring, self->owner, i);
+      const CsSighting *one = node != NULL ? get_sighting (self, node, request->key) : NULL;
+
+      if (one != NULL && one->token == self->verdict->token)
+        note_miss (self, one, g_ascii_strtoull (one->subject, NULL, 10));
+    }
+}
+
 /* Returns whether the request passes. */
 static gboolean
 judge_request (Judge *self, const CsReachRequest *request)
@@ -205,7 +231,8 @@ judge_request (Judge *self, const CsReachRequest *request)
   if (sight != CS_SIGHT_LOST || !is_complete)
     {
       self->verdict->is_awaited |= has_passed && (sight == CS_SIGHT_MISSED || !is_complete);
-      self->verdict->is_missed |= has_passed && sight != CS_SIGHT_UNKNOWN;
+      if (has_passed && sight != CS_SIGHT_UNKNOWN)
+        note_misses (self, request);
       return FALSE;
     }
   why = g_strdup_printf (_("the request from node “%s” fails (%s)"), cs_node_get_name ((CsNode *) observer),

@@ -50,7 +50,8 @@ typedef struct
   char *subject;  /* the node whose port is tested, or the gateway that has answered */
   guint pass;     /* the last one that wanted it */
   guint64 ticket; /* 0: no observation is running */
-  gint64 ended_us;
+  gint64 began_us, ended_us;
+  gint64 first_miss_us; /* of a request: how long the first of the present misses took */
   gint64 interval_us;
   gint64 patience_us;
   gint64 reset_patience_us;
@@ -248,6 +249,7 @@ begin (const Pass *pass, const Due *due)
     input = build_path_input (resource, due->peer);
   watch->is_connected = is_port ? cs_reach_get_sighting (engine, pass->here->id, due->address->path_key)->is_sure
                                 : cs_reach_is_connected (engine, due->address, pass->here);
+  watch->began_us = engine->now.steady_us;
   watch->ticket = ++engine->observer->last_ticket;
   g_hash_table_insert (engine->observer->running, g_memdup2 (&watch->ticket, sizeof watch->ticket),
                        g_strdup (watch->key));
@@ -370,9 +372,13 @@ judge_request (CsEngine *engine, Watch *watch, CsRequestResult result, const cha
   gboolean is_lost = count (engine, &watch->misses, is_miss, patience_us, factor);
   gboolean is_sure = count (engine, &watch->sure_misses, is_miss && is_connected, patience_us, factor);
   CsSight sight = is_lost ? CS_SIGHT_LOST : is_miss ? CS_SIGHT_MISSED : CS_SIGHT_GOOD;
+  g_autofree char *took = NULL;
 
+  if (watch->misses.count == 1)
+    watch->first_miss_us = watch->ended_us - watch->began_us;
+  took = g_strdup_printf ("%" G_GINT64_FORMAT, watch->first_miss_us / G_TIME_SPAN_MILLISECOND);
   return g_variant_new (CS_SIGHTING_TYPE, result == CS_REQUEST_UNKNOWN ? CS_SIGHT_UNKNOWN : sight,
-                        result == CS_REQUEST_RESET, is_sure, watch->token, "", is_miss ? message : "");
+                        result == CS_REQUEST_RESET, is_sure, watch->token, is_miss ? took : "", is_miss ? message : "");
 }
 
 /* Nothing listens on a standby, so a reset shows that its port is open. */

@@ -154,6 +154,22 @@ cs_health_check_acts (CsEngine *self, CsResource *resource)
              || (g_str_equal (action, "auto") && cs_health_check_has_passed (self, resource)));
 }
 
+/* Returns how long the missed check of @resource had waited for an answer when it was reported. */
+gint64
+cs_health_check_get_wait_us (CsResource *resource)
+{
+  const char *check = get_text (resource, CS_RESOURCE_HEALTH_CHECK);
+  guint wait_ms = cs_properties_get_uint (&resource->properties, CS_RESOURCE_HEALTH_CHECK_TIMEOUT);
+  g_autoptr(CsHealthUrl) url = NULL;
+
+  if (!resource->check.has_timed_out || *check == '\0')
+    return 0;
+  url = cs_health_is_url (check) ? cs_health_url_parse (check, NULL, NULL) : NULL;
+  if (url != NULL && url->scheme->poke != NULL && resource->check.evidence != CS_EVIDENCE_BUSY)
+    wait_ms = MIN (wait_ms, 2 * CS_HEALTH_POKE_MS);
+  return wait_ms * G_TIME_SPAN_MILLISECOND;
+}
+
 /* Adds the key `Check`, if the resource has a HealthCheck; see CsOrder. Otherwise the settings that were made
  * explicitly apply to the module's CheckCommand. */
 void

@@ -9,6 +9,7 @@ char *cs_health_check_dup_address (CsEngine *self, CsResource *resource);
 GVariant *cs_health_check_list_addresses (CsEngine *self, CsResource *resource);
 gboolean cs_health_check_has_passed (CsEngine *self, CsResource *resource);
 gboolean cs_health_check_acts (CsEngine *self, CsResource *resource);
+gint64 cs_health_check_get_wait_us (CsResource *resource);
 void cs_health_check_add_config (CsEngine *self, CsResource *resource, GVariantBuilder *config);
 void cs_health_check_note_passed (CsEngine *self, CsResource *resource, const char *id);
 

@@ -144,13 +144,13 @@ gboolean
 cs_reach_set_sighting (CsEngine *engine, const char *node, const char *key, GVariant *wire)
 {
   g_autoptr(GVariant) owned = wire != NULL ? g_variant_ref_sink (wire) : NULL;
-  GVariant *before = cs_reach_get_sighting (engine, node, key)->wire;
+  const CsSighting *before = cs_reach_get_sighting (engine, node, key);
   GHashTable *table = g_hash_table_lookup (engine->reach->sightings, node);
   CsSighting *sighting;
 
   if (wire == NULL)
     return table != NULL && g_hash_table_remove (table, key);
-  if (before != NULL && g_variant_equal (before, wire))
+  if (before->wire != NULL && g_variant_equal (before->wire, wire))
     return FALSE;
   if (table == NULL)
     {
@@ -161,6 +161,8 @@ cs_reach_set_sighting (CsEngine *engine, const char *node, const char *key, GVar
   sighting->wire = g_steal_pointer (&owned);
   g_variant_get (wire, "(yybt&s&s)", &sighting->sight, &sighting->level, &sighting->is_sure, &sighting->token,
                  &sighting->subject, &sighting->message);
+  sighting->since_us =
+    before->sight == sighting->sight && before->token == sighting->token ? before->since_us : engine->now.steady_us;
   g_hash_table_insert (table, g_strdup (key), sighting);
   return TRUE;
 }

@@ -34,13 +34,16 @@ typedef enum
 
 typedef struct
 {
-  guint8 sight;        /* a CsSight */
-  guint8 level;        /* of a path: a CsGatewayLevel. Of a request: 1 if nothing listens */
-  gboolean is_sure;    /* of a path: the peer answers. Of a request: the observer was connected while it missed */
-  guint64 token;       /* of a request: the ownership token of the group */
-  const char *subject; /* of a path: the node's own address. Of a port: the id of the node that has it */
+  guint8 sight;     /* a CsSight */
+  guint8 level;     /* of a path: a CsGatewayLevel. Of a request: 1 if nothing listens */
+  gboolean is_sure; /* of a path: the peer answers. Of a request: the observer was connected while it missed */
+  guint64 token;    /* of a request: the ownership token of the group */
+  /* Of a path: the node's own address. Of a port: the id of the node that has it. Of a request that misses: the
+   * milliseconds that the first miss took, or nothing before release 0.5. */
+  const char *subject;
   const char *message;
-  GVariant *wire; /* owns the strings */
+  gint64 since_us; /* steady time since which this node knows it with that @sight and @token */
+  GVariant *wire;  /* owns the strings */
 } CsSighting;
 
 /* One request that is made through one address. */
@@ -89,6 +92,7 @@ typedef struct
   gboolean may_move;       /* the configuration allows a move for the outage */
   gboolean is_awaited;     /* a request that has passed before has no result on this owner yet */
   gboolean is_missed;      /* such a request misses, but not yet for long enough to count */
+  gint64 missed_us;        /* steady time at which it, or the owner's gateway, began to miss; else 0 */
   char *no_gateway;        /* (nullable): all nodes have lost it */
   char *unproven;          /* (nullable): why a request has never passed */
   char *culprit;           /* (nullable): id of the resource whose request fails */

@@ -5,6 +5,8 @@
 
 #include "cs-clone.h"
 #include "cs-engine-state.h"
+#include "cs-group-links.h"
+#include "cs-health-check.h"
 #include "cs-maintenance.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
@@ -147,6 +149,12 @@ is_unused (const CsResource *resource)
   return resource->dependents->len > 0 && !cs_resources_have_state (resource->dependents, CS_RESOURCE_ONLINE);
 }
 
+static gboolean
+is_checked (const CsResource *resource)
+{
+  return *cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK) != '\0';
+}
+
 /* Whether the plain group or the part @group runs without its server: an address or a disk is unused, or all
  * resources with a health check are stopped. */
 static gboolean
@@ -159,12 +167,11 @@ is_hollow (CsGroup *group)
   for (guint i = 0; i < group->resources->len; i++)
     {
       CsResource *resource = group->resources->pdata[i];
-      gboolean is_checked = *cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK) != '\0';
 
       if (resource->state == CS_RESOURCE_ONLINE && is_unused (resource))
         return TRUE;
-      has_check |= is_checked;
-      runs_check |= is_checked && resource->state == CS_RESOURCE_ONLINE;
+      has_check |= is_checked (resource);
+      runs_check |= is_checked (resource) && resource->state == CS_RESOURCE_ONLINE;
     }
   return has_check && !runs_check;
 }
@@ -225,6 +232,8 @@ cs_serving_judge_resource (CsResource *resource)
       full != NULL ? conclude (CS_SERVING_UNCHECKED, "connections-full", full) : conclude (CS_SERVING_ONLINE, "", "");
   serving.evidence = serving.state == CS_SERVING_FAILED && stall == NULL ? check->evidence : CS_EVIDENCE_NONE;
   serving.silent_us = stalled_s * G_TIME_SPAN_SECOND;
+  if (is_credible (check) && check->state >= CS_HEALTH_MISSED)
+    serving.silent_us = MAX (serving.silent_us, 1 + cs_health_check_get_wait_us (resource));
   return serving;
 }
 
@@ -237,6 +246,42 @@ choose (CsServing *kept, CsServing other, gboolean is_preferred)
     *kept = other;
 }
 
+/* Returns the plain groups, instances and primaries on the node with the id @node that @group needs beside it. */
+GPtrArray *
+cs_serving_list_followed (CsEngine *engine, CsGroup *group, const char *node)
+{
+  const GArray *links = cs_group_links_get (engine->model, group);
+  GPtrArray *followed = g_ptr_array_new ();
+
+  for (guint i = 0; i < links->len; i++)
+    {
+      const CsLink *link = &g_array_index (links, CsLink, i);
+
+      if (cs_link_is_binding (link) && (link->flags & CS_LINK_SAME_NODE))
+        g_ptr_array_extend_and_steal (followed, cs_group_links_resolve (engine->model, link));
+    }
+  for (guint i = followed->len; i-- > 0;)
+    if (*node == '\0' || !g_str_equal (cs_group_get_holder (followed->pdata[i]), node))
+      g_ptr_array_remove_index (followed, i);
+  return followed;
+}
+
+/* A group without a health check, such as an address, serves only as well as the servers that it follows. */
+static void
+inherit (CsEngine *engine, CsGroup *server, CsServing *worst, gint64 *silent_us)
+{
+  g_autoptr(GPtrArray) followed = cs_serving_list_followed (engine, server, cs_group_get_holder (server));
+
+  for (guint i = 0; i < followed->len; i++)
+    {
+      CsServing one = cs_serving_judge_server (engine, followed->pdata[i]);
+
+      one.cause = "dependency";
+      *silent_us = MAX (*silent_us, one.silent_us);
+      choose (worst, one, one.state == CS_SERVING_FAILED && worst->state != CS_SERVING_FAILED);
+    }
+}
+
 /* Whether @server, a plain group, an instance or a primary, serves on its owner. Its worst resource decides. */
 CsServing
 cs_serving_judge_server (CsEngine *engine, CsGroup *server)
@@ -244,7 +289,8 @@ cs_serving_judge_server (CsEngine *engine, CsGroup *server)
   const CsReachVerdict *verdict = cs_reach_get_verdict (engine, server);
   const char *owner = cs_model_get_name (engine->model, CS_OBJECT_NODE, cs_group_get_holder (server));
   const CsGroup *parts[] = { server, get_instance (server), NULL };
-  gboolean has_missed = verdict != NULL && verdict->is_missed;
+  gint64 silent_us = verdict != NULL && verdict->is_missed ? 1 : 0;
+  gboolean has_check = FALSE;
   CsServing worst;
 
   if (!is_running (server) || is_hollow (server))
@@ -256,18 +302,22 @@ cs_serving_judge_server (CsEngine *engine, CsGroup *server)
         CsResource *resource = parts[i]->resources->pdata[j];
         CsServing one = cs_serving_judge_resource (resource);
 
-        has_missed |= is_credible (&resource->check) && resource->check.state >= CS_HEALTH_MISSED;
+        has_check |= is_checked (resource);
+        silent_us = MAX (silent_us, one.silent_us);
         choose (&worst, one, one.state > worst.state);
       }
+  if (!has_check && worst.state == CS_SERVING_ONLINE)
+    inherit (engine, server, &worst, &silent_us);
+  if (verdict != NULL && verdict->missed_us != 0)
+    silent_us = MAX (silent_us, engine->now.steady_us - verdict->missed_us + 1);
   if (verdict != NULL && (verdict->outage.why != NULL || verdict->no_gateway != NULL))
     choose (&worst,
             conclude (CS_SERVING_FAILED, "unreachable",
                       verdict->outage.why != NULL ? verdict->outage.why : verdict->no_gateway),
             worst.state != CS_SERVING_FAILED);
-  if (worst.state == CS_SERVING_FAILED)
-    return worst;
-  worst.node = owner != NULL && server->part != CS_PART_INSTANCE ? owner : "";
-  worst.silent_us = has_missed ? 1 : 0;
+  if (worst.state != CS_SERVING_FAILED)
+    worst.node = owner != NULL && server->part != CS_PART_INSTANCE ? owner : "";
+  worst.silent_us = silent_us;
   return worst;
 }
 
@@ -276,20 +326,21 @@ static CsServing
 judge_running (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
 {
   CsServing best = conclude (CS_SERVING_PENDING, "restart", _("Stopping or starting"));
-  gboolean have_all_missed = TRUE;
+  gint64 silent_us = G_MAXINT64;
 
   for (guint i = 0; i < servers->len; i++)
     {
       CsServing one = cs_serving_judge_server (engine, servers->pdata[i]);
 
-      have_all_missed &= one.state > CS_SERVING_UNCHECKED || one.silent_us > 0;
+      if (one.state <= CS_SERVING_UNCHECKED)
+        silent_us = MIN (silent_us, one.silent_us);
       choose (&best, one,
               one.state != CS_SERVING_PENDING && (best.state == CS_SERVING_PENDING || one.state < best.state));
     }
   if (best.state > CS_SERVING_UNCHECKED)
     return best;
   best.since_us = cs_engine_group_run (group)->since_us;
-  best.silent_us = have_all_missed ? 1 : 0;
+  best.silent_us = silent_us;
   return best;
 }
 
@@ -430,7 +481,8 @@ cs_serving_list_unreachable (CsEngine *engine)
     {
       const CsReachGroup *group = engine->reach->order->pdata[i];
 
-      if (group->verdict.outage.why != NULL || group->verdict.no_gateway != NULL || group->verdict.is_missed)
+      if (group->verdict.outage.why != NULL || group->verdict.no_gateway != NULL || group->verdict.is_missed
+          || group->verdict.missed_us != 0)
         g_ptr_array_add (ids, group->id);
     }
   return ids;

@@ -46,6 +46,7 @@ gint64 cs_serving_get_detection_us (CsEngine *engine);
 CsServing cs_serving_judge (CsEngine *engine, CsGroup *group);
 CsServing cs_serving_judge_server (CsEngine *engine, CsGroup *server);
 CsServing cs_serving_judge_resource (CsResource *resource);
+GPtrArray *cs_serving_list_followed (CsEngine *engine, CsGroup *group, const char *node);
 gboolean cs_serving_is_up (CsServing serving);
 void cs_serving_clear (CsServing *self);
 GPtrArray *cs_serving_list_unreachable (CsEngine *engine);

@@ -11,8 +11,6 @@
 /* The shortest and the longest pause between two attempts during a start */
 #define FIRST_PAUSE_MS 20
 #define LAST_PAUSE_MS 1000
-/* A late answer is no miss. After this time the server is poked, and it is suspect if that takes as long again. */
-#define POKE_MS 750
 /* Between two counted errors, a request is repeated this often in each interval. One pass ends the streak, so a server
  * that fails only some of its requests does not look broken by chance. */
 #define REPEATS 8
@@ -179,7 +177,7 @@ poke (CsChecker *self)
 {
   self->poke_due = G_MAXINT64;
   if (self->poke == NULL && can_poke (self) && !cs_health_spec_has_lost_address (self->spec))
-    self->poke = cs_health_request_poke (self->spec->url, POKE_MS, poked_cb, self);
+    self->poke = cs_health_request_poke (self->spec->url, CS_HEALTH_POKE_MS, poked_cb, self);
 }
 
 static void
@@ -205,7 +203,7 @@ poke_with_tls (CsChecker *self)
   text = cs_health_url_rewrite (self->spec->target, "https", url->port);
   secure = text != NULL ? cs_health_url_parse (text, url->host, NULL) : NULL;
   if (secure != NULL)
-    self->tls_poke = cs_health_request_poke (secure, POKE_MS, tls_poked_cb, self);
+    self->tls_poke = cs_health_request_poke (secure, CS_HEALTH_POKE_MS, tls_poked_cb, self);
 }
 
 /* Returns what @answer says about this node, if the request went to a virtual IP address that is elsewhere. An instance
@@ -433,7 +431,8 @@ cs_checker_tick (CsChecker *self, gint64 now)
       return G_MAXINT64;
     }
   self->request = cs_health_request_start (self->spec->url, self->spec->timeout_ms, answered_cb, self);
-  self->poke_due = can_poke (self) ? now + MAX (POKE_MS * G_TIME_SPAN_MILLISECOND, self->usual_us * 3 / 2) : G_MAXINT64;
+  self->poke_due =
+    can_poke (self) ? now + MAX (CS_HEALTH_POKE_MS * G_TIME_SPAN_MILLISECOND, self->usual_us * 3 / 2) : G_MAXINT64;
   return self->poke_due;
 }
 
