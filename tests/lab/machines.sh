@@ -78,6 +78,9 @@ group_is () { [ "$(on "$1" cluster group show "$2" -g "State${4:+,OwnerNode}")" 
 owner_of () { on "$1" cluster group show "$2" -g OwnerNode; }
 answers () { on "$1" cluster status; }
 finds () { [[ "$(on "$1" cluster validate)" == *"$2"* ]]; }
+# follow_remedy NODE FINDING [COMMAND]: runs the command that a problem or a validation result offers. The finding must end.
+# FINDING and COMMAND are regular expressions; see tests/matrix/remedies.py.
+follow_remedy () { /usr/bin/python3 -B "$here/../matrix/remedies.py" "$@" || wrong "the remedy for $2 does not work"; }
 has_voters () { [ "$(on "$1" cluster quorum show -g ExpectedVotes)" = "$2" ]; }
 votes_are () { [ "$(on "$1" cluster quorum show -g Votes)" = "$2" ]; }
 process_of_service () { on "$1" systemctl show --value --property MainPID "$2"; }

@@ -34,9 +34,8 @@ finds n1 masked
 within 30 lists standby-failed:web:n2
 on n3 systemctl mask nginx
 on n2 systemctl unmask nginx
-on n1 cluster resource probe web-server
+follow_remedy n1 standby-failed:web:n2
 within 30 lists standby-failed:web:n3
-within 30 lacks standby-failed:web:n2
 
 step "a missing program, script and agent"
 on n1 sh -ec 'cp /bin/sleep /opt/nap; cp /bin/true /opt/script; cd /usr/lib/ocf/resource.d/heartbeat; cp Dummy Rare'

@@ -90,6 +90,7 @@ def run(path: pathlib.Path, name: str) -> None:
 
 def describe(cell: Cell) -> str:
     lines = [f"{cell.template} {cell.event}: {cell.result}, {cell.outage_s} s, check said {cell.check or '-'}"]
+    lines += [cell.recorded] * bool(cell.recorded)
     return "\n    ".join(lines + [cell.reason, *cell.problems] * (cell.result != "passed"))
 
 

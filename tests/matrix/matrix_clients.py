@@ -118,6 +118,7 @@ def watch_guest(address: str, _port: int) -> None:
 class Attempt(NamedTuple):
     ended: float
     error: str  # empty if the client was served
+    took_s: float = 0
 
 
 class Client(threading.Thread):
@@ -133,12 +134,14 @@ class Client(threading.Thread):
     def run(self) -> None:
         enter_switch()
         while True:
+            began = time.monotonic()
             try:
                 self.request(*self.server)
                 error = ""
             except (OSError, subprocess.SubprocessError) as failure:
                 error = str(failure)
-            self.attempts.append(Attempt(time.monotonic(), error))
+            ended = time.monotonic()
+            self.attempts.append(Attempt(ended, error, ended - began))
             time.sleep(self.pause_s)
 
     def list_since(self, since: float) -> list[Attempt]:

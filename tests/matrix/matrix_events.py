@@ -16,7 +16,7 @@ from collections.abc import Callable, Iterator
 from lab_machine import CONTROL, Machine
 from matrix_clients import DISKS
 from matrix_rows import Row
-from matrix_site import Site, is_about, run_together, shell
+from matrix_site import Site, run_together, shell
 
 # A fault can add complaints about single rows to the dictionary that it yields, also during its repair.
 Fault = Iterator[dict[Row, str]]
@@ -50,6 +50,9 @@ class Event:
     on_standby: bool = False  # the owner loses power after the fault
     is_reported: bool = False  # a problem must name the standby before that
     may_fence: bool = False
+    outage: str = "unplanned"  # the kind that the record must have
+    is_outside: bool = False  # only the checks from other nodes can see it
+    is_slow: bool = False  # the server answers, but perhaps later than the client waits
     spares: Callable[[Row], bool] = lambda _row: False  # whose servers must not be stopped or restarted
 
 
@@ -216,15 +219,6 @@ def reinstall(row: Row) -> str:
     return shlex.join(["/usr/bin/python3", "-c", UNDER_DPKG_LOCK, "sh", "-ec", steps])
 
 
-def upgrade(site: Site, rows: list[Row]) -> Fault:
-    """A package need not restart its server. The replaced program is then a problem until a person restarts it.
-    The cluster restarts a replicated database by itself."""
-    yield from administer(reinstall)(site, rows)
-    pending = {problem["name"] for problem in site.get_opinion().problems if "restart" in problem["summary"]
-               and not any(is_about(row, problem) for row in rows if row.template.endswith("-replicated"))}
-    run_together(lambda name: shell(site.viewer, f"cluster resource restart {name}", check=False), pending)
-
-
 def rotate_logs(row: Row) -> str:
     assert row.logs
     return f"echo >>{row.logs[1]}; logrotate --force /etc/logrotate.d/{row.logs[0]}"
@@ -273,11 +267,11 @@ EVENTS = (
     Event("errors", answer_with_errors, Expect.RECOVERY, lambda row: row.has_back_end or row.directory or row.errors,
           "it answers no requests of its own", spares=lambda row: row.is_balancer),
     Event("firewall", lambda site, rows: close_ports(site.owner, rows), Expect.RECOVERY,
-          lambda row: row.is_tcp, NO_FIREWALL, spares=lambda row: row.is_balancer),
-    Event("dead-port", kill_switch_port, Expect.RECOVERY, lambda row: row.port, NO_NETWORK),
+          lambda row: row.is_tcp, NO_FIREWALL, spares=lambda row: row.is_balancer, is_outside=True),
+    Event("dead-port", kill_switch_port, Expect.RECOVERY, lambda row: row.port, NO_NETWORK, is_outside=True),
     Event("cable", pull_cable, Expect.RECOVERY, lambda row: row.port, NO_NETWORK),
     Event("power", cut_power, Expect.RECOVERY, may_fence=True),
-    Event("move", move_under_connection, Expect.SERVICE, watch_s=0),
+    Event("move", move_under_connection, Expect.SERVICE, watch_s=0, outage="planned"),
     # On a standby, and then the owner is lost
     Event("stray", run_on("standby", start_by_hand), **STANDBY, is_reported=True,
           applies=lambda row: row.process and not row.is_clone, excuse="its server runs on every node"),
@@ -293,16 +287,18 @@ EVENTS = (
           applies=lambda row: row.is_tcp, excuse=NO_FIREWALL),
     Event("disk-full", fill_disk, **STANDBY, is_reported=True),
     # On all nodes
-    Event("reinstall", upgrade, Expect.NO_FAILURE, lambda row: row.package, "it has no package", watch_s=45),
+    Event("reinstall", administer(reinstall), Expect.NO_FAILURE, lambda row: row.package, "it has no package",
+          watch_s=45, outage="planned"),
     Event("reload", change_and_reload, Expect.NO_FAILURE, lambda row: row.configuration and row.reload,
-          "its server cannot reload"),
-    Event("logrotate", administer(rotate_logs), Expect.NO_FAILURE, lambda row: row.logs, "it has no log file"),
+          "its server cannot reload", outage="planned"),
+    Event("logrotate", administer(rotate_logs), Expect.NO_FAILURE, lambda row: row.logs, "it has no log file",
+          outage="planned"),
     Event("restart", administer(lambda row: f"systemctl restart {row.unit}"), Expect.NO_FAILURE,
-          lambda row: row.unit, "it has no unit"),
+          lambda row: row.unit, "it has no unit", outage="planned"),
     Event("back-end", fail_back_end(503), Expect.REPORT, lambda row: row.has_back_end, NO_BACK_END, watch_s=120,
           spares=lambda _row: True),
     Event("all-errors", fail_back_end(500), Expect.REPORT, lambda row: row.has_back_end, NO_BACK_END, watch_s=120,
           spares=lambda row: row.is_balancer),
     Event("switch", reboot_switch, Expect.SERVICE),
-    Event("overload", overload, Expect.NO_FAILURE, watch_s=OVERLOAD_S),
+    Event("overload", overload, Expect.NO_FAILURE, watch_s=OVERLOAD_S, is_slow=True),
 )

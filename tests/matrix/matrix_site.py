@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, NamedTuple, TypeVar
 
+import remedies
 from lab_machine import CONTROL, Machine, wait_for
 from matrix_back_end import BackEnd
 from matrix_clients import DISKS, SWITCHES, Client, enter_switch
@@ -103,6 +104,16 @@ class Site:
     def list_groups(self, row: Row) -> list[str]:
         return [group["name"] for group in self.ask("group", "list") if is_about(row, group)]
 
+    def list_outages(self, row: Row) -> list[dict[str, Any]]:
+        """The record of the group that has the clients' address."""
+        return self.ask("outages", row.template + "-addresses" * row.is_balancer, "--since=15min")
+
+    def get_interval(self, row: Row) -> float:
+        """The seconds between two of the row's health checks."""
+        resources = [resource for resource in self.ask("resource", "list") if is_about(row, resource)]
+        checked = [resource for resource in resources if resource["health_check"]] or resources
+        return float(max(resource["health_check_interval_ms"] for resource in checked)) / 1000
+
     def get_opinion(self) -> Opinion:
         output = shell(self.viewer, "cluster check | sed -n 1p; cluster problems --json", check=False)
         check, _, problems = output.partition("\n")
@@ -156,25 +167,44 @@ class Site:
             troubles.append(f"it is not on {self.owner}")
         return troubles[0] if troubles else ""
 
-    def forget_failures(self) -> None:
-        """As an operator does after a repair. Otherwise an event would inherit the restarts of earlier ones."""
-        shell(self.viewer, """cluster group clear $(cluster group list -g Name) || true
-          cluster resource reset $(cluster resource list -g Name)""", check=False)
+    def follow_remedies(self, problems: list[dict[str, Any]]) -> dict[Row, str]:
+        """Runs the command that each problem offers after a repair. Returns the rows for which one did not work."""
+        # The cluster must restart a replicated database by itself.
+        jobs = [(problem, finding) for problem in problems if (finding := remedies.from_problem(problem)).choose()
+                and not (problem["kind"] == "restart-pending" and "-replicated" in problem["name"])]
+        failures = run_together(lambda job: self.follow_remedy(job[1]), jobs)
+        return {row: failure for (problem, _finding), failure in zip(jobs, failures) for row in self.rows
+                if failure and self.concerns(row, problem)}
+
+    def follow_remedy(self, finding: remedies.Finding) -> str:
+        print(f"remedy for {finding.key}: {finding.choose()}", flush=True)
+        return remedies.follow(lambda line: shell(self.viewer, line, check=False), finding, finding.choose())
 
     def settle(self, hopeless: Iterable[Row] = ()) -> dict[Row, str]:
-        """Brings all rows back to the owner, and waits for all but the hopeless. Returns why some are not healthy."""
+        """Brings all rows back to the owner, and waits for all but the hopeless. Returns why some are not healthy.
+
+        The problems that the event has left must end by themselves, or through the commands that they offer.
+        """
         deadline = time.monotonic() + SETTLE_S
         wait_for(lambda: self.viewer.run("cluster", "node", "list", "-g", "State", check=False).split()
                  == ["up"] * len(self.nodes), SETTLE_S, "all nodes to be up", 1)
-        self.forget_failures()
+        failures: dict[Row, str] = {}
+        earlier: set[str] = set()
         next_word = time.monotonic() + 20
         while True:
             run_together(lambda row: self.move(row, self.owner, check=False),
                          [row for row in self.rows if self.find_owner(row) is not self.owner])
             opinion, resources = self.get_opinion(), self.ask("resource", "list")
             troubles = {row: trouble for row in self.rows if (trouble := self.find_trouble(row, opinion, resources))}
-            if set(troubles) <= set(hopeless) or time.monotonic() > deadline:
-                return troubles
+            if set(troubles) <= {*hopeless, *failures} or time.monotonic() > deadline:
+                # Otherwise the next event would inherit the restarts of this one.
+                shell(self.viewer, "cluster resource reset $(cluster resource list -g Name)", check=False)
+                return troubles | failures
+            # A problem that is about to end by itself is left alone.
+            waiting = [row for row in troubles if row not in {*hopeless, *failures}]
+            failures |= self.follow_remedies([problem for problem in opinion.problems if problem["id"] in earlier
+                                              and any(self.concerns(row, problem) for row in waiting)])
+            earlier = {problem["id"] for problem in opinion.problems}
             if tidy := "\n".join(row.tidy for row in troubles if row.tidy):
                 run_together(lambda node: shell(node, tidy, check=False), self.nodes)
             if time.monotonic() > next_word:

@@ -7,12 +7,14 @@ import time
 
 from matrix_clients import Attempt
 from matrix_events import Event, Expect, cut_power
+from matrix_outages import compare, measure_loss, read_outages
 from matrix_rows import Row
 from matrix_site import Opinion, Site, describe_problem, is_about
 
 STEADY_S = 5  # a client has recovered when it was served for this long
 REVIEW_S = 75  # the manual promises a minute
 POLL_S = 1.5
+OUTSIDE_S = 5  # other nodes check this often, or at twice the interval of the health check
 
 
 @dataclasses.dataclass
@@ -24,6 +26,7 @@ class Cell:
     outage_s: float = 0
     check: str = ""  # what cluster check said, in order
     problems: list[str] = dataclasses.field(default_factory=list)
+    recorded: str = ""  # the record of outages beside the client's, in seconds since the fault
 
 
 @dataclasses.dataclass
@@ -90,12 +93,17 @@ class Trial:
         self.event = event
         self.rows = rows
         self.opinions: list[Opinion] = []
+        self.delay_s = 0.0  # the longest that the viewer took to answer
+        self.recorded: dict[Row, str] = {}
+        self.intervals = {row: site.get_interval(row) for row in rows}
         self.records = {row: Record(time.monotonic(), owners=[site.owner.name]) for row in rows}
         self.last_event = max(item["id"] for item in site.ask("events"))
         self.fenced = len(site.list_fenced())
 
     def look(self) -> Opinion:
+        asked = time.monotonic()
         self.opinions.append(opinion := self.site.get_opinion())
+        self.delay_s = max(self.delay_s, opinion.time - asked)
         for row, record in self.records.items():
             record.attempts = self.site.clients[row].list_since(record.began)
             record.now = time.monotonic()
@@ -134,6 +142,26 @@ class Trial:
             record.failures = [item["message"] for item in events
                                if item["kind"] == "resource-failed" and is_about(row, item)]
 
+    def check_record(self, row: Row) -> str:
+        """Why the record of outages disagrees with the row's client, or nothing."""
+        record = self.records[row]
+        outages = read_outages(self.site.list_outages(row), record.began, record.now)
+        loss = measure_loss(record.attempts, record.began, record.now, self.event.is_slow)
+        interval_s = max(OUTSIDE_S, 2 * self.intervals[row]) if self.event.is_outside else self.intervals[row]
+        entries = [f"{outage.kind} {outage.cause} {outage.start - record.began:.1f} to {outage.end - record.began:.1f}"
+                   for outage in outages]
+        failed = [attempt.ended - record.began for attempt in record.attempts if attempt.error]
+        errors = f", with errors from {failed[0]:.1f} to {failed[-1]:.1f}" if failed else ""
+        self.recorded[row] = (f"recorded: {', '.join(entries) or 'nothing'}; the client lost {loss.least_s:.1f} to "
+                              f"{loss.most_s:.1f} s{errors}; the viewer took {self.delay_s:.1f} s")
+        return compare(outages, loss, self.event.outage, interval_s, self.delay_s)
+
+    def check_status(self) -> dict[Row, str]:
+        """A group that serves no client must not be shown as online."""
+        lines = [line.split()[1:3] for line in self.site.viewer.run("cluster", "status", check=False).splitlines()]
+        return {row: "cluster status shows it as online" for row in self.rows
+                if row.is_balancer and [row.template, "online"] in lines}
+
     def play(self) -> dict[Row, Cell]:
         spared = {row: self.site.identify_servers(self.site.nodes, row) for row in filter(self.event.spares, self.rows)}
         with contextlib.ExitStack() as repairs:
@@ -143,6 +171,9 @@ class Trial:
             if self.event.on_standby:
                 repairs.enter_context(contextlib.contextmanager(cut_power)(self.site, self.rows))
             self.watch()
+            complaints.append({row: self.check_record(row) for row in self.rows})
+            if self.event.expect is Expect.REPORT:
+                complaints.append(self.check_status())
             complaints.append({row: "a server that answered was stopped" for row, servers in spared.items()
                                if servers - self.site.identify_servers(self.site.nodes, row)})
         if (fenced := self.site.list_fenced()[self.fenced:]) and not self.event.may_fence:
@@ -156,4 +187,4 @@ class Trial:
                     for opinion in self.opinions for problem in opinion.problems if is_about(row, problem)}
         check = " ".join(word for word, _ in itertools.groupby(opinion.check for opinion in self.opinions))
         return Cell(row.template, self.event.name, "FAILED" if reason else "passed", reason, round(record.outage_s, 1),
-                    check, list(problems.values()))
+                    check, list(problems.values()), self.recorded[row])
