@@ -57,6 +57,7 @@ engine_dep = declare_dependency(
     'gate/cs-syntax.c',
     'sequence/cs-step-check.c',
     'sequence/cs-step-dependents.c',
+    'sequence/cs-step-health.c',
     'sequence/cs-drill.c',
     'sequence/cs-fence-drill.c',
     'sequence/cs-group-steps.c',

@@ -34,6 +34,9 @@ test('service-serving', executable('test-serving', 'test-serving.c', '../engine/
 
 test('service-outages', executable('test-outages', 'test-outages.c', 'outage-fixture.c', '../engine/outside-fixture.c', '../engine/drill-fixture.c',
   include_directories: root_inc, dependencies: [diagnostics_dep, team_dep]), suite: 'service')
+test('service-served-addresses', executable('test-served-addresses', 'test-served-addresses.c', 'outage-fixture.c', '../engine/outside-fixture.c',
+  '../engine/drill-fixture.c', '../engine/update-fixture.c', include_directories: root_inc, dependencies: [diagnostics_dep, team_dep]),
+  env: ['CK_TIMEOUT_MULTIPLIER=5'], suite: 'service', timeout: 120)
 test('service-outage-log', executable('test-outage-log', 'test-outage-log.c', include_directories: root_inc,
   dependencies: [diagnostics_dep, team_dep]), suite: 'service')
 

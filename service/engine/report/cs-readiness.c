@@ -117,6 +117,33 @@ endangers_group (const CsProblem *problem)
     }
 }
 
+static gboolean
+fails_check (const CsResource *resource)
+{
+  gboolean fails = resource->state == CS_RESOURCE_ONLINE && resource->check.state >= CS_HEALTH_FAILING;
+
+  for (guint i = 0; i < resource->parts->len; i++)
+    fails |= fails_check (resource->parts->pdata[i]);
+  return fails;
+}
+
+/* Whether @problem is about a check that fails or has never passed. One that only misses now and then is no obstacle.
+ */
+gboolean
+cs_readiness_is_failing_check (CsEngine *engine, const CsProblem *problem)
+{
+  const char *id = strrchr (problem->path, '/') + 1;
+  CsResource *resource = cs_model_get_resource (engine->model, id);
+  CsGroup *group = cs_model_get_group (engine->model, id);
+
+  for (guint i = 0; problem->kind == CS_PROBLEM_GROUP_DEGRADED && group != NULL && i < group->resources->len; i++)
+    if (fails_check (group->resources->pdata[i]))
+      return TRUE;
+  if (problem->kind == CS_PROBLEM_CHECK_FAILING)
+    return resource != NULL && fails_check (resource);
+  return problem->kind == CS_PROBLEM_CHECK_UNPROVEN || problem->kind == CS_PROBLEM_OUTSIDE_UNPROVEN;
+}
+
 /* The groups no longer depend on such a node, and some of their problems last until it is back. */
 static gboolean
 has_drained (CsNode *node)
@@ -139,7 +166,8 @@ is_obstacle (const Check *check, const CsProblem *problem)
   if (problem == NULL || problem->acknowledgement != NULL || is_own_pause (check, problem))
     return FALSE;
   if (!has_drained (check->node))
-    return endangers_cluster (problem) || endangers_group (problem);
+    return endangers_cluster (problem) || endangers_group (problem)
+           || cs_readiness_is_failing_check (check->engine, problem);
   /* The node may be needed to end an outage. */
   return endangers_cluster (problem)
          || (!check->allows_downtime

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-engine-types.h"
+#include "cs-problem.h"
 
 G_BEGIN_DECLS
 
@@ -9,6 +9,7 @@ G_BEGIN_DECLS
 
 char **cs_readiness_list_obstacles (CsEngine *self, CsNode *node, gboolean allows_downtime);
 char *cs_readiness_find_obstacle (CsEngine *self, CsNode *node);
+gboolean cs_readiness_is_failing_check (CsEngine *engine, const CsProblem *problem);
 gboolean cs_readiness_is_catching_up (CsEngine *self, const CsGroup *clone);
 char **cs_readiness_list_faults (CsEngine *self);
 char **cs_readiness_list_risks (CsEngine *self);

@@ -17,6 +17,7 @@
 #include "cs-run.h"
 #include "cs-step-check.h"
 #include "cs-step-dependents.h"
+#include "cs-step-health.h"
 #include "cs-ties.h"
 #include "cs-volumes.h"
 
@@ -88,26 +89,37 @@ look_for_end (CsStepRun *run)
   return failure != NULL ? cs_step_report (run, CS_STEP_FAILED, "%s", failure) : CS_STEP_RUNNING;
 }
 
+/* Returns CS_STEP_DONE if the tie runs on its owner, and no check objects. */
+static CsStepState
+await_tie (CsStepRun *run)
+{
+  g_autoptr (GPtrArray) members = cs_ties_collect (run->engine->model, run->group);
+  CsGroup *unsettled = find_unsettled (run->engine, run->group);
+  CsStepState state = unsettled != NULL ? cs_step_await_group (run, unsettled) : CS_STEP_DONE;
+
+  for (guint i = 0; i < members->len && state == CS_STEP_DONE; i++)
+    state = cs_step_await_checks (run, members->pdata[i]);
+  return state;
+}
+
 /* Returns CS_STEP_DONE if the tie runs on the step's node. */
 static CsStepState
 await_arrival (CsStepRun *run)
 {
-  CsGroup *unsettled = find_unsettled (run->engine, run->group);
-
   if (!cs_ownership_is_moving (run->group) && !cs_migration_is_active (run->group)
       && !g_str_equal (cs_group_get_owner (run->group), run->node->id))
     return cs_step_fail_move (run, run->group, run->node);
-  return unsettled != NULL ? cs_step_await_group (run, unsettled) : CS_STEP_DONE;
+  return await_tie (run);
 }
 
 static CsStepState
 begin_move (CsStepRun *run)
 {
-  CsGroup *unsettled = find_unsettled (run->engine, run->group);
+  CsStepState state = await_tie (run);
   g_autofree char *why = NULL;
 
-  if (unsettled != NULL)
-    return cs_step_await_group (run, unsettled);
+  if (state != CS_STEP_DONE)
+    return state;
   if (g_str_equal (cs_group_get_owner (run->group), run->node->id))
     return cs_step_done (run);
   why = why_no_visit (run->engine, run->sequence, run->group, run->node);

@@ -25,6 +25,7 @@
 #include "cs-resource-query.h"
 #include "cs-run.h"
 #include "cs-step-check.h"
+#include "cs-step-health.h"
 #include "cs-ties.h"
 
 /* Has a key for each group that an operator has moved while a sequence might still bring it home. */
@@ -216,7 +217,8 @@ return_group (CsStepRun *run, CsPlacement *placement, CsGroup *group, const Home
 
   g_variant_dict_lookup (run->step->data, group->id, "t", &sent);
   if (is_there && !cs_ownership_is_moving (group) && (!home->was_settled || cs_step_is_settled (run->engine, group)))
-    return CS_STEP_DONE;
+    return home->was_settled && !cs_sequence_is_stopping (run->sequence) ? cs_step_await_checks (run, group)
+                                                                         : CS_STEP_DONE;
   if (is_tie_held (run->engine, group))
     return cs_step_report (run, CS_STEP_SKIPPED,
                            _("“%s” cannot move: %s"), name, _("it is on hold or in maintenance mode"));
@@ -308,7 +310,8 @@ cs_step_is_healthy (CsEngine *self, CsGroup *group)
   const CsReachVerdict *verdict = cs_reach_get_verdict (self, group);
 
   return cs_step_is_settled (self, group) && (verdict == NULL || verdict->outage.why == NULL)
-         && cs_tree_lookup (cs_model_get_tree (self->model), key, NULL) == NULL;
+         && cs_tree_lookup (cs_model_get_tree (self->model), key, NULL) == NULL
+         && !cs_step_has_accepted_check (self, group);
 }
 
 void

@@ -14,6 +14,7 @@
 #include "cs-readiness.h"
 #include "cs-step-check.h"
 #include "cs-step-dependents.h"
+#include "cs-step-health.h"
 
 static gboolean
 is_paused (const CsNode *node)
@@ -88,12 +89,17 @@ await_groups (CsStepRun *run, const GPtrArray *groups)
     {
       CsGroup *group = groups->pdata[i];
       gboolean has_stayed = g_str_equal (cs_group_get_owner (group), run->node->id);
+      CsStepState state;
 
       if (has_stayed && !allows_downtime (run) && group->resources->len > 0 && group->state != CS_GROUP_OFFLINE
           && (!cs_parts[group->part].is_pinned || cs_group_is_held (group)))
         return fail_drain (run, group);
-      if (!has_stayed && cs_step_check_is_watching (run, group) && !cs_step_is_settled (run->engine, group))
-        return cs_step_await_group (run, group);
+      if (has_stayed || !cs_step_check_is_watching (run, group))
+        continue;
+      state =
+        cs_step_is_settled (run->engine, group) ? cs_step_await_checks (run, group) : cs_step_await_group (run, group);
+      if (state != CS_STEP_DONE)
+        return state;
     }
   return cs_step_done (run);
 }

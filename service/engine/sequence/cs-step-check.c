@@ -4,7 +4,6 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-action.h"
-#include "cs-clone.h"
 #include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-maintenance.h"
@@ -16,6 +15,7 @@
 #include "cs-resource-config.h"
 #include "cs-serving.h"
 #include "cs-step-check.h"
+#include "cs-step-health.h"
 #include "cs-timers.h"
 
 /* Every node watches the events for a failure, which a restart or a failover would soon hide. In a check step, the
@@ -27,8 +27,6 @@
 #define RESULT_KEY "result-%s"
 /* A program that exits right after its start must not pass. */
 #define DWELL_MS 3000
-/* After a switchover, a database can stall until its replicas have followed. */
-#define STALL_MS 30000
 /* Set once the watched groups are online. The step's clock restarts then. */
 #define DWELL_KEY "dwelling"
 
@@ -216,15 +214,15 @@ cs_step_check_follow (CsEngine *engine, const CsSequence *active)
     g_hash_table_remove_all (self->awaited);
 }
 
-/* From now on, a failure of @group on the node with the ID @node counts. An empty ID stands for every node. */
+/* From now on, a failure of @group, or of an instance that it follows, on the node with the ID @node counts. An empty
+ * ID stands for every node. */
 void
-cs_step_check_watch (CsStepRun *run, const CsGroup *group, const char *node)
+cs_step_check_watch (CsStepRun *run, CsGroup *group, const char *node)
 {
-  const CsGroup *instance = group->part == CS_PART_PRIMARY ? cs_clone_get_instance (group->clone, node) : NULL;
+  g_autoptr (GPtrArray) servers = cs_step_list_servers (run->engine, group, node);
 
-  g_variant_dict_insert (run->step->data, CS_FORMAT (WATCH_KEY, group->id), "s", node);
-  if (instance != NULL)
-    g_variant_dict_insert (run->step->data, CS_FORMAT (WATCH_KEY, instance->id), "s", node);
+  for (guint i = 0; i < servers->len; i++)
+    g_variant_dict_insert (run->step->data, CS_FORMAT (WATCH_KEY, ((CsGroup *) servers->pdata[i])->id), "s", node);
 }
 
 gboolean
@@ -247,6 +245,7 @@ await_service (CsStepRun *run, const GPtrArray *groups)
       const char *node = get_checker (run->step->data, group);
       const CsReachVerdict *verdict = cs_reach_get_verdict (engine, group);
       g_auto (CsServing) serving = { 0 };
+      CsStepState state;
 
       if (node == NULL || !is_on (group, node))
         continue;
@@ -256,10 +255,13 @@ await_service (CsStepRun *run, const GPtrArray *groups)
                                   cs_model_get_name (engine->model, CS_OBJECT_NODE, node), verdict->outage.why);
       serving = cs_serving_judge_server (engine, group);
       if (serving.state == CS_SERVING_FAILED && run->sequence->kind != CS_SEQUENCE_UPDATE)
-        return cs_step_report (run, run->elapsed_ms < STALL_MS ? CS_STEP_RUNNING : CS_STEP_FAILED,
+        return cs_step_report (run, run->elapsed_ms < CS_STEP_STALL_MS ? CS_STEP_RUNNING : CS_STEP_FAILED,
                                _("“%s” does not serve: %s"), cs_group_get_name (group), serving.text);
-      if (group->part == CS_PART_PRIMARY && run->sequence->kind != CS_SEQUENCE_UPDATE && run->elapsed_ms < STALL_MS
-          && cs_readiness_is_catching_up (engine, group->clone))
+      state = cs_step_await_checks (run, group);
+      if (state != CS_STEP_DONE)
+        return state;
+      if (group->part == CS_PART_PRIMARY && run->sequence->kind != CS_SEQUENCE_UPDATE
+          && run->elapsed_ms < CS_STEP_STALL_MS && cs_readiness_is_catching_up (engine, group->clone))
         return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the replicas of “%s”"), cs_group_get_name (group));
       if (verdict != NULL ? verdict->is_awaited : g_hash_table_contains (engine->reach->groups, group->id))
         awaited = group;

@@ -18,7 +18,7 @@ typedef struct _CsStepCheck CsStepCheck;
 CsStepCheck *cs_step_check_new (void);
 void cs_step_check_free (CsStepCheck *self);
 void cs_step_check_follow (CsEngine *engine, const CsSequence *active);
-void cs_step_check_watch (CsStepRun *run, const CsGroup *group, const char *node);
+void cs_step_check_watch (CsStepRun *run, CsGroup *group, const char *node);
 gboolean cs_step_check_is_watching (const CsStepRun *run, const CsGroup *group);
 CsStepState cs_step_check_run (CsStepRun *run);
 void cs_step_check_look (CsEngine *engine);
