@@ -167,15 +167,30 @@ cluster_resource_set_figures (ClusterResource *resource, GVariant *figures)
  * Tells the monitor that the operating system or an operator is restarting the application. Its HealthCheck is not
  * judged meanwhile. The module must limit the wait, and fail the resource if the application does not come back.
  *
+ * Since 0.5, it also adds the figure `restarting`. The outage counts as planned until the figures are replaced.
+ *
  * Since: 0.4
  */
 void
 cluster_resource_set_restarting (ClusterResource *resource, gboolean is_restarting)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&resource->lock);
+  gboolean is_changed = FALSE;
+  GVariantDict figures;
 
+  g_mutex_lock (&resource->lock);
   if ((resource->restart_count % 2 != 0) != (is_restarting != FALSE))
-    resource->restart_count++;
+    {
+      resource->restart_count++;
+      g_variant_dict_init (&figures, resource->figures);
+      if (is_restarting)
+        g_variant_dict_insert (&figures, "restarting", "b", TRUE);
+      else
+        g_variant_dict_remove (&figures, "restarting");
+      is_changed = replace (&resource->figures, g_variant_dict_end (&figures));
+    }
+  g_mutex_unlock (&resource->lock);
+  if (is_changed)
+    tell_host (resource);
 }
 
 /* Rises when a restart begins and when it ends, so it is odd during one. See cluster_resource_set_restarting(). */

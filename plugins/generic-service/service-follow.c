@@ -108,34 +108,13 @@ read_worst (ServiceFollow *self, GPtrArray *units)
   return g_steal_pointer (&worst);
 }
 
-/* dpkg-reconfigure runs a package's scripts without dpkg's lock. Testing debconf's lock would make it fail. */
-static gboolean
-is_dpkg_running (void)
-{
-  g_autoptr(GDir) processes = NULL;
-  const char *pid;
-
-  if (cluster_package_lock_is_held (CLUSTER_DPKG_LOCK))
-    return TRUE;
-  processes = g_dir_open ("/proc", 0, NULL);
-  while (processes != NULL && (pid = g_dir_read_name (processes)) != NULL)
-    {
-      g_autofree char *path = g_build_filename ("/proc", pid, "comm", NULL), *name = NULL;
-
-      if (g_ascii_isdigit (*pid) && g_file_get_contents (path, &name, NULL, NULL)
-          && g_str_equal (name, "dpkg-reconfigur\n"))
-        return TRUE;
-    }
-  return FALSE;
-}
-
 /* A short run may be over before the stop that it has ordered is noticed. */
 static gboolean
 has_dpkg_just_run (void)
 {
   GStatBuf status;
 
-  return is_dpkg_running ()
+  return service_progress_is_dpkg_running ()
          || (g_stat (DPKG_STATUS, &status) == 0
              && ABS (g_get_real_time () - status.st_mtime * G_USEC_PER_SEC) < DPKG_NOTICE_US);
 }
@@ -235,7 +214,7 @@ await_packages (ServiceFollow *self, GPtrArray *units, const char *unit)
 {
   gint64 now = g_get_monotonic_time ();
 
-  if (is_dpkg_running ())
+  if (service_progress_is_dpkg_running ())
     self->busy_at = now;
   /* apt may be waiting for an answer from its user. */
   else if (now - self->busy_at >= STEP_US || !cluster_package_lock_is_held (CLUSTER_APT_LOCK))
@@ -301,6 +280,7 @@ judge_broken (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit, 
     }
   self->advanced_at = self->busy_at = now;
   self->is_outage = TRUE;
+  cluster_resource_set_figures (self->resource, NULL); /* the rest of the outage is unplanned */
   g_source_set_ready_time (self->timer, now + STOPPED_POLL_US);
   text = g_strdup_printf (
     _("'%s' was restarted outside the cluster, and failed to start. Recovery waits up to %s "

@@ -3,6 +3,7 @@
 
 #include <time.h>
 
+#include "cluster-package-lock.h"
 #include "service-command.h"
 #include "service-family.h"
 #include "service-progress.h"
@@ -83,4 +84,25 @@ service_progress_sample (ServiceProgress *self)
       || self->processor_ns >= before.processor_ns + PROCESSOR_NS_MIN)
     self->advanced_at = now;
   return self->advanced_at == now;
+}
+
+/* dpkg-reconfigure runs a package's scripts without dpkg's lock. Testing debconf's lock would make it fail. */
+gboolean
+service_progress_is_dpkg_running (void)
+{
+  g_autoptr(GDir) processes = NULL;
+  const char *pid;
+
+  if (cluster_package_lock_is_held (CLUSTER_DPKG_LOCK))
+    return TRUE;
+  processes = g_dir_open ("/proc", 0, NULL);
+  while (processes != NULL && (pid = g_dir_read_name (processes)) != NULL)
+    {
+      g_autofree char *path = g_build_filename ("/proc", pid, "comm", NULL), *name = NULL;
+
+      if (g_ascii_isdigit (*pid) && g_file_get_contents (path, &name, NULL, NULL)
+          && g_str_equal (name, "dpkg-reconfigur\n"))
+        return TRUE;
+    }
+  return FALSE;
 }

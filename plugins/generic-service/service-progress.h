@@ -18,5 +18,6 @@ typedef struct
 } ServiceProgress;
 
 gboolean service_progress_sample (ServiceProgress *self);
+gboolean service_progress_is_dpkg_running (void);
 
 G_END_DECLS

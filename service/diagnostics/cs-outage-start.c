@@ -53,7 +53,7 @@ judge_node (CsEngine *engine, CsGroup *group, CsNode *node, gboolean has_failed)
       /* An instance sends its dependents away before its check has failed. */
       if (provider.state == CS_SERVING_FAILED)
         left.text = g_steal_pointer (&provider.text);
-      else if (phase.kind == CS_PHASE_ONLINE && phase.is_stalled)
+      else if (provider.state != CS_SERVING_PENDING && phase.kind == CS_PHASE_ONLINE && phase.is_stalled)
         left.text = g_strdup_printf (_("“%s” misses its health check on node “%s”"),
                                         cs_group_get_name (followed->pdata[i]), cs_node_get_name (node));
       left.silent_us = provider.silent_us;

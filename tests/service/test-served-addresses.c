@@ -117,6 +117,24 @@ START_TEST (the_crash_of_another_proxy_leaves_a_move_planned)
 }
 END_TEST
 
+START_TEST (leaving_a_proxy_that_a_person_has_stopped_is_planned)
+{
+  TeamMonitor *monitor;
+  CsReport *report;
+  gint64 stopped_us;
+
+  begin_balancer (TRUE);
+  watch ();
+  monitor = team_monitor (team, 2, "proxy-0");
+  report = cs_report_new (CS_REPORT_HEALTH, monitor->id, monitor->run);
+  report->health = g_variant_ref_sink (g_variant_new_parsed ("([('outage', 'Stopped', '')], {'restarting': <true>})"));
+  stopped_us = team->now.wall_us;
+  team_report (&team->nodes[1], report);
+  run (30);
+  expect_outage ("vip", CS_PERIOD_PLANNED, "move", stopped_us, MS (200));
+}
+END_TEST
+
 START_TEST (an_address_has_the_outage_of_all_proxies)
 {
   gint64 missed_us, cured_us, end_us;
@@ -254,6 +272,7 @@ main (void)
     leaving_a_proxy_with_errors_is_unplanned_from_the_first_miss,
     leaving_a_crashed_proxy_is_unplanned,
     the_crash_of_another_proxy_leaves_a_move_planned,
+    leaving_a_proxy_that_a_person_has_stopped_is_planned,
     an_address_has_the_outage_of_all_proxies,
     a_failover_without_fencing_includes_the_detection_time,
     a_closed_port_counts_from_the_start_of_the_first_request,

@@ -225,6 +225,8 @@ cs_serving_judge_resource (CsResource *resource)
     serving = conclude (CS_SERVING_FAILED, "health-check",
                         CS_FORMAT (_("“%s” fails its health check: %s"), cs_resource_get_name (resource),
                                       check->message != NULL ? check->message : _("no reason was given")));
+  else if (resource->figures != NULL && g_variant_lookup (resource->figures, "restarting", "b", NULL))
+    serving = conclude (CS_SERVING_PENDING, "restart", _("Stopping or starting"));
   else if (stall != NULL)
     serving = conclude (CS_SERVING_FAILED, "stalled", stall);
   else
@@ -278,7 +280,7 @@ inherit (CsEngine *engine, CsGroup *server, CsServing *worst, gint64 *silent_us)
 
       one.cause = "dependency";
       *silent_us = MAX (*silent_us, one.silent_us);
-      choose (worst, one, one.state == CS_SERVING_FAILED && worst->state != CS_SERVING_FAILED);
+      choose (worst, one, is_running (followed->pdata[i]) && one.state > MAX (worst->state, CS_SERVING_UNCHECKED));
     }
 }
 
@@ -315,7 +317,7 @@ cs_serving_judge_server (CsEngine *engine, CsGroup *server)
             conclude (CS_SERVING_FAILED, "unreachable",
                       verdict->outage.why != NULL ? verdict->outage.why : verdict->no_gateway),
             worst.state != CS_SERVING_FAILED);
-  if (worst.state != CS_SERVING_FAILED)
+  if (worst.state <= CS_SERVING_UNCHECKED)
     worst.node = owner != NULL && server->part != CS_PART_INSTANCE ? owner : "";
   worst.silent_us = silent_us;
   return worst;
