@@ -210,7 +210,7 @@ postgresql_config_set_rule (PostgresqlServer *self, const ReplicaRule *rule)
         g_string_printf (names, "ANY %u (", rule->copies);
       g_string_append_printf (names, rule->nodes[i + 1] != NULL ? "\"%s\", " : "\"%s\")", name);
     }
-  if (names->len == 0 && (rule == NULL || replica_server_has_mode (&self->base, "strict")))
+  if (names->len == 0 && (rule == NULL || rule->copies > 0))
     g_string_assign (names, POSTGRESQL_NO_STANDBY);
   self->was_asynchronous |= names->len == 0;
   self->is_confirmed = self->was_overridden = FALSE;

@@ -213,7 +213,7 @@ redis_enforce (ReplicaServer *server, const ReplicaRule *rule, GError **error)
     g_strdup_printf ("%u", (guint) MAX (replica_server_get_deadline (server, 0) / G_TIME_SPAN_SECOND, 2));
 
   g_free (self->copies);
-  self->copies = g_strdup_printf ("%u", MAX (rule->copies, replica_server_has_mode (server, "strict") ? 1U : 0U));
+  self->copies = g_strdup_printf ("%u", rule->copies);
   return redis_server_send (
     self, REPLICA_ARGV ("CONFIG", "SET", "min-replicas-to-write", self->copies, "min-replicas-max-lag", lag), error);
 }

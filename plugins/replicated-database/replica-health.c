@@ -84,7 +84,7 @@ assess_primary (ReplicaInstance *self, GVariantDict *figures)
     return;
   g_variant_dict_insert (figures, "replicas", "u", sample->replicas);
   g_variant_dict_insert (figures, "synchronous", "b", sample->replicas > 0 && self->record->rule.copies > 0);
-  if (sample->replicas == 0 && replica_server_has_mode (self->server, "strict"))
+  if (sample->replicas == 0 && self->is_strict)
     set_lasting_condition (self, OUTAGE, _("Writes have stopped, because strict replication needs a replica"), NULL);
   else
     set_lasting_condition (self, is_alone ? NO_REPLICA : NULL,

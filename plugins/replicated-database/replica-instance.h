@@ -98,6 +98,7 @@ typedef struct
 
   /* As the primary */
   ReplicaRule applied;
+  gboolean is_strict; /* the server waits for a replica even if that rule has none */
   guint64 barrier;
   guint64 unconfirmed;   /* the next position that the marker will call acknowledged */
   gint64 unconfirmed_us; /* when the primary was there */

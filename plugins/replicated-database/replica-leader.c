@@ -136,7 +136,7 @@ take_step (ReplicaInstance *self, ReplicaStep step, const ReplicaRule *target, c
     case REPLICA_STEP_APPLY:
       replica_rule_clear (&self->applied);
       self->barrier = 0;
-      if (!self->server->driver->enforce (self->server, target, error))
+      if (!replica_leader_enforce (self, target, error))
         return FALSE;
       replica_rule_set (&self->applied, (const char *const *) target->nodes, target->copies);
       return TRUE;
@@ -160,6 +160,8 @@ move_rule (ReplicaInstance *self, GHashTable *positions, GError **error)
   ReplicaStep step;
 
   choose_target (self, positions, &target);
+  if (self->is_strict != replica_server_has_mode (self->server, "strict"))
+    replica_rule_clear (&self->applied);
   do
     {
       step = replica_election_plan_step (&self->record->rule, &self->applied, &target, self->barrier, positions, &next);
@@ -216,8 +218,7 @@ report (ReplicaInstance *self, GHashTable *positions)
     self->sample.replicas = g_hash_table_size (positions);
   else
     self->sample.replicas = rule->copies > 0 ? replica_positions_count (positions, rule, 0) : 0;
-  if (g_hash_table_size (positions) == 0
-      && (self->applied.copies > 0 || replica_server_has_mode (self->server, "strict")))
+  if (g_hash_table_size (positions) == 0 && (self->applied.copies > 0 || self->is_strict))
     replica_instance_set_status (self, "%s", _("No replica is connected, so commits wait"));
   else if (rule->copies > 0)
     replica_instance_set_status (self, _("Commits are confirmed by %u of: %s"), rule->copies, nodes);
@@ -233,6 +234,18 @@ replica_leader_make_rule (ReplicaInstance *self, const char *const *nodes, Repli
   replica_rule_set (rule, nodes, 0);
   if (!replica_server_has_mode (self->server, "asynchronous"))
     rule->copies = replica_election_count_copies (g_strv_length (rule->nodes));
+}
+
+gboolean
+replica_leader_enforce (ReplicaInstance *self, const ReplicaRule *rule, GError **error)
+{
+  gboolean is_strict = replica_server_has_mode (self->server, "strict");
+  ReplicaRule guarded = { rule->nodes, MAX (rule->copies, is_strict ? 1U : 0U) };
+
+  if (!self->server->driver->enforce (self->server, &guarded, error))
+    return FALSE;
+  self->is_strict = is_strict;
+  return TRUE;
 }
 
 void

@@ -7,6 +7,8 @@
 
 /* Sets @rule to what the property Replication asks of @nodes. */
 void replica_leader_make_rule (ReplicaInstance *self, const char *const *nodes, ReplicaRule *rule);
+/* Gives the server @rule. With strict replication, it needs one copy even if the rule names no replica. */
+gboolean replica_leader_enforce (ReplicaInstance *self, const ReplicaRule *rule, GError **error);
 /* Counts @node as streaming for the next ReplicaTimeoutMs. */
 void replica_leader_expect (ReplicaInstance *self, const char *node);
 /* Takes @nodes, which are about to stop, out of the commit rule. Strict replication keeps the last one. */

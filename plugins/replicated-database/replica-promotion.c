@@ -120,6 +120,7 @@ expect_replicas (ReplicaInstance *self, const ReplicaRecord *previous)
       replica_leader_expect (self, active[i]);
   nodes = (const char **) g_hash_table_get_keys_as_array (self->seen, NULL);
   replica_leader_make_rule (self, nodes, &self->applied);
+  self->is_strict = replica_server_has_mode (self->server, "strict");
   self->barrier = self->unconfirmed = 0;
 }
 
@@ -246,7 +247,7 @@ take_over (ReplicaInstance *self, const ReplicaBallot *ballot, ReplicaReading *o
       || !replica_custody_set_marker (self->custody, self->record->database, &marker, error))
     return FALSE;
   server->promoted_generation = 0;
-  return self->applied.copies > 0 || server->driver->enforce (server, &self->applied, error);
+  return self->applied.copies > 0 || replica_leader_enforce (self, &self->applied, error);
 }
 
 static gboolean

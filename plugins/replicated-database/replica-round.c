@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-resource-health.h"
 #include "replica-control.h"
 #include "replica-follower.h"
 #include "replica-health.h"
@@ -161,6 +162,9 @@ replica_round_observe (ReplicaInstance *self)
       g_clear_pointer (&server->process, cluster_process_free);
       replica_custody_stamp (self->custody, TRUE, NULL);
     }
+  /* Nothing measures them any more. A primary that hangs keeps its stall, which counts as an outage. */
+  if (server->process == NULL || !self->is_primary)
+    cluster_resource_set_figures (server->resource, NULL);
   stamp (self);
   if (replica_custody_assess (self->custody, self->record, &marker, NULL)
       && replica_marker_contests (&marker, self->record) != self->is_contesting)

@@ -160,7 +160,8 @@ struct _ReplicaDriver
   void (*expect_demotion) (ReplicaServer *server);
   /* Ends all writing, and sets @end to the final position or 0. May leave the server stopped. */
   gboolean (*demote) (ReplicaServer *server, guint64 *end, GError **error);
-  /* Returns when no commit is acknowledged under an earlier rule any more. */
+  /* Returns when no commit is acknowledged under an earlier rule any more. A rule with copies and no nodes holds all
+   * commits until a replica joins. */
   gboolean (*enforce) (ReplicaServer *server, const ReplicaRule *rule, GError **error);
   /* Adds what each streaming replica has confirmed. Clears @is_enforced if somebody has overridden the rule. */
   gboolean (*list_replicas) (ReplicaServer *server, GHashTable *positions, gboolean *is_enforced, GError **error);

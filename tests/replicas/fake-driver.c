@@ -369,7 +369,7 @@ fake_enforce (ReplicaServer *server, const ReplicaRule *rule, GError **error)
 {
   if (query (server, NULL, error) == NULL)
     return FALSE;
-  set_rule (server, rule, replica_server_has_mode (server, "strict") ? 1 : 0);
+  set_rule (server, rule, 0);
   return world_step (server->resource, error);
 }
 

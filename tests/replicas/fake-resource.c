@@ -215,6 +215,8 @@ cluster_resource_set_figures (ClusterResource *resource, GVariant *figures)
 void
 cluster_resource_set_degraded (ClusterResource *resource, const char *key, const char *message, const char *control)
 {
+  if (g_str_equal (key, "outage"))
+    resource->has_outage = message != NULL;
   if (message != NULL && control != NULL)
     resource->advice = g_intern_string (control);
 }

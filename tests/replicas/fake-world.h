@@ -143,7 +143,8 @@ struct _ClusterResource
   FakeState state;
   gboolean is_dead;
   gboolean has_failed;
-  gboolean is_silent; /* the last reading of its own server has timed out */
+  gboolean has_outage; /* it reports that condition */
+  gboolean is_silent;  /* the last reading of its own server has timed out */
   GCancellable *polled;
   const char *advice; /* the control verb that a problem recommends, or NULL */
 };

@@ -27,6 +27,28 @@ let_fall_behind (FakeNode *node)
     world_violate ("a replica that lags is still the first choice for a switchover");
 }
 
+static void
+change_mode_while_alone (void)
+{
+  const char *before = world.mode;
+  gint64 since;
+
+  /* Redis may count a replica that has left for this long. */
+  watch_commits (REPLICA_TIMEOUT);
+  world_tell (world.owner, "gets strict replication while it is alone");
+  world.mode = "strict";
+  fiber_sleep (STALL_LIMIT);
+  since = fiber_now ();
+  fiber_sleep (2 * STALL_LIMIT);
+  if (world.acknowledged_at > since || !world.owner->monitor->has_outage)
+    world_violate ("strict replication has not stopped the commits of a lone primary, or does not report that");
+  world.mode = before;
+  fiber_sleep (STALL_LIMIT);
+  watch_commits (STALL_LIMIT);
+  if (world.owner->monitor->has_outage)
+    world_violate ("a primary that takes commits again still reports an outage");
+}
+
 void
 replica_drains_run (void)
 {
@@ -44,4 +66,6 @@ replica_drains_run (void)
         watch_commits (POLL);
       watch_commits (STALL_LIMIT + SECONDS (1));
     }
+  if (world.violation == NULL && !g_str_equal (world.mode, "strict"))
+    change_mode_while_alone ();
 }

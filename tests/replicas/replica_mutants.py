@@ -83,6 +83,8 @@ MUTANTS = [
      [(INSTANCE, "  cluster_resource_replace_attribute (resource, name, self->record->replaces, text, &problem);",
        "  if (%s)\n    g_set_error_literal (&problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, \"\");\n  else\n"
        "    cluster_resource_replace_attribute (resource, name, self->record->replaces, text, &problem);")]),
+    ("a change of the mode does not reach a lone primary",
+     never(LEADER, 'self->is_strict != replica_server_has_mode (self->server, "strict")')),
     ("a deposed primary goes on under the sealed record", never(LEADER, "stored->is_sealed")),
 ]
 
