@@ -25,6 +25,11 @@ cluster_udp_dep = declare_dependency(
     dependencies: gio_dep, gnu_symbol_visibility: 'hidden', pic: true),
 )
 
+cluster_certificate_dep = declare_dependency(
+  link_with: static_library('cluster-certificate', 'cluster-certificate.c', include_directories: root_inc,
+    dependencies: cluster_resource_dep, gnu_symbol_visibility: 'hidden', pic: true),
+)
+
 if not has_service
   subdir_done()
 endif

@@ -4,6 +4,7 @@ monitor_protocol_inc = include_directories('protocol')
 monitor_protocol = static_library('cluster-monitor-protocol', files(
     'protocol/cs-active-record.c',
     'protocol/cs-health-request.c',
+    'protocol/cs-health-tls.c',
     'protocol/cs-lease-record.c',
     'protocol/cs-monitor-record.c',
     'protocol/cs-monitor-wire.c',
@@ -13,7 +14,7 @@ monitor_protocol = static_library('cluster-monitor-protocol', files(
     'protocol/cs-type-table.c',
   ),
   include_directories: [root_inc, monitor_protocol_inc],
-  dependencies: [model_dep, cluster_resource_dep, cluster_table_dep, cluster_udp_dep, introspection_dep, gio_unix_dep],
+  dependencies: [model_dep, cluster_certificate_dep, cluster_resource_dep, cluster_table_dep, cluster_udp_dep, introspection_dep, gio_unix_dep],
 )
 
 # clusterd's end.

@@ -11,6 +11,7 @@
 #include "cluster-duration.h"
 #include "cluster-udp.h"
 #include "cs-health-request.h"
+#include "cs-health-tls.h"
 
 /* The timeout is counted in slices, so a stall of this process costs the server at most one of them. */
 #define SLICE_MS 250
@@ -35,6 +36,7 @@ struct CsHealthRequest
   gboolean is_resolved;
   GSocket *socket;   /* of the last attempt to connect */
   GIOStream *stream; /* (nullable) */
+  ClusterExpiry expiry;
   GString *request, *reply;
   gsize n_read;
   gint64 unread_bytes; /* in the server's UDP socket, at the last look */
@@ -43,6 +45,13 @@ struct CsHealthRequest
 
 static void read_more (CsHealthRequest *self);
 static void connect_and_ask (CsHealthRequest *self);
+
+static void
+note_certificate (CsHealthRequest *self)
+{
+  if (G_IS_TLS_CONNECTION (self->stream))
+    cluster_expiry_add (&self->expiry, g_tls_connection_get_peer_certificate (G_TLS_CONNECTION (self->stream)));
+}
 
 static void
 disconnect (CsHealthRequest *self)
@@ -203,6 +212,7 @@ follow_redirect (CsHealthRequest *self)
 
   if (next == NULL)
     return FALSE;
+  note_certificate (self);
   disconnect (self);
   cs_health_url_unref (self->url);
   self->url = next;
@@ -259,30 +269,12 @@ written_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   read_more (self);
 }
 
-/* The check asks whether the server answers. A certificate rarely names the IP address, and no restart renews it. */
-static gboolean
-accept_certificate_cb (GTlsConnection *connection,
-                       GTlsCertificate *certificate,
-                       GTlsCertificateFlags errors,
-                       gpointer user_data)
-{
-  return TRUE;
-}
-
 static gboolean
 begin_tls (CsHealthRequest *self, GError **error)
 {
-  g_autoptr(GSocketConnectable) identity = g_network_address_new (self->url->server_name, self->url->port);
-  GIOStream *stream = g_tls_client_connection_new (self->stream, identity, error);
+  g_autoptr(GIOStream) stream = cs_health_tls_new (self->stream, self->url, error);
 
-  if (stream == NULL)
-    return FALSE;
-  g_tls_connection_set_database (G_TLS_CONNECTION (stream), NULL);
-  g_tls_connection_set_require_close_notify (G_TLS_CONNECTION (stream), FALSE);
-  g_signal_connect (stream, "accept-certificate", G_CALLBACK (accept_certificate_cb), NULL);
-  g_object_unref (self->stream);
-  self->stream = stream;
-  return TRUE;
+  return stream != NULL && g_set_object (&self->stream, stream);
 }
 
 static void
@@ -423,6 +415,14 @@ CsHealthRequest *
 cs_health_request_poke (CsHealthUrl *url, guint timeout_ms, CsHealthFunc done, gpointer user_data)
 {
   return start (url, TRUE, timeout_ms, done, user_data);
+}
+
+/* Of the certificates that the request has received, also behind redirects. Call it in the callback. */
+const ClusterExpiry *
+cs_health_request_get_expiry (CsHealthRequest *self)
+{
+  note_certificate (self);
+  return &self->expiry;
 }
 
 /* The callback will not be called. The request is freed in a later iteration of its main context. */
