@@ -106,7 +106,8 @@ cluster_review_add_warning (ClusterReview *review, const char *format, ...)
  * @format: a printf() format
  * @...: its arguments
  *
- * Reports something that endangers neither the service nor a failover. Only `cluster validate` shows it.
+ * Reports something that endangers neither the service nor a failover. Only `cluster validate` shows it. Advice that
+ * begins with the name of a fact is also shown while that fact differs between nodes.
  */
 void
 cluster_review_add_advice (ClusterReview *review, const char *format, ...)

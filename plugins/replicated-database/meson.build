@@ -2,9 +2,11 @@
 replica_election_sources = files('replica-election.c', 'replica-lag.c', 'replica-marker.c', 'replica-record.c')
 module_sources = replica_election_sources + files(
   'postgresql-access.c',
+  'postgresql-altered.c',
   'postgresql-archive.c',
   'postgresql-bundle.c',
   'postgresql-carry.c',
+  'postgresql-collation.c',
   'postgresql-config.c',
   'postgresql-copy.c',
   'postgresql-data.c',
@@ -68,4 +70,4 @@ module_sources = replica_election_sources + files(
   'upgrade-review.c',
 )
 replicated_database_sources = module_sources
-module_dependencies = [cluster_node_lines_dep, dependency('libpq')]
+module_dependencies = [cluster_certificate_dep, cluster_node_lines_dep, dependency('libpq')]

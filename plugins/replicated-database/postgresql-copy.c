@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 #include "cluster-error.h"
+#include "postgresql-altered.h"
 #include "postgresql-copy.h"
 #include "postgresql-data.h"
 #include "postgresql-process.h"
@@ -231,7 +232,8 @@ take_backup (PostgresqlServer *self, const char *primary, GPtrArray *places, gbo
   if (!is_copied)
     return FALSE;
   postgresql_slots_anchor (self, primary);
-  return replica_file_write (server->directory, "standby.signal", "", server->uid, server->gid, error)
+  return postgresql_altered_restore (server, error)
+         && replica_file_write (server->directory, "standby.signal", "", server->uid, server->gid, error)
          && replica_file_remove (server->directory, POSTGRESQL_INCOMPLETE_FILE, server->uid, error);
 }
 
@@ -286,12 +288,13 @@ postgresql_copy_rewind (ReplicaServer *server, const char *primary, GError **err
 
   /* pg_rewind learns the primary's timeline from its last checkpoint. */
   if (conninfo == NULL || !postgresql_server_checkpoint (self, primary, error)
-      || !postgresql_process_stop (server, error)
+      || !postgresql_process_stop (server, error) || !postgresql_altered_save (server, error)
       || !replica_file_write (server->state_directory, POSTGRESQL_INCOMPLETE_FILE, "", server->uid, server->gid, error))
     return FALSE;
   postgresql_slots_anchor (self, primary);
   if (RUN (server, error, program, "--target-pgdata", server->directory, "--source-server", conninfo, option)
-      && complete_log (self, primary, error) && postgresql_process_start (self, POSTGRESQL_MODE_STANDBY, primary, error)
+      && postgresql_altered_restore (server, error) && complete_log (self, primary, error)
+      && postgresql_process_start (self, POSTGRESQL_MODE_STANDBY, primary, error)
       && await_consistency (self, primary, error))
     return replica_file_remove (server->state_directory, POSTGRESQL_INCOMPLETE_FILE, server->uid, error);
   postgresql_server_disconnect (server);
@@ -323,6 +326,7 @@ postgresql_copy_replace (ReplicaServer *server, const char *primary, ReplicaDisp
     if (!add_tablespace (self, places, PQgetvalue (sizes, row, 0), error))
       return FALSE;
   return make_room (server, places, sizes, disposal, &keeps, error) && postgresql_process_stop (server, error)
+         && (disposal != REPLICA_DISPOSAL_OUTDATED || postgresql_altered_save (server, error))
          && (!keeps || set_aside (server, places, disposal == REPLICA_DISPOSAL_OUTDATED, error))
          && take_backup (self, primary, places, postgresql_link_is_true (sizes, 0, 2), error);
 }

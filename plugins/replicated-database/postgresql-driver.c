@@ -199,6 +199,8 @@ review (PostgresqlServer *self, gboolean is_primary)
   self->reviewed_at = g_get_monotonic_time ();
   postgresql_site_review (self);
   postgresql_site_follow_access (self);
+  postgresql_site_report_certificate (self);
+  postgresql_site_restore_pid_file (self);
   postgresql_carry_offer (self);
   show_connections (self);
   show_unwaited_commits (self, is_primary);

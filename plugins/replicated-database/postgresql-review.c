@@ -6,6 +6,8 @@
 
 #include "cluster-error.h"
 #include "postgresql-access.h"
+#include "postgresql-altered.h"
+#include "postgresql-collation.h"
 #include "postgresql-driver.h"
 #include "postgresql-files.h"
 #include "postgresql-review.h"
@@ -14,8 +16,6 @@
 #include "postgresql-settings.h"
 #include "postgresql-version.h"
 #include "replica-file.h"
-
-#define NAMES_MAX 200
 
 /* A rule that can never match has an error too, but also a type. Since version 16, the views name the file. */
 #define ERROR_SQL(view, column)                                                                                        \
@@ -163,52 +163,16 @@ check_settings (const Site *site, GError **error)
   return FALSE;
 }
 
-/* Adds the settings of ALTER SYSTEM and of the property Settings. Returns the former, sorted by name. */
-static GTree *
-add_overrides (const Site *site)
+/* The property Settings overrides all files. */
+static void
+add_property (const Site *site)
 {
-  ReplicaServer *server = &site->server->base;
-  g_autofree char *text = replica_file_read (server->directory, POSTGRESQL_AUTO_FILE, server->uid, NULL);
-  g_auto (GStrv) lines = g_strsplit (text != NULL ? text : "", "\n", -1);
-  g_autoptr (GVariant) settings = postgresql_settings_dup_property (server->resource);
-  GTree *altered = g_tree_new_full ((GCompareDataFunc) (GCallback) strcmp, NULL, g_free, g_free);
+  g_autoptr (GVariant) settings = postgresql_settings_dup_property (site->server->base.resource);
   char *name, *value;
   GVariantIter iter;
 
-  for (guint i = 0; lines[i] != NULL; i++)
-    {
-      name = postgresql_files_parse_setting (lines[i], &value);
-      if (name == NULL)
-        continue;
-      if (!g_regex_match_simple ("^(" POSTGRESQL_NODE_SETTINGS ")$", name, 0, 0))
-        g_tree_insert (altered, g_strdup (name), g_strdup (value));
-      g_hash_table_insert (site->files->settings, name, value);
-    }
   for (g_variant_iter_init (&iter, settings); g_variant_iter_next (&iter, "{&ss}", &name, &value);)
     g_hash_table_insert (site->files->settings, g_ascii_strdown (name, -1), value);
-  return altered;
-}
-
-/* The values may be secrets. */
-static void
-add_altered_fact (const Site *site, GTree *altered, ClusterReview *review)
-{
-  g_autofree char *key = cluster_resource_dup_string (site->server->base.resource, "ReplicationPassword");
-  g_autoptr (GString) names = g_string_new (NULL), all = g_string_new (NULL);
-  g_autofree char *path = g_build_filename (site->server->base.directory, POSTGRESQL_AUTO_FILE, NULL), *digest = NULL;
-
-  if (key == NULL)
-    return;
-  cluster_review_watch_path (review, path);
-  for (GTreeNode *node = g_tree_node_first (altered); node != NULL; node = g_tree_node_next (node))
-    {
-      g_string_append_printf (all, "%s=%s\n", (char *) g_tree_node_key (node), (char *) g_tree_node_value (node));
-      if (names->len < NAMES_MAX)
-        g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", (char *) g_tree_node_key (node));
-    }
-  digest = g_compute_hmac_for_string (G_CHECKSUM_SHA256, (const guchar *) key, strlen (key), all->str, -1);
-  g_string_append_printf (names, " (%.8s)", digest);
-  cluster_review_add_fact (review, POSTGRESQL_AUTO_FILE, all->len > 0 ? names->str : "");
 }
 
 /* Searches as PostgreSQL does. Returns the path at which a missing library is expected, or NULL if it exists. */
@@ -264,34 +228,55 @@ review_preloads (const Site *site, ClusterReview *review)
     }
 }
 
+/* @seen has the libraries that other databases use. */
+static void
+review_extensions (const Site *site, PGconn **connection, const char *database, GHashTable *seen, ClusterReview *review)
+{
+  g_autoptr (PGresult) libraries = query (site, connection, LIBRARIES_SQL);
+
+  for (int i = 0; i < PQntuples (libraries); i++)
+    {
+      const char *name = PQgetvalue (libraries, i, 0);
+      g_autofree char *path =
+        g_hash_table_add (seen, g_strdup (name)) ? find_missing_library (site, name, review) : NULL;
+
+      if (path != NULL)
+        cluster_review_add_warning (
+          review, _("the library %s is missing, so its functions fail in database “%s”; install its package"), path,
+                     database);
+    }
+}
+
+static void
+review_collations (const Site *site, PGconn **connection, const char *sql, GPtrArray *findings)
+{
+  g_autoptr (PGresult) result = query (site, connection, sql);
+
+  postgresql_collation_collect (result, findings);
+}
+
 /* A refused login would be logged at every review, so this leaves out a server that asks postgres for a password. */
 static void
-review_extensions (Site *site, ClusterReview *review)
+review_databases (Site *site, ClusterReview *review)
 {
   const PostgresqlFile *rules = postgresql_files_find (site->files, site->files->hba_file);
   g_autoptr (PGresult) databases = query (site, &site->connection, DATABASES_SQL);
   g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GPtrArray) collations = g_ptr_array_new_with_free_func (g_free);
 
+  review_collations (site, &site->connection, POSTGRESQL_DEFAULT_COLLATIONS_SQL, collations);
   for (int row = 0; row < PQntuples (databases); row++)
     {
       const char *database = PQgetvalue (databases, row, 0);
       gboolean is_own = g_str_equal (database, "postgres");
       gboolean is_open = rules != NULL && strstr (rules->text, POSTGRESQL_PEER_LINE) == NULL;
       g_autoptr (PGconn) other = is_open && !is_own ? connect_to (site, database) : NULL;
-      g_autoptr (PGresult) libraries = query (site, is_own ? &site->connection : &other, LIBRARIES_SQL);
+      PGconn **connection = is_own ? &site->connection : &other;
 
-      for (int i = 0; i < PQntuples (libraries); i++)
-        {
-          const char *name = PQgetvalue (libraries, i, 0);
-          g_autofree char *path =
-            g_hash_table_add (seen, g_strdup (name)) ? find_missing_library (site, name, review) : NULL;
-
-          if (path != NULL)
-            cluster_review_add_warning (
-              review, _("the library %s is missing, so its functions fail in database “%s”; install its package"),
-                         path, database);
-        }
+      review_extensions (site, connection, database, seen, review);
+      review_collations (site, connection, POSTGRESQL_USED_COLLATIONS_SQL, collations);
     }
+  postgresql_collation_report (collations, review);
 }
 
 static void
@@ -352,7 +337,8 @@ postgresql_review_run (ClusterResource *resource, ClusterReview *review)
   if (error != NULL || cluster_review_may_lack_storage (review))
     return;
   site.connection = connect_to (&site, "postgres");
-  altered = add_overrides (&site);
+  altered = postgresql_altered_read (&site.server->base, site.files);
+  add_property (&site);
   /* A running instance reports this error itself. */
   if (!cluster_review_is_running (review) && !check_settings (&site, &error))
     add_finding (review, TRUE, &error);
@@ -363,8 +349,8 @@ postgresql_review_run (ClusterResource *resource, ClusterReview *review)
   review_tls (&site, review);
   review_preloads (&site, review);
   if (site.connection != NULL)
-    add_altered_fact (&site, altered, review);
-  review_extensions (&site, review);
+    postgresql_altered_review (&site.server->base, altered, review);
+  review_databases (&site, review);
   for (guint i = 0; i < site.files->unread->len; i++)
     cluster_review_watch_path (review, site.files->unread->pdata[i]);
 }

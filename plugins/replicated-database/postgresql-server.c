@@ -232,6 +232,7 @@ postgresql_server_clear (ReplicaServer *server)
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     g_free (texts[i]);
   g_free (self->upstream_conninfo);
+  g_free (self->expiry_stamps);
   g_strfreev (self->access_files);
   g_strfreev (self->environment);
   g_clear_pointer (&self->anchor, PQfinish);

@@ -4,6 +4,7 @@
 /* The local PostgreSQL server: its installation, its generated configuration and the connections to it and its peers.
  */
 
+#include "cluster-certificate.h"
 #include "postgresql-link.h"
 #include "postgresql-version.h"
 #include "replica-server.h"
@@ -66,6 +67,8 @@ typedef struct
   gboolean uses_saved_site;
   char **access_files; /* pg_hba.conf, pg_ident.conf and their includes */
   char *access_stamps; /* of those and of the TLS files, at the last reload */
+  ClusterExpiry expiry;
+  char *expiry_stamps; /* of the files that it was read from */
 
   /* postgresql-slots.c */
   char *own_slot;      /* on the primary, or NULL */

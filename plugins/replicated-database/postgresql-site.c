@@ -17,6 +17,8 @@
   "ORDER BY seqno"
 #define TLS_FILES_SQL                                                                                                  \
   "SELECT current_setting('ssl_' || name) FROM unnest('{cert_file,key_file,ca_file,crl_file,crl_dir}'::text[]) name"
+#define CERTIFICATE_SQL "SELECT current_setting('ssl_cert_file') WHERE current_setting('ssl')::bool"
+#define PID_FILE_SQL "SELECT path FROM current_setting('external_pid_file') path WHERE path ~ '^/'"
 
 char *
 postgresql_site_dup_config (PostgresqlServer *self)
@@ -90,6 +92,71 @@ postgresql_site_follow_access (PostgresqlServer *self)
   g_strfreev (self->access_files);
   self->access_files = list_access_files (self);
   cluster_process_signal (self->base.process, SIGHUP);
+}
+
+static void
+read_expiry (PostgresqlServer *self, const char *path, const char *authority)
+{
+  g_autoptr (GString) stamps = g_string_new (NULL);
+  g_autofree char *chain = NULL, *bundle = NULL;
+
+  append_stamp (self, stamps, path);
+  append_stamp (self, stamps, authority);
+  if (g_strcmp0 (stamps->str, self->expiry_stamps) == 0)
+    return;
+  chain = site_file_read (path, self->base.user, NULL, NULL);
+  /* The server keeps the certificate that it has loaded. The review reports the file. */
+  if (chain == NULL)
+    return;
+  bundle = *authority != '\0' ? site_file_read (authority, self->base.user, NULL, NULL) : NULL;
+  self->expiry = (ClusterExpiry){ 0 };
+  cluster_expiry_add_pem (&self->expiry, chain, bundle);
+  g_free (self->expiry_stamps);
+  self->expiry_stamps = g_strdup (stamps->str);
+}
+
+/* A replica needs its certificate once it is promoted, and elections connect to it before that. */
+void
+postgresql_site_report_certificate (PostgresqlServer *self)
+{
+  ClusterResource *resource = self->base.resource;
+  g_autoptr (PGresult) result = postgresql_server_query (self, NULL, CERTIFICATE_SQL, NULL);
+  g_autofree char *mode = cluster_resource_dup_string (resource, "ReplicationTls");
+  gboolean is_verified = g_str_has_prefix (mode, "verify");
+  g_autofree char *authority = is_verified ? cluster_resource_dup_string (resource, "ReplicationCaFile") : NULL;
+  g_autofree char *path = NULL;
+
+  if (result == NULL)
+    return;
+  if (PQntuples (result) > 0)
+    {
+      path = g_canonicalize_filename (PQgetvalue (result, 0, 0), self->base.directory);
+      read_expiry (self, path, authority != NULL ? authority : "");
+    }
+  cluster_expiry_report (
+    path != NULL ? &self->expiry : &(ClusterExpiry){ 0 }, resource, "replication-", path,
+    is_verified
+    ? _("Without a valid one, replicas cannot connect again, and a failover can fail. Renew it; the cluster then reloads the server")
+    : _("Clients that verify it refuse an expired certificate. Renew it; the cluster then reloads the server"));
+}
+
+/* systemd deletes the file when a start of the distribution's service fails. pg_lsclusters then shows "down". */
+void
+postgresql_site_restore_pid_file (PostgresqlServer *self)
+{
+  ReplicaServer *server = &self->base;
+  g_autoptr (PGresult) result = postgresql_server_query (self, NULL, PID_FILE_SQL, NULL);
+  g_autofree char *directory = NULL, *name = NULL, *text = NULL;
+
+  if (PQntuples (result) == 0 || server->process == NULL)
+    return;
+  directory = g_path_get_dirname (PQgetvalue (result, 0, 0));
+  name = g_path_get_basename (PQgetvalue (result, 0, 0));
+  text = g_strdup_printf ("%d\n", cluster_process_get_pid (server->process));
+  if (!replica_file_exists (directory, name)
+      && replica_file_write (directory, name, text, server->uid, server->gid, NULL))
+    site_file_set_rights (PQgetvalue (result, 0, 0), server->uid,
+                          &(struct stat){ .st_uid = server->uid, .st_gid = server->gid, .st_mode = 0644 });
 }
 
 void

@@ -14,3 +14,7 @@ void postgresql_site_check (PostgresqlServer *self);
 void postgresql_site_review (PostgresqlServer *self);
 /* Reloads the running server if its access rules or TLS files have changed. It ignores files with an error. */
 void postgresql_site_follow_access (PostgresqlServer *self);
+/* Reports a certificate of the server, or of its authority, that has expired or soon will. */
+void postgresql_site_report_certificate (PostgresqlServer *self);
+/* Writes external_pid_file if it is missing. */
+void postgresql_site_restore_pid_file (PostgresqlServer *self);

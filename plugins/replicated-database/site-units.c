@@ -14,6 +14,7 @@
 /* systemd keeps a link for each enabled unit, and for each active one. Reviews are too frequent to run systemctl. */
 #define ENABLED "/etc/systemd/system/*.wants/"
 #define ACTIVE "/run/systemd/units/invocation:"
+#define GUARD_FILE "cluster-server.conf"
 
 /* Returns the names, separated by spaces, or NULL. */
 static char *
@@ -98,6 +99,51 @@ complete_name (const char *unit)
   return g_strconcat (unit, g_str_has_suffix (unit, ".service") ? "" : ".service", NULL);
 }
 
+static char *
+dup_drop_in_directory (ReplicaServer *server)
+{
+  g_autofree char *unit = complete_name (server->unit);
+
+  return g_strdup_printf ("/run/systemd/system/%s.d", unit);
+}
+
+/* One word of a command line in a unit, which must have the prefix ":". */
+static void
+append_word (GString *text, const char *word)
+{
+  g_string_append (text, " \"");
+  for (const char *c = word; *c != '\0'; c++)
+    if (g_ascii_isalnum (*c) || strchr (" -_./=:", *c) != NULL)
+      g_string_append_c (text, *c);
+    else if (*c == '%')
+      g_string_append (text, "%%");
+    else
+      g_string_append_printf (text, "\\x%02x", (guchar) *c);
+  g_string_append_c (text, '"');
+}
+
+/* The shell and grep have @argument too, but not as a word of its own. */
+void
+site_units_guard (ReplicaServer *server, const char *argument)
+{
+  const char *name = cluster_resource_get_name (server->resource);
+  g_autofree char *directory = dup_drop_in_directory (server), *path = g_build_filename (directory, GUARD_FILE, NULL);
+  g_autofree char *word = g_regex_match_simple ("^[\\w.-]+\\z", name, 0, 0) ? g_strdup (name) : g_shell_quote (name);
+  g_autofree char *pattern = g_strconcat ("-e", argument, NULL), *old = NULL;
+  g_autofree char *message =
+    g_strdup_printf (_("Cluster Server runs this server. To restart it, run: cluster resource restart %s"), word);
+  g_autoptr (GString) text = g_string_new (
+    "[Service]\nExecStartPre=:/bin/sh -c 'if grep -qszxF \"$0\" /proc/[0-9]*/cmdline; then echo \"$1\"; exit 1; fi'");
+
+  append_word (text, pattern);
+  append_word (text, message);
+  g_string_append_c (text, '\n');
+  if (g_file_get_contents (path, &old, NULL, NULL) && g_str_equal (old, text->str))
+    return;
+  g_mkdir_with_parents (directory, 0755);
+  g_file_set_contents_full (path, text->str, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0644, NULL);
+}
+
 /* systemd cannot adopt a process, so the service runs a shell in its place. That passes signals on, and exits with the
  * server. Its working directory tells the server from a later process with the same PID. */
 static char *
@@ -118,7 +164,7 @@ site_units_attach_server (ReplicaServer *server, GError **error)
 {
   const char *const *reload = REPLICA_ARGV ("systemctl", "daemon-reload");
   g_autofree char *unit = complete_name (server->unit), *text = format_stand_in (server);
-  g_autofree char *directory = g_strdup_printf ("/run/systemd/system/%s.d", unit);
+  g_autofree char *directory = dup_drop_in_directory (server), *guard = g_build_filename (directory, GUARD_FILE, NULL);
   g_autofree char *path = g_build_filename (directory, "zz-cluster-hand-back.conf", NULL);
   gboolean is_started;
 
@@ -129,6 +175,7 @@ site_units_attach_server (ReplicaServer *server, GError **error)
     && replica_server_call (server, NULL,
                             REPLICA_ARGV ("systemctl", "start", "--job-mode=ignore-dependencies", "--", unit), error);
   unlink (path);
+  unlink (guard);
   rmdir (directory);
   return replica_server_call (server, NULL, reload, is_started ? error : NULL) && is_started;
 }

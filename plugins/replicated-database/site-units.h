@@ -17,6 +17,8 @@ gboolean site_units_is_enabled (ReplicaServer *server, const char *unit);
 /* These act on the distribution's service. */
 gboolean site_units_disable (ReplicaServer *server, GError **error);
 gboolean site_units_enable (ReplicaServer *server, GError **error);
+/* Makes a start fail with the command to use instead, while a process runs that has @argument. Until the next boot. */
+void site_units_guard (ReplicaServer *server, const char *argument);
 /* Makes the service active for the running server, so that systemctl stops, reloads and restarts it. */
 gboolean site_units_attach_server (ReplicaServer *server, GError **error);
 /* Warns if the site has changed @unit, which a takeover stops using. */

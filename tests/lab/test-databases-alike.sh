@@ -26,10 +26,18 @@ set_work_mem () { for node in n1 n2; do append $node "$etc/conf.d/site.conf" "wo
 redis () { [[ "$(on "$1" redis-cli --no-auth-warning --user "$2" --pass "$3" "${@:4}" 2>&1)" != *@(WRONGPASS|NOPERM|ERR|refused)* ]]; }
 renew_certificate ()
 {
-  on n1 openssl req -x509 -newkey rsa:2048 -nodes -subj "/CN=$1" -keyout /shared/tls.pem -out /shared/tls.pem
+  on n1 openssl req -x509 -newkey rsa:2048 -nodes -subj "/CN=$1" "${@:2}" -keyout /shared/tls.pem -out /shared/tls.pem
   for node in n1 n2; do on $node install -o postgres -m 600 /shared/tls.pem /var/lib/postgresql/; done
 }
 presents () { [[ "$(on n1 openssl s_client -starttls postgres -connect "$address:5432" </dev/null 2>&1)" == *"subject=CN"*"$1"* ]]; }
+reviews_list () { on n1 cluster validate >/dev/null 2>&1 || true; lists "$1"; }
+repair_collations ()
+{
+  on n1 cluster problems | tr -s ' \n' ' ' | grep -o 'REINDEX [^)]*' | sort -u | sed 's/$/;/' >"$shared/repair.sql"
+  as_postgres n2 psql -Xq -v ON_ERROR_STOP=1 sorted -f /shared/repair.sql
+  within 60 sql_says n1 "SELECT datcollversion <> '153.14' FROM pg_database WHERE datname = 'sorted'" t
+  on n1 cluster validate >/dev/null 2>&1 || true
+}
 # expect_reload COMMAND...: the cluster's own reloads must be over, or one of them would pass for that of the command.
 expect_reload ()
 {
@@ -104,6 +112,9 @@ expect_problem "pg_hba.conf has different contents" on n1 cluster resource sync 
 on n2 grep -q "^data_directory = '/var/lib/postgresql/own'" "$etc/postgresql.conf"
 sql n2 "ALTER SYSTEM SET jit = off"
 expect_problem "postgresql.auto.conf is" sql n2 "ALTER SYSTEM RESET jit"
+sql n1 "ALTER SYSTEM SET jit = off"
+expect_problem "run: cluster resource set db-server Settings.jit=off" on n1 cluster resource set db-server Settings.jit=off
+both_say "SHOW jit" off || wrong "the setting was not moved"
 
 step "changed settings, access rules and certificates apply without a reload"
 set_work_mem 3MB
@@ -120,8 +131,24 @@ renew_certificate first
 on n1 cluster resource set db-server Settings.ssl=on Settings.ssl_cert_file=/var/lib/postgresql/tls.pem \
   Settings.ssl_key_file=/var/lib/postgresql/tls.pem
 within 30 presents first
-renew_certificate second
+renew_certificate second -days 20
 within 30 presents second
+expect_problem "for /var/lib/postgresql/tls.pem expires on" renew_certificate third
+
+step "a changed collation is listed until the statements in the message have run"
+sql n2 "CREATE DATABASE sorted TEMPLATE template0 ENCODING UTF8 LOCALE 'C' LOCALE_PROVIDER icu ICU_LOCALE 'en-US'"
+sql n2 "UPDATE pg_database SET datcollversion = '153.14' WHERE datname = 'sorted'"
+as_postgres n2 psql -Xq sorted -c "CREATE COLLATION german (provider = icu, locale = 'de', version = '153.15')" \
+  -c "CREATE TABLE names (name text COLLATE german PRIMARY KEY)"
+within 60 reviews_list "ALTER COLLATION public.german REFRESH VERSION"
+expect_problem "ALTER DATABASE sorted REFRESH COLLATION VERSION" repair_collations
+
+step "a restart with Debian's tools names the cluster's command, and leaves the server as it was"
+pid=$(on n2 cat "/run/postgresql/$version-main.pid")
+! on n2 pg_ctlcluster "$version" main restart || wrong "the unit has started"
+within 30 on n2 journalctl --quiet -u "postgresql@$version-main" --grep "run: cluster resource restart db-server"
+within 30 on n2 grep -qx "$pid" "/run/postgresql/$version-main.pid"
+[[ "$(on n2 pg_lsclusters)" == *online* ]] || wrong "the server is shown as down"
 
 step "each way to reload reaches the server"
 expect_reload cluster resource reload db-server

@@ -99,6 +99,7 @@ rm "$shared/archive/00000004.history"
 
 step "a former primary is rewound with WAL from the archive"
 copies=$(count_copies n1 || true)
+sql n1 "ALTER SYSTEM SET work_mem = '9MB'"
 on n1 pkill -STOP --uid postgres --full walsender
 sql n1 "SET synchronous_commit = local; INSERT INTO t VALUES (0); SELECT pg_switch_wal(); CREATE TABLE unreplicated ()"
 "$lab" kill n1
@@ -110,6 +111,7 @@ write_segments "$primary" 10
 within 60 is_recycled "$primary" "$needed"
 "$lab" start n1
 expect_return n1 "$primary" 0
+sql_says n1 "SHOW work_mem" 9MB || wrong "the rewind has erased a setting of ALTER SYSTEM"
 on n1 sh -c "grep -q unreplicated $data.replaced-wal-*/0*" || wrong "the diverged WAL was not kept"
 [ "$(on n1 sh -c "cat $data.replaced-wal-*/commits.txt" | grep -c COMMIT)" -ge 1 ] || wrong "the lost commits are not listed"
 within 30 has_problem "$data.replaced-wal-"
@@ -125,6 +127,8 @@ within 60 is_recycled "$primary" "$needed"
 on n1 cluster node resume n1
 expect_return n1 "$primary" 1
 within 30 has_only_data n1
+sql_says n1 "SHOW work_mem" 9MB || wrong "the copy has erased a setting of ALTER SYSTEM"
+sql n1 "ALTER SYSTEM RESET work_mem"
 ! has_problem "may hold commits" || wrong "the old copy is reported"
 
 step "a nearly full disk of the database is a problem"

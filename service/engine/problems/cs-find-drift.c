@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 #include "cluster-excerpt.h"
 #include "cs-clone.h"
@@ -67,6 +68,20 @@ advise_checkpoint (const GArray *differences, const char *name)
   return g_strdup ("");
 }
 
+/* Appends the module's advice about a fact that differs. It begins with the name of that fact. */
+static void
+append_advice (GString *text, GVariant *answer, const GArray *differences)
+{
+  gsize position = 0;
+  CsReviewItem item;
+
+  while (cs_review_next (answer, &position, CLUSTER_REVIEW_ADVICE, &item))
+    for (guint i = 0; i < differences->len; i++)
+      if (g_str_has_prefix (item.text, g_array_index (differences, CsDifference, i).name)
+          && strstr (text->str, item.text) == NULL)
+        g_string_append_printf (text, " %s", item.text);
+}
+
 static void
 report (CsProblemSet *set, CsResource *resource, CsNode *reference, CsNode *node, const GArray *differences)
 {
@@ -74,9 +89,12 @@ report (CsProblemSet *set, CsResource *resource, CsNode *reference, CsNode *node
   CsProblem *problem = cs_problem_set_add (set, CS_PROBLEM_CONFIGURATION_DIFFERS, resource->path, name, node);
   gboolean has_files = FALSE;
   g_autofree char *details = describe (differences, source, problem->node, &has_files);
-  g_autofree char *advice = advise_checkpoint (differences, name), *text = g_strconcat (details, advice, NULL);
-  g_autofree char *valid = g_utf8_make_valid (text, -1);
+  g_autofree char *advice = advise_checkpoint (differences, name), *valid = NULL;
+  g_autoptr(GString) text = g_string_append (g_string_new (details), advice);
 
+  append_advice (text, cs_reviews_get (set->engine, resource, reference), differences);
+  append_advice (text, cs_reviews_get (set->engine, resource, node), differences);
+  valid = g_utf8_make_valid (text->str, -1);
   g_ptr_array_add (problem->related, g_strdup (resource->group->path));
   cs_problem_describe (problem, valid,
                        _("The configuration of “%s” on node “%s” differs from that on “%s”"), name, problem->node,
