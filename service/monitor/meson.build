@@ -63,6 +63,7 @@ resource_monitor = executable('cluster-resource-monitor', files(
     'host/cs-alarms.c',
     'host/cs-call-board.c',
     'host/cs-call-pool.c',
+    'host/cs-check-certificate.c',
     'host/cs-check-choice.c',
     'host/cs-checker.c',
     'host/cs-checkpoint-agent.c',

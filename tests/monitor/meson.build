@@ -22,7 +22,7 @@ monitor_fixture = static_library('monitor-fixture', 'marked-processes.c', 'monit
   include_directories: root_inc,
   dependencies: [monitor_dep, check_dep],
 )
-foreach name : ['monitor-basics', 'monitor-checks', 'monitor-controls', 'monitor-crowds', 'monitor-faults', 'monitor-lives', 'monitor-migration', 'monitor-remains', 'monitor-roles', 'monitor-slow-service']
+foreach name : ['monitor-basics', 'monitor-certificates', 'monitor-checks', 'monitor-controls', 'monitor-crowds', 'monitor-faults', 'monitor-lives', 'monitor-migration', 'monitor-remains', 'monitor-roles', 'monitor-slow-service']
   test(name, files('contained.sh'),
     args: executable('test-' + name, 'test-' + name + '.c',
       include_directories: root_inc,

@@ -45,7 +45,7 @@ simulate_sources = files(
 simulate_link_args = []
 foreach name : ['clock_gettime', 'cs_copies_new', 'cs_lease_record_load', 'cs_lease_record_save', 'cs_machine_dup_boot_id', 'cs_machine_get_start',
                 'cs_fence_executor_run_async', 'cs_fence_executor_run_finish', 'g_get_monotonic_time', 'g_get_real_time', 'g_timeout_add_seconds', 'open64',
-                'cs_health_request_start', 'cs_health_request_poke', 'cs_health_request_cancel', 'cs_health_request_get_expiry', 'cs_health_spec_has_lost_address', 'g_random_double_range', 'team_health_start']
+                'cs_health_request_start', 'cs_health_request_poke', 'cs_health_request_cancel', 'cs_health_spec_has_lost_address', 'g_random_double_range', 'team_health_start']
   simulate_link_args += '-Wl,--wrap=' + name
 endforeach
 simulate_checker = static_library('simulate-checker',

@@ -21,7 +21,6 @@
 SIM_WRAPS (cs_health_request_start);
 SIM_WRAPS (cs_health_request_poke);
 SIM_WRAPS (cs_health_request_cancel);
-SIM_WRAPS (cs_health_request_get_expiry);
 SIM_WRAPS (cs_health_spec_has_lost_address);
 SIM_WRAPS (g_random_double_range);
 SIM_WRAPS (team_health_start);
@@ -252,15 +251,6 @@ CsHealthRequest *
 __wrap_cs_health_request_poke (CsHealthUrl *url, guint timeout_ms, CsHealthFunc done, gpointer user_data)
 {
   return ask (url, TRUE, timeout_ms, done, user_data);
-}
-
-/* The simulated servers have no certificates. */
-const ClusterExpiry *
-__wrap_cs_health_request_get_expiry (CsHealthRequest *self)
-{
-  static const ClusterExpiry none;
-
-  return &none;
 }
 
 void

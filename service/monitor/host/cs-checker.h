@@ -51,6 +51,7 @@ typedef struct
   char *message;         /* (nullable) */
   guint misses;
   gboolean has_passed;
+  gboolean has_certificate; /* the last answer came with one */
   CsSilence silence;
   gint64 hung_until; /* when the server last looked hung, if it has not passed since; else 0 */
   CsEvidence evidence;
@@ -81,5 +82,9 @@ gint64 cs_checker_tick (CsChecker *self, gint64 now);
 CsHealthState cs_checker_get_state (const CsChecker *self);
 const char *cs_checker_get_message (const CsChecker *self);
 void cs_checker_fill_result (const CsChecker *self, gboolean with_diagnosis, CsHealthResult *result);
+
+/* cs-check-certificate.c */
+void cs_check_certificate_watch (CsChecker *checker);
+void cs_check_certificate_forget (CsChecker *checker);
 
 G_END_DECLS

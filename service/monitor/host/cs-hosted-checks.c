@@ -9,10 +9,8 @@
 #include "cs-hosted-private.h"
 #include "cs-process-work.h"
 
-/*
- * The health checks of a resource, from the return of its module's `online` until it stops. The monitor observes and
- * reports, and clusterd decides what follows. Every event only sets the alarm, and tick_cb() does the work.
- */
+/* The health checks of a resource, from the return of its module's `online` until it stops. The monitor observes and
+ * reports, and clusterd decides what follows. Every event only sets the alarm, and tick_cb() does the work. */
 
 /* A process that exits this soon after its start fails the operation that started it. */
 #define SETTLE_US (1200 * G_TIME_SPAN_MILLISECOND)
@@ -321,6 +319,7 @@ tick_cb (gpointer user_data, gint64 now)
   {
     gint64 due = checks->is_paused ? now + LOOK_US : cs_checker_tick (checker, now);
 
+    cs_check_certificate_watch (checker);
     next = MIN (next, checker->is_starting ? MIN (due, now + LOOK_US) : due);
   }
   if (checks->settled != 0)
@@ -389,6 +388,7 @@ set_spec (CsHosted *self, guint index, CsHealthSpec *spec)
       (*slot)->has_passed = old->has_passed && spec->id != NULL && g_strcmp0 (spec->id, old->spec->id) == 0;
     }
   self->checks->told_at = G_MININT64;
+  cs_check_certificate_forget (old);
   cs_checker_free (old);
 }
 

@@ -37,6 +37,7 @@ struct CsHealthRequest
   GSocket *socket;   /* of the last attempt to connect */
   GIOStream *stream; /* (nullable) */
   ClusterExpiry expiry;
+  CsExpiryFunc tell_expiry; /* (nullable) */
   GString *request, *reply;
   gsize n_read;
   gint64 unread_bytes; /* in the server's UDP socket, at the last look */
@@ -92,6 +93,9 @@ conclude (CsHealthRequest *self, CsHealthAnswer answer, const char *outcome)
       outcome = _("the target of the redirect is not served here");
     }
   message = g_strconcat (self->url->shown, outcome != NULL ? ": " : NULL, outcome, NULL);
+  note_certificate (self);
+  if (self->tell_expiry != NULL)
+    self->tell_expiry (answer, &self->expiry, self->user_data);
   done (answer, message, self->user_data);
 }
 
@@ -417,12 +421,11 @@ cs_health_request_poke (CsHealthUrl *url, guint timeout_ms, CsHealthFunc done, g
   return start (url, TRUE, timeout_ms, done, user_data);
 }
 
-/* Of the certificates that the request has received, also behind redirects. Call it in the callback. */
-const ClusterExpiry *
-cs_health_request_get_expiry (CsHealthRequest *self)
+/* @func gets the request's user data. */
+void
+cs_health_request_watch_expiry (CsHealthRequest *self, CsExpiryFunc func)
 {
-  note_certificate (self);
-  return &self->expiry;
+  self->tell_expiry = func;
 }
 
 /* The callback will not be called. The request is freed in a later iteration of its main context. */
