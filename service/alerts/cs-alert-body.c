@@ -173,10 +173,11 @@ static void
 add_alert (GVariantBuilder *alerts, const CsNotice *notice, GVariant *event, gboolean is_resolved)
 {
   g_auto(GVariantDict) alert = G_VARIANT_DICT_INIT (NULL);
+  g_autofree char *summary =
+    g_strconcat (cs_notice_describe_clients (event), cs_alert_get_text (event, "message"), NULL);
 
   g_variant_dict_insert_value (&alert, "labels", new_labels (notice, event));
-  g_variant_dict_insert_value (&alert, "annotations",
-                               g_variant_new_parsed ("{'summary': %s}", cs_alert_get_text (event, "message")));
+  g_variant_dict_insert_value (&alert, "annotations", g_variant_new_parsed ("{'summary': %s}", summary));
   if (is_resolved)
     g_variant_dict_insert_value (&alert, "endsAt", new_time_from_now (-CLOCK_SKEW_US));
   else if (cs_alert_incident_is_opened (event))

@@ -3,6 +3,7 @@
 
 #include "cs-alert-class.h"
 #include "cs-alert-incident.h"
+#include "cs-alert-meaning.h"
 #include "cs-alert-queue.h"
 #include "cs-severity.h"
 
@@ -12,6 +13,10 @@ static const char *const incident_kinds[] = {
   "alert-dropped", "changes-discarded", "database-recovered", "databases-differ", "fencing-suspicious",
   "node-copied",   "problem-raised",    "quorum-lost",        "unexpected-role",  NULL,
 };
+
+/* A chat also learns of these. They need nobody, so they open no incident. */
+static const char *const update_kinds[] = { "update-cancelled", "update-done", "update-failed", "update-started",
+                                            NULL };
 
 static gboolean
 is_chat (CsAlert *alert)
@@ -23,14 +28,16 @@ static gboolean
 passes_filters (CsAlert *alert, const char *severity, const char *kind)
 {
   const char *lowest = cs_properties_get_string (&alert->properties, CS_ALERT_SEVERITY);
-  g_autofree const char **kinds = NULL;
+  g_autofree const char **kinds = cs_properties_get_strv (&alert->properties, CS_ALERT_KINDS);
   const CsAlertClass *class;
 
+  if (kinds[0] == NULL)
+    severity = cs_alert_meaning_weigh (kind, severity);
   if (cs_severity_from_string (severity) < cs_severity_from_string (lowest))
     return FALSE;
-  kinds = cs_properties_get_strv (&alert->properties, CS_ALERT_KINDS);
   if (kinds[0] == NULL)
-    return !(cs_alert_follows_problems (alert) || is_chat (alert)) || g_strv_contains (incident_kinds, kind);
+    return !(cs_alert_follows_problems (alert) || is_chat (alert)) || g_strv_contains (incident_kinds, kind)
+           || (is_chat (alert) && g_strv_contains (update_kinds, kind));
   class = cs_alert_class_find (kind);
   return g_strv_contains (kinds, kind) || (class != NULL && g_strv_contains (kinds, class->name));
 }

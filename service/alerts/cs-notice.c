@@ -2,6 +2,8 @@
 #include "config.h"
 
 #include "cluster-excerpt.h"
+#include "cs-alert-meaning.h"
+#include "cs-clients.h"
 #include "cs-notice.h"
 
 void
@@ -63,16 +65,29 @@ cs_notice_replace_controls (char *text)
   return text;
 }
 
-/* One line, such as `[lab] error: resource db: exited with status 1`. */
+/* Returns: the sentence with which every text begins, and a blank; or "" */
+const char *
+cs_notice_describe_clients (GVariant *event)
+{
+  const char *clients = cs_alert_meaning_judge_clients (event);
+
+  if (g_str_equal (clients, CS_CLIENTS_AFFECTED))
+    return "Clients are affected. ";
+  if (g_str_equal (clients, CS_CLIENTS_UNAFFECTED))
+    return "Clients are not affected. ";
+  return *clients != '\0' ? "Clients may be affected. " : "";
+}
+
+/* One line, such as `Clients may be affected. [lab] error: resource db: exited with status 1`. */
 char *
 cs_notice_summarize (const CsNotice *self)
 {
   gboolean is_resolved = g_str_equal (cs_notice_get (self, "kind"), "problem-resolved");
 
-  return cs_notice_replace_controls (
-    g_strdup_printf ("[%s] %s: %s %s: %s", cs_alert_get_text (self->request, "cluster"),
-                     is_resolved ? "resolved" : cs_notice_get (self, "severity"), self->object_kind,
-                     cs_notice_get (self, "name"), cs_notice_get (self, "message")));
+  return cs_notice_replace_controls (g_strdup_printf (
+    "%s[%s] %s: %s %s: %s", cs_notice_describe_clients (self->event), cs_alert_get_text (self->request, "cluster"),
+    is_resolved ? "resolved" : cs_notice_get (self, "severity"), self->object_kind, cs_notice_get (self, "name"),
+    cs_notice_get (self, "message")));
 }
 
 char *
@@ -87,6 +102,7 @@ cs_notice_list_fields (const CsNotice *self)
 {
   g_autofree char *time = cs_notice_format_utc (self);
   const char *const fields[][2] = {
+    { "clients", cs_alert_meaning_judge_clients (self->event) },
     { "cluster", cs_alert_get_text (self->request, "cluster") },
     { "alert", cs_alert_get_text (self->request, "Name") },
     { "time", time },

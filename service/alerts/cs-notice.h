@@ -21,6 +21,7 @@ const char *cs_notice_get (const CsNotice *self, const char *name);
 CsNotice cs_notice_read (GVariant *request);
 char *cs_notice_format_utc (const CsNotice *self);
 char *cs_notice_replace_controls (char *text);
+const char *cs_notice_describe_clients (GVariant *event);
 char *cs_notice_summarize (const CsNotice *self);
 char *cs_notice_shorten (const char *text, glong characters);
 GPtrArray *cs_notice_list_fields (const CsNotice *self);

@@ -7,6 +7,7 @@ alerts_dep = declare_dependency(
     'cs-alert-client.c',
     'cs-alert-incident.c',
     'cs-alert-ledger.c',
+    'cs-alert-meaning.c',
     'cs-alert-queue.c',
     'cs-alerts.c',
     'cs-incident-list.c',
@@ -22,7 +23,7 @@ if not has_service
 endif
 
 cluster_alert = executable('cluster-alert', 'cs-alert-body.c', 'cs-alert-class.c', 'cs-alert-delivery.c', 'cs-alert-http.c',
-  'cs-alert-incident.c', 'cs-alert-program.c', 'cs-alert-text.c', 'cs-notice.c',
+  'cs-alert-incident.c', 'cs-alert-meaning.c', 'cs-alert-program.c', 'cs-alert-text.c', 'cs-notice.c',
   include_directories: root_inc,
   dependencies: [monitor_dep, json_glib_dep, soup_dep],
   install: true,

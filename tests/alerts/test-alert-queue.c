@@ -107,6 +107,41 @@ START_TEST (people_are_not_told_of_every_retry)
 }
 END_TEST
 
+static void
+set_format (const char *format)
+{
+  g_clear_pointer (&alert->properties.values[CS_ALERT_FORMAT], g_variant_unref);
+  alert->properties.values[CS_ALERT_FORMAT] = g_variant_ref_sink (g_variant_new_string (format));
+}
+
+START_TEST (a_link_that_may_return_is_sent_only_on_request)
+{
+  ck_assert (!offer (1, CS_EVENT_WARNING, "interface-down", "/"));
+  ck_assert (!offer (2, CS_EVENT_WARNING, "node-away", "/"));
+  ck_assert (offer (3, CS_EVENT_CRITICAL, "node-lost", "/"));
+  alert->properties.values[CS_ALERT_KINDS] = g_variant_ref_sink (g_variant_new_parsed ("['interface-down']"));
+  ck_assert (offer (4, CS_EVENT_WARNING, "interface-down", "/"));
+  g_clear_pointer (&alert->properties.values[CS_ALERT_KINDS], g_variant_unref);
+  alert->properties.values[CS_ALERT_SEVERITY] = g_variant_ref_sink (g_variant_new_string ("notice"));
+  ck_assert (offer (5, CS_EVENT_WARNING, "interface-down", "/"));
+}
+END_TEST
+
+START_TEST (an_update_is_announced_but_pages_nobody)
+{
+  ck_assert (offer (1, CS_EVENT_NOTICE, "update-started", "/"));
+  set_format ("slack");
+  ck_assert (offer (2, CS_EVENT_NOTICE, "update-started", "/"));
+  ck_assert (offer (3, CS_EVENT_NOTICE, "update-done", "/"));
+  ck_assert (offer (4, CS_EVENT_ERROR, "update-failed", "/"));
+  set_format ("pagerduty");
+  ck_assert (!offer (5, CS_EVENT_NOTICE, "update-started", "/"));
+  set_format ("json");
+  alert->properties.values[CS_ALERT_SEVERITY] = g_variant_ref_sink (g_variant_new_string ("error"));
+  ck_assert (!offer (6, CS_EVENT_NOTICE, "update-done", "/"));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -122,6 +157,8 @@ main (void)
   tcase_add_test (tests, a_full_queue_drops_its_oldest_events);
   tcase_add_test (tests, a_resolution_follows_its_opening_event);
   tcase_add_test (tests, people_are_not_told_of_every_retry);
+  tcase_add_test (tests, a_link_that_may_return_is_sent_only_on_request);
+  tcase_add_test (tests, an_update_is_announced_but_pages_nobody);
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_ENV);
   failed = srunner_ntests_failed (runner);

@@ -230,6 +230,8 @@ class Alerts(ServiceCase):
         raised = next(event for event in events if event.get("payload", {}).get("component") == "web")
         self.assertEqual((raised["routing_key"], raised["event_action"]), ("k3y", "trigger"))
         self.assertEqual(raised["payload"]["severity"], "critical")
+        self.assertRegex(raised["payload"]["summary"], r"^Clients are affected\. \[Finance\] critical: group web: ")
+        self.assertEqual(raised["payload"]["custom_details"]["clients"], "affected")
         wait_until(lambda: list_firing(url) == ["alert-test", raised["payload"]["class"]])
         wait_until(lambda: self.check("database list /deliveries -r --values").count("problem-raised") == 2)
         stop_service(self.service)
