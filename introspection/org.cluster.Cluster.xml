@@ -68,6 +68,7 @@
     <!-- Problems: The outages and the obstacles to a failover that this node knows of. The worst come first, and
          consequences follow their cause. Each has `id` (s), `kind` (s), `severity` (s: warning, error, critical),
          `object` (o), `name` (s), `node` (s: a name, or empty), `since` (t), `summary` (s), `details` (s),
+         `nodes` (as, since 0.5: the names of all nodes that have the problem; if there are several, `node` is empty),
          `caused-by` (s: an ID, or empty), `remedies` (aa{sv}: `action`, `object`, `node`, `description` and `command`;
          the action `clear-failures` also has `all-nodes` (b), which says that it is not limited to `node`,
          and `resolve-checkpoint` has the arguments `path` and `version`)

@@ -74,6 +74,22 @@ add_button (AdminProblemRow *self, GtkWidget *button)
   gtk_widget_insert_before (button, GTK_WIDGET (self->buttons), self->toggle);
 }
 
+/* A problem of several nodes names one of them only in its remedy. */
+static char *
+dup_log_node (ClusterProblem *problem)
+{
+  GVariant *remedies = cluster_problem_get_remedies (problem);
+
+  for (gsize i = 0; i < g_variant_n_children (remedies); i++)
+    {
+      g_autoptr (GVariant) remedy = g_variant_get_child_value (remedies, i);
+
+      if (g_str_equal (cluster_problem_field (remedy, "action"), "log"))
+        return g_strdup (cluster_problem_field (remedy, "node"));
+    }
+  return g_strdup (cluster_problem_get_node (problem));
+}
+
 /* The log comes first after a failure, because a retry only helps once the error is corrected. */
 static void
 add_remedies (AdminProblemRow *self, ClusterProblem *problem)
@@ -89,9 +105,10 @@ add_remedies (AdminProblemRow *self, ClusterProblem *problem)
   gtk_widget_set_visible (GTK_WIDGET (self->copies), has_copies);
   if (logger != NULL)
     {
+      g_autofree char *node = dup_log_node (problem);
       g_autoptr(GVariant) log = g_variant_ref_sink (
         g_variant_new_parsed ("{'action': <'log'>, 'object': <%o>, 'node': <%s>}", cluster_object_get_path (logger),
-                              self->failure != NULL ? self->failure_node : cluster_problem_get_node (problem)));
+                              self->failure != NULL ? self->failure_node : node));
 
       add_button (self, admin_remedy_button_new (client, log));
     }
@@ -209,7 +226,7 @@ show_failure (AdminProblemRow *self, const AdminIncident *incident)
     }
   g_set_object (&self->failure, resource);
   g_free (self->failure_node);
-  self->failure_node = g_strdup (cluster_problem_get_node (admin_remark_get_problem (source)));
+  self->failure_node = dup_log_node (admin_remark_get_problem (source));
   if (admin_problems_is_consequence (self->cause))
     return;
   /* The cluster's reaction has a different length at each retry. */

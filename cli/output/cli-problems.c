@@ -19,6 +19,15 @@ is_cause (GVariant *problem)
   return *cluster_problem_field (problem, "caused-by") == '\0';
 }
 
+/* Whether @problem says for one node what its @cause says for all. */
+static gboolean
+repeats (GVariant *problem, GVariant *cause)
+{
+  return *cluster_problem_field (cause, "node") == '\0' && *cluster_problem_field (problem, "node") != '\0'
+         && g_str_equal (cluster_problem_field (problem, "kind"), cluster_problem_field (cause, "kind"))
+         && g_str_equal (cluster_problem_field (problem, "details"), cluster_problem_field (cause, "details"));
+}
+
 G_GNUC_PRINTF (4, 5)
 static void
 print_line (CliContext *context, int indent, CliColour colour, const char *format, ...)
@@ -162,6 +171,7 @@ cli_problems_print (CliContext *context, const GPtrArray *problems, gboolean is_
 {
   g_autoptr(GHashTable) said = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   guint n_causes = 0, position = 0;
+  GVariant *cause = NULL;
 
   for (guint i = 0; i < problems->len; i++)
     n_causes += is_cause (problems->pdata[i]);
@@ -171,6 +181,10 @@ cli_problems_print (CliContext *context, const GPtrArray *problems, gboolean is_
     cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _("Problems (%u)\n"), n_causes);
   for (guint i = 0; i < problems->len; i++)
     {
+      if (is_cause (problems->pdata[i]))
+        cause = problems->pdata[i];
+      else if (!is_full && cause != NULL && repeats (problems->pdata[i], cause))
+        continue;
       position = is_cause (problems->pdata[i]) ? 0 : position + 1;
       if (position == 0)
         g_hash_table_remove_all (said);

@@ -56,7 +56,7 @@ test('engine-tied-primaries', tied_primaries, suite: ['engine', 'slow'], timeout
 test('engine-tied-primaries-long', tied_primaries, env: ['CLUSTER_SIMULATION_SEEDS=250', 'CK_TIMEOUT_MULTIPLIER=20'],
   suite: ['simulation', 'long'], timeout: 1200)
 
-foreach name : ['engine-update', 'engine-small-update']
+foreach name : ['engine-update', 'engine-small-update', 'engine-quiet']
   test(name, executable('test-' + name, 'test-' + name + '.c', 'update-fixture.c', include_directories: root_inc, dependencies: team_dep),
     env: ['CK_TIMEOUT_MULTIPLIER=5'], suite: name == 'engine-update' ? ['engine', 'slow'] : 'engine', timeout: 300)
 endforeach

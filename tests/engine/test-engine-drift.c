@@ -39,7 +39,7 @@ START_TEST (standbys_are_compared_with_the_owner)
   set_versions ("112");
   assert_problems ("configuration-differs:web-0:n3");
   set_versions ("211");
-  assert_problems ("configuration-differs:web-0:n2 configuration-differs:web-0:n3");
+  assert_problems ("configuration-differs:web-0 >configuration-differs:web-0:n2 >configuration-differs:web-0:n3");
   team_set ("resource:web-0", "{'AcceptedDifferences': <['package:app']>}");
   assert_problems ("");
 }

@@ -143,7 +143,7 @@ START_TEST (a_lost_gateway_moves_the_group_unless_all_lose_it)
   net.no_gateway = 0;
   outside_expect (60000, "n1", 0, "");
   net.no_gateway = N1 | N2;
-  outside_expect (15000, "n3", 1, "standby-unreachable:web:n1 standby-unreachable:web:n2");
+  outside_expect (15000, "n3", 1, "standby-unreachable:web >standby-unreachable:web:n1 >standby-unreachable:web:n2");
 }
 END_TEST
 

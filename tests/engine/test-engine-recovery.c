@@ -257,8 +257,9 @@ START_TEST (an_address_goes_to_a_flaky_instance_only_after_a_lasting_difference)
   ck_assert_uint_eq (n_moves + n_stops, 0);
   cure (3);
   team_run (team, 2000);
-  team_assert_nodes (team_list_problems (1),
-                     "check-failing:proxy-0:n1 check-failing:proxy-0:n2 check-failing:proxy-0:n3", __LINE__);
+  team_assert_nodes (
+    team_list_problems (1),
+    "check-failing:proxy-0 >check-failing:proxy-0:n1 >check-failing:proxy-0:n2 >check-failing:proxy-0:n3", __LINE__);
   sicken (1, "proxy-0");
   team_run (team, 35000);
   ck_assert_uint_eq (n_moves, 1);

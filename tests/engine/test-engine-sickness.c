@@ -54,7 +54,8 @@ START_TEST (a_restart_that_does_not_help_leads_away)
   ck_assert (serves (3, "web-0"));
   ck_assert_uint_eq (n_stops, 3);
   team_run (team, MINUTE_MS);
-  team_assert_nodes (team_list_problems (1), "standby-failed:web:n1 standby-failed:web:n2", __LINE__);
+  team_assert_nodes (team_list_problems (1), "standby-failed:web >standby-failed:web:n1 >standby-failed:web:n2",
+                     __LINE__);
   cure (2);
   ck_assert_fine (team_move ("web", "n2"));
   team_run (team, MINUTE_MS);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-problem-watch.h"
 #include "cs-task.h"
 #include "update-fixture.h"
 
@@ -46,6 +47,8 @@ reboot (TeamNode *node)
   if (machines.stays_off == node->number)
     return;
   team_power_on (team, node->number);
+  if (machines.watches_problems)
+    cs_problem_watch_start (node->engine);
   team_run (team, 3000);
   report (node, CS_TASK_DONE);
 }

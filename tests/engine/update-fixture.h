@@ -14,7 +14,8 @@ typedef struct
   guint has_nothing; /* to install */
   gboolean changes_nothing;
   gboolean is_slow;
-  gboolean is_current; /* no reboot is needed */
+  gboolean is_current;       /* no reboot is needed */
+  gboolean watches_problems; /* after a reboot */
   const char *kept_back;
   const char *crashes; /* a resource that fails soon after every start */
   char log[200];

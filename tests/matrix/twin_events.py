@@ -234,8 +234,4 @@ DIFFERENCES = (
                "A loss of quorum is reported, because the cluster can no longer fail over"),
     # Known failures
     Difference("files", ("checkpoint",), (RESULT,), "a server is not reloaded when a checkpoint replaces its files"),
-    Difference("alerts", ("deploy", "checkpoint", "certificate"), (NOISE,),
-               "files that differ for a moment are reported as drift"),
-    Difference("alerts", ("library",), (NOISE,), "a pending restart is sent as an alert", REPLICATED),
-    Difference("alerts", ("networking",), (NOISE,), "an address or a link that returns at once is reported"),
 )

@@ -20,6 +20,7 @@
 #include "cs-probe-twin.h"
 #include "cs-remains.h"
 #include "cs-run.h"
+#include "cs-sequence.h"
 #include "cs-shutdown-state.h"
 #include "cs-volumes.h"
 
@@ -144,12 +145,23 @@ get_finding (CsProbeEntry *entry)
   return entry->own.message != NULL ? entry->own.message : _("its probe reports it");
 }
 
+/* A copy is expected while the cluster takes a server over, and after the packages and the reboot of an update. */
+static const char *
+choose_severity (CsEngine *self, CsResource *resource)
+{
+  CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
+  const char *pause = here != NULL ? cs_properties_get_string (&here->properties, CS_NODE_PAUSE_REASON) : "";
+
+  return !cs_probe_was_ever_started (resource) || g_str_equal (pause, CS_PAUSED_BY_UPDATE) ? CS_EVENT_NOTICE
+                                                                                           : CS_EVENT_WARNING;
+}
+
 static void
 stop (CsEngine *self, CsResource *resource)
 {
   CsProbeEntry *entry = cs_probe_get_entry (self, resource);
 
-  cs_probe_record (self, resource, CS_EVENT_WARNING, "stray-copy",
+  cs_probe_record (self, resource, choose_severity (self, resource), "stray-copy",
                    _("Stopping a stray copy on node “%s”, which the cluster did not start: %s"),
                       cs_probe_get_local_name (self), get_finding (entry));
   entry->is_presumed = entry->own.result == CS_PROBE_PRESUMED;
@@ -189,7 +201,7 @@ cs_probe_stray_look (CsEngine *self, CsResource *resource)
       entry->own.is_kept = why != NULL;
       cs_probe_publish (self, resource);
       if (why != NULL)
-        cs_probe_record (self, resource, is_new (resource) ? CS_EVENT_NOTICE : CS_EVENT_WARNING, "stray-copy",
+        cs_probe_record (self, resource, choose_severity (self, resource), "stray-copy",
                          _("A stray copy runs on node “%s” (%s). It is left running because %s"),
                             cs_probe_get_local_name (self), get_finding (entry), why);
     }

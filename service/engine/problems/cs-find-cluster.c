@@ -117,6 +117,16 @@ advise_on_down (CsEngine *engine, CsNode *node)
        CS_WORD (cs_node_get_name (node)));
 }
 
+static gboolean
+is_being_updated (CsEngine *engine, CsNode *node)
+{
+  g_autoptr (CsSequence) active = NULL;
+
+  if (g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_PAUSE_REASON), CS_PAUSED_BY_UPDATE))
+    active = cs_sequence_read_active (cs_model_get_tree (engine->model));
+  return active != NULL && active->kind == CS_SEQUENCE_UPDATE;
+}
+
 /* A clean shutdown is only a warning, so that a reboot pages nobody. */
 static CsProblem *
 add_down (CsProblemSet *set, CsNode *node)
@@ -124,16 +134,19 @@ add_down (CsProblemSet *set, CsNode *node)
   CsProblem *problem = cs_problem_set_add_for_node (set, CS_PROBLEM_NODE_DOWN, node);
   const char *membership = cs_properties_get_string (&node->properties, CS_NODE_MEMBERSHIP);
   g_autofree char *advice = advise_on_down (set->engine, node);
+  gboolean is_rebooting;
 
-  if (cs_node_is_unreachable (node))
-    cs_problem_describe (problem, NULL, _("Node “%s” is unreachable"), problem->name);
-  else
-    cs_problem_describe (problem, advice, _("Node “%s” is down"), problem->name);
   if (!g_str_equal (membership, CS_MEMBERSHIP_UP)
       && (g_str_equal (membership, CS_MEMBERSHIP_FENCED)
           || cs_properties_get_uint64 (&node->properties, CS_NODE_LOST_AT) != 0))
     problem->rank = CS_RANK_ERROR;
-  cs_problem_offer (problem, CS_REMEDY_EXPLAIN_NODE);
+  is_rebooting = problem->rank == CS_RANK_WARNING && is_being_updated (set->engine, node);
+  if (cs_node_is_unreachable (node))
+    cs_problem_describe (problem, NULL, _("Node “%s” is unreachable"), problem->name);
+  else
+    cs_problem_describe (problem, is_rebooting ? _("The update waits for it to return.") : advice,
+                                                    _("Node “%s” is down"), problem->name);
+  cs_problem_offer (problem, is_rebooting ? CS_REMEDY_SHOW_UPDATE : CS_REMEDY_EXPLAIN_NODE);
   return problem;
 }
 
@@ -165,16 +178,6 @@ add_failed_update (CsProblemSet *set, CsNode *node)
   cs_problem_offer (problem, CS_REMEDY_SHOW_UPDATE);
   cs_problem_offer (problem, CS_REMEDY_RESUME);
   return problem;
-}
-
-static gboolean
-is_being_updated (CsEngine *engine, CsNode *node)
-{
-  g_autoptr (CsSequence) active = NULL;
-
-  if (g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_PAUSE_REASON), CS_PAUSED_BY_UPDATE))
-    active = cs_sequence_read_active (cs_model_get_tree (engine->model));
-  return active != NULL && active->kind == CS_SEQUENCE_UPDATE;
 }
 
 static void

@@ -3,9 +3,11 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-find.h"
 #include "cs-level.h"
+#include "cs-serving.h"
 
 /* Turns the degradations that modules report into problems. */
 
@@ -25,9 +27,27 @@ find_cause (CsProblemSet *set, CsGroup *group, const char *key)
   return cause != NULL && cause->cause != NULL && !g_str_equal (key, "no-replica") ? NULL : cause;
 }
 
-/* @resource is plain, or a part of a cloned one. */
+/* The outage of one instance is not that of its clone. The control "start" says that someone has stopped it. */
 static void
-check_copy (CsProblemSet *set, CsResource *resource)
+weigh (CsProblemSet *set, CsProblem *problem, CsGroup *group, const char *key, const char *control)
+{
+  static const char *const noticeable[] = { "agent", "connections-full", "disk-full", "file-system-errors",
+                                            "job",   "memory-full",      "read-only", NULL };
+  gboolean is_outage = g_str_equal (key, "outage");
+
+  if (is_outage && cs_group_is_clone (group) && !cs_group_is_promotable (group)
+      && cs_serving_is_up (cs_serving_judge (set->engine, group)))
+    problem->urgency = g_str_equal (control, "start") ? CS_URGENCY_LASTING : CS_URGENCY_PROMPT;
+  else if (is_outage || g_str_equal (key, "commits-lost"))
+    problem->rank = CS_RANK_CRITICAL;
+  else if (g_str_equal (key, "pending-restart"))
+    problem->urgency = CS_URGENCY_LISTED;
+  problem->may_affect_clients = g_strv_contains (noticeable, key);
+}
+
+/* @resource is plain, or a part of a cloned one. @group is the configured group. */
+static void
+check_copy (CsProblemSet *set, CsGroup *group, CsResource *resource)
 {
   CsNode *node = resource->degradations != NULL
                    ? cs_model_get_node (set->engine->model, cs_group_get_owner (resource->group))
@@ -37,6 +57,7 @@ check_copy (CsProblemSet *set, CsResource *resource)
 
   if (node == NULL)
     return;
+  g_variant_get_data (resource->degradations); /* it now owns the strings */
   g_variant_iter_init (&iter, resource->degradations);
   while (g_variant_iter_next (&iter, "(&s&s&s)", &key, &message, &control))
     {
@@ -47,8 +68,7 @@ check_copy (CsProblemSet *set, CsResource *resource)
       /* Each degradation is acknowledged and alerted separately. */
       problem->id = g_strconcat (id, ":", key, NULL);
       cs_problem_set_take (set, problem);
-      if (g_str_equal (key, "outage") || g_str_equal (key, "commits-lost"))
-        problem->rank = CS_RANK_CRITICAL;
+      weigh (set, problem, group, key, control);
       problem->cause = find_cause (set, resource->group, key);
       cs_problem_describe (problem, message,
                            _("Resource “%s” is degraded on node “%s”"), problem->name, problem->node);
@@ -65,16 +85,16 @@ cs_find_degradations (CsProblemSet *set, const GPtrArray *groups)
 {
   for (guint i = 0; i < groups->len; i++)
     {
-      const CsGroup *group = groups->pdata[i];
+      CsGroup *group = groups->pdata[i];
 
       for (guint j = 0; j < group->resources->len; j++)
         {
           CsResource *resource = group->resources->pdata[j];
 
           if (resource->parts->len == 0)
-            check_copy (set, resource);
+            check_copy (set, group, resource);
           for (guint k = 0; k < resource->parts->len; k++)
-            check_copy (set, resource->parts->pdata[k]);
+            check_copy (set, group, resource->parts->pdata[k]);
         }
     }
 }

@@ -15,6 +15,7 @@
 #include "cs-migration.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
+#include "cs-probe-state.h"
 #include "cs-recovery-state.h"
 #include "cs-run.h"
 #include "cs-serving.h"
@@ -26,23 +27,45 @@
 #define SLOW_US (5 * G_TIME_SPAN_SECOND)
 #define SLOW_MIGRATION_STEP_US (15 * G_TIME_SPAN_SECOND)
 
+/* Gives @problem the nodes on which @sick, or another instance of it, fails its health check. */
+static char *
+describe_sickness (CsProblemSet *set, CsProblem *problem, CsResource *sick)
+{
+  const GPtrArray *parts = cs_resource_get_definition (sick)->parts;
+  g_autofree char *nodes = NULL;
+
+  for (guint i = 0; i < MAX (parts->len, 1); i++)
+    {
+      CsResource *part = parts->len > 0 ? parts->pdata[i] : sick;
+      const char *node = cs_model_get_name (set->engine->model, CS_OBJECT_NODE, cs_group_get_owner (part->group));
+
+      if (node != NULL && part->state == CS_RESOURCE_ONLINE && cs_health_is_failing (&part->check)
+          && !g_ptr_array_find_with_equal_func (problem->nodes, node, g_str_equal, NULL))
+        g_ptr_array_add (problem->nodes, g_strdup (node));
+    }
+  nodes = cs_problem_quote_nodes (problem);
+  return g_strdup_printf (ngettext ("“%s” runs on node %s, but fails its health check: %s",
+                                    "“%s” runs on nodes %s, but fails its health check: %s", problem->nodes->len),
+                          cs_resource_get_name (sick), nodes,
+                          sick->check.message != NULL ? sick->check.message : _("no reason was given"));
+}
+
 static CsProblem *
 check_sickness (CsProblemSet *set, CsGroup *group)
 {
   CsResource *sick = cs_serving_find_sick (group);
   gboolean is_down = sick != NULL && !cs_serving_is_up (cs_serving_judge (set->engine, group));
   CsNode *node = sick != NULL ? cs_model_get_node (set->engine->model, cs_group_get_owner (sick->group)) : NULL;
+  g_autofree char *details = NULL;
   CsProblem *problem;
 
   if (node == NULL)
     return NULL;
   problem = cs_problem_set_add_for_group (set, is_down ? CS_PROBLEM_GROUP_DOWN : CS_PROBLEM_GROUP_DEGRADED, group);
-  cs_problem_describe (problem,
-                       CS_FORMAT (_("“%s” runs on node “%s”, but fails its health check: %s"),
-                                     cs_resource_get_name (sick), cs_node_get_name (node),
-                                     sick->check.message != NULL ? sick->check.message : _("no reason was given")),
-                                  is_down ? _("Group “%s” fails its health check")
-                                          : _("An instance of group “%s” fails its health check"), problem->name);
+  details = describe_sickness (set, problem, sick);
+  cs_problem_describe (problem, details,
+                       is_down ? _("Group “%s” fails its health check")
+                               : _("An instance of group “%s” fails its health check"), problem->name);
   /* The status shows only the first remedy. */
   if (sick->check.evidence == CS_EVIDENCE_OUTDATED)
     cs_problem_offer_check (problem, sick);
@@ -188,6 +211,7 @@ check_state (CsProblemSet *set, const CsProblemSet *previous, CsGroup *group)
   else if (group->state == CS_GROUP_FAILED)
     summary = _("Group “%s” has failed");
   problem = cs_problem_set_add_for_group (set, CS_PROBLEM_GROUP_DEGRADED, group);
+  problem->may_affect_clients = !cs_group_is_clone (group);
   cs_problem_describe (problem, group->reason, summary, problem->name);
   return problem;
 }
@@ -227,6 +251,15 @@ cs_find_offline_provider (CsProblemSet *set, CsGroup *group)
   return NULL;
 }
 
+static gboolean
+was_ever_started (CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    if (cs_probe_was_ever_started (group->resources->pdata[i]))
+      return TRUE;
+  return FALSE;
+}
+
 static void
 complete_state (CsProblemSet *set, CsGroup *group, CsProblem *problem)
 {
@@ -242,6 +275,13 @@ complete_state (CsProblemSet *set, CsGroup *group, CsProblem *problem)
     problem->since_us = cs_engine_group_run (group)->since_us;
   if (cs_group_is_maintained (group))
     problem->rank = CS_RANK_WARNING;
+  /* A new group has no clients yet. It waits until a person starts its provider. */
+  if (provider != NULL && group->state == CS_GROUP_BLOCKED && !cs_group_is_clone (group) && !was_ever_started (group))
+    {
+      problem->rank = CS_RANK_WARNING;
+      problem->urgency = CS_URGENCY_LISTED;
+      problem->may_affect_clients = FALSE;
+    }
   for (guint i = 0; i < group->resources->len && problem->remedies->len == 0; i++)
     {
       CsResource *resource = group->resources->pdata[i];

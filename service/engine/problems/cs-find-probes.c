@@ -49,6 +49,23 @@ is_notable (CsEngine *engine, const CsResource *resource)
   return g_hash_table_contains (engine->probes->notable, resource->id);
 }
 
+/* A server that is about to be taken over runs where it always did, until a person brings its group online. */
+CsProblem *
+cs_find_add_stray_copy (CsProblemSet *set, CsResource *resource, CsNode *node, const char *details)
+{
+  CsProblem *problem =
+    cs_problem_set_add (set, CS_PROBLEM_STRAY_COPY, resource->path, cs_resource_get_name (resource), node);
+
+  problem->cause = cs_problem_set_find_outage (set, resource->group);
+  if (!cs_probe_was_ever_started (cs_probes_get_part (resource, node))
+      && (problem->cause != NULL || !cs_probe_is_desired (resource)))
+    problem->urgency = CS_URGENCY_LISTED;
+  cs_problem_describe (problem, details,
+                       _("A copy of “%s” runs on node “%s” outside the cluster's control"), problem->name,
+                          problem->node);
+  return problem;
+}
+
 static void
 check_copies (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes)
 {
@@ -56,18 +73,12 @@ check_copies (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes)
     {
       CsNode *node = nodes->pdata[i];
       CsResource *part = cs_probes_get_part (resource, node);
-      CsProblem *problem;
 
       /* Asking for a copy would create the entry. */
       if (!g_hash_table_contains (set->engine->probes->entries, part->id)
           || cs_probe_get_copy (set->engine, part, node) == NULL)
         continue;
-      problem = cs_problem_set_add (set, CS_PROBLEM_STRAY_COPY, resource->path, cs_resource_get_name (resource), node);
-      problem->cause = cs_problem_set_find_outage (set, resource->group);
-      cs_problem_describe (problem, NULL,
-                           _("A copy of “%s” runs on node “%s” outside the cluster's control"), problem->name,
-                              problem->node);
-      cs_problem_offer (problem, CS_REMEDY_EXPLAIN_RESOURCE);
+      cs_problem_offer (cs_find_add_stray_copy (set, resource, node, NULL), CS_REMEDY_EXPLAIN_RESOURCE);
     }
 }
 

@@ -124,11 +124,8 @@ check_running (CsProblemSet *set, CsResource *resource, CsNode *node, GVariant *
   if (copy != NULL && !cs_resource_is_maintained (resource)
       && cs_problem_set_find (set, CS_PROBLEM_STRAY_COPY, cs_resource_get_name (resource), node) == NULL)
     {
-      problem = add (set, CS_PROBLEM_STRAY_COPY, resource, node);
-      problem->cause = cs_problem_set_find_outage (set, resource->group);
-      cs_problem_describe (problem, copy,
-                           _("A copy of “%s” runs on node “%s” outside the cluster's control"), problem->name,
-                              problem->node);
+      problem = cs_find_add_stray_copy (set, resource, node, copy);
+      g_ptr_array_add (problem->related, g_strdup (resource->group->path));
       cs_problem_offer (problem, CS_REMEDY_STOP_COPY);
       cs_problem_offer (problem, CS_REMEDY_IGNORE_COPY);
     }

@@ -28,6 +28,7 @@ void cs_find_reach_problems (CsProblemSet *set, const GPtrArray *groups);
 void cs_find_degradations (CsProblemSet *set, const GPtrArray *groups);
 
 CsGroup *cs_find_offline_provider (CsProblemSet *set, CsGroup *group);
+CsProblem *cs_find_add_stray_copy (CsProblemSet *set, CsResource *resource, CsNode *node, const char *details);
 CsProblem *cs_find_absent_host (CsProblemSet *set, CsGroup *group);
 
 G_END_DECLS

@@ -5,9 +5,9 @@
 #include "cs-problem-set.h"
 
 static void
-read_acknowledgement (CsProblemSet *self, CsProblem *problem)
+read_acknowledgement_of (CsProblemSet *self, CsProblem *problem, const char *id)
 {
-  g_autofree char *key = cs_problem_build_key (CS_ACKNOWLEDGEMENTS_FOLDER, problem->id);
+  g_autofree char *key = cs_problem_build_key (CS_ACKNOWLEDGEMENTS_FOLDER, id);
   GVariant *value = cs_tree_lookup (cs_model_get_tree (self->engine->model), key, NULL);
   guint64 until_us, now_us = self->engine->now.wall_us;
   guint rank;
@@ -19,6 +19,16 @@ read_acknowledgement (CsProblemSet *self, CsProblem *problem)
     return;
   problem->acknowledgement = g_variant_ref (value);
   cs_problem_set_expire_in (self, (gint64) MIN (until_us - now_us, G_TIME_SPAN_MINUTE));
+}
+
+static void
+read_acknowledgement (CsProblemSet *self, CsProblem *problem)
+{
+  g_autofree char *common = cs_problem_is_mergeable (problem) ? cs_problem_dup_common_id (problem) : NULL;
+
+  read_acknowledgement_of (self, problem, problem->id);
+  if (problem->acknowledgement == NULL && common != NULL)
+    read_acknowledgement_of (self, problem, common);
 }
 
 static int
@@ -176,6 +186,65 @@ cs_problem_set_finish (CsProblemSet *self)
         && problems[i]->cause->acknowledgement != NULL)
       problems[i]->acknowledgement = g_variant_ref (problems[i]->cause->acknowledgement);
   g_ptr_array_sort (self->problems, compare);
+}
+
+/* An acknowledgement for its own node sets a problem apart. */
+static gboolean
+is_set_apart (const CsProblem *problem)
+{
+  const char *id = "";
+
+  if (problem->acknowledgement != NULL)
+    g_variant_get_child (problem->acknowledgement, 4, "&s", &id);
+  return g_str_equal (id, problem->id);
+}
+
+static void
+merge (CsProblemSet *self, const GPtrArray *members)
+{
+  CsProblem *common = cs_problem_set_take (self, cs_problem_new_common (self->engine->model, members));
+
+  read_acknowledgement (self, common);
+  for (guint i = 0; i < members->len; i++)
+    ((CsProblem *) members->pdata[i])->cause = common;
+}
+
+/* Lists the causes that several nodes have in common under one problem. @self must be finished. */
+void
+cs_problem_set_merge_nodes (CsProblemSet *self)
+{
+  g_autoptr (GHashTable) by_id =
+               g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_ptr_array_unref);
+  CsProblem **problems = (CsProblem **) self->problems->pdata;
+  guint count = self->problems->len;
+  GHashTableIter iter;
+  gpointer members;
+
+  for (guint i = 0; i < count; i++)
+    {
+      g_autofree char *id = NULL;
+
+      if (problems[i]->cause == NULL && cs_problem_is_mergeable (problems[i]) && !is_set_apart (problems[i]))
+        id = cs_problem_dup_common_id (problems[i]);
+      if (id == NULL || g_hash_table_contains (self->by_id, id))
+        continue;
+      if (!g_hash_table_contains (by_id, id))
+        g_hash_table_insert (by_id, g_strdup (id), g_ptr_array_new ());
+      g_ptr_array_add (g_hash_table_lookup (by_id, id), problems[i]);
+    }
+  g_hash_table_iter_init (&iter, by_id);
+  while (g_hash_table_iter_next (&iter, NULL, &members))
+    if (((GPtrArray *) members)->len > 1)
+      merge (self, members);
+  for (guint i = 0; i < count; i++)
+    {
+      CsProblem *problem = self->problems->pdata[i];
+
+      if (problem->cause != NULL && problem->cause->cause != NULL)
+        problem->cause = problem->cause->cause;
+    }
+  if (self->problems->len > count)
+    g_ptr_array_sort (self->problems, compare);
 }
 
 static gboolean

@@ -27,6 +27,7 @@ CsProblem *cs_problem_set_find_absence (const CsProblemSet *self, CsNode *node);
 CsProblem *cs_problem_set_find_outage (const CsProblemSet *self, CsGroup *group);
 void cs_problem_set_expire_in (CsProblemSet *self, gint64 span_us);
 void cs_problem_set_finish (CsProblemSet *self);
+void cs_problem_set_merge_nodes (CsProblemSet *self);
 const CsProblem *cs_problem_set_find_difference (const CsProblemSet *self, const CsProblemSet *other);
 GVariant *cs_problem_set_to_variant (const CsProblemSet *self, guint limit);
 

@@ -124,6 +124,9 @@ examine_scope (CsEngine *engine)
   if (CLUSTER_TEST_BUILD)
     check_scope (engine, set);
   cs_problem_scope_keep (&self->scope, groups, set);
+  /* An older coordinator would delete the acknowledgement of a merged problem. */
+  if (cs_level_is_reached (engine->model, CS_LEVEL_6))
+    cs_problem_set_merge_nodes (set);
   for (guint i = 0; i < all->len; i++)
     n_objects += ((CsGroup *) all->pdata[i])->resources->len;
   self->n_examined += groups->len;
@@ -228,7 +231,8 @@ cs_problem_watch_take_list (CsEngine *engine)
   return cs_problem_set_to_variant (self->set, PUBLISHED_MAX);
 }
 
-/* Returns the current problems, without changing the kept list. Of the groups, it examines only @groups. */
+/* Returns the current problems, without changing the kept list. Of the groups, it examines only @groups. The
+ * problems of several nodes are not merged. */
 CsProblemSet *
 cs_problem_watch_find (CsEngine *engine, const GPtrArray *groups)
 {

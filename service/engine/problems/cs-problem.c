@@ -5,6 +5,7 @@
 
 #include "cs-dictionary.h"
 #include "cs-event.h"
+#include "cs-model.h"
 #include "cs-phrase.h"
 #include "cs-problem.h"
 
@@ -12,9 +13,11 @@ static const struct
 {
   const char *name;
   CsRank rank; /* unless a rule or a consequence changes it */
+  CsUrgency urgency;
+  gboolean may_affect_clients;
 } kinds[] = {
   [CS_PROBLEM_NO_QUORUM] = { "no-quorum", CS_RANK_CRITICAL },
-  [CS_PROBLEM_QUORUM_AT_RISK] = { "quorum-at-risk", CS_RANK_WARNING },
+  [CS_PROBLEM_QUORUM_AT_RISK] = { "quorum-at-risk", CS_RANK_WARNING, CS_URGENCY_RESERVE },
   [CS_PROBLEM_WITNESS_FAILED] = { "witness-failed", CS_RANK_WARNING },
   [CS_PROBLEM_COROSYNC_FAILED] = { "corosync-failed", CS_RANK_ERROR },
   [CS_PROBLEM_NODE_DOWN] = { "node-down", CS_RANK_WARNING },
@@ -34,40 +37,40 @@ static const struct
   [CS_PROBLEM_ALERT_FAILED] = { "alert-failed", CS_RANK_WARNING },
   [CS_PROBLEM_TYPE_UNUSABLE] = { "type-unusable", CS_RANK_WARNING },
   [CS_PROBLEM_MAINTENANCE] = { "maintenance", CS_RANK_WARNING },
-  [CS_PROBLEM_GROUP_DOWN] = { "group-down", CS_RANK_CRITICAL },
+  [CS_PROBLEM_GROUP_DOWN] = { "group-down", CS_RANK_CRITICAL, CS_URGENCY_PROMPT, TRUE },
   [CS_PROBLEM_GROUP_UNREACHABLE] = { "group-unreachable", CS_RANK_CRITICAL },
-  [CS_PROBLEM_GROUP_DEGRADED] = { "group-degraded", CS_RANK_WARNING },
-  [CS_PROBLEM_GROUP_WAITING] = { "group-waiting", CS_RANK_WARNING },
+  [CS_PROBLEM_GROUP_DEGRADED] = { "group-degraded", CS_RANK_WARNING, CS_URGENCY_RESERVE },
+  [CS_PROBLEM_GROUP_WAITING] = { "group-waiting", CS_RANK_WARNING, CS_URGENCY_RESERVE, TRUE },
   [CS_PROBLEM_GROUP_HELD] = { "group-held", CS_RANK_WARNING },
-  [CS_PROBLEM_NO_PRIMARY] = { "no-primary", CS_RANK_CRITICAL },
-  [CS_PROBLEM_NO_REPLICA] = { "no-replica", CS_RANK_WARNING },
-  [CS_PROBLEM_NO_STANDBY] = { "no-standby", CS_RANK_WARNING },
-  [CS_PROBLEM_NO_ROOM] = { "no-room", CS_RANK_WARNING },
+  [CS_PROBLEM_NO_PRIMARY] = { "no-primary", CS_RANK_CRITICAL, CS_URGENCY_PROMPT, TRUE },
+  [CS_PROBLEM_NO_REPLICA] = { "no-replica", CS_RANK_WARNING, CS_URGENCY_RESERVE },
+  [CS_PROBLEM_NO_STANDBY] = { "no-standby", CS_RANK_WARNING, CS_URGENCY_RESERVE },
+  [CS_PROBLEM_NO_ROOM] = { "no-room", CS_RANK_WARNING, CS_URGENCY_RESERVE },
   [CS_PROBLEM_OVER_CAPACITY] = { "over-capacity", CS_RANK_WARNING },
   [CS_PROBLEM_STANDBY_FAILED] = { "standby-failed", CS_RANK_WARNING },
   [CS_PROBLEM_STANDBY_UNREACHABLE] = { "standby-unreachable", CS_RANK_WARNING },
   [CS_PROBLEM_OUTSIDE_UNPROVEN] = { "outside-check-unproven", CS_RANK_WARNING },
   [CS_PROBLEM_RESOURCE_FAILED] = { "resource-failed", CS_RANK_ERROR },
-  [CS_PROBLEM_RESOURCE_UNSTABLE] = { "resource-unstable", CS_RANK_ERROR },
-  [CS_PROBLEM_RESOURCE_DEGRADED] = { "resource-degraded", CS_RANK_WARNING },
-  [CS_PROBLEM_CHECK_FAILING] = { "check-failing", CS_RANK_WARNING },
-  [CS_PROBLEM_CHECK_UNPROVEN] = { "check-unproven", CS_RANK_WARNING },
+  [CS_PROBLEM_RESOURCE_UNSTABLE] = { "resource-unstable", CS_RANK_ERROR, CS_URGENCY_PROMPT, TRUE },
+  [CS_PROBLEM_RESOURCE_DEGRADED] = { "resource-degraded", CS_RANK_WARNING, CS_URGENCY_RESERVE },
+  [CS_PROBLEM_CHECK_FAILING] = { "check-failing", CS_RANK_WARNING, CS_URGENCY_PROMPT, TRUE },
+  [CS_PROBLEM_CHECK_UNPROVEN] = { "check-unproven", CS_RANK_WARNING, CS_URGENCY_PROMPT, TRUE },
   [CS_PROBLEM_CHECK_UNKNOWN] = { "check-unknown", CS_RANK_WARNING },
   [CS_PROBLEM_SHELL_SYNTAX] = { "shell-syntax", CS_RANK_WARNING },
   [CS_PROBLEM_RESOURCE_MAINTENANCE] = { "resource-maintenance", CS_RANK_WARNING },
   [CS_PROBLEM_CHECKPOINT_FAILED] = { "checkpoint-failed", CS_RANK_ERROR },
-  [CS_PROBLEM_CHECKPOINT_UNSAVED] = { "checkpoint-unsaved", CS_RANK_WARNING },
+  [CS_PROBLEM_CHECKPOINT_UNSAVED] = { "checkpoint-unsaved", CS_RANK_WARNING, CS_URGENCY_LASTING },
   [CS_PROBLEM_CHECKPOINT_REPLACED] = { "checkpoint-replaced", CS_RANK_WARNING },
   [CS_PROBLEM_PROBE_UNANSWERED] = { "probe-unanswered", CS_RANK_WARNING },
   [CS_PROBLEM_STRAY_COPY] = { "stray-copy", CS_RANK_WARNING },
   [CS_PROBLEM_UPDATE_FAILED] = { "update-failed", CS_RANK_ERROR },
-  [CS_PROBLEM_RESOURCE_AT_RISK] = { "resource-at-risk", CS_RANK_WARNING },
+  [CS_PROBLEM_RESOURCE_AT_RISK] = { "resource-at-risk", CS_RANK_WARNING, CS_URGENCY_LASTING },
   [CS_PROBLEM_IDENTITY_SHARED] = { "identity-shared", CS_RANK_ERROR },
-  [CS_PROBLEM_RESTART_PENDING] = { "restart-pending", CS_RANK_WARNING },
-  [CS_PROBLEM_CONFIGURATION_DIFFERS] = { "configuration-differs", CS_RANK_WARNING },
+  [CS_PROBLEM_RESTART_PENDING] = { "restart-pending", CS_RANK_WARNING, CS_URGENCY_LISTED },
+  [CS_PROBLEM_CONFIGURATION_DIFFERS] = { "configuration-differs", CS_RANK_WARNING, CS_URGENCY_LASTING },
   [CS_PROBLEM_DEFINITION_CONFLICT] = { "definition-conflict", CS_RANK_ERROR },
   [CS_PROBLEM_DEFINITION_UNSYNCED] = { "definition-unsynced", CS_RANK_WARNING },
-  [CS_PROBLEM_MONITOR_OUTDATED] = { "monitor-outdated", CS_RANK_WARNING },
+  [CS_PROBLEM_MONITOR_OUTDATED] = { "monitor-outdated", CS_RANK_WARNING, CS_URGENCY_LISTED },
   [CS_PROBLEM_DISK_NEARLY_FULL] = { "disk-nearly-full", CS_RANK_WARNING },
   [CS_PROBLEM_PROBE_PORT_FAILED] = { "probe-port-failed", CS_RANK_WARNING },
 };
@@ -126,6 +129,45 @@ static const struct
 };
 /* clang-format on */
 
+/* The summaries of the kinds that several nodes can have for one reason. Each has a place for the name of the object,
+ * and one for the nodes. */
+/* clang-format off */
+static const char *const summaries[CS_N_PROBLEM_KINDS] = {
+  [CS_PROBLEM_STANDBY_FAILED] = N_("Group “%s” may not start on nodes %s"),
+  [CS_PROBLEM_STANDBY_UNREACHABLE] = N_("Group “%s” would be unreachable on nodes %s"),
+  [CS_PROBLEM_RESOURCE_DEGRADED] = N_("Resource “%s” is degraded on nodes %s"),
+  [CS_PROBLEM_CHECK_FAILING] = N_("Resource “%s” fails health checks on nodes %s"),
+  [CS_PROBLEM_CHECK_UNPROVEN] = N_("The health check of “%s” on nodes %s has never passed, so it starts no recovery"),
+  [CS_PROBLEM_CHECK_UNKNOWN] = N_("The health check of “%s” cannot be run on nodes %s"),
+  [CS_PROBLEM_CHECKPOINT_FAILED] = N_("A checkpoint of “%s” cannot be saved or restored on nodes %s"),
+  [CS_PROBLEM_CHECKPOINT_UNSAVED] = N_("A checkpoint of “%s” has changes on nodes %s that are not saved"),
+  [CS_PROBLEM_CHECKPOINT_REPLACED] = N_("A checkpoint of “%s” has replaced changes on nodes %s"),
+  [CS_PROBLEM_STRAY_COPY] = N_("Copies of “%s” run on nodes %s outside the cluster's control"),
+  [CS_PROBLEM_RESOURCE_AT_RISK] = N_("Resource “%s” is at risk on nodes %s"),
+  [CS_PROBLEM_RESTART_PENDING] = N_("A change of “%s” waits for its restart on nodes %s"),
+  [CS_PROBLEM_CONFIGURATION_DIFFERS] = N_("The configuration of “%s” differs on nodes %s"),
+  [CS_PROBLEM_MONITOR_OUTDATED] = N_("Resource monitors of cluster “%s” still run the code from before an upgrade on nodes %s"),
+  [CS_PROBLEM_PROBE_PORT_FAILED] = N_("Cluster “%s” cannot answer the probes of a load balancer on nodes %s"),
+};
+/* clang-format on */
+
+static int
+compare_names (gconstpointer first, gconstpointer second)
+{
+  return strcmp (*(const char *const *) first, *(const char *const *) second);
+}
+
+static char *
+describe_members (const GPtrArray *members)
+{
+  const CsProblem *first = members->pdata[0];
+
+  for (guint i = 1; i < members->len && *first->details != '\0'; i++)
+    if (!g_str_equal (((CsProblem *) members->pdata[i])->details, first->details))
+      return g_strdup_printf (_("On node “%s”: %s"), first->node, first->details);
+  return g_strdup (first->details);
+}
+
 const char *
 cs_problem_kind_to_string (CsProblemKind kind)
 {
@@ -143,6 +185,18 @@ char *
 cs_problem_build_id (CsProblemKind kind, const char *name, CsNode *node)
 {
   return g_strjoin (":", kinds[kind].name, name, node != NULL ? cs_node_get_name (node) : NULL, NULL);
+}
+
+/* Returns the id of the problem that stands for @self on several nodes, or NULL if @self is about no node. */
+char *
+cs_problem_dup_common_id (const CsProblem *self)
+{
+  gboolean is_of_node = g_str_has_prefix (self->path, CS_PATH_ROOT "/node/");
+  g_autofree char *start = g_strjoin (":", kinds[self->kind].name, is_of_node ? NULL : self->name, NULL);
+  g_autofree char *own = g_strjoin (":", start, self->node, NULL);
+
+  return *self->node != '\0' && g_str_has_prefix (self->id, own) ? g_strconcat (start, self->id + strlen (own), NULL)
+                                                                 : NULL;
 }
 
 /* An id can be too long for a key. */
@@ -163,11 +217,51 @@ cs_problem_new (CsProblemKind kind, const char *path, const char *name, CsNode *
                                   node != NULL && !g_str_equal (path, node->path) ? node : NULL);
   self->kind = kind;
   self->rank = kinds[kind].rank;
+  self->urgency = kinds[kind].urgency;
+  self->may_affect_clients = kinds[kind].may_affect_clients;
   self->path = g_strdup (path);
   self->name = g_strdup (name);
   self->node = g_strdup (node != NULL ? cs_node_get_name (node) : "");
+  self->nodes = g_ptr_array_new_with_free_func (g_free);
+  if (node != NULL)
+    g_ptr_array_add (self->nodes, g_strdup (self->node));
   self->remedies = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   self->related = g_ptr_array_new_with_free_func (g_free);
+  return self;
+}
+
+gboolean
+cs_problem_is_mergeable (const CsProblem *problem)
+{
+  return summaries[problem->kind] != NULL;
+}
+
+/* Returns the problem that stands for @members. They have the same common id, and the worst comes first. It provides
+ * the details and the remedies. */
+CsProblem *
+cs_problem_new_common (CsModel *model, const GPtrArray *members)
+{
+  const CsProblem *first = members->pdata[0];
+  gboolean is_of_nodes = !g_str_equal (first->path, ((CsProblem *) members->pdata[1])->path);
+  CsProblem *self = cs_problem_new (first->kind, is_of_nodes ? CS_PATH_ROOT "/Cluster" : first->path,
+                                    is_of_nodes ? cs_model_get_name (model, CS_OBJECT_CLUSTER, "") : first->name, NULL);
+  g_autofree char *details = describe_members (members), *nodes = NULL;
+
+  g_free (self->id);
+  self->id = cs_problem_dup_common_id (first);
+  self->urgency = CS_URGENCY_LISTED; /* the members decide */
+  for (guint i = 0; i < members->len; i++)
+    {
+      const CsProblem *member = members->pdata[i];
+
+      self->rank = i == 0 ? member->rank : MAX (self->rank, member->rank);
+      g_ptr_array_add (self->nodes, g_strdup (member->node));
+    }
+  g_ptr_array_sort (self->nodes, compare_names);
+  for (guint i = 0; i < first->remedies->len; i++)
+    g_ptr_array_add (self->remedies, g_variant_ref (first->remedies->pdata[i]));
+  nodes = cs_problem_quote_nodes (self);
+  cs_problem_describe (self, details, _(summaries[self->kind]), self->name, nodes);
   return self;
 }
 
@@ -178,6 +272,7 @@ cs_problem_free (CsProblem *self)
   g_free (self->path);
   g_free (self->name);
   g_free (self->node);
+  g_ptr_array_unref (self->nodes);
   g_free (self->summary);
   g_free (self->details);
   g_ptr_array_unref (self->remedies);
@@ -259,6 +354,17 @@ cs_problem_offer_control (CsProblem *self, const char *verb, gboolean needs_inpu
   g_ptr_array_add (self->remedies, g_variant_ref_sink (remedy));
 }
 
+/* Returns its nodes as a list for a sentence. */
+char *
+cs_problem_quote_nodes (const CsProblem *self)
+{
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < self->nodes->len; i++)
+    g_string_append_printf (text, "%s“%s”", i > 0 ? ", " : "", (const char *) self->nodes->pdata[i]);
+  return g_string_free (text, FALSE);
+}
+
 /* Returns the summary and the details as one message. */
 char *
 cs_problem_to_text (const CsProblem *self)
@@ -280,6 +386,7 @@ cs_problem_to_variant (const CsProblem *self)
   cs_dictionary_add (&fields, "object", g_variant_new_object_path (self->path));
   cs_dictionary_add (&fields, "name", g_variant_new_string (self->name));
   cs_dictionary_add (&fields, "node", g_variant_new_string (self->node));
+  cs_dictionary_add (&fields, "nodes", g_variant_new_strv ((const char *const *) self->nodes->pdata, self->nodes->len));
   cs_dictionary_add (&fields, "since", g_variant_new_uint64 (self->since_us));
   cs_dictionary_add (&fields, "summary", g_variant_new_string (self->summary));
   cs_dictionary_add (&fields, "details", g_variant_new_string (self->details));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-engine-types.h"
+#include "cs-model.h"
 
 G_BEGIN_DECLS
 
@@ -75,6 +76,15 @@ typedef enum
   CS_RANK_CRITICAL, /* an outage */
 } CsRank;
 
+/* When a warning is raised, which sends its alerts. Every problem is listed at once, and an error is always prompt. */
+typedef enum
+{
+  CS_URGENCY_PROMPT,
+  CS_URGENCY_RESERVE, /* prompt, but lasting while an update takes nodes out of service and lets them catch up */
+  CS_URGENCY_LASTING, /* routine work causes it for some minutes */
+  CS_URGENCY_LISTED,  /* never, because it waits for a moment that a person chooses */
+} CsUrgency;
+
 typedef enum
 {
   CS_REMEDY_ONLINE,
@@ -129,9 +139,12 @@ typedef struct _CsProblem
   char *id;
   CsProblemKind kind;
   CsRank rank;
+  CsUrgency urgency;
+  gboolean may_affect_clients; /* although it is no outage */
   char *path;
   char *name;
   char *node;
+  GPtrArray *nodes; /* the names of all nodes that have it */
   char *summary;
   char *details;
   gint64 since_us;
@@ -148,9 +161,12 @@ typedef struct _CsProblem
 const char *cs_problem_kind_to_string (CsProblemKind kind);
 const char *cs_rank_to_string (CsRank rank);
 char *cs_problem_build_id (CsProblemKind kind, const char *name, CsNode *node);
+char *cs_problem_dup_common_id (const CsProblem *self);
 char *cs_problem_build_key (const char *folder, const char *id);
 
 CsProblem *cs_problem_new (CsProblemKind kind, const char *path, const char *name, CsNode *node);
+gboolean cs_problem_is_mergeable (const CsProblem *problem);
+CsProblem *cs_problem_new_common (CsModel *model, const GPtrArray *members);
 void cs_problem_free (CsProblem *self);
 void cs_problem_describe (CsProblem *self, const char *details, const char *format, ...) G_GNUC_PRINTF (3, 4);
 void cs_problem_offer (CsProblem *self, CsRemedy remedy);
@@ -158,6 +174,7 @@ void cs_problem_offer_for (CsProblem *self, CsRemedy remedy, const char *path, c
 void cs_problem_offer_on (CsProblem *self, CsRemedy remedy, const char *path, const char *name, const char *node);
 void cs_problem_offer_check (CsProblem *self, CsResource *resource);
 void cs_problem_offer_control (CsProblem *self, const char *verb, gboolean needs_input);
+char *cs_problem_quote_nodes (const CsProblem *self);
 char *cs_problem_to_text (const CsProblem *self);
 GVariant *cs_problem_to_variant (const CsProblem *self);
 
