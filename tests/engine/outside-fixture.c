@@ -42,6 +42,8 @@ observe_path (guint number, GVariant *input)
   guint level = is_in (net.dead | net.no_gateway, number) ? CS_GATEWAY_SILENT : CS_GATEWAY_ANSWERS;
   const char *peer = "";
 
+  if (is_in (net.unnumbered, number))
+    return g_variant_new_parsed ("{'own-address': <''>}");
   g_variant_lookup (input, "peer", "&s", &peer);
   return g_variant_new_parsed (
     "{'own-address': <%s>, 'gateway': <'10.0.0.254'>, 'gateway-level': <%u>, 'peer-answers': <%b>}", own,

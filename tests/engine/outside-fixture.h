@@ -18,6 +18,7 @@ typedef struct
   guint closed;     /* their firewalls drop the clients' port */
   guint muzzled;    /* their firewalls drop their own requests */
   guint no_gateway; /* the gateway does not answer them */
+  guint unnumbered; /* they have no address of their own on that interface */
   gboolean has_gateway;
   gboolean has_links; /* it is also a cluster network */
   CsRequestResult answer;

@@ -85,6 +85,17 @@ START_TEST (a_healthy_server_that_changes_its_port_is_only_reported)
 }
 END_TEST
 
+START_TEST (nodes_without_an_address_in_the_network_prove_nothing)
+{
+  outside_begin (3, FALSE, TRUE);
+  net.muzzled = net.unnumbered = ALL;
+  outside_start_web (CHECKED);
+  outside_expect (120000, "n1", 0, "");
+  net.unnumbered = 0;
+  outside_expect (120000, "n1", 0, "outside-check-unproven:web");
+}
+END_TEST
+
 START_TEST (a_firewall_that_admits_only_clients_moves_nothing)
 {
   outside_begin (3, TRUE, TRUE);
@@ -350,6 +361,7 @@ main (void)
     a_closed_port_moves_the_group_once,
     a_request_that_fails_everywhere_is_reported_after_one_move,
     a_healthy_server_that_changes_its_port_is_only_reported,
+    nodes_without_an_address_in_the_network_prove_nothing,
     a_firewall_that_admits_only_clients_moves_nothing,
     a_faulty_observer_moves_nothing,
     a_dead_port_is_found_without_a_cluster_network,

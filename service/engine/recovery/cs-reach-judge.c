@@ -246,8 +246,9 @@ judge_request (Judge *self, const CsReachRequest *request)
     }
   else if (has_passed)
     note_outage (self, (CsReachFault){ CS_REACH_PORT, g_steal_pointer (&why), sighting->is_sure }, request);
-  else if (!request->is_guess && !g_hash_table_contains (self->proven, request->resource)
-           && self->verdict->unproven == NULL)
+  /* An observer without an address of its own on that interface cannot send the request there. */
+  else if (!request->is_guess && g_strcmp0 (get_sighting (self, observer, self->address->path_key)->subject, "") != 0
+           && !g_hash_table_contains (self->proven, request->resource) && self->verdict->unproven == NULL)
     {
       self->verdict->unproven = g_steal_pointer (&why);
       self->verdict->unproven_resource = g_strdup (request->resource);
