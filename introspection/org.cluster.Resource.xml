@@ -339,6 +339,9 @@
       `reload` to these nodes in turn, and stops at the first failure. A test may take 30 s and each reload 60 s, so
       call it with a long timeout. Fails with InvalidState if the resource is not online, with Unsupported if it cannot
       reload, and otherwise with ModuleFailed. Since 0.4.
+
+      It first saves the called node's edits of checkpoints for all nodes. On a node that does not run the resource, it
+      does so only for a caller who may configure the cluster. The plan then has `source` and `differences`, as for Sync.
     -->
     <method name="Reload">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -364,8 +367,10 @@
       @options: none yet
       @differences: each has `name` (s, as for AcceptedDifferences), `node` (o) and `message` (s). If the contents of
         a file differ, it also has `reference-text` (s) and `text` (s), or else `withheld` (s): `permission` or
-        `contents`
-      @result: `reference` (o): the node that the others were compared with; `nodes` (ao); `warnings` (as)
+        `contents`. Since 0.5, an unsaved or replaced edit of a checkpoint has `checkpoint` (s), and its reference is
+        the cluster's version. `reference-label` (s) and `label` (s) then name the two sides
+      @result: `reference` (o): the node that the others were compared with; `nodes` (ao); `warnings` (as);
+        `incomplete` (b, since 0.5): some files could not be read
 
       Compares the ConfigurationPaths, Packages and Users of the possible owners now. Only a caller who may configure
       the cluster gets texts, and secrets are removed from them. Since 0.4.
@@ -385,6 +390,12 @@
       Makes the files below ConfigurationPaths on the other possible owners equal to those of the source. Each node
       keeps a copy of the files that it replaces or removes. Refused if ConfigurationTest fails on the source.
       Since 0.4.
+
+      Since 0.5, it then tests and reloads the resource on the changed nodes where it is online, as Reload does. The
+      plan has the name of the `source` (s), and `differences` (aa{sv}) as for Compare, whose reference is the new side.
+
+      With the options `checkpoint` (s), `version` (s) and `node` (o), it does the work of ResolveCheckpoint instead,
+      which cannot return a plan. This needs protocol level 6.
     -->
     <method name="Sync">
       <arg name="options" type="a{sv}" direction="in"/>
@@ -552,7 +563,8 @@
     <!--
       AddCheckpoint:
       @path: the path on the nodes of a file, or of a directory to include recursively
-      @options: the common options (see org.cluster.Cluster)
+      @options: the common options (see org.cluster.Cluster), and since 0.5 `from` (o): the node whose files become the
+        first version. It must run the resource. The default for a clone is the node that is called
       @job: the job that tracks the remaining work, or `/` if there is none
       @result: `revision` (t), `object` (o) if one was created, `plan` (a{sv}) if requested
 
@@ -572,7 +584,8 @@
       ResolveCheckpoint:
       @path: an entry of Checkpoints
       @version: `local` or `cluster`
-      @options: `node` (o): the node whose files differ or were replaced, by default the one that is called
+      @options: `node` (o): the node whose files differ or were replaced, by default the one that is called. Since 0.5
+        also `reason` (s) and `request-id` (s). For a plan, see Sync
 
       Ends the problems `checkpoint-unsaved` and `checkpoint-replaced`. `local` saves the node's changes for
       all nodes, including those in its newest kept copy, if they pass ConfigurationTest. `cluster` gives the

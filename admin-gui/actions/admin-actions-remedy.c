@@ -84,7 +84,7 @@ static const AdminAction actions[] = {
   {
     .name = "sync", .label = N_("Copy Files…"), .verb = N_("Copy Files"),
     .description = N_("Copy the configuration files of this node to the other nodes. Each node keeps a backup of the "
-                      "files that it loses. The service is not reloaded."),
+                      "files that it loses. Where the service runs, it is reloaded."),
     .done = N_("Copied the files of %s"),
     .scope = RESOURCE,
     .method = "Sync",

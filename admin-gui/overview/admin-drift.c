@@ -26,7 +26,7 @@ append_contents (GString *text, ClusterClient *client, GVariant *difference, GVa
   g_autofree char *reference = dup_nodes (client, result, "reference"), *node = dup_nodes (client, difference, "node");
   g_autofree char *lines = NULL;
   g_autoptr(GError) error = NULL;
-  const char *withheld, *ours;
+  const char *withheld, *ours, *label = reference;
 
   if (g_variant_lookup (difference, "withheld", "&s", &withheld))
     g_string_append_printf (text, "%s\n",
@@ -35,7 +35,8 @@ append_contents (GString *text, ClusterClient *client, GVariant *difference, GVa
                             : _("The contents are secret, binary or too large, and are not shown."));
   if (!g_variant_lookup (difference, "reference-text", "&s", &ours))
     return;
-  lines = cluster_text_diff (reference, ours, node, cluster_problem_field (difference, "text"), &error);
+  g_variant_lookup (difference, "reference-label", "&s", &label);
+  lines = cluster_text_diff (label, ours, node, cluster_problem_field (difference, "text"), &error);
   if (lines == NULL || (*lines == '\0' && *ours != '\0'))
     g_string_append_printf (text, "%s\n",
                             error != NULL ? error->message : _("Only a secret differs, and secrets are not shown."));
@@ -51,6 +52,7 @@ format (ClusterObject *resource, GVariant *reply)
   g_autofree const char **warnings = NULL;
   g_autofree char *nodes = NULL;
   GString *text = g_string_new (NULL);
+  gboolean is_incomplete = FALSE;
 
   g_variant_get (reply, "(@aa{sv}@a{sv})", &differences, &result);
   g_variant_lookup (result, "warnings", "^a&s", &warnings);
@@ -65,7 +67,10 @@ format (ClusterObject *resource, GVariant *reply)
       g_string_append_c (text, '\n');
     }
   nodes = dup_nodes (client, result, "nodes");
-  if (g_variant_n_children (differences) == 0)
+  g_variant_lookup (result, "incomplete", "b", &is_incomplete);
+  if (g_variant_n_children (differences) == 0 && is_incomplete)
+    g_string_append (text, _("Not all files were compared. The others do not differ."));
+  else if (g_variant_n_children (differences) == 0)
     g_string_append_printf (text, _("No differences on %s."), nodes);
   return g_string_free (text, FALSE);
 }

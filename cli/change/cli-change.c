@@ -137,6 +137,39 @@ warn_unasked (CliContext *context,
   cli_plan_print_warnings (&context->err, plan);
 }
 
+/* These calls replace files on other nodes only in some cases, which their plan shows. A person is asked, and a script
+ * gets the warnings. If there is no plan, the call itself will say why. */
+static gboolean
+confirm_replacement (CliContext *context,
+                     GPtrArray  *calls,
+                     GVariant   *options,
+                     GError    **error)
+{
+  const char *method = ((CliCall *) calls->pdata[0])->method, *source;
+  g_autofree char *question = NULL, *clean = NULL;
+  g_autoptr(GVariant) plan = NULL;
+
+  if ((!g_str_equal (method, "Reload") && !g_str_equal (method, "AddCheckpoint")) || cli_context_is_json (context))
+    return TRUE;
+  plan = cli_plan_fetch (context, calls, options, NULL);
+  /* Only the edits of a standby give a reload a warning. Those of a running node are saved anyway. */
+  if (plan == NULL || (g_str_equal (method, "Reload") && !cli_plan_has_warnings (plan)))
+    return TRUE;
+  if (g_variant_lookup (plan, "source", "&s", &source))
+    clean = cli_terminal_clean (&context->err, source);
+  if (clean == NULL || context->options->yes || !cli_context_may_ask (context))
+    {
+      if (clean != NULL)
+        cli_terminal_print (&context->err, CLI_COLOUR_WARNING, _("The files of %s replace those on the other nodes, which keep a copy.\n"), clean);
+      if (g_str_equal (method, "AddCheckpoint"))
+        cli_plan_print_warnings (&context->err, plan);
+      return TRUE;
+    }
+  cli_plan_print (context, plan);
+  question = g_strdup_printf (_("Replace the files on the other nodes with those of %s?"), clean);
+  return cli_context_ask (context, question, error);
+}
+
 /* --strict: what a plan warns of is not done. */
 static gboolean
 check_warnings (CliContext  *context,
@@ -323,7 +356,8 @@ cli_change_run (CliCommand  *command,
   if (needed->len > 0)
     {
       confirmed = confirm (command, needed, options, error);
-      if (confirmed == NULL || !check_warnings (context, needed, confirmed, error))
+      if (confirmed == NULL || !check_warnings (context, needed, confirmed, error)
+          || !confirm_replacement (context, needed, confirmed, error))
         return CLI_EXIT_GENERAL;
       warn_unasked (context, needed, confirmed);
     }

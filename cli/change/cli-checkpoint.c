@@ -6,6 +6,21 @@
 #include "cli-call.h"
 #include "cli-checkpoint.h"
 #include "cli-json.h"
+#include "cli-plan.h"
+
+/* ResolveCheckpoint returns nothing, so Sync makes its plan. */
+static CliExit
+run_plan (CliCommand *command, const CliObject *resource, GVariantDict *options, GError **error)
+{
+  g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
+  g_autoptr(GVariant) all = NULL;
+
+  g_variant_dict_insert (options, "checkpoint", "s", command->words[1]);
+  g_variant_dict_insert (options, "version", "s", command->words[2]);
+  all = g_variant_ref_sink (g_variant_dict_end (options));
+  g_ptr_array_add (calls, cli_call_new_for_object (resource, "Sync", g_variant_new ("()")));
+  return cli_plan_run_calls (command->context, calls, all, error);
+}
 
 /* cluster resource resolve-checkpoint RESOURCE PATH local|cluster */
 CliExit
@@ -27,6 +42,12 @@ cli_checkpoint_run_resolve (CliCommand *command, GError **error)
         return CLI_EXIT_NOT_FOUND;
       g_variant_dict_insert (&options, "node", "o", node->path);
     }
+  if (context->options->reason != NULL)
+    g_variant_dict_insert (&options, "reason", "s", context->options->reason);
+  if (context->options->request_id != NULL)
+    g_variant_dict_insert (&options, "request-id", "s", context->options->request_id);
+  if (context->options->plan)
+    return run_plan (command, object, &options, error);
   reply = cli_context_call (context, object->path, object->kind->name, "ResolveCheckpoint",
                             g_variant_new ("(ss@a{sv})", path, version, g_variant_dict_end (&options)), "()", error);
   if (reply == NULL)

@@ -207,6 +207,26 @@ cli_plan_print_notes (CliTerminal *terminal,
 }
 
 static void
+print_files (CliContext *context,
+             GVariant   *plan)
+{
+  g_autoptr(GVariant) differences = g_variant_lookup_value (plan, "differences", G_VARIANT_TYPE ("aa{sv}"));
+  g_autofree char *line = NULL;
+  const char *source;
+
+  if (g_variant_lookup (plan, "source", "&s", &source))
+    line = g_strdup_printf (_("The files come from %s."), source);
+  if (line != NULL)
+    cli_difference_print_line (&context->out, CLI_COLOUR_NONE, line);
+  for (gsize i = 0; differences != NULL && i < g_variant_n_children (differences); i++)
+    {
+      g_autoptr(GVariant) difference = g_variant_get_child_value (differences, i);
+
+      cli_difference_print_file (&context->out, difference, NULL, NULL, NULL);
+    }
+}
+
+static void
 print_text (CliContext *context,
             GVariant   *plan)
 {
@@ -222,6 +242,7 @@ print_text (CliContext *context,
     }
   print_steps (context, plan);
   print_moves (context, plan);
+  print_files (context, plan);
   cli_plan_print_notes (&context->out, plan);
   g_variant_lookup (plan, "duration-ms", "u", &duration_ms);
   time = cli_time_format_duration ((gint64) duration_ms * 1000);

@@ -64,7 +64,7 @@ cli_accept_run (CliCommand *command, GError **error)
     {
       g_autoptr(GVariant) difference = g_variant_get_child_value (differences, i);
 
-      if (g_variant_lookup (difference, "name", "&s", &name))
+      if (g_variant_lookup (difference, "name", "&s", &name) && !g_variant_lookup (difference, "checkpoint", "s", NULL))
         add_name (names, name);
     }
   g_ptr_array_add (calls,

@@ -4,9 +4,9 @@
 #include <glib/gi18n-lib.h>
 
 #include "cli-call.h"
+#include "cli-difference.h"
 #include "cli-drift.h"
 #include "cli-json.h"
-#include "cluster-text-diff.h"
 
 /* Returns the reply of Resource.Compare for the command's first argument. */
 GVariant *
@@ -27,68 +27,10 @@ get_node_name (CliContext *context, const char *path)
   return node != NULL ? cli_object_get_name (node) : path;
 }
 
-static void
-print_line (CliTerminal *terminal, CliColour colour, const char *line)
-{
-  g_auto(GStrv) pieces = g_strsplit (line, "\t", -1);
-
-  for (guint i = 0; pieces[i] != NULL; i++)
-    {
-      g_autofree char *clean = cli_terminal_clean (terminal, pieces[i]);
-
-      cli_terminal_print (terminal, colour, "%s%s", i > 0 ? "\t" : "", clean);
-    }
-  cli_terminal_print (terminal, CLI_COLOUR_NONE, "\n");
-}
-
-static gboolean
-print_texts (CliContext *context, GVariant *difference, const char *reference, GError **error)
-{
-  const char *name = "", *node = "/", *ours, *theirs;
-  g_autofree char *our_label = NULL, *their_label = NULL, *text = NULL;
-  g_auto(GStrv) lines = NULL;
-
-  if (!g_variant_lookup (difference, "reference-text", "&s", &ours)
-      || !g_variant_lookup (difference, "text", "&s", &theirs))
-    return TRUE;
-  g_variant_lookup (difference, "name", "&s", &name);
-  g_variant_lookup (difference, "node", "&o", &node);
-  our_label = g_strconcat (reference, ":", name, NULL);
-  their_label = g_strconcat (get_node_name (context, node), ":", name, NULL);
-  text = cluster_text_diff (our_label, ours, their_label, theirs, error);
-  if (text == NULL)
-    return FALSE;
-  if (*text == '\0' && *ours != '\0')
-    print_line (&context->out, CLI_COLOUR_DIM, _("Only a secret differs, and secrets are not shown."));
-  lines = g_strsplit (text, "\n", -1);
-  for (guint i = 0; lines[i] != NULL && lines[i + 1] != NULL; i++)
-    print_line (&context->out,
-                *lines[i] == '+'   ? CLI_COLOUR_SUCCESS
-                : *lines[i] == '-' ? CLI_COLOUR_ERROR
-                                   : CLI_COLOUR_NONE,
-                lines[i]);
-  return TRUE;
-}
-
-static gboolean
-print_difference (CliContext *context, GVariant *difference, const char *reference, GError **error)
-{
-  const char *message = "", *withheld = "";
-
-  g_variant_lookup (difference, "message", "&s", &message);
-  g_variant_lookup (difference, "withheld", "&s", &withheld);
-  print_line (&context->out, CLI_COLOUR_BOLD, message);
-  if (g_str_equal (withheld, "permission"))
-    print_line (&context->out, CLI_COLOUR_DIM, _("To see the contents, use sudo or join the group cluster-admin."));
-  else if (*withheld != '\0')
-    print_line (&context->out, CLI_COLOUR_DIM, _("The contents are secret, binary or too large, and are not shown."));
-  return print_texts (context, difference, reference, error);
-}
-
 static gboolean
 declares_anything (const CliObject *resource)
 {
-  static const char *const lists[] = { "ConfigurationPaths", "Packages", "Users" };
+  static const char *const lists[] = { "ConfigurationPaths", "Packages", "Users", "Checkpoints" };
 
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     {
@@ -115,10 +57,10 @@ print_agreement (CliContext *context, const CliObject *resource, GVariant *resul
   else
     line = g_strdup_printf (_("“%s” has no ConfigurationPaths, Packages or Users, so there is nothing to compare."),
                                cli_object_get_name (resource));
-  print_line (&context->out, CLI_COLOUR_NONE, line);
+  cli_difference_print_line (&context->out, CLI_COLOUR_NONE, line);
 }
 
-/* Exits with 1 if there are differences, as diff(1) does. */
+/* Exits with 1 if there are differences, as diff(1) does, or may be. */
 CliExit
 cli_drift_run_diff (CliCommand *command, GError **error)
 {
@@ -127,6 +69,7 @@ cli_drift_run_diff (CliCommand *command, GError **error)
   g_autoptr(GVariant) reply = cli_drift_compare (command, &resource, error), differences = NULL, result = NULL;
   g_autofree const char **warnings = NULL;
   const char *reference = "/";
+  gboolean is_incomplete = FALSE;
   gsize count;
 
   if (reply == NULL)
@@ -135,6 +78,7 @@ cli_drift_run_diff (CliCommand *command, GError **error)
   count = g_variant_n_children (differences);
   g_variant_lookup (result, "reference", "&o", &reference);
   g_variant_lookup (result, "warnings", "^a&s", &warnings);
+  g_variant_lookup (result, "incomplete", "b", &is_incomplete);
   if (cli_context_is_json (context))
     {
       JsonObject *document = cli_json_document ("drift");
@@ -144,19 +88,26 @@ cli_drift_run_diff (CliCommand *command, GError **error)
       cli_json_add (document, context->model, "items", differences);
       if (warned != NULL)
         cli_json_add (document, context->model, "warnings", warned);
+      json_object_set_boolean_member (document, "incomplete", is_incomplete);
       cli_json_print (context, document);
-      return count > 0 ? CLI_EXIT_GENERAL : CLI_EXIT_DONE;
+      return count > 0 || is_incomplete ? CLI_EXIT_GENERAL : CLI_EXIT_DONE;
     }
   for (guint i = 0; warnings != NULL && warnings[i] != NULL; i++)
-    print_line (&context->err, CLI_COLOUR_WARNING, warnings[i]);
+    cli_difference_print_line (&context->err, CLI_COLOUR_WARNING, warnings[i]);
   for (gsize i = 0; i < count; i++)
     {
       g_autoptr(GVariant) difference = g_variant_get_child_value (differences, i);
+      const char *node = "/";
 
-      if (!print_difference (context, difference, get_node_name (context, reference), error))
+      g_variant_lookup (difference, "node", "&o", &node);
+      if (!cli_difference_print_file (&context->out, difference, get_node_name (context, reference),
+                                      get_node_name (context, node), error))
         break;
     }
-  if (count == 0)
+  if (count == 0 && is_incomplete)
+    cli_difference_print_line (&context->out, CLI_COLOUR_NONE,
+                               _("Not all files were compared. The others do not differ."));
+  else if (count == 0)
     print_agreement (context, resource, result);
-  return count > 0 ? CLI_EXIT_GENERAL : CLI_EXIT_DONE;
+  return count > 0 || is_incomplete ? CLI_EXIT_GENERAL : CLI_EXIT_DONE;
 }

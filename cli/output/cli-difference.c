@@ -7,6 +7,7 @@
 #include "cli-difference.h"
 #include "cli-value.h"
 #include "cluster-database-key.h"
+#include "cluster-text-diff.h"
 
 #define ID_LENGTH 16
 
@@ -114,4 +115,67 @@ cli_difference_format (CliModel *model, GHashTable *names, GVariant *change)
   if (after == NULL && g_str_equal (property, "Name") && !g_str_has_prefix (key, "/applications/") && strstr (key, "/private/") == NULL)
     return g_strdup_printf (_("%s: %s -> - (deleted)"), described, old);
   return g_strdup_printf ("%s: %s -> %s", described, old, new);
+}
+
+/* Prints a line that may come from a user's file. Only its tabs reach the terminal as control characters. */
+void
+cli_difference_print_line (CliTerminal *terminal, CliColour colour, const char *line)
+{
+  g_auto(GStrv) pieces = g_strsplit (line, "\t", -1);
+
+  for (guint i = 0; pieces[i] != NULL; i++)
+    {
+      g_autofree char *clean = cli_terminal_clean (terminal, pieces[i]);
+
+      cli_terminal_print (terminal, colour, "%s%s", i > 0 ? "\t" : "", clean);
+    }
+  cli_terminal_print (terminal, CLI_COLOUR_NONE, "\n");
+}
+
+static gboolean
+print_texts (CliTerminal *terminal, const char *path, const char *const *sides, const char *const *texts, GError **error)
+{
+  g_autofree char *first = g_strconcat (sides[0], ":", path, NULL), *second = g_strconcat (sides[1], ":", path, NULL);
+  g_autofree char *text = cluster_text_diff (first, texts[0], second, texts[1], error);
+  g_auto(GStrv) lines = NULL;
+
+  if (text == NULL)
+    return FALSE;
+  if (*text == '\0' && strstr (texts[0], "(secret)") != NULL)
+    cli_difference_print_line (terminal, CLI_COLOUR_DIM, _("Only a secret differs, and secrets are not shown."));
+  lines = g_strsplit (text, "\n", -1);
+  for (guint i = 0; lines[i] != NULL && lines[i + 1] != NULL; i++)
+    cli_difference_print_line (terminal,
+                               *lines[i] == '+'   ? CLI_COLOUR_SUCCESS
+                               : *lines[i] == '-' ? CLI_COLOUR_ERROR
+                                                  : CLI_COLOUR_NONE,
+                               lines[i]);
+  return TRUE;
+}
+
+/* Prints an item of the reply to Resource.Compare, with the names of its @reference and its @node. For an item of a
+ * plan, both are NULL, and the reference is shown as the new side. */
+gboolean
+cli_difference_print_file (CliTerminal *terminal, GVariant *difference, const char *reference, const char *node, GError **error)
+{
+  const char *path = "", *message = "", *withheld = "", *sides[] = { "", "" }, *texts[2];
+  guint at = reference != NULL ? 0 : 1;
+
+  if (reference != NULL)
+    {
+      sides[0] = reference;
+      sides[1] = node;
+    }
+  g_variant_lookup (difference, "reference-label", "&s", &sides[at]);
+  g_variant_lookup (difference, "label", "&s", &sides[1 - at]);
+  g_variant_lookup (difference, "name", "&s", &path);
+  g_variant_lookup (difference, "message", "&s", &message);
+  g_variant_lookup (difference, "withheld", "&s", &withheld);
+  cli_difference_print_line (terminal, CLI_COLOUR_BOLD, message);
+  if (g_str_equal (withheld, "permission"))
+    cli_difference_print_line (terminal, CLI_COLOUR_DIM, _("To see the contents, use sudo or join the group cluster-admin."));
+  else if (*withheld != '\0')
+    cli_difference_print_line (terminal, CLI_COLOUR_DIM, _("The contents are secret, binary or too large, and are not shown."));
+  return !g_variant_lookup (difference, "reference-text", "&s", &texts[at])
+         || !g_variant_lookup (difference, "text", "&s", &texts[1 - at]) || print_texts (terminal, path, sides, texts, error);
 }

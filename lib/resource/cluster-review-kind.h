@@ -9,6 +9,8 @@
 /* Names of a pending change, with which a module asks the cluster to restart its instance after a package upgrade. */
 #define CLUSTER_REVIEW_UPGRADED "upgraded"
 #define CLUSTER_REVIEW_UPGRADING "upgrading" /* the package manager is still running */
+/* The name of a pending change that a reload applies. */
+#define CLUSTER_REVIEW_RELOADABLE "reloadable"
 
 /* The numbers are sent between nodes, so new values go at the end. A receiver ignores those that it does not know. */
 typedef enum
@@ -22,4 +24,5 @@ typedef enum
   CLUSTER_REVIEW_DISK,     /* the name identifies a disk that the resource writes to; the text is its path */
   CLUSTER_REVIEW_COPY,     /* the text describes a stray copy */
   CLUSTER_REVIEW_OLD_CODE, /* the resource runs in a monitor that was started before an upgrade */
+  CLUSTER_REVIEW_FILE,     /* the name is that of a file's fact; the text is a note about it, see cs-drift.h */
 } ClusterReviewKind;

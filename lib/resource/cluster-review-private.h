@@ -19,6 +19,14 @@ struct _ClusterReview
   GArray *items;    /* ClusterReviewItem */
   GPtrArray *paths; /* to watch */
   char *unknown;    /* (nullable): why the review is incomplete */
+
+  /* A module sets these if it knows more than the monitor about the running resource. Times are wall times. */
+  gint64 started_us;     /* when the server started; 0: unknown */
+  gint64 loaded_us;      /* when it last read its files, whoever caused that; 0: unknown */
+  gboolean can_reload;   /* the verb `reload` would work */
+  gboolean hides_reload; /* it can read its files again without a trace */
+
+  guint again_ms; /* asks for another review after this time; 0: none */
 };
 
 ClusterReview *cluster_review_new (GVariant *config);

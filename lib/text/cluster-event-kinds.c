@@ -100,6 +100,7 @@ const ClusterEventKind cluster_event_kinds[] = {
   { "quorum-lost", "critical" },
   { "quorum-regained", "warning" },
   { "release", "notice" },
+  { "reload-failed", "warning" },
   { "resource-adopted", "notice" },
   { "resource-failed", "error" },
   { "resource-failing", "warning" },

@@ -13,7 +13,7 @@
 #include "cluster-error.h"
 #include "cluster-process-children.h"
 #include "cluster-process-identity.h"
-#include "cluster-review.h"
+#include "cluster-review-private.h"
 
 /*
  * Finds the application among processes that the cluster did not start. A process matches only if everything that the
@@ -392,6 +392,7 @@ application_probe_review (ClusterResource *resource, ClusterReview *review)
 
   if (options == NULL)
     return;
+  review->can_reload = options->reload_argv != NULL || options->reload_signal != 0;
   if (cluster_review_is_running (review))
     application_wrapper_learn (resource, options);
   else if (options->pid_file == NULL)

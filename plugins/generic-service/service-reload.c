@@ -2,8 +2,11 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <time.h>
+#include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-review-private.h"
 #include "service-bus.h"
 #include "service-job.h"
 #include "service-reload.h"
@@ -16,6 +19,10 @@
 /* The reload of these servers is only a signal, which always succeeds. They then start new workers, or keep the old
  * configuration if the new one fails, for example on a port that is in use. */
 #define REPLACES_WORKERS "^\"?(nginx: master|(\\S*/)?haproxy .*-W)"
+/* This server replaces its workers too, but also starts others under load. */
+#define ADDS_WORKERS "^\"?(\\S*/)?(apache2|httpd)\\b"
+/* The tools of these servers reload them with a signal or a query, which systemd does not see. */
+#define HIDES_RELOAD "^(postgresql|smbd?|nmbd?|samba|winbind)\\b"
 
 /* Returns: (nullable): the unit's processes as a(sus): control group, PID and command line */
 static GVariant *
@@ -132,4 +139,78 @@ service_reload_control (ClusterResource *resource, const char *verb, GVariant *i
   else if (workers == NULL || await_workers (unit, workers, began_us, cancellable, error))
     return CLUSTER_RESOURCE_DONE;
   return CLUSTER_RESOURCE_FAILED;
+}
+
+/* Returns the wall time at which @pid started, rounded up, or 0 unless it is a child of @parent. Source: proc(5). */
+static gint64
+read_child_start (guint pid, guint parent)
+{
+  g_autofree char *path = g_strdup_printf ("/proc/%u/stat", pid), *text = NULL;
+  g_auto(GStrv) fields = NULL;
+  struct timespec uptime;
+
+  if (g_file_get_contents (path, &text, NULL, NULL) && strrchr (text, ')') != NULL)
+    fields = g_strsplit (strrchr (text, ')'), " ", -1);
+  if (fields == NULL || g_strv_length (fields) <= 20 || g_ascii_strtoull (fields[2], NULL, 10) != parent
+      || clock_gettime (CLOCK_BOOTTIME, &uptime) != 0)
+    return 0;
+  return g_get_real_time () - uptime.tv_sec * G_USEC_PER_SEC - uptime.tv_nsec / 1000
+         + (g_ascii_strtoll (fields[20], NULL, 10) + 1) * G_USEC_PER_SEC / sysconf (_SC_CLK_TCK);
+}
+
+/* Returns when the server has last replaced its workers, or 0 if its workers do not show that. Sets
+ * @is_only_proof if a reload without new workers has failed. */
+static gint64
+find_workers_start (const ServiceMember *unit, gboolean *is_only_proof)
+{
+  g_autoptr(GVariant) leader = service_unit_get_own (unit->name, unit->path, "MainPID", "u", NULL);
+  g_autoptr(GVariant) processes = leader != NULL ? list_processes (unit->name) : NULL;
+  gboolean replaces = FALSE, adds = FALSE;
+  gint64 newest_us = 0, oldest_us = 0;
+  const char *command;
+  guint pid;
+
+  for (gsize i = 0; processes != NULL && i < g_variant_n_children (processes); i++)
+    {
+      g_variant_get_child (processes, i, "(&su&s)", NULL, &pid, &command);
+      if (pid != g_variant_get_uint32 (leader))
+        continue;
+      replaces = g_regex_match_simple (REPLACES_WORKERS, command, 0, 0);
+      adds = g_regex_match_simple (ADDS_WORKERS, command, 0, 0);
+    }
+  for (gsize i = 0; (replaces || adds) && i < g_variant_n_children (processes); i++)
+    {
+      gint64 start_us;
+
+      g_variant_get_child (processes, i, "(&su&s)", NULL, &pid, NULL);
+      start_us = read_child_start (pid, g_variant_get_uint32 (leader));
+      newest_us = MAX (newest_us, start_us);
+      if (start_us != 0 && (oldest_us == 0 || start_us < oldest_us))
+        oldest_us = start_us;
+    }
+  *is_only_proof = replaces;
+  return replaces ? newest_us : oldest_us;
+}
+
+/* Tells the monitor when the running @unit has last read its files. A reload changes the unit's state twice. */
+void
+service_reload_review (const ServiceMember *unit, ClusterReview *review)
+{
+  g_autoptr(GVariant) result = NULL;
+  gboolean is_only_proof;
+  gint64 workers_us;
+
+  review->can_reload = service_member_get_flag (unit, "CanReload", FALSE);
+  review->hides_reload =
+    !g_str_has_suffix (unit->name, ".service") || g_regex_match_simple (HIDES_RELOAD, unit->name, 0, 0);
+  review->started_us = review->loaded_us = (gint64) service_member_get_time (unit, "ActiveEnterTimestamp");
+  if (!g_str_has_suffix (unit->name, ".service")
+      || !(g_variant_lookup (review->config, "ConfigurationPaths", "as", NULL)
+           || g_variant_lookup (review->config, "CheckpointVersions", "b", NULL)))
+    return;
+  workers_us = find_workers_start (unit, &is_only_proof);
+  review->loaded_us = MAX (review->loaded_us, workers_us);
+  result = !is_only_proof ? service_unit_get_own (unit->name, unit->path, "ReloadResult", "s", NULL) : NULL;
+  if (result != NULL && g_str_equal (g_variant_get_string (result, NULL), "success"))
+    review->loaded_us = MAX (review->loaded_us, (gint64) service_member_get_time (unit, "StateChangeTimestamp"));
 }

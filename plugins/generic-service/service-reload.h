@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cluster-resource.h"
+#include "cluster-review.h"
+#include "service-member.h"
 
 G_BEGIN_DECLS
 
@@ -10,5 +11,6 @@ ClusterResourceResult service_reload_control (ClusterResource *resource,
                                               GVariant *input,
                                               GVariant **output,
                                               GError **error);
+void service_reload_review (const ServiceMember *unit, ClusterReview *review);
 
 G_END_DECLS

@@ -6,6 +6,7 @@
 #include "service-application.h"
 #include "service-choices.h"
 #include "service-family.h"
+#include "service-reload.h"
 #include "service-review.h"
 #include "service-unit.h"
 
@@ -107,6 +108,8 @@ service_review (ClusterResource *resource, ClusterReview *review)
       return;
     }
   service_application_review (family, review);
+  if (cluster_review_is_running (review))
+    service_reload_review (family->pdata[0], review);
   for (guint i = 0; i < family->len && !cluster_review_is_running (review); i++)
     watch (review, INVOCATION_LINK, ((ServiceMember *) family->pdata[i])->name);
   watch (review, UNIT_DIRECTORY, unit);

@@ -87,6 +87,13 @@ judge_system (CsAdoption *self, guint node, const GArray *differences, const cha
   return is_missing;
 }
 
+static gboolean
+is_packaged (CsAdoption *self, guint node, const char *path)
+{
+  return g_strv_contains (cs_adoption_get_texts (self, self->nodes[node].facts->output, "packaged"), path);
+}
+
+/* A package's files outside /etc must match its programs, so they are never copied. */
 static void
 judge_files (CsAdoption *self, guint node, const GArray *differences, gboolean copies)
 {
@@ -100,6 +107,11 @@ judge_files (CsAdoption *self, guint node, const GArray *differences, gboolean c
       const char *path = cs_drift_get_subject (difference->name);
       gboolean is_file = g_str_has_prefix (difference->name, CS_FACT_FILE);
 
+      if (is_file && (is_packaged (self, 0, path) || is_packaged (self, node, path)))
+        {
+          add_difference (self, node, difference, "");
+          continue;
+        }
       if (g_str_has_prefix (difference->name, CS_FACT_MENTION))
         add_difference (self, node, difference, fetch_command (self, path));
       if (is_file && !copies && !difference->is_implied)

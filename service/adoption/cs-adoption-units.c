@@ -172,7 +172,8 @@ cs_adoption_survey_node (CsAdoption *self, guint index)
 {
   CsAdoptionNode *node = &self->nodes[index];
 
-  node->facts = cs_errand_send (cs_errand_new_step (self, index, "list", g_variant_new ("a{sv}", NULL)));
+  node->facts =
+    cs_errand_send (cs_errand_new_step (self, index, "list", g_variant_new_parsed ("{'packaged': <true>}")));
   node->addresses = new_errands (self, self->addresses->len);
   for (guint i = 0; i < self->addresses->len; i++)
     node->addresses[i] = cs_errand_send (cs_errand_new_control (

@@ -2,13 +2,18 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <limits.h>
+#include <string.h>
 
 #include "cluster-error.h"
 #include "cs-checkpoint-slot.h"
+#include "cs-event.h"
 
 /* Answers LoadCheckpoint, SaveCheckpoint and NoteCheckpoint; see org.cluster.ResourceMonitor.xml. */
 
 #define FIELD_BYTES_MAX (600UL * 1024)
+/* An application that keeps its state in a checkpoint must not flood the events. */
+#define EVENTS_PER_HOUR 20
 
 typedef struct
 {
@@ -17,6 +22,7 @@ typedef struct
   CsCheckpointHead *head; /* the new value */
   GVariant *chunks;
   GVariant *base;
+  GVariant *options; /* of SaveCheckpoint */
   gboolean is_forced;
   gboolean is_complete; /* the transaction under way is the last one */
 } Saving;
@@ -102,8 +108,8 @@ static void
 note (CsCheckpointSlot *self, GDBusMethodInvocation *invocation, GVariant *options)
 {
   static const char *const fields[][2] = {
-    { "base", CS_CHECKPOINT_INDEX_TYPE },    { "serial", "t" },      { "failed", "s" }, { "unsaved", "s" },
-    { "copies", CS_CHECKPOINT_COPIES_TYPE }, { "newest-copy", "s" },
+    { "base", CS_CHECKPOINT_INDEX_TYPE },    { "serial", "t" },      { "failed", "s" },      { "unsaved", "s" },
+    { "copies", CS_CHECKPOINT_COPIES_TYPE }, { "newest-copy", "s" }, { "copy-edited", "x" }, { "is-rejected", "b" },
   };
   g_autofree char *started = NULL;
   gboolean is_clean = FALSE;
@@ -134,10 +140,13 @@ static void
 finish_saving (Saving *saving, const GError *error)
 {
   CsCheckpointSlot *self = saving->slot;
+  gint64 edited_us;
 
   self->is_saving = FALSE;
   if (error == NULL)
     {
+      if (g_variant_lookup (saving->options, "edited", "x", &edited_us))
+        cs_checkpoint_slot_set (self, "edited", g_variant_new_int64 (edited_us));
       cs_checkpoint_slot_set (self, "base", saving->base);
       cs_checkpoint_slot_set (self, "serial", g_variant_new_uint64 (saving->head->serial));
       reply (saving->invocation, g_variant_new_boolean (TRUE));
@@ -149,8 +158,39 @@ finish_saving (Saving *saving, const GError *error)
   cs_checkpoint_head_free (saving->head);
   g_variant_unref (saving->chunks);
   g_variant_unref (saving->base);
+  g_variant_unref (saving->options);
   g_free (saving);
   cs_checkpoint_slot_unref (self);
+}
+
+/* The author of an edit is known only by its node. A forced save has the event of the command that forced it. */
+static void
+add_event (Saving *saving, CsTransaction *change)
+{
+  CsCheckpointSlot *self = saving->slot;
+  CsResource *resource = cs_model_get_resource (self->model, self->resource_id);
+  const char *node = cs_model_get_name (self->model, CS_OBJECT_NODE, saving->head->node);
+  g_autofree char *first = NULL, *message = NULL;
+  guint count;
+
+  if (self->n_events == 0 || g_get_monotonic_time () - self->events_us >= G_TIME_SPAN_HOUR)
+    {
+      self->events_us = g_get_monotonic_time ();
+      self->n_events = 0;
+    }
+  if (saving->is_forced || node == NULL || !g_variant_lookup (saving->options, "changes", "(su)", &first, &count)
+      || strlen (first) > PATH_MAX || self->n_events++ >= EVENTS_PER_HOUR)
+    return;
+  if (count <= 1)
+    message = g_strdup_printf (_("%s was saved on %s, and is copied to the other nodes"), first, node);
+  else
+    message =
+      g_strdup_printf (ngettext ("%s and %u more file were saved on %s, and are copied to the other nodes",
+                                 "%s and %u more files were saved on %s, and are copied to the other nodes", count - 1),
+                       first, count - 1, node);
+  cs_transaction_add_event (change, cs_event_new (g_get_real_time (), CS_EVENT_NOTICE, "configuration-synced",
+                                                  resource->path, cs_resource_get_name (resource), "checkpoint",
+                                                  g_variant_new_parsed ("{'author': <%s>}", node), message));
 }
 
 /* Stores the missing chunks in small transactions. The last one also makes them the current version. */
@@ -180,7 +220,10 @@ save_more_cb (guint64 index, const GError *error, gpointer user_data)
                                   g_variant_new_string (cs_model_get_local_node_id (self->model)), 0);
   saving->is_complete = cs_checkpoint_store_add_chunks (saving->head, tree, saving->chunks, change);
   if (saving->is_complete)
-    cs_checkpoint_head_write (saving->head, tree, self->proven != NULL ? self->proven : self->trial, change);
+    {
+      cs_checkpoint_head_write (saving->head, tree, self->proven != NULL ? self->proven : self->trial, change);
+      add_event (saving, change);
+    }
   cs_database_submit (self->database, change, 0, save_more_cb, saving);
 }
 
@@ -221,6 +264,7 @@ save (CsCheckpointSlot *self, GDBusMethodInvocation *invocation, GVariant *optio
   saving = g_new0 (Saving, 1);
   saving->slot = g_rc_box_acquire (self);
   saving->invocation = invocation;
+  saving->options = g_variant_ref (options);
   saving->chunks = g_variant_lookup_value (options, "chunks", NULL);
   saving->base = g_variant_lookup_value (options, "base", NULL);
   g_variant_lookup (options, "is-forced", "b", &saving->is_forced);

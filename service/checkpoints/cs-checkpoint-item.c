@@ -16,6 +16,8 @@
 #define STANDBY_TICKS 5
 #define CALL_TIMEOUT_MS 90000
 #define WAIT_US (60 * G_TIME_SPAN_SECOND)
+/* Time for Resource.Reload to take over, and for the other checkpoints of the same change to arrive. */
+#define RELOAD_DELAY_US G_TIME_SPAN_SECOND
 
 typedef struct
 {
@@ -161,7 +163,7 @@ called_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   g_autoptr(GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
   g_autofree char *message = NULL;
   CsCheckpointItem *item = call->item;
-  gboolean is_waiting = FALSE;
+  gboolean is_waiting = FALSE, has_replaced = FALSE;
 
   item->is_busy = FALSE;
   if (output != NULL)
@@ -170,6 +172,8 @@ called_cb (GObject *source, GAsyncResult *result, gpointer user_data)
       g_variant_lookup (output, "error", "s", &message);
       if (g_variant_lookup (output, "is-waiting", "b", &is_waiting) && is_waiting)
         item->wait = MIN (item->wait, 1);
+      if (g_variant_lookup (output, "has-replaced", "b", &has_replaced) && has_replaced)
+        item->reload_us = g_get_monotonic_time () + RELOAD_DELAY_US;
     }
   else if (!call->sync->is_closed)
     note_failed_call (call->sync, item, error);

@@ -18,6 +18,11 @@ typedef struct
   gboolean has_old_monitor; /* the monitor that holds the stopped resource is of an earlier release */
   guint wait;               /* ticks until the next poll */
   guint failed_calls;
+
+  gint64 reload_us; /* from this monotonic time on, the resource needs a reload; 0: it needs none */
+  gboolean is_reloading;
+  guint64 turn_revision; /* of another node's turn to reload */
+  gint64 turn_seen_us;   /* when this node first saw that turn */
 } CsCheckpointItem;
 
 struct _CsCheckpointSync
@@ -43,5 +48,8 @@ void cs_checkpoint_item_advance (CsCheckpointSync *self, CsCheckpointItem *item)
 void
 cs_checkpoint_item_ask (CsCheckpointItem *item, GTask *task, const char *path, CsCheckpointMode mode, guint64 revision);
 void cs_checkpoint_sync_unref (CsCheckpointSync *self);
+
+/* cs-checkpoint-reload.c */
+void cs_checkpoint_reload_advance (CsCheckpointSync *self, CsCheckpointItem *item);
 
 G_END_DECLS

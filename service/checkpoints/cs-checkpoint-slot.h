@@ -19,6 +19,8 @@ typedef struct
   gboolean is_writing;
   gboolean is_saving;
   GPtrArray *waiting; /* the calls of LoadCheckpoint that wait for that save */
+  gint64 events_us;   /* when the period began in which @n_events saves were recorded */
+  guint n_events;
 
   GVariant *trial;      /* (nullable): the digests of the version that the resource was last started with */
   gint64 trial_us;      /* when it began */
@@ -46,6 +48,7 @@ void cs_checkpoint_slot_follow_owner (CsCheckpointSlot *self);
 gboolean cs_checkpoint_trial_wants_fallback (CsCheckpointSlot *self, const CsCheckpointHead *head);
 gboolean cs_checkpoint_trial_is_falling_back (CsCheckpointSlot *self);
 void cs_checkpoint_trial_begin (CsCheckpointSlot *self, GVariant *digests, gboolean is_fallback);
+void cs_checkpoint_trial_note_reload (CsCheckpointSlot *self);
 void cs_checkpoint_trial_end (CsCheckpointSlot *self, gboolean has_failed);
 void cs_checkpoint_trial_advance (CsCheckpointSlot *self);
 

@@ -89,6 +89,7 @@ advance_all (CsCheckpointSync *self, guint ticks)
           cs_checkpoint_trial_advance (item->slots->pdata[i]);
           cs_checkpoint_slot_flush (item->slots->pdata[i]);
         }
+      cs_checkpoint_reload_advance (self, item);
       cs_checkpoint_item_advance (self, item);
     }
 }
@@ -204,24 +205,24 @@ cs_checkpoint_sync_note_report (CsCheckpointSync *self, const CsReport *report)
     end_trials (self, report->resource_id, TRUE);
 }
 
-/* The resource has reloaded its files on this node. A server that rejects them often goes on with the old ones, so this
- * proves something only after a configuration test. */
+/* The resource has reloaded its files on this node. */
 void
 cs_checkpoint_sync_note_reload (CsCheckpointSync *self, const char *resource_id)
 {
   CsCheckpointItem *item = find_item (self, resource_id);
 
-  if (item == NULL
-      || *cs_properties_get_string (&cs_model_get_resource (self->model, item->id)->properties,
-                                    CS_RESOURCE_CONFIGURATION_TEST)
-           == '\0')
-    return;
-  for (guint i = 0; i < item->slots->len; i++)
-    {
-      g_autoptr(CsCheckpointHead) head = cs_checkpoint_slot_read_head (item->slots->pdata[i]);
+  for (guint i = 0; item != NULL && i < item->slots->len; i++)
+    cs_checkpoint_trial_note_reload (item->slots->pdata[i]);
+}
 
-      cs_checkpoint_trial_begin (item->slots->pdata[i], head->current, FALSE);
-    }
+/* The caller reloads the resource itself, or reports why it does not. */
+void
+cs_checkpoint_sync_cancel_reload (CsCheckpointSync *self, const char *resource_id)
+{
+  CsCheckpointItem *item = self != NULL ? find_item (self, resource_id) : NULL;
+
+  if (item != NULL)
+    item->reload_us = 0;
 }
 
 /* Returns: whether this call of ResourceMonitor.Ask was about a checkpoint. The pool has verified `type`. */

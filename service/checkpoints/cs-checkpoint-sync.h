@@ -5,7 +5,6 @@
 #include "cs-database.h"
 #include "cs-model.h"
 #include "cs-monitors.h"
-#include "cs-request.h"
 
 G_BEGIN_DECLS
 
@@ -25,6 +24,7 @@ void cs_checkpoint_sync_applied (CsCheckpointSync *self, CsApplied *applied);
 void cs_checkpoint_sync_note_order (CsCheckpointSync *self, const CsOrder *order);
 void cs_checkpoint_sync_note_report (CsCheckpointSync *self, const CsReport *report);
 void cs_checkpoint_sync_note_reload (CsCheckpointSync *self, const char *resource_id);
+void cs_checkpoint_sync_cancel_reload (CsCheckpointSync *self, const char *resource_id);
 gboolean cs_checkpoint_sync_answer (CsCheckpointSync *self, GDBusMethodInvocation *invocation);
 
 void cs_checkpoint_sync_run_async (CsCheckpointSync *self,
@@ -35,8 +35,5 @@ void cs_checkpoint_sync_run_async (CsCheckpointSync *self,
                                    GAsyncReadyCallback callback,
                                    gpointer user_data);
 gboolean cs_checkpoint_sync_run_finish (GAsyncResult *result, GError **error);
-
-/* cs-checkpoint-resolve.c */
-void cs_checkpoint_resolve (CsCheckpointSync *sync, CsModel *model, CsRequest *request);
 
 G_END_DECLS

@@ -146,6 +146,18 @@ cs_checkpoint_trial_begin (CsCheckpointSlot *self, GVariant *digests, gboolean i
   self->has_served = FALSE;
 }
 
+/* A server that rejects its files often goes on with the old ones, so a reload proves something only after a
+ * configuration test. */
+void
+cs_checkpoint_trial_note_reload (CsCheckpointSlot *self)
+{
+  CsResource *resource = cs_model_get_resource (self->model, self->resource_id);
+  g_autoptr(CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
+
+  if (resource != NULL && *cs_properties_get_string (&resource->properties, CS_RESOURCE_CONFIGURATION_TEST) != '\0')
+    cs_checkpoint_trial_begin (self, head->current, FALSE);
+}
+
 /* If the good version fails too, the files are not the cause, and the current version gets the next start. */
 static void
 fail (CsCheckpointSlot *self)

@@ -6,7 +6,7 @@ checkpoints_dep = declare_dependency(
     'cs-checkpoint-answers.c',
     'cs-checkpoint-item.c',
     'cs-checkpoint-keeper.c',
-    'cs-checkpoint-resolve.c',
+    'cs-checkpoint-reload.c',
     'cs-checkpoint-slot.c',
     'cs-checkpoint-store.c',
     'cs-checkpoint-sync.c',

@@ -112,12 +112,6 @@ control (CsService *self, CsRequest *request)
 }
 
 static void
-resolve_checkpoint (CsService *self, CsRequest *request)
-{
-  cs_checkpoint_resolve (self->checkpoint_sync, self->model, request);
-}
-
-static void
 get_usage (CsService *self, CsRequest *request)
 {
   cs_meter_answer (self->meter, request);
@@ -176,6 +170,14 @@ sync_resource (CsService *self, CsRequest *request)
   CsRoundHost host = get_round_host (self);
 
   cs_sync_begin (&host, request);
+}
+
+static void
+resolve_checkpoint (CsService *self, CsRequest *request)
+{
+  CsRoundHost host = get_round_host (self);
+
+  cs_resolve_begin (&host, request);
 }
 
 static void
@@ -307,8 +309,12 @@ static void
 review_plan_cb (CsRequest *request, GVariant *result, gpointer user_data)
 {
   CsService *self = user_data;
+  CsRoundHost host = get_round_host (self);
 
-  cs_plan_checks_review (self->engine, request, result, cs_service_dispatch, G_OBJECT (self));
+  if (g_str_equal (request->method, "AddCheckpoint"))
+    cs_first_version_plan (&host, request, result);
+  else
+    cs_plan_checks_review (self->engine, request, result, cs_service_dispatch, G_OBJECT (self));
 }
 
 /* Forwards a call that only another node can answer. */

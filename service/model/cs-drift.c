@@ -126,6 +126,26 @@ is_implied (const char *name, GHashTable *ours, GHashTable *theirs)
          && is_directory (g_hash_table_lookup (ours, parent)) != is_directory (g_hash_table_lookup (theirs, parent));
 }
 
+static gboolean
+has_unknown_content (const char *value)
+{
+  return value != NULL && g_str_has_prefix (value, "f:") && g_str_has_suffix (value, ":" CS_FACT_UNKNOWN);
+}
+
+/* A file that cannot be read can still differ in its type, mode or owner. The node reports that it cannot read it. */
+static gboolean
+is_known_to_differ (const CsDifference *difference)
+{
+  const char *expected = difference->expected, *found = difference->found;
+
+  if (g_strcmp0 (expected, found) == 0 || g_strcmp0 (expected, CS_FACT_UNKNOWN) == 0
+      || g_strcmp0 (found, CS_FACT_UNKNOWN) == 0)
+    return FALSE;
+  if (expected == NULL || found == NULL || !(has_unknown_content (expected) || has_unknown_content (found)))
+    return TRUE;
+  return strncmp (expected, found, strlen (has_unknown_content (found) ? found : expected) - 1) != 0;
+}
+
 /* Returns the CsDifference items between two sets of facts, sorted by name. A directory precedes its contents. */
 GArray *
 cs_drift_compare (GVariant *reference, GVariant *other, GVariant *accepted)
@@ -146,8 +166,7 @@ cs_drift_compare (GVariant *reference, GVariant *other, GVariant *accepted)
       const char *name = g_tree_node_key (node);
       CsDifference difference = { name, look_up (ours, name), look_up (theirs, name) };
 
-      if (g_strcmp0 (difference.expected, difference.found) == 0 || (!can_compare && find_prefix (name) != NULL)
-          || g_strcmp0 (difference.expected, CS_FACT_UNKNOWN) == 0 || g_strcmp0 (difference.found, CS_FACT_UNKNOWN) == 0
+      if (!is_known_to_differ (&difference) || (!can_compare && find_prefix (name) != NULL)
           || cs_drift_is_accepted (accepted, name))
         continue;
       difference.is_implied = is_implied (name, ours, theirs);
@@ -181,6 +200,43 @@ cs_drift_find_majority (GVariant *const *facts, guint count, GVariant *accepted)
   return best;
 }
 
+/* Whether the fact @name is a file that a sync can write on the node with these @notes. */
+gboolean
+cs_drift_can_copy (GVariant *notes, const char *name)
+{
+  const char *note = "";
+
+  if (!g_variant_lookup (notes, CS_FACT_FILE, "&s", &note))
+    g_variant_lookup (notes, name, "&s", &note);
+  return g_str_has_prefix (name, CS_FACT_FILE) && !g_str_equal (note, CS_NOTE_FIXED);
+}
+
+/* Returns when a node with these @facts and @notes last changed one of the files in @differences, in milliseconds, or
+ * 0. Only the time of its directory dates a removal, and that has other causes too. So it counts only if no file
+ * exists in two versions. */
+gint64
+cs_drift_find_last_edit (const GArray *differences, GVariant *facts, GVariant *notes)
+{
+  gboolean has_two_versions = FALSE;
+  gint64 edited_ms = 0, removed_ms = 0;
+
+  for (guint i = 0; i < differences->len; i++)
+    {
+      const CsDifference *difference = &g_array_index (differences, CsDifference, i);
+      g_autofree char *parent = g_path_get_dirname (difference->name);
+      const char *note;
+
+      if (!cs_drift_can_copy (notes, difference->name))
+        continue;
+      has_two_versions |= difference->expected != NULL && difference->found != NULL;
+      if (g_variant_lookup (notes, difference->name, "&s", &note))
+        edited_ms = MAX (edited_ms, g_ascii_strtoll (note, NULL, 10));
+      else if (g_variant_lookup (notes, parent, "&s", &note) && !g_variant_lookup (facts, difference->name, "s", NULL))
+        removed_ms = MAX (removed_ms, g_ascii_strtoll (note, NULL, 10));
+    }
+  return has_two_versions ? edited_ms : MAX (edited_ms, removed_ms);
+}
+
 /* Whether both nodes have a regular file, with different contents. */
 gboolean
 cs_drift_has_other_content (const CsDifference *difference)
@@ -188,8 +244,8 @@ cs_drift_has_other_content (const CsDifference *difference)
   const char *expected = difference->expected, *found = difference->found;
 
   return g_str_has_prefix (difference->name, CS_FACT_FILE) && expected != NULL && found != NULL
-         && g_str_has_prefix (expected, "f:") && g_str_has_prefix (found, "f:")
-         && !g_str_equal (strrchr (expected, ':'), strrchr (found, ':'));
+         && g_str_has_prefix (expected, "f:") && g_str_has_prefix (found, "f:") && !has_unknown_content (expected)
+         && !has_unknown_content (found) && !g_str_equal (strrchr (expected, ':'), strrchr (found, ':'));
 }
 
 /* Returns: (nullable): the path whose checkpoint would end a difference in a file that the configuration only names */

@@ -8,7 +8,7 @@ G_BEGIN_DECLS
 /*
  * Facts are an a{ss} of names and values that must agree between nodes. The monitor host adds these:
  *
- *   file:PATH      "f:MODE:OWNER:GROUP:DIGEST", "d:MODE:OWNER:GROUP" or "l:TARGET"
+ *   file:PATH      "f:MODE:OWNER:GROUP:DIGEST", "d:MODE:OWNER:GROUP" or "l:TARGET". DIGEST may be CS_FACT_UNKNOWN
  *   mention:PATH   a file that these name: "DIGEST:CHECKPOINT" with the path that would carry it, or CS_FACT_MISSING.
  *                  It counts only if both nodes name the file
  *   package:NAME   the version
@@ -40,6 +40,10 @@ G_BEGIN_DECLS
 #define CS_FACT_UNKNOWN "?"
 #define CS_FACT_MISSING "-"
 
+/* Notes are an a{ss} by the name of a file's fact, and are not compared. The files that changed last have their time in
+ * milliseconds. A file that no sync can write has this value; with the name CS_FACT_FILE, it marks all files. */
+#define CS_NOTE_FIXED "fixed"
+
 /* The strings belong to the facts that were compared. */
 typedef struct
 {
@@ -54,6 +58,8 @@ gboolean cs_drift_is_accepted (GVariant *accepted, const char *name);
 gboolean cs_drift_can_compare (GVariant *reference, GVariant *other);
 GArray *cs_drift_compare (GVariant *reference, GVariant *other, GVariant *accepted);
 guint cs_drift_find_majority (GVariant *const *facts, guint count, GVariant *accepted);
+gboolean cs_drift_can_copy (GVariant *notes, const char *name);
+gint64 cs_drift_find_last_edit (const GArray *differences, GVariant *facts, GVariant *notes);
 const char *cs_drift_get_subject (const char *name);
 gboolean cs_drift_has_other_content (const CsDifference *difference);
 const char *cs_drift_get_checkpoint (const CsDifference *difference);

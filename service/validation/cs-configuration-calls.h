@@ -8,5 +8,11 @@ G_BEGIN_DECLS
 void cs_reload_begin (const CsRoundHost *host, CsRequest *request);
 void cs_compare_begin (const CsRoundHost *host, CsRequest *request);
 void cs_sync_begin (const CsRoundHost *host, CsRequest *request);
+void cs_resolve_begin (const CsRoundHost *host, CsRequest *request);
+void cs_first_version_plan (const CsRoundHost *host, CsRequest *request, GVariant *result);
+
+/* For the rounds of these calls. */
+void cs_reload_plan_nodes (CsNodeRound *round, const GPtrArray *nodes);
+void cs_reload_nodes (CsNodeRound *round);
 
 G_END_DECLS

@@ -8,13 +8,9 @@
 #include "cs-drift.h"
 #include "cs-event.h"
 #include "cs-level.h"
-#include "cs-monitor-wire.h"
 #include "cs-node-round.h"
 #include "cs-reviews.h"
 #include "cs-rules.h"
-
-/* A step may run a configuration test of 30 s, or a reload of 60 s. */
-#define STEP_TIMEOUT_MS 70000
 
 static void
 free_node (gpointer data)
@@ -27,6 +23,7 @@ free_node (gpointer data)
   g_clear_pointer (&node->output, g_variant_unref);
   g_clear_error (&node->error);
   g_clear_pointer (&node->facts, g_variant_unref);
+  g_clear_pointer (&node->notes, g_variant_unref);
   g_free (node);
 }
 
@@ -39,6 +36,12 @@ free_round (CsNodeRound *self)
   g_variant_unref (self->accepted);
   g_ptr_array_unref (self->nodes);
   g_ptr_array_unref (self->warnings);
+  g_ptr_array_unref (self->steps);
+  g_ptr_array_unref (self->differences);
+  g_clear_pointer (&self->held, g_variant_unref);
+  g_free (self->source);
+  g_free (self->done);
+  g_free (self->claim);
   g_object_unref (self->host.service);
   g_free (self);
 }
@@ -71,6 +74,8 @@ cs_node_round_new (const CsRoundHost *host, CsRequest *request, CsResource **res
   self->accepted = g_variant_ref (cs_properties_get (&(*resource)->properties, CS_RESOURCE_ACCEPTED_DIFFERENCES));
   self->nodes = g_ptr_array_new_with_free_func (free_node);
   self->warnings = g_ptr_array_new_with_free_func (g_free);
+  self->steps = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
+  self->differences = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   self->pending = 1;
   return self;
 }
@@ -147,11 +152,17 @@ void
 cs_node_round_ask (CsRoundNode *node, const char *step, GVariant *input)
 {
   CsNodeRound *self = node->round;
-  g_autoptr(CsRequest) request = cs_request_new (
-    CS_OBJECT_RESOURCE, self->request->object_id, "org.cluster.Resource", "TakeStep",
-    g_variant_new ("(s@a{sv})", step, input != NULL ? input : g_variant_new ("a{sv}", NULL)),
-    g_variant_new_parsed ("{'node': <%o>, 'timeout-ms': <%u>}", node->path, STEP_TIMEOUT_MS), answered_cb, node);
+  g_autoptr(GVariant) given = input != NULL ? g_variant_ref_sink (input) : NULL;
+  g_auto(GVariantDict) fields = G_VARIANT_DICT_INIT (given);
+  g_autoptr(CsRequest) request = NULL;
 
+  if (self->only != NULL)
+    g_variant_dict_insert (&fields, "only", "s", self->only);
+  request =
+    cs_request_new (CS_OBJECT_RESOURCE, self->request->object_id, "org.cluster.Resource", "TakeStep",
+                    g_variant_new ("(s@a{sv})", step, g_variant_dict_end (&fields)),
+                    g_variant_new_parsed ("{'node': <%o>, 'timeout-ms': <%u>}", node->path, CS_ROUND_STEP_TIMEOUT_MS),
+                    answered_cb, node);
   g_clear_pointer (&node->output, g_variant_unref);
   g_clear_error (&node->error);
   request->author = g_strdup (self->request->author);
@@ -166,6 +177,104 @@ cs_node_round_then (CsNodeRound *self, CsRoundStep next)
 {
   self->next = next;
   release (self);
+}
+
+static void
+return_repeated (CsNodeRound *self)
+{
+  g_autofree char *message =
+    g_strdup_printf (_("Request %s has already been carried out, so it was not repeated"), self->request->request_id);
+
+  cs_node_round_return (self, TRUE, message);
+}
+
+/* Answers a request whose request-id has been used. Returns whether it has. */
+gboolean
+cs_node_round_is_repeated (CsNodeRound *self)
+{
+  CsRequest *request = self->request;
+  CsRequestState state = CS_REQUEST_STATE_UNKNOWN;
+  guint64 revision;
+
+  if (request->request_id != NULL && !request->plan)
+    state = cs_database_get_request (self->host.database, request->request_id, &revision);
+  if (state == CS_REQUEST_STATE_COMMITTED)
+    return_repeated (self);
+  else if (state == CS_REQUEST_STATE_CANCELLED)
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_COMMITTED,
+                                 _("Request %s was canceled. Nothing was changed"), request->request_id);
+  return state == CS_REQUEST_STATE_COMMITTED || state == CS_REQUEST_STATE_CANCELLED;
+}
+
+static void
+claimed_cb (guint64 index, const GError *error, gpointer user_data)
+{
+  CsNodeRound *self = user_data;
+  CsTree *tree = cs_model_get_tree (cs_engine_get_model (self->host.engine));
+
+  if (error == NULL && cs_tree_lookup (tree, self->claim, NULL) != NULL)
+    {
+      CsTransaction *change = cs_transaction_new ();
+
+      cs_transaction_delete (change, self->claim);
+      cs_database_submit (self->host.database, change, 0, NULL, NULL);
+    }
+  else
+    {
+      self->next = NULL;
+      if (error != NULL)
+        cs_request_return_error (self->request, error);
+      else
+        return_repeated (self);
+    }
+  release (self);
+}
+
+/* Like cs_node_round_then(), but of all rounds with one request-id, only the first continues. The log applies only
+ * the first transaction with that ID, and reports success for the others too. */
+void
+cs_node_round_then_once (CsNodeRound *self, CsRoundStep next)
+{
+  CsTransaction *change;
+
+  if (self->request->request_id != NULL)
+    {
+      self->claim = g_strdup_printf ("/checkpoints/requests/%08x%08x", g_random_int (), g_random_int ());
+      change = cs_transaction_new ();
+      change->request_id = g_strdup (self->request->request_id);
+      cs_transaction_set (change, self->claim, g_variant_new_boolean (TRUE));
+      self->pending++;
+      cs_database_submit (self->host.database, change, 0, claimed_cb, self);
+    }
+  cs_node_round_then (self, next);
+}
+
+/* Returns NULL if the resource has been deleted meanwhile. */
+CsResource *
+cs_node_round_get_resource (CsNodeRound *self)
+{
+  return cs_model_get_resource (cs_engine_get_model (self->host.engine), self->request->object_id);
+}
+
+/* Returns: (nullable): the node of the round with the object @path */
+CsRoundNode *
+cs_node_round_find (CsNodeRound *self, const char *path)
+{
+  for (guint i = 0; i < self->nodes->len; i++)
+    if (g_str_equal (((CsRoundNode *) self->nodes->pdata[i])->path, path))
+      return self->nodes->pdata[i];
+  return NULL;
+}
+
+/* Whether the resource is online on @node. */
+gboolean
+cs_node_round_is_online (CsRoundNode *node)
+{
+  CsResource *resource = cs_node_round_get_resource (node->round);
+
+  resource = resource != NULL ? cs_resource_get_part_on (resource, node->id) : NULL;
+  return resource != NULL && resource->state == CS_RESOURCE_ONLINE && resource->group != NULL
+         && g_str_equal (cs_group_get_owner (resource->group), node->id);
 }
 
 /* The module's own facts come from its last review. */
@@ -201,9 +310,17 @@ cs_node_round_take_facts (CsNodeRound *self)
 
       node->facts = dup_facts (node);
       if (node->facts != NULL && g_variant_lookup (node->output, "warning", "&s", &warning))
-        cs_node_round_warn (self, "%s: %s", node->name, warning);
+        {
+          cs_node_round_warn (self, "%s: %s", node->name, warning);
+          self->is_incomplete = TRUE;
+        }
       if (node->facts != NULL)
-        continue;
+        {
+          node->notes = g_variant_lookup_value (node->output, "notes", G_VARIANT_TYPE ("a{ss}"));
+          if (node->notes == NULL)
+            node->notes = g_variant_ref_sink (g_variant_new ("a{ss}", NULL));
+          continue;
+        }
       cs_node_round_warn (self, _("Node “%s” was left out: %s"), node->name,
                                    node->error != NULL ? node->error->message : "");
       self->reference = self->reference != node ? self->reference : NULL;
@@ -244,120 +361,43 @@ list_warnings (CsNodeRound *self)
 void
 cs_node_round_return (CsNodeRound *self, gboolean is_changed, const char *message)
 {
-  cs_request_return (self->request,
-                     g_variant_new_parsed ("(objectpath '/', {'changed': <%b>, 'message': <%s>, 'warnings': %v})",
-                                           is_changed, message, list_warnings (self)));
+  /* This method has no result. */
+  if (g_str_equal (self->request->method, "ResolveCheckpoint"))
+    cs_request_return (self->request, g_variant_new ("()"));
+  else
+    cs_request_return (self->request,
+                       g_variant_new_parsed ("(objectpath '/', {'changed': <%b>, 'message': <%s>, 'warnings': %v})",
+                                             is_changed, message, list_warnings (self)));
 }
 
-/* Ends @steps, an a(sossu). No step of a round interrupts a service. */
 void
-cs_node_round_return_plan (CsNodeRound *self, GVariantBuilder *steps)
+cs_node_round_add_step (CsNodeRound *self, const char *action, const char *name, const char *node)
 {
-  GVariant *plan = g_variant_new_parsed (
+  g_ptr_array_add (self->steps, g_variant_ref_sink (g_variant_new ("(sossu)", action, self->path, name, node, 0)));
+}
+
+/* Returns a floating aa{sv}. */
+GVariant *
+cs_node_round_list_differences (CsNodeRound *self)
+{
+  return g_variant_new_array (G_VARIANT_TYPE_VARDICT, (GVariant **) self->differences->pdata, self->differences->len);
+}
+
+/* No step of a round interrupts a service. */
+void
+cs_node_round_return_plan (CsNodeRound *self)
+{
+  g_autoptr(GVariant) common = g_variant_ref_sink (g_variant_new_parsed (
     "{'steps': %v, 'warnings': %v, 'duration-ms': <@u 0>, 'interruption-ms': <@a{su} {}>, 'unmeasured': <@as []>, "
     "'moves': <@aa{sv} []>, 'revision': <%t>}",
-    g_variant_builder_end (steps), list_warnings (self), cs_database_get_revision (self->host.database));
+    g_variant_new_array (G_VARIANT_TYPE ("(sossu)"), (GVariant **) self->steps->pdata, self->steps->len),
+    list_warnings (self), cs_database_get_revision (self->host.database)));
+  g_auto(GVariantDict) plan = G_VARIANT_DICT_INIT (common);
 
-  cs_request_return (self->request, g_variant_new_parsed ("(objectpath '/', {'plan': %v})", plan));
-}
-
-typedef struct
-{
-  CsRoundHost host;
-  CsRequest *request;
-  gboolean is_reload;
-} Serving;
-
-static Serving *
-serving_new (const CsRoundHost *host, CsRequest *request, const char *step)
-{
-  Serving serving = { *host, cs_request_ref (request), g_str_equal (step, "reload") };
-
-  g_object_ref (host->service);
-  return g_memdup2 (&serving, sizeof serving);
-}
-
-/* Answers with @output, or with @error if that is NULL, and frees @serving. */
-static void
-serving_finish (Serving *serving, GVariant *output, const GError *error)
-{
-  if (output != NULL)
-    cs_request_return (serving->request, g_variant_new ("(@a{sv})", output));
-  else
-    cs_request_return_error (serving->request, error);
-  cs_request_unref (serving->request);
-  g_object_unref (serving->host.service);
-  g_free (serving);
-}
-
-static void
-served_cb (GObject *source, GAsyncResult *result, gpointer user_data)
-{
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
-  Serving *serving = user_data;
-
-  if (output != NULL && serving->is_reload && serving->host.checkpoints != NULL)
-    cs_checkpoint_sync_note_reload (serving->host.checkpoints, serving->request->object_id);
-  serving_finish (serving, output, error);
-}
-
-static void
-synchronized_cb (GObject *source, GAsyncResult *result, gpointer user_data)
-{
-  g_autoptr(GError) error = NULL;
-  Serving *serving = user_data;
-
-  if (cs_checkpoint_sync_run_finish (result, &error))
-    serving_finish (
-      serving, g_variant_new_parsed ("{'revision': <%t>}", cs_database_get_revision (serving->host.database)), NULL);
-  else
-    serving_finish (serving, NULL, error);
-}
-
-/* The step "checkpoints" writes the versions of `revision` or later, and saves the node's edits; with `publish`, also
- * those of a standby. */
-static void
-serve_checkpoints (Serving *serving, GVariant *input)
-{
-  gboolean publishes = FALSE;
-  guint64 revision = 0;
-
-  g_variant_lookup (input, "publish", "b", &publishes);
-  g_variant_lookup (input, "revision", "t", &revision);
-  cs_checkpoint_sync_run_async (serving->host.checkpoints, serving->request->object_id, NULL,
-                                publishes ? CS_CHECKPOINT_PUBLISH : CS_CHECKPOINT_NOW, revision, synchronized_cb,
-                                serving);
-}
-
-/* Takes a step on this node. Only a reload involves the module; the other steps must not delay the resource. */
-void
-cs_node_round_serve (const CsRoundHost *host, CsRequest *request)
-{
-  CsModel *model = cs_engine_get_model (host->engine);
-  CsResource *resource = cs_model_get_resource (model, request->object_id);
-  g_autoptr(GVariant) input = NULL, config = NULL;
-  const char *step;
-
-  g_variant_get (request->parameters, "(&s@a{sv})", &step, &input);
-  if (g_str_equal (step, "checkpoints"))
-    {
-      serve_checkpoints (serving_new (host, request, step), input);
-      return;
-    }
-  if (resource == NULL || resource->type == NULL || !resource->type->is_available)
-    {
-      cs_request_return_new_error (request, CLUSTER_ERROR_MODULE_FAILED,
-                                   _("The resource or its type does not exist on this node"));
-      return;
-    }
-  resource = cs_resource_get_part_on (resource, cs_model_get_local_node_id (model));
-  config = g_variant_ref_sink (cs_engine_get_config (host->engine, resource->id));
-  if (g_str_equal (step, "reload"))
-    cs_monitors_control_async (host->monitors, resource->type->name, resource->id, config, step, input, STEP_TIMEOUT_MS,
-                               NULL, served_cb, serving_new (host, request, step));
-  else
-    cs_monitors_control_async (host->monitors, resource->type->name, NULL, NULL, CS_WIRE_CONFIGURATION_VERB,
-                               g_variant_new_parsed ("{'step': <%s>, 'config': %v, 'input': %v}", step, config, input),
-                               STEP_TIMEOUT_MS, NULL, served_cb, serving_new (host, request, step));
+  if (self->differences->len > 0)
+    g_variant_dict_insert_value (&plan, "differences", cs_node_round_list_differences (self));
+  if (self->differences->len > 0 && self->source != NULL)
+    g_variant_dict_insert (&plan, "source", "s", self->source);
+  cs_request_return (self->request,
+                     g_variant_new_parsed ("(objectpath '/', {'plan': %v})", g_variant_dict_end (&plan)));
 }

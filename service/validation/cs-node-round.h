@@ -9,7 +9,10 @@
 
 G_BEGIN_DECLS
 
-/* What Resource.Reload, Compare and Sync need of the service. */
+/* A step may run a configuration test of 30 s, or a reload of 60 s. */
+#define CS_ROUND_STEP_TIMEOUT_MS 70000
+
+/* What the calls in cs-configuration-calls.h need of the service. */
 typedef struct
 {
   CsEngine *engine;
@@ -33,6 +36,7 @@ typedef struct
   GVariant *output; /* (nullable): a{sv}, its last answer */
   GError *error;    /* (nullable): instead of that */
   GVariant *facts;  /* (nullable): a{ss} */
+  GVariant *notes;  /* (nullable): a{ss}, with @facts */
 } CsRoundNode;
 
 /* Is called when all nodes have answered. The round ends unless it asks again and calls cs_node_round_then(). */
@@ -51,10 +55,19 @@ struct _CsNodeRound
   CsRoundNode *reference; /* (nullable): the node that the others are compared with */
   guint64 revision;       /* of the checkpoints that the nodes must have */
   guint position;         /* for steps that take the nodes in turn */
+  GPtrArray *steps;       /* (sossu), for a plan */
+  GPtrArray *differences; /* a{sv}, for a plan or a comparison */
+  char *source;           /* (nullable): the name of the node whose files replace others */
+  char *done;             /* (nullable): what the round has changed so far */
+  const char *only;       /* (nullable): a path that the steps take in place of the resource's declarations */
+  GVariant *held;         /* (nullable): a result that the round completes */
+  gboolean is_incomplete; /* some files could not be compared */
+  gboolean publishes;     /* the edits of this node are to be saved, even if it is a standby */
 
   /*< private >*/
   guint pending;
   CsRoundStep next;
+  char *claim; /* (nullable): the key that proves that this round is the first with its request-id */
 };
 
 CsNodeRound *cs_node_round_new (const CsRoundHost *host, CsRequest *request, CsResource **resource);
@@ -62,11 +75,20 @@ CsRoundNode *cs_node_round_add (CsNodeRound *self, CsNode *node);
 void cs_node_round_add_possible_owners (CsNodeRound *self, CsResource *resource);
 void cs_node_round_ask (CsRoundNode *node, const char *step, GVariant *input);
 void cs_node_round_then (CsNodeRound *self, CsRoundStep next);
+void cs_node_round_then_once (CsNodeRound *self, CsRoundStep next);
+gboolean cs_node_round_is_repeated (CsNodeRound *self);
+CsResource *cs_node_round_get_resource (CsNodeRound *self);
+CsRoundNode *cs_node_round_find (CsNodeRound *self, const char *path);
+gboolean cs_node_round_is_online (CsRoundNode *node);
 void cs_node_round_take_facts (CsNodeRound *self);
 void cs_node_round_warn (CsNodeRound *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void cs_node_round_record (CsNodeRound *self, const char *kind, const char *message);
 void cs_node_round_return (CsNodeRound *self, gboolean is_changed, const char *message);
-void cs_node_round_return_plan (CsNodeRound *self, GVariantBuilder *steps);
+void cs_node_round_add_step (CsNodeRound *self, const char *action, const char *name, const char *node);
+GVariant *cs_node_round_list_differences (CsNodeRound *self);
+void cs_node_round_return_plan (CsNodeRound *self);
+
+/* cs-round-steps.c */
 void cs_node_round_serve (const CsRoundHost *host, CsRequest *request);
 
 G_END_DECLS

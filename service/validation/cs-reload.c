@@ -7,9 +7,10 @@
 #include "cs-clone.h"
 #include "cs-configuration-calls.h"
 #include "cs-phrase.h"
+#include "cs-round-differences.h"
 
 /* Resource.Reload. The calling node saves its checkpoints, and all running nodes receive and test them. They then
- * reload in turn, so that a failure reaches only one. */
+ * reload in turn, so that a failure reaches only one. A sync ends with the same tests and reloads. */
 
 static char *
 join_names (CsNodeRound *round, guint count)
@@ -21,6 +22,23 @@ join_names (CsNodeRound *round, guint count)
   return g_string_free (names, FALSE);
 }
 
+/* Takes over @error. What a sync has done stands, also if the resource cannot reload. */
+static void
+refuse (CsNodeRound *round, GError *error)
+{
+  g_autoptr(GError) owned = error;
+
+  if (round->done != NULL && error->code == CLUSTER_ERROR_UNSUPPORTED)
+    {
+      cs_node_round_warn (round, "%s", error->message);
+      cs_node_round_return (round, TRUE, round->done);
+      return;
+    }
+  if (round->done != NULL)
+    g_prefix_error (&owned, "%s. ", round->done);
+  cs_request_return_error (round->request, owned);
+}
+
 static void
 refuse_reload (CsNodeRound *round, CsRoundNode *node)
 {
@@ -28,22 +46,23 @@ refuse_reload (CsNodeRound *round, CsRoundNode *node)
   g_autofree char *rest = *done != '\0' ? g_strdup_printf (_("It was reloaded only on %s. "), done) : g_strdup ("");
 
   if (g_error_matches (node->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
-    cs_request_return_new_error (
-      round->request, CLUSTER_ERROR_UNSUPPORTED,
-      _("“%s” cannot be reloaded on %s: %s. %sTo restart it instead, run: cluster resource restart %s"), round->name,
-         node->name, node->error->message, rest, CS_WORD (round->name));
+    refuse (round, g_error_new (
+                     CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
+                     _("“%s” cannot be reloaded on %s: %s. %sTo restart it instead, run: cluster resource restart %s"),
+                        round->name, node->name, node->error->message, rest, CS_WORD (round->name)));
   else
-    cs_request_return_new_error (
-      round->request, CLUSTER_ERROR_MODULE_FAILED,
-      _("The reload of “%s” failed on %s: %s. %sTo see its log, run: cluster resource log %s --node=%s"), round->name,
-         node->name, node->error->message, rest, CS_WORD (round->name), CS_WORD (node->name));
+    refuse (round,
+            g_error_new (
+              CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
+              _("The reload of “%s” failed on %s: %s. %sTo see its log, run: cluster resource log %s --node=%s"),
+                 round->name, node->name, node->error->message, rest, CS_WORD (round->name), CS_WORD (node->name)));
 }
 
 static void
 reload_next (CsNodeRound *round)
 {
   CsRoundNode *last = round->position > 0 ? round->nodes->pdata[round->position - 1] : NULL;
-  g_autofree char *names = NULL, *message = NULL;
+  g_autofree char *names = NULL, *message = NULL, *all = NULL;
 
   if (last != NULL && last->error != NULL)
     refuse_reload (round, last);
@@ -56,11 +75,13 @@ reload_next (CsNodeRound *round)
     {
       names = join_names (round, round->nodes->len);
       message = g_strdup_printf (_("Reloaded on %s"), names);
+      all = round->done != NULL ? g_strjoin (". ", round->done, message, NULL) : NULL;
       cs_node_round_record (round, "resource-reloaded", message);
-      cs_node_round_return (round, TRUE, message);
+      cs_node_round_return (round, TRUE, all != NULL ? all : message);
     }
 }
 
+/* A refusal up to here leaves the request-id unused. A sync has used it already. */
 static void
 check_tests (CsNodeRound *round)
 {
@@ -70,12 +91,42 @@ check_tests (CsNodeRound *round)
 
       if (node->error == NULL)
         continue;
-      cs_request_return_new_error (round->request, CLUSTER_ERROR_MODULE_FAILED,
-                                   _("The configuration test of “%s” failed on %s, so nothing was reloaded: %s"),
-                                      round->name, node->name, node->error->message);
+      refuse (round, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
+                                  _("The configuration test of “%s” failed on %s, so nothing was reloaded: %s"),
+                                     round->name, node->name, node->error->message));
       return;
     }
-  reload_next (round);
+  if (round->done != NULL)
+    reload_next (round);
+  else
+    cs_node_round_then_once (round, reload_next);
+}
+
+static gboolean
+has_test (CsNodeRound *round)
+{
+  CsResource *resource = cs_node_round_get_resource (round);
+
+  return resource != NULL && *cs_properties_get_string (&resource->properties, CS_RESOURCE_CONFIGURATION_TEST) != '\0';
+}
+
+/* Tests the configuration on the nodes of @round, reloads them, and answers the request. */
+void
+cs_reload_nodes (CsNodeRound *round)
+{
+  for (guint i = 0; has_test (round) && i < round->nodes->len; i++)
+    cs_node_round_ask (round->nodes->pdata[i], "test", NULL);
+  cs_node_round_then (round, check_tests);
+}
+
+/* Adds the steps of cs_reload_nodes() for @nodes to the plan. */
+void
+cs_reload_plan_nodes (CsNodeRound *round, const GPtrArray *nodes)
+{
+  for (guint pass = has_test (round) ? 0 : 1; pass < 2; pass++)
+    for (guint i = 0; i < nodes->len; i++)
+      cs_node_round_add_step (round, pass == 0 ? "test" : "reload", round->name,
+                              ((CsRoundNode *) nodes->pdata[i])->name);
 }
 
 /* Returns FALSE if it has refused the request. Otherwise, @has_news says whether the revision has risen. */
@@ -121,16 +172,10 @@ ask_for_checkpoints (CsNodeRound *round, gboolean publish)
 static void
 test (CsNodeRound *round)
 {
-  CsResource *resource = cs_model_get_resource (cs_engine_get_model (round->host.engine), round->request->object_id);
-  gboolean has_test =
-    resource != NULL && *cs_properties_get_string (&resource->properties, CS_RESOURCE_CONFIGURATION_TEST) != '\0';
   gboolean has_news;
 
-  if (!check_checkpoints (round, &has_news))
-    return;
-  for (guint i = 0; has_test && i < round->nodes->len; i++)
-    cs_node_round_ask (round->nodes->pdata[i], "test", NULL);
-  cs_node_round_then (round, check_tests);
+  if (check_checkpoints (round, &has_news))
+    cs_reload_nodes (round);
 }
 
 /* One instance may just have saved an edit that the others need. */
@@ -144,18 +189,6 @@ exchange_checkpoints (CsNodeRound *round)
   if (has_news && round->nodes->len > 1)
     ask_for_checkpoints (round, FALSE);
   cs_node_round_then (round, test);
-}
-
-static void
-plan (CsNodeRound *round, gboolean has_test)
-{
-  GVariantBuilder steps = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sossu)"));
-
-  for (guint pass = has_test ? 0 : 1; pass < 2; pass++)
-    for (guint i = 0; i < round->nodes->len; i++)
-      g_variant_builder_add (&steps, "(sossu)", pass == 0 ? "test" : "reload", round->path, round->name,
-                             ((CsRoundNode *) round->nodes->pdata[i])->name, 0);
-  cs_node_round_return_plan (round, &steps);
 }
 
 /* A copy that is starting may have read the old files already, so the caller has to try again. */
@@ -179,19 +212,38 @@ add_copy (CsNodeRound *round, CsResource *copy)
 }
 
 static void
+record_edits (CsNodeRound *round)
+{
+  g_autofree char *files = cs_round_name_differences (round);
+  g_autofree char *message =
+    g_strdup_printf (_("A reload has copied the edits of %s from %s to the other nodes"), files, round->source);
+
+  cs_node_round_record (round, "configuration-synced", message);
+}
+
+static void
 begin (CsNodeRound *round)
 {
-  CsResource *resource = cs_model_get_resource (cs_engine_get_model (round->host.engine), round->request->object_id);
-  gboolean is_cloned = resource != NULL && cs_resource_is_cloned (resource), has_test, has_news;
+  CsResource *resource = cs_node_round_get_resource (round);
+  gboolean is_cloned = resource != NULL && cs_resource_is_cloned (resource), has_news;
 
-  if (!check_checkpoints (round, &has_news))
+  if (!round->request->plan && !check_checkpoints (round, &has_news))
     return;
+  if (!round->request->plan && round->publishes && round->differences->len > 0)
+    record_edits (round);
+  round->reference = NULL;
   g_ptr_array_set_size (round->nodes, 0);
   if (resource != NULL && !is_cloned && !add_copy (round, resource))
     return;
   for (guint i = 0; is_cloned && i < resource->parts->len; i++)
     if (!((CsResource *) resource->parts->pdata[i])->is_role && !add_copy (round, resource->parts->pdata[i]))
       return;
+  if (round->request->plan && (round->nodes->len > 0 || round->steps->len > 0))
+    {
+      cs_reload_plan_nodes (round, round->nodes);
+      cs_node_round_return_plan (round);
+      return;
+    }
   if (resource == NULL || round->nodes->len == 0)
     {
       cs_request_return_new_error (
@@ -200,31 +252,85 @@ begin (CsNodeRound *round)
            round->name);
       return;
     }
-  has_test = *cs_properties_get_string (&resource->properties, CS_RESOURCE_CONFIGURATION_TEST) != '\0';
-  if (round->request->plan)
-    {
-      plan (round, has_test);
-      return;
-    }
   if (has_checkpoints (resource))
     ask_for_checkpoints (round, FALSE);
   cs_node_round_then (round, exchange_checkpoints);
 }
 
+static void
+plan_edits (CsNodeRound *round, CsRoundNode *here, gboolean is_standby)
+{
+  g_autofree char *files = cs_round_name_differences (round);
+  guint warned;
+
+  if (is_standby)
+    cs_node_round_warn (
+      round, _("“%s” does not run on %s, but the edits of %s on that node replace the files on all other nodes"),
+                round->name, here->name, files);
+  warned = round->warnings->len;
+  g_ptr_array_set_size (round->nodes, 0);
+  cs_node_round_add_possible_owners (round, cs_node_round_get_resource (round));
+  g_ptr_array_set_size (round->warnings, (int) warned);
+  for (guint i = 0; i < round->nodes->len; i++)
+    if (!g_str_equal (((CsRoundNode *) round->nodes->pdata[i])->name, round->source))
+      cs_round_plan_copies (round->nodes->pdata[i]);
+}
+
+/* The edits of a standby replace the files of the running resource, so they need the right to configure. */
+static void
+save_edits (CsNodeRound *round)
+{
+  CsRoundNode *here = round->nodes->pdata[0];
+  gboolean may_save = FALSE;
+
+  if (here->output != NULL)
+    g_variant_lookup (here->output, "may-save", "b", &may_save);
+  round->publishes = (round->request->denied & CS_RIGHT_CONFIGURE) == 0;
+  round->source = g_strdup (here->name);
+  if (cs_round_add_preview (here, TRUE) > 0 && !round->publishes && !may_save)
+    {
+      g_autofree char *files = cs_round_name_differences (round);
+
+      cs_node_round_warn (
+        round, _("The edits of %s on %s are not used, because that needs the permission to configure the cluster"),
+                  files, here->name);
+      g_ptr_array_set_size (round->differences, 0);
+    }
+  if (!round->request->plan)
+    ask_for_checkpoints (round, round->publishes);
+  else if (round->differences->len > 0 && cs_node_round_get_resource (round) != NULL)
+    plan_edits (round, here, !may_save);
+  cs_node_round_then (round, begin);
+}
+
+/* The checkpoints come first also if the resource is offline or failing over, so that it starts with these files. */
+static void
+find_edits (CsNodeRound *round)
+{
+  CsModel *model = cs_engine_get_model (round->host.engine);
+
+  if (cs_node_round_is_repeated (round))
+    return;
+  if (!has_checkpoints (cs_node_round_get_resource (round)))
+    {
+      begin (round);
+      return;
+    }
+  cs_round_ask_for_preview (cs_node_round_add (round, cs_model_get_node (model, cs_model_get_local_node_id (model))),
+                            NULL, "edits");
+  cs_node_round_then (round, save_edits);
+}
+
 void
 cs_reload_begin (const CsRoundHost *host, CsRequest *request)
 {
-  CsResource *resource;
-  CsNodeRound *round = cs_node_round_new (host, request, &resource);
-  CsModel *model = cs_engine_get_model (host->engine);
+  CsResource *resource = cs_model_get_resource (cs_engine_get_model (host->engine), request->object_id);
+  CsNodeRound *round;
 
-  if (round == NULL)
+  request->is_need_optional = TRUE;
+  if (has_checkpoints (resource) && !cs_request_require (request, CS_RIGHT_CONFIGURE & ~request->denied))
     return;
-  /* Also if the resource is offline or failing over, so that it starts with these files. */
-  if (has_checkpoints (resource) && !request->plan)
-    {
-      cs_node_round_add (round, cs_model_get_node (model, cs_model_get_local_node_id (model)));
-      ask_for_checkpoints (round, TRUE);
-    }
-  cs_node_round_then (round, begin);
+  round = cs_node_round_new (host, request, &resource);
+  if (round != NULL)
+    cs_node_round_then (round, find_edits);
 }

@@ -4,13 +4,13 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
-#include "cs-clone.h"
 #include "cs-configuration-calls.h"
-#include "cs-drift.h"
+#include "cs-maintenance.h"
 #include "cs-phrase.h"
+#include "cs-round-differences.h"
 
-/* Resource.Sync: list on all nodes, test and read on the source, and write on the others. No file reaches the client.
- */
+/* Resource.Sync: list on all nodes, test and read on the source, write on the others, and reload those that run the
+ * resource. Only a plan shows files to the client, without their secrets. */
 
 /* Returns the CsDifference items of @node that a copy can remove. */
 static GArray *
@@ -24,19 +24,23 @@ list_files (CsRoundNode *node)
   return differences;
 }
 
+/* The cluster does nothing by itself to a resource in maintenance mode. */
 static gboolean
-is_running_on (CsRoundNode *node)
+must_reload (CsRoundNode *node)
 {
-  CsModel *model = cs_engine_get_model (node->round->host.engine);
-  CsResource *resource = cs_model_get_resource (model, node->round->request->object_id);
+  CsNodeRound *round = node->round;
 
-  resource = resource != NULL ? cs_resource_get_part_on (resource, node->id) : NULL;
-  return resource != NULL && resource->state == CS_RESOURCE_ONLINE && resource->group != NULL
-         && g_str_equal (cs_group_get_owner (resource->group), node->id);
+  if (!cs_node_round_is_online (node))
+    return FALSE;
+  if (!cs_resource_is_maintained (cs_node_round_get_resource (round)))
+    return TRUE;
+  cs_node_round_warn (round, _("“%s” still uses the old files on %s. To reload it, run: cluster resource reload %s"),
+                                round->name, node->name, CS_WORD (round->name));
+  return FALSE;
 }
 
-/* Appends to @done what @node has changed. */
-static void
+/* Appends to @done what @node has changed. Returns whether it has changed anything. */
+static gboolean
 describe_node (CsRoundNode *node, GString *done)
 {
   CsNodeRound *round = node->round;
@@ -46,7 +50,7 @@ describe_node (CsRoundNode *node, GString *done)
   const char *kept = "";
 
   if (count == 0 || node->error != NULL)
-    return;
+    return FALSE;
   g_variant_lookup (node->output, "kept", "&s", &kept);
   g_variant_lookup (node->output, "skipped", "^a&s", &skipped);
   for (guint i = 0; skipped != NULL && skipped[i] != NULL && count > 0; i++, count--)
@@ -55,21 +59,20 @@ describe_node (CsRoundNode *node, GString *done)
                           "it to ConfigurationPaths"),
                            skipped[i], node->name);
   if (count == 0)
-    return;
+    return FALSE;
   g_string_append (done, done->len > 0 ? "; " : "");
   g_string_append_printf (done, ngettext ("%u file on %s now matches %s", "%u files on %s now match %s", count), count,
                           node->name, round->reference->name);
   if (*kept != '\0')
     g_string_append_printf (done, _(" (the previous files are in %s)"), kept);
-  if (is_running_on (node))
-    cs_node_round_warn (round, _("“%s” still uses the old files on %s. To reload it, run: cluster resource reload %s"),
-                                  round->name, node->name, CS_WORD (round->name));
+  return TRUE;
 }
 
 static void
 conclude (CsNodeRound *round)
 {
   g_autoptr(GString) done = g_string_new (NULL);
+  g_autoptr(GPtrArray) stale = g_ptr_array_new ();
   CsRoundNode *failed = NULL;
 
   for (guint i = 0; i < round->nodes->len; i++)
@@ -77,7 +80,8 @@ conclude (CsNodeRound *round)
       CsRoundNode *node = round->nodes->pdata[i];
 
       failed = failed == NULL && node->error != NULL ? node : failed;
-      describe_node (node, done);
+      if (describe_node (node, done) && must_reload (node))
+        g_ptr_array_add (stale, node);
     }
   round->host.review (round->path, round->host.service);
   if (done->len > 0)
@@ -86,24 +90,25 @@ conclude (CsNodeRound *round)
     cs_request_return_new_error (round->request, CLUSTER_ERROR_MODULE_FAILED,
                                  _("The files could not be written on %s: %s%s%s"), failed->name,
                                     failed->error->message, done->len > 0 ? ". " : "", done->str);
-  else
+  else if (stale->len == 0)
     cs_node_round_return (round, done->len > 0, done->len > 0 ? done->str : _("No file was changed"));
+  else
+    {
+      round->done = g_strdup (done->str);
+      round->reference = NULL;
+      for (guint i = round->nodes->len; i > 0; i--)
+        if (!g_ptr_array_find (stale, round->nodes->pdata[i - 1], NULL))
+          g_ptr_array_remove_index (round->nodes, i - 1);
+      cs_reload_nodes (round);
+    }
 }
 
 /* Each node gets all files that any node lacks, and the paths that differ on it. */
 static void
 write_files (CsNodeRound *round)
 {
-  CsRoundNode *source = round->reference;
-  g_autoptr(GVariant) files = source->output != NULL ? g_variant_lookup_value (source->output, "files", NULL) : NULL;
+  g_autoptr(GVariant) files = g_variant_lookup_value (round->reference->output, "files", NULL);
 
-  if (files == NULL)
-    {
-      cs_request_return_new_error (round->request, CLUSTER_ERROR_MODULE_FAILED,
-                                   _("The files of %s cannot be copied, so nothing was changed: %s"), source->name,
-                                      source->error != NULL ? source->error->message : "");
-      return;
-    }
   for (guint i = 0; i < round->nodes->len; i++)
     {
       g_autoptr(GArray) differences = list_files (round->nodes->pdata[i]);
@@ -119,9 +124,40 @@ write_files (CsNodeRound *round)
   cs_node_round_then (round, conclude);
 }
 
+static void
+check_source (CsNodeRound *round)
+{
+  CsRoundNode *source = round->reference;
+
+  if (source->output != NULL && g_variant_lookup (source->output, "files", "*", NULL))
+    cs_node_round_then_once (round, write_files);
+  else
+    cs_request_return_new_error (round->request, CLUSTER_ERROR_MODULE_FAILED,
+                                 _("The files of %s cannot be copied, so nothing was changed: %s"), source->name,
+                                    source->error != NULL ? source->error->message : "");
+}
+
+static void
+complete_plan (CsNodeRound *round)
+{
+  g_autoptr(GPtrArray) stale = g_ptr_array_new ();
+
+  for (guint i = 0; i < round->nodes->len; i++)
+    {
+      g_autoptr(GArray) files = list_files (round->nodes->pdata[i]);
+
+      for (guint j = 0; j < files->len; j++)
+        cs_round_add_difference (round->nodes->pdata[i], &g_array_index (files, CsDifference, j));
+      if (files->len > 0 && must_reload (round->nodes->pdata[i]))
+        g_ptr_array_add (stale, round->nodes->pdata[i]);
+    }
+  cs_reload_plan_nodes (round, stale);
+  cs_node_round_return_plan (round);
+}
+
 /* Adds the steps for @node, and to @paths the files that it needs. Returns whether there are any steps. */
 static gboolean
-plan_node (CsRoundNode *node, GVariantBuilder *steps, GPtrArray *paths)
+plan_node (CsRoundNode *node, GPtrArray *paths)
 {
   CsNodeRound *round = node->round;
   g_autoptr(GArray) differences = cs_drift_compare (round->reference->facts, node->facts, round->accepted);
@@ -147,8 +183,7 @@ plan_node (CsRoundNode *node, GVariantBuilder *steps, GPtrArray *paths)
             cs_node_round_warn (round, _("%s. Only files are copied, so correct this yourself"), message);
           continue;
         }
-      g_variant_builder_add (steps, "(sossu)", difference->expected != NULL ? "copy" : "remove", round->path, path,
-                             node->name, 0);
+      cs_node_round_add_step (round, difference->expected != NULL ? "copy" : "remove", path, node->name);
       if (difference->expected != NULL && !g_ptr_array_find_with_equal_func (paths, path, g_str_equal, NULL))
         g_ptr_array_add (paths, (gpointer) path);
       has_steps = TRUE;
@@ -202,35 +237,45 @@ leave_packaged (CsNodeRound *round)
 static void
 read_files (CsNodeRound *round)
 {
-  g_auto(GVariantBuilder) steps = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sossu)"));
   g_autoptr(GPtrArray) paths = g_ptr_array_new ();
   gboolean has_steps = FALSE, has_packaged;
 
   if (round->reference->error != NULL)
     {
-      write_files (round);
+      check_source (round);
       return;
     }
   cs_node_round_take_facts (round);
   has_packaged = leave_packaged (round);
   for (guint i = 0; round->reference != NULL && i < round->nodes->len; i++)
-    has_steps |= plan_node (round->nodes->pdata[i], &steps, paths);
-  if (round->request->plan)
-    cs_node_round_return_plan (round, &steps);
+    has_steps |= plan_node (round->nodes->pdata[i], paths);
+  if (has_steps)
+    cs_round_warn_of_newer_files (round);
+  if (round->request->plan && has_steps)
+    {
+      round->source = g_strdup (round->reference->name);
+      cs_round_ask_for_texts (round);
+      cs_node_round_then (round, complete_plan);
+    }
+  else if (round->request->plan)
+    cs_node_round_return_plan (round);
   else if (!has_steps)
-    cs_node_round_return (round, FALSE, has_packaged ? _("No file was changed") : _("No files differ"));
+    cs_node_round_return (round, FALSE,
+                          has_packaged || round->is_incomplete ? _("No file was changed") : _("No files differ"));
   else
     {
       cs_node_round_ask (
         round->reference, "read",
         g_variant_new_parsed ("{'paths': %v}", g_variant_new_strv ((const char *const *) paths->pdata, paths->len)));
-      cs_node_round_then (round, write_files);
+      cs_node_round_then (round, check_source);
     }
 }
 
 static void
 list_facts (CsNodeRound *round)
 {
+  if (cs_node_round_is_repeated (round))
+    return;
   if (round->reference == NULL)
     {
       cs_request_return_new_error (
@@ -248,18 +293,21 @@ void
 cs_sync_begin (const CsRoundHost *host, CsRequest *request)
 {
   CsResource *resource;
-  CsNodeRound *round = cs_node_round_new (host, request, &resource);
+  CsNodeRound *round;
   const char *source;
 
+  if (g_variant_lookup (request->options, "checkpoint", "s", NULL)
+      || g_variant_lookup (request->options, "version", "s", NULL)
+      || g_variant_lookup (request->options, "node", "o", NULL))
+    {
+      cs_resolve_begin (host, request);
+      return;
+    }
+  round = cs_node_round_new (host, request, &resource);
   if (round == NULL)
     return;
   cs_node_round_add_possible_owners (round, resource);
   if (g_variant_lookup (request->options, "from", "&o", &source))
-    {
-      round->reference = NULL;
-      for (guint i = 0; i < round->nodes->len; i++)
-        if (g_str_equal (((CsRoundNode *) round->nodes->pdata[i])->path, source))
-          round->reference = round->nodes->pdata[i];
-    }
+    round->reference = cs_node_round_find (round, source);
   cs_node_round_then (round, list_facts);
 }

@@ -21,6 +21,7 @@ is_listed () { [[ $(problems) == *"$1"* ]]; }
 is_quiet () { ! is_listed checkpoint-; }
 append () { on "$1" sh -c 'echo "$2" >>"$1"' - "$2" "$3"; }
 resolve () { on n3 cluster resource resolve-checkpoint "$1" "$2" "$3" --node="$4"; }
+has_event () { [[ $(on n1 cluster events --json) == *"$1"* ]]; }
 is_online () { [ "$(on n1 cluster resource show "$1" -g State)" = online ]; }
 renew ()
 {
@@ -53,7 +54,11 @@ within 30 is_listed checkpoint-replaced:nginx:n3:/etc/nginx
 is_listed :n2: && wrong "the default files of n2 are a problem"
 has n3 /etc/.nginx.before-cluster 'only on n3' || wrong "no copy was kept"
 on n1 cluster problems
+[[ $(on n1 cluster resource resolve-checkpoint nginx /etc/nginx local --node=n3 --plan) == *'own.conf to n1'*'+# only on n3'* ]] ||
+  wrong "the plan lacks the kept change"
 resolve nginx /etc/nginx local n3
+within 30 has_event 'Reloaded on n1, because'
+has_event 'own.conf on n3 was chosen' || wrong "the choice is no event"
 within 30 has n1 /etc/nginx/conf.d 'only on n3'
 within 30 agree /etc/nginx
 has n1 /etc/nginx/nginx.conf '# first' || wrong "taking the kept file undid another one"
@@ -79,6 +84,17 @@ step "an edit on a standby stays there, and is kept when the group arrives"
 append n2 /etc/nginx/nginx.conf '# on a standby'
 within 45 is_listed checkpoint-unsaved:nginx:n2
 has n1 /etc/nginx/nginx.conf standby && wrong "it has spread"
+[[ $(on n1 cluster resource diff nginx) == *'+# on a standby'* ]] || wrong "diff does not show the edit"
+[[ $(on n2 cluster resource reload nginx --plan) == *'nginx.conf to n1'*'come from n2'* ]] || wrong "the plan hides the edit"
+on n2 sh -ec 'useradd operator-only; cat >/etc/polkit-1/rules.d/10-operator.rules' <<'END'
+polkit.addRule(function (action, subject) {
+  if (subject.user == "operator-only" && /^org.cluster.(view|operate)$/.test(action.id)) return polkit.Result.YES;
+});
+END
+within 20 on n2 runuser -u operator-only -- cluster status
+[[ $(on n2 runuser -u operator-only -- cluster resource reload nginx 2>&1) == *'are not used'*'Reloaded on n1'* ]] ||
+  wrong "an operator is not told about the edit"
+has n1 /etc/nginx/nginx.conf standby && wrong "an operator has spread it"
 append n1 /etc/nginx/conf.d/all.conf '# last moment'
 on n1 cluster move web n2
 has n2 /etc/nginx/conf.d/all.conf 'last moment' || wrong "the last edit did not follow"
@@ -109,7 +125,9 @@ on n1 cluster group create app Clone=true
 on n1 cluster resource create server --group=app --type=generic-application CommandLine="sh -c 'grep -q good /etc/app/conf && exec sleep 471104'"
 on n1 cluster online app
 append n2 /etc/app/conf added-on-n2
-on n2 cluster resource add-checkpoint server /etc/app
+[[ $(on n1 cluster resource add-checkpoint server /etc/app --from=n2 --plan) == *'come from n2'*'+added-on-n2'* ]] ||
+  wrong "the plan hides the first version"
+on n1 cluster resource add-checkpoint server /etc/app --from=n2
 within 30 has n1 /etc/app/conf added-on-n2
 within 30 agree /etc/app
 resolve server /etc/app cluster n1
@@ -120,6 +138,18 @@ within 30 has n2 /etc/app from-n1
 within 30 has n2 /etc/app from-n3
 within 30 agree /etc/app
 within 30 is_quiet
+
+step "instances reload one at a time, and a failure stops the others"
+within 60 is_listed 'the cluster has replaced /etc/app'
+on n1 cluster resource set server "ReloadCommand=sh -c 'echo begin >>/shared/reloads; sleep 1; echo end >>/shared/reloads; test ! -e /etc/app/bad'"
+reloads_are () { [ "$(on n1 cat /shared/reloads | xargs)" = "$1" ]; }
+append n1 /etc/app/a first-reload
+within 60 reloads_are 'begin end begin end'
+on n1 touch /etc/app/bad
+within 60 has_event 'so no other node reloads them'
+on n1 rm /etc/app/bad
+within 60 reloads_are 'begin end begin end begin end begin end begin end'
+on n1 cluster resource set server ReloadCommand=
 
 step "a node that was away catches up"
 on n3 systemctl stop clusterd

@@ -232,6 +232,4 @@ DIFFERENCES = (
     Difference(SAFETY, ("deploy",), (RESULT,), OWN_START, ("redis-replicated",)),
     Difference(SAFETY, NO_QUORUM, (NOISE,),
                "A loss of quorum is reported, because the cluster can no longer fail over"),
-    # Known failures
-    Difference("files", ("checkpoint",), (RESULT,), "a server is not reloaded when a checkpoint replaces its files"),
 )

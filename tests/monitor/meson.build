@@ -69,7 +69,7 @@ test('vendor-example', files('contained.sh'),
 
 checkpoint_host_sources = []
 foreach name : ['checkpoint-agent', 'checkpoint-chunks', 'checkpoint-copies', 'checkpoint-files', 'checkpoint-merge', 'checkpoint-pass', 'checkpoint-write',
-                'checkpoints', 'configuration-test', 'monitor-ask', 'redaction', 'side-command']
+                'checkpoint-previous', 'checkpoints', 'configuration-test', 'monitor-ask', 'redaction', 'side-command']
   checkpoint_host_sources += files('../../service/monitor/host/cs-' + name + '.c')
 endforeach
 checkpoint_host = static_library('checkpoint-host', checkpoint_host_sources, include_directories: root_inc, dependencies: [monitor_dep, cluster_command_dep, cluster_node_lines_dep])
@@ -101,6 +101,9 @@ endforeach
 test('configuration', executable('test-configuration', 'test-configuration.c', configuration_sources,
   include_directories: [root_inc, include_directories('../../service/monitor/host')],
   dependencies: [monitor_dep, cluster_command_dep, cluster_node_lines_dep, check_dep]), suite: 'monitor', timeout: 120)
+
+test('loaded-files', executable('test-loaded-files', 'test-loaded-files.c', '../../service/monitor/host/cs-loaded-files.c', '../../service/monitor/host/cs-stamp.c',
+  include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [monitor_dep, check_dep]), suite: 'monitor')
 
 test('long-lines', executable('test-long-lines', 'test-long-lines.c', include_directories: root_inc, dependencies: [monitor_dep, check_dep]),
   suite: 'monitor', timeout: 120)

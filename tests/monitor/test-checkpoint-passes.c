@@ -159,7 +159,9 @@ static const struct
   const char *check;
 } edits[] = {
   { FALSE, "echo 2 >a/x; rm -r a/d; chmod 600 a/y", "", "",
-    "diff -r a b && [ $(stat -c %a b/y) = 600 ] && ! ls .b.* 2>/dev/null" },
+    "diff -r a b && [ $(stat -c %a b/y) = 600 ] && [ ! -e .b.before-cluster ] && grep -q 1 .b.*.d/*/b/x && grep -q 1 .b.*.d/*/b/d/z" },
+  { FALSE, "echo 2 >a/x.1@12:00~; mkdir a/d~; echo 2 >a/d~/z; echo 3 >b/y~; echo 3 >b/y.dpkg-old", "", "",
+    "[ ! -e b/x.1@12:00~ ] && [ ! -e b/d~ ] && [ -e b/y~ ]" },
   { FALSE, "echo 2 >a/x; echo 2 >b/x", "", "", "diff -r a b" },
   { FALSE, "echo 2 >a/x; echo 3 >b/y", "", "U", "grep -q 2 b/x && grep -q 3 b/y && grep -q 1 a/y" },
   { FALSE, "echo 2 >a/x; echo 3 >b/x", "", "R", "diff -r a b && grep -q 3 .b.before-cluster/x" },
@@ -202,6 +204,35 @@ START_TEST (a_kept_copy_ends_by_a_command_or_by_itself)
   ck_assert (run (&b, CS_CHECKPOINT_USE_CLUSTER));
   poll_all ("", "");
   shell ("diff -r a b && grep -q 6 .b.before-cluster*/x");
+}
+END_TEST
+
+START_TEST (the_last_ten_replaced_versions_are_kept)
+{
+  poll_all ("", "");
+  for (guint i = 2; i <= 13; i++)
+    {
+      g_autofree char *edit = g_strdup_printf ("echo %u >a/x", i);
+
+      shell (edit);
+      poll_all ("", "");
+    }
+  shell ("[ \"$(cat .b.before-cluster.d/*/b/x | xargs)\" = \"$(seq 3 12 | xargs)\" ] && ! ls .b.*.d/*/b/y 2>/dev/null");
+  shell ("[ $(stat -c %a .b.before-cluster.d) = 700 ]");
+}
+END_TEST
+
+/* With _i == 1, the standby's edit is the later one. */
+START_TEST (a_conflict_records_which_edit_is_newer)
+{
+  gint64 saved_us = 0, kept_us = 0;
+
+  poll_all ("", "");
+  shell (_i == 0 ? "echo 3 >b/x; sleep 0.05; echo 2 >a/x" : "echo 2 >a/x; sleep 0.05; echo 3 >b/x");
+  poll_all ("", "R");
+  ck_assert (g_variant_dict_lookup (a.record, "edited", "x", &saved_us));
+  ck_assert (g_variant_dict_lookup (b.record, "copy-edited", "x", &kept_us));
+  ck_assert_int_eq (kept_us > saved_us, _i);
 }
 END_TEST
 
@@ -412,6 +443,8 @@ main (int argc, char **argv)
   tcase_add_checked_fixture (tcase, set_up, tear_down);
   tcase_add_loop_test (tcase, edits_are_merged_file_by_file, 0, G_N_ELEMENTS (edits));
   tcase_add_test (tcase, a_kept_copy_ends_by_a_command_or_by_itself);
+  tcase_add_test (tcase, the_last_ten_replaced_versions_are_kept);
+  tcase_add_loop_test (tcase, a_conflict_records_which_edit_is_newer, 0, 2);
   tcase_add_loop_test (tcase, only_own_work_is_a_problem_at_the_first_contact, 0, 2);
   tcase_add_test (tcase, a_start_replaces_the_edits_of_a_standby_but_not_its_upgraded_files);
   tcase_add_test (tcase, files_that_cannot_be_read_do_not_block_a_start);

@@ -54,6 +54,33 @@ check_new (CsEngine    *self,
   return FALSE;
 }
 
+/* Returns the id of the node whose files become the first version, if the resource is a clone. */
+static const char *
+choose_source (CsEngine   *self,
+               CsResource *resource,
+               CsRequest  *request,
+               GError    **error)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  const char *path;
+
+  if (!g_variant_lookup (request->options, "from", "&o", &path))
+    return cs_model_get_local_node_id (self->model);
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      CsNode *node = nodes->pdata[i];
+      CsResource *part = cs_resource_get_part_on (resource, node->id);
+
+      if (g_str_equal (node->path, path) && part->group != NULL && g_str_equal (cs_group_get_owner (part->group), node->id)
+          && (!cs_resource_is_cloned (resource) || cs_resource_is_started (part)))
+        return node->id;
+    }
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
+               _("The first version of a checkpoint must come from a node that runs “%s”. Name such a node, or move the resource first"),
+               cs_resource_get_name (resource));
+  return NULL;
+}
+
 static void
 submit (CsEngine      *self,
         CsRequest     *request,
@@ -78,7 +105,7 @@ cs_method_change_checkpoints (CsEngine  *self,
   g_autoptr(GPtrArray) paths = g_ptr_array_new ();
   g_autoptr(GError) error = NULL;
   CsTransaction *change;
-  const char *path;
+  const char *path, *source = NULL;
 
   g_variant_get (request->parameters, "(&s)", &path);
   for (guint i = 0; before[i] != NULL; i++)
@@ -86,7 +113,9 @@ cs_method_change_checkpoints (CsEngine  *self,
       g_ptr_array_add (paths, (char *) before[i]);
   if (!is_new && !g_strv_contains (before, path))
     g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("“%s” has no checkpoint “%s”"), cs_resource_get_name (resource), path);
-  if (error != NULL || (is_new && !check_new (self, path, paths->len, &error)))
+  if (is_new && check_new (self, path, paths->len, &error))
+    source = choose_source (self, resource, request, &error);
+  if (error != NULL)
     {
       cs_request_return_error (request, error);
       return;
@@ -98,7 +127,7 @@ cs_method_change_checkpoints (CsEngine  *self,
       g_autofree char *key = g_strconcat (folder, "/added-on", NULL);
 
       if (cs_resource_is_cloned (resource))
-        cs_transaction_set (change, key, g_variant_new_string (cs_model_get_local_node_id (self->model)));
+        cs_transaction_set (change, key, g_variant_new_string (source));
       g_ptr_array_add (paths, (char *) path);
       change->summary = g_strdup_printf (_("Checkpoint “%s” added to “%s”"), path, cs_resource_get_name (resource));
     }

@@ -44,6 +44,59 @@ offer (CsProblem *problem, const char *path, const char *version, const char *de
   g_ptr_array_add (problem->remedies, g_variant_ref_sink (remedy));
 }
 
+static GVariant *
+get_record (const Subject *subject, const char *node_id)
+{
+  g_autofree char *folder = cs_checkpoint_build_folder (CS_CHECKPOINT_VERSIONS, subject->resource->id, subject->path);
+  GVariant *record =
+    cs_tree_lookup (cs_model_get_tree (subject->set->engine->model), CS_FORMAT ("%s/nodes/%s", folder, node_id), NULL);
+
+  return record != NULL && g_variant_is_of_type (record, G_VARIANT_TYPE_VARDICT) ? record : NULL;
+}
+
+static gint64
+get_time (const Subject *subject, const CsNode *node, const char *key)
+{
+  GVariant *record = get_record (subject, node->id);
+  gint64 time_us = 0;
+
+  if (record != NULL)
+    g_variant_lookup (record, key, "x", &time_us);
+  return time_us;
+}
+
+/* Whether the kept changes of @node were made after all that have been saved. */
+static gboolean
+is_copy_newest (const Subject *subject, const CsNode *node)
+{
+  g_autoptr(GPtrArray) nodes = cs_model_list (subject->set->engine->model, CS_OBJECT_NODE);
+  gint64 saved_us = 0;
+
+  for (guint i = 0; i < nodes->len; i++)
+    saved_us = MAX (saved_us, get_time (subject, nodes->pdata[i], "edited"));
+  return saved_us != 0 && get_time (subject, node, "copy-edited") > saved_us;
+}
+
+/* Changes that fail the test cannot be saved, so they are not offered. */
+static void
+offer_for_unsaved (const Subject *subject, CsProblem *problem, const CsNode *node)
+{
+  GVariant *record = get_record (subject, node->id);
+  gboolean is_rejected = FALSE;
+
+  if (record != NULL)
+    g_variant_lookup (record, "is-rejected", "b", &is_rejected);
+  if (is_rejected)
+    offer (problem, subject->path, "cluster",
+           _("Unless you correct the changes, go back to the cluster's version, and keep a copy"));
+  else
+    {
+      offer (problem, subject->path, "local", _("Use the changes on all nodes"));
+      offer (problem, subject->path, "cluster", _("Or go back to the cluster's version, and keep a copy"));
+    }
+  cs_problem_offer (problem, CS_REMEDY_DIFF);
+}
+
 static void
 check_copies (const Subject *subject, CsNode *node, GVariantIter *copies)
 {
@@ -62,8 +115,17 @@ check_copies (const Subject *subject, CsNode *node, GVariantIter *copies)
   cs_problem_describe (problem, details->str,
                        _("Checkpoint %s of “%s” has replaced changes on node “%s”"), subject->path, problem->name,
                           problem->node);
-  offer (problem, subject->path, "cluster", _("Accept the cluster's version"));
-  offer (problem, subject->path, "local", _("Or use the kept changes on all nodes"));
+  if (is_copy_newest (subject, node))
+    {
+      offer (problem, subject->path, "local", _("Use the kept changes, which are newer, on all nodes"));
+      offer (problem, subject->path, "cluster", _("Or accept the cluster's version"));
+    }
+  else
+    {
+      offer (problem, subject->path, "cluster", _("Accept the cluster's version"));
+      offer (problem, subject->path, "local", _("Or use the kept changes on all nodes"));
+    }
+  cs_problem_offer (problem, CS_REMEDY_DIFF);
 }
 
 /* An update changes the files of one node after the other. */
@@ -102,8 +164,7 @@ check_node_cb (const char *key, GVariant *value, guint64 revision, gpointer user
       cs_problem_describe (problem, unsaved,
                            _("Checkpoint %s of “%s” has changes on node “%s” that the other nodes lack"),
                               subject->path, problem->name, problem->node);
-      offer (problem, subject->path, "local", _("Use the changes on all nodes"));
-      offer (problem, subject->path, "cluster", _("Or go back to the cluster's version, and keep a copy"));
+      offer_for_unsaved (subject, problem, node);
     }
   check_copies (subject, node, copies);
   return TRUE;

@@ -26,9 +26,9 @@ is_updating (CsEngine *engine)
   return active != NULL && active->kind == CS_SEQUENCE_UPDATE;
 }
 
-/* Returns the details of the problem. Sets @has_files if a copy of files would help. */
+/* Returns the details of the problem. */
 static char *
-describe (const GArray *differences, const char *reference, const char *node, gboolean *has_files)
+describe (const GArray *differences, const char *reference, const char *node)
 {
   GString *text = g_string_new (NULL);
   guint named = 0;
@@ -38,7 +38,6 @@ describe (const GArray *differences, const char *reference, const char *node, gb
       const CsDifference *difference = &g_array_index (differences, CsDifference, i);
       g_autofree char *sentence = NULL, *start = NULL;
 
-      *has_files |= g_str_has_prefix (difference->name, CS_FACT_FILE);
       if (difference->is_implied || named++ >= DIFFERENCES_NAMED)
         continue;
       sentence = cs_drift_describe (difference, reference, node);
@@ -82,16 +81,89 @@ append_advice (GString *text, GVariant *answer, const GArray *differences)
         g_string_append_printf (text, " %s", item.text);
 }
 
+static GVariant *
+dup_notes (CsEngine *engine, CsResource *resource, const CsNode *node)
+{
+  return cs_review_dup_items (cs_reviews_get (engine, resource, node), CLUSTER_REVIEW_FILE);
+}
+
+static gboolean
+would_sync_help (CsEngine *engine, CsResource *resource, CsNode *reference, CsNode *node, const GArray *differences)
+{
+  g_autoptr(GVariant) ours = dup_notes (engine, resource, reference), theirs = dup_notes (engine, resource, node);
+
+  for (guint i = 0; i < differences->len; i++)
+    if (cs_drift_can_copy (ours, g_array_index (differences, CsDifference, i).name)
+        && cs_drift_can_copy (theirs, g_array_index (differences, CsDifference, i).name))
+      return TRUE;
+  return FALSE;
+}
+
+/* A sync overwrites all nodes, so this looks at the differences of all. A node with an obstacle may fail the
+ * configuration test, and a sync from it would be refused. Returns NULL if no edit has a time. */
+static CsNode *
+find_newest (CsEngine *engine, CsResource *resource, const GPtrArray *nodes, const GPtrArray *facts, guint reference)
+{
+  GVariant *accepted = cs_properties_get (&resource->properties, CS_RESOURCE_ACCEPTED_DIFFERENCES);
+  g_autoptr(GArray) all = g_array_new (FALSE, FALSE, sizeof (CsDifference));
+  g_autofree gboolean *agrees = g_new (gboolean, nodes->len);
+  CsNode *newest = NULL;
+  gint64 newest_ms = 0;
+
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      g_autoptr(GArray) differences = cs_drift_compare (facts->pdata[reference], facts->pdata[i], accepted);
+
+      g_array_append_vals (all, differences->data, differences->len);
+      agrees[i] = differences->len == 0;
+    }
+  for (guint i = 0; i < nodes->len && all->len > 0; i++)
+    {
+      g_autoptr(GVariant) notes = dup_notes (engine, resource, nodes->pdata[i]);
+      gint64 edited_ms = cs_drift_find_last_edit (all, facts->pdata[i], notes);
+
+      if (edited_ms <= newest_ms
+          || cs_review_find (cs_reviews_get (engine, resource, nodes->pdata[i]), CLUSTER_REVIEW_OBSTACLE) != NULL)
+        continue;
+      newest = nodes->pdata[agrees[i] ? reference : i];
+      newest_ms = edited_ms;
+    }
+  return newest;
+}
+
+/* The first remedy keeps the newest edit. Where that is unknown, the first only shows the differences. */
 static void
-report (CsProblemSet *set, CsResource *resource, CsNode *reference, CsNode *node, const GArray *differences)
+offer_syncs (CsProblem *problem, CsNode *newest, CsNode *reference, CsNode *node)
+{
+  CsNode *first = newest != NULL ? newest : reference;
+
+  if (newest == NULL)
+    cs_problem_offer (problem, CS_REMEDY_DIFF);
+  cs_problem_offer_on (problem, CS_REMEDY_SYNC, problem->path, problem->name, cs_node_get_name (first));
+  cs_problem_offer_on (problem, CS_REMEDY_SYNC_BACK, problem->path, problem->name,
+                       cs_node_get_name (first == node ? reference : node));
+  if (newest != NULL)
+    cs_problem_offer (problem, CS_REMEDY_DIFF);
+}
+
+static void
+report (CsProblemSet *set,
+        CsResource *resource,
+        CsNode *reference,
+        CsNode *node,
+        CsNode *newest,
+        const GArray *differences)
 {
   const char *name = cs_resource_get_name (resource), *source = cs_node_get_name (reference);
   CsProblem *problem = cs_problem_set_add (set, CS_PROBLEM_CONFIGURATION_DIFFERS, resource->path, name, node);
-  gboolean has_files = FALSE;
-  g_autofree char *details = describe (differences, source, problem->node, &has_files);
+  gboolean has_files = would_sync_help (set->engine, resource, reference, node, differences);
+  g_autofree char *details = describe (differences, source, problem->node);
   g_autofree char *advice = advise_checkpoint (differences, name), *valid = NULL;
-  g_autoptr(GString) text = g_string_append (g_string_new (details), advice);
+  g_autoptr(GString) text = g_string_new (details);
 
+  if (has_files && newest != NULL)
+    g_string_append_printf (text, _(" The newest edit is on %s."), cs_node_get_name (newest));
+  g_string_append (text, advice);
   append_advice (text, cs_reviews_get (set->engine, resource, reference), differences);
   append_advice (text, cs_reviews_get (set->engine, resource, node), differences);
   valid = g_utf8_make_valid (text->str, -1);
@@ -99,12 +171,10 @@ report (CsProblemSet *set, CsResource *resource, CsNode *reference, CsNode *node
   cs_problem_describe (problem, valid,
                        _("The configuration of “%s” on node “%s” differs from that on “%s”"), name, problem->node,
                           source);
-  cs_problem_offer (problem, CS_REMEDY_DIFF);
   if (has_files)
-    {
-      cs_problem_offer_on (problem, CS_REMEDY_SYNC, resource->path, name, source);
-      cs_problem_offer (problem, CS_REMEDY_SYNC_BACK);
-    }
+    offer_syncs (problem, newest, reference, node);
+  else
+    cs_problem_offer (problem, CS_REMEDY_DIFF);
   cs_problem_offer (problem, CS_REMEDY_ACCEPT);
 }
 
@@ -131,6 +201,7 @@ check_resource (CsProblemSet *set, CsResource *resource, const GPtrArray *all_no
   g_autoptr(GPtrArray) nodes = g_ptr_array_new ();
   g_autoptr(GPtrArray) facts = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   guint reference = G_MAXUINT;
+  CsNode *newest = NULL;
 
   for (guint i = 0; i < all_nodes->len; i++)
     {
@@ -150,8 +221,10 @@ check_resource (CsProblemSet *set, CsResource *resource, const GPtrArray *all_no
     {
       g_autoptr(GArray) differences = cs_drift_compare (facts->pdata[reference], facts->pdata[i], accepted);
 
-      if (differences->len > 0 && !is_updating (set->engine))
-        report (set, resource, nodes->pdata[reference], nodes->pdata[i], differences);
+      if (differences->len == 0 || is_updating (set->engine))
+        continue;
+      newest = newest != NULL ? newest : find_newest (set->engine, resource, nodes, facts, reference);
+      report (set, resource, nodes->pdata[reference], nodes->pdata[i], newest, differences);
     }
 }
 

@@ -107,6 +107,17 @@ describe_pending (CsEngine *engine, CsResource *resource, CsNode *node, GVariant
   return g_strdup_printf (_("%s; the automatic restart waits, because %s"), pending, why);
 }
 
+static gboolean
+would_reload_help (GVariant *answer)
+{
+  CsReviewItem item;
+
+  for (gsize position = 0; cs_review_next (answer, &position, CLUSTER_REVIEW_PENDING, &item);)
+    if (!g_str_equal (item.name, CLUSTER_REVIEW_RELOADABLE))
+      return FALSE;
+  return TRUE;
+}
+
 static void
 check_running (CsProblemSet *set, CsResource *resource, CsNode *node, GVariant *answer)
 {
@@ -118,8 +129,10 @@ check_running (CsProblemSet *set, CsResource *resource, CsNode *node, GVariant *
     {
       problem = add (set, CS_PROBLEM_RESTART_PENDING, resource, node);
       cs_problem_describe (problem, pending,
-                           _("A change of “%s” waits for its restart on node “%s”"), problem->name, problem->node);
-      cs_problem_offer (problem, CS_REMEDY_RESTART);
+                           would_reload_help (answer)
+                           ? _("A change of “%s” waits for its reload on node “%s”")
+                           : _("A change of “%s” waits for its restart on node “%s”"), problem->name, problem->node);
+      cs_problem_offer (problem, would_reload_help (answer) ? CS_REMEDY_RELOAD : CS_REMEDY_RESTART);
     }
   if (copy != NULL && !cs_resource_is_maintained (resource)
       && cs_problem_set_find (set, CS_PROBLEM_STRAY_COPY, cs_resource_get_name (resource), node) == NULL)

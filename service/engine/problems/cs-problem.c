@@ -118,6 +118,7 @@ static const struct
   [CS_REMEDY_STOP_COPY] = { "probe", N_("Stop the copy by hand, or let a probe deal with it"), "cluster resource probe %s" },
   [CS_REMEDY_IGNORE_COPY] = { "properties", N_("If it is not a copy, stop looking for one"), "cluster resource set %s OnStrayCopy=ignore" },
   [CS_REMEDY_RESTART] = { "restart", N_("Restart the resource"), "cluster resource restart %s" },
+  [CS_REMEDY_RELOAD] = { "reload", N_("Reload the resource"), "cluster resource reload %s" },
   [CS_REMEDY_DIFF] = { "diff", N_("Show the differences"), "cluster resource diff %s" },
   [CS_REMEDY_SYNC] = { "sync", N_("Make the nodes agree"), "cluster resource sync %s --from=%s" },
   [CS_REMEDY_SYNC_BACK] = { "sync", N_("Or, if this node has the right files, copy them"), "cluster resource sync %s --from=%s" },

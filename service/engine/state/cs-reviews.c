@@ -227,14 +227,20 @@ cs_review_find (GVariant *answer, ClusterReviewKind kind)
   return cs_review_next (answer, &position, kind, &item) ? item.text : NULL;
 }
 
-/* Returns the facts of @answer (nullable) as an a{ss}. */
+/* Returns the names and texts of the items of @kind in @answer (nullable) as an a{ss}. */
+GVariant *
+cs_review_dup_items (GVariant *answer, ClusterReviewKind kind)
+{
+  GVariantBuilder items = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
+  CsReviewItem item;
+
+  for (gsize position = 0; cs_review_next (answer, &position, kind, &item);)
+    g_variant_builder_add (&items, "{ss}", item.name, item.text);
+  return g_variant_ref_sink (g_variant_builder_end (&items));
+}
+
 GVariant *
 cs_review_dup_facts (GVariant *answer)
 {
-  GVariantBuilder facts = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
-  CsReviewItem item;
-
-  for (gsize position = 0; cs_review_next (answer, &position, CLUSTER_REVIEW_FACT, &item);)
-    g_variant_builder_add (&facts, "{ss}", item.name, item.text);
-  return g_variant_ref_sink (g_variant_builder_end (&facts));
+  return cs_review_dup_items (answer, CLUSTER_REVIEW_FACT);
 }

@@ -48,6 +48,7 @@ gboolean cs_reviews_have_other_ids (CsEngine *self, CsGroup *group, const CsNode
 char *cs_reviews_find_shared_identity (CsEngine *self, CsResource *resource, const GPtrArray *nodes, guint index);
 gboolean cs_review_next (GVariant *answer, gsize *position, ClusterReviewKind kind, CsReviewItem *item);
 const char *cs_review_find (GVariant *answer, ClusterReviewKind kind);
+GVariant *cs_review_dup_items (GVariant *answer, ClusterReviewKind kind);
 GVariant *cs_review_dup_facts (GVariant *answer);
 
 G_END_DECLS

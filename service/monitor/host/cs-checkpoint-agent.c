@@ -46,6 +46,7 @@ typedef struct
   CsCheckpointMode mode;
   GCancellable *cancellable;
   gboolean is_waiting; /* for files to stop changing */
+  gboolean has_replaced;
 } Round;
 
 static void
@@ -168,6 +169,7 @@ run_path (Round *round, const char *path, const char *stamp, GError **error)
       pass.is_recent = now - watch->changed_us < RETRY_US;
       pass.serial = watch->unhandled_us == 0 ? watch->serial : 0;
       ok = cs_checkpoint_pass_run (&pass, &problem);
+      round->has_replaced |= pass.has_replaced;
       watch->serial = ok ? pass.serial : 0;
       g_free (watch->stamp);
       watch->stamp = (ok ? !pass.has_written : g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED))
@@ -258,6 +260,7 @@ cs_checkpoint_agent_control (CsCheckpointAgent *self, GVariant *config, GError *
   while (g_variant_iter_next (stamps, "{&s&s}", &path, &stamp))
     run_path (&round, path, stamp, problem == NULL ? &problem : NULL);
   cluster_resource_free (round.resource);
-  return g_variant_ref_sink (g_variant_new_parsed ("{'is-waiting': <%b>, 'error': <%s>}", round.is_waiting,
+  return g_variant_ref_sink (g_variant_new_parsed ("{'is-waiting': <%b>, 'has-replaced': <%b>, 'error': <%s>}",
+                                                   round.is_waiting, round.has_replaced,
                                                    problem != NULL ? problem->message : ""));
 }

@@ -18,6 +18,8 @@ cs_checkpoint_copies_init (CsCheckpointCopies *self, GVariant *record)
   self->open = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   self->newest = NULL;
   g_variant_lookup (record, "newest-copy", "s", &self->newest);
+  self->edited_us = 0;
+  g_variant_lookup (record, "copy-edited", "x", &self->edited_us);
   for (gsize i = 0; open != NULL && i < g_variant_n_children (open); i++)
     g_ptr_array_add (self->open, g_variant_get_child_value (open, i));
 }
@@ -37,6 +39,8 @@ cs_checkpoint_copies_store (CsCheckpointCopies *self, GVariantDict *record)
                                                     (GVariant **) self->open->pdata, self->open->len));
   if (self->newest != NULL)
     g_variant_dict_insert (record, "newest-copy", "s", self->newest);
+  if (self->open->len > 0)
+    g_variant_dict_insert (record, "copy-edited", "x", self->edited_us);
 }
 
 /* Copies @path, which holds @files, unless the newest copy has them too. With %NULL for @files, @path is moved away. */
@@ -70,6 +74,7 @@ cs_checkpoint_copies_open (CsCheckpointCopies *self, const char *cause, GVariant
       if (g_str_equal (copy, self->newest))
         g_ptr_array_remove_index (self->open, i);
     }
+  self->edited_us = 0;
   if (self->open->len >= OPEN_MAX)
     g_ptr_array_remove_index (self->open, 0);
   g_ptr_array_add (self->open, g_variant_ref_sink (

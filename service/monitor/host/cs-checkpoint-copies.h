@@ -8,8 +8,9 @@ G_BEGIN_DECLS
 /* The copies that a node has kept of replaced files, and on which nobody has decided yet. */
 typedef struct
 {
-  GPtrArray *open; /* the items of CS_CHECKPOINT_COPIES_TYPE, oldest first */
-  char *newest;    /* (nullable): the path of the last copy that was made, whether it is open or not */
+  GPtrArray *open;  /* the items of CS_CHECKPOINT_COPIES_TYPE, oldest first */
+  char *newest;     /* (nullable): the path of the last copy that was made, whether it is open or not */
+  gint64 edited_us; /* when the changes of the last open copy were made; 0: unknown, or they have failed */
 } CsCheckpointCopies;
 
 void cs_checkpoint_copies_init (CsCheckpointCopies *self, GVariant *record);

@@ -72,12 +72,13 @@ cs_checkpoint_check_parents (const char  *path,
   return TRUE;
 }
 
-/* Whether a directory entry is a temporary file of an editor, dpkg, Ansible or certbot, or a copy that the cluster made. */
+/* Whether a directory entry is a temporary file or backup of an editor, a package manager, Ansible or certbot, or a copy that the cluster made. */
 gboolean
 cs_checkpoint_files_is_ignored (const char *name)
 {
   static const char *const patterns[] = {
-    ".*.sw[a-px]", ".#*", "*.dpkg-new", "*.dpkg-tmp", ".ansible_tmp*", ".certbot.lock", ".*.before-cluster*", ".cluster-new-*",
+    "*~", "#*#", ".*.sw[a-px]", ".#*", "*.dpkg-*", "*.ucf-*", "*.rpmnew", "*.rpmsave", "*.rpmorig",
+    ".ansible_tmp*", ".certbot.lock", ".*.before-cluster*", ".cluster-new-*",
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (patterns); i++)

@@ -195,6 +195,21 @@ cs_checkpoint_merge_free (CsCheckpointMerge *self)
   g_free (self);
 }
 
+/* Calls @visit for each entry in which two versions differ, in the order of the names. */
+void
+cs_checkpoint_visit_changes (GVariant *first, GVariant *second, CsCheckpointVisit visit, gpointer user_data)
+{
+  g_autoptr(GTree) pairs = pair_up (first, second);
+
+  for (GTreeNode *node = g_tree_node_first (pairs); node != NULL; node = g_tree_node_next (node))
+    {
+      const Pair *pair = g_tree_node_value (node);
+
+      if (pair->hashes[0] != pair->hashes[1])
+        visit (g_tree_node_key (node), pair->entries[0], pair->entries[1], user_data);
+    }
+}
+
 /* Returns: (transfer full): %CS_CHECKPOINT_INDEX_TYPE */
 GVariant *
 cs_checkpoint_index_new (GVariant *files)

@@ -26,6 +26,10 @@ CsCheckpointMerge *cs_checkpoint_merge_new (GVariant *local,
                                             gpointer user_data);
 void cs_checkpoint_merge_free (CsCheckpointMerge *self);
 
+/* Gets the two entries of a name that differs. One is %NULL if that version lacks the name. */
+typedef void (*CsCheckpointVisit) (const char *name, GVariant *first, GVariant *second, gpointer user_data);
+
+void cs_checkpoint_visit_changes (GVariant *first, GVariant *second, CsCheckpointVisit visit, gpointer user_data);
 GVariant *cs_checkpoint_index_new (GVariant *files);
 gboolean cs_checkpoint_index_contains (GVariant *index, GVariant *changes);
 GVariant *cs_checkpoint_take_changes (GVariant *files, GVariant *copy, GVariant *changes);

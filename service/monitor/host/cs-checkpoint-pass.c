@@ -9,6 +9,7 @@
 #include "cs-checkpoint-files.h"
 #include "cs-checkpoint-merge.h"
 #include "cs-checkpoint-pass.h"
+#include "cs-checkpoint-previous.h"
 #include "cs-configuration-test.h"
 
 #define ATTEMPTS 3
@@ -26,6 +27,7 @@ typedef struct
   char *unsaved;    /* (nullable): why they are not saved */
   char *packages;   /* (nullable): the text of dpkg's status file, once it was needed */
   gboolean is_fallback;
+  gboolean is_rejected; /* @unsaved comes from the test */
 } Run;
 
 static void
@@ -111,7 +113,10 @@ note (Run *self, const char *failure, gboolean is_final, GError **error)
   cs_checkpoint_copies_store (&self->copies, &options);
   g_variant_dict_insert (&options, "failed", "s", failure != NULL ? failure : "");
   if (is_done)
-    g_variant_dict_insert (&options, "unsaved", "s", self->unsaved != NULL ? self->unsaved : "");
+    {
+      g_variant_dict_insert (&options, "unsaved", "s", self->unsaved != NULL ? self->unsaved : "");
+      g_variant_dict_insert (&options, "is-rejected", "b", self->is_rejected);
+    }
   if (self->has_merged && g_variant_lookup (self->state, "serial", "t", &serial))
     {
       g_variant_dict_insert_value (&options, "base", self->base);
@@ -169,9 +174,17 @@ check_unchanged (Run *self, GError **error)
 static gboolean
 write_local (Run *self, GVariant *files, GError **error)
 {
-  self->pass->has_written = TRUE;
-  return check_unchanged (self, error) && cs_checkpoint_files_update (self->pass->path, self->local, files, error)
-         && read_local (self, error);
+  CsCheckpointPass *pass = self->pass;
+  gboolean is_start = pass->mode == CS_CHECKPOINT_START;
+
+  pass->has_written = TRUE;
+  /* A full disk must not prevent a failover. Edits have a copy of their own by now. */
+  if (!check_unchanged (self, error)
+      || (!cs_checkpoint_previous_keep (pass->path, self->local, files, is_start ? NULL : error) && !is_start)
+      || !cs_checkpoint_files_update (pass->path, self->local, files, error))
+    return FALSE;
+  pass->has_replaced = TRUE;
+  return read_local (self, error);
 }
 
 static gboolean
@@ -205,7 +218,11 @@ apply (Run *self, GVariant *wanted, CsCheckpointFilter keep, const char *cause, 
       if (!cs_checkpoint_copies_make (&self->copies, self->pass->path, self->local, error))
         return FALSE;
       if (cause != NULL && has_loss)
-        cs_checkpoint_copies_open (&self->copies, cause, merge->displaced);
+        {
+          cs_checkpoint_copies_open (&self->copies, cause, merge->displaced);
+          if (keep != NULL)
+            self->copies.edited_us = cs_checkpoint_find_last_edit (self->pass->path, self->local, merge->files);
+        }
       if (!note (self, NULL, FALSE, error))
         return FALSE;
     }
@@ -245,7 +262,8 @@ save (Run *self, GError **error)
     g_clear_pointer (&self->unsaved, g_free);
   if (g_cancellable_set_error_if_cancelled (self->pass->cancellable, error))
     return FALSE;
-  if (self->unsaved != NULL)
+  self->is_rejected = self->unsaved != NULL;
+  if (self->is_rejected)
     return TRUE;
   if (result == CS_CONFIGURATION_PASSED && !check_unchanged (self, error))
     return FALSE;
@@ -255,6 +273,7 @@ save (Run *self, GError **error)
   g_variant_dict_insert (&options, "revision", "t", revision);
   g_variant_dict_insert_value (&options, "chunks", chunks);
   g_variant_dict_insert_value (&options, "base", index);
+  cs_checkpoint_describe_save (self->pass->path, self->local, self->current, &options);
   g_variant_dict_insert (&options, "is-forced", "b", !is_set (self, "may-save"));
   if (self->has_merged && !note (self, NULL, FALSE, error))
     return FALSE;

@@ -22,6 +22,7 @@ typedef struct
 
   char *look;            /* (out) (nullable): cs_checkpoint_files_look() of the files as the pass knows them */
   gboolean has_written;  /* (out): @look may then include an edit that the pass has not handled */
+  gboolean has_replaced; /* (out): the write has succeeded */
   gboolean is_unsettled; /* (out): the node has edits that were not saved, or a kept copy */
 } CsCheckpointPass;
 

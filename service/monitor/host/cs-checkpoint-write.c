@@ -216,6 +216,17 @@ cs_checkpoint_files_is_tree (GVariant *files)
   return TRUE;
 }
 
+static gboolean
+has_ignored_part (const char *name)
+{
+  g_auto(GStrv) parts = g_strsplit (name, "/", -1);
+
+  for (guint i = 0; parts[i] != NULL; i++)
+    if (cs_checkpoint_files_is_ignored (parts[i]))
+      return TRUE;
+  return FALSE;
+}
+
 /* Returns @files as this node would read them after writing them, because a numeric owner may have a name here and an
  * earlier release saved files that are now ignored. Fails if an owner does not exist. */
 GVariant *
@@ -237,7 +248,7 @@ cs_checkpoint_files_localize (const char *path, GVariant *files, GError **error)
 
       g_variant_get_child (serialized, i, "(&su&s&s@ay)", &name, &mode, &owner, &group, &content);
       entry = g_build_filename (path, name, NULL);
-      if (i > 0 && !S_ISDIR (mode) && cs_checkpoint_files_is_ignored (strrchr (entry, '/') + 1))
+      if (has_ignored_part (name))
         continue;
       if (g_strcmp0 (owner, last_owner) != 0 || g_strcmp0 (group, last_group) != 0)
         {

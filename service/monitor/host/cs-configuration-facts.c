@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <errno.h>
 #include <glib/gi18n-lib.h>
 #include <grp.h>
 #include <pwd.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "cs-configuration-facts.h"
 #include "cs-configuration-files.h"
@@ -25,12 +27,15 @@
 struct _CsConfigurationFacts
 {
   char *key_file;
+  CsConfigurationFiles *list; /* (nullable) */
   char *file_stamp;
   GTree *files;         /* the facts about files, as of @file_stamp */
   GHashTable *mentions; /* the paths that these files and the test name, such as certificates */
   GHashTable *used;     /* those of them that are compared; see cs-configuration-mentions.c */
   char *used_stamp;
-  GTree *used_files; /* the facts about @used, as of @used_stamp */
+  GTree *used_files;     /* the facts about @used, as of @used_stamp */
+  char *unreadable;      /* (nullable): one of @files whose contents are unknown */
+  char *used_unreadable; /* (nullable): the same for @used_files */
   CsSystemFacts system;
 
   char *test_stamp;
@@ -71,12 +76,15 @@ void
 cs_configuration_facts_free (CsConfigurationFacts *self)
 {
   g_free (self->key_file);
+  g_clear_pointer (&self->list, cs_configuration_files_free);
   g_free (self->file_stamp);
   g_tree_unref (self->files);
   g_hash_table_unref (self->mentions);
   g_hash_table_unref (self->used);
   g_free (self->used_stamp);
   g_tree_unref (self->used_files);
+  g_free (self->unreadable);
+  g_free (self->used_unreadable);
   cs_system_facts_clear (&self->system);
   g_free (self->test_stamp);
   g_free (self->message);
@@ -126,6 +134,28 @@ describe_rights (const struct stat *info)
                           has_user != NULL ? user.pw_name : uid, has_group != NULL ? group.gr_name : gid);
 }
 
+static void
+note_unreadable (char **first, const char *path)
+{
+  if (*first == NULL)
+    *first = g_utf8_make_valid (path, -1);
+}
+
+/* Only a cluster without other nodes has no key. */
+static gboolean
+is_key_withheld (CsConfigurationFacts *self)
+{
+  return access (self->key_file, R_OK) != 0 && errno == EACCES;
+}
+
+static char *
+describe_unreadable (CsConfigurationFacts *self, const CsConfigurationFile *file, const char *rights)
+{
+  if (file->is_compared)
+    note_unreadable (&self->unreadable, file->path);
+  return g_strconcat (rights, ":" CS_FACT_UNKNOWN, NULL);
+}
+
 /* Returns NULL for a file that has only this node's own settings. */
 static char *
 describe_file (CsConfigurationFacts *self,
@@ -151,10 +181,11 @@ describe_file (CsConfigurationFacts *self,
   if (S_ISDIR (file->info.st_mode))
     return g_steal_pointer (&rights);
   if ((gsize) file->info.st_size > FILE_SIZE_MAX)
-    return g_strdup_printf ("%s:%" G_GINT64_FORMAT " bytes", rights, (gint64) file->info.st_size);
-  content = cs_configuration_files_read (file->path, FILE_SIZE_MAX);
-  if (content == NULL)
-    return g_strdup (CS_FACT_UNKNOWN);
+    content = file->is_compared ? cs_stamp_hash_file (file->path) : NULL;
+  else
+    content = cs_configuration_files_read (file->path, FILE_SIZE_MAX);
+  if (content == NULL || (key == NULL && (file->info.st_mode & S_IROTH) == 0 && is_key_withheld (self)))
+    return describe_unreadable (self, file, rights);
   if (g_bytes_get_size (content) > 0)
     {
       note_mentions (self, g_bytes_get_data (content, NULL));
@@ -197,6 +228,7 @@ read_files (CsConfigurationFacts *self, GVariant *config, const CsConfigurationF
   g_tree_remove_all (self->files);
   g_hash_table_remove_all (self->mentions);
   g_hash_table_remove_all (self->used);
+  g_clear_pointer (&self->unreadable, g_free);
   append_declarations (declarations, config);
   bytes = g_bytes_new (declarations->str, declarations->len);
   g_tree_insert (self->files, g_strdup (CS_FACT_DECLARATIONS), digest (key, "", bytes));
@@ -218,10 +250,14 @@ describe_used_file (CsConfigurationFacts *self, const char *path, const char *ta
 {
   g_autoptr(GBytes) content = NULL;
   g_autofree char *text = NULL, *checkpoint = NULL;
+  struct stat info = { .st_mode = S_IFREG };
 
   if (*target == '\0')
     return g_strdup (CS_FACT_MISSING);
-  content = key != NULL ? cs_configuration_files_read (target, FILE_SIZE_MAX) : NULL;
+  if ((stat (target, &info) == 0 && (info.st_mode & S_IROTH) != 0) || key != NULL)
+    content = cs_configuration_files_read (target, FILE_SIZE_MAX);
+  if (content == NULL && S_ISREG (info.st_mode) && (key != NULL || is_key_withheld (self)))
+    note_unreadable (&self->used_unreadable, path);
   if (content == NULL)
     return g_strdup (CS_FACT_UNKNOWN);
   text = digest (key, path, content);
@@ -254,6 +290,7 @@ renew_used_files (CsConfigurationFacts *self, const CsConfigurationFiles *list)
     return;
   key = cs_configuration_files_read (self->key_file, FILE_SIZE_MAX);
   g_tree_remove_all (self->used_files);
+  g_clear_pointer (&self->used_unreadable, g_free);
   for (GTreeNode *node = g_tree_node_first (files); node != NULL; node = g_tree_node_next (node))
     {
       g_autofree char *name = g_strconcat (CS_FACT_MENTION, g_tree_node_key (node), NULL);
@@ -275,6 +312,26 @@ build_fact_cb (gpointer name, gpointer value, gpointer builder)
 {
   g_variant_builder_add (builder, "{ss}", name, value);
   return FALSE;
+}
+
+/* Returns: (nullable): why the facts about the files are incomplete */
+static char *
+describe_gap (CsConfigurationFacts *self, ClusterResource *resource, const CsConfigurationFiles *list)
+{
+  const char *path = self->unreadable != NULL ? self->unreadable : self->used_unreadable;
+  g_autofree char *name = NULL, *word = NULL;
+
+  if (list->problem != NULL)
+    return g_strdup_printf (_("Not all configuration files were compared: %s"), list->problem);
+  if (path == NULL)
+    return NULL;
+  name = g_shell_quote (cluster_resource_get_name (resource));
+  word = g_shell_quote (path);
+  if (geteuid () != 0)
+    return g_strdup_printf (_("%s was not compared, because the resource type does not run as root. Set RunAs=root in its .type file, or run: cluster resource accept %s %s"),
+      path, name, word);
+  return g_strdup_printf (_("%s was not compared, because it cannot be read or is too large. To leave it out, run: cluster resource accept %s %s"),
+    path, name, word);
 }
 
 /* Returns the facts as a sorted a{ss}; see cs-drift.h. Sets @warning if some files were left out. Blocks. */
@@ -304,16 +361,31 @@ cs_configuration_facts_collect (CsConfigurationFacts *self, ClusterResource *res
     }
   if (cs_stamp_renew (&self->file_stamp, stamp))
     read_files (self, config, list);
-  if (list->problem != NULL)
-    *warning = g_strdup_printf (_("Not all configuration files were compared: %s"), list->problem);
   note_module_mentions (self, config);
   renew_used_files (self, list);
+  *warning = describe_gap (self, resource, list);
   g_tree_foreach (self->files, copy_fact_cb, facts);
   g_tree_foreach (self->used_files, copy_fact_cb, facts);
   cs_system_facts_add_packages (&self->system, resource, config, facts);
   cs_system_facts_add_users (&self->system, resource, config, facts);
   g_tree_foreach (facts, build_fact_cb, &builder);
+  g_clear_pointer (&self->list, cs_configuration_files_free);
+  self->list = g_steal_pointer (&list);
   return g_variant_ref_sink (g_variant_builder_end (&builder));
+}
+
+/* Returns the files that the last cs_configuration_facts_collect() has found. */
+const CsConfigurationFiles *
+cs_configuration_facts_get_files (CsConfigurationFacts *self)
+{
+  return self->list;
+}
+
+/* Returns the set of the certificates and included files that these files name. */
+GHashTable *
+cs_configuration_facts_get_mentions (CsConfigurationFacts *self)
+{
+  return self->used;
 }
 
 static gboolean

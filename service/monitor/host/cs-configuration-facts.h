@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cluster-resource.h"
+#include "cs-configuration-files.h"
 #include "cs-configuration-test.h"
 
 G_BEGIN_DECLS
@@ -20,6 +21,8 @@ GVariant *cs_configuration_facts_collect (CsConfigurationFacts *self,
                                           ClusterResource *resource,
                                           GVariant *config,
                                           char **warning);
+const CsConfigurationFiles *cs_configuration_facts_get_files (CsConfigurationFacts *self);
+GHashTable *cs_configuration_facts_get_mentions (CsConfigurationFacts *self);
 CsConfigurationResult cs_configuration_facts_test (CsConfigurationFacts *self,
                                                    ClusterResource *resource,
                                                    GVariant *config,

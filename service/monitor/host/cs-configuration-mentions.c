@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <errno.h>
 #include <fnmatch.h>
 #include <glib-object.h>
 #include <stdlib.h>
@@ -79,6 +80,9 @@ add_file (GTree *files, const char *path, const CsConfigurationFiles *list)
 {
   char *target = realpath (path, NULL);
 
+  /* A file in a directory that this user may not enter is not missing. */
+  if (target == NULL && errno == EACCES)
+    target = strdup (path);
   if (target == NULL ? g_str_has_prefix (path, "/etc/") && !cs_configuration_files_knows (list, path)
                      : !matches (local, target) && !cs_configuration_files_knows (list, target))
     g_tree_replace (files, g_strdup (path), g_strdup (target != NULL ? target : ""));

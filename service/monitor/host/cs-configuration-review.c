@@ -8,24 +8,53 @@
 #include "cs-configuration-files.h"
 #include "cs-configuration-review.h"
 #include "cs-drift.h"
+#include "cs-file-notes.h"
+#include "cs-outdated-review.h"
 #include "cs-unit-inspection.h"
 
 /* A monitor is not told when a resource that it has only reviewed is deleted. */
 #define FORGET_US G_TIME_SPAN_DAY
 
+/* What the reviews of one resource remember. */
+typedef struct
+{
+  CsConfigurationFacts *facts;
+  CsFileNotes notes;
+  CsOutdatedReview *outdated;
+} Memory;
+
+/* The wall times at which this monitor has started and last reloaded a resource. */
+typedef struct
+{
+  gint64 started_us;
+  gint64 reloaded_us; /* 0: never */
+} Loads;
+
 struct _CsConfigurationReview
 {
   char *key_file;
   GMutex lock;
-  GHashTable *recent; /* resource id -> CsConfigurationFacts that no review is using */
+  GHashTable *recent; /* resource id -> Memory that no review is using */
   GHashTable *older;  /* the same, from before @turned_us */
   gint64 turned_us;
+  GHashTable *loads; /* the id of an online resource -> Loads */
 };
+
+static void
+memory_free (gpointer data)
+{
+  Memory *memory = data;
+
+  cs_configuration_facts_free (memory->facts);
+  cs_file_notes_clear (&memory->notes);
+  cs_outdated_review_free (memory->outdated);
+  g_free (memory);
+}
 
 static GHashTable *
 new_table (void)
 {
-  return g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) cs_configuration_facts_free);
+  return g_hash_table_new_full (g_str_hash, g_str_equal, g_free, memory_free);
 }
 
 CsConfigurationReview *
@@ -37,6 +66,7 @@ cs_configuration_review_new (const char *key_file)
   g_mutex_init (&self->lock);
   self->recent = new_table ();
   self->older = new_table ();
+  self->loads = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   self->turned_us = g_get_monotonic_time ();
   return self;
 }
@@ -48,24 +78,67 @@ cs_configuration_review_free (CsConfigurationReview *self)
   g_mutex_clear (&self->lock);
   g_hash_table_unref (self->recent);
   g_hash_table_unref (self->older);
+  g_hash_table_unref (self->loads);
   g_free (self);
 }
 
-static CsConfigurationFacts *
+/* The resource @id has come online, or is no longer. */
+void
+cs_configuration_review_note_state (CsConfigurationReview *self, const char *id, gboolean is_online)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  Loads loads = { g_get_real_time (), 0 };
+
+  if (is_online)
+    g_hash_table_insert (self->loads, g_strdup (id), g_memdup2 (&loads, sizeof loads));
+  else
+    g_hash_table_remove (self->loads, id);
+}
+
+/* A reload that began at the wall time @began_us has succeeded. */
+void
+cs_configuration_review_note_reload (CsConfigurationReview *self, const char *id, gint64 began_us)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  Loads *loads = g_hash_table_lookup (self->loads, id);
+
+  if (loads != NULL)
+    loads->reloaded_us = began_us;
+}
+
+/* The module's start time comes first, because a monitor may have adopted an older server. */
+static void
+add_loads (CsConfigurationReview *self, const char *id, ClusterReview *review)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  const Loads *loads = g_hash_table_lookup (self->loads, id);
+
+  if (loads == NULL)
+    return;
+  if (review->started_us == 0)
+    review->started_us = loads->started_us;
+  review->loaded_us = MAX (review->loaded_us, MAX (review->started_us, loads->reloaded_us));
+  review->can_reload |= loads->reloaded_us != 0;
+}
+
+static Memory *
 borrow (CsConfigurationReview *self, const char *id)
 {
   G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
   g_autofree char *key = NULL;
-  gpointer facts;
+  Memory *memory;
 
-  if (g_hash_table_steal_extended (self->recent, id, (gpointer *) &key, &facts)
-      || g_hash_table_steal_extended (self->older, id, (gpointer *) &key, &facts))
-    return facts;
-  return cs_configuration_facts_new (self->key_file);
+  if (g_hash_table_steal_extended (self->recent, id, (gpointer *) &key, (gpointer *) &memory)
+      || g_hash_table_steal_extended (self->older, id, (gpointer *) &key, (gpointer *) &memory))
+    return memory;
+  memory = g_new0 (Memory, 1);
+  memory->facts = cs_configuration_facts_new (self->key_file);
+  memory->outdated = cs_outdated_review_new ();
+  return memory;
 }
 
 static void
-give_back (CsConfigurationReview *self, const char *id, CsConfigurationFacts *facts)
+give_back (CsConfigurationReview *self, const char *id, Memory *memory)
 {
   G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
@@ -76,7 +149,7 @@ give_back (CsConfigurationReview *self, const char *id, CsConfigurationFacts *fa
       self->recent = new_table ();
       self->turned_us = g_get_monotonic_time ();
     }
-  g_hash_table_insert (self->recent, g_strdup (id), facts);
+  g_hash_table_insert (self->recent, g_strdup (id), memory);
 }
 
 /* A change of an existing file is reviewed at once, so a rollout to all nodes shows no lasting difference. */
@@ -118,6 +191,24 @@ add_test (CsConfigurationFacts *facts, ClusterResource *resource, ClusterReview 
     cluster_review_add_warning (review, _("the configuration test cannot be run: %s"), message);
 }
 
+static void
+add_declared (Memory *memory, ClusterResource *resource, GVariant *config, ClusterReview *review)
+{
+  g_autofree char *warning = NULL;
+  g_autoptr(GVariant) found = cs_configuration_facts_collect (memory->facts, resource, config, &warning);
+  g_autoptr(GVariant) notes = cs_file_notes_collect (&memory->notes, resource,
+                                                      cs_configuration_facts_get_files (memory->facts), found);
+  const char *name, *note;
+  GVariantIter iter;
+
+  add_facts (review, config, found);
+  for (g_variant_iter_init (&iter, notes); g_variant_iter_next (&iter, "{&s&s}", &name, &note);)
+    cluster_review_add (review, CLUSTER_REVIEW_FILE, name, note);
+  if (warning != NULL)
+    cluster_review_add_warning (review, "%s", warning);
+  cs_unit_inspection_review (config, review);
+}
+
 /* Blocks. Any worker thread may call it. */
 void
 cs_configuration_review_run (CsConfigurationReview *self,
@@ -126,18 +217,19 @@ cs_configuration_review_run (CsConfigurationReview *self,
                              ClusterReview *review)
 {
   g_autoptr(GVariant) config = cs_configuration_files_ask_module (table, resource, review->config);
-  g_autoptr(GVariant) found = NULL;
-  g_autofree char *warning = NULL;
-  CsConfigurationFacts *facts;
+  gboolean is_declared = cs_configuration_is_declared (config);
+  const char *id = cluster_resource_get_id (resource);
+  Memory *memory;
 
-  if (!cs_configuration_is_declared (config))
+  if (!is_declared && !g_variant_lookup (config, "CheckpointVersions", "b", NULL))
     return;
-  facts = borrow (self, cluster_resource_get_id (resource));
-  found = cs_configuration_facts_collect (facts, resource, config, &warning);
-  add_facts (review, config, found);
-  if (warning != NULL)
-    cluster_review_add_warning (review, "%s", warning);
-  cs_unit_inspection_review (config, review);
-  add_test (facts, resource, review);
-  give_back (self, cluster_resource_get_id (resource), facts);
+  memory = borrow (self, id);
+  if (is_declared)
+    add_declared (memory, resource, config, review);
+  add_loads (self, id, review);
+  /* A module that lists its files also follows their changes. */
+  review->hides_reload |= table->list_configuration != NULL;
+  cs_outdated_review_run (memory->outdated, is_declared ? memory->facts : NULL, review);
+  add_test (memory->facts, resource, review);
+  give_back (self, id, memory);
 }

@@ -7,15 +7,16 @@
 #include "cluster-error.h"
 #include "cluster-resource-private.h"
 #include "cluster-review-private.h"
+#include "cs-checkpoint-preview.h"
 #include "cs-configuration-copy.h"
 #include "cs-configuration-facts.h"
 #include "cs-entry-configuration.h"
+#include "cs-file-notes.h"
 #include "cs-health-request.h"
 #include "cs-hosted-secrets.h"
 #include "cs-redaction.h"
 #include "cs-review-call.h"
 #include "cs-side-command.h"
-#include "cs-system-facts.h"
 
 /* The steps of Resource.Reload, Compare and Sync, and of Cluster.Adopt, that need no instance of the resource. See
  * CS_WIRE_CONFIGURATION_VERB.
@@ -60,14 +61,19 @@ list_facts (const Step *step, GError **error)
   g_autofree char *warning = NULL;
   g_autoptr(GVariant) facts = cs_configuration_facts_collect (collector, step->resource, step->config, &warning);
   g_auto(GVariantDict) output = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr(GVariant) notes = NULL;
   g_auto(GStrv) packaged = NULL;
+  CsFileNotes noted = { 0 };
 
   g_variant_dict_insert_value (&output, "facts", facts);
   if (warning != NULL)
     g_variant_dict_insert (&output, "warning", "s", warning);
   if (!g_variant_lookup (step->input, "packaged", "b", NULL))
     return g_variant_dict_end (&output);
-  packaged = cs_system_facts_list_packaged (step->resource, facts);
+  notes = cs_file_notes_collect (&noted, step->resource, cs_configuration_facts_get_files (collector), facts);
+  g_variant_dict_insert_value (&output, "notes", notes);
+  packaged = g_steal_pointer (&noted.packaged);
+  cs_file_notes_clear (&noted);
   if (packaged == NULL)
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
@@ -117,6 +123,29 @@ show_files (const Step *step, GError **error)
       total += strlen (text);
     }
   return g_variant_new_parsed ("{'texts': %v}", g_variant_builder_end (&texts));
+}
+
+/* This version of the file need not be on the disk. */
+static char *
+show_entry_cb (const char *path, GVariant *entry, gconstpointer user_data)
+{
+  const Step *step = user_data;
+  g_autoptr(GVariant) data = NULL;
+  g_autoptr(GBytes) content = NULL;
+  g_autofree char *text = NULL, *directory = g_path_get_dirname (path);
+  guint mode;
+
+  g_variant_get (entry, "(suss@ay)", NULL, &mode, NULL, NULL, &data);
+  content = g_variant_get_data_as_bytes (data);
+  if (g_bytes_get_size (content) <= TEXT_MAX && (mode & S_IROTH) != 0 && cs_redaction_is_public (directory))
+    text = cs_redaction_dup_text (path, mode, content);
+  return text != NULL ? cs_hosted_secrets_scrub (step->resource->host_data, text) : NULL;
+}
+
+static GVariant *
+preview_checkpoints (const Step *step, GError **error)
+{
+  return cs_checkpoint_preview (step->resource, step->input, show_entry_cb, step, error);
 }
 
 /* A module that lists its files tests them in its review. */
@@ -241,8 +270,9 @@ static const struct
   const char *name;
   GVariant *(*take) (const Step *step, GError **error);
 } steps[] = {
-  { "test", run_test },     { "list", list_facts },      { "show", show_files },         { "read", read_files },
-  { "write", write_files }, { "request", make_request }, { "systemctl", run_systemctl }, { "command", run_check },
+  { "test", run_test },           { "list", list_facts },   { "show", show_files },
+  { "read", read_files },         { "write", write_files }, { "request", make_request },
+  { "systemctl", run_systemctl }, { "command", run_check }, { "preview", preview_checkpoints },
 };
 
 static void

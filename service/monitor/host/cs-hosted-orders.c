@@ -216,6 +216,7 @@ typedef struct
   CsControlFunc answer;
   gpointer user_data;
   gint64 deadline;
+  gint64 began_us; /* wall time */
 } ControlWait;
 
 static void
@@ -237,6 +238,11 @@ controlled_cb (CsCall   *call,
 
       call->output = cs_hosted_secrets_scrub_reply (self->secrets, output);
     }
+  if (call->error == NULL && g_str_equal (call->verb, "reload"))
+    {
+      cs_configuration_review_note_reload (self->context->configuration, cs_hosted_get_id (self), wait->began_us);
+      self->context->report (cs_report_new (CS_REPORT_REVIEW_DUE, cs_hosted_get_id (self), 0), self->context->user_data);
+    }
   wait->answer (call, wait->user_data);
   cs_hosted_call_ended (self);
   /* clusterd sends no close for a resource that was only probed. */
@@ -256,6 +262,7 @@ start_control (CsHosted *self,
   ControlWait *wait = control->user_data;
 
   self->call = control;
+  wait->began_us = g_get_real_time ();
   /* Whoever asked has given up: the module is not bothered. */
   if (g_get_monotonic_time () >= wait->deadline)
     g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("timed out because the resource was busy"));
@@ -282,15 +289,6 @@ start_control (CsHosted *self,
     }
   else
     cs_call_pool_run (self->context->calls, control);
-}
-
-/* An offline resource gets no updates, so a control command brings the current configuration. */
-void
-cs_hosted_refresh (CsHosted *self,
-                   GVariant *config)
-{
-  if (self->state == CS_RESOURCE_OFFLINE && self->call == NULL && self->next == NULL && g_variant_n_children (config) > 0)
-    cs_hosted_take_config (self, config);
 }
 
 /**

@@ -91,6 +91,8 @@ cs_hosted_enter (CsHosted        *self,
 {
   g_autofree char *owned = message == NULL && state == CS_RESOURCE_ONLINE ? cs_hosted_dup_status (self) : g_strdup (message);
 
+  if ((state == CS_RESOURCE_ONLINE) != (self->state == CS_RESOURCE_ONLINE))
+    cs_configuration_review_note_state (self->context->configuration, cs_hosted_get_id (self), state == CS_RESOURCE_ONLINE);
   self->state = state;
   g_atomic_int_set (&self->instance.resource->was_started, state == CS_RESOURCE_ONLINE);
   g_atomic_int_set (&self->instance.resource->was_found, FALSE);
@@ -482,4 +484,13 @@ cs_hosted_take_back (CsHosted *self)
   self->state = CS_RESOURCE_OFFLINE;
   cs_hosted_unwatch (self);
   cs_hosted_drop_sources (self);
+}
+
+/* An offline resource gets no updates, so a control command brings the current configuration. */
+void
+cs_hosted_refresh (CsHosted *self,
+                   GVariant *config)
+{
+  if (self->state == CS_RESOURCE_OFFLINE && self->call == NULL && self->next == NULL && g_variant_n_children (config) > 0)
+    cs_hosted_take_config (self, config);
 }

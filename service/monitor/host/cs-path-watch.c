@@ -16,9 +16,16 @@ struct _CsPathWatch
   CsPathWatchFunc changed;
   gpointer user_data;
   GMutex lock;
-  int fd;             /* -1 until a path is watched */
-  GHashTable *wanted; /* "WATCH/NAME" -> set of resource ids */
+  int fd;               /* -1 until a path is watched */
+  GHashTable *wanted;   /* "WATCH/NAME" -> set of resource ids */
+  GHashTable *reminded; /* set of the resource ids that have a Reminder */
 };
+
+typedef struct
+{
+  CsPathWatch *watch;
+  char *resource_id;
+} Reminder;
 
 static char *
 build_key (int watch, const char *name)
@@ -94,6 +101,20 @@ add_path (CsPathWatch *self, const char *resource_id, const char *path)
   g_hash_table_add (ids, g_strdup (resource_id));
 }
 
+static gboolean
+remind_cb (gpointer user_data)
+{
+  g_autofree Reminder *reminder = user_data;
+  g_autofree char *id = reminder->resource_id;
+  CsPathWatch *self = reminder->watch;
+
+  g_mutex_lock (&self->lock);
+  g_hash_table_remove (self->reminded, id);
+  g_mutex_unlock (&self->lock);
+  self->changed (id, self->user_data);
+  return G_SOURCE_REMOVE;
+}
+
 CsPathWatch *
 cs_path_watch_new (CsPathWatchFunc changed, gpointer user_data)
 {
@@ -103,6 +124,7 @@ cs_path_watch_new (CsPathWatchFunc changed, gpointer user_data)
   self->user_data = user_data;
   self->fd = -1;
   self->wanted = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_hash_table_unref);
+  self->reminded = g_hash_table_new (g_str_hash, g_str_equal);
   g_mutex_init (&self->lock);
   return self;
 }
@@ -114,4 +136,19 @@ cs_path_watch_set (CsPathWatch *self, const char *resource_id, const GPtrArray *
 {
   for (guint i = 0; i < paths->len; i++)
     add_path (self, resource_id, paths->pdata[i]);
+}
+
+/* Reports a change after @delay_ms, unless such a report is due already. Any thread may call it. */
+void
+cs_path_watch_remind (CsPathWatch *self, const char *resource_id, guint delay_ms)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  Reminder *reminder;
+
+  if (g_hash_table_contains (self->reminded, resource_id))
+    return;
+  reminder = g_new (Reminder, 1);
+  *reminder = (Reminder){ self, g_strdup (resource_id) };
+  g_hash_table_add (self->reminded, reminder->resource_id);
+  g_timeout_add (delay_ms, remind_cb, reminder);
 }

@@ -13,5 +13,6 @@ typedef void (*CsPathWatchFunc) (const char *resource_id, gpointer user_data);
 
 CsPathWatch *cs_path_watch_new (CsPathWatchFunc changed, gpointer user_data);
 void cs_path_watch_set (CsPathWatch *self, const char *resource_id, const GPtrArray *paths);
+void cs_path_watch_remind (CsPathWatch *self, const char *resource_id, guint delay_ms);
 
 G_END_DECLS

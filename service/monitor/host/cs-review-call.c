@@ -166,7 +166,8 @@ set_output (CsCall *call, ClusterResource *resource, ClusterReview *review)
   for (guint i = 0; i < review->items->len; i++)
     {
       const ClusterReviewItem *item = &g_array_index (review->items, ClusterReviewItem, i);
-      g_autofree char *scrubbed = item->kind != CLUSTER_REVIEW_FACT ? host_scrub (resource, item->text) : NULL;
+      gboolean is_message = item->kind != CLUSTER_REVIEW_FACT && item->kind != CLUSTER_REVIEW_FILE;
+      g_autofree char *scrubbed = is_message ? host_scrub (resource, item->text) : NULL;
       g_autofree char *name = cs_wire_dup_message (item->name);
       g_autofree char *text = cs_wire_dup_message (scrubbed != NULL ? scrubbed : item->text);
 
@@ -201,6 +202,8 @@ run (CsCall *call)
     }
   if (review->unknown == NULL)
     cs_path_watch_set (((Job *) call->user_data)->watch, resource->reviewed_id, review->paths);
+  if (review->again_ms != 0)
+    cs_path_watch_remind (((Job *) call->user_data)->watch, resource->reviewed_id, review->again_ms);
   set_output (call, resource, review);
   cs_review_call_free_handle (resource);
 }

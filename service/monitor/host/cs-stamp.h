@@ -11,5 +11,6 @@ G_BEGIN_DECLS
 void cs_stamp_add_info (GString *stamp, const char *path, const struct stat *info);
 void cs_stamp_add_file (GString *stamp, const char *path);
 gboolean cs_stamp_renew (char **last, const GString *stamp);
+GBytes *cs_stamp_hash_file (const char *path);
 
 G_END_DECLS

@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#include "config.h"
+
+#include <unistd.h>
+
+#include "cs-drift.h"
+#include "cs-file-notes.h"
+#include "cs-stamp.h"
+#include "cs-system-facts.h"
+
+/* The notes are sent to all nodes, and only recent edits matter. */
+#define DATED_MAX 32
+
+/* A change of the mode or owner, and a copy that keeps the old mtime, are edits too. */
+static gint64
+get_edit_ms (const CsConfigurationFile *file)
+{
+  return (gint64) file->info.st_ctim.tv_sec * 1000 + file->info.st_ctim.tv_nsec / 1000000;
+}
+
+static int
+compare_newest_first (gconstpointer first, gconstpointer second)
+{
+  gint64 a = get_edit_ms (*(CsConfigurationFile *const *) first),
+         b = get_edit_ms (*(CsConfigurationFile *const *) second);
+
+  return (a < b) - (a > b);
+}
+
+static void
+add_note (GVariantBuilder *notes, const char *path, const char *text)
+{
+  g_autofree char *name = g_strconcat (CS_FACT_FILE, path, NULL), *valid = g_utf8_make_valid (name, -1);
+
+  g_variant_builder_add (notes, "{ss}", valid, text);
+}
+
+static void
+renew_packaged (CsFileNotes *self, ClusterResource *resource, const CsConfigurationFiles *list, GVariant *facts)
+{
+  g_autoptr(GString) stamp = g_string_new (NULL);
+
+  for (guint i = 0; i < list->files->len; i++)
+    {
+      const CsConfigurationFile *file = &g_array_index (list->files, CsConfigurationFile, i);
+
+      if (file->is_compared && !S_ISDIR (file->info.st_mode) && !g_str_has_prefix (file->path, "/etc/"))
+        cs_stamp_add_info (stamp, file->path, &file->info);
+    }
+  if (!cs_stamp_renew (&self->stamp, stamp) && self->packaged != NULL)
+    return;
+  g_strfreev (self->packaged);
+  self->packaged = cs_system_facts_list_packaged (resource, facts);
+}
+
+void
+cs_file_notes_clear (CsFileNotes *self)
+{
+  g_clear_pointer (&self->stamp, g_free);
+  g_clear_pointer (&self->packaged, g_strfreev);
+}
+
+/* Returns the notes about the files in @list, whose @facts are known; see cs-drift.h. Blocks. */
+GVariant *
+cs_file_notes_collect (CsFileNotes *self, ClusterResource *resource, const CsConfigurationFiles *list, GVariant *facts)
+{
+  GVariantBuilder notes = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
+  g_autoptr(GPtrArray) own = g_ptr_array_new ();
+
+  renew_packaged (self, resource, list, facts);
+  if (geteuid () != 0 && list->n_compared > 0)
+    add_note (&notes, "", CS_NOTE_FIXED);
+  for (guint i = 0; i < list->files->len; i++)
+    {
+      CsConfigurationFile *file = &g_array_index (list->files, CsConfigurationFile, i);
+
+      if (self->packaged != NULL && g_strv_contains ((const char *const *) self->packaged, file->path))
+        add_note (&notes, file->path, CS_NOTE_FIXED);
+      else if (file->is_compared)
+        g_ptr_array_add (own, file);
+    }
+  g_ptr_array_sort (own, compare_newest_first);
+  for (guint i = 0; i < MIN (own->len, DATED_MAX); i++)
+    {
+      g_autofree char *time = g_strdup_printf ("%" G_GINT64_FORMAT, get_edit_ms (own->pdata[i]));
+
+      add_note (&notes, ((CsConfigurationFile *) own->pdata[i])->path, time);
+    }
+  return g_variant_ref_sink (g_variant_builder_end (&notes));
+}

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cs-configuration-files.h"
+
+G_BEGIN_DECLS
+
+/* Dates a resource's files, and finds those that a sync must leave alone. Begin with zeros. */
+typedef struct
+{
+  char *stamp;
+  char **packaged; /* (nullable): the files outside /etc that belong to a package, as of @stamp */
+} CsFileNotes;
+
+void cs_file_notes_clear (CsFileNotes *self);
+GVariant *
+cs_file_notes_collect (CsFileNotes *self, ClusterResource *resource, const CsConfigurationFiles *list, GVariant *facts);
+
+G_END_DECLS
