@@ -197,6 +197,21 @@ START_TEST (a_stopped_instance_is_an_outage_only_if_it_was_the_last)
 }
 END_TEST
 
+START_TEST (a_certificate_is_a_warning_and_then_an_error)
+{
+  begin ();
+  report (1, CS_REPORT_HEALTH, g_variant_new_parsed ("([('certificate-expiring', 'Soon', '')], @a{sv} {})"));
+  team_run (team, MINUTE_MS);
+  assert_problems ("resource-degraded:proxy-0:n1:certificate-expiring");
+  assert_listed ("'severity': <'warning'>");
+  report (1, CS_REPORT_HEALTH, g_variant_new_parsed ("([('certificate-expired', 'Now', '')], @a{sv} {})"));
+  team_run (team, MINUTE_MS);
+  assert_problems ("resource-degraded:proxy-0:n1:certificate-expired");
+  assert_listed ("'severity': <'error'>");
+  ck_assert_contains (events, "+resource-degraded:proxy-0:n1:certificate-expired/unknown");
+}
+END_TEST
+
 START_TEST (a_new_group_that_waits_for_its_provider_is_no_outage)
 {
   team_clones_begin (3);
@@ -265,6 +280,7 @@ main (void)
     either_id_can_be_acknowledged,
     a_sick_clone_names_all_its_nodes,
     a_stopped_instance_is_an_outage_only_if_it_was_the_last,
+    a_certificate_is_a_warning_and_then_an_error,
     a_new_group_that_waits_for_its_provider_is_no_outage,
     an_update_raises_nothing,
     an_update_hides_neither_a_lost_node_nor_its_own_failure,

@@ -40,9 +40,11 @@ weigh (CsProblemSet *set, CsProblem *problem, CsGroup *group, const char *key, c
     problem->urgency = g_str_equal (control, "start") ? CS_URGENCY_LASTING : CS_URGENCY_PROMPT;
   else if (is_outage || g_str_equal (key, "commits-lost"))
     problem->rank = CS_RANK_CRITICAL;
+  else if (g_str_has_suffix (key, "certificate-expired"))
+    problem->rank = CS_RANK_ERROR;
   else if (g_str_equal (key, "pending-restart"))
     problem->urgency = CS_URGENCY_LISTED;
-  problem->may_affect_clients = g_strv_contains (noticeable, key);
+  problem->may_affect_clients = g_strv_contains (noticeable, key) || g_str_equal (key, "certificate-expired");
 }
 
 /* @resource is plain, or a part of a cloned one. @group is the configured group. */
