@@ -57,7 +57,7 @@ on n2 sh -ec 'cd /etc/nginx; echo "# password hunter2" >>nginx.conf; echo "# sta
   rm sites-enabled/default; mkdir extra; printf -- "-----BEGIN PRIVATE KEY-----\nhunter3\n" >extra/shop.pem'
 within 60 lists '/etc/nginx/extra exists on n2'
 lists 'configuration-differs:web-server:n2'
-lists 'cluster resource sync web-server --from=n1'
+within 60 lists 'sync web-server --from=n2.*sync web-server --from=n1'
 says 1 '\+# standby' on n1 cluster resource diff web-server
 [[ $said != *hunter* && $said == *'mode 0600 on n2'* && $said == *'default is missing on n2'* ]] || wrong "the difference"
 on n1 sh -ec 'useradd viewer; cat >/etc/polkit-1/rules.d/10-viewer.rules' <<'END'
@@ -70,6 +70,7 @@ says 1 'nginx.conf has different contents' on n1 runuser -u viewer -- cluster re
 [[ $said != *standby* ]] || wrong "a viewer sees contents"
 says 4 . on n1 runuser -u viewer -- cluster resource sync web-server
 says 0 'remove /etc/nginx/extra from n2' on n1 cluster resource sync web-server --plan
+[[ $said == *'come from n1'*'-# standby'*'files on n2 are newer'* && $said != *hunter* ]] || wrong "the plan"
 says 0 '5 files on n2 now match n1' on n2 cluster resource sync web-server --from=n1
 on n2 sh -ec 'grep -r hunter3 /var/backups/cluster; test -L /etc/nginx/sites-enabled/default; test -e /etc/nginx/nginx.conf~'
 within 20 agrees
@@ -117,9 +118,17 @@ says 7 'fail the configuration test' on n1 cluster resource sync web-server --fr
 on n2 rm /etc/nginx/conf.d/tls.conf
 
 step "reload"
+is_current () { ! lists "restart-pending:$1"; }
+on n1 nginx -s reload
+on n1 cluster validate >/dev/null || true
+within 60 is_current web-server
 on n1 sed -i s/old/new/ /etc/nginx/conf.d/shop.conf
+on n1 sh -c 'echo "# edited" >>/etc/nginx/nginx.conf'
+within 60 lists 'nginx.conf has changed since.*cluster resource reload web-server'
 says 0 'test the configuration of web-server on n1' on n2 cluster resource reload web-server --plan
-says 0 '"message":"Reloaded on n1"' on n2 cluster resource reload web-server --json
+says 0 '"message":"Reloaded on n1"' on n2 cluster resource reload web-server --json --request-id=once
+says 0 'was not repeated' on n1 cluster resource reload web-server --request-id=once
+within 20 is_current web-server
 within 10 on n2 sh -c '[ "$(curl -s http://10.77.1.100:81/)" = new ]'
 on n1 sh -c 'echo nonsense >>/etc/nginx/conf.d/shop.conf'
 says 7 'nothing was reloaded.*shop.conf' on n2 cluster resource reload web-server
@@ -139,6 +148,11 @@ says 5 'not online' on n1 cluster resource reload haproxy
 on n1 cluster online proxy
 says 0 'Reloaded on n1, n2' on n1 cluster resource reload haproxy
 says 0 'Reloaded on n1, n2' on n1 cluster resource reload dummy
+on n1 cluster resource set haproxy ConfigurationPaths=/etc/haproxy
+on n1 sh -c 'printf "frontend g\n bind :8001\n http-request return status 200\n" >>/etc/haproxy/haproxy.cfg'
+says 0 'reload haproxy on n2' on n1 cluster resource sync haproxy --from=n1 --plan
+says 0 'Reloaded on n2' on n1 cluster resource sync haproxy --from=n1
+within 10 on n2 curl -fsS http://127.0.0.1:8001/
 says 5 'neither ReloadSignal' on n1 cluster resource reload app
 on n1 cluster resource set app ReloadSignal=SIGHUP
 on n1 cluster resource reload app
