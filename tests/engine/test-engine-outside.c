@@ -112,6 +112,21 @@ START_TEST (a_firewall_that_admits_only_clients_moves_nothing)
 }
 END_TEST
 
+/* The fixture's requests fail with the message "no answer". */
+START_TEST (a_problem_hides_the_secret_of_a_request)
+{
+  g_autofree char *text = NULL;
+
+  outside_begin (3, TRUE, TRUE);
+  net.closed = ALL;
+  outside_start_web ("{'HealthCheck': <'http://:80/?token=answer'>}");
+  outside_expect (120000, "n1", 0, "outside-check-unproven:web");
+  ck_assert_fine (team_do (team, 1, "cluster", "GetProblems", NULL, NULL));
+  text = g_variant_print (team->result, FALSE);
+  ck_assert_contains (text, "no ***");
+}
+END_TEST
+
 START_TEST (a_faulty_observer_moves_nothing)
 {
   outside_begin (3, FALSE, FALSE);
@@ -363,6 +378,7 @@ main (void)
     a_healthy_server_that_changes_its_port_is_only_reported,
     nodes_without_an_address_in_the_network_prove_nothing,
     a_firewall_that_admits_only_clients_moves_nothing,
+    a_problem_hides_the_secret_of_a_request,
     a_faulty_observer_moves_nothing,
     a_dead_port_is_found_without_a_cluster_network,
     a_lost_gateway_moves_the_group_unless_all_lose_it,
