@@ -101,6 +101,7 @@ END_TEST
 START_TEST (data_is_found_by_owner_and_by_name)
 {
   put ("/var/lib/queue/1", "x", USER);
+  put ("/var/lib/queue.before-cluster/1", "x", USER);
   put ("/var/lib/other/1", "x", USER + 1);
   put ("/var/mail/ann", "x", USER + 1);
   put ("/var/spool/post/lock", "", USER);
