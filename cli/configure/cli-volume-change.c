@@ -114,7 +114,8 @@ check_replacement (CliCommand *command, const CliObject *resource, const CliObje
   owners = ask_for_owners (command->context, resource, peer_node);
   return check_node (
     command->context, resource, node,
-    g_variant_new_parsed ("{'VolumeName': <''>, 'peer': <%s>, 'port': <%u>, 'owners': %v}", peer, port, owners), error);
+    g_variant_new_parsed ("{'is-replacement': <true>, 'peer': <%s>, 'port': <%u>, 'owners': %v}", peer, port, owners),
+    error);
 }
 
 static const CliObject *

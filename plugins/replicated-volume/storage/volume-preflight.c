@@ -139,13 +139,16 @@ check_pool (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
   g_autoptr(GError) error = NULL;
   g_autoptr(GVariant) owners = g_variant_lookup_value (input, "owners", G_VARIANT_TYPE (VOLUME_OWNERS_TYPE));
   guint64 free_bytes = 0, size = 0;
+  gboolean is_replacement = FALSE; /* the space of a stored copy does not count, because that is kept */
 
+  g_variant_lookup (input, "is-replacement", "b", &is_replacement);
   if (g_variant_lookup (input, "Size", "s", NULL))
     volume_pool_parse_size (get_string (input, "Size"), &size, &error);
   add_problem (problems, "Size", &error);
 
   if (volume_preflight_check_software (&error))
-    volume_pool_check (get_string (input, "pool"), get_string (input, "VolumeName"), size, &free_bytes, &error);
+    volume_pool_check (get_string (input, "pool"), is_replacement ? "" : get_string (input, "VolumeName"), size,
+                       &free_bytes, &error);
   add_problem (problems, "", &error);
   if (owners != NULL)
     volume_accounts_compare (owners, &error);
