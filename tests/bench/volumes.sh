@@ -44,7 +44,7 @@ END
 # The two devices take turns, because the host's speed drifts.
 measure_writes ()
 {
-  on n1 python3 - $write_rounds <<'END' | tee /dev/stderr | while read -r side rate; do echo "$rate" >>"$work/$side-writes"; done
+  on n1 python3 - $write_rounds <<'END' | while read -r side rate; do echo "$side $rate"; echo "$rate" >>"$work/$side-writes"; done
 import os, sys, time
 sides = [("cluster-server", "/var/lib/mysql/probe"), ("pacemaker", "/mnt/probe")]
 for side, path in sides:

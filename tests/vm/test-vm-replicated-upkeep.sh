@@ -64,9 +64,9 @@ try_drain ()
 {
   start_resynchronization
   within 60 volume_has '"resynchronizing"'
-  on n3 cluster status | tee /dev/stderr | grep -E '[0-9]+ ?%' >/dev/null || wrong "the status shows no progress"
+  status_has 'copying, [0-9]+%' || wrong "the status shows no progress"
   on "$primary" cluster metrics | grep -E '^cluster_resource_figure.*resync' || wrong "the metrics show no progress"
-  is_refused 'current copy' on n3 cluster update --plan
+  is_refused 'cannot be updated: .*(current copy|No replica)' on n3 cluster update --plan
   on n3 cluster node drain "$primary" --no-wait
   await_commits "$primary"
   drbd_shows "$secondary" SyncTarget
