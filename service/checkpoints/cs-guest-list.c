@@ -82,8 +82,10 @@ update_cb (gpointer user_data)
   self->timeout_id = 0;
   for (guint i = 0; guests != NULL && i < guests->len; i++)
     {
-      CsResource *resource = guests->pdata[i];
-      GVariant *state = cs_saved_state_look_up (self->model, resource->id, NULL);
+      CsResource *defined = guests->pdata[i];
+      /* With the primary of a clone, the module has the ID of that part, and admits starts under it. */
+      CsResource *resource = defined->parts->len == 1 ? defined->parts->pdata[0] : defined;
+      GVariant *state = cs_saved_state_look_up (self->model, defined->id, NULL);
       const char *uuid = cs_saved_state_get_guest (state);
 
       if (uuid == NULL || resource->group == NULL || is_released (self->model, resource, state))
