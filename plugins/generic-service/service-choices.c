@@ -167,6 +167,7 @@ find_family_problem (const char *unit,
 char *
 service_choices_find_problem (const char *unit,
                               GPtrArray  *family,
+                              gboolean    may_start_at_boot,
                               gboolean   *is_missing)
 {
   g_autoptr(GError) error = NULL;
@@ -176,6 +177,8 @@ service_choices_find_problem (const char *unit,
   *is_missing = g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND);
   if (file_state == NULL)
     return g_strdup (error->message);
+  if (may_start_at_boot)
+    return NULL;
   /* 'systemctl disable' does not reach what a generator enables. */
   if (g_str_equal (file_state, "enabled-runtime"))
     return g_strdup_printf (_("'%s' is configured to start at boot, so it runs on every node at once; turn that off in its own configuration on each node (for PostgreSQL "
@@ -201,7 +204,7 @@ find_problems (GVariant *properties,
   if (unit == NULL)
     problem = g_strdup (error->message);
   else if (is_local)
-    problem = service_choices_find_problem (unit, NULL, &is_missing);
+    problem = service_choices_find_problem (unit, NULL, FALSE, &is_missing);
   if (problem != NULL)
     {
       g_variant_builder_open (&problems, G_VARIANT_TYPE_VARDICT);

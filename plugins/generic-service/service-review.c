@@ -74,11 +74,13 @@ check_replaced (ClusterReview *review, const ServiceMember *unit)
 }
 
 static void
-check_unit (ClusterReview *review, const char *unit, GPtrArray *family)
+check_unit (ClusterResource *resource, ClusterReview *review, const char *unit, GPtrArray *family)
 {
   const ServiceMember *own = family->pdata[0];
   gboolean is_missing = FALSE;
-  g_autofree char *problem = service_choices_find_problem (unit, family, &is_missing);
+  /* The cluster adopts the instances of a clone that have started at boot. */
+  gboolean may_start_at_boot = cluster_resource_get_max_instances (resource) > 0;
+  g_autofree char *problem = service_choices_find_problem (unit, family, may_start_at_boot, &is_missing);
 
   if (problem != NULL && is_missing)
     cluster_review_add_obstacle (review, "%s", problem);
@@ -115,5 +117,5 @@ service_review (ClusterResource *resource, ClusterReview *review)
   watch (review, UNIT_DIRECTORY, unit);
   watch (review, UNIT_DIRECTORY "multi-user.target.wants/", unit);
   cluster_review_watch_path (review, GENERATOR_DIRECTORY);
-  check_unit (review, unit, family);
+  check_unit (resource, review, unit, family);
 }
