@@ -121,7 +121,7 @@ def report(cells: Cells) -> bool:
     for (subject, reason), names in excuses.items():
         print(f"{subject} for {' '.join(names)}: {reason}")
     bad = [cell for cell in cells.values() if cell.result in ("FAILED", NOT_RUN)]
-    excused = [cell for cell in cells.values() if cell.result in ("known", "safety")]
+    excused = [cell for cell in cells.values() if cell.result == "safety"]
     print(*map(describe, excused + bad), sep="\n")
     results = [cell.result for cell in cells.values()]
     print(", ".join(f"{results.count(result)} {result}" for result in sorted(set(results))))

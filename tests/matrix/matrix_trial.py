@@ -21,7 +21,7 @@ OUTSIDE_S = 5  # other nodes check this often, or at twice the interval of the h
 class Cell:
     template: str
     event: str
-    result: str  # passed, FAILED, n/a, skipped or "not run"; in the twin test also known or safety
+    result: str  # passed, FAILED, n/a, skipped or "not run"; in the twin test also safety
     reason: str = ""
     outage_s: float = 0
     check: str = ""  # what cluster check said, in order

@@ -9,7 +9,7 @@ from matrix_clients import Attempt
 from matrix_events import EVENTS
 from matrix_rows import ROWS
 from twin_events import CLIENTS, DIFFERENCES, NOISE, RESULT, SURVIVAL, TWIN_EVENTS
-from twin_judge import SAFETY, Difference, Outcome, check_twin, compare, decide
+from twin_judge import Difference, Outcome, check_twin, compare, decide
 from twin_servers import SERVERS
 
 CELLS = [(row, event) for row in ROWS for event in TWIN_EVENTS if event.applies(row)]
@@ -55,10 +55,10 @@ class Criteria(unittest.TestCase):
         self.assertIn("does not serve", check_twin(outcome("+--"), is_noticed=True))
 
     def test_difference_excuses_only_its_criteria(self) -> None:
-        both = [Difference(SAFETY, (), (CLIENTS,), "two writers"), Difference("alerts", (), (CLIENTS, NOISE), "loud")]
+        both = [Difference((), (CLIENTS,), "two writers"), Difference((), (CLIENTS, NOISE), "no quorum")]
         self.assertEqual(decide({}, both), ("passed", ""))
         self.assertEqual(decide({CLIENTS: "down"}, both), ("safety", "clients: down (safety: two writers)"))
-        self.assertEqual(decide({CLIENTS: "down", NOISE: "alert"}, both)[0], "known")
+        self.assertEqual(decide({CLIENTS: "down", NOISE: "alert"}, both)[0], "safety")
         self.assertEqual(decide({SURVIVAL: "killed", NOISE: "alert"}, both)[0], "FAILED")
 
 
@@ -76,7 +76,6 @@ class Tables(unittest.TestCase):
 
     def test_differences_name_cells_that_exist(self) -> None:
         for difference in DIFFERENCES:
-            self.assertIn(difference.subject, (SAFETY, "quorum", "files", "jobs", "alerts"))
             covered = [(row, event) for row, event in CELLS if difference.covers(row.template, event.name)]
             self.assertEqual({event.name for _row, event in covered}, set(difference.events))
             self.assertLessEqual(set(difference.templates), {row.template for row, _event in covered})
@@ -84,7 +83,7 @@ class Tables(unittest.TestCase):
     def test_manual_lists_what_safety_forces(self) -> None:
         manual = (pathlib.Path(__file__).resolve().parents[2] / "docs/limits.md").read_text()
         for difference in DIFFERENCES:
-            self.assertEqual(difference.reason in manual, difference.subject == SAFETY, difference.reason)
+            self.assertIn(difference.reason, manual)
 
 
 if __name__ == "__main__":

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
-"""The columns of the twin test, and the cells in which the cluster is known to differ from its twin."""
+"""The columns of the twin test, and the cells in which safety makes the cluster differ from its twin."""
 import contextlib
 import dataclasses
 import json
@@ -12,7 +12,7 @@ from matrix_clients import get_secure_page
 from matrix_events import applied, set_cables
 from matrix_rows import Row, write
 from matrix_site import run_together, shell
-from twin_judge import SAFETY, Criterion, Difference
+from twin_judge import Criterion, Difference
 from twin_servers import NEW_PORT, SERVERS, TLS_PORT, Server, certificate
 from twin_site import JOB_S, TwinSite
 
@@ -225,11 +225,11 @@ OWN_START = "A replicated database does not run in Debian's unit, which could st
 
 DIFFERENCES = (
     # docs/limits.md lists these.
-    Difference(SAFETY, NO_QUORUM, (SURVIVAL, CLIENTS, NOISE),
+    Difference(NO_QUORUM, (SURVIVAL, CLIENTS, NOISE),
                "A primary that has lost its majority stops, because another node may be promoted", REPLICATED),
-    Difference(SAFETY, ("backup",), (RESULT,), OWN_START, REPLICATED),
-    Difference(SAFETY, ("port",), (RESULT, CLIENTS), OWN_START, REPLICATED),
-    Difference(SAFETY, ("deploy",), (RESULT,), OWN_START, ("redis-replicated",)),
-    Difference(SAFETY, NO_QUORUM, (NOISE,),
+    Difference(("backup",), (RESULT,), OWN_START, REPLICATED),
+    Difference(("port",), (RESULT, CLIENTS), OWN_START, REPLICATED),
+    Difference(("deploy",), (RESULT,), OWN_START, ("redis-replicated",)),
+    Difference(NO_QUORUM, (NOISE,),
                "A loss of quorum is reported, because the cluster can no longer fail over"),
 )

@@ -51,9 +51,8 @@ class Outcome:
 
 @dataclasses.dataclass(frozen=True)
 class Difference:
-    """Criteria that some cells do not meet."""
+    """Criteria that some cells cannot meet, because safety comes first."""
 
-    subject: str  # SAFETY, or the subject of a known failure
     events: tuple[str, ...]
     criteria: tuple[Criterion, ...]
     reason: str
@@ -61,9 +60,6 @@ class Difference:
 
     def covers(self, template: str, event: str) -> bool:
         return event in self.events and (template in self.templates or not self.templates)
-
-
-SAFETY = "safety"
 
 
 def check_twin(twin: Outcome, is_noticed: bool) -> str:
@@ -97,12 +93,8 @@ def decide(harm: dict[Criterion, str], differences: Iterable[Difference]) -> tup
     """The cell's result and its reason. The first difference that names a criterion excuses it."""
     excuses = {criterion: difference for difference in reversed(list(differences)) for criterion in difference.criteria}
     reasons = [f"{criterion.name.lower()}: {text}"
-               + (f" ({excuse.subject}: {excuse.reason})" if (excuse := excuses.get(criterion)) else "")
+               + (f" (safety: {excuse.reason})" if (excuse := excuses.get(criterion)) else "")
                for criterion, text in harm.items()]
     if set(harm) - set(excuses):
-        result = "FAILED"
-    elif any(excuses[criterion].subject != SAFETY for criterion in harm):
-        result = "known"
-    else:
-        result = SAFETY if harm else "passed"
-    return result, "; ".join(reasons)
+        return "FAILED", "; ".join(reasons)
+    return "safety" if harm else "passed", "; ".join(reasons)
