@@ -82,7 +82,9 @@ find_program_fault (CsAlert *self)
 {
   const char *path = get (self, CS_ALERT_PROGRAM);
 
-  return *path == '\0' || *path == '/' || g_str_equal (path, CS_SECRET_PLACEHOLDER) ? NULL : _("Program must be an absolute path");
+  return *path == '\0' || *path == '/' || g_str_equal (path, CS_SECRET_PLACEHOLDER)
+           ? NULL
+           : _("Program must be an absolute path");
 }
 
 static const char *

@@ -241,7 +241,8 @@ collect_url_parts (const char *text, GPtrArray *texts)
 {
   g_autofree char *path = NULL, *query = NULL;
 
-  if (!cs_health_is_url (text) || !g_uri_split (text, G_URI_FLAGS_ENCODED, NULL, NULL, NULL, NULL, &path, &query, NULL, NULL))
+  if (!cs_health_is_url (text)
+      || !g_uri_split (text, G_URI_FLAGS_ENCODED, NULL, NULL, NULL, NULL, &path, &query, NULL, NULL))
     return;
   g_ptr_array_add (texts, g_steal_pointer (&path));
   if (query != NULL)

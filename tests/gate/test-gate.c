@@ -22,6 +22,8 @@ static guint needed;
 static void
 begin (const char *stored)
 {
+  g_clear_pointer (&engine, cs_engine_free);
+  g_clear_object (&model);
   model = cs_model_new ("1");
   gate_tree_fill (cs_model_get_tree (model), stored);
   cs_model_load (model, 1);
