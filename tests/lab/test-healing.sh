@@ -42,6 +42,8 @@ step "three nodes; n2 runs a group that has been elsewhere"
 install -D -t "$tree/opt" "$build/tests/database/falsify-database"
 "$lab" up 3 --tree "$tree"
 make_cluster 3
+# With the default, the last step would leave the group running, because no other node can take it over without fencing.
+on n1 cluster cluster set OnLeaseLost=terminate --yes
 for group in app other; do on n1 cluster group create $group; done
 on n1 cluster resource create app-sleep --group app --type generic-application "CommandLine=sleep 471112"
 on n1 cluster resource create other-sleep --group other --type generic-application "CommandLine=sleep 471113"

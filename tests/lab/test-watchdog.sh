@@ -77,6 +77,8 @@ within 30 is_fed_again
 resets=1
 if [ "${2:-}" = --drill ]; then
   step "a drill lets the watchdog reset n3"
+  # Corosync can lose its links for a few seconds when Detection changes, and a drill then refuses to start.
+  within 60 on n1 cluster drill --fence n3 --watchdog --plan
   on n1 cluster drill --fence n3 --watchdog --yes
   resets=2
   were_bites $resets || wrong "the watchdog has not acted"
