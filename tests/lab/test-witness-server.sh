@@ -112,7 +112,8 @@ if $is_long; then
   within 30 advises n1 "Start another node, or repair the witness"
   "$lab" heal n3
   within 60 writes n1 healed
-  within 30 has_voters n1 1
+  # A majority that forms again first gives n2 30 s to return.
+  within 60 has_voters n1 1
   on n1 cluster quorum witness server Host=$host
   within 30 has_records 1
   on n3 cp -a $store /root/backup
