@@ -43,7 +43,7 @@ within 60 lacks_problem definition-
 step "a definition on the standby is a conflict, and the running guest gets the chosen one at its next start"
 define_edited n1 rival
 within 30 has_problem definition-conflict:guest-machine:n1
-says "control guest-machine use-local --node=n1" n2 cluster problems || wrong "the problem lacks the choice"
+says "control guest-machine use-local node=n1 --node=n1" n2 cluster problems || wrong "the problem lacks the choice"
 refuses "conflict" n1 cluster move guest n1
 refuses "conflict" n1 cluster move guest n1 --cold
 on n2 cluster resource control guest-machine use-local --node=n1
