@@ -145,9 +145,9 @@ disable_service (PostgresqlServer *self, GError **error)
   ReplicaServer *server = &self->base;
   g_autofree char *directory = g_path_get_dirname (self->own_config);
   g_autofree char *start = replica_file_read (directory, "start.conf", server->uid, NULL);
-  g_autofree char *config = postgresql_server_get_config (self), *option = g_strconcat ("--config-file=", config, NULL);
 
-  site_units_guard (server, option);
+  /* Only the data directory tells this server from one of another version, whose guard may be left from an upgrade. */
+  site_units_guard (server, server->directory);
   /* `systemctl reload postgresql` works only while this empty unit is active. No instance starts with it. */
   replica_server_call (
     server, NULL,
