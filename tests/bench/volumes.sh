@@ -112,7 +112,7 @@ change_to_pacemaker ()
 {
   on "$(serving_node)" sh -ec 'systemctl stop mariadb; tar -C /var/lib/mysql -cf /shared/mysql.tar .'
   on n3 cluster offline shop
-  on n3 cluster group delete shop --yes
+  on n3 cluster group delete shop --destroy --yes
   on n1 sh -ec 'drbdadm up r0; timeout 120 drbdadm wait-connect r0' &
   on n2 drbdadm up r0
   wait $!
