@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 gtk_dep = dependency('gtk4', version: '>= 4.8', required: get_option('administrator'))
 adw_dep = dependency('libadwaita-1', version: '>= 1.2', required: get_option('administrator'))
-has_administrator = gtk_dep.found() and adw_dep.found()
-summary('Cluster Administrator', has_administrator ? 'yes' : 'no: it needs GTK 4.8 and libadwaita 1.2', section: 'Programs')
+source_view_dep = dependency('gtksourceview-5', version: '>= 5.6', required: get_option('administrator'))
+has_administrator = gtk_dep.found() and adw_dep.found() and source_view_dep.found()
+summary('Cluster Administrator', has_administrator ? 'yes' : 'no: it needs GTK 4.8, libadwaita 1.2 and GtkSourceView 5.6', section: 'Programs')
 if not has_administrator
   subdir_done()
 endif

@@ -2,7 +2,8 @@
 # The Extension API: what an extension of Cluster Administrator links to. Nobody needs it without the program.
 extension_gtk_dep = dependency('gtk4', version: '>= 4.8', required: get_option('administrator'))
 extension_adw_dep = dependency('libadwaita-1', version: '>= 1.2', required: get_option('administrator'))
-if not (extension_gtk_dep.found() and extension_adw_dep.found())
+extension_source_view_dep = dependency('gtksourceview-5', version: '>= 5.6', required: get_option('administrator'))
+if not (extension_gtk_dep.found() and extension_adw_dep.found() and extension_source_view_dep.found())
   subdir_done()
 endif
 

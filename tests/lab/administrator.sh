@@ -15,7 +15,7 @@ place=/tmp/cluster-$CLUSTER_LAB/workstation
 
 die () { echo "administrator: $*" >&2; exit 1; }
 
-[ -x "$build/admin-gui/cluster-administrator" ] || die "it was not built: it needs GTK 4.8 and libadwaita 1.2"
+[ -x "$build/admin-gui/cluster-administrator" ] || die "it was not built: it needs GTK 4.8, libadwaita 1.2 and GtkSourceView 5.6"
 [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ] || die "there is no display here; run it in a graphical session"
 rm -rf "$place"
 mkdir -m 700 "$place"

@@ -230,7 +230,7 @@ inside ()
 case ${2:-} in
   '') enter_namespaces ;;
   --administrator)
-    [ -x "$build/admin-gui/cluster-administrator" ] || die "Cluster Administrator was not built: it needs GTK 4.8 and libadwaita 1.2"
+    [ -x "$build/admin-gui/cluster-administrator" ] || die "Cluster Administrator was not built: it needs GTK 4.8, libadwaita 1.2 and GtkSourceView 5.6"
     [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ] || die "there is no display for Cluster Administrator here; run it in a graphical session"
     export CLUSTER_RUN_WINDOW=yes
     enter_namespaces
