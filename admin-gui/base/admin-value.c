@@ -348,3 +348,22 @@ admin_value_is (ClusterObject *object,
 
   return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) && g_str_equal (g_variant_get_string (value, NULL), text);
 }
+
+/* Returns: (transfer container) (element-type ClusterObject): the known objects that the list of paths @name names */
+GPtrArray *
+admin_value_list_objects (ClusterObject *object, const char *name)
+{
+  ClusterClient *client = cluster_object_get_client (object);
+  g_autoptr(GVariant) value = client != NULL ? cluster_object_get_value (object, name) : NULL;
+  g_autofree const char **paths = value != NULL ? g_variant_get_objv (value, NULL) : NULL;
+  GPtrArray *objects = g_ptr_array_new ();
+
+  for (guint i = 0; paths != NULL && paths[i] != NULL; i++)
+    {
+      ClusterObject *other = cluster_client_get_object (client, paths[i]);
+
+      if (other != NULL)
+        g_ptr_array_add (objects, other);
+    }
+  return objects;
+}

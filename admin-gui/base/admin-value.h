@@ -12,6 +12,7 @@ char *admin_value_of        (ClusterObject *object,
                              const char    *name);
 gboolean admin_value_is_nothing (const char    *text);
 gboolean admin_value_is (ClusterObject *object, const char *name, const char *text);
+GPtrArray *admin_value_list_objects (ClusterObject *object, const char *name);
 char *admin_value_flatten   (char          *text);
 
 G_END_DECLS

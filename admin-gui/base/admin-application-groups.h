@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include <cluster.h>
+
+G_BEGIN_DECLS
+
+ClusterGroup *admin_application_groups_get_main (ClusterGroup *group);
+gboolean admin_application_groups_is_part (ClusterGroup *group);
+GPtrArray *admin_application_groups_list_parts (ClusterGroup *group);
+GPtrArray *admin_application_groups_list (ClusterGroup *group);
+
+G_END_DECLS
