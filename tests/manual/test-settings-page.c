@@ -17,6 +17,8 @@
  */
 
 #define MARKER "<!-- The rest of this page is generated. To update it, run: ./dev docs -->\n"
+#define USUAL_TIMES                                                                                                    \
+  "`LooksAlivePollIntervalMs=5s`, `IsAlivePollIntervalMs=1min`, `PendingTimeoutMs=3min`, `DeadlockTimeoutMs=5min`"
 #define HEADINGS "\n| Setting | Default | Values | Meaning |\n|---|---|---|---|\n"
 
 static const struct
@@ -102,40 +104,63 @@ add_row (GString *page, const ClusterSetting *setting, guint flags)
 static void
 add_common_settings (GString *page)
 {
+  static const char *const in_introduction[] = { "Description", "SecretProperties", NULL };
+
   for (gsize i = 0; i < G_N_ELEMENTS (sections); i++)
     {
       g_string_append_printf (page, "\n## %s\n\n    cluster %s NAME=VALUE\n" HEADINGS, sections[i].title,
                               sections[i].command);
       for (const ClusterSetting *row = cluster_setting_list (sections[i].kind); row->name != NULL; row++)
-        if (row->access == CLUSTER_ACCESS_WRITABLE && !g_str_equal (row->name, "Description"))
+        if (row->access == CLUSTER_ACCESS_WRITABLE && !g_strv_contains (in_introduction, row->name))
           add_row (page, row, 0);
     }
 }
 
 static void
-add_type (GString *page, const ClusterResourceTable *table)
+add_unusual_times (GString *page, const ClusterResourceTable *table)
 {
   static const char *const times[] = { "LooksAlivePollIntervalMs", "IsAlivePollIntervalMs", "PendingTimeoutMs",
                                        "DeadlockTimeoutMs" };
   g_autoptr(GVariant) description = g_variant_ref_sink (cs_type_description_from_table (table));
+  guint count = 0;
 
-  g_string_append_printf (page, "\n### %s\n\n%s. Defaults:", table->type_name, table->description);
   for (gsize i = 0; i < G_N_ELEMENTS (times); i++)
     {
       g_autoptr(GVariant) value = g_variant_lookup_value (description, times[i], NULL);
       g_autofree char *text = cluster_plain_value_format (times[i], "ms", value);
+      g_autofree char *setting = g_strdup_printf ("`%s=%s`", times[i], text);
 
-      g_string_append_printf (page, " `%s=%s`%s", times[i], text, i + 1 < G_N_ELEMENTS (times) ? "," : ".\n" HEADINGS);
+      if (strstr (USUAL_TIMES, setting) == NULL)
+        g_string_append_printf (page, "%s %s", count++ == 0 ? ". Defaults:" : ",", setting);
     }
+}
+
+/* A row that the previous type has too is only named. */
+static void
+add_type (GString *page, const ClusterResourceTable *table)
+{
+  g_autofree char *previous = g_strdup (g_strrstr (page->str, "\n##"));
+  g_autoptr(GString) shared = g_string_new ("");
+
+  g_string_append_printf (page, "\n### %s\n\n%s", table->type_name, table->description);
+  add_unusual_times (page, table);
+  g_string_append (page, ".\n" HEADINGS);
   for (const ClusterPropertySpec *spec = table->properties; spec->name != NULL; spec++)
     {
       const ClusterSetting setting = {
         spec->name,    spec->type, spec->fallback,          spec->min, spec->max,
         spec->choices, spec->unit, CLUSTER_ACCESS_WRITABLE, 1,         spec->description
       };
+      g_autoptr(GString) row = g_string_new ("");
 
-      add_row (page, &setting, spec->flags);
+      add_row (row, &setting, spec->flags);
+      if (strstr (previous, row->str) != NULL)
+        g_string_append_printf (shared, "%s`%s`", shared->len > 0 ? ", " : "", spec->name);
+      else
+        g_string_append (page, row->str);
     }
+  if (shared->len > 0)
+    g_string_append_printf (page, "\nIt also has these settings of the previous type: %s.\n", shared->str);
 }
 
 static void
@@ -176,7 +201,8 @@ main (int argc, char **argv)
     }
   page = g_string_new_len (old, strstr (old, MARKER) - old + (gssize) strlen (MARKER));
   add_common_settings (page);
-  g_string_append (page, "\n## Built-in types\n\n    cluster resource set RESOURCE NAME=VALUE\n");
+  g_string_append (page, "\n## Built-in types\n\n    cluster resource set RESOURCE NAME=VALUE\n\n"
+                         "Unless a type names other values, its defaults are " USUAL_TIMES ".\n");
   for (guint i = 1; arguments[i] != NULL; i++)
     {
       g_autofree char *directory = g_path_get_dirname (arguments[i]);
