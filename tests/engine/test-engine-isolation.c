@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-lease.h"
 #include "isolation-fixture.h"
 #include "team-problems.h"
 
@@ -31,13 +32,15 @@ place (const char *group)
   team_run (team, 5000);
 }
 
+#define NO_LINK "([('outage', 'no carrier', '')], {'no-link': <true>})"
+
 static void
-report_no_link (void)
+report_health (const char *health)
 {
   const TeamMonitor *monitor = team_monitor (team, 2, "vip");
   CsReport *report = cs_report_new (CS_REPORT_HEALTH, monitor->id, monitor->run);
 
-  report->health = g_variant_ref_sink (g_variant_new_parsed ("([('outage', 'no carrier', '')], {'no-link': <true>})"));
+  report->health = g_variant_ref_sink (g_variant_new_parsed (health));
   team_report (&team->nodes[1], report);
   team_flush (&team->nodes[1]);
 }
@@ -210,7 +213,7 @@ START_TEST (an_address_without_a_link_fails_only_if_it_can_leave)
   isolation_begin (3, NULL);
   isolation_add_balancer (FALSE);
   separate_all (1000);
-  report_no_link ();
+  report_health (NO_LINK);
   team_run (team, 60000);
   ck_assert (!team_has_event (team, "resource-failed", "vip"));
   ck_assert_holders ("vip", "2");
@@ -219,6 +222,25 @@ START_TEST (an_address_without_a_link_fails_only_if_it_can_leave)
     team_reconnect (team, number);
   team_run (team, 10000);
   ck_assert_str_ne (team_owner (team, "front"), "n2");
+}
+END_TEST
+
+START_TEST (quorum_may_return_before_the_report_of_the_link)
+{
+  isolation_begin (3, NULL);
+  isolation_add_balancer (FALSE);
+  separate_all (1000);
+  report_health (NO_LINK);
+  team_run (team, 20000);
+  for (guint number = 1; number <= 3; number++)
+    team_reconnect (team, number);
+  while (!cs_lease_is_connected (team->nodes[1].engine))
+    team_run (team, 10);
+  team_run (team, 2000);
+  report_health ("(@a(sss) [], @a{sv} {})");
+  team_run (team, 10000);
+  ck_assert (!team_has_event (team, "resource-failed", "vip"));
+  ck_assert_str_eq (team_owner (team, "front"), "n2");
 }
 END_TEST
 
@@ -237,6 +259,7 @@ main (void)
     an_isolated_holder_gives_way_and_keeps_its_instance,
     an_address_that_cannot_be_checked_ends_with_the_lease,
     an_address_without_a_link_fails_only_if_it_can_leave,
+    quorum_may_return_before_the_report_of_the_link,
   };
 
   return team_check_run ("engine-isolation", tests, G_N_ELEMENTS (tests));

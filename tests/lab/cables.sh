@@ -64,8 +64,8 @@ set_cables ()
   local cable
 
   for cable in ${3:-0 1}; do
-    ip -n "$switches" link set "$2-$cable" "$1"
-  done
+    echo "link set $2-$cable $1"
+  done | ip -n "$switches" -batch - # together, also on a busy host
 }
 
 # part GROUP GROUP...: GROUP is a list of nodes with commas

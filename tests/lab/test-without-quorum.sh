@@ -26,6 +26,12 @@ says () { [[ $(on "$1" cluster status) == *"$2"* ]]; }
 is_complete () { are_up n1 n2 && group_is n1 lb online && group_is n1 lb-addresses online && has_one_holder; }
 is_owned_by () { [ "$(owner_of n1 lb-addresses) $(owner_of n2 lb-addresses)" = "$1 $1" ]; }
 list_processes () { on n1 systemctl show --property=MainPID proxy ledger; on n2 systemctl show --property=MainPID proxy; }
+expect_no_restart ()
+{
+  [ "$(list_processes)" != "$processes" ] || return 0
+  on n1 cluster events --since=3min
+  wrong "a server was restarted: ${processes//$'\n'/ } became $(list_processes | xargs)"
+}
 block ()
 {
   on "$1" nft "table inet test { chain in { type filter hook input priority 0; iifname != lo udp dport 5405-5412 drop; }; }"
@@ -75,6 +81,7 @@ done
 for node in n1 n2; do on $node nft delete table inet test; done
 within 60 is_complete
 is_served_by n1 || wrong "the address has moved"
+expect_no_restart
 
 step "a firewall on the holder drops everything except ARP"
 on n1 nft "table ip test { chain in { type filter hook input priority 0; iifname != lo drop; }; }"
@@ -83,6 +90,7 @@ on n1 nft delete table ip test
 within 60 is_complete
 within 30 is_owned_by n2
 on n1 cluster move lb-addresses n1
+expect_no_restart
 
 step "the only switch reboots, and the standby's port returns first"
 for node in n1 n2; do "$lab" cut $node; done
@@ -93,7 +101,7 @@ within 30 is_served_by n2
 "$lab" heal n1
 within 30 has_one_holder
 within 60 is_complete
-[ "$(list_processes)" = "$processes" ] || wrong "a server was restarted"
+expect_no_restart
 
 step "the holder loses power"
 within 30 is_owned_by "$(server $ipv4)"

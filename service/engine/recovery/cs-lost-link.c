@@ -9,6 +9,7 @@
 #include "cs-lost-link.h"
 #include "cs-maintenance.h"
 #include "cs-ownership.h"
+#include "cs-presence.h"
 #include "cs-recovery-policy.h"
 #include "cs-recovery-state.h"
 #include "cs-resource-query.h"
@@ -21,6 +22,8 @@
 #define POLL_US (250 * G_TIME_SPAN_MILLISECOND)
 /* A module reports only a loss that has lasted longer than this. */
 #define REPORT_US (500 * G_TIME_SPAN_MILLISECOND)
+/* After a switch has rebooted, the nodes can find each other before a module notices that its link is back. */
+#define RETURN_US (5 * G_TIME_SPAN_SECOND)
 
 gboolean
 cs_lost_link_is_reported (const CsResource *resource)
@@ -36,7 +39,7 @@ can_leave (CsEngine *self, CsResource *resource)
   CsFailedStart obstacle;
   CsNode *target;
 
-  if (!cs_lease_is_connected (self)
+  if (!cs_lease_is_connected (self) || self->now.steady_us < self->presence->joined_us + RETURN_US
       || (self->lease->until_us != G_MAXINT64 && self->lease->from_us < run->unlinked_us - REPORT_US)
       || cs_resource_is_maintained (resource) || !cs_recovery_has_action (resource, "failover") || run->is_change_asked
       || cs_ownership_is_moving (resource->group))
