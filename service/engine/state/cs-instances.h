@@ -71,6 +71,8 @@ typedef struct
   gboolean is_restarting;
   gboolean has_switched; /* it has tried to pass on its primary role for that restart */
   gboolean keeps_role;   /* no switchover is possible, so it restarts as the primary */
+  int primary_score;     /* its promotion score before that switchover; 0: none */
+  gint64 demoted_us;     /* steady time since which the restart waits for another score; 0: it does not */
 } CsInstanceRun;
 
 typedef struct
