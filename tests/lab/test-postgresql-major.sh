@@ -85,6 +85,8 @@ for node in n1 n2; do
   on $node pg_createcluster $new main -- --no-sync
   on $node pg_ctlcluster $new main start
 done
+# PostgreSQL 15.20 gives each column the option pg_attver. Earlier minor releases, such as 17.10, cannot restore it.
+grep -q pg_attver "$prefix/bin/postgres" || sql n1 "UPDATE pg_attribute SET attoptions = NULL WHERE attrelid = 't'::regclass"
 on n1 cluster offline db
 on n1 cluster resource set db-server Version=$new
 prepare n1
