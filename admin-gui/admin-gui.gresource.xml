@@ -16,6 +16,7 @@
     <file>graph/admin-group-links.ui</file>
     <file>pages/admin-attribute-group.ui</file>
     <file>pages/admin-figure-group.ui</file>
+    <file>pages/admin-outages-page.ui</file>
     <file>pages/admin-usage-charts.ui</file>
     <file>pages/admin-instance-group.ui</file>
     <file>window/admin-maintenance-banner.ui</file>
@@ -44,6 +45,7 @@
     <file alias="admin-menu-symbolic.svg">icons/admin-menu-symbolic.svg</file>
     <file alias="admin-network-symbolic.svg">icons/admin-network-symbolic.svg</file>
     <file alias="admin-node-symbolic.svg">icons/admin-node-symbolic.svg</file>
+    <file alias="admin-outage-symbolic.svg">icons/admin-outage-symbolic.svg</file>
     <file alias="admin-quorum-symbolic.svg">icons/admin-quorum-symbolic.svg</file>
     <file alias="admin-resource-symbolic.svg">icons/admin-resource-symbolic.svg</file>
     <file alias="admin-sequence-symbolic.svg">icons/admin-sequence-symbolic.svg</file>

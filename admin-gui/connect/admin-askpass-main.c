@@ -2,27 +2,33 @@
 /* cluster-askpass QUESTION: asks it in a window, as SSH_ASKPASS of ssh(1) is to do, and writes the answer. Ends with 1 when there is none. */
 #include "config.h"
 
-#include <adwaita.h>
 #include <glib/gi18n-lib.h>
 #include <locale.h>
 #include <signal.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "admin-prompt.h"
+
+/* The Administrator may be blocked, for example by an extension that waits for this very answer. */
+#define ACCEPT_TIMEOUT_US (15 * G_USEC_PER_SEC)
+
 typedef struct
 {
   GMainLoop *loop;
-  GtkWidget *entry;   /* (nullable): a question to be answered with yes or no has none */
   int code;
 } Question;
 
 static void
 response_cb (Question   *self,
-             const char *response)
+             const char *response,
+             GtkWidget  *dialog)
 {
-  if (g_str_equal (response, "answer"))
+  const char *answer = admin_prompt_get_answer (dialog, response);
+
+  if (answer != NULL)
     {
-      g_print ("%s\n", self->entry != NULL ? gtk_editable_get_text (GTK_EDITABLE (self->entry)) : "yes");
+      g_print ("%s\n", answer);
       self->code = 0;
     }
   g_main_loop_quit (self->loop);
@@ -35,30 +41,44 @@ wants_yes (const char *question)
   return g_strcmp0 (g_getenv ("SSH_ASKPASS_PROMPT"), "confirm") == 0 || strstr (question, "(yes/no") != NULL;
 }
 
-static GtkWidget *
-build (Question   *self,
-       const char *question)
+/* Returns: whether the Administrator that started this program has shown @text above its window */
+static gboolean
+ask_administrator (Question   *self,
+                   const char *text)
 {
-  GtkWidget *dialog = adw_message_dialog_new (NULL, wants_yes (question) ? _("Trust This Host?") : _("Password Required"), question);
-  AdwMessageDialog *message = ADW_MESSAGE_DIALOG (dialog);
+  const char *name = g_getenv (ADMIN_PROMPT_VARIABLE);
+  g_autoptr(GSocket) socket = name != NULL ? admin_prompt_new_socket () : NULL;
+  g_autoptr(GSocketAddress) address = socket != NULL ? admin_prompt_new_address (name) : NULL;
+  g_autofree char *message = g_strdup_printf ("%c%s", wants_yes (text) ? ADMIN_PROMPT_YES : ADMIN_PROMPT_SECRET, text);
+  char reply[ADMIN_PROMPT_MAX] = "";
 
-  adw_message_dialog_add_responses (message, "cancel", _("_Cancel"), "answer", wants_yes (question) ? _("_Yes") : _("_Continue"), NULL);
-  adw_message_dialog_set_response_appearance (message, "answer", ADW_RESPONSE_SUGGESTED);
-  /* GTK 4.8 can crash when it destroys a password entry that has the focus. */
-  gtk_window_set_hide_on_close (GTK_WINDOW (dialog), TRUE);
-  adw_message_dialog_set_close_response (message, "cancel");
-  if (!wants_yes (question))
+  if (socket == NULL || !g_socket_connect (socket, address, NULL, NULL) || !admin_prompt_is_own_peer (socket)
+      || g_socket_send (socket, message, strlen (message), NULL, NULL) <= 0
+      || !g_socket_condition_timed_wait (socket, G_IO_IN, ACCEPT_TIMEOUT_US, NULL, NULL)
+      || g_socket_receive (socket, reply, 1, NULL, NULL) <= 0)
+    return FALSE;
+  if (g_socket_receive (socket, reply, sizeof reply - 1, NULL, NULL) > 0)
     {
-      self->entry = gtk_password_entry_new ();
-      gtk_password_entry_set_show_peek_icon (GTK_PASSWORD_ENTRY (self->entry), TRUE);
-      g_object_set (self->entry, "activates-default", TRUE, NULL);
-      gtk_accessible_update_property (GTK_ACCESSIBLE (self->entry), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Response"), -1);
-      adw_message_dialog_set_extra_child (message, self->entry);
-      adw_message_dialog_set_default_response (message, "answer");
-      gtk_window_set_focus (GTK_WINDOW (dialog), self->entry);
+      g_print ("%s", reply);
+      self->code = 0;
     }
+  return TRUE;
+}
+
+static gboolean
+ask_alone (Question   *self,
+           const char *text)
+{
+  GtkWidget *dialog;
+
+  if (!gtk_init_check ())
+    return FALSE;
+  adw_init ();
+  dialog = admin_prompt_new (text, wants_yes (text));
   g_signal_connect_swapped (dialog, "response", G_CALLBACK (response_cb), self);
-  return dialog;
+  gtk_window_present (GTK_WINDOW (dialog));
+  g_main_loop_run (self->loop);
+  return TRUE;
 }
 
 /*
@@ -93,14 +113,11 @@ main (int    argc,
       return 2;
     }
   g_set_prgname ("cluster-askpass");
-  if (!gtk_init_check ())
+  if (!ask_administrator (&question, argv[1]) && !ask_alone (&question, argv[1]))
     {
       g_printerr ("cluster-askpass: %s\n", _("cannot open a display for the prompt"));
       return 1;
     }
-  adw_init ();
-  gtk_window_present (GTK_WINDOW (build (&question, argv[1])));
-  g_main_loop_run (loop);
   if (question.code != 0)
     cancel_login ();
   return question.code;

@@ -5,6 +5,7 @@
 
 G_BEGIN_DECLS
 
+void admin_askpass_listen (void);
 void admin_askpass_use (ClusterRemote *remote);
 
 G_END_DECLS

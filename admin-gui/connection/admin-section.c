@@ -16,22 +16,25 @@ typedef struct
   const char *title;
   const char *icon_name;
   GListModel *(*get_objects) (ClusterClient *client);   /* (nullable): a section without objects */
+  gboolean is_rare;                                     /* the sidebar folds it away */
 } SectionKind;
 
 /* In the order of the tree. A new one needs a page in pages/admin-pages.c, too. */
 static const SectionKind kinds[] = {
-  { "nodes", N_("Nodes"), "admin-node-symbolic", cluster_client_get_nodes },
   { "groups", N_("Groups"), "admin-group-symbolic", cluster_client_get_groups },
+  { "nodes", N_("Nodes"), "admin-node-symbolic", cluster_client_get_nodes },
   { "resources", N_("Resources"), "admin-resource-symbolic", cluster_client_get_resources },
-  { "resource-types", N_("Resource Types"), "admin-type-symbolic", cluster_client_get_resource_types },
-  { "networks", N_("Networks"), "admin-network-symbolic", cluster_client_get_networks },
-  { "network-interfaces", N_("Network Interfaces"), "admin-interface-symbolic", cluster_client_get_network_interfaces },
-  { "fence-devices", N_("Fence Devices"), "admin-fence-symbolic", cluster_client_get_fence_devices },
-  { "alerts", N_("Alerts"), "admin-alert-symbolic", cluster_client_get_alerts },
+  { "outages", N_("Outages"), "admin-outage-symbolic", NULL },
   { "events", N_("Events"), "admin-event-symbolic", NULL },
-  { "history", N_("Configuration History"), "admin-history-symbolic", NULL },
   { "quorum", N_("Quorum"), "admin-quorum-symbolic", NULL },
-  { "sequences", N_("Drills and Updates"), "admin-sequence-symbolic", NULL },
+  { "sequences", N_("Drills and Updates"), "admin-sequence-symbolic", NULL, TRUE },
+  { "history", N_("Configuration History"), "admin-history-symbolic", NULL, TRUE },
+  { "fence-devices", N_("Fence Devices"), "admin-fence-symbolic", cluster_client_get_fence_devices, TRUE },
+  { "alerts", N_("Alerts"), "admin-alert-symbolic", cluster_client_get_alerts, TRUE },
+  { "networks", N_("Networks"), "admin-network-symbolic", cluster_client_get_networks, TRUE },
+  { "network-interfaces", N_("Network Interfaces"), "admin-interface-symbolic", cluster_client_get_network_interfaces,
+    TRUE },
+  { "resource-types", N_("Resource Types"), "admin-type-symbolic", cluster_client_get_resource_types, TRUE },
 };
 
 struct _AdminSection
@@ -135,6 +138,13 @@ const char *
 admin_section_get_icon_name (AdminSection *self)
 {
   return self->kind->icon_name;
+}
+
+/* Whether the sidebar lists @self under "More". */
+gboolean
+admin_section_is_rare (AdminSection *self)
+{
+  return self->kind->is_rare;
 }
 
 /**

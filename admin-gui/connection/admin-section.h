@@ -15,6 +15,7 @@ const char  *admin_section_get_name      (AdminSection  *self);
 const char  *admin_section_get_title     (AdminSection  *self);
 const char  *admin_section_get_nth_title (guint          position);
 const char  *admin_section_get_icon_name (AdminSection  *self);
+gboolean     admin_section_is_rare       (AdminSection  *self);
 GListModel  *admin_section_get_objects   (AdminSection  *self);
 
 G_END_DECLS

@@ -5,6 +5,7 @@
 #include "admin-history-page.h"
 #include "admin-list-page.h"
 #include "admin-object-page.h"
+#include "admin-outages-page.h"
 #include "admin-pages.h"
 #include "admin-quorum-page.h"
 #include "admin-section.h"
@@ -33,6 +34,7 @@ static const struct
   { "network-interfaces", admin_list_page_get_type },
   { "fence-devices", admin_list_page_get_type },
   { "alerts", admin_list_page_get_type },
+  { "outages", admin_outages_page_get_type },
   { "events", admin_events_page_get_type },
   { "history", admin_history_page_get_type },
   { "quorum", admin_quorum_page_get_type },

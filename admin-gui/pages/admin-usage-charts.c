@@ -31,6 +31,72 @@ set_color (cairo_t *cr, GdkRGBA color, float alpha)
   gdk_cairo_set_source_rgba (cr, &color);
 }
 
+/* The time axis has all its labels if it is as wide as this many labels of the other axis. */
+#define ROOM_LABELS 5
+
+static PangoLayout *
+new_axis_label (GtkWidget *area, const char *text, int *width, int *height)
+{
+  PangoLayout *layout = gtk_widget_create_pango_layout (area, text);
+
+  pango_layout_get_pixel_size (layout, width, height);
+  return layout;
+}
+
+/* @x_share and @y_share say which point of the label is at @x and @y. */
+static void
+draw_axis_label (GtkWidget *area, cairo_t *cr, const char *text, double x, double y, double x_share, double y_share)
+{
+  int width, height;
+  g_autoptr(PangoLayout) layout = new_axis_label (area, text, &width, &height);
+
+  cairo_move_to (cr, x - width * x_share, y - height * y_share);
+  pango_cairo_show_layout (cr, layout);
+  cairo_new_path (cr);
+}
+
+static char *
+format_share (int percent)
+{
+  /* Translators: a mark on the axis of a chart */
+  return g_strdup_printf (_("%d %%"), percent);
+}
+
+static char *
+format_age (int minutes)
+{
+  /* Translators: a mark on the time axis of a chart, that many minutes ago */
+  return minutes == 0 ? g_strdup (_("Now")) : g_strdup_printf (_("−%d min"), minutes);
+}
+
+/* Draws the grid and its labels, and returns the rectangle that is left for the curve. */
+static cairo_rectangle_int_t
+draw_axes (GtkWidget *area, cairo_t *cr, int width, int height)
+{
+  g_autofree char *widest = format_share (100);
+  int left, line;
+  g_autoptr(PangoLayout) layout = new_axis_label (area, widest, &left, &line);
+  cairo_rectangle_int_t plot = { left + 4, line / 2, width - left - 5, height - line / 2 - line - 3 };
+  GdkRGBA color;
+
+  gtk_style_context_get_color (gtk_widget_get_style_context (gtk_widget_get_parent (area)), &color);
+  for (int i = 0; i <= 2; i++)
+    {
+      g_autofree char *share = format_share (100 - 50 * i), *age = format_age (60 - 30 * i);
+      int x = plot.x + plot.width * i / 2, y = plot.y + plot.height * i / 2;
+
+      set_color (cr, color, 0.2F);
+      cairo_rectangle (cr, plot.x, y, plot.width, 1);
+      cairo_rectangle (cr, x, plot.y, 1, plot.height);
+      cairo_fill (cr);
+      set_color (cr, color, 0.75F);
+      draw_axis_label (area, cr, share, left, y, 1, 0.5);
+      if (i == 2 || plot.width >= (i == 1 ? ROOM_LABELS : ROOM_LABELS / 2.0) * left)
+        draw_axis_label (area, cr, age, x, height, i / 2.0, 1);
+    }
+  return plot;
+}
+
 /* The scale is always 0 to 100 %, so that charts can be compared. */
 static void
 draw_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer user_data)
@@ -38,28 +104,30 @@ draw_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer user
   AdminUsageCharts *self = user_data;
   g_autoptr(GArray) array = admin_usage_dup_samples (self->usage);
   const AdminUsageSample *samples = (const AdminUsageSample *) (gpointer) array->data;
+  cairo_rectangle_int_t plot = draw_axes (GTK_WIDGET (area), cr, width, height);
   gint64 now_us = g_get_monotonic_time ();
   double first_x = 0;
   GdkRGBA color;
 
   gtk_style_context_get_color (gtk_widget_get_style_context (GTK_WIDGET (area)), &color);
-  set_color (cr, color, 0.07F);
-  cairo_paint (cr);
+  cairo_translate (cr, plot.x, plot.y);
+  cairo_rectangle (cr, 0, -1, plot.width + 1, plot.height + 2);
+  cairo_clip (cr);
   cairo_set_line_width (cr, 1.5);
   for (guint i = 0; i < array->len; i++)
     {
-      double x = width * (1 - (double) (now_us - samples[i].time_us) / G_TIME_SPAN_HOUR);
+      double x = plot.width * (1 - (double) (now_us - samples[i].time_us) / G_TIME_SPAN_HOUR);
       double share = GTK_WIDGET (area) == self->cpu_chart ? samples[i].cpu : samples[i].memory;
 
       if (!cairo_has_current_point (cr))
         first_x = x;
-      cairo_line_to (cr, x, height - 1 - (height - 2) * CLAMP (share, 0, 1));
+      cairo_line_to (cr, x, plot.height * (1 - CLAMP (share, 0, 1)));
       if (i + 1 < array->len && samples[i + 1].time_us - samples[i].time_us <= GAP_US)
         continue;
       set_color (cr, color, 1);
       cairo_stroke_preserve (cr);
-      cairo_line_to (cr, x, height);
-      cairo_line_to (cr, first_x, height);
+      cairo_line_to (cr, x, plot.height);
+      cairo_line_to (cr, first_x, plot.height);
       set_color (cr, color, 0.25F);
       cairo_fill (cr);
     }

@@ -5,6 +5,7 @@
 #include <locale.h>
 
 #include "admin-application.h"
+#include "admin-askpass.h"
 #include "admin-memory.h"
 
 int
@@ -18,6 +19,7 @@ main (int    argc,
   bindtextdomain (GETTEXT_PACKAGE, CLUSTER_LOCALE_DIR);
   bind_textdomain_codeset (GETTEXT_PACKAGE, "UTF-8");
   textdomain (GETTEXT_PACKAGE); /* for ngettext() */
+  admin_askpass_listen ();
   application = admin_application_new ();
   return g_application_run (G_APPLICATION (application), argc, argv);
 }

@@ -19,6 +19,8 @@ struct _AdminOutages
 
   ClusterClient *client;
   GVariant *filter;
+  AdminPeriod period;     /* if has_period */
+  gboolean has_period;
   GPtrArray *list;        /* (nullable): ClusterOutage */
   GVariant *availability; /* (nullable) */
   char *problem;          /* (nullable) */
@@ -76,15 +78,34 @@ answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   g_signal_emit (self, changed_signal, 0);
 }
 
+static GVariant *
+make_filter (AdminOutages *self)
+{
+  g_auto(GVariantDict) filter = G_VARIANT_DICT_INIT (self->filter);
+  gint64 span_us = self->period.span_us;
+
+  if (self->has_period)
+    {
+      /* The availability covers the period only if it has an end. The service cuts that off at its own time. */
+      g_variant_dict_insert (&filter, "since", "t",
+                             (guint64) (span_us != 0 ? g_get_real_time () - span_us : self->period.since_us));
+      g_variant_dict_insert (&filter, "until", "t", (guint64) (span_us != 0 ? G_MAXINT64 : self->period.until_us));
+      g_variant_dict_insert (&filter, "gaps", "b", TRUE);
+      g_variant_dict_insert (&filter, "availability", "b", TRUE);
+    }
+  return g_variant_ref_sink (g_variant_dict_end (&filter));
+}
+
 static void
 ask_cb (gpointer user_data)
 {
   AdminOutages *self = user_data;
+  g_autoptr(GVariant) filter = make_filter (self);
 
   self->timeout_id = 0;
   self->is_outdated = FALSE;
   self->asking = g_cancellable_new ();
-  cluster_client_get_outages_async (self->client, self->filter, self->asking, answered_cb, self);
+  cluster_client_get_outages_async (self->client, filter, self->asking, answered_cb, self);
 }
 
 static void
@@ -135,6 +156,20 @@ admin_outages_new (ClusterClient *client, guint limit, gboolean has_periods)
   g_signal_connect_object (client, "event", G_CALLBACK (news_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (client, "ready", G_CALLBACK (news_cb), self, G_CONNECT_SWAPPED);
   return self;
+}
+
+/* Forgets the last answer, and fetches the outages, the unknown times and the availability in @period. */
+void
+admin_outages_set_period (AdminOutages *self, const AdminPeriod *period)
+{
+  self->period = *period;
+  self->has_period = TRUE;
+  g_cancellable_cancel (self->asking);
+  g_clear_object (&self->asking);
+  g_clear_pointer (&self->list, g_ptr_array_unref);
+  g_clear_pointer (&self->availability, g_variant_unref);
+  g_clear_pointer (&self->problem, g_free);
+  schedule (self, 0);
 }
 
 /* The service is asked only while the record is watched. */

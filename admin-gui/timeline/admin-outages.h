@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "admin-period.h"
 #include "cluster.h"
 
 G_BEGIN_DECLS
@@ -10,6 +11,7 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (AdminOutages, admin_outages, ADMIN, OUTAGES, GObject)
 
 AdminOutages *admin_outages_new (ClusterClient *client, guint limit, gboolean has_periods);
+void admin_outages_set_period (AdminOutages *self, const AdminPeriod *period);
 void admin_outages_set_watched (AdminOutages *self, gboolean is_watched);
 GPtrArray *admin_outages_get_list (AdminOutages *self);
 GVariant *admin_outages_get_availability (AdminOutages *self);

@@ -40,7 +40,7 @@ struct _AdminSidebar
 #define MIN_WIDTH 240
 #define MAX_WIDTH 320
 /* Of a section's row, all but its title. */
-#define INDENT 70
+#define INDENT 100
 
 enum
 {
@@ -110,17 +110,17 @@ find_connection (GtkTreeListRow *row)
   return gtk_tree_list_row_get_item (top);
 }
 
-/* A line separates the sections from the nodes and groups. */
+/* The style sheet draws a line where the nodes begin, and where the sections begin. */
 static void
-mark_last_section (GtkWidget       *row,
-                   AdminConnection *connection,
-                   GObject         *item)
+mark_kind (GtkWidget *row,
+           GObject   *item)
 {
-  GListModel *sections = admin_connection_get_sections (connection);
-  g_autoptr(GObject) last = g_list_model_get_item (sections, g_list_model_get_n_items (sections) - 1);
+  gboolean is_section = ADMIN_IS_SECTION (item) || admin_tree_is_fold (item);
 
-  if (row != NULL)
-    (item == last ? gtk_widget_add_css_class : gtk_widget_remove_css_class) (row, "admin-last-section");
+  if (row == NULL)
+    return;
+  (CLUSTER_IS_NODE (item) ? gtk_widget_add_css_class : gtk_widget_remove_css_class) (row, "admin-node-row");
+  (is_section ? gtk_widget_add_css_class : gtk_widget_remove_css_class) (row, "admin-section-row");
 }
 
 static void
@@ -132,11 +132,12 @@ bind_cb (GtkListItemFactory *factory,
   g_autoptr(AdminConnection) connection = find_connection (row);
   GtkTreeExpander *expander = GTK_TREE_EXPANDER (gtk_list_item_get_child (list_item));
   AdminObjectLabel *label = ADMIN_OBJECT_LABEL (gtk_tree_expander_get_child (expander));
+  const char *kind_icon = CLUSTER_IS_NODE (item) ? "admin-node-symbolic" : CLUSTER_IS_GROUP (item) ? "admin-group-symbolic" : NULL;
 
   gtk_tree_expander_set_list_row (expander, row);
-  mark_last_section (gtk_widget_get_parent (GTK_WIDGET (expander)), connection, item);
-  gtk_image_set_from_icon_name (GTK_IMAGE (gtk_widget_get_last_child (GTK_WIDGET (label))),
-                                CLUSTER_IS_NODE (item) ? "admin-node-symbolic" : CLUSTER_IS_GROUP (item) ? "admin-group-symbolic" : NULL);
+  gtk_list_item_set_selectable (list_item, !admin_tree_is_fold (item));
+  mark_kind (gtk_widget_get_parent (GTK_WIDGET (expander)), item);
+  g_object_set (gtk_widget_get_last_child (GTK_WIDGET (label)), "icon-name", kind_icon, "visible", kind_icon != NULL, NULL);
   g_signal_group_set_target (g_object_get_data (G_OBJECT (list_item), "contact"), connection);
   state_changed_cb (connection, NULL, label);
   if (ADMIN_IS_CONNECTION (item))
@@ -144,6 +145,8 @@ bind_cb (GtkListItemFactory *factory,
       g_signal_connect_object (item, "notify::title", G_CALLBACK (title_changed_cb), label, 0);
       title_changed_cb (ADMIN_CONNECTION (item), NULL, label);
     }
+  else if (admin_tree_is_fold (item))
+    admin_object_label_set_text (label, "view-more-horizontal-symbolic", _("More"));
   else if (ADMIN_IS_SECTION (item))
     admin_object_label_set_text (label, admin_section_get_icon_name (ADMIN_SECTION (item)), admin_section_get_title (ADMIN_SECTION (item)));
   else
@@ -165,6 +168,8 @@ unbind_cb (GtkListItemFactory *factory,
   admin_object_label_set_object (ADMIN_OBJECT_LABEL (label), NULL);
 }
 
+static GtkTreeListRow *select_item (AdminSidebar *self);
+
 static void
 selected_cb (AdminSidebar *self)
 {
@@ -173,6 +178,15 @@ selected_cb (AdminSidebar *self)
 
   if (item == NULL || self->is_following)
     return;
+  /* Only a screen reader can select this row. */
+  if (admin_tree_is_fold (item))
+    {
+      g_autoptr(GtkTreeListRow) current = NULL;
+
+      gtk_tree_list_row_set_expanded (row, TRUE);
+      current = select_item (self);
+      return;
+    }
   self->is_leading = TRUE;
   g_signal_emit (self, signals[SIGNAL_SELECTED], 0, item);
   self->is_leading = FALSE;
@@ -186,9 +200,13 @@ scroll_cb (GtkWidget     *widget,
 {
   AdminSidebar *self = ADMIN_SIDEBAR (widget);
   g_autoptr(GObject) item = self->anchor != NULL ? gtk_tree_list_row_get_item (self->anchor) : NULL;
+  guint position = gtk_single_selection_get_selected (self->selection);
 
+  /* First the cluster, and last the selected row, so that both are in view if they fit. */
+  if (item != NULL && (self->n_frames > 1 || position == GTK_INVALID_LIST_POSITION))
+    position = gtk_tree_list_row_get_position (self->anchor);
   if (item != NULL && gtk_widget_get_height (self->view) > 0)
-    gtk_widget_activate_action (self->view, "list.scroll-to-item", "u", gtk_tree_list_row_get_position (self->anchor));
+    gtk_widget_activate_action (self->view, "list.scroll-to-item", "u", position);
   return --self->n_frames > 0;
 }
 
@@ -221,6 +239,40 @@ static void
 entered_cb (AdminSidebar *self)
 {
   g_signal_emit (self, signals[SIGNAL_ENTERED], 0);
+}
+
+/* @row is nullable. The row "More" opens or closes, and any other leads to its page. */
+static void
+enter_row (AdminSidebar   *self,
+           GtkTreeListRow *row)
+{
+  g_autoptr(GObject) item = row != NULL ? gtk_tree_list_row_get_item (row) : NULL;
+
+  if (admin_tree_is_fold (item))
+    gtk_tree_list_row_set_expanded (row, !gtk_tree_list_row_get_expanded (row));
+  else
+    entered_cb (self);
+}
+
+static void
+activated_cb (AdminSidebar *self,
+              guint         position)
+{
+  g_autoptr(GtkTreeListRow) row = gtk_tree_list_model_get_row (self->tree, position);
+
+  enter_row (self, row);
+}
+
+static void
+released_cb (AdminSidebar *self,
+             int           n_presses,
+             double        x,
+             double        y)
+{
+  GtkWidget *picked = gtk_widget_pick (self->view, x, y, GTK_PICK_DEFAULT);
+  GtkWidget *expander = picked != NULL ? gtk_widget_get_ancestor (picked, GTK_TYPE_TREE_EXPANDER) : NULL;
+
+  enter_row (self, expander != NULL ? gtk_tree_expander_get_list_row (GTK_TREE_EXPANDER (expander)) : NULL);
 }
 
 /* Returns: (transfer full) (nullable): the row of the page */
@@ -349,12 +401,12 @@ admin_sidebar_init (AdminSidebar *self)
   self->view = gtk_list_view_new (NULL, factory);
   gtk_widget_add_css_class (self->view, "navigation-sidebar");
   admin_accessible_set_name (self->view, _("Clusters and their objects"));
-  g_signal_connect_swapped (self->view, "activate", G_CALLBACK (entered_cb), self);
+  g_signal_connect_swapped (self->view, "activate", G_CALLBACK (activated_cb), self);
   admin_action_menu_attach (self->view);
 
   /* Before the row takes the click for itself. */
   gtk_event_controller_set_propagation_phase (GTK_EVENT_CONTROLLER (click), GTK_PHASE_CAPTURE);
-  g_signal_connect_swapped (click, "released", G_CALLBACK (entered_cb), self);
+  g_signal_connect_swapped (click, "released", G_CALLBACK (released_cb), self);
   gtk_widget_add_controller (self->view, GTK_EVENT_CONTROLLER (click));
 
   gtk_scrolled_window_set_policy (GTK_SCROLLED_WINDOW (scrolled), GTK_POLICY_NEVER, GTK_POLICY_AUTOMATIC);
@@ -411,7 +463,7 @@ open_cluster (AdminSidebar    *self,
  * @connection: the cluster of the page
  * @item: (nullable): what the page shows: that connection, or one of its sections or objects
  *
- * Selects the row of @item, if it has one, and scrolls to its cluster so that the sections stay in view.
+ * Selects the row of @item, if it has one, and scrolls to it.
  */
 void
 admin_sidebar_select (AdminSidebar    *self,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "admin-application-groups.h"
 #include "admin-connection.h"
 #include "admin-health.h"
 #include "admin-name-order.h"
@@ -9,7 +10,8 @@
 #include "admin-section.h"
 #include "admin-tree.h"
 
-/* The rows of the sidebar. A cluster has its sections first, so they never move. Its nodes and groups follow. */
+/* The rows of the sidebar. A cluster has its applications first, then its nodes, its sections, and a row that folds
+ * the rarely used sections away. */
 
 typedef struct
 {
@@ -47,6 +49,31 @@ add_list (Rows *self, GListModel *items, AdminHealth *health)
   g_list_store_append (self->lists, list);
 }
 
+static gboolean
+is_rare_cb (gpointer section, gpointer user_data)
+{
+  return admin_section_is_rare (section);
+}
+
+/* The item of the row "More" is the list of its sections. */
+static GListModel *
+new_fold (GListModel *sections)
+{
+  GtkFilter *filter = GTK_FILTER (gtk_custom_filter_new (is_rare_cb, NULL, NULL));
+  g_autoptr(GtkFilterListModel) rare = gtk_filter_list_model_new (g_object_ref (sections), filter);
+  GListStore *fold = g_list_store_new (G_TYPE_OBJECT);
+
+  g_list_store_append (fold, rare);
+  return G_LIST_MODEL (fold);
+}
+
+/* Whether @item is the row "More", which has no page. */
+gboolean
+admin_tree_is_fold (gpointer item)
+{
+  return GTK_IS_FILTER_LIST_MODEL (item);
+}
+
 /* A computer that is not in a cluster has no rows. */
 static void
 fill_cb (GObject *lists)
@@ -62,9 +89,10 @@ fill_cb (GObject *lists)
   g_list_store_remove_all (self->lists);
   if (first == NULL)
     return;
-  add_list (self, g_object_ref (sections), NULL);
-  add_list (self, admin_name_order_sort (g_object_ref (cluster_client_get_nodes (client))), NULL);
   add_list (self, admin_name_order_sort (g_object_ref (cluster_client_get_groups (client))), admin_health_of (client));
+  add_list (self, admin_name_order_sort (g_object_ref (cluster_client_get_nodes (client))), NULL);
+  add_list (self, g_object_ref (sections), NULL);
+  add_list (self, new_fold (sections), NULL);
 }
 
 static GListModel *
@@ -82,12 +110,38 @@ new_rows (AdminConnection *connection, GtkFilter *shortlist)
   return G_LIST_MODEL (gtk_flatten_list_model_new (G_LIST_MODEL (self->lists)));
 }
 
+static gboolean
+is_part_cb (gpointer dependent, gpointer group)
+{
+  return admin_application_groups_get_main (dependent) == group;
+}
+
+/* The resources of @group, then the other groups of its application. */
+static GListModel *
+new_members (ClusterObject *group)
+{
+  ClusterClient *client = cluster_object_get_client (group);
+  GtkFilter *filter = GTK_FILTER (gtk_custom_filter_new (is_part_cb, g_object_ref (group), g_object_unref));
+  g_autoptr(GListModel) resources = admin_name_order_sort (admin_related_new (group, "Resources"));
+  g_autoptr(GtkFilterListModel) parts =
+    gtk_filter_list_model_new (admin_name_order_sort (admin_related_new (group, "Dependents")), filter);
+  GListStore *lists = g_list_store_new (G_TYPE_LIST_MODEL);
+
+  if (client != NULL)
+    g_signal_connect_object (admin_health_of (client), "changed", G_CALLBACK (filter_again), parts, G_CONNECT_SWAPPED);
+  g_list_store_append (lists, resources);
+  g_list_store_append (lists, parts);
+  return G_LIST_MODEL (gtk_flatten_list_model_new (G_LIST_MODEL (lists)));
+}
+
 static GListModel *
 create_children_cb (gpointer item, gpointer shortlist)
 {
   if (ADMIN_IS_CONNECTION (item))
     return new_rows (item, shortlist);
-  return CLUSTER_IS_GROUP (item) ? admin_name_order_sort (admin_related_new (item, "Resources")) : NULL;
+  if (admin_tree_is_fold (item))
+    return g_object_ref (item);
+  return CLUSTER_IS_GROUP (item) ? new_members (item) : NULL;
 }
 
 /**
@@ -158,6 +212,27 @@ find_below (GtkTreeListRow *parent,
   return NULL;
 }
 
+/* Returns: (transfer full) (nullable): the row of @item somewhere below @top, the row of its cluster */
+static GtkTreeListRow *
+find_row (GtkTreeListRow *top, gpointer item)
+{
+  GtkTreeListRow *row = find_below (top, item);
+  GListModel *children = gtk_tree_list_row_get_children (top);
+  guint n = children != NULL ? g_list_model_get_n_items (children) : 0;
+  g_autoptr(GObject) last = n > 0 ? g_list_model_get_item (children, n - 1) : NULL;
+  g_autoptr(GtkTreeListRow) parent = NULL;
+
+  if (row != NULL)
+    return row;
+  if (CLUSTER_IS_RESOURCE_OBJECT (item))
+    parent = find_row (top, cluster_resource_object_get_group (item));
+  else if (CLUSTER_IS_GROUP (item) && admin_application_groups_is_part (item))
+    parent = find_below (top, admin_application_groups_get_main (item));
+  else if (ADMIN_IS_SECTION (item) && admin_section_is_rare (item) && admin_tree_is_fold (last))
+    parent = gtk_tree_list_row_get_child_row (top, n - 1);
+  return parent != NULL ? find_below (parent, item) : NULL;
+}
+
 /**
  * admin_tree_find:
  * @self: the tree
@@ -174,12 +249,8 @@ admin_tree_find (GtkTreeListModel *self,
                  GObject          *item)
 {
   g_autoptr(GtkTreeListRow) top = find_connection (self, connection);
-  g_autoptr(GtkTreeListRow) group = NULL;
 
   if (top == NULL || ADMIN_IS_CONNECTION (item) || CLUSTER_IS_CLUSTER (item))
     return g_steal_pointer (&top);
-  if (!CLUSTER_IS_RESOURCE_OBJECT (item))
-    return find_below (top, item);
-  group = find_below (top, cluster_resource_object_get_group (CLUSTER_RESOURCE_OBJECT (item)));
-  return group != NULL ? find_below (group, item) : NULL;
+  return find_row (top, item);
 }

@@ -2,6 +2,8 @@
 """Cluster Administrator on a screen: its tree, its pages, its questions."""
 from screen import LIMIT_S, Role, Screen
 
+FOLDED = ("Drills and Updates", "Configuration History", "Fence Devices", "Alerts", "Networks", "Network Interfaces", "Resource Types")
+
 
 class Administrator(Screen):
     """The program, once it shows the cluster of that name."""
@@ -21,6 +23,8 @@ class Administrator(Screen):
 
     def select(self, name):
         """Chooses a row of the tree, and waits for its page."""
+        if name in FOLDED:
+            self.tree.select_child(self.find("More", Role.LIST_ITEM, where=self.tree).get_index_in_parent())
         row = self.find(name, Role.LIST_ITEM, where=self.tree)
         assert self.tree.select_child(row.get_index_in_parent()), f"{name} cannot be selected"
         self.window(name.split(",")[0])

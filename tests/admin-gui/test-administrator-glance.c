@@ -351,13 +351,13 @@ START_TEST (test_sidebar_shows_the_cluster_of_the_page)
   ck_assert (!gtk_tree_list_row_get_expanded (top));
   ck_assert_uint_eq (gtk_single_selection_get_selected (get_tree (window)), 1);
 
-  /* A click on a section leaves the other cluster collapsed, so no row moves. */
+  /* A click on a group leaves the other cluster collapsed, so no row moves. */
   gtk_single_selection_set_selected (get_tree (window), 2);
-  ck_assert_str_eq (gtk_window_get_title (GTK_WINDOW (window)), "Nodes");
+  ck_assert_str_eq (gtk_window_get_title (GTK_WINDOW (window)), "web");
   ck_assert_ptr_eq (admin_window_get_connection (window), second);
   ck_assert (!gtk_tree_list_row_get_expanded (top));
 
-  admin_window_show (window, first, "nodes");
+  admin_window_show (window, first, GROUP);
   ck_assert_uint_eq (gtk_single_selection_get_selected (get_tree (window)), 1);
   ck_assert (gtk_tree_list_row_get_expanded (top));
 }

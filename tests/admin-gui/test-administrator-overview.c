@@ -4,7 +4,9 @@
 #include "admin-group-chip.h"
 #include "admin-node-card.h"
 #include "admin-plan-window.h"
+#include "admin-place.h"
 #include "admin-sidebar.h"
+#include "admin-tree.h"
 #include "window-fixture.h"
 
 #define GROUP "/org/cluster/group/00000000000000a1"
@@ -75,6 +77,73 @@ START_TEST (test_keys_open_a_group)
 }
 END_TEST
 
+#define CLONE "/org/cluster/group/00000000000000c1"
+#define ADDRESSES "/org/cluster/group/00000000000000c2"
+#define ADDRESS "/org/cluster/resource/00000000000000c3"
+
+static void
+assert_rows (GListModel *rows, const char *expected)
+{
+  g_autoptr(GString) titles = g_string_new (NULL);
+
+  for (guint i = 1; i < g_list_model_get_n_items (rows); i++)
+    {
+      g_autoptr(GtkTreeListRow) row = g_list_model_get_item (rows, i);
+      g_autoptr(GObject) item = gtk_tree_list_row_get_item (row);
+      g_autofree char *title = admin_tree_is_fold (item) ? g_strdup ("More") : admin_place_dup_title (item);
+
+      g_string_append_printf (titles, "%.*s%s ", (int) gtk_tree_list_row_get_depth (row) - 1, ">>", title);
+    }
+  ck_assert_str_eq (titles->str, expected);
+}
+
+static gboolean
+hides_addresses (gpointer sidebar)
+{
+  return window_fixture_find (sidebar, "lb-addresses") == NULL;
+}
+
+START_TEST (test_applications_come_first)
+{
+  AdminWindow *window;
+  GtkWidget *sidebar, *list;
+  GListModel *rows;
+
+  window_fixture_add (CLONE, "org.cluster.Group",
+                      "{'Name': <'lb'>, 'State': <'online'>, 'Clone': <true>,"
+                      " 'Dependents': <[objectpath '" ADDRESSES "']>}");
+  window_fixture_add (ADDRESSES, "org.cluster.Group",
+                      "{'Name': <'lb-addresses'>, 'State': <'online'>, 'Resources': <[objectpath '" ADDRESS "']>,"
+                      " 'DependsOn': <{objectpath '" CLONE "': 'same-node'}>}");
+  window_fixture_add (ADDRESS, "org.cluster.Resource",
+                      "{'Name': <'vip'>, 'State': <'online'>, 'Type': <'ip-address'>,"
+                      " 'Group': <objectpath '" ADDRESSES "'>}");
+  window = window_fixture_open ();
+  window_fixture_wait_for (window, "Outages");
+  sidebar = find_type (GTK_WIDGET (window), ADMIN_TYPE_SIDEBAR);
+  list = find_type (sidebar, GTK_TYPE_LIST_VIEW);
+  rows = G_LIST_MODEL (gtk_list_view_get_model (GTK_LIST_VIEW (list)));
+  fixture_wait (hides_addresses, sidebar);
+  assert_rows (rows, "lb web a b Groups Nodes Resources Outages Events Quorum More ");
+
+  /* A page opens the rows above its own. */
+  window_fixture_show (window, ADDRESS);
+  window_fixture_show (window, "history");
+  assert_rows (rows, "lb >lb-addresses >>vip web a b Groups Nodes Resources Outages Events Quorum More "
+                     ">Drills and Updates >Configuration History >Fence Devices >Alerts >Networks >Network Interfaces "
+                     ">Resource Types ");
+  for (guint i = 0; i < 3; i++)
+    gtk_test_widget_wait_for_draw (GTK_WIDGET (window));
+  ck_assert (!pango_layout_is_ellipsized (
+    gtk_label_get_layout (GTK_LABEL (window_fixture_find (sidebar, "Configuration History")))));
+  g_signal_emit_by_name (list, "activate", 13);
+  ck_assert_uint_eq (g_list_model_get_n_items (rows), 14);
+
+  gtk_editable_set_text (GTK_EDITABLE (find_type (sidebar, GTK_TYPE_SEARCH_ENTRY)), "fence");
+  assert_rows (rows, "Fence Devices ");
+}
+END_TEST
+
 static gboolean
 lists_failed_group (gpointer sidebar)
 {
@@ -117,9 +186,9 @@ START_TEST (test_large_cluster)
   gtk_editable_set_text (GTK_EDITABLE (search), "g2");
   g_signal_emit_by_name (search, "activate");
   ck_assert_str_eq (gtk_window_get_title (GTK_WINDOW (window)), "g2");
-  /* n09, g9 and g19 come before g109. */
+  /* g9 and g19 come before g109. */
   gtk_editable_set_text (GTK_EDITABLE (search), "9");
-  gtk_single_selection_set_selected (GTK_SINGLE_SELECTION (rows), 3);
+  gtk_single_selection_set_selected (GTK_SINGLE_SELECTION (rows), 2);
   ck_assert_str_eq (gtk_window_get_title (GTK_WINDOW (window)), "g19");
   g_signal_emit_by_name (search, "stop-search");
   ck_assert_uint_eq (g_list_model_get_n_items (rows), n_rows + 2);
@@ -206,6 +275,7 @@ main (void)
   tcase_add_test (tcase, test_problems_come_and_go);
   tcase_add_test (tcase, test_quorum_is_forced_only_when_it_is_lost);
   tcase_add_test (tcase, test_keys_open_a_group);
+  tcase_add_test (tcase, test_applications_come_first);
   tcase_add_test (tcase, test_large_cluster);
   tcase_add_test (tcase, test_drop_asks);
   return window_fixture_run (suite);

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 
 #include "acting-fixture.h"
+#include "admin-outages-page.h"
 #include "admin-event-list.h"
 #include "admin-snapshot-actions.h"
 #include "admin-timeline-chart.h"
@@ -89,6 +90,45 @@ START_TEST (the_timeline_shows_the_outage_of_a_clone)
 }
 END_TEST
 
+static gpointer
+find_type (gpointer widget, GType type)
+{
+  gpointer found = G_OBJECT_TYPE (widget) == type ? widget : NULL;
+
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL && found == NULL;
+       child = gtk_widget_get_next_sibling (child))
+    found = find_type (child, type);
+  return found;
+}
+
+START_TEST (outages_have_a_period_and_are_exported)
+{
+  g_autofree char *folder = g_dir_make_tmp ("cluster-outages-XXXXXX", NULL), *csv = NULL;
+  g_autoptr(GFile) file = g_file_new_build_filename (folder, "outages.csv", NULL);
+  GtkWidget *page, *first_day;
+
+  admin_window_show (window, admin_window_get_connection (window), "outages");
+  page = GTK_WIDGET (admin_window_get_page (window));
+  wait_for (find_widget (page, "GtkLabel", "4 min") != NULL);
+  take_picture (GTK_WIDGET (window), "outages");
+  admin_outages_page_export (ADMIN_OUTAGES_PAGE (page), FALSE, file);
+  wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Exported ") != NULL);
+  ck_assert (g_file_load_contents (file, NULL, &csv, NULL, NULL, NULL));
+  ck_assert_msg (g_regex_match_simple ("\n\"sessions\",[-0-9]+ [:0-9]+,[-0-9]+ [:0-9]+,2[4-9]\\d[.0-9]*,\"Unplanned\",",
+                                       csv, 0, 0), "%s", csv);
+  g_file_delete (file, NULL, NULL);
+  g_rmdir (folder);
+
+  gtk_drop_down_set_selected (find_type (page, GTK_TYPE_DROP_DOWN), ADMIN_PERIOD_CUSTOM);
+  first_day = find_type (page, GTK_TYPE_ENTRY);
+  gtk_editable_set_text (GTK_EDITABLE (first_day), "2001-01-01");
+  gtk_editable_set_text (GTK_EDITABLE (gtk_widget_get_last_child (gtk_widget_get_parent (first_day))), "2001-01-31");
+  wait_for (gtk_widget_get_mapped (find_widget (page, "GtkLabel", "No outages were recorded in this period.")));
+  gtk_editable_set_text (GTK_EDITABLE (first_day), "2002-01-01");
+  ck_assert_ptr_nonnull (find_widget (page, "GtkLabel", "The last day is before the first day."));
+}
+END_TEST
+
 /* Saved, opened as the command line does it, and compared with now; each with the command that does the same. */
 START_TEST (a_snapshot_goes_out_and_comes_back)
 {
@@ -131,6 +171,7 @@ past_suite (void)
 
   tcase_add_test (tcase, the_timeline_shows_the_outage_of_a_clone);
   tcase_add_test (tcase, planned_outages_do_not_displace_failures);
+  tcase_add_test (tcase, outages_have_a_period_and_are_exported);
   tcase_add_test (tcase, a_group_lists_the_events_of_its_resources);
   tcase_add_test (tcase, a_snapshot_goes_out_and_comes_back);
   tcase_set_timeout (tcase, 120);

@@ -7,6 +7,9 @@
 #include <unistd.h>
 
 #include "admin-comparison.h"
+#include "admin-csv.h"
+#include "admin-outage-report.h"
+#include "admin-period.h"
 #include "admin-timescale.h"
 #include "admin-snapshot.h"
 
@@ -168,6 +171,63 @@ START_TEST (test_no_snapshot)
 }
 END_TEST
 
+static const char *const cells[][2] = {
+  { "web-1", "web-1" },       { "n1", "n1" },
+  { "", "" },                 { "Büro", "Büro" },
+  { "marketing2", "marketing2" },
+  { "007", "'007" },          { "1-2", "'1-2" },
+  { "1e5", "'1e5" },          { ".5", "'.5" },
+  { "TRUE", "'TRUE" },        { "dec-1", "'dec-1" },
+  { "SEPT2", "'SEPT2" },      { "=1+1", "'=1+1" },
+  { "+1", "'+1" },            { "-x", "'-x" },
+  { "@SUM(A1)", "'@SUM(A1)" }, { "\t=1", "' =1" },
+  { "＝1", "'＝1" },          { "'a", "''a" },
+  { "a,\"b\"", "a,\"\"b\"\"" }, { "a\r\n=1", "a  =1" },
+  { "a;=1; b", "a;'=1; b" },
+};
+
+START_TEST (test_csv_keeps_text)
+{
+  g_autoptr(GString) csv = g_string_new (NULL);
+  g_autofree char *expected = g_strdup_printf ("\"%s\"\r\n", cells[_i][1]);
+
+  admin_csv_add_text (csv, cells[_i][0]);
+  admin_csv_end_row (csv);
+  ck_assert_str_eq (csv->str, expected);
+}
+END_TEST
+
+START_TEST (test_availability_is_exported_worst_first)
+{
+  g_autoptr(GVariant) availability = g_variant_ref_sink (g_variant_new_parsed (
+    "[{'name': <'new'>, 'unknown': <uint64 2000000>}, {'name': <'db'>, 'availability': <1.0>},"
+    " {'name': <'007'>, 'availability': <0.995>, 'count': <uint32 2>, 'online': <uint64 298500000>,"
+    "  'unplanned': <uint64 1500000>}]"));
+  g_autofree char *csv = admin_outage_report_export_availability (availability);
+
+  ck_assert (g_str_has_prefix (csv, "\xef\xbb\xbf\"Group\",\"Availability (%)\","));
+  ck_assert_str_eq (strchr (csv, '\n') + 1,
+                    "\"'007\",99.5,2,298.5,1.5,0,0\r\n\"db\",100,0,0,0,0,0\r\n\"new\",\"\",0,0,0,0,2\r\n");
+}
+END_TEST
+
+START_TEST (test_period)
+{
+  g_autoptr(GTimeZone) zone = g_time_zone_new_offset (3600);
+  g_autoptr(GDateTime) now = g_date_time_new (zone, 2026, 1, 31, 12, 0, 0);
+  AdminPeriod month = admin_period_of_kind (ADMIN_PERIOD_LAST_MONTH, now), custom;
+
+  ck_assert_int_eq (admin_period_of_kind (ADMIN_PERIOD_WEEK, now).span_us, 7 * G_TIME_SPAN_DAY);
+  ck_assert_int_eq (month.until_us, (gint64) (1767225600 - 3600) * G_USEC_PER_SEC);
+  ck_assert_int_eq (month.until_us - month.since_us, 31 * G_TIME_SPAN_DAY);
+  ck_assert_ptr_null (admin_period_parse (" 2025-12-01", "2025-12-31", zone, &custom));
+  ck_assert_mem_eq (&custom, &month, sizeof month);
+  ck_assert_ptr_nonnull (admin_period_parse ("2025-12-02", "2025-12-01", zone, &custom));
+  ck_assert_ptr_nonnull (admin_period_parse ("2025-02-30", "2025-12-01", zone, &custom));
+  ck_assert_ptr_nonnull (admin_period_parse ("", "9999-12-31", zone, &custom));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -178,6 +238,9 @@ main (void)
 
   tcase_set_timeout (test_case, 60);
   tcase_add_test (test_case, test_scale);
+  tcase_add_loop_test (test_case, test_csv_keeps_text, 0, G_N_ELEMENTS (cells));
+  tcase_add_test (test_case, test_availability_is_exported_worst_first);
+  tcase_add_test (test_case, test_period);
   tcase_add_test (test_case, test_snapshot);
   tcase_add_test (test_case, test_no_snapshot);
   suite_add_tcase (suite, test_case);

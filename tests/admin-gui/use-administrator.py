@@ -12,7 +12,7 @@ import sys
 from administrator import Administrator
 from screen import GLib, Role, State, describe, has, walk
 
-SECTIONS = ["Nodes", "Groups", "Resources", "Resource Types", "Networks", "Network Interfaces", "Fence Devices", "Events"]
+SECTIONS = ["Nodes", "Groups", "Resources", "Resource Types", "Networks", "Network Interfaces", "Fence Devices", "Outages", "Events"]
 GROUP = "wiki"
 
 
