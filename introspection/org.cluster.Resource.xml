@@ -368,7 +368,8 @@
       @differences: each has `name` (s, as for AcceptedDifferences), `node` (o) and `message` (s). If the contents of
         a file differ, it also has `reference-text` (s) and `text` (s), or else `withheld` (s): `permission` or
         `contents`. Since 0.5, an unsaved or replaced edit of a checkpoint has `checkpoint` (s), and its reference is
-        the cluster's version. `reference-label` (s) and `label` (s) then name the two sides
+        the cluster's version. `reference-label` (s) and `label` (s) then name the two sides. `reference-time` (t)
+        and `time` (t), also since 0.5, say when each side was edited, if that is known
       @result: `reference` (o): the node that the others were compared with; `nodes` (ao); `warnings` (as);
         `incomplete` (b, since 0.5): some files could not be read
 

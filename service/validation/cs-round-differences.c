@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <sys/stat.h>
 
+#include "cs-checkpoint.h"
 #include "cs-round-differences.h"
 
 /* The name of the side that is no node. */
@@ -54,6 +55,24 @@ add_texts (CsNodeRound *round, GVariantDict *fields, const char *expected, const
 }
 
 static void
+add_time (GVariantDict *fields, const char *key, gint64 time_us)
+{
+  if (time_us > 0)
+    g_variant_dict_insert (fields, key, "t", (guint64) time_us);
+}
+
+/* Returns when the file with the fact @name was edited on @node, or 0. */
+static gint64
+get_edit_time (CsRoundNode *node, const char *name)
+{
+  const char *note = "";
+
+  if (node->notes != NULL)
+    g_variant_lookup (node->notes, name, "&s", &note);
+  return CLAMP (g_ascii_strtoll (note, NULL, 10), 0, G_MAXINT64 / 1000) * 1000;
+}
+
+static void
 ask_for_texts (CsRoundNode *node, GPtrArray *paths)
 {
   if (paths->len > 0)
@@ -95,6 +114,8 @@ cs_round_add_difference (CsRoundNode *node, const CsDifference *difference)
   g_variant_dict_insert (&fields, "name", "s", subject);
   g_variant_dict_insert (&fields, "node", "o", node->path);
   g_variant_dict_insert (&fields, "message", "s", message);
+  add_time (&fields, "reference-time", get_edit_time (reference, difference->name));
+  add_time (&fields, "time", get_edit_time (node, difference->name));
   if (node->round->request->plan)
     {
       g_variant_dict_insert (&fields, "reference-label", "s", reference->name);
@@ -152,6 +173,32 @@ describe_change (const char *path, const char *node, guint own_mode, guint clust
   return g_strdup_printf (_("%s differs between %s and the cluster's version"), path, node);
 }
 
+static gboolean
+take_edit_time_cb (const char *key, GVariant *record, guint64 revision, gpointer newest_us)
+{
+  gint64 edited_us;
+
+  if (g_variant_is_of_type (record, G_VARIANT_TYPE_VARDICT) && g_variant_lookup (record, "edited", "x", &edited_us))
+    *(gint64 *) newest_us = MAX (*(gint64 *) newest_us, edited_us);
+  return TRUE;
+}
+
+/* Returns the time of the newest edit that a node has saved in the checkpoint @path, or 0. */
+static gint64
+find_saved_time (CsNodeRound *round, const char *path)
+{
+  CsResource *resource = cs_node_round_get_resource (round);
+  g_autofree char *folder = NULL, *records = NULL;
+  gint64 newest_us = 0;
+
+  if (resource == NULL)
+    return 0;
+  folder = cs_checkpoint_build_folder (CS_CHECKPOINT_VERSIONS, resource->id, path);
+  records = g_strconcat (folder, "/nodes/", NULL);
+  cs_tree_visit (cs_model_get_tree (cs_engine_get_model (round->host.engine)), records, take_edit_time_cb, &newest_us);
+  return newest_us;
+}
+
 static GVariant *
 describe_preview (CsRoundNode *node, GVariant *change, gboolean is_reference)
 {
@@ -159,7 +206,9 @@ describe_preview (CsRoundNode *node, GVariant *change, gboolean is_reference)
   GVariantDict fields = G_VARIANT_DICT_INIT (NULL);
   g_autofree char *message = NULL;
   guint own_mode = 0, cluster_mode = 0;
+  gint64 own_us = 0;
 
+  g_variant_lookup (change, "node-time", "x", &own_us);
   g_variant_lookup (change, "name", "&s", &path);
   g_variant_lookup (change, "checkpoint", "&s", &checkpoint);
   g_variant_lookup (change, "node", "u", &own_mode);
@@ -176,6 +225,9 @@ describe_preview (CsRoundNode *node, GVariant *change, gboolean is_reference)
   g_variant_dict_insert (&fields, "reference-label", "s", is_reference ? node->name : CLUSTER_SIDE);
   g_variant_dict_insert (&fields, "label", "s", is_reference ? CLUSTER_SIDE : node->name);
   g_variant_dict_insert (&fields, "in-reference", "b", (is_reference ? own_mode : cluster_mode) != 0);
+  add_time (&fields, is_reference ? "reference-time" : "time", own_us);
+  if (cluster_mode != 0)
+    add_time (&fields, is_reference ? "time" : "reference-time", find_saved_time (node->round, checkpoint));
   if (S_ISREG (own_mode) || S_ISREG (cluster_mode))
     add_texts (node->round, &fields, is_reference ? own : common, is_reference ? common : own);
   return g_variant_ref_sink (g_variant_dict_end (&fields));

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <string.h>
+#include <sys/stat.h>
 
 #include "cluster-error.h"
 #include "cs-checkpoint-chunks.h"
@@ -23,6 +24,7 @@ typedef struct
   CsCheckpointShow show;
   gconstpointer user_data;
   const char *path; /* of the checkpoint that is being read */
+  gint64 copy_us;   /* when the kept copy that is compared was edited; 0 if unknown, and -1 without such a copy */
   GVariantBuilder changes;
   guint count;
   gsize size;
@@ -52,6 +54,16 @@ add_side (Preview *self, GVariantDict *change, const char *path, const char *sid
   self->size += strlen (text);
 }
 
+static gint64
+find_edit_time (Preview *self, const char *path)
+{
+  struct stat info;
+
+  if (self->copy_us >= 0)
+    return self->copy_us;
+  return lstat (path, &info) == 0 ? (gint64) info.st_ctim.tv_sec * G_USEC_PER_SEC + info.st_ctim.tv_nsec / 1000 : 0;
+}
+
 static void
 add_change_cb (const char *name, GVariant *own, GVariant *current, gpointer user_data)
 {
@@ -63,6 +75,8 @@ add_change_cb (const char *name, GVariant *own, GVariant *current, gpointer user
     return;
   g_variant_dict_insert (&change, "name", "s", path);
   g_variant_dict_insert (&change, "checkpoint", "s", self->path);
+  if (own != NULL)
+    g_variant_dict_insert (&change, "node-time", "x", find_edit_time (self, path));
   add_side (self, &change, path, "node", own);
   add_side (self, &change, path, "cluster", current);
   g_variant_builder_add_value (&self->changes, g_variant_dict_end (&change));
@@ -79,9 +93,13 @@ merge (Preview *self, GVariant *record, GVariant *local, GVariant *current, GErr
   GVariant *files;
 
   cs_checkpoint_copies_init (&copies, record);
-  files = copies.open->len > 0 && g_str_equal (self->version, "local")
-            ? cs_checkpoint_copies_take (&copies, merged->files, error)
-            : g_variant_ref (merged->files);
+  if (copies.open->len > 0 && g_str_equal (self->version, "local"))
+    {
+      self->copy_us = copies.edited_us;
+      files = cs_checkpoint_copies_take (&copies, merged->files, error);
+    }
+  else
+    files = g_variant_ref (merged->files);
   cs_checkpoint_copies_clear (&copies);
   return files;
 }
@@ -103,6 +121,7 @@ compare (Preview *self, GVariant *state, GVariant *stored, GError **error)
     }
   if (local == NULL)
     local = cs_checkpoint_files_new_empty ();
+  self->copy_us = -1;
   own = g_str_equal (self->version, "cluster") ? g_variant_ref (local) : merge (self, record, local, current, error);
   if (own != NULL)
     cs_checkpoint_visit_changes (own, current, add_change_cb, self);
@@ -133,7 +152,7 @@ add_checkpoint (Preview *self, GError **error)
  * "local" also those of its kept copy, and "cluster" is all that the cluster's version would replace.
  *
  * Returns `may-save` (b) and `changes` (aa{sv}). Each has `name` and `checkpoint`, the mode as `node` and `cluster` for
- * each version that has the file, and perhaps `node-text` and `cluster-text`. Blocks.
+ * each version that has the file, and perhaps `node-time`, `node-text` and `cluster-text`. Blocks.
  */
 GVariant *
 cs_checkpoint_preview (ClusterResource *resource,
