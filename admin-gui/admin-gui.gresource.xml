@@ -10,6 +10,11 @@
     <file>overview/admin-overview.ui</file>
     <file>window/admin-standing-banner.ui</file>
     <file>overview/admin-problem-row.ui</file>
+    <file>overview/admin-drift.ui</file>
+    <file>changes/admin-version-pane.ui</file>
+    <file>changes/admin-versions-view.ui</file>
+    <file>pages/admin-log-text.ui</file>
+    <file>pages/admin-log-view.ui</file>
     <file>program/admin-wall-window.ui</file>
     <file>actions/admin-plan-window.ui</file>
     <file>actions/admin-provider-rows.ui</file>

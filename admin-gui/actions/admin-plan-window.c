@@ -11,6 +11,7 @@
 #include "admin-settings.h"
 
 #define WIDTH 520
+#define WIDTH_FOR_FILES 900
 #define MAX_HEIGHT 680
 /* In a narrow window, a longer verb takes two lines. */
 #define NARROW_VERB_CHARS 11
@@ -409,9 +410,10 @@ admin_plan_window_new (AdminRequest    *request,
 {
   const AdminAction *action = admin_request_get_action (request);
   int room = parent != NULL ? gtk_widget_get_width (GTK_WIDGET (parent)) : 0;
-  AdminPlanWindow *self = g_object_new (ADMIN_TYPE_PLAN_WINDOW, "transient-for", parent,
-                                        "default-width", room > 0 ? MIN (room, WIDTH) : WIDTH, NULL);
+  int width = g_str_equal (action->method, "Sync") || action->argument == ADMIN_ARGUMENT_VERSION ? WIDTH_FOR_FILES : WIDTH;
+  AdminPlanWindow *self = g_object_new (ADMIN_TYPE_PLAN_WINDOW, "transient-for", parent, "default-width", room > 0 ? MIN (room, width) : width, NULL);
 
+  g_object_set (self->clamp, "maximum-size", MAX (width, 600), "tightening-threshold", width > WIDTH ? width : 400, NULL);
   self->choices = admin_choice_group_new (request);
   self->request = g_object_ref (request);
   self->connection = g_object_ref (connection);

@@ -5,6 +5,7 @@
 
 #include "admin-job-time.h"
 #include "admin-request-private.h"
+#include "admin-request-version.h"
 #include "admin-votes.h"
 
 /* What the service is asked about a request, and how it is carried out. */
@@ -155,7 +156,9 @@ ask_for_plan (GObject      *source,
   AdminRequest *self = ADMIN_REQUEST (source);
   ClusterClient *client = cluster_object_get_client (admin_request_get_object (self));
 
-  if (admin_request_get_stopped (self) != NULL)
+  if (self->action->argument == ADMIN_ARGUMENT_VERSION)
+    admin_request_plan_version (self, planned_cb, task);
+  else if (admin_request_get_stopped (self) != NULL)
     try_first (task, tried_for_plan_cb);
   else if (admin_request_count_calls (self) > 1 && client != NULL && !admin_request_is_undo (self))
     cluster_object_query_async (CLUSTER_OBJECT (cluster_client_get_cluster (client)), "Plan", build_calls (self), NULL, g_task_get_cancellable (task),

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "admin-error-line.h"
+#include "admin-log-line.h"
 
 /* Finds the application's own error in its log. A line has the form "TIME PROGRAM: MESSAGE". */
 
@@ -45,15 +46,6 @@ admin_error_line_rate (const char *line)
   return 0;
 }
 
-static gint64
-get_time (const char *line)
-{
-  g_autofree char *stamp = g_strndup (line, strcspn (line, " "));
-  g_autoptr(GDateTime) time = g_date_time_new_from_iso8601 (stamp, NULL);
-
-  return time != NULL ? g_date_time_to_unix (time) * G_USEC_PER_SEC : 0;
-}
-
 /* Many programs repeat their name: "nginx: nginx: [emerg] …". */
 static char *
 dup_quote (const char *line)
@@ -93,7 +85,7 @@ admin_error_line_find (GVariant *failures, guint64 since_us)
     {
       guint rating = admin_error_line_rate (lines[i]);
 
-      if (rating >= best_rating && get_time (lines[i]) + MAX_AGE_US >= (gint64) newest_us)
+      if (rating >= best_rating && admin_log_line_get_time (lines[i]) + MAX_AGE_US >= (gint64) newest_us)
         {
           best = lines[i];
           best_rating = rating;

@@ -6,6 +6,7 @@
 #include "admin-accessible.h"
 #include "admin-difference.h"
 #include "admin-plan-view.h"
+#include "admin-versions-view.h"
 
 /* A drain of a large node has thousands. */
 #define MAX_STEPS 50
@@ -23,6 +24,7 @@ struct _AdminPlanView
   GtkBox parent_instance;
 
   GtkWidget *notes;   /* sentences, with icons */
+  GtkWidget *files;   /* (nullable): made for the first plan that replaces a file */
   GtkWidget *group;   /* of the steps */
   GtkWidget *list;
 };
@@ -137,6 +139,20 @@ admin_plan_view_clear (AdminPlanView *self)
   gtk_widget_set_visible (self->group, FALSE);
 }
 
+static void
+show_files (AdminPlanView *self,
+            GPtrArray     *files)
+{
+  if (self->files == NULL && files->len == 0)
+    return;
+  if (self->files == NULL)
+    {
+      self->files = g_object_new (ADMIN_TYPE_VERSIONS_VIEW, "vexpand", FALSE, NULL);
+      gtk_box_insert_child_after (GTK_BOX (self), self->files, self->notes);
+    }
+  admin_versions_view_show (ADMIN_VERSIONS_VIEW (self->files), files);
+}
+
 /**
  * admin_plan_view_show_plan:
  * @self: a view
@@ -151,6 +167,7 @@ admin_plan_view_show_plan (AdminPlanView   *self,
   guint n_shown = MIN (plan->steps->len, MAX_STEPS);
 
   admin_plan_view_clear (self);
+  show_files (self, plan->files);
   for (guint i = 0; i < plan->warnings->len; i++)
     add_note (self, plan->warnings->pdata[i], "dialog-warning-symbolic", "warning");
   for (guint i = 0; i < plan->effects->len && i < MAX_STEPS; i++)

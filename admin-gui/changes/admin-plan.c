@@ -9,6 +9,7 @@
 #include "admin-plan.h"
 #include "admin-sequence.h"
 #include "admin-value.h"
+#include "admin-versions.h"
 
 /* Of the deleted objects that a warning names. */
 #define MAX_DELETED 6
@@ -295,6 +296,7 @@ admin_plan_new_full (GVariant      *plan,
   self->times = g_ptr_array_new_with_free_func (g_free);
   self->effects = g_ptr_array_new_with_free_func (g_free);
   self->warnings = g_ptr_array_new_with_free_func (g_free);
+  self->files = admin_versions_list_planned (plan, client);
   g_variant_lookup (plan, "duration-ms", "u", &self->duration_ms);
   self->is_measured = is_measured (plan, NULL);
   add_steps (self, plan);
@@ -322,6 +324,7 @@ admin_plan_free (AdminPlan *self)
   g_ptr_array_unref (self->effects);
   g_ptr_array_unref (self->warnings);
   g_ptr_array_unref (self->changes);
+  g_ptr_array_unref (self->files);
   g_free (self);
 }
 

@@ -12,6 +12,7 @@ G_BEGIN_DECLS
  * @effects: (element-type utf8): what clients notice, and where things run afterwards: sentences
  * @warnings: (element-type utf8): what speaks against it
  * @changes: (element-type AdminDifference): what will be different in the configuration, when only that is changed
+ * @files: (element-type AdminVersions): the files that it replaces
  * @is_measured: whether every step has been timed before; else @duration_ms is only a lower bound
  * @interrupts: whether it stops or demotes a resource
  * @migrates: whether it migrates a resource live
@@ -29,6 +30,7 @@ typedef struct
   GPtrArray *effects;
   GPtrArray *warnings;
   GPtrArray *changes;
+  GPtrArray *files;
   guint duration_ms;
   gboolean is_measured;
   gboolean interrupts;

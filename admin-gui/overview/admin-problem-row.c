@@ -9,6 +9,7 @@
 #include "admin-page.h"
 #include "admin-problem-row.h"
 #include "admin-problems.h"
+#include "admin-remedy-list.h"
 #include "admin-remedy.h"
 #include "admin-replication.h"
 #include "admin-wrap-layout.h"
@@ -37,6 +38,8 @@ struct _AdminProblemRow
   AdwBin *copies;
   GtkLabel *time;
   GtkBox *buttons;
+  GtkWidget *menu;
+  GtkBox *entries;
   GtkWidget *toggle;
   AdwBin *related;
   GtkWidget *arrow;
@@ -68,91 +71,87 @@ describe_time (ClusterProblem *problem)
     : g_strdup_printf (_("Since %s"), moment);
 }
 
-static void
-add_button (AdminProblemRow *self, GtkWidget *button)
+/* The service's words are left out where they would repeat the label. Advice from a message has only its command. */
+static const char *
+get_hint (GVariant *remedy)
 {
-  gtk_widget_insert_before (button, GTK_WIDGET (self->buttons), self->toggle);
+  static const char *const plain[] = { "control", "diff", "explain", "log", "quorum", NULL };
+  const char *description = cluster_problem_field (remedy, "description");
+
+  if (g_strv_contains (plain, cluster_problem_field (remedy, "action")))
+    return "";
+  return *description != '\0' ? description : cluster_problem_field (remedy, "command");
 }
 
-/* A problem of several nodes names one of them only in its remedy. */
-static char *
-dup_log_node (ClusterProblem *problem)
+static void
+add_entry (AdminProblemRow *self, GtkWidget *button, const char *hint)
 {
-  GVariant *remedies = cluster_problem_get_remedies (problem);
-
-  for (gsize i = 0; i < g_variant_n_children (remedies); i++)
-    {
-      g_autoptr (GVariant) remedy = g_variant_get_child_value (remedies, i);
-
-      if (g_str_equal (cluster_problem_field (remedy, "action"), "log"))
-        return g_strdup (cluster_problem_field (remedy, "node"));
-    }
-  return g_strdup (cluster_problem_get_node (problem));
+  admin_remedy_button_make_entry (button, hint);
+  gtk_box_append (self->entries, button);
 }
 
-/* The log comes first after a failure, because a retry only helps once the error is corrected. */
+/* One remedy has a button, and the others are in the menu. */
 static void
-add_remedies (AdminProblemRow *self, ClusterProblem *problem)
+add_remedies (AdminProblemRow *self, ClusterProblem *problem, const GPtrArray *remedies)
 {
   ClusterObject *object = admin_remark_get_object (self->cause);
-  ClusterObject *logger = self->failure == NULL && CLUSTER_IS_RESOURCE_OBJECT (object) ? object : self->failure;
   ClusterClient *client = cluster_object_get_client (object);
-  GVariant *remedies = cluster_problem_get_remedies (problem);
-  /* Which copy to promote depends on their positions, so each gets its own button. */
   gboolean has_copies = g_str_equal (cluster_problem_get_kind (problem), "no-primary");
+  gboolean can_acknowledge =
+    cluster_problem_get_since_us (problem) != 0 && !admin_problems_is_consequence (self->cause);
+  GtkWidget *button = remedies->len > 0 ? admin_remedy_button_new (client, remedies->pdata[0]) : NULL;
 
   adw_bin_set_child (self->copies, has_copies ? admin_replication_new (object) : NULL);
   gtk_widget_set_visible (GTK_WIDGET (self->copies), has_copies);
-  if (logger != NULL)
-    {
-      g_autofree char *node = dup_log_node (problem);
-      g_autoptr(GVariant) log = g_variant_ref_sink (
-        g_variant_new_parsed ("{'action': <'log'>, 'object': <%o>, 'node': <%s>}", cluster_object_get_path (logger),
-                              self->failure != NULL ? self->failure_node : node));
-
-      add_button (self, admin_remedy_button_new (client, log));
-    }
-  for (gsize i = 0; i < g_variant_n_children (remedies); i++)
-    {
-      g_autoptr(GVariant) remedy = g_variant_get_child_value (remedies, i);
-      const char *action = cluster_problem_field (remedy, "action");
-
-      if ((logger == NULL || !g_str_equal (action, "log"))
-          && (self->failure == NULL || !g_str_equal (action, "explain"))
-          && (!has_copies || !g_str_equal (cluster_problem_field (remedy, "control"), "force-promote")))
-        add_button (self, admin_remedy_button_new (client, remedy));
-    }
-  if (cluster_problem_get_since_us (problem) != 0 && !admin_problems_is_consequence (self->cause))
-    add_button (self, admin_remedy_button_new_acknowledge (client, problem));
+  if (button != NULL && !cluster_problem_get_acknowledged (problem) && !admin_problems_is_consequence (self->cause))
+    gtk_widget_add_css_class (button, "suggested-action");
+  if (button != NULL)
+    gtk_box_prepend (self->buttons, button);
+  for (guint i = 1; i < remedies->len; i++)
+    add_entry (self, admin_remedy_button_new (client, remedies->pdata[i]), get_hint (remedies->pdata[i]));
+  if (can_acknowledge && remedies->len > 1)
+    add_entry (self, admin_remedy_button_new_acknowledge (client, problem), "");
+  else if (can_acknowledge)
+    gtk_box_insert_child_after (self->buttons, admin_remedy_button_new_acknowledge (client, problem), button);
+  gtk_widget_set_visible (self->menu, remedies->len > 1);
 }
 
-/* The focus stays at its position among the buttons. */
+/* Returns whether one of the buttons had the focus. */
+static gboolean
+remove_remedies (AdminProblemRow *self)
+{
+  GtkWidget *focused = gtk_widget_get_focus_child (GTK_WIDGET (self->buttons)), *button;
+  gboolean had_focus = focused != NULL && focused != self->toggle;
+
+  gtk_menu_button_popdown (GTK_MENU_BUTTON (self->menu));
+  if (had_focus)
+    gtk_widget_grab_focus (GTK_WIDGET (self));
+  while ((button = gtk_widget_get_first_child (GTK_WIDGET (self->buttons))) != self->menu)
+    gtk_box_remove (self->buttons, button);
+  while ((button = gtk_widget_get_first_child (GTK_WIDGET (self->entries))) != NULL)
+    gtk_box_remove (self->entries, button);
+  return had_focus;
+}
+
 static void
 show_buttons (AdminProblemRow *self)
 {
   ClusterProblem *problem = admin_remark_get_problem (self->cause);
-  g_autofree char *remedies = g_variant_print (cluster_problem_get_remedies (problem), FALSE);
-  g_autofree char *offered =
-    g_strdup_printf ("%s %d %p %s", remedies, cluster_problem_get_acknowledged (problem), (gpointer) self->failure,
-                     self->failure != NULL ? self->failure_node : "");
-  GtkWidget *button;
-  int focused = -1;
+  g_autoptr(GPtrArray) remedies =
+               admin_remedy_list (problem, admin_remark_get_object (self->cause), self->failure, self->failure_node);
+  g_autoptr(GString) offered = g_string_new (cluster_problem_get_acknowledged (problem) ? "acknowledged" : "");
+  gboolean had_focus;
 
-  if (g_strcmp0 (offered, self->offered) == 0)
+  for (guint i = 0; i < remedies->len; i++)
+    g_variant_print_string (remedies->pdata[i], offered, FALSE);
+  if (g_strcmp0 (offered->str, self->offered) == 0)
     return;
   g_free (self->offered);
-  self->offered = g_steal_pointer (&offered);
-  for (int i = 0; (button = gtk_widget_get_first_child (GTK_WIDGET (self->buttons))) != self->toggle; i++)
-    {
-      if (gtk_widget_is_focus (button) && gtk_widget_grab_focus (GTK_WIDGET (self)))
-        focused = i;
-      gtk_box_remove (self->buttons, button);
-    }
-  add_remedies (self, problem);
-  for (button = gtk_widget_get_first_child (GTK_WIDGET (self->buttons)); button != NULL;
-       button = gtk_widget_get_next_sibling (button))
-    if (focused-- == 0)
-      gtk_widget_grab_focus (button);
+  self->offered = g_strdup (offered->str);
+  had_focus = remove_remedies (self);
+  add_remedies (self, problem, remedies);
+  if (had_focus)
+    gtk_widget_grab_focus (gtk_widget_get_first_child (GTK_WIDGET (self->buttons)));
 }
 
 static void
@@ -226,7 +225,7 @@ show_failure (AdminProblemRow *self, const AdminIncident *incident)
     }
   g_set_object (&self->failure, resource);
   g_free (self->failure_node);
-  self->failure_node = dup_log_node (admin_remark_get_problem (source));
+  self->failure_node = admin_remedy_list_dup_log_node (admin_remark_get_problem (source));
   if (admin_problems_is_consequence (self->cause))
     return;
   /* The cluster's reaction has a different length at each retry. */
@@ -301,6 +300,8 @@ admin_problem_row_class_init (AdminProblemRowClass *klass)
   gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, copies);
   gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, time);
   gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, buttons);
+  gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, menu);
+  gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, entries);
   gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, toggle);
   gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, related);
   gtk_widget_class_bind_template_child (widget_class, AdminProblemRow, arrow);
@@ -313,6 +314,7 @@ admin_problem_row_init (AdminProblemRow *self)
   self->others = g_ptr_array_new_with_free_func (g_object_unref);
   gtk_widget_init_template (GTK_WIDGET (self));
   gtk_widget_set_layout_manager (GTK_WIDGET (self->buttons), admin_wrap_layout_new (6));
+  admin_accessible_set_name_of_parts (self->menu, _("Other Actions"));
   g_signal_connect_object (self->quote, "notify::label", G_CALLBACK (name_for_readers), self, G_CONNECT_SWAPPED);
 }
 

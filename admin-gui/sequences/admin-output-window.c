@@ -10,14 +10,12 @@
 
 #define POLL_S 2
 
-/* The reply of a query, as text. The output of an update command is followed unless that needs a password. */
+/* The output of an update command. It is followed unless that needs a password. */
 struct _AdminOutputWindow
 {
   AdwWindow parent_instance;
   AdminConnection *connection;
   char *path;
-  const char *method;
-  AdminOutputFormat format; /* NULL for the output of an update */
   GCancellable *closed;
   guint poll_id;
   gboolean is_polled; /* the user did not ask for the current call */
@@ -85,14 +83,7 @@ read_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   if (g_cancellable_is_cancelled (self->closed))
     return;
   gtk_widget_set_sensitive (self->refresh, TRUE);
-  if (reply != NULL && self->format != NULL)
-    {
-      g_autofree char *text = self->format (CLUSTER_OBJECT (source), reply);
-
-      gtk_text_buffer_set_text (gtk_text_view_get_buffer (self->view), text, -1);
-      show_notice (self, "");
-    }
-  else if (reply != NULL)
+  if (reply != NULL)
     {
       g_variant_get (reply, "(&s)", &output);
       show_output (self, output);
@@ -119,13 +110,11 @@ read_output (AdminOutputWindow *self, gboolean is_polled)
       return;
     }
   self->is_polled = is_polled;
-  self->may_grow = self->format == NULL && update != NULL && update->is_active;
+  self->may_grow = update != NULL && update->is_active;
   gtk_widget_set_sensitive (self->refresh, is_polled);
-  if (self->format != NULL)
-    show_notice (self, _("Checking the nodes…"));
   may_ask = cluster_client_get_interactive (client);
   cluster_client_set_interactive (client, may_ask && !is_polled);
-  cluster_object_query_async (object, self->method, NULL, NULL, self->closed, read_cb, g_object_ref (self));
+  cluster_object_query_async (object, "ReadUpdateLog", NULL, NULL, self->closed, read_cb, g_object_ref (self));
   cluster_client_set_interactive (client, may_ask);
 }
 
@@ -199,31 +188,17 @@ admin_output_window_init (AdminOutputWindow *self)
   adw_window_set_content (ADW_WINDOW (self), box);
 }
 
-/* Shows the reply of @method, which must be a static string, of the object at @path. */
 void
-admin_output_window_open_query (AdminContext *context,
-                                const char *title,
-                                const char *path,
-                                const char *method,
-                                AdminOutputFormat format)
+admin_output_window_open (AdminContext *context, const char *node_path, const char *node_name)
 {
+  g_autofree char *title = g_strdup_printf (_("Update Output of %s"), node_name);
   GtkWindow *parent = admin_context_get_window (context);
   AdminOutputWindow *self =
     g_object_new (ADMIN_TYPE_OUTPUT_WINDOW, "title", title, "transient-for", parent, "destroy-with-parent", TRUE, NULL);
 
   self->connection = g_object_ref (admin_context_get_connection (context));
-  self->path = g_strdup (path);
-  self->method = method;
-  self->format = format;
+  self->path = g_strdup (node_path);
   gtk_window_set_default_size (GTK_WINDOW (self), MIN (gtk_widget_get_width (GTK_WIDGET (parent)), 760), 480);
   gtk_window_present (GTK_WINDOW (self));
   read_output (self, FALSE);
-}
-
-void
-admin_output_window_open (AdminContext *context, const char *node_path, const char *node_name)
-{
-  g_autofree char *title = g_strdup_printf (_("Update Output of %s"), node_name);
-
-  admin_output_window_open_query (context, title, node_path, "ReadUpdateLog", NULL);
 }

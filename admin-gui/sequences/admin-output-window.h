@@ -10,13 +10,6 @@ G_BEGIN_DECLS
 #define ADMIN_TYPE_OUTPUT_WINDOW (admin_output_window_get_type ())
 G_DECLARE_FINAL_TYPE (AdminOutputWindow, admin_output_window, ADMIN, OUTPUT_WINDOW, AdwWindow)
 
-typedef char *(*AdminOutputFormat) (ClusterObject *object, GVariant *reply);
-
-void admin_output_window_open_query (AdminContext *context,
-                                     const char *title,
-                                     const char *path,
-                                     const char *method,
-                                     AdminOutputFormat format);
 void admin_output_window_open (AdminContext *context, const char *node_path, const char *node_name);
 
 G_END_DECLS

@@ -6,9 +6,11 @@
 #include <string.h>
 
 #include "admin-changes.h"
+#include "admin-log-line.h"
 #include "admin-past.h"
 #include "admin-plan.h"
 #include "admin-revision.h"
+#include "admin-versions.h"
 
 /* What the database and the bus say, in words of people. */
 
@@ -173,6 +175,50 @@ START_TEST (plans_tell_what_changes)
 }
 END_TEST
 
+/* Each row is its two line numbers, with "!" for a change. */
+static const struct
+{
+  const char *first;
+  const char *second;
+  gboolean is_whole;
+  const char *rows;
+} alignments[] = {
+  { "a\nb\nc\n", "a\nx\ny\nc\n", TRUE, "1=1 2!2 0!3 3=4 " },
+  { "", "a\nb", TRUE, "0!1 0!2 " },
+  { "a\n", "", TRUE, "1!0 " },
+  { "a\nb", "a\nb\n", TRUE, "1=1 2!2 " },
+  { "-- a\n@@ -9 +9 @@\nc\n", "@@ -9 +9 @@\n++ b\nc\n", TRUE, "1!0 2=1 0!2 3=3 " },
+  { "1\n2\n3\n4\n5\n6\n7\n8\n9\n10\n11\n", "1\n2\n3\n4\n5\n7\n8\n9\n10\n11\n", FALSE, "0=0 3=3 4=4 5=5 6!0 7=6 8=7 9=8 0=0 " },
+};
+
+START_TEST (versions_are_aligned)
+{
+  g_autoptr(GArray) rows = admin_versions_align (alignments[_i].first, alignments[_i].second, alignments[_i].is_whole, NULL);
+  g_autoptr(GString) text = g_string_new (NULL);
+
+  for (guint i = 0; i < rows->len; i++)
+    {
+      const AdminVersionsRow *row = &g_array_index (rows, AdminVersionsRow, i);
+
+      g_string_append_printf (text, "%u%c%u ", row->numbers[0], row->is_changed ? '!' : '=', row->numbers[1]);
+    }
+  ck_assert_str_eq (text->str, alignments[_i].rows);
+}
+END_TEST
+
+START_TEST (checks_are_told_from_clients)
+{
+  g_autoptr(GRegex) check = admin_log_line_match_checks ("http://:80/up?a=1#status=200", (const char *[]){ "192.0.2.9/24", NULL });
+
+  ck_assert (g_regex_match (check, "T nginx: 10.0.0.2 - - [x] \"GET / HTTP/1.1\" 200 5 \"-\" \"cluster-health-check\"", 0, NULL));
+  ck_assert (g_regex_match (check, "T haproxy: 127.0.0.1:4711 [x] web 200 5 \"GET /up?a=1 HTTP/1.1\"", 0, NULL));
+  ck_assert (g_regex_match (check, "T python3: 192.0.2.9 - - [x] \"GET /up?a=1 HTTP/1.1\" 200 -", 0, NULL));
+  ck_assert (!g_regex_match (check, "T haproxy: 192.0.2.99:4711 [x] web 200 5 \"GET /up?a=1 HTTP/1.1\"", 0, NULL));
+  ck_assert (!g_regex_match (check, "T haproxy: 127.0.0.1:4711 [x] web 200 5 \"GET /shop HTTP/1.1\"", 0, NULL));
+  ck_assert (!g_regex_match (check, "T nginx: 127.0.0.1 - - [x] \"GET /up?a=1 HTTP/1.1\" 200 5 \"-\" \"curl\"", 0, NULL));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -189,6 +235,8 @@ main (void)
   tcase_add_test (tcase, two_times_are_compared);
   tcase_add_test (tcase, later_changes_are_found);
   tcase_add_test (tcase, plans_tell_what_changes);
+  tcase_add_loop_test (tcase, versions_are_aligned, 0, G_N_ELEMENTS (alignments));
+  tcase_add_test (tcase, checks_are_told_from_clients);
   suite_add_tcase (suite, tcase);
   srunner_run_all (runner, CK_ENV);
   n_failed = srunner_ntests_failed (runner);

@@ -131,6 +131,12 @@ set_problem (const char *fields)
   window_fixture_set (CLUSTER, "org.cluster.Cluster", values);
 }
 
+static void
+open_menu (AdminWindow *window)
+{
+  gtk_menu_button_popup (GTK_MENU_BUTTON (gtk_widget_get_parent (find_button (window, "Other Actions"))));
+}
+
 /* No state shows this problem: it comes from the service alone. */
 START_TEST (test_every_remedy_is_a_button)
 {
@@ -142,6 +148,7 @@ START_TEST (test_every_remedy_is_a_button)
     " {'action': <'of-a-later-release'>, 'command': <'cluster mend'>}]>");
   window_fixture_wait_for (window, "The cluster has an outage");
   ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "New Application"));
+  open_menu (window);
   ck_assert_str_eq (gtk_widget_get_tooltip_text (find_button (window, "Copy Command")), "cluster mend");
   g_signal_emit_by_name (find_button (window, "Run “vacuum”…"), "clicked");
   assert_question ("Run Command: site on b");
@@ -189,11 +196,12 @@ START_TEST (test_a_control_runs_on_its_node_unless_that_is_down)
 
   fixture_tell ("Answer", g_variant_new_parsed ("('org.cluster.Resource.Control', <(@a{sv} {},)>)"));
   set_problem ("'remedies': <[" CHOICE ("use-saved") ", " CHOICE ("use-local") "]>");
+  open_menu (window);
   choose_definition (window, "Use Node’s Definition",
                      "('use-local', {'node': <'b'>}, {'node': <objectpath '/org/cluster/node/2'>})");
   window_fixture_set ("/org/cluster/node/2", "org.cluster.Node", "{'State': <'down'>}");
   set_problem ("'remedies': <[" CHOICE ("use-saved") "]>");
-  window_fixture_wait_until_gone (window, "Use Node’s Definition…");
+  window_fixture_wait_until_gone (window, "Other Actions");
   choose_definition (window, "Use Saved Definition", "('use-saved', {'node': <'b'>}, {})");
 }
 END_TEST

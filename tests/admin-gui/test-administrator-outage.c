@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "admin-health.h"
+#include "admin-log-text.h"
 #include "admin-place.h"
 #include "admin-plan-window.h"
 #include "admin-request-draft.h"
@@ -134,6 +135,68 @@ START_TEST (test_remedies_of_one_node)
 }
 END_TEST
 
+static void
+open_menu (void)
+{
+  gtk_menu_button_popup (GTK_MENU_BUTTON (find_around ("Other Actions", GTK_TYPE_MENU_BUTTON)));
+}
+
+static void
+assert_command (const char *label, const char *expected)
+{
+  g_autoptr(AdminRequest) request = dup_request (find_around (label, GTK_TYPE_BUTTON));
+  g_autofree char *command = admin_request_get_command (request);
+
+  ck_assert_msg (g_str_has_suffix (command, expected), "%s", command);
+}
+
+static gboolean
+is_recommended (const char *label)
+{
+  return gtk_widget_has_css_class (find_around (label, GTK_TYPE_BUTTON), "suggested-action");
+}
+
+#define CONTROL(verb) "{'action': <'control'>, 'control': <'" verb "'>, 'node': <'b'>, 'object': <@o '" RESOURCE "'>}"
+#define EXPLAIN "{'action': <'explain'>, 'object': <@o '" RESOURCE "'>}"
+
+START_TEST (test_one_remedy_is_recommended)
+{
+  open_window ();
+  add_problem ("resource-degraded", "warning", RESOURCE, "'remedies': <[" CONTROL ("start") ", " EXPLAIN "]>");
+  ck_assert (is_recommended ("Start Again…"));
+  assert_command ("Start Again…", "control site start node=b --node=b");
+  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "Show Log"));
+  ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "Acknowledge…"));
+  open_menu ();
+  ck_assert (!is_recommended ("Show Log") && !is_recommended ("Acknowledge…"));
+}
+END_TEST
+
+/* Choosing a copy loses data, so it is never recommended. */
+START_TEST (test_commands_in_a_message_are_remedies)
+{
+  open_window ();
+  window_fixture_set (GROUP, "org.cluster.Group", "{'Resources': <[@o '" RESOURCE "']>}");
+  window_fixture_set (RESOURCE, "org.cluster.Resource",
+                      "{'Type': <'replicated-volume'>, 'Health': <[{'node': <@o '/org/cluster/node/1'>},"
+                      " {'node': <@o '" NODE "'>}]>}");
+  add_problem ("resource-degraded", "warning", RESOURCE,
+               "'details': <\"Run: cluster volume use 'web' NODE. Or run: cluster resource accept site '/a. b'; or run:"
+               " cluster mend it\">, 'remedies': <[" EXPLAIN "]>");
+  ck_assert (is_recommended ("Show Log"));
+  open_menu ();
+  assert_command ("Keep the Copy on a…", "control site use node=a --node=a");
+  assert_command ("Keep the Copy on b…", "control site use node=b --node=b");
+  assert_command ("Accept Differences…", "accept site '/a. b'");
+  ck_assert_str_eq (gtk_widget_get_tooltip_text (find_around ("Copy Command", GTK_TYPE_BUTTON)), "cluster mend it");
+
+  g_string_truncate (problems, 0);
+  add_problem ("resource-degraded", "warning", RESOURCE,
+               "'details': <'Full; run: cluster volume grow web SIZE'>, 'remedies': <[" EXPLAIN "]>");
+  ck_assert (is_recommended ("Grow Volume…"));
+}
+END_TEST
+
 #define LOG_REMEDY "'remedies': <[{'action': <'log'>, 'object': <@o '" RESOURCE "'>}]>"
 
 START_TEST (test_one_failure_is_one_card)
@@ -150,11 +213,13 @@ START_TEST (test_one_failure_is_one_card)
   add_problem ("resource-failed", "error", RESOURCE, "'caused-by': <'group-down'>, 'node': <'a'>, " LOG_REMEDY);
   add_problem ("standby-failed", "warning", GROUP, "'caused-by': <'group-down'>, 'node': <'b'>, " LOG_REMEDY);
   card = find_around ("nginx: [emerg] <b>bad</b> directive", GTK_TYPE_LIST_BOX_ROW);
-  ck_assert_ptr_eq (find_around ("Show Log", GTK_TYPE_LIST_BOX_ROW), card);
+  ck_assert (is_recommended ("Bring Group Online"));
   ck_assert_ptr_null (window_fixture_find (GTK_WIDGET (window), "run: cluster"));
   window_fixture_wait_for (window, "2 Related Problems");
   ck_assert_ptr_null (gtk_widget_get_next_sibling (card));
   take_picture (GTK_WIDGET (window), "failure");
+  open_menu ();
+  ck_assert_ptr_eq (find_around ("Show Log", GTK_TYPE_LIST_BOX_ROW), card);
 
   /* During a retry the resource is not failed. */
   g_string_truncate (problems, 0);
@@ -216,12 +281,6 @@ shows_last_line (gpointer view)
   return visible.y > 10 * visible.height && line.y < visible.y + visible.height;
 }
 
-static gboolean
-has_text (gpointer buffer)
-{
-  return gtk_text_buffer_get_char_count (buffer) > 0;
-}
-
 START_TEST (test_log_says_that_it_is_cut)
 {
   open_window ();
@@ -236,26 +295,78 @@ START_TEST (test_log_says_that_it_is_cut)
 }
 END_TEST
 
+static GtkWidget *
+find_type (GtkWidget *widget, GType type)
+{
+  GtkWidget *found = G_TYPE_CHECK_INSTANCE_TYPE (widget, type) ? widget : NULL;
+
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL && found == NULL;
+       child = gtk_widget_get_next_sibling (child))
+    found = find_type (child, type);
+  return found;
+}
+
+static GtkWidget *
+find_in_log (GType type)
+{
+  return find_type (find_type (GTK_WIDGET (window), ADMIN_TYPE_LOG_TEXT), type);
+}
+
+static gboolean
+log_has (gpointer expected)
+{
+  g_autofree char *text = NULL;
+
+  g_object_get (gtk_text_view_get_buffer (GTK_TEXT_VIEW (find_in_log (GTK_TYPE_TEXT_VIEW))), "text", &text, NULL);
+  return strstr (text, expected) != NULL;
+}
+
+static void
+answer_log (const char *text)
+{
+  g_auto(GStrv) lines = g_strsplit (text, "\n", -1);
+
+  fixture_tell ("Answer", g_variant_new_parsed ("('org.cluster.Resource.ReadLog', <(%^as, @a{sv} {})>)", lines));
+}
+
 START_TEST (test_log_stays_at_its_end)
 {
-  g_autofree char *line = g_strnfill (300, 'x');
-  GtkWidget *bar, *view;
-  GtkTextBuffer *buffer;
+  g_autoptr(GString) text = g_string_new (NULL);
 
   open_window ();
+  for (guint i = 0; i < 1000; i++)
+    g_string_append (text, "a line\n");
+  answer_log (text->str);
   window_fixture_show (window, RESOURCE);
   window_fixture_wait_for (window, "Dependencies");
   ck_assert (gtk_widget_activate_action (GTK_WIDGET (admin_window_get_page (window)), "page.show-log", "s", ""));
-  bar = find_around ("Last Failures", GTK_TYPE_BOX);
-  view = gtk_scrolled_window_get_child (GTK_SCROLLED_WINDOW (gtk_widget_get_next_sibling (bar)));
-  buffer = gtk_text_view_get_buffer (GTK_TEXT_VIEW (view));
-  fixture_wait (has_text, buffer);
-  line[0] = '\n';
-  for (guint i = 0; i < 500; i++)
-    gtk_text_buffer_insert_at_cursor (buffer, line, -1);
-  gtk_text_buffer_insert_at_cursor (buffer, "\nnewest", -1);
-  fixture_wait (shows_last_line, view);
+  window_fixture_wait_for (window, "Last Failures");
+  fixture_wait (shows_last_line, find_in_log (GTK_TYPE_TEXT_VIEW));
+}
+END_TEST
+
+START_TEST (test_log_is_filtered_searched_and_followed)
+{
+  open_window ();
+  answer_log ("2026-01-02T08:00:01Z web: Cannot open /srv/a\n2026-01-02T08:00:02Z web: GET / cluster-health-check\n"
+              "2026-01-02T08:00:03Z web: cannot open /srv/b");
+  add_problem ("check-failing", "warning", RESOURCE, "'nodes': <['b', 'c']>");
+  g_signal_emit_by_name (find_around ("Show Log", GTK_TYPE_BUTTON), "clicked");
+  window_fixture_wait_for (window, "1 line of a health check is hidden.");
+  ck_assert_str_eq (cluster_object_get_name (gtk_drop_down_get_selected_item (
+                      GTK_DROP_DOWN (find_type (find_around ("Last Failures", GTK_TYPE_BOX), GTK_TYPE_DROP_DOWN)))),
+                    "b");
+  ck_assert (log_has ((gpointer) "/srv/b") && !log_has ((gpointer) "GET /"));
+  gtk_editable_set_text (GTK_EDITABLE (find_in_log (GTK_TYPE_SEARCH_ENTRY)), "cannot");
+  window_fixture_wait_for (window, "Match 2 of 2");
+  g_signal_emit_by_name (find_in_log (GTK_TYPE_SEARCH_ENTRY), "activate");
+  window_fixture_wait_for (window, "Match 1 of 2");
   take_picture (GTK_WIDGET (window), "log");
+  gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (find_around ("Health Checks", GTK_TYPE_BUTTON)), TRUE);
+  ck_assert (log_has ((gpointer) "GET /"));
+  answer_log ("2026-01-02T08:00:04Z web: reopened");
+  fixture_wait (log_has, (gpointer) "reopened");
+  ck_assert (log_has ((gpointer) "/srv/a"));
 }
 END_TEST
 
@@ -269,10 +380,13 @@ main (void)
   tcase_add_test (tcase, test_outages_come_before_warnings);
   tcase_add_test (tcase, test_election_is_not_promised);
   tcase_add_test (tcase, test_remedies_of_one_node);
+  tcase_add_test (tcase, test_one_remedy_is_recommended);
+  tcase_add_test (tcase, test_commands_in_a_message_are_remedies);
   tcase_add_test (tcase, test_one_failure_is_one_card);
   tcase_add_test (tcase, test_identical_problems_are_merged);
   tcase_add_test (tcase, test_degraded_resource_is_not_green);
   tcase_add_test (tcase, test_log_says_that_it_is_cut);
   tcase_add_test (tcase, test_log_stays_at_its_end);
+  tcase_add_test (tcase, test_log_is_filtered_searched_and_followed);
   return window_fixture_run (suite);
 }

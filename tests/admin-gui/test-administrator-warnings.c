@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "admin-drift.h"
 #include "admin-health.h"
 #include "admin-inspector.h"
-#include "admin-output-window.h"
 #include "admin-properties-window.h"
 #include "admin-prospects.h"
 #include "admin-remedy.h"
+#include "admin-version-pane.h"
 #include "seeking-fixture.h"
 
 /* Warnings appear when they apply and end when they no longer do, on the demo. */
@@ -131,20 +132,27 @@ click (GtkWidget *root, const char *label)
   g_signal_emit_by_name (button, "clicked");
 }
 
-/* Waits for the window of differences, checks that it has @expected, and closes it. */
 static void
-expect_differences (const char *expected, const char *picture)
+choose_other (const char *problem, const char *label)
+{
+  GtkWidget *menu;
+
+  wait_for ((menu = seek (seek (main_window, GTK_TYPE_LIST_BOX_ROW, problem), GTK_TYPE_MENU_BUTTON, NULL)) != NULL);
+  ck_assert (!says (main_window, label));
+  gtk_menu_button_popup (GTK_MENU_BUTTON (menu));
+  click (menu, label);
+}
+
+/* Waits until the side of @root with this @title has @expected. */
+static void
+expect_version (GtkWidget *root, const char *title, const char *expected)
 {
   g_autofree char *text = NULL;
-  GtkWidget *dialog, *view = NULL;
+  GtkWidget *pane;
 
-  wait_for ((dialog = get_window (ADMIN_TYPE_OUTPUT_WINDOW)) != NULL
-            && (view = seek (dialog, GTK_TYPE_TEXT_VIEW, NULL)) != NULL);
-  wait_for (gtk_text_buffer_get_char_count (gtk_text_view_get_buffer (GTK_TEXT_VIEW (view))) > 0);
-  g_object_get (gtk_text_view_get_buffer (GTK_TEXT_VIEW (view)), "text", &text, NULL);
-  ck_assert_msg (strstr (text, expected) != NULL, "%s", text);
-  inspect (dialog, picture);
-  gtk_window_destroy (GTK_WINDOW (dialog));
+  wait_for ((pane = seek (root, ADMIN_TYPE_VERSION_PANE, title)) != NULL);
+  g_object_get (gtk_text_view_get_buffer (GTK_TEXT_VIEW (seek (pane, GTK_TYPE_TEXT_VIEW, NULL))), "text", &text, NULL);
+  ck_assert_str_eq (text, expected);
 }
 
 START_TEST (drift_is_shown_and_ended)
@@ -155,9 +163,15 @@ START_TEST (drift_is_shown_and_ended)
   change (server, "SetProperties", "({'ConfigurationPaths': <['/drifted/app.conf']>},)");
   click (main_window, "Show Differences");
   take_picture (main_window, "drift");
-  expect_differences ("-workers = 8\n+workers = 2\n", "differences");
+  expect_version (get_window (ADMIN_TYPE_DRIFT), "oak", "port = 80\nworkers = 8\n");
+  expect_version (get_window (ADMIN_TYPE_DRIFT), "elm", "port = 80\nworkers = 2\n");
+  inspect (get_window (ADMIN_TYPE_DRIFT), "differences");
+  click (seek (get_window (ADMIN_TYPE_DRIFT), ADMIN_TYPE_VERSION_PANE, "elm"), "Use This Version…");
+  wait_for (says (get_question (), "resource sync shop-server --from=elm"));
+  expect_version (get_question (), "Used: elm", "port = 80\nworkers = 2\n");
+  gtk_window_destroy (GTK_WINDOW (get_question ()));
 
-  click (main_window, "Accept Differences…");
+  choose_other ("differs from", "Accept Differences…");
   wait_for (says (get_question (), "/drifted/app.conf"));
   ck_assert (says (get_question (), "resource accept shop-server"));
   take_picture (get_question (), "accept");
@@ -165,10 +179,12 @@ START_TEST (drift_is_shown_and_ended)
   wait_for (!says (main_window, "Show Differences"));
   change (server, "SetProperties", "({'AcceptedDifferences': <@as []>},)");
 
-  click (main_window, "Copy Files from oak…");
+  choose_other ("differs from", "Copy Files from oak…");
   wait_for (says (get_question (), "Copy /drifted/app.conf to elm"));
   ck_assert (says (get_question (), "resource sync shop-server --from=oak"));
-  take_picture (get_question (), "sync");
+  expect_version (get_question (), "Replaced: elm", "port = 80\nworkers = 2\n");
+  expect_version (get_question (), "Used: oak", "port = 80\nworkers = 8\n");
+  inspect (get_question (), "sync");
   click (get_question (), "Copy Files");
   wait_for (!says (main_window, "Show Differences"));
 
@@ -177,11 +193,13 @@ START_TEST (drift_is_shown_and_ended)
   scroll_to (seek (main_window, ADW_TYPE_ACTION_ROW, "Last result"));
   take_picture (main_window, "check-result");
   act ("diff");
-  expect_differences ("No differences on ", "no-differences");
+  wait_for (says (get_window (ADMIN_TYPE_DRIFT), "No differences on "));
+  inspect (get_window (ADMIN_TYPE_DRIFT), "no-differences");
+  gtk_window_destroy (GTK_WINDOW (get_window (ADMIN_TYPE_DRIFT)));
 }
 END_TEST
 
-/* The demo has no checkpoints to replicate, so its refusal shows that the call has the right form. */
+/* The demo has no checkpoints to replicate, so its refusal shows that the plan is requested in the right form. */
 START_TEST (a_checkpoint_remedy_names_its_version)
 {
   ClusterObject *server = find (CLUSTER_TYPE_RESOURCE_OBJECT, "shop-server");
@@ -193,10 +211,30 @@ START_TEST (a_checkpoint_remedy_names_its_version)
   g_action_group_activate_action (G_ACTION_GROUP (window), "request",
                                   gtk_actionable_get_action_target_value (GTK_ACTIONABLE (button)));
   wait_for (says (get_question (), "resolve-checkpoint shop-server /etc/app local --node=elm"));
-  click (get_question (), "Use Changes");
   wait_for (says (get_question (), "has no checkpoint “/etc/app”"));
   take_picture (get_question (), "resolve");
   gtk_window_destroy (GTK_WINDOW (get_question ()));
+}
+END_TEST
+
+START_TEST (a_setting_is_proposed_in_the_properties)
+{
+  ClusterObject *server = find (CLUSTER_TYPE_RESOURCE_OBJECT, "shop-server");
+  g_autoptr(GVariant) remedy = g_variant_ref_sink (g_variant_new_parsed (
+    "{'action': <'properties'>, 'object': <%o>, 'command': <'cluster resource set shop-server OnStrayCopy=ignore'>}",
+    cluster_object_get_path (server)));
+  GtkWidget *button = admin_remedy_button_new (get_client (), remedy), *properties;
+
+  gtk_box_append (GTK_BOX (seek (main_window, GTK_TYPE_BOX, NULL)), button);
+  click (main_window, "Ignore the Copy…");
+  gtk_box_remove (GTK_BOX (gtk_widget_get_parent (button)), button);
+  wait_for ((properties = get_window (ADMIN_TYPE_PROPERTIES_WINDOW)) != NULL);
+  wait_for (admin_editor_can_apply (admin_properties_window_get_editor (ADMIN_PROPERTIES_WINDOW (properties))));
+  take_picture (properties, "proposal");
+  ck_assert (!has_value (server, "OnStrayCopy", "ignore"));
+  gtk_widget_activate_action (properties, "properties.apply", NULL);
+  wait_for (has_value (server, "OnStrayCopy", "ignore"));
+  gtk_window_destroy (GTK_WINDOW (properties));
 }
 END_TEST
 
@@ -225,6 +263,7 @@ main (int argc, char **argv)
   tcase_add_test (tcase, a_problem_ends_before_it_is_acknowledged);
   tcase_add_test (tcase, drift_is_shown_and_ended);
   tcase_add_test (tcase, a_checkpoint_remedy_names_its_version);
+  tcase_add_test (tcase, a_setting_is_proposed_in_the_properties);
   tcase_add_test (tcase, losing_the_primary_promises_no_promotion);
   suite_add_tcase (suite, tcase);
   return acting_run_demo (suite, argv[1]);
