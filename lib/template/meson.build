@@ -2,6 +2,7 @@
 # For our own programs: what an application is made of, see docs/template-format.md.
 cluster_template_dep = declare_dependency(
   link_with: static_library('cluster-template',
+    'cluster-adoption-text.c',
     'cluster-answer-form.c',
     'cluster-answers.c',
     'cluster-blueprint-arguments.c',
