@@ -25,6 +25,10 @@
     <file>pages/admin-usage-charts.ui</file>
     <file>pages/admin-instance-group.ui</file>
     <file>window/admin-maintenance-banner.ui</file>
+    <file>adoption/admin-adoption-page.ui</file>
+    <file>adoption/admin-candidate-page.ui</file>
+    <file>adoption/admin-outlook-page.ui</file>
+    <file>adoption/admin-upkeep-window.ui</file>
     <file>fencing/admin-fence-agent-page.ui</file>
     <file>fencing/admin-fence-nodes-page.ui</file>
     <file>fencing/admin-fence-test-page.ui</file>

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-copy-progress.h"
 #include "admin-job-time.h"
 #include "admin-job-words.h"
 #include "admin-operation-row.h"
@@ -25,6 +26,7 @@ struct _AdminOperationsDrawer
   gboolean is_open;
   guint update_id;
 
+  AdminCopyProgress *copies;
   GtkWidget *revealer;
   GtkWidget *head;
   GtkWidget *count;
@@ -214,7 +216,7 @@ static void
 admin_operations_drawer_init (AdminOperationsDrawer *self)
 {
   static const char *const signals[] = { "object-added", "object-changed", "object-removed" };
-  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
+  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0), *all = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
 
   self->shown = g_list_store_new (CLUSTER_TYPE_JOB);
   self->news = g_signal_group_new (CLUSTER_TYPE_CLIENT);
@@ -224,7 +226,11 @@ admin_operations_drawer_init (AdminOperationsDrawer *self)
   gtk_box_append (GTK_BOX (box), build_head (self));
   gtk_box_append (GTK_BOX (box), build_list (self));
   self->revealer = g_object_new (GTK_TYPE_REVEALER, "child", box, "transition-type", GTK_REVEALER_TRANSITION_TYPE_SLIDE_UP, NULL);
-  adw_bin_set_child (ADW_BIN (self), self->revealer);
+  self->copies = admin_copy_progress_new ();
+  gtk_widget_add_css_class (GTK_WIDGET (self->copies), "admin-drawer");
+  gtk_box_append (GTK_BOX (all), GTK_WIDGET (self->copies));
+  gtk_box_append (GTK_BOX (all), self->revealer);
+  adw_bin_set_child (ADW_BIN (self), all);
 }
 
 /**
@@ -253,6 +259,7 @@ admin_operations_drawer_set_connection (AdminOperationsDrawer *self,
   g_signal_connect_object (connection, "notify::live-client", G_CALLBACK (connection_changed_cb), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (connection, "notify::state", G_CALLBACK (connection_changed_cb), self, G_CONNECT_SWAPPED);
   connection_changed_cb (self);
+  admin_copy_progress_set_connection (self->copies, connection);
 }
 
 /**

@@ -106,6 +106,20 @@ add_problems (AdminWizardPage *page,
   adw_preferences_page_add (ADW_PREFERENCES_PAGE (page), ADW_PREFERENCES_GROUP (group));
 }
 
+static void
+add_adoption (AdminWizardPage *page)
+{
+  GtkWidget *group = adw_preferences_group_new ();
+  GtkWidget *row = g_object_new (ADW_TYPE_ACTION_ROW, "title", _("Adopt a Running Service"), "icon-name", "system-run-symbolic", "activatable", TRUE,
+                                 "subtitle", _("Makes a service that already runs on a node highly available."), "action-name", "wizard.adopt", NULL);
+
+  adw_action_row_add_suffix (ADW_ACTION_ROW (row),
+                             g_object_new (GTK_TYPE_IMAGE, "icon-name", "go-next-symbolic", "accessible-role", GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL));
+  adw_preferences_group_add (ADW_PREFERENCES_GROUP (group), row);
+  admin_accessible_name_lists (group, _("Running Services"));
+  adw_preferences_page_add (ADW_PREFERENCES_PAGE (page), ADW_PREFERENCES_GROUP (group));
+}
+
 /**
  * admin_application_page_new_templates:
  * @answers: what is being answered
@@ -120,6 +134,7 @@ admin_application_page_new_templates (AdminAnswers *answers)
   GtkWidget *group = NULL, *first = NULL;
   const char *category = NULL;
 
+  add_adoption (page);
   for (guint i = 0; i < templates->len; i++)
     {
       const ClusterTemplate *template = templates->pdata[i];

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-adoption-wizard.h"
 #include "admin-application-pages.h"
 #include "admin-application-wizard.h"
 #include "admin-context.h"
@@ -194,6 +195,15 @@ admin_application_wizard_restore (AdminWizard *wizard,
 /* ---- pages ---- */
 
 static void
+adopt_cb (GtkWidget  *widget,
+          const char *name,
+          GVariant   *parameter)
+{
+  admin_adoption_wizard_show (gtk_window_get_transient_for (GTK_WINDOW (widget)), ADMIN_APPLICATION_WIZARD (widget)->connection);
+  gtk_window_close (GTK_WINDOW (widget));
+}
+
+static void
 admin_application_wizard_class_init (AdminApplicationWizardClass *klass)
 {
   AdminWizardClass *wizard_class = ADMIN_WIZARD_CLASS (klass);
@@ -203,6 +213,7 @@ admin_application_wizard_class_init (AdminApplicationWizardClass *klass)
   wizard_class->save = admin_application_wizard_save;
   wizard_class->restore = admin_application_wizard_restore;
   wizard_class->finish = admin_application_wizard_finish;
+  gtk_widget_class_install_action (GTK_WIDGET_CLASS (klass), "wizard.adopt", NULL, adopt_cb);
 }
 
 static void

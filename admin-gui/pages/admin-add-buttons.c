@@ -18,6 +18,7 @@ static const struct
 } buttons[] = {
   { "nodes", "win.add-node", "list-add-symbolic", N_("Add _Node…") },
   { "nodes", "win.update", "admin-sequence-symbolic", N_("_Update Nodes…") },
+  { "groups", "win.adopt", "system-run-symbolic", N_("Ado_pt a Running Service…") },
   { "groups", "win.new-application", "list-add-symbolic", N_("New _Application…") },
   { "groups", "win.new-group", "folder-new-symbolic", N_("New _Group…") },
   { "resources", "win.new-resource", "list-add-symbolic", N_("Ne_w Resource…") },

@@ -17,6 +17,7 @@ typedef struct
 
 /* By the type of a window. The others have the first page. */
 static const Topic window_topics[] = {
+  { "AdminAdoptionWizard", "new-application" },
   { "AdminApplicationWizard", "new-application" },
   { "AdminConnectWindow", "connect" },
   { "AdminFenceWizard", "fencing" },
@@ -27,6 +28,7 @@ static const Topic window_topics[] = {
   { "AdminPastWindow", "configuration" },
   { "AdminPropertiesWindow", "properties" },
   { "AdminReportWindow", "validate" },
+  { "AdminUpkeepWindow", "new-application" },
   { "AdminWallWindow", "wall" },
   { "AdwPreferencesWindow", "preferences" },
 };

@@ -6,6 +6,7 @@
 #include "admin-action-keys.h"
 #include "admin-action-state.h"
 #include "admin-actor.h"
+#include "admin-adoption-actions.h"
 #include "admin-aftermath.h"
 #include "admin-explanation.h"
 #include "admin-fence-wizard.h"
@@ -151,6 +152,7 @@ update (AdminActor *self)
   enable (self, "undo-revision", !is_read_only);
   enable (self, "act-on", !is_read_only);
   enable (self, "new-application", !is_read_only);
+  admin_adoption_actions_update (G_ACTION_MAP (self->window), self->selection, is_past ? NULL : self->client);
   enable (self, "add-node", !is_read_only && admin_founding_wizard_can_add (find_connection (self, self->client)));
   enable (self, "request", !is_read_only && !is_past && self->client != NULL && cluster_client_get_connected (self->client) && !cluster_client_get_silent (self->client));
   enable (self, "explain", can_explain);
@@ -161,10 +163,8 @@ update (AdminActor *self)
 static gboolean
 update_cb (gpointer user_data)
 {
-  AdminActor *self = user_data;
-
-  self->update_id = 0;
-  update (self);
+  ADMIN_ACTOR (user_data)->update_id = 0;
+  update (user_data);
   return G_SOURCE_REMOVE;
 }
 

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-adoption-actions.h"
 #include "admin-application-action.h"
 #include "admin-connection-banner.h"
 #include "admin-connections.h"
@@ -394,6 +395,7 @@ admin_window_new (GtkApplication *application,
   admin_properties_action_add (self->context);
   admin_section_actions_add (self->context);
   admin_export_add_action (self->context);
+  admin_adoption_actions_add (self->context);
   admin_application_action_add (self->context);
   admin_add_node_action_add (self->context);
   admin_snapshot_actions_add (self->context);

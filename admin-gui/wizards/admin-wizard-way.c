@@ -37,7 +37,7 @@ admin_wizard_update (AdminWizard *self)
   gboolean is_open = priv->draft == NULL && priv->pages->len > 0, is_last = is_open && priv->current + 1 == priv->pages->len;
   gboolean is_lost = priv->connection != NULL && admin_connection_get_state (priv->connection) != ADMIN_CONNECTION_CONNECTED;
 
-  gtk_widget_set_visible (priv->steps, is_open);
+  gtk_widget_set_visible (priv->steps, is_open && priv->pages->len > 1);
   gtk_widget_set_visible (priv->lost, is_lost);
   /* What was begun is not taken back by closing the window. */
   gtk_button_set_label (GTK_BUTTON (priv->cancel), priv->is_working ? _("_Hide") : _("_Cancel"));

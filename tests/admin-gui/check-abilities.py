@@ -39,6 +39,8 @@ CALLED = {
     "admin-gui/sequences/admin-output-window.c": ["Node.ReadUpdateLog"],
     "admin-gui/overview/admin-drift.c": ["Resource.Compare"],
     "admin-gui/overview/admin-what-if.c": ["Quorum.WhatIfDown"],
+    "admin-gui/adoption/admin-adoption.c": ["Cluster.Adopt"],
+    "admin-gui/adoption/admin-candidate-page.c": ["Cluster.ListCandidates"],
     "admin-gui/applications/admin-application-wizard.c": ["Cluster.CreateApplication"],
     "lib/client/cluster-client-daily.c": ["Cluster.Events"],
     "lib/client/cluster-outage.c": ["Cluster.GetOutages"],
@@ -60,7 +62,7 @@ INSTEAD = {
 }
 
 NOT_FOR_PEOPLE = [
-    "Cluster.Adopt", "Cluster.AdoptGuests", "Cluster.ListCandidates",  # only the command line offers adoption so far
+    "Cluster.AdoptGuests",  # the window adds one guest at a time, from its template
     "Cluster.GetProblems",  # the Administrator follows the property Problems
     "Cluster.GetStatistics",  # counters for Prometheus
     "Node.Replace",  # its result is a token for the command line of another machine

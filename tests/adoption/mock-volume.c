@@ -5,7 +5,8 @@
 #include "cluster-resource-health.h"
 
 /* Stands in for replicated-volume in containers, which have no DRBD. The "volume" is a directory in /shared, its nodes
- * are n1 and n2, and it has one directory. The files /shared/slow, fail-copy and fail-last-pass steer an import. */
+ * are n1 and n2, and it has one directory. The files /shared/slow, fail-copy and fail-last-pass steer an import.
+ * The pool "full" is refused, and a replacement only writes its input to /shared/replaced. */
 
 static const ClusterPropertySpec properties[] = {
   { "VolumeName", "s", "''", 0, 0, NULL, NULL, 0, "Name" },
@@ -99,7 +100,11 @@ get_role (ClusterResource *resource, GError **error)
 static ClusterResourceResult
 control_type (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
-  *output = g_variant_new ("a{sv}", NULL);
+  const char *pool = "";
+
+  g_variant_lookup (input, "pool", "&s", &pool);
+  *output = g_str_equal (pool, "full") ? g_variant_new_parsed ("{'problems': <[{'message': <'The pool is full'>}]>}")
+                                       : g_variant_new ("a{sv}", NULL);
   return CLUSTER_RESOURCE_DONE;
 }
 
@@ -109,6 +114,14 @@ control_resource (ClusterResource *resource, const char *verb, GVariant *input, 
 {
   static int n_questions;
 
+  if (g_str_equal (verb, "replace"))
+    {
+      g_autofree char *text = g_variant_print (input, FALSE);
+
+      *output = g_variant_new_parsed ("{'message': <'It is being replaced.'>}");
+      return g_file_set_contents ("/shared/replaced", text, -1, error) ? CLUSTER_RESOURCE_DONE
+                                                                       : CLUSTER_RESOURCE_FAILED;
+    }
   if (!g_str_equal (verb, "growth"))
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   *output = g_variant_new_parsed (n_questions++ == 0 ? "{'growing': <true>}" : "{'message': <'It has grown.'>}");

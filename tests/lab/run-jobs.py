@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """Does an administrator's jobs with Cluster Administrator, one after the other, on the lab that CLUSTER_LAB names.
 
-usage: run-jobs.py PROGRAM JOB...
+usage: run-jobs.py PROGRAM [--host=NODE] JOB...
 
 Each JOB is a Python file with a function run(screen, lab).
 It starts with the cluster and the window as the previous job left them.
@@ -37,10 +37,11 @@ class Lab:
 def main():
     # The workstation has no cluster service, whatever runs on the machine of the test.
     bus = os.environ["DBUS_SESSION_BUS_ADDRESS"]
-    screen = Administrator([sys.argv[1]], "This Computer", DBUS_SYSTEM_BUS_ADDRESS=bus)
+    options = [word for word in sys.argv[2:] if word.startswith("--")]
+    screen = Administrator([sys.argv[1], *options], "lab" if options else "This Computer", DBUS_SYSTEM_BUS_ADDRESS=bus)
     start = time.monotonic()
     try:
-        for job in sys.argv[2:]:
+        for job in sys.argv[2 + len(options):]:
             print(f"== {time.monotonic() - start:3.0f} s: {pathlib.Path(job).stem}", flush=True)
             runpy.run_path(job)["run"](screen, Lab())
     finally:
