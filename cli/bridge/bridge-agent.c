@@ -6,12 +6,22 @@
 
 #include <glib/gi18n-lib.h>
 #include <polkitagent/polkitagent.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
 #include <unistd.h>
 
 #include "bridge-agent.h"
 
 /* The polkit agent of one connection: what polkit wants to know is asked at the workstation, and the answer is judged by PAM on this node. */
 
+/*
+ * polkit asks separately for each action, and again after five minutes. So the user's own password is kept for the
+ * connection, and given to PAM again. polkit and PAM still decide each time. A password that someone else typed to allow
+ * one thing is never kept, and actions for which polkit wants a password every time still prompt.
+ */
+
+#define ACTION_PREFIX "org.cluster."
 #define AGENT_PATH "/org/cluster/Agent"
 #define MAX_TRIES 3
 
@@ -19,6 +29,8 @@ typedef struct
 {
   PolkitAgentListener parent_instance;
   BridgeLink *link;
+  char *password;       /* (owned) (nullable): the user's own */
+  gboolean was_refused; /* a kept password failed, as a one-time password does, so none is kept again */
 } BridgeAgent;
 
 typedef PolkitAgentListenerClass BridgeAgentClass;
@@ -28,14 +40,25 @@ G_DEFINE_TYPE (BridgeAgent, bridge_agent, POLKIT_AGENT_TYPE_LISTENER)
 
 typedef struct
 {
-  BridgeLink *link;
+  BridgeAgent *agent;
   char *message;             /* (owned): what it is about */
   char *cookie;              /* (owned) */
   PolkitIdentity *identity;  /* (owned): whose password it is */
   PolkitAgentSession *session; /* (owned) (nullable) */
+  char *typed;               /* (owned) (nullable): the answer, while the session has asked for nothing but a password */
   guint tries;
+  guint n_requests;          /* of the session */
+  gboolean may_keep;
+  gboolean repeats;          /* the session gets the kept password */
   gboolean is_dismissed;
 } Authentication;
+
+static void
+wipe (char *secret)
+{
+  explicit_bzero (secret, strlen (secret));
+  g_free (secret);
+}
 
 static void
 authentication_free (gpointer data)
@@ -44,6 +67,7 @@ authentication_free (gpointer data)
 
   g_free (self->message);
   g_free (self->cookie);
+  g_clear_pointer (&self->typed, wipe);
   g_clear_object (&self->identity);
   g_clear_object (&self->session);
   g_free (self);
@@ -61,6 +85,8 @@ answered (const char *answer,
     return;
   if (answer != NULL)
     {
+      g_clear_pointer (&self->typed, wipe);
+      self->typed = self->may_keep ? g_strdup (answer) : NULL;
       polkit_agent_session_response (self->session, answer);
       return;
     }
@@ -79,7 +105,37 @@ request_cb (PolkitAgentSession *session,
   g_autofree char *question = g_strdup_printf ("%s%s\n%s: %s", self->tries > 1 ? _("Authentication failed. ") : "", self->message,
                                                user != NULL ? user : "?", request);
 
-  bridge_link_ask (self->link, question, echo_on, answered, g_object_ref (user_data));
+  if (self->n_requests++ > 0 || echo_on)
+    self->may_keep = FALSE;
+  if (self->repeats && self->may_keep && self->agent->password != NULL)
+    polkit_agent_session_response (self->session, self->agent->password);
+  else
+    bridge_link_ask (self->agent->link, question, echo_on, answered, g_object_ref (user_data));
+}
+
+/* Other processes of the user must not read the password, and it must reach neither a core dump nor the swap space. */
+static void
+keep_password (Authentication *self)
+{
+  if (self->typed == NULL || self->agent->was_refused || prctl (PR_SET_DUMPABLE, 0) != 0
+      || mlock (self->typed, strlen (self->typed) + 1) != 0)
+    return;
+  g_clear_pointer (&self->agent->password, wipe);
+  self->agent->password = g_steal_pointer (&self->typed);
+}
+
+/* Whether polkit would itself remember an authentication for @action_id, as with auth_admin_keep. */
+static gboolean
+is_retained (const char *action_id)
+{
+  g_autoptr(PolkitAuthority) authority = polkit_authority_get_sync (NULL, NULL);
+  g_autoptr(PolkitSubject) subject = polkit_unix_process_new_for_owner (getpid (), 0, (int) getuid ());
+  g_autoptr(PolkitAuthorizationResult) result = NULL;
+
+  if (authority != NULL)
+    result = polkit_authority_check_authorization_sync (authority, subject, action_id, NULL,
+                                                        POLKIT_CHECK_AUTHORIZATION_FLAGS_NONE, NULL, NULL);
+  return result != NULL && polkit_authorization_result_get_retains_authorization (result);
 }
 
 static void begin (GTask *task);
@@ -94,6 +150,15 @@ completed_cb (PolkitAgentSession *session,
 
   g_signal_handlers_disconnect_by_data (session, user_data);
   g_clear_object (&self->session);
+  if (gained_authorization && self->may_keep)
+    keep_password (self);
+  else if (!gained_authorization && self->repeats && !self->is_dismissed)
+    {
+      g_clear_pointer (&self->agent->password, wipe);
+      self->agent->was_refused = TRUE;
+      self->repeats = FALSE;
+      self->tries = 0;
+    }
   if (!gained_authorization && !self->is_dismissed && self->tries < MAX_TRIES)
     begin (task);
   else if (self->is_dismissed)
@@ -110,6 +175,7 @@ begin (GTask *task)
   Authentication *self = g_task_get_task_data (task);
 
   self->tries++;
+  self->n_requests = 0;
   self->session = polkit_agent_session_new (self->identity, self->cookie);
   g_signal_connect (self->session, "request", G_CALLBACK (request_cb), task);
   g_signal_connect (self->session, "completed", G_CALLBACK (completed_cb), g_object_ref (task));
@@ -155,7 +221,7 @@ initiate_authentication (PolkitAgentListener *listener,
   g_autoptr(GTask) task = g_task_new (listener, NULL, callback, user_data);
   Authentication *self = g_new0 (Authentication, 1);
 
-  self->link = ((BridgeAgent *) listener)->link;
+  self->agent = (BridgeAgent *) listener;
   self->message = g_strdup (message);
   self->cookie = g_strdup (cookie);
   g_task_set_task_data (task, self, authentication_free);
@@ -165,6 +231,9 @@ initiate_authentication (PolkitAgentListener *listener,
       return;
     }
   self->identity = g_object_ref (choose_identity (identities));
+  self->may_keep = g_str_has_prefix (action_id, ACTION_PREFIX) && POLKIT_IS_UNIX_USER (self->identity)
+                   && polkit_unix_user_get_uid (POLKIT_UNIX_USER (self->identity)) == (int) getuid ();
+  self->repeats = self->may_keep && self->agent->password != NULL && is_retained (action_id);
   if (cancellable != NULL)
     g_signal_connect_object (cancellable, "cancelled", G_CALLBACK (cancelled_cb), task, 0);
   begin (task);

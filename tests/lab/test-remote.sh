@@ -110,6 +110,13 @@ far -H anna@n1 group create files
 questions
 [[ $(questions) == "(anna@n1) "*"anna: Password:"* ]] || wrong "anna was not asked"
 [ "$(on n1 cluster group list -g Name | wc -l)" = 2 ] || wrong "nothing was made"
+[ "$(questions | wc -l)" = 1 ] || wrong "anna was asked more than once for one connection"
+
+step "a password that somebody else types allows only what it was asked for"
+will_answer secret-anna
+far -H carl@n1 group create borrowed
+[ "$(questions | wc -l)" = 2 ] || wrong "carl was not asked for both actions: $(questions)"
+on n1 cluster group delete borrowed --yes
 
 step "a wrong password is none"
 will_answer wrong
@@ -131,7 +138,9 @@ on n2 mv /root/cluster-bridge /usr/bin
 step "a group that n2 takes over when n1 is gone"
 on n1 cluster quorum witness disk Path=/shared/witness --reason "two machines"
 within 30 has_voters n1 3
-on n1 cluster cluster set FencingPolicy=none UnfencedTakeoverDelayMs=0 --confirm=lab --yes --reason "a test"
+will_answer secret-anna
+far -H anna@n1 cluster set FencingPolicy=none UnfencedTakeoverDelayMs=0 --confirm=lab --yes --reason "a test"
+[[ $(questions | tail -n 1) != *"view the cluster"* ]] || wrong "overriding a safety check did not prompt again"
 on n1 cluster group set web AllowUnfencedTakeover=true
 on n1 cluster resource create web-sleep --group web --type generic-application CommandLine="sleep infinity"
 [ "$(owner_of n1 web)" = n1 ] || on n1 cluster move web n1 --wait
