@@ -142,7 +142,7 @@ chosen_cb (AdminOutagesPage *self, int response)
 {
   g_autoptr(GtkFileChooserNative) chooser = g_steal_pointer (&self->chooser);
   g_autoptr(GFile) file =
-    response == GTK_RESPONSE_ACCEPT ? gtk_file_chooser_get_file (GTK_FILE_CHOOSER (chooser)) : NULL;
+               response == GTK_RESPONSE_ACCEPT ? gtk_file_chooser_get_file (GTK_FILE_CHOOSER (chooser)) : NULL;
 
   if (file != NULL && admin_outages_get_list (self->outages) != NULL)
     admin_outages_page_export (self, self->exports_availability, file);
@@ -159,10 +159,10 @@ export_cb (GtkWidget *widget, const char *action, GVariant *parameter)
     return;
   self->exports_availability = g_str_equal (action, "outages.export-availability");
   name = g_strconcat (cluster, self->exports_availability ? "-availability.csv" : "-outages.csv", NULL);
-  self->chooser =
-    gtk_file_chooser_native_new (self->exports_availability ? _("Export Availability") : _("Export Outages"),
-                                 GTK_WINDOW (gtk_widget_get_root (widget)), GTK_FILE_CHOOSER_ACTION_SAVE, _("_Save"),
-                                 NULL);
+  self->chooser = gtk_file_chooser_native_new (self->exports_availability
+                                               ? _("Export Availability")
+                                               : _("Export Outages"), GTK_WINDOW (gtk_widget_get_root (widget)),
+                                                    GTK_FILE_CHOOSER_ACTION_SAVE, _("_Save"), NULL);
   gtk_file_chooser_set_current_name (GTK_FILE_CHOOSER (self->chooser), g_strdelimit (name, "/", '-'));
   gtk_native_dialog_set_modal (GTK_NATIVE_DIALOG (self->chooser), TRUE);
   g_signal_connect_object (self->chooser, "response", G_CALLBACK (chosen_cb), self, G_CONNECT_SWAPPED);

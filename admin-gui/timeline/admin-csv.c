@@ -98,7 +98,8 @@ admin_csv_add_number (GString *csv, double number)
 void
 admin_csv_add_time (GString *csv, guint64 time_us)
 {
-  g_autoptr(GDateTime) time = time_us != 0 ? g_date_time_new_from_unix_utc ((gint64) (time_us / G_USEC_PER_SEC)) : NULL;
+  g_autoptr(GDateTime) time =
+               time_us != 0 ? g_date_time_new_from_unix_utc ((gint64) (time_us / G_USEC_PER_SEC)) : NULL;
   g_autofree char *text = time != NULL ? g_date_time_format (time, "%F %T") : NULL;
 
   g_string_append_printf (csv, "%s,", text != NULL ? text : "");

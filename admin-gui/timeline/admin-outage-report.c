@@ -45,7 +45,10 @@ describe_kind (ClusterOutage *outage)
 {
   const char *kind = cluster_outage_get_kind (outage);
 
-  return g_str_equal (kind, "planned") ? _("Planned") : g_str_equal (kind, "unknown") ? _("Unknown") : _("Unplanned");
+  return g_str_equal (kind, "planned") ? _("Planned")
+                                       : g_str_equal (kind, "unknown")
+    ? _("Unknown")
+    : _("Unplanned");
 }
 
 static const char *
@@ -88,8 +91,13 @@ admin_outage_report_list_outages (GPtrArray *outages)
       g_autofree char *start = admin_moment_format (cluster_outage_get_start_us (outage));
       g_autofree char *duration =
         cluster_availability_format_time (get_number (cluster_outage_get_fields (outage), "duration"));
-      const char *row[] = { cluster_outage_get_group_path (outage), cluster_outage_get_name (outage), start, duration,
-                            describe_kind (outage), cluster_outage_get_cause_text (outage), describe_ending (outage),
+      const char *row[] = { cluster_outage_get_group_path (outage),
+                            cluster_outage_get_name (outage),
+                            start,
+                            duration,
+                            describe_kind (outage),
+                            cluster_outage_get_cause_text (outage),
+                            describe_ending (outage),
                             NULL };
 
       g_ptr_array_add (rows, g_strdupv ((char **) row));
@@ -140,8 +148,9 @@ add_seconds (GString *csv, GVariant *entry, const char *key)
 char *
 admin_outage_report_export_outages (GPtrArray *outages)
 {
-  GString *csv = begin_csv ((const char *[]){ _("Group"), _("Start (UTC)"), _("End (UTC)"), _("Duration (s)"),
-                                              _("Kind"), _("Node"), _("Cause"), _("Ended By"), NULL });
+  GString *csv = begin_csv ((const char *[]){
+    _("Group"), _("Start (UTC)"), _("End (UTC)"), _("Duration (s)"),
+                                                        _("Kind"), _("Node"), _("Cause"), _("Ended By"), NULL });
 
   for (guint i = 0; i < outages->len; i++)
     {
@@ -164,8 +173,9 @@ char *
 admin_outage_report_export_availability (GVariant *availability)
 {
   g_autoptr(GPtrArray) entries = sort_entries (availability);
-  GString *csv = begin_csv ((const char *[]){ _("Group"), _("Availability (%)"), _("Outages"), _("Online (s)"),
-                                              _("Unplanned (s)"), _("Planned (s)"), _("Unknown (s)"), NULL });
+  GString *csv = begin_csv ((const char *[]){
+    _("Group"), _("Availability (%)"),
+                    _("Outages"), _("Online (s)"), _("Unplanned (s)"), _("Planned (s)"), _("Unknown (s)"), NULL });
 
   for (guint i = 0; i < entries->len; i++)
     {

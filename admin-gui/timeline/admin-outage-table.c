@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
+
 #include "admin-accessible.h"
 #include "admin-outage-table.h"
 
@@ -25,7 +27,7 @@ get_store (GtkColumnView *view)
 static void
 setup_cb (GtkListItemFactory *factory, GtkListItem *item, GtkColumnViewColumn *column)
 {
-  GtkWidget *label = g_object_new (GTK_TYPE_LABEL, "xalign", 0.0, NULL);
+  GtkWidget *label = g_object_new (GTK_TYPE_LABEL, "xalign", 0.0, "margin-end", 9, NULL);
 
   if (gtk_column_view_column_get_expand (column))
     g_object_set (label, "wrap", TRUE, "wrap-mode", PANGO_WRAP_WORD_CHAR, "width-chars", TEXT_CHARS, "max-width-chars",
@@ -62,6 +64,7 @@ admin_outage_table_set_up (GtkColumnView *view)
       g_signal_connect (factory, "bind", G_CALLBACK (bind_cb), GUINT_TO_POINTER (i + 1));
       gtk_column_view_column_set_factory (column, factory);
     }
+  admin_accessible_set_name (gtk_widget_get_first_child (GTK_WIDGET (view)), _("Columns"));
   gtk_single_selection_set_autoselect (selection, FALSE);
   gtk_column_view_set_model (view, GTK_SELECTION_MODEL (selection));
 }

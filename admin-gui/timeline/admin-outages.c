@@ -19,7 +19,7 @@ struct _AdminOutages
 
   ClusterClient *client;
   GVariant *filter;
-  AdminPeriod period;     /* if has_period */
+  AdminPeriod period; /* if has_period */
   gboolean has_period;
   GPtrArray *list;        /* (nullable): ClusterOutage */
   GVariant *availability; /* (nullable) */

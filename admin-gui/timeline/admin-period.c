@@ -34,7 +34,12 @@ parse_day (const char *text, GTimeZone *zone)
 {
   g_autofree char *day = g_strstrip (g_strdup (text)), *midnight = g_strconcat (day, "T00:00:00", NULL);
 
-  return g_pattern_match_simple ("????" "-??" "-??", day) ? g_date_time_new_from_iso8601 (midnight, zone) : NULL;
+  return g_pattern_match_simple ("????"
+                                 "-??"
+                                 "-??",
+                                 day)
+           ? g_date_time_new_from_iso8601 (midnight, zone)
+           : NULL;
 }
 
 /* Sets @period to the days from @first to @last, which both belong to it.

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 
 #include "acting-fixture.h"
-#include "admin-outages-page.h"
 #include "admin-event-list.h"
+#include "admin-outages-page.h"
 #include "admin-snapshot-actions.h"
 #include "admin-timeline-chart.h"
 
@@ -114,8 +114,9 @@ START_TEST (outages_have_a_period_and_are_exported)
   admin_outages_page_export (ADMIN_OUTAGES_PAGE (page), FALSE, file);
   wait_for (find_widget (GTK_WIDGET (window), "GtkLabel", "Exported ") != NULL);
   ck_assert (g_file_load_contents (file, NULL, &csv, NULL, NULL, NULL));
-  ck_assert_msg (g_regex_match_simple ("\n\"sessions\",[-0-9]+ [:0-9]+,[-0-9]+ [:0-9]+,2[4-9]\\d[.0-9]*,\"Unplanned\",",
-                                       csv, 0, 0), "%s", csv);
+  ck_assert_msg (
+    g_regex_match_simple ("\n\"sessions\",[-0-9]+ [:0-9]+,[-0-9]+ [:0-9]+,2[4-9]\\d[.0-9]*,\"Unplanned\",", csv, 0, 0),
+    "%s", csv);
   g_file_delete (file, NULL, NULL);
   g_rmdir (folder);
 
