@@ -42,8 +42,8 @@ admin_prompt_new (const char *question, gboolean wants_yes)
   AdwMessageDialog *message = ADW_MESSAGE_DIALOG (dialog);
   GtkWidget *entry;
 
-  adw_message_dialog_add_responses (message, "cancel", _("_Cancel"), "answer", wants_yes ? _("_Yes") : _("_Continue"),
-                                    NULL);
+  adw_message_dialog_add_responses (message, "cancel",
+                                    _("_Cancel"), "answer", wants_yes ? _("_Yes") : _("_Continue"), NULL);
   adw_message_dialog_set_response_appearance (message, "answer", ADW_RESPONSE_SUGGESTED);
   adw_message_dialog_set_close_response (message, "cancel");
   /* GTK 4.8 can crash when it destroys a password entry that has the focus. */

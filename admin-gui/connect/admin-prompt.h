@@ -6,9 +6,9 @@
 G_BEGIN_DECLS
 
 /*
- * cluster-askpass connects to the abstract socket that this variable names, and sends one packet: the kind of the prompt
- * and its text. The Administrator acknowledges it with one byte. It later sends the answer as a line, or nothing if the
- * user cancels.
+ * cluster-askpass connects to the abstract socket that this variable names, and sends one packet: the kind of the
+ * prompt and its text. The Administrator acknowledges it with one byte. It later sends the answer as a line, or nothing
+ * if the user cancels.
  */
 #define ADMIN_PROMPT_VARIABLE "CLUSTER_ASKPASS_SOCKET"
 #define ADMIN_PROMPT_MAX 8192

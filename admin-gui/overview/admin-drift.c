@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-access.h"
 #include "admin-accessible.h"
 #include "admin-drift.h"
 #include "admin-remedy-request.h"
@@ -161,7 +162,7 @@ compare (AdminDrift *self)
     return;
   gtk_widget_set_sensitive (self->refresh, FALSE);
   show_notice (self, _("Checking the nodes…"));
-  cluster_object_query_async (resource, "Compare", NULL, NULL, self->closed, compared_cb, g_object_ref (self));
+  admin_access_compare_async (resource, self->closed, compared_cb, g_object_ref (self));
 }
 
 static void

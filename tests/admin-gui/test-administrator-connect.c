@@ -6,9 +6,11 @@
 
 #include "admin-action-state.h"
 #include "admin-aim.h"
+#include "admin-askpass.h"
 #include "admin-connect-window.h"
 #include "admin-connections.h"
 #include "admin-place.h"
+#include "admin-prompt.h"
 #include "admin-standing.h"
 #include "window-fixture.h"
 
@@ -238,6 +240,54 @@ START_TEST (test_read_only_is_told_and_can_be_unlocked)
 }
 END_TEST
 
+static GtkWindow *
+find_prompt (void)
+{
+  GListModel *windows = gtk_window_get_toplevels ();
+  g_autoptr(GtkWindow) last = g_list_model_get_item (windows, g_list_model_get_n_items (windows) - 1);
+
+  return admin_prompt_is_dialog (last) ? last : NULL;
+}
+
+static gboolean
+has_prompt (gpointer is_wanted)
+{
+  return (find_prompt () != NULL) == GPOINTER_TO_INT (is_wanted);
+}
+
+/* The test plays cluster-askpass. It gets an answer in the first round, and is cancelled in the second. */
+START_TEST (test_password_dialog_has_a_parent)
+{
+  g_autoptr(GSocket) socket = admin_prompt_new_socket ();
+  g_autoptr(GSocketAddress) address = NULL;
+  AdminWindow *window;
+  GtkWindow *connect, *dialog;
+  char reply[16] = "";
+
+  admin_askpass_listen ();
+  window = window_fixture_open ();
+  window_fixture_wait_for (window, "web");
+  connect = GTK_WINDOW (open_connect_window (window));
+  gtk_window_set_modal (connect, TRUE);
+  address = admin_prompt_new_address (g_getenv (ADMIN_PROMPT_VARIABLE));
+  ck_assert (g_socket_connect (socket, address, NULL, NULL));
+  ck_assert_int_eq (g_socket_send (socket, "s<anna>:", 8, NULL, NULL), 8);
+  fixture_wait (has_prompt, GINT_TO_POINTER (TRUE));
+  ck_assert_int_eq (g_socket_receive (socket, reply, 1, NULL, NULL), 1);
+  dialog = find_prompt ();
+  ck_assert_ptr_nonnull (window_fixture_find (GTK_WIDGET (dialog), "<anna>:"));
+  ck_assert_ptr_eq (gtk_window_get_transient_for (dialog), connect);
+  gtk_window_destroy (connect);
+  ck_assert_ptr_eq (gtk_window_get_transient_for (dialog), window);
+
+  gtk_editable_set_text (GTK_EDITABLE (adw_message_dialog_get_extra_child (ADW_MESSAGE_DIALOG (dialog))), "secret");
+  adw_message_dialog_response (ADW_MESSAGE_DIALOG (dialog), _i == 0 ? "answer" : "cancel");
+  ck_assert_int_eq (g_socket_receive (socket, reply, sizeof reply - 1, NULL, NULL), _i == 0 ? 7 : 0);
+  ck_assert (_i != 0 || g_str_equal (reply, "secret\n"));
+  fixture_wait (has_prompt, GINT_TO_POINTER (FALSE));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -254,6 +304,7 @@ main (void)
   tcase_add_test (tcase, test_majority_is_sought_before_force_quorum);
   tcase_add_test (tcase, test_a_preferred_host_is_tried_first);
   tcase_add_test (tcase, test_read_only_is_told_and_can_be_unlocked);
+  tcase_add_loop_test (tcase, test_password_dialog_has_a_parent, 0, 2);
   suite_add_tcase (suite, tcase);
   return window_fixture_run (suite);
 }
