@@ -179,7 +179,7 @@ GtkWidget *
 admin_answer_row_new (AdminArgument  argument,
                       ClusterObject *cluster)
 {
-  AdminAnswerRow *self = g_object_new (ADMIN_TYPE_ANSWER_ROW, "title", argument == ADMIN_ARGUMENT_CHANGE ? _("Change") : _("Backup"), NULL);
+  AdminAnswerRow *self = g_object_new (ADMIN_TYPE_ANSWER_ROW, "use-markup", FALSE, "title", argument == ADMIN_ARGUMENT_CHANGE ? _("Change") : _("Backup"), NULL);
 
   self->argument = argument;
   self->cluster = g_object_ref (cluster);

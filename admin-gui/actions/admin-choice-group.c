@@ -96,6 +96,7 @@ add_entry (AdminChoiceGroup *self,
   const char *known = admin_request_get (self->request, choice);
   GtkWidget *row = adw_entry_row_new ();
 
+  adw_preferences_row_set_use_markup (ADW_PREFERENCES_ROW (row), FALSE);
   adw_preferences_row_set_title (ADW_PREFERENCES_ROW (row), title);
   adw_entry_row_set_activates_default (ADW_ENTRY_ROW (row), TRUE);
   gtk_editable_set_text (GTK_EDITABLE (row), known != NULL ? known : text);
@@ -434,7 +435,6 @@ admin_choice_group_update_guard (AdminChoiceGroup *self)
   title = g_strdup_printf (_("To confirm, type the cluster name: %s"), cluster_object_get_name (CLUSTER_OBJECT (cluster_client_get_cluster (client))));
   admin_request_set (self->request, ADMIN_CHOICE_CONFIRM, NULL);
   self->guard = add_entry (self, title, "", ADMIN_CHOICE_CONFIRM);
-  adw_preferences_row_set_use_markup (ADW_PREFERENCES_ROW (self->guard), FALSE);
 }
 
 /**

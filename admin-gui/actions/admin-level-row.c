@@ -66,9 +66,10 @@ admin_level_row_new (ClusterObject *device,
                      GVariant      *levels,
                      guint          n_levels)
 {
-  AdminLevelRow *self = g_object_new (ADMIN_TYPE_LEVEL_ROW, "use-markup", FALSE, "title", cluster_object_get_name (device), NULL);
+  AdminLevelRow *self = g_object_new (ADMIN_TYPE_LEVEL_ROW, "use-markup", FALSE, NULL);
   g_autoptr(GtkStringList) texts = gtk_string_list_new (NULL);
 
+  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self), cluster_object_get_name (device));
   self->device = g_strdup (cluster_object_get_name (device));
   gtk_string_list_append (texts, _("Not Used"));
   for (guint i = 1; i <= n_levels; i++)

@@ -418,7 +418,7 @@ admin_plan_window_new (AdminRequest    *request,
   self->request = g_object_ref (request);
   self->connection = g_object_ref (connection);
   /* The header bar has no room for the object's name. */
-  adw_window_title_set_title (ADW_WINDOW_TITLE (self->title), admin_connection_get_title (connection));
+  g_object_set (self->title, "title", _(action->verb), "subtitle", admin_connection_get_title (connection), NULL);
   gtk_button_set_label (GTK_BUTTON (self->act), _(action->verb));
   g_object_set (gtk_button_get_child (GTK_BUTTON (self->act)), "wrap", TRUE, "justify", GTK_JUSTIFY_CENTER,
                 "width-chars", (int) MIN (g_utf8_strlen (_(action->verb), -1), room > 0 && room < WIDTH ? NARROW_VERB_CHARS : G_MAXINT), NULL);

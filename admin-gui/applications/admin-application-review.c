@@ -6,6 +6,7 @@
 #include "admin-aim.h"
 #include "admin-application-pages.h"
 #include "admin-command-group.h"
+#include "admin-plain.h"
 #include "admin-sketch.h"
 
 /* The last step of the wizard that makes an application: what it will be, what the nodes think of it, and the commands that do the same. */
@@ -120,7 +121,7 @@ update (AdminWizardPage *page)
   commands = admin_aim_commands (admin_answers_get_client (review->answers), commands);
   place = describe_place (review->answers, blueprint);
   admin_sketch_set (ADMIN_SKETCH (review->sketch), blueprint, types);
-  adw_preferences_group_set_description (ADW_PREFERENCES_GROUP (review->picture), place);
+  admin_plain_set_description (review->picture, place);
   admin_command_group_set (ADMIN_COMMAND_GROUP (review->commands), commands);
   show_remarks (review);
 }

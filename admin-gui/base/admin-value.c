@@ -37,12 +37,25 @@ format_number (const char *name,
   return g_strdup (digits);
 }
 
+/* Returns the user's name in an @author of the service, such as "uid 1000 (anna)". */
+char *
+admin_value_dup_person (const char *author)
+{
+  const char *name = strchr (author, '(');
+
+  if (name == NULL || !g_str_has_suffix (name, ")") || strlen (name) <= 2)
+    return g_strdup (author);
+  return g_strndup (name + 1, strlen (name) - 2);
+}
+
 static char *
 format_text (const char *name,
              const char *text)
 {
   const char *word = admin_word_find (name, text);
 
+  if (g_str_equal (name, "author") && *text != '\0')
+    return admin_value_dup_person (text);
   return g_strdup (word != NULL ? word : *text != '\0' ? text : NOTHING);
 }
 
@@ -155,6 +168,7 @@ static char *
 format_hold (GVariant *value)
 {
   const char *by = "", *reason = "";
+  g_autofree char *person = NULL;
   guint64 until = 0;
   GString *text;
 
@@ -164,7 +178,8 @@ format_hold (GVariant *value)
   g_variant_lookup (value, "reason", "&s", &reason);
   g_variant_lookup (value, "until", "t", &until);
   text = g_string_new (NULL);
-  g_string_append_printf (text, _("By %s"), by);
+  person = admin_value_dup_person (by);
+  g_string_append_printf (text, _("By %s"), person);
   if (until != 0)
     {
       g_autofree char *moment = admin_moment_format (until);

@@ -272,7 +272,7 @@ admin_lexicon_dup_label (AdminLexicon *self,
   if (field != NULL)
     return g_strdup (field->label);
   if (g_str_has_prefix (property, PRIVATE))
-    return g_strdup (property + strlen (PRIVATE));
+    return admin_field_make_label (property + strlen (PRIVATE));
   for (guint i = 0; i < G_N_ELEMENTS (others); i++)
     if (g_str_equal (others[i].property, property))
       return g_strdup (_(others[i].label));

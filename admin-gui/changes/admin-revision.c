@@ -152,20 +152,6 @@ admin_revision_get_reason (AdminRevision *self)
 }
 
 /**
- * admin_revision_dup_person:
- * @author: who changed something, as the service puts it: `uid 1000 (anna)`
- *
- * Returns: (transfer full): the name of the person
- */
-char *
-admin_revision_dup_person (const char *author)
-{
-  const char *name = strchr (author, '(');
-
-  return name != NULL && g_str_has_suffix (name, ")") && strlen (name) > 2 ? g_strndup (name + 1, strlen (name) - 2) : g_strdup (author);
-}
-
-/**
  * admin_revision_dup_origin:
  * @self: a revision
  *
@@ -175,7 +161,7 @@ char *
 admin_revision_dup_origin (AdminRevision *self)
 {
   g_autoptr(GVariant) time = g_variant_ref_sink (g_variant_new_uint64 (admin_revision_get_time_us (self)));
-  g_autofree char *moment = admin_value_format (NULL, "time", time), *person = admin_revision_dup_person (get_text (self, "author"));
+  g_autofree char *moment = admin_value_format (NULL, "time", time), *person = admin_value_dup_person (get_text (self, "author"));
   const char *host = get_text (self, "host");
   char number[24];
 

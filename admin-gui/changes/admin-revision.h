@@ -15,7 +15,6 @@ guint64        admin_revision_get_time_us (AdminRevision *self);
 const char    *admin_revision_get_summary (AdminRevision *self);
 const char    *admin_revision_get_reason  (AdminRevision *self);
 char          *admin_revision_dup_origin  (AdminRevision *self);
-char          *admin_revision_dup_person  (const char    *author);
 GPtrArray     *admin_revision_get_changes (AdminRevision *self);
 AdminRevision *admin_revision_find_later  (AdminRevision *self,
                                            GListModel    *revisions);

@@ -8,6 +8,7 @@
 #include "admin-event-row.h"
 #include "admin-event-view.h"
 #include "admin-event-words.h"
+#include "admin-plain.h"
 
 #define SHORT_LIST 30
 /* How often it is said anew how long ago something was. */
@@ -122,7 +123,7 @@ update (AdminEventView *self)
 
   g_object_get (self->events, "problem", &problem, NULL);
   adw_status_page_set_title (ADW_STATUS_PAGE (self->nothing), is_loading ? _("Loading…") : problem != NULL ? _("Could Not Load Events") : _("No Events Found"));
-  adw_status_page_set_description (ADW_STATUS_PAGE (self->nothing), problem);
+  admin_plain_set_description (self->nothing, problem);
   gtk_stack_set_visible_child_name (GTK_STACK (self->stack), n_shown == 0 ? "nothing" : "rows");
   /* A short list cannot be scrolled to its end. */
   gtk_widget_set_visible (self->older, !admin_event_list_is_complete (self->events) && (self->wanted != NULL || problem != NULL || (!is_loading && n_shown < SHORT_LIST)));

@@ -7,6 +7,7 @@
 #include "admin-extension-list.h"
 #include "admin-extensions-action.h"
 #include "admin-extensions-window.h"
+#include "admin-toast.h"
 
 static void
 activated_cb (GSimpleAction *action,
@@ -31,7 +32,7 @@ tell_news_cb (GtkWidget *window)
       if (!admin_extension_take_news (extension))
         continue;
       text = g_strdup_printf (_("The extension “%s” crashed and has been disabled"), admin_extension_get_name (extension));
-      toast = adw_toast_new (text);
+      toast = admin_toast_new (text);
       adw_toast_set_timeout (toast, 0);
       adw_toast_set_button_label (toast, _("_Extensions"));
       adw_toast_set_action_name (toast, "app.extensions");

@@ -7,6 +7,7 @@
 #include "admin-extension-list.h"
 #include "admin-extension-path.h"
 #include "admin-extensions-window.h"
+#include "admin-plain.h"
 
 /* The window with the extensions of this workstation: which there are, how they are, and a switch for each. */
 
@@ -57,9 +58,8 @@ build_group (void)
   GListModel *list = admin_extension_list_get ();
   g_autofree char *none = g_strdup_printf (_("No extensions are installed in %s."), admin_extension_path_get_folder ());
 
-  adw_preferences_group_set_description (ADW_PREFERENCES_GROUP (group), g_list_model_get_n_items (list) > 0
-                                                                          ? _("Changes apply to newly opened windows.")
-                                                                          : none);
+  admin_plain_set_description (group,
+                               g_list_model_get_n_items (list) > 0 ? _("Changes apply to newly opened windows.") : none);
   for (guint i = 0; i < g_list_model_get_n_items (list); i++)
     {
       g_autoptr(AdminExtension) extension = g_list_model_get_item (list, i);

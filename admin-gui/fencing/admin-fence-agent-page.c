@@ -8,6 +8,7 @@
 #include "admin-fence-agent-page.h"
 #include "admin-fence-setup.h"
 #include "admin-nodes.h"
+#include "admin-plain.h"
 #include "admin-value.h"
 
 /**
@@ -202,9 +203,9 @@ listed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
     set_status (self, _("No fence agents are installed on this node. Install the fence-agents package on all nodes."));
   for (guint i = 0; agents[i] != NULL; i++)
     {
-      GtkWidget *row =
-        g_object_new (ADW_TYPE_ACTION_ROW, "use-markup", FALSE, "title", agents[i], "activatable", TRUE, NULL);
+      GtkWidget *row = admin_plain_row_new (agents[i], NULL);
 
+      gtk_list_box_row_set_activatable (GTK_LIST_BOX_ROW (row), TRUE);
       admin_accessible_set_name (row, agents[i]);
       gtk_list_box_append (self->list, row);
     }

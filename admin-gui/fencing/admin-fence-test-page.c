@@ -6,6 +6,7 @@
 #include "admin-accessible.h"
 #include "admin-command-group.h"
 #include "admin-fence-test-page.h"
+#include "admin-plain.h"
 #include "admin-state.h"
 
 /**
@@ -67,7 +68,7 @@ list_nodes (AdminFenceTestPage *self)
     gtk_list_box_remove (self->list, GTK_WIDGET (old));
   for (guint i = 0; self->nodes[i] != NULL; i++)
     {
-      AdwActionRow *row = g_object_new (ADW_TYPE_ACTION_ROW, "use-markup", FALSE, "title", self->nodes[i], NULL);
+      AdwActionRow *row = ADW_ACTION_ROW (admin_plain_row_new (self->nodes[i], NULL));
       GtkWidget *image = gtk_image_new ();
 
       adw_action_row_add_prefix (row, image);

@@ -8,6 +8,7 @@
 #include "admin-history-view.h"
 #include "admin-object-choice.h"
 #include "admin-past-window.h"
+#include "admin-plain.h"
 #include "admin-revision-list.h"
 #include "admin-revision-row.h"
 #include "admin-standing.h"
@@ -91,7 +92,7 @@ update (AdminHistoryView *self)
   const char *problem = admin_revision_list_get_problem (self->revisions);
 
   adw_status_page_set_title (ADW_STATUS_PAGE (self->nothing), problem != NULL ? _("Could Not Load History") : _("No Changes Found"));
-  adw_status_page_set_description (ADW_STATUS_PAGE (self->nothing), problem);
+  admin_plain_set_description (self->nothing, problem);
   gtk_stack_set_visible_child_name (GTK_STACK (self->stack), is_empty ? "nothing" : "rows");
   gtk_label_set_text (GTK_LABEL (self->problem), problem != NULL ? problem : "");
   gtk_widget_set_visible (self->problem, problem != NULL && !is_empty);

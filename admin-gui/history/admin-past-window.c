@@ -6,6 +6,7 @@
 #include "admin-accessible.h"
 #include "admin-past-window.h"
 #include "admin-past.h"
+#include "admin-plain.h"
 #include "admin-value.h"
 
 /* What is shown of the configuration at a time. */
@@ -106,7 +107,7 @@ update_stack (AdminPastWindow *self)
 
   adw_status_page_set_title (ADW_STATUS_PAGE (self->nothing), self->problem != NULL ? _("Could Not Load Revision")
                              : !is_there ? _("Loading…") : self->wanted != NULL ? _("No Objects Found") : _("No Differences"));
-  adw_status_page_set_description (ADW_STATUS_PAGE (self->nothing), self->problem);
+  admin_plain_set_description (self->nothing, self->problem);
   gtk_stack_set_visible_child_name (GTK_STACK (self->stack), self->shown != NULL && g_list_model_get_n_items (self->shown) > 0 ? "rows" : "nothing");
 }
 

@@ -55,15 +55,34 @@ is_secret (ClusterObject *object,
   return FALSE;
 }
 
+/* The label that the properties give to the parameter @name. */
+static char *
+dup_label (ClusterObject *object,
+           const char    *name)
+{
+  g_autoptr(GPtrArray) fields = CLUSTER_IS_FENCE_DEVICE (object) ? admin_field_list_common ("fence") : NULL;
+
+  for (guint i = 0; fields != NULL && i < fields->len; i++)
+    {
+      const AdminField *field = fields->pdata[i];
+
+      if (field->road == ADMIN_ROAD_PRIVATE && g_str_equal (field->name, name))
+        return g_strdup (field->label);
+    }
+  return admin_field_make_label (name);
+}
+
 static GtkWidget *
 new_row (const char *name,
+         const char *label,
          const char *text)
 {
   GtkWidget *row = adw_action_row_new (), *value = gtk_label_new (text);
-  g_autofree char *spoken = g_strdup_printf ("%s: %s", name, text);
+  g_autofree char *spoken = g_strdup_printf ("%s: %s", label, text);
 
   adw_preferences_row_set_use_markup (ADW_PREFERENCES_ROW (row), FALSE);
-  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (row), name);
+  adw_preferences_row_set_title (ADW_PREFERENCES_ROW (row), label);
+  gtk_widget_set_tooltip_text (row, name);
   gtk_label_set_wrap (GTK_LABEL (value), TRUE);
   gtk_label_set_wrap_mode (GTK_LABEL (value), PANGO_WRAP_WORD_CHAR);
   gtk_label_set_xalign (GTK_LABEL (value), 1);
@@ -87,12 +106,13 @@ update (GtkListBox    *list,
   for (gsize i = 0; values != NULL && i < g_variant_n_children (values); i++)
     {
       g_autoptr(GVariant) entry = g_variant_get_child_value (values, i), value = NULL;
-      g_autofree char *text = NULL;
+      g_autofree char *text = NULL, *label = NULL;
       const char *name;
 
       g_variant_get (entry, "{&sv}", &name, &value);
       text = is_secret (object, name, value) ? g_strdup (_("Set (secret)")) : admin_value_format (cluster_object_get_client (object), name, value);
-      gtk_list_box_append (list, new_row (name, text));
+      label = dup_label (object, name);
+      gtk_list_box_append (list, new_row (name, label, text));
     }
   gtk_widget_set_visible (gtk_widget_get_ancestor (GTK_WIDGET (list), ADW_TYPE_PREFERENCES_GROUP), values != NULL && g_variant_n_children (values) > 0);
 }

@@ -5,6 +5,7 @@
 
 #include "admin-accessible.h"
 #include "admin-connection.h"
+#include "admin-plain.h"
 #include "admin-preferences-window.h"
 #include "admin-settings.h"
 
@@ -185,8 +186,8 @@ add_connections (AdwPreferencesPage *page)
 
   add_key (start, "reopen-connections", _("Restore Connections"), _("Reconnect to the clusters that were last open. If off, connect to this computer."));
   if (saved == NULL || saved->len == 0)
-    adw_preferences_group_set_description (ADW_PREFERENCES_GROUP (known),
-                                           error != NULL ? error->message : _("To save a cluster here, enter a name when you connect to it."));
+    admin_plain_set_description (known,
+                                 error != NULL ? error->message : _("To save a cluster here, enter a name when you connect to it."));
   for (guint i = 0; saved != NULL && i < saved->len; i++)
     add_saved (known, saved->pdata[i]);
 }

@@ -10,6 +10,7 @@
 #include "admin-editor-private.h"
 #include "admin-standing.h"
 #include "admin-revision.h"
+#include "admin-value.h"
 #include "cluster-kind.h"
 
 /**
@@ -221,7 +222,7 @@ told_rival_cb (GObject      *source,
   if (last == NULL || !g_variant_lookup (last, "author", "&s", &author) || *author == '\0')
     return;
   g_free (self->rival);
-  self->rival = admin_revision_dup_person (author);
+  self->rival = admin_value_dup_person (author);
   emit_changed (self);
 }
 

@@ -43,6 +43,7 @@ build_advanced (AdminEditor *editor,
       g_string_append_printf (names, "%s%s", i > 0 ? ", " : "", admin_property_get_field (properties->pdata[i])->label);
       adw_expander_row_add_row (ADW_EXPANDER_ROW (row), admin_property_row_new (editor, properties->pdata[i]));
     }
+  adw_preferences_row_set_use_markup (ADW_PREFERENCES_ROW (row), FALSE);
   adw_preferences_row_set_title (ADW_PREFERENCES_ROW (row), _("Advanced"));
   admin_accessible_name_lists (row, _("Advanced"));
   adw_expander_row_set_subtitle (ADW_EXPANDER_ROW (row), names->str);

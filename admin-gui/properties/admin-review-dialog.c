@@ -5,6 +5,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-plain.h"
 #include "admin-plan-view.h"
 #include "admin-property-hint.h"
 #include "admin-review-dialog.h"
@@ -19,7 +20,7 @@ new_change_row (AdminProperty *property)
   gboolean is_later = (admin_property_get_field (property)->flags & ADMIN_FIELD_RESTART) != 0;
 
   plain = is_later ? g_strdup_printf (_("%s\nTakes effect the next time the resource starts"), text) : g_strdup (text);
-  return g_object_new (ADW_TYPE_ACTION_ROW, "title", admin_property_get_field (property)->label, "use-markup", FALSE, "subtitle", plain, NULL);
+  return admin_plain_row_new (admin_property_get_field (property)->label, plain);
 }
 
 static GtkWidget *

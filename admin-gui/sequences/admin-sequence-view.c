@@ -8,6 +8,7 @@
 #include "admin-moment.h"
 #include "admin-sequence-view.h"
 #include "admin-stage-row.h"
+#include "admin-value.h"
 #include "cluster-sequence-text.h"
 
 /* One drill or update, with a row for each stage. Rows are reused, so that the focus stays during progress. */
@@ -118,7 +119,7 @@ admin_sequence_view_init (AdminSequenceView *self)
 void
 admin_sequence_view_show (AdminSequenceView *self, const AdminSequence *sequence, ClusterClient *client)
 {
-  g_autofree char *heading = NULL, *time = NULL, *origin = NULL;
+  g_autofree char *heading = NULL, *time = NULL, *origin = NULL, *person = NULL;
 
   gtk_widget_set_visible (GTK_WIDGET (self), sequence != NULL);
   if (sequence == NULL)
@@ -127,7 +128,8 @@ admin_sequence_view_show (AdminSequenceView *self, const AdminSequence *sequence
                                 cluster_sequence_describe_state (sequence->state));
   time = admin_moment_format (sequence->started_us);
   /* Translators: a time and a user */
-  origin = g_strdup_printf (_("Started %s by %s"), time, sequence->user);
+  person = admin_value_dup_person (sequence->user);
+  origin = g_strdup_printf (_("Started %s by %s"), time, person);
   gtk_label_set_text (GTK_LABEL (self->heading), heading);
   gtk_label_set_text (GTK_LABEL (self->origin), origin);
   g_object_set (self->message, "label", sequence->message, "visible", *sequence->message != '\0', NULL);

@@ -5,6 +5,7 @@
 
 #include "admin-finding-group.h"
 #include "admin-inquiry.h"
+#include "admin-plain.h"
 
 /**
  * AdminFindingGroup:
@@ -62,7 +63,7 @@ add_row (AdminFindingGroup  *self,
   const char *label = property != NULL ? admin_property_get_field (property)->label : finding->property;
   /* Translators: the first %s is a property, the second one or more nodes */
   g_autofree char *place = label != NULL ? g_strdup_printf (_("%s, on %s"), label, nodes) : g_strdup_printf (_("On %s"), nodes);
-  GtkWidget *row = g_object_new (ADW_TYPE_ACTION_ROW, "use-markup", FALSE, "title", finding->message, "subtitle", place, NULL);
+  GtkWidget *row = admin_plain_row_new (finding->message, place);
   GtkWidget *icon = gtk_image_new_from_icon_name ("dialog-warning-symbolic");
 
   gtk_widget_add_css_class (icon, "warning");

@@ -6,6 +6,7 @@
 #include "admin-aim.h"
 #include "admin-command-group.h"
 #include "admin-finding-group.h"
+#include "admin-plain.h"
 #include "admin-plan-view.h"
 #include "admin-property-hint.h"
 #include "admin-review-page.h"
@@ -50,9 +51,9 @@ add_rows (AdminReviewPage *self,
         && (admin_property_get_field (properties->pdata[i])->road == ADMIN_ROAD_PRIVATE) == is_private)
       {
         g_autofree char *value = admin_property_describe_after (properties->pdata[i]);
-        GtkWidget *row = g_object_new (ADW_TYPE_ACTION_ROW, "use-markup", FALSE, "title", admin_property_get_field (properties->pdata[i])->label,
-                                       "subtitle", value, "subtitle-lines", 6, NULL);
+        GtkWidget *row = admin_plain_row_new (admin_property_get_field (properties->pdata[i])->label, value);
 
+        adw_action_row_set_subtitle_lines (ADW_ACTION_ROW (row), 6);
         adw_preferences_group_add (ADW_PREFERENCES_GROUP (self->summary), row);
         g_ptr_array_add (self->rows, row);
       }

@@ -5,6 +5,7 @@
 
 #include "admin-accessible.h"
 #include "admin-inquiry.h"
+#include "admin-plain.h"
 #include "admin-type-page.h"
 #include "admin-word.h"
 
@@ -122,9 +123,10 @@ new_row_cb (gpointer item,
   g_autoptr(GVariant) class = cluster_object_get_value (type, "Class"), problem = cluster_object_get_value (type, "Problem");
   const char *word = class != NULL ? admin_word_find ("Class", g_variant_get_string (class, NULL)) : NULL;
   const char *title = cluster_resource_type_get_display_name (item), *trouble = problem != NULL ? g_variant_get_string (problem, NULL) : "";
-  GtkWidget *row = g_object_new (ADW_TYPE_ACTION_ROW, "use-markup", FALSE, "title", title, "activatable", TRUE, NULL);
+  GtkWidget *row = admin_plain_row_new (title, NULL);
   GtkWidget *label = gtk_label_new (word);
 
+  gtk_list_box_row_set_activatable (GTK_LIST_BOX_ROW (row), TRUE);
   adw_action_row_set_subtitle (ADW_ACTION_ROW (row), *trouble != '\0' ? trouble : cluster_object_get_description (type));
   adw_action_row_set_subtitle_lines (ADW_ACTION_ROW (row), 3);
   gtk_widget_add_css_class (label, "dim-label");

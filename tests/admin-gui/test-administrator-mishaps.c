@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "admin-plan-window.h"
+#include "admin-value.h"
 #include "window-fixture.h"
 
 /* What a cluster should not say, or says once in a year: the window lives, shows what there is to show, and stays as narrow as it can be. */
@@ -15,6 +16,7 @@
 #define NODE "/org/cluster/node/1"
 #define GROUP "/org/cluster/group/00000000000000a1"
 #define RESOURCE "/org/cluster/resource/00000000000000b1"
+#define TYPE "/org/cluster/resource_type/generic_2dapplication"
 
 static const char *const places[] = { CLUSTER, "nodes", NODE, "groups", GROUP, "resources", RESOURCE, "events", "quorum" };
 
@@ -275,6 +277,66 @@ START_TEST (test_endless_names)
 }
 END_TEST
 
+static GLogWriterOutput
+write_log_cb (GLogLevelFlags level, const GLogField *fields, gsize n_fields, gpointer user_data)
+{
+  for (gsize i = 0; i < n_fields; i++)
+    if (g_str_equal (fields[i].key, "MESSAGE"))
+      ck_assert_msg (strstr (fields[i].value, "markup") == NULL, "%s", (const char *) fields[i].value);
+  return g_log_writer_default (level, fields, n_fields, user_data);
+}
+
+/* Waits until a new window says @text. */
+static void
+open_and_read (AdminWindow *window, const char *action, const char *text)
+{
+  GListModel *windows = gtk_window_get_toplevels ();
+  g_autoptr(GtkWidget) opened = NULL;
+
+  ck_assert (gtk_widget_activate_action (GTK_WIDGET (window), action, NULL));
+  opened = g_list_model_get_item (windows, g_list_model_get_n_items (windows) - 1);
+  ck_assert_ptr_ne (opened, window);
+  fixture_wait (is_said, &(Sentence) { opened, text });
+  gtk_window_destroy (GTK_WINDOW (opened));
+}
+
+/* The texts are not valid as markup, so GTK warns wherever it parses one. */
+START_TEST (test_vendors_texts_are_no_markup)
+{
+  AdminWindow *window = window_fixture_open ();
+
+  g_log_set_writer_func (write_log_cb, NULL, NULL);
+  window_fixture_set (TYPE, "org.cluster.ResourceType",
+                      "{'DisplayName': <'R&D <Ledger>'>, 'Description': <'<b>by R&D'>, 'Properties': <["
+                      "{'name': <'ServiceName'>, 'type': <'s'>, 'description': <'<unit> & more'>},"
+                      "{'name': <'Q&A'>, 'type': <'s'>, 'flags': <['advanced']>}]>}");
+  window_fixture_set (RESOURCE, "org.cluster.Resource",
+                      "{'Name': <'<site> & co'>, 'PrivateProperties': <{'ServiceName': <'<a&b>'>}>}");
+  window_fixture_set (GROUP, "org.cluster.Group", "{'Hold': <{'by': <'uid 1001 (anna)'>, 'reason': <'<why> & how'>}>}");
+  window_fixture_wait_for (window, "web");
+  window_fixture_show (window, TYPE);
+  window_fixture_wait_for (window, "R&D <Ledger>");
+  window_fixture_show (window, RESOURCE);
+  window_fixture_wait_for (window, "<a&b>");
+  window_fixture_wait_for (window, "Service name");
+  open_and_read (window, "win.properties", "Q&A");
+  open_and_read (window, "win.delete", "<site> & co");
+  window_fixture_show (window, GROUP);
+  open_and_read (window, "win.new-resource", "R&D <Ledger>");
+}
+END_TEST
+
+START_TEST (test_users_have_names)
+{
+  g_autoptr(GVariant) hold = g_variant_ref_sink (g_variant_new_parsed ("{'by': <'uid 1001 (anna)'>}"));
+  g_autoptr(GVariant) inputs = g_variant_ref_sink (g_variant_new_parsed ("{'author': <'uid 0 (root)'>}"));
+  g_autofree char *holder = admin_value_format (NULL, "Hold", hold), *author = admin_value_format (NULL, "inputs", inputs);
+
+  ck_assert_str_eq (holder, "By anna");
+  ck_assert_str_eq (author, "author: root");
+}
+END_TEST
+
 /* No line is broken between tabs. */
 START_TEST (test_endless_tabs)
 {
@@ -309,6 +371,10 @@ main (void)
   tcase_add_test (tcase, test_unknown_types);
   tcase_add_loop_test (tcase, test_endless_names, 0, G_N_ELEMENTS (pieces));
   tcase_add_test (tcase, test_endless_tabs);
+  tcase_set_timeout (tcase, 2 * FIXTURE_LIMIT_S);
+  tcase = fixture_add_case (suite, "texts");
+  tcase_add_test (tcase, test_vendors_texts_are_no_markup);
+  tcase_add_test (tcase, test_users_have_names);
   tcase_set_timeout (tcase, 2 * FIXTURE_LIMIT_S);
   return window_fixture_run (suite);
 }
