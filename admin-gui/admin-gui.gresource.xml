@@ -6,6 +6,7 @@
     <file>timeline/admin-recent-outages.ui</file>
     <file>window/admin-menu.ui</file>
     <file>overview/admin-group-chip.ui</file>
+    <file>overview/admin-group-view.ui</file>
     <file>overview/admin-node-card.ui</file>
     <file>overview/admin-overview.ui</file>
     <file>window/admin-standing-banner.ui</file>

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "admin-action-state.h"
+#include "admin-service.h"
 #include "admin-standing.h"
 #include "admin-cause.h"
 #include "admin-clone.h"
@@ -77,19 +78,13 @@ admin_action_can_fail (ClusterObject *object)
 gboolean
 admin_action_can_move (ClusterObject *object)
 {
-  return has_others (object) && !is_true (object, "Clone");
+  return has_others (object) && (!is_true (object, "Clone") || admin_clone_is_promotable (object));
 }
 
 gboolean
 admin_action_can_promote (ClusterObject *group)
 {
   return has_others (group) && admin_clone_is_promotable (group);
-}
-
-gboolean
-admin_action_can_fail_over (ClusterObject *group)
-{
-  return admin_action_can_move (group) || admin_action_can_promote (group);
 }
 
 gboolean
@@ -267,13 +262,43 @@ admin_action_has_checkpoints (ClusterObject *resource)
   return has_some (resource, "Checkpoints");
 }
 
+/* Only the node knows whether a service unit, an agent or a vendor's module can reload. */
+static gboolean
+may_reload (ClusterObject *resource)
+{
+  g_autoptr(GVariant) values = cluster_object_get_value (resource, "PrivateProperties");
+  const char *command = "", *signal = "none", *unit = "";
+
+  if (values != NULL)
+    {
+      g_variant_lookup (values, "ReloadCommand", "&s", &command);
+      g_variant_lookup (values, "ReloadSignal", "&s", &signal);
+      g_variant_lookup (values, "ServiceName", "&s", &unit);
+    }
+  if (has_word (resource, "Type", "generic-application"))
+    return *command != '\0' || !g_str_equal (signal, "none");
+  if (has_word (resource, "Type", "generic-service"))
+    return !g_regex_match_simple ("\\.(path|socket|target|timer)$", unit, 0, 0);
+  return !has_word (resource, "Type", "file-share file-system generic-script ip-address network-name physical-disk replicated-volume virtual-machine");
+}
+
+/* Whether a reload of its group means @resource. An agent without a known configuration may be a mere disk or address. */
+gboolean
+admin_action_is_server (ClusterObject *resource)
+{
+  return may_reload (resource)
+         && (has_word (resource, "Type", "generic-application generic-service postgresql-replicated redis-replicated")
+             || has_some (resource, "ConfigurationPaths") || has_some (resource, "Checkpoints"));
+}
+
 /* A service from before release 0.4 lacks both the property and the method. */
 gboolean
 admin_action_can_reload (ClusterObject *resource)
 {
   g_autoptr(GVariant) test = cluster_object_get_value (resource, "ConfigurationTest");
+  g_autoptr(GPtrArray) nodes = admin_service_list_nodes (resource);
 
-  return test != NULL && has_word (resource, "State", "online");
+  return test != NULL && may_reload (resource) && (has_word (resource, "State", "online") || nodes->len > 0);
 }
 
 gboolean
@@ -379,7 +404,7 @@ admin_action_can_start_sequence (ClusterObject *object)
 gboolean
 admin_action_can_drill (ClusterObject *group)
 {
-  return admin_action_can_start_sequence (group) && admin_action_can_fail_over (group) && !has_word (group, "State", "offline failed");
+  return admin_action_can_start_sequence (group) && admin_action_can_move (group) && !has_word (group, "State", "offline failed");
 }
 
 gboolean

@@ -4,8 +4,11 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "admin-action-state.h"
 #include "admin-action.h"
+#include "admin-application-groups.h"
 #include "admin-standing.h"
+#include "admin-value.h"
 
 /**
  * admin_action_get_all:
@@ -95,6 +98,46 @@ admin_action_is_for (const AdminAction *self,
   return (self->scope & get_scope (object)) != 0;
 }
 
+/* Returns: (transfer container) (element-type ClusterObject): what the action means for an application: the servers of
+ * a group are reloaded, and the addresses of a load balancer are moved. For everything else, that is @object. */
+GPtrArray *
+admin_action_list_subjects (const AdminAction *self,
+                            ClusterObject     *object)
+{
+  static const char *const moves[] = { "Move", "TestFailover", "Cluster.Drill", NULL };
+  GPtrArray *subjects;
+
+  if (CLUSTER_IS_GROUP (object) && g_strv_contains (moves, self->method))
+    return admin_application_groups_list_fronts (CLUSTER_GROUP (object));
+  if (CLUSTER_IS_GROUP (object) && g_str_equal (self->method, "Online") && !admin_action_can_online (object))
+    return admin_application_groups_list_fronts (CLUSTER_GROUP (object));
+  if (CLUSTER_IS_GROUP (object) && g_str_equal (self->method, "Reload"))
+    {
+      subjects = admin_value_list_objects (CLUSTER_OBJECT (admin_application_groups_get_main (CLUSTER_GROUP (object))), "Resources");
+      for (guint i = subjects->len; i-- > 0;)
+        if (!admin_action_is_server (subjects->pdata[i]))
+          g_ptr_array_remove_index (subjects, i);
+      return subjects;
+    }
+  subjects = g_ptr_array_new ();
+  g_ptr_array_add (subjects, object);
+  return subjects;
+}
+
+/* @added is the set of @targets, because thousands may be selected. */
+static void
+add_subjects (const AdminAction *self,
+              ClusterObject     *object,
+              GPtrArray         *targets,
+              GHashTable        *added)
+{
+  g_autoptr(GPtrArray) subjects = admin_action_list_subjects (self, object);
+
+  for (guint i = 0; i < subjects->len; i++)
+    if ((self->is_possible == NULL || self->is_possible (subjects->pdata[i])) && g_hash_table_add (added, subjects->pdata[i]))
+      g_ptr_array_add (targets, g_object_ref (subjects->pdata[i]));
+}
+
 /* What the action would be done to when this is selected: the object or, where that is allowed, what it belongs to. */
 static ClusterObject *
 find_target (const AdminAction *self,
@@ -104,7 +147,7 @@ find_target (const AdminAction *self,
 
   if (!admin_standing_can_change (client) || cluster_client_get_silent (client))
     return NULL;
-  if (admin_action_is_for (self, selected))
+  if (admin_action_is_for (self, selected) || (CLUSTER_IS_GROUP (selected) && g_str_equal (self->method, "Reload")))
     return selected;
   if (!(self->scope & ADMIN_SCOPE_BELOW))
     return NULL;
@@ -151,6 +194,7 @@ admin_action_find_targets (const AdminAction *self,
                            ClusterClient     *client)
 {
   g_autoptr(GPtrArray) targets = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr(GHashTable) added = g_hash_table_new (NULL, NULL);
   ClusterObject *fallback = client != NULL && g_list_model_get_n_items (selection) == 0 ? find_default_target (self, client) : NULL;
 
   if (fallback != NULL && (self->is_possible == NULL || self->is_possible (fallback)))
@@ -162,8 +206,7 @@ admin_action_find_targets (const AdminAction *self,
 
       if (target == NULL)
         return NULL;
-      if ((self->is_possible == NULL || self->is_possible (target)) && (targets->len == 0 || target != targets->pdata[targets->len - 1]))
-        g_ptr_array_add (targets, g_object_ref (target));
+      add_subjects (self, target, targets, added);
     }
   if (targets->len == 0 || (targets->len > 1 && is_for_one (self)))
     return NULL;

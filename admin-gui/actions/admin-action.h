@@ -209,6 +209,8 @@ const AdminAction *admin_action_find         (const char        *name);
 const AdminAction *admin_action_find_by_job  (const char        *kind);
 gboolean           admin_action_is_for       (const AdminAction *self,
                                               ClusterObject     *object);
+GPtrArray         *admin_action_list_subjects (const AdminAction *self,
+                                               ClusterObject     *object);
 GPtrArray         *admin_action_find_targets (const AdminAction *self,
                                               GListModel        *selection,
                                               ClusterClient     *client);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "admin-aim.h"
+#include "admin-application-groups.h"
 #include "admin-clone.h"
 #include "admin-request-private.h"
 #include "admin-standing.h"
@@ -98,7 +99,7 @@ admin_request_new (const AdminAction *action,
  * @group: path of a group
  * @node: path of a node
  *
- * Returns: (transfer full) (nullable): a request to move the group, or the primary role of a clone, there; %NULL when it is gone
+ * Returns: (transfer full) (nullable): a request to move the group, or the primary role or the addresses of a clone, there; %NULL when it is gone
  */
 AdminRequest *
 admin_request_new_move (ClusterClient *client,
@@ -106,12 +107,15 @@ admin_request_new_move (ClusterClient *client,
                         const char    *node)
 {
   ClusterObject *object = client != NULL ? cluster_client_get_object (client, group) : NULL;
-  g_autoptr(GPtrArray) objects = g_ptr_array_new ();
+  ClusterObject *destination = client != NULL ? cluster_client_get_object (client, node) : NULL;
+  g_autoptr(GPtrArray) objects = NULL;
   AdminRequest *self;
 
-  if (object == NULL)
+  if (!CLUSTER_IS_GROUP (object))
     return NULL;
-  g_ptr_array_add (objects, object);
+  objects = admin_application_groups_list_moving (CLUSTER_GROUP (object), (ClusterNode *) destination);
+  if (objects->len == 0) /* the service says why not */
+    g_ptr_array_add (objects, object);
   self = admin_request_new (admin_action_find (admin_clone_is_promotable (object) ? "promote" : "move"), objects);
   admin_request_set (self, ADMIN_CHOICE_NODE, node);
   return self;

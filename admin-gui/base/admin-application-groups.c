@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "admin-application-groups.h"
+#include "admin-clone.h"
 #include "admin-value.h"
 
 /* An application is a group, or a clone together with the groups of addresses that follow it.
@@ -94,4 +95,57 @@ admin_application_groups_list (ClusterGroup *group)
 
   g_ptr_array_insert (groups, 0, main_group);
   return groups;
+}
+
+/* Returns: (transfer container) (element-type ClusterGroup): the groups whose node clients reach, and which a move of
+ * @group means. For a load balancer, those are its addresses, because its servers run everywhere. Otherwise it is
+ * @group. */
+GPtrArray *
+admin_application_groups_list_fronts (ClusterGroup *group)
+{
+  gboolean is_everywhere = cluster_group_is_clone (group) && cluster_group_get_primary_count (group) == 0;
+  GPtrArray *fronts = is_everywhere ? admin_application_groups_list_parts (group) : g_ptr_array_new ();
+
+  if (fronts->len == 0)
+    g_ptr_array_add (fronts, group);
+  return fronts;
+}
+
+/* Returns: (transfer container) (element-type ClusterGroup): what has to move so that @group serves on @node */
+GPtrArray *
+admin_application_groups_list_moving (ClusterGroup *group, ClusterNode *node)
+{
+  GPtrArray *fronts = admin_application_groups_list_fronts (group);
+
+  for (guint i = fronts->len; i-- > 0;)
+    if (!admin_clone_is_destination (fronts->pdata[i], node))
+      g_ptr_array_remove_index (fronts, i);
+  return fronts;
+}
+
+gboolean
+admin_application_groups_can_move_to (ClusterGroup *group, ClusterNode *node)
+{
+  g_autoptr(GPtrArray) moving = admin_application_groups_list_moving (group, node);
+
+  return moving->len > 0;
+}
+
+/* Returns: the virtual IP addresses or the host names of @group, separated by commas. May be empty. */
+char *
+admin_application_groups_dup_addresses (ClusterGroup *group, gboolean wants_names)
+{
+  g_autoptr(GPtrArray) resources = admin_value_list_objects (CLUSTER_OBJECT (group), "Resources");
+  GString *list = g_string_new (NULL);
+
+  for (guint i = 0; i < resources->len; i++)
+    {
+      g_autoptr(GVariant) values = cluster_object_get_value (resources->pdata[i], "PrivateProperties");
+      const char *address;
+
+      if (values != NULL && admin_value_is (resources->pdata[i], "Type", wants_names ? "network-name" : "ip-address")
+          && g_variant_lookup (values, wants_names ? "HostName" : "Address", "&s", &address))
+        g_string_append_printf (list, "%s%s", list->len > 0 ? ", " : "", address);
+    }
+  return admin_value_flatten (g_string_free (list, FALSE));
 }

@@ -3,9 +3,12 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-application-groups.h"
 #include "admin-cause.h"
 #include "admin-health.h"
 #include "admin-problems.h"
+#include "admin-service.h"
+#include "admin-value.h"
 #include "cluster-problem-list.h"
 
 /* Thousands of objects may change at once. */
@@ -24,7 +27,7 @@ struct _AdminHealth
 
   ClusterClient *client; /* (weak): owns this */
   GPtrArray *problems;   /* (owned) (nullable) (element-type AdminRemark): NULL if out of date */
-  GHashTable *by_object; /* (owned): ClusterObject -> its @problems, and those of its resources */
+  GHashTable *by_object; /* (owned): ClusterObject -> its @problems, and those of its resources and its addresses */
   guint gather_id;
 };
 
@@ -120,12 +123,13 @@ admin_health_get_problems (AdminHealth *self)
   g_hash_table_remove_all (self->by_object);
   for (guint i = 0; i < self->problems->len; i++)
     {
-      ClusterObject *object = admin_remark_get_object (self->problems->pdata[i]);
+      gpointer object = admin_remark_get_object (self->problems->pdata[i]);
 
       index_problem (self, object, self->problems->pdata[i]);
       if (CLUSTER_IS_RESOURCE_OBJECT (object))
-        index_problem (self, cluster_resource_object_get_group (CLUSTER_RESOURCE_OBJECT (object)),
-                       self->problems->pdata[i]);
+        index_problem (self, object = cluster_resource_object_get_group (object), self->problems->pdata[i]);
+      if (CLUSTER_IS_GROUP (object) && admin_application_groups_is_part (object))
+        index_problem (self, admin_application_groups_get_main (object), self->problems->pdata[i]);
     }
   return self->problems;
 }
@@ -142,9 +146,9 @@ admin_health_list_open (AdminHealth *self)
   return open;
 }
 
-/* Returns: (transfer none) (nullable) (element-type AdminRemark) */
-static GPtrArray *
-get_own (ClusterObject *object)
+/* Returns: (transfer none) (nullable) (element-type AdminRemark): the problems of @object and of what belongs to it */
+GPtrArray *
+admin_health_get_own (ClusterObject *object)
 {
   ClusterClient *client = cluster_object_get_client (object);
   AdminHealth *self = client != NULL ? admin_health_of (client) : NULL;
@@ -158,7 +162,7 @@ static GPtrArray *
 list_hidden (ClusterObject *object)
 {
   gboolean looks_healthy = !CLUSTER_IS_CLUSTER (object) && g_str_equal (admin_state_of (object)->style, "success");
-  GPtrArray *own = looks_healthy ? get_own (object) : NULL, *hidden = g_ptr_array_new ();
+  GPtrArray *own = looks_healthy ? admin_health_get_own (object) : NULL, *hidden = g_ptr_array_new ();
 
   for (guint i = 0; own != NULL && i < own->len; i++)
     if (admin_remark_get_state (own->pdata[i])->severity != ADMIN_SEVERITY_NONE)
@@ -170,7 +174,7 @@ list_hidden (ClusterObject *object)
 gboolean
 admin_health_has_problem (ClusterObject *object, const char *kind, const char *node)
 {
-  GPtrArray *own = get_own (object);
+  GPtrArray *own = admin_health_get_own (object);
 
   for (guint i = 0; own != NULL && i < own->len; i++)
     {
@@ -250,12 +254,44 @@ admin_health_get_source (ClusterObject *object)
   return client != NULL ? G_OBJECT (admin_health_of (client)) : G_OBJECT (object);
 }
 
+/* A clone that has failed on some nodes, and serves on others, has only lost redundancy. */
+static gboolean
+is_partly_failed (ClusterObject *object)
+{
+  g_autoptr(GPtrArray) nodes = NULL;
+
+  if (!CLUSTER_IS_GROUP (object) || !admin_value_is (object, "State", "failed"))
+    return FALSE;
+  nodes = admin_service_list_nodes (object);
+  return nodes->len > 0 && admin_health_has_problem (object, "group-degraded", NULL) && !admin_service_is_down (object);
+}
+
+/* Returns: (transfer none): the state that names @object in words. It is never "Online" for what does not serve. */
+const AdminState *
+admin_health_get_named_state (ClusterObject *object)
+{
+  const AdminState *state = admin_state_of (object);
+
+  return g_str_equal (state->name, "online") && admin_service_is_down (object) ? admin_state_find ("not-serving")
+                                                                               : state;
+}
+
+/* Returns: (transfer none): likewise, for the instance of a clone or of one of its resources */
+const AdminState *
+admin_health_get_instance_state (ClusterObject *object, const AdminInstance *instance)
+{
+  g_autofree char *fault =
+    g_str_equal (instance->state, "online") ? admin_service_dup_fault (object, instance->node) : NULL;
+
+  return admin_state_find (fault != NULL ? "not-serving" : instance->state);
+}
+
 /**
  * admin_health_get_state:
  * @object: an object of any kind
  *
  * Returns: (transfer none): the state of its icon. A cluster has the severity of its worst problem,
- *   and no object with a problem is green.
+ *   what does not serve is red, and no object with a problem is green.
  */
 const AdminState *
 admin_health_get_state (ClusterObject *object)
@@ -264,7 +300,10 @@ admin_health_get_state (ClusterObject *object)
   AdminRemark *worst = find_worst (object);
   g_autoptr(GPtrArray) hidden = list_hidden (object);
 
-  if (hidden->len > 0)
+  if (state->severity != ADMIN_SEVERITY_ERROR && admin_service_is_down (object))
+    return admin_state_find ("not-serving");
+  if (hidden->len > 0 || is_partly_failed (object)
+      || (state->severity == ADMIN_SEVERITY_NONE && admin_service_is_impaired (object)))
     return admin_state_find ("warning");
   if (!CLUSTER_IS_CLUSTER (object) || g_str_equal (state->name, "inquorate"))
     return state;
@@ -286,7 +325,7 @@ admin_health_dup_headline (ClusterObject *object)
   AdminRemark *worst = find_worst (object);
 
   if (!CLUSTER_IS_CLUSTER (object))
-    return admin_state_describe (object);
+    return admin_state_describe (object, admin_health_get_named_state (object));
   if (worst != NULL && !admin_problems_is_open (worst))
     return g_strdup (_("All problems are acknowledged"));
   if (worst != NULL)
@@ -295,6 +334,21 @@ admin_health_dup_headline (ClusterObject *object)
                      : _("The cluster needs attention"));
   return g_strdup (admin_health_get_state (object) == admin_state_find ("healthy") ? _("The cluster is healthy")
                                                                                    : _("No recorded problems"));
+}
+
+static char *
+dup_cause (ClusterObject *object)
+{
+  g_autoptr(GPtrArray) nodes = CLUSTER_IS_RESOURCE_OBJECT (object) ? admin_service_list_nodes (object) : NULL;
+
+  for (guint i = 0; nodes != NULL && i < nodes->len; i++)
+    {
+      g_autofree char *fault = admin_service_dup_fault (object, nodes->pdata[i]);
+
+      if (fault != NULL)
+        return g_strdup_printf (_("%s: %s"), cluster_object_get_name (nodes->pdata[i]), fault);
+    }
+  return admin_cause_dup (object);
 }
 
 /**
@@ -310,7 +364,7 @@ admin_health_dup_details (ClusterObject *object)
   g_autoptr(GVariant) stale = cluster_object_get_value (object, "Stale");
 
   if (self == NULL)
-    return admin_cause_dup (object);
+    return dup_cause (object);
   if (!is_fully_known (object))
     return g_strdup (_("Lost redundancy, such as failed fencing, is not shown for past times."));
   if (stale != NULL && g_variant_get_boolean (stale))

@@ -36,6 +36,7 @@ static const AdminState states[] = {
   { "disabled", N_("Disabled"), RESTS, "dim-label", ADMIN_SEVERITY_NONE },
   { "absent", N_("Not Installed"), RESTS, "dim-label", ADMIN_SEVERITY_NONE },
   { "failed", N_("Failed"), FAILED, "error", ADMIN_SEVERITY_ERROR },
+  { "not-serving", N_("Not Serving"), FAILED, "error", ADMIN_SEVERITY_ERROR },
   { "unusable", N_("Unusable"), FAILED, "error", ADMIN_SEVERITY_ERROR },
   { "inquorate", N_("No Quorum"), FAILED, "error", ADMIN_SEVERITY_ERROR },
   { "down", N_("Down"), GONE, "error", ADMIN_SEVERITY_ERROR },
@@ -155,13 +156,14 @@ admin_state_get_word (const AdminState *self)
 /**
  * admin_state_describe:
  * @object: an object of any kind
+ * @state: its state
  *
  * Returns: (transfer full): how it is, and where if it runs somewhere
  */
 char *
-admin_state_describe (ClusterObject *object)
+admin_state_describe (ClusterObject    *object,
+                      const AdminState *state)
 {
-  const AdminState *state = admin_state_of (object);
   g_autoptr(GVariant) owner = cluster_object_get_value (object, "OwnerNode");
   g_autofree char *name = owner != NULL ? admin_value_of (object, "OwnerNode") : NULL;
 

@@ -40,6 +40,7 @@ typedef struct
 const AdminState *admin_state_find     (const char       *name);
 const AdminState *admin_state_of       (ClusterObject    *object);
 const char       *admin_state_get_word (const AdminState *self);
-char             *admin_state_describe (ClusterObject    *object);
+char             *admin_state_describe (ClusterObject    *object,
+                                        const AdminState *state);
 
 G_END_DECLS

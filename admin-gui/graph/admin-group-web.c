@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-group-web.h"
+#include "admin-health.h"
 #include "admin-needs.h"
 #include "admin-remark.h"
 
@@ -114,7 +115,7 @@ add_group (AdminGroupWeb *self, GPtrArray *groups, ClusterObject *group, GString
 {
   g_autoptr(GPtrArray) providers = list_providers (group);
   GPtrArray *clauses = g_ptr_array_new_with_free_func ((GDestroyNotify) g_array_unref);
-  char *state = admin_state_describe (group);
+  char *state = admin_health_dup_headline (group);
 
   g_ptr_array_add (self->names, g_strdup (cluster_object_get_name (group)));
   g_ptr_array_add (self->states, state);

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "admin-health.h"
 #include "admin-needs.h"
 #include "admin-state.h"
 #include "cluster-expression.h"
@@ -198,7 +199,7 @@ admin_needs_speak (ClusterObject *resource)
   g_autofree char *dependents = admin_needs_describe_dependents (resource);
   GString *text = g_string_new (NULL);
 
-  g_string_append_printf (text, _("%s, %s"), cluster_object_get_name (resource), admin_state_get_word (admin_state_of (resource)));
+  g_string_append_printf (text, _("%s, %s"), cluster_object_get_name (resource), admin_state_get_word (admin_health_get_named_state (resource)));
   g_string_append (text, _(", "));
   if (needed != NULL)
     /* Translators: said after the name of a resource: “server, Online, depends on address and disk, required by agent”. */

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-health.h"
 #include "admin-needs.h"
 #include "admin-outline-row.h"
 #include "admin-page.h"
@@ -27,7 +28,7 @@ G_DEFINE_FINAL_TYPE (AdminOutlineRow, admin_outline_row, ADW_TYPE_ACTION_ROW)
 static void
 update (AdminOutlineRow *self)
 {
-  const AdminState *state = admin_state_of (self->resource);
+  const AdminState *state = admin_health_get_state (self->resource);
   const char *classes[] = { state->style, NULL };
   g_autofree char *needed = admin_needs_describe (self->resource);
   g_autofree char *text = needed != NULL ? g_strdup_printf (_("Depends on %s"), needed) : g_strdup (_("No dependencies"));
@@ -39,6 +40,13 @@ update (AdminOutlineRow *self)
   gtk_widget_set_css_classes (self->image, classes);
   gtk_widget_set_tooltip_text (self->image, admin_state_get_word (state));
   admin_accessible_set_name (GTK_WIDGET (self), spoken);
+}
+
+static void
+health_changed_cb (AdminOutlineRow *self)
+{
+  if (!gtk_widget_has_css_class (self->image, admin_health_get_state (self->resource)->style))
+    update (self);
 }
 
 static void
@@ -84,6 +92,7 @@ admin_outline_row_new (ClusterObject *resource)
 
   self->resource = g_object_ref (resource);
   g_signal_connect_object (resource, "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (admin_health_get_source (resource), "changed", G_CALLBACK (health_changed_cb), self, G_CONNECT_SWAPPED);
   update (self);
   return GTK_WIDGET (self);
 }

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-health.h"
 #include "admin-needs.h"
 #include "admin-object-label.h"
 #include "admin-page.h"
@@ -112,7 +113,7 @@ void
 admin_resource_card_update (AdminResourceCard *self)
 {
   ClusterResourceType *type = cluster_resource_object_get_resource_type (CLUSTER_RESOURCE_OBJECT (self->resource));
-  const char *word = admin_state_get_word (admin_state_of (self->resource));
+  const char *word = admin_state_get_word (admin_health_get_named_state (self->resource));
   g_autofree char *spoken = admin_needs_speak (self->resource);
   /* Translators: state and type of a resource, as in “Online · IP Address”. */
   g_autofree char *detail = type != NULL ? g_strdup_printf (_("%s · %s"), word, cluster_resource_type_get_display_name (type)) : g_strdup (word);
@@ -120,6 +121,13 @@ admin_resource_card_update (AdminResourceCard *self)
   gtk_label_set_text (GTK_LABEL (self->detail), detail);
   gtk_widget_set_tooltip_text (GTK_WIDGET (self), self->obstacle != NULL ? self->obstacle : cluster_object_get_name (self->resource));
   admin_accessible_set_name (GTK_WIDGET (self), spoken);
+}
+
+static void
+health_changed_cb (AdminResourceCard *self)
+{
+  if (!g_str_has_prefix (gtk_label_get_text (GTK_LABEL (self->detail)), admin_state_get_word (admin_health_get_named_state (self->resource))))
+    admin_resource_card_update (self);
 }
 
 /**
@@ -139,6 +147,7 @@ admin_resource_card_new (ClusterObject *resource)
   gtk_box_append (GTK_BOX (self), label);
   gtk_box_append (GTK_BOX (self), self->detail);
   g_signal_connect_object (resource, "changed", G_CALLBACK (admin_resource_card_update), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (admin_health_get_source (resource), "changed", G_CALLBACK (health_changed_cb), self, G_CONNECT_SWAPPED);
   admin_resource_card_set_selected (self, FALSE);
   admin_resource_card_update (self);
   return GTK_WIDGET (self);

@@ -113,7 +113,7 @@ update (AdminInspector *self)
   const AdminState *state = admin_health_get_state (self->object);
   g_autofree char *problems = admin_health_dup_problems (self->object, FALSE);
   const AdminAction look = { .command = "%k explain %o" };
-  g_autofree char *described = admin_state_describe (self->object);
+  g_autofree char *described = admin_state_describe (self->object, admin_health_get_named_state (self->object));
   g_autofree char *command = admin_choices_get_command (&(AdminChoices) { 0 }, &look, self->object);
 
   gtk_label_set_text (GTK_LABEL (self->name), cluster_object_get_name (self->object));

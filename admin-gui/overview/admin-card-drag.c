@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "admin-application-groups.h"
 #include "admin-card-drag.h"
 #include "admin-clone.h"
 #include "admin-group-chip.h"
@@ -143,7 +144,7 @@ motion_cb (Drag          *self,
   ClusterNode *node = card != NULL ? admin_node_card_get_node (card) : NULL;
   ClusterGroup *group = get_group (target);
 
-  if (node == NULL || group == NULL || !admin_clone_is_destination (group, node))
+  if (node == NULL || group == NULL || !admin_application_groups_can_move_to (group, node))
     {
       forget (self);
       gtk_widget_hide (self->hint);
@@ -173,7 +174,7 @@ drop_cb (Drag          *self,
   ClusterObject *group = g_value_get_object (value);
 
   leave_cb (self);
-  if (node == NULL || !admin_clone_is_destination (CLUSTER_GROUP (group), node))
+  if (node == NULL || !admin_application_groups_can_move_to (CLUSTER_GROUP (group), node))
     return FALSE;
   return gtk_widget_activate_action (self->view, "win.move-to", "(ss)", cluster_object_get_path (group), cluster_object_get_path (CLUSTER_OBJECT (node)));
 }

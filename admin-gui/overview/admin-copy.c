@@ -7,6 +7,7 @@
 #include "admin-cause.h"
 #include "admin-clone.h"
 #include "admin-copy.h"
+#include "admin-health.h"
 #include "cluster-duration.h"
 #include "cluster-problem-list.h"
 
@@ -85,7 +86,7 @@ describe_lag (GVariant *figures)
 }
 
 static AdminCopy *
-new_copy (const AdminInstance *instance, ClusterObject *database)
+new_copy (ClusterObject *group, const AdminInstance *instance, ClusterObject *database)
 {
   g_autoptr(GVariant) figures = dup_figures (database, instance->node);
   const char *link = cluster_problem_field (figures, "replication"),
@@ -98,10 +99,10 @@ new_copy (const AdminInstance *instance, ClusterObject *database)
   self->is_primary = g_str_equal (instance->role, "primary") || g_str_equal (instance->role, "promoting");
   self->is_reachable = admin_state_of (instance->node)->severity != ADMIN_SEVERITY_ERROR;
   self->awaits_fencing = admin_action_can_confirm_down (instance->node);
-  self->is_streaming = g_str_equal (link, "streaming");
-  self->state = admin_state_find (instance->state);
+  self->is_streaming = g_str_equal (link, "streaming") || g_str_equal (link, "verifying");
+  self->state = admin_health_get_instance_state (group, instance);
   self->title = g_strdup_printf ("%s · %s", self->node, role != NULL ? role : admin_state_get_word (self->state));
-  if (!self->is_primary && *link != '\0' && !self->is_streaming && g_str_equal (instance->state, "online"))
+  if (!self->is_primary && *link != '\0' && !self->is_streaming && g_str_equal (self->state->name, "online"))
     self->state = admin_state_find ("warning");
   self->has_data = TRUE;
   g_variant_lookup (figures, "has-data", "b", &self->has_data);
@@ -180,7 +181,7 @@ admin_copy_list (ClusterObject *group, ClusterObject *database)
 
   for (guint i = 0; i < instances->len; i++)
     {
-      AdminCopy *copy = new_copy (instances->pdata[i], database);
+      AdminCopy *copy = new_copy (group, instances->pdata[i], database);
 
       g_ptr_array_insert (copies, copy->is_primary ? 0 : -1, copy);
     }

@@ -4,11 +4,13 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-application-groups.h"
 #include "admin-clone.h"
 #include "admin-group-chip.h"
 #include "admin-health.h"
 #include "admin-migration.h"
 #include "admin-page.h"
+#include "admin-service.h"
 
 /* A group on the card of a node. It opens the group's page. */
 struct _AdminGroupChip
@@ -75,9 +77,9 @@ admin_group_chip_find_state (ClusterGroup *group, ClusterNode *node, const char 
 
   *role = instance != NULL ? admin_clone_get_role_word (instance->role) : NULL;
   if (instance != NULL)
-    return admin_state_find (instance->state);
+    return admin_health_get_instance_state (CLUSTER_OBJECT (group), instance);
   if (node == NULL || cluster_group_get_owner (group) == node)
-    return admin_state_of (CLUSTER_OBJECT (group));
+    return admin_health_get_named_state (CLUSTER_OBJECT (group));
   *role = _("Migrating Here");
   return admin_state_find ("pending");
 }
@@ -107,6 +109,37 @@ describe (const AdminState *state, const char *role)
   return g_strdup_printf (_("%s, %s"), role, admin_state_get_word (state));
 }
 
+/* Returns: (nullable): @role (nullable), followed by the addresses that follow the clone @group and are on @node */
+static char *
+add_addresses (ClusterGroup *group, ClusterNode *node, const char *role)
+{
+  g_autoptr(GPtrArray) parts = admin_application_groups_list_parts (group);
+  GString *text = g_string_new (role);
+
+  for (guint i = 0; i < parts->len; i++)
+    {
+      g_autoptr(GPtrArray) nodes = admin_service_list_nodes (parts->pdata[i]);
+      g_autofree char *addresses = admin_application_groups_dup_addresses (parts->pdata[i], FALSE);
+
+      if (g_ptr_array_find (nodes, node, NULL) && *addresses != '\0')
+        g_string_append_printf (text, "%s%s", text->len > 0 ? ", " : "", addresses);
+    }
+  return g_string_free (text, text->len == 0);
+}
+
+/* The color is that of the whole application, unless its instance on this node is worse off. */
+static const AdminState *
+choose_icon (ClusterGroup *group, const AdminState *here)
+{
+  const AdminState *whole = admin_health_get_state (CLUSTER_OBJECT (group));
+
+  if (whole->severity <= here->severity)
+    return here;
+  if (whole->severity == ADMIN_SEVERITY_ERROR)
+    return whole;
+  return g_str_equal (here->name, "online") ? admin_state_find ("warning") : here;
+}
+
 /* Shows the current state on @node (nullable). Nothing is redrawn if that has not changed. */
 void
 admin_group_chip_update (AdminGroupChip *self, ClusterNode *node)
@@ -114,10 +147,9 @@ admin_group_chip_update (AdminGroupChip *self, ClusterNode *node)
   const char *role, *name = cluster_object_get_name (CLUSTER_OBJECT (self->group));
   const AdminState *state = admin_group_chip_find_state (self->group, node, &role);
   gboolean is_online = g_str_equal (state->name, "online");
-  const AdminState *icon = is_online && admin_health_get_state (CLUSTER_OBJECT (self->group))->severity != 0
-                             ? admin_state_find ("warning")
-                             : state;
-  g_autofree char *text = describe (state, role);
+  const AdminState *icon = choose_icon (self->group, state);
+  g_autofree char *duty = add_addresses (self->group, node, role);
+  g_autofree char *text = describe (is_online && icon->severity == ADMIN_SEVERITY_ERROR ? icon : state, duty);
   g_autofree char *spoken =
     node == NULL ? g_strdup_printf (_("%s, %s"), name, text)
                  /* Translators: a group, a node, and the state of the group there: “web on alpha: Online” */
@@ -135,7 +167,8 @@ admin_group_chip_update (AdminGroupChip *self, ClusterNode *node)
     (const char *[]){ "admin-chip", icon->severity == ADMIN_SEVERITY_ERROR ? "admin-failed" : NULL, NULL });
   gtk_label_set_text (self->name, name);
   gtk_label_set_text (self->note, text);
-  gtk_widget_set_visible (GTK_WIDGET (self->note), role != NULL || !is_online);
+  gtk_widget_set_visible (GTK_WIDGET (self->note),
+                          duty != NULL || !is_online || icon->severity == ADMIN_SEVERITY_ERROR);
   gtk_widget_set_tooltip_text (GTK_WIDGET (self), spoken);
   admin_accessible_set_name (GTK_WIDGET (self), spoken);
 }

@@ -178,8 +178,6 @@ rank (ClusterObject *group)
 {
   const AdminState *state = admin_health_get_state (group);
 
-  if (admin_health_has_problem (group, "group-down", NULL))
-    return ADMIN_SEVERITY_ERROR + 2;
   if (state->severity != ADMIN_SEVERITY_NONE)
     return (int) state->severity + 2;
   return g_str_equal (state->name, "offline") ? 0 : g_str_equal (state->name, "online") ? 1 : 2;

@@ -6,6 +6,7 @@
 #include "admin-accessible.h"
 #include "admin-action-state.h"
 #include "admin-action.h"
+#include "admin-application-groups.h"
 #include "admin-card-drag.h"
 #include "admin-card-grid.h"
 #include "admin-clone.h"
@@ -59,7 +60,7 @@ get_groups (GHashTable *by_node, gpointer node)
   return g_hash_table_lookup (by_node, node);
 }
 
-/* Returns: (element-type ClusterNode GPtrArray): the groups on each node. Those without a node have the key NULL. */
+/* Returns: (element-type ClusterNode GPtrArray): the applications on each node. Those without a node have the key NULL. */
 static GHashTable *
 place_groups (ClusterClient *client)
 {
@@ -72,6 +73,8 @@ place_groups (ClusterClient *client)
       g_autoptr(GPtrArray) instances = admin_clone_list_instances (group);
       gpointer owner = cluster_group_get_owner (CLUSTER_GROUP (group)), target = admin_migration_get_target (group);
 
+      if (admin_application_groups_is_part (CLUSTER_GROUP (group)))
+        continue;
       for (guint j = 0; j < instances->len; j++)
         g_ptr_array_add (get_groups (by_node, ((AdminInstance *) instances->pdata[j])->node), group);
       if (instances->len == 0)

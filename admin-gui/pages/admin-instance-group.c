@@ -4,9 +4,11 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-clone.h"
+#include "admin-health.h"
 #include "admin-instance-group.h"
 #include "admin-remark-list.h"
 #include "admin-remark.h"
+#include "admin-service.h"
 #include "admin-value.h"
 
 /* The score that agents write as INFINITY. */
@@ -24,9 +26,10 @@ struct _AdminInstanceGroup
 G_DEFINE_FINAL_TYPE (AdminInstanceGroup, admin_instance_group, ADW_TYPE_PREFERENCES_GROUP)
 
 static AdminRemark *
-describe (const AdminInstance *instance)
+describe (ClusterObject *object, const AdminInstance *instance)
 {
-  const AdminState *state = admin_state_find (instance->state);
+  const AdminState *state = admin_health_get_instance_state (object, instance);
+  g_autofree char *fault = admin_service_dup_fault (object, instance->node);
   const char *role = admin_clone_get_role_word (instance->role);
   g_autoptr(GString) text = g_string_new (admin_state_get_word (state));
 
@@ -41,8 +44,8 @@ describe (const AdminInstance *instance)
       g_string_append_c (text, '\n');
       g_string_append_printf (text, _("Promotion score %s"), score);
     }
-  if (*instance->reason != '\0')
-    g_string_append_printf (text, "\n%s", instance->reason);
+  if (fault != NULL || *instance->reason != '\0')
+    g_string_append_printf (text, "\n%s", fault != NULL ? fault : instance->reason);
   return admin_remark_new (instance->node, state, cluster_object_get_name (instance->node),
                            admin_value_flatten (text->str));
 }
@@ -54,7 +57,7 @@ update (AdminInstanceGroup *self)
   g_autoptr(GPtrArray) rows = g_ptr_array_new_with_free_func (g_object_unref);
 
   for (guint i = 0; i < instances->len; i++)
-    g_ptr_array_add (rows, describe (instances->pdata[i]));
+    g_ptr_array_add (rows, describe (self->object, instances->pdata[i]));
   admin_remark_fill (self->rows, rows);
   gtk_widget_set_visible (GTK_WIDGET (self), rows->len > 0);
 }
@@ -89,7 +92,7 @@ admin_instance_group_new (ClusterObject *object)
   AdminInstanceGroup *self = g_object_new (ADMIN_TYPE_INSTANCE_GROUP, NULL);
 
   self->object = g_object_ref (object);
-  g_signal_connect_object (object, "changed::InstanceStates", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (admin_health_get_source (object), "changed", G_CALLBACK (update), self, G_CONNECT_SWAPPED);
   update (self);
   return GTK_WIDGET (self);
 }

@@ -15,7 +15,6 @@
 #include "admin-object-page.h"
 #include "admin-table.h"
 #include "admin-usage-charts.h"
-#include "admin-value.h"
 #include "admin-views.h"
 
 /**
@@ -31,36 +30,11 @@ struct _AdminObjectPage
   GtkWidget *state;
   GtkWidget *reason;
   GtkWidget *problems;
-  GtkWidget *addresses;
   GtkWidget *buttons;
   GtkWidget *stack;
 };
 
 G_DEFINE_FINAL_TYPE (AdminObjectPage, admin_object_page, ADMIN_TYPE_PAGE)
-
-/* The virtual IP addresses of a group. */
-static void
-show_addresses (AdminObjectPage *self,
-                ClusterObject   *group)
-{
-  g_autoptr(GVariant) resources = cluster_object_get_value (group, "Resources");
-  g_autofree const char **paths = resources != NULL ? g_variant_get_objv (resources, NULL) : NULL;
-  g_autoptr(GString) list = g_string_new (NULL);
-  g_autofree char *text = NULL;
-
-  for (guint i = 0; paths != NULL && paths[i] != NULL; i++)
-    {
-      ClusterObject *resource = cluster_client_get_object (admin_page_get_client (ADMIN_PAGE (self)), paths[i]);
-      g_autoptr(GVariant) values = resource != NULL && admin_value_is (resource, "Type", "ip-address") ? cluster_object_get_value (resource, "PrivateProperties") : NULL;
-      const char *address;
-
-      if (values != NULL && g_variant_lookup (values, "Address", "&s", &address))
-        g_string_append_printf (list, "%s%s", list->len > 0 ? ", " : "", address);
-    }
-  text = g_strdup_printf (_("Clients connect to %s"), list->str);
-  gtk_label_set_text (GTK_LABEL (self->addresses), text);
-  gtk_widget_set_visible (self->addresses, list->len > 0);
-}
 
 /* Returns: (nullable): the headline of a cluster whose health is not known any more */
 static char *
@@ -92,8 +66,6 @@ update (AdminObjectPage *self)
   gtk_widget_set_visible (self->reason, reason != NULL);
   gtk_label_set_text (GTK_LABEL (self->problems), problems);
   gtk_widget_set_visible (self->problems, *problems != '\0');
-  if (CLUSTER_IS_GROUP (object))
-    show_addresses (self, object);
   /* Nothing stands between a failure and its remedy. */
   if (CLUSTER_IS_CLUSTER (object))
     gtk_widget_set_visible (self->buttons, state->severity != ADMIN_SEVERITY_ERROR);
@@ -159,8 +131,6 @@ build_head (AdminObjectPage *self)
   gtk_box_append (GTK_BOX (head), self->reason);
   self->problems = g_object_new (GTK_TYPE_LABEL, "xalign", 0.0, "wrap", TRUE, "wrap-mode", PANGO_WRAP_WORD_CHAR, "lines", 2, "ellipsize", PANGO_ELLIPSIZE_END, NULL);
   gtk_box_append (GTK_BOX (head), self->problems);
-  self->addresses = g_object_new (GTK_TYPE_LABEL, "xalign", 0.0, "ellipsize", PANGO_ELLIPSIZE_END, "visible", FALSE, NULL);
-  gtk_box_append (GTK_BOX (head), self->addresses);
   admin_usage_charts_add (GTK_BOX (head), object);
   if (CLUSTER_IS_NODE (object))
     add_demands (GTK_BOX (head), object);

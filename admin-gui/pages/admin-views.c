@@ -5,10 +5,10 @@
 
 #include "admin-accessible.h"
 #include "admin-clone.h"
-#include "admin-copy.h"
 #include "admin-dependency-view.h"
 #include "admin-details.h"
 #include "admin-event-view.h"
+#include "admin-group-view.h"
 #include "admin-history-view.h"
 #include "admin-hosted-groups.h"
 #include "admin-log-view.h"
@@ -76,6 +76,7 @@ static const struct
   { "org.cluster.Node", "events", N_("Events"), "admin-event-symbolic", admin_event_view_new },
   { "org.cluster.Node", "history", N_("History"), "admin-history-symbolic", admin_history_view_new },
   { "org.cluster.Node", "log", N_("Log"), "admin-log-symbolic", admin_log_view_new },
+  { "org.cluster.Group", "summary", N_("Summary"), "admin-group-symbolic", admin_group_view_new },
   { "org.cluster.Group", "resources", N_("Resources"), "admin-resource-symbolic", make_resources, "Group" },
   { "org.cluster.Group", "replication", N_("Replication"), "admin-cluster-symbolic", make_replication },
   { "org.cluster.Group", "details", N_("Details"), "admin-details-symbolic", admin_details_new },
@@ -128,8 +129,6 @@ admin_views_add (AdwViewStack *stack,
       if (views[i].same != NULL)
         admin_table_hide (ADMIN_TABLE (view), views[i].same);
       adw_view_stack_page_set_icon_name (adw_view_stack_add_titled (stack, view, views[i].name, _(views[i].title)), views[i].icon_name);
-      if (views[i].make == make_replication && admin_copy_find_database (admin_page_get_object (page)) != NULL)
-        adw_view_stack_set_visible_child (stack, view);
     }
 }
 

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-health.h"
 #include "admin-jump-row.h"
 #include "admin-section.h"
 #include "admin-state.h"
@@ -78,7 +79,7 @@ static void
 set_icon (AdminJumpRow *self,
           GObject      *item)
 {
-  const AdminState *state = CLUSTER_IS_OBJECT (item) ? admin_state_of (CLUSTER_OBJECT (item)) : NULL;
+  const AdminState *state = CLUSTER_IS_OBJECT (item) ? admin_health_get_state (CLUSTER_OBJECT (item)) : NULL;
   const char *classes[] = { state != NULL ? state->style : NULL, NULL };
   const char *icon_name = state != NULL ? state->icon_name : ADMIN_IS_SECTION (item) ? admin_section_get_icon_name (ADMIN_SECTION (item)) : "system-run-symbolic";
 
@@ -117,6 +118,6 @@ admin_jump_row_set_item (AdminJumpRow  *self,
   gtk_label_set_text (GTK_LABEL (self->key), key != NULL ? key : "");
   gtk_widget_set_visible (self->key, key != NULL);
   if (CLUSTER_IS_OBJECT (there))
-    spoken = g_strdup_printf (_("%s, %s"), title, admin_state_get_word (admin_state_of (CLUSTER_OBJECT (there))));
+    spoken = g_strdup_printf (_("%s, %s"), title, admin_state_get_word (admin_health_get_named_state (CLUSTER_OBJECT (there))));
   admin_accessible_set_row_name (GTK_WIDGET (self), spoken != NULL ? spoken : title);
 }

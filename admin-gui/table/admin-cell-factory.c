@@ -3,6 +3,7 @@
 
 #include "admin-accessible.h"
 #include "admin-cell-factory.h"
+#include "admin-health.h"
 #include "admin-object-label.h"
 
 /* Makes the cells of a column: the first shows state and name and names the row, the others a text. All follow their object. */
@@ -68,6 +69,17 @@ other_changed_cb (GtkListItem        *item,
     update (item);
 }
 
+/* Whether an object serves also depends on other objects. */
+static void
+health_changed_cb (GtkListItem *item)
+{
+  ClusterObject *object = gtk_list_item_get_item (item);
+  g_autofree char *text = object != NULL ? admin_column_dup_text (g_object_get_data (G_OBJECT (item), COLUMN), object) : NULL;
+
+  if (text != NULL && !g_str_equal (text, gtk_label_get_text (GTK_LABEL (gtk_list_item_get_child (item)))))
+    update (item);
+}
+
 static void
 bind_cb (GtkListItemFactory *factory,
          GtkListItem        *item)
@@ -79,6 +91,11 @@ bind_cb (GtkListItemFactory *factory,
     {
       g_signal_handlers_disconnect_by_data (client, item);
       g_signal_connect_object (client, "object-changed", G_CALLBACK (other_changed_cb), item, G_CONNECT_SWAPPED);
+    }
+  if (client != NULL && (g_str_equal (column->property, "State") || g_str_equal (column->property, "Reason")))
+    {
+      g_signal_handlers_disconnect_by_data (admin_health_of (client), item);
+      g_signal_connect_object (admin_health_of (client), "changed", G_CALLBACK (health_changed_cb), item, G_CONNECT_SWAPPED);
     }
   g_signal_connect_swapped (gtk_list_item_get_item (item), "changed", G_CALLBACK (update), item);
   update (item);

@@ -99,7 +99,7 @@ admin_column_sorter_get_column (AdminColumnSorter *self)
 /**
  * admin_column_sorter_forget:
  * @self: a sorter
- * @object: an object that changed, or that is gone
+ * @object: an object that changed, or that is gone; the cluster stands for all, because its problems decide their colors
  *
  * Who calls it tells of the change with gtk_sorter_changed(), once for many objects.
  *
@@ -109,5 +109,10 @@ gboolean
 admin_column_sorter_forget (AdminColumnSorter *self,
                             ClusterObject     *object)
 {
-  return g_hash_table_remove (self->keys, object);
+  gboolean had_keys = g_hash_table_size (self->keys) > 0;
+
+  if (!CLUSTER_IS_CLUSTER (object))
+    return g_hash_table_remove (self->keys, object);
+  g_hash_table_remove_all (self->keys);
+  return had_keys;
 }

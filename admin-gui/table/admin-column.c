@@ -3,8 +3,8 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "admin-cause.h"
 #include "admin-column.h"
+#include "admin-health.h"
 #include "admin-state.h"
 #include "admin-value.h"
 
@@ -61,7 +61,7 @@ static const AdminColumn columns[] = {
 };
 
 /* What else says the state that is shown: admin_state_of(). */
-static const char *const state_properties[] = { "State", "Unreachable", "Drain", "Problem", "Class", NULL };
+static const char *const state_properties[] = { "State", "Unreachable", "Drain", "Problem", "Class", "Problems", NULL };
 
 static const char *
 get_interface (GType item_type)
@@ -130,10 +130,10 @@ admin_column_dup_text (const AdminColumn *self,
                        ClusterObject     *object)
 {
   if (g_str_equal (self->property, "State"))
-    return g_strdup (admin_state_get_word (admin_state_of (object)));
+    return g_strdup (admin_state_get_word (admin_health_get_named_state (object)));
   if (g_str_equal (self->property, "Reason"))
     {
-      char *cause = admin_cause_dup (object);
+      char *cause = admin_health_dup_details (object);
 
       if (cause != NULL)
         return cause;
@@ -167,7 +167,7 @@ admin_column_dup_sort_key (const AdminColumn *self,
   text = admin_column_dup_text (self, object);
   key = g_utf8_collate_key_for_filename (text, -1);
   if (g_str_equal (self->property, "State"))
-    return g_strdup_printf ("%d%s", ADMIN_SEVERITY_ERROR - admin_state_of (object)->severity, key);
+    return g_strdup_printf ("%d%s", ADMIN_SEVERITY_ERROR - admin_health_get_state (object)->severity, key);
   return g_steal_pointer (&key);
 }
 

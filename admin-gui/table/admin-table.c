@@ -54,7 +54,7 @@ is_wanted (gpointer item,
 {
   AdminTable *self = user_data;
 
-  if (self->wants_problems && admin_state_of (item)->severity == ADMIN_SEVERITY_NONE && !admin_health_has_problem (item, NULL, NULL))
+  if (self->wants_problems && admin_health_get_state (item)->severity == ADMIN_SEVERITY_NONE && !admin_health_has_problem (item, NULL, NULL))
     return FALSE;
   if (self->wanted == NULL)
     return TRUE;
@@ -138,6 +138,8 @@ object_changed_cb (AdminTable         *self,
     {
       AdminColumnSorter *sorter = self->sorters->pdata[i];
 
+      if (CLUSTER_IS_CLUSTER (object) && !g_str_equal (admin_column_sorter_get_column (sorter)->property, "State"))
+        continue;
       if (admin_column_is_touched (admin_column_sorter_get_column (sorter), properties) && admin_column_sorter_forget (sorter, object))
         g_hash_table_add (self->changed, sorter);
     }

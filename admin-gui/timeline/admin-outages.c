@@ -172,6 +172,18 @@ admin_outages_set_period (AdminOutages *self, const AdminPeriod *period)
   schedule (self, 0);
 }
 
+/* Has the outages of one group, and its availability in the last 30 days. */
+AdminOutages *
+admin_outages_new_for_group (ClusterObject *group)
+{
+  AdminOutages *self = admin_outages_new (cluster_object_get_client (group), 0, FALSE);
+
+  g_variant_unref (self->filter);
+  self->filter = g_variant_ref_sink (
+    g_variant_new_parsed ("{'object': <%o>, 'limit': <uint32 100>}", cluster_object_get_path (group)));
+  return self;
+}
+
 /* The service is asked only while the record is watched. */
 void
 admin_outages_set_watched (AdminOutages *self, gboolean is_watched)

@@ -12,6 +12,7 @@ G_DECLARE_FINAL_TYPE (AdminOutages, admin_outages, ADMIN, OUTAGES, GObject)
 
 AdminOutages *admin_outages_new (ClusterClient *client, guint limit, gboolean has_periods);
 void admin_outages_set_period (AdminOutages *self, const AdminPeriod *period);
+AdminOutages *admin_outages_new_for_group (ClusterObject *group);
 void admin_outages_set_watched (AdminOutages *self, gboolean is_watched);
 GPtrArray *admin_outages_get_list (AdminOutages *self);
 GVariant *admin_outages_get_availability (AdminOutages *self);

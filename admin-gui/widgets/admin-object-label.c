@@ -41,7 +41,7 @@ update (AdminObjectLabel *self)
   const char *classes[] = { state->style, NULL };
   g_autofree char *name = admin_place_dup_title (self->object);
   /* Translators: name of an object and its state, as a screen reader says them. */
-  g_autofree char *spoken = g_strdup_printf (_("%s, %s"), name, admin_state_get_word (CLUSTER_IS_CLUSTER (self->object) ? state : admin_state_of (self->object)));
+  g_autofree char *spoken = g_strdup_printf (_("%s, %s"), name, admin_state_get_word (CLUSTER_IS_CLUSTER (self->object) ? state : admin_health_get_named_state (self->object)));
 
   self->shown = state;
   gtk_image_set_from_icon_name (GTK_IMAGE (self->image), state->icon_name);

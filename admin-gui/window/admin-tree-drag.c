@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "admin-clone.h"
+#include "admin-application-groups.h"
 #include "admin-context.h"
 #include "admin-place.h"
 #include "admin-tree-drag.h"
@@ -44,7 +44,7 @@ drop_cb (GtkDropTarget *target, const GValue *value, double x, double y, gpointe
   AdminConnection *connection = admin_place_find_connection (admin_context_get_connections (context), group);
 
   if (connection == NULL || !CLUSTER_IS_NODE (node) || !admin_place_is_in (node, connection)
-      || !admin_clone_is_destination (CLUSTER_GROUP (group), CLUSTER_NODE (node)))
+      || !admin_application_groups_can_move_to (CLUSTER_GROUP (group), CLUSTER_NODE (node)))
     return FALSE;
   /* Actions apply to the cluster of the page. */
   admin_context_show (context, connection, cluster_object_get_path (group));

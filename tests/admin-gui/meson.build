@@ -4,7 +4,7 @@ if not has_administrator
 endif
 
 # What needs no display.
-foreach name : ['event-list', 'founding', 'jump', 'model', 'news', 'picture', 'report', 'summary']
+foreach name : ['event-list', 'founding', 'jump', 'model', 'news', 'picture', 'report', 'service', 'summary']
   test('administrator-' + name,
     executable('test-administrator-' + name, 'test-administrator-' + name + '.c', link_with: client_fixture,
       include_directories: [root_inc, include_directories('../client')],

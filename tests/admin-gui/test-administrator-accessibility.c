@@ -229,6 +229,14 @@ START_TEST (test_keyboard_gets_everywhere)
 }
 END_TEST
 
+static void
+show_resources (GtkWidget *widget,
+                gpointer   data)
+{
+  if (ADW_IS_VIEW_STACK (widget) && adw_view_stack_get_child_by_name (ADW_VIEW_STACK (widget), "resources") != NULL)
+    adw_view_stack_set_visible_child_name (ADW_VIEW_STACK (widget), "resources");
+}
+
 /* What is not there until it is asked for. */
 START_TEST (test_panes)
 {
@@ -236,6 +244,7 @@ START_TEST (test_panes)
   AdminWindow *window = open_all ();
 
   window_fixture_show (window, "/org/cluster/group/00000000000000a1");
+  walk (GTK_WIDGET (window), show_resources, NULL);
   window_fixture_add ("/org/cluster/job/1", "org.cluster.Job", "{'Kind': <'drain'>, 'State': <'running'>, 'Target': <objectpath '/org/cluster/node/1'>}");
   window_fixture_wait_for (window, "Drain: a");
   for (guint i = 0; i < G_N_ELEMENTS (actions); i++)

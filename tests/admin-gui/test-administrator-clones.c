@@ -5,6 +5,7 @@
 
 #include "admin-attribute-group.h"
 #include "admin-group-links.h"
+#include "admin-group-view.h"
 #include "admin-hosted-groups.h"
 #include "admin-instance-group.h"
 #include "admin-maintenance-banner.h"
@@ -15,6 +16,7 @@
 #include "admin-sketch.h"
 #include "admin-table.h"
 #include "seeking-fixture.h"
+#include "window-size.h"
 
 /* Clones, dependencies between groups, attributes, alerts and maintenance mode, on the demo. */
 
@@ -49,6 +51,13 @@ inspect_page (const char *name)
   adw_leaflet_navigate (leaflet, ADW_NAVIGATION_DIRECTION_FORWARD);
   inspect (main_window, name);
   wait_for (!adw_leaflet_get_folded (leaflet));
+}
+
+static void
+show_view (const char *name)
+{
+  wait_for (shows (ADW_TYPE_VIEW_STACK, NULL));
+  adw_view_stack_set_visible_child_name (ADW_VIEW_STACK (seek (main_window, ADW_TYPE_VIEW_STACK, NULL)), name);
 }
 
 static void
@@ -115,10 +124,12 @@ START_TEST (the_page_of_a_clone_has_its_instances)
   gboolean is_hosted = FALSE;
 
   select_object (clone);
-  wait_for (says (main_window, "Online on elm (primary), ash, oak")
-            && shows (ADMIN_TYPE_TABLE, "elm (primary), ash, oak"));
+  wait_for (says (main_window, "Online on elm (primary), ash, oak") && says (main_window, "Serving on elm")
+            && says (main_window, "oak is ready") && says (main_window, "ash · Replica"));
+  inspect_page ("clone-summary");
+  show_view ("resources");
+  wait_for (shows (ADMIN_TYPE_TABLE, "elm (primary), ash, oak"));
   wait_for (shows (ADMIN_TYPE_INSTANCE_GROUP, "Online · Replica\nPromotion score 1000") && is_enabled ("promote"));
-  ck_assert (!is_enabled ("move"));
   for (guint i = 0; i < g_list_model_get_n_items (hosted); i++)
     {
       g_autoptr(ClusterObject) group = g_list_model_get_item (hosted, i);
@@ -127,9 +138,95 @@ START_TEST (the_page_of_a_clone_has_its_instances)
     }
   ck_assert (is_hosted);
   inspect_page ("clone");
-  click (main_window, "Promote…");
-  agree ("promote-best", "Promote");
+  click (main_window, "Move…");
+  agree ("promote-best", "Move");
   wait_for (shows (ADMIN_TYPE_TABLE, "oak (primary), ash, elm"));
+}
+END_TEST
+
+static void
+call (ClusterObject *object, const char *method, GVariant *arguments, const char *options)
+{
+  g_autoptr(GError) error = NULL;
+  g_autoptr(ClusterOutcome) outcome =
+               cluster_object_call_sync (object, method, arguments, g_variant_new_parsed (options), NULL, &error);
+
+  ck_assert_msg (outcome != NULL, "%s: %s", method, error != NULL ? error->message : "");
+}
+
+static ClusterObject *
+create_group (const char *name, const char *properties, const char *type, const char *values)
+{
+  g_autofree char *resource = g_strconcat (name, "-main", NULL);
+  ClusterObject *group;
+
+  call (get_cluster (), "CreateGroup", g_variant_new ("(s@a{sv})", name, g_variant_new_parsed (properties)),
+        "@a{sv} {}");
+  wait_for ((group = find (CLUSTER_TYPE_GROUP, name)) != NULL);
+  call (group, "CreateResource", g_variant_new ("(ssa{sv}@a{sv})", resource, type, NULL, g_variant_new_parsed (values)),
+        "@a{sv} {}");
+  return group;
+}
+
+static gboolean
+summary_fits (void)
+{
+  GtkWidget *scrolled = seek (seek (main_window, ADMIN_TYPE_GROUP_VIEW, NULL), GTK_TYPE_SCROLLED_WINDOW, NULL);
+  GtkAdjustment *scroll = gtk_scrolled_window_get_vadjustment (GTK_SCROLLED_WINDOW (scrolled));
+
+  gtk_test_widget_wait_for_draw (main_window);
+  return gtk_adjustment_get_upper (scroll) <= gtk_adjustment_get_page_size (scroll);
+}
+
+START_TEST (a_load_balancer_is_one_application)
+{
+  ClusterObject *proxy = create_group ("lb", "{'Clone': <true>}", "generic-service", "{'ServiceName': <'haproxy'>}");
+  ClusterObject *addresses = create_group ("vip", "@a{sv} {}", "ip-address", "{'Address': <'192.0.2.44'>}");
+  ClusterObject *before;
+
+  call (addresses, "AddDependency", g_variant_new ("(o)", cluster_object_get_path (proxy)), "{'same-node': <true>}");
+  call (addresses, "Online", NULL, "@a{sv} {}");
+  wait_for (is_in_state (addresses, "online") && is_in_state (proxy, "online"));
+  before = CLUSTER_OBJECT (cluster_group_get_owner (CLUSTER_GROUP (addresses)));
+  select_object (get_cluster ());
+  wait_for (says (seek (find_card (cluster_object_get_name (before)), GTK_TYPE_BUTTON, "lb"), "192.0.2.44"));
+  ck_assert (!shows (ADMIN_TYPE_NODE_CARD, "vip"));
+  inspect_page ("balancer-overview");
+
+  select_object (proxy);
+  wait_for (shows (ADMIN_TYPE_GROUP_VIEW, "192.0.2.44") && says (main_window, " is ready") && is_enabled ("drill"));
+  inspect_page ("balancer");
+  click (main_window, "Reload…");
+  await_plan ("resource reload lb-main", "reload");
+  gtk_window_destroy (GTK_WINDOW (get_question ()));
+  act ("move");
+  await_plan ("group move vip", "move-addresses");
+  agree ("move-addresses", "Move");
+  wait_for (is_in_state (addresses, "online")
+            && CLUSTER_OBJECT (cluster_group_get_owner (CLUSTER_GROUP (addresses))) != before);
+}
+END_TEST
+
+START_TEST (a_group_opens_on_its_summary)
+{
+  static const char *const answers[] = { "Serving on oak", "192.0.2.80",   "shop.example.org", "in the last 30 days",
+                                         "Passing on oak", "elm is ready", "ash is ready",     "/srv/shop" };
+
+  window_size_set (GTK_WINDOW (window), 1270, 768); /* the display is not wider */
+  select_object (find (CLUSTER_TYPE_GROUP, "web-shop"));
+  for (guint i = 0; i < G_N_ELEMENTS (answers); i++)
+    wait_for (shows (ADMIN_TYPE_GROUP_VIEW, answers[i]));
+  inspect_page ("summary");
+  wait_for (summary_fits ());
+
+  select_object (find (CLUSTER_TYPE_GROUP, "wiki"));
+  wait_for (says (main_window, "192.0.2.82") && shows (GTK_TYPE_BUTTON, "Drill…"));
+  ck_assert (!shows (GTK_TYPE_BUTTON, "Reload…") && !is_enabled ("reload"));
+
+  select_object (find (CLUSTER_TYPE_GROUP, "mail"));
+  click (main_window, "Reload…");
+  wait_for (shows (GTK_TYPE_POPOVER, "mail-transport") && shows (GTK_TYPE_POPOVER, "mail-boxes"));
+  gtk_popover_popdown (GTK_POPOVER (seek (main_window, GTK_TYPE_POPOVER, "mail-boxes")));
 }
 END_TEST
 
@@ -169,9 +266,7 @@ START_TEST (a_group_dependency_is_added_and_removed)
   ClusterObject *wiki = find (CLUSTER_TYPE_GROUP, "wiki");
 
   select_object (wiki);
-  wait_for (shows (ADW_TYPE_VIEW_STACK, NULL));
-  adw_view_stack_set_visible_child_name (ADW_VIEW_STACK (seek (main_window, ADW_TYPE_VIEW_STACK, NULL)),
-                                         "dependencies");
+  show_view ("dependencies");
   click (main_window, "Depend on a Group…");
   choose_provider ("mail");
   ck_assert (!says (get_question (), "Needs the primary"));
@@ -377,6 +472,7 @@ main (int argc, char **argv)
 
   tcase_set_timeout (tcase, 120);
   tcase_add_checked_fixture (tcase, acting_set_up, NULL);
+  tcase_add_test (tcase, a_group_opens_on_its_summary);
   tcase_add_test (tcase, the_primary_is_dragged_to_a_replica);
   tcase_add_test (tcase, the_page_of_a_clone_has_its_instances);
   tcase_add_test (tcase, the_wizard_makes_a_clone);
@@ -388,6 +484,7 @@ main (int argc, char **argv)
   tcase_add_test (tcase, a_hold_is_acknowledged_and_released);
   tcase_add_test (tcase, apply_moves_nothing_without_a_plan);
   tcase_add_test (tcase, several_possible_owners_are_removed_together);
+  tcase_add_test (tcase, a_load_balancer_is_one_application);
   suite_add_tcase (suite, tcase);
   return acting_run_demo (suite, argv[1]);
 }

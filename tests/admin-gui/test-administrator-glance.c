@@ -234,6 +234,8 @@ START_TEST (test_copies_of_a_database)
     "{'Health': <[" ON_B
     "'figures': <{'role': <'replica'>, 'replication': <'streaming'>, 'synchronous': <true>, 'lag-bytes': <uint64 512>}>}]>}");
   window_fixture_wait_for (window, "Streaming synchronously · Lag: 512 bytes");
+  adw_view_stack_set_visible_child_name (find_type (admin_window_get_page (window), ADW_TYPE_VIEW_STACK),
+                                         "replication");
   g_signal_emit_by_name (find_button (window, "Rebuild…"), "clicked");
   assert_question ("Rebuild: site on b");
 }

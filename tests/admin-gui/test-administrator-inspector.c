@@ -40,6 +40,7 @@ START_TEST (it_follows_the_selection)
   wait_for (find_text ("If “") && find_text ("cluster group explain database") && find_text ("Priority") && find_text ("Since "));
   ck_assert (g_str_has_prefix (gtk_label_get_text (GTK_LABEL (find_text ("If “"))), "If “"));
   ck_assert_ptr_null (find_text ("is online on"));
+  adw_view_stack_set_visible_child_name (find_type (admin_window_get_page (window), ADW_TYPE_VIEW_STACK), "resources");
   rows = gtk_column_view_get_model (find_type (admin_window_get_page (window), GTK_TYPE_COLUMN_VIEW));
   gtk_selection_model_select_item (rows, 0, TRUE);
   wait_for (find_text ("cluster resource explain database-address") && find_text ("Required By"));
