@@ -180,6 +180,11 @@ class Site:
         print(f"remedy for {finding.key}: {finding.choose()}", flush=True)
         return remedies.follow(lambda line: shell(self.viewer, line, check=False), finding, finding.choose())
 
+    def forget_restarts(self, healthy: list[Row], resources: list[dict[str, Any]]) -> None:
+        """Keeps the restarts of one event from counting in the next. It is no remedy: these rows have no problem."""
+        if names := [resource["name"] for resource in resources if any(is_about(row, resource) for row in healthy)]:
+            shell(self.viewer, shlex.join(["cluster", "resource", "reset", *names]), check=False)
+
     def settle(self, hopeless: Iterable[Row] = ()) -> dict[Row, str]:
         """Brings all rows back to the owner, and waits for all but the hopeless. Returns why some are not healthy.
 
@@ -197,8 +202,7 @@ class Site:
             opinion, resources = self.get_opinion(), self.ask("resource", "list")
             troubles = {row: trouble for row in self.rows if (trouble := self.find_trouble(row, opinion, resources))}
             if set(troubles) <= {*hopeless, *failures} or time.monotonic() > deadline:
-                # Otherwise the next event would inherit the restarts of this one.
-                shell(self.viewer, "cluster resource reset $(cluster resource list -g Name)", check=False)
+                self.forget_restarts([row for row in self.rows if row not in troubles], resources)
                 return troubles | failures
             # A problem that is about to end by itself is left alone.
             waiting = [row for row in troubles if row not in {*hopeless, *failures}]
