@@ -23,6 +23,8 @@ append () { on "$1" sh -c 'echo "$2" >>"$1"' - "$2" "$3"; }
 resolve () { on n3 cluster resource resolve-checkpoint "$1" "$2" "$3" --node="$4"; }
 has_event () { [[ $(on n1 cluster events --json) == *"$1"* ]]; }
 is_online () { [ "$(on n1 cluster resource show "$1" -g State)" = online ]; }
+# reload_on_terminal NODE ANSWER
+reload_on_terminal () { on "$1" script --quiet --command 'cluster resource reload nginx' /dev/null <<<"$2"; }
 renew ()
 {
   on "$1" sh -e -c 'cd /etc/letsencrypt; mkdir -p live/site archive/site; chmod 700 live archive
@@ -46,6 +48,9 @@ on n1 rm /etc/nginx/sites-enabled/default
 on n1 sh -c 'head -c 9M /dev/urandom >/etc/nginx/geo.db'
 append n3 /etc/nginx/conf.d/own.conf '# only on n3'
 renew n1 1
+[[ $(on n2 cluster resource add-checkpoint nginx /usr/share/nginx --plan 2>&1) == *'/usr/share/nginx/'*' belongs to a package'* ]] ||
+  wrong "a checkpoint would silently replace a package's files"
+[[ $(on n2 cluster resource add-checkpoint nginx /etc/nginx --plan 2>&1) != *'belongs to a package'* ]] || wrong "/etc is the site's"
 on n2 cluster resource add-checkpoint nginx /etc/nginx
 on n2 cluster resource add-checkpoint nginx /etc/letsencrypt
 within 90 agree /etc/nginx
@@ -58,11 +63,19 @@ on n1 cluster problems
   wrong "the plan lacks the kept change"
 resolve nginx /etc/nginx local n3
 within 30 has_event 'Reloaded on n1, because'
-has_event 'own.conf on n3 was chosen' || wrong "the choice is no event"
+on n1 cluster events --json | /usr/bin/python3 -c 'import json, sys
+sys.exit(not any("own.conf on n3 was chosen" in item["message"] and "root" in item["inputs"]["author"]
+                 for item in json.load(sys.stdin)["items"]))' || wrong "the choice is no event with its author"
 within 30 has n1 /etc/nginx/conf.d 'only on n3'
 within 30 agree /etc/nginx
 has n1 /etc/nginx/nginx.conf '# first' || wrong "taking the kept file undid another one"
 within 30 is_quiet
+append n3 /etc/nginx/nginx.conf '# a draft'
+[[ $(on n1 cluster resource resolve-checkpoint nginx /etc/nginx cluster --node=n3 --plan) == *'nginx.conf to n3'*'-# a draft'* ]] ||
+  wrong "the plan lacks the edit that it discards"
+resolve nginx /etc/nginx cluster n3
+agree /etc/nginx || wrong "the draft has stayed"
+on n3 sh -c 'grep -r "a draft" /etc/.nginx.before-cluster*' || wrong "no copy of the draft was kept"
 
 step "a version that fails the test stays on its node, and a restart uses the saved one"
 append n1 /etc/nginx/nginx.conf typo
@@ -86,6 +99,7 @@ within 45 is_listed checkpoint-unsaved:nginx:n2
 has n1 /etc/nginx/nginx.conf standby && wrong "it has spread"
 [[ $(on n1 cluster resource diff nginx) == *'+# on a standby'* ]] || wrong "diff does not show the edit"
 [[ $(on n2 cluster resource reload nginx --plan) == *'nginx.conf to n1'*'come from n2'* ]] || wrong "the plan hides the edit"
+[[ $(reload_on_terminal n2 n) == *'+# on a standby'*'with those of n2? [y/N]'*'Nothing was changed'* ]] || wrong "a person is not asked"
 on n2 sh -ec 'useradd operator-only; cat >/etc/polkit-1/rules.d/10-operator.rules' <<'END'
 polkit.addRule(function (action, subject) {
   if (subject.user == "operator-only" && /^org.cluster.(view|operate)$/.test(action.id)) return polkit.Result.YES;
@@ -107,6 +121,9 @@ step "a certificate that is renewed on a standby reaches the owner with the relo
 renew n3 2
 on n3 cluster resource reload nginx
 has n2 /etc/letsencrypt/live/site/privkey.pem KEY-2 || wrong "the reload came before the certificate"
+renew n3 3
+[[ $(reload_on_terminal n3 y) == *'with those of n3? [y/N]'*'Reloaded on n2'* ]] || wrong "the answer yes does not reload"
+has n2 /etc/letsencrypt/live/site/privkey.pem KEY-3 || wrong "the confirmed files were not copied"
 
 step "a failure to save is a problem, and ends by itself"
 on n2 sh -c 'head -c 8M /dev/zero >/etc/nginx/large'
