@@ -25,6 +25,9 @@ struct _ClusterReview
   gint64 loaded_us;      /* when it last read its files, whoever caused that; 0: unknown */
   gboolean can_reload;   /* the verb `reload` would work */
   gboolean hides_reload; /* it can read its files again without a trace */
+  /* (nullable): asks the server for its `loaded_us`, or returns 0. Blocks, and is only called after a file has changed.
+   */
+  gint64 (*ask_loaded) (ClusterResource *resource);
 
   guint again_ms; /* asks for another review after this time; 0: none */
 };

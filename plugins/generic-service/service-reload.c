@@ -2,9 +2,12 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <pwd.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
+#include "cluster-command.h"
 #include "cluster-error.h"
 #include "cluster-review-private.h"
 #include "service-bus.h"
@@ -21,8 +24,15 @@
 #define REPLACES_WORKERS "^\"?(nginx: master|(\\S*/)?haproxy .*-W)"
 /* This server replaces its workers too, but also starts others under load. */
 #define ADDS_WORKERS "^\"?(\\S*/)?(apache2|httpd)\\b"
-/* The tools of these servers reload them with a signal or a query, which systemd does not see. */
-#define HIDES_RELOAD "^(postgresql|smbd?|nmbd?|samba|winbind)\\b"
+/* These servers read their changed files by themselves. */
+#define HIDES_RELOAD "^(smbd?|nmbd?|samba|winbind)\\b"
+/* PostgreSQL's tools reload it with a signal or a query, which systemd does not see. The lines 4 and 5 of the lock file
+ * have the port and the socket directory that are in use. A new session inherits the time from the postmaster. */
+#define IS_POSTGRESQL "^postgresql\\b"
+#define ASK_LIMIT_MS 5000
+static const char ask_script[] =
+  "lock=/proc/$1/cwd/postmaster.pid; exec psql -XAtw -p \"$(sed -n 4p $lock)\" -h \"$(sed -n 5p $lock)\" -d postgres "
+  "-c 'SELECT (extract(epoch FROM pg_catalog.pg_conf_load_time()) * 1e6)::bigint'";
 
 /* Returns: (nullable): the unit's processes as a(sus): control group, PID and command line */
 static GVariant *
@@ -192,6 +202,39 @@ find_workers_start (const ServiceMember *unit, gboolean *is_only_proof)
   return replaces ? newest_us : oldest_us;
 }
 
+/* Returns: (nullable): the user that the process @pid runs as */
+static char *
+dup_user (const char *pid)
+{
+  g_autofree char *path = g_strconcat ("/proc/", pid, NULL);
+  struct passwd entry, *found = NULL;
+  char buffer[4096];
+  struct stat info;
+
+  if (stat (path, &info) != 0 || getpwuid_r (info.st_uid, &entry, buffer, sizeof buffer, &found) != 0 || found == NULL)
+    return NULL;
+  return g_strdup (entry.pw_name);
+}
+
+static gint64
+ask_postgresql (ClusterResource *resource)
+{
+  g_autofree char *name = cluster_resource_dup_string (resource, "ServiceName");
+  g_autofree char *unit = service_unit_parse_name (name, NULL);
+  g_autofree char *path = unit != NULL ? service_unit_find (unit, NULL) : NULL;
+  g_autoptr(GVariant) leader = path != NULL ? service_unit_get_own (unit, path, "MainPID", "u", NULL) : NULL;
+  g_autofree char *pid = g_strdup_printf ("%u", leader != NULL ? g_variant_get_uint32 (leader) : 0);
+  g_autofree char *user = dup_user (pid), *answer = NULL;
+  const char *const argv[] = { "sh", "-c", ask_script, "sh", pid, NULL };
+  const ClusterProcessOptions options = { .argv = argv, .user = user, .capture = TRUE };
+  g_autoptr(ClusterProcess) process = user != NULL ? cluster_process_spawn (resource, &options, NULL) : NULL;
+
+  if (process == NULL || !cluster_command_finish (process, "psql", ASK_LIMIT_MS, NULL, NULL))
+    return 0;
+  answer = cluster_process_dup_output (process, STDOUT_FILENO);
+  return g_ascii_strtoll (answer, NULL, 10);
+}
+
 /* Tells the monitor when the running @unit has last read its files. A reload changes the unit's state twice. */
 void
 service_reload_review (const ServiceMember *unit, ClusterReview *review)
@@ -203,6 +246,8 @@ service_reload_review (const ServiceMember *unit, ClusterReview *review)
   review->can_reload = service_member_get_flag (unit, "CanReload", FALSE);
   review->hides_reload =
     !g_str_has_suffix (unit->name, ".service") || g_regex_match_simple (HIDES_RELOAD, unit->name, 0, 0);
+  if (!review->hides_reload && g_regex_match_simple (IS_POSTGRESQL, unit->name, 0, 0))
+    review->ask_loaded = ask_postgresql;
   review->started_us = review->loaded_us = (gint64) service_member_get_time (unit, "ActiveEnterTimestamp");
   if (!g_str_has_suffix (unit->name, ".service")
       || !(g_variant_lookup (review->config, "ConfigurationPaths", "as", NULL)

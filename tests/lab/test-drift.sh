@@ -18,6 +18,7 @@ open_lab drift 2 "$1"
 problems () { on n1 cluster problems --json; }
 lists () { grep -E -- "$1" <<<"$(problems)"; }
 agrees () { ! lists 'configuration-differs|standby-failed|resource-at-risk'; }
+is_current () { ! lists "restart-pending:$1"; }
 both () { on n1 "$@"; on n2 "$@"; }
 
 # says CODE PATTERN COMMAND...: the command exits with CODE, and its output matches. The output stays in $said.
@@ -118,10 +119,14 @@ says 7 'fail the configuration test' on n1 cluster resource sync web-server --fr
 on n2 rm /etc/nginx/conf.d/tls.conf
 
 step "reload"
-is_current () { ! lists "restart-pending:$1"; }
 on n1 nginx -s reload
+both sh -ec 'cd /etc/postgresql/15/main; echo "work_mem = 5MB" >>postgresql.conf'
+within 60 lists 'postgresql.conf has changed since.*cluster resource reload db-server'
+on n1 runuser -u postgres -- env -C / psql -c 'SELECT pg_reload_conf()'
+both sh -c 'echo "# no setting of the server" >>/etc/postgresql/15/main/start.conf'
 on n1 cluster validate >/dev/null || true
 within 60 is_current web-server
+within 60 is_current db-server
 on n1 sed -i s/old/new/ /etc/nginx/conf.d/shop.conf
 on n1 sh -c 'echo "# edited" >>/etc/nginx/nginx.conf'
 within 60 lists 'nginx.conf has changed since.*cluster resource reload web-server'
@@ -136,6 +141,9 @@ on n1 sed -i '$d' /etc/nginx/conf.d/shop.conf
 on n1 sh -c 'echo "server { listen 445; }" >/etc/nginx/conf.d/taken.conf'
 says 7 'still uses the old configuration' on n2 cluster resource reload web-server
 on n1 rm /etc/nginx/conf.d/taken.conf
+
+on n1 cluster resource set web-server RestartAction=none
+follow_remedy n1 'web-server. is not restarted after a failure' 'resource set'
 
 on n1 cluster group create proxy --clone
 on n1 cluster resource create haproxy --group=proxy --type=generic-service ServiceName=haproxy.service \
@@ -160,6 +168,13 @@ within 10 on n2 test -e /run/reloaded
 on n2 sh -c 'echo nonsense >>/etc/haproxy/haproxy.cfg'
 says 7 'failed on n2, so nothing was reloaded' on n1 cluster resource reload haproxy
 says 5 'does not support' on n1 cluster resource reload web-address
+
+step "a unit that starts at boot is a risk, except in a clone"
+on n2 systemctl enable haproxy nginx
+within 60 finds n1 "'nginx.service' is enabled"
+! finds n1 "'haproxy.service' is enabled" || wrong "the unit of a clone must be disabled"
+on n2 systemctl disable nginx
+is_current db-server || wrong "start.conf waits for a reload"
 
 step "a container image"
 both sh -ec 'mkdir -p /etc/containers; printf "[containers]\nkeyring = false\n" >/etc/containers/containers.conf

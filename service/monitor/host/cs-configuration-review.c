@@ -229,7 +229,7 @@ cs_configuration_review_run (CsConfigurationReview *self,
   add_loads (self, id, review);
   /* A module that lists its files also follows their changes. */
   review->hides_reload |= table->list_configuration != NULL;
-  cs_outdated_review_run (memory->outdated, is_declared ? memory->facts : NULL, review);
+  cs_outdated_review_run (memory->outdated, is_declared ? memory->facts : NULL, resource, review);
   add_test (memory->facts, resource, review);
   give_back (self, id, memory);
 }

@@ -46,11 +46,13 @@ list_unit_paths (GVariant *config)
   return paths;
 }
 
-/* An application may write an accepted file itself, and servers read their password files for each request. */
+/* An application may write an accepted file itself, and servers read their password files for each request. Only
+ * Debian's scripts read PostgreSQL's start.conf and pg_ctl.conf. */
 static gboolean
 is_exempt (const CsConfigurationFiles *list, const char *path)
 {
-  return cs_drift_is_accepted (list->accepted, path) || strstr (path, "htpasswd") != NULL;
+  return cs_drift_is_accepted (list->accepted, path) || strstr (path, "htpasswd") != NULL
+         || fnmatch ("/etc/postgresql/*/start.conf", path, 0) == 0 || g_str_has_suffix (path, "/pg_ctl.conf");
 }
 
 /* A checkpoint that is neither declared nor mentioned may hold the application's state. A unit outside /etc is left to
@@ -124,6 +126,23 @@ check_files (CsLoadedFiles *loaded,
   return TRUE;
 }
 
+/* Returns whether @settings can be compared with the time of the last reload in @review. */
+static gboolean
+learn_reload (CsOutdatedReview *self, const GPtrArray *settings, ClusterResource *resource, ClusterReview *review)
+{
+  CsUnloaded unloaded = { 0 };
+  g_autofree char *path = NULL;
+  gint64 loaded_us;
+
+  if (review->ask_loaded == NULL)
+    return !review->hides_reload;
+  cs_loaded_files_compare (self->settings, settings, review->loaded_us, &unloaded);
+  path = unloaded.path;
+  loaded_us = path != NULL && is_overdue (review, unloaded.since_us) ? review->ask_loaded (resource) : 0;
+  review->loaded_us = MAX (review->loaded_us, loaded_us);
+  return loaded_us != 0;
+}
+
 static void
 check_checkpoints (ClusterReview *review)
 {
@@ -164,7 +183,10 @@ cs_outdated_review_free (CsOutdatedReview *self)
 
 /* @facts (nullable) has just collected the resource's files. The times in @review must be set. Blocks. */
 void
-cs_outdated_review_run (CsOutdatedReview *self, CsConfigurationFacts *facts, ClusterReview *review)
+cs_outdated_review_run (CsOutdatedReview *self,
+                        CsConfigurationFacts *facts,
+                        ClusterResource *resource,
+                        ClusterReview *review)
 {
   g_autoptr(GPtrArray) settings = g_ptr_array_new (), units = g_ptr_array_new ();
 
@@ -173,6 +195,7 @@ cs_outdated_review_run (CsOutdatedReview *self, CsConfigurationFacts *facts, Clu
   if (facts != NULL)
     sort_files (facts, review, settings, units);
   check_files (self->units, units, review->started_us, FALSE, review);
-  if (review->hides_reload || !check_files (self->settings, settings, review->loaded_us, review->can_reload, review))
+  if (!learn_reload (self, settings, resource, review)
+      || !check_files (self->settings, settings, review->loaded_us, review->can_reload, review))
     check_checkpoints (review);
 }

@@ -11,6 +11,9 @@ typedef struct _CsOutdatedReview CsOutdatedReview;
 
 CsOutdatedReview *cs_outdated_review_new (void);
 void cs_outdated_review_free (CsOutdatedReview *self);
-void cs_outdated_review_run (CsOutdatedReview *self, CsConfigurationFacts *facts, ClusterReview *review);
+void cs_outdated_review_run (CsOutdatedReview *self,
+                             CsConfigurationFacts *facts,
+                             ClusterResource *resource,
+                             ClusterReview *review);
 
 G_END_DECLS
