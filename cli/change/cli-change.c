@@ -92,6 +92,17 @@ extends_safe_group (CliContext    *context,
   return group != NULL && g_str_equal (cli_object_get_string (group, "FailoverProtection"), "safe");
 }
 
+/* Whether @call declares a resource safe without fencing, which its type may overrule. */
+static gboolean
+claims_safety (const CliCall *call)
+{
+  gboolean is_new = g_str_has_suffix (call->method, "CreateResource");
+  g_autoptr(GVariant) values = is_new || g_str_equal (call->method, "SetProperties") ? g_variant_get_child_value (call->arguments, is_new ? 2 : 0) : NULL;
+  const char *claim;
+
+  return values != NULL && g_variant_lookup (values, "SafeWithoutFencing", "&s", &claim) && g_str_equal (claim, "yes");
+}
+
 /* Whether the cost of a change shows only when a node fails. */
 static gboolean
 has_hidden_cost (CliContext    *context,
@@ -127,7 +138,8 @@ warn_unasked (CliContext *context,
   gboolean is_costly = FALSE;
 
   for (guint i = 0; i < calls->len; i++)
-    is_costly |= has_hidden_cost (context, calls->pdata[i]) || extends_safe_group (context, calls->pdata[i]) || may_take_over (calls->pdata[i]);
+    is_costly |= has_hidden_cost (context, calls->pdata[i]) || extends_safe_group (context, calls->pdata[i]) || may_take_over (calls->pdata[i])
+                 || claims_safety (calls->pdata[i]);
   if (context->options->strict || cli_context_is_json (context) || !is_costly)
     return;
   plan = cli_plan_fetch (context, calls, options, NULL);

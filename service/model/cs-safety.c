@@ -20,8 +20,8 @@ holds_storage (const CsResource *resource)
          || cs_resource_has_trait (resource, CS_TRAIT_HAS_DEFINITION);
 }
 
-static gboolean
-is_resource_safe (const CsResource *resource)
+gboolean
+cs_safety_is_resource_safe (const CsResource *resource)
 {
   const char *setting = cs_properties_get_string (&resource->properties, CS_RESOURCE_SAFE_WITHOUT_FENCING);
 
@@ -37,7 +37,7 @@ static CsResource *
 find_own_unsafe (const CsGroup *group)
 {
   for (guint i = 0; i < group->resources->len; i++)
-    if (!is_resource_safe (group->resources->pdata[i]))
+    if (!cs_safety_is_resource_safe (group->resources->pdata[i]))
       return group->resources->pdata[i];
   return NULL;
 }

@@ -7,6 +7,7 @@ G_BEGIN_DECLS
 
 /* A resource is safe if a copy that still runs on an isolated node does no harm. See docs/protection.md. */
 
+gboolean cs_safety_is_resource_safe (const CsResource *resource);
 CsResource *cs_safety_find_unsafe (CsModel *model, CsGroup *group);
 gboolean cs_safety_is_safe (CsModel *model, CsGroup *group);
 gboolean cs_safety_has_left_running (const CsNode *node);

@@ -110,6 +110,33 @@ START_TEST (types_declare_which_new_resources_are_safe)
 }
 END_TEST
 
+static gboolean
+plan_calls_it_void (const char *type, const char *claim)
+{
+  g_autofree char *text = NULL;
+
+  ck_assert_fine (team_do (team, 1, "group:web", "CreateResource",
+                           g_variant_new_parsed ("('new', %s, {'SafeWithoutFencing': <%s>}, @a{sv} {})", type, claim),
+                           "{'plan': <true>}"));
+  text = g_variant_print (team->result, FALSE);
+  return strstr (text, "SafeWithoutFencing=yes has no effect") != NULL;
+}
+
+START_TEST (a_plan_warns_when_the_type_overrules_the_setting)
+{
+  team_begin (3);
+  team_add_type (team, MOUNT);
+  team_add_type (team, DATABASE ("sql"));
+  team_add_type (team, DATABASE ("cache"));
+  team_make (team, "web", 0);
+  ck_assert (plan_calls_it_void ("cache", "yes"));
+  ck_assert (plan_calls_it_void ("mount", "yes"));
+  ck_assert (!plan_calls_it_void ("cache", "auto"));
+  ck_assert (!plan_calls_it_void ("sql", "yes"));
+  ck_assert (!plan_calls_it_void ("app", "yes"));
+}
+END_TEST
+
 START_TEST (the_protection_follows_the_groups)
 {
   team_begin (3);
@@ -367,6 +394,7 @@ main (void)
 {
   const TTest *const tests[] = {
     types_declare_which_new_resources_are_safe,
+    a_plan_warns_when_the_type_overrules_the_setting,
     the_protection_follows_the_groups,
     two_nodes_have_no_majority_to_take_over,
     a_node_that_returns_stops_its_copy_and_rejoins,

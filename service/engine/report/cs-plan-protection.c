@@ -7,7 +7,7 @@
 #include "cs-plan.h"
 #include "cs-safety.h"
 
-/* Warns of a change after which a group no longer fails over without fencing. */
+/* Warns of a change after which a group no longer fails over without fencing, or that cannot make it do so. */
 
 /* Returns the IDs of the groups in the scope that rely on being safe. Call this before the change is applied. */
 GPtrArray *
@@ -28,12 +28,33 @@ cs_plan_list_safe (CsPlan *plan)
   return ids;
 }
 
-/* The change has been applied on trial. @safe is from cs_plan_list_safe(). */
+static void
+note_void_claim (CsPlan *plan, const CsChange *change)
+{
+  const char *property;
+  CsObjectKind kind;
+  g_autofree char *id = cs_trial_split_key (change->key, &kind, &property);
+  CsResource *resource = id != NULL && kind == CS_OBJECT_RESOURCE && g_str_equal (property, "SafeWithoutFencing")
+                           ? cs_model_get_resource (plan->engine->model, id)
+                           : NULL;
+
+  if (resource == NULL || resource->type == NULL || cs_safety_is_resource_safe (resource)
+      || !g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_SAFE_WITHOUT_FENCING), "yes"))
+    return;
+  g_ptr_array_add (plan->notes,
+                   g_strdup_printf (_("SafeWithoutFencing=yes has no effect on “%s”, because a second copy "
+                                                   "could lose data. It still needs fencing to fail over"),
+                                       cs_resource_get_name (resource)));
+}
+
+/* @change has been applied on trial. @safe is from cs_plan_list_safe(). */
 void
-cs_plan_protection (CsPlan *plan, const GPtrArray *safe)
+cs_plan_protection (CsPlan *plan, const GPtrArray *safe, const CsTransaction *change)
 {
   CsModel *model = plan->engine->model;
 
+  for (guint i = 0; i < change->changes->len; i++)
+    note_void_claim (plan, change->changes->pdata[i]);
   for (guint i = 0; i < safe->len; i++)
     {
       CsGroup *group = cs_model_get_group (model, safe->pdata[i]);

@@ -272,7 +272,7 @@ make (CsEngine *self, CsTransaction *change, CsRequest *request, GPtrArray *afre
   if (!plan.is_shutdown && only == NULL)
     cs_plan_room_note_reserve (&plan);
   cs_plan_detection (&plan, detection);
-  cs_plan_protection (&plan, safe);
+  cs_plan_protection (&plan, safe, change);
   if (inspect != NULL)
     inspect (&plan, user_data);
   else

@@ -92,7 +92,7 @@ void cs_plan_detection (CsPlan *plan, CsDetection before);
 
 /* cs-plan-protection.c */
 GPtrArray *cs_plan_list_safe (CsPlan *plan);
-void cs_plan_protection (CsPlan *plan, const GPtrArray *safe);
+void cs_plan_protection (CsPlan *plan, const GPtrArray *safe, const CsTransaction *change);
 
 /* cs-plan-moves.c */
 void      cs_plan_moves        (CsPlan *plan, CsTransaction *change);
