@@ -15,17 +15,20 @@
 #include "cs-failback.h"
 #include "cs-fitness.h"
 #include "cs-followers.h"
+#include "cs-group-links.h"
 #include "cs-live-moves.h"
 #include "cs-moves.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
+#include "cs-phase.h"
 #include "cs-placement-rules.h"
 #include "cs-placement.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
 #include "cs-ties.h"
 #include "cs-timers.h"
+#include "cs-trial.h"
 
 /*
  * A group with AutoFailback goes back by itself when a node that it prefers to its owner can own it again, inside its FailbackWindow. It
@@ -80,6 +83,34 @@ is_behind (CsEngine *self,
   return cs_clone_placement_is_sick (primary->clone, node->id);
 }
 
+/* Whether an instance that @group needs on @node does not serve yet, or is flaky. A plan assumes that it will serve. */
+static gboolean
+awaits_instance (CsEngine *self,
+                 CsGroup  *group,
+                 CsNode   *node,
+                 gint64   *wait_us)
+{
+  const GArray *links = cs_group_links_get (self->model, group);
+
+  for (guint i = 0; i < links->len && group->part == CS_PART_NONE && cs_group_is_desired (group) && cs_trial_get (self->model) == NULL; i++)
+    {
+      const CsLink *link = &g_array_index (links, CsLink, i);
+      CsGroup *clone = cs_model_get_group (self->model, link->provider), *instance = NULL;
+
+      if (clone != NULL && cs_group_is_clone (clone) && !(link->flags & CS_LINK_PRIMARY) && cs_group_links_is_anchor (self->model, group, link))
+        instance = cs_clone_get_instance (clone, node->id);
+      if (instance != NULL && cs_phase_read (self, instance).kind != CS_PHASE_ONLINE)
+        return TRUE;
+      for (guint j = 0; instance != NULL && j < instance->resources->len; j++)
+        if (((CsResource *) instance->resources->pdata[j])->check.is_flaky)
+          {
+            *wait_us = MIN (*wait_us, LOOK_AGAIN_US);
+            return TRUE;
+          }
+    }
+  return FALSE;
+}
+
 static gboolean
 may_go_back_to (CsEngine    *self,
                 CsPlacement *placement,
@@ -109,7 +140,7 @@ may_go_back_to (CsEngine    *self,
   barred_us = why_not == NULL ? cs_fitness_get_wait (placement, group, node, CS_TO_IMPROVE) : G_MAXINT64;
   if (barred_us != 0)
     *wait_us = MIN (*wait_us, barred_us);
-  return barred_us == 0;
+  return barred_us == 0 && !awaits_instance (self, group, node, wait_us);
 }
 
 /* The node that the group's rules prefer most, if they prefer it to the owner. */

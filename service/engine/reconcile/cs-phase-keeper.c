@@ -356,6 +356,19 @@ mark_each (CsEngine *self, GPtrArray *groups)
   g_ptr_array_unref (groups);
 }
 
+/* Whether a group of this node may want to fail back to the node of @instance. */
+static gboolean
+is_awaited_for_failback (CsEngine *self, CsGroup *instance)
+{
+  g_autoptr(GPtrArray) dependents = cs_group_links_list_dependents (self->model, instance);
+
+  for (guint i = 0; i < dependents->len; i++)
+    if (cs_ownership_is_mine (self, dependents->pdata[i])
+        && cs_properties_get_boolean (&((CsGroup *) dependents->pdata[i])->properties, CS_GROUP_AUTO_FAILBACK))
+      return TRUE;
+  return FALSE;
+}
+
 /* A committed change has set or removed @property of @group, which is NULL if it was deleted. */
 void
 cs_phase_keeper_note_change (CsEngine *self, CsGroup *group, const char *property)
@@ -373,7 +386,8 @@ cs_phase_keeper_note_change (CsEngine *self, CsGroup *group, const char *propert
     return;
   links = cs_group_links_get (self->model, group);
   self->due->coordinator |= !g_str_equal (property, "Phase") || cs_parts[group->part].is_pinned;
-  self->due->failback |= !g_str_equal (property, "Phase");
+  self->due->failback |=
+    !g_str_equal (property, "Phase") || (cs_parts[group->part].is_pinned && is_awaited_for_failback (self, group));
   primary = cs_ties_find_primary (self->model, group);
   if (primary != NULL)
     cs_followers_mark (self, primary);
