@@ -206,6 +206,7 @@ check_state (VmGuest *self, virDomain *domain, int state, int reason, GError **e
     return check_stopped (self, reason, error);
   if (is_paused && reason == VIR_DOMAIN_PAUSED_STARTING_UP)
     return TRUE;
+  vm_rest_note_running (self);
   vm_rest_end (self);
   self->health.reverted_at = 0;
   if (state == VIR_DOMAIN_CRASHED || (is_paused && reason == VIR_DOMAIN_PAUSED_CRASHED))

@@ -239,6 +239,7 @@ vm_keeper_start (VmGuest *guest, const char *uuid, VmSave mode)
   g_atomic_int_set (&guest->is_stop_forced, FALSE);
   g_atomic_int_set (&guest->is_stopping, FALSE);
   guest->health = (VmHealth){ 0 };
+  vm_rest_note_running (guest);
   vm_ping_reset (guest->ping);
   vm_guest_set_move_to (guest, NULL);
   self->guest = guest;

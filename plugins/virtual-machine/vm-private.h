@@ -63,6 +63,7 @@ typedef struct
   char *move_to;     /* (nullable): the figure of that name */
 
   VmHealth health;
+  int known_maintenance_s; /* the end of the last maintenance when the guest was last seen running */
   VmPing *ping;
   VmAgentPing *agent_ping; /* (nullable) */
 } VmGuest;
@@ -210,6 +211,7 @@ void vm_review (ClusterResource *resource, ClusterReview *review);
 
 /* vm-rest.c: a guest that was shut down outside the cluster. It lies between vm-lifecycle.c and vm-health.c. */
 
+void vm_rest_note_running (VmGuest *self);
 gboolean vm_rest_applies (VmGuest *self, int reason);
 gboolean vm_rest_continue (VmGuest *self, GError **error);
 void vm_rest_end (VmGuest *self);

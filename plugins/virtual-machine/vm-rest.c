@@ -12,17 +12,27 @@
 /* After a clean shutdown, somebody may be copying the guest's disks. The resource stays online, so no other node starts
  * the guest, and the hook admits "virsh start" on this one. */
 
-/* A shutdown during maintenance is noticed within this time after its end. */
-#define NOTICE_US (5 * G_TIME_SPAN_SECOND)
+/* The guest has just been seen running, so a later shutdown is not the work of an earlier maintenance. */
+void
+vm_rest_note_running (VmGuest *self)
+{
+  self->known_maintenance_s = g_atomic_int_get (&self->resource->maintained_until_s);
+}
+
+/* Whether there was a maintenance since the guest was last seen running. */
+static gboolean
+was_maintained (VmGuest *self)
+{
+  int until_s = g_atomic_int_get (&self->resource->maintained_until_s);
+
+  return until_s == G_MAXINT || until_s != self->known_maintenance_s;
+}
 
 /* Whether a guest that is off for @reason, a virDomainShutoffReason, is left alone. */
 gboolean
 vm_rest_applies (VmGuest *self, int reason)
 {
-  gint64 since = self->health.resting_since != 0 ? self->health.resting_since : g_get_monotonic_time ();
-
-  if (g_atomic_int_get (&self->is_stop_forced) || g_atomic_int_get (&self->is_stopping)
-      || cluster_resource_was_maintained_since (self->resource, since - NOTICE_US))
+  if (g_atomic_int_get (&self->is_stop_forced) || g_atomic_int_get (&self->is_stopping) || was_maintained (self))
     return FALSE;
   /* A start by hand may fail, and a restarted libvirtd has forgotten the reason. */
   if (reason == VIR_DOMAIN_SHUTOFF_FAILED || reason == VIR_DOMAIN_SHUTOFF_UNKNOWN

@@ -107,7 +107,6 @@ on n1 cluster maintenance off web
 expect_guest web n1 7
 
 step "maintenance also ends a grace period that has begun"
-sleep 6 # so that this shutdown is not attributed to the last maintenance
 shut_down
 on n1 sh -ec 'cluster maintenance on web; cluster maintenance off web'
 expect_guest web n1 8
