@@ -55,6 +55,7 @@ struct _AdminAdoptionPage
   AdwPreferencesGroup *data;
   AdwPreferencesGroup *pools;
   AdwComboRow *second;
+  GtkSwitch *only;
 };
 
 G_DEFINE_FINAL_TYPE (AdminAdoptionPage, admin_adoption_page, ADMIN_TYPE_WIZARD_PAGE)
@@ -82,6 +83,8 @@ changed_cb (AdminAdoptionPage *self)
   gtk_widget_set_visible (GTK_WIDGET (self->second), is_replicated);
   gtk_widget_set_visible (GTK_WIDGET (self->pools), is_replicated);
   gtk_widget_set_visible (GTK_WIDGET (self->entries[PATHS]), is_replicated || is_shared);
+  gtk_widget_set_visible (gtk_widget_get_ancestor (GTK_WIDGET (self->only), ADW_TYPE_ACTION_ROW),
+                          (is_replicated || is_shared) && self->has_data);
   adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->entries[PATHS]),
                                  is_shared ? _("Mount Points") : _("Further Directories"));
   needed = dup_text (self->entries[is_replicated ? SIZE : PATHS]);
@@ -133,6 +136,7 @@ admin_adoption_page_class_init (AdminAdoptionPageClass *klass)
   gtk_widget_class_bind_template_child (widget_class, AdminAdoptionPage, data);
   gtk_widget_class_bind_template_child (widget_class, AdminAdoptionPage, pools);
   gtk_widget_class_bind_template_child (widget_class, AdminAdoptionPage, second);
+  gtk_widget_class_bind_template_child (widget_class, AdminAdoptionPage, only);
   gtk_widget_class_bind_template_callback (widget_class, changed_cb);
 }
 
@@ -196,8 +200,10 @@ admin_adoption_page_dup_options (AdminAdoptionPage *self)
   g_auto(GStrv) paths = admin_adoption_split (typed_paths), data = NULL;
   g_autoptr(GStrvBuilder) words = g_strv_builder_new ();
 
-  if (is_kind (self, REPLICATED) || is_kind (self, LOCAL))
-    g_strv_builder_add (words, is_kind (self, LOCAL) ? "none" : "replicated");
+  if (is_kind (self, REPLICATED))
+    g_strv_builder_add (words, "replicated");
+  if (is_kind (self, LOCAL) || (self->has_data && gtk_switch_get_active (self->only)))
+    g_strv_builder_add (words, "none");
   g_strv_builder_addv (words, (const char **) paths);
   data = g_strv_builder_end (words);
   g_variant_builder_add (&options, "{sv}", "addresses", g_variant_new ("^as", addresses));
@@ -244,6 +250,7 @@ admin_adoption_page_save (AdminAdoptionPage *self)
   for (guint i = 0; i < N_KINDS; i++)
     if (is_kind (self, i))
       g_variant_dict_insert (&draft, "kind", "s", kind_ids[i]);
+  g_variant_dict_insert (&draft, "only", "b", gtk_switch_get_active (self->only));
   g_variant_dict_insert (&draft, "second", "s", admin_node_names_get_selected (self->second));
   return g_variant_dict_end (&draft);
 }
@@ -260,5 +267,6 @@ admin_adoption_page_restore (AdminAdoptionPage *self, GVariant *draft)
   for (guint i = 0; i < N_KINDS; i++)
     if (g_str_equal (cluster_adoption_get_text (draft, "kind"), kind_ids[i]))
       gtk_check_button_set_active (self->kinds[i], TRUE);
+  gtk_switch_set_active (self->only, g_variant_lookup (draft, "only", "b", &is_on) && is_on);
   admin_node_names_select (self->second, cluster_adoption_get_text (draft, "second"));
 }

@@ -241,6 +241,9 @@ add_pages (AdminAdoptionWizard *self)
   g_signal_connect_object (progress, "changed", G_CALLBACK (copying_cb), self, G_CONNECT_SWAPPED);
   admin_copy_progress_set_connection (progress, self->connection);
   gtk_box_append (admin_outlook_page_get_content (self->review), GTK_WIDGET (progress));
+  g_object_bind_property (progress, "visible",
+                          gtk_widget_get_ancestor (GTK_WIDGET (progress), ADW_TYPE_PREFERENCES_GROUP), "visible",
+                          G_BINDING_SYNC_CREATE);
 }
 
 /* Presents the wizard for @connection, which may be open already. */

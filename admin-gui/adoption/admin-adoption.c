@@ -8,7 +8,7 @@
 
 /* The call and the command of an adoption, and its plan in the words of the wizard. */
 
-/* The service names the options of the command. An option that begins like a later one comes first. */
+/* The service names the options of the command. */
 static const char *const controls[][2] = {
   { "--harmless-copies", N_("Fail over without fencing") },
     { "--copy-configuration", N_("Copy the configuration") },
@@ -16,7 +16,7 @@ static const char *const controls[][2] = {
         { "--check", N_("Health Check") },
           { "--group", N_("Application Name") },
             { "--address", N_("Virtual IP Addresses") },
-              { "--data=none", N_("Each node keeps its own") },
+              { "--data=none", N_("Only these directories") },
                 { "--data=replicated", N_("Replicated volume") },
                   { "--size", N_("Size, such as 20G") },
                 };
@@ -40,6 +40,8 @@ reword (const char *message)
       label = g_strdup_printf (value != NULL && *value != '\0' ? "“%s: %s”" : "“%s”", _(controls[i][1]), value);
       g_string_insert (g_string_erase (text, start, end - start), start, label);
     }
+  if (strstr (message, "cluster volume pool") != NULL)
+    g_string_append_printf (text, "\n    %s", _("Or go back to Settings, and name it under “Pools”."));
   return g_string_free (text, FALSE);
 }
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "admin-adoption.h"
 #include "admin-choices.h"
 #include "admin-plan.h"
 #include "cluster-interface-info.h"
@@ -139,6 +140,32 @@ START_TEST (plans_that_only_configure_say_so)
 }
 END_TEST
 
+START_TEST (adoption_plans_name_the_controls_of_the_wizard)
+{
+  g_autoptr(GVariant) plan = g_variant_parse (G_VARIANT_TYPE_VARDICT,
+    "{'steps': <[('stop', objectpath '/', 'a%s.service', 'B', uint32 0), ('stop', '/', 'a%s.service', 'C', 0)]>,"
+    " 'refusals': <[{'option': <'data'>, 'message': <'Leave out --clone and --harmless-copies'>}, {'option': <'units'>, 'message': <'Use --check=none.'>}]>,"
+    " 'lacks': <[{'node': <'B'>, 'message': <'No nginx'>, 'command': <'apt install nginx'>}]>}", NULL, NULL, NULL);
+  g_autoptr(AdminOutlook) all = admin_adoption_describe (plan, NULL), of_units = admin_adoption_describe (plan, "units");
+
+  ck_assert_uint_eq (all->steps->len, 1);
+  ck_assert_str_eq (all->steps->pdata[0], "Stop a%s.service on B, C");
+  ck_assert_str_eq (all->refusals->pdata[0], "Leave out “Run on every node” and “Fail over without fencing”");
+  ck_assert_str_eq (all->warnings->pdata[0], "Node “B” is not ready for a failover: No nginx\n    On B, run: apt install nginx");
+  ck_assert_uint_eq (of_units->refusals->len, 1);
+  ck_assert_str_eq (of_units->refusals->pdata[0], "Use “Health Check: none”.");
+}
+END_TEST
+
+START_TEST (typed_paths_may_have_spaces)
+{
+  g_auto(GStrv) paths = admin_adoption_split (" /srv/my files, /home,"), addresses = admin_adoption_split ("192.0.2.1/24 192.0.2.2, ::1");
+
+  ck_assert (g_strv_equal ((const char *const *) paths, (const char *[]){ "/srv/my files", "/home", NULL }));
+  ck_assert (g_strv_equal ((const char *const *) addresses, (const char *[]){ "192.0.2.1/24", "192.0.2.2", "::1", NULL }));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -153,6 +180,8 @@ main (void)
   tcase_add_test (plans, plans_are_told_in_words);
   tcase_add_test (plans, plans_that_only_configure_say_so);
   tcase_add_test (plans, estimates_need_a_measurement);
+  tcase_add_test (plans, adoption_plans_name_the_controls_of_the_wizard);
+  tcase_add_test (plans, typed_paths_may_have_spaces);
   suite_add_tcase (suite, table);
   suite_add_tcase (suite, plans);
   srunner_run_all (runner, CK_ENV);
