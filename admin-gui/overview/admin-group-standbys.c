@@ -182,10 +182,14 @@ merge (GPtrArray *rows, ClusterObject *group, const char *state, const char *tit
 static char *
 dup_hindrance (ClusterObject *group)
 {
-  static const char *const kinds[] = { "no-standby", "no-replica", "no-room", "group-held", NULL };
+  static const char *const kinds[] = { "no-standby",  "no-replica", "no-room",        "group-held",
+                                       "maintenance", "no-quorum",  "quorum-at-risk", NULL };
   AdminRemark *problem = find_problem (group, NULL, kinds);
   ClusterObject *front = admin_group_summary_get_front (group);
+  ClusterCluster *cluster = cluster_client_get_cluster (cluster_object_get_client (group));
 
+  if (problem == NULL)
+    problem = find_problem (CLUSTER_OBJECT (cluster), NULL, kinds);
   if (problem != NULL)
     return g_strdup (admin_remark_get_title (problem));
   if (admin_value_is (front, "FailoverProtection", "none"))

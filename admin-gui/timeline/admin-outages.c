@@ -178,6 +178,9 @@ admin_outages_new_for_group (ClusterObject *group)
 {
   AdminOutages *self = admin_outages_new (cluster_object_get_client (group), 0, FALSE);
 
+  /* A failing health check begins an outage without an event. */
+  g_signal_connect_object (cluster_client_get_cluster (self->client), "changed::Problems", G_CALLBACK (news_cb), self,
+                           G_CONNECT_SWAPPED);
   g_variant_unref (self->filter);
   self->filter = g_variant_ref_sink (
     g_variant_new_parsed ("{'object': <%o>, 'limit': <uint32 100>}", cluster_object_get_path (group)));

@@ -108,6 +108,7 @@ make_balancer (void)
 {
   client = fixture_connect ();
   set (CLUSTER, "{'Problems': <@aa{sv} []>}");
+  set ("/org/cluster/node/2", "{'CanHost': <true>}");
   set (GROUP,
        "{'Clone': <true>, 'State': <'online'>, 'OwnerNode': <objectpath '/'>, 'Description': <''>, "
        "'Resources': <[objectpath '" RESOURCE "']>, 'Dependents': <[objectpath '" PART "']>, " INSTANCES ("", "") "}");
@@ -143,7 +144,8 @@ START_TEST (test_a_sick_standby_is_yellow_and_no_service_is_red)
   assert_colors ("success success success");
   assert_rows (admin_group_summary_of_service (get (GROUP)), "[success] Serving on a: \n");
   assert_rows (admin_group_summary_of_addresses (get (GROUP)), "[success] 192.0.2.1: vip · On a\n");
-  assert_rows (admin_group_summary_of_standbys (get (GROUP), NULL), "[success] b is ready: \n");
+  assert_rows (admin_group_summary_of_standbys (get (GROUP), NULL),
+               "[success] b is ready: Untried. A drill tests it.\n");
 
   set (RESOURCE, "{'Health': <[{" A PASSING "}, {" B FAILING "}]>}");
   set_problem ("group-degraded", GROUP, "b");
@@ -182,10 +184,19 @@ START_TEST (test_a_refused_move_is_an_obstacle)
 {
   g_autoptr(GHashTable) refusals = g_hash_table_new (g_str_hash, g_str_equal);
 
-  assert_rows (admin_group_summary_of_standbys (get (GROUP), refusals), "[accent] Checking b…: \n");
+  assert_rows (admin_group_summary_of_standbys (get (GROUP), refusals),
+               "[accent] Checking b…: Untried. A drill tests it.\n");
   g_hash_table_insert (refusals, (char *) "/org/cluster/node/2", (char *) "A rule forbids it");
   assert_rows (admin_group_summary_of_standbys (get (GROUP), refusals),
                "[warning] b is not ready: A rule forbids it\n");
+}
+END_TEST
+
+START_TEST (test_a_ready_standby_still_needs_quorum)
+{
+  set_problem ("quorum-at-risk", CLUSTER, "");
+  assert_rows (admin_group_summary_of_standbys (get (GROUP), NULL),
+               "[success] b is ready: Untried. A drill tests it.\n[warning] Failover is not assured: Trouble\n");
 }
 END_TEST
 
@@ -231,6 +242,7 @@ main (void)
   tcase_add_test (live, test_a_check_that_never_passed_is_no_outage);
   tcase_add_test (live, test_a_balancer_is_down_with_its_addresses);
   tcase_add_test (live, test_a_refused_move_is_an_obstacle);
+  tcase_add_test (live, test_a_ready_standby_still_needs_quorum);
   tcase_add_test (live, test_the_copies_of_a_volume);
   tcase_add_test (live, test_the_copies_of_a_database);
   return fixture_run (suite);
