@@ -37,7 +37,7 @@ CALLED = {
     "admin-gui/pages/admin-log-view.c": ["*.ReadLog"],
     "admin-gui/pages/admin-attribute-group.c": ["Cluster.ListAttributes"],
     "admin-gui/sequences/admin-output-window.c": ["Node.ReadUpdateLog"],
-    "admin-gui/overview/admin-drift.c": ["Resource.Compare"],
+    "admin-gui/connection/admin-access.c": ["Resource.Compare"],
     "admin-gui/overview/admin-what-if.c": ["Quorum.WhatIfDown"],
     "admin-gui/adoption/admin-adoption.c": ["Cluster.Adopt"],
     "admin-gui/adoption/admin-candidate-page.c": ["Cluster.ListCandidates"],
