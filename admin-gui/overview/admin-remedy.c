@@ -11,6 +11,7 @@
 #include "admin-health.h"
 #include "admin-properties-action.h"
 #include "admin-properties-window.h"
+#include "admin-property-tabs.h"
 #include "admin-remedy-command.h"
 #include "admin-remedy-request.h"
 #include "admin-remedy.h"
@@ -155,6 +156,8 @@ propose_settings_cb (GtkWidget *button, ClusterObject *target)
         admin_form_find (admin_editor_get_form (admin_properties_window_get_editor (window)), parts[0]);
       gboolean is_placeholder = *parts[1] != '\0' && parts[1][strspn (parts[1], G_CSET_A_2_Z)] == '\0', is_switch;
 
+      if (property != NULL && i == 0)
+        admin_property_tabs_reveal (GTK_WIDGET (window), property);
       if (property == NULL || is_placeholder)
         continue;
       is_switch = g_str_equal (admin_property_get_field (property)->type, "b");

@@ -5,6 +5,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "admin-accessible.h"
+#include "admin-property-row.h"
 #include "admin-property-section.h"
 #include "admin-property-tabs.h"
 
@@ -89,4 +90,44 @@ admin_property_tabs_new (AdminEditor *editor, GPtrArray *extensions)
   gtk_notebook_set_show_tabs (tabs, gtk_notebook_get_n_pages (tabs) > 1);
   admin_accessible_set_name (GTK_WIDGET (tabs), _("Properties"));
   return GTK_WIDGET (tabs);
+}
+
+static GtkWidget *
+find_row (GtkWidget *widget, AdminProperty *property)
+{
+  GtkWidget *found = NULL;
+
+  if (ADMIN_IS_PROPERTY_ROW (widget))
+    return admin_property_row_get_property (ADMIN_PROPERTY_ROW (widget)) == property ? widget : NULL;
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL && found == NULL;
+       child = gtk_widget_get_next_sibling (child))
+    found = find_row (child, property);
+  return found;
+}
+
+/* The focus scrolls only to a row that has its place. */
+static gboolean
+focus_cb (GtkWidget *row, GdkFrameClock *clock, gpointer user_data)
+{
+  if (gtk_widget_get_mapped (row) && gtk_widget_get_height (row) == 0)
+    return G_SOURCE_CONTINUE;
+  gtk_widget_child_focus (row, GTK_DIR_TAB_FORWARD);
+  return G_SOURCE_REMOVE;
+}
+
+/* Turns to the tab in @window that has @property, and gives its row the focus. */
+void
+admin_property_tabs_reveal (GtkWidget *window, AdminProperty *property)
+{
+  GtkWidget *row = find_row (window, property);
+  GtkWidget *tabs = row != NULL ? gtk_widget_get_ancestor (row, GTK_TYPE_NOTEBOOK) : NULL;
+
+  if (tabs == NULL)
+    return;
+  for (GtkWidget *above = row; above != tabs; above = gtk_widget_get_parent (above))
+    if (ADW_IS_EXPANDER_ROW (above))
+      adw_expander_row_set_expanded (ADW_EXPANDER_ROW (above), TRUE);
+    else if (ADW_IS_PREFERENCES_PAGE (above))
+      gtk_notebook_set_current_page (GTK_NOTEBOOK (tabs), gtk_notebook_page_num (GTK_NOTEBOOK (tabs), above));
+  gtk_widget_add_tick_callback (row, focus_cb, NULL, NULL);
 }

@@ -8,5 +8,6 @@
 G_BEGIN_DECLS
 
 GtkWidget *admin_property_tabs_new (AdminEditor *editor, GPtrArray *extensions);
+void admin_property_tabs_reveal (GtkWidget *window, AdminProperty *property);
 
 G_END_DECLS

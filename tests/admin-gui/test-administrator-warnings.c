@@ -224,12 +224,15 @@ START_TEST (a_setting_is_proposed_in_the_properties)
     "{'action': <'properties'>, 'object': <%o>, 'command': <'cluster resource set shop-server OnStrayCopy=ignore'>}",
     cluster_object_get_path (server)));
   GtkWidget *button = admin_remedy_button_new (get_client (), remedy), *properties;
+  AdminEditor *editor;
 
   gtk_box_append (GTK_BOX (seek (main_window, GTK_TYPE_BOX, NULL)), button);
   click (main_window, "Ignore the Copy…");
   gtk_box_remove (GTK_BOX (gtk_widget_get_parent (button)), button);
   wait_for ((properties = get_window (ADMIN_TYPE_PROPERTIES_WINDOW)) != NULL);
-  wait_for (admin_editor_can_apply (admin_properties_window_get_editor (ADMIN_PROPERTIES_WINDOW (properties))));
+  editor = admin_properties_window_get_editor (ADMIN_PROPERTIES_WINDOW (properties));
+  wait_for (admin_editor_can_apply (editor));
+  wait_for (says (properties, admin_property_get_field (admin_form_find (admin_editor_get_form (editor), "OnStrayCopy"))->label));
   take_picture (properties, "proposal");
   ck_assert (!has_value (server, "OnStrayCopy", "ignore"));
   gtk_widget_activate_action (properties, "properties.apply", NULL);
