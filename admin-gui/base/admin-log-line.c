@@ -30,8 +30,8 @@ append_escaped (GString *pattern, const char *before, const char *text, gsize le
 
 /*
  * Returns a pattern for the lines that @health_check leaves in an access log. Some logs, such as HAProxy's, lack the
- * User-Agent. There, a check is a request for its path from the node itself: from the loopback address, or from one of
- * the service's @addresses.
+ * User-Agent. There, a check is a request for its path from a node: from the loopback address, or from one of
+ * @addresses.
  */
 GRegex *
 admin_log_line_match_checks (const char *health_check, const char *const *addresses)
@@ -51,10 +51,12 @@ admin_log_line_match_checks (const char *health_check, const char *const *addres
   return g_regex_new (pattern->str, G_REGEX_OPTIMIZE, 0, NULL);
 }
 
-/* The same for the check of @resource, with the addresses of its group. */
+/* The same for the check of @resource, with the addresses of its group. The other nodes check it from outside. */
 GRegex *
 admin_log_line_match_checks_of (ClusterObject *resource)
 {
+  ClusterClient *client = cluster_object_get_client (resource);
+  GListModel *interfaces = client != NULL ? cluster_client_get_network_interfaces (client) : NULL;
   ClusterGroup *group = cluster_resource_object_get_group (CLUSTER_RESOURCE_OBJECT (resource));
   g_autoptr (GPtrArray) members = group != NULL ? admin_value_list_objects (CLUSTER_OBJECT (group), "Resources") : NULL;
   g_autoptr (GPtrArray) addresses = g_ptr_array_new_with_free_func (g_free);
@@ -67,6 +69,14 @@ admin_log_line_match_checks_of (ClusterObject *resource)
 
       if (parameters != NULL && g_variant_lookup (parameters, "Address", "s", &address))
         g_ptr_array_add (addresses, address);
+    }
+  for (guint i = 0; interfaces != NULL && i < g_list_model_get_n_items (interfaces); i++)
+    {
+      g_autoptr (ClusterObject) interface = g_list_model_get_item (interfaces, i);
+      g_autoptr (GVariant) address = cluster_object_get_value (interface, "Address");
+
+      if (address != NULL)
+        g_ptr_array_add (addresses, g_variant_dup_string (address, NULL));
     }
   g_ptr_array_add (addresses, NULL);
   return admin_log_line_match_checks (check != NULL ? g_variant_get_string (check, NULL) : "",

@@ -314,7 +314,6 @@ admin_problem_row_init (AdminProblemRow *self)
   self->others = g_ptr_array_new_with_free_func (g_object_unref);
   gtk_widget_init_template (GTK_WIDGET (self));
   gtk_widget_set_layout_manager (GTK_WIDGET (self->buttons), admin_wrap_layout_new (6));
-  admin_accessible_set_name_of_parts (self->menu, _("Other Actions"));
   g_signal_connect_object (self->quote, "notify::label", G_CALLBACK (name_for_readers), self, G_CONNECT_SWAPPED);
 }
 

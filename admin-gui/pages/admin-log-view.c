@@ -38,6 +38,7 @@ struct _AdminLogView
   gboolean seeks_cause;    /* show the last failures if the next read has no lines */
   guint follow_id;
   GCancellable *asking;    /* (owned) (nullable) */
+  GListModel *rows;        /* (owned): always empty */
   GtkBox *box;
   GtkBox *bar;
   GtkWidget *nodes;
@@ -323,6 +324,7 @@ admin_log_view_dispose (GObject *object)
   g_clear_pointer (&self->lines, g_ptr_array_unref);
   g_clear_pointer (&self->check, g_regex_unref);
   g_clear_object (&self->object);
+  g_clear_object (&self->rows);
   g_clear_pointer (&self->node, g_free);
   g_clear_pointer (&self->cursor, g_free);
   G_OBJECT_CLASS (admin_log_view_parent_class)->dispose (object);
@@ -352,6 +354,7 @@ admin_log_view_init (AdminLogView *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
   gtk_widget_set_layout_manager (GTK_WIDGET (self->bar), admin_wrap_layout_new (6));
+  self->rows = G_LIST_MODEL (g_list_store_new (CLUSTER_TYPE_OBJECT));
   self->nodes = admin_object_drop_down_new ();
   admin_accessible_set_name_of_parts (self->nodes, _("Node"));
   g_object_bind_property (self->failures, "active", self->nodes, "sensitive", G_BINDING_INVERT_BOOLEAN);
@@ -407,6 +410,13 @@ admin_log_view_seek_cause (AdminLogView *self,
   admin_log_view_choose_node (self, node);
   gtk_toggle_button_set_active (self->failures, FALSE);
   read_again (self);
+}
+
+/* A log selects no objects, but only a page with rows can be searched. */
+GListModel *
+admin_log_view_get_rows (AdminLogView *self)
+{
+  return self->rows;
 }
 
 /* Puts the focus into the search field. */

@@ -10,6 +10,7 @@ G_DECLARE_FINAL_TYPE (AdminLogView, admin_log_view, ADMIN, LOG_VIEW, AdwBin)
 
 GtkWidget *admin_log_view_new (AdminPage *page);
 void admin_log_view_choose_node (AdminLogView *self, const char *node);
+GListModel *admin_log_view_get_rows (AdminLogView *self);
 void admin_log_view_find (AdminLogView *self);
 void admin_log_view_seek_cause (AdminLogView *self, const char *node);
 

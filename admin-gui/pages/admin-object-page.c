@@ -150,6 +150,8 @@ get_rows (GtkWidget *view)
     return admin_event_view_get_rows (ADMIN_EVENT_VIEW (view));
   if (ADMIN_IS_HISTORY_VIEW (view))
     return admin_history_view_get_rows (ADMIN_HISTORY_VIEW (view));
+  if (ADMIN_IS_LOG_VIEW (view))
+    return admin_log_view_get_rows (ADMIN_LOG_VIEW (view));
   return ADMIN_IS_DEPENDENCY_VIEW (view) ? admin_dependency_view_get_rows (ADMIN_DEPENDENCY_VIEW (view)) : NULL;
 }
 
@@ -238,6 +240,8 @@ find (AdminPage *page)
     admin_event_view_find (ADMIN_EVENT_VIEW (view));
   else if (ADMIN_IS_HISTORY_VIEW (view))
     admin_history_view_find (ADMIN_HISTORY_VIEW (view));
+  else if (ADMIN_IS_LOG_VIEW (view))
+    admin_log_view_find (ADMIN_LOG_VIEW (view));
 }
 
 static void

@@ -357,6 +357,8 @@ START_TEST (test_log_is_filtered_searched_and_followed)
                       GTK_DROP_DOWN (find_type (find_around ("Last Failures", GTK_TYPE_BOX), GTK_TYPE_DROP_DOWN)))),
                     "b");
   ck_assert (log_has ((gpointer) "/srv/b") && !log_has ((gpointer) "GET /"));
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.find", NULL);
+  ck_assert (gtk_widget_is_ancestor (gtk_root_get_focus (GTK_ROOT (window)), find_in_log (GTK_TYPE_SEARCH_ENTRY)));
   gtk_editable_set_text (GTK_EDITABLE (find_in_log (GTK_TYPE_SEARCH_ENTRY)), "cannot");
   window_fixture_wait_for (window, "Match 2 of 2");
   g_signal_emit_by_name (find_in_log (GTK_TYPE_SEARCH_ENTRY), "activate");
