@@ -8,6 +8,8 @@
 /* The configuration files of a simulated node. Only DRIFTING_FILE can differ between nodes. */
 
 #define DRIFTING_FILE "/drifted/app.conf"
+#define OLDER_EDIT_MS "1767258000000"
+#define NEWER_EDIT_MS "1767345600000"
 
 static gboolean
 is_declared (GVariant *config)
@@ -45,7 +47,8 @@ cs_demo_files_take_step (GVariant *input, gboolean *has_drifted)
   g_variant_lookup (input, "step", "&s", &step);
   if (g_str_equal (step, "write"))
     *has_drifted = !*has_drifted;
-  return g_variant_new_parsed ("{'facts': <{%s: %s}>, 'texts': <{%s: %s}>, 'files': <true>}",
-                               CS_FACT_FILE DRIFTING_FILE, get_fact (*has_drifted), DRIFTING_FILE,
+  return g_variant_new_parsed ("{'facts': <{%s: %s}>, 'notes': <{%s: %s}>, 'texts': <{%s: %s}>, 'files': <true>}",
+                               CS_FACT_FILE DRIFTING_FILE, get_fact (*has_drifted), CS_FACT_FILE DRIFTING_FILE,
+ *has_drifted ? OLDER_EDIT_MS : NEWER_EDIT_MS, DRIFTING_FILE,
                                *has_drifted ? "port = 80\nworkers = 2\n" : "port = 80\nworkers = 8\n");
 }

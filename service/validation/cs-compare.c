@@ -77,7 +77,7 @@ list_facts (CsNodeRound *round)
                                         node->error->message);
           round->is_incomplete = TRUE;
         }
-      cs_node_round_ask (node, "list", NULL);
+      cs_node_round_ask (node, "list", g_variant_new_parsed ("{'dated': <true>}"));
     }
   cs_node_round_then (round, read_texts);
 }

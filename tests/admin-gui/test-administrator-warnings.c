@@ -165,6 +165,8 @@ START_TEST (drift_is_shown_and_ended)
   take_picture (main_window, "drift");
   expect_version (get_window (ADMIN_TYPE_DRIFT), "oak", "port = 80\nworkers = 8\n");
   expect_version (get_window (ADMIN_TYPE_DRIFT), "elm", "port = 80\nworkers = 2\n");
+  ck_assert (says (seek (get_window (ADMIN_TYPE_DRIFT), ADMIN_TYPE_VERSION_PANE, "oak"), "(newer)"));
+  ck_assert (says (seek (get_window (ADMIN_TYPE_DRIFT), ADMIN_TYPE_VERSION_PANE, "elm"), "Edited "));
   inspect (get_window (ADMIN_TYPE_DRIFT), "differences");
   click (seek (get_window (ADMIN_TYPE_DRIFT), ADMIN_TYPE_VERSION_PANE, "elm"), "Use This Version…");
   wait_for (says (get_question (), "resource sync shop-server --from=elm"));

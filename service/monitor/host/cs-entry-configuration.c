@@ -63,17 +63,20 @@ list_facts (const Step *step, GError **error)
   g_auto(GVariantDict) output = G_VARIANT_DICT_INIT (NULL);
   g_autoptr(GVariant) notes = NULL;
   g_auto(GStrv) packaged = NULL;
+  gboolean wants_packaged = g_variant_lookup (step->input, "packaged", "b", NULL);
   CsFileNotes noted = { 0 };
 
   g_variant_dict_insert_value (&output, "facts", facts);
   if (warning != NULL)
     g_variant_dict_insert (&output, "warning", "s", warning);
-  if (!g_variant_lookup (step->input, "packaged", "b", NULL))
+  if (!wants_packaged && !g_variant_lookup (step->input, "dated", "b", NULL))
     return g_variant_dict_end (&output);
   notes = cs_file_notes_collect (&noted, step->resource, cs_configuration_facts_get_files (collector), facts);
   g_variant_dict_insert_value (&output, "notes", notes);
   packaged = g_steal_pointer (&noted.packaged);
   cs_file_notes_clear (&noted);
+  if (!wants_packaged)
+    return g_variant_dict_end (&output);
   if (packaged == NULL)
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
