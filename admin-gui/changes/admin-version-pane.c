@@ -74,24 +74,10 @@ show_lines (AdminVersionPane *self, const char *text)
       gtk_text_buffer_insert_with_tags_by_name (buffer, &end, line, -1,
                                                 number == 0 ? "filler" : (row->is_changed ? change : NULL), NULL);
     }
+  gtk_text_buffer_get_start_iter (buffer, &end);
+  gtk_text_buffer_place_cursor (buffer, &end);
   pango_layout_get_pixel_size (layout, &width, NULL);
   gtk_widget_set_size_request (GTK_WIDGET (self->numbers), width + 18, -1);
-}
-
-static void
-show_first_change (AdminVersionPane *self)
-{
-  GtkTextBuffer *buffer = gtk_text_view_get_buffer (self->view);
-  GtkTextIter start;
-  guint line = 0;
-
-  while (line < self->rows->len && !g_array_index (self->rows, AdminVersionsRow, line).is_changed)
-    line++;
-  gtk_text_buffer_get_iter_at_line (buffer, &start, line < self->rows->len ? (int) line : 0);
-  gtk_text_buffer_place_cursor (buffer, &start);
-  /* A view without a size would scroll its text out of sight. It begins with folded lines, so it need not scroll. */
-  if (gtk_widget_get_height (GTK_WIDGET (self->view)) > 0)
-    gtk_text_view_scroll_to_mark (self->view, gtk_text_buffer_get_insert (buffer), 0, TRUE, 1, 0.3);
 }
 
 static char *
@@ -139,7 +125,6 @@ admin_version_pane_show (AdminVersionPane *self, const AdminVersions *versions, 
     GTK_SOURCE_BUFFER (buffer), gtk_source_language_manager_guess_language (gtk_source_language_manager_get_default (),
                                                                             versions->name, "text/plain"));
   show_lines (self, versions->sides[side].text);
-  show_first_change (self);
 }
 
 void

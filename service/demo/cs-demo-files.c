@@ -49,6 +49,6 @@ cs_demo_files_take_step (GVariant *input, gboolean *has_drifted)
     *has_drifted = !*has_drifted;
   return g_variant_new_parsed ("{'facts': <{%s: %s}>, 'notes': <{%s: %s}>, 'texts': <{%s: %s}>, 'files': <true>}",
                                CS_FACT_FILE DRIFTING_FILE, get_fact (*has_drifted), CS_FACT_FILE DRIFTING_FILE,
- *has_drifted ? OLDER_EDIT_MS : NEWER_EDIT_MS, DRIFTING_FILE,
+                               *has_drifted ? OLDER_EDIT_MS : NEWER_EDIT_MS, DRIFTING_FILE,
                                *has_drifted ? "port = 80\nworkers = 2\n" : "port = 80\nworkers = 8\n");
 }

@@ -234,7 +234,8 @@ START_TEST (a_setting_is_proposed_in_the_properties)
   wait_for ((properties = get_window (ADMIN_TYPE_PROPERTIES_WINDOW)) != NULL);
   editor = admin_properties_window_get_editor (ADMIN_PROPERTIES_WINDOW (properties));
   wait_for (admin_editor_can_apply (editor));
-  wait_for (says (properties, admin_property_get_field (admin_form_find (admin_editor_get_form (editor), "OnStrayCopy"))->label));
+  wait_for (says (properties,
+                  admin_property_get_field (admin_form_find (admin_editor_get_form (editor), "OnStrayCopy"))->label));
   take_picture (properties, "proposal");
   ck_assert (!has_value (server, "OnStrayCopy", "ignore"));
   gtk_widget_activate_action (properties, "properties.apply", NULL);
