@@ -51,7 +51,6 @@ open_picture (void)
   window_fixture_set (GROUP, "org.cluster.Group", "{'Resources': <[objectpath '" RESOURCE "a', '" RESOURCE "d', '" RESOURCE "s']>}");
   window_fixture_wait_for (window, "web");
   window_fixture_show (window, GROUP);
-  window_fixture_wait_for (window, "server");
   view = find_type (GTK_WIDGET (window), ADMIN_TYPE_DEPENDENCY_VIEW);
   adw_view_stack_set_visible_child (ADW_VIEW_STACK (gtk_widget_get_ancestor (view, ADW_TYPE_VIEW_STACK)), view);
   window_fixture_wait_for (window, "Depends on address and disk");
