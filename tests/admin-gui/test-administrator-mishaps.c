@@ -309,7 +309,7 @@ START_TEST (test_vendors_texts_are_no_markup)
   window_fixture_set (TYPE, "org.cluster.ResourceType",
                       "{'DisplayName': <'R&D <Ledger>'>, 'Description': <'<b>by R&D'>, 'Properties': <["
                       "{'name': <'ServiceName'>, 'type': <'s'>, 'description': <'<unit> & more'>},"
-                      "{'name': <'Q&A'>, 'type': <'s'>, 'flags': <['advanced']>}]>}");
+                      "{'name': <'Q&a'>, 'type': <'s'>, 'flags': <['advanced']>}]>}");
   window_fixture_set (RESOURCE, "org.cluster.Resource",
                       "{'Name': <'<site> & co'>, 'PrivateProperties': <{'ServiceName': <'<a&b>'>}>}");
   window_fixture_set (GROUP, "org.cluster.Group", "{'Hold': <{'by': <'uid 1001 (anna)'>, 'reason': <'<why> & how'>}>}");
@@ -319,7 +319,7 @@ START_TEST (test_vendors_texts_are_no_markup)
   window_fixture_show (window, RESOURCE);
   window_fixture_wait_for (window, "<a&b>");
   window_fixture_wait_for (window, "Service name");
-  open_and_read (window, "win.properties", "Q&A");
+  open_and_read (window, "win.properties", "Q&a");
   open_and_read (window, "win.delete", "<site> & co");
   window_fixture_show (window, GROUP);
   open_and_read (window, "win.new-resource", "R&D <Ledger>");
