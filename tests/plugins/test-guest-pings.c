@@ -161,6 +161,11 @@ vm_rest_continue (VmGuest *self, GError **error)
 }
 
 void
+vm_rest_note_running (VmGuest *self)
+{
+}
+
+void
 vm_rest_end (VmGuest *self)
 {
 }
