@@ -171,6 +171,12 @@ class Defaults(ServiceCase):
         without = FORMAT_3.replace("RestartThreshold = 3\n", "")
         self.assertIn("-RestartThreshold = 3", self.check("config diff -", 1, without.encode()))
 
+    def test_a_claim_of_safety_without_effect_is_a_warning(self) -> None:
+        self.check("group create web")
+        said = self.check("resource create files --group=web --type=file-system Device=/dev/vdz1 MountPoint=/srv/files")
+        self.assertNotIn("has no effect", said)
+        self.assertIn("has no effect on “files”", self.check("resource set files SafeWithoutFencing=yes"))
+
     def test_format_2_keeps_its_defaults_and_warns(self) -> None:
         text = FORMAT_3.replace("format = 3", "format = 2")
         for options in ("--plan", ""):
