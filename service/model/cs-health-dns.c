@@ -19,6 +19,7 @@
 #define TYPE_TXT 16
 #define CLASS_INTERNET 1
 #define CLASS_CHAOS 3
+#define CLASS_HESIOD 4
 
 gboolean
 cs_health_is_dns_name (const char *name)
@@ -51,6 +52,17 @@ void
 cs_health_poke_dns (const CsHealthUrl *url, GString *request)
 {
   append_query ("", request);
+}
+
+/* BIND silently drops more than three CHAOS queries a second from one network. It refuses a class for which it has no
+ * view before it applies any rate limit. A forwarder might pass that class on, so the two take turns. */
+void
+cs_health_rephrase_dns (GString *request)
+{
+  char *class = &request->str[request->len - 1];
+
+  if (*class != CLASS_INTERNET)
+    *class = *class == CLASS_CHAOS ? CLASS_HESIOD : CLASS_CHAOS;
 }
 
 CsHealthAnswer

@@ -112,7 +112,8 @@ static const CsHealthScheme schemes[] = {
     NULL },
   { "redis", 6379, 0, cs_health_ask_redis, cs_health_judge_redis, NULL },
   { "smb", 445, 0, cs_health_ask_smb, cs_health_judge_smb, NULL },
-  { "dns", 53, CS_SCHEME_UDP | CS_SCHEME_DNS_NAME, cs_health_ask_dns, cs_health_judge_dns, cs_health_poke_dns },
+  { "dns", 53, CS_SCHEME_UDP | CS_SCHEME_DNS_NAME, cs_health_ask_dns, cs_health_judge_dns, cs_health_poke_dns,
+    cs_health_rephrase_dns },
   { "greeting", 0, CS_SCHEME_HALF_CLOSE | CS_SCHEME_DRAIN, NULL, cs_health_judge_greeting, NULL },
   { "udp", 0, CS_SCHEME_UDP | CS_SCHEME_LOCAL, NULL, cs_health_judge_socket, NULL },
 };

@@ -43,6 +43,8 @@ typedef struct
   CsHealthAnswer (*judge) (const CsHealthUrl *url, const GString *reply, gboolean is_end, char **message);
   /* (nullable): appends a request that a proxy answers by itself. It tells a slow back end from a hung server. */
   void (*poke) (const CsHealthUrl *url, GString *request);
+  /* (nullable): changes an unanswered datagram before it is sent again */
+  void (*rephrase) (GString *request);
 } CsHealthScheme;
 
 const CsHealthScheme *cs_health_scheme_find (const char *name);

@@ -87,6 +87,26 @@ START_TEST (a_lost_query_is_repeated)
 }
 END_TEST
 
+START_TEST (a_dropped_query_for_the_version_is_repeated_in_another_class)
+{
+  char question[] = "\7version\4bind\0\0\20\0\3";
+
+  listen_at (VIRTUAL_ADDRESS);
+  for (int n_lost = 0; n_lost <= 2; n_lost++)
+    {
+      GThread *thread = g_thread_new (NULL, serve, GINT_TO_POINTER (n_lost));
+      g_autofree char *query = NULL;
+
+      ck_assert_int_eq (ask ("dns", "", PATIENT_MS), CS_ANSWER_PASSED);
+      query = g_thread_join (thread);
+      question[sizeof question - 2] = n_lost == 1 ? 4 : 3;
+      ck_assert_mem_eq (query + 12, question, sizeof question);
+      close_server (); /* discards a later repetition */
+      listen_at (VIRTUAL_ADDRESS);
+    }
+}
+END_TEST
+
 START_TEST (a_reply_from_the_wrong_address_is_predicted_and_discarded)
 {
   GThread *thread;
@@ -129,6 +149,7 @@ main (void)
   tcase_set_timeout (tests, 60);
   tcase_add_checked_fixture (tests, NULL, close_server);
   tcase_add_test (tests, a_lost_query_is_repeated);
+  tcase_add_test (tests, a_dropped_query_for_the_version_is_repeated_in_another_class);
   tcase_add_test (tests, a_reply_from_the_wrong_address_is_predicted_and_discarded);
   tcase_add_test (tests, a_silent_server_passes_while_it_reads);
   suite_add_tcase (suite, tests);

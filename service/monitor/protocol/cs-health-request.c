@@ -20,7 +20,7 @@
 #define DRAIN_MAX (256 * 1024)
 #define DRAIN_MS 1000
 #define CLEAN_UP_MS 1000
-/* A datagram can be lost, so it is repeated. */
+/* A datagram can be lost or dropped, so it is repeated after the first slice, and then at this interval. */
 #define RESEND_MS 1000
 
 /* Exactly one asynchronous operation is pending at any time. The callback of the last one frees the request. */
@@ -163,10 +163,17 @@ send_datagram (CsHealthRequest *self, GError **error)
 static void
 follow_datagram (CsHealthRequest *self)
 {
-  if (self->url->scheme->flags & CS_SCHEME_LOCAL)
+  const CsHealthScheme *scheme = self->url->scheme;
+  guint waited_ms = self->timeout_ms - self->left_ms;
+
+  if (scheme->flags & CS_SCHEME_LOCAL)
     judge_queue (self);
-  else if ((self->timeout_ms - self->left_ms) % RESEND_MS == 0)
-    send_datagram (self, NULL);
+  else if (waited_ms == SLICE_MS || waited_ms % RESEND_MS == 0)
+    {
+      if (scheme->rephrase != NULL)
+        scheme->rephrase (self->request);
+      send_datagram (self, NULL);
+    }
 }
 
 static gboolean
