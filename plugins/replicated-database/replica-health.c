@@ -145,10 +145,15 @@ assess_replica (ReplicaInstance *self, GVariantDict *figures)
   set_lasting_condition (self, key, g_strcmp0 (key, LAGGING) == 0 ? lagging : self->status, control);
 }
 
+/* A lost node keeps its last state until it is known to be down. */
 static gboolean
-is_no_peer (gpointer node, gpointer state, gpointer own_node)
+is_no_peer (gpointer node, gpointer state, gpointer user_data)
 {
-  return g_str_equal (node, own_node) || !replica_state_is_streaming (state);
+  ReplicaInstance *self = user_data;
+  g_auto (GStrv) active = cluster_resource_dup_nodes (self->server->resource, CLUSTER_NODES_ACTIVE);
+
+  return g_str_equal (node, self->node) || !replica_state_is_streaming (state)
+         || !g_strv_contains ((const char *const *) active, node);
 }
 
 /* Replicas connect to each other only in an election, so a firewall between them would first show in a failover. */
@@ -162,7 +167,7 @@ describe_blocked_peers (ReplicaInstance *self)
 
   if (peers == NULL)
     return NULL;
-  g_hash_table_foreach_remove (peers, is_no_peer, (gpointer) self->node);
+  g_hash_table_foreach_remove (peers, is_no_peer, self);
   blocked = replica_reach_list_blocked (self->reach, self->server, peers);
   if (blocked[0] == NULL)
     return NULL;

@@ -80,6 +80,15 @@ within 60 lists n3:peer-unreachable
 on n2 iptables -F INPUT
 within 30 lacks peer-unreachable
 
+step "a lost replica is not taken for a closed port"
+"$lab" kill n3
+within 60 node_is n1 n3 unclean
+sleep 15
+lacks peer-unreachable || wrong "a port is blamed for the lost node"
+"$lab" start n3
+within 120 are_up n1 n2 n3
+within 60 group_is n1 cache online
+
 step "a full Redis, and asynchronous replication"
 on n1 redis-cli config set maxmemory 1
 within 30 lists n1:memory-full
