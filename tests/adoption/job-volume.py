@@ -47,7 +47,8 @@ def adopt(screen, lab):
         screen.find("Copying the data of “wiki” to its volume: 40%", Role.PROGRESS_BAR, where=window)
     (lab.shared / "slow").unlink()
     screen.wait("the wizard to close", lambda: not screen.look(wizard.title, Role.FRAME), 180)
-    assert '"state":"healthy"' in lab.on("n1", "cluster", "volume", "show", "wiki", "--json")
+    # The standby reports its copy at its next check.
+    screen.wait("two copies", lambda: '"healthy"' in lab.on("n1", "cluster", "volume", "show", "wiki", "--json"))
     screen.wait("the bar to go", lambda: not screen.look("Copying the data", Role.PROGRESS_BAR))
 
 
