@@ -106,7 +106,7 @@ static const AdminAction actions[] = {
   },
   {
     .name = "reload", .label = N_("Rel_oad…"), .verb = N_("Reload"),
-    .description = N_("Test the configuration, and reload the service on every node where it runs."),
+    .description = N_("Reload the service on every node where it runs."),
     .done = N_("Reloaded %s"),
     .menu = ADMIN_MENU_MORE, .scope = RESOURCE, .is_possible = admin_action_can_reload,
     .method = "Reload",

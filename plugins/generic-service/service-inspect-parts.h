@@ -13,6 +13,9 @@ void service_inspect_package (ServiceSurvey *survey, const char *path, gboolean 
 /* service-inspect-configuration.c */
 void service_inspect_configuration (ServiceSurvey *survey);
 
+/* service-inspect-test.c */
+char *service_inspect_find_test (const char *unit, GVariant *settings);
+
 /* service-inspect-processes.c */
 void service_inspect_processes (ServiceSurvey *survey);
 

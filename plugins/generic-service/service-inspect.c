@@ -80,6 +80,8 @@ read_settings (ServiceSurvey *survey, const ServiceMember *member, GError **erro
     return FALSE;
   read_commands (survey, settings);
   read_conditions (survey, member);
+  if (survey->test == NULL)
+    survey->test = service_inspect_find_test (member->name, settings);
   if (!read_stack (survey, member) && g_variant_lookup (settings, "WorkingDirectory", "&s", &directory))
     service_survey_scan (survey, directory, survey->arguments);
   if (g_variant_lookup (settings, "User", "&s", &user) && *user != '\0')
@@ -221,6 +223,8 @@ add_details (ServiceSurvey *survey, GVariant *input, GVariantDict *result)
   describe_unit (unit, result);
   g_variant_dict_insert (result, "load-state", "s", service_member_get_string (unit, "LoadState"));
   g_variant_dict_insert (result, "file-state", "s", service_member_get_string (unit, "UnitFileState"));
+  if (survey->test != NULL)
+    g_variant_dict_insert (result, "test", "s", survey->test);
   g_variant_dict_insert (result, "running", "b", service_member_is_active (unit));
   g_variant_dict_insert_value (result, "configuration", select_paths (survey->configuration, TRUE));
   g_variant_dict_insert_value (result, "absent", select_paths (expected, FALSE));

@@ -46,6 +46,7 @@ service_survey_clear (ServiceSurvey *self)
 
   for (guint i = 0; i < G_N_ELEMENTS (arrays); i++)
     g_clear_pointer (&arrays[i], g_ptr_array_unref);
+  g_clear_pointer (&self->test, g_free);
   g_list_free_full (self->mounts, (GDestroyNotify) g_unix_mount_free);
   g_clear_pointer (&self->pids, g_array_unref);
   g_clear_pointer (&self->published, g_array_unref);

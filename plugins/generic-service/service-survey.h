@@ -26,6 +26,7 @@ typedef struct
   GHashTable *sockets;      /* the inodes of the sockets of @pids, as text */
   GHashTable *uids;         /* of @users */
   GHashTable *numbers;      /* the possible ports in the configuration and the arguments */
+  char *test;               /* (nullable): a command that checks the configuration */
   gboolean is_stack;        /* @pids are containers, and the container engine has named the data */
   gboolean is_base_system;  /* a unit comes from a package that every installation has */
 } ServiceSurvey;

@@ -115,8 +115,11 @@ build_properties (CsAdoption *self, guint unit)
 {
   g_auto(GVariantDict) properties = G_VARIANT_DICT_INIT (self->checks[unit]);
   GVariant *options = self->request->options;
+  const char *test = cs_adoption_get_text (self->units[unit], "test");
 
   declare_unit (self, &properties, self->units[unit], "configuration", cs_adoption_moves_files (self));
+  if (*test != '\0')
+    g_variant_dict_insert (&properties, "ConfigurationTest", "s", test);
   if (self->volume.resource != NULL)
     g_variant_dict_insert (&properties, "PrimaryOnly", "b", TRUE);
   cs_adoption_append (self, &properties, "Packages", "unit:", cs_adoption_get_unit (self, unit));

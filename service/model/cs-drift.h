@@ -43,6 +43,9 @@ G_BEGIN_DECLS
 /* Notes are an a{ss} by the name of a file's fact, and are not compared. The files that changed last have their time in
  * milliseconds. A file that no sync can write has this value; with the name CS_FACT_FILE, it marks all files. */
 #define CS_NOTE_FIXED "fixed"
+/* Notes with these names say that the node's present files do not load. */
+#define CS_NOTE_TEST_FAILED "test-failed"
+#define CS_NOTE_RELOAD_FAILED "reload-failed"
 
 /* The strings belong to the facts that were compared. */
 typedef struct

@@ -13,6 +13,7 @@ void cs_first_version_plan (const CsRoundHost *host, CsRequest *request, GVarian
 
 /* For the rounds of these calls. */
 void cs_reload_plan_nodes (CsNodeRound *round, const GPtrArray *nodes);
-void cs_reload_nodes (CsNodeRound *round);
+gboolean cs_reload_has_test (CsNodeRound *round);
+char *cs_reload_describe_failure (CsRoundNode *node, const char *outcome);
 
 G_END_DECLS

@@ -24,6 +24,7 @@ free_node (gpointer data)
   g_clear_error (&node->error);
   g_clear_pointer (&node->facts, g_variant_unref);
   g_clear_pointer (&node->notes, g_variant_unref);
+  g_clear_pointer (&node->written, g_variant_unref);
   g_free (node);
 }
 
@@ -40,7 +41,7 @@ free_round (CsNodeRound *self)
   g_ptr_array_unref (self->differences);
   g_clear_pointer (&self->held, g_variant_unref);
   g_free (self->source);
-  g_free (self->done);
+  g_free (self->failure);
   g_free (self->claim);
   g_object_unref (self->host.service);
   g_free (self);

@@ -33,10 +33,12 @@ typedef struct
   char *id;
   char *name;
   char *path;
-  GVariant *output; /* (nullable): a{sv}, its last answer */
-  GError *error;    /* (nullable): instead of that */
-  GVariant *facts;  /* (nullable): a{ss} */
-  GVariant *notes;  /* (nullable): a{ss}, with @facts */
+  GVariant *output;  /* (nullable): a{sv}, its last answer */
+  GError *error;     /* (nullable): instead of that */
+  GVariant *facts;   /* (nullable): a{ss} */
+  GVariant *notes;   /* (nullable): a{ss}, with @facts */
+  GVariant *written; /* (nullable): a{sv}, its answer to the step "write", while those files stand */
+  gboolean is_reloaded;
 } CsRoundNode;
 
 /* Is called when all nodes have answered. The round ends unless it asks again and calls cs_node_round_then(). */
@@ -58,9 +60,9 @@ struct _CsNodeRound
   GPtrArray *steps;       /* (sossu), for a plan */
   GPtrArray *differences; /* a{sv}, for a plan or a comparison */
   char *source;           /* (nullable): the name of the node whose files replace others */
-  char *done;             /* (nullable): what the round has changed so far */
+  char *failure;          /* (nullable): why a sync has stopped */
   const char *only;       /* (nullable): a path that the steps take in place of the resource's declarations */
-  GVariant *held;         /* (nullable): a result that the round completes */
+  GVariant *held;         /* (nullable): a result that the round completes, or the files that it copies */
   gboolean is_incomplete; /* some files could not be compared */
   gboolean publishes;     /* the edits of this node are to be saved, even if it is a standby */
 

@@ -10,7 +10,7 @@
 #include "cs-round-differences.h"
 
 /* Resource.Reload. The calling node saves its checkpoints, and all running nodes receive and test them. They then
- * reload in turn, so that a failure reaches only one. A sync ends with the same tests and reloads. */
+ * reload in turn, so that a failure reaches only one. */
 
 static char *
 join_names (CsNodeRound *round, guint count)
@@ -22,21 +22,19 @@ join_names (CsNodeRound *round, guint count)
   return g_string_free (names, FALSE);
 }
 
-/* Takes over @error. What a sync has done stands, also if the resource cannot reload. */
-static void
-refuse (CsNodeRound *round, GError *error)
+/* Describes the error of the step "reload" on @node. @outcome is empty, or a sentence and a space. */
+char *
+cs_reload_describe_failure (CsRoundNode *node, const char *outcome)
 {
-  g_autoptr(GError) owned = error;
+  CsNodeRound *round = node->round;
 
-  if (round->done != NULL && error->code == CLUSTER_ERROR_UNSUPPORTED)
-    {
-      cs_node_round_warn (round, "%s", error->message);
-      cs_node_round_return (round, TRUE, round->done);
-      return;
-    }
-  if (round->done != NULL)
-    g_prefix_error (&owned, "%s. ", round->done);
-  cs_request_return_error (round->request, owned);
+  if (g_error_matches (node->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
+    return g_strdup_printf (
+      _("“%s” cannot be reloaded on %s: %s. %sTo restart it instead, run: cluster resource restart %s"), round->name,
+         node->name, node->error->message, outcome, CS_WORD (round->name));
+  return g_strdup_printf (
+    _("The reload of “%s” failed on %s: %s. %sTo see its log, run: cluster resource log %s --node=%s"), round->name,
+       node->name, node->error->message, outcome, CS_WORD (round->name), CS_WORD (node->name));
 }
 
 static void
@@ -44,25 +42,18 @@ refuse_reload (CsNodeRound *round, CsRoundNode *node)
 {
   g_autofree char *done = join_names (round, round->position - 1);
   g_autofree char *rest = *done != '\0' ? g_strdup_printf (_("It was reloaded only on %s. "), done) : g_strdup ("");
+  g_autofree char *message = cs_reload_describe_failure (node, rest);
+  gboolean is_unsupported = g_error_matches (node->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED);
 
-  if (g_error_matches (node->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
-    refuse (round, g_error_new (
-                     CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                     _("“%s” cannot be reloaded on %s: %s. %sTo restart it instead, run: cluster resource restart %s"),
-                        round->name, node->name, node->error->message, rest, CS_WORD (round->name)));
-  else
-    refuse (round,
-            g_error_new (
-              CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
-              _("The reload of “%s” failed on %s: %s. %sTo see its log, run: cluster resource log %s --node=%s"),
-                 round->name, node->name, node->error->message, rest, CS_WORD (round->name), CS_WORD (node->name)));
+  cs_request_return_new_error (round->request, is_unsupported ? CLUSTER_ERROR_UNSUPPORTED : CLUSTER_ERROR_MODULE_FAILED,
+                               "%s", message);
 }
 
 static void
 reload_next (CsNodeRound *round)
 {
   CsRoundNode *last = round->position > 0 ? round->nodes->pdata[round->position - 1] : NULL;
-  g_autofree char *names = NULL, *message = NULL, *all = NULL;
+  g_autofree char *names = NULL, *message = NULL;
 
   if (last != NULL && last->error != NULL)
     refuse_reload (round, last);
@@ -75,13 +66,12 @@ reload_next (CsNodeRound *round)
     {
       names = join_names (round, round->nodes->len);
       message = g_strdup_printf (_("Reloaded on %s"), names);
-      all = round->done != NULL ? g_strjoin (". ", round->done, message, NULL) : NULL;
       cs_node_round_record (round, "resource-reloaded", message);
-      cs_node_round_return (round, TRUE, all != NULL ? all : message);
+      cs_node_round_return (round, TRUE, message);
     }
 }
 
-/* A refusal up to here leaves the request-id unused. A sync has used it already. */
+/* A refusal up to here leaves the request-id unused. */
 static void
 check_tests (CsNodeRound *round)
 {
@@ -91,19 +81,16 @@ check_tests (CsNodeRound *round)
 
       if (node->error == NULL)
         continue;
-      refuse (round, g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
-                                  _("The configuration test of “%s” failed on %s, so nothing was reloaded: %s"),
-                                     round->name, node->name, node->error->message));
+      cs_request_return_new_error (round->request, CLUSTER_ERROR_MODULE_FAILED,
+                                   _("The configuration test of “%s” failed on %s, so nothing was reloaded: %s"),
+                                      round->name, node->name, node->error->message);
       return;
     }
-  if (round->done != NULL)
-    reload_next (round);
-  else
-    cs_node_round_then_once (round, reload_next);
+  cs_node_round_then_once (round, reload_next);
 }
 
-static gboolean
-has_test (CsNodeRound *round)
+gboolean
+cs_reload_has_test (CsNodeRound *round)
 {
   CsResource *resource = cs_node_round_get_resource (round);
 
@@ -111,19 +98,19 @@ has_test (CsNodeRound *round)
 }
 
 /* Tests the configuration on the nodes of @round, reloads them, and answers the request. */
-void
-cs_reload_nodes (CsNodeRound *round)
+static void
+reload_nodes (CsNodeRound *round)
 {
-  for (guint i = 0; has_test (round) && i < round->nodes->len; i++)
+  for (guint i = 0; cs_reload_has_test (round) && i < round->nodes->len; i++)
     cs_node_round_ask (round->nodes->pdata[i], "test", NULL);
   cs_node_round_then (round, check_tests);
 }
 
-/* Adds the steps of cs_reload_nodes() for @nodes to the plan. */
+/* Adds the tests and reloads of @nodes to the plan. */
 void
 cs_reload_plan_nodes (CsNodeRound *round, const GPtrArray *nodes)
 {
-  for (guint pass = has_test (round) ? 0 : 1; pass < 2; pass++)
+  for (guint pass = cs_reload_has_test (round) ? 0 : 1; pass < 2; pass++)
     for (guint i = 0; i < nodes->len; i++)
       cs_node_round_add_step (round, pass == 0 ? "test" : "reload", round->name,
                               ((CsRoundNode *) nodes->pdata[i])->name);
@@ -175,7 +162,7 @@ test (CsNodeRound *round)
   gboolean has_news;
 
   if (check_checkpoints (round, &has_news))
-    cs_reload_nodes (round);
+    reload_nodes (round);
 }
 
 /* One instance may just have saved an edit that the others need. */

@@ -161,6 +161,7 @@ pid=$(process_of_service n1 nginx)
 on n1 cluster adopt nginx --clone --address=10.77.1.11 --data=none --yes
 within 60 group_is n1 nginx online
 [ "$(process_of_service n1 nginx)" = "$pid" ] || wrong "nginx was restarted"
+says 0 '^nginx -t -q$' resource show nginx-service -g ConfigurationTest
 serves 10.77.1.11 n1
 on n1 cluster move nginx-addresses n2
 serves 10.77.1.11 n2

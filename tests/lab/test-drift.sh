@@ -118,6 +118,12 @@ within 60 lists 'configuration test fails.*shop.pem'
 says 7 'fail the configuration test' on n1 cluster resource sync web-server --from=n2
 on n2 rm /etc/nginx/conf.d/tls.conf
 
+step "a standby that rejects the copy gets its files back"
+on n1 sh -c 'touch /opt/only-n1.conf; echo "include /opt/only-n1.conf;" >/etc/nginx/conf.d/local.conf'
+says 7 'n2 has its previous files again.*test of .* failed on n2.*only-n1.conf' on n1 cluster resource sync web-server
+on n2 test ! -e /etc/nginx/conf.d/local.conf
+on n1 rm /etc/nginx/conf.d/local.conf
+
 step "reload"
 on n1 nginx -s reload
 both sh -ec 'cd /etc/postgresql/15/main; echo "work_mem = 5MB" >>postgresql.conf'
@@ -168,6 +174,18 @@ within 10 on n2 test -e /run/reloaded
 on n2 sh -c 'echo nonsense >>/etc/haproxy/haproxy.cfg'
 says 7 'failed on n2, so nothing was reloaded' on n1 cluster resource reload haproxy
 says 5 'does not support' on n1 cluster resource reload web-address
+
+step "without a test, a failed reload undoes the copy, and disqualifies the source"
+within 60 lists 'files on n2 have failed their test or reload'
+on n1 cluster resource set haproxy ConfigurationTest=
+before=$(on n1 cat /etc/haproxy/haproxy.cfg)
+says 7 'n1 has its previous files again.*reload of .* failed on n1' on n1 cluster resource sync haproxy --from=n2
+[ "$(on n1 cat /etc/haproxy/haproxy.cfg)" = "$before" ] || wrong "the file of n1 was not restored"
+within 60 lists 'newest edit is on n2'
+says 7 'failed on n2' on n1 cluster resource reload haproxy
+within 60 lists 'files on n2 have failed their test or reload.*sync haproxy --from=n1.*sync haproxy --from=n2'
+says 7 'their last reload has failed' on n1 cluster resource sync haproxy --from=n2
+says 0 'Reloaded on n2' on n1 cluster resource sync haproxy --from=n1
 
 step "a unit that starts at boot is a risk, except in a clone"
 on n2 systemctl enable haproxy nginx

@@ -44,7 +44,7 @@ test('multipath-map', executable('test-multipath-map', 'test-multipath-map.c', i
   suite: 'plugins', env: test_env)
 
 inspection_sources = ['test-service-inspection.c']
-foreach part : ['inspect-configuration', 'inspect-data', 'inspect-mounts', 'inspect-packages', 'survey']
+foreach part : ['inspect-configuration', 'inspect-data', 'inspect-mounts', 'inspect-packages', 'inspect-test', 'survey']
   inspection_sources += '../../plugins/generic-service/service-@0@.c'.format(part)
 endforeach
 test('service-inspection',

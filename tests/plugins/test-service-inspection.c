@@ -193,6 +193,40 @@ START_TEST (ten_times_the_data_costs_no_more)
 }
 END_TEST
 
+static const struct
+{
+  const char *unit, *setting, *command, *user, *test;
+} checks[] = {
+  { "haproxy.service", "ExecReload", "/bin/app -c $CONFIG", "", "haproxy -c -f /etc/haproxy/haproxy.cfg" },
+  { "app.service", "ExecStartPre", "/bin/app -t -g 'a b;'", "", "/bin/app -t -g 'a b;'" },
+  { "app.service", "ExecReload", "/bin/appctl configtest", "", "/bin/appctl configtest" },
+  { "app.service", "ExecStartPre", "/bin/app-checkconf", "", "/bin/app-checkconf" },
+  { "app.service", "ExecStartPre", "/bin/app -t", "app", NULL },
+  { "app.service", "ExecStartPre", "/bin/app -t -c $CONFIG", "", NULL },
+  { "app.service", "ExecStartPre", "/bin/app -t 5", "", NULL },
+  { "app.service", "ExecStartPre", "/bin/other -t", "", NULL },
+};
+
+static GVariant *
+new_commands (const char *line)
+{
+  g_auto(GStrv) words = NULL;
+
+  ck_assert (g_shell_parse_argv (line, NULL, &words, NULL));
+  return g_variant_new_parsed ("[(%s, %^as, false, @t 0, @t 0, @t 0, @t 0, @u 0, 0, 0)]", words[0], words);
+}
+
+START_TEST (a_configuration_test_is_known_or_shown_by_the_unit)
+{
+  g_autoptr(GVariant) settings = g_variant_ref_sink (
+    g_variant_new_parsed ("{'ExecStart': %v, %s: %v, 'User': <%s>}", new_commands ("/bin/app"), checks[_i].setting,
+                          new_commands (checks[_i].command), checks[_i].user));
+  g_autofree char *test = service_inspect_find_test (checks[_i].unit, settings);
+
+  ck_assert_pstr_eq (test, checks[_i].test);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -218,6 +252,7 @@ main (void)
   tcase_add_test (tests, mailboxes_are_found_in_home_directories);
   tcase_add_test (tests, data_on_other_mounts_does_not_hold_a_group);
   tcase_add_test (tests, ten_times_the_data_costs_no_more);
+  tcase_add_loop_test (tests, a_configuration_test_is_known_or_shown_by_the_unit, 0, G_N_ELEMENTS (checks));
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_ENV);
   n_failed = srunner_ntests_failed (runner);

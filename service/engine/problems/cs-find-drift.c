@@ -99,6 +99,21 @@ would_sync_help (CsEngine *engine, CsResource *resource, CsNode *reference, CsNo
   return FALSE;
 }
 
+static gboolean
+has_note (CsEngine *engine, CsResource *resource, const CsNode *node, const char *name)
+{
+  g_autoptr(GVariant) notes = dup_notes (engine, resource, node);
+
+  return g_variant_lookup (notes, name, "s", NULL);
+}
+
+static gboolean
+has_bad_files (CsEngine *engine, CsResource *resource, const CsNode *node)
+{
+  return has_note (engine, resource, node, CS_NOTE_TEST_FAILED)
+         || has_note (engine, resource, node, CS_NOTE_RELOAD_FAILED);
+}
+
 /* A sync overwrites all nodes, so this looks at the differences of all. A node with an obstacle may fail the
  * configuration test, and a sync from it would be refused. Returns NULL if no edit has a time. */
 static CsNode *
@@ -122,10 +137,11 @@ find_newest (CsEngine *engine, CsResource *resource, const GPtrArray *nodes, con
       g_autoptr(GVariant) notes = dup_notes (engine, resource, nodes->pdata[i]);
       gint64 edited_ms = cs_drift_find_last_edit (all, facts->pdata[i], notes);
 
-      if (edited_ms <= newest_ms
+      if (edited_ms <= newest_ms || has_note (engine, resource, nodes->pdata[i], CS_NOTE_RELOAD_FAILED)
+          || (agrees[i] && has_note (engine, resource, nodes->pdata[reference], CS_NOTE_RELOAD_FAILED))
           || cs_review_find (cs_reviews_get (engine, resource, nodes->pdata[i]), CLUSTER_REVIEW_OBSTACLE) != NULL)
         continue;
-      newest = nodes->pdata[agrees[i] ? reference : i];
+      newest = nodes->pdata[agrees[i] && !has_bad_files (engine, resource, nodes->pdata[reference]) ? reference : i];
       newest_ms = edited_ms;
     }
   return newest;
@@ -160,8 +176,11 @@ report (CsProblemSet *set,
   g_autofree char *details = describe (differences, source, problem->node);
   g_autofree char *advice = advise_checkpoint (differences, name), *valid = NULL;
   g_autoptr(GString) text = g_string_new (details);
+  CsNode *suspect = has_bad_files (set->engine, resource, node) ? node : reference;
 
-  if (has_files && newest != NULL)
+  if (has_files && has_bad_files (set->engine, resource, suspect))
+    g_string_append_printf (text, _(" The files on %s have failed their test or reload."), cs_node_get_name (suspect));
+  else if (has_files && newest != NULL)
     g_string_append_printf (text, _(" The newest edit is on %s."), cs_node_get_name (newest));
   g_string_append (text, advice);
   append_advice (text, cs_reviews_get (set->engine, resource, reference), differences);

@@ -11,6 +11,7 @@
 #include "cluster-error.h"
 #include "cs-checkpoint-files.h"
 #include "cs-configuration-copy.h"
+#include "cs-file-notes.h"
 
 /*
  * Copies single files, links and directories between nodes, as entries of CS_CHECKPOINT_FILES_TYPE with absolute names.
@@ -330,9 +331,66 @@ apply (GArray *changes, GError **error)
   return TRUE;
 }
 
+/* Adds the time at which @path was edited to the a{sx} @times. */
+static void
+add_time (GVariantBuilder *times, const char *path)
+{
+  struct stat info;
+
+  if (lstat (path, &info) == 0)
+    g_variant_builder_add (times, "{sx}", path, cs_file_notes_get_edit_ms (&info));
+}
+
+/* Returns the input that reverses @changes, or NULL if it would be too large. */
+static GVariant *
+build_undo (GArray *changes)
+{
+  g_auto(GVariantBuilder) paths = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
+  g_auto(GVariantBuilder) files = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
+  g_auto(GVariantBuilder) times = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{sx}"));
+  gsize total = 0;
+
+  for (guint i = 0; i < changes->len; i++)
+    {
+      const Change *change = &g_array_index (changes, Change, i);
+      g_autofree char *parent = g_path_get_dirname (change->path);
+
+      g_variant_builder_add (&paths, "(sb)", change->path, change->before != NULL);
+      add_time (&times, parent);
+      if (change->before == NULL)
+        continue;
+      add_time (&times, change->path);
+      g_variant_builder_add_value (&files, change->before);
+      total += g_variant_get_size (change->before);
+    }
+  if (total > TOTAL_MAX)
+    return NULL;
+  return g_variant_ref_sink (g_variant_new_parsed ("{'paths': %v, 'files': %v, 'times': %v}",
+                                                   g_variant_builder_end (&paths), g_variant_builder_end (&files),
+                                                   g_variant_builder_end (&times)));
+}
+
+static void
+restore_times (const CsConfigurationFiles *list, GVariant *input)
+{
+  g_autoptr(GVariantIter) iter = NULL;
+  const char *path;
+  gint64 edited_ms;
+
+  g_variant_lookup (input, "times", "a{sx}", &iter);
+  while (iter != NULL && g_variant_iter_next (iter, "{&sx}", &path, &edited_ms))
+    {
+      g_auto(Place) place = { -1 };
+
+      if (cs_configuration_files_covers (list, path) && place_open (&place, path, FALSE, NULL))
+        cs_file_notes_backdate (place.path, edited_ms);
+    }
+}
+
 /*
  * @input has `paths` (a(sb): sorted, with whether the source has each) and `files` (the source's entries). Copies of
- * the replaced files go below @backups. Returns an a{sv} with `kept` (s) and `skipped` (as).
+ * the replaced files go below @backups. Returns an a{sv} with `kept` (s), `skipped` (as), and `undo` (a{sv}), which
+ * is the input that restores the previous files unless they are too large.
  */
 GVariant *
 cs_configuration_copy_write (const CsConfigurationFiles *list, GVariant *input, const char *backups, GError **error)
@@ -341,6 +399,8 @@ cs_configuration_copy_write (const CsConfigurationFiles *list, GVariant *input, 
   g_autoptr(GVariant) files = g_variant_lookup_value (input, "files", G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
   g_autoptr(GArray) changes = g_array_new (FALSE, TRUE, sizeof (Change));
   g_auto(GVariantBuilder) skipped = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
+  g_auto(GVariantDict) output = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr(GVariant) undo = NULL;
   g_autofree char *kept = NULL;
 
   g_array_set_clear_func (changes, clear_change);
@@ -363,9 +423,16 @@ cs_configuration_copy_write (const CsConfigurationFiles *list, GVariant *input, 
       keep_node_lines (list, &g_array_index (changes, Change, changes->len - 1));
     }
   kept = keep_copies (changes, backups, error);
+  undo = build_undo (changes);
   if (kept != NULL && apply (changes, error))
-    return g_variant_ref_sink (
-      g_variant_new_parsed ("{'kept': <%s>, 'skipped': %v}", kept, g_variant_builder_end (&skipped)));
+    {
+      restore_times (list, input);
+      g_variant_dict_insert (&output, "kept", "s", kept);
+      g_variant_dict_insert_value (&output, "skipped", g_variant_builder_end (&skipped));
+      if (undo != NULL)
+        g_variant_dict_insert_value (&output, "undo", undo);
+      return g_variant_ref_sink (g_variant_dict_end (&output));
+    }
   if (kept != NULL && *kept != '\0')
     g_prefix_error (error, _("stopped halfway, with the previous files in %s: "), kept);
   return NULL;

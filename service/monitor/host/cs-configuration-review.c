@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-error.h"
 #include "cluster-review-private.h"
 #include "cs-configuration-facts.h"
 #include "cs-configuration-files.h"
@@ -28,6 +29,7 @@ typedef struct
 {
   gint64 started_us;
   gint64 reloaded_us; /* 0: never */
+  gint64 failed_us;   /* of a reload that has failed since then, or 0 */
 } Loads;
 
 struct _CsConfigurationReview
@@ -87,7 +89,7 @@ void
 cs_configuration_review_note_state (CsConfigurationReview *self, const char *id, gboolean is_online)
 {
   G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
-  Loads loads = { g_get_real_time (), 0 };
+  Loads loads = { g_get_real_time (), 0, 0 };
 
   if (is_online)
     g_hash_table_insert (self->loads, g_strdup (id), g_memdup2 (&loads, sizeof loads));
@@ -95,30 +97,52 @@ cs_configuration_review_note_state (CsConfigurationReview *self, const char *id,
     g_hash_table_remove (self->loads, id);
 }
 
-/* A reload that began at the wall time @began_us has succeeded. */
+/* A reload that began at the wall time @began_us has ended, with @error unless it has succeeded. */
 void
-cs_configuration_review_note_reload (CsConfigurationReview *self, const char *id, gint64 began_us)
+cs_configuration_review_note_reload (CsConfigurationReview *self, const char *id, gint64 began_us, const GError *error)
 {
   G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
   Loads *loads = g_hash_table_lookup (self->loads, id);
 
-  if (loads != NULL)
-    loads->reloaded_us = began_us;
+  if (loads != NULL && error == NULL)
+    *loads = (Loads){ loads->started_us, began_us, 0 };
+  else if (loads != NULL && !g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED)
+           && !g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT))
+    loads->failed_us = began_us;
 }
 
-/* The module's start time comes first, because a monitor may have adopted an older server. */
-static void
+/* The module's start time comes first, because a monitor may have adopted an older server. Returns the time
+ * of a reload that has failed, or 0. */
+static gint64
 add_loads (CsConfigurationReview *self, const char *id, ClusterReview *review)
 {
   G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
   const Loads *loads = g_hash_table_lookup (self->loads, id);
 
   if (loads == NULL)
-    return;
+    return 0;
   if (review->started_us == 0)
     review->started_us = loads->started_us;
   review->loaded_us = MAX (review->loaded_us, MAX (review->started_us, loads->reloaded_us));
   review->can_reload |= loads->reloaded_us != 0;
+  return loads->failed_us;
+}
+
+/* Whether the files have changed since the server read them at @loaded_us, but not since the reload at @failed_us. */
+static gboolean
+has_failed_files (const CsConfigurationFiles *list, gint64 loaded_us, gint64 failed_us)
+{
+  gint64 changed_us = 0;
+
+  for (guint i = 0; i < list->files->len; i++)
+    {
+      const CsConfigurationFile *file = &g_array_index (list->files, CsConfigurationFile, i);
+
+      if (file->is_compared && !S_ISDIR (file->info.st_mode))
+        changed_us =
+          MAX (changed_us, (gint64) file->info.st_ctim.tv_sec * G_USEC_PER_SEC + file->info.st_ctim.tv_nsec / 1000);
+    }
+  return loaded_us < changed_us && changed_us <= failed_us;
 }
 
 static Memory *
@@ -186,7 +210,10 @@ add_test (CsConfigurationFacts *facts, ClusterResource *resource, ClusterReview 
   g_variant_lookup (review->config, "IsRoutineReview", "b", &is_routine);
   result = cs_configuration_facts_test (facts, resource, review->config, !is_routine, &message);
   if (result == CS_CONFIGURATION_REJECTED)
-    cluster_review_add_obstacle (review, _("the configuration test fails: %s"), message);
+    {
+      cluster_review_add_obstacle (review, _("the configuration test fails: %s"), message);
+      cluster_review_add (review, CLUSTER_REVIEW_FILE, CS_NOTE_TEST_FAILED, "yes");
+    }
   else if (result == CS_CONFIGURATION_UNKNOWN)
     cluster_review_add_warning (review, _("the configuration test cannot be run: %s"), message);
 }
@@ -219,6 +246,7 @@ cs_configuration_review_run (CsConfigurationReview *self,
   g_autoptr(GVariant) config = cs_configuration_files_ask_module (table, resource, review->config);
   gboolean is_declared = cs_configuration_is_declared (config);
   const char *id = cluster_resource_get_id (resource);
+  gint64 failed_us;
   Memory *memory;
 
   if (!is_declared && !g_variant_lookup (config, "CheckpointVersions", "b", NULL))
@@ -226,10 +254,12 @@ cs_configuration_review_run (CsConfigurationReview *self,
   memory = borrow (self, id);
   if (is_declared)
     add_declared (memory, resource, config, review);
-  add_loads (self, id, review);
+  failed_us = add_loads (self, id, review);
   /* A module that lists its files also follows their changes. */
   review->hides_reload |= table->list_configuration != NULL;
   cs_outdated_review_run (memory->outdated, is_declared ? memory->facts : NULL, resource, review);
+  if (is_declared && has_failed_files (cs_configuration_facts_get_files (memory->facts), review->loaded_us, failed_us))
+    cluster_review_add (review, CLUSTER_REVIEW_FILE, CS_NOTE_RELOAD_FAILED, "yes");
   add_test (memory->facts, resource, review);
   give_back (self, id, memory);
 }

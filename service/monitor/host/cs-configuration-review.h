@@ -11,7 +11,8 @@ typedef struct _CsConfigurationReview CsConfigurationReview;
 CsConfigurationReview *cs_configuration_review_new (const char *key_file);
 void cs_configuration_review_free (CsConfigurationReview *self);
 void cs_configuration_review_note_state (CsConfigurationReview *self, const char *id, gboolean is_online);
-void cs_configuration_review_note_reload (CsConfigurationReview *self, const char *id, gint64 began_us);
+void
+cs_configuration_review_note_reload (CsConfigurationReview *self, const char *id, gint64 began_us, const GError *error);
 void cs_configuration_review_run (CsConfigurationReview *self,
                                   const ClusterResourceTable *table,
                                   ClusterResource *resource,

@@ -42,13 +42,16 @@ typedef struct
   GVariant *input;
 } Step;
 
+/* A `standby` may lack the program, or the group's address or disk, so only a rejection counts there. */
 static GVariant *
 run_test (const Step *step, GError **error)
 {
   g_autofree char *message = NULL;
+  CsConfigurationResult result = cs_configuration_test (step->resource, step->config, NULL, &message);
+  gboolean is_standby = FALSE;
 
-  cs_configuration_test (step->resource, step->config, NULL, &message);
-  if (message == NULL)
+  g_variant_lookup (step->input, "standby", "b", &is_standby);
+  if (message == NULL || (is_standby && result != CS_CONFIGURATION_REJECTED))
     return g_variant_new ("a{sv}", NULL);
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, message);
   return NULL;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <fcntl.h>
 #include <unistd.h>
 
 #include "cs-drift.h"
@@ -11,11 +12,35 @@
 /* The notes are sent to all nodes, and only recent edits matter. */
 #define DATED_MAX 32
 
+/* A file that a sync has put back must not look like the newest edit, but its ctime cannot be set. So its mtime holds
+ * the time of the edit, with these nanoseconds after the millisecond as a mark. */
+#define RESTORED_NS 314159
+
+/* Until it is written again, @path counts as edited at @edited_ms. */
+void
+cs_file_notes_backdate (const char *path, gint64 edited_ms)
+{
+  const struct timespec times[] = {
+    { .tv_nsec = UTIME_OMIT },
+    { .tv_sec = edited_ms / 1000, .tv_nsec = edited_ms % 1000 * 1000000 + RESTORED_NS },
+  };
+
+  utimensat (AT_FDCWD, path, times, AT_SYMLINK_NOFOLLOW);
+}
+
 /* A change of the mode or owner, and a copy that keeps the old mtime, are edits too. */
+gint64
+cs_file_notes_get_edit_ms (const struct stat *info)
+{
+  const struct timespec *edited = info->st_mtim.tv_nsec % 1000000 == RESTORED_NS ? &info->st_mtim : &info->st_ctim;
+
+  return (gint64) edited->tv_sec * 1000 + edited->tv_nsec / 1000000;
+}
+
 static gint64
 get_edit_ms (const CsConfigurationFile *file)
 {
-  return (gint64) file->info.st_ctim.tv_sec * 1000 + file->info.st_ctim.tv_nsec / 1000000;
+  return cs_file_notes_get_edit_ms (&file->info);
 }
 
 static int

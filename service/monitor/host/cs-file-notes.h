@@ -15,5 +15,7 @@ typedef struct
 void cs_file_notes_clear (CsFileNotes *self);
 GVariant *
 cs_file_notes_collect (CsFileNotes *self, ClusterResource *resource, const CsConfigurationFiles *list, GVariant *facts);
+void cs_file_notes_backdate (const char *path, gint64 edited_ms);
+gint64 cs_file_notes_get_edit_ms (const struct stat *info);
 
 G_END_DECLS

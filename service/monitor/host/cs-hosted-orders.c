@@ -238,9 +238,9 @@ controlled_cb (CsCall   *call,
 
       call->output = cs_hosted_secrets_scrub_reply (self->secrets, output);
     }
-  if (call->error == NULL && g_str_equal (call->verb, "reload"))
+  if (g_str_equal (call->verb, "reload"))
     {
-      cs_configuration_review_note_reload (self->context->configuration, cs_hosted_get_id (self), wait->began_us);
+      cs_configuration_review_note_reload (self->context->configuration, cs_hosted_get_id (self), wait->began_us, call->error);
       self->context->report (cs_report_new (CS_REPORT_REVIEW_DUE, cs_hosted_get_id (self), 0), self->context->user_data);
     }
   wait->answer (call, wait->user_data);
