@@ -8,6 +8,7 @@
 #include "admin-command-group.h"
 #include "admin-plan-view.h"
 #include "admin-plan-window.h"
+#include "admin-request-error.h"
 #include "admin-settings.h"
 
 #define WIDTH 520
@@ -490,11 +491,6 @@ void
 admin_plan_window_show_error (AdminPlanWindow *self,
                               const GError    *error)
 {
-  const AdminAction *action = admin_request_get_action (self->request);
-  gboolean has_ended = (action->argument == ADMIN_ARGUMENT_ACKNOWLEDGMENT || action->argument == ADMIN_ARGUMENT_PROBLEM)
-                       && g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND);
-
-  gtk_label_set_text (GTK_LABEL (self->error), has_ended ? _("The problem has been resolved in the meantime.") : error->message);
-  gtk_widget_set_visible (self->error, TRUE);
+  admin_request_error_show (self->error, self->request, error);
   update (self);
 }

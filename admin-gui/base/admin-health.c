@@ -373,14 +373,36 @@ admin_health_dup_details (ClusterObject *object)
   return NULL;
 }
 
+/* A consequence follows its cause in @problems. If that is there, it speaks for both. */
+static void
+drop_consequences (GPtrArray *problems)
+{
+  const char *cause = NULL;
+
+  for (guint i = 0; i < problems->len;)
+    {
+      ClusterProblem *problem = admin_remark_get_problem (problems->pdata[i]);
+
+      if (!admin_problems_is_consequence (problems->pdata[i]))
+        cause = cluster_problem_get_id (problem);
+      if (g_strcmp0 (cluster_problem_get_caused_by (problem), cause) == 0)
+        g_ptr_array_remove_index (problems, i);
+      else
+        i++;
+    }
+}
+
 /* Returns: (transfer full): a line for each problem that the state of @object does not show; may be empty */
 char *
 admin_health_dup_problems (ClusterObject *object, gboolean with_details)
 {
   g_autoptr(GPtrArray) hidden = list_hidden (object);
   GString *text = g_string_new (NULL);
-  guint n_named = MIN (hidden->len, MAX_NAMED), rest = hidden->len - n_named;
+  guint n_named, rest;
 
+  drop_consequences (hidden);
+  n_named = MIN (hidden->len, MAX_NAMED);
+  rest = hidden->len - n_named;
   for (guint i = 0; i < n_named; i++)
     {
       const char *details = with_details ? admin_remark_get_text (hidden->pdata[i]) : "";

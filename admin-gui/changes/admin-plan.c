@@ -172,20 +172,38 @@ add_effects (AdminPlan  *self,
     g_ptr_array_add (self->effects, g_strdup_printf (_("“%s” will run on %s."), name, node));
 }
 
+static void
+warn_of_switchover (AdminPlan     *self,
+                    ClusterClient *client,
+                    const char    *path)
+{
+  ClusterObject *resource = client != NULL ? cluster_client_get_object (client, path) : NULL;
+  g_autofree char *text = NULL;
+
+  if (!CLUSTER_IS_RESOURCE_OBJECT (resource) || !admin_value_is (resource, "Type", "postgresql-replicated"))
+    return;
+  text = g_strdup_printf (_("A switchover empties the unlogged tables of “%s”."), cluster_object_get_name (resource));
+  if (!g_ptr_array_find_with_equal_func (self->warnings, text, g_str_equal, NULL))
+    g_ptr_array_add (self->warnings, g_steal_pointer (&text));
+}
+
 /* Without a running primary that hands over its data, the module decides whether a copy is fit to be promoted. */
 static void
-add_promotions (AdminPlan *self,
-                GVariant  *plan,
-                gboolean   is_clean)
+add_promotions (AdminPlan     *self,
+                GVariant      *plan,
+                ClusterClient *client,
+                gboolean       is_clean)
 {
   g_autoptr(GVariant) steps = g_variant_lookup_value (plan, "steps", STEPS_TYPE);
   g_autoptr(GHashTable) demoted = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (gsize i = 0; steps != NULL && i < g_variant_n_children (steps); i++)
     {
-      const char *action, *name, *node;
+      const char *action, *path, *name, *node;
 
-      g_variant_get_child (steps, i, "(&s&o&s&su)", &action, NULL, &name, &node, NULL);
+      g_variant_get_child (steps, i, "(&s&o&s&su)", &action, &path, &name, &node, NULL);
+      if (g_str_equal (action, "promote") && g_hash_table_contains (demoted, name))
+        warn_of_switchover (self, client, path);
       if (is_clean && g_str_equal (action, "demote"))
         g_hash_table_add (demoted, (gpointer) name);
       else if (g_str_equal (action, "promote") && !g_hash_table_contains (demoted, name))
@@ -300,7 +318,7 @@ admin_plan_new_full (GVariant      *plan,
   g_variant_lookup (plan, "duration-ms", "u", &self->duration_ms);
   self->is_measured = is_measured (plan, NULL);
   add_steps (self, plan);
-  add_promotions (self, plan, is_clean);
+  add_promotions (self, plan, client, is_clean);
   add_changes (self, plan, client);
   add_deletions (self);
   add_effects (self, plan, places);
@@ -340,11 +358,6 @@ admin_plan_warn_of_drill (AdminPlan *self,
       g_autofree const char **paths = client != NULL && resources != NULL ? g_variant_get_objv (resources, NULL) : NULL;
 
       for (guint j = 0; paths != NULL && paths[j] != NULL; j++)
-        {
-          ClusterObject *resource = cluster_client_get_object (client, paths[j]);
-
-          if (resource != NULL && admin_value_is (resource, "Type", "postgresql-replicated"))
-            g_ptr_array_add (self->warnings, g_strdup_printf (_("A switchover empties the unlogged tables of “%s”."), cluster_object_get_name (resource)));
-        }
+        warn_of_switchover (self, client, paths[j]);
     }
 }

@@ -131,11 +131,45 @@ add_storage (GPtrArray *rows, ClusterObject *resource, const char *place_key, co
   admin_group_summary_add (rows, resource, admin_health_get_state (resource)->name, place, text);
 }
 
-/* Adds one row for the files in the list @property of all @resources. Problems of a kind with @prefix are theirs. */
+/* Adds one row for the data that is accepted to stay on each node. */
 static void
-add_files (GPtrArray *rows, GPtrArray *resources, const char *property, const char *prefix, const char *all_is_well)
+add_local_data (GPtrArray *rows, ClusterObject *group, GPtrArray *resources)
 {
   g_autoptr(GString) paths = g_string_new (NULL);
+  gboolean is_all = FALSE;
+
+  for (guint i = 0; i < resources->len; i++)
+    {
+      g_autoptr(GVariant) value = cluster_object_get_value (resources->pdata[i], "AcceptedDifferences");
+      g_autofree const char **names = value != NULL ? g_variant_get_strv (value, NULL) : NULL;
+
+      for (guint j = 0; names != NULL && names[j] != NULL; j++)
+        if (g_str_equal (names[j], "data:*"))
+          is_all = TRUE;
+        else if (g_str_has_prefix (names[j], "data:"))
+          g_string_append_printf (paths, "%s%s", paths->len > 0 ? ", " : "", names[j] + strlen ("data:"));
+    }
+  if (is_all)
+    admin_group_summary_add (rows, group, "info",
+                             _("Each node keeps its own"),
+                                rows->len > 0 ? _("Each node keeps its own copy of all other data that was found.")
+                                              : _("The data stays behind when the group moves."));
+  else if (paths->len > 0)
+    admin_group_summary_add (rows, group, "info", paths->str, _("Each node keeps its own"));
+}
+
+/* Adds one row for the files in the list @property of all @resources. Problems of a kind with @prefix are theirs.
+ * @label (nullable) says what the files are. */
+static void
+add_files (GPtrArray *rows,
+           GPtrArray *resources,
+           const char *property,
+           const char *prefix,
+           const char *label,
+           const char *all_is_well)
+{
+  g_autoptr(GString) paths = g_string_new (NULL);
+  g_autofree char *title = NULL;
   ClusterObject *first = NULL;
   AdminRemark *trouble = NULL;
 
@@ -154,11 +188,12 @@ add_files (GPtrArray *rows, GPtrArray *resources, const char *property, const ch
         if (g_str_has_prefix (cluster_problem_get_kind (admin_remark_get_problem (problems->pdata[j])), prefix))
           trouble = problems->pdata[j];
     }
+  title = label != NULL ? g_strdup_printf (_("%s: %s"), label, paths->str) : g_strdup (paths->str);
   if (first != NULL && trouble != NULL)
-    admin_group_summary_add (rows, admin_remark_get_object (trouble), "warning", paths->str,
+    admin_group_summary_add (rows, admin_remark_get_object (trouble), "warning", title,
                              admin_remark_get_title (trouble));
   else if (first != NULL)
-    admin_group_summary_add (rows, first, "healthy", paths->str, all_is_well);
+    admin_group_summary_add (rows, first, "healthy", title, all_is_well);
 }
 
 static ClusterObject *
@@ -190,10 +225,11 @@ admin_group_summary_of_data (ClusterObject *group)
   if (rows->len == 0 && guest != NULL)
     admin_group_summary_add (rows, guest, "info",
                              _("The disks in the guest’s definition"), _("The cluster keeps no copy of them."));
-  add_files (rows, resources, "Checkpoints", "checkpoint-", _("Copied to all its nodes"));
+  add_files (rows, resources, "Checkpoints", "checkpoint-", NULL, _("Copied to all its nodes"));
+  add_local_data (rows, group, resources);
   if (!admin_clone_is_promotable (group))
     add_files (rows, resources, "ConfigurationPaths", "configuration-differs",
-               _("No known differences between nodes"));
+               _("Configuration"), _("No known differences between nodes"));
   if (rows->len == 0)
     admin_group_summary_add (rows, group, "info",
                              _("No storage"), _("The cluster moves and copies no files for it."));

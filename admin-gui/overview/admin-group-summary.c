@@ -129,7 +129,7 @@ admin_group_summary_of_service (ClusterObject *group)
     }
   else if (is_maintained (group))
     {
-      title = g_strdup_printf (_("Running on %s"), names);
+      title = g_strdup_printf (_("Last seen running on %s"), names);
       admin_group_summary_add (rows, group, "paused", title, _("Maintenance mode pauses its checks."));
     }
   else
@@ -302,6 +302,25 @@ describe_downtime (GVariant *entry, GPtrArray *outages)
   return g_string_free (text, FALSE);
 }
 
+/* A young group has no record of 30 days. */
+static char *
+describe_share (GVariant *entry)
+{
+  static const char *const kinds[] = { "online", "planned", "unplanned" };
+  g_autofree char *share = cluster_availability_format (entry), *time = NULL;
+  guint64 recorded_us = 0, part_us;
+
+  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
+    if (g_variant_lookup (entry, kinds[i], "t", &part_us))
+      recorded_us += part_us;
+  if (recorded_us >= 29 * G_TIME_SPAN_DAY)
+    /* Translators: %s is a percentage */
+    return g_strdup_printf (_("%s in the last 30 days"), share);
+  time = cluster_availability_format_time (recorded_us);
+  /* Translators: a percentage, and the duration that it covers: “99.5 % over 3 d 4 h” */
+  return g_strdup_printf (_("%s over %s"), share, time);
+}
+
 /* @availability and @outages are the answer of GetOutages for the front of @group. */
 GPtrArray *
 admin_group_summary_of_availability (ClusterObject *group, GVariant *availability, GPtrArray *outages)
@@ -312,14 +331,12 @@ admin_group_summary_of_availability (ClusterObject *group, GVariant *availabilit
   for (gsize i = 0; availability != NULL && i < g_variant_n_children (availability); i++)
     {
       g_autoptr(GVariant) entry = g_variant_get_child_value (availability, i);
-      g_autofree char *share = NULL, *title = NULL, *text = NULL;
+      g_autofree char *title = NULL, *text = NULL;
 
       if (!g_str_equal (cluster_problem_field (entry, "group"), path)
           || !g_variant_lookup (entry, "availability", "d", NULL))
         continue;
-      share = cluster_availability_format (entry);
-      /* Translators: %s is a percentage */
-      title = g_strdup_printf (_("%s in the last 30 days"), share);
+      title = describe_share (entry);
       text = describe_downtime (entry, outages);
       admin_group_summary_add (rows, group, "info", title, text);
     }

@@ -41,7 +41,7 @@ get_note (AdminOutagesPage *self, GPtrArray *outages)
     return admin_outages_get_problem (self->outages);
   if (outages == NULL)
     return _("Loading…");
-  return outages->len >= OUTAGES_MAX ? _("Only the newest outages are listed. Choose a shorter period.") : "";
+  return admin_outages_is_cut (self->outages) ? _("Only the newest outages are listed. Choose a shorter period.") : "";
 }
 
 static void

@@ -44,6 +44,13 @@ is_truth_value (const char *word)
          || g_strv_contains ((const char *const *) local, word);
 }
 
+/* Messages begin with a quoted name. These quotes mean nothing to a spreadsheet. */
+static gboolean
+begins_with_typographic_quote (const char *text)
+{
+  return *text != '\0' && g_utf8_strchr ("“„«「", -1, g_utf8_get_char (text)) != NULL;
+}
+
 /* A text that begins with a letter is safe, unless it is a truth value or a date such as "dec-1". */
 static gboolean
 needs_apostrophe (const char *text)
@@ -54,7 +61,7 @@ needs_apostrophe (const char *text)
   while (g_unichar_isalpha (g_utf8_get_char (rest)))
     rest = g_utf8_next_char (rest);
   if (rest == lower)
-    return *text != '\0';
+    return *text != '\0' && !begins_with_typographic_quote (text);
   letters = g_strndup (lower, (gsize) (rest - lower));
   if (*rest == '\0')
     return is_truth_value (letters);

@@ -15,6 +15,7 @@ void admin_outages_set_period (AdminOutages *self, const AdminPeriod *period);
 AdminOutages *admin_outages_new_for_group (ClusterObject *group);
 void admin_outages_set_watched (AdminOutages *self, gboolean is_watched);
 GPtrArray *admin_outages_get_list (AdminOutages *self);
+gboolean admin_outages_is_cut (AdminOutages *self);
 GVariant *admin_outages_get_availability (AdminOutages *self);
 gint64 admin_outages_get_time (AdminOutages *self);
 const char *admin_outages_get_problem (AdminOutages *self);

@@ -269,6 +269,22 @@ START_TEST (test_degraded_resource_is_not_green)
 }
 END_TEST
 
+START_TEST (test_a_page_names_a_cause_once)
+{
+  open_window ();
+  window_fixture_set (GROUP, "org.cluster.Group", "{'State': <'online'>, 'Resources': <[@o '" RESOURCE "']>}");
+  window_fixture_set (RESOURCE, "org.cluster.Resource",
+                      "{'ConfigurationPaths': <['/etc/bind']>, 'AcceptedDifferences': <['data:*']>}");
+  add_problem ("common", "warning", RESOURCE, LOG_REMEDY);
+  add_problem ("member", "warning", RESOURCE, "'caused-by': <'common'>");
+  add_problem ("node-paused", "warning", NODE, "'node': <'b'>");
+  add_problem ("effect", "warning", GROUP, "'caused-by': <'node-paused'>");
+  window_fixture_show (window, GROUP);
+  window_fixture_wait_for (window, "common\neffect");
+  take_picture (GTK_WIDGET (window), "causes");
+}
+END_TEST
+
 static gboolean
 shows_last_line (gpointer view)
 {
@@ -372,6 +388,35 @@ START_TEST (test_log_is_filtered_searched_and_followed)
 }
 END_TEST
 
+START_TEST (test_a_failed_request_offers_the_log)
+{
+  g_autoptr(GError) error = g_error_new_literal (
+    CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
+    "The reload of “site” failed on b: bad. To see its log, run: cluster resource log site --node=b");
+  g_autoptr(AdminRequest) request = NULL;
+  GtkWidget *dialog;
+
+  open_window ();
+  answer_log ("2026-01-02T08:00:01Z web: unknown keyword");
+  add_problem ("resource-degraded", "warning", RESOURCE, "'remedies': <[" CONTROL ("start") "]>");
+  request = dup_request (find_around ("Start Again…", GTK_TYPE_BUTTON));
+  dialog = admin_plan_window_new (request, admin_window_get_connection (window), GTK_WINDOW (window));
+  gtk_window_present (GTK_WINDOW (dialog));
+  admin_plan_window_show_error (ADMIN_PLAN_WINDOW (dialog), error);
+  admin_plan_window_show_error (ADMIN_PLAN_WINDOW (dialog), error);
+  take_picture (dialog, "failed-request");
+  ck_assert_ptr_nonnull (window_fixture_find (dialog, "failed on b: bad."));
+  ck_assert_ptr_null (window_fixture_find (dialog, "resource log"));
+  g_signal_emit_by_name (gtk_widget_get_ancestor (window_fixture_find (dialog, "Show Log"), GTK_TYPE_BUTTON),
+                         "clicked");
+  ck_assert_str_eq (cluster_object_get_name (gtk_drop_down_get_selected_item (
+                      GTK_DROP_DOWN (find_type (find_around ("Last Failures", GTK_TYPE_BOX), GTK_TYPE_DROP_DOWN)))),
+                    "b");
+  fixture_wait (log_has, (gpointer) "unknown keyword");
+  ck_assert_ptr_null (admin_plan_window_find (request));
+}
+END_TEST
+
 int
 main (void)
 {
@@ -390,5 +435,7 @@ main (void)
   tcase_add_test (tcase, test_log_says_that_it_is_cut);
   tcase_add_test (tcase, test_log_stays_at_its_end);
   tcase_add_test (tcase, test_log_is_filtered_searched_and_followed);
+  tcase_add_test (tcase, test_a_page_names_a_cause_once);
+  tcase_add_test (tcase, test_a_failed_request_offers_the_log);
   return window_fixture_run (suite);
 }

@@ -4,6 +4,8 @@
 #include "admin-application-groups.h"
 #include "admin-group-summary.h"
 #include "admin-health.h"
+#include "admin-outages.h"
+#include "admin-plan.h"
 #include "client-fixture.h"
 
 /* The colors and the summary of an application, without a display. */
@@ -230,6 +232,111 @@ START_TEST (test_the_copies_of_a_database)
 }
 END_TEST
 
+START_TEST (test_local_data_comes_before_configuration)
+{
+  set (RESOURCE,
+       "{'ConfigurationPaths': <['/etc/bind']>, 'AcceptedDifferences': <['/etc/x', 'data:/var/cache/bind']>}");
+  assert_rows (admin_group_summary_of_data (get (GROUP)),
+               "[dim-label] /var/cache/bind: Each node keeps its own\n"
+               "[success] Configuration: /etc/bind: No known differences between nodes\n");
+  set (RESOURCE, "{'ConfigurationPaths': <@as []>, 'AcceptedDifferences': <['data:*']>}");
+  assert_rows (admin_group_summary_of_data (get (GROUP)),
+               "[dim-label] Each node keeps its own: The data stays behind when the group moves.\n");
+}
+END_TEST
+
+START_TEST (test_availability_names_the_time_on_record)
+{
+  static const struct
+  {
+    guint64 online_us;
+    const char *expected;
+  } cases[] = { { 4 * G_TIME_SPAN_MINUTE, "[dim-label] 100 % over 4 min: No unplanned outage\n" },
+                { 30 * G_TIME_SPAN_DAY, "[dim-label] 100 % in the last 30 days: No unplanned outage\n" } };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr(GVariant) availability = g_variant_ref_sink (
+        g_variant_new_parsed ("[{'group': <%o>, 'availability': <1.0>, 'online': <%t>}]", PART, cases[i].online_us));
+
+      assert_rows (admin_group_summary_of_availability (get (GROUP), availability, NULL), cases[i].expected);
+    }
+}
+END_TEST
+
+#define OUTAGE(group, name, kind, start, duration, ending)                                                             \
+  "{'group': <@o '" group "'>, 'name': <'" name "'>, 'kind': <'" kind "'>, 'start': <@t " start "000000>, "            \
+  "'duration': <@t " duration "000000>, 'ended-by': <'" ending "'>}"
+
+static gboolean
+has_outages (gpointer outages)
+{
+  return admin_outages_get_list (outages) != NULL;
+}
+
+START_TEST (test_an_application_has_each_outage_once)
+{
+  static const char *const all[] = {
+    OUTAGE (PART, "alone", "unplanned", "900", "2", "failover"),
+    OUTAGE (PART, "longer", "unplanned", "501", "90", "recovery"),
+    OUTAGE (GROUP, "shorter", "unplanned", "500", "10", "recovery"),
+    OUTAGE (GROUP, "clone", "unplanned", "301", "33", "recovery"),
+    OUTAGE (PART, "repeated", "unplanned", "300", "35", "recovery"),
+    OUTAGE ("/gone", "trial", "planned", "200", "1", "deleted"),
+    OUTAGE ("/gone", "broken", "unplanned", "100", "1", "deleted"),
+    NULL,
+  };
+  g_autofree char *list = g_strjoinv (", ", (char **) all), *answer = NULL;
+  g_autoptr(AdminOutages) outages = admin_outages_new (client, 7, FALSE);
+  g_autoptr(GString) names = g_string_new (NULL);
+  g_autoptr(GVariant) entry = NULL;
+  const char *name;
+  guint count;
+
+  answer = g_strdup_printf ("('org.cluster.Cluster.GetOutages', <([%s], [{'group': <@o '" GROUP "'>, 'count': <@u 2>}, "
+                            "{'group': <@o '" PART "'>, 'count': <@u 3>}])>)",
+                            list);
+  fixture_tell ("Answer", g_variant_new_parsed (answer));
+  admin_outages_set_watched (outages, TRUE);
+  fixture_wait (has_outages, outages);
+  for (guint i = 0; i < admin_outages_get_list (outages)->len; i++)
+    g_string_append_printf (names, "%s ", cluster_outage_get_name (admin_outages_get_list (outages)->pdata[i]));
+  ck_assert_str_eq (names->str, "alone longer shorter clone broken ");
+  ck_assert (admin_outages_is_cut (outages));
+  ck_assert_uint_eq (g_variant_n_children (admin_outages_get_availability (outages)), 1);
+  entry = g_variant_get_child_value (admin_outages_get_availability (outages), 0);
+  ck_assert (g_variant_lookup (entry, "name", "&s", &name) && g_variant_lookup (entry, "count", "u", &count));
+  ck_assert_str_eq (name, "web");
+  ck_assert_uint_eq (count, 3);
+}
+END_TEST
+
+START_TEST (test_maintenance_claims_no_service)
+{
+  set (GROUP, "{'InMaintenance': <true>}");
+  assert_rows (admin_group_summary_of_service (get (GROUP)),
+               "[warning] Last seen running on a: Maintenance mode pauses its checks.\n");
+}
+END_TEST
+
+START_TEST (test_every_switchover_warns_of_unlogged_tables)
+{
+  g_autoptr(GVariant) steps = g_variant_ref_sink (g_variant_new_parsed (
+    "{'steps': <[('demote', %o, 'site', 'a', @u 0), ('promote', %o, 'site', 'b', 0)]>}", RESOURCE, RESOURCE));
+  g_autoptr(AdminPlan) other = admin_plan_new (steps, client), plan = NULL;
+  g_autoptr(GPtrArray) groups = g_ptr_array_new ();
+
+  ck_assert_uint_eq (other->warnings->len, 0);
+  set (RESOURCE, "{'Type': <'postgresql-replicated'>}");
+  plan = admin_plan_new (steps, client);
+  ck_assert_uint_eq (plan->warnings->len, 1);
+  ck_assert_str_eq (plan->warnings->pdata[0], "A switchover empties the unlogged tables of “site”.");
+  g_ptr_array_add (groups, get (GROUP));
+  admin_plan_warn_of_drill (plan, groups);
+  ck_assert_uint_eq (plan->warnings->len, 1);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -245,5 +352,10 @@ main (void)
   tcase_add_test (live, test_a_ready_standby_still_needs_quorum);
   tcase_add_test (live, test_the_copies_of_a_volume);
   tcase_add_test (live, test_the_copies_of_a_database);
+  tcase_add_test (live, test_local_data_comes_before_configuration);
+  tcase_add_test (live, test_availability_names_the_time_on_record);
+  tcase_add_test (live, test_an_application_has_each_outage_once);
+  tcase_add_test (live, test_maintenance_claims_no_service);
+  tcase_add_test (live, test_every_switchover_warns_of_unlogged_tables);
   return fixture_run (suite);
 }

@@ -184,6 +184,7 @@ static const char *const cells[][2] = {
   { "＝1", "'＝1" },          { "'a", "''a" },
   { "a,\"b\"", "a,\"\"b\"\"" }, { "a\r\n=1", "a  =1" },
   { "a;=1; b", "a;'=1; b" },
+  { "“web” fails", "“web” fails" },
 };
 
 START_TEST (test_csv_keeps_text)
