@@ -102,9 +102,22 @@ revealed_cb (AdwFlap       *flap,
   g_simple_action_set_state (inspector, g_variant_new_boolean (adw_flap_get_reveal_flap (flap)));
 }
 
+/* The window may hold the last reference to a removed widget that had the focus. In GTK 4.8, a selectable label uses
+ * that widget after it has taken the focus. */
+static gboolean
+move_focus (GtkWidget        *widget,
+            GtkDirectionType  direction)
+{
+  GtkWidget *focus = gtk_window_get_focus (GTK_WINDOW (widget));
+  G_GNUC_UNUSED g_autoptr(GtkWidget) kept = focus != NULL ? g_object_ref (focus) : NULL;
+
+  return GTK_WIDGET_CLASS (g_type_class_peek (ADW_TYPE_APPLICATION_WINDOW))->focus (widget, direction);
+}
+
 void
 admin_window_install_actions (GtkWidgetClass *widget_class)
 {
+  widget_class->focus = move_focus;
   admin_travel_install (widget_class);
   gtk_widget_class_install_action (widget_class, "win.show", "s", show_cb);
   gtk_widget_class_install_action (widget_class, "win.find", NULL, find_cb);

@@ -43,6 +43,25 @@ follow_drill (void)
     wait_for (count_steps_left () < left);
 }
 
+/* As when a page with the focus gives way to a drill with a note. */
+START_TEST (the_focus_passes_from_a_removed_widget_to_a_selectable_label)
+{
+  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0), *button = gtk_button_new_with_label ("Old");
+  GtkWidget *label = g_object_new (GTK_TYPE_LABEL, "label", "New", "selectable", TRUE, NULL);
+  GtkWidget *parent = gtk_widget_get_ancestor (GTK_WIDGET (admin_window_get_page (window)), GTK_TYPE_BOX);
+
+  gtk_box_append (GTK_BOX (parent), box);
+  gtk_box_append (GTK_BOX (box), button);
+  gtk_box_append (GTK_BOX (box), label);
+  wait_for (gtk_widget_get_width (label) > 0);
+  ck_assert (gtk_widget_grab_focus (button));
+  gtk_box_remove (GTK_BOX (box), button);
+  ck_assert (gtk_widget_child_focus (screen, GTK_DIR_TAB_FORWARD));
+  ck_assert_ptr_eq (gtk_window_get_focus (GTK_WINDOW (window)), label);
+  gtk_box_remove (GTK_BOX (parent), box);
+}
+END_TEST
+
 START_TEST (a_drill_proves_standbys_and_replicas)
 {
   g_autoptr(GPtrArray) groups = g_ptr_array_new ();
@@ -154,6 +173,7 @@ main (int argc, char **argv)
 
   suite_add_tcase (suite, tcase);
   tcase_add_checked_fixture (tcase, acting_set_up, NULL);
+  tcase_add_test (tcase, the_focus_passes_from_a_removed_widget_to_a_selectable_label);
   tcase_add_test (tcase, a_drill_proves_standbys_and_replicas);
   tcase_add_test (tcase, a_failed_group_prevents_an_update);
   tcase_add_test (tcase, a_fence_drill_needs_the_cluster_name);
