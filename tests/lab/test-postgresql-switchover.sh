@@ -20,6 +20,8 @@ sql_says () { [ "$(sql "$1" "$2")" = "$3" ]; }
 score_is () { [ "$(on n1 cluster attribute get master-db-server --node="$1")" = "$2" ]; }
 lists () { [[ "$(on n1 cluster problems --json)" == *"$1"* ]]; }
 pooled () { on n3 env PGPASSWORD=app timeout 60 psql -XAtq -h 127.0.0.1 -p 6432 -U app postgres -c "$1"; }
+replay_waits_for () { sql_says "$1" "SELECT wait_event FROM pg_stat_activity WHERE backend_type = 'startup'" "$2"; }
+prunes () { sql "$1" "VACUUM $2" && sql_says "$1" "SELECT pg_relation_size('$2')" 0; }
 has_no_sleepers () { ! on n3 systemctl is-active 'sleeper-*'; }
 signal_receiver () { on "$1" pkill "-$2" -f '^postgres: .*walreceiver'; }
 
@@ -112,20 +114,33 @@ on n1 cluster promote db n2
 within 60 streams_to n2 2
 verify_rows
 
-step "so does a replica whose replay waits for a query"
+step "so does a replica whose replay waits for a transaction's lock"
 within 60 score_is n1 100
-on n3 systemd-run --quiet --collect --uid=postgres psql -X -c 'BEGIN; TABLE seed; SELECT pg_sleep(3600)'
-within 60 sql_says n3 "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'" 1
+# This session holds no snapshot. Otherwise, any row that the primary happens to prune would stop the replay first.
+on n3 systemd-run --quiet --collect --uid=postgres psql -X -c BEGIN -c 'LOCK seed IN ACCESS SHARE MODE' -c '\! sleep 3600'
+within 60 sql_says n3 "SELECT count(*) FROM pg_stat_activity
+  WHERE state = 'idle in transaction' AND query LIKE 'LOCK%' AND backend_xmin IS NULL" 1
 sql n2 "TRUNCATE seed"
-within 60 sql_says n3 "SELECT wait_event_type FROM pg_stat_activity WHERE backend_type = 'startup'" Lock
+within 60 replay_waits_for n3 relation
 on n2 cluster promote db n1
 within 60 streams_to n1 2
 verify_rows
 
-step "a primary that serves its sessions but accepts no new one is reported, and replaced"
+step "or for a query's snapshot"
 within 60 score_is n2 100
-on n1 pkill -STOP --uid postgres --full bin/postgres
+on n3 systemd-run --quiet --collect --uid=postgres psql -X -c 'SELECT pg_sleep(3600)'
+within 60 sql_says n3 "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'" 1
+sql n1 "DELETE FROM big"
+within 60 prunes n1 big
+within 60 replay_waits_for n3 RecoveryConflictSnapshot
+on n1 cluster promote db n2
+within 60 streams_to n2 2
+verify_rows
+
+step "a primary that serves its sessions but accepts no new one is reported, and replaced"
+within 60 score_is n1 100
+on n2 pkill -STOP --uid postgres --full bin/postgres
 # The module's other queries must not each wait for their own timeout first.
 within 35 lists "PostgreSQL does not respond"
-within 120 has_new_primary n2 n1
+within 120 has_new_primary n1 n2
 verify_rows
