@@ -33,7 +33,7 @@ ROWS = (
     Row("Power cut, without fencing", "cluster-server unfenced", KEEPALIVED_CUTS,
         ("pacemaker unfenced", "pacemaker unfenced tuned"), 1, "keepalived cut", is_recorded=False),
     Row("Power cut, with a fence device, `Detection=fast`", "cluster-server fast",
-        ("", "keepalived fast tuned"), ("", "pacemaker fast tuned"), 0.4, "keepalived cut"),
+        ("", "keepalived fast tuned"), ("", "pacemaker fast tuned"), 1, "keepalived fast tuned"),
     Row("Power cut, watchdog only", "cluster-server watchdog"),
     Row("Power cut, watchdog only, `Detection=fast`", "cluster-server watchdog fast", share=0.6, reference=21),
     Row("Power cut, two nodes with watchdogs and a witness server", "cluster-server witness",
@@ -46,6 +46,7 @@ def judge(row: Row, outages: dict[str, list[float]]) -> tuple[str, bool]:
     if isinstance(row.reference, str):
         limit = row.share * median(outages[row.reference])
         name = row.reference.split()[0].replace("pacemaker", "Pacemaker").replace("cluster-server", "three nodes")
+        name = f"tuned {name}" if row.reference.endswith("tuned") else name
     else:
         limit, name = row.share * row.reference, f"{row.reference} s"
     target = f"≤ {limit:.{3 if limit < 1 else 2}f} ({'' if row.share == 1 else f'{row.share} × '}{name})"
