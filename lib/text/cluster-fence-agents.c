@@ -17,7 +17,6 @@ typedef enum
   BY_PLUG,    /* a plug of the device */
   BY_OUTLET,  /* the same, for a power switch */
   BY_ADDRESS, /* the device controls one machine and ignores the plug */
-  BY_CABLE,   /* the machine that is wired to the node that runs the agent */
 } Selection;
 
 typedef struct
@@ -56,11 +55,11 @@ static const Agent agents[] = {
   { "ironic openstack", CLUSTER_FENCE_PROOF_POWER, BY_PLUG, "auth_url" },
 
   { "ovh", CLUSTER_FENCE_PROOF_RESET },
-  { "rcd_serial", CLUSTER_FENCE_PROOF_RESET, BY_CABLE },
   { "sbd", CLUSTER_FENCE_PROOF_SBD, BY_PLUG, "devices" },
   { "aws_vpc_net brocade cisco_mds ifmib mpath sanbox2 scsi", CLUSTER_FENCE_PROOF_FABRIC },
   { "kdump", CLUSTER_FENCE_PROOF_CRASH },
   { "ack_manual compute crosslink evacuate heuristics_ping legacy watchdog zvm", CLUSTER_FENCE_PROOF_NONE },
+  { "rcd_serial", CLUSTER_FENCE_PROOF_NONE }, /* toggles a pin, with or without a cable */
   { "dummy", CLUSTER_FENCE_PROOF_DUMMY },
 };
 
@@ -182,13 +181,6 @@ cluster_fence_agent_cuts_power (const char *agent)
   return proof != CLUSTER_FENCE_PROOF_FABRIC && proof != CLUSTER_FENCE_PROOF_CRASH && proof != CLUSTER_FENCE_PROOF_NONE;
 }
 
-/* Whether the machine that the agent fences depends on the node that runs it. */
-gboolean
-cluster_fence_agent_uses_cable (const char *agent)
-{
-  return find_agent (agent)->selection == BY_CABLE;
-}
-
 /* Whether the device is a management controller inside the machine, which loses power together with it. */
 gboolean
 cluster_fence_agent_needs_node_power (const char *agent)
@@ -205,12 +197,20 @@ cluster_fence_agent_may_be_slow (const char *agent)
   return row->proof == CLUSTER_FENCE_PROOF_POWER && row->selection != BY_OUTLET;
 }
 
-/* Whether the agent also answers "off" for a machine whose memory its hypervisor has saved, and which "on" resumes. */
+/* Whether the agent may answer "off", and do nothing, for a machine that is suspended or runs in an error state. */
 gboolean
-cluster_fence_agent_calls_suspended_off (const char *agent)
+cluster_fence_agent_may_misreport_off (const char *agent)
 {
-  return g_str_has_prefix (agent, PREFIX)
-         && has_word ("pve skalar vbox virsh vmware vmware_rest vmware_soap vmware_vcloud", agent + strlen (PREFIX));
+  return cluster_fence_agent_get_proof (agent) == CLUSTER_FENCE_PROOF_UNKNOWN
+         || has_word ("ibmz lpar pve skalar vbox virsh virt vmware vmware_rest vmware_soap vmware_vcloud xvm",
+                      agent + strlen (PREFIX));
+}
+
+/* Whether the agent's "off" is known to give the same output whether or not it found the machine off. */
+gboolean
+cluster_fence_agent_is_silent (const char *agent)
+{
+  return has_word ("fence_virt fence_xvm", agent);
 }
 
 /**
@@ -240,8 +240,7 @@ cluster_fence_agent_list_targets (const char *agent, GHashTable *parameters, con
   append_scope (device, row, parameters);
   if (is_single)
     g_strv_builder_add (targets, device->str);
-  plugs =
-    g_strsplit (is_single || row->selection == BY_CABLE ? "" : plug, look_up (parameters, "plug_separator", ","), -1);
+  plugs = g_strsplit (is_single ? "" : plug, look_up (parameters, "plug_separator", ","), -1);
   for (guint i = 0; plugs[i] != NULL; i++)
     {
       const char *name = g_strstrip (plugs[i]);

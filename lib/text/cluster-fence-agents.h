@@ -19,9 +19,9 @@ typedef enum
 ClusterFenceProof cluster_fence_agent_get_proof (const char *agent);
 gboolean cluster_fence_agent_cuts_power (const char *agent);
 gboolean cluster_fence_agent_needs_node_power (const char *agent);
-gboolean cluster_fence_agent_uses_cable (const char *agent);
 gboolean cluster_fence_agent_may_be_slow (const char *agent);
-gboolean cluster_fence_agent_calls_suspended_off (const char *agent);
+gboolean cluster_fence_agent_may_misreport_off (const char *agent);
+gboolean cluster_fence_agent_is_silent (const char *agent);
 GStrv cluster_fence_agent_list_targets (const char *agent, GHashTable *parameters, const char *plug);
 gboolean cluster_fence_parameter_voids_proof (const char *agent, const char *name, const char *value);
 gboolean cluster_fence_parameter_is_withheld (const char *agent, const char *name);

@@ -74,13 +74,10 @@
   "<resource-agent name='" name "' shortdesc='" text "'><parameters>" parameters COMMON \
   "</parameters><actions><action name='on'/><action name='off'/><action name='status'/><action name='monitor'/></actions></resource-agent>"
 
-static const char *const names[] = { "fence_apc", "fence_ipmilan", "fence_rcd_serial", "fence_redfish" };
+static const char *const names[] = { "fence_apc", "fence_ipmilan", "fence_redfish", "fence_relay" };
 static const char *const texts[] = {
   AGENT ("fence_apc", "Fence agent for APC over telnet/ssh", APC),
   AGENT ("fence_ipmilan", "Fence agent for IPMI", IPMI),
-  "<resource-agent name='fence_rcd_serial' shortdesc='rcd_serial fence agent'><parameters>"
-  PARAMETER ("name='serial_port'", "type='string' default='/dev/ttyS0'", "Port of the serial device")
-  "</parameters><actions><action name='reboot'/><action name='monitor'/></actions></resource-agent>",
   "<resource-agent name='fence_redfish' shortdesc='Fence agent for Redfish management controllers'><parameters>"
   PARAMETER ("name='ip'", "type='string'", "Address of the controller")
   PARAMETER ("name='username'", "type='string'", "Login name")
@@ -88,6 +85,9 @@ static const char *const texts[] = {
   PARAMETER ("name='plug'", "type='string'", "Address of the controller, with port_as_ip")
   PARAMETER ("name='port_as_ip'", "type='boolean'", "Use the plug as the address")
   "</parameters><actions><action name='on'/><action name='off'/><action name='status'/><action name='monitor'/></actions></resource-agent>",
+  "<resource-agent name='fence_relay' shortdesc='Example of an agent that can only reset a machine'><parameters>"
+  PARAMETER ("name='serial_port'", "type='string' default='/dev/ttyS0'", "Port of the serial device")
+  "</parameters><actions><action name='reboot'/><action name='monitor'/></actions></resource-agent>",
 };
 
 /**

@@ -207,17 +207,20 @@ make_fenced (const char *output,
 }
 
 /* A suspended machine would continue with its groups when it is next powered on, as after this fencing. Resuming it now,
- * before they start elsewhere, lets the second "off" discard its memory. */
+ * before they start elsewhere, lets the second "off" discard its memory. A machine that runs in an error state is either
+ * reset by "on", or makes it fail. */
 static gboolean
 switch_off (Request *self, CsFenceAgent *agent, char **output, GError **error)
 {
-  if (run (self, agent, "off", output, error) < 0)
+  int before = cluster_fence_agent_is_silent (self->agent) ? run (self, agent, "status", NULL, error) : CS_FENCE_AGENT_OK;
+
+  if (before < 0 || run (self, agent, "off", output, error) < 0)
     return FALSE;
-  if (!cluster_fence_agent_calls_suspended_off (self->agent) || strstr (*output, ALREADY_OFF) == NULL)
+  if (!cluster_fence_agent_may_misreport_off (self->agent) || (before != CS_FENCE_AGENT_OFF && strstr (*output, ALREADY_OFF) == NULL))
     return TRUE;
   if (run (self, agent, "on", NULL, error) >= 0)
     return run (self, agent, "off", NULL, error) >= 0;
-  g_prefix_error (error, _("“%s” may only be suspended, and cannot be powered on and off to rule that out: "), self->plug);
+  g_prefix_error (error, _("“%s” may only be suspended or in an error state, and cannot be powered on and off to rule that out: "), self->plug);
   return FALSE;
 }
 

@@ -121,9 +121,6 @@ find_shared_target (CsModel *model, CsFenceDevice *device, CsNode *node)
   g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   const char *const *targets = get_targets (device, node);
 
-  if (nodes->len > 2 && cluster_fence_agent_uses_cable (get_agent (device)))
-    return g_strdup_printf (_("%s resets the machine at the other end of a cable, so it works only with two nodes"),
-                               get_agent (device));
   for (guint i = 0; i < nodes->len; i++)
     {
       CsNode *other = nodes->pdata[i];

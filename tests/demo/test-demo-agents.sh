@@ -16,7 +16,7 @@ refused ()
 start_demo --quiet
 
 step "what there is"
-[ "$(cluster fence agents | xargs)" = "fence_apc fence_ipmilan fence_rcd_serial fence_redfish" ] || die "other agents: $(cluster fence agents)"
+[ "$(cluster fence agents | xargs)" = "fence_apc fence_ipmilan fence_redfish fence_relay" ] || die "other agents: $(cluster fence agents)"
 [[ $(cluster fence agent fence_apc) == *"ip=TEXT  (required; former name: ipaddr)"* ]] || die "ip is not described"
 [[ $(cluster --json fence agent fence_apc) == *'"supplied"'* ]] || die "the plug is not the cluster's"
 refused fence_none fence agent fence_none
@@ -62,9 +62,9 @@ refused "no configurable parameter “ssh”" "${apply[@]}"
 merge '[fence empty]' 'Agent = fence_apc' '[node oak]' 'FenceLevels = pdu; empty'
 refused "Line 5" "${apply[@]}"
 refused "these parameters: ip" "${apply[@]}"
-merge '[fence reset]' 'Agent = fence_rcd_serial' '[node oak]' 'FenceLevels = pdu, reset'
+merge '[fence reset]' 'Agent = fence_relay' '[node oak]' 'FenceLevels = pdu, reset'
 refused "cannot share a fence level" "${apply[@]}"
-merge '[fence reset]' 'Agent = fence_rcd_serial' '[node oak]' 'FenceLevels = pdu; reset'
+merge '[fence reset]' 'Agent = fence_relay' '[node oak]' 'FenceLevels = pdu; reset'
 cluster "${apply[@]}"
 refused "cannot share a fence level" node fence-levels oak pdu,reset
 

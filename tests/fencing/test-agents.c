@@ -413,8 +413,8 @@ static const char hypervisor[] = "#!/bin/sh\n"
                                  "case $(sed -n s/^action=//p):$(cat $d/state) in\n"
                                  "metadata:*) echo action=metadata | $d/fence_lab ;;\n"
                                  "off:running) printf off >$d/state; printf 'off ' >>$d/said ;;\n"
-                                 "off:*) echo 'Success: Already OFF' ;;\n"
-                                 "on:locked) exit 1 ;;\n"
+                                 "off:*) [ ${0##*/} = fence_xvm ] || echo 'Success: Already OFF' ;;\n"
+                                 "on:locked|on:error) exit 1 ;;\n"
                                  "on:*) printf running >$d/state; printf 'on ' >>$d/said ;;\n"
                                  "status:running) ;;\n"
                                  "status:*) exit 2 ;;\n"
@@ -428,6 +428,11 @@ static const struct
   { "fence_virsh", "running", "off ", TRUE },
   { "fence_virsh", "suspended", "on off ", TRUE },
   { "fence_vmware_rest", "locked", "", FALSE },
+  { "fence_xvm", "running", "off ", TRUE },
+  { "fence_xvm", "suspended", "on off ", TRUE },
+  { "fence_lpar", "error", "", FALSE },
+  { "fence_ibmz", "error", "", FALSE },
+  { "fence_unknown", "suspended", "on off ", TRUE },
   { "fence_ipmilan", "off", "", TRUE },
 };
 

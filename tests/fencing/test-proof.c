@@ -19,6 +19,7 @@ START_TEST (every_installed_agent_is_classified)
 
   ck_assert_int_eq (cluster_fence_agent_get_proof ("fence_ilo_"), CLUSTER_FENCE_PROOF_UNKNOWN);
   ck_assert (!cluster_fence_agent_cuts_power ("fence_crosslink"));
+  ck_assert (!cluster_fence_agent_cuts_power ("fence_rcd_serial"));
   while ((name = g_dir_read_name (dir)) != NULL)
     if (g_str_has_prefix (name, "fence_") && !g_str_equal (name, "fence_virtd"))
       ck_assert_msg (cluster_fence_agent_get_proof (name) != CLUSTER_FENCE_PROOF_UNKNOWN,
@@ -56,7 +57,6 @@ static const struct
   { "fence_apc 1 ip a", "fence_apc 1 ip b", FALSE },
   { "fence_azure_arm vm resourceGroup a", "fence_azure_arm vm resourceGroup b", FALSE },
   { "fence_openstack n1 uuid 7", "fence_openstack n2 uuid 7", TRUE },
-  { "fence_rcd_serial n1", "fence_rcd_serial n2", FALSE },
   { "fence_other 1 rack a password x", "fence_other 1 rack a password y", TRUE },
   { "fence_other 1 rack a", "fence_other 1 rack b", FALSE },
 };

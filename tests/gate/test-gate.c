@@ -382,6 +382,16 @@ START_TEST (stored_bad_values_are_reported_and_removable)
 }
 END_TEST
 
+START_TEST (a_refused_fence_agent_stays_in_the_configuration)
+{
+  begin (STORED);
+  ck_assert (!import_as (0, NULL, "[/fence-devices/f]\nAgent = 'fence_rcd_serial'"));
+  ck_assert (!change_with ("Restore", NULL, "/fence-devices/f/Agent", g_variant_new_string ("../sh")));
+  ck_assert (change_with ("Restore", NULL, "/fence-devices/f/Agent", g_variant_new_string ("fence_rcd_serial")));
+  ck_assert (import_as (0, NULL, "[/fence-devices/f]\nName = 'cable'\nAgent = 'fence_rcd_serial'"));
+}
+END_TEST
+
 START_TEST (restore_can_skip_invalid_values)
 {
   begin (STORED "[/groups/g]\nPriority = uint32 7\n");
@@ -458,6 +468,7 @@ main (void)
     a_type_in_use_stays_registered,
     only_dbus_values_are_sendable,
     stored_bad_values_are_reported_and_removable,
+    a_refused_fence_agent_stays_in_the_configuration,
     restore_can_skip_invalid_values,
     limits_stop_growth_only,
     all_objects_must_fit_one_list,

@@ -208,8 +208,10 @@ cs_gate_check_references (CsGate *gate, const char *key, const CsKey *parts, GVa
     return check_name (gate, key, parts, g_variant_get_string (value, NULL));
   if (cs_key_is (parts, CS_OBJECT_RESOURCE, "Type"))
     return check_type (gate, key, parts, g_variant_get_string (value, NULL));
+  /* A backup may have an agent that its release accepted. Such a device is a problem, and is never used. */
   if (cs_key_is (parts, CS_OBJECT_FENCE_DEVICE, "Agent"))
-    return cs_syntax_check_agent (g_variant_get_string (value, NULL), &gate->error);
+    return (gate->source == CS_GATE_RESTORE && cs_fence_device_is_agent_name (g_variant_get_string (value, NULL)))
+           || cs_syntax_check_agent (g_variant_get_string (value, NULL), &gate->error);
   if (cs_key_is (parts, CS_OBJECT_GROUP, "PreferredOwners") || cs_key_is (parts, CS_OBJECT_RESOURCE, "PossibleOwners"))
     return check_list (gate, CS_OBJECT_NODE, value);
   if (cs_key_is (parts, CS_OBJECT_FENCE_DEVICE, "Plugs"))
