@@ -103,6 +103,7 @@ struct _CsDatabase
 
   GHashTable *submissions; /* token -> CsSubmission */
   guint64 tokens;
+  GHashTable *former_values; /* cs-former-values.c: path -> the revision of the object and its values */
   GQueue answers;          /* (element-type CsReplicaAnswer): to be told from the main loop */
   GSource *answer_source;
   CsWake *wake;
@@ -148,6 +149,7 @@ void     cs_database_refuse          (CsDatabase *self, CsDatabaseDone done, gpo
 void     cs_database_begin_work      (CsDatabase *self, CsOperation *operation);
 void     cs_database_finish_works    (CsDatabase *self);
 void     cs_database_ask             (CsDatabase *self, CsStoreWork work, CsStoreDone done, gpointer data);
+GVariant *cs_database_history_finish_unmasked (GAsyncResult *result, GError **error);
 void     cs_database_push_questions  (CsDatabase *self, gboolean all);
 gboolean cs_database_is_writing      (CsDatabase *self);
 void     cs_database_stop_making     (CsDatabase *self);

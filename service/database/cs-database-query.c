@@ -185,6 +185,14 @@ cs_database_history_async (CsDatabase          *self,
   ask (self, question, callback, user_data);
 }
 
+/* Like cs_database_history_finish(), with all secrets. */
+GVariant *
+cs_database_history_finish_unmasked (GAsyncResult  *result,
+                                     GError       **error)
+{
+  return g_task_propagate_pointer (G_TASK (result), error);
+}
+
 static GVariant *
 hide_change (Question *question,
              GVariant *change)
@@ -238,7 +246,7 @@ cs_database_history_finish (CsDatabase    *self,
                             GError       **error)
 {
   Question *question = g_task_get_task_data (G_TASK (result));
-  g_autoptr(GVariant) revisions = g_task_propagate_pointer (G_TASK (result), error);
+  g_autoptr(GVariant) revisions = cs_database_history_finish_unmasked (result, error);
   GVariantBuilder builder;
 
   if (revisions == NULL)

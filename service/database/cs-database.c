@@ -66,6 +66,7 @@ cs_database_finalize (GObject *object)
   g_ptr_array_unref (self->under_way);
   cs_recovery_clear (&self->recovery);
   g_hash_table_unref (self->submissions);
+  g_hash_table_unref (self->former_values);
   g_queue_clear_full (&self->answers, (GDestroyNotify) cs_replica_answer_free);
   g_main_context_unref (self->context);
   G_OBJECT_CLASS (cs_database_parent_class)->finalize (object);
@@ -100,6 +101,7 @@ cs_database_init (CsDatabase *self)
   self->under_way = g_ptr_array_new ();
   self->context = g_main_context_ref_thread_default ();
   self->submissions = g_hash_table_new_full (g_int64_hash, g_int64_equal, NULL, cs_database_submission_free);
+  self->former_values = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
   g_queue_init (&self->answers);
   g_queue_init (&self->questions);
 }

@@ -106,7 +106,8 @@ timeout_cb (gpointer user_data)
   if (resource != NULL)
     {
       self->event = g_steal_pointer (&event);
-      cs_resource_journal_read_async (resource, options, self->cancellable, read_cb, self);
+      cs_resource_journal_read_async (resource, cs_resource_journal_list_secrets (self->model, resource, NULL), options,
+                                      self->cancellable, read_cb, self);
     }
   schedule (self);
   return G_SOURCE_REMOVE;
@@ -176,9 +177,9 @@ scrub_lines (GVariant *lines, GPtrArray *secrets)
 }
 
 GVariant *
-cs_failure_logs_list (CsModel *model, CsResource *resource)
+cs_failure_logs_list (CsModel *model, CsResource *resource, GVariant *former)
 {
-  g_autoptr(GPtrArray) secrets = cs_secret_list (resource);
+  g_autoptr(GPtrArray) secrets = cs_resource_journal_list_secrets (model, resource, former).texts;
   g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   GVariantBuilder failures;
 

@@ -12,5 +12,5 @@ CsFailureLogs *cs_failure_logs_new (CsModel *model, CsDatabase *database);
 void cs_failure_logs_free (CsFailureLogs *self);
 /* Ignores everything but failures on this node. */
 void cs_failure_logs_add_event (CsFailureLogs *self, GVariant *event);
-/* Returns a floating `aa{sv}`: the `failures` of Resource.ReadLog. */
-GVariant *cs_failure_logs_list (CsModel *model, CsResource *resource);
+/* Returns a floating `aa{sv}`: the `failures` of Resource.ReadLog. @former is from cs_former_values_read_finish(). */
+GVariant *cs_failure_logs_list (CsModel *model, CsResource *resource, GVariant *former);

@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cs-clone.h"
 #include "cs-failure-logs.h"
+#include "cs-former-values.h"
 #include "cs-journal.h"
 #include "cs-level.h"
 #include "cs-monitor-wire.h"
@@ -108,6 +109,7 @@ typedef struct
   GError *error;         /* (nullable): why the journal says nothing */
   char *node;            /* (nullable): the path of this node */
   gboolean tells_cut;
+  CsModel *model;        /* (nullable) */
 } LogReading;
 
 static void
@@ -117,6 +119,7 @@ log_reading_free (LogReading *self)
   cs_request_unref (self->request);
   g_clear_error (&self->error);
   g_free (self->node);
+  g_clear_object (&self->model);
   g_free (self);
 }
 
@@ -196,6 +199,28 @@ wants_failures (CsRequest *request)
   return g_variant_lookup (request->options, "failures", "b", &is_wanted) && is_wanted;
 }
 
+static void
+former_values_read (GObject      *source,
+                    GAsyncResult *result,
+                    gpointer      user_data)
+{
+  g_autoptr(LogReading) reading = user_data;
+  g_autoptr(GVariant) former = cs_former_values_read_finish (result, &reading->error);
+  CsRequest *request = reading->request;
+  CsModel *model = reading->model;
+  CsResource *resource = cs_model_get_resource (model, request->object_id);
+
+  if (former == NULL)
+    cs_request_return_error (request, reading->error);
+  else if (resource == NULL)
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("The resource no longer exists"));
+  else if (wants_failures (request))
+    cs_request_return (request, g_variant_new_parsed ("(@as [], {'failures': <%*>})", cs_failure_logs_list (model, resource, former)));
+  else
+    cs_resource_journal_read_async (resource, cs_resource_journal_list_secrets (model, resource, former), request->options, NULL,
+                                    resource_log_read, g_steal_pointer (&reading));
+}
+
 /* Answers Resource.ReadLog. */
 void
 cs_outer_calls_read_resource_log (CsOuterCalls *self,
@@ -207,18 +232,17 @@ cs_outer_calls_read_resource_log (CsOuterCalls *self,
 
   if (resource == NULL)
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("The resource no longer exists"));
-  else if (wants_failures (request))
-    cs_request_return (request, g_variant_new_parsed ("(@as [], {'failures': <%*>})", cs_failure_logs_list (self->model, resource)));
-  else if (g_variant_lookup (request->options, "node", "&o", &node) && !g_str_equal (node, here))
+  else if (!wants_failures (request) && g_variant_lookup (request->options, "node", "&o", &node) && !g_str_equal (node, here))
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("%s is not a node of this cluster"), node);
   else
     {
       LogReading *reading = g_new (LogReading, 1);
 
-      *reading = (LogReading) { g_object_ref (self->database), cs_request_ref (request), .node = g_steal_pointer (&here) };
+      *reading = (LogReading) { g_object_ref (self->database), cs_request_ref (request), .node = g_steal_pointer (&here),
+                                .model = g_object_ref (self->model) };
       /* Clients pass the whole result back as options, and a node of release 0.3 would refuse an unknown one. */
       reading->tells_cut = cs_level_is_reached (self->model, CS_LEVEL_5);
-      cs_resource_journal_read_async (resource, request->options, NULL, resource_log_read, reading);
+      cs_former_values_read_async (self->database, resource->path, resource->revision, former_values_read, reading);
     }
 }
 

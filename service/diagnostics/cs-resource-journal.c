@@ -22,7 +22,8 @@ typedef struct
 {
   GPtrArray *ids; /* of the resource and its parts */
   GHashTable *units;
-  GPtrArray *secrets;
+  CsLogSecrets secrets;
+  char *withheld; /* a unit whose lines were left out, or NULL */
   gboolean runs_as_root;
   guint64 since;
   guint64 until;
@@ -41,7 +42,8 @@ reading_free (gpointer data)
 
   g_ptr_array_unref (self->ids);
   g_hash_table_unref (self->units);
-  g_ptr_array_unref (self->secrets);
+  g_ptr_array_unref (self->secrets.texts);
+  g_free (self->withheld);
   g_ptr_array_unref (self->lines);
   g_free (self->cursor);
   g_free (self);
@@ -66,6 +68,13 @@ find_units (Reading *self, sd_journal *journal)
 }
 
 static void
+withhold (Reading *self, const char *unit)
+{
+  g_free (self->withheld);
+  self->withheld = g_strdup (unit);
+}
+
+static void
 select_entries (Reading *self, sd_journal *journal)
 {
   GHashTableIter iter;
@@ -76,7 +85,10 @@ select_entries (Reading *self, sd_journal *journal)
   for (g_hash_table_iter_init (&iter, self->units); g_hash_table_iter_next (&iter, &unit, NULL);)
     {
       sd_journal_add_disjunction (journal);
-      cs_journal_match (journal, "_SYSTEMD_UNIT", unit);
+      if (self->secrets.unknown_until != G_MAXUINT64)
+        cs_journal_match (journal, "_SYSTEMD_UNIT", unit);
+      else if (self->withheld == NULL || strlen (unit) < strlen (self->withheld))
+        withhold (self, unit);
       sd_journal_add_disjunction (journal);
       cs_journal_match (journal, "UNIT", unit);
       cs_journal_match (journal, "_UID", "0");
@@ -95,8 +107,16 @@ get_time (sd_journal *journal)
 static void
 add_line (Reading *self, sd_journal *journal, int index)
 {
-  char *line = cs_journal_format_entry (journal, get_time (journal), self->secrets);
+  g_autofree char *unit =
+    get_time (journal) < self->secrets.unknown_until ? cs_journal_read_field (journal, "_SYSTEMD_UNIT") : NULL;
+  char *line;
 
+  if (unit != NULL && g_hash_table_contains (self->units, unit))
+    {
+      withhold (self, unit);
+      return;
+    }
+  line = cs_journal_format_entry (journal, get_time (journal), self->secrets.texts);
   g_ptr_array_insert (self->lines, index, line);
   self->bytes += strlen (line);
 }
@@ -157,6 +177,11 @@ read_in_thread (GTask *task, gpointer source, gpointer task_data, GCancellable *
   select_entries (self, journal);
   if (!is_continued)
     read_backward (self, journal);
+  if (!is_continued && self->withheld != NULL)
+    g_ptr_array_insert (
+      self->lines, 0,
+      g_strdup_printf (_("The unit's output is left out, because it could contain a secret from a file. To see it, run as root: journalctl -u %s"),
+        self->withheld));
   if (read_forward (self, journal, is_continued ? self->limit : self->after))
     g_task_return_boolean (task, TRUE);
   else
@@ -176,8 +201,38 @@ add_configured_unit (Reading *self, CsResource *resource)
   g_hash_table_add (self->units, g_strconcat (name, ".service", NULL));
 }
 
+CsLogSecrets
+cs_resource_journal_list_secrets (CsModel *model, CsResource *resource, GVariant *former)
+{
+  CsLogSecrets secrets = { .texts = cs_secret_list (resource) };
+  GHashTableIter iter;
+  gpointer current;
+
+  for (gsize i = 0; former != NULL && i < g_variant_n_children (former); i++)
+    {
+      g_autoptr(GVariant) value = NULL;
+      CsSecretRules rules;
+      guint64 replaced_at;
+      const char *key;
+      CsKey parts;
+
+      g_variant_get_child (former, i, "(t&sv)", &replaced_at, &key, &value);
+      if (!cs_key_parse (key, &parts) || !cs_secret_can_be_in (&parts))
+        continue;
+      rules = cs_secret_rules_of_key (cs_model_get_tree (model), key, &parts, TRUE);
+      cs_secret_collect (&rules, parts.is_private ? resource->type : NULL, parts.property, value, secrets.texts);
+      if (parts.is_private && cs_secret_has_file (value))
+        secrets.unknown_until = MAX (secrets.unknown_until, replaced_at);
+    }
+  for (g_hash_table_iter_init (&iter, resource->private_properties); g_hash_table_iter_next (&iter, NULL, &current);)
+    if (cs_secret_has_file (current))
+      secrets.unknown_until = G_MAXUINT64;
+  return secrets;
+}
+
 void
 cs_resource_journal_read_async (CsResource *resource,
+                                CsLogSecrets secrets,
                                 GVariant *options,
                                 GCancellable *cancellable,
                                 GAsyncReadyCallback callback,
@@ -190,7 +245,7 @@ cs_resource_journal_read_async (CsResource *resource,
   self->ids = g_ptr_array_new_with_free_func (g_free);
   self->units = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->lines = g_ptr_array_new_null_terminated (1, g_free, TRUE);
-  self->secrets = cs_secret_list (resource);
+  self->secrets = secrets;
   self->runs_as_root = resource->type != NULL && g_strcmp0 (resource->type->run_as, "root") == 0;
   self->limit = LINES_DEFAULT;
   g_ptr_array_add (self->ids, g_strdup (resource->id));

@@ -3,13 +3,23 @@
 
 #include <gio/gio.h>
 
-#include "cs-resource.h"
+#include "cs-model.h"
 
 /* Reads what a resource's module, processes and systemd units have written to this node's journal. */
 
-/* @options is an `a{sv}` with `since`, `until`, `limit` and `cursor` as in Resource.ReadLog. It may also have `after`
- * (u), a number of further lines beyond `until`. */
+typedef struct
+{
+  GPtrArray *texts;
+  guint64 unknown_until; /* up to this time, the resource also had a secret in a file, which only root can read */
+} CsLogSecrets;
+
+/* @former (nullable) is from cs_former_values_read_finish(). The caller owns the texts. */
+CsLogSecrets cs_resource_journal_list_secrets (CsModel *model, CsResource *resource, GVariant *former);
+
+/* Takes the texts of @secrets. @options is an `a{sv}` with `since`, `until`, `limit` and `cursor` as in
+ * Resource.ReadLog. It may also have `after` (u), a number of further lines beyond `until`. */
 void cs_resource_journal_read_async (CsResource *resource,
+                                     CsLogSecrets secrets,
                                      GVariant *options,
                                      GCancellable *cancellable,
                                      GAsyncReadyCallback callback,

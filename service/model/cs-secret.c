@@ -275,6 +275,9 @@ cs_secret_collect (const CsSecretRules *rules,
                   .texts = texts };
 
   cs_entries_foreach (value, collect_cb, &visit);
+  if (visit.is_all_secret && rules->common == cs_common_specs[CS_OBJECT_RESOURCE]
+      && has_flag (rules->common, name, CS_PROPERTY_GUARDED) && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
+    collect_url_parts (g_variant_get_string (value, NULL), texts);
 }
 
 /* Returns: (transfer full): the secrets that the database has for @resource, for cs_secret_scrub() */
@@ -290,13 +293,8 @@ cs_secret_list (CsResource *resource)
   for (g_hash_table_iter_init (&iter, resource->private_properties); g_hash_table_iter_next (&iter, &name, &value);)
     cs_secret_collect (&rules, resource->type, name, value, texts);
   for (guint i = 0; i < common->count; i++)
-    {
-      if (common->values[i] == NULL || (common->specs[i].flags & CS_PROPERTY_GUARDED) == 0)
-        continue;
+    if (common->values[i] != NULL && (common->specs[i].flags & CS_PROPERTY_GUARDED) != 0)
       cs_secret_collect (&rules, NULL, common->specs[i].name, common->values[i], texts);
-      if (is_marked (&rules, common->specs[i].name) && g_variant_is_of_type (common->values[i], G_VARIANT_TYPE_STRING))
-        collect_url_parts (g_variant_get_string (common->values[i], NULL), texts);
-    }
   return texts;
 }
 

@@ -118,6 +118,22 @@ printf 'MESSAGE=forged\nSYSLOG_IDENTIFIER=cluster-resource-monitor\nCLUSTER_RESO
 within 30 on n1 journalctl --grep forged
 ! says forged resource log shop-unit || wrong "another user's line is in the resource's log"
 ! says forged log n1 || wrong "another user's line is in the node's log"
+
+step "a unit's lines show neither a former secret nor one that may be in a file"
+on n1 cluster resource set shop-unit CheckCommand=true
+says 'known \*\*\*, unknown' resource log shop-unit
+on n1 sh -c 'echo true --password=Hunter3 | install -D -m 600 /dev/stdin /etc/cluster/secrets.d/check'
+on n1 cluster resource set shop-unit CheckCommand=secret:check
+on n1 sed -i s/Hunter1/Hunter3/ /etc/systemd/system/shop.service
+on n1 systemctl daemon-reload
+on n1 cluster resource restart shop-unit
+within 30 on n1 journalctl --unit shop --grep 'known Hunter3'
+for command in secret:check true; do
+  on n1 cluster resource set shop-unit CheckCommand=$command
+  says 'journalctl -u shop' resource log shop-unit
+  says 'Started' resource log shop-unit
+  ! says Hunter resource log shop-unit || wrong "the log shows the secret of a file"
+done
 on n1 cluster offline shop
 
 step "a failure keeps the server's own error"
