@@ -87,7 +87,9 @@
 
          A step that moved one group has `outage-ms` (u): the time from the order to stop the group until it was
          reported online again. Clients may need longer to reconnect. It is missing if the group was already
-         down, or the coordinator changed meanwhile. A live migration has `live` (b) instead. -->
+         down, or the coordinator changed meanwhile. A live migration has `live` (b) instead.
+
+         In the result of the call that plans or starts it, `warnings` (as) names data that is lost. Since 0.5. -->
     <property name="LastDrill" type="a{sv}" access="read"/>
 
     <!-- LastUpdate: The running or most recent update, in the format of LastDrill. The actions for each node are
@@ -477,7 +479,8 @@
 
       `moves` (aa{sv}) lists the groups that change owner, with `object` (o), `name` (s) and the node names
       `from` (s) and `to` (s), which are empty for no owner. The plan also has `warnings` (as) and `revision`
-      (t). Since 0.5 it may have `notes` (as): changes on the nodes that need no action.
+      (t). Since 0.5 it may have `notes` (as): changes on the nodes that need no action, and `losses` (as):
+      those of its warnings that name data which is lost. The result of the call repeats them as `warnings`.
 
       For methods that only change the database, such as Import, Undo and those of org.cluster.Database,
       `changes` (aa{sv}) has `action` (s: set or delete), `key` (s) and, unless the value is secret, `before`

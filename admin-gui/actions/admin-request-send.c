@@ -32,8 +32,6 @@ return_plan (GTask         *task,
   words = admin_plan_new_full (whole, cluster_object_get_client (callee), is_clean);
   if (g_str_equal (self->action->method, "Rebalance") && !words->migrates)
     g_ptr_array_add (words->effects, g_strdup (_("No migration would improve the balance.")));
-  if (g_str_equal (self->action->name, "drill"))
-    admin_plan_warn_of_drill (words, self->objects);
   g_task_return_pointer (task, words, (GDestroyNotify) admin_plan_free);
 }
 

@@ -172,38 +172,20 @@ add_effects (AdminPlan  *self,
     g_ptr_array_add (self->effects, g_strdup_printf (_("“%s” will run on %s."), name, node));
 }
 
-static void
-warn_of_switchover (AdminPlan     *self,
-                    ClusterClient *client,
-                    const char    *path)
-{
-  ClusterObject *resource = client != NULL ? cluster_client_get_object (client, path) : NULL;
-  g_autofree char *text = NULL;
-
-  if (!CLUSTER_IS_RESOURCE_OBJECT (resource) || !admin_value_is (resource, "Type", "postgresql-replicated"))
-    return;
-  text = g_strdup_printf (_("A switchover empties the unlogged tables of “%s”."), cluster_object_get_name (resource));
-  if (!g_ptr_array_find_with_equal_func (self->warnings, text, g_str_equal, NULL))
-    g_ptr_array_add (self->warnings, g_steal_pointer (&text));
-}
-
 /* Without a running primary that hands over its data, the module decides whether a copy is fit to be promoted. */
 static void
-add_promotions (AdminPlan     *self,
-                GVariant      *plan,
-                ClusterClient *client,
-                gboolean       is_clean)
+add_promotions (AdminPlan *self,
+                GVariant  *plan,
+                gboolean   is_clean)
 {
   g_autoptr(GVariant) steps = g_variant_lookup_value (plan, "steps", STEPS_TYPE);
   g_autoptr(GHashTable) demoted = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (gsize i = 0; steps != NULL && i < g_variant_n_children (steps); i++)
     {
-      const char *action, *path, *name, *node;
+      const char *action, *name, *node;
 
-      g_variant_get_child (steps, i, "(&s&o&s&su)", &action, &path, &name, &node, NULL);
-      if (g_str_equal (action, "promote") && g_hash_table_contains (demoted, name))
-        warn_of_switchover (self, client, path);
+      g_variant_get_child (steps, i, "(&s&o&s&su)", &action, NULL, &name, &node, NULL);
       if (is_clean && g_str_equal (action, "demote"))
         g_hash_table_add (demoted, (gpointer) name);
       else if (g_str_equal (action, "promote") && !g_hash_table_contains (demoted, name))
@@ -261,6 +243,17 @@ add_changes (AdminPlan     *self,
 }
 
 static void
+add_warnings (AdminPlan *self,
+              GVariant  *plan)
+{
+  g_autofree const char **warnings = NULL;
+
+  g_variant_lookup (plan, "warnings", "^a&s", &warnings);
+  for (guint i = 0; warnings != NULL && warnings[i] != NULL; i++)
+    g_ptr_array_add (self->warnings, g_strdup (warnings[i]));
+}
+
+static void
 add_sequence (AdminPlan     *self,
               GVariant      *plan,
               ClusterClient *client)
@@ -270,6 +263,8 @@ add_sequence (AdminPlan     *self,
   ClusterCluster *cluster = client != NULL ? cluster_client_get_cluster (client) : NULL;
   g_autofree char *local = cluster != NULL ? admin_value_of (CLUSTER_OBJECT (cluster), "LocalNode") : NULL;
 
+  if (record != NULL)
+    add_warnings (self, record);
   for (guint i = 0; sequence != NULL && i < sequence->steps->len; i++)
     {
       const AdminStep *step = sequence->steps->pdata[i];
@@ -304,7 +299,6 @@ admin_plan_new_full (GVariant      *plan,
 {
   AdminPlan *self = g_new0 (AdminPlan, 1);
   g_autoptr(GHashTable) places = find_places (plan, client);
-  g_autoptr(GVariant) warnings = g_variant_lookup_value (plan, "warnings", G_VARIANT_TYPE_STRING_ARRAY);
   const char *confirmation = "none";
 
   g_variant_lookup (plan, "confirmation", "&s", &confirmation);
@@ -318,19 +312,13 @@ admin_plan_new_full (GVariant      *plan,
   g_variant_lookup (plan, "duration-ms", "u", &self->duration_ms);
   self->is_measured = is_measured (plan, NULL);
   add_steps (self, plan);
-  add_promotions (self, plan, client, is_clean);
+  add_promotions (self, plan, is_clean);
   add_changes (self, plan, client);
   add_deletions (self);
   add_effects (self, plan, places);
   add_stranded (self, plan);
   add_sequence (self, plan, client);
-  for (gsize i = 0; warnings != NULL && i < g_variant_n_children (warnings); i++)
-    {
-      char *text;
-
-      g_variant_get_child (warnings, i, "s", &text);
-      g_ptr_array_add (self->warnings, text);
-    }
+  add_warnings (self, plan);
   return self;
 }
 
@@ -344,20 +332,4 @@ admin_plan_free (AdminPlan *self)
   g_ptr_array_unref (self->changes);
   g_ptr_array_unref (self->files);
   g_free (self);
-}
-
-/* Adds the data that a drill of @groups loses to the warnings. */
-void
-admin_plan_warn_of_drill (AdminPlan *self,
-                          GPtrArray *groups)
-{
-  for (guint i = 0; i < groups->len; i++)
-    {
-      ClusterClient *client = cluster_object_get_client (groups->pdata[i]);
-      g_autoptr(GVariant) resources = cluster_object_get_value (groups->pdata[i], "Resources");
-      g_autofree const char **paths = client != NULL && resources != NULL ? g_variant_get_objv (resources, NULL) : NULL;
-
-      for (guint j = 0; paths != NULL && paths[j] != NULL; j++)
-        warn_of_switchover (self, client, paths[j]);
-    }
 }

@@ -49,7 +49,6 @@ void       admin_plan_free (AdminPlan     *self);
 char      *admin_plan_dup_time (GVariant   *plan,
                                 const char *group,
                                 guint       duration_ms);
-void admin_plan_warn_of_drill (AdminPlan *self, GPtrArray *groups);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (AdminPlan, admin_plan_free)
 

@@ -182,6 +182,25 @@ confirm_replacement (CliContext *context,
   return cli_context_ask (context, question, error);
 }
 
+/* A person is asked before a primary loses data. A script gets the warning with the result. */
+static gboolean
+confirm_losses (CliContext *context,
+                GPtrArray  *calls,
+                GVariant   *options,
+                GError    **error)
+{
+  static const char *const methods[] = { "Move", "Offline", "Pause", "Promote", "Restart", "Stop", NULL };
+  g_autoptr(GVariant) plan = NULL;
+
+  if (context->options->yes || !cli_context_may_ask (context) || !g_strv_contains (methods, ((CliCall *) calls->pdata[0])->method))
+    return TRUE;
+  plan = cli_plan_fetch (context, calls, options, NULL);
+  if (plan == NULL || !g_variant_lookup (plan, "losses", "as", NULL))
+    return TRUE;
+  cli_plan_print_warnings (&context->err, plan);
+  return cli_context_ask (context, _("Continue, and lose this data?"), error);
+}
+
 /* --strict: what a plan warns of is not done. */
 static gboolean
 check_warnings (CliContext  *context,
@@ -369,7 +388,7 @@ cli_change_run (CliCommand  *command,
     {
       confirmed = confirm (command, needed, options, error);
       if (confirmed == NULL || !check_warnings (context, needed, confirmed, error)
-          || !confirm_replacement (context, needed, confirmed, error))
+          || !confirm_replacement (context, needed, confirmed, error) || !confirm_losses (context, needed, confirmed, error))
         return CLI_EXIT_GENERAL;
       warn_unasked (context, needed, confirmed);
     }

@@ -61,17 +61,26 @@ request (CliCommand *command, const CliCall *call, gboolean is_plan, GError **er
 }
 
 static void
+warn (CliContext *context, GVariant *plan, const char *key)
+{
+  g_autofree const char **risks = NULL;
+
+  g_variant_lookup (plan, key, "^a&s", &risks);
+  for (guint i = 0; risks != NULL && risks[i] != NULL; i++)
+    cli_context_warn (context, risks[i]);
+}
+
+static void
 announce (CliCommand *command, const CliObject *cluster, GVariant *plan)
 {
   CliContext *context = command->context;
-  g_autofree const char **risks = NULL;
 
-  g_variant_lookup (plan, "notes", "^a&s", &risks);
-  for (guint i = 0; risks != NULL && risks[i] != NULL; i++)
-    cli_context_warn (context, risks[i]);
+  warn (context, plan, "notes");
+  if (!cli_context_is_json (context))
+    cli_steps_print_plan (&context->out, plan);
+  warn (context, plan, "warnings");
   if (cli_context_is_json (context))
     return;
-  cli_steps_print_plan (&context->out, plan);
   cli_steps_print_caveats (&context->out, cli_context_get_model (context, NULL), plan);
   if (context->connection->remote == NULL && cli_steps_take_down (plan, cli_object_get_string (cluster, "LocalNode")))
     cli_terminal_print (

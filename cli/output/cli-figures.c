@@ -69,6 +69,8 @@ add_replication (GPtrArray *words, GVariantDict *figures)
       g_ptr_array_add (words, g_strdup_printf (_("position %s"), position));
       g_variant_dict_remove (figures, "position-bytes");
     }
+  if (take (figures, "unlogged-tables", "b", NULL))
+    g_ptr_array_add (words, g_strdup (_("has unlogged tables")));
   if (take (figures, "connection-error", "s", &text))
     g_ptr_array_add (words, text);
 }

@@ -56,21 +56,15 @@ is_moved (GPtrArray *steps, const CliObject *resource)
   return FALSE;
 }
 
-static gboolean
-is_postgresql (const CliObject *resource)
-{
-  return has (resource->properties, "Type", "postgresql-replicated");
-}
-
-/* Returns the names of the matching resources that @steps move, or NULL. */
+/* Returns the names of the resources without a check that @steps move, or NULL. */
 static char *
-list_moved (const CliTerminal *out, CliModel *model, GPtrArray *steps, gboolean (*matches) (const CliObject *))
+list_unchecked (const CliTerminal *out, CliModel *model, GPtrArray *steps)
 {
   g_autoptr(GPtrArray) resources = cli_model_list (model, cluster_kind_find ("resource"));
   g_autoptr(GString) names = g_string_new (NULL);
 
   for (guint i = 0; i < resources->len; i++)
-    if (matches (resources->pdata[i]) && is_moved (steps, resources->pdata[i]))
+    if (cli_figures_lacks_check (resources->pdata[i]) && is_moved (steps, resources->pdata[i]))
       g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", cli_object_get_name (resources->pdata[i]));
   return names->len > 0 ? cli_terminal_clean (out, names->str) : NULL;
 }
@@ -161,20 +155,16 @@ cli_steps_print_plan (const CliTerminal *out, GVariant *sequence)
   fflush (out->file);
 }
 
-/* Prints what a failover drill does not prove, and the data that it loses. */
+/* Prints what a failover drill does not prove. */
 void
 cli_steps_print_caveats (const CliTerminal *out, CliModel *model, GVariant *sequence)
 {
   g_autoptr(GPtrArray) steps = list_steps (sequence);
-  g_autofree char *unchecked = list_moved (out, model, steps, cli_figures_lacks_check);
-  g_autofree char *databases = list_moved (out, model, steps, is_postgresql);
+  g_autofree char *unchecked = list_unchecked (out, model, steps);
 
   if (unchecked != NULL)
     cli_terminal_print (out, CLI_COLOUR_WARNING,
                         _("Checked only for running, not for answering (no HealthCheck): %s\n"), unchecked);
-  if (databases != NULL)
-    cli_terminal_print (out, CLI_COLOUR_WARNING,
-                        _("A PostgreSQL switchover empties unlogged tables: %s\n"), databases);
   fflush (out->file);
 }
 

@@ -24,6 +24,8 @@
 #define CHECKPOINT_BYTES 160
 /* After a clean shutdown, the tables hold every commit, whatever happens to the log. */
 #define SEAL_CLEAN 1
+/* The pause after a search for unlogged tables, as a multiple of the time that it took. */
+#define SEARCH_PAUSE_FACTOR 500
 
 /* The start of global/pg_control, which is the same in all supported versions. */
 typedef struct
@@ -337,4 +339,29 @@ postgresql_data_check_room (ReplicaServer *server, GError **error)
 
   return replica_storage_check_room (log, PROMOTION_BYTES, error)
          && replica_storage_check_room (server->directory, 1 << 20, error);
+}
+
+static gboolean
+has_files (ReplicaServer *server, const char *names)
+{
+  g_autofree char *pattern = g_build_filename (server->directory, names, NULL);
+  glob_t found = { 0 };
+  gboolean is_found = glob (pattern, GLOB_NOSORT, NULL, &found) == 0;
+
+  globfree (&found);
+  return is_found;
+}
+
+/* Only an unlogged relation has an initialization fork. A query would need a connection to each database, which would
+ * make DROP DATABASE fail. */
+void
+postgresql_data_search_unlogged (PostgresqlServer *self)
+{
+  g_autofree char *in_tablespaces = g_strdup_printf ("pg_tblspc/*/PG_%u_*/*/*_init", self->version);
+  gint64 began = g_get_monotonic_time ();
+
+  if (began < self->next_search)
+    return;
+  self->base.has_unlogged = has_files (&self->base, "base/*/*_init") || has_files (&self->base, in_tablespaces);
+  self->next_search = began + MIN ((g_get_monotonic_time () - began) * SEARCH_PAUSE_FACTOR, 5 * G_TIME_SPAN_MINUTE);
 }

@@ -213,6 +213,7 @@ review (PostgresqlServer *self, gboolean is_primary)
       cluster_resource_set_degraded (self->base.resource, POSTGRESQL_ARCHIVER_KEY, NULL, NULL);
       return;
     }
+  postgresql_data_search_unlogged (self);
   if (postgresql_access_update_role (self, &error) && postgresql_slots_provide (self, &error)
       && postgresql_retention_update (self, NULL, &error) && postgresql_archive_check (self, &error))
     postgresql_archive_complete (self, &error);

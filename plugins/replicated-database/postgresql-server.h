@@ -53,6 +53,8 @@ typedef struct
   gboolean is_paused;        /* replay was paused at the last reading */
   guint64 waiting_at;        /* the position at which backends last waited for the log's disk */
 
+  gint64 next_search; /* postgresql-data.c: for unlogged tables */
+
   /* postgresql-terms.c */
   gboolean has_terms;        /* the next two are final */
   gboolean admits_subnet;    /* the meaning of "auto" in Clients */

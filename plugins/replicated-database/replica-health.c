@@ -80,6 +80,8 @@ assess_primary (ReplicaInstance *self, GVariantDict *figures)
     set_condition (self, OUTAGE, self->server->outage != NULL ? self->server->outage : self->status, NULL);
   if (stalled_us >= GRACE)
     g_variant_dict_insert (figures, "stalled-seconds", "u", (guint) (stalled_us / G_USEC_PER_SEC));
+  if (self->server->has_unlogged)
+    g_variant_dict_insert (figures, "unlogged-tables", "b", TRUE);
   if (!sample->has_replica_count)
     return;
   g_variant_dict_insert (figures, "replicas", "u", sample->replicas);

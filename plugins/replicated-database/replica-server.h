@@ -36,6 +36,7 @@ typedef struct
   const char *outage;      /* why the running server serves no client, or NULL; set by read */
   gboolean is_working;     /* that outage is a client's request, which may take any time */
   gboolean is_last_resort; /* the site wants any other replica to be promoted first */
+  gboolean has_unlogged;   /* the primary has tables that are not replicated; set by maintain */
   guint version;           /* the major version, or 0 if the driver needs none */
   guint16 port;
   GHashTable *detours;         /* node name -> the address to use, because the port is closed at its first one */

@@ -95,6 +95,7 @@ engine_dep = declare_dependency(
     'report/cs-probe-explain.c',
     'report/cs-readiness.c',
     'report/cs-report-links.c',
+    'report/cs-unlogged.c',
     'report/cs-validate-agents.c',
     'report/cs-validate-clones.c',
     'report/cs-validate-cluster.c',

@@ -319,21 +319,14 @@ START_TEST (test_maintenance_claims_no_service)
 }
 END_TEST
 
-START_TEST (test_every_switchover_warns_of_unlogged_tables)
+START_TEST (test_a_sequence_shows_its_warnings)
 {
-  g_autoptr(GVariant) steps = g_variant_ref_sink (g_variant_new_parsed (
-    "{'steps': <[('demote', %o, 'site', 'a', @u 0), ('promote', %o, 'site', 'b', 0)]>}", RESOURCE, RESOURCE));
-  g_autoptr(AdminPlan) other = admin_plan_new (steps, client), plan = NULL;
-  g_autoptr(GPtrArray) groups = g_ptr_array_new ();
+  g_autoptr(GVariant) answer = g_variant_ref_sink (
+    g_variant_new_parsed ("{'sequence': <{'steps': <@aa{sv} []>, 'warnings': <['site has unlogged tables']>}>}"));
+  g_autoptr(AdminPlan) plan = admin_plan_new (answer, client);
 
-  ck_assert_uint_eq (other->warnings->len, 0);
-  set (RESOURCE, "{'Type': <'postgresql-replicated'>}");
-  plan = admin_plan_new (steps, client);
   ck_assert_uint_eq (plan->warnings->len, 1);
-  ck_assert_str_eq (plan->warnings->pdata[0], "A switchover empties the unlogged tables of “site”.");
-  g_ptr_array_add (groups, get (GROUP));
-  admin_plan_warn_of_drill (plan, groups);
-  ck_assert_uint_eq (plan->warnings->len, 1);
+  ck_assert_str_eq (plan->warnings->pdata[0], "site has unlogged tables");
 }
 END_TEST
 
@@ -356,6 +349,6 @@ main (void)
   tcase_add_test (live, test_availability_names_the_time_on_record);
   tcase_add_test (live, test_an_application_has_each_outage_once);
   tcase_add_test (live, test_maintenance_claims_no_service);
-  tcase_add_test (live, test_every_switchover_warns_of_unlogged_tables);
+  tcase_add_test (live, test_a_sequence_shows_its_warnings);
   return fixture_run (suite);
 }

@@ -191,7 +191,8 @@ class Service:
         if method == "CancelSequence":
             self.show_sequence("cancelled")
         if options.get("plan"):
-            return variant(CHANGE, ("/", {"plan": variant("a{sv}", self.plan())}))
+            losses = {"losses": variant("as", ["B is paused"])} if options.get("reason") == "lossy" else {}
+            return variant(CHANGE, ("/", {"plan": variant("a{sv}", self.plan() | losses)}))
         if signature == CHANGE:
             state = self.objects[path][interface].get("State", variant("s", "")).unpack()
             wanted = {"Online": "online", "Offline": "offline", "Pause": "paused", "Resume": "up"}.get(method)

@@ -18,6 +18,17 @@ class Terminal(ClusterCase):
         self.assertIn("NAME", shown)
         self.assertEqual(self.on_terminal("n", "list")[0], 2)
 
+    def test_a_person_is_asked_before_data_is_lost(self):
+        def moves():
+            return [arguments for _, arguments in self.calls("Group.Move") if "'plan'" not in arguments]
+
+        code, shown = self.on_terminal("move", "SQL", "--reason=lossy", keys=[(b"[y/N]", b"n\n")])
+        self.assertEqual((code, moves()), (6, []))
+        self.assertIn("B is paused", shown)
+        self.assertEqual(self.on_terminal("move", "SQL")[0], 0)
+        self.check_line("move SQL --reason=lossy", 0)
+        self.assertEqual(len(moves()), 2)
+
     def test_question(self):
         code, shown = self.on_terminal("group", "delete", "SQL", "--destroy", keys=[(b"[y/N]", b"n\n")])
         self.assertEqual(code, 6)

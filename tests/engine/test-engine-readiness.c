@@ -217,6 +217,36 @@ START_TEST (a_refusal_holds_up_no_failover_and_no_shutdown)
 }
 END_TEST
 
+static gboolean
+warns (const char *object, const char *method, GVariant *arguments, const char *options)
+{
+  g_autofree char *answer = NULL;
+
+  ck_assert_fine (team_do (team, 1, object, method, arguments, options));
+  answer = g_variant_print (team->result, FALSE);
+  return strstr (answer, "“db-0” has unlogged tables") != NULL;
+}
+
+START_TEST (whatever_ends_a_primary_warns_of_its_unlogged_tables)
+{
+  const char *plan = "{'plan': <true>}", *drain = "{'plan': <true>, 'drain': <true>}";
+
+  team_database ();
+  ck_assert (!warns ("group:db", "Promote", team_path (team, "n1"), plan));
+  ck_assert (!warns ("cluster", "Update", NULL, plan));
+  set_health (2, "([], {'unlogged-tables': <true>})");
+  ck_assert (warns ("group:db", "Promote", team_path (team, "n1"), plan));
+  ck_assert (warns ("group:db", "Offline", NULL, plan));
+  ck_assert (warns ("resource:db-0", "Restart", NULL, plan));
+  ck_assert (warns ("node:n2", "Pause", NULL, drain));
+  ck_assert (!warns ("node:n1", "Pause", NULL, drain));
+  ck_assert (warns ("cluster", "Update", NULL, plan));
+  ck_assert (warns ("group:db", "Move", team_path (team, "n1"), NULL));
+  team_run (team, 30000);
+  ck_assert_primaries ("db-0", "n1");
+}
+END_TEST
+
 int
 main (void)
 {
@@ -231,6 +261,7 @@ main (void)
     a_primary_can_refuse_planned_switchovers,
     a_primary_that_refuses_restarts_in_place,
     a_refusal_holds_up_no_failover_and_no_shutdown,
+    whatever_ends_a_primary_warns_of_its_unlogged_tables,
   };
 
   return team_check_run ("readiness", tests, G_N_ELEMENTS (tests));

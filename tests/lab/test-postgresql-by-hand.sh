@@ -35,6 +35,14 @@ await_pair n1
 within 30 shows "inactive slots that hold WAL: old"
 delete_set_aside
 
+step "a switchover warns of the unlogged table, and only while it exists"
+warns () { [[ "$(on n2 cluster "$@" --plan 2>&1)" == *"has unlogged tables"* ]]; }
+does_not_warn () { ! warns "$@"; }
+within 60 warns promote db n2
+warns drill db || wrong "the drill does not warn"
+sql n1 "DROP TABLE staging"
+within 60 does_not_warn promote db n2
+
 step "leftover recovery settings and a paused replay lose nothing in a switchover"
 sql n2 "SELECT pg_wal_replay_pause()"
 add_rows n1

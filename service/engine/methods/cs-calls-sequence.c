@@ -13,6 +13,7 @@
 #include "cs-maintenance.h"
 #include "cs-method-handlers.h"
 #include "cs-presence.h"
+#include "cs-unlogged.h"
 
 /* The whole record is written and sent to clients at every step. */
 #define MAX_DRILL_STEPS 500
@@ -40,6 +41,37 @@ cs_calls_may_start_sequence (CsEngine *self, CsRequest *request)
   return FALSE;
 }
 
+static gboolean
+moves_group (const CsSequence *sequence, CsGroup *group)
+{
+  for (guint i = 0; i < sequence->steps->len; i++)
+    {
+      const CsStep *step = sequence->steps->pdata[i];
+
+      if (step->state != CS_STEP_SKIPPED
+          && ((g_str_equal (step->action, "move") && g_str_equal (step->group, group->id))
+              || (g_str_equal (step->action, "drain") && g_str_equal (step->node, cs_group_get_owner (group)))))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static GVariant *
+show_with_warnings (CsEngine *self, const CsSequence *sequence)
+{
+  g_autoptr(GVariant) plain = g_variant_ref_sink (cs_sequence_show (sequence, self->model));
+  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
+  g_autoptr(GPtrArray) warnings = g_ptr_array_new_null_terminated (1, g_free, TRUE);
+  g_auto(GVariantDict) shown = G_VARIANT_DICT_INIT (plain);
+
+  for (guint i = 0; i < groups->len; i++)
+    if (((CsGroup *) groups->pdata[i])->part == CS_PART_PRIMARY && moves_group (sequence, groups->pdata[i]))
+      cs_unlogged_warn (groups->pdata[i], warnings);
+  if (warnings->len > 0)
+    g_variant_dict_insert (&shown, "warnings", "^as", warnings->pdata);
+  return g_variant_dict_end (&shown);
+}
+
 void
 cs_calls_start_sequence (CsEngine *self, CsRequest *request, CsSequence *sequence)
 {
@@ -53,7 +85,7 @@ cs_calls_start_sequence (CsEngine *self, CsRequest *request, CsSequence *sequenc
   sequence->started_us = self->now.wall_us;
   g_variant_dict_insert (sequence->data, "revision", "t", cs_model_get_revision (self->model));
   g_variant_dict_insert (sequence->data, "generation", "t", self->presence->membership->generation);
-  cs_request_add_result (request, "sequence", cs_sequence_show (sequence, self->model));
+  cs_request_add_result (request, "sequence", show_with_warnings (self, sequence));
   if (request->plan)
     {
       cs_request_return_changed (request, NULL, 0, NULL);

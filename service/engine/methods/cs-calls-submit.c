@@ -16,6 +16,7 @@
 #include "cs-object-keys.h"
 #include "cs-plan.h"
 #include "cs-survivor.h"
+#include "cs-unlogged.h"
 
 /* Turns a handler's transaction into a plan or a commit. */
 
@@ -37,6 +38,18 @@ answer_plan (CsEngine *self, CsRequest *request, CsTransaction *change, GPtrArra
   g_variant_dict_init (&result, NULL);
   g_variant_dict_insert_value (&result, "plan", cs_plan_make (self, change, request, afresh));
   cs_request_return (request, g_variant_new ("(o@a{sv})", "/", g_variant_dict_end (&result)));
+}
+
+/* A script does not look at the plan first. */
+static void
+warn_of_losses (CsEngine *self, CsRequest *request, CsTransaction *change, GPtrArray *afresh)
+{
+  g_autoptr(GVariant) plan = g_variant_ref_sink (cs_plan_make (self, change, NULL, afresh));
+  g_autofree const char **losses = NULL;
+
+  g_variant_lookup (plan, "losses", "^a&s", &losses);
+  for (guint i = 0; losses != NULL && losses[i] != NULL; i++)
+    cs_request_add_warning (request, losses[i]);
 }
 
 static CsPending *
@@ -112,6 +125,8 @@ cs_calls_submit (CsEngine *self,
   if (request->kind == CS_OBJECT_FENCE_DEVICE && !request->call->is_exclusive
       && cs_survivor_try_correction (self, request, change, request->call->handler))
     return;
+  if (job_kind != NULL && cs_unlogged_exists (self->model))
+    warn_of_losses (self, request, change, afresh);
   pending = new_pending (self, request, change);
   pending->job_kind = g_strdup (job_kind);
   pending->counts = g_strcmp0 (job_kind, "restart") == 0 ? cs_jobs_note_counts (self, request->object_id) : NULL;

@@ -11,6 +11,7 @@
 #include "cs-plan.h"
 #include "cs-presence.h"
 #include "cs-run.h"
+#include "cs-unlogged.h"
 
 /* A plan told: the steps with their times, who is interrupted and for how long, what speaks against it. */
 
@@ -323,9 +324,21 @@ new_warning (const char *format,
   return g_variant_new_take_string (g_strdup_printf (format, whom));
 }
 
+static GPtrArray *
+list_losses (CsPlan *plan)
+{
+  GPtrArray *losses = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; i < plan->stops->len; i++)
+    if (((CsResource *) plan->stops->pdata[i])->is_role)
+      cs_unlogged_warn (((CsResource *) plan->stops->pdata[i])->group, losses);
+  return losses;
+}
+
 /* Each resource is looked at once: a thousand of them do not fit the processor's cache. */
 static GVariant *
-warnings (CsPlan *plan)
+warnings (CsPlan    *plan,
+          GPtrArray *losses)
 {
   CsResource *firsts[G_N_ELEMENTS (concerns)] = { NULL };
   guint counts[G_N_ELEMENTS (concerns)] = { 0 };
@@ -339,6 +352,8 @@ warnings (CsPlan *plan)
       if (concerns[j].concern (plan, plan->blocked->pdata[i]) && counts[j]++ == 0)
         firsts[j] = plan->blocked->pdata[i];
   g_variant_builder_init (&builder, G_VARIANT_TYPE_STRING_ARRAY);
+  for (guint i = 0; i < losses->len; i++)
+    g_variant_builder_add (&builder, "s", losses->pdata[i]);
   for (guint i = 0; i < plan->notes->len; i++)
     g_variant_builder_add (&builder, "s", plan->notes->pdata[i]);
   for (guint j = 0; j < G_N_ELEMENTS (concerns); j++)
@@ -354,6 +369,7 @@ cs_plan_answer (CsPlan        *plan,
                 CsTransaction *change)
 {
   g_autoptr(GPtrArray) steps = g_ptr_array_sized_new (plan->stops->len + plan->starts->len + 1);
+  g_autoptr(GPtrArray) losses = list_losses (plan);
   GVariantDict result;
   guint stop_ms, start_ms;
 
@@ -367,7 +383,9 @@ cs_plan_answer (CsPlan        *plan,
   g_variant_dict_insert (&result, "duration-ms", "u", stop_ms + start_ms);
   g_variant_dict_insert_value (&result, "interruption-ms", interruptions (plan, stop_ms, start_ms));
   g_variant_dict_insert_value (&result, "unmeasured", unmeasured (plan));
-  g_variant_dict_insert_value (&result, "warnings", warnings (plan));
+  g_variant_dict_insert_value (&result, "warnings", warnings (plan, losses));
+  if (losses->len > 0)
+    g_variant_dict_insert_value (&result, "losses", g_variant_new_strv ((const char *const *) losses->pdata, losses->len));
   g_variant_dict_insert_value (&result, "moves", moves (plan));
   return g_variant_dict_end (&result);
 }
