@@ -11,19 +11,21 @@
  * cs_bus_object_new:
  * @kind: its kind
  * @id: its id
+ * @sibling: a table for the same kind
  *
  * Returns: (transfer full): an object that nobody was told of
  */
 CsBusObject *
 cs_bus_object_new (CsObjectKind  kind,
-                   const char   *id)
+                   const char   *id,
+                   CsBusTable   *sibling)
 {
   CsBusObject *self = g_new0 (CsBusObject, 1);
 
   self->kind = kind;
   self->id = g_strdup (id);
   self->path = cs_path_build (kind, id);
-  self->values = cs_bus_table_new ();
+  self->values = cs_bus_table_new_sibling (sibling);
   return self;
 }
 

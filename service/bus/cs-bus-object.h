@@ -38,7 +38,7 @@ typedef struct
   gboolean is_ahead;
 } CsBusObject;
 
-CsBusObject *cs_bus_object_new          (CsObjectKind kind, const char *id);
+CsBusObject *cs_bus_object_new          (CsObjectKind kind, const char *id, CsBusTable *sibling);
 void         cs_bus_object_free         (CsBusObject *self);
 GVariant    *cs_bus_object_get          (CsBusObject *self, const char *interface);
 GVariant    *cs_bus_object_get_entry    (CsBusObject *self);

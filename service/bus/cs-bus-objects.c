@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <inttypes.h>
 
 #include "cluster-error.h"
 #include "cs-bus-object.h"
@@ -28,6 +27,7 @@ struct _CsBusObjects
   gpointer user_data;
 
   GHashTable *objects[CS_N_OBJECT_KINDS]; /* id → CsBusObject */
+  CsBusTable *blanks[CS_N_OBJECT_KINDS];  /* the objects' tables are its siblings */
   GQueue queue;                           /* Item */
   CsBusPace pace;                         /* of @queue */
   GQueue ahead;                           /* Item: nodes, the quorum and important groups, which no rush holds up */
@@ -138,9 +138,7 @@ put (CsBusObjects *self,
   GQueue *queue = get_queue (self, object);
   Item *item = g_new0 (Item, 1);
 
-  item->object = object;
-  item->function = function;
-  item->user_data = user_data;
+  *item = (Item) { object, function, user_data };
   if (self->ahead.length == 0)
     self->ahead_us = g_get_monotonic_time () + CS_BUS_GATHER_US;
   g_queue_push_tail (queue, item);
@@ -157,7 +155,7 @@ ensure (CsBusObjects *self,
 
   if (object == NULL)
     {
-      object = cs_bus_object_new (kind, id);
+      object = cs_bus_object_new (kind, id, self->blanks[kind]);
       g_hash_table_insert (self->objects[kind], object->id, object);
     }
   return object;
@@ -192,7 +190,10 @@ cs_bus_objects_finalize (GObject *object)
   CsBusObjects *self = CS_BUS_OBJECTS (object);
 
   for (guint i = 0; i < CS_N_OBJECT_KINDS; i++)
-    g_hash_table_unref (self->objects[i]);
+    {
+      g_hash_table_unref (self->objects[i]);
+      cs_bus_table_free (self->blanks[i]);
+    }
   G_OBJECT_CLASS (cs_bus_objects_parent_class)->finalize (object);
 }
 
@@ -209,8 +210,10 @@ cs_bus_objects_init (CsBusObjects *self)
   static GSourceFuncs source_funcs = { .dispatch = dispatch };
 
   for (guint i = 0; i < CS_N_OBJECT_KINDS; i++)
-    self->objects[i] = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_bus_object_free);
-  g_queue_init (&self->queue);
+    {
+      self->objects[i] = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) cs_bus_object_free);
+      self->blanks[i] = cs_bus_table_new ();
+    }
   self->source = g_source_new (&source_funcs, sizeof (GSource));
   g_source_set_callback (self->source, turn_cb, self, NULL);
   g_source_set_static_name (self->source, "CsBusObjects turn");

@@ -14,6 +14,7 @@ G_BEGIN_DECLS
 typedef struct _CsBusTable CsBusTable;
 
 CsBusTable *cs_bus_table_new           (void);
+CsBusTable *cs_bus_table_new_sibling   (CsBusTable *other);
 void        cs_bus_table_free          (CsBusTable *self);
 
 void        cs_bus_table_begin         (CsBusTable *self, const char *interface);

@@ -100,9 +100,11 @@ cs_bus_values_add_path (CsBusTable   *values,
                         CsObjectKind  kind,
                         const char   *id)
 {
-  gboolean is_set = id != NULL && id[0] != '\0';
+  g_autofree char *path = id != NULL && id[0] != '\0' ? cs_path_build (kind, id) : g_strdup ("/");
+  GVariant *before = cs_bus_table_peek (values);
+  gboolean is_same = before != NULL && g_str_equal (g_variant_get_string (before, NULL), path);
 
-  cs_bus_table_add (values, name, is_set ? path_of (kind, id) : g_variant_new_object_path ("/"));
+  cs_bus_table_add (values, name, is_same ? before : g_variant_new_object_path (path));
 }
 
 /**

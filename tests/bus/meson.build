@@ -12,7 +12,7 @@ bus_test_dep = declare_dependency(
 )
 
 bus_test_args = {'many': get_option('b_sanitize') == 'none' ? [] : ['-DN_RESOURCES=1000']}
-foreach name : ['calls', 'caller', 'fuzz', 'gate', 'introspection', 'limits', 'many', 'objects', 'pace', 'rules', 'signals']
+foreach name : ['calls', 'caller', 'fuzz', 'gate', 'introspection', 'limits', 'many', 'objects', 'pace', 'rules', 'signals', 'table']
   test('bus-' + name, executable('test-bus-' + name, 'test-bus-' + name + '.c',
       c_args: bus_test_args.get(name, []),
       include_directories: root_inc, dependencies: bus_test_dep),
