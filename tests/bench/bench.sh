@@ -4,7 +4,7 @@
 # What ./dev bench does once everything is built: boots lab machines with Debian's Pacemaker and Cluster Server in them,
 # measures one after the other, then the window of the Administrator on a demo cluster, and prints the tables.
 #
-#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|outage-quorum|sickness|one-node|three-nodes|postgresql|postgresql-clients|guests|nfs|volumes|scale|growth|reviews|decision|engine|verbs|witness|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
+#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|outage-quorum|sickness|one-node|three-nodes|postgresql|postgresql-clients|guests|nfs|volumes|scale|growth|reviews|memory|decision|engine|verbs|witness|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
 #
 # Everything is measured unless some of it is named; three_nodes.py says which parts there are. What was measured earlier in the
 # same build directory is shown too. README.md describes --record. --quick measures less often, and nothing with 1000 resources.
@@ -25,11 +25,11 @@ for argument; do
     scale) whole+=(growth reviews scale) ;;
     postgresql) whole+=(postgresql postgresql-clients) ;;
     outage) whole+=(outage outage-quorum) ;;
-    outage-quorum | sickness | one-node | three-nodes | postgresql-clients | guests | nfs | volumes | growth | reviews | decision | engine | verbs | witness | administrator) whole+=("$argument") ;;
+    outage-quorum | sickness | one-node | three-nodes | postgresql-clients | guests | nfs | volumes | growth | reviews | memory | decision | engine | verbs | witness | administrator) whole+=("$argument") ;;
     *) arguments+=("$argument") ;;
   esac
 done
-[ ${#whole[@]} -gt 0 ] || whole=(outage outage-quorum sickness one-node three-nodes postgresql postgresql-clients guests nfs volumes growth reviews scale decision engine verbs witness administrator)
+[ ${#whole[@]} -gt 0 ] || whole=(outage outage-quorum sickness one-node three-nodes postgresql postgresql-clients guests nfs volumes growth reviews memory scale decision engine verbs witness administrator)
 
 figures=$build/bench
 if [[ " ${arguments[*]} " == *" --quick "* ]]; then
@@ -151,6 +151,24 @@ measure_reviews ()
   boot_for_scale 4
   /usr/bin/python3 "$here/reviews.py" "$figures/reviews.json" 1000
   "$lab" down
+}
+
+measure_memory ()
+{
+  local count=10000 version
+  local -A trees=([current]=$tree)
+  local tree
+
+  [[ " ${arguments[*]} " != *" --quick "* ]] || count=400
+  trees[baseline]=$("$here/../compat/build-release.sh" 175650d4) # release 0.3
+  rm -f "$figures/memory.new"
+  for version in baseline current; do
+    tree=${trees[$version]}
+    boot_for_scale 4
+    /usr/bin/python3 "$here/memory.py" "$figures/memory.new" "$version" "$count"
+    "$lab" down
+  done
+  mv "$figures/memory.new" "$figures/memory.json"
 }
 
 # measure_nodes NODES RESOURCES...

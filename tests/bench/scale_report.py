@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 """The tables of the benchmark report on scale."""
+from typing import Any
+
 from report_table import NOT_APPLICABLE, Table, format_figure
 
 # Each row: the label, the figure, the unit
@@ -34,6 +36,7 @@ GROWTH_ROWS = [
 ]
 AHEAD_MAX_PERCENT = 10
 REVIEWS_MAX_PERCENT = 0.5
+MEMORY_MAX_RATIO = 1.0
 
 
 def make_scale_table(figures):
@@ -68,4 +71,13 @@ def make_reviews_table(figures: dict[str, float]) -> Table:
               f"< {REVIEWS_MAX_PERCENT} %", added < REVIEWS_MAX_PERCENT, is_recorded=True)
     table.add(["Commits while nothing changes", format_figure(figures["commits"])], "0", figures["commits"] == 0,
               is_recorded=True)
+    return table
+
+
+def make_memory_table(figures: dict[str, Any]) -> Table:
+    table = Table("One run.", [f"4 nodes, {figures['resources']:,} resources", "This version", "Release 0.3", "Ratio"])
+    ours, theirs = figures["current"], figures["baseline"]
+    ratio = ours / theirs
+    table.add(["Memory per node: clusterd", format_figure(ours, "MB"), format_figure(theirs, "MB"),
+               format_figure(ratio, "×")], f"≤ {MEMORY_MAX_RATIO} ×", ratio <= MEMORY_MAX_RATIO, is_recorded=True)
     return table

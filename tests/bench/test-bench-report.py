@@ -80,6 +80,11 @@ class Report(unittest.TestCase):
         self.assertIn("| … added by reviews and their child processes | 0.3 % |\n", page)
         self.assertEqual(done.stderr.splitlines(), ["missed: Commits while nothing changes"])
 
+    def test_memory_is_judged_beside_the_baseline(self):
+        page, done = record({"memory": {"resources": 10000, "current": 110, "baseline": 100}}, "memory")
+        self.assertIn("| Memory per node: clusterd | 110 MB | 100 MB | 1.10 × |\n", page)
+        self.assertEqual(done.stderr.splitlines(), ["missed: Memory per node: clusterd"])
+
     def test_growth_is_judged_by_its_ratios(self):
         small = {"start": 8, "failover": 4, "move": 100, "idle": 0.4, "ahead": 30}
         large = {"start": 10, "failover": 6, "move": 140, "idle": 0.8, "ahead": 5}
