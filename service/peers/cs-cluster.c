@@ -122,6 +122,8 @@ introduce (CsCluster *self,
   if (self->started_us >= 0)
     g_variant_dict_insert (&told, "up-us", "t", (guint64) (read_clock ().steady_us - self->started_us));
   g_variant_dict_insert (&told, "clock", "x", g_get_real_time ());
+  if (cs_peers_take_missed (self->peers))
+    g_variant_dict_insert (&told, "missed", "b", TRUE);
   cs_peers_send_new (self->peers, CS_MESSAGE_MEMBER, 0, g_variant_dict_end (&told));
 }
 
@@ -173,9 +175,14 @@ repeat_news (CsCluster *self)
 
 /* A node notices a loss only if it misses its own message too, so it also repeats its news at an interval. */
 static gboolean
-introduce_cb (gpointer self)
+introduce_cb (gpointer user_data)
 {
-  repeat_news (self);
+  CsCluster *self = user_data;
+
+  if (cs_peers_skip_repeat (self->peers, cs_engine_get_model (self->engine)))
+    introduce (self, TRUE);
+  else
+    repeat_news (self);
   return G_SOURCE_CONTINUE;
 }
 

@@ -6,11 +6,13 @@
 
 #include "cs-boot-time.h"
 #include "cs-copies.h"
+#include "cs-level.h"
 #include "cs-peers.h"
 #include "cs-replica.h"
 
 /* Of frames that cannot be used one in so much time is spoken of. */
 #define COMPLAIN_US (60 * G_USEC_PER_SEC)
+#define RESOURCES_PER_REPEAT 1000
 
 struct _CsPeers
 {
@@ -22,6 +24,10 @@ struct _CsPeers
   guint64 incarnation;
   guint64 sequence;
   GArray *news;      /* guint64, sequences of what nobody would ask for again, until it has come back */
+  GHashTable *counted; /* node -> guint, the sequence of its last frame */
+  gboolean has_missed; /* a frame of another node, and has not said so yet */
+  gboolean has_skipped; /* the last repeat of this node's news */
+  guint skips_left;
   guint level;
   CsView *view;
   GHashTable *heard; /* node -> gint64, monotonic time of its last frame, to whomever */
@@ -171,6 +177,37 @@ came_back (CsPeers *self,
     g_signal_emit (self, signals[UNHEARD], 0);
 }
 
+/* Another node may lack this node's news. A repeat that was skipped is made up for now, and the next one is not skipped. */
+static void
+end_skipping (CsPeers *self)
+{
+  gboolean has_skipped = self->has_skipped;
+
+  self->skips_left = 0;
+  self->has_skipped = FALSE;
+  if (has_skipped)
+    g_signal_emit (self, signals[UNHEARD], 0);
+}
+
+/* Every frame comes to every node, so a gap in a node's sequence is a loss. The lost frame may itself have reported one.
+ * @message is NULL for a frame that is not read. */
+static void
+count_frame (CsPeers   *self,
+             guint      node,
+             CsMessage *message)
+{
+  guint expected = GPOINTER_TO_UINT (g_hash_table_lookup (self->counted, GUINT_TO_POINTER (node))) + 1;
+  guint sequence = message != NULL ? (guint) message->sequence : expected;
+
+  g_hash_table_insert (self->counted, GUINT_TO_POINTER (node), GUINT_TO_POINTER (sequence));
+  if (message == NULL || node == self->node)
+    return;
+  self->has_missed |= sequence != expected;
+  if (sequence != expected || (message->type == CS_MESSAGE_MEMBER && g_variant_is_of_type (message->payload, G_VARIANT_TYPE_VARDICT)
+                               && g_variant_lookup (message->payload, "missed", "b", NULL)))
+    end_skipping (self);
+}
+
 static void
 message_cb (CsDriver *driver,
             guint     node,
@@ -182,12 +219,16 @@ message_cb (CsDriver *driver,
 
   note_heard (self, node);
   if (cs_message_frame_passes_by (frame, self->node))
-    return;
+    {
+      count_frame (self, node, NULL);
+      return;
+    }
   message = cs_message_from_frame (frame, self->tag, node, &error);
   if (message == NULL)
     complain (self, node, error);
   if (message == NULL || !is_genuine (self, message))
     return;
+  count_frame (self, node, message);
   if (message->from == self->node && message->incarnation == self->incarnation)
     came_back (self, message->sequence);
   if (message->to == 0 || message->to == self->node)
@@ -215,6 +256,7 @@ cs_peers_finalize (GObject *object)
 
   g_clear_pointer (&self->view, cs_view_free);
   g_array_unref (self->news);
+  g_hash_table_unref (self->counted);
   cs_copies_free (self->copies);
   g_hash_table_unref (self->heard);
   g_hash_table_unref (self->left);
@@ -237,6 +279,7 @@ cs_peers_init (CsPeers *self)
 {
   self->view = cs_view_new ();
   self->news = g_array_new (FALSE, FALSE, sizeof (guint64));
+  self->counted = g_hash_table_new (NULL, NULL);
   self->heard = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   self->left = g_hash_table_new (NULL, NULL);
 }
@@ -414,4 +457,28 @@ cs_peers_note_fenced (CsPeers *self,
                       guint64  incarnation)
 {
   cs_copies_note_fenced (self->copies, node, incarnation);
+}
+
+/* It is time to repeat this node's news. Returns whether to skip its complete status. A large cluster skips so many
+ * that they cost no more than in a small one, unless a message is lost. Below level 6, nodes do not report a loss. */
+gboolean
+cs_peers_skip_repeat (CsPeers *self,
+                      CsModel *model)
+{
+  g_autoptr(GPtrArray) resources = cs_model_list (model, CS_OBJECT_RESOURCE);
+  guint n_skips = resources->len > 0 && cs_level_is_reached (model, CS_LEVEL_6) ? (resources->len - 1) / RESOURCES_PER_REPEAT : 0;
+
+  self->has_skipped = self->skips_left > 0;
+  self->skips_left = self->has_skipped ? self->skips_left - 1 : n_skips;
+  return self->has_skipped;
+}
+
+/* Whether this node has missed a message since the last call. Its introduction must then have the key "missed". */
+gboolean
+cs_peers_take_missed (CsPeers *self)
+{
+  gboolean has_missed = self->has_missed;
+
+  self->has_missed = FALSE;
+  return has_missed;
 }

@@ -4,6 +4,7 @@
 #include "cs-driver.h"
 #include "cs-membership.h"
 #include "cs-message.h"
+#include "cs-model.h"
 #include "cs-view.h"
 
 G_BEGIN_DECLS
@@ -16,7 +17,7 @@ G_BEGIN_DECLS
  * Signals:
  * `view` (CsView *view): who is a member now
  * `stranger` (guint node): a machine speaks as that node which is another one, since its disk is a copy; it is left out of the view
- * `unheard` (): the network has dropped something that this node said of itself or of its resources
+ * `unheard` (): the network has, or may have, dropped something that this node said of itself or of its resources
  * `message` (CsMessage *message): a message that is well formed, of this cluster and from whom it says; this node's own come too
  */
 #define CS_TYPE_PEERS (cs_peers_get_type ())
@@ -31,6 +32,8 @@ const CsView *cs_peers_get_view (CsPeers *self);
 gboolean      cs_peers_has      (CsPeers *self, guint32 node);
 void          cs_peers_add_left (CsPeers *self, CsMembership *membership);
 CsDriver     *cs_peers_get_driver (CsPeers *self);
+gboolean cs_peers_skip_repeat (CsPeers *self, CsModel *model);
+gboolean cs_peers_take_missed (CsPeers *self);
 void cs_peers_note_fenced (CsPeers *self, guint32 node, guint64 incarnation);
 
 G_END_DECLS

@@ -6,6 +6,7 @@
 
 #include "cluster-error.h"
 #include "cs-forward.h"
+#include "cs-level.h"
 #include "cs-peers.h"
 #include "cs-standalone-driver.h"
 #include "cs-view-builder.h"
@@ -64,6 +65,95 @@ START_TEST (dropped_news_are_noticed_once)
   say (peers, CS_MESSAGE_CALL, FALSE);
   say (peers, CS_MESSAGE_CALL, FALSE);
   ck_assert_uint_eq (n_unheard, 1);
+  cs_peers_close (peers);
+}
+END_TEST
+
+static CsModel *
+make_model (guint n_resources,
+            guint level)
+{
+  CsModel *model = cs_model_new ("1");
+
+  for (guint i = 0; i < n_resources; i++)
+    {
+      g_autofree char *key = g_strdup_printf ("/resources/%016x/Name", i);
+
+      cs_tree_set (cs_model_get_tree (model), key, g_variant_new_printf ("r%u", i), 1);
+    }
+  cs_model_load (model, 1);
+  cs_level_set (model, level);
+  return model;
+}
+
+/* @pattern has an "r" for each repeat, and a "-" for each one that is skipped. */
+static void
+expect_repeats (CsPeers    *peers,
+                CsModel    *model,
+                const char *pattern)
+{
+  for (; *pattern != '\0'; pattern++)
+    ck_assert_int_eq (cs_peers_skip_repeat (peers, model), *pattern == '-');
+}
+
+static void
+hear (CsDriver      *driver,
+      guint64        sequence,
+      CsMessageType  type,
+      const char    *payload)
+{
+  g_autoptr(CsMessage) message = cs_message_new (type, 2, type == CS_MESSAGE_REQUEST ? 3 : 0, g_variant_new_parsed (payload));
+  g_autoptr(GBytes) frame = NULL;
+
+  message->incarnation = 1;
+  message->sequence = sequence;
+  frame = cs_message_to_frame (message, 7);
+  cs_driver_tell_message (driver, 2, frame);
+}
+
+START_TEST (only_a_large_cluster_skips_repeats)
+{
+  g_autoptr(CsDriver) driver = cs_standalone_driver_new ();
+  g_autoptr(CsPeers) peers = cs_peers_new (driver, "/nonexistent", CS_STANDALONE_NODE, 7, 1, 1);
+  g_autoptr(CsModel) small = make_model (1000, CS_LEVEL_6), large = make_model (3000, CS_LEVEL_5);
+
+  expect_repeats (peers, small, "rrr");
+  expect_repeats (peers, large, "rrr");
+  cs_level_set (large, CS_LEVEL_6);
+  expect_repeats (peers, large, "r--r--r");
+}
+END_TEST
+
+START_TEST (a_loss_ends_the_skipping)
+{
+  g_autoptr(CsDriver) driver = cs_standalone_driver_new ();
+  g_autoptr(CsPeers) peers = cs_peers_new (driver, "/nonexistent", CS_STANDALONE_NODE, 7, 1, 1);
+  g_autoptr(CsModel) model = make_model (3000, CS_LEVEL_6);
+
+  g_signal_connect_swapped (peers, "unheard", G_CALLBACK (count_cb), &n_unheard);
+  ck_assert (cs_peers_open (peers, NULL));
+  expect_repeats (peers, model, "r-");
+  hear (driver, 1, CS_MESSAGE_MEMBER, "@a{sv} {}");
+  hear (driver, 2, CS_MESSAGE_REQUEST, "('', uint32 0, @ay [], false)"); /* for another node */
+  hear (driver, 3, CS_MESSAGE_STATUS, "@a{sv} {}");
+  ck_assert_uint_eq (n_unheard, 0);
+
+  /* The other node has missed something. */
+  hear (driver, 4, CS_MESSAGE_MEMBER, "{'missed': <true>}");
+  hear (driver, 5, CS_MESSAGE_MEMBER, "{'missed': <true>}");
+  ck_assert_uint_eq (n_unheard, 1);
+  ck_assert (!cs_peers_take_missed (peers));
+  expect_repeats (peers, model, "r");
+  hear (driver, 6, CS_MESSAGE_MEMBER, "{'missed': <true>}");
+  ck_assert_uint_eq (n_unheard, 1);
+  expect_repeats (peers, model, "r-");
+
+  /* This node misses something, which may have been such a report. */
+  hear (driver, 8, CS_MESSAGE_STATUS, "@a{sv} {}");
+  ck_assert_uint_eq (n_unheard, 2);
+  ck_assert (cs_peers_take_missed (peers));
+  ck_assert (!cs_peers_take_missed (peers));
+  expect_repeats (peers, model, "r--r");
   cs_peers_close (peers);
 }
 END_TEST
@@ -180,6 +270,8 @@ main (void)
   g_log_set_always_fatal (G_LOG_LEVEL_CRITICAL);
   tcase_set_timeout (tcase, 20);
   tcase_add_test (tcase, dropped_news_are_noticed_once);
+  tcase_add_test (tcase, only_a_large_cluster_skips_repeats);
+  tcase_add_test (tcase, a_loss_ends_the_skipping);
   tcase_add_test (tcase, one_node_leaves_and_the_next_gives_no_answer);
   tcase_add_loop_test (tcase, a_late_frame_is_no_clean_stop, 0, G_N_ELEMENTS (departures));
   suite_add_tcase (suite, tcase);
