@@ -150,6 +150,20 @@ tick_cb (gpointer user_data)
   return G_SOURCE_REMOVE;
 }
 
+/* The port of a resource counts only while the resource is in a group that exists. */
+static gboolean
+may_change_ports (const CsApplied *applied)
+{
+  for (guint i = 0; i < applied->changes->len; i++)
+    {
+      const char *key = ((const CsAppliedChange *) applied->changes->pdata[i])->key;
+
+      if (g_str_has_suffix (key, "/ProbePort") || g_str_has_suffix (key, "/Group") || g_str_has_suffix (key, "/Name"))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* @problem_changed is called whenever the result of cs_probe_ports_get_problem() changes. */
 CsProbePorts *
 cs_probe_ports_new (CsEngine *engine, const char *socket_path, CsProbePortsFunc problem_changed, gpointer user_data)
@@ -162,7 +176,7 @@ cs_probe_ports_new (CsEngine *engine, const char *socket_path, CsProbePortsFunc 
   self->user_data = user_data;
   self->ports = g_array_new (FALSE, FALSE, sizeof (CsProbePort));
   self->sent_s = g_hash_table_new (NULL, NULL);
-  cs_probe_ports_reload (self);
+  cs_probe_ports_applied (self, NULL);
   return self;
 }
 
@@ -180,10 +194,12 @@ cs_probe_ports_free (CsProbePorts *self)
   g_free (self);
 }
 
-/* The configuration may have changed. It is read at most once in each interval. */
+/* @applied is NULL if anything may have changed. The ports are read at most once in each interval. */
 void
-cs_probe_ports_reload (CsProbePorts *self)
+cs_probe_ports_applied (CsProbePorts *self, const CsApplied *applied)
 {
+  if (applied != NULL && !may_change_ports (applied))
+    return;
   self->is_stale = TRUE;
   if (self->timer_id == 0)
     self->timer_id = g_timeout_add (CS_PROBE_PORT_INTERVAL_MS, tick_cb, self);

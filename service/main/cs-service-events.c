@@ -95,7 +95,7 @@ applied_cb (CsDatabase *database,
   if (self->alerts != NULL)
     cs_alerts_applied (self->alerts, applied);
   if (self->probe_ports != NULL)
-    cs_probe_ports_reload (self->probe_ports);
+    cs_probe_ports_applied (self->probe_ports, applied);
   if (self->guest_list != NULL)
     cs_guest_list_update (self->guest_list);
   if (self->checkpoint_sync != NULL)
@@ -222,7 +222,7 @@ replaced_cb (CsDatabase *database,
   if (self->alerts != NULL)
     cs_alerts_reload (self->alerts);
   if (self->probe_ports != NULL)
-    cs_probe_ports_reload (self->probe_ports);
+    cs_probe_ports_applied (self->probe_ports, NULL);
   if (self->guest_list != NULL)
     cs_guest_list_update (self->guest_list);
   if (self->checkpoint_sync != NULL)

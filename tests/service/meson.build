@@ -23,6 +23,9 @@ test('service-losses', executable('test-losses', 'test-losses.c', '../network/cs
     link_args: '-Wl,--wrap=cs_driver_send_all'),
   suite: 'service', timeout: 60)
 
+test('service-probe-ports', executable('test-probe-ports', 'test-probe-ports.c', include_directories: root_inc, dependencies: [service_dep, team_dep]),
+  suite: 'service')
+
 test('service-meter', executable('test-meter', 'test-meter.c', include_directories: root_inc, dependencies: [diagnostics_dep, team_dep]),
   suite: 'service')
 
