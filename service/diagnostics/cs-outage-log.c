@@ -244,8 +244,11 @@ cs_outage_log_to_variant (CsOutageLog *self)
       CsTrack *track = g_tree_node_value (node);
 
       if (track->stored == NULL)
-        track->stored = g_variant_ref_sink (
-          g_variant_new ("(ss@" CS_PERIODS_TYPE ")", track->id, track->name, cs_periods_to_variant (track->periods)));
+        {
+          track->stored = g_variant_ref_sink (
+            g_variant_new ("(ss@" CS_PERIODS_TYPE ")", track->id, track->name, cs_periods_to_variant (track->periods)));
+          g_variant_get_data (track->stored); /* serializes it once, instead of in every save */
+        }
       g_variant_builder_add_value (&list, track->stored);
     }
   return g_variant_builder_end (&list);
