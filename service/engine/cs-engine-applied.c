@@ -26,6 +26,7 @@
 #include "cs-jobs.h"
 #include "cs-last-online.h"
 #include "cs-last-ran.h"
+#include "cs-lease-promise.h"
 #include "cs-ledger.h"
 #include "cs-maintenance-mode.h"
 #include "cs-monitoring.h"
@@ -334,7 +335,7 @@ cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
           any_given = TRUE;
           continue;
         }
-      self->due->lease_promise |= !cs_runtime_is_key (change->key);
+      cs_lease_promise_note_key (self, change->key);
       any_node |= g_str_has_prefix (change->key, "/nodes/");
       note_applied_change (self, change, told);
       cs_fencing_applied (self, change->key);

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-jobs.h"
+#include "cs-lease.h"
 #include "cs-phrase.h"
 #include "cs-problem-watch.h"
 #include "team-problems.h"
@@ -99,6 +101,21 @@ START_TEST (a_move_examines_one_group)
 }
 END_TEST
 
+/* While a promise is in flight, the request for the next one stays visible. */
+START_TEST (a_move_leaves_the_lease_promise_alone)
+{
+  begin_online ();
+  get_engine (3)->lease->is_promise_sent = TRUE;
+  ck_assert_fine (team_do (team, 1, "group:g7", "Move", team_path (team, "n2"), NULL));
+  team_run (team, 5000);
+  ck_assert_owner ("g7", "n2");
+  ck_assert_fine (team_do (team, 1, "group:g7", "Offline", NULL, NULL));
+  ck_assert (!get_engine (3)->due->lease_promise);
+  team_set ("resource:g7-1", "{'SafeWithoutFencing': <'no'>}");
+  ck_assert (get_engine (3)->due->lease_promise);
+}
+END_TEST
+
 START_TEST (a_change_of_the_nodes_examines_all_groups)
 {
   begin_online ();
@@ -141,7 +158,7 @@ main (void)
   const TTest *const tests[] = {
     a_repeated_status_costs_nothing, a_repeated_status_makes_up_for_a_lost_one,
     a_move_examines_one_group,       a_change_of_the_nodes_examines_all_groups,
-    a_job_waits_for_its_own_group,
+    a_job_waits_for_its_own_group,   a_move_leaves_the_lease_promise_alone,
   };
 
   return team_check_run ("engine-cost", tests, G_N_ELEMENTS (tests));

@@ -254,9 +254,10 @@ cs_failback_look (CsEngine *self)
       gint64 pull_us;
       CsNode *node;
 
-      if (!cs_ownership_is_mine (self, groups->pdata[i]) || cs_engine_group_run (groups->pdata[i])->is_change_asked)
+      if (!cs_properties_get_boolean (&group->properties, CS_GROUP_AUTO_FAILBACK) || !cs_ownership_is_mine (self, group)
+          || cs_engine_group_run (group)->is_change_asked)
         continue;
-      pull_us = cs_properties_get_boolean (&group->properties, CS_GROUP_AUTO_FAILBACK) ? cs_followers_get_wait (placement, group) : 0;
+      pull_us = cs_followers_get_wait (placement, group);
       if (pull_us > 0)
         wait_us = MIN (wait_us, pull_us);
       node = cs_failback_get_target (self, placement, groups->pdata[i], &wait_us);

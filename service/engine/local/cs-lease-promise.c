@@ -4,11 +4,13 @@
 #include "cs-commit.h"
 #include "cs-due.h"
 #include "cs-engine-state.h"
+#include "cs-key.h"
 #include "cs-lease-promise.h"
 #include "cs-lease.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-presence.h"
+#include "cs-runtime.h"
 #include "cs-shutdown-state.h"
 
 /*
@@ -45,6 +47,18 @@ promised (CsEngine *self, const char *subject, const GError *error)
     self->due->lease_promise = TRUE;
   else
     cs_engine_try_again (self);
+}
+
+/* A log entry has changed @key. Starting, stopping or moving a group does not change the promise. */
+void
+cs_lease_promise_note_key (CsEngine *self, const char *key)
+{
+  CsKey parts;
+
+  if (cs_key_parse (key, &parts)
+      && (cs_key_is (&parts, CS_OBJECT_GROUP, "Revised") || cs_key_is (&parts, CS_OBJECT_GROUP, "PersistentState")))
+    return;
+  self->due->lease_promise |= !cs_runtime_is_key (key);
 }
 
 void

@@ -40,6 +40,7 @@ void
 cs_watch_free (CsWatch *self)
 {
   g_free (self->watchdog);
+  g_free (self->busy_id);
   if (self->strangers != NULL)
     g_hash_table_unref (self->strangers);
   g_free (self);

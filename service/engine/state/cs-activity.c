@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-activity.h"
+#include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-lease.h"
 #include "cs-migration-record.h"
@@ -55,22 +56,33 @@ cs_activity_of_node (CsEngine *self)
   return get_highest (resources);
 }
 
-/* Whether anything is active here that must not run twice. Harmless groups count while the node has quorum, because
- * only a working service gives up their addresses. */
+/* Harmless groups count while the node has quorum, because only a working service gives up their addresses. */
+static gboolean
+is_dangerous (CsEngine *self, CsResource *resource)
+{
+  return cs_activity_of_resource (resource) != CS_ACTIVITY_NONE
+         && (resource->group == NULL || cs_lease_is_connected (self)
+             || !cs_lease_is_irrelevant (self, resource->group));
+}
+
+/* Whether anything is active here that must not run twice. Every renewal of the lease asks, so the resource that was
+ * found last time is tried first. */
 gboolean
 cs_activity_is_dangerous (CsEngine *self)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
+  CsResource *last = self->watch->busy_id != NULL ? cs_model_get_resource (self->model, self->watch->busy_id) : NULL;
+  g_autoptr(GPtrArray) resources = NULL;
 
+  if (last != NULL && !cs_resource_is_cloned (last) && is_dangerous (self, last))
+    return TRUE;
+  resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
   for (guint i = 0; i < resources->len; i++)
-    {
-      CsResource *resource = resources->pdata[i];
-
-      if (cs_activity_of_resource (resource) != CS_ACTIVITY_NONE
-          && (resource->group == NULL || cs_lease_is_connected (self)
-              || !cs_lease_is_irrelevant (self, resource->group)))
+    if (is_dangerous (self, resources->pdata[i]))
+      {
+        g_free (self->watch->busy_id);
+        self->watch->busy_id = g_strdup (((CsResource *) resources->pdata[i])->id);
         return TRUE;
-    }
+      }
   return FALSE;
 }
 

@@ -19,6 +19,7 @@ typedef struct _CsWatch
   /* Written by cs-activity.c */
   gboolean is_idle;     /* no resource of the database can be running here */
   gboolean has_stopped; /* a resource has stopped since `is_idle` was computed */
+  char *busy_id;        /* (nullable): the id of the resource that last showed this node to be busy */
   GHashTable
     *strangers; /* (nullable): ids of resources that ran here without being in the database, and may still run */
 } CsWatch;
