@@ -123,7 +123,8 @@
       Version 5 adds three methods for a resource whose configuration has `CheckpointVersions`. Their arguments
       are its ID and the path of a checkpoint, and they need the option `type`. `LoadCheckpoint` returns the
       cluster's version and this node's record, `SaveCheckpoint` stores a new version, and `NoteCheckpoint`
-      changes the record. The signal Saved is not used for such a resource.
+      changes the record. A chunk of the current version may be saved with its digest alone. The signal Saved is not
+      used for such a resource.
 
       Version 5 also adds `ListOpenDisks`, with the ID of a resource and the options `type`, `hypervisor` and
       `max-age-ms`. It sends the type the control verb `open-disks` on every node, and returns a dictionary for each

@@ -176,7 +176,8 @@ count_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data
   return TRUE;
 }
 
-/* Checks the @chunks that a monitor has sent, and whether the cluster has room for them beside the good version. */
+/* Checks the @chunks that a monitor has sent, and whether the cluster has room for them beside the good version.
+ * A chunk that is stored already may come without contents. */
 gboolean
 cs_checkpoint_store_check_room (const CsCheckpointHead *head, CsTree *tree, GVariant *chunks, GError **error)
 {
@@ -189,17 +190,20 @@ cs_checkpoint_store_check_room (const CsCheckpointHead *head, CsTree *tree, GVar
     for (gsize i = 0; i < g_variant_n_children (versions[side]); i++)
       {
         g_autoptr(GVariant) chunk = NULL;
-        g_autofree char *digest = NULL;
+        g_autofree char *digest = NULL, *key = NULL;
+        GVariant *content;
 
         g_variant_get_child (versions[side], i, "(s@ay)", &digest, &chunk);
+        key = build_chunk_key (head, digest);
+        content = g_variant_get_size (chunk) > 0 ? chunk : look_up (tree, key, "ay", NULL);
         if (strlen (digest) != 64 || strspn (digest, "0123456789abcdef") != 64 || i >= CS_CHECKPOINT_CHUNKS_MAX
-            || g_variant_get_size (chunk) > CS_CHECKPOINT_CHUNK_MAX)
+            || content == NULL || g_variant_get_size (content) > CS_CHECKPOINT_CHUNK_MAX)
           {
             g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
                                  _("the resource monitor sent an invalid checkpoint"));
             return FALSE;
           }
-        census.size += g_hash_table_add (counted, g_steal_pointer (&digest)) ? g_variant_get_size (chunk) : 0;
+        census.size += g_hash_table_add (counted, g_steal_pointer (&digest)) ? g_variant_get_size (content) : 0;
       }
   cs_tree_visit (tree, CS_CHECKPOINT_VERSIONS, count_cb, &census);
   if (census.size <= CS_CHECKPOINT_TOTAL_MAX)

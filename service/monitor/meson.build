@@ -75,6 +75,7 @@ resource_monitor = executable('cluster-resource-monitor', files(
     'host/cs-checkpoint-pass.c',
     'host/cs-checkpoint-preview.c',
     'host/cs-checkpoint-previous.c',
+    'host/cs-checkpoint-version.c',
     'host/cs-checkpoint-write.c',
     'host/cs-checkpoints.c',
     'host/cs-configuration-copy.c',

@@ -69,7 +69,7 @@ test('vendor-example', files('contained.sh'),
 
 checkpoint_host_sources = []
 foreach name : ['checkpoint-agent', 'checkpoint-chunks', 'checkpoint-copies', 'checkpoint-files', 'checkpoint-merge', 'checkpoint-pass', 'checkpoint-write',
-                'checkpoint-previous', 'checkpoints', 'configuration-test', 'monitor-ask', 'redaction', 'side-command']
+                'checkpoint-previous', 'checkpoint-version', 'checkpoints', 'configuration-test', 'monitor-ask', 'redaction', 'side-command']
   checkpoint_host_sources += files('../../service/monitor/host/cs-' + name + '.c')
 endforeach
 checkpoint_host = static_library('checkpoint-host', checkpoint_host_sources, include_directories: root_inc, dependencies: [monitor_dep, cluster_command_dep, cluster_node_lines_dep])
@@ -80,6 +80,9 @@ test('monitor-checkpoints', executable('test-checkpoints', 'test-checkpoints.c',
 test('checkpoint-passes', executable('test-checkpoint-passes', 'test-checkpoint-passes.c', link_with: checkpoint_host,
   include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [checkpoints_dep, check_dep]),
   args: files('../compat/checkpoint-format.txt'), suite: 'monitor')
+
+test('checkpoint-changes', executable('test-checkpoint-changes', 'test-checkpoint-changes.c', link_with: checkpoint_host,
+  include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [monitor_dep, check_dep]), suite: 'monitor')
 
 test('start-order', executable('test-start-order', 'test-start-order.c', '../../service/monitor/host/cs-call-board.c', '../../service/monitor/host/cs-call-pool.c',
   include_directories: [root_inc, include_directories('../../service/monitor/host')], dependencies: [monitor_dep, check_dep]), suite: 'monitor')

@@ -20,6 +20,7 @@ typedef struct
   const char *name;
   gboolean may_save;
   GVariantDict *record;
+  CsCheckpointMemo memo;
 } Node;
 
 static const char *fixture;
@@ -27,6 +28,7 @@ static char *place;
 static Node a, b;
 static GVariant *current, *good; /* chunks; @good is offered to a start if it is set */
 static guint64 serial;
+static gsize sent; /* the bytes of the chunks in the last save */
 static const char *test_command;
 
 static void
@@ -56,6 +58,48 @@ load (Node *node)
   return g_variant_ref_sink (g_variant_dict_end (&state));
 }
 
+/* Saves @chunks as the current version. Returns: the number of transactions */
+static guint
+store (CsTree *tree, GVariant *chunks)
+{
+  static guint64 revision;
+  g_autoptr(CsCheckpointHead) head = cs_checkpoint_head_read (tree, "r", "/etc/app");
+  gboolean is_complete = FALSE;
+  guint count;
+
+  ck_assert (cs_checkpoint_store_check_room (head, tree, chunks, NULL));
+  g_variant_unref (head->current);
+  head->current = g_variant_ref_sink (cs_checkpoint_list_digests (chunks));
+  for (count = 0; !is_complete; count++)
+    {
+      g_autoptr(CsTransaction) change = cs_transaction_new ();
+      g_autoptr(CsApplied) applied = NULL;
+
+      is_complete = cs_checkpoint_store_add_chunks (head, tree, chunks, change);
+      if (is_complete)
+        cs_checkpoint_head_write (head, tree, NULL, change);
+      applied = cs_transaction_apply (change, tree, ++revision, 0);
+      ck_assert_int_eq (applied->failed_condition, -1);
+    }
+  return count;
+}
+
+static void
+save (GVariant *options)
+{
+  g_autoptr(GVariant) chunks = g_variant_lookup_value (options, "chunks", NULL), before = current;
+  g_autoptr(CsTree) tree = cs_tree_new ();
+  g_autoptr(CsCheckpointHead) head = NULL;
+
+  if (before != NULL)
+    store (tree, before);
+  store (tree, chunks);
+  head = cs_checkpoint_head_read (tree, "r", "/etc/app");
+  current = cs_checkpoint_head_dup_chunks (head, tree, head->current);
+  sent = g_variant_get_size (chunks);
+  serial++;
+}
+
 static GVariant *
 ask_cb (gpointer data,
         const char *method,
@@ -72,11 +116,7 @@ ask_cb (gpointer data,
   if (g_str_equal (method, "LoadCheckpoint"))
     return load (node);
   if (g_str_equal (method, "SaveCheckpoint"))
-    {
-      g_clear_pointer (&current, g_variant_unref);
-      current = g_variant_lookup_value (options, "chunks", NULL);
-      serial++;
-    }
+    save (options);
   g_variant_iter_init (&iter, options);
   while (g_variant_iter_loop (&iter, "{&sv}", &key, &value))
     g_variant_dict_insert_value (node->record, key, value);
@@ -91,7 +131,7 @@ run (Node *node, CsCheckpointMode mode)
                   *packages = g_build_filename (place, "status", NULL);
   g_autoptr(GVariant) config = g_variant_ref_sink (g_variant_new_parsed ("{'ConfigurationTest': <%s>}", test_command));
   ClusterResource *resource = cluster_resource_new (&host, NULL, "0123456789abcdef", "r", "t", "g", node->name, place);
-  CsCheckpointPass pass = { resource, config, path, mode, NULL, packages };
+  CsCheckpointPass pass = { resource, config, path, mode, NULL, packages, &node->memo };
   gboolean ok;
 
   resource->ask = ask_cb;
@@ -144,6 +184,8 @@ tear_down (void)
 {
   shell ("rm -r \"$PWD\"");
   g_free (place);
+  cs_checkpoint_memo_set (&a.memo, NULL, NULL);
+  cs_checkpoint_memo_set (&b.memo, NULL, NULL);
   g_variant_dict_unref (a.record);
   g_variant_dict_unref (b.record);
   g_clear_pointer (&current, g_variant_unref);
@@ -182,6 +224,17 @@ START_TEST (edits_are_merged_file_by_file)
   shell (edits[_i].edit);
   poll_all (edits[_i].of_a, edits[_i].of_b);
   shell (edits[_i].check);
+}
+END_TEST
+
+START_TEST (a_small_edit_sends_few_chunks)
+{
+  shell ("seq 500000 >a/large");
+  poll_all ("", "");
+  shell ("echo longer >>a/d/z");
+  poll_all ("", "");
+  shell ("diff -r a b");
+  ck_assert_uint_lt (sent, 3 * CS_CHECKPOINT_CHUNK_MAX);
 }
 END_TEST
 
@@ -315,47 +368,24 @@ split_random (gsize size, const char *prefix)
   files = g_variant_ref_sink (
     g_variant_new_parsed ("[('', %u, 'root', 'root', %@ay)]", S_IFREG,
                           g_variant_new_fixed_array (G_VARIANT_TYPE_BYTE, data->str, data->len, 1)));
-  chunks = cs_checkpoint_chunks_split (files);
+  chunks = cs_checkpoint_chunks_split (files, NULL);
   joined = cs_checkpoint_chunks_join (chunks);
   ck_assert (cs_checkpoint_files_equal (files, joined));
   return chunks;
 }
 
-/* Saves @chunks as the current version. Returns: the number of transactions */
-static guint
-store (CsTree *tree, GVariant *chunks)
-{
-  static guint64 revision;
-  g_autoptr(CsCheckpointHead) head = cs_checkpoint_head_read (tree, "r", "/etc/app");
-  gboolean is_complete = FALSE;
-  guint count;
-
-  ck_assert (cs_checkpoint_store_check_room (head, tree, chunks, NULL));
-  g_variant_unref (head->current);
-  head->current = g_variant_ref_sink (cs_checkpoint_list_digests (chunks));
-  for (count = 0; !is_complete; count++)
-    {
-      g_autoptr(CsTransaction) change = cs_transaction_new ();
-      g_autoptr(CsApplied) applied = NULL;
-
-      is_complete = cs_checkpoint_store_add_chunks (head, tree, chunks, change);
-      if (is_complete)
-        cs_checkpoint_head_write (head, tree, NULL, change);
-      applied = cs_transaction_apply (change, tree, ++revision, 0);
-      ck_assert_int_eq (applied->failed_condition, -1);
-    }
-  return count;
-}
-
 START_TEST (a_small_edit_is_a_small_transaction_and_the_total_is_limited)
 {
   g_autoptr(GVariant) before = split_random (3 << 20, ""), after = split_random (3 << 20, "an inserted line\n");
+  g_autoptr(GVariant) files = cs_checkpoint_chunks_join (after), unsent = cs_checkpoint_chunks_split (files, after);
   g_autofree guint8 *zeros = g_malloc0 (CS_CHECKPOINT_CHUNK_MAX);
   g_autoptr(GVariant) filler =
                g_variant_ref_sink (g_variant_new_fixed_array (G_VARIANT_TYPE_BYTE, zeros, CS_CHECKPOINT_CHUNK_MAX, 1));
   g_autoptr(CsTree) tree = cs_tree_new ();
   g_autoptr(CsCheckpointHead) head = NULL;
 
+  head = cs_checkpoint_head_read (tree, "r", "/etc/app");
+  ck_assert (!cs_checkpoint_store_check_room (head, tree, unsent, NULL));
   ck_assert_uint_ge (store (tree, before), 4);
   ck_assert_uint_eq (store (tree, after), 1);
   ck_assert_uint_eq (cs_tree_get_size (tree), 1 + g_variant_n_children (after));
@@ -365,8 +395,8 @@ START_TEST (a_small_edit_is_a_small_transaction_and_the_total_is_limited)
 
       cs_tree_set (tree, key, filler, 1);
     }
-  head = cs_checkpoint_head_read (tree, "r", "/etc/app");
-  ck_assert (!cs_checkpoint_store_check_room (head, tree, before, NULL));
+  ck_assert (!cs_checkpoint_store_check_room (head, tree, after, NULL));
+  ck_assert (!cs_checkpoint_store_check_room (head, tree, unsent, NULL));
 }
 END_TEST
 
@@ -442,6 +472,7 @@ main (int argc, char **argv)
   tcase_set_timeout (tcase, 60);
   tcase_add_checked_fixture (tcase, set_up, tear_down);
   tcase_add_loop_test (tcase, edits_are_merged_file_by_file, 0, G_N_ELEMENTS (edits));
+  tcase_add_test (tcase, a_small_edit_sends_few_chunks);
   tcase_add_test (tcase, a_kept_copy_ends_by_a_command_or_by_itself);
   tcase_add_test (tcase, the_last_ten_replaced_versions_are_kept);
   tcase_add_loop_test (tcase, a_conflict_records_which_edit_is_newer, 0, 2);

@@ -27,7 +27,9 @@ typedef struct
   gint64 unhandled_us;   /* when the oldest change was seen that no pass has handled; 0: none */
   char *stamp;           /* (nullable): of clusterd's state at the last pass */
   guint64 serial;        /* see CsCheckpointPass */
-  gint64 retry_us;       /* 0: that pass left nothing to do */
+  gboolean has_saved;    /* likewise */
+  CsCheckpointMemo memo;
+  gint64 retry_us; /* 0: that pass left nothing to do */
 } Watch;
 
 struct _CsCheckpointAgent
@@ -161,16 +163,21 @@ run_path (Round *round, const char *path, const char *stamp, GError **error)
   Watch *watch = lock_watch (round, path);
   gint64 now = g_get_monotonic_time ();
   g_autoptr(GError) problem = NULL;
-  gboolean ok = TRUE;
+  gboolean ok = TRUE, is_fresh;
 
   look (watch, path, now);
   if (is_due (round, watch, stamp, now))
     {
+      pass.memo = &watch->memo;
+      pass.has_saved = watch->has_saved;
       pass.is_recent = now - watch->changed_us < RETRY_US;
       pass.serial = watch->unhandled_us == 0 ? watch->serial : 0;
       ok = cs_checkpoint_pass_run (&pass, &problem);
       round->has_replaced |= pass.has_replaced;
-      watch->serial = ok ? pass.serial : 0;
+      /* Two writes in quick succession can have the same timestamp, so fresh files are read again after a save. */
+      is_fresh = now - watch->changed_us < QUIET_US || g_strcmp0 (pass.look, watch->seen) != 0;
+      watch->serial = ok && !(pass.has_saved && is_fresh) ? pass.serial : 0;
+      watch->has_saved = pass.has_saved;
       g_free (watch->stamp);
       watch->stamp = (ok ? !pass.has_written : g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED))
                        ? g_strdup (stamp)

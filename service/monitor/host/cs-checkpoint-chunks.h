@@ -5,7 +5,7 @@
 
 G_BEGIN_DECLS
 
-GVariant *cs_checkpoint_chunks_split (GVariant *files);
+GVariant *cs_checkpoint_chunks_split (GVariant *files, GVariant *current);
 GVariant *cs_checkpoint_chunks_join (GVariant *chunks);
 
 G_END_DECLS

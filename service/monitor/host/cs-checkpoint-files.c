@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <fnmatch.h>
 #include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
 #include <grp.h>
-#include <inttypes.h>
 #include <pwd.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -81,6 +81,9 @@ cs_checkpoint_files_is_ignored (const char *name)
     ".ansible_tmp*", ".certbot.lock", ".*.before-cluster*", ".cluster-new-*",
   };
 
+  /* fnmatch() is slow, and every poll asks for every name. Each pattern needs one of these. */
+  if (*name != '.' && strpbrk (name, "~#") == NULL && strstr (name, ".dpkg-") == NULL && strstr (name, ".ucf-") == NULL && strstr (name, ".rpm") == NULL)
+    return FALSE;
   for (guint i = 0; i < G_N_ELEMENTS (patterns); i++)
     if (fnmatch (patterns[i], name, 0) == 0)
       return TRUE;
@@ -94,56 +97,121 @@ compare_names (gconstpointer a,
   return strcmp (*(const char *const *) a, *(const char *const *) b);
 }
 
+typedef struct
+{
+  const char *path;
+  const char *name; /* below the checkpoint */
+  int folder;       /* with @base, the short way to it */
+  const char *base;
+  struct stat info;
+} Entry;
+
 /* Called for each entry, starting with the checkpoint itself. A directory comes before its contents. */
-typedef gboolean (*Visit) (const char *path, const char *name, const struct stat *info, gpointer user_data, GError **error);
+typedef gboolean (*Visit) (const Entry *entry, gpointer user_data, GError **error);
+
+typedef struct
+{
+  const char *top;
+  GString *path; /* of the entry that is visited */
+  guint count;
+  Visit function;
+  gpointer user_data;
+} Walk;
+
+static gboolean visit (Walk *walk, int folder, const char *base, GError **error);
 
 static gboolean
-visit (const char  *top,
-       const char  *name,
-       guint       *count,
-       Visit        function,
-       gpointer     user_data,
-       GError     **error)
+visit_contents (Walk         *walk,
+                const Entry  *directory,
+                GError      **error)
 {
-  g_autofree char *path = *name != '\0' ? g_build_filename (top, name, NULL) : g_strdup (top);
   g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr(GDir) folder = NULL;
-  const char *entry;
-  struct stat info;
+  int fd = openat (directory->folder, directory->base, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+  DIR *folder = fd >= 0 ? fdopendir (fd) : NULL;
+  gsize length = walk->path->len;
+  const struct dirent *found;
+  gboolean ok;
 
-  if (lstat (path, &info) != 0)
-    return (errno == ENOENT && *name != '\0') || fail_to_find (error, path);
-  if (!S_ISREG (info.st_mode) && !S_ISDIR (info.st_mode) && !S_ISLNK (info.st_mode)) /* such as an application's socket */
-    return *name != '\0' || cs_checkpoint_fail (error, path, _("a checkpoint must be a regular file or a directory"));
-  if (++*count > CS_CHECKPOINT_FILES_MAX)
-    return cs_checkpoint_fail (error, top, _("the checkpoint has more than the limit of 10,000 files; put larger data on shared storage"));
-  if (!g_utf8_validate (name, -1, NULL))
-    return cs_checkpoint_fail (error, path, _("the name is not valid UTF-8"));
-  if ((S_ISDIR (info.st_mode) && !cs_checkpoint_check_directory (path, &info, error)) || !function (path, name, &info, user_data, error))
-    return FALSE;
-  if (!S_ISDIR (info.st_mode))
-    return TRUE;
-  folder = g_dir_open (path, 0, error);
-  while (folder != NULL && (entry = g_dir_read_name (folder)) != NULL)
-    if (!cs_checkpoint_files_is_ignored (entry))
-      g_ptr_array_add (names, *name != '\0' ? g_build_filename (name, entry, NULL) : g_strdup (entry));
+  while (folder != NULL && (errno = 0, found = readdir (folder)) != NULL)
+    if (!g_str_equal (found->d_name, ".") && !g_str_equal (found->d_name, "..") && !cs_checkpoint_files_is_ignored (found->d_name))
+      g_ptr_array_add (names, g_strdup (found->d_name));
+  ok = errno == 0;
+  if (!ok)
+    {
+      int number = errno;
+
+      g_set_error (error, G_FILE_ERROR, g_file_error_from_errno (number), "%s: %s", directory->path, g_strerror (number));
+    }
   g_ptr_array_sort (names, compare_names);
-  for (guint i = 0; folder != NULL && i < names->len; i++)
-    if (!visit (top, names->pdata[i], count, function, user_data, error))
-      return FALSE;
-  return folder != NULL;
+  for (guint i = 0; ok && i < names->len; i++)
+    {
+      g_string_append (g_string_append_c (g_string_truncate (walk->path, length), '/'), names->pdata[i]);
+      ok = visit (walk, fd, names->pdata[i], error);
+    }
+  if (folder != NULL)
+    closedir (folder);
+  else if (fd >= 0)
+    close (fd);
+  return ok;
 }
 
 static gboolean
-note_look (const char         *path,
-           const char         *name,
-           const struct stat  *info,
-           gpointer            user_data,
-           GError            **error)
+visit (Walk        *walk,
+       int          folder,
+       const char  *base,
+       GError     **error)
 {
-  g_string_append_printf (user_data, "%s\n%u %u %u %" PRIu64 " %" PRId64 " %" PRId64 ".%09ld %" PRId64 ".%09ld\n", name, info->st_mode, info->st_uid, info->st_gid,
-                          (guint64) info->st_ino, (gint64) info->st_size, (gint64) info->st_mtim.tv_sec, info->st_mtim.tv_nsec, (gint64) info->st_ctim.tv_sec,
-                          info->st_ctim.tv_nsec);
+  const char *path = walk->path->str;
+  gboolean is_top = folder == AT_FDCWD;
+  Entry entry = { path, is_top ? "" : path + strlen (walk->top) + 1, folder, base };
+  mode_t mode;
+
+  if (walk->path->len >= PATH_MAX) /* no other node could write it */
+    return cs_checkpoint_fail (error, path, g_strerror (ENAMETOOLONG));
+  if (fstatat (folder, base, &entry.info, AT_SYMLINK_NOFOLLOW) != 0)
+    return (errno == ENOENT && !is_top) || fail_to_find (error, path);
+  mode = entry.info.st_mode;
+  if (!S_ISREG (mode) && !S_ISDIR (mode) && !S_ISLNK (mode)) /* such as an application's socket */
+    return !is_top || cs_checkpoint_fail (error, path, _("a checkpoint must be a regular file or a directory"));
+  if (++walk->count > CS_CHECKPOINT_FILES_MAX)
+    return cs_checkpoint_fail (error, walk->top, _("the checkpoint has more than the limit of 10,000 files; put larger data on shared storage"));
+  if (!is_top && !g_utf8_validate (base, -1, NULL))
+    return cs_checkpoint_fail (error, path, _("the name is not valid UTF-8"));
+  if ((S_ISDIR (mode) && !cs_checkpoint_check_directory (path, &entry.info, error)) || !walk->function (&entry, walk->user_data, error))
+    return FALSE;
+  return !S_ISDIR (mode) || visit_contents (walk, &entry, error);
+}
+
+static gboolean
+visit_all (const char  *top,
+           Visit        function,
+           gpointer     user_data,
+           GError     **error)
+{
+  g_autoptr(GString) path = g_string_new (top);
+  Walk walk = { top, path, 0, function, user_data };
+
+  return cs_checkpoint_check_parents (top, FALSE, error) && visit (&walk, AT_FDCWD, top, error);
+}
+
+/* The digits are written backward and by hand, because printf() would take as long as the system call. */
+static gboolean
+note_look (const Entry  *entry,
+           gpointer      user_data,
+           GError      **error)
+{
+  const struct stat *info = &entry->info;
+  const guint64 numbers[] = { info->st_mode, info->st_uid, info->st_gid, info->st_ino, info->st_size,
+                              info->st_mtim.tv_sec, info->st_mtim.tv_nsec, info->st_ctim.tv_sec, info->st_ctim.tv_nsec };
+  char text[G_N_ELEMENTS (numbers) * 17], *end = text;
+
+  for (guint i = 0; i < G_N_ELEMENTS (numbers); i++)
+    {
+      *end++ = '\n';
+      for (guint64 rest = numbers[i]; rest != 0; rest >>= 4)
+        *end++ = "0123456789abcdef"[rest & 15];
+    }
+  g_string_append_c (g_string_append_len (g_string_append (user_data, entry->name), text, end - text), '\n');
   return TRUE;
 }
 
@@ -159,9 +227,8 @@ cs_checkpoint_files_look (const char  *path,
                           GError     **error)
 {
   g_autoptr(GString) text = g_string_new (NULL);
-  guint count = 0;
 
-  if (!cs_checkpoint_check_parents (path, FALSE, error) || !visit (path, "", &count, note_look, text, error))
+  if (!visit_all (path, note_look, text, error))
     return NULL;
   return g_string_free (g_steal_pointer (&text), FALSE);
 }
@@ -187,6 +254,7 @@ cs_checkpoint_name_group (gid_t gid)
 typedef struct
 {
   GVariantBuilder files;
+  GString *look;
   gsize size;
   uid_t uid; /* of the previous entry */
   gid_t gid;
@@ -195,12 +263,12 @@ typedef struct
 } Reading;
 
 static gboolean
-read_content (const char  *path,
-              gsize        limit,
-              GByteArray  *content,
-              GError     **error)
+read_content (const Entry  *entry,
+              gsize         limit,
+              GByteArray   *content,
+              GError      **error)
 {
-  int fd = open (path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+  int fd = openat (entry->folder, entry->base, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
   guint8 buffer[65536];
   gssize n = fd >= 0 ? 1 : -1;
 
@@ -211,7 +279,7 @@ read_content (const char  *path,
         g_byte_array_append (content, buffer, n);
     }
   if (n < 0)
-    cs_checkpoint_fail (error, path, g_strerror (errno));
+    cs_checkpoint_fail (error, entry->path, g_strerror (errno));
   if (fd >= 0)
     close (fd);
   return n >= 0;
@@ -232,15 +300,17 @@ read_link (const char  *path,
 }
 
 static gboolean
-note_file (const char         *path,
-           const char         *name,
-           const struct stat  *info,
-           gpointer            user_data,
-           GError            **error)
+note_file (const Entry  *entry,
+           gpointer      user_data,
+           GError      **error)
 {
+  const char *path = entry->path, *name = entry->name;
+  const struct stat *info = &entry->info;
   Reading *reading = user_data;
   g_autoptr(GByteArray) content = g_byte_array_new ();
+  g_autoptr(GBytes) bytes = NULL;
 
+  note_look (entry, reading->look, NULL);
   if (reading->owner == NULL || reading->uid != info->st_uid || reading->gid != info->st_gid)
     {
       g_free (reading->owner);
@@ -248,13 +318,15 @@ note_file (const char         *path,
       reading->owner = cs_checkpoint_name_user (reading->uid = info->st_uid);
       reading->group = cs_checkpoint_name_group (reading->gid = info->st_gid);
     }
-  if ((S_ISREG (info->st_mode) && !read_content (path, CS_CHECKPOINT_BYTES_MAX, content, error)) || (S_ISLNK (info->st_mode) && !read_link (path, content, error)))
+  if ((S_ISREG (info->st_mode) && !read_content (entry, CS_CHECKPOINT_BYTES_MAX, content, error)) || (S_ISLNK (info->st_mode) && !read_link (path, content, error)))
     return FALSE;
   reading->size += content->len + strlen (name) + strlen (reading->owner) + strlen (reading->group) + 32;
   if (reading->size > CS_CHECKPOINT_BYTES_MAX)
     return cs_checkpoint_fail (error, path, _("the checkpoint is larger than the limit of 16 MiB; put larger data on shared storage"));
+  /* In a list that is not trusted, GLib checks all earlier entries at each access. */
+  bytes = g_byte_array_free_to_bytes (g_steal_pointer (&content));
   g_variant_builder_add (&reading->files, "(suss@ay)", name, info->st_mode, reading->owner, reading->group,
-                         g_variant_new_fixed_array (G_VARIANT_TYPE_BYTE, content->data, content->len, 1));
+                         g_variant_new_from_bytes (G_VARIANT_TYPE_BYTESTRING, bytes, TRUE));
   return TRUE;
 }
 
@@ -269,15 +341,28 @@ GVariant *
 cs_checkpoint_files_read (const char  *path,
                           GError     **error)
 {
-  Reading reading = { .size = 0 };
+  g_autofree char *look = NULL;
+
+  return cs_checkpoint_files_read_and_look (path, &look, error);
+}
+
+/* On success, it also sets @look as cs_checkpoint_files_look() would have just before each file was read. */
+GVariant *
+cs_checkpoint_files_read_and_look (const char  *path,
+                                   char       **look,
+                                   GError     **error)
+{
+  Reading reading = { .look = g_string_new (NULL) };
   GVariant *files = NULL;
-  guint count = 0;
 
   g_variant_builder_init (&reading.files, G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
-  if (cs_checkpoint_check_parents (path, FALSE, error) && visit (path, "", &count, note_file, &reading, error))
+  if (visit_all (path, note_file, &reading, error))
     files = g_variant_ref_sink (g_variant_builder_end (&reading.files));
   else
     g_variant_builder_clear (&reading.files);
+  if (files != NULL)
+    g_variant_get_data (files); /* one block in place of six for each file */
+  *look = g_string_free (reading.look, files == NULL);
   g_free (reading.owner);
   g_free (reading.group);
   return files;

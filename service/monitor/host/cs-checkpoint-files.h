@@ -17,6 +17,7 @@ G_BEGIN_DECLS
 gboolean  cs_checkpoint_files_is_ignored (const char *name);
 char     *cs_checkpoint_files_look       (const char *path, GError **error);
 GVariant *cs_checkpoint_files_read       (const char *path, GError **error);
+GVariant *cs_checkpoint_files_read_and_look (const char *path, char **look, GError **error);
 GVariant *cs_checkpoint_files_new_empty  (void);
 gboolean  cs_checkpoint_files_equal      (GVariant *first, GVariant *second);
 

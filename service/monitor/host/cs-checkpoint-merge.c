@@ -12,11 +12,12 @@ typedef struct
   guint64 entry;
 } Hashes;
 
-/* The entries of one name in two versions. */
+/* The entries of one name in two versions, and their hashes. */
 typedef struct
 {
   GVariant *entries[2]; /* (nullable) */
   guint64 hashes[2];
+  guint side; /* the one that combine() takes */
 } Pair;
 
 static guint64
@@ -34,15 +35,23 @@ hash (const char *text, GVariant *content)
 }
 
 static guint64
-hash_entry (GVariant *entry, char **name)
+hash_entry (GVariant *entry)
 {
   g_autofree char *owner = NULL, *group = NULL, *text = NULL;
   g_autoptr(GVariant) content = NULL;
   guint mode;
 
-  g_variant_get (entry, "(suss@ay)", name, &mode, &owner, &group, &content);
+  g_variant_get (entry, "(suss@ay)", NULL, &mode, &owner, &group, &content);
   text = g_strdup_printf ("%o:%s:%s", mode, owner, group);
   return hash (text, content);
+}
+
+static char *
+dup_name (GVariant *entry)
+{
+  g_autoptr(GVariant) name = g_variant_get_child_value (entry, 0);
+
+  return g_variant_dup_string (name, NULL);
 }
 
 static int
@@ -98,37 +107,77 @@ compare_names (gconstpointer first, gconstpointer second, gpointer user_data)
   return strcmp (first, second);
 }
 
-/* Returns a Pair for each name. In the order of the names, a directory comes before its contents. */
+/* Takes over @name. */
+static void
+add_entry (GTree *pairs, guint side, char *name, GVariant *entry)
+{
+  Pair *pair = g_tree_lookup (pairs, name);
+
+  if (pair == NULL)
+    g_tree_insert (pairs, name, pair = g_new0 (Pair, 1));
+  else
+    g_free (name);
+  if (pair->entries[side] == NULL)
+    pair->entries[side] = g_variant_ref (entry);
+  pair->hashes[side] = hash_entry (entry);
+}
+
+/* Returns a Pair for each name that may differ. In the order of the names, a directory comes before its contents.
+ * The versions are read side by side, and equal entries are skipped. Any order of entries gives the same differences.
+ */
 static GTree *
 pair_up (GVariant *first, GVariant *second)
 {
   GTree *pairs = g_tree_new_full (compare_names, NULL, g_free, pair_free);
-  GVariant *const versions[] = { first, second };
+  gsize i = 0, j = 0, n_first = g_variant_n_children (first), n_second = g_variant_n_children (second);
 
-  for (guint side = 0; side < 2; side++)
-    for (gsize i = 0; i < g_variant_n_children (versions[side]); i++)
-      {
-        g_autoptr(GVariant) entry = g_variant_get_child_value (versions[side], i);
-        g_autofree char *name = NULL;
-        guint64 entry_hash = hash_entry (entry, &name);
-        Pair *pair = g_tree_lookup (pairs, name);
+  while (first != second && (i < n_first || j < n_second))
+    {
+      g_autoptr(GVariant) a = i < n_first ? g_variant_get_child_value (first, i) : NULL;
+      g_autoptr(GVariant) b = j < n_second ? g_variant_get_child_value (second, j) : NULL;
+      gboolean is_equal = a != NULL && b != NULL && cs_checkpoint_files_equal (a, b);
+      g_autofree char *a_name = a != NULL && !is_equal ? dup_name (a) : NULL;
+      g_autofree char *b_name = b != NULL && !is_equal ? dup_name (b) : NULL;
+      int order = is_equal ? 0 : a == NULL ? 1 : b == NULL ? -1 : strcmp (a_name, b_name);
 
-        if (pair == NULL)
-          {
-            pair = g_new0 (Pair, 1);
-            g_tree_insert (pairs, g_steal_pointer (&name), pair);
-          }
-        if (pair->entries[side] == NULL)
-          pair->entries[side] = g_steal_pointer (&entry);
-        pair->hashes[side] = entry_hash;
-      }
+      if (!is_equal && order <= 0)
+        add_entry (pairs, 0, g_steal_pointer (&a_name), a);
+      if (!is_equal && order >= 0)
+        add_entry (pairs, 1, g_steal_pointer (&b_name), b);
+      i += order <= 0;
+      j += order >= 0;
+    }
   return pairs;
 }
 
-static CsCheckpointMerge *
-merge (GTree *pairs, GVariant *base, CsCheckpointFilter filter, gpointer user_data)
+/* Returns @first with the chosen side of each pair. New names come last. */
+static GVariant *
+combine (GVariant *first, GTree *pairs)
 {
   g_auto(GVariantBuilder) files = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
+
+  for (gsize i = 0; i < g_variant_n_children (first); i++)
+    {
+      g_autoptr(GVariant) entry = g_variant_get_child_value (first, i);
+      g_autofree char *name = dup_name (entry);
+      const Pair *pair = g_tree_lookup (pairs, name);
+
+      if (pair == NULL || pair->entries[pair->side] != NULL)
+        g_variant_builder_add_value (&files, pair != NULL ? pair->entries[pair->side] : entry);
+    }
+  for (GTreeNode *node = g_tree_node_first (pairs); node != NULL; node = g_tree_node_next (node))
+    {
+      const Pair *pair = g_tree_node_value (node);
+
+      if (pair->entries[0] == NULL && pair->side == 1)
+        g_variant_builder_add_value (&files, pair->entries[1]);
+    }
+  return g_variant_ref_sink (g_variant_builder_end (&files));
+}
+
+static CsCheckpointMerge *
+merge (GVariant *files, GTree *pairs, GVariant *base, CsCheckpointFilter filter, gpointer user_data)
+{
   GArray *displaced = g_array_new (FALSE, FALSE, sizeof (Hashes));
   CsCheckpointMerge *self = g_new0 (CsCheckpointMerge, 1);
 
@@ -136,7 +185,7 @@ merge (GTree *pairs, GVariant *base, CsCheckpointFilter filter, gpointer user_da
   self->is_local = TRUE;
   for (GTreeNode *node = g_tree_node_first (pairs); node != NULL; node = g_tree_node_next (node))
     {
-      const Pair *pair = g_tree_node_value (node);
+      Pair *pair = g_tree_node_value (node);
       Hashes local = { hash (g_tree_node_key (node), NULL), pair->hashes[0] };
       guint64 before = base != NULL ? look_up (base, local.name) : 0;
       gboolean is_edited = local.entry != pair->hashes[1] && local.entry != before;
@@ -148,11 +197,10 @@ merge (GTree *pairs, GVariant *base, CsCheckpointFilter filter, gpointer user_da
         g_ptr_array_add (self->edits, g_strdup (g_tree_node_key (node)));
       else if (is_edited && !is_chosen)
         g_array_append_val (displaced, local);
-      if (pair->entries[stays ? 0 : 1] != NULL)
-        g_variant_builder_add_value (&files, pair->entries[stays ? 0 : 1]);
+      pair->side = stays ? 0 : 1;
       self->is_local &= stays || local.entry == pair->hashes[1];
     }
-  self->files = g_variant_ref_sink (g_variant_builder_end (&files));
+  self->files = self->is_local ? g_variant_ref (files) : combine (files, pairs);
   self->displaced = finish_index (displaced);
   return self;
 }
@@ -178,11 +226,11 @@ cs_checkpoint_merge_new (GVariant *local,
                          gpointer user_data)
 {
   g_autoptr(GTree) pairs = pair_up (local, current);
-  g_autoptr(CsCheckpointMerge) self = merge (pairs, base, filter, user_data);
+  g_autoptr(CsCheckpointMerge) self = merge (local, pairs, base, filter, user_data);
 
   /* One side has removed a directory in which the other has added a file. */
-  if (!cs_checkpoint_files_is_tree (self->files))
-    return merge (pairs, base, NULL, NULL);
+  if (!self->is_local && !cs_checkpoint_files_is_tree (self->files))
+    return merge (local, pairs, base, NULL, NULL);
   return g_steal_pointer (&self);
 }
 
@@ -219,12 +267,36 @@ cs_checkpoint_index_new (GVariant *files)
   for (gsize i = 0; i < g_variant_n_children (files); i++)
     {
       g_autoptr(GVariant) entry = g_variant_get_child_value (files, i);
-      g_autofree char *name = NULL;
-      Hashes hashes = { .entry = hash_entry (entry, &name) };
+      g_autofree char *name = dup_name (entry);
+      Hashes hashes = { hash (name, NULL), hash_entry (entry) };
 
-      hashes.name = hash (name, NULL);
       g_array_append_val (all, hashes);
     }
+  return finish_index (all);
+}
+
+/* Like cs_checkpoint_index_new(), but hashes only what differs from the version @known, which has @index. */
+GVariant *
+cs_checkpoint_index_derive (GVariant *files, GVariant *known, GVariant *index)
+{
+  g_autoptr(GTree) pairs = pair_up (files, known);
+  g_autoptr(GVariant) changes = NULL;
+  GArray *changed = g_array_new (FALSE, FALSE, sizeof (Hashes)), *all = g_array_new (FALSE, FALSE, sizeof (Hashes));
+  gsize count;
+  const Hashes *before = g_variant_get_fixed_array (index, &count, sizeof (Hashes));
+
+  for (GTreeNode *node = g_tree_node_first (pairs); node != NULL; node = g_tree_node_next (node))
+    {
+      Hashes hashes = { hash (g_tree_node_key (node), NULL), ((const Pair *) g_tree_node_value (node))->hashes[0] };
+
+      g_array_append_val (changed, hashes);
+      if (hashes.entry != 0)
+        g_array_append_val (all, hashes);
+    }
+  changes = finish_index (changed);
+  for (gsize i = 0; i < count; i++)
+    if (find (changes, before[i].name) == NULL)
+      g_array_append_val (all, before[i]);
   return finish_index (all);
 }
 
@@ -245,18 +317,11 @@ cs_checkpoint_index_contains (GVariant *index, GVariant *changes)
 GVariant *
 cs_checkpoint_take_changes (GVariant *files, GVariant *copy, GVariant *changes)
 {
-  g_auto(GVariantBuilder) builder = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
   g_autoptr(GTree) pairs = pair_up (files, copy);
   g_autoptr(GVariant) result = NULL;
 
   for (GTreeNode *node = g_tree_node_first (pairs); node != NULL; node = g_tree_node_next (node))
-    {
-      const Pair *pair = g_tree_node_value (node);
-      GVariant *entry = pair->entries[find (changes, hash (g_tree_node_key (node), NULL)) != NULL ? 1 : 0];
-
-      if (entry != NULL)
-        g_variant_builder_add_value (&builder, entry);
-    }
-  result = g_variant_ref_sink (g_variant_builder_end (&builder));
+    ((Pair *) g_tree_node_value (node))->side = find (changes, hash (g_tree_node_key (node), NULL)) != NULL ? 1 : 0;
+  result = combine (files, pairs);
   return g_variant_ref (cs_checkpoint_files_is_tree (result) ? result : copy);
 }

@@ -31,6 +31,7 @@ typedef void (*CsCheckpointVisit) (const char *name, GVariant *first, GVariant *
 
 void cs_checkpoint_visit_changes (GVariant *first, GVariant *second, CsCheckpointVisit visit, gpointer user_data);
 GVariant *cs_checkpoint_index_new (GVariant *files);
+GVariant *cs_checkpoint_index_derive (GVariant *files, GVariant *known, GVariant *index);
 gboolean cs_checkpoint_index_contains (GVariant *index, GVariant *changes);
 GVariant *cs_checkpoint_take_changes (GVariant *files, GVariant *copy, GVariant *changes);
 

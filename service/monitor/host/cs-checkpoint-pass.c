@@ -17,11 +17,13 @@
 typedef struct
 {
   CsCheckpointPass *pass;
-  GVariant *state;   /* the reply to LoadCheckpoint */
-  GVariant *current; /* (nullable): the cluster's files */
-  GVariant *local;   /* this node's; empty if the path does not exist */
-  GVariant *base;    /* (nullable): the index of the version that this node last agreed with */
+  GVariant *state;             /* the reply to LoadCheckpoint */
+  CsCheckpointVersion current; /* the cluster's */
+  GVariant *local;             /* this node's; empty if the path does not exist */
+  GVariant *base;              /* (nullable): the index of the version that this node last agreed with */
   gboolean has_merged;
+  gboolean has_new_base; /* @base or its serial number is not that of the record */
+  gboolean has_saved;
   CsCheckpointCopies copies;
   GPtrArray *edits; /* the names of the entries in which @local differs from @current */
   char *unsaved;    /* (nullable): why they are not saved */
@@ -34,7 +36,7 @@ static void
 run_clear (Run *self)
 {
   g_clear_pointer (&self->state, g_variant_unref);
-  g_clear_pointer (&self->current, g_variant_unref);
+  cs_checkpoint_version_clear (&self->current);
   g_clear_pointer (&self->local, g_variant_unref);
   g_clear_pointer (&self->base, g_variant_unref);
   cs_checkpoint_copies_clear (&self->copies);
@@ -71,34 +73,30 @@ load (Run *self, GError **error)
 {
   g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
   g_autoptr(GVariant) record = NULL;
+  guint64 seen = 0, serial = 0;
 
   g_variant_dict_insert (&options, "start", "b", self->pass->mode == CS_CHECKPOINT_START);
-  if (self->pass->mode == CS_CHECKPOINT_START)
+  if (self->pass->mode == CS_CHECKPOINT_START || (self->pass->mode == CS_CHECKPOINT_POLL && self->pass->has_saved))
     g_variant_dict_insert (&options, "known", "t", self->pass->serial);
   self->state = ask (self, "LoadCheckpoint", &options, self->pass->cancellable, error);
   if (self->state == NULL)
     return FALSE;
   record = g_variant_lookup_value (self->state, "record", G_VARIANT_TYPE_VARDICT);
   self->base = g_variant_lookup_value (record, "base", G_VARIANT_TYPE (CS_CHECKPOINT_INDEX_TYPE));
+  g_variant_lookup (record, "serial", "t", &seen);
+  self->has_new_base = !g_variant_lookup (self->state, "serial", "t", &serial) || serial != seen;
   cs_checkpoint_copies_init (&self->copies, record);
   return TRUE;
 }
 
-/* Sets @files to the version @key of the state, or leaves it %NULL if there is none. */
-static gboolean
-unpack (Run *self, const char *key, GVariant **files, GError **error)
+/* @files is nullable. */
+static void
+set_base (Run *self, GVariant *files)
 {
-  g_autoptr(GVariant) value = g_variant_lookup_value (self->state, key, NULL), stored = NULL;
+  g_autoptr(GVariant) old = self->base;
 
-  if (value == NULL)
-    return TRUE;
-  stored = g_variant_is_of_type (value, G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE)) ? g_variant_ref (value)
-                                                                                   : cs_checkpoint_chunks_join (value);
-  if (g_variant_n_children (stored) == 0)
-    return cs_checkpoint_fail (error, self->pass->path,
-                               _("the saved version is damaged; remove the checkpoint and add it again"));
-  *files = cs_checkpoint_files_localize (self->pass->path, stored, error);
-  return *files != NULL;
+  self->base = files != NULL ? cs_checkpoint_version_index (&self->current, files, self->pass->memo) : NULL;
+  self->has_new_base |= old == NULL || files == NULL || !cs_checkpoint_files_equal (old, self->base);
 }
 
 /* Tells clusterd this node's record. @failure is nullable. */
@@ -117,7 +115,8 @@ note (Run *self, const char *failure, gboolean is_final, GError **error)
       g_variant_dict_insert (&options, "unsaved", "s", self->unsaved != NULL ? self->unsaved : "");
       g_variant_dict_insert (&options, "is-rejected", "b", self->is_rejected);
     }
-  if (self->has_merged && g_variant_lookup (self->state, "serial", "t", &serial))
+  if (self->has_merged && (self->has_new_base || self->pass->mode == CS_CHECKPOINT_START)
+      && g_variant_lookup (self->state, "serial", "t", &serial))
     {
       g_variant_dict_insert_value (&options, "base", self->base);
       g_variant_dict_insert (&options, "serial", "t", serial);
@@ -125,7 +124,9 @@ note (Run *self, const char *failure, gboolean is_final, GError **error)
   g_variant_dict_insert (&options, "is-clean", "b", is_done && self->has_merged && self->edits->len == 0);
   if (is_final && self->pass->mode == CS_CHECKPOINT_START)
     {
-      g_autoptr(GVariant) chunks = is_done && self->edits->len > 0 ? cs_checkpoint_chunks_split (self->local) : NULL;
+      g_autoptr(GVariant) chunks = is_done && self->edits->len > 0
+                                      ? cs_checkpoint_chunks_split (self->local, self->current.chunks)
+                                      : NULL;
 
       g_variant_dict_insert (&options, "started", "s",
                              !is_done            ? "failed"
@@ -146,12 +147,11 @@ read_local (Run *self, GError **error)
   const char *path = self->pass->path;
   g_autoptr(GError) problem = NULL;
 
-  g_free (self->pass->look);
-  self->pass->look = cs_checkpoint_files_look (path, NULL);
+  g_clear_pointer (&self->pass->look, g_free);
   g_clear_pointer (&self->local, g_variant_unref);
   if (g_file_test (path, G_FILE_TEST_IS_SYMLINK))
     return cs_checkpoint_fail (error, path, _("this is a symbolic link; make its target the checkpoint"));
-  self->local = cs_checkpoint_files_read (path, &problem);
+  self->local = cs_checkpoint_files_read_and_look (path, &self->pass->look, &problem);
   if (g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
     self->local = cs_checkpoint_files_new_empty ();
   else if (problem != NULL)
@@ -228,8 +228,7 @@ apply (Run *self, GVariant *wanted, CsCheckpointFilter keep, const char *cause, 
     }
   if (!merge->is_local && !write_local (self, merge->files, error))
     return FALSE;
-  g_clear_pointer (&self->base, g_variant_unref);
-  self->base = cs_checkpoint_index_new (wanted);
+  set_base (self, wanted);
   self->has_merged = TRUE;
   g_ptr_array_unref (self->edits);
   self->edits = g_ptr_array_ref (merge->edits);
@@ -267,21 +266,24 @@ save (Run *self, GError **error)
     return TRUE;
   if (result == CS_CONFIGURATION_PASSED && !check_unchanged (self, error))
     return FALSE;
-  chunks = cs_checkpoint_chunks_split (self->local);
-  index = cs_checkpoint_index_new (self->local);
+  chunks = cs_checkpoint_chunks_split (self->local, self->current.chunks);
+  index = cs_checkpoint_version_index (&self->current, self->local, self->pass->memo);
   g_variant_lookup (self->state, "revision", "t", &revision);
   g_variant_dict_insert (&options, "revision", "t", revision);
   g_variant_dict_insert_value (&options, "chunks", chunks);
   g_variant_dict_insert_value (&options, "base", index);
-  cs_checkpoint_describe_save (self->pass->path, self->local, self->current, &options);
+  cs_checkpoint_describe_save (self->pass->path, self->local, self->current.files, &options);
   g_variant_dict_insert (&options, "is-forced", "b", !is_set (self, "may-save"));
   if (self->has_merged && !note (self, NULL, FALSE, error))
     return FALSE;
   self->has_merged = FALSE; /* clusterd sets the base, also if the reply is lost */
   reply = ask (self, "SaveCheckpoint", &options, self->pass->cancellable, error);
-  if (reply != NULL)
-    g_ptr_array_set_size (self->edits, 0);
-  return reply != NULL;
+  if (reply == NULL)
+    return FALSE;
+  g_ptr_array_set_size (self->edits, 0);
+  cs_checkpoint_memo_set (self->pass->memo, cs_checkpoint_list_digests (chunks), index);
+  self->has_saved = TRUE;
+  return TRUE;
 }
 
 /* The files of a start: the edits of the node that runs the resource if they pass the test, or else the cluster's
@@ -290,25 +292,24 @@ static gboolean
 prepare_start (Run *self, GError **error)
 {
   g_autofree char *rejection = NULL;
-  g_autoptr(GVariant) good = NULL;
+  g_auto(CsCheckpointVersion) good = { NULL };
   CsConfigurationResult result = CS_CONFIGURATION_UNTESTED;
 
   if (self->edits->len > 0)
     rejection = test (self, &result);
-  if (result == CS_CONFIGURATION_REJECTED && !apply (self, self->current, NULL, rejection, error))
+  if (result == CS_CONFIGURATION_REJECTED && !apply (self, self->current.files, NULL, rejection, error))
     return FALSE;
   if (self->edits->len > 0)
     return TRUE;
-  if (!unpack (self, "good", &good, error))
+  if (!cs_checkpoint_version_init (&good, self->pass->path, self->state, "good", error))
     return FALSE;
-  if (good == NULL)
+  if (good.files == NULL)
     return TRUE;
   /* Measured against the good version, the whole change counts as a local edit, and is kept. */
-  g_variant_unref (self->base);
-  self->base = cs_checkpoint_index_new (good);
+  set_base (self, good.files);
   self->has_merged = FALSE;
   self->is_fallback = TRUE;
-  return apply (self, good, NULL,
+  return apply (self, good.files, NULL,
                 _("The resource did not start with this version, so it went back to the last good one"), error);
 }
 
@@ -331,19 +332,16 @@ merge_current (Run *self, GError **error)
                                   : _("The same files were changed on another node");
 
   if (is_set (self, "is-mine") || g_variant_n_children (self->local) == 0)
-    {
-      g_clear_pointer (&self->base, g_variant_unref);
-      self->base = g_variant_n_children (self->local) > 0 ? cs_checkpoint_index_new (self->current) : NULL;
-    }
+    set_base (self, g_variant_n_children (self->local) > 0 ? self->current.files : NULL);
   if (self->base == NULL)
     cause = _("The node had files of its own when it first received the checkpoint");
   if (mode == CS_CHECKPOINT_USE_CLUSTER)
     {
       g_ptr_array_set_size (self->copies.open, 0);
-      return apply (self, self->current, NULL, NULL, error);
+      return apply (self, self->current.files, NULL, NULL, error);
     }
   /* In a rolling update, the group arrives on a node whose package has just replaced its files. */
-  return apply (self, self->current, is_takeover ? is_packaged : keep_all, cause, error);
+  return apply (self, self->current.files, is_takeover ? is_packaged : keep_all, cause, error);
 }
 
 /* Files that cannot be read, for example because they are too large, are moved away when the cluster's are needed. */
@@ -356,7 +354,7 @@ read_or_set_aside (Run *self, GError **error)
 
   if (read_local (self, &problem))
     return TRUE;
-  if (self->current == NULL
+  if (self->current.files == NULL
       || !(mode == CS_CHECKPOINT_USE_CLUSTER || (mode == CS_CHECKPOINT_START && !is_set (self, "may-save"))))
     {
       g_propagate_error (error, g_steal_pointer (&problem));
@@ -396,15 +394,15 @@ synchronize (Run *self, GError **error)
       self->has_merged = self->base != NULL;
       return TRUE;
     }
-  if (!unpack (self, "current", &self->current, error))
+  if (!cs_checkpoint_version_init (&self->current, self->pass->path, self->state, "current", error))
     return FALSE;
-  if (self->current == NULL && (mode == CS_CHECKPOINT_START || !(may_save || is_asked)))
+  if (self->current.files == NULL && (mode == CS_CHECKPOINT_START || !(may_save || is_asked)))
     return TRUE;
   if (!read_or_set_aside (self, error))
     return FALSE;
-  if (g_variant_n_children (self->local) == 0 && (self->current == NULL || (may_save && is_automatic)))
+  if (g_variant_n_children (self->local) == 0 && (self->current.files == NULL || (may_save && is_automatic)))
     return cs_checkpoint_fail (error, self->pass->path, _("it does not exist, so it cannot be saved"));
-  if (self->current != NULL && !merge_current (self, error))
+  if (self->current.files != NULL && !merge_current (self, error))
     return FALSE;
   if (mode == CS_CHECKPOINT_START)
     return prepare_start (self, error);
@@ -435,19 +433,21 @@ run_once (CsCheckpointPass *pass, GError **error)
     return FALSE;
   if (synchronize (&self, &problem) && self.local != NULL && self.copies.open->len > 0)
     {
-      g_autoptr(GVariant) index = cs_checkpoint_index_new (self.local);
+      g_autoptr(GVariant) index = cs_checkpoint_version_index (&self.current, self.local, pass->memo);
 
       cs_checkpoint_copies_prune (&self.copies, index);
     }
   pass->serial = 0;
-  if (problem == NULL && self.has_merged && self.edits->len == 0 && !pass->has_written && !self.is_fallback)
-    g_variant_lookup (self.state, "serial", "t", &pass->serial);
+  if (problem == NULL && (self.has_merged || self.has_saved) && self.edits->len == 0 && !pass->has_written
+      && !self.is_fallback && g_variant_lookup (self.state, "serial", "t", &pass->serial))
+    pass->serial += self.has_saved;
   pass->is_unsettled = self.edits->len > 0 || self.unsaved != NULL || self.copies.open->len > 0;
+  pass->has_saved = self.has_saved && !pass->is_unsettled;
   if ((problem == NULL || !is_transient (problem))
       && !note (&self, problem != NULL ? problem->message : NULL, TRUE, error))
     return FALSE;
   /* A node starts with its own files even if they cannot be saved. */
-  if (problem != NULL && pass->mode == CS_CHECKPOINT_START && self.local == NULL && self.current != NULL
+  if (problem != NULL && pass->mode == CS_CHECKPOINT_START && self.local == NULL && self.current.files != NULL
       && is_set (&self, "may-save"))
     {
       pass->is_unsettled = TRUE;

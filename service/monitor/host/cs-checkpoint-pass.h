@@ -2,12 +2,12 @@
 #pragma once
 
 #include "cluster-resource-private.h"
-#include "cs-checkpoint.h"
+#include "cs-checkpoint-version.h"
 
 G_BEGIN_DECLS
 
-/* One pass brings one checkpoint of this node into step with the cluster's version. It keeps no state: clusterd has
- * the node's record. docs/drift.md has the rules. */
+/* One pass brings one checkpoint of this node into step with the cluster's version. clusterd has the node's record.
+ * docs/drift.md has the rules. */
 typedef struct
 {
   ClusterResource *resource; /* gives the names, and asks clusterd */
@@ -16,9 +16,11 @@ typedef struct
   CsCheckpointMode mode;
   GCancellable *cancellable;
   const char *packages; /* dpkg's status file */
-  gboolean is_recent;   /* the files changed a moment ago, and the same edit may still be on its way to the owner */
+  CsCheckpointMemo *memo;
+  gboolean is_recent; /* the files changed a moment ago, and the same edit may still be on its way to the owner */
 
-  guint64 serial; /* (inout): of the version that the files are known to equal, or 0. A start then reads nothing */
+  guint64 serial;     /* (inout): of the version that the files are known to equal, or 0. A start then reads nothing */
+  gboolean has_saved; /* (inout): the last pass saved that version and left nothing open. Nor does a poll then */
 
   char *look;            /* (out) (nullable): cs_checkpoint_files_look() of the files as the pass knows them */
   gboolean has_written;  /* (out): @look may then include an edit that the pass has not handled */

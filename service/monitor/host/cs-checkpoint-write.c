@@ -219,49 +219,70 @@ cs_checkpoint_files_is_tree (GVariant *files)
 static gboolean
 has_ignored_part (const char *name)
 {
-  g_auto(GStrv) parts = g_strsplit (name, "/", -1);
+  g_autofree char *parts = g_strdup (name);
+  char *rest = parts;
 
-  for (guint i = 0; parts[i] != NULL; i++)
-    if (cs_checkpoint_files_is_ignored (parts[i]))
+  while (rest != NULL)
+    if (cs_checkpoint_files_is_ignored (strsep (&rest, "/")))
       return TRUE;
   return FALSE;
 }
 
+/* The text is valid until @entry, or the list that holds it, is serialized or freed. */
+static const char *
+get_text (GVariant *entry, gsize field)
+{
+  g_autoptr(GVariant) text = g_variant_get_child_value (entry, field);
+
+  return g_variant_get_string (text, NULL);
+}
+
 /* Returns @files as this node would read them after writing them, because a numeric owner may have a name here and an
- * earlier release saved files that are now ignored. Fails if an owner does not exist. */
+ * earlier release saved files that are now ignored. That is usually @files itself. Fails if an owner does not exist. */
 GVariant *
 cs_checkpoint_files_localize (const char *path, GVariant *files, GError **error)
 {
-  g_auto(GVariantBuilder) local = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
+  g_autoptr(GPtrArray) local = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   g_autofree char *local_owner = NULL, *local_group = NULL;
   const char *name, *owner, *group, *last_owner = NULL, *last_group = NULL;
-  g_autoptr(GVariant) serialized = g_variant_ref (files);
+  gboolean is_same = TRUE;
 
-  g_variant_get_data (serialized); /* it now owns the strings */
-  for (gsize i = 0; i < g_variant_n_children (serialized); i++)
+  for (gsize i = 0; i < g_variant_n_children (files); i++)
     {
-      g_autoptr(GVariant) content = NULL;
-      g_autofree char *entry = NULL;
+      g_autoptr(GVariant) entry = g_variant_get_child_value (files, i), content = NULL;
       guint mode;
-      uid_t uid;
-      gid_t gid;
 
-      g_variant_get_child (serialized, i, "(&su&s&s@ay)", &name, &mode, &owner, &group, &content);
-      entry = g_build_filename (path, name, NULL);
+      name = get_text (entry, 0);
+      owner = get_text (entry, 2);
+      group = get_text (entry, 3);
       if (has_ignored_part (name))
         continue;
       if (g_strcmp0 (owner, last_owner) != 0 || g_strcmp0 (group, last_group) != 0)
         {
-          if (!cs_checkpoint_find_owner (entry, last_owner = owner, last_group = group, &uid, &gid, error))
+          g_autofree char *place = g_build_filename (path, name, NULL);
+          uid_t uid;
+          gid_t gid;
+
+          if (!cs_checkpoint_find_owner (place, last_owner = owner, last_group = group, &uid, &gid, error))
             return NULL;
           g_free (local_owner);
           g_free (local_group);
           local_owner = cs_checkpoint_name_user (uid);
           local_group = cs_checkpoint_name_group (gid);
         }
-      g_variant_builder_add (&local, "(suss@ay)", name, mode, local_owner, local_group, content);
+      if (g_strcmp0 (owner, local_owner) == 0 && g_strcmp0 (group, local_group) == 0)
+        {
+          g_ptr_array_add (local, g_steal_pointer (&entry));
+          continue;
+        }
+      is_same = FALSE;
+      g_variant_get (entry, "(suss@ay)", NULL, &mode, NULL, NULL, &content);
+      g_ptr_array_add (local,
+                       g_variant_ref_sink (g_variant_new ("(suss@ay)", name, mode, local_owner, local_group, content)));
     }
-  return g_variant_ref_sink (g_variant_builder_end (&local));
+  if (is_same && local->len == g_variant_n_children (files))
+    return g_variant_ref (files);
+  return g_variant_ref_sink (g_variant_new_array (G_VARIANT_TYPE ("(sussay)"), (GVariant **) local->pdata, local->len));
 }
 
 /* Returns a table from each name to its entry. */
