@@ -2,6 +2,8 @@
 """The tables of the benchmark report on scale."""
 from typing import Any
 
+from collections.abc import Sequence
+
 from report_table import NOT_APPLICABLE, Table, format_figure
 
 # Each row: the label, the figure, the unit
@@ -34,6 +36,11 @@ GROWTH_ROWS = [
     ("CPU time for one move of a group", "move", "ms", 1.5),
     ("Idle CPU per node: clusterd", "idle", "%", 1.3),
 ]
+CHECKPOINT_ROWS = [
+    ("CPU time for one edited file: owner", "owner", "ms", 2),
+    ("… standby", "standby", "ms", None),
+    ("Idle CPU: owner", "idle", "%", None),
+]
 AHEAD_MAX_PERCENT = 10
 REVIEWS_MAX_PERCENT = 0.5
 MEMORY_MAX_RATIO = 1.0
@@ -50,17 +57,28 @@ def make_scale_table(figures):
     return table
 
 
-def make_growth_table(figures: dict[str, dict[str, float]]) -> Table:
+def compare_sizes(figures: dict[str, dict[str, float]], rows: Sequence[tuple[str, str, str, float | None]], noun: str,
+                  runs: str) -> Table:
     (few, small), (many, large) = sorted((int(size), values) for size, values in figures.items())
-    table = Table("One run.", ["Measurement", f"{few:,} resources", f"{many:,} resources", "Ratio"])
-    for label, key, unit, limit in GROWTH_ROWS:
+    table = Table(runs, ["Measurement", f"{few:,} {noun}", f"{many:,} {noun}", "Ratio"])
+    for label, key, unit, limit in rows:
         ratio = large[key] / small[key]
         table.add([label, format_figure(small[key], unit), format_figure(large[key], unit), format_figure(ratio, "×")],
-                  f"≤ {limit} ×", ratio <= limit, is_recorded=True)
+                  f"≤ {limit} ×" if limit else "", ratio <= limit if limit else None, is_recorded=True)
+    return table
+
+
+def make_growth_table(figures: dict[str, dict[str, float]]) -> Table:
+    small, large = (figures[size] for size in sorted(figures, key=int))
+    table = compare_sizes(figures, GROWTH_ROWS, "resources", "One run.")
     table.add(["Starts that finish before the most important group is online", format_figure(small["ahead"], "%"),
                format_figure(large["ahead"], "%"), NOT_APPLICABLE],
               f"≤ {AHEAD_MAX_PERCENT} % of the larger", large["ahead"] <= AHEAD_MAX_PERCENT, is_recorded=True)
     return table
+
+
+def make_checkpoints_table(figures: dict[str, dict[str, float]]) -> Table:
+    return compare_sizes(figures, CHECKPOINT_ROWS, "files", "Medians of 3 edits.")
 
 
 def make_reviews_table(figures: dict[str, float]) -> Table:

@@ -85,6 +85,12 @@ class Report(unittest.TestCase):
         self.assertIn("| Memory per node: clusterd | 110 MB | 100 MB | 1.10 × |\n", page)
         self.assertEqual(done.stderr.splitlines(), ["missed: Memory per node: clusterd"])
 
+    def test_an_edit_of_a_checkpoint_is_judged_on_the_owner(self):
+        small, large = {"owner": 50, "standby": 90, "idle": 0.4}, {"owner": 125, "standby": 900, "idle": 2}
+        page, done = record({"checkpoints": {"9000": large, "900": small}}, "checkpoints")
+        self.assertIn("| CPU time for one edited file: owner | 50.0 ms | 125 ms | 2.50 × |\n", page)
+        self.assertEqual(done.stderr.splitlines(), ["missed: CPU time for one edited file: owner"])
+
     def test_growth_is_judged_by_its_ratios(self):
         small = {"start": 8, "failover": 4, "move": 100, "idle": 0.4, "ahead": 30}
         large = {"start": 10, "failover": 6, "move": 140, "idle": 0.8, "ahead": 5}
