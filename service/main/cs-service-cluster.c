@@ -16,6 +16,8 @@
 
 #define CLUSTER "org.cluster.Cluster"
 #define QUORUM "org.cluster.Quorum"
+/* Corosync stops within this time after its restart was announced. */
+#define RESTART_NOTICE_S 10
 
 static char *
 path_of (guint32 node)
@@ -106,6 +108,8 @@ set_lease (CsService *self)
   CsReplicaTiming timing = CS_REPLICA_TIMING_DEFAULT;
   guint lease_ms = cs_driver_facts_get_lease_ms (network, cs_detection_get_configured (self->model));
 
+  if (self->restart_id != 0)
+    lease_ms = MAX (lease_ms, cs_driver_facts_get_lease_ms (network, CS_DETECTION_NORMAL));
   if (network->timing.detection_ms != 0 && lease_ms != self->lease_ms)
     {
       self->lease_ms = lease_ms;
@@ -114,6 +118,29 @@ set_lease (CsService *self)
     }
   cs_bus_set_fact (self->bus, CLUSTER, "LeaseMs",
                    g_variant_new_uint32 (cs_database_get_lease (self->database, NULL) != G_MAXINT64 ? self->lease_ms : 0));
+}
+
+static gboolean
+end_restart_cb (gpointer user_data)
+{
+  CsService *self = user_data;
+
+  self->restart_id = 0;
+  cs_service_look_at_cluster (self);
+  return G_SOURCE_REMOVE;
+}
+
+/* A restart of Corosync can outlast the lease of Detection=fast, so this node takes that of `normal` for a while. The
+ * other nodes wait for its promise, which follows the lease. UnfencedTakeoverDelayMs does not follow it. */
+void
+cs_service_prepare_corosync_restart (CsService *self)
+{
+  if (self->cluster == NULL
+      || g_str_equal (cs_properties_get_string (cs_model_get_cluster (self->model), CS_CLUSTER_FENCING_POLICY), "none"))
+    return;
+  g_clear_handle_id (&self->restart_id, g_source_remove);
+  self->restart_id = g_timeout_add_seconds (RESTART_NOTICE_S, end_restart_cb, self);
+  cs_service_look_at_cluster (self);
 }
 
 static void

@@ -91,6 +91,7 @@ struct _CsService
   gboolean has_caught_up;  /* it has what the cluster did before it was started */
   GPtrArray *unwritten;    /* GVariant: events that are not in the journal yet */
   gboolean is_founding;    /* the first entries of a new cluster are on their way */
+  guint restart_id;        /* source that ends the longer lease for a restart of Corosync */
   guint lease_ms;          /* as it follows from the network's times; 0: they are not known yet */
   gboolean is_recovery_told; /* what opening the database found is recorded */
   gboolean is_full_told;     /* that its disk is full is recorded */

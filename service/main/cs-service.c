@@ -360,6 +360,7 @@ cs_service_close (CsService *self)
     cs_cluster_close (self->cluster);
   cluster = g_steal_pointer (&self->cluster);
   g_clear_handle_id (&self->link_news_id, g_source_remove);
+  g_clear_handle_id (&self->restart_id, g_source_remove);
   g_clear_pointer (&self->link_news, cs_link_news_free);
   g_clear_pointer (&self->fences, cs_fences_free);
   g_clear_pointer (&self->alerts, cs_alerts_close);

@@ -88,6 +88,7 @@ gboolean   cs_service_start_finish (CsService *self, GAsyncResult *result, GErro
 CsDatabase *cs_service_get_database (CsService *self);
 CsModel   *cs_service_get_model    (CsService *self);
 void       cs_service_shut_down    (CsService *self, gboolean with_machine);
+void       cs_service_prepare_corosync_restart (CsService *self);
 void       cs_service_leave        (CsService *self);
 void       cs_service_close        (CsService *self);
 CsOutageLog *cs_service_get_outage_log (CsService *self);

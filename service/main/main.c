@@ -165,6 +165,16 @@ system_state_read (GObject      *source,
     cs_service_leave (program->service);
 }
 
+static gboolean
+corosync_restart_cb (gpointer user_data)
+{
+  Program *program = user_data;
+
+  if (program->service != NULL)
+    cs_service_prepare_corosync_restart (program->service);
+  return G_SOURCE_CONTINUE;
+}
+
 /* Ended alone, the service leaves every resource running; when the machine goes down, it takes them offline in order first. */
 static gboolean
 terminate_cb (gpointer user_data)
@@ -302,6 +312,7 @@ run (Program *program)
   start_watchdog ();
   g_unix_signal_add (SIGTERM, terminate_cb, program);
   g_unix_signal_add (SIGINT, terminate_cb, program);
+  g_unix_signal_add (SIGWINCH, corosync_restart_cb, program); /* an older clusterd ignores this signal */
   if (program->service != NULL)
     cs_service_start_async (program->service, service_started, program);
   else

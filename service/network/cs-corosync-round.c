@@ -185,7 +185,8 @@ connect_if_due (CsCorosyncRound *self,
     }
   self->problem.is_slow = FALSE;
   self->problem.code = try_to_connect (self, now);
-  self->back_off = self->group != NULL ? BACK_OFF_MIN_US : MIN (self->back_off * 2, BACK_OFF_MAX_US);
+  /* The pause grows slowly, because the lease runs out while a restarted Corosync waits for this process. */
+  self->back_off = self->group != NULL ? BACK_OFF_MIN_US : MIN (self->back_off * 9 / 8, BACK_OFF_MAX_US);
   self->connect_at = now + self->back_off;
 }
 

@@ -71,19 +71,20 @@ within 30 are_up n1 n2 n3
 within 30 is_protected n1
 expect_starts 3
 
-step "a Corosync that is stopped cleanly is not mistaken for a dead node"
+step "restarts of Corosync lose no node and restart nothing, even if they outlast the short lease"
 for _ in 1 2 3 4; do
   on n2 systemctl restart corosync
   within 30 are_up n1 n2 n3
-  within 30 group_is n1 on-n2 online
 done
-[ "$(losses n1)" = 0 ] || wrong "a node counted as lost"
 within 60 is_fast n1 n2 n3
-# The lease from before these restarts can still expire after the last one, and restart the application.
-sleep 5
-within 30 group_is n2 on-n2 online n2
+on n2 sh -ec 'cd /run/systemd/system; mkdir corosync.service.d
+  printf "[Service]\nExecStartPre=/bin/sleep 3\n" >corosync.service.d/slow.conf
+  systemctl daemon-reload; systemctl restart corosync; rm -r corosync.service.d; systemctl daemon-reload'
+within 30 are_up n1 n2 n3
+within 60 is_fast n1 n2 n3
+[ "$(losses n1)" = 0 ] || wrong "a node counted as lost"
+expect_starts 3
 before=$(starts)
-echo "that restarted its application $((before - 3)) times"
 
 step "the coordinator loses power, and only its group restarts"
 victim=$(on n1 cluster cluster show -g Coordinator)
