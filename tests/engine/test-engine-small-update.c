@@ -38,6 +38,44 @@ START_TEST (a_node_without_updates_is_skipped_unless_it_needs_a_reboot)
 }
 END_TEST
 
+/* Runs until the command on the standby n2 has begun. The reviews that follow by themselves come too late. */
+static void
+begin_with_slow_reviews (const char *options)
+{
+  g_clear_pointer (&team, team_free);
+  team_room_begin (2);
+  team->has_reviews = TRUE;
+  for (guint i = 0; i < 2; i++)
+    cs_engine_enable_reviews (team->nodes[i].engine);
+  team_room_add ("web", "app", 1, 1);
+  team_add_fencing ();
+  /* n2 began to review after it had joined, so n1 must still hear of that. */
+  ck_assert_fine (team_do (team, 2, "cluster", "Validate", NULL, NULL));
+  ck_assert_fine (update_start (options));
+  update_run_until ("command", "2");
+  team->nodes[1].probe_ms = 5000;
+}
+
+START_TEST (a_standby_on_which_the_command_broke_the_application_stays_paused)
+{
+  for (guint reboots = 0; reboots < 2; reboots++)
+    {
+      begin_with_slow_reviews (reboots ? NULL : "{'reboot': <'never'>}");
+      team_review_finds (team, 2, "web", "[(0, '', 'nginx -t failed')]");
+      update_expect_end ("failed", reboots ? "c2 r2" : "c2", "2");
+      ck_assert_contains (update->failure, "“web” cannot start on node “n2”");
+      ck_assert_runs_on ("web", "n1");
+    }
+}
+END_TEST
+
+START_TEST (slow_reviews_only_delay_an_update)
+{
+  begin_with_slow_reviews (NULL);
+  update_expect_end ("done", "c2 r2 c1 r1", "");
+}
+END_TEST
+
 START_TEST (a_failure_that_changed_nothing_leaves_the_node_in_service)
 {
   begin_pair ();
@@ -158,6 +196,8 @@ main (void)
   const TTest *const tests[] = {
     a_failed_download_drains_nothing,
     a_node_without_updates_is_skipped_unless_it_needs_a_reboot,
+    a_standby_on_which_the_command_broke_the_application_stays_paused,
+    slow_reviews_only_delay_an_update,
     a_failure_that_changed_nothing_leaves_the_node_in_service,
     a_node_that_was_left_half_installed_needs_a_success,
     kept_back_packages_are_named,

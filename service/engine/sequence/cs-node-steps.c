@@ -12,9 +12,15 @@
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-readiness.h"
+#include "cs-review-gossip.h"
+#include "cs-reviews.h"
+#include "cs-sequence-driver.h"
 #include "cs-step-check.h"
 #include "cs-step-dependents.h"
 #include "cs-step-health.h"
+
+/* A request for reviews, or its answer, can be lost. */
+#define REVIEW_REPEAT_US G_TIME_SPAN_MINUTE
 
 static gboolean
 is_paused (const CsNode *node)
@@ -136,6 +142,38 @@ cs_step_drain (CsStepRun *run)
   for (guint i = 0; i < groups->len; i++)
     cs_step_note_transfer (run, groups->pdata[i]);
   return CS_STEP_RUNNING;
+}
+
+void
+cs_step_forget_reviews (CsEngine *self)
+{
+  guint64 *rounds = self->sequence->review_rounds;
+
+  for (guint i = 0; i < 2 && rounds[i] != 0; i++)
+    cs_review_gossip_end_round (self, rounds[i]);
+  rounds[0] = rounds[1] = 0;
+}
+
+/* Asks for new reviews, because the last ones may be from before the step. Returns whether its node still owes some. */
+gboolean
+cs_step_awaits_reviews (CsStepRun *run)
+{
+  CsEngine *self = run->engine;
+  guint64 *rounds = self->sequence->review_rounds;
+
+  if (!self->reviews->is_enabled)
+    return FALSE;
+  for (guint i = 0; i < 2 && rounds[i] != 0; i++)
+    if (!cs_review_gossip_is_awaited (self, rounds[i], run->node))
+      return FALSE;
+  if (rounds[0] == 0)
+    {
+      rounds[0] = cs_review_gossip_begin_round (self, "");
+      self->sequence->review_us = self->now.steady_us;
+    }
+  else if (rounds[1] == 0 && self->now.steady_us >= self->sequence->review_us + REVIEW_REPEAT_US)
+    rounds[1] = cs_review_gossip_begin_round (self, "");
+  return TRUE;
 }
 
 CsStepState

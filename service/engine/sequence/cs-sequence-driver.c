@@ -99,7 +99,10 @@ run_step (CsEngine *self, CsSequence *sequence, CsStep *step, CsTransaction *cha
 
   g_ptr_array_find (sequence->steps, step, &index);
   if (step->state == CS_STEP_PENDING || driver->step != index + 1)
-    driver->step_since_us = self->now.steady_us;
+    {
+      driver->step_since_us = self->now.steady_us;
+      cs_step_forget_reviews (self);
+    }
   driver->step = index + 1;
   run.elapsed_ms = (self->now.steady_us - driver->step_since_us) / G_TIME_SPAN_MILLISECOND;
   step->state = call_step (&run);

@@ -254,7 +254,10 @@ step_rejoin (CsStepRun *run)
   CsStepState state;
 
   if (!cs_node_is_admitted (run->node))
-    return await_node (run);
+    {
+      cs_step_forget_reviews (run->engine);
+      return await_node (run);
+    }
   if (run->elapsed_ms < CS_STEP_SETTLE_MS)
     return CS_STEP_RUNNING;
   unprobed = find_unprobed (run);
@@ -262,6 +265,9 @@ step_rejoin (CsStepRun *run)
     return cs_step_report (run, CS_STEP_RUNNING,
                            _("“%s” may be running on node “%s”"), cs_resource_get_name (unprobed),
                               cs_node_get_name (run->node));
+  if (cs_step_awaits_reviews (run))
+    return cs_step_report (run, CS_STEP_RUNNING,
+                           _("Node “%s” has not finished its reviews"), cs_node_get_name (run->node));
   state = cs_step_await_none (run, cs_readiness_list_node_faults (run->engine, run->node));
   return state == CS_STEP_RUNNING && cs_sequence_is_stopping (run->sequence) ? CS_STEP_FAILED : state;
 }
