@@ -4,6 +4,8 @@
 #include "cluster-resource-private.h"
 #include "cluster-review-private.h"
 
+#define LINKS_MAX 16
+
 static void
 item_clear (gpointer data)
 {
@@ -50,6 +52,52 @@ gboolean
 cluster_review_may_lack_storage (ClusterReview *review)
 {
   return get_flag (review, "MayLackStorage");
+}
+
+/* Resolves the links in the absolute @path, also those whose target does not exist. */
+static char *
+resolve (const char *path, guint *n_links)
+{
+  g_autofree char *plain = g_canonicalize_filename (path, "/"), *above = g_path_get_dirname (plain);
+  g_autofree char *name = g_path_get_basename (plain);
+  g_autofree char *parent = g_str_equal (above, plain) ? g_strdup ("/") : resolve (above, n_links);
+  g_autofree char *joined = g_build_filename (parent, name, NULL);
+  g_autofree char *target = *n_links < LINKS_MAX ? g_file_read_link (joined, NULL) : NULL;
+  g_autofree char *next = target != NULL ? g_canonicalize_filename (target, parent) : NULL;
+
+  *n_links += next != NULL;
+  return next != NULL ? resolve (next, n_links) : g_steal_pointer (&joined);
+}
+
+static gboolean
+is_within (const char *path, const char *directory)
+{
+  if (g_str_equal (directory, "/"))
+    return !g_regex_match_simple ("^(/usr)?/s?bin/", path, 0, 0);
+  return g_str_has_prefix (path, directory) && (path[strlen (directory)] == '/' || path[strlen (directory)] == '\0');
+}
+
+/* Returns whether the absolute @path may arrive only with the providers, so that its absence is no obstacle. */
+gboolean
+cluster_review_may_lack_path (ClusterReview *review, const char *path)
+{
+  g_autofree const char **directories = NULL;
+  g_autofree char *real = NULL;
+
+  if (!cluster_review_may_lack_storage (review))
+    return FALSE;
+  real = resolve (path, &(guint){ 0 });
+  /* An older service does not list them. */
+  if (!g_variant_lookup (review->config, "MayLackPaths", "^a&s", &directories))
+    return is_within (real, "/");
+  for (guint i = 0; directories[i] != NULL; i++)
+    {
+      g_autofree char *directory = resolve (directories[i], &(guint){ 0 });
+
+      if (is_within (real, directory) || is_within (path, directories[i]))
+        return TRUE;
+    }
+  return FALSE;
 }
 
 /**

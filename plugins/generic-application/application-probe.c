@@ -384,6 +384,16 @@ review_titles (ClusterResource *resource, const ApplicationOptions *options, Clu
     }
 }
 
+/* A program without a path may be a link to the group's disk. */
+static gboolean
+may_lack_program (ClusterReview *review, const char *program)
+{
+  g_autofree char *local = g_canonicalize_filename (program, "/usr/local/bin");
+  g_autofree char *system = g_canonicalize_filename (program, "/usr/bin");
+
+  return cluster_review_may_lack_path (review, local) || cluster_review_may_lack_path (review, system);
+}
+
 void
 application_probe_review (ClusterResource *resource, ClusterReview *review)
 {
@@ -400,11 +410,11 @@ application_probe_review (ClusterResource *resource, ClusterReview *review)
   if (options->user != NULL && lacks_user (options->user))
     cluster_review_add_obstacle (
       review, _("user '%.64s' does not exist on this node; create the user or choose a different one"), options->user);
-  else if (!cluster_review_may_lack_storage (review))
+  else if (!may_lack_program (review, options->argv[0]))
     check_installed (options, &error);
   if (error != NULL)
     cluster_review_add_obstacle (review, "%s", error->message);
-  if (options->directory != NULL && !cluster_review_may_lack_storage (review)
+  if (options->directory != NULL && !cluster_review_may_lack_path (review, options->directory)
       && !g_file_test (options->directory, G_FILE_TEST_IS_DIR))
     cluster_review_add_obstacle (
       review, _("directory '%.256s' does not exist on this node; create it or choose a different one"),

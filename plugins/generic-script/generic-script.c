@@ -221,8 +221,10 @@ script_review (ClusterResource *resource,
                ClusterReview   *review)
 {
   g_autoptr(GVariant) input = cluster_review_dup_input (review, resource);
+  const char *path = "/";
 
-  cluster_review_add_problems (review, find_problems (input, !cluster_review_may_lack_storage (review)), CLUSTER_REVIEW_OBSTACLE);
+  g_variant_lookup (input, "ScriptPath", "&s", &path);
+  cluster_review_add_problems (review, find_problems (input, !cluster_review_may_lack_path (review, path)), CLUSTER_REVIEW_OBSTACLE);
 }
 
 #define RESTART CLUSTER_PROPERTY_RESTART

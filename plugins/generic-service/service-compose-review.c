@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-review-private.h"
 #include "service-compose-review.h"
 
 /* Compares the containers and images of this node with the services of the stack. Every implementation of
@@ -178,7 +179,10 @@ read_services (const ServiceCompose *stack, ClusterReview *review)
   if (text != NULL)
     return dup_match ("^services:(\n(?s:.*?))(?=^\\S|\\z)", text);
   command = g_strjoinv (" ", argv);
-  if (cluster_review_is_running (review) || !cluster_review_may_lack_storage (review))
+  /* A file that is present may still refer to one on the group's disk. */
+  if (cluster_review_is_running (review) || !cluster_review_may_lack_storage (review)
+      || (stack->context.directory != NULL && !g_file_test (stack->context.directory, G_FILE_TEST_IS_DIR)
+          && !cluster_review_may_lack_path (review, stack->context.directory)))
     cluster_review_add_warning (review, _("the Compose files cannot be read; for details, run in %s on that node: %s"),
                                            stack->context.directory, command);
   return NULL;

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-review-private.h"
 #include "service-application.h"
 #include "service-choices.h"
 #include "service-family.h"
@@ -52,8 +53,7 @@ check_program (ClusterReview *review, const ServiceMember *unit)
   first = g_variant_get_child_value (commands, 0);
   g_variant_get_child (first, 0, "&s", &program);
   g_variant_get_child (first, 2, "b", &may_fail);
-  if (may_fail || !g_path_is_absolute (program)
-      || (cluster_review_may_lack_storage (review) && !g_regex_match_simple ("^(/usr)?/s?bin/", program, 0, 0)))
+  if (may_fail || !g_path_is_absolute (program) || cluster_review_may_lack_path (review, program))
     return;
   if (!g_file_test (program, G_FILE_TEST_EXISTS) && !has_own_root (unit))
     cluster_review_add_obstacle (review, _("program '%.256s' is not installed"), program);

@@ -106,13 +106,20 @@ check_file (GVariantBuilder *problems,
     add_problem (problems, property, _("cannot read '%s' on this node: %s"), path, g_strerror (errno));
 }
 
+/* Returns @path (nullable), unless @review (nullable) need not find it. */
+static const char *
+get_expected (ClusterReview *review, const char *path)
+{
+  return review != NULL && path != NULL && cluster_review_may_lack_path (review, path) ? NULL : path;
+}
+
 static void
-check_installed (GVariantBuilder *problems, const NameOptions *options, gboolean has_storage)
+check_installed (GVariantBuilder *problems, const NameOptions *options, ClusterReview *review)
 {
   g_autofree char *program = g_find_program_in_path ("nsupdate");
 
-  check_file (problems, "KeyFile", has_storage ? options->key_file : NULL);
-  check_file (problems, "Keytab", has_storage ? options->keytab : NULL);
+  check_file (problems, "KeyFile", get_expected (review, options->key_file));
+  check_file (problems, "Keytab", get_expected (review, options->keytab));
   if (options->name != NULL && program == NULL)
     add_problem (problems, "Publish", _("nsupdate is not installed on this node; install bind9-dnsutils"));
 }
@@ -126,7 +133,7 @@ name_choices_review (ClusterResource *resource, ClusterReview *review)
   if (options == NULL)
     return;
   g_variant_builder_init (&problems, G_VARIANT_TYPE ("aa{sv}"));
-  check_installed (&problems, options, !cluster_review_may_lack_storage (review));
+  check_installed (&problems, options, review);
   cluster_review_add_problems (review, g_variant_builder_end (&problems), CLUSTER_REVIEW_OBSTACLE);
 }
 
@@ -141,7 +148,7 @@ check_here (GVariantBuilder   *problems,
   g_autofree char *text = NULL;
   g_autoptr(GError) error = NULL;
 
-  check_installed (problems, options, TRUE);
+  check_installed (problems, options, NULL);
   if (options->name == NULL)
     return;
   addresses = name_query_addresses (options, NULL, &error);

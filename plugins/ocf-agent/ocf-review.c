@@ -81,7 +81,8 @@ check_programs (ClusterReview *review, GVariant *parameters)
     {
       const char *path = ocf_storage_get_parameter (parameters, names[i], "");
 
-      if (g_path_is_absolute (path) && strchr (path, ' ') == NULL && !g_file_test (path, G_FILE_TEST_EXISTS))
+      if (g_path_is_absolute (path) && strchr (path, ' ') == NULL && !cluster_review_may_lack_path (review, path)
+          && !g_file_test (path, G_FILE_TEST_EXISTS))
         cluster_review_add_obstacle (review, _("%s is not installed"), path);
     }
 }
@@ -107,8 +108,7 @@ ocf_review (ClusterResource *resource, ClusterReview *review)
   g_autoptr(GVariant) parameters = cluster_resource_get_property (resource, "Parameters");
 
   check_storage (resource, review);
-  if (!cluster_review_may_lack_storage (review))
-    check_programs (review, parameters);
+  check_programs (review, parameters);
   if (g_str_has_suffix (agent, "heartbeat:podman") || g_str_has_suffix (agent, "heartbeat:docker"))
     check_image (review, strrchr (agent, ':') + 1, parameters);
   if (g_str_has_suffix (agent, "heartbeat:VirtualDomain") && cluster_review_is_running (review))

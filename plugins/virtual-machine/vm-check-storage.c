@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 
 #include "cluster-free-space.h"
+#include "cluster-review-private.h"
 #include "vm-check.h"
 #include "vm-disks.h"
 #include "vm-identity.h"
@@ -73,12 +74,40 @@ check_written (VmCheck *self, const VmDisk *disk)
                     _("the file system of “%s” is nearly full; the guest is paused once it is full"), disk->name);
 }
 
-void
-vm_check_storage (VmCheck *self, const char *text)
+/* Checks the files that are no disks. With @review, only those that no provider can bring. */
+static void
+check_files (VmCheck *self, const char *text, ClusterReview *review)
 {
   g_auto(GStrv) paths =
             vm_xml_list (text, VM_DEVICES "emulator | " VM_DEVICES "filesystem[@type='mount']/source/@dir | "
                                           "/domain/os/*[self::loader or self::kernel or self::initrd]/text()");
+
+  for (guint i = 0; paths[i] != NULL; i++)
+    if ((review == NULL || !cluster_review_may_lack_path (review, paths[i]))
+        && !g_file_test (paths[i], G_FILE_TEST_EXISTS))
+      vm_finding_add (self, VM_OBSTACLE, _("the guest needs “%s”, which does not exist"), paths[i]);
+}
+
+/* For a review on a node where the guest's providers are offline. */
+void
+vm_check_local_files (VmCheck *self, const char *text)
+{
+  g_autoptr(GPtrArray) disks = vm_disks_list (text, self->connection);
+
+  check_files (self, text, self->review);
+  for (guint i = 0; i < disks->len; i++)
+    {
+      const VmDisk *disk = disks->pdata[i];
+
+      if (disk->keys == NULL && !disk->is_optional && disk->path != NULL
+          && !cluster_review_may_lack_path (self->review, disk->path))
+        report_missing (self, disk);
+    }
+}
+
+void
+vm_check_storage (VmCheck *self, const char *text)
+{
   g_autofree char *unwatched = vm_xml_get (
     text, VM_DEVICES "disk[@type='network'][not(readonly)]/target[@bus!='virtio']"
                      "[@bus!='scsi' or not(//controller[@type='scsi'][starts-with(@model, 'virtio')])]/@dev");
@@ -87,9 +116,7 @@ vm_check_storage (VmCheck *self, const char *text)
     vm_finding_add (self, VM_ADVICE,
                     _("a hang of the network disk %s would go unnoticed; attach it with virtio or virtio-scsi"),
                        unwatched);
-  for (guint i = 0; paths[i] != NULL; i++)
-    if (!g_file_test (paths[i], G_FILE_TEST_EXISTS))
-      vm_finding_add (self, VM_OBSTACLE, _("the guest needs “%s”, which does not exist"), paths[i]);
+  check_files (self, text, NULL);
   self->disks = vm_disks_list (text, self->connection);
   for (guint i = 0; i < self->disks->len; i++)
     {

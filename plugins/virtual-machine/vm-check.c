@@ -200,6 +200,8 @@ check_devices (VmCheck *self)
       vm_check_storage (self, text);
       vm_check_consoles (self, text);
     }
+  else if (self->review != NULL)
+    vm_check_local_files (self, text);
   vm_check_secrets (self, text);
   vm_check_networks (self, text);
 }

@@ -54,6 +54,7 @@ VmUplinks vm_open_vswitch_count_ports (struct nl_sock *kernel, const char *bridg
 
 void vm_check_space (VmCheck *self);
 void vm_check_storage (VmCheck *self, const char *text);
+void vm_check_local_files (VmCheck *self, const char *text);
 void vm_check_secrets (VmCheck *self, const char *text);
 void vm_check_networks (VmCheck *self, const char *text);
 void vm_check_consoles (VmCheck *self, const char *text);

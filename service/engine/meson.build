@@ -163,6 +163,7 @@ engine_dep = declare_dependency(
     'reconcile/cs-upgrade-restart.c',
     'reviews/cs-review-gossip.c',
     'reviews/cs-review-local.c',
+    'reviews/cs-review-providers.c',
     'reviews/cs-review-schedule.c',
     'probes/cs-doubt-record.c',
     'probes/cs-probe-adoption.c',

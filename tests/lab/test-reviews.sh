@@ -75,6 +75,30 @@ on n1 sh -ec 'rm /srv/data/large; cluster resource restart unit; cluster validat
 within 5 lacks 'standby-failed|resource-at-risk|pending'
 within 30 lacks nearly-full
 
+step "only the files on a provider's disk are excused, also if the provider is in another group"
+on n1 sh -ec 'cp /opt/nap /srv/data/nap; cp /opt/nap /opt/local-nap; mkdir /srv/data-old; cp /opt/nap /srv/data-old/nap'
+on n1 ln -s /srv/data /opt/link
+on n2 ln -s /srv/data /opt/link
+# shellcheck disable=SC2016
+on n1 sh -ec '
+  create () { cluster resource create $1 --group $2 --type generic-application "CommandLine=$3 471302"; }
+  create on-disk app /srv/data/nap
+  create linked app /opt/link/nap
+  create beside app /srv/data-old/nap
+  for resource in on-disk linked beside; do cluster resource depend $resource data; done
+  cluster group create near
+  cluster group create far
+  create near-disk near /srv/data/nap
+  create near-local near /opt/local-nap
+  create far-disk far /srv/data/nap
+  cluster group depend near app --same-node
+  cluster group depend far app'
+said=$(on n1 cluster validate) || true
+for resource in beside near-local far-disk; do
+  grep "$resource.*is not installed" <<<"$said" >/dev/null || wrong "the missing program of $resource is excused: $said"
+done
+! grep -E "(on-disk|linked|near-disk).*is not installed" <<<"$said" || wrong "a program on the disk is reported"
+
 step "a disk that cannot be reserved"
 on n2 rm -f /usr/bin/sg_persist
 on n1 cluster group create spare

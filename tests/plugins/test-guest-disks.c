@@ -276,6 +276,23 @@ START_TEST (a_start_waits_until_every_node_has_answered)
 }
 END_TEST
 
+START_TEST (a_standby_excuses_only_the_images_on_the_storage_of_the_group)
+{
+  g_autoptr(ClusterReview) review = cluster_review_new (
+    g_variant_new_parsed ("{'MayLackProviders': <true>, 'MayLackStorage': <true>, 'MayLackPaths': <[%s]>, "
+                          "'Private': <{'Domain': <'guest'>, 'Hypervisor': <'" URI "'>}>}",
+                          _i == 0 ? directory : "/srv/images"));
+  int n_obstacles = 0;
+
+  define (DISK ("gone", ""));
+  module_host_get_table (host)->review (module_host_get_resource (host), review);
+  for (guint i = 0; i < review->items->len; i++)
+    n_obstacles += g_array_index (review->items, ClusterReviewItem, i).kind == CLUSTER_REVIEW_OBSTACLE
+                   && strstr (g_array_index (review->items, ClusterReviewItem, i).text, "/gone") != NULL;
+  ck_assert_int_eq (n_obstacles, _i);
+}
+END_TEST
+
 START_TEST (a_missing_image_is_left_out_of_the_start_only)
 {
   g_autofree char *live = NULL, *definition = NULL, *saved = NULL;
@@ -396,6 +413,7 @@ main (void)
   tcase_set_timeout (tests, 60);
   tcase_add_loop_test (tests, a_start_needs_its_disks_alone, 0, G_N_ELEMENTS (pairs));
   tcase_add_loop_test (tests, a_start_waits_until_every_node_has_answered, 0, G_N_ELEMENTS (histories));
+  tcase_add_loop_test (tests, a_standby_excuses_only_the_images_on_the_storage_of_the_group, 0, 2);
   tcase_add_test (tests, a_missing_image_is_left_out_of_the_start_only);
   tcase_add_test (tests, a_review_follows_the_backing_chain);
   tcase_add_test (tests, a_review_finds_what_a_restart_would_change);

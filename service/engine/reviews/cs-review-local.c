@@ -25,6 +25,7 @@
 #include "cs-resource-config.h"
 #include "cs-resource-query.h"
 #include "cs-review-local.h"
+#include "cs-review-providers.h"
 #include "cs-reviews.h"
 #include "cs-rules.h"
 #include "cs-run.h"
@@ -138,6 +139,16 @@ needs_only_disks (CsEngine *self, CsResource *definition, GVariant *disks)
 }
 
 static void
+add_missing_storage (CsEngine *self, CsResource *definition, GVariantDict *config)
+{
+  g_auto(GStrv) paths = may_lack (self, definition, TRUE) ? cs_review_providers_list_paths (self, definition) : NULL;
+
+  g_variant_dict_insert (config, "MayLackStorage", "b", paths != NULL && paths[0] != NULL);
+  if (paths != NULL)
+    g_variant_dict_insert (config, "MayLackPaths", "^as", paths);
+}
+
+static void
 give_order (CsEngine *self, CsReviewRun *review, CsResource *part, gboolean is_probe)
 {
   g_autoptr(GVariant) plain = g_variant_ref_sink (cs_resource_config_new (self, part, FALSE));
@@ -159,7 +170,7 @@ give_order (CsEngine *self, CsReviewRun *review, CsResource *part, gboolean is_p
       g_variant_dict_insert (&config, "Review", "s", part->id);
       g_variant_dict_insert (&config, "IsRoutineReview", "b", review->is_routine);
       g_variant_dict_insert (&config, "Running", "b", cs_local_state_is_up (part));
-      g_variant_dict_insert (&config, "MayLackStorage", "b", may_lack (self, definition, TRUE));
+      add_missing_storage (self, definition, &config);
       g_variant_dict_insert (&config, "MayLackProviders", "b", may_lack (self, definition, FALSE));
       g_variant_dict_insert_value (&config, "VirtualAddresses", cs_health_check_list_addresses (self, part));
       g_variant_dict_insert (&config, "NeedsOnlyDisks", "b", needs_only_disks (self, definition, disks));

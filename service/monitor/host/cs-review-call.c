@@ -7,6 +7,7 @@
 #include "cluster-process-private.h"
 #include "cluster-resource-private.h"
 #include "cluster-review-private.h"
+#include "cluster-secret.h"
 #include "cs-hosted-private.h"
 #include "cs-monitor-ask.h"
 #include "cs-monitor-wire.h"
@@ -144,7 +145,7 @@ add_common_parts (CsCall *call, ClusterResource *resource, ClusterReview *review
   CsVerdict verdict;
   const char *secret_problem = cs_hosted_secrets_get_problem (resource->host_data, &verdict);
 
-  if (secret_problem != NULL && !cluster_review_may_lack_storage (review))
+  if (secret_problem != NULL && !cluster_review_may_lack_path (review, CLUSTER_SECRET_FOLDER))
     cluster_review_add_obstacle (review, "%s", secret_problem);
   add_changed_properties (call->table, review);
   cs_configuration_review_run (((Job *) call->user_data)->context->configuration, call->table, resource, review);
