@@ -166,14 +166,41 @@ START_TEST (validation_names_the_servers_whose_hang_is_not_noticed)
 }
 END_TEST
 
+static gboolean
+explains (const char *part)
+{
+  g_autofree char *text = NULL;
+
+  ck_assert_fine (team_do (team, 1, "resource:web-0", "Explain", NULL, NULL));
+  text = g_variant_print (team->result, FALSE);
+  return strstr (text, part) != NULL;
+}
+
+START_TEST (an_unchecked_guest_gets_advice_but_is_no_problem)
+{
+  begin ("{'RestartAction': <'failover'>}");
+  ck_assert (!is_advised ("operating system") && !explains ("operating system"));
+  team_add_type (team, "{'Name': <'app'>, 'Module': <'/a.so'>, 'Traits': <{'HasDefinition': 'true'}>, "
+                       "'Properties': <[('AgentTimeoutMs', 'u', <@u 0>, @x 0, @x 0, '', 'ms', @u 0, '')]>}");
+  ck_assert (is_advised ("set web-0 AgentTimeoutMs=60s") && explains ("set web-0 AgentTimeoutMs=60s"));
+  assert_problems (1, "");
+  team_set ("resource:web-0", "{'HealthCheck': <'http://192.0.2.1/'>}");
+  ck_assert (!is_advised ("operating system"));
+  team_set ("resource:web-0", "{'HealthCheck': <''>}");
+  ck_assert_fine (team_do (team, 1, "resource:web-0", "SetProperties", g_variant_new_parsed ("(@a{sv} {},)"),
+                           "{'private': <{'AgentTimeoutMs': <uint32 60000>}>}"));
+  ck_assert (!is_advised ("operating system") && !explains ("operating system"));
+}
+END_TEST
+
 int
 main (void)
 {
-  const TTest *const tests[] = { one_pass_is_remembered_until_the_check_changes,
-                                 a_check_that_only_reports_or_cannot_run_is_a_problem,
-                                 an_operation_waits_until_the_process_has_settled,
-                                 shell_syntax_is_refused_and_reported_where_it_is_stored,
-                                 validation_names_the_servers_whose_hang_is_not_noticed };
+  const TTest *const tests[] = {
+    one_pass_is_remembered_until_the_check_changes,         a_check_that_only_reports_or_cannot_run_is_a_problem,
+    an_operation_waits_until_the_process_has_settled,       shell_syntax_is_refused_and_reported_where_it_is_stored,
+    validation_names_the_servers_whose_hang_is_not_noticed, an_unchecked_guest_gets_advice_but_is_no_problem
+  };
 
   return team_check_run ("engine-checks", tests, G_N_ELEMENTS (tests));
 }

@@ -7,6 +7,7 @@
 #include "cs-explain-checks.h"
 #include "cs-phrase.h"
 #include "cs-recovery-policy.h"
+#include "cs-validate.h"
 
 /* The step of recovery and the last health check of @resource, which is plain or a part of a cloned one. Unless it
  * @is_subject, a result that needs no attention is only a detail. */
@@ -28,6 +29,11 @@ explain (CsEngine *self, CsResource *resource, gboolean is_subject, CsExplanatio
     cs_explain_lead (explanation, _("To update the check, run: cluster resource set %s HealthCheck=%s"),
                                      CS_WORD (name), CS_WORD (check->new_check));
   /* The state of a resource that is starting or has failed already gives the result. */
+  if (resource->state == CS_RESOURCE_ONLINE && cs_validate_is_unchecked_guest (resource))
+    say (explanation, "%s. %s",
+         CS_FORMAT (_("A hang of the operating system in “%s” would go unnoticed"), name),
+                    CS_FORMAT (_("Install the QEMU guest agent in the guest, and run: cluster resource set %s AgentTimeoutMs=60s"),
+                      CS_WORD (name)));
   if (check->state == CS_HEALTH_NONE || resource->state != CS_RESOURCE_ONLINE)
     return;
   action = cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK_ACTION);

@@ -50,6 +50,10 @@ validate_resource (CsEngine        *self,
     cs_validate_find (findings, resource->path, "info",
                       CS_FORMAT (_("Use a URL of the server's protocol, or a command: cluster resource set %s HealthCheck=CHECK"), CS_WORD (name)),
                       _("The health check of “%s” tests only the port, so it passes for a server that hangs"), name);
+  if (cs_validate_is_unchecked_guest (resource))
+    cs_validate_find (findings, resource->path, "info",
+                      CS_FORMAT (_("Install the QEMU guest agent in the guest, and run: cluster resource set %s AgentTimeoutMs=60s"), CS_WORD (name)),
+                      _("A hang of the operating system in “%s” would go unnoticed"), name);
   cs_validate_agent (resource, findings);
 }
 
@@ -84,6 +88,16 @@ lacks_check (const CsGroup *group)
       has_application |= g_strcmp0 (class_name, "generic") == 0;
     }
   return has_address && has_application;
+}
+
+/* Whether nothing asks the operating system of @resource, if that is a guest. A hung one looks idle to its host. */
+gboolean
+cs_validate_is_unchecked_guest (const CsResource *resource)
+{
+  GVariant *timeout = g_hash_table_lookup (resource->private_properties, "AgentTimeoutMs");
+
+  return cs_resource_has_trait (resource, CS_TRAIT_HAS_DEFINITION) && !is_checked (resource)
+         && (timeout == NULL || (g_variant_is_of_type (timeout, G_VARIANT_TYPE_UINT32) && g_variant_get_uint32 (timeout) == 0));
 }
 
 /* "add-checks" can find a check for any running unit, but not for other programs. */

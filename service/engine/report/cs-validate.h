@@ -9,6 +9,7 @@ G_BEGIN_DECLS
 #define CS_DRBD_MARK_PREFIX "drbd-outdated-"
 
 void cs_validate_cluster (CsEngine *self, GPtrArray *nodes, const char *only_object, GVariantBuilder *findings);
+gboolean cs_validate_is_unchecked_guest (const CsResource *resource);
 gboolean cs_validate_has_agent (CsResource *resource, const char *name);
 void cs_validate_guest (GVariantBuilder *findings, CsResource *guest, GVariant *state);
 void cs_validate_agent (CsResource *resource, GVariantBuilder *findings);
