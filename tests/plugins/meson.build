@@ -43,6 +43,8 @@ endforeach
 test('multipath-map', executable('test-multipath-map', 'test-multipath-map.c', include_directories: root_inc, dependencies: [check_dep, cluster_multipath_dep]),
   suite: 'plugins', env: test_env)
 
+test('nfs-daemons', find_program('test-nfs-daemons.sh'), args: files('../../plugins/ocf-agent/agents/nfs-server'), suite: 'plugins', timeout: 120)
+
 inspection_sources = ['test-service-inspection.c']
 foreach part : ['inspect-configuration', 'inspect-data', 'inspect-mounts', 'inspect-packages', 'inspect-test', 'survey']
   inspection_sources += '../../plugins/generic-service/service-@0@.c'.format(part)
