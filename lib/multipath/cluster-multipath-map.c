@@ -4,14 +4,13 @@
 #include <fcntl.h>
 #include <glib/gi18n-lib.h>
 #include <linux/dm-ioctl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
 
 #include "cluster-multipath-map.h"
-
-#define SYSFS "/sys/class/block"
 
 typedef struct
 {
@@ -31,9 +30,9 @@ map_free (gpointer data)
 }
 
 static char *
-read_attribute (const char *kernel_name, const char *attribute)
+read_attribute (const char *sysfs, const char *kernel_name, const char *attribute)
 {
-  g_autofree char *path = g_build_filename (SYSFS, kernel_name, attribute, NULL);
+  g_autofree char *path = g_build_filename (sysfs, kernel_name, attribute, NULL);
   char *text = NULL;
 
   return g_file_get_contents (path, &text, NULL, NULL) ? g_strchomp (text) : NULL;
@@ -77,9 +76,9 @@ add_map (GPtrArray *maps, const char *name, const char *uuid)
 }
 
 static void
-add_lower_devices (GPtrArray *devices, const char *kernel_name)
+add_lower_devices (const char *sysfs, GPtrArray *devices, const char *kernel_name)
 {
-  g_autofree char *path = g_build_filename (SYSFS, kernel_name, "slaves", NULL);
+  g_autofree char *path = g_build_filename (sysfs, kernel_name, "slaves", NULL);
   g_autoptr(GDir) directory = g_dir_open (path, 0, NULL);
   const char *entry;
 
@@ -117,17 +116,102 @@ cluster_multipath_map_list (const char *device)
     g_ptr_array_add (devices, g_path_get_basename (real));
   for (guint i = 0; i < devices->len; i++)
     {
-      g_autofree char *name = read_attribute (devices->pdata[i], "dm/name");
-      g_autofree char *uuid = read_attribute (devices->pdata[i], "dm/uuid");
+      g_autofree char *name = read_attribute (CLUSTER_MULTIPATH_SYSFS, devices->pdata[i], "dm/name");
+      g_autofree char *uuid = read_attribute (CLUSTER_MULTIPATH_SYSFS, devices->pdata[i], "dm/uuid");
 
       if (name == NULL || uuid == NULL)
         continue;
       if (g_str_has_prefix (uuid, "mpath-"))
         add_map (maps, name, uuid);
       else if (!is_mirror_part (name))
-        add_lower_devices (devices, devices->pdata[i]);
+        add_lower_devices (CLUSTER_MULTIPATH_SYSFS, devices, devices->pdata[i]);
     }
   return maps;
+}
+
+/* The paths of the namespace nvme1n2 are the hidden disks nvme1c0n2, nvme1c1n2 and so on, one for each controller. */
+static gboolean
+examine_nvme (const char *sysfs, const char *kernel_name, char **fault)
+{
+  g_autoptr(GDir) disks = NULL;
+  g_autofree char *pattern = NULL;
+  gboolean has_paths = FALSE;
+  const char *disk;
+  guint subsystem, number;
+
+  /* This also matches a partition. */
+  /* NOLINTNEXTLINE(cert-err34-c): the kernel's numbers fit */
+  if (sscanf (kernel_name, "nvme%un%u", &subsystem, &number) != 2)
+    return FALSE;
+  pattern = g_strdup_printf ("nvme%uc*n%u", subsystem, number);
+  disks = g_dir_open (sysfs, 0, NULL);
+  while (disks != NULL && (disk = g_dir_read_name (disks)) != NULL)
+    {
+      g_autofree char *state =
+        g_pattern_match_simple (pattern, disk) ? read_attribute (sysfs, disk, "device/state") : NULL;
+
+      has_paths |= state != NULL;
+      if (*fault == NULL && state != NULL && !g_str_equal (state, "live"))
+        *fault =
+          g_strdup_printf (_("a path to disk '%s' has failed; for details, run: nvme list-subsys"), kernel_name);
+    }
+  return has_paths;
+}
+
+static gboolean
+has_name (gconstpointer map, gconstpointer name)
+{
+  return g_str_equal (((const ClusterMultipathMap *) map)->name, name);
+}
+
+/* A mirror needs no redundant paths, so only a failed one counts. */
+static void
+examine_mirror_part (const char *name, char **fault)
+{
+  g_autoptr(GPtrArray) maps = g_ptr_array_new_with_free_func (map_free);
+  const ClusterMultipathMap *map;
+
+  add_map (maps, name, NULL);
+  map = maps->len > 0 ? maps->pdata[0] : NULL;
+  if (*fault == NULL && map != NULL && map->n_working < MAX (map->n_paths, 1))
+    *fault = cluster_multipath_map_describe_fault (map);
+}
+
+/**
+ * cluster_multipath_map_examine_others:
+ * @sysfs: %CLUSTER_MULTIPATH_SYSFS, except in tests
+ * @device: (nullable): a block device, or a link to one
+ * @fault: (inout): if it is %NULL, it is set to the description of a failed path
+ *
+ * Examines the paths that cluster_multipath_map_list() leaves out, and whose loss is only reported: those of NVMe, and
+ * those below RAID, an LVM mirror or DRBD. Never waits for a disk.
+ *
+ * Returns: whether @device has such paths
+ */
+gboolean
+cluster_multipath_map_examine_others (const char *sysfs, const char *device, char **fault)
+{
+  g_autofree char *real = device != NULL ? realpath (device, NULL) : NULL;
+  g_autoptr(GPtrArray) devices = g_ptr_array_new_with_free_func (g_free), needed = cluster_multipath_map_list (device);
+  gboolean has_paths = FALSE;
+
+  if (real != NULL)
+    g_ptr_array_add (devices, g_path_get_basename (real));
+  for (guint i = 0; i < devices->len; i++)
+    {
+      g_autofree char *name = read_attribute (sysfs, devices->pdata[i], "dm/name");
+      g_autofree char *uuid = read_attribute (sysfs, devices->pdata[i], "dm/uuid");
+
+      has_paths |= examine_nvme (sysfs, devices->pdata[i], fault);
+      if (name == NULL || uuid == NULL || !g_str_has_prefix (uuid, "mpath-"))
+        add_lower_devices (sysfs, devices, devices->pdata[i]);
+      else if (!g_ptr_array_find_with_equal_func (needed, name, has_name, NULL))
+        {
+          has_paths = TRUE;
+          examine_mirror_part (name, fault);
+        }
+    }
+  return has_paths;
 }
 
 /* In the kernel's @status line, each path is MAJOR:MINOR followed by A (active) or F (failed). */

@@ -5,6 +5,8 @@
 
 G_BEGIN_DECLS
 
+#define CLUSTER_MULTIPATH_SYSFS "/sys/class/block"
+
 /* The state of a multipath disk at one moment */
 typedef struct
 {
@@ -15,6 +17,7 @@ typedef struct
 } ClusterMultipathMap;
 
 GPtrArray *cluster_multipath_map_list (const char *device);
+gboolean cluster_multipath_map_examine_others (const char *sysfs, const char *device, char **fault);
 void cluster_multipath_map_count_paths (ClusterMultipathMap *map, const char *status);
 char *cluster_multipath_map_describe_fault (const ClusterMultipathMap *map);
 

@@ -68,6 +68,7 @@ cluster_multipath_report (ClusterResource *resource, const char *device)
 
   for (guint i = 0; i < maps->len && fault == NULL; i++)
     fault = cluster_multipath_map_describe_fault (maps->pdata[i]);
+  cluster_multipath_map_examine_others (CLUSTER_MULTIPATH_SYSFS, device, &fault);
   cluster_resource_set_degraded (resource, "storage-paths", fault, NULL);
 }
 

@@ -58,8 +58,11 @@ mount_paths_watch (ClusterResource *resource)
 {
   g_auto(MountSource) source = { 0 };
   g_autoptr(GSource) timer = NULL;
+  g_autofree char *fault = NULL;
 
-  if (!mount_note_read (resource, &source) || !needs_watching (source.path))
+  if (!mount_note_read (resource, &source)
+      || !(needs_watching (source.path)
+           || cluster_multipath_map_examine_others (CLUSTER_MULTIPATH_SYSFS, source.path, &fault)))
     return;
   timer = g_timeout_source_new_seconds (WATCH_INTERVAL_S);
   g_source_set_callback (timer, poll_cb, resource, NULL);

@@ -43,6 +43,39 @@ START_TEST (other_devices_count_as_reachable)
 }
 END_TEST
 
+static void
+run_in (const char *directory, const char *script)
+{
+  const char *argv[] = { "/bin/sh", "-ec", script, NULL };
+  int status;
+
+  ck_assert (g_spawn_sync (directory, (char **) argv, NULL, G_SPAWN_DEFAULT, NULL, NULL, NULL, NULL, &status, NULL));
+  ck_assert_int_eq (status, 0);
+}
+
+/* A logical volume on a RAID of a local disk and a partition of a shared one. nvme1n11 and nvme11n1 are unrelated. */
+START_TEST (a_failed_nvme_path_is_found_below_a_mirror)
+{
+  g_autofree char *sysfs = g_dir_make_tmp ("cluster-sysfs-XXXXXX", NULL);
+  g_autofree char *volume = g_build_filename (sysfs, "dm-900", NULL),
+                  *local = g_build_filename (sysfs, "nvme0n1", NULL);
+  g_autofree char *fault = NULL;
+
+  run_in (sysfs, "mkdir -p dm-900/slaves/md0 md0/slaves/nvme0n1 md0/slaves/nvme1n1p2 nvme0n1\n"
+                 "for path in 1c1n1:live 1c2n1:live 1c3n11:connecting 11c4n1:connecting; do\n"
+                 "  mkdir -p nvme${path%:*}/device; echo ${path#*:} >nvme${path%:*}/device/state\n"
+                 "done");
+  ck_assert (cluster_multipath_map_examine_others (sysfs, volume, &fault));
+  ck_assert_pstr_eq (fault, NULL);
+  run_in (sysfs, "echo connecting >nvme1c2n1/device/state");
+  ck_assert (!cluster_multipath_map_examine_others (sysfs, local, &fault));
+  ck_assert_pstr_eq (fault, NULL);
+  ck_assert (cluster_multipath_map_examine_others (sysfs, volume, &fault));
+  ck_assert (fault != NULL && g_str_has_prefix (fault, "a path to disk 'nvme1n1p2' has failed"));
+  run_in (sysfs, "rm -r \"$PWD\"");
+}
+END_TEST
+
 int
 main (void)
 {
@@ -54,6 +87,7 @@ main (void)
   tcase_set_timeout (tests, 60);
   tcase_add_loop_test (tests, lost_paths_are_described, 0, G_N_ELEMENTS (samples));
   tcase_add_test (tests, other_devices_count_as_reachable);
+  tcase_add_test (tests, a_failed_nvme_path_is_found_below_a_mirror);
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_ENV);
   n_failed = srunner_ntests_failed (runner);
