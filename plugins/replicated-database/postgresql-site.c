@@ -109,6 +109,10 @@ read_expiry (PostgresqlServer *self, const char *path, const char *authority)
   if (chain == NULL)
     return;
   bundle = *authority != '\0' ? site_file_read (authority, self->base.user, NULL, NULL) : NULL;
+  if (!g_tls_backend_supports_tls (g_tls_backend_get_default ()))
+    cluster_resource_log (self->base.resource, G_LOG_LEVEL_WARNING,
+                          _("The expiry of %s is not watched: %s"), path,
+                             _("TLS is not available on this node; install the package glib-networking, and reboot"));
   self->expiry = (ClusterExpiry){ 0 };
   cluster_expiry_add_pem (&self->expiry, chain, bundle);
   g_free (self->expiry_stamps);

@@ -151,7 +151,7 @@ send_mail (Delivery *self, const char *sendmail, const char *address, GError **e
 
 /* The status decides, even if the body of the answer never ends. */
 static void
-describe_refusal (Delivery *self, guint status, GInputStream *response, GError **error)
+describe_refusal (Delivery *self, const CsAlertSoup *soup, guint status, GInputStream *response, GError **error)
 {
   g_autofree char *reason = NULL, *text = NULL;
 
@@ -159,30 +159,31 @@ describe_refusal (Delivery *self, guint status, GInputStream *response, GError *
   g_input_stream_read_all_async (response, self->output, OUTPUT_READ_MAX, G_PRIORITY_DEFAULT, NULL, done_cb, self);
   wait_for_result (self, NULL);
   reason = show_output (self);
-  text =
-    g_strdup_printf (_("the server answered with HTTP status %u (%s)"), status, cs_alert_http_get_phrase (status));
+  text = g_strdup_printf (_("the server answered with HTTP status %u (%s)"), status,
+                             cs_alert_http_get_phrase (soup, status));
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "%s%s%s", text, *reason != '\0' ? ": " : "", reason);
 }
 
 static CsAlertResult
-post (Delivery *self, GError **error)
+post (Delivery *self, const CsAlertSoup *soup, GError **error)
 {
-  g_autoptr(SoupMessage) message = cs_alert_http_new_message (self->request, self->secrets, error);
-  g_autoptr(SoupSession) session =
-               message != NULL ? cs_alert_http_new_session (message, self->variables, self->secrets, error) : NULL;
+  g_autoptr(SoupMessage) message = cs_alert_http_new_message (soup, self->request, self->secrets, error);
+  g_autoptr(SoupSession) session = message != NULL
+                                      ? cs_alert_http_new_session (soup, message, self->variables, self->secrets, error)
+                                      : NULL;
   g_autoptr(GInputStream) response = NULL;
   CsAlertResult result;
 
   if (session == NULL)
     return CS_ALERT_FAILED;
-  soup_session_send_async (session, message, G_PRIORITY_DEFAULT, NULL, done_cb, self);
+  soup->session_send_async (session, message, G_PRIORITY_DEFAULT, NULL, done_cb, self);
   if (wait_for_result (self, error))
-    response = soup_session_send_finish (session, self->result, error);
+    response = soup->session_send_finish (session, self->result, error);
   if (response == NULL)
     return CS_ALERT_FAILED;
-  result = cs_alert_http_get_result (message);
+  result = cs_alert_http_get_result (soup, message);
   if (result != CS_ALERT_DELIVERED)
-    describe_refusal (self, soup_message_get_status (message), response, error);
+    describe_refusal (self, soup, soup->message_get_status (message), response, error);
   return result;
 }
 
@@ -212,6 +213,7 @@ cs_alert_deliver (GVariant *request, const char *sendmail, GError **error)
   Delivery self = { .request = request, .variables = variables, .secrets = secrets, .output = output };
   const char *program = cs_alert_get_text (request, "Program"), *address = cs_alert_get_text (request, "Mail");
   CsAlertResult result;
+  CsAlertSoup soup;
   guint timeout_id;
 
   g_variant_lookup (request, "TimeoutMs", "u", &self.timeout_ms);
@@ -221,7 +223,7 @@ cs_alert_deliver (GVariant *request, const char *sendmail, GError **error)
   else if (*address != '\0')
     result = send_mail (&self, sendmail, address, error);
   else
-    result = post (&self, error);
+    result = cs_alert_soup_load (&soup, error) ? post (&self, &soup, error) : CS_ALERT_FAILED;
   g_source_remove (timeout_id);
   g_clear_object (&self.result);
   return result;

@@ -30,7 +30,7 @@ add_tokens (GPtrArray *secrets, const char *text)
 
 /* Some servers never ask for credentials, and others would get the event twice. */
 static void
-add_credentials (SoupMessage *message, const char *header, GUri *uri, GPtrArray *secrets)
+add_credentials (const CsAlertSoup *soup, SoupMessage *message, const char *header, GUri *uri, GPtrArray *secrets)
 {
   g_autofree char *escaped = NULL, *plain = NULL, *value = NULL;
   char *encoded;
@@ -43,7 +43,7 @@ add_credentials (SoupMessage *message, const char *header, GUri *uri, GPtrArray 
     return;
   encoded = g_base64_encode ((const guchar *) plain, strlen (plain));
   value = g_strconcat ("Basic ", encoded, NULL);
-  soup_message_headers_replace (soup_message_get_request_headers (message), header, value);
+  soup->message_headers_replace (soup->message_get_request_headers (message), header, value);
   g_ptr_array_add (secrets, encoded);
   g_ptr_array_add (secrets, g_strdup (strchr (plain, ':') + 1));
 }
@@ -90,11 +90,11 @@ parse_proxy (const char *written)
 
 /* RFC 9110, section 10.2.3: a number of seconds, or a date on the server's clock. */
 static guint
-read_retry_after_s (SoupMessageHeaders *headers, const char *text)
+read_retry_after_s (const CsAlertSoup *soup, SoupMessageHeaders *headers, const char *text)
 {
-  const char *date = soup_message_headers_get_one (headers, "Date");
-  g_autoptr(GDateTime) until = soup_date_time_new_from_http_string (text);
-  g_autoptr(GDateTime) now = date != NULL ? soup_date_time_new_from_http_string (date) : NULL;
+  const char *date = soup->message_headers_get_one (headers, "Date");
+  g_autoptr(GDateTime) until = soup->date_time_new_from_http_string (text);
+  g_autoptr(GDateTime) now = date != NULL ? soup->date_time_new_from_http_string (date) : NULL;
   gint64 seconds = g_ascii_strtoll (text, NULL, 10);
 
   if (until != NULL)
@@ -105,13 +105,13 @@ read_retry_after_s (SoupMessageHeaders *headers, const char *text)
 
 /* A redirect would turn the POST into a GET, or send the event to another host. */
 SoupMessage *
-cs_alert_http_new_message (GVariant *request, GPtrArray *secrets, GError **error)
+cs_alert_http_new_message (const CsAlertSoup *soup, GVariant *request, GPtrArray *secrets, GError **error)
 {
   g_autoptr(GUri) uri = cs_alert_parse_url (cs_alert_get_text (request, "Webhook"));
   char *json = cs_alert_body_new (request, cs_alert_get_text (request, "Format"));
   g_autoptr(GBytes) body = g_bytes_new_take (json, strlen (json));
   g_autofree char *url = uri != NULL ? g_uri_to_string_partial (uri, G_URI_HIDE_USERINFO) : NULL;
-  SoupMessage *message = url != NULL ? soup_message_new (SOUP_METHOD_POST, url) : NULL;
+  SoupMessage *message = url != NULL ? soup->message_new ("POST", url) : NULL;
   g_autoptr(GVariantIter) headers = NULL;
   const char *name, *value;
 
@@ -121,19 +121,19 @@ cs_alert_http_new_message (GVariant *request, GPtrArray *secrets, GError **error
                            _("the URL of the webhook is not set"));
       return NULL;
     }
-  soup_message_add_flags (message, SOUP_MESSAGE_NO_REDIRECT);
-  soup_message_disable_feature (message, SOUP_TYPE_AUTH_MANAGER);
-  soup_message_set_request_body_from_bytes (message, "application/json", body);
-  soup_message_headers_replace (soup_message_get_request_headers (message), "User-Agent",
-                                "cluster-server/" PACKAGE_VERSION);
-  add_credentials (message, "Authorization", uri, secrets);
+  soup->message_add_flags (message, SOUP_MESSAGE_NO_REDIRECT);
+  soup->message_disable_feature (message, soup->auth_manager_get_type ());
+  soup->message_set_request_body_from_bytes (message, "application/json", body);
+  soup->message_headers_replace (soup->message_get_request_headers (message), "User-Agent",
+                                 "cluster-server/" PACKAGE_VERSION);
+  add_credentials (soup, message, "Authorization", uri, secrets);
   add_tokens (secrets, g_uri_get_path (uri));
   if (g_uri_get_query (uri) != NULL)
     add_tokens (secrets, g_uri_get_query (uri));
   g_variant_lookup (request, "Headers", "a{ss}", &headers);
   while (headers != NULL && g_variant_iter_next (headers, "{&s&s}", &name, &value))
     {
-      soup_message_headers_replace (soup_message_get_request_headers (message), name, value);
+      soup->message_headers_replace (soup->message_get_request_headers (message), name, value);
       add_tokens (secrets, value);
     }
   return message;
@@ -141,9 +141,13 @@ cs_alert_http_new_message (GVariant *request, GPtrArray *secrets, GError **error
 
 /* @variables: (nullable): Environment. A proxy that cannot be used is an error, so that it is never bypassed. */
 SoupSession *
-cs_alert_http_new_session (SoupMessage *message, GVariant *variables, GPtrArray *secrets, GError **error)
+cs_alert_http_new_session (const CsAlertSoup *soup,
+                           SoupMessage *message,
+                           GVariant *variables,
+                           GPtrArray *secrets,
+                           GError **error)
 {
-  GUri *target = soup_message_get_uri (message);
+  GUri *target = soup->message_get_uri (message);
   const char *written = choose_proxy (variables, target);
   g_autoptr(GUri) proxy = written != NULL ? parse_proxy (written) : NULL;
   g_autofree char *url = proxy != NULL ? g_uri_to_string (proxy) : NULL;
@@ -158,16 +162,16 @@ cs_alert_http_new_session (SoupMessage *message, GVariant *variables, GPtrArray 
   /* Only an HTTP proxy that forwards plain HTTP reads this header. In a tunnel it would reach the receiver. */
   if (proxy != NULL && g_str_equal (g_uri_get_scheme (proxy), "http")
       && g_str_equal (g_uri_get_scheme (target), "http"))
-    add_credentials (message, "Proxy-Authorization", proxy, secrets);
-  return soup_session_new_with_options ("proxy-resolver", resolver, "timeout", 0, NULL);
+    add_credentials (soup, message, "Proxy-Authorization", proxy, secrets);
+  return soup->session_new_with_options ("proxy-resolver", resolver, "timeout", 0, NULL);
 }
 
 CsAlertResult
-cs_alert_http_get_result (SoupMessage *message)
+cs_alert_http_get_result (const CsAlertSoup *soup, SoupMessage *message)
 {
-  SoupMessageHeaders *headers = soup_message_get_response_headers (message);
-  const char *retry_after = soup_message_headers_get_one (headers, "Retry-After");
-  guint status = soup_message_get_status (message);
+  SoupMessageHeaders *headers = soup->message_get_response_headers (message);
+  const char *retry_after = soup->message_headers_get_one (headers, "Retry-After");
+  guint status = soup->message_get_status (message);
 
   if (SOUP_STATUS_IS_SUCCESSFUL (status))
     return CS_ALERT_DELIVERED;
@@ -175,12 +179,12 @@ cs_alert_http_get_result (SoupMessage *message)
       || status == SOUP_STATUS_UNPROCESSABLE_ENTITY)
     return CS_ALERT_REJECTED;
   if (retry_after != NULL)
-    return CS_ALERT_THROTTLED + read_retry_after_s (headers, retry_after);
+    return CS_ALERT_THROTTLED + read_retry_after_s (soup, headers, retry_after);
   return status == STATUS_TOO_MANY_REQUESTS ? CS_ALERT_THROTTLED : CS_ALERT_FAILED;
 }
 
 const char *
-cs_alert_http_get_phrase (guint status)
+cs_alert_http_get_phrase (const CsAlertSoup *soup, guint status)
 {
-  return status == STATUS_TOO_MANY_REQUESTS ? "Too Many Requests" : soup_status_get_phrase (status);
+  return status == STATUS_TOO_MANY_REQUESTS ? "Too Many Requests" : soup->status_get_phrase (status);
 }

@@ -23,9 +23,9 @@ if not has_service
 endif
 
 cluster_alert = executable('cluster-alert', 'cs-alert-body.c', 'cs-alert-class.c', 'cs-alert-delivery.c', 'cs-alert-http.c',
-  'cs-alert-incident.c', 'cs-alert-meaning.c', 'cs-alert-program.c', 'cs-alert-text.c', 'cs-notice.c',
+  'cs-alert-incident.c', 'cs-alert-meaning.c', 'cs-alert-program.c', 'cs-alert-soup.c', 'cs-alert-text.c', 'cs-notice.c',
   include_directories: root_inc,
-  dependencies: [monitor_dep, json_glib_dep, soup_dep],
+  dependencies: [monitor_dep, json_glib_dep, soup_dep.partial_dependency(compile_args: true, includes: true)],
   install: true,
   install_dir: libexecdir,
 )

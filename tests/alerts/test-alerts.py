@@ -16,6 +16,7 @@ import time
 import unittest
 import urllib.request
 
+from gi.repository import GLib
 from real_service import BUILD, LIMIT_S, PLACE, ServiceCase, run, start_service, stop_service
 
 ODD = 'a "b" \\ <!here> $(id) ü\nBcc: x@example.org\n.\n'
@@ -131,6 +132,20 @@ class Alerts(ServiceCase):
         self.server.status = 200
         self.assertEqual([self.receive()["kind"], self.receive()["kind"]], ["hold", "release"])
         wait_until(lambda: self.get("alert/chat", "State") == "ready")
+
+    def test_only_a_webhook_needs_libsoup(self):
+        (PLACE / "libsoup-3.0.so.0").touch()
+
+        def deliver(target):
+            request = GLib.Variant.parse(None, f"{{{target}, 'TimeoutMs': <@u 60000>, 'event': <@a{{sv}} {{}}>}}")
+            reply = subprocess.run([BUILD / "service/alerts/cluster-alert", f"--sendmail={PLACE}/sendmail"],
+                                   input=request.get_data_as_bytes().get_data(), capture_output=True, check=True,
+                                   env={**os.environ, "LD_LIBRARY_PATH": str(PLACE)}).stdout
+            return GLib.Variant.new_from_bytes(GLib.VariantType("(us)"), GLib.Bytes(reply), False).unpack()
+
+        self.assertIn("install the package libsoup-3.0-0", deliver(f"'Webhook': <'{self.origin}/'>")[1])
+        self.assertEqual(deliver("'Mail': <'root@example.org'>"), (0, ""))
+        (PLACE / "mail").unlink()
 
     def test_a_webhook_is_never_shown(self):
         self.create_hook()

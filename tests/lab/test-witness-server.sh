@@ -33,6 +33,11 @@ on n3 systemd-run /opt/delay-proxy.py 5414 5413 150
 make_cluster 1
 token=$(on n3 cluster-witness-server enroll)
 on n1 cluster quorum witness server Host=$host --plan
+module=$(echo /usr/lib/*/gio/modules/libgiognutls.so)
+on n1 mv "$module" /root/tls.so
+refusal=$(on n1 cluster quorum witness server Host=$host Token="$token" 2>&1) && wrong "the witness works without TLS"
+[[ $refusal == *"install the package glib-networking"* ]] || wrong "$refusal"
+on n1 mv /root/tls.so "$module"
 refusal=$(on n1 cluster quorum witness server Host=$host Token="${token#*-}-${token#*-}" 2>&1) && wrong "another certificate was accepted"
 [[ $refusal == *"did not issue"* ]] || wrong "$refusal"
 on n1 cluster quorum witness server Host=$host Token=- <<<"$token"
@@ -146,6 +151,7 @@ fi
 
 step "a node that missed a change does not continue alone"
 both_see voting
+within 60 has_voters n2 3
 "$lab" kill n2
 within 60 writes n1 missed
 "$lab" kill n1

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-certificate.h"
+#include "cs-health-request.h"
 #include "monitor-fixture.h"
 
 /* The expiry of certificates, in files and in the HTTPS check of a real monitor. */
@@ -33,6 +34,12 @@
   "        with context.wrap_socket(plain, server_side=True) as client:\n"                                             \
   "            client.recv(4096)\n"                                                                                    \
   "            client.sendall(b'HTTP/1.1 200 OK\\r\\n\\r\\n')\n"
+
+#define PLAIN_SERVER_SCRIPT                                                                                            \
+  "from http.server import BaseHTTPRequestHandler, HTTPServer\n"                                                       \
+  "server = HTTPServer(('127.0.0.1', 0), BaseHTTPRequestHandler)\n"                                                    \
+  "print(server.server_port, flush=True)\n"                                                                            \
+  "server.serve_forever()\n"
 
 static MonitorFixture *fixture;
 static GSubprocess *server;
@@ -70,17 +77,26 @@ certify (const char *name, const char *subject, const char *end, const char *iss
   return text;
 }
 
-static void
-start_server (void)
+/* Returns the port. */
+static char *
+run_server (const char *script)
 {
   g_autoptr (GDataInputStream) output = NULL;
-  g_autofree char *port = NULL, *check = NULL;
+  char *port;
 
-  server = g_subprocess_new (G_SUBPROCESS_FLAGS_STDOUT_PIPE, NULL, "python3", "-c", SERVER_SCRIPT, fixture->dir, NULL);
+  server = g_subprocess_new (G_SUBPROCESS_FLAGS_STDOUT_PIPE, NULL, "python3", "-c", script, fixture->dir, NULL);
   ck_assert_ptr_nonnull (server);
   output = g_data_input_stream_new (g_subprocess_get_stdout_pipe (server));
   port = g_data_input_stream_read_line (output, NULL, NULL, NULL);
   ck_assert_ptr_nonnull (port);
+  return port;
+}
+
+static void
+start_server (void)
+{
+  g_autofree char *port = run_server (SERVER_SCRIPT), *check = NULL;
+
   check = g_strdup_printf (", 'AwaitCheck': <true>, 'Check': <{'Target': <'https://:%s/?token=hush'>, 'Id': <'one'>, "
                            "'IntervalMs': <@u 100>, 'TimeoutMs': <@u 30000>, 'Misses': <@u 3>, 'Action': <'recover'>}>",
                            port);
@@ -135,6 +151,33 @@ START_TEST (a_removed_check_leaves_no_condition)
 END_TEST
 
 static void
+poked_cb (CsHealthAnswer answer, const char *message, gpointer user_data)
+{
+  *(CsHealthAnswer *) user_data = answer;
+}
+
+/* The poke tells a port that has changed to HTTPS from a sick server. With _i == 1, the port has not changed. */
+START_TEST (a_node_without_tls_names_the_package_and_still_recognizes_https)
+{
+  g_autofree char *port = NULL, *text = NULL, *message = NULL;
+  g_autoptr (CsHealthUrl) url = NULL;
+  CsHealthAnswer answer = CS_ANSWER_PENDING;
+
+  g_setenv ("GIO_USE_TLS", "dummy", TRUE);
+  g_free (certify ("site", "shop.test", "30 days", "site"));
+  port = run_server (_i == 0 ? SERVER_SCRIPT : PLAIN_SERVER_SCRIPT);
+  text = g_strdup_printf ("https://:%s/", port);
+  url = cs_health_url_parse (text, "127.0.0.1", NULL);
+  ck_assert_int_eq (cs_health_request_run (url, 30000, &message), CS_ANSWER_UNKNOWN);
+  ck_assert_msg (strstr (message, "install the package glib-networking") != NULL, "%s", message);
+  cs_health_request_poke (url, 30000, poked_cb, &answer);
+  while (answer == CS_ANSWER_PENDING)
+    g_main_context_iteration (NULL, TRUE);
+  ck_assert_int_eq (answer, _i == 0 ? CS_ANSWER_PASSED : CS_ANSWER_MISSED);
+}
+END_TEST
+
+static void
 assert_first (const char *chain, const char *authorities, const char *subject)
 {
   ClusterExpiry expiry = { 0 };
@@ -175,6 +218,7 @@ main (void)
   tcase_add_checked_fixture (tests, setup, teardown);
   tcase_add_test (tests, a_check_announces_the_expiry_and_sees_the_renewal);
   tcase_add_test (tests, a_removed_check_leaves_no_condition);
+  tcase_add_loop_test (tests, a_node_without_tls_names_the_package_and_still_recognizes_https, 0, 2);
   tcase_add_test (tests, only_the_issuers_in_a_bundle_count);
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_ENV);

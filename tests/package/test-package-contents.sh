@@ -27,7 +27,8 @@ has_files ()
   done
 }
 
-# Prints what apt would install for these packages on an empty system, with their recommendations.
+# Prints what apt would install for these packages on an empty system, with their recommendations unless $recommends
+# is "false".
 closure ()
 {
   local name files=()
@@ -35,8 +36,8 @@ closure ()
   for name; do
     files+=("$packages/$name"_*.deb)
   done
-  apt-get --simulate -o Dir::State::status="$scratch/status" -o Dir::Cache="$scratch" -o APT::Install-Recommends=true install "${files[@]}" \
-    | sed -n 's/^Inst \([^ ]*\) .*/\1/p'
+  apt-get --simulate -o Dir::State::status="$scratch/status" -o Dir::Cache="$scratch" \
+    -o APT::Install-Recommends="${recommends:-true}" install "${files[@]}" | sed -n 's/^Inst \([^ ]*\) .*/\1/p'
 }
 
 "$here/build-once.sh" "$1"
@@ -49,6 +50,7 @@ expected=$(printf "%s\t$version\n" cluster-{administrator,client,server,server-d
 
 step "each package has its files"
 has_files cluster-server clusterd clusterd.service cluster-bridge libip-address.so uidgid.d/cluster org.cluster.policy
+has_files cluster-server apt.conf.d/50cluster-server
 has_files cluster-client bin/cluster cluster-demo libcluster-1.so.0 Cluster-1.0.typelib web-server.template
 has_files cluster-administrator cluster-administrator.1.gz bin/cluster-administrator cluster-askpass org.cluster.Administrator.desktop help/index.html
 has_files cluster-server-dev cluster.h cluster-resource.h cluster-1.0.pc libcluster-1.so Cluster-1.0.gir
@@ -70,6 +72,10 @@ step "a node needs no GTK, and a workstation needs no Corosync"
 node=$(closure cluster-server cluster-client)
 grep -qx corosync <<<"$node" || wrong "a node does not get Corosync"
 ! grep -E "$desktop_packages" <<<"$node" || wrong "a node gets desktop packages"
+grep -qx libsoup-3.0-0 <<<"$node" || wrong "a node does not get libsoup for webhooks"
+grep -qx glib-networking <<<"$node" || wrong "a node does not get TLS"
+lean=$(recommends=false closure cluster-server cluster-client)
+! grep -E 'dconf|desktop-schemas|libsoup' <<<"$lean" || wrong "a node cannot do without parts of a desktop"
 workstation=$(closure cluster-{client,administrator,server-dev,server-doc})
 grep -q '^libgtk-4' <<<"$workstation" || wrong "a workstation does not get GTK"
 ! grep -E "$node_packages" <<<"$workstation" || wrong "a workstation gets node packages"

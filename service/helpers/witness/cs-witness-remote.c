@@ -105,7 +105,11 @@ ask (CsWitnessRemote *self, const char *host, const char *token, guint timeout_s
       g_clear_error (&cause);
       cs_witness_remote_clear (self);
       self->target = g_steal_pointer (&target);
-      self->stream = open_stream (host, token, timeout_s, &cause);
+      if (g_tls_backend_supports_tls (g_tls_backend_get_default ()))
+        self->stream = open_stream (host, token, timeout_s, &cause);
+      else
+        g_set_error_literal (&cause, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+                             _("TLS is not available on this node; install the package glib-networking, and reboot"));
       reply = self->stream != NULL ? send_request (self, request, &cause) : NULL;
     }
   if (g_error_matches (cause, G_TLS_ERROR, G_TLS_ERROR_BAD_CERTIFICATE))

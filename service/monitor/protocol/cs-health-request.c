@@ -30,6 +30,7 @@ struct CsHealthRequest
   CsHealthFunc done; /* NULL once it has been called, or the request is canceled */
   gpointer user_data;
   gboolean is_poke;
+  gboolean only_greets; /* a poke that needs TLS on a node without it */
   guint timeout_ms, left_ms;
   GSource *timer;
   GCancellable *cancellable;
@@ -205,6 +206,8 @@ judge (CsHealthRequest *self, gboolean is_end)
   CsHealthAnswer answer =
     self->is_poke ? CS_ANSWER_PASSED : self->url->scheme->judge (self->url, self->reply, is_end, &outcome);
 
+  if (self->only_greets && !cs_health_tls_is_record (self->reply))
+    answer = CS_ANSWER_MISSED;
   if (answer != CS_ANSWER_PENDING)
     conclude (self, answer, outcome);
   else if (is_end)
@@ -303,7 +306,8 @@ connected_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   self->stream = G_IO_STREAM (connection);
   if (connection != NULL)
     g_set_object (&self->socket, g_socket_connection_get_socket (connection));
-  if (connection == NULL || ((self->url->scheme->flags & CS_SCHEME_TLS) && !begin_tls (self, &error))
+  if (connection == NULL
+      || ((self->url->scheme->flags & CS_SCHEME_TLS) && !self->only_greets && !begin_tls (self, &error))
       || ((self->url->scheme->flags & CS_SCHEME_UDP) && !send_datagram (self, &error)))
     fail (self, error);
   else if (self->url->scheme->flags & CS_SCHEME_UDP)
@@ -376,7 +380,9 @@ connect_and_ask (CsHealthRequest *self)
 
   g_string_truncate (self->request, 0);
   g_string_truncate (self->reply, 0);
-  if (self->is_poke)
+  if (self->only_greets)
+    cs_health_tls_greet (self->request);
+  else if (self->is_poke)
     url->scheme->poke (url, self->request);
   else if (url->scheme->ask != NULL)
     url->scheme->ask (url, self->request);
@@ -402,6 +408,7 @@ start (CsHealthUrl *url, gboolean is_poke, guint timeout_ms, CsHealthFunc done, 
   self->done = done;
   self->user_data = user_data;
   self->is_poke = is_poke;
+  self->only_greets = is_poke && (url->scheme->flags & CS_SCHEME_TLS) && !cs_health_tls_is_available ();
   self->timeout_ms = self->left_ms = timeout_ms;
   self->cancellable = g_cancellable_new ();
   self->request = g_string_new (NULL);
