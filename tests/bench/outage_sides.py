@@ -115,7 +115,9 @@ class ClusterServer(Side):
     def start(self) -> None:
         # So many failovers in a row are far more than a cluster accepts by default.
         self.ask("group", "create", VIRTUAL_IP.group, "--template=address", f"--set=address={VIRTUAL_IP.address}",
-                 "FailoverThreshold=1000", "AllowUnfencedTakeover=true")
+                 "FailoverThreshold=1000", "AllowUnfencedTakeover=true", "FailoverWithoutQuorum=no")
+        # The address stands for a service that needs fencing. By itself, it would not wait for that.
+        self.ask("resource", "set", f"{VIRTUAL_IP.group}-address", "SafeWithoutFencing=no")
         self.ask("online", VIRTUAL_IP.group)
 
     def start_load_balancer(self) -> None:
@@ -160,6 +162,8 @@ class ClusterServer(Side):
         for machine in self.machines:
             self.ask("node", "fence-levels", machine.name, *["switch"] * has_device)
         self.settle()
+        check(self.ask("group", "show", VIRTUAL_IP.group, "-g", "FailoverProtection") == "fencing",
+              f"{self.lab}: the address would not wait for fencing")
 
     def show_on_all(self, properties: str) -> set[str]:
         return {machine.run("cluster", "cluster", "show", "-g", properties, check=False).strip()
