@@ -22,7 +22,10 @@
 #define SAVED_REVISION "$(grep -oP '\"revision\":\\K[0-9]+' $place/change)"
 /* A resumed node starts its replicas, and cannot be taken down until they run. It is also ready just before they start. */
 #define HAS_ALL_COPIES "[ $(cluster group show sessions --json | grep -oE '\"role\": ?\"(primary|replica)\"' | wc -l) = 4 ]"
-#define AWAIT_READY(node) "until " HAS_ALL_COPIES " && cluster node ready " node "; do [ $SECONDS -lt " G_STRINGIFY (LIMIT_S) " ]; sleep 0.1; done"
+#define AWAIT(condition) "until " condition "; do [ $SECONDS -lt " G_STRINGIFY (LIMIT_S) " ]; sleep 0.1; done"
+#define AWAIT_READY(node) AWAIT (HAS_ALL_COPIES " && cluster node ready " node)
+/* Other nodes hear only the latest state, so they may see none of a quick restart. The events have every step. */
+#define HAS_RESTARTED(resource) "[[ $(cluster events " resource " --json) == *restart-requested*resource-offline*resource-online* ]]"
 
 typedef enum
 {
@@ -51,7 +54,7 @@ static const Trial trials[] = {
   { "bring-online", "resource wiki-server", "cluster resource offline wiki-server --yes", NULL, NULL, BECOMES, "State", "'online'" },
   { "take-offline", "group wiki", "cluster group online wiki", NULL, NULL, BECOMES, "State", "'offline'" },
   { "take-offline", "resource wiki-server", "cluster group online wiki", NULL, NULL, BECOMES, "State", "'offline'" },
-  { "restart", "resource wiki-server", "cluster group online wiki", NULL, NULL, CHANGES, "State", NULL },
+  { "restart", "resource wiki-server", "cluster group online wiki", NULL, NULL, PROVES, AWAIT (HAS_RESTARTED ("wiki-server")), NULL },
   { "move", "group wiki", "cluster group online wiki; cluster group move wiki elm --yes", NULL, "ash", BECOMES, "OwnerNode", "/org/cluster/node/3" },
   { "promote", "group sessions", NULL, NULL, "elm", BECOMES, "Primaries", "/org/cluster/node/2" },
   { "move-best", "group wiki", NULL, NULL, NULL, CHANGES, "OwnerNode", NULL },
