@@ -33,7 +33,7 @@ RECORDED = {"cold_start", "cold_start_cpu", "detection", "failover", "moved", "c
 GROWTH_ROWS = [
     ("CPU time for each resource that starts", "start", "ms", 1.3),
     ("CPU time for each resource that fails over", "failover", "ms", 1.3),
-    ("CPU time for one move of a group", "move", "ms", 1.5),
+    ("CPU time for one move of a group", "move", "ms", 1.3),
     ("Idle CPU per node: clusterd", "idle", "%", 1.3),
 ]
 CHECKPOINT_ROWS = [

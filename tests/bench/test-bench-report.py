@@ -93,9 +93,9 @@ class Report(unittest.TestCase):
 
     def test_growth_is_judged_by_its_ratios(self):
         small = {"start": 8, "failover": 4, "move": 100, "idle": 0.4, "ahead": 30}
-        large = {"start": 10, "failover": 6, "move": 140, "idle": 0.8, "ahead": 5}
+        large = {"start": 10, "failover": 6, "move": 120, "idle": 0.8, "ahead": 5}
         page, done = record({"growth": {"10000": large, "1000": small}}, "growth")
-        self.assertIn("| CPU time for one move of a group | 100 ms | 140 ms | 1.40 × |\n", page)
+        self.assertIn("| CPU time for one move of a group | 100 ms | 120 ms | 1.20 × |\n", page)
         self.assertEqual(done.stderr.splitlines(), ["missed: CPU time for each resource that fails over",
                                                     "missed: Idle CPU per node: clusterd"])
 
