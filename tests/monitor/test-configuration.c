@@ -233,6 +233,21 @@ START_TEST (the_test_runs_only_after_a_change)
 }
 END_TEST
 
+START_TEST (a_test_without_a_result_is_repeated_a_few_times)
+{
+  g_autoptr(GVariant) config =
+               new_config ("'ConfigurationTest': <'sh -c \"cd TOP; echo >>runs; test -e up || kill -KILL $$\"'>");
+
+  ck_assert_int_eq (review (config, FALSE), CS_CONFIGURATION_UNKNOWN);
+  shell ("touch up");
+  ck_assert_int_eq (review (config, FALSE), CS_CONFIGURATION_PASSED);
+  shell ("rm up runs");
+  for (guint i = 0; i < 10; i++)
+    ck_assert_int_eq (review (config, i == 0), CS_CONFIGURATION_UNKNOWN);
+  shell ("[ $(wc -l <runs) = 6 ]");
+}
+END_TEST
+
 static const struct
 {
   const char *output;
@@ -415,6 +430,7 @@ main (void)
   tcase_add_test (all, the_digest_of_a_secret_needs_the_key);
   tcase_add_test (all, only_listed_users_count);
   tcase_add_test (all, the_test_runs_only_after_a_change);
+  tcase_add_test (all, a_test_without_a_result_is_repeated_a_few_times);
   tcase_add_loop_test (all, a_test_may_miss_what_arrives_with_the_group, 0, G_N_ELEMENTS (failures));
   tcase_add_loop_test (all, a_sync_restores_everything_and_keeps_copies, 0, G_N_ELEMENTS (damages));
   tcase_add_test (all, a_sync_keeps_the_settings_of_the_node);

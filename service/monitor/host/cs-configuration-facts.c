@@ -23,6 +23,9 @@
 /* A result can also depend on what no file shows, such as a name server. */
 #define RETEST_PASSED_US G_TIME_SPAN_DAY
 #define RETEST_FAILED_US (10 * G_TIME_SPAN_MINUTE)
+/* A test without a result, as while a disk pauses, is repeated by so many reviews. One that always hangs must not delay
+ * all. */
+#define UNKNOWN_REPEATS 5
 
 struct _CsConfigurationFacts
 {
@@ -40,6 +43,7 @@ struct _CsConfigurationFacts
 
   char *test_stamp;
   gint64 retest_us;
+  guint n_unknown; /* results in a row */
   CsConfigurationResult result;
   char *message;
 };
@@ -447,7 +451,8 @@ cs_configuration_facts_test (CsConfigurationFacts *self,
       self->message = g_steal_pointer (&said);
       self->result = result;
       self->retest_us = g_get_monotonic_time () + (is_bad ? RETEST_FAILED_US : RETEST_PASSED_US);
-      if (g_cancellable_is_cancelled (cancellable))
+      self->n_unknown = result == CS_CONFIGURATION_UNKNOWN ? self->n_unknown + 1 : 0;
+      if (g_cancellable_is_cancelled (cancellable) || (self->n_unknown > 0 && self->n_unknown <= UNKNOWN_REPEATS))
         self->retest_us = 0;
       /* The repair may be to create a file that only the error names. */
       note_mentions (self, is_bad ? self->message : "");
