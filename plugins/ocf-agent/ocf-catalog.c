@@ -114,7 +114,7 @@ find_entry (const char        *path,
   while ((entry = g_hash_table_lookup (entries, path)) != NULL && entry->is_loading)
     g_cond_wait (&loaded, &lock);
   *is_mine = entry == NULL || entry->modified_ns != modified_ns || entry->size != file->st_size
-             || (entry->metadata == NULL && entry->asked_until < failed_since);
+             || (entry->metadata == NULL && entry->asked_until <= failed_since);
   if (!*is_mine)
     return entry;
   entry = g_new0 (Entry, 1);
@@ -140,7 +140,7 @@ answer (const Entry *entry,
 /**
  * ocf_catalog_get_since:
  * @identity: an agent
- * @failed_since: a failure at or after this monotonic time is returned without asking the agent again
+ * @failed_since: a failure after this monotonic time is returned without asking the agent again
  * @error: %CLUSTER_ERROR_NOT_FOUND: it is not on this node; %CLUSTER_ERROR_TIMED_OUT; %CLUSTER_ERROR_MODULE_FAILED: it does not describe itself
  *
  * Asks an agent for its metadata, once for each version of its file (time of change and size). Waits at most some 10 seconds, and for no other agent.

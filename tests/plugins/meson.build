@@ -95,7 +95,8 @@ foreach name : ['disk-reservation', 'file-system', 'file-system-users', 'generic
     elif name == 'network-name' or name == 'network-name-kerberos'
       extra += files('dns-fixture.c')
     endif
-    type_test = executable('test-' + name, 'test-' + name + '.c', extra, include_directories: root_inc, dependencies: module_host_dep)
+    type_test = executable('test-' + name, 'test-' + name + '.c', extra, include_directories: root_inc, dependencies: module_host_dep,
+      export_dynamic: name == 'ocf-agent')
     test(name, type_test, suite: name.startswith('network-name') ? ['plugins', 'tier2'] : 'plugins',
       env: type_env, depends: [stray, modules, ocf_compat], timeout: 120)
   endif

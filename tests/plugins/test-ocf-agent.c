@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "agent-fixture.h"
@@ -114,11 +115,26 @@ START_TEST (only_documented_codes_are_alive)
 }
 END_TEST
 
-/* Its first meta-data fails; each action succeeds only with the time that the agent advises. */
+static gint64 stopped_clock_us;
+
+/* The module calls this in place of GLib's function. */
+G_MODULE_EXPORT gint64
+g_get_monotonic_time (void)
+{
+  struct timespec now;
+
+  clock_gettime (CLOCK_MONOTONIC, &now);
+  return stopped_clock_us != 0 ? stopped_clock_us : now.tv_sec * G_USEC_PER_SEC + now.tv_nsec / 1000;
+}
+
+/* Its first meta-data fails; each action succeeds only with the time that the agent advises.
+ * In the second round, the failure and the start fall into the same microsecond, as they can on a fast machine. */
 START_TEST (advised_timeouts_are_used)
 {
   static const guint cases[][2] = { { 0, 30000 }, { 15, 45000 }, { 20, 60000 } };
 
+  stopped_clock_us = _i == 1 ? g_get_monotonic_time () : 0;
+  unlink ("/usr/lib/ocf/resource.d/test/advising.asked");
   agent_fixture_make ("advising", "[ $1 = start ] && exec test $OCF_RESKEY_CRM_meta_timeout = 120000\n"
                       "[ $1 = monitor ] && exec test $OCF_RESKEY_CRM_meta_timeout = $OCF_RESKEY_expected\n"
                       "[ -e $0.asked ] || { touch $0.asked; exit 1; }\n"
@@ -472,7 +488,7 @@ main (void)
   tcase_add_test (tests, any_name_and_value);
   tcase_add_test (tests, exit_codes);
   tcase_add_test (tests, only_documented_codes_are_alive);
-  tcase_add_test (tests, advised_timeouts_are_used);
+  tcase_add_loop_test (tests, advised_timeouts_are_used, 0, 2);
   tcase_add_test (tests, lost_connectivity_is_a_failure);
   tcase_add_test (tests, the_environment);
   tcase_add_loop_test (tests, agents_find_what_they_expect, 0, G_N_ELEMENTS (expectations));
