@@ -25,6 +25,7 @@ class Sequences(ClusterCase):
     def test_the_plan_names_drilled_resources_without_a_check(self):
         output = self.run_line("drill SQL --plan")[1]
         self.assertIn("(no HealthCheck): db, disk\n", output)
+        self.assertNotIn("unlogged", output)
 
     def test_bad_usage_calls_nothing(self):
         before = self.calls()

@@ -12,9 +12,9 @@ G_BEGIN_DECLS
 gboolean cs_step_owns_pause (CsEngine *self, CsNode *node);
 /* Pauses and drains the node, and waits until its groups run elsewhere. An operator's pause remains the operator's. */
 CsStepState cs_step_drain (CsStepRun *run);
-/* Resumes the node without sending groups back. Skipped unless cs_step_owns_pause(). */
 void cs_step_forget_reviews (CsEngine *self);
 gboolean cs_step_awaits_reviews (CsStepRun *run);
+/* Resumes the node without sending groups back. Skipped unless cs_step_owns_pause(). */
 CsStepState cs_step_resume (CsStepRun *run);
 /* Waits until the cluster has recovered from the absence of the node. */
 CsStepState cs_step_await_health (CsStepRun *run);
