@@ -23,7 +23,7 @@ uuid=5b0c6a1e-7d43-4f0b-9a52-3c8e1f6d2a70
 # Replaces the function of guests.sh, which reads a file.
 read_counter ()
 {
-  on n3 rbd export --no-progress "guests/$1" - >"$shared/$1.img"
+  on n3 timeout 120 rbd export --no-progress "guests/$1" - >"$shared/$1.img"
   echo $(($(od --address-radix=n --format=u4 --skip-bytes="$2" --read-bytes=4 "$shared/$1.img")))
 }
 
@@ -38,6 +38,8 @@ keyring = /etc/ceph/keyring
 mon_data_avail_crit = 0
 osd_objectstore = memstore
 osd_pool_default_size = 1
+# The read lease must outlast the pause. With a single OSD, a placement group can stay "laggy" once it has expired.
+osd_pool_default_read_lease_ratio = 100
 osd_crush_chooseleaf_type = 0
 osd_class_update_on_start = false
 osd_crush_update_on_start = false
