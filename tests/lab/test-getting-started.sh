@@ -170,7 +170,8 @@ step "boot $machines nodes, each with a simulated BMC"
 install -D -m 755 "$here/fence_lab" "$tree/usr/sbin/fence_lab"
 install -m 755 "$here/fence_lab_ipmi" "$tree/usr/sbin/fence_ipmilan"
 fence_ipmilan -o metadata >"$tree/usr/share/fence_ipmilan.xml" 2>/dev/null
-"$lab" up "$machines" --tree "$tree"
+# With cgroup v1, systemd in a container can miss the end of the killed web server, and waits 90 s.
+"$lab" up "$machines" --unified --tree "$tree"
 connect_switch "${nodes[@]}"
 
 step "install the packages"
