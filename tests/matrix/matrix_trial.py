@@ -43,8 +43,8 @@ class Record:
 
     @property
     def has_failed(self) -> bool:
-        """A short outage may only delay a request."""
-        return len(self.owners) > 1 or any(attempt.error for attempt in self.attempts)
+        """A short outage may only delay a request, or fall between two."""
+        return len(self.owners) > 1 or bool(self.failures) or any(attempt.error for attempt in self.attempts)
 
     @property
     def is_served(self) -> bool:

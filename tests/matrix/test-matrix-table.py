@@ -59,6 +59,9 @@ class Verdict(unittest.TestCase):
     def test_fault_must_have_an_effect(self) -> None:
         self.assertIn("did not reach", judge(ROW, Expect.RECOVERY, record("+" * 20)))
 
+    def test_restart_between_two_requests_is_an_effect(self) -> None:
+        self.assertEqual(judge(ROW, Expect.RECOVERY, record("+" * 20, failures=["stopped"])), "")
+
     def test_outage_without_remedy_is_reported_throughout(self) -> None:
         self.assertEqual(judge(ROW, Expect.REPORT, record("-" * 30, reported=[8, 16, 24])), "")
         self.assertIn("without a critical", judge(ROW, Expect.REPORT, record("-" * 30, reported=[8, 16])))
