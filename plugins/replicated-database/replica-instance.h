@@ -101,7 +101,7 @@ typedef struct
   gboolean is_strict; /* the server waits for a replica even if that rule has none */
   guint64 barrier;
   guint64 unconfirmed;   /* the next position that the marker will call acknowledged */
-  gint64 unconfirmed_us; /* when the primary was there */
+  gint64 unconfirmed_us; /* when the primary was there; 0 before its first round */
   GHashTable *seen;      /* node name -> the time at which it last streamed */
   GHashTable *released;  /* node name -> the time at which its planned stop was announced */
   GHashTable *reach;     /* node name -> ReplicaReach, while it streams */

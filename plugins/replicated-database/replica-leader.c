@@ -187,9 +187,11 @@ is_confirmed (ReplicaInstance *self, GHashTable *positions, guint64 position)
 static void
 note_acknowledged (ReplicaInstance *self, GHashTable *positions, guint64 present)
 {
+  if (self->unconfirmed_us == 0)
+    self->unconfirmed_us = g_get_monotonic_time ();
   if (!is_confirmed (self, positions, self->unconfirmed))
     {
-      if (self->applied.copies > 0 && self->unconfirmed != 0)
+      if (self->applied.copies > 0)
         self->sample.stalled_us = g_get_monotonic_time () - self->unconfirmed_us;
       return;
     }

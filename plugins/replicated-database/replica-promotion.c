@@ -122,6 +122,7 @@ expect_replicas (ReplicaInstance *self, const ReplicaRecord *previous)
   replica_leader_make_rule (self, nodes, &self->applied);
   self->is_strict = replica_server_has_mode (self->server, "strict");
   self->barrier = self->unconfirmed = 0;
+  self->unconfirmed_us = 0;
 }
 
 static gboolean

@@ -206,8 +206,9 @@ cluster_resource_set_figures (ClusterResource *resource, GVariant *figures)
   const char *role = "";
   guint stalled_s;
 
+  resource->is_stalled = figures != NULL && g_variant_lookup (figures, "stalled-seconds", "u", &stalled_s);
   if (resource->is_silent && figures != NULL && g_variant_lookup (figures, "role", "&s", &role)
-      && g_str_equal (role, "primary") && !g_variant_lookup (figures, "stalled-seconds", "u", &stalled_s))
+      && g_str_equal (role, "primary") && !resource->is_stalled)
     world_violate ("a primary that does not respond reports no stall");
   cluster_resource_set_status (resource, "figures", figures);
 }

@@ -144,6 +144,7 @@ struct _ClusterResource
   gboolean is_dead;
   gboolean has_failed;
   gboolean has_outage; /* it reports that condition */
+  gboolean is_stalled; /* it reports that commits wait */
   gboolean is_silent;  /* the last reading of its own server has timed out */
   GCancellable *polled;
   const char *advice; /* the control verb that a problem recommends, or NULL */

@@ -16,6 +16,7 @@
 #define RECOVERY_LIMIT SECONDS (240)
 #define TAKEOVER_LIMIT SECONDS (75)
 #define ALONE_LIMIT SECONDS (56)
+#define REPORT_LIMIT SECONDS (7)
 #define OPERATOR_PATIENCE SECONDS (20)
 
 static gboolean
@@ -144,6 +145,27 @@ shut_replicas_out (void)
   recover (FALSE);
 }
 
+/* No replica ever connects to the new primary, so its very first commit waits. */
+static void
+promote_without_replicas (void)
+{
+  FakeNode *lost = world.owner;
+  gint64 since = fiber_now ();
+
+  world_tell (lost, "loses power, and all ports are closed");
+  lost->until.power = FOREVER;
+  world_cut_power (lost);
+  FOR_EACH_NODE (node)
+    node->until.port[0] = node->until.port[1] = FOREVER;
+  while ((world.owner == lost || !world.is_promoted) && world_lasts (since + TAKEOVER_LIMIT))
+    fiber_sleep (POLL);
+  since = fiber_now ();
+  fiber_sleep (REPORT_LIMIT);
+  if (world.is_promoted && world.acknowledged_at < since && !world.owner->monitor->is_stalled)
+    world_violate ("the first commits of a new primary wait, and it reports no stall");
+  recover (FALSE);
+}
+
 /* The commits that the last primary takes by hand must be served afterwards. Those of a replica must be kept. */
 static void
 start_by_hand (void)
@@ -252,6 +274,8 @@ replica_story_run (guint32 seed, gboolean is_verbose, FakeCounts *counts)
     }
   if (world.violation == NULL && !world.is_redis && g_str_equal (world.mode, "synchronous") && chance (10))
     shut_replicas_out ();
+  if (world.violation == NULL && world.n_nodes > 2 && !g_str_equal (world.mode, "asynchronous") && chance (10))
+    promote_without_replicas ();
   fake_coordinator_stop ();
   FOR_EACH_NODE (node)
     {
