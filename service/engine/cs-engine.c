@@ -24,6 +24,7 @@
 #include "cs-gathering.h"
 #include "cs-gossip.h"
 #include "cs-group-links.h"
+#include "cs-handover.h"
 #include "cs-hearing.h"
 #include "cs-holder-check.h"
 #include "cs-instance-gossip.h"
@@ -256,6 +257,7 @@ cs_engine_report (CsEngine      *self,
       cs_engine_mark_all (self);
       return;
     }
+  cs_handover_before_report (self, report);
   if (report->kind == CS_REPORT_HEALTH)
     {
       CsResource *resource = cs_model_get_resource (self->model, report->resource_id);

@@ -193,6 +193,38 @@ START_TEST (a_node_that_returns_stops_its_copy_and_rejoins)
 }
 END_TEST
 
+START_TEST (a_stop_ends_in_the_turn_in_which_the_group_returns)
+{
+  TeamNode *node;
+  TeamMonitor *monitor;
+  CsReport *report;
+
+  begin ();
+  node = &team->nodes[1];
+  monitor = team_monitor (team, 2, "vip-0");
+  monitor->terminate_ms = 600000;
+  team->is_taken_over = TRUE;
+  team_disconnect (team, 2);
+  team_run (team, 1000);
+  team_reconnect (team, 2);
+  team_run (team, 2000);
+  ck_assert_int_eq (monitor->state, MONITOR_STOPPING);
+  node->stall_until_us = team->now.steady_us + 2 * G_TIME_SPAN_SECOND;
+  ck_assert_fine (team_do (team, 1, "group:vip", "Move", team_path (team, "n2"), NULL));
+  team_run (team, 1000);
+  ck_assert_str_eq (team_owner (team, "vip"), "n2");
+
+  team_apply_at_once (node);
+  monitor->state = MONITOR_DOWN;
+  report = cs_report_new (CS_REPORT_STATE, monitor->id, monitor->run);
+  report->state = CS_RESOURCE_OFFLINE;
+  team_report (node, report);
+  team_run (team, 2000);
+  ck_assert_str_eq (team_state (team, 2, "vip-0"), "online");
+  ck_assert_runs_on ("vip-0", "n2");
+}
+END_TEST
+
 START_TEST (a_slow_fence_device_is_not_awaited)
 {
   begin ();
@@ -398,6 +430,7 @@ main (void)
     the_protection_follows_the_groups,
     two_nodes_have_no_majority_to_take_over,
     a_node_that_returns_stops_its_copy_and_rejoins,
+    a_stop_ends_in_the_turn_in_which_the_group_returns,
     a_slow_fence_device_is_not_awaited,
     level_5_awaits_the_first_attempt_at_fencing,
     a_copy_that_outlives_its_lease_needs_fencing,

@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-activity.h"
+#include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-failure.h"
 #include "cs-fence-on-failure.h"
@@ -60,4 +61,15 @@ cs_handover_look (CsEngine *self, CsGroup *group)
       else
         end (self, resource);
     }
+}
+
+/* A report can arrive between a change of the owner and the next pass. It must not be compared with the state that was
+ * shown for the previous owner. */
+void
+cs_handover_before_report (CsEngine *self, const CsReport *report)
+{
+  CsResource *resource = report->resource_id != NULL ? cs_model_get_resource (self->model, report->resource_id) : NULL;
+
+  if (resource != NULL && resource->group != NULL && !cs_resource_is_cloned (resource))
+    cs_handover_look (self, resource->group);
 }

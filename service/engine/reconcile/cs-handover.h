@@ -6,5 +6,6 @@
 G_BEGIN_DECLS
 
 void cs_handover_look (CsEngine *self, CsGroup *group);
+void cs_handover_before_report (CsEngine *self, const CsReport *report);
 
 G_END_DECLS

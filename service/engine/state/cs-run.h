@@ -121,7 +121,7 @@ typedef struct
   GVariant *decision;  /* (nullable): the event of the last decision about it */
   gboolean is_touched; /* it is in its group's `touched` */
   /* Written by cs-handover.c */
-  gboolean is_mine; /* this node owned it at the last pass */
+  gboolean is_mine; /* this node owned it at the last pass or report */
   /* Written by cs-stop-failure.c */
   gboolean is_fencing_asked; /* while it remains: this node has asked to be fenced for that */
   guint n_reports_due;       /* while it remains: fencing waits for this many more failed stops */
