@@ -42,7 +42,8 @@ expect_pair ()
 # Debian 12 has no Valkey. Its Redis packages become those of Debian 13's Valkey, which differ in their names.
 replace_by_valkey ()
 {
-  on "$1" test -d "$valkey" || tar -cP "$valkey" | on "$1" tar -xP
+  on "$1" mkdir -p /opt/valkey
+  tar -C "$valkey" -c . | on "$1" tar -C /opt/valkey -x
   on "$1" sh -e <<END
 usermod --login valkey redis; groupmod --new-name valkey redis
 for parent in /etc /var/lib /var/log; do mv \$parent/redis \$parent/valkey; done
@@ -51,7 +52,7 @@ sed -i s/redis/valkey/g /etc/valkey/*.conf
 for part in server sentinel; do
   sed -E 's/redis/valkey/g; s/=notify/=exec/; /ExecPaths|^PIDFile/d' /lib/systemd/system/redis-\$part.service >/lib/systemd/system/valkey-\$part.service
   rm /usr/bin/redis-\$part /lib/systemd/system/redis-\$part.service
-  ln -sf $valkey/bin/valkey-\$part /usr/bin/
+  ln -sf /opt/valkey/bin/valkey-\$part /usr/bin/
 done
 END
 }
