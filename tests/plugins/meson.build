@@ -79,7 +79,7 @@ test('service-wrapper',
 type_env = test_env
 type_env.set('CLUSTER_OCF_COMPAT_DIR', meson.project_build_root() / 'plugins' / 'ocf-agent' / 'ocf-compat')
 foreach name : ['disk-reservation', 'file-system', 'file-system-users', 'generic-application', 'generic-script', 'generic-service', 'ip-address',
-              'ip-address-path', 'ip-address-reset', 'ip-address-takeover', 'network-name', 'network-name-kerberos', 'network-name-mdns', 'ocf-agent', 'ocf-control', 'ocf-roles', 'ocf-shells', 'physical-disk']
+              'ip-address-path', 'ip-address-reset', 'ip-address-takeover', 'network-name', 'network-name-kerberos', 'network-name-mdns', 'ocf-advice', 'ocf-agent', 'ocf-control', 'ocf-roles', 'ocf-shells', 'physical-disk']
   if fs.exists('test-' + name + '.c')
     extra = []
     if name.startswith('generic-service')
@@ -96,7 +96,7 @@ foreach name : ['disk-reservation', 'file-system', 'file-system-users', 'generic
       extra += files('dns-fixture.c')
     endif
     type_test = executable('test-' + name, 'test-' + name + '.c', extra, include_directories: root_inc, dependencies: module_host_dep,
-      export_dynamic: name == 'ocf-agent')
+      export_dynamic: name == 'ocf-advice')
     test(name, type_test, suite: name.startswith('network-name') ? ['plugins', 'tier2'] : 'plugins',
       env: type_env, depends: [stray, modules, ocf_compat], timeout: 120)
   endif

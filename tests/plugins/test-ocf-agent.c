@@ -8,7 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "agent-fixture.h"
@@ -111,43 +110,6 @@ START_TEST (only_documented_codes_are_alive)
                                                        " 'MonitorDepth': <uint32 %u>}", cases[i].basic, cases[i].deep, cases[i].depth);
 
       ck_assert_msg (module_host_is_alive (host, NULL) == cases[i].is_alive, "case %zu", i);
-    }
-}
-END_TEST
-
-static gint64 stopped_clock_us;
-
-/* The module calls this in place of GLib's function. */
-G_MODULE_EXPORT gint64
-g_get_monotonic_time (void)
-{
-  struct timespec now;
-
-  clock_gettime (CLOCK_MONOTONIC, &now);
-  return stopped_clock_us != 0 ? stopped_clock_us : now.tv_sec * G_USEC_PER_SEC + now.tv_nsec / 1000;
-}
-
-/* Its first meta-data fails; each action succeeds only with the time that the agent advises.
- * In the second round, the failure and the start fall into the same microsecond, as they can on a fast machine. */
-START_TEST (advised_timeouts_are_used)
-{
-  static const guint cases[][2] = { { 0, 30000 }, { 15, 45000 }, { 20, 60000 } };
-
-  stopped_clock_us = _i == 1 ? g_get_monotonic_time () : 0;
-  unlink ("/usr/lib/ocf/resource.d/test/advising.asked");
-  agent_fixture_make ("advising", "[ $1 = start ] && exec test $OCF_RESKEY_CRM_meta_timeout = 120000\n"
-                      "[ $1 = monitor ] && exec test $OCF_RESKEY_CRM_meta_timeout = $OCF_RESKEY_expected\n"
-                      "[ -e $0.asked ] || { touch $0.asked; exit 1; }\n"
-                      "echo '<resource-agent name=\"advising\"><actions><action name=\"start\" timeout=\"120s\"/>"
-                      "<action name=\"monitor\" depth=\"20\" timeout=\"60s\"/><action name=\"monitor\" timeout=\"30s\"/>"
-                      "<action name=\"monitor\" depth=\"10\" timeout=\"45s\"/></actions></resource-agent>'");
-  for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
-    {
-      g_autoptr(ModuleHost) host = agent_fixture_open ("advising", "{'Agent': <'ocf:test:advising'>, 'MonitorDepth': <uint32 %u>,"
-                                                       " 'Parameters': <{'expected': '%u'}>}", cases[i][0], cases[i][1]);
-
-      agent_fixture_bring_online (host);
-      ck_assert_msg (module_host_is_alive (host, NULL), "depth %u", cases[i][0]);
     }
 }
 END_TEST
@@ -488,7 +450,6 @@ main (void)
   tcase_add_test (tests, any_name_and_value);
   tcase_add_test (tests, exit_codes);
   tcase_add_test (tests, only_documented_codes_are_alive);
-  tcase_add_loop_test (tests, advised_timeouts_are_used, 0, 2);
   tcase_add_test (tests, lost_connectivity_is_a_failure);
   tcase_add_test (tests, the_environment);
   tcase_add_loop_test (tests, agents_find_what_they_expect, 0, G_N_ELEMENTS (expectations));
