@@ -2,7 +2,6 @@
 #include "config.h"
 
 #include <check.h>
-#include <glib/gstdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -26,6 +25,8 @@
 #define AWAIT_READY(node) AWAIT (HAS_ALL_COPIES " && cluster node ready " node)
 /* Other nodes hear only the latest state, so they may see none of a quick restart. The events have every step. */
 #define HAS_RESTARTED(resource) "[[ $(cluster events " resource " --json) == *restart-requested*resource-offline*resource-online* ]]"
+/* A reload needs no quorum, so it returns without waiting for the commit of its event. */
+#define HAS_RELOADED(resource) "[[ $(cluster events " resource " --json) == *resource-reloaded* ]]"
 
 typedef enum
 {
@@ -62,7 +63,7 @@ static const Trial trials[] = {
   { "release", "group mail", "cluster group hold mail", NULL, NULL, BECOMES, "Hold", "@a{sv} {}" },
   { "maintenance", "resource mail-boxes", NULL, NULL, NULL, BECOMES, "Maintenance", "true" },
   { "end-maintenance", "resource mail-transport", "cluster resource maintenance mail-transport on --yes", NULL, NULL, BECOMES, "Maintenance", "false" },
-  { "reload", "resource shop-server", NULL, NULL, NULL, PROVES, "cluster events | grep -i reloaded", NULL },
+  { "reload", "resource shop-server", NULL, NULL, NULL, PROVES, AWAIT (HAS_RELOADED ("shop-server")), NULL },
   { "reset-failures", "resource dns-1-server", "cluster resource fail dns-1-server --yes", NULL, NULL, BECOMES, "Failures", "'count': <uint32 0>" },
   { "probe", "resource dns-1-server", NULL, NULL, NULL, PROVES, "cluster operation list | grep -i probe", NULL },
   { "confirm-offline", "resource burr", "cluster group create burrs; cluster resource create burr --group=burrs --type=generic-application CommandLine=/stuck/burr; "
@@ -126,7 +127,7 @@ static const Trial trials[] = {
   { "restore", "cluster", "mkdir $place/two; cluster database backup $place/two; cluster group create younger", NULL, "$(ls $place/two/*)", VANISHES,
     "group younger", NULL },
   { "import", "cluster", "cluster config export | sed \"s/'reports'/'accounts'/\" >$place/all.conf", NULL, "$place/all.conf", APPEARS, "group accounts", NULL },
-  { "update", "cluster", NULL, NULL, NULL, PROVES, "cluster update --cancel --no-wait; cluster update --status 2>&1 | grep canceled", NULL },
+  { "update", "cluster", NULL, NULL, NULL, PROVES, "cluster update --cancel; cluster update --status 2>&1 | grep canceled", NULL },
   { "rebalance", "cluster", "for group in vm-accounting vm-intranet vm-monitoring; do "
     "[ $(cluster group show $group -g OwnerNode) = oak ] || cluster group move $group oak --yes; done", NULL, NULL, PROVES,
     "cluster operation wait $(cluster operation list | grep -i rebalance | grep -oE '[0-9]+' | sed -n 1p); "
@@ -437,11 +438,9 @@ set_stage (const AdminAction *action)
     }
 }
 
-START_TEST (each_action_is_carried_out)
+static void
+try_action (const AdminAction *action)
 {
-  guint n_actions;
-  const AdminAction *action = &admin_action_get_all (&n_actions)[_i];
-
   set_stage (action);
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
     {
@@ -457,6 +456,16 @@ START_TEST (each_action_is_carried_out)
                      "nobody has tried “%s” on a %s: add a row to the table of trials in " __FILE__, action->name, kinds[i].name);
     }
 }
+
+/* The first failure ends the test. A failed trial leaves callbacks behind, which would crash the next one. */
+START_TEST (each_action_is_carried_out)
+{
+  guint n_actions;
+  const AdminAction *actions = admin_action_get_all (&n_actions);
+
+  for (guint i = 0; i < n_actions; i++)
+    try_action (&actions[i]);
+}
 END_TEST
 
 int
@@ -468,7 +477,6 @@ main (int    argc,
   Suite *suite = suite_create ("trials");
   TCase *tcase = tcase_create ("demo");
   SRunner *runner = srunner_create (suite);
-  guint n_actions;
   int n_failed;
 
   if (place == NULL)
@@ -479,8 +487,7 @@ main (int    argc,
   if (!start_demo ("--nodes=4"))
     return EXIT_FAILURE;
 
-  admin_action_get_all (&n_actions);
-  tcase_add_loop_test (tcase, each_action_is_carried_out, 0, (int) n_actions);
+  tcase_add_test (tcase, each_action_is_carried_out);
   tcase_set_timeout (tcase, 0);
   suite_add_tcase (suite, tcase);
   srunner_set_fork_status (runner, CK_NOFORK); /* one cluster goes through them all */
