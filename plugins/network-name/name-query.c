@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <signal.h>
 #include <string.h>
 
 #include "cluster-error.h"
@@ -11,23 +12,45 @@
 #define COLUMN_TYPE 3
 #define COLUMN_DATA 4
 
-/* Runs dig(1), which ends by its own limits. Returns: (transfer full): what it printed */
+/* The exit code of timeout(1) if the program is missing */
+#define EXIT_NOT_FOUND 127
+
+/* The time for one try. dig makes two tries for each of at most two questions. */
+static guint
+get_try_seconds (const NameOptions *options)
+{
+  return MAX (options->timeout_ms / 2000, 1);
+}
+
+/* Runs dig(1), and kills it if it outlasts its own limits. Returns: (transfer full): what it printed until then */
 static char *
-dig (const char *const  *argv,
+dig (const NameOptions  *options,
+     const char *const  *arguments,
      GCancellable       *cancellable,
      GError            **error)
 {
-  g_autoptr(GSubprocess) process = g_subprocess_newv (argv, G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_MERGE, error);
-  char *output = NULL;
+  g_autofree char *limit = g_strdup_printf ("%u", 4 * get_try_seconds (options) + 2);
+  g_autofree char *try_limit = g_strdup_printf ("+time=%u", get_try_seconds (options));
+  g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
+  g_autoptr(GSubprocess) process = NULL;
+  g_autofree char *output = NULL;
+  g_auto(GStrv) argv = NULL;
 
+  g_strv_builder_add_many (builder, "timeout", "--foreground", "--signal=KILL", limit, "dig", "-r", "+tries=2", try_limit, NULL);
+  g_strv_builder_addv (builder, (const char **) arguments);
+  argv = g_strv_builder_end (builder);
+  process = g_subprocess_newv ((const char *const *) argv, G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_MERGE, error);
   if (process == NULL)
+    return NULL;
+  if (!g_subprocess_communicate_utf8 (process, NULL, cancellable, &output, NULL, error))
     {
-      g_prefix_error (error, _("cannot query DNS; install bind9-dnsutils: "));
+      g_subprocess_send_signal (process, SIGTERM);
       return NULL;
     }
-  if (g_subprocess_communicate_utf8 (process, NULL, cancellable, &output, NULL, error))
-    return output;
-  g_subprocess_force_exit (process);
+  if (!g_subprocess_get_if_exited (process) || g_subprocess_get_exit_status (process) != EXIT_NOT_FOUND)
+    return g_steal_pointer (&output);
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, g_strchomp (output));
+  g_prefix_error (error, _("cannot query DNS; install bind9-dnsutils: "));
   return NULL;
 }
 
@@ -61,26 +84,19 @@ collect (const char *output,
     }
 }
 
-static char *
-build_limit (const NameOptions *options)
-{
-  return g_strdup_printf ("+time=%u", MAX (options->timeout_ms / 2000, 1));
-}
-
 /* The server that the zone names as its primary: what others answer may be old. Returns: (transfer full): as `@server` */
 static char *
 find_server (const NameOptions  *options,
              GCancellable       *cancellable,
              GError            **error)
 {
-  g_autofree char *limit = build_limit (options);
-  const char *argv[] = { "dig", "-r", "+noall", "+answer", "+authority", "+tries=2", limit, "-q", options->name, "-t", "SOA", NULL };
+  const char *argv[] = { "+noall", "+answer", "+authority", "-q", options->name, "-t", "SOA", NULL };
   g_autoptr(GPtrArray) servers = g_ptr_array_new_with_free_func (g_free);
   g_autofree char *output = NULL;
 
   if (options->server != NULL)
     return g_strconcat ("@", options->server, NULL);
-  output = dig (argv, cancellable, error);
+  output = dig (options, argv, cancellable, error);
   if (output == NULL)
     return NULL;
   collect (output, "SOA", servers);
@@ -129,7 +145,7 @@ compare (gconstpointer a,
  * @cancellable: (nullable): ends it early
  * @error: %CLUSTER_ERROR_TIMED_OUT: nobody knows at the moment; others when it could not be asked
  *
- * Asks the primary server of the zone, not a cache, what the name leads to. Takes TimeoutMs at most, twice that when Server is not set.
+ * Asks the primary server of the zone, not a cache, what the name leads to. Takes at most 2 * TimeoutMs + 2 s, twice that when Server is not set.
  *
  * Returns: (transfer full): IPv4 and IPv6 addresses, sorted; empty when the name leads nowhere; %NULL with @error
  */
@@ -140,11 +156,9 @@ name_query_addresses (const NameOptions  *options,
 {
   g_autofree char *server = find_server (options, cancellable, error);
   g_autofree char *port = g_strdup_printf ("%u", options->port);
-  g_autofree char *limit = build_limit (options);
   g_autoptr(GPtrArray) addresses = g_ptr_array_new_with_free_func (g_free);
-  const char *argv[] = { "dig", "-r", server, "-p", port, "+noall", "+comments", "+answer", "+tries=2", limit, "-q", options->name, "-t", "A",
-                         "-q", options->name, "-t", "AAAA", NULL };
-  g_autofree char *output = server != NULL ? dig (argv, cancellable, error) : NULL;
+  const char *argv[] = { server, "-p", port, "+noall", "+comments", "+answer", "-q", options->name, "-t", "A", "-q", options->name, "-t", "AAAA", NULL };
+  g_autofree char *output = server != NULL ? dig (options, argv, cancellable, error) : NULL;
 
   if (output == NULL || !check_answers (options, output, error))
     return NULL;

@@ -213,6 +213,34 @@ START_TEST (a_silent_server_is_no_failure_of_the_name)
 }
 END_TEST
 
+/* Makes the module run the shell script @text in place of dig(1). */
+static void
+replace_dig (const char *text)
+{
+  g_autofree char *path = g_build_filename (dns.directory, "dig", NULL), *script = g_strconcat ("#!/bin/sh\n", text, NULL);
+  g_autofree char *search_path = g_strconcat (dns.directory, ":/usr/bin", NULL);
+
+  ck_assert (g_file_set_contents_full (path, script, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0755, NULL));
+  g_setenv ("PATH", search_path, TRUE);
+}
+
+START_TEST (a_dig_that_hangs_is_killed)
+{
+  g_autoptr(ModuleHost) host = open_name ("['192.0.2.7']", ", 'TimeoutMs': <uint32 2000>");
+
+  bring_online (host);
+  dns_fixture_edit ("del " NAME " A");
+  replace_dig ("exec sleep 1000");
+  ck_assert (module_host_is_alive (host, NULL));
+  ck_assert (module_host_wait_log (host, "did not respond", 0));
+  replace_dig ("/usr/bin/dig \"$@\"; exec sleep 1000");
+  assert_dead (host, "no address");
+  replace_dig ("exec missing-dig");
+  ck_assert (module_host_is_alive (host, NULL));
+  ck_assert (module_host_wait_log (host, "install bind9-dnsutils", 0));
+}
+END_TEST
+
 START_TEST (who_may_not_is_told)
 {
   g_autofree char *properties = g_strdup_printf ("{'HostName': <'" NAME "'>, 'Server': <'127.0.0.1'>, 'KeyFile': <'%s'>, 'Addresses': <['192.0.2.7']>}",
@@ -334,6 +362,7 @@ main (void)
   tcase_add_test (tests, it_may_stay);
   tcase_add_test (tests, a_change_by_somebody_is_found);
   tcase_add_test (tests, a_silent_server_is_no_failure_of_the_name);
+  tcase_add_test (tests, a_dig_that_hangs_is_killed);
   tcase_add_test (tests, who_may_not_is_told);
   tcase_add_test (tests, the_server_is_found);
   tcase_add_test (tests, what_cannot_come_online);
