@@ -128,8 +128,12 @@ update_file (const Job *job, const char *path, const char *settings, const char 
   g_autoptr (GString) text = old != NULL ? remove_conflicts (old) : NULL;
   struct stat status;
 
-  if (old == NULL || g_str_equal (old, g_string_append (g_string_append (text, settings), users)->str))
-    return old != NULL;
+  if (old == NULL)
+    return FALSE;
+  g_string_append (text, settings);
+  g_string_append (text, users);
+  if (g_str_equal (old, text->str))
+    return TRUE;
   /* The settings include passwords. */
   if (*settings != '\0' && stat (path, &status) == 0 && (status.st_mode & S_IROTH) != 0)
     site_file_set_rights (path, server->uid,
