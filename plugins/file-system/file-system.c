@@ -399,6 +399,8 @@ static const ClusterResourceTable table = {
   .version = PACKAGE_VERSION,
   .flags = CLUSTER_RESOURCE_FLAG_STORAGE,
   .properties = properties,
+  /* The mount table sends no event when the kernel shuts a file system down, and a server's check may not touch its files. */
+  .is_alive_poll_ms = 10000,
   .open = file_system_open,
   .close = file_system_close,
   .online = file_system_online,
