@@ -42,3 +42,13 @@ install_in ()
 {
   in_root "$1" apt-get --yes --quiet --no-install-recommends install "${@:2}" >"$1.log" 2>&1 || { tail -n 30 "$1.log"; wrong "cannot install: ${*:2}"; }
 }
+
+# build_in ROOT [VERSION_SUFFIX]: builds the packages on that system, into its /packages.
+build_in ()
+{
+  mkdir "$1/src" "$1/packages"
+  archive_sources | tar --extract --directory="$1/src" --touch
+  in_root "$1" apt-get --yes --quiet --no-install-recommends build-dep /src >"$1.log" 2>&1 \
+    || { tail -n 30 "$1.log"; wrong "cannot install the build dependencies"; }
+  in_root "$1" bash -ec ". /src/tests/package/packages.sh; build_quickly /src /packages ${2:-}"
+}

@@ -13,6 +13,7 @@ test('ansible-syntax', bash, args: files('test-ansible-syntax.sh'), suite: ['hou
 # These download Debian or build with optimization.
 test('package-minimal', bash, args: [files('test-package-minimal.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 2400)
 test('readme-debian-13', bash, args: [files('test-readme-debian-13.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 2400)
+test('distribution-upgrade', bash, args: [files('test-distribution-upgrade.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 3600)
 test('package-clone', bash, args: files('test-package-clone.sh'), suite: 'long', timeout: 2400)
 # It runs the quick tests, which use every core.
 test('debian-13', bash, args: files('test-debian-13.sh'), suite: 'long', timeout: 7200, is_parallel: false)

@@ -61,13 +61,13 @@ check_build_log ()
   ! grep -E -m 3 -- ' -o tests/' "$1" || wrong "the package build compiled tests"
 }
 
-# build_quickly TREE OUTPUT: runs TREE's own debian/build-packages.sh. The log is OUTPUT/build.log.
+# build_quickly TREE OUTPUT [VERSION_SUFFIX]: runs TREE's own debian/build-packages.sh. The log is OUTPUT/build.log.
 # Optimization, debug information, compression and the HTML manual take most of the time, so they are left out.
 build_quickly ()
 {
   env -u G_DEBUG LC_ALL=C.UTF-8 CC="$source_dir/tests/runner/cc-with-pch.sh gcc" \
     DEB_BUILD_OPTIONS="noopt noautodbgsym nodoc parallel=$(nproc)" DEB_CFLAGS_STRIP=-g DPKG_DEB_COMPRESSOR_TYPE=gzip DPKG_DEB_COMPRESSOR_LEVEL=1 \
-    nice "$1/debian/build-packages.sh" "$2" >"$2/build.log" 2>&1 || { tail -n 60 "$2/build.log"; wrong "the packages do not build"; }
+    nice "$1/debian/build-packages.sh" "$2" "${3:-}" >"$2/build.log" 2>&1 || { tail -n 60 "$2/build.log"; wrong "the packages do not build"; }
 }
 
 # make_keyring DIRECTORY: from now on, gpg uses only this new directory, which has the key lab@example.org.

@@ -25,11 +25,7 @@ bootstrap trixie "$node"
 cp -a "$node" "$builder"
 
 step "the packages"
-mkdir "$builder/src" "$builder/packages"
-archive_sources | tar --extract --directory="$builder/src" --touch
-in_root "$builder" apt-get --yes --quiet --no-install-recommends build-dep /src >"$builder.log" 2>&1 \
-  || { tail -n 30 "$builder.log"; wrong "cannot install the build dependencies"; }
-in_root "$builder" bash -ec '. /src/tests/package/packages.sh; build_quickly /src /packages'
+build_in "$builder"
 
 step "the nodes"
 for name in server client; do cp "$builder/packages/cluster-$name"_*.deb "$node/root/$name.deb"; done
