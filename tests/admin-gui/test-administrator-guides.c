@@ -263,6 +263,7 @@ point_at (const char *resource, double x, double y, const char *then)
 START_TEST (a_dependency_is_dragged_along_its_arrow)
 {
   GtkWidget *card;
+  graphene_rect_t dependent;
 
   select_object (find (CLUSTER_TYPE_GROUP, "database"));
   adw_view_stack_set_visible_child_name (ADW_VIEW_STACK (seek (GTK_WIDGET (window), ADW_TYPE_VIEW_STACK, NULL)),
@@ -270,7 +271,13 @@ START_TEST (a_dependency_is_dragged_along_its_arrow)
   wait_for ((card = seek (GTK_WIDGET (window), ADMIN_TYPE_RESOURCE_CARD, "database-address")) != NULL
             && gtk_widget_get_width (card) > 0);
   gtk_test_widget_wait_for_draw (GTK_WIDGET (window));
-  point_at ("database-address", 0.97, 0.5, "mousedown 1");
+  /* The handle faces the dependents. With wider fonts, they are above the card instead of beside it. */
+  ck_assert (gtk_widget_compute_bounds (seek (GTK_WIDGET (window), ADMIN_TYPE_RESOURCE_CARD, "database-server"), card,
+                                        &dependent));
+  if (dependent.origin.x > gtk_widget_get_width (card))
+    point_at ("database-address", 0.97, 0.5, "mousedown 1");
+  else
+    point_at ("database-address", 0.5, 0.1, "mousedown 1");
   point_at ("database-files", 0.5, 0.5, "");
   wait_for (gtk_widget_has_css_class (card, "admin-chosen"));
   take_picture (GTK_WIDGET (window), "drag");
