@@ -8,16 +8,17 @@
 /*
  * GTK's icon theme caches icons without owning them, and preloads them on worker threads. When a worker drops the last
  * reference, a lookup on the main thread can get the icon while it is being finalized, and the program crashes. GTK has
- * no switch for preloading, so every icon keeps one reference. A cached icon is reused, which bounds their number.
+ * no switch for preloading, so every icon keeps one reference. A cached icon is reused until the theme is reloaded.
  */
 
 static void (*gtk_constructed) (GObject *icon);
+static GAsyncQueue *kept_icons;
 
 static void
 keep_icon (GObject *icon)
 {
   gtk_constructed (icon);
-  g_object_ref (icon);
+  g_async_queue_push (kept_icons, g_object_ref (icon));
 }
 
 /**
@@ -32,6 +33,7 @@ admin_icon_cache_keep_icons (void)
 
   if (gtk_constructed != NULL)
     return;
+  kept_icons = g_async_queue_new ();
   icon_class = g_type_class_ref (GTK_TYPE_ICON_PAINTABLE);
   gtk_constructed = icon_class->constructed;
   icon_class->constructed = keep_icon;
