@@ -8,7 +8,7 @@ static const char types[] =
   "["
   "{'Name': <'file-system'>, 'DisplayName': <'File System'>, 'Description': <'A file system that is mounted on the node that owns the group'>,"
   " 'Class': <'storage'>, 'CanProbe': <true>, 'Flags': <uint32 2>, 'LooksAlivePollIntervalMs': <uint32 5000>,"
-  " 'IsAlivePollIntervalMs': <uint32 60000>, 'PendingTimeoutMs': <uint32 180000>, 'DeadlockTimeoutMs': <uint32 300000>,"
+  " 'IsAlivePollIntervalMs': <uint32 10000>, 'PendingTimeoutMs': <uint32 180000>, 'DeadlockTimeoutMs': <uint32 300000>,"
   " 'Traits': <{'Mounts': 'true', 'MountPointProperty': 'MountPoint', 'MountSourceProperty': 'Device', 'NeedsDevice': 'true'}>,"
   " 'Module': <'libfile-system.so'>, 'Properties': <@a(ssvxxssus) ["
   "  ('Device', 's', <signature ''>, 0, 0, '', '', 5, 'Device to mount: a path, UUID=…, LABEL=… or server:/export'),"
