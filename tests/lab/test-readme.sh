@@ -18,9 +18,9 @@ open_lab readme 3 "$1"
 shift
 # shellcheck source=tests/lab/replicated.sh
 . "$here/replicated.sh"
+# shellcheck source=tests/lab/readme-services.sh
+. "$here/readme-services.sh"
 
-nodes=(n1 n2 n3)
-proxy_address=10.77.1.10
 address=10.77.1.11
 # block NUMBER: prints that code block of the README.
 block () { awk -v RS= -v wanted="$1" '/^    / && ++count == wanted' "$here/../../README.md" | sed 's/^ *//; s/192\.0\.2\./10.77.1./g'; }
@@ -28,9 +28,6 @@ block () { awk -v RS= -v wanted="$1" '/^    / && ++count == wanted' "$here/../..
 mapfile -t commands < <(block 2; block 1)
 
 at_end () { [ -z "$writer" ] || kill "$writer" 2>/dev/null || true; }
-proxy () { as_client curl --noproxy '*' -fsS -m 1 http://$proxy_address/; }
-has_proxy_left () { [[ $(proxy) =~ ^n[123]$ && ${BASH_REMATCH[0]} != "$1" ]]; }
-is_healthy () { are_up "${nodes[@]}" && is_protected "$(primary_seen_by n1)" && group_is n1 lb online && proxy; }
 
 # type_on NODE COMMAND: runs it on a terminal, and answers a question with yes.
 type_on ()
@@ -49,17 +46,6 @@ publish ()
   (cd "$shared/repository" && dpkg-scanpackages --multiversion . >Packages)
 }
 
-# cut_power NODE: both services continue on the others, and the node rejoins.
-cut_power ()
-{
-  "$lab" kill "$1"
-  within 60 has_proxy_left "$1"
-  within 90 has_new_primary "$(others_of "$1" | sed -n 1p)" "$1"
-  verify_rows
-  "$lab" start "$1"
-  within 180 is_healthy
-}
-
 step "three machines, prepared as the README says"
 product=(--tree "$tree")
 [ $# = 0 ] || product=(--setup "$here/../package/prepare-node.sh")
@@ -72,10 +58,9 @@ publish 2
 for node in "${nodes[@]}"; do
   on "$node" grep PRETTY_NAME /etc/os-release
   [ $# = 0 ] || on "$node" sh -c 'DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends /shared/*.deb'
+  name_node_in_proxy "$node"
   on "$node" sh -e <<END
-printf 'frontend web\n bind :80\n http-request return status 200 content-type text/plain lf-string %%H\n' >>/etc/haproxy/haproxy.cfg
 systemctl --quiet enable haproxy
-systemctl restart haproxy
 echo 'table inet site { chain input { type filter hook input priority 0; policy drop; iif lo accept
   ct state established,related accept; udp dport 5405 accept; tcp dport { 22, 80, 5432 } accept; }; }' >/etc/nftables.conf
 systemctl --quiet enable --now nftables

@@ -20,13 +20,13 @@ need_package_tools
 open_lab distribution 3 "$1"
 # shellcheck source=tests/lab/replicated.sh
 . "$here/replicated.sh"
+# shellcheck source=tests/lab/readme-services.sh
+. "$here/readme-services.sh"
 
 scratch=$(mktemp -d /var/tmp/cluster-distribution.XXXXXX)
 export CLUSTER_LAB_ROOT=$scratch/node
 builder=$scratch/builder
 mirror=$scratch/mirror
-nodes=(n1 n2 n3)
-proxy_address=10.77.1.10
 
 at_end ()
 {
@@ -35,9 +35,6 @@ at_end ()
   rm -rf --one-file-system "$scratch"
 }
 
-proxy () { as_client curl --noproxy '*' -fsS -m 1 http://$proxy_address/; }
-has_proxy_left () { [[ $(proxy) =~ ^n[123]$ && ${BASH_REMATCH[0]} != "$1" ]]; }
-is_healthy () { are_up "${nodes[@]}" && is_protected "$(primary_seen_by n1)" && group_is n1 lb online && proxy; }
 boot_id () { on "$1" cat /proc/sys/kernel/random/boot_id; }
 has_rebooted () { local now; now=$(boot_id "$1") && [ "$now" != "$2" ]; }
 
@@ -92,20 +89,15 @@ upgrade ()
   verify_rows
 }
 
-# cut_power NODE: that node has the primary and the load balancer's address when it fails.
-cut_power ()
+# fail_busy_node NODE: that node has the primary and the load balancer's address when it fails.
+fail_busy_node ()
 {
   step "$1 loses power"
   primary_is n1 "$1" || on n1 cluster move db "$1"
   group_is n1 lb-addresses online "$1" || on n1 cluster move lb-addresses "$1"
   within 180 is_healthy
   verify_rows
-  "$lab" kill "$1"
-  within 60 has_proxy_left "$1"
-  within 90 has_new_primary "$(others_of "$1" | sed -n 1p)" "$1"
-  verify_rows
-  "$lab" start "$1"
-  within 180 is_healthy
+  cut_power "$1"
 }
 
 step "the packages for both releases"
@@ -127,8 +119,7 @@ as_client ip link set switch0 address 02:63:6c:00:00:c8
 as_client ip address add 10.77.1.200/24 dev switch0
 for node in "${nodes[@]}"; do
   apt_on "$node" install /root/{server,client}.deb
-  printf 'frontend web\n bind :80\n http-request return status 200 content-type text/plain lf-string %%H\n' \
-    | on "$node" sh -c 'cat >>/etc/haproxy/haproxy.cfg && systemctl restart haproxy'
+  name_node_in_proxy "$node"
 done
 make_cluster 3
 within 60 on n1 cluster group create db --template=postgresql-replicated --set=address="$address" --plan
@@ -139,8 +130,8 @@ within 180 is_healthy
 ROW_CLIENT_PAUSE_S=0.1 start_writer "$(primary_seen_by n1)"
 
 upgrade n1
-cut_power n2
-cut_power n1
+fail_busy_node n2
+fail_busy_node n1
 upgrade n2
 upgrade n3
 
