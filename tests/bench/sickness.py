@@ -33,6 +33,8 @@ LABS = {"proxy": ("proxy", "keepalived"), "web": ("web", "pacemaker", "tuned"), 
 # By lab: the number of runs, and the period of the checks in seconds. Pacemaker's runs take a minute each.
 SERIES = {"proxy": (7, 2), "keepalived": (7, 2), "web": (5, 2), "pacemaker": (3, 10), "tuned": (3, 10)}
 CHECKS = {"proxy": 100, "keepalived": 10}
+# A server that resumes answers its pending check late. Cluster Server then waits longer for its next answers.
+PAUSE_AFTER_HANG_S = 20
 
 
 def make_side(lab: str) -> Any:
@@ -55,6 +57,8 @@ def measure_outage(side: SickSide, fault: str, delay_s: float) -> float | None:
     check(client.returncode == 0, f"{side.lab}: {errors}")
     side.set_sick(owner, fault, False)
     side.recover(owner)
+    if fault == "hang":
+        time.sleep(PAUSE_AFTER_HANG_S)
     say(f"{side.lab} {fault} on {owner}: {output.strip()} s")
     return json.loads(output)  # type: ignore[no-any-return]
 
