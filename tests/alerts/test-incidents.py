@@ -87,6 +87,7 @@ class Incidents(ServiceCase):
     def setUp(self) -> None:
         self.start("systemd-socket-activate", "--accept", "--inetd", f"--listen={PLACE}/run-alert.socket",
                    "--setenv=ASAN_OPTIONS", "--setenv=LSAN_OPTIONS", BUILD / "service/alerts/cluster-alert")
+        wait_for((PLACE / "run-alert.socket").exists, True)
         self.pager = PagerDuty()
         threading.Thread(target=self.pager.serve_forever, args=(0.05,), daemon=True).start()
         self.addCleanup(self.pager.server_close)

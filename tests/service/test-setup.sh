@@ -18,6 +18,8 @@ case $1 in version) echo "Corosync Cluster Engine, version '3.1.7'" ;; esac
 C
 chmod +x "$place/control"
 "$build/service/helpers/cluster-setup" --user "$(id -un)" --socket "$place/setup" --corosync-dir "$place/corosync" --state-dir "$place/state" --control "$place/control" &
+is_listening () { [ -n "$(ss --no-header --unix --listening src "$place/setup")" ]; }
+within "$limit_seconds" is_listening || die "cluster-setup does not listen"
 
 start_unconfigured ()
 {
