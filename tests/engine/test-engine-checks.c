@@ -166,6 +166,31 @@ START_TEST (validation_names_the_servers_whose_hang_is_not_noticed)
 }
 END_TEST
 
+static void
+depend (const char *resource, const char *providers)
+{
+  ck_assert_fine (team_do (team, 1, resource, "SetDependencyExpression", g_variant_new ("(s)", providers), NULL));
+}
+
+START_TEST (a_check_is_advised_for_the_server_and_not_for_its_storage)
+{
+  team_begin (3);
+  team_add_type (team, "{'Name': <'app'>, 'Module': <'/a.so'>, 'Class': <'generic'>}");
+  team_add_type (team, "{'Name': <'vip'>, 'Module': <'/v.so'>, 'Class': <'network'>}");
+  ck_assert_fine (team_do (team, 1, "cluster", "CreateGroup", g_variant_new_parsed ("('web', @a{sv} {})"), NULL));
+  for (const char *const *name = (const char *const[]){ "one", "other", "vip", NULL }; *name != NULL; name++)
+    ck_assert_fine (team_do (
+      team, 1, "group:web", "CreateResource",
+      g_variant_new_parsed ("(%s, %s, @a{sv} {}, @a{sv} {})", *name, g_str_equal (*name, "vip") ? "vip" : "app"),
+      NULL));
+  depend ("resource:one", "other");
+  ck_assert (is_advised ("cluster resource set one HealthCheck"));
+  depend ("resource:one", "");
+  depend ("resource:other", "one");
+  ck_assert (is_advised ("cluster resource set other HealthCheck"));
+}
+END_TEST
+
 static gboolean
 explains (const char *part)
 {
@@ -197,9 +222,10 @@ int
 main (void)
 {
   const TTest *const tests[] = {
-    one_pass_is_remembered_until_the_check_changes,         a_check_that_only_reports_or_cannot_run_is_a_problem,
-    an_operation_waits_until_the_process_has_settled,       shell_syntax_is_refused_and_reported_where_it_is_stored,
-    validation_names_the_servers_whose_hang_is_not_noticed, an_unchecked_guest_gets_advice_but_is_no_problem
+    one_pass_is_remembered_until_the_check_changes,           a_check_that_only_reports_or_cannot_run_is_a_problem,
+    an_operation_waits_until_the_process_has_settled,         shell_syntax_is_refused_and_reported_where_it_is_stored,
+    validation_names_the_servers_whose_hang_is_not_noticed,   an_unchecked_guest_gets_advice_but_is_no_problem,
+    a_check_is_advised_for_the_server_and_not_for_its_storage
   };
 
   return team_check_run ("engine-checks", tests, G_N_ELEMENTS (tests));

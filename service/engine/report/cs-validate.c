@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cs-dependencies.h"
 #include "cs-engine-state.h"
 #include "cs-findings.h"
 #include "cs-health-url.h"
@@ -100,15 +101,18 @@ cs_validate_is_unchecked_guest (const CsResource *resource)
          && (timeout == NULL || (g_variant_is_of_type (timeout, G_VARIANT_TYPE_UINT32) && g_variant_get_uint32 (timeout) == 0));
 }
 
-/* "add-checks" can find a check for any running unit, but not for other programs. */
+/* "add-checks" can find a check for any running unit, but not for other programs. An agent that provides storage
+ * is generic too, so the server is taken to be the generic resource that starts last. */
 static CsPhrase
-advise_check (CsGroup *group)
+advise_check (CsEngine *self,
+              CsGroup  *group)
 {
+  g_autoptr(GPtrArray) order = cs_dependencies_order (self, group->resources);
   const char *application = "RESOURCE";
 
-  for (guint i = 0; i < group->resources->len; i++)
+  for (guint i = 0; i < order->len; i++)
     {
-      CsResource *resource = group->resources->pdata[i];
+      CsResource *resource = order->pdata[i];
 
       if (cs_resource_get_trait_value (resource, CS_TRAIT_UNIT) != NULL)
         return cs_phrase_format (_("Add one with: cluster group add-checks %s"), CS_WORD (cs_group_get_name (group)));
@@ -132,7 +136,7 @@ validate_group (CsEngine        *self,
                       _("Group “%s” still fails over with FailoverThreshold=0, because the threshold does not stop a "
                         "failover to a node that has not been tried"), cs_group_get_name (group));
   if (lacks_check (group))
-    cs_validate_find (findings, group->path, "info", advise_check (group).text,
+    cs_validate_find (findings, group->path, "info", advise_check (self, group).text,
                       _("Group “%s” has no health check, so a server that runs but does not answer may count as healthy"), cs_group_get_name (group));
   cs_validate_links (self, group, findings);
   cs_validate_rules (self, group, findings);
