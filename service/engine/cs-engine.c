@@ -324,6 +324,22 @@ cs_engine_get_config (CsEngine   *self,
   return resource != NULL ? cs_resource_config_new (self, resource, FALSE) : NULL;
 }
 
+/* Repeats the reports that came before the database had their resources. */
+static void
+report_known_leftovers (CsEngine *self)
+{
+  for (;;)
+    {
+      g_autofree char *id = cs_activity_take_known_leftover (self);
+      g_autoptr(CsReport) report = NULL;
+
+      if (id == NULL)
+        return;
+      report = cs_report_new (CS_REPORT_LEFT, id, 0);
+      cs_engine_report (self, report, &self->now);
+    }
+}
+
 /**
  * cs_engine_take_actions:
  * @self: an engine
@@ -342,6 +358,7 @@ cs_engine_take_actions (CsEngine      *self,
   gboolean has_news;
 
   self->now = *now;
+  report_known_leftovers (self);
   cs_listening_look (self);
   cs_attribute_watch_look (self);
   cs_room_keeper_note_changes (self);

@@ -352,6 +352,43 @@ START_TEST (a_service_without_its_database_leaves_the_watchdog_armed_until_all_h
 }
 END_TEST
 
+/* The service of n2 restarts without quorum. Its database lacks db-0, of which a dead monitor has left something. */
+START_TEST (an_unknown_leftover_keeps_the_watchdog_armed_and_is_terminated_later)
+{
+  g_autofree char *id = NULL;
+
+  begin_with ("hardware");
+  ck_assert_fine (team_do (team, 1, "group:web", "Offline", NULL, NULL));
+  team_run (team, 1000);
+  team_kill_service (team, 2);
+  team_disconnect (team, 2);
+  team_make (team, "db", 1);
+  id = g_strdup (team_resource (team, 1, "db-0")->id);
+  team_monitor_of (&team->nodes[1], id)->state = MONITOR_LOST;
+  team_start_service (team, 2);
+  team_run (team, 1000);
+  ck_assert_ptr_null (cs_model_get_resource (team->nodes[1].model, id));
+  ck_assert_int_eq (cs_engine_get_deadline (team->nodes[1].engine), 0);
+  team_reconnect (team, 2);
+  team_run (team, 5000);
+  ck_assert_int_eq (team_monitor (team, 2, "db-0")->state, MONITOR_DOWN);
+  ck_assert_int_eq (cs_engine_get_deadline (team->nodes[1].engine), G_MAXINT64);
+}
+END_TEST
+
+START_TEST (the_leftover_of_a_deleted_resource_does_not_keep_the_watchdog_armed)
+{
+  begin_with ("hardware");
+  team_kill_service (team, 3);
+  team_monitor_of (&team->nodes[2], "feedfacefeedface")->state = MONITOR_LOST;
+  team_start_service (team, 3);
+  team_run (team, 5000);
+  team_disconnect (team, 3);
+  team_run (team, 2 * WAIT_MS);
+  ck_assert_uint_eq (team->resets, 0);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -362,6 +399,8 @@ main (void)
     who_keeps_its_groups_is_not_counted_on, what_runs_on_without_the_service_is_not_counted_on, the_next_leader_counts_from_when_it_was_made,
     a_node_whose_watchdog_is_gone_says_so_before_it_starts_anything, who_is_counted_as_stopped_and_still_runs_something_ends_at_once,
     who_is_counted_as_stopped_and_still_runs_something_may_end_in_order, who_has_stopped_in_time_comes_back_whatever_it_would_do_otherwise,
+    an_unknown_leftover_keeps_the_watchdog_armed_and_is_terminated_later,
+    the_leftover_of_a_deleted_resource_does_not_keep_the_watchdog_armed,
     what_remains_keeps_the_watchdog_armed, nothing_starts_close_to_the_deadline, a_short_terminate_timeout_leaves_time_to_feed_the_device,
   };
 

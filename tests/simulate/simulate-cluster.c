@@ -43,6 +43,7 @@ static const struct
   { 2458, SIM_ENGINES | SIM_GUESTS }, /* a restart while a provider resumes does not stop its dependent */
   { 2067, SIM_ENGINES | SIM_FAST },   /* an overruled node gets a lease before the setting changes */
   { 1074, SIM_ENGINES | SIM_GUESTS }, /* the watchdog covers a copy that arrives after the target lost its lease */
+  { 176924154, SIM_ENGINES | SIM_GUESTS }, /* and a prepared copy of a guest that a stale database lacks */
   { 1834, SIM_ENGINES | SIM_GUESTS }, /* a provider that migrates back to a restarted node keeps its dependent running */
   { 1040, SIM_ENGINES | SIM_UNFENCED }, /* a stale copy runs on a node whose service was killed */
   { 1004, SIM_ENGINES | SIM_HEALTH }, /* errors after a restart lead to one move only */

@@ -312,6 +312,8 @@ handle_stranger (CsEngine *self,
 {
   CsOrderKind kind = report->state == CS_RESOURCE_OFFLINE || report->state == CS_RESOURCE_FAILED ? CS_ORDER_CLOSE : CS_ORDER_TERMINATE;
 
+  if (report->kind == CS_REPORT_LEFT)
+    cs_activity_note_unknown_leftover (self, report->resource_id);
   if (report->resource_id == NULL || (report->kind != CS_REPORT_ATTACHED && report->kind != CS_REPORT_STATE))
     return;
   if (kind == CS_ORDER_TERMINATE && report->kind == CS_REPORT_ATTACHED)

@@ -6,6 +6,7 @@
 #include "cs-engine-state.h"
 #include "cs-lease.h"
 #include "cs-migration-record.h"
+#include "cs-presence.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
 #include "cs-watch.h"
@@ -90,7 +91,8 @@ cs_activity_is_dangerous (CsEngine *self)
 gboolean
 cs_activity_needs_watchdog (CsEngine *self)
 {
-  return !self->watch->is_idle || (self->watch->strangers != NULL && g_hash_table_size (self->watch->strangers) > 0);
+  return !self->watch->is_idle || self->watch->unknown_leftovers->len > 0
+         || (self->watch->strangers != NULL && g_hash_table_size (self->watch->strangers) > 0);
 }
 
 void
@@ -114,6 +116,42 @@ cs_activity_note_stranger (CsEngine *self, const char *id, gboolean is_active)
     g_hash_table_add (self->watch->strangers, g_strdup (id));
   else
     g_hash_table_remove (self->watch->strangers, id);
+}
+
+/* A restarted service can start from a database that lacks the resource @id. It cannot terminate what a dead monitor or
+ * a migration has left of it, because that needs its configuration. */
+void
+cs_activity_note_unknown_leftover (CsEngine *self, const char *id)
+{
+  g_ptr_array_add (self->watch->unknown_leftovers, g_strdup (id));
+}
+
+/* Returns the id of such a resource that the database has by now, or NULL. Once this node is admitted, its database is
+ * current, so the other resources have been deleted. */
+char *
+cs_activity_take_known_leftover (CsEngine *self)
+{
+  GPtrArray *ids = self->watch->unknown_leftovers;
+  CsNode *here;
+
+  if (ids->len == 0)
+    return NULL;
+  for (guint i = 0; i < ids->len; i++)
+    {
+      CsResource *resource = cs_model_get_resource (self->model, ids->pdata[i]);
+
+      if (resource != NULL && !cs_resource_is_cloned (resource))
+        {
+          /* The end of the turn counts it as any other resource. */
+          cs_activity_note_start (self);
+          cs_activity_note_stop (self);
+          return g_ptr_array_steal_index (ids, i);
+        }
+    }
+  here = cs_presence_get_local_node (self);
+  if (here != NULL && cs_node_is_admitted (here))
+    g_ptr_array_set_size (ids, 0);
+  return NULL;
 }
 
 /* Nothing on the target can refuse the copy of an OCF agent, so it may arrive even after a termination. */

@@ -20,5 +20,7 @@ gboolean cs_activity_needs_watchdog (CsEngine *self);
 void cs_activity_note_start (CsEngine *self);
 void cs_activity_note_stop (CsEngine *self);
 void cs_activity_note_stranger (CsEngine *self, const char *id, gboolean is_active);
+void cs_activity_note_unknown_leftover (CsEngine *self, const char *id);
+char *cs_activity_take_known_leftover (CsEngine *self);
 void cs_activity_recount (CsEngine *self);
 void cs_activity_look (CsEngine *self);
