@@ -405,7 +405,10 @@ cs_replica_heartbeat_tick (CsReplica *self)
   else if (self->role == CS_ROLE_FOLLOWER && self->leader != 0 && now >= get_probe_at (self))
     {
       self->probe_at = now;
-      cs_replica_send (self, CS_MESSAGE_PROBE, self->node, self->promised, g_variant_new ("(t)", ++self->probe));
+      if (cs_replica_has_company (self))
+        cs_replica_send (self, CS_MESSAGE_PROBE, self->node, self->promised, g_variant_new ("(t)", ++self->probe));
+      else /* a late message came from a leader that has left, and no other node can confirm its silence */
+        cs_replica_sync (self, CS_REASON_VIEW, FALSE);
     }
 }
 
@@ -416,7 +419,7 @@ cs_replica_heartbeat_get_wake (CsReplica *self)
     return MIN (self->heartbeat_at, get_round_end (self));
   if (self->role == CS_ROLE_LEADER && !cs_replica_is_alone (self))
     return self->majority_at + self->timing.lease_us / 2 + 1;
-  if (self->role == CS_ROLE_FOLLOWER && self->leader != 0 && cs_replica_has_company (self))
+  if (self->role == CS_ROLE_FOLLOWER && self->leader != 0)
     return get_probe_at (self);
   return G_MAXINT64;
 }
