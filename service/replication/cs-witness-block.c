@@ -44,12 +44,13 @@ cs_witness_block_compare (const CsWitnessBlock *self,
  * @newer: what it has to say now
  *
  * Nothing that was promised or vouched for is ever taken back, but by an operator who overruled a majority: a newer generation.
+ * That takes a promise, because readers skip a block without one, and would then vote as if this node had never written.
  */
 void
 cs_witness_block_merge (CsWitnessBlock       *self,
                         const CsWitnessBlock *newer)
 {
-  if (newer->generation > self->generation || self->promised == 0)
+  if ((newer->generation > self->generation && newer->promised != 0) || self->promised == 0)
     {
       *self = *newer;
       return;

@@ -266,6 +266,29 @@ START_TEST (an_offer_is_used_once)
 }
 END_TEST
 
+/* The service restarts before the witness knows its new generation, and waits for its first view. */
+START_TEST (a_claim_outlasts_a_restart)
+{
+  FakeTeam *team = gather (2, TRUE, 5);
+
+  leave (team, 2);
+  leave (team, 1);
+  team->witness_us = SECOND / 5;
+  fake_team_start (team, 2);
+  regroup (team, TRUE);
+  for (guint i = 0; i < 3000 && cs_replica_get_generation (team->nodes[2].replica) == 0; i++)
+    fake_team_run (team, SECOND / 100);
+  stop (team, 2);
+  start (team, 1);
+  fake_team_start (team, 2);
+  fake_team_settle (team, 2);
+  fake_team_run (team, 10 * SECOND);
+  ck_assert_uint_eq (cs_replica_get_generation (team->nodes[2].replica), 1);
+  ck_assert (!writes (team, 1, DATA));
+  fake_team_free (team);
+}
+END_TEST
+
 START_TEST (the_witness_stops_an_overruled_last_voter)
 {
   FakeTeam *team = gather (2, TRUE, 5);
@@ -394,6 +417,7 @@ main (void)
   tcase_add_loop_test (tcase, a_node_that_missed_data_waits, 0, 3);
   tcase_add_test (tcase, an_old_offer_is_void);
   tcase_add_loop_test (tcase, an_offer_is_used_once, 0, 40);
+  tcase_add_test (tcase, a_claim_outlasts_a_restart);
   tcase_add_test (tcase, the_witness_stops_an_overruled_last_voter);
   tcase_add_loop_test (tcase, larger_clusters_shrink_when_it_helps, 3, 6);
   tcase_add_loop_test (tcase, a_survivor_needs_the_witness_unless_it_is_suspended, 0, 4);
