@@ -185,6 +185,8 @@ cs_replica_view (CsReplica           *self,
     }
   else if (follows)
     cs_replica_send_state (self, CS_STATE_ASKS);
+  else if (cs_replica_is_handing_over (self) && !cs_replica_has_company (self))
+    return; /* the other node's departure was noticed late, and a new candidacy would make no offer */
   else if (self->role != CS_ROLE_CANDIDATE || !cs_replica_is_alone (self))
     cs_replica_sync (self, CS_REASON_VIEW, TRUE);
 }

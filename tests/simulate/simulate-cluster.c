@@ -47,6 +47,7 @@ static const struct
   { 1834, SIM_ENGINES | SIM_GUESTS }, /* a provider that migrates back to a restarted node keeps its dependent running */
   { 500001176, SIM_ENGINES | SIM_HANDOVER }, /* a late message of the last voter does not keep the other from its offer */
   { 500001702, SIM_ENGINES | SIM_HANDOVER }, /* a restarted node does not erase its claim of that offer */
+  { 500002749, SIM_ENGINES | SIM_HANDOVER }, /* a new view does not cancel an offer */
   { 1040, SIM_ENGINES | SIM_UNFENCED }, /* a stale copy runs on a node whose service was killed */
   { 1004, SIM_ENGINES | SIM_HEALTH }, /* errors after a restart lead to one move only */
   { 2005, SIM_ENGINES | SIM_HEALTH }, /* the others are told when the first node is isolated */
