@@ -102,7 +102,8 @@ print_counts (const SimTotal *total,
       printf ("%12" G_GUINT64_FORMAT " %s\n", total->counts[i], sim_count_to_string (i));
       has_all = has_all && (total->counts[i] > 0 || ((way & SIM_MANUAL) != 0 && i < SIM_N_ENGINE_COUNTS));
     }
-  return has_all;
+  /* These stories leave out some faults or devices on purpose. */
+  return has_all || (way & (SIM_UNFENCED | SIM_SUSPENSION)) != 0;
 }
 
 static gboolean
