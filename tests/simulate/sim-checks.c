@@ -60,6 +60,7 @@ static void
 tell (SimServer *server)
 {
   SimCheck *self = server->check;
+  SimSite *site = &server->node->sim->sites->sites[server->kind];
   const CsChecker *checker = self->checker;
   CsHealthResult result = { .state = cs_checker_get_state (checker),
                             .acts = checker->has_passed || checker->spec->is_trusted,
@@ -72,6 +73,8 @@ tell (SimServer *server)
   if (result.state != self->told.state || result.evidence != self->told.evidence)
     result.message = checker->message;
   wire = g_variant_ref_sink (cs_health_result_to_wire (&result));
+  if (self->told.is_flaky && !result.is_flaky && site->holder == server->node->number)
+    site->steadied_at = server->node->sim->now;
   if (!cs_health_result_set (&self->told, wire))
     return;
   sim_note (server->node->sim, "check of %s on %u: %s, evidence %u%s", sim_site_specs[server->kind].server,

@@ -221,6 +221,11 @@ check_watchdog (SimNode *node)
   /* A restarted service that is replaying its log may still see a promise on which nobody counts any more. */
   if (node->replica != NULL && node->replica->applied < node->withdrawn)
     return;
+  /* Or it does not know yet that it has become the only voter, whose lease never ends. */
+  if (node->replica != NULL && node->replica->config_index != 0
+      && node->replica->config_index <= node->sim->entries->len && node->replica->voters->voters->len == 1
+      && cs_voters_lookup (node->replica->voters, node->number) != NULL)
+    return;
   for (guint i = 0; i < SIM_N_GUESTS; i++)
     {
       const TeamMonitor *monitor = sim_guests_get_monitor (node, i);

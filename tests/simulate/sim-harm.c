@@ -282,7 +282,7 @@ static void
 check_outage (Sim *sim, SimSite *site)
 {
   SimServer *holder = &site->servers[site->holder];
-  gint64 since = MAX (site->served_at, site->changed_at);
+  gint64 since = MAX (MAX (site->served_at, site->changed_at), site->steadied_at);
   guint n_present = 0;
 
   for (guint32 i = 1; i <= sim->n_nodes; i++)

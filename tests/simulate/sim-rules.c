@@ -130,7 +130,7 @@ note_committed (SimNode *node)
           return;
         }
       memcpy (known.hash, entry->hash, sizeof known.hash);
-      known.epoch = entry->epoch;
+      known.commit_epoch = replica->promised;
       g_array_append_val (sim->entries, known);
       sim->counts[SIM_COUNT_VOTERS] += entry->kind == CS_ENTRY_CONFIG;
     }
@@ -200,7 +200,7 @@ check_leader (SimNode *node)
   guint64 index = sim->entries->len;
   CsEntry *entry;
 
-  while (index > 0 && get_entry (sim, index)->epoch >= replica->promised)
+  while (index > 0 && get_entry (sim, index)->commit_epoch >= replica->promised)
     index--;
   entry = cs_log_lookup (&replica->log, index);
   if (index > replica->log.base_index && (entry == NULL || memcmp (entry->hash, get_entry (sim, index)->hash, CS_ENTRY_HASH_SIZE) != 0))

@@ -58,9 +58,10 @@ typedef struct
 typedef struct
 {
   SimServer servers[SIM_NODES_MAX + 1];
-  guint32 holder;    /* the node that took the address last */
-  gint64 changed_at; /* a fault last began or ended */
-  gint64 asked_at;   /* an operator last moved it */
+  guint32 holder;     /* the node that took the address last */
+  gint64 changed_at;  /* a fault last began or ended */
+  gint64 steadied_at; /* when the holder's check ceased to be flaky, so that the checks from outside resumed */
+  gint64 asked_at;    /* an operator last moved it */
   gint64 served_at, arrived_at, reported_at;
   guint interruptions; /* since @changed_at */
 } SimSite;

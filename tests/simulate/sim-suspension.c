@@ -63,6 +63,7 @@ sim_suspension_draw (SimStory *story, SimRandom *random)
   if (!is_undisturbed (story))
     return;
   story->n_faults = story->loss = story->drop = story->disorder = story->has_weights = 0;
+  story->repeat = 0; /* Corosync repeats no message, and an old one would say that its sender still has the witness */
   story->delay_us = MIN (story->delay_us, 10 * SIM_MS);
   story->disk_high_us = MIN (story->disk_high_us, 50 * SIM_MS);
 }

@@ -169,7 +169,7 @@ typedef struct
 typedef struct
 {
   guint8 hash[CS_ENTRY_HASH_SIZE];
-  guint64 epoch;
+  guint64 commit_epoch; /* in which it was committed, which can be later than its own */
   gboolean is_applied; /* somewhere, and then with that digest */
   CsDigest digest;
 } SimEntry;

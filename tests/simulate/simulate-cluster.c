@@ -23,6 +23,7 @@ static const struct
 } known_seeds[] = {
   { 1, 0 },
   { 118, 0 },
+  { 600002116, 0 }, /* a late leader may lack an entry that only a later epoch has committed */
   { 1044, SIM_ENGINES }, /* one of two that does not lead asks for no time that is past */
   { 1075, SIM_ENGINES }, /* a node without a vote is admitted */
   { 1090, SIM_ENGINES }, /* what was deleted is gone after a snapshot */
@@ -48,6 +49,9 @@ static const struct
   { 500001176, SIM_ENGINES | SIM_HANDOVER }, /* a late message of the last voter does not keep the other from its offer */
   { 500001702, SIM_ENGINES | SIM_HANDOVER }, /* a restarted node does not erase its claim of that offer */
   { 500002749, SIM_ENGINES | SIM_HANDOVER }, /* a new view does not cancel an offer */
+  { 600001788, SIM_ENGINES | SIM_SUSPENSION }, /* an undisturbed network repeats no old message */
+  { 600000154, SIM_ENGINES | SIM_GUESTS | SIM_ISOLATION }, /* a restarted only voter needs no watchdog */
+  { 600000290, SIM_ENGINES | SIM_HEALTH }, /* checks from outside need time after a flaky check */
   { 1040, SIM_ENGINES | SIM_UNFENCED }, /* a stale copy runs on a node whose service was killed */
   { 1004, SIM_ENGINES | SIM_HEALTH }, /* errors after a restart lead to one move only */
   { 2005, SIM_ENGINES | SIM_HEALTH }, /* the others are told when the first node is isolated */
