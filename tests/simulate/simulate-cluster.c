@@ -52,6 +52,7 @@ static const struct
   { 600001788, SIM_ENGINES | SIM_SUSPENSION }, /* an undisturbed network repeats no old message */
   { 600000154, SIM_ENGINES | SIM_GUESTS | SIM_ISOLATION }, /* a restarted only voter needs no watchdog */
   { 600000290, SIM_ENGINES | SIM_HEALTH }, /* checks from outside need time after a flaky check */
+  { 600000300, SIM_ENGINES | SIM_GUESTS | SIM_ISOLATION }, /* a drain continues after a refused handover */
   { 1040, SIM_ENGINES | SIM_UNFENCED }, /* a stale copy runs on a node whose service was killed */
   { 1004, SIM_ENGINES | SIM_HEALTH }, /* errors after a restart lead to one move only */
   { 2005, SIM_ENGINES | SIM_HEALTH }, /* the others are told when the first node is isolated */

@@ -8,6 +8,7 @@
 #include "cs-colocation.h"
 #include "cs-commit.h"
 #include "cs-definition-sync.h"
+#include "cs-due.h"
 #include "cs-engine-state.h"
 #include "cs-event.h"
 #include "cs-failover-history.h"
@@ -37,6 +38,7 @@ committed (CsEngine     *self,
     return;
   cs_engine_group_run (group)->is_change_asked = FALSE;
   cs_engine_group_run (group)->is_turning_back = FALSE;
+  self->due->drain = TRUE; /* it has waited for this answer */
   if (cs_engine_group_run (group)->begins_migration && error != NULL && cs_engine_may_repeat (error))
     cs_engine_mark_all (self); /* its place in the queue is free again */
   cs_engine_group_run (group)->begins_migration = FALSE;
