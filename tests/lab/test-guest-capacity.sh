@@ -15,6 +15,8 @@ here=$(dirname "$(readlink -f "$0")")
 . "$here/guests.sh"
 open_lab room 2 "$1"
 
+is_standby_ready () { ! says standby-failed n1 cluster problems --json; }
+
 step "each of two nodes has room for one guest, and n1 runs two"
 boot_hypervisors 2
 make_cluster 2
@@ -32,7 +34,14 @@ if $is_long; then
   on n2 mv /srv/away /srv/test
   on n2 sh -ec 'mount --types tmpfs --options size=4k full /var/lib/libvirt; echo >/var/lib/libvirt/filler'
   within 60 says "is full" n1 cluster move test n2 --cold --plan
+  # A review can see that at any time, and its finding outlasts the repair.
+  for guest in erp test; do
+    on n1 cluster resource probe $guest-machine
+    within 60 says "standby-failed:$guest:n2" n1 cluster problems --json
+  done
   on n2 umount /var/lib/libvirt
+  for guest in erp test; do on n1 cluster resource probe $guest-machine; done
+  within 60 is_standby_ready
 fi
 
 step "rebalancing migrates the guest that is not on hold"
