@@ -3,10 +3,16 @@ project('cluster-server', 'c',
   version: '0.5.0',
   license: ['GPL-2.0-or-later', 'LGPL-2.1-or-later'],
   meson_version: '>= 1.0.0',
-  default_options: ['c_std=gnu11', 'warning_level=2', 'buildtype=debugoptimized'],
+  # gnu2x is C23. Meson accepts the name gnu23 only since 1.4, and Debian 12 has 1.0.
+  default_options: ['c_std=gnu2x', 'warning_level=2', 'buildtype=debugoptimized'],
 )
 
 cc = meson.get_compiler('c')
+if not cc.version().version_compare(cc.get_id() == 'clang' ? '>= 22' : '>= 16')
+  error('Cluster Server needs GCC 16 or Clang 22, or a later release, but the compiler is @0@ @1@. Put a newer one first in PATH, or set CC.'.format(
+    cc.get_id(), cc.version()))
+endif
+
 fs = import('fs')
 gnome = import('gnome')
 i18n = import('i18n')

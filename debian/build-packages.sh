@@ -29,8 +29,14 @@ if [ -n "${2:-}" ]; then
   mv "$work/changelog" "$changelog"
 fi
 
-# Debian's Python tools must not find an interpreter from a virtual environment first.
-(cd "$work/cluster-server" && PATH=/usr/sbin:/usr/bin:/sbin:/bin dpkg-buildpackage --build=binary --no-sign --no-pre-clean)
+# Debian's Python tools must not find an interpreter from a virtual environment first. Only the compiler comes from the
+# caller's PATH, because the distribution's may be too old.
+mkdir "$work/bin"
+for name in cc gcc; do
+  # shellcheck disable=SC2016 # the script expands it
+  printf '#!/bin/bash\nexec %q "$@"\n' "$(command -v gcc)" | install /dev/stdin "$work/bin/$name"
+done
+(cd "$work/cluster-server" && PATH=$work/bin:/usr/sbin:/usr/bin:/sbin:/bin dpkg-buildpackage --build=binary --no-sign --no-pre-clean)
 
 # On Ubuntu, the names of debug packages end in .ddeb.
 for package in "$work"/*deb; do

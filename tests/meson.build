@@ -27,7 +27,7 @@ add_test_setup('any', env: test_env, timeout_multiplier: 3)
 # GLib's slices hide leaks of objects.
 sanitizer_env = test_env
 sanitizer_env.set('G_SLICE', 'always-malloc')
-# The runtimes of gcc 12 and clang 14 misread some of glibc's thread-local blocks, and the leak check then crashes
+# The sanitizers' runtimes can misread some of glibc's thread-local blocks, and the leak check then crashes
 # (https://github.com/google/sanitizers/issues/1322). It still scans those blocks without the interceptor.
 sanitizer_env.set('ASAN_OPTIONS', 'detect_stack_use_after_return=0:abort_on_error=1:quarantine_size_mb=32:intercept_tls_get_addr=0')
 sanitizer_env.set('UBSAN_OPTIONS', 'print_stacktrace=1:halt_on_error=1')

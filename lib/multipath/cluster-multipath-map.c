@@ -140,7 +140,7 @@ examine_nvme (const char *sysfs, const char *kernel_name, char **fault)
   guint subsystem, number;
 
   /* This also matches a partition. */
-  /* NOLINTNEXTLINE(cert-err34-c): the kernel's numbers fit */
+  /* NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): the kernel's numbers fit */
   if (sscanf (kernel_name, "nvme%un%u", &subsystem, &number) != 2)
     return FALSE;
   pattern = g_strdup_printf ("nvme%uc*n%u", subsystem, number);

@@ -25,7 +25,7 @@ typedef struct
   struct nd_neighbor_solicit message;
 } Solicitation;
 
-G_STATIC_ASSERT (sizeof (Solicitation) == 64);
+static_assert (sizeof (Solicitation) == 64);
 
 /* Covers the pseudo-header (RFC 8200 section 8.1) and the message. */
 static guint16

@@ -33,6 +33,7 @@ typedef struct
 /* What vm_copy_take() does with the UEFI variables and the TPM state. Files with a current stamp are always saved. */
 typedef enum
 {
+  VM_FILES_NONE = 0,
   VM_FILES_TRUST = 1 << 0,            /* save the others too */
   VM_FILES_RESTORE = 1 << 1,          /* replace the others with the saved ones */
   VM_FILES_MAY_BE_ELSEWHERE = 1 << 2, /* the group's storage is not here, so write only to libvirt's directory */

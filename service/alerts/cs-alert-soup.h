@@ -27,7 +27,7 @@ G_BEGIN_DECLS
 
 typedef struct
 {
-#define DECLARE(name) __typeof__ (soup_##name) *(name);
+#define DECLARE(name) typeof (soup_##name) *(name);
   CS_ALERT_SOUP_FUNCTIONS (DECLARE)
 #undef DECLARE
 } CsAlertSoup;

@@ -67,6 +67,6 @@ cs_health_state_to_string (CsHealthState state)
   static const char *const names[] = { "none",   "passing",  "waiting", "paused",  "unknown",
                                        "missed", "starting", "suspect", "failing", "failed" };
 
-  G_STATIC_ASSERT (G_N_ELEMENTS (names) == CS_HEALTH_FAILED + 1);
+  static_assert (G_N_ELEMENTS (names) == CS_HEALTH_FAILED + 1);
   return names[state];
 }

@@ -27,7 +27,8 @@ done
 for header in cluster.h cluster-resource.h; do
   echo "#include <$header>"
 done >"$root/both.c"
-cc -Wall -Werror -fsyntax-only "$root/both.c" "${ours[@]}" "${base[@]}"
+# Programs that were written against a release may still be C11.
+cc -std=gnu11 -Wall -Werror -fsyntax-only "$root/both.c" "${ours[@]}" "${base[@]}"
 if command -v c++ >/dev/null; then
   c++ -x c++ -Wall -Werror -fsyntax-only - "${ours[@]}" "${base[@]}" <<<'#include <cluster.h>'
 fi

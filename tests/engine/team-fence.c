@@ -101,8 +101,10 @@ team_fence (TeamNode *node,
       return;
     }
   copy = g_new0 (Order, 1);
-  g_assert_true (g_variant_lookup (order, "id", "&s", &id) && g_variant_lookup (order, "verb", "&s", &verb) && g_variant_lookup (order, "executor", "&s", &executor) &&
-                 g_variant_lookup (order, "target", "&s", &target));
+  g_assert_true (g_variant_lookup (order, "id", "&s", &id));
+  g_assert_true (g_variant_lookup (order, "verb", "&s", &verb));
+  g_assert_true (g_variant_lookup (order, "executor", "&s", &executor));
+  g_assert_true (g_variant_lookup (order, "target", "&s", &target));
   runs_there = find (self, executor, TRUE);
   cut_off = find (self, target, FALSE);
   g_assert_nonnull (runs_there);

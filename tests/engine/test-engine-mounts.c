@@ -140,7 +140,7 @@ START_TEST (a_disk_in_two_groups_is_reported_and_not_adopted)
 {
   g_autofree char *text = NULL;
 
-  G_STATIC_ASSERT (CLUSTER_PROPERTY_RESTART == 4);
+  static_assert (CLUSTER_PROPERTY_RESTART == 4);
   team_add_type (team, "{'Name': <'physical-disk'>, 'Module': <'/f.so'>, 'Traits': <{'DiskProperty': 'Path'}>,"
                        "'Properties': <["
                        "('Path', 's', <''>, int64 0, int64 0, '', '', uint32 4, ''),"

@@ -72,7 +72,7 @@ def tidy_commands(build: Path, files: list[str]) -> Iterator[list[str]]:
 
     for name in files:
         if name.endswith(".c"):
-            yield ["clang-tidy", "--quiet", f"--header-filter=(^|/)({headers})$", name, "--", "-std=gnu11",
+            yield ["clang-tidy-22", "--quiet", f"--header-filter=(^|/)({headers})$", name, "--", "-std=gnu23",
                    f"-I{TIDY_INCLUDES}",
                    *preprocessor_flags(build, commands.get(Path(name).resolve(), fallback))]
 

@@ -36,6 +36,7 @@ shell (const char *script)
 {
   g_autofree char *command = g_strdup_printf ("cd '%s' && umask 022 && %s", place, script);
 
+  /* NOLINTNEXTLINE(bugprone-command-processor): it is a shell script */
   ck_assert_msg (system (command) == 0, "%s", script);
 }
 

@@ -19,6 +19,7 @@ shell (const char *script)
 {
   g_autofree char *command = g_strdup_printf ("cd '%s' && sleep 0.03 && %s && sleep 0.03", top, script);
 
+  /* NOLINTNEXTLINE(bugprone-command-processor): it is a shell script */
   ck_assert_msg (system (command) == 0, "%s", script);
 }
 

@@ -43,9 +43,25 @@ install_in ()
   in_root "$1" apt-get --yes --quiet --no-install-recommends install "${@:2}" >"$1.log" 2>&1 || { tail -n 30 "$1.log"; wrong "cannot install: ${*:2}"; }
 }
 
+# copy_compiler ROOT: Debian 13's GCC is too old, so that system gets a copy of this machine's.
+copy_compiler ()
+{
+  local driver prefix
+
+  driver=$(readlink -f "$(gcc -v 2>&1 | sed -n 's/^COLLECT_GCC=//p' | xargs which)")
+  prefix=${driver%/bin/*}
+  [[ $prefix != /usr && $prefix == /?* ]] || skip "needs a GCC in a directory of its own, which can be copied to another system"
+  mkdir -p "$1$prefix"
+  cp --archive --update "$prefix/." "$1$prefix"
+  # shellcheck disable=SC2016 # the script expands it
+  printf '#!/bin/bash\nexec %q --sysroot=/ "$@"\n' "$driver" | install /dev/stdin "$1/usr/local/bin/gcc"
+  ln -sf gcc "$1/usr/local/bin/cc"
+}
+
 # build_in ROOT [VERSION_SUFFIX]: builds the packages on that system, into its /packages.
 build_in ()
 {
+  copy_compiler "$1"
   mkdir "$1/src" "$1/packages"
   archive_sources | tar --extract --directory="$1/src" --touch
   in_root "$1" apt-get --yes --quiet --no-install-recommends build-dep /src >"$1.log" 2>&1 \

@@ -22,4 +22,4 @@ mkdir run/host
 pivot_root . run/host
 umount --lazy /run/host
 # No exec: this shell is process 1 and reaps orphans.
-env -i HOME=/root LANG=C.UTF-8 PATH=/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive "$@" || exit
+env -i HOME=/root LANG=C.UTF-8 PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin DEBIAN_FRONTEND=noninteractive "$@" || exit

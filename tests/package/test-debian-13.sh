@@ -27,6 +27,7 @@ run ()
 
 step "a minimal Debian 13"
 [ -e "$root/etc/debian_version" ] || bootstrap trixie "$root"
+copy_compiler "$root"
 rm -rf --one-file-system "$root/src"
 mkdir "$root/src"
 archive_sources | tar --extract --directory="$root/src" --touch

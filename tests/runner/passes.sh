@@ -23,7 +23,7 @@ arguments=()
 
 configure_build ()
 {
-  local sanitizers=(-Dgir=false '-Db_sanitize=address,undefined' -Db_lundef=false) werror=false
+  local sanitizers=(-Dgir=false '-Db_sanitize=address,undefined' -Db_lundef=false)
 
   case $1 in
     build) configure_for_tests gcc build ;;
@@ -33,9 +33,7 @@ configure_build ()
       configure_for_tests gcc build-asan -Dadministrator=auto "${sanitizers[@]}"
       ;;
     build-fuzz)
-      # The code must have no warnings with clang 14.
-      [[ $(clang -dumpversion) != 14.* ]] || werror=true
-      configure_for_tests clang build-fuzz "${sanitizers[@]}" -Dadministrator=disabled -Dfuzz=true -Dwerror=$werror \
+      configure_for_tests clang-22 build-fuzz "${sanitizers[@]}" -Dadministrator=disabled -Dfuzz=true -Dwerror=true \
         -Dc_args='-g1 -fsanitize=fuzzer-no-link'
       ;;
   esac || die "configuring $1 failed; see the errors above"

@@ -16,7 +16,6 @@ DEV = """set -euo pipefail
 say () { echo "== $*"; }
 die () { echo "$*"; exit 1; }
 need_tier () { echo "$1" >>../installed; }
-clang () { :; }
 configure_for_tests () { [ -d "$2" ] || meson setup "$2" >/dev/null; }
 . tests/runner/passes.sh
 half_lab_jobs=${JOBS:-1}

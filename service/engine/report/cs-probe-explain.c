@@ -17,7 +17,9 @@
 static const char *
 describe_answer (const CsProbeAnswer *answer)
 {
-  switch (answer != NULL ? answer->result : CS_PROBE_NONE)
+  CsProbeResult result = answer != NULL ? answer->result : CS_PROBE_NONE;
+
+  switch (result)
     {
     case CS_PROBE_NONE:
       return _("no answer");

@@ -3,4 +3,4 @@
 
 #include <gio/gio.h>
 
-G_NORETURN void cs_witness_listener_run (GSocketService *service, const char *directory);
+[[noreturn]] void cs_witness_listener_run (GSocketService *service, const char *directory);

@@ -13,10 +13,10 @@
 
 #define PROGRESS_INTERVAL_US 250000
 
-G_STATIC_ASSERT ((int) CS_COPY_ABSENT == (int) CLUSTER_COPY_ABSENT);
-G_STATIC_ASSERT ((int) CS_COPY_RUNNING == (int) CLUSTER_COPY_RUNNING);
-G_STATIC_ASSERT ((int) CS_COPY_PAUSED == (int) CLUSTER_COPY_PAUSED);
-G_STATIC_ASSERT ((int) CS_COPY_DEPARTED == (int) CLUSTER_COPY_DEPARTED);
+static_assert ((int) CS_COPY_ABSENT == (int) CLUSTER_COPY_ABSENT);
+static_assert ((int) CS_COPY_RUNNING == (int) CLUSTER_COPY_RUNNING);
+static_assert ((int) CS_COPY_PAUSED == (int) CLUSTER_COPY_PAUSED);
+static_assert ((int) CS_COPY_DEPARTED == (int) CLUSTER_COPY_DEPARTED);
 
 static void returned_cb (CsCall *call, gpointer user_data);
 

@@ -12,9 +12,9 @@
  * before its call returns.
  */
 
-G_STATIC_ASSERT ((int) CS_ROLE_REPLICA == (int) CLUSTER_ROLE_REPLICA);
-G_STATIC_ASSERT ((int) CS_ROLE_PRIMARY == (int) CLUSTER_ROLE_PRIMARY);
-G_STATIC_ASSERT ((int) CS_ROLE_UNKNOWN == (int) CLUSTER_ROLE_UNKNOWN);
+static_assert ((int) CS_ROLE_REPLICA == (int) CLUSTER_ROLE_REPLICA);
+static_assert ((int) CS_ROLE_PRIMARY == (int) CLUSTER_ROLE_PRIMARY);
+static_assert ((int) CS_ROLE_UNKNOWN == (int) CLUSTER_ROLE_UNKNOWN);
 
 void
 cs_hosted_set_role (CsHosted *self, ClusterRole role)

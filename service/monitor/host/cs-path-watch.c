@@ -54,7 +54,7 @@ take_change (CsPathWatch *self, int watch, const char *name)
 static gboolean
 readable_cb (int fd, GIOCondition condition, gpointer user_data)
 {
-  char buffer[4096] __attribute__ ((aligned (__alignof__(struct inotify_event))));
+  alignas (struct inotify_event) char buffer[4096];
   ssize_t length = read (fd, buffer, sizeof buffer);
 
   for (ssize_t offset = 0; offset < length;)
