@@ -244,8 +244,9 @@ START_TEST (an_old_offer_is_void)
 }
 END_TEST
 
-/* The last node boots, out of the other's reach, at any moment of the claim. */
-START_TEST (an_offer_is_used_once)
+/* Node 2 boots alone, and finds the offer of node 1 on a slow witness. */
+static FakeTeam *
+begin_claim (void)
 {
   FakeTeam *team = gather (2, TRUE, 5);
 
@@ -254,6 +255,14 @@ START_TEST (an_offer_is_used_once)
   team->witness_us = SECOND / 5;
   fake_team_start (team, 2);
   regroup (team, TRUE);
+  return team;
+}
+
+/* The last node boots, out of the other's reach, at any moment of the claim. */
+START_TEST (an_offer_is_used_once)
+{
+  FakeTeam *team = begin_claim ();
+
   fake_team_run (team, 13 * SECOND + _i * SECOND / 10);
   fake_team_start (team, 1);
   regroup (team, TRUE);
@@ -269,13 +278,8 @@ END_TEST
 /* The service restarts before the witness knows its new generation, and waits for its first view. */
 START_TEST (a_claim_outlasts_a_restart)
 {
-  FakeTeam *team = gather (2, TRUE, 5);
+  FakeTeam *team = begin_claim ();
 
-  leave (team, 2);
-  leave (team, 1);
-  team->witness_us = SECOND / 5;
-  fake_team_start (team, 2);
-  regroup (team, TRUE);
   for (guint i = 0; i < 3000 && cs_replica_get_generation (team->nodes[2].replica) == 0; i++)
     fake_team_run (team, SECOND / 100);
   stop (team, 2);
