@@ -25,6 +25,7 @@ fi
 step "./dev package"
 "${as_user[@]}" env -u G_DEBUG HOME="$scratch" TMPDIR="$scratch" nice ./dev package >"$scratch/log" 2>&1 || { tail -n 60 "$scratch/log"; wrong "./dev package failed"; }
 check_build_log "$scratch/log"
+! grep -m 3 "Could not find the BuildID" "$scratch/log" || wrong "some programs have no build ID"
 changes=$("${as_user[@]}" env HOME="$scratch" git status --porcelain)
 [ "$changes" = " M README.md" ] || wrong "the build changed the source tree: $changes"
 
