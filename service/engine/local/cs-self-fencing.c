@@ -33,7 +33,6 @@ cs_watch_new (void)
   CsWatch *self = g_new0 (CsWatch, 1);
 
   self->least_ms = G_MAXUINT;
-  self->unknown_leftovers = g_ptr_array_new_with_free_func (g_free);
   return self;
 }
 
@@ -44,7 +43,8 @@ cs_watch_free (CsWatch *self)
   g_free (self->busy_id);
   if (self->strangers != NULL)
     g_hash_table_unref (self->strangers);
-  g_ptr_array_unref (self->unknown_leftovers);
+  if (self->unknown_leftovers != NULL)
+    g_ptr_array_unref (self->unknown_leftovers);
   g_free (self);
 }
 

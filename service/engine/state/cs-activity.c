@@ -91,7 +91,7 @@ cs_activity_is_dangerous (CsEngine *self)
 gboolean
 cs_activity_needs_watchdog (CsEngine *self)
 {
-  return !self->watch->is_idle || self->watch->unknown_leftovers->len > 0
+  return !self->watch->is_idle || (self->watch->unknown_leftovers != NULL && self->watch->unknown_leftovers->len > 0)
          || (self->watch->strangers != NULL && g_hash_table_size (self->watch->strangers) > 0);
 }
 
@@ -123,6 +123,8 @@ cs_activity_note_stranger (CsEngine *self, const char *id, gboolean is_active)
 void
 cs_activity_note_unknown_leftover (CsEngine *self, const char *id)
 {
+  if (self->watch->unknown_leftovers == NULL)
+    self->watch->unknown_leftovers = g_ptr_array_new_with_free_func (g_free);
   g_ptr_array_add (self->watch->unknown_leftovers, g_strdup (id));
 }
 
@@ -134,7 +136,7 @@ cs_activity_take_known_leftover (CsEngine *self)
   GPtrArray *ids = self->watch->unknown_leftovers;
   CsNode *here;
 
-  if (ids->len == 0)
+  if (ids == NULL || ids->len == 0)
     return NULL;
   for (guint i = 0; i < ids->len; i++)
     {

@@ -22,7 +22,7 @@ typedef struct _CsWatch
   char *busy_id;        /* (nullable): the id of the resource that last showed this node to be busy */
   GHashTable
     *strangers; /* (nullable): ids of resources that ran here without being in the database, and may still run */
-  GPtrArray *unknown_leftovers; /* ids of strangers that no monitor runs, until the database has them or is current */
+  GPtrArray *unknown_leftovers; /* (nullable): ids of strangers that no monitor runs */
 } CsWatch;
 
 G_END_DECLS
