@@ -36,8 +36,17 @@ furnish ()
   rm -rf "$root"/var/lib/corosync/*
   # The host's login scripts would run at each SSH command and su, and can take seconds or wait for a stale lock.
   rm -f "$root"/root/.{bashrc,bash_profile,bash_login,profile}
+  use_distribution_libraries "$root"
   let_in "$root"
   add_trees "$root"
+}
+
+# use_distribution_libraries ROOT: the host may prefer other libraries, such as those of a newer compiler. A real node
+# lacks them, and a unit with NoExecPaths, like Redis's, cannot load them.
+use_distribution_libraries ()
+{
+  find "$1/etc/ld.so.conf.d" -name '*.conf' ! -name libc.conf ! -name '*-linux-*.conf' -delete
+  chroot "$1" /sbin/ldconfig -X
 }
 
 name_node ()

@@ -31,6 +31,11 @@ refuse () { ! "$@" || { echo "should not be so: $*"; exit 1; }; }
 expect hears n1 10.77.1.2
 expect hears n1 10.77.2.2
 
+# A node loads no library from a directory that was added to the host's search path.
+libraries=$("$lab" exec n1 ldconfig -p | sed -n 's/.* => //p')
+expect grep -q '/libc\.so' <<<"$libraries"
+refuse grep -Ev '^(/usr(/local)?)?/lib' <<<"$libraries"
+
 "$lab" cut n2 0
 refuse hears n1 10.77.1.2
 expect hears n1 10.77.2.2
