@@ -32,6 +32,7 @@ get_invocation () { on "$1" systemctl show -P InvocationID nginx; }
 is_restarted () { [ "$(get_invocation "$1")" != "$invocation" ]; }
 explains () { [[ $(on n2 cluster group explain "$1") == *"$2"* ]]; }
 passes () { [[ $(on n2 cluster resource explain web-server) == *"passes its health check"* ]]; }
+all_proxies_pass () { [[ $(on n1 cluster status) =~ generic-service\ +check\ passing ]]; }
 is_calm () { [[ $(on n1 cluster problems) != *"health check"* ]]; }
 
 # expect_new_check URL: the problem offers this check, which ends it.
@@ -105,6 +106,8 @@ on n1 sh -ec 'cluster online lb lb-addresses; cluster move lb-addresses n1'
 for pair in "n1 n2" "n2 n1"; do
   read -r holder other <<<"$pair"
   within 30 is_calm
+  # A check acts only after it has passed.
+  within 30 all_proxies_pass
   invocation=$(get_invocation "$holder")
   kept=$(get_invocation "$other")
   on "$holder" systemctl kill --signal=STOP nginx
