@@ -175,6 +175,22 @@ START_TEST (a_planned_move_to_broken_nodes_ends_where_the_server_works)
 }
 END_TEST
 
+START_TEST (errors_that_begin_with_a_move_try_each_node_once)
+{
+  begin_web (3);
+  sicken (2, "web-0");
+  sicken (3, "web-0");
+  ck_assert_fine (team_move ("web", "n2"));
+  while (team_resource (team, 2, "web-0")->check.state != CS_HEALTH_STARTING)
+    team_run (team, 10);
+  sicken (1, "web-0");
+  team_run (team, 9 * MINUTE_MS);
+  ck_assert_uint_eq (n_moves, 3);
+  ck_assert_uint_eq (count_kills (), 0);
+  assert_explains ("group:web", "kept running.");
+}
+END_TEST
+
 START_TEST (a_restart_on_a_new_port_names_the_new_check)
 {
   g_autofree char *text = NULL;
@@ -306,6 +322,7 @@ main (void)
     a_maintenance_page_survives_a_crash_and_a_hang,
     a_server_with_errors_is_stopped_cleanly_and_tried_elsewhere_once,
     a_planned_move_to_broken_nodes_ends_where_the_server_works,
+    errors_that_begin_with_a_move_try_each_node_once,
     a_restart_on_a_new_port_names_the_new_check,
     a_threshold_that_is_set_is_the_number_of_restarts,
     recover_acts_on_any_evidence,

@@ -84,6 +84,22 @@ count_interruption (SimServer *server, SimCount count)
     violate (server, "damping: clients are interrupted again although nothing has changed");
 }
 
+/* A server that begins to answer with errors gets one try elsewhere. If the errors begin only on a new node, the server
+ * may still work on another, so each node can be tried once. */
+static void
+count_stop_for_errors (SimServer *server)
+{
+  SimSite *site = get_site (server);
+  gint64 now = server->node->sim->now;
+
+  if (server->well_at >= site->arrived_at)
+    site->broken_at = now;
+  else if (site->broken_at < site->served_at && server->tried_at < site->changed_at)
+    site->interruptions = 0;
+  server->tried_at = now;
+  count_interruption (server, SIM_COUNT_ERRORS_LEFT);
+}
+
 void
 sim_harm_note_change (Sim *sim, SimSiteKind kind)
 {
@@ -112,8 +128,10 @@ sim_harm_check_server_order (SimServer *server, const CsOrder *order)
     violate (server, "kill: the server does not hang");
   else if (must_leave (server) || sim_server_has (server, SIM_DEAF))
     return;
-  else if (server->kind == SIM_WEB && (had (server, SIM_ERRORS) || had (server, SIM_FIREWALL)))
-    count_interruption (server, had (server, SIM_ERRORS) ? SIM_COUNT_ERRORS_LEFT : SIM_COUNT_PORT_LEFT);
+  else if (server->kind == SIM_WEB && had (server, SIM_ERRORS))
+    count_stop_for_errors (server);
+  else if (server->kind == SIM_WEB && had (server, SIM_FIREWALL))
+    count_interruption (server, SIM_COUNT_PORT_LEFT);
   else
     violate (server, "stop: no start could cure the server");
 }

@@ -51,6 +51,7 @@ typedef struct
   gint64 seen_at[SIM_N_AILMENTS];
   gint64 well_at, unwell_at; /* when it last could have served, and last failed to */
   gint64 failed_start_at;    /* 0: its last start has succeeded */
+  gint64 tried_at;           /* when it was last stopped for errors */
   gboolean has_suffered;
   guint starts;
 } SimServer;
@@ -62,6 +63,7 @@ typedef struct
   gint64 changed_at;  /* a fault last began or ended */
   gint64 steadied_at; /* when the holder's check ceased to be flaky, so that the checks from outside resumed */
   gint64 asked_at;    /* an operator last moved it */
+  gint64 broken_at;   /* a server that had worked on its node was last stopped for errors */
   gint64 served_at, arrived_at, reported_at;
   guint interruptions; /* since @changed_at */
 } SimSite;
