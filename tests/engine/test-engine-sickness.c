@@ -314,6 +314,31 @@ START_TEST (nothing_happens_when_all_instances_are_sick)
 }
 END_TEST
 
+/* A busy server looks hung at first, and the nodes notice it one after another. */
+START_TEST (an_address_does_not_hop_between_instances_that_fall_silent)
+{
+  for (int is_shared = TRUE; is_shared >= FALSE; is_shared--)
+    {
+      begin_proxy ();
+      set_evidence (CS_EVIDENCE_HUNG);
+      sicken (1, "proxy-0");
+      while (team_monitor (team, 1, "proxy-0")->check != CS_HEALTH_SUSPECT)
+        team_run (team, 10);
+      team_run (team, 500);
+      ck_assert_owner ("vip", "n2");
+      team->nodes[0].evidence = CS_EVIDENCE_BUSY;
+      sicken (2, "proxy-0");
+      while (team_monitor (team, 2, "proxy-0")->check != CS_HEALTH_SUSPECT)
+        team_run (team, 10);
+      if (is_shared)
+        sicken (3, "proxy-0");
+      team_run (team, 3500);
+      ck_assert (serves (is_shared ? 2 : 3, "vip-0"));
+      ck_assert_uint_eq (n_moves, is_shared ? 1 : 2);
+    }
+}
+END_TEST
+
 START_TEST (the_first_instance_that_recovers_gets_the_address)
 {
   begin_proxy ();
@@ -420,6 +445,7 @@ main (void)
     a_failed_primary_that_does_not_stop_is_an_outage,
     an_address_leaves_an_instance_that_reports_an_outage,
     nothing_happens_when_all_instances_are_sick,
+    an_address_does_not_hop_between_instances_that_fall_silent,
     the_first_instance_that_recovers_gets_the_address,
     a_sick_instance_is_better_than_none,
     a_sick_primary_gives_way_to_a_replica,

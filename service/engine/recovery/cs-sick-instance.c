@@ -25,6 +25,7 @@ typedef struct
   gboolean has_healthy;
   gboolean has_clean; /* a healthy one is not flaky either */
   gboolean has_sick;
+  gboolean has_silent; /* it hangs, is busy or waits for storage */
   gboolean has_hung;
 } Peers;
 
@@ -58,6 +59,7 @@ survey_peers (CsGroup *group)
           const CsResource *resource = peer->resources->pdata[j];
 
           is_sick |= misses_check (resource) || reports_outage (resource);
+          peers.has_silent |= misses_check (resource) && resource->check.has_timed_out;
           peers.has_hung |= misses_check (resource) && resource->check.evidence == CS_EVIDENCE_HUNG;
           is_flaky |= resource->check.is_flaky;
         }
@@ -93,6 +95,9 @@ get_patience (CsResource *resource, const Peers *peers)
   if (!is_gone && !peers->has_clean)
     return LASTING_US;
   if (cs_engine_resource_run (resource)->was_shared || evidence == CS_EVIDENCE_BUSY || evidence == CS_EVIDENCE_STORAGE)
+    return get_window (resource);
+  /* A busy server looks hung at first. If another one is silent too, the same load may have reached them all. */
+  if (evidence == CS_EVIDENCE_HUNG && peers->has_silent)
     return get_window (resource);
   /* The first miss was half an interval ago. After the rest of it, every instance has made a check since. */
   return is_gone ? 0 : get_window (resource) / 5;
