@@ -73,6 +73,25 @@ violate (const SimServer *server, const char *what)
                sim_ailment_to_string (sim_server_get_ailment (server)));
 }
 
+/* The node of @server can learn of an admission before the returning node does, and before the next look. */
+static gboolean
+sees_node_return (const SimServer *server)
+{
+  const Sim *sim = server->node->sim;
+
+  for (guint32 i = 1; i <= sim->n_nodes; i++)
+    {
+      const SimNode *node = &sim->nodes[i];
+      CsNode *seen = node->replica != NULL && node->part == 0 && sim->sites->is_lost[i]
+                       ? cs_model_get_node (server->node->machine->host->model, node->machine->host->id)
+                       : NULL;
+
+      if (seen != NULL && cs_node_is_admitted (seen))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* An action that has not helped is not repeated while nothing changes. */
 static void
 count_interruption (SimServer *server, SimCount count)
@@ -80,7 +99,7 @@ count_interruption (SimServer *server, SimCount count)
   SimSite *site = get_site (server);
 
   server->node->sim->counts[count]++;
-  if (++site->interruptions > 1)
+  if (++site->interruptions > 1 && !sees_node_return (server))
     violate (server, "damping: clients are interrupted again although nothing has changed");
 }
 

@@ -53,6 +53,7 @@ static const struct
   { 600000154, SIM_ENGINES | SIM_GUESTS | SIM_ISOLATION }, /* a restarted only voter needs no watchdog */
   { 600000290, SIM_ENGINES | SIM_HEALTH }, /* checks from outside need time after a flaky check */
   { 600000602, SIM_ENGINES | SIM_HEALTH }, /* errors that begin on a new node let each node be tried */
+  { 600000635, SIM_ENGINES | SIM_HEALTH }, /* the rules see a node return as early as the owner does */
   { 600000300, SIM_ENGINES | SIM_GUESTS | SIM_ISOLATION }, /* a drain continues after a refused handover */
   { 1040, SIM_ENGINES | SIM_UNFENCED }, /* a stale copy runs on a node whose service was killed */
   { 1004, SIM_ENGINES | SIM_HEALTH }, /* errors after a restart lead to one move only */
