@@ -191,6 +191,29 @@ START_TEST (errors_that_begin_with_a_move_try_each_node_once)
 }
 END_TEST
 
+START_TEST (a_start_whose_first_check_is_unanswered_gets_a_clean_stop)
+{
+  TeamMonitor *monitor;
+  CsReport *report;
+
+  begin_web (2);
+  sicken (2, "web-0");
+  ck_assert_fine (team_move ("web", "n2"));
+  while (team_resource (team, 2, "web-0")->check.state != CS_HEALTH_STARTING)
+    team_run (team, 10);
+  monitor = team_monitor (team, 2, "web-0");
+  report = cs_report_new (CS_REPORT_CHECK, monitor->id, monitor->run);
+  report->health = g_variant_ref_sink (cs_health_result_to_wire (&(CsHealthResult){ CS_HEALTH_WAITING, TRUE }));
+  team_report (&team->nodes[1], report);
+  team_run (team, 100);
+  ck_assert_int_eq (team_resource (team, 2, "web-0")->check.state, CS_HEALTH_WAITING);
+  ck_assert_fine (team_move ("web", "n1"));
+  team_run (team, 5000);
+  ck_assert (serves (1, "web-0"));
+  ck_assert_uint_eq (count_kills (), 0);
+}
+END_TEST
+
 START_TEST (a_restart_on_a_new_port_names_the_new_check)
 {
   g_autofree char *text = NULL;
@@ -323,6 +346,7 @@ main (void)
     a_server_with_errors_is_stopped_cleanly_and_tried_elsewhere_once,
     a_planned_move_to_broken_nodes_ends_where_the_server_works,
     errors_that_begin_with_a_move_try_each_node_once,
+    a_start_whose_first_check_is_unanswered_gets_a_clean_stop,
     a_restart_on_a_new_port_names_the_new_check,
     a_threshold_that_is_set_is_the_number_of_restarts,
     recover_acts_on_any_evidence,

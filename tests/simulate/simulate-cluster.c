@@ -54,6 +54,9 @@ static const struct
   { 600000290, SIM_ENGINES | SIM_HEALTH }, /* checks from outside need time after a flaky check */
   { 600000602, SIM_ENGINES | SIM_HEALTH }, /* errors that begin on a new node let each node be tried */
   { 600000635, SIM_ENGINES | SIM_HEALTH }, /* the rules see a node return as early as the owner does */
+  { 600000845, SIM_ENGINES | SIM_HEALTH }, /* a move does not kill a server whose first check is unanswered */
+  { 600000922, SIM_ENGINES | SIM_HEALTH }, /* nor does an evacuation */
+  { 600001582, SIM_ENGINES | SIM_HEALTH }, /* likewise */
   { 600000300, SIM_ENGINES | SIM_GUESTS | SIM_ISOLATION }, /* a drain continues after a refused handover */
   { 1040, SIM_ENGINES | SIM_UNFENCED }, /* a stale copy runs on a node whose service was killed */
   { 1004, SIM_ENGINES | SIM_HEALTH }, /* errors after a restart lead to one move only */

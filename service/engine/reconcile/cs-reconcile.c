@@ -63,8 +63,8 @@ look_at_running (CsEngine *self, CsResource *resource)
 {
   gboolean is_starting = resource->state == CS_RESOURCE_ONLINE_PENDING;
   const CsResourceRun *run = cs_engine_resource_run (resource);
-  /* A start that only waits for its health check has a running server, which gets a clean stop. */
-  gboolean is_up = run->starting_us != 0 && resource->check.evidence != CS_EVIDENCE_HUNG;
+  /* The health check begins when the module has started the server. From then on, it gets a clean stop. */
+  gboolean is_up = run->check.state != CS_HEALTH_NONE && run->check.evidence != CS_EVIDENCE_HUNG;
 
   if (!self->is_settled || cs_decide_stays (self, resource) || !cs_decide_may_stop (self, resource)
       || !cs_providers_may_stop (self, resource->group))
