@@ -56,6 +56,12 @@ find_server (guint port)
   return sim_server_get (sim_here->node, port == sim_site_specs[SIM_WEB].port ? SIM_WEB : SIM_PROXY);
 }
 
+static gboolean
+is_unsteady (const CsHealthResult *result)
+{
+  return result->is_flaky || result->evidence == CS_EVIDENCE_FLAKY;
+}
+
 static void
 tell (SimServer *server)
 {
@@ -73,7 +79,7 @@ tell (SimServer *server)
   if (result.state != self->told.state || result.evidence != self->told.evidence)
     result.message = checker->message;
   wire = g_variant_ref_sink (cs_health_result_to_wire (&result));
-  if (self->told.is_flaky && !result.is_flaky && site->holder == server->node->number)
+  if (is_unsteady (&self->told) && !is_unsteady (&result) && site->holder == server->node->number)
     site->steadied_at = server->node->sim->now;
   if (!cs_health_result_set (&self->told, wire))
     return;

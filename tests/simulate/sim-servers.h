@@ -61,7 +61,7 @@ typedef struct
   SimServer servers[SIM_NODES_MAX + 1];
   guint32 holder;     /* the node that took the address last */
   gint64 changed_at;  /* a fault last began or ended */
-  gint64 steadied_at; /* when the holder's check ceased to be flaky, so that the checks from outside resumed */
+  gint64 steadied_at; /* when the holder's check ceased to be flaky, so that the cluster could act again */
   gint64 asked_at;    /* an operator last moved it */
   gint64 broken_at;   /* a server that had worked on its node was last stopped for errors */
   gint64 served_at, arrived_at, reported_at;
@@ -73,6 +73,7 @@ struct _SimSites
   SimSite sites[SIM_N_SITES];
   gint64 lost_at[SIM_NODES_MAX + 1]; /* the node was last seen off, cut off, or without its service or lease */
   gboolean is_lost[SIM_NODES_MAX + 1];
+  guint64 incarnations[SIM_NODES_MAX + 1]; /* shows a restart of the service between two looks */
 };
 
 typedef struct

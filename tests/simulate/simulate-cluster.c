@@ -57,6 +57,8 @@ static const struct
   { 600000845, SIM_ENGINES | SIM_HEALTH }, /* a move does not kill a server whose first check is unanswered */
   { 600000922, SIM_ENGINES | SIM_HEALTH }, /* nor does an evacuation */
   { 600001582, SIM_ENGINES | SIM_HEALTH }, /* likewise */
+  { 600000857, SIM_ENGINES | SIM_HEALTH }, /* errors that follow other misses must last a minute */
+  { 600001545, SIM_ENGINES | SIM_HEALTH }, /* the rules see a service that restarts between two looks */
   { 600000300, SIM_ENGINES | SIM_GUESTS | SIM_ISOLATION }, /* a drain continues after a refused handover */
   { 1040, SIM_ENGINES | SIM_UNFENCED }, /* a stale copy runs on a node whose service was killed */
   { 1004, SIM_ENGINES | SIM_HEALTH }, /* errors after a restart lead to one move only */
