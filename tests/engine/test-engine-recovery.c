@@ -333,6 +333,42 @@ START_TEST (a_server_that_is_kept_running_is_restarted_when_it_hangs)
 }
 END_TEST
 
+START_TEST (a_server_that_is_kept_running_is_restarted_once_when_it_refuses_connections)
+{
+  guint starts;
+
+  begin_web (2);
+  sicken_all ("web-0");
+  team_run (team, MINUTE_MS);
+  assert_explains ("group:web", "on node “n2”: kept running.");
+  starts = team->nodes[1].orders[CS_ORDER_ONLINE];
+  set_evidence (CS_EVIDENCE_NOT_LISTENING);
+  team_run (team, 5000);
+  ck_assert_uint_eq (team->nodes[1].orders[CS_ORDER_ONLINE], starts + 1);
+  team_run (team, MINUTE_MS);
+  n_stops = 0;
+  team_run (team, 5 * MINUTE_MS);
+  ck_assert_uint_eq (n_stops, 0);
+  ck_assert_uint_eq (count_kills (), 0);
+}
+END_TEST
+
+START_TEST (an_address_avoids_an_instance_that_has_just_missed_its_check)
+{
+  begin_proxy ();
+  team_set ("resource:proxy-0", "{'HealthCheck': <'http://:80/'>}");
+  settle ();
+  sicken (1, "proxy-0");
+  while (team_monitor (team, 1, "proxy-0")->check != CS_HEALTH_MISSED)
+    team_run (team, 10);
+  team_run (team, 100);
+  sicken (2, "proxy-0");
+  team_run (team, 10000);
+  ck_assert (serves (3, "vip-0"));
+  ck_assert_uint_eq (n_moves, 1);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -354,6 +390,8 @@ main (void)
     an_address_goes_to_a_flaky_instance_only_after_a_lasting_difference,
     a_node_that_was_rebooted_is_used_within_a_minute,
     a_server_that_is_kept_running_is_restarted_when_it_hangs,
+    a_server_that_is_kept_running_is_restarted_once_when_it_refuses_connections,
+    an_address_avoids_an_instance_that_has_just_missed_its_check,
   };
 
   return team_check_run ("engine-recovery", tests, G_N_ELEMENTS (tests));

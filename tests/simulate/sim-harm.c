@@ -242,8 +242,8 @@ follow_node (SimNode *node)
   SimSites *sites = node->sim->sites;
   CsNode *here = node->replica != NULL ? cs_model_get_node (node->machine->host->model, node->machine->host->id) : NULL;
   gboolean is_lost = here == NULL || !cs_node_is_admitted (here) || node->part != 0 || !has_lease (node);
-  gboolean has_changed = is_lost != sites->is_lost[node->number]
-                         || (!is_lost && here->incarnation != sites->incarnations[node->number]);
+  gboolean has_changed =
+    is_lost != sites->is_lost[node->number] || (!is_lost && here->incarnation != sites->incarnations[node->number]);
 
   for (SimSiteKind kind = 0; kind < SIM_N_SITES && has_changed; kind++)
     sim_harm_note_change (node->sim, kind);

@@ -116,6 +116,12 @@ check_ids (Question *q)
     : NULL;
 }
 
+static gboolean
+has_recent_miss (const CsHealthResult *check)
+{
+  return check->is_flaky || (check->acts && check->state == CS_HEALTH_MISSED);
+}
+
 /* Looks at the checked resources of the instances that the group would need on the node. */
 static char *
 check_instances (Question *q, gboolean wants_clean)
@@ -137,7 +143,7 @@ check_instances (Question *q, gboolean wants_clean)
           if (*cs_properties_get_string (&one->properties, CS_RESOURCE_HEALTH_CHECK) != '\0'
               && cs_probe_is_desired (one)
               && (one->state != CS_RESOURCE_ONLINE || cs_health_is_sick (&one->check)
-                  || (wants_clean && one->check.is_flaky)))
+                  || (wants_clean && has_recent_miss (&one->check))))
             return g_strdup_printf (_("“%s” does not pass its health check there"), cs_resource_get_name (one));
         }
     }

@@ -263,7 +263,9 @@ act (CsEngine *self, CsResource *resource)
 
   if (is_catching_up (self, resource, facts.evidence))
     return;
-  if (facts.step == CS_RECOVERY_KEPT && facts.evidence == CS_EVIDENCE_HUNG && run->recovery.evidence != facts.evidence)
+  /* A restart can cure this new fault, whatever the earlier one was. */
+  if (facts.step == CS_RECOVERY_KEPT && run->recovery.evidence != facts.evidence
+      && (facts.evidence == CS_EVIDENCE_HUNG || facts.evidence == CS_EVIDENCE_NOT_LISTENING))
     facts.step = CS_RECOVERY_IDLE;
   if (facts.step == CS_RECOVERY_KEPT && !is_retry_due (self, resource))
     return;
