@@ -159,6 +159,19 @@ START_TEST (a_server_with_errors_is_stopped_cleanly_and_tried_elsewhere_once)
 }
 END_TEST
 
+/* The other nodes never see this evidence while the server is online. */
+START_TEST (errors_that_stop_a_server_at_once_get_one_try_too)
+{
+  begin_web (3);
+  set_evidence (CS_EVIDENCE_FLAKY);
+  sicken_all ("web-0");
+  team_run (team, MINUTE_MS);
+  set_evidence (CS_EVIDENCE_ERRORS);
+  team_run (team, 5 * MINUTE_MS);
+  ck_assert_uint_eq (n_moves, 1);
+}
+END_TEST
+
 START_TEST (a_planned_move_to_broken_nodes_ends_where_the_server_works)
 {
   for (guint i = 0; i < 2; i++)
@@ -380,6 +393,7 @@ main (void)
     an_outage_lasts_through_a_restart_by_the_system,
     a_maintenance_page_survives_a_crash_and_a_hang,
     a_server_with_errors_is_stopped_cleanly_and_tried_elsewhere_once,
+    errors_that_stop_a_server_at_once_get_one_try_too,
     a_planned_move_to_broken_nodes_ends_where_the_server_works,
     errors_that_begin_with_a_move_try_each_node_once,
     a_start_whose_first_check_is_unanswered_gets_a_clean_stop,

@@ -141,13 +141,18 @@ cs_retry_reset (CsEngine *self, CsResource *resource)
 void
 cs_retry_note_leaving_state (CsEngine *self, CsResource *resource)
 {
+  CsResourceRun *run = cs_engine_resource_run (resource);
+  /* If new evidence stops the resource at once, other nodes learn of it only with the step. */
+  gboolean is_stopped_for_errors = run->recovery.evidence == CS_EVIDENCE_ERRORS && !cs_recovery_lets_run (resource);
+  CsEvidence evidence = is_stopped_for_errors ? CS_EVIDENCE_ERRORS : resource->check.evidence;
+
   /* A server that answers with errors after a restart gets one try elsewhere too. */
   if (resource->state == CS_RESOURCE_ONLINE_PENDING && resource->check.evidence == CS_EVIDENCE_ERRORS
       && resource->failures->len > 0)
-    cs_engine_resource_run (resource)->retry.last_run = CS_EVIDENCE_ERRORS;
+    run->retry.last_run = CS_EVIDENCE_ERRORS;
   if (resource->state != CS_RESOURCE_ONLINE)
     return;
-  cs_engine_resource_run (resource)->retry.last_run = resource->check.evidence;
+  run->retry.last_run = evidence;
   if (self->now.wall_us - resource->state_since_us >= STABLE_US && resource->check.evidence == CS_EVIDENCE_NONE)
     cs_retry_reset (self, resource);
 }
