@@ -20,6 +20,7 @@
 #include "cs-engine-state.h"
 #include "cs-engine.h"
 #include "cs-failback.h"
+#include "cs-fencing-decide.h"
 #include "cs-fencing.h"
 #include "cs-gathering.h"
 #include "cs-gossip.h"
@@ -373,6 +374,7 @@ cs_engine_take_actions (CsEngine      *self,
   cs_drain_look (self);
   cs_failback_look (self);
   cs_survivor_look (self);
+  cs_fencing_review_own_request (self);
   cs_fencing_look (self);
   cs_fencing_record_attempts (self);
   cs_sbd_check_look (self);

@@ -183,6 +183,49 @@ START_TEST (fencing_never_costs_the_quorum)
 }
 END_TEST
 
+/* Fencing fails at first, and web-0 stops after all. Only another cause keeps the request alive. */
+START_TEST (a_failed_fencing_is_not_repeated_after_the_resource_has_stopped)
+{
+  enum
+  {
+    NO_CAUSE,
+    OTHER_STOP_FAILURE,
+    FENCE_ON_FAILURE,
+    OPERATOR,
+    N_CAUSES
+  };
+
+  for (guint cause = 0; cause < N_CAUSES; cause++)
+    {
+      begin_with_device (3);
+      team_set ("cluster", FENCE);
+      team->fence = FENCE_FAILS;
+      fail_to_stop ();
+      ck_assert_uint_gt (team->fences, 0);
+      team_make (team, "db", 1);
+      ck_assert_fine (team_do (team, 1, "group:db", "Move", team_path (team, "n1"), NULL));
+      ck_assert_fine (team_do (team, 1, "group:db", "Online", NULL, NULL));
+      team_run (team, 1000);
+      ck_assert_runs_on ("db-0", "n1");
+      if (cause == OTHER_STOP_FAILURE)
+        g_hash_table_add (team->nodes[0].stuck, g_strdup ("db-0"));
+      if (cause == FENCE_ON_FAILURE)
+        team_set ("resource:db-0", "{'FenceOnFailure': <true>}");
+      if (cause == OTHER_STOP_FAILURE || cause == FENCE_ON_FAILURE)
+        team_fail (team, 1, "db-0");
+      if (cause == OPERATOR)
+        ck_assert_fine (team_do (team, 2, "node:n1", "Fence", NULL, NULL));
+      team_run (team, 3000);
+      g_hash_table_remove (team->nodes[0].stuck, "web-0");
+      team_run (team, 15000);
+      team->fence = FENCE_WORKS;
+      team_run (team, 10 * 60000);
+      ck_assert_int_eq (team->nodes[0].is_on, cause == NO_CAUSE);
+      ck_assert_runs_on ("web-1", "n2");
+    }
+}
+END_TEST
+
 /* A disk (db-0) fails and stays busy while its database (db-2) and then its file system (db-1) stop slowly. */
 static void
 fail_busy_disk (void)
@@ -299,6 +342,7 @@ main (void)
     a_group_that_should_be_offline_fences_only_by_its_own_setting,
     fencing_waits_for_a_node_that_can_take_the_group,
     fencing_never_costs_the_quorum,
+    a_failed_fencing_is_not_repeated_after_the_resource_has_stopped,
     fencing_waits_for_the_dependents,
     a_dependent_that_cannot_stop_decides,
     without_a_device_the_watchdog_resets_the_node,

@@ -61,6 +61,10 @@ static const struct
   { 600001545, SIM_ENGINES | SIM_HEALTH }, /* the rules see a service that restarts between two looks */
   { 600001760, SIM_ENGINES | SIM_HEALTH }, /* an address avoids an instance that has just missed its check */
   { 600001847, SIM_ENGINES | SIM_HEALTH }, /* a server that is kept running begins to refuse connections */
+  { 600002006, SIM_ENGINES | SIM_HEALTH }, /* errors that stop a server at once get one try elsewhere too */
+  { 600002520, SIM_ENGINES | SIM_HEALTH }, /* likewise */
+  { 600002647, SIM_ENGINES | SIM_HEALTH }, /* likewise */
+  { 600002243, SIM_ENGINES | SIM_HEALTH }, /* a failed fencing is not repeated after the resource has stopped */
   { 600000300, SIM_ENGINES | SIM_GUESTS | SIM_ISOLATION }, /* a drain continues after a refused handover */
   { 1040, SIM_ENGINES | SIM_UNFENCED }, /* a stale copy runs on a node whose service was killed */
   { 1004, SIM_ENGINES | SIM_HEALTH }, /* errors after a restart lead to one move only */

@@ -12,6 +12,7 @@
 #include "cs-fencing-intent.h"
 #include "cs-fencing-order.h"
 #include "cs-fencing.h"
+#include "cs-lease.h"
 #include "cs-level.h"
 #include "cs-maintenance.h"
 #include "cs-ownership-change.h"
@@ -88,6 +89,45 @@ cs_fencing_withdraw (CsEngine *self, const char *node_id)
     return;
   end_intent (&decision, intent, node, FALSE);
   cs_ownership_require_node (self, decision.change, node);
+  cs_engine_commit (self, decision.change, NULL);
+}
+
+static gboolean
+has_cause_for_fencing (CsEngine *self)
+{
+  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
+
+  for (guint i = 0; i < resources->len; i++)
+    {
+      const CsResourceRun *run = cs_engine_resource_run (resources->pdata[i]);
+
+      if (run->remains != CS_REMAINS_NONE || run->fence_step != CS_FENCE_STEP_NONE)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Withdraws this node's request to be fenced for a failed stop, if the stop has succeeded after all. The first attempt
+ * is left alone, because its agent is probably running. A refused withdrawal is repeated after the next attempt. */
+void
+cs_fencing_review_own_request (CsEngine *self)
+{
+  CsNode *here = cs_presence_get_local_node (self);
+  g_autoptr(CsFencingIntent) intent = here != NULL ? cs_fencing_find_intent (self, here->id) : NULL;
+  g_autofree char *key = NULL;
+  CsDecision decision = { self };
+
+  if (intent == NULL)
+    self->fencing->withdrawn_tries = 0;
+  if (intent == NULL || intent->tries == self->fencing->withdrawn_tries || intent->incarnation != here->incarnation
+      || !g_str_equal (intent->author, "OnStopFailure") || !cs_lease_is_connected (self)
+      || has_cause_for_fencing (self))
+    return;
+  self->fencing->withdrawn_tries = intent->tries;
+  key = g_strconcat (FOLDER, intent->id, "/Author", NULL);
+  end_intent (&decision, intent, here, FALSE);
+  cs_transaction_add_condition (decision.change, CS_CONDITION_EQUAL, key, g_variant_new_string (intent->author), 0);
+  cs_ownership_require_node (self, decision.change, here);
   cs_engine_commit (self, decision.change, NULL);
 }
 

@@ -6,6 +6,7 @@
 G_BEGIN_DECLS
 
 void cs_fencing_withdraw (CsEngine *self, const char *node_id);
+void cs_fencing_review_own_request (CsEngine *self);
 void cs_fencing_decide_stopped (CsDecision *self);
 void cs_fencing_decide (CsDecision *self);
 char *cs_fencing_describe (CsEngine *self, CsNode *node);

@@ -22,6 +22,7 @@ typedef struct _CsFencing
   GHashTable *sbd_orders; /* id of an order -> its key in the property Sbd */
   GHashTable *sbd_faults; /* key -> the answer to such an order */
   gint64 sbd_us;         /* steady time of the next check of sbd */
+  guint withdrawn_tries; /* the failed attempts when this node last withdrew its request to be fenced */
   CsFenceTiming *timing;
 } CsFencing;
 
