@@ -60,6 +60,7 @@ test('without-fencing', bash, args: [files('test-without-fencing.sh'), meson.pro
 test('without-quorum', bash, args: [files('test-without-quorum.sh'), meson.project_build_root()], suite: ['lab', 'tier2'], timeout: 600)
 test('clones', bash, args: [files('test-clones.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 600)
 test('fencing', bash, args: [files('test-fencing.sh'), meson.project_build_root()], suite: ['lab', 'tier1'], timeout: 600, priority: 20)
+test('stop-failure', bash, args: [files('test-stop-failure.sh'), meson.project_build_root()], suite: 'lab', timeout: 600)
 test('drill', bash, args: [files('test-drill.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('drill-faults', bash, args: [files('test-drill-faults.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1500)
 test('operating-system', bash, args: [files('test-operating-system.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
