@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-engine-state.h"
+#include "cs-fencing.h"
 #include "team-check.h"
 
 /* OnStopFailure and FenceOnFailure: when a resource has its node fenced. */
@@ -226,6 +228,43 @@ START_TEST (a_failed_fencing_is_not_repeated_after_the_resource_has_stopped)
 }
 END_TEST
 
+START_TEST (a_failed_stop_does_not_replace_the_request_of_an_operator)
+{
+  begin_with_device (3);
+  team_set ("cluster", FENCE);
+  team->fence = FENCE_FAILS;
+  ck_assert_fine (team_do (team, 2, "node:n1", "Fence", NULL, NULL));
+  fail_to_stop ();
+  g_hash_table_remove (team->nodes[0].stuck, "web-0");
+  team_run (team, 15000);
+  team->fence = FENCE_WORKS;
+  team_run (team, 10 * 60000);
+  ck_assert (!team->nodes[0].is_on);
+}
+END_TEST
+
+START_TEST (fence_on_failure_does_not_rely_on_a_request_that_is_being_withdrawn)
+{
+  begin_with_device (3);
+  team_set ("cluster", FENCE);
+  team->fence = FENCE_FAILS;
+  fail_to_stop ();
+  team_make (team, "db", 1);
+  team_set ("resource:db-0", "{'FenceOnFailure': <true>}");
+  ck_assert_fine (team_do (team, 1, "group:db", "Move", team_path (team, "n1"), NULL));
+  ck_assert_fine (team_do (team, 1, "group:db", "Online", NULL, NULL));
+  team_run (team, 1000);
+  team->commit_ms = 200;
+  g_hash_table_remove (team->nodes[0].stuck, "web-0");
+  while (team->nodes[0].engine->fencing->withdrawn_tries == 0)
+    team_run (team, 1);
+  team_fail (team, 1, "db-0");
+  team->fence = FENCE_WORKS;
+  team_run (team, 10 * 60000);
+  ck_assert (!team->nodes[0].is_on);
+}
+END_TEST
+
 /* A disk (db-0) fails and stays busy while its database (db-2) and then its file system (db-1) stop slowly. */
 static void
 fail_busy_disk (void)
@@ -343,6 +382,8 @@ main (void)
     fencing_waits_for_a_node_that_can_take_the_group,
     fencing_never_costs_the_quorum,
     a_failed_fencing_is_not_repeated_after_the_resource_has_stopped,
+    a_failed_stop_does_not_replace_the_request_of_an_operator,
+    fence_on_failure_does_not_rely_on_a_request_that_is_being_withdrawn,
     fencing_waits_for_the_dependents,
     a_dependent_that_cannot_stop_decides,
     without_a_device_the_watchdog_resets_the_node,

@@ -120,8 +120,7 @@ cs_fencing_review_own_request (CsEngine *self)
   if (intent == NULL)
     self->fencing->withdrawn_tries = 0;
   if (intent == NULL || intent->tries == self->fencing->withdrawn_tries || intent->incarnation != here->incarnation
-      || !g_str_equal (intent->author, "OnStopFailure") || !cs_lease_is_connected (self)
-      || has_cause_for_fencing (self))
+      || !cs_fencing_intent_is_for_stop (intent) || !cs_lease_is_connected (self) || has_cause_for_fencing (self))
     return;
   self->fencing->withdrawn_tries = intent->tries;
   key = g_strconcat (FOLDER, intent->id, "/Author", NULL);

@@ -38,6 +38,15 @@ is_intended (CsEngine *self)
   return id != NULL && cs_fencing_is_intended (self, id);
 }
 
+/* Such a request may be withdrawn at any moment, so a failure needs its own. */
+static gboolean
+is_intended_for_stop (CsEngine *self)
+{
+  g_autoptr(CsFencingIntent) intent = cs_fencing_find_intent (self, cs_model_get_local_node_id (self->model));
+
+  return intent != NULL && cs_fencing_intent_is_for_stop (intent);
+}
+
 static void
 committed (CsEngine *self, const char *resource_id, const GError *error)
 {
@@ -61,7 +70,7 @@ cs_fence_on_failure_look (CsEngine *self, CsResource *resource)
 
   if (run->fence_step == CS_FENCE_STEP_NONE || run->fence_step == CS_FENCE_STEP_ASKING)
     return;
-  if (is_intended (self))
+  if (is_intended (self) && (run->fence_step == CS_FENCE_STEP_ASKED || !is_intended_for_stop (self)))
     run->fence_step = CS_FENCE_STEP_ASKED;
   else if (run->fence_step == CS_FENCE_STEP_ASKED || !applies (self, resource))
     {

@@ -166,6 +166,10 @@ cs_stop_failure_new_request (CsEngine *self, CsGroup *group, const char *rule, c
 {
   CsNode *here = cs_presence_get_local_node (self);
   CsGroup *leaving = group->part == CS_PART_INSTANCE ? cs_clone_get_primary (group->clone, here->id) : group;
+  g_autoptr(CsFencingIntent) earlier = cs_fencing_find_intent (self, here->id);
+  /* A request that may be withdrawn must not replace one that may not. */
+  gboolean keeps_author = earlier != NULL && earlier->incarnation == here->incarnation && *earlier->author != '\0'
+                          && !cs_fencing_intent_is_for_stop (earlier);
   CsTransaction *change;
 
   cs_engine_send_record (self);
@@ -174,7 +178,7 @@ cs_stop_failure_new_request (CsEngine *self, CsGroup *group, const char *rule, c
   if (leaving != NULL && cs_ownership_is_mine (self, leaving) && !cs_failover_is_counted (leaving))
     cs_failover_note (self, change, leaving, TRUE);
   if (cs_stop_failure_get_means (self) == CS_STOP_FAILURE_FENCE)
-    cs_fencing_intend (self, change, here, rule);
+    cs_fencing_intend (self, change, here, keeps_author ? earlier->author : rule);
   cs_transaction_add_event (change, cs_event_new (self->now.wall_us, CS_EVENT_CRITICAL, "fencing-wanted", here->path,
                                                   cs_node_get_name (here), rule, NULL, message));
   return change;

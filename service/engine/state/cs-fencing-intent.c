@@ -65,6 +65,13 @@ cs_fencing_intent_free (CsFencingIntent *self)
   g_free (self);
 }
 
+/* Whether its only cause is a failed stop. The node withdraws it if the stop succeeds after all. */
+gboolean
+cs_fencing_intent_is_for_stop (const CsFencingIntent *self)
+{
+  return g_str_equal (self->author, "OnStopFailure");
+}
+
 static gboolean
 collect (const char *key,
          GVariant   *value,

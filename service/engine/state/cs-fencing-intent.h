@@ -17,6 +17,7 @@ typedef struct
 } CsFencingIntent;
 
 char *cs_fencing_make_intent_id (CsNode *node);
+gboolean cs_fencing_intent_is_for_stop (const CsFencingIntent *self);
 CsFencingIntent *cs_fencing_intent_new (CsNode *node, guint tries);
 void cs_fencing_intent_free (CsFencingIntent *self);
 gboolean cs_fencing_is_intended (CsEngine *self, const char *id);
