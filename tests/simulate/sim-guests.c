@@ -209,6 +209,18 @@ is_healthy (const TeamMonitor *monitor)
          && !monitor->guest.is_unsettled;
 }
 
+/* Whether the entry that @node has at @index is committed, although it may not know that. */
+static gboolean
+is_committed (SimNode *node, guint64 index)
+{
+  const GArray *entries = node->sim->entries;
+  const CsEntry *own = cs_log_lookup (&node->replica->log, index);
+
+  return index != 0 && index <= entries->len
+         && (own == NULL
+             || memcmp (own->hash, g_array_index (entries, SimEntry, index - 1).hash, sizeof own->hash) == 0);
+}
+
 /* The others count on the watchdog of any node at which a copy can arrive. */
 static void
 check_watchdog (SimNode *node)
@@ -222,9 +234,8 @@ check_watchdog (SimNode *node)
   if (node->replica != NULL && node->replica->applied < node->withdrawn)
     return;
   /* Or it does not know yet that it has become the only voter, whose lease never ends. */
-  if (node->replica != NULL && node->replica->config_index != 0
-      && node->replica->config_index <= node->sim->entries->len && node->replica->voters->voters->len == 1
-      && cs_voters_lookup (node->replica->voters, node->number) != NULL)
+  if (node->replica != NULL && is_committed (node, node->replica->config_index)
+      && node->replica->voters->voters->len == 1 && cs_voters_lookup (node->replica->voters, node->number) != NULL)
     return;
   for (guint i = 0; i < SIM_N_GUESTS; i++)
     {

@@ -86,7 +86,7 @@ sees_node_return (const SimServer *server)
                        ? cs_model_get_node (server->node->machine->host->model, node->machine->host->id)
                        : NULL;
 
-      if (seen != NULL && cs_node_is_admitted (seen))
+      if (seen != NULL && cs_node_is_admitted (seen) && seen->incarnation != sim->sites->incarnations[i])
         return TRUE;
     }
   return FALSE;
@@ -323,19 +323,21 @@ static void
 check_outage (Sim *sim, SimSite *site)
 {
   SimServer *holder = &site->servers[site->holder];
-  gint64 since = MAX (MAX (site->served_at, site->changed_at), site->steadied_at);
+  gint64 since = MAX (site->served_at, site->changed_at);
+  /* The problem of a flaky check ends just as the checks from outside resume. */
+  gint64 report_at = MAX (since + REPORT_US, site->steadied_at + OUTSIDE_LAG_US);
   guint n_present = 0;
 
   for (guint32 i = 1; i <= sim->n_nodes; i++)
     n_present += !sim->sites->is_lost[i];
   for (guint32 i = 1; i <= sim->n_nodes && site->holder != 0 && 2 * n_present > sim->n_nodes; i++)
     {
-      if (sim->now > since + REPORT_US && site->reported_at < since && !sim->sites->is_lost[i])
+      if (sim->now > report_at && site->reported_at < since && !sim->sites->is_lost[i])
         check_report (holder, &sim->nodes[i]);
       /* Outside checks do not stop a healthy server for a node on which it has just failed to start. */
       if (sim_server_get_ailment (holder) == SIM_WELL && site->servers[i].failed_start_at != 0)
         continue;
-      if (sim->now > since + RECOVERY_US && !may_stay_down (holder)
+      if (sim->now > MAX (since, site->steadied_at) + RECOVERY_US && !may_stay_down (holder)
           && is_clean_since (&site->servers[i], site->served_at - OUTSIDE_LAG_US))
         violate (holder, "recovery: the site stays down while a healthy node is free");
     }
