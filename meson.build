@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 project('cluster-server', 'c',
-  version: '0.5.0',
+  version: '0.6.0',
   license: ['GPL-2.0-or-later', 'LGPL-2.1-or-later'],
   meson_version: '>= 1.0.0',
   # gnu2x is C23. Meson accepts the name gnu23 only since 1.4, and Debian 12 has 1.0.

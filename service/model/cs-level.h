@@ -17,6 +17,9 @@ G_BEGIN_DECLS
 /* The features that release 0.5 added. */
 #define CS_LEVEL_6 6
 
+/* The features that release 0.6 added. */
+#define CS_LEVEL_7 7
+
 void cs_level_set (CsModel *model, guint level);
 gboolean cs_level_is_reached (CsModel *model, guint level);
 gboolean cs_level_require (CsModel *model, guint level, const char *feature, GError **error);

@@ -6,7 +6,7 @@
 G_BEGIN_DECLS
 
 /* The level of the protocol this version speaks. */
-#define CS_MESSAGE_LEVEL 6
+#define CS_MESSAGE_LEVEL 7
 
 #define CS_MESSAGE_HEADER_SIZE 56
 #define CS_MESSAGE_PAYLOAD_MAX (20 * 1024 * 1024)

@@ -14,14 +14,14 @@ G_BEGIN_DECLS
 
 /* Versions of the protocol; org.cluster.ResourceMonitor.xml has the rules. 1: release 0.1. 2: probes. 3: roles, release 0.2.
  * 4: health and live migration, release 0.3. 5: probes in batches and rounds of starts, release 0.4. 6: release 0.5.
- * Every release raises it, because that is how clusterd recognizes a monitor with an old module. */
+ * 7: release 0.6. Every release raises it, because that is how clusterd recognizes a monitor with an old module. */
 #define CS_MONITOR_PROTOCOL_OLDEST 1
 #define CS_MONITOR_PROTOCOL_ROLES 3
 #define CS_MONITOR_PROTOCOL_MIGRATION 4
 #define CS_MONITOR_PROTOCOL_BATCHES 5
 #define CS_MONITOR_PROTOCOL_CHECKS 5
 #define CS_MONITOR_PROTOCOL_UNFENCED 5
-#define CS_MONITOR_PROTOCOL 6
+#define CS_MONITOR_PROTOCOL 7
 
 #define CS_WIRE_ORDER "(usta{sv})"
 #define CS_WIRE_REPORT "(ustuuus)"
