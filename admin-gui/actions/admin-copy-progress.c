@@ -22,12 +22,12 @@ struct _AdminCopyProgress
 
 static const char *const kinds[][2] = {
   /* xgettext:c-format */
-  { "import-percent", N_("Copying the data of “%s” to its volume: %u%%") },
-    /* xgettext:c-format */
-    { "resync-percent", N_("Updating the second copy of “%s”: %u%%") },
-      /* xgettext:c-format */
-      { "verify-percent", N_("Comparing the copies of “%s”: %u%%") },
-    };
+  { "import-percent", N_ ("Copying the data of “%s” to its volume: %u%%") },
+  /* xgettext:c-format */
+  { "resync-percent", N_ ("Updating the second copy of “%s”: %u%%") },
+  /* xgettext:c-format */
+  { "verify-percent", N_ ("Comparing the copies of “%s”: %u%%") },
+};
 
 G_DEFINE_FINAL_TYPE (AdminCopyProgress, admin_copy_progress, GTK_TYPE_BOX)
 
@@ -43,17 +43,17 @@ is_volume (ClusterObject *object)
 static char *
 describe (ClusterResourceObject *volume, guint *percent)
 {
-  g_autoptr(GVariant) health = cluster_object_get_value (CLUSTER_OBJECT (volume), "Health");
+  g_autoptr (GVariant) health = cluster_object_get_value (CLUSTER_OBJECT (volume), "Health");
   ClusterObject *group = CLUSTER_OBJECT (cluster_resource_object_get_group (volume));
 
   for (guint i = 0; i < G_N_ELEMENTS (kinds) && health != NULL && group != NULL; i++)
     for (gsize j = 0; j < g_variant_n_children (health); j++)
       {
-        g_autoptr(GVariant) entry = g_variant_get_child_value (health, j);
-        g_autoptr(GVariant) figures = g_variant_lookup_value (entry, "figures", G_VARIANT_TYPE_VARDICT);
+        g_autoptr (GVariant) entry = g_variant_get_child_value (health, j);
+        g_autoptr (GVariant) figures = g_variant_lookup_value (entry, "figures", G_VARIANT_TYPE_VARDICT);
 
         if (figures != NULL && g_variant_lookup (figures, kinds[i][0], "u", percent))
-          return g_strdup_printf (_(kinds[i][1]), cluster_object_get_name (group), *percent);
+          return g_strdup_printf (_ (kinds[i][1]), cluster_object_get_name (group), *percent);
       }
   return NULL;
 }
@@ -86,7 +86,7 @@ update (AdminCopyProgress *self)
   g_signal_group_set_target (self->news, client);
   for (guint i = 0; resources != NULL && i < g_list_model_get_n_items (resources) && n_bars < MAX_BARS; i++)
     {
-      g_autoptr(ClusterObject) resource = g_list_model_get_item (resources, i);
+      g_autoptr (ClusterObject) resource = g_list_model_get_item (resources, i);
       g_autofree char *text = is_volume (resource) ? describe (CLUSTER_RESOURCE_OBJECT (resource), &percent) : NULL;
 
       if (text == NULL)

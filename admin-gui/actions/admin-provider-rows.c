@@ -65,7 +65,7 @@ chosen_cb (GObject *group)
   Rows *self = g_object_get_data (group, "provider-rows");
   guint selected = adw_combo_row_get_selected (ADW_COMBO_ROW (gtk_builder_get_object (self->builder, "provider")));
   ClusterObject *provider = selected < self->providers->len ? self->providers->pdata[selected] : NULL;
-  g_autoptr(GString) words = g_string_new (NULL);
+  g_autoptr (GString) words = g_string_new (NULL);
 
   for (guint i = 0; is_adding (self) && i < G_N_ELEMENTS (flags); i++)
     {
@@ -92,12 +92,12 @@ list_providers (Rows *self)
 {
   ClusterObject *dependent = admin_request_get_object (self->request);
   GListModel *groups = cluster_client_get_groups (cluster_object_get_client (dependent));
-  g_autoptr(GVariant) existing = cluster_object_get_value (dependent, "DependsOn");
+  g_autoptr (GVariant) existing = cluster_object_get_value (dependent, "DependsOn");
   GPtrArray *providers = g_ptr_array_new_with_free_func (g_object_unref);
 
   for (guint i = 0; i < g_list_model_get_n_items (groups); i++)
     {
-      g_autoptr(ClusterObject) group = g_list_model_get_item (groups, i);
+      g_autoptr (ClusterObject) group = g_list_model_get_item (groups, i);
 
       if (is_adding (self)
             ? group != dependent
@@ -112,7 +112,7 @@ static void
 add_providers (Rows *self)
 {
   AdwComboRow *row = ADW_COMBO_ROW (gtk_builder_get_object (self->builder, "provider"));
-  g_autoptr(GtkStringList) names = gtk_string_list_new (NULL);
+  g_autoptr (GtkStringList) names = gtk_string_list_new (NULL);
   guint selected = 0;
 
   for (guint i = 0; i < self->providers->len; i++)
@@ -133,7 +133,7 @@ static void
 add_flags (Rows *self)
 {
   const char *known = admin_request_get (self->request, ADMIN_CHOICE_FLAGS);
-  g_auto(GStrv) words = g_strsplit (known != NULL ? known : "", " ", -1);
+  g_auto (GStrv) words = g_strsplit (known != NULL ? known : "", " ", -1);
 
   for (guint i = 0; i < G_N_ELEMENTS (flags); i++)
     {

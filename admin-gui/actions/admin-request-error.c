@@ -42,7 +42,7 @@ new_log_button (ClusterClient *client, const char *message)
 {
   const char *command = strstr (message, LOG_COMMAND);
   ClusterObject *resource, *node = NULL;
-  g_auto(GStrv) words = NULL;
+  g_auto (GStrv) words = NULL;
   GtkWidget *button;
 
   if (client == NULL || command == NULL || !g_shell_parse_argv (command + strlen (LOG_COMMAND), NULL, &words, NULL))
@@ -52,7 +52,7 @@ new_log_button (ClusterClient *client, const char *message)
     return NULL;
   if (words[1] != NULL && g_str_has_prefix (words[1], NODE_OPTION))
     node = cluster_client_find (client, CLUSTER_TYPE_NODE, words[1] + strlen (NODE_OPTION));
-  button = g_object_new (GTK_TYPE_BUTTON, "label", _("Show Log"), "halign", GTK_ALIGN_START, NULL);
+  button = g_object_new (GTK_TYPE_BUTTON, "label", _ ("Show Log"), "halign", GTK_ALIGN_START, NULL);
   g_object_set_data_full (G_OBJECT (button), "node", g_strdup (node != NULL ? cluster_object_get_path (node) : ""),
                           g_free);
   g_signal_connect_object (button, "clicked", G_CALLBACK (show_log_cb), resource, 0);
@@ -73,7 +73,7 @@ admin_request_error_show (GtkWidget *label, AdminRequest *request, const GError 
     button != NULL ? admin_cause_dup_without_commands (error->message) : g_strdup (error->message);
   GtkBox *box = GTK_BOX (gtk_widget_get_parent (label));
 
-  gtk_label_set_text (GTK_LABEL (label), has_ended ? _("The problem has been resolved in the meantime.") : text);
+  gtk_label_set_text (GTK_LABEL (label), has_ended ? _ ("The problem has been resolved in the meantime.") : text);
   gtk_widget_set_visible (label, TRUE);
   g_object_set_data (G_OBJECT (label), "log-button", button);
   if (old != NULL)

@@ -29,8 +29,8 @@ can_undo_jointly (ClusterClient *client)
 AdminRequest *
 admin_request_new_undo (ClusterClient *client, GArray *revisions)
 {
-  g_autoptr(GPtrArray) objects = g_ptr_array_new ();
-  g_autoptr(GPtrArray) taken_back = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) objects = g_ptr_array_new ();
+  g_autoptr (GPtrArray) taken_back = g_ptr_array_new_with_free_func (g_free);
   AdminRequest *self;
 
   for (guint i = revisions->len; i > 0; i--)
@@ -226,7 +226,7 @@ admin_request_dup_done (AdminRequest *self)
 
   /* The history can also undo an undo or a redo. */
   if (self->change == NULL || (!g_str_has_prefix (subject, "Undone: ") && !g_str_has_prefix (subject, "Redone: ")))
-    return g_strdup_printf (_(self->action->done), subject);
-  return g_strdup_printf (is_redo != (*subject == 'U') ? _("Redone: %s")
-                                                       : _("Undone: %s"), subject + sizeof "Undone:");
+    return g_strdup_printf (_ (self->action->done), subject);
+  return g_strdup_printf (is_redo != (*subject == 'U') ? _ ("Redone: %s") : _ ("Undone: %s"),
+                          subject + sizeof "Undone:");
 }

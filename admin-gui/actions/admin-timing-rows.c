@@ -53,13 +53,13 @@ static void
 add_until (AdwPreferencesGroup *group, AdminRequest *request)
 {
   guint first = find_first_choice (request);
-  g_autoptr(GtkStringList) texts = gtk_string_list_new (NULL);
+  g_autoptr (GtkStringList) texts = gtk_string_list_new (NULL);
   gint64 left_us = admin_request_get_until (request) - g_get_real_time ();
   AdwComboRow *row;
   guint chosen = 0;
 
   if (first == 0)
-    gtk_string_list_append (texts, _("Until Ended Manually"));
+    gtk_string_list_append (texts, _ ("Until Ended Manually"));
   else if (left_us <= 0)
     left_us = G_TIME_SPAN_DAY;
   for (guint i = 1; i < G_N_ELEMENTS (hours); i++)
@@ -69,7 +69,7 @@ add_until (AdwPreferencesGroup *group, AdminRequest *request)
       if (left_us > hours[i - 1] * G_TIME_SPAN_HOUR)
         chosen = i - first;
     }
-  row = add_row (group, _("Duration"), texts);
+  row = add_row (group, _ ("Duration"), texts);
   g_signal_connect_object (row, "notify::selected", G_CALLBACK (until_chosen_cb), request, 0);
   adw_combo_row_set_selected (row, chosen);
 }
@@ -77,9 +77,9 @@ add_until (AdwPreferencesGroup *group, AdminRequest *request)
 static void
 add_failback (AdwPreferencesGroup *group, AdminRequest *request)
 {
-  const char *const titles[] = { _("By Group Policy"), _("Fail Back Now"), _("Do Not Fail Back"), NULL };
-  g_autoptr(GtkStringList) texts = gtk_string_list_new (titles);
-  AdwComboRow *row = add_row (group, _("Failback"), texts);
+  const char *const titles[] = { _ ("By Group Policy"), _ ("Fail Back Now"), _ ("Do Not Fail Back"), NULL };
+  g_autoptr (GtkStringList) texts = gtk_string_list_new (titles);
+  AdwComboRow *row = add_row (group, _ ("Failback"), texts);
 
   for (guint i = 0; i < G_N_ELEMENTS (failbacks); i++)
     if (g_strcmp0 (failbacks[i], admin_request_get (request, ADMIN_CHOICE_FAILBACK)) == 0)

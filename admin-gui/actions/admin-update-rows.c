@@ -41,9 +41,9 @@ downtime_chosen_cb (GtkSwitch *toggle, GParamSpec *pspec, AdminRequest *request)
 static GtkWidget *
 new_reboot_row (AdminRequest *request)
 {
-  const char *const titles[] = { _("If Needed"), _("Always"), _("Never"), NULL };
-  g_autoptr(GtkStringList) texts = gtk_string_list_new (titles);
-  GtkWidget *row = g_object_new (ADW_TYPE_COMBO_ROW, "title", _("Reboot"), "model", texts, NULL);
+  const char *const titles[] = { _ ("If Needed"), _ ("Always"), _ ("Never"), NULL };
+  g_autoptr (GtkStringList) texts = gtk_string_list_new (titles);
+  GtkWidget *row = g_object_new (ADW_TYPE_COMBO_ROW, "title", _ ("Reboot"), "model", texts, NULL);
 
   for (guint i = 0; i < G_N_ELEMENTS (policies); i++)
     if (g_strcmp0 (policies[i], admin_request_get (request, ADMIN_CHOICE_TYPE)) == 0)
@@ -58,12 +58,12 @@ new_downtime_row (AdminRequest *request)
   GtkWidget *toggle = g_object_new (GTK_TYPE_SWITCH, "valign", GTK_ALIGN_CENTER, "active",
                                     admin_request_get (request, ADMIN_CHOICE_FLAGS) != NULL, NULL);
   GtkWidget *row =
-    g_object_new (ADW_TYPE_ACTION_ROW, "title", _("Allow downtime"), "activatable-widget", toggle, NULL);
+    g_object_new (ADW_TYPE_ACTION_ROW, "title", _ ("Allow downtime"), "activatable-widget", toggle, NULL);
 
   adw_action_row_set_subtitle (
-    ADW_ACTION_ROW (row), _("Groups that cannot move stop during the reboot. Guests that cannot migrate restart."));
+    ADW_ACTION_ROW (row), _ ("Groups that cannot move stop during the reboot. Guests that cannot migrate restart."));
   adw_action_row_add_suffix (ADW_ACTION_ROW (row), toggle);
-  admin_accessible_set_name (toggle, _("Allow downtime"));
+  admin_accessible_set_name (toggle, _ ("Allow downtime"));
   g_signal_connect_object (toggle, "notify::active", G_CALLBACK (downtime_chosen_cb), request, 0);
   return row;
 }
@@ -72,7 +72,7 @@ new_downtime_row (AdminRequest *request)
 void
 admin_update_rows_add (AdwPreferencesGroup *group, AdminRequest *request)
 {
-  GtkWidget *command = g_object_new (ADW_TYPE_ENTRY_ROW, "title", _("Command (default: upgrade with apt)"), NULL);
+  GtkWidget *command = g_object_new (ADW_TYPE_ENTRY_ROW, "title", _ ("Command (default: upgrade with apt)"), NULL);
 
   g_signal_connect_object (command, "changed", G_CALLBACK (command_changed_cb), request, 0);
   adw_preferences_group_add (group, command);

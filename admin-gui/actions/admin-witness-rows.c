@@ -73,8 +73,8 @@ changed_cb (GObject *group)
   admin_request_set (rows->request, ADMIN_CHOICE_TYPE, is_server ? "server" : NULL);
   admin_request_set (rows->request, ADMIN_CHOICE_TEXT, at != NULL ? at + 1 : place);
   admin_request_set (rows->request, ADMIN_CHOICE_CONTENT, is_server ? token : NULL);
-  show_status (rows, _("Logs in to the server as root and gets a token. Without SSH, run "
-                       "“cluster-witness-server enroll” there and paste the token below."));
+  show_status (rows, _ ("Logs in to the server as root and gets a token. Without SSH, run "
+                        "“cluster-witness-server enroll” there and paste the token below."));
   g_signal_emit_by_name (group, "changed");
 }
 
@@ -93,7 +93,7 @@ enroll_in_thread (GTask *task, gpointer remote, gpointer task_data, GCancellable
 static void
 enrolled_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   g_autofree char *token = g_task_propagate_pointer (G_TASK (result), &error);
   Rows *rows = user_data;
 
@@ -102,7 +102,7 @@ enrolled_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   g_clear_object (&rows->enrolling);
   if (token != NULL)
     gtk_editable_set_text (GTK_EDITABLE (rows->token), token);
-  show_status (rows, token != NULL ? _("Received a token. Choose Set Witness to finish.") : error->message);
+  show_status (rows, token != NULL ? _ ("Received a token. Choose Set Witness to finish.") : error->message);
 }
 
 static void
@@ -111,15 +111,15 @@ enroll_cb (GObject *group)
   Rows *rows = g_object_get_data (group, KEY);
   g_autofree char *host = dup_text (rows->host);
   const char *hosts[] = { host, NULL };
-  g_autoptr(ClusterRemote) remote = cluster_remote_new (hosts);
-  g_autoptr(GTask) task = NULL;
+  g_autoptr (ClusterRemote) remote = cluster_remote_new (hosts);
+  g_autoptr (GTask) task = NULL;
 
   admin_askpass_use (remote);
   cluster_remote_set_interactive (remote, TRUE);
   rows->enrolling = g_cancellable_new ();
   task = g_task_new (remote, rows->enrolling, enrolled_cb, rows);
   g_task_run_in_thread (task, enroll_in_thread);
-  show_status (rows, _("Connecting…"));
+  show_status (rows, _ ("Connecting…"));
 }
 
 static GtkWidget *
@@ -150,21 +150,21 @@ admin_witness_rows_add (AdwPreferencesGroup *group, AdminRequest *request)
   g_autofree char *host = admin_votes_dup_witness_field (client, "host");
   const char *known = admin_request_get (request, ADMIN_CHOICE_TEXT);
   gboolean is_server = known != NULL ? admin_request_get (request, ADMIN_CHOICE_TYPE) != NULL : path == NULL;
-  const char *const titles[] = { _("Witness Server"), _("Shared Disk"), NULL };
-  g_autoptr(GtkStringList) kinds = gtk_string_list_new (titles);
+  const char *const titles[] = { _ ("Witness Server"), _ ("Shared Disk"), NULL };
+  g_autoptr (GtkStringList) kinds = gtk_string_list_new (titles);
   Rows *rows = g_new0 (Rows, 1);
 
   rows->request = g_object_ref (request);
   g_object_set_data_full (G_OBJECT (group), KEY, rows, free_rows);
-  rows->kind = add_row (group, ADW_TYPE_COMBO_ROW, _("Type"));
+  rows->kind = add_row (group, ADW_TYPE_COMBO_ROW, _ ("Type"));
   g_object_set (rows->kind, "model", kinds, "selected", is_server ? KIND_SERVER : KIND_DISK, NULL);
-  rows->path = add_entry (group, ADW_TYPE_ENTRY_ROW,
-                          _("Shared disk, partition or file"), known != NULL && !is_server ? known : path);
+  rows->path = add_entry (group, ADW_TYPE_ENTRY_ROW, _ ("Shared disk, partition or file"),
+                          known != NULL && !is_server ? known : path);
   rows->host =
-    add_entry (group, ADW_TYPE_ENTRY_ROW, _("Host name or address"), known != NULL && is_server ? known : host);
-  rows->status = add_row (group, ADW_TYPE_ACTION_ROW, _("Enrollment over SSH"));
-  rows->token = add_entry (group, ADW_TYPE_PASSWORD_ENTRY_ROW, _("Token"), NULL);
-  rows->enroll = admin_text_button_new (_("_Enroll"));
+    add_entry (group, ADW_TYPE_ENTRY_ROW, _ ("Host name or address"), known != NULL && is_server ? known : host);
+  rows->status = add_row (group, ADW_TYPE_ACTION_ROW, _ ("Enrollment over SSH"));
+  rows->token = add_entry (group, ADW_TYPE_PASSWORD_ENTRY_ROW, _ ("Token"), NULL);
+  rows->enroll = admin_text_button_new (_ ("_Enroll"));
   gtk_widget_set_valign (rows->enroll, GTK_ALIGN_CENTER);
   adw_action_row_add_suffix (ADW_ACTION_ROW (rows->status), rows->enroll);
   g_signal_connect_object (rows->kind, "notify::selected", G_CALLBACK (changed_cb), group, G_CONNECT_SWAPPED);

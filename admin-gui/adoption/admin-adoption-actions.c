@@ -15,8 +15,8 @@ static const char *const upkeep_names[ADMIN_N_UPKEEPS] = { "hand-back", "grow-vo
 static ClusterObject *
 find_target (GListModel *selection, AdminUpkeep upkeep)
 {
-  g_autoptr(ClusterObject) object =
-               g_list_model_get_n_items (selection) == 1 ? g_list_model_get_item (selection, 0) : NULL;
+  g_autoptr (ClusterObject) object =
+    g_list_model_get_n_items (selection) == 1 ? g_list_model_get_item (selection, 0) : NULL;
 
   if (upkeep != ADMIN_UPKEEP_HAND_BACK)
     return admin_volume_change_find_resource (object);
@@ -46,13 +46,13 @@ upkeep_cb (GAction *action, GVariant *parameter, AdminContext *context)
 void
 admin_adoption_actions_add (AdminContext *context)
 {
-  g_autoptr(GSimpleAction) adopt = g_simple_action_new ("adopt", NULL);
+  g_autoptr (GSimpleAction) adopt = g_simple_action_new ("adopt", NULL);
 
   g_signal_connect_object (adopt, "activate", G_CALLBACK (adopt_cb), context, G_CONNECT_SWAPPED);
   admin_context_add_action (context, adopt);
   for (guint i = 0; i < ADMIN_N_UPKEEPS; i++)
     {
-      g_autoptr(GSimpleAction) action = g_simple_action_new (upkeep_names[i], NULL);
+      g_autoptr (GSimpleAction) action = g_simple_action_new (upkeep_names[i], NULL);
 
       g_signal_connect_object (action, "activate", G_CALLBACK (upkeep_cb), context, 0);
       admin_context_add_action (context, action);

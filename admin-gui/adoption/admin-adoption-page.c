@@ -86,7 +86,7 @@ changed_cb (AdminAdoptionPage *self)
   gtk_widget_set_visible (gtk_widget_get_ancestor (GTK_WIDGET (self->only), ADW_TYPE_ACTION_ROW),
                           (is_replicated || is_shared) && self->has_data);
   adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->entries[PATHS]),
-                                 is_shared ? _("Mount Points") : _("Further Directories"));
+                                 is_shared ? _ ("Mount Points") : _ ("Further Directories"));
   needed = dup_text (self->entries[is_replicated ? SIZE : PATHS]);
   admin_wizard_page_changed (ADMIN_WIZARD_PAGE (self),
                              is_replicated || is_shared ? *needed != '\0' : is_kind (self, LOCAL) || !self->has_data);
@@ -95,7 +95,7 @@ changed_cb (AdminAdoptionPage *self)
 static void
 add_pool_row (AdminAdoptionPage *self, ClusterObject *node)
 {
-  g_autofree char *title = g_strdup_printf (_("Pool of %s"), cluster_object_get_name (node));
+  g_autofree char *title = g_strdup_printf (_ ("Pool of %s"), cluster_object_get_name (node));
   g_autofree char *pool = admin_volume_change_dup_pool (node);
   GtkWidget *row = g_object_new (ADW_TYPE_ENTRY_ROW, "use-markup", FALSE, "name", cluster_object_get_name (node), NULL);
 
@@ -157,11 +157,11 @@ admin_adoption_page_new (ClusterClient *client)
 
   for (guint i = 0; nodes != NULL && i < g_list_model_get_n_items (nodes); i++)
     {
-      g_autoptr(ClusterObject) node = g_list_model_get_item (nodes, i);
+      g_autoptr (ClusterObject) node = g_list_model_get_item (nodes, i);
 
       add_pool_row (self, node);
     }
-  admin_node_names_offer (self->second, client, _("Automatic"), NULL);
+  admin_node_names_offer (self->second, client, _ ("Automatic"), NULL);
   changed_cb (self);
   return self;
 }
@@ -173,7 +173,7 @@ admin_adoption_page_prepare (AdminAdoptionPage *self, ClusterClient *client, con
   g_autofree char *data = admin_adoption_dup_data (plan),
                   *second = g_strdup (admin_node_names_get_selected (self->second));
   g_autofree char *found =
-    g_markup_printf_escaped (_("The service keeps data in %s. Choose what happens to it."), data);
+    g_markup_printf_escaped (_ ("The service keeps data in %s. Choose what happens to it."), data);
 
   if (g_str_equal (gtk_editable_get_text (self->entries[GROUP]), self->proposed))
     gtk_editable_set_text (self->entries[GROUP], cluster_adoption_get_text (plan, "group"));
@@ -184,8 +184,8 @@ admin_adoption_page_prepare (AdminAdoptionPage *self, ClusterClient *client, con
     self->data,
     self->has_data
       ? found
-      : _("No data was found. If the service has some, choose a volume or a disk and name the directories."));
-  admin_node_names_offer (self->second, client, _("Automatic"), node);
+      : _ ("No data was found. If the service has some, choose a volume or a disk and name the directories."));
+  admin_node_names_offer (self->second, client, _ ("Automatic"), node);
   admin_node_names_select (self->second, second);
   changed_cb (self);
 }
@@ -196,9 +196,9 @@ admin_adoption_page_dup_options (AdminAdoptionPage *self)
 {
   GVariantBuilder options = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
   g_autofree char *typed_paths = dup_text (self->entries[PATHS]);
-  g_auto(GStrv) addresses = admin_adoption_split (gtk_editable_get_text (self->entries[ADDRESSES]));
-  g_auto(GStrv) paths = admin_adoption_split (typed_paths), data = NULL;
-  g_autoptr(GStrvBuilder) words = g_strv_builder_new ();
+  g_auto (GStrv) addresses = admin_adoption_split (gtk_editable_get_text (self->entries[ADDRESSES]));
+  g_auto (GStrv) paths = admin_adoption_split (typed_paths), data = NULL;
+  g_autoptr (GStrvBuilder) words = g_strv_builder_new ();
 
   if (is_kind (self, REPLICATED))
     g_strv_builder_add (words, "replicated");
@@ -240,7 +240,7 @@ admin_adoption_page_add_pools (AdminAdoptionPage *self, AdminProcedure *procedur
 GVariant *
 admin_adoption_page_save (AdminAdoptionPage *self)
 {
-  g_auto(GVariantDict) draft = G_VARIANT_DICT_INIT (NULL);
+  g_auto (GVariantDict) draft = G_VARIANT_DICT_INIT (NULL);
 
   for (guint i = 0; i < N_ENTRIES; i++)
     if (i != GROUP || !g_str_equal (gtk_editable_get_text (self->entries[i]), self->proposed))

@@ -34,8 +34,8 @@ static AdminProcedure *
 new_procedure (AdminAdoptionWizard *self, gboolean has_settings, gboolean is_plan)
 {
   AdminProcedure *procedure = admin_procedure_new (admin_connection_get_live_client (self->connection));
-  g_auto(GStrv) units = admin_candidate_page_dup_units (self->candidates);
-  g_autoptr(GVariant) options = has_settings ? admin_adoption_page_dup_options (self->settings) : NULL;
+  g_auto (GStrv) units = admin_candidate_page_dup_units (self->candidates);
+  g_autoptr (GVariant) options = has_settings ? admin_adoption_page_dup_options (self->settings) : NULL;
 
   if (has_settings)
     admin_adoption_page_add_pools (self->settings, procedure);
@@ -48,7 +48,7 @@ static void
 add_finding (GtkWidget *group, const char *title, const char *text)
 {
   GtkWidget *row = g_object_new (ADW_TYPE_ACTION_ROW, "use-markup", FALSE, NULL);
-  const char *shown = *text != '\0' ? text : _("None found");
+  const char *shown = *text != '\0' ? text : _ ("None found");
   g_autofree char *name = g_strjoin (", ", title, shown, NULL);
 
   g_object_set (row, "title", title, "subtitle", shown, NULL);
@@ -59,19 +59,20 @@ add_finding (GtkWidget *group, const char *title, const char *text)
 static GtkWidget *
 new_findings (GVariant *unit)
 {
-  const char *lists[][2] = { { "data", _("Data") },
-                               { "configuration", _("Configuration") },
-                                 { "packages", _("Packages") }, { "users", _("Users") } };
+  const char *lists[][2] = { { "data", _ ("Data") },
+                             { "configuration", _ ("Configuration") },
+                             { "packages", _ ("Packages") },
+                             { "users", _ ("Users") } };
   g_autofree char *title = g_markup_escape_text (cluster_adoption_get_text (unit, "unit"), -1);
   g_autofree char *description = g_markup_escape_text (cluster_adoption_get_text (unit, "description"), -1);
   g_autofree char *ports = cluster_adoption_describe_ports (unit);
   GtkWidget *group = g_object_new (ADW_TYPE_PREFERENCES_GROUP, "title", title, "description", description, NULL);
 
-  add_finding (group, _("Ports"), ports);
-  add_finding (group, _("Health check"), cluster_adoption_get_text (unit, "check"));
+  add_finding (group, _ ("Ports"), ports);
+  add_finding (group, _ ("Health check"), cluster_adoption_get_text (unit, "check"));
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     {
-      g_auto(GStrv) items = NULL;
+      g_auto (GStrv) items = NULL;
       g_autofree char *text =
         g_variant_lookup (unit, lists[i][0], "^as", &items) ? g_strjoinv (", ", items) : g_strdup ("");
 
@@ -85,8 +86,8 @@ static AdminOutlook *
 describe_findings (gpointer user_data, AdminProcedure *procedure, GPtrArray *replies)
 {
   AdminAdoptionWizard *self = user_data;
-  g_autoptr(GVariant) plan = admin_adoption_get_plan (replies);
-  g_autoptr(GPtrArray) units = cluster_adoption_get_list (plan, "units");
+  g_autoptr (GVariant) plan = admin_adoption_get_plan (replies);
+  g_autoptr (GPtrArray) units = cluster_adoption_get_list (plan, "units");
 
   for (guint i = 0; i < units->len; i++)
     gtk_box_append (admin_outlook_page_get_content (self->findings), new_findings (units->pdata[i]));
@@ -98,7 +99,7 @@ describe_findings (gpointer user_data, AdminProcedure *procedure, GPtrArray *rep
 static AdminOutlook *
 describe_plan (gpointer user_data, AdminProcedure *procedure, GPtrArray *replies)
 {
-  g_autoptr(GVariant) plan = admin_adoption_get_plan (replies);
+  g_autoptr (GVariant) plan = admin_adoption_get_plan (replies);
 
   return admin_adoption_describe (plan, NULL);
 }
@@ -106,7 +107,7 @@ describe_plan (gpointer user_data, AdminProcedure *procedure, GPtrArray *replies
 static void
 inspect_cb (AdminAdoptionWizard *self)
 {
-  g_autoptr(AdminProcedure) procedure = new_procedure (self, FALSE, TRUE);
+  g_autoptr (AdminProcedure) procedure = new_procedure (self, FALSE, TRUE);
   g_autofree char *subject = admin_procedure_dup_commands (procedure);
   GtkBox *content = admin_outlook_page_get_content (self->findings);
   GtkWidget *child;
@@ -123,7 +124,7 @@ inspect_cb (AdminAdoptionWizard *self)
 static void
 plan_cb (AdminAdoptionWizard *self)
 {
-  g_autoptr(AdminProcedure) procedure = new_procedure (self, TRUE, TRUE);
+  g_autoptr (AdminProcedure) procedure = new_procedure (self, TRUE, TRUE);
 
   admin_outlook_page_run (self->review, procedure, TRUE);
 }
@@ -132,16 +133,16 @@ static void
 copying_cb (AdminAdoptionWizard *self, const char *text)
 {
   if (self->is_adopting)
-    admin_wizard_show_work (ADMIN_WIZARD (self), *text != '\0' ? text : _("Adopting the service…"));
+    admin_wizard_show_work (ADMIN_WIZARD (self), *text != '\0' ? text : _ ("Adopting the service…"));
 }
 
 static void
 adopted_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(AdminAdoptionWizard) self = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GPtrArray) replies = admin_procedure_run_finish (ADMIN_PROCEDURE (source), result, &error);
-  g_autoptr(GVariant) plan = replies != NULL ? admin_adoption_get_plan (replies) : NULL;
+  g_autoptr (AdminAdoptionWizard) self = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GPtrArray) replies = admin_procedure_run_finish (ADMIN_PROCEDURE (source), result, &error);
+  g_autoptr (GVariant) plan = replies != NULL ? admin_adoption_get_plan (replies) : NULL;
   GtkWindow *parent = gtk_window_get_transient_for (GTK_WINDOW (self));
   AdminContext *context = parent != NULL ? admin_context_for_widget (GTK_WIDGET (parent)) : NULL;
   g_autofree char *text = NULL;
@@ -155,7 +156,7 @@ adopted_cb (GObject *source, GAsyncResult *result, gpointer user_data)
       admin_wizard_show_problem (ADMIN_WIZARD (self), error->message);
       return;
     }
-  text = g_strdup_printf (_("Adopted %s. A drill tests its failover."), cluster_adoption_get_text (plan, "group"));
+  text = g_strdup_printf (_ ("Adopted %s. A drill tests its failover."), cluster_adoption_get_text (plan, "group"));
   if (context != NULL && g_variant_lookup (replies->pdata[replies->len - 1], "object", "&o", &path))
     admin_context_show (context, self->connection, path);
   if (context != NULL)
@@ -167,7 +168,7 @@ static void
 admin_adoption_wizard_finish (AdminWizard *wizard, const char *verb)
 {
   AdminAdoptionWizard *self = ADMIN_ADOPTION_WIZARD (wizard);
-  g_autoptr(AdminProcedure) procedure = new_procedure (self, TRUE, FALSE);
+  g_autoptr (AdminProcedure) procedure = new_procedure (self, TRUE, FALSE);
 
   self->is_adopting = TRUE;
   copying_cb (self, "");
@@ -178,7 +179,7 @@ static GVariant *
 admin_adoption_wizard_save (AdminWizard *wizard)
 {
   AdminAdoptionWizard *self = ADMIN_ADOPTION_WIZARD (wizard);
-  g_auto(GStrv) units = admin_candidate_page_dup_units (self->candidates);
+  g_auto (GStrv) units = admin_candidate_page_dup_units (self->candidates);
 
   return g_variant_new ("(s^as@a{sv})", units[0] != NULL ? admin_candidate_page_get_node (self->candidates) : "", units,
                         admin_adoption_page_save (self->settings));
@@ -188,7 +189,7 @@ static void
 admin_adoption_wizard_restore (AdminWizard *wizard, GVariant *draft)
 {
   AdminAdoptionWizard *self = ADMIN_ADOPTION_WIZARD (wizard);
-  g_autoptr(GVariant) settings = NULL;
+  g_autoptr (GVariant) settings = NULL;
   g_autofree const char **units = NULL;
   const char *node;
 
@@ -227,9 +228,9 @@ add_pages (AdminAdoptionWizard *self)
   AdminCopyProgress *progress = admin_copy_progress_new ();
 
   self->candidates = admin_candidate_page_new (self->connection);
-  self->findings = admin_outlook_page_new (_("Findings"), describe_findings, self);
+  self->findings = admin_outlook_page_new (_ ("Findings"), describe_findings, self);
   self->settings = admin_adoption_page_new (admin_connection_get_live_client (self->connection));
-  self->review = admin_outlook_page_new (_("Review"), describe_plan, self);
+  self->review = admin_outlook_page_new (_ ("Review"), describe_plan, self);
   admin_wizard_insert_page (ADMIN_WIZARD (self), ADMIN_WIZARD_PAGE (self->candidates), NULL);
   admin_wizard_insert_page (ADMIN_WIZARD (self), ADMIN_WIZARD_PAGE (self->findings), NULL);
   admin_wizard_insert_page (ADMIN_WIZARD (self), ADMIN_WIZARD_PAGE (self->settings), NULL);
@@ -255,11 +256,11 @@ admin_adoption_wizard_show (GtkWindow *parent, AdminConnection *connection)
 
   if (wizard == NULL)
     {
-      wizard = g_object_new (ADMIN_TYPE_ADOPTION_WIZARD, "title",
-                             _("Adopt a Running Service"), "transient-for", parent, NULL);
+      wizard = g_object_new (ADMIN_TYPE_ADOPTION_WIZARD, "title", _ ("Adopt a Running Service"), "transient-for",
+                             parent, NULL);
       ADMIN_ADOPTION_WIZARD (wizard)->connection = g_object_ref (connection);
       add_pages (ADMIN_ADOPTION_WIZARD (wizard));
-      admin_wizard_add_verb (wizard, "adopt", _("_Adopt"));
+      admin_wizard_add_verb (wizard, "adopt", _ ("_Adopt"));
       admin_wizard_set_connection (wizard, connection);
       admin_wizard_start (wizard, key);
     }

@@ -10,16 +10,16 @@
 
 /* The service names the options of the command. */
 static const char *const controls[][2] = {
-  { "--harmless-copies", N_("Fail over without fencing") },
-    { "--copy-configuration", N_("Copy the configuration") },
-      { "--clone", N_("Run on every node") },
-        { "--check", N_("Health Check") },
-          { "--group", N_("Application Name") },
-            { "--address", N_("Virtual IP Addresses") },
-              { "--data=none", N_("Only these directories") },
-                { "--data=replicated", N_("Replicated volume") },
-                  { "--size", N_("Size, such as 20G") },
-                };
+  { "--harmless-copies", N_ ("Fail over without fencing") },
+  { "--copy-configuration", N_ ("Copy the configuration") },
+  { "--clone", N_ ("Run on every node") },
+  { "--check", N_ ("Health Check") },
+  { "--group", N_ ("Application Name") },
+  { "--address", N_ ("Virtual IP Addresses") },
+  { "--data=none", N_ ("Only these directories") },
+  { "--data=replicated", N_ ("Replicated volume") },
+  { "--size", N_ ("Size, such as 20G") },
+};
 
 static char *
 reword (const char *message)
@@ -29,19 +29,19 @@ reword (const char *message)
   for (guint i = 0; i < G_N_ELEMENTS (controls); i++)
     {
       g_autofree char *escaped = g_strconcat (controls[i][0], "(=([\\w/:-]+))?", NULL);
-      g_autoptr(GRegex) pattern = g_regex_new (escaped, 0, 0, NULL);
-      g_autoptr(GMatchInfo) match = NULL;
+      g_autoptr (GRegex) pattern = g_regex_new (escaped, 0, 0, NULL);
+      g_autoptr (GMatchInfo) match = NULL;
       g_autofree char *value = NULL, *label = NULL;
       int start, end;
 
       if (!g_regex_match (pattern, text->str, 0, &match) || !g_match_info_fetch_pos (match, 0, &start, &end))
         continue;
       value = g_match_info_fetch (match, 2);
-      label = g_strdup_printf (value != NULL && *value != '\0' ? "“%s: %s”" : "“%s”", _(controls[i][1]), value);
+      label = g_strdup_printf (value != NULL && *value != '\0' ? "“%s: %s”" : "“%s”", _ (controls[i][1]), value);
       g_string_insert (g_string_erase (text, start, end - start), start, label);
     }
   if (strstr (message, "cluster volume pool") != NULL)
-    g_string_append_printf (text, "\n    %s", _("Or go back to Settings, and name it under “Pools”."));
+    g_string_append_printf (text, "\n    %s", _ ("Or go back to Settings, and name it under “Pools”."));
   return g_string_free (text, FALSE);
 }
 
@@ -72,12 +72,12 @@ admin_adoption_add (AdminProcedure *procedure,
 {
   ClusterClient *client = admin_procedure_get_client (procedure);
   ClusterNode *node = client != NULL ? cluster_client_find_node (client, node_name) : NULL;
-  g_autoptr(GPtrArray) words = g_ptr_array_new_null_terminated (8, g_free, TRUE);
-  g_auto(GVariantDict) all = G_VARIANT_DICT_INIT (options);
+  g_autoptr (GPtrArray) words = g_ptr_array_new_null_terminated (8, g_free, TRUE);
+  g_auto (GVariantDict) all = G_VARIANT_DICT_INIT (options);
 
   if (node == NULL)
     {
-      admin_procedure_refuse (procedure, "%s", _("Choose the node that runs the service."));
+      admin_procedure_refuse (procedure, "%s", _ ("Choose the node that runs the service."));
       return;
     }
   g_ptr_array_add (words, g_strdup ("adopt"));
@@ -86,7 +86,7 @@ admin_adoption_add (AdminProcedure *procedure,
   g_ptr_array_add (words, g_strconcat ("--node=", node_name, NULL));
   for (gsize i = 0; options != NULL && i < g_variant_n_children (options); i++)
     {
-      g_autoptr(GVariant) value = NULL;
+      g_autoptr (GVariant) value = NULL;
       const char *key;
 
       g_variant_get_child (options, i, "{&sv}", &key, &value);
@@ -113,9 +113,9 @@ admin_adoption_get_plan (GPtrArray *replies)
 AdminOutlook *
 admin_adoption_describe (GVariant *plan, const char *option)
 {
-  g_autoptr(GPtrArray) refusals = cluster_adoption_get_list (plan, "refusals"),
+  g_autoptr (GPtrArray) refusals = cluster_adoption_get_list (plan, "refusals"),
                         lacks = cluster_adoption_get_list (plan, "lacks");
-  g_autoptr(GPtrArray) warnings = cluster_adoption_get_list (plan, "warnings");
+  g_autoptr (GPtrArray) warnings = cluster_adoption_get_list (plan, "warnings");
   AdminOutlook *outlook = admin_outlook_new ();
 
   for (guint i = 0; i < refusals->len; i++)
@@ -132,12 +132,12 @@ admin_adoption_describe (GVariant *plan, const char *option)
       const char *command = cluster_adoption_get_text (lacks->pdata[i], "command");
       GString *line = g_string_new (NULL);
 
-      g_string_printf (line, _("Node “%s” is not ready for a failover"), node);
+      g_string_printf (line, _ ("Node “%s” is not ready for a failover"), node);
       g_string_append_printf (line, ": %s", cluster_adoption_get_text (lacks->pdata[i], "message"));
       if (g_str_has_prefix (command, "cluster "))
-        g_string_append_printf (line, "\n    %s", _("Turn on “Copy the configuration”, or copy the files afterward."));
+        g_string_append_printf (line, "\n    %s", _ ("Turn on “Copy the configuration”, or copy the files afterward."));
       else if (*command != '\0')
-        g_string_append_printf (g_string_append_c (line, '\n'), _("    On %s, run: %s"), node, command);
+        g_string_append_printf (g_string_append_c (line, '\n'), _ ("    On %s, run: %s"), node, command);
       g_ptr_array_add (outlook->warnings, g_string_free (line, FALSE));
     }
   return outlook;
@@ -147,12 +147,12 @@ admin_adoption_describe (GVariant *plan, const char *option)
 char *
 admin_adoption_dup_data (GVariant *plan)
 {
-  g_autoptr(GPtrArray) units = cluster_adoption_get_list (plan, "units");
+  g_autoptr (GPtrArray) units = cluster_adoption_get_list (plan, "units");
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; i < units->len; i++)
     {
-      g_autoptr(GPtrArray) data = cluster_adoption_get_list (units->pdata[i], "data");
+      g_autoptr (GPtrArray) data = cluster_adoption_get_list (units->pdata[i], "data");
 
       for (guint j = 0; j < data->len; j++)
         g_string_append_printf (text, "%s%s", text->len > 0 ? ", " : "", g_variant_get_string (data->pdata[j], NULL));
@@ -164,8 +164,8 @@ admin_adoption_dup_data (GVariant *plan)
 char **
 admin_adoption_split (const char *text)
 {
-  g_auto(GStrv) words = g_strsplit_set (text, text[strspn (text, " ")] == '/' ? "," : ", ", -1);
-  g_autoptr(GStrvBuilder) items = g_strv_builder_new ();
+  g_auto (GStrv) words = g_strsplit_set (text, text[strspn (text, " ")] == '/' ? "," : ", ", -1);
+  g_autoptr (GStrvBuilder) items = g_strv_builder_new ();
 
   for (guint i = 0; words[i] != NULL; i++)
     if (*g_strstrip (words[i]) != '\0')

@@ -29,7 +29,7 @@ G_DEFINE_FINAL_TYPE (AdminCandidatePage, admin_candidate_page, ADMIN_TYPE_WIZARD
 static void
 changed_cb (AdminCandidatePage *self)
 {
-  g_auto(GStrv) units = admin_candidate_page_dup_units (self);
+  g_auto (GStrv) units = admin_candidate_page_dup_units (self);
 
   admin_wizard_page_changed (ADMIN_WIZARD_PAGE (self), units[0] != NULL);
 }
@@ -57,8 +57,8 @@ describe (GVariant *candidate)
   if (*ports != '\0')
     g_string_append_printf (text, " · %s", ports);
   if (*templates != '\0')
-    g_string_append_printf (g_string_append_c (text, '\n'), _("A template knows more about this program: %s"),
-                                                               templates);
+    g_string_append_printf (g_string_append_c (text, '\n'), _ ("A template knows more about this program: %s"),
+                            templates);
   return g_string_free (text, FALSE);
 }
 
@@ -87,25 +87,24 @@ show_status (AdminCandidatePage *self, const char *text)
 static void
 listed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(AdminCandidatePage) self = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GPtrArray) replies = admin_procedure_run_finish (ADMIN_PROCEDURE (source), result, &error);
-  g_autoptr(GPtrArray) candidates = replies != NULL ? cluster_adoption_get_list (replies->pdata[0], "items") : NULL;
+  g_autoptr (AdminCandidatePage) self = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GPtrArray) replies = admin_procedure_run_finish (ADMIN_PROCEDURE (source), result, &error);
+  g_autoptr (GPtrArray) candidates = replies != NULL ? cluster_adoption_get_list (replies->pdata[0], "items") : NULL;
 
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
     return;
   for (guint i = 0; candidates != NULL && i < candidates->len; i++)
     add_row (self, candidates->pdata[i]);
-  show_status (self, candidates == NULL ? error->message
-                                        : candidates->len == 0
-                       ? _("This node runs no service that could be adopted.")
-                       : NULL);
+  show_status (self, candidates == NULL     ? error->message
+                     : candidates->len == 0 ? _ ("This node runs no service that could be adopted.")
+                                            : NULL);
 }
 
 static void
 node_changed_cb (AdminCandidatePage *self)
 {
-  g_autoptr(AdminProcedure) procedure = admin_procedure_new (admin_connection_get_live_client (self->connection));
+  g_autoptr (AdminProcedure) procedure = admin_procedure_new (admin_connection_get_live_client (self->connection));
   ClusterClient *client = admin_procedure_get_client (procedure);
   ClusterNode *node = client != NULL ? cluster_client_find_node (client, admin_candidate_page_get_node (self)) : NULL;
   GtkListBoxRow *row;
@@ -116,13 +115,13 @@ node_changed_cb (AdminCandidatePage *self)
   g_ptr_array_set_size (self->chosen, 0);
   while ((row = gtk_list_box_get_row_at_index (self->list, 0)) != NULL)
     gtk_list_box_remove (self->list, GTK_WIDGET (row));
-  show_status (self, _("Looking for running services…"));
+  show_status (self, _ ("Looking for running services…"));
   if (node != NULL)
     admin_procedure_add (procedure, NULL, "ListCandidates",
                          g_variant_new_parsed ("({'node': <%o>},)", cluster_object_get_path (CLUSTER_OBJECT (node))),
                          0);
   else
-    admin_procedure_refuse (procedure, "%s", _("Choose the node that runs the service."));
+    admin_procedure_refuse (procedure, "%s", _ ("Choose the node that runs the service."));
   admin_procedure_run_async (procedure, self->cancellable, listed_cb, g_object_ref (self));
   changed_cb (self);
 }
@@ -167,8 +166,8 @@ admin_candidate_page_init (AdminCandidatePage *self)
   self->cancellable = g_cancellable_new ();
   self->chosen = g_ptr_array_new_with_free_func (g_free);
   gtk_widget_init_template (GTK_WIDGET (self));
-  admin_accessible_set_name (gtk_widget_get_parent (GTK_WIDGET (self->node)), _("Node"));
-  admin_accessible_set_name (gtk_widget_get_parent (GTK_WIDGET (self->others)), _("Other Units"));
+  admin_accessible_set_name (gtk_widget_get_parent (GTK_WIDGET (self->node)), _ ("Node"));
+  admin_accessible_set_name (gtk_widget_get_parent (GTK_WIDGET (self->others)), _ ("Other Units"));
 }
 
 /* It begins with the connected node. */
@@ -178,7 +177,7 @@ admin_candidate_page_new (AdminConnection *connection)
   AdminCandidatePage *self = g_object_new (ADMIN_TYPE_CANDIDATE_PAGE, NULL);
   ClusterClient *client = admin_connection_get_live_client (connection);
   ClusterCluster *cluster = client != NULL ? cluster_client_get_cluster (client) : NULL;
-  g_autoptr(GVariant) path = cluster != NULL ? cluster_object_get_value (CLUSTER_OBJECT (cluster), "LocalNode") : NULL;
+  g_autoptr (GVariant) path = cluster != NULL ? cluster_object_get_value (CLUSTER_OBJECT (cluster), "LocalNode") : NULL;
   ClusterObject *local = path != NULL ? cluster_client_get_object (client, g_variant_get_string (path, NULL)) : NULL;
 
   self->connection = g_object_ref (connection);
@@ -199,8 +198,8 @@ admin_candidate_page_get_node (AdminCandidatePage *self)
 char **
 admin_candidate_page_dup_units (AdminCandidatePage *self)
 {
-  g_auto(GStrv) others = admin_adoption_split (gtk_editable_get_text (self->others));
-  g_autoptr(GStrvBuilder) units = g_strv_builder_new ();
+  g_auto (GStrv) others = admin_adoption_split (gtk_editable_get_text (self->others));
+  g_autoptr (GStrvBuilder) units = g_strv_builder_new ();
 
   for (guint i = 0; i < self->chosen->len; i++)
     g_strv_builder_add (units, self->chosen->pdata[i]);

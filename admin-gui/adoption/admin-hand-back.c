@@ -16,13 +16,14 @@
 static void
 check_probe_port (AdminProcedure *procedure, ClusterObject *object)
 {
-  g_autoptr(GVariant) port = cluster_object_get_value (object, "ProbePort");
+  g_autoptr (GVariant) port = cluster_object_get_value (object, "ProbePort");
 
   if (port != NULL && g_variant_is_of_type (port, G_VARIANT_TYPE_UINT32) && g_variant_get_uint32 (port) != 0)
     admin_procedure_refuse (
       procedure,
-      _("The probe port of “%s” would close, and the load balancer would stop sending clients. Let it probe the server’s own port, and set the probe port to 0."),
-        cluster_object_get_name (object));
+      _ (
+        "The probe port of “%s” would close, and the load balancer would stop sending clients. Let it probe the server’s own port, and set the probe port to 0."),
+      cluster_object_get_name (object));
 }
 
 /* The service plans nothing for a group that has dependents. These checks keep the addresses in the cluster if it
@@ -30,18 +31,18 @@ check_probe_port (AdminProcedure *procedure, ClusterObject *object)
 static void
 check_clone (AdminProcedure *procedure, GPtrArray *groups)
 {
-  g_autoptr(GPtrArray) dependents = admin_value_list_objects (groups->pdata[0], "Dependents");
-  g_autoptr(GPtrArray) resources = admin_value_list_objects (groups->pdata[0], "Resources");
+  g_autoptr (GPtrArray) dependents = admin_value_list_objects (groups->pdata[0], "Dependents");
+  g_autoptr (GPtrArray) resources = admin_value_list_objects (groups->pdata[0], "Resources");
 
   for (guint i = 0; i < dependents->len; i++)
     if (!g_ptr_array_find (groups, dependents->pdata[i], NULL))
-      admin_procedure_refuse (procedure, _("Group “%s” depends on “%s”. Hand it back first."),
-                                            cluster_object_get_name (dependents->pdata[i]),
-                                            cluster_object_get_name (groups->pdata[0]));
+      admin_procedure_refuse (procedure, _ ("Group “%s” depends on “%s”. Hand it back first."),
+                              cluster_object_get_name (dependents->pdata[i]),
+                              cluster_object_get_name (groups->pdata[0]));
   check_probe_port (procedure, groups->pdata[0]);
   for (guint i = 0; i < resources->len; i++)
     {
-      g_autoptr(GPtrArray) instances = admin_clone_list_instances (resources->pdata[i]);
+      g_autoptr (GPtrArray) instances = admin_clone_list_instances (resources->pdata[i]);
 
       check_probe_port (procedure, resources->pdata[i]);
       for (guint j = 0; j < instances->len; j++)
@@ -53,8 +54,8 @@ check_clone (AdminProcedure *procedure, GPtrArray *groups)
                                          g_variant_new_parsed ("{'plan': <true>, 'at-boot': <true>}"), 0);
           else if (!g_str_equal (instance->state, "offline") && !g_str_equal (instance->state, "failed"))
             admin_procedure_refuse (
-              procedure, _("“%s” is starting, stopping or unreachable on node “%s”. Try again later."),
-                            cluster_object_get_name (resources->pdata[i]), cluster_object_get_name (instance->node));
+              procedure, _ ("“%s” is starting, stopping or unreachable on node “%s”. Try again later."),
+              cluster_object_get_name (resources->pdata[i]), cluster_object_get_name (instance->node));
         }
     }
 }
@@ -65,8 +66,8 @@ is_moot (const char *warning, GPtrArray *names)
 {
   for (guint i = 1; i < names->len; i++)
     {
-      g_autofree char *moot = g_strdup_printf (_("Group “%s” stays in the cluster, and may move or stop without “%s”"),
-                                                  (char *) names->pdata[0], (char *) names->pdata[i]);
+      g_autofree char *moot = g_strdup_printf (_ ("Group “%s” stays in the cluster, and may move or stop without “%s”"),
+                                               (char *) names->pdata[0], (char *) names->pdata[i]);
 
       if (g_str_equal (warning, moot))
         return TRUE;
@@ -77,7 +78,7 @@ is_moot (const char *warning, GPtrArray *names)
 static void
 take_lines (GPtrArray *lines, GVariant *reply, const char *key, GPtrArray *names)
 {
-  g_autoptr(GPtrArray) items = cluster_adoption_get_list (reply, key);
+  g_autoptr (GPtrArray) items = cluster_adoption_get_list (reply, key);
 
   for (guint i = 0; i < items->len; i++)
     if (!is_moot (g_variant_get_string (items->pdata[i], NULL), names))
@@ -88,7 +89,7 @@ take_lines (GPtrArray *lines, GVariant *reply, const char *key, GPtrArray *names
 void
 admin_hand_back_add (AdminProcedure *procedure, ClusterGroup *group, gboolean is_plan)
 {
-  g_autoptr(GPtrArray) groups = admin_application_groups_list (group);
+  g_autoptr (GPtrArray) groups = admin_application_groups_list (group);
   GPtrArray *names = g_ptr_array_new_with_free_func (g_free);
 
   for (guint i = 0; i < groups->len; i++)
@@ -117,11 +118,11 @@ admin_hand_back_describe (AdminProcedure *procedure, GPtrArray *replies)
   AdminOutlook *outlook = admin_outlook_new ();
 
   for (guint i = names->len; i-- > 0;)
-    g_ptr_array_add (outlook->steps, g_strdup_printf (_("Delete group “%s”, and leave its resources running"),
-                                                         (char *) names->pdata[i]));
+    g_ptr_array_add (outlook->steps, g_strdup_printf (_ ("Delete group “%s”, and leave its resources running"),
+                                                      (char *) names->pdata[i]));
   for (guint i = 0; i < replies->len; i++)
     {
-      g_autoptr(GVariant) plan = g_variant_lookup_value (replies->pdata[i], "plan", G_VARIANT_TYPE_VARDICT);
+      g_autoptr (GVariant) plan = g_variant_lookup_value (replies->pdata[i], "plan", G_VARIANT_TYPE_VARDICT);
 
       if (plan == NULL && !g_variant_lookup (replies->pdata[i], "revision", "t", NULL))
         continue;

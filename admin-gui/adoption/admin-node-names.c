@@ -10,12 +10,12 @@
 void
 admin_node_names_offer (AdwComboRow *row, ClusterClient *client, const char *first, const char *except)
 {
-  g_autoptr(GtkStringList) names = gtk_string_list_new ((const char *[]){ first, NULL });
+  g_autoptr (GtkStringList) names = gtk_string_list_new ((const char *[]){ first, NULL });
   GListModel *nodes = client != NULL ? admin_nodes_by_name (client) : NULL;
 
   for (guint i = 0; nodes != NULL && i < g_list_model_get_n_items (nodes); i++)
     {
-      g_autoptr(ClusterObject) node = g_list_model_get_item (nodes, i);
+      g_autoptr (ClusterObject) node = g_list_model_get_item (nodes, i);
 
       if (g_strcmp0 (cluster_object_get_name (node), except) != 0)
         gtk_string_list_append (names, cluster_object_get_name (node));

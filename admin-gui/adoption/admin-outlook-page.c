@@ -51,10 +51,10 @@ show (AdminOutlookPage *self, AdminOutlook *outlook)
 static void
 planned_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(AdminOutlookPage) self = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GPtrArray) replies = admin_procedure_run_finish (ADMIN_PROCEDURE (source), result, &error);
-  g_autoptr(AdminOutlook) outlook = NULL;
+  g_autoptr (AdminOutlookPage) self = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GPtrArray) replies = admin_procedure_run_finish (ADMIN_PROCEDURE (source), result, &error);
+  g_autoptr (AdminOutlook) outlook = NULL;
 
   /* The wizard, which is the user data, may be gone. */
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED) || gtk_widget_get_root (GTK_WIDGET (self)) == NULL)
@@ -161,7 +161,7 @@ admin_outlook_page_run (AdminOutlookPage *self, AdminProcedure *procedure, gbool
 void
 admin_outlook_page_clear (AdminOutlookPage *self)
 {
-  g_autoptr(AdminOutlook) nothing = admin_outlook_new ();
+  g_autoptr (AdminOutlook) nothing = admin_outlook_new ();
 
   g_cancellable_cancel (self->cancellable);
   g_object_unref (self->cancellable);

@@ -67,14 +67,14 @@ describe_error (GError *error)
 {
   if (g_dbus_error_strip_remote_error (error) || error->domain == CLUSTER_ERROR)
     return g_strdup (error->message);
-  return g_strdup_printf (_("The cluster did not reply: %s. A change that it has begun continues."), error->message);
+  return g_strdup_printf (_ ("The cluster did not reply: %s. A change that it has begun continues."), error->message);
 }
 
 /* Returns the last value of @reply as an a{sv}. A list is its entry `items`. */
 static GVariant *
 unpack (GVariant *reply)
 {
-  g_autoptr(GVariant) last = g_variant_get_child_value (reply, g_variant_n_children (reply) - 1);
+  g_autoptr (GVariant) last = g_variant_get_child_value (reply, g_variant_n_children (reply) - 1);
 
   if (g_variant_is_of_type (last, G_VARIANT_TYPE_VARDICT))
     return g_steal_pointer (&last);
@@ -84,12 +84,12 @@ unpack (GVariant *reply)
 static char *
 find_problem (const Call *call, GVariant *output)
 {
-  g_autoptr(GPtrArray) problems = cluster_adoption_get_list (output, "problems");
+  g_autoptr (GPtrArray) problems = cluster_adoption_get_list (output, "problems");
 
   if (call->node == NULL || problems->len == 0)
     return NULL;
-  return g_strdup_printf (_("Node “%s” cannot hold the volume: %s"), call->node,
-                             cluster_adoption_get_text (problems->pdata[0], "message"));
+  return g_strdup_printf (_ ("Node “%s” cannot hold the volume: %s"), call->node,
+                          cluster_adoption_get_text (problems->pdata[0], "message"));
 }
 
 static void
@@ -104,9 +104,9 @@ replied_cb (GObject *source, GAsyncResult *result, gpointer task)
   AdminProcedure *self = g_task_get_source_object (task);
   const Call *call = self->calls->pdata[self->replies->len];
   gboolean has_messages = cluster_translate_is_for (cluster_object_get_interface (call->object), call->method);
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply = cluster_endpoint_call_finish (G_DBUS_CONNECTION (source), result, has_messages, &error);
-  g_autoptr(GVariant) output = reply != NULL ? unpack (reply) : g_variant_ref_sink (g_variant_new ("a{sv}", NULL));
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) reply = cluster_endpoint_call_finish (G_DBUS_CONNECTION (source), result, has_messages, &error);
+  g_autoptr (GVariant) output = reply != NULL ? unpack (reply) : g_variant_ref_sink (g_variant_new ("a{sv}", NULL));
   g_autofree char *problem = error != NULL ? describe_error (error) : find_problem (call, output);
   gboolean is_growing = FALSE;
 
@@ -115,7 +115,7 @@ replied_cb (GObject *source, GAsyncResult *result, gpointer task)
   if (problem != NULL && (call->flags & ADMIN_CALL_IS_OPTIONAL) == 0)
     fail (task, problem);
   else if (is_growing && ++self->n_repeats > MAX_REPEATS)
-    fail (task, _("The volume has not reached its new size yet. The overview lists any problem."));
+    fail (task, _ ("The volume has not reached its new size yet. The overview lists any problem."));
   else if (is_growing)
     g_timeout_add_once (REPEAT_MS, repeat_cb, task);
   else
@@ -129,7 +129,7 @@ replied_cb (GObject *source, GAsyncResult *result, gpointer task)
 static GVariant *
 complete (AdminProcedure *self, const Call *call)
 {
-  g_autoptr(GVariant) owners = NULL, input = NULL, options = NULL;
+  g_autoptr (GVariant) owners = NULL, input = NULL, options = NULL;
   GVariantDict all;
   const char *verb;
 
@@ -161,7 +161,7 @@ send_next (GTask *task)
   endpoint.is_interactive = cluster_client_get_interactive (self->client);
   endpoint.timeout_ms = (call->flags & ADMIN_CALL_IS_LONG) != 0 ? G_MAXINT : TIMEOUT_MS;
   if (endpoint.connection == NULL)
-    fail (task, _("Not connected to the cluster. Your input has been kept."));
+    fail (task, _ ("Not connected to the cluster. Your input has been kept."));
   else
     cluster_endpoint_call (&endpoint, cluster_object_get_path (call->object),
                            cluster_object_get_interface (call->object), call->method, complete (self, call), NULL,
@@ -204,7 +204,7 @@ admin_procedure_new (ClusterClient *client)
   if (client != NULL && cluster_client_get_cluster (client) != NULL)
     self->client = g_object_ref (client);
   else
-    admin_procedure_refuse (self, "%s", _("Not connected to the cluster. Your input has been kept."));
+    admin_procedure_refuse (self, "%s", _ ("Not connected to the cluster. Your input has been kept."));
   return self;
 }
 
@@ -223,7 +223,7 @@ admin_procedure_add (AdminProcedure *self,
                      GVariant *parameters,
                      AdminCallFlags flags)
 {
-  g_autoptr(GVariant) owned = g_variant_ref_sink (parameters);
+  g_autoptr (GVariant) owned = g_variant_ref_sink (parameters);
   Call call = { NULL, method, NULL, flags };
 
   if (self->client == NULL)
@@ -242,7 +242,7 @@ admin_procedure_add_control (AdminProcedure *self,
                              GVariant *input,
                              AdminCallFlags flags)
 {
-  g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
+  g_auto (GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
 
   g_variant_dict_insert (&options, "timeout-ms", "u", CONTROL_TIMEOUT_MS);
   if (node != NULL)

@@ -26,12 +26,10 @@ static const struct
   const char *verb;
   const char *work;
 } upkeeps[] = {
-  { "hand-back", N_("Hand Back: %s"),
-                     N_("Hand _Back"), N_("Handing back the application…") },
-                     { "grow", N_("Grow Volume: %s"),
-                                   N_("_Grow"), N_("Growing the volume…") },
-                                   { "replace", N_("Replace Copy: %s"), N_("_Replace"), N_("Replacing the copy…") },
-                                    };
+  { "hand-back", N_ ("Hand Back: %s"), N_ ("Hand _Back"), N_ ("Handing back the application…") },
+  { "grow", N_ ("Grow Volume: %s"), N_ ("_Grow"), N_ ("Growing the volume…") },
+  { "replace", N_ ("Replace Copy: %s"), N_ ("_Replace"), N_ ("Replacing the copy…") },
+};
 
 struct _AdminUpkeepWindow
 {
@@ -75,7 +73,7 @@ new_procedure (AdminUpkeepWindow *self, gboolean is_plan)
   g_autofree char *text = NULL;
 
   if (object == NULL || admin_procedure_get_client (procedure) == NULL)
-    admin_procedure_refuse (procedure, "%s", _("The item no longer exists."));
+    admin_procedure_refuse (procedure, "%s", _ ("The item no longer exists."));
   else if (self->upkeep == ADMIN_UPKEEP_HAND_BACK)
     admin_hand_back_add (procedure, CLUSTER_GROUP (object), is_plan);
   else if (lacks_record (self))
@@ -95,7 +93,7 @@ static void
 plan (gpointer user_data)
 {
   AdminUpkeepWindow *self = user_data;
-  g_autoptr(AdminProcedure) procedure = NULL;
+  g_autoptr (AdminProcedure) procedure = NULL;
 
   self->plan_id = 0;
   if (self->upkeep == ADMIN_UPKEEP_GROW && *gtk_editable_get_text (self->size) == '\0')
@@ -148,12 +146,12 @@ offer_copies (AdminUpkeepWindow *self, ClusterObject *resource, GVariant *attrib
   g_autofree char *first = cluster_volume_record_get (record, "node0"),
                   *second = cluster_volume_record_get (record, "node1");
   g_autofree char *current = cluster_volume_record_get (record, "current");
-  g_autoptr(GPtrArray) primaries =
-               cluster_group_dup_primaries (cluster_resource_object_get_group (CLUSTER_RESOURCE_OBJECT (resource)));
+  g_autoptr (GPtrArray) primaries =
+    cluster_group_dup_primaries (cluster_resource_object_get_group (CLUSTER_RESOURCE_OBJECT (resource)));
   gboolean keeps_second =
     g_str_equal (primaries->len > 0 ? cluster_object_get_name (primaries->pdata[0]) : current, second);
-  g_autoptr(GtkStringList) names = gtk_string_list_new (
-    (const char *[]){ keeps_second ? first : second, keeps_second ? second : first, NULL });
+  g_autoptr (GtkStringList) names =
+    gtk_string_list_new ((const char *[]){ keeps_second ? first : second, keeps_second ? second : first, NULL });
 
   if (*first == '\0' || *second == '\0')
     return FALSE;
@@ -175,19 +173,19 @@ describe (gpointer user_data, AdminProcedure *procedure, GPtrArray *replies)
   outlook = admin_outlook_new ();
   if (self->upkeep == ADMIN_UPKEEP_GROW)
     g_ptr_array_add (outlook->steps,
-                     g_strdup_printf (_("Grow both copies and the file system to %s, without an interruption"),
-                                         gtk_editable_get_text (self->size)));
+                     g_strdup_printf (_ ("Grow both copies and the file system to %s, without an interruption"),
+                                      gtk_editable_get_text (self->size)));
   else if (!lacks_record (self))
     {
-      g_ptr_array_add (outlook->steps, g_strdup_printf (_("Give up the copy on %s, and make a new one on %s"),
-                                                           admin_node_names_get_selected (self->old_node),
-                                                           admin_node_names_get_selected (self->new_node)));
-      g_ptr_array_add (outlook->warnings, g_strdup (_("The volume has one copy until the new one is complete.")));
+      g_ptr_array_add (outlook->steps, g_strdup_printf (_ ("Give up the copy on %s, and make a new one on %s"),
+                                                        admin_node_names_get_selected (self->old_node),
+                                                        admin_node_names_get_selected (self->new_node)));
+      g_ptr_array_add (outlook->warnings, g_strdup (_ ("The volume has one copy until the new one is complete.")));
     }
   else if (find_object (self) != NULL && offer_copies (self, find_object (self), replies->pdata[0]))
     g_clear_pointer (&outlook, admin_outlook_free);
   else
-    g_ptr_array_add (outlook->refusals, g_strdup (_("The volume is still being created")));
+    g_ptr_array_add (outlook->refusals, g_strdup (_ ("The volume is still being created")));
   return outlook;
 }
 
@@ -195,9 +193,9 @@ describe (gpointer user_data, AdminProcedure *procedure, GPtrArray *replies)
 static void
 report_hand_back (AdminContext *context, AdminProcedure *procedure, GPtrArray *replies)
 {
-  g_autoptr(AdminOutlook) outlook = admin_hand_back_describe (procedure, replies);
+  g_autoptr (AdminOutlook) outlook = admin_hand_back_describe (procedure, replies);
   g_autofree char *text = admin_outlook_join (outlook->warnings);
-  const char *message = _("The application keeps running outside the cluster.");
+  const char *message = _ ("The application keeps running outside the cluster.");
   GtkWidget *dialog;
 
   if (outlook->warnings->len == 0)
@@ -205,11 +203,11 @@ report_hand_back (AdminContext *context, AdminProcedure *procedure, GPtrArray *r
       admin_context_add_toast (context, admin_toast_new (message));
       return;
     }
-  dialog = adw_message_dialog_new (admin_context_get_window (context), _("Handed Back"), message);
+  dialog = adw_message_dialog_new (admin_context_get_window (context), _ ("Handed Back"), message);
   adw_message_dialog_set_extra_child (ADW_MESSAGE_DIALOG (dialog),
                                       g_object_new (GTK_TYPE_LABEL, "label", text, "selectable", TRUE, "wrap", TRUE,
                                                     "wrap-mode", PANGO_WRAP_WORD_CHAR, "xalign", 0.0, NULL));
-  adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (dialog), "close", _("_Close"));
+  adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (dialog), "close", _ ("_Close"));
   adw_message_dialog_set_default_response (ADW_MESSAGE_DIALOG (dialog), "close");
   gtk_window_present (GTK_WINDOW (dialog));
 }
@@ -217,12 +215,12 @@ report_hand_back (AdminContext *context, AdminProcedure *procedure, GPtrArray *r
 static void
 done_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(AdminUpkeepWindow) self = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GPtrArray) replies = admin_procedure_run_finish (ADMIN_PROCEDURE (source), result, &error);
+  g_autoptr (AdminUpkeepWindow) self = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GPtrArray) replies = admin_procedure_run_finish (ADMIN_PROCEDURE (source), result, &error);
   GtkWindow *parent = gtk_window_get_transient_for (GTK_WINDOW (self));
   AdminContext *context = parent != NULL ? admin_context_for_widget (GTK_WIDGET (parent)) : NULL;
-  const char *message = _("The volume will grow when its group has a primary.");
+  const char *message = _ ("The volume will grow when its group has a primary.");
 
   if (self->connection == NULL)
     return;
@@ -245,10 +243,10 @@ static void
 admin_upkeep_window_finish (AdminWizard *wizard, const char *verb)
 {
   AdminUpkeepWindow *self = ADMIN_UPKEEP_WINDOW (wizard);
-  g_autoptr(AdminProcedure) procedure = new_procedure (self, FALSE);
+  g_autoptr (AdminProcedure) procedure = new_procedure (self, FALSE);
 
   gtk_widget_set_sensitive (self->rows, FALSE);
-  admin_wizard_show_work (wizard, _(upkeeps[self->upkeep].work));
+  admin_wizard_show_work (wizard, _ (upkeeps[self->upkeep].work));
   admin_procedure_run_async (procedure, NULL, done_cb, g_object_ref (self));
 }
 
@@ -308,8 +306,8 @@ connect_row (AdminUpkeepWindow *self, GtkBuilder *builder, const char *id, void 
 static void
 add_rows (AdminUpkeepWindow *self, ClusterObject *object)
 {
-  g_autoptr(GtkBuilder) builder =
-               gtk_builder_new_from_resource ("/org/cluster/Administrator/adoption/admin-upkeep-window.ui");
+  g_autoptr (GtkBuilder) builder =
+    gtk_builder_new_from_resource ("/org/cluster/Administrator/adoption/admin-upkeep-window.ui");
 
   self->rows = GTK_WIDGET (gtk_builder_get_object (builder, upkeeps[self->upkeep].id));
   admin_accessible_name_lists (self->rows, gtk_window_get_title (GTK_WINDOW (self)));
@@ -318,7 +316,7 @@ add_rows (AdminUpkeepWindow *self, ClusterObject *object)
     {
       g_autofree char *size = admin_volume_change_dup_setting (object, "Size");
       g_autofree char *text =
-        g_markup_printf_escaped (_("The size is now %s. A volume grows while it is in use, and cannot shrink."), size);
+        g_markup_printf_escaped (_ ("The size is now %s. A volume grows while it is in use, and cannot shrink."), size);
 
       adw_preferences_group_set_description (ADW_PREFERENCES_GROUP (self->rows), text);
       self->size = connect_row (self, builder, "size", changed_cb);
@@ -337,7 +335,7 @@ admin_upkeep_window_show (GtkWindow *parent, AdminConnection *connection, AdminU
 {
   g_autofree char *key = g_strjoin (" ", upkeeps[upkeep].id, admin_connection_get_title (connection),
                                     cluster_object_get_path (object), NULL);
-  g_autofree char *title = g_strdup_printf (_(upkeeps[upkeep].title), cluster_object_get_name (object));
+  g_autofree char *title = g_strdup_printf (_ (upkeeps[upkeep].title), cluster_object_get_name (object));
   AdminUpkeepWindow *self = (AdminUpkeepWindow *) admin_wizard_find (key);
 
   if (self == NULL)
@@ -347,11 +345,11 @@ admin_upkeep_window_show (GtkWindow *parent, AdminConnection *connection, AdminU
       self->connection = g_object_ref (connection);
       self->upkeep = upkeep;
       self->path = g_strdup (cluster_object_get_path (object));
-      self->page = admin_outlook_page_new (_("Review"), describe, self);
+      self->page = admin_outlook_page_new (_ ("Review"), describe, self);
       add_rows (self, object);
       g_signal_connect_object (self->page, "entered", G_CALLBACK (entered_cb), self, G_CONNECT_SWAPPED);
       admin_wizard_insert_page (ADMIN_WIZARD (self), ADMIN_WIZARD_PAGE (self->page), NULL);
-      admin_wizard_add_verb (ADMIN_WIZARD (self), upkeeps[upkeep].id, _(upkeeps[upkeep].verb));
+      admin_wizard_add_verb (ADMIN_WIZARD (self), upkeeps[upkeep].id, _ (upkeeps[upkeep].verb));
       admin_wizard_set_connection (ADMIN_WIZARD (self), connection);
       admin_wizard_start (ADMIN_WIZARD (self), key);
     }

@@ -13,7 +13,7 @@
 static char *
 dup_entry (ClusterObject *object, const char *property, const char *key)
 {
-  g_autoptr(GVariant) entries = cluster_object_get_value (object, property);
+  g_autoptr (GVariant) entries = cluster_object_get_value (object, property);
 
   return g_strdup (entries != NULL ? cluster_adoption_get_text (entries, key) : "");
 }
@@ -42,14 +42,14 @@ ask_node (AdminProcedure *procedure, gpointer node, const char *verb, GVariant *
     cluster_client_find_resource_type (admin_procedure_get_client (procedure), CLUSTER_VOLUME_TYPE);
 
   if (type == NULL)
-    admin_procedure_refuse (procedure, "%s", _("This cluster has no resource type for replicated volumes."));
+    admin_procedure_refuse (procedure, "%s", _ ("This cluster has no resource type for replicated volumes."));
   admin_procedure_add_control (procedure, type, node, verb, input, flags);
 }
 
 static GVariantDict *
 describe_copy (ClusterObject *resource, ClusterObject *node, const char *pool)
 {
-  g_autoptr(GVariant) properties = cluster_object_get_value (resource, "PrivateProperties");
+  g_autoptr (GVariant) properties = cluster_object_get_value (resource, "PrivateProperties");
   GVariantDict *input = g_variant_dict_new (properties);
 
   g_variant_dict_insert (input, "pool", "s", pool);
@@ -76,7 +76,7 @@ set_pool (AdminProcedure *procedure, const char *node, const char *pool)
 static void
 set_owner (AdminProcedure *procedure, ClusterObject *resource, ClusterObject *node, gboolean is_wanted)
 {
-  g_autoptr(GPtrArray) owners = admin_value_list_objects (resource, "PossibleOwners");
+  g_autoptr (GPtrArray) owners = admin_value_list_objects (resource, "PossibleOwners");
 
   if (node != NULL && (owners->len == 0 || g_ptr_array_find (owners, node, NULL)) != is_wanted)
     admin_procedure_add (procedure, resource, is_wanted ? "AddPossibleOwner" : "RemovePossibleOwner",
@@ -97,10 +97,10 @@ check_replacement (AdminProcedure *procedure,
   gboolean is_first = g_str_equal (first, old_name);
   g_autofree char *peer = cluster_volume_record_get (record, is_first ? "node1" : "node0");
   g_autofree char *address = cluster_volume_record_get (record, is_first ? "address1" : "address0");
-  g_autoptr(GVariant) properties = cluster_object_get_value (resource, "PrivateProperties");
+  g_autoptr (GVariant) properties = cluster_object_get_value (resource, "PrivateProperties");
 
   if (g_str_equal (peer, cluster_object_get_name (node)))
-    admin_procedure_refuse (procedure, _("Node “%s” has the other copy. Choose another node."), peer);
+    admin_procedure_refuse (procedure, _ ("Node “%s” has the other copy. Choose another node."), peer);
   if (find_node (procedure, peer) != NULL && properties != NULL)
     ask_node (procedure, find_node (procedure, peer), "check-create", properties, ADMIN_CALL_IS_OPTIONAL);
   g_variant_dict_insert (input, "is-replacement", "b", TRUE);
@@ -113,7 +113,7 @@ check_replacement (AdminProcedure *procedure,
 ClusterObject *
 admin_volume_change_find_resource (ClusterObject *object)
 {
-  g_autoptr(GPtrArray) resources = NULL;
+  g_autoptr (GPtrArray) resources = NULL;
 
   if (!CLUSTER_IS_GROUP (object))
     return CLUSTER_IS_RESOURCE_OBJECT (object) && admin_value_is (object, "Type", CLUSTER_VOLUME_TYPE) ? object : NULL;
@@ -141,7 +141,7 @@ admin_volume_change_dup_setting (ClusterObject *resource, const char *name)
 char *
 admin_volume_change_find_record (ClusterObject *resource, GVariant *attributes)
 {
-  g_autoptr(GPtrArray) items = cluster_adoption_get_list (attributes, "items");
+  g_autoptr (GPtrArray) items = cluster_adoption_get_list (attributes, "items");
   g_autofree char *name = admin_volume_change_dup_setting (resource, "VolumeName");
   g_autofree char *key = g_strconcat (CLUSTER_VOLUME_RECORD_PREFIX, name, NULL);
 
@@ -167,13 +167,13 @@ admin_volume_change_add_pool (AdminProcedure *procedure, const char *node_name, 
 void
 admin_volume_change_add_growth (AdminProcedure *procedure, ClusterObject *resource, const char *size, gboolean is_plan)
 {
-  g_autoptr(GPtrArray) owners = admin_value_list_objects (resource, "PossibleOwners");
+  g_autoptr (GPtrArray) owners = admin_value_list_objects (resource, "PossibleOwners");
 
   admin_procedure_add_command (procedure, (const char *[]){ "volume", "grow", get_group_name (resource), size, NULL });
   for (guint i = 0; i < owners->len; i++)
     {
       g_autofree char *pool = admin_volume_change_dup_pool (owners->pdata[i]);
-      g_autoptr(GVariantDict) input = describe_copy (resource, owners->pdata[i], pool);
+      g_autoptr (GVariantDict) input = describe_copy (resource, owners->pdata[i], pool);
 
       g_variant_dict_insert (input, "Size", "s", size);
       ask_node (procedure, owners->pdata[i], "check-pool", g_variant_dict_end (input), 0);
@@ -197,11 +197,11 @@ admin_volume_change_add_replacement (AdminProcedure *procedure,
 {
   ClusterObject *node = find_node (procedure, new_name);
   gboolean moves = !g_str_equal (old_name, new_name);
-  g_autoptr(GVariantDict) input = node != NULL ? describe_copy (resource, node, pool) : NULL;
+  g_autoptr (GVariantDict) input = node != NULL ? describe_copy (resource, node, pool) : NULL;
 
   if (node == NULL)
     {
-      admin_procedure_refuse (procedure, "%s", _("Choose a node for the new copy."));
+      admin_procedure_refuse (procedure, "%s", _ ("Choose a node for the new copy."));
       return;
     }
   if (is_new_pool (node, pool))

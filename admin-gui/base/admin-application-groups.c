@@ -13,7 +13,7 @@
 static gboolean
 has_only_addresses (ClusterObject *group)
 {
-  g_autoptr(GPtrArray) resources = admin_value_list_objects (group, "Resources");
+  g_autoptr (GPtrArray) resources = admin_value_list_objects (group, "Resources");
 
   for (guint i = 0; i < resources->len; i++)
     if (!admin_value_is (resources->pdata[i], "Type", "ip-address")
@@ -27,7 +27,7 @@ static ClusterGroup *
 find_followed_clone (ClusterGroup *group)
 {
   ClusterClient *client = cluster_object_get_client (CLUSTER_OBJECT (group));
-  g_autoptr(GVariant) providers = cluster_object_get_value (CLUSTER_OBJECT (group), "DependsOn");
+  g_autoptr (GVariant) providers = cluster_object_get_value (CLUSTER_OBJECT (group), "DependsOn");
   ClusterGroup *found = NULL;
 
   for (gsize i = 0; client != NULL && providers != NULL && i < g_variant_n_children (providers); i++)
@@ -126,7 +126,7 @@ admin_application_groups_list_moving (ClusterGroup *group, ClusterNode *node)
 gboolean
 admin_application_groups_can_move_to (ClusterGroup *group, ClusterNode *node)
 {
-  g_autoptr(GPtrArray) moving = admin_application_groups_list_moving (group, node);
+  g_autoptr (GPtrArray) moving = admin_application_groups_list_moving (group, node);
 
   return moving->len > 0;
 }
@@ -135,12 +135,12 @@ admin_application_groups_can_move_to (ClusterGroup *group, ClusterNode *node)
 char *
 admin_application_groups_dup_addresses (ClusterGroup *group, gboolean wants_names)
 {
-  g_autoptr(GPtrArray) resources = admin_value_list_objects (CLUSTER_OBJECT (group), "Resources");
+  g_autoptr (GPtrArray) resources = admin_value_list_objects (CLUSTER_OBJECT (group), "Resources");
   GString *list = g_string_new (NULL);
 
   for (guint i = 0; i < resources->len; i++)
     {
-      g_autoptr(GVariant) values = cluster_object_get_value (resources->pdata[i], "PrivateProperties");
+      g_autoptr (GVariant) values = cluster_object_get_value (resources->pdata[i], "PrivateProperties");
       const char *address;
 
       if (values != NULL && admin_value_is (resources->pdata[i], "Type", wants_names ? "network-name" : "ip-address")

@@ -39,7 +39,7 @@ dup_sentence (ClusterObject *object, const char *property)
 static GVariant *
 get_parts (ClusterObject *object)
 {
-  g_autoptr(GVariant) parts = cluster_object_get_value (object, "ReasonParts");
+  g_autoptr (GVariant) parts = cluster_object_get_value (object, "ReasonParts");
 
   return parts != NULL && g_variant_n_children (parts) > 0 ? g_steal_pointer (&parts) : NULL;
 }
@@ -48,7 +48,7 @@ get_parts (ClusterObject *object)
 char *
 admin_cause_dup_reason (ClusterObject *object)
 {
-  g_autoptr(GVariant) parts = get_parts (object);
+  g_autoptr (GVariant) parts = get_parts (object);
   g_autofree char *reason = dup_sentence (object, "Reason"), *cause = NULL;
   gboolean is_external = FALSE;
 
@@ -97,7 +97,7 @@ admin_cause_dup_without_commands (const char *text)
 gboolean
 admin_cause_cannot_stop (ClusterObject *resource)
 {
-  g_autoptr(GVariant) parts = get_parts (resource);
+  g_autoptr (GVariant) parts = get_parts (resource);
   g_autofree char *reason = dup_sentence (resource, "Reason");
   gboolean cannot_stop = FALSE;
 
@@ -126,7 +126,7 @@ dup_group_reason (ClusterObject *group)
   g_autofree char *maintenance = admin_maintenance_describe (group);
   char *reason = admin_cause_dup_reason (group);
 
-  return reason != NULL || maintenance == NULL ? reason : g_strdup_printf (_("In maintenance mode. %s"), maintenance);
+  return reason != NULL || maintenance == NULL ? reason : g_strdup_printf (_ ("In maintenance mode. %s"), maintenance);
 }
 
 static char *
@@ -138,7 +138,7 @@ dup_of_group (ClusterObject *group)
 
   if (cause == NULL)
     return dup_group_reason (group);
-  return admin_value_flatten (g_strdup_printf (_("“%s”: %s"), cluster_object_get_name (failed), cause));
+  return admin_value_flatten (g_strdup_printf (_ ("“%s”: %s"), cluster_object_get_name (failed), cause));
 }
 
 static gboolean
@@ -146,8 +146,8 @@ survives_next_failure (ClusterObject *node)
 {
   ClusterClient *client = cluster_object_get_client (node);
   ClusterQuorum *quorum = client != NULL ? cluster_client_get_quorum (client) : NULL;
-  g_autoptr(GVariant) value =
-               quorum != NULL ? cluster_object_get_value (CLUSTER_OBJECT (quorum), "SurvivesNext") : NULL;
+  g_autoptr (GVariant) value =
+    quorum != NULL ? cluster_object_get_value (CLUSTER_OBJECT (quorum), "SurvivesNext") : NULL;
 
   return value != NULL && g_variant_get_boolean (value);
 }
@@ -155,7 +155,7 @@ survives_next_failure (ClusterObject *node)
 static gboolean
 has_unfinished_update (ClusterObject *node)
 {
-  g_autoptr(AdminSequence) update = admin_sequence_read (cluster_object_get_client (node), "LastUpdate");
+  g_autoptr (AdminSequence) update = admin_sequence_read (cluster_object_get_client (node), "LastUpdate");
 
   for (guint i = 0; update != NULL && i < update->steps->len; i++)
     {
@@ -174,22 +174,22 @@ dup_of_node (ClusterObject *node)
   const char *state = admin_state_of (node)->name;
 
   if (g_str_equal (state, "unclean"))
-    return g_strdup (_("The node is unreachable, and its resources may still be running."));
+    return g_strdup (_ ("The node is unreachable, and its resources may still be running."));
   if (g_str_equal (state, "drained") && has_unfinished_update (node))
-    return g_strdup (_("No groups run on the node. Its update has not finished."));
+    return g_strdup (_ ("No groups run on the node. Its update has not finished."));
   if (g_str_equal (state, "drained") && survives_next_failure (node))
-    return g_strdup (_("No groups run on the node. It is safe to reboot."));
+    return g_strdup (_ ("No groups run on the node. It is safe to reboot."));
   if (g_str_equal (state, "drained"))
-    return g_strdup (_("No groups run on the node, but the cluster may lose quorum without it."));
+    return g_strdup (_ ("No groups run on the node, but the cluster may lose quorum without it."));
   if (g_str_equal (state, "paused") && admin_value_is (node, "Drain", "failed"))
-    return g_strdup (_("The drain is incomplete: some groups are on hold or cannot run on another node."));
+    return g_strdup (_ ("The drain is incomplete: some groups are on hold or cannot run on another node."));
   return dup_sentence (node, "StatusInformation");
 }
 
 static char *
 dup_last_failure (ClusterObject *object, const char *property)
 {
-  g_autoptr(GVariant) test = cluster_object_get_value (object, property);
+  g_autoptr (GVariant) test = cluster_object_get_value (object, property);
   char *message = NULL;
 
   if (test != NULL && admin_value_is (object, "State", "failed") && g_variant_lookup (test, "message", "s", &message))
@@ -232,7 +232,7 @@ ClusterObject *
 admin_cause_find_resource (ClusterGroup *group, const char *state)
 {
   ClusterClient *client = cluster_object_get_client (CLUSTER_OBJECT (group));
-  g_autoptr(GVariant) paths = cluster_object_get_value (CLUSTER_OBJECT (group), "Resources");
+  g_autoptr (GVariant) paths = cluster_object_get_value (CLUSTER_OBJECT (group), "Resources");
   ClusterObject *found = NULL;
 
   for (gsize i = 0; client != NULL && paths != NULL && i < g_variant_n_children (paths); i++)

@@ -64,11 +64,11 @@ admin_clone_list_instances (ClusterObject *object)
 {
   GPtrArray *instances = g_ptr_array_new_with_free_func (free_instance);
   ClusterClient *client = cluster_object_get_client (object);
-  g_autoptr(GVariant) states = cluster_object_get_value (object, "InstanceStates");
+  g_autoptr (GVariant) states = cluster_object_get_value (object, "InstanceStates");
 
   for (gsize i = 0; client != NULL && states != NULL && i < g_variant_n_children (states); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (states, i);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (states, i);
       const char *path;
       ClusterObject *node =
         g_variant_lookup (entry, "node", "&o", &path) ? cluster_client_get_object (client, path) : NULL;
@@ -101,7 +101,7 @@ admin_clone_find_instance (GPtrArray *instances, ClusterNode *node)
 gboolean
 admin_clone_is_active_on (ClusterGroup *group, ClusterNode *node)
 {
-  g_autoptr(GPtrArray) instances = admin_clone_list_instances (CLUSTER_OBJECT (group));
+  g_autoptr (GPtrArray) instances = admin_clone_list_instances (CLUSTER_OBJECT (group));
   const AdminInstance *instance = admin_clone_find_instance (instances, node);
 
   return instance != NULL && !g_str_equal (instance->state, "offline");
@@ -118,7 +118,7 @@ admin_clone_is_promotable (ClusterObject *object)
 gboolean
 admin_clone_is_destination (ClusterGroup *group, ClusterNode *node)
 {
-  g_autoptr(GPtrArray) instances = admin_clone_list_instances (CLUSTER_OBJECT (group));
+  g_autoptr (GPtrArray) instances = admin_clone_list_instances (CLUSTER_OBJECT (group));
   const AdminInstance *instance = admin_clone_find_instance (instances, node);
 
   if (cluster_group_is_clone (group) && !admin_clone_is_promotable (CLUSTER_OBJECT (group)))
@@ -132,7 +132,7 @@ admin_clone_get_role_word (const char *role)
 {
   for (guint i = 0; i < G_N_ELEMENTS (roles); i++)
     if (g_str_equal (roles[i].role, role))
-      return _(roles[i].word);
+      return _ (roles[i].word);
   return NULL;
 }
 
@@ -140,7 +140,7 @@ admin_clone_get_role_word (const char *role)
 char *
 admin_clone_dup_nodes (ClusterObject *object)
 {
-  g_autoptr(GPtrArray) instances = admin_clone_list_instances (object);
+  g_autoptr (GPtrArray) instances = admin_clone_list_instances (object);
   GString *text;
 
   if (instances->len == 0)
@@ -157,7 +157,7 @@ admin_clone_dup_nodes (ClusterObject *object)
       g_string_append (text, text->len > 0 ? ", " : "");
       if (is_primary (instance))
         /* Translators: %s is the node that has the primary role of a clone */
-        g_string_append_printf (text, _("%s (primary)"), name);
+        g_string_append_printf (text, _ ("%s (primary)"), name);
       else
         g_string_append (text, name);
     }

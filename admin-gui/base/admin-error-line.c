@@ -72,7 +72,7 @@ admin_error_line_find (GVariant *failures, guint64 since_us)
 
   for (gsize i = 0; i < g_variant_n_children (failures); i++)
     {
-      g_autoptr(GVariant) failure = g_variant_get_child_value (failures, i);
+      g_autoptr (GVariant) failure = g_variant_get_child_value (failures, i);
       guint64 time_us = 0;
 
       if (!g_variant_lookup (failure, "time", "t", &time_us) || time_us < newest_us || time_us + MAX_AGE_US < since_us)

@@ -199,7 +199,7 @@ admin_health_offers (ClusterObject *object, const char *action)
 
       for (gsize j = 0; j < g_variant_n_children (remedies); j++)
         {
-          g_autoptr(GVariant) remedy = g_variant_get_child_value (remedies, j);
+          g_autoptr (GVariant) remedy = g_variant_get_child_value (remedies, j);
 
           if (g_str_equal (cluster_problem_field (remedy, "action"), action)
               && g_str_equal (cluster_problem_field (remedy, "object"), cluster_object_get_path (object)))
@@ -235,7 +235,7 @@ find_worst (ClusterObject *object)
 static gboolean
 is_fully_known (ClusterObject *cluster)
 {
-  g_autoptr(GVariant) fencing = cluster_object_get_value (cluster, "FencingState");
+  g_autoptr (GVariant) fencing = cluster_object_get_value (cluster, "FencingState");
 
   return fencing != NULL;
 }
@@ -258,7 +258,7 @@ admin_health_get_source (ClusterObject *object)
 static gboolean
 is_partly_failed (ClusterObject *object)
 {
-  g_autoptr(GPtrArray) nodes = NULL;
+  g_autoptr (GPtrArray) nodes = NULL;
 
   if (!CLUSTER_IS_GROUP (object) || !admin_value_is (object, "State", "failed"))
     return FALSE;
@@ -298,7 +298,7 @@ admin_health_get_state (ClusterObject *object)
 {
   const AdminState *state = admin_state_of (object);
   AdminRemark *worst = find_worst (object);
-  g_autoptr(GPtrArray) hidden = list_hidden (object);
+  g_autoptr (GPtrArray) hidden = list_hidden (object);
 
   if (state->severity != ADMIN_SEVERITY_ERROR && admin_service_is_down (object))
     return admin_state_find ("not-serving");
@@ -327,26 +327,26 @@ admin_health_dup_headline (ClusterObject *object)
   if (!CLUSTER_IS_CLUSTER (object))
     return admin_state_describe (object, admin_health_get_named_state (object));
   if (worst != NULL && !admin_problems_is_open (worst))
-    return g_strdup (_("All problems are acknowledged"));
+    return g_strdup (_ ("All problems are acknowledged"));
   if (worst != NULL)
     return g_strdup (g_str_equal (admin_remark_get_state (worst)->name, "critical")
-                     ? _("The cluster has an outage")
-                     : _("The cluster needs attention"));
-  return g_strdup (admin_health_get_state (object) == admin_state_find ("healthy") ? _("The cluster is healthy")
-                                                                                   : _("No recorded problems"));
+                       ? _ ("The cluster has an outage")
+                       : _ ("The cluster needs attention"));
+  return g_strdup (admin_health_get_state (object) == admin_state_find ("healthy") ? _ ("The cluster is healthy")
+                                                                                   : _ ("No recorded problems"));
 }
 
 static char *
 dup_cause (ClusterObject *object)
 {
-  g_autoptr(GPtrArray) nodes = CLUSTER_IS_RESOURCE_OBJECT (object) ? admin_service_list_nodes (object) : NULL;
+  g_autoptr (GPtrArray) nodes = CLUSTER_IS_RESOURCE_OBJECT (object) ? admin_service_list_nodes (object) : NULL;
 
   for (guint i = 0; nodes != NULL && i < nodes->len; i++)
     {
       g_autofree char *fault = admin_service_dup_fault (object, nodes->pdata[i]);
 
       if (fault != NULL)
-        return g_strdup_printf (_("%s: %s"), cluster_object_get_name (nodes->pdata[i]), fault);
+        return g_strdup_printf (_ ("%s: %s"), cluster_object_get_name (nodes->pdata[i]), fault);
     }
   return admin_cause_dup (object);
 }
@@ -361,15 +361,15 @@ char *
 admin_health_dup_details (ClusterObject *object)
 {
   AdminHealth *self = find_health (object);
-  g_autoptr(GVariant) stale = cluster_object_get_value (object, "Stale");
+  g_autoptr (GVariant) stale = cluster_object_get_value (object, "Stale");
 
   if (self == NULL)
     return dup_cause (object);
   if (!is_fully_known (object))
-    return g_strdup (_("Lost redundancy, such as failed fencing, is not shown for past times."));
+    return g_strdup (_ ("Lost redundancy, such as failed fencing, is not shown for past times."));
   if (stale != NULL && g_variant_get_boolean (stale))
     return g_strdup (
-      _("This view may be out of date, because the connected node has not caught up with the cluster."));
+      _ ("This view may be out of date, because the connected node has not caught up with the cluster."));
   return NULL;
 }
 
@@ -396,7 +396,7 @@ drop_consequences (GPtrArray *problems)
 char *
 admin_health_dup_problems (ClusterObject *object, gboolean with_details)
 {
-  g_autoptr(GPtrArray) hidden = list_hidden (object);
+  g_autoptr (GPtrArray) hidden = list_hidden (object);
   GString *text = g_string_new (NULL);
   guint n_named, rest;
 

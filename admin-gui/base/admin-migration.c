@@ -6,7 +6,7 @@
 static gboolean
 can_migrate (ClusterObject *group)
 {
-  g_autoptr(GVariant) value = group != NULL ? cluster_object_get_value (group, "CanMigrate") : NULL;
+  g_autoptr (GVariant) value = group != NULL ? cluster_object_get_value (group, "CanMigrate") : NULL;
 
   return value != NULL && g_variant_get_boolean (value);
 }
@@ -16,7 +16,7 @@ gboolean
 admin_migration_is_possible (ClusterObject *object)
 {
   ClusterClient *client = cluster_object_get_client (object);
-  g_autoptr(GVariant) groups = cluster_object_get_value (object, "Groups");
+  g_autoptr (GVariant) groups = cluster_object_get_value (object, "Groups");
   g_autofree const char **paths = groups != NULL && client != NULL ? g_variant_get_objv (groups, NULL) : NULL;
 
   for (guint i = 0; paths != NULL && paths[i] != NULL; i++)
@@ -30,7 +30,7 @@ ClusterObject *
 admin_migration_get_target (ClusterObject *group)
 {
   ClusterClient *client = cluster_object_get_client (group);
-  g_autoptr(GVariant) migration = cluster_object_get_value (group, "Migration");
+  g_autoptr (GVariant) migration = cluster_object_get_value (group, "Migration");
   const char *state, *target;
 
   if (client == NULL || migration == NULL || !g_variant_lookup (migration, "state", "&s", &state)

@@ -53,7 +53,7 @@ dup_summary (ClusterProblem *problem, ClusterObject *object)
   ClusterNode *node = cluster_cluster_get_local_node (cluster_client_get_cluster (cluster_object_get_client (object)));
 
   if (node != NULL && g_str_equal (cluster_problem_get_kind (problem), "no-quorum"))
-    return g_strdup_printf (_("Node “%s” has no quorum"), cluster_object_get_name (CLUSTER_OBJECT (node)));
+    return g_strdup_printf (_ ("Node “%s” has no quorum"), cluster_object_get_name (CLUSTER_OBJECT (node)));
   return g_strdup (cluster_problem_get_summary (problem));
 }
 
@@ -85,7 +85,7 @@ repeats_group (ClusterObject *object)
 GPtrArray *
 admin_problems_list (ClusterClient *client)
 {
-  g_autoptr(GPtrArray) problems = cluster_client_list_problems (client);
+  g_autoptr (GPtrArray) problems = cluster_client_list_problems (client);
   GPtrArray *remarks = g_ptr_array_new_with_free_func (g_object_unref);
   ClusterObject *cluster = CLUSTER_OBJECT (cluster_client_get_cluster (client));
   const char *cause = "";

@@ -13,11 +13,11 @@
 GVariant *
 admin_resource_health_dup (ClusterObject *resource, ClusterObject *node)
 {
-  g_autoptr(GVariant) health = cluster_object_get_value (resource, "Health");
+  g_autoptr (GVariant) health = cluster_object_get_value (resource, "Health");
 
   for (gsize i = 0; health != NULL && i < g_variant_n_children (health); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (health, i);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (health, i);
 
       if (g_str_equal (cluster_problem_field (entry, "node"), cluster_object_get_path (node)))
         return g_steal_pointer (&entry);
@@ -30,12 +30,12 @@ GPtrArray *
 admin_resource_health_list_nodes (ClusterObject *resource)
 {
   ClusterClient *client = cluster_object_get_client (resource);
-  g_autoptr(GVariant) health = client != NULL ? cluster_object_get_value (resource, "Health") : NULL;
+  g_autoptr (GVariant) health = client != NULL ? cluster_object_get_value (resource, "Health") : NULL;
   GPtrArray *nodes = g_ptr_array_new ();
 
   for (gsize i = 0; health != NULL && i < g_variant_n_children (health); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (health, i);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (health, i);
       ClusterObject *node = cluster_client_get_object (client, cluster_problem_field (entry, "node"));
 
       if (node != NULL)
@@ -50,11 +50,11 @@ char *
 admin_resource_health_dup_fault (GVariant *entry, gboolean is_check_proven)
 {
   const char *check = cluster_problem_field (entry, "check"), *key, *message;
-  g_autoptr(GVariantIter) degradations = NULL;
+  g_autoptr (GVariantIter) degradations = NULL;
 
   if (is_check_proven && (g_str_equal (check, "failing") || g_str_equal (check, "failed")))
     return admin_value_flatten (
-      g_strdup_printf (_("The health check fails: %s"), cluster_problem_field (entry, "check-message")));
+      g_strdup_printf (_ ("The health check fails: %s"), cluster_problem_field (entry, "check-message")));
   g_variant_lookup (entry, "degradations", "a(sss)", &degradations);
   while (degradations != NULL && g_variant_iter_next (degradations, "(&s&s&s)", &key, &message, NULL))
     if (g_str_equal (key, "outage") || g_str_equal (key, "memory-full"))

@@ -56,7 +56,7 @@ dup_property (ClusterClient *client, const char *property)
 gboolean
 admin_sequence_is_supported (ClusterClient *client)
 {
-  g_autoptr(GVariant) level = dup_property (client, "ProtocolLevel");
+  g_autoptr (GVariant) level = dup_property (client, "ProtocolLevel");
 
   return level != NULL && g_variant_get_uint32 (level) >= FIRST_PROTOCOL_LEVEL
          && cluster_client_get_record_time (client) == 0;
@@ -66,8 +66,8 @@ admin_sequence_is_supported (ClusterClient *client)
 AdminSequence *
 admin_sequence_new (GVariant *record)
 {
-  g_autoptr(GVariant) steps =
-               record != NULL ? g_variant_lookup_value (record, "steps", G_VARIANT_TYPE ("aa{sv}")) : NULL;
+  g_autoptr (GVariant) steps =
+    record != NULL ? g_variant_lookup_value (record, "steps", G_VARIANT_TYPE ("aa{sv}")) : NULL;
   AdminSequence *self;
 
   if (steps == NULL)
@@ -95,7 +95,7 @@ admin_sequence_new (GVariant *record)
 AdminSequence *
 admin_sequence_read (ClusterClient *client, const char *property)
 {
-  g_autoptr(GVariant) record = admin_sequence_is_supported (client) ? dup_property (client, property) : NULL;
+  g_autoptr (GVariant) record = admin_sequence_is_supported (client) ? dup_property (client, property) : NULL;
 
   return admin_sequence_new (record);
 }
@@ -108,7 +108,7 @@ admin_sequence_read_active (ClusterClient *client)
 
   for (guint i = 0; i < G_N_ELEMENTS (properties); i++)
     {
-      g_autoptr(AdminSequence) self = admin_sequence_read (client, properties[i]);
+      g_autoptr (AdminSequence) self = admin_sequence_read (client, properties[i]);
 
       if (self != NULL && self->is_active)
         return g_steal_pointer (&self);

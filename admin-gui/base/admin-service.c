@@ -38,7 +38,7 @@ may_have_fault (ClusterObject *object)
 GPtrArray *
 admin_service_list_nodes (ClusterObject *object)
 {
-  g_autoptr(GPtrArray) instances = admin_clone_list_instances (object);
+  g_autoptr (GPtrArray) instances = admin_clone_list_instances (object);
   ClusterObject *group = get_group (object);
   ClusterNode *owner = group != NULL ? cluster_group_get_owner (CLUSTER_GROUP (group)) : NULL;
   gboolean needs_primary = object == group && admin_clone_is_promotable (group);
@@ -62,14 +62,14 @@ admin_service_list_nodes (ClusterObject *object)
 char *
 admin_service_dup_fault (ClusterObject *object, ClusterObject *node)
 {
-  g_autoptr(GPtrArray) resources = NULL;
+  g_autoptr (GPtrArray) resources = NULL;
   char *fault = NULL;
 
   if (!may_have_fault (object))
     return NULL;
   if (CLUSTER_IS_RESOURCE_OBJECT (object))
     {
-      g_autoptr(GVariant) entry = admin_resource_health_dup (object, node);
+      g_autoptr (GVariant) entry = admin_resource_health_dup (object, node);
 
       return admin_resource_health_dup_fault (
         entry, !admin_health_has_problem (object, "check-unproven", cluster_object_get_name (node)));
@@ -111,7 +111,7 @@ count_faults (ClusterObject *object, GPtrArray *nodes)
 static gboolean
 is_down_itself (ClusterObject *object)
 {
-  g_autoptr(GPtrArray) nodes = admin_service_list_nodes (object);
+  g_autoptr (GPtrArray) nodes = admin_service_list_nodes (object);
 
   return admin_service_find_outage (object) != NULL || (nodes->len > 0 && count_faults (object, nodes) == nodes->len);
 }
@@ -121,7 +121,7 @@ static gboolean
 fails_as_primary (ClusterObject *resource)
 {
   ClusterObject *group = get_group (resource);
-  g_autoptr(GPtrArray) nodes = admin_clone_is_promotable (group) ? admin_service_list_nodes (group) : NULL;
+  g_autoptr (GPtrArray) nodes = admin_clone_is_promotable (group) ? admin_service_list_nodes (group) : NULL;
 
   return nodes != NULL && nodes->len > 0 && count_faults (resource, nodes) == nodes->len;
 }
@@ -130,7 +130,7 @@ fails_as_primary (ClusterObject *resource)
 gboolean
 admin_service_is_down (ClusterObject *object)
 {
-  g_autoptr(GPtrArray) fronts = NULL;
+  g_autoptr (GPtrArray) fronts = NULL;
 
   if (!may_have_fault (object))
     return FALSE;
@@ -149,7 +149,7 @@ admin_service_is_down (ClusterObject *object)
 gboolean
 admin_service_is_impaired (ClusterObject *object)
 {
-  g_autoptr(GPtrArray) nodes = may_have_fault (object) ? admin_service_list_nodes (object) : NULL;
+  g_autoptr (GPtrArray) nodes = may_have_fault (object) ? admin_service_list_nodes (object) : NULL;
 
   return nodes != NULL && count_faults (object, nodes) > 0;
 }

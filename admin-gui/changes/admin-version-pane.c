@@ -83,12 +83,12 @@ show_lines (AdminVersionPane *self, const char *text)
 static char *
 dup_title (const AdminVersions *versions, guint side)
 {
-  const char *name = versions->sides[side].node != NULL ? versions->sides[side].node : _("Cluster’s Version");
+  const char *name = versions->sides[side].node != NULL ? versions->sides[side].node : _ ("Cluster’s Version");
 
   if (!versions->is_planned)
     return g_strdup (name);
   /* Translators: %s is a node, or "Cluster’s Version" */
-  return g_strdup_printf (side == 0 ? _("Replaced: %s") : _("Used: %s"), name);
+  return g_strdup_printf (side == 0 ? _ ("Replaced: %s") : _ ("Used: %s"), name);
 }
 
 static char *
@@ -97,9 +97,9 @@ dup_date (const AdminVersion *own, const AdminVersion *other)
   g_autofree char *moment = admin_moment_format (own->time_us);
 
   if (own->time_us == 0)
-    return g_strdup (g_strcmp0 (own->text, "") == 0 ? _("Missing or empty") : _("Date unknown"));
-  return g_strdup_printf (other->time_us != 0 && own->time_us > other->time_us ? _("Edited %s (newer)")
-                                                                               : _("Edited %s"), moment);
+    return g_strdup (g_strcmp0 (own->text, "") == 0 ? _ ("Missing or empty") : _ ("Date unknown"));
+  return g_strdup_printf (
+    other->time_us != 0 && own->time_us > other->time_us ? _ ("Edited %s (newer)") : _ ("Edited %s"), moment);
 }
 
 /* Shows a @side of @versions. @rows (nullable) are from admin_versions_align(). */

@@ -44,12 +44,12 @@ find_remark (const AdminVersions *versions)
   const char *text = versions->sides[0].text;
 
   if (g_str_equal (versions->withheld, "permission"))
-    return _("To see the contents, unlock the window or join the group cluster-admin.");
+    return _ ("To see the contents, unlock the window or join the group cluster-admin.");
   if (*versions->withheld != '\0')
-    return _("The contents are secret, binary or too large, and are not shown.");
+    return _ ("The contents are secret, binary or too large, and are not shown.");
   if (text != NULL && *text != '\0' && g_strcmp0 (text, versions->sides[1].text) == 0)
-    return strstr (text, "(secret)") != NULL ? _("Only a secret differs, and secrets are not shown.")
-                                             : _("The contents are the same.");
+    return strstr (text, "(secret)") != NULL ? _ ("Only a secret differs, and secrets are not shown.")
+                                             : _ ("The contents are the same.");
   return NULL;
 }
 

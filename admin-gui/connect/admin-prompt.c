@@ -28,7 +28,7 @@ admin_prompt_new_address (const char *name)
 gboolean
 admin_prompt_is_own_peer (GSocket *socket)
 {
-  g_autoptr(GCredentials) peer = g_socket_get_credentials (socket, NULL);
+  g_autoptr (GCredentials) peer = g_socket_get_credentials (socket, NULL);
 
   return peer != NULL && g_credentials_get_unix_user (peer, NULL) == getuid ();
 }
@@ -38,12 +38,12 @@ GtkWidget *
 admin_prompt_new (const char *question, gboolean wants_yes)
 {
   GtkWidget *dialog =
-    adw_message_dialog_new (NULL, wants_yes ? _("Trust This Host?") : _("Password Required"), question);
+    adw_message_dialog_new (NULL, wants_yes ? _ ("Trust This Host?") : _ ("Password Required"), question);
   AdwMessageDialog *message = ADW_MESSAGE_DIALOG (dialog);
   GtkWidget *entry;
 
-  adw_message_dialog_add_responses (message, "cancel",
-                                    _("_Cancel"), "answer", wants_yes ? _("_Yes") : _("_Continue"), NULL);
+  adw_message_dialog_add_responses (message, "cancel", _ ("_Cancel"), "answer",
+                                    wants_yes ? _ ("_Yes") : _ ("_Continue"), NULL);
   adw_message_dialog_set_response_appearance (message, "answer", ADW_RESPONSE_SUGGESTED);
   adw_message_dialog_set_close_response (message, "cancel");
   /* GTK 4.8 can crash when it destroys a password entry that has the focus. */
@@ -51,7 +51,7 @@ admin_prompt_new (const char *question, gboolean wants_yes)
   if (wants_yes)
     return dialog;
   entry = g_object_new (GTK_TYPE_PASSWORD_ENTRY, "show-peek-icon", TRUE, "activates-default", TRUE, NULL);
-  gtk_accessible_update_property (GTK_ACCESSIBLE (entry), GTK_ACCESSIBLE_PROPERTY_LABEL, _("Response"), -1);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (entry), GTK_ACCESSIBLE_PROPERTY_LABEL, _ ("Response"), -1);
   adw_message_dialog_set_extra_child (message, entry);
   adw_message_dialog_set_default_response (message, "answer");
   gtk_window_set_focus (GTK_WINDOW (dialog), entry);

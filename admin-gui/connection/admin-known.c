@@ -35,7 +35,7 @@ char *
 admin_known_recall (const char *key, ClusterRemote *remote)
 {
   g_autoptr (GVariant) all =
-               admin_settings_get () != NULL ? g_settings_get_value (admin_settings_get (), SETTING) : NULL;
+    admin_settings_get () != NULL ? g_settings_get_value (admin_settings_get (), SETTING) : NULL;
   g_auto (GStrv) addresses = NULL;
   char *name;
 

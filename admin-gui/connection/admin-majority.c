@@ -271,17 +271,17 @@ static char *
 describe_search (AdminMajority *self)
 {
   if (!self->can_search)
-    return g_strdup (_("The other nodes may still be running."));
+    return g_strdup (_ ("The other nodes may still be running."));
   if (self->quorate != NULL && cluster_client_get_remote (self->client) != NULL)
-    return g_strdup_printf (_("%s has quorum. Connecting to it…"), self->quorate);
+    return g_strdup_printf (_ ("%s has quorum. Connecting to it…"), self->quorate);
   if (self->quorate != NULL)
-    return g_strdup_printf (_("%s has quorum. Connect to that node to see the cluster."), self->quorate);
+    return g_strdup_printf (_ ("%s has quorum. Connect to that node to see the cluster."), self->quorate);
   if (!self->has_searched)
-    return g_strdup (_("Looking for the majority…"));
+    return g_strdup (_ ("Looking for the majority…"));
   if (self->alive != NULL)
-    return g_strdup_printf (_("No majority was found, but %s answers over SSH, so it is not powered off."),
-                               self->alive);
-  return g_strdup (_("No other node answers over SSH from this computer."));
+    return g_strdup_printf (_ ("No majority was found, but %s answers over SSH, so it is not powered off."),
+                            self->alive);
+  return g_strdup (_ ("No other node answers over SSH from this computer."));
 }
 
 /* Returns: (transfer full) (nullable): what the window says while it shows a node without quorum */
@@ -296,6 +296,6 @@ admin_majority_dup_notice (AdminMajority *self)
   local = admin_value_of (CLUSTER_OBJECT (cluster_client_get_cluster (self->client)), "LocalNode");
   search = describe_search (self);
   /* Translators: a node, the same node, a list of nodes, and a sentence about the search for the majority */
-  return g_strdup_printf (_("This is the view of %s, which has no quorum. Unreachable from %s: %s. %s"), local, local,
-                             unreachable, search);
+  return g_strdup_printf (_ ("This is the view of %s, which has no quorum. Unreachable from %s: %s. %s"), local, local,
+                          unreachable, search);
 }

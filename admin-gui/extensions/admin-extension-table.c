@@ -53,28 +53,28 @@ are_complete (const ClusterAdminAction *actions)
 ClusterAdminExtensionTable *
 admin_extension_table_import (const ClusterAdminExtensionTable *offered, const char *type_name, GError **error)
 {
-  g_autoptr(ClusterAdminExtensionTable) table = NULL;
+  g_autoptr (ClusterAdminExtensionTable) table = NULL;
 
   if (offered->abi != CLUSTER_ADMIN_EXTENSION_ABI)
     {
       g_set_error (
         error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED,
-        _("The extension was built for version %u of the extension API, but this program uses version %u. Install a "
-          "matching version of the extension."),
-           offered->abi, CLUSTER_ADMIN_EXTENSION_ABI);
+        _ ("The extension was built for version %u of the extension API, but this program uses version %u. Install a "
+           "matching version of the extension."),
+        offered->abi, CLUSTER_ADMIN_EXTENSION_ABI);
       return NULL;
     }
 
   table = convert (offered);
   if (table == NULL)
-    g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _("The extension’s function table has an invalid size."));
+    g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _ ("The extension’s function table has an invalid size."));
   else if (g_strcmp0 (table->type_name, type_name) != 0 || table->title == NULL || table->version == NULL)
     g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
-                 _("The extension must declare the resource type “%s”, a title and a version."), type_name);
+                 _ ("The extension must declare the resource type “%s”, a title and a version."), type_name);
   else if (!are_complete (table->actions))
     g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
-                 _("One of the extension’s actions has no label or no "
-                                                               "handler."));
+                 _ ("One of the extension’s actions has no label or no "
+                    "handler."));
   else
     return g_steal_pointer (&table);
   return NULL;

@@ -50,12 +50,12 @@ static const struct
   const char *states;
   const char *title;
 } watchdog_kinds[] = {
-  { "hardware", N_("Hardware watchdog: in use, with nothing to set up") },
-    { "weak virtual",
-      N_("Software or virtual watchdog: counts only with “Trust weak watchdogs” in the cluster’s properties") },
-      { "busy", N_("Watchdog in use by another program") },
-        { "none", N_("No watchdog: a fence device is needed") },
-      };
+  { "hardware", N_ ("Hardware watchdog: in use, with nothing to set up") },
+  { "weak virtual",
+    N_ ("Software or virtual watchdog: counts only with “Trust weak watchdogs” in the cluster’s properties") },
+  { "busy", N_ ("Watchdog in use by another program") },
+  { "none", N_ ("No watchdog: a fence device is needed") },
+};
 
 static const char *
 get_agent (gpointer row)
@@ -103,7 +103,7 @@ matches_cb (GtkListBoxRow *row, gpointer user_data)
   g_autofree char *text = g_strjoin (" ", get_agent (row), adw_action_row_get_subtitle (ADW_ACTION_ROW (row)), NULL);
   g_autofree char *folded = g_utf8_casefold (text, -1),
                   *wanted = g_utf8_casefold (gtk_editable_get_text (self->search), -1);
-  g_auto(GStrv) words = g_strsplit (wanted, " ", -1);
+  g_auto (GStrv) words = g_strsplit (wanted, " ", -1);
 
   for (guint i = 0; words[i] != NULL; i++)
     if (strstr (folded, words[i]) == NULL)
@@ -114,7 +114,7 @@ matches_cb (GtkListBoxRow *row, gpointer user_data)
 static void
 update_completeness (AdminFenceAgentPage *self)
 {
-  g_autoptr(GVariant) parameters = admin_fence_agent_page_dup_parameters (self);
+  g_autoptr (GVariant) parameters = admin_fence_agent_page_dup_parameters (self);
 
   admin_wizard_page_changed (ADMIN_WIZARD_PAGE (self), parameters != NULL);
 }
@@ -122,9 +122,9 @@ update_completeness (AdminFenceAgentPage *self)
 static void
 described_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(AdminFenceAgentPage) self = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
+  g_autoptr (AdminFenceAgentPage) self = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
   AdwActionRow *row = g_steal_pointer (&self->asked);
   GVariant *description;
   const char *text = "";
@@ -162,7 +162,7 @@ describe_next (AdminFenceAgentPage *self)
           best_rank = rank;
         }
     }
-  progress = g_strdup_printf (_("Reading descriptions: %u of %d"), g_hash_table_size (self->descriptions), n_agents);
+  progress = g_strdup_printf (_ ("Reading descriptions: %u of %d"), g_hash_table_size (self->descriptions), n_agents);
   if (n_agents > 0)
     set_status (self, best != NULL ? progress : "");
   if (best == NULL)
@@ -186,9 +186,9 @@ select_chosen (AdminFenceAgentPage *self)
 static void
 listed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(AdminFenceAgentPage) self = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
+  g_autoptr (AdminFenceAgentPage) self = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
   g_autofree const char **agents = NULL;
 
   if (g_cancellable_is_cancelled (self->cancellable) || gtk_list_box_get_row_at_index (self->list, 0) != NULL)
@@ -200,7 +200,7 @@ listed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
     }
   g_variant_get (reply, "(^a&s)", &agents);
   if (agents[0] == NULL)
-    set_status (self, _("No fence agents are installed on this node. Install the fence-agents package on all nodes."));
+    set_status (self, _ ("No fence agents are installed on this node. Install the fence-agents package on all nodes."));
   for (guint i = 0; agents[i] != NULL; i++)
     {
       GtkWidget *row = admin_plain_row_new (agents[i], NULL);
@@ -338,8 +338,8 @@ list_existing (AdminFenceAgentPage *self, ClusterClient *client)
 
   for (guint i = 0; i < g_list_model_get_n_items (devices); i++)
     {
-      g_autoptr(ClusterObject) device = g_list_model_get_item (devices, i);
-      g_auto(GStrv) served = admin_fence_setup_list_served (device);
+      g_autoptr (ClusterObject) device = g_list_model_get_item (devices, i);
+      g_auto (GStrv) served = admin_fence_setup_list_served (device);
       g_autofree char *nodes = admin_value_of (device, "Nodes");
       GtkWidget *row, *button;
 
@@ -347,7 +347,7 @@ list_existing (AdminFenceAgentPage *self, ClusterClient *client)
         continue;
       row = g_object_new (ADW_TYPE_ACTION_ROW, "use-markup", FALSE, NULL);
       g_object_set (row, "title", cluster_object_get_name (device), "subtitle", nodes, NULL);
-      button = admin_page_button_new (NULL, _("Add Nodes…"), FALSE);
+      button = admin_page_button_new (NULL, _ ("Add Nodes…"), FALSE);
       gtk_widget_set_valign (button, GTK_ALIGN_CENTER);
       g_signal_connect_object (button, "clicked", G_CALLBACK (extend_cb), device, 0);
       adw_action_row_add_suffix (ADW_ACTION_ROW (row), button);
@@ -361,14 +361,14 @@ list_watchdogs (AdminFenceAgentPage *self, GListModel *nodes)
 {
   for (guint i = 0; i < G_N_ELEMENTS (watchdog_kinds); i++)
     {
-      g_auto(GStrv) states = g_strsplit (watchdog_kinds[i].states, " ", -1);
-      g_autoptr(GString) names = g_string_new (NULL);
+      g_auto (GStrv) states = g_strsplit (watchdog_kinds[i].states, " ", -1);
+      g_autoptr (GString) names = g_string_new (NULL);
       GtkWidget *row;
 
       for (guint j = 0; j < g_list_model_get_n_items (nodes); j++)
         {
-          g_autoptr(ClusterObject) node = g_list_model_get_item (nodes, j);
-          g_autoptr(GVariant) state = cluster_object_get_value (node, "Watchdog");
+          g_autoptr (ClusterObject) node = g_list_model_get_item (nodes, j);
+          g_autoptr (GVariant) state = cluster_object_get_value (node, "Watchdog");
 
           if (state != NULL && g_strv_contains ((const char *const *) states, g_variant_get_string (state, NULL)))
             g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", cluster_object_get_name (node));
@@ -376,8 +376,8 @@ list_watchdogs (AdminFenceAgentPage *self, GListModel *nodes)
       if (names->len == 0)
         continue;
       row = g_object_new (ADW_TYPE_ACTION_ROW, "use-markup", FALSE, "focusable", FALSE, NULL);
-      g_object_set (row, "title", _(watchdog_kinds[i].title), "subtitle", names->str, NULL);
-      admin_accessible_set_name (row, _(watchdog_kinds[i].title));
+      g_object_set (row, "title", _ (watchdog_kinds[i].title), "subtitle", names->str, NULL);
+      admin_accessible_set_name (row, _ (watchdog_kinds[i].title));
       adw_preferences_group_add (self->watchdogs, row);
     }
 }

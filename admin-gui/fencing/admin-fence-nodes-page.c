@@ -83,9 +83,11 @@ admin_fence_nodes_page_set_editor (AdminFenceNodesPage *self, AdminEditor *edito
     }
   g_set_object (&self->form, admin_editor_get_form (editor));
   adw_preferences_group_set_description (
-    self->group, mode == ADMIN_PLUG_TABLE_ADDRESSES
-    ? _("If a controller has a different user or password, deselect its node and set up a separate device for it.")
-    : _("A plug is the outlet, port or virtual machine name by which the device knows a node. If it is empty, the node name is used."));
+    self->group,
+    mode == ADMIN_PLUG_TABLE_ADDRESSES
+      ? _ ("If a controller has a different user or password, deselect its node and set up a separate device for it.")
+      : _ (
+          "A plug is the outlet, port or virtual machine name by which the device knows a node. If it is empty, the node name is used."));
   adw_bin_set_child (self->holder, table);
   admin_property_cover (plugs);
   self->general =

@@ -54,14 +54,14 @@ get_name (AdminFenceSetup *self)
 static GVariant *
 build_levels (AdminFenceSetup *self, ClusterObject *node)
 {
-  g_autoptr(GVariant) before = cluster_object_get_value (node, "FenceLevels");
+  g_autoptr (GVariant) before = cluster_object_get_value (node, "FenceLevels");
   const char *name = get_name (self);
   GVariantBuilder levels;
 
   g_variant_builder_init (&levels, G_VARIANT_TYPE ("aas"));
   for (gsize i = 0; before != NULL && i < g_variant_n_children (before); i++)
     {
-      g_autoptr(GVariant) level = g_variant_get_child_value (before, i);
+      g_autoptr (GVariant) level = g_variant_get_child_value (before, i);
 
       g_variant_builder_add_value (&levels, level);
     }
@@ -72,7 +72,7 @@ build_levels (AdminFenceSetup *self, ClusterObject *node)
 static void
 finish (AdminFenceSetup *self)
 {
-  g_autoptr(GTask) task = g_steal_pointer (&self->task);
+  g_autoptr (GTask) task = g_steal_pointer (&self->task);
 
   if (self->error != NULL)
     g_task_return_error (task, g_steal_pointer (&self->error));
@@ -84,21 +84,21 @@ static void
 reverted_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   AdminFenceSetup *self = user_data;
-  g_autoptr(GPtrArray) outcomes = admin_request_send_finish (ADMIN_REQUEST (source), result, NULL);
+  g_autoptr (GPtrArray) outcomes = admin_request_send_finish (ADMIN_REQUEST (source), result, NULL);
 
   if (outcomes == NULL && !self->is_new)
-    g_prefix_error (&self->error, _("The changes to “%s” could not be undone. "), get_name (self));
+    g_prefix_error (&self->error, _ ("The changes to “%s” could not be undone. "), get_name (self));
   else if (outcomes == NULL)
-    g_prefix_error (&self->error, _("“%s” was created but is incomplete. Delete it or edit its properties. "),
-                                     get_name (self));
+    g_prefix_error (&self->error, _ ("“%s” was created but is incomplete. Delete it or edit its properties. "),
+                    get_name (self));
   finish (self);
 }
 
 static void
 revert (AdminFenceSetup *self)
 {
-  g_autoptr(AdminRequest) inverse =
-               self->revisions->len > 0 ? admin_request_new_undo (self->client, self->revisions) : NULL;
+  g_autoptr (AdminRequest) inverse =
+    self->revisions->len > 0 ? admin_request_new_undo (self->client, self->revisions) : NULL;
 
   if (inverse != NULL)
     admin_request_send_async (inverse, reverted_cb, self);
@@ -119,7 +119,7 @@ static void
 changed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   AdminFenceSetup *self = user_data;
-  g_autoptr(ClusterOutcome) outcome = cluster_object_call_finish (CLUSTER_OBJECT (source), result, &self->error);
+  g_autoptr (ClusterOutcome) outcome = cluster_object_call_finish (CLUSTER_OBJECT (source), result, &self->error);
   guint64 revision = outcome != NULL ? cluster_outcome_get_revision (outcome) : 0;
 
   if (outcome != NULL)
@@ -134,15 +134,15 @@ static void
 tested_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   AdminFenceSetup *self = user_data;
-  g_autoptr(GError) error = NULL;
-  G_GNUC_UNUSED g_autoptr(ClusterOutcome) outcome =
-                             cluster_object_call_finish (CLUSTER_OBJECT (source), result, &error);
+  g_autoptr (GError) error = NULL;
+  G_GNUC_UNUSED g_autoptr (ClusterOutcome) outcome =
+    cluster_object_call_finish (CLUSTER_OBJECT (source), result, &error);
   const char *node = cluster_object_get_name (self->nodes->pdata[self->n_tested++]);
 
   g_signal_emit (self, tested_signal, 0, node, error != NULL ? error->message : NULL);
   if (error != NULL)
     g_set_error (&self->error, error->domain, error->code,
-                 _("The test for %s failed. Go back to correct the parameters or the plug."), node);
+                 _ ("The test for %s failed. Go back to correct the parameters or the plug."), node);
   advance (self);
 }
 
@@ -153,9 +153,9 @@ advance (AdminFenceSetup *self)
 
   if (cluster == NULL && self->error == NULL)
     g_set_error_literal (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
-                         _("Not connected to the cluster. Your input has been kept."));
+                         _ ("Not connected to the cluster. Your input has been kept."));
   if (!self->is_new && self->device == NULL && self->error == NULL)
-    g_set_error_literal (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The item no longer exists."));
+    g_set_error_literal (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("The item no longer exists."));
   if (self->error != NULL)
     revert (self);
   else if (self->device == NULL)
@@ -163,7 +163,7 @@ advance (AdminFenceSetup *self)
                                changed_cb, self);
   else if (self->plugs != NULL)
     {
-      g_autoptr(GVariant) plugs = g_steal_pointer (&self->plugs);
+      g_autoptr (GVariant) plugs = g_steal_pointer (&self->plugs);
 
       cluster_object_call_async (self->device, "SetProperties", g_variant_new_parsed ("({'Plugs': %v},)", plugs), NULL,
                                  NULL, changed_cb, self);
@@ -255,9 +255,9 @@ admin_fence_setup_new (AdminEditor *editor, const char *const *nodes, gboolean r
 char **
 admin_fence_setup_list_served (ClusterObject *device)
 {
-  g_autoptr(GVariant) value = cluster_object_get_value (device, "Nodes");
+  g_autoptr (GVariant) value = cluster_object_get_value (device, "Nodes");
   g_autofree const char **paths = value != NULL ? g_variant_get_objv (value, NULL) : NULL;
-  g_autoptr(GStrvBuilder) names = g_strv_builder_new ();
+  g_autoptr (GStrvBuilder) names = g_strv_builder_new ();
 
   for (guint i = 0; paths != NULL && paths[i] != NULL; i++)
     {
@@ -281,13 +281,13 @@ append_word (GString *text, const char *word)
 static void
 append_levels (AdminFenceSetup *self, GString *text, ClusterObject *node)
 {
-  g_autoptr(GVariant) levels = g_variant_ref_sink (build_levels (self, node));
+  g_autoptr (GVariant) levels = g_variant_ref_sink (build_levels (self, node));
 
   g_string_append (text, "\ncluster node fence-levels");
   append_word (text, cluster_object_get_name (node));
   for (gsize i = 0; i < g_variant_n_children (levels); i++)
     {
-      g_auto(GStrv) devices = NULL;
+      g_auto (GStrv) devices = NULL;
       g_autofree char *level = NULL;
 
       g_variant_get_child (levels, i, "^as", &devices);

@@ -39,7 +39,7 @@ new_setup (AdminFenceTestPage *self)
 static void
 show_commands (AdminFenceTestPage *self)
 {
-  g_autoptr(AdminFenceSetup) setup = new_setup (self);
+  g_autoptr (AdminFenceSetup) setup = new_setup (self);
   g_autofree char *commands = admin_fence_setup_dup_commands (setup);
 
   admin_command_group_set (self->commands, commands);
@@ -73,7 +73,7 @@ list_nodes (AdminFenceTestPage *self)
 
       adw_action_row_add_prefix (row, image);
       g_object_set_data (G_OBJECT (row), "image", image);
-      set_result (row, "untested", _("Not tested yet"));
+      set_result (row, "untested", _ ("Not tested yet"));
       gtk_list_box_append (self->list, GTK_WIDGET (row));
     }
 }
@@ -84,7 +84,7 @@ tested_cb (AdminFenceTestPage *self, const char *node, const char *problem)
   for (int i = 0; self->nodes[i] != NULL; i++)
     if (g_str_equal (self->nodes[i], node))
       set_result (ADW_ACTION_ROW (gtk_list_box_get_row_at_index (self->list, i)), problem != NULL ? "failed" : "ready",
-                  problem != NULL ? problem : _("Test passed"));
+                  problem != NULL ? problem : _ ("Test passed"));
 }
 
 static gboolean
@@ -92,8 +92,8 @@ is_fencing_optional (AdminEditor *editor)
 {
   ClusterCluster *cluster =
     cluster_client_get_cluster (admin_connection_get_live_client (admin_editor_get_connection (editor)));
-  g_autoptr(GVariant) settings =
-               cluster != NULL ? cluster_object_get_value (CLUSTER_OBJECT (cluster), "Settings") : NULL;
+  g_autoptr (GVariant) settings =
+    cluster != NULL ? cluster_object_get_value (CLUSTER_OBJECT (cluster), "Settings") : NULL;
   const char *policy = "";
 
   return settings != NULL && g_variant_lookup (settings, "FencingPolicy", "&s", &policy)

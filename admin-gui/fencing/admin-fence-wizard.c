@@ -93,7 +93,7 @@ prepare_form (AdminFenceWizard *self)
 static void
 apply_draft (AdminFenceWizard *self, GVariant *draft)
 {
-  g_autoptr(GVariant) form = NULL;
+  g_autoptr (GVariant) form = NULL;
   g_autofree const char **nodes = NULL;
   const char *agent;
 
@@ -107,7 +107,7 @@ apply_draft (AdminFenceWizard *self, GVariant *draft)
 static void
 agent_changed_cb (AdminFenceWizard *self)
 {
-  g_autoptr(GVariant) parameters = admin_fence_agent_page_dup_parameters (self->agents), draft = NULL;
+  g_autoptr (GVariant) parameters = admin_fence_agent_page_dup_parameters (self->agents), draft = NULL;
   const char *agent = admin_fence_agent_page_get_agent (self->agents);
   AdminPlugTableMode mode;
 
@@ -129,7 +129,7 @@ agent_changed_cb (AdminFenceWizard *self)
 static void
 test_page_shown_cb (AdminFenceWizard *self)
 {
-  g_auto(GStrv) nodes = admin_plug_table_list_nodes (admin_fence_nodes_page_get_table (self->nodes));
+  g_auto (GStrv) nodes = admin_plug_table_list_nodes (admin_fence_nodes_page_get_table (self->nodes));
 
   admin_fence_test_page_show (self->test, self->editor, (const char *const *) nodes);
 }
@@ -137,9 +137,9 @@ test_page_shown_cb (AdminFenceWizard *self)
 static void
 done_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(AdminFenceWizard) self = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(ClusterObject) device = admin_fence_setup_run_finish (ADMIN_FENCE_SETUP (source), result, &error);
+  g_autoptr (AdminFenceWizard) self = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ClusterObject) device = admin_fence_setup_run_finish (ADMIN_FENCE_SETUP (source), result, &error);
 
   if (device == NULL)
     {
@@ -156,12 +156,12 @@ static void
 admin_fence_wizard_finish (AdminWizard *wizard, const char *verb)
 {
   AdminFenceWizard *self = ADMIN_FENCE_WIZARD (wizard);
-  g_autoptr(AdminFenceSetup) setup = admin_fence_test_page_begin (self->test);
+  g_autoptr (AdminFenceSetup) setup = admin_fence_test_page_begin (self->test);
   gboolean tests = g_str_equal (verb, "test");
 
   g_free (self->commands);
   self->commands = admin_fence_setup_dup_commands (setup);
-  admin_wizard_show_work (wizard, tests ? _("Testing the device…") : _("Creating…"));
+  admin_wizard_show_work (wizard, tests ? _ ("Testing the device…") : _ ("Creating…"));
   admin_fence_setup_run_async (setup, tests, done_cb, g_object_ref (self));
 }
 
@@ -171,7 +171,7 @@ admin_fence_wizard_save (AdminWizard *wizard)
 {
   AdminFenceWizard *self = ADMIN_FENCE_WIZARD (wizard);
   AdminForm *form = self->editor != NULL ? admin_editor_get_form (self->editor) : NULL;
-  g_auto(GStrv) nodes = NULL;
+  g_auto (GStrv) nodes = NULL;
 
   if (self->draft != NULL)
     return g_variant_new_variant (self->draft);
@@ -185,8 +185,8 @@ static void
 admin_fence_wizard_restore (AdminWizard *wizard, GVariant *saved)
 {
   AdminFenceWizard *self = ADMIN_FENCE_WIZARD (wizard);
-  g_autoptr(GVariant) draft =
-               g_variant_is_of_type (saved, G_VARIANT_TYPE_VARIANT) ? g_variant_get_variant (saved) : NULL;
+  g_autoptr (GVariant) draft =
+    g_variant_is_of_type (saved, G_VARIANT_TYPE_VARIANT) ? g_variant_get_variant (saved) : NULL;
   const char *agent;
 
   if (draft == NULL || !g_variant_is_of_type (draft, G_VARIANT_TYPE ("(sa{ss}as)")))
@@ -232,19 +232,19 @@ build_for_new (AdminFenceWizard *self)
   AdminWizard *wizard = ADMIN_WIZARD (self);
 
   self->agents = admin_fence_agent_page_new (self->connection);
-  self->parameters = admin_form_page_new (_("Parameters"), ADMIN_FORM_BEHAVIOUR);
+  self->parameters = admin_form_page_new (_ ("Parameters"), ADMIN_FORM_BEHAVIOUR);
   g_signal_connect_object (self->agents, "changed", G_CALLBACK (agent_changed_cb), self, G_CONNECT_SWAPPED);
   admin_wizard_insert_page (wizard, ADMIN_WIZARD_PAGE (self->agents), NULL);
   admin_wizard_insert_page (wizard, ADMIN_WIZARD_PAGE (self->parameters), NULL);
-  admin_wizard_add_verb (wizard, "test", _("C_reate"));
-  admin_wizard_add_verb (wizard, "create", _("Create _Without Testing"));
+  admin_wizard_add_verb (wizard, "test", _ ("C_reate"));
+  admin_wizard_add_verb (wizard, "create", _ ("Create _Without Testing"));
 }
 
 static void
 build_for_existing (AdminFenceWizard *self, ClusterObject *device)
 {
-  g_autoptr(GListStore) devices = g_list_store_new (CLUSTER_TYPE_OBJECT);
-  g_auto(GStrv) served = admin_fence_setup_list_served (device);
+  g_autoptr (GListStore) devices = g_list_store_new (CLUSTER_TYPE_OBJECT);
+  g_auto (GStrv) served = admin_fence_setup_list_served (device);
   gboolean has_addresses;
 
   g_list_store_append (devices, device);
@@ -253,7 +253,7 @@ build_for_existing (AdminFenceWizard *self, ClusterObject *device)
   admin_fence_nodes_page_set_editor (self->nodes, self->editor,
                                      has_addresses ? ADMIN_PLUG_TABLE_ADDRESSES : ADMIN_PLUG_TABLE_NODES);
   admin_plug_table_lock_nodes (admin_fence_nodes_page_get_table (self->nodes), (const char *const *) served);
-  admin_wizard_add_verb (ADMIN_WIZARD (self), "test", _("_Add"));
+  admin_wizard_add_verb (ADMIN_WIZARD (self), "test", _ ("_Add"));
 }
 
 /**
@@ -280,7 +280,7 @@ admin_fence_wizard_open (AdminRequest *request, AdminConnection *connection, Gtk
       gtk_window_present (GTK_WINDOW (wizard));
       return NULL;
     }
-  self = g_object_new (ADMIN_TYPE_FENCE_WIZARD, "title", _("Set Up Fencing"), "transient-for", parent, NULL);
+  self = g_object_new (ADMIN_TYPE_FENCE_WIZARD, "title", _ ("Set Up Fencing"), "transient-for", parent, NULL);
   wizard = ADMIN_WIZARD (self);
   self->request = g_object_ref (request);
   self->connection = g_object_ref (connection);

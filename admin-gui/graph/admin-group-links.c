@@ -38,8 +38,8 @@ add_cb (AdminGroupLinks *self)
 static void
 remove_cb (GtkWidget *button, AdminRemark *link)
 {
-  g_autoptr(GPtrArray) targets = g_ptr_array_new ();
-  g_autoptr(AdminRequest) request = NULL;
+  g_autoptr (GPtrArray) targets = g_ptr_array_new ();
+  g_autoptr (AdminRequest) request = NULL;
   ClusterObject *dependent;
   const char *action = admin_remark_get_remedy (link, &dependent);
 
@@ -66,7 +66,7 @@ create_row_cb (gpointer link, gpointer add)
   g_signal_connect_object (row, "activated", G_CALLBACK (activated_cb), link, 0);
   if (admin_remark_get_remedy (link, &dependent) != NULL)
     {
-      GtkWidget *button = admin_text_button_new (_("Remove…"));
+      GtkWidget *button = admin_text_button_new (_ ("Remove…"));
 
       gtk_widget_set_valign (button, GTK_ALIGN_CENTER);
       g_object_bind_property (add, "sensitive", button, "sensitive", G_BINDING_SYNC_CREATE);
@@ -79,7 +79,7 @@ create_row_cb (gpointer link, gpointer add)
 static void
 draw (AdminGroupLinks *self)
 {
-  g_autoptr(AdminGroupWeb) web = admin_group_web_new (self->group);
+  g_autoptr (AdminGroupWeb) web = admin_group_web_new (self->group);
 
   gtk_widget_set_visible (self->diagram, web != NULL);
   if (web == NULL || g_strcmp0 (web->spoken, self->drawn) == 0)
@@ -94,7 +94,7 @@ static void
 update (AdminGroupLinks *self)
 {
   ClusterClient *client = cluster_object_get_client (self->group);
-  g_autoptr(GPtrArray) links = admin_group_web_list_links (self->group);
+  g_autoptr (GPtrArray) links = admin_group_web_list_links (self->group);
 
   admin_remark_fill (self->links, links);
   gtk_widget_set_visible (self->list, links->len > 0);
@@ -134,8 +134,8 @@ admin_group_links_init (AdminGroupLinks *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
   self->links = g_list_store_new (ADMIN_TYPE_REMARK);
-  admin_accessible_set_name (self->diagram, _("Diagram of Groups"));
-  admin_accessible_set_name (self->list, _("Dependencies Between Groups"));
+  admin_accessible_set_name (self->diagram, _ ("Diagram of Groups"));
+  admin_accessible_set_name (self->list, _ ("Dependencies Between Groups"));
   gtk_list_box_bind_model (GTK_LIST_BOX (self->list), G_LIST_MODEL (self->links), create_row_cb, self->add, NULL);
 }
 

@@ -36,7 +36,7 @@ list_providers (ClusterObject *group)
 {
   GPtrArray *providers = g_ptr_array_new_with_free_func (g_object_unref);
   ClusterClient *client = cluster_object_get_client (group);
-  g_autoptr(GVariant) links = cluster_object_get_value (group, "DependsOn");
+  g_autoptr (GVariant) links = cluster_object_get_value (group, "DependsOn");
 
   for (gsize i = 0; client != NULL && links != NULL && i < g_variant_n_children (links); i++)
     {
@@ -58,9 +58,9 @@ list_dependents (ClusterObject *group)
 static AdminRemark *
 new_link (ClusterObject *other, const char *title, ClusterObject *dependent, ClusterObject *provider)
 {
-  g_autoptr(GVariant) links = cluster_object_get_value (dependent, "DependsOn");
-  g_autoptr(GString) text = g_string_new (NULL);
-  g_auto(GStrv) words = NULL;
+  g_autoptr (GVariant) links = cluster_object_get_value (dependent, "DependsOn");
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_auto (GStrv) words = NULL;
   const char *kind = "";
 
   if (links != NULL)
@@ -68,7 +68,7 @@ new_link (ClusterObject *other, const char *title, ClusterObject *dependent, Clu
   words = g_strsplit (kind, " ", -1);
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
     if (g_strv_contains ((const char *const *) words, kinds[i].word))
-      g_string_append_printf (text, "%s%s", text->len > 0 ? " · " : "", _(kinds[i].text));
+      g_string_append_printf (text, "%s%s", text->len > 0 ? " · " : "", _ (kinds[i].text));
   return admin_remark_new (other, admin_state_find ("info"), title, text->str);
 }
 
@@ -77,12 +77,12 @@ new_link (ClusterObject *other, const char *title, ClusterObject *dependent, Clu
 GPtrArray *
 admin_group_web_list_links (ClusterObject *group)
 {
-  g_autoptr(GPtrArray) providers = list_providers (group), dependents = list_dependents (group);
+  g_autoptr (GPtrArray) providers = list_providers (group), dependents = list_dependents (group);
   GPtrArray *links = g_ptr_array_new_with_free_func (g_object_unref);
 
   for (guint i = 0; i < providers->len; i++)
     {
-      g_autofree char *title = g_strdup_printf (_("Depends on %s"), cluster_object_get_name (providers->pdata[i]));
+      g_autofree char *title = g_strdup_printf (_ ("Depends on %s"), cluster_object_get_name (providers->pdata[i]));
       AdminRemark *link = new_link (providers->pdata[i], title, group, providers->pdata[i]);
 
       admin_remark_set_remedy (link, "undepend", group);
@@ -90,7 +90,7 @@ admin_group_web_list_links (ClusterObject *group)
     }
   for (guint i = 0; i < dependents->len; i++)
     {
-      g_autofree char *title = g_strdup_printf (_("Required by %s"), cluster_object_get_name (dependents->pdata[i]));
+      g_autofree char *title = g_strdup_printf (_ ("Required by %s"), cluster_object_get_name (dependents->pdata[i]));
 
       g_ptr_array_add (links, new_link (dependents->pdata[i], title, dependents->pdata[i], group));
     }
@@ -100,7 +100,7 @@ admin_group_web_list_links (ClusterObject *group)
 static void
 collect (GPtrArray *groups, ClusterObject *from, GPtrArray *(*list) (ClusterObject *group))
 {
-  g_autoptr(GPtrArray) next = list (from);
+  g_autoptr (GPtrArray) next = list (from);
 
   for (guint i = 0; i < next->len && groups->len <= MAX_GROUPS; i++)
     if (!g_ptr_array_find (groups, next->pdata[i], NULL))
@@ -113,7 +113,7 @@ collect (GPtrArray *groups, ClusterObject *from, GPtrArray *(*list) (ClusterObje
 static void
 add_group (AdminGroupWeb *self, GPtrArray *groups, ClusterObject *group, GString *spoken)
 {
-  g_autoptr(GPtrArray) providers = list_providers (group);
+  g_autoptr (GPtrArray) providers = list_providers (group);
   GPtrArray *clauses = g_ptr_array_new_with_free_func ((GDestroyNotify) g_array_unref);
   char *state = admin_health_dup_headline (group);
 
@@ -129,7 +129,7 @@ add_group (AdminGroupWeb *self, GPtrArray *groups, ClusterObject *group, GString
         continue;
       g_ptr_array_add (clauses, g_array_append_val (g_array_new (FALSE, FALSE, sizeof (guint)), position));
       g_string_append (spoken, ", ");
-      g_string_append_printf (spoken, _("depends on %s"), cluster_object_get_name (providers->pdata[i]));
+      g_string_append_printf (spoken, _ ("depends on %s"), cluster_object_get_name (providers->pdata[i]));
     }
 }
 
@@ -137,7 +137,7 @@ add_group (AdminGroupWeb *self, GPtrArray *groups, ClusterObject *group, GString
 AdminGroupWeb *
 admin_group_web_new (ClusterObject *group)
 {
-  g_autoptr(GPtrArray) groups = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (GPtrArray) groups = g_ptr_array_new_with_free_func (g_object_unref);
   AdminGroupWeb *self;
   GString *spoken;
 

@@ -95,7 +95,7 @@ measure (GtkWidget *container,
          int *minimum_baseline,
          int *natural_baseline)
 {
-  g_autoptr(GPtrArray) cards = list_cards (container);
+  g_autoptr (GPtrArray) cards = list_cards (container);
 
   if (orientation == GTK_ORIENTATION_HORIZONTAL)
     *minimum = *natural = get_min_width (cards);
@@ -106,7 +106,7 @@ measure (GtkWidget *container,
 static void
 allocate (GtkWidget *container, int width, int height, int baseline)
 {
-  g_autoptr(GPtrArray) cards = list_cards (container);
+  g_autoptr (GPtrArray) cards = list_cards (container);
 
   lay_out (container, cards, width, TRUE);
 }

@@ -28,12 +28,12 @@ free_copy (gpointer data)
 static GVariant *
 dup_figures (ClusterObject *resource, ClusterObject *node)
 {
-  g_autoptr(GVariant) health = resource != NULL ? cluster_object_get_value (resource, "Health") : NULL;
+  g_autoptr (GVariant) health = resource != NULL ? cluster_object_get_value (resource, "Health") : NULL;
 
   for (gsize i = 0; health != NULL && i < g_variant_n_children (health); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (health, i);
-      g_autoptr(GVariant) figures = g_variant_lookup_value (entry, "figures", G_VARIANT_TYPE_VARDICT);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (health, i);
+      g_autoptr (GVariant) figures = g_variant_lookup_value (entry, "figures", G_VARIANT_TYPE_VARDICT);
 
       if (figures != NULL && g_variant_n_children (figures) > 0
           && (node == NULL || g_str_equal (cluster_problem_field (entry, "node"), cluster_object_get_path (node))))
@@ -57,20 +57,20 @@ describe_link (const char *link, GVariant *figures)
   gboolean is_synchronous;
 
   if (g_str_equal (link, "streaming") && g_variant_lookup (figures, "synchronous", "b", &is_synchronous))
-    return is_synchronous ? _("Streaming synchronously") : _("Streaming asynchronously");
+    return is_synchronous ? _ ("Streaming synchronously") : _ ("Streaming asynchronously");
   if (g_str_equal (link, "streaming"))
-    return _("Streaming");
+    return _ ("Streaming");
   if (g_str_equal (link, "copying"))
-    return _("Copying from the primary");
+    return _ ("Copying from the primary");
   if (g_str_equal (link, "waiting"))
-    return _("Waiting for a primary");
-  return g_str_equal (link, "disconnected") ? _("Disconnected") : link;
+    return _ ("Waiting for a primary");
+  return g_str_equal (link, "disconnected") ? _ ("Disconnected") : link;
 }
 
 static char *
 describe_lag (GVariant *figures)
 {
-  g_autoptr(GString) lag = g_string_new (NULL);
+  g_autoptr (GString) lag = g_string_new (NULL);
   guint64 bytes = 0;
   double seconds = 0;
 
@@ -82,13 +82,13 @@ describe_lag (GVariant *figures)
                                                   : g_strdup_printf ("%.1f s", seconds));
   if (lag->len == 0)
     return g_strdup ("");
-  return bytes > 0 || seconds > 0 ? g_strdup_printf (_("Lag: %s"), lag->str) : g_strdup (_("No lag"));
+  return bytes > 0 || seconds > 0 ? g_strdup_printf (_ ("Lag: %s"), lag->str) : g_strdup (_ ("No lag"));
 }
 
 static AdminCopy *
 new_copy (ClusterObject *group, const AdminInstance *instance, ClusterObject *database)
 {
-  g_autoptr(GVariant) figures = dup_figures (database, instance->node);
+  g_autoptr (GVariant) figures = dup_figures (database, instance->node);
   const char *link = cluster_problem_field (figures, "replication"),
              *position = cluster_problem_field (figures, "position");
   const char *error = cluster_problem_field (figures, "connection-error"),
@@ -112,13 +112,13 @@ new_copy (ClusterObject *group, const AdminInstance *instance, ClusterObject *da
   self->text = g_string_new (describe_link (link, figures));
   add_part (self->text, " · ", describe_lag (figures));
   if (!self->is_reachable)
-    add_part (self->text, "\n", g_strdup (_("The node is unreachable.")));
+    add_part (self->text, "\n", g_strdup (_ ("The node is unreachable.")));
   else if (*link == '\0')
     add_part (self->text, "\n", admin_cause_dup_without_commands (instance->reason));
   else if (*error != '\0' && !g_str_equal (link, "waiting"))
-    add_part (self->text, "\n", g_strdup_printf (_("Cannot reach the primary: %s"), error));
+    add_part (self->text, "\n", g_strdup_printf (_ ("Cannot reach the primary: %s"), error));
   if (*position != '\0')
-    add_part (self->text, "\n", g_strdup_printf (_("Position %s"), position));
+    add_part (self->text, "\n", g_strdup_printf (_ ("Position %s"), position));
   return self;
 }
 
@@ -145,8 +145,8 @@ compare_positions (GPtrArray *copies)
 
       if (copy->position_bytes > 0)
         add_part (copy->text, " · ",
-                  copy->position_bytes == furthest ? g_strdup (_("Furthest ahead"))
-                                                   : g_strdup_printf (_("%s behind"), gap));
+                  copy->position_bytes == furthest ? g_strdup (_ ("Furthest ahead"))
+                                                   : g_strdup_printf (_ ("%s behind"), gap));
     }
 }
 
@@ -155,14 +155,14 @@ ClusterObject *
 admin_copy_find_database (ClusterObject *group)
 {
   ClusterClient *client = cluster_object_get_client (group);
-  g_autoptr(GVariant) resources = client != NULL ? cluster_object_get_value (group, "Resources") : NULL;
+  g_autoptr (GVariant) resources = client != NULL ? cluster_object_get_value (group, "Resources") : NULL;
   g_autofree const char **paths = resources != NULL ? g_variant_get_objv (resources, NULL) : NULL;
 
   for (guint i = 0; paths != NULL && paths[i] != NULL; i++)
     {
       ClusterObject *resource = cluster_client_get_object (client, paths[i]);
-      g_autoptr(GVariant) figures = dup_figures (resource, NULL);
-      g_autoptr(GVariant) type = resource != NULL ? cluster_object_get_value (resource, "Type") : NULL;
+      g_autoptr (GVariant) figures = dup_figures (resource, NULL);
+      g_autoptr (GVariant) type = resource != NULL ? cluster_object_get_value (resource, "Type") : NULL;
 
       /* The bundled databases also take their commands while no copy is running. */
       if (g_variant_lookup (figures, "role", "&s", NULL)
@@ -176,7 +176,7 @@ admin_copy_find_database (ClusterObject *group)
 GPtrArray *
 admin_copy_list (ClusterObject *group, ClusterObject *database)
 {
-  g_autoptr(GPtrArray) instances = admin_clone_list_instances (group);
+  g_autoptr (GPtrArray) instances = admin_clone_list_instances (group);
   GPtrArray *copies = g_ptr_array_new_with_free_func (free_copy);
 
   for (guint i = 0; i < instances->len; i++)

@@ -46,7 +46,7 @@ find_resource (AdminDrift *self)
   ClusterObject *resource = client != NULL ? cluster_client_get_object (client, self->path) : NULL;
 
   if (resource == NULL)
-    show_notice (self, _("The item no longer exists."));
+    show_notice (self, _ ("The item no longer exists."));
   return resource;
 }
 
@@ -60,7 +60,7 @@ begin (AdminDrift *self, AdminRequest *request)
   if (request == NULL || context == NULL || admin_context_get_connection (context) != self->connection
       || !G_IS_ACTION_GROUP (parent) || !g_action_group_get_action_enabled (G_ACTION_GROUP (parent), "request"))
     {
-      show_notice (self, _("This window cannot change the cluster at present"));
+      show_notice (self, _ ("This window cannot change the cluster at present"));
       return;
     }
   g_action_group_activate_action (G_ACTION_GROUP (parent), "request", admin_request_save (request));
@@ -93,7 +93,7 @@ accept_cb (AdminDrift *self)
 {
   ClusterObject *resource = find_resource (self);
   g_autoptr (AdminRequest) request =
-               resource != NULL ? admin_remedy_request_new_accept (resource, self->differences) : NULL;
+    resource != NULL ? admin_remedy_request_new_accept (resource, self->differences) : NULL;
 
   begin (self, request);
 }
@@ -111,9 +111,9 @@ summarize (ClusterClient *client, GVariant *result, gboolean has_differences)
   g_variant_lookup (result, "warnings", "^a&s", &warnings);
   g_variant_lookup (result, "incomplete", "b", &is_incomplete);
   if (!has_differences && is_incomplete)
-    g_string_append (text, _("Not all files were compared. The others do not differ."));
+    g_string_append (text, _ ("Not all files were compared. The others do not differ."));
   else if (!has_differences)
-    g_string_append_printf (text, _("No differences on %s."), nodes);
+    g_string_append_printf (text, _ ("No differences on %s."), nodes);
   for (guint i = 0; warnings != NULL && warnings[i] != NULL; i++)
     g_string_append_printf (text, "%s%s", text->len > 0 ? "\n" : "", warnings[i]);
   return g_string_free (text, FALSE);
@@ -161,7 +161,7 @@ compare (AdminDrift *self)
   if (resource == NULL)
     return;
   gtk_widget_set_sensitive (self->refresh, FALSE);
-  show_notice (self, _("Checking the nodes…"));
+  show_notice (self, _ ("Checking the nodes…"));
   admin_access_compare_async (resource, self->closed, compared_cb, g_object_ref (self));
 }
 
@@ -204,7 +204,7 @@ admin_drift_class_init (AdminDriftClass *klass)
 static void
 admin_drift_init (AdminDrift *self)
 {
-  GtkWidget *accept = admin_page_button_new (NULL, _("Accept Differences…"), FALSE);
+  GtkWidget *accept = admin_page_button_new (NULL, _ ("Accept Differences…"), FALSE);
 
   gtk_widget_init_template (GTK_WIDGET (self));
   self->closed = g_cancellable_new ();
@@ -212,7 +212,7 @@ admin_drift_init (AdminDrift *self)
   gtk_action_bar_pack_end (GTK_ACTION_BAR (self->bar), accept);
   for (guint side = 0; side < G_N_ELEMENTS (self->choices); side++)
     {
-      self->choices[side] = admin_page_button_new (NULL, _("Use This Version…"), FALSE);
+      self->choices[side] = admin_page_button_new (NULL, _ ("Use This Version…"), FALSE);
       g_signal_connect_swapped (self->choices[side], "clicked", G_CALLBACK (choose_cb), self);
       admin_versions_view_set_button (self->versions, side, self->choices[side]);
     }
@@ -221,7 +221,7 @@ admin_drift_init (AdminDrift *self)
 void
 admin_drift_show (AdminContext *context, ClusterObject *resource)
 {
-  g_autofree char *title = g_strdup_printf (_("Configuration Differences of %s"), cluster_object_get_name (resource));
+  g_autofree char *title = g_strdup_printf (_ ("Configuration Differences of %s"), cluster_object_get_name (resource));
   GtkWindow *parent = admin_context_get_window (context);
   AdminDrift *self = g_object_new (ADMIN_TYPE_DRIFT, "title", title, "transient-for", parent, NULL);
 

@@ -47,12 +47,12 @@ show (Quote *self, const char *text)
 static void
 read_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GtkLabel) label = user_data;
+  g_autoptr (GtkLabel) label = user_data;
   Quote *self = g_object_get_data (G_OBJECT (label), KEY);
-  g_autoptr(GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, NULL);
-  g_autoptr(GVariant) fields = reply != NULL ? g_variant_get_child_value (reply, 1) : NULL;
-  g_autoptr(GVariant) failures =
-               fields != NULL ? g_variant_lookup_value (fields, "failures", G_VARIANT_TYPE ("aa{sv}")) : NULL;
+  g_autoptr (GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, NULL);
+  g_autoptr (GVariant) fields = reply != NULL ? g_variant_get_child_value (reply, 1) : NULL;
+  g_autoptr (GVariant) failures =
+    fields != NULL ? g_variant_lookup_value (fields, "failures", G_VARIANT_TYPE ("aa{sv}")) : NULL;
   g_autofree char *line = failures != NULL ? admin_error_line_find (failures, self->since_us) : NULL;
 
   if (gtk_widget_get_root (GTK_WIDGET (label)) == NULL)

@@ -72,7 +72,7 @@ admin_group_chip_init (AdminGroupChip *self)
 const AdminState *
 admin_group_chip_find_state (ClusterGroup *group, ClusterNode *node, const char **role)
 {
-  g_autoptr(GPtrArray) instances = admin_clone_list_instances (CLUSTER_OBJECT (group));
+  g_autoptr (GPtrArray) instances = admin_clone_list_instances (CLUSTER_OBJECT (group));
   const AdminInstance *instance = admin_clone_find_instance (instances, node);
 
   *role = instance != NULL ? admin_clone_get_role_word (instance->role) : NULL;
@@ -80,7 +80,7 @@ admin_group_chip_find_state (ClusterGroup *group, ClusterNode *node, const char 
     return admin_health_get_instance_state (CLUSTER_OBJECT (group), instance);
   if (node == NULL || cluster_group_get_owner (group) == node)
     return admin_health_get_named_state (CLUSTER_OBJECT (group));
-  *role = _("Migrating Here");
+  *role = _ ("Migrating Here");
   return admin_state_find ("pending");
 }
 
@@ -106,19 +106,19 @@ describe (const AdminState *state, const char *role)
     return g_strdup (admin_state_get_word (state));
   if (g_str_equal (state->name, "online") || g_str_equal (state->name, "pending"))
     return g_strdup (role);
-  return g_strdup_printf (_("%s, %s"), role, admin_state_get_word (state));
+  return g_strdup_printf (_ ("%s, %s"), role, admin_state_get_word (state));
 }
 
 /* Returns: (nullable): @role (nullable), followed by the addresses that follow the clone @group and are on @node */
 static char *
 add_addresses (ClusterGroup *group, ClusterNode *node, const char *role)
 {
-  g_autoptr(GPtrArray) parts = admin_application_groups_list_parts (group);
+  g_autoptr (GPtrArray) parts = admin_application_groups_list_parts (group);
   GString *text = g_string_new (role);
 
   for (guint i = 0; i < parts->len; i++)
     {
-      g_autoptr(GPtrArray) nodes = admin_service_list_nodes (parts->pdata[i]);
+      g_autoptr (GPtrArray) nodes = admin_service_list_nodes (parts->pdata[i]);
       g_autofree char *addresses = admin_application_groups_dup_addresses (parts->pdata[i], FALSE);
 
       if (g_ptr_array_find (nodes, node, NULL) && *addresses != '\0')
@@ -151,9 +151,9 @@ admin_group_chip_update (AdminGroupChip *self, ClusterNode *node)
   g_autofree char *duty = add_addresses (self->group, node, role);
   g_autofree char *text = describe (is_online && icon->severity == ADMIN_SEVERITY_ERROR ? icon : state, duty);
   g_autofree char *spoken =
-    node == NULL ? g_strdup_printf (_("%s, %s"), name, text)
+    node == NULL ? g_strdup_printf (_ ("%s, %s"), name, text)
                  /* Translators: a group, a node, and the state of the group there: “web on alpha: Online” */
-                 : g_strdup_printf (_("%s on %s: %s"), name, cluster_object_get_name (CLUSTER_OBJECT (node)), text);
+                 : g_strdup_printf (_ ("%s on %s: %s"), name, cluster_object_get_name (CLUSTER_OBJECT (node)), text);
   g_autofree char *shown = g_strconcat (icon->name, spoken, NULL);
 
   if (g_strcmp0 (shown, self->shown) == 0)

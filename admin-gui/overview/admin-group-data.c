@@ -18,7 +18,7 @@
 static char *
 dup_parameter (ClusterObject *resource, const char *name)
 {
-  g_autoptr(GVariant) values = cluster_object_get_value (resource, "PrivateProperties");
+  g_autoptr (GVariant) values = cluster_object_get_value (resource, "PrivateProperties");
   g_autofree const char **list = NULL;
   const char *text = "";
 
@@ -32,7 +32,7 @@ dup_parameter (ClusterObject *resource, const char *name)
 static GVariant *
 dup_figures (ClusterObject *resource, ClusterObject *node)
 {
-  g_autoptr(GVariant) entry = admin_resource_health_dup (resource, node);
+  g_autoptr (GVariant) entry = admin_resource_health_dup (resource, node);
   GVariant *figures = g_variant_lookup_value (entry, "figures", G_VARIANT_TYPE_VARDICT);
 
   return figures != NULL ? figures : g_variant_ref_sink (g_variant_new ("a{sv}", NULL));
@@ -47,28 +47,28 @@ describe_backlog (GVariant *figures, gboolean is_primary)
   guint percent;
 
   if (g_variant_lookup (figures, "import-percent", "u", &percent))
-    return g_strdup_printf (_("Importing the data: %u %%"), percent);
+    return g_strdup_printf (_ ("Importing the data: %u %%"), percent);
   if (!g_variant_lookup (figures, "synchronous", "b", &is_synchronous))
-    return g_strdup (_("The copy is not running."));
+    return g_strdup (_ ("The copy is not running."));
   if (g_str_equal (cluster_problem_field (figures, "disk"), "failed"))
-    return g_strdup (_("The disk has failed."));
+    return g_strdup (_ ("The disk has failed."));
   g_variant_lookup (figures, "has-data", "b", &has_data);
   g_variant_lookup (figures, "out-of-sync-bytes", "t", &differing);
   if (has_data && (is_primary || (is_synchronous && differing == 0)))
     return NULL;
   if (g_variant_lookup (figures, "resync-percent", "u", &percent))
-    return g_strdup_printf (_("Catching up: %u %%"), percent);
-  return g_strdup (is_synchronous ? _("The copies differ.") : _("Not current"));
+    return g_strdup_printf (_ ("Catching up: %u %%"), percent);
+  return g_strdup (is_synchronous ? _ ("The copies differ.") : _ ("Not current"));
 }
 
 static void
 add_volume (GPtrArray *rows, ClusterObject *group, ClusterObject *volume)
 {
-  g_autoptr(GPtrArray) instances = admin_clone_list_instances (group);
+  g_autoptr (GPtrArray) instances = admin_clone_list_instances (group);
   g_autofree char *directories = dup_parameter (volume, "Directories");
-  g_autoptr(GString) text = g_string_new (_("Replicated volume"));
-  g_autoptr(GVariant) first =
-               instances->len > 0 ? dup_figures (volume, ((AdminInstance *) instances->pdata[0])->node) : NULL;
+  g_autoptr (GString) text = g_string_new (_ ("Replicated volume"));
+  g_autoptr (GVariant) first =
+    instances->len > 0 ? dup_figures (volume, ((AdminInstance *) instances->pdata[0])->node) : NULL;
   guint64 bytes;
   guint percent;
 
@@ -77,7 +77,7 @@ add_volume (GPtrArray *rows, ClusterObject *group, ClusterObject *volume)
     {
       g_autofree char *size = g_format_size_full (bytes, G_FORMAT_SIZE_IEC_UNITS);
 
-      g_string_append_printf (g_string_append (text, " · "), _("%u %% of %s used"), percent, size);
+      g_string_append_printf (g_string_append (text, " · "), _ ("%u %% of %s used"), percent, size);
     }
   admin_group_summary_add (rows, volume, "info", *directories != '\0' ? directories : cluster_object_get_name (volume),
                            text->str);
@@ -85,31 +85,31 @@ add_volume (GPtrArray *rows, ClusterObject *group, ClusterObject *volume)
     {
       const AdminInstance *instance = instances->pdata[i];
       gboolean is_primary = g_str_equal (instance->role, "primary");
-      g_autoptr(GVariant) figures = dup_figures (volume, instance->node);
+      g_autoptr (GVariant) figures = dup_figures (volume, instance->node);
       g_autofree char *backlog = describe_backlog (figures, is_primary);
-      g_autofree char *title = g_strdup_printf (_("Copy on %s"), cluster_object_get_name (instance->node));
+      g_autofree char *title = g_strdup_printf (_ ("Copy on %s"), cluster_object_get_name (instance->node));
 
       if (backlog != NULL)
         admin_group_summary_add (rows, volume, admin_value_is (group, "State", "offline") ? "offline" : "warning",
                                  title, backlog);
       else
         admin_group_summary_add (rows, volume, "healthy", title,
-                                 is_primary ? _("Current, and in use") : _("Current"));
+                                 is_primary ? _ ("Current, and in use") : _ ("Current"));
     }
 }
 
 static void
 add_database (GPtrArray *rows, ClusterObject *group, ClusterObject *database)
 {
-  g_autoptr(GPtrArray) copies = admin_copy_list (group, database);
+  g_autoptr (GPtrArray) copies = admin_copy_list (group, database);
   g_autofree char *directory = database != NULL ? dup_parameter (database, "DataDirectory") : g_strdup ("");
   g_autofree char *instance = database != NULL ? dup_parameter (database, "Instance") : g_strdup ("");
   g_autofree char *place = *instance != '\0' && admin_value_is (database, "Type", "postgresql-replicated")
-    ? g_strdup_printf (_("PostgreSQL instance “%s”"), instance)
-    : g_strdup (directory);
+                             ? g_strdup_printf (_ ("PostgreSQL instance “%s”"), instance)
+                             : g_strdup (directory);
 
   if (*place != '\0')
-    admin_group_summary_add (rows, database, "info", place, _("Each node has a copy on its own disk."));
+    admin_group_summary_add (rows, database, "info", place, _ ("Each node has a copy on its own disk."));
   for (guint i = 0; i < copies->len; i++)
     {
       const AdminCopy *copy = copies->pdata[i];
@@ -126,7 +126,7 @@ add_storage (GPtrArray *rows, ClusterObject *resource, const char *place_key, co
 {
   g_autofree char *place = dup_parameter (resource, place_key);
   g_autofree char *device = device_key != NULL ? dup_parameter (resource, device_key) : NULL;
-  g_autofree char *text = device != NULL ? g_strdup_printf (_("On %s"), device) : g_strdup (_("Shared disk"));
+  g_autofree char *text = device != NULL ? g_strdup_printf (_ ("On %s"), device) : g_strdup (_ ("Shared disk"));
 
   admin_group_summary_add (rows, resource, admin_health_get_state (resource)->name, place, text);
 }
@@ -135,12 +135,12 @@ add_storage (GPtrArray *rows, ClusterObject *resource, const char *place_key, co
 static void
 add_local_data (GPtrArray *rows, ClusterObject *group, GPtrArray *resources)
 {
-  g_autoptr(GString) paths = g_string_new (NULL);
+  g_autoptr (GString) paths = g_string_new (NULL);
   gboolean is_all = FALSE;
 
   for (guint i = 0; i < resources->len; i++)
     {
-      g_autoptr(GVariant) value = cluster_object_get_value (resources->pdata[i], "AcceptedDifferences");
+      g_autoptr (GVariant) value = cluster_object_get_value (resources->pdata[i], "AcceptedDifferences");
       g_autofree const char **names = value != NULL ? g_variant_get_strv (value, NULL) : NULL;
 
       for (guint j = 0; names != NULL && names[j] != NULL; j++)
@@ -150,12 +150,11 @@ add_local_data (GPtrArray *rows, ClusterObject *group, GPtrArray *resources)
           g_string_append_printf (paths, "%s%s", paths->len > 0 ? ", " : "", names[j] + strlen ("data:"));
     }
   if (is_all)
-    admin_group_summary_add (rows, group, "info",
-                             _("Each node keeps its own"),
-                                rows->len > 0 ? _("Each node keeps its own copy of all other data that was found.")
-                                              : _("The data stays behind when the group moves."));
+    admin_group_summary_add (rows, group, "info", _ ("Each node keeps its own"),
+                             rows->len > 0 ? _ ("Each node keeps its own copy of all other data that was found.")
+                                           : _ ("The data stays behind when the group moves."));
   else if (paths->len > 0)
-    admin_group_summary_add (rows, group, "info", paths->str, _("Each node keeps its own"));
+    admin_group_summary_add (rows, group, "info", paths->str, _ ("Each node keeps its own"));
 }
 
 /* Adds one row for the files in the list @property of all @resources. Problems of a kind with @prefix are theirs.
@@ -168,14 +167,14 @@ add_files (GPtrArray *rows,
            const char *label,
            const char *all_is_well)
 {
-  g_autoptr(GString) paths = g_string_new (NULL);
+  g_autoptr (GString) paths = g_string_new (NULL);
   g_autofree char *title = NULL;
   ClusterObject *first = NULL;
   AdminRemark *trouble = NULL;
 
   for (guint i = 0; i < resources->len; i++)
     {
-      g_autoptr(GVariant) value = cluster_object_get_value (resources->pdata[i], property);
+      g_autoptr (GVariant) value = cluster_object_get_value (resources->pdata[i], property);
       g_autofree const char **files = value != NULL ? g_variant_get_strv (value, NULL) : NULL;
       GPtrArray *problems = admin_health_get_own (resources->pdata[i]);
 
@@ -188,7 +187,7 @@ add_files (GPtrArray *rows,
         if (g_str_has_prefix (cluster_problem_get_kind (admin_remark_get_problem (problems->pdata[j])), prefix))
           trouble = problems->pdata[j];
     }
-  title = label != NULL ? g_strdup_printf (_("%s: %s"), label, paths->str) : g_strdup (paths->str);
+  title = label != NULL ? g_strdup_printf (_ ("%s: %s"), label, paths->str) : g_strdup (paths->str);
   if (first != NULL && trouble != NULL)
     admin_group_summary_add (rows, admin_remark_get_object (trouble), "warning", title,
                              admin_remark_get_title (trouble));
@@ -209,7 +208,7 @@ GPtrArray *
 admin_group_summary_of_data (ClusterObject *group)
 {
   GPtrArray *rows = g_ptr_array_new_with_free_func (g_object_unref);
-  g_autoptr(GPtrArray) resources = admin_value_list_objects (group, "Resources");
+  g_autoptr (GPtrArray) resources = admin_value_list_objects (group, "Resources");
   ClusterObject *volume = find_type (resources, CLUSTER_VOLUME_TYPE), *guest = find_type (resources, "virtual-machine");
   gboolean has_mounts = find_type (resources, "file-system") != NULL;
 
@@ -223,15 +222,15 @@ admin_group_summary_of_data (ClusterObject *group)
   else if (admin_clone_is_promotable (group))
     add_database (rows, group, admin_copy_find_database (group));
   if (rows->len == 0 && guest != NULL)
-    admin_group_summary_add (rows, guest, "info",
-                             _("The disks in the guest’s definition"), _("The cluster keeps no copy of them."));
-  add_files (rows, resources, "Checkpoints", "checkpoint-", NULL, _("Copied to all its nodes"));
+    admin_group_summary_add (rows, guest, "info", _ ("The disks in the guest’s definition"),
+                             _ ("The cluster keeps no copy of them."));
+  add_files (rows, resources, "Checkpoints", "checkpoint-", NULL, _ ("Copied to all its nodes"));
   add_local_data (rows, group, resources);
   if (!admin_clone_is_promotable (group))
-    add_files (rows, resources, "ConfigurationPaths", "configuration-differs",
-               _("Configuration"), _("No known differences between nodes"));
+    add_files (rows, resources, "ConfigurationPaths", "configuration-differs", _ ("Configuration"),
+               _ ("No known differences between nodes"));
   if (rows->len == 0)
-    admin_group_summary_add (rows, group, "info",
-                             _("No storage"), _("The cluster moves and copies no files for it."));
+    admin_group_summary_add (rows, group, "info", _ ("No storage"),
+                             _ ("The cluster moves and copies no files for it."));
   return rows;
 }

@@ -19,11 +19,11 @@
 static gboolean
 is_possible_owner (GPtrArray *resources, ClusterObject *node)
 {
-  g_autoptr(GVariant) can_host = cluster_object_get_value (node, "CanHost");
+  g_autoptr (GVariant) can_host = cluster_object_get_value (node, "CanHost");
 
   for (guint i = 0; i < resources->len; i++)
     {
-      g_autoptr(GPtrArray) owners = admin_value_list_objects (resources->pdata[i], "PossibleOwners");
+      g_autoptr (GPtrArray) owners = admin_value_list_objects (resources->pdata[i], "PossibleOwners");
 
       if (owners->len > 0 && !g_ptr_array_find (owners, node, NULL))
         return FALSE;
@@ -35,8 +35,8 @@ is_possible_owner (GPtrArray *resources, ClusterObject *node)
 static gboolean
 is_left_out (ClusterObject *group, ClusterObject *node)
 {
-  g_autoptr(GPtrArray) instances = admin_clone_list_instances (group);
-  g_autoptr(GVariant) count = cluster_object_get_value (group, "InstanceCount");
+  g_autoptr (GPtrArray) instances = admin_clone_list_instances (group);
+  g_autoptr (GVariant) count = cluster_object_get_value (group, "InstanceCount");
 
   return instances->len > 0 && count != NULL && g_variant_get_uint32 (count) > 0
          && instances->len >= g_variant_get_uint32 (count)
@@ -56,15 +56,15 @@ admin_group_summary_list_standbys (ClusterObject *group)
 {
   ClusterObject *front = admin_group_summary_get_front (group);
   GListModel *nodes = cluster_client_get_nodes (cluster_object_get_client (group));
-  g_autoptr(GPtrArray) resources = admin_value_list_objects (group, "Resources");
-  g_autoptr(GPtrArray) serving = admin_service_list_nodes (front);
+  g_autoptr (GPtrArray) resources = admin_value_list_objects (group, "Resources");
+  g_autoptr (GPtrArray) serving = admin_service_list_nodes (front);
   GPtrArray *standbys = g_ptr_array_new ();
 
   if (front != group)
     g_ptr_array_extend_and_steal (resources, admin_value_list_objects (front, "Resources"));
   for (guint i = 0; i < g_list_model_get_n_items (nodes); i++)
     {
-      g_autoptr(ClusterObject) node = g_list_model_get_item (nodes, i);
+      g_autoptr (ClusterObject) node = g_list_model_get_item (nodes, i);
 
       if (cluster_group_get_owner (CLUSTER_GROUP (front)) != CLUSTER_NODE (node)
           && !(admin_clone_is_promotable (front) && g_ptr_array_find (serving, node, NULL))
@@ -104,19 +104,19 @@ static char *
 dup_obstacle (ClusterObject *group, ClusterObject *node, const char *refusal)
 {
   static const char *const kinds[] = { "standby-failed", "standby-unreachable", "resource-failed", NULL };
-  g_autoptr(GPtrArray) instances = admin_clone_list_instances (group);
+  g_autoptr (GPtrArray) instances = admin_clone_list_instances (group);
   const AdminInstance *instance = admin_clone_find_instance (instances, CLUSTER_NODE (node));
   AdminRemark *problem = find_problem (group, node, kinds);
   char *fault;
 
   if (!g_str_equal (admin_state_of (node)->name, "up"))
-    return g_strdup_printf (_("State of the node: %s"), admin_state_get_word (admin_state_of (node)));
+    return g_strdup_printf (_ ("State of the node: %s"), admin_state_get_word (admin_state_of (node)));
   if (problem != NULL)
     return describe_problem (problem);
   if (instance != NULL && (fault = admin_service_dup_fault (group, node)) != NULL)
     return fault;
   if (instance != NULL && !g_str_equal (instance->state, "online") && !admin_value_is (group, "State", "offline"))
-    return g_strdup_printf (_("State of its instance: %s"), admin_state_get_word (admin_state_find (instance->state)));
+    return g_strdup_printf (_ ("State of its instance: %s"), admin_state_get_word (admin_state_find (instance->state)));
   return refusal != NULL && *refusal != '\0' ? admin_cause_dup_without_commands (refusal) : NULL;
 }
 
@@ -124,16 +124,16 @@ static char *
 describe_experience (ClusterObject *group, ClusterObject *node)
 {
   ClusterObject *front = admin_group_summary_get_front (group);
-  g_autoptr(GVariant) times = cluster_object_get_value (front, "LastRan");
+  g_autoptr (GVariant) times = cluster_object_get_value (front, "LastRan");
   g_autofree char *time = NULL;
   guint64 time_us = 0;
 
   if (times == NULL || (cluster_group_is_clone (CLUSTER_GROUP (front)) && !admin_clone_is_promotable (front)))
     return NULL;
   if (!g_variant_lookup (times, cluster_object_get_path (node), "t", &time_us) || time_us == 0)
-    return g_strdup (_("Untried. A drill tests it."));
+    return g_strdup (_ ("Untried. A drill tests it."));
   time = admin_moment_format (time_us);
-  return g_strdup_printf (_("Last served here: %s"), time);
+  return g_strdup_printf (_ ("Last served here: %s"), time);
 }
 
 static void
@@ -142,17 +142,17 @@ add_standby (GPtrArray *rows, ClusterObject *group, ClusterObject *node, GHashTa
   const char *refusal = refusals != NULL ? g_hash_table_lookup (refusals, cluster_object_get_path (node)) : "";
   g_autofree char *text = dup_obstacle (group, node, refusal), *title = NULL;
   AdminRemark *risk = find_problem (group, node, NULL);
-  const char *state = "warning", *format = _("%s is not ready");
+  const char *state = "warning", *format = _ ("%s is not ready");
 
   if (text == NULL && risk != NULL)
     {
-      format = _("%s needs attention");
+      format = _ ("%s needs attention");
       text = describe_problem (risk);
     }
   else if (text == NULL)
     {
       state = refusal != NULL ? "ready" : "pending";
-      format = refusal != NULL ? _("%s is ready") : _("Checking %s…");
+      format = refusal != NULL ? _ ("%s is ready") : _ ("Checking %s…");
       text = describe_experience (group, node);
     }
   title = g_strdup_printf (format, cluster_object_get_name (node));
@@ -163,7 +163,7 @@ add_standby (GPtrArray *rows, ClusterObject *group, ClusterObject *node, GHashTa
 static void
 merge (GPtrArray *rows, ClusterObject *group, const char *state, const char *title)
 {
-  g_autoptr(GPtrArray) nodes = g_ptr_array_new ();
+  g_autoptr (GPtrArray) nodes = g_ptr_array_new ();
   g_autofree char *names = NULL;
 
   for (guint i = 0; i < rows->len; i++)
@@ -193,9 +193,9 @@ dup_hindrance (ClusterObject *group)
   if (problem != NULL)
     return g_strdup (admin_remark_get_title (problem));
   if (admin_value_is (front, "FailoverProtection", "none"))
-    return g_strdup (_("The group needs fencing to leave a lost node."));
+    return g_strdup (_ ("The group needs fencing to leave a lost node."));
   if (admin_value_is (front, "FailoverProtection", "partial"))
-    return g_strdup (_("Only some of its nodes can be fenced."));
+    return g_strdup (_ ("Only some of its nodes can be fenced."));
   return NULL;
 }
 
@@ -205,17 +205,17 @@ GPtrArray *
 admin_group_summary_of_standbys (ClusterObject *group, GHashTable *refusals)
 {
   GPtrArray *rows = g_ptr_array_new_with_free_func (g_object_unref);
-  g_autoptr(GPtrArray) standbys = admin_group_summary_list_standbys (group);
+  g_autoptr (GPtrArray) standbys = admin_group_summary_list_standbys (group);
   g_autofree char *hindrance = dup_hindrance (group);
 
   for (guint i = 0; i < standbys->len; i++)
     add_standby (rows, group, standbys->pdata[i], refusals);
-  merge (rows, group, "pending", _("Checking…"));
-  merge (rows, group, "ready", _("Ready"));
-  merge (rows, group, "warning", _("Not ready"));
+  merge (rows, group, "pending", _ ("Checking…"));
+  merge (rows, group, "ready", _ ("Ready"));
+  merge (rows, group, "warning", _ ("Not ready"));
   if (standbys->len == 0)
-    admin_group_summary_add (rows, group, "info", _("No standby"), _("No other node may run the group."));
+    admin_group_summary_add (rows, group, "info", _ ("No standby"), _ ("No other node may run the group."));
   else if (hindrance != NULL)
-    admin_group_summary_add (rows, group, "warning", _("Failover is not assured"), hindrance);
+    admin_group_summary_add (rows, group, "warning", _ ("Failover is not assured"), hindrance);
   return rows;
 }

@@ -55,7 +55,7 @@ admin_group_summary_join_names (GPtrArray *objects)
 ClusterObject *
 admin_group_summary_get_front (ClusterObject *group)
 {
-  g_autoptr(GPtrArray) fronts = admin_application_groups_list_fronts (CLUSTER_GROUP (group));
+  g_autoptr (GPtrArray) fronts = admin_application_groups_list_fronts (CLUSTER_GROUP (group));
 
   return fronts->pdata[0];
 }
@@ -63,12 +63,12 @@ admin_group_summary_get_front (ClusterObject *group)
 static GPtrArray *
 list_serving_nodes (ClusterObject *group)
 {
-  g_autoptr(GPtrArray) fronts = admin_application_groups_list_fronts (CLUSTER_GROUP (group));
+  g_autoptr (GPtrArray) fronts = admin_application_groups_list_fronts (CLUSTER_GROUP (group));
   GPtrArray *all = g_ptr_array_new ();
 
   for (guint i = 0; i < fronts->len; i++)
     {
-      g_autoptr(GPtrArray) nodes = admin_service_list_nodes (fronts->pdata[i]);
+      g_autoptr (GPtrArray) nodes = admin_service_list_nodes (fronts->pdata[i]);
 
       for (guint j = 0; j < nodes->len; j++)
         {
@@ -84,7 +84,7 @@ list_serving_nodes (ClusterObject *group)
 static char *
 describe_outage (ClusterObject *group, ClusterObject *front)
 {
-  g_autoptr(GPtrArray) nodes = admin_service_list_nodes (front);
+  g_autoptr (GPtrArray) nodes = admin_service_list_nodes (front);
   char *fault = nodes->len > 0 ? admin_service_dup_fault (front, nodes->pdata[0]) : NULL;
   AdminRemark *outage = admin_service_find_outage (group);
 
@@ -99,7 +99,7 @@ describe_outage (ClusterObject *group, ClusterObject *front)
 static gboolean
 is_maintained (ClusterObject *group)
 {
-  g_autoptr(GVariant) value = cluster_object_get_value (group, "InMaintenance");
+  g_autoptr (GVariant) value = cluster_object_get_value (group, "InMaintenance");
 
   return value != NULL && g_variant_get_boolean (value);
 }
@@ -109,7 +109,7 @@ admin_group_summary_of_service (ClusterObject *group)
 {
   GPtrArray *rows = g_ptr_array_new_with_free_func (g_object_unref);
   ClusterObject *front = admin_group_summary_get_front (group);
-  g_autoptr(GPtrArray) nodes = list_serving_nodes (group);
+  g_autoptr (GPtrArray) nodes = list_serving_nodes (group);
   g_autofree char *names = admin_group_summary_join_names (nodes), *title = NULL, *text = NULL;
   const AdminState *state = admin_health_get_state (group);
   gboolean is_whole = admin_value_is (front, "State", "online");
@@ -117,25 +117,26 @@ admin_group_summary_of_service (ClusterObject *group)
   if (state->severity == ADMIN_SEVERITY_ERROR)
     {
       text = describe_outage (group, front);
-      admin_group_summary_add (rows, group, "not-serving", _("Not serving"), text);
+      admin_group_summary_add (rows, group, "not-serving", _ ("Not serving"), text);
     }
   else if (nodes->len == 0)
     {
       text = admin_health_dup_headline (front);
       admin_group_summary_add (rows, front, admin_state_of (front)->name,
                                front != group && admin_value_is (group, "State", "online")
-                               ? _("Its addresses are not online")
-                               : _("Not serving"), text);
+                                 ? _ ("Its addresses are not online")
+                                 : _ ("Not serving"),
+                               text);
     }
   else if (is_maintained (group))
     {
-      title = g_strdup_printf (_("Last seen running on %s"), names);
-      admin_group_summary_add (rows, group, "paused", title, _("Maintenance mode pauses its checks."));
+      title = g_strdup_printf (_ ("Last seen running on %s"), names);
+      admin_group_summary_add (rows, group, "paused", title, _ ("Maintenance mode pauses its checks."));
     }
   else
     {
       is_whole |= cluster_group_is_clone (CLUSTER_GROUP (front));
-      title = g_strdup_printf (is_whole ? _("Serving on %s") : _("Partly running on %s"), names);
+      title = g_strdup_printf (is_whole ? _ ("Serving on %s") : _ ("Partly running on %s"), names);
       text = is_whole ? g_strdup (cluster_object_get_description (group)) : admin_cause_dup (front);
       admin_group_summary_add (rows, nodes->len == 1 ? nodes->pdata[0] : group, is_whole ? "online" : "partial", title,
                                text);
@@ -147,12 +148,12 @@ admin_group_summary_of_service (ClusterObject *group)
 static char *
 dup_reported_addresses (ClusterObject *group)
 {
-  g_autoptr(GPtrArray) resources = admin_value_list_objects (group, "Resources");
+  g_autoptr (GPtrArray) resources = admin_value_list_objects (group, "Resources");
   char *addresses = NULL;
 
   for (guint i = 0; i < resources->len && addresses == NULL; i++)
     {
-      g_autoptr(GVariant) figures = cluster_resource_object_dup_figures (resources->pdata[i], NULL);
+      g_autoptr (GVariant) figures = cluster_resource_object_dup_figures (resources->pdata[i], NULL);
 
       if (figures != NULL)
         g_variant_lookup (figures, "addresses", "s", &addresses);
@@ -165,9 +166,9 @@ add_addresses (GPtrArray *rows, ClusterObject *group, gboolean is_part)
 {
   g_autofree char *addresses = admin_application_groups_dup_addresses (CLUSTER_GROUP (group), FALSE);
   g_autofree char *names = admin_application_groups_dup_addresses (CLUSTER_GROUP (group), TRUE);
-  g_autoptr(GPtrArray) nodes = admin_service_list_nodes (group);
+  g_autoptr (GPtrArray) nodes = admin_service_list_nodes (group);
   g_autofree char *where = admin_group_summary_join_names (nodes);
-  g_autoptr(GString) text = g_string_new (*addresses != '\0' ? names : "");
+  g_autoptr (GString) text = g_string_new (*addresses != '\0' ? names : "");
   const AdminState *state = admin_health_get_state (group);
 
   if (*addresses == '\0' && *names == '\0')
@@ -176,9 +177,9 @@ add_addresses (GPtrArray *rows, ClusterObject *group, gboolean is_part)
     g_string_append_printf (text, "%s%s", text->len > 0 ? " · " : "", cluster_object_get_name (group));
   g_string_append (text, text->len > 0 ? " · " : "");
   if (nodes->len > 0)
-    g_string_append_printf (text, _("On %s"), where);
+    g_string_append_printf (text, _ ("On %s"), where);
   else
-    g_string_append (text, _("Not online"));
+    g_string_append (text, _ ("Not online"));
   if (state->severity != ADMIN_SEVERITY_ERROR)
     state = nodes->len > 0 ? admin_state_find ("online") : admin_state_of (group);
   admin_group_summary_add (rows, group, state->name, *addresses != '\0' ? addresses : names, text->str);
@@ -188,15 +189,15 @@ GPtrArray *
 admin_group_summary_of_addresses (ClusterObject *group)
 {
   GPtrArray *rows = g_ptr_array_new_with_free_func (g_object_unref);
-  g_autoptr(GPtrArray) groups = admin_application_groups_list (CLUSTER_GROUP (group));
+  g_autoptr (GPtrArray) groups = admin_application_groups_list (CLUSTER_GROUP (group));
   g_autofree char *reported = dup_reported_addresses (group);
 
   for (guint i = 0; i < groups->len; i++)
     add_addresses (rows, groups->pdata[i], i > 0);
   if (reported != NULL)
-    admin_group_summary_add (rows, group, "info", reported, _("Reported for the guest"));
+    admin_group_summary_add (rows, group, "info", reported, _ ("Reported for the guest"));
   if (rows->len == 0)
-    admin_group_summary_add (rows, group, "info", _("No known address"), _("The group has no virtual IP address."));
+    admin_group_summary_add (rows, group, "info", _ ("No known address"), _ ("The group has no virtual IP address."));
   return rows;
 }
 
@@ -224,13 +225,13 @@ static const struct
 static void
 add_result (GPtrArray *rows, ClusterObject *resource, guint index)
 {
-  g_autoptr(GPtrArray) nodes = admin_resource_health_list_nodes (resource);
+  g_autoptr (GPtrArray) nodes = admin_resource_health_list_nodes (resource);
   g_autofree char *message = NULL, *names = NULL, *title = NULL, *text = NULL;
   const char *state = results[index].state;
 
   for (guint i = nodes->len; i-- > 0;)
     {
-      g_autoptr(GVariant) entry = admin_resource_health_dup (resource, nodes->pdata[i]);
+      g_autoptr (GVariant) entry = admin_resource_health_dup (resource, nodes->pdata[i]);
 
       if (!g_str_equal (cluster_problem_field (entry, "check"), results[index].result))
         g_ptr_array_remove_index (nodes, i);
@@ -244,9 +245,9 @@ add_result (GPtrArray *rows, ClusterObject *resource, guint index)
   if (g_str_equal (state, "failed") && admin_health_has_problem (resource, "check-unproven", NULL))
     state = "warning";
   names = admin_group_summary_join_names (nodes);
-  title = g_strdup_printf (_(results[index].title), names);
+  title = g_strdup_printf (_ (results[index].title), names);
   text = admin_value_is_nothing (message) ? g_strdup (cluster_object_get_name (resource))
-                                          : g_strdup_printf (_("%s: %s"), cluster_object_get_name (resource), message);
+                                          : g_strdup_printf (_ ("%s: %s"), cluster_object_get_name (resource), message);
   admin_group_summary_add (rows, resource, state, title, text);
 }
 
@@ -254,8 +255,8 @@ GPtrArray *
 admin_group_summary_of_checks (ClusterObject *group)
 {
   GPtrArray *rows = g_ptr_array_new_with_free_func (g_object_unref);
-  g_autoptr(GPtrArray) resources = admin_value_list_objects (group, "Resources");
-  g_autoptr(GPtrArray) nodes = admin_service_list_nodes (group);
+  g_autoptr (GPtrArray) resources = admin_value_list_objects (group, "Resources");
+  g_autoptr (GPtrArray) nodes = admin_service_list_nodes (group);
   g_autofree char *more = NULL;
   guint rest;
 
@@ -263,11 +264,10 @@ admin_group_summary_of_checks (ClusterObject *group)
     for (guint j = 0; j < resources->len; j++)
       add_result (rows, resources->pdata[j], i);
   if (rows->len == 0 && nodes->len == 0)
-    admin_group_summary_add (rows, group, "offline", _("No result"), _("Checks run while the group is online."));
+    admin_group_summary_add (rows, group, "offline", _ ("No result"), _ ("Checks run while the group is online."));
   else if (rows->len == 0)
-    admin_group_summary_add (rows, group, "info",
-                             _("Built-in checks only"),
-                                _("Each resource is watched by its type. No health check reports a result."));
+    admin_group_summary_add (rows, group, "info", _ ("Built-in checks only"),
+                             _ ("Each resource is watched by its type. No health check reports a result."));
   if (rows->len <= MAX_CHECKS)
     return rows;
   rest = rows->len - (MAX_CHECKS - 1);
@@ -289,7 +289,7 @@ describe_downtime (GVariant *entry, GPtrArray *outages)
   g_variant_lookup (entry, "count", "u", &count);
   time = cluster_availability_format_time (unplanned_us);
   if (count == 0)
-    g_string_append (text, _("No unplanned outage"));
+    g_string_append (text, _ ("No unplanned outage"));
   else
     g_string_printf (
       text, g_dngettext (GETTEXT_PACKAGE, "%u unplanned outage of %s", "%u unplanned outages, %s in all", count), count,
@@ -298,7 +298,7 @@ describe_downtime (GVariant *entry, GPtrArray *outages)
     if (g_str_equal (cluster_outage_get_kind (outages->pdata[i]), "unplanned"))
       start = admin_moment_format (cluster_outage_get_start_us (outages->pdata[i]));
   if (start != NULL)
-    g_string_append_printf (g_string_append (text, " · "), _("Last: %s"), start);
+    g_string_append_printf (g_string_append (text, " · "), _ ("Last: %s"), start);
   return g_string_free (text, FALSE);
 }
 
@@ -315,10 +315,10 @@ describe_share (GVariant *entry)
       recorded_us += part_us;
   if (recorded_us >= 29 * G_TIME_SPAN_DAY)
     /* Translators: %s is a percentage */
-    return g_strdup_printf (_("%s in the last 30 days"), share);
+    return g_strdup_printf (_ ("%s in the last 30 days"), share);
   time = cluster_availability_format_time (recorded_us);
   /* Translators: a percentage, and the duration that it covers: “99.5 % over 3 d 4 h” */
-  return g_strdup_printf (_("%s over %s"), share, time);
+  return g_strdup_printf (_ ("%s over %s"), share, time);
 }
 
 /* @availability and @outages are the answer of GetOutages for the front of @group. */
@@ -330,7 +330,7 @@ admin_group_summary_of_availability (ClusterObject *group, GVariant *availabilit
 
   for (gsize i = 0; availability != NULL && i < g_variant_n_children (availability); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (availability, i);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (availability, i);
       g_autofree char *title = NULL, *text = NULL;
 
       if (!g_str_equal (cluster_problem_field (entry, "group"), path)
@@ -341,6 +341,6 @@ admin_group_summary_of_availability (ClusterObject *group, GVariant *availabilit
       admin_group_summary_add (rows, group, "info", title, text);
     }
   if (rows->len == 0)
-    admin_group_summary_add (rows, group, "info", _("No record"), _("It has not served in the last 30 days."));
+    admin_group_summary_add (rows, group, "info", _ ("No record"), _ ("It has not served in the last 30 days."));
   return rows;
 }

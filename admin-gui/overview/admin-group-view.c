@@ -63,7 +63,7 @@ fill (AdminGroupView *self, guint part, GPtrArray *remarks)
   for (guint i = 0; i < remarks->len; i++)
     if (admin_remark_get_object (remarks->pdata[i]) == self->group)
       {
-        g_autoptr(AdminRemark) old = remarks->pdata[i];
+        g_autoptr (AdminRemark) old = remarks->pdata[i];
 
         remarks->pdata[i] = admin_remark_new (cluster, admin_remark_get_state (old), admin_remark_get_title (old),
                                               admin_remark_get_text (old));
@@ -91,8 +91,8 @@ can_plan (AdminGroupView *self)
 static void
 planned_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
   AdminGroupView *self = user_data;
 
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED)) /* @self may have been freed */
@@ -107,10 +107,10 @@ planned_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 static void
 checked_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
-  g_autoptr(GVariant) granted = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
-  g_autoptr(GPtrArray) standbys = NULL;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
+  g_autoptr (GVariant) granted = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
+  g_autoptr (GPtrArray) standbys = NULL;
   AdminGroupView *self = user_data;
   gboolean may_look = TRUE;
 
@@ -181,7 +181,7 @@ list_availability (AdminGroupView *self, ClusterObject *main_group)
     return admin_group_summary_of_availability (main_group, admin_outages_get_availability (self->outages),
                                                 admin_outages_get_list (self->outages));
   rows = g_ptr_array_new_with_free_func (g_object_unref);
-  admin_group_summary_add (rows, self->group, "info", problem != NULL ? _("Unknown") : _("Loading…"), problem);
+  admin_group_summary_add (rows, self->group, "info", problem != NULL ? _ ("Unknown") : _ ("Loading…"), problem);
   return rows;
 }
 

@@ -37,7 +37,7 @@ find_logger (AdminRemark *remark)
     return object;
   for (gsize i = 0; CLUSTER_IS_GROUP (object) && i < g_variant_n_children (remedies); i++)
     {
-      g_autoptr(GVariant) remedy = g_variant_get_child_value (remedies, i);
+      g_autoptr (GVariant) remedy = g_variant_get_child_value (remedies, i);
 
       if (g_str_equal (cluster_problem_field (remedy, "action"), "log"))
         return cluster_client_get_object (cluster_object_get_client (object), cluster_problem_field (remedy, "object"));
@@ -81,7 +81,7 @@ GPtrArray *
 admin_incident_list (GPtrArray *problems)
 {
   GPtrArray *incidents = g_ptr_array_new_with_free_func ((GDestroyNotify) admin_incident_free);
-  g_autoptr(GHashTable) by_likeness = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) by_likeness = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   for (guint i = 0; i < problems->len;)
     {

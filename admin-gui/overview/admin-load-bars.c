@@ -24,16 +24,16 @@ format_amount (const char *name, guint64 amount)
 static char *
 describe (const char *name, guint64 used, guint64 size, gboolean is_enforced)
 {
-  const char *title = g_str_equal (name, "memory") ? _("Memory") : g_str_equal (name, "cpu") ? _("CPUs") : name;
+  const char *title = g_str_equal (name, "memory") ? _ ("Memory") : g_str_equal (name, "cpu") ? _ ("CPUs") : name;
   g_autofree char *part = format_amount (name, used), *whole = format_amount (name, size);
 
   if (!is_enforced && size == 0)
-    return g_strdup_printf (_("%s: %s (no limit)"), title, part);
+    return g_strdup_printf (_ ("%s: %s (no limit)"), title, part);
   if (used <= size)
     /* Translators: as in “CPUs: 4 of 16” */
-    return g_strdup_printf (_("%s: %s of %s"), title, part, whole);
-  return g_strdup_printf (is_enforced ? _("%s: %s of %s (over capacity)")
-                                      : _("%s: %s of %s (overcommitted)"), title, part, whole);
+    return g_strdup_printf (_ ("%s: %s of %s"), title, part, whole);
+  return g_strdup_printf (is_enforced ? _ ("%s: %s of %s (over capacity)") : _ ("%s: %s of %s (overcommitted)"), title,
+                          part, whole);
 }
 
 static GtkWidget *
@@ -66,7 +66,7 @@ remove_children (GtkWidget *box)
 static void
 load_changed_cb (ClusterObject *node, const char *property, GtkWidget *bars)
 {
-  g_autoptr(GVariant) load = cluster_object_get_value (node, "Load");
+  g_autoptr (GVariant) load = cluster_object_get_value (node, "Load");
 
   remove_children (bars);
   for (gsize i = 0; load != NULL && i < g_variant_n_children (load); i++)
@@ -84,8 +84,8 @@ load_changed_cb (ClusterObject *node, const char *property, GtkWidget *bars)
 static void
 summarize_cb (ClusterObject *node, const char *property, GtkWidget *label)
 {
-  g_autoptr(GVariant) load = cluster_object_get_value (node, "Load");
-  g_autoptr(GString) parts = g_string_new (NULL);
+  g_autoptr (GVariant) load = cluster_object_get_value (node, "Load");
+  g_autoptr (GString) parts = g_string_new (NULL);
   gboolean is_used = FALSE, is_over = FALSE;
 
   for (gsize i = 0; load != NULL && i < g_variant_n_children (load); i++)
@@ -99,7 +99,7 @@ summarize_cb (ClusterObject *node, const char *property, GtkWidget *label)
       part = describe (name, used, size, is_enforced);
       g_string_append (parts, i > 0 ? "\n" : "");
       /* Translators: %s is a demand and a capacity, as in “CPUs: 2 of 16” */
-      g_string_append_printf (parts, _("Reserved %s"), part);
+      g_string_append_printf (parts, _ ("Reserved %s"), part);
       is_used |= used > 0;
       is_over |= is_enforced && used > size;
     }

@@ -71,8 +71,8 @@ show_node (AdminNodeCard *self)
   g_autofree char *uptime = now != NULL && g_str_equal (state->name, "up") ? admin_usage_format_uptime (now) : NULL;
   /* Translators: %s is the time since the node booted, as in “Up 12 days” */
   g_autofree char *status =
-    uptime != NULL ? g_strdup_printf (_("Up %s"), uptime) : g_strdup (admin_state_get_word (state));
-  g_autofree char *spoken = g_strdup_printf (_("%s, %s"), cluster_object_get_name (node), status);
+    uptime != NULL ? g_strdup_printf (_ ("Up %s"), uptime) : g_strdup (admin_state_get_word (state));
+  g_autofree char *spoken = g_strdup_printf (_ ("%s, %s"), cluster_object_get_name (node), status);
 
   set_text (self->name, cluster_object_get_name (node));
   set_text (self->status, status);
@@ -155,8 +155,8 @@ admin_node_card_new (ClusterNode *node)
 
   if (node == NULL)
     {
-      gtk_label_set_text (self->name, _("No Owner"));
-      admin_accessible_set_name (self->head, _("No Owner"));
+      gtk_label_set_text (self->name, _ ("No Owner"));
+      admin_accessible_set_name (self->head, _ ("No Owner"));
       return GTK_WIDGET (self);
     }
   self->node = g_object_ref (node);
@@ -239,7 +239,7 @@ show_chips (AdminNodeCard *self, GPtrArray *groups)
 void
 admin_node_card_update (AdminNodeCard *self, GPtrArray *groups, guint limit)
 {
-  g_autoptr(GPtrArray) chosen = choose (groups, limit);
+  g_autoptr (GPtrArray) chosen = choose (groups, limit);
   guint rest = groups->len - chosen->len;
   g_autofree char *more = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "and %u more", "and %u more", rest), rest);
 

@@ -66,9 +66,9 @@ describe_time (ClusterProblem *problem)
 
   if (time_us == 0 || *cluster_problem_get_caused_by (problem) != '\0')
     return g_strdup ("");
-  return is_acknowledged
-    ? g_strdup_printf (_("Acknowledged until %s: %s"), moment, cluster_problem_field (fields, "acknowledged-reason"))
-    : g_strdup_printf (_("Since %s"), moment);
+  return is_acknowledged ? g_strdup_printf (_ ("Acknowledged until %s: %s"), moment,
+                                            cluster_problem_field (fields, "acknowledged-reason"))
+                         : g_strdup_printf (_ ("Since %s"), moment);
 }
 
 /* The service's words are left out where they would repeat the label. Advice from a message has only its command. */
@@ -137,9 +137,9 @@ static void
 show_buttons (AdminProblemRow *self)
 {
   ClusterProblem *problem = admin_remark_get_problem (self->cause);
-  g_autoptr(GPtrArray) remedies =
-               admin_remedy_list (problem, admin_remark_get_object (self->cause), self->failure, self->failure_node);
-  g_autoptr(GString) offered = g_string_new (cluster_problem_get_acknowledged (problem) ? "acknowledged" : "");
+  g_autoptr (GPtrArray) remedies =
+    admin_remedy_list (problem, admin_remark_get_object (self->cause), self->failure, self->failure_node);
+  g_autoptr (GString) offered = g_string_new (cluster_problem_get_acknowledged (problem) ? "acknowledged" : "");
   gboolean had_focus;
 
   for (guint i = 0; i < remedies->len; i++)
@@ -158,7 +158,7 @@ static void
 show_related (AdminProblemRow *self)
 {
   gboolean is_open = gtk_toggle_button_get_active (GTK_TOGGLE_BUTTON (self->toggle)) && self->others->len > 0;
-  g_autoptr(GPtrArray) incidents = g_ptr_array_new_with_free_func ((GDestroyNotify) admin_incident_free);
+  g_autoptr (GPtrArray) incidents = g_ptr_array_new_with_free_func ((GDestroyNotify) admin_incident_free);
 
   gtk_widget_set_visible (GTK_WIDGET (self->related), is_open);
   if (!is_open || cluster_object_get_client (admin_remark_get_object (self->cause)) == NULL)
@@ -175,7 +175,7 @@ show_related (AdminProblemRow *self)
 static char *
 describe_others (AdminProblemRow *self, const AdminIncident *incident)
 {
-  g_autoptr(GString) list = g_string_new (NULL);
+  g_autoptr (GString) list = g_string_new (NULL);
 
   for (guint i = 0; i < self->others->len && list->len < 300; i++)
     {
@@ -188,7 +188,7 @@ describe_others (AdminProblemRow *self, const AdminIncident *incident)
         g_string_append_printf (list, "%s%s", list->len > 0 ? " · " : "", admin_remark_get_title (other));
     }
   /* Translators: %s is a list of objects that have the same problem */
-  return incident->twins->len > 0 ? g_strdup_printf (_("Also affects: %s"), list->str) : g_strdup (list->str);
+  return incident->twins->len > 0 ? g_strdup_printf (_ ("Also affects: %s"), list->str) : g_strdup (list->str);
 }
 
 static void
@@ -330,7 +330,7 @@ admin_problem_list_new (gboolean has_buttons)
   GtkWidget *list = g_object_new (GTK_TYPE_LIST_BOX, "selection-mode", GTK_SELECTION_NONE, NULL);
 
   gtk_widget_add_css_class (list, "boxed-list");
-  admin_accessible_set_name (list, _("Problems"));
+  admin_accessible_set_name (list, _ ("Problems"));
   g_object_set_data (G_OBJECT (list), "has-buttons", GINT_TO_POINTER (has_buttons));
   g_signal_connect (list, "row-activated", G_CALLBACK (row_activated_cb), NULL);
   return list;

@@ -140,7 +140,7 @@ new_action_request (const AdminAction *action, ClusterObject *target, GVariant *
     admin_request_set (request, ADMIN_CHOICE_NODE, cluster_object_get_path (CLUSTER_OBJECT (node)));
   if (node != NULL && admin_action_get_node_option (action) != NULL)
     {
-      g_autofree char *subject = g_strdup_printf (_("%s on %s"), cluster_object_get_name (target), node_name);
+      g_autofree char *subject = g_strdup_printf (_ ("%s on %s"), cluster_object_get_name (target), node_name);
 
       admin_request_set (request, ADMIN_CHOICE_NODE, cluster_object_get_path (CLUSTER_OBJECT (node)));
       admin_request_set (request, ADMIN_CHOICE_TEXT, subject);

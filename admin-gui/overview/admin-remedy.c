@@ -54,11 +54,11 @@ dup_label (AdminRequest *request, const char *node)
   char *plain = NULL;
 
   if (g_str_equal (action->name, "control"))
-    return g_strdup_printf (_("Run “%s”…"), admin_request_get (request, ADMIN_CHOICE_TYPE));
+    return g_strdup_printf (_ ("Run “%s”…"), admin_request_get (request, ADMIN_CHOICE_TYPE));
   if (*node != '\0' && g_str_equal (action->name, "sync"))
-    return g_strdup_printf (_("Copy Files from %s…"), node);
+    return g_strdup_printf (_ ("Copy Files from %s…"), node);
   if (*node != '\0' && g_str_equal (action->name, "volume-use"))
-    return g_strdup_printf (_("Keep the Copy on %s…"), node);
+    return g_strdup_printf (_ ("Keep the Copy on %s…"), node);
   return pango_parse_markup (label, -1, '_', NULL, &plain, NULL, NULL) ? plain : g_strdup (label);
 }
 
@@ -66,7 +66,7 @@ static GtkWidget *
 new_request_button (AdminRequest *request, const char *node)
 {
   g_autofree char *label = dup_label (request, node);
-  GtkWidget *button = new_button (label, _(admin_request_get_action (request)->description));
+  GtkWidget *button = new_button (label, _ (admin_request_get_action (request)->description));
 
   gtk_actionable_set_action_target_value (GTK_ACTIONABLE (button), admin_request_save (request));
   gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "win.request");
@@ -77,11 +77,11 @@ new_request_button (AdminRequest *request, const char *node)
 static void
 compared_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GtkWidget) window = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
-  g_autoptr(GPtrArray) differences = NULL;
-  g_autoptr(AdminRequest) request = NULL;
+  g_autoptr (GtkWidget) window = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
+  g_autoptr (GPtrArray) differences = NULL;
+  g_autoptr (AdminRequest) request = NULL;
 
   if (!gtk_widget_get_realized (window))
     return;
@@ -103,7 +103,7 @@ accept_cb (GtkWidget *button, ClusterObject *resource)
 
   if (G_IS_ACTION_GROUP (window) && !g_action_group_get_action_enabled (G_ACTION_GROUP (window), "request"))
     admin_context_add_toast (admin_context_for_widget (button),
-                             admin_toast_new_problem (_("This window cannot change the cluster at present")));
+                             admin_toast_new_problem (_ ("This window cannot change the cluster at present")));
   else
     cluster_object_query_async (resource, "Compare", NULL, NULL, NULL, compared_cb, g_object_ref (window));
 }
@@ -124,7 +124,7 @@ static void
 show_properties_cb (GtkWidget *button, ClusterObject *target)
 {
   AdminContext *context = admin_context_for_widget (button);
-  g_autoptr(GListStore) objects = g_list_store_new (CLUSTER_TYPE_OBJECT);
+  g_autoptr (GListStore) objects = g_list_store_new (CLUSTER_TYPE_OBJECT);
   ClusterClient *client = cluster_object_get_client (target);
 
   g_list_store_append (objects, target);
@@ -169,20 +169,17 @@ propose_settings_cb (GtkWidget *button, ClusterObject *target)
 static GtkWidget *
 new_settings_button (ClusterObject *target, char **settings, const char *tooltip)
 {
-  static const char *const labels[]
-                                 [2] = {
-                                   { "FencingPolicy=required", N_("Turn Fencing On…") },
-                                     { "HealthCheck=", N_("Correct the Check…") },
-                                       { "OnStrayCopy=ignore", N_("Ignore the Copy…") },
-                                         { "OutsideCheck=gateway", N_("Check Only the Gateway…") },
-                                           { "Priority=", N_("Start Automatically…") },
-                                         };
-  const char *label = _("Change Settings…");
+  static const char *const labels[][2] = {
+    { "FencingPolicy=required", N_ ("Turn Fencing On…") }, { "HealthCheck=", N_ ("Correct the Check…") },
+    { "OnStrayCopy=ignore", N_ ("Ignore the Copy…") },     { "OutsideCheck=gateway", N_ ("Check Only the Gateway…") },
+    { "Priority=", N_ ("Start Automatically…") },
+  };
+  const char *label = _ ("Change Settings…");
   GtkWidget *button;
 
   for (guint i = 0; i < G_N_ELEMENTS (labels); i++)
     if (g_str_has_prefix (settings[0], labels[i][0]))
-      label = _(labels[i][1]);
+      label = _ (labels[i][1]);
   button = new_button (label, tooltip);
   g_object_set_data_full (G_OBJECT (button), "settings", settings, (GDestroyNotify) g_strfreev);
   g_signal_connect_object (button, "clicked", G_CALLBACK (propose_settings_cb), target, 0);
@@ -225,7 +222,7 @@ static void
 copy_cb (GtkWidget *button)
 {
   const char *command = gtk_widget_get_tooltip_text (button);
-  g_autofree char *text = g_strdup_printf (_("Copied: %s"), command);
+  g_autofree char *text = g_strdup_printf (_ ("Copied: %s"), command);
 
   gdk_clipboard_set_text (gtk_widget_get_clipboard (button), command);
   admin_context_add_toast (admin_context_for_widget (button), admin_toast_new (text));
@@ -238,16 +235,16 @@ static const struct
   const char *label;
   void (*show) (GtkWidget *button, ClusterObject *target);
 } views[] = {
-  { "quorum", N_("Show Quorum"), show_quorum_cb },
-    { "properties", N_("Properties"), show_properties_cb },
-      { "explain", N_("Explain"), select_and_act_cb },
-        { "grow-volume", N_("Grow Volume…"), select_and_act_cb },
-          { "replace-copy", N_("Replace Copy…"), select_and_act_cb },
-            { "sequences", N_("Show Details"), show_sequences_cb },
-              { "log", N_("Show Log"), show_log_cb },
-                { "diff", N_("Show Differences"), show_drift_cb },
-                  { "accept", N_("Accept Differences…"), accept_cb },
-                };
+  { "quorum", N_ ("Show Quorum"), show_quorum_cb },
+  { "properties", N_ ("Properties"), show_properties_cb },
+  { "explain", N_ ("Explain"), select_and_act_cb },
+  { "grow-volume", N_ ("Grow Volume…"), select_and_act_cb },
+  { "replace-copy", N_ ("Replace Copy…"), select_and_act_cb },
+  { "sequences", N_ ("Show Details"), show_sequences_cb },
+  { "log", N_ ("Show Log"), show_log_cb },
+  { "diff", N_ ("Show Differences"), show_drift_cb },
+  { "accept", N_ ("Accept Differences…"), accept_cb },
+};
 
 /* @remedy: as in Cluster.Problems. The button for a remedy that this release does not know copies its command. */
 GtkWidget *
@@ -257,8 +254,8 @@ admin_remedy_button_new (ClusterClient *client, GVariant *remedy)
   const char *command = cluster_problem_field (remedy, "command");
   const char *description = cluster_problem_field (remedy, "description");
   ClusterObject *target = cluster_client_get_object (client, cluster_problem_field (remedy, "object"));
-  g_autoptr(AdminRequest) request = admin_remedy_request_new (client, remedy);
-  g_auto(GStrv) settings = admin_remedy_command_dup_settings (command);
+  g_autoptr (AdminRequest) request = admin_remedy_request_new (client, remedy);
+  g_auto (GStrv) settings = admin_remedy_command_dup_settings (command);
   GtkWidget *button;
 
   if (request != NULL)
@@ -268,13 +265,13 @@ admin_remedy_button_new (ClusterClient *client, GVariant *remedy)
   for (guint i = 0; target != NULL && i < G_N_ELEMENTS (views); i++)
     if (g_str_equal (views[i].action, name))
       {
-        button = new_button (_(views[i].label), description);
+        button = new_button (_ (views[i].label), description);
         g_object_set_data (G_OBJECT (button), "action", (gpointer) views[i].action);
         g_object_set_data_full (G_OBJECT (button), "node", g_strdup (node), g_free);
         g_signal_connect_object (button, "clicked", G_CALLBACK (views[i].show), target, 0);
         return button;
       }
-  button = new_button (_("Copy Command"), command);
+  button = new_button (_ ("Copy Command"), command);
   g_signal_connect (button, "clicked", G_CALLBACK (copy_cb), NULL);
   return button;
 }
@@ -283,7 +280,7 @@ admin_remedy_button_new (ClusterClient *client, GVariant *remedy)
 GtkWidget *
 admin_remedy_button_new_control (ClusterObject *resource, const char *verb, const char *node)
 {
-  g_autoptr(AdminRequest) request = admin_remedy_request_new_control (resource, verb, node);
+  g_autoptr (AdminRequest) request = admin_remedy_request_new_control (resource, verb, node);
 
   return new_request_button (request, node);
 }
@@ -300,7 +297,7 @@ show_with_quorum (GtkWidget *button)
 GtkWidget *
 admin_remedy_button_new_acknowledge (ClusterClient *client, ClusterProblem *problem)
 {
-  g_autoptr(AdminRequest) request = admin_remedy_request_new_acknowledge (client, problem);
+  g_autoptr (AdminRequest) request = admin_remedy_request_new_acknowledge (client, problem);
   GtkWidget *button = new_request_button (request, "");
 
   gtk_widget_add_css_class (button, "flat");

@@ -92,7 +92,7 @@ add_card (AdminReplication *self, guint index, ClusterObject *database)
   gtk_widget_add_css_class (card.title, "heading");
   card.text = append (box, new_label ());
   card.progress = append (box, g_object_new (GTK_TYPE_PROGRESS_BAR, "show-text", TRUE, NULL));
-  admin_accessible_set_name (card.progress, _("Copying from the primary"));
+  admin_accessible_set_name (card.progress, _ ("Copying from the primary"));
   if (database != NULL && !copy->is_primary && copy->is_reachable && (first->is_primary || copy->has_data))
     gtk_widget_set_halign (append (box, admin_remedy_button_new_control (
                                           database, first->is_primary ? "rebuild" : "force-promote", copy->node)),
@@ -125,7 +125,7 @@ rebuild (AdminReplication *self, ClusterObject *database)
   for (guint i = 0; i < self->copies->len; i++)
     add_card (self, i, database);
   if (self->copies->len == 0)
-    gtk_label_set_text (GTK_LABEL (append (GTK_WIDGET (self), new_label ())), _("No instance is running."));
+    gtk_label_set_text (GTK_LABEL (append (GTK_WIDGET (self), new_label ())), _ ("No instance is running."));
 }
 
 static void

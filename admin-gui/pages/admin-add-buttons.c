@@ -43,7 +43,7 @@ admin_add_buttons_new (const char *section)
   for (guint i = 0; i < G_N_ELEMENTS (buttons); i++)
     if (g_str_equal (buttons[i].section, section))
       {
-        GtkWidget *button = admin_page_button_new (buttons[i].icon_name, _(buttons[i].label), TRUE);
+        GtkWidget *button = admin_page_button_new (buttons[i].icon_name, _ (buttons[i].label), TRUE);
 
         gtk_actionable_set_action_name (GTK_ACTIONABLE (button), buttons[i].action);
         gtk_box_append (GTK_BOX (box), button);

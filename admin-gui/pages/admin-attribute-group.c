@@ -46,11 +46,11 @@ add_attribute (AdminAttributeGroup *self, GVariant *entry)
   g_variant_lookup (entry, "configured", "b", &is_configured);
   title = admin_value_flatten (g_strdup_printf ("%s = %s", name, value));
   if (is_configured)
-    add_row (self, title, _("Configured"));
+    add_row (self, title, _ ("Configured"));
   else
     add_row (self, title,
-             g_str_equal (lifetime, "permanent") ? _("Runtime state, kept after a reboot")
-                                                 : _("Runtime state, until the node reboots"));
+             g_str_equal (lifetime, "permanent") ? _ ("Runtime state, kept after a reboot")
+                                                 : _ ("Runtime state, until the node reboots"));
 }
 
 static void
@@ -66,19 +66,19 @@ show (AdminAttributeGroup *self, GVariant *attributes)
     gtk_list_box_remove (GTK_LIST_BOX (self->list), row);
   for (gsize i = 0; i < g_variant_n_children (attributes); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (attributes, i);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (attributes, i);
 
       add_attribute (self, entry);
     }
   if (g_variant_n_children (attributes) == 0)
-    add_row (self, _("No attributes"), _("Set them in the node’s properties."));
+    add_row (self, _ ("No attributes"), _ ("Set them in the node’s properties."));
 }
 
 /* A snapshot, a past time and an older service have only the configured attributes. */
 static void
 show_configured (AdminAttributeGroup *self)
 {
-  g_autoptr(GVariant) configured = cluster_object_get_value (self->node, "Attributes"), attributes = NULL;
+  g_autoptr (GVariant) configured = cluster_object_get_value (self->node, "Attributes"), attributes = NULL;
   GVariantBuilder builder;
 
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("aa{sv}"));
@@ -96,9 +96,9 @@ show_configured (AdminAttributeGroup *self)
 static void
 listed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(AdminAttributeGroup) self = user_data;
-  g_autoptr(GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, NULL);
-  g_autoptr(GVariant) attributes = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
+  g_autoptr (AdminAttributeGroup) self = user_data;
+  g_autoptr (GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, NULL);
+  g_autoptr (GVariant) attributes = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
 
   if (!gtk_widget_get_mapped (GTK_WIDGET (self)))
     return;
@@ -161,7 +161,7 @@ static void
 admin_attribute_group_init (AdminAttributeGroup *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
-  admin_accessible_set_name (self->list, _("Attributes"));
+  admin_accessible_set_name (self->list, _ ("Attributes"));
 }
 
 GtkWidget *

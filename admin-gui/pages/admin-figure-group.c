@@ -24,7 +24,7 @@ format_figure (const char *name, GVariant *value)
   if (g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
     return admin_value_flatten (g_variant_dup_string (value, NULL));
   if (g_variant_is_of_type (value, G_VARIANT_TYPE_BOOLEAN))
-    return g_strdup (g_variant_get_boolean (value) ? _("Yes") : _("No"));
+    return g_strdup (g_variant_get_boolean (value) ? _ ("Yes") : _ ("No"));
   number = g_variant_is_of_type (value, G_VARIANT_TYPE_DOUBLE) ? g_strdup_printf ("%.6g", g_variant_get_double (value))
                                                                : g_variant_print (value, FALSE);
   if (g_str_has_suffix (name, "-bytes") && number[strspn (number, "0123456789")] == '\0')
@@ -52,7 +52,7 @@ show_figure (AdminFigureGroup *self, int position, const char *node, const char 
 static void
 health_changed_cb (AdminFigureGroup *self, const char *property, ClusterObject *resource)
 {
-  g_autoptr(GVariant) health = cluster_object_get_value (resource, "Health");
+  g_autoptr (GVariant) health = cluster_object_get_value (resource, "Health");
   ClusterClient *client = cluster_object_get_client (resource);
   gsize n_nodes = health != NULL && client != NULL ? g_variant_n_children (health) : 0;
   GtkListBoxRow *rest;
@@ -60,8 +60,8 @@ health_changed_cb (AdminFigureGroup *self, const char *property, ClusterObject *
 
   for (gsize i = 0; i < n_nodes; i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (health, i);
-      g_autoptr(GVariantIter) figures = NULL;
+      g_autoptr (GVariant) entry = g_variant_get_child_value (health, i);
+      g_autoptr (GVariantIter) figures = NULL;
       const char *path = "/", *name;
       ClusterObject *node;
       GVariant *value;

@@ -31,7 +31,7 @@ describe (ClusterObject *object, const AdminInstance *instance)
   const AdminState *state = admin_health_get_instance_state (object, instance);
   g_autofree char *fault = admin_service_dup_fault (object, instance->node);
   const char *role = admin_clone_get_role_word (instance->role);
-  g_autoptr(GString) text = g_string_new (admin_state_get_word (state));
+  g_autoptr (GString) text = g_string_new (admin_state_get_word (state));
 
   if (role != NULL)
     g_string_append_printf (text, " · %s", role);
@@ -42,7 +42,7 @@ describe (ClusterObject *object, const AdminInstance *instance)
                                  : g_strdup (instance->score > 0 ? "INFINITY" : "-INFINITY");
 
       g_string_append_c (text, '\n');
-      g_string_append_printf (text, _("Promotion score %s"), score);
+      g_string_append_printf (text, _ ("Promotion score %s"), score);
     }
   if (fault != NULL || *instance->reason != '\0')
     g_string_append_printf (text, "\n%s", fault != NULL ? fault : instance->reason);
@@ -53,8 +53,8 @@ describe (ClusterObject *object, const AdminInstance *instance)
 static void
 update (AdminInstanceGroup *self)
 {
-  g_autoptr(GPtrArray) instances = admin_clone_list_instances (self->object);
-  g_autoptr(GPtrArray) rows = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (GPtrArray) instances = admin_clone_list_instances (self->object);
+  g_autoptr (GPtrArray) rows = g_ptr_array_new_with_free_func (g_object_unref);
 
   for (guint i = 0; i < instances->len; i++)
     g_ptr_array_add (rows, describe (self->object, instances->pdata[i]));
@@ -83,7 +83,7 @@ admin_instance_group_init (AdminInstanceGroup *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
   self->rows = g_list_store_new (ADMIN_TYPE_REMARK);
-  adw_preferences_group_add (ADW_PREFERENCES_GROUP (self), admin_remark_list_new (self->rows, _("Instances")));
+  adw_preferences_group_add (ADW_PREFERENCES_GROUP (self), admin_remark_list_new (self->rows, _ ("Instances")));
 }
 
 GtkWidget *

@@ -74,7 +74,7 @@ show_count (AdminLogText *self)
   if (*gtk_editable_get_text (GTK_EDITABLE (self->entry)) == '\0' || count < 0)
     text = g_strdup ("");
   else if (position > 0) /* Translators: the number of a search result, and how many there are */
-    text = g_strdup_printf (_("Match %d of %d"), position, count);
+    text = g_strdup_printf (_ ("Match %d of %d"), position, count);
   else
     text = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%d match", "%d matches", count), count);
   gtk_label_set_text (self->count, text);
@@ -198,7 +198,7 @@ admin_log_text_init (AdminLogText *self)
   GtkAdjustment *scroll;
 
   gtk_widget_init_template (GTK_WIDGET (self));
-  admin_accessible_set_name_of_parts (self->entry, _("Search the Log"));
+  admin_accessible_set_name_of_parts (self->entry, _ ("Search the Log"));
   self->buffer = gtk_text_view_get_buffer (self->view);
   gtk_text_buffer_create_tag (self->buffer, "time", "foreground", "#808080", NULL);
   gtk_text_buffer_create_tag (self->buffer, "error", "weight", PANGO_WEIGHT_BOLD, "background", "rgba(224,27,36,0.15)",

@@ -40,8 +40,8 @@ get_note (AdminOutagesPage *self, GPtrArray *outages)
   if (admin_outages_get_problem (self->outages) != NULL)
     return admin_outages_get_problem (self->outages);
   if (outages == NULL)
-    return _("Loading…");
-  return admin_outages_is_cut (self->outages) ? _("Only the newest outages are listed. Choose a shorter period.") : "";
+    return _ ("Loading…");
+  return admin_outages_is_cut (self->outages) ? _ ("Only the newest outages are listed. Choose a shorter period.") : "";
 }
 
 static void
@@ -49,8 +49,8 @@ update (AdminOutagesPage *self)
 {
   GPtrArray *outages = self->mistake == NULL ? admin_outages_get_list (self->outages) : NULL;
   GVariant *availability = outages != NULL ? admin_outages_get_availability (self->outages) : NULL;
-  g_autoptr(GPtrArray) rows = outages != NULL ? admin_outage_report_list_outages (outages) : NULL;
-  g_autoptr(GPtrArray) groups = availability != NULL ? admin_outage_report_list_availability (availability) : NULL;
+  g_autoptr (GPtrArray) rows = outages != NULL ? admin_outage_report_list_outages (outages) : NULL;
+  g_autoptr (GPtrArray) groups = availability != NULL ? admin_outage_report_list_availability (availability) : NULL;
   const char *note = get_note (self, outages);
 
   admin_outage_table_set_rows (GTK_COLUMN_VIEW (self->list), rows);
@@ -76,7 +76,7 @@ static void
 period_changed_cb (AdminOutagesPage *self)
 {
   AdminPeriodKind kind = gtk_drop_down_get_selected (GTK_DROP_DOWN (self->period));
-  g_autoptr(GDateTime) now = new_now ();
+  g_autoptr (GDateTime) now = new_now ();
   AdminPeriod period;
 
   if (self->outages == NULL)
@@ -114,14 +114,14 @@ activated_cb (AdminOutagesPage *self, guint position, GtkColumnView *view)
 static void
 written_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(AdminContext) context = user_data;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (AdminContext) context = user_data;
+  g_autoptr (GError) error = NULL;
   g_autofree char *name = g_file_get_parse_name (G_FILE (source)), *text = NULL;
 
   if (g_file_replace_contents_finish (G_FILE (source), result, NULL, &error))
-    text = g_strdup_printf (_("Exported %s"), name);
+    text = g_strdup_printf (_ ("Exported %s"), name);
   else
-    text = g_strdup_printf (_("Could not export the table. %s"), error->message);
+    text = g_strdup_printf (_ ("Could not export the table. %s"), error->message);
   admin_context_add_toast (context, error == NULL ? admin_toast_new (text) : admin_toast_new_problem (text));
 }
 
@@ -131,7 +131,7 @@ admin_outages_page_export (AdminOutagesPage *self, gboolean is_availability, GFi
 {
   char *csv = is_availability ? admin_outage_report_export_availability (admin_outages_get_availability (self->outages))
                               : admin_outage_report_export_outages (admin_outages_get_list (self->outages));
-  g_autoptr(GBytes) bytes = g_bytes_new_take (csv, strlen (csv));
+  g_autoptr (GBytes) bytes = g_bytes_new_take (csv, strlen (csv));
 
   g_file_replace_contents_bytes_async (file, bytes, NULL, FALSE, G_FILE_CREATE_NONE, NULL, written_cb,
                                        g_object_ref (admin_context_for_widget (GTK_WIDGET (self))));
@@ -140,9 +140,9 @@ admin_outages_page_export (AdminOutagesPage *self, gboolean is_availability, GFi
 static void
 chosen_cb (AdminOutagesPage *self, int response)
 {
-  g_autoptr(GtkFileChooserNative) chooser = g_steal_pointer (&self->chooser);
-  g_autoptr(GFile) file =
-               response == GTK_RESPONSE_ACCEPT ? gtk_file_chooser_get_file (GTK_FILE_CHOOSER (chooser)) : NULL;
+  g_autoptr (GtkFileChooserNative) chooser = g_steal_pointer (&self->chooser);
+  g_autoptr (GFile) file =
+    response == GTK_RESPONSE_ACCEPT ? gtk_file_chooser_get_file (GTK_FILE_CHOOSER (chooser)) : NULL;
 
   if (file != NULL && admin_outages_get_list (self->outages) != NULL)
     admin_outages_page_export (self, self->exports_availability, file);
@@ -159,10 +159,9 @@ export_cb (GtkWidget *widget, const char *action, GVariant *parameter)
     return;
   self->exports_availability = g_str_equal (action, "outages.export-availability");
   name = g_strconcat (cluster, self->exports_availability ? "-availability.csv" : "-outages.csv", NULL);
-  self->chooser = gtk_file_chooser_native_new (self->exports_availability
-                                               ? _("Export Availability")
-                                               : _("Export Outages"), GTK_WINDOW (gtk_widget_get_root (widget)),
-                                                    GTK_FILE_CHOOSER_ACTION_SAVE, _("_Save"), NULL);
+  self->chooser = gtk_file_chooser_native_new (
+    self->exports_availability ? _ ("Export Availability") : _ ("Export Outages"),
+    GTK_WINDOW (gtk_widget_get_root (widget)), GTK_FILE_CHOOSER_ACTION_SAVE, _ ("_Save"), NULL);
   gtk_file_chooser_set_current_name (GTK_FILE_CHOOSER (self->chooser), g_strdelimit (name, "/", '-'));
   gtk_native_dialog_set_modal (GTK_NATIVE_DIALOG (self->chooser), TRUE);
   g_signal_connect_object (self->chooser, "response", G_CALLBACK (chosen_cb), self, G_CONNECT_SWAPPED);
@@ -221,18 +220,18 @@ admin_outages_page_class_init (AdminOutagesPageClass *klass)
 static void
 admin_outages_page_init (AdminOutagesPage *self)
 {
-  g_autoptr(GDateTime) now = new_now ();
+  g_autoptr (GDateTime) now = new_now ();
   g_autofree char *first = g_date_time_format (now, "%Y-%m-01"), *last = g_date_time_format (now, "%F");
 
   gtk_widget_init_template (GTK_WIDGET (self));
   gtk_widget_set_layout_manager (self->bar, admin_wrap_layout_new (6));
   gtk_editable_set_text (GTK_EDITABLE (self->first_day), first);
   gtk_editable_set_text (GTK_EDITABLE (self->last_day), last);
-  admin_accessible_set_name_of_parts (self->period, _("Period"));
-  admin_accessible_set_name_of_parts (self->first_day, _("First day"));
-  admin_accessible_set_name_of_parts (self->last_day, _("Last day"));
+  admin_accessible_set_name_of_parts (self->period, _ ("Period"));
+  admin_accessible_set_name_of_parts (self->first_day, _ ("First day"));
+  admin_accessible_set_name_of_parts (self->last_day, _ ("Last day"));
   admin_outage_table_set_up (GTK_COLUMN_VIEW (self->availability));
   admin_outage_table_set_up (GTK_COLUMN_VIEW (self->list));
-  admin_accessible_name_lists (self->availability, _("Availability"));
-  admin_accessible_name_lists (self->list, _("Outages"));
+  admin_accessible_name_lists (self->availability, _ ("Availability"));
+  admin_accessible_name_lists (self->list, _ ("Outages"));
 }

@@ -48,7 +48,7 @@ static void
 draw_axis_label (GtkWidget *area, cairo_t *cr, const char *text, double x, double y, double x_share, double y_share)
 {
   int width, height;
-  g_autoptr(PangoLayout) layout = new_axis_label (area, text, &width, &height);
+  g_autoptr (PangoLayout) layout = new_axis_label (area, text, &width, &height);
 
   cairo_move_to (cr, x - width * x_share, y - height * y_share);
   pango_cairo_show_layout (cr, layout);
@@ -59,14 +59,14 @@ static char *
 format_share (int percent)
 {
   /* Translators: a mark on the axis of a chart */
-  return g_strdup_printf (_("%d %%"), percent);
+  return g_strdup_printf (_ ("%d %%"), percent);
 }
 
 static char *
 format_age (int minutes)
 {
   /* Translators: a mark on the time axis of a chart, that many minutes ago */
-  return minutes == 0 ? g_strdup (_("Now")) : g_strdup_printf (_("−%d min"), minutes);
+  return minutes == 0 ? g_strdup (_ ("Now")) : g_strdup_printf (_ ("−%d min"), minutes);
 }
 
 /* Draws the grid and its labels, and returns the rectangle that is left for the curve. */
@@ -75,7 +75,7 @@ draw_axes (GtkWidget *area, cairo_t *cr, int width, int height)
 {
   g_autofree char *widest = format_share (100);
   int left, line;
-  g_autoptr(PangoLayout) layout = new_axis_label (area, widest, &left, &line);
+  g_autoptr (PangoLayout) layout = new_axis_label (area, widest, &left, &line);
   cairo_rectangle_int_t plot = { left + 4, line / 2, width - left - 5, height - line / 2 - line - 3 };
   GdkRGBA color;
 
@@ -102,7 +102,7 @@ static void
 draw_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer user_data)
 {
   AdminUsageCharts *self = user_data;
-  g_autoptr(GArray) array = admin_usage_dup_samples (self->usage);
+  g_autoptr (GArray) array = admin_usage_dup_samples (self->usage);
   const AdminUsageSample *samples = (const AdminUsageSample *) (gpointer) array->data;
   cairo_rectangle_int_t plot = draw_axes (GTK_WIDGET (area), cr, width, height);
   gint64 now_us = g_get_monotonic_time ();
@@ -136,7 +136,7 @@ draw_cb (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer user
 static void
 take_text (GtkWidget *label, char *text)
 {
-  gtk_label_set_text (GTK_LABEL (label), text != NULL ? text : _("Unknown"));
+  gtk_label_set_text (GTK_LABEL (label), text != NULL ? text : _ ("Unknown"));
   gtk_widget_set_tooltip_text (label, text);
   g_free (text);
 }
@@ -144,9 +144,9 @@ take_text (GtkWidget *label, char *text)
 static char *
 dup_addresses (ClusterObject *object)
 {
-  g_autoptr(GListModel) interfaces = CLUSTER_IS_NODE (object) ? admin_related_new (object, "Interfaces") : NULL;
-  g_autoptr(GVariant) figures =
-               interfaces == NULL ? cluster_resource_object_dup_figures (CLUSTER_RESOURCE_OBJECT (object), NULL) : NULL;
+  g_autoptr (GListModel) interfaces = CLUSTER_IS_NODE (object) ? admin_related_new (object, "Interfaces") : NULL;
+  g_autoptr (GVariant) figures =
+    interfaces == NULL ? cluster_resource_object_dup_figures (CLUSTER_RESOURCE_OBJECT (object), NULL) : NULL;
   GString *list = g_string_new (NULL);
   const char *reported;
 
@@ -154,7 +154,7 @@ dup_addresses (ClusterObject *object)
     g_string_append (list, reported);
   for (guint i = 0; interfaces != NULL && i < g_list_model_get_n_items (interfaces); i++)
     {
-      g_autoptr(ClusterObject) interface = g_list_model_get_item (interfaces, i);
+      g_autoptr (ClusterObject) interface = g_list_model_get_item (interfaces, i);
       g_autofree char *address = admin_value_of (interface, "Address");
 
       g_string_append_printf (list, "%s%s", i > 0 ? ", " : "", address);
@@ -183,7 +183,7 @@ usage_changed_cb (AdminUsageCharts *self)
 static gboolean
 is_measured (ClusterObject *object)
 {
-  g_autoptr(GVariant) figures = CLUSTER_IS_RESOURCE_OBJECT (object)
+  g_autoptr (GVariant) figures = CLUSTER_IS_RESOURCE_OBJECT (object)
                                    ? cluster_resource_object_dup_figures (CLUSTER_RESOURCE_OBJECT (object), NULL)
                                    : NULL;
 
@@ -194,12 +194,12 @@ is_measured (ClusterObject *object)
 static ClusterObject *
 find_measured (ClusterObject *object)
 {
-  g_autoptr(GListModel) resources = CLUSTER_IS_GROUP (object) ? admin_related_new (object, "Resources") : NULL;
-  g_autoptr(ClusterObject) found = is_measured (object) ? g_object_ref (object) : NULL;
+  g_autoptr (GListModel) resources = CLUSTER_IS_GROUP (object) ? admin_related_new (object, "Resources") : NULL;
+  g_autoptr (ClusterObject) found = is_measured (object) ? g_object_ref (object) : NULL;
 
   for (guint i = 0; resources != NULL && i < g_list_model_get_n_items (resources); i++)
     {
-      g_autoptr(ClusterObject) resource = g_list_model_get_item (resources, i);
+      g_autoptr (ClusterObject) resource = g_list_model_get_item (resources, i);
 
       if (!is_measured (resource))
         continue;
@@ -219,7 +219,7 @@ begin (AdminUsageCharts *self)
   if (self->measured != NULL || head == NULL || (self->measured = find_measured (self->object)) == NULL)
     return;
   if (!CLUSTER_IS_NODE (self->measured))
-    gtk_label_set_text (GTK_LABEL (self->uptime_title), _("Time on This Node"));
+    gtk_label_set_text (GTK_LABEL (self->uptime_title), _ ("Time on This Node"));
   self->usage = admin_usage_new (self->measured, head, TRUE);
   g_signal_connect_object (self->usage, "changed", G_CALLBACK (usage_changed_cb), self, G_CONNECT_SWAPPED);
 }

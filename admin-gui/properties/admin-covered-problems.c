@@ -7,7 +7,7 @@ static void
 update (GtkLabel *label, AdminForm *form)
 {
   GPtrArray *properties = admin_form_get_properties (form);
-  g_autoptr(GString) text = g_string_new (NULL);
+  g_autoptr (GString) text = g_string_new (NULL);
 
   for (guint i = 0; i < properties->len; i++)
     {

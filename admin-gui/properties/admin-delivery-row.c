@@ -54,9 +54,9 @@ follow_cb (AdwComboRow *self, AdminProperty *property)
 GtkWidget *
 admin_delivery_row_new (AdminForm *form)
 {
-  const char *const titles[] = { _("Mail"), _("Webhook"), _("Program"), NULL };
-  g_autoptr(GtkStringList) texts = gtk_string_list_new (titles);
-  AdwComboRow *self = g_object_new (ADW_TYPE_COMBO_ROW, "title", _("Method"), "model", texts, NULL);
+  const char *const titles[] = { _ ("Mail"), _ ("Webhook"), _ ("Program"), NULL };
+  g_autoptr (GtkStringList) texts = gtk_string_list_new (titles);
+  AdwComboRow *self = g_object_new (ADW_TYPE_COMBO_ROW, "title", _ ("Method"), "model", texts, NULL);
 
   for (guint i = 0; i < G_N_ELEMENTS (methods); i++)
     {

@@ -40,10 +40,10 @@ G_DEFINE_FINAL_TYPE (AdminDependencyPicker, admin_dependency_picker, GTK_TYPE_BO
 static gboolean
 parse (AdminDependencyPicker *self, GPtrArray *names, gboolean *is_any)
 {
-  g_auto(GStrv) clauses = admin_clauses_split (admin_property_get_text (self->property));
+  g_auto (GStrv) clauses = admin_clauses_split (admin_property_get_text (self->property));
   /* A single clause comes without its parentheses. */
   const char *at = g_strv_length (clauses) == 1 ? clauses[0] : admin_property_get_text (self->property);
-  g_autoptr(GString) name = g_string_new (NULL);
+  g_autoptr (GString) name = g_string_new (NULL);
   ClusterToken token = cluster_expression_scan (&at, name), sign = CLUSTER_TOKEN_END;
 
   while (token == CLUSTER_TOKEN_NAME && g_strv_contains ((const char *const *) self->providers, name->str))
@@ -75,7 +75,7 @@ edit_cb (AdminDependencyPicker *self)
 static void
 toggled_cb (AdminDependencyPicker *self)
 {
-  g_autoptr(GString) text = g_string_new (NULL);
+  g_autoptr (GString) text = g_string_new (NULL);
   GtkWidget *check = gtk_widget_get_first_child (self->checks);
 
   if (self->is_updating)
@@ -97,7 +97,7 @@ toggled_cb (AdminDependencyPicker *self)
 static void
 list_providers (AdminDependencyPicker *self)
 {
-  g_auto(GStrv) providers = admin_editor_list_providers (self->editor);
+  g_auto (GStrv) providers = admin_editor_list_providers (self->editor);
   GtkWidget *check;
 
   if (self->providers != NULL && g_strv_equal ((const char *const *) providers, (const char *const *) self->providers))
@@ -121,7 +121,7 @@ list_providers (AdminDependencyPicker *self)
 static void
 update (AdminDependencyPicker *self)
 {
-  g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
   gboolean is_any = FALSE;
   GtkWidget *check;
 

@@ -15,9 +15,9 @@
 static void
 toggled_cb (GtkCheckButton *check, AdminProperty *property)
 {
-  g_auto(GStrv) chosen = g_strsplit (admin_property_get_text (property), "\n", -1);
+  g_auto (GStrv) chosen = g_strsplit (admin_property_get_text (property), "\n", -1);
   const char *kind = gtk_widget_get_name (GTK_WIDGET (check));
-  g_autoptr(GString) text = g_string_new (NULL);
+  g_autoptr (GString) text = g_string_new (NULL);
 
   for (guint i = 0; chosen[i] != NULL; i++)
     if (!g_str_equal (chosen[i], kind))
@@ -39,7 +39,7 @@ is_class (const char *kind)
 static void
 add_kind (GtkWidget *box, AdminProperty *property, const char *kind, gboolean is_chosen)
 {
-  g_autofree char *label = is_class (kind) ? g_strdup_printf (_("All “%s” events"), kind) : g_strdup (kind);
+  g_autofree char *label = is_class (kind) ? g_strdup_printf (_ ("All “%s” events"), kind) : g_strdup (kind);
   GtkWidget *check = g_object_new (GTK_TYPE_CHECK_BUTTON, "label", label, "name", kind, "active", is_chosen, NULL);
 
   g_signal_connect_object (check, "toggled", G_CALLBACK (toggled_cb), property, 0);
@@ -50,7 +50,7 @@ add_kind (GtkWidget *box, AdminProperty *property, const char *kind, gboolean is
 static void
 open_cb (GtkMenuButton *button, gpointer property)
 {
-  g_auto(GStrv) chosen = g_strsplit (admin_property_get_text (property), "\n", -1);
+  g_auto (GStrv) chosen = g_strsplit (admin_property_get_text (property), "\n", -1);
   GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
   GtkWidget *scrolled = g_object_new (GTK_TYPE_SCROLLED_WINDOW, "child", box, "hscrollbar-policy", GTK_POLICY_NEVER,
                                       "max-content-height", LIST_HEIGHT, "propagate-natural-height", TRUE, NULL);
@@ -71,7 +71,7 @@ open_cb (GtkMenuButton *button, gpointer property)
 static void
 show_kinds (GtkLabel *label, AdminProperty *property)
 {
-  g_auto(GStrv) chosen = g_strsplit (admin_property_get_text (property), "\n", -1);
+  g_auto (GStrv) chosen = g_strsplit (admin_property_get_text (property), "\n", -1);
   g_autofree char *text = chosen[0] != NULL ? g_strjoinv (", ", chosen) : admin_property_get_placeholder (property);
 
   gtk_label_set_text (label, text);

@@ -56,7 +56,7 @@ dup_plug (const Row *row)
 static void
 edited_cb (AdminPlugTable *self)
 {
-  g_autoptr(GVariant) plugs = NULL;
+  g_autoptr (GVariant) plugs = NULL;
   g_autofree char *text = NULL;
   GVariantBuilder builder;
 
@@ -84,13 +84,13 @@ static void
 add_row (AdminPlugTable *self, const char *node)
 {
   gboolean has_addresses = self->mode == ADMIN_PLUG_TABLE_ADDRESSES;
-  g_autofree char *name = g_strdup_printf (has_addresses ? _("Controller address of %s") : _("Plug of %s"), node);
+  g_autofree char *name = g_strdup_printf (has_addresses ? _ ("Controller address of %s") : _ ("Plug of %s"), node);
   GtkWidget *title =
     g_object_new (GTK_TYPE_LABEL, "label", node, "xalign", 0.0, "ellipsize", PANGO_ELLIPSIZE_MIDDLE, NULL);
   Row row = { .node = g_strdup (node) };
 
-  row.entry = g_object_new (GTK_TYPE_ENTRY, "placeholder-text",
-                            has_addresses ? _("required") : node, "activates-default", TRUE, "width-chars", 8, NULL);
+  row.entry = g_object_new (GTK_TYPE_ENTRY, "placeholder-text", has_addresses ? _ ("required") : node,
+                            "activates-default", TRUE, "width-chars", 8, NULL);
   if (self->mode != ADMIN_PLUG_TABLE_PLUGS)
     {
       row.check = g_object_new (GTK_TYPE_CHECK_BUTTON, "active", TRUE, "child", title, NULL);
@@ -118,7 +118,7 @@ has_row (AdminPlugTable *self, const char *node)
 static void
 show_property (AdminPlugTable *self)
 {
-  g_autoptr(GVariant) plugs = NULL;
+  g_autoptr (GVariant) plugs = NULL;
   g_autofree char *problem = NULL;
 
   if (self->is_updating)
@@ -184,12 +184,12 @@ GtkWidget *
 admin_plug_table_new (AdminEditor *editor, AdminProperty *property, AdminPlugTableMode mode)
 {
   AdminPlugTable *self = g_object_new (ADMIN_TYPE_PLUG_TABLE, NULL);
-  g_auto(GStrv) nodes = admin_editor_list_nodes (editor);
+  g_auto (GStrv) nodes = admin_editor_list_nodes (editor);
 
   self->property = g_object_ref (property);
   self->mode = mode;
   if (mode == ADMIN_PLUG_TABLE_ADDRESSES)
-    gtk_label_set_text (self->heading, _("Address of Its Management Controller"));
+    gtk_label_set_text (self->heading, _ ("Address of Its Management Controller"));
   for (guint i = 0; nodes[i] != NULL; i++)
     add_row (self, nodes[i]);
   show_property (self);
@@ -201,7 +201,7 @@ admin_plug_table_new (AdminEditor *editor, AdminProperty *property, AdminPlugTab
 char **
 admin_plug_table_list_nodes (AdminPlugTable *self)
 {
-  g_autoptr(GStrvBuilder) nodes = g_strv_builder_new ();
+  g_autoptr (GStrvBuilder) nodes = g_strv_builder_new ();
 
   for (guint i = 0; i < self->rows->len; i++)
     if (is_selected (get_row (self, i)) && gtk_editable_get_editable (get_row (self, i)->entry))
@@ -232,7 +232,7 @@ admin_plug_table_lock_nodes (AdminPlugTable *self, const char *const *nodes)
 char *
 admin_plug_table_find_problem (AdminPlugTable *self)
 {
-  g_autoptr(GHashTable) users = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) users = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   for (guint i = 0; i < self->rows->len; i++)
     {
@@ -243,11 +243,11 @@ admin_plug_table_find_problem (AdminPlugTable *self)
       if (!is_selected (row))
         continue;
       if (*plug == '\0' && self->mode == ADMIN_PLUG_TABLE_ADDRESSES)
-        return g_strdup_printf (_("Enter the controller address of %s, or deselect that node."), row->node);
+        return g_strdup_printf (_ ("Enter the controller address of %s, or deselect that node."), row->node);
       if (other != NULL)
-        return g_strdup_printf (_("%s and %s both use “%s”. Fencing one would power off the other."), other, row->node,
-                                   used);
+        return g_strdup_printf (_ ("%s and %s both use “%s”. Fencing one would power off the other."), other, row->node,
+                                used);
       g_hash_table_insert (users, g_strdup (used), row->node);
     }
-  return g_hash_table_size (users) == 0 ? g_strdup (_("Select at least one node.")) : NULL;
+  return g_hash_table_size (users) == 0 ? g_strdup (_ ("Select at least one node.")) : NULL;
 }

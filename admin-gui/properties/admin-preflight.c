@@ -40,14 +40,14 @@ static GPtrArray *
 list_owners (AdminEditor *editor)
 {
   AdminProperty *possible = admin_form_find (editor->form, "PossibleOwners");
-  g_auto(GStrv) names = g_strsplit (possible != NULL ? admin_property_get_text (possible) : "", "\n", -1);
+  g_auto (GStrv) names = g_strsplit (possible != NULL ? admin_property_get_text (possible) : "", "\n", -1);
   GListModel *nodes = cluster_client_get_nodes (editor->client);
   GPtrArray *owners = g_ptr_array_new_with_free_func (g_object_unref);
 
   for (guint i = 0; i < g_list_model_get_n_items (nodes); i++)
     {
-      g_autoptr(ClusterObject) node = g_list_model_get_item (nodes, i);
-      g_autoptr(GVariant) can_host = cluster_object_get_value (node, "CanHost");
+      g_autoptr (ClusterObject) node = g_list_model_get_item (nodes, i);
+      g_autoptr (GVariant) can_host = cluster_object_get_value (node, "CanHost");
 
       if ((admin_value_is (node, "State", "up") || admin_value_is (node, "State", "paused"))
           && (can_host == NULL || g_variant_get_boolean (can_host))
@@ -72,7 +72,7 @@ static char *
 take_warning (GPtrArray *objections)
 {
   g_autofree char *message = g_strdup (((AdminObjection *) objections->pdata[0])->message);
-  g_autoptr(GString) nodes = g_string_new (NULL);
+  g_autoptr (GString) nodes = g_string_new (NULL);
 
   for (guint i = objections->len; i-- > 0;)
     {
@@ -83,14 +83,14 @@ take_warning (GPtrArray *objections)
       g_string_append_printf (nodes, "%s%s", nodes->len > 0 ? ", " : "", objection->node);
       g_ptr_array_remove_index (objections, i);
     }
-  return g_strdup_printf (_("The resource may not start on %s: %s"), nodes->str, message);
+  return g_strdup_printf (_ ("The resource may not start on %s: %s"), nodes->str, message);
 }
 
 static void
 checked_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GTask) task = user_data;
-  g_autoptr(GPtrArray) objections = admin_inquiry_check_finish (result, NULL);
+  g_autoptr (GTask) task = user_data;
+  g_autoptr (GPtrArray) objections = admin_inquiry_check_finish (result, NULL);
   GPtrArray *warnings = g_ptr_array_new_with_free_func (g_free);
 
   while (objections != NULL && objections->len > 0)
@@ -105,11 +105,11 @@ checked_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 void
 admin_preflight_async (AdminEditor *editor, GCancellable *cancellable, GAsyncReadyCallback callback, gpointer user_data)
 {
-  g_autoptr(GTask) task = g_task_new (editor, NULL, callback, user_data);
+  g_autoptr (GTask) task = g_task_new (editor, NULL, callback, user_data);
   ClusterObject *resource = is_edited (editor, NULL, 0) ? get_resource (editor, 0) : NULL;
   ClusterResourceType *type =
     resource != NULL ? cluster_resource_object_get_resource_type (CLUSTER_RESOURCE_OBJECT (resource)) : NULL;
-  g_autoptr(GPtrArray) owners = type != NULL ? list_owners (editor) : NULL;
+  g_autoptr (GPtrArray) owners = type != NULL ? list_owners (editor) : NULL;
 
   if (owners == NULL)
     g_task_return_pointer (task, g_ptr_array_new (), (GDestroyNotify) g_ptr_array_unref);

@@ -70,7 +70,7 @@ admin_property_tabs_new (AdminEditor *editor, GPtrArray *extensions)
 {
   AdminForm *form = admin_editor_get_form (editor);
   GtkNotebook *tabs = g_object_new (GTK_TYPE_NOTEBOOK, "scrollable", TRUE, "show-border", FALSE, NULL);
-  g_autoptr(GPtrArray) sections = admin_property_section_list (form);
+  g_autoptr (GPtrArray) sections = admin_property_section_list (form);
 
   for (guint i = 0; i < sections->len; i++)
     {
@@ -88,7 +88,7 @@ admin_property_tabs_new (AdminEditor *editor, GPtrArray *extensions)
         gtk_widget_set_visible (page, gtk_widget_get_visible (GTK_WIDGET (group)));
     }
   gtk_notebook_set_show_tabs (tabs, gtk_notebook_get_n_pages (tabs) > 1);
-  admin_accessible_set_name (GTK_WIDGET (tabs), _("Properties"));
+  admin_accessible_set_name (GTK_WIDGET (tabs), _ ("Properties"));
   return GTK_WIDGET (tabs);
 }
 

@@ -68,15 +68,15 @@ show_output (AdminOutputWindow *self, const char *output)
     gtk_text_buffer_set_text (buffer, output, -1);
   if ((is_at_end || *old == '\0') && !g_str_equal (old, output))
     gtk_widget_add_tick_callback (GTK_WIDGET (self->view), scroll_to_end_cb, NULL, NULL);
-  show_notice (self, *output == '\0' ? _("The command has written no output.") : "");
+  show_notice (self, *output == '\0' ? _ ("The command has written no output.") : "");
 }
 
 static void
 read_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(AdminOutputWindow) self = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
+  g_autoptr (AdminOutputWindow) self = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
   gboolean is_denied = g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED);
   const char *output;
 
@@ -89,7 +89,7 @@ read_cb (GObject *source, GAsyncResult *result, gpointer user_data)
       show_output (self, output);
     }
   else
-    show_notice (self, is_denied && self->is_polled ? _("Newer output needs authorization. Press Refresh.")
+    show_notice (self, is_denied && self->is_polled ? _ ("Newer output needs authorization. Press Refresh.")
                                                     : error->message);
   if (self->may_grow && !is_denied && self->poll_id == 0)
     self->poll_id = g_timeout_add_seconds (POLL_S, poll_cb, self);
@@ -100,13 +100,13 @@ read_output (AdminOutputWindow *self, gboolean is_polled)
 {
   ClusterClient *client = admin_connection_get_live_client (self->connection);
   ClusterObject *object = client != NULL ? cluster_client_get_object (client, self->path) : NULL;
-  g_autoptr(AdminSequence) update = admin_sequence_read (client, "LastUpdate");
+  g_autoptr (AdminSequence) update = admin_sequence_read (client, "LastUpdate");
   gboolean may_ask;
 
   g_clear_handle_id (&self->poll_id, g_source_remove);
   if (object == NULL)
     {
-      show_notice (self, _("The item no longer exists."));
+      show_notice (self, _ ("The item no longer exists."));
       return;
     }
   self->is_polled = is_polled;
@@ -170,7 +170,7 @@ admin_output_window_init (AdminOutputWindow *self)
   GtkTextIter end;
 
   self->closed = g_cancellable_new ();
-  self->refresh = admin_text_button_new (_("_Refresh"));
+  self->refresh = admin_text_button_new (_ ("_Refresh"));
   g_signal_connect_swapped (self->refresh, "clicked", G_CALLBACK (refresh_cb), self);
   adw_header_bar_pack_start (ADW_HEADER_BAR (header), self->refresh);
   self->notice = g_object_new (GTK_TYPE_LABEL, "wrap", TRUE, "wrap-mode", PANGO_WRAP_WORD_CHAR, "visible", FALSE, NULL);
@@ -180,8 +180,8 @@ admin_output_window_init (AdminOutputWindow *self)
   gtk_text_buffer_get_end_iter (gtk_text_view_get_buffer (self->view), &end);
   gtk_text_buffer_create_mark (gtk_text_view_get_buffer (self->view), "end", &end, FALSE);
   scrolled = g_object_new (GTK_TYPE_SCROLLED_WINDOW, "child", self->view, "vexpand", TRUE, NULL);
-  admin_accessible_set_name (GTK_WIDGET (self->view), _("Output"));
-  admin_accessible_set_name (scrolled, _("Output"));
+  admin_accessible_set_name (GTK_WIDGET (self->view), _ ("Output"));
+  admin_accessible_set_name (scrolled, _ ("Output"));
   gtk_box_append (GTK_BOX (box), header);
   gtk_box_append (GTK_BOX (box), self->notice);
   gtk_box_append (GTK_BOX (box), scrolled);
@@ -191,7 +191,7 @@ admin_output_window_init (AdminOutputWindow *self)
 void
 admin_output_window_open (AdminContext *context, const char *node_path, const char *node_name)
 {
-  g_autofree char *title = g_strdup_printf (_("Update Output of %s"), node_name);
+  g_autofree char *title = g_strdup_printf (_ ("Update Output of %s"), node_name);
   GtkWindow *parent = admin_context_get_window (context);
   AdminOutputWindow *self =
     g_object_new (ADMIN_TYPE_OUTPUT_WINDOW, "title", title, "transient-for", parent, "destroy-with-parent", TRUE, NULL);

@@ -20,14 +20,14 @@ G_DEFINE_FINAL_TYPE (AdminSequenceBanner, admin_sequence_banner, GTK_TYPE_BOX)
 static void
 refresh (AdminSequenceBanner *self, ClusterClient *client)
 {
-  g_autoptr(AdminSequence) sequence = admin_sequence_read_active (client);
-  g_autoptr(GString) text = g_string_new (NULL);
+  g_autoptr (AdminSequence) sequence = admin_sequence_read_active (client);
+  g_autoptr (GString) text = g_string_new (NULL);
 
   gtk_widget_set_visible (GTK_WIDGET (self), sequence != NULL);
   if (sequence == NULL)
     return;
-  g_string_printf (text, _("%s: %s"), cluster_sequence_describe_kind (sequence->kind),
-                            cluster_sequence_describe_state (sequence->state));
+  g_string_printf (text, _ ("%s: %s"), cluster_sequence_describe_kind (sequence->kind),
+                   cluster_sequence_describe_state (sequence->state));
   for (guint i = 0; i < sequence->steps->len; i++)
     {
       const AdminStep *step = sequence->steps->pdata[i];
@@ -68,7 +68,7 @@ admin_sequence_banner_init (AdminSequenceBanner *self)
                               PANGO_ELLIPSIZE_END, "xalign", 0.0, "hexpand", TRUE, NULL);
   gtk_box_append (GTK_BOX (self), self->label);
   gtk_box_append (GTK_BOX (self),
-                  g_object_new (GTK_TYPE_BUTTON, "label", _("Show Progress"), "action-name", "win.sequences", NULL));
+                  g_object_new (GTK_TYPE_BUTTON, "label", _ ("Show Progress"), "action-name", "win.sequences", NULL));
   self->client_signals = g_signal_group_new (CLUSTER_TYPE_CLIENT);
   g_signal_group_connect_swapped (self->client_signals, "object-changed", G_CALLBACK (object_changed_cb), self);
 }

@@ -22,18 +22,18 @@ static const char *
 get_hint (ClusterClient *client)
 {
   if (client != NULL && cluster_client_get_record_time (client) != 0)
-    return _("For past drills and updates, see the events.");
+    return _ ("For past drills and updates, see the events.");
   if (!admin_sequence_is_supported (client))
-    return _("Drills and updates need Cluster Server 0.3 or later. Upgrade all nodes, then raise the protocol level.");
-  return _("To start a drill, select groups or a node, and open More Actions.");
+    return _ ("Drills and updates need Cluster Server 0.3 or later. Upgrade all nodes, then raise the protocol level.");
+  return _ ("To start a drill, select groups or a node, and open More Actions.");
 }
 
 static void
 refresh (AdminSequencePage *self)
 {
   ClusterClient *client = admin_page_get_client (ADMIN_PAGE (self));
-  g_autoptr(AdminSequence) drill = admin_sequence_read (client, "LastDrill");
-  g_autoptr(AdminSequence) update = admin_sequence_read (client, "LastUpdate");
+  g_autoptr (AdminSequence) drill = admin_sequence_read (client, "LastDrill");
+  g_autoptr (AdminSequence) update = admin_sequence_read (client, "LastUpdate");
   gboolean is_drill_first = drill != NULL && (update == NULL || drill->started_us > update->started_us);
   gboolean is_idle = (drill == NULL || !drill->is_active) && (update == NULL || !update->is_active);
 
@@ -72,7 +72,7 @@ admin_sequence_page_class_init (AdminSequencePageClass *klass)
 static void
 admin_sequence_page_init (AdminSequencePage *self)
 {
-  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 24), *button = admin_text_button_new (_("_Update Nodes…"));
+  GtkWidget *box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 24), *button = admin_text_button_new (_ ("_Update Nodes…"));
   GtkWidget *clamp = g_object_new (ADW_TYPE_CLAMP, "child", box, "maximum-size", 800, NULL);
   GtkWidget *scrolled =
     g_object_new (GTK_TYPE_SCROLLED_WINDOW, "child", clamp, "hscrollbar-policy", GTK_POLICY_NEVER, NULL);
@@ -90,6 +90,6 @@ admin_sequence_page_init (AdminSequencePage *self)
       gtk_box_append (GTK_BOX (box), GTK_WIDGET (self->views[i]));
     }
   gtk_widget_add_css_class (box, "admin-overview");
-  admin_accessible_set_name (scrolled, _("Drills and Updates"));
+  admin_accessible_set_name (scrolled, _ ("Drills and Updates"));
   adw_bin_set_child (ADW_BIN (self), scrolled);
 }

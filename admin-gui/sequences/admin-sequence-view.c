@@ -64,7 +64,7 @@ show_stages (AdminSequenceView *self, GPtrArray *all)
 static void
 show_notes (AdminSequenceView *self, const AdminSequence *sequence)
 {
-  g_auto(GStrv) notes = NULL;
+  g_auto (GStrv) notes = NULL;
   g_autofree char *text = g_variant_lookup (sequence->record, "notes", "^as", &notes) ? g_strjoinv ("\n", notes) : NULL;
 
   g_object_set (self->notes, "label", text != NULL ? text : "", "visible", text != NULL, NULL);
@@ -76,7 +76,7 @@ show_cancel (AdminSequenceView *self, const AdminSequence *sequence, ClusterClie
   const AdminAction *action =
     admin_action_find (g_str_equal (sequence->kind, "update") ? "cancel-update" : "cancel-drill");
 
-  g_object_set (self->cancel, "label", _(action->label), "tooltip-text", _(action->description), NULL);
+  g_object_set (self->cancel, "label", _ (action->label), "tooltip-text", _ (action->description), NULL);
   gtk_actionable_set_action_target (GTK_ACTIONABLE (self->cancel), "(ss)", action->name,
                                     cluster_object_get_path (CLUSTER_OBJECT (cluster_client_get_cluster (client))));
   gtk_actionable_set_action_name (GTK_ACTIONABLE (self->cancel), "win.act-on");
@@ -107,11 +107,11 @@ admin_sequence_view_init (AdminSequenceView *self)
   self->notes = add_label (self, "warning");
   gtk_label_set_selectable (GTK_LABEL (self->notes), TRUE);
   self->progress = gtk_progress_bar_new ();
-  admin_accessible_set_name (self->progress, _("Progress"));
+  admin_accessible_set_name (self->progress, _ ("Progress"));
   gtk_box_append (GTK_BOX (self), self->progress);
   self->stages = g_object_new (GTK_TYPE_LIST_BOX, "selection-mode", GTK_SELECTION_NONE, NULL);
   gtk_widget_add_css_class (GTK_WIDGET (self->stages), "boxed-list");
-  admin_accessible_set_name (GTK_WIDGET (self->stages), _("Nodes"));
+  admin_accessible_set_name (GTK_WIDGET (self->stages), _ ("Nodes"));
   gtk_box_append (GTK_BOX (self), GTK_WIDGET (self->stages));
 }
 
@@ -124,12 +124,12 @@ admin_sequence_view_show (AdminSequenceView *self, const AdminSequence *sequence
   gtk_widget_set_visible (GTK_WIDGET (self), sequence != NULL);
   if (sequence == NULL)
     return;
-  heading = g_strdup_printf (_("%s: %s"), cluster_sequence_describe_kind (sequence->kind),
-                                cluster_sequence_describe_state (sequence->state));
+  heading = g_strdup_printf (_ ("%s: %s"), cluster_sequence_describe_kind (sequence->kind),
+                             cluster_sequence_describe_state (sequence->state));
   time = admin_moment_format (sequence->started_us);
   /* Translators: a time and a user */
   person = admin_value_dup_person (sequence->user);
-  origin = g_strdup_printf (_("Started %s by %s"), time, person);
+  origin = g_strdup_printf (_ ("Started %s by %s"), time, person);
   gtk_label_set_text (GTK_LABEL (self->heading), heading);
   gtk_label_set_text (GTK_LABEL (self->origin), origin);
   g_object_set (self->message, "label", sequence->message, "visible", *sequence->message != '\0', NULL);

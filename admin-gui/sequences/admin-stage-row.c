@@ -76,16 +76,16 @@ describe (AdminStep *const *steps, guint n_steps, const char *state)
       if (is_current && n_steps > 1)
         {
           g_string_append_c (text, '\n');
-          g_string_append_printf (text, _("Step %u of %u: %s"), i + 1, n_steps, step->title);
+          g_string_append_printf (text, _ ("Step %u of %u: %s"), i + 1, n_steps, step->title);
         }
       if (g_str_equal (state, "done") && g_str_equal (step->action, "check") && !has_begun (step))
         {
           g_string_append_c (text, '\n');
-          g_string_append_printf (text, _("%s: %s"), step->title, cluster_sequence_describe_state (step->state));
+          g_string_append_printf (text, _ ("%s: %s"), step->title, cluster_sequence_describe_state (step->state));
         }
       /* The command's result says that a reboot is needed, which is no longer true after the reboot. */
       if (i + 1 < n_steps && g_str_equal (steps[i + 1]->action, "reboot") && g_str_equal (steps[i + 1]->state, "done"))
-        g_string_append_printf (text, " · %s", _("rebooted"));
+        g_string_append_printf (text, " · %s", _ ("rebooted"));
       else if (*step->result != '\0')
         g_string_append_printf (text, " · %s", step->result);
     }
@@ -97,7 +97,7 @@ dup_title (const AdminStep *first)
 {
   if (*first->node == '\0' || g_str_equal (first->action, "return"))
     return g_strdup (first->title);
-  return *first->group != '\0' ? g_strdup_printf (_("%s on %s"), first->group, first->node) : g_strdup (first->node);
+  return *first->group != '\0' ? g_strdup_printf (_ ("%s on %s"), first->group, first->node) : g_strdup (first->node);
 }
 
 static void
@@ -124,7 +124,7 @@ static void
 admin_stage_row_init (AdminStageRow *self)
 {
   self->image = gtk_image_new ();
-  self->output = g_object_new (GTK_TYPE_BUTTON, "label", _("Output"), "valign", GTK_ALIGN_CENTER, NULL);
+  self->output = g_object_new (GTK_TYPE_BUTTON, "label", _ ("Output"), "valign", GTK_ALIGN_CENTER, NULL);
   g_signal_connect_swapped (self->output, "clicked", G_CALLBACK (output_cb), self);
   adw_preferences_row_set_use_markup (ADW_PREFERENCES_ROW (self), FALSE);
   adw_action_row_add_prefix (ADW_ACTION_ROW (self), self->image);
@@ -139,7 +139,7 @@ admin_stage_row_show (AdminStageRow *self, AdminStep *const *steps, guint n_step
   const AdminState *look = admin_state_find (states[state].look);
   const char *classes[] = { look->style, NULL };
   g_autofree char *title = dup_title (steps[0]), *text = describe (steps, n_steps, states[state].name);
-  g_autofree char *spoken = g_strdup_printf (_("%s, %s"), title, text);
+  g_autofree char *spoken = g_strdup_printf (_ ("%s, %s"), title, text);
   gboolean has_output = FALSE;
 
   for (guint i = 0; i < n_steps; i++)

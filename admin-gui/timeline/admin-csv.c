@@ -25,7 +25,7 @@ is_month (const char *letters)
 
   for (guint i = 0; g_utf8_strlen (letters, -1) >= 3 && i < G_N_ELEMENTS (english); i++)
     {
-      g_autoptr(GDateTime) day = g_date_time_new_utc (2001, (int) i + 1, 1, 0, 0, 0);
+      g_autoptr (GDateTime) day = g_date_time_new_utc (2001, (int) i + 1, 1, 0, 0, 0);
       g_autofree char *name = g_date_time_format (day, "%B"), *local = g_utf8_strdown (name != NULL ? name : "", -1);
 
       if (g_str_has_prefix (english[i], letters) || g_str_has_prefix (local, letters))
@@ -38,7 +38,7 @@ static gboolean
 is_truth_value (const char *word)
 {
   /* Translators: how spreadsheets write the two truth values in your language, in lower case */
-  g_auto(GStrv) local = g_strsplit (C_("spreadsheet", "true false"), " ", -1);
+  g_auto (GStrv) local = g_strsplit (C_ ("spreadsheet", "true false"), " ", -1);
 
   return g_str_equal (word, "true") || g_str_equal (word, "false")
          || g_strv_contains ((const char *const *) local, word);
@@ -105,8 +105,8 @@ admin_csv_add_number (GString *csv, double number)
 void
 admin_csv_add_time (GString *csv, guint64 time_us)
 {
-  g_autoptr(GDateTime) time =
-               time_us != 0 ? g_date_time_new_from_unix_utc ((gint64) (time_us / G_USEC_PER_SEC)) : NULL;
+  g_autoptr (GDateTime) time =
+    time_us != 0 ? g_date_time_new_from_unix_utc ((gint64) (time_us / G_USEC_PER_SEC)) : NULL;
   g_autofree char *text = time != NULL ? g_date_time_format (time, "%F %T") : NULL;
 
   g_string_append_printf (csv, "%s,", text != NULL ? text : "");

@@ -45,16 +45,15 @@ describe_kind (ClusterOutage *outage)
 {
   const char *kind = cluster_outage_get_kind (outage);
 
-  return g_str_equal (kind, "planned") ? _("Planned")
-                                       : g_str_equal (kind, "unknown")
-    ? _("Unknown")
-    : _("Unplanned");
+  return g_str_equal (kind, "planned")   ? _ ("Planned")
+         : g_str_equal (kind, "unknown") ? _ ("Unknown")
+                                         : _ ("Unplanned");
 }
 
 static const char *
 describe_ending (ClusterOutage *outage)
 {
-  return cluster_outage_get_end_us (outage) == 0 ? _("Ongoing") : cluster_outage_get_ended_text (outage);
+  return cluster_outage_get_end_us (outage) == 0 ? _ ("Ongoing") : cluster_outage_get_ended_text (outage);
 }
 
 static int
@@ -108,7 +107,7 @@ admin_outage_report_list_outages (GPtrArray *outages)
 GPtrArray *
 admin_outage_report_list_availability (GVariant *availability)
 {
-  g_autoptr(GPtrArray) entries = sort_entries (availability);
+  g_autoptr (GPtrArray) entries = sort_entries (availability);
   GPtrArray *rows = g_ptr_array_new_with_free_func ((GDestroyNotify) g_strfreev);
 
   for (guint i = 0; i < entries->len; i++)
@@ -148,9 +147,8 @@ add_seconds (GString *csv, GVariant *entry, const char *key)
 char *
 admin_outage_report_export_outages (GPtrArray *outages)
 {
-  GString *csv = begin_csv ((const char *[]){
-    _("Group"), _("Start (UTC)"), _("End (UTC)"), _("Duration (s)"),
-                                                        _("Kind"), _("Node"), _("Cause"), _("Ended By"), NULL });
+  GString *csv = begin_csv ((const char *[]){ _ ("Group"), _ ("Start (UTC)"), _ ("End (UTC)"), _ ("Duration (s)"),
+                                              _ ("Kind"), _ ("Node"), _ ("Cause"), _ ("Ended By"), NULL });
 
   for (guint i = 0; i < outages->len; i++)
     {
@@ -172,10 +170,9 @@ admin_outage_report_export_outages (GPtrArray *outages)
 char *
 admin_outage_report_export_availability (GVariant *availability)
 {
-  g_autoptr(GPtrArray) entries = sort_entries (availability);
-  GString *csv = begin_csv ((const char *[]){
-    _("Group"), _("Availability (%)"),
-                    _("Outages"), _("Online (s)"), _("Unplanned (s)"), _("Planned (s)"), _("Unknown (s)"), NULL });
+  g_autoptr (GPtrArray) entries = sort_entries (availability);
+  GString *csv = begin_csv ((const char *[]){ _ ("Group"), _ ("Availability (%)"), _ ("Outages"), _ ("Online (s)"),
+                                              _ ("Unplanned (s)"), _ ("Planned (s)"), _ ("Unknown (s)"), NULL });
 
   for (guint i = 0; i < entries->len; i++)
     {

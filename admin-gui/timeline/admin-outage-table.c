@@ -53,18 +53,18 @@ void
 admin_outage_table_set_up (GtkColumnView *view)
 {
   GListModel *columns = gtk_column_view_get_columns (view);
-  g_autoptr(GtkSingleSelection) selection = gtk_single_selection_new (G_LIST_MODEL (g_list_store_new (G_TYPE_OBJECT)));
+  g_autoptr (GtkSingleSelection) selection = gtk_single_selection_new (G_LIST_MODEL (g_list_store_new (G_TYPE_OBJECT)));
 
   for (guint i = 0; i < g_list_model_get_n_items (columns); i++)
     {
-      g_autoptr(GtkColumnViewColumn) column = g_list_model_get_item (columns, i);
-      g_autoptr(GtkListItemFactory) factory = gtk_signal_list_item_factory_new ();
+      g_autoptr (GtkColumnViewColumn) column = g_list_model_get_item (columns, i);
+      g_autoptr (GtkListItemFactory) factory = gtk_signal_list_item_factory_new ();
 
       g_signal_connect (factory, "setup", G_CALLBACK (setup_cb), column);
       g_signal_connect (factory, "bind", G_CALLBACK (bind_cb), GUINT_TO_POINTER (i + 1));
       gtk_column_view_column_set_factory (column, factory);
     }
-  admin_accessible_set_name (gtk_widget_get_first_child (GTK_WIDGET (view)), _("Columns"));
+  admin_accessible_set_name (gtk_widget_get_first_child (GTK_WIDGET (view)), _ ("Columns"));
   gtk_single_selection_set_autoselect (selection, FALSE);
   gtk_column_view_set_model (view, GTK_SELECTION_MODEL (selection));
 }
@@ -72,7 +72,7 @@ admin_outage_table_set_up (GtkColumnView *view)
 static gboolean
 shows (GListStore *store, guint position, const char *const *row)
 {
-  g_autoptr(GObject) item = g_list_model_get_item (G_LIST_MODEL (store), position);
+  g_autoptr (GObject) item = g_list_model_get_item (G_LIST_MODEL (store), position);
 
   return g_strv_equal (get_cells (item), row);
 }
@@ -83,7 +83,7 @@ admin_outage_table_set_rows (GtkColumnView *view, GPtrArray *rows)
 {
   GListStore *store = get_store (view);
   guint first = 0, old_end = g_list_model_get_n_items (G_LIST_MODEL (store)), end = rows != NULL ? rows->len : 0;
-  g_autoptr(GPtrArray) items = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (GPtrArray) items = g_ptr_array_new_with_free_func (g_object_unref);
 
   while (first < MIN (old_end, end) && shows (store, first, rows->pdata[first]))
     first++;
@@ -104,7 +104,7 @@ admin_outage_table_set_rows (GtkColumnView *view, GPtrArray *rows)
 const char *
 admin_outage_table_get_path (GtkColumnView *view, guint position)
 {
-  g_autoptr(GObject) item = g_list_model_get_item (G_LIST_MODEL (get_store (view)), position);
+  g_autoptr (GObject) item = g_list_model_get_item (G_LIST_MODEL (get_store (view)), position);
 
   return get_cells (item)[0];
 }

@@ -109,8 +109,8 @@ is_removal (ClusterOutage *outage)
 static GPtrArray *
 fold_outages (ClusterClient *client, GPtrArray *outages)
 {
-  g_autoptr(GHashTable) by_group =
-               g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) g_ptr_array_unref);
+  g_autoptr (GHashTable) by_group =
+    g_hash_table_new_full (g_str_hash, g_str_equal, NULL, (GDestroyNotify) g_ptr_array_unref);
   GPtrArray *kept = g_ptr_array_new_with_free_func (g_object_unref);
 
   for (guint i = 0; i < outages->len; i++)
@@ -137,8 +137,8 @@ fold_outages (ClusterClient *client, GPtrArray *outages)
 static ClusterObject *
 find_only_front (ClusterObject *group)
 {
-  g_autoptr(GPtrArray) fronts =
-               CLUSTER_IS_GROUP (group) ? admin_application_groups_list_fronts (CLUSTER_GROUP (group)) : NULL;
+  g_autoptr (GPtrArray) fronts =
+    CLUSTER_IS_GROUP (group) ? admin_application_groups_list_fronts (CLUSTER_GROUP (group)) : NULL;
 
   return fronts != NULL && fronts->len == 1 && fronts->pdata[0] != group ? fronts->pdata[0] : NULL;
 }
@@ -147,14 +147,14 @@ find_only_front (ClusterObject *group)
 static GVariant *
 fold_availability (ClusterClient *client, GVariant *availability)
 {
-  g_auto(GVariantBuilder) kept = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
+  g_auto (GVariantBuilder) kept = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
 
   for (gsize i = 0; i < g_variant_n_children (availability); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (availability, i);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (availability, i);
       const char *path = cluster_problem_field (entry, "group");
       ClusterObject *clone = find_clone (client, path);
-      g_auto(GVariantDict) fields = G_VARIANT_DICT_INIT (entry);
+      g_auto (GVariantDict) fields = G_VARIANT_DICT_INIT (entry);
 
       if (find_only_front (clone) != NULL)
         {
@@ -186,10 +186,10 @@ keep_answer (AdminOutages *self, GPtrArray *list, GVariant *availability)
 static void
 answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) availability = NULL;
-  g_autoptr(GPtrArray) list =
-               cluster_client_get_outages_finish (CLUSTER_CLIENT (source), result, &availability, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) availability = NULL;
+  g_autoptr (GPtrArray) list =
+    cluster_client_get_outages_finish (CLUSTER_CLIENT (source), result, &availability, &error);
   AdminOutages *self = user_data;
 
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED)) /* @self may have been freed */
@@ -206,7 +206,7 @@ answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 static GVariant *
 make_filter (AdminOutages *self)
 {
-  g_auto(GVariantDict) filter = G_VARIANT_DICT_INIT (self->filter);
+  g_auto (GVariantDict) filter = G_VARIANT_DICT_INIT (self->filter);
   gint64 span_us = self->period.span_us;
 
   if (self->has_period)
@@ -225,7 +225,7 @@ static void
 ask_cb (gpointer user_data)
 {
   AdminOutages *self = user_data;
-  g_autoptr(GVariant) filter = make_filter (self);
+  g_autoptr (GVariant) filter = make_filter (self);
 
   self->timeout_id = 0;
   self->is_outdated = FALSE;
@@ -403,12 +403,12 @@ admin_outage_dup_title (ClusterOutage *outage)
     cluster_availability_format_time ((guint64) admin_outage_get_end (outage) - cluster_outage_get_start_us (outage));
 
   if (g_str_equal (kind, "online"))
-    return g_strdup_printf (_("%s was online for %s"), name, time);
+    return g_strdup_printf (_ ("%s was online for %s"), name, time);
   if (g_str_equal (kind, "planned"))
-    return g_strdup_printf (_("%s: planned outage of %s"), name, time);
+    return g_strdup_printf (_ ("%s: planned outage of %s"), name, time);
   if (cluster_outage_get_end_us (outage) == 0)
-    return g_strdup_printf (_("%s has been down for %s"), name, time);
-  return g_strdup_printf (_("%s was down for %s"), name, time);
+    return g_strdup_printf (_ ("%s has been down for %s"), name, time);
+  return g_strdup_printf (_ ("%s was down for %s"), name, time);
 }
 
 /* Returns the start, the cause and what ended the outage. */

@@ -18,7 +18,7 @@ AdminPeriod
 admin_period_of_kind (AdminPeriodKind kind, GDateTime *now)
 {
   static const int days[] = { 1, 7, 30, 90 };
-  g_autoptr(GDateTime) month = NULL, since = NULL, until = NULL;
+  g_autoptr (GDateTime) month = NULL, since = NULL, until = NULL;
 
   if (kind < ADMIN_PERIOD_THIS_MONTH)
     return (AdminPeriod){ .span_us = days[kind] * G_TIME_SPAN_DAY };
@@ -47,13 +47,13 @@ parse_day (const char *text, GTimeZone *zone)
 const char *
 admin_period_parse (const char *first, const char *last, GTimeZone *zone, AdminPeriod *period)
 {
-  g_autoptr(GDateTime) since = parse_day (first, zone), last_day = parse_day (last, zone);
-  g_autoptr(GDateTime) until = last_day != NULL ? g_date_time_add_days (last_day, 1) : NULL;
+  g_autoptr (GDateTime) since = parse_day (first, zone), last_day = parse_day (last, zone);
+  g_autoptr (GDateTime) until = last_day != NULL ? g_date_time_add_days (last_day, 1) : NULL;
 
   if (since == NULL || until == NULL)
-    return _("Enter both days as year, month and day, such as 2026-01-31.");
+    return _ ("Enter both days as year, month and day, such as 2026-01-31.");
   if (g_date_time_compare (since, last_day) > 0)
-    return _("The last day is before the first day.");
+    return _ ("The last day is before the first day.");
   *period = (AdminPeriod){ .since_us = to_us (since), .until_us = to_us (until) };
   return NULL;
 }

@@ -43,13 +43,13 @@ static void
 update (AdminRecentOutages *self)
 {
   GPtrArray *all = admin_outages_get_list (self->outages);
-  g_autoptr(GPtrArray) list = all != NULL ? admin_outages_choose (all, self->max_rows) : NULL;
+  g_autoptr (GPtrArray) list = all != NULL ? admin_outages_choose (all, self->max_rows) : NULL;
   const char *problem = admin_outages_get_problem (self->outages);
   guint n = list != NULL ? list->len : 0;
   GtkListBoxRow *row;
 
   if (problem != NULL && !cluster_client_get_connected (self->client))
-    problem = _("Connecting…");
+    problem = _ ("Connecting…");
   for (guint i = 0; i < n; i++)
     {
       g_autofree char *title = admin_outage_dup_title (list->pdata[i]);
@@ -59,7 +59,10 @@ update (AdminRecentOutages *self)
     }
   if (n == 0)
     show_row (self, n++,
-              problem != NULL ? problem : list != NULL ? _("No outages were recorded.") : _("Loading…"), "", NULL);
+              problem != NULL ? problem
+              : list != NULL  ? _ ("No outages were recorded.")
+                              : _ ("Loading…"),
+              "", NULL);
   while ((row = gtk_list_box_get_row_at_index (self->list, (int) n)) != NULL)
     gtk_list_box_remove (self->list, GTK_WIDGET (row));
 }

@@ -30,7 +30,7 @@ GtkWidget *
 admin_object_drop_down_new (void)
 {
   GtkWidget *drop_down = gtk_drop_down_new (NULL, gtk_property_expression_new (CLUSTER_TYPE_OBJECT, NULL, "name"));
-  g_autoptr(GtkListItemFactory) factory = gtk_signal_list_item_factory_new ();
+  g_autoptr (GtkListItemFactory) factory = gtk_signal_list_item_factory_new ();
 
   g_signal_connect (factory, "setup", G_CALLBACK (set_up_cb), NULL);
   g_signal_connect (factory, "bind", G_CALLBACK (bind_cb), NULL);

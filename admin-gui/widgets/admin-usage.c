@@ -40,7 +40,7 @@ static ClusterObject *
 get_host (AdminUsage *self)
 {
   ClusterClient *client = cluster_object_get_client (self->object);
-  g_autoptr(GVariant) owner = cluster_object_get_value (self->object, "OwnerNode");
+  g_autoptr (GVariant) owner = cluster_object_get_value (self->object, "OwnerNode");
 
   if (owner == NULL || client == NULL)
     return CLUSTER_IS_NODE (self->object) ? self->object : NULL;
@@ -51,7 +51,7 @@ get_host (AdminUsage *self)
 static void
 keep_samples (AdminUsage *self, const char *node, GVariant *answer)
 {
-  g_autoptr(GVariantIter) iter = NULL;
+  g_autoptr (GVariantIter) iter = NULL;
   guint64 node_us, time_us;
   gint64 now_us = g_get_monotonic_time ();
   GArray *samples;
@@ -72,9 +72,9 @@ static void
 answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   g_autofree Question *question = user_data;
-  g_autoptr(AdminUsage) self = question->usage;
+  g_autoptr (AdminUsage) self = question->usage;
   g_autofree char *node = question->node;
-  g_autoptr(GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, NULL), answer = NULL;
+  g_autoptr (GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, NULL), answer = NULL;
   ClusterObject *host = get_host (self);
 
   if (reply != NULL && g_variant_is_of_type (reply, G_VARIANT_TYPE ("(a{sv})")))
@@ -146,7 +146,7 @@ map_cb (AdminUsage *self)
   refresh_cb (self);
   for (guint i = 0; nodes != NULL && i < g_list_model_get_n_items (nodes); i++)
     {
-      g_autoptr(ClusterObject) node = g_list_model_get_item (nodes, i);
+      g_autoptr (ClusterObject) node = g_list_model_get_item (nodes, i);
 
       if (node != get_host (self))
         ask (self, node);
@@ -250,7 +250,7 @@ admin_usage_format_memory (const AdminUsageNow *now)
   g_autofree char *used = g_format_size_full (now->memory_used, G_FORMAT_SIZE_IEC_UNITS);
   g_autofree char *total = g_format_size_full (now->memory_total, G_FORMAT_SIZE_IEC_UNITS);
 
-  return g_strdup_printf (_("%s of %s"), used, total);
+  return g_strdup_printf (_ ("%s of %s"), used, total);
 }
 
 /* Rounds down to one unit. */

@@ -17,8 +17,8 @@ get_row (gpointer controller)
 static GdkContentProvider *
 prepare_cb (GtkDragSource *source, double x, double y, gpointer user_data)
 {
-  g_autoptr(GObject) item = gtk_tree_expander_get_item (GTK_TREE_EXPANDER (get_row (source)));
-  g_autoptr(GdkPaintable) icon = NULL;
+  g_autoptr (GObject) item = gtk_tree_expander_get_item (GTK_TREE_EXPANDER (get_row (source)));
+  g_autoptr (GdkPaintable) icon = NULL;
 
   if (!CLUSTER_IS_GROUP (item))
     return NULL;
@@ -30,7 +30,7 @@ prepare_cb (GtkDragSource *source, double x, double y, gpointer user_data)
 static gboolean
 accept_cb (GtkDropTarget *target, GdkDrop *drop, gpointer user_data)
 {
-  g_autoptr(GObject) item = gtk_tree_expander_get_item (GTK_TREE_EXPANDER (get_row (target)));
+  g_autoptr (GObject) item = gtk_tree_expander_get_item (GTK_TREE_EXPANDER (get_row (target)));
 
   return CLUSTER_IS_NODE (item) && gdk_content_formats_contain_gtype (gdk_drop_get_formats (drop), CLUSTER_TYPE_GROUP);
 }
@@ -38,7 +38,7 @@ accept_cb (GtkDropTarget *target, GdkDrop *drop, gpointer user_data)
 static gboolean
 drop_cb (GtkDropTarget *target, const GValue *value, double x, double y, gpointer user_data)
 {
-  g_autoptr(GObject) node = gtk_tree_expander_get_item (GTK_TREE_EXPANDER (get_row (target)));
+  g_autoptr (GObject) node = gtk_tree_expander_get_item (GTK_TREE_EXPANDER (get_row (target)));
   ClusterObject *group = g_value_get_object (value);
   AdminContext *context = admin_context_for_widget (get_row (target));
   AdminConnection *connection = admin_place_find_connection (admin_context_get_connections (context), group);

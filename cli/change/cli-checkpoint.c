@@ -12,8 +12,8 @@
 static CliExit
 run_plan (CliCommand *command, const CliObject *resource, GVariantDict *options, GError **error)
 {
-  g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
-  g_autoptr(GVariant) all = NULL;
+  g_autoptr (GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
+  g_autoptr (GVariant) all = NULL;
 
   g_variant_dict_insert (options, "checkpoint", "s", command->words[1]);
   g_variant_dict_insert (options, "version", "s", command->words[2]);
@@ -30,8 +30,8 @@ cli_checkpoint_run_resolve (CliCommand *command, GError **error)
   const CliObject *object = cli_call_find_object (command, &command->verb->arguments[0], command->words[0], error),
                   *node;
   const char *path = command->words[1], *version = command->words[2];
-  g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
-  g_autoptr(GVariant) reply = NULL;
+  g_auto (GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr (GVariant) reply = NULL;
 
   if (object == NULL)
     return CLI_EXIT_USAGE;
@@ -65,8 +65,9 @@ cli_checkpoint_run_resolve (CliCommand *command, GError **error)
       g_autofree char *clean = cli_terminal_clean (&context->out, path);
 
       cli_terminal_print (&context->out, CLI_COLOUR_NONE,
-                          g_str_equal (version, "local") ? _("%s: the node's version is saved for all nodes\n")
-                                                         : _("%s: the node has the cluster's version\n"), clean);
+                          g_str_equal (version, "local") ? _ ("%s: the node's version is saved for all nodes\n")
+                                                         : _ ("%s: the node has the cluster's version\n"),
+                          clean);
     }
   return CLI_EXIT_DONE;
 }

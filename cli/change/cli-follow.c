@@ -53,7 +53,7 @@ rest (Follower *self)
 
   if (is_shown)
     {
-      g_autofree char *line = self->silent_since_us != 0 ? g_strdup (_("Waiting for the cluster service"))
+      g_autofree char *line = self->silent_since_us != 0 ? g_strdup (_ ("Waiting for the cluster service"))
                                                          : cli_steps_describe_progress (self->sequence);
       g_autofree char *clean = cli_terminal_clean (err, line);
       g_autofree char *cut = cli_terminal_cut (err, clean, MAX (cli_terminal_get_width (err) - 1, 1));
@@ -90,7 +90,7 @@ static GVariant *
 fetch (Follower *self)
 {
   const CliKind *kind = &cluster_kinds[CLUSTER_KIND_CLUSTER];
-  g_autoptr(GVariant) properties = NULL;
+  g_autoptr (GVariant) properties = NULL;
   gboolean is_stale;
 
   self->context->connection->timeout_ms = CALL_TIMEOUT_MS;
@@ -105,7 +105,7 @@ fetch (Follower *self)
 static gboolean
 refresh (Follower *self, GError **error)
 {
-  g_autoptr(GVariant) latest = fetch (self);
+  g_autoptr (GVariant) latest = fetch (self);
   const CliConnection *connection = self->context->connection;
 
   if (latest != NULL && g_str_equal (cli_steps_get_text (latest, "id"), cli_steps_get_text (self->sequence, "id")))
@@ -119,13 +119,13 @@ refresh (Follower *self, GError **error)
     self->silent_since_us = g_get_monotonic_time ();
   if (latest != NULL && get_start (latest) > get_start (self->sequence))
     g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_CONFLICT,
-                         _("A newer drill or update has replaced this one. To see how it ended, run: cluster events"));
+                         _ ("A newer drill or update has replaced this one. To see how it ended, run: cluster events"));
   else if (g_get_monotonic_time () - self->silent_since_us > SILENCE_MAX_US
            || (connection->remote == NULL && g_dbus_connection_is_closed (connection->bus)))
     g_set_error (
       error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE,
-      _("Contact with the cluster was lost, so the result is unknown. On another node, run: cluster %s --status"),
-         self->verb);
+      _ ("Contact with the cluster was lost, so the result is unknown. On another node, run: cluster %s --status"),
+      self->verb);
   else
     return TRUE;
   return FALSE;

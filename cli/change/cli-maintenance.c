@@ -15,7 +15,7 @@ warn_if_still_on (CliCommand *command)
 {
   CliContext *context = command->context;
   gboolean is_for_cluster = command->words[1] == NULL;
-  g_autoptr(GPtrArray) objects = NULL;
+  g_autoptr (GPtrArray) objects = NULL;
   CliModel *model = cli_context_get_model (context, NULL);
 
   if (model == NULL)
@@ -28,10 +28,11 @@ warn_if_still_on (CliCommand *command)
       if (!cli_object_get_boolean (objects->pdata[i], "Maintenance"))
         continue;
       name = g_shell_quote (cli_object_get_name (objects->pdata[i]));
-      warning = is_for_cluster
-        ? g_strdup_printf (_("Group “%s” has its own maintenance mode. To end it, run: cluster maintenance off %s"),
-                              cli_object_get_name (objects->pdata[i]), name)
-        : g_strdup (_("The whole cluster is in maintenance mode. To end it, run: cluster maintenance off"));
+      warning =
+        is_for_cluster
+          ? g_strdup_printf (_ ("Group “%s” has its own maintenance mode. To end it, run: cluster maintenance off %s"),
+                             cli_object_get_name (objects->pdata[i]), name)
+          : g_strdup (_ ("The whole cluster is in maintenance mode. To end it, run: cluster maintenance off"));
       cli_context_warn (context, warning);
     }
 }
@@ -39,8 +40,8 @@ warn_if_still_on (CliCommand *command)
 CliExit
 cli_maintenance_run (CliCommand *command, GError **error)
 {
-  g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
-  g_autoptr(GVariant) on = cli_value_parse ("maintenance", "b", NULL, command->words[0], error);
+  g_autoptr (GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
+  g_autoptr (GVariant) on = cli_value_parse ("maintenance", "b", NULL, command->words[0], error);
   const CliKind *cluster = &cluster_kinds[CLUSTER_KIND_CLUSTER];
 
   if (on == NULL)

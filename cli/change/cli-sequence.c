@@ -31,8 +31,8 @@ find_cluster (CliContext *context, const char *property, GError **error)
   if (cluster != NULL && g_variant_lookup (cluster->properties, property, "@a{sv}", NULL))
     return cluster;
   g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
-                       cluster == NULL ? _("This machine is not in a cluster")
-                                       : _("Drills and updates need release 0.3 or later on every node"));
+                       cluster == NULL ? _ ("This machine is not in a cluster")
+                                       : _ ("Drills and updates need release 0.3 or later on every node"));
   return NULL;
 }
 
@@ -40,8 +40,8 @@ find_cluster (CliContext *context, const char *property, GError **error)
 static GVariant *
 request (CliCommand *command, const CliCall *call, gboolean is_plan, GError **error)
 {
-  g_autoptr(GVariant) options = cli_call_make_options (command, error), reply = NULL, result = NULL;
-  g_auto(GVariantDict) dict = G_VARIANT_DICT_INIT (options);
+  g_autoptr (GVariant) options = cli_call_make_options (command, error), reply = NULL, result = NULL;
+  g_auto (GVariantDict) dict = G_VARIANT_DICT_INIT (options);
   GVariant *sequence;
 
   if (options == NULL)
@@ -55,8 +55,8 @@ request (CliCommand *command, const CliCall *call, gboolean is_plan, GError **er
   result = g_variant_get_child_value (reply, 1);
   sequence = g_variant_lookup_value (result, "sequence", G_VARIANT_TYPE_VARDICT);
   if (sequence == NULL)
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_GENERAL,
-                 _("The cluster service did not return a plan for %s"), call->reference);
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_GENERAL, _ ("The cluster service did not return a plan for %s"),
+                 call->reference);
   return sequence;
 }
 
@@ -85,8 +85,9 @@ announce (CliCommand *command, const CliObject *cluster, GVariant *plan)
   if (context->connection->remote == NULL && cli_steps_take_down (plan, cli_object_get_string (cluster, "LocalNode")))
     cli_terminal_print (
       &context->err, CLI_COLOUR_WARNING,
-      _("This command ends if its own node goes down, but the other steps continue. To follow them from any node, run: cluster %s --status\n"),
-        command->verb->name);
+      _ (
+        "This command ends if its own node goes down, but the other steps continue. To follow them from any node, run: cluster %s --status\n"),
+      command->verb->name);
 }
 
 static void
@@ -118,8 +119,8 @@ conclude (CliCommand *command, GVariant *sequence, gboolean is_awaited, GError *
     {
       code = is_awaited ? CLI_EXIT_RUNNING : CLI_EXIT_DONE;
       text = g_strdup_printf (
-        _("%s is still running. To follow it, run “cluster %s --status”. To cancel it, run “cluster %s --cancel”"),
-           kind, verb, verb);
+        _ ("%s is still running. To follow it, run “cluster %s --status”. To cancel it, run “cluster %s --cancel”"),
+        kind, verb, verb);
     }
   else
     {
@@ -148,7 +149,7 @@ static CliExit
 follow (CliCommand *command, const char *property, GVariant *sequence, gint64 limit_us, GError **error)
 {
   CliContext *context = command->context;
-  g_autoptr(GVariant) latest = NULL;
+  g_autoptr (GVariant) latest = NULL;
 
   if (context->options->no_wait && !context->options->status)
     return conclude (command, sequence, FALSE, error);
@@ -162,8 +163,8 @@ follow (CliCommand *command, const char *property, GVariant *sequence, gint64 li
 static GVariant *
 cancel (CliCommand *command, const CliObject *cluster, GVariant *sequence, GError **error)
 {
-  g_autoptr(GVariant) options = cli_call_make_options (command, error), reply = NULL;
-  g_auto(GVariantDict) dict = G_VARIANT_DICT_INIT (sequence);
+  g_autoptr (GVariant) options = cli_call_make_options (command, error), reply = NULL;
+  g_auto (GVariantDict) dict = G_VARIANT_DICT_INIT (sequence);
 
   if (options == NULL)
     return NULL;
@@ -171,7 +172,7 @@ cancel (CliCommand *command, const CliObject *cluster, GVariant *sequence, GErro
   if (!cli_steps_are_running (sequence))
     {
       g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
-                   _("“cluster %s” is not running, so there is nothing to cancel"), command->verb->name);
+                   _ ("“cluster %s” is not running, so there is nothing to cancel"), command->verb->name);
       return NULL;
     }
   reply = cli_context_call (command->context, cluster->path, "Cluster", "CancelSequence",
@@ -190,7 +191,7 @@ cli_sequence_start (CliCommand *command,
 {
   CliContext *context = command->context;
   const CliObject *cluster = find_cluster (context, property, error);
-  g_autoptr(GVariant) plan = NULL, sequence = NULL;
+  g_autoptr (GVariant) plan = NULL, sequence = NULL;
   gint64 limit_us;
 
   if (cluster == NULL || !parse_limit (context->options, &limit_us, error))
@@ -216,7 +217,7 @@ cli_sequence_attend (CliCommand *command, const char *property, GError **error)
 {
   CliContext *context = command->context;
   const CliObject *cluster = find_cluster (context, property, error);
-  g_autoptr(GVariant) sequence = NULL, cancelling = NULL;
+  g_autoptr (GVariant) sequence = NULL, cancelling = NULL;
   gint64 limit_us;
 
   if (cluster == NULL || !parse_limit (context->options, &limit_us, error))
@@ -231,8 +232,8 @@ cli_sequence_attend (CliCommand *command, const char *property, GError **error)
   if (cli_object_get_boolean (cluster, "Stale") && !cli_steps_are_running (sequence))
     {
       g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NO_QUORUM,
-                   _("This node is not in sync with the cluster. On another node, run: cluster %s --status"),
-                      command->verb->name);
+                   _ ("This node is not in sync with the cluster. On another node, run: cluster %s --status"),
+                   command->verb->name);
       return CLI_EXIT_NO_QUORUM;
     }
   if (g_variant_n_children (sequence) > 0)
@@ -240,7 +241,7 @@ cli_sequence_attend (CliCommand *command, const char *property, GError **error)
   if (cli_context_is_json (context))
     cli_steps_print_json (context, "sequence", sequence);
   else
-    cli_terminal_print (&context->out, CLI_COLOUR_NONE,
-                        _("“cluster %s” has not been run on this cluster.\n"), command->verb->name);
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE, _ ("“cluster %s” has not been run on this cluster.\n"),
+                        command->verb->name);
   return CLI_EXIT_DONE;
 }

@@ -27,7 +27,7 @@ add_timeout (GVariantDict *dict, const char *option, const char *text, GError **
     return FALSE;
   if (timeout_us < G_TIME_SPAN_SECOND || timeout_us > G_TIME_SPAN_DAY)
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("--%s must be between 1s and 24h"), option);
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _ ("--%s must be between 1s and 24h"), option);
       return FALSE;
     }
   g_variant_dict_insert (dict, key, "u", (guint) (timeout_us / 1000));
@@ -43,10 +43,10 @@ check_usage (const CliOptions *options, GError **error)
   if (starts + options->status + options->cancel + (options->log != NULL) > 1)
     g_set_error_literal (
       error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-      _("--status, --cancel and --log cannot be combined with each other or with the options of a new update"));
+      _ ("--status, --cancel and --log cannot be combined with each other or with the options of a new update"));
   else if (options->reboot != NULL && !g_strv_contains (reboots, options->reboot))
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                 _("%s must be one of %s, not “%s”"), "--reboot", "needed, always, never", options->reboot);
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _ ("%s must be one of %s, not “%s”"), "--reboot",
+                 "needed, always, never", options->reboot);
   else
     return TRUE;
   return FALSE;
@@ -56,7 +56,7 @@ check_usage (const CliOptions *options, GError **error)
 static gboolean
 add_command (GVariantDict *dict, const char *given, GError **error)
 {
-  g_autoptr(GError) cause = NULL;
+  g_autoptr (GError) cause = NULL;
   g_autofree char *text =
     *given == '@' ? cluster_text_read_file (given + 1, COMMAND_FILE_MAX_BYTES, &cause) : g_strdup (given);
 
@@ -65,7 +65,7 @@ add_command (GVariantDict *dict, const char *given, GError **error)
   else if (text[strspn (text, " \t\r\n")] == '\0')
     g_set_error_literal (
       error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-      _("--command is empty. To upgrade with apt, omit the option. To run nothing, use --command=true"));
+      _ ("--command is empty. To upgrade with apt, omit the option. To run nothing, use --command=true"));
   else
     g_variant_dict_insert (dict, "command", "s", text);
   return g_variant_dict_contains (dict, "command");
@@ -76,8 +76,8 @@ start (CliCommand *command, GError **error)
 {
   const CliOptions *options = command->context->options;
   const CliKind *kind = &cluster_kinds[CLUSTER_KIND_CLUSTER];
-  g_autoptr(CliCall) call = cli_call_new (kind, kind->path, kind->noun, "Update", NULL);
-  g_auto(GVariantDict) dict = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr (CliCall) call = cli_call_new (kind, kind->path, kind->noun, "Update", NULL);
+  g_auto (GVariantDict) dict = G_VARIANT_DICT_INIT (NULL);
 
   if (!add_timeout (&dict, "command-timeout", options->command_timeout, error)
       || !add_timeout (&dict, "reboot-timeout", options->reboot_timeout, error)
@@ -90,8 +90,9 @@ start (CliCommand *command, GError **error)
   call->options = g_variant_ref_sink (g_variant_dict_end (&dict));
   return cli_sequence_start (command, "LastUpdate", call,
                              options->command != NULL
-                             ? _("Start the update? Your command runs as root on every node.")
-                             : _("Start the update? apt upgrades the packages on every node."), error);
+                               ? _ ("Start the update? Your command runs as root on every node.")
+                               : _ ("Start the update? apt upgrades the packages on every node."),
+                             error);
 }
 
 static const CliObject *
@@ -120,7 +121,7 @@ static CliExit
 show_log (CliContext *context, GError **error)
 {
   const CliObject *node = find_node (context, context->options->log, error);
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GVariant) reply = NULL;
   const char *output;
 
   if (node != NULL)
@@ -159,8 +160,9 @@ print_readiness (CliContext *context, const CliObject *node, const char *const *
       return;
     }
   cli_terminal_print (&context->out, CLI_COLOUR_NONE,
-                      *obstacles == NULL ? _("Node “%s” can be drained and taken down.\n")
-                                         : _("Node “%s” cannot be taken down now:\n"), name);
+                      *obstacles == NULL ? _ ("Node “%s” can be drained and taken down.\n")
+                                         : _ ("Node “%s” cannot be taken down now:\n"),
+                      name);
   for (; *obstacles != NULL; obstacles++)
     {
       g_autofree char *text = cluster_translate_text (*obstacles), *clean = cli_terminal_clean (&context->out, text);
@@ -188,7 +190,7 @@ cli_update_run_ready (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
   const CliObject *node = find_node (context, command->words[0], error);
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GVariant) reply = NULL;
   g_autofree const char **obstacles = NULL;
 
   if (node != NULL)

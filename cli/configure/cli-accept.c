@@ -30,7 +30,7 @@ add_word (GPtrArray *names, const char *word, GError **error)
   if (*word != '/' && strchr (word, ':') == NULL)
     {
       g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                   _("“%s” is not an absolute path, package:NAME, user:NAME or group:NAME"), word);
+                   _ ("“%s” is not an absolute path, package:NAME, user:NAME or group:NAME"), word);
       return FALSE;
     }
   add_name (names, word);
@@ -40,9 +40,9 @@ add_word (GPtrArray *names, const char *word, GError **error)
 CliExit
 cli_accept_run (CliCommand *command, GError **error)
 {
-  g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
-  g_autoptr(GPtrArray) names = g_ptr_array_new ();
-  g_autoptr(GVariant) reply = NULL, differences = NULL, before = NULL;
+  g_autoptr (GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
+  g_autoptr (GPtrArray) names = g_ptr_array_new ();
+  g_autoptr (GVariant) reply = NULL, differences = NULL, before = NULL;
   const CliObject *resource = cli_call_find_object (command, &command->verb->arguments[0], command->words[0], error);
   const char *name;
 
@@ -62,7 +62,7 @@ cli_accept_run (CliCommand *command, GError **error)
   differences = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
   for (gsize i = 0; differences != NULL && i < g_variant_n_children (differences); i++)
     {
-      g_autoptr(GVariant) difference = g_variant_get_child_value (differences, i);
+      g_autoptr (GVariant) difference = g_variant_get_child_value (differences, i);
 
       if (g_variant_lookup (difference, "name", "&s", &name) && !g_variant_lookup (difference, "checkpoint", "s", NULL))
         add_name (names, name);

@@ -14,7 +14,7 @@
 static gboolean
 is_unset (const CliObject *resource, const char *property)
 {
-  g_autoptr(GVariant) fallback = cluster_setting_get_default (cluster_setting_find (CLUSTER_KIND_RESOURCE, property));
+  g_autoptr (GVariant) fallback = cluster_setting_get_default (cluster_setting_find (CLUSTER_KIND_RESOURCE, property));
   GVariant *value = cli_object_get (resource, property);
 
   return value == NULL || g_variant_equal (value, fallback);
@@ -24,7 +24,7 @@ is_unset (const CliObject *resource, const char *property)
 static GVariant *
 select_missing (const CliObject *resource, GVariant *checks)
 {
-  g_auto(GVariantDict) missing = G_VARIANT_DICT_INIT (NULL);
+  g_auto (GVariantDict) missing = G_VARIANT_DICT_INIT (NULL);
   gboolean has_check = !is_unset (resource, "HealthCheck");
   GVariantIter iter;
   const char *name;
@@ -46,8 +46,8 @@ select_missing (const CliObject *resource, GVariant *checks)
 static void
 add_found_check (CliContext *context, const CliObject *group, const CliObject *resource, GVariant **checks)
 {
-  g_auto(GVariantDict) all = G_VARIANT_DICT_INIT (*checks);
-  g_autoptr(GVariant) found = NULL;
+  g_auto (GVariantDict) all = G_VARIANT_DICT_INIT (*checks);
+  g_autoptr (GVariant) found = NULL;
   GVariantIter iter;
   const char *name;
   GVariant *value;
@@ -74,7 +74,7 @@ add_call (CliContext *context,
   const CliObject *type = cli_model_get_type (context->model, resource);
   GVariant *table = type != NULL ? cli_object_get (type, "Properties") : NULL;
   GVariant *properties = cli_object_get (resource, "PrivateProperties");
-  g_autoptr(GVariant) checks = NULL, missing = NULL;
+  g_autoptr (GVariant) checks = NULL, missing = NULL;
 
   if (table != NULL && properties != NULL)
     checks = cluster_template_checks_find (templates, cli_object_get_name (type), table, properties);
@@ -99,10 +99,10 @@ CliExit
 cli_add_checks_run (CliCommand *command, GError **error)
 {
   CliModel *model = cli_context_open_model (command->context, error);
-  g_autoptr(GPtrArray) problems = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr(GPtrArray) templates = cluster_template_list (problems);
-  g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
-  g_autoptr(GPtrArray) resources = NULL;
+  g_autoptr (GPtrArray) problems = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) templates = cluster_template_list (problems);
+  g_autoptr (GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
+  g_autoptr (GPtrArray) resources = NULL;
   gboolean has_check = FALSE;
 
   if (model == NULL || !cli_model_complete (model, error))
@@ -121,18 +121,20 @@ cli_add_checks_run (CliCommand *command, GError **error)
   if (calls->len > 0 && !has_check && !cli_context_is_json (command->context))
     cli_terminal_print (
       &command->context->err, CLI_COLOUR_NONE, "%s\n",
-      _("No template has a health check for this server. To name one, run: cluster resource set RESOURCE HealthCheck=URL"));
+      _ (
+        "No template has a health check for this server. To name one, run: cluster resource set RESOURCE HealthCheck=URL"));
   if (calls->len > 0)
     return cli_change_run (command, calls, FALSE, error);
   if (cli_context_is_json (command->context))
     {
-      g_autoptr(GPtrArray) none = g_ptr_array_new ();
+      g_autoptr (GPtrArray) none = g_ptr_array_new ();
 
       cli_outcome_report (none, command->context);
       return CLI_EXIT_DONE;
     }
   cli_terminal_print (
     &command->context->err, CLI_COLOUR_NONE, "%s\n",
-    _("No template has a check that is still missing. To name one, run: cluster resource set RESOURCE HealthCheck=URL"));
+    _ (
+      "No template has a check that is still missing. To name one, run: cluster resource set RESOURCE HealthCheck=URL"));
   return CLI_EXIT_DONE;
 }

@@ -30,10 +30,10 @@ print_candidates_json (CliContext *context, GVariant *candidates)
 
   for (gsize i = 0; i < g_variant_n_children (candidates); i++)
     {
-      g_autoptr(GVariant) candidate = g_variant_get_child_value (candidates, i), item = NULL;
-      g_auto(GVariantDict) fields = G_VARIANT_DICT_INIT (candidate);
+      g_autoptr (GVariant) candidate = g_variant_get_child_value (candidates, i), item = NULL;
+      g_auto (GVariantDict) fields = G_VARIANT_DICT_INIT (candidate);
       g_autofree char *templates = cluster_adoption_name_templates (candidate);
-      g_auto(GStrv) names = g_strsplit (templates, ", ", -1);
+      g_auto (GStrv) names = g_strsplit (templates, ", ", -1);
 
       g_variant_dict_insert (&fields, "templates", "^as", names);
       item = g_variant_ref_sink (g_variant_dict_end (&fields));
@@ -46,8 +46,8 @@ print_candidates_json (CliContext *context, GVariant *candidates)
 void
 cli_adopt_print_candidates (CliContext *context, GVariant *candidates)
 {
-  const char *headings[] = { _("UNIT"), _("PORTS"), _("TEMPLATE"), _("DESCRIPTION") };
-  g_autoptr(CliTable) table = cli_table_new (G_N_ELEMENTS (headings));
+  const char *headings[] = { _ ("UNIT"), _ ("PORTS"), _ ("TEMPLATE"), _ ("DESCRIPTION") };
+  g_autoptr (CliTable) table = cli_table_new (G_N_ELEMENTS (headings));
 
   if (cli_context_is_json (context))
     {
@@ -57,14 +57,14 @@ cli_adopt_print_candidates (CliContext *context, GVariant *candidates)
   if (g_variant_n_children (candidates) == 0)
     {
       cli_terminal_print (&context->err, CLI_COLOUR_NONE, "%s\n",
-                          _("This node runs no service that could be adopted."));
+                          _ ("This node runs no service that could be adopted."));
       return;
     }
   for (guint i = 0; i < G_N_ELEMENTS (headings); i++)
     cli_table_add (table, headings[i], CLI_COLOUR_BOLD);
   for (gsize i = 0; i < g_variant_n_children (candidates); i++)
     {
-      g_autoptr(GVariant) candidate = g_variant_get_child_value (candidates, i);
+      g_autoptr (GVariant) candidate = g_variant_get_child_value (candidates, i);
       g_autofree char *ports = cluster_adoption_describe_ports (candidate),
                       *templates = cluster_adoption_name_templates (candidate);
       const char *cells[] = { cli_adopt_get_text (candidate, "unit"), ports, templates,
@@ -76,8 +76,8 @@ cli_adopt_print_candidates (CliContext *context, GVariant *candidates)
   cli_table_print (table, &context->out, "", !context->options->no_legend);
   (void) fflush (context->out.file);
   cli_terminal_print (&context->err, CLI_COLOUR_DIM, "\n%s\n",
-                      _("To see a plan, run: cluster adopt UNIT --address=ADDRESS --plan\n"
-                        "A template knows more about its program: cluster template show TEMPLATE"));
+                      _ ("To see a plan, run: cluster adopt UNIT --address=ADDRESS --plan\n"
+                         "A template knows more about its program: cluster template show TEMPLATE"));
 }
 
 /* Paths and descriptions come from the nodes, and may contain control characters. */
@@ -105,25 +105,26 @@ print_field (CliContext *context, const char *label, const char *value)
 static void
 print_unit (CliContext *context, GVariant *unit)
 {
-  const char *lists[][2] = { { "packages", _("Packages") },
-                               { "configuration", _("Configuration") },
-                                 { "users", _("Users") }, { "data", _("Data") } };
+  const char *lists[][2] = { { "packages", _ ("Packages") },
+                             { "configuration", _ ("Configuration") },
+                             { "users", _ ("Users") },
+                             { "data", _ ("Data") } };
   g_autofree char *ports = cluster_adoption_describe_ports (unit), *templates = cluster_adoption_name_templates (unit);
 
   print_line (context, CLI_COLOUR_BOLD, "%s (%s)", cli_adopt_get_text (unit, "unit"),
               cli_adopt_get_text (unit, "description"));
-  print_field (context, _("Ports"), ports);
-  print_field (context, _("Health check"), cli_adopt_get_text (unit, "check"));
+  print_field (context, _ ("Ports"), ports);
+  print_field (context, _ ("Health check"), cli_adopt_get_text (unit, "check"));
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     {
-      g_auto(GStrv) items = NULL;
+      g_auto (GStrv) items = NULL;
       g_autofree char *text =
         g_variant_lookup (unit, lists[i][0], "^as", &items) ? g_strjoinv (", ", items) : g_strdup ("");
 
       print_field (context, lists[i][1], text);
     }
   if (*templates != '\0')
-    print_field (context, _("Templates"), templates);
+    print_field (context, _ ("Templates"), templates);
 }
 
 static gboolean
@@ -142,30 +143,31 @@ print_lacks (CliContext *context, const GPtrArray *lacks)
                  *command = cli_adopt_get_text (lacks->pdata[i], "command");
 
       if (i == 0 || !have_same (lacks, i, i - 1, "node"))
-        print_line (context, CLI_COLOUR_WARNING, _("Node “%s” is not ready for a failover"), node);
+        print_line (context, CLI_COLOUR_WARNING, _ ("Node “%s” is not ready for a failover"), node);
       print_line (context, CLI_COLOUR_NONE, "  %s", cli_adopt_get_text (lacks->pdata[i], "message"));
       if (*command == '\0' || (have_same (lacks, i, i + 1, "node") && have_same (lacks, i, i + 1, "command")))
         continue;
       if (!g_str_has_prefix (command, "cluster "))
-        print_line (context, CLI_COLOUR_NONE, _("    On %s, run: %s"), node, command);
+        print_line (context, CLI_COLOUR_NONE, _ ("    On %s, run: %s"), node, command);
       else
         print_line (context, CLI_COLOUR_NONE,
                     context->options->copy_configuration || context->options->template != NULL
-                    ? _("    Afterward, run: %s")
-                    : _("    Add --copy-configuration, or run afterward: %s"), command);
+                      ? _ ("    Afterward, run: %s")
+                      : _ ("    Add --copy-configuration, or run afterward: %s"),
+                    command);
     }
 }
 
 void
 cli_adopt_print_plan (CliContext *context, GVariant *plan)
 {
-  g_autoptr(GPtrArray) units = cli_adopt_get_list (plan, "units"), steps = cluster_adoption_describe_steps (plan);
-  g_autoptr(GPtrArray) lacks = cli_adopt_get_list (plan, "lacks"), warnings = cli_adopt_get_list (plan, "warnings");
+  g_autoptr (GPtrArray) units = cli_adopt_get_list (plan, "units"), steps = cluster_adoption_describe_steps (plan);
+  g_autoptr (GPtrArray) lacks = cli_adopt_get_list (plan, "lacks"), warnings = cli_adopt_get_list (plan, "warnings");
 
   for (guint i = 0; i < units->len; i++)
     print_unit (context, units->pdata[i]);
   if (steps->len > 0)
-    print_line (context, CLI_COLOUR_BOLD, "%s", _("Plan"));
+    print_line (context, CLI_COLOUR_BOLD, "%s", _ ("Plan"));
   for (guint i = 0; i < steps->len; i++)
     print_line (context, CLI_COLOUR_NONE, "  %s", (char *) steps->pdata[i]);
   print_lacks (context, lacks);
@@ -178,9 +180,9 @@ void
 cli_adopt_print_json (CliContext *context, GVariant *plan, gboolean is_done)
 {
   JsonObject *document = cli_json_document ("adoption");
-  g_autoptr(GPtrArray) steps = cli_adopt_get_list (plan, "steps");
+  g_autoptr (GPtrArray) steps = cli_adopt_get_list (plan, "steps");
   GVariantBuilder builder = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
-  g_autoptr(GVariant) named_steps = NULL;
+  g_autoptr (GVariant) named_steps = NULL;
   const char *key, *verb, *name, *node;
   GVariantIter iter;
   GVariant *value;

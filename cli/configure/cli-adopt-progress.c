@@ -35,8 +35,8 @@ call_thread (gpointer data)
 static char *
 describe (CliContext *context, const char *group, guint *percent)
 {
-  g_autoptr(GVariant) volume = NULL;
-  g_autoptr(GPtrArray) copies = NULL;
+  g_autoptr (GVariant) volume = NULL;
+  g_autoptr (GPtrArray) copies = NULL;
   g_autofree char *bar = NULL;
   gboolean is_copying = *percent > 0;
   guint reported;
@@ -46,7 +46,7 @@ describe (CliContext *context, const char *group, guint *percent)
   if (volume == NULL || *cli_adopt_get_text (volume, "group") == '\0')
     return NULL;
   if (!g_str_equal (cli_adopt_get_text (volume, "state"), "new"))
-    return g_strdup (_("Starting on the volume"));
+    return g_strdup (_ ("Starting on the volume"));
   copies = cli_adopt_get_list (volume, "copies");
   for (guint i = 0; i < copies->len; i++)
     if (g_variant_lookup (copies->pdata[i], "import-percent", "u", &reported))
@@ -55,13 +55,13 @@ describe (CliContext *context, const char *group, guint *percent)
         is_copying = TRUE;
       }
   if (!is_copying)
-    return g_strdup (_("Creating the volume"));
+    return g_strdup (_ ("Creating the volume"));
   if (*percent >= 100)
-    return g_strdup (_("Stopping the application for the last pass"));
+    return g_strdup (_ ("Stopping the application for the last pass"));
   if (!context->err.is_terminal)
-    return g_strdup_printf ("%s: %u%%", _("Copying the data"), *percent / 10 * 10);
+    return g_strdup_printf ("%s: %u%%", _ ("Copying the data"), *percent / 10 * 10);
   bar = g_strnfill (*percent * BAR_WIDTH / 100, '#');
-  return g_strdup_printf ("%s [%-*s] %u%%", _("Copying the data"), BAR_WIDTH, bar, *percent);
+  return g_strdup_printf ("%s [%-*s] %u%%", _ ("Copying the data"), BAR_WIDTH, bar, *percent);
 }
 
 /* Calls @method of the cluster, without a time limit unless the user has set one. The model is read again. */
@@ -72,8 +72,8 @@ cli_adopt_call_with_progress (CliContext *context,
                               GVariant *parameters,
                               GError **error)
 {
-  g_autoptr(GVariant) owned = g_variant_ref_sink (parameters);
-  g_autoptr(GAsyncQueue) done = g_async_queue_new ();
+  g_autoptr (GVariant) owned = g_variant_ref_sink (parameters);
+  g_autoptr (GAsyncQueue) done = g_async_queue_new ();
   Call call = { *context->connection, method, owned, error, done };
   g_autofree char *shown = NULL;
   guint percent = 0;

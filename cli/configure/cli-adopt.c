@@ -22,11 +22,11 @@ check_usage (CliCommand *command, GError **error)
   const char *fault = NULL;
 
   if (options->guests && (command->words[0] != NULL || (options->given & (for_units | CLI_OPTION_NODE)) != 0))
-    fault = _("--guests adopts the guests of all nodes, and takes no units or options for units");
+    fault = _ ("--guests adopts the guests of all nodes, and takes no units or options for units");
   else if (command->words[0] == NULL && (options->given & for_units) != 0)
-    fault = _("Name the units to adopt. To list the candidates, run: cluster adopt");
+    fault = _ ("Name the units to adopt. To list the candidates, run: cluster adopt");
   else if (options->clone != NULL && *options->clone != '\0')
-    fault = _("--clone takes no count here. Set InstanceCount after the adoption");
+    fault = _ ("--clone takes no count here. Set InstanceCount after the adoption");
   if (fault != NULL)
     g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, fault);
   return fault == NULL;
@@ -56,8 +56,8 @@ make_options (CliContext *context, gboolean is_plan, GError **error)
                           options->primary ? "primary" : NULL, options->harmless_copies ? "harmless-copies" : NULL,
                           options->copy_configuration ? "copy-configuration" : NULL };
   g_autofree char *joined = options->address != NULL ? g_strjoinv (",", options->address) : NULL;
-  g_auto(GStrv) addresses = joined != NULL ? g_strsplit (joined, ",", -1) : NULL;
-  g_auto(GVariantDict) all = G_VARIANT_DICT_INIT (NULL);
+  g_auto (GStrv) addresses = joined != NULL ? g_strsplit (joined, ",", -1) : NULL;
+  g_auto (GVariantDict) all = G_VARIANT_DICT_INIT (NULL);
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     if (texts[i][1] != NULL)
@@ -79,7 +79,7 @@ static CliExit
 list_candidates (CliContext *context, GError **error)
 {
   GVariant *options = make_options (context, FALSE, error);
-  g_autoptr(GVariant) reply = NULL, candidates = NULL;
+  g_autoptr (GVariant) reply = NULL, candidates = NULL;
 
   if (options != NULL)
     reply = cli_context_call (context, "/org/cluster/Cluster", "Cluster", "ListCandidates",
@@ -94,8 +94,8 @@ list_candidates (CliContext *context, GError **error)
 static GVariant *
 make_parameters (CliCommand *command, GVariant *application, gboolean is_plan, GError **error)
 {
-  g_autoptr(GVariant) common = application != NULL ? cli_call_make_options (command, error) : NULL;
-  g_auto(GVariantDict) all = G_VARIANT_DICT_INIT (common);
+  g_autoptr (GVariant) common = application != NULL ? cli_call_make_options (command, error) : NULL;
+  g_auto (GVariantDict) all = G_VARIANT_DICT_INIT (common);
   GVariant *options = application == NULL ? make_options (command->context, is_plan, error) : NULL;
 
   if (options != NULL)
@@ -115,7 +115,7 @@ call (CliCommand *command, GVariant *application, GVariant *agreed, GError **err
   CliContext *context = command->context;
   GVariant *parameters = make_parameters (command, application, agreed == NULL, error), *plan;
   const char *method = application != NULL ? "CreateApplication" : context->options->guests ? "AdoptGuests" : "Adopt";
-  g_autoptr(GVariant) reply = NULL, result = NULL;
+  g_autoptr (GVariant) reply = NULL, result = NULL;
 
   if (parameters == NULL)
     return NULL;
@@ -133,7 +133,7 @@ call (CliCommand *command, GVariant *application, GVariant *agreed, GError **err
 static guint
 count (GVariant *plan, const char *key)
 {
-  g_autoptr(GPtrArray) items = cli_adopt_get_list (plan, key);
+  g_autoptr (GPtrArray) items = cli_adopt_get_list (plan, key);
 
   return items->len;
 }
@@ -141,13 +141,13 @@ count (GVariant *plan, const char *key)
 static gboolean
 check_plan (CliContext *context, GVariant *plan, GError **error)
 {
-  g_autoptr(GPtrArray) refusals = cli_adopt_get_list (plan, "refusals");
-  g_autoptr(GString) text = g_string_new (NULL);
+  g_autoptr (GPtrArray) refusals = cli_adopt_get_list (plan, "refusals");
+  g_autoptr (GString) text = g_string_new (NULL);
 
   for (guint i = 0; i < refusals->len; i++)
     g_string_append_printf (text, "%s%s", i > 0 ? ". " : "", cli_adopt_get_text (refusals->pdata[i], "message"));
   if (text->len == 0 && context->options->strict && count (plan, "warnings") + count (plan, "lacks") > 0)
-    g_string_append (text, _("The plan has warnings and --strict is set. Nothing was changed"));
+    g_string_append (text, _ ("The plan has warnings and --strict is set. Nothing was changed"));
   if (text->len > 0)
     g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, text->str);
   return text->len == 0;
@@ -160,16 +160,18 @@ carry_out (CliCommand *command, GVariant *application, GVariant *plan, GError **
   g_autofree char *group =
     g_shell_quote (context->options->primary ? context->options->with : cli_adopt_get_text (plan, "group"));
   gboolean may_be_harmless = FALSE;
-  g_autoptr(GVariant) done = NULL;
+  g_autoptr (GVariant) done = NULL;
 
   g_variant_lookup (plan, "may-be-harmless", "b", &may_be_harmless);
   if (may_be_harmless && !context->options->yes && cli_context_may_ask (context))
     context->options->harmless_copies = cli_context_ask (
-      context, context->options->size != NULL
-      ? _("Should the group fail over without fencing, as the warning describes?")
-      : _("Is it harmless if two nodes run this at the same time? The group then fails over without fencing."), NULL);
+      context,
+      context->options->size != NULL
+        ? _ ("Should the group fail over without fencing, as the warning describes?")
+        : _ ("Is it harmless if two nodes run this at the same time? The group then fails over without fencing."),
+      NULL);
   if ((application == NULL || cli_context_may_ask (context))
-      && !cli_context_ask (context, _("Carry out this plan?"), error))
+      && !cli_context_ask (context, _ ("Carry out this plan?"), error))
     return CLI_EXIT_CONFIRMATION;
   if (context->options->timeout == NULL)
     context->connection->timeout_ms = TIMEOUT_MS;
@@ -184,8 +186,8 @@ carry_out (CliCommand *command, GVariant *application, GVariant *plan, GError **
                         count (done, "steps"));
   else
     cli_terminal_print (&context->out, CLI_COLOUR_SUCCESS,
-                        _("Group “%s” is online. To test a failover, run: cluster drill %s\n"),
-                           cli_adopt_get_text (done, "group"), group);
+                        _ ("Group “%s” is online. To test a failover, run: cluster drill %s\n"),
+                        cli_adopt_get_text (done, "group"), group);
   return CLI_EXIT_DONE;
 }
 
@@ -194,7 +196,7 @@ CliExit
 cli_adopt_run_plan (CliCommand *command, GVariant *application, GError **error)
 {
   CliContext *context = command->context;
-  g_autoptr(GVariant) plan = call (command, application, NULL, error);
+  g_autoptr (GVariant) plan = call (command, application, NULL, error);
 
   if (plan == NULL)
     return CLI_EXIT_GENERAL;
@@ -205,7 +207,7 @@ cli_adopt_run_plan (CliCommand *command, GVariant *application, GError **error)
   if (!check_plan (context, plan, error))
     return CLI_EXIT_REFUSED;
   if (count (plan, "steps") == 0 && !cli_context_is_json (context))
-    cli_terminal_print (&context->err, CLI_COLOUR_NONE, "%s\n", _("There is nothing to adopt."));
+    cli_terminal_print (&context->err, CLI_COLOUR_NONE, "%s\n", _ ("There is nothing to adopt."));
   return context->options->plan || count (plan, "steps") == 0 ? CLI_EXIT_DONE
                                                               : carry_out (command, application, plan, error);
 }

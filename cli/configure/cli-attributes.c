@@ -17,9 +17,9 @@ cli_attributes_run_change (CliCommand *command, GError **error)
 {
   const CliOptions *given = command->context->options;
   const char *node = given->node != NULL ? given->node : "", *name = command->words[0], *value = command->words[1];
-  g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
+  g_autoptr (GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
   g_autofree char *reference = *node != '\0' ? g_strconcat ("node/", node, NULL) : g_strdup ("cluster");
-  g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
+  g_auto (GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
   gint64 delay_us = 0;
   CliCall *call;
 
@@ -41,7 +41,7 @@ cli_attributes_run_change (CliCommand *command, GError **error)
 static GVariant *
 fetch (CliContext *context, const char *node, const char *name, GError **error)
 {
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GVariant) reply = NULL;
   GVariantDict options;
 
   g_variant_dict_init (&options, NULL);
@@ -68,7 +68,7 @@ cli_attributes_run_get (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
   const char *node = context->options->node != NULL ? context->options->node : "", *name = command->words[0];
-  g_autoptr(GVariant) items = fetch (context, node, name, error), item = NULL;
+  g_autoptr (GVariant) items = fetch (context, node, name, error), item = NULL;
   JsonObject *document;
 
   if (items == NULL)
@@ -76,10 +76,10 @@ cli_attributes_run_get (CliCommand *command, GError **error)
   if (g_variant_n_children (items) == 0)
     {
       if (*node != '\0')
-        g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND, _("Attribute “%s” is not set"), name);
+        g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND, _ ("Attribute “%s” is not set"), name);
       else
         g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND,
-                     _("Attribute “%s” has no cluster-wide value. For the value of a node, add --node=NODE"), name);
+                     _ ("Attribute “%s” has no cluster-wide value. For the value of a node, add --node=NODE"), name);
       return CLI_EXIT_NOT_FOUND;
     }
   item = g_variant_get_child_value (items, 0);
@@ -99,15 +99,14 @@ add_row (CliTable *table, CliContext *context, GVariant *item)
 {
   const char *node = get_field (item, "node"), *lifetime = get_field (item, "lifetime");
   gboolean is_configured = FALSE;
-  const char *cells[] = { *node != '\0'
-                            ? node
-                            : _("(cluster)"), get_field (item, "name"), get_field (item, "value"), lifetime, "" };
+  const char *cells[] = { *node != '\0' ? node : _ ("(cluster)"), get_field (item, "name"), get_field (item, "value"),
+                          lifetime, "" };
 
   g_variant_lookup (item, "configured", "b", &is_configured);
   if (!g_str_equal (lifetime, "private") && !g_str_equal (get_field (item, "effective"), get_field (item, "value")))
-    cells[4] = _("damped, not in effect yet");
+    cells[4] = _ ("damped, not in effect yet");
   else if (is_configured)
-    cells[4] = _("configured");
+    cells[4] = _ ("configured");
   for (guint i = 0; i < G_N_ELEMENTS (cells); i++)
     {
       g_autofree char *clean = cli_terminal_clean (&context->out, cells[i]);
@@ -119,10 +118,10 @@ add_row (CliTable *table, CliContext *context, GVariant *item)
 CliExit
 cli_attributes_run_list (CliCommand *command, GError **error)
 {
-  static const char *const headings[] = { N_("NODE"), N_("NAME"), N_("VALUE"), N_("LIFETIME"), N_("NOTE") };
+  static const char *const headings[] = { N_ ("NODE"), N_ ("NAME"), N_ ("VALUE"), N_ ("LIFETIME"), N_ ("NOTE") };
   CliContext *context = command->context;
-  g_autoptr(GVariant) items = fetch (context, context->options->node, command->words[0], error);
-  g_autoptr(CliTable) table = cli_table_new (G_N_ELEMENTS (headings));
+  g_autoptr (GVariant) items = fetch (context, context->options->node, command->words[0], error);
+  g_autoptr (CliTable) table = cli_table_new (G_N_ELEMENTS (headings));
 
   if (items == NULL)
     return CLI_EXIT_GENERAL;
@@ -135,10 +134,10 @@ cli_attributes_run_list (CliCommand *command, GError **error)
       return CLI_EXIT_DONE;
     }
   for (guint i = 0; i < G_N_ELEMENTS (headings); i++)
-    cli_table_add (table, _(headings[i]), CLI_COLOUR_BOLD);
+    cli_table_add (table, _ (headings[i]), CLI_COLOUR_BOLD);
   for (gsize i = 0; i < g_variant_n_children (items); i++)
     {
-      g_autoptr(GVariant) item = g_variant_get_child_value (items, i);
+      g_autoptr (GVariant) item = g_variant_get_child_value (items, i);
 
       add_row (table, context, item);
     }

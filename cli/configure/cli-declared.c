@@ -12,13 +12,13 @@
 GVariant *
 cli_declared_find (const CliObject *type, const char *written)
 {
-  g_autoptr(GVariant) all = type != NULL ? cli_object_get (type, "Properties") : NULL;
+  g_autoptr (GVariant) all = type != NULL ? cli_object_get (type, "Properties") : NULL;
 
   if (all == NULL || !g_variant_is_of_type (all, G_VARIANT_TYPE ("aa{sv}")))
     return NULL;
   for (gsize i = 0; i < g_variant_n_children (all); i++)
     {
-      g_autoptr(GVariant) declared = g_variant_get_child_value (all, i);
+      g_autoptr (GVariant) declared = g_variant_get_child_value (all, i);
       const char *name;
 
       if (g_variant_lookup (declared, "name", "&s", &name) && cli_contract_names_match (name, written))
@@ -30,7 +30,7 @@ cli_declared_find (const CliObject *type, const char *written)
 gboolean
 cli_declared_has_flag (GVariant *declared, const char *flag)
 {
-  g_autoptr(GVariant) flags = g_variant_lookup_value (declared, "flags", G_VARIANT_TYPE_STRING_ARRAY);
+  g_autoptr (GVariant) flags = g_variant_lookup_value (declared, "flags", G_VARIANT_TYPE_STRING_ARRAY);
   g_autofree const char **words = flags != NULL ? g_variant_get_strv (flags, NULL) : NULL;
 
   return words != NULL && g_strv_contains (words, flag);
@@ -41,7 +41,7 @@ GVariant *
 cli_declared_find_dictionary (const CliObject *type, const char *written)
 {
   g_autofree char *name = g_strndup (written, strcspn (written, "."));
-  g_autoptr(GVariant) declared = strlen (name) + 1 < strlen (written) ? cli_declared_find (type, name) : NULL;
+  g_autoptr (GVariant) declared = strlen (name) + 1 < strlen (written) ? cli_declared_find (type, name) : NULL;
   const char *signature = "";
 
   if (declared != NULL && !cli_declared_has_flag (declared, "secret"))
@@ -58,7 +58,7 @@ trim_entry (CliContext *context, const char *key, const char *text, gboolean is_
 
   if (is_setting || n_blanks == 0)
     return g_strdup_printf ("%s%*s", trimmed, n_blanks, "");
-  warning = g_strdup_printf (_("The blanks at the end of %s were removed."), key);
+  warning = g_strdup_printf (_ ("The blanks at the end of %s were removed."), key);
   cli_context_warn (context, warning);
   return g_steal_pointer (&trimmed);
 }
@@ -72,8 +72,8 @@ cli_declared_set_entry (CliContext *context,
                         const char *key,
                         const char *text)
 {
-  g_autoptr(GVariant) known = object != NULL ? cli_object_get (object, "PrivateProperties") : NULL, stored = NULL;
-  g_auto(GVariantBuilder) entries = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
+  g_autoptr (GVariant) known = object != NULL ? cli_object_get (object, "PrivateProperties") : NULL, stored = NULL;
+  g_auto (GVariantBuilder) entries = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
   gboolean is_setting = cli_declared_has_flag (declared, "settings");
   g_autofree char *trimmed = trim_entry (context, key, text, is_setting);
   const char *name = "", *other, *value;

@@ -9,8 +9,8 @@
 static void
 add_key (GVariantDict *keys, const char *section, const char *line)
 {
-  g_auto(GStrv) parts = g_strsplit (line, " = ", 2);
-  g_autoptr(GVariant) value = g_strv_length (parts) == 2 ? g_variant_parse (NULL, parts[1], NULL, NULL, NULL) : NULL;
+  g_auto (GStrv) parts = g_strsplit (line, " = ", 2);
+  g_autoptr (GVariant) value = g_strv_length (parts) == 2 ? g_variant_parse (NULL, parts[1], NULL, NULL, NULL) : NULL;
   g_autofree char *escaped = g_strconcat (section, "/", parts[0], NULL), *key = g_uri_unescape_string (escaped, NULL);
 
   if (value != NULL && key != NULL)
@@ -21,7 +21,7 @@ GVariantDict *
 cli_export_read_keys (const char *text)
 {
   GVariantDict *keys = g_variant_dict_new (NULL);
-  g_auto(GStrv) lines = g_strsplit (text, "\n", -1);
+  g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
   const char *section = NULL;
 
   for (guint i = 0; lines[i] != NULL; i++)

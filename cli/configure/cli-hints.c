@@ -54,13 +54,13 @@ cli_hints_check_settable (const CliKind *kind,
         g_autofree char *quoted = object != NULL ? g_shell_quote (cli_object_get_name (object)) : g_strdup ("NAME");
 
         g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                     _("%s cannot be set as a property. To change it, run: cluster %s %s %s %s"), name, kind->noun,
-                        verbs[i].verb, quoted, verbs[i].arguments);
+                     _ ("%s cannot be set as a property. To change it, run: cluster %s %s %s %s"), name, kind->noun,
+                     verbs[i].verb, quoted, verbs[i].arguments);
         return FALSE;
       }
   g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-               _("%s cannot be set as a property. To list the related commands, run: cluster help %s"), name,
-                  kind->noun);
+               _ ("%s cannot be set as a property. To list the related commands, run: cluster help %s"), name,
+               kind->noun);
   return FALSE;
 }
 
@@ -73,8 +73,8 @@ cli_hints_suggest_property (const CliKind *kind,
                             GError **error)
 {
   GDBusPropertyInfo **properties = cli_contract_get_interface (kind)->properties;
-  g_autoptr(GVariant) settings = object != NULL ? cli_object_get (object, "Settings") : NULL;
-  g_autoptr(GVariant) declared = type != NULL ? cli_object_get (type, "Properties") : NULL;
+  g_autoptr (GVariant) settings = object != NULL ? cli_object_get (object, "Settings") : NULL;
+  g_autoptr (GVariant) declared = type != NULL ? cli_object_get (type, "Properties") : NULL;
   ClusterSuggestion suggestion = { written };
   const char *name;
 
@@ -88,7 +88,7 @@ cli_hints_suggest_property (const CliKind *kind,
     }
   for (gsize i = 0; declared != NULL && i < g_variant_n_children (declared); i++)
     {
-      g_autoptr(GVariant) row = g_variant_get_child_value (declared, i);
+      g_autoptr (GVariant) row = g_variant_get_child_value (declared, i);
 
       if (g_variant_lookup (row, "name", "&s", &name))
         cluster_suggestion_consider (&suggestion, g_intern_string (name));

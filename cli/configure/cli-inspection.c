@@ -11,7 +11,7 @@
 static GVariant *
 ask (CliContext *context, const CliObject *type, const char *verb, GVariant *properties, const char *node)
 {
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GVariant) reply = NULL;
   const char *unit;
 
   if (type == NULL || properties == NULL || !g_variant_lookup (properties, "ServiceName", "&s", &unit))
@@ -28,7 +28,7 @@ ask (CliContext *context, const CliObject *type, const char *verb, GVariant *pro
 GVariant *
 cli_inspection_choose_check (CliContext *context, const CliObject *group, const CliObject *resource)
 {
-  g_autoptr(GVariant) properties = cli_object_get (resource, "PrivateProperties");
+  g_autoptr (GVariant) properties = cli_object_get (resource, "PrivateProperties");
   const char *owner = cli_object_get_string (group, "OwnerNode");
 
   return ask (context, cli_model_get_type (context->model, resource), "org.cluster.choose-check", properties,
@@ -51,7 +51,7 @@ cli_inspection_confirm (CliContext *context, const ClusterBlueprint *blueprint, 
   for (guint i = 0; i < blueprint->resources->len; i++)
     {
       const ClusterBlueprintResource *resource = blueprint->resources->pdata[i];
-      g_autoptr(GVariant) found = NULL;
+      g_autoptr (GVariant) found = NULL;
       g_autofree char *warning = NULL;
       const char *unit, *reason;
 
@@ -61,10 +61,10 @@ cli_inspection_confirm (CliContext *context, const ClusterBlueprint *blueprint, 
       if (found == NULL || !g_variant_lookup (found, "unit", "&s", &unit)
           || !g_variant_lookup (found, "essential", "&s", &reason) || *reason == '\0')
         continue;
-      warning = g_strdup_printf (_("Every node needs %s, because %s. The group stops it on all nodes but its owner."),
-                                    unit, reason);
+      warning = g_strdup_printf (_ ("Every node needs %s, because %s. The group stops it on all nodes but its owner."),
+                                 unit, reason);
       cli_context_warn (context, warning);
-      if (cli_context_may_ask (context) && !cli_context_ask (context, _("Create the group anyway?"), error))
+      if (cli_context_may_ask (context) && !cli_context_ask (context, _ ("Create the group anyway?"), error))
         return FALSE;
     }
   return TRUE;

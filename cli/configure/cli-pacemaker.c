@@ -15,7 +15,7 @@ static GBytes *
 read_cib (const char *name, GError **error)
 {
   FILE *file = g_str_equal (name, "-") ? stdin : fopen (name, "re");
-  g_autoptr(GByteArray) data = g_byte_array_new ();
+  g_autoptr (GByteArray) data = g_byte_array_new ();
   guint8 block[65536];
   gsize length;
   int code;
@@ -26,12 +26,12 @@ read_cib (const char *name, GError **error)
   if (file != NULL && file != stdin)
     fclose (file);
   if (code != 0)
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("Cannot read “%1$s”: %2$s"), name, g_strerror (code));
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _ ("Cannot read “%1$s”: %2$s"), name, g_strerror (code));
   else if (data->len > CIB_MAX_MIB << 20)
     g_set_error (
       error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-      _("“%1$s” is larger than %2$d MiB. Save only the configuration: cibadmin --query --scope configuration"), name,
-         CIB_MAX_MIB);
+      _ ("“%1$s” is larger than %2$d MiB. Save only the configuration: cibadmin --query --scope configuration"), name,
+      CIB_MAX_MIB);
   else
     return g_byte_array_free_to_bytes (g_steal_pointer (&data));
   return NULL;
@@ -41,10 +41,10 @@ static GVariant *
 run_converter (const char *name, GBytes *cib, gboolean is_native, GError **error)
 {
   const char *named = g_getenv ("CLUSTER_PACEMAKER_PROGRAM");
-  g_autoptr(GSubprocess) converter = g_subprocess_new (
+  g_autoptr (GSubprocess) converter = g_subprocess_new (
     G_SUBPROCESS_FLAGS_STDIN_PIPE | G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE, error,
     named != NULL ? named : CLUSTER_LIBEXEC_DIR "/cluster-from-pacemaker", is_native ? "--native" : NULL, NULL);
-  g_autoptr(GBytes) output = NULL, complaint = NULL;
+  g_autoptr (GBytes) output = NULL, complaint = NULL;
   g_autofree char *reason = NULL;
 
   if (converter == NULL || !g_subprocess_communicate (converter, cib, NULL, &output, &complaint, error))
@@ -58,7 +58,7 @@ run_converter (const char *name, GBytes *cib, gboolean is_native, GError **error
     }
   reason = g_utf8_make_valid (g_bytes_get_data (complaint, NULL), g_bytes_get_size (complaint));
   g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-               _("“%1$s” is not a readable CIB: %2$s. Save one with: cibadmin --query"), name, reason);
+               _ ("“%1$s” is not a readable CIB: %2$s. Save one with: cibadmin --query"), name, reason);
   return NULL;
 }
 
@@ -118,7 +118,7 @@ print_findings (CliContext *context, GVariant *findings, gboolean losses)
                         *clean = cli_terminal_clean (&context->err, line);
 
         cli_terminal_print (&context->err, is_loss ? CLI_COLOUR_ERROR : CLI_COLOUR_DIM, "%s",
-                            is_loss ? _("loss") : _("note"));
+                            is_loss ? _ ("loss") : _ ("note"));
         fprintf (context->err.file, ": %s\n", clean);
       }
 }
@@ -126,14 +126,14 @@ print_findings (CliContext *context, GVariant *findings, gboolean losses)
 static void
 print_report (CliContext *context, GVariant *findings, const char *const *groups)
 {
-  g_autoptr(GString) command = g_string_new ("cluster group online");
+  g_autoptr (GString) command = g_string_new ("cluster group online");
   g_autofree char *clean = NULL;
   guint n_losses = count_losses (findings);
 
   print_findings (context, findings, FALSE);
   print_findings (context, findings, TRUE);
   if (n_losses == 0)
-    fputs (_("The configuration was converted with the same meaning."), context->err.file);
+    fputs (_ ("The configuration was converted with the same meaning."), context->err.file);
   else
     fprintf (context->err.file,
              ngettext ("The configuration was converted with %u loss.",
@@ -149,7 +149,7 @@ print_report (CliContext *context, GVariant *findings, const char *const *groups
     }
   clean = cli_terminal_clean (&context->err, command->str);
   if (groups[0] != NULL)
-    fprintf (context->err.file, _("After you apply it, start the groups with: %s\n"), clean);
+    fprintf (context->err.file, _ ("After you apply it, start the groups with: %s\n"), clean);
 }
 
 /**
@@ -165,9 +165,9 @@ CliExit
 cli_pacemaker_run_convert (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
-  g_autoptr(GBytes) cib = read_cib (command->words[0], error);
-  g_autoptr(GVariant) result =
-               cib != NULL ? run_converter (command->words[0], cib, context->options->native, error) : NULL,
+  g_autoptr (GBytes) cib = read_cib (command->words[0], error);
+  g_autoptr (GVariant) result =
+    cib != NULL ? run_converter (command->words[0], cib, context->options->native, error) : NULL,
                        findings = NULL;
   g_autofree const char **groups = NULL;
   const char *configuration;

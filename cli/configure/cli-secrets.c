@@ -40,7 +40,7 @@ is_source (const char *text)
 static void
 add_marks (CliSecrets *self, GVariant *marks)
 {
-  g_autoptr(GVariant) owned = marks;
+  g_autoptr (GVariant) owned = marks;
   g_autofree const char **names = owned != NULL ? g_variant_get_strv (owned, NULL) : NULL;
 
   for (guint i = 0; names != NULL && names[i] != NULL; i++)
@@ -51,7 +51,7 @@ add_marks (CliSecrets *self, GVariant *marks)
 CliSecrets *
 cli_secrets_new (CliContext *context, const CliKind *kind, const CliObject *object, char **words)
 {
-  g_autoptr(GVariant) settings = object != NULL ? cli_object_get (object, "Settings") : NULL;
+  g_autoptr (GVariant) settings = object != NULL ? cli_object_get (object, "Settings") : NULL;
   CliSecrets *self = g_new (CliSecrets, 1);
 
   *self =
@@ -64,7 +64,7 @@ cli_secrets_new (CliContext *context, const CliKind *kind, const CliObject *obje
       g_ptr_array_add (self->marks, g_strdup (setting->name));
   for (guint i = 0; words != NULL && words[i] != NULL; i++)
     {
-      g_auto(GStrv) parts = g_strsplit (words[i], "=", 2);
+      g_auto (GStrv) parts = g_strsplit (words[i], "=", 2);
 
       if (g_strv_length (parts) == 2 && cli_contract_names_match (MARKS, parts[0]))
         add_marks (self, cluster_plain_value_parse (MARKS, "as", NULL, parts[1], NULL));
@@ -84,8 +84,8 @@ cli_secrets_free (CliSecrets *self)
 char *
 cli_secrets_read_word (CliSecrets *self, const CliObject *type, const char *word, GError **error)
 {
-  g_auto(GStrv) parts = g_strsplit (word, "=", 2);
-  g_autoptr(GVariant) declared = NULL;
+  g_auto (GStrv) parts = g_strsplit (word, "=", 2);
+  g_autoptr (GVariant) declared = NULL;
   g_autofree char *secret = NULL;
 
   if (g_strv_length (parts) < 2 || !is_source (parts[1]))
@@ -111,7 +111,7 @@ read_entry (CliSecrets *self, const char *property, const char *name, const char
     return g_strdup (text);
   if (*text != '@' || is_path || g_file_test (text + 1, G_FILE_TEST_IS_REGULAR))
     return cli_value_read_secret (self->context, name, text, error);
-  warning = g_strdup_printf (_("The value of %s begins with “@” but names no file, so it is used as it is."), name);
+  warning = g_strdup_printf (_ ("The value of %s begins with “@” but names no file, so it is used as it is."), name);
   cli_context_warn (self->context, warning);
   return g_strdup (text);
 }
@@ -121,7 +121,7 @@ GVariant *
 cli_secrets_read_entries_of (CliSecrets *self, const char *property, GVariant *value, GError **error)
 {
   gboolean is_list = g_variant_is_of_type (value, G_VARIANT_TYPE_STRING_ARRAY);
-  g_autoptr(GVariantBuilder) entries = NULL;
+  g_autoptr (GVariantBuilder) entries = NULL;
 
   if ((!is_list && !g_variant_is_of_type (value, G_VARIANT_TYPE ("a{ss}"))) || has_name (self->read, property))
     return g_variant_ref (value);

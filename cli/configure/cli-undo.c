@@ -25,7 +25,7 @@ ask_name (CliContext *context, const char *question, GError **error)
     return FALSE;
   if (context->options->confirm == NULL && cli_context_may_ask (context))
     {
-      cli_terminal_print (&context->err, CLI_COLOUR_WARNING, _("%s Type the cluster name to continue: "), question);
+      cli_terminal_print (&context->err, CLI_COLOUR_WARNING, _ ("%s Type the cluster name to continue: "), question);
       fflush (context->err.file);
       if (fgets (typed, sizeof typed, stdin) != NULL)
         context->options->confirm = g_strdup (g_strstrip (typed));
@@ -33,7 +33,7 @@ ask_name (CliContext *context, const char *question, GError **error)
   if (cluster != NULL && g_strcmp0 (context->options->confirm, cli_object_get_name (cluster)) == 0)
     return TRUE;
   g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_CONFIRMATION,
-               _("%s Nothing was changed. To confirm, repeat the command with --confirm=CLUSTER-NAME"), question);
+               _ ("%s Nothing was changed. To confirm, repeat the command with --confirm=CLUSTER-NAME"), question);
   return FALSE;
 }
 
@@ -42,8 +42,8 @@ make_question (CliContext *context, const char *summary)
 {
   g_autofree char *name = cli_terminal_clean (&context->err, strchr (summary, ' ') + 1);
 
-  return g_strdup_printf (g_str_has_prefix (summary, "Redone:") ? _("Redo this change: %s?")
-                                                                : _("Undo this change: %s?"), name);
+  return g_strdup_printf (
+    g_str_has_prefix (summary, "Redone:") ? _ ("Redo this change: %s?") : _ ("Undo this change: %s?"), name);
 }
 
 /* Commands such as `offline` leave no revision, so the user may mean one of them. */
@@ -51,13 +51,13 @@ static void
 warn_of_later_command (CliContext *context, guint64 since_us)
 {
   GVariant *filter = g_variant_new_parsed ("({'since': <%t>},)", since_us + 1);
-  g_autoptr(GVariant) reply =
-               cli_context_call (context, "/org/cluster/Cluster", "Cluster", "Events", filter, "(aa{sv})", NULL);
-  g_autoptr(GVariant) events = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
+  g_autoptr (GVariant) reply =
+    cli_context_call (context, "/org/cluster/Cluster", "Cluster", "Events", filter, "(aa{sv})", NULL);
+  g_autoptr (GVariant) events = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
 
   for (gsize i = events != NULL ? g_variant_n_children (events) : 0; i-- > 0;)
     {
-      g_autoptr(GVariant) event = g_variant_get_child_value (events, i);
+      g_autoptr (GVariant) event = g_variant_get_child_value (events, i);
       const char *kind = "", *name = "";
       g_autofree char *warning = NULL;
 
@@ -65,7 +65,7 @@ warn_of_later_command (CliContext *context, guint64 since_us)
         continue;
       g_variant_lookup (event, "name", "&s", &name);
       warning = g_strdup_printf (
-        _("“%s” was started, stopped or moved after this change. An undo reverts only configuration changes."), name);
+        _ ("“%s” was started, stopped or moved after this change. An undo reverts only configuration changes."), name);
       cli_context_warn (context, warning);
       return;
     }
@@ -85,9 +85,8 @@ cli_undo_print_origin (CliContext *context, GVariant *revision)
   g_variant_lookup (revision, "time", "t", &time_us);
   time = cli_time_format ((gint64) time_us, g_get_real_time ());
   clean = cli_terminal_clean (&context->err, author);
-  cli_terminal_print (&context->err, CLI_COLOUR_NONE,
-                      _("The last change is revision %llu, made by %s at %s.\n"), (unsigned long long) number, clean,
-                         time);
+  cli_terminal_print (&context->err, CLI_COLOUR_NONE, _ ("The last change is revision %llu, made by %s at %s.\n"),
+                      (unsigned long long) number, clean, time);
   warn_of_later_command (context, time_us);
 }
 

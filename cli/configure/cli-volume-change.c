@@ -24,8 +24,8 @@ control (CliContext *context,
          GVariant *input,
          GError **error)
 {
-  g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
-  g_autoptr(GVariant) reply = NULL;
+  g_auto (GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr (GVariant) reply = NULL;
 
   g_variant_dict_insert (&options, "timeout-ms", "u", CONTROL_TIMEOUT_MS);
   if (node != NULL)
@@ -40,16 +40,15 @@ control (CliContext *context,
 static GVariant *
 ask_node (CliContext *context, const CliObject *node, const char *verb, GVariant *input, GError **error)
 {
-  g_autoptr(GVariant) owned = g_variant_ref_sink (input);
+  g_autoptr (GVariant) owned = g_variant_ref_sink (input);
   const CliObject *type = cli_model_find_exactly (context->model, "type", CLUSTER_VOLUME_TYPE, error);
-  g_autoptr(GVariant) output = type != NULL ? control (context, type, node, verb, owned, error) : NULL;
-  g_autoptr(GPtrArray) problems = output != NULL ? cli_adopt_get_list (output, "problems") : NULL;
+  g_autoptr (GVariant) output = type != NULL ? control (context, type, node, verb, owned, error) : NULL;
+  g_autoptr (GPtrArray) problems = output != NULL ? cli_adopt_get_list (output, "problems") : NULL;
 
   if (problems == NULL || problems->len == 0)
     return g_steal_pointer (&output);
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
-               _("Node “%s” cannot hold the volume: %s"), cli_object_get_name (node),
-                  cli_adopt_get_text (problems->pdata[0], "message"));
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _ ("Node “%s” cannot hold the volume: %s"),
+               cli_object_get_name (node), cli_adopt_get_text (problems->pdata[0], "message"));
   return NULL;
 }
 
@@ -58,10 +57,10 @@ ask_node (CliContext *context, const CliObject *node, const char *verb, GVariant
 static gboolean
 check_node (CliContext *context, const CliObject *resource, const CliObject *node, GVariant *changes, GError **error)
 {
-  g_autoptr(GVariant) properties = cli_object_get (resource, "PrivateProperties"),
+  g_autoptr (GVariant) properties = cli_object_get (resource, "PrivateProperties"),
                        attributes = cli_object_get (node, "Attributes"), owned = g_variant_ref_sink (changes),
                        output = NULL;
-  g_auto(GVariantDict) input = G_VARIANT_DICT_INIT (properties);
+  g_auto (GVariantDict) input = G_VARIANT_DICT_INIT (properties);
   const char *pool = "", *key;
   GVariantIter iter;
   GVariant *value;
@@ -82,7 +81,7 @@ ask_for_owners (CliContext *context, const CliObject *resource, const char *name
 {
   const CliObject *node = cli_model_lookup (context->model, cluster_kind_find ("node"), name);
   const CliObject *type = cli_model_find_exactly (context->model, "type", CLUSTER_VOLUME_TYPE, NULL);
-  g_autoptr(GVariant) properties = cli_object_get (resource, "PrivateProperties"), output = NULL;
+  g_autoptr (GVariant) properties = cli_object_get (resource, "PrivateProperties"), output = NULL;
   GVariant *owners = NULL;
 
   if (node != NULL && type != NULL && properties != NULL)
@@ -96,9 +95,9 @@ ask_for_owners (CliContext *context, const CliObject *resource, const char *name
 static gboolean
 check_replacement (CliCommand *command, const CliObject *resource, const CliObject *node, GError **error)
 {
-  g_autoptr(GVariant) volume = cli_volume_find (command->context, command->words[0], error);
-  g_autoptr(GPtrArray) copies = volume != NULL ? cli_adopt_get_list (volume, "copies") : NULL;
-  g_autoptr(GVariant) owners = NULL;
+  g_autoptr (GVariant) volume = cli_volume_find (command->context, command->words[0], error);
+  g_autoptr (GPtrArray) copies = volume != NULL ? cli_adopt_get_list (volume, "copies") : NULL;
+  g_autoptr (GVariant) owners = NULL;
   const char *peer = "", *peer_node = "";
   guint port = 0;
 
@@ -121,7 +120,7 @@ check_replacement (CliCommand *command, const CliObject *resource, const CliObje
 static const CliObject *
 find_resource (CliContext *context, const char *name, GError **error)
 {
-  g_autoptr(GVariant) volume = cli_volume_find (context, name, error);
+  g_autoptr (GVariant) volume = cli_volume_find (context, name, error);
 
   if (volume == NULL)
     return NULL;
@@ -129,7 +128,7 @@ find_resource (CliContext *context, const char *name, GError **error)
     return cli_model_find_exactly (context->model, "resource", cli_adopt_get_text (volume, "resource"), error);
   g_set_error (
     error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
-    _("No group uses the volume “%s”. First create a group of that name with --set=storage-type=replicated"), name);
+    _ ("No group uses the volume “%s”. First create a group of that name with --set=storage-type=replicated"), name);
   return NULL;
 }
 
@@ -153,7 +152,7 @@ report (CliContext *context, const char *message)
 static CliExit
 run_call (CliCommand *command, CliCall *call, GError **error)
 {
-  g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
+  g_autoptr (GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
 
   g_ptr_array_add (calls, call);
   return cli_change_run (command, calls, TRUE, error);
@@ -165,7 +164,7 @@ cli_volume_run_pool (CliCommand *command, GError **error)
   CliModel *model = cli_context_get_model (command->context, error);
   const CliObject *node = model != NULL ? cli_model_find (model, "node", command->words[0], error) : NULL;
   g_autofree char *reference = NULL;
-  g_autoptr(GVariant) output = NULL;
+  g_autoptr (GVariant) output = NULL;
 
   if (node != NULL)
     output = ask_node (command->context, node, "check-pool", g_variant_new_parsed ("{'pool': <%s>}", command->words[1]),
@@ -187,7 +186,7 @@ await_growth (CliContext *context, const char *name, const char *size, GError **
   for (gint64 end = g_get_monotonic_time () + GROWTH_WAIT; g_get_monotonic_time () < end; g_usleep (GROWTH_PAUSE_US))
     {
       const CliObject *resource = find_resource (context, name, error);
-      g_autoptr(GVariant) output = NULL;
+      g_autoptr (GVariant) output = NULL;
       gboolean is_growing = FALSE;
 
       if (resource != NULL)
@@ -199,7 +198,7 @@ await_growth (CliContext *context, const char *name, const char *size, GError **
         return cli_context_is_json (context) ? CLI_EXIT_DONE : report (context, cli_adopt_get_text (output, "message"));
     }
   g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_RUNNING,
-                       _("The volume has not reached its new size yet. For the reason, run: cluster problems"));
+                       _ ("The volume has not reached its new size yet. For the reason, run: cluster problems"));
   return CLI_EXIT_GENERAL;
 }
 
@@ -207,7 +206,7 @@ CliExit
 cli_volume_run_grow (CliCommand *command, GError **error)
 {
   const CliObject *resource = find_resource (command->context, command->words[0], error);
-  g_autoptr(GPtrArray) owners = resource != NULL ? cli_adopt_get_list (resource->properties, "PossibleOwners") : NULL;
+  g_autoptr (GPtrArray) owners = resource != NULL ? cli_adopt_get_list (resource->properties, "PossibleOwners") : NULL;
   const CliOptions *options = command->context->options;
   gboolean waits;
   CliExit code;
@@ -236,7 +235,7 @@ cli_volume_run_grow (CliCommand *command, GError **error)
 static gboolean
 set_owner (CliContext *context, const CliObject *resource, const CliObject *node, gboolean is_wanted, GError **error)
 {
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GVariant) reply = NULL;
   g_autofree const char **owners = NULL;
 
   if (node == NULL || !g_variant_lookup (resource->properties, "PossibleOwners", "^a&o", &owners)
@@ -256,10 +255,10 @@ cli_volume_run_replace (CliCommand *command, GError **error)
   const CliObject *resource = find_resource (command->context, command->words[0], error);
   const CliObject *node = resource != NULL ? cli_model_find_exactly (context->model, "node", new, error) : NULL;
   g_autofree char *question = g_strdup_printf (
-    _("Give up the copy of “%s” on node “%s”? The volume has one copy until the new one is complete."),
-       command->words[0], old);
+    _ ("Give up the copy of “%s” on node “%s”? The volume has one copy until the new one is complete."),
+    command->words[0], old);
   gboolean moves = !g_str_equal (old, new);
-  g_autoptr(GVariant) output = NULL;
+  g_autoptr (GVariant) output = NULL;
 
   if (node == NULL || !check_replacement (command, resource, node, error)
       || !cli_context_ask (context, question, error))
@@ -276,9 +275,9 @@ CliExit
 cli_volume_run_verify (CliCommand *command, GError **error)
 {
   const CliObject *resource = find_resource (command->context, command->words[0], error);
-  g_autoptr(GVariant) output = resource != NULL ? control (command->context, resource, NULL, "verify",
-                                                            g_variant_new ("a{sv}", NULL), error)
-                                                 : NULL;
+  g_autoptr (GVariant) output =
+    resource != NULL ? control (command->context, resource, NULL, "verify", g_variant_new ("a{sv}", NULL), error)
+                     : NULL;
 
   return output != NULL ? report (command->context, cli_adopt_get_text (output, "message")) : CLI_EXIT_GENERAL;
 }
@@ -291,9 +290,9 @@ cli_volume_run_use (CliCommand *command, GError **error)
   const CliObject *node =
     resource != NULL ? cli_model_find_exactly (context->model, "node", command->words[1], error) : NULL;
   g_autofree char *question =
-    g_strdup_printf (_("Continue “%s” with the copy on node “%s”? Data that only the other copy has is lost."),
-                        command->words[0], command->words[1]);
-  g_autoptr(GVariant) output = NULL;
+    g_strdup_printf (_ ("Continue “%s” with the copy on node “%s”? Data that only the other copy has is lost."),
+                     command->words[0], command->words[1]);
+  g_autoptr (GVariant) output = NULL;
 
   if (node != NULL && cli_context_ask (context, question, error))
     output = control (context, resource, node, "use",
@@ -317,11 +316,10 @@ find_stored (CliContext *context,
              GArray *found,
              GError **error)
 {
-  g_autoptr(GVariant) output = ask_node (context, node, "list-stored", g_variant_new ("a{sv}", NULL), error);
-  g_autoptr(GPtrArray) entries = output != NULL ? cli_adopt_get_list (output, "volumes") : NULL;
-  g_autoptr(GPtrArray) copies = volume != NULL && *cli_adopt_get_text (volume, "resource") != '\0'
-                                   ? cli_adopt_get_list (volume, "copies")
-                                   : NULL;
+  g_autoptr (GVariant) output = ask_node (context, node, "list-stored", g_variant_new ("a{sv}", NULL), error);
+  g_autoptr (GPtrArray) entries = output != NULL ? cli_adopt_get_list (output, "volumes") : NULL;
+  g_autoptr (GPtrArray) copies =
+    volume != NULL && *cli_adopt_get_text (volume, "resource") != '\0' ? cli_adopt_get_list (volume, "copies") : NULL;
   /* Without a full record, as after a restore, any node may have the group's data. */
   gboolean is_needed =
     copies != NULL && (copies->len < 2 || cli_volume_lookup (copies, "node", cli_object_get_name (node)) != NULL);
@@ -339,8 +337,8 @@ find_stored (CliContext *context,
         {
           g_set_error (
             error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
-            _("%s is in use on node “%s”, so nothing was deleted. Unmount it, or name another node with --node"),
-               stored.path, cli_object_get_name (node));
+            _ ("%s is in use on node “%s”, so nothing was deleted. Unmount it, or name another node with --node"),
+            stored.path, cli_object_get_name (node));
           return FALSE;
         }
       g_array_append_val (found, stored);
@@ -351,18 +349,18 @@ find_stored (CliContext *context,
 static gboolean
 destroy (CliContext *context, const GArray *found, GError **error)
 {
-  g_autoptr(GString) list = g_string_new (NULL);
+  g_autoptr (GString) list = g_string_new (NULL);
   g_autofree char *question = NULL;
   const Stored *stored = (const Stored *) (gconstpointer) found->data;
 
   for (guint i = 0; i < found->len; i++)
     g_string_append_printf (list, "%s%s:%s", i > 0 ? ", " : "", cli_object_get_name (stored[i].node), stored[i].path);
-  question = g_strdup_printf (_("Destroy all data in %s?"), list->str);
+  question = g_strdup_printf (_ ("Destroy all data in %s?"), list->str);
   if (found->len > 0 && !cli_context_ask (context, question, error))
     return FALSE;
   for (guint i = 0; i < found->len; i++)
     {
-      g_autoptr(GVariant) output = ask_node (context, stored[i].node, "delete-stored",
+      g_autoptr (GVariant) output = ask_node (context, stored[i].node, "delete-stored",
                                               g_variant_new_parsed ("{'path': <%s>}", stored[i].path), error);
 
       if (output == NULL)
@@ -374,8 +372,8 @@ destroy (CliContext *context, const GArray *found, GError **error)
 static gboolean
 delete_attribute (CliContext *context, const char *name, GError **error)
 {
-  g_autoptr(GError) cause = NULL;
-  g_autoptr(GVariant) reply = cli_context_call (context, "/org/cluster/Cluster", "Cluster", "DeleteAttribute",
+  g_autoptr (GError) cause = NULL;
+  g_autoptr (GVariant) reply = cli_context_call (context, "/org/cluster/Cluster", "Cluster", "DeleteAttribute",
                                                  g_variant_new ("(ssa{sv})", "", name, NULL), "(oa{sv})", &cause);
 
   if (reply != NULL || cli_exit_from_error (cause) == CLI_EXIT_NOT_FOUND)
@@ -401,8 +399,8 @@ cli_volume_run_delete (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
   const char *name = command->words[0], *only = context->options->node;
-  g_autoptr(GPtrArray) volumes = cli_volume_list (context, error), nodes = NULL;
-  g_autoptr(GArray) found = g_array_new (FALSE, FALSE, sizeof (Stored));
+  g_autoptr (GPtrArray) volumes = cli_volume_list (context, error), nodes = NULL;
+  g_autoptr (GArray) found = g_array_new (FALSE, FALSE, sizeof (Stored));
   GVariant *volume = volumes != NULL ? cli_volume_lookup (volumes, "name", name) : NULL;
   const char *group = volume != NULL ? cli_adopt_get_text (volume, "group") : "";
   gboolean forgets = volume != NULL && *group == '\0' && only == NULL;
@@ -416,11 +414,11 @@ cli_volume_run_delete (CliCommand *command, GError **error)
         && !find_stored (context, nodes->pdata[i], name, volume, found, error))
       return CLI_EXIT_GENERAL;
   if (found->len == 0 && *group != '\0')
-    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
-                 _("Group “%s” uses this volume. Delete the group first"), group);
+    g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _ ("Group “%s” uses this volume. Delete the group first"),
+                 group);
   else if (found->len == 0 && !forgets)
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND,
-                 _("There is no volume “%s”. To list the volumes, run: cluster volume list"), name);
+                 _ ("There is no volume “%s”. To list the volumes, run: cluster volume list"), name);
   else if (destroy (context, found, error) && (!forgets || forget (context, volume, error)))
     message = g_strdup_printf (ngettext ("Deleted %u copy of “%s”.", "Deleted %u copies of “%s”.", found->len),
                                found->len, name);

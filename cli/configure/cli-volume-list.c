@@ -36,17 +36,17 @@ describe_use (GPtrArray *copies)
 static void
 print_volumes (CliContext *context, GVariant **volumes, guint count)
 {
-  const char *headings[] = {
-    _("NAME"), _("GROUP"), _("STATE"), _("SIZE"), _("USED"), _("NODES"), _("DIRECTORIES"), NULL };
-  g_autoptr(CliTable) table = cli_table_new (G_N_ELEMENTS (headings) - 1);
+  const char *headings[] = { _ ("NAME"), _ ("GROUP"), _ ("STATE"),       _ ("SIZE"),
+                             _ ("USED"), _ ("NODES"), _ ("DIRECTORIES"), NULL };
+  g_autoptr (CliTable) table = cli_table_new (G_N_ELEMENTS (headings) - 1);
 
   add_cells (context, table, headings, CLI_COLOUR_BOLD);
   for (guint i = 0; i < count; i++)
     {
-      g_autoptr(GPtrArray) copies = cli_adopt_get_list (volumes[i], "copies");
-      g_autoptr(GString) nodes = g_string_new (NULL);
+      g_autoptr (GPtrArray) copies = cli_adopt_get_list (volumes[i], "copies");
+      g_autoptr (GString) nodes = g_string_new (NULL);
       g_autofree char *size = NULL, *joined = NULL, *used = describe_use (copies);
-      g_auto(GStrv) directories = NULL;
+      g_auto (GStrv) directories = NULL;
       guint64 bytes = 0;
 
       g_variant_lookup (volumes[i], "size-bytes", "t", &bytes);
@@ -78,7 +78,7 @@ describe_replication (GVariant *copy)
 static char *
 describe_verification (GVariant *copy)
 {
-  g_autoptr(GDateTime) time = NULL;
+  g_autoptr (GDateTime) time = NULL;
   guint64 seconds = 0;
 
   if (g_variant_lookup (copy, "verified-at", "t", &seconds) && seconds != 0)
@@ -90,9 +90,10 @@ static void
 print_copies (CliContext *context, GVariant *volume)
 {
   const char *headings[] = {
-    _("NODE"), _("ROLE"), _("CURRENT"), _("DISK"), _("REPLICATION"), _("VERIFIED"), NULL };
-  g_autoptr(CliTable) table = cli_table_new (G_N_ELEMENTS (headings) - 1);
-  g_autoptr(GPtrArray) copies = cli_adopt_get_list (volume, "copies");
+    _ ("NODE"), _ ("ROLE"), _ ("CURRENT"), _ ("DISK"), _ ("REPLICATION"), _ ("VERIFIED"), NULL
+  };
+  g_autoptr (CliTable) table = cli_table_new (G_N_ELEMENTS (headings) - 1);
+  g_autoptr (GPtrArray) copies = cli_adopt_get_list (volume, "copies");
 
   add_cells (context, table, headings, CLI_COLOUR_BOLD);
   for (guint i = 0; i < copies->len; i++)
@@ -124,8 +125,8 @@ print_json (CliContext *context, const char *kind, const char *key, GVariant *va
 CliExit
 cli_volume_run_list (CliCommand *command, GError **error)
 {
-  g_autoptr(GPtrArray) volumes = cli_volume_list (command->context, error);
-  g_autoptr(GVariant) items = NULL;
+  g_autoptr (GPtrArray) volumes = cli_volume_list (command->context, error);
+  g_autoptr (GVariant) items = NULL;
 
   if (volumes == NULL)
     return CLI_EXIT_GENERAL;
@@ -140,7 +141,7 @@ CliExit
 cli_volume_run_show (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
-  g_autoptr(GVariant) volume = cli_volume_find (context, command->words[0], error);
+  g_autoptr (GVariant) volume = cli_volume_find (context, command->words[0], error);
 
   if (volume == NULL)
     return CLI_EXIT_GENERAL;

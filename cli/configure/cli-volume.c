@@ -14,8 +14,8 @@ static GVariant *
 find_figures (CliModel *model, const CliObject *resource, const char *node_name)
 {
   const CliObject *node = cli_model_lookup (model, cluster_kind_find ("node"), node_name);
-  g_autoptr(GPtrArray) entries =
-               resource != NULL && node != NULL ? cli_adopt_get_list (resource->properties, "Health") : NULL;
+  g_autoptr (GPtrArray) entries =
+    resource != NULL && node != NULL ? cli_adopt_get_list (resource->properties, "Health") : NULL;
   const char *path;
 
   for (guint i = 0; entries != NULL && i < entries->len; i++)
@@ -31,7 +31,7 @@ add_copies (GVariantDict *volume, CliModel *model, const CliObject *resource, co
   static const char *const keys[][3] = { { "node0", "size0", "address0" }, { "node1", "size1", "address1" } };
   GVariantBuilder copies = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
   g_autofree char *names = cluster_volume_record_get (record, "current");
-  g_auto(GStrv) current = g_strsplit (names, "/", -1);
+  g_auto (GStrv) current = g_strsplit (names, "/", -1);
   guint64 least = 0;
 
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
@@ -39,8 +39,8 @@ add_copies (GVariantDict *volume, CliModel *model, const CliObject *resource, co
       g_autofree char *node = cluster_volume_record_get (record, keys[i][0]),
                       *size = cluster_volume_record_get (record, keys[i][1]),
                       *address = cluster_volume_record_get (record, keys[i][2]);
-      g_autoptr(GVariant) figures = find_figures (model, resource, node);
-      g_auto(GVariantDict) copy = G_VARIANT_DICT_INIT (figures);
+      g_autoptr (GVariant) figures = find_figures (model, resource, node);
+      g_auto (GVariantDict) copy = G_VARIANT_DICT_INIT (figures);
       guint64 bytes = g_ascii_strtoull (size, NULL, 10);
 
       if (*node == '\0')
@@ -60,12 +60,12 @@ add_copies (GVariantDict *volume, CliModel *model, const CliObject *resource, co
 static const char *
 get_state (GVariantDict *volume, guint n_current)
 {
-  g_autoptr(GVariant) copies = g_variant_dict_lookup_value (volume, "copies", NULL);
+  g_autoptr (GVariant) copies = g_variant_dict_lookup_value (volume, "copies", NULL);
   guint n_running = 0, n_sound = 0;
 
   for (gsize i = 0; i < g_variant_n_children (copies); i++)
     {
-      g_autoptr(GVariant) copy = g_variant_get_child_value (copies, i);
+      g_autoptr (GVariant) copy = g_variant_get_child_value (copies, i);
       gboolean is_synchronous = FALSE;
       guint64 differing = 0;
 
@@ -83,13 +83,13 @@ get_state (GVariantDict *volume, guint n_current)
 static GVariant *
 describe (CliModel *model, const char *name, const CliObject *resource, const char *record)
 {
-  g_auto(GVariantDict) volume = G_VARIANT_DICT_INIT (NULL);
+  g_auto (GVariantDict) volume = G_VARIANT_DICT_INIT (NULL);
   g_autofree char *phase = cluster_volume_record_get (record, "phase"),
                   *port = cluster_volume_record_get (record, "port");
   const CliObject *group = resource != NULL ? cli_model_get (model, cli_object_get_string (resource, "Group")) : NULL;
-  g_autoptr(GVariant) properties = resource != NULL ? cli_object_get (resource, "PrivateProperties") : NULL;
+  g_autoptr (GVariant) properties = resource != NULL ? cli_object_get (resource, "PrivateProperties") : NULL;
   guint n_current = add_copies (&volume, model, resource, record);
-  g_auto(GStrv) directories = NULL;
+  g_auto (GStrv) directories = NULL;
   const char *state = resource != NULL ? "new" : "unfinished";
 
   if (g_str_equal (phase, "ready"))
@@ -109,9 +109,9 @@ describe (CliModel *model, const char *name, const CliObject *resource, const ch
 static GHashTable *
 read_records (CliContext *context, GError **error)
 {
-  g_autoptr(GVariant) reply = cli_context_call (context, "/org/cluster/Cluster", "Cluster", "ListAttributes",
+  g_autoptr (GVariant) reply = cli_context_call (context, "/org/cluster/Cluster", "Cluster", "ListAttributes",
                                                  g_variant_new_parsed ("({'node': <''>},)"), "(aa{sv})", error);
-  g_autoptr(GVariantIter) iter = NULL;
+  g_autoptr (GVariantIter) iter = NULL;
   GHashTable *records;
   GVariant *item;
 
@@ -139,8 +139,8 @@ GPtrArray *
 cli_volume_list (CliContext *context, GError **error)
 {
   CliModel *model = cli_context_get_model (context, error);
-  g_autoptr(GHashTable) records = model != NULL ? read_records (context, error) : NULL;
-  g_autoptr(GPtrArray) resources = NULL;
+  g_autoptr (GHashTable) records = model != NULL ? read_records (context, error) : NULL;
+  g_autoptr (GPtrArray) resources = NULL;
   gpointer name, record;
   GHashTableIter iter;
   GPtrArray *volumes;
@@ -151,7 +151,7 @@ cli_volume_list (CliContext *context, GError **error)
   resources = cli_model_list (model, cluster_kind_find ("resource"));
   for (guint i = 0; i < resources->len; i++)
     {
-      g_autoptr(GVariant) properties = cli_object_get (resources->pdata[i], "PrivateProperties");
+      g_autoptr (GVariant) properties = cli_object_get (resources->pdata[i], "PrivateProperties");
 
       if (!g_str_equal (cli_object_get_string (resources->pdata[i], "Type"), CLUSTER_VOLUME_TYPE) || properties == NULL
           || !g_variant_lookup (properties, "VolumeName", "&s", &name))
@@ -180,7 +180,7 @@ GVariant *
 cli_volume_find (CliContext *context, const char *name, GError **error)
 {
   static const char *const keys[] = { "group", "name", "resource" };
-  g_autoptr(GPtrArray) volumes = cli_volume_list (context, error);
+  g_autoptr (GPtrArray) volumes = cli_volume_list (context, error);
 
   if (volumes == NULL)
     return NULL;
@@ -188,6 +188,6 @@ cli_volume_find (CliContext *context, const char *name, GError **error)
     if (cli_volume_lookup (volumes, keys[i], name) != NULL)
       return g_variant_ref (cli_volume_lookup (volumes, keys[i], name));
   g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND,
-               _("There is no volume “%s”. To list the volumes, run: cluster volume list"), name);
+               _ ("There is no volume “%s”. To list the volumes, run: cluster volume list"), name);
   return NULL;
 }

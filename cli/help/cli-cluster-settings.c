@@ -25,8 +25,8 @@ static const char *
 get_hint (const ClusterSetting *setting)
 {
   if (g_str_equal (setting->name, "Detection"))
-    return _("--dry-run shows the resulting times and the risk.");
-  return g_str_equal (setting->name, "Attributes") ? _("See “cluster attribute”.") : NULL;
+    return _ ("--dry-run shows the resulting times and the risk.");
+  return g_str_equal (setting->name, "Attributes") ? _ ("See “cluster attribute”.") : NULL;
 }
 
 /* Returns: (transfer full): the translated help text */
@@ -38,11 +38,11 @@ cli_cluster_settings_describe (const ClusterSetting *setting)
   GString *text = g_string_new (NULL);
 
   if (setting->choices != NULL)
-    g_string_printf (text, _("%s. Values: %s. Default: %s."), _(setting->description), setting->choices, fallback);
+    g_string_printf (text, _ ("%s. Values: %s. Default: %s."), _ (setting->description), setting->choices, fallback);
   else if (*setting->type != 'a')
-    g_string_printf (text, _("%s. Default: %s."), _(setting->description), fallback);
+    g_string_printf (text, _ ("%s. Default: %s."), _ (setting->description), fallback);
   else
-    g_string_printf (text, "%s.", _(setting->description));
+    g_string_printf (text, "%s.", _ (setting->description));
   g_string_replace (text, "|", ", ", 0);
   if (get_hint (setting) != NULL)
     g_string_append_printf (text, " %s", get_hint (setting));

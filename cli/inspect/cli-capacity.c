@@ -43,8 +43,9 @@ add_row (CliTable *table, CliContext *context, const Row *row)
   add_cell (table, cli_terminal_clean (&context->out, row->name), CLI_COLOUR_NONE);
   add_cell (table, format_amount (row, row->size), CLI_COLOUR_NONE);
   add_cell (table, format_amount (row, row->used), colour);
-  add_cell (table, row->is_enforced ? format_amount (row, row->size - MIN (row->used, row->size))
-                                    : g_strdup (_("unlimited")), colour);
+  add_cell (table,
+            row->is_enforced ? format_amount (row, row->size - MIN (row->used, row->size)) : g_strdup (_ ("unlimited")),
+            colour);
   add_cell (table,
             row->size > 0 ? g_strdup_printf ("%" G_GUINT64_FORMAT "%%", 100 * row->used / row->size) : g_strdup ("-"),
             colour);
@@ -54,13 +55,13 @@ add_row (CliTable *table, CliContext *context, const Row *row)
 static GVariant *
 collect (CliContext *context, CliModel *model, CliTable *table)
 {
-  g_autoptr(GPtrArray) nodes = cli_model_list (model, cluster_kind_find ("node"));
-  g_auto(GVariantBuilder) items = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr (GPtrArray) nodes = cli_model_list (model, cluster_kind_find ("node"));
+  g_auto (GVariantBuilder) items = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
 
   for (guint i = 0; i < nodes->len; i++)
     {
       const CliObject *node = nodes->pdata[i];
-      g_autoptr(GVariantIter) load = NULL;
+      g_autoptr (GVariantIter) load = NULL;
       Row row = { .node = cli_object_get_name (node) };
 
       g_variant_lookup (node->properties, "Load", "a{s(ttb)}", &load);
@@ -78,17 +79,17 @@ collect (CliContext *context, CliModel *model, CliTable *table)
 CliExit
 cli_capacity_run (CliCommand *command, GError **error)
 {
-  static const char *const headings[] = { N_("NODE"), N_("CAPACITY"), N_("SIZE"),
-                                                                            N_("USED"), N_("FREE"),     N_("LOAD") };
+  static const char *const headings[] = { N_ ("NODE"), N_ ("CAPACITY"), N_ ("SIZE"),
+                                          N_ ("USED"), N_ ("FREE"),     N_ ("LOAD") };
   CliContext *context = command->context;
   CliModel *model = cli_context_get_model (context, error);
-  g_autoptr(CliTable) table = cli_table_new (G_N_ELEMENTS (headings));
-  g_autoptr(GVariant) items = NULL;
+  g_autoptr (CliTable) table = cli_table_new (G_N_ELEMENTS (headings));
+  g_autoptr (GVariant) items = NULL;
 
   if (model == NULL)
     return CLI_EXIT_GENERAL;
   for (guint i = 0; i < G_N_ELEMENTS (headings); i++)
-    cli_table_add (table, _(headings[i]), CLI_COLOUR_BOLD);
+    cli_table_add (table, _ (headings[i]), CLI_COLOUR_BOLD);
   items = collect (context, model, table);
   if (cli_context_is_json (context))
     {
@@ -102,6 +103,6 @@ cli_capacity_run (CliCommand *command, GError **error)
   else
     cli_terminal_print (
       &context->err, CLI_COLOUR_NONE, "%s\n",
-      _("No group needs a capacity. To set a demand, run: cluster group set GROUP Demands=memory=4G"));
+      _ ("No group needs a capacity. To set a demand, run: cluster group set GROUP Demands=memory=4G"));
   return CLI_EXIT_DONE;
 }

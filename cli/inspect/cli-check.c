@@ -45,8 +45,8 @@ count_state (Count *count, const char *state, guint number)
 static void
 append_data (GString *data, CliModel *model, GVariant *counts, const CliKind *kind)
 {
-  g_autoptr(GVariantIter) states = NULL;
-  g_autoptr(GPtrArray) objects = NULL;
+  g_autoptr (GVariantIter) states = NULL;
+  g_autoptr (GPtrArray) objects = NULL;
   Count count = { 0 };
   const char *state;
   guint number;
@@ -80,8 +80,8 @@ rate (GVariant *problem)
 static Result
 check (CliContext *context, CliModel *model, GString *words, GString *data)
 {
-  g_autoptr(GVariant) counts = NULL;
-  g_autoptr(GPtrArray) problems = NULL;
+  g_autoptr (GVariant) counts = NULL;
+  g_autoptr (GPtrArray) problems = NULL;
   Result result = RESULT_OK;
   guint n_open = 0;
 
@@ -113,10 +113,10 @@ open_model (CliContext *context, GError **error)
 {
   CliModel *model = cli_context_open_model (context, error);
   const CliObject *cluster = model != NULL ? cli_model_get_single (model, "cluster") : NULL;
-  g_autoptr(GVariant) listed = cluster != NULL ? cli_object_get (cluster, "Problems") : NULL;
+  g_autoptr (GVariant) listed = cluster != NULL ? cli_object_get (cluster, "Problems") : NULL;
 
   if (model != NULL && cluster == NULL)
-    g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND, _("this machine is not in a cluster"));
+    g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND, _ ("this machine is not in a cluster"));
   return cluster != NULL && (listed != NULL || cli_model_complete (model, error)) ? model : NULL;
 }
 
@@ -126,10 +126,10 @@ cli_check_run (CliCommand *command, GError **error)
 {
   static const char *const names[] = { "OK", "WARNING", "CRITICAL", "UNKNOWN" };
   CliContext *context = command->context;
-  g_autoptr(GError) fault = NULL;
+  g_autoptr (GError) fault = NULL;
   CliModel *model = open_model (context, &fault);
-  g_autoptr(GString) words = g_string_new (fault != NULL ? fault->message : NULL);
-  g_autoptr(GString) data = g_string_new (NULL);
+  g_autoptr (GString) words = g_string_new (fault != NULL ? fault->message : NULL);
+  g_autoptr (GString) data = g_string_new (NULL);
   Result result = model != NULL ? check (context, model, words, data) : RESULT_UNKNOWN;
   g_autofree char *clean = cli_terminal_clean (&context->out, words->str);
 
@@ -155,8 +155,8 @@ cli_check_run_problems (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
   CliModel *model = open_model (context, error);
-  g_autoptr(GPtrArray) problems = NULL;
-  g_autoptr(GVariant) items = NULL;
+  g_autoptr (GPtrArray) problems = NULL;
+  g_autoptr (GVariant) items = NULL;
   JsonObject *document;
 
   if (model == NULL)

@@ -34,7 +34,7 @@ declares_anything (const CliObject *resource)
 
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     {
-      g_autoptr(GVariant) list = cli_object_get (resource, lists[i]);
+      g_autoptr (GVariant) list = cli_object_get (resource, lists[i]);
 
       if (list != NULL && g_variant_n_children (list) > 0)
         return TRUE;
@@ -45,7 +45,7 @@ declares_anything (const CliObject *resource)
 static void
 print_agreement (CliContext *context, const CliObject *resource, GVariant *result)
 {
-  g_autoptr(GString) names = g_string_new (NULL);
+  g_autoptr (GString) names = g_string_new (NULL);
   g_autofree const char **nodes = NULL;
   g_autofree char *line = NULL;
 
@@ -53,10 +53,10 @@ print_agreement (CliContext *context, const CliObject *resource, GVariant *resul
   for (guint i = 0; nodes != NULL && nodes[i] != NULL; i++)
     g_string_append_printf (names, "%s%s", i > 0 ? ", " : "", get_node_name (context, nodes[i]));
   if (declares_anything (resource))
-    line = g_strdup_printf (_("No differences on %s."), names->str);
+    line = g_strdup_printf (_ ("No differences on %s."), names->str);
   else
-    line = g_strdup_printf (_("“%s” has no ConfigurationPaths, Packages or Users, so there is nothing to compare."),
-                               cli_object_get_name (resource));
+    line = g_strdup_printf (_ ("“%s” has no ConfigurationPaths, Packages or Users, so there is nothing to compare."),
+                            cli_object_get_name (resource));
   cli_difference_print_line (&context->out, CLI_COLOUR_NONE, line);
 }
 
@@ -66,7 +66,7 @@ cli_drift_run_diff (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
   const CliObject *resource;
-  g_autoptr(GVariant) reply = cli_drift_compare (command, &resource, error), differences = NULL, result = NULL;
+  g_autoptr (GVariant) reply = cli_drift_compare (command, &resource, error), differences = NULL, result = NULL;
   g_autofree const char **warnings = NULL;
   const char *reference = "/";
   gboolean is_incomplete = FALSE;
@@ -82,7 +82,7 @@ cli_drift_run_diff (CliCommand *command, GError **error)
   if (cli_context_is_json (context))
     {
       JsonObject *document = cli_json_document ("drift");
-      g_autoptr(GVariant) warned = g_variant_lookup_value (result, "warnings", NULL);
+      g_autoptr (GVariant) warned = g_variant_lookup_value (result, "warnings", NULL);
 
       json_object_set_string_member (document, "reference", get_node_name (context, reference));
       cli_json_add (document, context->model, "items", differences);
@@ -96,7 +96,7 @@ cli_drift_run_diff (CliCommand *command, GError **error)
     cli_difference_print_line (&context->err, CLI_COLOUR_WARNING, warnings[i]);
   for (gsize i = 0; i < count; i++)
     {
-      g_autoptr(GVariant) difference = g_variant_get_child_value (differences, i);
+      g_autoptr (GVariant) difference = g_variant_get_child_value (differences, i);
       const char *node = "/";
 
       g_variant_lookup (difference, "node", "&o", &node);
@@ -106,7 +106,7 @@ cli_drift_run_diff (CliCommand *command, GError **error)
     }
   if (count == 0 && is_incomplete)
     cli_difference_print_line (&context->out, CLI_COLOUR_NONE,
-                               _("Not all files were compared. The others do not differ."));
+                               _ ("Not all files were compared. The others do not differ."));
   else if (count == 0)
     print_agreement (context, resource, result);
   return count > 0 || is_incomplete ? CLI_EXIT_GENERAL : CLI_EXIT_DONE;

@@ -13,10 +13,10 @@
 static gboolean
 was_recorded (CliContext *context, const char *kind)
 {
-  g_autoptr(GVariant) reply = cli_context_call (context, "/org/cluster/Cluster", "Cluster", "Events",
-                                                 g_variant_new_parsed ("({'kind': <%s>, 'limit': <uint32 1>},)", kind),
-                                                 "(aa{sv})", NULL);
-  g_autoptr(GVariant) events = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
+  g_autoptr (GVariant) reply =
+    cli_context_call (context, "/org/cluster/Cluster", "Cluster", "Events",
+                      g_variant_new_parsed ("({'kind': <%s>, 'limit': <uint32 1>},)", kind), "(aa{sv})", NULL);
+  g_autoptr (GVariant) events = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
 
   return events != NULL && g_variant_n_children (events) > 0;
 }
@@ -44,11 +44,11 @@ check_kind (CliContext *context, char **kind, GError **error)
     return TRUE;
   if (suggestion.best == NULL)
     {
-      warning = g_strdup_printf (_("“%s” is not a known event kind, and no such event was recorded."), *kind);
+      warning = g_strdup_printf (_ ("“%s” is not a known event kind, and no such event was recorded."), *kind);
       cli_context_warn (context, warning);
       return TRUE;
     }
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _("“%s” is not a known event kind"), *kind);
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _ ("“%s” is not a known event kind"), *kind);
   cluster_suggestion_add_to_error (&suggestion, error);
   return FALSE;
 }
@@ -72,7 +72,7 @@ cli_event_kinds_check (CliContext *context, GError **error)
 gboolean
 cli_event_kinds_check_list (CliContext *context, GVariant *list, GError **error)
 {
-  g_auto(GStrv) words = list != NULL ? g_variant_dup_strv (list, NULL) : NULL;
+  g_auto (GStrv) words = list != NULL ? g_variant_dup_strv (list, NULL) : NULL;
 
   for (guint i = 0; words != NULL && words[i] != NULL; i++)
     if (cluster_event_kinds_get_severity (words[i]) == NULL && !check_kind (context, &words[i], error))

@@ -74,7 +74,7 @@ add_number (Metrics *self, const Metric *metric, const CliObject *object)
 static void
 add_state (Metrics *self, const Metric *metric, const CliObject *object)
 {
-  g_auto(GStrv) states = g_strsplit (metric->states, " ", -1);
+  g_auto (GStrv) states = g_strsplit (metric->states, " ", -1);
   const char *state = cli_object_get_string (object, metric->source), *name = cli_object_get_name (object);
 
   for (guint i = 0; states[i] != NULL; i++)
@@ -115,11 +115,11 @@ add_resource_info (Metrics *self, const Metric *metric, const CliObject *resourc
 static void
 add_instances (Metrics *self, const Metric *metric, const CliObject *group)
 {
-  g_autoptr(GVariant) instances = cli_object_get (group, "InstanceStates");
+  g_autoptr (GVariant) instances = cli_object_get (group, "InstanceStates");
 
   for (gsize i = 0; instances != NULL && i < g_variant_n_children (instances); i++)
     {
-      g_autoptr(GVariant) instance = g_variant_get_child_value (instances, i);
+      g_autoptr (GVariant) instance = g_variant_get_child_value (instances, i);
       const char *path = "/", *value = "";
 
       g_variant_lookup (instance, "node", "&o", &path);
@@ -134,7 +134,7 @@ add_instances (Metrics *self, const Metric *metric, const CliObject *group)
 static void
 add_capacities (Metrics *self, const Metric *metric, const CliObject *node)
 {
-  g_autoptr(GVariantIter) load = NULL;
+  g_autoptr (GVariantIter) load = NULL;
   guint64 used, size;
   const char *name;
 
@@ -154,7 +154,7 @@ add_health (Metrics *self, const Metric *metric, const CliObject *resource)
 static void
 add_primaries (Metrics *self, const Metric *metric, const CliObject *group)
 {
-  g_autoptr(GVariant) value = cli_object_get (group, metric->source);
+  g_autoptr (GVariant) value = cli_object_get (group, metric->source);
 
   if (value == NULL || cli_object_get_number (group, "PrimaryCount") == 0)
     return;
@@ -167,7 +167,7 @@ add_primaries (Metrics *self, const Metric *metric, const CliObject *group)
 static void
 add_problems (Metrics *self, const Metric *metric, const CliObject *cluster)
 {
-  g_autoptr(GPtrArray) problems = cli_model_list_problems (self->model);
+  g_autoptr (GPtrArray) problems = cli_model_list_problems (self->model);
 
   for (guint i = 0; i < problems->len; i++)
     {
@@ -185,8 +185,8 @@ add_problems (Metrics *self, const Metric *metric, const CliObject *cluster)
 static void
 add_problem_counts (Metrics *self, const Metric *metric, const CliObject *cluster)
 {
-  g_autoptr(GPtrArray) problems = cli_model_list_problems (self->model);
-  g_auto(GStrv) severities = g_strsplit (metric->states, " ", -1);
+  g_autoptr (GPtrArray) problems = cli_model_list_problems (self->model);
+  g_auto (GStrv) severities = g_strsplit (metric->states, " ", -1);
 
   for (char **severity = severities; *severity != NULL; severity++)
     {
@@ -249,7 +249,7 @@ add_availability (Metrics *self, const Metric *metric, const CliObject *group)
 static void
 add_service_times (Metrics *self, const Metric *metric, const CliObject *group)
 {
-  g_auto(GStrv) kinds = g_strsplit (metric->states, " ", -1);
+  g_auto (GStrv) kinds = g_strsplit (metric->states, " ", -1);
   GVariant *entry = get_availability (self, group);
   guint64 time_us;
 
@@ -308,9 +308,9 @@ static const Metric metrics[] = {
 static GHashTable *
 fetch_counters (CliContext *context)
 {
-  g_autoptr(GVariant) reply =
-               cli_context_call (context, "/org/cluster/Cluster", "Cluster", "GetStatistics", NULL, "(aa{sv})", NULL);
-  g_autoptr(GVariantIter) iter = NULL;
+  g_autoptr (GVariant) reply =
+    cli_context_call (context, "/org/cluster/Cluster", "Cluster", "GetStatistics", NULL, "(aa{sv})", NULL);
+  g_autoptr (GVariantIter) iter = NULL;
   GHashTable *counters;
   GVariant *counter;
 
@@ -332,7 +332,7 @@ fetch_counters (CliContext *context)
 static void
 add_cluster (Metrics *self, CliContext *context, const CliObject *cluster)
 {
-  g_autoptr(GHashTable) counters = fetch_counters (context), availability = cli_outages_fetch_availability (context);
+  g_autoptr (GHashTable) counters = fetch_counters (context), availability = cli_outages_fetch_availability (context);
 
   cli_problems_refresh (context, self->model, NULL);
   self->counters = counters;
@@ -340,7 +340,7 @@ add_cluster (Metrics *self, CliContext *context, const CliObject *cluster)
   self->out.cluster = cli_object_get_name (cluster);
   for (const Metric *metric = metrics; metric < metrics + G_N_ELEMENTS (metrics); metric++)
     {
-      g_autoptr(GPtrArray) objects = cli_model_list (self->model, &cluster_kinds[metric->kind]);
+      g_autoptr (GPtrArray) objects = cli_model_list (self->model, &cluster_kinds[metric->kind]);
 
       if (objects->len > 0)
         cli_exposition_begin (&self->out, metric->name, metric->type, metric->help);
@@ -355,9 +355,9 @@ cli_metrics_run (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
   const char *file = command->words[0];
-  g_autoptr(GError) problem = NULL;
-  g_autoptr(GString) text = g_string_new (NULL);
-  g_autoptr(JsonArray) samples = cli_context_is_json (context) ? json_array_new () : NULL;
+  g_autoptr (GError) problem = NULL;
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autoptr (JsonArray) samples = cli_context_is_json (context) ? json_array_new () : NULL;
   Metrics self = { .out = { text, samples }, .model = cli_context_get_model (context, &problem) };
   const CliObject *cluster = self.model != NULL ? cli_model_get_single (self.model, "cluster") : NULL;
 

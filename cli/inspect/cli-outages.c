@@ -17,13 +17,13 @@
 static GVariant *
 fetch (CliContext *context, GVariant *filter, GError **error)
 {
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
   GVariant *reply = cli_context_call (context, "/org/cluster/Cluster", "Cluster", "GetOutages",
                                       g_variant_new ("(@a{sv})", filter), "(aa{sv}aa{sv})", &problem);
 
   if (g_error_matches (problem, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_METHOD))
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                         _("Outages are recorded by release 0.4 and later."));
+                         _ ("Outages are recorded by release 0.4 and later."));
   else if (problem != NULL)
     g_propagate_error (error, g_steal_pointer (&problem));
   return reply;
@@ -48,7 +48,7 @@ add_taken (CliTable *table, char *text)
 static void
 add_text (CliTable *table, CliContext *context, GVariant *entry, const char *key)
 {
-  const char *text = _("ongoing");
+  const char *text = _ ("ongoing");
 
   g_variant_lookup (entry, key, "&s", &text);
   add_taken (table, cli_terminal_clean (&context->out, text));
@@ -64,11 +64,11 @@ add_outage (CliTable *table, CliContext *context, GVariant *outage)
   add_text (table, context, outage, "name");
   add_taken (table, cluster_availability_format_time (get_number (outage, "duration")));
   if (g_str_equal (kind, "planned"))
-    cli_table_add (table, _("planned"), CLI_COLOUR_NONE);
+    cli_table_add (table, _ ("planned"), CLI_COLOUR_NONE);
   else if (g_str_equal (kind, "unknown"))
-    cli_table_add (table, _("unknown"), CLI_COLOUR_WARNING);
+    cli_table_add (table, _ ("unknown"), CLI_COLOUR_WARNING);
   else
-    cli_table_add (table, _("unplanned"), CLI_COLOUR_WARNING);
+    cli_table_add (table, _ ("unplanned"), CLI_COLOUR_WARNING);
   add_text (table, context, outage, "cause-text");
   add_text (table, context, outage, "ended-text");
 }
@@ -100,7 +100,7 @@ compare_names (gconstpointer first, gconstpointer second)
 static GPtrArray *
 list_entries (GVariant *reply, gsize index)
 {
-  g_autoptr(GVariant) list = g_variant_get_child_value (reply, index);
+  g_autoptr (GVariant) list = g_variant_get_child_value (reply, index);
   GPtrArray *entries = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
 
   for (gsize i = 0; i < g_variant_n_children (list); i++)
@@ -112,19 +112,16 @@ static void
 print_tables (CliContext *context, const GPtrArray *outages, const GPtrArray *groups)
 {
   static const char *const headings[2][6] = {
-    { N_("START"), N_("GROUP"), N_("DURATION"), N_("KIND"), N_("CAUSE"), N_("ENDED BY") },
-                                                       { N_("GROUP"), N_("AVAILABILITY (30 DAYS)"),
-                                                                           N_("OUTAGES"),
-                                                                               N_("UNPLANNED"), N_("PLANNED"),
-                                                                                                     N_("UNKNOWN") },
-                                                                           };
-  g_autoptr(CliTable) first = cli_table_new (6), second = cli_table_new (6);
+    { N_ ("START"), N_ ("GROUP"), N_ ("DURATION"), N_ ("KIND"), N_ ("CAUSE"), N_ ("ENDED BY") },
+    { N_ ("GROUP"), N_ ("AVAILABILITY (30 DAYS)"), N_ ("OUTAGES"), N_ ("UNPLANNED"), N_ ("PLANNED"), N_ ("UNKNOWN") },
+  };
+  g_autoptr (CliTable) first = cli_table_new (6), second = cli_table_new (6);
 
   for (guint i = 0; i < 6; i++)
     {
-      cli_table_add (first, _(headings[0][i]), CLI_COLOUR_BOLD);
-      cli_table_add (second, i == 1 && context->options->until != NULL ? _("AVAILABILITY")
-                                                                       : _(headings[1][i]), CLI_COLOUR_BOLD);
+      cli_table_add (first, _ (headings[0][i]), CLI_COLOUR_BOLD);
+      cli_table_add (second, i == 1 && context->options->until != NULL ? _ ("AVAILABILITY") : _ (headings[1][i]),
+                     CLI_COLOUR_BOLD);
     }
   for (guint i = outages->len; i-- > 0;)
     add_outage (first, context, outages->pdata[i]);
@@ -133,9 +130,9 @@ print_tables (CliContext *context, const GPtrArray *outages, const GPtrArray *gr
   if (outages->len > 0)
     cli_table_print (first, &context->out, "", !context->options->no_legend);
   else if (context->options->since != NULL || context->options->until != NULL)
-    cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", _("No outages were recorded in this period."));
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", _ ("No outages were recorded in this period."));
   else
-    cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", _("No outages were recorded."));
+    cli_terminal_print (&context->out, CLI_COLOUR_NONE, "%s\n", _ ("No outages were recorded."));
   if (groups->len == 0)
     return;
   cli_terminal_print (&context->out, CLI_COLOUR_NONE, "\n");
@@ -179,8 +176,8 @@ static char *
 find_recorded_group (CliContext *context, const char *name)
 {
   GVariant *filter = g_variant_new_parsed ("{'limit': <%u>, 'periods': <true>, 'availability': <false>}", G_MAXUINT32);
-  g_autoptr(GVariant) reply = fetch (context, filter, NULL);
-  g_autoptr(GPtrArray) periods = reply != NULL ? list_entries (reply, 0) : NULL;
+  g_autoptr (GVariant) reply = fetch (context, filter, NULL);
+  g_autoptr (GPtrArray) periods = reply != NULL ? list_entries (reply, 0) : NULL;
   const char *recorded;
   char *path;
 
@@ -210,9 +207,9 @@ CliExit
 cli_outages_run (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
-  g_auto(GVariantDict) filter = G_VARIANT_DICT_INIT (NULL);
-  g_autoptr(GPtrArray) outages = NULL, groups = NULL;
-  g_autoptr(GVariant) reply = NULL;
+  g_auto (GVariantDict) filter = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr (GPtrArray) outages = NULL, groups = NULL;
+  g_autoptr (GVariant) reply = NULL;
   JsonObject *document;
   CliModel *model;
 
@@ -253,8 +250,8 @@ cli_outages_run (CliCommand *command, GError **error)
 GHashTable *
 cli_outages_fetch_availability (CliContext *context)
 {
-  g_autoptr(GVariant) reply = fetch (context, g_variant_new_parsed ("{'limit': <uint32 0>}"), NULL);
-  g_autoptr(GPtrArray) groups = reply != NULL ? list_entries (reply, 1) : NULL;
+  g_autoptr (GVariant) reply = fetch (context, g_variant_new_parsed ("{'limit': <uint32 0>}"), NULL);
+  g_autoptr (GPtrArray) groups = reply != NULL ? list_entries (reply, 1) : NULL;
   GHashTable *table;
   char *path;
 

@@ -68,9 +68,9 @@ print_lines (Log *self, GVariant *lines)
 static void
 print_failure (Log *self, GVariant *failure, guint64 time_us)
 {
-  g_autoptr(GVariant) lines = g_variant_lookup_value (failure, "lines", G_VARIANT_TYPE_STRING_ARRAY);
+  g_autoptr (GVariant) lines = g_variant_lookup_value (failure, "lines", G_VARIANT_TYPE_STRING_ARRAY);
   g_autofree char *time = cli_time_format ((gint64) time_us, g_get_real_time ());
-  g_autofree char *heading = g_strdup_printf (_("Last failure on %s (%s):"), get_node_name (self, failure), time);
+  g_autofree char *heading = g_strdup_printf (_ ("Last failure on %s (%s):"), get_node_name (self, failure), time);
   const char *message;
 
   print_line (self, CLI_COLOUR_BOLD, heading);
@@ -91,7 +91,7 @@ print_failures (Log *self, GVariant *failures, GVariant *filter, const char *ski
   g_variant_lookup (filter, "until", "t", &until_us);
   for (gsize i = 0; failures != NULL && i < g_variant_n_children (failures); i++)
     {
-      g_autoptr(GVariant) failure = g_variant_get_child_value (failures, i);
+      g_autoptr (GVariant) failure = g_variant_get_child_value (failures, i);
       guint64 time_us = 0;
 
       g_variant_lookup (failure, "time", "t", &time_us);
@@ -143,7 +143,7 @@ show (Log *self, GVariant *lines, GVariant *failures)
 static GVariant *
 read_lines (Log *self, GVariant *options)
 {
-  g_autoptr(GVariant) reply = call (self, options, self->error);
+  g_autoptr (GVariant) reply = call (self, options, self->error);
 
   if (reply == NULL)
     return NULL;
@@ -156,8 +156,8 @@ read_lines (Log *self, GVariant *options)
 static gboolean
 show_past (Log *self, GVariant *filter)
 {
-  g_autoptr(GVariant) kept = call (self, g_variant_new_parsed ("{'failures': <true>}"), self->error);
-  g_autoptr(GVariant) result = NULL, failures = NULL, lines = NULL;
+  g_autoptr (GVariant) kept = call (self, g_variant_new_parsed ("{'failures': <true>}"), self->error);
+  g_autoptr (GVariant) result = NULL, failures = NULL, lines = NULL;
   gboolean has_lines;
 
   if (kept == NULL)
@@ -172,8 +172,8 @@ show_past (Log *self, GVariant *filter)
     return FALSE;
   if (!cli_context_is_json (self->context) && (self->context->options->node == NULL || !has_lines))
     {
-      g_autofree char *heading = g_strdup_printf (
-        has_lines ? _("Log on %s:") : _("No log entries on %s."), get_node_name (self, self->position));
+      g_autofree char *heading = g_strdup_printf (has_lines ? _ ("Log on %s:") : _ ("No log entries on %s."),
+                                                  get_node_name (self, self->position));
 
       print_line (self, CLI_COLOUR_BOLD, heading);
     }
@@ -185,7 +185,7 @@ static gboolean
 poll_cb (gpointer user_data)
 {
   Log *self = user_data;
-  g_autoptr(GVariant) lines = read_lines (self, self->position);
+  g_autoptr (GVariant) lines = read_lines (self, self->position);
 
   if (lines != NULL && g_variant_n_children (lines) > 0)
     show (self, lines, NULL);
@@ -228,18 +228,18 @@ cli_resource_log_remark_cut (CliContext *context, GVariant *lines)
   fflush (context->out.file);
   if (*time != '\0')
     cli_terminal_print (&context->err, CLI_COLOUR_WARNING,
-                        _("Earlier lines were left out. To read them, add: --until=%s\n"), time);
+                        _ ("Earlier lines were left out. To read them, add: --until=%s\n"), time);
   else
-    cli_terminal_print (&context->err, CLI_COLOUR_WARNING, "%s\n", _("Earlier lines were left out."));
+    cli_terminal_print (&context->err, CLI_COLOUR_WARNING, "%s\n", _ ("Earlier lines were left out."));
 }
 
 CliExit
 cli_resource_log_run (CliCommand *command, GError **error)
 {
   CliContext *context = command->context;
-  g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
-  g_autoptr(GMainLoop) loop = g_main_loop_new (NULL, FALSE);
-  g_autoptr(GVariant) filter = NULL;
+  g_auto (GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr (GMainLoop) loop = g_main_loop_new (NULL, FALSE);
+  g_autoptr (GVariant) filter = NULL;
   g_autofree char *path = NULL;
   Log self = { context, .loop = loop, .error = error };
   const CliObject *object;

@@ -15,7 +15,7 @@
 static GVariant *
 fetch (CliContext *context, const CliObject *object, const char *interface, GError **error)
 {
-  g_autoptr(GVariant) reply = cli_context_call (
+  g_autoptr (GVariant) reply = cli_context_call (
     context, object->path, interface, "GetUsage",
     g_variant_new_parsed ("({'history': <%b>, 'timeout-ms': <%u>},)", cli_context_is_json (context), TIMEOUT_MS),
     "(a{sv})", error);
@@ -42,7 +42,7 @@ format_bytes (GVariantDict *usage, const char *key)
 static void
 add_row (CliTable *table, CliContext *context, const CliObject *object, GVariant *answer)
 {
-  g_autoptr(GVariantDict) usage = g_variant_dict_new (answer);
+  g_autoptr (GVariantDict) usage = g_variant_dict_new (answer);
   guint64 uptime_us;
   guint n_cpus;
   double cpu;
@@ -53,9 +53,11 @@ add_row (CliTable *table, CliContext *context, const CliObject *object, GVariant
   add_cell (table, format_bytes (usage, "memory-used"));
   add_cell (table, format_bytes (usage, "memory-total"));
   add_cell (
-    table, g_variant_dict_lookup (usage, "uptime", "t", &uptime_us) ? cluster_duration_format ((
-             gint64) (uptime_us - uptime_us % (uptime_us < G_TIME_SPAN_HOUR ? G_TIME_SPAN_SECOND : G_TIME_SPAN_MINUTE)))
-                                                                    : NULL);
+    table,
+    g_variant_dict_lookup (usage, "uptime", "t", &uptime_us)
+      ? cluster_duration_format (
+          (gint64) (uptime_us - uptime_us % (uptime_us < G_TIME_SPAN_HOUR ? G_TIME_SPAN_SECOND : G_TIME_SPAN_MINUTE)))
+      : NULL);
 }
 
 static void
@@ -74,19 +76,19 @@ add_item (JsonArray *items, CliModel *model, const CliObject *object, GVariant *
 static CliExit
 print_objects (CliContext *context, GPtrArray *objects, const char *interface, GError **error)
 {
-  static const char *const headings[] = { N_("NAME"),   N_("CPU"),   N_("CPUS"),
-                                                                           N_("MEMORY"), N_("TOTAL"), N_("UPTIME") };
-  g_autoptr(CliTable) table = cli_table_new (G_N_ELEMENTS (headings));
-  g_autoptr(JsonArray) items = json_array_new ();
-  g_autoptr(GError) problem = NULL;
+  static const char *const headings[] = { N_ ("NAME"),   N_ ("CPU"),   N_ ("CPUS"),
+                                          N_ ("MEMORY"), N_ ("TOTAL"), N_ ("UPTIME") };
+  g_autoptr (CliTable) table = cli_table_new (G_N_ELEMENTS (headings));
+  g_autoptr (JsonArray) items = json_array_new ();
+  g_autoptr (GError) problem = NULL;
   gboolean has_answer = FALSE;
   JsonObject *document;
 
   for (guint i = 0; i < G_N_ELEMENTS (headings); i++)
-    cli_table_add (table, _(headings[i]), CLI_COLOUR_BOLD);
+    cli_table_add (table, _ (headings[i]), CLI_COLOUR_BOLD);
   for (guint i = 0; i < objects->len; i++)
     {
-      g_autoptr(GVariant) answer = NULL;
+      g_autoptr (GVariant) answer = NULL;
 
       g_clear_error (&problem);
       answer = fetch (context, objects->pdata[i], interface, &problem);
@@ -116,7 +118,7 @@ cli_usage_run (CliCommand *command, GError **error)
 {
   const CliKind *kind = cluster_kind_find (command->verb->noun);
   CliModel *model = cli_context_open_model (command->context, error);
-  g_autoptr(GPtrArray) objects = NULL;
+  g_autoptr (GPtrArray) objects = NULL;
 
   if (model == NULL)
     return CLI_EXIT_GENERAL;

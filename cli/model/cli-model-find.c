@@ -44,7 +44,7 @@ list_loaded (CliModel *self, GPtrArray *kinds)
 static void
 build_index (CliModel *self)
 {
-  g_autoptr(GPtrArray) objects = list_loaded (self, NULL);
+  g_autoptr (GPtrArray) objects = list_loaded (self, NULL);
 
   self->names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   for (guint i = 0; i < objects->len; i++)
@@ -73,7 +73,7 @@ static char *
 ask_path (CliModel *self, const CliKind *kind, const char *name, GError **error)
 {
   g_autofree char *word = g_path_get_basename (kind->path);
-  g_autoptr(GVariant) reply = cli_connection_call (self->source, "/org/cluster/Cluster", "org.cluster.Cluster", "Find",
+  g_autoptr (GVariant) reply = cli_connection_call (self->source, "/org/cluster/Cluster", "org.cluster.Cluster", "Find",
                                                     g_variant_new ("(ss)", word, name), "(o)", error);
   char *path = NULL;
 
@@ -86,7 +86,7 @@ ask_path (CliModel *self, const CliKind *kind, const char *name, GError **error)
 static gboolean
 lookup_remotely (CliModel *self, const CliKind *kind, const char *name, const CliObject **object)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   g_autofree char *path = ask_path (self, kind, name, &error);
 
   *object = path != NULL ? cli_model_get (self, path) : NULL;
@@ -100,7 +100,7 @@ find_similar (CliModel *self, GPtrArray *kinds, const char *name, ClusterSuggest
   g_autofree char *wanted = cluster_spelling_fold (name);
   const CliObject *found = NULL;
   guint count = 0;
-  g_autoptr(GPtrArray) objects = list_loaded (self, kinds);
+  g_autoptr (GPtrArray) objects = list_loaded (self, kinds);
 
   for (guint i = 0; i < objects->len; i++)
     {
@@ -122,19 +122,19 @@ find_similar (CliModel *self, GPtrArray *kinds, const char *name, ClusterSuggest
 static GPtrArray *
 choose_kinds (const char *nouns, const char **name, char **words, GError **error)
 {
-  g_auto(GStrv) possible = g_strsplit (nouns, ",", -1);
-  g_autoptr(GPtrArray) kinds = g_ptr_array_new ();
+  g_auto (GStrv) possible = g_strsplit (nouns, ",", -1);
+  g_autoptr (GPtrArray) kinds = g_ptr_array_new ();
   const char *slash = strchr (*name, '/');
   g_autofree char *noun = slash != NULL ? g_ascii_strdown (*name, slash - *name) : NULL;
 
   for (guint i = 0; possible[i] != NULL; i++)
     if (noun == NULL || g_str_equal (noun, possible[i]))
       g_ptr_array_add (kinds, (gpointer) cluster_kind_find (possible[i]));
-  *words = noun != NULL && kinds->len > 0 ? g_strdup (noun) : g_strjoinv (_(" or "), possible);
+  *words = noun != NULL && kinds->len > 0 ? g_strdup (noun) : g_strjoinv (_ (" or "), possible);
   if (kinds->len == 0)
     {
-      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                   _("“%s” is the wrong kind of object. Expected: %s"), *name, *words);
+      g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _ ("“%s” is the wrong kind of object. Expected: %s"), *name,
+                   *words);
       return NULL;
     }
   if (slash != NULL)
@@ -146,7 +146,7 @@ static const CliObject *
 find (CliModel *self, const char *nouns, const char *name, gboolean is_exact, GError **error)
 {
   g_autofree char *words = NULL;
-  g_autoptr(GPtrArray) kinds = choose_kinds (nouns, &name, &words, error);
+  g_autoptr (GPtrArray) kinds = choose_kinds (nouns, &name, &words, error);
   ClusterSuggestion suggestion = { name };
   const CliObject *found = NULL;
 
@@ -158,9 +158,8 @@ find (CliModel *self, const char *nouns, const char *name, gboolean is_exact, GE
 
       if (object != NULL && found != NULL)
         {
-          g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                       _("The name “%s” is ambiguous. Use %s/%s or %s/%s"), name, found->kind->noun, name,
-                          object->kind->noun, name);
+          g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE, _ ("The name “%s” is ambiguous. Use %s/%s or %s/%s"),
+                       name, found->kind->noun, name, object->kind->noun, name);
           return NULL;
         }
       found = object != NULL ? object : found;
@@ -172,7 +171,7 @@ find (CliModel *self, const char *nouns, const char *name, gboolean is_exact, GE
   found = find_similar (self, kinds, name, &suggestion);
   if (found != NULL && !is_exact)
     return found;
-  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND, _("The %s “%s” does not exist"), words, name);
+  g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_NOT_FOUND, _ ("The %s “%s” does not exist"), words, name);
   cluster_suggestion_add_to_error (&suggestion, error);
   return NULL;
 }
@@ -237,7 +236,7 @@ cli_model_lookup_type (CliModel *self, const char *name)
 {
   const CliKind *kind = cluster_kind_find ("type");
   g_autofree char *path = self->source != NULL ? ask_path (self, kind, name, NULL) : NULL;
-  g_autoptr(GVariant) reply = NULL, declared = NULL;
+  g_autoptr (GVariant) reply = NULL, declared = NULL;
   CliObject *type;
 
   if (path != NULL)

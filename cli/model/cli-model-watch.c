@@ -43,7 +43,7 @@ lost (gpointer user_data)
 gboolean
 cli_model_watch (CliModel *self, CliConnection *connection, CliModelChanged changed, gpointer user_data, GError **error)
 {
-  g_autoptr(GVariant) objects = NULL;
+  g_autoptr (GVariant) objects = NULL;
 
   self->connection = connection;
   self->subscriptions[0] = g_dbus_connection_signal_subscribe (

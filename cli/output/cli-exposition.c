@@ -31,7 +31,7 @@ void
 cli_exposition_add (CliExposition *self, const char *suffix, double value, ...)
 {
   g_autofree char *name = g_strconcat (self->name, suffix, NULL);
-  g_autoptr(GString) text = g_string_new (NULL);
+  g_autoptr (GString) text = g_string_new (NULL);
   JsonObject *labels = self->samples != NULL ? json_object_new () : NULL, *sample;
   char number[G_ASCII_DTOSTR_BUF_SIZE];
   va_list arguments;

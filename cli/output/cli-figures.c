@@ -10,7 +10,7 @@
 static GVariant *
 get_entries (const CliObject *resource)
 {
-  g_autoptr(GVariant) entries = cli_object_get (resource, "Health");
+  g_autoptr (GVariant) entries = cli_object_get (resource, "Health");
 
   return entries != NULL && g_variant_is_of_type (entries, G_VARIANT_TYPE ("aa{sv}")) ? g_steal_pointer (&entries)
                                                                                       : NULL;
@@ -55,22 +55,22 @@ add_replication (GPtrArray *words, GVariantDict *figures)
     g_ptr_array_add (
       words, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u usable replica", "%u usable replicas", count), count));
   if (take (figures, "synchronous", "b", &is_synchronous))
-    g_ptr_array_add (words, g_strdup (is_synchronous ? _("synchronous") : _("not synchronous")));
+    g_ptr_array_add (words, g_strdup (is_synchronous ? _ ("synchronous") : _ ("not synchronous")));
   if (take (figures, "lag-bytes", "t", &bytes))
     {
       g_autofree char *size = g_format_size (bytes);
 
       g_ptr_array_add (words, take (figures, "lag-seconds", "d", &number)
-                       ? g_strdup_printf (_("lag %s (%.0f s)"), size, number)
-                       : g_strdup_printf (_("lag %s"), size));
+                                ? g_strdup_printf (_ ("lag %s (%.0f s)"), size, number)
+                                : g_strdup_printf (_ ("lag %s"), size));
     }
   if (take (figures, "position", "s", &position))
     {
-      g_ptr_array_add (words, g_strdup_printf (_("position %s"), position));
+      g_ptr_array_add (words, g_strdup_printf (_ ("position %s"), position));
       g_variant_dict_remove (figures, "position-bytes");
     }
   if (take (figures, "unlogged-tables", "b", NULL))
-    g_ptr_array_add (words, g_strdup (_("has unlogged tables")));
+    g_ptr_array_add (words, g_strdup (_ ("has unlogged tables")));
   if (take (figures, "connection-error", "s", &text))
     g_ptr_array_add (words, text);
 }
@@ -107,15 +107,15 @@ add_volume (GPtrArray *words, GVariantDict *figures)
   if (!g_variant_dict_contains (figures, "imported"))
     return;
   if (take (figures, "disk", "s", &disk))
-    g_ptr_array_add (words, g_strdup_printf (_("disk %s"), disk));
+    g_ptr_array_add (words, g_strdup_printf (_ ("disk %s"), disk));
   if (take (figures, "size-bytes", "t", &bytes))
     g_ptr_array_add (words, g_format_size_full (bytes, G_FORMAT_SIZE_IEC_UNITS));
   if (take (figures, "used-percent", "u", &percent))
-    g_ptr_array_add (words, g_strdup_printf (_("%u%% used"), percent));
+    g_ptr_array_add (words, g_strdup_printf (_ ("%u%% used"), percent));
   if (take (figures, "import-percent", "u", &percent))
-    g_ptr_array_add (words, g_strdup_printf (_("%u%% imported"), percent));
+    g_ptr_array_add (words, g_strdup_printf (_ ("%u%% imported"), percent));
   if (take (figures, "verify-percent", "u", &percent))
-    g_ptr_array_add (words, g_strdup_printf (_("%u%% verified"), percent));
+    g_ptr_array_add (words, g_strdup_printf (_ ("%u%% verified"), percent));
   for (guint i = 0; i < G_N_ELEMENTS (details); i++)
     g_variant_dict_remove (figures, details[i]);
 }
@@ -123,8 +123,8 @@ add_volume (GPtrArray *words, GVariantDict *figures)
 static char *
 describe (CliModel *model, GVariant *figures)
 {
-  g_autoptr(GPtrArray) words = g_ptr_array_new_null_terminated (1, g_free, TRUE);
-  g_autoptr(GVariantDict) rest = g_variant_dict_new (figures);
+  g_autoptr (GPtrArray) words = g_ptr_array_new_null_terminated (1, g_free, TRUE);
+  g_autoptr (GVariantDict) rest = g_variant_dict_new (figures);
   GVariantIter iter;
   const char *name;
   GVariant *value;
@@ -153,7 +153,7 @@ expose_figures (CliExposition *out, const char *resource, const char *node, GVar
   for (g_variant_iter_init (&iter, figures); g_variant_iter_loop (&iter, "{&sv}", &name, &value);)
     if (strchr ("biuxtd", *g_variant_get_type_string (value)) != NULL)
       {
-        g_autoptr(JsonNode) number = json_gvariant_serialize (value);
+        g_autoptr (JsonNode) number = json_gvariant_serialize (value);
 
         cli_exposition_add (out, "", json_node_get_double (number), "resource", resource, "node", node, "figure", name,
                             NULL);
@@ -163,13 +163,13 @@ expose_figures (CliExposition *out, const char *resource, const char *node, GVar
 char **
 cli_figures_describe (CliModel *model, const CliObject *resource)
 {
-  g_autoptr(GVariant) entries = get_entries (resource);
-  g_autoptr(GStrvBuilder) lines = g_strv_builder_new ();
+  g_autoptr (GVariant) entries = get_entries (resource);
+  g_autoptr (GStrvBuilder) lines = g_strv_builder_new ();
 
   for (gsize i = 0; entries != NULL && i < g_variant_n_children (entries); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (entries, i);
-      g_autoptr(GVariant) figures = g_variant_lookup_value (entry, "figures", G_VARIANT_TYPE_VARDICT);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (entries, i);
+      g_autoptr (GVariant) figures = g_variant_lookup_value (entry, "figures", G_VARIANT_TYPE_VARDICT);
       g_autofree char *text = NULL, *line = NULL;
 
       if (figures == NULL || g_variant_n_children (figures) == 0)
@@ -184,22 +184,23 @@ cli_figures_describe (CliModel *model, const CliObject *resource)
 char **
 cli_figures_describe_checks (CliModel *model, const CliObject *resource, gboolean *are_passing)
 {
-  g_autoptr(GVariant) entries = get_entries (resource);
-  g_autoptr(GPtrArray) lines = g_ptr_array_new_null_terminated (1, g_free, TRUE);
+  g_autoptr (GVariant) entries = get_entries (resource);
+  g_autoptr (GPtrArray) lines = g_ptr_array_new_null_terminated (1, g_free, TRUE);
   guint n_passing = 0;
 
   for (gsize i = 0; entries != NULL && i < g_variant_n_children (entries); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (entries, i);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (entries, i);
       const char *state, *message = "";
 
       if (!g_variant_lookup (entry, "check", "&s", &state))
         continue;
       g_variant_lookup (entry, "check-message", "&s", &message);
       n_passing += g_str_equal (state, "passing");
-      g_ptr_array_add (lines, *message != '\0'
-                       ? g_strdup_printf (_("%s: check %s (%s)"), get_node_name (model, entry), state, message)
-                       : g_strdup_printf (_("%s: check %s"), get_node_name (model, entry), state));
+      g_ptr_array_add (lines,
+                       *message != '\0'
+                         ? g_strdup_printf (_ ("%s: check %s (%s)"), get_node_name (model, entry), state, message)
+                         : g_strdup_printf (_ ("%s: check %s"), get_node_name (model, entry), state));
     }
   *are_passing = n_passing > 0 && n_passing == lines->len;
   return (char **) g_ptr_array_free (g_steal_pointer (&lines), FALSE);
@@ -208,7 +209,7 @@ cli_figures_describe_checks (CliModel *model, const CliObject *resource, gboolea
 gboolean
 cli_figures_lacks_check (const CliObject *resource)
 {
-  g_autoptr(GVariant) values = cli_object_get (resource, "PrivateProperties");
+  g_autoptr (GVariant) values = cli_object_get (resource, "PrivateProperties");
   const char *type = cli_object_get_string (resource, "Type"), *command = "", *unit;
 
   /* The result of each run shows whether a job works. */
@@ -223,12 +224,12 @@ cli_figures_lacks_check (const CliObject *resource)
 void
 cli_figures_expose (CliExposition *out, CliModel *model, const CliObject *resource, const char *member)
 {
-  g_autoptr(GVariant) entries = get_entries (resource);
+  g_autoptr (GVariant) entries = get_entries (resource);
 
   for (gsize i = 0; entries != NULL && i < g_variant_n_children (entries); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (entries, i);
-      g_autoptr(GVariant) items = g_variant_lookup_value (entry, member, NULL);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (entries, i);
+      g_autoptr (GVariant) items = g_variant_lookup_value (entry, member, NULL);
       const char *name = cli_object_get_name (resource), *node = get_node_name (model, entry), *key;
       GVariantIter iter;
 

@@ -45,7 +45,7 @@ read_problems (CliOutlook *self, CliModel *model)
 {
   static const char *const down[] = { "group-down", "group-unreachable", "no-primary", NULL };
   static const char *const stranded[] = { "no-standby", "no-replica", "no-primary", NULL };
-  g_autoptr(GPtrArray) problems = cli_model_list_problems (model);
+  g_autoptr (GPtrArray) problems = cli_model_list_problems (model);
 
   for (guint i = 0; i < problems->len; i++)
     {
@@ -64,14 +64,14 @@ static void
 read_outages (CliOutlook *self)
 {
   guint64 since_us = (guint64) (g_get_real_time () - G_TIME_SPAN_MINUTE);
-  g_autoptr(GVariant) reply = cli_context_call (
+  g_autoptr (GVariant) reply = cli_context_call (
     self->context, CLUSTER_PATH, "Cluster", "GetOutages",
     g_variant_new_parsed ("({'since': <%t>, 'availability': <false>},)", since_us), "(aa{sv}aa{sv})", NULL);
-  g_autoptr(GVariant) outages = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
+  g_autoptr (GVariant) outages = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
 
   for (gsize i = 0; outages != NULL && i < g_variant_n_children (outages); i++)
     {
-      g_autoptr(GVariant) outage = g_variant_get_child_value (outages, i);
+      g_autoptr (GVariant) outage = g_variant_get_child_value (outages, i);
       char *path;
 
       if (!g_variant_lookup (outage, "end", "t", NULL) && g_variant_lookup (outage, "group", "o", &path))
@@ -84,8 +84,8 @@ static const Forecast *
 get_forecast (CliOutlook *self, const char *node)
 {
   Forecast *forecast = g_hash_table_lookup (self->forecasts, node);
-  g_autoptr(GVariant) reply = NULL, answer = NULL;
-  g_autoptr(GVariantIter) places = NULL;
+  g_autoptr (GVariant) reply = NULL, answer = NULL;
+  g_autoptr (GVariantIter) places = NULL;
   char *path;
 
   if (forecast != NULL || !self->is_live)
@@ -109,8 +109,8 @@ static char **
 list_serving_nodes (const CliObject *group)
 {
   const char *owner = cli_object_get_string (group, "OwnerNode");
-  g_autoptr(GVariant) parts =
-               cli_object_get (group, cli_object_get_number (group, "PrimaryCount") > 0 ? "Primaries" : "Instances");
+  g_autoptr (GVariant) parts =
+    cli_object_get (group, cli_object_get_number (group, "PrimaryCount") > 0 ? "Primaries" : "Instances");
 
   if (cli_object_get_boolean (group, "Clone") && parts != NULL
       && g_variant_is_of_type (parts, G_VARIANT_TYPE_OBJECT_PATH_ARRAY))
@@ -123,7 +123,7 @@ list_serving_nodes (const CliObject *group)
 static gboolean
 survives_loss (CliOutlook *self, const CliObject *group)
 {
-  g_auto(GStrv) nodes = list_serving_nodes (group);
+  g_auto (GStrv) nodes = list_serving_nodes (group);
 
   for (guint i = 0; nodes[i] != NULL; i++)
     {
@@ -139,7 +139,7 @@ survives_loss (CliOutlook *self, const CliObject *group)
 CliOutlook *
 cli_outlook_new (CliContext *context, CliModel *model)
 {
-  g_autoptr(GPtrArray) nodes = cli_model_list (model, cluster_kind_find ("node"));
+  g_autoptr (GPtrArray) nodes = cli_model_list (model, cluster_kind_find ("node"));
   CliOutlook *self = g_new0 (CliOutlook, 1);
 
   self->context = context;
@@ -168,7 +168,7 @@ const char *
 cli_outlook_get_state (CliOutlook *self, const CliObject *group)
 {
   const char *state = cli_object_get_string (group, "State");
-  g_auto(GStrv) nodes = list_serving_nodes (group);
+  g_auto (GStrv) nodes = list_serving_nodes (group);
   gboolean is_down =
     g_hash_table_contains (self->down, group->path) || (cli_object_get_boolean (group, "Clone") && nodes[0] == NULL);
 
@@ -184,23 +184,23 @@ cli_outlook_describe_failover (CliOutlook *self, const CliObject *group)
     const char *protection;
     const char *words;
   } phrases[] = {
-    { "fencing", N_("fails over after fencing") },
-      { "safe", N_("fails over without fencing") },
-        { "unfenced", N_("fails over at the risk of split brain") },
-          { "partial", N_("fails over only from nodes with fencing") },
-        };
+    { "fencing", N_ ("fails over after fencing") },
+    { "safe", N_ ("fails over without fencing") },
+    { "unfenced", N_ ("fails over at the risk of split brain") },
+    { "partial", N_ ("fails over only from nodes with fencing") },
+  };
   const char *protection = cli_object_get_string (group, "FailoverProtection");
 
   if (self->n_nodes < 2 || *protection == '\0')
     return NULL;
   if (g_hash_table_contains (self->stranded, group->path))
-    return _("cannot fail over");
+    return _ ("cannot fail over");
   if (g_str_equal (protection, "none"))
-    return _("no automatic failover");
+    return _ ("no automatic failover");
   if (g_str_equal (cli_object_get_string (group, "State"), "offline"))
     return NULL;
   for (guint i = 0; i < G_N_ELEMENTS (phrases); i++)
     if (g_str_equal (protection, phrases[i].protection))
-      return survives_loss (self, group) ? _(phrases[i].words) : _("cannot fail over");
+      return survives_loss (self, group) ? _ (phrases[i].words) : _ ("cannot fail over");
   return NULL;
 }

@@ -56,7 +56,7 @@ format_time (GVariant *problem, const char *key)
 static void
 print_advice (CliContext *context, GVariant *problem, int indent, gboolean is_full, GHashTable *said)
 {
-  g_autoptr(GVariant) remedies = g_variant_lookup_value (problem, "remedies", G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr (GVariant) remedies = g_variant_lookup_value (problem, "remedies", G_VARIANT_TYPE ("aa{sv}"));
   const char *details = cluster_problem_field (problem, "details");
 
   if (*details != '\0' && (g_hash_table_add (said, g_strdup (details)) || is_full))
@@ -64,7 +64,7 @@ print_advice (CliContext *context, GVariant *problem, int indent, gboolean is_fu
   for (gsize i = 0;
        remedies != NULL && i < g_variant_n_children (remedies) && (is_full || (i == 0 && is_cause (problem))); i++)
     {
-      g_autoptr(GVariant) remedy = g_variant_get_child_value (remedies, i);
+      g_autoptr (GVariant) remedy = g_variant_get_child_value (remedies, i);
       const char *command = cluster_problem_field (remedy, "command");
       const char *description = cluster_problem_field (remedy, "description");
 
@@ -86,10 +86,10 @@ print_problem (CliContext *context, GVariant *problem, gboolean is_full, GHashTa
   if (is_full || until == NULL)
     print_advice (context, problem, indent + 2, is_full, said);
   if (until != NULL && g_hash_table_add (said, g_strdup (until)))
-    print_line (context, indent + 2, CLI_COLOUR_DIM,
-                _("Acknowledged until %s: %s"), until, cluster_problem_field (problem, "acknowledged-reason"));
+    print_line (context, indent + 2, CLI_COLOUR_DIM, _ ("Acknowledged until %s: %s"), until,
+                cluster_problem_field (problem, "acknowledged-reason"));
   if (is_full && since != NULL)
-    print_line (context, indent + 2, CLI_COLOUR_DIM, _("ID: %s  Severity: %s  Since: %s"), id, severity, since);
+    print_line (context, indent + 2, CLI_COLOUR_DIM, _ ("ID: %s  Severity: %s  Since: %s"), id, severity, since);
 }
 
 /* The property Problems lags behind the states, so this replaces it with the current list. @counts (nullable)
@@ -98,8 +98,8 @@ void
 cli_problems_refresh (CliContext *context, CliModel *model, GVariant **counts)
 {
   const CliObject *cluster = cli_model_get_single (model, "cluster");
-  g_autoptr(GVariant) known = cluster != NULL ? cli_object_get (cluster, "Problems") : NULL;
-  g_autoptr(GVariant) reply = NULL, problems = NULL, changed = NULL;
+  g_autoptr (GVariant) known = cluster != NULL ? cli_object_get (cluster, "Problems") : NULL;
+  g_autoptr (GVariant) reply = NULL, problems = NULL, changed = NULL;
 
   if (known != NULL && context->snapshot == NULL)
     reply = cli_context_call (context, cluster->path, "Cluster", "GetProblems", NULL, "(aa{sv}a{sv})", NULL);
@@ -119,8 +119,8 @@ cli_problems_list_faulty (CliModel *model)
 {
   static const char *const chosen[] = { "group-held",           "maintenance",           "no-standby", "node-stopped",
                                         "resource-maintenance", "configuration-differs", NULL };
-  g_autoptr(GPtrArray) problems = cli_model_list_problems (model);
-  g_autoptr(GHashTable) seen = g_hash_table_new (NULL, NULL);
+  g_autoptr (GPtrArray) problems = cli_model_list_problems (model);
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
   GPtrArray *objects = g_ptr_array_new ();
 
   for (guint i = 0; i < problems->len; i++)
@@ -140,7 +140,7 @@ cli_problems_list_faulty (CliModel *model)
 GHashTable *
 cli_problems_collect_paths (CliModel *model)
 {
-  g_autoptr(GPtrArray) problems = cli_model_list_problems (model);
+  g_autoptr (GPtrArray) problems = cli_model_list_problems (model);
   GHashTable *paths = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   for (guint i = 0; i < problems->len; i++)
@@ -169,16 +169,16 @@ cli_problem_needs_attention (GVariant *problem)
 void
 cli_problems_print (CliContext *context, const GPtrArray *problems, gboolean is_full)
 {
-  g_autoptr(GHashTable) said = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) said = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   guint n_causes = 0, position = 0;
   GVariant *cause = NULL;
 
   for (guint i = 0; i < problems->len; i++)
     n_causes += is_cause (problems->pdata[i]);
   if (problems->len == 0)
-    cli_terminal_print (&context->out, CLI_COLOUR_SUCCESS, _("No problems.\n"));
+    cli_terminal_print (&context->out, CLI_COLOUR_SUCCESS, _ ("No problems.\n"));
   else
-    cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _("Problems (%u)\n"), n_causes);
+    cli_terminal_print (&context->out, CLI_COLOUR_BOLD, _ ("Problems (%u)\n"), n_causes);
   for (guint i = 0; i < problems->len; i++)
     {
       if (is_cause (problems->pdata[i]))
@@ -191,6 +191,6 @@ cli_problems_print (CliContext *context, const GPtrArray *problems, gboolean is_
       if (is_full || position <= CONSEQUENCES_MAX)
         print_problem (context, problems->pdata[i], is_full, said);
       else if (position == CONSEQUENCES_MAX + 1)
-        print_line (context, 4, CLI_COLOUR_DIM, _("To see all consequences, run: cluster problems"));
+        print_line (context, 4, CLI_COLOUR_DIM, _ ("To see all consequences, run: cluster problems"));
     }
 }

@@ -15,7 +15,7 @@
 static GPtrArray *
 list_steps (GVariant *sequence)
 {
-  g_autoptr(GVariant) steps = g_variant_lookup_value (sequence, "steps", G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr (GVariant) steps = g_variant_lookup_value (sequence, "steps", G_VARIANT_TYPE ("aa{sv}"));
   GPtrArray *list = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
 
   for (gsize i = 0; steps != NULL && i < g_variant_n_children (steps); i++)
@@ -60,8 +60,8 @@ is_moved (GPtrArray *steps, const CliObject *resource)
 static char *
 list_unchecked (const CliTerminal *out, CliModel *model, GPtrArray *steps)
 {
-  g_autoptr(GPtrArray) resources = cli_model_list (model, cluster_kind_find ("resource"));
-  g_autoptr(GString) names = g_string_new (NULL);
+  g_autoptr (GPtrArray) resources = cli_model_list (model, cluster_kind_find ("resource"));
+  g_autoptr (GString) names = g_string_new (NULL);
 
   for (guint i = 0; i < resources->len; i++)
     if (cli_figures_lacks_check (resources->pdata[i]) && is_moved (steps, resources->pdata[i]))
@@ -90,7 +90,7 @@ cli_steps_are_running (GVariant *sequence)
 gboolean
 cli_steps_take_down (GVariant *sequence, const char *node_path)
 {
-  g_autoptr(GPtrArray) steps = list_steps (sequence);
+  g_autoptr (GPtrArray) steps = list_steps (sequence);
 
   for (guint i = 0; i < steps->len; i++)
     {
@@ -107,7 +107,7 @@ cli_steps_take_down (GVariant *sequence, const char *node_path)
 char *
 cli_steps_describe_progress (GVariant *sequence)
 {
-  g_autoptr(GPtrArray) steps = list_steps (sequence);
+  g_autoptr (GPtrArray) steps = list_steps (sequence);
   const char *kind = cluster_sequence_describe_kind (cli_steps_get_text (sequence, "kind"));
   const char *state = cluster_sequence_describe_state (cli_steps_get_text (sequence, "state"));
 
@@ -117,7 +117,7 @@ cli_steps_describe_progress (GVariant *sequence)
         g_autofree char *step = describe (steps->pdata[i]);
 
         /* Translators: "Fence drill (running), step 1 of 5: Drain “n1”" */
-        return g_strdup_printf (_("%s (%s), step %u of %u: %s"), kind, state, i + 1, steps->len, step);
+        return g_strdup_printf (_ ("%s (%s), step %u of %u: %s"), kind, state, i + 1, steps->len, step);
       }
   return g_strdup_printf ("%s (%s)", kind, state);
 }
@@ -133,15 +133,15 @@ cli_steps_print_heading (const CliTerminal *out, GVariant *sequence)
   g_variant_lookup (sequence, "started", "t", &started_us);
   time = cli_time_format ((gint64) started_us, g_get_real_time ());
   /* Translators: "Fence drill, started 10:30:00 by root" */
-  cli_terminal_print (out, CLI_COLOUR_BOLD, _("%s, started %s by %s\n"), kind, time, user);
+  cli_terminal_print (out, CLI_COLOUR_BOLD, _ ("%s, started %s by %s\n"), kind, time, user);
 }
 
 void
 cli_steps_print_plan (const CliTerminal *out, GVariant *sequence)
 {
-  g_autoptr(GPtrArray) steps = list_steps (sequence);
+  g_autoptr (GPtrArray) steps = list_steps (sequence);
 
-  cli_terminal_print (out, CLI_COLOUR_BOLD, "%s\n", _("Plan"));
+  cli_terminal_print (out, CLI_COLOUR_BOLD, "%s\n", _ ("Plan"));
   for (guint i = 0; i < steps->len; i++)
     {
       g_autofree char *text = describe (steps->pdata[i]), *clean = cli_terminal_clean (out, text);
@@ -159,12 +159,12 @@ cli_steps_print_plan (const CliTerminal *out, GVariant *sequence)
 void
 cli_steps_print_caveats (const CliTerminal *out, CliModel *model, GVariant *sequence)
 {
-  g_autoptr(GPtrArray) steps = list_steps (sequence);
+  g_autoptr (GPtrArray) steps = list_steps (sequence);
   g_autofree char *unchecked = list_unchecked (out, model, steps);
 
   if (unchecked != NULL)
     cli_terminal_print (out, CLI_COLOUR_WARNING,
-                        _("Checked only for running, not for answering (no HealthCheck): %s\n"), unchecked);
+                        _ ("Checked only for running, not for answering (no HealthCheck): %s\n"), unchecked);
   fflush (out->file);
 }
 
@@ -172,7 +172,7 @@ cli_steps_print_caveats (const CliTerminal *out, CliModel *model, GVariant *sequ
 guint
 cli_steps_print_results (const CliTerminal *out, GVariant *sequence, guint first, gboolean with_unfinished)
 {
-  g_autoptr(GPtrArray) steps = list_steps (sequence);
+  g_autoptr (GPtrArray) steps = list_steps (sequence);
   guint i;
 
   for (i = first; i < steps->len && (with_unfinished || is_finished (steps->pdata[i])); i++)
@@ -206,12 +206,12 @@ cli_steps_print_json (CliContext *context, const char *kind, GVariant *sequence)
 void
 cli_steps_print_banner (const CliTerminal *out, const CliObject *cluster, const char *property, const char *verb)
 {
-  g_autoptr(GVariant) sequence = cli_object_get (cluster, property);
+  g_autoptr (GVariant) sequence = cli_object_get (cluster, property);
   g_autofree char *progress = NULL, *clean = NULL;
 
   if (sequence == NULL || !g_variant_is_of_type (sequence, G_VARIANT_TYPE_VARDICT) || !cli_steps_are_running (sequence))
     return;
   progress = cli_steps_describe_progress (sequence);
   clean = cli_terminal_clean (out, progress);
-  cli_terminal_print (out, CLI_COLOUR_ACCENT, _("%s. To follow it, run: cluster %s --status\n"), clean, verb);
+  cli_terminal_print (out, CLI_COLOUR_ACCENT, _ ("%s. To follow it, run: cluster %s --status\n"), clean, verb);
 }

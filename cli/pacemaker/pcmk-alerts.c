@@ -13,7 +13,7 @@ convert_selection (PcmkConversion *self, xmlNode *alert, PcmkSection *section)
                                           { "select_fencing", "fencing" },
                                           { "select_resources", "resource" },
                                           { "select_attributes", "attribute" } };
-  g_autoptr(GPtrArray) selected = g_ptr_array_new ();
+  g_autoptr (GPtrArray) selected = g_ptr_array_new ();
   xmlNode *selection = pcmk_xml_first (alert, "select");
 
   pcmk_xml_mark_tree (selection);
@@ -25,15 +25,15 @@ convert_selection (PcmkConversion *self, xmlNode *alert, PcmkSection *section)
   pcmk_section_set_list (section, "Kinds", selected);
   if (pcmk_xml_first (pcmk_xml_first (selection, "select_attributes"), NULL) != NULL)
     pcmk_note (self, alert,
-               _("The alert is sent for every attribute. Filter by CRM_alert_attribute_name in the program."));
+               _ ("The alert is sent for every attribute. Filter by CRM_alert_attribute_name in the program."));
 }
 
 static void
 add_alert (PcmkConversion *self, xmlNode *alert, xmlNode *recipient, const char *name)
 {
-  g_autoptr(PcmkOptions) meta = pcmk_options_new (self, NULL), environment = pcmk_options_new (self, NULL);
+  g_autoptr (PcmkOptions) meta = pcmk_options_new (self, NULL), environment = pcmk_options_new (self, NULL);
   PcmkSection *section = pcmk_conversion_add_section (self, "alert", name);
-  g_autoptr(GPtrArray) pairs = NULL;
+  g_autoptr (GPtrArray) pairs = NULL;
   gint64 timeout_ms;
 
   pcmk_xml_mark (recipient);
@@ -61,10 +61,10 @@ add_alert (PcmkConversion *self, xmlNode *alert, xmlNode *recipient, const char 
 static void
 convert_cluster_monitor (PcmkConversion *self, xmlNode *primitive)
 {
-  g_autoptr(PcmkOptions) parameters = pcmk_primitive_get_options (self, primitive, "instance_attributes");
-  g_autoptr(GRegex) only_mail = g_regex_new ("^\\s*(?:-T\\s*|--mail-to[=\\s]+)([\\w.+-]+@[\\w.-]+)\\s*$", 0, 0, NULL);
+  g_autoptr (PcmkOptions) parameters = pcmk_primitive_get_options (self, primitive, "instance_attributes");
+  g_autoptr (GRegex) only_mail = g_regex_new ("^\\s*(?:-T\\s*|--mail-to[=\\s]+)([\\w.+-]+@[\\w.-]+)\\s*$", 0, 0, NULL);
   xmlNode *pair = pcmk_options_find (parameters, "extra_options");
-  g_autoptr(GMatchInfo) match = NULL;
+  g_autoptr (GMatchInfo) match = NULL;
   g_autofree char *address = NULL;
   PcmkSection *section;
 
@@ -72,7 +72,7 @@ convert_cluster_monitor (PcmkConversion *self, xmlNode *primitive)
     return;
   if (!g_regex_match (only_mail, pcmk_pair_get_value (pair), 0, &match))
     {
-      pcmk_loss (self, pair, _("These notifications are left out. Create them with “cluster alert create”."));
+      pcmk_loss (self, pair, _ ("These notifications are left out. Create them with “cluster alert create”."));
       return;
     }
   address = g_match_info_fetch (match, 1);
@@ -96,7 +96,8 @@ pcmk_convert_alerts (PcmkConversion *self)
       continue;
     pcmk_note (
       self, alert,
-      _("The program no longer runs as hacluster, and runs on one node for each event. Check it with “cluster alert test”."));
+      _ (
+        "The program no longer runs as hacluster, and runs on one node for each event. Check it with “cluster alert test”."));
     if (first == NULL || pcmk_xml_next (first, "recipient") == NULL)
       add_alert (self, alert, first, pcmk_xml_get_id (alert));
     else

@@ -20,7 +20,7 @@ get_name (const PcmkPlacement *placement)
 static gboolean
 has_preferences (GPtrArray *tie)
 {
-  g_autoptr(GArray) preferences = pcmk_tie_list_preferences (tie);
+  g_autoptr (GArray) preferences = pcmk_tie_list_preferences (tie);
 
   return preferences->len > 0;
 }
@@ -91,7 +91,7 @@ joins_primaries (PcmkConversion *self, const PcmkColocation *colocation)
 static void
 audit_preferences (PcmkConversion *self, GPtrArray *tie)
 {
-  g_autoptr(GArray) preferences = pcmk_tie_list_preferences (tie);
+  g_autoptr (GArray) preferences = pcmk_tie_list_preferences (tie);
   const PcmkPlacement *first = tie->pdata[0];
   gboolean is_plain = tie->len == 1 && !first->group->is_promotable;
 
@@ -104,12 +104,14 @@ audit_preferences (PcmkConversion *self, GPtrArray *tie)
       if (preference->score < 0 && !is_plain)
         pcmk_loss (
           self, preference->constraint,
-          _("In Pacemaker, this negative score bans a node unless other scores make up for it. Choose between “forbid” and “avoid” in the group’s rules."));
+          _ (
+            "In Pacemaker, this negative score bans a node unless other scores make up for it. Choose between “forbid” and “avoid” in the group’s rules."));
       if (is_sparse (first) || is_sparse (&first->group->placement))
         pcmk_loss (
           self, preference->constraint,
-          _("The instances of “%s” do not return to a preferred node. Select their nodes with a “require” rule in PlacementRules."),
-            get_name (first));
+          _ (
+            "The instances of “%s” do not return to a preferred node. Select their nodes with a “require” rule in PlacementRules."),
+          get_name (first));
     }
 }
 
@@ -119,14 +121,16 @@ audit_instances (PcmkConversion *self, const PcmkGroup *clone)
   if (is_sparse (&clone->placement) && clone->dependencies->len > 0)
     pcmk_loss (
       self, clone->element,
-      _("An instance of “%s” waits for its provider instead of moving to a spare node. Remove InstanceCount, so that every node has an instance."),
-        clone->section->name);
+      _ (
+        "An instance of “%s” waits for its provider instead of moving to a spare node. Remove InstanceCount, so that every node has an instance."),
+      clone->section->name);
   for (guint i = 1; i < clone->members->len; i++)
     if (pcmk_section_get (((PcmkResource *) clone->members->pdata[i])->section, "FenceOnFailure") == NULL)
       pcmk_loss (
         self, clone->element,
-        _("When a member of “%s” keeps failing, the members before it now keep running on that node. If they must not, set FenceOnFailure=yes on the later members."),
-          clone->section->name);
+        _ (
+          "When a member of “%s” keeps failing, the members before it now keep running on that node. If they must not, set FenceOnFailure=yes on the later members."),
+        clone->section->name);
 }
 
 static void
@@ -150,21 +154,24 @@ audit_tie (PcmkConversion *self, GPtrArray *tie)
       if (member->n_followed == 0 && root != NULL && is_only_primary (root) && is_only_primary (member))
         pcmk_note (
           self, member->group->element,
-          _("The primaries of “%1$s” and “%2$s” now move together, because a resource needs both. Pacemaker could leave them apart, with that resource stopped."),
-            get_name (root), get_name (member));
+          _ (
+            "The primaries of “%1$s” and “%2$s” now move together, because a resource needs both. Pacemaker could leave them apart, with that resource stopped."),
+          get_name (root), get_name (member));
       else if (member->n_followed == 0 && root != NULL)
         pcmk_loss (
           self, member->group->element,
-          _("Pacemaker placed “%1$s” and “%2$s” independently, but a group that needs both now moves them together. If that is wrong, remove one of its same-node dependencies."),
-            get_name (root), get_name (member));
+          _ (
+            "Pacemaker placed “%1$s” and “%2$s” independently, but a group that needs both now moves them together. If that is wrong, remove one of its same-node dependencies."),
+          get_name (root), get_name (member));
       if (member->n_followed == 0)
         root = member;
     }
   if (is_uneven && (has_preferences (tie) || (nodes == 0 && tie->len > 2)))
     pcmk_loss (
       self, first->group->element,
-      _("The locations of “%s” and the resources colocated with it cannot be combined exactly, so they may run on another node. Set PreferredOwners and AutoFailback on one of the groups."),
-        get_name (first));
+      _ (
+        "The locations of “%s” and the resources colocated with it cannot be combined exactly, so they may run on another node. Set PreferredOwners and AutoFailback on one of the groups."),
+      get_name (first));
 }
 
 static void
@@ -176,29 +183,34 @@ audit_together (PcmkConversion *self, const PcmkColocation *colocation)
       && !joins_primaries (self, colocation))
     pcmk_loss (
       self, colocation->constraint,
-      _("“%2$s” does not move when the clone “%1$s” cannot run beside it. Put the resources of both into one clone, with PrimaryOnly=yes for those that run on one node."),
-        get_name (dependent), get_name (provider));
+      _ (
+        "“%2$s” does not move when the clone “%1$s” cannot run beside it. Put the resources of both into one clone, with PrimaryOnly=yes for those that run on one node."),
+      get_name (dependent), get_name (provider));
   else if (provider->group->is_promotable && !pcmk_placement_is_primary (provider))
     pcmk_loss (
       self, colocation->constraint,
-      _("“%1$s” runs beside any instance of “%2$s”, and no longer draws the primary to its node. If it needs the primary, run: cluster group depend %1$s %2$s --same-node --primary"),
-        get_name (dependent), get_name (provider));
+      _ (
+        "“%1$s” runs beside any instance of “%2$s”, and no longer draws the primary to its node. If it needs the primary, run: cluster group depend %1$s %2$s --same-node --primary"),
+      get_name (dependent), get_name (provider));
   else if (has_passive_member (provider->group))
     pcmk_loss (
       self, colocation->constraint,
-      _("“%1$s” can now move “%2$s”, which has a resource that is not critical. To prevent that, set RestartAction=restart on the resources of “%1$s”."),
-        get_name (dependent), get_name (provider));
+      _ (
+        "“%1$s” can now move “%2$s”, which has a resource that is not critical. To prevent that, set RestartAction=restart on the resources of “%1$s”."),
+      get_name (dependent), get_name (provider));
   else if (is_sparse (provider) || is_sparse (&provider->group->placement))
     pcmk_loss (
       self, colocation->constraint,
-      _("The instances of “%2$s” do not move to the nodes that “%1$s” needs. Remove InstanceCount, or select the clone’s nodes with a “require” rule in PlacementRules."),
-        get_name (dependent), get_name (provider));
+      _ (
+        "The instances of “%2$s” do not move to the nodes that “%1$s” needs. Remove InstanceCount, or select the clone’s nodes with a “require” rule in PlacementRules."),
+      get_name (dependent), get_name (provider));
   else if (!colocation->has_influence && pcmk_placement_is_single (provider)
            && (dependent->tie->len > 2 || is_selective (dependent->tie, provider->usable)))
     pcmk_loss (
       self, colocation->constraint,
-      _("“%1$s” had no influence on “%2$s”, but its locations, stickiness and dependents now count for both. Remove the rules and the AutoFailback that should not move “%2$s”."),
-        get_name (dependent), get_name (provider));
+      _ (
+        "“%1$s” had no influence on “%2$s”, but its locations, stickiness and dependents now count for both. Remove the rules and the AutoFailback that should not move “%2$s”."),
+      get_name (dependent), get_name (provider));
 }
 
 static void
@@ -213,13 +225,15 @@ audit_apart (PcmkConversion *self, const PcmkColocation *colocation)
   if (!is_simple)
     pcmk_loss (
       self, colocation->constraint,
-      _("“%1$s” and “%2$s” are kept apart, but Pacemaker weighed that against their other constraints, so another group may move or stop. Check each node with “cluster quorum what-if”, and adjust Priority."),
-        get_name (ends[0]), get_name (ends[1]));
+      _ (
+        "“%1$s” and “%2$s” are kept apart, but Pacemaker weighed that against their other constraints, so another group may move or stop. Check each node with “cluster quorum what-if”, and adjust Priority."),
+      get_name (ends[0]), get_name (ends[1]));
   else if (colocation->score > -PCMK_INFINITY)
     pcmk_loss (
       self, colocation->constraint,
-      _("When “%1$s” and “%2$s” share a node, one of them now moves to a free node, whatever its stickiness. To choose the time of that move, set FailbackWindow on both."),
-        get_name (ends[0]), get_name (ends[1]));
+      _ (
+        "When “%1$s” and “%2$s” share a node, one of them now moves to a free node, whatever its stickiness. To choose the time of that move, set FailbackWindow on both."),
+      get_name (ends[0]), get_name (ends[1]));
 }
 
 void

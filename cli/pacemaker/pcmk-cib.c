@@ -55,13 +55,13 @@ parse (GBytes *bytes, GError **error)
   problem = xmlCtxtGetLastError (parser);
   if (parser->_private != NULL)
     {
-      g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _("it has a document type declaration"));
+      g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _ ("it has a document type declaration"));
       g_clear_pointer (&document, xmlFreeDoc);
     }
   else if (document == NULL)
     /* libxml2's message may quote the text, which may be a password. */
-    g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
-                 _("it is not well-formed XML (line %d)"), problem != NULL ? MAX (problem->line, 1) : 1);
+    g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _ ("it is not well-formed XML (line %d)"),
+                 problem != NULL ? MAX (problem->line, 1) : 1);
   xmlFreeParserCtxt (parser);
   return document;
 }
@@ -78,7 +78,7 @@ parse (GBytes *bytes, GError **error)
 PcmkCib *
 pcmk_cib_new (GBytes *bytes, GError **error)
 {
-  g_autoptr(PcmkCib) self = g_new0 (PcmkCib, 1);
+  g_autoptr (PcmkCib) self = g_new0 (PcmkCib, 1);
   xmlNode *root;
 
   self->elements = g_hash_table_new (g_str_hash, g_str_equal);
@@ -90,7 +90,7 @@ pcmk_cib_new (GBytes *bytes, GError **error)
   if (!pcmk_xml_is (self->configuration, "configuration") || pcmk_xml_first (self->configuration, "resources") == NULL)
     {
       g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
-                           _("it has no “configuration” element with “resources”"));
+                           _ ("it has no “configuration” element with “resources”"));
       return NULL;
     }
   index_elements (self, self->configuration);

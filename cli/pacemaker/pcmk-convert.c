@@ -21,10 +21,10 @@
 GVariant *
 pcmk_convert (GBytes *bytes, PcmkConvertFlags flags, GError **error)
 {
-  g_autoptr(PcmkCib) cib = pcmk_cib_new (bytes, error);
-  g_autoptr(PcmkConversion) self = pcmk_conversion_new (cib, flags);
-  g_autoptr(GString) text = g_string_new ("format = 2\n");
-  g_autoptr(GPtrArray) running = g_ptr_array_new ();
+  g_autoptr (PcmkCib) cib = pcmk_cib_new (bytes, error);
+  g_autoptr (PcmkConversion) self = pcmk_conversion_new (cib, flags);
+  g_autoptr (GString) text = g_string_new ("format = 2\n");
+  g_autoptr (GPtrArray) running = g_ptr_array_new ();
 
   if (cib == NULL)
     return NULL;
@@ -33,7 +33,7 @@ pcmk_convert (GBytes *bytes, PcmkConvertFlags flags, GError **error)
   pcmk_convert_resources (self);
   if (self->resources->len > MAX_RESOURCES)
     {
-      g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _("it has more than %d resources"), MAX_RESOURCES);
+      g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _ ("it has more than %d resources"), MAX_RESOURCES);
       return NULL;
     }
   pcmk_convert_fencing (self);

@@ -68,8 +68,9 @@ merge (PcmkConversion *self, xmlNode *constraint, PcmkDependency *dependency, Pc
   if (constraint != NULL)
     pcmk_loss (
       self, constraint,
-      _("Constraints on different roles are combined into one stricter dependency on “%s”. Remove the words that are too strict from DependsOn."),
-        dependency->provider->section->name);
+      _ (
+        "Constraints on different roles are combined into one stricter dependency on “%s”. Remove the words that are too strict from DependsOn."),
+      dependency->provider->section->name);
   dependency->needs = merged;
 }
 
@@ -87,16 +88,17 @@ pcmk_dependencies_add (PcmkConversion *self,
   else if (dependent->dependencies->len == MAX_PROVIDERS)
     pcmk_loss (
       self, constraint,
-      _("The constraint is left out, because “%s” has too many providers. Combine some of them into one group."),
-         dependent->section->name);
+      _ ("The constraint is left out, because “%s” has too many providers. Combine some of them into one group."),
+      dependent->section->name);
   else if (!pcmk_dependencies_would_loop (self, dependent, provider))
     g_ptr_array_add (dependent->dependencies,
                      g_memdup2 (&(PcmkDependency){ provider, needs }, sizeof (PcmkDependency)));
   else
     pcmk_loss (
       self, constraint,
-      _("The constraint is left out, because “%1$s” and “%2$s” would depend on each other. Put their resources into one group."),
-        dependent->section->name, provider->section->name);
+      _ (
+        "The constraint is left out, because “%1$s” and “%2$s” would depend on each other. Put their resources into one group."),
+      dependent->section->name, provider->section->name);
 }
 
 /* For two primitives of one group. Returns: FALSE if they would depend on each other */
@@ -150,12 +152,13 @@ is_stopped (PcmkConversion *self, PcmkGroup *group)
           || (dependency->needs & (PCMK_NEEDS_FOR_PRIMARY | PCMK_NEEDS_TO_START)) != 0)
         pcmk_loss (
           self, group->element,
-          _("“%2$s” stays offline because of a stopped resource in “%1$s”, although Pacemaker may run it. Start that resource, or run: cluster group undepend %2$s %1$s"),
-            dependency->provider->section->name, group->section->name);
+          _ (
+            "“%2$s” stays offline because of a stopped resource in “%1$s”, although Pacemaker may run it. Start that resource, or run: cluster group undepend %2$s %1$s"),
+          dependency->provider->section->name, group->section->name);
       else
         pcmk_note (self, group->element,
-                   _("The resource waits for “%1$s”, which is stopped. Leave the group “%2$s” offline."),
-                      dependency->provider->section->name, group->section->name);
+                   _ ("The resource waits for “%1$s”, which is stopped. Leave the group “%2$s” offline."),
+                   dependency->provider->section->name, group->section->name);
     }
   return group->is_stopped;
 }
@@ -171,7 +174,7 @@ pcmk_dependencies_write (PcmkConversion *self)
   for (guint i = 0; i < self->resources->len; i++)
     {
       PcmkResource *resource = self->resources->pdata[i];
-      g_autoptr(GString) expression = g_string_new (NULL);
+      g_autoptr (GString) expression = g_string_new (NULL);
 
       for (guint j = 0; j < resource->providers->len; j++)
         {

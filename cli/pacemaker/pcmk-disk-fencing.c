@@ -90,18 +90,19 @@ insert_disk (PcmkGroup *group, PcmkSection *disk)
 static void
 reserve (PcmkConversion *self, xmlNode *element, const char *path, guint *number)
 {
-  g_autoptr(GPtrArray) named = list_users (self, path), all = list_users (self, NULL);
+  g_autoptr (GPtrArray) named = list_users (self, path), all = list_users (self, NULL);
   GPtrArray *users = named->len > 0 ? named : all;
   PcmkGroup *group = users->len == 1 ? users->pdata[0] : NULL;
-  g_autoptr(GString) name = g_string_new (NULL);
+  g_autoptr (GString) name = g_string_new (NULL);
   PcmkSection *disk;
 
   if (group == NULL || group->is_clone)
     {
       pcmk_loss (
         self, element,
-        _("“%s” is not reserved, because the CIB does not show that exactly one group uses it. If only one does, add a physical-disk resource to that group."),
-          path);
+        _ (
+          "“%s” is not reserved, because the CIB does not show that exactly one group uses it. If only one does, add a physical-disk resource to that group."),
+        path);
       return;
     }
   do
@@ -115,16 +116,16 @@ reserve (PcmkConversion *self, xmlNode *element, const char *path, guint *number
   insert_disk (group, disk);
   pcmk_note (
     self, element,
-    _("“%1$s” reserves “%2$s” for the owner of its group. Remove the old reservation keys from the disk first."),
-       name->str, path);
+    _ ("“%1$s” reserves “%2$s” for the owner of its group. Remove the old reservation keys from the disk first."),
+    name->str, path);
 }
 
 static GStrv
 list_disks (PcmkOptions *parameters)
 {
   const char *list = pcmk_options_get (parameters, "devices");
-  g_autoptr(GStrvBuilder) disks = g_strv_builder_new ();
-  g_auto(GStrv) words = NULL;
+  g_autoptr (GStrvBuilder) disks = g_strv_builder_new ();
+  g_auto (GStrv) words = NULL;
 
   list = list != NULL ? list : pcmk_options_get (parameters, "sbd_device");
   words = g_strsplit_set (list != NULL ? list : "", ",; \t", -1);
@@ -141,9 +142,9 @@ is_reserved (PcmkConversion *self, const char *path)
   for (guint i = 0; i < self->devices->len; i++)
     {
       PcmkResource *device = self->devices->pdata[i];
-      g_autoptr(PcmkOptions) parameters = pcmk_primitive_get_options (self, device->element, "instance_attributes");
-      g_auto(GStrv) disks =
-                pcmk_text_is (pcmk_xml_get (parameters->agent, "type"), SCSI_AGENTS) ? list_disks (parameters) : NULL;
+      g_autoptr (PcmkOptions) parameters = pcmk_primitive_get_options (self, device->element, "instance_attributes");
+      g_auto (GStrv) disks =
+        pcmk_text_is (pcmk_xml_get (parameters->agent, "type"), SCSI_AGENTS) ? list_disks (parameters) : NULL;
 
       for (guint k = 0; disks != NULL && disks[k] != NULL; k++)
         if (is_on_disk (path, disks[k]))
@@ -156,29 +157,32 @@ is_reserved (PcmkConversion *self, const char *path)
 static void
 convert_device (PcmkConversion *self, xmlNode *element, GHashTable *seen, guint *number)
 {
-  g_autoptr(PcmkOptions) parameters = pcmk_primitive_get_options (self, element, "instance_attributes");
+  g_autoptr (PcmkOptions) parameters = pcmk_primitive_get_options (self, element, "instance_attributes");
   const char *agent = pcmk_xml_get (parameters->agent, "type");
-  g_auto(GStrv) disks = pcmk_is_disk_fencing (agent) ? list_disks (parameters) : NULL;
+  g_auto (GStrv) disks = pcmk_is_disk_fencing (agent) ? list_disks (parameters) : NULL;
   g_autofree char *first = disks != NULL && disks[0] != NULL ? g_shell_quote (disks[0]) : g_strdup ("SBD_DEVICE");
 
   if (pcmk_text_is (agent, SBD_AGENTS) && disks[0] != NULL && is_reserved (self, disks[0]))
     pcmk_loss (
       self, element,
-      _("SBD is replaced by watchdogs and a witness, so no node can be fenced on request. A reserved disk cannot be the witness. Disable sbd on all nodes, and run: cluster quorum witness server Host=HOST"));
+      _ (
+        "SBD is replaced by watchdogs and a witness, so no node can be fenced on request. A reserved disk cannot be the witness. Disable sbd on all nodes, and run: cluster quorum witness server Host=HOST"));
   else if (pcmk_text_is (agent, SBD_AGENTS))
     pcmk_loss (
       self, element,
-      _("SBD is replaced by watchdogs and a disk witness, so no node can be fenced on request. Disable sbd on all nodes, erase only the SBD device, and run: cluster quorum witness disk Path=%s"),
-        first);
+      _ (
+        "SBD is replaced by watchdogs and a disk witness, so no node can be fenced on request. Disable sbd on all nodes, erase only the SBD device, and run: cluster quorum witness disk Path=%s"),
+      first);
   if (!pcmk_text_is (agent, SCSI_AGENTS))
     return;
   pcmk_loss (
     self, element,
-    _("Fabric fencing is replaced by reservations. They protect the disks, but a failover also needs a watchdog or a fence device that cuts the power."));
+    _ (
+      "Fabric fencing is replaced by reservations. They protect the disks, but a failover also needs a watchdog or a fence device that cuts the power."));
   if (disks[0] == NULL)
     pcmk_note (
       self, element,
-      _("The device lists no disks. Add a physical-disk resource for each shared disk to the group that uses it."));
+      _ ("The device lists no disks. Add a physical-disk resource for each shared disk to the group that uses it."));
   for (guint i = 0; disks[i] != NULL; i++)
     if (g_hash_table_add (seen, g_strdup (disks[i])))
       reserve (self, element, disks[i], number);
@@ -187,7 +191,7 @@ convert_device (PcmkConversion *self, xmlNode *element, GHashTable *seen, guint 
 void
 pcmk_convert_disk_fencing (PcmkConversion *self)
 {
-  g_autoptr(GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   guint number = 0;
 
   for (guint i = 0; i < self->devices->len && self->has_fencing; i++)

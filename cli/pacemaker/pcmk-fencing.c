@@ -56,23 +56,23 @@ free_device (gpointer data)
 static void
 add_targets (PcmkConversion *self, Device *device, xmlNode *pair, gboolean is_map)
 {
-  g_auto(GStrv) entries =
-            g_regex_split_simple (is_map ? "(?<!\\\\)[; \\t]+" : "[,; \\t]+", pcmk_pair_get_value (pair), 0, 0);
+  g_auto (GStrv) entries =
+    g_regex_split_simple (is_map ? "(?<!\\\\)[; \\t]+" : "[,; \\t]+", pcmk_pair_get_value (pair), 0, 0);
 
   for (guint i = 0; entries[i] != NULL; i++)
     {
-      g_auto(GStrv) parts = g_strsplit_set (entries[i], is_map ? ":=" : "\n", 2);
+      g_auto (GStrv) parts = g_strsplit_set (entries[i], is_map ? ":=" : "\n", 2);
       PcmkSection *node = pcmk_conversion_find_node (self, parts[0]);
 
       if (parts[0] != NULL && node == NULL)
-        pcmk_note (self, pair, _("“%s” is not a cluster node, and is left out."), parts[0]);
+        pcmk_note (self, pair, _ ("“%s” is not a cluster node, and is left out."), parts[0]);
       if (node == NULL)
         continue;
       if (!g_ptr_array_find (device->targets, node, NULL))
         g_ptr_array_add (device->targets, node);
       if (parts[1] != NULL)
         {
-          g_autoptr(GString) plug = g_string_new (parts[1]);
+          g_autoptr (GString) plug = g_string_new (parts[1]);
 
           g_string_replace (plug, "\\ ", " ", 0);
           pcmk_section_set_entry (device->section, "Plugs", node->name, plug->str);
@@ -100,7 +100,7 @@ convert_targets (PcmkConversion *self, Device *device, PcmkOptions *parameters, 
     return;
   g_ptr_array_extend (device->targets, self->nodes, NULL, NULL);
   pcmk_note (self, element,
-             _("The device lists no hosts, so it is used for every node. Check that with “cluster fence test”."));
+             _ ("The device lists no hosts, so it is used for every node. Check that with “cluster fence test”."));
 }
 
 static void
@@ -117,17 +117,18 @@ convert_behavior (PcmkConversion *self, Device *device, PcmkOptions *parameters)
   pcmk_section_set (device->section, "Action", pcmk_text_is (action, "off poweroff") ? "off" : "reboot");
   if (pair != NULL && pcmk_text_to_milliseconds (pcmk_pair_get_value (pair)) < 0)
     pcmk_note (self, pair,
-               _("Random and per-node delays are left out. Two nodes take turns by FenceDelayMs instead."));
+               _ ("Random and per-node delays are left out. Two nodes take turns by FenceDelayMs instead."));
   pcmk_section_set_duration (device->section, "DelayMs",
                              delay_ms + MAX (pcmk_text_to_milliseconds (pcmk_pair_get_value (pair)), 0));
   if ((pair = pcmk_options_find (parameters, "pcmk_delay_max")) != NULL)
     pcmk_note (self, pair,
-               _("Random and per-node delays are left out. Two nodes take turns by FenceDelayMs instead."));
+               _ ("Random and per-node delays are left out. Two nodes take turns by FenceDelayMs instead."));
   pair = pcmk_options_find (parameters, "pcmk_host_argument");
   if (pair != NULL && !pcmk_text_is (pcmk_pair_get_value (pair), "port plug none"))
     pcmk_loss (
       self, pair,
-      _("The agent gets the node only as “plug” and “nodename”. Create a device for each node, and set this parameter in it."));
+      _ (
+        "The agent gets the node only as “plug” and “nodename”. Create a device for each node, and set this parameter in it."));
 }
 
 static void
@@ -144,11 +145,12 @@ copy_parameters (PcmkConversion *self, Device *device, PcmkOptions *parameters)
                                                pcmk_options_get (parameters, name)))
         pcmk_loss (
           self, pcmk_options_find (parameters, name),
-          _("“%s” is left out, because it lets the agent report success for a running node. Check the device with “cluster fence test”, or choose another agent."),
-            name);
+          _ (
+            "“%s” is left out, because it lets the agent report success for a running node. Check the device with “cluster fence test”, or choose another agent."),
+          name);
       else if (pcmk_fence_agent_lacks (self, pcmk_section_get (device->section, "Agent"), name))
         pcmk_note (self, pcmk_options_find (parameters, name),
-                   _("The fence agent has no parameter “%s”, so it is left out."), name);
+                   _ ("The fence agent has no parameter “%s”, so it is left out."), name);
       else
         pcmk_primitive_copy_parameter (self, pcmk_options_find (parameters, name), device->section, "private", name);
     }
@@ -159,7 +161,7 @@ translate_parameters (PcmkConversion *self, Device *device, PcmkOptions *paramet
 {
   for (const char *const *rule = successors[successor].parameters; *rule != NULL; rule++)
     {
-      g_auto(GStrv) names = g_strsplit (*rule, "=", 2);
+      g_auto (GStrv) names = g_strsplit (*rule, "=", 2);
       xmlNode *pair = pcmk_options_find (parameters, names[0]);
 
       if (pair != NULL)
@@ -189,12 +191,13 @@ convert_timeout (PcmkConversion *self, Device *device, PcmkOptions *parameters)
     {
       pcmk_loss (
         self, device->element,
-        _("The fencing timeout is left out, so a slow device may fail. Raise one of the timeouts that “cluster fence agent %s” lists."),
-          pcmk_section_get (device->section, "Agent"));
+        _ (
+          "The fencing timeout is left out, so a slow device may fail. Raise one of the timeouts that “cluster fence agent %s” lists."),
+        pcmk_section_get (device->section, "Agent"));
       return;
     }
   pcmk_section_set_number (device->section, "private.power_timeout", timeout_ms / 1000);
-  pcmk_note (self, device->element, _("The fencing timeout is now the agent’s power_timeout."));
+  pcmk_note (self, device->element, _ ("The fencing timeout is now the agent’s power_timeout."));
 }
 
 /* Returns: (nullable): why the cluster cannot rely on the agent, and what to use instead */
@@ -204,16 +207,20 @@ find_objection (const char *agent, PcmkOptions *meta)
   ClusterFenceProof proof;
 
   if (agent == NULL || !g_str_has_prefix (agent, "fence_"))
-    return _("This Linux-HA plug-in has no known successor, and is left out. Choose an agent from “cluster fence agents”.");
+    return _ (
+      "This Linux-HA plug-in has no known successor, and is left out. Choose an agent from “cluster fence agents”.");
   proof = cluster_fence_agent_get_proof (agent);
   if (proof == CLUSTER_FENCE_PROOF_SBD)
-    return _("Disk-based SBD is left out, because nothing reads its messages once sbd is disabled. Disable sbd, so that the cluster can use the watchdog, or add a fence device that cuts the power.");
+    return _ (
+      "Disk-based SBD is left out, because nothing reads its messages once sbd is disabled. Disable sbd, so that the cluster can use the watchdog, or add a fence device that cuts the power.");
   if (proof == CLUSTER_FENCE_PROOF_CRASH)
-    return _("The cluster does not wait for a crash dump, so fencing may interrupt it. To leave time for the dump, set DelayMs on the device that cuts the power.");
+    return _ (
+      "The cluster does not wait for a crash dump, so fencing may interrupt it. To leave time for the dump, set DelayMs on the device that cuts the power.");
   if (proof == CLUSTER_FENCE_PROOF_FABRIC || pcmk_text_is (pcmk_options_get (meta, "provides"), "unfencing"))
-    return _("Fabric fencing is not supported. Use a fence device that cuts the power, or a watchdog.");
+    return _ ("Fabric fencing is not supported. Use a fence device that cuts the power, or a watchdog.");
   if (proof == CLUSTER_FENCE_PROOF_NONE || proof == CLUSTER_FENCE_PROOF_DUMMY)
-    return _("The device is left out, because its agent does not prove that a node is off. Use a fence device that cuts the power, or a watchdog.");
+    return _ (
+      "The device is left out, because its agent does not prove that a node is off. Use a fence device that cuts the power, or a watchdog.");
   return NULL;
 }
 
@@ -228,13 +235,14 @@ is_usable (PcmkConversion *self, xmlNode *element, const char *agent, PcmkOption
       self->has_watchdogs = TRUE;
       pcmk_note (
         self, element,
-        _("Every node needs a hardware watchdog. For virtual machines, use the hypervisor’s fence agent instead. See “SBD and SCSI fencing” in the manual."));
+        _ (
+          "Every node needs a hardware watchdog. For virtual machines, use the hypervisor’s fence agent instead. See “SBD and SCSI fencing” in the manual."));
     }
   else if (pcmk_text_is (agent, "fence_watchdog"))
-    pcmk_note (self, element, _("The cluster uses the watchdog by itself. Disable sbd, which keeps the device busy."));
+    pcmk_note (self, element, _ ("The cluster uses the watchdog by itself. Disable sbd, which keeps the device busy."));
   else if (pcmk_text_is (agent, "meatware"))
     pcmk_note (self, element,
-               _("Manual fencing needs no device. Confirm that a node is off with “cluster node confirm-down”."));
+               _ ("Manual fencing needs no device. Confirm that a node is off with “cluster node confirm-down”."));
   else if (objection != NULL)
     (self->has_fencing ? pcmk_loss : pcmk_note) (self, element, "%s", objection);
   else
@@ -246,8 +254,8 @@ is_usable (PcmkConversion *self, xmlNode *element, const char *agent, PcmkOption
 static Device *
 convert_device (PcmkConversion *self, xmlNode *element)
 {
-  g_autoptr(PcmkOptions) parameters = pcmk_primitive_get_options (self, element, "instance_attributes");
-  g_autoptr(PcmkOptions) meta = pcmk_primitive_get_options (self, element, "meta_attributes");
+  g_autoptr (PcmkOptions) parameters = pcmk_primitive_get_options (self, element, "instance_attributes");
+  g_autoptr (PcmkOptions) meta = pcmk_primitive_get_options (self, element, "meta_attributes");
   const char *agent = pcmk_xml_get (parameters->agent, "type");
   guint successor = 0;
   gboolean is_plugin;
@@ -273,7 +281,7 @@ convert_device (PcmkConversion *self, xmlNode *element)
     {
       translate_parameters (self, device, parameters, successor);
       pcmk_note (self, element,
-                 _("The Linux-HA plug-in is replaced by %s. Check its parameters with “cluster fence test”."), agent);
+                 _ ("The Linux-HA plug-in is replaced by %s. Check its parameters with “cluster fence test”."), agent);
     }
   else
     copy_parameters (self, device, parameters);
@@ -281,7 +289,7 @@ convert_device (PcmkConversion *self, xmlNode *element)
   device->is_disabled = pcmk_text_is (pcmk_options_get (meta, "target-role"), "Stopped");
   if (device->is_disabled)
     pcmk_note (self, element,
-               _("The device is disabled, so no node uses it. Assign it with “cluster node fence-levels”."));
+               _ ("The device is disabled, so no node uses it. Assign it with “cluster node fence-levels”."));
   return device;
 }
 
@@ -291,7 +299,7 @@ is_target (xmlNode *level, PcmkSection *node)
   const char *name = pcmk_xml_get (level, "target"), *pattern = pcmk_xml_get (level, "target-pattern"),
              *attribute = pcmk_xml_get (level, "target-attribute");
   g_autofree char *key = attribute != NULL ? g_strconcat ("Attributes.", attribute, NULL) : NULL;
-  g_autoptr(GRegex) regex = pattern != NULL ? g_regex_new (pattern, 0, 0, NULL) : NULL;
+  g_autoptr (GRegex) regex = pattern != NULL ? g_regex_new (pattern, 0, 0, NULL) : NULL;
 
   if (key != NULL)
     return pcmk_section_get (node, key) != NULL
@@ -305,7 +313,7 @@ static void
 append_level (PcmkConversion *self, GString *levels, xmlNode *level, PcmkSection *node, GHashTable *devices)
 {
   const char *list = pcmk_xml_get (level, "devices");
-  g_auto(GStrv) names = g_strsplit (list != NULL ? list : "", ",", 0);
+  g_auto (GStrv) names = g_strsplit (list != NULL ? list : "", ",", 0);
   g_autofree char *joined = NULL;
 
   pcmk_xml_mark (level);
@@ -317,16 +325,17 @@ append_level (PcmkConversion *self, GString *levels, xmlNode *level, PcmkSection
         {
           (self->has_fencing ? pcmk_loss : pcmk_note) (
             self, level,
-            _("The level is left out, because its device “%s” is. Set the levels with “cluster node fence-levels”."),
-               names[i]);
+            _ ("The level is left out, because its device “%s” is. Set the levels with “cluster node fence-levels”."),
+            names[i]);
           return;
         }
       if (!g_ptr_array_find (device->targets, node, NULL))
         {
           pcmk_loss (
             self, level,
-            _("The level is left out, because “%1$s” does not list “%2$s” as a host. Set the levels with “cluster node fence-levels”."),
-              names[i], node->name);
+            _ (
+              "The level is left out, because “%1$s” does not list “%2$s” as a host. Set the levels with “cluster node fence-levels”."),
+            names[i], node->name);
           return;
         }
     }
@@ -346,8 +355,8 @@ compare_levels (gconstpointer one, gconstpointer other)
 static void
 convert_levels (PcmkConversion *self, PcmkSection *node, GHashTable *devices)
 {
-  g_autoptr(GPtrArray) topology = g_ptr_array_new ();
-  g_autoptr(GString) levels = g_string_new (NULL);
+  g_autoptr (GPtrArray) topology = g_ptr_array_new ();
+  g_autoptr (GString) levels = g_string_new (NULL);
 
   PCMK_FOREACH (level, pcmk_conversion_get_part (self, "fencing-topology"), "fencing-level")
   {
@@ -372,7 +381,7 @@ convert_levels (PcmkConversion *self, PcmkSection *node, GHashTable *devices)
 void
 pcmk_convert_fencing (PcmkConversion *self)
 {
-  g_autoptr(GHashTable) devices = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, free_device);
+  g_autoptr (GHashTable) devices = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, free_device);
 
   for (guint i = 0; i < self->devices->len; i++)
     {
@@ -386,6 +395,6 @@ pcmk_convert_fencing (PcmkConversion *self)
   PCMK_FOREACH (level, pcmk_conversion_get_part (self, "fencing-topology"), "fencing-level")
   {
     if (!pcmk_xml_is_marked (level))
-      pcmk_note (self, level, _("The level applies to no cluster node, and is left out."));
+      pcmk_note (self, level, _ ("The level applies to no cluster node, and is left out."));
   }
 }

@@ -31,19 +31,21 @@ report_option (PcmkConversion *self, xmlNode *pair)
   const char *name = pcmk_pair_get_name (pair);
 
   if (pcmk_text_is (name, TUNING_OPTIONS))
-    pcmk_note (self, pair, _("The option “%s” only tunes Pacemaker itself, and is left out."), name);
+    pcmk_note (self, pair, _ ("The option “%s” only tunes Pacemaker itself, and is left out."), name);
   else if (pcmk_text_is (name, HANDLED_OPTIONS) || pcmk_xml_get (pair, "value") == NULL)
-    pcmk_note (self, pair, _("The option “%s” has no effect in this place, and is left out."), name);
+    pcmk_note (self, pair, _ ("The option “%s” has no effect in this place, and is left out."), name);
   else if (pcmk_xml_is (pair->parent, "cluster_property_set"))
     pcmk_loss (
       self, pair,
-      _("The option “%1$s” is unknown, and is left out. If a resource agent reads it, run: cluster attribute set %1$s VALUE"),
-        name);
+      _ (
+        "The option “%1$s” is unknown, and is left out. If a resource agent reads it, run: cluster attribute set %1$s VALUE"),
+      name);
   else
     pcmk_loss (
       self, pair,
-      _("The option “%s” is unknown in this place, and is left out. If the agent needs it, add it as a parameter. Otherwise remove it from the CIB."),
-        name);
+      _ (
+        "The option “%s” is unknown in this place, and is left out. If the agent needs it, add it as a parameter. Otherwise remove it from the CIB."),
+      name);
 }
 
 static void
@@ -60,22 +62,22 @@ report_children (PcmkConversion *self, xmlNode *parent)
       report_children (self, child);
     else if (is_reference)
       pcmk_loss (self, child,
-                 _("The reference is left out, because it could not be resolved. Add the settings by hand."));
+                 _ ("The reference is left out, because it could not be resolved. Add the settings by hand."));
     else if (pcmk_xml_is (child, "nvpair"))
       report_option (self, child);
     else if (pcmk_xml_is (child, "rsc_ticket"))
       pcmk_loss (
         self, child,
-        _("Tickets are not supported, so the resource no longer waits for one. Bring it online at one site only."));
+        _ ("Tickets are not supported, so the resource no longer waits for one. Bring it online at one site only."));
     else if (pcmk_xml_is (child, "tag"))
-      pcmk_note (self, child, _("Constraints on the tag apply to its members. The tag itself is left out."));
+      pcmk_note (self, child, _ ("Constraints on the tag apply to its members. The tag itself is left out."));
     else if (pcmk_xml_is (child, "tags"))
       report_children (self, child);
     else if (pcmk_text_is (name, "utilization template"))
-      pcmk_note (self, child, _("This has no effect in Pacemaker, and is left out."));
+      pcmk_note (self, child, _ ("This has no effect in Pacemaker, and is left out."));
     else
       pcmk_loss (self, child,
-                 _("This “%s” element is unknown or incomplete, and is left out. Check it with crm_verify."), name);
+                 _ ("This “%s” element is unknown or incomplete, and is left out. Check it with crm_verify."), name);
   }
 }
 

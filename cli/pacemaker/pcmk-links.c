@@ -12,18 +12,19 @@
 static void
 add_ends (PcmkConversion *self, GArray *ends, xmlNode *constraint, const char *id, const char *action, const char *role)
 {
-  g_autoptr(GPtrArray) resources = pcmk_conversion_find_resources (self, id);
+  g_autoptr (GPtrArray) resources = pcmk_conversion_find_resources (self, id);
 
   if (resources->len == 0)
     {
       if (pcmk_xml_first (constraint, "resource_set") != NULL)
         pcmk_loss (
           self, constraint,
-          _("There is no resource “%s”, so Pacemaker may ignore the whole constraint. Correct the set, and convert again."),
-            id != NULL ? id : "");
+          _ (
+            "There is no resource “%s”, so Pacemaker may ignore the whole constraint. Correct the set, and convert again."),
+          id != NULL ? id : "");
       else
-        pcmk_note (self, constraint,
-                   _("There is no resource “%s”, so Pacemaker ignores this too."), id != NULL ? id : "");
+        pcmk_note (self, constraint, _ ("There is no resource “%s”, so Pacemaker ignores this too."),
+                   id != NULL ? id : "");
     }
   for (guint i = 0; i < resources->len; i++)
     {
@@ -65,13 +66,13 @@ add_sets (PcmkConversion *self, GArray *links, xmlNode *constraint)
 {
   gboolean is_order = pcmk_xml_is (constraint, "rsc_order"),
            is_apart = !is_order && pcmk_text_to_score (pcmk_xml_get (constraint, "score"), 0) < 0;
-  g_autoptr(GArray) previous = NULL;
+  g_autoptr (GArray) previous = NULL;
   xmlNode *previous_set = NULL;
 
   PCMK_FOREACH (reference, constraint, "resource_set")
   {
     xmlNode *set = pcmk_cib_follow (self->cib, reference);
-    g_autoptr(GArray) ends = g_array_new (FALSE, FALSE, sizeof (PcmkEnd));
+    g_autoptr (GArray) ends = g_array_new (FALSE, FALSE, sizeof (PcmkEnd));
     PcmkLink link = { constraint };
 
     PCMK_FOREACH (member, set, "resource_ref")
@@ -103,7 +104,7 @@ add_sets (PcmkConversion *self, GArray *links, xmlNode *constraint)
 static void
 add_pair (PcmkConversion *self, GArray *links, xmlNode *constraint)
 {
-  g_autoptr(GArray) firsts = g_array_new (FALSE, FALSE, sizeof (PcmkEnd)),
+  g_autoptr (GArray) firsts = g_array_new (FALSE, FALSE, sizeof (PcmkEnd)),
                      thens = g_array_new (FALSE, FALSE, sizeof (PcmkEnd));
   const char *first_action = pcmk_xml_get (constraint, "first-action"),
              *then_action = pcmk_xml_get (constraint, "then-action");
@@ -129,7 +130,7 @@ add_pair (PcmkConversion *self, GArray *links, xmlNode *constraint)
 GArray *
 pcmk_links_list (PcmkConversion *self, const char *constraint_name, GError **error)
 {
-  g_autoptr(GArray) links = g_array_new (FALSE, FALSE, sizeof (PcmkLink));
+  g_autoptr (GArray) links = g_array_new (FALSE, FALSE, sizeof (PcmkLink));
 
   PCMK_FOREACH (constraint, pcmk_conversion_get_part (self, "constraints"), constraint_name)
   {
@@ -145,7 +146,7 @@ pcmk_links_list (PcmkConversion *self, const char *constraint_name, GError **err
   }
   if (links->len <= MAX_LINKS)
     return g_steal_pointer (&links);
-  g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
-               _("its constraints relate more than %d pairs of resources"), MAX_LINKS);
+  g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _ ("its constraints relate more than %d pairs of resources"),
+               MAX_LINKS);
   return NULL;
 }

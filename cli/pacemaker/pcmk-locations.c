@@ -29,8 +29,9 @@ convert_discovery (PcmkConversion *self, PcmkPlacement *placement, const PcmkPre
       || (is_never ? location->score > -PCMK_INFINITY : location->nodes == 0))
     pcmk_loss (
       self, location->constraint,
-      _("Every possible owner is probed, and a copy that runs there is stopped. Set PossibleOwners or OnStrayCopy=ignore on the resources of “%s”."),
-        placement->group->section->name);
+      _ (
+        "Every possible owner is probed, and a copy that runs there is stopped. Set PossibleOwners or OnStrayCopy=ignore on the resources of “%s”."),
+      placement->group->section->name);
   else if (is_never)
     placement->group->unprobed |= location->nodes;
   else
@@ -69,7 +70,7 @@ add_node (PcmkConversion *self, xmlNode *constraint, PcmkPlacement *placement, c
     add_location (self, placement,
                   (PcmkPreference){ PCMK_PREFER_NODE, constraint, condition, score, PCMK_NODE (index) });
   else
-    pcmk_note (self, constraint, _("“%s” is not a cluster node, and is left out."), name);
+    pcmk_note (self, constraint, _ ("“%s” is not a cluster node, and is left out."), name);
 }
 
 /* Returns: the value that a ping resource gives the attribute while all hosts answer, or 0 if there is none */
@@ -81,7 +82,7 @@ get_ping_score (PcmkConversion *self, const char *attribute)
       PcmkSection *section = self->sections->pdata[i];
       const char *name = pcmk_section_get (section, "Parameters.name"),
                  *list = pcmk_section_get (section, "Parameters.host_list");
-      g_auto(GStrv) hosts = NULL;
+      g_auto (GStrv) hosts = NULL;
       gint64 score;
 
       if (list == NULL || !g_str_equal (name != NULL ? name : "pingd", attribute))
@@ -101,7 +102,7 @@ get_placement (PcmkConversion *self, xmlNode *constraint, PcmkGroup *group, cons
   if (!pcmk_text_is (role, "Promoted Master"))
     return &group->placement;
   if (!group->is_promotable)
-    pcmk_note (self, constraint, _("This has no effect in Pacemaker, and is left out."));
+    pcmk_note (self, constraint, _ ("This has no effect in Pacemaker, and is left out."));
   return group->is_promotable ? &group->primary_placement : NULL;
 }
 
@@ -117,13 +118,15 @@ convert_rule (PcmkConversion *self, xmlNode *constraint, xmlNode *rule, PcmkPlac
   if (condition == NULL || (attribute != NULL && (word == NULL || strchr (word, '%') != NULL)))
     pcmk_loss (
       self, constraint,
-      _("The rule is left out, because it tests a date, a version or a value other than a node attribute. Set an attribute from a timer, and test that."));
+      _ (
+        "The rule is left out, because it tests a date, a version or a value other than a node attribute. Set an attribute from a timer, and test that."));
   else if (attribute != NULL)
     {
       if (!g_str_equal (condition, whenever_defined))
         pcmk_loss (
           self, constraint,
-          _("The highest value of the attribute is preferred whether or not the rule's condition holds. Check the placement rules."));
+          _ (
+            "The highest value of the attribute is preferred whether or not the rule's condition holds. Check the placement rules."));
       add_location (self, placement,
                     (PcmkPreference){ PCMK_PREFER_HIGHEST, constraint, word, get_ping_score (self, attribute) });
     }
@@ -148,8 +151,8 @@ report_member (PcmkConversion *self, xmlNode *constraint, PcmkResource *resource
     return;
   if (self->is_opt_in || group->is_clone || resource != group->members->pdata[0])
     pcmk_loss (self, constraint,
-               _("The constraint now applies to all of “%1$s”. Put “%2$s” into a separate group if that is wrong."),
-                  group->section->name, resource->section->name);
+               _ ("The constraint now applies to all of “%1$s”. Put “%2$s” into a separate group if that is wrong."),
+               group->section->name, resource->section->name);
 }
 
 static void
@@ -159,12 +162,12 @@ convert_for_resource (PcmkConversion *self, xmlNode *constraint, PcmkResource *r
 
   report_member (self, constraint, resource);
   if (resource->is_fence_device)
-    pcmk_note (self, constraint, _("Fence devices are not placed or started, so this constraint is left out."));
+    pcmk_note (self, constraint, _ ("Fence devices are not placed or started, so this constraint is left out."));
   else if (resource->group == NULL)
     pcmk_loss (
       self, constraint,
-      _("The constraint is left out, because its resource “%s” is. Add it again when you have replaced the resource."),
-         pcmk_xml_get_id (resource->element));
+      _ ("The constraint is left out, because its resource “%s” is. Add it again when you have replaced the resource."),
+      pcmk_xml_get_id (resource->element));
   else if (pcmk_xml_get (constraint, "node") != NULL)
     {
       if ((placement = get_placement (self, constraint, resource->group, role)) != NULL)
@@ -186,10 +189,10 @@ convert_for_resource (PcmkConversion *self, xmlNode *constraint, PcmkResource *r
 static void
 convert_for_id (PcmkConversion *self, xmlNode *constraint, const char *id, const char *role)
 {
-  g_autoptr(GPtrArray) resources = pcmk_conversion_find_resources (self, id);
+  g_autoptr (GPtrArray) resources = pcmk_conversion_find_resources (self, id);
 
   if (resources->len == 0)
-    pcmk_note (self, constraint, _("There is no resource “%s”, so Pacemaker ignores this too."), id != NULL ? id : "");
+    pcmk_note (self, constraint, _ ("There is no resource “%s”, so Pacemaker ignores this too."), id != NULL ? id : "");
   for (guint i = 0; i < resources->len; i++)
     convert_for_resource (self, constraint, resources->pdata[i], role);
 }
@@ -197,15 +200,15 @@ convert_for_id (PcmkConversion *self, xmlNode *constraint, const char *id, const
 static void
 convert_for_pattern (PcmkConversion *self, xmlNode *constraint, const char *pattern)
 {
-  g_autoptr(GRegex) regex = g_regex_new (pattern + (*pattern == '!'), 0, 0, NULL);
+  g_autoptr (GRegex) regex = g_regex_new (pattern + (*pattern == '!'), 0, 0, NULL);
 
   if (regex == NULL)
     pcmk_loss (self, constraint,
-               _("The pattern cannot be read, so the constraint is left out. Add PlacementRules to the groups."));
+               _ ("The pattern cannot be read, so the constraint is left out. Add PlacementRules to the groups."));
   else
     pcmk_note (
       self, constraint,
-      _("The pattern is applied to the present resources only. Add the rule to groups that you create later."));
+      _ ("The pattern is applied to the present resources only. Add the rule to groups that you create later."));
   for (guint i = 0; regex != NULL && i < self->resources->len; i++)
     {
       PcmkResource *resource = self->resources->pdata[i];
@@ -224,16 +227,17 @@ convert_constraint (PcmkConversion *self, xmlNode *constraint)
     {
       pcmk_loss (
         self, constraint,
-        _("DRBD’s fence handler has marked a replica as outdated. This temporary constraint is left out, so that replica could be promoted. Let DRBD synchronize, and convert again."));
+        _ (
+          "DRBD’s fence handler has marked a replica as outdated. This temporary constraint is left out, so that replica could be promoted. Let DRBD synchronize, and convert again."));
       return;
     }
   if (pcmk_xml_first (constraint, "lifetime") != NULL)
     pcmk_loss (self, pcmk_xml_first (constraint, "lifetime"),
-               _("The constraint “%s” no longer expires. Remove the rule when it should end."),
-                  pcmk_xml_get_id (constraint));
+               _ ("The constraint “%s” no longer expires. Remove the rule when it should end."),
+               pcmk_xml_get_id (constraint));
   if (g_str_has_prefix (pcmk_xml_get_id (constraint), "cli-"))
     pcmk_note (self, constraint,
-               _("A manual move or ban left this constraint behind. Remove its rule if it was not meant to stay."));
+               _ ("A manual move or ban left this constraint behind. Remove its rule if it was not meant to stay."));
   if (pcmk_xml_get (constraint, "rsc-pattern") != NULL)
     convert_for_pattern (self, constraint, pcmk_xml_get (constraint, "rsc-pattern"));
   else if (pcmk_xml_first (constraint, "resource_set") == NULL)
@@ -267,7 +271,7 @@ ban_negative_nodes (PcmkConversion *self, PcmkPlacement *placement)
 static void
 require_opt_in (PcmkPlacement *placement)
 {
-  g_autoptr(GString) rule = g_string_new ("require ");
+  g_autoptr (GString) rule = g_string_new ("require ");
 
   for (guint i = 0; i < placement->allowed->len; i++)
     g_string_append_printf (rule, "%s(%s)", i > 0 ? " or " : "", (char *) placement->allowed->pdata[i]);
@@ -279,7 +283,7 @@ static void
 write_possible_owners (PcmkConversion *self, PcmkGroup *group)
 {
   PcmkNodes probed = (group->exclusive != 0 ? group->exclusive : self->hosts) & ~group->unprobed;
-  g_autoptr(GPtrArray) owners = g_ptr_array_new ();
+  g_autoptr (GPtrArray) owners = g_ptr_array_new ();
 
   if (group->exclusive == 0 && group->unprobed == 0)
     return;

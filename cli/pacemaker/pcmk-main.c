@@ -14,11 +14,11 @@
 int
 main (int argc, char **argv)
 {
-  g_autoptr(GInputStream) input = g_unix_input_stream_new (0, FALSE);
-  g_autoptr(GOutputStream) memory = g_memory_output_stream_new_resizable ();
-  g_autoptr(GVariant) result = NULL;
-  g_autoptr(GBytes) cib = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GInputStream) input = g_unix_input_stream_new (0, FALSE);
+  g_autoptr (GOutputStream) memory = g_memory_output_stream_new_resizable ();
+  g_autoptr (GVariant) result = NULL;
+  g_autoptr (GBytes) cib = NULL;
+  g_autoptr (GError) error = NULL;
 
   setlocale (LC_ALL, "");
   bindtextdomain (GETTEXT_PACKAGE, CLUSTER_LOCALE_DIR);

@@ -72,8 +72,9 @@ pcmk_check_migration (PcmkConversion *self)
           if (member != guest && may_migrate (member) && !follows_a_restart (member))
             pcmk_loss (
               self, member->element,
-              _("A move restarts “%s”, because other resources tie it to its node. To migrate it live, give it a group that needs only clones on the same node."),
-                member->section->name);
+              _ (
+                "A move restarts “%s”, because other resources tie it to its node. To migrate it live, give it a group that needs only clones on the same node."),
+              member->section->name);
         }
     }
 }

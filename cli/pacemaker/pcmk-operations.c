@@ -61,28 +61,30 @@ convert_on_fail (Operations *self, xmlNode *op, PcmkOptions *options)
     {
       self->n_ignored++;
       pcmk_note (self->conversion, source,
-                 _("Failures are ignored by not monitoring the resource, so they are no longer recorded either."));
+                 _ ("Failures are ignored by not monitoring the resource, so they are no longer recorded either."));
     }
   else if (g_str_equal (options->action, "monitor") && pcmk_text_is (response, "stop block"))
     {
       pcmk_section_set (section, "RestartAction", "none");
       pcmk_loss (
         self->conversion, source,
-        _("After any failure, including a failed start, the resource and its dependents stop until you bring it online. To let it fail over, remove RestartAction."));
+        _ (
+          "After any failure, including a failed start, the resource and its dependents stop until you bring it online. To let it fail over, remove RestartAction."));
     }
   else if (pcmk_text_is (options->action, "promote") && pcmk_text_is (response, "demote"))
     pcmk_note (self->conversion, source,
-               _("After a failed promotion, the instance is demoted, and the best instance is tried again later."));
+               _ ("After a failed promotion, the instance is demoted, and the best instance is tried again later."));
   else
     pcmk_loss (
       self->conversion, source,
-      _("This response to a failure is not supported. The resource is restarted, and then fails over. Choose another response with RestartAction, FenceOnFailure or OnStopFailure."));
+      _ (
+        "This response to a failure is not supported. The resource is restarted, and then fails over. Choose another response with RestartAction, FenceOnFailure or OnStopFailure."));
 }
 
 static void
 convert_monitor (Operations *self, xmlNode *op, PcmkOptions *options, gint64 timeout_ms)
 {
-  g_autoptr(PcmkOptions) parameters = pcmk_options_new (self->conversion, self->agent);
+  g_autoptr (PcmkOptions) parameters = pcmk_options_new (self->conversion, self->agent);
   int depth;
 
   self->monitor_timeout_ms = MAX (self->monitor_timeout_ms, timeout_ms);
@@ -92,7 +94,8 @@ convert_monitor (Operations *self, xmlNode *op, PcmkOptions *options, gint64 tim
     {
       pcmk_loss (
         self->conversion, op,
-        _("A stopped resource is probed when a node joins and before a start, not at intervals. Run “cluster resource probe” from a timer."));
+        _ (
+          "A stopped resource is probed when a node joins and before a start, not at intervals. Run “cluster resource probe” from a timer."));
       return;
     }
   self->n_monitors++;
@@ -102,7 +105,7 @@ convert_monitor (Operations *self, xmlNode *op, PcmkOptions *options, gint64 tim
     pcmk_section_set_number (self->resource->section, "MonitorDepth", depth);
   if (self->monitor != NULL && g_strcmp0 (pcmk_xml_get (op, "role"), pcmk_xml_get (self->monitor, "role")) == 0)
     pcmk_note (self->conversion, op,
-               _("The monitors of a resource are combined: the deepest check runs at the shortest interval."));
+               _ ("The monitors of a resource are combined: the deepest check runs at the shortest interval."));
   if (pcmk_text_is (pcmk_xml_get (op, "role"), "Promoted Master") && self->resource->group->is_promotable
       && self->is_agent)
     pcmk_section_set_duration (self->resource->section, "PrimaryMonitorIntervalMs", options->interval_ms);
@@ -117,7 +120,7 @@ convert_monitor (Operations *self, xmlNode *op, PcmkOptions *options, gint64 tim
 static void
 convert_action (Operations *self, xmlNode *op, const char *action)
 {
-  g_autoptr(PcmkOptions) options = get_options (self, op, action);
+  g_autoptr (PcmkOptions) options = get_options (self, op, action);
   const char *role = pcmk_xml_get (op, "role"), *timeout = get_setting (options, op, "timeout");
   gint64 timeout_ms = MIN (pcmk_text_to_milliseconds (timeout), MAX_TIMEOUT_MS);
 
@@ -130,12 +133,12 @@ convert_action (Operations *self, xmlNode *op, const char *action)
       && ((timeout != NULL && timeout_ms < 0)
           || (pcmk_xml_get (op, "interval") != NULL && pcmk_text_to_milliseconds (pcmk_xml_get (op, "interval")) < 0)))
     pcmk_loss (self->conversion, op,
-               _("A duration could not be read, so the default applies. Set the resource's timeouts."));
+               _ ("A duration could not be read, so the default applies. Set the resource's timeouts."));
   if (pcmk_text_to_milliseconds (get_setting (options, op, "start-delay")) > 0
       || pcmk_xml_get (op, "interval-origin") != NULL)
     pcmk_note (
       self->conversion, op,
-      _("The operation is not delayed. Make sure that the agent's start returns only when the service is ready."));
+      _ ("The operation is not delayed. Make sure that the agent's start returns only when the service is ready."));
   if (g_str_equal (action, "monitor"))
     convert_monitor (self, op, options, timeout_ms);
   else if (pcmk_text_is (action, "start stop promote demote notify"))
@@ -154,7 +157,7 @@ convert_action (Operations *self, xmlNode *op, const char *action)
                                pcmk_text_is (action, "migrate_to") ? "MigrateToTimeoutMs" : "MigrateFromTimeoutMs",
                                timeout_ms);
   else
-    pcmk_note (self->conversion, op, _("The action “%s” is never called, so its settings are left out."), action);
+    pcmk_note (self->conversion, op, _ ("The action “%s” is never called, so its settings are left out."), action);
 }
 
 static void
@@ -173,7 +176,7 @@ convert_list (Operations *self, xmlNode *owner)
 void
 pcmk_operations_convert (PcmkConversion *conversion, PcmkResource *resource, xmlNode *agent)
 {
-  g_autoptr(GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   PcmkSection *section = resource->section;
   Operations self = { conversion, resource, agent, g_str_equal (pcmk_section_get (section, "Type"), "ocf-agent"),
                       seen };
@@ -200,12 +203,13 @@ pcmk_operations_convert (PcmkConversion *conversion, PcmkResource *resource, xml
   if (self.n_ignored > 0 && (self.n_ignored < self.n_monitors || resource->group->is_promotable))
     pcmk_loss (
       conversion, resource->element,
-      _("Failures cannot be ignored for one monitor or role only. Set IsAlivePollIntervalMs to monitor the resource again."));
+      _ (
+        "Failures cannot be ignored for one monitor or role only. Set IsAlivePollIntervalMs to monitor the resource again."));
   if (self.n_ignored > 0)
     pcmk_section_set (section, "IsAlivePollIntervalMs", "never");
   else if (self.monitor != NULL)
     pcmk_section_set_duration (section, "IsAlivePollIntervalMs", self.interval_ms);
   else
     pcmk_note (conversion, resource->element,
-               _("The resource had no monitor. It is monitored now, and restarted if it fails."));
+               _ ("The resource had no monitor. It is monitored now, and restarted if it fails."));
 }

@@ -65,7 +65,8 @@ add_set (PcmkOptions *self, xmlNode *set)
       pcmk_xml_mark_tree (set);
       pcmk_loss (
         self->conversion, set,
-        _("Settings that depend on the node or the date are left out. Use the same value everywhere, or a separate resource for each node."));
+        _ (
+          "Settings that depend on the node or the date are left out. Use the same value everywhere, or a separate resource for each node."));
     }
   if (match == MATCH_YES)
     PCMK_FOREACH (child, wrapper != NULL ? wrapper : set, "nvpair")
@@ -117,7 +118,7 @@ pcmk_options_free (PcmkOptions *self)
 void
 pcmk_options_add (PcmkOptions *self, xmlNode *parent, const char *set_name)
 {
-  g_autoptr(GPtrArray) sets = g_ptr_array_new ();
+  g_autoptr (GPtrArray) sets = g_ptr_array_new ();
 
   PCMK_FOREACH (set, parent, set_name)
   {
@@ -150,7 +151,7 @@ pcmk_options_get (PcmkOptions *self, const char *name)
 GPtrArray *
 pcmk_options_list (PcmkOptions *self)
 {
-  g_autoptr(GHashTable) names = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) names = g_hash_table_new (g_str_hash, g_str_equal);
   GPtrArray *pairs = g_ptr_array_new ();
 
   for (guint i = 0; i < self->pairs->len; i++)

@@ -36,7 +36,8 @@ rank_rivals (PcmkConversion *self)
         if (round == MAX_CHAIN)
           pcmk_loss (
             self, colocation->constraint,
-            _("The negative colocations form a cycle, so it is unclear which group gives way. Give the more important group the higher Priority."));
+            _ (
+              "The negative colocations form a cycle, so it is unclear which group gives way. Give the more important group the higher Priority."));
       }
 }
 
@@ -77,8 +78,9 @@ decide_failback (PcmkConversion *self, GPtrArray *tie, GArray *preferences)
   if (moves && stays)
     pcmk_loss (
       self, group->element,
-      _("Stickiness outweighed only some preferences of “%s”, but now each of them moves the group. To keep it on its node, remove AutoFailback."),
-        group->section->name);
+      _ (
+        "Stickiness outweighed only some preferences of “%s”, but now each of them moves the group. To keep it on its node, remove AutoFailback."),
+      group->section->name);
   return moves;
 }
 
@@ -116,7 +118,7 @@ add_up (GArray *preferences)
 static gboolean
 write_owners (PcmkConversion *self, PcmkPlacement *placement, GArray *sums, gboolean fails_back)
 {
-  g_autoptr(GPtrArray) owners = g_ptr_array_new ();
+  g_autoptr (GPtrArray) owners = g_ptr_array_new ();
 
   if (pcmk_placement_is_primary (placement) || (!fails_back && pcmk_nodes_count (placement->usable) > 2))
     return FALSE;
@@ -167,8 +169,8 @@ get_rank (const PcmkPlacement *member)
 static void
 write_tie (PcmkConversion *self, GPtrArray *tie)
 {
-  g_autoptr(GArray) preferences = pcmk_tie_list_preferences (tie);
-  g_autoptr(GArray) sums = add_up (preferences);
+  g_autoptr (GArray) preferences = pcmk_tie_list_preferences (tie);
+  g_autoptr (GArray) sums = add_up (preferences);
   const PcmkPlacement *first = tie->pdata[0];
   gboolean is_instances = first->group->is_clone && !pcmk_placement_is_primary (first);
   gboolean fails_back = !is_instances && decide_failback (self, tie, sums);
@@ -182,7 +184,7 @@ write_tie (PcmkConversion *self, GPtrArray *tie)
 
       if (pcmk_placement_is_primary (member))
         pcmk_note (self, member->group->element,
-                   _("The agent’s promotion score chooses the primary. Preferences only decide among equal scores."));
+                   _ ("The agent’s promotion score chooses the primary. Preferences only decide among equal scores."));
       else if (get_rank (member) < best)
         continue;
       if (is_instances || !write_owners (self, member, sums, fails_back))

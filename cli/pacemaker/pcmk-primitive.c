@@ -66,15 +66,15 @@ pcmk_primitive_is_supported (PcmkConversion *self, xmlNode *primitive)
       || (pcmk_text_is (class, "ocf") && pcmk_xml_get (agent, "provider") == NULL))
     pcmk_loss (
       self, primitive,
-      _("The resource is left out, because its class is not supported. Use an OCF agent, an LSB script or a systemd unit."));
+      _ (
+        "The resource is left out, because its class is not supported. Use an OCF agent, an LSB script or a systemd unit."));
   else if (is_agent (agent, "pacemaker", "remote"))
-    pcmk_loss (self, primitive,
-               _("Remote and guest nodes are not supported. Make “%s” a full cluster node."),
-                  pcmk_xml_get_id (primitive));
+    pcmk_loss (self, primitive, _ ("Remote and guest nodes are not supported. Make “%s” a full cluster node."),
+               pcmk_xml_get_id (primitive));
   else if (pcmk_primitive_is_cluster_monitor (self, primitive))
     pcmk_note (
       self, primitive,
-      _("The resource monitors Pacemaker, and is left out. Use “cluster alert create” or “cluster metrics”."));
+      _ ("The resource monitors Pacemaker, and is left out. Use “cluster alert create” or “cluster metrics”."));
   else
     return TRUE;
   pcmk_xml_mark_tree (primitive);
@@ -94,7 +94,8 @@ pcmk_primitive_copy_parameter (PcmkConversion *self,
   if (g_str_equal (value, "lrm://") || g_str_equal (value, "(secret)") || g_str_has_prefix (value, "secret:"))
     pcmk_loss (
       self, pair,
-      _("The value is a secret that is not in the CIB, or would be read as one. Store it in a file under /etc/cluster/secrets.d, and set secret:NAME."));
+      _ (
+        "The value is a secret that is not in the CIB, or would be read as one. Store it in a file under /etc/cluster/secrets.d, and set secret:NAME."));
   else
     pcmk_section_set_entry (section, property, name, value);
 }
@@ -199,11 +200,11 @@ convert_natively (PcmkConversion *self, PcmkResource *resource, PcmkOptions *par
     {
       if (!is_address)
         pcmk_note (self, resource->element,
-                   _("MountPoint must not contain a symbolic link on any node. Check it there with realpath."));
+                   _ ("MountPoint must not contain a symbolic link on any node. Check it there with realpath."));
       return TRUE;
     }
   pcmk_note (self, resource->element,
-             _("The resource keeps its OCF agent, because the built-in type would not do the same."));
+             _ ("The resource keeps its OCF agent, because the built-in type would not do the same."));
   return FALSE;
 }
 
@@ -218,18 +219,19 @@ protect_drbd (PcmkConversion *self, PcmkResource *resource, const char *drbd_res
     g_ptr_array_add (resource->group->primary_placement.rules, g_strconcat ("forbid defined ", word, NULL));
   pcmk_loss (
     self, resource->element,
-    _("DRBD’s fence handler crm-fence-peer needs Pacemaker. In DRBD’s configuration on every node, set fence-peer to “%1$s” and unfence-peer to “%1$s --unfence”."),
-      CLUSTER_LIBEXEC_DIR "/drbd-fence-peer");
+    _ (
+      "DRBD’s fence handler crm-fence-peer needs Pacemaker. In DRBD’s configuration on every node, set fence-peer to “%1$s” and unfence-peer to “%1$s --unfence”."),
+    CLUSTER_LIBEXEC_DIR "/drbd-fence-peer");
 }
 
 static void
 convert_type (PcmkConversion *self, PcmkResource *resource)
 {
-  g_autoptr(PcmkOptions) parameters = pcmk_primitive_get_options (self, resource->element, "instance_attributes");
+  g_autoptr (PcmkOptions) parameters = pcmk_primitive_get_options (self, resource->element, "instance_attributes");
   const char *class = pcmk_xml_get (parameters->agent, "class"), *type = pcmk_xml_get (parameters->agent, "type");
   gboolean is_ocf = pcmk_text_is (class, "ocf");
   /* Only OCF agents get parameters. */
-  g_autoptr(GPtrArray) pairs = is_ocf ? pcmk_options_list (parameters) : g_ptr_array_new ();
+  g_autoptr (GPtrArray) pairs = is_ocf ? pcmk_options_list (parameters) : g_ptr_array_new ();
   g_autofree char *name = NULL;
 
   if (pcmk_text_is (class, "systemd service"))
@@ -253,7 +255,8 @@ convert_type (PcmkConversion *self, PcmkResource *resource)
   if (pcmk_text_is (type, "controld o2cb"))
     pcmk_loss (
       self, resource->element,
-      _("DLM cannot ask the cluster to fence a node, so its locks stay blocked after a node is lost. Configure a fence agent in dlm.conf, or use a file system that one node mounts at a time."));
+      _ (
+        "DLM cannot ask the cluster to fence a node, so its locks stay blocked after a node is lost. Configure a fence agent in dlm.conf, or use a file system that one node mounts at a time."));
   if (is_ocf && pcmk_text_is (type, "drbd"))
     protect_drbd (self, resource, pcmk_options_get (parameters, "drbd_resource"));
 }
@@ -269,14 +272,16 @@ convert_recovery (PcmkConversion *self, PcmkResource *resource, PcmkOptions *met
   else
     pcmk_note (
       self, pair != NULL ? pair : pcmk_xml_first (self->cib->configuration, "resources"),
-      _("Without a migration threshold, a resource fails over after three restarts in 15 minutes. To keep it on its node, set RestartAction=restart."));
+      _ (
+        "Without a migration threshold, a resource fails over after three restarts in 15 minutes. To keep it on its node, set RestartAction=restart."));
   pcmk_section_set_duration (resource->section, "RestartPeriodMs",
                              pcmk_text_to_milliseconds (pcmk_options_get (meta, "failure-timeout")));
   pair = pcmk_options_find (meta, "multiple-active");
   if (pcmk_text_is (pcmk_pair_get_value (pair), "block stop_only"))
     pcmk_loss (
       self, pair,
-      _("If the resource runs on several nodes, the extra copies are stopped. To leave them alone, set OnStrayCopy=ignore."));
+      _ (
+        "If the resource runs on several nodes, the extra copies are stopped. To leave them alone, set OnStrayCopy=ignore."));
 }
 
 static void
@@ -290,35 +295,35 @@ convert_desired_state (PcmkConversion *self, PcmkResource *resource, PcmkOptions
   if (pair != NULL && !pcmk_text_is (pcmk_pair_get_value (pair), "Stopped") && resource->group->is_stopped)
     pcmk_loss (
       self, pair,
-      _("The resource may run although its group is stopped. To keep it running, run: cluster resource online %s"),
-         name);
+      _ ("The resource may run although its group is stopped. To keep it running, run: cluster resource online %s"),
+      name);
   if (pcmk_text_is (pcmk_pair_get_value (pair), "Stopped") && !resource->group->is_stopped)
     {
       resource->group->has_stopped_member = TRUE;
       pcmk_note (self, pair,
-                 _("The resource is stopped. After you bring its group online, run: cluster resource offline %s"),
-                    name);
+                 _ ("The resource is stopped. After you bring its group online, run: cluster resource offline %s"),
+                 name);
     }
   if (pcmk_text_is (pcmk_pair_get_value (pair), "Unpromoted Slave") && resource->group->is_promotable)
     pcmk_loss (self, pair,
-               _("The clone gets a primary when it is brought online. To prevent that, add a rule to PrimaryRules."));
+               _ ("The clone gets a primary when it is brought online. To prevent that, add a rule to PrimaryRules."));
   if (!pcmk_text_to_boolean (pcmk_pair_get_value (managed), TRUE)
       || pcmk_text_to_boolean (pcmk_pair_get_value (maintenance), FALSE))
     pcmk_note (self, maintenance != NULL ? maintenance : managed,
-               _("The resource is unmanaged. Before you bring it online, run: cluster maintenance on %s"),
-                  resource->group->section->name);
+               _ ("The resource is unmanaged. Before you bring it online, run: cluster maintenance on %s"),
+               resource->group->section->name);
 }
 
 static void
 convert_meta (PcmkConversion *self, PcmkResource *resource)
 {
-  g_autoptr(PcmkOptions) meta = pcmk_primitive_get_options (self, resource->element, "meta_attributes");
+  g_autoptr (PcmkOptions) meta = pcmk_primitive_get_options (self, resource->element, "meta_attributes");
   xmlNode *pair = pcmk_options_find (meta, "resource-stickiness");
   int stickiness = pcmk_text_to_score (pcmk_pair_get_value (pair), 0);
   const char *agent = pcmk_section_get (resource->section, "Agent");
 
   if (stickiness < 0)
-    pcmk_loss (self, pair, _("Negative stickiness is left out. Move the group with “cluster move” instead."));
+    pcmk_loss (self, pair, _ ("Negative stickiness is left out. Move the group with “cluster move” instead."));
   resource->group->stickiness = CLAMP (resource->group->stickiness + stickiness, 0, PCMK_INFINITY);
   convert_recovery (self, resource, meta);
   convert_desired_state (self, resource, meta);
@@ -328,15 +333,14 @@ convert_meta (PcmkConversion *self, PcmkResource *resource)
     pcmk_section_set (resource->section, "AllowMigrate", "yes");
   pair = pcmk_options_find (meta, "remote-node");
   if (pair != NULL)
-    pcmk_loss (self, pair,
-               _("Remote and guest nodes are not supported. Make “%s” a full cluster node."),
-                  pcmk_pair_get_value (pair));
+    pcmk_loss (self, pair, _ ("Remote and guest nodes are not supported. Make “%s” a full cluster node."),
+               pcmk_pair_get_value (pair));
   pair = pcmk_options_find (meta, "requires");
   if (pcmk_text_is (pcmk_pair_get_value (pair), "unfencing"))
     pcmk_loss (self, pair,
-               _("Fabric fencing is not supported. Use a fence device that cuts the power, or a watchdog."));
+               _ ("Fabric fencing is not supported. Use a fence device that cuts the power, or a watchdog."));
   else if (pcmk_text_is (pcmk_pair_get_value (pair), "nothing quorum"))
-    pcmk_note (self, pair, _("Every resource waits for quorum, and for the fencing of its previous node."));
+    pcmk_note (self, pair, _ ("Every resource waits for quorum, and for the fencing of its previous node."));
   /* This only keeps a resource from moving those that it follows. The first member follows none. */
   if (!pcmk_text_to_boolean (pcmk_options_get (meta, "critical"), TRUE) && resource->group->members->len > 1)
     pcmk_section_set (resource->section, "RestartAction", "restart");

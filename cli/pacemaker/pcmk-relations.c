@@ -16,14 +16,14 @@ has_groups (PcmkConversion *self, const PcmkLink *link)
 
   if (first->is_fence_device && !then->is_fence_device && pcmk_xml_is (link->constraint, "rsc_colocation"))
     pcmk_loss (self, link->constraint,
-               _("Fence devices are not placed, so this constraint is left out. Use placement rules instead."));
+               _ ("Fence devices are not placed, so this constraint is left out. Use placement rules instead."));
   else if (first->is_fence_device || then->is_fence_device)
-    pcmk_note (self, link->constraint, _("Fence devices are not placed or started, so this constraint is left out."));
+    pcmk_note (self, link->constraint, _ ("Fence devices are not placed or started, so this constraint is left out."));
   else if (first->group == NULL || then->group == NULL)
     pcmk_loss (
       self, link->constraint,
-      _("The constraint is left out, because its resource “%s” is. Add it again when you have replaced the resource."),
-         pcmk_xml_get_id ((first->group == NULL ? first : then)->element));
+      _ ("The constraint is left out, because its resource “%s” is. Add it again when you have replaced the resource."),
+      pcmk_xml_get_id ((first->group == NULL ? first : then)->element));
   else
     return TRUE;
   return FALSE;
@@ -38,8 +38,8 @@ report_member (PcmkConversion *self, const PcmkLink *link, PcmkResource *resourc
 
   if (resource->section != NULL && resource != members->pdata[member])
     pcmk_loss (self, link->constraint,
-               _("The constraint now applies to all of “%1$s”. Put “%2$s” into a separate group if that is wrong."),
-                  resource->group->section->name, resource->section->name);
+               _ ("The constraint now applies to all of “%1$s”. Put “%2$s” into a separate group if that is wrong."),
+               resource->group->section->name, resource->section->name);
 }
 
 static void
@@ -105,12 +105,14 @@ convert_one_way_stop (PcmkConversion *self, const PcmkLink *link)
   else if (backward != NULL && (backward->needs & PCMK_NEEDS_SAME_NODE) != 0)
     pcmk_loss (
       self, link->constraint,
-      _("“%1$s” depends on “%2$s”, so it now stops first. If replicas reach the primary through it, point them to the nodes’ own addresses."),
-        then->section->name, first->section->name);
+      _ (
+        "“%1$s” depends on “%2$s”, so it now stops first. If replicas reach the primary through it, point them to the nodes’ own addresses."),
+      then->section->name, first->section->name);
   else
     pcmk_loss (
       self, link->constraint,
-      _("An order that only applies to stopping is left out. Use “cluster group depend” if a full dependency is acceptable."));
+      _ (
+        "An order that only applies to stopping is left out. Use “cluster group depend” if a full dependency is acceptable."));
 }
 
 /* Interleaved clones are ordered node by node, unless a number of instances is enough.
@@ -126,13 +128,15 @@ order_after_clone (PcmkConversion *self, const PcmkLink *link, PcmkGroup *depend
   if (is_interleaved)
     pcmk_loss (
       self, link->constraint,
-      _("The clones are no longer ordered node by node. If “%s” needs its provider on the same node, write same-node in DependsOn."),
-        dependent->section->name);
+      _ (
+        "The clones are no longer ordered node by node. If “%s” needs its provider on the same node, write same-node in DependsOn."),
+      dependent->section->name);
   else if ((needs & PCMK_NEEDS_PRIMARY) == 0)
     pcmk_note (
       self, link->constraint,
-      _("“%s” waits for the instance on its own node, or for any instance if that node has none. It does not wait for the others."),
-        dependent->section->name);
+      _ (
+        "“%s” waits for the instance on its own node, or for any instance if that node has none. It does not wait for the others."),
+      dependent->section->name);
   return 0;
 }
 
@@ -147,21 +151,24 @@ convert_order (PcmkConversion *self, const PcmkLink *link)
   if (pcmk_text_is (pcmk_xml_get (link->constraint, "kind"), "Serialize"))
     pcmk_loss (
       self, link->constraint,
-      _("Serialization is not supported, so the resources may start at the same time. Use an optional dependency if one order is acceptable."));
+      _ (
+        "Serialization is not supported, so the resources may start at the same time. Use an optional dependency if one order is acceptable."));
   else if (is_stopping (&link->first) != is_stopping (&link->then))
     pcmk_loss (
       self, link->constraint,
-      _("An order between a start and a stop is left out. If the resources must not run together, give their groups an AntiAffinity tag and EnforceAntiAffinity=yes."));
+      _ (
+        "An order between a start and a stop is left out. If the resources must not run together, give their groups an AntiAffinity tag and EnforceAntiAffinity=yes."));
   else if (pcmk_text_to_score (pcmk_xml_get (link->constraint, "score"), 0) < 0)
     pcmk_loss (self, link->constraint,
-               _("An order with a negative score is left out. Add the intended order with “cluster group depend”."));
+               _ ("An order with a negative score is left out. Add the intended order with “cluster group depend”."));
   else if (group == provider->resource->group)
     {
       if (dependent->resource->section == NULL || provider->resource->section == NULL
           || !pcmk_dependencies_add_inside (self, dependent->resource, provider->resource))
         pcmk_loss (
           self, link->constraint,
-          _("The order conflicts with the order in the group, and is left out. Set the intended order in DependencyExpression."));
+          _ (
+            "The order conflicts with the order in the group, and is left out. Set the intended order in DependencyExpression."));
     }
   else if (is_one_way_stop (link))
     convert_one_way_stop (self, link);
@@ -170,16 +177,19 @@ convert_order (PcmkConversion *self, const PcmkLink *link)
       if (lacks_role (dependent) || lacks_role (provider))
         pcmk_loss (
           self, link->constraint,
-          _("The order names the promotion of a resource that has no roles, and now applies to its start. Remove it from DependsOn if that is wrong."));
+          _ (
+            "The order names the promotion of a resource that has no roles, and now applies to its start. Remove it from DependsOn if that is wrong."));
       if (is_stopping (dependent))
         pcmk_loss (
           self, link->constraint,
-          _("An order of stops is now a full dependency, so “%s” does not run without its provider. If it should, add optional to DependsOn."),
-            group->section->name);
+          _ (
+            "An order of stops is now a full dependency, so “%s” does not run without its provider. If it should, add optional to DependsOn."),
+          group->section->name);
       if (link->is_one_of_several)
         pcmk_loss (
           self, link->constraint,
-          _("A group cannot depend on one of several others, so the dependencies are optional. Make one of them mandatory."));
+          _ (
+            "A group cannot depend on one of several others, so the dependencies are optional. Make one of them mandatory."));
       if (is_optional (link->constraint) || link->is_one_of_several)
         needs |= PCMK_NEEDS_OPTIONALLY;
       else if (!pcmk_text_to_boolean (pcmk_xml_get (link->constraint, "symmetrical"), TRUE))
@@ -199,7 +209,7 @@ get_placement (const PcmkEnd *end)
 static gboolean
 has_influence (PcmkConversion *self, const PcmkLink *link)
 {
-  g_autoptr(PcmkOptions) meta = pcmk_primitive_get_options (self, link->then.resource->element, "meta_attributes");
+  g_autoptr (PcmkOptions) meta = pcmk_primitive_get_options (self, link->then.resource->element, "meta_attributes");
 
   return pcmk_text_to_boolean (pcmk_xml_get (link->constraint, "influence"),
                                pcmk_text_to_boolean (pcmk_options_get (meta, "critical"), TRUE));
@@ -228,7 +238,7 @@ keep_apart (PcmkConversion *self, const PcmkLink *link, int score)
       || link->then.resource->group->is_promotable != is_primary (&link->then))
     {
       pcmk_loss (self, link->constraint,
-                 _("This colocation is not supported, and is left out. Use placement rules instead."));
+                 _ ("This colocation is not supported, and is left out. Use placement rules instead."));
       return;
     }
   record_colocation (self, link, score);
@@ -241,7 +251,8 @@ keep_apart (PcmkConversion *self, const PcmkLink *link, int score)
                  != 0)
     pcmk_loss (
       self, link->constraint,
-      _("All resources of these sets are now kept apart from each other. Use a separate AntiAffinity tag for each pair that must be apart."));
+      _ (
+        "All resources of these sets are now kept apart from each other. Use a separate AntiAffinity tag for each pair that must be apart."));
   for (guint i = 0; i < G_N_ELEMENTS (ends); i++)
     {
       PcmkGroup *group = ends[i]->resource->group;
@@ -249,8 +260,9 @@ keep_apart (PcmkConversion *self, const PcmkLink *link, int score)
       if (group->tags->len > 0 && is_mandatory != (pcmk_section_get (group->section, "EnforceAntiAffinity") != NULL))
         pcmk_loss (
           self, link->constraint,
-          _("All anti-affinity of “%s” is now mandatory. Remove the tags that were only preferences from AntiAffinity."),
-            group->section->name);
+          _ (
+            "All anti-affinity of “%s” is now mandatory. Remove the tags that were only preferences from AntiAffinity."),
+          group->section->name);
       if (!g_ptr_array_find (group->tags, tag, NULL))
         g_ptr_array_add (group->tags, (gpointer) tag);
       if (is_mandatory)
@@ -289,15 +301,16 @@ keep_together (PcmkConversion *self, const PcmkLink *link)
 
       pcmk_loss (
         self, link->constraint,
-        _("“%1$s” starts first, so “%2$s” now follows it, and “%1$s” can run alone. To prevent that, put their resources into one group."),
-          group->section->name, other->section->name);
+        _ (
+          "“%1$s” starts first, so “%2$s” now follows it, and “%1$s” can run alone. To prevent that, put their resources into one group."),
+        group->section->name, other->section->name);
       depend (self, link, provider, dependent,
               needs | get_role_needs (provider, dependent) | (follows_as_primary ? PCMK_NEEDS_FOR_PRIMARY : 0));
       return;
     }
   if (!is_ordered && !pcmk_dependencies_would_loop (self, group, other))
-    pcmk_note (self, link->constraint,
-               _("“%1$s” now also waits until “%2$s” is online."), group->section->name, other->section->name);
+    pcmk_note (self, link->constraint, _ ("“%1$s” now also waits until “%2$s” is online."), group->section->name,
+               other->section->name);
   if (!has_influence (self, link))
     needs |= remove_influence (link);
   depend (self, link, dependent, provider, needs | get_role_needs (dependent, provider));
@@ -309,9 +322,10 @@ prefer_together (PcmkConversion *self, const PcmkLink *link)
 {
   pcmk_loss (
     self, link->constraint,
-    _("“%1$s” now follows “%2$s” whenever it can, but never moves it. If they must fail over together, run: cluster group depend %1$s %2$s --same-node%3$s"),
-      link->then.resource->group->section->name, link->first.resource->group->section->name,
-      is_primary (&link->first) ? " --primary" : "");
+    _ (
+      "“%1$s” now follows “%2$s” whenever it can, but never moves it. If they must fail over together, run: cluster group depend %1$s %2$s --same-node%3$s"),
+    link->then.resource->group->section->name, link->first.resource->group->section->name,
+    is_primary (&link->first) ? " --primary" : "");
   depend (self, link, &link->then, &link->first,
           PCMK_NEEDS_NEARBY | PCMK_NEEDS_OPTIONALLY | get_role_needs (&link->then, &link->first));
 }
@@ -333,13 +347,13 @@ convert_colocation (PcmkConversion *self, const PcmkLink *link)
 
   /* Pacemaker also ignores a colocation with the primary of something that has none. */
   if (score == 0 || lacks_role (&link->first))
-    pcmk_note (self, link->constraint, _("This has no effect in Pacemaker, and is left out."));
+    pcmk_note (self, link->constraint, _ ("This has no effect in Pacemaker, and is left out."));
   else if ((attribute != NULL && !g_str_equal (attribute, "#uname"))
            || pcmk_text_is (link->first.role, "Unpromoted Slave Stopped")
            || pcmk_text_is (link->then.role, "Unpromoted Slave Stopped")
            || (score > 0 && score < PCMK_INFINITY && group->is_clone) || lacks_role (&link->then))
     pcmk_loss (self, link->constraint,
-               _("This colocation is not supported, and is left out. Use placement rules instead."));
+               _ ("This colocation is not supported, and is left out. Use placement rules instead."));
   else if (score < 0)
     keep_apart (self, link, score);
   else if (group != other)
@@ -375,8 +389,8 @@ convert_orders (PcmkConversion *self, GArray *orders, gboolean are_weak)
 gboolean
 pcmk_convert_relations (PcmkConversion *self, GError **error)
 {
-  g_autoptr(GArray) orders = pcmk_links_list (self, "rsc_order", error);
-  g_autoptr(GArray) colocations = orders != NULL ? pcmk_links_list (self, "rsc_colocation", error) : NULL;
+  g_autoptr (GArray) orders = pcmk_links_list (self, "rsc_order", error);
+  g_autoptr (GArray) colocations = orders != NULL ? pcmk_links_list (self, "rsc_colocation", error) : NULL;
 
   if (colocations == NULL)
     return FALSE;

@@ -37,22 +37,25 @@ report_clone_options (PcmkConversion *self, PcmkOptions *meta)
 
   if (pcmk_text_to_score (pcmk_pair_get_value (pair), 1) > 1
       && pcmk_text_to_boolean (pcmk_pair_get_value (unique), TRUE))
-    pcmk_loss (self, pair, _("A node runs at most one instance. Create a separate group for each instance."));
+    pcmk_loss (self, pair, _ ("A node runs at most one instance. Create a separate group for each instance."));
   else if (pcmk_text_to_boolean (pcmk_pair_get_value (unique), FALSE))
     pcmk_loss (
       self, unique,
-      _("Instances have no identity of their own. If the agent uses the instance number, create a separate group for each instance."));
+      _ (
+        "Instances have no identity of their own. If the agent uses the instance number, create a separate group for each instance."));
   get_either (meta, "promoted-node-max", "master-node-max");
   pair = pcmk_options_find (meta, "clone-min");
   if (pcmk_text_to_score (pcmk_pair_get_value (pair), 0) > 1)
     pcmk_loss (
       self, pair,
-      _("Dependents start as soon as one instance is online. If they need more, make their start wait for the other instances."));
+      _ (
+        "Dependents start as soon as one instance is online. If they need more, make their start wait for the other instances."));
   pair = pcmk_options_find (meta, "ordered");
   if (pcmk_text_to_boolean (pcmk_pair_get_value (pair), FALSE))
     pcmk_loss (
       self, pair,
-      _("Instances start at the same time, not one after another. If the agent does not allow this, create a group for each node, and order them with “cluster group depend --optional”."));
+      _ (
+        "Instances start at the same time, not one after another. If the agent does not allow this, create a group for each node, and order them with “cluster group depend --optional”."));
 }
 
 static void
@@ -83,8 +86,8 @@ convert_clone (PcmkConversion *self, PcmkGroup *group, PcmkOptions *meta)
 static PcmkGroup *
 add_group (PcmkConversion *self, xmlNode *element)
 {
-  g_autoptr(PcmkOptions) meta = pcmk_primitive_get_options (self, element, "meta_attributes");
-  g_autoptr(GString) name = g_string_new (pcmk_xml_get_id (element));
+  g_autoptr (PcmkOptions) meta = pcmk_primitive_get_options (self, element, "meta_attributes");
+  g_autoptr (GString) name = g_string_new (pcmk_xml_get_id (element));
   PcmkGroup *group;
 
   /* The resource keeps the id, because agents name their state after it. */
@@ -102,7 +105,7 @@ add_group (PcmkConversion *self, xmlNode *element)
   if (!self->has_fencing)
     pcmk_section_set (group->section, "AllowUnfencedTakeover", "yes");
   if (group->is_stopped)
-    pcmk_note (self, element, _("The resource is stopped. Leave the group “%s” offline."), name->str);
+    pcmk_note (self, element, _ ("The resource is stopped. Leave the group “%s” offline."), name->str);
   return group;
 }
 
@@ -133,7 +136,7 @@ needs_group (PcmkConversion *self, xmlNode *element)
 static gboolean
 is_ordered (PcmkConversion *self, xmlNode *element)
 {
-  g_autoptr(PcmkOptions) meta = pcmk_options_new (self, NULL);
+  g_autoptr (PcmkOptions) meta = pcmk_options_new (self, NULL);
   xmlNode *pair;
 
   if (!pcmk_xml_is (element, "group"))
@@ -141,13 +144,14 @@ is_ordered (PcmkConversion *self, xmlNode *element)
   pcmk_options_add (meta, element, "meta_attributes");
   pair = pcmk_options_find (meta, "collocated");
   if (!pcmk_text_to_boolean (pcmk_pair_get_value (pair), TRUE))
-    pcmk_loss (self, pair, _("The resources of a group always run on the same node. Put them into separate groups."));
+    pcmk_loss (self, pair, _ ("The resources of a group always run on the same node. Put them into separate groups."));
   pair = pcmk_options_find (meta, "ordered");
   if (pcmk_text_to_boolean (pcmk_pair_get_value (pair), TRUE))
     return TRUE;
   pcmk_loss (
     self, pair,
-    _("The members now keep running when an earlier member cannot run. If they need it, set their DependencyExpression."));
+    _ (
+      "The members now keep running when an earlier member cannot run. If they need it, set their DependencyExpression."));
   return FALSE;
 }
 
@@ -160,7 +164,7 @@ convert_resource (PcmkConversion *self, xmlNode *element, PcmkGroup *group)
   if (pcmk_xml_is (element, "bundle"))
     {
       pcmk_xml_mark_tree (element);
-      pcmk_loss (self, element, _("Bundles are not supported. Use the template “container”."));
+      pcmk_loss (self, element, _ ("Bundles are not supported. Use the template “container”."));
     }
   else if (is_fence_device (self, element))
     {
@@ -199,5 +203,6 @@ pcmk_convert_resources (PcmkConversion *self)
   if (self->groups->len > 0)
     pcmk_note (
       self, pcmk_conversion_get_part (self, "resources"),
-      _("A resource that has failed on all nodes is retried, and each retry moves the resources that run with it. To prevent that, set RetryPeriodOnFailureMs=4294967295."));
+      _ (
+        "A resource that has failed on all nodes is retried, and each retry moves the resources that run with it. To prevent that, set RetryPeriodOnFailureMs=4294967295."));
 }

@@ -135,7 +135,8 @@ holds (PcmkConversion *self, xmlNode *expression, const char *actual)
   if (accepts (operation, ours) != accepts (operation, theirs))
     pcmk_loss (
       self, expression,
-      _("The rule now matches other nodes, because letter case matters and numbers are compared as numbers. Correct its value in PlacementRules."));
+      _ (
+        "The rule now matches other nodes, because letter case matters and numbers are compared as numbers. Correct its value in PlacementRules."));
   return accepts (operation, ours);
 }
 

@@ -86,20 +86,22 @@ check_element (PcmkConversion *self, xmlNode *element)
           || !(pcmk_text_is (name, "id id-ref description") || pcmk_text_is (name, elements[row].attributes)))
         pcmk_loss (
           self, element,
-          _("The XML attribute “%s” is unknown, and is left out. Upgrade the CIB with “cibadmin --upgrade”, or remove the attribute, and convert again."),
-            name);
+          _ (
+            "The XML attribute “%s” is unknown, and is left out. Upgrade the CIB with “cibadmin --upgrade”, or remove the attribute, and convert again."),
+          name);
       else if (!is_supported (element, name))
         pcmk_loss (
           self, element,
-          _("The value of the XML attribute “%s” is not supported, so the default applies. Change it, and convert again."),
-            name);
+          _ (
+            "The value of the XML attribute “%s” is not supported, so the default applies. Change it, and convert again."),
+          name);
     }
   PCMK_FOREACH (child, element, NULL)
   {
     if (elements[row].children != NULL && !pcmk_text_is ((const char *) child->name, elements[row].children))
       pcmk_loss (self, child,
-                 _("This “%s” element is unknown or incomplete, and is left out. Check it with crm_verify."),
-                    child->name);
+                 _ ("This “%s” element is unknown or incomplete, and is left out. Check it with crm_verify."),
+                 child->name);
     else
       check_element (self, child);
   }

@@ -97,7 +97,7 @@ pcmk_section_set_duration (PcmkSection *self, const char *property, gint64 milli
 void
 pcmk_section_set_list (PcmkSection *self, const char *property, GPtrArray *items)
 {
-  g_autoptr(GVariant) list = g_variant_ref_sink (g_variant_new_strv ((const char *const *) items->pdata, items->len));
+  g_autoptr (GVariant) list = g_variant_ref_sink (g_variant_new_strv ((const char *const *) items->pdata, items->len));
   g_autofree char *text = items->len > 0 ? cluster_plain_list_format (list) : NULL;
 
   pcmk_section_set (self, property, text);

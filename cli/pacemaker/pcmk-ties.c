@@ -12,7 +12,7 @@ static void
 join (PcmkPlacement *one, PcmkPlacement *other)
 {
   GPtrArray *larger = one->tie->len > other->tie->len ? one->tie : other->tie;
-  g_autoptr(GPtrArray) smaller = g_ptr_array_ref (larger == one->tie ? other->tie : one->tie);
+  g_autoptr (GPtrArray) smaller = g_ptr_array_ref (larger == one->tie ? other->tie : one->tie);
 
   for (guint i = 0; smaller != larger && i < smaller->len; i++)
     {

@@ -17,7 +17,7 @@
 static void
 add_amounts (PcmkOptions *options, PcmkSection *section, const char *property, GPtrArray *names)
 {
-  g_autoptr(GPtrArray) pairs = pcmk_options_list (options);
+  g_autoptr (GPtrArray) pairs = pcmk_options_list (options);
 
   for (guint i = 0; i < pairs->len; i++)
     {
@@ -31,8 +31,8 @@ add_amounts (PcmkOptions *options, PcmkSection *section, const char *property, G
           || !g_ascii_string_to_unsigned (pcmk_pair_get_value (pairs->pdata[i]), 10, 0, G_MAXINT32, &amount, NULL))
         {
           pcmk_loss (options->conversion, pairs->pdata[i],
-                     _("The utilization is left out. Use whole numbers, and at most %d names of letters and digits."),
-                        MAX_NAMES);
+                     _ ("The utilization is left out. Use whole numbers, and at most %d names of letters and digits."),
+                     MAX_NAMES);
           continue;
         }
       if (is_new)
@@ -50,7 +50,7 @@ convert_demands (PcmkConversion *self, const PcmkGroup *group, GPtrArray *names)
     {
       const PcmkResource *member = group->members->pdata[i];
       xmlNode *agent = pcmk_primitive_get_agent (self, member->element);
-      g_autoptr(PcmkOptions) options = pcmk_options_new (self, agent);
+      g_autoptr (PcmkOptions) options = pcmk_options_new (self, agent);
 
       pcmk_options_add (options, member->element, "utilization");
       if (agent != member->element)
@@ -62,7 +62,7 @@ convert_demands (PcmkConversion *self, const PcmkGroup *group, GPtrArray *names)
 void
 pcmk_convert_utilization (PcmkConversion *self)
 {
-  g_autoptr(GPtrArray) names = g_ptr_array_new ();
+  g_autoptr (GPtrArray) names = g_ptr_array_new ();
 
   if (!self->has_utilization)
     return;
@@ -72,7 +72,7 @@ pcmk_convert_utilization (PcmkConversion *self)
   {
     const char *name = pcmk_xml_get (element, "uname");
     PcmkSection *node = name != NULL && pcmk_xml_is_marked (element) ? pcmk_conversion_find_node (self, name) : NULL;
-    g_autoptr(PcmkOptions) options = pcmk_options_new (self, NULL);
+    g_autoptr (PcmkOptions) options = pcmk_options_new (self, NULL);
 
     if (node == NULL)
       continue;

@@ -27,8 +27,9 @@ cli_platform_describe (CliContext *context)
   if (hypervisor != NULL)
     cli_terminal_print (
       &context->out, CLI_COLOUR_NONE,
-      _("This is a virtual machine (%s). Put the nodes on different hosts. A watchdog does not count as fencing here, because it pauses with the machine: groups with disks, guests or programs of your own need the hypervisor's fence agent.\n"
+      _ (
+        "This is a virtual machine (%s). Put the nodes on different hosts. A watchdog does not count as fencing here, because it pauses with the machine: groups with disks, guests or programs of your own need the hypervisor's fence agent.\n"
         "If the machines are live-migrated or snapshotted, run: cluster cluster set Detection=relaxed\n"
         "If a cloud provider may pause them for 30 s, run: cluster cluster set Detection=cloud\n"),
-        hypervisor);
+      hypervisor);
 }

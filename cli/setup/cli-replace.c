@@ -17,14 +17,14 @@ print_next_steps (CliContext *context, const char *cluster_name, gboolean is_sam
 
   if (is_same_machine)
     cli_terminal_print (&context->err, CLI_COLOUR_NONE,
-                        _("The node is down until it rejoins with its new addresses. Run on that node:\n"
-                          "  cluster setup remove --confirm=%s\n"
-                          "  cluster join --token=TOKEN\n"),
-                           quoted);
+                        _ ("The node is down until it rejoins with its new addresses. Run on that node:\n"
+                           "  cluster setup remove --confirm=%s\n"
+                           "  cluster join --token=TOKEN\n"),
+                        quoted);
   else
     cli_terminal_print (&context->err, CLI_COLOUR_NONE,
-                        _("Check that the node's fence devices control the new machine. Then run on the new machine:\n"
-                          "  cluster join --token=TOKEN\n"));
+                        _ ("Check that the node's fence devices control the new machine. Then run on the new machine:\n"
+                           "  cluster join --token=TOKEN\n"));
 }
 
 static CliExit
@@ -39,10 +39,10 @@ set_all_addresses (CliCommand *command, GError **error)
   if (cluster == NULL)
     {
       if (model != NULL)
-        g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_GENERAL, _("This machine does not belong to a cluster"));
+        g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_GENERAL, _ ("This machine does not belong to a cluster"));
       return CLI_EXIT_GENERAL;
     }
-  verb.question = N_("Change the addresses of all nodes of %s? This restarts Corosync on this node.");
+  verb.question = N_ ("Change the addresses of all nodes of %s? This restarts Corosync on this node.");
   for_all.verb = &verb;
   g_ptr_array_add (calls, cli_call_new_for_object (cluster, "SetAddresses", g_variant_new ("(^as)", command->words)));
   return cli_change_run (&for_all, calls, TRUE, error);
@@ -64,7 +64,7 @@ cli_replace_run (CliCommand *command, GError **error)
   const CliObject *node = cli_call_find_object (command, &command->verb->arguments[0], command->words[0], error);
   const CliObject *cluster = node != NULL ? cli_model_get_single (cli_context_peek_model (context), "cluster") : NULL;
   g_autofree char *cluster_name = g_strdup (cluster != NULL ? cli_object_get_string (cluster, "Name") : "");
-  g_autoptr(GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
+  g_autoptr (GPtrArray) calls = g_ptr_array_new_with_free_func ((GDestroyNotify) cli_call_free);
   gboolean is_local = cluster != NULL && g_str_equal (cli_object_get_string (cluster, "LocalNode"), node->path);
   gboolean is_same_machine = command->words[1] != NULL;
   char **addresses = is_same_machine ? command->words + 1 : context->options->address;
@@ -94,6 +94,6 @@ cli_replace_set_address (CliCommand *command, GError **error)
   if (command->words[1] != NULL)
     return cli_replace_run (command, error);
   g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                       _("The address is missing. Give NODE ADDRESS…, or NODE=ADDRESS for all nodes"));
+                       _ ("The address is missing. Give NODE ADDRESS…, or NODE=ADDRESS for all nodes"));
   return CLI_EXIT_USAGE;
 }

@@ -81,14 +81,13 @@ complete_with_message (GTask *task, GDBusMessage *message)
 {
   Call *call = g_task_get_task_data (task);
   GVariant *body = g_dbus_message_get_body (message);
-  g_autoptr(GVariant) reply = g_variant_ref_sink (body != NULL ? body : g_variant_new_tuple (NULL, 0));
+  g_autoptr (GVariant) reply = g_variant_ref_sink (body != NULL ? body : g_variant_new_tuple (NULL, 0));
   GError *error = NULL;
 
   if (!g_dbus_message_to_gerror (message, &error) && call->reply_type != NULL
       && !g_variant_is_of_type (reply, call->reply_type))
-    g_set_error (&error, G_IO_ERROR, G_IO_ERROR_INVALID_ARGUMENT,
-                 _("The reply to %s has the unexpected type '%s'"), g_dbus_message_get_member (call->message),
-                    g_variant_get_type_string (reply));
+    g_set_error (&error, G_IO_ERROR, G_IO_ERROR_INVALID_ARGUMENT, _ ("The reply to %s has the unexpected type '%s'"),
+                 g_dbus_message_get_member (call->message), g_variant_get_type_string (reply));
   complete (task, error == NULL ? g_steal_pointer (&reply) : NULL, error);
 }
 
@@ -157,7 +156,7 @@ static void
 closed_cb (GDBusConnection *connection, gboolean is_remote, GError *reason, gpointer user_data)
 {
   Queue *queue = user_data;
-  g_autoptr(GList) tasks = NULL;
+  g_autoptr (GList) tasks = NULL;
   GHashTableIter iter;
   gpointer value;
 
@@ -175,7 +174,7 @@ closed_cb (GDBusConnection *connection, gboolean is_remote, GError *reason, gpoi
     }
   G_UNLOCK (queues);
   for (GList *link = tasks; link != NULL; link = link->next)
-    complete (link->data, NULL, g_error_new_literal (G_IO_ERROR, G_IO_ERROR_CLOSED, _("The connection is closed")));
+    complete (link->data, NULL, g_error_new_literal (G_IO_ERROR, G_IO_ERROR_CLOSED, _ ("The connection is closed")));
 }
 
 static gboolean
@@ -194,8 +193,8 @@ expire_cb (gpointer user_data)
   if (!is_open)
     return G_SOURCE_REMOVE;
   if (!g_cancellable_set_error_if_cancelled (g_task_get_cancellable (task), &error))
-    g_set_error (&error, G_IO_ERROR, G_IO_ERROR_TIMED_OUT,
-                 _("%s did not reply in time"), g_dbus_message_get_destination (call->message));
+    g_set_error (&error, G_IO_ERROR, G_IO_ERROR_TIMED_OUT, _ ("%s did not reply in time"),
+                 g_dbus_message_get_destination (call->message));
   complete (task, NULL, error);
   return G_SOURCE_REMOVE;
 }
@@ -295,7 +294,7 @@ cluster_bounded_call (GDBusConnection *connection,
   call->timer = g_timeout_source_new (timeout_ms);
   if (cancellable != NULL)
     {
-      g_autoptr(GSource) cancelled = g_cancellable_source_new (cancellable);
+      g_autoptr (GSource) cancelled = g_cancellable_source_new (cancellable);
 
       g_source_set_dummy_callback (cancelled);
       g_source_add_child_source (call->timer, cancelled);
@@ -343,8 +342,8 @@ cluster_bounded_call_sync (GDBusConnection *connection,
                            GCancellable *cancellable,
                            GError **error)
 {
-  g_autoptr(GMainContext) context = g_main_context_new ();
-  g_autoptr(GAsyncResult) result = NULL;
+  g_autoptr (GMainContext) context = g_main_context_new ();
+  g_autoptr (GAsyncResult) result = NULL;
 
   g_main_context_push_thread_default (context);
   cluster_bounded_call (connection, destination, path, interface, method, parameters, reply_type, flags, timeout_ms,

@@ -23,7 +23,7 @@ static GDBusMessage *
 unwrap (GDBusMessage *wrapper)
 {
   GVariant *body = g_dbus_message_get_body (wrapper);
-  g_autoptr(GVariant) arguments = NULL;
+  g_autoptr (GVariant) arguments = NULL;
   const char *interface, *member;
   GDBusMessage *message;
 
@@ -45,7 +45,7 @@ unwrap (GDBusMessage *wrapper)
 static GDBusMessage *
 filter_cb (GDBusConnection *connection, GDBusMessage *message, gboolean is_incoming, gpointer user_data)
 {
-  g_autoptr(GDBusMessage) owned = message;
+  g_autoptr (GDBusMessage) owned = message;
   const char *sender = g_dbus_message_get_sender (message);
   Relay *relay = user_data;
 

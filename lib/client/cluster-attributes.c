@@ -62,7 +62,7 @@ cluster_cluster_get_attribute_sync (ClusterCluster *self,
                                     GCancellable *cancellable,
                                     GError **error)
 {
-  g_autoptr(GVariant) items = NULL, item = NULL;
+  g_autoptr (GVariant) items = NULL, item = NULL;
   char *value = NULL;
 
   g_return_val_if_fail (CLUSTER_IS_CLUSTER (self) && name != NULL, NULL);
@@ -72,7 +72,7 @@ cluster_cluster_get_attribute_sync (ClusterCluster *self,
     return NULL;
   item = g_variant_n_children (items) > 0 ? g_variant_get_child_value (items, 0) : NULL;
   if (item == NULL || !g_variant_lookup (item, "value", "s", &value))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("Attribute “%s” is not set"), name);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("Attribute “%s” is not set"), name);
   return value;
 }
 
@@ -95,7 +95,7 @@ cluster_cluster_list_attributes_sync (ClusterCluster *self,
                                       GCancellable *cancellable,
                                       GError **error)
 {
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GVariant) reply = NULL;
 
   g_return_val_if_fail (CLUSTER_IS_CLUSTER (self), NULL);
   reply = cluster_object_query_sync (CLUSTER_OBJECT (self), "ListAttributes", NULL, options, cancellable, error);

@@ -11,7 +11,7 @@
 static GVariant *
 get_typed (ClusterGroup *self, const char *name, const GVariantType *type)
 {
-  g_autoptr(GVariant) value = cluster_object_get_value (CLUSTER_OBJECT (self), name);
+  g_autoptr (GVariant) value = cluster_object_get_value (CLUSTER_OBJECT (self), name);
 
   return value != NULL && g_variant_is_of_type (value, type) ? g_steal_pointer (&value) : NULL;
 }
@@ -19,7 +19,7 @@ get_typed (ClusterGroup *self, const char *name, const GVariantType *type)
 static GPtrArray *
 dup_nodes (ClusterGroup *self, const char *name)
 {
-  g_autoptr(GVariant) value = get_typed (self, name, G_VARIANT_TYPE_OBJECT_PATH_ARRAY);
+  g_autoptr (GVariant) value = get_typed (self, name, G_VARIANT_TYPE_OBJECT_PATH_ARRAY);
   g_autofree const char **paths = value != NULL ? g_variant_get_objv (value, NULL) : NULL;
   ClusterClient *client = cluster_object_get_client (CLUSTER_OBJECT (self));
   GPtrArray *nodes = g_ptr_array_new_with_free_func (g_object_unref);
@@ -53,7 +53,7 @@ new_arguments (ClusterNode *node)
 gboolean
 cluster_group_is_clone (ClusterGroup *self)
 {
-  g_autoptr(GVariant) value = NULL;
+  g_autoptr (GVariant) value = NULL;
 
   g_return_val_if_fail (CLUSTER_IS_GROUP (self), FALSE);
   value = get_typed (self, "Clone", G_VARIANT_TYPE_BOOLEAN);
@@ -73,7 +73,7 @@ cluster_group_is_clone (ClusterGroup *self)
 guint
 cluster_group_get_primary_count (ClusterGroup *self)
 {
-  g_autoptr(GVariant) value = NULL;
+  g_autoptr (GVariant) value = NULL;
 
   g_return_val_if_fail (CLUSTER_IS_GROUP (self), 0);
   value = get_typed (self, "PrimaryCount", G_VARIANT_TYPE_UINT32);

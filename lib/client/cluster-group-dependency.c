@@ -18,7 +18,7 @@ new_arguments (ClusterGroup *provider)
 static GVariant *
 add_flags (GVariant *options, ClusterDependencyFlags flags)
 {
-  g_autoptr(GVariant) given = options != NULL ? g_variant_ref_sink (options) : NULL;
+  g_autoptr (GVariant) given = options != NULL ? g_variant_ref_sink (options) : NULL;
   GVariantDict all;
 
   g_variant_dict_init (&all, given);
@@ -50,7 +50,7 @@ add_flags (GVariant *options, ClusterDependencyFlags flags)
 gboolean
 cluster_group_get_dependency_flags (ClusterGroup *self, ClusterGroup *provider, ClusterDependencyFlags *flags)
 {
-  g_autoptr(GVariant) providers = NULL;
+  g_autoptr (GVariant) providers = NULL;
   const char *words = "";
   gboolean is_found;
 

@@ -43,16 +43,16 @@ get_time (ClusterOutage *self, const char *key)
 static void
 answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GTask) task = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
+  g_autoptr (GTask) task = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
 
   if (reply != NULL && g_variant_is_of_type (reply, G_VARIANT_TYPE ("(aa{sv}aa{sv})")))
     g_task_return_pointer (task, g_steal_pointer (&reply), (GDestroyNotify) g_variant_unref);
   else if (reply != NULL || g_error_matches (error, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_METHOD)
            || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
     g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                             _("Outages are recorded by release 0.4 and later."));
+                             _ ("Outages are recorded by release 0.4 and later."));
   else
     g_task_return_error (task, g_steal_pointer (&error));
 }
@@ -93,18 +93,18 @@ cluster_client_get_outages_async (ClusterClient *self,
                                   GAsyncReadyCallback callback,
                                   gpointer user_data)
 {
-  g_autoptr(GVariant) own_filter = filter != NULL ? g_variant_ref_sink (filter) : NULL;
+  g_autoptr (GVariant) own_filter = filter != NULL ? g_variant_ref_sink (filter) : NULL;
   ClusterCluster *cluster;
 
   g_return_if_fail (CLUSTER_IS_CLIENT (self));
   cluster = cluster_client_get_cluster (self);
   if (cluster_client_get_record_time (self) != 0)
     g_task_report_new_error (self, callback, user_data, NULL, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                             _("A snapshot has no record of outages."));
+                             _ ("A snapshot has no record of outages."));
   else if (cluster == NULL)
     g_task_report_new_error (self, callback, user_data, NULL, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
-                             _("No cluster was found. The cluster service is not running, or this machine is not in a "
-                               "cluster"));
+                             _ ("No cluster was found. The cluster service is not running, or this machine is not in a "
+                                "cluster"));
   else
     cluster_object_query_async (CLUSTER_OBJECT (cluster), "GetOutages", NULL, own_filter, cancellable, answered_cb,
                                 g_task_new (self, cancellable, callback, user_data));
@@ -126,7 +126,7 @@ cluster_client_get_outages_async (ClusterClient *self,
 GPtrArray *
 cluster_client_get_outages_finish (ClusterClient *self, GAsyncResult *result, GVariant **availability, GError **error)
 {
-  g_autoptr(GVariant) reply = NULL, list = NULL;
+  g_autoptr (GVariant) reply = NULL, list = NULL;
   GPtrArray *outages;
 
   g_return_val_if_fail (g_task_is_valid (result, self), NULL);
@@ -166,7 +166,7 @@ cluster_client_get_outages_sync (ClusterClient *self,
                                  GCancellable *cancellable,
                                  GError **error)
 {
-  g_auto(ClusterSync) sync = { 0 };
+  g_auto (ClusterSync) sync = { 0 };
 
   g_return_val_if_fail (CLUSTER_IS_CLIENT (self), NULL);
   cluster_sync_begin (&sync);

@@ -63,7 +63,7 @@ cluster_problem_init (ClusterProblem *self)
 GPtrArray *
 cluster_client_list_problems (ClusterClient *self)
 {
-  g_autoptr(GPtrArray) list = NULL;
+  g_autoptr (GPtrArray) list = NULL;
   GPtrArray *problems;
 
   g_return_val_if_fail (CLUSTER_IS_CLIENT (self), NULL);

@@ -6,14 +6,14 @@
 static GVariant *
 dup_health (ClusterResourceObject *self, ClusterNode *node, const char *key, const char *type)
 {
-  g_autoptr(GVariant) entries = cluster_object_get_value (CLUSTER_OBJECT (self), "Health");
+  g_autoptr (GVariant) entries = cluster_object_get_value (CLUSTER_OBJECT (self), "Health");
 
   if (node == NULL)
     node = cluster_resource_object_get_owner (self);
   for (gsize i = 0; node != NULL && entries != NULL && i < g_variant_n_children (entries); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (entries, i);
-      g_autoptr(GVariant) value = g_variant_lookup_value (entry, key, G_VARIANT_TYPE (type));
+      g_autoptr (GVariant) entry = g_variant_get_child_value (entries, i);
+      g_autoptr (GVariant) value = g_variant_lookup_value (entry, key, G_VARIANT_TYPE (type));
       const char *path;
 
       if (value != NULL && g_variant_lookup (entry, "node", "&o", &path)

@@ -18,7 +18,7 @@
 gboolean
 mount_nesting_check_hides_nothing (const char *mount_point, GError **error)
 {
-  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
   const MountEntry *own = mount_table_get_own (table, mount_point, NULL, FALSE);
   const MountEntry *hidden =
     mount_table_get_below (table, mount_point, own != NULL ? own->parent_id : MOUNT_ANY_PARENT);
@@ -28,8 +28,9 @@ mount_nesting_check_hides_nothing (const char *mount_point, GError **error)
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-    _("a mount on '%s' would hide the file system on '%s'; if that is a resource, move it to this group, otherwise run: umount %s"),
-      mount_point, hidden->target, quoted);
+    _ (
+      "a mount on '%s' would hide the file system on '%s'; if that is a resource, move it to this group, otherwise run: umount %s"),
+    mount_point, hidden->target, quoted);
   return FALSE;
 }
 
@@ -51,7 +52,8 @@ mount_nesting_check_visible (GPtrArray *table, const MountEntry *entry, GError *
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-    _("'%s' was mounted on '%s' and hides the file system on '%s', which can be neither used nor unmounted; run: umount %s"),
-      cover->source != NULL ? cover->source : cover->type, cover->target, entry->target, quoted);
+    _ (
+      "'%s' was mounted on '%s' and hides the file system on '%s', which can be neither used nor unmounted; run: umount %s"),
+    cover->source != NULL ? cover->source : cover->type, cover->target, entry->target, quoted);
   return FALSE;
 }

@@ -45,7 +45,7 @@ MountScope *
 mount_scope_new (const char *mount_point, const MountSource *source, gboolean is_exclusive)
 {
   MountScope *self = g_new0 (MountScope, 1);
-  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
   const MountEntry *own = mount_table_get_own (table, mount_point, source->path, source->is_block);
   struct stat info;
 
@@ -124,7 +124,7 @@ read_namespace (const char *name)
 static void
 add_namespace (MountScope *self, pid_t pid, const char *process, GPtrArray *own_table, const MountEntry *own)
 {
-  g_autoptr(GPtrArray) table = mount_table_read (process);
+  g_autoptr (GPtrArray) table = mount_table_read (process);
 
   /* Newest first: that is the order in which they can be unmounted. */
   for (guint i = table->len; i-- > 0;)
@@ -151,9 +151,9 @@ add_namespace (MountScope *self, pid_t pid, const char *process, GPtrArray *own_
 void
 mount_scope_refresh (MountScope *self)
 {
-  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
-  g_autoptr(GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_autoptr(GDir) processes = g_dir_open ("/proc", 0, NULL);
+  g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GDir) processes = g_dir_open ("/proc", 0, NULL);
   const MountEntry *own = mount_table_get_own (table, self->mount_point, self->source->path, self->source->is_block);
   const char *name;
 
@@ -260,7 +260,7 @@ GArray *
 mount_scope_list_holders (MountScope *self)
 {
   GArray *holders = g_array_new (FALSE, FALSE, sizeof (pid_t));
-  g_autoptr(GDir) processes = g_dir_open ("/proc", 0, NULL);
+  g_autoptr (GDir) processes = g_dir_open ("/proc", 0, NULL);
   g_autofree char *own = read_namespace ("self");
   g_autofree char *init = read_namespace ("1");
   const char *name;

@@ -74,7 +74,7 @@ read_namespace (MountSockets *self, pid_t pid)
   g_autofree char *path = g_strdup_printf ("/proc/%d/net/unix", (int) pid);
   g_autofree char *namespace = g_file_read_link (link, NULL);
   g_autofree char *text = NULL;
-  g_auto(GStrv) lines = NULL;
+  g_auto (GStrv) lines = NULL;
 
   self->last_pid = pid;
   if (namespace == NULL || g_hash_table_contains (self->namespaces, namespace)

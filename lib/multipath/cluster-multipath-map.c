@@ -79,7 +79,7 @@ static void
 add_lower_devices (const char *sysfs, GPtrArray *devices, const char *kernel_name)
 {
   g_autofree char *path = g_build_filename (sysfs, kernel_name, "slaves", NULL);
-  g_autoptr(GDir) directory = g_dir_open (path, 0, NULL);
+  g_autoptr (GDir) directory = g_dir_open (path, 0, NULL);
   const char *entry;
 
   while (directory != NULL && (entry = g_dir_read_name (directory)) != NULL)
@@ -109,7 +109,7 @@ GPtrArray *
 cluster_multipath_map_list (const char *device)
 {
   g_autofree char *real = device != NULL ? realpath (device, NULL) : NULL;
-  g_autoptr(GPtrArray) devices = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) devices = g_ptr_array_new_with_free_func (g_free);
   GPtrArray *maps = g_ptr_array_new_with_free_func (map_free);
 
   if (real != NULL)
@@ -133,7 +133,7 @@ cluster_multipath_map_list (const char *device)
 static gboolean
 examine_nvme (const char *sysfs, const char *kernel_name, char **fault)
 {
-  g_autoptr(GDir) disks = NULL;
+  g_autoptr (GDir) disks = NULL;
   g_autofree char *pattern = NULL;
   gboolean has_paths = FALSE;
   const char *disk;
@@ -153,7 +153,7 @@ examine_nvme (const char *sysfs, const char *kernel_name, char **fault)
       has_paths |= state != NULL;
       if (*fault == NULL && state != NULL && !g_str_equal (state, "live"))
         *fault =
-          g_strdup_printf (_("a path to disk '%s' has failed; for details, run: nvme list-subsys"), kernel_name);
+          g_strdup_printf (_ ("a path to disk '%s' has failed; for details, run: nvme list-subsys"), kernel_name);
     }
   return has_paths;
 }
@@ -168,7 +168,7 @@ has_name (gconstpointer map, gconstpointer name)
 static void
 examine_mirror_part (const char *name, char **fault)
 {
-  g_autoptr(GPtrArray) maps = g_ptr_array_new_with_free_func (map_free);
+  g_autoptr (GPtrArray) maps = g_ptr_array_new_with_free_func (map_free);
   const ClusterMultipathMap *map;
 
   add_map (maps, name, NULL);
@@ -192,7 +192,7 @@ gboolean
 cluster_multipath_map_examine_others (const char *sysfs, const char *device, char **fault)
 {
   g_autofree char *real = device != NULL ? realpath (device, NULL) : NULL;
-  g_autoptr(GPtrArray) devices = g_ptr_array_new_with_free_func (g_free), needed = cluster_multipath_map_list (device);
+  g_autoptr (GPtrArray) devices = g_ptr_array_new_with_free_func (g_free), needed = cluster_multipath_map_list (device);
   gboolean has_paths = FALSE;
 
   if (real != NULL)
@@ -218,7 +218,7 @@ cluster_multipath_map_examine_others (const char *sysfs, const char *device, cha
 void
 cluster_multipath_map_count_paths (ClusterMultipathMap *map, const char *status)
 {
-  g_auto(GStrv) words = g_strsplit (status, " ", -1);
+  g_auto (GStrv) words = g_strsplit (status, " ", -1);
 
   map->n_paths = map->n_working = 0;
   for (guint i = 0; words[i] != NULL; i++)
@@ -236,7 +236,7 @@ cluster_multipath_map_describe_fault (const ClusterMultipathMap *map)
   guint n_failed = map->n_paths - map->n_working;
 
   if (map->n_working == 0)
-    return g_strdup_printf (_("all paths to disk '%s' have failed; for details, run: multipath -ll"), map->name);
+    return g_strdup_printf (_ ("all paths to disk '%s' have failed; for details, run: multipath -ll"), map->name);
   if (n_failed > 0)
     return g_strdup_printf (
       g_dngettext (GETTEXT_PACKAGE, "%u of %u paths to disk '%s' has failed; for details, run: multipath -ll",
@@ -244,6 +244,6 @@ cluster_multipath_map_describe_fault (const ClusterMultipathMap *map)
       n_failed, map->n_paths, map->name);
   /* A path that was down at boot, or for longer than dev_loss_tmo, is not in the map. */
   if (map->n_paths == 1)
-    return g_strdup_printf (_("disk '%s' has only one path; for details, run: multipath -ll"), map->name);
+    return g_strdup_printf (_ ("disk '%s' has only one path; for details, run: multipath -ll"), map->name);
   return NULL;
 }

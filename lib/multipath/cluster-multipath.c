@@ -21,8 +21,8 @@ static gboolean
 run (ClusterResource *resource, const char *const *argv)
 {
   const ClusterProcessOptions options = { .argv = argv, .capture = TRUE };
-  g_autoptr(GError) error = NULL;
-  g_autoptr(ClusterProcess) process = cluster_process_spawn (resource, &options, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ClusterProcess) process = cluster_process_spawn (resource, &options, &error);
 
   if (process != NULL && !cluster_process_wait (process, COMMAND_MS, NULL, &error))
     cluster_process_signal_group (process, SIGKILL);
@@ -43,7 +43,7 @@ build_marker_path (ClusterResource *resource, const ClusterMultipathMap *map)
 gboolean
 cluster_multipath_is_reachable (const char *device, GError **error)
 {
-  g_autoptr(GPtrArray) maps = cluster_multipath_map_list (device);
+  g_autoptr (GPtrArray) maps = cluster_multipath_map_list (device);
 
   for (guint i = 0; i < maps->len; i++)
     {
@@ -63,7 +63,7 @@ cluster_multipath_is_reachable (const char *device, GError **error)
 void
 cluster_multipath_report (ClusterResource *resource, const char *device)
 {
-  g_autoptr(GPtrArray) maps = cluster_multipath_map_list (device);
+  g_autoptr (GPtrArray) maps = cluster_multipath_map_list (device);
   g_autofree char *fault = NULL;
 
   for (guint i = 0; i < maps->len && fault == NULL; i++)
@@ -96,7 +96,7 @@ cluster_multipath_wait (ClusterResource *resource, const char *device, guint tim
 void
 cluster_multipath_fail_queued_io (ClusterResource *resource, const char *device)
 {
-  g_autoptr(GPtrArray) maps = cluster_multipath_map_list (device);
+  g_autoptr (GPtrArray) maps = cluster_multipath_map_list (device);
 
   for (guint i = 0; i < maps->len; i++)
     {
@@ -108,8 +108,8 @@ cluster_multipath_fail_queued_io (ClusterResource *resource, const char *device)
       if (map->n_working > 0)
         continue;
       if (!g_file_test (marker, G_FILE_TEST_EXISTS))
-        cluster_resource_log (resource, G_LOG_LEVEL_WARNING,
-                              _("disk '%s' has no path; failing its queued I/O"), map->name);
+        cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _ ("disk '%s' has no path; failing its queued I/O"),
+                              map->name);
       g_file_set_contents (marker, "", 0, NULL);
       /* A running multipathd would undo a change that is only made in the kernel. */
       if (!run (resource, tell_daemon))
@@ -121,7 +121,7 @@ cluster_multipath_fail_queued_io (ClusterResource *resource, const char *device)
 void
 cluster_multipath_restore_queueing (ClusterResource *resource, const char *device)
 {
-  g_autoptr(GPtrArray) maps = cluster_multipath_map_list (device);
+  g_autoptr (GPtrArray) maps = cluster_multipath_map_list (device);
 
   for (guint i = 0; i < maps->len; i++)
     {
@@ -138,7 +138,7 @@ cluster_multipath_restore_queueing (ClusterResource *resource, const char *devic
 char *
 cluster_multipath_find_lost_disk (const char *device)
 {
-  g_autoptr(GPtrArray) maps = cluster_multipath_map_list (device);
+  g_autoptr (GPtrArray) maps = cluster_multipath_map_list (device);
 
   for (guint i = 0; i < maps->len; i++)
     {

@@ -67,7 +67,7 @@ cluster_cache_list (ClusterCache *self, ClusterKind kind)
 static void
 update (ClusterCache *self, gpointer object, GVariant *properties, gboolean is_complete)
 {
-  g_autoptr(GVariant) translated = cluster_translate_with (self->translator, properties);
+  g_autoptr (GVariant) translated = cluster_translate_with (self->translator, properties);
 
   self->funcs->update (self->owner, self->funcs->ref (object), translated, is_complete);
   self->funcs->unref (object);
@@ -93,7 +93,7 @@ static void
 take_object (ClusterCache *self, Batch *batch, ClusterKind kind, const char *path, GVariant *properties)
 {
   gpointer object = cluster_cache_lookup (self, kind, path);
-  g_autoptr(GVariant) translated = NULL;
+  g_autoptr (GVariant) translated = NULL;
 
   if (batch->missing[kind] != NULL)
     g_hash_table_remove (batch->missing[kind], path);
@@ -118,14 +118,14 @@ take_object (ClusterCache *self, Batch *batch, ClusterKind kind, const char *pat
 static void
 take_entry (ClusterCache *self, Batch *batch, GVariant *entry)
 {
-  g_autoptr(GVariant) path = g_variant_get_child_value (entry, 0);
-  g_autoptr(GVariant) interfaces = g_variant_get_child_value (entry, 1);
+  g_autoptr (GVariant) path = g_variant_get_child_value (entry, 0);
+  g_autoptr (GVariant) interfaces = g_variant_get_child_value (entry, 1);
 
   for (gsize i = 0; i < g_variant_n_children (interfaces); i++)
     {
-      g_autoptr(GVariant) interface = g_variant_get_child_value (interfaces, i);
-      g_autoptr(GVariant) name = g_variant_get_child_value (interface, 0);
-      g_autoptr(GVariant) properties = g_variant_get_child_value (interface, 1);
+      g_autoptr (GVariant) interface = g_variant_get_child_value (interfaces, i);
+      g_autoptr (GVariant) name = g_variant_get_child_value (interface, 0);
+      g_autoptr (GVariant) properties = g_variant_get_child_value (interface, 1);
       const ClusterKindInfo *kind = cluster_kind_find_for_interface (g_variant_get_string (name, NULL));
 
       if (kind != NULL)
@@ -138,7 +138,7 @@ take_entries (ClusterCache *self, Batch *batch, GVariant *objects)
 {
   for (gsize i = 0; i < g_variant_n_children (objects); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (objects, i);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (objects, i);
 
       take_entry (self, batch, entry);
     }
@@ -239,7 +239,7 @@ take_removed (ClusterCache *self, GVariant *parameters)
 static void
 take_changed (ClusterCache *self, const char *path, GVariant *parameters)
 {
-  g_autoptr(GVariant) changed = NULL;
+  g_autoptr (GVariant) changed = NULL;
   const ClusterKindInfo *kind;
   const char *interface;
   gpointer object;

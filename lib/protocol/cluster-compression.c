@@ -12,7 +12,7 @@
 static GBytes *
 convert (GConverter *converter, GBytes *input, gsize size_max, GError **error)
 {
-  g_autoptr(GByteArray) output = g_byte_array_new ();
+  g_autoptr (GByteArray) output = g_byte_array_new ();
   GConverterResult result = G_CONVERTER_CONVERTED;
   gsize left, n_read, n_written;
   const guint8 *next = g_bytes_get_data (input, &left);
@@ -26,8 +26,8 @@ convert (GConverter *converter, GBytes *input, gsize size_max, GError **error)
         return NULL;
       if (output->len + n_written > size_max)
         {
-          g_set_error (error, G_IO_ERROR, G_IO_ERROR_MESSAGE_TOO_LARGE,
-                       _("The reply is larger than %zu bytes"), size_max);
+          g_set_error (error, G_IO_ERROR, G_IO_ERROR_MESSAGE_TOO_LARGE, _ ("The reply is larger than %zu bytes"),
+                       size_max);
           return NULL;
         }
       g_byte_array_append (output, buffer, n_written);
@@ -38,7 +38,7 @@ convert (GConverter *converter, GBytes *input, gsize size_max, GError **error)
 GBytes *
 cluster_compress (GBytes *plain, gsize size_max, GError **error)
 {
-  g_autoptr(GZlibCompressor) compressor = g_zlib_compressor_new (G_ZLIB_COMPRESSOR_FORMAT_ZLIB, FASTEST_LEVEL);
+  g_autoptr (GZlibCompressor) compressor = g_zlib_compressor_new (G_ZLIB_COMPRESSOR_FORMAT_ZLIB, FASTEST_LEVEL);
 
   return convert (G_CONVERTER (compressor), plain, size_max, error);
 }
@@ -46,7 +46,7 @@ cluster_compress (GBytes *plain, gsize size_max, GError **error)
 GBytes *
 cluster_expand (GBytes *compressed, gsize size_max, GError **error)
 {
-  g_autoptr(GZlibDecompressor) decompressor = g_zlib_decompressor_new (G_ZLIB_COMPRESSOR_FORMAT_ZLIB);
+  g_autoptr (GZlibDecompressor) decompressor = g_zlib_decompressor_new (G_ZLIB_COMPRESSOR_FORMAT_ZLIB);
 
   return convert (G_CONVERTER (decompressor), compressed, size_max, error);
 }

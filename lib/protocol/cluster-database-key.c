@@ -55,7 +55,7 @@ static const char *const internal_properties[] = { "Asked",
 const ClusterKindInfo *
 cluster_database_key_parse (const char *key, char **id, const char **property)
 {
-  g_auto(GStrv) parts = g_strsplit (key, "/", 4);
+  g_auto (GStrv) parts = g_strsplit (key, "/", 4);
   const ClusterKindInfo *kind = *key == '/' && parts[2] != NULL ? cluster_kind_find_for_folder (parts[1]) : NULL;
 
   if (kind == NULL || (!cluster_kind_is_single (kind) && parts[3] == NULL))

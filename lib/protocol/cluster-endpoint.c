@@ -36,7 +36,7 @@ get_flags (const ClusterEndpoint *self)
 static GVariant *
 translate_reply (GVariant *reply, GError *fault, gboolean has_messages, GError **error)
 {
-  g_autoptr(GVariant) original = reply;
+  g_autoptr (GVariant) original = reply;
 
   if (reply != NULL)
     return has_messages ? cluster_translate_value (original) : g_steal_pointer (&original);
@@ -124,9 +124,9 @@ find_fallback (const ListMethod *failed, const GError *error)
 static GVariant *
 unpack_objects (const ListMethod *method, GVariant *reply, GError **error)
 {
-  g_autoptr(GVariant) content = g_variant_get_child_value (reply, 0);
-  g_autoptr(GVariant) objects = NULL;
-  g_autoptr(GBytes) sent = NULL, bytes = NULL;
+  g_autoptr (GVariant) content = g_variant_get_child_value (reply, 0);
+  g_autoptr (GVariant) objects = NULL;
+  g_autoptr (GBytes) sent = NULL, bytes = NULL;
 
   if (method == &managed)
     return g_steal_pointer (&content);
@@ -164,10 +164,10 @@ request_list (GTask *task, const ListMethod *method)
 static void
 listed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GTask) task = user_data;
+  g_autoptr (GTask) task = user_data;
   const Listing *listing = g_task_get_task_data (task);
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply = cluster_endpoint_call_finish (G_DBUS_CONNECTION (source), result, FALSE, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) reply = cluster_endpoint_call_finish (G_DBUS_CONNECTION (source), result, FALSE, &error);
   GVariant *objects = reply != NULL ? unpack_objects (listing->method, reply, &error) : NULL;
   const ListMethod *fallback = reply == NULL ? find_fallback (listing->method, error) : NULL;
 
@@ -206,11 +206,11 @@ cluster_endpoint_list_finish (GAsyncResult *result, GError **error)
 GVariant *
 cluster_endpoint_list_sync (const ClusterEndpoint *self, GCancellable *cancellable, GError **error)
 {
-  g_autoptr(GError) fault = NULL;
+  g_autoptr (GError) fault = NULL;
 
   for (const ListMethod *method = &packed; method != NULL; method = find_fallback (method, fault))
     {
-      g_autoptr(GVariant) reply = NULL;
+      g_autoptr (GVariant) reply = NULL;
 
       g_clear_error (&fault);
       reply = cluster_endpoint_call_sync (self, method->path, method->interface, method->name, NULL,

@@ -128,7 +128,7 @@ cluster_format_match (const char *format, const char *text, ClusterFormatMatch *
 char *
 cluster_format_fill (const char *format, const char *const *arguments, guint n_arguments)
 {
-  g_autoptr(GString) text = g_string_new (NULL);
+  g_autoptr (GString) text = g_string_new (NULL);
   guint position = 0;
 
   for (; *format != '\0'; format++)

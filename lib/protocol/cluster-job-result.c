@@ -15,7 +15,7 @@
 GVariant *
 cluster_job_result_read (GVariant *properties)
 {
-  g_autoptr(GVariant) result = g_variant_lookup_value (properties, "Result", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) result = g_variant_lookup_value (properties, "Result", G_VARIANT_TYPE_VARDICT);
   const char *state = "", *name = "", *message = "";
   g_autofree char *translated = NULL;
 

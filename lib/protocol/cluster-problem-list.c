@@ -51,7 +51,7 @@ static const Rule rules[] = {
 static char *
 dup_text (const ClusterProblemSource *source, gpointer object, const char *property)
 {
-  g_autoptr(GVariant) value = source->get_value (object, property);
+  g_autoptr (GVariant) value = source->get_value (object, property);
 
   if (value == NULL)
     return g_strdup ("");
@@ -88,7 +88,7 @@ make_problem (const ClusterProblemSource *source, const Rule *rule, gpointer obj
     dup_text (source, object, rule->object_kind == CLUSTER_KIND_QUORUM ? "NetworkProblem" : "Reason");
   g_autofree char *id =
     g_strjoin (":", rule->kind, cluster_kind_is_single (&cluster_kinds[rule->object_kind]) ? NULL : name, NULL);
-  g_autofree char *summary = g_strdup_printf (_(rule->summary), name);
+  g_autofree char *summary = g_strdup_printf (_ (rule->summary), name);
   const char *path = source->get_path (object);
 
   return g_variant_ref_sink (g_variant_new_parsed (
@@ -107,9 +107,9 @@ compare_ids (gconstpointer a, gconstpointer b)
 static void
 derive (const ClusterProblemSource *source, const Rule *rule, GPtrArray *problems)
 {
-  g_autoptr(GPtrArray) objects = cluster_cache_list (source->cache, rule->object_kind);
-  g_autoptr(GPtrArray) nodes = cluster_cache_list (source->cache, CLUSTER_KIND_NODE);
-  g_autoptr(GPtrArray) found = g_ptr_array_new ();
+  g_autoptr (GPtrArray) objects = cluster_cache_list (source->cache, rule->object_kind);
+  g_autoptr (GPtrArray) nodes = cluster_cache_list (source->cache, CLUSTER_KIND_NODE);
+  g_autoptr (GPtrArray) found = g_ptr_array_new ();
 
   if (nodes->len < 2 && g_str_equal (rule->kind, "no-fencing"))
     return;
@@ -126,7 +126,7 @@ cluster_problem_list_read (const ClusterProblemSource *source)
 {
   gpointer cluster =
     cluster_cache_lookup (source->cache, CLUSTER_KIND_CLUSTER, cluster_kinds[CLUSTER_KIND_CLUSTER].path);
-  g_autoptr(GVariant) listed = cluster != NULL ? source->get_value (cluster, "Problems") : NULL;
+  g_autoptr (GVariant) listed = cluster != NULL ? source->get_value (cluster, "Problems") : NULL;
   GPtrArray *problems = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
 
   if (listed != NULL && g_variant_is_of_type (listed, G_VARIANT_TYPE ("aa{sv}")))

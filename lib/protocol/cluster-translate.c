@@ -39,8 +39,8 @@ is_message_field (GVariant *value, gsize index)
 static GVariant *
 translate_entry (ClusterTranslator *translator, GVariant *dictionary, GVariant *entry)
 {
-  g_autoptr(GVariant) key = g_variant_get_child_value (entry, 0);
-  g_autoptr(GVariant) value = g_variant_get_child_value (entry, 1);
+  g_autoptr (GVariant) key = g_variant_get_child_value (entry, 0);
+  g_autoptr (GVariant) value = g_variant_get_child_value (entry, 1);
   const char *name = g_variant_get_string (key, NULL);
   /* Users write the description of every object except a resource type. */
   gboolean is_message = g_strv_contains (message_keys, name)
@@ -49,7 +49,7 @@ translate_entry (ClusterTranslator *translator, GVariant *dictionary, GVariant *
   gboolean is_data = g_strv_contains (data_keys, name)
                      || (g_str_equal (name, "text") && g_variant_lookup (dictionary, "reference-text", "&s", NULL))
                      || (g_str_equal (name, "cause") && g_variant_lookup (dictionary, "cause-text", "&s", NULL));
-  g_autoptr(GVariant) translated = is_data ? NULL : translate (translator, value, is_message);
+  g_autoptr (GVariant) translated = is_data ? NULL : translate (translator, value, is_message);
 
   return translated != NULL ? g_variant_ref_sink (g_variant_new_dict_entry (key, translated)) : NULL;
 }
@@ -67,13 +67,13 @@ translate_child (ClusterTranslator *translator, GVariant *value, gsize index, GV
 static GVariant *
 translate_container (ClusterTranslator *translator, GVariant *value, gboolean is_message)
 {
-  g_autoptr(GPtrArray) children = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
+  g_autoptr (GPtrArray) children = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   gboolean is_changed = FALSE;
   GVariantBuilder builder;
 
   for (gsize i = 0; i < g_variant_n_children (value); i++)
     {
-      g_autoptr(GVariant) child = g_variant_get_child_value (value, i);
+      g_autoptr (GVariant) child = g_variant_get_child_value (value, i);
       GVariant *translated = translate_child (translator, value, i, child, is_message);
 
       is_changed |= translated != NULL;
@@ -140,7 +140,7 @@ cluster_translate_with (ClusterTranslator *translator, GVariant *value)
 GVariant *
 cluster_translate_value (GVariant *value)
 {
-  g_autoptr(ClusterTranslator) translator = cluster_translator_new ();
+  g_autoptr (ClusterTranslator) translator = cluster_translator_new ();
 
   return cluster_translate_with (translator, value);
 }
@@ -149,7 +149,7 @@ cluster_translate_value (GVariant *value)
 char *
 cluster_translate_text (const char *text)
 {
-  g_autoptr(ClusterTranslator) translator = cluster_translator_new ();
+  g_autoptr (ClusterTranslator) translator = cluster_translator_new ();
 
   return translator != NULL ? cluster_translator_translate (translator, text) : g_strdup (text);
 }

@@ -113,7 +113,7 @@ try_match (ClusterTranslator *self,
            const char *translation,
            Reading *best)
 {
-  g_autoptr(GPtrArray) arguments = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) arguments = g_ptr_array_new_with_free_func (g_free);
   Reading reading = { NULL, strlen (text), TRUE };
 
   for (guint i = 0; i < match->n_arguments; i++)

@@ -111,9 +111,9 @@ cluster_expiry_report (const ClusterExpiry *self,
       g_autofree char *date = g_date_time_format (end, "%Y-%m-%d %H:%M UTC");
       g_autofree char *subject = g_utf8_make_valid (self->subject, -1);
 
-      message = g_strdup_printf (left_s < 0
-                                 ? _("The certificate “%s” for %s expired on %s. %s")
-                                 : _("The certificate “%s” for %s expires on %s. %s"), subject, place, date, advice);
+      message = g_strdup_printf (left_s < 0 ? _ ("The certificate “%s” for %s expired on %s. %s")
+                                            : _ ("The certificate “%s” for %s expires on %s. %s"),
+                                 subject, place, date, advice);
     }
   cluster_resource_set_degraded (resource, expiring, left_s >= 0 ? message : NULL, NULL);
   cluster_resource_set_degraded (resource, expired, left_s < 0 ? message : NULL, NULL);

@@ -24,14 +24,14 @@
 gboolean
 cluster_command_parse (const char *property, const char *command, char ***argv, GError **error)
 {
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
 
   *argv = NULL;
   if (command == NULL || g_shell_parse_argv (command, NULL, argv, &problem)
       || g_error_matches (problem, G_SHELL_ERROR, G_SHELL_ERROR_EMPTY_STRING))
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("cannot parse %s: %s; check for unmatched quotes"), property, problem->message);
+               _ ("cannot parse %s: %s; check for unmatched quotes"), property, problem->message);
   return FALSE;
 }
 
@@ -44,21 +44,21 @@ cluster_command_validate (GVariantBuilder *problems,
                           gboolean is_local)
 {
   const char *command = "";
-  g_auto(GStrv) argv = NULL;
+  g_auto (GStrv) argv = NULL;
   g_autofree char *found = NULL, *message = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   g_variant_lookup (properties, property, "&s", &command);
   if (!cluster_command_parse (property, command, &argv, &error))
     message = g_strdup (error->message);
   else if (argv == NULL && is_required)
-    message = g_strdup_printf (_("%s is empty; set it to the program to run"), property);
+    message = g_strdup_printf (_ ("%s is empty; set it to the program to run"), property);
   else if (argv != NULL && is_local)
     {
       found = g_find_program_in_path (argv[0]);
       if (found == NULL)
         message = g_strdup_printf (
-          _("program '%.256s' was not found on this node; install it or use its absolute path"), argv[0]);
+          _ ("program '%.256s' was not found on this node; install it or use its absolute path"), argv[0]);
     }
   if (message != NULL)
     g_variant_builder_add_parsed (problems, "{'property': <%s>, 'message': <%s>}", property, message);
@@ -68,10 +68,10 @@ char *
 cluster_command_describe_end (int status)
 {
   if (status == -1)
-    return g_strdup (_("exited"));
+    return g_strdup (_ ("exited"));
   if (WIFSIGNALED (status))
-    return g_strdup_printf (_("was killed by signal %d (%s)"), WTERMSIG (status), g_strsignal (WTERMSIG (status)));
-  return g_strdup_printf (_("exited with code %d"), WEXITSTATUS (status));
+    return g_strdup_printf (_ ("was killed by signal %d (%s)"), WTERMSIG (status), g_strsignal (WTERMSIG (status)));
+  return g_strdup_printf (_ ("exited with code %d"), WEXITSTATUS (status));
 }
 
 /* Waits for @process, whose output is captured, and kills it after @timeout_ms. Returns whether it exited with 0. */
@@ -88,7 +88,7 @@ cluster_command_finish (ClusterProcess *process,
   if (!cluster_process_wait (process, timeout_ms, cancellable, error))
     {
       cluster_process_signal_group (process, SIGKILL);
-      g_prefix_error (error, _("'%.256s': "), program);
+      g_prefix_error (error, _ ("'%.256s': "), program);
       return FALSE;
     }
   if (cluster_process_get_wait_status (process) == 0)

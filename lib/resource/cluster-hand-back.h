@@ -23,8 +23,8 @@ G_GNUC_PRINTF (3, 4)
 static inline ClusterResourceResult
 cluster_hand_back_add (GVariant **output, const char *key, const char *format, ...)
 {
-  g_autoptr(GVariant) before = *output;
-  g_autoptr(GVariantDict) reply = g_variant_dict_new (before);
+  g_autoptr (GVariant) before = *output;
+  g_autoptr (GVariantDict) reply = g_variant_dict_new (before);
   g_autofree const char **earlier = NULL;
   g_autofree char *line = NULL;
   GVariantBuilder lines;

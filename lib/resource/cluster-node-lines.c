@@ -24,7 +24,7 @@ is_comment (const char *line)
 static char *
 find_name (const GRegex *regex, const char *line)
 {
-  g_autoptr(GMatchInfo) match = NULL;
+  g_autoptr (GMatchInfo) match = NULL;
   g_autofree char *name = NULL;
 
   if (!g_regex_match (regex, line, 0, &match))
@@ -57,7 +57,7 @@ cluster_node_lines_compile (const char *pattern)
 char *
 cluster_node_lines_remove (const GRegex *regex, const char *text)
 {
-  g_auto(GStrv) lines = split (text);
+  g_auto (GStrv) lines = split (text);
   GString *rest = g_string_new (NULL);
   gboolean has_own = FALSE, has_common = FALSE;
 
@@ -76,7 +76,7 @@ cluster_node_lines_remove (const GRegex *regex, const char *text)
 char *
 cluster_node_lines_merge (const GRegex *regex, const char *incoming, const char *own)
 {
-  g_auto(GStrv) lines = split (incoming), own_lines = split (own);
+  g_auto (GStrv) lines = split (incoming), own_lines = split (own);
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; lines[i] != NULL; i++)

@@ -63,7 +63,7 @@ exited_cb (int fd, GIOCondition condition, gpointer user_data)
 
   for (int i = 0; i < n_events; i++)
     {
-      g_autoptr(GSource) source = take_waiting ((gint64) events[i].data.u64);
+      g_autoptr (GSource) source = take_waiting ((gint64) events[i].data.u64);
 
       if (source != NULL && !g_source_is_destroyed (source))
         g_source_attach (source, NULL);
@@ -75,7 +75,7 @@ exited_cb (int fd, GIOCondition condition, gpointer user_data)
 static gboolean
 start_waiting (ProcessSource *self)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   struct epoll_event event = { .events = EPOLLIN | EPOLLONESHOT, .data.u64 = (guint64) ++last_key };
 
   if (waiting == NULL && (epoll_fd = epoll_create1 (EPOLL_CLOEXEC)) >= 0)

@@ -37,7 +37,7 @@ static GHashTable *tests; /* storage -> Test */
 static int
 read_block (const char *path)
 {
-  _Alignas(BLOCK_BYTES) char block[BLOCK_BYTES];
+  _Alignas (BLOCK_BYTES) char block[BLOCK_BYTES];
   struct stat info;
   int fd, code;
 
@@ -70,9 +70,9 @@ test_path (const char *path)
 static ClusterReach
 test_server (const char *address)
 {
-  g_autoptr(GSocketClient) client =
-               g_object_new (G_TYPE_SOCKET_CLIENT, "enable-proxy", FALSE, "timeout", WAIT_S, NULL);
-  g_autoptr(GSocketConnection) connection = g_socket_client_connect_to_host (client, address, 0, NULL, NULL);
+  g_autoptr (GSocketClient) client =
+    g_object_new (G_TYPE_SOCKET_CLIENT, "enable-proxy", FALSE, "timeout", WAIT_S, NULL);
+  g_autoptr (GSocketConnection) connection = g_socket_client_connect_to_host (client, address, 0, NULL, NULL);
 
   return connection != NULL ? CLUSTER_REACH_ANSWERS : CLUSTER_REACH_FAILS;
 }
@@ -82,7 +82,7 @@ run (gpointer data)
 {
   Test *test = data;
   ClusterReach result = g_path_is_absolute (test->storage) ? test_path (test->storage) : test_server (test->storage);
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
 
   test->result = result;
   test->ended = g_get_monotonic_time ();
@@ -94,7 +94,7 @@ run (gpointer data)
 ClusterReach
 cluster_reach_test (const char *storage)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   gint64 now = g_get_monotonic_time ();
   Test *test;
 
@@ -134,10 +134,10 @@ cluster_reach_control (GVariant *input, GVariant **output, GError **error)
 char **
 cluster_reach_ask_standbys (ClusterResource *resource, GVariant *input)
 {
-  g_autoptr(GVariant) arguments = g_variant_ref_sink (g_variant_new ("(s)", resource->id));
-  g_autoptr(GVariant) options =
-               g_variant_ref_sink (g_variant_new_parsed ("{'type': <%s>, 'input': %v}", resource->type_name, input));
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GVariant) arguments = g_variant_ref_sink (g_variant_new ("(s)", resource->id));
+  g_autoptr (GVariant) options =
+    g_variant_ref_sink (g_variant_new_parsed ("{'type': <%s>, 'input': %v}", resource->type_name, input));
+  g_autoptr (GVariant) reply = NULL;
 
   if (resource->ask != NULL)
     reply = resource->ask (resource->ask_data, "PollStandbys", arguments, options,
@@ -152,7 +152,7 @@ cluster_reach_ask_standbys (ClusterResource *resource, GVariant *input)
 gboolean
 cluster_reach_compare (ClusterResource *resource, const char *storage, gint64 *excused_until)
 {
-  g_auto(GStrv) nodes = cluster_reach_ask_standbys (resource, g_variant_new_parsed ("{'storage': <%s>}", storage));
+  g_auto (GStrv) nodes = cluster_reach_ask_standbys (resource, g_variant_new_parsed ("{'storage': <%s>}", storage));
 
   if (nodes[0] == NULL)
     *excused_until = g_get_monotonic_time () + RECONNECT_US;
@@ -175,6 +175,6 @@ cluster_reach_report_wait (ClusterResource *resource, const char *path)
 
   if (path != NULL)
     message = g_strdup_printf (
-      _("The storage of “%s” does not respond. A failover would not help, so the cluster waits"), path);
+      _ ("The storage of “%s” does not respond. A failover would not help, so the cluster waits"), path);
   cluster_resource_set_degraded (resource, "outage", message, NULL);
 }

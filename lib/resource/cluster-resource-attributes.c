@@ -11,14 +11,14 @@
 static GVariant *
 ask (ClusterResource *resource, const char *method, GVariant *arguments, GVariantDict *options, GError **error)
 {
-  g_autoptr(GVariant) owned_arguments = g_variant_ref_sink (arguments), owned_options = NULL;
-  g_autoptr(GCancellable) cancellable = NULL;
+  g_autoptr (GVariant) owned_arguments = g_variant_ref_sink (arguments), owned_options = NULL;
+  g_autoptr (GCancellable) cancellable = NULL;
 
   g_variant_dict_insert (options, "linearizable", "b", TRUE);
   owned_options = g_variant_ref_sink (g_variant_dict_end (options));
   if (resource->ask == NULL)
     {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("the cluster service is not running"));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _ ("the cluster service is not running"));
       return NULL;
     }
   g_mutex_lock (&resource->lock);
@@ -33,7 +33,7 @@ check_text (const char *text, GError **error)
   if (text == NULL || g_utf8_validate (text, -1, NULL))
     return TRUE;
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("the name and the value of an attribute must be valid UTF-8"));
+                       _ ("the name and the value of an attribute must be valid UTF-8"));
   return FALSE;
 }
 
@@ -61,7 +61,7 @@ cluster_resource_set_attribute (ClusterResource *resource,
                                 GError **error)
 {
   static const char *const lifetimes[] = { "permanent", "reboot", "private" };
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GVariant) reply = NULL;
   GVariantDict options;
 
   g_return_val_if_fail (resource != NULL && name != NULL && lifetime < G_N_ELEMENTS (lifetimes), FALSE);
@@ -99,7 +99,7 @@ cluster_resource_replace_attribute (ClusterResource *resource,
                                     const char *value,
                                     GError **error)
 {
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GVariant) reply = NULL;
   GVariantDict options;
 
   g_return_val_if_fail (resource != NULL && name != NULL, FALSE);
@@ -118,7 +118,7 @@ cluster_resource_replace_attribute (ClusterResource *resource,
 static GHashTable *
 list (ClusterResource *resource, const char *node, const char *name, GError **error)
 {
-  g_autoptr(GVariant) reply = NULL, items = NULL;
+  g_autoptr (GVariant) reply = NULL, items = NULL;
   GVariantDict options;
   GHashTable *values;
 
@@ -135,7 +135,7 @@ list (ClusterResource *resource, const char *node, const char *name, GError **er
   values = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   for (gsize i = 0; i < g_variant_n_children (items); i++)
     {
-      g_autoptr(GVariant) item = g_variant_get_child_value (items, i);
+      g_autoptr (GVariant) item = g_variant_get_child_value (items, i);
       const char *owner, *value;
 
       if (g_variant_lookup (item, "node", "&s", &owner) && g_variant_lookup (item, "value", "&s", &value))
@@ -163,7 +163,7 @@ cluster_resource_get_attribute (ClusterResource *resource,
                                 char **value,
                                 GError **error)
 {
-  g_autoptr(GHashTable) values = NULL;
+  g_autoptr (GHashTable) values = NULL;
 
   g_return_val_if_fail (resource != NULL && name != NULL && value != NULL, FALSE);
   node = node != NULL ? node : cluster_resource_get_node_name (resource);
@@ -268,7 +268,7 @@ cluster_resource_clear_promotion_score (ClusterResource *resource, const char *n
 gboolean
 cluster_resource_set_demands (ClusterResource *resource, const char *demands, GError **error)
 {
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GVariant) reply = NULL;
   GVariantDict options;
 
   g_return_val_if_fail (resource != NULL && demands != NULL && g_utf8_validate (demands, -1, NULL), FALSE);

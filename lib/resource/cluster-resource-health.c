@@ -43,7 +43,7 @@ tell_host (ClusterResource *resource)
 static gboolean
 replace (GVariant **field, GVariant *value)
 {
-  g_autoptr(GVariant) owned = g_variant_ref_sink (value);
+  g_autoptr (GVariant) owned = g_variant_ref_sink (value);
   gboolean is_empty = g_variant_n_children (owned) == 0;
 
   if (*field != NULL ? g_variant_equal (*field, owned) : is_empty)
@@ -64,7 +64,7 @@ with_degradation (GVariant *list, const char *key, GVariant *entry)
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("a(sss)"));
   for (gsize i = 0; i < count; i++)
     {
-      g_autoptr(GVariant) old = g_variant_get_child_value (list, i);
+      g_autoptr (GVariant) old = g_variant_get_child_value (list, i);
       const char *old_key;
 
       g_variant_get_child (old, 0, "&s", &old_key);
@@ -100,12 +100,12 @@ new_text (ClusterResource *resource, const char *text)
 void
 cluster_resource_set_degraded (ClusterResource *resource, const char *key, const char *message, const char *control)
 {
-  g_autoptr(GVariant) entry = NULL;
+  g_autoptr (GVariant) entry = NULL;
   gboolean is_changed;
 
   if (!is_name (key) || (control != NULL && !is_name (control)))
     {
-      cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("ignoring a degradation with an invalid key or command"));
+      cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _ ("ignoring a degradation with an invalid key or command"));
       return;
     }
   if (message != NULL)
@@ -133,7 +133,7 @@ cluster_resource_set_degraded (ClusterResource *resource, const char *key, const
 void
 cluster_resource_set_figures (ClusterResource *resource, GVariant *figures)
 {
-  g_autoptr(GVariant) owned = figures != NULL ? g_variant_ref_sink (figures) : NULL;
+  g_autoptr (GVariant) owned = figures != NULL ? g_variant_ref_sink (figures) : NULL;
   GVariantDict valid;
   gboolean is_changed;
 
@@ -141,12 +141,12 @@ cluster_resource_set_figures (ClusterResource *resource, GVariant *figures)
   g_variant_dict_init (&valid, NULL);
   for (gsize i = 0; owned != NULL && i < g_variant_n_children (owned); i++)
     {
-      g_autoptr(GVariant) value = NULL;
+      g_autoptr (GVariant) value = NULL;
       const char *name;
 
       g_variant_get_child (owned, i, "{&sv}", &name, &value);
       if (i >= FIGURES_MAX || !is_name (name) || !is_figure (value))
-        cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("ignoring the invalid figure '%s'"), name);
+        cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _ ("ignoring the invalid figure '%s'"), name);
       else if (g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
         g_variant_dict_insert_value (&valid, name, new_text (resource, g_variant_get_string (value, NULL)));
       else
@@ -197,7 +197,7 @@ cluster_resource_set_restarting (ClusterResource *resource, gboolean is_restarti
 guint
 cluster_resource_get_restart_count (ClusterResource *resource)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&resource->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&resource->lock);
 
   return resource->restart_count;
 }
@@ -223,7 +223,7 @@ cluster_resource_add_log_unit (ClusterResource *resource, const char *unit)
 GVariant *
 cluster_resource_dup_health (ClusterResource *resource)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&resource->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&resource->lock);
 
   if (resource->degradations == NULL && resource->figures == NULL)
     return NULL;
@@ -235,7 +235,7 @@ cluster_resource_dup_health (ClusterResource *resource)
 void
 cluster_resource_clear_health (ClusterResource *resource)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&resource->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&resource->lock);
 
   g_clear_pointer (&resource->degradations, g_variant_unref);
   g_clear_pointer (&resource->figures, g_variant_unref);

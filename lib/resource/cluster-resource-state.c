@@ -11,12 +11,12 @@
 static GVariant *
 ask (ClusterResource *resource, const char *method, GVariant *options, GError **error)
 {
-  g_autoptr(GVariant) arguments = g_variant_ref_sink (g_variant_new ("(s)", cluster_resource_get_id (resource))),
+  g_autoptr (GVariant) arguments = g_variant_ref_sink (g_variant_new ("(s)", cluster_resource_get_id (resource))),
                        owned = g_variant_ref_sink (options);
 
   if (resource->ask != NULL)
     return resource->ask (resource->ask_data, method, arguments, owned, NULL, error);
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("the cluster service is not running"));
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _ ("the cluster service is not running"));
   return NULL;
 }
 
@@ -36,8 +36,8 @@ ask (ClusterResource *resource, const char *method, GVariant *options, GError **
 GVariant *
 cluster_resource_load_state (ClusterResource *resource, guint64 *revision, gboolean *is_owner, GError **error)
 {
-  g_autoptr(GVariant) reply =
-               ask (resource, "LoadState", g_variant_new_parsed ("{'type': <%s>}", resource->type_name), error);
+  g_autoptr (GVariant) reply =
+    ask (resource, "LoadState", g_variant_new_parsed ("{'type': <%s>}", resource->type_name), error);
   GVariant *state = NULL;
 
   if (reply != NULL)
@@ -65,7 +65,7 @@ cluster_resource_load_state (ClusterResource *resource, guint64 *revision, gbool
 gboolean
 cluster_resource_save_state (ClusterResource *resource, GVariant *state, guint64 revision, GError **error)
 {
-  g_autoptr(GVariant) reply = ask (
+  g_autoptr (GVariant) reply = ask (
     resource, "SaveState",
     g_variant_new_parsed ("{'type': <%s>, 'value': <%@a{sv}>, 'revision': <%t>}", resource->type_name, state, revision),
     error);

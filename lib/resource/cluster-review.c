@@ -274,13 +274,13 @@ cluster_review_add (ClusterReview *review, ClusterReviewKind kind, const char *n
 GVariant *
 cluster_review_dup_input (ClusterReview *review, ClusterResource *resource)
 {
-  g_autoptr(GVariant) stored = g_variant_lookup_value (review->config, "Private", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) stored = g_variant_lookup_value (review->config, "Private", G_VARIANT_TYPE_VARDICT);
   GVariantDict input;
 
   g_variant_dict_init (&input, stored);
   for (gsize i = 0; stored != NULL && i < g_variant_n_children (stored); i++)
     {
-      g_autoptr(GVariant) resolved = NULL;
+      g_autoptr (GVariant) resolved = NULL;
       const char *name;
 
       g_variant_get_child (stored, i, "{&sv}", &name, NULL);
@@ -296,11 +296,11 @@ cluster_review_dup_input (ClusterReview *review, ClusterResource *resource)
 void
 cluster_review_add_problems (ClusterReview *review, GVariant *problems, ClusterReviewKind kind)
 {
-  g_autoptr(GVariant) owned = g_variant_ref_sink (problems);
+  g_autoptr (GVariant) owned = g_variant_ref_sink (problems);
 
   for (gsize i = 0; i < g_variant_n_children (owned); i++)
     {
-      g_autoptr(GVariant) problem = g_variant_get_child_value (owned, i);
+      g_autoptr (GVariant) problem = g_variant_get_child_value (owned, i);
       gboolean is_missing = FALSE, is_advice = FALSE;
       const char *message;
 

@@ -102,7 +102,7 @@ list_owned (GArray *listeners, int pid)
 {
   static const char prefix[] = "socket:[";
   g_autofree char *folder = g_strdup_printf ("/proc/%d/fd", pid);
-  g_autoptr(GDir) descriptors = g_dir_open (folder, 0, NULL);
+  g_autoptr (GDir) descriptors = g_dir_open (folder, 0, NULL);
   GPtrArray *owned = g_ptr_array_new ();
   const char *name;
 
@@ -195,9 +195,9 @@ is_default_source (GInetAddress *address)
   GSocketFamily family = g_inet_address_get_family (address);
   gsize size = g_inet_address_get_native_size (address);
   g_autofree guint8 *bytes = g_memdup2 (g_inet_address_to_bytes (address), size);
-  g_autoptr(GSocket) socket = g_socket_new (family, G_SOCKET_TYPE_DATAGRAM, G_SOCKET_PROTOCOL_UDP, NULL);
-  g_autoptr(GSocketAddress) target = NULL, source = NULL;
-  g_autoptr(GInetAddress) neighbor = NULL;
+  g_autoptr (GSocket) socket = g_socket_new (family, G_SOCKET_TYPE_DATAGRAM, G_SOCKET_PROTOCOL_UDP, NULL);
+  g_autoptr (GSocketAddress) target = NULL, source = NULL;
+  g_autoptr (GInetAddress) neighbor = NULL;
 
   bytes[size - 1] ^= 3;
   neighbor = g_inet_address_new_from_bytes (bytes, family);
@@ -220,7 +220,7 @@ is_local (GInetAddress *address)
   for (const struct ifaddrs *one = all; one != NULL && !is_found; one = one->ifa_next)
     if (one->ifa_addr != NULL && one->ifa_addr->sa_family == g_inet_address_get_family (address))
       {
-        g_autoptr(GSocketAddress) own = g_socket_address_new_from_native (one->ifa_addr, sizeof (struct sockaddr_in6));
+        g_autoptr (GSocketAddress) own = g_socket_address_new_from_native (one->ifa_addr, sizeof (struct sockaddr_in6));
 
         is_found = g_inet_address_equal (g_inet_socket_address_get_address (G_INET_SOCKET_ADDRESS (own)), address);
       }
@@ -243,7 +243,7 @@ insert_port (GArray *ports, guint16 port)
 gint64
 cluster_udp_count_unread (GInetSocketAddress *server)
 {
-  g_autoptr(GArray) listeners = list_listeners ();
+  g_autoptr (GArray) listeners = list_listeners ();
   gint64 exact = -1, wildcard = -1;
 
   for (guint i = 0; i < listeners->len; i++)
@@ -273,14 +273,14 @@ cluster_udp_count_unread (GInetSocketAddress *server)
 GArray *
 cluster_udp_find_misdirected (const GArray *pids, const char *virtual_address)
 {
-  g_autoptr(GInetAddress) address = g_inet_address_new_from_string (virtual_address);
-  g_autoptr(GArray) listeners = list_listeners ();
+  g_autoptr (GInetAddress) address = g_inet_address_new_from_string (virtual_address);
+  g_autoptr (GArray) listeners = list_listeners ();
   GArray *ports = g_array_new (FALSE, FALSE, sizeof (guint16));
 
   for (guint i = 0; address != NULL && i < pids->len; i++)
     {
       int pid = g_array_index (pids, int, i);
-      g_autoptr(GPtrArray) owned = list_owned (listeners, pid);
+      g_autoptr (GPtrArray) owned = list_owned (listeners, pid);
 
       for (guint j = 0; j < owned->len; j++)
         if (is_wildcard_server (owned->pdata[j], owned)
@@ -296,9 +296,9 @@ char *
 cluster_udp_describe (guint16 port, const char *virtual_address)
 {
   return g_strdup_printf (
-    _("replies from UDP port %u leave from the node's own address instead of %s, so clients "
-                            "discard them; turn on the server's setting for several addresses, such as "
-                            "'interface-automatic: yes' in Unbound or 'multihome' in OpenVPN, or bind it to that address, "
-"and restart it"),
-       port, virtual_address);
+    _ ("replies from UDP port %u leave from the node's own address instead of %s, so clients "
+       "discard them; turn on the server's setting for several addresses, such as "
+       "'interface-automatic: yes' in Unbound or 'multihome' in OpenVPN, or bind it to that address, "
+       "and restart it"),
+    port, virtual_address);
 }

@@ -48,7 +48,7 @@ char *
 cluster_secret_decode (const char *data, gsize length, gboolean *had_blanks, GError **error)
 {
   g_autofree char *text = to_text (data, length);
-  g_autoptr(GString) lines = g_string_new (text);
+  g_autoptr (GString) lines = g_string_new (text);
   g_autofree char *secret = NULL;
 
   g_string_replace (lines, "\r\n", "\n", 0);
@@ -56,7 +56,7 @@ cluster_secret_decode (const char *data, gsize length, gboolean *had_blanks, GEr
   if (*secret == '\0')
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                           text == NULL ? _("the secret is not text") : _("the secret is empty"));
+                           text == NULL ? _ ("the secret is not text") : _ ("the secret is empty"));
       return NULL;
     }
   if (had_blanks != NULL)
@@ -74,15 +74,15 @@ check_file (const char *path, GError **error)
   struct stat info;
 
   if (lstat (path, &info) < 0)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                 _("The secret %s cannot be read on this node: %s"), path, g_strerror (errno));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("The secret %s cannot be read on this node: %s"),
+                 path, g_strerror (errno));
   else if (!S_ISREG (info.st_mode) || info.st_size > FILE_BYTES_MAX)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
-                 _("The secret %s must be a regular file of at most %d bytes"), path, FILE_BYTES_MAX);
+                 _ ("The secret %s must be a regular file of at most %d bytes"), path, FILE_BYTES_MAX);
   else if (info.st_uid != geteuid () || (info.st_mode & 0077) != 0)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
-                 _("Other users can access the secret %s, so it is not used. Run: chown %s %s && chmod 600 %s"), path,
-                    g_get_user_name (), path, path);
+                 _ ("Other users can access the secret %s, so it is not used. Run: chown %s %s && chmod 600 %s"), path,
+                 g_get_user_name (), path, path);
   else
     return TRUE;
   return FALSE;
@@ -108,8 +108,8 @@ cluster_secret_read (const char *folder, const char *name, GError **error)
 
   if (*name == '\0' || *name == '.' || strchr (name, '/') != NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME,
-                   _("“%s” is not the name of a file in %s"), name, folder);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME, _ ("“%s” is not the name of a file in %s"), name,
+                   folder);
       return NULL;
     }
   if (!check_file (path, error) || !g_file_get_contents (path, &data, &length, error))

@@ -21,7 +21,7 @@ cluster_adoption_get_text (GVariant *dictionary, const char *key)
 GPtrArray *
 cluster_adoption_get_list (GVariant *dictionary, const char *key)
 {
-  g_autoptr(GVariant) array = g_variant_lookup_value (dictionary, key, G_VARIANT_TYPE_ARRAY);
+  g_autoptr (GVariant) array = g_variant_lookup_value (dictionary, key, G_VARIANT_TYPE_ARRAY);
   GPtrArray *items = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
 
   for (gsize i = 0; array != NULL && i < g_variant_n_children (array); i++)
@@ -32,7 +32,7 @@ cluster_adoption_get_list (GVariant *dictionary, const char *key)
 static void
 append_once (GString *list, const char *item)
 {
-  g_auto(GStrv) items = g_strsplit (list->str, ", ", -1);
+  g_auto (GStrv) items = g_strsplit (list->str, ", ", -1);
 
   if (!g_strv_contains ((const char *const *) items, item))
     g_string_append_printf (list, "%s%s", list->len > 0 ? ", " : "", item);
@@ -41,7 +41,7 @@ append_once (GString *list, const char *item)
 char *
 cluster_adoption_describe_ports (GVariant *unit)
 {
-  g_autoptr(GPtrArray) listeners = cluster_adoption_get_list (unit, "listeners");
+  g_autoptr (GPtrArray) listeners = cluster_adoption_get_list (unit, "listeners");
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; i < listeners->len; i++)
@@ -76,7 +76,7 @@ is_template_for (const ClusterTemplate *template, const char *unit)
 char *
 cluster_adoption_name_templates (GVariant *unit)
 {
-  g_autoptr(GPtrArray) problems = g_ptr_array_new_with_free_func (g_free),
+  g_autoptr (GPtrArray) problems = g_ptr_array_new_with_free_func (g_free),
                         templates = cluster_template_list (problems);
   GString *names = g_string_new (NULL);
 
@@ -109,12 +109,12 @@ get_step_format (const char *verb)
     { "keep-originals", N_("Keep the original files as %s on %s") },
     { "unfenced", N_("Let “%s” fail over to %s without fencing. No synced write is lost, but for some seconds an "
                      "isolated node can serve old data, accept writes that it does not sync, and contact other systems") },
-                                    /* clang-format on */
-                                  };
+    /* clang-format on */
+  };
 
   for (guint i = 0; i < G_N_ELEMENTS (formats); i++)
     if (g_str_equal (formats[i][0], verb))
-      return _(formats[i][1]);
+      return _ (formats[i][1]);
   return "%s (%s)";
 }
 
@@ -122,12 +122,12 @@ get_step_format (const char *verb)
 GPtrArray *
 cluster_adoption_describe_steps (GVariant *plan)
 {
-  g_autoptr(GPtrArray) steps = cluster_adoption_get_list (plan, "steps");
+  g_autoptr (GPtrArray) steps = cluster_adoption_get_list (plan, "steps");
   GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
 
   while (steps->len > 0)
     {
-      g_autoptr(GString) nodes = g_string_new (NULL);
+      g_autoptr (GString) nodes = g_string_new (NULL);
       g_autofree char *verb = NULL, *name = NULL;
 
       g_variant_get (steps->pdata[0], "(sossu)", &verb, NULL, &name, NULL, NULL);

@@ -70,12 +70,12 @@ as_published (const char *options)
     { "6379", "redis", "" },
     { NULL, "socket", "" },
   };
-  g_autoptr(GRegex) regex = g_regex_new (
-    "(?:^|\\s)(?:-p|--publish)[=\\s]*(?:(?:0\\.0\\.0\\.0|\\[::\\]|([0-9.]+|\\[[0-9A-Fa-f:]+\\])):)?"
-    "([0-9]+):([0-9]+)(?:/tcp)?(?:\\s|$)",
-    0, 0, NULL);
-  g_autoptr(GMatchInfo) match = NULL;
-  g_auto(GStrv) parts = NULL;
+  g_autoptr (GRegex) regex =
+    g_regex_new ("(?:^|\\s)(?:-p|--publish)[=\\s]*(?:(?:0\\.0\\.0\\.0|\\[::\\]|([0-9.]+|\\[[0-9A-Fa-f:]+\\])):)?"
+                 "([0-9]+):([0-9]+)(?:/tcp)?(?:\\s|$)",
+                 0, 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
+  g_auto (GStrv) parts = NULL;
   guint i = 0;
 
   if (!g_regex_match (regex, options, 0, &match))

@@ -9,7 +9,7 @@
 static char *
 build_expression (const ClusterBlueprint *self, const ClusterBlueprintResource *resource)
 {
-  g_autoptr(GPtrArray) clauses = g_ptr_array_new_with_free_func ((GDestroyNotify) g_ptr_array_unref);
+  g_autoptr (GPtrArray) clauses = g_ptr_array_new_with_free_func ((GDestroyNotify) g_ptr_array_unref);
 
   for (guint i = 0; i < resource->needs->len; i++)
     {
@@ -72,12 +72,12 @@ list_dependents (const ClusterBlueprint *self)
 GVariant *
 cluster_blueprint_to_arguments (const ClusterBlueprint *self, GVariant *properties)
 {
-  g_autoptr(GVariant) given = properties != NULL ? g_variant_ref_sink (properties) : NULL;
-  g_auto(GVariantDict) all = G_VARIANT_DICT_INIT (self->properties);
+  g_autoptr (GVariant) given = properties != NULL ? g_variant_ref_sink (properties) : NULL;
+  g_auto (GVariantDict) all = G_VARIANT_DICT_INIT (self->properties);
 
   for (gsize i = 0; given != NULL && i < g_variant_n_children (given); i++)
     {
-      g_autoptr(GVariant) value = NULL;
+      g_autoptr (GVariant) value = NULL;
       const char *name;
 
       g_variant_get_child (given, i, "{&sv}", &name, &value);

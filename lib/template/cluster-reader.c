@@ -21,11 +21,11 @@ cluster_reader_fail (ClusterReader *reader, const char *section, const char *key
   va_end (arguments);
   if (key != NULL)
     /* Translators: a file, a section of it, a key in that section, and what is wrong with it. */
-    g_set_error (reader->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("%s, [%s] %s: %s"), reader->path, section, key, what);
+    g_set_error (reader->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("%s, [%s] %s: %s"), reader->path,
+                 section, key, what);
   else
-    g_set_error (reader->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("%s, [%s]: %s"), reader->path, section, what);
+    g_set_error (reader->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("%s, [%s]: %s"), reader->path,
+                 section, what);
   return FALSE;
 }
 
@@ -33,11 +33,11 @@ cluster_reader_fail (ClusterReader *reader, const char *section, const char *key
 gboolean
 cluster_reader_check_keys (ClusterReader *reader, const char *section, const char *const *known)
 {
-  g_auto(GStrv) keys = g_key_file_get_keys (reader->file, section, NULL, NULL);
+  g_auto (GStrv) keys = g_key_file_get_keys (reader->file, section, NULL, NULL);
 
   for (guint i = 0; keys[i] != NULL; i++)
     if (strchr (keys[i], '[') == NULL && !g_strv_contains (known, keys[i]))
-      return cluster_reader_fail (reader, section, keys[i], _("unknown key"));
+      return cluster_reader_fail (reader, section, keys[i], _ ("unknown key"));
   return TRUE;
 }
 
@@ -69,7 +69,7 @@ cluster_reader_get_word (ClusterReader *reader,
         return TRUE;
       }
   all = g_strjoinv (", ", (char **) words);
-  return cluster_reader_fail (reader, section, key, _("“%s” is not one of %s"), word, all);
+  return cluster_reader_fail (reader, section, key, _ ("“%s” is not one of %s"), word, all);
 }
 
 gboolean
@@ -94,8 +94,8 @@ cluster_reader_check_conditions (ClusterReader *reader, const char *section, cha
         g_strndup (conditions[i] + (*conditions[i] == '!'), strcspn (conditions[i] + (*conditions[i] == '!'), "="));
 
       if (cluster_template_find_question (reader->template, id) == NULL)
-        return cluster_reader_fail (reader, section, "When",
-                                    _("question “%s” is not defined earlier in the template"), id);
+        return cluster_reader_fail (reader, section, "When", _ ("question “%s” is not defined earlier in the template"),
+                                    id);
     }
   return TRUE;
 }
@@ -107,14 +107,14 @@ cluster_reader_check_pattern (ClusterReader *reader, const char *section, const 
   g_autofree char *unknown = cluster_answers_find_unknown (reader->template, pattern);
 
   return unknown == NULL
-         || cluster_reader_fail (reader, section, key,
-                                 _("“{%s}” is not a question or “{%s}”"), unknown, CLUSTER_TEMPLATE_NAME);
+         || cluster_reader_fail (reader, section, key, _ ("“{%s}” is not a question or “{%s}”"), unknown,
+                                 CLUSTER_TEMPLATE_NAME);
 }
 
 gboolean
 cluster_reader_get_settings (ClusterReader *reader, const char *section, GPtrArray *settings)
 {
-  g_auto(GStrv) keys = g_key_file_get_keys (reader->file, section, NULL, NULL);
+  g_auto (GStrv) keys = g_key_file_get_keys (reader->file, section, NULL, NULL);
 
   for (guint i = 0; keys != NULL && keys[i] != NULL; i++)
     {
@@ -137,7 +137,7 @@ cluster_reader_get_settings (ClusterReader *reader, const char *section, GPtrArr
 gboolean
 cluster_reader_get_conditional_settings (ClusterReader *reader, const char *section, GPtrArray *settings)
 {
-  g_auto(GStrv) when = cluster_key_file_get_list (reader->file, section, "When");
+  g_auto (GStrv) when = cluster_key_file_get_list (reader->file, section, "When");
   guint first = settings->len;
 
   g_key_file_remove_key (reader->file, section, "When", NULL);

@@ -28,7 +28,7 @@ is_check (const char *property)
 static GVariant *
 select_properties (GVariant *properties, gboolean wants_checks)
 {
-  g_auto(GVariantDict) selected = G_VARIANT_DICT_INIT (NULL);
+  g_auto (GVariantDict) selected = G_VARIANT_DICT_INIT (NULL);
   GVariantIter iter;
   const char *name;
   GVariant *value;
@@ -76,7 +76,7 @@ cluster_template_checks_remove (ClusterBlueprint *blueprint, guint level)
   for (guint i = 0; i < blueprint->resources->len; i++)
     {
       ClusterBlueprintResource *resource = blueprint->resources->pdata[i];
-      g_autoptr(GVariant) all = resource->properties;
+      g_autoptr (GVariant) all = resource->properties;
 
       resource->properties = select_properties (all, FALSE);
       has_removed |= g_variant_n_children (resource->properties) < g_variant_n_children (all);
@@ -88,10 +88,10 @@ cluster_template_checks_remove (ClusterBlueprint *blueprint, guint level)
 static gboolean
 match_pattern (const char *pattern, const char *value, GHashTable *answers)
 {
-  g_auto(GStrv) pieces = g_strsplit_set (pattern, "{}", -1); /* text and placeholders, in turn */
-  g_autoptr(GString) expression = g_string_new ("^");
-  g_autoptr(GRegex) regex = NULL;
-  g_autoptr(GMatchInfo) match = NULL;
+  g_auto (GStrv) pieces = g_strsplit_set (pattern, "{}", -1); /* text and placeholders, in turn */
+  g_autoptr (GString) expression = g_string_new ("^");
+  g_autoptr (GRegex) regex = NULL;
+  g_autoptr (GMatchInfo) match = NULL;
   guint n_pieces = g_strv_length (pieces);
 
   for (guint i = 0; i < n_pieces; i++)
@@ -113,7 +113,7 @@ match_pattern (const char *pattern, const char *value, GHashTable *answers)
 static gboolean
 match_setting (const ClusterTemplateSetting *setting, GVariant *properties, GHashTable *answers)
 {
-  g_autoptr(GVariant) value = g_variant_lookup_value (properties, setting->name, NULL);
+  g_autoptr (GVariant) value = g_variant_lookup_value (properties, setting->name, NULL);
   g_autofree char *number = NULL;
 
   if (value == NULL || setting->text == NULL)
@@ -127,7 +127,7 @@ match_setting (const ClusterTemplateSetting *setting, GVariant *properties, GHas
     }
   for (guint i = 0; g_variant_is_of_type (value, G_VARIANT_TYPE ("a{ss}")) && setting->list[i] != NULL; i++)
     {
-      g_auto(GStrv) pair = g_strsplit (setting->list[i], "=", 2);
+      g_auto (GStrv) pair = g_strsplit (setting->list[i], "=", 2);
       const char *text;
 
       if (pair[0] != NULL && pair[1] != NULL && g_variant_lookup (value, pair[0], "&s", &text))
@@ -190,8 +190,8 @@ infer_answers (const ClusterTemplate *template,
 static GVariant *
 make_checks (const ClusterTemplate *template, const ClusterTemplateResource *from, GHashTable *answers, GVariant *table)
 {
-  g_autoptr(GHashTable) types = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr(ClusterBlueprint) blueprint = NULL;
+  g_autoptr (GHashTable) types = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (ClusterBlueprint) blueprint = NULL;
 
   g_hash_table_insert (types, from->type, table);
   blueprint = cluster_blueprint_new_so_far (template, answers, types);
@@ -230,7 +230,7 @@ checks_application (GVariant *checks)
 GVariant *
 cluster_template_checks_find (GPtrArray *templates, const char *type, GVariant *table, GVariant *properties)
 {
-  g_autoptr(GVariant) best = NULL;
+  g_autoptr (GVariant) best = NULL;
   guint best_rank = 0;
 
   for (guint i = 0; i < templates->len; i++)
@@ -240,12 +240,12 @@ cluster_template_checks_find (GPtrArray *templates, const char *type, GVariant *
       for (guint j = 0; j < template->resources->len; j++)
         {
           const ClusterTemplateResource *from = template->resources->pdata[j];
-          g_autoptr(GHashTable) answers = cluster_answers_new ();
+          g_autoptr (GHashTable) answers = cluster_answers_new ();
           Fit fit = g_str_equal (from->type, type) && from->properties->len > 0
                       ? infer_answers (template, from, properties, answers)
                       : FIT_NONE;
           guint rank = fit == FIT_NONE ? 0 : 2 * fit + (template->dependents->len == 0);
-          g_autoptr(GVariant) checks = rank > best_rank ? make_checks (template, from, answers, table) : NULL;
+          g_autoptr (GVariant) checks = rank > best_rank ? make_checks (template, from, answers, table) : NULL;
 
           if (checks != NULL && checks_application (checks))
             {

@@ -44,7 +44,7 @@ read_properties (ClusterReader *reader, const char *section, GPtrArray *settings
       if (is_dependent && g_strv_contains (dependent_keys, setting->name))
         g_ptr_array_remove_index (settings, i);
       else if (!is_property (setting->name))
-        return cluster_reader_fail (reader, section, setting->name, _("a template cannot set this property"));
+        return cluster_reader_fail (reader, section, setting->name, _ ("a template cannot set this property"));
     }
   return TRUE;
 }
@@ -64,13 +64,13 @@ read_dependent (ClusterReader *reader, const char *section, const char *id)
   ClusterTemplateGroup *group;
 
   if (find_dependent (reader->template, id) != NULL)
-    return cluster_reader_fail (reader, section, NULL, _("duplicate group"));
+    return cluster_reader_fail (reader, section, NULL, _ ("duplicate group"));
   group = cluster_template_add_dependent (reader->template, id);
   group->name = cluster_reader_get_text (reader, section, "NamePattern");
   group->when = cluster_key_file_get_list (reader->file, section, "When");
   group->dependency = cluster_reader_get_text (reader, section, "DependsOn");
   if (*group->name == '\0')
-    return cluster_reader_fail (reader, section, "NamePattern", _("the group name is missing"));
+    return cluster_reader_fail (reader, section, "NamePattern", _ ("the group name is missing"));
   return read_properties (reader, section, group->properties, TRUE);
 }
 
@@ -91,7 +91,7 @@ cluster_template_group_read_membership (ClusterReader *reader, const char *secti
 
   resource->group = find_dependent (reader->template, id);
   return *id == '\0' || resource->group != NULL
-         || cluster_reader_fail (reader, section, "Group", _("group “%s” is not defined earlier in the template"), id);
+         || cluster_reader_fail (reader, section, "Group", _ ("group “%s” is not defined earlier in the template"), id);
 }
 
 GVariant *

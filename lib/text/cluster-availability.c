@@ -14,7 +14,7 @@ cluster_availability_format (GVariant *entry)
   double ratio;
 
   if (!g_variant_lookup (entry, "availability", "d", &ratio))
-    return g_strdup (_("unknown"));
+    return g_strdup (_ ("unknown"));
   if (ratio >= 1)
     return g_strdup ("100 %");
   return g_strdup_printf ("%.3f %%", (double) (guint) (MAX (ratio, 0) * 100000) / 1000);

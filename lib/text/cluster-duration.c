@@ -86,8 +86,9 @@ cluster_duration_parse (const char *text, gint64 unit_us, gint64 *duration_us, G
     }
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                strchr (text, ',') != NULL
-               ? _("“%s” is not a duration because it contains a comma. Use a form such as 1.5s or 1500ms")
-               : _("“%s” is not a duration. Use a form such as 10s, 5min, 1h 30min or 250ms"), text);
+                 ? _ ("“%s” is not a duration because it contains a comma. Use a form such as 1.5s or 1500ms")
+                 : _ ("“%s” is not a duration. Use a form such as 10s, 5min, 1h 30min or 250ms"),
+               text);
   return FALSE;
 }
 

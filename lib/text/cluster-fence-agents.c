@@ -140,7 +140,7 @@ static void
 append_address (GString *target, const char *host, const char *port)
 {
   g_autofree char *plain = g_strstrip (g_strdelimit (g_ascii_strdown (host, -1), "[]\"", ' '));
-  g_autoptr(GInetAddress) address = g_inet_address_new_from_string (plain);
+  g_autoptr (GInetAddress) address = g_inet_address_new_from_string (plain);
   g_autofree char *canonical = address != NULL ? g_inet_address_to_string (address) : NULL;
 
   if (g_str_has_suffix (plain, "."))
@@ -154,7 +154,7 @@ static void
 append_scope (GString *target, const Agent *row, GHashTable *parameters)
 {
   static const char common[] = "ip ipaddr ipport plug port passwd password delay method power_timeout power_wait";
-  g_autoptr(GList) names = g_list_sort (g_hash_table_get_keys (parameters), (GCompareFunc) g_strcmp0);
+  g_autoptr (GList) names = g_list_sort (g_hash_table_get_keys (parameters), (GCompareFunc) g_strcmp0);
 
   for (GList *l = names; l != NULL; l = l->next)
     {
@@ -230,9 +230,9 @@ cluster_fence_agent_list_targets (const char *agent, GHashTable *parameters, con
   /* fence_drac5 also drives enclosures. */
   gboolean is_single =
     row->selection == BY_ADDRESS || g_ascii_strcasecmp (look_up (parameters, "drac_version", ""), "DRAC 5") == 0;
-  g_autoptr(GString) device = g_string_new (NULL);
-  g_autoptr(GStrvBuilder) targets = g_strv_builder_new ();
-  g_auto(GStrv) plugs = NULL;
+  g_autoptr (GString) device = g_string_new (NULL);
+  g_autoptr (GStrvBuilder) targets = g_strv_builder_new ();
+  g_auto (GStrv) plugs = NULL;
 
   plug = look_up (parameters, "uuid", look_up (parameters, "plug", look_up (parameters, "port", plug)));
   append_address (device, is_on (look_up (parameters, "port_as_ip", "")) ? plug : host,

@@ -72,7 +72,7 @@ gboolean
 cluster_key_file_load (GKeyFile *file, const char *data, gsize length, const char *const *words, GError **error)
 {
   g_autofree char *text = cluster_text_decode (data, length, error);
-  g_autoptr(GString) clean = g_string_new (NULL);
+  g_autoptr (GString) clean = g_string_new (NULL);
   char *rest = text;
 
   if (text == NULL)
@@ -121,8 +121,8 @@ cluster_key_file_read (GKeyFile *file, const char *path, const char *const *word
 char **
 cluster_key_file_get_list (GKeyFile *file, const char *group, const char *key)
 {
-  g_auto(GStrv) items = g_key_file_get_string_list (file, group, key, NULL, NULL);
-  g_autoptr(GStrvBuilder) list = g_strv_builder_new ();
+  g_auto (GStrv) items = g_key_file_get_string_list (file, group, key, NULL, NULL);
+  g_autoptr (GStrvBuilder) list = g_strv_builder_new ();
   gboolean is_quoted = items != NULL && items[0] != NULL && items[0][0] == '"', has_ended = FALSE;
 
   for (guint i = 0; items != NULL && items[i] != NULL && !has_ended; i++)
@@ -144,11 +144,11 @@ cluster_key_file_get_list (GKeyFile *file, const char *group, const char *key)
 void
 cluster_key_file_remove_comments (GKeyFile *file)
 {
-  g_auto(GStrv) groups = g_key_file_get_groups (file, NULL);
+  g_auto (GStrv) groups = g_key_file_get_groups (file, NULL);
 
   for (guint i = 0; groups[i] != NULL; i++)
     {
-      g_auto(GStrv) keys = g_key_file_get_keys (file, groups[i], NULL, NULL);
+      g_auto (GStrv) keys = g_key_file_get_keys (file, groups[i], NULL, NULL);
 
       for (guint j = 0; keys[j] != NULL; j++)
         {

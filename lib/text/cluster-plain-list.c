@@ -26,7 +26,7 @@ static GPtrArray *
 split (const char *text, char separator)
 {
   GPtrArray *items = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr(GString) item = g_string_new (NULL);
+  g_autoptr (GString) item = g_string_new (NULL);
   gsize backslashes = 0;
 
   for (const char *p = text; *p != '\0'; p++)
@@ -46,7 +46,7 @@ split (const char *text, char separator)
 static GVariant *
 parse_strings (const char *text)
 {
-  g_autoptr(GPtrArray) items = split (text, ',');
+  g_autoptr (GPtrArray) items = split (text, ',');
 
   return g_variant_new_strv ((const char *const *) items->pdata, items->len);
 }
@@ -54,7 +54,7 @@ parse_strings (const char *text)
 static GVariant *
 parse_levels (const char *text)
 {
-  g_autoptr(GPtrArray) levels = split (text, ';');
+  g_autoptr (GPtrArray) levels = split (text, ';');
   GVariantBuilder builder;
 
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("aas"));
@@ -66,9 +66,9 @@ parse_levels (const char *text)
 static GVariant *
 parse_pairs (const char *name, const char *text, GError **error)
 {
-  g_autoptr(GPtrArray) items = split (text, ',');
-  g_autoptr(GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
-  g_auto(GVariantBuilder) pairs = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
+  g_autoptr (GPtrArray) items = split (text, ',');
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+  g_auto (GVariantBuilder) pairs = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
 
   for (guint i = 0; i < items->len; i++)
     {
@@ -79,15 +79,15 @@ parse_pairs (const char *name, const char *text, GError **error)
         {
           g_set_error (
             error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-            _("%s is a list such as a=1,b=2, but item %u is not NAME=VALUE. Write a comma inside a value as “\\,”"),
-               name, i + 1);
+            _ ("%s is a list such as a=1,b=2, but item %u is not NAME=VALUE. Write a comma inside a value as “\\,”"),
+            name, i + 1);
           return NULL;
         }
       *equals = '\0';
       if (!g_hash_table_add (seen, g_strchomp (key)))
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("%s contains “%s” twice. Remove one of them"), name, key);
+                       _ ("%s contains “%s” twice. Remove one of them"), name, key);
           return NULL;
         }
       g_variant_builder_add (&pairs, "{ss}", key, g_strchug (equals + 1));
@@ -147,7 +147,7 @@ cluster_plain_list_format (GVariant *value)
 
   for (gsize i = 0; i < g_variant_n_children (value); i++)
     {
-      g_autoptr(GVariant) item = g_variant_get_child_value (value, i);
+      g_autoptr (GVariant) item = g_variant_get_child_value (value, i);
       g_autofree char *formatted = format_item (item);
 
       g_string_append_printf (text, "%s%s", i > 0 ? separator : "", formatted);

@@ -45,7 +45,7 @@ parse_boolean (const char *name, const char *text, GError **error)
 
   if (is_on || is_one_of ("no|n|false|off|0", text))
     return g_variant_new_boolean (is_on);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s must be yes or no, not “%s”"), name, text);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("%s must be yes or no, not “%s”"), name, text);
   return NULL;
 }
 
@@ -60,8 +60,8 @@ count_units (const char *name, gint64 unit_us, const char *text, GError **error)
     {
       g_set_error (
         error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-        _("%s: the dot in “%s” could be a decimal point or a thousands separator. Remove it, or add a unit"), name,
-           text);
+        _ ("%s: the dot in “%s” could be a decimal point or a thousands separator. Remove it, or add a unit"), name,
+        text);
       return NULL;
     }
   if (!cluster_duration_parse (text, unit_us, &duration_us, error))
@@ -72,8 +72,8 @@ count_units (const char *name, gint64 unit_us, const char *text, GError **error)
   if (duration_us % unit_us == 0 && (duration_us != 0 || strpbrk (text, "123456789") == NULL))
     return g_strdup_printf ("%" G_GINT64_FORMAT, duration_us / unit_us);
   step = cluster_duration_format (unit_us);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("%s must be a multiple of %s, not “%s”"), name, step, text);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("%s must be a multiple of %s, not “%s”"), name,
+               step, text);
   return NULL;
 }
 
@@ -92,8 +92,9 @@ parse_integer (const char *name, const char *type, gint64 unit_us, const char *t
   if (value == NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                  strchr ("yqut", *type) != NULL
-                 ? _("%s must be a whole number, 0 or more. “%s” is invalid or too large")
-                 : _("%s must be a whole number. “%s” is invalid or too large"), name, text);
+                   ? _ ("%s must be a whole number, 0 or more. “%s” is invalid or too large")
+                   : _ ("%s must be a whole number. “%s” is invalid or too large"),
+                 name, text);
   return value;
 }
 
@@ -122,7 +123,7 @@ parse_hours (const char *name, const char *text, GError **error)
       || (scan_hour (&at, &first) && *at++ == '-' && scan_hour (&at, &last) && *at == '\0'))
     return g_variant_new ("(ii)", first, last);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("%s must be a range of hours such as 22-6, or none. “%s” is invalid"), name, text);
+               _ ("%s must be a range of hours such as 22-6, or none. “%s” is invalid"), name, text);
   return NULL;
 }
 
@@ -143,7 +144,7 @@ parse_trimmed (const char *name, const char *type, const char *unit, const char 
   value = cluster_plain_value_parse_variant (type, text, NULL);
   if (value == NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("%s: “%s” is not valid GVariant text of type “%s”"), name, text, type);
+                 _ ("%s: “%s” is not valid GVariant text of type “%s”"), name, text, type);
   return value;
 }
 
@@ -172,7 +173,7 @@ cluster_plain_value_is_timestamp (const char *name)
 GVariant *
 cluster_plain_value_parse_variant (const char *type, const char *text, GError **error)
 {
-  g_autoptr(GString) decimal = g_string_new (NULL);
+  g_autoptr (GString) decimal = g_string_new (NULL);
   gboolean is_in_word = FALSE;
   char quote = '\0';
 
@@ -234,13 +235,13 @@ cluster_plain_value_parse (const char *name, const char *type, const char *unit,
 
   if (!g_variant_type_string_is_valid (type) || !g_variant_type_is_definite (G_VARIANT_TYPE (type)))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("“%s” is not a valid D-Bus type"), type);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("“%s” is not a valid D-Bus type"), type);
       return NULL;
     }
   if (!g_utf8_validate (text, -1, NULL))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("The value of %s is not valid UTF-8"), name);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("The value of %s is not valid UTF-8"),
+                   name);
       return NULL;
     }
   trimmed = cluster_spelling_trim (text);
@@ -295,7 +296,7 @@ char *
 cluster_plain_value_format (const char *name, const char *unit, GVariant *value)
 {
   g_autofree char *text = format_plainly (name, unit, value);
-  g_autoptr(GVariant) again = cluster_plain_value_parse (name, g_variant_get_type_string (value), unit, text, NULL);
+  g_autoptr (GVariant) again = cluster_plain_value_parse (name, g_variant_get_type_string (value), unit, text, NULL);
 
   return again != NULL && g_variant_equal (again, value) ? g_steal_pointer (&text) : g_variant_print (value, FALSE);
 }
@@ -335,13 +336,14 @@ cluster_plain_value_check_unit (const char *name, const char *written, const cha
     {
       g_set_error (
         error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-        _("%1$s=%2$s has no unit, and %2$s milliseconds is implausibly short. Write %1$s=%2$ss for seconds, or %1$s=%2$sms"),
-          written, digits);
+        _ (
+          "%1$s=%2$s has no unit, and %2$s milliseconds is implausibly short. Write %1$s=%2$ss for seconds, or %1$s=%2$sms"),
+        written, digits);
       return FALSE;
     }
   *warning = g_strdup_printf (
-    _("%1$s=%2$s has no unit and is read as milliseconds. Write %1$s=%2$sms, or %1$s=%2$ss for seconds."), written,
-       digits);
+    _ ("%1$s=%2$s has no unit and is read as milliseconds. Write %1$s=%2$sms, or %1$s=%2$ss for seconds."), written,
+    digits);
   return TRUE;
 }
 
@@ -359,8 +361,8 @@ gboolean
 cluster_plain_value_split_address (GHashTable *values, GError **error)
 {
   GVariant *address = g_hash_table_lookup (values, "Address"), *given = g_hash_table_lookup (values, "PrefixLength");
-  g_autoptr(GVariant) length = NULL;
-  g_auto(GStrv) parts = NULL;
+  g_autoptr (GVariant) length = NULL;
+  g_auto (GStrv) parts = NULL;
 
   if (address == NULL || !g_variant_is_of_type (address, G_VARIANT_TYPE_STRING))
     return TRUE;
@@ -373,7 +375,7 @@ cluster_plain_value_split_address (GHashTable *values, GError **error)
   if (given != NULL && !g_variant_equal (given, length))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("Address ends in /%s, but PrefixLength has another value. Remove one of them"), parts[1]);
+                   _ ("Address ends in /%s, but PrefixLength has another value. Remove one of them"), parts[1]);
       return FALSE;
     }
   g_hash_table_replace (values, g_strdup ("Address"),

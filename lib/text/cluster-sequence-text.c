@@ -17,7 +17,7 @@ find (const Wording *table, const char *word, const char *otherwise)
 {
   for (; table->word != NULL; table++)
     if (g_str_equal (table->word, word))
-      return _(table->text);
+      return _ (table->text);
   return otherwise;
 }
 
@@ -25,10 +25,11 @@ const char *
 cluster_sequence_describe_kind (const char *kind)
 {
   static const Wording kinds[] = {
-    { "drill", N_("Failover drill") },
-      { "fence-drill", N_("Fence drill") },
-        { "update", N_("Cluster update") }, { NULL },
-      };
+    { "drill", N_ ("Failover drill") },
+    { "fence-drill", N_ ("Fence drill") },
+    { "update", N_ ("Cluster update") },
+    { NULL },
+  };
 
   return find (kinds, kind, kind);
 }
@@ -38,8 +39,10 @@ const char *
 cluster_sequence_describe_state (const char *state)
 {
   static const Wording states[] = {
-    { "pending", N_("pending") }, { "running", N_("running") }, { "cancelling", N_("canceling") }, { "done", N_("done") },
-    { "failed", N_("failed") }, { "cancelled", N_("canceled") }, { "skipped", N_("skipped") }, { NULL },
+    { "pending", N_ ("pending") },      { "running", N_ ("running") },
+    { "cancelling", N_ ("canceling") }, { "done", N_ ("done") },
+    { "failed", N_ ("failed") },        { "cancelled", N_ ("canceled") },
+    { "skipped", N_ ("skipped") },      { NULL },
   };
 
   return find (states, state, state);
@@ -97,13 +100,13 @@ cluster_sequence_describe_result (GVariant *step)
   guint outage_ms;
 
   if (g_variant_lookup (step, "live", "b", &is_live) && is_live)
-    g_string_append (text, _("migrated live"));
+    g_string_append (text, _ ("migrated live"));
   else if (g_variant_lookup (step, "outage-ms", "u", &outage_ms))
     {
       g_autofree char *duration = cluster_duration_format (outage_ms * G_TIME_SPAN_MILLISECOND);
 
       /* Translators: a duration */
-      g_string_append_printf (text, _("outage %s"), duration);
+      g_string_append_printf (text, _ ("outage %s"), duration);
     }
   if (g_variant_lookup (step, "message", "&s", &message) && *message != '\0')
     g_string_append_printf (text, "%s%s", text->len > 0 ? "; " : "", message);

@@ -103,7 +103,7 @@ cluster_spelling_is_same_setting (const char *a, const char *b)
 char *
 cluster_spelling_find_choice (const char *choices, const char *written)
 {
-  g_auto(GStrv) words = g_strsplit (choices, strchr (choices, '|') != NULL ? "|" : ",", -1);
+  g_auto (GStrv) words = g_strsplit (choices, strchr (choices, '|') != NULL ? "|" : ",", -1);
   g_autofree char *trimmed = cluster_spelling_trim (written);
 
   if (g_strv_contains ((const char *const *) words, written))
@@ -191,7 +191,7 @@ cluster_suggestion_add_to_error (const ClusterSuggestion *self, GError **error)
   if (self->best == NULL || error == NULL || *error == NULL)
     return;
   message = (*error)->message;
-  (*error)->message = g_strdup_printf (_("%s. Did you mean “%s”?"), message, self->best);
+  (*error)->message = g_strdup_printf (_ ("%s. Did you mean “%s”?"), message, self->best);
 }
 
 /**

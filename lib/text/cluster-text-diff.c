@@ -10,7 +10,7 @@
 static char *
 list_all_lines (const char *our_label, const char *their_label, const char *text, gboolean is_ours)
 {
-  g_auto(GStrv) lines = g_strsplit (text, "\n", -1);
+  g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
   gboolean is_complete = g_str_has_suffix (text, "\n");
   guint count = g_strv_length (lines) - is_complete;
   g_autofree char *range = count == 1 ? g_strdup ("1") : g_strdup_printf ("1,%u", count);
@@ -29,7 +29,7 @@ static char *
 run_diff (const char *our_label, const char *ours, const char *their_label, const char *theirs, GError **error)
 {
   g_autofree char *name = NULL;
-  g_autoptr(GSubprocess) diff = NULL;
+  g_autoptr (GSubprocess) diff = NULL;
   int fd = g_file_open_tmp ("cluster-XXXXXX", &name, error);
   char *output = NULL;
 

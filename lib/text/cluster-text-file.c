@@ -24,7 +24,7 @@ convert_utf16 (const char *data, gsize *length, GError **error)
 
   if (text == NULL)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                         _("The text starts with a UTF-16 byte order mark but is not valid UTF-16. Save it as UTF-8"));
+                         _ ("The text starts with a UTF-16 byte order mark but is not valid UTF-16. Save it as UTF-8"));
   return text;
 }
 
@@ -38,11 +38,11 @@ set_encoding_error (const char *data, const char *invalid, GError **error)
   if (*invalid == '\0')
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-      _("Line %u contains a NUL byte, so the text is binary or UTF-16 without a byte order mark. Save it as UTF-8"),
-         line);
+      _ ("Line %u contains a NUL byte, so the text is binary or UTF-16 without a byte order mark. Save it as UTF-8"),
+      line);
   else
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("Line %u is not valid UTF-8 (byte 0x%02X). Save the text as UTF-8"), line, (guchar) *invalid);
+                 _ ("Line %u is not valid UTF-8 (byte 0x%02X). Save the text as UTF-8"), line, (guchar) *invalid);
 }
 
 static char *
@@ -107,7 +107,7 @@ cluster_text_decode (const char *data, gsize length, GError **error)
 char *
 cluster_text_read_stream (FILE *stream, gsize max_bytes, GError **error)
 {
-  g_autoptr(GString) data = g_string_new (NULL);
+  g_autoptr (GString) data = g_string_new (NULL);
   g_autofree char *limit = NULL;
   char buffer[BUFSIZ];
 
@@ -123,8 +123,8 @@ cluster_text_read_stream (FILE *stream, gsize max_bytes, GError **error)
   if (data->len <= max_bytes)
     return cluster_text_decode (data->str, data->len, error);
   limit = g_format_size_full (max_bytes, G_FORMAT_SIZE_IEC_UNITS);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("The text is too large: the limit is %s"), limit);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("The text is too large: the limit is %s"),
+               limit);
   return NULL;
 }
 
@@ -154,7 +154,7 @@ cluster_text_read_file (const char *path, gsize max_bytes, GError **error)
       (void) fclose (stream);
     }
   if (text == NULL)
-    g_prefix_error (error, _("Cannot read “%s”: "), name);
+    g_prefix_error (error, _ ("Cannot read “%s”: "), name);
   return text;
 }
 
@@ -167,9 +167,9 @@ cluster_text_read_file (const char *path, gsize max_bytes, GError **error)
 guint
 cluster_text_get_format (const char *text)
 {
-  g_autoptr(GRegex) regex =
-               g_regex_new ("^\\s*format\\s*=\\s*[\"']?0*([0-9]{1,4})[\"']?(\\s+#.*)?\\s*$", G_REGEX_CASELESS, 0, NULL);
-  g_autoptr(GMatchInfo) match = NULL;
+  g_autoptr (GRegex) regex =
+    g_regex_new ("^\\s*format\\s*=\\s*[\"']?0*([0-9]{1,4})[\"']?(\\s+#.*)?\\s*$", G_REGEX_CASELESS, 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
   g_autofree char *line = NULL, *number = NULL;
 
   text += strspn (text, " \t\n");

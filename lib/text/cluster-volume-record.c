@@ -9,7 +9,7 @@
 char *
 cluster_volume_record_get (const char *record, const char *key)
 {
-  g_auto(GStrv) words = g_strsplit (record != NULL ? record : "", " ", -1);
+  g_auto (GStrv) words = g_strsplit (record != NULL ? record : "", " ", -1);
   char *value = NULL;
 
   for (guint i = 0; words[i] != NULL && value == NULL; i++)

@@ -49,7 +49,7 @@ read_properties (ClusterResource *resource)
   g_variant_builder_init (&values, G_VARIANT_TYPE_VARDICT);
   for (const ClusterPropertySpec *spec = properties; spec->name != NULL; spec++)
     {
-      g_autoptr(GVariant) value = cluster_resource_get_property (resource, spec->name);
+      g_autoptr (GVariant) value = cluster_resource_get_property (resource, spec->name);
 
       if (value != NULL)
         g_variant_builder_add (&values, "{sv}", spec->name, value);
@@ -60,7 +60,7 @@ read_properties (ClusterResource *resource)
 static char *
 make_section (ClusterResource *resource, GError **error)
 {
-  g_autoptr(GVariant) values = read_properties (resource), problems = share_definition_find_problems (values),
+  g_autoptr (GVariant) values = read_properties (resource), problems = share_definition_find_problems (values),
                        first = NULL;
   const char *property = "", *message = "";
 
@@ -87,7 +87,7 @@ check_directory (const char *path, GError **error)
 {
   if (g_file_test (path, G_FILE_TEST_IS_DIR))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("the directory “%s” does not exist"), path);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("the directory “%s” does not exist"), path);
   return FALSE;
 }
 
@@ -101,13 +101,13 @@ share_is_alive (ClusterResource *resource, GError **error)
     return FALSE;
   if (actual == NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                 _("Samba does not read the cluster's shares. Add this line at the end of smb.conf: include = %s"),
-                    SHARE_FILES_INDEX);
+                 _ ("Samba does not read the cluster's shares. Add this line at the end of smb.conf: include = %s"),
+                 SHARE_FILES_INDEX);
   else if (!g_str_equal (actual, path))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                 _("Samba already has a share named “%1$s”, for the directory “%2$s”"), name, actual);
+                 _ ("Samba already has a share named “%1$s”, for the directory “%2$s”"), name, actual);
   else if (!share_samba_tell (resource, "ping", NULL, error))
-    g_prefix_error (error, "%s: ", _("smbd is not running or does not respond"));
+    g_prefix_error (error, "%s: ", _ ("smbd is not running or does not respond"));
   else
     return TRUE;
   return FALSE;
@@ -134,14 +134,14 @@ check_name_is_free (ClusterResource *resource, GError **error)
     return FALSE;
   if (actual != NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                 _("Samba already has a share named “%1$s”, for the directory “%2$s”"), name, actual);
+                 _ ("Samba already has a share named “%1$s”, for the directory “%2$s”"), name, actual);
   return actual == NULL;
 }
 
 static gboolean
 check_options (ClusterResource *resource, GError **error)
 {
-  g_autoptr(GVariant) values = read_properties (resource);
+  g_autoptr (GVariant) values = read_properties (resource);
   g_autofree char *fault = share_options_find_fault (values);
 
   if (fault != NULL)
@@ -173,7 +173,7 @@ wait_for_clients (ClusterResource *resource, const char *name, guint grace_ms, G
 
   while (TRUE)
     {
-      g_autoptr(GArray) clients = share_samba_list_clients (resource, name, error);
+      g_autoptr (GArray) clients = share_samba_list_clients (resource, name, error);
       gint64 now = g_get_monotonic_time ();
 
       if (clients == NULL || clients->len == 0)
@@ -181,7 +181,7 @@ wait_for_clients (ClusterResource *resource, const char *name, guint grace_ms, G
       if (now > end)
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                       _("smbd process %1$d still serves the share “%2$s”"), g_array_index (clients, int, 0), name);
+                       _ ("smbd process %1$d still serves the share “%2$s”"), g_array_index (clients, int, 0), name);
           return FALSE;
         }
       for (guint i = 0; now > kill_at && i < clients->len; i++)
@@ -220,7 +220,7 @@ share_offline (ClusterResource *resource, GError **error)
 static void
 share_terminate (ClusterResource *resource)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   cluster_process_tree_kill (resource);
   if (!withdraw (resource, TERMINATE_GRACE_MS, &error))
@@ -251,15 +251,14 @@ share_control (ClusterResource *resource, const char *verb, GVariant *input, GVa
   if (!g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   return cluster_hand_back_add (
-    output, "warnings",
-    _("the share will not survive a reboot. To keep it, move its definition from %s to smb.conf"),
-       SHARE_FILES_DIRECTORY);
+    output, "warnings", _ ("the share will not survive a reboot. To keep it, move its definition from %s to smb.conf"),
+    SHARE_FILES_DIRECTORY);
 }
 
 static ClusterResourceResult
 share_type_control (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
-  g_autoptr(GVariant) invalid = NULL, problem = NULL;
+  g_autoptr (GVariant) invalid = NULL, problem = NULL;
   g_autofree char *program = NULL, *fault = NULL;
   GVariantBuilder problems;
 
@@ -278,7 +277,7 @@ share_type_control (const char *type_name, const char *verb, GVariant *input, GV
     g_variant_builder_add_parsed (&problems, "{'property': <'Options'>, 'message': <%s>}", fault);
   if (g_str_equal (verb, "check") && (program = g_find_program_in_path ("smbcontrol")) == NULL)
     g_variant_builder_add_parsed (&problems, "{'property': <'ShareName'>, 'message': <%s>}",
-                                  _("Samba is not installed on this node"));
+                                  _ ("Samba is not installed on this node"));
   *output = g_variant_ref_sink (g_variant_new_parsed ("{'problems': <%@aa{sv}>}", g_variant_builder_end (&problems)));
   return CLUSTER_RESOURCE_DONE;
 }
@@ -289,7 +288,7 @@ share_review (ClusterResource *resource, ClusterReview *review)
   g_autofree char *program = g_find_program_in_path ("smbcontrol");
 
   if (program == NULL)
-    cluster_review_add_obstacle (review, _("Samba is not installed on this node"));
+    cluster_review_add_obstacle (review, _ ("Samba is not installed on this node"));
 }
 
 /* clang-format off */
@@ -320,7 +319,7 @@ cluster_resource_startup (const char *type_name, guint abi_min, guint abi_max, G
   if (g_str_equal (type_name, table.type_name) && abi_min <= CLUSTER_RESOURCE_ABI && CLUSTER_RESOURCE_ABI <= abi_max)
     return &table;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-               _("this module provides type '%s' only for Resource API version %d"), table.type_name,
-                  CLUSTER_RESOURCE_ABI);
+               _ ("this module provides type '%s' only for Resource API version %d"), table.type_name,
+               CLUSTER_RESOURCE_ABI);
   return NULL;
 }

@@ -30,10 +30,10 @@ check_value (const char *value)
 {
   for (const char *c = value; *c != '\0'; c++)
     if (g_ascii_iscntrl (*c))
-      return _("must not contain line breaks or other control characters");
+      return _ ("must not contain line breaks or other control characters");
   for (gsize length = strlen (value); length > 0 && strchr (" \\", value[length - 1]) != NULL; length--)
     if (value[length - 1] == '\\')
-      return _("must not end with a backslash");
+      return _ ("must not end with a backslash");
   return NULL;
 }
 
@@ -42,7 +42,7 @@ check_literal (const char *value)
 {
   for (const char *c = strchr (value, '%'); c != NULL; c = strchr (c + 1, '%'))
     if (g_ascii_isalpha (c[1]) || c[1] == '$' || c[1] == '(')
-      return _("must not contain “%” before a letter, which Samba would replace");
+      return _ ("must not contain “%” before a letter, which Samba would replace");
   return check_value (value);
 }
 
@@ -52,12 +52,12 @@ check_name (const char *name)
   g_autofree char *lower = g_ascii_strdown (name, -1);
 
   if (*name == '\0' || g_utf8_strlen (name, -1) > MAX_NAME_LENGTH)
-    return _("must have 1 to 80 characters");
+    return _ ("must have 1 to 80 characters");
   if (strpbrk (name, "%<>*?|/\\+=;:\",[]") != NULL || *name == ' ' || *name == '-' || g_str_has_suffix (name, " ")
       || strstr (name, "  ") != NULL)
-    return _("contains a character that is not allowed in a share name");
+    return _ ("contains a character that is not allowed in a share name");
   if (g_strv_contains (reserved_names, lower))
-    return _("is a name that Samba reserves");
+    return _ ("is a name that Samba reserves");
   return check_value (name);
 }
 
@@ -65,28 +65,28 @@ static const char *
 check_path (const char *path)
 {
   if (!g_path_is_absolute (path))
-    return _("must be an absolute path");
+    return _ ("must be an absolute path");
   if (g_str_has_suffix (path, " ") || strstr (path, "  ") != NULL)
-    return _("must not end with a blank or contain two blanks in a row, because Samba removes them");
+    return _ ("must not end with a blank or contain two blanks in a row, because Samba removes them");
   return check_literal (path);
 }
 
 static const char *
 check_option (const char *name, const char *value)
 {
-  g_autoptr(GString) plain = g_string_new (NULL);
+  g_autoptr (GString) plain = g_string_new (NULL);
 
   for (const char *c = name; *c != '\0'; c++)
     {
       if (!g_ascii_isalnum (*c) && strchr (" :_-", *c) == NULL)
-        return _("has a name that is not a Samba parameter");
+        return _ ("has a name that is not a Samba parameter");
       if (*c != ' ')
         g_string_append_c (plain, g_ascii_tolower (*c));
     }
   if (plain->len == 0)
-    return _("has a name that is not a Samba parameter");
+    return _ ("has a name that is not a Samba parameter");
   if (g_strv_contains (reserved_options, plain->str))
-    return _("must not include other files or set a parameter that has its own property");
+    return _ ("must not include other files or set a parameter that has its own property");
   return check_value (value);
 }
 
@@ -99,7 +99,7 @@ check_option (const char *name, const char *value)
 GVariant *
 share_definition_find_problems (GVariant *properties)
 {
-  g_autoptr(GVariantIter) users = NULL, options = NULL;
+  g_autoptr (GVariantIter) users = NULL, options = NULL;
   const char *name, *value;
   GVariantBuilder problems;
 
@@ -114,8 +114,8 @@ share_definition_find_problems (GVariant *properties)
     while (g_variant_iter_next (users, "&s", &value))
       add_problem (&problems, "ValidUsers",
                    *value == '\0' || strchr (value, '"') != NULL
-                   ? _("must not have an empty name or one with a double quote")
-                   : check_literal (value));
+                     ? _ ("must not have an empty name or one with a double quote")
+                     : check_literal (value));
   if (g_variant_lookup (properties, "Options", "a{ss}", &options))
     while (g_variant_iter_next (options, "{&s&s}", &name, &value))
       add_problem (&problems, "Options", check_option (name, value));
@@ -140,7 +140,7 @@ append_switch (GString *text, GVariant *properties, const char *property, const 
 char *
 share_definition_format (GVariant *properties)
 {
-  g_autoptr(GVariantIter) users = NULL, options = NULL;
+  g_autoptr (GVariantIter) users = NULL, options = NULL;
   GString *text = g_string_new (NULL);
   const char *name = "", *value = "";
   guint32 max_users;

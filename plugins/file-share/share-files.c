@@ -23,8 +23,8 @@ fail_with_errno (const char *path, GError **error)
 {
   int code = errno;
 
-  g_set_error (error, G_IO_ERROR, g_io_error_from_errno (code),
-               _("cannot write “%1$s”: %2$s"), path, g_strerror (code));
+  g_set_error (error, G_IO_ERROR, g_io_error_from_errno (code), _ ("cannot write “%1$s”: %2$s"), path,
+               g_strerror (code));
   return FALSE;
 }
 
@@ -37,8 +37,8 @@ replace_file (const char *path, const char *text, GError **error)
 static gboolean
 write_index (GError **error)
 {
-  g_autoptr(GDir) directory = g_dir_open (SHARE_FILES_DIRECTORY, 0, error);
-  g_autoptr(GString) text = g_string_new ("# Written by Cluster Server's file-share resources.\n");
+  g_autoptr (GDir) directory = g_dir_open (SHARE_FILES_DIRECTORY, 0, error);
+  g_autoptr (GString) text = g_string_new ("# Written by Cluster Server's file-share resources.\n");
   const char *name;
 
   if (directory == NULL)

@@ -17,7 +17,7 @@
 static int
 run (const char *const *argv, char **output, char **errors)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   int status;
 
   if (g_spawn_sync (NULL, (char **) argv, NULL, G_SPAWN_SEARCH_PATH, NULL, NULL, output, errors, &status, &error)
@@ -29,9 +29,9 @@ run (const char *const *argv, char **output, char **errors)
 static char *
 find_match (const char *pattern, const char *text)
 {
-  g_autoptr(GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE, 0, NULL);
+  g_autoptr (GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE, 0, NULL);
   g_autofree char *valid = g_utf8_make_valid (text, -1);
-  g_autoptr(GMatchInfo) match = NULL;
+  g_autoptr (GMatchInfo) match = NULL;
 
   return g_regex_match (regex, valid, 0, &match) ? g_match_info_fetch (match, 1) : NULL;
 }
@@ -40,7 +40,7 @@ find_match (const char *pattern, const char *text)
 static char *
 find_missing_module (const char *list)
 {
-  g_auto(GStrv) modules = g_strsplit_set (list, " ,;\"", -1), built_in = NULL;
+  g_auto (GStrv) modules = g_strsplit_set (list, " ,;\"", -1), built_in = NULL;
   g_autofree char *build = NULL, *errors = NULL, *directory = NULL;
 
   if (run ((const char *const[]){ TIME_LIMIT, "smbd", "--build-options", NULL }, &build, &errors) != 0)
@@ -56,7 +56,7 @@ find_missing_module (const char *list)
       if (*name != '\0' && !g_strv_contains ((const char *const *) built_in, symbol)
           && !g_file_test (path, G_FILE_TEST_EXISTS))
         return g_strdup_printf (
-          _("Samba has no VFS module “%s”. Correct the name, or install the module on every node"), name);
+          _ ("Samba has no VFS module “%s”. Correct the name, or install the module on every node"), name);
     }
   return NULL;
 }
@@ -74,7 +74,7 @@ test_file (const char *path)
     return NULL;
   complaint = find_match ("^(Unknown parameter.*|Global parameter.*|.*(?=\nError loading services))", errors);
   if (complaint != NULL)
-    return g_strdup_printf (_("Samba does not accept an option: %s"), complaint);
+    return g_strdup_printf (_ ("Samba does not accept an option: %s"), complaint);
   modules = find_match ("^\\s*vfs objects = (.+)", output);
   return modules != NULL ? find_missing_module (modules) : NULL;
 }
@@ -91,8 +91,8 @@ test_file (const char *path)
 char *
 share_options_find_fault (GVariant *properties)
 {
-  g_autoptr(GString) section = g_string_new ("[share]\npath = /\n");
-  g_autoptr(GVariantIter) options = NULL;
+  g_autoptr (GString) section = g_string_new ("[share]\npath = /\n");
+  g_autoptr (GVariantIter) options = NULL;
   g_autofree char *path = NULL;
   const char *name, *value;
   char *fault = NULL;

@@ -17,7 +17,7 @@ static ClusterProcess *
 run (ClusterResource *resource, const char *const *argv, GError **error)
 {
   ClusterProcessOptions options = { .argv = argv, .capture = TRUE };
-  g_autoptr(ClusterProcess) process = cluster_process_spawn (resource, &options, error);
+  g_autoptr (ClusterProcess) process = cluster_process_spawn (resource, &options, error);
 
   if (process == NULL)
     return NULL;
@@ -35,7 +35,7 @@ check_success (ClusterProcess *process, const char *program, GError **error)
   if (cluster_process_get_wait_status (process) == 0)
     return TRUE;
   complaint = cluster_process_dup_output (process, STDERR_FILENO);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%1$s failed: %2$s"), program, g_strstrip (complaint));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("%1$s failed: %2$s"), program, g_strstrip (complaint));
   return FALSE;
 }
 
@@ -55,7 +55,7 @@ gboolean
 share_samba_tell (ClusterResource *resource, const char *message, const char *argument, GError **error)
 {
   const char *argv[] = { "smbcontrol", "--timeout=10", "smbd", message, argument, NULL };
-  g_autoptr(ClusterProcess) process = run (resource, argv, error);
+  g_autoptr (ClusterProcess) process = run (resource, argv, error);
 
   return process != NULL && check_success (process, argv[0], error);
 }
@@ -76,7 +76,7 @@ share_samba_look_up (ClusterResource *resource, const char *name, char **path, G
   const char *argv[] = {
     "testparm", "--suppress-prompt", "--skip-logic-checks", section, "--parameter-name=path", NULL
   };
-  g_autoptr(ClusterProcess) process = run (resource, argv, error);
+  g_autoptr (ClusterProcess) process = run (resource, argv, error);
 
   *path = NULL;
   if (process == NULL)
@@ -127,9 +127,9 @@ share_samba_list_clients (ClusterResource *resource, const char *name, GError **
   /* With hundreds of clients, the list is longer than the output that is kept of a process. */
   int fd = g_file_open_tmp ("cluster-smbstatus-XXXXXX", &file, error);
   const char *argv[] = { "sh", "-c", "exec smbstatus --shares --json >\"$0\"", file, NULL };
-  g_autoptr(JsonParser) parser = json_parser_new_immutable ();
-  g_autoptr(ClusterProcess) process = NULL;
-  g_autoptr(JsonNode) connections = NULL;
+  g_autoptr (JsonParser) parser = json_parser_new_immutable ();
+  g_autoptr (ClusterProcess) process = NULL;
+  g_autoptr (JsonNode) connections = NULL;
   GArray *clients;
 
   if (fd < 0)

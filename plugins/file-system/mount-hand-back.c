@@ -29,7 +29,7 @@ mount_hand_back_control (ClusterResource *resource,
                          GVariant **output,
                          GError **error)
 {
-  g_autoptr(MountOptions) options = NULL;
+  g_autoptr (MountOptions) options = NULL;
   g_autofree char *source = NULL, *target = NULL;
 
   if (!g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
@@ -43,7 +43,7 @@ mount_hand_back_control (ClusterResource *resource,
     mount_note_remove (resource);
   return cluster_hand_back_add (
     output, "warnings",
-    _("the mount will not survive a reboot. To keep it, add this line to /etc/fstab on this node: %s %s %s %s 0 0"),
-       source, target, *options->type != '\0' ? options->type : "auto",
-       *options->options != '\0' ? options->options : "defaults");
+    _ ("the mount will not survive a reboot. To keep it, add this line to /etc/fstab on this node: %s %s %s %s 0 0"),
+    source, target, *options->type != '\0' ? options->type : "auto",
+    *options->options != '\0' ? options->options : "defaults");
 }

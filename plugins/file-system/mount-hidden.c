@@ -19,7 +19,7 @@
 static gboolean
 has_data (const char *path, guint *n_entries)
 {
-  g_autoptr(GDir) entries = NULL;
+  g_autoptr (GDir) entries = NULL;
   const char *name;
   struct stat info;
 
@@ -44,8 +44,8 @@ mount_hidden_list (ClusterResource *resource, const char *mount_point)
 {
   gboolean is_checked =
     g_atomic_int_get (&resource->is_first_start) && !cluster_resource_get_boolean (resource, "HideExistingFiles");
-  g_autoptr(GDir) entries = is_checked ? g_dir_open (mount_point, 0, NULL) : NULL;
-  g_autoptr(GStrvBuilder) paths = g_strv_builder_new ();
+  g_autoptr (GDir) entries = is_checked ? g_dir_open (mount_point, 0, NULL) : NULL;
+  g_autoptr (GStrvBuilder) paths = g_strv_builder_new ();
   const char *name;
 
   for (guint i = 0; entries != NULL && i < ENTRIES_MAX && (name = g_dir_read_name (entries)) != NULL; i++)
@@ -72,7 +72,8 @@ mount_hidden_check (ClusterResource *resource, char **paths, GError **error)
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_EMPTY,
-    _("the mount would hide data that the file system lacks, such as '%s'; copy the data to it, or run: cluster resource set %s HideExistingFiles=yes"),
-      example, name);
+    _ (
+      "the mount would hide data that the file system lacks, such as '%s'; copy the data to it, or run: cluster resource set %s HideExistingFiles=yes"),
+    example, name);
   return FALSE;
 }

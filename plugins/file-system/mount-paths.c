@@ -21,14 +21,14 @@ is_same_map (gconstpointer a, gconstpointer b)
 static gboolean
 needs_watching (const char *device)
 {
-  g_autoptr(GPtrArray) maps = cluster_multipath_map_list (device);
-  g_autoptr(GDir) disks = g_dir_open (DISK_LINKS, 0, NULL);
+  g_autoptr (GPtrArray) maps = cluster_multipath_map_list (device);
+  g_autoptr (GDir) disks = g_dir_open (DISK_LINKS, 0, NULL);
   const char *name;
 
   while (maps->len > 0 && disks != NULL && (name = g_dir_read_name (disks)) != NULL)
     {
       g_autofree char *disk = g_build_filename (DISK_LINKS, name, NULL);
-      g_autoptr(GPtrArray) watched = cluster_multipath_map_list (disk);
+      g_autoptr (GPtrArray) watched = cluster_multipath_map_list (disk);
       guint position;
 
       for (guint i = 0; i < watched->len; i++)
@@ -42,8 +42,8 @@ static gboolean
 poll_cb (gpointer user_data)
 {
   ClusterResource *resource = user_data;
-  g_auto(MountSource) source = { 0 };
-  g_autoptr(GError) error = NULL;
+  g_auto (MountSource) source = { 0 };
+  g_autoptr (GError) error = NULL;
 
   mount_note_read (resource, &source);
   cluster_multipath_report (resource, source.path);
@@ -56,8 +56,8 @@ poll_cb (gpointer user_data)
 void
 mount_paths_watch (ClusterResource *resource)
 {
-  g_auto(MountSource) source = { 0 };
-  g_autoptr(GSource) timer = NULL;
+  g_auto (MountSource) source = { 0 };
+  g_autoptr (GSource) timer = NULL;
   g_autofree char *fault = NULL;
 
   if (!mount_note_read (resource, &source)
@@ -73,7 +73,7 @@ mount_paths_watch (ClusterResource *resource)
 gboolean
 mount_paths_wait (ClusterResource *resource, const MountOptions *options, GError **error)
 {
-  g_auto(MountSource) source = { 0 };
+  g_auto (MountSource) source = { 0 };
 
   return !mount_note_read (resource, &source) || cluster_multipath_is_reachable (source.path, NULL)
          || !needs_watching (source.path)
@@ -83,7 +83,7 @@ mount_paths_wait (ClusterResource *resource, const MountOptions *options, GError
 void
 mount_paths_fail_queued_io (ClusterResource *resource)
 {
-  g_auto(MountSource) source = { 0 };
+  g_auto (MountSource) source = { 0 };
 
   if (mount_note_read (resource, &source))
     cluster_multipath_fail_queued_io (resource, source.path);
@@ -93,7 +93,7 @@ mount_paths_fail_queued_io (ClusterResource *resource)
 char *
 mount_paths_find_lost_disk (ClusterResource *resource)
 {
-  g_auto(MountSource) source = { 0 };
+  g_auto (MountSource) source = { 0 };
 
   return mount_note_read (resource, &source) ? cluster_multipath_find_lost_disk (source.path) : NULL;
 }

@@ -62,7 +62,7 @@ probe_without_device (ClusterResource *resource, const MountOptions *options, co
 
   if (disk == NULL || !is_on_disk (entry, disk))
     return CLUSTER_PROBE_STOPPED;
-  *finding = g_strdup_printf (_("'%s' is mounted on '%s'"), disk, options->mount_point);
+  *finding = g_strdup_printf (_ ("'%s' is mounted on '%s'"), disk, options->mount_point);
   return is_shareable (options, entry) ? CLUSTER_PROBE_SHARED : CLUSTER_PROBE_RUNNING;
 }
 
@@ -70,10 +70,10 @@ probe_without_device (ClusterResource *resource, const MountOptions *options, co
 ClusterProbeResult
 mount_probe (ClusterResource *resource, char **finding, GError **error)
 {
-  g_autoptr(MountOptions) options = mount_options_read (resource, NULL);
-  g_autoptr(MountEntry) entry = options != NULL ? mount_table_find_target (options->mount_point) : NULL;
-  g_autoptr(MountEntry) elsewhere = NULL;
-  g_auto(MountSource) source = { 0 };
+  g_autoptr (MountOptions) options = mount_options_read (resource, NULL);
+  g_autoptr (MountEntry) entry = options != NULL ? mount_table_find_target (options->mount_point) : NULL;
+  g_autoptr (MountEntry) elsewhere = NULL;
+  g_auto (MountSource) source = { 0 };
 
   if (options == NULL)
     return CLUSTER_PROBE_STOPPED;
@@ -81,7 +81,7 @@ mount_probe (ClusterResource *resource, char **finding, GError **error)
     return entry != NULL ? probe_without_device (resource, options, entry, finding) : CLUSTER_PROBE_STOPPED;
   if (entry != NULL && mount_entry_is_of (entry, source.path))
     {
-      *finding = g_strdup_printf (_("'%s' is mounted on '%s'"), source.path, options->mount_point);
+      *finding = g_strdup_printf (_ ("'%s' is mounted on '%s'"), source.path, options->mount_point);
       if (is_shareable (options, entry))
         return CLUSTER_PROBE_SHARED;
       return entry->is_shut_down || entry->is_read_only != options->is_read_only ? CLUSTER_PROBE_PARTIAL
@@ -91,7 +91,7 @@ mount_probe (ClusterResource *resource, char **finding, GError **error)
   if (elsewhere == NULL || is_shareable (options, elsewhere))
     return CLUSTER_PROBE_STOPPED;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-               _("'%s' is mounted on '%s' instead of the resource's MountPoint. To unmount it, run: umount %s"),
-                  source.path, elsewhere->target, elsewhere->target);
+               _ ("'%s' is mounted on '%s' instead of the resource's MountPoint. To unmount it, run: umount %s"),
+               source.path, elsewhere->target, elsewhere->target);
   return CLUSTER_PROBE_UNKNOWN;
 }

@@ -14,15 +14,15 @@ check_checker (ClusterReview *review, const MountOptions *options)
 
   if (path == NULL)
     cluster_review_add_obstacle (
-      review, _("FsckPolicy is 'force', but '%s' is not installed on this node; install it or change FsckPolicy"),
-                 program);
+      review, _ ("FsckPolicy is 'force', but '%s' is not installed on this node; install it or change FsckPolicy"),
+      program);
 }
 
 /* The probe reports a missing device. */
 void
 mount_review (ClusterResource *resource, ClusterReview *review)
 {
-  g_autoptr(MountOptions) options = mount_options_read (resource, NULL);
+  g_autoptr (MountOptions) options = mount_options_read (resource, NULL);
 
   if (options == NULL)
     return;
@@ -31,6 +31,6 @@ mount_review (ClusterResource *resource, ClusterReview *review)
   /* statvfs() keeps the mount busy while it waits for a file server, which would delay a stop. */
   if (cluster_review_is_running (review) && !mount_options_is_remote (options)
       && cluster_free_space_is_low (options->mount_point))
-    cluster_review_add_warning (review, _("the file system on '%s' is nearly full; free some space"),
-                                           options->mount_point);
+    cluster_review_add_warning (review, _ ("the file system on '%s' is nearly full; free some space"),
+                                options->mount_point);
 }

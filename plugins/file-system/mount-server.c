@@ -20,8 +20,8 @@
 static char *
 extract (const char *pattern, const char *text)
 {
-  g_autoptr(GRegex) regex = g_regex_new (pattern, 0, 0, NULL);
-  g_autoptr(GMatchInfo) match = NULL;
+  g_autoptr (GRegex) regex = g_regex_new (pattern, 0, 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
 
   return g_regex_match (regex, text, 0, &match) ? g_match_info_fetch (match, 1) : NULL;
 }
@@ -64,7 +64,7 @@ should_wait (ClusterResource *resource, const MountOptions *options, const GErro
 gboolean
 mount_server_check (ClusterResource *resource, const MountOptions *options, gint64 *excused_until, GError **error)
 {
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
   gboolean responds = mount_paths_wait (resource, options, &problem) && mount_tool_check (resource, options, &problem);
 
   if (!responds && !should_wait (resource, options, problem, excused_until))

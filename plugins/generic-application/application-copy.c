@@ -57,7 +57,7 @@ static void
 save (ClusterResource *resource, GArray *members)
 {
   g_autofree char *path = build_path (resource);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (!g_file_set_contents (path, members->data, (gssize) (members->len * sizeof (Member)), &error))
     cluster_resource_log (resource, G_LOG_LEVEL_CRITICAL, "%s", error->message);
@@ -98,7 +98,7 @@ add_descendants (GArray *members)
 {
   for (guint known = 0; known != members->len;)
     {
-      g_autoptr(GDir) directory = g_dir_open ("/proc", 0, NULL);
+      g_autoptr (GDir) directory = g_dir_open ("/proc", 0, NULL);
       const char *name;
 
       known = members->len;
@@ -121,10 +121,10 @@ void
 application_copy_claim (ClusterResource *resource, const ApplicationOptions *options)
 {
   int supervised;
-  g_autoptr(GArray) pids = options != NULL && cluster_resource_was_found (resource)
+  g_autoptr (GArray) pids = options != NULL && cluster_resource_was_found (resource)
                               ? application_probe_find (resource, options, &supervised)
                               : NULL;
-  g_autoptr(GArray) members = g_array_new (FALSE, FALSE, sizeof (Member));
+  g_autoptr (GArray) members = g_array_new (FALSE, FALSE, sizeof (Member));
 
   for (guint i = 0; pids != NULL && i < pids->len; i++)
     {
@@ -145,7 +145,7 @@ application_copy_claim (ClusterResource *resource, const ApplicationOptions *opt
 gboolean
 application_copy_is_running (ClusterResource *resource)
 {
-  g_autoptr(GArray) members = load (resource);
+  g_autoptr (GArray) members = load (resource);
 
   return members->len > 0 && is_alive (&g_array_index (members, Member, 0));
 }
@@ -153,7 +153,7 @@ application_copy_is_running (ClusterResource *resource)
 static gboolean
 ended_cb (int fd, GIOCondition condition, gpointer user_data)
 {
-  cluster_resource_signal_failure (((Watch *) user_data)->resource, _("the application exited"));
+  cluster_resource_signal_failure (((Watch *) user_data)->resource, _ ("the application exited"));
   return G_SOURCE_REMOVE;
 }
 
@@ -168,9 +168,9 @@ watch_free (gpointer data)
 gboolean
 application_copy_watch (ClusterResource *resource)
 {
-  g_autoptr(GArray) members = load (resource);
+  g_autoptr (GArray) members = load (resource);
   Watch watch = { resource, members->len > 0 ? open_member (&g_array_index (members, Member, 0)) : -1 };
-  g_autoptr(GSource) source = NULL;
+  g_autoptr (GSource) source = NULL;
 
   if (watch.pidfd < 0)
     return FALSE;
@@ -198,7 +198,7 @@ signal_members (GArray *members, int signal_number)
 void
 application_copy_signal_main (ClusterResource *resource, int signal_number)
 {
-  g_autoptr(GArray) members = load (resource);
+  g_autoptr (GArray) members = load (resource);
 
   g_array_set_size (members, MIN (members->len, 1));
   signal_members (members, signal_number);
@@ -237,7 +237,7 @@ wait_for_members (GArray *members, guint timeout_ms, GCancellable *cancellable)
 gboolean
 application_copy_stop (ClusterResource *resource, int signal_number, guint grace_ms, GCancellable *cancellable)
 {
-  g_autoptr(GArray) members = load (resource);
+  g_autoptr (GArray) members = load (resource);
   g_autofree char *path = build_path (resource);
 
   if (members->len == 0)

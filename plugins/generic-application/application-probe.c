@@ -48,7 +48,7 @@ static char **
 read_words (int pid, const char *name)
 {
   g_autofree char *path = g_strdup_printf ("/proc/%d/%s", pid, name), *text = NULL;
-  g_autoptr(GStrvBuilder) words = g_strv_builder_new ();
+  g_autoptr (GStrvBuilder) words = g_strv_builder_new ();
   gsize length;
 
   if (!g_file_get_contents (path, &text, &length, NULL) || length == 0)
@@ -67,7 +67,7 @@ command_clear (gpointer data)
 static gboolean
 belongs_to_resource (int pid)
 {
-  g_auto(GStrv) environment = NULL;
+  g_auto (GStrv) environment = NULL;
 
   /* This spares reading /proc for each of the thousands of applications that the monitor itself may run. */
   if (cluster_process_children_has (pid))
@@ -80,9 +80,9 @@ belongs_to_resource (int pid)
 static GArray *
 list_commands (void)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&scan_lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&scan_lock);
   gint64 begin_us = g_get_monotonic_time (), end_us;
-  g_autoptr(GDir) directory = NULL;
+  g_autoptr (GDir) directory = NULL;
   const char *name;
 
   if (last_scan != NULL && begin_us < last_scan_expires_us)
@@ -128,7 +128,7 @@ static gboolean
 runs_script (int pid, const char *script)
 {
   g_autofree char *base = g_path_get_basename (script);
-  g_auto(GStrv) name = read_words (pid, "comm");
+  g_auto (GStrv) name = read_words (pid, "comm");
 
   return name != NULL && strncmp (g_strchomp (name[0]), base, COMM_LENGTH) == 0;
 }
@@ -174,7 +174,7 @@ has_user (const ApplicationOptions *options, int pid)
 static gboolean
 has_surroundings (const ApplicationOptions *options, int pid)
 {
-  g_auto(GStrv) environment = read_words (pid, "environ");
+  g_auto (GStrv) environment = read_words (pid, "environ");
 
   if (!has_user (options, pid) || !leads_to (pid, "ns/pid", "/proc/self/ns/pid") || !leads_to (pid, "root", "/")
       || (options->directory != NULL && !leads_to (pid, "cwd", options->directory)))
@@ -191,8 +191,8 @@ has_surroundings (const ApplicationOptions *options, int pid)
 static gboolean
 is_in_transient_unit (int pid)
 {
-  g_auto(GStrv) text = read_words (pid, "cgroup");
-  g_auto(GStrv) parts = g_strsplit_set (text != NULL ? text[0] : "", "/\n", -1);
+  g_auto (GStrv) text = read_words (pid, "cgroup");
+  g_auto (GStrv) parts = g_strsplit_set (text != NULL ? text[0] : "", "/\n", -1);
 
   for (guint i = 0; parts[i] != NULL; i++)
     {
@@ -209,7 +209,7 @@ is_in_transient_unit (int pid)
 static gboolean
 is_supervised (int pid)
 {
-  g_auto(GStrv) environment = read_words (pid, "environ");
+  g_auto (GStrv) environment = read_words (pid, "environ");
   const char *executed = environment != NULL ? g_environ_getenv (environment, "SYSTEMD_EXEC_PID") : NULL;
   gint64 executed_pid = executed != NULL ? g_ascii_strtoll (executed, NULL, 10) : 0;
   ClusterProcessIdentity identity, init;
@@ -240,7 +240,7 @@ find_by_pid_file (const ApplicationOptions *options)
 static gboolean
 matches (const ApplicationOptions *options, int pid)
 {
-  g_auto(GStrv) argv = read_words (pid, "cmdline");
+  g_auto (GStrv) argv = read_words (pid, "cmdline");
 
   return has_command_line (options, pid, argv) && has_surroundings (options, pid);
 }
@@ -250,7 +250,7 @@ static GArray *
 find_matches (const ApplicationOptions *options)
 {
   GArray *pids = g_array_new (FALSE, FALSE, sizeof (int));
-  g_autoptr(GArray) commands = NULL;
+  g_autoptr (GArray) commands = NULL;
   int daemon = find_by_pid_file (options);
 
   if (daemon != 0)
@@ -275,7 +275,7 @@ GArray *
 application_probe_find (ClusterResource *resource, const ApplicationOptions *options, int *supervised)
 {
   GArray *pids = find_matches (options);
-  g_autoptr(ApplicationOptions) executed = pids->len == 0 ? application_wrapper_resolve (resource, FALSE) : NULL;
+  g_autoptr (ApplicationOptions) executed = pids->len == 0 ? application_wrapper_resolve (resource, FALSE) : NULL;
 
   if (executed != NULL)
     {
@@ -309,33 +309,34 @@ check_installed (const ApplicationOptions *options, GError **error)
   gboolean is_searched = strchr (program, '/') == NULL && g_environ_getenv (options->environment, "PATH") == NULL;
 
   if (path == NULL && (is_searched || g_path_is_absolute (program)))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("program '%.256s' is not installed"), program);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("program '%.256s' is not installed"), program);
   else if (options->user != NULL && lacks_user (options->user))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                 _("user '%.64s' does not exist on this node; create the user or choose a different one"),
-                    options->user);
+                 _ ("user '%.64s' does not exist on this node; create the user or choose a different one"),
+                 options->user);
 }
 
 ClusterProbeResult
 application_probe (ClusterResource *resource, char **finding, GError **error)
 {
-  g_autoptr(ApplicationOptions) options = application_options_read (resource, NULL);
+  g_autoptr (ApplicationOptions) options = application_options_read (resource, NULL);
   int supervised = 0;
-  g_autoptr(GArray) pids = options != NULL ? application_probe_find (resource, options, &supervised) : NULL;
+  g_autoptr (GArray) pids = options != NULL ? application_probe_find (resource, options, &supervised) : NULL;
 
   if (supervised != 0 && pids->len == 0)
     {
       g_set_error (
         error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-        _("ignoring process %d, which has the same command line but belongs to another service. For details, run: systemctl status %d"),
-          supervised, supervised);
+        _ (
+          "ignoring process %d, which has the same command line but belongs to another service. For details, run: systemctl status %d"),
+        supervised, supervised);
       return CLUSTER_PROBE_UNKNOWN;
     }
   if (pids != NULL && pids->len == 0)
     check_installed (options, error);
   if (pids == NULL || pids->len == 0)
     return CLUSTER_PROBE_STOPPED;
-  *finding = g_strdup_printf (_("process %d is running '%.256s'"), g_array_index (pids, int, 0), options->argv[0]);
+  *finding = g_strdup_printf (_ ("process %d is running '%.256s'"), g_array_index (pids, int, 0), options->argv[0]);
   return pids->len == 1 ? CLUSTER_PROBE_RUNNING : CLUSTER_PROBE_PARTIAL;
 }
 
@@ -343,7 +344,7 @@ application_probe (ClusterResource *resource, char **finding, GError **error)
 char **
 application_probe_read_other_command (const ApplicationOptions *options, int pid)
 {
-  g_auto(GStrv) argv = read_words (pid, "cmdline");
+  g_auto (GStrv) argv = read_words (pid, "cmdline");
 
   return has_command_line (options, pid, argv) ? NULL : g_steal_pointer (&argv);
 }
@@ -362,8 +363,8 @@ has_title (char **argv, char **title)
 static void
 review_titles (ClusterResource *resource, const ApplicationOptions *options, ClusterReview *review)
 {
-  g_autoptr(GArray) commands = list_commands ();
-  g_autoptr(ApplicationOptions) titled = NULL;
+  g_autoptr (GArray) commands = list_commands ();
+  g_autoptr (ApplicationOptions) titled = NULL;
 
   for (guint i = 0; i < commands->len; i++)
     {
@@ -377,9 +378,9 @@ review_titles (ClusterResource *resource, const ApplicationOptions *options, Clu
       if (!has_title (command->argv, titled->argv) || !has_surroundings (titled, command->pid))
         continue;
       cluster_review_add_warning (review,
-                                  _("process %d looks like a stray copy. It is left running, because the program "
-                                    "changes its command line. Stop the process, or set PidFile"),
-                                     command->pid);
+                                  _ ("process %d looks like a stray copy. It is left running, because the program "
+                                     "changes its command line. Stop the process, or set PidFile"),
+                                  command->pid);
       return;
     }
 }
@@ -397,8 +398,8 @@ may_lack_program (ClusterReview *review, const char *program)
 void
 application_probe_review (ClusterResource *resource, ClusterReview *review)
 {
-  g_autoptr(ApplicationOptions) options = application_options_read (resource, NULL);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (ApplicationOptions) options = application_options_read (resource, NULL);
+  g_autoptr (GError) error = NULL;
 
   if (options == NULL)
     return;
@@ -409,7 +410,7 @@ application_probe_review (ClusterResource *resource, ClusterReview *review)
     review_titles (resource, options, review);
   if (options->user != NULL && lacks_user (options->user))
     cluster_review_add_obstacle (
-      review, _("user '%.64s' does not exist on this node; create the user or choose a different one"), options->user);
+      review, _ ("user '%.64s' does not exist on this node; create the user or choose a different one"), options->user);
   else if (!may_lack_program (review, options->argv[0]))
     check_installed (options, &error);
   if (error != NULL)
@@ -417,6 +418,6 @@ application_probe_review (ClusterResource *resource, ClusterReview *review)
   if (options->directory != NULL && !cluster_review_may_lack_path (review, options->directory)
       && !g_file_test (options->directory, G_FILE_TEST_IS_DIR))
     cluster_review_add_obstacle (
-      review, _("directory '%.256s' does not exist on this node; create it or choose a different one"),
-                 options->directory);
+      review, _ ("directory '%.256s' does not exist on this node; create it or choose a different one"),
+      options->directory);
 }

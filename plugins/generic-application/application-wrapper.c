@@ -59,7 +59,7 @@ read_user (int pid)
 static GVariant *
 describe (const ApplicationOptions *options, int pid)
 {
-  g_auto(GStrv) argv = application_probe_read_other_command (options, pid);
+  g_auto (GStrv) argv = application_probe_read_other_command (options, pid);
   g_autofree char *link = g_strdup_printf ("/proc/%d/cwd", pid);
   g_autofree char *directory = g_file_read_link (link, NULL), *user = read_user (pid);
 
@@ -88,7 +88,7 @@ application_wrapper_set_main (ClusterResource *resource, int pid)
 void
 application_wrapper_learn (ClusterResource *resource, const ApplicationOptions *options)
 {
-  g_autoptr(GVariant) state = NULL, saved = NULL;
+  g_autoptr (GVariant) state = NULL, saved = NULL;
   guint64 revision;
   int pid;
 
@@ -107,11 +107,11 @@ application_wrapper_learn (ClusterResource *resource, const ApplicationOptions *
 ApplicationOptions *
 application_wrapper_resolve (ClusterResource *resource, gboolean is_title)
 {
-  g_autoptr(ApplicationOptions) options = application_options_read (resource, NULL);
-  g_autoptr(GVariant) state = options != NULL && may_be_wrapper (options) != is_title
+  g_autoptr (ApplicationOptions) options = application_options_read (resource, NULL);
+  g_autoptr (GVariant) state = options != NULL && may_be_wrapper (options) != is_title
                                  ? cluster_resource_load_state (resource, NULL, NULL, NULL)
                                  : NULL;
-  g_auto(GStrv) wrapper = NULL, executed = NULL;
+  g_auto (GStrv) wrapper = NULL, executed = NULL;
   const char *user, *directory;
 
   if (state == NULL || !g_variant_lookup (state, "wrapper", "^aay", &wrapper)

@@ -12,13 +12,13 @@ ClusterProbeResult
 script_probe (ClusterResource *resource, char **finding, GError **error)
 {
   guint timeout_ms = (guint) cluster_resource_get_integer (resource, "CheckTimeoutMs");
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
   ScriptResult result =
     script_action_run (resource, "is-alive", timeout_ms, cluster_resource_get_cancellable (resource), &problem);
 
   if (result == SCRIPT_DONE)
     {
-      *finding = g_strdup (_("the script's is-alive action reports that the resource is running"));
+      *finding = g_strdup (_ ("the script's is-alive action reports that the resource is running"));
       return CLUSTER_PROBE_PRESUMED;
     }
   /* Init scripts use exit code 3 for "not running". */

@@ -10,19 +10,19 @@ static void
 check_udp (GPtrArray *family, const ServiceCompose *stack, ClusterReview *review)
 {
   g_autofree const char **addresses = NULL;
-  g_autoptr(GArray) pids = stack != NULL ? g_array_copy (stack->pids) : g_array_new (FALSE, FALSE, sizeof (int));
+  g_autoptr (GArray) pids = stack != NULL ? g_array_copy (stack->pids) : g_array_new (FALSE, FALSE, sizeof (int));
 
   if (!g_variant_lookup (review->config, "VirtualAddresses", "^a&s", &addresses) || addresses[0] == NULL)
     return;
   for (guint i = 0; i < family->len; i++)
     {
-      g_autoptr(GArray) own = service_member_list_processes (family->pdata[i], NULL);
+      g_autoptr (GArray) own = service_member_list_processes (family->pdata[i], NULL);
 
       g_array_append_vals (pids, own->data, own->len);
     }
   for (guint i = 0; addresses[i] != NULL; i++)
     {
-      g_autoptr(GArray) ports = cluster_udp_find_misdirected (pids, addresses[i]);
+      g_autoptr (GArray) ports = cluster_udp_find_misdirected (pids, addresses[i]);
       g_autofree char *text =
         ports->len > 0 ? cluster_udp_describe (g_array_index (ports, guint16, 0), addresses[i]) : NULL;
 
@@ -35,7 +35,7 @@ check_udp (GPtrArray *family, const ServiceCompose *stack, ClusterReview *review
 void
 service_application_review (GPtrArray *family, ClusterReview *review)
 {
-  g_autoptr(ServiceCompose) stack = service_compose_read (family->pdata[0]);
+  g_autoptr (ServiceCompose) stack = service_compose_read (family->pdata[0]);
 
   if (stack != NULL)
     service_compose_review (stack, family->pdata[0], review);

@@ -31,8 +31,8 @@ service_claim_add (ClusterResource *resource, const char *unit)
                                              G_FILE_SET_CONTENTS_NONE, 0644, NULL);
   if (!is_written)
     cluster_resource_log (resource, G_LOG_LEVEL_WARNING,
-                          _("cannot create %s: %s; a resource that pulls in '%s' will fail when that unit stops"),
-                             file, g_strerror (errno), unit);
+                          _ ("cannot create %s: %s; a resource that pulls in '%s' will fail when that unit stops"),
+                          file, g_strerror (errno), unit);
 }
 
 void
@@ -80,13 +80,13 @@ gboolean
 service_claim_has_neighbor (ClusterResource *resource, const ServiceMember *unit)
 {
   g_autofree char *folder = g_build_filename (resource->run_directory, FOLDER, NULL);
-  g_autoptr(GDir) claims = g_dir_open (folder, 0, NULL);
+  g_autoptr (GDir) claims = g_dir_open (folder, 0, NULL);
   const char *name;
 
   while (claims != NULL && (name = g_dir_read_name (claims)) != NULL)
     {
       g_autofree char *file = g_build_filename (folder, name, NULL), *group = NULL;
-      g_autoptr(ServiceMember) other = NULL;
+      g_autoptr (ServiceMember) other = NULL;
 
       if ((g_str_has_suffix (name, ".service") || g_str_has_suffix (name, ".socket"))
           && g_file_get_contents (file, &group, NULL, NULL)

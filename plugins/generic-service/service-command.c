@@ -24,8 +24,8 @@ static GVariant *
 read_essential (const ServiceMember *member, GError **error)
 {
   static const char *const types[] = { "oneshot", "simple", "exec", "idle", NULL };
-  g_autoptr(GVariant) commands = service_unit_get_own (member->name, member->path, "ExecStop", COMMANDS_TYPE, error);
-  g_autoptr(GVariant) type = NULL;
+  g_autoptr (GVariant) commands = service_unit_get_own (member->name, member->path, "ExecStop", COMMANDS_TYPE, error);
+  g_autoptr (GVariant) type = NULL;
   g_autofree char *text = NULL;
 
   if (commands == NULL || g_variant_n_children (commands) == 0)
@@ -72,9 +72,9 @@ was_interrupted (const ServiceMember *member, GVariant *commands)
 static gboolean
 is_detached (const ServiceMember *member, GVariant *commands)
 {
-  g_autoptr(GVariant) remains = service_unit_get_own (member->name, member->path, "RemainAfterExit", "b", NULL);
-  g_autoptr(GVariant) code = service_unit_get_own (member->name, member->path, "ExecMainCode", "i", NULL);
-  g_autoptr(GVariant) status = service_unit_get_own (member->name, member->path, "ExecMainStatus", "i", NULL);
+  g_autoptr (GVariant) remains = service_unit_get_own (member->name, member->path, "RemainAfterExit", "b", NULL);
+  g_autoptr (GVariant) code = service_unit_get_own (member->name, member->path, "ExecMainCode", "i", NULL);
+  g_autoptr (GVariant) status = service_unit_get_own (member->name, member->path, "ExecMainStatus", "i", NULL);
   g_autofree char *text = g_variant_print (commands, FALSE);
 
   if (remains == NULL || code == NULL || status == NULL)
@@ -108,7 +108,7 @@ has_failed (const ServiceMember *member, GVariant *commands)
 gboolean
 service_command_is_essential (const ServiceMember *member)
 {
-  g_autoptr(GVariant) commands = read_essential (member, NULL);
+  g_autoptr (GVariant) commands = read_essential (member, NULL);
 
   return commands != NULL;
 }
@@ -119,8 +119,8 @@ gboolean
 service_command_are_all_over (const ServiceMember *member)
 {
   const char *state = service_member_get_string (member, "SubState");
-  g_autoptr(GVariant) later = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GVariant) later = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (!g_str_equal (state, "stop-sigkill"))
     return g_str_equal (state, "final-sigkill");
@@ -133,7 +133,7 @@ guint
 service_command_get_process (const ServiceMember *member)
 {
   g_autofree char *state = service_unit_get_property (member->path, NULL, "SubState", NULL);
-  g_autoptr(GVariant) pid = NULL;
+  g_autoptr (GVariant) pid = NULL;
 
   if (g_strcmp0 (state, "stop") == 0 || g_strcmp0 (state, "stop-post") == 0)
     pid = service_unit_get_own (member->name, member->path, "ControlPID", "u", NULL);
@@ -145,7 +145,7 @@ gboolean
 service_command_kill_others (const ServiceMember *member)
 {
   /* In this order, so that the list cannot contain a later command. */
-  g_autoptr(GArray) pids = service_member_list_processes (member, NULL);
+  g_autoptr (GArray) pids = service_member_list_processes (member, NULL);
   guint command = service_command_get_process (member);
 
   for (guint i = 0; command != 0 && i < pids->len; i++)
@@ -164,7 +164,7 @@ service_command_kill_others (const ServiceMember *member)
 gboolean
 service_command_check_finished (const ServiceMember *member, GError **error)
 {
-  g_autoptr(GVariant) commands = NULL;
+  g_autoptr (GVariant) commands = NULL;
   GError *problem = NULL;
 
   /* systemd runs no ExecStop= after a start that has failed. */
@@ -175,15 +175,15 @@ service_command_check_finished (const ServiceMember *member, GError **error)
   commands = read_essential (member, &problem);
   if (commands != NULL && was_interrupted (member, commands))
     g_set_error (&problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                 _("the ExecStop= of '%s' was killed, so its application may still be running; "
-                   "stop the application by hand, and check TimeoutStopSec="),
-                    member->name);
+                 _ ("the ExecStop= of '%s' was killed, so its application may still be running; "
+                    "stop the application by hand, and check TimeoutStopSec="),
+                 member->name);
   /* The stop command of an ordinary server also fails just because the server is gone. */
   else if (commands != NULL && has_failed (member, commands) && is_detached (member, commands))
     g_set_error (&problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                 _("the ExecStop= of '%s' has failed, so its application may still be running; "
-                   "stop the application by hand, or write ExecStop=-COMMAND if the exit code does not matter"),
-                    member->name);
+                 _ ("the ExecStop= of '%s' has failed, so its application may still be running; "
+                    "stop the application by hand, or write ExecStop=-COMMAND if the exit code does not matter"),
+                 member->name);
   if (problem == NULL)
     return TRUE;
   g_propagate_error (error, problem);

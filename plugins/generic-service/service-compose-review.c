@@ -27,8 +27,8 @@ typedef struct
 static char *
 dup_match (const char *pattern, const char *text)
 {
-  g_autoptr(GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE, 0, NULL);
-  g_autoptr(GMatchInfo) match = NULL;
+  g_autoptr (GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE, 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
 
   return g_regex_match (regex, text, 0, &match) ? g_match_info_fetch (match, 1) : NULL;
 }
@@ -59,7 +59,7 @@ check_image (Check *check, const char *image)
 {
   const char *const argv[] = { check->stack->engine, "image", "inspect", "--format={{.Id}}", "--", image, NULL };
   g_autofree char *fact = g_strconcat ("image:", image, NULL);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   char *id;
 
   if (g_hash_table_contains (check->images, image))
@@ -71,10 +71,10 @@ check_image (Check *check, const char *image)
     cluster_review_add_fact (check->review, fact, skip_algorithm (g_strstrip (id)));
   else if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
     cluster_review_add_warning (check->review,
-                                _("the image '%s' is missing; load it on that node, or run there: %s pull %s"), image,
-                                   argv[0], image);
+                                _ ("the image '%s' is missing; load it on that node, or run there: %s pull %s"), image,
+                                argv[0], image);
   else if (!cluster_review_may_lack_providers (check->review))
-    cluster_review_add_warning (check->review, _("the image '%s' cannot be examined: %s"), image, error->message);
+    cluster_review_add_warning (check->review, _ ("the image '%s' cannot be examined: %s"), image, error->message);
   return id;
 }
 
@@ -82,10 +82,10 @@ check_image (Check *check, const char *image)
 static gboolean
 has_finished (Check *check, const char *service, const char *settings, JsonNode *container)
 {
-  g_autoptr(GDateTime) start =
-               g_date_time_new_from_iso8601 (service_compose_get_text (container, "State/StartedAt"), NULL);
-  g_autoptr(GDateTime) end =
-               g_date_time_new_from_iso8601 (service_compose_get_text (container, "State/FinishedAt"), NULL);
+  g_autoptr (GDateTime) start =
+    g_date_time_new_from_iso8601 (service_compose_get_text (container, "State/StartedAt"), NULL);
+  g_autoptr (GDateTime) end =
+    g_date_time_new_from_iso8601 (service_compose_get_text (container, "State/FinishedAt"), NULL);
   g_autofree char *awaited = g_strdup_printf (" %s:\n        condition: service_completed_successfully", service);
 
   if (service_compose_get_number (container, "State/ExitCode") != 0
@@ -109,17 +109,17 @@ check_container (Check *check, const char *service, const char *settings, JsonNo
   if (g_str_equal (state, "exited") || g_str_equal (state, "stopped"))
     {
       if (!has_finished (check, service, settings, container))
-        cluster_review_add_warning (
-          check->review, _("the container '%s' has exited with code %d; on that node, run: %s start %s"), name,
-                            (int) service_compose_get_number (container, "State/ExitCode"), engine, name);
+        cluster_review_add_warning (check->review,
+                                    _ ("the container '%s' has exited with code %d; on that node, run: %s start %s"),
+                                    name, (int) service_compose_get_number (container, "State/ExitCode"), engine, name);
     }
   else if (!g_str_equal (state, "running"))
     cluster_review_add_warning (check->review,
-                                _("the container '%s' is %s; for details, run on that node: %s logs %s"), name, state,
-                                   engine, name);
+                                _ ("the container '%s' is %s; for details, run on that node: %s logs %s"), name, state,
+                                engine, name);
   else if (image_id != NULL
            && !g_str_equal (skip_algorithm (image_id), skip_algorithm (service_compose_get_text (container, "Image"))))
-    cluster_review_add_pending (check->review, _("the image of the container '%s' has been replaced"), name);
+    cluster_review_add_pending (check->review, _ ("the image of the container '%s' has been replaced"), name);
 }
 
 /* Whether the unit's command certainly starts @service. */
@@ -159,17 +159,17 @@ check_service (Check *check, const char *service, const char *settings)
     }
   if (check->is_up && is_needed && !is_found)
     cluster_review_add_warning (
-      check->review, _("the Compose service '%s' has no container; restart the resource to create it"), service);
+      check->review, _ ("the Compose service '%s' has no container; restart the resource to create it"), service);
 }
 
 /* Returns: (nullable): the section `services`, from the line break after its heading */
 static char *
 read_services (const ServiceCompose *stack, ClusterReview *review)
 {
-  g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   g_autofree char *text = NULL, *command = NULL;
-  g_auto(GStrv) argv = NULL;
-  g_autoptr(GError) error = NULL;
+  g_auto (GStrv) argv = NULL;
+  g_autoptr (GError) error = NULL;
 
   g_strv_builder_addv (builder, (const char **) stack->command);
   g_strv_builder_add (builder, "config");
@@ -183,8 +183,8 @@ read_services (const ServiceCompose *stack, ClusterReview *review)
   if (cluster_review_is_running (review) || !cluster_review_may_lack_storage (review)
       || (stack->context.directory != NULL && !g_file_test (stack->context.directory, G_FILE_TEST_IS_DIR)
           && !cluster_review_may_lack_path (review, stack->context.directory)))
-    cluster_review_add_warning (review, _("the Compose files cannot be read; for details, run in %s on that node: %s"),
-                                           stack->context.directory, command);
+    cluster_review_add_warning (review, _ ("the Compose files cannot be read; for details, run in %s on that node: %s"),
+                                stack->context.directory, command);
   return NULL;
 }
 
@@ -193,11 +193,11 @@ service_compose_review (const ServiceCompose *stack, const ServiceMember *unit, 
 {
   gint64 active_us = g_get_monotonic_time () - (gint64) service_member_get_time (unit, "ActiveEnterTimestampMonotonic");
   const char *state = service_member_get_string (unit, "SubState");
-  g_autoptr(GHashTable) images = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  g_autoptr (GHashTable) images = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   g_autofree char *config = read_services (stack, review);
-  g_auto(GStrv) parts =
-            g_regex_split_simple ("^  ['\"]?([-.\\w]+)['\"]?:\n", config != NULL ? config : "", G_REGEX_MULTILINE, 0);
-  g_autoptr(ServiceMember) later = service_member_read (unit->name, NULL);
+  g_auto (GStrv) parts =
+    g_regex_split_simple ("^  ['\"]?([-.\\w]+)['\"]?:\n", config != NULL ? config : "", G_REGEX_MULTILINE, 0);
+  g_autoptr (ServiceMember) later = service_member_read (unit->name, NULL);
   Check check = { stack, review, FALSE, config, images };
 
   /* A stop may have begun while the containers were listed. */
@@ -206,7 +206,7 @@ service_compose_review (const ServiceCompose *stack, const ServiceMember *unit, 
                 && (g_str_equal (state, "exited") || (g_str_equal (state, "running") && active_us > CREATION_US));
   /* A container that is removed between the two commands is no fault. */
   if (check.is_up && stack->error != NULL && !g_error_matches (stack->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
-    cluster_review_add_warning (review, _("the containers cannot be listed: %s"), stack->error->message);
+    cluster_review_add_warning (review, _ ("the containers cannot be listed: %s"), stack->error->message);
   note_timeout (review, stack->error);
   check.is_up &= stack->error == NULL;
   for (guint i = 1; i + 1 < g_strv_length (parts); i += 2)

@@ -11,7 +11,7 @@
 static JsonNode *
 find_node (JsonNode *node, const char *path, JsonNodeType type)
 {
-  g_auto(GStrv) steps = g_strsplit (path, "/", -1);
+  g_auto (GStrv) steps = g_strsplit (path, "/", -1);
 
   for (guint i = 0; node != NULL && steps[i] != NULL; i++)
     node = JSON_NODE_HOLDS_OBJECT (node) ? json_object_get_member (json_node_get_object (node), steps[i]) : NULL;
@@ -44,14 +44,14 @@ take_command (ServiceCompose *self, char **argv)
 static gboolean
 find_command (ServiceCompose *self, const ServiceMember *unit)
 {
-  g_autoptr(GVariant) commands = g_str_has_suffix (unit->name, ".service")
+  g_autoptr (GVariant) commands = g_str_has_suffix (unit->name, ".service")
                                     ? service_unit_get_own (unit->name, unit->path, "ExecStart", "a(sasbttttuii)", NULL)
                                     : NULL;
 
   for (gsize i = 0; commands != NULL && i < g_variant_n_children (commands); i++)
     {
-      g_autoptr(GVariant) command = g_variant_get_child_value (commands, i);
-      g_auto(GStrv) argv = NULL;
+      g_autoptr (GVariant) command = g_variant_get_child_value (commands, i);
+      g_auto (GStrv) argv = NULL;
 
       g_variant_get_child (command, 1, "^as", &argv);
       if (!service_wrapper_is_candidate (argv))
@@ -87,7 +87,7 @@ read_options (ServiceCompose *self)
 {
   const char *list = g_environ_getenv (self->context.environment, "COMPOSE_FILE"), *directory = NULL;
   const char *project = g_environ_getenv (self->context.environment, "COMPOSE_PROJECT_NAME");
-  g_auto(GStrv) defaults = NULL;
+  g_auto (GStrv) defaults = NULL;
 
   for (char **word = self->command; *word != NULL; word++)
     if (get_option (word, "--file", "-f") != NULL)
@@ -143,7 +143,7 @@ static void
 add_port_cb (JsonObject *ports, const char *name, JsonNode *node, gpointer user_data)
 {
   ServiceCompose *self = user_data;
-  g_autoptr(GList) bindings = list_elements (node, "");
+  g_autoptr (GList) bindings = list_elements (node, "");
   guint16 port =
     bindings != NULL ? (guint16) g_ascii_strtoull (service_compose_get_text (bindings->data, "HostPort"), NULL, 10) : 0;
 
@@ -155,7 +155,7 @@ static void
 add_container (ServiceCompose *self, JsonNode *container)
 {
   JsonNode *ports = find_node (container, "HostConfig/PortBindings", JSON_NODE_OBJECT);
-  g_autoptr(GList) mounts = list_elements (container, "Mounts");
+  g_autoptr (GList) mounts = list_elements (container, "Mounts");
   int pid = (int) service_compose_get_number (container, "State/Pid");
 
   g_ptr_array_add (self->containers, json_node_copy (container));
@@ -180,9 +180,9 @@ read_containers (ServiceCompose *self)
     self->engine, "ps", "--all", "--quiet", "--filter=label=com.docker.compose.project", NULL
   };
   g_autofree char *ids = service_context_ask (&self->context, list, &self->error), *command = NULL, *text = NULL;
-  g_autoptr(JsonNode) root = NULL;
-  g_autoptr(GList) containers = NULL;
-  g_auto(GStrv) argv = NULL;
+  g_autoptr (JsonNode) root = NULL;
+  g_autoptr (GList) containers = NULL;
+  g_auto (GStrv) argv = NULL;
 
   if (ids == NULL || *g_strstrip (ids) == '\0')
     return;

@@ -16,7 +16,7 @@
 static char *
 dup_setting (const ServiceMember *unit, const char *name)
 {
-  g_autoptr(GVariant) value = service_unit_get_own (unit->name, unit->path, name, "s", NULL);
+  g_autoptr (GVariant) value = service_unit_get_own (unit->name, unit->path, name, "s", NULL);
 
   return value != NULL ? g_variant_dup_string (value, NULL) : NULL;
 }
@@ -24,7 +24,7 @@ dup_setting (const ServiceMember *unit, const char *name)
 static void
 assign (ServiceContext *self, const char *line, gboolean is_quoted)
 {
-  g_auto(GStrv) sides = g_strsplit (line, "=", 2);
+  g_auto (GStrv) sides = g_strsplit (line, "=", 2);
   g_autofree char *plain = NULL;
 
   if (g_strv_length (sides) != 2 || strchr ("#;", *g_strstrip (sides[0])) != NULL)
@@ -36,8 +36,8 @@ assign (ServiceContext *self, const char *line, gboolean is_quoted)
 static void
 read_environment (ServiceContext *self, const ServiceMember *unit)
 {
-  g_autoptr(GVariant) values = service_unit_get_own (unit->name, unit->path, "Environment", "as", NULL);
-  g_autoptr(GVariant) files = service_unit_get_own (unit->name, unit->path, "EnvironmentFiles", "a(sb)", NULL);
+  g_autoptr (GVariant) values = service_unit_get_own (unit->name, unit->path, "Environment", "as", NULL);
+  g_autoptr (GVariant) files = service_unit_get_own (unit->name, unit->path, "EnvironmentFiles", "a(sb)", NULL);
   g_autofree const char **entries = values != NULL ? g_variant_get_strv (values, NULL) : NULL;
 
   assign (self, "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", FALSE);
@@ -46,7 +46,7 @@ read_environment (ServiceContext *self, const ServiceMember *unit)
   for (gsize i = 0; files != NULL && i < g_variant_n_children (files); i++)
     {
       g_autofree char *path = NULL, *text = NULL;
-      g_auto(GStrv) lines = NULL;
+      g_auto (GStrv) lines = NULL;
 
       g_variant_get_child (files, i, "(sb)", &path, NULL);
       lines = g_strsplit (g_file_get_contents (path, &text, NULL, NULL) ? text : "", "\n", -1);
@@ -126,9 +126,9 @@ service_context_clear (ServiceContext *self)
 char *
 service_context_ask (const ServiceContext *self, const char *const *argv, GError **error)
 {
-  g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   g_autofree char *output = NULL, *errors = NULL, *end = NULL;
-  g_auto(GStrv) command = NULL;
+  g_auto (GStrv) command = NULL;
   int status;
 
   g_strv_builder_add_many (builder, "/usr/bin/timeout", "--signal=KILL", TIMEOUT_SECONDS, NULL);

@@ -87,7 +87,7 @@ may_be_needed (const ServiceMember *member, const char *name)
 static void
 add_related (Search *search, ServiceMember *member, const char *const *properties, gboolean is_optional)
 {
-  g_autoptr(GPtrArray) names = list_related (member, properties);
+  g_autoptr (GPtrArray) names = list_related (member, properties);
 
   for (guint i = 0; i < names->len; i++)
     {
@@ -124,7 +124,7 @@ collect (Search *search, gboolean is_optional)
 static gboolean
 is_needed_outside (Search *search, const ServiceMember *member)
 {
-  g_autoptr(GPtrArray) names = list_related (member, users);
+  g_autoptr (GPtrArray) names = list_related (member, users);
 
   for (guint i = 0; i < names->len; i++)
     {
@@ -156,7 +156,7 @@ find_shared (Search *search)
 static void
 mark_roles (GPtrArray *family)
 {
-  g_auto(GQueue) started = G_QUEUE_INIT;
+  g_auto (GQueue) started = G_QUEUE_INIT;
   ServiceMember *member;
 
   for (guint i = 0; i < family->len; i++)
@@ -167,7 +167,7 @@ mark_roles (GPtrArray *family)
     }
   for (member = family->pdata[0]; member != NULL; member = g_queue_pop_head (&started))
     {
-      g_autoptr(GPtrArray) names = member->is_started ? g_ptr_array_new () : list_related (member, needs);
+      g_autoptr (GPtrArray) names = member->is_started ? g_ptr_array_new () : list_related (member, needs);
 
       member->is_started = TRUE;
       for (guint i = 0; i < names->len; i++)
@@ -197,9 +197,9 @@ mark_roles (GPtrArray *family)
 GPtrArray *
 service_family_read (ClusterResource *resource, const char *unit, GError **error)
 {
-  g_autoptr(GPtrArray) family = g_ptr_array_new_with_free_func (service_member_unref);
-  g_autoptr(GHashTable) units = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, service_member_unref);
-  g_autoptr(GHashTable) shared = g_hash_table_new (NULL, NULL);
+  g_autoptr (GPtrArray) family = g_ptr_array_new_with_free_func (service_member_unref);
+  g_autoptr (GHashTable) units = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, service_member_unref);
+  g_autoptr (GHashTable) shared = g_hash_table_new (NULL, NULL);
   Search search = { resource, family, units, shared, NULL };
   ServiceMember *root = service_member_read (unit, error);
 

@@ -92,11 +92,11 @@ awaits_repair (ServiceFollow *self, GPtrArray *units)
 static ServiceMember *
 read_worst (ServiceFollow *self, GPtrArray *units)
 {
-  g_autoptr(ServiceMember) worst = NULL;
+  g_autoptr (ServiceMember) worst = NULL;
 
   for (guint i = 0; i < units->len; i++)
     {
-      g_autoptr(ServiceMember) unit = service_member_read (((ServiceMember *) units->pdata[i])->name, NULL);
+      g_autoptr (ServiceMember) unit = service_member_read (((ServiceMember *) units->pdata[i])->name, NULL);
 
       if (unit == NULL)
         return NULL;
@@ -128,14 +128,14 @@ begin (ServiceFollow *self, const char *unit)
   self->has_asked = self->is_outage = FALSE;
   service_follow_note_order (self);
   cluster_resource_log (self->resource, G_LOG_LEVEL_MESSAGE,
-                        _("'%s' is being stopped or restarted outside the cluster; waiting for it"), unit);
+                        _ ("'%s' is being stopped or restarted outside the cluster; waiting for it"), unit);
 }
 
 /* The new run is the cluster's own. A stop has also ended the unit that orders it at a shutdown. */
 static void
 finish (ServiceFollow *self, const ServiceMember *root)
 {
-  g_autoptr(GPtrArray) family = NULL;
+  g_autoptr (GPtrArray) family = NULL;
 
   self->began = 0;
   g_atomic_int_set (&self->recent_until_s, (g_get_monotonic_time () + STEP_US) / G_USEC_PER_SEC);
@@ -143,7 +143,7 @@ finish (ServiceFollow *self, const ServiceMember *root)
   cluster_resource_set_restarting (self->resource, FALSE);
   cluster_resource_set_status (self->resource, "Restarting", NULL);
   cluster_resource_set_degraded (self->resource, "outage", NULL, NULL);
-  cluster_resource_log (self->resource, G_LOG_LEVEL_MESSAGE, _("'%s' is active again"), root->name);
+  cluster_resource_log (self->resource, G_LOG_LEVEL_MESSAGE, _ ("'%s' is active again"), root->name);
   family = service_family_read (self->resource, root->name, NULL);
   if (family == NULL)
     return;
@@ -180,7 +180,7 @@ start_units (ServiceFollow *self, GPtrArray *units)
   for (guint i = 0; i < units->len; i++)
     {
       ServiceMember *unit = units->pdata[i];
-      g_autoptr(GVariant) reply = NULL;
+      g_autoptr (GVariant) reply = NULL;
 
       if (i == 0 || !service_claim_covers (self->resource, unit))
         reply = service_bus_call (NULL, NULL, "StartUnit", g_variant_new ("(ss)", unit->name, "replace"), NULL, NULL);
@@ -195,13 +195,13 @@ check_needs (const ServiceMember *unit, const char *property, GError **error)
 
   for (guint i = 0; names[i] != NULL; i++)
     {
-      g_autoptr(ServiceMember) need = service_member_read (names[i], NULL);
+      g_autoptr (ServiceMember) need = service_member_read (names[i], NULL);
       const char *state = need != NULL ? service_member_get_string (need, "ActiveState") : "";
 
       if (g_str_equal (state, "failed") || (g_str_equal (state, "inactive") && g_str_has_suffix (names[i], ".device")))
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                       _("'%s' was stopped, because '%s' is %s"), unit->name, names[i], state);
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("'%s' was stopped, because '%s' is %s"),
+                       unit->name, names[i], state);
           return FALSE;
         }
     }
@@ -219,7 +219,7 @@ await_packages (ServiceFollow *self, GPtrArray *units, const char *unit)
   /* apt may be waiting for an answer from its user. */
   else if (now - self->busy_at >= STEP_US || !cluster_package_lock_is_held (CLUSTER_APT_LOCK))
     start_units (self, units);
-  return keep_waiting (self, g_strdup_printf (_("'%s' is stopped while packages are being installed"), unit), "start");
+  return keep_waiting (self, g_strdup_printf (_ ("'%s' is stopped while packages are being installed"), unit), "start");
 }
 
 static gboolean
@@ -235,7 +235,7 @@ judge_stopped (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit,
     grace_us = STEP_US;
   if (self->has_asked && now - self->busy_at >= STEP_US)
     {
-      service_unit_set_inactive_error (error, unit->name, unit->path, _("was restarted, and failed to start"));
+      service_unit_set_inactive_error (error, unit->name, unit->path, _ ("was restarted, and failed to start"));
       return FALSE;
     }
   if (self->has_asked)
@@ -247,8 +247,8 @@ judge_stopped (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit,
       if (was_maintained || cluster_resource_is_set (self->resource, "StopGraceMs"))
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                       _("'%s' was stopped outside the cluster; to keep it stopped, take the resource offline"),
-                          unit->name);
+                       _ ("'%s' was stopped outside the cluster; to keep it stopped, take the resource offline"),
+                       unit->name);
           return FALSE;
         }
       start_units (self, units);
@@ -260,9 +260,10 @@ judge_stopped (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit,
       g_source_set_ready_time (self->timer, MIN (now + STOPPED_POLL_US, self->busy_at + grace_us));
     }
   return keep_waiting (
-    self, g_strdup_printf (_("'%s' was stopped outside the cluster, and is started again after %s (StopGraceMs)"),
-                              unit->name, grace),
-                           "start");
+    self,
+    g_strdup_printf (_ ("'%s' was stopped outside the cluster, and is started again after %s (StopGraceMs)"),
+                     unit->name, grace),
+    "start");
 }
 
 static gboolean
@@ -275,7 +276,7 @@ judge_broken (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit, 
 
   if (!awaits_repair (self, units) || now - MIN (self->began, self->broken_at) >= grace_ms * G_TIME_SPAN_MILLISECOND)
     {
-      service_unit_set_inactive_error (error, unit->name, unit->path, _("was restarted, and failed to start"));
+      service_unit_set_inactive_error (error, unit->name, unit->path, _ ("was restarted, and failed to start"));
       return FALSE;
     }
   self->advanced_at = self->busy_at = now;
@@ -283,9 +284,9 @@ judge_broken (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit, 
   cluster_resource_set_figures (self->resource, NULL); /* the rest of the outage is unplanned */
   g_source_set_ready_time (self->timer, now + STOPPED_POLL_US);
   text = g_strdup_printf (
-    _("'%s' was restarted outside the cluster, and failed to start. Recovery waits up to %s "
-                            "(StopGraceMs), because the group's other units are running. Repair the unit, or move the group"),
-       unit->name, grace);
+    _ ("'%s' was restarted outside the cluster, and failed to start. Recovery waits up to %s "
+       "(StopGraceMs), because the group's other units are running. Repair the unit, or move the group"),
+    unit->name, grace);
   return keep_waiting (self, text, "start");
 }
 
@@ -309,7 +310,7 @@ judge_unit (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit, co
   if (now - self->advanced_at >= limit_ms * G_TIME_SPAN_MILLISECOND)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                   _("'%s' did not come back from a restart within %u ms (PendingTimeoutMs)"), unit->name, limit_ms);
+                   _ ("'%s' did not come back from a restart within %u ms (PendingTimeoutMs)"), unit->name, limit_ms);
       return FALSE;
     }
   if (phase == PHASE_STOPPED)
@@ -324,14 +325,14 @@ judge_unit (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit, co
   if (phase == PHASE_ACTIVE)
     return TRUE;
   self->busy_at = now;
-  return keep_waiting (self, g_strdup_printf (_("'%s' is %s"), unit->name, state), NULL);
+  return keep_waiting (self, g_strdup_printf (_ ("'%s' is %s"), unit->name, state), NULL);
 }
 
 static gboolean
 timer_dispatch (GSource *source, GSourceFunc callback, gpointer resource)
 {
   g_source_set_ready_time (source, -1);
-  cluster_resource_suspect (resource, _("the unit is restarting"));
+  cluster_resource_suspect (resource, _ ("the unit is restarting"));
   return G_SOURCE_CONTINUE;
 }
 
@@ -373,7 +374,7 @@ service_follow_enable (ServiceFollow *self)
 void
 service_follow_disable (ServiceFollow *self)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   if (self->timer != NULL)
     g_source_destroy (self->timer);
@@ -404,11 +405,11 @@ service_follow_judge (ServiceFollow *self,
                       const GError *problem,
                       GError **error)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
   gboolean is_down = g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED);
   gboolean has_exited = g_atomic_int_get (&self->has_exited);
   const ServiceMember *root = units->pdata[0];
-  g_autoptr(ServiceMember) worst = NULL;
+  g_autoptr (ServiceMember) worst = NULL;
 
   if (is_down || has_exited)
     worst = read_worst (self, units);
@@ -427,7 +428,7 @@ service_follow_judge (ServiceFollow *self,
     }
   else if (has_exited)
     {
-      service_unit_set_inactive_error (error, root->name, root->path, _("was restarted, and failed to start"));
+      service_unit_set_inactive_error (error, root->name, root->path, _ ("was restarted, and failed to start"));
       return FALSE;
     }
   if (was_ordered && self->began == 0 && self->timer != NULL)
@@ -452,12 +453,12 @@ service_follow_judge (ServiceFollow *self,
 gboolean
 service_follow_start (ServiceFollow *self, GPtrArray *units, GError **error)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   if (units == NULL || self->began == 0)
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                           _("The resource is not waiting for a start on this node"));
+                           _ ("The resource is not waiting for a start on this node"));
       return FALSE;
     }
   start_units (self, units);

@@ -42,7 +42,7 @@ build_path (const char *unit, const char *name)
 static gboolean
 reload (GError **error)
 {
-  g_autoptr(GVariant) reply = service_bus_call (NULL, NULL, "Reload", NULL, NULL, error);
+  g_autoptr (GVariant) reply = service_bus_call (NULL, NULL, "Reload", NULL, NULL, error);
 
   return reply != NULL;
 }
@@ -101,8 +101,8 @@ service_gate_new (const char *unit, GError **error)
   gate.fd = create_lock (unit);
   if (gate.fd < 0)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                   _("cannot create a lock in %s: %s"), UNITS, g_strerror (errno));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("cannot create a lock in %s: %s"), UNITS,
+                   g_strerror (errno));
       return NULL;
     }
   gate.unit = g_strdup (unit);

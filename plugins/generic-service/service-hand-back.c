@@ -25,7 +25,7 @@ enable_init_script (ClusterResource *resource, const char *unit, GError **error)
 {
   const char *const argv[] = { "systemctl", "enable", "--", unit, NULL };
   const ClusterProcessOptions options = { .argv = argv, .capture = TRUE };
-  g_autoptr(ClusterProcess) process = cluster_process_spawn (resource, &options, error);
+  g_autoptr (ClusterProcess) process = cluster_process_spawn (resource, &options, error);
 
   return process != NULL && cluster_command_finish (process, argv[0], SYSTEMCTL_MS, NULL, error);
 }
@@ -33,8 +33,8 @@ enable_init_script (ClusterResource *resource, const char *unit, GError **error)
 static gboolean
 has_install_section (const char *unit)
 {
-  g_autoptr(GVariant) reply =
-               service_bus_call (NULL, NULL, "GetUnitFileState", g_variant_new ("(s)", unit), "(s)", NULL);
+  g_autoptr (GVariant) reply =
+    service_bus_call (NULL, NULL, "GetUnitFileState", g_variant_new ("(s)", unit), "(s)", NULL);
   const char *state = "";
 
   if (reply != NULL)
@@ -47,8 +47,8 @@ has_install_section (const char *unit)
 static GStrv
 list_boot_units (ClusterResource *resource, GPtrArray *family)
 {
-  g_auto(GStrv) names = cluster_resource_dup_strv (resource, "BootUnits");
-  g_autoptr(GStrvBuilder) units = g_strv_builder_new ();
+  g_auto (GStrv) names = cluster_resource_dup_strv (resource, "BootUnits");
+  g_autoptr (GStrvBuilder) units = g_strv_builder_new ();
   gboolean is_known = FALSE;
 
   for (guint i = 0; names[i] != NULL; i++)
@@ -69,9 +69,9 @@ list_boot_units (ClusterResource *resource, GPtrArray *family)
 static gboolean
 enable (char **units, GError **error)
 {
-  g_autoptr(GVariant) enabled = service_bus_call (NULL, NULL, "EnableUnitFiles",
-                                                   g_variant_new ("(^asbb)", units, FALSE, FALSE), NULL, error);
-  g_autoptr(GVariant) reloaded = enabled != NULL ? service_bus_call (NULL, NULL, "Reload", NULL, NULL, error) : NULL;
+  g_autoptr (GVariant) enabled =
+    service_bus_call (NULL, NULL, "EnableUnitFiles", g_variant_new ("(^asbb)", units, FALSE, FALSE), NULL, error);
+  g_autoptr (GVariant) reloaded = enabled != NULL ? service_bus_call (NULL, NULL, "Reload", NULL, NULL, error) : NULL;
 
   return reloaded != NULL;
 }
@@ -81,10 +81,10 @@ service_hand_back (ClusterResource *resource, GVariant *input, GVariant **output
 {
   g_autofree char *name = cluster_resource_dup_string (resource, "ServiceName");
   g_autofree char *unit = service_unit_parse_name (name, error), *words = NULL;
-  g_autoptr(GPtrArray) family = unit != NULL ? service_family_read (resource, unit, error) : NULL;
+  g_autoptr (GPtrArray) family = unit != NULL ? service_family_read (resource, unit, error) : NULL;
   const ServiceMember *member = family != NULL ? family->pdata[0] : NULL;
   gboolean is_at_boot = cluster_hand_back_has (input, "at-boot");
-  g_auto(GStrv) units = NULL;
+  g_auto (GStrv) units = NULL;
 
   if (member == NULL)
     return CLUSTER_RESOURCE_FAILED;
@@ -100,12 +100,13 @@ service_hand_back (ClusterResource *resource, GVariant *input, GVariant **output
     }
   if (units[0] == NULL)
     return cluster_hand_back_add (
-      output, "warnings",
-      _("'%s' cannot be enabled, so it starts after a reboot only if another unit pulls it in"), unit);
+      output, "warnings", _ ("'%s' cannot be enabled, so it starts after a reboot only if another unit pulls it in"),
+      unit);
   if (!is_at_boot)
     return cluster_hand_back_add (
       output, "warnings",
-      _("it will not start after a reboot, because its storage would be missing. Once that is mounted at boot, run: systemctl enable %s"),
-        words);
-  return cluster_hand_back_add (output, "notes", _("the start at boot is turned on for %s"), words);
+      _ (
+        "it will not start after a reboot, because its storage would be missing. Once that is mounted at boot, run: systemctl enable %s"),
+      words);
+  return cluster_hand_back_add (output, "notes", _ ("the start at boot is turned on for %s"), words);
 }

@@ -77,7 +77,7 @@ add (ServiceSurvey *survey, const char *path)
 static gboolean
 has_named_part (ServiceSurvey *survey, const char *path)
 {
-  g_auto(GStrv) parts = g_strsplit_set (path, "/.-_", -1);
+  g_auto (GStrv) parts = g_strsplit_set (path, "/.-_", -1);
 
   for (guint i = 0; parts[i] != NULL; i++)
     if (service_survey_is_named (survey, parts[i]))
@@ -121,7 +121,7 @@ static void
 read_mentions (ServiceSurvey *survey, const char *path, guint *budget)
 {
   static const char *const unused[] = { "*-available", "*.dpkg-*", "*.ucf-*", "*~", "*/README*", NULL };
-  g_autoptr(GDir) directory = NULL;
+  g_autoptr (GDir) directory = NULL;
   g_autofree char *text = NULL;
   const char *name;
   struct stat info;

@@ -59,7 +59,7 @@ may_be_data (ServiceSurvey *survey, const char *path)
 static GPtrArray *
 list_children (const char *path, guint limit)
 {
-  g_autoptr(GDir) directory = g_dir_open (path, 0, NULL);
+  g_autoptr (GDir) directory = g_dir_open (path, 0, NULL);
   GPtrArray *children = service_set_new ();
   const char *name;
 
@@ -96,7 +96,7 @@ is_writable (ServiceSurvey *survey, const char *path, gboolean is_named)
 static void
 add_if_writable (ServiceSurvey *survey, const char *path, gboolean is_named)
 {
-  g_autoptr(GPtrArray) children = NULL;
+  g_autoptr (GPtrArray) children = NULL;
   gboolean is_data;
 
   if (!may_be_data (survey, path) || service_set_covers (survey->data, path))
@@ -125,7 +125,7 @@ add_named (ServiceSurvey *survey, const char *path)
 static void
 search (ServiceSurvey *survey, const char *top)
 {
-  g_autoptr(GPtrArray) children = NULL;
+  g_autoptr (GPtrArray) children = NULL;
 
   if (service_set_covers (survey->skipped, top))
     return;
@@ -144,8 +144,8 @@ search_homes (ServiceSurvey *survey)
 {
   g_autofree char *top =
     survey->in_homes->len > 0 && !service_set_covers (survey->skipped, "/home") ? realpath ("/home", NULL) : NULL;
-  g_autoptr(GPtrArray) homes =
-               top != NULL && !service_set_covers (survey->skipped, top) ? list_children (top, TOP_ENTRIES_MAX) : NULL;
+  g_autoptr (GPtrArray) homes =
+    top != NULL && !service_set_covers (survey->skipped, top) ? list_children (top, TOP_ENTRIES_MAX) : NULL;
 
   for (guint i = 0; homes != NULL && i < homes->len; i++)
     for (guint j = 0; j < survey->in_homes->len; j++)
@@ -179,7 +179,7 @@ service_inspect_data (ServiceSurvey *survey)
 static gboolean
 has_files (ServiceSurvey *survey, const char *directory, gboolean *is_owned)
 {
-  g_autoptr(GPtrArray) paths = service_set_new ();
+  g_autoptr (GPtrArray) paths = service_set_new ();
   gboolean is_filled = FALSE;
   struct stat info;
 
@@ -228,7 +228,7 @@ GVariant *
 service_inspect_list_content (ServiceSurvey *survey)
 {
   static const char *const created[] = { "/var/cache", "/var/lib", "/var/spool", NULL };
-  g_autoptr(GPtrArray) content = service_set_new ();
+  g_autoptr (GPtrArray) content = service_set_new ();
   const GPtrArray *sets[] = { survey->arguments, survey->mentions };
 
   for (guint i = 0; i < G_N_ELEMENTS (sets); i++)

@@ -37,7 +37,7 @@ static char *
 find_stable_name (const char *device)
 {
   static const char folder[] = "/dev/disk/by-uuid";
-  g_autoptr(GDir) directory = g_dir_open (folder, 0, NULL);
+  g_autoptr (GDir) directory = g_dir_open (folder, 0, NULL);
   struct stat wanted, found;
   const char *name;
 

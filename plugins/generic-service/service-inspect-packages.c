@@ -63,7 +63,7 @@ index_priorities (void)
 static void
 renew_index (void)
 {
-  g_autoptr(GDir) directory = NULL;
+  g_autoptr (GDir) directory = NULL;
   struct stat info = { 0 };
   const char *name;
 
@@ -100,7 +100,7 @@ add_shipped (ServiceSurvey *survey, const char *list)
 void
 service_inspect_package (ServiceSurvey *survey, const char *path, gboolean is_unit_file)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   g_autofree char *package = NULL;
   const char *list;
 

@@ -20,7 +20,7 @@ read_descriptors (ServiceSurvey *survey, guint pid, GPtrArray *written)
 {
   static const char prefix[] = "socket:[";
   g_autofree char *folder = g_strdup_printf ("/proc/%u/fd", pid);
-  g_autoptr(GDir) descriptors = g_dir_open (folder, 0, NULL);
+  g_autoptr (GDir) descriptors = g_dir_open (folder, 0, NULL);
   const char *name;
 
   for (guint i = 0; descriptors != NULL && i < DESCRIPTORS_MAX && (name = g_dir_read_name (descriptors)) != NULL; i++)
@@ -40,7 +40,7 @@ read_descriptors (ServiceSurvey *survey, guint pid, GPtrArray *written)
 static void
 read_unit (ServiceSurvey *survey, const ServiceMember *member)
 {
-  g_autoptr(GArray) pids = service_member_list_processes (member, NULL);
+  g_autoptr (GArray) pids = service_member_list_processes (member, NULL);
 
   for (guint i = 0; i < MIN (pids->len, PROCESSES_MAX); i++)
     {

@@ -60,12 +60,12 @@ service_inspect_why_essential (ServiceSurvey *survey)
   gboolean is_local = g_str_has_prefix (service_member_get_string (unit, "FragmentPath"), "/etc/");
 
   if (service_member_lists (unit, "Names", "sshd.service") || (!is_local && opens_sessions (survey)))
-    return _("users log in or run their jobs through it");
+    return _ ("users log in or run their jobs through it");
   if (survey->is_base_system || service_member_is_system_target (unit) || lists_any (unit, "Before", early)
       || lists_any (unit, "Names", aliases))
-    return _("it is part of the operating system");
+    return _ ("it is part of the operating system");
   if (!is_local && lists_any (unit, "Names", foundations))
-    return _("the cluster and its resources depend on it");
+    return _ ("the cluster and its resources depend on it");
   return NULL;
 }
 
@@ -93,7 +93,7 @@ add_related (ServiceSurvey *survey, const ServiceMember *member, const char *pro
     if (g_str_has_suffix (names[i], ".service") && !service_path_matches (names[i], foundations)
         && service_family_find (survey->family, names[i]) == NULL)
       {
-        g_autoptr(ServiceMember) other = service_member_read (names[i], NULL);
+        g_autoptr (ServiceMember) other = service_member_read (names[i], NULL);
 
         if (other != NULL && service_member_is_active (other))
           service_set_add (units, other->name);
@@ -104,10 +104,10 @@ add_related (ServiceSurvey *survey, const ServiceMember *member, const char *pro
 static char *
 find_server (const char *path)
 {
-  g_autoptr(GSocket) socket = g_socket_new (G_SOCKET_FAMILY_UNIX, G_SOCKET_TYPE_STREAM, 0, NULL);
-  g_autoptr(GSocketAddress) address = g_unix_socket_address_new (path);
-  g_autoptr(GCredentials) peer = NULL;
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GSocket) socket = g_socket_new (G_SOCKET_FAMILY_UNIX, G_SOCKET_TYPE_STREAM, 0, NULL);
+  g_autoptr (GSocketAddress) address = g_unix_socket_address_new (path);
+  g_autoptr (GCredentials) peer = NULL;
+  g_autoptr (GVariant) reply = NULL;
   const char *object;
 
   if (socket == NULL)
@@ -127,7 +127,7 @@ static GVariant *
 list_back_ends (ServiceSurvey *survey)
 {
   static const char *const places[] = { "/run", "/var/run", NULL };
-  g_autoptr(GPtrArray) units = service_set_new ();
+  g_autoptr (GPtrArray) units = service_set_new ();
 
   for (guint i = 0; i < survey->mentions->len; i++)
     {
@@ -145,7 +145,7 @@ list_back_ends (ServiceSurvey *survey)
 static gboolean
 is_entrance (const ServiceMember *service, const ServiceMember *member)
 {
-  g_autoptr(GVariant) entries = NULL;
+  g_autoptr (GVariant) entries = NULL;
   const char *address = "/";
 
   if (member->is_started || !g_str_has_suffix (member->name, ".socket") || !service_member_is_active (member)
@@ -162,8 +162,8 @@ is_entrance (const ServiceMember *service, const ServiceMember *member)
 void
 service_inspect_relations (ServiceSurvey *survey, GVariantDict *result)
 {
-  g_autoptr(GPtrArray) members = service_set_new (), enabled = service_set_new (), active = service_set_new ();
-  g_autoptr(GPtrArray) providers = service_set_new (), dependents = service_set_new (), sockets = service_set_new ();
+  g_autoptr (GPtrArray) members = service_set_new (), enabled = service_set_new (), active = service_set_new ();
+  g_autoptr (GPtrArray) providers = service_set_new (), dependents = service_set_new (), sockets = service_set_new ();
 
   for (guint i = 0; i < survey->family->len; i++)
     {

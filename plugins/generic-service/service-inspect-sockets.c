@@ -34,7 +34,7 @@ new_listener (const char *protocol, const char *address, guint port)
 static gboolean
 has_listener (Scan *scan, const char *protocol, const char *address, guint port)
 {
-  g_autoptr(GVariant) listener = new_listener (protocol, address, port);
+  g_autoptr (GVariant) listener = new_listener (protocol, address, port);
 
   return g_ptr_array_find_with_equal_func (scan->listeners, listener, g_variant_equal, NULL);
 }
@@ -43,8 +43,8 @@ has_listener (Scan *scan, const char *protocol, const char *address, guint port)
 static gboolean
 accepts_ipv4 (guint port)
 {
-  g_autoptr(GSocket) socket = g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_STREAM, 0, NULL);
-  g_autoptr(GSocketAddress) target = g_inet_socket_address_new_from_string ("127.0.0.2", port);
+  g_autoptr (GSocket) socket = g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_STREAM, 0, NULL);
+  g_autoptr (GSocketAddress) target = g_inet_socket_address_new_from_string ("127.0.0.2", port);
 
   if (socket == NULL)
     return FALSE;
@@ -75,7 +75,7 @@ add_port (Scan *scan, const char *protocol, const char *local)
 {
   gsize length = strcspn (local, ":");
   guint port = local[length] == ':' ? parse_hex (local + length + 1) : 0;
-  g_autoptr(GInetAddress) address = NULL;
+  g_autoptr (GInetAddress) address = NULL;
   g_autofree char *text = NULL;
   guint32 words[4] = { 0 };
 
@@ -149,13 +149,13 @@ read_table (Scan *scan, const char *table)
 static void
 read_socket_unit (Scan *scan, const ServiceMember *member)
 {
-  g_autoptr(GVariant) entries = NULL;
+  g_autoptr (GVariant) entries = NULL;
 
   if (g_str_has_suffix (member->name, ".socket") && service_member_is_active (member))
     entries = service_unit_get_own (member->name, member->path, "Listen", "a(ss)", NULL);
   for (gsize i = 0; entries != NULL && i < g_variant_n_children (entries); i++)
     {
-      g_autoptr(GNetworkAddress) parsed = NULL;
+      g_autoptr (GNetworkAddress) parsed = NULL;
       const char *kind, *text;
 
       g_variant_get_child (entries, i, "(&s&s)", &kind, &text);
@@ -170,7 +170,7 @@ void
 service_inspect_sockets (ServiceSurvey *survey, GVariantDict *result)
 {
   static const char *const tables[] = { "tcp", "tcp6", "udp", "udp6", "unix", "netlink" };
-  g_autoptr(GPtrArray) listeners = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
+  g_autoptr (GPtrArray) listeners = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   Scan scan = { survey, listeners };
 
   for (guint i = 0; i < G_N_ELEMENTS (tables) && g_hash_table_size (survey->sockets) > 0; i++)

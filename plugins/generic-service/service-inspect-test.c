@@ -31,7 +31,7 @@ has_own_context (GVariant *settings)
 
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
     {
-      g_autoptr(GVariant) value = g_variant_lookup_value (settings, keys[i], NULL);
+      g_autoptr (GVariant) value = g_variant_lookup_value (settings, keys[i], NULL);
 
       if (value != NULL && g_variant_get_size (value) > 1)
         return TRUE;
@@ -59,11 +59,11 @@ is_check (const char *program, const char *const *words, const char *server)
 static char *
 find_check (GVariant *settings, const char *key, const char *server)
 {
-  g_autoptr(GVariant) commands = g_variant_lookup_value (settings, key, COMMANDS_TYPE);
+  g_autoptr (GVariant) commands = g_variant_lookup_value (settings, key, COMMANDS_TYPE);
 
   for (gsize i = 0; commands != NULL && i < g_variant_n_children (commands); i++)
     {
-      g_autoptr(GVariant) command = g_variant_get_child_value (commands, i);
+      g_autoptr (GVariant) command = g_variant_get_child_value (commands, i);
       g_autofree const char **words = NULL;
       const char *program;
       gboolean may_fail;
@@ -92,7 +92,7 @@ find_check (GVariant *settings, const char *key, const char *server)
 char *
 service_inspect_find_test (const char *unit, GVariant *settings)
 {
-  g_autoptr(GVariant) starts = g_variant_lookup_value (settings, "ExecStart", COMMANDS_TYPE), start = NULL;
+  g_autoptr (GVariant) starts = g_variant_lookup_value (settings, "ExecStart", COMMANDS_TYPE), start = NULL;
   const char *server;
   char *test;
 

@@ -17,11 +17,11 @@
 static void
 read_commands (ServiceSurvey *survey, GVariant *settings)
 {
-  g_autoptr(GVariant) commands = g_variant_lookup_value (settings, "ExecStart", G_VARIANT_TYPE ("a(sasbttttuii)"));
+  g_autoptr (GVariant) commands = g_variant_lookup_value (settings, "ExecStart", G_VARIANT_TYPE ("a(sasbttttuii)"));
 
   for (gsize i = 0; commands != NULL && i < g_variant_n_children (commands); i++)
     {
-      g_autoptr(GVariant) command = g_variant_get_child_value (commands, i);
+      g_autoptr (GVariant) command = g_variant_get_child_value (commands, i);
       g_autofree const char **words = NULL;
       const char *program;
 
@@ -37,7 +37,7 @@ read_commands (ServiceSurvey *survey, GVariant *settings)
 static void
 read_conditions (ServiceSurvey *survey, const ServiceMember *member)
 {
-  g_autoptr(GVariantIter) conditions = NULL;
+  g_autoptr (GVariantIter) conditions = NULL;
   gboolean is_negated;
   const char *path;
 
@@ -51,7 +51,7 @@ read_conditions (ServiceSurvey *survey, const ServiceMember *member)
 static gboolean
 read_stack (ServiceSurvey *survey, const ServiceMember *member)
 {
-  g_autoptr(ServiceCompose) stack = service_compose_read (member);
+  g_autoptr (ServiceCompose) stack = service_compose_read (member);
 
   if (stack == NULL)
     return FALSE;
@@ -69,10 +69,10 @@ read_stack (ServiceSurvey *survey, const ServiceMember *member)
 static gboolean
 read_settings (ServiceSurvey *survey, const ServiceMember *member, GError **error)
 {
-  g_autoptr(GVariant) reply =
-               service_bus_call (member->path, "org.freedesktop.DBus.Properties", "GetAll",
-                                 g_variant_new ("(s)", "org.freedesktop.systemd1.Service"), "(a{sv})", error);
-  g_autoptr(GVariant) settings = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
+  g_autoptr (GVariant) reply =
+    service_bus_call (member->path, "org.freedesktop.DBus.Properties", "GetAll",
+                      g_variant_new ("(s)", "org.freedesktop.systemd1.Service"), "(a{sv})", error);
+  g_autoptr (GVariant) settings = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
   g_autofree const char **states = NULL, **writable = NULL, **variables = NULL;
   const char *user, *directory;
 
@@ -149,7 +149,7 @@ exists (const char *pattern)
 static GVariant *
 select_paths (const GPtrArray *paths, gboolean must_exist)
 {
-  g_autoptr(GPtrArray) selected = service_set_new ();
+  g_autoptr (GPtrArray) selected = service_set_new ();
 
   for (guint i = 0; i < paths->len; i++)
     if (exists (paths->pdata[i]) == must_exist)
@@ -179,12 +179,12 @@ static GVariant *
 list_misdirected (ServiceSurvey *survey, GVariant *input)
 {
   GVariantBuilder all = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
-  g_autoptr(GPtrArray) addresses = service_set_new ();
+  g_autoptr (GPtrArray) addresses = service_set_new ();
 
   add_input (addresses, input, "addresses");
   for (guint i = 0; i < addresses->len; i++)
     {
-      g_autoptr(GArray) ports = cluster_udp_find_misdirected (survey->pids, addresses->pdata[i]);
+      g_autoptr (GArray) ports = cluster_udp_find_misdirected (survey->pids, addresses->pdata[i]);
 
       for (guint j = 0; j < ports->len; j++)
         {
@@ -200,8 +200,8 @@ list_misdirected (ServiceSurvey *survey, GVariant *input)
 static GVariant *
 resolve_places (ServiceSurvey *survey, GVariant *input)
 {
-  g_auto(GVariantDict) resolved = G_VARIANT_DICT_INIT (NULL);
-  g_autoptr(GPtrArray) places = service_set_new ();
+  g_auto (GVariantDict) resolved = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr (GPtrArray) places = service_set_new ();
 
   add_input (places, input, "places");
   for (guint i = 0; i < places->len; i++)
@@ -214,7 +214,7 @@ static void
 add_details (ServiceSurvey *survey, GVariant *input, GVariantDict *result)
 {
   const ServiceMember *unit = survey->family->pdata[0];
-  g_autoptr(GPtrArray) expected = service_set_new (), family = service_set_new ();
+  g_autoptr (GPtrArray) expected = service_set_new (), family = service_set_new ();
 
   add_input (expected, input, "expected");
   for (guint i = 0; i < survey->family->len; i++)
@@ -239,8 +239,8 @@ add_details (ServiceSurvey *survey, GVariant *input, GVariantDict *result)
 static GVariant *
 inspect (GVariant *input, GError **error)
 {
-  g_auto(GVariantDict) result = G_VARIANT_DICT_INIT (NULL);
-  g_auto(ServiceSurvey) survey = { 0 };
+  g_auto (GVariantDict) result = G_VARIANT_DICT_INIT (NULL);
+  g_auto (ServiceSurvey) survey = { 0 };
   const char *name = NULL, *essential;
   gboolean is_brief = FALSE;
 
@@ -269,10 +269,10 @@ inspect (GVariant *input, GError **error)
 static GVariant *
 describe_candidate (const char *name, GPtrArray *parts)
 {
-  g_auto(GVariantDict) result = G_VARIANT_DICT_INIT (NULL);
-  g_auto(ServiceSurvey) survey = { 0 };
-  g_autoptr(GVariant) listeners = NULL;
-  g_autoptr(GPtrArray) members = service_set_new ();
+  g_auto (GVariantDict) result = G_VARIANT_DICT_INIT (NULL);
+  g_auto (ServiceSurvey) survey = { 0 };
+  g_autoptr (GVariant) listeners = NULL;
+  g_autoptr (GPtrArray) members = service_set_new ();
   const ServiceMember *unit;
 
   service_survey_init (&survey);
@@ -301,11 +301,11 @@ static GVariant *
 list_candidates (GError **error)
 {
   GVariant *filter = g_variant_new_parsed ("(['active'], ['*.service', '*.socket', '*.timer'])");
-  g_autoptr(GVariant) reply = service_bus_call (NULL, NULL, "ListUnitsByPatterns", filter, "(a(ssssssouso))", error);
-  g_auto(GVariantBuilder) candidates = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
-  g_autoptr(GPtrArray) names = service_set_new (), parts = service_set_new ();
-  g_autoptr(GVariantIter) iter = NULL;
-  g_autoptr(GVariant) sorted = NULL;
+  g_autoptr (GVariant) reply = service_bus_call (NULL, NULL, "ListUnitsByPatterns", filter, "(a(ssssssouso))", error);
+  g_auto (GVariantBuilder) candidates = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr (GPtrArray) names = service_set_new (), parts = service_set_new ();
+  g_autoptr (GVariantIter) iter = NULL;
+  g_autoptr (GVariant) sorted = NULL;
   const char *name;
 
   if (reply == NULL)

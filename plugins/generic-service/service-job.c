@@ -13,10 +13,10 @@
 static gboolean
 has_clusterd_job (void)
 {
-  g_autoptr(GVariant) reply =
-               service_bus_call (CLUSTERD_PATH, "org.freedesktop.DBus.Properties", "Get",
-                                 g_variant_new ("(ss)", "org.freedesktop.systemd1.Unit", "Job"), "(v)", NULL);
-  g_autoptr(GVariant) job = NULL;
+  g_autoptr (GVariant) reply =
+    service_bus_call (CLUSTERD_PATH, "org.freedesktop.DBus.Properties", "Get",
+                      g_variant_new ("(ss)", "org.freedesktop.systemd1.Unit", "Job"), "(v)", NULL);
+  g_autoptr (GVariant) job = NULL;
   guint32 id = 0;
 
   if (reply != NULL)
@@ -49,10 +49,10 @@ service_job_queue_stop (const char *unit)
 static gboolean
 is_job_gone (const char *job)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply =
-               service_bus_call (job, "org.freedesktop.DBus.Properties", "Get",
-                                 g_variant_new ("(ss)", "org.freedesktop.systemd1.Job", "State"), NULL, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) reply =
+    service_bus_call (job, "org.freedesktop.DBus.Properties", "Get",
+                      g_variant_new ("(ss)", "org.freedesktop.systemd1.Job", "State"), NULL, &error);
 
   return reply == NULL && !service_bus_is_unanswered (error);
 }
@@ -73,7 +73,7 @@ char *
 service_job_run (const char *method, const char *unit, const ServiceLimit *limit, GError **error)
 {
   gint64 polled_at = g_get_monotonic_time ();
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GVariant) reply = NULL;
   gboolean is_gone = FALSE;
   char *result = NULL;
   const char *job = NULL;

@@ -44,15 +44,15 @@ choose_method (ClusterResource *resource, GPtrArray *family, const ServiceLimit 
 
   if (is_active && service_start_is_known (resource, root->invocation))
     {
-      cluster_resource_log (resource, G_LOG_LEVEL_INFO,
-                            _("'%s' kept running without a resource monitor; adopting it"), root->name);
+      cluster_resource_log (resource, G_LOG_LEVEL_INFO, _ ("'%s' kept running without a resource monitor; adopting it"),
+                            root->name);
       return "StartUnit";
     }
   if (is_active ? cluster_resource_was_found (resource) : stray == NULL)
     return "StartUnit";
   cluster_resource_log (resource, G_LOG_LEVEL_WARNING,
-                        _("'%s' was already running and is being restarted; only the cluster should start it"),
-                           stray != NULL ? stray->name : root->name);
+                        _ ("'%s' was already running and is being restarted; only the cluster should start it"),
+                        stray != NULL ? stray->name : root->name);
   if (stray == NULL)
     return "RestartUnit";
   return service_stop_cleanly (resource, root->name, limit, error) ? "StartUnit" : NULL;
@@ -88,11 +88,11 @@ prepare (ClusterResource *resource, GPtrArray *family, const ServiceLimit *limit
 static void
 start_adopted_triggers (ClusterResource *resource, const ServiceMember *root, const ServiceLimit *limit)
 {
-  g_auto(GStrv) names = cluster_resource_dup_strv (resource, "BootUnits");
+  g_auto (GStrv) names = cluster_resource_dup_strv (resource, "BootUnits");
 
   for (guint i = 0; names[i] != NULL; i++)
     {
-      g_autoptr(ServiceMember) unit = service_member_read (names[i], NULL);
+      g_autoptr (ServiceMember) unit = service_member_read (names[i], NULL);
 
       if (unit != NULL && service_member_lists (unit, "Triggers", root->name))
         g_free (service_job_run ("StartUnit", unit->name, limit, NULL));
@@ -102,7 +102,7 @@ start_adopted_triggers (ClusterResource *resource, const ServiceMember *root, co
 static gboolean
 start (ClusterResource *resource, const char *unit, const ServiceLimit *limit, gboolean *is_started, GError **error)
 {
-  g_autoptr(GPtrArray) family = service_family_read (resource, unit, error);
+  g_autoptr (GPtrArray) family = service_family_read (resource, unit, error);
   const ServiceMember *root = family != NULL ? family->pdata[0] : NULL;
   g_autofree char *result = NULL;
   g_autofree char *text = NULL;
@@ -126,7 +126,7 @@ start (ClusterResource *resource, const char *unit, const ServiceLimit *limit, g
   *is_started = g_str_equal (result, "done");
   if (*is_started)
     return TRUE;
-  text = g_strdup_printf (_("failed to start: %s"), result);
+  text = g_strdup_printf (_ ("failed to start: %s"), result);
   service_unit_set_inactive_error (error, root->name, root->path, text);
   return FALSE;
 }
@@ -139,7 +139,7 @@ wait_for_members (ClusterResource *resource, const char *unit, const ServiceLimi
 
   do
     {
-      g_autoptr(GPtrArray) family = service_family_read (resource, unit, error);
+      g_autoptr (GPtrArray) family = service_family_read (resource, unit, error);
       gboolean is_starting = FALSE;
 
       for (guint i = 1; family != NULL && i < family->len; i++)
@@ -160,7 +160,7 @@ static gboolean
 is_excused (const ServiceMember *member, GError **error)
 {
   const char *load = service_member_get_string (member, "LoadState");
-  g_autoptr(GVariant) type = NULL;
+  g_autoptr (GVariant) type = NULL;
   g_autofree char *result = NULL;
   guint64 checked_at = 0;
 
@@ -186,7 +186,7 @@ check_has_instance (const ServiceMember *root, GError **error)
 {
   int length = (int) (strrchr (root->name, '.') - root->name);
   g_autofree char *template_name = g_strdup_printf ("%.*s@.service", length, root->name);
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GVariant) reply = NULL;
 
   if (g_str_has_suffix (root->name, ".service") && strchr (root->name, '@') == NULL
       && service_member_stands_for_others (root, NULL))
@@ -195,20 +195,21 @@ check_has_instance (const ServiceMember *root, GError **error)
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-    _("'%s' starts no instance of '%s' on this node, so nothing would run; set ServiceName to an instance, such as %.*s@NAME.service"),
-      root->name, template_name, length, root->name);
+    _ (
+      "'%s' starts no instance of '%s' on this node, so nothing would run; set ServiceName to an instance, such as %.*s@NAME.service"),
+    root->name, template_name, length, root->name);
   return FALSE;
 }
 
 static GPtrArray *
 list_vital (ClusterResource *resource, GPtrArray *family, GError **error)
 {
-  g_autoptr(GPtrArray) vital = g_ptr_array_new_with_free_func (service_member_unref);
+  g_autoptr (GPtrArray) vital = g_ptr_array_new_with_free_func (service_member_unref);
 
   for (guint i = 0; i < family->len; i++)
     {
       ServiceMember *member = family->pdata[i];
-      g_autoptr(GError) problem = NULL;
+      g_autoptr (GError) problem = NULL;
       g_autofree char *text = NULL;
 
       if (i > 0 && service_claim_covers (resource, member))
@@ -217,7 +218,7 @@ list_vital (ClusterResource *resource, GPtrArray *family, GError **error)
         g_ptr_array_add (vital, service_member_ref (member));
       else if (member->is_started && (i == 0 || !is_excused (member, &problem)))
         {
-          text = g_strdup_printf (_("was started but is now %s"), service_member_get_string (member, "ActiveState"));
+          text = g_strdup_printf (_ ("was started but is now %s"), service_member_get_string (member, "ActiveState"));
           if (problem == NULL)
             service_unit_set_inactive_error (&problem, member->name, member->path, text);
           g_propagate_error (error, g_steal_pointer (&problem));
@@ -236,8 +237,8 @@ start_reloaders (const ServiceMember *root)
 
   for (guint i = 0; names[i] != NULL; i++)
     {
-      g_autoptr(ServiceMember) unit = service_member_read (names[i], NULL);
-      g_autoptr(GVariant) reply = NULL;
+      g_autoptr (ServiceMember) unit = service_member_read (names[i], NULL);
+      g_autoptr (GVariant) reply = NULL;
 
       if (unit != NULL && g_str_has_suffix (unit->name, ".service") && !service_member_is_running (unit)
           && service_member_stands_for_others (unit, NULL))
@@ -262,8 +263,8 @@ GPtrArray *
 service_launch (ClusterResource *resource, const char *unit, gboolean *is_started, GError **error)
 {
   const ServiceLimit limit = { .cancellable = cluster_resource_get_cancellable (resource) };
-  g_autoptr(GPtrArray) family = NULL;
-  g_autoptr(GPtrArray) vital = NULL;
+  g_autoptr (GPtrArray) family = NULL;
+  g_autoptr (GPtrArray) vital = NULL;
   gboolean starts_others = FALSE;
 
   if (start (resource, unit, &limit, is_started, error))

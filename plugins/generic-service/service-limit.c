@@ -41,12 +41,12 @@ service_limit_check (const ServiceLimit *limit, const char *unit, GError **error
 
       /* A new checkpoint keeps PendingTimeoutMs and DeadlockTimeoutMs from ending the wait. */
       if (resource != NULL)
-        cluster_resource_report (resource, (guint) (now / G_TIME_SPAN_SECOND) + 1,
-                                 _("systemd is stopping '%s'"), unit);
+        cluster_resource_report (resource, (guint) (now / G_TIME_SPAN_SECOND) + 1, _ ("systemd is stopping '%s'"),
+                                 unit);
       return TRUE;
     }
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT,
-               _("'%s' has not stopped yet; for details, run: systemctl status %s"), unit, unit);
+               _ ("'%s' has not stopped yet; for details, run: systemctl status %s"), unit, unit);
   return FALSE;
 }
 

@@ -18,8 +18,8 @@ ServiceMember *
 service_member_read (const char *unit, GError **error)
 {
   g_autofree char *path = service_unit_load (unit, error);
-  g_autoptr(GVariant) reply = NULL;
-  g_autoptr(GVariant) invocation = NULL;
+  g_autoptr (GVariant) reply = NULL;
+  g_autoptr (GVariant) invocation = NULL;
   ServiceMember *member;
 
   if (path != NULL)
@@ -107,7 +107,7 @@ service_member_get_time (const ServiceMember *member, const char *property)
 guint64
 service_member_get_stop_timeout (const ServiceMember *member)
 {
-  g_autoptr(GVariant) timeout = service_unit_get_own (member->name, member->path, "TimeoutStopUSec", "t", NULL);
+  g_autoptr (GVariant) timeout = service_unit_get_own (member->name, member->path, "TimeoutStopUSec", "t", NULL);
 
   return timeout != NULL ? g_variant_get_uint64 (timeout) : G_MAXUINT64;
 }
@@ -168,14 +168,14 @@ service_member_is_system_target (const ServiceMember *member)
 gboolean
 service_member_stands_for_others (const ServiceMember *member, GError **error)
 {
-  g_autoptr(GVariant) commands = NULL;
+  g_autoptr (GVariant) commands = NULL;
 
   if (!g_str_has_suffix (member->name, ".service"))
     return g_str_has_suffix (member->name, ".target");
   commands = service_unit_get_own (member->name, member->path, "ExecStart", "a(sasbttttuii)", error);
   for (gsize i = 0; commands != NULL && i < g_variant_n_children (commands); i++)
     {
-      g_autoptr(GVariant) command = g_variant_get_child_value (commands, i);
+      g_autoptr (GVariant) command = g_variant_get_child_value (commands, i);
       const char *program;
 
       g_variant_get_child (command, 0, "&s", &program);
@@ -199,7 +199,7 @@ gboolean
 service_member_has_lost_daemon (const ServiceMember *member, GError **error)
 {
   g_autofree char *state = NULL;
-  g_autoptr(GVariant) type = NULL;
+  g_autoptr (GVariant) type = NULL;
 
   if (g_str_equal (service_member_get_string (member, "SubState"), "running"))
     state = service_unit_get_property (member->path, NULL, "SubState", error);
@@ -220,10 +220,10 @@ service_member_has_lost_daemon (const ServiceMember *member, GError **error)
 GArray *
 service_member_list_processes (const ServiceMember *member, GError **error)
 {
-  g_autoptr(GError) problem = NULL;
-  g_autoptr(GVariant) reply = service_bus_call (NULL, NULL, "GetUnitProcesses", g_variant_new ("(s)", member->name),
-                                                 "(a(sus))", &problem);
-  g_autoptr(GVariant) processes = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
+  g_autoptr (GError) problem = NULL;
+  g_autoptr (GVariant) reply =
+    service_bus_call (NULL, NULL, "GetUnitProcesses", g_variant_new ("(s)", member->name), "(a(sus))", &problem);
+  g_autoptr (GVariant) processes = reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
   GArray *pids = g_array_new (FALSE, FALSE, sizeof (guint));
 
   /* A refusal means that the unit was unloaded, which systemd does only when its control group is empty. */
@@ -253,7 +253,7 @@ service_member_read_process (guint pid, const char *file, const char *label)
 gboolean
 service_member_has_processes (const ServiceMember *member, GError **error)
 {
-  g_autoptr(GArray) pids = service_member_list_processes (member, error);
+  g_autoptr (GArray) pids = service_member_list_processes (member, error);
 
   return pids->len > 0;
 }

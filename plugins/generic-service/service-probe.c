@@ -17,11 +17,11 @@ describe_member (const ServiceMember *member, GError **error)
   const char *state = service_member_get_string (member, "ActiveState");
 
   if (!g_str_equal (state, "inactive") && !g_str_equal (state, "failed"))
-    return g_strdup_printf (_("'%s' is %s"), member->name, state);
+    return g_strdup_printf (_ ("'%s' is %s"), member->name, state);
   if (service_member_get_job (member) != NULL)
-    return g_strdup_printf (_("systemd is about to start '%s'"), member->name);
+    return g_strdup_printf (_ ("systemd is about to start '%s'"), member->name);
   if (service_member_has_processes (member, error))
-    return g_strdup_printf (_("'%s' has stopped but left processes running"), member->name);
+    return g_strdup_printf (_ ("'%s' has stopped but left processes running"), member->name);
   return NULL;
 }
 
@@ -31,7 +31,7 @@ service_probe (ClusterResource *resource, char **finding, GError **error)
 {
   g_autofree char *name = cluster_resource_dup_string (resource, "ServiceName");
   g_autofree char *unit = service_unit_parse_name (name, NULL);
-  g_autoptr(GPtrArray) family = NULL;
+  g_autoptr (GPtrArray) family = NULL;
   GError *problem = NULL;
 
   if (unit == NULL)
@@ -69,9 +69,9 @@ service_probe_check_units (ClusterResource *resource, GPtrArray *units, GError *
       GError *problem = NULL;
 
       if (!service_unit_is_active (member->path, &state, &problem))
-        text = state != NULL ? g_strdup_printf (_("is %s"), state) : NULL;
+        text = state != NULL ? g_strdup_printf (_ ("is %s"), state) : NULL;
       else if (service_member_has_lost_daemon (member, &problem))
-        text = g_strdup (_("is active, but its daemon has exited"));
+        text = g_strdup (_ ("is active, but its daemon has exited"));
       /* After the state was read: a claim precedes the stop. */
       if (i > 0 && service_claim_covers (resource, member))
         g_clear_error (&problem);

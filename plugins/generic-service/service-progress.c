@@ -40,7 +40,7 @@ read_processor_ns (guint pid)
 static void
 add_member (ServiceProgress *self, const ServiceMember *member)
 {
-  g_autoptr(GArray) pids = service_member_list_processes (member, NULL);
+  g_autoptr (GArray) pids = service_member_list_processes (member, NULL);
   gboolean has_limit = service_member_get_stop_timeout (member) != G_MAXUINT64;
 
   if (awaits_command (self, member, has_limit))
@@ -64,7 +64,7 @@ service_progress_sample (ServiceProgress *self)
   const ServiceProgress before = *self;
   gint64 now = g_get_monotonic_time ();
   g_autofree char *name = NULL, *unit = NULL;
-  g_autoptr(GPtrArray) family = NULL;
+  g_autoptr (GPtrArray) family = NULL;
 
   if (self->sampled_at == 0)
     self->sampled_at = now;
@@ -90,7 +90,7 @@ service_progress_sample (ServiceProgress *self)
 gboolean
 service_progress_is_dpkg_running (void)
 {
-  g_autoptr(GDir) processes = NULL;
+  g_autoptr (GDir) processes = NULL;
   const char *pid;
 
   if (cluster_package_lock_is_held (CLUSTER_DPKG_LOCK))

@@ -38,8 +38,8 @@ static const char ask_script[] =
 static GVariant *
 list_processes (const char *unit)
 {
-  g_autoptr(GVariant) reply =
-               service_bus_call (NULL, NULL, "GetUnitProcesses", g_variant_new ("(s)", unit), "(a(sus))", NULL);
+  g_autoptr (GVariant) reply =
+    service_bus_call (NULL, NULL, "GetUnitProcesses", g_variant_new ("(s)", unit), "(a(sus))", NULL);
 
   return reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
 }
@@ -48,8 +48,8 @@ list_processes (const char *unit)
 static GHashTable *
 list_workers (const char *unit)
 {
-  g_autoptr(GVariant) processes = list_processes (unit);
-  g_autoptr(GHashTable) pids = g_hash_table_new (NULL, NULL);
+  g_autoptr (GVariant) processes = list_processes (unit);
+  g_autoptr (GHashTable) pids = g_hash_table_new (NULL, NULL);
   gboolean replaces = FALSE;
 
   for (gsize i = 0; processes != NULL && i < g_variant_n_children (processes); i++)
@@ -68,7 +68,7 @@ list_workers (const char *unit)
 static gboolean
 has_only (const char *unit, GHashTable *old)
 {
-  g_autoptr(GVariant) processes = list_processes (unit);
+  g_autoptr (GVariant) processes = list_processes (unit);
   guint pid;
 
   for (gsize i = 0; processes != NULL && i < g_variant_n_children (processes); i++)
@@ -94,9 +94,9 @@ await_workers (const char *unit, GHashTable *old, gint64 began_us, GCancellable 
       if (g_get_monotonic_time () >= end_us)
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                       _("'%s' has started no new workers, so it still uses the old configuration. A port may be in "
-                         "use; see the server's error log"),
-                          unit);
+                       _ ("'%s' has started no new workers, so it still uses the old configuration. A port may be in "
+                          "use; see the server's error log"),
+                       unit);
           return FALSE;
         }
       g_usleep (WORKERS_POLL_US);
@@ -107,17 +107,17 @@ await_workers (const char *unit, GHashTable *old, gint64 began_us, GCancellable 
 static gboolean
 check_can_reload (const char *unit, const char *path, GError **error)
 {
-  g_autoptr(GVariant) reply =
-               service_bus_call (path, "org.freedesktop.DBus.Properties", "Get",
-                                 g_variant_new ("(ss)", "org.freedesktop.systemd1.Unit", "CanReload"), "(v)", error);
-  g_autoptr(GVariant) value = NULL;
+  g_autoptr (GVariant) reply =
+    service_bus_call (path, "org.freedesktop.DBus.Properties", "Get",
+                      g_variant_new ("(ss)", "org.freedesktop.systemd1.Unit", "CanReload"), "(v)", error);
+  g_autoptr (GVariant) value = NULL;
 
   if (reply == NULL)
     return FALSE;
   g_variant_get (reply, "(v)", &value);
   if (g_variant_is_of_type (value, G_VARIANT_TYPE_BOOLEAN) && g_variant_get_boolean (value))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("'%s' has no ExecReload"), unit);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _ ("'%s' has no ExecReload"), unit);
   return FALSE;
 }
 
@@ -127,7 +127,7 @@ service_reload_control (ClusterResource *resource, const char *verb, GVariant *i
   const gint64 began_us = g_get_monotonic_time ();
   GCancellable *cancellable = cluster_resource_get_cancellable (resource);
   const ServiceLimit limit = { began_us + RELOAD_LIMIT_US, cancellable };
-  g_autoptr(GHashTable) workers = NULL;
+  g_autoptr (GHashTable) workers = NULL;
   g_autofree char *name = cluster_resource_dup_string (resource, "ServiceName");
   g_autofree char *unit = NULL, *path = NULL, *result = NULL, *state = NULL;
 
@@ -142,10 +142,10 @@ service_reload_control (ClusterResource *resource, const char *verb, GVariant *i
   if (result == NULL)
     return CLUSTER_RESOURCE_FAILED;
   if (!g_str_equal (result, "done"))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                 _("systemd's reload of '%s' ended with the result '%s'"), unit, result);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("systemd's reload of '%s' ended with the result '%s'"),
+                 unit, result);
   else if (!service_unit_is_active (path, &state, NULL) && state != NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("'%s' is %s after the reload"), unit, state);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("'%s' is %s after the reload"), unit, state);
   else if (workers == NULL || await_workers (unit, workers, began_us, cancellable, error))
     return CLUSTER_RESOURCE_DONE;
   return CLUSTER_RESOURCE_FAILED;
@@ -156,7 +156,7 @@ static gint64
 read_child_start (guint pid, guint parent)
 {
   g_autofree char *path = g_strdup_printf ("/proc/%u/stat", pid), *text = NULL;
-  g_auto(GStrv) fields = NULL;
+  g_auto (GStrv) fields = NULL;
   struct timespec uptime;
 
   if (g_file_get_contents (path, &text, NULL, NULL) && strrchr (text, ')') != NULL)
@@ -173,8 +173,8 @@ read_child_start (guint pid, guint parent)
 static gint64
 find_workers_start (const ServiceMember *unit, gboolean *is_only_proof)
 {
-  g_autoptr(GVariant) leader = service_unit_get_own (unit->name, unit->path, "MainPID", "u", NULL);
-  g_autoptr(GVariant) processes = leader != NULL ? list_processes (unit->name) : NULL;
+  g_autoptr (GVariant) leader = service_unit_get_own (unit->name, unit->path, "MainPID", "u", NULL);
+  g_autoptr (GVariant) processes = leader != NULL ? list_processes (unit->name) : NULL;
   gboolean replaces = FALSE, adds = FALSE;
   gint64 newest_us = 0, oldest_us = 0;
   const char *command;
@@ -222,12 +222,12 @@ ask_postgresql (ClusterResource *resource)
   g_autofree char *name = cluster_resource_dup_string (resource, "ServiceName");
   g_autofree char *unit = service_unit_parse_name (name, NULL);
   g_autofree char *path = unit != NULL ? service_unit_find (unit, NULL) : NULL;
-  g_autoptr(GVariant) leader = path != NULL ? service_unit_get_own (unit, path, "MainPID", "u", NULL) : NULL;
+  g_autoptr (GVariant) leader = path != NULL ? service_unit_get_own (unit, path, "MainPID", "u", NULL) : NULL;
   g_autofree char *pid = g_strdup_printf ("%u", leader != NULL ? g_variant_get_uint32 (leader) : 0);
   g_autofree char *user = dup_user (pid), *answer = NULL;
   const char *const argv[] = { "sh", "-c", ask_script, "sh", pid, NULL };
   const ClusterProcessOptions options = { .argv = argv, .user = user, .capture = TRUE };
-  g_autoptr(ClusterProcess) process = user != NULL ? cluster_process_spawn (resource, &options, NULL) : NULL;
+  g_autoptr (ClusterProcess) process = user != NULL ? cluster_process_spawn (resource, &options, NULL) : NULL;
 
   if (process == NULL || !cluster_command_finish (process, "psql", ASK_LIMIT_MS, NULL, NULL))
     return 0;
@@ -239,7 +239,7 @@ ask_postgresql (ClusterResource *resource)
 void
 service_reload_review (const ServiceMember *unit, ClusterReview *review)
 {
-  g_autoptr(GVariant) result = NULL;
+  g_autoptr (GVariant) result = NULL;
   gboolean is_only_proof;
   gint64 workers_us;
 

@@ -32,7 +32,7 @@ has_own_root (const ServiceMember *unit)
 
   for (guint i = 0; i < G_N_ELEMENTS (properties); i++)
     {
-      g_autoptr(GVariant) root = service_unit_get_own (unit->name, unit->path, properties[i], "s", NULL);
+      g_autoptr (GVariant) root = service_unit_get_own (unit->name, unit->path, properties[i], "s", NULL);
 
       if (root == NULL || *g_variant_get_string (root, NULL) != '\0')
         return TRUE;
@@ -43,8 +43,8 @@ has_own_root (const ServiceMember *unit)
 static void
 check_program (ClusterReview *review, const ServiceMember *unit)
 {
-  g_autoptr(GVariant) commands = service_unit_get_own (unit->name, unit->path, "ExecStart", "a(sasbttttuii)", NULL);
-  g_autoptr(GVariant) first = NULL;
+  g_autoptr (GVariant) commands = service_unit_get_own (unit->name, unit->path, "ExecStart", "a(sasbttttuii)", NULL);
+  g_autoptr (GVariant) first = NULL;
   const char *program;
   gboolean may_fail;
 
@@ -56,13 +56,13 @@ check_program (ClusterReview *review, const ServiceMember *unit)
   if (may_fail || !g_path_is_absolute (program) || cluster_review_may_lack_path (review, program))
     return;
   if (!g_file_test (program, G_FILE_TEST_EXISTS) && !has_own_root (unit))
-    cluster_review_add_obstacle (review, _("program '%.256s' is not installed"), program);
+    cluster_review_add_obstacle (review, _ ("program '%.256s' is not installed"), program);
 }
 
 static void
 check_replaced (ClusterReview *review, const ServiceMember *unit)
 {
-  g_autoptr(GVariant) pid = service_unit_get_own (unit->name, unit->path, "MainPID", "u", NULL);
+  g_autoptr (GVariant) pid = service_unit_get_own (unit->name, unit->path, "MainPID", "u", NULL);
   g_autofree char *link = g_strdup_printf ("/proc/%u/exe", pid != NULL ? g_variant_get_uint32 (pid) : 0);
   g_autofree char *program = g_file_read_link (link, NULL);
 
@@ -70,7 +70,7 @@ check_replaced (ClusterReview *review, const ServiceMember *unit)
     return;
   program[strlen (program) - strlen (" (deleted)")] = '\0';
   if (g_file_test (program, G_FILE_TEST_EXISTS))
-    cluster_review_add_pending (review, _("the program '%.256s' has been replaced"), program);
+    cluster_review_add_pending (review, _ ("the program '%.256s' has been replaced"), program);
 }
 
 static void
@@ -98,8 +98,8 @@ service_review (ClusterResource *resource, ClusterReview *review)
 {
   g_autofree char *name = cluster_resource_dup_string (resource, "ServiceName");
   g_autofree char *unit = service_unit_parse_name (name, NULL);
-  g_autoptr(GPtrArray) family = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GPtrArray) family = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (unit == NULL)
     return;

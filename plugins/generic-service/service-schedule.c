@@ -51,11 +51,11 @@ static void
 check_releases (ServiceSchedule *self)
 {
   ClusterResource *resource = self->resource;
-  g_autoptr(GVariant) arguments = g_variant_ref_sink (g_variant_new ("(s)", resource->id));
-  g_autoptr(GVariant) options = g_variant_ref_sink (
-    g_variant_new_parsed ("{'type': <%s>, 'level': <%u>}", resource->type_name, RECORDING_LEVEL));
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply = resource->ask (resource->ask_data, "LoadState", arguments, options, NULL, &error);
+  g_autoptr (GVariant) arguments = g_variant_ref_sink (g_variant_new ("(s)", resource->id));
+  g_autoptr (GVariant) options =
+    g_variant_ref_sink (g_variant_new_parsed ("{'type': <%s>, 'level': <%u>}", resource->type_name, RECORDING_LEVEL));
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) reply = resource->ask (resource->ask_data, "LoadState", arguments, options, NULL, &error);
 
   if (reply != NULL || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE))
     self->is_mixed = reply == NULL;
@@ -75,7 +75,7 @@ sight (ServiceSchedule *self, ServiceSighting *sighting, GError **error)
 static char *
 format_time (gint64 time)
 {
-  g_autoptr(GDateTime) date = g_date_time_new_from_unix_local (time / G_USEC_PER_SEC);
+  g_autoptr (GDateTime) date = g_date_time_new_from_unix_local (time / G_USEC_PER_SEC);
 
   return date != NULL ? g_date_time_format (date, "%F %T %Z") : g_strdup ("?");
 }
@@ -89,18 +89,18 @@ describe_trouble (ServiceSchedule *self)
   if (*trouble == '\0')
     return NULL;
   if (g_str_equal (trouble, SERVICE_RUN_INTERRUPTED))
-    return g_strdup_printf (_("The job '%s' of %s was interrupted, and may not have finished"), self->job, time);
+    return g_strdup_printf (_ ("The job '%s' of %s was interrupted, and may not have finished"), self->job, time);
   if (g_str_equal (trouble, SERVICE_RUN_MISSED))
-    return g_strdup_printf (_("The job '%s' of %s was missed, because its timer was not online"), self->job, time);
+    return g_strdup_printf (_ ("The job '%s' of %s was missed, because its timer was not online"), self->job, time);
   if (g_str_equal (trouble, SERVICE_RUN_UNCERTAIN))
-    return g_strdup_printf (_("The job '%s' of %s may not have run, because its node was unreachable"), self->job,
-                               time);
+    return g_strdup_printf (_ ("The job '%s' of %s may not have run, because its node was unreachable"), self->job,
+                            time);
   if (g_str_equal (trouble, SERVICE_RUN_UNRECORDED))
-    return g_strdup_printf (_("The job '%s' of %s may not have run; nodes of an earlier release record no runs"),
-                               self->job, time);
+    return g_strdup_printf (_ ("The job '%s' of %s may not have run; nodes of an earlier release record no runs"),
+                            self->job, time);
   if (g_str_equal (trouble, SERVICE_RUN_UNSTARTED))
-    return g_strdup_printf (_("The job '%s' of %s was missed, because systemd could not start it"), self->job, time);
-  return g_strdup_printf (_("The job '%s' of %s has failed (%s)"), self->job, time, trouble);
+    return g_strdup_printf (_ ("The job '%s' of %s was missed, because systemd could not start it"), self->job, time);
+  return g_strdup_printf (_ ("The job '%s' of %s has failed (%s)"), self->job, time, trouble);
 }
 
 static void
@@ -125,7 +125,7 @@ report (ServiceSchedule *self)
 static gboolean
 store (ServiceSchedule *self, const ServiceRuns *runs, GError **error)
 {
-  g_autoptr(GVariant) state = service_runs_dup_state (runs), old = NULL;
+  g_autoptr (GVariant) state = service_runs_dup_state (runs), old = NULL;
   gboolean is_owner;
   guint64 revision;
 
@@ -133,7 +133,7 @@ store (ServiceSchedule *self, const ServiceRuns *runs, GError **error)
     return TRUE;
   old = cluster_resource_load_state (self->resource, &revision, &is_owner, error);
   if (old != NULL && !is_owner)
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("this node does not own the group"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _ ("this node does not own the group"));
   if (old == NULL || !is_owner || !cluster_resource_save_state (self->resource, state, revision, error))
     return FALSE;
   g_variant_unref (self->stored);
@@ -144,8 +144,8 @@ store (ServiceSchedule *self, const ServiceRuns *runs, GError **error)
 static gboolean
 start_job (ServiceSchedule *self, GError **error)
 {
-  g_autoptr(GVariant) reply =
-               service_bus_call (NULL, NULL, "StartUnit", g_variant_new ("(ss)", self->job, "replace"), NULL, error);
+  g_autoptr (GVariant) reply =
+    service_bus_call (NULL, NULL, "StartUnit", g_variant_new ("(ss)", self->job, "replace"), NULL, error);
 
   return reply != NULL;
 }
@@ -153,7 +153,7 @@ start_job (ServiceSchedule *self, GError **error)
 static void
 take_step (ServiceSchedule *self, ServiceStep step, const ServiceMember *job)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   if (g_atomic_int_get (&self->is_stopped) || self->gate == NULL)
     return;
@@ -182,8 +182,8 @@ static guint
 look (ServiceSchedule *self)
 {
   ServiceSighting sighting;
-  g_autoptr(ServiceMember) job = sight (self, &sighting, NULL);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (ServiceMember) job = sight (self, &sighting, NULL);
+  g_autoptr (GError) error = NULL;
   g_autofree char *delay = NULL;
   ServiceRuns next;
   ServiceStep step;
@@ -209,7 +209,7 @@ look (ServiceSchedule *self)
     }
   else if (sighting.now - sighting.started > DELAY_NOTICE_US)
     delay =
-      g_strdup_printf (_("The job '%s' waits until the cluster can record its start: %s"), self->job, error->message);
+      g_strdup_printf (_ ("The job '%s' waits until the cluster can record its start: %s"), self->job, error->message);
   cluster_resource_set_degraded (self->resource, "job-delayed", delay, NULL);
   if (error == NULL && (sighting.is_at_gate || step == SERVICE_STEP_START))
     return GATE_POLL_MS;
@@ -241,7 +241,7 @@ run (gpointer data)
   g_source_attach (service_watch_get_source (watch), self->context);
   while (!g_atomic_int_get (&self->is_stopped) && !g_atomic_int_get (&self->is_finishing))
     {
-      g_autoptr(GSource) pause = g_timeout_source_new (look (self));
+      g_autoptr (GSource) pause = g_timeout_source_new (look (self));
 
       g_source_set_callback (pause, elapsed_cb, NULL, NULL);
       g_source_attach (pause, self->context);
@@ -303,7 +303,7 @@ service_schedule_free (ServiceSchedule *self)
 static gboolean
 take_over (ServiceSchedule *self, GError **error)
 {
-  g_autoptr(ServiceMember) job = NULL;
+  g_autoptr (ServiceMember) job = NULL;
   ServiceSighting sighting;
   ServiceGate *gate;
 
@@ -371,7 +371,7 @@ service_schedule_finish (ServiceSchedule *self)
   join (self);
   do
     {
-      g_autoptr(ServiceMember) job = sight (self, &sighting, NULL);
+      g_autoptr (ServiceMember) job = sight (self, &sighting, NULL);
 
       if (job == NULL || g_atomic_int_get (&self->is_stopped))
         return;
@@ -388,14 +388,14 @@ service_schedule_finish (ServiceSchedule *self)
   self->runs.record.holder = 0;
   store (self, &self->runs, NULL);
   if (self->runs.record.is_running)
-    cluster_resource_log (self->resource, G_LOG_LEVEL_WARNING, _("the job '%s' is being interrupted"), self->job);
+    cluster_resource_log (self->resource, G_LOG_LEVEL_WARNING, _ ("the job '%s' is being interrupted"), self->job);
 }
 
 /* Starts and admits nothing from now on. It may be called during any other call, and does not wait for the cluster. */
 void
 service_schedule_abort (ServiceSchedule *self)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   g_atomic_int_set (&self->is_stopped, TRUE);
   if (self->context != NULL)
@@ -406,7 +406,7 @@ service_schedule_abort (ServiceSchedule *self)
 void
 service_schedule_release (ServiceSchedule *self)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   g_clear_pointer (&self->gate, service_gate_free);
 }
@@ -415,12 +415,12 @@ service_schedule_release (ServiceSchedule *self)
 ClusterResourceResult
 service_schedule_control (ServiceSchedule *self, const char *verb, GError **error)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   if (self->gate == NULL || g_atomic_int_get (&self->is_stopped))
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                           _("The resource is not a timer that is online on this node"));
+                           _ ("The resource is not a timer that is online on this node"));
       return CLUSTER_RESOURCE_FAILED;
     }
   if (g_str_equal (verb, "run-job"))

@@ -69,8 +69,8 @@ must_wait (const ServiceMember *member, GPtrArray *others)
 static GPtrArray *
 choose_next (Stop *stop, GPtrArray *family)
 {
-  g_autoptr(GPtrArray) left = g_ptr_array_new ();
-  g_autoptr(GPtrArray) next = g_ptr_array_new ();
+  g_autoptr (GPtrArray) left = g_ptr_array_new ();
+  g_autoptr (GPtrArray) next = g_ptr_array_new ();
 
   for (guint i = 0; i < family->len; i++)
     if (needs_job (stop, family, family->pdata[i]))
@@ -91,15 +91,15 @@ run_jobs (Stop *stop, GPtrArray *members, GError **error)
     {
       const ServiceMember *member = members->pdata[i];
       guint n_stops = count_stops (stop, member);
-      g_autoptr(GError) problem = NULL;
+      g_autoptr (GError) problem = NULL;
       g_autofree char *result = NULL;
 
       if (n_stops == MAX_STOPS)
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                       _("'%s' is started again after each stop; to see which units need it, run: "
-                         "systemctl list-dependencies --reverse %s"),
-                          member->name, member->name);
+                       _ ("'%s' is started again after each stop; to see which units need it, run: "
+                          "systemctl list-dependencies --reverse %s"),
+                       member->name, member->name);
           return FALSE;
         }
       g_hash_table_replace (stop->n_stops, g_strdup (member->name), GUINT_TO_POINTER (n_stops + 1));
@@ -120,7 +120,7 @@ run_jobs (Stop *stop, GPtrArray *members, GError **error)
 static gboolean
 end_processes (Stop *stop, const ServiceMember *member, GError **error)
 {
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
   guint64 timeout_us = G_MAXUINT64;
   gint64 since = g_get_monotonic_time ();
   gint64 began = 0;
@@ -151,7 +151,7 @@ begin_command (const ServiceMember *member)
 {
   gint64 since = g_get_monotonic_time ();
   const ServiceLimit limit = { since + COMMAND_START_US };
-  G_GNUC_UNUSED g_autoptr(GVariant) reply = NULL;
+  G_GNUC_UNUSED g_autoptr (GVariant) reply = NULL;
 
   service_job_queue_stop (member->name);
   reply =
@@ -205,8 +205,8 @@ check_commands (ClusterResource *resource, GPtrArray *family, GError **error)
 static gboolean
 stop_family (ClusterResource *resource, const char *unit, const ServiceLimit *limit, gboolean is_forced, GError **error)
 {
-  g_autoptr(GHashTable) n_stops = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_autoptr(GPtrArray) family = service_family_read (resource, unit, error);
+  g_autoptr (GHashTable) n_stops = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GPtrArray) family = service_family_read (resource, unit, error);
   Stop stop = { limit, is_forced, n_stops };
   gint64 since = g_get_monotonic_time ();
 
@@ -219,7 +219,7 @@ stop_family (ClusterResource *resource, const char *unit, const ServiceLimit *li
     kill_family (family);
   for (;;)
     {
-      g_autoptr(GPtrArray) next = choose_next (&stop, family);
+      g_autoptr (GPtrArray) next = choose_next (&stop, family);
       const ServiceMember *running = find_running (family);
 
       if (next->len == 0 && running == NULL)
@@ -262,8 +262,8 @@ service_stop_cleanly (ClusterResource *resource, const char *unit, const Service
 static gboolean
 has_ended_unnoticed (ClusterResource *resource, const char *unit)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GPtrArray) family = service_family_read (resource, unit, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GPtrArray) family = service_family_read (resource, unit, &error);
 
   for (guint i = 0; family != NULL && i < family->len; i++)
     {
@@ -285,7 +285,7 @@ has_ended_unnoticed (ClusterResource *resource, const char *unit)
 gboolean
 service_stop_by_force (ClusterResource *resource, const char *unit, const ServiceLimit *limit, GError **error)
 {
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
 
   if (stop_family (resource, unit, limit, TRUE, &problem) || has_ended_unnoticed (resource, unit))
     return TRUE;
@@ -320,7 +320,7 @@ service_stop_await_start (ClusterResource *resource, const char *unit)
 
   do
     {
-      g_autoptr(GPtrArray) family = service_family_read (resource, unit, NULL);
+      g_autoptr (GPtrArray) family = service_family_read (resource, unit, NULL);
 
       if (family == NULL || !is_starting (family))
         return;
@@ -353,7 +353,7 @@ is_stopping_cleanly (const ServiceMember *member)
 gboolean
 service_stop_is_under_way (ClusterResource *resource, const char *unit, GError **error)
 {
-  g_autoptr(GPtrArray) family = service_family_read (resource, unit, error);
+  g_autoptr (GPtrArray) family = service_family_read (resource, unit, error);
 
   for (guint i = 0; family != NULL && i < family->len; i++)
     if (is_stopping_cleanly (family->pdata[i]))

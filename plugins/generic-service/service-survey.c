@@ -117,10 +117,10 @@ service_survey_scan (ServiceSurvey *self, const char *text, GPtrArray *paths)
 void
 service_survey_scan_homes (ServiceSurvey *self, const char *text)
 {
-  g_autoptr(GRegex) regex = g_regex_new ("(?:#|^[ \\t]*(?:;|//)).*|(?:(?:~|%h|[$%]\\{?home\\}?|/home/[%$*][^/\\s]*)/"
+  g_autoptr (GRegex) regex = g_regex_new ("(?:#|^[ \\t]*(?:;|//)).*|(?:(?:~|%h|[$%]\\{?home\\}?|/home/[%$*][^/\\s]*)/"
                                           "|^home_\\w+ *= *)(\\w[\\w.-]*)",
                                           G_REGEX_CASELESS | G_REGEX_MULTILINE | G_REGEX_RAW, 0, NULL);
-  g_autoptr(GMatchInfo) match = NULL;
+  g_autoptr (GMatchInfo) match = NULL;
 
   for (g_regex_match (regex, text, 0, &match); g_match_info_matches (match); g_match_info_next (match, NULL))
     {

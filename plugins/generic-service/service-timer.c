@@ -40,12 +40,12 @@ take_interval (ServiceSighting *sighting, guint64 interval_us)
 static gsize
 add_entries (ServiceSighting *sighting, GVariant *properties, const char *name, gint64 offset_us)
 {
-  g_autoptr(GVariant) entries = g_variant_lookup_value (properties, name, G_VARIANT_TYPE ("a(s?t)"));
+  g_autoptr (GVariant) entries = g_variant_lookup_value (properties, name, G_VARIANT_TYPE ("a(s?t)"));
   gsize count = entries != NULL ? g_variant_n_children (entries) : 0;
 
   for (gsize i = 0; i < count; i++)
     {
-      g_autoptr(GVariant) setting = NULL;
+      g_autoptr (GVariant) setting = NULL;
       g_autofree char *text = NULL;
       const char *base;
       guint64 next;
@@ -107,7 +107,7 @@ take_job (ServiceSighting *sighting, const ServiceMember *job, GVariant *propert
 static GVariant *
 read_all (const ServiceMember *unit, GError **error)
 {
-  g_autoptr(GVariant) reply = service_bus_call (unit->path, "org.freedesktop.DBus.Properties", "GetAll",
+  g_autoptr (GVariant) reply = service_bus_call (unit->path, "org.freedesktop.DBus.Properties", "GetAll",
                                                  g_variant_new ("(s)", ""), "(a{sv})", error);
 
   return reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
@@ -117,7 +117,7 @@ read_all (const ServiceMember *unit, GError **error)
 char *
 service_timer_dup_job (const ServiceMember *timer, GError **error)
 {
-  g_autoptr(GVariant) unit = service_unit_get_own (timer->name, timer->path, "Unit", "s", error);
+  g_autoptr (GVariant) unit = service_unit_get_own (timer->name, timer->path, "Unit", "s", error);
 
   return unit != NULL && g_str_has_suffix (g_variant_get_string (unit, NULL), ".service")
            ? g_variant_dup_string (unit, NULL)
@@ -128,15 +128,15 @@ service_timer_dup_job (const ServiceMember *timer, GError **error)
 ServiceMember *
 service_timer_sight (const ServiceMember *timer, const char *job_name, ServiceSighting *sighting, GError **error)
 {
-  g_autoptr(ServiceMember) job = service_member_read (job_name, error);
+  g_autoptr (ServiceMember) job = service_member_read (job_name, error);
 
   /* The job is read again after the timer, until both belong to the same moment. */
   while (job != NULL)
     {
       gint64 now = g_get_real_time ();
-      g_autoptr(GVariant) of_timer = read_all (timer, error);
-      g_autoptr(GVariant) of_job = of_timer != NULL ? read_all (job, error) : NULL;
-      g_autoptr(ServiceMember) before = g_steal_pointer (&job);
+      g_autoptr (GVariant) of_timer = read_all (timer, error);
+      g_autoptr (GVariant) of_job = of_timer != NULL ? read_all (job, error) : NULL;
+      g_autoptr (ServiceMember) before = g_steal_pointer (&job);
 
       job = of_job != NULL ? service_member_read (job_name, error) : NULL;
       if (job == NULL

@@ -62,7 +62,7 @@ shell_set (Shell *shell, const char *name, const char *value)
 static char *
 replace (char *text, const char *pattern, const char *replacement)
 {
-  g_autoptr(GRegex) regex = g_regex_new (pattern, G_REGEX_RAW, 0, NULL);
+  g_autoptr (GRegex) regex = g_regex_new (pattern, G_REGEX_RAW, 0, NULL);
   g_autofree char *old = text;
   char *result = g_regex_replace (regex, old, -1, 0, replacement, 0, NULL);
 
@@ -84,7 +84,7 @@ expand_cb (const GMatchInfo *match, GString *result, gpointer environment)
 static char *
 expand (const char *text, char **environment)
 {
-  g_autoptr(GRegex) variable = g_regex_new ("\\$(?|(\\w+|@)|\\{(\\w+)(?::?-([^}$]*))?\\})", G_REGEX_RAW, 0, NULL);
+  g_autoptr (GRegex) variable = g_regex_new ("\\$(?|(\\w+|@)|\\{(\\w+)(?::?-([^}$]*))?\\})", G_REGEX_RAW, 0, NULL);
   char *result = g_regex_replace_eval (variable, text, -1, 0, 0, expand_cb, environment, NULL);
 
   return result != NULL ? g_strdelimit (result, "$", *UNKNOWN) : g_strdup (UNKNOWN);
@@ -93,10 +93,10 @@ expand (const char *text, char **environment)
 static void
 follow_text (Search *search, Shell *shell, const char *script)
 {
-  g_autoptr(GRegex) command = g_regex_new ("#.*|(?:'[^']*'|\"(?:\\\\.|[^\"\\\\])*+\"|\\\\.|[^;&|\n'\"#]|(?<=\\S)#)++",
-                                            G_REGEX_RAW, 0, NULL);
+  g_autoptr (GRegex) command =
+    g_regex_new ("#.*|(?:'[^']*'|\"(?:\\\\.|[^\"\\\\])*+\"|\\\\.|[^;&|\n'\"#]|(?<=\\S)#)++", G_REGEX_RAW, 0, NULL);
   g_autofree char *text = replace (g_strdup (script), "\\\\\n|(?m)^\\h*#.*", "");
-  g_autoptr(GMatchInfo) match = NULL;
+  g_autoptr (GMatchInfo) match = NULL;
 
   text = replace (text, "\\$\\((readlink -f|realpath) (-- )?" OWN_PATH "\\)", "$0");
   text = replace (text, "\\$\\( *dirname (-- )?" OWN_PATH " *\\)|\\$\\{0%/\\*\\}", "${" OWN_DIRECTORY "}");
@@ -106,7 +106,7 @@ follow_text (Search *search, Shell *shell, const char *script)
   for (g_regex_match (command, text, 0, &match); g_match_info_matches (match); g_match_info_next (match, NULL))
     {
       g_autofree char *line = g_match_info_fetch (match, 0), *expanded = expand (line, shell->environment);
-      g_auto(GStrv) argv = NULL;
+      g_auto (GStrv) argv = NULL;
 
       if (g_shell_parse_argv (expanded, NULL, &argv, NULL))
         follow_command (search, shell, argv);
@@ -182,7 +182,7 @@ follow_compose (Search *search, const Shell *shell, char **argv)
 static void
 assign (Search *search, Shell *shell, const char *word, gboolean is_exported)
 {
-  g_auto(GStrv) sides = g_strsplit (word, "=", 2);
+  g_auto (GStrv) sides = g_strsplit (word, "=", 2);
   const char *old = g_environ_getenv (shell->environment, sides[0]);
   const char *value = search->branches > 0 && old != NULL && !g_str_equal (old, sides[1]) ? UNKNOWN : sides[1];
 
@@ -236,7 +236,7 @@ char **
 service_wrapper_find_compose (char **argv, char **directory, char ***environment, guint *verb)
 {
   Shell given = { *directory, *environment }, shell = shell_copy (&given);
-  g_auto(GStrv) words = g_new0 (char *, g_strv_length (argv) + 1);
+  g_auto (GStrv) words = g_new0 (char *, g_strv_length (argv) + 1);
   Search search = { 0 };
 
   for (guint i = 0; argv[i] != NULL; i++)

@@ -124,7 +124,7 @@ static gpointer
 background_thread (gpointer data)
 {
   AddressCheck *self = data;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (!address_check_run (self, ADDRESS_CHECK_ALL, self->stop, &error))
     {
@@ -173,8 +173,9 @@ address_check_new (const AddressOptions *options,
     {
       g_set_error (
         error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
-        _("cannot check for address conflicts on '%s': %s; give the resource monitor CAP_NET_RAW, or set ConflictCheck to false"),
-          place->link.name, g_strerror (errno));
+        _ (
+          "cannot check for address conflicts on '%s': %s; give the resource monitor CAP_NET_RAW, or set ConflictCheck to false"),
+        place->link.name, g_strerror (errno));
       return NULL;
     }
   self = g_atomic_rc_box_new0 (AddressCheck);
@@ -202,8 +203,9 @@ address_check_run (AddressCheck *self, guint limit_ms, GCancellable *cancellable
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT,
-    _("%s is in use on '%s' by the machine with MAC address %s; remove it from that machine or choose a different address"),
-      self->text, self->link.name, self->owner);
+    _ (
+      "%s is in use on '%s' by the machine with MAC address %s; remove it from that machine or choose a different address"),
+    self->text, self->link.name, self->owner);
   return FALSE;
 }
 

@@ -39,7 +39,7 @@ get_size (int family)
 static NlSocket *
 open_socket (int protocol)
 {
-  g_autoptr(NlSocket) socket = nl_socket_alloc ();
+  g_autoptr (NlSocket) socket = nl_socket_alloc ();
 
   return socket != NULL && nl_connect (socket, protocol) == 0 ? g_steal_pointer (&socket) : NULL;
 }
@@ -67,7 +67,7 @@ new_route_message (int type, const AddressEntry *entry)
 static void
 stop_accepting (const AddressEntry *entry)
 {
-  g_autoptr(NlSocket) socket = open_socket (NETLINK_ROUTE);
+  g_autoptr (NlSocket) socket = open_socket (NETLINK_ROUTE);
 
   if (socket == NULL || nl_send_sync (socket, new_route_message (RTM_DELROUTE, entry)) < 0)
     g_debug ("cannot delete the local route of the address");
@@ -146,8 +146,8 @@ destroy_connections (NlSocket *socket, GArray *connections)
 gboolean
 address_connections_reset (const AddressEntry *entry, GError **error)
 {
-  g_autoptr(NlSocket) socket = open_socket (NETLINK_SOCK_DIAG);
-  g_autoptr(GArray) connections = g_array_new (FALSE, FALSE, sizeof (struct inet_diag_req_v2));
+  g_autoptr (NlSocket) socket = open_socket (NETLINK_SOCK_DIAG);
+  g_autoptr (GArray) connections = g_array_new (FALSE, FALSE, sizeof (struct inet_diag_req_v2));
   Search search = { entry, connections };
   int result = -NLE_BAD_SOCK;
 
@@ -161,8 +161,9 @@ address_connections_reset (const AddressEntry *entry, GError **error)
   if (result < 0)
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-      _("cannot reset the connections of the address, so clients may wait: %s; use a kernel with CONFIG_INET_DIAG_DESTROY"),
-        nl_geterror (result));
+      _ (
+        "cannot reset the connections of the address, so clients may wait: %s; use a kernel with CONFIG_INET_DIAG_DESTROY"),
+      nl_geterror (result));
   return result >= 0;
 }
 
@@ -184,7 +185,7 @@ route_cb (struct nl_msg *message, void *data)
 gboolean
 address_connections_are_accepted (const AddressEntry *entry)
 {
-  g_autoptr(NlSocket) socket = open_socket (NETLINK_ROUTE);
+  g_autoptr (NlSocket) socket = open_socket (NETLINK_ROUTE);
   gboolean is_local = TRUE;
 
   if (socket == NULL)

@@ -83,7 +83,7 @@ send_probe (AddressGuard *self)
 static gboolean
 search_cb (gpointer user_data)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   Listener *listener = user_data;
 
   for (GList *l = listener->guards.head; l != NULL; l = l->next)
@@ -94,7 +94,7 @@ search_cb (gpointer user_data)
 static gboolean
 probe_cb (gpointer user_data)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   Listener *listener = user_data;
 
   listener->is_probing = FALSE;
@@ -129,7 +129,9 @@ take_conflict (AddressGuard *self, const guint8 *mac)
   self->defend_us = g_get_monotonic_time () + DEFEND_INTERVAL_US;
   self->has_conflict = TRUE;
   owner = g_strdup_printf ("%02x:%02x:%02x:%02x:%02x:%02x", mac[0], mac[1], mac[2], mac[3], mac[4], mac[5]);
-  message = g_strdup_printf (_("the machine with MAC address %s also uses %s on '%s', so clients may reach it instead; remove the address from that machine"),
+  message = g_strdup_printf (
+    _ (
+      "the machine with MAC address %s also uses %s on '%s', so clients may reach it instead; remove the address from that machine"),
     owner, self->text, self->link.name);
   cluster_resource_set_degraded (self->resource, DEGRADATION, message, NULL);
   if (self->may_announce)
@@ -142,7 +144,7 @@ take_conflict (AddressGuard *self, const guint8 *mac)
 static gboolean
 readable_cb (int fd, GIOCondition condition, gpointer user_data)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   Listener *listener = user_data;
   AddressPacket packet;
   guint8 mac[ETH_ALEN];
@@ -219,15 +221,15 @@ listen_with (Listener *listener, const struct sock_fprog *filter)
 static gboolean
 update_cb (gpointer user_data)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   Listener *listener = user_data;
-  g_autoptr(GArray) code = make_filter (listener);
+  g_autoptr (GArray) code = make_filter (listener);
   AddressGuard *newest = g_queue_peek_tail (&listener->guards);
 
   listener->is_outdated = FALSE;
   if (!listen_with (listener, &(struct sock_fprog){ code->len, (gpointer) code->data }) && newest != NULL)
-    cluster_resource_log (newest->resource, G_LOG_LEVEL_WARNING,
-                          _("cannot watch for address conflicts: %s"), g_strerror (errno));
+    cluster_resource_log (newest->resource, G_LOG_LEVEL_WARNING, _ ("cannot watch for address conflicts: %s"),
+                          g_strerror (errno));
   return G_SOURCE_REMOVE;
 }
 
@@ -244,7 +246,7 @@ update_soon (Listener *listener)
 AddressGuard *
 address_guard_new (ClusterResource *resource, const AddressOptions *options, const AddressPlace *place)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   AddressGuard *self = g_new0 (AddressGuard, 1);
 
   self->resource = resource;
@@ -262,7 +264,7 @@ address_guard_new (ClusterResource *resource, const AddressOptions *options, con
 void
 address_guard_free (AddressGuard *self)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
 
   if (self->has_conflict)
     cluster_resource_set_degraded (self->resource, DEGRADATION, NULL, NULL);

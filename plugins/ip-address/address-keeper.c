@@ -60,7 +60,7 @@ static gboolean
 event_cb (gpointer user_data)
 {
   cluster_resource_suspect (user_data,
-                            _("the address may have been removed, or its interface may have lost its carrier"));
+                            _ ("the address may have been removed, or its interface may have lost its carrier"));
   return G_SOURCE_CONTINUE;
 }
 
@@ -94,7 +94,7 @@ wait_for_link (AddressKeeper *self)
     self->lost_us = now_us;
   if (now_us >= self->lost_us + REPORT_US)
     {
-      outage = g_strdup_printf (_("interface '%s' is down or has no carrier"), self->interface);
+      outage = g_strdup_printf (_ ("interface '%s' is down or has no carrier"), self->interface);
       report (self, outage);
     }
   g_source_set_ready_time (address_watch_get_source (self->watch), now_us + (outage != NULL ? SLOW_POLL_US : POLL_US));
@@ -112,7 +112,7 @@ add_again (AddressKeeper *self, const AddressOptions *options, const AddressPlac
   entry.flags |= options->family == AF_INET6 ? IFA_F_NODAD : 0;
   if (!address_kernel_add (&entry, error))
     return FALSE;
-  cluster_resource_log (self->resource, G_LOG_LEVEL_MESSAGE, _("added %s to '%s'"), options->text, place->link.name);
+  cluster_resource_log (self->resource, G_LOG_LEVEL_MESSAGE, _ ("added %s to '%s'"), options->text, place->link.name);
   return TRUE;
 }
 
@@ -122,8 +122,8 @@ static gboolean
 resume (AddressKeeper *self, const AddressOptions *options, const AddressPlace *place, GError **error)
 {
   gboolean is_there = place->is_found && place->found.is_ours;
-  g_autoptr(AddressCheck) check =
-               self->guard != NULL ? address_check_new (options, place, ADDRESS_CHECK_INQUIRE, NULL) : NULL;
+  g_autoptr (AddressCheck) check =
+    self->guard != NULL ? address_check_new (options, place, ADDRESS_CHECK_INQUIRE, NULL) : NULL;
   gboolean is_free = check == NULL || address_check_run (check, CONFLICT_CHECK_MS, NULL, is_there ? NULL : error);
 
   if (!is_there && !(is_free && add_again (self, options, place, error)))
@@ -156,7 +156,7 @@ gboolean
 address_keeper_start (AddressKeeper *self, const AddressOptions *options, const AddressPlace *place, GError **error)
 {
   AddressWatch *watch = address_watch_new (&place->link, &place->entry, options->n_announcements, error);
-  g_autoptr(GSource) source = NULL;
+  g_autoptr (GSource) source = NULL;
 
   if (watch == NULL)
     return FALSE;
@@ -179,7 +179,7 @@ address_keeper_start (AddressKeeper *self, const AddressOptions *options, const 
 void
 address_keeper_stop (AddressKeeper *self)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   g_clear_pointer (&self->guard, address_guard_free);
   g_clear_pointer (&self->watch, address_watch_free);
@@ -188,7 +188,7 @@ address_keeper_stop (AddressKeeper *self)
 gboolean
 address_keeper_looks_alive (AddressKeeper *self)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   return self->lost_us == 0 && is_link_up (self->interface);
 }
@@ -197,8 +197,8 @@ address_keeper_looks_alive (AddressKeeper *self)
 gboolean
 address_keeper_check (AddressKeeper *self, GError **error)
 {
-  g_autoptr(AddressOptions) options = address_options_read (self->resource, error);
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  g_autoptr (AddressOptions) options = address_options_read (self->resource, error);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
   /* A person may have moved it during maintenance. */
   gboolean may_restore = self->watch != NULL && !cluster_resource_was_maintained_since (self->resource, self->seen_us);
   AddressEntry entry;
@@ -209,8 +209,8 @@ address_keeper_check (AddressKeeper *self, GError **error)
     return is_there;
   if (is_there && (entry.flags & IFA_F_DADFAILED) != 0)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT,
-                   _("%s is also in use by another machine"), options->text);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _ ("%s is also in use by another machine"),
+                   options->text);
       return FALSE;
     }
   if (is_there && self->lost_us == 0 && is_link_up (self->interface))

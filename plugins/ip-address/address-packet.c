@@ -28,7 +28,7 @@ get_sender (void)
 {
   static GMutex lock;
   static int fd = -1;
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
 
   if (fd < 0)
     fd = open_socket ();
@@ -101,7 +101,7 @@ address_packet_send (const AddressLink *link,
 gboolean
 address_packet_is_local (const AddressLink *own, const guint8 *hardware)
 {
-  g_autoptr(GArray) links = NULL;
+  g_autoptr (GArray) links = NULL;
 
   if (memcmp (hardware, own->hardware, ETH_ALEN) == 0)
     return TRUE;

@@ -183,7 +183,7 @@ inquire (const AddressLink *link, const AddressEntry *own, const AddressEntry *t
 static gboolean
 find_own (const AddressOptions *options, const AddressLink *link, AddressEntry *own)
 {
-  g_autoptr(GArray) entries = address_kernel_list_entries (options->family, NULL);
+  g_autoptr (GArray) entries = address_kernel_list_entries (options->family, NULL);
   gboolean is_found = FALSE;
 
   for (guint i = 0; entries != NULL && i < entries->len; i++)
@@ -210,7 +210,7 @@ insert_address (GVariantDict *answer, const char *key, const AddressEntry *entry
 static gboolean
 has_any_gateway (int family)
 {
-  g_autoptr(GArray) entries = address_kernel_list_entries (family, NULL);
+  g_autoptr (GArray) entries = address_kernel_list_entries (family, NULL);
   AddressEntry gateway;
 
   for (guint i = 0; entries != NULL && i < entries->len; i++)
@@ -244,8 +244,8 @@ check_link (const AddressLink *link, const AddressEntry *own, const char *peer, 
 ClusterResourceResult
 address_path_check (GVariant *input, GVariant **output, GError **error)
 {
-  g_autoptr(AddressOptions) options = address_options_parse (input, error);
-  g_autoptr(GVariantDict) answer = g_variant_dict_new (NULL);
+  g_autoptr (AddressOptions) options = address_options_parse (input, error);
+  g_autoptr (GVariantDict) answer = g_variant_dict_new (NULL);
   const char *peer = "";
   AddressPlace place;
   AddressEntry own;
@@ -259,7 +259,7 @@ address_path_check (GVariant *input, GVariant **output, GError **error)
         g_variant_dict_insert (answer, "own-address", "s", "");
       else if (!check_link (&place.link, &own, peer, answer))
         {
-          g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot open a socket for ICMP"));
+          g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("cannot open a socket for ICMP"));
           return CLUSTER_RESOURCE_FAILED;
         }
     }
@@ -291,7 +291,7 @@ static Level
 check_any_gateway (const AddressLink *link)
 {
   Level level = check_gateways (link);
-  g_autoptr(GArray) links = level == LEVEL_NO_ROUTE ? address_kernel_list_links (NULL) : NULL;
+  g_autoptr (GArray) links = level == LEVEL_NO_ROUTE ? address_kernel_list_links (NULL) : NULL;
 
   for (guint i = 0; links != NULL && i < links->len && level < LEVEL_ON_LINK; i++)
     level = check_gateways (&g_array_index (links, AddressLink, i));
@@ -353,8 +353,8 @@ find_holder (const AddressPlace *place, GVariantDict *answer)
 ClusterResourceResult
 address_path_check_holder (GVariant *input, GVariant **output, GError **error)
 {
-  g_autoptr(AddressOptions) options = address_options_parse (input, error);
-  g_autoptr(GVariantDict) answer = g_variant_dict_new (NULL);
+  g_autoptr (AddressOptions) options = address_options_parse (input, error);
+  g_autoptr (GVariantDict) answer = g_variant_dict_new (NULL);
   AddressPlace place;
 
   if (options == NULL)

@@ -22,7 +22,7 @@ is_node_address (ClusterResource *resource, const AddressOptions *options)
 {
   for (guint i = 0; resource->node_addresses != NULL && resource->node_addresses[i] != NULL; i++)
     {
-      g_autoptr(GInetAddress) address = g_inet_address_new_from_string (resource->node_addresses[i]);
+      g_autoptr (GInetAddress) address = g_inet_address_new_from_string (resource->node_addresses[i]);
       gsize size = address_options_get_size (options);
 
       if (address != NULL && g_inet_address_get_native_size (address) == size
@@ -36,7 +36,7 @@ is_node_address (ClusterResource *resource, const AddressOptions *options)
 gboolean
 address_probe_is_additional (const AddressOptions *options, const AddressEntry *found)
 {
-  g_autoptr(GArray) entries = address_kernel_list_entries (options->family, NULL);
+  g_autoptr (GArray) entries = address_kernel_list_entries (options->family, NULL);
   gboolean is_secondary = options->family == AF_INET && (found->flags & IFA_F_SECONDARY) != 0;
 
   for (guint i = 0; entries != NULL && i < entries->len; i++)
@@ -68,16 +68,16 @@ check_link (const AddressOptions *options, GError **error)
   AddressPlace place;
 
   if (options != NULL && address_place_find (options, &place, error) && !address_kernel_is_usable (&place.link))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                 _("interface '%s' is down or has no carrier"), place.link.name);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("interface '%s' is down or has no carrier"),
+                 place.link.name);
 }
 
 /* The control "check-link". Unlike "check", it sends nothing and does not mind that the address is in use. */
 ClusterResourceResult
 address_probe_check_link (GVariant *input, GVariant **output, GError **error)
 {
-  g_autoptr(AddressOptions) options = address_options_parse (input, NULL);
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (AddressOptions) options = address_options_parse (input, NULL);
+  g_autoptr (GError) problem = NULL;
 
   check_link (options, &problem);
   *output = g_variant_ref_sink (
@@ -91,8 +91,8 @@ address_probe_check_link (GVariant *input, GVariant **output, GError **error)
 void
 address_probe_review (ClusterResource *resource, ClusterReview *review)
 {
-  g_autoptr(AddressOptions) options = address_options_read (resource, NULL);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (AddressOptions) options = address_options_read (resource, NULL);
+  g_autoptr (GError) error = NULL;
 
   if (!cluster_review_may_lack_providers (review) && !cluster_review_is_running (review))
     check_link (options, &error);
@@ -103,7 +103,7 @@ address_probe_review (ClusterResource *resource, ClusterReview *review)
 ClusterProbeResult
 address_probe (ClusterResource *resource, char **finding, GError **error)
 {
-  g_autoptr(AddressOptions) options = address_options_read (resource, NULL);
+  g_autoptr (AddressOptions) options = address_options_read (resource, NULL);
   AddressPlace place;
 
   if (options == NULL || !find_copy (resource, options, &place))
@@ -111,7 +111,7 @@ address_probe (ClusterResource *resource, char **finding, GError **error)
       check_link (options, error);
       return CLUSTER_PROBE_STOPPED;
     }
-  *finding = g_strdup_printf (_("%s is configured on '%s'"), options->text, place.link.name);
+  *finding = g_strdup_printf (_ ("%s is configured on '%s'"), options->text, place.link.name);
   return (place.found.flags & IFA_F_DADFAILED) == 0 && address_kernel_is_usable (&place.link) ? CLUSTER_PROBE_RUNNING
                                                                                               : CLUSTER_PROBE_PARTIAL;
 }

@@ -13,8 +13,8 @@
 ClusterProbeResult
 name_probe (ClusterResource *resource, char **finding, GError **error)
 {
-  g_autoptr(NameOptions) options = name_options_read (resource, NULL);
-  g_auto(GStrv) addresses = NULL;
+  g_autoptr (NameOptions) options = name_options_read (resource, NULL);
+  g_auto (GStrv) addresses = NULL;
 
   if (options == NULL || options->name == NULL)
     return CLUSTER_PROBE_STOPPED;
@@ -23,6 +23,6 @@ name_probe (ClusterResource *resource, char **finding, GError **error)
     return CLUSTER_PROBE_SHARED;
   if (!name_query_is_same (options, addresses))
     return CLUSTER_PROBE_STOPPED;
-  *finding = g_strdup_printf (_("'%s' is registered in DNS"), options->name);
+  *finding = g_strdup_printf (_ ("'%s' is registered in DNS"), options->name);
   return CLUSTER_PROBE_SHARED;
 }

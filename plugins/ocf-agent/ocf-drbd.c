@@ -27,45 +27,45 @@ check_config (OcfStorageCheck *check, const char *name, const char *config)
 
   if (has_line (config, "^\\s*fencing\\s+resource-only;"))
     ocf_storage_report (check, FALSE,
-                        _("DRBD resource '%s' acknowledges writes before its peer is marked as outdated, so a "
-      "failover can lose them; set: fencing resource-and-stonith;"),
-                           name);
+                        _ ("DRBD resource '%s' acknowledges writes before its peer is marked as outdated, so a "
+                           "failover can lose them; set: fencing resource-and-stonith;"),
+                        name);
   else if (!has_line (config, "^\\s*fencing\\s+resource-and-stonith;"))
     ocf_storage_report (check, FALSE,
-                        _("DRBD resource '%s' has no fencing policy, so a node with outdated data can be "
-      "promoted; set: fencing resource-and-stonith;"),
-                           name);
+                        _ ("DRBD resource '%s' has no fencing policy, so a node with outdated data can be "
+                           "promoted; set: fencing resource-and-stonith;"),
+                        name);
   if (handler == NULL || !g_file_test (handler, G_FILE_TEST_IS_EXECUTABLE))
     ocf_storage_report (check, FALSE,
-                        _("DRBD resource '%s' does not use the cluster's fence handler, so the cluster "
-      "cannot tell which node is outdated; set: fence-peer \"%s\";"),
-                           name, HANDLER);
+                        _ ("DRBD resource '%s' does not use the cluster's fence handler, so the cluster "
+                           "cannot tell which node is outdated; set: fence-peer \"%s\";"),
+                        name, HANDLER);
   if (!has_line (config, "^\\s*unfence-peer\\s+\"/\\S*/drbd-fence-peer +--unfence\";"))
     ocf_storage_report (check, FALSE,
-                        _("DRBD resource '%s' does not use the cluster's unfence handler, so an outdated "
-      "node stays excluded; set: unfence-peer \"%s --unfence\";"),
-                           name, HANDLER);
+                        _ ("DRBD resource '%s' does not use the cluster's unfence handler, so an outdated "
+                           "node stays excluded; set: unfence-peer \"%s --unfence\";"),
+                        name, HANDLER);
   if (has_line (config, "^\\s*protocol\\s+[ABab];"))
     ocf_storage_report (check, FALSE,
-                        _("DRBD resource '%s' does not wait for the peer's disk, so a failover can lose "
-      "acknowledged writes; set: protocol C;"),
-                           name);
+                        _ ("DRBD resource '%s' does not wait for the peer's disk, so a failover can lose "
+                           "acknowledged writes; set: protocol C;"),
+                        name);
 }
 
 static void
 check_unit (OcfStorageCheck *check, const char *unit)
 {
   const char *const argv[] = { "systemctl", "show", "--property=UnitFileState", "--value", "--", unit, NULL };
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   g_autofree char *state = ocf_program_ask (argv, OCF_STORAGE_TIMEOUT_MS, &error);
 
   if (state == NULL)
     ocf_storage_report (check, FALSE, "%s", error->message);
   else if (has_line (state, "^enabled$"))
     ocf_storage_report (check, FALSE,
-                        _("DRBD is started at boot, outside the cluster's control; "
-      "run: systemctl disable %s"),
-                           unit);
+                        _ ("DRBD is started at boot, outside the cluster's control; "
+                           "run: systemctl disable %s"),
+                        unit);
 }
 
 /* Blocks. The DRBD resource need not be up. */
@@ -96,21 +96,21 @@ describe_replication (const char *name, const char *state, gboolean is_primary)
   g_autofree char *peer_disk = ocf_storage_extract (state, " peer-disk:(?!UpToDate|.* peer-client:yes)(\\w+)");
 
   if (g_strcmp0 (connection, "StandAlone") == 0 || !has_line (state, " connection:"))
-    return g_strdup_printf (_("DRBD is disconnected from its peer and does not try to reconnect. Check the kernel log "
-      "for a split brain, then run: drbdadm connect %s"),
-                               name);
+    return g_strdup_printf (_ ("DRBD is disconnected from its peer and does not try to reconnect. Check the kernel log "
+                               "for a split brain, then run: drbdadm connect %s"),
+                            name);
   if (connection != NULL)
-    return g_strdup (_("DRBD is disconnected from its peer, so writes are not replicated. "
-      "Check the peer and the replication link"));
+    return g_strdup (_ ("DRBD is disconnected from its peer, so writes are not replicated. "
+                        "Check the peer and the replication link"));
   if (disk == NULL && (peer_disk == NULL || !is_primary))
     return NULL;
   if (has_line (state, " replication:Sync"))
-    return g_strdup_printf (_("DRBD is resynchronizing an outdated disk. To see the progress, "
-      "run: drbdadm status %s"),
-                               name);
+    return g_strdup_printf (_ ("DRBD is resynchronizing an outdated disk. To see the progress, "
+                               "run: drbdadm status %s"),
+                            name);
   if (disk != NULL)
-    return g_strdup_printf (_("The DRBD disk of this node is %s. Run: drbdadm status %s"), disk, name);
-  return g_strdup_printf (_("The DRBD disk of the peer is %s. Run: drbdadm status %s"), peer_disk, name);
+    return g_strdup_printf (_ ("The DRBD disk of this node is %s. Run: drbdadm status %s"), disk, name);
+  return g_strdup_printf (_ ("The DRBD disk of the peer is %s. Run: drbdadm status %s"), peer_disk, name);
 }
 
 /* Returns what is wrong with the running DRBD resource @name, and sets the degradation's @key; or NULL. Blocks.
@@ -119,24 +119,24 @@ char *
 ocf_drbd_find_degradation (const char *name, const char **key)
 {
   const char *const argv[] = { "drbdsetup", "events2", "--now", name, NULL };
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   g_autofree char *state = ocf_program_ask (argv, OCF_STORAGE_TIMEOUT_MS, &error);
   gboolean is_primary = state != NULL && has_line (state, "^exists resource .* role:Primary");
 
   *key = is_primary ? "no-replica" : "not-replicating";
   if (state == NULL)
-    return g_strdup_printf (_("The state of DRBD is unknown: %s"), error->message);
+    return g_strdup_printf (_ ("The state of DRBD is unknown: %s"), error->message);
   if (is_primary && has_line (state, "^exists resource .* suspended:(?!no( |$))"))
     {
       *key = "outage";
-      return g_strdup (_("DRBD has suspended I/O, so the application hangs. Check the kernel log, and "
-        "run: journalctl -t drbd-fence-peer"));
+      return g_strdup (_ ("DRBD has suspended I/O, so the application hangs. Check the kernel log, and "
+                          "run: journalctl -t drbd-fence-peer"));
     }
   if (!is_primary || !has_line (state, " disk:Diskless(?!.* client:yes)"))
     return describe_replication (name, state, is_primary);
   /* It could work through its peer, but in a partition it would fence the only node with the data. */
   *key = NULL;
-  return g_strdup (_("the DRBD primary has lost its disk; for details, run: journalctl -k"));
+  return g_strdup (_ ("the DRBD primary has lost its disk; for details, run: journalctl -k"));
 }
 
 /* Completes the work of a fence handler that has given up. The handler logs why it cannot. */

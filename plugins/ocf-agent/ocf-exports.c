@@ -106,7 +106,7 @@ ocf_exports_add (ClusterResource *resource, const OcfSetup *setup)
   g_mkdir (FOLDER, 0755);
   if (g_file_set_contents_full (path, text, -1, G_FILE_SET_CONTENTS_CONSISTENT, 0644, &error))
     return;
-  message = g_strdup_printf (_("%s, so “exportfs -r” would remove the export"), error->message);
+  message = g_strdup_printf (_ ("%s, so “exportfs -r” would remove the export"), error->message);
   cluster_resource_set_degraded (resource, "exports-file", message, NULL);
 }
 
@@ -117,5 +117,5 @@ ocf_exports_remove (ClusterResource *resource)
   g_autofree char *path = build_path (resource);
 
   if (g_file_test (path, G_FILE_TEST_EXISTS) && g_unlink (path) != 0)
-    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("cannot delete %s: %s"), path, g_strerror (errno));
+    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _ ("cannot delete %s: %s"), path, g_strerror (errno));
 }

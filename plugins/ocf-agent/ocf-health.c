@@ -65,6 +65,6 @@ ocf_health_check (ClusterResource *resource, const OcfSetup *setup, GError **err
   if (g_strcmp0 (value, "0") != 0)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("agent '%s' reports that this node has no connectivity (%s=0)"), setup->identity->text, name);
+               _ ("agent '%s' reports that this node has no connectivity (%s=0)"), setup->identity->text, name);
   return FALSE;
 }

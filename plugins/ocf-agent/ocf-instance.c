@@ -209,7 +209,7 @@ ocf_instance_run_check (ClusterResource *resource, OcfSetup *setup, char **reaso
 void
 ocf_instance_set_error (GError **error, const OcfSetup *setup, const char *action, OcfExit code, const char *reason)
 {
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("'%s' action of agent '%s': %s (exit code %d)%s%s"), action, setup->identity->text,
-                  ocf_action_describe (code), (int) code, *reason != '\0' ? ": " : "", reason);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("'%s' action of agent '%s': %s (exit code %d)%s%s"),
+               action, setup->identity->text, ocf_action_describe (code), (int) code, *reason != '\0' ? ": " : "",
+               reason);
 }

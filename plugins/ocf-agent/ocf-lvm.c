@@ -27,8 +27,8 @@ check_system_id (OcfStorageCheck *check)
   check->system_id = ocf_storage_extract (output, "system ID: *(\\S+)");
   if (check->system_id == NULL)
     ocf_storage_report (check, TRUE,
-                        _("LVM has no system ID, so it cannot activate the volume group; set "
-      "system_id_source = \"uname\" in the section global of /etc/lvm/lvm.conf"));
+                        _ ("LVM has no system ID, so it cannot activate the volume group; set "
+                           "system_id_source = \"uname\" in the section global of /etc/lvm/lvm.conf"));
 }
 
 /* A resource without any physical-disk relies on fencing alone, which is a supported choice. */
@@ -39,9 +39,9 @@ check_disk_count (OcfStorageCheck *check, const char *group, const char *report)
 
   if (check->n_disks > 0 && count != NULL && g_ascii_strtoull (count, NULL, 10) > check->n_disks)
     ocf_storage_report (check, FALSE,
-                        _("volume group '%s' has more physical volumes than physical-disk resources, so a disk may be "
-      "unreserved; add a physical-disk for each disk, and make this resource depend on it"),
-                           group);
+                        _ ("volume group '%s' has more physical volumes than physical-disk resources, so a disk may be "
+                           "unreserved; add a physical-disk for each disk, and make this resource depend on it"),
+                        group);
 }
 
 static void
@@ -63,14 +63,14 @@ check_group (OcfStorageCheck *check, const char *group, gboolean is_listed_for_b
     return;
   if (strstr (output, "SYSTEMID=''") != NULL)
     ocf_storage_report (check, FALSE,
-                        _("volume group '%s' has no system ID, so every node can write to it and the "
-      "agent refuses it; run on one node: vgchange --systemid %s %s"),
-                           group, check->system_id, group);
+                        _ ("volume group '%s' has no system ID, so every node can write to it and the "
+                           "agent refuses it; run on one node: vgchange --systemid %s %s"),
+                        group, check->system_id, group);
   if (is_listed_for_boot && strstr (output, "AUTOACTIVATION='enabled'") != NULL)
     ocf_storage_report (check, FALSE,
-                        _("volume group '%s' is activated at boot, outside the cluster's control; run on "
-      "its owner: vgchange --setautoactivation n %s"),
-                           group, group);
+                        _ ("volume group '%s' is activated at boot, outside the cluster's control; run on "
+                           "its owner: vgchange --setautoactivation n %s"),
+                        group, group);
   check_disk_count (check, group, output);
 }
 
@@ -92,9 +92,9 @@ ocf_lvm_check (OcfStorageCheck *check)
   at_boot = ocf_storage_extract (config, "^\\s*auto_activation_volume_list *=(.*)");
   if (!may_match (allowed, group))
     ocf_storage_report (check, TRUE,
-                        _("volume_list in /etc/lvm/lvm.conf prevents the activation of volume group '%s'; "
-      "remove that setting"),
-                           group);
+                        _ ("volume_list in /etc/lvm/lvm.conf prevents the activation of volume group '%s'; "
+                           "remove that setting"),
+                        group);
   if (!check->may_be_absent)
     check_group (check, group, may_match (at_boot, group));
 }

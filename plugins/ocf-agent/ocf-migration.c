@@ -64,7 +64,7 @@ settle_domain (const OcfSetup *setup, const ClusterMigration *migration, GError 
     return migration->is_source || !g_str_has_prefix (state, "paused") ? CLUSTER_COPY_RUNNING : CLUSTER_COPY_PAUSED;
   else if (migration->is_source)
     return CLUSTER_COPY_PAUSED;
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("libvirt has not ended the migration yet"));
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("libvirt has not ended the migration yet"));
   return CLUSTER_COPY_UNKNOWN;
 }
 
@@ -80,8 +80,8 @@ ocf_migration_prepare (ClusterResource *resource, const ClusterMigration *migrat
   if (setup->metadata != NULL && ocf_metadata_find_action (setup->metadata, "migrate_to") == NULL)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                   _("agent '%s' has no migrate_to action; set AllowMigrate=no, or move the group with --cold"),
-                      setup->identity->text);
+                   _ ("agent '%s' has no migrate_to action; set AllowMigrate=no, or move the group with --cold"),
+                   setup->identity->text);
       return CLUSTER_RESOURCE_FAILED;
     }
   /* A probe would hide missing software and files, and migrate_from would fail when the source has already let go. */
@@ -112,7 +112,7 @@ keep_on_source (ClusterResource *resource, const ClusterMigration *migration, GE
     return CLUSTER_RESOURCE_DONE;
   if (copy != CLUSTER_COPY_UNKNOWN)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                         _("the resource did not survive a failed live migration"));
+                         _ ("the resource did not survive a failed live migration"));
   return CLUSTER_RESOURCE_FAILED;
 }
 

@@ -34,7 +34,7 @@ get_result (OcfExit code)
 ClusterProbeResult
 ocf_probe (ClusterResource *resource, char **finding, GError **error)
 {
-  g_autoptr(OcfSetup) setup = ocf_setup_read (resource, NULL);
+  g_autoptr (OcfSetup) setup = ocf_setup_read (resource, NULL);
   g_autofree char *reason = NULL, *text = NULL;
   OcfExit code;
 
@@ -43,12 +43,12 @@ ocf_probe (ClusterResource *resource, char **finding, GError **error)
   code = ocf_instance_run (resource, setup, "monitor", "MonitorTimeoutMs", NULL, &reason);
   ocf_role_observe (resource, setup, code);
   if (code == OCF_ERR_INSTALLED && !g_file_test (setup->identity->path, G_FILE_TEST_IS_EXECUTABLE))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                 _("agent '%s' is not installed"), setup->identity->text);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("agent '%s' is not installed"),
+                 setup->identity->text);
   if (get_result (code) == CLUSTER_PROBE_STOPPED)
     return CLUSTER_PROBE_STOPPED;
-  text = g_strdup_printf (_("'%s' action of agent '%s': %s (exit code %d)%s%s"), "monitor", setup->identity->text,
-                             ocf_action_describe (code), (int) code, *reason != '\0' ? ": " : "", reason);
+  text = g_strdup_printf (_ ("'%s' action of agent '%s': %s (exit code %d)%s%s"), "monitor", setup->identity->text,
+                          ocf_action_describe (code), (int) code, *reason != '\0' ? ": " : "", reason);
   if (get_result (code) == CLUSTER_PROBE_UNKNOWN)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, text);
   else

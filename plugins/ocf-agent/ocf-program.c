@@ -31,8 +31,8 @@ static void
 communicated_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   Execution *execution = user_data;
-  g_autoptr(GBytes) output = NULL;
-  g_autoptr(GBytes) errors = NULL;
+  g_autoptr (GBytes) output = NULL;
+  g_autoptr (GBytes) errors = NULL;
 
   if (g_subprocess_communicate_finish (execution->process, result, &output, &errors, NULL))
     {
@@ -76,10 +76,10 @@ attach_timer (GMainContext *context, guint timeout_ms, GSourceFunc callback, Exe
 static void
 run_to_end (Execution *execution, guint timeout_ms)
 {
-  g_autoptr(GMainContext) context = g_main_context_new ();
-  g_autoptr(GCancellable) cancellable = g_cancellable_new ();
-  g_autoptr(GSource) timer = NULL;
-  g_autoptr(GSource) last = NULL;
+  g_autoptr (GMainContext) context = g_main_context_new ();
+  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
+  g_autoptr (GSource) timer = NULL;
+  g_autoptr (GSource) last = NULL;
 
   g_main_context_push_thread_default (context);
   execution->loop = g_main_loop_new (context, FALSE);
@@ -122,9 +122,9 @@ ocf_program_wait (GSubprocess *process, guint timeout_ms, char **output, char **
 char *
 ocf_program_ask (const char *const *argv, guint timeout_ms, GError **error)
 {
-  g_autoptr(GSubprocessLauncher) launcher =
-               g_subprocess_launcher_new (G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE);
-  g_autoptr(GSubprocess) process = NULL;
+  g_autoptr (GSubprocessLauncher) launcher =
+    g_subprocess_launcher_new (G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE);
+  g_autoptr (GSubprocess) process = NULL;
   g_autofree char *output = NULL, *errors = NULL, *cause = NULL;
   gboolean is_late;
 
@@ -135,13 +135,13 @@ ocf_program_ask (const char *const *argv, guint timeout_ms, GError **error)
   if (!ocf_program_wait (process, timeout_ms, &output, &errors, &is_late))
     {
       g_set_error (error, CLUSTER_ERROR, is_late ? CLUSTER_ERROR_TIMED_OUT : CLUSTER_ERROR_FAILED,
-                   is_late ? _("%s timed out") : _("%s crashed"), argv[0]);
+                   is_late ? _ ("%s timed out") : _ ("%s crashed"), argv[0]);
       return NULL;
     }
   if (g_subprocess_get_successful (process))
     return g_utf8_make_valid (output, -1);
   cause = g_utf8_make_valid (errors, -1);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("%s failed: %s"), argv[0], g_strstrip (g_strdelimit (cause, "\n", ' ')));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("%s failed: %s"), argv[0],
+               g_strstrip (g_strdelimit (cause, "\n", ' ')));
   return NULL;
 }

@@ -17,8 +17,8 @@
 static void
 check_storage (ClusterResource *resource, ClusterReview *review)
 {
-  g_autoptr(GVariant) properties = cluster_review_dup_input (review, resource);
-  g_autoptr(GVariant) input = NULL, output = NULL, problems = NULL;
+  g_autoptr (GVariant) properties = cluster_review_dup_input (review, resource);
+  g_autoptr (GVariant) input = NULL, output = NULL, problems = NULL;
   gboolean needs_only_disks = FALSE;
   const char *system_id;
   GVariantDict values;
@@ -36,8 +36,8 @@ check_storage (ClusterResource *resource, ClusterReview *review)
   if (g_variant_lookup (output, "system-id", "&s", &system_id) && *system_id != '\0')
     cluster_review_add_identity (
       review, system_id,
-      _("they have the same LVM system ID, so both can activate the volume group; give each "
-                                   "node its own ID with system_id_source in /etc/lvm/lvm.conf"));
+      _ ("they have the same LVM system ID, so both can activate the volume group; give each "
+         "node its own ID with system_id_source in /etc/lvm/lvm.conf"));
 }
 
 /* A pull during a failover takes time and needs the registry, so a missing image is at least a risk. */
@@ -49,7 +49,7 @@ check_image (ClusterReview *review, const char *engine, GVariant *parameters)
   gboolean may_pull = g_regex_match_simple (
     "^(yes|true|1|ja|on)$", ocf_storage_get_parameter (parameters, "allow_pull", ""), G_REGEX_CASELESS, 0);
   g_autofree char *name = g_strconcat ("image:", image, NULL), *quoted = g_shell_quote (image), *id = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (*image == '\0')
     return;
@@ -60,15 +60,15 @@ check_image (ClusterReview *review, const char *engine, GVariant *parameters)
   if (id != NULL)
     cluster_review_add_fact (review, name, g_strstrip (id));
   else if (g_error_matches (error, G_SPAWN_ERROR, G_SPAWN_ERROR_NOENT))
-    cluster_review_add_obstacle (review, _("%s is not installed"), engine);
+    cluster_review_add_obstacle (review, _ ("%s is not installed"), engine);
   else if (strstr (error->message, "image not known") == NULL && strstr (error->message, "No such image") == NULL)
     cluster_review_set_unknown (review, error->message);
   else if (may_pull)
     cluster_review_add_warning (
-      review, _("the image is missing, so a start must pull it first; on that node, run: %s pull %s"), engine, quoted);
+      review, _ ("the image is missing, so a start must pull it first; on that node, run: %s pull %s"), engine, quoted);
   else
-    cluster_review_add_obstacle (review, _("the image is missing; load it on that node, or run there: %s pull %s"),
-                                            engine, quoted);
+    cluster_review_add_obstacle (review, _ ("the image is missing; load it on that node, or run there: %s pull %s"),
+                                 engine, quoted);
 }
 
 /* The parameters by which the common agents name their server's program. */
@@ -83,7 +83,7 @@ check_programs (ClusterReview *review, GVariant *parameters)
 
       if (g_path_is_absolute (path) && strchr (path, ' ') == NULL && !cluster_review_may_lack_path (review, path)
           && !g_file_test (path, G_FILE_TEST_EXISTS))
-        cluster_review_add_obstacle (review, _("%s is not installed"), path);
+        cluster_review_add_obstacle (review, _ ("%s is not installed"), path);
     }
 }
 
@@ -95,17 +95,18 @@ warn_of_virtual_domain (ClusterResource *resource, ClusterReview *review)
 
   cluster_review_add_warning (
     review,
-    _("the agent VirtualDomain erases a guest's TPM and ignores a pause by a disk error. The guest can run twice after "
+    _ (
+      "the agent VirtualDomain erases a guest's TPM and ignores a pause by a disk error. The guest can run twice after "
       "“virsh migrate”, the loss of its definition file, or a network failure during a migration. To convert the "
       "resource without a reboot, run as root on that node: %s %s"),
-      CLUSTER_LIBEXEC_DIR "/convert-to-virtual-machine", name);
+    CLUSTER_LIBEXEC_DIR "/convert-to-virtual-machine", name);
 }
 
 void
 ocf_review (ClusterResource *resource, ClusterReview *review)
 {
   g_autofree char *agent = cluster_resource_dup_string (resource, "Agent");
-  g_autoptr(GVariant) parameters = cluster_resource_get_property (resource, "Parameters");
+  g_autoptr (GVariant) parameters = cluster_resource_get_property (resource, "Parameters");
 
   check_storage (resource, review);
   check_programs (review, parameters);

@@ -120,7 +120,7 @@ ocf_role_get (ClusterResource *resource, GError **error)
   ClusterRole role = (ClusterRole) g_atomic_int_get (&self->role);
 
   if (role == CLUSTER_ROLE_UNKNOWN)
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("the agent's last action failed"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("the agent's last action failed"));
   return role;
 }
 
@@ -135,8 +135,8 @@ ocf_role_prepare (ClusterResource *resource, const OcfSetup *setup, GError **err
     {
       g_set_error (
         error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-        _("agent '%s' is missing or its meta-data action failed, so it is unknown whether it is promotable"),
-           setup->identity->text);
+        _ ("agent '%s' is missing or its meta-data action failed, so it is unknown whether it is promotable"),
+        setup->identity->text);
       return CLUSTER_RESOURCE_FAILED;
     }
   if (setup->metadata != NULL && !has_primaries

@@ -37,7 +37,7 @@ ocf_storage_report (OcfStorageCheck *check, gboolean prevents_start, const char 
 char *
 ocf_storage_ask (OcfStorageCheck *check, const char *const *argv)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   char *output = ocf_program_ask (argv, OCF_STORAGE_TIMEOUT_MS, &error);
 
   if (output == NULL)
@@ -49,8 +49,8 @@ ocf_storage_ask (OcfStorageCheck *check, const char *const *argv)
 char *
 ocf_storage_extract (const char *text, const char *pattern)
 {
-  g_autoptr(GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE, 0, NULL);
-  g_autoptr(GMatchInfo) match = NULL;
+  g_autoptr (GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE, 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
 
   return g_regex_match (regex, text, 0, &match) ? g_match_info_fetch (match, 1) : NULL;
 }

@@ -16,7 +16,7 @@
 void
 disk_paths_abandon_if_lost (ClusterResource *resource, const char *device)
 {
-  g_autoptr(GPtrArray) volumes = NULL;
+  g_autoptr (GPtrArray) volumes = NULL;
 
   if (cluster_multipath_is_reachable (device, NULL))
     return;
@@ -27,7 +27,7 @@ disk_paths_abandon_if_lost (ClusterResource *resource, const char *device)
   for (guint i = 0; i < volumes->len; i++)
     {
       const char *argv[] = { "dmsetup", "remove", "--deferred", "--uuid", volumes->pdata[i], NULL };
-      g_autoptr(GError) error = NULL;
+      g_autoptr (GError) error = NULL;
 
       if (!disk_tool_run (resource, argv, REMOVE_MS, NULL, NULL, &error))
         cluster_resource_log (resource, G_LOG_LEVEL_WARNING, "%s", error->message);
@@ -38,7 +38,7 @@ disk_paths_abandon_if_lost (ClusterResource *resource, const char *device)
 ClusterResourceResult
 disk_paths_check (GVariant *input, GVariant **output, GError **error)
 {
-  g_autoptr(GPtrArray) maps = NULL;
+  g_autoptr (GPtrArray) maps = NULL;
   const char *path = NULL;
   GVariantBuilder problems;
 

@@ -14,7 +14,7 @@ query_support (ClusterResource *resource,
                gboolean *is_supported,
                GError **error)
 {
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
 
   if (disk_reservation_is_supported (reservation, is_supported, &problem))
     return TRUE;
@@ -25,12 +25,12 @@ query_support (ClusterResource *resource,
     }
   if (disk_reservation_get_topology (reservation)->is_multipath)
     cluster_resource_log (resource, G_LOG_LEVEL_WARNING,
-                          _("the disk is not reserved, because mpathpersist is missing; install multipath-tools: %s"),
-                             problem->message);
+                          _ ("the disk is not reserved, because mpathpersist is missing; install multipath-tools: %s"),
+                          problem->message);
   else
     cluster_resource_log (resource, G_LOG_LEVEL_WARNING,
-                          _("the disk is not reserved, because sg_persist is missing; install sg3-utils: %s"),
-                             problem->message);
+                          _ ("the disk is not reserved, because sg_persist is missing; install sg3-utils: %s"),
+                          problem->message);
   return TRUE;
 }
 
@@ -50,15 +50,16 @@ accept_part (ClusterResource *resource,
     {
       cluster_resource_log (
         resource, G_LOG_LEVEL_WARNING,
-        _("'%s' is a partition or volume that shares its disk, so it is not reserved and only fencing protects it"),
-           device);
+        _ ("'%s' is a partition or volume that shares its disk, so it is not reserved and only fencing protects it"),
+        device);
       return TRUE;
     }
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-    _("'%s' is a partition or volume, and only a whole disk can be reserved; set Path to the disk, or rely on fencing alone with: "
-                 "cluster resource set '%s' Reservation=none"),
-      device, cluster_resource_get_name (resource));
+    _ (
+      "'%s' is a partition or volume, and only a whole disk can be reserved; set Path to the disk, or rely on fencing alone with: "
+      "cluster resource set '%s' Reservation=none"),
+    device, cluster_resource_get_name (resource));
   return FALSE;
 }
 
@@ -81,7 +82,7 @@ disk_policy_choose (ClusterResource *resource,
                     DiskReservation **chosen,
                     GError **error)
 {
-  g_autoptr(DiskReservation) reservation = disk_reservation_new (resource, device, options->check_timeout_ms);
+  g_autoptr (DiskReservation) reservation = disk_reservation_new (resource, device, options->check_timeout_ms);
   const DiskTopology *topology = disk_reservation_get_topology (reservation);
   gboolean is_required = g_str_equal (options->reservation, "scsi");
   gboolean is_supported = FALSE;
@@ -99,6 +100,6 @@ disk_policy_choose (ClusterResource *resource,
     *chosen = g_steal_pointer (&reservation);
   else if (is_required)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                 _("'%s' does not support SCSI persistent reservations; set Reservation to 'auto' or 'none'"), device);
+                 _ ("'%s' does not support SCSI persistent reservations; set Reservation to 'auto' or 'none'"), device);
   return is_supported || !is_required;
 }

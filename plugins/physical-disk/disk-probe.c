@@ -43,7 +43,7 @@ add_lower_devices (GPtrArray *directories, const char *directory)
 {
   g_autofree char *partition = g_build_filename (directory, "partition", NULL),
                   *members = g_build_filename (directory, "slaves", NULL);
-  g_autoptr(GDir) listing = g_dir_open (members, 0, NULL);
+  g_autoptr (GDir) listing = g_dir_open (members, 0, NULL);
   const char *name;
 
   if (g_file_test (partition, G_FILE_TEST_EXISTS))
@@ -59,7 +59,7 @@ add_lower_devices (GPtrArray *directories, const char *directory)
 static gboolean
 is_on_disk (const char *device, const struct stat *disk)
 {
-  g_autoptr(GPtrArray) directories = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) directories = g_ptr_array_new_with_free_func (g_free);
   struct stat info;
 
   if (!g_str_has_prefix (device, "/dev/") || stat (device, &info) < 0 || !S_ISBLK (info.st_mode))
@@ -98,7 +98,7 @@ find_mount (const struct stat *disk)
 ClusterProbeResult
 disk_probe (ClusterResource *resource, char **finding, GError **error)
 {
-  g_autoptr(DiskOptions) options = disk_options_read (resource, NULL);
+  g_autoptr (DiskOptions) options = disk_options_read (resource, NULL);
   g_autofree char *mount_point = NULL;
   struct stat disk;
 
@@ -112,10 +112,11 @@ disk_probe (ClusterResource *resource, char **finding, GError **error)
     {
       g_set_error (
         error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-        _("a file system on '%s' is mounted on '%s', but that name can mean a different disk on each node. Set Path to a name in /dev/disk/by-id"),
-          options->path, mount_point);
+        _ (
+          "a file system on '%s' is mounted on '%s', but that name can mean a different disk on each node. Set Path to a name in /dev/disk/by-id"),
+        options->path, mount_point);
       return CLUSTER_PROBE_UNKNOWN;
     }
-  *finding = g_strdup_printf (_("a file system on '%s' is mounted on '%s'"), options->path, mount_point);
+  *finding = g_strdup_printf (_ ("a file system on '%s' is mounted on '%s'"), options->path, mount_point);
   return CLUSTER_PROBE_RUNNING;
 }

@@ -14,7 +14,7 @@
 static void
 check_reservation (ClusterReview *review, const DiskOptions *options, const char *device)
 {
-  g_auto(DiskTopology) topology = { 0 };
+  g_auto (DiskTopology) topology = { 0 };
   g_autofree char *program = NULL;
   const char *package;
 
@@ -26,16 +26,16 @@ check_reservation (ClusterReview *review, const DiskOptions *options, const char
   if (program == NULL)
     (g_str_equal (options->reservation, "scsi") ? cluster_review_add_obstacle : cluster_review_add_warning) (
       review,
-      _("the disk cannot be reserved, because %s is missing; set Reservation to 'none', or run: apt install %s"),
-         disk_persist_get_program (topology.is_multipath), package);
+      _ ("the disk cannot be reserved, because %s is missing; set Reservation to 'none', or run: apt install %s"),
+      disk_persist_get_program (topology.is_multipath), package);
 }
 
 /* Reads only sysfs and the device mapper, never the disk. */
 void
 disk_review (ClusterResource *resource, ClusterReview *review)
 {
-  g_autoptr(DiskOptions) options = disk_options_read (resource, NULL);
-  g_autoptr(GVariant) input = cluster_review_dup_input (review, resource), output = NULL, problems = NULL;
+  g_autoptr (DiskOptions) options = disk_options_read (resource, NULL);
+  g_autoptr (GVariant) input = cluster_review_dup_input (review, resource), output = NULL, problems = NULL;
   g_autofree char *device = NULL;
 
   if (options == NULL || !g_str_has_prefix (options->path, "/dev/"))
@@ -46,7 +46,7 @@ disk_review (ClusterResource *resource, ClusterReview *review)
   if (cluster_review_may_lack_providers (review))
     return;
   if (device == NULL)
-    cluster_review_add_obstacle (review, _("the disk '%s' does not exist on this node"), options->path);
+    cluster_review_add_obstacle (review, _ ("the disk '%s' does not exist on this node"), options->path);
   disk_paths_check (input, &output, NULL);
   problems = g_variant_lookup_value (output, "problems", NULL);
   /* The owner reports a failed path as a degradation. */

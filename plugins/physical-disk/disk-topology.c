@@ -42,7 +42,7 @@ static GPtrArray *
 list_entries (const char *name, const char *subdirectory)
 {
   g_autofree char *path = g_build_filename (SYSFS, name, subdirectory, NULL);
-  g_autoptr(GDir) directory = g_dir_open (path, 0, NULL);
+  g_autoptr (GDir) directory = g_dir_open (path, 0, NULL);
   GPtrArray *entries = g_ptr_array_new_with_free_func (g_free);
   const char *entry;
 
@@ -66,7 +66,7 @@ find_below_partition (DiskTopology *topology, const char *name)
 {
   g_autofree char *link = g_build_filename (SYSFS, name, "..", NULL);
   g_autofree char *parent = realpath (link, NULL);
-  g_autoptr(GPtrArray) entries = list_entries (name, "..");
+  g_autoptr (GPtrArray) entries = list_entries (name, "..");
 
   for (guint i = 0; i < entries->len; i++)
     {
@@ -81,8 +81,8 @@ find_below_partition (DiskTopology *topology, const char *name)
 static char *
 find_below_map (DiskTopology *topology, const char *name, const char *uuid)
 {
-  g_autoptr(GPtrArray) slaves = list_entries (name, "slaves");
-  g_autoptr(GPtrArray) holders = slaves->len == 1 ? list_entries (slaves->pdata[0], "holders") : NULL;
+  g_autoptr (GPtrArray) slaves = list_entries (name, "slaves");
+  g_autoptr (GPtrArray) holders = slaves->len == 1 ? list_entries (slaves->pdata[0], "holders") : NULL;
   const char *disk_uuid = skip_partition_prefix (uuid);
 
   topology->is_multipath |= disk_uuid != NULL && g_str_has_prefix (disk_uuid, "mpath-");
@@ -94,7 +94,7 @@ find_below_map (DiskTopology *topology, const char *name, const char *uuid)
 static gboolean
 has_scsi_paths (const char *name)
 {
-  g_autoptr(GPtrArray) paths = list_entries (name, "slaves");
+  g_autoptr (GPtrArray) paths = list_entries (name, "slaves");
 
   return paths->len == 0 || !(g_str_has_prefix (paths->pdata[0], "nvme") || g_str_has_prefix (paths->pdata[0], "dasd"));
 }
@@ -168,7 +168,7 @@ disk_topology_is_in_use (const char *device)
 {
   g_autofree char *real = realpath (device, NULL);
   g_autofree char *name = g_path_get_basename (real != NULL ? real : device);
-  g_autoptr(GPtrArray) holders = list_entries (name, "holders");
+  g_autoptr (GPtrArray) holders = list_entries (name, "holders");
 
   if (!is_claimed (device))
     return FALSE;
@@ -194,7 +194,7 @@ disk_topology_list_volumes (const char *device)
 {
   g_autofree char *real = realpath (device, NULL);
   g_autofree char *name = g_path_get_basename (real != NULL ? real : device);
-  g_autoptr(GPtrArray) holders = list_entries (name, "holders");
+  g_autoptr (GPtrArray) holders = list_entries (name, "holders");
   GPtrArray *volumes = g_ptr_array_new_with_free_func (g_free);
 
   for (guint i = 0; i < holders->len; i++)

@@ -78,7 +78,7 @@ gboolean
 postgresql_access_is_client (const char *client)
 {
   g_autoptr (GInetAddressMask) mask =
-               strchr (client, '/') != NULL ? g_inet_address_mask_new_from_string (client, NULL) : NULL;
+    strchr (client, '/') != NULL ? g_inet_address_mask_new_from_string (client, NULL) : NULL;
 
   return mask != NULL || g_strv_contains (REPLICA_ARGV ("auto", "samenet", "samehost", "all", "none"), client);
 }
@@ -173,7 +173,7 @@ postgresql_access_update_role (PostgresqlServer *self, GError **error)
   if (self->role_hash == NULL)
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                           _("Cannot compute the hash of the replication password"));
+                           _ ("Cannot compute the hash of the replication password"));
       return FALSE;
     }
   sql = g_strdup_printf (ROLE_SQL, self->role_hash);

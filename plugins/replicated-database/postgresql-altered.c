@@ -38,8 +38,9 @@ add_advice (ReplicaServer *server, GTree *altered, ClusterReview *review)
   if (settings->len > 0)
     cluster_review_add_advice (
       review,
-      _("%s has settings from ALTER SYSTEM, which changes only one node. To apply them to all nodes, run: cluster resource set %s%s"),
-        POSTGRESQL_AUTO_FILE, word, settings->str);
+      _ (
+        "%s has settings from ALTER SYSTEM, which changes only one node. To apply them to all nodes, run: cluster resource set %s%s"),
+      POSTGRESQL_AUTO_FILE, word, settings->str);
 }
 
 gboolean

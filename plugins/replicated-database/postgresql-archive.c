@@ -39,7 +39,7 @@ archive (PostgresqlServer *self, const char *pattern, const char *first, const c
   g_autofree char *directory = g_build_filename (self->base.directory, "pg_wal", "archive_status", NULL);
   g_autoptr (GPtrArray) names = replica_file_list (directory, pattern);
   g_autoptr (PGresult) setting =
-               names->len > 0 ? postgresql_server_query (self, NULL, "SHOW archive_command", error) : NULL;
+    names->len > 0 ? postgresql_server_query (self, NULL, "SHOW archive_command", error) : NULL;
   g_autoptr (GString) script = g_string_new (NULL);
   ClusterProcessOptions options = { .argv = REPLICA_ARGV ("sh"),
                                     .user = self->base.user,
@@ -115,7 +115,7 @@ postgresql_archive_check (PostgresqlServer *self, GError **error)
     return FALSE;
   if (PQntuples (failed) > 0)
     {
-      message = g_strdup_printf (_("Archiving fails at %s, so WAL is piling up"), PQgetvalue (failed, 0, 0));
+      message = g_strdup_printf (_ ("Archiving fails at %s, so WAL is piling up"), PQgetvalue (failed, 0, 0));
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, message);
     }
   cluster_resource_set_degraded (self->base.resource, POSTGRESQL_ARCHIVER_KEY, message, NULL);

@@ -78,7 +78,7 @@ back_up (const Job *job, const char *path, const char *text, GError **error)
     to->backup = g_steal_pointer (&fresh);
   if (to->backup == NULL)
     {
-      g_set_error (error, G_FILE_ERROR, G_FILE_ERROR_FAILED, _("Cannot create %s: %s"), fresh, g_strerror (errno));
+      g_set_error (error, G_FILE_ERROR, G_FILE_ERROR_FAILED, _ ("Cannot create %s: %s"), fresh, g_strerror (errno));
       return FALSE;
     }
   copy = g_build_filename (to->backup, path, NULL);
@@ -298,12 +298,12 @@ postgresql_bundle_install (const char *bundle, PostgresqlInstallation *installat
 {
   g_autoptr (GVariant) parsed = g_variant_parse (G_VARIANT_TYPE_VARDICT, bundle, NULL, NULL, NULL);
   g_autoptr (GVariant) files =
-               parsed != NULL ? g_variant_lookup_value (parsed, "files", G_VARIANT_TYPE ("a" ENTRY_TYPE)) : NULL;
+    parsed != NULL ? g_variant_lookup_value (parsed, "files", G_VARIANT_TYPE ("a" ENTRY_TYPE)) : NULL;
   g_autoptr (GArray) entries = g_array_new (FALSE, FALSE, sizeof (Entry));
   g_autoptr (GHashTable) incoming = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autofree const char **directories = NULL;
   g_autoptr (PostgresqlFiles) before =
-               postgresql_files_read (installation->config, installation->root, installation->user);
+    postgresql_files_read (installation->config, installation->root, installation->user);
   Job job = { installation, before, entries, NULL, incoming };
   gboolean is_done = FALSE;
 
@@ -311,7 +311,7 @@ postgresql_bundle_install (const char *bundle, PostgresqlInstallation *installat
     is_done = install (&job, directories, error);
   else
     g_set_error_literal (error, G_FILE_ERROR, G_FILE_ERROR_INVAL,
-                         _("The primary's copy of its configuration files is invalid"));
+                         _ ("The primary's copy of its configuration files is invalid"));
   g_clear_pointer (&job.node_lines, g_regex_unref);
   return is_done;
 }

@@ -23,7 +23,9 @@ show_replaced (ReplicaServer *server)
   g_autofree char *message = NULL;
 
   if (path != NULL && g_utf8_validate (path, -1, NULL) && g_file_test (path, G_FILE_TEST_IS_DIR))
-    message = g_strdup_printf (_("The primary's configuration has replaced settings or access rules of this node. Check the previous files, then delete them: %s"),
+    message = g_strdup_printf (
+      _ (
+        "The primary's configuration has replaced settings or access rules of this node. Check the previous files, then delete them: %s"),
       path);
   cluster_resource_set_degraded (server->resource, "configuration-replaced", message, NULL);
 }
@@ -48,8 +50,8 @@ report (ReplicaServer *server, const PostgresqlInstallation *done, const char *p
 {
   if (done->backup != NULL)
     cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING,
-                          _("Copied the configuration files of %s. The previous files are in %s"), primary,
-                             done->backup);
+                          _ ("Copied the configuration files of %s. The previous files are in %s"), primary,
+                          done->backup);
   if (done->skipped != NULL)
     cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING, "%s", done->skipped->message);
   if (done->has_replaced_edits)

@@ -29,7 +29,9 @@ postgresql_collation_collect (const PGresult *result, GPtrArray *findings)
 
       g_ptr_array_add (
         findings,
-        g_strdup_printf (_("database %s was sorted with collation version %s, and this node has %s (in that database, run: REINDEX DATABASE %s; %s)"),
+        g_strdup_printf (
+          _ (
+            "database %s was sorted with collation version %s, and this node has %s (in that database, run: REINDEX DATABASE %s; %s)"),
           database, PQgetvalue (result, row, COLUMN_RECORDED), PQgetvalue (result, row, COLUMN_ACTUAL), database,
           refresh));
     }
@@ -41,7 +43,8 @@ postgresql_collation_report (const GPtrArray *findings, ClusterReview *review)
   if (findings->len > 0)
     cluster_review_add_warning (
       review, "%s",
-      _("a collation has changed, so indexes on text can give wrong results on this node. Give all nodes the same versions of libc and ICU, and then rebuild the indexes with psql on the primary"));
+      _ (
+        "a collation has changed, so indexes on text can give wrong results on this node. Give all nodes the same versions of libc and ICU, and then rebuild the indexes with psql on the primary"));
   for (guint i = 0; i < MIN (findings->len, FINDINGS_MAX); i++)
     cluster_review_add_warning (review, "%s", (const char *) findings->pdata[i]);
 }

@@ -123,8 +123,8 @@ remove_conflicts (PostgresqlServer *self, const char *overrides)
       || !replica_file_write (server->directory, POSTGRESQL_AUTO_FILE, text->str, server->uid, server->gid, NULL))
     return FALSE;
   cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING,
-                        _("Removed from %s, because the cluster or the property Settings controls it: %s"),
-                           POSTGRESQL_AUTO_FILE, removed->str);
+                        _ ("Removed from %s, because the cluster or the property Settings controls it: %s"),
+                        POSTGRESQL_AUTO_FILE, removed->str);
   return TRUE;
 }
 
@@ -178,7 +178,7 @@ postgresql_config_apply (PostgresqlServer *self, GError **error)
       if (g_get_monotonic_time () > deadline)
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                       _("PostgreSQL has not reloaded its configuration. Check %s for errors"), self->own_config);
+                       _ ("PostgreSQL has not reloaded its configuration. Check %s for errors"), self->own_config);
           return FALSE;
         }
       if ((polls != POLLS_BEFORE_CHECK || reload_again (self, error))

@@ -84,8 +84,9 @@ add_tablespace (PostgresqlServer *self, GPtrArray *places, const char *location,
     {
       g_set_error (
         error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-        _("The database has a tablespace in %s. On this node, that must be a directory that belongs to postgres and holds nothing else"),
-          location);
+        _ (
+          "The database has a tablespace in %s. On this node, that must be a directory that belongs to postgres and holds nothing else"),
+        location);
       return FALSE;
     }
   if (!g_ptr_array_find_with_equal_func (places, real, g_str_equal, NULL))
@@ -179,8 +180,8 @@ set_aside (ReplicaServer *server, GPtrArray *places, gboolean is_outdated, GErro
     if (!is_done)
       replica_storage_delete (server, made->pdata[i]);
     else if (!is_outdated)
-      cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING,
-                            _("The previous data was moved to %s"), (char *) made->pdata[i]);
+      cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING, _ ("The previous data was moved to %s"),
+                            (char *) made->pdata[i]);
   return is_done;
 }
 
@@ -258,8 +259,8 @@ await_consistency (PostgresqlServer *self, const char *primary, GError **error)
         streamed_at = now;
       if (now > replica_server_get_deadline (&self->base, answered_at) || now > streamed_at + REWIND_RECOVERY_LIMIT)
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                       _("The rewound server did not get its log from %s"), primary);
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("The rewound server did not get its log from %s"),
+                       primary);
           return FALSE;
         }
       if (!replica_server_pause (&self->base, POLL_MS, error))
@@ -311,9 +312,9 @@ postgresql_copy_replace (ReplicaServer *server, const char *primary, ReplicaDisp
   g_autofree char *log = postgresql_data_dup_log_directory (server);
   gboolean keeps;
   g_autoptr (PGconn) connection = postgresql_server_connect (self, primary, error);
-  g_autoptr (PGresult) sizes = connection != NULL ? postgresql_link_query (connection, SIZES_SQL, POSTGRESQL_NO_TIMEOUT,
-                                                                           server->ending, error)
-                                                  : NULL;
+  g_autoptr (PGresult) sizes =
+    connection != NULL ? postgresql_link_query (connection, SIZES_SQL, POSTGRESQL_NO_TIMEOUT, server->ending, error)
+                       : NULL;
 
   g_clear_pointer (&connection, PQfinish);
   postgresql_server_disconnect (server);
@@ -350,9 +351,8 @@ postgresql_copy_measure (ReplicaServer *server)
 {
   g_autofree char *sql = g_strdup_printf (PROGRESS_SQL, cluster_resource_get_id (server->resource));
   g_autoptr (PGconn) connection = postgresql_server_connect ((PostgresqlServer *) server, server->copy_source, NULL);
-  g_autoptr (PGresult) result = connection != NULL ? postgresql_link_query (connection, sql, REPLICA_PEER_TIMEOUT_MS,
-                                                                            server->ending, NULL)
-                                                   : NULL;
+  g_autoptr (PGresult) result =
+    connection != NULL ? postgresql_link_query (connection, sql, REPLICA_PEER_TIMEOUT_MS, server->ending, NULL) : NULL;
 
   if (result == NULL || PQntuples (result) == 0)
     return -1;

@@ -65,7 +65,7 @@ delete_earlier (ReplicaServer *server)
           if (++count == 1 || (count <= EARLIER_MAX && bytes <= EARLIER_BYTES_MAX))
             continue;
           cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING,
-                                _("Deleting %s, because later rewinds need the space"), path);
+                                _ ("Deleting %s, because later rewinds need the space"), path);
         }
       replica_storage_delete (server, path);
     }
@@ -94,7 +94,7 @@ list_segments (ReplicaServer *server, guint64 from, guint64 to, guint64 *bytes, 
       if ((number + 1) * size >= to)
         return g_strdup (names->str);
     }
-  g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_NOT_FOUND, _("A part of the diverged WAL is missing"));
+  g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_NOT_FOUND, _ ("A part of the diverged WAL is missing"));
   return NULL;
 }
 
@@ -142,7 +142,7 @@ postgresql_diverged_keep (ReplicaServer *server, guint64 from, guint64 to, GErro
       replica_storage_delete (server, directory);
       return FALSE;
     }
-  cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING, _("The diverged WAL was saved in %s"), directory);
+  cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING, _ ("The diverged WAL was saved in %s"), directory);
   return TRUE;
 }
 
@@ -158,10 +158,10 @@ postgresql_diverged_report (ReplicaServer *server)
     if (has_commits (server, paths->pdata[i]) && replica_storage_is_recent (paths->pdata[i], COMMITS_FILE))
       g_string_append_printf (text, text->len > 0 ? ", %s" : "%s", (char *) paths->pdata[i]);
   if (text->len > 0)
-    message = g_strdup_printf (_("A rewind removed commits that the new primary never received. Clients that did not "
-                                 "wait for a replica may have seen them succeed. Their WAL was saved, and %s lists "
-                                 "them. Check it, then delete: %s"),
-                                  COMMITS_FILE, text->str);
+    message = g_strdup_printf (_ ("A rewind removed commits that the new primary never received. Clients that did not "
+                                  "wait for a replica may have seen them succeed. Their WAL was saved, and %s lists "
+                                  "them. Check it, then delete: %s"),
+                               COMMITS_FILE, text->str);
   replica_server_show (server, "diverged WAL", all);
   cluster_resource_set_degraded (server->resource, "diverged-wal", message, NULL);
 }

@@ -127,7 +127,7 @@ postgresql_forward_log (ReplicaServer *server)
 static void
 show_pending_restart (ReplicaServer *server, const char *settings)
 {
-  g_autofree char *message = g_strdup_printf (_("These settings take effect only after a restart: %s"), settings);
+  g_autofree char *message = g_strdup_printf (_ ("These settings take effect only after a restart: %s"), settings);
 
   replica_server_show (server, "pending restart", settings);
   cluster_resource_set_degraded (server->resource, "pending-restart", *settings != '\0' ? message : NULL, NULL);
@@ -136,7 +136,7 @@ show_pending_restart (ReplicaServer *server, const char *settings)
 static void
 show_connections (PostgresqlServer *self)
 {
-  const char *message = _("PostgreSQL is running out of connection slots. Close sessions or raise max_connections");
+  const char *message = _ ("PostgreSQL is running out of connection slots. Close sessions or raise max_connections");
   g_autoptr (PGresult) full = postgresql_server_query (self, NULL, FULL_SQL, NULL);
 
   if (full != NULL)
@@ -155,9 +155,9 @@ show_unwaited_commits (PostgresqlServer *self, gboolean is_primary)
   if (applies && found == NULL)
     return;
   if (applies && !PQgetisnull (found, 0, 0))
-    message = g_strdup_printf (_("A role or database has its own synchronous_commit, so a failover can lose its "
-                                 "acknowledged commits. To prevent that, run in psql: %s"),
-                                  PQgetvalue (found, 0, 0));
+    message = g_strdup_printf (_ ("A role or database has its own synchronous_commit, so a failover can lose its "
+                                  "acknowledged commits. To prevent that, run in psql: %s"),
+                               PQgetvalue (found, 0, 0));
   cluster_resource_set_degraded (self->base.resource, "asynchronous-commits", message, NULL);
 }
 
@@ -169,7 +169,9 @@ show_read_only (PostgresqlServer *self, gboolean is_primary)
 
   /* The generated file has it from the property Settings, which applies to all nodes. */
   if (PQntuples (found) > 0 && !g_str_has_prefix (PQgetvalue (found, 0, 0), REPLICA_RUN_DIRECTORY))
-    message = g_strdup_printf (_("%s sets default_transaction_read_only, so this primary refuses writes. Remove the setting, or apply it to all nodes with the property Settings"),
+    message = g_strdup_printf (
+      _ (
+        "%s sets default_transaction_read_only, so this primary refuses writes. Remove the setting, or apply it to all nodes with the property Settings"),
       PQgetvalue (found, 0, 0));
   if (found != NULL || !is_primary)
     cluster_resource_set_degraded (self->base.resource, "read-only", message, NULL);
@@ -242,7 +244,7 @@ static gboolean
 note_own_reading (PostgresqlServer *self, PGresult *result, const ReplicaReading *reading, GError **error)
 {
   const char *paused =
-    _("Replay is paused, so readers get old data. To resume it, run: SELECT pg_wal_replay_resume()");
+    _ ("Replay is paused, so readers get old data. To resume it, run: SELECT pg_wal_replay_resume()");
   guint64 before = self->waiting_at;
 
   if (reading->has_position)
@@ -254,7 +256,7 @@ note_own_reading (PostgresqlServer *self, PGresult *result, const ReplicaReading
   if (before == 0 || before != self->waiting_at)
     return TRUE;
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT,
-                       _("PostgreSQL is waiting for the disk of its log"));
+                       _ ("PostgreSQL is waiting for the disk of its log"));
   return FALSE;
 }
 
@@ -270,7 +272,7 @@ note_own_refusal (PostgresqlServer *self, GError **error)
     {
       g_clear_error (error);
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                           _("PostgreSQL is waiting for WAL that it needs to start"));
+                           _ ("PostgreSQL is waiting for WAL that it needs to start"));
     }
 }
 
@@ -359,7 +361,7 @@ await_disconnection (PostgresqlServer *self, GError **error)
         return FALSE;
     }
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
-                       _("Waiting for PostgreSQL to disconnect from the previous primary"));
+                       _ ("Waiting for PostgreSQL to disconnect from the previous primary"));
   return FALSE;
 }
 

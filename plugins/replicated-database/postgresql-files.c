@@ -232,7 +232,7 @@ char *
 postgresql_files_parse_setting (const char *line, char **value)
 {
   g_autoptr (GMatchInfo) found =
-               match ("^\\s*([A-Za-z_][\\w.]*+)\\s*=?\\s*(?|'((?:[^'\\\\]|\\\\.|'')*+)'|([^\\s#'=]+))", line);
+    match ("^\\s*([A-Za-z_][\\w.]*+)\\s*=?\\s*(?|'((?:[^'\\\\]|\\\\.|'')*+)'|([^\\s#'=]+))", line);
   g_autofree char *name = NULL, *quoted = NULL;
   GString *text;
 

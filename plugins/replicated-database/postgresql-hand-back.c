@@ -146,11 +146,11 @@ postgresql_hand_back (ReplicaServer *server, const SiteHandBack *order, GError *
 
   if (port == NULL)
     return FALSE;
-  site_notes_add (order->notes->notes, _("The settings are saved in %s/%s."), server->directory, POSTGRESQL_AUTO_FILE);
+  site_notes_add (order->notes->notes, _ ("The settings are saved in %s/%s."), server->directory, POSTGRESQL_AUTO_FILE);
   if (self->upstream != NULL)
-    site_notes_add (order->notes->notes, _("The server stays a replica of %s."), self->upstream);
+    site_notes_add (order->notes->notes, _ ("The server stays a replica of %s."), self->upstream);
   else if (!order->is_primary)
-    site_notes_add (order->notes->warnings, "%s", _("The server has no primary, and stays read-only."));
+    site_notes_add (order->notes->warnings, "%s", _ ("The server has no primary, and stays read-only."));
   if (!order->is_plan && !release (self, order, error))
     return FALSE;
   site_hand_back_use_unit (server, order);

@@ -69,7 +69,7 @@ await (PGconn *connection, short events, gint64 deadline, GCancellable *cancella
   if (g_cancellable_set_error_if_cancelled (cancellable, error))
     return FALSE;
   if (count <= 0)
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("PostgreSQL does not respond"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _ ("PostgreSQL does not respond"));
   return count > 0;
 }
 

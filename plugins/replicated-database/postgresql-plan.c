@@ -26,12 +26,13 @@ describe_access (const PostgresqlFiles *files, GVariant *input, SiteNotes *notes
       if (network != NULL)
         site_notes_append (networks, "%s", network);
     }
-  site_notes_add (notes->notes, _("The role %s is created, and may log in only from the nodes."), REPLICA_USER);
+  site_notes_add (notes->notes, _ ("The role %s is created, and may log in only from the nodes."), REPLICA_USER);
   if (networks->len > 0)
     site_notes_add (
       notes->notes,
-      _("If this node is the first primary, pg_hba.conf admits every role with a password from: %s. The property Clients (--set=clients=none) prevents that."),
-        networks->str);
+      _ (
+        "If this node is the first primary, pg_hba.conf admits every role with a password from: %s. The property Clients (--set=clients=none) prevents that."),
+      networks->str);
 }
 
 /* The site's values are left out, because commands and connection strings may have secrets. */
@@ -61,14 +62,14 @@ describe_settings (const PostgresqlFiles *files, GVariant *input, SiteNotes *not
     if (*postgresql_files_get (files, managed[i], "") != '\0')
       site_notes_append (list, "%s", managed[i]);
   if (list->len > 0)
-    site_notes_add (notes->notes, _("These settings change: %s."), list->str);
+    site_notes_add (notes->notes, _ ("These settings change: %s."), list->str);
   if (settings != NULL)
     g_variant_lookup (settings, "max_wal_senders", "&s", &configured);
   senders = (guint) g_ascii_strtoull (configured + (*configured == '\''), NULL, 10);
   if (postgresql_settings_count_senders (senders, n_copies) != senders)
     site_notes_add (notes->notes,
-                    _("max_wal_senders rises from %u to %u. A standby outside the cluster needs as much."), senders,
-                       postgresql_settings_count_senders (senders, n_copies));
+                    _ ("max_wal_senders rises from %u to %u. A standby outside the cluster needs as much."), senders,
+                    postgresql_settings_count_senders (senders, n_copies));
 }
 
 /* postmaster.opts has each argument of the last start in double quotes. */
@@ -77,8 +78,8 @@ describe_options (const PostgresqlFiles *files, const char *directory, SiteNotes
 {
   g_autofree char *path = g_build_filename (directory, "postmaster.opts", NULL);
   g_autofree char *text = site_file_read (path, files->user, NULL, NULL);
-  g_autoptr (GRegex) regex = g_regex_new ("\"(?:--|-c(?:\" \")?)(?!config.file)([\\w.-]+)=([^\"]*)|\"(-[^cD-])",
-                                          G_REGEX_RAW, 0, NULL);
+  g_autoptr (GRegex) regex =
+    g_regex_new ("\"(?:--|-c(?:\" \")?)(?!config.file)([\\w.-]+)=([^\"]*)|\"(-[^cD-])", G_REGEX_RAW, 0, NULL);
   g_autoptr (GString) list = g_string_new (NULL);
   g_autoptr (GMatchInfo) match = NULL;
 
@@ -94,8 +95,8 @@ describe_options (const PostgresqlFiles *files, const char *directory, SiteNotes
   if (list->len > 0)
     site_notes_add (
       notes->warnings,
-      _("The server was started with options that the cluster does not pass: %s. Put them into postgresql.conf."),
-         list->str);
+      _ ("The server was started with options that the cluster does not pass: %s. Put them into postgresql.conf."),
+      list->str);
 }
 
 void
@@ -118,10 +119,11 @@ postgresql_plan_describe (GVariant *input, SiteNotes *notes)
   server.directory = (char *) postgresql_files_get (files, "data_directory", "/");
   if (replica_file_exists (server.directory, REPLICA_MARKER_FILE))
     return;
-  site_notes_add (notes->notes, replica_stray_exists (&server, NULL)
-                  ? _("PostgreSQL %u on port %s restarts when the group goes online, and no longer starts at boot.")
-                  : _("PostgreSQL %u on port %s is started only by the cluster."), version,
-                       postgresql_files_get (files, "port", "5432"));
+  site_notes_add (notes->notes,
+                  replica_stray_exists (&server, NULL)
+                    ? _ ("PostgreSQL %u on port %s restarts when the group goes online, and no longer starts at boot.")
+                    : _ ("PostgreSQL %u on port %s is started only by the cluster."),
+                  version, postgresql_files_get (files, "port", "5432"));
   describe_settings (files, input, notes);
   describe_access (files, input, notes);
   describe_options (files, server.directory, notes);

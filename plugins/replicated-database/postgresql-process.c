@@ -85,7 +85,7 @@ check_tablespaces (PostgresqlServer *self, GError **error)
       if (target == NULL || contents->len > 0)
         continue;
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                   _("The tablespace in %s is missing. Mount its file system"), target);
+                   _ ("The tablespace in %s is missing. Mount its file system"), target);
       return FALSE;
     }
   return TRUE;

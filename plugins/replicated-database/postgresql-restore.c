@@ -125,7 +125,7 @@ fetch (PostgresqlServer *self, const char *command, const char *name, guint64 si
   else if (process != NULL && cluster_process_get_wait_status (process) == 0)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("The primary no longer has the WAL segment %s, and it could not be restored from the archive"), name);
+               _ ("The primary no longer has the WAL segment %s, and it could not be restored from the archive"), name);
   return FALSE;
 }
 
@@ -166,7 +166,7 @@ postgresql_restore_is_stranded (ReplicaServer *server, const char *primary, guin
   if (!postgresql_server_ask (self, NULL, WAITING_SQL, &is_waiting, NULL) || !is_waiting)
     return FALSE;
   if (self->restored_at == 0 || position / source.segment_size > self->next_restored)
-    cluster_resource_log (server->resource, G_LOG_LEVEL_MESSAGE, "%s", _("Catching up from the WAL archive"));
+    cluster_resource_log (server->resource, G_LOG_LEVEL_MESSAGE, "%s", _ ("Catching up from the WAL archive"));
   if (position != self->stranded_at)
     self->restored_at = g_get_monotonic_time ();
   self->stranded_at = position;

@@ -114,8 +114,8 @@ find_target (PostgresqlServer *self, GHashTable *present, guint64 own)
         target = MIN (target, position);
       if (is_absent && own - position > limit)
         cluster_resource_log (self->base.resource, G_LOG_LEVEL_WARNING,
-                              _("WAL is no longer kept for %s, because it exceeds CatchUpLimitMb or the free space"),
-                                 (char *) node);
+                              _ ("WAL is no longer kept for %s, because it exceeds CatchUpLimitMb or the free space"),
+                              (char *) node);
       if (is_absent && (address == NULL || own - position > limit))
         g_hash_table_iter_remove (&iter);
       else if (is_absent)
@@ -143,7 +143,7 @@ postgresql_retention_update (PostgresqlServer *self, const char *primary, GError
       gboolean can_create = postgresql_link_is_true (own, 0, 3);
 
       replica_server_show (&self->base, "WAL is kept for",
-                           is_wanted && !can_create ? _("no replica, because max_replication_slots is too low")
+                           is_wanted && !can_create ? _ ("no replica, because max_replication_slots is too low")
                                                     : NULL);
       return !is_wanted || !can_create || postgresql_server_execute (self, NULL, CREATE_SQL, error);
     }

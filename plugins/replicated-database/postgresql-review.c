@@ -108,8 +108,8 @@ check_view (Site *site, const char *sql, const char *path, GError **error)
   if (PQntuples (result) == 0)
     return TRUE;
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, PQgetvalue (result, 0, 2));
-  g_prefix_error (error, _("%s, line %u: "), PQgetisnull (result, 0, 0) ? path : PQgetvalue (result, 0, 0),
-                            (guint) postgresql_link_get_number (result, 0, 1));
+  g_prefix_error (error, _ ("%s, line %u: "), PQgetisnull (result, 0, 0) ? path : PQgetvalue (result, 0, 0),
+                  (guint) postgresql_link_get_number (result, 0, 1));
   return FALSE;
 }
 
@@ -133,7 +133,7 @@ check_rules (Site *site, GError **error)
     }
   if (count > 0)
     return check_view (site, ERROR_SQL ("pg_hba_file_rules", "type"), files->hba_file, error);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s has no rules"), files->hba_file);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("%s has no rules"), files->hba_file);
   return FALSE;
 }
 
@@ -222,8 +222,8 @@ review_preloads (const Site *site, ClusterReview *review)
           g_autofree char *path = *name != '\0' ? find_missing_library (site, name, review) : NULL;
 
           if (path != NULL)
-            cluster_review_add_obstacle (review, _("%s needs the missing library %s; install its package"), lists[i],
-                                                    path);
+            cluster_review_add_obstacle (review, _ ("%s needs the missing library %s; install its package"), lists[i],
+                                         path);
         }
     }
 }
@@ -242,8 +242,8 @@ review_extensions (const Site *site, PGconn **connection, const char *database, 
 
       if (path != NULL)
         cluster_review_add_warning (
-          review, _("the library %s is missing, so its functions fail in database “%s”; install its package"), path,
-                     database);
+          review, _ ("the library %s is missing, so its functions fail in database “%s”; install its package"), path,
+          database);
     }
 }
 
@@ -296,8 +296,8 @@ review_tls_file (const Site *site, const char *setting, const char *fallback, Cl
   if (text == NULL)
     cluster_review_add_obstacle (review, "%s: %s", setting, error->message);
   else if (g_str_equal (setting, "ssl_key_file") && (status.st_mode & (status.st_uid == 0 ? 0037 : 0077)) != 0)
-    cluster_review_add_obstacle (review, _("other users have access to the key %s; run: chmod %s %s"), path,
-                                            status.st_uid == 0 ? "640" : "600", path);
+    cluster_review_add_obstacle (review, _ ("other users have access to the key %s; run: chmod %s %s"), path,
+                                 status.st_uid == 0 ? "640" : "600", path);
 }
 
 static void
@@ -403,6 +403,6 @@ postgresql_review_reload (ClusterResource *resource, GError **error)
     }
   result = query (&site, &site.connection, "SELECT pg_reload_conf()");
   if (result == NULL)
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("PostgreSQL does not respond"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("PostgreSQL does not respond"));
   return result != NULL;
 }

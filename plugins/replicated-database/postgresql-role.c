@@ -43,12 +43,12 @@ await_primary (PostgresqlServer *self, guint64 *start, GError **error)
       if (g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY))
         {
           busy_at = g_get_monotonic_time ();
-          replica_server_report (&self->base, _("replaying the log"));
+          replica_server_report (&self->base, _ ("replaying the log"));
         }
       else if (g_get_monotonic_time () > busy_at + limit)
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                       _("PostgreSQL has not become writable. %s"), problem != NULL ? problem->message : "");
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("PostgreSQL has not become writable. %s"),
+                       problem != NULL ? problem->message : "");
           return FALSE;
         }
       else if (problem != NULL && !postgresql_config_write (self, error))
@@ -96,12 +96,12 @@ postgresql_role_finish_replay (ReplicaServer *server, GError **error)
         {
           position = postgresql_link_get_number (result, 0, 0);
           moved_at = g_get_monotonic_time ();
-          replica_server_report (server, _("replaying the log"));
+          replica_server_report (server, _ ("replaying the log"));
         }
       else if (g_get_monotonic_time () > moved_at + limit)
         {
           g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                               _("PostgreSQL has stopped replaying its log"));
+                               _ ("PostgreSQL has stopped replaying its log"));
           return FALSE;
         }
       else if (!release_replay (self, result, error))

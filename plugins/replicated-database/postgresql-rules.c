@@ -111,23 +111,23 @@ parse_rule (char **fields, guint *method, char ***options, GError **error)
   guint index = 3, count = g_strv_length (fields);
 
   if (count == 0 || !matches ("local|host(no)?(ssl|gssenc)|host", fields[0]))
-    return refuse (error, _("invalid connection type"), count > 0 ? fields[0] : NULL);
+    return refuse (error, _ ("invalid connection type"), count > 0 ? fields[0] : NULL);
   if (count > index && !g_str_equal (fields[0], "local"))
     {
       guint taken = parse_address (fields + index);
 
       if (taken == 0)
-        return refuse (error, _("invalid address or mask"), fields[index]);
+        return refuse (error, _ ("invalid address or mask"), fields[index]);
       index += taken;
     }
   if (count <= index)
-    return refuse (error, _("a rule needs a type, a database, a user, an address unless it is local, and a method"),
-                             NULL);
+    return refuse (error, _ ("a rule needs a type, a database, a user, an address unless it is local, and a method"),
+                   NULL);
   *options = fields + index + 1;
   for (*method = 0; *method < G_N_ELEMENTS (methods); ++*method)
     if (g_str_equal (methods[*method].name, fields[index]))
       return TRUE;
-  return refuse (error, _("invalid authentication method"), fields[index]);
+  return refuse (error, _ ("invalid authentication method"), fields[index]);
 }
 
 static gboolean
@@ -159,15 +159,15 @@ postgresql_rules_check (const char *rule, GError **error)
   guint method;
 
   if (!matches ("(?:\"[^\"\\n]+\"|[^\"#\\\\\\n])*", rule) || matches ("(.*[\\s,])?@.*", rule))
-    return refuse (error, _("a rule is one line, without a comment, a backslash, an @FILE or an open quote"), NULL);
+    return refuse (error, _ ("a rule is one line, without a comment, a backslash, an @FILE or an open quote"), NULL);
   if (!parse_rule (fields, &method, &options, error))
     return FALSE;
   for (guint i = 1; i < 3; i++)
     if (matches ("(.*,)?(/.*|(,.*)?)", fields[i]))
-      return refuse (error, _("a name is empty, or is a regular expression that belongs in pg_hba.conf"), fields[i]);
+      return refuse (error, _ ("a name is empty, or is a regular expression that belongs in pg_hba.conf"), fields[i]);
   if (!matches (methods[method].types, fields[0]))
-    return refuse (error, _("this method needs another connection type, or belongs in pg_hba.conf"),
-                             methods[method].name);
+    return refuse (error, _ ("this method needs another connection type, or belongs in pg_hba.conf"),
+                   methods[method].name);
   for (; *options != NULL; options++)
     {
       g_autofree char *name = g_strndup (*options, strcspn (*options, "="));
@@ -177,12 +177,12 @@ postgresql_rules_check (const char *rule, GError **error)
             || (g_str_equal (*options, "clientcert=verify-ca") && !g_str_equal (methods[method].name, "cert")));
 
       if (!is_certificate && !matches (methods[method].options, *options))
-        return refuse (error, _("this option is invalid, or belongs in pg_hba.conf"), name);
+        return refuse (error, _ ("this option is invalid, or belongs in pg_hba.conf"), name);
     }
   if (matches ("([^\"]|\"[^\"]*\")*=([^\"]|\"[^\"]*\")*,.*", rule))
-    return refuse (error, _("put a value that has a comma in double quotes"), NULL);
+    return refuse (error, _ ("put a value that has a comma in double quotes"), NULL);
   if (g_str_equal (methods[method].name, "ldap") && !is_ldap_complete (rule))
-    return refuse (error, _("ldap needs either ldapbasedn, or ldapprefix or ldapsuffix"), NULL);
+    return refuse (error, _ ("ldap needs either ldapbasedn, or ldapprefix or ldapsuffix"), NULL);
   return TRUE;
 }
 
@@ -200,7 +200,7 @@ postgresql_rules_check_file (const char *path, const char *text, guint *count, G
       *count += fields[0] != NULL;
       if (fields[0] == NULL || g_str_has_prefix (fields[0], "include") || parse_rule (fields, &method, &options, error))
         continue;
-      g_prefix_error (error, _("%s, line %u: "), path, number);
+      g_prefix_error (error, _ ("%s, line %u: "), path, number);
       return FALSE;
     }
   return TRUE;

@@ -178,7 +178,7 @@ postgresql_server_read_site_settings (PostgresqlServer *self, GError **error)
       if (*value == '\0' || strpbrk (value, "'\\\n") != NULL)
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("%s in %s is empty or contains a quote or a backslash"), settings[i].name, self->own_config);
+                       _ ("%s in %s is empty or contains a quote or a backslash"), settings[i].name, self->own_config);
           return FALSE;
         }
     }

@@ -39,7 +39,7 @@ postgresql_site_check (PostgresqlServer *self)
   self->uses_saved_site = port == NULL && replica_file_exists (self->base.run_directory, POSTGRESQL_SAVED_FILE);
   if (self->uses_saved_site == was_bad)
     return;
-  g_prefix_error_literal (&error, _("The last good configuration is in use, and the resource cannot restart: "));
+  g_prefix_error_literal (&error, _ ("The last good configuration is in use, and the resource cannot restart: "));
   replica_server_show (&self->base, "configuration", error != NULL ? error->message : NULL);
   cluster_resource_set_degraded (self->base.resource, "configuration", error != NULL ? error->message : NULL, NULL);
   if (error != NULL)
@@ -110,9 +110,8 @@ read_expiry (PostgresqlServer *self, const char *path, const char *authority)
     return;
   bundle = *authority != '\0' ? site_file_read (authority, self->base.user, NULL, NULL) : NULL;
   if (!g_tls_backend_supports_tls (g_tls_backend_get_default ()))
-    cluster_resource_log (self->base.resource, G_LOG_LEVEL_WARNING,
-                          _("The expiry of %s is not watched: %s"), path,
-                             _("TLS is not available on this node; install the package glib-networking, and reboot"));
+    cluster_resource_log (self->base.resource, G_LOG_LEVEL_WARNING, _ ("The expiry of %s is not watched: %s"), path,
+                          _ ("TLS is not available on this node; install the package glib-networking, and reboot"));
   self->expiry = (ClusterExpiry){ 0 };
   cluster_expiry_add_pem (&self->expiry, chain, bundle);
   g_free (self->expiry_stamps);
@@ -140,8 +139,9 @@ postgresql_site_report_certificate (PostgresqlServer *self)
   cluster_expiry_report (
     path != NULL ? &self->expiry : &(ClusterExpiry){ 0 }, resource, "replication-", path,
     is_verified
-    ? _("Without a valid one, replicas cannot connect again, and a failover can fail. Renew it; the cluster then reloads the server")
-    : _("Clients that verify it refuse an expired certificate. Renew it; the cluster then reloads the server"));
+      ? _ (
+          "Without a valid one, replicas cannot connect again, and a failover can fail. Renew it; the cluster then reloads the server")
+      : _ ("Clients that verify it refuse an expired certificate. Renew it; the cluster then reloads the server"));
 }
 
 /* systemd deletes the file when a start of the distribution's service fails. pg_lsclusters then shows "down". */

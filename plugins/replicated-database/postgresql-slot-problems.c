@@ -104,9 +104,9 @@ report_lost (ReplicaServer *server, gboolean follows_another)
   if (replica_storage_is_recent (directory, LOST_FILE))
     lost = replica_file_read (directory, LOST_FILE, server->uid, NULL);
   if (lost != NULL && g_utf8_validate (lost, -1, NULL))
-    message = g_strdup_printf (_("A failover has lost these logical slots: %s. Create them on the new primary, and "
-                                 "synchronize their consumers again. This warning ends after a day"),
-                                  lost);
+    message = g_strdup_printf (_ ("A failover has lost these logical slots: %s. Create them on the new primary, and "
+                                  "synchronize their consumers again. This warning ends after a day"),
+                               lost);
   cluster_resource_set_degraded (server->resource, "slot-lost", message, NULL);
 }
 

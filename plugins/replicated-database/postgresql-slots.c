@@ -69,8 +69,8 @@ check_logical_slots (PostgresqlServer *self, const char *primary, GError **error
   g_clear_pointer (&self->base.obstacle, g_free);
   if (!PQgetisnull (missing, 0, 0))
     self->base.obstacle =
-      g_strdup_printf (_("It has no usable copy of these logical slots until their subscribers advance: %s"),
-                          PQgetvalue (missing, 0, 0));
+      g_strdup_printf (_ ("It has no usable copy of these logical slots until their subscribers advance: %s"),
+                       PQgetvalue (missing, 0, 0));
   return TRUE;
 }
 
@@ -84,9 +84,9 @@ prune (PostgresqlServer *self, const char *wanted, GError **error)
   for (int row = 0; row < PQntuples (dropped); row++)
     if (postgresql_link_is_true (dropped, row, 1))
       cluster_resource_log (self->base.resource, G_LOG_LEVEL_WARNING,
-                            _("The logical slot %s was dropped, because this node is a replica. Create it on the "
-                              "primary, and synchronize its consumer again"),
-                               PQgetvalue (dropped, row, 0));
+                            _ ("The logical slot %s was dropped, because this node is a replica. Create it on the "
+                               "primary, and synchronize its consumer again"),
+                            PQgetvalue (dropped, row, 0));
   return dropped != NULL;
 }
 

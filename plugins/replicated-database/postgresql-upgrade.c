@@ -40,8 +40,9 @@ drop_empty_target (ReplicaServer *server, guint version, const char *instance, G
   if (is_known && has_data)
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-      _("The instance “%s” of PostgreSQL %u already has data, so the database cannot be upgraded into it. If you do not need that data, run: pg_dropcluster %u %s"),
-        instance, version, version, instance);
+      _ (
+        "The instance “%s” of PostgreSQL %u already has data, so the database cannot be upgraded into it. If you do not need that data, run: pg_dropcluster %u %s"),
+      instance, version, version, instance);
   return is_known && !has_data
          && replica_server_call (server, NULL, REPLICA_ARGV ("pg_dropcluster", number, instance), error);
 }
@@ -57,8 +58,9 @@ postgresql_upgrade_prepare (ReplicaServer *server, GError **error)
     {
       g_set_error (
         error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-        _("The database has PostgreSQL %u, and no later version is chosen. First run: cluster resource set %s Version=NUMBER"),
-          server->version, cluster_resource_get_name (server->resource));
+        _ (
+          "The database has PostgreSQL %u, and no later version is chosen. First run: cluster resource set %s Version=NUMBER"),
+        server->version, cluster_resource_get_name (server->resource));
       return NULL;
     }
   /* start.conf must not keep the note of an earlier pg_upgradecluster. */

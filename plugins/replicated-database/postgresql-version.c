@@ -135,8 +135,9 @@ postgresql_version_check_installed (guint version, GError **error)
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-    _("PostgreSQL %u is not installed on this node. Install the package postgresql-%u, from the PostgreSQL project's apt repository if this Debian release has another version"),
-      version, version);
+    _ (
+      "PostgreSQL %u is not installed on this node. Install the package postgresql-%u, from the PostgreSQL project's apt repository if this Debian release has another version"),
+    version, version);
   return FALSE;
 }
 
@@ -161,12 +162,13 @@ postgresql_version_find (const char *instance, guint wanted, GError **error)
   if (count == 0)
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-      _("PostgreSQL instance “%s” was not found in /etc/postgresql, or its version is wrong. Install PostgreSQL %d or later, or create the instance with pg_createcluster"),
-        instance, POSTGRESQL_VERSION_MIN);
+      _ (
+        "PostgreSQL instance “%s” was not found in /etc/postgresql, or its version is wrong. Install PostgreSQL %d or later, or create the instance with pg_createcluster"),
+      instance, POSTGRESQL_VERSION_MIN);
   else
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("Several versions of PostgreSQL have an instance “%s”. Choose one with the property Version"),
-                    instance);
+                 _ ("Several versions of PostgreSQL have an instance “%s”. Choose one with the property Version"),
+                 instance);
   return 0;
 }
 
@@ -213,6 +215,7 @@ postgresql_version_review (ClusterResource *resource, ClusterReview *review)
     return;
   cluster_review_add_warning (
     review,
-    _("Version is %u, but the database has not been upgraded from PostgreSQL %u. To upgrade it, take the group offline and run: cluster resource control %s prepare-upgrade"),
-      wanted, recorded.version, name);
+    _ (
+      "Version is %u, but the database has not been upgraded from PostgreSQL %u. To upgrade it, take the group offline and run: cluster resource control %s prepare-upgrade"),
+    wanted, recorded.version, name);
 }

@@ -35,14 +35,14 @@ redis_access_check (RedisServer *self, GError **error)
   reply = redis_link_call (link, has_password ? REPLICA_ARGV ("AUTH", self->client_password) : REPLICA_ARGV ("PING"),
                            server->ending, &problem);
   if (!has_password && (reply != NULL || strstr (problem->message, "NOPERM") != NULL))
-    return refuse (error, _("Redis has no password for clients. Set the property Password, or AllowAnonymous=yes"));
+    return refuse (error, _ ("Redis has no password for clients. Set the property Password, or AllowAnonymous=yes"));
   if (reply != NULL || strstr (problem->message, "NOAUTH") != NULL)
     return TRUE;
   if (strstr (problem->message, "WRONGPASS") != NULL)
-    return refuse (error, _("Redis refuses the password in the property Password. A restart sets it again"));
+    return refuse (error, _ ("Redis refuses the password in the property Password. A restart sets it again"));
   if (strstr (problem->message, "without any password") != NULL)
     return refuse (error,
-                   _("Redis admits clients without the password in the property Password. A restart sets it again"));
+                   _ ("Redis admits clients without the password in the property Password. A restart sets it again"));
   g_propagate_error (error, g_steal_pointer (&problem));
   return FALSE;
 }

@@ -127,7 +127,7 @@ add_acl_file (Reader *reader, GError **error)
       if (!g_str_equal (words[0], "user"))
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("Line %u of %s does not begin with “user”"), i + 1, path);
+                       _ ("Line %u of %s does not begin with “user”"), i + 1, path);
           return FALSE;
         }
       g_string_append (reader->lines, "user");
@@ -178,8 +178,8 @@ read_site (const RedisLayout *layout, GStrvBuilder *files, GError **error)
   if (unsupported == NULL)
     return g_steal_pointer (&site);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("The cluster cannot replicate Redis with “%s” in %s. Remove that setting"), unsupported,
-                  layout->config);
+               _ ("The cluster cannot replicate Redis with “%s” in %s. Remove that setting"), unsupported,
+               layout->config);
   return NULL;
 }
 
@@ -279,19 +279,19 @@ redis_config_check_takeover (GHashTable *site, const RedisLayout *layout, GError
     return TRUE;
   if (is_elsewhere && layout->is_stock_directory)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("%s has “dir %s”. Set the property DataDirectory to the same directory"), layout->config,
-                    configured);
+                 _ ("%s has “dir %s”. Set the property DataDirectory to the same directory"), layout->config,
+                 configured);
   else if (is_elsewhere || layout->has_port || port == layout->port)
     return TRUE;
   else if (port == 0)
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-      _("%s has “port 0”, but replication needs a port without TLS. To open one, set the property Port (--set=port=)"),
-         layout->config);
+      _ ("%s has “port 0”, but replication needs a port without TLS. To open one, set the property Port (--set=port=)"),
+      layout->config);
   else
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("%s has “port %u”. Create the group with --set=port=%u, or set Port=%u and OutsideCheck=tcp://:%u"),
-                    layout->config, port, port, port, port);
+                 _ ("%s has “port %u”. Create the group with --set=port=%u, or set Port=%u and OutsideCheck=tcp://:%u"),
+                 layout->config, port, port, port, port);
   return FALSE;
 }
 

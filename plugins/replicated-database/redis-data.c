@@ -104,7 +104,7 @@ dispose (ReplicaServer *server, const char *path, const char *suffix, GError **e
   if (suffix == NULL)
     return replica_server_call (server, server->user, REPLICA_ARGV ("rm", "-rf", "--one-file-system", "--", path),
                                 error);
-  cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING, _("The previous data was moved to %s"), old);
+  cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING, _ ("The previous data was moved to %s"), old);
   return replica_server_call (server, server->user, REPLICA_ARGV ("mv", "-T", "--", path, old), error);
 }
 
@@ -226,7 +226,7 @@ redis_data_enable_log (ReplicaServer *server, GError **error)
     after = redis_server_call (self, NULL, REPLICA_ARGV ("INFO", "persistence"), error);
   if (after == NULL || strstr (after, "aof_last_bgrewrite_status:ok") != NULL)
     return after != NULL;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("Redis cannot write its append-only file in %s"), server->directory);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("Redis cannot write its append-only file in %s"),
+               server->directory);
   return FALSE;
 }

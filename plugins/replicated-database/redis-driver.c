@@ -88,7 +88,7 @@ get_number (const char *info, const char *name)
 static void
 report_memory (ReplicaServer *server, const char *info)
 {
-  const char *message = _("Redis has reached maxmemory and refuses writes. Raise the limit or delete keys");
+  const char *message = _ ("Redis has reached maxmemory and refuses writes. Raise the limit or delete keys");
   double limit = get_number (info, "maxmemory");
   double used = get_number (info, "used_memory") - get_number (info, "mem_not_counted_for_evict");
   gboolean is_full = field_is (info, "role", "master") && limit > 0 && used > limit * 0.99
@@ -112,20 +112,20 @@ note_blockage (RedisServer *self, const GError *problem)
     self->blocked_at = g_get_monotonic_time ();
   server->is_working = is_script && !cluster_resource_is_set (server->resource, "CheckTimeoutMs");
   if (server->is_working)
-    server->outage = _("A script or function blocks Redis, so no client is served. "
-                       "To end it, send SCRIPT KILL or FUNCTION KILL, or set CheckTimeoutMs");
+    server->outage = _ ("A script or function blocks Redis, so no client is served. "
+                        "To end it, send SCRIPT KILL or FUNCTION KILL, or set CheckTimeoutMs");
   else if (is_script)
-    server->outage = _("A script or function blocks Redis, so no client is served. "
-                       "The cluster ends it or fails over within CheckTimeoutMs");
+    server->outage = _ ("A script or function blocks Redis, so no client is served. "
+                        "The cluster ends it or fails over within CheckTimeoutMs");
   else if (g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT))
-    server->outage = _("Redis does not respond, so no client is served");
+    server->outage = _ ("Redis does not respond, so no client is served");
   else
     server->outage = NULL;
   if (is_script && !server->is_working && g_get_monotonic_time () - self->blocked_at >= limit / 2
       && (redis_server_send (self, REPLICA_ARGV ("SCRIPT", "KILL"), NULL)
           || redis_server_send (self, REPLICA_ARGV ("FUNCTION", "KILL"), NULL)))
     cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING, "%s",
-                          _("Ended a read-only script that blocked all clients"));
+                          _ ("Ended a read-only script that blocked all clients"));
 }
 
 /* A diskless transfer does not announce its size. */

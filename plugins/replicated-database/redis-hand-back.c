@@ -171,16 +171,16 @@ describe (const Job *job, const SiteHandBack *order, const char *info)
   g_autofree char *host = redis_link_get_field (info, "master_host");
 
   if (g_str_equal (host, REDIS_NOBODY))
-    site_notes_add (order->notes->warnings, "%s", _("The server has no primary, and stays read-only."));
+    site_notes_add (order->notes->warnings, "%s", _ ("The server has no primary, and stays read-only."));
   else if (!order->is_primary)
-    site_notes_add (order->notes->notes, _("The server stays a replica of %s."), host);
+    site_notes_add (order->notes->notes, _ ("The server stays a replica of %s."), host);
   if (has_service (job))
-    site_notes_add (order->notes->notes, _("The settings are appended to %s."), job->files[0]);
+    site_notes_add (order->notes->notes, _ ("The settings are appended to %s."), job->files[0]);
   else
     site_notes_add (
       order->notes->warnings,
-      _("The server keeps running, but does not start at boot. Give it a unit that runs this as user “%s”: %s %s/%s"),
-         server->user, job->server->layout->program, server->directory, OWN_FILE);
+      _ ("The server keeps running, but does not start at boot. Give it a unit that runs this as user “%s”: %s %s/%s"),
+      server->user, job->server->layout->program, server->directory, OWN_FILE);
 }
 
 static gboolean
@@ -203,8 +203,8 @@ redis_hand_back (ReplicaServer *server, const SiteHandBack *order, GError **erro
 {
   RedisServer *self = (RedisServer *) server;
   g_auto (Job)
-            job = { self, redis_config_read (self->layout, error), redis_config_list_files (self->layout),
-                    g_string_new ("\n# The settings that this server had in Cluster Server\n"), g_string_new (NULL) };
+    job = { self, redis_config_read (self->layout, error), redis_config_list_files (self->layout),
+            g_string_new ("\n# The settings that this server had in Cluster Server\n"), g_string_new (NULL) };
   g_autofree char *info = job.site != NULL ? redis_server_call (self, NULL, REPLICA_ARGV ("INFO"), error) : NULL;
 
   if (info == NULL || !collect_users (&job, error))

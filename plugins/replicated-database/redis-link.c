@@ -19,10 +19,10 @@ static gboolean
 convert_error (GError *problem, GError **error)
 {
   if (g_error_matches (problem, G_IO_ERROR, G_IO_ERROR_TIMED_OUT))
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("Redis does not respond"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _ ("Redis does not respond"));
   else if (problem == NULL)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                         _("Redis closed the connection or sent an invalid reply"));
+                         _ ("Redis closed the connection or sent an invalid reply"));
   else if (g_error_matches (problem, G_IO_ERROR, G_IO_ERROR_CONNECTION_REFUSED))
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, problem->message);
   else
@@ -84,7 +84,7 @@ read_reply (RedisLink *link, GString *all, GCancellable *cancellable, GError **e
         return NULL;
       if (*line == '-' || *line == '\0')
         {
-          g_set_error (error, CLUSTER_ERROR, classify_error (line), _("Redis reports: %s"), line + (*line == '-'));
+          g_set_error (error, CLUSTER_ERROR, classify_error (line), _ ("Redis reports: %s"), line + (*line == '-'));
           return NULL;
         }
       number = CLAMP (g_ascii_strtoll (line + 1, NULL, 10), -1, REPLY_SIZE_MAX);
@@ -120,7 +120,7 @@ RedisLink *
 redis_link_open (const char *address, guint16 port, guint timeout_s, GCancellable *cancellable, GError **error)
 {
   g_autoptr (GSocketClient) client =
-               g_object_new (G_TYPE_SOCKET_CLIENT, "timeout", timeout_s, "enable-proxy", FALSE, NULL);
+    g_object_new (G_TYPE_SOCKET_CLIENT, "timeout", timeout_s, "enable-proxy", FALSE, NULL);
   g_autoptr (GSocketAddress) target = g_inet_socket_address_new_from_string (address, port);
   g_autoptr (GError) problem = NULL;
   GSocketConnection *connection =

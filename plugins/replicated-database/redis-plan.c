@@ -36,11 +36,12 @@ describe_settings (GHashTable *site, ReplicaServer *server, gboolean is_anonymou
   if (g_hash_table_contains (site, "min-replicas-to-write"))
     site_notes_append (list, "min-replicas-to-write");
   if (list->len > 0)
-    site_notes_add (notes->notes, _("These settings change: %s."), list->str);
+    site_notes_add (notes->notes, _ ("These settings change: %s."), list->str);
   if (g_str_equal (redis_config_get (site, "replica-priority"), "0"))
     site_notes_add (
       notes->notes, "%s",
-      _("With replica-priority 0, this node is promoted only as a last resort. To rule that out, set the group's PrimaryRules."));
+      _ (
+        "With replica-priority 0, this node is promoted only as a last resort. To rule that out, set the group's PrimaryRules."));
 }
 
 static void
@@ -55,16 +56,18 @@ describe_access (GHashTable *site, GVariant *input, gboolean is_anonymous, SiteN
   g_variant_lookup (input, "Password", "&s", &password);
   site_notes_add (
     notes->notes,
-    _("The user %s is created. The log goes to the journal, and CONFIG REWRITE, ACL SAVE and FAILOVER stop working."),
-       REPLICA_USER);
+    _ ("The user %s is created. The log goes to the journal, and CONFIG REWRITE, ACL SAVE and FAILOVER stop working."),
+    REPLICA_USER);
   if (*password != '\0' && has_login)
     site_notes_add (
       notes->notes, "%s",
-      _("The property Password enables the user “default” and replaces its passwords. To keep them, use --set=keep-logins=yes instead."));
+      _ (
+        "The property Password enables the user “default” and replaces its passwords. To keep them, use --set=keep-logins=yes instead."));
   else if (*password == '\0' && !has_login && !is_anonymous)
     site_notes_add (
       notes->warnings, "%s",
-      _("The configuration has no password for clients, so the server will not start. Copy the configuration of the existing server, or set the property Password."));
+      _ (
+        "The configuration has no password for clients, so the server will not start. Copy the configuration of the existing server, or set the property Password."));
 }
 
 void
@@ -86,9 +89,12 @@ redis_plan_describe (GVariant *input, SiteNotes *notes)
     }
   g_variant_lookup (input, "AllowAnonymous", "b", &is_anonymous);
   site_notes_add (
-    notes->notes, replica_stray_exists (&server, NULL)
-    ? _("%s restarts with %s when the group goes online, and no longer starts at boot. First save any changes from CONFIG SET or ACL SETUSER.")
-    : _("%s is started only by the cluster, with %s."), layout->program, layout->config);
+    notes->notes,
+    replica_stray_exists (&server, NULL)
+      ? _ (
+          "%s restarts with %s when the group goes online, and no longer starts at boot. First save any changes from CONFIG SET or ACL SETUSER.")
+      : _ ("%s is started only by the cluster, with %s."),
+    layout->program, layout->config);
   describe_settings (site, &server, is_anonymous, notes);
   describe_access (site, input, is_anonymous, notes);
   site_units_describe_overrides (layout->unit, notes);

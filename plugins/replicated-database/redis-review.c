@@ -44,8 +44,8 @@ test_lines (ReplicaServer *server, const char *text, GError **error)
       if (found == NULL)
         continue;
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("Redis rejects “%.*s” in %s or a file that it names: %s"), (int) strcspn (lines[i], " \t"),
-                      lines[i], layout->config, found + strlen (quoted));
+                   _ ("Redis rejects “%.*s” in %s or a file that it names: %s"), (int) strcspn (lines[i], " \t"),
+                   lines[i], layout->config, found + strlen (quoted));
       return FALSE;
     }
   return TRUE;
@@ -122,8 +122,8 @@ apply_changes (RedisServer *self, const char *old_text, GString *loaded, GString
     redis_config_format_overrides (self->site, &self->base, "", self->client_password, "", TRUE, FALSE);
   g_autoptr (GHashTable) old = index_lines (old_text), wanted = index_lines (loaded->str),
                          overrides = index_lines (own);
-  g_autoptr (GList) names = g_list_sort (g_list_concat (g_hash_table_get_keys (old), g_hash_table_get_keys (wanted)),
-                                         (GCompareFunc) strcmp);
+  g_autoptr (GList) names =
+    g_list_sort (g_list_concat (g_hash_table_get_keys (old), g_hash_table_get_keys (wanted)), (GCompareFunc) strcmp);
 
   for (GList *item = names; item != NULL; item = item->next)
     {
@@ -280,6 +280,6 @@ redis_review_reload (ClusterResource *resource, GError **error)
   if (left->len == 0)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-               _("Redis has taken all changes but these, which need a restart: %s"), left->str);
+               _ ("Redis has taken all changes but these, which need a restart: %s"), left->str);
   return FALSE;
 }

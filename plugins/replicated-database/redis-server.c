@@ -23,7 +23,7 @@ connect_to (RedisServer *self, const char *node, GCancellable *cancellable, GErr
   g_autofree char *address =
     node != NULL ? replica_server_dup_address (&self->base, node, error) : g_strdup ("127.0.0.1");
   g_autoptr (RedisLink) link =
-               address != NULL ? redis_link_open (address, self->base.port, timeout_s, cancellable, error) : NULL;
+    address != NULL ? redis_link_open (address, self->base.port, timeout_s, cancellable, error) : NULL;
   g_autofree char *reply =
     link != NULL ? redis_link_call (link, REPLICA_ARGV ("AUTH", REPLICA_USER, self->password), cancellable, error)
                  : NULL;
@@ -52,8 +52,8 @@ check_owner (RedisServer *self, GError **error)
   if (stat (path, &status) != 0 || status.st_uid == self->base.uid)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("The data directory %s does not belong to user “%s”. Mount its file system, or change its owner"),
-                  path, self->base.user);
+               _ ("The data directory %s does not belong to user “%s”. Mount its file system, or change its owner"),
+               path, self->base.user);
   return FALSE;
 }
 
@@ -175,8 +175,9 @@ redis_server_save_stray (ReplicaServer *server, GError **error)
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-    _("The Redis server in %s keeps its data only in memory, and the cluster cannot save it. Stop it with: %s-cli shutdown save"),
-      server->directory, server->user);
+    _ (
+      "The Redis server in %s keeps its data only in memory, and the cluster cannot save it. Stop it with: %s-cli shutdown save"),
+    server->directory, server->user);
   return FALSE;
 }
 

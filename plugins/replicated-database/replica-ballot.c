@@ -150,8 +150,8 @@ explain_unproven (ReplicaInstance *self, GHashTable *positions, const char *comm
     if (!g_hash_table_contains (positions, record->rule.nodes[i]))
       g_string_append_printf (missing, ", %s", record->rule.nodes[i]);
   return g_strdup_printf (
-    _("%s may lack acknowledged commits, so it is not promoted. Waiting for: %s. To accept the loss, run: %s"),
-       self->node, missing->str, command);
+    _ ("%s may lack acknowledged commits, so it is not promoted. Waiting for: %s. To accept the loss, run: %s"),
+    self->node, missing->str, command);
 }
 
 static char *
@@ -160,18 +160,24 @@ explain_refusal (ReplicaInstance *self, const ReplicaBallot *ballot, GHashTable 
   const ReplicaMarker *marker = &self->server->marker;
 
   if (ballot->verdict == REPLICA_VERDICT_BEHIND)
-    return g_strdup_printf (_("%s has newer data than %s"), ballot->leader, self->node);
+    return g_strdup_printf (_ ("%s has newer data than %s"), ballot->leader, self->node);
   if (ballot->verdict == REPLICA_VERDICT_OUTDATED)
-    return g_strdup_printf (_("Quorum was forced, so another node may have newer data than %s. Waiting for all nodes. To accept a possible loss, run: %s"),
+    return g_strdup_printf (
+      _ (
+        "Quorum was forced, so another node may have newer data than %s. Waiting for all nodes. To accept a possible loss, run: %s"),
       self->node, command);
   if (self->server->findings.wants_recovery)
-    return g_strdup_printf (_("%s is set up to recover from a backup. To restore the whole database from it, run: %s"),
-                               self->node, command);
+    return g_strdup_printf (_ ("%s is set up to recover from a backup. To restore the whole database from it, run: %s"),
+                            self->node, command);
   if (replica_marker_contests (marker, self->record))
-    return g_strdup_printf (_("The data of %s has changes that the cluster has no record of. To use it and set the other copies aside, run: %s"),
+    return g_strdup_printf (
+      _ (
+        "The data of %s has changes that the cluster has no record of. To use it and set the other copies aside, run: %s"),
       self->node, command);
   if (marker->state == REPLICA_COPY_RESTORED || g_str_equal (self->record->primary, self->node))
-    return g_strdup_printf (_("The data of %s was restored, replaced or partly lost, so it is not promoted. To use it and set the other copies aside, run: %s"),
+    return g_strdup_printf (
+      _ (
+        "The data of %s was restored, replaced or partly lost, so it is not promoted. To use it and set the other copies aside, run: %s"),
       self->node, command);
   return explain_unproven (self, positions, command);
 }
@@ -181,10 +187,10 @@ static char *
 explain_rollback (ReplicaInstance *self, const ReplicaBallot *ballot, const char *command)
 {
   if (!g_str_equal (ballot->leader, self->node))
-    return g_strdup_printf (_("%s has newer data than %s"), ballot->leader, self->node);
-  return g_strdup_printf (_("The last primary, %s, has lost data, probably because it was restored from a backup. "
-                            "%s has the newest copy, but may lack acknowledged commits. To accept the loss, run: %s"),
-                             self->record->primary, self->node, command);
+    return g_strdup_printf (_ ("%s has newer data than %s"), ballot->leader, self->node);
+  return g_strdup_printf (_ ("The last primary, %s, has lost data, probably because it was restored from a backup. "
+                             "%s has the newest copy, but may lack acknowledged commits. To accept the loss, run: %s"),
+                          self->record->primary, self->node, command);
 }
 
 static void
@@ -243,13 +249,13 @@ hold_election (ReplicaBallot *ballot, ReplicaInstance *self, const ReplicaReadin
   if (error != NULL)
     ballot->reason = g_strdup (error->message);
   else if (own == NULL && server->process != NULL)
-    ballot->reason = g_strdup (_("The server is reading its log"));
+    ballot->reason = g_strdup (_ ("The server is reading its log"));
   else if (poll.writable != NULL)
-    ballot->reason = g_strdup_printf (_("A writable server is running on %s"), poll.writable);
+    ballot->reason = g_strdup_printf (_ ("A writable server is running on %s"), poll.writable);
   else if (ballot->verdict == REPLICA_VERDICT_CONTESTED)
     ballot->reason = g_strdup_printf (
-      _("The data of %s was changed or restored outside the cluster. To set it aside and use the data of %s, run: %s"),
-         rival, self->node, command);
+      _ ("The data of %s was changed or restored outside the cluster. To set it aside and use the data of %s, run: %s"),
+      rival, self->node, command);
   else if (ballot->verdict == REPLICA_VERDICT_UNPROVEN && g_hash_table_size (positions) >= poll.election.n_copies
            && g_hash_table_contains (positions, self->record->primary))
     ballot->reason = explain_rollback (self, ballot, command);
@@ -278,20 +284,22 @@ hold_first_election (ReplicaBallot *ballot, ReplicaInstance *self, const char *c
   ballot->verdict = replica_election_decide_first (cluster_resource_get_max_instances (resource), n_reported,
                                                    n_with_data, self->has_data);
   if (ballot->verdict == REPLICA_VERDICT_CONFLICT && !self->has_data)
-    ballot->reason = g_strdup_printf (_("Waiting until one of the nodes with data (%s) is chosen"), with_data->str);
+    ballot->reason = g_strdup_printf (_ ("Waiting until one of the nodes with data (%s) is chosen"), with_data->str);
   else if (ballot->verdict == REPLICA_VERDICT_CONFLICT)
     ballot->reason =
-      g_strdup_printf (_("Several nodes have data (%s), so none is promoted. To use the data of %s, run: %s"),
-                          with_data->str, self->node, command);
+      g_strdup_printf (_ ("Several nodes have data (%s), so none is promoted. To use the data of %s, run: %s"),
+                       with_data->str, self->node, command);
   else if (ballot->verdict == REPLICA_VERDICT_UNFIT)
-    ballot->reason = g_strdup_printf (_("Waiting to copy the existing data from %s"), with_data->str);
+    ballot->reason = g_strdup_printf (_ ("Waiting to copy the existing data from %s"), with_data->str);
   else if (ballot->verdict == REPLICA_VERDICT_UNPROVEN && !self->has_data)
-    ballot->reason = g_strdup_printf (_("The first start waits until every node has checked for existing data. To begin with an empty database on fewer nodes, run: cluster group set %s InstanceCount=%u"),
+    ballot->reason = g_strdup_printf (
+      _ (
+        "The first start waits until every node has checked for existing data. To begin with an empty database on fewer nodes, run: cluster group set %s InstanceCount=%u"),
       cluster_resource_get_group_name (resource), MAX (n_reported, 1));
   else if (ballot->verdict == REPLICA_VERDICT_UNPROVEN)
     ballot->reason = g_strdup_printf (
-      _("The first start waits until every node has checked for existing data. To use the data of %s now, run: %s"),
-         self->node, command);
+      _ ("The first start waits until every node has checked for existing data. To use the data of %s now, run: %s"),
+      self->node, command);
 }
 
 /* Returns what rules out a promotion whatever the other copies hold, or NULL. */
@@ -305,13 +313,13 @@ find_obstacle (ReplicaBallot *ballot, ReplicaInstance *self)
   g_autofree char *chosen = NULL;
 
   if (self->record != NULL ? replica_instance_lacks_data (self) : !server->findings.is_usable)
-    return g_strdup_printf (_("%s has no usable data. Waiting for a primary to copy from"), self->node);
+    return g_strdup_printf (_ ("%s has no usable data. Waiting for a primary to copy from"), self->node);
   if (!replica_instance_fetch_epoch (self, &ballot->epoch, &error)
       || !replica_control_find_flag (self, REPLICA_VERB_FORCE, &chosen, &error)
       || (is_replica && !server->driver->check_room (server, &error)))
     return g_strdup (error->message);
   if (chosen != NULL && g_strv_contains ((const char *const *) nodes, chosen))
-    return g_strdup_printf (_("Waiting for %s, which was chosen with force-promote"), chosen);
+    return g_strdup_printf (_ ("Waiting for %s, which was chosen with force-promote"), chosen);
   return NULL;
 }
 
@@ -351,8 +359,8 @@ force (ReplicaBallot *ballot, ReplicaInstance *self)
     node == NULL
       ? g_strdup (error->message)
       : g_strdup_printf (
-        _("A server that the cluster did not start is running on %s, so %s is not promoted. Stop it, and run: %s"),
-           node, self->node, command);
+          _ ("A server that the cluster did not start is running on %s, so %s is not promoted. Stop it, and run: %s"),
+          node, self->node, command);
 }
 
 void

@@ -28,15 +28,15 @@ check_request (ClusterResource *resource, const char *verb, const char *node, GE
   if (address == NULL
       || (g_str_equal (verb, REPLICA_VERB_FORCE) && !g_strv_contains ((const char *const *) nodes, node)))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("“%s” needs node=NODE, where NODE is one of: %s"), verb, all);
+                 _ ("“%s” needs node=NODE, where NODE is one of: %s"), verb, all);
   else if (g_str_equal (verb, REPLICA_VERB_FORCE) && primaries[0] != NULL)
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-      _("The primary is running on %s, so nothing needs to be forced. To switch over, use: cluster promote"),
-         primaries[0]);
+      _ ("The primary is running on %s, so nothing needs to be forced. To switch over, use: cluster promote"),
+      primaries[0]);
   else if (g_str_equal (verb, REPLICA_VERB_REBUILD) && (primaries[0] == NULL || g_str_equal (primaries[0], node)))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("No other node is the primary, so %s has nothing to copy from"), node);
+                 _ ("No other node is the primary, so %s has nothing to copy from"), node);
   else
     return TRUE;
   return FALSE;
@@ -53,7 +53,7 @@ check_has_data (ReplicaInstance *self, const char *node, GError **error)
   if (g_strcmp0 (g_hash_table_lookup (states, node), REPLICA_STATE_EMPTY) != 0)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("%s has no data, so it cannot be promoted. Choose a node that has data, or restore a backup"), node);
+               _ ("%s has no data, so it cannot be promoted. Choose a node that has data, or restore a backup"), node);
   return FALSE;
 }
 
@@ -82,7 +82,7 @@ parse_disposal (GVariant *input, gboolean *discards, GError **error)
   *discards = g_str_equal (word, "delete");
   if (*discards || g_str_equal (word, "keep"))
     return TRUE;
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("old-data must be keep or delete"));
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("old-data must be keep or delete"));
   return FALSE;
 }
 
@@ -109,11 +109,11 @@ replica_control_run (ReplicaInstance *self, const char *verb, GVariant *input, G
       || !write_flag (self, node, verb, value, error))
     return CLUSTER_RESOURCE_FAILED;
   if (is_force)
-    message = g_strdup_printf (_("%s will be promoted with the data that it has."), node);
+    message = g_strdup_printf (_ ("%s will be promoted with the data that it has."), node);
   else if (discards)
-    message = g_strdup_printf (_("%s will delete its data and copy the primary's."), node);
+    message = g_strdup_printf (_ ("%s will delete its data and copy the primary's."), node);
   else
-    message = g_strdup_printf (_("%s will set its data aside and copy the primary's."), node);
+    message = g_strdup_printf (_ ("%s will set its data aside and copy the primary's."), node);
   cluster_resource_log (resource, G_LOG_LEVEL_WARNING, "%s", message);
   *output = g_variant_ref_sink (g_variant_new_parsed ("{'message': <%s>}", message));
   return CLUSTER_RESOURCE_DONE;

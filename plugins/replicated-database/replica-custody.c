@@ -56,8 +56,8 @@ check_unchanged (ReplicaCustody *self, GError **error)
   if (found.stamp == self->disk_stamp
       || (found.copy == self->copy && found.stamp > self->disk_stamp && self->disk_stamp != 0))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("The files in %s were replaced outside the cluster"), self->server->directory);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("The files in %s were replaced outside the cluster"),
+               self->server->directory);
   return FALSE;
 }
 
@@ -102,10 +102,10 @@ take_lock (ReplicaCustody *self, guint index, const char *subject, GError **erro
     return TRUE;
   if (errno == EWOULDBLOCK && g_file_get_contents (path, &owner, NULL, NULL))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("Resource “%s” already uses %s. Give each database its own data directory and port"), owner,
-                    subject);
+                 _ ("Resource “%s” already uses %s. Give each database its own data directory and port"), owner,
+                 subject);
   else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Cannot create %s: %s"), path, g_strerror (errno));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("Cannot create %s: %s"), path, g_strerror (errno));
   return FALSE;
 }
 
@@ -127,14 +127,15 @@ check_owner (ReplicaServer *server, const ReplicaMarker *marker, gboolean is_our
 {
   if (replica_stray_has_other_owner (server))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("Another resource runs a server in %s. Give each database its own data directory"),
-                    server->directory);
+                 _ ("Another resource runs a server in %s. Give each database its own data directory"),
+                 server->directory);
   else if (!is_ours && *marker->owner != '\0'
            && !g_str_equal (marker->owner, cluster_resource_get_name (server->resource)))
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-      _("%s belongs to resource “%s”. Give each database its own data directory. If that resource no longer exists, delete the file %s there"),
-        server->directory, marker->owner, REPLICA_MARKER_FILE);
+      _ (
+        "%s belongs to resource “%s”. Give each database its own data directory. If that resource no longer exists, delete the file %s there"),
+      server->directory, marker->owner, REPLICA_MARKER_FILE);
   else
     return TRUE;
   return FALSE;
@@ -223,7 +224,7 @@ replica_custody_check (ReplicaCustody *self, GError **error)
   if (self->server->process != NULL || !replica_stray_exists (self->server, NULL))
     return check_unchanged (self, error);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("A server that the cluster did not start is running in %s"), self->server->directory);
+               _ ("A server that the cluster did not start is running in %s"), self->server->directory);
   return FALSE;
 }
 

@@ -21,8 +21,8 @@ fail (const char *directory, const char *name, GError **error)
 {
   int code = errno;
 
-  g_set_error (error, G_FILE_ERROR, g_file_error_from_errno (code),
-               _("Cannot access %s/%s: %s"), directory, name, g_strerror (code));
+  g_set_error (error, G_FILE_ERROR, g_file_error_from_errno (code), _ ("Cannot access %s/%s: %s"), directory, name,
+               g_strerror (code));
   return FALSE;
 }
 

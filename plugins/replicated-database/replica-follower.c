@@ -65,12 +65,12 @@ restart_if_needed (ReplicaInstance *self, const ReplicaReading *own, GError **er
   ReplicaRestart need =
     server->driver->needs_restart != NULL ? server->driver->needs_restart (server) : REPLICA_RESTART_NONE;
   g_autoptr (GHashTable) states =
-               need == REPLICA_RESTART_WANTED && own->is_streaming ? replica_instance_list_states (self, NULL) : NULL;
+    need == REPLICA_RESTART_WANTED && own->is_streaming ? replica_instance_list_states (self, NULL) : NULL;
 
   if (need != REPLICA_RESTART_REQUIRED && (states == NULL || g_hash_table_find (states, is_joining, NULL) != NULL))
     return TRUE;
   replica_instance_set_state (self, REPLICA_STATE_JOINING);
-  replica_instance_set_status (self, "%s", _("Restarting with the limits of the primary"));
+  replica_instance_set_status (self, "%s", _ ("Restarting with the limits of the primary"));
   return server->driver->stop (server, error);
 }
 
@@ -79,7 +79,7 @@ static const char *
 find_obstacle (ReplicaInstance *self)
 {
   if (replica_control_has_flag (self, REPLICA_FLAG_BLOCKED))
-    return _("Its port accepts no connections from the primary. Check the firewall");
+    return _ ("Its port accepts no connections from the primary. Check the firewall");
   return self->server->obstacle;
 }
 
@@ -109,23 +109,23 @@ report_streaming (ReplicaInstance *self, const ReplicaReading *own)
   if (!own->is_streaming)
     {
       withdraw_if_overdue (self);
-      replica_instance_set_status (self, own->is_copying ? _("Copying the database from %s")
-                                                         : _("Connecting to %s"), primary);
+      replica_instance_set_status (self, own->is_copying ? _ ("Copying the database from %s") : _ ("Connecting to %s"),
+                                   primary);
       return;
     }
   if (!self->server->driver->check_room (self->server, &error))
     obstacle = error->message;
   else if (own->position > own->replayed + BACKLOG_MAX || self->server->marker.state == REPLICA_COPY_RESTORED)
-    obstacle = _("Its replay has not caught up");
+    obstacle = _ ("Its replay has not caught up");
   self->healthy_at = g_get_monotonic_time ();
   self->is_ready = TRUE;
   self->is_settled = self->lag.is_exact;
   replica_instance_set_score (self, obstacle == NULL ? score : REPLICA_SCORE_NONE);
   replica_instance_set_state (self, self->is_fresh ? REPLICA_STATE_REPLICA : REPLICA_STATE_LAGGING);
   if (obstacle == NULL)
-    replica_instance_set_status (self, _("Streaming from %s"), primary);
+    replica_instance_set_status (self, _ ("Streaming from %s"), primary);
   else
-    replica_instance_set_status (self, _("Streaming from %s, but not ready for a switchover. %s"), primary, obstacle);
+    replica_instance_set_status (self, _ ("Streaming from %s, but not ready for a switchover. %s"), primary, obstacle);
 }
 
 static gboolean
@@ -187,8 +187,8 @@ serve_primary (ReplicaInstance *self, const ReplicaReading *own, const ReplicaRe
       command = replica_instance_format_command (self, REPLICA_VERB_REBUILD);
       replica_instance_withdraw (self);
       replica_instance_set_status (self,
-                                   _("%s holds other data, so %s does not replicate. To set that data aside, run: %s"),
-                                      self->server->directory, self->node, command);
+                                   _ ("%s holds other data, so %s does not replicate. To set that data aside, run: %s"),
+                                   self->server->directory, self->node, command);
       self->is_settled = self->is_ready = TRUE;
       return TRUE;
     }
@@ -221,7 +221,7 @@ stand_for_election (ReplicaInstance *self, const ReplicaReading *own)
 
       self->healthy_at = g_get_monotonic_time ();
       replica_instance_set_score (self, was_primary || ballot.is_forced ? REPLICA_SCORE_PRIMARY : score);
-      replica_instance_set_status (self, "%s", _("Ready for promotion"));
+      replica_instance_set_status (self, "%s", _ ("Ready for promotion"));
       return;
     }
   if (ballot.verdict == REPLICA_VERDICT_BEHIND && self->server->driver->has_log)
@@ -359,8 +359,8 @@ replica_follower_step (ReplicaInstance *self, GError **error)
   if (unreachable != NULL && has_primary_elsewhere (self))
     {
       wait_for_primary (self, is_running);
-      replica_instance_set_status (self, _("Cannot reach the primary %s: %s"), self->record->primary,
-                                            unreachable->message);
+      replica_instance_set_status (self, _ ("Cannot reach the primary %s: %s"), self->record->primary,
+                                   unreachable->message);
     }
   else
     stand_for_election (self, is_running ? &own : NULL);

@@ -87,10 +87,10 @@ assess_primary (ReplicaInstance *self, GVariantDict *figures)
   g_variant_dict_insert (figures, "replicas", "u", sample->replicas);
   g_variant_dict_insert (figures, "synchronous", "b", sample->replicas > 0 && self->record->rule.copies > 0);
   if (sample->replicas == 0 && self->is_strict)
-    set_lasting_condition (self, OUTAGE, _("Writes have stopped, because strict replication needs a replica"), NULL);
+    set_lasting_condition (self, OUTAGE, _ ("Writes have stopped, because strict replication needs a replica"), NULL);
   else
     set_lasting_condition (self, is_alone ? NO_REPLICA : NULL,
-                           _("No replica is up to date, so the database cannot fail over"), NULL);
+                           _ ("No replica is up to date, so the database cannot fail over"), NULL);
 }
 
 static void
@@ -114,7 +114,7 @@ assess_replica (ReplicaInstance *self, GVariantDict *figures)
     sample->own.is_streaming
     && (sample->has_primary || g_error_matches (sample->unreachable, CLUSTER_ERROR, CLUSTER_ERROR_BUSY));
   const char *lagging =
-    _("The replica is too far behind the primary to serve readers. Check its network, disk and long queries");
+    _ ("The replica is too far behind the primary to serve readers. Check its network, disk and long queries");
   const char *state = "waiting", *key, *control = NULL;
 
   if (is_streaming)
@@ -174,16 +174,16 @@ describe_blocked_peers (ReplicaInstance *self)
   if (blocked[0] == NULL)
     return NULL;
   names = g_strjoinv (", ", (char **) blocked);
-  return g_strdup_printf (_("Cannot connect to port %u of %s, so the replicas may be unable to elect a primary. "
-                            "Open this port between all nodes"),
-                             self->server->port, names);
+  return g_strdup_printf (_ ("Cannot connect to port %u of %s, so the replicas may be unable to elect a primary. "
+                             "Open this port between all nodes"),
+                          self->server->port, names);
 }
 
 static void
 assess_election (ReplicaInstance *self)
 {
   ClusterResource *resource = self->server->resource;
-  const char *manual = _("Replication is asynchronous, so a failover needs confirmation");
+  const char *manual = _ ("Replication is asynchronous, so a failover needs confirmation");
   gboolean is_manual = self->is_primary && replica_server_has_mode (self->server, "asynchronous")
                        && cluster_resource_get_max_instances (resource) > 1;
   g_autofree char *blocked = describe_blocked_peers (self);

@@ -152,7 +152,7 @@ replica_instance_read (ReplicaInstance *self, ReplicaReading *reading, GError **
     cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING, "%s", problem->message);
   g_set_error_literal (
     error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-    _("The role of the database server was changed outside the cluster. To change the primary, use: cluster promote"));
+    _ ("The role of the database server was changed outside the cluster. To change the primary, use: cluster promote"));
   self->has_failed = TRUE;
   return FALSE;
 }
@@ -198,8 +198,8 @@ replica_instance_fetch_record (ReplicaInstance *self, ReplicaRecord **record, GE
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-    _("The replication record is invalid, so no replica is promoted. Remove it with: cluster attribute delete %s"),
-       name);
+    _ ("The replication record is invalid, so no replica is promoted. Remove it with: cluster attribute delete %s"),
+    name);
   return FALSE;
 }
 
@@ -318,7 +318,7 @@ replica_instance_report_status (ReplicaInstance *self)
 {
   G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->status_lock);
 
-  replica_server_report (self->server, self->status != NULL ? self->status : _("Examining the data"));
+  replica_server_report (self->server, self->status != NULL ? self->status : _ ("Examining the data"));
 }
 
 /* The sizes are measured only when the list changes. */
@@ -329,8 +329,10 @@ show_loss (ReplicaInstance *self, GPtrArray *paths)
 
   for (guint i = 0; i < paths->len && message == NULL; i++)
     if (replica_storage_is_marked (self->server, paths->pdata[i], REPLICA_LEFTOVER_LOST))
-      message = g_strdup_printf (_("The database has continued from older data, probably because a machine was restored from a backup. "
-                                   "Commits that were acknowledged after that backup are missing. Recover them from this copy, then delete it: %s"),
+      message = g_strdup_printf (
+        _ (
+          "The database has continued from older data, probably because a machine was restored from a backup. "
+          "Commits that were acknowledged after that backup are missing. Recover them from this copy, then delete it: %s"),
         (char *) paths->pdata[i]);
   cluster_resource_set_degraded (self->server->resource, "commits-lost", message, NULL);
 }
@@ -361,8 +363,8 @@ replica_instance_show_set_aside (ReplicaInstance *self)
   replica_server_show (self->server, "data set aside", text->str);
   if (needs_attention)
     message = g_strdup_printf (
-      _("Replaced data was set aside and may hold commits that the primary lacks. Check it, then delete it: %s"),
-         text->str);
+      _ ("Replaced data was set aside and may hold commits that the primary lacks. Check it, then delete it: %s"),
+      text->str);
   cluster_resource_set_degraded (self->server->resource, "set-aside", message, NULL);
   g_free (self->set_aside);
   self->set_aside = g_steal_pointer (&list);

@@ -86,7 +86,7 @@ take_turn (Keeper *keeper, gint64 deadline, GError **error)
   g_cond_broadcast (&keeper->changed);
   if (keeper->is_taken || keeper->is_stopping || keeper->failure != NULL)
     {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The instance is stopping or being rebuilt"));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("The instance is stopping or being rebuilt"));
       return FALSE;
     }
   g_cancellable_reset (keeper->instance->server->hurry);
@@ -237,8 +237,8 @@ check_clone (ClusterResource *resource, GError **error)
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-    _("Type %s needs a clone with one primary. To make it one, run: cluster group set %s Clone=yes PrimaryCount=1"),
-       cluster_resource_get_type_name (resource), cluster_resource_get_group_name (resource));
+    _ ("Type %s needs a clone with one primary. To make it one, run: cluster group set %s Clone=yes PrimaryCount=1"),
+    cluster_resource_get_type_name (resource), cluster_resource_get_group_name (resource));
   return FALSE;
 }
 
@@ -370,7 +370,7 @@ replica_keeper_terminate (ClusterResource *resource)
   locker = g_mutex_locker_new (&keeper->lock);
   if (!cluster_process_tree_is_empty (resource))
     cluster_resource_signal_remains (resource, "%s",
-                                     _("Processes of the database server cannot be killed. Check the node's storage"));
+                                     _ ("Processes of the database server cannot be killed. Check the node's storage"));
   else if (!replica_custody_release (keeper->instance->custody, &error))
     cluster_resource_signal_remains (resource, "%s", error->message);
 }

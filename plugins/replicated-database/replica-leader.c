@@ -99,14 +99,14 @@ reload_record (ReplicaInstance *self, GError **error)
   if (stored != NULL && stored->generation > self->record->generation)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                   _("%s was promoted while this primary was still running"), stored->primary);
+                   _ ("%s was promoted while this primary was still running"), stored->primary);
       self->has_failed = TRUE;
       return FALSE;
     }
   if (stored != NULL && stored->generation == self->record->generation && stored->is_sealed)
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                           _("Another node has begun to take over while this primary was still running"));
+                           _ ("Another node has begun to take over while this primary was still running"));
       self->has_failed = TRUE;
       return FALSE;
     }
@@ -221,13 +221,13 @@ report (ReplicaInstance *self, GHashTable *positions)
   else
     self->sample.replicas = rule->copies > 0 ? replica_positions_count (positions, rule, 0) : 0;
   if (g_hash_table_size (positions) == 0 && (self->applied.copies > 0 || self->is_strict))
-    replica_instance_set_status (self, "%s", _("No replica is connected, so commits wait"));
+    replica_instance_set_status (self, "%s", _ ("No replica is connected, so commits wait"));
   else if (rule->copies > 0)
-    replica_instance_set_status (self, _("Commits are confirmed by %u of: %s"), rule->copies, nodes);
+    replica_instance_set_status (self, _ ("Commits are confirmed by %u of: %s"), rule->copies, nodes);
   else if (replica_server_has_mode (self->server, "asynchronous"))
-    replica_instance_set_status (self, "%s", _("Replication is asynchronous, so a failover needs confirmation"));
+    replica_instance_set_status (self, "%s", _ ("Replication is asynchronous, so a failover needs confirmation"));
   else
-    replica_instance_set_status (self, "%s", _("No replica is synchronous, so a failover needs confirmation"));
+    replica_instance_set_status (self, "%s", _ ("No replica is synchronous, so a failover needs confirmation"));
 }
 
 void

@@ -88,7 +88,7 @@ win_election (ReplicaInstance *self, ReplicaBallot *ballot, GError **error)
         {
           position = own.position;
           moved_at = g_get_monotonic_time ();
-          replica_server_report (server, _("catching up with the other nodes"));
+          replica_server_report (server, _ ("catching up with the other nodes"));
         }
       else if (self->record == NULL || is_late || (ballot->is_blocked && !ballot->is_forced))
         {
@@ -100,7 +100,7 @@ win_election (ReplicaInstance *self, ReplicaBallot *ballot, GError **error)
     }
   while (!self->has_failed);
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                       ballot->reason != NULL ? ballot->reason : _("The database server has failed"));
+                       ballot->reason != NULL ? ballot->reason : _ ("The database server has failed"));
   return FALSE;
 }
 
@@ -139,7 +139,7 @@ await_server (ReplicaInstance *self, ReplicaReading *own, GError **error)
           g_propagate_error (error, g_steal_pointer (&problem));
           return FALSE;
         }
-      replica_server_report (self->server, _("replaying the log"));
+      replica_server_report (self->server, _ ("replaying the log"));
       if (!replica_server_pause (self->server, POLL_MS, error))
         return FALSE;
     }
@@ -153,8 +153,8 @@ check_replayed (ReplicaInstance *self, guint64 replayed, guint64 required, GErro
   if (replayed >= required)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("%s cannot replay all acknowledged commits, so it is not promoted. To accept the loss, run: %s"),
-                  self->node, command);
+               _ ("%s cannot replay all acknowledged commits, so it is not promoted. To accept the loss, run: %s"),
+               self->node, command);
   return FALSE;
 }
 
@@ -182,8 +182,8 @@ verify (ReplicaInstance *self, ReplicaBallot *ballot, ReplicaReading *own, GErro
     return FALSE;
   if (found.state != server->marker.state || found.generation != server->marker.generation)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                   _("The files in %s were replaced outside the cluster"), server->directory);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("The files in %s were replaced outside the cluster"),
+                   server->directory);
       self->has_failed = TRUE;
       return FALSE;
     }
@@ -273,7 +273,7 @@ await_first_copies (ReplicaInstance *self, GHashTable *before)
   gint64 deadline = g_get_monotonic_time () + FIRST_COPIES_WAIT;
 
   do
-    replica_server_report (self->server, _("waiting for the replicas to copy the database"));
+    replica_server_report (self->server, _ ("waiting for the replicas to copy the database"));
   while (!(replica_leader_step (self, NULL) && are_copies_done (self, before)) && !self->has_failed
          && g_get_monotonic_time () < deadline && replica_server_pause (self->server, 200, NULL));
 }

@@ -85,8 +85,9 @@ finish (ReplicaInstance *self, const GError *problem, GError **error)
       self->is_ready = TRUE;
       g_set_error (
         error, problem->domain, problem->code,
-        _("%s, so %s does not replicate. Free some space. To delete its present data instead of keeping it, run: %s old-data=delete"),
-          problem->message, self->node, command);
+        _ (
+          "%s, so %s does not replicate. Free some space. To delete its present data instead of keeping it, run: %s old-data=delete"),
+        problem->message, self->node, command);
       return FALSE;
     }
   if (!g_error_matches (problem, G_IO_ERROR, G_IO_ERROR_CANCELLED))
@@ -134,7 +135,7 @@ replica_rejoin_repair (ReplicaInstance *self, const ReplicaReading *own, GError 
     return replica_rejoin_copy (self, REPLICA_DISPOSAL_KEEP, error);
   if (!is_due (self, REPLICA_DISPOSAL_KEEP))
     return TRUE;
-  replica_instance_set_status (self, _("Rewinding to the history of %s"), self->record->primary);
+  replica_instance_set_status (self, _ ("Rewinding to the history of %s"), self->record->primary);
   replica_health_begin_copy (self);
   if (keep_log (self, own, &problem))
     self->server->driver->rewind (self->server, self->record->primary, &problem);
@@ -166,7 +167,7 @@ replica_rejoin_copy (ReplicaInstance *self, ReplicaDisposal disposal, GError **e
   self->has_failed = !replica_custody_check (self->custody, error);
   if (self->has_failed)
     return FALSE;
-  replica_instance_set_status (self, _("Copying the database from %s"), self->record->primary);
+  replica_instance_set_status (self, _ ("Copying the database from %s"), self->record->primary);
   replica_health_begin_copy (self);
   if (is_routine)
     replica_storage_delete_expired (self->server);

@@ -32,7 +32,7 @@ static gboolean
 parse_answer (const char *text, const char *question, ReplicaReading *reading)
 {
   g_autoptr (GVariant) answer =
-               text != NULL ? g_variant_parse (G_VARIANT_TYPE (ANSWER_TYPE), text, NULL, NULL, NULL) : NULL;
+    text != NULL ? g_variant_parse (G_VARIANT_TYPE (ANSWER_TYPE), text, NULL, NULL, NULL) : NULL;
   const char *answered, *history;
 
   if (answer == NULL)

@@ -130,12 +130,12 @@ replica_round_run (ReplicaInstance *self, GError **error)
       if (self->is_ready || self->server->process == NULL)
         g_propagate_error (error, g_steal_pointer (&problem));
       else
-        g_set_error (error, problem->domain, problem->code,
-                     _("%s (if the data is damaged, copy it again with “%s”)"), problem->message, command);
+        g_set_error (error, problem->domain, problem->code, _ ("%s (if the data is damaged, copy it again with “%s”)"),
+                     problem->message, command);
       return FALSE;
     }
   if (g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY) && !self->has_served)
-    replica_instance_set_status (self, "%s", _("The server is reading its log"));
+    replica_instance_set_status (self, "%s", _ ("The server is reading its log"));
   else if (problem != NULL && !g_error_matches (problem, G_IO_ERROR, G_IO_ERROR_CANCELLED))
     replica_instance_set_status (self, "%s", problem->message);
   replica_instance_show_set_aside (self);
@@ -146,8 +146,8 @@ replica_round_run (ReplicaInstance *self, GError **error)
     }
   if (self->is_ready || !replica_instance_is_overdue (self, self->advanced_at))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("Replication has not started. %s"), self->status != NULL ? self->status : "");
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("Replication has not started. %s"),
+               self->status != NULL ? self->status : "");
   return FALSE;
 }
 
@@ -178,8 +178,9 @@ replica_round_check_writes (ReplicaInstance *self, GError **error)
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-    _("The data directory %s takes no writes. Check whether it was replaced, or its file system is full, read-only or hung"),
-      self->server->directory);
+    _ (
+      "The data directory %s takes no writes. Check whether it was replaced, or its file system is full, read-only or hung"),
+    self->server->directory);
   return FALSE;
 }
 
@@ -196,7 +197,7 @@ replica_round_probe (ReplicaInstance *self, GError **error)
   if (g_strv_contains ((const char *const *) nodes, self->node))
     return CLUSTER_PROBE_SHARED;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-               _("a server runs in %s, although this node has no instance. Stop it, or resume the node"),
-                  self->server->directory);
+               _ ("a server runs in %s, although this node has no instance. Stop it, or resume the node"),
+               self->server->directory);
   return CLUSTER_PROBE_UNKNOWN;
 }

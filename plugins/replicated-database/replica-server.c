@@ -29,7 +29,7 @@ find_user (ReplicaServer *server, GError **error)
   if (getpwnam_r (server->user, &entry, buffer, sizeof buffer, &found) != 0 || found == NULL)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                   _("User “%s” does not exist. Install the database server on this node"), server->user);
+                   _ ("User “%s” does not exist. Install the database server on this node"), server->user);
       return FALSE;
     }
   server->uid = entry.pw_uid;
@@ -44,7 +44,7 @@ make_directory (ReplicaServer *server, const char *parent, const char *name, cha
   if (g_mkdir_with_parents (*path, 0755) == 0 && chmod (parent, 0755) == 0
       && chown (*path, server->uid, server->gid) == 0)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("Cannot create %s: %s"), *path, g_strerror (errno));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("Cannot create %s: %s"), *path, g_strerror (errno));
   return FALSE;
 }
 
@@ -126,8 +126,8 @@ replica_server_locate (ReplicaServer *server, GError **error)
   if (stat (real, &status) == 0 && status.st_uid == server->uid)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("The data directory %s does not belong to user “%s”. Mount its file system, or change its owner"),
-                  real, server->user);
+               _ ("The data directory %s does not belong to user “%s”. Mount its file system, or change its owner"),
+               real, server->user);
   return FALSE;
 }
 
@@ -187,7 +187,7 @@ replica_server_dup_address (ReplicaServer *server, const char *node, GError **er
     return g_strdup (detour);
   if (addresses[0] != NULL && g_hostname_is_ip_address (addresses[0]))
     return g_strdup (addresses[0]);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The IP address of node “%s” is unknown"), node);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("The IP address of node “%s” is unknown"), node);
   return NULL;
 }
 
@@ -241,7 +241,7 @@ replica_server_run (ReplicaServer *server, const char *user, const char *const *
   if (g_str_equal (argv[0], "sh") && *errors != '\0')
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, errors);
   else
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s failed: %s"), argv[0], errors);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("%s failed: %s"), argv[0], errors);
   return NULL;
 }
 
@@ -281,6 +281,6 @@ replica_server_check_running (ReplicaServer *server, GError **error)
 {
   if (server->process == NULL || cluster_process_is_running (server->process))
     return TRUE;
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("The database server has exited"));
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("The database server has exited"));
   return FALSE;
 }

@@ -206,4 +206,4 @@ gboolean replica_server_spawn (ReplicaServer *server, ClusterProcessOptions opti
 gboolean replica_server_end (ReplicaServer *server, int signal_number, GError **error);
 gboolean replica_server_check_running (ReplicaServer *server, GError **error);
 
-#define REPLICA_ARGV(...) ((const char *const[]){ __VA_ARGS__, NULL })
+#define REPLICA_ARGV(...) ((const char *const[]) { __VA_ARGS__, NULL })

@@ -92,8 +92,8 @@ replica_storage_check_mounted (ReplicaServer *server, GError **error)
   quoted = g_shell_quote (missing);
   g_set_error (
     error, G_IO_ERROR, G_IO_ERROR_NOT_MOUNTED,
-    _("%s is in /etc/fstab but is not mounted, so the database is not started there. To mount it, run: mount %s"),
-       missing, quoted);
+    _ ("%s is in /etc/fstab but is not mounted, so the database is not started there. To mount it, run: mount %s"),
+    missing, quoted);
   return FALSE;
 }
 
@@ -104,7 +104,7 @@ replica_storage_check_room (const char *path, guint64 needed, GError **error)
 
   if (replica_storage_get_free_bytes (path) >= needed)
     return TRUE;
-  g_set_error (error, G_IO_ERROR, G_IO_ERROR_NO_SPACE, _("The file system of %s needs %s of free space"), path, size);
+  g_set_error (error, G_IO_ERROR, G_IO_ERROR_NO_SPACE, _ ("The file system of %s needs %s of free space"), path, size);
   return FALSE;
 }
 
@@ -153,9 +153,9 @@ replica_storage_report_space (ReplicaServer *server, GPtrArray *places)
 
   for (guint i = 0; i < places->len && message == NULL; i++)
     if (is_nearly_full (places->pdata[i]))
-      message = g_strdup_printf (_("The file system of %s is nearly full, and the database fails when it is full. "
-                                   "Free some space"),
-                                    (char *) places->pdata[i]);
+      message = g_strdup_printf (_ ("The file system of %s is nearly full, and the database fails when it is full. "
+                                    "Free some space"),
+                                 (char *) places->pdata[i]);
   cluster_resource_set_degraded (server->resource, "disk-nearly-full", message, NULL);
 }
 
@@ -246,7 +246,7 @@ replica_storage_delete_expired (ReplicaServer *server)
       if (!has_expired (server, path))
         continue;
       cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING,
-                            _("Deleting %s, which was set aside after an earlier failover"), path);
+                            _ ("Deleting %s, which was set aside after an earlier failover"), path);
       replica_server_call (server, server->user, REPLICA_ARGV ("rm", "-rf", "--one-file-system", "--", path), NULL);
     }
 }

@@ -80,7 +80,7 @@ stop_unit (ReplicaServer *server, guint timeout_ms, GCancellable *cancellable)
 {
   ClusterProcessOptions options = { .argv = REPLICA_ARGV ("systemctl", "stop", "--", server->unit) };
   g_autoptr (ClusterProcess) process =
-               server->unit != NULL ? cluster_process_spawn (server->resource, &options, NULL) : NULL;
+    server->unit != NULL ? cluster_process_spawn (server->resource, &options, NULL) : NULL;
 
   if (process != NULL)
     cluster_process_wait (process, timeout_ms, cancellable, NULL);
@@ -135,7 +135,7 @@ replica_stray_stop (ReplicaServer *server, guint grace_ms, GCancellable *cancell
   if (replica_stray_exists (server, NULL))
     {
       cluster_resource_log (server->resource, G_LOG_LEVEL_MESSAGE,
-                            _("Stopping a server in %s that the cluster did not start"), server->directory);
+                            _ ("Stopping a server in %s that the cluster did not start"), server->directory);
       if (driver->save_stray != NULL && !driver->save_stray (server, error))
         return FALSE;
     }
@@ -147,6 +147,6 @@ replica_stray_stop (ReplicaServer *server, guint grace_ms, GCancellable *cancell
   if (await_exit (server, g_get_monotonic_time () + ABORT_MS * G_TIME_SPAN_MILLISECOND, cancellable))
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("A server that the cluster did not start is still running in %s. Stop it"), server->directory);
+               _ ("A server that the cluster did not start is still running in %s. Stop it"), server->directory);
   return FALSE;
 }

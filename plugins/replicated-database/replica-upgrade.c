@@ -32,15 +32,15 @@ check_last_primary (ReplicaInstance *self, gboolean is_running, GError **error)
 
   if (is_running)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                 _("The database is running, so it cannot be upgraded. First run: cluster offline %s"),
-                    cluster_resource_get_group_name (resource));
+                 _ ("The database is running, so it cannot be upgraded. First run: cluster offline %s"),
+                 cluster_resource_get_group_name (resource));
   else if (self->record == NULL)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                         _("The cluster has never run this database, so its upgrade needs no preparation"));
+                         _ ("The cluster has never run this database, so its upgrade needs no preparation"));
   else if (!g_str_equal (self->record->primary, self->node))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                 _("Only the last primary is known to have every commit. Run this command on %s"),
-                    self->record->primary);
+                 _ ("Only the last primary is known to have every commit. Run this command on %s"),
+                 self->record->primary);
   else
     return TRUE;
   return FALSE;
@@ -60,8 +60,9 @@ check_complete (ReplicaInstance *self, GError **error)
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-    _("The data in %s was restored or replaced, so it may lack commits. Start the database once before the upgrade: cluster online %s"),
-      self->server->directory, cluster_resource_get_group_name (self->server->resource));
+    _ (
+      "The data in %s was restored or replaced, so it may lack commits. Start the database once before the upgrade: cluster online %s"),
+    self->server->directory, cluster_resource_get_group_name (self->server->resource));
   return FALSE;
 }
 
@@ -79,7 +80,7 @@ prepare (ReplicaInstance *self, gboolean is_running, GError **error)
   command = server->driver->prepare_upgrade (server, error);
   if (command == NULL || !replica_control_set_flag (self, REPLICA_VERB_UPGRADE, TRUE, error))
     return NULL;
-  return g_strdup_printf (_("%s is ready for the upgrade. Now run: %s"), self->node, command);
+  return g_strdup_printf (_ ("%s is ready for the upgrade. Now run: %s"), self->node, command);
 }
 
 gboolean

@@ -66,7 +66,7 @@ check_access_rules (GVariantBuilder *problems, GVariant *properties)
 
       if (postgresql_rules_check (rules[i], &error))
         continue;
-      g_prefix_error (&error, _("rule %u: "), i + 1);
+      g_prefix_error (&error, _ ("rule %u: "), i + 1);
       add_problem (problems, "AccessRules", error->message);
     }
 }
@@ -83,25 +83,25 @@ check_postgresql (GVariantBuilder *problems, GVariant *properties, guint used, g
   guint version = 0;
 
   if (!g_regex_match_simple ("^[A-Za-z0-9_][A-Za-z0-9_.-]*\\z", instance, 0, 0))
-    add_problem (problems, "Instance", _("use the name that pg_lsclusters shows, such as main"));
+    add_problem (problems, "Instance", _ ("use the name that pg_lsclusters shows, such as main"));
   if (g_variant_lookup (properties, "Version", "u", &version) && version != 0 && version < POSTGRESQL_VERSION_MIN)
-    add_problem (problems, "Version", _("PostgreSQL 15 or later is required"));
+    add_problem (problems, "Version", _ ("PostgreSQL 15 or later is required"));
   g_variant_lookup (properties, "Clients", "^a&s", &clients);
   for (guint i = 0; clients != NULL && clients[i] != NULL; i++)
     if (!postgresql_access_is_client (clients[i]))
       add_problem (problems, "Clients",
-                   _("use a network such as 192.0.2.0/24, or auto, samenet, samehost, all or none"));
+                   _ ("use a network such as 192.0.2.0/24, or auto, samenet, samehost, all or none"));
   check_access_rules (problems, properties);
   if (used == 0)
     used = postgresql_version_find (instance, version, NULL);
   if (settings != NULL && !postgresql_settings_check (settings, has_postgresql (used) ? used : 0, &error))
     add_problem (problems, "Settings", error->message);
   if (g_str_has_prefix (get_text (properties, "ReplicationTls", ""), "verify") && !g_path_is_absolute (authority))
-    add_problem (problems, "ReplicationTls", _("set ReplicationCaFile to the absolute path of the CA certificate"));
+    add_problem (problems, "ReplicationTls", _ ("set ReplicationCaFile to the absolute path of the CA certificate"));
   else if (is_local && *authority != '\0' && !g_file_test (authority, G_FILE_TEST_EXISTS))
-    add_problem (problems, "ReplicationCaFile", _("the file does not exist on this node"));
+    add_problem (problems, "ReplicationCaFile", _ ("the file does not exist on this node"));
   if (is_local && !has_postgresql (used))
-    add_problem (problems, "Instance", _("PostgreSQL is not installed on this node"));
+    add_problem (problems, "Instance", _ ("PostgreSQL is not installed on this node"));
 }
 
 static void
@@ -112,15 +112,15 @@ check_redis (GVariantBuilder *problems, GVariant *properties, gboolean is_local)
   g_autofree char *server = is_local ? g_find_program_in_path (layout->program) : NULL;
 
   if (is_local && server == NULL)
-    add_problem (problems, "Service", _("Redis is not installed on this node"));
+    add_problem (problems, "Service", _ ("Redis is not installed on this node"));
   for (guint i = 0; i < G_N_ELEMENTS (paths); i++)
     {
       const char *path = get_text (properties, paths[i], "/");
 
       if (!g_path_is_absolute (path))
-        add_problem (problems, paths[i], _("the path must be absolute"));
+        add_problem (problems, paths[i], _ ("the path must be absolute"));
       else if (is_local && !g_file_test (path, G_FILE_TEST_EXISTS))
-        add_problem (problems, paths[i], _("the path does not exist on this node; install Redis"));
+        add_problem (problems, paths[i], _ ("the path does not exist on this node; install Redis"));
     }
 }
 
@@ -156,7 +156,7 @@ control_type (const char *type_name, const char *verb, GVariant *input, GVariant
   if (!is_local && !g_str_equal (verb, "validate"))
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   if (*password == '\0' || strpbrk (password, "\r\n") != NULL)
-    add_problem (&problems, "ReplicationPassword", _("the password must be one line of text"));
+    add_problem (&problems, "ReplicationPassword", _ ("the password must be one line of text"));
   if (g_str_equal (type_name, POSTGRESQL_TYPE))
     check_postgresql (&problems, input, 0, is_local);
   else
@@ -168,7 +168,7 @@ control_type (const char *type_name, const char *verb, GVariant *input, GVariant
 static void
 review_resource (ClusterResource *resource, ClusterReview *review)
 {
-  g_autoptr(GVariant) input = cluster_review_dup_input (review, resource);
+  g_autoptr (GVariant) input = cluster_review_dup_input (review, resource);
   gboolean is_local = !cluster_review_may_lack_storage (review);
   g_autofree char *rivals = find_rivals (cluster_resource_get_type_name (resource), input);
   GVariantBuilder problems;
@@ -321,6 +321,6 @@ cluster_resource_startup (const char *type_name, guint abi_min, guint abi_max, G
         && CLUSTER_RESOURCE_ABI <= abi_max)
       return &tables[i];
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-               _("this module provides type '%s' only for Resource API version %d"), type_name, CLUSTER_RESOURCE_ABI);
+               _ ("this module provides type '%s' only for Resource API version %d"), type_name, CLUSTER_RESOURCE_ABI);
   return NULL;
 }

@@ -85,8 +85,8 @@ site_file_read (const char *path, const char *user, struct stat *status, GError 
     *status = found;
   if (code == 0)
     return g_steal_pointer (&text);
-  g_set_error (error, G_FILE_ERROR, g_file_error_from_errno (code),
-               _("user “%s” cannot read the file %s: %s"), user, path, g_strerror (code));
+  g_set_error (error, G_FILE_ERROR, g_file_error_from_errno (code), _ ("user “%s” cannot read the file %s: %s"), user,
+               path, g_strerror (code));
   return NULL;
 }
 

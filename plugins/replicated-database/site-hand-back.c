@@ -20,11 +20,11 @@ describe_replication (ReplicaServer *server, SiteNotes *notes)
 {
   if (replica_server_has_mode (server, "strict"))
     site_notes_add (notes->warnings, "%s",
-                    _("Writes still need a replica. To end that, set Replication=synchronous before the hand-back."));
+                    _ ("Writes still need a replica. To end that, set Replication=synchronous before the hand-back."));
   else if (cluster_resource_get_max_instances (server->resource) > 1)
     site_notes_add (
       notes->notes, "%s",
-      _("The server stays the primary. Writes no longer wait for the replicas, and nothing fails over."));
+      _ ("The server stays the primary. Writes no longer wait for the replicas, and nothing fails over."));
 }
 
 static gboolean
@@ -34,8 +34,8 @@ hand_back (ReplicaServer *server, gboolean is_primary, gpointer data, GError **e
 
   job->order.is_primary = is_primary;
   if (server->process == NULL)
-    site_notes_add (job->order.notes->warnings, _("No server runs in %s, and none starts there at boot."),
-                                                   server->directory);
+    site_notes_add (job->order.notes->warnings, _ ("No server runs in %s, and none starts there at boot."),
+                    server->directory);
   else if (!replica_server_check_running (server, error) || !job->func (server, &job->order, error))
     return FALSE;
   if (is_primary)
@@ -72,16 +72,16 @@ site_hand_back_use_unit (ReplicaServer *server, const SiteHandBack *order)
   g_autoptr (GError) error = NULL;
 
   if (order->is_at_boot)
-    site_notes_add (order->notes->notes, _("%s starts at boot."), server->unit);
+    site_notes_add (order->notes->notes, _ ("%s starts at boot."), server->unit);
   else
     site_notes_add (order->notes->warnings,
-                    _("%s does not start at boot. Once its file systems are in /etc/fstab, run: systemctl enable %s"),
-                       server->unit, server->unit);
+                    _ ("%s does not start at boot. Once its file systems are in /etc/fstab, run: systemctl enable %s"),
+                    server->unit, server->unit);
   order->notes->has_unit = order->is_plan || site_units_attach_server (server, &error);
   if (order->notes->has_unit)
-    site_notes_add (order->notes->notes, _("The server keeps its process. To stop it, run: systemctl stop %s"),
-                                            server->unit);
+    site_notes_add (order->notes->notes, _ ("The server keeps its process. To stop it, run: systemctl stop %s"),
+                    server->unit);
   else
-    site_notes_add (order->notes->warnings, _("The server runs outside %s, so stop it before you start that unit: %s"),
-                                               server->unit, error->message);
+    site_notes_add (order->notes->warnings, _ ("The server runs outside %s, so stop it before you start that unit: %s"),
+                    server->unit, error->message);
 }

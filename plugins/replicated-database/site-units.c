@@ -49,7 +49,9 @@ site_units_describe_rivals (const char *pattern)
 
   if (units == NULL)
     return NULL;
-  return g_strdup_printf (_("%s is running or starts at boot, and could promote a second primary. To turn it off, run: systemctl disable --now %s"),
+  return g_strdup_printf (
+    _ (
+      "%s is running or starts at boot, and could promote a second primary. To turn it off, run: systemctl disable --now %s"),
     units, units);
 }
 
@@ -62,13 +64,15 @@ site_units_check_rivals (ReplicaServer *server, const char *pattern, const char 
   if (units != NULL && claim != NULL && replica_file_exists (server->directory, claim))
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-      _("%s is running, so the server in %s is not taken over. If it manages another database, delete %s there. Otherwise run on every node, the primary last: systemctl disable --now %s"),
-        units, server->directory, claim, units);
+      _ (
+        "%s is running, so the server in %s is not taken over. If it manages another database, delete %s there. Otherwise run on every node, the primary last: systemctl disable --now %s"),
+      units, server->directory, claim, units);
   else if (units != NULL && replica_stray_exists (server, NULL))
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-      _("%s is running, so the server in %s is not taken over. If it manages another database, stop this server yourself. Otherwise run on every node: systemctl disable --now %s"),
-        units, server->directory, units);
+      _ (
+        "%s is running, so the server in %s is not taken over. If it manages another database, stop this server yourself. Otherwise run on every node: systemctl disable --now %s"),
+      units, server->directory, units);
   else
     return TRUE;
   return FALSE;
@@ -131,7 +135,7 @@ site_units_guard (ReplicaServer *server, const char *argument)
   g_autofree char *word = g_regex_match_simple ("^[\\w.-]+\\z", name, 0, 0) ? g_strdup (name) : g_shell_quote (name);
   g_autofree char *pattern = g_strconcat ("-e", argument, NULL), *old = NULL;
   g_autofree char *message =
-    g_strdup_printf (_("Cluster Server runs this server. To restart it, run: cluster resource restart %s"), word);
+    g_strdup_printf (_ ("Cluster Server runs this server. To restart it, run: cluster resource restart %s"), word);
   g_autoptr (GString) text = g_string_new (
     "[Service]\nExecStartPre=:/bin/sh -c 'if grep -qszxF \"$0\" /proc/[0-9]*/cmdline; then echo \"$1\"; exit 1; fi'");
 
@@ -197,6 +201,6 @@ site_units_describe_overrides (const char *unit, SiteNotes *notes)
   if (list->len > 0)
     site_notes_add (
       notes->warnings,
-      _("The cluster runs the server outside %s, so the limits and other settings in these files do not apply: %s"),
-         name, list->str);
+      _ ("The cluster runs the server outside %s, so the limits and other settings in these files do not apply: %s"),
+      name, list->str);
 }

@@ -112,9 +112,9 @@ upgrade_review_run (const ReplicaDriver *driver, ClusterResource *resource, Clus
   if (program == NULL)
     return;
   if (is_upgraded)
-    message = g_strdup_printf (_("the program '%.256s' has been replaced"), program);
+    message = g_strdup_printf (_ ("the program '%.256s' has been replaced"), program);
   else
-    message = g_strdup_printf (_("the library '%.256s' has been replaced"), replaced);
+    message = g_strdup_printf (_ ("the library '%.256s' has been replaced"), replaced);
   if (is_package_manager_busy (review))
     name = CLUSTER_REVIEW_UPGRADING;
   else

@@ -31,7 +31,7 @@ ref_instance (ClusterResource *resource, GError **error)
 static gboolean
 look (ClusterResource *resource, VolumeState *state, gboolean *is_mounted, GError **error)
 {
-  g_autoptr(VolumeInstance) instance = volume_instance_new (resource, NULL);
+  g_autoptr (VolumeInstance) instance = volume_instance_new (resource, NULL);
   VolumeSite site;
 
   *state = (VolumeState){ 0 };
@@ -62,7 +62,7 @@ probe (ClusterResource *resource, char **finding, GError **error)
 static ClusterRole
 get_role (ClusterResource *resource, GError **error)
 {
-  g_autoptr(VolumeInstance) instance = volume_holder_ref_instance (resource);
+  g_autoptr (VolumeInstance) instance = volume_holder_ref_instance (resource);
   gboolean is_primary;
   VolumeState state;
 
@@ -82,8 +82,8 @@ check_configuration (ClusterResource *resource, GError **error)
   if (cluster_resource_get_max_primaries (resource) != 1)
     return volume_fail (
       error, CLUSTER_ERROR_INVALID_ARGUMENT,
-      _("Type %s needs a clone with one primary. To make it one, run: cluster group set %s Clone=yes PrimaryCount=1"),
-         TYPE_NAME, cluster_resource_get_group_name (resource));
+      _ ("Type %s needs a clone with one primary. To make it one, run: cluster group set %s Clone=yes PrimaryCount=1"),
+      TYPE_NAME, cluster_resource_get_group_name (resource));
   return volume_pool_parse_size (size, &bytes, error);
 }
 
@@ -94,14 +94,14 @@ await_start (VolumeInstance *instance, GError **error)
 
   while (!g_atomic_int_get (&instance->is_started))
     if (!cluster_command_pause (START_PAUSE_MS, cancellable) || g_cancellable_is_cancelled (instance->ending))
-      return volume_fail (error, CLUSTER_ERROR_FAILED, _("This node has stopped using the volume"));
+      return volume_fail (error, CLUSTER_ERROR_FAILED, _ ("This node has stopped using the volume"));
   return instance->refusal == NULL || volume_fail (error, CLUSTER_ERROR_FAILED, "%s", instance->refusal);
 }
 
 static ClusterResourceResult
 online (ClusterResource *resource, GError **error)
 {
-  g_autoptr(VolumeInstance) instance = NULL;
+  g_autoptr (VolumeInstance) instance = NULL;
   gboolean is_found = cluster_resource_was_found (resource);
   gboolean is_serving = is_found && get_role (resource, NULL) == CLUSTER_ROLE_PRIMARY;
   VolumeSite site;
@@ -131,7 +131,7 @@ offline (ClusterResource *resource, GError **error)
 static void
 terminate (ClusterResource *resource)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (!volume_holder_stop (resource, FALSE, &error))
     cluster_resource_signal_remains (resource, "%s", error->message);
@@ -140,13 +140,13 @@ terminate (ClusterResource *resource)
 static gboolean
 is_alive (ClusterResource *resource, GError **error)
 {
-  g_autoptr(VolumeInstance) instance = ref_instance (resource, error);
+  g_autoptr (VolumeInstance) instance = ref_instance (resource, error);
   VolumeSite site;
 
   if (instance == NULL)
     return FALSE;
   if (g_cancellable_is_cancelled (instance->ending))
-    return volume_fail (error, CLUSTER_ERROR_FAILED, _("This node has stopped using the volume"));
+    return volume_fail (error, CLUSTER_ERROR_FAILED, _ ("This node has stopped using the volume"));
   site = volume_instance_get_site (instance);
   if (!g_atomic_int_get (&instance->is_serving))
     {
@@ -160,7 +160,7 @@ is_alive (ClusterResource *resource, GError **error)
 static ClusterResourceResult
 promote (ClusterResource *resource, GError **error)
 {
-  g_autoptr(VolumeInstance) instance = check_configuration (resource, error) ? ref_instance (resource, error) : NULL;
+  g_autoptr (VolumeInstance) instance = check_configuration (resource, error) ? ref_instance (resource, error) : NULL;
   ClusterResourceResult result =
     instance != NULL ? volume_role_promote (instance, error) : CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
 
@@ -171,7 +171,7 @@ promote (ClusterResource *resource, GError **error)
 static ClusterResourceResult
 demote (ClusterResource *resource, GError **error)
 {
-  g_autoptr(VolumeInstance) instance = ref_instance (resource, error);
+  g_autoptr (VolumeInstance) instance = ref_instance (resource, error);
 
   return instance != NULL && volume_role_demote (instance, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
 }
@@ -194,7 +194,7 @@ hand_back (VolumeInstance *instance, GVariant *input, GVariant **output, GError 
 static ClusterResourceResult
 control_resource (ClusterResource *resource, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
-  g_autoptr(VolumeInstance) instance = ref_instance (resource, error);
+  g_autoptr (VolumeInstance) instance = ref_instance (resource, error);
   ClusterResourceResult result;
 
   if (instance == NULL)
@@ -217,8 +217,8 @@ refuse_property (const char *property, const char *message, GVariant **output)
 static ClusterResourceResult
 control_type (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
-  g_autoptr(GInetAddressMask) subnet = NULL;
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GInetAddressMask) subnet = NULL;
+  g_autoptr (GError) problem = NULL;
   const char *name, *network = "";
 
   if (!g_str_equal (verb, "validate") && !g_str_has_prefix (verb, "check"))
@@ -228,7 +228,7 @@ control_type (const char *type_name, const char *verb, GVariant *input, GVariant
   g_variant_lookup (input, "Network", "&s", &network);
   subnet = g_inet_address_mask_new_from_string (network, NULL);
   if (subnet == NULL && *network != '\0')
-    return refuse_property ("Network", _("use a subnet such as 192.0.2.0/24"), output);
+    return refuse_property ("Network", _ ("use a subnet such as 192.0.2.0/24"), output);
   return volume_preflight_control (verb, input, output, error);
 }
 
@@ -288,7 +288,7 @@ cluster_resource_startup (const char *type_name, guint abi_min, guint abi_max, G
 {
   if (g_str_equal (type_name, TYPE_NAME) && abi_min <= CLUSTER_RESOURCE_ABI && CLUSTER_RESOURCE_ABI <= abi_max)
     return &table;
-  volume_fail (error, CLUSTER_ERROR_INCOMPATIBLE,
-               _("this module provides type '%s' only for Resource API version %d"), type_name, CLUSTER_RESOURCE_ABI);
+  volume_fail (error, CLUSTER_ERROR_INCOMPATIBLE, _ ("this module provides type '%s' only for Resource API version %d"),
+               type_name, CLUSTER_RESOURCE_ABI);
   return NULL;
 }

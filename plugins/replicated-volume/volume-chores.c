@@ -24,7 +24,7 @@ on_progress (guint percent, gpointer data)
 static void
 copy_originals (VolumeInstance *self, const VolumeSite *site, guint64 size)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   gboolean is_copied = volume_role_take (self, &error) && volume_import_run (site, FALSE, on_progress, self, &error);
   VOLUME_LOCK (self);
 
@@ -53,7 +53,7 @@ mark_imported (VolumeInstance *self, const VolumeSite *site, guint64 size)
 static void
 extend_copy (VolumeInstance *self, const VolumeSite *site, guint64 size)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   gboolean is_extended = volume_pool_extend (site, size, &error);
   VOLUME_LOCK (self);
 
@@ -67,7 +67,7 @@ extend_copy (VolumeInstance *self, const VolumeSite *site, guint64 size)
 static void
 grow_file_system (VolumeInstance *self, const VolumeSite *site, guint64 size)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   gboolean is_grown = volume_files_grow (site, &error);
   VOLUME_LOCK (self);
 

@@ -25,9 +25,8 @@ find_node (const VolumeRecord *record, GVariant *input, int *slot, GError **erro
   g_variant_lookup (input, "node", "&s", &node);
   *slot = *node != '\0' ? volume_record_find (record, node) : VOLUME_NOBODY;
   return *slot != VOLUME_NOBODY
-         || volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT,
-                         _("Name one of the nodes that have a copy: %s or %s"), record->slots[0].node,
-                            record->slots[1].node);
+         || volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("Name one of the nodes that have a copy: %s or %s"),
+                         record->slots[0].node, record->slots[1].node);
 }
 
 static void
@@ -48,10 +47,10 @@ use (VolumeInstance *self, VolumeRecord *next, GVariant *input, GError **error)
     return FALSE;
   if (next->slots[slot].state < VOLUME_COPY_WHOLE)
     return volume_fail (error, CLUSTER_ERROR_INVALID_STATE,
-                        _("The copy on %s is incomplete or has failed, so it cannot be used"), next->slots[slot].node);
+                        _ ("The copy on %s is incomplete or has failed, so it cannot be used"), next->slots[slot].node);
   if (!has_diverged && next->current != 0 && volume_instance_has_node (self, CLUSTER_NODES_PRIMARY, NULL))
     return volume_fail (error, CLUSTER_ERROR_INVALID_STATE,
-                        _("The volume is in use and its copies have not diverged, so there is nothing to choose"));
+                        _ ("The volume is in use and its copies have not diverged, so there is nothing to choose"));
   keep_only (next, slot);
   next->writer = slot;
   next->is_sealed = TRUE;
@@ -74,16 +73,16 @@ replace (VolumeInstance *self, VolumeRecord *next, GVariant *input, GError **err
   address = cluster_resource_dup_node_address (self->resource, new_node);
   if (address == NULL || volume_record_find (next, new_node) == 1 - slot)
     return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT,
-                        _("'%s' is not a node of this cluster, or has the other copy"), new_node);
+                        _ ("'%s' is not a node of this cluster, or has the other copy"), new_node);
   if ((next->current & VOLUME_ONLY (1 - slot)) == 0
       || next->slots[1 - slot].state < (next->current == VOLUME_BOTH ? VOLUME_COPY_LIVE : VOLUME_COPY_WHOLE))
     return volume_fail (
       error, CLUSTER_ERROR_INVALID_STATE,
-      _("The copy on %s may be the only current one. If it is lost, first choose the other with: cluster volume use"),
-         node);
+      _ ("The copy on %s may be the only current one. If it is lost, first choose the other with: cluster volume use"),
+      node);
   if (volume_instance_has_node (self, CLUSTER_NODES_PRIMARY, node))
-    return volume_fail (error, CLUSTER_ERROR_INVALID_STATE,
-                        _("The volume is in use on %s. Move its group first"), node);
+    return volume_fail (error, CLUSTER_ERROR_INVALID_STATE, _ ("The volume is in use on %s. Move its group first"),
+                        node);
   keep_only (next, 1 - slot);
   next->verified_at = 0;
   next->slots[slot] = (VolumeSlot){ 0 };
@@ -97,7 +96,7 @@ check_redundant (VolumeInstance *self, GError **error)
 {
   return (self->view.record.current == VOLUME_BOTH && volume_instance_has_node (self, CLUSTER_NODES_PRIMARY, NULL))
          || volume_fail (error, CLUSTER_ERROR_INVALID_STATE,
-                         _("The volume must be online, and both of its copies must be current"));
+                         _ ("The volume must be online, and both of its copies must be current"));
 }
 
 static gboolean
@@ -122,7 +121,7 @@ give_up_peer (VolumeInstance *self, VolumeRecord *next, GVariant *input, GError 
 
   if (!volume_rules_may_promote (view) || volume_rules_is_deposed (view))
     return volume_fail (error, CLUSTER_ERROR_INVALID_STATE,
-                        _("This node's copy of the volume may lack the latest writes"));
+                        _ ("This node's copy of the volume may lack the latest writes"));
   keep_only (next, view->slot);
   volume_record_order (next, 1 - view->slot,
                        next->slots[1 - view->slot].state == VOLUME_COPY_DIVERGED ? VOLUME_COPY_REPLACED
@@ -137,7 +136,7 @@ store_edit (VolumeInstance *self, gpointer data, GError **error)
   VolumeRecord next = self->view.record;
 
   if (!next.is_ready)
-    return volume_fail (error, CLUSTER_ERROR_INVALID_STATE, _("The volume is still being created"));
+    return volume_fail (error, CLUSTER_ERROR_INVALID_STATE, _ ("The volume is still being created"));
   return command->edit (self, &next, command->input, error) && volume_instance_write (self, &next, error);
 }
 
@@ -159,13 +158,13 @@ describe_growth (VolumeInstance *self, GVariant *input, GVariant **output, GErro
   if (!volume_pool_parse_size (text, &size, error))
     return FALSE;
   if (!g_atomic_int_get (&self->is_serving))
-    message = _("The volume will grow when its group has a primary.");
+    message = _ ("The volume will grow when its group has a primary.");
   else if (view->record.capacity >= size)
-    message = _("The volume has its new size.");
+    message = _ ("The volume has its new size.");
   else if (self->growth_error != NULL && self->failed_size == size)
-    return volume_fail (error, CLUSTER_ERROR_FAILED, _("The volume cannot grow: %s"), self->growth_error);
+    return volume_fail (error, CLUSTER_ERROR_FAILED, _ ("The volume cannot grow: %s"), self->growth_error);
   else if (view->state.capacity < size && !volume_rules_is_in_sync (view))
-    message = _("The volume will grow when both copies are current.");
+    message = _ ("The volume will grow when both copies are current.");
   *output = g_variant_ref_sink (
     g_variant_new_parsed ("{'growing': <%b>, 'message': <%s>}", message == NULL, message != NULL ? message : ""));
   return TRUE;
@@ -180,11 +179,11 @@ volume_control_run (VolumeInstance *self, const char *verb, GVariant *input, GVa
     Edit edit;
     const char *message;
   } verbs[] = {
-    { "use", use, N_("The volume continues with that copy.") },
-      { "replace", replace, N_("The copy is being replaced. The old one is kept.") },
-        { "verify", verify, N_("The copies are being compared.") },
-          { "repair", repair, N_("The blocks that differ are being copied from the primary.") },
-        };
+    { "use", use, N_ ("The volume continues with that copy.") },
+    { "replace", replace, N_ ("The copy is being replaced. The old one is kept.") },
+    { "verify", verify, N_ ("The copies are being compared.") },
+    { "repair", repair, N_ ("The blocks that differ are being copied from the primary.") },
+  };
   VOLUME_LOCK (self);
 
   if (g_str_equal (verb, "growth"))
@@ -195,7 +194,7 @@ volume_control_run (VolumeInstance *self, const char *verb, GVariant *input, GVa
         continue;
       if (!apply (self, verbs[i].edit, input, error))
         return CLUSTER_RESOURCE_FAILED;
-      *output = g_variant_ref_sink (g_variant_new_parsed ("{'message': <%s>}", _(verbs[i].message)));
+      *output = g_variant_ref_sink (g_variant_new_parsed ("{'message': <%s>}", _ (verbs[i].message)));
       return CLUSTER_RESOURCE_DONE;
     }
   return CLUSTER_RESOURCE_UNKNOWN_VERB;

@@ -112,7 +112,7 @@ open_copy (VolumeInstance *self, GError **error)
   guint64 size = MAX (volume_instance_get_wanted_size (self), record->capacity);
   gboolean is_ordered = has_new_order (self), is_leftover;
   VolumeSite site = volume_instance_get_site (self);
-  g_autoptr(VolumeBacking) backing = NULL;
+  g_autoptr (VolumeBacking) backing = NULL;
 
   volume_instance_set_minor (self, record->port);
   if (is_ordered && slot->state == VOLUME_COPY_REPLACED
@@ -136,14 +136,14 @@ volume_copy_tend (VolumeInstance *self, GError **error)
 {
   const VolumeState *state = &self->view.state;
   guint64 order = self->view.record.slots[self->view.slot].order;
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
 
   if (state->is_primary)
     return TRUE;
   /* It may work again for a while, which would hide the fault. So it waits for a restart or an order. */
   if (state->exists && state->disk == VOLUME_DISK_NONE && self->disk_error == NULL)
     {
-      self->disk_error = g_strdup (_("DRBD has detached the disk after an I/O error"));
+      self->disk_error = g_strdup (_ ("DRBD has detached the disk after an I/O error"));
       self->open_at = G_MAXINT64;
     }
   if (order != self->order)
@@ -180,7 +180,7 @@ gboolean
 volume_copy_demote (VolumeInstance *self, GError **error)
 {
   gint64 deadline = g_get_monotonic_time () + BUSY_WAIT;
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
 
   /* The rules for connecting are stricter for a secondary. */
   if (!volume_instance_observe (self, error)

@@ -75,11 +75,11 @@ put_name (VolumeMessage *message, const VolumeDrbd *self)
 static gboolean
 put_address (VolumeMessage *message, guint16 type, const char *text, guint port, GError **error)
 {
-  g_autoptr(GSocketAddress) address = g_inet_socket_address_new_from_string (text, port);
+  g_autoptr (GSocketAddress) address = g_inet_socket_address_new_from_string (text, port);
   struct sockaddr_storage native = { 0 };
 
   if (address == NULL || !g_socket_address_to_native (address, &native, sizeof native, NULL))
-    return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%s' is not an IP address"), text);
+    return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("'%s' is not an IP address"), text);
   volume_netlink_put (message, type, &native, g_socket_address_get_native_size (address));
   return TRUE;
 }
@@ -104,28 +104,28 @@ describe_code (int code)
   switch (code)
     {
     case -1:
-      return _("the other node is the primary");
+      return _ ("the other node is the primary");
     case -7:
     case -10:
     case -15:
-      return _("the other node did not agree");
+      return _ ("the other node did not agree");
     case CODE_IN_USE:
-      return _("the device is in use");
+      return _ ("the device is in use");
     case 102:
     case 103:
     case 161:
     case 162:
-      return _("another DRBD resource may have this port or minor number; set the property Port");
+      return _ ("another DRBD resource may have this port or minor number; set the property Port");
     case 104:
     case 105:
     case 114:
     case 115:
-      return _("the logical volume is missing or in use");
+      return _ ("the logical volume is missing or in use");
     case 118:
     case 119:
-      return _("its metadata cannot be read");
+      return _ ("its metadata cannot be read");
     default:
-      return _("see the kernel's log");
+      return _ ("see the kernel's log");
     }
 }
 
@@ -134,7 +134,7 @@ check_code (int code, GError **error)
 {
   return (code > 0 && code <= CODE_NO_ERROR)
          || volume_fail (error, code == CODE_IN_USE ? CLUSTER_ERROR_BUSY : CLUSTER_ERROR_FAILED,
-                         _("DRBD reports error %d: %s"), code, describe_code (code));
+                         _ ("DRBD reports error %d: %s"), code, describe_code (code));
 }
 
 static gboolean
@@ -247,7 +247,7 @@ detach (const VolumeDrbd *self, GError **error)
         return TRUE;
       g_usleep (DETACH_PAUSE_US);
     }
-  return volume_fail (error, CLUSTER_ERROR_TIMED_OUT, _("The disk below the volume does not answer"));
+  return volume_fail (error, CLUSTER_ERROR_TIMED_OUT, _ ("The disk below the volume does not answer"));
 }
 
 static gboolean
@@ -323,7 +323,7 @@ decode (const VolumeDrbd *self, const VolumeMessage *status, VolumeState *state)
 gboolean
 volume_drbd_observe (const VolumeDrbd *self, VolumeState *state, GError **error)
 {
-  g_autoptr(GError) failure = NULL;
+  g_autoptr (GError) failure = NULL;
   VolumeMessage status = { 0 };
   char name[129] = "";
   int code = CODE_UNKNOWN_MINOR;

@@ -125,18 +125,18 @@ report_as_primary (VolumeInstance *self, const char *peer)
   if (!view->state.is_suspended)
     report (
       self, "outage", NULL, is_stalled (self),
-      _("The disk below the volume does not answer. If the copy on %s is current, power off this node to fail over"),
-         peer);
+      _ ("The disk below the volume does not answer. If the copy on %s is current, power off this node to fail over"),
+      peer);
   else
     report (self, "outage", NULL, is_stalled (self),
-            _("Writes are suspended until this node reaches the copy on %s or the cluster's majority"), peer);
+            _ ("Writes are suspended until this node reaches the copy on %s or the cluster's majority"), peer);
   report (self, "no-switchover", NULL, is_alone,
-          _("The volume has only one current copy. It cannot move or fail over until the copy on %s has caught up"),
-             peer);
+          _ ("The volume has only one current copy. It cannot move or fail over until the copy on %s has caught up"),
+          peer);
   report (self, "copies-differ", "repair",
           is_serving && is_redundant (view) && view->state.link == VOLUME_LINK_CONNECTED && view->state.out_of_sync > 0,
-          _("A verification found that the copies differ in %s. A repair overwrites those blocks on %s"), amount,
-             peer);
+          _ ("A verification found that the copies differ in %s. A repair overwrites those blocks on %s"), amount,
+          peer);
 }
 
 static void
@@ -152,30 +152,33 @@ report_copy (VolumeInstance *self, const VolumeSlot *own, const VolumeSlot *peer
                          && !volume_instance_has_node (self, CLUSTER_NODES_PRIMARY, NULL);
 
   report (self, "disk-failed", NULL, !has_disk,
-          _("This node's copy is unusable: %s. To create a new one, run: cluster volume replace %s %s"),
-             self->disk_error != NULL ? self->disk_error
-                                      : _("DRBD has detached the disk after an I/O error"), group, own->node);
+          _ ("This node's copy is unusable: %s. To create a new one, run: cluster volume replace %s %s"),
+          self->disk_error != NULL ? self->disk_error : _ ("DRBD has detached the disk after an I/O error"), group,
+          own->node);
   report (
     self, "diverged", NULL, own->state == VOLUME_COPY_DIVERGED,
-    _("The copies on %s and %s have both changed, so replication has stopped. To keep one and overwrite the other, run: cluster volume use %s NODE"),
-      own->node, peer->node, group);
+    _ (
+      "The copies on %s and %s have both changed, so replication has stopped. To keep one and overwrite the other, run: cluster volume use %s NODE"),
+    own->node, peer->node, group);
   report (
     self, "no-current-copy", NULL, is_stranded && is_apart && !has_diverged && own->state >= VOLUME_COPY_WHOLE,
-    _("The volume waits for %s, whose copy may have later writes. If that copy is lost, run: cluster volume use %s %s"),
-      peer->node, group, own->node);
+    _ (
+      "The volume waits for %s, whose copy may have later writes. If that copy is lost, run: cluster volume use %s %s"),
+    peer->node, group, own->node);
   report (self, "no-data", NULL,
           is_stranded && has_disk && own->state < VOLUME_COPY_WHOLE && view->state.link != VOLUME_LINK_COPYING
             && has_lasted (self->redundant_at, patience),
-          _("This node's copy is incomplete, so the volume cannot start without a complete copy on %s"), peer->node);
+          _ ("This node's copy is incomplete, so the volume cannot start without a complete copy on %s"), peer->node);
   report (
     self, "not-connected", NULL,
     is_apart && !has_diverged && !view->state.is_primary && peer->state >= VOLUME_COPY_BLANK
       && volume_instance_has_node (self, CLUSTER_NODES_ACTIVE, peer->node),
-    _("Replication cannot connect to %s at %s. Check that TCP port %u is open in both directions, and see the kernel's log"),
-      peer->node, peer->address, view->record.port);
+    _ (
+      "Replication cannot connect to %s at %s. Check that TCP port %u is open in both directions, and see the kernel's log"),
+    peer->node, peer->address, view->record.port);
   report (self, "catching-up", NULL,
           has_disk && !is_apart && !has_diverged && view->record.current == VOLUME_ONLY (1 - view->slot),
-          _("This node's copy is catching up with the one on %s"), peer->node);
+          _ ("This node's copy is catching up with the one on %s"), peer->node);
 }
 
 void
@@ -202,6 +205,6 @@ volume_health_publish (VolumeInstance *self, const GError *trouble)
   report_as_primary (self, slots[1 - view->slot].node);
   report_copy (self, &slots[view->slot], &slots[1 - view->slot]);
   report (self, "import-failed", NULL, self->import_error != NULL && !view->record.is_ready,
-          _("The import has failed: %s"), self->import_error);
-  report (self, "cannot-grow", NULL, self->growth_error != NULL, _("The volume cannot grow: %s"), self->growth_error);
+          _ ("The import has failed: %s"), self->import_error);
+  report (self, "cannot-grow", NULL, self->growth_error != NULL, _ ("The volume cannot grow: %s"), self->growth_error);
 }

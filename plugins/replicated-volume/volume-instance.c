@@ -50,7 +50,8 @@ volume_instance_check_name (const char *name, GError **error)
   return (name != NULL && g_regex_match_simple ("^[A-Za-z0-9][A-Za-z0-9_.-]{0,47}\\z", name, 0, 0))
          || volume_fail (
            error, CLUSTER_ERROR_INVALID_ARGUMENT,
-           _("the name of a volume has up to 48 letters, digits, '_', '.' and '-', and begins with a letter or digit"));
+           _ (
+             "the name of a volume has up to 48 letters, digits, '_', '.' and '-', and begins with a letter or digit"));
 }
 
 VolumeInstance *
@@ -111,7 +112,7 @@ volume_instance_get_wanted_size (VolumeInstance *self)
 gboolean
 volume_instance_has_node (VolumeInstance *self, ClusterNodeSet set, const char *node)
 {
-  g_auto(GStrv) nodes = cluster_resource_dup_nodes (self->resource, set);
+  g_auto (GStrv) nodes = cluster_resource_dup_nodes (self->resource, set);
 
   return node != NULL ? g_strv_contains ((const char *const *) nodes, node) : nodes[0] != NULL;
 }
@@ -152,15 +153,15 @@ volume_instance_act (VolumeInstance *self, VolumeDrbdAction action, GError **err
 gboolean
 volume_instance_accept (VolumeInstance *self, const char *text, GError **error)
 {
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
   VolumeRecord record;
 
   if (text != NULL && g_strcmp0 (text, self->text) == 0)
     return volume_instance_observe (self, error);
   if (!volume_record_parse (&record, text, &problem))
     return volume_fail (error, problem->code,
-                        _("%s. To rebuild it from the copies, run: cluster attribute delete volume.%s"),
-                           problem->message, self->name);
+                        _ ("%s. To rebuild it from the copies, run: cluster attribute delete volume.%s"),
+                        problem->message, self->name);
   remember (self, &record, text);
   return volume_instance_observe (self, error);
 }
@@ -173,7 +174,7 @@ volume_instance_change (VolumeInstance *self, VolumeStep step, gpointer data, GE
     return TRUE;
   for (guint attempt = 1;; attempt++)
     {
-      g_autoptr(GError) problem = NULL;
+      g_autoptr (GError) problem = NULL;
       g_autofree char *text = NULL;
 
       if (volume_instance_fetch (self, &text, &problem) && volume_instance_accept (self, text, &problem)
@@ -201,10 +202,10 @@ volume_instance_write (VolumeInstance *self, const VolumeRecord *next, GError **
   if (self->is_in_doubt)
     return FALSE;
   if (record.current != self->view.record.current && record.current == VOLUME_BOTH)
-    cluster_resource_log (self->resource, G_LOG_LEVEL_MESSAGE, _("Both copies are current"));
+    cluster_resource_log (self->resource, G_LOG_LEVEL_MESSAGE, _ ("Both copies are current"));
   else if (record.current != self->view.record.current && record.current != 0)
-    cluster_resource_log (self->resource, G_LOG_LEVEL_MESSAGE,
-                          _("Only the copy on %s is current"), record.slots[record.current >> 1].node);
+    cluster_resource_log (self->resource, G_LOG_LEVEL_MESSAGE, _ ("Only the copy on %s is current"),
+                          record.slots[record.current >> 1].node);
   remember (self, &record, text);
   return TRUE;
 }

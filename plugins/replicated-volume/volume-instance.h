@@ -67,7 +67,7 @@ typedef struct
 
 typedef gboolean (*VolumeStep) (VolumeInstance *self, gpointer data, GError **error);
 
-#define VOLUME_LOCK(instance) G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&(instance)->lock)
+#define VOLUME_LOCK(instance) G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&(instance) -> lock)
 
 gboolean volume_instance_check_name (const char *name, GError **error);
 /* Changes nothing outside the process. */

@@ -58,7 +58,7 @@ may_begin (VolumeInstance *self, const VolumeRecord *next)
     return FALSE;
   source = cluster_resource_dup_string (self->resource, "Source");
   if (*source != '\0' && volume_record_find (next, source) == VOLUME_NOBODY && self->import_error == NULL)
-    self->import_error = g_strdup_printf (_("The source %s is not one of the volume's two nodes"), source);
+    self->import_error = g_strdup_printf (_ ("The source %s is not one of the volume's two nodes"), source);
   return volume_member_is_source (self);
 }
 

@@ -100,14 +100,14 @@ resolve (guint16 *family, guint32 *group, GError **error)
     length = exchange (&packet, GENL_ID_CTRL, CTRL_CMD_GETFAMILY, sizeof request);
   if (length < 0)
     return volume_fail (error, length == -ENOENT ? CLUSTER_ERROR_NOT_FOUND : CLUSTER_ERROR_FAILED,
-                        _("Cannot reach the kernel module drbd: %s"), g_strerror ((int) -length));
+                        _ ("Cannot reach the kernel module drbd: %s"), g_strerror ((int) -length));
   reply = (Span){ packet.payload, length };
   copy (find (reply, CTRL_ATTR_FAMILY_ID), family, sizeof *family);
   copy (find (reply, CTRL_ATTR_VERSION), &version, sizeof version);
   copy (find (find (find (reply, CTRL_ATTR_MCAST_GROUPS), 1), CTRL_ATTR_MCAST_GRP_ID), group, sizeof *group);
   return version == API_VERSION
          || volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
-                         _("Replicated volumes need the kernel's own DRBD 8.4, but another version is loaded"));
+                         _ ("Replicated volumes need the kernel's own DRBD 8.4, but another version is loaded"));
 }
 
 void
@@ -152,8 +152,8 @@ volume_netlink_call (guint8 command, guint32 minor, VolumeMessage *message, int 
   memcpy (packet.payload + sizeof header, message->bytes, message->length);
   length = exchange (&packet, family, command, sizeof header + message->length);
   if (length < 0)
-    return volume_fail (error, CLUSTER_ERROR_FAILED,
-                        _("Cannot reach the kernel module drbd: %s"), g_strerror ((int) -length));
+    return volume_fail (error, CLUSTER_ERROR_FAILED, _ ("Cannot reach the kernel module drbd: %s"),
+                        g_strerror ((int) -length));
   memcpy (&header, packet.payload, sizeof header);
   message->length = length - sizeof header;
   memcpy (message->bytes, packet.payload + sizeof header, message->length);

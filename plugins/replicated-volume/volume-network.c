@@ -17,8 +17,8 @@
 static gboolean
 is_free (guint port)
 {
-  g_autoptr(GSocket) socket = g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_STREAM, 0, NULL);
-  g_autoptr(GSocketAddress) any = g_inet_socket_address_new_from_string ("0.0.0.0", port);
+  g_autoptr (GSocket) socket = g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_STREAM, 0, NULL);
+  g_autoptr (GSocketAddress) any = g_inet_socket_address_new_from_string ("0.0.0.0", port);
   g_autofree char *device = g_strdup_printf ("/sys/block/drbd%u", port);
 
   return !g_file_test (device, G_FILE_TEST_EXISTS) && (socket == NULL || g_socket_bind (socket, any, TRUE, NULL));
@@ -28,7 +28,7 @@ is_free (guint port)
 static char *
 find_detour (ClusterResource *resource, const char *peer)
 {
-  g_auto(GStrv) addresses = cluster_resource_dup_node_addresses (resource, peer);
+  g_auto (GStrv) addresses = cluster_resource_dup_node_addresses (resource, peer);
   g_autofree char *first = cluster_resource_dup_node_address (resource, peer);
 
   return g_strcmp0 (addresses[0], first) != 0 ? volume_subnet_find_source (addresses[0]) : NULL;
@@ -39,7 +39,7 @@ volume_network_dup_address (ClusterResource *resource, const char *known, const 
 {
   const char *node = cluster_resource_get_node_name (resource);
   g_autofree char *network = cluster_resource_dup_string (resource, "Network");
-  g_auto(GStrv) own = cluster_resource_dup_node_addresses (resource, node);
+  g_auto (GStrv) own = cluster_resource_dup_node_addresses (resource, node);
   char *address;
 
   if (*network != '\0')
@@ -50,7 +50,7 @@ volume_network_dup_address (ClusterResource *resource, const char *known, const 
   g_free (address);
   address = cluster_resource_dup_node_address (resource, node);
   if (address == NULL)
-    volume_fail (error, CLUSTER_ERROR_NOT_FOUND, _("This node has no cluster address. Set the property Network"));
+    volume_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("This node has no cluster address. Set the property Network"));
   return address;
 }
 
@@ -72,7 +72,7 @@ volume_network_reserve_port (ClusterResource *resource, const char *name, GError
       if (owner == NULL && is_free (port))
         return cluster_resource_replace_attribute (resource, attribute, NULL, name, error) ? port : 0;
     }
-  volume_fail (error, CLUSTER_ERROR_EXISTS, _("The volume's port is in use. Set the property Port to a free one"));
+  volume_fail (error, CLUSTER_ERROR_EXISTS, _ ("The volume's port is in use. Set the property Port to a free one"));
   return 0;
 }
 
@@ -80,7 +80,7 @@ char *
 volume_network_dup_secret (ClusterResource *resource, GError **error)
 {
   guint64 revision = 0;
-  g_autoptr(GVariant) state = cluster_resource_load_state (resource, &revision, NULL, error);
+  g_autoptr (GVariant) state = cluster_resource_load_state (resource, &revision, NULL, error);
   g_autofree char *secret = NULL;
   GVariantDict changed;
   guint8 bytes[33];
@@ -103,7 +103,7 @@ volume_network_dup_secret (ClusterResource *resource, GError **error)
 guint
 volume_network_get_detection_ms (ClusterResource *resource)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&resource->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&resource->lock);
   guint detection_ms = 0;
 
   if (resource->clone != NULL)

@@ -66,8 +66,8 @@ volume_notes_lock (const char *name, GError **error)
   if (fd < 0 || fcntl (fd, F_OFD_SETLK, &lock) == 0)
     return fd;
   close (fd);
-  volume_fail (error, CLUSTER_ERROR_CONFLICT,
-               _("Another resource uses the volume '%s'. Give each its own VolumeName"), name);
+  volume_fail (error, CLUSTER_ERROR_CONFLICT, _ ("Another resource uses the volume '%s'. Give each its own VolumeName"),
+               name);
   return -1;
 }
 

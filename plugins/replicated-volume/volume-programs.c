@@ -29,8 +29,8 @@ load_module (const VolumeDrbd *drbd, GError **error)
 
   if (g_file_test (device, G_FILE_TEST_EXISTS))
     return volume_fail (error, CLUSTER_ERROR_EXISTS,
-                        _("Another DRBD resource has the minor number %u. Set the property Port to a free one"),
-                           drbd->minor);
+                        _ ("Another DRBD resource has the minor number %u. Set the property Port to a free one"),
+                        drbd->minor);
   return g_file_test ("/proc/drbd", G_FILE_TEST_EXISTS)
          || volume_tool_run (VOLUME_ARGV ("modprobe", "drbd"), TIMEOUT_MS, NULL, error);
 }

@@ -65,7 +65,7 @@ read_choice (Reader *reader, const char *key, const char *const *choices)
 static guint
 read_nodes (Reader *reader, const char *key, const VolumeRecord *record)
 {
-  g_auto(GStrv) names = g_strsplit (read_word (reader, key), "/", -1);
+  g_auto (GStrv) names = g_strsplit (read_word (reader, key), "/", -1);
   guint slots = 0;
 
   for (guint i = 0; names[i] != NULL; i++)
@@ -96,7 +96,7 @@ write_nodes (GString *text, const char *key, const VolumeRecord *record, guint s
 gboolean
 volume_record_parse (VolumeRecord *self, const char *text, GError **error)
 {
-  g_auto(GStrv) words = text != NULL ? g_strsplit (text, " ", -1) : NULL;
+  g_auto (GStrv) words = text != NULL ? g_strsplit (text, " ", -1) : NULL;
   Reader reader = { words, "", TRUE };
   guint writers;
 
@@ -127,7 +127,7 @@ volume_record_parse (VolumeRecord *self, const char *text, GError **error)
   if (reader.is_valid && writers != VOLUME_BOTH)
     return TRUE;
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-                       _("The volume's record is damaged, or a later release wrote it"));
+                       _ ("The volume's record is damaged, or a later release wrote it"));
   return FALSE;
 }
 

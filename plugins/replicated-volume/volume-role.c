@@ -17,7 +17,7 @@ check_promotable (VolumeInstance *self, GError **error)
     return FALSE;
   return volume_rules_may_promote (&self->view)
          || volume_fail (error, CLUSTER_ERROR_INVALID_STATE,
-                         _("This node's copy of the volume may lack the latest writes"));
+                         _ ("This node's copy of the volume may lack the latest writes"));
 }
 
 /* Beside a secondary, DRBD itself keeps out a second primary. Otherwise the old primary may still run, and this change
@@ -58,7 +58,7 @@ static gboolean
 finish_import (VolumeInstance *self, GError **error)
 {
   VolumeSite site = volume_instance_get_site (self);
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
   gboolean is_done = volume_import_run (&site, TRUE, NULL, NULL, &problem);
   VOLUME_LOCK (self);
 
@@ -91,7 +91,7 @@ volume_role_promote (VolumeInstance *self, GError **error)
   is_early = !self->view.record.is_ready && !self->is_copied;
   g_mutex_unlock (&self->lock);
   if (is_early)
-    volume_fail (error, CLUSTER_ERROR_NOT_READY, _("The volume is still being created"));
+    volume_fail (error, CLUSTER_ERROR_NOT_READY, _ ("The volume is still being created"));
   if (is_early || !volume_role_take (self, error))
     return CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
   g_mutex_lock (&self->lock);

@@ -37,11 +37,11 @@ find_failure (VolumeInstance *self)
   const VolumeView *view = &self->view;
 
   if (volume_rules_is_deposed (view))
-    return _("The other copy has taken over, so this node must stop using the volume");
+    return _ ("The other copy has taken over, so this node must stop using the volume");
   if (view->state.is_primary && view->state.is_suspended && view->state.disk == VOLUME_DISK_NONE)
-    return _("This node's disk has failed, and it cannot use the other copy");
+    return _ ("This node's disk has failed, and it cannot use the other copy");
   if (!view->state.is_primary && g_atomic_int_get (&self->is_serving))
-    return _("The DRBD device was demoted outside the cluster");
+    return _ ("The DRBD device was demoted outside the cluster");
   return NULL;
 }
 
@@ -136,8 +136,8 @@ follow_record (VolumeInstance *self, const char *text, GError **error)
   return volume_copy_close (self, TRUE, error)
          && volume_fail (
            error, CLUSTER_ERROR_NOT_POSSIBLE_OWNER,
-           _("The volume '%s' has its copies on %s and %s. To move one to this node, use: cluster volume replace"),
-              self->name, self->view.record.slots[0].node, self->view.record.slots[1].node);
+           _ ("The volume '%s' has its copies on %s and %s. To move one to this node, use: cluster volume replace"),
+           self->name, self->view.record.slots[0].node, self->view.record.slots[1].node);
 }
 
 static void
@@ -184,7 +184,7 @@ gboolean
 volume_round_run (VolumeInstance *self, GError **error)
 {
   int n_writes = g_atomic_int_get (&self->n_writes);
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
   g_autofree char *text = NULL;
   gboolean is_read = !g_cancellable_is_cancelled (self->ending) && volume_instance_fetch (self, &text, &problem);
   gboolean has_score;
@@ -195,7 +195,7 @@ volume_round_run (VolumeInstance *self, GError **error)
   if (g_cancellable_is_cancelled (self->ending))
     return volume_copy_abandon (self, error);
   if (n_writes != g_atomic_int_get (&self->n_writes))
-    return volume_fail (error, CLUSTER_ERROR_CONFLICT, _("The volume's record has changed"));
+    return volume_fail (error, CLUSTER_ERROR_CONFLICT, _ ("The volume's record has changed"));
   if (is_read)
     follow_record (self, text, &problem);
   else

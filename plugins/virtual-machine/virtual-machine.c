@@ -65,7 +65,7 @@ vm_close (ClusterResource *resource)
 static ClusterResourceResult
 hand_back (VmGuest *guest, GVariant *input, GVariant **output, GError **error)
 {
-  g_autoptr(virDomain) domain = vm_guest_look_up (guest, error);
+  g_autoptr (virDomain) domain = vm_guest_look_up (guest, error);
   gboolean is_at_boot = cluster_hand_back_has (input, "at-boot");
 
   if (domain == NULL)
@@ -79,11 +79,11 @@ hand_back (VmGuest *guest, GVariant *input, GVariant **output, GError **error)
       is_at_boot = is_at_boot && virDomainSetAutostart (domain, 1) == 0;
     }
   if (is_at_boot)
-    return cluster_hand_back_add (output, "notes", _("libvirt's autostart is turned on for the guest"));
+    return cluster_hand_back_add (output, "notes", _ ("libvirt's autostart is turned on for the guest"));
   return cluster_hand_back_add (
     output, "warnings",
-    _("the guest will not start after a reboot. Once its storage is available at boot, run: virsh autostart %s"),
-       virDomainGetName (domain));
+    _ ("the guest will not start after a reboot. Once its storage is available at boot, run: virsh autostart %s"),
+    virDomainGetName (domain));
 }
 
 static ClusterResourceResult
@@ -133,7 +133,7 @@ cluster_resource_startup (const char *type_name, guint abi_min, guint abi_max, G
   if (g_str_equal (type_name, table.type_name) && abi_min <= CLUSTER_RESOURCE_ABI && CLUSTER_RESOURCE_ABI <= abi_max)
     return &table;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-               _("this module provides type '%s' only for Resource API version %d"), table.type_name,
-                  CLUSTER_RESOURCE_ABI);
+               _ ("this module provides type '%s' only for Resource API version %d"), table.type_name,
+               CLUSTER_RESOURCE_ABI);
   return NULL;
 }

@@ -57,9 +57,9 @@ run_ping (gpointer data, gpointer unused)
 {
   VmAgentPing *ping = data;
   g_autofree char *uri = virConnectGetURI (virDomainGetConnect (ping->domain));
-  g_autoptr(virConnect) connection = uri != NULL ? virConnectOpen (uri) : NULL;
-  g_autoptr(virDomain) domain =
-               connection != NULL ? virDomainLookupByName (connection, virDomainGetName (ping->domain)) : NULL;
+  g_autoptr (virConnect) connection = uri != NULL ? virConnectOpen (uri) : NULL;
+  g_autoptr (virDomain) domain =
+    connection != NULL ? virDomainLookupByName (connection, virDomainGetName (ping->domain)) : NULL;
 
   virDomainFree (ping->domain);
   ping->sent_at = g_get_monotonic_time ();
@@ -122,7 +122,7 @@ vm_agent_check (VmGuest *self, virDomain *domain, GError **error)
   else if (self->health.agent_silent_since == 0)
     self->health.agent_silent_since = now;
   else if (now - self->health.agent_silent_since >= timeout_us)
-    warning = _("The guest agent has not answered within AgentTimeoutMs");
+    warning = _ ("The guest agent has not answered within AgentTimeoutMs");
   if (state == PING_UNANSWERED && !is_connected (domain))
     g_atomic_int_set (&self->has_agent, FALSE);
   if (warning != NULL && state == PING_UNANSWERED && g_atomic_int_get (&self->has_agent))

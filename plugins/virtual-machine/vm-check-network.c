@@ -65,9 +65,8 @@ check_ports (VmCheck *self, Socket *socket, Link *bridge)
   if (has_uplink)
     count_uplink (&self->uplinks, is_connected);
   if (has_uplink && !is_connected)
-    vm_finding_add (self, VM_OBSTACLE,
-                    _("no port of the bridge “%s” has a carrier; check the cable and the switch"),
-                       rtnl_link_get_name (bridge));
+    vm_finding_add (self, VM_OBSTACLE, _ ("no port of the bridge “%s” has a carrier; check the cable and the switch"),
+                    rtnl_link_get_name (bridge));
   if (self->review != NULL && g_hash_table_add (self->messages, g_strdup (fact)))
     cluster_review_add_fact (self->review, fact, has_uplink ? "with an uplink" : "without an uplink");
 }
@@ -76,29 +75,29 @@ check_ports (VmCheck *self, Socket *socket, Link *bridge)
 static void
 check_link (VmCheck *self, const char *name, gboolean is_bridge)
 {
-  g_autoptr(Socket) socket = nl_socket_alloc ();
-  g_autoptr(Link) link = NULL;
+  g_autoptr (Socket) socket = nl_socket_alloc ();
+  g_autoptr (Link) link = NULL;
 
   if (socket == NULL || nl_connect (socket, NETLINK_ROUTE) != 0)
     return;
   if (rtnl_link_get_kernel (socket, 0, name, &link) != 0)
-    vm_finding_add (self, VM_OBSTACLE, _("the guest needs the bridge or interface “%s”, which does not exist"), name);
+    vm_finding_add (self, VM_OBSTACLE, _ ("the guest needs the bridge or interface “%s”, which does not exist"), name);
   else if ((rtnl_link_get_flags (link) & IFF_UP) == 0 && (!is_bridge || is_linux_bridge (link)))
-    vm_finding_add (self, VM_OBSTACLE, _("the guest needs the bridge or interface “%s”, which is down"), name);
+    vm_finding_add (self, VM_OBSTACLE, _ ("the guest needs the bridge or interface “%s”, which is down"), name);
   else if (is_bridge)
     {
       check_ports (self, socket, link);
       return;
     }
   else if (!has_carrier (link))
-    vm_finding_add (self, VM_OBSTACLE, _("the interface “%s” has no carrier; check the cable and the switch"), name);
+    vm_finding_add (self, VM_OBSTACLE, _ ("the interface “%s” has no carrier; check the cable and the switch"), name);
   count_uplink (&self->uplinks, link != NULL && has_carrier (link));
 }
 
 static void
 check_links (VmCheck *self, const char *text, const char *xpath, gboolean are_bridges)
 {
-  g_auto(GStrv) links = vm_xml_list (text, xpath);
+  g_auto (GStrv) links = vm_xml_list (text, xpath);
 
   for (guint i = 0; links[i] != NULL; i++)
     check_link (self, links[i], are_bridges);
@@ -112,7 +111,7 @@ check_network (VmCheck *self, const char *name)
     network != NULL && virNetworkIsActive (network) == 1 ? virNetworkGetXMLDesc (network, 0) : NULL;
 
   if (description == NULL)
-    vm_finding_add (self, VM_OBSTACLE, _("the guest needs the libvirt network “%s”, which is not active"), name);
+    vm_finding_add (self, VM_OBSTACLE, _ ("the guest needs the libvirt network “%s”, which is not active"), name);
   check_links (self, description, "/network[forward/@mode='bridge']/bridge/@name", TRUE);
   check_links (self, description, "/network/forward[@mode='bridge'][count(interface)=1]/interface/@dev", FALSE);
   g_clear_pointer (&network, virNetworkFree);
@@ -121,9 +120,9 @@ check_network (VmCheck *self, const char *name)
 void
 vm_check_networks (VmCheck *self, const char *text)
 {
-  g_auto(GStrv) networks = vm_xml_list (text, VM_DEVICES "interface[@type='network']/source/@network | " VM_DEVICES
+  g_auto (GStrv) networks = vm_xml_list (text, VM_DEVICES "interface[@type='network']/source/@network | " VM_DEVICES
                                                           "graphics/listen/@network");
-  g_auto(GStrv) filters = vm_xml_list (text, VM_DEVICES "interface/filterref/@filter");
+  g_auto (GStrv) filters = vm_xml_list (text, VM_DEVICES "interface/filterref/@filter");
 
   check_links (self, text, VM_DEVICES "interface[@type='bridge']/source/@bridge", TRUE);
   check_links (self, text, VM_DEVICES "interface[@type='direct']/source/@dev", FALSE);
@@ -135,7 +134,7 @@ vm_check_networks (VmCheck *self, const char *text)
 
       if (filter == NULL)
         vm_finding_add (self, VM_OBSTACLE,
-                        _("the guest needs the network filter “%s”; add it with “virsh nwfilter-define”"), filters[i]);
+                        _ ("the guest needs the network filter “%s”; add it with “virsh nwfilter-define”"), filters[i]);
       g_clear_pointer (&filter, virNWFilterFree);
     }
 }
@@ -143,14 +142,14 @@ vm_check_networks (VmCheck *self, const char *text)
 static gboolean
 can_listen_on (const char *host)
 {
-  g_autoptr(GResolver) resolver = g_resolver_get_default ();
+  g_autoptr (GResolver) resolver = g_resolver_get_default ();
   g_autolist (GInetAddress) addresses = g_resolver_lookup_by_name (resolver, host, NULL, NULL);
 
   for (GList *link = addresses; link != NULL; link = link->next)
     {
-      g_autoptr(GSocket) socket = g_socket_new (g_inet_address_get_family (link->data), G_SOCKET_TYPE_STREAM,
-                                                 G_SOCKET_PROTOCOL_DEFAULT, NULL);
-      g_autoptr(GSocketAddress) address = g_inet_socket_address_new (link->data, 0);
+      g_autoptr (GSocket) socket =
+        g_socket_new (g_inet_address_get_family (link->data), G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_DEFAULT, NULL);
+      g_autoptr (GSocketAddress) address = g_inet_socket_address_new (link->data, 0);
 
       if (socket != NULL && g_socket_bind (socket, address, FALSE, NULL))
         return TRUE;
@@ -163,7 +162,7 @@ can_listen_on (const char *host)
 void
 vm_check_consoles (VmCheck *self, const char *text)
 {
-  g_auto(GStrv) hosts = vm_xml_list (text, VM_DEVICES "graphics[not(listen)]/@listen | " VM_DEVICES
+  g_auto (GStrv) hosts = vm_xml_list (text, VM_DEVICES "graphics[not(listen)]/@listen | " VM_DEVICES
                                                        "graphics/listen[@type='address']/@address | " VM_DEVICES
                                                        "*/source[@mode='bind']/@host");
 
@@ -171,6 +170,7 @@ vm_check_consoles (VmCheck *self, const char *text)
     if (*hosts[i] != '\0' && !can_listen_on (hosts[i]))
       vm_finding_add (
         self, VM_OBSTACLE,
-        _("a console of the guest listens on %s, which is not an address of this node; change it to 127.0.0.1 with “virsh edit” on the owner, and restart the guest"),
-          hosts[i]);
+        _ (
+          "a console of the guest listens on %s, which is not an address of this node; change it to 127.0.0.1 with “virsh edit” on the owner, and restart the guest"),
+        hosts[i]);
 }

@@ -27,10 +27,10 @@ void
 vm_check_space (VmCheck *self)
 {
   if (is_full (LIBVIRT_STATE))
-    vm_finding_add (self, VM_OBSTACLE, _("the file system of %s is full"), LIBVIRT_STATE);
+    vm_finding_add (self, VM_OBSTACLE, _ ("the file system of %s is full"), LIBVIRT_STATE);
   else if (!self->is_migration && cluster_free_space_is_low (LIBVIRT_STATE))
-    vm_finding_add (self, VM_RISK,
-                    _("the file system of %s is nearly full; guests cannot start once it is full"), LIBVIRT_STATE);
+    vm_finding_add (self, VM_RISK, _ ("the file system of %s is nearly full; guests cannot start once it is full"),
+                    LIBVIRT_STATE);
 }
 
 static void
@@ -38,19 +38,19 @@ report_missing (VmCheck *self, const VmDisk *disk)
 {
   if (disk->is_removable && !self->is_migration)
     vm_finding_add (self, VM_RISK,
-                    _("the image “%s” does not exist, so the guest would start with an empty drive and cannot migrate "
-                      "with it; restore the image, or eject it from drive %s with “virsh change-media --eject”"),
-                       disk->name, disk->target != NULL ? disk->target : "");
+                    _ ("the image “%s” does not exist, so the guest would start with an empty drive and cannot migrate "
+                       "with it; restore the image, or eject it from drive %s with “virsh change-media --eject”"),
+                    disk->name, disk->target != NULL ? disk->target : "");
   else if (disk->overlay != NULL)
-    vm_finding_add (self, VM_OBSTACLE,
-                    _("the disk “%s” needs the file “%s”, which does not exist"), disk->overlay, disk->name);
+    vm_finding_add (self, VM_OBSTACLE, _ ("the disk “%s” needs the file “%s”, which does not exist"), disk->overlay,
+                    disk->name);
   else if (disk->path == NULL)
     vm_finding_add (self, VM_OBSTACLE,
-                    _("the guest needs the volume “%s”, which libvirt does not list; if it exists, start its pool or "
-                      "run “virsh pool-refresh”"),
-                       disk->name);
+                    _ ("the guest needs the volume “%s”, which libvirt does not list; if it exists, start its pool or "
+                       "run “virsh pool-refresh”"),
+                    disk->name);
   else
-    vm_finding_add (self, VM_OBSTACLE, _("the guest needs “%s”, which does not exist"), disk->name);
+    vm_finding_add (self, VM_OBSTACLE, _ ("the guest needs “%s”, which does not exist"), disk->name);
 }
 
 /* Only the owner reports the space, because all nodes see the same. */
@@ -66,33 +66,33 @@ check_written (VmCheck *self, const VmDisk *disk)
     is_recognized |= !vm_identity_is_local (disk->keys[i]);
   if (S_ISBLK (info.st_mode) && !is_recognized && !vm_identity_is_in_container ())
     vm_finding_add (self, VM_RISK,
-                    _("“%s” has no WWID or serial number, so the cluster cannot tell whether a guest on another node "
-                      "uses it"),
-                       disk->name);
+                    _ ("“%s” has no WWID or serial number, so the cluster cannot tell whether a guest on another node "
+                       "uses it"),
+                    disk->name);
   if (S_ISREG (info.st_mode) && cluster_review_is_running (self->review) && cluster_free_space_is_low (disk->path))
-    vm_finding_add (self, VM_RISK,
-                    _("the file system of “%s” is nearly full; the guest is paused once it is full"), disk->name);
+    vm_finding_add (self, VM_RISK, _ ("the file system of “%s” is nearly full; the guest is paused once it is full"),
+                    disk->name);
 }
 
 /* Checks the files that are no disks. With @review, only those that no provider can bring. */
 static void
 check_files (VmCheck *self, const char *text, ClusterReview *review)
 {
-  g_auto(GStrv) paths =
-            vm_xml_list (text, VM_DEVICES "emulator | " VM_DEVICES "filesystem[@type='mount']/source/@dir | "
-                                          "/domain/os/*[self::loader or self::kernel or self::initrd]/text()");
+  g_auto (GStrv) paths =
+    vm_xml_list (text, VM_DEVICES "emulator | " VM_DEVICES "filesystem[@type='mount']/source/@dir | "
+                                  "/domain/os/*[self::loader or self::kernel or self::initrd]/text()");
 
   for (guint i = 0; paths[i] != NULL; i++)
     if ((review == NULL || !cluster_review_may_lack_path (review, paths[i]))
         && !g_file_test (paths[i], G_FILE_TEST_EXISTS))
-      vm_finding_add (self, VM_OBSTACLE, _("the guest needs “%s”, which does not exist"), paths[i]);
+      vm_finding_add (self, VM_OBSTACLE, _ ("the guest needs “%s”, which does not exist"), paths[i]);
 }
 
 /* For a review on a node where the guest's providers are offline. */
 void
 vm_check_local_files (VmCheck *self, const char *text)
 {
-  g_autoptr(GPtrArray) disks = vm_disks_list (text, self->connection);
+  g_autoptr (GPtrArray) disks = vm_disks_list (text, self->connection);
 
   check_files (self, text, self->review);
   for (guint i = 0; i < disks->len; i++)
@@ -114,8 +114,8 @@ vm_check_storage (VmCheck *self, const char *text)
 
   if (unwatched != NULL && self->review != NULL)
     vm_finding_add (self, VM_ADVICE,
-                    _("a hang of the network disk %s would go unnoticed; attach it with virtio or virtio-scsi"),
-                       unwatched);
+                    _ ("a hang of the network disk %s would go unnoticed; attach it with virtio or virtio-scsi"),
+                    unwatched);
   check_files (self, text, NULL);
   self->disks = vm_disks_list (text, self->connection);
   for (guint i = 0; i < self->disks->len; i++)
@@ -133,7 +133,7 @@ vm_check_storage (VmCheck *self, const char *text)
 static gboolean
 lacks_value (const char *uuid)
 {
-  g_autoptr(GDir) entries = g_dir_open (SECRETS, 0, NULL);
+  g_autoptr (GDir) entries = g_dir_open (SECRETS, 0, NULL);
   const char *name;
   guint files = 0;
 
@@ -161,12 +161,12 @@ check_secret (VmCheck *self, const char *reference)
   if (secret == NULL)
     vm_finding_add (
       self, VM_OBSTACLE,
-      _("the guest needs the libvirt secret “%s”, which is not defined; add it with “virsh secret-define” "
-                      "and “virsh secret-set-value”"),
-         name);
+      _ ("the guest needs the libvirt secret “%s”, which is not defined; add it with “virsh secret-define” "
+         "and “virsh secret-set-value”"),
+      name);
   else if (virSecretGetUUIDString (secret, found) == 0 && lacks_value (found))
-    vm_finding_add (self, VM_OBSTACLE,
-                    _("the libvirt secret “%s” has no value; set it with “virsh secret-set-value”"), name);
+    vm_finding_add (self, VM_OBSTACLE, _ ("the libvirt secret “%s” has no value; set it with “virsh secret-set-value”"),
+                    name);
   g_clear_pointer (&secret, virSecretFree);
 }
 
@@ -174,7 +174,7 @@ check_secret (VmCheck *self, const char *reference)
 void
 vm_check_secrets (VmCheck *self, const char *text)
 {
-  g_auto(GStrv) references = vm_xml_dump_all (text, VM_DEVICES "/secret | " VM_DEVICES "tpm//encryption[@secret]");
+  g_auto (GStrv) references = vm_xml_dump_all (text, VM_DEVICES "/secret | " VM_DEVICES "tpm//encryption[@secret]");
 
   for (guint i = 0; references[i] != NULL; i++)
     check_secret (self, references[i]);

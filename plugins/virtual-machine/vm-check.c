@@ -50,11 +50,11 @@ check_properties (VmCheck *self)
   const char *path = get_text (self->input, "ConfigFile", NULL);
 
   if (!is_local_uri (get_text (self->input, "Hypervisor", VM_DEFAULT_URI)))
-    add_problem (self, "Hypervisor", _("use the URI of a local hypervisor, such as qemu:///system"));
+    add_problem (self, "Hypervisor", _ ("use the URI of a local hypervisor, such as qemu:///system"));
   else if (path != NULL && !g_path_is_absolute (path))
-    add_problem (self, "ConfigFile", _("the path must be absolute"));
+    add_problem (self, "ConfigFile", _ ("the path must be absolute"));
   else if (path == NULL && get_text (self->input, "Domain", NULL) == NULL)
-    add_problem (self, "Domain", _("set Domain to the name or UUID of a guest"));
+    add_problem (self, "Domain", _ ("set Domain to the name or UUID of a guest"));
   else
     return TRUE;
   return FALSE;
@@ -65,18 +65,18 @@ check_local_definition (VmCheck *self)
 {
   g_autofree char *name = vm_xml_get (self->definition, "/domain/name"),
                   *uuid = vm_xml_get (self->definition, "/domain/uuid");
-  g_autoptr(virDomain) domain = name != NULL ? virDomainLookupByName (self->connection, name) : NULL;
+  g_autoptr (virDomain) domain = name != NULL ? virDomainLookupByName (self->connection, name) : NULL;
   char local[VIR_UUID_STRING_BUFLEN];
   int autostart;
 
   if (domain == NULL || virDomainGetUUIDString (domain, local) != 0)
     return;
   if (uuid != NULL && g_ascii_strcasecmp (uuid, local) != 0)
-    vm_finding_add (self, VM_OBSTACLE, _("another guest is also named “%s”; rename it with “virsh domrename”"), name);
+    vm_finding_add (self, VM_OBSTACLE, _ ("another guest is also named “%s”; rename it with “virsh domrename”"), name);
   else if (!self->is_migration && virDomainGetAutostart (domain, &autostart) == 0 && autostart)
     {
       g_autofree char *message =
-        g_strdup_printf (_("libvirt tries to start the guest at boot. Run: virsh autostart --disable %s"), name);
+        g_strdup_printf (_ ("libvirt tries to start the guest at boot. Run: virsh autostart --disable %s"), name);
 
       add_problem (self, "Domain", message);
     }
@@ -126,7 +126,7 @@ find_bound_part (VmCheck *self, const char *live)
       g_autofree char *found = vm_xml_get (live, parts[i].xpath);
 
       if (found != NULL && (parts[i].last_version == 0 || version <= parts[i].last_version))
-        return _(parts[i].name);
+        return _ (parts[i].name);
     }
   return NULL;
 }
@@ -148,10 +148,10 @@ static void
 check_departure (VmCheck *self, gboolean is_source)
 {
   g_autofree char *uuid = vm_xml_get (self->definition, "/domain/uuid");
-  g_autoptr(virDomain) domain = uuid != NULL ? vm_libvirt_look_up (self->connection, uuid, NULL) : NULL;
+  g_autoptr (virDomain) domain = uuid != NULL ? vm_libvirt_look_up (self->connection, uuid, NULL) : NULL;
   g_autofree char *live = domain != NULL && virDomainIsActive (domain) == 1 ? virDomainGetXMLDesc (domain, 0) : NULL;
-  g_auto(GStrv) images = vm_xml_list (live, VM_DEVICES "disk[not(readonly)]/source/@file");
-  g_autoptr(GError) busy = NULL;
+  g_auto (GStrv) images = vm_xml_list (live, VM_DEVICES "disk[not(readonly)]/source/@file");
+  g_autoptr (GError) busy = NULL;
   const char *part;
 
   if (live == NULL)
@@ -163,13 +163,13 @@ check_departure (VmCheck *self, gboolean is_source)
       add_bond (
         self,
         g_strdup_printf (
-          _("“%s” is on a local file system, so the guest cannot migrate, and another node would not have its data"),
-             images[i]));
+          _ ("“%s” is on a local file system, so the guest cannot migrate, and another node would not have its data"),
+          images[i]));
   part = find_bound_part (self, live);
   if (part != NULL)
-    add_bond (self, g_strdup_printf (_("the guest cannot migrate live, because it uses %s"), part));
+    add_bond (self, g_strdup_printf (_ ("the guest cannot migrate live, because it uses %s"), part));
   if (virDomainSnapshotNum (domain, 0) > 0)
-    add_bond (self, g_strdup (_("the guest cannot migrate live while it has snapshots; see “virsh snapshot-list”")));
+    add_bond (self, g_strdup (_ ("the guest cannot migrate live while it has snapshots; see “virsh snapshot-list”")));
 }
 
 /* For the plan of a migration. A review knows its node and resource, and makes this check itself. */
@@ -212,7 +212,7 @@ dup_next_definition (VmCheck *self, const char *saved)
 {
   gboolean is_running = self->review != NULL && cluster_review_is_running (self->review);
   g_autofree char *uuid = is_running ? vm_xml_get (saved, "/domain/uuid") : NULL;
-  g_autoptr(virDomain) domain = uuid != NULL ? vm_libvirt_look_up (self->connection, uuid, NULL) : NULL;
+  g_autoptr (virDomain) domain = uuid != NULL ? vm_libvirt_look_up (self->connection, uuid, NULL) : NULL;
   char *local = domain != NULL ? virDomainGetXMLDesc (domain, VIR_DOMAIN_XML_INACTIVE) : NULL;
 
   return local != NULL ? local : g_strdup (saved);
@@ -223,13 +223,13 @@ static char *
 find_definition (VmCheck *self)
 {
   const char *saved = get_text (self->input, "definition", NULL), *path = get_text (self->input, "ConfigFile", NULL);
-  g_autoptr(virDomain) domain = NULL;
+  g_autoptr (virDomain) domain = NULL;
 
   if (saved != NULL)
     return dup_next_definition (self, saved);
   if (path != NULL)
     {
-      g_autoptr(GError) error = NULL;
+      g_autoptr (GError) error = NULL;
       char *text = vm_xml_read_definition (path, &error);
 
       if (text == NULL && !g_error_matches (error, G_FILE_ERROR, G_FILE_ERROR_NOENT))
@@ -244,7 +244,7 @@ static void
 check_hypervisor (VmCheck *self, gboolean is_source)
 {
   const char *uri = get_text (self->input, "Hypervisor", VM_DEFAULT_URI);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   self->connection = vm_libvirt_is_installed (uri, &error) ? vm_libvirt_connect (uri, &error) : NULL;
   if (self->connection == NULL)
@@ -255,7 +255,7 @@ check_hypervisor (VmCheck *self, gboolean is_source)
   if (!self->is_migration && g_str_has_prefix (uri, "qemu") && !g_file_test (VM_HOOK, G_FILE_TEST_IS_EXECUTABLE))
     {
       g_autofree char *message = g_strdup_printf (
-        _("the hook %s is missing, so nothing prevents a second start of the guest with virsh"), VM_HOOK);
+        _ ("the hook %s is missing, so nothing prevents a second start of the guest with virsh"), VM_HOOK);
 
       add_problem (self, "Hypervisor", message);
     }
@@ -322,14 +322,14 @@ list_guests (GVariant *input, GVariant **output, GError **error)
 
   if (g_str_equal (get_text (input, "property", "Domain"), "Domain") && is_local_uri (uri))
     {
-      g_autoptr(virConnect) connection = vm_libvirt_connect (uri, error);
+      g_autoptr (virConnect) connection = vm_libvirt_connect (uri, error);
 
       if (connection == NULL)
         return CLUSTER_RESOURCE_FAILED;
       count = virConnectListAllDomains (connection, &domains, 0);
       if (count < 0)
         {
-          vm_libvirt_fail (error, _("cannot list the guests"));
+          vm_libvirt_fail (error, _ ("cannot list the guests"));
           return CLUSTER_RESOURCE_FAILED;
         }
     }
@@ -367,7 +367,7 @@ ClusterResourceResult
 vm_type_control (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
   static const char *const checks[] = { "check", "check-departure", "check-migration", "validate", NULL };
-  g_auto(VmCheck) check = { .input = input };
+  g_auto (VmCheck) check = { .input = input };
   GVariant *problems;
 
   if (g_str_equal (verb, "choices"))

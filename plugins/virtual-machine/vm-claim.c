@@ -61,7 +61,7 @@ static GVariant *
 dup_disks (GVariant *guest)
 {
   GVariant *listed = g_variant_lookup_value (guest, "disks", G_VARIANT_TYPE (VM_DISKS_TYPE));
-  g_autoptr(GPtrArray) disks = listed == NULL ? vm_disks_list_open (get_text (guest, "devices"), NULL) : NULL;
+  g_autoptr (GPtrArray) disks = listed == NULL ? vm_disks_list_open (get_text (guest, "devices"), NULL) : NULL;
 
   return listed != NULL ? listed : g_variant_ref_sink (vm_disks_serialize (disks));
 }
@@ -70,16 +70,16 @@ static char *
 describe_use (const VmDisk *disk, VmDiskUse other_use, const char *guest, const char *node)
 {
   if (other_use == VM_DISK_BACKING)
-    return g_strdup_printf (_("the disk “%s” is in use by the guest “%s” on node “%s” as a backing file; "
-                              "give each guest an overlay of its own"),
-                               disk->name, guest, node);
+    return g_strdup_printf (_ ("the disk “%s” is in use by the guest “%s” on node “%s” as a backing file; "
+                               "give each guest an overlay of its own"),
+                            disk->name, guest, node);
   if (disk->use == VM_DISK_BACKING)
-    return g_strdup_printf (_("the backing file “%s” is in use by the guest “%s” on node “%s”, which writes to it; "
-                              "give each guest an overlay of its own"),
-                               disk->name, guest, node);
-  return g_strdup_printf (_("the disk “%s” is in use by the guest “%s” on node “%s”; remove it from one of them, "
-                            "or mark it as shareable in both if they coordinate their writes"),
-                             disk->name, guest, node);
+    return g_strdup_printf (_ ("the backing file “%s” is in use by the guest “%s” on node “%s”, which writes to it; "
+                               "give each guest an overlay of its own"),
+                            disk->name, guest, node);
+  return g_strdup_printf (_ ("the disk “%s” is in use by the guest “%s” on node “%s”; remove it from one of them, "
+                             "or mark it as shareable in both if they coordinate their writes"),
+                          disk->name, guest, node);
 }
 
 static void
@@ -89,7 +89,7 @@ search_guest (Search *self, GVariant *node, GVariant *guest)
   const char *starter = get_text (guest, "starter");
   gboolean is_past = g_str_equal (get_text (node, "state"), "remembered"), is_same = g_strcmp0 (uuid, self->uuid) == 0;
   gboolean is_silent = g_str_equal (get_text (node, "state"), "silent");
-  g_autoptr(GVariant) others = dup_disks (guest);
+  g_autoptr (GVariant) others = dup_disks (guest);
   VmDiskUse use;
   const VmDisk *disk = vm_disks_find_conflict (self->disks, others, &use);
 
@@ -101,15 +101,15 @@ search_guest (Search *self, GVariant *node, GVariant *guest)
     return;
   if (*starter != '\0')
     conclude (self, VERDICT_UNKNOWN,
-              g_strdup_printf (_("the guest “%s” is starting on node “%s” with the same disk, “%s”"), name, where,
-                                  disk->name));
+              g_strdup_printf (_ ("the guest “%s” is starting on node “%s” with the same disk, “%s”"), name, where,
+                               disk->name));
   else if (is_past || is_silent)
     conclude (
       self, VERDICT_IN_USE,
       g_strdup_printf (
-        _("the disk “%1$s” was in use by the guest “%2$s” when node “%3$s” last answered; "
-                                 "if that node is powered off, run: cluster node confirm-down %3$s; otherwise start its cluster service"),
-           disk->name, name, where));
+        _ ("the disk “%1$s” was in use by the guest “%2$s” when node “%3$s” last answered; "
+           "if that node is powered off, run: cluster node confirm-down %3$s; otherwise start its cluster service"),
+        disk->name, name, where));
   else
     conclude (self, VERDICT_IN_USE, describe_use (disk, use, name, where));
 }
@@ -119,14 +119,14 @@ search (Search *self, GVariant *nodes)
 {
   for (gsize i = 0; i < g_variant_n_children (nodes); i++)
     {
-      g_autoptr(GVariant) node = g_variant_get_child_value (nodes, i);
-      g_autoptr(GVariant) guests = g_variant_lookup_value (node, "guests", G_VARIANT_TYPE ("aa{sv}"));
+      g_autoptr (GVariant) node = g_variant_get_child_value (nodes, i);
+      g_autoptr (GVariant) guests = g_variant_lookup_value (node, "guests", G_VARIANT_TYPE ("aa{sv}"));
 
       if (g_str_equal (get_text (node, "state"), "unknown"))
         conclude (self, VERDICT_UNKNOWN, g_strdup (get_text (node, "message")));
       for (gsize j = 0; guests != NULL && j < g_variant_n_children (guests); j++)
         {
-          g_autoptr(GVariant) guest = g_variant_get_child_value (guests, j);
+          g_autoptr (GVariant) guest = g_variant_get_child_value (guests, j);
 
           search_guest (self, node, guest);
         }
@@ -137,7 +137,7 @@ search (Search *self, GVariant *nodes)
 static GVariant *
 ask_this_node (ClusterResource *resource, const char *uri, GError **error)
 {
-  g_autoptr(GVariant) output = vm_users_list (uri, error);
+  g_autoptr (GVariant) output = vm_users_list (uri, error);
   GVariantDict node;
 
   if (output == NULL)
@@ -152,11 +152,11 @@ GVariant *
 vm_claim_ask_nodes (ClusterResource *resource, guint max_age_ms, GError **error)
 {
   g_autofree char *uri = cluster_resource_dup_string (resource, "Hypervisor");
-  g_autoptr(GVariant) arguments = g_variant_ref_sink (g_variant_new ("(s)", cluster_resource_get_id (resource)));
-  g_autoptr(GVariant) options = g_variant_ref_sink (g_variant_new_parsed (
+  g_autoptr (GVariant) arguments = g_variant_ref_sink (g_variant_new ("(s)", cluster_resource_get_id (resource)));
+  g_autoptr (GVariant) options = g_variant_ref_sink (g_variant_new_parsed (
     "{'type': <%s>, 'hypervisor': <%s>, 'max-age-ms': <%u>}", resource->type_name, uri, max_age_ms));
-  g_autoptr(GError) problem = NULL;
-  g_autoptr(GVariant) reply = resource->ask (resource->ask_data, "ListOpenDisks", arguments, options,
+  g_autoptr (GError) problem = NULL;
+  g_autoptr (GVariant) reply = resource->ask (resource->ask_data, "ListOpenDisks", arguments, options,
                                               cluster_resource_get_cancellable (resource), &problem);
 
   if (reply != NULL && g_variant_is_of_type (reply, G_VARIANT_TYPE ("(aa{sv})")))
@@ -186,8 +186,8 @@ static Search
 examine (ClusterResource *resource, const GPtrArray *disks, const char *uuid)
 {
   Search result = { disks, uuid, cluster_resource_get_id (resource) };
-  g_autoptr(GVariant) wanted = g_variant_ref_sink (vm_disks_serialize (disks)), nodes = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GVariant) wanted = g_variant_ref_sink (vm_disks_serialize (disks)), nodes = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (g_variant_n_children (wanted) == 0)
     return result;
@@ -213,13 +213,13 @@ vm_claim_disks (VmGuest *guest, virDomain *domain, GError **error)
 
   if (definition == NULL)
     {
-      vm_libvirt_fail (error, _("cannot read the guest's definition"));
+      vm_libvirt_fail (error, _ ("cannot read the guest's definition"));
       return NULL;
     }
   virDomainGetUUIDString (domain, uuid);
   for (guint attempt = 1;; attempt++)
     {
-      g_autoptr(GPtrArray) disks = vm_disks_list (definition, virDomainGetConnect (domain));
+      g_autoptr (GPtrArray) disks = vm_disks_list (definition, virDomainGetConnect (domain));
       VmAnnouncement *announcement = vm_users_announce (guest, domain, disks, error);
       Search result = announcement != NULL ? examine (resource, disks, uuid) : (Search){ NULL };
       g_autofree char *reason = result.reason;

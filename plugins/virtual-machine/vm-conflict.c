@@ -29,7 +29,7 @@ report (VmRecord *record, gboolean blocks, const char *const *choices, char *mes
 static gboolean
 has_saved_tpm (VmCopy *copy)
 {
-  g_autoptr(GPtrArray) files = vm_firmware_list (copy->saved->xml);
+  g_autoptr (GPtrArray) files = vm_firmware_list (copy->saved->xml);
 
   for (guint i = 0; i < files->len; i++)
     {
@@ -45,21 +45,21 @@ static char *
 describe_edit (VmCopy *copy)
 {
   if (!g_str_equal (copy->local->xml, copy->saved->xml))
-    return g_strdup_printf (_("“%s” is defined on this node too, and differs from the saved definition"),
-                               copy->local->name);
+    return g_strdup_printf (_ ("“%s” is defined on this node too, and differs from the saved definition"),
+                            copy->local->name);
   if (!vm_definition_has_snapshots_of (copy->saved, copy->local))
-    return g_strdup_printf (_("“%s” has snapshots or checkpoints on this node that the saved definition lacks"),
-                               copy->local->name);
-  return g_strdup_printf (_("“%s” has other UEFI variables or another TPM state on this node than the saved guest"),
-                             copy->local->name);
+    return g_strdup_printf (_ ("“%s” has snapshots or checkpoints on this node that the saved definition lacks"),
+                            copy->local->name);
+  return g_strdup_printf (_ ("“%s” has other UEFI variables or another TPM state on this node than the saved guest"),
+                          copy->local->name);
 }
 
 static gboolean
 refuse_running (virDomain *domain, GError **error)
 {
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-               _("The guest “%1$s” is running on this node, so nothing was changed. Shut it down first"),
-                  virDomainGetName (domain));
+               _ ("The guest “%1$s” is running on this node, so nothing was changed. Shut it down first"),
+               virDomainGetName (domain));
   return FALSE;
 }
 
@@ -67,7 +67,7 @@ static gboolean
 remove_namesake (VmCopy *copy, GError **error)
 {
   VmGuest *guest = copy->record->guest;
-  g_autoptr(VmDefinition) other = NULL;
+  g_autoptr (VmDefinition) other = NULL;
   char uuid[VIR_UUID_STRING_BUFLEN] = "";
 
   virDomainGetUUIDString (copy->namesake, uuid);
@@ -88,7 +88,7 @@ static gboolean
 use_namesake (VmCopy *copy, GError **error)
 {
   VmRecord *record = copy->record;
-  g_autoptr(GPtrArray) files = vm_firmware_list (copy->saved->xml);
+  g_autoptr (GPtrArray) files = vm_firmware_list (copy->saved->xml);
 
   if (!vm_guest_check_unclaimed (record->guest, "stopped", g_variant_new_boolean (TRUE), error))
     return FALSE;
@@ -113,25 +113,25 @@ vm_conflict_note (VmCopy *copy)
 
   if (copy->namesake != NULL && !g_str_equal (virDomainGetName (copy->namesake), copy->saved->name))
     return report (record, TRUE, both_choices,
-                   g_strdup_printf (_("The guest was renamed, and Domain now names another guest on this node. "
-                                      "To keep both, set Domain to “%s”"),
-                                       copy->saved->name));
+                   g_strdup_printf (_ ("The guest was renamed, and Domain now names another guest on this node. "
+                                       "To keep both, set Domain to “%s”"),
+                                    copy->saved->name));
   if (copy->namesake != NULL)
     return report (record, TRUE, both_choices,
-                   g_strdup_printf (_("Another guest on this node is named “%s”. It has a different UUID"),
-                                       virDomainGetName (copy->namesake)));
+                   g_strdup_printf (_ ("Another guest on this node is named “%s”. It has a different UUID"),
+                                    virDomainGetName (copy->namesake)));
   /* The probes stop or adopt a copy that runs. */
   if (copy->standing == VM_COPY_EDITED && !copy->is_active)
     return report (record, TRUE, both_choices, describe_edit (copy));
   if (record->is_owner && record->is_from_backup && copy->standing != VM_COPY_CURRENT && has_saved_tpm (copy))
     return report (record, TRUE, saved_only,
-                   g_strdup (_("The saved TPM state comes from a backup, and may be older than the guest's disks. "
-                               "If a node that is down still has the guest, start that node")));
+                   g_strdup (_ ("The saved TPM state comes from a backup, and may be older than the guest's disks. "
+                                "If a node that is down still has the guest, start that node")));
   if (record->is_owner && copy->is_holder && copy->standing == VM_COPY_ABSENT && !record->is_from_backup)
     return report (record, FALSE, saved_only,
-                   g_strdup_printf (_("“%s” was undefined by hand. The next start or move defines it again. "
-                                      "To remove it for good, delete the resource"),
-                                       copy->saved->name));
+                   g_strdup_printf (_ ("“%s” was undefined by hand. The next start or move defines it again. "
+                                       "To remove it for good, delete the resource"),
+                                    copy->saved->name));
   vm_record_set_trouble (record, get_node (record), NULL);
   return FALSE;
 }
@@ -148,7 +148,7 @@ vm_conflict_note_failure (VmRecord *record, const GError *failure)
 gboolean
 vm_conflict_check (VmRecord *record, const char *only_node, GError **error)
 {
-  g_autoptr(GVariant) troubles = vm_record_dup_troubles (record);
+  g_autoptr (GVariant) troubles = vm_record_dup_troubles (record);
   const char *node, *message;
   GVariantIter iter;
   gboolean blocks;
@@ -159,8 +159,8 @@ vm_conflict_check (VmRecord *record, const char *only_node, GError **error)
       {
         g_set_error (
           error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-          _("the guest's definition has a conflict on node “%1$s”: %2$s. For the choices, run: cluster problems"),
-             node, message);
+          _ ("the guest's definition has a conflict on node “%1$s”: %2$s. For the choices, run: cluster problems"),
+          node, message);
         return FALSE;
       }
   return TRUE;
@@ -197,8 +197,8 @@ vm_conflict_use_local (VmCopy *copy, GError **error)
   if (copy->standing != VM_COPY_EDITED)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                   _("Node “%s” has no conflicting definition of the guest, so nothing was changed"),
-                      get_node (record));
+                   _ ("Node “%s” has no conflicting definition of the guest, so nothing was changed"),
+                   get_node (record));
       return FALSE;
     }
   if (copy->is_active)

@@ -56,14 +56,14 @@ was_saved_by_0_3 (VmCopy *self)
 static VmStanding
 compare_files (VmCopy *self)
 {
-  g_autoptr(GPtrArray) files = vm_firmware_list (self->local->xml);
+  g_autoptr (GPtrArray) files = vm_firmware_list (self->local->xml);
   gboolean has_own = FALSE, has_saved = FALSE;
 
   for (guint i = 0; i < files->len; i++)
     {
       VmFirmware *file = files->pdata[i];
-      g_autoptr(GVariant) saved = g_variant_lookup_value (self->record->saved, file->key, NULL);
-      g_autoptr(GVariant) own = vm_firmware_get_mtime (file->path) > 0 ? vm_firmware_read (file, NULL) : NULL;
+      g_autoptr (GVariant) saved = g_variant_lookup_value (self->record->saved, file->key, NULL);
+      g_autoptr (GVariant) own = vm_firmware_get_mtime (file->path) > 0 ? vm_firmware_read (file, NULL) : NULL;
 
       has_saved |= saved != NULL;
       has_own |= own != NULL && (saved == NULL || !g_variant_equal (own, saved));
@@ -94,8 +94,8 @@ judge (VmCopy *self)
 static VmDefinition *
 read_saved (VmRecord *record)
 {
-  g_autoptr(GVariant) packed = g_variant_lookup_value (record->saved, "snapshots", G_VARIANT_TYPE_BYTESTRING);
-  g_autoptr(GBytes) bytes = packed != NULL ? vm_firmware_unpack (packed, NULL) : NULL;
+  g_autoptr (GVariant) packed = g_variant_lookup_value (record->saved, "snapshots", G_VARIANT_TYPE_BYTESTRING);
+  g_autoptr (GBytes) bytes = packed != NULL ? vm_firmware_unpack (packed, NULL) : NULL;
   const char *xml = vm_record_get_text (record, "definition");
 
   if (xml == NULL)
@@ -130,7 +130,7 @@ find_domain (VmCopy *self, GError **error)
 static gboolean
 find_namesake (VmCopy *self, const char *name, GError **error)
 {
-  g_autoptr(virDomain) domain = NULL;
+  g_autoptr (virDomain) domain = NULL;
   char uuid[VIR_UUID_STRING_BUFLEN] = "";
   GError *problem = NULL;
 
@@ -150,8 +150,8 @@ find_namesake (VmCopy *self, const char *name, GError **error)
 static gboolean
 examine_namesake (VmCopy *self, GError **error)
 {
-  g_autoptr(VmDefinition) other = vm_definition_read (self->record->guest, self->namesake, error);
-  g_autoptr(GPtrArray) files = vm_firmware_list (other != NULL ? other->xml : NULL);
+  g_autoptr (VmDefinition) other = vm_definition_read (self->record->guest, self->namesake, error);
+  g_autoptr (GPtrArray) files = vm_firmware_list (other != NULL ? other->xml : NULL);
 
   if (other == NULL)
     return FALSE;
@@ -168,7 +168,7 @@ examine_namesake (VmCopy *self, GError **error)
 static gboolean
 is_new_file (VmRecord *record, const VmFirmware *file)
 {
-  g_autoptr(GPtrArray) before = vm_firmware_list (vm_record_get_text (record, "definition"));
+  g_autoptr (GPtrArray) before = vm_firmware_list (vm_record_get_text (record, "definition"));
 
   for (guint i = 0; i < before->len; i++)
     if (g_str_equal (((VmFirmware *) before->pdata[i])->path, file->path))
@@ -179,7 +179,7 @@ is_new_file (VmRecord *record, const VmFirmware *file)
 static gboolean
 take_file (VmRecord *record, const VmFirmware *file, VmFiles files, GError **error)
 {
-  g_autoptr(GVariant) contents = NULL;
+  g_autoptr (GVariant) contents = NULL;
 
   if (vm_firmware_get_mtime (vm_firmware_get_source (file)) > 0
       && ((files & VM_FILES_TRUST) || vm_record_is_current (record, file->path) || is_new_file (record, file)))
@@ -226,7 +226,7 @@ list_sources (const char *xml)
 static const char *
 choose_xml (VmCopy *self)
 {
-  g_auto(GStrv) before = NULL, after = NULL;
+  g_auto (GStrv) before = NULL, after = NULL;
 
   if (!self->is_active || self->record->generation == 0 || virDomainIsPersistent (self->domain) != 0)
     return self->local->xml;
@@ -241,7 +241,7 @@ vm_copy_new (VmRecord *record, GError **error)
 {
   g_autofree char *path = vm_record_build_definition_path (record);
   g_autofree char *selector = cluster_resource_dup_string (record->guest->resource, "Domain");
-  g_autoptr(VmCopy) self = g_new0 (VmCopy, 1);
+  g_autoptr (VmCopy) self = g_new0 (VmCopy, 1);
 
   self->record = record;
   self->saved = read_saved (record);
@@ -286,7 +286,7 @@ vm_copy_set_domain (VmCopy *self, virDomain *domain, GError **error)
 gboolean
 vm_copy_install (VmCopy *self, GError **error)
 {
-  g_autoptr(virDomain) domain = NULL;
+  g_autoptr (virDomain) domain = NULL;
 
   if (!self->is_active && !vm_copy_remove (self, error))
     return FALSE;
@@ -326,7 +326,7 @@ vm_copy_expect_arrival (VmCopy *self, GError **error)
 gboolean
 vm_copy_take_files (VmRecord *record, const char *xml, VmFiles files, GError **error)
 {
-  g_autoptr(GPtrArray) list = vm_firmware_list (xml);
+  g_autoptr (GPtrArray) list = vm_firmware_list (xml);
 
   for (guint i = 0; i < list->len; i++)
     if (!take_file (record, list->pdata[i], files, error))
@@ -341,8 +341,8 @@ vm_copy_take (VmCopy *self, VmFiles files, GError **error)
   VmRecord *record = self->record;
   const char *xml = choose_xml (self);
   g_autofree char *uuid = vm_xml_get (xml, "/domain/uuid"), *source = vm_guest_dup_source (record->guest);
-  g_autoptr(GBytes) snapshots = g_variant_get_data_as_bytes (self->local->snapshots);
-  g_autoptr(GVariant) packed = vm_firmware_pack (snapshots);
+  g_autoptr (GBytes) snapshots = g_variant_get_data_as_bytes (self->local->snapshots);
+  g_autoptr (GVariant) packed = vm_firmware_pack (snapshots);
 
   vm_record_set_text (record, "uuid", uuid);
   vm_record_set_text (record, "name", self->local->name);

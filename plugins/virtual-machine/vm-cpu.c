@@ -53,7 +53,7 @@ lacks (virConnect *connection, const Platform *on, const char *cpu)
 static gboolean
 lacks_mode (const char *capabilities, const char *mode)
 {
-  g_auto(GStrv) lacking = vm_xml_list (capabilities, "/domainCapabilities/cpu/mode[@supported='no']/@name");
+  g_auto (GStrv) lacking = vm_xml_list (capabilities, "/domainCapabilities/cpu/mode[@supported='no']/@name");
 
   return mode != NULL && g_strv_contains ((const char *const *) lacking, mode);
 }
@@ -62,7 +62,7 @@ lacks_mode (const char *capabilities, const char *mode)
 void
 vm_check_machine (VmCheck *self)
 {
-  g_auto(Platform) platform = read_platform (self->definition);
+  g_auto (Platform) platform = read_platform (self->definition);
   g_autofree char *configured = vm_xml_dump (self->definition, "/domain/cpu[model/text()][not(@check='none')]");
   g_autofree char *mode = vm_xml_get (self->definition, "/domain/cpu/@mode[. != 'custom']");
   g_autofree char *capabilities = get_capabilities (self->connection, &platform);
@@ -72,25 +72,25 @@ vm_check_machine (VmCheck *self)
   g_variant_lookup (self->input, "cpu", "&s", &booted);
   g_variant_lookup (self->input, "can-migrate", "b", &can_migrate);
   if (capabilities == NULL && virGetLastErrorCode () != VIR_ERR_NO_SUPPORT)
-    vm_finding_add (self, VM_OBSTACLE,
-                    _("the hypervisor cannot run this kind of guest: %s"), virGetLastErrorMessage ());
+    vm_finding_add (self, VM_OBSTACLE, _ ("the hypervisor cannot run this kind of guest: %s"),
+                    virGetLastErrorMessage ());
   else if (lacks_mode (capabilities, mode))
-    vm_finding_add (self, VM_OBSTACLE, _("this node cannot provide the guest's CPU: %s"), mode);
+    vm_finding_add (self, VM_OBSTACLE, _ ("this node cannot provide the guest's CPU: %s"), mode);
   else if (lacks (self->connection, &platform, self->is_migration && *booted != '\0' ? booted : configured))
-    vm_finding_add (self, VM_OBSTACLE, _("this node cannot provide the guest's CPU: %s"), virGetLastErrorMessage ());
+    vm_finding_add (self, VM_OBSTACLE, _ ("this node cannot provide the guest's CPU: %s"), virGetLastErrorMessage ());
   else if (can_migrate && lacks (self->connection, &platform, booted))
     vm_finding_add (self, VM_RISK,
-                    _("the guest cannot migrate to this node, which lacks its CPU (%s); give it a CPU model that all "
-                      "nodes have, or set AllowMigrate=no"),
-                       virGetLastErrorMessage ());
+                    _ ("the guest cannot migrate to this node, which lacks its CPU (%s); give it a CPU model that all "
+                       "nodes have, or set AllowMigrate=no"),
+                    virGetLastErrorMessage ());
 }
 
 /* Appends the features of this node's CPU, without those in @disabled. A guest with invtsc does not migrate anyway. */
 static void
 append_features (GString *cpu, const char *capabilities, char **disabled)
 {
-  g_auto(GStrv) features = vm_xml_dump_all (capabilities, HOST_MODEL "/feature[@name != 'invtsc']");
-  g_auto(GStrv) names = vm_xml_list (capabilities, HOST_MODEL "/feature/@name[. != 'invtsc']");
+  g_auto (GStrv) features = vm_xml_dump_all (capabilities, HOST_MODEL "/feature[@name != 'invtsc']");
+  g_auto (GStrv) names = vm_xml_list (capabilities, HOST_MODEL "/feature/@name[. != 'invtsc']");
 
   for (guint i = 0; features[i] != NULL; i++)
     if (!g_strv_contains ((const char *const *) disabled, names[i]))
@@ -105,8 +105,8 @@ vm_cpu_describe (virConnect *connection, const char *live)
 {
   g_autofree char *passed = vm_xml_get (live, "/domain/cpu[@mode='host-passthrough' or @mode='maximum']");
   g_autofree char *capabilities = NULL, *model = NULL, *vendor = NULL;
-  g_auto(Platform) platform = { NULL };
-  g_auto(GStrv) disabled = NULL;
+  g_auto (Platform) platform = { NULL };
+  g_auto (GStrv) disabled = NULL;
   GString *cpu;
 
   if (passed == NULL)

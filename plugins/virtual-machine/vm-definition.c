@@ -75,8 +75,8 @@ compare_keys (gconstpointer first, gconstpointer second)
 static char *
 compute_digest (const VmDefinition *self, const char *text)
 {
-  g_autoptr(GChecksum) checksum = g_checksum_new (G_CHECKSUM_SHA256);
-  g_autoptr(GPtrArray) keys = list_keys (self);
+  g_autoptr (GChecksum) checksum = g_checksum_new (G_CHECKSUM_SHA256);
+  g_autoptr (GPtrArray) keys = list_keys (self);
 
   g_ptr_array_sort (keys, compare_keys);
   g_checksum_update (checksum, (const guchar *) text, -1);
@@ -116,10 +116,10 @@ vm_definition_set_memory_aside (VmGuest *guest, virDomain *domain, GError **erro
       return FALSE;
     }
   cluster_resource_log (guest->resource, G_LOG_LEVEL_WARNING,
-                        _("the guest's saved memory cannot be restored, so it will boot; the image is kept as %s"),
-                           kept);
+                        _ ("the guest's saved memory cannot be restored, so it will boot; the image is kept as %s"),
+                        kept);
   return virDomainManagedSaveRemove (domain, 0) == 0
-         || vm_libvirt_fail (error, _("cannot remove the guest's outdated memory image"));
+         || vm_libvirt_fail (error, _ ("cannot remove the guest's outdated memory image"));
 }
 
 /* @snapshots may be NULL or floating. */
@@ -138,7 +138,7 @@ VmDefinition *
 vm_definition_read (VmGuest *guest, virDomain *domain, GError **error)
 {
   g_autofree char *path = g_strdup_printf (VM_DEFINITION_PATH, virDomainGetName (domain)), *stored = NULL, *xml = NULL;
-  g_auto(GVariantBuilder) snapshots = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (VM_SNAPSHOTS_TYPE));
+  g_auto (GVariantBuilder) snapshots = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (VM_SNAPSHOTS_TYPE));
   VmDefinition *self;
 
   /* An upgrade of libvirt can change the XML that it reports, but not its file. The file is read first, so that the
@@ -148,12 +148,12 @@ vm_definition_read (VmGuest *guest, virDomain *domain, GError **error)
   xml = virDomainGetXMLDesc (domain, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
   if (xml == NULL)
     {
-      vm_libvirt_fail (error, _("cannot read the guest's definition"));
+      vm_libvirt_fail (error, _ ("cannot read the guest's definition"));
       return NULL;
     }
   if (!list_snapshots (domain, &snapshots) || !list_checkpoints (domain, &snapshots))
     {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("cannot read the guest's snapshots"));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _ ("cannot read the guest's snapshots"));
       return NULL;
     }
   self = vm_definition_new (xml, g_variant_builder_end (&snapshots));
@@ -174,7 +174,7 @@ vm_definition_free (VmDefinition *self)
 gboolean
 vm_definition_has_snapshots_of (const VmDefinition *self, const VmDefinition *other)
 {
-  g_autoptr(GPtrArray) own = list_keys (self), others = list_keys (other);
+  g_autoptr (GPtrArray) own = list_keys (self), others = list_keys (other);
 
   for (guint i = 0; i < others->len; i++)
     if (!g_ptr_array_find_with_equal_func (own, others->pdata[i], g_str_equal, NULL))
@@ -194,7 +194,7 @@ gboolean
 vm_definition_back_up (const VmDefinition *self, VmGuest *guest, GError **error)
 {
   static const GFileSetContentsFlags flags = G_FILE_SET_CONTENTS_CONSISTENT | G_FILE_SET_CONTENTS_DURABLE;
-  g_autoptr(GDateTime) now = g_date_time_new_now_local ();
+  g_autoptr (GDateTime) now = g_date_time_new_now_local ();
   g_autofree char *suffix = g_date_time_format (now, ".%Y%m%d-%H%M%S.%f");
   g_autofree char *stem = vm_guest_build_path (guest, VM_STATE_DIRECTORY, suffix);
   g_autofree char *path = g_strconcat (stem, ".xml", NULL);
@@ -212,8 +212,8 @@ vm_definition_back_up (const VmDefinition *self, VmGuest *guest, GError **error)
     }
   if (!g_file_set_contents_full (path, self->xml, -1, flags, 0600, error))
     return FALSE;
-  cluster_resource_log (guest->resource, G_LOG_LEVEL_MESSAGE,
-                        _("the replaced definition of “%1$s” is kept as %2$s"), self->name, path);
+  cluster_resource_log (guest->resource, G_LOG_LEVEL_MESSAGE, _ ("the replaced definition of “%1$s” is kept as %2$s"),
+                        self->name, path);
   return TRUE;
 }
 
@@ -223,7 +223,7 @@ vm_definition_define (virConnect *connection, const char *xml, GError **error)
   virDomain *domain = virDomainDefineXML (connection, xml);
 
   if (domain == NULL)
-    vm_libvirt_fail (error, _("cannot define the guest"));
+    vm_libvirt_fail (error, _ ("cannot define the guest"));
   return domain;
 }
 
@@ -241,11 +241,11 @@ vm_definition_add_snapshots (const VmDefinition *self, VmGuest *guest, virDomain
       if (redefine (domain, is_checkpoint, is_current, xml))
         continue;
       if (virGetLastErrorDomain () == VIR_FROM_RPC)
-        return vm_libvirt_fail (error, _("cannot define the guest"));
+        return vm_libvirt_fail (error, _ ("cannot define the guest"));
       is_complete = FALSE;
       cluster_resource_log (guest->resource, G_LOG_LEVEL_WARNING,
-                            _("libvirt rejects the guest's snapshot or checkpoint “%1$s”: %2$s"), name,
-                               virGetLastErrorMessage ());
+                            _ ("libvirt rejects the guest's snapshot or checkpoint “%1$s”: %2$s"), name,
+                            virGetLastErrorMessage ());
     }
   return is_complete || vm_definition_back_up (self, guest, error);
 }
@@ -262,5 +262,5 @@ vm_definition_undefine (const VmDefinition *self, VmGuest *guest, virDomain *dom
     flags |= VIR_DOMAIN_UNDEFINE_KEEP_NVRAM | VIR_DOMAIN_UNDEFINE_CHECKPOINTS_METADATA
              | (tpm != NULL ? VIR_DOMAIN_UNDEFINE_KEEP_TPM : 0);
   return vm_definition_set_memory_aside (guest, domain, error)
-         && (virDomainUndefineFlags (domain, flags) == 0 || vm_libvirt_fail (error, _("cannot undefine the guest")));
+         && (virDomainUndefineFlags (domain, flags) == 0 || vm_libvirt_fail (error, _ ("cannot undefine the guest")));
 }

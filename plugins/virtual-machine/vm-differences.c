@@ -47,11 +47,11 @@ list_devices (const char *text)
   for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
     {
       g_autofree char *xpath = g_strconcat (VM_DEVICES, kinds[i].devices, NULL);
-      g_auto(GStrv) devices = vm_xml_dump_all (text, xpath);
+      g_auto (GStrv) devices = vm_xml_dump_all (text, xpath);
 
       for (guint j = 0; devices[j] != NULL; j++)
         {
-          g_auto(GStrv) parts = vm_xml_list (devices[j], kinds[i].identity);
+          g_auto (GStrv) parts = vm_xml_list (devices[j], kinds[i].identity);
           g_autofree char *identity = g_strjoinv (" ", parts);
 
           g_ptr_array_add (names, g_strdup_printf ("%s %s", kinds[i].kind, identity));
@@ -64,7 +64,7 @@ list_devices (const char *text)
 GPtrArray *
 vm_differences_list (const char *live, const char *definition)
 {
-  g_autoptr(GPtrArray) present = list_devices (live), defined = list_devices (definition);
+  g_autoptr (GPtrArray) present = list_devices (live), defined = list_devices (definition);
   GPtrArray *messages = g_ptr_array_new_with_free_func (g_free);
   guint cpus = vm_xml_get_cpus (live), defined_cpus = vm_xml_get_cpus (definition), index;
   guint64 memory = vm_xml_get_memory (live) >> 20, defined_memory = vm_xml_get_memory (definition) >> 20;
@@ -74,21 +74,21 @@ vm_differences_list (const char *live, const char *definition)
       g_ptr_array_remove_index (defined, index);
     else
       g_ptr_array_add (messages,
-                       g_strdup_printf (_("only the running guest has “%s”, so a restart or a failover removes "
-                                                    "it; to keep it, attach it again with virsh's option --config"),
-                                           (const char *) present->pdata[i]));
+                       g_strdup_printf (_ ("only the running guest has “%s”, so a restart or a failover removes "
+                                           "it; to keep it, attach it again with virsh's option --config"),
+                                        (const char *) present->pdata[i]));
   for (guint i = 0; i < defined->len; i++)
-    g_ptr_array_add (messages, g_strdup_printf (_("only the definition has “%s”, so a restart or a failover adds it; "
-                                                  "to prevent that, detach it with virsh's option --config"),
-                                                   (const char *) defined->pdata[i]));
+    g_ptr_array_add (messages, g_strdup_printf (_ ("only the definition has “%s”, so a restart or a failover adds it; "
+                                                   "to prevent that, detach it with virsh's option --config"),
+                                                (const char *) defined->pdata[i]));
   if (cpus != defined_cpus)
     g_ptr_array_add (messages,
-                     g_strdup_printf (_("the number of CPUs is %u in the running guest, but %u in its definition"),
-                                         cpus, defined_cpus));
+                     g_strdup_printf (_ ("the number of CPUs is %u in the running guest, but %u in its definition"),
+                                      cpus, defined_cpus));
   /* libvirt rounds the size up to a whole MiB at a start. */
   if (memory > defined_memory + 1 || memory < defined_memory)
     g_ptr_array_add (messages,
-                     g_strdup_printf (_("the memory is %u MiB in the running guest, but %u MiB in its definition"),
-                                         (guint) memory, (guint) defined_memory));
+                     g_strdup_printf (_ ("the memory is %u MiB in the running guest, but %u MiB in its definition"),
+                                      (guint) memory, (guint) defined_memory));
   return messages;
 }

@@ -140,7 +140,7 @@ static VmDisk *
 add_reference (Walk *self, const char *name, VmDiskUse use, const VmDisk *overlay)
 {
   g_autofree char *directory = g_path_get_dirname (overlay->path), *path = NULL;
-  g_autoptr(GUri) uri = strstr (name, "://") != NULL ? g_uri_parse (name, G_URI_FLAGS_NONE, NULL) : NULL;
+  g_autoptr (GUri) uri = strstr (name, "://") != NULL ? g_uri_parse (name, G_URI_FLAGS_NONE, NULL) : NULL;
   g_autofree char *port = uri != NULL && g_uri_get_port (uri) > 0 ? g_strdup_printf ("%d", g_uri_get_port (uri)) : NULL;
   VmDisk *disk;
 
@@ -172,7 +172,7 @@ get_backing_use (const VmDisk *overlay)
 static void
 follow_header (Walk *self, const VmDisk *disk, const char *format, gboolean has_explicit_chain)
 {
-  g_auto(VmImage) image = { NULL };
+  g_auto (VmImage) image = { NULL };
   const VmDisk *backing;
 
   if (self->is_open || disk->path == NULL || g_strcmp0 (format, "qcow2") != 0 || ++self->depth > CHAIN_MAX)
@@ -210,7 +210,7 @@ find_scsi_device (const char *device)
   g_autofree char *bus = vm_xml_get (device, "/hostdev/source/address/@bus"), *directory = NULL;
   g_autofree char *target = vm_xml_get (device, "/hostdev/source/address/@target");
   g_autofree char *unit = vm_xml_get (device, "/hostdev/source/address/@unit");
-  g_autoptr(GDir) entries = NULL;
+  g_autoptr (GDir) entries = NULL;
   const char *name;
 
   if (adapter == NULL || bus == NULL || target == NULL || unit == NULL)
@@ -253,7 +253,7 @@ add_drive (Walk *self, const char *device)
 static GPtrArray *
 walk (Walk self, const char *text)
 {
-  g_auto(GStrv) devices = vm_xml_dump_all (text, "(/devices | /domain/devices | /domstatus/domain/devices)"
+  g_auto (GStrv) devices = vm_xml_dump_all (text, "(/devices | /domain/devices | /domstatus/domain/devices)"
                                                   "/*[self::disk or self::hostdev[@type='scsi']]");
 
   self.disks = g_ptr_array_new_with_free_func ((GDestroyNotify) vm_disk_free);
@@ -326,7 +326,7 @@ vm_disks_find_conflict (const GPtrArray *disks, GVariant *others, VmDiskUse *oth
 {
   for (gsize i = 0; i < g_variant_n_children (others); i++)
     {
-      g_auto(GStrv) keys = NULL;
+      g_auto (GStrv) keys = NULL;
       guchar use;
 
       g_variant_get_child (others, i, "(&sy^as)", NULL, &use, &keys);

@@ -31,7 +31,7 @@ find_unlinked (const char *name, const char *path)
 {
   g_autofree char *pid_path = g_strdup_printf ("/run/libvirt/qemu/%s.pid", name), *pid = NULL, *directory = NULL;
   g_autofree char *wanted = g_strconcat (path, " (deleted)", NULL);
-  g_autoptr(GDir) descriptors = NULL;
+  g_autoptr (GDir) descriptors = NULL;
   const char *number;
 
   if (g_file_test (path, G_FILE_TEST_EXISTS) || !g_file_get_contents (pid_path, &pid, NULL, NULL))
@@ -105,8 +105,8 @@ fail (const char *path, GError **error)
 static GBytes *
 convert (GInputStream *input, gpointer converter, GError **error)
 {
-  g_autoptr(GInputStream) converted = g_converter_input_stream_new (input, converter);
-  g_autoptr(GOutputStream) output = g_memory_output_stream_new_resizable ();
+  g_autoptr (GInputStream) converted = g_converter_input_stream_new (input, converter);
+  g_autoptr (GOutputStream) output = g_memory_output_stream_new_resizable ();
 
   g_filter_input_stream_set_close_base_stream (G_FILTER_INPUT_STREAM (converted), FALSE);
   if (g_output_stream_splice (output, converted, G_OUTPUT_STREAM_SPLICE_CLOSE_TARGET, NULL, error) < 0)
@@ -117,8 +117,8 @@ convert (GInputStream *input, gpointer converter, GError **error)
 static GVariant *
 compress (GInputStream *input, GError **error)
 {
-  g_autoptr(GZlibCompressor) compressor = g_zlib_compressor_new (G_ZLIB_COMPRESSOR_FORMAT_ZLIB, -1);
-  g_autoptr(GBytes) packed = convert (input, compressor, error);
+  g_autoptr (GZlibCompressor) compressor = g_zlib_compressor_new (G_ZLIB_COMPRESSOR_FORMAT_ZLIB, -1);
+  g_autoptr (GBytes) packed = convert (input, compressor, error);
 
   return packed != NULL ? g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE_BYTESTRING, packed, TRUE))
                         : NULL;
@@ -172,7 +172,7 @@ vm_firmware_get_source (const VmFirmware *self)
 GVariant *
 vm_firmware_pack (GBytes *contents)
 {
-  g_autoptr(GInputStream) input = g_memory_input_stream_new_from_bytes (contents);
+  g_autoptr (GInputStream) input = g_memory_input_stream_new_from_bytes (contents);
 
   return compress (input, NULL);
 }
@@ -180,9 +180,9 @@ vm_firmware_pack (GBytes *contents)
 GBytes *
 vm_firmware_unpack (GVariant *packed, GError **error)
 {
-  g_autoptr(GZlibDecompressor) decompressor = g_zlib_decompressor_new (G_ZLIB_COMPRESSOR_FORMAT_ZLIB);
-  g_autoptr(GBytes) bytes = g_variant_get_data_as_bytes (packed);
-  g_autoptr(GInputStream) input = g_memory_input_stream_new_from_bytes (bytes);
+  g_autoptr (GZlibDecompressor) decompressor = g_zlib_decompressor_new (G_ZLIB_COMPRESSOR_FORMAT_ZLIB);
+  g_autoptr (GBytes) bytes = g_variant_get_data_as_bytes (packed);
+  g_autoptr (GInputStream) input = g_memory_input_stream_new_from_bytes (bytes);
 
   return convert (input, decompressor, error);
 }
@@ -191,8 +191,8 @@ vm_firmware_unpack (GVariant *packed, GError **error)
 GVariant *
 vm_firmware_read (const VmFirmware *self, GError **error)
 {
-  g_autoptr(GInputStream) input = NULL;
-  g_autoptr(GVariant) packed = NULL;
+  g_autoptr (GInputStream) input = NULL;
+  g_autoptr (GVariant) packed = NULL;
   int fd = open_source (self);
 
   if (fd < 0)
@@ -213,8 +213,8 @@ gboolean
 vm_firmware_write (const VmFirmware *self, GVariant *packed, GError **error)
 {
   g_autofree char *directory = g_path_get_dirname (self->path), *backup = g_strconcat (self->path, ".replaced", NULL);
-  g_autoptr(GVariant) present = vm_firmware_read (self, NULL);
-  g_autoptr(GBytes) contents = NULL;
+  g_autoptr (GVariant) present = vm_firmware_read (self, NULL);
+  g_autoptr (GBytes) contents = NULL;
   struct stat owner;
 
   if (present != NULL && g_variant_equal (present, packed))

@@ -19,7 +19,7 @@ dup_selector (VmGuest *self, GError **error)
 {
   g_autofree char *domain = cluster_resource_dup_string (self->resource, "Domain"),
                   *path = cluster_resource_dup_string (self->resource, "ConfigFile"), *definition = NULL;
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
 
   if (*domain != '\0')
     return g_steal_pointer (&domain);
@@ -27,7 +27,7 @@ dup_selector (VmGuest *self, GError **error)
   if (definition != NULL)
     return vm_xml_get (definition, "/domain/uuid | /domain[not(uuid)]/name");
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                       problem != NULL ? problem->message : _("set Domain to the name or UUID of a guest"));
+                       problem != NULL ? problem->message : _ ("set Domain to the name or UUID of a guest"));
   return NULL;
 }
 
@@ -35,8 +35,8 @@ static char *
 resolve_selector (VmGuest *self, GError **error)
 {
   g_autofree char *selector = dup_selector (self, error);
-  g_autoptr(virConnect) connection = NULL;
-  g_autoptr(virDomain) domain = NULL;
+  g_autoptr (virConnect) connection = NULL;
+  g_autoptr (virDomain) domain = NULL;
   char uuid[VIR_UUID_STRING_BUFLEN];
 
   if (selector != NULL && g_uuid_string_is_valid (selector))
@@ -54,11 +54,11 @@ gboolean
 vm_guest_check_unclaimed (VmGuest *self, const char *kind, GVariant *value, GError **error)
 {
   ClusterResource *resource = self->resource;
-  g_autoptr(GVariant) arguments = g_variant_ref_sink (g_variant_new ("(s)", resource->id));
-  g_autoptr(GVariant) options =
-               g_variant_ref_sink (g_variant_new_parsed ("{'type': <%s>, %s: %v}", resource->type_name, kind, value));
-  g_autoptr(GError) problem = NULL;
-  g_autoptr(GVariant) reply = resource->ask (resource->ask_data, "LoadState", arguments, options, NULL, &problem);
+  g_autoptr (GVariant) arguments = g_variant_ref_sink (g_variant_new ("(s)", resource->id));
+  g_autoptr (GVariant) options =
+    g_variant_ref_sink (g_variant_new_parsed ("{'type': <%s>, %s: %v}", resource->type_name, kind, value));
+  g_autoptr (GError) problem = NULL;
+  g_autoptr (GVariant) reply = resource->ask (resource->ask_data, "LoadState", arguments, options, NULL, &problem);
 
   if (reply != NULL || !g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS))
     return TRUE;
@@ -102,7 +102,7 @@ virDomain *
 vm_guest_look_up (VmGuest *self, GError **error)
 {
   g_autofree char *uuid = vm_guest_dup_uuid (self, error);
-  g_autoptr(virConnect) connection = uuid != NULL ? vm_guest_connect (self, error) : NULL;
+  g_autoptr (virConnect) connection = uuid != NULL ? vm_guest_connect (self, error) : NULL;
 
   return connection != NULL ? vm_libvirt_look_up (connection, uuid, error) : NULL;
 }
@@ -110,8 +110,8 @@ vm_guest_look_up (VmGuest *self, GError **error)
 char *
 vm_guest_dup_uuid (VmGuest *self, GError **error)
 {
-  g_autoptr(GVariant) state = NULL;
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GVariant) state = NULL;
+  g_autoptr (GError) problem = NULL;
   char *uuid;
 
   g_mutex_lock (&self->lock);
@@ -161,7 +161,7 @@ publish_figures (VmGuest *self)
 void
 vm_guest_set_figures (VmGuest *self, GVariant *figures)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   g_clear_pointer (&self->figures, g_variant_unref);
   self->figures = g_variant_ref_sink (figures);
@@ -172,7 +172,7 @@ vm_guest_set_figures (VmGuest *self, GVariant *figures)
 void
 vm_guest_set_move_to (VmGuest *self, char **nodes)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   if (nodes == NULL && self->move_to == NULL)
     return;

@@ -45,15 +45,15 @@ describe_stop (int reason)
   switch (reason)
     {
     case VIR_DOMAIN_SHUTOFF_SHUTDOWN:
-      return _("the guest has shut down");
+      return _ ("the guest has shut down");
     case VIR_DOMAIN_SHUTOFF_DESTROYED:
-      return _("the guest was powered off outside the cluster");
+      return _ ("the guest was powered off outside the cluster");
     case VIR_DOMAIN_SHUTOFF_CRASHED:
-      return _("the guest has crashed");
+      return _ ("the guest has crashed");
     case VIR_DOMAIN_SHUTOFF_MIGRATED:
-      return _("the guest was migrated outside the cluster");
+      return _ ("the guest was migrated outside the cluster");
     default:
-      return _("the guest is no longer running");
+      return _ ("the guest is no longer running");
     }
 }
 
@@ -90,8 +90,9 @@ check_disk_error (VmGuest *self, virDomain *domain, GError **error)
     {
       disk = virDomainGetDiskErrors (domain, &fault, 1, 0) == 1 ? fault.disk : g_strdup ("?");
       is_full = fault.error == VIR_DOMAIN_DISK_ERROR_NO_SPACE;
-      message = g_strdup_printf (is_full ? _("The guest is paused because the storage of its disk %s is full")
-                                         : _("The guest is paused by an I/O error on its disk %s"), disk);
+      message = g_strdup_printf (is_full ? _ ("The guest is paused because the storage of its disk %s is full")
+                                         : _ ("The guest is paused by an I/O error on its disk %s"),
+                                 disk);
     }
   return resume_after_error (self, domain, message, !is_full && !is_excused (self, "DiskErrorTimeoutMs"), error);
 }
@@ -132,12 +133,12 @@ find_outage (VmGuest *self, const char *live)
   g_autofree char *network = vm_uplink_check (self, is_unresponsive ? NULL : live);
 
   if (is_unresponsive)
-    return g_strdup (_("The guest's QEMU process does not respond. Check its storage"));
+    return g_strdup (_ ("The guest's QEMU process does not respond. Check its storage"));
   if (disk != NULL)
     return g_strdup_printf (
-      _("The guest gets I/O errors from its disk %s. Repair the storage, and restart the guest if it "
-                              "does not recover"),
-         disk);
+      _ ("The guest gets I/O errors from its disk %s. Repair the storage, and restart the guest if it "
+         "does not recover"),
+      disk);
   return g_steal_pointer (&network);
 }
 
@@ -153,7 +154,7 @@ check_running (VmGuest *self, virDomain *domain, GError **error)
   gboolean is_waiting = lost != NULL && g_get_monotonic_time () < health->excused_until;
 
   if (has_hung && !is_excused (self, "HangTimeoutMs"))
-    return fail (error, _("the guest's QEMU process is hung"));
+    return fail (error, _ ("the guest's QEMU process is hung"));
   if (lost == NULL)
     health->storage_silent_since = 0;
   else if (has_expired (self, &health->storage_silent_since, "HangTimeoutMs") && !is_waiting
@@ -212,10 +213,10 @@ check_state (VmGuest *self, virDomain *domain, int state, int reason, GError **e
   if (state == VIR_DOMAIN_CRASHED || (is_paused && reason == VIR_DOMAIN_PAUSED_CRASHED))
     return fail (error, describe_stop (VIR_DOMAIN_SHUTOFF_CRASHED));
   if (is_paused && reason == VIR_DOMAIN_PAUSED_WATCHDOG)
-    return fail (error, _("the guest's watchdog has expired"));
+    return fail (error, _ ("the guest's watchdog has expired"));
   if (is_paused && reason == PAUSED_API_ERROR)
-    return resume_after_error (self, domain,
-                               _("The guest is paused because an operation of libvirt has failed"), TRUE, error);
+    return resume_after_error (self, domain, _ ("The guest is paused because an operation of libvirt has failed"), TRUE,
+                               error);
   if (is_paused && reason == VIR_DOMAIN_PAUSED_IOERROR)
     return check_disk_error (self, domain, error);
   /* The repeated request may still fail. */
@@ -225,9 +226,9 @@ check_state (VmGuest *self, virDomain *domain, int state, int reason, GError **e
   if (is_paused
       && (reason == VIR_DOMAIN_PAUSED_USER || reason == VIR_DOMAIN_PAUSED_UNKNOWN
           || reason == VIR_DOMAIN_PAUSED_FROM_SNAPSHOT || reason > PAUSED_API_ERROR))
-    outage = _("The guest is paused. To continue it, use “virsh resume”");
+    outage = _ ("The guest is paused. To continue it, use “virsh resume”");
   else if (state == VIR_DOMAIN_PMSUSPENDED)
-    outage = _("The guest has suspended itself. To wake it, use “virsh dompmwakeup”");
+    outage = _ ("The guest has suspended itself. To wake it, use “virsh dompmwakeup”");
   else if (state == VIR_DOMAIN_RUNNING)
     return check_running (self, domain, error);
   cluster_resource_set_degraded (self->resource, "outage", outage, NULL);
@@ -238,8 +239,8 @@ gboolean
 vm_is_alive (ClusterResource *resource, GError **error)
 {
   VmGuest *self = cluster_resource_get_instance (resource);
-  g_autoptr(GError) problem = NULL;
-  g_autoptr(virDomain) domain = vm_guest_look_up (self, &problem);
+  g_autoptr (GError) problem = NULL;
+  g_autoptr (virDomain) domain = vm_guest_look_up (self, &problem);
   g_autofree char *message = NULL;
   int state, reason;
 
@@ -250,15 +251,15 @@ vm_is_alive (ClusterResource *resource, GError **error)
 
       cluster_resource_set_degraded (
         resource, "libvirt",
-        is_unasked ? _("The guest's state is unknown, because hung guests on this node block its check") : NULL, NULL);
+        is_unasked ? _ ("The guest's state is unknown, because hung guests on this node block its check") : NULL, NULL);
       return check_state (self, domain, state, reason, error);
     }
   if (domain != NULL)
-    vm_libvirt_fail (&problem, _("cannot read the guest's state"));
+    vm_libvirt_fail (&problem, _ ("cannot read the guest's state"));
   if (problem->code == CLUSTER_ERROR_NOT_FOUND ? !vm_process_exists (self) : vm_process_has_exited (self))
     return check_stopped (self, VIR_DOMAIN_SHUTOFF_UNKNOWN, error);
   forget_running (self);
-  message = g_strdup_printf (_("The guest's state is unknown: %s"), problem->message);
+  message = g_strdup_printf (_ ("The guest's state is unknown: %s"), problem->message);
   cluster_resource_set_degraded (resource, "libvirt", message, NULL);
   return TRUE;
 }
@@ -268,8 +269,8 @@ void
 vm_check_storage_now (ClusterResource *resource)
 {
   VmGuest *self = cluster_resource_get_instance (resource);
-  g_autoptr(virDomain) domain = vm_guest_look_up (self, NULL);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (virDomain) domain = vm_guest_look_up (self, NULL);
+  g_autoptr (GError) error = NULL;
 
   if (domain != NULL && vm_guest_is_qemu (self))
     vm_ping_refresh (self->ping, domain);

@@ -92,8 +92,8 @@ add_remote_file (GPtrArray *keys, char **mount, char **source, const char *path,
   g_autofree char *joined = g_build_filename ("/", export != NULL ? export : tail, root, path + strlen (point), NULL);
   g_autofree char *remote = g_canonicalize_filename (joined, "/");
   g_autofree char *pattern = g_strdup_printf ("^v\\d +(\\S+) +\\S+ +%s +(\\S+)", mount[2]);
-  g_autoptr(GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE, 0, NULL);
-  g_autoptr(GMatchInfo) match = NULL;
+  g_autoptr (GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE, 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
 
   add_key (keys, "remote:%" G_GUINT64_FORMAT ":%s", inode, remote);
   if (volumes != NULL && g_regex_match (regex, volumes, 0, &match))
@@ -108,13 +108,13 @@ static void
 add_if_remote (GPtrArray *keys, const char *device, const char *path, guint64 inode)
 {
   g_autofree char *table = read_value (vm_identity_get_root (), "proc/self/mountinfo");
-  g_auto(GStrv) lines = g_strsplit (table != NULL ? table : "", "\n", -1);
+  g_auto (GStrv) lines = g_strsplit (table != NULL ? table : "", "\n", -1);
 
   for (guint i = 0; lines[i] != NULL; i++)
     {
       const char *separator = strstr (lines[i], " - ");
-      g_auto(GStrv) mount = separator != NULL && strstr (lines[i], device) ? g_strsplit (lines[i], " ", 6) : NULL;
-      g_auto(GStrv) source = mount != NULL ? g_strsplit (separator + 3, " ", 3) : NULL;
+      g_auto (GStrv) mount = separator != NULL && strstr (lines[i], device) ? g_strsplit (lines[i], " ", 6) : NULL;
+      g_auto (GStrv) source = mount != NULL ? g_strsplit (separator + 3, " ", 3) : NULL;
       g_autofree char *point = NULL;
 
       if (mount == NULL || g_strv_length (mount) < 6 || g_strv_length (source) < 2 || !g_str_equal (mount[2], device))
@@ -142,7 +142,7 @@ add_file (GPtrArray *keys, dev_t device, guint64 inode, const char *path)
   g_autofree char *directory = build_device_directory (major (device), minor (device));
   g_autofree char *number = g_path_get_basename (directory),
                   *part = g_strdup_printf ("inode:%" G_GUINT64_FORMAT, inode);
-  g_autoptr(GPtrArray) outer = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) outer = g_ptr_array_new_with_free_func (g_free);
 
   add_local (outer, number);
   if (g_file_test (directory, G_FILE_TEST_EXISTS))
@@ -157,7 +157,7 @@ add_loop (GPtrArray *keys, const char *directory, const char *node)
 {
   g_autofree char *name = g_path_get_basename (directory), *usual = g_build_filename ("/dev", name, NULL);
   g_autofree char *path = read_value (directory, "loop/backing_file");
-  g_autoptr(GPtrArray) file = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) file = g_ptr_array_new_with_free_func (g_free);
   int fd = path != NULL ? open (node != NULL ? node : usual, O_RDONLY | O_CLOEXEC | O_NONBLOCK) : -1;
   struct loop_info64 info;
 
@@ -177,7 +177,7 @@ add_loop (GPtrArray *keys, const char *directory, const char *node)
 static void
 add_iscsi_lun (GPtrArray *keys, const char *directory)
 {
-  g_auto(GStrv) parts = g_regex_split_simple ("/(session\\d+)/target[^/]+/\\d+:\\d+:\\d+:(\\d+)/", directory, 0, 0);
+  g_auto (GStrv) parts = g_regex_split_simple ("/(session\\d+)/target[^/]+/\\d+:\\d+:\\d+:(\\d+)/", directory, 0, 0);
   g_autofree char *session = NULL, *target = NULL;
 
   if (g_strv_length (parts) < 3)
@@ -216,8 +216,8 @@ add_stacked (GPtrArray *keys, const char *directory)
 {
   g_autofree char *slaves = g_build_filename (directory, "slaves", NULL), *part = NULL;
   g_autofree char *uuid = read_value (directory, "dm/uuid"), *name = read_value (directory, "dm/name");
-  g_autoptr(GPtrArray) below = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr(GDir) entries = g_dir_open (slaves, 0, NULL);
+  g_autoptr (GPtrArray) below = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GDir) entries = g_dir_open (slaves, 0, NULL);
   gboolean has_id = FALSE;
   const char *entry;
 
@@ -256,7 +256,7 @@ add_device (GPtrArray *keys, const char *directory, const char *node)
   if (partition != NULL)
     {
       g_autofree char *parent = g_path_get_dirname (real), *part = g_strconcat ("part:", partition, NULL);
-      g_autoptr(GPtrArray) whole = g_ptr_array_new_with_free_func (g_free);
+      g_autoptr (GPtrArray) whole = g_ptr_array_new_with_free_func (g_free);
 
       add_device (whole, parent, NULL);
       add_contained (keys, whole, part);
@@ -312,11 +312,11 @@ add_pool (GPtrArray *keys, const char *directory, const struct stat *info)
 char **
 vm_identity_of_place (const char *path)
 {
-  g_auto(GStrv) own = vm_identity_of_path (path);
+  g_auto (GStrv) own = vm_identity_of_path (path);
   g_autofree char *real = own != NULL ? realpath (path, NULL) : NULL;
   g_autofree char *directory = real != NULL ? g_path_get_dirname (real) : NULL;
-  g_autoptr(GPtrArray) outer = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr(GRegex) unstable = NULL;
+  g_autoptr (GPtrArray) outer = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GRegex) unstable = NULL;
   gboolean is_nfs = FALSE;
   GPtrArray *keys;
   struct stat info;
@@ -351,7 +351,7 @@ char **
 vm_identity_of_attached (void)
 {
   g_autofree char *all = g_build_filename (vm_identity_get_root (), "sys/dev/block", NULL);
-  g_autoptr(GDir) entries = g_dir_open (all, 0, NULL);
+  g_autoptr (GDir) entries = g_dir_open (all, 0, NULL);
   GPtrArray *keys = g_ptr_array_new ();
   const char *number;
 
@@ -386,11 +386,11 @@ cancel_cb (gpointer cancellable)
 static GList *
 resolve (const char *host)
 {
-  g_autoptr(GMainContext) context = g_main_context_new ();
-  g_autoptr(GResolver) resolver = g_resolver_get_default ();
-  g_autoptr(GCancellable) cancellable = g_cancellable_new ();
-  g_autoptr(GSource) timeout = g_timeout_source_new (RESOLVE_MS);
-  g_autoptr(GAsyncResult) result = NULL;
+  g_autoptr (GMainContext) context = g_main_context_new ();
+  g_autoptr (GResolver) resolver = g_resolver_get_default ();
+  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
+  g_autoptr (GSource) timeout = g_timeout_source_new (RESOLVE_MS);
+  g_autoptr (GAsyncResult) result = NULL;
 
   g_source_set_callback (timeout, cancel_cb, cancellable, NULL);
   g_source_attach (timeout, context);

@@ -87,7 +87,7 @@ event_cb (int event, int detail, gpointer user_data)
   if (event == VIR_DOMAIN_EVENT_STOPPED)
     note_stop (guest, detail);
   wake (self, &self->has_event);
-  cluster_resource_suspect (guest->resource, _("libvirt has reported a change of the guest"));
+  cluster_resource_suspect (guest->resource, _ ("libvirt has reported a change of the guest"));
 }
 
 /* Returns: whether the guest was undefined, and is not defined again yet */
@@ -161,7 +161,7 @@ inspect (VmKeeper *self, virDomain *domain)
   self->definition_path = g_strdup_printf (stays_transient (self, domain, live) ? STATUS_PATH : VM_DEFINITION_PATH,
                                            virDomainGetName (domain));
   if (virDomainGetAutostart (domain, &autostart) == 0 && autostart && virDomainSetAutostart (domain, 0) == 0)
-    cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, _("turned off libvirt's autostart for the guest"));
+    cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, _ ("turned off libvirt's autostart for the guest"));
   report_figures (self->guest, domain, uuid, live);
   if (vm_process_exists (self->guest))
     vm_node_start_shutdown_target ();
@@ -172,8 +172,8 @@ inspect (VmKeeper *self, virDomain *domain)
 static gboolean
 save (VmKeeper *self)
 {
-  g_autoptr(virDomain) domain = vm_guest_look_up (self->guest, NULL);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (virDomain) domain = vm_guest_look_up (self->guest, NULL);
+  g_autoptr (GError) error = NULL;
   g_autofree char *message = NULL;
   int state = VIR_DOMAIN_NOSTATE;
 
@@ -182,8 +182,8 @@ save (VmKeeper *self)
   self->failures = vm_state_save (self->guest, domain, self->mode, &error) ? 0 : self->failures + 1;
   if (self->failures > FAILURES_TOLERATED)
     message = g_strdup_printf (
-      _("Changes to the guest's definition, UEFI variables and TPM are not saved, so a failover would lose them: %s"),
-         error->message);
+      _ ("Changes to the guest's definition, UEFI variables and TPM are not saved, so a failover would lose them: %s"),
+      error->message);
   cluster_resource_set_degraded (self->guest->resource, "unsaved", message, NULL);
   if (domain != NULL && state != VIR_DOMAIN_SHUTOFF)
     inspect (self, domain);

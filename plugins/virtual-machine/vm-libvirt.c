@@ -176,7 +176,7 @@ reopen (gpointer data)
     }
   link->connection = vm_sockets_connect (link->uri, &fd);
   if (link->connection == NULL)
-    vm_libvirt_fail (&error, _("cannot connect to libvirt"));
+    vm_libvirt_fail (&error, _ ("cannot connect to libvirt"));
   else
     {
       link->socket = fd >= 0 ? fcntl (fd, F_DUPFD_CLOEXEC, 0) : -1;
@@ -203,7 +203,7 @@ reopen (gpointer data)
 virConnect *
 vm_libvirt_connect (const char *uri, GError **error)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&links_lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&links_lock);
   Link *link;
 
   initialize ();
@@ -223,7 +223,7 @@ vm_libvirt_connect (const char *uri, GError **error)
   while (link->opening_since != 0)
     if (!g_cond_wait_until (&opened, &links_lock, link->opening_since + OPEN_TIMEOUT_US))
       {
-        g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("libvirt does not respond"));
+        g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _ ("libvirt does not respond"));
         return NULL;
       }
   if (link->connection == NULL)
@@ -243,7 +243,7 @@ vm_libvirt_is_installed (const char *uri, GError **error)
       || g_file_test ("/run/libvirt", G_FILE_TEST_EXISTS))
     return TRUE;
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                       _("the libvirt daemon is not installed on this node"));
+                       _ ("the libvirt daemon is not installed on this node"));
   return FALSE;
 }
 
@@ -266,7 +266,7 @@ vm_libvirt_look_up (virConnect *connection, const char *name_or_uuid, GError **e
                                                             : virDomainLookupByName (connection, name_or_uuid);
 
   if (domain == NULL)
-    vm_libvirt_fail (error, _("cannot find the guest"));
+    vm_libvirt_fail (error, _ ("cannot find the guest"));
   return domain;
 }
 

@@ -37,7 +37,7 @@ read_status (VmGuest *self)
   if (status.domain != NULL
       && (virDomainGetState (status.domain, &status.state, &status.reason, 0) != 0
           || status.state == VIR_DOMAIN_NOSTATE))
-    vm_libvirt_fail (&status.error, _("cannot read the guest's state"));
+    vm_libvirt_fail (&status.error, _ ("cannot read the guest's state"));
   if (g_error_matches (status.error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS)
       || (g_error_matches (status.error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND) && !vm_process_exists (self)))
     status.state = VIR_DOMAIN_SHUTOFF;
@@ -47,18 +47,18 @@ read_status (VmGuest *self)
 static void
 save_or_log (VmGuest *self, virDomain *domain, VmSave mode)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (!vm_state_save (self, domain, mode, &error))
     cluster_resource_log (self->resource, G_LOG_LEVEL_WARNING,
-                          _("cannot save the guest's definition, UEFI variables and TPM state: %s"), error->message);
+                          _ ("cannot save the guest's definition, UEFI variables and TPM state: %s"), error->message);
 }
 
 static ClusterResourceResult
 boot (VmGuest *self, GError **error)
 {
-  g_autoptr(virDomain) domain = vm_state_restore (self, error);
-  g_autoptr(VmAnnouncement) claim = domain != NULL ? vm_claim_disks (self, domain, error) : NULL;
+  g_autoptr (virDomain) domain = vm_state_restore (self, error);
+  g_autoptr (VmAnnouncement) claim = domain != NULL ? vm_claim_disks (self, domain, error) : NULL;
   gboolean is_started;
 
   if (domain == NULL && error != NULL && g_error_matches (*error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE))
@@ -69,7 +69,7 @@ boot (VmGuest *self, GError **error)
       || g_cancellable_set_error_if_cancelled (cluster_resource_get_cancellable (self->resource), error))
     return CLUSTER_RESOURCE_FAILED;
   g_atomic_int_set (&self->is_start_unclear, TRUE);
-  is_started = vm_media_start (self, domain) == 0 || vm_libvirt_fail (error, _("cannot start the guest"));
+  is_started = vm_media_start (self, domain) == 0 || vm_libvirt_fail (error, _ ("cannot start the guest"));
   g_atomic_int_set (&self->is_start_unclear, !is_started && virConnectIsAlive (virDomainGetConnect (domain)) != 1);
   vm_admission_set (self, VM_ADMIT_NOTHING, NULL);
   if (!is_started)
@@ -82,7 +82,7 @@ boot (VmGuest *self, GError **error)
 static ClusterResourceResult
 boot_or_adopt (VmGuest *self, VmSave *mode, GError **error)
 {
-  g_auto(Status) status = read_status (self);
+  g_auto (Status) status = read_status (self);
 
   if (status.state == VIR_DOMAIN_SHUTOFF)
     return boot (self, error);
@@ -129,12 +129,12 @@ shut_down (VmGuest *self)
 
   for (gint64 now = began; now < end; now = g_get_monotonic_time ())
     {
-      g_auto(Status) status = read_status (self);
+      g_auto (Status) status = read_status (self);
 
       if (status.state == VIR_DOMAIN_SHUTOFF || vm_process_has_exited (self)
           || !cluster_resource_report (self->resource, (guint) ((now - began) / G_TIME_SPAN_SECOND) + 1, "%s",
                                        status.error != NULL ? status.error->message
-                                                            : _("waiting for the guest to shut down")))
+                                                            : _ ("waiting for the guest to shut down")))
         return;
       if (status.error == NULL && now >= request_due)
         {
@@ -145,7 +145,7 @@ shut_down (VmGuest *self)
       g_usleep (POLL_US);
     }
   cluster_resource_log (self->resource, G_LOG_LEVEL_WARNING,
-                        _("the guest did not shut down within ShutdownTimeoutMs, so it is powered off"));
+                        _ ("the guest did not shut down within ShutdownTimeoutMs, so it is powered off"));
 }
 
 /* Whether a guest can be running although libvirt does not answer and no process was found. */
@@ -163,7 +163,7 @@ may_be_hidden (VmGuest *self)
 static gboolean
 destroy_and_save (VmGuest *self, VmSave mode, GError **error)
 {
-  g_auto(Status) status = read_status (self);
+  g_auto (Status) status = read_status (self);
 
   if (status.state == VIR_DOMAIN_NOSTATE && may_be_hidden (self))
     {
@@ -172,7 +172,7 @@ destroy_and_save (VmGuest *self, VmSave mode, GError **error)
     }
   if (status.error == NULL && status.state != VIR_DOMAIN_SHUTOFF && virDomainDestroy (status.domain) != 0
       && virGetLastErrorCode () != VIR_ERR_OPERATION_INVALID && virGetLastErrorCode () != VIR_ERR_NO_DOMAIN)
-    return vm_libvirt_fail (error, _("cannot power off the guest"));
+    return vm_libvirt_fail (error, _ ("cannot power off the guest"));
   g_atomic_int_set (&self->is_start_unclear, FALSE);
   if (mode != VM_SAVE_OFFER)
     save_or_log (self, status.domain, mode);
@@ -191,7 +191,7 @@ power_off (VmGuest *self, GError **error)
     {
       g_set_error_literal (
         error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-        _("the guest's QEMU process was killed but has not exited; its storage may be unresponsive"));
+        _ ("the guest's QEMU process was killed but has not exited; its storage may be unresponsive"));
       return FALSE;
     }
   mode = vm_keeper_stop (self);
@@ -201,7 +201,7 @@ power_off (VmGuest *self, GError **error)
     {
       g_set_error_literal (
         error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-        _("the guest was migrated outside the cluster and may still run on that host; shut it down there"));
+        _ ("the guest was migrated outside the cluster and may still run on that host; shut it down there"));
       return FALSE;
     }
   /* A node without a lease can save nothing, and has no time to wait for libvirt. */
@@ -249,7 +249,7 @@ vm_offline (ClusterResource *resource, GError **error)
 void
 vm_terminate (ClusterResource *resource)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (!power_off (cluster_resource_get_instance (resource), &error))
     cluster_resource_signal_remains (resource, "%s", error->message);
@@ -260,7 +260,7 @@ vm_probe (ClusterResource *resource, char **finding, GError **error)
 {
   VmGuest *self = cluster_resource_get_instance (resource);
   g_autofree char *uri = cluster_resource_dup_string (resource, "Hypervisor");
-  g_auto(Status) status = read_status (self);
+  g_auto (Status) status = read_status (self);
 
   if (!vm_libvirt_is_installed (uri, error))
     return CLUSTER_PROBE_STOPPED;
@@ -272,7 +272,7 @@ vm_probe (ClusterResource *resource, char **finding, GError **error)
   if (status.state == VIR_DOMAIN_PAUSED
       && (status.reason == VIR_DOMAIN_PAUSED_MIGRATION || status.reason == VIR_DOMAIN_PAUSED_STARTING_UP))
     {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("libvirt is starting or migrating the guest"));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _ ("libvirt is starting or migrating the guest"));
       return CLUSTER_PROBE_UNKNOWN;
     }
   /* A start waits for the probes, so it learns of every change and conflict. */
@@ -281,6 +281,6 @@ vm_probe (ClusterResource *resource, char **finding, GError **error)
   vm_state_report_demands (self, NULL);
   if (status.state == VIR_DOMAIN_SHUTOFF)
     return CLUSTER_PROBE_STOPPED;
-  *finding = g_strdup_printf (_("the guest “%s” is active in libvirt"), virDomainGetName (status.domain));
+  *finding = g_strdup_printf (_ ("the guest “%s” is active in libvirt"), virDomainGetName (status.domain));
   return status.state == VIR_DOMAIN_CRASHED ? CLUSTER_PROBE_PARTIAL : CLUSTER_PROBE_RUNNING;
 }

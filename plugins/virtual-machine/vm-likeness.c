@@ -32,9 +32,9 @@ static GPtrArray *
 read_table (const char *name, const char *pattern)
 {
   g_autofree char *path = g_build_filename (vm_identity_get_root (), name, NULL), *text = NULL;
-  g_autoptr(GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE | G_REGEX_RAW, 0, NULL);
+  g_autoptr (GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE | G_REGEX_RAW, 0, NULL);
   GPtrArray *rows = g_ptr_array_new_with_free_func ((GDestroyNotify) g_strfreev);
-  g_autoptr(GMatchInfo) match = NULL;
+  g_autoptr (GMatchInfo) match = NULL;
 
   g_regex_match (regex, g_file_get_contents (path, &text, NULL, NULL) ? text : "", 0, &match);
   for (; g_match_info_matches (match); g_match_info_next (match, NULL))
@@ -51,7 +51,7 @@ read_table (const char *name, const char *pattern)
 static gboolean
 is_needed_at_boot (const char *point)
 {
-  g_autoptr(GPtrArray) entries = read_table ("etc/fstab", "^\\h*([^#\\s]\\S*)\\h+(/\\S*)\\h+\\S+\\h+(\\S+)");
+  g_autoptr (GPtrArray) entries = read_table ("etc/fstab", "^\\h*([^#\\s]\\S*)\\h+(/\\S*)\\h+\\S+\\h+(\\S+)");
 
   for (guint i = 0; i < entries->len; i++)
     {
@@ -67,7 +67,7 @@ is_needed_at_boot (const char *point)
 static gboolean
 is_on_own_file_system (const char *file)
 {
-  g_autoptr(GPtrArray) mounts = read_table ("proc/self/mountinfo", "^\\d+ \\d+ (\\S+) \\S+ (\\S+) .*? - (\\S+)");
+  g_autoptr (GPtrArray) mounts = read_table ("proc/self/mountinfo", "^\\d+ \\d+ (\\S+) \\S+ (\\S+) .*? - (\\S+)");
   g_autofree char *real = realpath (file, NULL), *path = g_strconcat (real != NULL ? real : file, "/", NULL);
   char **top = NULL;
 
@@ -107,8 +107,8 @@ mark_device (GStrvBuilder *keys, dev_t device)
 char **
 vm_likeness_describe (const char *path)
 {
-  g_auto(GStrv) place = vm_identity_of_place (path);
-  g_autoptr(GStrvBuilder) keys = g_strv_builder_new ();
+  g_auto (GStrv) place = vm_identity_of_place (path);
+  g_autoptr (GStrvBuilder) keys = g_strv_builder_new ();
   struct stat info;
   gboolean is_own;
 
@@ -151,7 +151,7 @@ vm_likeness_compare (const char *const *first, const char *const *second, gboole
 char **
 vm_likeness_inherit (const char *const *keys, const char *const *former, const char *former_node)
 {
-  g_autoptr(GStrvBuilder) all = g_strv_builder_new ();
+  g_autoptr (GStrvBuilder) all = g_strv_builder_new ();
   g_autofree char *mark = g_strconcat (MARK_NODE, former_node, NULL);
 
   g_strv_builder_addv (all, (const char **) keys);
@@ -167,7 +167,7 @@ vm_likeness_inherit (const char *const *keys, const char *const *former, const c
 static gboolean
 is_attached (const char *const *keys)
 {
-  g_auto(GStrv) attached = vm_identity_of_attached ();
+  g_auto (GStrv) attached = vm_identity_of_attached ();
 
   return vm_identity_overlaps (keys, (const char *const *) attached);
 }

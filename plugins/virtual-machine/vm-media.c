@@ -11,7 +11,7 @@
 static char *
 eject_missing (VmGuest *guest, const char *definition, virConnect *connection)
 {
-  g_autoptr(GPtrArray) disks = vm_disks_list (definition, connection);
+  g_autoptr (GPtrArray) disks = vm_disks_list (definition, connection);
   char *changed = NULL;
 
   for (guint i = 0; i < disks->len; i++)
@@ -22,8 +22,8 @@ eject_missing (VmGuest *guest, const char *definition, virConnect *connection)
       if (!disk->is_removable || disk->keys != NULL || disk->target == NULL)
         continue;
       cluster_resource_log (guest->resource, G_LOG_LEVEL_WARNING,
-                            _("“%s” does not exist, so the guest starts with an empty drive %s"), disk->name,
-                               disk->target);
+                            _ ("“%s” does not exist, so the guest starts with an empty drive %s"), disk->name,
+                            disk->target);
       before = changed;
       changed = vm_xml_eject (before != NULL ? before : definition, disk->target);
     }
@@ -37,7 +37,7 @@ vm_media_start (VmGuest *guest, virDomain *domain)
   virConnect *connection = virDomainGetConnect (domain);
   g_autofree char *definition = virDomainGetXMLDesc (domain, VIR_DOMAIN_XML_INACTIVE | VIR_DOMAIN_XML_SECURE);
   g_autofree char *changed = eject_missing (guest, definition, connection);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   virDomain *started;
 
   if (changed == NULL)

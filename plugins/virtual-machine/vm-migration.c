@@ -21,13 +21,13 @@ static gboolean
 read_state (virDomain *domain, int *state, int *reason, GError **error)
 {
   return virDomainGetState (domain, state, reason, 0) == 0
-         || vm_libvirt_fail (error, _("cannot query the guest's migration"));
+         || vm_libvirt_fail (error, _ ("cannot query the guest's migration"));
 }
 
 static ClusterCopyState
 not_ended (GError **error)
 {
-  refuse (error, _("libvirt has not ended the migration yet"));
+  refuse (error, _ ("libvirt has not ended the migration yet"));
   return CLUSTER_COPY_UNKNOWN;
 }
 
@@ -103,7 +103,7 @@ resume_once (VmGuest *guest, gboolean is_source, GError **error)
     return CLUSTER_COPY_ABSENT;
   if (is_paused_by_migration (state, reason, is_source) && virDomainResume (domain) < 0)
     {
-      vm_libvirt_fail (error, _("cannot resume the guest"));
+      vm_libvirt_fail (error, _ ("cannot resume the guest"));
       return virConnectIsAlive (virDomainGetConnect (domain)) == 1 ? CLUSTER_COPY_PAUSED : CLUSTER_COPY_UNKNOWN;
     }
   virDomainGetUUIDString (domain, uuid);
@@ -153,13 +153,13 @@ vm_migrate_to (ClusterResource *resource, const ClusterMigration *migration, GEr
   if (domain == NULL || !read_state (domain, &state, &reason, error))
     return CLUSTER_RESOURCE_FAILED;
   if (!vm_guest_is_qemu (guest))
-    return refuse (error, _("only QEMU guests migrate live; set AllowMigrate=no, or move the group with --cold"));
+    return refuse (error, _ ("only QEMU guests migrate live; set AllowMigrate=no, or move the group with --cold"));
   if (guest->health.resting_since != 0)
     return refuse (error,
-                   _("the guest was shut down outside the cluster; start it first, or move the group with --cold"));
+                   _ ("the guest was shut down outside the cluster; start it first, or move the group with --cold"));
   /* The target would resume it. */
   if (state != VIR_DOMAIN_RUNNING)
-    return refuse (error, _("the guest is paused or shutting down, and only a running guest migrates"));
+    return refuse (error, _ ("the guest is paused or shutting down, and only a running guest migrates"));
   g_atomic_int_set (&guest->is_leaving, TRUE);
   return vm_transfer_run (resource, domain, host, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
 }
@@ -173,7 +173,7 @@ vm_migrate_from (ClusterResource *resource, const ClusterMigration *migration, G
 
   vm_admission_set (guest, VM_ADMIT_NOTHING, NULL);
   if (copy == CLUSTER_COPY_ABSENT)
-    return refuse (error, _("the guest was lost during its live migration"));
+    return refuse (error, _ ("the guest was lost during its live migration"));
   return copy == CLUSTER_COPY_RUNNING ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;
 }
 

@@ -23,9 +23,9 @@ static gint64 changed_at; /* monotonic time, or 0 */
 static GVariant *
 call_systemd (const char *path, const char *interface, const char *method, GVariant *arguments)
 {
-  g_autoptr(GVariant) owned = g_variant_ref_sink (arguments);
+  g_autoptr (GVariant) owned = g_variant_ref_sink (arguments);
   g_autofree char *address = g_dbus_address_get_for_bus_sync (G_BUS_TYPE_SYSTEM, NULL, NULL);
-  g_autoptr(GDBusConnection) bus = g_dbus_connection_new_for_address_sync (
+  g_autoptr (GDBusConnection) bus = g_dbus_connection_new_for_address_sync (
     address, G_DBUS_CONNECTION_FLAGS_AUTHENTICATION_CLIENT | G_DBUS_CONNECTION_FLAGS_MESSAGE_BUS_CONNECTION, NULL, NULL,
     NULL);
 
@@ -38,8 +38,8 @@ call_systemd (const char *path, const char *interface, const char *method, GVari
 static gboolean
 has_property (const char *path, const char *interface, const char *name, const char *value)
 {
-  g_autoptr(GVariant) reply = call_systemd (path, PROPERTIES, "Get", g_variant_new ("(ss)", interface, name));
-  g_autoptr(GVariant) expected = g_variant_ref_sink (g_variant_new_parsed ("(<%s>,)", value));
+  g_autoptr (GVariant) reply = call_systemd (path, PROPERTIES, "Get", g_variant_new ("(ss)", interface, name));
+  g_autoptr (GVariant) expected = g_variant_ref_sink (g_variant_new_parsed ("(<%s>,)", value));
 
   return reply != NULL && g_variant_equal (reply, expected);
 }
@@ -61,8 +61,8 @@ build_change_path (void)
 void
 vm_node_start_shutdown_target (void)
 {
-  G_GNUC_UNUSED g_autoptr(GVariant) reply = call_systemd (
-    SYSTEMD_PATH, MANAGER, "StartUnit", g_variant_new ("(ss)", "virt-guest-shutdown.target", "fail"));
+  G_GNUC_UNUSED g_autoptr (GVariant) reply =
+    call_systemd (SYSTEMD_PATH, MANAGER, "StartUnit", g_variant_new ("(ss)", "virt-guest-shutdown.target", "fail"));
 }
 
 /*
@@ -107,7 +107,7 @@ guint
 vm_node_watch_disks (ClusterReview *review, guint age_ms)
 {
   g_autofree char *path = build_change_path ();
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&change_lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&change_lock);
 
   cluster_review_watch_path (review, path);
   return changed_at != 0 ? MIN (age_ms, (g_get_monotonic_time () - changed_at) / G_TIME_SPAN_MILLISECOND) : age_ms;

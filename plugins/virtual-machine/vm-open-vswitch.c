@@ -35,9 +35,9 @@ static GHashTable *answers; /* command -> Answer */
 static char *
 run (const char *command)
 {
-  g_autoptr(GSubprocess) process = NULL;
+  g_autoptr (GSubprocess) process = NULL;
   g_autofree char *output = NULL;
-  g_auto(GStrv) argv = NULL;
+  g_auto (GStrv) argv = NULL;
 
   if (g_shell_parse_argv (command, NULL, &argv, NULL))
     process = g_subprocess_newv ((const char *const *) argv,
@@ -52,7 +52,7 @@ run (const char *command)
 static char **
 ask (const char *verb, const char *name)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   g_autofree char *quoted = name != NULL ? g_shell_quote (name) : NULL;
   g_autofree char *command = g_strjoin (" ", "ovs-vsctl --timeout=2", verb, quoted, NULL);
   Answer *answer;
@@ -79,7 +79,7 @@ ask (const char *verb, const char *name)
 static void
 add_bridge (GPtrArray *bridges, const char *verb, const char *name)
 {
-  g_auto(GStrv) lines = ask (verb, name);
+  g_auto (GStrv) lines = ask (verb, name);
 
   if (lines[0] != NULL && !g_ptr_array_find_with_equal_func (bridges, lines[0], g_str_equal, NULL))
     g_ptr_array_add (bridges, g_strdup (lines[0]));
@@ -105,19 +105,19 @@ is_uplink (struct nl_sock *kernel, const char *name, const char *type)
 VmUplinks
 vm_open_vswitch_count_ports (struct nl_sock *kernel, const char *bridge)
 {
-  g_autoptr(GPtrArray) bridges = g_ptr_array_new_with_free_func (g_free);
-  g_auto(GStrv) interfaces = ask (LIST_INTERFACES, NULL);
+  g_autoptr (GPtrArray) bridges = g_ptr_array_new_with_free_func (g_free);
+  g_auto (GStrv) interfaces = ask (LIST_INTERFACES, NULL);
   VmUplinks ports = { 0 };
 
   g_ptr_array_add (bridges, g_strdup (bridge));
   for (guint i = 0; i < bridges->len; i++)
     {
-      g_auto(GStrv) names = ask ("list-ifaces", bridges->pdata[i]);
+      g_auto (GStrv) names = ask ("list-ifaces", bridges->pdata[i]);
 
       add_bridge (bridges, "br-to-parent", bridges->pdata[i]);
       for (guint j = 0; interfaces[j] != NULL; j++)
         {
-          g_auto(GStrv) row = g_strsplit (interfaces[j], ",", N_COLUMNS);
+          g_auto (GStrv) row = g_strsplit (interfaces[j], ",", N_COLUMNS);
 
           if (g_strv_length (row) < N_COLUMNS || !g_strv_contains ((const char *const *) names, row[COLUMN_NAME]))
             continue;

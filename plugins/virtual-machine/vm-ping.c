@@ -88,7 +88,7 @@ read_counters (virDomain *domain, const char *target, Counters *counters)
 static gboolean
 take_counters (VmPing *self, const char *alias, const char *target, Counters now)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   Disk *disk = get_disk (self, alias);
   gboolean has_written = now.writes != disk->counters.writes;
   gboolean has_progressed = has_written || now.reads != disk->counters.reads;
@@ -106,7 +106,7 @@ take_counters (VmPing *self, const char *alias, const char *target, Counters now
 static void
 take_queues (VmPing *self, const char *alias, VmQueues now)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   Disk *disk = get_disk (self, alias);
 
   disk->is_hanging = now.pending > 0 && disk->queues.pending > 0 && now.completed == disk->queues.completed;
@@ -123,7 +123,7 @@ static void
 ask (VmPing *self)
 {
   g_autofree char *live = virDomainGetXMLDesc (self->domain, 0);
-  g_auto(GStrv) aliases = vm_xml_list (live, DISKS "/alias/@name"), targets = vm_xml_list (live, DISKS "/target/@dev");
+  g_auto (GStrv) aliases = vm_xml_list (live, DISKS "/alias/@name"), targets = vm_xml_list (live, DISKS "/target/@dev");
   Counters counters;
 
   if (live == NULL)
@@ -166,7 +166,7 @@ run (gpointer data, gpointer unused)
 static void
 send_if_due (VmPing *self, virDomain *domain, gint64 interval_us)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   gint64 now = g_get_monotonic_time ();
 
   if (self->domain != NULL || now - self->sent_at < interval_us)
@@ -198,7 +198,7 @@ vm_ping_unref (VmPing *self)
 void
 vm_ping_reset (VmPing *self)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
 
   g_hash_table_remove_all (self->disks);
 }
@@ -220,7 +220,7 @@ vm_ping_is_unanswered (VmPing *self, virDomain *domain)
 void
 vm_ping_note_error (VmPing *self, const char *alias)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
 
   get_disk (self, alias)->has_error = TRUE;
 }
@@ -240,7 +240,7 @@ hangs (gpointer alias, gpointer disk, gpointer unused)
 static char *
 dup_target (VmPing *self, GHRFunc matches)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   const Disk *disk = g_hash_table_find (self->disks, matches, NULL);
 
   return disk != NULL ? g_strdup (disk->target) : NULL;
@@ -300,7 +300,7 @@ vm_ping_refresh (VmPing *self, virDomain *domain)
 gboolean
 vm_ping_shows_progress (VmPing *self)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
 
   return g_get_monotonic_time () - self->progressed_at < PROGRESS_US;
 }
@@ -309,7 +309,7 @@ vm_ping_shows_progress (VmPing *self)
 gboolean
 vm_ping_are_all_stuck (void)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
 
   return busy_threads == THREADS && g_get_monotonic_time () - last_ping_at >= STUCK_US;
 }

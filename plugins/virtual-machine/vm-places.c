@@ -28,7 +28,7 @@ dup_devices (virDomain *domain)
   for (guint i = 0; i < 2; i++)
     {
       g_autofree char *xml = virDomainGetXMLDesc (domain, i == 0 ? 0 : VIR_DOMAIN_XML_INACTIVE);
-      g_auto(GStrv) drives = vm_xml_dump_all (xml, "/domain/devices/*[self::disk or self::hostdev]");
+      g_auto (GStrv) drives = vm_xml_dump_all (xml, "/domain/devices/*[self::disk or self::hostdev]");
 
       if (xml == NULL)
         return g_string_free (devices, TRUE);
@@ -42,7 +42,7 @@ dup_devices (virDomain *domain)
 static char **
 describe (const char *path, GVariant *known)
 {
-  g_auto(GStrv) keys = vm_likeness_describe (path);
+  g_auto (GStrv) keys = vm_likeness_describe (path);
   g_autofree const char **former = NULL;
   const char *node;
 
@@ -55,16 +55,16 @@ describe (const char *path, GVariant *known)
 static void
 save_devices (VmRecord *record, const char *devices, virConnect *connection, gboolean replaces)
 {
-  g_autoptr(GVariant) before = g_variant_dict_lookup_value (record->next, "places", G_VARIANT_TYPE (PLACES_TYPE));
-  g_autoptr(GPtrArray) disks = vm_disks_list (devices, connection);
-  g_autoptr(GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GVariant) before = g_variant_dict_lookup_value (record->next, "places", G_VARIANT_TYPE (PLACES_TYPE));
+  g_autoptr (GPtrArray) disks = vm_disks_list (devices, connection);
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
   GVariantBuilder places = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (PLACES_TYPE));
 
   for (guint i = 0; i < disks->len; i++)
     {
       const VmDisk *disk = disks->pdata[i];
-      g_autoptr(GVariant) known = before != NULL ? g_variant_lookup_value (before, disk->name, NULL) : NULL;
-      g_auto(GStrv) keys = NULL;
+      g_autoptr (GVariant) known = before != NULL ? g_variant_lookup_value (before, disk->name, NULL) : NULL;
+      g_auto (GStrv) keys = NULL;
 
       if (!g_hash_table_add (seen, disk->name))
         continue;
@@ -95,7 +95,7 @@ void
 vm_places_follow (VmRecord *record, virDomain *domain, gboolean is_active)
 {
   g_autofree char *devices = dup_devices (domain), *sources = NULL;
-  g_auto(GStrv) names = vm_xml_list (devices, "/devices/*[not(@device='cdrom')]/source//@*[name()!='index']");
+  g_auto (GStrv) names = vm_xml_list (devices, "/devices/*[not(@device='cdrom')]/source//@*[name()!='index']");
   const char *node = cluster_resource_get_node_name (record->guest->resource);
 
   if (devices == NULL)
@@ -121,8 +121,8 @@ compare_disk (const GPtrArray *disks, const char *name, const char *const *saved
   for (guint i = 0; i < disks->len; i++)
     {
       const VmDisk *disk = disks->pdata[i];
-      g_auto(GStrv) keys =
-                is_compared (disk) && g_str_equal (disk->name, name) ? vm_likeness_describe (disk->path) : NULL;
+      g_auto (GStrv) keys =
+        is_compared (disk) && g_str_equal (disk->name, name) ? vm_likeness_describe (disk->path) : NULL;
 
       if (keys != NULL)
         return vm_likeness_compare (saved, (const char *const *) keys, is_migration);
@@ -135,7 +135,7 @@ compare_disk (const GPtrArray *disks, const char *name, const char *const *saved
 static Verdict
 compare (GVariant *state, const GPtrArray *disks, const char *here, gboolean is_migration)
 {
-  g_autoptr(GVariant) places = g_variant_lookup_value (state, "places", G_VARIANT_TYPE (PLACES_TYPE));
+  g_autoptr (GVariant) places = g_variant_lookup_value (state, "places", G_VARIANT_TYPE (PLACES_TYPE));
   Verdict worst = { VM_LIKENESS_SAME };
 
   for (gsize i = 0; places != NULL && i < g_variant_n_children (places); i++)
@@ -153,10 +153,11 @@ compare (GVariant *state, const GPtrArray *disks, const char *here, gboolean is_
       g_free (worst.text);
       worst.likeness = likeness;
       worst.text = g_strdup_printf (
-        likeness == VM_LIKENESS_DIFFERENT ? _("“%s” on this node is not the disk that the guest has on node “%s”")
-                                          : likeness == VM_LIKENESS_UNSEEN
-        ? _("this node does not see the storage that holds “%s” on node “%s”")
-        : _("no ID shows whether “%s” on this node is the disk that the guest has on node “%s”"), name, node);
+        likeness == VM_LIKENESS_DIFFERENT ? _ ("“%s” on this node is not the disk that the guest has on node “%s”")
+        : likeness == VM_LIKENESS_UNSEEN
+          ? _ ("this node does not see the storage that holds “%s” on node “%s”")
+          : _ ("no ID shows whether “%s” on this node is the disk that the guest has on node “%s”"),
+        name, node);
     }
   return worst;
 }
@@ -173,13 +174,19 @@ judge (ClusterResource *resource, GVariant *state, const GPtrArray *disks, gbool
     verdict = compare (state, disks, here, is_migration);
   cause = g_steal_pointer (&verdict.text);
   if (verdict.likeness == VM_LIKENESS_DIFFERENT)
-    verdict.text = g_strdup_printf (_("%s; use shared storage. If it is the same disk or is replicated, set CompareDisks=no. To continue from this copy, run: cluster resource control %s use-disks --node=%s"),
+    verdict.text = g_strdup_printf (
+      _ (
+        "%s; use shared storage. If it is the same disk or is replicated, set CompareDisks=no. To continue from this copy, run: cluster resource control %s use-disks --node=%s"),
       cause, name, here);
   else if (verdict.likeness == VM_LIKENESS_UNSEEN)
-    verdict.text = g_strdup_printf (_("%s, and the guest will not start on a disk with another ID. If the group attaches that storage, move it here once. If it is replicated, run: cluster resource set %s CompareDisks=no"),
+    verdict.text = g_strdup_printf (
+      _ (
+        "%s, and the guest will not start on a disk with another ID. If the group attaches that storage, move it here once. If it is replicated, run: cluster resource set %s CompareDisks=no"),
       cause, name);
   else if (verdict.likeness == VM_LIKENESS_UNKNOWN)
-    verdict.text = g_strdup_printf (_("%s, and a failover would use it. If it is another disk, rename it. If it is shared or replicated, run: cluster resource set %s CompareDisks=no"),
+    verdict.text = g_strdup_printf (
+      _ (
+        "%s, and a failover would use it. If it is another disk, rename it. If it is shared or replicated, run: cluster resource set %s CompareDisks=no"),
       cause, name);
   return verdict;
 }
@@ -211,7 +218,7 @@ vm_places_review (ClusterResource *resource, GVariant *state, const GPtrArray *d
 gboolean
 vm_places_admit (VmRecord *record, const char *xml, virConnect *connection, gboolean is_migration, GError **error)
 {
-  g_autoptr(GPtrArray) disks = vm_disks_list (xml, connection);
+  g_autoptr (GPtrArray) disks = vm_disks_list (xml, connection);
   Verdict verdict = judge (record->guest->resource, record->saved, disks, is_migration);
   g_autofree char *text = verdict.text;
 
@@ -224,7 +231,7 @@ vm_places_admit (VmRecord *record, const char *xml, virConnect *connection, gboo
 gboolean
 vm_places_use_local (VmRecord *record, GError **error)
 {
-  g_autoptr(virConnect) connection = vm_guest_connect (record->guest, error);
+  g_autoptr (virConnect) connection = vm_guest_connect (record->guest, error);
 
   if (connection == NULL || !vm_guest_check_unclaimed (record->guest, "stopped", g_variant_new_boolean (TRUE), error))
     return FALSE;

@@ -34,7 +34,7 @@ has_uuid (int pid, const char *uuid)
 static int
 find_process (const char *uuid)
 {
-  g_autoptr(GDir) directory = g_dir_open (PID_DIRECTORY, 0, NULL);
+  g_autoptr (GDir) directory = g_dir_open (PID_DIRECTORY, 0, NULL);
   const char *name;
 
   while (directory != NULL && (name = g_dir_read_name (directory)) != NULL)
@@ -68,7 +68,7 @@ gboolean
 vm_process_exists (VmGuest *self)
 {
   g_autofree char *uuid = vm_guest_dup_uuid (self, NULL);
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
   int pidfd;
 
   if (!wait_for_exit (self->pidfd, 0))
@@ -87,7 +87,7 @@ gboolean
 vm_process_has_exited (VmGuest *self)
 {
   gboolean exists = vm_process_exists (self);
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   return !exists && self->pidfd >= 0;
 }
@@ -96,7 +96,7 @@ vm_process_has_exited (VmGuest *self)
 guint
 vm_process_get_id (VmGuest *self)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
   g_autofree char *info_path = g_strdup_printf ("/proc/self/fdinfo/%d", self->pidfd), *info = NULL;
   const char *pid = g_file_get_contents (info_path, &info, NULL, NULL) ? strstr (info, "\nPid:") : NULL;
   gint64 number = pid != NULL ? g_ascii_strtoll (pid + strlen ("\nPid:"), NULL, 10) : 0;
@@ -136,7 +136,7 @@ gboolean
 vm_process_kill (VmGuest *self)
 {
   gboolean exists = vm_process_exists (self);
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   if (!exists)
     return TRUE;

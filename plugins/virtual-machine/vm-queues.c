@@ -20,7 +20,7 @@ add_queue (VmQueues *sum, virDomain *domain, const char *device, guint queue)
 {
   g_autofree char *path = g_strdup_printf ("/machine/peripheral/%s/virtio-backend", device);
   g_autofree char *command = g_strdup_printf (QUERY, path, queue), *reply = NULL;
-  g_autoptr(JsonNode) root = NULL;
+  g_autoptr (JsonNode) root = NULL;
   JsonNode *status = NULL;
 
   if (virDomainQemuMonitorCommand (domain, command, &reply, 0) == 0)

@@ -24,7 +24,7 @@ static char **
 read_lines (VmRecord *self, const char *path)
 {
   g_autofree char *stamp = g_strconcat (path, STAMP_SUFFIX, NULL), *text = NULL;
-  g_auto(GStrv) lines = NULL;
+  g_auto (GStrv) lines = NULL;
 
   if (!g_file_test (stamp, G_FILE_TEST_IS_REGULAR) || !g_file_get_contents (stamp, &text, NULL, NULL))
     return NULL;
@@ -38,7 +38,7 @@ read_lines (VmRecord *self, const char *path)
 static guint64
 read_stamp (VmRecord *self, const char *path)
 {
-  g_auto(GStrv) lines = read_lines (self, path);
+  g_auto (GStrv) lines = read_lines (self, path);
   guint64 generation;
 
   if (lines == NULL || !g_ascii_string_to_unsigned (lines[1], 10, 0, G_MAXINT64, &generation, NULL))
@@ -94,7 +94,7 @@ take_lock (VmGuest *guest, GError **error)
     if (flock (fd, LOCK_EX | LOCK_NB) == 0)
       return fd;
   close (fd);
-  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("libvirt does not respond"));
+  g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _ ("libvirt does not respond"));
   return -1;
 }
 
@@ -102,7 +102,7 @@ VmRecord *
 vm_record_load (VmGuest *guest, GError **error)
 {
   VmRecord self = { .guest = guest, .node = "", .lock = -1 };
-  g_autoptr(GVariant) state = cluster_resource_load_state (guest->resource, &self.revision, &self.is_owner, error);
+  g_autoptr (GVariant) state = cluster_resource_load_state (guest->resource, &self.revision, &self.is_owner, error);
   gboolean matches = state != NULL && vm_guest_matches (guest, state);
 
   if (state == NULL)
@@ -190,7 +190,7 @@ gint64
 vm_record_get_old_stamp_time (VmRecord *self, const char *path)
 {
   g_autofree char *stamp = g_strconcat (path, STAMP_SUFFIX, NULL);
-  g_auto(GStrv) lines = read_lines (self, path);
+  g_auto (GStrv) lines = read_lines (self, path);
 
   return lines != NULL && *lines[3] == '\0' ? vm_firmware_get_mtime (stamp) : 0;
 }
@@ -199,7 +199,7 @@ void
 vm_record_remove_stamp (VmRecord *self, const char *path)
 {
   g_autofree char *stamp = g_strconcat (path, STAMP_SUFFIX, NULL);
-  g_auto(GStrv) lines = read_lines (self, path);
+  g_auto (GStrv) lines = read_lines (self, path);
 
   if (lines != NULL)
     g_unlink (stamp);
@@ -209,7 +209,7 @@ vm_record_remove_stamp (VmRecord *self, const char *path)
 gboolean
 vm_record_set (VmRecord *self, const char *key, GVariant *value)
 {
-  g_autoptr(GVariant) before = g_variant_dict_lookup_value (self->next, key, NULL);
+  g_autoptr (GVariant) before = g_variant_dict_lookup_value (self->next, key, NULL);
   gboolean differs = before == NULL || value == NULL ? before != value : !g_variant_equal (before, value);
 
   if (value != NULL)
@@ -242,8 +242,8 @@ vm_record_dup_troubles (VmRecord *self)
 gboolean
 vm_record_set_trouble (VmRecord *self, const char *node, GVariant *trouble)
 {
-  g_autoptr(GVariant) troubles = vm_record_dup_troubles (self), own = g_variant_lookup_value (troubles, node, NULL);
-  g_autoptr(GVariant) given = trouble != NULL ? g_variant_ref_sink (trouble) : NULL;
+  g_autoptr (GVariant) troubles = vm_record_dup_troubles (self), own = g_variant_lookup_value (troubles, node, NULL);
+  g_autoptr (GVariant) given = trouble != NULL ? g_variant_ref_sink (trouble) : NULL;
   GVariantBuilder next;
   GVariantIter iter;
   const char *name;
@@ -292,7 +292,7 @@ gboolean
 vm_record_commit (VmRecord *self, GError **error)
 {
   ClusterResource *resource = self->guest->resource;
-  g_autoptr(GVariant) state = NULL;
+  g_autoptr (GVariant) state = NULL;
 
   if (self->taken->len > 0)
     {
@@ -316,7 +316,7 @@ vm_record_commit (VmRecord *self, GError **error)
 gboolean
 vm_record_confirm (VmRecord *self, GError **error)
 {
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
 
   if (self->is_changed || cluster_resource_save_state (self->guest->resource, self->saved, self->revision, &problem)
       || !g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT))

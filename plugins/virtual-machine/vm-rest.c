@@ -48,7 +48,7 @@ vm_rest_continue (VmGuest *self, GError **error)
   gint64 grace_us = cluster_resource_get_integer (self->resource, "StopGraceMs") * G_TIME_SPAN_MILLISECOND;
   g_autofree char *grace = cluster_duration_format_spaced (grace_us / G_TIME_SPAN_MILLISECOND);
   g_autofree char *message = g_strdup_printf (
-    _("The guest was shut down outside the cluster, and is started again after %s (StopGraceMs)"), grace);
+    _ ("The guest was shut down outside the cluster, and is started again after %s (StopGraceMs)"), grace);
   gint64 now = g_get_monotonic_time ();
 
   if (self->health.resting_since == 0)
@@ -82,13 +82,13 @@ vm_rest_end (VmGuest *self)
 gboolean
 vm_rest_start (VmGuest *self, GError **error)
 {
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
   gboolean is_started;
 
   if (self->health.resting_since == 0 || g_atomic_int_get (&self->is_stopping))
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                           _("The resource is not waiting for a start on this node"));
+                           _ ("The resource is not waiting for a start on this node"));
       return FALSE;
     }
   vm_keeper_stop (self);

@@ -34,7 +34,7 @@ static GHashTable *results; /* URI and channel -> Result */
 static Result *
 get_result (const char *uri, const char *channel)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&results_lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&results_lock);
   g_autofree char *key = g_strjoin (" ", uri, channel, NULL);
 
   if (results == NULL)
@@ -52,14 +52,14 @@ test_login (ClusterResource *resource, const char *uri, GError **error)
   const char *const argv[] = { virsh, "--connect", uri, "hostname", NULL }, *const environment[] = { "SSH_AUTH_SOCK=",
                                                                                                      NULL };
   ClusterProcessOptions options = { .argv = argv, .environment = environment, .capture = TRUE };
-  g_autoptr(ClusterProcess) process = virsh != NULL ? cluster_process_spawn (resource, &options, NULL) : NULL;
+  g_autoptr (ClusterProcess) process = virsh != NULL ? cluster_process_spawn (resource, &options, NULL) : NULL;
 
   if (process == NULL)
     return TRUE;
   if (cluster_process_wait (process, TIMEOUT_S * 1000, NULL, NULL))
     return cluster_command_finish (process, shown, TIMEOUT_S * 1000, NULL, error);
   cluster_process_signal_group (process, SIGKILL);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _("%s has not answered within %d s"), shown, TIMEOUT_S);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT, _ ("%s has not answered within %d s"), shown, TIMEOUT_S);
   return FALSE;
 }
 
@@ -67,16 +67,16 @@ test_login (ClusterResource *resource, const char *uri, GError **error)
 static gboolean
 test_data_port (const char *host, GError **error)
 {
-  g_autoptr(GSocketClient) client =
-               g_object_new (G_TYPE_SOCKET_CLIENT, "timeout", TIMEOUT_S / 2, "enable-proxy", FALSE, NULL);
-  g_autoptr(GSocketConnectable) address = g_network_address_new (host, VM_LAST_DATA_PORT);
-  g_autoptr(GError) problem = NULL;
-  g_autoptr(GSocketConnection) connection = g_socket_client_connect (client, address, NULL, &problem);
+  g_autoptr (GSocketClient) client =
+    g_object_new (G_TYPE_SOCKET_CLIENT, "timeout", TIMEOUT_S / 2, "enable-proxy", FALSE, NULL);
+  g_autoptr (GSocketConnectable) address = g_network_address_new (host, VM_LAST_DATA_PORT);
+  g_autoptr (GError) problem = NULL;
+  g_autoptr (GSocketConnection) connection = g_socket_client_connect (client, address, NULL, &problem);
 
   if (connection != NULL || g_error_matches (problem, G_IO_ERROR, G_IO_ERROR_CONNECTION_REFUSED))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("the ports 49152 to 49215 of %s are blocked: %s"), host, problem->message);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("the ports 49152 to 49215 of %s are blocked: %s"), host,
+               problem->message);
   return FALSE;
 }
 
@@ -95,7 +95,7 @@ test_certificates (GError **error)
 
       if (!g_file_test (path, G_FILE_TEST_EXISTS))
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("MigrationChannel=tls needs %s"), path);
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("MigrationChannel=tls needs %s"), path);
           return FALSE;
         }
     }
@@ -106,10 +106,10 @@ test_certificates (GError **error)
 static GSocketAddress *
 find_source (const char *host)
 {
-  g_autoptr(GSocketClient) client = g_object_new (G_TYPE_SOCKET_CLIENT, "type", G_SOCKET_TYPE_DATAGRAM, "timeout",
+  g_autoptr (GSocketClient) client = g_object_new (G_TYPE_SOCKET_CLIENT, "type", G_SOCKET_TYPE_DATAGRAM, "timeout",
                                                    TIMEOUT_S / 2, "enable-proxy", FALSE, NULL);
-  g_autoptr(GSocketConnectable) address = g_network_address_new (host, VM_LAST_DATA_PORT);
-  g_autoptr(GSocketConnection) connection = g_socket_client_connect (client, address, NULL, NULL);
+  g_autoptr (GSocketConnectable) address = g_network_address_new (host, VM_LAST_DATA_PORT);
+  g_autoptr (GSocketConnection) connection = g_socket_client_connect (client, address, NULL, NULL);
 
   return connection != NULL ? g_socket_connection_get_local_address (connection, NULL) : NULL;
 }
@@ -117,7 +117,7 @@ find_source (const char *host)
 static gboolean
 has_address (const struct ifaddrs *interface, GSocketAddress *address)
 {
-  g_autoptr(GSocketAddress) own = NULL;
+  g_autoptr (GSocketAddress) own = NULL;
 
   if (interface->ifa_addr == NULL || interface->ifa_addr->sa_family != g_socket_address_get_family (address))
     return FALSE;
@@ -130,7 +130,7 @@ has_address (const struct ifaddrs *interface, GSocketAddress *address)
 static gint64
 read_link_speed (const char *host)
 {
-  g_autoptr(GSocketAddress) source = find_source (host);
+  g_autoptr (GSocketAddress) source = find_source (host);
   g_autofree char *path = NULL, *text = NULL;
   struct ifaddrs *interfaces;
 
@@ -147,8 +147,8 @@ read_link_speed (const char *host)
 char *
 vm_route_choose_host (ClusterResource *resource, const char *node, const char *address, GError **error)
 {
-  g_autoptr(GVariant) hosts = cluster_resource_get_property (resource, "MigrationHosts");
-  g_autoptr(GResolver) resolver = g_resolver_get_default ();
+  g_autoptr (GVariant) hosts = cluster_resource_get_property (resource, "MigrationHosts");
+  g_autoptr (GResolver) resolver = g_resolver_get_default ();
   const char *host;
 
   if (hosts == NULL || !g_variant_lookup (hosts, node, "&s", &host))
@@ -161,7 +161,7 @@ vm_route_choose_host (ClusterResource *resource, const char *node, const char *a
   if (g_hostname_is_ip_address (host) || g_regex_match_simple ("^[A-Za-z0-9][A-Za-z0-9._-]*\\z", host, 0, 0))
     return g_strdup (host);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("'%s' is not a host name or an address; correct MigrationHosts"), host);
+               _ ("'%s' is not a host name or an address; correct MigrationHosts"), host);
   return NULL;
 }
 
@@ -199,7 +199,7 @@ vm_route_test (ClusterResource *resource, const char *node, const char *address,
   g_autofree char *uri = host != NULL ? vm_route_build_uri (resource, host) : NULL;
   g_autofree char *channel = cluster_resource_dup_string (resource, "MigrationChannel");
   Result *result = uri != NULL ? get_result (uri, channel) : NULL;
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = result != NULL ? g_mutex_locker_new (&result->lock) : NULL;
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = result != NULL ? g_mutex_locker_new (&result->lock) : NULL;
 
   if (result == NULL)
     return FALSE;

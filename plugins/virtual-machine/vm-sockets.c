@@ -46,7 +46,7 @@ list_sockets (int pid)
 {
   GHashTable *sockets = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autofree char *directory = g_strdup_printf ("/proc/%d/fd", pid);
-  g_autoptr(GDir) entries = g_dir_open (directory, 0, NULL);
+  g_autoptr (GDir) entries = g_dir_open (directory, 0, NULL);
   const char *name;
 
   while (entries != NULL && (name = g_dir_read_name (entries)) != NULL)
@@ -73,7 +73,7 @@ leads_to_daemon (int fd)
 static guint
 count_new_sockets (GHashTable *before, int *fd)
 {
-  g_autoptr(GHashTable) after = list_sockets (getpid ());
+  g_autoptr (GHashTable) after = list_sockets (getpid ());
   GHashTableIter iter;
   gpointer name, value;
   guint count = 0;
@@ -97,7 +97,7 @@ vm_sockets_connect (const char *uri, int *fd)
 {
   for (;;)
     {
-      g_autoptr(GHashTable) before = list_sockets (getpid ());
+      g_autoptr (GHashTable) before = list_sockets (getpid ());
       virConnect *connection = virConnectOpen (uri);
 
       *fd = -1;
@@ -170,8 +170,8 @@ void
 vm_sockets_end_handshakes (gboolean is_aborted)
 {
   static const guint8 families[] = { AF_INET, AF_INET6 };
-  g_autoptr(GHashTable) sockets = list_daemon_sockets ();
-  g_autoptr(GArray) stuck = g_array_new (FALSE, FALSE, sizeof (struct inet_diag_req_v2));
+  g_autoptr (GHashTable) sockets = list_daemon_sockets ();
+  g_autoptr (GArray) stuck = g_array_new (FALSE, FALSE, sizeof (struct inet_diag_req_v2));
   Search search = { sockets, is_aborted, stuck };
   struct nl_sock *kernel = sockets != NULL ? nl_socket_alloc () : NULL;
 

@@ -38,8 +38,8 @@ run (VmGuest *guest, PassFunc func, Pass *pass, GError **error)
 {
   for (guint attempt = 1;; attempt++)
     {
-      g_autoptr(GError) problem = NULL;
-      g_autoptr(VmRecord) record = vm_record_lock (guest, &problem);
+      g_autoptr (GError) problem = NULL;
+      g_autoptr (VmRecord) record = vm_record_lock (guest, &problem);
 
       if (record != NULL && func (record, pass, &problem))
         return TRUE;
@@ -90,7 +90,7 @@ check_file_name (VmRecord *record, const char *file, GError **error)
   if (*domain == '\0' || g_uuid_string_is_valid (domain) || g_strcmp0 (domain, name) == 0)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("Domain is “%1$s”, but ConfigFile defines “%2$s”; correct or clear one of them"), domain, name);
+               _ ("Domain is “%1$s”, but ConfigFile defines “%2$s”; correct or clear one of them"), domain, name);
   return FALSE;
 }
 
@@ -107,7 +107,7 @@ apply_config_file (VmCopy *copy, const char *file, GError **error)
   if (uuid != NULL && given != NULL && g_ascii_strcasecmp (uuid, given) != 0)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("ConfigFile has the UUID %1$s, but the guest of this resource has %2$s"), given, uuid);
+                   _ ("ConfigFile has the UUID %1$s, but the guest of this resource has %2$s"), given, uuid);
       return FALSE;
     }
   if (copy->local != NULL && !vm_definition_back_up (copy->local, guest, error))
@@ -191,7 +191,7 @@ static void
 watch (VmCopy *copy, ClusterReview *review)
 {
   g_autofree char *selector = cluster_resource_dup_string (copy->record->guest->resource, "Domain");
-  g_autoptr(GPtrArray) files = vm_firmware_list (copy->local != NULL && !copy->is_active ? copy->local->xml : NULL);
+  g_autoptr (GPtrArray) files = vm_firmware_list (copy->local != NULL && !copy->is_active ? copy->local->xml : NULL);
 
   watch_guest (review, *selector != '\0' ? selector : NULL);
   watch_guest (review, copy->saved != NULL ? copy->saved->name : NULL);
@@ -216,7 +216,7 @@ withdraw (VmRecord *record, GError **error)
 {
   vm_record_clear (record);
   if (vm_record_commit (record, error))
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("the guest was undefined"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _ ("the guest was undefined"));
   return FALSE;
 }
 
@@ -236,7 +236,7 @@ static gboolean
 update (VmRecord *record, Pass *pass, GError **error)
 {
   gboolean is_running = record->is_owner && pass->mode != VM_SAVE_OFFER;
-  g_autoptr(VmCopy) copy = NULL;
+  g_autoptr (VmCopy) copy = NULL;
 
   /* A changed Domain or ConfigFile takes effect with the next start. */
   if (pass->review != NULL && record->is_for_another_guest)
@@ -279,7 +279,7 @@ static gboolean
 define_for_start (VmCopy *copy, GError **error)
 {
   VmRecord *record = copy->record;
-  g_autoptr(GError) unreadable = NULL;
+  g_autoptr (GError) unreadable = NULL;
   g_autofree char *file = take_config_file (record, &unreadable);
 
   if (copy->standing != VM_COPY_CURRENT && record->is_from_backup)
@@ -299,7 +299,7 @@ define_for_start (VmCopy *copy, GError **error)
 static gboolean
 restore (VmRecord *record, Pass *pass, GError **error)
 {
-  g_autoptr(VmCopy) copy = vm_copy_new (record, error);
+  g_autoptr (VmCopy) copy = vm_copy_new (record, error);
   gboolean is_own;
 
   if (copy == NULL)
@@ -326,7 +326,7 @@ restore (VmRecord *record, Pass *pass, GError **error)
 static gboolean
 prepare_arrival (VmRecord *record, Pass *pass, GError **error)
 {
-  g_autoptr(VmCopy) copy = vm_copy_new (record, error);
+  g_autoptr (VmCopy) copy = vm_copy_new (record, error);
 
   if (copy == NULL || !vm_places_admit (record, vm_record_get_text (record, "devices"), copy->connection, TRUE, error))
     return FALSE;
@@ -347,18 +347,18 @@ forget_conflict (VmRecord *record, Pass *pass, GError **error)
   if (vm_record_set_trouble (record, pass->node, NULL))
     return vm_record_commit (record, error);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-               _("Node “%s” has no conflicting definition of the guest, so nothing was changed"), pass->node);
+               _ ("Node “%s” has no conflicting definition of the guest, so nothing was changed"), pass->node);
   return FALSE;
 }
 
 static gboolean
 choose (VmRecord *record, gboolean (*choice) (VmCopy *, GError **), GError **error)
 {
-  g_autoptr(VmCopy) copy = vm_copy_new (record, error);
+  g_autoptr (VmCopy) copy = vm_copy_new (record, error);
 
   if (copy != NULL && copy->saved == NULL)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                         _("The cluster has not saved this guest yet, so there is nothing to choose"));
+                         _ ("The cluster has not saved this guest yet, so there is nothing to choose"));
   return copy != NULL && copy->saved != NULL && choice (copy, error) && commit (copy, error);
 }
 
@@ -415,7 +415,7 @@ vm_sync_definition (ClusterResource *resource, ClusterReview *review, gboolean m
 {
   Pass pass = { .mode = VM_SAVE_OFFER, .may_move = may_move, .review = review };
   VmGuest *guest = vm_guest_new (resource);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   gboolean may_own;
 
   pass.is_bystander = g_variant_lookup (review->config, "MayOwn", "b", &may_own) && !may_own;
@@ -446,7 +446,7 @@ vm_control (ClusterResource *resource, const char *verb, GVariant *input, GVaria
   if (!g_str_equal (pass.node, here) && is_local)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("This command must run on the node that has the definition. Add --node=%s"), pass.node);
+                   _ ("This command must run on the node that has the definition. Add --node=%s"), pass.node);
       return CLUSTER_RESOURCE_FAILED;
     }
   if (!g_str_equal (pass.node, here))
@@ -459,7 +459,7 @@ vm_control (ClusterResource *resource, const char *verb, GVariant *input, GVaria
 void
 vm_state_report_demands (VmGuest *self, const char *definition)
 {
-  g_autoptr(VmRecord) record = definition == NULL ? vm_record_load (self, NULL) : NULL;
+  g_autoptr (VmRecord) record = definition == NULL ? vm_record_load (self, NULL) : NULL;
   g_autofree char *file = NULL, *demands = NULL;
 
   if (record != NULL && (record->is_owner || record->generation == 0 || vm_record_is_here (record, "node")))

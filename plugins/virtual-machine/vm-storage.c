@@ -26,11 +26,11 @@ is_lost (const char *storage, gboolean is_stalled)
 static char *
 find_lost_path (const char *live, gboolean is_stalled)
 {
-  g_auto(GStrv) drives = vm_xml_dump_all (live, DISKS "[@type!='network']");
+  g_auto (GStrv) drives = vm_xml_dump_all (live, DISKS "[@type!='network']");
   g_autofree char *joined = g_strjoinv ("", drives);
   g_autofree char *text = g_strconcat ("<domain><devices>", joined, "</devices></domain>", NULL);
-  g_autoptr(GHashTable) files = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr(GPtrArray) disks = vm_disks_list_open (text, files);
+  g_autoptr (GHashTable) files = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GPtrArray) disks = vm_disks_list_open (text, files);
 
   for (guint i = 0; i < disks->len; i++)
     {
@@ -47,8 +47,8 @@ find_lost_path (const char *live, gboolean is_stalled)
 static char *
 find_lost_server (const char *source)
 {
-  g_auto(GStrv) hosts = vm_xml_list (source, "/source/host[@port]/@name");
-  g_auto(GStrv) ports = vm_xml_list (source, "/source/host[@name]/@port");
+  g_auto (GStrv) hosts = vm_xml_list (source, "/source/host[@port]/@name");
+  g_auto (GStrv) ports = vm_xml_list (source, "/source/host[@name]/@port");
   g_autofree char *server = NULL;
 
   for (guint i = 0; hosts[i] != NULL && ports[i] != NULL; i++)
@@ -71,8 +71,8 @@ char *
 vm_storage_check (VmGuest *self, const char *live, gboolean is_stalled)
 {
   g_autofree char *hanging = vm_ping_dup_hanging_disk (self->ping);
-  g_auto(GStrv) sources =
-            vm_xml_dump_all (is_stalled || hanging != NULL ? live : NULL, DISKS "[@type='network']/source");
+  g_auto (GStrv) sources =
+    vm_xml_dump_all (is_stalled || hanging != NULL ? live : NULL, DISKS "[@type='network']/source");
   g_autofree char *lost = is_stalled || !vm_ping_shows_progress (self->ping) ? find_lost_path (live, is_stalled) : NULL;
 
   for (guint i = 0; lost == NULL && sources[i] != NULL; i++)
@@ -84,10 +84,10 @@ vm_storage_check (VmGuest *self, const char *live, gboolean is_stalled)
       /* Nothing shows that another node would get an answer. */
       self->health.excused_until = MAX (self->health.excused_until, g_get_monotonic_time () + CATCH_UP_US);
       return g_strdup_printf (
-        _("The guest waits for its network disk %s, which does not respond. Check the storage servers"), hanging);
+        _ ("The guest waits for its network disk %s, which does not respond. Check the storage servers"), hanging);
     }
   if (cluster_reach_compare (self->resource, lost, &self->health.excused_until))
-    return g_strdup_printf (_("The storage of “%s” does not respond. A failover would not help, so the cluster waits"),
-                               lost);
-  return g_strdup_printf (_("The storage of “%s” does not respond on this node, but another node reaches it"), lost);
+    return g_strdup_printf (_ ("The storage of “%s” does not respond. A failover would not help, so the cluster waits"),
+                            lost);
+  return g_strdup_printf (_ ("The storage of “%s” does not respond on this node, but another node reaches it"), lost);
 }

@@ -95,8 +95,8 @@ add_logged_cause (GError *error, gint64 began)
   g_autofree char *since =
     g_strdup_printf ("--since=@%" G_GINT64_FORMAT ".%06d", began / G_USEC_PER_SEC, (int) (began % G_USEC_PER_SEC));
   g_autoptr (GSubprocess) journal =
-               g_subprocess_new (G_SUBPROCESS_FLAGS_STDOUT_PIPE, NULL, "journalctl", "--quiet", "--unit=libvirtd",
-                                 "--unit=virtqemud", "--priority=err", "--output=cat", "--lines=4", since, NULL);
+    g_subprocess_new (G_SUBPROCESS_FLAGS_STDOUT_PIPE, NULL, "journalctl", "--quiet", "--unit=libvirtd",
+                      "--unit=virtqemud", "--priority=err", "--output=cat", "--lines=4", since, NULL);
   g_autofree char *logged = NULL, *message = NULL;
   g_autoptr (GString) causes = g_string_new (NULL);
   g_auto (GStrv) lines = NULL;
@@ -111,7 +111,7 @@ add_logged_cause (GError *error, gint64 began)
   if (causes->len == 0)
     return;
   message = error->message;
-  error->message = g_strdup_printf (_("%s; before that, libvirt logged: %s"), message, causes->str);
+  error->message = g_strdup_printf (_ ("%s; before that, libvirt logged: %s"), message, causes->str);
 }
 
 /* libvirtd serves only five calls of a connection at a time, so this long one gets its own. */
@@ -123,10 +123,10 @@ transfer_thread (gpointer data)
   gint64 began = g_get_real_time ();
   g_autofree char *local_uri = virConnectGetURI (virDomainGetConnect (self->domain));
   g_autofree char *shown_uri = g_strndup (self->uri, strcspn (self->uri, "?"));
-  g_autofree char *what = g_strdup_printf (_("cannot migrate the guest to %s"), shown_uri);
+  g_autofree char *what = g_strdup_printf (_ ("cannot migrate the guest to %s"), shown_uri);
   g_autoptr (virConnect) connection = local_uri != NULL ? virConnectOpen (local_uri) : NULL;
   g_autoptr (virDomain) domain =
-               connection != NULL ? virDomainLookupByName (connection, virDomainGetName (self->domain)) : NULL;
+    connection != NULL ? virDomainLookupByName (connection, virDomainGetName (self->domain)) : NULL;
   virTypedParameter address = { .field = VIR_MIGRATE_PARAM_URI,
                                 .type = VIR_TYPED_PARAM_STRING,
                                 .value.s = self->data_uri };
@@ -136,7 +136,7 @@ transfer_thread (gpointer data)
     vm_libvirt_fail (&self->error, what);
   else if (virDomainIsActive (domain) == 1) /* libvirt reports success even if its last step fails */
     g_set_error_literal (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                         _("libvirt did not remove the guest from the source"));
+                         _ ("libvirt did not remove the guest from the source"));
   is_remote_error = self->error != NULL && virGetLastErrorDomain () == VIR_FROM_RPC;
   self->has_lost_daemon = is_remote_error && domain != NULL && virConnectIsAlive (connection) != 1;
   if (is_remote_error)
@@ -190,8 +190,8 @@ hurry (ClusterResource *resource, virDomain *domain, Progress *progress)
   progress->downtime_ms = downtime_ms;
   progress->advanced_at = g_get_monotonic_time ();
   cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE,
-                        _("the node is shutting down, so the guest may be paused for %.1f s to finish its migration"),
-                           (double) downtime_ms / 1000);
+                        _ ("the node is shutting down, so the guest may be paused for %.1f s to finish its migration"),
+                        (double) downtime_ms / 1000);
 }
 
 static void
@@ -206,12 +206,12 @@ report (ClusterResource *resource, Progress *progress)
   cluster_resource_set_migration_percent (resource, progress->percent);
   progress->checkpoint++;
   if (job->total == 0)
-    cluster_resource_report (resource, progress->checkpoint, _("connecting to the target"));
+    cluster_resource_report (resource, progress->checkpoint, _ ("connecting to the target"));
   else if (job->throttle > 0)
-    cluster_resource_report (resource, progress->checkpoint,
-                             _("%s of memory left, %s/s, guest slowed by %d%%"), remaining, rate, job->throttle);
+    cluster_resource_report (resource, progress->checkpoint, _ ("%s of memory left, %s/s, guest slowed by %d%%"),
+                             remaining, rate, job->throttle);
   else
-    cluster_resource_report (resource, progress->checkpoint, _("%s of memory left, %s/s"), remaining, rate);
+    cluster_resource_report (resource, progress->checkpoint, _ ("%s of memory left, %s/s"), remaining, rate);
 }
 
 /* The remaining memory rises with each pass, even if the migration converges, so progress means that data flows. */
@@ -240,12 +240,12 @@ check_progress (ClusterResource *resource, virDomain *domain, Progress *progress
   if (is_futile)
     g_set_error_literal (
       error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT,
-      _("the guest changes its memory faster than it can be copied; raise MigrationDowntimeMs or MigrationBandwidth"));
+      _ ("the guest changes its memory faster than it can be copied; raise MigrationDowntimeMs or MigrationBandwidth"));
   else
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT,
-      _("no memory was copied for %u s (MigrationStallTimeoutMs); check the network and libvirt on the target"),
-         timeout_ms / 1000);
+      _ ("no memory was copied for %u s (MigrationStallTimeoutMs); check the network and libvirt on the target"),
+      timeout_ms / 1000);
   return FALSE;
 }
 
@@ -284,7 +284,8 @@ wait_for_earlier_job (ClusterResource *resource, virDomain *domain, GError **err
         {
           g_set_error_literal (
             error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
-            _("libvirt is still waiting for the target of an earlier migration; try again later, or restart libvirtd, which leaves its guests running"));
+            _ (
+              "libvirt is still waiting for the target of an earlier migration; try again later, or restart libvirtd, which leaves its guests running"));
           return FALSE;
         }
       vm_sockets_end_handshakes (TRUE);
@@ -329,7 +330,7 @@ static void
 abort_jobs (virDomain *domain)
 {
   g_autofree char *live = virDomainGetXMLDesc (domain, 0), *backup = virDomainBackupGetXMLDesc (domain, 0);
-  g_auto(GStrv) disks = vm_xml_list (live, JOB_DISKS);
+  g_auto (GStrv) disks = vm_xml_list (live, JOB_DISKS);
 
   if (backup != NULL)
     virDomainAbortJob (domain);
@@ -346,7 +347,7 @@ end_jobs_for_shutdown (ClusterResource *resource, virDomain *domain)
   if (vm_transfer_check_idle (domain, NULL) || !vm_node_is_leaving ())
     return;
   cluster_resource_log (resource, G_LOG_LEVEL_WARNING,
-                        _("the node is shutting down, so the guest's backup or block job is canceled"));
+                        _ ("the node is shutting down, so the guest's backup or block job is canceled"));
   abort_jobs (domain);
   while (!vm_transfer_check_idle (domain, NULL) && g_get_monotonic_time () < deadline
          && !cluster_resource_is_cancelled (resource))
@@ -359,13 +360,13 @@ vm_transfer_check_idle (virDomain *domain, GError **error)
 {
   g_autofree char *live = virDomainGetXMLDesc (domain, 0);
   g_autofree char *backup = live != NULL ? virDomainBackupGetXMLDesc (domain, 0) : NULL;
-  g_auto(GStrv) disks = vm_xml_list (live, JOB_DISKS);
+  g_auto (GStrv) disks = vm_xml_list (live, JOB_DISKS);
   virDomainBlockJobInfo job;
 
   if (backup != NULL)
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
-                           _("the guest cannot migrate during a backup; wait until “virsh domjobinfo” shows no job"));
+                           _ ("the guest cannot migrate during a backup; wait until “virsh domjobinfo” shows no job"));
       return FALSE;
     }
   for (guint i = 0; disks[i] != NULL; i++)
@@ -373,8 +374,9 @@ vm_transfer_check_idle (virDomain *domain, GError **error)
       {
         g_set_error (
           error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
-          _("the guest cannot migrate while its disk %s has a block job; wait for it, or end it with “virsh blockjob”"),
-            disks[i]);
+          _ (
+            "the guest cannot migrate while its disk %s has a block job; wait for it, or end it with “virsh blockjob”"),
+          disks[i]);
         return FALSE;
       }
   return TRUE;
@@ -393,7 +395,7 @@ vm_transfer_run (ClusterResource *resource, virDomain *domain, const char *host,
     return FALSE;
   progress.advanced_at = g_get_monotonic_time ();
   if (virDomainMigrateSetMaxDowntime (domain, progress.downtime_ms, 0) < 0)
-    return vm_libvirt_fail (error, _("cannot prepare the guest for migration"));
+    return vm_libvirt_fail (error, _ ("cannot prepare the guest for migration"));
   apply_bandwidth (resource, domain, &progress);
   self = transfer_new (resource, domain, host);
   g_thread_unref (g_thread_new ("vm-transfer", transfer_thread, g_atomic_rc_box_acquire (self)));
@@ -415,6 +417,6 @@ vm_transfer_abort (virDomain *domain, GError **error)
     return VM_JOB_NONE;
   if (is_known && virDomainAbortJob (domain) == 0)
     return VM_JOB_ABORTED;
-  vm_libvirt_fail (error, _("cannot end the guest's migration"));
+  vm_libvirt_fail (error, _ ("cannot end the guest's migration"));
   return VM_JOB_UNKNOWN;
 }

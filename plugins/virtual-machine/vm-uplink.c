@@ -17,7 +17,7 @@
 static gboolean
 count_uplinks (const char *uri, const char *text, VmUplinks *uplinks)
 {
-  g_auto(VmCheck) check = { .connection = vm_libvirt_connect (uri, NULL) };
+  g_auto (VmCheck) check = { .connection = vm_libvirt_connect (uri, NULL) };
 
   check.messages = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_variant_builder_init (&check.problems, G_VARIANT_TYPE ("aa{sv}"));
@@ -45,7 +45,7 @@ char *
 vm_uplink_check (VmGuest *self, const char *live)
 {
   g_autofree char *uri = cluster_resource_dup_string (self->resource, "Hypervisor");
-  g_auto(GStrv) interfaces = vm_xml_dump_all (live, VM_DEVICES "interface[not(link/@state='down')]"), standbys = NULL;
+  g_auto (GStrv) interfaces = vm_xml_dump_all (live, VM_DEVICES "interface[not(link/@state='down')]"), standbys = NULL;
   g_autofree char *joined = g_strjoinv ("", interfaces), *message = NULL;
   g_autofree char *text = g_strconcat ("<domain><devices>", joined, "</devices></domain>", NULL);
   VmHealth *health = &self->health;
@@ -65,7 +65,7 @@ vm_uplink_check (VmGuest *self, const char *live)
   request_move (self, standbys);
   /* An uplink that was removed from the bridge on all nodes is no fault. */
   if (uplinks.n_down > 0 || health->bypassed_since != 0)
-    message = g_strdup (_("A network of the guest has lost its uplink on this node. Check the cable and the switch"));
+    message = g_strdup (_ ("A network of the guest has lost its uplink on this node. Check the cable and the switch"));
   is_outage = uplinks.n_up == 0 && health->n_uplinks >= health->n_interfaces;
   cluster_resource_set_degraded (self->resource, "uplink", is_outage ? NULL : message, NULL);
   return is_outage ? g_steal_pointer (&message) : NULL;

@@ -52,14 +52,14 @@ describe (const char *name, const char *uuid, const GPtrArray *disks, const char
 static void
 add_announced (GVariantBuilder *guests)
 {
-  g_autoptr(GDir) entries = g_dir_open (get_directory (VM_RUN_DIRECTORY), 0, NULL);
+  g_autoptr (GDir) entries = g_dir_open (get_directory (VM_RUN_DIRECTORY), 0, NULL);
   const char *name;
 
   while (entries != NULL && (name = g_dir_read_name (entries)) != NULL)
     {
       g_autofree char *path = g_build_filename (get_directory (VM_RUN_DIRECTORY), name, NULL), *text = NULL;
       int fd = g_str_has_suffix (name, SUFFIX) ? open (path, O_RDONLY | O_CLOEXEC) : -1;
-      g_autoptr(GVariant) guest = NULL;
+      g_autoptr (GVariant) guest = NULL;
 
       if (fd < 0)
         continue;
@@ -76,7 +76,7 @@ static GHashTable *
 read_statuses (void)
 {
   GHashTable *statuses = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
-  g_autoptr(GDir) entries = g_dir_open (get_directory (STATUS_DIRECTORY), 0, NULL);
+  g_autoptr (GDir) entries = g_dir_open (get_directory (STATUS_DIRECTORY), 0, NULL);
   const char *name;
 
   while (entries != NULL && (name = g_dir_read_name (entries)) != NULL)
@@ -107,7 +107,7 @@ list_files (const char *pid)
 {
   GHashTable *files = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
   g_autofree char *directory = g_build_filename ("/proc", pid, "fd", NULL);
-  g_autoptr(GDir) entries = g_dir_open (directory, 0, NULL);
+  g_autoptr (GDir) entries = g_dir_open (directory, 0, NULL);
   const char *name;
 
   while (entries != NULL && (name = g_dir_read_name (entries)) != NULL)
@@ -155,7 +155,7 @@ add_other_files (GPtrArray *disks, GHashTable *files)
   while (g_hash_table_iter_next (&iter, &path, &link))
     {
       VmDisk disk = { .use = is_written (link) ? written : read };
-      g_auto(GStrv) keys = disk.use != VM_DISK_READ ? vm_identity_of_path (link) : NULL;
+      g_auto (GStrv) keys = disk.use != VM_DISK_READ ? vm_identity_of_path (link) : NULL;
 
       if (keys == NULL || keys[0] == NULL || is_listed (disks, keys))
         continue;
@@ -169,9 +169,9 @@ add_other_files (GPtrArray *disks, GHashTable *files)
 static void
 add_process (GVariantBuilder *guests, const char *pid, const char *command, const char *status)
 {
-  g_autoptr(GHashTable) files = list_files (pid);
-  g_autoptr(GPtrArray) disks = NULL;
-  g_auto(GStrv) names = vm_xml_list (status, "/domstatus/domain/name | /domstatus/domain/uuid");
+  g_autoptr (GHashTable) files = list_files (pid);
+  g_autoptr (GPtrArray) disks = NULL;
+  g_auto (GStrv) names = vm_xml_list (status, "/domstatus/domain/name | /domstatus/domain/uuid");
   g_autofree char *unnamed = g_strdup_printf ("%s[%s]", command, pid);
   g_autofree char *kib = vm_xml_get (status, "/domstatus/domain/currentMemory");
   guint64 memory = kib != NULL ? g_ascii_strtoull (kib, NULL, 10) * 1024 : 0;
@@ -189,8 +189,8 @@ add_process (GVariantBuilder *guests, const char *pid, const char *command, cons
 static void
 add_processes (GVariantBuilder *guests)
 {
-  g_autoptr(GHashTable) statuses = read_statuses ();
-  g_autoptr(GDir) entries = g_dir_open ("/proc", 0, NULL);
+  g_autoptr (GHashTable) statuses = read_statuses ();
+  g_autoptr (GDir) entries = g_dir_open ("/proc", 0, NULL);
   const char *pid;
 
   while (entries != NULL && (pid = g_dir_read_name (entries)) != NULL)
@@ -210,7 +210,7 @@ add_processes (GVariantBuilder *guests)
 static gboolean
 add_domains (GVariantBuilder *guests, const char *uri, GError **error)
 {
-  g_autoptr(virConnect) connection = vm_libvirt_connect (uri, error);
+  g_autoptr (virConnect) connection = vm_libvirt_connect (uri, error);
   g_autofree virDomain **domains = NULL;
   int count;
 
@@ -219,22 +219,22 @@ add_domains (GVariantBuilder *guests, const char *uri, GError **error)
   count = virConnectListAllDomains (connection, &domains, VIR_CONNECT_LIST_DOMAINS_ACTIVE);
   for (int i = 0; i < count; i++)
     {
-      g_autoptr(virDomain) domain = domains[i];
+      g_autoptr (virDomain) domain = domains[i];
       g_autofree char *live = virDomainGetXMLDesc (domain, 0), *uuid = vm_xml_get (live, "/domain/uuid");
-      g_autoptr(GPtrArray) disks = vm_disks_list (live, connection);
+      g_autoptr (GPtrArray) disks = vm_disks_list (live, connection);
 
       g_variant_builder_add_value (guests,
                                    describe (virDomainGetName (domain), uuid, disks, "", vm_xml_get_memory (live)));
     }
-  return count >= 0 || vm_libvirt_fail (error, _("cannot list the guests"));
+  return count >= 0 || vm_libvirt_fail (error, _ ("cannot list the guests"));
 }
 
 /* Makes vm_users_list() report the @disks of @domain, in every monitor of this node, until the result is freed. */
 VmAnnouncement *
 vm_users_announce (VmGuest *guest, virDomain *domain, const GPtrArray *disks, GError **error)
 {
-  g_autoptr(VmAnnouncement) self = g_new0 (VmAnnouncement, 1);
-  g_autoptr(GVariant) description = NULL;
+  g_autoptr (VmAnnouncement) self = g_new0 (VmAnnouncement, 1);
+  g_autoptr (GVariant) description = NULL;
   g_autofree char *text = NULL;
   char uuid[VIR_UUID_STRING_BUFLEN] = "";
 
@@ -270,7 +270,7 @@ vm_announcement_free (VmAnnouncement *self)
 GVariant *
 vm_users_list (const char *uri, GError **error)
 {
-  g_auto(GVariantBuilder) guests = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
+  g_auto (GVariantBuilder) guests = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
 
   /* In this order, because an announcement ends only when its guest runs. */
   add_announced (&guests);

@@ -30,7 +30,7 @@ parse (const char *text)
 static char *
 format (xmlNode *node, gboolean with_markup)
 {
-  g_autoptr(xmlBuffer) buffer = xmlBufferCreate ();
+  g_autoptr (xmlBuffer) buffer = xmlBufferCreate ();
 
   if (with_markup)
     xmlNodeDump (buffer, node->doc, node, 0, 0);
@@ -42,9 +42,9 @@ format (xmlNode *node, gboolean with_markup)
 static char **
 query (const char *text, const char *xpath, gboolean with_markup)
 {
-  g_autoptr(xmlDoc) document = parse (text);
-  g_autoptr(xmlXPathContext) context = document != NULL ? xmlXPathNewContext (document) : NULL;
-  g_autoptr(xmlXPathObject) found = context != NULL ? xmlXPathEval (BAD_CAST xpath, context) : NULL;
+  g_autoptr (xmlDoc) document = parse (text);
+  g_autoptr (xmlXPathContext) context = document != NULL ? xmlXPathNewContext (document) : NULL;
+  g_autoptr (xmlXPathObject) found = context != NULL ? xmlXPathEval (BAD_CAST xpath, context) : NULL;
   int count = found != NULL && found->nodesetval != NULL ? found->nodesetval->nodeNr : 0;
   char **values = g_new0 (char *, count + 1);
 
@@ -64,7 +64,7 @@ vm_xml_list (const char *text, const char *xpath)
 char *
 vm_xml_get (const char *text, const char *xpath)
 {
-  g_auto(GStrv) values = query (text, xpath, FALSE);
+  g_auto (GStrv) values = query (text, xpath, FALSE);
 
   return g_strdup (values[0]);
 }
@@ -73,7 +73,7 @@ vm_xml_get (const char *text, const char *xpath)
 char *
 vm_xml_dump (const char *text, const char *xpath)
 {
-  g_auto(GStrv) values = query (text, xpath, TRUE);
+  g_auto (GStrv) values = query (text, xpath, TRUE);
 
   return g_strdup (values[0]);
 }
@@ -89,9 +89,9 @@ vm_xml_dump_all (const char *text, const char *xpath)
 char *
 vm_xml_eject (const char *definition, const char *target)
 {
-  g_autoptr(xmlDoc) document = parse (definition);
-  g_autoptr(xmlXPathContext) context = xmlXPathNewContext (document);
-  g_autoptr(xmlXPathObject) found = NULL;
+  g_autoptr (xmlDoc) document = parse (definition);
+  g_autoptr (xmlXPathContext) context = xmlXPathNewContext (document);
+  g_autoptr (xmlXPathObject) found = NULL;
 
   xmlXPathRegisterVariable (context, BAD_CAST "target", xmlXPathNewCString (target));
   found =
@@ -111,7 +111,7 @@ vm_xml_eject (const char *definition, const char *target)
 char *
 vm_xml_add_uuid (const char *definition, const char *uuid)
 {
-  g_autoptr(xmlDoc) document = parse (definition);
+  g_autoptr (xmlDoc) document = parse (definition);
   xmlNode *root = xmlDocGetRootElement (document);
 
   xmlNewTextChild (root, NULL, BAD_CAST "uuid", BAD_CAST uuid);
@@ -132,7 +132,7 @@ vm_xml_read_definition (const char *path, GError **error)
   if (name != NULL)
     return g_steal_pointer (&text);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("“%s” is not the definition of a guest; use the output of “virsh dumpxml”"), path);
+               _ ("“%s” is not the definition of a guest; use the output of “virsh dumpxml”"), path);
   return NULL;
 }
 
@@ -140,11 +140,11 @@ vm_xml_read_definition (const char *path, GError **error)
 GVariant *
 vm_xml_list_disks (const char *definition)
 {
-  g_auto(GStrv) names =
-            vm_xml_list (definition, EXCLUSIVE_SOURCE "/@*[name()='file' or name()='dev'] | " EXCLUSIVE_SOURCE
-                                                      "[@protocol='rbd' or @protocol='iscsi']/@name");
-  g_auto(GStrv) pools = vm_xml_list (definition, EXCLUSIVE_SOURCE "[@volume]/@pool");
-  g_auto(GStrv) volumes = vm_xml_list (definition, EXCLUSIVE_SOURCE "[@pool]/@volume");
+  g_auto (GStrv) names =
+    vm_xml_list (definition, EXCLUSIVE_SOURCE "/@*[name()='file' or name()='dev'] | " EXCLUSIVE_SOURCE
+                                              "[@protocol='rbd' or @protocol='iscsi']/@name");
+  g_auto (GStrv) pools = vm_xml_list (definition, EXCLUSIVE_SOURCE "[@volume]/@pool");
+  g_auto (GStrv) volumes = vm_xml_list (definition, EXCLUSIVE_SOURCE "[@pool]/@volume");
   GVariantBuilder disks;
 
   g_variant_builder_init (&disks, G_VARIANT_TYPE_STRING_ARRAY);

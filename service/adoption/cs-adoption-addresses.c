@@ -19,14 +19,14 @@ cs_adoption_read_addresses (CsAdoption *self)
     {
       const char *slash = strchrnul (*text, '/');
       g_autofree char *host = g_strndup (*text, slash - *text);
-      g_autoptr(GInetAddress) address = g_inet_address_new_from_string (host);
-      g_auto(GVariantDict) properties = G_VARIANT_DICT_INIT (NULL);
+      g_autoptr (GInetAddress) address = g_inet_address_new_from_string (host);
+      g_auto (GVariantDict) properties = G_VARIANT_DICT_INIT (NULL);
       guint64 prefix = 0;
 
       if (address == NULL || (*slash == '/' && !g_ascii_string_to_unsigned (slash + 1, 10, 1, 128, &prefix, NULL)))
         {
           cs_request_return_new_error (self->request, CLUSTER_ERROR_INVALID_ARGUMENT,
-                                       _("“%s” is not an IP address, such as 192.0.2.10 or 192.0.2.10/24"), *text);
+                                       _ ("“%s” is not an IP address, such as 192.0.2.10 or 192.0.2.10/24"), *text);
           return FALSE;
         }
       g_variant_dict_insert_value (&properties, "Address",
@@ -50,8 +50,8 @@ cs_adoption_has_address (CsAdoption *self, guint address)
   for (const struct ifaddrs *item = all; item != NULL; item = item->ifa_next)
     if (item->ifa_addr != NULL && (item->ifa_addr->sa_family == AF_INET || item->ifa_addr->sa_family == AF_INET6))
       {
-        g_autoptr(GSocketAddress) own =
-                     g_socket_address_new_from_native (item->ifa_addr, sizeof (struct sockaddr_in6));
+        g_autoptr (GSocketAddress) own =
+          g_socket_address_new_from_native (item->ifa_addr, sizeof (struct sockaddr_in6));
         g_autofree char *text =
           g_inet_address_to_string (g_inet_socket_address_get_address (G_INET_SOCKET_ADDRESS (own)));
 
@@ -64,13 +64,13 @@ cs_adoption_has_address (CsAdoption *self, guint address)
 static void
 judge_vacancy (CsAdoption *self, guint index, const char *address)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
   GVariant *check = self->nodes[0].addresses[index]->output;
   GVariant *problem = cs_adoption_get_entries (self, check, "problems")[0];
 
   for (guint i = 0; i < index; i++)
     if (g_str_equal (cs_adoption_get_text (self->addresses->pdata[i], "Address"), address))
-      cs_adoption_refuse (self, "addresses", _("%s is given more than once"), address);
+      cs_adoption_refuse (self, "addresses", _ ("%s is given more than once"), address);
   for (guint i = 0; i < resources->len; i++)
     {
       CsResource *resource = resources->pdata[i];
@@ -80,18 +80,18 @@ judge_vacancy (CsAdoption *self, guint index, const char *address)
           || !g_str_equal (g_variant_get_string (value, NULL), address))
         continue;
       cs_adoption_refuse (self, "addresses",
-                          _("%s belongs to another group. To share it, replace --address by --with=%s"), address,
-                             CS_WORD (cs_group_get_name (resource->group)));
+                          _ ("%s belongs to another group. To share it, replace --address by --with=%s"), address,
+                          CS_WORD (cs_group_get_name (resource->group)));
       return;
     }
   if (problem != NULL || (!cs_adoption_get_flag (check, "free") && !cs_adoption_has_address (self, index)))
-    cs_adoption_refuse (self, "addresses",
-                        _("The address cannot be used: %s"),
-                           cs_adoption_get_text (problem != NULL ? problem : check, "message"));
+    cs_adoption_refuse (self, "addresses", _ ("The address cannot be used: %s"),
+                        cs_adoption_get_text (problem != NULL ? problem : check, "message"));
   else if (cs_adoption_has_address (self, index))
-    cs_adoption_warn (self, _("Node “%s” already has %s. Remove it from the network configuration and from any other "
-                              "cluster manager, or it returns at boot"),
-                               self->nodes[0].name, address);
+    cs_adoption_warn (self,
+                      _ ("Node “%s” already has %s. Remove it from the network configuration and from any other "
+                         "cluster manager, or it returns at boot"),
+                      self->nodes[0].name, address);
 }
 
 static guint
@@ -106,7 +106,7 @@ get_port (GVariant *listener)
 static gboolean
 is_own_address (const char *text)
 {
-  g_autoptr(GInetAddress) address = g_inet_address_new_from_string (text);
+  g_autoptr (GInetAddress) address = g_inet_address_new_from_string (text);
 
   return address != NULL && !g_inet_address_get_is_loopback (address) && !g_inet_address_get_is_any (address)
          && !g_inet_address_get_is_multicast (address);
@@ -165,7 +165,7 @@ judge_listener (CsAdoption *self, guint unit, GVariant *listener, const char *ad
   gboolean is_covered = covers (self->units[unit], listener, address);
 
   if (!is_covered && is_own_address (bound) && !is_virtual (self, bound))
-    cs_adoption_warn (self, _("%s listens on %s, which the other nodes do not have"), name, bound);
+    cs_adoption_warn (self, _ ("%s listens on %s, which the other nodes do not have"), name, bound);
   return is_covered;
 }
 
@@ -180,20 +180,21 @@ judge_listeners (CsAdoption *self, const char *address)
       if (judge_listener (self, i, *listener, address))
         answers = TRUE;
       else if (fault == NULL && get_port (*listener) != 0)
-        fault = cs_adoption_format (
-          self, _("%s listens on port %u of %s, so it will not answer at %s. Let it listen on all "
-                                            "addresses (%s), and restart it"),
-                   cs_adoption_get_unit (self, i), get_port (*listener), cs_adoption_get_text (*listener, "address"),
-                   address, strchr (address, ':') != NULL ? "::" : "0.0.0.0");
+        fault = cs_adoption_format (self,
+                                    _ ("%s listens on port %u of %s, so it will not answer at %s. Let it listen on all "
+                                       "addresses (%s), and restart it"),
+                                    cs_adoption_get_unit (self, i), get_port (*listener),
+                                    cs_adoption_get_text (*listener, "address"), address,
+                                    strchr (address, ':') != NULL ? "::" : "0.0.0.0");
   if (!answers)
     object (self, fault == NULL,
-            fault != NULL ? fault : CS_FORMAT (_("No port was found that answers at %s"), address));
+            fault != NULL ? fault : CS_FORMAT (_ ("No port was found that answers at %s"), address));
 }
 
 static gboolean
 files_contain (const CsErrand *reading, const char *address)
 {
-  g_autoptr(GRegex) regex = g_regex_new (CS_FORMAT ("\\b\\Q%s\\E\\b", address), G_REGEX_RAW, 0, NULL);
+  g_autoptr (GRegex) regex = g_regex_new (CS_FORMAT ("\\b\\Q%s\\E\\b", address), G_REGEX_RAW, 0, NULL);
   gssize size = (gssize) g_variant_get_size (reading->output);
 
   return size > 0 && g_regex_match_full (regex, g_variant_get_data (reading->output), size, 0, 0, NULL, NULL);
@@ -227,9 +228,10 @@ cs_adoption_judge_copy (CsAdoption *self, guint node)
   if (theirs != NULL)
     cs_adoption_refuse (
       self, "copy-configuration",
-      _("The copy would make node “%s” listen on %s instead of its own %s. Leave out --copy-configuration. "
-      "Then accept the file with the address (cluster resource accept), and copy the others (cluster resource sync)"),
-        other->name, ours, theirs);
+      _ (
+        "The copy would make node “%s” listen on %s instead of its own %s. Leave out --copy-configuration. "
+        "Then accept the file with the address (cluster resource accept), and copy the others (cluster resource sync)"),
+      other->name, ours, theirs);
 }
 
 void
@@ -246,6 +248,6 @@ cs_adoption_judge_addresses (CsAdoption *self)
   for (guint i = 0; i < self->n_units; i++)
     CS_EACH_ENTRY (port, self, self->units[i], "misdirected")
       object (self, has_other_port (self, self->units[i], cs_adoption_get_text (*port, "address"), get_port (*port)),
-              CS_FORMAT (_("%s: %s. If it sends no replies, add --check=none"), cs_adoption_get_unit (self, i),
-                            cs_adoption_get_text (*port, "message")));
+              CS_FORMAT (_ ("%s: %s. If it sends no replies, add --check=none"), cs_adoption_get_unit (self, i),
+                         cs_adoption_get_text (*port, "message")));
 }

@@ -43,7 +43,7 @@ static GVariant *
 build_arguments (CsAdoption *self)
 {
   GVariantBuilder entries = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sssa{sv}a{sv})"));
-  g_autoptr(GVariant) properties = g_variant_get_child_value (self->request->parameters, 1);
+  g_autoptr (GVariant) properties = g_variant_get_child_value (self->request->parameters, 1);
 
   for (const Resource *each = list_resources (self); each->name != NULL; each++)
     g_variant_builder_add_value (&entries, g_str_equal (each->type, CLUSTER_VOLUME_TYPE)
@@ -66,16 +66,16 @@ conclude (CsAdoption *self)
       const char *unit = cs_adoption_get_unit (self, i), *manager = cs_adoption_find_manager (self, self->units[i]);
 
       if (manager != NULL)
-        cs_adoption_refuse (self, "units", _("%s already belongs to group “%s”"), unit, manager);
+        cs_adoption_refuse (self, "units", _ ("%s already belongs to group “%s”"), unit, manager);
       if (!g_str_equal (cs_adoption_get_text (self->units[i], "load-state"), "loaded"))
-        cs_adoption_refuse (self, "units",
-                            _("%s is missing or masked on node “%s”. Install it there"), unit, self->nodes[0].name);
+        cs_adoption_refuse (self, "units", _ ("%s is missing or masked on node “%s”. Install it there"), unit,
+                            self->nodes[0].name);
       CS_EACH_TEXT (directory, self, self->units[i], "data")
         if (!cs_adoption_is_shared (self, *directory))
           cs_adoption_warn (
             self,
-            _("%s also has data in %s, which would stay on its node. To replicate it, add it to --set=directories"),
-               unit, *directory);
+            _ ("%s also has data in %s, which would stay on its node. To replicate it, add it to --set=directories"),
+            unit, *directory);
     }
   if (self->rehearsal->error != NULL && self->refusals->len == 0)
     cs_adoption_refuse (self, "group", "%s", self->rehearsal->error->message);
@@ -94,7 +94,7 @@ static const char *
 find_source (CsAdoption *self)
 {
   g_autofree CsSourceCandidate *candidates = g_new0 (CsSourceCandidate, self->n_nodes);
-  g_autoptr(GString) list = g_string_new (NULL);
+  g_autoptr (GString) list = g_string_new (NULL);
   int index;
 
   for (guint i = 0; i < self->n_nodes; i++)
@@ -116,8 +116,8 @@ find_source (CsAdoption *self)
   index = cs_adoption_choose_source (candidates, self->n_nodes);
   if (index < 0)
     cs_adoption_refuse (self, "source",
-                        _("It is not clear which node has the real data in %s (%s). Name it with --set=source=NODE"),
-                           cs_adoption_join_directories (self), list->str);
+                        _ ("It is not clear which node has the real data in %s (%s). Name it with --set=source=NODE"),
+                        cs_adoption_join_directories (self), list->str);
   return index >= 0 ? self->nodes[index].name : NULL;
 }
 
@@ -181,7 +181,7 @@ read_resource (CsAdoption *self, const Resource *resource, GVariantDict *declara
 static void
 read_application (CsAdoption *self)
 {
-  g_auto(GVariantDict) declarations = G_VARIANT_DICT_INIT (NULL);
+  g_auto (GVariantDict) declarations = G_VARIANT_DICT_INIT (NULL);
   const Resource *all = list_resources (self);
   guint count = 0;
 
@@ -208,7 +208,7 @@ gboolean
 cs_adoption_take_application (const CsAdoptionHost *host, CsRequest *request)
 {
   gboolean starts = cs_adoption_get_flag (request->options, "start");
-  g_autoptr(GVariantIter) resources = NULL;
+  g_autoptr (GVariantIter) resources = NULL;
   g_autofree char *existing = NULL;
   CsAdoption *self = NULL;
   const char *name, *type;
@@ -223,7 +223,7 @@ cs_adoption_take_application (const CsAdoptionHost *host, CsRequest *request)
   if (n_volumes != 1)
     cs_request_return_new_error (
       request, CLUSTER_ERROR_INVALID_ARGUMENT, "%s",
-      _("An application can have only one replicated volume, and the option “start” needs one"));
+      _ ("An application can have only one replicated volume, and the option “start” needs one"));
   else if (!starts || cs_request_require (request, CS_RIGHT_OPERATE))
     self = cs_adoption_new (host, request);
   if (self == NULL)

@@ -15,13 +15,13 @@ judge_mount (CsAdoption *self, GVariant *mount)
 
   if (cs_adoption_get_flag (mount, "at-boot"))
     cs_adoption_refuse (self, "data",
-                        _("%s is mounted at boot, so two nodes could write to it. Add the option noauto to "
-                                        "its line in /etc/fstab"),
-                           path);
+                        _ ("%s is mounted at boot, so two nodes could write to it. Add the option noauto to "
+                           "its line in /etc/fstab"),
+                        path);
   if (cs_adoption_get_flag (self->request->options, "clone")
       || cs_adoption_get_flag (self->request->options, "harmless-copies"))
-    cs_adoption_refuse (self, "data",
-                        _("Only one node at a time may use %s. Leave out --clone and --harmless-copies"), path);
+    cs_adoption_refuse (self, "data", _ ("Only one node at a time may use %s. Leave out --clone and --harmless-copies"),
+                        path);
   for (guint i = 0; i < self->mounts->len; i++)
     if (g_variant_equal (self->mounts->pdata[i], mount))
       return;
@@ -46,7 +46,7 @@ list_local (CsAdoption *self)
 static void
 refuse_unmounted (CsAdoption *self, const char *word, gboolean is_disk)
 {
-  g_autoptr(GPtrArray) data = list_local (self);
+  g_autoptr (GPtrArray) data = list_local (self);
   const char *found = data->len == 1 ? data->pdata[0] : "DIRECTORY", *units = "", *commands;
   const char *disk = cs_adoption_format (self, "%s", CS_WORD (is_disk ? word : "DISK"));
   const char *directory = cs_adoption_format (self, "%s", CS_WORD (is_disk ? found : word));
@@ -59,15 +59,16 @@ refuse_unmounted (CsAdoption *self, const char *word, gboolean is_disk)
   cs_adoption_refuse (
     self, "data",
     is_disk
-    ? _("The disk %s is not mounted, so the service's data is not on it. To move the data to an empty file system there, run: %s")
-    : _("%s is not the mount point of a shared disk. To move the data to a disk with an empty file system, run: %s"),
-         word, commands);
+      ? _ (
+          "The disk %s is not mounted, so the service's data is not on it. To move the data to an empty file system there, run: %s")
+      : _ ("%s is not the mount point of a shared disk. To move the data to a disk with an empty file system, run: %s"),
+    word, commands);
 }
 
 static void
 add_shared (CsAdoption *self, const char *word)
 {
-  g_autoptr(GVariant) places = g_variant_lookup_value (self->units[0], "places", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) places = g_variant_lookup_value (self->units[0], "places", G_VARIANT_TYPE_VARDICT);
   const char *path = places != NULL ? cs_adoption_get_text (places, word) : word, *above = NULL;
 
   CS_EACH_ENTRY (mount, self, self->units[0], "mounts")
@@ -86,9 +87,8 @@ add_shared (CsAdoption *self, const char *word)
     }
   if (above != NULL)
     cs_adoption_refuse (
-      self, "data",
-      _("%s is only a part of the file system %s. If all of it may move with the group, use --data=%s"), word, above,
-         CS_WORD (above));
+      self, "data", _ ("%s is only a part of the file system %s. If all of it may move with the group, use --data=%s"),
+      word, above, CS_WORD (above));
   else
     refuse_unmounted (self, word, g_str_has_prefix (path, "/dev/"));
 }
@@ -98,15 +98,15 @@ static void
 add_volume (CsAdoption *self, const char **words)
 {
   GVariant *options = self->request->options;
-  g_autoptr(GPtrArray) found = list_local (self);
-  g_auto(GVariantDict) properties = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr (GPtrArray) found = list_local (self);
+  g_auto (GVariantDict) properties = G_VARIANT_DICT_INIT (NULL);
   const char **owners = cs_adoption_keep (self, g_new0 (const char *, 2));
 
   if (*cs_adoption_get_text (options, "size") == '\0')
-    cs_adoption_refuse (self, "size", "%s", _("--data=replicated needs the size of the volume, such as --size=20G"));
+    cs_adoption_refuse (self, "size", "%s", _ ("--data=replicated needs the size of the volume, such as --size=20G"));
   if (cs_adoption_get_flag (options, "clone") || g_variant_lookup (options, "with", "&o", NULL))
     cs_adoption_refuse (self, "data", "%s",
-                        _("A group with a volume runs on the node of its primary copy. Leave out --clone and --with"));
+                        _ ("A group with a volume runs on the node of its primary copy. Leave out --clone and --with"));
   for (guint i = 0; i < found->len && !g_strv_contains (words, "none"); i++)
     cs_adoption_append (self, &properties, "Directories", "", found->pdata[i]);
   for (guint i = 0; words[i] != NULL; i++)
@@ -124,7 +124,7 @@ add_volume (CsAdoption *self, const char **words)
 void
 cs_adoption_judge_data (CsAdoption *self)
 {
-  g_autoptr(GPtrArray) local = NULL;
+  g_autoptr (GPtrArray) local = NULL;
   g_autofree char *list = NULL;
   gboolean may_stay = FALSE;
   guint n_refusals = self->refusals->len;
@@ -134,7 +134,7 @@ cs_adoption_judge_data (CsAdoption *self)
     add_volume (self, words);
   else if (g_variant_lookup (self->request->options, "size", "&s", NULL)
            || g_variant_lookup (self->request->options, "second-node", "&s", NULL))
-    cs_adoption_refuse (self, "size", "%s", _("--size and --second-node need --data=replicated"));
+    cs_adoption_refuse (self, "size", "%s", _ ("--size and --second-node need --data=replicated"));
   for (const char **word = words; *word != NULL; word++)
     if (**word == '/' && self->volume.resource == NULL)
       add_shared (self, *word);
@@ -142,18 +142,18 @@ cs_adoption_judge_data (CsAdoption *self)
       may_stay = TRUE;
     else if (**word != '/' && !g_str_equal (*word, "replicated"))
       cs_adoption_refuse (self, "data",
-                          _("--data=%s is not valid. Use “none”, “replicated”, or a shared disk or its mount point"),
-                             *word);
+                          _ ("--data=%s is not valid. Use “none”, “replicated”, or a shared disk or its mount point"),
+                          *word);
   local = list_local (self);
   if (local->len == 0 || self->refusals->len > n_refusals)
     return;
   list = g_strjoinv (", ", (char **) local->pdata);
   if (!may_stay)
     cs_adoption_refuse (self, "data",
-                        _("The data in %s would not reach the other nodes. Add --data=none if each node may "
-                                        "keep its own, --data=replicated with --size to replicate it, "
-"or --data=DIRECTORY for a shared disk that is mounted there"),
-                           list);
+                        _ ("The data in %s would not reach the other nodes. Add --data=none if each node may "
+                           "keep its own, --data=replicated with --size to replicate it, "
+                           "or --data=DIRECTORY for a shared disk that is mounted there"),
+                        list);
   for (guint i = 0; may_stay && i < local->len; i++)
     cs_adoption_add_step (self, "leave", local->pdata[i], 0);
 }

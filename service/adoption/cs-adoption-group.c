@@ -69,8 +69,8 @@ cs_adoption_is_shared (CsAdoption *self, const char *directory)
 void
 cs_adoption_append (CsAdoption *self, GVariantDict *properties, const char *name, const char *prefix, const char *entry)
 {
-  g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
-  g_auto(GStrv) before = NULL, after = NULL;
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+  g_auto (GStrv) before = NULL, after = NULL;
 
   if (g_variant_dict_lookup (properties, name, "^as", &before))
     g_strv_builder_addv (builder, (const char **) before);
@@ -97,7 +97,7 @@ declare_unit (CsAdoption *self, GVariantDict *properties, GVariant *unit, const 
 GVariant *
 cs_adoption_declare (CsAdoption *self)
 {
-  g_auto(GVariantDict) config = G_VARIANT_DICT_INIT (NULL);
+  g_auto (GVariantDict) config = G_VARIANT_DICT_INIT (NULL);
 
   g_variant_dict_insert (&config, "Name", "s", self->group);
   for (guint i = 0; i < self->n_units; i++)
@@ -113,7 +113,7 @@ cs_adoption_declare (CsAdoption *self)
 static GVariant *
 build_properties (CsAdoption *self, guint unit)
 {
-  g_auto(GVariantDict) properties = G_VARIANT_DICT_INIT (self->checks[unit]);
+  g_auto (GVariantDict) properties = G_VARIANT_DICT_INIT (self->checks[unit]);
   GVariant *options = self->request->options;
   const char *test = cs_adoption_get_text (self->units[unit], "test");
 
@@ -152,7 +152,7 @@ typedef enum
 static void
 add_service (CsAdoption *self, GVariantBuilder *resources, guint unit, Progress *progress)
 {
-  g_autoptr(GPtrArray) clauses = g_ptr_array_new_with_free_func ((GDestroyNotify) g_ptr_array_unref);
+  g_autoptr (GPtrArray) clauses = g_ptr_array_new_with_free_func ((GDestroyNotify) g_ptr_array_unref);
 
   if (progress[unit] != UNLISTED)
     return;
@@ -183,7 +183,7 @@ static void
 add_mount (CsAdoption *self, GVariantBuilder *resources, guint index)
 {
   GVariant *mount = self->mounts->pdata[index];
-  g_autoptr(GRegex) own = g_regex_new (",(client|mount)?addr=[^,]*", 0, 0, NULL);
+  g_autoptr (GRegex) own = g_regex_new (",(client|mount)?addr=[^,]*", 0, 0, NULL);
   g_autofree char *options = g_regex_replace_literal (own, cs_adoption_get_text (mount, "options"), -1, 0, "", 0, NULL);
 
   g_variant_builder_add_parsed (
@@ -197,9 +197,9 @@ add_mount (CsAdoption *self, GVariantBuilder *resources, guint index)
 GVariant *
 cs_adoption_build_group (CsAdoption *self)
 {
-  g_auto(GVariantBuilder) resources = G_VARIANT_BUILDER_INIT (RESOURCES_TYPE);
-  g_auto(GVariantBuilder) followers = G_VARIANT_BUILDER_INIT (RESOURCES_TYPE);
-  g_auto(GVariantDict) properties = G_VARIANT_DICT_INIT (NULL);
+  g_auto (GVariantBuilder) resources = G_VARIANT_BUILDER_INIT (RESOURCES_TYPE);
+  g_auto (GVariantBuilder) followers = G_VARIANT_BUILDER_INIT (RESOURCES_TYPE);
+  g_auto (GVariantDict) properties = G_VARIANT_DICT_INIT (NULL);
   gboolean is_clone = cs_adoption_get_flag (self->request->options, "clone");
   g_autofree Progress *progress = g_new0 (Progress, self->n_units);
 

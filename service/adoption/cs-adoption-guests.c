@@ -18,7 +18,7 @@ is_running (GVariant *guest)
 static gboolean
 is_managed (CsAdoption *self, GVariant *guest)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
   const char *names[] = { cs_adoption_get_text (guest, "value"), cs_adoption_get_text (guest, "uuid"), NULL };
 
   for (guint i = 0; i < resources->len; i++)
@@ -41,8 +41,8 @@ static const char *
 test_settled (CsAdoption *self, const char *id)
 {
   return *cs_properties_get_string (&cs_model_get_group (self->model, id)->properties, CS_GROUP_MOVING_TO) != '\0'
-    ? _("the group did not reach the guest's node")
-    : NULL;
+           ? _ ("the group did not reach the guest's node")
+           : NULL;
 }
 
 static void
@@ -53,9 +53,10 @@ queue_guest (CsAdoption *self, guint node, GVariant *guest)
 
   if (existing != NULL)
     {
-      cs_adoption_warn (self, _("Guest “%s” is left out, because a group has its name. Run: cluster group create NAME "
-                                "--template=virtual-machine --set=domain=%s"),
-                                 name, CS_WORD (name));
+      cs_adoption_warn (self,
+                        _ ("Guest “%s” is left out, because a group has its name. Run: cluster group create NAME "
+                           "--template=virtual-machine --set=domain=%s"),
+                        name, CS_WORD (name));
       return;
     }
   cs_adoption_add_step (self, is_running (guest) ? "adopt" : "adopt-offline", name, node);
@@ -93,17 +94,17 @@ judge_node (CsAdoption *self, guint node, gboolean wants_running, GHashTable *se
       if (is_running (*guest) != wants_running || is_managed (self, *guest))
         continue;
       if (first != NULL && wants_running)
-        cs_adoption_refuse (
-          self, "", _("A guest named “%s” runs on both “%s” and “%s”. Shut one of them down"), name, first, here);
+        cs_adoption_refuse (self, "", _ ("A guest named “%s” runs on both “%s” and “%s”. Shut one of them down"), name,
+                            first, here);
       else if (first != NULL)
         cs_adoption_warn (self,
-                          _("Guest “%s” of node “%s” is also defined on “%s”. If the definitions differ, it cannot "
-                                  "restart until you choose one"),
-                             name, first, here);
+                          _ ("Guest “%s” of node “%s” is also defined on “%s”. If the definitions differ, it cannot "
+                             "restart until you choose one"),
+                          name, first, here);
       else if (is_paused)
         cs_adoption_refuse (self, "",
-                            _("Node “%s” is paused, so its guests could not stay on it. Run: cluster node resume %s"),
-                               here, CS_WORD (here));
+                            _ ("Node “%s” is paused, so its guests could not stay on it. Run: cluster node resume %s"),
+                            here, CS_WORD (here));
       else
         queue_guest (self, node, *guest);
       if (first == NULL)
@@ -114,7 +115,7 @@ judge_node (CsAdoption *self, guint node, gboolean wants_running, GHashTable *se
 static void
 judge_guests (CsAdoption *self)
 {
-  g_autoptr(GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
 
   if (cs_adoption_fail_if_unanswered (self))
     return;
@@ -139,7 +140,7 @@ cs_adoption_adopt_guests (const CsAdoptionHost *host, CsRequest *request)
   if (cs_model_get_type_by_name (self->model, GUEST_TYPE) == NULL)
     cs_adoption_refuse (
       self, "", "%s",
-      _("The cluster cannot manage guests yet. On every node, run: apt-get install cluster-server-libvirt"));
+      _ ("The cluster cannot manage guests yet. On every node, run: apt-get install cluster-server-libvirt"));
   for (guint i = can_host ? 0 : 1; i < self->n_nodes && self->refusals->len == 0; i++)
     self->nodes[i].facts = cs_errand_send (
       cs_errand_new_control (self, i, GUEST_TYPE, "choices", g_variant_new_parsed ("{'property': <'Domain'>}")));

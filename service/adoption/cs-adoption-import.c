@@ -41,11 +41,11 @@ watch_part (CsAdoption *self, CsResource *part)
       || (part->figures != NULL && g_variant_lookup (part->figures, "import-percent", "u", &percent) && percent < 100))
     self->since_us = g_get_monotonic_time ();
   if (failure == NULL && part->state == CS_RESOURCE_FAILED)
-    failure = part->detail != NULL ? part->detail : _("no reason was given");
+    failure = part->detail != NULL ? part->detail : _ ("no reason was given");
   if (failure == NULL)
     return NULL;
-  return cs_adoption_format (self, _("“%s” failed on node “%s”: %s"), cs_resource_get_name (part),
-                                      node != NULL ? node : self->nodes[0].name, failure);
+  return cs_adoption_format (self, _ ("“%s” failed on node “%s”: %s"), cs_resource_get_name (part),
+                             node != NULL ? node : self->nodes[0].name, failure);
 }
 
 /* Returns what the group with @id waits for, and ends the wait after a failure. */
@@ -53,7 +53,7 @@ static const char *
 watch_group (CsAdoption *self, const char *id)
 {
   CsGroup *group = cs_model_get_group (self->model, id);
-  const char *failure = cs_group_is_desired (group) ? NULL : _("The group was taken offline");
+  const char *failure = cs_group_is_desired (group) ? NULL : _ ("The group was taken offline");
 
   for (guint i = 0; i < group->resources->len; i++)
     {
@@ -64,7 +64,7 @@ watch_group (CsAdoption *self, const char *id)
     }
   if (failure != NULL)
     return give_up (self, failure);
-  return group->reason != NULL && *group->reason != '\0' ? group->reason : _("The group did not come online");
+  return group->reason != NULL && *group->reason != '\0' ? group->reason : _ ("The group did not come online");
 }
 
 static const char *
@@ -88,8 +88,8 @@ test_originals_current (CsAdoption *self, const char *id)
 {
   if (!is_imported (self))
     return NULL;
-  return cs_adoption_format (self, _("the data is on the volume now. Fix the cause, and run: cluster online %s"),
-                                      CS_WORD (self->group));
+  return cs_adoption_format (self, _ ("the data is on the volume now. Fix the cause, and run: cluster online %s"),
+                             CS_WORD (self->group));
 }
 
 static const char *
@@ -99,7 +99,7 @@ test_offline (CsAdoption *self, const char *id)
 
   for (guint i = 0; i < volume->parts->len; i++)
     if (!cs_resource_state_is_down (((CsResource *) volume->parts->pdata[i])->state))
-      return _("the volume did not stop");
+      return _ ("the volume did not stop");
   return NULL;
 }
 

@@ -60,7 +60,7 @@ to_array (const char *type, const GPtrArray *list)
 static GVariant *
 build_plan (CsAdoption *self)
 {
-  g_auto(GVariantDict) plan = G_VARIANT_DICT_INIT (self->findings);
+  g_auto (GVariantDict) plan = G_VARIANT_DICT_INIT (self->findings);
 
   g_variant_dict_insert_value (&plan, "steps", to_array ("(sossu)", self->steps));
   g_variant_dict_insert_value (&plan, "warnings", to_array ("s", self->warnings));

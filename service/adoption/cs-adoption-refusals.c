@@ -14,7 +14,7 @@
 const char *
 cs_adoption_find_manager (CsAdoption *self, GVariant *unit)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
   const char **members = cs_adoption_get_texts (self, unit, "members");
 
   for (guint i = 0; i < resources->len; i++)
@@ -46,17 +46,17 @@ judge_relations (CsAdoption *self, GVariant *unit, const char *name)
   CS_EACH_TEXT (other, self, unit, "required-by")
     if (find_family (self, *other) == self->n_units)
       cs_adoption_refuse (self, "units",
-                          _("%s requires %s, so it would start it on every node and stop when it moves. "
-                                           "Adopt both: cluster adopt %s %s"),
-                             *other, name, *other, name);
+                          _ ("%s requires %s, so it would start it on every node and stop when it moves. "
+                             "Adopt both: cluster adopt %s %s"),
+                          *other, name, *other, name);
   CS_EACH_TEXT (other, self, unit, "back-ends")
     if (find_family (self, *other) == self->n_units)
       cs_adoption_warn (self,
-                        _("%s uses %s, which the cluster will not start or check. To include it, name both units"),
-                           name, *other);
+                        _ ("%s uses %s, which the cluster will not start or check. To include it, name both units"),
+                        name, *other);
   if (g_str_equal (cs_adoption_get_text (unit, "file-state"), "enabled-runtime"))
     cs_adoption_warn (
-      self, _("A generator starts %s at boot. Turn that off in the service's own configuration on each node"), name);
+      self, _ ("A generator starts %s at boot. Turn that off in the service's own configuration on each node"), name);
 }
 
 static void
@@ -67,32 +67,31 @@ judge_unit (CsAdoption *self, guint index)
   const char *essential = cs_adoption_get_text (unit, "essential"), *manager = cs_adoption_find_manager (self, unit);
 
   if (g_str_equal (cs_adoption_get_text (unit, "load-state"), "not-found"))
-    cs_adoption_refuse (self, "units",
-                        _("%s does not exist on node “%s”. To list the candidates, run: cluster adopt"), name, node);
+    cs_adoption_refuse (self, "units", _ ("%s does not exist on node “%s”. To list the candidates, run: cluster adopt"),
+                        name, node);
   else if (*essential != '\0')
     cs_adoption_refuse (self, "units",
-                        _("Every node needs %s, because %s. The cluster would stop it on the other nodes. "
-                                         "Give the application a separate unit, and adopt that"),
-                           name, essential);
+                        _ ("Every node needs %s, because %s. The cluster would stop it on the other nodes. "
+                           "Give the application a separate unit, and adopt that"),
+                        name, essential);
   else if (manager != NULL)
     cs_adoption_refuse (
       self, "units",
-      _("%s already belongs to group “%s”. To adopt it again, first run: cluster group delete %s --keep-running"),
-         name, manager, CS_WORD (manager));
+      _ ("%s already belongs to group “%s”. To adopt it again, first run: cluster group delete %s --keep-running"),
+      name, manager, CS_WORD (manager));
   else if (!cs_adoption_get_flag (unit, "running"))
     cs_adoption_refuse (self, "units",
-                        _("%s is not running on node “%s”, so it cannot be inspected. Name its node with "
-                                         "--node, or run: systemctl start %s"),
-                           name, node, name);
+                        _ ("%s is not running on node “%s”, so it cannot be inspected. Name its node with "
+                           "--node, or run: systemctl start %s"),
+                        name, node, name);
   else if (g_str_equal (cs_adoption_get_text (unit, "file-state"), "transient"))
     cs_adoption_refuse (self, "units",
-                        _("%s is a transient unit, so it cannot be started again. Write a unit file for it"), name);
+                        _ ("%s is a transient unit, so it cannot be started again. Write a unit file for it"), name);
   else if (find_family (self, name) < index)
-    cs_adoption_refuse (self, "units",
-                        _("%s is already included in %s. Leave it out"), name,
-                           cs_adoption_get_unit (self, find_family (self, name)));
+    cs_adoption_refuse (self, "units", _ ("%s is already included in %s. Leave it out"), name,
+                        cs_adoption_get_unit (self, find_family (self, name)));
   else if (g_str_has_suffix (name, ".timer") && cs_adoption_get_flag (self->request->options, "clone"))
-    cs_adoption_refuse (self, "clone", _("A clone would run the jobs of %s on every node. Leave out --clone"), name);
+    cs_adoption_refuse (self, "clone", _ ("A clone would run the jobs of %s on every node. Leave out --clone"), name);
   else
     judge_relations (self, unit, name);
 }
@@ -133,15 +132,14 @@ judge_provider (CsAdoption *self, const char *path)
   for (guint i = 0; i < self->n_units; i++)
     must_stay |= !g_str_has_suffix (cs_adoption_get_unit (self, i), ".timer");
   if (group == NULL || (group->state != CS_GROUP_ONLINE && group->state != CS_GROUP_PARTIAL))
-    cs_adoption_refuse (self, "with",
-                        _("Group “%s” is not online, so the units would stop. Run: cluster online %s"), name,
-                           CS_WORD (name));
+    cs_adoption_refuse (self, "with", _ ("Group “%s” is not online, so the units would stop. Run: cluster online %s"),
+                        name, CS_WORD (name));
   else if (as_primary && cs_properties_get_uint (&group->properties, CS_GROUP_PRIMARY_COUNT) == 0)
-    cs_adoption_refuse (self, "primary", _("Group “%s” has no primary. Leave out --primary"), name);
+    cs_adoption_refuse (self, "primary", _ ("Group “%s” has no primary. Leave out --primary"), name);
   else if (must_stay && !is_here (group, as_primary, cs_model_get_local_node_id (self->model)))
     cs_adoption_refuse (self, "with",
-                        _("Group “%s” is on another node, so the units would restart there. Run: cluster move %s %s"),
-                           name, CS_WORD (name), CS_WORD (self->nodes[0].name));
+                        _ ("Group “%s” is on another node, so the units would restart there. Run: cluster move %s %s"),
+                        name, CS_WORD (name), CS_WORD (self->nodes[0].name));
   else
     self->destination = find_destination (self, group, as_primary);
 }
@@ -157,20 +155,20 @@ cs_adoption_judge_units (CsAdoption *self)
   for (guint i = 0; i < self->n_units; i++)
     judge_unit (self, i);
   if (existing != NULL && self->refusals->len == 0)
-    cs_adoption_refuse (self, "group",
-                        _("Group “%s” already exists. Choose another name with --group=NAME"), self->group);
+    cs_adoption_refuse (self, "group", _ ("Group “%s” already exists. Choose another name with --group=NAME"),
+                        self->group);
   if (remains != NULL)
     cs_adoption_refuse (
       self, "group",
-      _("Group “%s” exists. If an interrupted adoption has left it, run: cluster offline %s && cluster group delete %s --destroy"),
-        trial, CS_WORD (trial), CS_WORD (trial));
+      _ (
+        "Group “%s” exists. If an interrupted adoption has left it, run: cluster offline %s && cluster group delete %s --destroy"),
+      trial, CS_WORD (trial), CS_WORD (trial));
   if (node == NULL || !cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST)
       || cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
-    cs_adoption_refuse (self, "node",
-                        _("Node “%s” is paused or has CanHost=no, so the service could not stay on it"),
-                           self->nodes[0].name);
+    cs_adoption_refuse (self, "node", _ ("Node “%s” is paused or has CanHost=no, so the service could not stay on it"),
+                        self->nodes[0].name);
   if (g_variant_lookup (self->request->options, "with", "&o", &provider))
     judge_provider (self, provider);
   else if (cs_adoption_get_flag (self->request->options, "primary"))
-    cs_adoption_refuse (self, "with", "%s", _("--primary needs --with=GROUP"));
+    cs_adoption_refuse (self, "with", "%s", _ ("--primary needs --with=GROUP"));
 }

@@ -77,10 +77,10 @@ cs_adoption_test_online (CsAdoption *self, const char *id)
         cs_resource_get_part_on (group->resources->pdata[i], cs_model_get_local_node_id (self->model));
 
       if (resource->state != CS_RESOURCE_ONLINE)
-        return cs_adoption_format (self, _("“%s” did not come online: %s"), cs_resource_get_name (resource),
-                                            resource->reason != NULL && *resource->reason != '\0'
-                                              ? resource->reason
-                                              : cs_resource_state_to_string (resource->state));
+        return cs_adoption_format (self, _ ("“%s” did not come online: %s"), cs_resource_get_name (resource),
+                                   resource->reason != NULL && *resource->reason != '\0'
+                                     ? resource->reason
+                                     : cs_resource_state_to_string (resource->state));
     }
   return NULL;
 }
@@ -111,7 +111,7 @@ note_failure (CsAdoption *self, const CsErrand *errand)
 {
   self->has_remains = self->failure != NULL;
   if (self->has_remains)
-    g_string_append_printf (self->failure, ". %s: ", _("A change could not be undone"));
+    g_string_append_printf (self->failure, ". %s: ", _ ("A change could not be undone"));
   else
     self->failure = g_string_new (NULL);
   if (errand->failure != NULL || errand->node != NULL)
@@ -177,6 +177,7 @@ cs_adoption_run_script (CsAdoption *self)
     review_group (self);
   else
     cs_request_return_new_error (self->request, CLUSTER_ERROR_MODULE_FAILED,
-                                 self->has_remains ? _("The adoption failed. %s")
-                                                   : _("The adoption failed and was undone. %s"), self->failure->str);
+                                 self->has_remains ? _ ("The adoption failed. %s")
+                                                   : _ ("The adoption failed and was undone. %s"),
+                                 self->failure->str);
 }

@@ -33,7 +33,7 @@ install_command (CsAdoption *self, const CsDifference *difference)
 static const char *
 user_command (CsAdoption *self, const CsDifference *difference)
 {
-  g_auto(GStrv) words = g_strsplit (difference->expected, " ", -1);
+  g_auto (GStrv) words = g_strsplit (difference->expected, " ", -1);
   const char *user = cs_adoption_format (self, "%s", CS_WORD (difference->name + strlen (CS_FACT_USER)));
 
   if (!cs_adoption_moves_files (self) || g_strv_length (words) != 5)
@@ -51,7 +51,7 @@ sync_command (CsAdoption *self, const char *name)
 
   for (guint i = self->n_units; i > 0; i--)
     {
-      g_autoptr(GVariant) paths = g_variant_lookup_value (self->units[i - 1], "paths", G_VARIANT_TYPE_STRING_ARRAY);
+      g_autoptr (GVariant) paths = g_variant_lookup_value (self->units[i - 1], "paths", G_VARIANT_TYPE_STRING_ARRAY);
 
       if (cs_drift_is_accepted (paths, name) || strstr (name, cs_adoption_get_unit (self, i - 1)) != NULL)
         unit = i - 1;
@@ -97,8 +97,8 @@ is_packaged (CsAdoption *self, guint node, const char *path)
 static void
 judge_files (CsAdoption *self, guint node, const GArray *differences, gboolean copies)
 {
-  g_auto(GVariantBuilder) changes = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
-  g_auto(GVariantBuilder) reversal = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
+  g_auto (GVariantBuilder) changes = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
+  g_auto (GVariantBuilder) reversal = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
   guint count = 0;
 
   for (guint i = 0; i < differences->len; i++)
@@ -149,23 +149,23 @@ judge_storage (CsAdoption *self, guint node, guint unit)
   CS_EACH_TEXT (path, self, theirs, "absent")
     if (g_str_has_prefix (*path, "/dev/"))
       cs_adoption_refuse (self, "data",
-                          _("Node “%s” does not have the disk %s. Connect it there. For LVM or DRBD, use the "
-                                          "template “service”"),
-                             name, *path);
+                          _ ("Node “%s” does not have the disk %s. Connect it there. For LVM or DRBD, use the "
+                             "template “service”"),
+                          name, *path);
     else
-      cs_adoption_add_lack (self, node,
-                            CS_FORMAT (_("%s is missing on %s"), *path, name), fetch_command (self, *path));
+      cs_adoption_add_lack (self, node, CS_FORMAT (_ ("%s is missing on %s"), *path, name),
+                            fetch_command (self, *path));
   CS_EACH_ENTRY (mount, self, self->units[unit], "mounts")
     {
       const char *path = cs_adoption_get_text (*mount, "path"), *device = cs_adoption_get_text (*mount, "device");
       gboolean is_remote = cs_adoption_get_flag (*mount, "remote"), moves = cs_adoption_is_shared (self, path);
 
       if (moves && has_mount (self, theirs, *mount, "device"))
-        cs_adoption_refuse (self, "data", _("%s is also mounted on node “%s”. Unmount it there"), device, name);
+        cs_adoption_refuse (self, "data", _ ("%s is also mounted on node “%s”. Unmount it there"), device, name);
       if (!moves && is_remote && cs_adoption_get_flag (*mount, "used") && !has_mount (self, theirs, *mount, "path"))
         cs_adoption_add_lack (self, node,
-                              CS_FORMAT (_("%s is not mounted on %s. Add it to /etc/fstab there"), path, name),
-                                         CS_FORMAT ("mount --mkdir %s %s", CS_WORD (device), CS_WORD (path)));
+                              CS_FORMAT (_ ("%s is not mounted on %s. Add it to /etc/fstab there"), path, name),
+                              CS_FORMAT ("mount --mkdir %s %s", CS_WORD (device), CS_WORD (path)));
     }
 }
 
@@ -173,10 +173,10 @@ judge_storage (CsAdoption *self, guint node, guint unit)
 static void
 judge_facts (CsAdoption *self, guint node)
 {
-  g_autoptr(GVariant) ours = g_variant_lookup_value (self->nodes[0].facts->output, "facts", G_VARIANT_TYPE ("a{ss}"));
-  g_autoptr(GVariant) theirs =
-               g_variant_lookup_value (self->nodes[node].facts->output, "facts", G_VARIANT_TYPE ("a{ss}"));
-  g_autoptr(GArray) differences = ours != NULL && theirs != NULL ? cs_drift_compare (ours, theirs, NULL) : NULL;
+  g_autoptr (GVariant) ours = g_variant_lookup_value (self->nodes[0].facts->output, "facts", G_VARIANT_TYPE ("a{ss}"));
+  g_autoptr (GVariant) theirs =
+    g_variant_lookup_value (self->nodes[node].facts->output, "facts", G_VARIANT_TYPE ("a{ss}"));
+  g_autoptr (GArray) differences = ours != NULL && theirs != NULL ? cs_drift_compare (ours, theirs, NULL) : NULL;
   gboolean copies = cs_adoption_get_flag (self->request->options, "copy-configuration");
 
   if (differences == NULL)
@@ -188,9 +188,8 @@ judge_facts (CsAdoption *self, guint node)
       return;
     }
   for (guint i = 0; i < self->n_units; i++)
-    cs_adoption_add_lack (self, node,
-                          _("The configuration can be copied after the installation"),
-                             sync_command (self, cs_adoption_get_unit (self, i)));
+    cs_adoption_add_lack (self, node, _ ("The configuration can be copied after the installation"),
+                          sync_command (self, cs_adoption_get_unit (self, i)));
 }
 
 void
@@ -202,9 +201,8 @@ cs_adoption_judge_standby (CsAdoption *self, guint node)
       const char *unit = cs_adoption_get_unit (self, i);
 
       if (g_str_equal (cs_adoption_get_text (self->nodes[node].units[i]->output, "load-state"), "masked"))
-        cs_adoption_add_lack (self, node,
-                              CS_FORMAT (_("%s is masked on %s"), unit, self->nodes[node].name),
-                                         CS_FORMAT ("systemctl unmask %s", CS_WORD (unit)));
+        cs_adoption_add_lack (self, node, CS_FORMAT (_ ("%s is masked on %s"), unit, self->nodes[node].name),
+                              CS_FORMAT ("systemctl unmask %s", CS_WORD (unit)));
       judge_storage (self, node, i);
     }
   for (guint i = 0; i < self->addresses->len; i++)

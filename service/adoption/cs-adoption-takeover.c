@@ -26,10 +26,10 @@ queue_requests (CsAdoption *self, const char *address)
       errand = cs_errand_new_step (self, 0, cs_health_is_url (check) ? "request" : "command",
                                    g_variant_new_parsed ("{'check': <%s>, 'address': <%s>}", check, address));
       errand->patience_s = ANSWER_S;
-      errand->failure =
-        cs_adoption_format (self, _("%s does not answer at %s. Let it accept requests for all addresses, or "
-                                                    "name another check with --check"),
-                                     cs_adoption_get_unit (self, i), address);
+      errand->failure = cs_adoption_format (self,
+                                            _ ("%s does not answer at %s. Let it accept requests for all addresses, or "
+                                               "name another check with --check"),
+                                            cs_adoption_get_unit (self, i), address);
       cs_adoption_queue (self, errand);
     }
 }
@@ -38,7 +38,7 @@ queue_requests (CsAdoption *self, const char *address)
 static void
 queue_trial (CsAdoption *self)
 {
-  g_auto(GVariantBuilder) resources = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sssa{sv}a{sv})"));
+  g_auto (GVariantBuilder) resources = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sssa{sv}a{sv})"));
   const char *group = cs_adoption_name_numbered (self, "trial", 0);
   guint count = 0;
 
@@ -76,7 +76,7 @@ queue_systemctl (CsAdoption *self, guint node, const char *verb, const char *opp
 static CsErrand *
 new_write (CsAdoption *self, guint node, GVariant *paths, const CsErrand *reading)
 {
-  g_auto(GVariantDict) input = G_VARIANT_DICT_INIT (reading->output);
+  g_auto (GVariantDict) input = G_VARIANT_DICT_INIT (reading->output);
 
   g_variant_dict_insert_value (&input, "paths", paths);
   return cs_errand_new_step (self, node, "write", g_variant_dict_end (&input));
@@ -112,7 +112,7 @@ queue_node (CsAdoption *self, guint index)
 static void
 queue_disabling (CsAdoption *self, guint node)
 {
-  g_autoptr(GPtrArray) enabled = g_ptr_array_new_null_terminated (1, NULL, TRUE);
+  g_autoptr (GPtrArray) enabled = g_ptr_array_new_null_terminated (1, NULL, TRUE);
 
   for (guint i = 0; i < self->n_units; i++)
     CS_EACH_TEXT (unit, self, self->nodes[node].units[i]->output, "enabled")
@@ -125,7 +125,7 @@ queue_disabling (CsAdoption *self, guint node)
 static const char *
 test_adoptable (CsAdoption *self, const char *id)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   CsResource *resource =
     cs_resource_get_part_on (cs_model_get_resource (self->model, id), cs_model_get_local_node_id (self->model));
 
@@ -137,12 +137,12 @@ test_adoptable (CsAdoption *self, const char *id)
       if (node->is_local
           && (answer == NULL || (answer->result != CS_PROBE_RUNNING && answer->result != CS_PROBE_SHARED)))
         return cs_adoption_format (
-          self, _("“%s” cannot be taken over while it runs: %s"), cs_resource_get_name (resource),
-                   answer != NULL && answer->message != NULL ? answer->message : _("its probe did not find it"));
+          self, _ ("“%s” cannot be taken over while it runs: %s"), cs_resource_get_name (resource),
+          answer != NULL && answer->message != NULL ? answer->message : _ ("its probe did not find it"));
       if (!node->is_local && !cs_adoption_get_flag (self->request->options, "clone")
           && cs_probe_get_copy (self->host.engine, resource, node) != NULL)
-        return cs_adoption_format (self, _("“%s” still runs on node “%s”. Stop it there"),
-                                            cs_resource_get_name (resource), cs_node_get_name (node));
+        return cs_adoption_format (self, _ ("“%s” still runs on node “%s”. Stop it there"),
+                                   cs_resource_get_name (resource), cs_node_get_name (node));
     }
   return NULL;
 }
@@ -177,7 +177,7 @@ test_arrived (CsAdoption *self, const char *id)
              *wanted = self->nodes[self->destination].name;
 
   if (g_strcmp0 (cs_model_get_name (self->model, CS_OBJECT_NODE, owner), wanted) != 0)
-    return cs_adoption_format (self, _("The group could not move to node “%s”"), wanted);
+    return cs_adoption_format (self, _ ("The group could not move to node “%s”"), wanted);
   return cs_adoption_test_online (self, id);
 }
 
@@ -212,7 +212,7 @@ queue_unit_reset (CsAdoption *self, guint node, guint unit)
 static const char *
 test_stopped (CsAdoption *self, const char *id)
 {
-  return cs_resource_is_started (cs_model_get_resource (self->model, id)) ? _("the address is still online") : NULL;
+  return cs_resource_is_started (cs_model_get_resource (self->model, id)) ? _ ("the address is still online") : NULL;
 }
 
 /* These run from the last to the first: the new addresses go, and the rest is handed back while it runs. */

@@ -23,11 +23,11 @@ describe_unit (CsAdoption *self, guint index)
   static const char *const keys[] = {
     "unit", "description", "listeners", "packages", "configuration", "users", "data"
   };
-  g_auto(GVariantDict) unit = G_VARIANT_DICT_INIT (NULL);
+  g_auto (GVariantDict) unit = G_VARIANT_DICT_INIT (NULL);
 
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
     {
-      g_autoptr(GVariant) value = g_variant_lookup_value (self->units[index], keys[i], NULL);
+      g_autoptr (GVariant) value = g_variant_lookup_value (self->units[index], keys[i], NULL);
 
       if (value != NULL)
         g_variant_dict_insert_value (&unit, keys[i], value);
@@ -50,7 +50,7 @@ lacks_fencing (CsAdoption *self)
 static void
 conclude (CsAdoption *self)
 {
-  g_auto(GVariantBuilder) units = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
+  g_auto (GVariantBuilder) units = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
 
   if (cs_adoption_fail_if_unanswered (self))
     return;
@@ -64,14 +64,16 @@ conclude (CsAdoption *self)
            && !cs_adoption_get_flag (self->request->options, "clone") && !cs_engine_survives_next (self->host.engine))
     cs_adoption_warn (
       self, "%s",
-      _("One of two nodes has no quorum, so the group cannot fail over yet. Add a witness or a third node, or use --clone"));
+      _ (
+        "One of two nodes has no quorum, so the group cannot fail over yet. Add a witness or a third node, or use --clone"));
   if (lacks_fencing (self) && self->volume.resource == NULL)
     cs_adoption_warn (
       self, "%s",
       self->mounts->len > 0
-      ? _("This node cannot be fenced, so the group does not fail over safely when the node is lost. Set up fencing")
-      : _("This node cannot be fenced, so the group does not fail over safely when the node is lost. Set up fencing or, "
-          "if two copies may run at once, add --harmless-copies"));
+        ? _ ("This node cannot be fenced, so the group does not fail over safely when the node is lost. Set up fencing")
+        : _ (
+            "This node cannot be fenced, so the group does not fail over safely when the node is lost. Set up fencing or, "
+            "if two copies may run at once, add --harmless-copies"));
   for (guint i = 0; i < self->n_units; i++)
     g_variant_builder_add_value (&units, describe_unit (self, i));
   self->findings =
@@ -121,7 +123,7 @@ take_checks (CsAdoption *self)
       found = cs_adoption_get_text (self->checks[i], "HealthCheck");
       if ((*found == '\0' || g_str_has_prefix (found, "tcp:")) && !g_str_has_suffix (unit, ".timer"))
         cs_adoption_warn (
-          self, _("No request was found that %s answers, so a hang is not noticed. Name one with --check"), unit);
+          self, _ ("No request was found that %s answers, so a hang is not noticed. Name one with --check"), unit);
     }
 }
 
@@ -257,8 +259,8 @@ follow_sockets (CsAdoption *self)
       if (sockets[0] != NULL && sockets[1] != NULL)
         cs_adoption_refuse (
           self, "units",
-          _("%s has several sockets, such as %s, which would not start after a move. List them in its Requires="),
-             cs_adoption_get_text (self->nodes[0].units[i]->output, "unit"), sockets[0]);
+          _ ("%s has several sockets, such as %s, which would not start after a move. List them in its Requires="),
+          cs_adoption_get_text (self->nodes[0].units[i]->output, "unit"), sockets[0]);
       else if (sockets[0] != NULL)
         self->nodes[0].units[i] = ask_here (self, "inspect", sockets[0]);
     }
@@ -268,7 +270,7 @@ follow_sockets (CsAdoption *self)
 static void
 inspect_here (CsAdoption *self)
 {
-  g_auto(GStrv) names = NULL;
+  g_auto (GStrv) names = NULL;
 
   g_variant_get (self->request->parameters, "(^as)", &names);
   self->n_units = g_strv_length (names);
@@ -276,7 +278,7 @@ inspect_here (CsAdoption *self)
       || g_strv_length ((char **) cs_adoption_get_texts (self, self->request->options, "addresses")) > UNITS_MAX)
     {
       cs_request_return_new_error (self->request, CLUSTER_ERROR_INVALID_ARGUMENT,
-                                   _("An adoption takes 1 to %d units, and at most as many addresses"), UNITS_MAX);
+                                   _ ("An adoption takes 1 to %d units, and at most as many addresses"), UNITS_MAX);
       return;
     }
   if (!cs_adoption_read_addresses (self))
@@ -299,7 +301,7 @@ cs_adoption_adopt_units (const CsAdoptionHost *host, CsRequest *request)
 static void
 return_candidates (CsAdoption *self)
 {
-  g_auto(GVariantBuilder) candidates = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
+  g_auto (GVariantBuilder) candidates = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
 
   if (cs_adoption_fail_if_unanswered (self))
     return;

@@ -38,7 +38,7 @@ is_available (CsAdoption *self, guint index)
 static void
 set_property (CsAdoption *self, const char *name, GVariant *value)
 {
-  g_auto(GVariantDict) properties = G_VARIANT_DICT_INIT (self->volume.properties);
+  g_auto (GVariantDict) properties = G_VARIANT_DICT_INIT (self->volume.properties);
 
   g_variant_dict_insert_value (&properties, name, value);
   self->volume.properties = cs_adoption_hold (self, g_variant_dict_end (&properties));
@@ -88,22 +88,20 @@ static void
 refuse_overlap (CsAdoption *self, CsResource *other)
 {
   GVariant *name = g_hash_table_lookup (other->private_properties, "VolumeName");
-  g_autoptr(GVariant) own_name = g_variant_lookup_value (self->volume.properties, "VolumeName", NULL);
-  g_auto(GStrv) theirs = cs_volume_dup_directories (other);
+  g_autoptr (GVariant) own_name = g_variant_lookup_value (self->volume.properties, "VolumeName", NULL);
+  g_auto (GStrv) theirs = cs_volume_dup_directories (other);
 
   if (name != NULL && own_name != NULL && g_variant_equal (name, own_name))
-    cs_adoption_refuse (self, "group",
-                        _("“%s” already uses a volume of this name. Choose another name for the group"),
-                           cs_resource_get_name (other));
+    cs_adoption_refuse (self, "group", _ ("“%s” already uses a volume of this name. Choose another name for the group"),
+                        cs_resource_get_name (other));
   for (guint i = 0; theirs[i] != NULL; i++)
     CS_EACH_TEXT (ours, self, self->volume.properties, "Directories")
       for (guint j = 0; j < self->n_nodes; j++)
         if (get_node (self, j) != NULL && cs_resource_allows_owner (other, get_node (self, j)->id)
             && (g_str_has_prefix (CS_FORMAT ("%s/", *ours), CS_FORMAT ("%s/", theirs[i]))
                 || g_str_has_prefix (theirs[i], CS_FORMAT ("%s/", *ours))))
-          cs_adoption_refuse (self, "data",
-                              _("%s is already on the volume “%s”. Choose other directories"), theirs[i],
-                                 cs_resource_get_name (other));
+          cs_adoption_refuse (self, "data", _ ("%s is already on the volume “%s”. Choose other directories"), theirs[i],
+                              cs_resource_get_name (other));
 }
 
 /* The arguments must live as long as @self. */
@@ -120,11 +118,10 @@ cs_adoption_set_volume (CsAdoption *self, const char *resource, GVariant *proper
     }
   reduce_directories (self);
   if (*cs_adoption_join_directories (self) == '\0')
-    cs_adoption_refuse (self, "data",
-                        _("No directory is known for the volume. Name one with %s"),
-                           is_template (self) ? "--set=directory=DIRECTORY" : "--data=DIRECTORY");
+    cs_adoption_refuse (self, "data", _ ("No directory is known for the volume. Name one with %s"),
+                        is_template (self) ? "--set=directory=DIRECTORY" : "--data=DIRECTORY");
   if (self->n_nodes < 2)
-    cs_adoption_refuse (self, "data", "%s", _("A replicated volume needs two nodes that can host groups. Add a node"));
+    cs_adoption_refuse (self, "data", "%s", _ ("A replicated volume needs two nodes that can host groups. Add a node"));
 }
 
 /* The module takes the first port that no volume has claimed. */
@@ -164,10 +161,10 @@ find_address (CsAdoption *self, guint index, GVariant *answer)
 static void
 check_node (CsAdoption *self, guint index, GVariant *peer)
 {
-  g_auto(GVariantDict) input = G_VARIANT_DICT_INIT (self->volume.properties);
+  g_auto (GVariantDict) input = G_VARIANT_DICT_INIT (self->volume.properties);
   CsNode *node = get_node (self, index);
   const char *pool = node != NULL ? cs_attributes_get (self->model, node->id, CLUSTER_VOLUME_POOL) : NULL;
-  g_autoptr(GVariant) accounts = peer != NULL && index == 1 ? g_variant_lookup_value (peer, "owners", NULL) : NULL;
+  g_autoptr (GVariant) accounts = peer != NULL && index == 1 ? g_variant_lookup_value (peer, "owners", NULL) : NULL;
 
   if (accounts != NULL)
     g_variant_dict_insert_value (&input, "owners", accounts);
@@ -210,8 +207,8 @@ move_node (CsAdoption *self, const char *name, guint place)
         self->nodes[place] = node;
         return;
       }
-  cs_adoption_refuse (self, "node",
-                      _("“%s” cannot hold a copy: it is not a node, is paused, or has CanHost=no"), name);
+  cs_adoption_refuse (self, "node", _ ("“%s” cannot hold a copy: it is not a node, is paused, or has CanHost=no"),
+                      name);
 }
 
 /* A node without problems comes first, then one that has the units, and then the one with the most space. */
@@ -241,8 +238,8 @@ choose_second (CsAdoption *self)
         n_named++;
       }
   if (self->volume.owners[0] != NULL && n_named != 1)
-    cs_adoption_refuse (self, "second-node",
-                        _("Node “%s” has the first copy. Name one other node for the second"), self->nodes[0].name);
+    cs_adoption_refuse (self, "second-node", _ ("Node “%s” has the first copy. Name one other node for the second"),
+                        self->nodes[0].name);
   for (guint i = 2; i < self->n_nodes; i++)
     if (rank_node (self, i) > rank_node (self, best))
       best = i;
@@ -287,25 +284,26 @@ judge_failover (CsAdoption *self)
   if (!cs_engine_survives_next (self->host.engine))
     cs_adoption_refuse (
       self, "data", "%s",
-      _("One node alone would have no quorum, so even the loss of the standby would stop all writes. "
-    "Add a witness or a third node, or set up fencing"));
+      _ ("One node alone would have no quorum, so even the loss of the standby would stop all writes. "
+         "Add a witness or a third node, or set up fencing"));
   else if (!self->volume.is_unfenced && self->volume.needs_fencing)
     cs_adoption_warn (
       self, "%s",
-      _("The nodes cannot be fenced, so the group does not fail over when its node is lost. Set up fencing"));
+      _ ("The nodes cannot be fenced, so the group does not fail over when its node is lost. Set up fencing"));
   else if (!self->volume.is_unfenced)
     cs_adoption_warn (
-      self, _("The nodes cannot be fenced, so the group does not fail over when its node is lost. Set up fencing, "
-                              "or add %s. No synced write is lost then, but for some seconds an isolated node can serve old "
-                              "data, accept writes that it does not sync, and contact other systems"),
-               is_template (self) ? "--set=without-fencing=yes" : "--harmless-copies");
+      self,
+      _ ("The nodes cannot be fenced, so the group does not fail over when its node is lost. Set up fencing, "
+         "or add %s. No synced write is lost then, but for some seconds an isolated node can serve old "
+         "data, accept writes that it does not sync, and contact other systems"),
+      is_template (self) ? "--set=without-fencing=yes" : "--harmless-copies");
 }
 
 /* Such a service would lose its files or sockets, and every move would end it. */
 static void
 refuse_other_services (CsAdoption *self, const CsAdoptionNode *node)
 {
-  g_autoptr(GHashTable) known = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) known = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (guint i = 0; i < self->n_units; i++)
     CS_EACH_TEXT (member, self, node->units[i]->output, "family")
@@ -313,10 +311,10 @@ refuse_other_services (CsAdoption *self, const CsAdoptionNode *node)
   CS_EACH_ENTRY (service, self, node->space->output, "services")
     if (self->n_units > 0 && g_hash_table_add (known, (char *) cs_adoption_get_text (*service, "unit")))
       cs_adoption_refuse (self, "data",
-                          _("%s also uses %s on node “%s”. Adopt it with this group, stop it, or move its files and "
-                            "sockets elsewhere"),
-                             cs_adoption_get_text (*service, "unit"), cs_adoption_get_text (*service, "directory"),
-                             node->name);
+                          _ ("%s also uses %s on node “%s”. Adopt it with this group, stop it, or move its files and "
+                             "sockets elsewhere"),
+                          cs_adoption_get_text (*service, "unit"), cs_adoption_get_text (*service, "directory"),
+                          node->name);
 }
 
 /* Judges the answers to cs_adoption_place_volume(). */
@@ -331,22 +329,21 @@ cs_adoption_judge_volume (CsAdoption *self)
   for (guint i = 0; i < self->n_nodes; i++)
     {
       CS_EACH_ENTRY (problem, self, self->nodes[i].space->output, "problems")
-        cs_adoption_refuse (self, "data",
-                            _("Node “%s” cannot hold the volume: %s"), self->nodes[i].name,
-                               cs_adoption_get_text (*problem, "message"));
+        cs_adoption_refuse (self, "data", _ ("Node “%s” cannot hold the volume: %s"), self->nodes[i].name,
+                            cs_adoption_get_text (*problem, "message"));
       refuse_other_services (self, &self->nodes[i]);
       for (guint j = 0; j < self->n_units && self->volume.is_kept; j++)
         if (cs_adoption_get_flag (self->nodes[i].units[j]->output, "running"))
           cs_adoption_refuse (
             self, "group",
-            _("The kept volume “%s” would hide the data of %s, which runs on node “%s”. Choose another "
-                                               "name for the group. To use the kept data, stop the unit and create the group from a template"),
-               name, cs_adoption_get_unit (self, j), self->nodes[i].name);
+            _ ("The kept volume “%s” would hide the data of %s, which runs on node “%s”. Choose another "
+               "name for the group. To use the kept data, stop the unit and create the group from a template"),
+            name, cs_adoption_get_unit (self, j), self->nodes[i].name);
     }
   if (cs_adoption_is_shared (self, "/home"))
     cs_adoption_warn (self, "%s",
-                      _("/home moves with the group. The standby then lacks its users' files, and a move ends their "
-"sessions. To replicate less, name each directory with --data, and add --data=none"));
+                      _ ("/home moves with the group. The standby then lacks its users' files, and a move ends their "
+                         "sessions. To replicate less, name each directory with --data, and add --data=none"));
   judge_failover (self);
 }
 
@@ -354,7 +351,7 @@ cs_adoption_judge_volume (CsAdoption *self)
 GVariant *
 cs_adoption_build_volume (CsAdoption *self, GVariant *common, const char *dependencies)
 {
-  g_auto(GVariantDict) properties = G_VARIANT_DICT_INIT (common);
+  g_auto (GVariantDict) properties = G_VARIANT_DICT_INIT (common);
 
   g_variant_dict_insert_value (&properties, "PossibleOwners",
                                g_variant_new_parsed ("[%s, %s]", self->nodes[0].name, self->nodes[1].name));

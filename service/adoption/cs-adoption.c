@@ -41,7 +41,7 @@ free_adoption (CsAdoption *self)
 static void
 list_nodes (CsAdoption *self)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
 
   self->nodes = cs_adoption_keep (self, g_new0 (CsAdoptionNode, nodes->len + 1));
   self->n_nodes = 1;
@@ -62,20 +62,20 @@ CsAdoption *
 cs_adoption_new (const CsAdoptionHost *host, CsRequest *request)
 {
   CsModel *model = cs_engine_get_model (host->engine);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   CsAdoption *self;
 
   if (cs_model_get_node (model, cs_model_get_local_node_id (model)) == NULL)
     error =
-      g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("This node has not joined the cluster yet"));
+      g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _ ("This node has not joined the cluster yet"));
   else if (request->expect_revision != 0 && cs_model_get_cluster_revision (model) > request->expect_revision)
     error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT,
-                                 _("The cluster has changed since the expected revision"));
+                                 _ ("The cluster has changed since the expected revision"));
   else if (cs_cluster_is_maintained (cs_model_get_cluster (model)) && !g_str_equal (request->method, "ListCandidates"))
     error = g_error_new_literal (
       CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-      _("The cluster is in maintenance mode, so it takes over nothing. Run: cluster maintenance off"));
-  if (error != NULL || !cs_level_require (model, CS_LEVEL_6, _("Adoption"), &error))
+      _ ("The cluster is in maintenance mode, so it takes over nothing. Run: cluster maintenance off"));
+  if (error != NULL || !cs_level_require (model, CS_LEVEL_6, _ ("Adoption"), &error))
     {
       cs_request_return_error (request, error);
       return NULL;
@@ -163,7 +163,7 @@ cs_adoption_get_texts (CsAdoption *self, GVariant *dictionary, const char *key)
 GVariant **
 cs_adoption_get_entries (CsAdoption *self, GVariant *dictionary, const char *key)
 {
-  g_autoptr(GVariant) list = g_variant_lookup_value (dictionary, key, G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr (GVariant) list = g_variant_lookup_value (dictionary, key, G_VARIANT_TYPE ("aa{sv}"));
   gsize count = list != NULL ? g_variant_n_children (list) : 0;
   GVariant **entries = cs_adoption_keep (self, g_new0 (GVariant *, count + 1));
 
@@ -249,7 +249,7 @@ call (CsErrand *errand, const char *id)
     [CS_OBJECT_RESOURCE_TYPE] = "org.cluster.ResourceType",
   };
   CsAdoption *self = errand->adoption;
-  g_autoptr(CsRequest) request = cs_request_new (errand->kind, id, interfaces[errand->kind], errand->method,
+  g_autoptr (CsRequest) request = cs_request_new (errand->kind, id, interfaces[errand->kind], errand->method,
                                                   errand->arguments, errand->options, answered_cb, errand);
 
   request->author = g_strdup (self->request->author);
@@ -272,7 +272,7 @@ cs_errand_send (CsErrand *errand)
 
   g_clear_error (&errand->error);
   if (id == NULL)
-    g_set_error (&errand->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("“%s” no longer exists"), errand->name);
+    g_set_error (&errand->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("“%s” no longer exists"), errand->name);
   else if (fault != NULL)
     g_set_error_literal (&errand->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, fault);
   else if (errand->method != NULL)
@@ -301,7 +301,7 @@ cs_adoption_fail_if_unanswered (CsAdoption *self)
         continue;
       cs_request_return_new_error (
         self->request, errand->error->domain == CLUSTER_ERROR ? errand->error->code : CLUSTER_ERROR_MODULE_FAILED,
-        _("The inspection failed on node “%s”, so nothing was changed: %s"), errand->node, errand->error->message);
+        _ ("The inspection failed on node “%s”, so nothing was changed: %s"), errand->node, errand->error->message);
       return TRUE;
     }
   return FALSE;
@@ -310,9 +310,9 @@ cs_adoption_fail_if_unanswered (CsAdoption *self)
 static void
 served_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(CsRequest) request = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
+  g_autoptr (CsRequest) request = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
 
   if (output != NULL)
     cs_request_return (request, g_variant_new_tuple (&output, 1));
@@ -324,7 +324,7 @@ served_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 void
 cs_adoption_serve_step (CsMonitors *monitors, CsRequest *request)
 {
-  g_autoptr(GVariant) input = g_variant_get_child_value (request->parameters, 1);
+  g_autoptr (GVariant) input = g_variant_get_child_value (request->parameters, 1);
 
   cs_monitors_control_async (monitors, request->object_id, NULL, NULL, CS_WIRE_CONFIGURATION_VERB, input,
                              STEP_TIMEOUT_MS, NULL, served_cb, cs_request_ref (request));

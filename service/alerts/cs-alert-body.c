@@ -21,7 +21,7 @@ static GVariant *
 new_chat_text (const CsNotice *notice, glong characters)
 {
   g_autofree char *summary = cs_notice_summarize (notice), *start = cs_notice_shorten (summary, characters);
-  g_autoptr(GString) text = g_string_new (start);
+  g_autoptr (GString) text = g_string_new (start);
 
   g_string_replace (text, "&", "&amp;", 0);
   g_string_replace (text, "<", "&lt;", 0);
@@ -32,7 +32,7 @@ new_chat_text (const CsNotice *notice, glong characters)
 static GVariant *
 new_plain (const CsNotice *notice)
 {
-  g_autoptr(GPtrArray) fields = cs_notice_list_fields (notice);
+  g_autoptr (GPtrArray) fields = cs_notice_list_fields (notice);
   GVariantBuilder body;
 
   g_variant_builder_init (&body, G_VARIANT_TYPE_VARDICT);
@@ -163,7 +163,7 @@ new_labels (const CsNotice *notice, GVariant *event)
 static GVariant *
 new_time_from_now (GTimeSpan span_us)
 {
-  g_autoptr(GDateTime) now = g_date_time_new_now_utc (), time = g_date_time_add (now, span_us);
+  g_autoptr (GDateTime) now = g_date_time_new_now_utc (), time = g_date_time_add (now, span_us);
 
   return g_variant_new_take_string (g_date_time_format_iso8601 (time));
 }
@@ -172,7 +172,7 @@ new_time_from_now (GTimeSpan span_us)
 static void
 add_alert (GVariantBuilder *alerts, const CsNotice *notice, GVariant *event, gboolean is_resolved)
 {
-  g_auto(GVariantDict) alert = G_VARIANT_DICT_INIT (NULL);
+  g_auto (GVariantDict) alert = G_VARIANT_DICT_INIT (NULL);
   g_autofree char *summary =
     g_strconcat (cs_notice_describe_clients (event), cs_alert_get_text (event, "message"), NULL);
 
@@ -191,8 +191,8 @@ add_alert (GVariantBuilder *alerts, const CsNotice *notice, GVariant *event, gbo
 static gboolean
 has_same_labels (const CsNotice *notice, GVariant *opened)
 {
-  g_autoptr(GVariant) before = g_variant_ref_sink (new_labels (notice, opened));
-  g_autoptr(GVariant) now = g_variant_ref_sink (new_labels (notice, notice->event));
+  g_autoptr (GVariant) before = g_variant_ref_sink (new_labels (notice, opened));
+  g_autoptr (GVariant) now = g_variant_ref_sink (new_labels (notice, notice->event));
 
   return g_variant_equal (before, now);
 }
@@ -201,12 +201,12 @@ has_same_labels (const CsNotice *notice, GVariant *opened)
 static void
 add_repeated (GVariantBuilder *alerts, const CsNotice *notice, GVariant *events)
 {
-  g_autoptr(GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   for (gsize i = g_variant_n_children (events); i-- > 0;)
     {
-      g_autoptr(GVariant) event = g_variant_get_child_value (events, i);
-      g_autoptr(GVariant) labels = g_variant_ref_sink (new_labels (notice, event));
+      g_autoptr (GVariant) event = g_variant_get_child_value (events, i);
+      g_autoptr (GVariant) labels = g_variant_ref_sink (new_labels (notice, event));
 
       if (g_hash_table_add (seen, g_variant_print (labels, FALSE)) || !is_resolution (event))
         add_alert (alerts, notice, event, is_resolution (event));
@@ -217,8 +217,8 @@ add_repeated (GVariantBuilder *alerts, const CsNotice *notice, GVariant *events)
 static GVariant *
 new_alertmanager (const CsNotice *notice)
 {
-  g_autoptr(GVariant) opened = g_variant_lookup_value (notice->event, "opened", G_VARIANT_TYPE_VARDICT);
-  g_autoptr(GVariant) repeated = g_variant_lookup_value (notice->event, "repeated", G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr (GVariant) opened = g_variant_lookup_value (notice->event, "opened", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) repeated = g_variant_lookup_value (notice->event, "repeated", G_VARIANT_TYPE ("aa{sv}"));
   gboolean is_resolved = is_resolution (notice->event);
   GVariantBuilder alerts;
 
@@ -247,8 +247,8 @@ cs_alert_body_new (GVariant *request, const char *format)
     { "pagerduty", new_pagerduty },
     { "alertmanager", new_alertmanager },
   };
-  g_auto(CsNotice) notice = cs_notice_read (request);
-  g_autoptr(GVariant) body = NULL;
+  g_auto (CsNotice) notice = cs_notice_read (request);
+  g_autoptr (GVariant) body = NULL;
   guint at = G_N_ELEMENTS (formats) - 1;
 
   while (at > 0 && !g_str_equal (formats[at].name, format))

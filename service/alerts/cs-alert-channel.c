@@ -200,7 +200,7 @@ give_up (CsAlertChannel *self, CsAlert *alert, CsTransaction *change, const char
 static void
 handle_result (CsAlertChannel *self, CsAlert *alert, CsAlertResult result, const char *message)
 {
-  g_autoptr(CsTransaction) change = cs_transaction_new ();
+  g_autoptr (CsTransaction) change = cs_transaction_new ();
   gboolean is_delivered = result == CS_ALERT_DELIVERED;
   guint pause_s = result >= CS_ALERT_THROTTLED ? result - CS_ALERT_THROTTLED : 0;
   guint back_off_s = MIN (1U << MIN (self->failures, 16), BACK_OFF_MAX_S);
@@ -239,7 +239,7 @@ sent_cb (CsAlertResult result, const char *message, gpointer user_data)
 static void
 send_event (CsAlertChannel *self, CsAlert *alert, GVariant *event)
 {
-  g_autoptr(GVariant) complete = NULL;
+  g_autoptr (GVariant) complete = NULL;
 
   self->sending = g_variant_ref_sink (event);
   if (self->failures == 0)
@@ -253,7 +253,7 @@ repeat_cb (gpointer user_data)
 {
   CsAlertChannel *self = user_data;
   CsAlert *alert = get_alert (self);
-  g_autoptr(GPtrArray) events = g_ptr_array_new ();
+  g_autoptr (GPtrArray) events = g_ptr_array_new ();
 
   if (alert == NULL || !cs_alert_has_format (alert, "alertmanager") || self->sending != NULL || self->back_off_id != 0
       || self->is_committing)
@@ -274,8 +274,8 @@ static void page_cb (GObject *source, GAsyncResult *result, gpointer user_data);
 static void
 read_page (CsAlertChannel *self)
 {
-  g_autoptr(GVariant) filter = g_variant_ref_sink (
-    g_variant_new_parsed ("{'after': <%t>, 'limit': <%u>}", self->queue.seen, PAGE_SIZE));
+  g_autoptr (GVariant) filter =
+    g_variant_ref_sink (g_variant_new_parsed ("{'after': <%t>, 'limit': <%u>}", self->queue.seen, PAGE_SIZE));
 
   self->is_loading = TRUE;
   self->asked_at = self->host->last_event;
@@ -287,15 +287,15 @@ static void
 page_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   CsAlertChannel *self = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) events = cs_database_events_finish (CS_DATABASE (source), result, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) events = cs_database_events_finish (CS_DATABASE (source), result, &error);
   CsAlert *alert = get_alert (self);
   gsize count = events != NULL && alert != NULL ? g_variant_n_children (events) : 0;
 
   self->is_loading = FALSE;
   for (gsize i = 0; i < count; i++)
     {
-      g_autoptr(GVariant) event = g_variant_get_child_value (events, i);
+      g_autoptr (GVariant) event = g_variant_get_child_value (events, i);
 
       enqueue (self, alert, event);
     }
@@ -438,9 +438,9 @@ cs_alert_add_outcome (CsTransaction *change, CsModel *model, CsAlert *alert, con
                                             failure != NULL ? failure : "", node != NULL ? node : ""));
   if (failure != NULL && *last_failure == '\0')
     add_event (change, alert, CS_EVENT_ERROR, "alert-failed",
-               g_strdup_printf (_("Alert “%s” could not be delivered: %s"), name, failure));
+               g_strdup_printf (_ ("Alert “%s” could not be delivered: %s"), name, failure));
   else if (failure == NULL && *last_failure != '\0')
-    add_event (change, alert, CS_EVENT_NOTICE, "alert-ready", g_strdup_printf (_("Alert “%s” works again"), name));
+    add_event (change, alert, CS_EVENT_NOTICE, "alert-ready", g_strdup_printf (_ ("Alert “%s” works again"), name));
 }
 
 /* Adds to @change that an event of @kind is skipped. @message is the receiver's last answer. */
@@ -448,6 +448,6 @@ void
 cs_alert_add_rejection (CsTransaction *change, CsAlert *alert, const char *kind, const char *message)
 {
   add_event (change, alert, CS_EVENT_ERROR, "alert-dropped",
-             g_strdup_printf (_("Alert “%s” skipped an event of kind %s because it was rejected repeatedly: %s"),
-                                 cs_alert_get_name (alert), kind, message));
+             g_strdup_printf (_ ("Alert “%s” skipped an event of kind %s because it was rejected repeatedly: %s"),
+                              cs_alert_get_name (alert), kind, message));
 }

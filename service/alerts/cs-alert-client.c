@@ -36,8 +36,8 @@ static void
 fail (Call *call, const GError *error)
 {
   g_autofree char *message =
-    g_strdup_printf (_("cluster-alert did not respond (%s); run: systemctl status cluster-alert.socket"),
-                        error != NULL ? error->message : _("no reply"));
+    g_strdup_printf (_ ("cluster-alert did not respond (%s); run: systemctl status cluster-alert.socket"),
+                     error != NULL ? error->message : _ ("no reply"));
 
   finish (call, CS_ALERT_FAILED, message);
 }
@@ -56,9 +56,9 @@ static void
 read_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   Call *call = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GBytes) bytes = NULL;
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GBytes) bytes = NULL;
+  g_autoptr (GVariant) reply = NULL;
   const char *message;
   gsize length = 0;
   guint code;
@@ -79,7 +79,7 @@ static void
 written_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   Call *call = user_data;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (g_output_stream_write_all_finish (G_OUTPUT_STREAM (source), result, NULL, &error)
       && g_socket_shutdown (g_socket_connection_get_socket (call->connection), FALSE, TRUE, &error))
@@ -93,7 +93,7 @@ static void
 connected_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   Call *call = user_data;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (g_socket_connection_connect_finish (call->connection, result, &error))
     g_output_stream_write_all_async (g_io_stream_get_output_stream (G_IO_STREAM (call->connection)),
@@ -137,9 +137,9 @@ cs_alert_client_send (const CsAlertClient *self,
                       gpointer user_data)
 {
   guint timeout_ms = MIN (cs_properties_get_uint (&alert->properties, CS_ALERT_TIMEOUT), limit_ms);
-  g_autoptr(GSocketAddress) address = g_unix_socket_address_new (self->socket_path);
-  g_autoptr(GSocket) socket =
-               g_socket_new (G_SOCKET_FAMILY_UNIX, G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_DEFAULT, NULL);
+  g_autoptr (GSocketAddress) address = g_unix_socket_address_new (self->socket_path);
+  g_autoptr (GSocket) socket =
+    g_socket_new (G_SOCKET_FAMILY_UNIX, G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_DEFAULT, NULL);
   Call *call = g_new0 (Call, 1);
 
   call->request = new_request (self->model, alert, event, timeout_ms);

@@ -54,7 +54,7 @@ wait_for_result (Delivery *self, GError **error)
   while (self->result == NULL && !self->is_late)
     g_main_context_iteration (NULL, TRUE);
   if (self->result == NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("timed out after %u s"), self->timeout_ms / 1000);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("timed out after %u s"), self->timeout_ms / 1000);
   return self->result != NULL;
 }
 
@@ -77,8 +77,8 @@ start_session_cb (gpointer user_data)
 static GSubprocessLauncher *
 new_launcher (Delivery *self, const char *input, int output_fd, GError **error)
 {
-  g_auto(GStrv) environment = cs_alert_text_new_environment (self->request);
-  g_autoptr(GSubprocessLauncher) launcher = g_subprocess_launcher_new (G_SUBPROCESS_FLAGS_STDERR_MERGE);
+  g_auto (GStrv) environment = cs_alert_text_new_environment (self->request);
+  g_autoptr (GSubprocessLauncher) launcher = g_subprocess_launcher_new (G_SUBPROCESS_FLAGS_STDERR_MERGE);
   int input_fd = memfd_create ("input", MFD_CLOEXEC);
 
   g_subprocess_launcher_take_stdin_fd (launcher, input_fd);
@@ -97,8 +97,8 @@ static CsAlertResult
 run (Delivery *self, const char *const *argv, const char *input, GError **error)
 {
   int output_fd = memfd_create ("output", MFD_CLOEXEC);
-  g_autoptr(GSubprocessLauncher) launcher = new_launcher (self, input, output_fd, error);
-  g_autoptr(GSubprocess) process = launcher != NULL ? g_subprocess_launcher_spawnv (launcher, argv, error) : NULL;
+  g_autoptr (GSubprocessLauncher) launcher = new_launcher (self, input, output_fd, error);
+  g_autoptr (GSubprocess) process = launcher != NULL ? g_subprocess_launcher_spawnv (launcher, argv, error) : NULL;
   g_autofree char *output = NULL, *status = NULL;
 
   if (process == NULL)
@@ -116,8 +116,8 @@ run (Delivery *self, const char *const *argv, const char *input, GError **error)
     return CS_ALERT_DELIVERED;
   output = pread (output_fd, self->output, OUTPUT_READ_MAX, 0) > 0 ? show_output (self) : g_strdup ("");
   status = g_subprocess_get_if_exited (process)
-    ? g_strdup_printf (_("%s exited with status %d"), argv[0], g_subprocess_get_exit_status (process))
-    : g_strdup_printf (_("%s was killed by signal %d"), argv[0], g_subprocess_get_term_sig (process));
+             ? g_strdup_printf (_ ("%s exited with status %d"), argv[0], g_subprocess_get_exit_status (process))
+             : g_strdup_printf (_ ("%s was killed by signal %d"), argv[0], g_subprocess_get_term_sig (process));
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "%s%s%s", status, *output != '\0' ? ": " : "", output);
   return CS_ALERT_REJECTED;
 }
@@ -143,7 +143,7 @@ send_mail (Delivery *self, const char *sendmail, const char *address, GError **e
 
   if (!g_file_test (sendmail, G_FILE_TEST_IS_EXECUTABLE))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                 _("%s does not exist; install a mail transfer agent such as postfix or msmtp-mta"), sendmail);
+                 _ ("%s does not exist; install a mail transfer agent such as postfix or msmtp-mta"), sendmail);
   else if (run (self, *sender != '\0' ? with_sender : plain, mail, error) == CS_ALERT_DELIVERED)
     return CS_ALERT_DELIVERED;
   return CS_ALERT_FAILED;
@@ -159,19 +159,18 @@ describe_refusal (Delivery *self, const CsAlertSoup *soup, guint status, GInputS
   g_input_stream_read_all_async (response, self->output, OUTPUT_READ_MAX, G_PRIORITY_DEFAULT, NULL, done_cb, self);
   wait_for_result (self, NULL);
   reason = show_output (self);
-  text = g_strdup_printf (_("the server answered with HTTP status %u (%s)"), status,
-                             cs_alert_http_get_phrase (soup, status));
+  text = g_strdup_printf (_ ("the server answered with HTTP status %u (%s)"), status,
+                          cs_alert_http_get_phrase (soup, status));
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, "%s%s%s", text, *reason != '\0' ? ": " : "", reason);
 }
 
 static CsAlertResult
 post (Delivery *self, const CsAlertSoup *soup, GError **error)
 {
-  g_autoptr(SoupMessage) message = cs_alert_http_new_message (soup, self->request, self->secrets, error);
-  g_autoptr(SoupSession) session = message != NULL
-                                      ? cs_alert_http_new_session (soup, message, self->variables, self->secrets, error)
-                                      : NULL;
-  g_autoptr(GInputStream) response = NULL;
+  g_autoptr (SoupMessage) message = cs_alert_http_new_message (soup, self->request, self->secrets, error);
+  g_autoptr (SoupSession) session =
+    message != NULL ? cs_alert_http_new_session (soup, message, self->variables, self->secrets, error) : NULL;
+  g_autoptr (GInputStream) response = NULL;
   CsAlertResult result;
 
   if (session == NULL)
@@ -190,7 +189,7 @@ post (Delivery *self, const CsAlertSoup *soup, GError **error)
 static GPtrArray *
 list_secrets (GVariant *request)
 {
-  g_autoptr(GVariant) marks = g_variant_lookup_value (request, CS_SECRET_MARKS, G_VARIANT_TYPE_STRING_ARRAY);
+  g_autoptr (GVariant) marks = g_variant_lookup_value (request, CS_SECRET_MARKS, G_VARIANT_TYPE_STRING_ARRAY);
   CsSecretRules rules = { .marks = marks, .guesses = TRUE, .common = cs_alert_specs };
   GPtrArray *secrets = g_ptr_array_new_with_free_func (g_free);
   GVariantIter iter;
@@ -207,8 +206,8 @@ list_secrets (GVariant *request)
 CsAlertResult
 cs_alert_deliver (GVariant *request, const char *sendmail, GError **error)
 {
-  g_autoptr(GVariant) variables = g_variant_lookup_value (request, "Environment", G_VARIANT_TYPE ("a{ss}"));
-  g_autoptr(GPtrArray) secrets = list_secrets (request);
+  g_autoptr (GVariant) variables = g_variant_lookup_value (request, "Environment", G_VARIANT_TYPE ("a{ss}"));
+  g_autoptr (GPtrArray) secrets = list_secrets (request);
   g_autofree char *output = g_malloc0 (OUTPUT_READ_MAX + 1);
   Delivery self = { .request = request, .variables = variables, .secrets = secrets, .output = output };
   const char *program = cs_alert_get_text (request, "Program"), *address = cs_alert_get_text (request, "Mail");

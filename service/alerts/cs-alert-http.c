@@ -20,7 +20,7 @@
 static void
 add_tokens (GPtrArray *secrets, const char *text)
 {
-  g_auto(GStrv) words = g_strsplit_set (text, "/&= ", -1);
+  g_auto (GStrv) words = g_strsplit_set (text, "/&= ", -1);
 
   g_ptr_array_add (secrets, g_strdup (text));
   for (guint i = 0; words[i] != NULL; i++)
@@ -66,10 +66,10 @@ choose_proxy (GVariant *variables, GUri *target)
 {
   const char *proxy = get_proxy_variable (variables, g_uri_get_scheme (target));
   const char *exceptions = get_proxy_variable (variables, "no");
-  g_auto(GStrv) hosts = g_regex_split_simple ("[,\\s]+", exceptions != NULL ? exceptions : "", 0, 0);
-  g_autoptr(GProxyResolver) matcher = g_simple_proxy_resolver_new ("matched://", hosts);
+  g_auto (GStrv) hosts = g_regex_split_simple ("[,\\s]+", exceptions != NULL ? exceptions : "", 0, 0);
+  g_autoptr (GProxyResolver) matcher = g_simple_proxy_resolver_new ("matched://", hosts);
   g_autofree char *url = g_uri_to_string (target);
-  g_auto(GStrv) routes = g_proxy_resolver_lookup (matcher, url, NULL, NULL);
+  g_auto (GStrv) routes = g_proxy_resolver_lookup (matcher, url, NULL, NULL);
 
   if (g_strv_contains ((const char *const *) hosts, "*") || (routes != NULL && g_strcmp0 (routes[0], "direct://") == 0))
     return NULL;
@@ -80,7 +80,7 @@ choose_proxy (GVariant *variables, GUri *target)
 static GUri *
 parse_proxy (const char *written)
 {
-  g_autoptr(GString) url = g_string_new (written);
+  g_autoptr (GString) url = g_string_new (written);
 
   if (strstr (written, "://") == NULL)
     g_string_prepend (url, "http://");
@@ -93,8 +93,8 @@ static guint
 read_retry_after_s (const CsAlertSoup *soup, SoupMessageHeaders *headers, const char *text)
 {
   const char *date = soup->message_headers_get_one (headers, "Date");
-  g_autoptr(GDateTime) until = soup->date_time_new_from_http_string (text);
-  g_autoptr(GDateTime) now = date != NULL ? soup->date_time_new_from_http_string (date) : NULL;
+  g_autoptr (GDateTime) until = soup->date_time_new_from_http_string (text);
+  g_autoptr (GDateTime) now = date != NULL ? soup->date_time_new_from_http_string (date) : NULL;
   gint64 seconds = g_ascii_strtoll (text, NULL, 10);
 
   if (until != NULL)
@@ -107,18 +107,18 @@ read_retry_after_s (const CsAlertSoup *soup, SoupMessageHeaders *headers, const 
 SoupMessage *
 cs_alert_http_new_message (const CsAlertSoup *soup, GVariant *request, GPtrArray *secrets, GError **error)
 {
-  g_autoptr(GUri) uri = cs_alert_parse_url (cs_alert_get_text (request, "Webhook"));
+  g_autoptr (GUri) uri = cs_alert_parse_url (cs_alert_get_text (request, "Webhook"));
   char *json = cs_alert_body_new (request, cs_alert_get_text (request, "Format"));
-  g_autoptr(GBytes) body = g_bytes_new_take (json, strlen (json));
+  g_autoptr (GBytes) body = g_bytes_new_take (json, strlen (json));
   g_autofree char *url = uri != NULL ? g_uri_to_string_partial (uri, G_URI_HIDE_USERINFO) : NULL;
   SoupMessage *message = url != NULL ? soup->message_new ("POST", url) : NULL;
-  g_autoptr(GVariantIter) headers = NULL;
+  g_autoptr (GVariantIter) headers = NULL;
   const char *name, *value;
 
   if (message == NULL)
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                           _("the URL of the webhook is not set"));
+                           _ ("the URL of the webhook is not set"));
       return NULL;
     }
   soup->message_add_flags (message, SOUP_MESSAGE_NO_REDIRECT);
@@ -149,14 +149,14 @@ cs_alert_http_new_session (const CsAlertSoup *soup,
 {
   GUri *target = soup->message_get_uri (message);
   const char *written = choose_proxy (variables, target);
-  g_autoptr(GUri) proxy = written != NULL ? parse_proxy (written) : NULL;
+  g_autoptr (GUri) proxy = written != NULL ? parse_proxy (written) : NULL;
   g_autofree char *url = proxy != NULL ? g_uri_to_string (proxy) : NULL;
-  g_autoptr(GProxyResolver) resolver = url != NULL ? g_simple_proxy_resolver_new (url, NULL) : NULL;
+  g_autoptr (GProxyResolver) resolver = url != NULL ? g_simple_proxy_resolver_new (url, NULL) : NULL;
 
   if (written != NULL && proxy == NULL)
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                           _("the proxy in Environment is not valid; use the form http://HOST:PORT"));
+                           _ ("the proxy in Environment is not valid; use the form http://HOST:PORT"));
       return NULL;
     }
   /* Only an HTTP proxy that forwards plain HTTP reads this header. In a tunnel it would reach the receiver. */

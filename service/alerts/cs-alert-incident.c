@@ -25,7 +25,7 @@ cs_alert_get_text (GVariant *dictionary, const char *name)
 const char *
 cs_alert_get_input (GVariant *event, const char *name)
 {
-  g_autoptr(GVariant) inputs = NULL;
+  g_autoptr (GVariant) inputs = NULL;
 
   /* Once @event is serialized, its children point into its own data. */
   g_variant_get_data (event);

@@ -27,7 +27,7 @@ new_key (CsAlert *alert, GVariant *event)
 static GVariant *
 extend (GVariant *event, const char *name, GVariant *value)
 {
-  g_autoptr(GVariantDict) fields = g_variant_dict_new (event);
+  g_autoptr (GVariantDict) fields = g_variant_dict_new (event);
 
   g_variant_dict_insert_value (fields, name, value);
   return g_variant_dict_end (fields);
@@ -59,7 +59,7 @@ GVariant *
 cs_alert_ledger_complete (CsModel *model, CsAlert *alert, GVariant *event)
 {
   GVariant *opened = cs_alert_ledger_find (model, alert, event);
-  g_autoptr(GVariant) named = NULL;
+  g_autoptr (GVariant) named = NULL;
 
   if (opened == NULL)
     return g_variant_ref (event);

@@ -21,8 +21,8 @@ static GVariant *
 read_request (void)
 {
   char *data = g_malloc (REQUEST_MAX);
-  g_autoptr(GBytes) bytes = g_bytes_new_take (data, fread (data, 1, REQUEST_MAX, stdin));
-  g_autoptr(GVariant) request = g_variant_ref_sink (g_variant_new_from_bytes (CS_ALERT_REQUEST_TYPE, bytes, FALSE));
+  g_autoptr (GBytes) bytes = g_bytes_new_take (data, fread (data, 1, REQUEST_MAX, stdin));
+  g_autoptr (GVariant) request = g_variant_ref_sink (g_variant_new_from_bytes (CS_ALERT_REQUEST_TYPE, bytes, FALSE));
 
   return g_variant_is_normal_form (request) && g_variant_n_children (request) > 0 ? g_steal_pointer (&request) : NULL;
 }
@@ -30,8 +30,8 @@ read_request (void)
 static gboolean
 serve (const char *sendmail)
 {
-  g_autoptr(GVariant) request = read_request (), reply = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GVariant) request = read_request (), reply = NULL;
+  g_autoptr (GError) error = NULL;
   g_autofree char *start = NULL;
   CsAlertResult result;
 
@@ -51,16 +51,16 @@ serve (const char *sendmail)
 int
 main (int argc, char **argv)
 {
-  g_autoptr(GOptionContext) context = g_option_context_new (NULL);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GOptionContext) context = g_option_context_new (NULL);
+  g_autoptr (GError) error = NULL;
   g_autofree char *sendmail = NULL;
   gboolean show_version = FALSE;
   const GOptionEntry entries[] = {
-    { "version", 0, 0, G_OPTION_ARG_NONE, &show_version, N_("Show the version"), NULL },
+    { "version", 0, 0, G_OPTION_ARG_NONE, &show_version, N_ ("Show the version"), NULL },
 #if CLUSTER_TEST_BUILD
-      { "sendmail", 0, 0, G_OPTION_ARG_FILENAME, &sendmail, "Program that sends mail", "PATH" },
+    { "sendmail", 0, 0, G_OPTION_ARG_FILENAME, &sendmail, "Program that sends mail", "PATH" },
 #endif
-      { NULL },
+    { NULL },
   };
 
   /* The URL of a webhook is in its memory, and programs of other alerts run as the same user. */
@@ -69,7 +69,7 @@ main (int argc, char **argv)
   bindtextdomain (GETTEXT_PACKAGE, CLUSTER_LOCALE_DIR);
   bind_textdomain_codeset (GETTEXT_PACKAGE, "UTF-8");
   g_option_context_set_summary (
-    context, _("Delivers an alert for the cluster service. systemd starts this program on demand."));
+    context, _ ("Delivers an alert for the cluster service. systemd starts this program on demand."));
   g_option_context_add_main_entries (context, entries, GETTEXT_PACKAGE);
   if (!g_option_context_parse (context, &argc, &argv, &error))
     {

@@ -30,6 +30,6 @@ cs_alert_soup_load (CsAlertSoup *self, GError **error)
     }
   if (!ok)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                 _("webhooks need libsoup (%s); install the package libsoup-3.0-0 on every node"), dlerror ());
+                 _ ("webhooks need libsoup (%s); install the package libsoup-3.0-0 on every node"), dlerror ());
   return ok;
 }

@@ -23,7 +23,7 @@ static char *
 format_timestamp (const CsNotice *self)
 {
   g_autofree char *nanoseconds = g_date_time_format (self->time, "%f000");
-  g_autoptr(GString) format = g_string_new (NULL);
+  g_autoptr (GString) format = g_string_new (NULL);
   char *text;
 
   for (const char *at = cs_alert_get_text (self->request, "TimestampFormat"); *at != '\0'; at++)
@@ -66,7 +66,7 @@ put_number (char ***environment, const char *name, gint64 number)
 static void
 put_class (char ***environment, const CsNotice *self, const CsAlertClass *class)
 {
-  g_autoptr(GVariant) inputs = g_variant_lookup_value (self->event, "inputs", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) inputs = g_variant_lookup_value (self->event, "inputs", G_VARIANT_TYPE_VARDICT);
   const char *path = "/";
 
   g_variant_lookup (self->event, "object", "&o", &path);
@@ -142,9 +142,9 @@ append_subject (GString *mail, const char *subject)
 char **
 cs_alert_text_new_environment (GVariant *request)
 {
-  g_auto(CsNotice) self = cs_notice_read (request);
-  g_autoptr(GPtrArray) fields = cs_notice_list_fields (&self);
-  g_autoptr(GVariantIter) iter = NULL;
+  g_auto (CsNotice) self = cs_notice_read (request);
+  g_autoptr (GPtrArray) fields = cs_notice_list_fields (&self);
+  g_autoptr (GVariantIter) iter = NULL;
   char **environment = g_get_environ ();
   const char *name, *value;
 
@@ -167,8 +167,8 @@ cs_alert_text_new_environment (GVariant *request)
 char *
 cs_alert_text_new_mail (GVariant *request)
 {
-  g_auto(CsNotice) self = cs_notice_read (request);
-  g_autoptr(GPtrArray) fields = cs_notice_list_fields (&self);
+  g_auto (CsNotice) self = cs_notice_read (request);
+  g_autoptr (GPtrArray) fields = cs_notice_list_fields (&self);
   g_autofree char *summary = cs_notice_summarize (&self), *subject = cs_notice_shorten (summary, SUBJECT_CHARACTERS);
   GString *mail = g_string_new (NULL);
 

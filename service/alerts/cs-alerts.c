@@ -99,7 +99,7 @@ clean_up_cb (const char *key, GVariant *value, guint64 revision, gpointer user_d
 static void
 clean_up (CsAlerts *self)
 {
-  g_autoptr(CsTransaction) change = cs_transaction_new ();
+  g_autoptr (CsTransaction) change = cs_transaction_new ();
   Cleanup cleanup = { self->host.client.model, change };
 
   self->is_cleanup_due = FALSE;
@@ -143,7 +143,7 @@ is_obsolete_cb (gpointer id, gpointer channel, gpointer model)
 static void
 update_channels (CsAlerts *self)
 {
-  g_autoptr(GPtrArray) alerts = cs_model_list (self->host.client.model, CS_OBJECT_ALERT);
+  g_autoptr (GPtrArray) alerts = cs_model_list (self->host.client.model, CS_OBJECT_ALERT);
 
   self->is_cleanup_due |= g_hash_table_foreach_remove (self->channels, is_obsolete_cb, self->host.client.model) > 0;
   for (guint i = 0; i < alerts->len && self->is_loaded; i++)
@@ -179,9 +179,9 @@ static void
 last_event_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   CsAlerts *self = user_data;
-  g_autoptr(GVariant) events = cs_database_events_finish (CS_DATABASE (source), result, NULL);
-  g_autoptr(GVariant) last =
-               events != NULL && g_variant_n_children (events) > 0 ? g_variant_get_child_value (events, 0) : NULL;
+  g_autoptr (GVariant) events = cs_database_events_finish (CS_DATABASE (source), result, NULL);
+  g_autoptr (GVariant) last =
+    events != NULL && g_variant_n_children (events) > 0 ? g_variant_get_child_value (events, 0) : NULL;
 
   if (self->channels != NULL)
     {
@@ -223,7 +223,7 @@ static gboolean
 report_loss_cb (gpointer user_data)
 {
   CsAlerts *self = user_data;
-  g_autoptr(GVariant) event = NULL;
+  g_autoptr (GVariant) event = NULL;
 
   self->loss_id = 0;
   self->had_quorum = FALSE;
@@ -256,8 +256,8 @@ answer_test_cb (guint64 index, const GError *error, gpointer user_data)
   if (test->failure == NULL)
     cs_request_return_changed (test->request, NULL, 0, NULL);
   else
-    cs_request_return_new_error (test->request, CLUSTER_ERROR_FAILED,
-                                 _("The test event could not be delivered: %s"), test->failure);
+    cs_request_return_new_error (test->request, CLUSTER_ERROR_FAILED, _ ("The test event could not be delivered: %s"),
+                                 test->failure);
   cs_request_unref (test->request);
   release (test->alerts);
   g_free (test->failure);
@@ -271,7 +271,7 @@ test_sent_cb (CsAlertResult result, const char *message, gpointer user_data)
   CsAlertHost *host = &test->alerts->host;
   CsAlert *alert =
     test->alerts->channels != NULL ? cs_model_get_alert (host->client.model, test->request->object_id) : NULL;
-  g_autoptr(CsTransaction) change = cs_transaction_new ();
+  g_autoptr (CsTransaction) change = cs_transaction_new ();
 
   test->failure = result != CS_ALERT_DELIVERED ? g_strdup (message) : NULL;
   if (alert != NULL && cs_database_has_contact (host->database))
@@ -311,7 +311,7 @@ cs_alerts_close (CsAlerts *self)
 void
 cs_alerts_reload (CsAlerts *self)
 {
-  g_autoptr(GVariant) filter = g_variant_ref_sink (g_variant_new_parsed ("{'limit': <uint32 1>}"));
+  g_autoptr (GVariant) filter = g_variant_ref_sink (g_variant_new_parsed ("{'limit': <uint32 1>}"));
 
   self->is_loaded = FALSE;
   self->host.last_event = 0;
@@ -381,7 +381,7 @@ cs_alerts_note_shutdown (CsAlerts *self)
 void
 cs_alerts_test (CsAlerts *self, CsRequest *request)
 {
-  g_autoptr(GVariant) event = new_own_event (self, CS_EVENT_NOTICE, "alert-test", _("This is a test of the alert"));
+  g_autoptr (GVariant) event = new_own_event (self, CS_EVENT_NOTICE, "alert-test", _ ("This is a test of the alert"));
   Test *test = g_new0 (Test, 1);
 
   test->alerts = g_rc_box_acquire (self);

@@ -119,7 +119,7 @@ store (CsTransaction *change, const char *key, GVariant *event, guint due, gint6
 static GVariant *
 identify (GVariant *problem, const char *cluster, const char *name, const char *opening)
 {
-  g_autoptr(GVariantDict) fields = g_variant_dict_new (problem);
+  g_autoptr (GVariantDict) fields = g_variant_dict_new (problem);
 
   g_variant_dict_insert (fields, "cluster", "s", cluster);
   g_variant_dict_insert (fields, "name", "s", name);
@@ -171,8 +171,8 @@ consider_forgetting (Update *self, const Incident *incident)
   if (!is_pagerduty (self->list))
     return;
   message =
-    g_strdup_printf (_("Alert “%s” could not reach its former receiver for a day. Close the incident of %s by hand"),
-                        cs_alert_get_name (alert), cs_alert_get_input (incident->event, "id"));
+    g_strdup_printf (_ ("Alert “%s” could not reach its former receiver for a day. Close the incident of %s by hand"),
+                     cs_alert_get_name (alert), cs_alert_get_input (incident->event, "id"));
   cs_transaction_add_event (self->change, cs_event_new (self->now_us, CS_EVENT_ERROR, "alert-dropped", alert->path,
                                                         cs_alert_get_name (alert), NULL, NULL, message));
 }
@@ -205,8 +205,8 @@ update_settings (const CsIncidentList *self, gboolean is_needed, CsTransaction *
 {
   g_autofree char *key = g_strconcat (CS_RECEIVERS_FOLDER, self->name, NULL);
   GVariant *stored = cs_tree_lookup (cs_model_get_tree (self->model), key, NULL);
-  g_auto(GVariantBuilder) fields = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
-  g_autoptr(GVariant) settings = NULL;
+  g_auto (GVariantBuilder) fields = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) settings = NULL;
 
   cs_dictionary_add (&fields, "Id", g_variant_new_string (self->settings->id));
   for (guint i = 0; i < self->settings->properties.count; i++)
@@ -222,7 +222,7 @@ update_settings (const CsIncidentList *self, gboolean is_needed, CsTransaction *
 static GVariant *
 new_request (const Incident *incident, Due step)
 {
-  g_autoptr(GVariantDict) fields = g_variant_dict_new (incident->event);
+  g_autoptr (GVariantDict) fields = g_variant_dict_new (incident->event);
 
   g_variant_dict_insert (fields, "action", "s",
                          step == DUE_RESOLVE       ? "resolve"
@@ -255,7 +255,7 @@ get_next_step (const GArray *incidents, CsTransaction *delivered)
 static GVariant *
 get_whole_list (const GArray *incidents, gboolean repeats, CsTransaction *delivered)
 {
-  g_auto(GVariantBuilder) events = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
+  g_auto (GVariantBuilder) events = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
 
   for (guint i = 0; i < incidents->len && delivered->changes->len < CHANGES_MAX; i++)
     {
@@ -325,8 +325,8 @@ cs_incident_list_take_settings (CsIncidentList *self, CsAlert *alert)
 gboolean
 cs_incident_list_update (const CsIncidentList *self, gint64 now_us, CsTransaction *change)
 {
-  g_autoptr(GHashTable) problems = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr(GArray) incidents = read_incidents (self);
+  g_autoptr (GHashTable) problems = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GArray) incidents = read_incidents (self);
   Update update = { self, problems, change, now_us };
   guint count = incidents->len;
   GHashTableIter iter;
@@ -357,7 +357,7 @@ cs_incident_list_update (const CsIncidentList *self, gint64 now_us, CsTransactio
 GVariant *
 cs_incident_list_get_next (const CsIncidentList *self, gboolean repeats, CsTransaction *delivered)
 {
-  g_autoptr(GArray) incidents = read_incidents (self);
+  g_autoptr (GArray) incidents = read_incidents (self);
 
   return is_pagerduty (self) ? get_next_step (incidents, delivered) : get_whole_list (incidents, repeats, delivered);
 }

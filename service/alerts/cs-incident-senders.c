@@ -143,7 +143,7 @@ static void
 sent_cb (CsAlertResult result, const char *message, gpointer user_data)
 {
   Sender *self = user_data;
-  g_autoptr(CsTransaction) change = NULL;
+  g_autoptr (CsTransaction) change = NULL;
 
   if (self->owner != NULL && !cs_transaction_is_empty (self->delivered))
     change = handle_result (self, result, message);
@@ -159,8 +159,8 @@ sent_cb (CsAlertResult result, const char *message, gpointer user_data)
 static gboolean
 run (Sender *self)
 {
-  g_autoptr(CsTransaction) change = cs_transaction_new ();
-  g_autoptr(GVariant) event = NULL;
+  g_autoptr (CsTransaction) change = cs_transaction_new ();
+  g_autoptr (GVariant) event = NULL;
   gboolean has_incidents;
 
   if (self->is_committing || self->delivered != NULL)
@@ -210,7 +210,7 @@ load_sender_cb (const char *key, GVariant *value, guint64 revision, gpointer use
 static Sender *
 get_sender (CsIncidentSenders *self, CsAlert *alert)
 {
-  g_autoptr(GVariant) stored = NULL;
+  g_autoptr (GVariant) stored = NULL;
   g_autofree char *name = NULL;
 
   for (guint i = 0; i < self->senders->len; i++)
@@ -268,7 +268,7 @@ void
 cs_incident_senders_run (CsIncidentSenders *self)
 {
   CsModel *model = self->host->client.model;
-  g_autoptr(GPtrArray) alerts = cs_model_list (model, CS_OBJECT_ALERT);
+  g_autoptr (GPtrArray) alerts = cs_model_list (model, CS_OBJECT_ALERT);
 
   cs_tree_visit (cs_model_get_tree (model), CS_RECEIVERS_FOLDER, load_sender_cb, self);
   for (guint i = 0; i < self->senders->len; i++)

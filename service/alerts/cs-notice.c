@@ -24,8 +24,8 @@ CsNotice
 cs_notice_read (GVariant *request)
 {
   CsNotice self = { request, g_variant_lookup_value (request, "event", G_VARIANT_TYPE_VARDICT) };
-  g_autoptr(GDateTime) epoch = g_date_time_new_from_unix_local (0);
-  g_auto(GStrv) parts = NULL;
+  g_autoptr (GDateTime) epoch = g_date_time_new_from_unix_local (0);
+  g_auto (GStrv) parts = NULL;
   const char *path = "/";
   guint64 time_us = 0;
 
@@ -51,7 +51,7 @@ cs_notice_read (GVariant *request)
 char *
 cs_notice_format_utc (const CsNotice *self)
 {
-  g_autoptr(GDateTime) utc = g_date_time_to_utc (self->time);
+  g_autoptr (GDateTime) utc = g_date_time_to_utc (self->time);
 
   return g_date_time_format (utc, "%Y-%m-%dT%H:%M:%S.%fZ");
 }

@@ -74,7 +74,7 @@ new_event (CsOutage *self, gint64 time_us, gboolean is_loss, GVariant *inputs, c
 static void
 append_groups (CsOutage *self, GString *text, CsGroupState state, const char *label)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
   guint count = 0;
 
   for (guint i = 0; i < groups->len && count <= NAMES_MAX; i++)
@@ -90,8 +90,8 @@ append_groups (CsOutage *self, GString *text, CsGroupState state, const char *la
 static char *
 describe_loss (CsOutage *self)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  g_autoptr(GString) absent = g_string_new (NULL);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GString) absent = g_string_new (NULL);
 
   for (guint i = 0; i < nodes->len; i++)
     {
@@ -101,10 +101,10 @@ describe_loss (CsOutage *self)
         g_string_append_printf (absent, "%s%s", absent->len > 0 ? ", " : "", cs_node_get_name (node));
     }
   if (absent->len == 0)
-    return g_strdup (_("The node has lost quorum and cannot start resources"));
-  append_groups (self, absent, CS_GROUP_BLOCKED, _("Blocked:"));
-  append_groups (self, absent, CS_GROUP_ONLINE, _("Still online:"));
-  return g_strdup_printf (_("The node has lost quorum. Unreachable: %s"), absent->str);
+    return g_strdup (_ ("The node has lost quorum and cannot start resources"));
+  append_groups (self, absent, CS_GROUP_BLOCKED, _ ("Blocked:"));
+  append_groups (self, absent, CS_GROUP_ONLINE, _ ("Still online:"));
+  return g_strdup_printf (_ ("The node has lost quorum. Unreachable: %s"), absent->str);
 }
 
 static void
@@ -175,7 +175,7 @@ cs_outage_end (CsOutage *self)
     cs_transaction_add_event (change,
                               new_event (self, time_us, TRUE, g_variant_new_parsed ("{'late': <'yes'>}"), message));
   cs_transaction_add_event (
-    change, new_event (self, g_get_real_time (), FALSE, NULL, _("The node had lost quorum and has regained it")));
+    change, new_event (self, g_get_real_time (), FALSE, NULL, _ ("The node had lost quorum and has regained it")));
   self->is_committing = TRUE;
   cs_database_submit (self->database, change, 0, committed_cb, g_rc_box_acquire (self));
 }

@@ -17,7 +17,7 @@ cs_bus_render_alert (CsBusTable *values, CsModel *model, CsAlert *alert)
   for (guint i = 0; i < alert->properties.count; i++)
     {
       g_autofree char *key = g_strconcat ("/alerts/", alert->id, "/", cs_alert_specs[i].name, NULL);
-      g_autoptr(GVariant) shown = cs_secret_show (tree, key, cs_properties_get (&alert->properties, i), FALSE);
+      g_autoptr (GVariant) shown = cs_secret_show (tree, key, cs_properties_get (&alert->properties, i), FALSE);
 
       cs_bus_table_add (values, cs_alert_specs[i].name, shown != NULL ? shown : alert->properties.defaults[i]);
     }

@@ -44,7 +44,7 @@ is_online (const CsGroup *instance)
 void
 cs_bus_clone_add_group (CsBusTable *values, CsModel *model, const CsGroup *group)
 {
-  g_autoptr(GPtrArray) online = g_ptr_array_new (), primaries = g_ptr_array_new ();
+  g_autoptr (GPtrArray) online = g_ptr_array_new (), primaries = g_ptr_array_new ();
   GVariantBuilder entries;
 
   g_variant_builder_init (&entries, G_VARIANT_TYPE ("aa{sv}"));

@@ -41,7 +41,7 @@ static void
 answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   g_autofree Question *question = user_data;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (cs_bus_gate_check_finish (CS_BUS_GATE (source), result, &error))
     question->call->granted |= question->right;

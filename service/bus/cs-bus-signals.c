@@ -74,12 +74,12 @@ cs_bus_signals_emit (CsBusSignals *self,
                      const char *member,
                      GVariant *arguments)
 {
-  g_autoptr(GVariant) owned = g_variant_ref_sink (arguments);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GVariant) owned = g_variant_ref_sink (arguments);
+  g_autoptr (GError) error = NULL;
 
   if (!cs_bus_wire_check (owned, &error))
     {
-      g_warning (_("The signal %s of %s was not sent: %s"), member, path, error->message);
+      g_warning (_ ("The signal %s of %s was not sent: %s"), member, path, error->message);
       return;
     }
 

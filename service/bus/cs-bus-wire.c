@@ -101,7 +101,7 @@ add_value (Measure *measure, GVariant *value, guint depth)
     }
   for (gsize i = 0; i < n_children && is_acceptable (measure); i++)
     {
-      g_autoptr(GVariant) child = g_variant_get_child_value (value, i);
+      g_autoptr (GVariant) child = g_variant_get_child_value (value, i);
 
       if (type[0] == 'v')
         {
@@ -127,12 +127,12 @@ cs_bus_wire_check (GVariant *body, GError **error)
   add_value (&measure, body, 0);
   if (measure.has_foreign_type)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                 _("it contains a value that D-Bus cannot represent"));
+                 _ ("it contains a value that D-Bus cannot represent"));
   else if (measure.is_too_deep)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                 _("it is nested more than %d levels deep"), CS_BUS_WIRE_DEPTH_MAX);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _ ("it is nested more than %d levels deep"),
+                 CS_BUS_WIRE_DEPTH_MAX);
   else if (measure.size > CS_BUS_WIRE_SIZE_MAX)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                 _("it is larger than %d MiB"), CS_BUS_WIRE_SIZE_MAX / (1024 * 1024));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _ ("it is larger than %d MiB"),
+                 CS_BUS_WIRE_SIZE_MAX / (1024 * 1024));
   return is_acceptable (&measure);
 }

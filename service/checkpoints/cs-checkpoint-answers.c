@@ -47,7 +47,7 @@ add_version (CsCheckpointSlot *self,
              const char *key,
              GVariant *digests)
 {
-  g_autoptr(GVariant) chunks = cs_checkpoint_head_dup_chunks (head, cs_model_get_tree (self->model), digests);
+  g_autoptr (GVariant) chunks = cs_checkpoint_head_dup_chunks (head, cs_model_get_tree (self->model), digests);
 
   g_variant_dict_insert_value (state, key, chunks != NULL ? chunks : g_variant_new (CS_CHECKPOINT_CHUNKS_TYPE, NULL));
 }
@@ -55,17 +55,17 @@ add_version (CsCheckpointSlot *self,
 static void
 load (CsCheckpointSlot *self, GDBusMethodInvocation *invocation, gboolean is_start)
 {
-  g_autoptr(CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
-  g_autoptr(GVariant) record = cs_checkpoint_slot_dup_record (self);
-  g_auto(GVariantDict) state = G_VARIANT_DICT_INIT (NULL);
-  g_autoptr(GVariant) options = dup_options (invocation);
+  g_autoptr (CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
+  g_autoptr (GVariant) record = cs_checkpoint_slot_dup_record (self);
+  g_auto (GVariantDict) state = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr (GVariant) options = dup_options (invocation);
   guint64 seen = 0, known = 0;
   gboolean falls_back;
 
   if (cs_checkpoint_slot_get_resource (self) == NULL || (!is_start && cs_checkpoint_trial_is_falling_back (self)))
     {
       g_dbus_method_invocation_return_error (invocation, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
-                                             _("%s is being changed; try again"), self->path);
+                                             _ ("%s is being changed; try again"), self->path);
       return;
     }
   g_variant_lookup (record, "serial", "t", &seen);
@@ -92,8 +92,8 @@ load (CsCheckpointSlot *self, GDBusMethodInvocation *invocation, gboolean is_sta
 static void
 begin_trial (CsCheckpointSlot *self, GVariant *options, const char *started)
 {
-  g_autoptr(CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
-  g_autoptr(GVariant) digests = g_variant_lookup_value (options, "digests", G_VARIANT_TYPE_STRING_ARRAY);
+  g_autoptr (CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
+  g_autoptr (GVariant) digests = g_variant_lookup_value (options, "digests", G_VARIANT_TYPE_STRING_ARRAY);
   gboolean is_fallback = g_str_equal (started, "good");
   guint64 serial = 0;
 
@@ -117,12 +117,12 @@ note (CsCheckpointSlot *self, GDBusMethodInvocation *invocation, GVariant *optio
   if (g_variant_get_size (options) > CS_CHECKPOINT_VALUE_MAX)
     {
       g_dbus_method_invocation_return_error (invocation, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                                             _("the resource monitor sent an invalid checkpoint"));
+                                             _ ("the resource monitor sent an invalid checkpoint"));
       return;
     }
   for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
     {
-      g_autoptr(GVariant) value = g_variant_lookup_value (options, fields[i][0], G_VARIANT_TYPE (fields[i][1]));
+      g_autoptr (GVariant) value = g_variant_lookup_value (options, fields[i][0], G_VARIANT_TYPE (fields[i][1]));
 
       if (value != NULL)
         cs_checkpoint_slot_set (self, fields[i][0], value);
@@ -182,7 +182,7 @@ add_event (Saving *saving, CsTransaction *change)
       || strlen (first) > PATH_MAX || self->n_events++ >= EVENTS_PER_HOUR)
     return;
   if (count <= 1)
-    message = g_strdup_printf (_("%s was saved on %s, and is copied to the other nodes"), first, node);
+    message = g_strdup_printf (_ ("%s was saved on %s, and is copied to the other nodes"), first, node);
   else
     message =
       g_strdup_printf (ngettext ("%s and %u more file were saved on %s, and are copied to the other nodes",
@@ -201,12 +201,12 @@ save_more_cb (guint64 index, const GError *error, gpointer user_data)
   CsCheckpointSlot *self = saving->slot;
   CsTree *tree = cs_model_get_tree (self->model);
   CsResource *resource = cs_checkpoint_slot_get_resource (self);
-  g_autoptr(GError) removed = NULL;
+  g_autoptr (GError) removed = NULL;
   g_autofree char *owner_key = NULL;
   CsTransaction *change;
 
   if (resource == NULL)
-    g_set_error (&removed, CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("%s is being changed; try again"), self->path);
+    g_set_error (&removed, CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _ ("%s is being changed; try again"), self->path);
   if (error != NULL || saving->is_complete || resource == NULL)
     {
       finish_saving (saving, error != NULL ? error : removed);
@@ -230,19 +230,19 @@ save_more_cb (guint64 index, const GError *error, gpointer user_data)
 static gboolean
 check_save (CsCheckpointSlot *self, const CsCheckpointHead *head, GVariant *options, GError **error)
 {
-  g_autoptr(GVariant) chunks = g_variant_lookup_value (options, "chunks", G_VARIANT_TYPE (CS_CHECKPOINT_CHUNKS_TYPE));
-  g_autoptr(GVariant) base = g_variant_lookup_value (options, "base", G_VARIANT_TYPE (CS_CHECKPOINT_INDEX_TYPE));
+  g_autoptr (GVariant) chunks = g_variant_lookup_value (options, "chunks", G_VARIANT_TYPE (CS_CHECKPOINT_CHUNKS_TYPE));
+  g_autoptr (GVariant) base = g_variant_lookup_value (options, "base", G_VARIANT_TYPE (CS_CHECKPOINT_INDEX_TYPE));
   guint64 revision = 0;
 
   g_variant_lookup (options, "revision", "t", &revision);
   if (chunks == NULL || base == NULL || g_variant_n_children (chunks) == 0
       || g_variant_get_size (base) > FIELD_BYTES_MAX)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                         _("the resource monitor sent an invalid checkpoint"));
+                         _ ("the resource monitor sent an invalid checkpoint"));
   else if (!cs_database_has_contact (self->database))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM, _("%s cannot be saved without quorum"), self->path);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM, _ ("%s cannot be saved without quorum"), self->path);
   else if (self->is_saving || revision != head->revision)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("%s is being changed; try again"), self->path);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _ ("%s is being changed; try again"), self->path);
   else
     return cs_checkpoint_store_check_room (head, cs_model_get_tree (self->model), chunks, error);
   return FALSE;
@@ -251,9 +251,9 @@ check_save (CsCheckpointSlot *self, const CsCheckpointHead *head, GVariant *opti
 static void
 save (CsCheckpointSlot *self, GDBusMethodInvocation *invocation, GVariant *options)
 {
-  g_autoptr(CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
+  g_autoptr (CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
   CsResource *resource = cs_checkpoint_slot_get_resource (self);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   Saving *saving;
 
   if (!check_save (self, head, options, &error))
@@ -288,7 +288,7 @@ save (CsCheckpointSlot *self, GDBusMethodInvocation *invocation, GVariant *optio
 void
 cs_checkpoint_answer (CsCheckpointSlot *self, GDBusMethodInvocation *invocation)
 {
-  g_autoptr(GVariant) options = dup_options (invocation);
+  g_autoptr (GVariant) options = dup_options (invocation);
   g_autofree char *method = NULL;
   gboolean is_start = FALSE;
 

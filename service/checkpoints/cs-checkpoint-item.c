@@ -44,7 +44,7 @@ wish_free (gpointer data)
 static void
 answer_task (CsCheckpointItem *item, const char *message)
 {
-  g_autoptr(GTask) task = g_queue_pop_head (&item->tasks);
+  g_autoptr (GTask) task = g_queue_pop_head (&item->tasks);
 
   if (*message == '\0')
     g_task_return_boolean (task, TRUE);
@@ -58,7 +58,7 @@ item_clear (gpointer data)
   CsCheckpointItem *item = data;
 
   while (item->tasks.length > 0)
-    answer_task (item, _("The checkpoint was removed, or the cluster service is stopping"));
+    answer_task (item, _ ("The checkpoint was removed, or the cluster service is stopping"));
   g_ptr_array_unref (item->slots);
   g_free (item->id);
 }
@@ -141,14 +141,14 @@ note_failed_call (CsCheckpointSync *self, CsCheckpointItem *item, const GError *
   item->has_old_monitor = is_old;
   for (guint i = 0; resource != NULL && i < item->slots->len; i++)
     {
-      g_autoptr(CsCheckpointHead) head = cs_checkpoint_slot_read_head (item->slots->pdata[i]);
+      g_autoptr (CsCheckpointHead) head = cs_checkpoint_slot_read_head (item->slots->pdata[i]);
       gboolean has_failed =
         !is_old
         || (resource->state == CS_RESOURCE_ONLINE && (head->old_files == NULL || cs_resource_is_instance (resource)));
       const char *cause =
         !is_old
           ? error->message
-          : _("The resource runs in a monitor of an earlier release, which has not saved it. Restart the resource");
+          : _ ("The resource runs in a monitor of an earlier release, which has not saved it. Restart the resource");
 
       if (item->failed_calls > 1)
         cs_checkpoint_slot_set (item->slots->pdata[i], "failed", g_variant_new_string (has_failed ? cause : ""));
@@ -159,8 +159,8 @@ static void
 called_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   g_autofree Call *call = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
   g_autofree char *message = NULL;
   CsCheckpointItem *item = call->item;
   gboolean is_waiting = FALSE, has_replaced = FALSE;
@@ -190,12 +190,12 @@ called_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 static GVariant *
 list_stamps (CsCheckpointItem *item, const char *path)
 {
-  g_auto(GVariantBuilder) stamps = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
+  g_auto (GVariantBuilder) stamps = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
 
   for (guint i = 0; i < item->slots->len; i++)
     {
       CsCheckpointSlot *slot = item->slots->pdata[i];
-      g_autoptr(CsCheckpointHead) head = cs_checkpoint_slot_read_head (slot);
+      g_autoptr (CsCheckpointHead) head = cs_checkpoint_slot_read_head (slot);
       g_autofree char *stamp =
         g_strdup_printf ("%s %" PRIu64 " %d %d %u", item->id, head->revision, cs_checkpoint_slot_is_owner (slot),
                          cs_checkpoint_slot_may_save (slot, head), item->failed_calls);
@@ -213,8 +213,8 @@ call_monitor (CsCheckpointSync *self,
               CsCheckpointMode mode,
               const char *path)
 {
-  g_autoptr(GVariant) plain = g_variant_ref_sink (self->get_config (resource->id, self->user_data)), config = NULL;
-  g_auto(GVariantDict) fields = G_VARIANT_DICT_INIT (plain);
+  g_autoptr (GVariant) plain = g_variant_ref_sink (self->get_config (resource->id, self->user_data)), config = NULL;
+  g_auto (GVariantDict) fields = G_VARIANT_DICT_INIT (plain);
   gboolean runs_here = cs_checkpoint_slot_is_owner (item->slots->pdata[0]) && cs_resource_is_started (resource);
   Call *call = g_new0 (Call, 1);
 
@@ -252,7 +252,7 @@ cs_checkpoint_item_advance (CsCheckpointSync *self, CsCheckpointItem *item)
   if (item->is_busy)
     return;
   if (wish != NULL && (resource == NULL || g_get_monotonic_time () > wish->deadline_us))
-    answer_task (item, resource == NULL ? "" : _("The checkpoint could not be brought up to date in time"));
+    answer_task (item, resource == NULL ? "" : _ ("The checkpoint could not be brought up to date in time"));
   else if (resource == NULL || !may_call (self, item, resource))
     return;
   else if (wish != NULL && wish->revision <= cs_database_get_revision (self->database))

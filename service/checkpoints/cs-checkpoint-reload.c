@@ -52,7 +52,7 @@ read_version (CsCheckpointItem *item)
 
   for (guint i = 0; i < item->slots->len; i++)
     {
-      g_autoptr(CsCheckpointHead) head = cs_checkpoint_slot_read_head (item->slots->pdata[i]);
+      g_autoptr (CsCheckpointHead) head = cs_checkpoint_slot_read_head (item->slots->pdata[i]);
 
       version += head->serial;
     }
@@ -104,14 +104,14 @@ get_node_name (Turn *self)
 static void
 end_turn (Turn *self, const char *failure)
 {
-  g_autoptr(CsTransaction) change = cs_transaction_new ();
+  g_autoptr (CsTransaction) change = cs_transaction_new ();
   g_autofree char *message = NULL;
 
   cs_transaction_add_condition (change, CS_CONDITION_REVISION, self->key, NULL, self->revision);
   if (failure != NULL)
     {
-      message = g_strdup_printf (_("The reload with the new files failed on %s, so no other node reloads them: %s"),
-                                    get_node_name (self), failure);
+      message = g_strdup_printf (_ ("The reload with the new files failed on %s, so no other node reloads them: %s"),
+                                 get_node_name (self), failure);
       record (self, CS_EVENT_WARNING, "reload-failed", message);
       set_turn (self, change, TRUE);
     }
@@ -129,9 +129,9 @@ settled_cb (gpointer user_data)
   CsResource *resource = get_online (self->item);
 
   if (resource == NULL || resource->state_since_us != self->online_us)
-    end_turn (self, _("the resource has stopped"));
+    end_turn (self, _ ("the resource has stopped"));
   else if (!self->was_sick && cs_health_is_sick (&resource->check))
-    end_turn (self, _("the resource now misses its health check"));
+    end_turn (self, _ ("the resource now misses its health check"));
   else
     end_turn (self, NULL);
   return G_SOURCE_REMOVE;
@@ -140,8 +140,8 @@ settled_cb (gpointer user_data)
 static void
 reloaded_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
   g_autofree char *message = NULL;
   Turn *self = user_data;
 
@@ -155,7 +155,7 @@ reloaded_cb (GObject *source, GAsyncResult *result, gpointer user_data)
     }
   for (guint i = 0; i < self->item->slots->len; i++)
     cs_checkpoint_trial_note_reload (self->item->slots->pdata[i]);
-  message = g_strdup_printf (_("Reloaded on %s, because a checkpoint has replaced its files"), get_node_name (self));
+  message = g_strdup_printf (_ ("Reloaded on %s, because a checkpoint has replaced its files"), get_node_name (self));
   record (self, CS_EVENT_NOTICE, "resource-reloaded", message);
   g_timeout_add (SETTLE_MS, settled_cb, self);
 }
@@ -164,7 +164,7 @@ reloaded_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 static void
 tested_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, NULL), config = NULL;
+  g_autoptr (GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, NULL), config = NULL;
   Turn *self = user_data;
   CsResource *resource = !self->sync->is_closed ? get_online (self->item) : NULL;
 

@@ -37,7 +37,7 @@ build_node_key (CsCheckpointSlot *self, const char *root)
 static gboolean
 is_author (CsCheckpointSlot *self)
 {
-  g_autoptr(GVariant) record = cs_checkpoint_slot_dup_record (self);
+  g_autoptr (GVariant) record = cs_checkpoint_slot_dup_record (self);
   gboolean value = FALSE;
 
   g_variant_lookup (record, "is-author", "b", &value);
@@ -56,10 +56,10 @@ is_empty (GVariant *value)
 static void
 write_troubles (CsCheckpointSlot *self, GVariant *record, CsTransaction *change)
 {
-  g_auto(GVariantBuilder) copies = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(ss)"));
+  g_auto (GVariantBuilder) copies = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(ss)"));
   g_autofree char *key = build_node_key (self, CS_CHECKPOINT_TROUBLES), *failed = NULL, *unsaved = NULL;
-  g_autoptr(GVariantIter) iter = NULL;
-  g_autoptr(GVariant) troubles = NULL;
+  g_autoptr (GVariantIter) iter = NULL;
+  g_autoptr (GVariant) troubles = NULL;
   GVariant *stored = cs_tree_lookup (cs_model_get_tree (self->model), key, NULL);
   const char *copy, *cause;
   gboolean has_copies = FALSE;
@@ -149,9 +149,9 @@ cs_checkpoint_slot_dup_record (CsCheckpointSlot *self)
 void
 cs_checkpoint_slot_set (CsCheckpointSlot *self, const char *key, GVariant *value)
 {
-  g_autoptr(GVariant) record = cs_checkpoint_slot_dup_record (self), owned = g_variant_ref_sink (value);
-  g_autoptr(GVariant) before = g_variant_lookup_value (record, key, NULL);
-  g_auto(GVariantDict) fields = G_VARIANT_DICT_INIT (record);
+  g_autoptr (GVariant) record = cs_checkpoint_slot_dup_record (self), owned = g_variant_ref_sink (value);
+  g_autoptr (GVariant) before = g_variant_lookup_value (record, key, NULL);
+  g_auto (GVariantDict) fields = G_VARIANT_DICT_INIT (record);
 
   if (before != NULL ? g_variant_equal (before, owned) : is_empty (owned))
     return;

@@ -132,7 +132,7 @@ cs_checkpoint_head_free (CsCheckpointHead *self)
 GVariant *
 cs_checkpoint_head_dup_chunks (const CsCheckpointHead *self, CsTree *tree, GVariant *digests)
 {
-  g_auto(GVariantBuilder) chunks = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_CHUNKS_TYPE));
+  g_auto (GVariantBuilder) chunks = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_CHUNKS_TYPE));
   g_autofree const char **names = g_variant_get_strv (digests, NULL);
 
   for (guint i = 0; names[i] != NULL; i++)
@@ -151,7 +151,7 @@ cs_checkpoint_head_dup_chunks (const CsCheckpointHead *self, CsTree *tree, GVari
 void
 cs_checkpoint_head_write (const CsCheckpointHead *self, CsTree *tree, GVariant *pinned, CsTransaction *change)
 {
-  g_autoptr(GHashTable) kept = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) kept = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autofree char *key = build_head_key (self), *chunks = build_chunk_key (self, "");
   Collection collection = { kept, change };
 
@@ -181,15 +181,15 @@ count_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data
 gboolean
 cs_checkpoint_store_check_room (const CsCheckpointHead *head, CsTree *tree, GVariant *chunks, GError **error)
 {
-  g_autoptr(GHashTable) counted = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_autoptr(GVariant) good = cs_checkpoint_head_dup_chunks (head, tree, head->good);
+  g_autoptr (GHashTable) counted = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GVariant) good = cs_checkpoint_head_dup_chunks (head, tree, head->good);
   GVariant *const versions[] = { chunks, good };
   Census census = { head->folder, 0 };
 
   for (guint side = 0; side < G_N_ELEMENTS (versions) && versions[side] != NULL; side++)
     for (gsize i = 0; i < g_variant_n_children (versions[side]); i++)
       {
-        g_autoptr(GVariant) chunk = NULL;
+        g_autoptr (GVariant) chunk = NULL;
         g_autofree char *digest = NULL, *key = NULL;
         GVariant *content;
 
@@ -200,7 +200,7 @@ cs_checkpoint_store_check_room (const CsCheckpointHead *head, CsTree *tree, GVar
             || content == NULL || g_variant_get_size (content) > CS_CHECKPOINT_CHUNK_MAX)
           {
             g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                                 _("the resource monitor sent an invalid checkpoint"));
+                                 _ ("the resource monitor sent an invalid checkpoint"));
             return FALSE;
           }
         census.size += g_hash_table_add (counted, g_steal_pointer (&digest)) ? g_variant_get_size (content) : 0;
@@ -210,7 +210,7 @@ cs_checkpoint_store_check_room (const CsCheckpointHead *head, CsTree *tree, GVar
     return TRUE;
   g_set_error_literal (
     error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-    _("the cluster's checkpoints would exceed the limit of 128 MiB; put larger data on shared storage"));
+    _ ("the cluster's checkpoints would exceed the limit of 128 MiB; put larger data on shared storage"));
   return FALSE;
 }
 
@@ -222,7 +222,7 @@ cs_checkpoint_store_add_chunks (const CsCheckpointHead *head, CsTree *tree, GVar
 
   for (gsize i = 0; i < g_variant_n_children (chunks); i++)
     {
-      g_autoptr(GVariant) chunk = NULL;
+      g_autoptr (GVariant) chunk = NULL;
       g_autofree char *digest = NULL, *key = NULL;
 
       g_variant_get_child (chunks, i, "(s@ay)", &digest, &chunk);
@@ -254,7 +254,7 @@ cs_checkpoint_store_require_list (CsTree *tree, const char *resource_id, CsTrans
 static gboolean
 sweep_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
 {
-  g_auto(GStrv) parts = g_strsplit (key, "/", -1);
+  g_auto (GStrv) parts = g_strsplit (key, "/", -1);
   g_autofree char *folder = NULL;
   Sweep *sweep = user_data;
 
@@ -277,8 +277,8 @@ sweep_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data
 CsTransaction *
 cs_checkpoint_store_new_sweep (CsModel *model)
 {
-  g_autoptr(GHashTable) folders = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_autoptr(GPtrArray) resources = cs_model_list (model, CS_OBJECT_RESOURCE);
+  g_autoptr (GHashTable) folders = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GPtrArray) resources = cs_model_list (model, CS_OBJECT_RESOURCE);
   Sweep sweep = { model, folders, cs_transaction_new () };
 
   for (guint i = 0; i < resources->len; i++)

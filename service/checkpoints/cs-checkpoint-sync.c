@@ -13,8 +13,8 @@
 static void
 update_items (CsCheckpointSync *self)
 {
-  g_autoptr(GPtrArray) resources = self->is_stale ? cs_model_list (self->model, CS_OBJECT_RESOURCE) : NULL;
-  g_autoptr(GHashTable) items = NULL;
+  g_autoptr (GPtrArray) resources = self->is_stale ? cs_model_list (self->model, CS_OBJECT_RESOURCE) : NULL;
+  g_autoptr (GHashTable) items = NULL;
   GHashTable *old = self->items;
 
   if (resources == NULL || !cs_level_is_reached (self->model, CS_LEVEL_5))
@@ -60,7 +60,7 @@ swept_cb (guint64 index, const GError *error, gpointer user_data)
 static void
 sweep (CsCheckpointSync *self)
 {
-  g_autoptr(CsTransaction) change = NULL;
+  g_autoptr (CsTransaction) change = NULL;
 
   if (!self->needs_sweep || !cs_database_is_synced (self->database) || !cs_database_has_contact (self->database))
     return;
@@ -73,7 +73,7 @@ sweep (CsCheckpointSync *self)
 static void
 advance_all (CsCheckpointSync *self, guint ticks)
 {
-  g_autoptr(GList) items = NULL;
+  g_autoptr (GList) items = NULL;
 
   update_items (self);
   sweep (self);
@@ -160,7 +160,7 @@ cs_checkpoint_sync_applied (CsCheckpointSync *self, CsApplied *applied)
   for (guint i = 0; applied != NULL && i < applied->changes->len; i++)
     {
       const char *key = ((CsAppliedChange *) applied->changes->pdata[i])->key;
-      g_auto(GStrv) parts = g_str_has_prefix (key, CS_CHECKPOINT_VERSIONS) && g_str_has_suffix (key, "/head")
+      g_auto (GStrv) parts = g_str_has_prefix (key, CS_CHECKPOINT_VERSIONS) && g_str_has_suffix (key, "/head")
                                ? g_strsplit (key, "/", 5)
                                : NULL;
       CsCheckpointItem *item = parts != NULL ? g_hash_table_lookup (self->items, parts[3]) : NULL;
@@ -231,8 +231,8 @@ cs_checkpoint_sync_answer (CsCheckpointSync *self, GDBusMethodInvocation *invoca
 {
   static const char *const methods[] = { "LoadCheckpoint", "SaveCheckpoint", "NoteCheckpoint", NULL };
   g_autofree char *method = NULL, *type = NULL;
-  g_autoptr(GVariant) options = NULL;
-  g_auto(GStrv) words = NULL;
+  g_autoptr (GVariant) options = NULL;
+  g_auto (GStrv) words = NULL;
   CsCheckpointSlot *slot;
 
   g_variant_get (g_dbus_method_invocation_get_parameters (invocation), "(s^as@a{sv})", &method, &words, &options);
@@ -244,7 +244,7 @@ cs_checkpoint_sync_answer (CsCheckpointSync *self, GDBusMethodInvocation *invoca
     cs_checkpoint_answer (slot, invocation);
   else
     g_dbus_method_invocation_return_error (invocation, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                                           _("the checkpoint was removed"));
+                                           _ ("the checkpoint was removed"));
   return TRUE;
 }
 
@@ -259,7 +259,7 @@ cs_checkpoint_sync_run_async (CsCheckpointSync *self,
                               GAsyncReadyCallback callback,
                               gpointer user_data)
 {
-  g_autoptr(GTask) task = g_task_new (NULL, NULL, callback, user_data);
+  g_autoptr (GTask) task = g_task_new (NULL, NULL, callback, user_data);
   CsCheckpointItem *item = self != NULL ? find_item (self, resource_id) : NULL;
 
   if (item == NULL)

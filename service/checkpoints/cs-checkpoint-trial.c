@@ -59,7 +59,7 @@ is_unproven (CsCheckpointSlot *self)
 static void
 prove (CsCheckpointSlot *self)
 {
-  g_autoptr(CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
+  g_autoptr (CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
 
   g_clear_pointer (&self->proven, g_variant_unref);
   self->proven = g_steal_pointer (&self->trial);
@@ -82,8 +82,8 @@ static void
 store_proof (CsCheckpointSlot *self)
 {
   CsTree *tree = cs_model_get_tree (self->model);
-  g_autoptr(CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
-  g_autoptr(GVariant) chunks = cs_checkpoint_head_dup_chunks (head, tree, self->proven);
+  g_autoptr (CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
+  g_autoptr (GVariant) chunks = cs_checkpoint_head_dup_chunks (head, tree, self->proven);
   gboolean goes_back = self->rejected != 0 && self->rejected == head->serial;
   CsTransaction *change;
 
@@ -113,7 +113,7 @@ gboolean
 cs_checkpoint_trial_wants_fallback (CsCheckpointSlot *self, const CsCheckpointHead *head)
 {
   const CsProperties *properties = &cs_model_get_resource (self->model, self->resource_id)->properties;
-  g_autoptr(GVariant) record = cs_checkpoint_slot_dup_record (self);
+  g_autoptr (GVariant) record = cs_checkpoint_slot_dup_record (self);
   g_autofree char *nodes = g_strconcat (head->folder, "/nodes/", NULL);
   Failures failures = { head->serial, self->record_key, get_failures (record, head->serial) };
 
@@ -152,7 +152,7 @@ void
 cs_checkpoint_trial_note_reload (CsCheckpointSlot *self)
 {
   CsResource *resource = cs_model_get_resource (self->model, self->resource_id);
-  g_autoptr(CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
+  g_autoptr (CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
 
   if (resource != NULL && *cs_properties_get_string (&resource->properties, CS_RESOURCE_CONFIGURATION_TEST) != '\0')
     cs_checkpoint_trial_begin (self, head->current, FALSE);
@@ -162,8 +162,8 @@ cs_checkpoint_trial_note_reload (CsCheckpointSlot *self)
 static void
 fail (CsCheckpointSlot *self)
 {
-  g_autoptr(CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
-  g_autoptr(GVariant) record = cs_checkpoint_slot_dup_record (self);
+  g_autoptr (CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
+  g_autoptr (GVariant) record = cs_checkpoint_slot_dup_record (self);
   guint count = self->is_fallback ? 0 : get_failures (record, head->serial) + 1;
 
   if (self->is_fallback || g_variant_equal (self->trial, head->current))
@@ -202,7 +202,7 @@ cs_checkpoint_trial_advance (CsCheckpointSlot *self)
     }
   else if (self->trial == NULL && self->proven == NULL && has_run (self, PROOF_US) && !is_unproven (self))
     {
-      g_autoptr(CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
+      g_autoptr (CsCheckpointHead) head = cs_checkpoint_slot_read_head (self);
 
       /* The first version was saved during the start. */
       if (g_variant_n_children (head->good) == 0)

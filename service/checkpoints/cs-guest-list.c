@@ -26,14 +26,14 @@ write_cb (gpointer data, gpointer user_data)
 {
   CsGuestList *self = user_data;
   g_autofree char *text = data;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (*text == '\0')
     g_unlink (self->path);
   else if (!g_file_set_contents_full (self->path, text, -1,
                                       G_FILE_SET_CONTENTS_CONSISTENT | G_FILE_SET_CONTENTS_DURABLE, 0640, &error)
            && !g_atomic_int_get (&self->has_failed))
-    g_message (_("Cannot update the list of guests for libvirt: %s"), error->message);
+    g_message (_ ("Cannot update the list of guests for libvirt: %s"), error->message);
   g_atomic_int_set (&self->has_failed, error != NULL);
 }
 
@@ -77,7 +77,7 @@ update_cb (gpointer user_data)
 {
   CsGuestList *self = user_data;
   GPtrArray *guests = get_guests (self);
-  g_autoptr(GString) text = g_string_new (NULL);
+  g_autoptr (GString) text = g_string_new (NULL);
 
   self->timeout_id = 0;
   for (guint i = 0; guests != NULL && i < guests->len; i++)

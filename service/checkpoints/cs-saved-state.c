@@ -63,15 +63,15 @@ refuse_guest (CsModel *model, CsResource *resource, const char *guest, GDBusMeth
 
   if (rival != NULL)
     g_dbus_method_invocation_return_error (invocation, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-                                           _("the guest already belongs to the resource “%s”"),
-                                              cs_resource_get_name (rival));
+                                           _ ("the guest already belongs to the resource “%s”"),
+                                           cs_resource_get_name (rival));
   return rival != NULL;
 }
 
 static void
 save (CsModel *model, CsDatabase *database, CsResource *resource, GVariant *options, GDBusMethodInvocation *invocation)
 {
-  g_autoptr(GVariant) state = g_variant_lookup_value (options, "value", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) state = g_variant_lookup_value (options, "value", G_VARIANT_TYPE_VARDICT);
   g_autofree char *key = build_key (resource->id), *type_key = g_strdup_printf ("/resources/%s/Type", resource->id);
   CsTransaction *change;
   guint64 revision = 0;
@@ -79,7 +79,7 @@ save (CsModel *model, CsDatabase *database, CsResource *resource, GVariant *opti
   if (state == NULL || g_variant_get_size (state) > CS_CHECKPOINT_VALUE_MAX)
     {
       g_dbus_method_invocation_return_error (invocation, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                                             _("the state must be a dictionary of at most 1000 KiB"));
+                                             _ ("the state must be a dictionary of at most 1000 KiB"));
       return;
     }
   if (refuse_guest (model, resource, cs_saved_state_get_guest (state), invocation))
@@ -96,7 +96,7 @@ save (CsModel *model, CsDatabase *database, CsResource *resource, GVariant *opti
 static gboolean
 is_supported_by_all (CsModel *model, guint level)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len; i++)
     {
@@ -121,15 +121,15 @@ load (CsModel *model, CsResource *resource, GVariant *options, GDBusMethodInvoca
   if (g_variant_lookup (options, "level", "u", &level) && !is_supported_by_all (model, level))
     {
       g_dbus_method_invocation_return_error (invocation, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-                                             _("not all nodes support protocol level %u"), level);
+                                             _ ("not all nodes support protocol level %u"), level);
       return;
     }
   if (resource != NULL && g_variant_lookup (options, "stopped", "b", NULL) && cs_resource_is_started (resource))
     {
       g_dbus_method_invocation_return_error (invocation, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-                                             _("The resource is running, so nothing was changed. Stop it first: "
-                                               "cluster resource offline %s"),
-                                                cs_resource_get_name (resource));
+                                             _ ("The resource is running, so nothing was changed. Stop it first: "
+                                                "cluster resource offline %s"),
+                                             cs_resource_get_name (resource));
       return;
     }
   if (resource != NULL && g_variant_lookup (options, "guest", "&s", &guest)
@@ -169,7 +169,7 @@ gboolean
 cs_saved_state_answer (CsModel *model, CsDatabase *database, GDBusMethodInvocation *invocation)
 {
   g_autofree const char **words = NULL;
-  g_autoptr(GVariant) options = NULL;
+  g_autoptr (GVariant) options = NULL;
   const char *method, *type = "";
   CsResource *resource;
 

@@ -79,7 +79,7 @@ add_object (CsConfigObjects *self, const CsConfigKind *kind, const char *id, con
 static void
 add_existing (CsConfigObjects *self, CsModel *model, const CsConfigKind *kind)
 {
-  g_autoptr(GPtrArray) list = cs_model_list (model, kind->kind);
+  g_autoptr (GPtrArray) list = cs_model_list (model, kind->kind);
 
   if (kind->kind == CS_OBJECT_CLUSTER)
     index_name (self, add_object (self, kind, "", ""), cs_model_get_name (model, kind->kind, ""));
@@ -106,8 +106,8 @@ has_entry (const CsConfigSection *section, const char *property)
 static gboolean
 refuse_duplicate (const CsConfigObject *object, GError **error)
 {
-  return cs_config_syntax_refuse (error, _("the %s “%s” already has a section on line %u. Merge the two sections"),
-                                            object->kind->word, object->name, object->section->line);
+  return cs_config_syntax_refuse (error, _ ("the %s “%s” already has a section on line %u. Merge the two sections"),
+                                  object->kind->word, object->name, object->section->line);
 }
 
 static gboolean
@@ -125,7 +125,7 @@ create (CsConfigObjects *self,
   if (object != NULL && object->section != NULL)
     return refuse_duplicate (object, error);
   if (*section->name == '\0' || strchr (section->name, '/') != NULL)
-    return cs_config_syntax_refuse (error, _("the section needs a name without “/”, as in [%s NAME]"), kind->word);
+    return cs_config_syntax_refuse (error, _ ("the section needs a name without “/”, as in [%s NAME]"), kind->word);
   if ((kind->flags & CS_CONFIG_CREATED) == 0 && !(is_type && has_entry (section, "Module")))
     {
       object = cs_config_objects_find (self, kind->kind, section->name, error);
@@ -172,8 +172,8 @@ match_sections (CsConfigObjects *self, GPtrArray *sections, Match match, GError 
 CsConfigObjects *
 cs_config_objects_new (CsModel *model, GPtrArray *sections, const char *seed, GError **error)
 {
-  g_autoptr(CsConfigObjects) self = g_new0 (CsConfigObjects, 1);
-  g_autoptr(GPtrArray) open = g_ptr_array_new ();
+  g_autoptr (CsConfigObjects) self = g_new0 (CsConfigObjects, 1);
+  g_autoptr (GPtrArray) open = g_ptr_array_new ();
 
   self->objects = g_ptr_array_new_with_free_func (free_object);
   self->index = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
@@ -243,8 +243,8 @@ cs_config_objects_find (CsConfigObjects *self, CsObjectKind kind, const char *na
     {
       cs_config_syntax_refuse (
         error,
-        _("the %s “%s” would be deleted because the file has no section for it. Add the section, or use --merge"),
-           row->word, name);
+        _ ("the %s “%s” would be deleted because the file has no section for it. Add the section, or use --merge"),
+        row->word, name);
       return NULL;
     }
   if (object != NULL)
@@ -252,7 +252,7 @@ cs_config_objects_find (CsConfigObjects *self, CsObjectKind kind, const char *na
   for (guint i = 0; i < self->objects->len; i++)
     if (((CsConfigObject *) self->objects->pdata[i])->kind == row)
       cluster_suggestion_consider (&suggestion, ((CsConfigObject *) self->objects->pdata[i])->name);
-  cs_config_syntax_refuse (error, _("the %s “%s” does not exist"), row->word, name);
+  cs_config_syntax_refuse (error, _ ("the %s “%s” does not exist"), row->word, name);
   cluster_suggestion_add_to_error (&suggestion, error);
   return NULL;
 }
@@ -275,8 +275,8 @@ cs_config_objects_find_kind (const char *word, GError **error)
       return kind;
   for (const CsConfigKind *kind = cs_config_kinds; kind->word != NULL; kind++)
     cluster_suggestion_consider (&suggestion, kind->word);
-  cs_config_syntax_refuse (error, _("“%s” is not a valid section type. A section header looks like [group NAME]"),
-                                     word);
+  cs_config_syntax_refuse (error, _ ("“%s” is not a valid section type. A section header looks like [group NAME]"),
+                           word);
   cluster_suggestion_add_to_error (&suggestion, error);
   return NULL;
 }

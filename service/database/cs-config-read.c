@@ -54,7 +54,7 @@ keep_id (CsObjectKind kind, const char *id, gpointer user_data, GError **error)
 static gboolean
 is_equivalent (GVariant *stored, GVariant *wanted, const CsConfigReference *reference)
 {
-  g_autoptr(GVariant) first = NULL, second = NULL;
+  g_autoptr (GVariant) first = NULL, second = NULL;
 
   if (!g_variant_is_of_type (stored, g_variant_get_type (wanted)))
     return FALSE;
@@ -74,7 +74,7 @@ is_equivalent (GVariant *stored, GVariant *wanted, const CsConfigReference *refe
 static GVariant *
 build_dictionary (GHashTable *members, GVariant *kept)
 {
-  g_autoptr(GVariant) dictionary = NULL;
+  g_autoptr (GVariant) dictionary = NULL;
   GVariantBuilder builder;
   GHashTableIter iter;
   gpointer key, text;
@@ -118,7 +118,7 @@ static gboolean
 apply_initial_value (Reader *self, const char *key, const ClusterPropertySpec *spec)
 {
   const char *initial = cs_initial_value_find (self->section->initial, spec->name);
-  g_autoptr(GVariant) value = g_variant_ref_sink (g_variant_new_string (initial));
+  g_autoptr (GVariant) value = g_variant_ref_sink (g_variant_new_string (initial));
   GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
   gboolean is_stored = stored != NULL && g_variant_equal (stored, value);
   g_autofree char *warning = NULL;
@@ -132,8 +132,8 @@ apply_initial_value (Reader *self, const char *key, const ClusterPropertySpec *s
   if (g_str_equal (spec->name, "OnLeaseLost")) /* no export of that format has it, and a warning would stop --strict */
     return FALSE;
   warning = g_strdup_printf (
-    _("In format 2, a section without %s gets %s, while a command gives '%s'. Set the property, or use “format = 3”"),
-       spec->name, spec->fallback, initial);
+    _ ("In format 2, a section without %s gets %s, while a command gives '%s'. Set the property, or use “format = 3”"),
+    spec->name, spec->fallback, initial);
   if ((is_stored || self->section->object->is_new)
       && !g_ptr_array_find_with_equal_func (self->import->warnings, warning, g_str_equal, NULL))
     g_ptr_array_add (self->import->warnings, g_steal_pointer (&warning));
@@ -147,7 +147,7 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
   const CsConfigReference *reference = cs_config_find_reference (object->kind->kind, path);
   g_autofree char *key = cs_config_kind_build_key (object->kind, object->id, path);
   GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
-  g_autoptr(GVariant) meant = NULL;
+  g_autoptr (GVariant) meant = NULL;
   gboolean is_empty;
   CsKey parts;
 
@@ -161,12 +161,12 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
     wanted->value == NULL || cs_config_means_unset (self->format, wanted->spec, wanted->value)
     || (stored == NULL && has_initial_value (self, path) && cs_config_is_default (wanted->spec, wanted->value));
   if (is_empty && is_essential (object, path))
-    return cs_config_syntax_refuse (error, _("%s must not be empty"), path);
+    return cs_config_syntax_refuse (error, _ ("%s must not be empty"), path);
   if (stored != NULL && (is_empty || g_variant_get_size (wanted->value) <= 1)
       && !self->source->exported (key, self->source->user_data))
     return cs_config_syntax_refuse (
-      error, _("%s is a secret and cannot be deleted with an empty value. Remove the line to keep the secret"),
-                strrchr (key, '/') + 1);
+      error, _ ("%s is a secret and cannot be deleted with an empty value. Remove the line to keep the secret"),
+      strrchr (key, '/') + 1);
   meant = is_empty ? NULL
                    : cs_secret_unmask (wanted->value,
                                        cs_key_parse (key, &parts) && cs_secret_can_be_in (&parts) ? stored : NULL);
@@ -208,8 +208,8 @@ reset_unmentioned (Reader *self, GError **error)
       if (g_hash_table_contains (self->section->values, spec->name))
         continue;
       if (object->is_new && is_essential (object, spec->name))
-        return cs_config_syntax_refuse (error, _("the %s “%s” has no %s"), object->kind->word, object->name,
-                                                  spec->name);
+        return cs_config_syntax_refuse (error, _ ("the %s “%s” has no %s"), object->kind->word, object->name,
+                                        spec->name);
       if (has_initial_value (self, spec->name) && (object->is_new || !self->import->is_merge)
           && apply_initial_value (self, key, spec))
         continue;
@@ -251,8 +251,8 @@ check_place (Reader *self, GError **error)
   const char *group = given != NULL && given->value != NULL ? g_variant_get_string (given->value, NULL) : present;
 
   if (!is_in_scope (self, object, group) || (present != NULL && !is_in_scope (self, object, present)))
-    return cs_config_syntax_refuse (error, _("the section is outside the file's scope, which is the %s “%s”"),
-                                              self->scope->kind->word, self->scope->name);
+    return cs_config_syntax_refuse (error, _ ("the section is outside the file's scope, which is the %s “%s”"),
+                                    self->scope->kind->word, self->scope->name);
   return given != NULL || present == NULL
          || cs_config_objects_find (self->objects, CS_OBJECT_GROUP,
                                     cs_model_get_name (self->source->model, CS_OBJECT_GROUP, present), error)
@@ -268,10 +268,10 @@ compare_paths (gconstpointer a, gconstpointer b)
 static gboolean
 apply_section (Reader *self, const CsConfigObject *object, GError **error)
 {
-  g_auto(CsConfigValues) section = { self->source, self->objects, self->import->warnings, object };
+  g_auto (CsConfigValues) section = { self->source, self->objects, self->import->warnings, object };
   g_autofree char *name_key = cs_config_kind_build_key (object->kind, object->id, "Name");
   guint line = object->section != NULL ? object->section->line : 0;
-  g_autoptr(GList) paths = NULL;
+  g_autoptr (GList) paths = NULL;
   gboolean is_done;
 
   if (!cs_tree_key_check (name_key, error))
@@ -325,8 +325,8 @@ read_head (Reader *self, const CsConfigSection *head, GError **error)
       const CsConfigEntry *entry = head->entries->pdata[i];
 
       if (i > 1 || g_ascii_strcasecmp (entry->name, "scope") != 0 || entry->text == NULL)
-        cs_config_syntax_refuse (error, _("“%s” must be in a section, such as [cluster] or [group NAME]"),
-                                           entry->name);
+        cs_config_syntax_refuse (error, _ ("“%s” must be in a section, such as [cluster] or [group NAME]"),
+                                 entry->name);
       else if (read_scope (self, entry, error))
         continue;
       return cs_config_syntax_locate_error (entry->line, error);
@@ -373,10 +373,10 @@ apply_objects (Reader *self, GError **error)
 CsTransaction *
 cs_config_read (const CsConfigSource *source, const char *text, const CsConfigImport *import, GError **error)
 {
-  g_autoptr(GPtrArray) sections = cs_config_syntax_parse (text, error);
-  g_autoptr(CsConfigObjects) objects =
-               sections != NULL ? cs_config_objects_new (source->model, sections, import->seed, error) : NULL;
-  g_autoptr(CsTransaction) change = cs_transaction_new ();
+  g_autoptr (GPtrArray) sections = cs_config_syntax_parse (text, error);
+  g_autoptr (CsConfigObjects) objects =
+    sections != NULL ? cs_config_objects_new (source->model, sections, import->seed, error) : NULL;
+  g_autoptr (CsTransaction) change = cs_transaction_new ();
   Reader self = { source, import, objects, change, cluster_text_get_format (text) };
 
   if (objects == NULL || !read_head (&self, sections->pdata[0], error) || !apply_objects (&self, error))

@@ -143,7 +143,7 @@ translate_expression (CsObjectKind target,
                       gpointer user_data,
                       GError **error)
 {
-  g_autoptr(CsExpression) expression = cs_expression_parse (text, error);
+  g_autoptr (CsExpression) expression = cs_expression_parse (text, error);
 
   if (expression == NULL)
     return NULL;
@@ -195,7 +195,7 @@ cs_config_translate (const CsConfigReference *reference,
                      gpointer user_data,
                      GError **error)
 {
-  g_auto(GVariantBuilder) items = { 0 };
+  g_auto (GVariantBuilder) items = { 0 };
 
   if (reference->is_expression)
     return translate_expression (reference->target, g_variant_get_string (value, NULL), translate, user_data, error);
@@ -210,8 +210,8 @@ cs_config_translate (const CsConfigReference *reference,
   g_variant_builder_init (&items, g_variant_get_type (value));
   for (gsize i = 0; i < g_variant_n_children (value); i++)
     {
-      g_autoptr(GVariant) item = g_variant_get_child_value (value, i);
-      g_autoptr(GVariant) translated = cs_config_translate (reference, item, translate, user_data, error);
+      g_autoptr (GVariant) item = g_variant_get_child_value (value, i);
+      g_autoptr (GVariant) translated = cs_config_translate (reference, item, translate, user_data, error);
 
       if (translated == NULL)
         return NULL;
@@ -238,8 +238,8 @@ compare_items (gconstpointer a, gconstpointer b)
 GVariant *
 cs_config_sort (GVariant *value)
 {
-  g_autoptr(GVariant) normal = g_variant_get_normal_form (value);
-  g_autoptr(GPtrArray) items = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
+  g_autoptr (GVariant) normal = g_variant_get_normal_form (value);
+  g_autoptr (GPtrArray) items = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
 
   for (gsize i = 0; i < g_variant_n_children (normal); i++)
     g_ptr_array_add (items, g_variant_get_child_value (normal, i));
@@ -258,7 +258,7 @@ cs_config_sort (GVariant *value)
 gboolean
 cs_config_is_default (const ClusterPropertySpec *spec, GVariant *value)
 {
-  g_autoptr(GVariant) fallback = NULL;
+  g_autoptr (GVariant) fallback = NULL;
 
   if (spec != NULL && spec->fallback != NULL && (spec->flags & CLUSTER_PROPERTY_REQUIRED) == 0)
     fallback = g_variant_parse (G_VARIANT_TYPE (spec->type), spec->fallback, NULL, NULL, NULL);

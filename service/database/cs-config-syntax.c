@@ -75,7 +75,7 @@ append_escaped (GString *value, const char *at)
 static char *
 unquote (const char *open, const char *close, GError **error)
 {
-  g_autoptr(GString) value = g_string_new (NULL);
+  g_autoptr (GString) value = g_string_new (NULL);
 
   for (const char *p = open + 1; p < close; p++)
     {
@@ -87,7 +87,8 @@ unquote (const char *open, const char *close, GError **error)
         {
           cs_config_syntax_refuse (
             error,
-            _("a backslash in double quotes starts an unknown escape sequence. Write \\\\ for a backslash, or use single quotes"));
+            _ (
+              "a backslash in double quotes starts an unknown escape sequence. Write \\\\ for a backslash, or use single quotes"));
           return NULL;
         }
       p += length;
@@ -113,7 +114,7 @@ read_member (CsConfigEntry *entry, char **at, GError **error)
   gsize length = close != NULL ? (gsize) (close + 1 - *at) : strcspn (*at, BLANKS ":=");
 
   if (length == 0)
-    return cs_config_syntax_refuse (error, _("a name is missing after “%s.”"), entry->name);
+    return cs_config_syntax_refuse (error, _ ("a name is missing after “%s.”"), entry->name);
   entry->member = close != NULL ? unquote (*at, close, error) : g_strndup (*at, length);
   *at += length;
   return entry->member != NULL;
@@ -148,7 +149,7 @@ read_entry (CsConfigEntry *entry, char *at, GError **error)
    */
   if (*at != '=' || *entry->name == '\0' || (entry->type != NULL && !g_variant_type_string_is_valid (entry->type))
       || (at[1] == '=' && strpbrk (entry->name, BLANKS) != NULL))
-    return cs_config_syntax_refuse (error, _("expected a [section], “name = value” or a # comment"));
+    return cs_config_syntax_refuse (error, _ ("expected a [section], “name = value” or a # comment"));
   cluster_line_remove_comment (at + 1);
   entry->text = read_string (at + 1, &entry->is_quoted, error);
   if (entry->text == NULL)
@@ -163,7 +164,7 @@ read_header (CsConfigSection *section, char *line, GError **error)
 {
   cluster_line_remove_comment (line);
   if (!g_str_has_suffix (g_strchomp (line), "]"))
-    return cs_config_syntax_refuse (error, _("a section header must end with “]”"));
+    return cs_config_syntax_refuse (error, _ ("a section header must end with “]”"));
   line[strlen (line) - 1] = '\0';
   return cs_config_syntax_parse_header (line + 1, &section->kind, &section->name, error);
 }
@@ -228,7 +229,7 @@ needs_quotes (const char *value)
 GPtrArray *
 cs_config_syntax_parse (const char *text, GError **error)
 {
-  g_autoptr(GPtrArray) sections = g_ptr_array_new_with_free_func (free_section);
+  g_autoptr (GPtrArray) sections = g_ptr_array_new_with_free_func (free_section);
   guint number = 1;
 
   add_section (sections, number);
@@ -329,9 +330,10 @@ cs_config_syntax_locate_error (guint line, GError **error)
   if (error == NULL || *error == NULL)
     return FALSE;
   cause = (*error)->message;
-  (*error)->message = g_strdup_printf (g_str_has_suffix (cause, "?")
-                                       ? _("Line %u of the configuration: %s Nothing was changed")
-                                       : _("Line %u of the configuration: %s. Nothing was changed"), line, cause);
+  (*error)->message =
+    g_strdup_printf (g_str_has_suffix (cause, "?") ? _ ("Line %u of the configuration: %s Nothing was changed")
+                                                   : _ ("Line %u of the configuration: %s. Nothing was changed"),
+                     line, cause);
   return FALSE;
 }
 

@@ -48,7 +48,7 @@ refuse_unknown (CsConfigValues *self, const char *written, GError **error)
       cluster_suggestion_consider (&suggestion, spec->name);
   for (const ClusterPropertySpec *spec = self->declared; spec != NULL && spec->name != NULL; spec++)
     cluster_suggestion_consider (&suggestion, spec->name);
-  cs_config_syntax_refuse (error, _("this %s has no property “%s”"), self->object->kind->word, written);
+  cs_config_syntax_refuse (error, _ ("this %s has no property “%s”"), self->object->kind->word, written);
   cluster_suggestion_add_to_error (&suggestion, error);
   return FALSE;
 }
@@ -66,15 +66,15 @@ find_target (CsConfigValues *self, const CsConfigEntry *entry, Target *target, G
       return spec != NULL || self->declared == NULL || refuse_unknown (self, entry->member, error);
     }
   if (spec != NULL && !cs_config_has_property (self->source, self->object->kind, spec))
-    return cs_config_syntax_refuse (error, _("%s cannot be set in a configuration file. Remove the line"), spec->name);
+    return cs_config_syntax_refuse (error, _ ("%s cannot be set in a configuration file. Remove the line"), spec->name);
   if (spec == NULL)
     spec = cs_config_find_spec (self->declared, entry->name);
   /* The parameters of fence agents are in lower case, and need no prefix. */
   if (spec == NULL && (self->object->kind->kind != CS_OBJECT_FENCE_DEVICE || !g_ascii_islower (*entry->name)))
     return refuse_unknown (self, entry->name, error);
   if (entry->member != NULL && (spec == NULL || !g_str_equal (spec->type, "a{ss}")))
-    return cs_config_syntax_refuse (error, _("%s is not a dictionary, so it has no entry “%s”"), entry->name,
-                                              entry->member);
+    return cs_config_syntax_refuse (error, _ ("%s is not a dictionary, so it has no entry “%s”"), entry->name,
+                                    entry->member);
   *target = (Target){ spec, spec != NULL ? spec->name : entry->name, entry->member, is_private };
   return TRUE;
 }
@@ -112,18 +112,18 @@ parse_known (CsConfigValues *self, const CsConfigEntry *entry, const Target *tar
   const CsConfigReference *reference =
     target->is_private ? NULL : cs_config_find_reference (self->object->kind->kind, spec->name);
   g_autofree char *text = complete_text (self, entry, spec), *warning = NULL;
-  g_autoptr(GVariant) value = NULL;
+  g_autoptr (GVariant) value = NULL;
 
   if (entry->type != NULL && !g_str_equal (entry->type, spec->type))
     {
-      cs_config_syntax_refuse (error, _("%s has the type “%s”, not “%s”"), spec->name, spec->type, entry->type);
+      cs_config_syntax_refuse (error, _ ("%s has the type “%s”, not “%s”"), spec->name, spec->type, entry->type);
       return NULL;
     }
   if (!cluster_plain_value_check_unit (spec->name, entry->member != NULL ? entry->member : entry->name, text, &warning,
                                        error))
     return NULL;
   if (warning != NULL)
-    g_ptr_array_add (self->warnings, g_strdup_printf (_("Line %u: %s"), entry->line, warning));
+    g_ptr_array_add (self->warnings, g_strdup_printf (_ ("Line %u: %s"), entry->line, warning));
   value = cluster_plain_value_parse (spec->name, spec->type, spec->unit, text, error);
   if (value == NULL || reference == NULL)
     return g_steal_pointer (&value);
@@ -134,12 +134,12 @@ static gboolean
 add_member (CsConfigValue *value, const CsConfigEntry *entry, GError **error)
 {
   if (entry->type != NULL)
-    return cs_config_syntax_refuse (error, _("the entries of %s are strings. Remove “:%s”"), entry->name, entry->type);
+    return cs_config_syntax_refuse (error, _ ("the entries of %s are strings. Remove “:%s”"), entry->name, entry->type);
   if (value->members == NULL)
     value->members = g_hash_table_new (g_str_hash, g_str_equal);
   return g_hash_table_insert (value->members, entry->member, entry->text)
-         || cs_config_syntax_refuse (error, _("%s contains “%s” twice. Remove one of them"), entry->name,
-                                               entry->member);
+         || cs_config_syntax_refuse (error, _ ("%s contains “%s” twice. Remove one of them"), entry->name,
+                                     entry->member);
 }
 
 /* A line of DependsOn names a group. The strings that it stores outlive the values. */
@@ -153,8 +153,8 @@ add_link (CsConfigValues *self, CsConfigValue *value, const CsConfigEntry *entry
   if (provider == NULL || (entry->text != NULL && !cs_link_flags_parse (entry->text, &flags, error)))
     return FALSE;
   if (value->members != NULL && g_hash_table_contains (value->members, provider->id))
-    return cs_config_syntax_refuse (error, _("%s contains “%s” twice. Remove one of them"), entry->name,
-                                              entry->member);
+    return cs_config_syntax_refuse (error, _ ("%s contains “%s” twice. Remove one of them"), entry->name,
+                                    entry->member);
   stored.member = (char *) provider->id;
   stored.text = entry->text != NULL ? (char *) cs_link_flags_to_string (flags) : NULL;
   return add_member (value, &stored, error);
@@ -170,12 +170,12 @@ read_entry (CsConfigValues *self, const CsConfigEntry *entry, GError **error)
   if (!find_target (self, entry, &target, error))
     return FALSE;
   if (*target.name == '\0' || strchr (target.name, '/') != NULL)
-    return cs_config_syntax_refuse (error, _("the name of a private property must not be empty or contain “/”"));
+    return cs_config_syntax_refuse (error, _ ("the name of a private property must not be empty or contain “/”"));
   path = g_strconcat (target.is_private ? PRIVATE : "", target.name, NULL);
   value = g_hash_table_lookup (self->values, path);
   if (value != NULL && (value->members == NULL || target.member == NULL))
-    return cs_config_syntax_refuse (error, _("%s is already set on line %u. Remove one of the lines"), target.name,
-                                              value->line);
+    return cs_config_syntax_refuse (error, _ ("%s is already set on line %u. Remove one of the lines"), target.name,
+                                    value->line);
   if (value == NULL)
     {
       value = g_new0 (CsConfigValue, 1);
@@ -215,7 +215,7 @@ read_type (CsConfigValues *self, const CsConfigEntry **line, char **name, GError
     }
   if (*line == NULL && written == NULL)
     return cs_config_syntax_refuse (
-      error, _("the resource “%s” has no Type. To list the types, run: cluster type list"), self->object->name);
+      error, _ ("the resource “%s” has no Type. To list the types, run: cluster type list"), self->object->name);
   if (*line != NULL && g_strcmp0 ((*line)->text, written) != 0)
     {
       found = cs_config_objects_find (self->objects, CS_OBJECT_RESOURCE_TYPE, (*line)->text, error);
@@ -232,8 +232,8 @@ read_type (CsConfigValues *self, const CsConfigEntry **line, char **name, GError
 static gboolean
 split_address (CsConfigValues *self, GError **error)
 {
-  g_autoptr(GHashTable) pair =
-               g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
+  g_autoptr (GHashTable) pair =
+    g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
   const ClusterPropertySpec *spec = cs_config_find_spec (self->declared, "PrefixLength");
   CsConfigValue *address = g_hash_table_lookup (self->values, PRIVATE "Address");
   CsConfigValue *length = g_hash_table_lookup (self->values, PRIVATE "PrefixLength");

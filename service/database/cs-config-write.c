@@ -111,7 +111,7 @@ write_property (GString *text, const ClusterPropertySpec *specs, const ClusterPr
   g_autofree char *name =
     g_strndup (spec->name, strlen (spec->name) - (g_str_has_suffix (spec->name, "Ms") ? strlen ("Ms") : 0));
   g_autofree char *plain = cluster_plain_value_format (spec->name, spec->unit, value);
-  g_autoptr(GVariant) sorted = NULL;
+  g_autoptr (GVariant) sorted = NULL;
   const char *key, *item;
   GVariantIter iter;
 
@@ -140,7 +140,7 @@ write_common (Writer *self, const Object *object, const ClusterPropertySpec *spe
   g_autofree char *key = cs_config_kind_build_key (object->kind, object->id, spec->name);
   GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
   const CsConfigReference *reference = cs_config_find_reference (object->kind->kind, spec->name);
-  g_autoptr(GVariant) named = NULL, sorted = NULL, shown = NULL, fallback = NULL;
+  g_autoptr (GVariant) named = NULL, sorted = NULL, shown = NULL, fallback = NULL;
 
   /* Without a line, the object would get the initial value. */
   if (stored == NULL && self->format >= 3 && cs_initial_value_find (self->initial, spec->name) != NULL)
@@ -166,7 +166,7 @@ write_private (const char *key, GVariant *value, guint64 revision, gpointer user
   const char *name = strrchr (key, '/') + 1;
   const ClusterPropertySpec *common = cs_model_get_table (self->source->model, self->kind->kind)->specs;
   const ClusterPropertySpec *spec = cs_config_find_spec (self->specs, name);
-  g_autoptr(GVariant) shown = cs_secret_show (self->source->tree, key, value, FALSE);
+  g_autoptr (GVariant) shown = cs_secret_show (self->source->tree, key, value, FALSE);
   g_autofree char *plain = NULL;
 
   if (spec != NULL && (!g_str_equal (spec->name, name) || !g_variant_is_of_type (value, G_VARIANT_TYPE (spec->type))))
@@ -269,7 +269,7 @@ collect_scope (Writer *self, const char *scope)
 char *
 cs_config_write (const CsConfigSource *source, guint format, const char *scope)
 {
-  g_autoptr(GPtrArray) objects = g_ptr_array_new_with_free_func (free_object);
+  g_autoptr (GPtrArray) objects = g_ptr_array_new_with_free_func (free_object);
   Writer self = { source, format, g_string_new (NULL), objects };
 
   g_string_printf (self.text, "# Cluster Server configuration\nformat = %u\n", format);

@@ -36,15 +36,15 @@ read_sections (CsDatabaseCalls *self,
                gboolean is_merge,
                GError **error)
 {
-  g_autoptr(GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
   CsConfigSource source = { self->model, tree, cs_database_calls_is_exported, self };
   CsConfigImport import = { is_merge, request->new_id != NULL ? request->new_id : "", NULL, warnings };
   CsTransaction *change;
 
   if (strlen (text) > CS_TEXT_MAX)
     {
-      cs_config_syntax_refuse (error, _("The configuration is longer than %d bytes. Nothing was changed"),
-                                         CS_TEXT_MAX);
+      cs_config_syntax_refuse (error, _ ("The configuration is longer than %d bytes. Nothing was changed"),
+                               CS_TEXT_MAX);
       return NULL;
     }
   import.lines = request->lines = cs_tree_new ();
@@ -71,8 +71,8 @@ check_length (const char *text, GError **error)
   if (n_sections <= SECTIONS_MAX && n_settings <= SETTINGS_MAX && n_commas <= COMMAS_MAX)
     return TRUE;
   return cs_config_syntax_refuse (
-    error, _("The configuration has more than %d sections, %d settings or %d commas. Nothing was changed"),
-              SECTIONS_MAX, SETTINGS_MAX, COMMAS_MAX);
+    error, _ ("The configuration has more than %d sections, %d settings or %d commas. Nothing was changed"),
+    SECTIONS_MAX, SETTINGS_MAX, COMMAS_MAX);
 }
 
 static CsTransaction *
@@ -89,8 +89,8 @@ read_text (CsDatabaseCalls *self, CsTree *tree, CsRequest *request, const char *
   if (cluster_text_get_format (text) > LATEST_FORMAT)
     {
       cs_config_syntax_refuse (
-        error, _("The configuration has format %u, and this release reads formats 1 to 3. Nothing was changed"),
-                  cluster_text_get_format (text));
+        error, _ ("The configuration has format %u, and this release reads formats 1 to 3. Nothing was changed"),
+        cluster_text_get_format (text));
       return NULL;
     }
   if (cluster_text_get_format (text) >= 2 && self->model != NULL)
@@ -134,7 +134,7 @@ static gboolean
 copy_masked (const char *key, GVariant *value, guint64 revision, gpointer user_data)
 {
   Proposal *proposal = user_data;
-  g_autoptr(GVariant) shown = cs_secret_show (cs_database_get_tree (proposal->calls->database), key, value, FALSE);
+  g_autoptr (GVariant) shown = cs_secret_show (cs_database_get_tree (proposal->calls->database), key, value, FALSE);
 
   if (shown == NULL || !cs_database_calls_is_visible (proposal->calls, key))
     cs_tree_set (proposal->tree, key, g_variant_new_string (CS_SECRET_PLACEHOLDER), revision);
@@ -148,10 +148,10 @@ copy_masked (const char *key, GVariant *value, guint64 revision, gpointer user_d
 static char *
 write_proposal (CsDatabaseCalls *self, CsRequest *request, const char *text, guint format, GError **error)
 {
-  g_autoptr(CsTree) copy = cs_tree_new ();
+  g_autoptr (CsTree) copy = cs_tree_new ();
   Proposal proposal = { self, copy };
   CsConfigSource source = { self->model, copy, is_proposal_exported, &proposal };
-  g_autoptr(CsTransaction) change = NULL;
+  g_autoptr (CsTransaction) change = NULL;
 
   cs_tree_visit (cs_database_get_tree (self->database), "", copy_masked, &proposal);
   change = read_text (self, copy, request, text, error);
@@ -180,13 +180,13 @@ cs_database_calls_write_text (CsDatabaseCalls *self, CsRequest *request, const c
   g_variant_lookup (request->options, "format", "u", &format);
   if (format != 1 && (format == 0 || format > LATEST_FORMAT || self->model == NULL))
     {
-      cs_config_syntax_refuse (error, _("This release writes formats 1 to 3, not format %u"), format);
+      cs_config_syntax_refuse (error, _ ("This release writes formats 1 to 3, not format %u"), format);
       return NULL;
     }
   if (!g_variant_lookup (request->options, "proposed", "&s", &proposed))
     return write_text (&source, format, scope);
   if (scope == NULL)
     return write_proposal (self, request, proposed, format, error);
-  cs_config_syntax_refuse (error, _("The options “object” and “proposed” cannot be combined"));
+  cs_config_syntax_refuse (error, _ ("The options “object” and “proposed” cannot be combined"));
   return NULL;
 }

@@ -71,7 +71,7 @@ describe_lost_fencing (const CsChange *change, CsTree *tree)
   name = cs_tree_lookup (tree, name_key, NULL);
   if (name == NULL || !g_variant_is_of_type (name, G_VARIANT_TYPE_STRING))
     return NULL;
-  return g_strdup_printf (_("Node “%s” will have no fence device"), g_variant_get_string (name, NULL));
+  return g_strdup_printf (_ ("Node “%s” will have no fence device"), g_variant_get_string (name, NULL));
 }
 
 /* Adds the warnings and `confirmation` to the plan. An undo needs what the direct command with the same effect needs.
@@ -174,8 +174,8 @@ cs_database_calls_undo (CsDatabaseCalls *self, CsRequest *request)
   if (earlier != NULL && (g_variant_n_children (earlier) > MAX_EARLIER || !is_ascending (earlier, revision)))
     cs_request_return_new_error (
       request, CLUSTER_ERROR_INVALID_ARGUMENT,
-      _("The option “earlier” takes at most %d revisions in ascending order, all before the revision to undo"),
-         MAX_EARLIER);
+      _ ("The option “earlier” takes at most %d revisions in ascending order, all before the revision to undo"),
+      MAX_EARLIER);
   else
     cs_database_undo_async (self->database, revision, earlier, undo_cb, cs_database_call_new (self, request));
 }

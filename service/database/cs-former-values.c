@@ -14,15 +14,15 @@ extract (GVariant *revisions, const char *path)
 
   for (gsize i = 0; i < g_variant_n_children (revisions); i++)
     {
-      g_autoptr(GVariant) revision = g_variant_get_child_value (revisions, i);
-      g_autoptr(GVariant) changes = g_variant_lookup_value (revision, "changes", NULL);
+      g_autoptr (GVariant) revision = g_variant_get_child_value (revisions, i);
+      g_autoptr (GVariant) changes = g_variant_lookup_value (revision, "changes", NULL);
       guint64 time_us = 0;
 
       g_variant_lookup (revision, "time", "t", &time_us);
       for (gsize j = 0; j < g_variant_n_children (changes); j++)
         {
-          g_autoptr(GVariant) change = g_variant_get_child_value (changes, j);
-          g_autoptr(GVariant) before = g_variant_lookup_value (change, "before", NULL);
+          g_autoptr (GVariant) change = g_variant_get_child_value (changes, j);
+          g_autoptr (GVariant) before = g_variant_lookup_value (change, "before", NULL);
           const char *key;
 
           if (before != NULL && g_variant_lookup (change, "key", "&s", &key) && cs_object_key_is_below (key, top))
@@ -35,9 +35,9 @@ extract (GVariant *revisions, const char *path)
 static void
 history_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GTask) task = user_data;
+  g_autoptr (GTask) task = user_data;
   GError *error = NULL;
-  g_autoptr(GVariant) revisions = cs_database_history_finish_unmasked (result, &error);
+  g_autoptr (GVariant) revisions = cs_database_history_finish_unmasked (result, &error);
   GVariant *values;
   const char *path;
   guint64 revision;
@@ -62,7 +62,7 @@ cs_former_values_read_async (CsDatabase *database,
                              GAsyncReadyCallback callback,
                              gpointer user_data)
 {
-  g_autoptr(GTask) task = g_task_new (database, NULL, callback, user_data);
+  g_autoptr (GTask) task = g_task_new (database, NULL, callback, user_data);
   GVariant *known = g_hash_table_lookup (database->former_values, path);
   guint64 known_revision = 0;
 

@@ -10,7 +10,7 @@
 static GVariant *
 show_side (CsTree *tree, GVariant *change, const char *side, gboolean *is_hidden)
 {
-  g_autoptr(GVariant) value = g_variant_lookup_value (change, side, NULL);
+  g_autoptr (GVariant) value = g_variant_lookup_value (change, side, NULL);
   const char *key = "";
   GVariant *shown;
 
@@ -24,8 +24,8 @@ static GVariant *
 mask_change (CsTree *tree, GVariant *change)
 {
   gboolean is_hidden = FALSE;
-  g_autoptr(GVariant) before = show_side (tree, change, "before", &is_hidden);
-  g_autoptr(GVariant) after = show_side (tree, change, "after", &is_hidden);
+  g_autoptr (GVariant) before = show_side (tree, change, "before", &is_hidden);
+  g_autoptr (GVariant) after = show_side (tree, change, "after", &is_hidden);
   GVariantBuilder masked;
   GVariantIter iter;
   const char *name;
@@ -50,13 +50,13 @@ mask_change (CsTree *tree, GVariant *change)
 GVariant *
 cs_masked_changes_new (CsTree *tree, GVariant *changes)
 {
-  g_autoptr(GVariant) owned = g_variant_ref_sink (changes);
+  g_autoptr (GVariant) owned = g_variant_ref_sink (changes);
   GVariantBuilder masked;
 
   g_variant_builder_init (&masked, G_VARIANT_TYPE ("aa{sv}"));
   for (gsize i = 0; i < g_variant_n_children (owned); i++)
     {
-      g_autoptr(GVariant) change = g_variant_get_child_value (owned, i);
+      g_autoptr (GVariant) change = g_variant_get_child_value (owned, i);
 
       g_variant_builder_add_value (&masked, mask_change (tree, change));
     }

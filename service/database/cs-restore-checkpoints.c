@@ -15,7 +15,7 @@ typedef struct
 static gboolean
 keep_cb (const char *key, GVariant *value, guint64 revision, gpointer wanted)
 {
-  g_auto(GStrv) parts = g_strsplit (key, "/", 6);
+  g_auto (GStrv) parts = g_strsplit (key, "/", 6);
   g_autofree char *old_key = NULL;
 
   cs_tree_set (wanted, key, value, revision);
@@ -51,8 +51,8 @@ static gboolean
 take_head_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
 {
   g_autofree char *folder = g_strndup (key, strrchr (key, '/') - key);
-  g_autoptr(GVariant) head = NULL;
-  g_auto(GStrv) current = NULL;
+  g_autoptr (GVariant) head = NULL;
+  g_auto (GStrv) current = NULL;
   Restore *self = user_data;
   gboolean is_inherited;
   guint64 serial;

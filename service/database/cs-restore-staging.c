@@ -63,7 +63,7 @@ static void
 submit_next (guint64 index, const GError *error, gpointer user_data)
 {
   Staging *self = user_data;
-  g_autoptr(GError) problem = error != NULL ? g_error_copy (error) : NULL;
+  g_autoptr (GError) problem = error != NULL ? g_error_copy (error) : NULL;
 
   if (problem == NULL && !g_queue_is_empty (&self->batches))
     {
@@ -73,7 +73,7 @@ submit_next (guint64 index, const GError *error, gpointer user_data)
   if (problem != NULL && self->changes_data)
     g_prefix_error (
       &problem, "%s",
-      _("A part of the backup's data may have been restored, so repeat the restore. Its last step failed: "));
+      _ ("A part of the backup's data may have been restored, so repeat the restore. Its last step failed: "));
   self->done (index, problem, self->user_data);
   g_queue_clear_full (&self->batches, (GDestroyNotify) cs_transaction_free);
   g_object_unref (self->database);

@@ -35,9 +35,9 @@ map_value (CsNodeMap *map, const char *key, GVariant *value, GVariant **mapped, 
   if (*mapped != NULL || !cs_key_parse (key, &parts) || !cs_key_is (&parts, CS_OBJECT_RESOURCE, "PossibleOwners"))
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-               _("Node “%s” is not in this cluster, so resource %s would have no possible owner. Nothing was changed. "
-                 "Add the node first, or rename its replacement: cluster node rename NODE %s"),
-                  unknown, parts.id, unknown);
+               _ ("Node “%s” is not in this cluster, so resource %s would have no possible owner. Nothing was changed. "
+                  "Add the node first, or rename its replacement: cluster node rename NODE %s"),
+               unknown, parts.id, unknown);
   return FALSE;
 }
 
@@ -94,7 +94,7 @@ keep_maintenance_cb (const char *key, GVariant *value, guint64 revision, gpointe
 static gboolean
 keep_saved_state_cb (const char *key, GVariant *value, guint64 revision, gpointer wanted)
 {
-  g_auto(GStrv) parts = g_strsplit (key, "/", 4);
+  g_auto (GStrv) parts = g_strsplit (key, "/", 4);
   g_autofree char *state_key = cs_checkpoint_build_key (parts[2], "state");
   g_autofree char *name_key = g_strdup_printf ("/resources/%s/Name", parts[2]);
 
@@ -123,7 +123,7 @@ take_from_backup_cb (const char *key, GVariant *value, guint64 revision, gpointe
 {
   Restore *self = user_data;
   g_autofree char *mapped_key = cs_node_map_key (self->map, key, NULL);
-  g_autoptr(GVariant) mapped = NULL;
+  g_autoptr (GVariant) mapped = NULL;
 
   if (g_str_has_prefix (key, CS_CHECKPOINT_VERSIONS) || g_str_has_prefix (key, CS_CHECKPOINT_TROUBLES))
     return TRUE;
@@ -186,7 +186,7 @@ keep_plug (Restore *self, const char *device, const char *restored_device, const
   g_variant_builder_init (&plugs, G_VARIANT_TYPE ("a{ss}"));
   for (gsize i = 0; restored != NULL && i < g_variant_n_children (restored); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (restored, i);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (restored, i);
 
       g_variant_builder_add_value (&plugs, entry);
     }
@@ -274,8 +274,8 @@ CsTree *
 cs_restore_adapt_backup (CsTree *present, CsTree *backup, GError **error)
 {
   static const char *const kept[] = { "/nodes/", "/interfaces/", "/witness/" };
-  g_autoptr(CsNodeMap) map = cs_node_map_new (present);
-  g_autoptr(CsTree) wanted = cs_tree_new ();
+  g_autoptr (CsNodeMap) map = cs_node_map_new (present);
+  g_autoptr (CsTree) wanted = cs_tree_new ();
   Restore self = { present, wanted, map, NULL, backup };
 
   cs_node_map_add_tree (map, backup);
@@ -307,7 +307,7 @@ cs_restore_adapt_backup (CsTree *present, CsTree *backup, GError **error)
 gboolean
 cs_restore_adapt_undo (CsTree *present, CsTransaction *undo, GError **error)
 {
-  g_autoptr(CsNodeMap) map = cs_node_map_new (present);
+  g_autoptr (CsNodeMap) map = cs_node_map_new (present);
 
   cs_node_map_add_numbers (map);
   for (guint i = 0; i < undo->changes->len; i++)

@@ -35,7 +35,7 @@ cs_text_fail (guint line, GError **error, const char *format, ...)
   what = g_strdup_vprintf (format, arguments);
   va_end (arguments);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("Line %u of the configuration: %s. Nothing was changed"), line, what);
+               _ ("Line %u of the configuration: %s. Nothing was changed"), line, what);
   return FALSE;
 }
 
@@ -45,7 +45,7 @@ get_type_name (Resolver *self, const char *key, const CsKey *parts)
   g_autofree char *type_key = cs_key_sibling (key, parts, "Type");
   GVariant *text = cs_tree_lookup (self->file->texts, type_key, NULL);
   CsResource *resource = cs_model_get_resource (self->model, parts->id);
-  g_autoptr(GVariant) value = NULL;
+  g_autoptr (GVariant) value = NULL;
 
   if (text == NULL)
     return resource != NULL ? g_strdup (cs_resource_get_type_name (resource)) : NULL;
@@ -99,10 +99,10 @@ parse_cb (const char *key, GVariant *source, guint64 line, gpointer user_data)
   const ClusterPropertySpec *spec = find_declaration (self, key);
   const char *text = g_variant_get_string (source, NULL);
   GVariant *stored = cs_tree_lookup (self->present, key, NULL);
-  g_autoptr(GError) cause = NULL;
-  g_autoptr(GVariant) value = spec != NULL ? cluster_plain_value_parse_variant (spec->type, text, &cause)
+  g_autoptr (GError) cause = NULL;
+  g_autoptr (GVariant) value = spec != NULL ? cluster_plain_value_parse_variant (spec->type, text, &cause)
                                             : g_variant_parse (NULL, text, NULL, NULL, &cause);
-  g_autoptr(GVariant) meant = NULL;
+  g_autoptr (GVariant) meant = NULL;
 
   /* A boolean or a number may also be written as on the command line: yes, 30s. */
   if (value == NULL && spec != NULL && strchr ("buixt", *spec->type) != NULL)
@@ -110,17 +110,16 @@ parse_cb (const char *key, GVariant *source, guint64 line, gpointer user_data)
   if (value == NULL && stored != NULL)
     {
       /* An export contains the invalid values that are stored, and must remain importable. */
-      g_autoptr(GVariant) untyped = g_variant_parse (NULL, text, NULL, NULL, NULL);
+      g_autoptr (GVariant) untyped = g_variant_parse (NULL, text, NULL, NULL, NULL);
 
       if (untyped != NULL && g_variant_equal (untyped, stored))
         value = g_steal_pointer (&untyped);
     }
   if (value == NULL)
-    return cs_text_fail (line, &self->error, _("cannot parse the value of %s: %s"), key, cause->message);
+    return cs_text_fail (line, &self->error, _ ("cannot parse the value of %s: %s"), key, cause->message);
   if (g_variant_get_size (value) > CS_TREE_VALUE_MAX)
-    return cs_text_fail (line, &self->error,
-                         _("the value of %s has %zu bytes, and the limit is %d"), key, g_variant_get_size (value),
-                            CS_TREE_VALUE_MAX);
+    return cs_text_fail (line, &self->error, _ ("the value of %s has %zu bytes, and the limit is %d"), key,
+                         g_variant_get_size (value), CS_TREE_VALUE_MAX);
   meant = stored != NULL && cs_text_means_the_same (key, stored, value) ? g_variant_ref (stored)
                                                                         : cs_property_spell (spec, value);
   cs_tree_set (self->file->wanted, key, meant, line);
@@ -133,9 +132,9 @@ split_address_cb (const char *key, GVariant *source, guint64 line, gpointer user
 {
   Resolver *self = user_data;
   GVariant *address = cs_tree_lookup (self->file->wanted, key, NULL), *length;
-  g_autoptr(GHashTable) pair = NULL;
+  g_autoptr (GHashTable) pair = NULL;
   g_autofree char *length_key = NULL;
-  g_autoptr(GError) cause = NULL;
+  g_autoptr (GError) cause = NULL;
   CsKey parts;
 
   if (!g_str_has_suffix (key, "/private/Address") || !cs_key_parse (key, &parts) || is_stored (self, key, address))
@@ -161,8 +160,9 @@ refuse_node (Resolver *self, guint line, const char *node)
 {
   return cs_text_fail (
     line, &self->error,
-    _("node “%s” is not in this cluster. Nodes are matched by name; use “cluster join” to add one and “cluster node rename” to rename one"),
-      node);
+    _ (
+      "node “%s” is not in this cluster. Nodes are matched by name; use “cluster join” to add one and “cluster node rename” to rename one"),
+    node);
 }
 
 static gboolean
@@ -171,18 +171,18 @@ map_cb (const char *source_key, GVariant *source, guint64 line, gpointer user_da
   Resolver *self = user_data;
   g_autofree char *unknown = NULL;
   g_autofree char *key = cs_node_map_key (self->map, source_key, &unknown);
-  g_autoptr(GVariant) value = key != NULL ? cs_node_map_value (self->map, key, source, &unknown) : NULL;
+  g_autoptr (GVariant) value = key != NULL ? cs_node_map_value (self->map, key, source, &unknown) : NULL;
   CsKey parts;
 
   /* A plug map may name a node that has yet to join. The gate checks it as it does for SetProperties. */
   if (key == NULL || (unknown != NULL && !is_stored (self, key, source) && !g_str_has_prefix (key, "/fence-devices/")))
     return refuse_node (self, line, unknown);
   if (cs_tree_lookup (self->target, key, NULL) != NULL)
-    return cs_text_fail (line, &self->error, _("%s is set twice"), key);
+    return cs_text_fail (line, &self->error, _ ("%s is set twice"), key);
   /* Owner is the exception: it gives a new group its first node. */
   if (cs_key_is_internal (key) && !is_stored (self, key, source)
       && !(cs_key_parse (key, &parts) && cs_key_is (&parts, CS_OBJECT_GROUP, "Owner")))
-    return cs_text_fail (line, &self->error, _("%s is maintained by the cluster service and cannot be imported"), key);
+    return cs_text_fail (line, &self->error, _ ("%s is maintained by the cluster service and cannot be imported"), key);
   cs_tree_set (self->target, key, unknown != NULL ? source : value, line);
   return TRUE;
 }
@@ -226,7 +226,7 @@ map_scope (Resolver *self)
 gboolean
 cs_text_resolve (CsTextFile *file, CsTree *present, CsModel *model, GError **error)
 {
-  g_autoptr(CsNodeMap) map = cs_node_map_new (present);
+  g_autoptr (CsNodeMap) map = cs_node_map_new (present);
   Resolver self = { file, present, model, map, NULL, NULL };
 
   cs_tree_visit (file->texts, "", parse_cb, &self);

@@ -22,10 +22,10 @@ static GVariant *
 describe_result (CsDemoCommand *self)
 {
   g_autofree char *failure =
-    self->fails ? g_strdup_printf (_("The command failed with exit code %d"), 1) : g_strdup ("");
+    self->fails ? g_strdup_printf (_ ("The command failed with exit code %d"), 1) : g_strdup ("");
 
   return g_variant_new_parsed ("{'failure': <%s>, 'reboot-reason': <%s>}", failure,
-                               _("A kernel was installed since the last boot"));
+                               _ ("A kernel was installed since the last boot"));
 }
 
 /* Answers `start-command`, `poll-command` or `read-output` as cluster-setup does, with a floating `a{sv}`. */

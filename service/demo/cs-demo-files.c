@@ -39,7 +39,7 @@ cs_demo_files_review (GVariant *config, gboolean has_drifted)
 GVariant *
 cs_demo_files_take_step (GVariant *input, gboolean *has_drifted)
 {
-  g_autoptr(GVariant) config = g_variant_lookup_value (input, "config", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) config = g_variant_lookup_value (input, "config", G_VARIANT_TYPE_VARDICT);
   const char *step = "";
 
   if (!is_declared (config))

@@ -11,7 +11,7 @@ const CsDemoGuest cs_demo_guests[] = {
 GVariant *
 cs_demo_guests_list_choices (void)
 {
-  g_auto(GVariantBuilder) list = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
+  g_auto (GVariantBuilder) list = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
 
   for (const CsDemoGuest *guest = cs_demo_guests; guest->name != NULL; guest++)
     {

@@ -28,7 +28,7 @@ step_cb (gpointer user_data)
   gboolean is_transfer = order->kind == CS_ORDER_MIGRATE_TO;
 
   if (is_transfer && (self->orders.length > 1 || self->copy != CS_COPY_RUNNING))
-    report->message = g_strdup (_("the migration was canceled"));
+    report->message = g_strdup (_ ("the migration was canceled"));
   else if (is_transfer && self->percent < 100)
     {
       self->percent += STEP_PERCENT;

@@ -19,12 +19,12 @@ static const struct
   const char *cause;
   const char *text;
 } outages[] = {
-  { "database", 13000, 1500, CS_PERIOD_PLANNED, NULL, "offline", N_("Taken offline") },
-    { "mail", 4400, 9, CS_PERIOD_PLANNED, "1", "move", N_("Moving to another node") },
-      { "sessions", 2900, 240, CS_PERIOD_UNPLANNED, "3", "node-lost", NULL },
-      { "web-shop", 2900, 41, CS_PERIOD_UNPLANNED, "3", "node-lost", NULL },
-      { "wiki", 310, 75, CS_PERIOD_UNPLANNED, NULL, "resource-failed", N_("The process was killed") },
-    };
+  { "database", 13000, 1500, CS_PERIOD_PLANNED, NULL, "offline", N_ ("Taken offline") },
+  { "mail", 4400, 9, CS_PERIOD_PLANNED, "1", "move", N_ ("Moving to another node") },
+  { "sessions", 2900, 240, CS_PERIOD_UNPLANNED, "3", "node-lost", NULL },
+  { "web-shop", 2900, 41, CS_PERIOD_UNPLANNED, "3", "node-lost", NULL },
+  { "wiki", 310, 75, CS_PERIOD_UNPLANNED, NULL, "resource-failed", N_ ("The process was killed") },
+};
 
 static void
 add_outages (CsModel *model, CsTrack *track, gint64 now_us)
@@ -39,7 +39,7 @@ add_outages (CsModel *model, CsTrack *track, gint64 now_us)
       if (!g_str_equal (track->name, outages[i].group))
         continue;
       text =
-        outages[i].text != NULL ? g_strdup (_(outages[i].text)) : g_strdup_printf (_("Node “%s” was lost"), node);
+        outages[i].text != NULL ? g_strdup (_ (outages[i].text)) : g_strdup_printf (_ ("Node “%s” was lost"), node);
       cs_periods_paint (track->periods, CS_PERIOD (start_us, outages[i].kind, node, outages[i].cause, text),
                         start_us + outages[i].seconds * G_TIME_SPAN_SECOND);
       cs_periods_paint (track->periods, CS_PERIOD (now_us - AGE_US, CS_PERIOD_ONLINE, node, "", ""), start_us);

@@ -43,7 +43,7 @@ build_key (const char *resource_id, const char *node_id)
 static const char *
 get_resource_id (GVariant *event)
 {
-  g_autoptr(GVariant) path = NULL;
+  g_autoptr (GVariant) path = NULL;
 
   /* Once the event is serialized, it owns the text. */
   g_variant_get_data (event);
@@ -82,8 +82,8 @@ static void
 read_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   CsFailureLogs *self = user_data;
-  g_autoptr(GError) error = NULL;
-  g_auto(GStrv) lines = cs_resource_journal_read_finish (result, NULL, NULL, &error);
+  g_autoptr (GError) error = NULL;
+  g_auto (GStrv) lines = cs_resource_journal_read_finish (result, NULL, NULL, &error);
 
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED)) /* @self has been freed */
     return;
@@ -97,9 +97,9 @@ static gboolean
 timeout_cb (gpointer user_data)
 {
   CsFailureLogs *self = user_data;
-  g_autoptr(GVariant) event = g_queue_pop_head (&self->waiting);
+  g_autoptr (GVariant) event = g_queue_pop_head (&self->waiting);
   CsResource *resource = cs_model_get_resource (self->model, get_resource_id (event));
-  g_autoptr(GVariant) options = g_variant_ref_sink (g_variant_new_parsed (
+  g_autoptr (GVariant) options = g_variant_ref_sink (g_variant_new_parsed (
     "{'until': <%t>, 'limit': <%u>, 'after': <%u>}", get_time (event), LINES_BEFORE, LINES_AFTER));
 
   self->timeout_id = 0;
@@ -179,8 +179,8 @@ scrub_lines (GVariant *lines, GPtrArray *secrets)
 GVariant *
 cs_failure_logs_list (CsModel *model, CsResource *resource, GVariant *former)
 {
-  g_autoptr(GPtrArray) secrets = cs_resource_journal_list_secrets (model, resource, former).texts;
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) secrets = cs_resource_journal_list_secrets (model, resource, former).texts;
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   GVariantBuilder failures;
 
   g_variant_builder_init (&failures, G_VARIANT_TYPE ("aa{sv}"));
@@ -189,7 +189,7 @@ cs_failure_logs_list (CsModel *model, CsResource *resource, GVariant *former)
       const CsNode *node = nodes->pdata[i];
       g_autofree char *key = build_key (resource->id, node->id);
       GVariant *stored = cs_tree_lookup (cs_model_get_tree (model), key, NULL);
-      g_autoptr(GVariant) lines = NULL;
+      g_autoptr (GVariant) lines = NULL;
       g_autofree char *shown = NULL;
       const char *message;
       guint64 time_us;

@@ -189,7 +189,7 @@ cs_meter_free (CsMeter *self)
 void
 cs_meter_sample (CsMeter *self, gint64 now_us)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   sample_object (self, NULL, now_us);
   for (guint i = 0; i < resources->len; i++)
@@ -242,12 +242,12 @@ cs_meter_answer (CsMeter *self, CsRequest *request)
 
   g_variant_lookup (request->options, "history", "b", &has_history);
   if (is_resource && cs_model_get_resource (self->model, request->object_id) == NULL)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("The resource no longer exists"));
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _ ("The resource no longer exists"));
   else if (!is_resource && !g_str_equal (request->object_id, here))
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND,
-                                 _("%s is not a node of this cluster"), request->object_id);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _ ("%s is not a node of this cluster"),
+                                 request->object_id);
   else if (g_variant_lookup (request->options, "node", "&o", &node) && !g_str_equal (node, here_path))
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("%s is not a node of this cluster"), node);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _ ("%s is not a node of this cluster"), node);
   else
     cs_request_return (request,
                        g_variant_new ("(@a{sv})", cs_meter_describe (self, is_resource ? request->object_id : NULL,

@@ -36,8 +36,8 @@ write_content (CsOutageFile *self, GVariant *content)
   const guchar *data = g_variant_get_data (content);
   gsize size = g_variant_get_size (content);
   g_autofree char *checksum = g_compute_checksum_for_data (G_CHECKSUM_SHA256, data, size);
-  g_autoptr(GString) text = g_string_append_len (g_string_new (checksum), (const char *) data, (gssize) size);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GString) text = g_string_append_len (g_string_new (checksum), (const char *) data, (gssize) size);
+  g_autoptr (GError) error = NULL;
 
   g_file_set_contents_full (self->path, text->str, (gssize) text->len,
                             G_FILE_SET_CONTENTS_CONSISTENT | G_FILE_SET_CONTENTS_DURABLE, 0600, &error);
@@ -50,7 +50,7 @@ static void
 write_cb (gpointer data, gpointer user_data)
 {
   g_autofree Write *write = data;
-  g_autoptr(GVariant) content = write->content;
+  g_autoptr (GVariant) content = write->content;
   CsOutageFile *self = user_data;
 
   if (content != NULL)
@@ -65,7 +65,7 @@ static GVariant *
 read_content (CsOutageFile *self)
 {
   g_autofree char *data = NULL, *checksum = NULL;
-  g_autoptr(GBytes) bytes = NULL;
+  g_autoptr (GBytes) bytes = NULL;
   gsize size;
 
   if (!g_file_get_contents (self->path, &data, &size, NULL))
@@ -121,7 +121,7 @@ cs_outage_file_free (CsOutageFile *self)
 void
 cs_outage_file_load (CsOutageFile *self, CsOutageLog *log, gint64 now_us)
 {
-  g_autoptr(GVariant) content = read_content (self), tracks = NULL;
+  g_autoptr (GVariant) content = read_content (self), tracks = NULL;
   const char *cluster_id;
   gint64 saved_us, seen_us;
 

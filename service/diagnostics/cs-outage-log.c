@@ -217,7 +217,7 @@ cs_outage_log_lose_sight (CsOutageLog *self, gint64 since_us)
 void
 cs_outage_log_expire (CsOutageLog *self, gint64 now_us)
 {
-  g_autoptr(GPtrArray) gone = g_ptr_array_new ();
+  g_autoptr (GPtrArray) gone = g_ptr_array_new ();
 
   for (GTreeNode *node = g_tree_node_first (self->tracks); node != NULL; node = g_tree_node_next (node))
     {
@@ -265,7 +265,7 @@ cs_outage_log_fill (CsOutageLog *self, GVariant *tracks, gint64 shift_us, gint64
   g_variant_iter_init (&iter, tracks);
   while (g_variant_iter_loop (&iter, "(&s&s@" CS_PERIODS_TYPE ")", &id, &name, &value))
     {
-      g_autoptr(GArray) other = cs_periods_from_variant (value);
+      g_autoptr (GArray) other = cs_periods_from_variant (value);
       CsTrack *track = cs_outage_log_get (self, id, g_tree_lookup (self->tracks, id) == NULL ? name : NULL);
 
       if (shift_us != 0)
@@ -296,7 +296,7 @@ GVariant *
 cs_outage_log_extract (CsOutageLog *self, GVariant *gaps, const char *after, gint64 then_us, gint64 now_us)
 {
   gint64 shift_us = ABS (now_us - then_us) > CS_CLOCK_SLACK_US ? now_us - then_us : 0;
-  g_autoptr(GArray) known = find_known (self, gaps, shift_us, now_us);
+  g_autoptr (GArray) known = find_known (self, gaps, shift_us, now_us);
   GTreeNode *node = g_tree_upper_bound (self->tracks, after);
   GVariantBuilder list;
   guint n_periods = 0;
@@ -305,7 +305,7 @@ cs_outage_log_extract (CsOutageLog *self, GVariant *gaps, const char *after, gin
   do
     {
       CsTrack *track = node != NULL ? g_tree_node_value (node) : cs_outage_log_get (self, CS_TRACK_OBSERVER, NULL);
-      g_autoptr(GArray) part = clip (track, known, now_us);
+      g_autoptr (GArray) part = clip (track, known, now_us);
 
       if (part->len > 0)
         g_variant_builder_add (&list, "(ss@" CS_PERIODS_TYPE ")", track->id, track->name, cs_periods_to_variant (part));

@@ -110,7 +110,7 @@ mark (GHashTable *set, const char *id)
 static void
 mark_all (CsOutageRecorder *self)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
 
   for (guint i = 0; i < groups->len; i++)
     mark (self->due, ((CsGroup *) groups->pdata[i])->id);
@@ -130,7 +130,7 @@ explain (CsOutageRecorder *self, CsGroup *group, const CsTrack *track, Notes *no
 
   if (provider != NULL)
     {
-      *text = g_strdup_printf (_("Group “%s”, which it depends on, is not online"), provider);
+      *text = g_strdup_printf (_ ("Group “%s”, which it depends on, is not online"), provider);
       *outage = *CS_PERIOD (now_us, inherited, outage->node, "dependency", *text);
     }
   else if (notes->blocked_us != 0 && now_us - notes->blocked_us >= BLOCKED_US)
@@ -144,7 +144,7 @@ explain (CsOutageRecorder *self, CsGroup *group, const CsTrack *track, Notes *no
            && cs_track_get_last (track, 1)->kind != CS_PERIOD_PLANNED
            && now_us - last->start_us > (g_str_equal (outage->cause, "move") ? BLOCKED_US : BLIP_US))
     *outage = *CS_PERIOD (now_us, CS_PERIOD_UNPLANNED, outage->node, "interrupted",
-                          _("Not running after a loss of power, quorum or contact"));
+                          _ ("Not running after a loss of power, quorum or contact"));
 }
 
 static void
@@ -246,7 +246,7 @@ look_at_group (CsOutageRecorder *self, CsGroup *group, gint64 now_us)
 {
   CsTrack *track = cs_outage_log_get (self->log, group->id, cs_group_get_name (group));
   Notes *notes = get_notes (self, group->id, now_us);
-  g_auto(CsServing) serving = cs_serving_judge (self->engine, group);
+  g_auto (CsServing) serving = cs_serving_judge (self->engine, group);
   const CsPeriod *last = cs_track_get_last (track, 0);
 
   if (self->sight == CS_OUTLOOK_ALL
@@ -322,7 +322,7 @@ note_clue (CsOutageRecorder *self, CsGroup *group, GVariant *event, guint row, g
     cs_outage_log_paint (self->log, track,
                          CS_PERIOD (last->start_us, CS_PERIOD_PLANNED, last->node, clue->cause, message), G_MAXINT64);
   else if (g_str_has_suffix (clues[row].kind, "-requested") && !g_str_equal (clue->cause, "offline"))
-    cs_outage_log_note_help (self->log, track, NULL, _("requested by an operator"));
+    cs_outage_log_note_help (self->log, track, NULL, _ ("requested by an operator"));
 }
 
 /* Returns the configured group that the object with @path is or belongs to, or NULL. */
@@ -471,7 +471,7 @@ cs_outage_recorder_look (CsOutageRecorder *self, gint64 now_us)
 void
 cs_outage_recorder_review (CsOutageRecorder *self)
 {
-  g_autoptr(GPtrArray) unreachable = cs_serving_list_unreachable (self->engine);
+  g_autoptr (GPtrArray) unreachable = cs_serving_list_unreachable (self->engine);
   GHashTableIter iter;
   gpointer id;
 

@@ -84,30 +84,29 @@ static const char *
 find_ending (const CsPeriod *outage, const CsPeriod *next, char **text)
 {
   static const char *const endings[][2] = {
-    [CS_PERIOD_UNKNOWN] = { "unknown", N_("The state became unknown") },
-                            [CS_PERIOD_PLANNED] = { "offline", N_("Taken offline") },
-                                                    [CS_PERIOD_UNPLANNED] = {
-                                                      "failure", N_("Became an unplanned outage") },
-                                                      [CS_PERIOD_DELETED] = { "deleted", N_("The group was deleted") },
-                                                      };
+    [CS_PERIOD_UNKNOWN] = { "unknown", N_ ("The state became unknown") },
+    [CS_PERIOD_PLANNED] = { "offline", N_ ("Taken offline") },
+    [CS_PERIOD_UNPLANNED] = { "failure", N_ ("Became an unplanned outage") },
+    [CS_PERIOD_DELETED] = { "deleted", N_ ("The group was deleted") },
+  };
   gboolean is_elsewhere = *outage->node != '\0' && !g_str_equal (outage->node, next->node);
 
   if (next->kind != CS_PERIOD_ONLINE)
     {
-      *text = g_strdup (_(endings[next->kind][1]));
+      *text = g_strdup (_ (endings[next->kind][1]));
       return endings[next->kind][0];
     }
   if (is_elsewhere && outage->kind == CS_PERIOD_UNPLANNED)
     {
-      *text = g_strdup_printf (_("Failed over to %s"), next->node);
+      *text = g_strdup_printf (_ ("Failed over to %s"), next->node);
       return "failover";
     }
   if (is_elsewhere)
     {
-      *text = g_strdup_printf (_("Moved to node %s"), next->node);
+      *text = g_strdup_printf (_ ("Moved to node %s"), next->node);
       return "move";
     }
-  *text = *next->node != '\0' ? g_strdup_printf (_("Online again on %s"), next->node) : g_strdup (_("Online again"));
+  *text = *next->node != '\0' ? g_strdup_printf (_ ("Online again on %s"), next->node) : g_strdup (_ ("Online again"));
   return outage->kind == CS_PERIOD_UNPLANNED ? "recovery" : "start";
 }
 
@@ -128,8 +127,9 @@ describe_period (const Item *item, gint64 now_us)
   const CsPeriod *period = cs_periods_get (periods, item->index);
   gint64 end_us = MAX (cs_periods_get_end (periods, item->index, now_us), period->start_us);
   gboolean is_over = item->index + 1 < (int) periods->len;
-  const CsPeriod
-    gap = { 0, CS_PERIOD_UNKNOWN, "", "unobserved", _("No node with quorum could observe the group"), "" };
+  const CsPeriod gap = {
+    0, CS_PERIOD_UNKNOWN, "", "unobserved", _ ("No node with quorum could observe the group"), ""
+  };
   g_autofree char *ending = NULL;
   GVariantBuilder entry;
 
@@ -241,8 +241,8 @@ read_filter (GVariant *options, gint64 now_us)
 GVariant *
 cs_outage_report_make (CsOutageLog *log, CsModel *model, GVariant *options, gint64 now_us)
 {
-  g_autoptr(GArray) items = g_array_new (FALSE, FALSE, sizeof (Item));
-  g_autoptr(GPtrArray) views = g_ptr_array_new_with_free_func (view_free);
+  g_autoptr (GArray) items = g_array_new (FALSE, FALSE, sizeof (Item));
+  g_autoptr (GPtrArray) views = g_ptr_array_new_with_free_func (view_free);
   Filter filter = read_filter (options, now_us);
   GVariantBuilder outages, availability;
   gint64 oldest_us = 0;

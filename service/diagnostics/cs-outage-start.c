@@ -14,7 +14,7 @@
 static CsNode *
 find_node (CsModel *model, const char *name)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len; i++)
     if (g_str_equal (cs_node_get_name (nodes->pdata[i]), name))
@@ -36,26 +36,26 @@ is_lost (CsEngine *engine, CsNode *node, gboolean has_failed)
 static CsServing
 judge_node (CsEngine *engine, CsGroup *group, CsNode *node, gboolean has_failed)
 {
-  g_autoptr(GPtrArray) followed = cs_serving_list_followed (engine, group, node->id);
+  g_autoptr (GPtrArray) followed = cs_serving_list_followed (engine, group, node->id);
   CsServing left = { .state = CS_SERVING_FAILED, .cause = "dependency" };
 
   if (is_lost (engine, node, has_failed))
     {
       left.cause = "node-lost";
-      left.text = g_strdup_printf (_("Node “%s” was lost"), cs_node_get_name (node));
+      left.text = g_strdup_printf (_ ("Node “%s” was lost"), cs_node_get_name (node));
       left.silent_us = cs_serving_get_detection_us (engine);
     }
   for (guint i = 0; i < followed->len && left.text == NULL; i++)
     {
-      g_auto(CsServing) provider = cs_serving_judge_server (engine, followed->pdata[i]);
+      g_auto (CsServing) provider = cs_serving_judge_server (engine, followed->pdata[i]);
       CsPhase phase = cs_phase_read (engine, followed->pdata[i]);
 
       /* An instance sends its dependents away before its check has failed. */
       if (provider.state == CS_SERVING_FAILED)
         left.text = g_steal_pointer (&provider.text);
       else if (provider.state != CS_SERVING_PENDING && phase.kind == CS_PHASE_ONLINE && phase.is_stalled)
-        left.text = g_strdup_printf (_("“%s” misses its health check on node “%s”"),
-                                        cs_group_get_name (followed->pdata[i]), cs_node_get_name (node));
+        left.text = g_strdup_printf (_ ("“%s” misses its health check on node “%s”"),
+                                     cs_group_get_name (followed->pdata[i]), cs_node_get_name (node));
       left.silent_us = provider.silent_us;
     }
   if (left.text == NULL)
@@ -92,7 +92,7 @@ cs_outage_start_note_departure (CsOutageLog *log,
   CsTrack *track = cs_outage_log_get (log, group->id, NULL);
   const CsPeriod *last = cs_track_get_last (track, 0);
   const CsPeriod *served = cs_track_get_last (track, last->kind == CS_PERIOD_UNKNOWN);
-  g_auto(CsServing) left = { 0 };
+  g_auto (CsServing) left = { 0 };
   gint64 start_us;
   CsNode *node;
 

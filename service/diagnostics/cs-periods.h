@@ -27,7 +27,7 @@ typedef struct
   const char *help;  /* of an outage: the last event that let the recovery proceed, such as fencing */
 } CsPeriod;
 
-#define CS_PERIOD(start_us, kind, node, cause, text) (&(CsPeriod){ (start_us), (kind), (node), (cause), (text), "" })
+#define CS_PERIOD(start_us, kind, node, cause, text) (&(CsPeriod) { (start_us), (kind), (node), (cause), (text), "" })
 #define CS_PERIODS_TYPE "a(xyssss)"
 
 /* The functions work on an array of CsPeriod in the order of time. The time before the first period is unknown. */

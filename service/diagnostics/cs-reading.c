@@ -50,7 +50,7 @@ static gboolean
 read_processors (const char *proc, CsReading *reading)
 {
   g_autofree char *text = read_file (proc, "stat");
-  g_auto(GStrv) fields = text != NULL && g_str_has_prefix (text, "cpu  ") ? g_strsplit (text + 5, " ", 8) : NULL;
+  g_auto (GStrv) fields = text != NULL && g_str_has_prefix (text, "cpu  ") ? g_strsplit (text + 5, " ", 8) : NULL;
 
   if (fields == NULL || g_strv_length (fields) < 8)
     return FALSE;
@@ -93,7 +93,7 @@ cs_reading_take_process (const char *proc, guint pid, CsReading *reading)
 {
   g_autofree char *name = g_strdup_printf ("%u/stat", pid), *text = read_file (proc, name);
   const char *end = text != NULL ? strrchr (text, ')') : NULL;
-  g_auto(GStrv) fields = end != NULL ? g_strsplit (end, " ", PROCESS_RESIDENT + 2) : NULL;
+  g_auto (GStrv) fields = end != NULL ? g_strsplit (end, " ", PROCESS_RESIDENT + 2) : NULL;
 
   if (fields == NULL || g_strv_length (fields) <= PROCESS_RESIDENT)
     return FALSE;

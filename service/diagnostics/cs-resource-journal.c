@@ -163,14 +163,14 @@ static void
 read_in_thread (GTask *task, gpointer source, gpointer task_data, GCancellable *cancellable)
 {
   Reading *self = task_data;
-  g_autoptr(sd_journal) journal = NULL;
+  g_autoptr (sd_journal) journal = NULL;
   int status = sd_journal_open (&journal, SD_JOURNAL_LOCAL_ONLY);
   gboolean is_continued = self->cursor != NULL;
 
   if (status < 0)
     {
       g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                               _("The journal of this machine cannot be read: %s"), g_strerror (-status));
+                               _ ("The journal of this machine cannot be read: %s"), g_strerror (-status));
       return;
     }
   find_units (self, journal);
@@ -180,13 +180,15 @@ read_in_thread (GTask *task, gpointer source, gpointer task_data, GCancellable *
   if (!is_continued && self->withheld != NULL)
     g_ptr_array_insert (
       self->lines, 0,
-      g_strdup_printf (_("The unit's output is left out, because it could contain a secret from a file. To see it, run as root: journalctl -u %s"),
+      g_strdup_printf (
+        _ (
+          "The unit's output is left out, because it could contain a secret from a file. To see it, run as root: journalctl -u %s"),
         self->withheld));
   if (read_forward (self, journal, is_continued ? self->limit : self->after))
     g_task_return_boolean (task, TRUE);
   else
     g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                             _("The cursor is invalid. Pass the one that the previous call returned"));
+                             _ ("The cursor is invalid. Pass the one that the previous call returned"));
 }
 
 /* The module's declaration may have been rotated out of the journal, and a monitor of release 0.2 makes none. */
@@ -210,7 +212,7 @@ cs_resource_journal_list_secrets (CsModel *model, CsResource *resource, GVariant
 
   for (gsize i = 0; former != NULL && i < g_variant_n_children (former); i++)
     {
-      g_autoptr(GVariant) value = NULL;
+      g_autoptr (GVariant) value = NULL;
       CsSecretRules rules;
       guint64 replaced_at;
       const char *key;
@@ -238,7 +240,7 @@ cs_resource_journal_read_async (CsResource *resource,
                                 GAsyncReadyCallback callback,
                                 gpointer user_data)
 {
-  g_autoptr(GTask) task = g_task_new (NULL, cancellable, callback, user_data);
+  g_autoptr (GTask) task = g_task_new (NULL, cancellable, callback, user_data);
   Reading *self = g_new0 (Reading, 1);
   const char *cursor;
 

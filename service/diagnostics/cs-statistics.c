@@ -183,7 +183,7 @@ count_failover (Record *record, CsGroup *group, guint64 cause_us)
 static void
 note_group (CsStatistics *self, CsGroup *group, GVariant *event, const char *kind, guint64 time_us)
 {
-  g_autoptr(GVariant) inputs = g_variant_lookup_value (event, "inputs", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) inputs = g_variant_lookup_value (event, "inputs", G_VARIANT_TYPE_VARDICT);
   Record *record = get_record (self, group->path);
   gboolean is_node_loss = inputs != NULL && g_variant_lookup (inputs, "basis", "&s", NULL);
   guint64 cause_us = is_node_loss ? self->lost_us : record->failed_us, vacated_us = record->vacated_us;

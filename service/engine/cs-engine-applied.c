@@ -206,7 +206,7 @@ note_group (CsEngine *self, CsGroup *group, const char *property)
 static void
 note_applied_change (CsEngine *self, const CsAppliedChange *change, GHashTable *told)
 {
-  g_auto(GStrv) parts = g_strsplit (change->key, "/", 4);
+  g_auto (GStrv) parts = g_strsplit (change->key, "/", 4);
   CsResource *resource;
 
   if (change->after != NULL && g_str_has_suffix (change->key, "/Asked"))
@@ -290,7 +290,7 @@ is_coupled (CsModel *model, CsGroup *group)
 static void
 note_new_owner (CsEngine *self)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP), coupled = g_ptr_array_new ();
+  g_autoptr (GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP), coupled = g_ptr_array_new ();
 
   for (guint i = 0; i < groups->len; i++)
     if (is_coupled (self->model, groups->pdata[i]))
@@ -305,8 +305,8 @@ note_new_owner (CsEngine *self)
 void
 cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
 {
-  g_autoptr(GHashTable) told = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr(GPtrArray) with_parts = cs_engine_parts_expand (self, applied);
+  g_autoptr (GHashTable) told = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GPtrArray) with_parts = cs_engine_parts_expand (self, applied);
   CsApplied expanded = *applied;
   gboolean any_node = FALSE, any_given = FALSE;
 
@@ -360,8 +360,8 @@ cs_engine_applied (CsEngine *self, CsApplied *applied, const CsClock *now)
 void
 cs_engine_reload (CsEngine *self, guint64 revision, const CsClock *now)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
-  g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func (g_free), groups = NULL;
+  g_autoptr (GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) ids = g_ptr_array_new_with_free_func (g_free), groups = NULL;
 
   for (guint i = 0; i < resources->len; i++)
     g_ptr_array_add (ids, g_strdup (((CsResource *) resources->pdata[i])->id));

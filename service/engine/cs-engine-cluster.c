@@ -78,8 +78,10 @@ cs_engine_shut_down (CsEngine *self, gboolean with_machine, const CsClock *now)
 {
   self->now = *now;
   self->shutdown->with_machine |= with_machine;
-  cs_shutdown_begin (self, with_machine ? _("the machine is shutting down")
-                                        : _("the cluster service is being stopped with its resources"), FALSE);
+  cs_shutdown_begin (self,
+                     with_machine ? _ ("the machine is shutting down")
+                                  : _ ("the cluster service is being stopped with its resources"),
+                     FALSE);
 }
 
 /* Whether this node is taking everything offline, so that no group may be sent to it. */
@@ -114,7 +116,7 @@ cs_engine_leaves_running (CsEngine *self)
 gboolean
 cs_engine_is_past_lease (CsEngine *self)
 {
-  g_autoptr(GPtrArray) groups = NULL;
+  g_autoptr (GPtrArray) groups = NULL;
 
   if (!self->lease->is_over || !self->is_settled || !cs_lease_is_selective (self))
     return FALSE;
@@ -204,7 +206,7 @@ cs_engine_get_lease_end (CsEngine *self)
 gboolean
 cs_engine_needs_traits (CsEngine *self)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
 
   for (guint i = 0; i < groups->len; i++)
     if (((CsGroup *) groups->pdata[i])->stand_in != NULL

@@ -43,7 +43,7 @@ static void
 derive_group_state (CsEngine *self, CsGroup *group)
 {
   CsGroupState state = cs_conditions_get_state (self, group);
-  g_autoptr(CsWhy) why = cs_reason_of_group (self, group, state);
+  g_autoptr (CsWhy) why = cs_reason_of_group (self, group, state);
 
   cs_gathering_note (self, group, state);
   if (state == group->state && cs_why_equal (why, group->why))

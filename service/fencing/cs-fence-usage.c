@@ -42,14 +42,16 @@ cs_fence_usage_check_agent (CsFenceMetadata *metadata, const char *agent, GError
   if (!can_reboot && !cs_fence_metadata_has_action (metadata, "off"))
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-      _("%s has neither an “off” nor a “reboot” action, so it cannot fence a node. Choose another agent from “cluster fence agents”"),
-        agent);
+      _ (
+        "%s has neither an “off” nor a “reboot” action, so it cannot fence a node. Choose another agent from “cluster fence agents”"),
+      agent);
   else if (metadata->needs_unfencing || !knows_power || !cluster_fence_agent_cuts_power (agent)
            || !cluster_fence_agent_cuts_power (metadata->name))
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-      _("%s does not cut the power, so it cannot prove that a node has stopped. Choose another agent from “cluster fence agents”"),
-        agent);
+      _ (
+        "%s does not cut the power, so it cannot prove that a node has stopped. Choose another agent from “cluster fence agents”"),
+      agent);
   else
     return TRUE;
   return FALSE;
@@ -81,7 +83,7 @@ static gboolean
 means (const char *text, gboolean truth)
 {
   g_autofree char *stripped = g_strstrip (g_strdup (text != NULL ? text : ""));
-  g_autoptr(GVariant) value = cs_fence_schema_parse ("b", stripped);
+  g_autoptr (GVariant) value = cs_fence_schema_parse ("b", stripped);
 
   return value != NULL && g_variant_get_boolean (value) == truth;
 }
@@ -242,8 +244,8 @@ add_reason (GPtrArray *reasons, const char *line)
 char *
 cs_fence_usage_find_reason (const char *output)
 {
-  g_autoptr(GPtrArray) reasons = g_ptr_array_new_with_free_func (g_free);
-  g_auto(GStrv) lines = g_strsplit (output, "\n", -1);
+  g_autoptr (GPtrArray) reasons = g_ptr_array_new_with_free_func (g_free);
+  g_auto (GStrv) lines = g_strsplit (output, "\n", -1);
   const char *last = NULL;
 
   for (guint i = 0; lines[i] != NULL; i++)

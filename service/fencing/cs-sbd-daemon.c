@@ -42,7 +42,7 @@ static char *
 find_watchdog (Daemon *self, const char *process)
 {
   g_autofree char *folder = g_build_filename (process, "fd", NULL);
-  g_autoptr(GDir) dir = g_dir_open (folder, 0, NULL);
+  g_autoptr (GDir) dir = g_dir_open (folder, 0, NULL);
   const char *name;
 
   while (dir != NULL && (name = g_dir_read_name (dir)) != NULL)
@@ -111,7 +111,7 @@ reads_slot (Daemon *self, const char *disk, const char *plug)
   g_autofree char *identity = identify_disk (disk), *wanted = NULL;
   const char *slot = g_hash_table_lookup (self->slots, identity);
   g_autofree char *output = slot != NULL ? run_sbd (self, disk, "list") : NULL;
-  g_auto(GStrv) lines = NULL;
+  g_auto (GStrv) lines = NULL;
 
   if (output == NULL)
     return FALSE;
@@ -162,9 +162,9 @@ check_watchdog (Daemon *self, gboolean *is_weak, GError **error)
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-    _("sbd's msgwait of %u s can end before the watchdog, with its timeout of %u s, has reset the node; stop sbd, "
-                 "and initialize its disks again with “sbd -d DISK -1 %u -4 %u create”"),
-       self->msgwait_s, timeout_s, timeout_s, 2 * timeout_s);
+    _ ("sbd's msgwait of %u s can end before the watchdog, with its timeout of %u s, has reset the node; stop sbd, "
+       "and initialize its disks again with “sbd -d DISK -1 %u -4 %u create”"),
+    self->msgwait_s, timeout_s, timeout_s, 2 * timeout_s);
   return FALSE;
 }
 
@@ -173,7 +173,7 @@ check_watchdog (Daemon *self, gboolean *is_weak, GError **error)
 static gboolean
 reads_enough_disks (Daemon *self, const char *devices, const char *plug)
 {
-  g_auto(GStrv) disks = g_strsplit (devices, ",", -1);
+  g_auto (GStrv) disks = g_strsplit (devices, ",", -1);
   guint n_read = 0;
 
   for (guint i = 0; disks[i] != NULL; i++)
@@ -196,8 +196,8 @@ reads_enough_disks (Daemon *self, const char *devices, const char *plug)
 gboolean
 cs_sbd_daemon_check (const CsSbdHost *host, GVariant *parameters, const char *plug, gboolean *is_weak, GError **error)
 {
-  g_autoptr(GHashTable) slots = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
-  g_autoptr(GDir) dir = g_dir_open (host->proc, 0, NULL);
+  g_autoptr (GHashTable) slots = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  g_autoptr (GDir) dir = g_dir_open (host->proc, 0, NULL);
   Daemon self = { host, .slots = slots, .msgwait_s = G_MAXUINT };
   gboolean would_stop = FALSE;
   const char *name, *devices = "";
@@ -213,12 +213,12 @@ cs_sbd_daemon_check (const CsSbdHost *host, GVariant *parameters, const char *pl
         inspect_process (&self, process);
     }
   if (!self.is_running)
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("sbd is not running on the node"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("sbd is not running on the node"));
   else if (self.watchdog == NULL)
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("sbd runs on the node without a watchdog"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("sbd runs on the node without a watchdog"));
   else if (!reads_enough_disks (&self, devices, plug))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                 _("sbd on the node does not read the slot “%s” on %s"), plug, devices);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("sbd on the node does not read the slot “%s” on %s"),
+                 plug, devices);
   else
     would_stop = check_watchdog (&self, is_weak, error);
   g_free (self.watchdog);

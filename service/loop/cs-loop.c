@@ -86,7 +86,7 @@ cs_loop_apply (const CsLoop *self, CsApplied *applied, const CsClock *now)
 guint
 cs_loop_turn (const CsLoop *self, const CsClock *now)
 {
-  g_autoptr(GPtrArray) actions = NULL;
+  g_autoptr (GPtrArray) actions = NULL;
   gint64 deadline_us;
 
   read_watchdog (self, now);

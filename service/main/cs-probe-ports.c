@@ -83,7 +83,7 @@ connect_socket (CsProbePorts *self)
 static void
 send_table (CsProbePorts *self)
 {
-  g_autoptr(GVariant) table = NULL;
+  g_autoptr (GVariant) table = NULL;
   struct timespec now;
   gint64 until_us;
 
@@ -110,9 +110,9 @@ read_replies (CsProbePorts *self)
   while (self->socket != NULL
          && (size = g_socket_receive (self->socket, data, CS_PROBE_PORT_MESSAGE_MAX, NULL, NULL)) > 0)
     {
-      g_autoptr(GVariant) boxed =
-                   g_variant_ref_sink (g_variant_new_from_data (G_VARIANT_TYPE_VARIANT, data, size, FALSE, NULL, NULL));
-      g_autoptr(GVariant) reply = g_variant_get_variant (boxed);
+      g_autoptr (GVariant) boxed =
+        g_variant_ref_sink (g_variant_new_from_data (G_VARIANT_TYPE_VARIANT, data, size, FALSE, NULL, NULL));
+      g_autoptr (GVariant) reply = g_variant_get_variant (boxed);
       g_autofree const char **errors = g_variant_is_of_type (reply, G_VARIANT_TYPE (CS_PROBE_PORT_REPLY_TYPE))
                                          ? g_variant_get_strv (reply, NULL)
                                          : NULL;
@@ -122,7 +122,7 @@ read_replies (CsProbePorts *self)
       set_problem (self, text);
     }
   if (self->unanswered > UNANSWERED_MAX)
-    set_problem (self, _("cluster-probe does not respond; run: systemctl status cluster-probe.socket cluster-probe"));
+    set_problem (self, _ ("cluster-probe does not respond; run: systemctl status cluster-probe.socket cluster-probe"));
 }
 
 static gboolean
@@ -209,7 +209,7 @@ cs_probe_ports_applied (CsProbePorts *self, const CsApplied *applied)
 void
 cs_probe_ports_update (CsProbePorts *self)
 {
-  g_autoptr(GVariant) states = self->ports->len > 0 ? list_states (self) : NULL;
+  g_autoptr (GVariant) states = self->ports->len > 0 ? list_states (self) : NULL;
 
   if (states != NULL && !g_variant_equal (states, self->sent))
     send_table (self);

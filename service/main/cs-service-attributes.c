@@ -27,8 +27,8 @@ static void
 caught_up_cb (guint64 index, const GError *error, gpointer user_data)
 {
   g_autofree Waiting *waiting = user_data;
-  g_autoptr(CsService) self = waiting->service;
-  g_autoptr(CsRequest) request = waiting->request;
+  g_autoptr (CsService) self = waiting->service;
+  g_autoptr (CsRequest) request = waiting->request;
 
   if (error != NULL && (waiting->is_required || !self->is_running))
     cs_request_return_error (request, error);
@@ -73,7 +73,7 @@ has_valid_options (GVariant *options)
 
   for (guint i = 0; i < G_N_ELEMENTS (types); i++)
     {
-      g_autoptr(GVariant) value = g_variant_lookup_value (options, types[i][0], G_VARIANT_TYPE (types[i][1]));
+      g_autoptr (GVariant) value = g_variant_lookup_value (options, types[i][0], G_VARIANT_TYPE (types[i][1]));
 
       known += value != NULL ? 1 : 0;
     }
@@ -84,9 +84,9 @@ static void
 report_demands (CsService *self, GDBusMethodInvocation *invocation, const char *resource, const char *text)
 {
   g_autofree char *id = cs_model_find (self->model, CS_OBJECT_RESOURCE, resource);
-  g_autoptr(GVariant) options = g_variant_ref_sink (g_variant_new ("a{sv}", NULL));
-  g_autoptr(CsRequest) request = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GVariant) options = g_variant_ref_sink (g_variant_new ("a{sv}", NULL));
+  g_autoptr (CsRequest) request = NULL;
+  g_autoptr (GError) error = NULL;
   GVariant *demands = cluster_plain_list_parse ("Demands", "a{ss}", text, &error);
 
   if (demands == NULL)
@@ -104,9 +104,9 @@ report_demands (CsService *self, GDBusMethodInvocation *invocation, const char *
 void
 cs_service_answer_module (CsService *self, GDBusMethodInvocation *invocation)
 {
-  g_autoptr(GVariant) options = NULL;
+  g_autoptr (GVariant) options = NULL;
   g_autofree const char **words = NULL;
-  g_autoptr(CsRequest) request = NULL;
+  g_autoptr (CsRequest) request = NULL;
   gboolean is_state = FALSE, writes;
   const char *method;
 
@@ -126,7 +126,7 @@ cs_service_answer_module (CsService *self, GDBusMethodInvocation *invocation)
   if (!has_valid_options (options) || !(writes || g_str_equal (method, "ListAttributes")))
     {
       g_dbus_method_invocation_return_error (invocation, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
-                                             _("A resource module can only read and write attributes"));
+                                             _ ("A resource module can only read and write attributes"));
       return;
     }
   request = cs_request_new (CS_OBJECT_CLUSTER, "", "org.cluster.Cluster", method,

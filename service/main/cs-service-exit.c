@@ -41,7 +41,7 @@ cs_service_finish (CsService *self, int status)
 static void
 took_leave (guint64 index, const GError *error, gpointer user_data)
 {
-  g_autoptr(CsService) self = user_data;
+  g_autoptr (CsService) self = user_data;
 
   if (error != NULL)
     g_message ("The other nodes were not told that the cluster service is stopping: %s", error->message);

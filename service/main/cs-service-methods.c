@@ -245,8 +245,8 @@ require_network (CsService *self, CsRequest *request)
     return TRUE;
   cs_request_return_new_error (
     request, CLUSTER_ERROR_UNSUPPORTED,
-    _("This is a standalone cluster (--standalone), so it has no other nodes, key or witness. Create a networked "
-      "cluster with: cluster create NAME"));
+    _ ("This is a standalone cluster (--standalone), so it has no other nodes, key or witness. Create a networked "
+       "cluster with: cluster create NAME"));
   return FALSE;
 }
 
@@ -328,8 +328,8 @@ route_to_node (CsService *self, CsRequest *request)
     {
       cs_request_return_new_error (
         request, CLUSTER_ERROR_NODE_DOWN,
-        _("Node “%s” must handle this request, but it is unreachable. Try again when it is up"),
-           cs_node_get_name (target));
+        _ ("Node “%s” must handle this request, but it is unreachable. Try again when it is up"),
+        cs_node_get_name (target));
       return FALSE;
     }
   return node == NULL || !cs_cluster_forward (self->cluster, request, node);
@@ -419,8 +419,8 @@ cs_service_dispatch (CsRequest *request, gpointer user_data)
       request->review_data = self;
     }
   if (method == NULL)
-    cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED,
-                                 _("%s.%s is not supported in this version"), request->interface, request->method);
+    cs_request_return_new_error (request, CLUSTER_ERROR_UNSUPPORTED, _ ("%s.%s is not supported in this version"),
+                                 request->interface, request->method);
   else if (method->validate == NULL || method->validate (self, request))
     method->handle (self, request);
 }
@@ -434,7 +434,7 @@ cs_service_handle_request (CsRequest *request, gpointer user_data)
   request->time_us = g_get_real_time ();
   if (!self->is_running)
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_READY,
-                                 _("The cluster service is still starting. Try again in a moment"));
+                                 _ ("The cluster service is still starting. Try again in a moment"));
   else
     cs_inspector_admit (self->inspector, request);
 }

@@ -24,12 +24,12 @@ problem_cb (CsDriver *driver, const char *text, CsService *self)
 static void
 restarted_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(CsService) self = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) done = cs_setup_client_call_finish (result, &error);
+  g_autoptr (CsService) self = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) done = cs_setup_client_call_finish (result, &error);
 
   if (done == NULL)
-    g_warning (_("Corosync was not restarted: %s"), error->message);
+    g_warning (_ ("Corosync was not restarted: %s"), error->message);
   else
     self->has_restarted_corosync = TRUE;
 }
@@ -43,11 +43,11 @@ get_setup_socket (CsService *self)
 static void
 identified_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) done = cs_setup_client_call_finish (result, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) done = cs_setup_client_call_finish (result, &error);
 
   if (done == NULL)
-    g_warning (_("Corosync was not restarted: %s"), error->message);
+    g_warning (_ ("Corosync was not restarted: %s"), error->message);
 }
 
 /* Corosync finds its own entry by host name. The correction is tried once, so it cannot restart Corosync forever. */
@@ -59,7 +59,9 @@ check_identity (CsService *self)
   if (facts == NULL || facts->node == 0 || facts->node == self->identity->node || self->has_corrected_identity)
     return;
   self->has_corrected_identity = TRUE;
-  g_warning (_("Corosync runs as node %u instead of node %u, probably because the host name “%s” is the name of another node. Correcting corosync.conf and restarting Corosync"),
+  g_warning (
+    _ (
+      "Corosync runs as node %u instead of node %u, probably because the host name “%s” is the name of another node. Correcting corosync.conf and restarting Corosync"),
     facts->node, self->identity->node, cs_host_name_get ());
   cs_setup_client_call_async (get_setup_socket (self), "identify",
                               g_variant_new_parsed ("{'node': <%u>}", self->identity->node), identified_cb, NULL);
@@ -68,7 +70,7 @@ check_identity (CsService *self)
 static void
 wedged_cb (CsDriver *driver, CsService *self)
 {
-  g_warning (_("Restarting Corosync on this node because it is hung"));
+  g_warning (_ ("Restarting Corosync on this node because it is hung"));
   cs_setup_client_call_async (get_setup_socket (self), "restart", g_variant_new ("a{sv}", NULL), restarted_cb,
                               g_object_ref (self));
 }
@@ -92,7 +94,7 @@ cs_service_show_network (CsService *self)
   self->has_restarted_corosync = FALSE;
   cs_service_note (
     self, TRUE, CS_EVENT_WARNING, "corosync-restarted",
-    _("Corosync was hung and has been restarted on this node. Check the cluster networks for packet loss"));
+    _ ("Corosync was hung and has been restarted on this node. Check the cluster networks for packet loss"));
 }
 
 void

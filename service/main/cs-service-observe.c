@@ -15,8 +15,8 @@ static void
 observed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   g_autofree Observation *observation = user_data;
-  g_autoptr(CsService) self = observation->service;
-  g_autoptr(GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, NULL);
+  g_autoptr (CsService) self = observation->service;
+  g_autoptr (GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, NULL);
   CsClock now = cs_service_read_clock ();
 
   if (self->engine == NULL) /* the service was closed meanwhile */
@@ -31,7 +31,7 @@ cs_service_observe (CsAction *action, gpointer user_data)
 {
   CsService *self = user_data;
   Observation observation = { g_object_ref (self), action->ticket };
-  g_autoptr(GVariant) input = NULL;
+  g_autoptr (GVariant) input = NULL;
   const char *type, *verb;
 
   g_variant_get (action->status, "(&s&s@a{sv})", &type, &verb, &input);

@@ -37,9 +37,9 @@ static gboolean tick_cb (gpointer user_data);
 static void
 answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer user_data)
 {
-  g_autoptr(CsService) self = user_data;
+  g_autoptr (CsService) self = user_data;
   CsOutages *outages = self->outages;
-  g_autoptr(GVariant) tracks = NULL;
+  g_autoptr (GVariant) tracks = NULL;
   gint64 now_us = g_get_real_time (), then_us;
   const char *after = "";
   gboolean is_in_step;
@@ -62,7 +62,7 @@ static void
 ask (CsService *self, const char *after)
 {
   CsOutages *outages = self->outages;
-  g_autoptr(CsRequest) request = NULL;
+  g_autoptr (CsRequest) request = NULL;
 
   outages->asked_us = g_get_real_time ();
   request =
@@ -79,7 +79,7 @@ fill_gaps (CsService *self, gint64 now_us)
   CsOutages *outages = self->outages;
   const GArray *sight = cs_outage_log_get (outages->log, CS_TRACK_OBSERVER, NULL)->periods;
   const CsPeriod *last = cs_periods_get (sight, (int) sight->len - 1);
-  g_autoptr(GPtrArray) nodes = NULL;
+  g_autoptr (GPtrArray) nodes = NULL;
 
   if (self->cluster == NULL || outages->peer != NULL || last->kind != CS_PERIOD_ONLINE
       || now_us - last->start_us < G_TIME_SPAN_SECOND)
@@ -208,7 +208,7 @@ cs_service_get_outages (CsService *self, CsRequest *request)
 void
 cs_service_read_outages (CsService *self, CsRequest *request)
 {
-  g_autoptr(GVariant) gaps = NULL;
+  g_autoptr (GVariant) gaps = NULL;
   const char *after;
   gint64 then_us;
 

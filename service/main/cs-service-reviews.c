@@ -46,8 +46,9 @@ review_node_cb (gpointer user_data)
       seen[i] = info.st_dev;
       if (!is_new || !cluster_free_space_is_low (paths[i]))
         continue;
-      text = g_strdup_printf (i == 0 ? _("free some space on the disk of %s, which holds the cluster database")
-                                     : _("free some space on the disk of %s"), paths[i]);
+      text = g_strdup_printf (i == 0 ? _ ("free some space on the disk of %s, which holds the cluster database")
+                                     : _ ("free some space on the disk of %s"),
+                              paths[i]);
       g_variant_builder_add (&items, "(yss)", CLUSTER_REVIEW_WARNING, "", text);
     }
   if (cs_probe_ports_get_problem (self->probe_ports) != NULL)
@@ -68,7 +69,7 @@ probe_problem_cb (gpointer user_data)
 void
 cs_service_begin_reviews (CsService *self)
 {
-  g_autoptr(GFile) packages = g_file_new_for_path (PACKAGE_LIST);
+  g_autoptr (GFile) packages = g_file_new_for_path (PACKAGE_LIST);
   g_autofree char *probe_socket = g_strconcat (self->options.run_dir, "-probe.socket", NULL);
 
   cs_engine_enable_reviews (self->engine);

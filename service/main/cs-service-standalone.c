@@ -14,8 +14,8 @@ static void
 record_stop (CsService *self)
 {
   CsNode *node = cs_model_get_node (self->model, CS_FIRST_NODE_ID);
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
-  g_autoptr(CsTransaction) change = cs_transaction_new ();
+  g_autoptr (GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr (CsTransaction) change = cs_transaction_new ();
 
   if (*cs_properties_get_string (&node->properties, CS_NODE_BOOT_ID) != '\0')
     return;
@@ -36,7 +36,7 @@ load_boot_id (CsService *self)
 {
   g_autofree char *path = g_build_filename (self->options.run_dir, "attributes.current", NULL);
   g_autofree char *boot_id = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (!g_file_get_contents (path, &boot_id, NULL, NULL))
     record_stop (self);
@@ -53,7 +53,7 @@ load_boot_id (CsService *self)
 void
 cs_service_stand_alone (CsService *self, const CsClock *now)
 {
-  g_autoptr(CsMembership) membership = cs_membership_new ();
+  g_autoptr (CsMembership) membership = cs_membership_new ();
   CsMember *member = cs_member_new (CS_FIRST_NODE_ID);
 
   member->incarnation = cs_database_get_incarnation (self->database);

@@ -33,7 +33,7 @@ consists_of (const char *text, const char *characters)
 static GUri *
 parse_webhook (const char *url)
 {
-  g_autoptr(GUri) uri = cs_alert_parse_url (url);
+  g_autoptr (GUri) uri = cs_alert_parse_url (url);
 
   if (uri == NULL)
     return NULL;
@@ -64,14 +64,14 @@ describe_unmatched_kind (CsAlert *self, const char *written)
   if (highest != NULL && strstr (ascending, highest) >= strstr (ascending, get (self, CS_ALERT_SEVERITY)))
     return NULL;
   if (highest != NULL)
-    return g_strdup_printf (_("Alert “%s” never sends %s events, because their severity is below %s. Set Severity=%s"),
-                               name, written, get (self, CS_ALERT_SEVERITY), highest);
+    return g_strdup_printf (_ ("Alert “%s” never sends %s events, because their severity is below %s. Set Severity=%s"),
+                            name, written, get (self, CS_ALERT_SEVERITY), highest);
   for (const ClusterEventKind *kind = cluster_event_kinds; kind->name != NULL; kind++)
     cluster_suggestion_consider (&suggestion, kind->name);
   if (suggestion.best != NULL)
-    return g_strdup_printf (_("Alert “%s” selects the unknown event kind “%s”. Did you mean “%s”?"), name, written,
-                               suggestion.best);
-  return g_strdup_printf (_("Alert “%s” selects the unknown event kind “%s”"), name, written);
+    return g_strdup_printf (_ ("Alert “%s” selects the unknown event kind “%s”. Did you mean “%s”?"), name, written,
+                            suggestion.best);
+  return g_strdup_printf (_ ("Alert “%s” selects the unknown event kind “%s”"), name, written);
 }
 
 /* The following return why the property is invalid, or NULL. A placeholder comes from an export of another cluster, and
@@ -84,18 +84,18 @@ find_program_fault (CsAlert *self)
 
   return *path == '\0' || *path == '/' || g_str_equal (path, CS_SECRET_PLACEHOLDER)
            ? NULL
-           : _("Program must be an absolute path");
+           : _ ("Program must be an absolute path");
 }
 
 static const char *
 find_webhook_fault (CsAlert *self)
 {
   const char *url = get (self, CS_ALERT_WEBHOOK);
-  g_autoptr(GUri) uri = parse_webhook (url);
+  g_autoptr (GUri) uri = parse_webhook (url);
 
   if (*url == '\0' || uri != NULL || g_str_equal (url, CS_SECRET_PLACEHOLDER))
     return NULL;
-  return _("Webhook must be an http:// or https:// URL without blanks");
+  return _ ("Webhook must be an http:// or https:// URL without blanks");
 }
 
 static const char *
@@ -103,7 +103,7 @@ find_mail_fault (CsAlert *self)
 {
   return is_address_or_empty (get (self, CS_ALERT_MAIL))
            ? NULL
-           : _("Mail must be one plain address, such as ops@example.org");
+           : _ ("Mail must be one plain address, such as ops@example.org");
 }
 
 static const char *
@@ -111,16 +111,16 @@ find_sender_fault (CsAlert *self)
 {
   return is_address_or_empty (get (self, CS_ALERT_MAIL_FROM))
            ? NULL
-           : _("MailFrom must be one plain address, such as cluster@example.org");
+           : _ ("MailFrom must be one plain address, such as cluster@example.org");
 }
 
 static const char *
 find_format_fault (CsAlert *self)
 {
   if (!cs_alert_has_format (self, "json") && *get (self, CS_ALERT_WEBHOOK) == '\0')
-    return _("Format applies only to a webhook");
+    return _ ("Format applies only to a webhook");
   if (cs_alert_has_format (self, "pagerduty") && *get (self, CS_ALERT_ROUTING_KEY) == '\0')
-    return _("The format pagerduty needs the integration key in RoutingKey");
+    return _ ("The format pagerduty needs the integration key in RoutingKey");
   return NULL;
 }
 
@@ -133,9 +133,9 @@ find_headers_fault (CsAlert *self)
   g_variant_iter_init (&iter, cs_properties_get (&self->properties, CS_ALERT_HEADERS));
   while (g_variant_iter_next (&iter, "{&s&s}", &name, &value))
     if (!consists_of (name, ALPHANUMERIC "_-.") || strpbrk (value, "\r\n") != NULL)
-      return _("Each entry of Headers must be one line of the form NAME=VALUE, such as X-Api-Key=abc");
+      return _ ("Each entry of Headers must be one line of the form NAME=VALUE, such as X-Api-Key=abc");
     else if (g_ascii_strcasecmp (name, "Content-Length") == 0 || g_ascii_strcasecmp (name, "Transfer-Encoding") == 0)
-      return _("Headers cannot set Content-Length or Transfer-Encoding");
+      return _ ("Headers cannot set Content-Length or Transfer-Encoding");
   return NULL;
 }
 
@@ -146,7 +146,7 @@ find_kinds_fault (CsAlert *self)
 
   for (guint i = 0; kinds[i] != NULL; i++)
     if (!consists_of (kinds[i], G_CSET_a_2_z G_CSET_DIGITS "-"))
-      return _("Kinds must list event kinds in lower case, such as failover or node-lost");
+      return _ ("Kinds must list event kinds in lower case, such as failover or node-lost");
   return NULL;
 }
 
@@ -159,7 +159,7 @@ find_environment_fault (CsAlert *self)
   g_variant_iter_init (&iter, cs_properties_get (&self->properties, CS_ALERT_ENVIRONMENT));
   while (g_variant_iter_next (&iter, "{&s&s}", &name, NULL))
     if (!consists_of (name, ALPHANUMERIC "_-."))
-      return _("The names in Environment may contain only letters, digits, “_”, “-” and “.”");
+      return _ ("The names in Environment may contain only letters, digits, “_”, “-” and “.”");
   return NULL;
 }
 
@@ -170,7 +170,7 @@ find_method_fault (CsAlert *self)
 
   for (guint i = CS_ALERT_PROGRAM; i <= CS_ALERT_MAIL; i++)
     count += *get (self, i) != '\0' ? 1 : 0;
-  return count == 1 ? NULL : _("Exactly one of Program, Webhook and Mail must be set");
+  return count == 1 ? NULL : _ ("Exactly one of Program, Webhook and Mail must be set");
 }
 
 static const char *
@@ -180,7 +180,7 @@ find_size_fault (CsAlert *self)
 
   for (guint i = 0; i < self->properties.count; i++)
     size += g_variant_get_size (cs_properties_get (&self->properties, i));
-  return size <= SETTINGS_BYTES_MAX ? NULL : _("The properties exceed the limit of 32 KiB");
+  return size <= SETTINGS_BYTES_MAX ? NULL : _ ("The properties exceed the limit of 32 KiB");
 }
 
 CsAlert *
@@ -224,8 +224,8 @@ cs_alert_get_method (CsAlert *self)
 char *
 cs_alert_describe_target (CsAlert *self)
 {
-  g_autoptr(GUri) uri = parse_webhook (get (self, CS_ALERT_WEBHOOK));
-  g_autoptr(GVariant) program = cs_secret_show_common (&self->properties, CS_ALERT_PROGRAM);
+  g_autoptr (GUri) uri = parse_webhook (get (self, CS_ALERT_WEBHOOK));
+  g_autoptr (GVariant) program = cs_secret_show_common (&self->properties, CS_ALERT_PROGRAM);
 
   if (uri == NULL)
     return g_strconcat (g_variant_get_string (program, NULL), get (self, CS_ALERT_MAIL), NULL);
@@ -283,8 +283,8 @@ cs_alert_check (CsAlert *self, guint *property, GError **error)
       if (fault == NULL)
         continue;
       *property = checks[i].property;
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("Alert “%s” is not valid: %s"), cs_alert_get_name (self), fault);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("Alert “%s” is not valid: %s"),
+                   cs_alert_get_name (self), fault);
       return FALSE;
     }
   return TRUE;
@@ -329,8 +329,8 @@ cs_alert_parse_url (const char *url)
 {
   const char *slashes = strstr (url, "://"), *authority = slashes != NULL ? slashes + strlen ("://") : url;
   const char *at = memrchr (authority, '@', strcspn (authority, "/?#"));
-  g_autoptr(GString) escaped = g_string_new_len (url, at != NULL ? at - url : 0);
-  g_autoptr(GUri) uri = NULL;
+  g_autoptr (GString) escaped = g_string_new_len (url, at != NULL ? at - url : 0);
+  g_autoptr (GUri) uri = NULL;
 
   g_string_replace (escaped, "@", "%40", 0);
   g_string_append (escaped, at != NULL ? at : url);

@@ -48,7 +48,7 @@ cs_amount_parse (const char *name, const char *text, gint64 *amount)
 gboolean
 cs_amount_lookup (GVariant *list, const char *name, gint64 *amount)
 {
-  g_autoptr(GVariant) text = g_variant_n_children (list) > 0 ? g_variant_lookup_value (list, name, NULL) : NULL;
+  g_autoptr (GVariant) text = g_variant_n_children (list) > 0 ? g_variant_lookup_value (list, name, NULL) : NULL;
 
   return text != NULL && cs_amount_parse (name, g_variant_get_string (text, NULL), amount);
 }
@@ -65,7 +65,7 @@ is_valid_name (const char *name)
 gboolean
 cs_amount_check_list (const char *property, GVariant *list, GError **error)
 {
-  g_autoptr(GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
   const char *name, *text;
   GVariantIter iter;
   gint64 amount;
@@ -75,17 +75,18 @@ cs_amount_check_list (const char *property, GVariant *list, GError **error)
     {
       if (!is_valid_name (name) || g_hash_table_size (seen) == CS_AMOUNT_NAMES_MAX)
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                     _("%s takes up to %d names, each of 1 to %d letters, digits, “-”, “_” or “.”"), property,
-                        CS_AMOUNT_NAMES_MAX, NAME_LENGTH_MAX);
+                     _ ("%s takes up to %d names, each of 1 to %d letters, digits, “-”, “_” or “.”"), property,
+                     CS_AMOUNT_NAMES_MAX, NAME_LENGTH_MAX);
       else if (!g_hash_table_add (seen, (gpointer) name))
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                     _("%s contains “%s” twice. Remove one of them"), property, name);
+                     _ ("%s contains “%s” twice. Remove one of them"), property, name);
       else if (!cs_amount_parse (name, text, &amount)
                || (amount == CS_AMOUNT_UNLIMITED && !g_str_equal (property, "Capacity")))
         g_set_error (
           error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-          _("%s: “%s” is not a valid amount of “%s”. Give a whole number. Only “memory” takes a unit: M (the default), G or T"),
-            property, text, name);
+          _ (
+            "%s: “%s” is not a valid amount of “%s”. Give a whole number. Only “memory” takes a unit: M (the default), G or T"),
+          property, text, name);
       else
         continue;
       return FALSE;
@@ -101,6 +102,6 @@ cs_amount_describe (const char *name, gint64 amount)
   g_autofree char *number = g_strdup_printf ("%" G_GINT64_FORMAT, is_gib ? amount / 1024 : amount);
 
   if (is_memory)
-    return g_strdup_printf (is_gib ? _("%s GiB of memory") : _("%s MiB of memory"), number);
-  return g_strdup_printf (_("%s of the capacity “%s”"), number, name);
+    return g_strdup_printf (is_gib ? _ ("%s GiB of memory") : _ ("%s MiB of memory"), number);
+  return g_strdup_printf (_ ("%s of the capacity “%s”"), number, name);
 }

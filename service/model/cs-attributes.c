@@ -175,7 +175,7 @@ compare_names (gconstpointer a, gconstpointer b)
 GPtrArray *
 cs_attributes_list_names (CsModel *model, const char *node)
 {
-  g_autoptr(GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
   g_autofree char *prefix = cs_attributes_build_key (node, "", NULL);
   GVariant *configured = cs_attributes_get_configured (model, node);
   GPtrArray *names = g_ptr_array_new_with_free_func (g_free);
@@ -314,13 +314,13 @@ cs_attribute_check (const char *name, const char *value, GError **error)
   if (*name == '\0' || is_reserved (name) || strlen (name) > CS_ATTRIBUTE_NAME_MAX || strchr (name, '/') != NULL
       || has_control_character (name))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME,
-                 _("An attribute name must be 1 to %d bytes long, and must not contain “/” or control characters. "
-                   "Only “#health” attributes may begin with “#”"),
-                    CS_ATTRIBUTE_NAME_MAX);
+                 _ ("An attribute name must be 1 to %d bytes long, and must not contain “/” or control characters. "
+                    "Only “#health” attributes may begin with “#”"),
+                 CS_ATTRIBUTE_NAME_MAX);
   else if (strlen (value) > CS_ATTRIBUTE_VALUE_MAX || has_control_character (value))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("The value of attribute “%s” must be one line of at most %d bytes, without control characters"),
-                    name, CS_ATTRIBUTE_VALUE_MAX);
+                 _ ("The value of attribute “%s” must be one line of at most %d bytes, without control characters"),
+                 name, CS_ATTRIBUTE_VALUE_MAX);
   else
     return TRUE;
   return FALSE;
@@ -336,7 +336,7 @@ cs_attribute_check_list (GVariant *attributes, GError **error)
   if (g_variant_iter_init (&iter, attributes) > CS_ATTRIBUTES_PER_NODE_MAX)
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("A node, or the cluster, can have at most %d attributes"), CS_ATTRIBUTES_PER_NODE_MAX);
+                   _ ("A node, or the cluster, can have at most %d attributes"), CS_ATTRIBUTES_PER_NODE_MAX);
       return FALSE;
     }
   while (g_variant_iter_next (&iter, "{&s&s}", &name, &value))

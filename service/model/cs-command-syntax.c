@@ -18,7 +18,7 @@
 static gboolean
 has_script (const char *command)
 {
-  g_auto(GStrv) words = NULL;
+  g_auto (GStrv) words = NULL;
   gboolean has_shell = FALSE;
 
   if (!g_shell_parse_argv (command, NULL, &words, NULL))
@@ -95,8 +95,8 @@ cs_command_find_shell_syntax (const char *command)
 gboolean
 cs_command_may_be_literal (const char *command)
 {
-  g_autoptr(GRegex) literals = g_regex_new (
-    "(?<=[^\\s|;])[|;](?=[^\\s|;])|;$|(?<=\\w)\\$(?=\\w)|<[\\w@.-]+>|\\$(?=\\{\\w+\\.)", 0, 0, NULL);
+  g_autoptr (GRegex) literals =
+    g_regex_new ("(?<=[^\\s|;])[|;](?=[^\\s|;])|;$|(?<=\\w)\\$(?=\\w)|<[\\w@.-]+>|\\$(?=\\{\\w+\\.)", 0, 0, NULL);
   g_autofree char *rest = g_regex_replace_literal (literals, command, -1, 0, "-", 0, NULL);
   g_autofree char *syntax = cs_command_find_shell_syntax (rest != NULL ? rest : command);
 
@@ -128,8 +128,8 @@ cs_command_check (const char *name, const char *command, GError **error)
 
   if (syntax != NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("%s is run without a shell, so “%s” would not have its usual meaning. To use a shell, write: "
-                   "%s=\"sh -c 'COMMAND'\". To pass the characters to the program, put them in single quotes"),
-                    name, syntax, name);
+                 _ ("%s is run without a shell, so “%s” would not have its usual meaning. To use a shell, write: "
+                    "%s=\"sh -c 'COMMAND'\". To pass the characters to the program, put them in single quotes"),
+                 name, syntax, name);
   return syntax == NULL;
 }

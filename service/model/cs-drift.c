@@ -151,8 +151,8 @@ GArray *
 cs_drift_compare (GVariant *reference, GVariant *other, GVariant *accepted)
 {
   GArray *differences = g_array_new (FALSE, FALSE, sizeof (CsDifference));
-  g_autoptr(GHashTable) ours = NULL, theirs = NULL;
-  g_autoptr(GTree) names = NULL;
+  g_autoptr (GHashTable) ours = NULL, theirs = NULL;
+  g_autoptr (GTree) names = NULL;
   gboolean can_compare;
 
   if (g_variant_equal (reference, other))
@@ -187,7 +187,7 @@ cs_drift_find_majority (GVariant *const *facts, guint count, GVariant *accepted)
 
       for (guint j = 0; j < count; j++)
         {
-          g_autoptr(GArray) differences = cs_drift_compare (facts[i], facts[j], accepted);
+          g_autoptr (GArray) differences = cs_drift_compare (facts[i], facts[j], accepted);
 
           agreeing += differences->len == 0 && cs_drift_can_compare (facts[i], facts[j]);
         }
@@ -262,50 +262,50 @@ describe_mention (const CsDifference *difference, const char *reference, const c
   gboolean is_missing_here = g_str_equal (difference->found, CS_FACT_MISSING);
 
   if (is_missing_here || g_str_equal (difference->expected, CS_FACT_MISSING))
-    return g_strdup_printf (_("%s is missing on %s"), path, is_missing_here ? node : reference);
-  return g_strdup_printf (_("%s has different contents on %s and %s"), path, node, reference);
+    return g_strdup_printf (_ ("%s is missing on %s"), path, is_missing_here ? node : reference);
+  return g_strdup_printf (_ ("%s has different contents on %s and %s"), path, node, reference);
 }
 
 static char *
 describe_type (const char *value)
 {
   if (g_str_has_prefix (value, "l:"))
-    return g_strdup_printf (_("a link to %s"), value + 2);
-  return g_strdup (is_directory (value) ? _("a directory") : _("a regular file"));
+    return g_strdup_printf (_ ("a link to %s"), value + 2);
+  return g_strdup (is_directory (value) ? _ ("a directory") : _ ("a regular file"));
 }
 
 static char *
 describe_file (const CsDifference *difference, const char *reference, const char *node)
 {
   const char *path = cs_drift_get_subject (difference->name);
-  g_auto(GStrv) ours = g_strsplit (difference->expected, ":", N_FIELDS);
-  g_auto(GStrv) theirs = g_strsplit (difference->found, ":", N_FIELDS);
+  g_auto (GStrv) ours = g_strsplit (difference->expected, ":", N_FIELDS);
+  g_auto (GStrv) theirs = g_strsplit (difference->found, ":", N_FIELDS);
 
   if (*difference->expected != *difference->found || *difference->found == 'l' || g_strv_length (ours) <= FIELD_GROUP
       || g_strv_length (theirs) <= FIELD_GROUP)
     {
       g_autofree char *expected = describe_type (difference->expected), *found = describe_type (difference->found);
 
-      return g_strdup_printf (_("%s is %s on %s, and %s on %s"), path, found, node, expected, reference);
+      return g_strdup_printf (_ ("%s is %s on %s, and %s on %s"), path, found, node, expected, reference);
     }
   if (cs_drift_has_other_content (difference))
-    return g_strdup_printf (_("%s has different contents on %s and %s"), path, node, reference);
+    return g_strdup_printf (_ ("%s has different contents on %s and %s"), path, node, reference);
   if (!g_str_equal (ours[FIELD_MODE], theirs[FIELD_MODE]))
-    return g_strdup_printf (_("%s has mode %s on %s, and %s on %s"), path, theirs[FIELD_MODE], node, ours[FIELD_MODE],
-                               reference);
-  return g_strdup_printf (_("%s belongs to %s:%s on %s, and to %s:%s on %s"), path, theirs[FIELD_OWNER],
-                             theirs[FIELD_GROUP], node, ours[FIELD_OWNER], ours[FIELD_GROUP], reference);
+    return g_strdup_printf (_ ("%s has mode %s on %s, and %s on %s"), path, theirs[FIELD_MODE], node, ours[FIELD_MODE],
+                            reference);
+  return g_strdup_printf (_ ("%s belongs to %s:%s on %s, and to %s:%s on %s"), path, theirs[FIELD_OWNER],
+                          theirs[FIELD_GROUP], node, ours[FIELD_OWNER], ours[FIELD_GROUP], reference);
 }
 
 static char *
 name_object (const char *name)
 {
   if (g_str_has_prefix (name, CS_FACT_PACKAGE))
-    return g_strdup_printf (_("Package %s"), name + strlen (CS_FACT_PACKAGE));
+    return g_strdup_printf (_ ("Package %s"), name + strlen (CS_FACT_PACKAGE));
   if (g_str_has_prefix (name, CS_FACT_USER))
-    return g_strdup_printf (_("User %s"), name + strlen (CS_FACT_USER));
+    return g_strdup_printf (_ ("User %s"), name + strlen (CS_FACT_USER));
   if (g_str_has_prefix (name, CS_FACT_GROUP))
-    return g_strdup_printf (_("User group %s"), name + strlen (CS_FACT_GROUP));
+    return g_strdup_printf (_ ("User group %s"), name + strlen (CS_FACT_GROUP));
   return g_strdup (cs_drift_get_subject (name));
 }
 
@@ -317,16 +317,16 @@ cs_drift_describe (const CsDifference *difference, const char *reference, const 
   const char *expected = difference->expected, *found = difference->found;
 
   if (found == NULL)
-    return g_strdup_printf (_("%s is missing on %s"), object, node);
+    return g_strdup_printf (_ ("%s is missing on %s"), object, node);
   if (expected == NULL)
-    return g_strdup_printf (_("%s exists on %s, but not on %s"), object, node, reference);
+    return g_strdup_printf (_ ("%s exists on %s, but not on %s"), object, node, reference);
   if (g_str_has_prefix (difference->name, CS_FACT_FILE))
     return describe_file (difference, reference, node);
   if (g_str_has_prefix (difference->name, CS_FACT_MENTION))
     return describe_mention (difference, reference, node);
   if (g_str_has_prefix (difference->name, CS_FACT_PACKAGE))
-    return g_strdup_printf (_("%s has version %s on %s, and %s on %s"), object, found, node, expected, reference);
+    return g_strdup_printf (_ ("%s has version %s on %s, and %s on %s"), object, found, node, expected, reference);
   if (find_prefix (difference->name) != NULL)
-    return g_strdup_printf (_("%s has %s on %s, and %s on %s"), object, found, node, expected, reference);
-  return g_strdup_printf (_("%s is “%s” on %s, and “%s” on %s"), object, found, node, expected, reference);
+    return g_strdup_printf (_ ("%s has %s on %s, and %s on %s"), object, found, node, expected, reference);
+  return g_strdup_printf (_ ("%s is “%s” on %s, and “%s” on %s"), object, found, node, expected, reference);
 }

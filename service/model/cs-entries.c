@@ -36,7 +36,7 @@ GVariant *
 cs_entries_map (GVariant *value, CsEntryFunc func, gpointer user_data)
 {
   const char *type = g_variant_get_type_string (value), *replacement;
-  g_autoptr(GPtrArray) items = NULL;
+  g_autoptr (GPtrArray) items = NULL;
   gboolean is_changed = FALSE;
 
   if (g_str_equal (type, "s"))
@@ -49,7 +49,7 @@ cs_entries_map (GVariant *value, CsEntryFunc func, gpointer user_data)
   items = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   for (gsize i = 0; i < g_variant_n_children (value); i++)
     {
-      g_autoptr(GVariant) item = g_variant_get_child_value (value, i);
+      g_autoptr (GVariant) item = g_variant_get_child_value (value, i);
       GVariant *mapped = map_item (item, func, user_data);
 
       is_changed |= mapped != NULL;

@@ -23,7 +23,7 @@ cs_fence_targets_has (CsFenceDevice *device, CsNode *node)
 
   for (gsize i = 0; i < g_variant_n_children (levels); i++)
     {
-      g_autoptr(GVariant) level = g_variant_get_child_value (levels, i);
+      g_autoptr (GVariant) level = g_variant_get_child_value (levels, i);
       g_autofree const char **ids = g_variant_get_strv (level, NULL);
 
       if (g_strv_contains (ids, device->id))
@@ -42,7 +42,7 @@ has_key (GVariant *plugs, const char *key)
 static char *
 list_unknown_keys (GPtrArray *nodes, GVariant *plugs, GVariant *before)
 {
-  g_autoptr(GString) keys = g_string_new (NULL);
+  g_autoptr (GString) keys = g_string_new (NULL);
   GVariantIter iter;
   const char *key;
 
@@ -76,7 +76,7 @@ static const char *const *
 get_targets (CsFenceDevice *device, CsNode *node)
 {
   const char *plug = cs_fence_device_get_plug (device, cs_node_get_name (node));
-  g_autoptr(GHashTable) parameters = NULL;
+  g_autoptr (GHashTable) parameters = NULL;
   GHashTableIter iter;
   gpointer name, value;
 
@@ -118,7 +118,7 @@ find_device_with_target (CsModel *model, CsNode *node, const char *const *target
 static char *
 find_shared_target (CsModel *model, CsFenceDevice *device, CsNode *node)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   const char *const *targets = get_targets (device, node);
 
   for (guint i = 0; i < nodes->len; i++)
@@ -127,8 +127,8 @@ find_shared_target (CsModel *model, CsFenceDevice *device, CsNode *node)
       CsFenceDevice *rival = other != node ? find_device_with_target (model, other, targets) : NULL;
 
       if (rival != NULL)
-        return g_strdup_printf (_("node “%s” has the same plug or management controller in device “%s”"),
-                                   cs_node_get_name (other), cs_fence_device_get_name (rival));
+        return g_strdup_printf (_ ("node “%s” has the same plug or management controller in device “%s”"),
+                                cs_node_get_name (other), cs_fence_device_get_name (rival));
     }
   return NULL;
 }
@@ -165,27 +165,27 @@ static char *
 find_sbd_fault (CsFenceDevice *device, CsNode *node)
 {
   g_autofree char *key = cs_fence_targets_make_sbd_key (device, node);
-  g_autoptr(GVariant) faults = NULL;
+  g_autoptr (GVariant) faults = NULL;
   const char *boot_id, *fault;
 
   g_variant_get (cs_properties_get (&node->properties, CS_NODE_SBD), "(&s@a{ss})", &boot_id, &faults);
   if (!g_str_equal (boot_id, cs_properties_get_string (&node->properties, CS_NODE_BOOT_ID))
       || !g_variant_lookup (faults, key, "&s", &fault))
-    return g_strdup (_("the node has not confirmed that it runs sbd with a watchdog"));
+    return g_strdup (_ ("the node has not confirmed that it runs sbd with a watchdog"));
   return *fault != '\0' ? g_strdup (fault) : NULL;
 }
 
 static char *
 find_weak_sbd (CsModel *model, CsFenceDevice *device, CsNode *node)
 {
-  g_autoptr(GVariant) faults = g_variant_get_child_value (cs_properties_get (&node->properties, CS_NODE_SBD), 1);
+  g_autoptr (GVariant) faults = g_variant_get_child_value (cs_properties_get (&node->properties, CS_NODE_SBD), 1);
 
   if (cs_fence_targets_get_proof (device) != CLUSTER_FENCE_PROOF_SBD || !has_key (faults, CS_SBD_WEAK)
       || cs_properties_get_boolean (cs_model_get_cluster (model), CS_CLUSTER_ALLOW_WEAK_WATCHDOG))
     return NULL;
   return g_strdup (
-    _("sbd has a software or virtual watchdog, which does not reset a hung or paused node; to accept that, "
-                     "run: cluster cluster set AllowWeakWatchdog=yes"));
+    _ ("sbd has a software or virtual watchdog, which does not reset a hung or paused node; to accept that, "
+       "run: cluster cluster set AllowWeakWatchdog=yes"));
 }
 
 /**
@@ -205,10 +205,10 @@ cs_fence_targets_find_hazard (CsModel *model, CsFenceDevice *device, CsNode *nod
   char *hazard;
 
   if (!cluster_fence_agent_cuts_power (get_agent (device)))
-    return g_strdup_printf (_("%s does not power off a machine"), get_agent (device));
+    return g_strdup_printf (_ ("%s does not power off a machine"), get_agent (device));
   if (parameter != NULL)
-    return g_strdup_printf (_("with “%s”, %s can report success while the node is running"), parameter,
-                               get_agent (device));
+    return g_strdup_printf (_ ("with “%s”, %s can report success while the node is running"), parameter,
+                            get_agent (device));
   hazard = find_shared_target (model, device, node);
   if (hazard == NULL && cs_fence_targets_get_proof (device) == CLUSTER_FENCE_PROOF_SBD)
     return find_sbd_fault (device, node);
@@ -229,17 +229,17 @@ char *
 cs_fence_targets_find_fault (CsModel *model, CsFenceDevice *device, CsNode *node)
 {
   GVariant *plugs = cs_properties_get (&device->properties, CS_FENCE_DEVICE_PLUGS);
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   g_autofree char *unknown = NULL;
   char *hazard;
 
   if (cs_fence_targets_get_proof (device) == CLUSTER_FENCE_PROOF_DUMMY)
-    return g_strdup_printf (_("%s does not power off a machine"), get_agent (device));
+    return g_strdup_printf (_ ("%s does not power off a machine"), get_agent (device));
   if (!has_key (plugs, cs_node_get_name (node)))
     unknown = list_unknown_keys (nodes, plugs, NULL);
   if (unknown != NULL)
-    return g_strdup_printf (_("Plugs has no entry for the node, but has entries that match no node name: %s"),
-                               unknown);
+    return g_strdup_printf (_ ("Plugs has no entry for the node, but has entries that match no node name: %s"),
+                            unknown);
   hazard = cs_fence_targets_find_hazard (model, device, node);
   return hazard != NULL ? hazard : find_weak_sbd (model, device, node);
 }
@@ -247,9 +247,9 @@ cs_fence_targets_find_fault (CsModel *model, CsFenceDevice *device, CsNode *node
 static gboolean
 check_plugs (CsModel *model, GVariant *plugs, GVariant *before, GError **error)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   g_autofree char *unknown = list_unknown_keys (nodes, plugs, before);
-  g_autoptr(GString) missing = g_string_new (NULL);
+  g_autoptr (GString) missing = g_string_new (NULL);
 
   for (guint i = 0; i < nodes->len; i++)
     {
@@ -260,7 +260,7 @@ check_plugs (CsModel *model, GVariant *plugs, GVariant *before, GError **error)
       else if (*plug == '\0')
         {
           g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("The plug of node “%s” is empty. Give it a value, or remove the entry from Plugs"), name);
+                       _ ("The plug of node “%s” is empty. Give it a value, or remove the entry from Plugs"), name);
           return FALSE;
         }
     }
@@ -268,8 +268,9 @@ check_plugs (CsModel *model, GVariant *plugs, GVariant *before, GError **error)
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-    _("Plugs has entries that match no node name (%s) and no entry for %s, so fencing could miss the node. Use the names that “cluster node list” shows"),
-      unknown, missing->str);
+    _ (
+      "Plugs has entries that match no node name (%s) and no entry for %s, so fencing could miss the node. Use the names that “cluster node list” shows"),
+    unknown, missing->str);
   return FALSE;
 }
 
@@ -288,7 +289,7 @@ check_plugs (CsModel *model, GVariant *plugs, GVariant *before, GError **error)
 gboolean
 cs_fence_targets_check_plugs (CsModel *model, const char *device_id, GVariant *values, GError **error)
 {
-  g_autoptr(GVariant) plugs = g_variant_lookup_value (values, "Plugs", G_VARIANT_TYPE ("a{ss}"));
+  g_autoptr (GVariant) plugs = g_variant_lookup_value (values, "Plugs", G_VARIANT_TYPE ("a{ss}"));
   CsFenceDevice *device = cs_model_get_fence_device (model, device_id);
 
   return plugs == NULL

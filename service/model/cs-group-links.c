@@ -36,7 +36,7 @@ struct _CsGroupLinks
 gboolean
 cs_link_flags_parse (const char *words, CsLinkFlags *flags, GError **error)
 {
-  g_auto(GStrv) list = g_strsplit_set (words, " \t,", -1);
+  g_auto (GStrv) list = g_strsplit_set (words, " \t,", -1);
   gboolean is_anywhere = FALSE;
 
   *flags = 0;
@@ -60,15 +60,15 @@ cs_link_flags_parse (const char *words, CsLinkFlags *flags, GError **error)
     else if (*list[i] != '\0')
       {
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                     _("“%s” is not a kind of dependency. Use anywhere, same-node, primary, optional, start-only, "
- "for-primary, follow-only or prefer-node"),
-                        list[i]);
+                     _ ("“%s” is not a kind of dependency. Use anywhere, same-node, primary, optional, start-only, "
+                        "for-primary, follow-only or prefer-node"),
+                     list[i]);
         return FALSE;
       }
   if (!is_anywhere || !(*flags & CS_LINK_SAME_NODE))
     return TRUE;
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("A dependency cannot be both anywhere and same-node"));
+                       _ ("A dependency cannot be both anywhere and same-node"));
   return FALSE;
 }
 

@@ -76,11 +76,11 @@ cs_harmless_why_needs_quorum (CsModel *model, CsGroup *group)
   const GArray *links = cs_group_links_get (model, group);
 
   if (cs_group_is_clone (group) || !has_only_addresses (group))
-    return _("it is not a plain group of addresses with ConflictCheck");
+    return _ ("it is not a plain group of addresses with ConflictCheck");
   if (!cs_harmless_is_group (model, group))
-    return _("it or a group that it depends on needs fencing (SafeWithoutFencing) or has a primary");
+    return _ ("it or a group that it depends on needs fencing (SafeWithoutFencing) or has a primary");
   if (cs_group_links_is_provider (model, group))
-    return _("another group depends on it");
+    return _ ("another group depends on it");
   for (guint i = 0; i < links->len; i++)
     {
       const CsLink *link = &g_array_index (links, CsLink, i);
@@ -88,7 +88,7 @@ cs_harmless_why_needs_quorum (CsModel *model, CsGroup *group)
 
       if (!cs_link_is_binding (link) || !(link->flags & CS_LINK_SAME_NODE) || !cs_group_is_clone (provider)
           || cs_group_links_get (model, provider)->len > 0)
-        return _("it depends on more than the instances on its own node");
+        return _ ("it depends on more than the instances on its own node");
     }
   return NULL;
 }

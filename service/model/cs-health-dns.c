@@ -34,7 +34,7 @@ append_query (const char *name, GString *request)
   gboolean has_name = *name != '\0';
   const char header[HEADER_SIZE] = { QUERY_ID, QUERY_ID, has_name ? FLAG_RECURSE : 0, [5] = 1 /* question */ };
   const char end[] = { 0, 0, has_name ? TYPE_A : TYPE_TXT, 0, has_name ? CLASS_INTERNET : CLASS_CHAOS };
-  g_auto(GStrv) labels = g_strsplit (has_name ? name : "version.bind", ".", -1);
+  g_auto (GStrv) labels = g_strsplit (has_name ? name : "version.bind", ".", -1);
 
   g_string_append_len (request, header, sizeof header);
   for (guint i = 0; labels[i] != NULL && *labels[i] != '\0'; i++)
@@ -76,7 +76,7 @@ cs_health_judge_dns (const CsHealthUrl *url, const GString *reply, gboolean is_e
     return CS_ANSWER_PENDING;
   if (header[0] != QUERY_ID || header[1] != QUERY_ID || !(header[2] & FLAG_RESPONSE))
     {
-      *message = g_strdup_printf (_("the reply is not %s"), "DNS");
+      *message = g_strdup_printf (_ ("the reply is not %s"), "DNS");
       return CS_ANSWER_MISSED;
     }
   code = header[3] & CODE_MASK;

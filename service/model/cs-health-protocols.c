@@ -34,7 +34,7 @@ read_big_endian (const GString *bytes, gsize offset)
 static CsHealthAnswer
 reject (const char *protocol, char **message)
 {
-  *message = g_strdup_printf (_("the reply is not %s"), protocol);
+  *message = g_strdup_printf (_ ("the reply is not %s"), protocol);
   return CS_ANSWER_MISSED;
 }
 
@@ -189,6 +189,6 @@ cs_health_judge_greeting (const CsHealthUrl *url, const GString *reply, gboolean
     return CS_ANSWER_PENDING;
   if (digits != 3 || strchr (" -\r\n", reply->str[3]) == NULL || (reply->str[0] != '4' && reply->str[0] != '5'))
     return CS_ANSWER_PASSED;
-  *message = g_strdup_printf (_("the server greets with the error %.3s"), reply->str);
+  *message = g_strdup_printf (_ ("the server greets with the error %.3s"), reply->str);
   return reply->str[0] == '4' ? CS_ANSWER_CLOSED : CS_ANSWER_MISSED;
 }

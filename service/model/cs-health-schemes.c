@@ -93,7 +93,7 @@ judge_http (const CsHealthUrl *url, const GString *reply, gboolean is_end, char 
 
   if (line == NULL || (status / 100 == 3 && url->redirects_left > 0 && !is_end && strstr (line, "\r\n\r\n") == NULL))
     return CS_ANSWER_PENDING;
-  *message = status != 0 ? g_strdup_printf ("HTTP %u", status) : g_strdup (_("the reply is not HTTP"));
+  *message = status != 0 ? g_strdup_printf ("HTTP %u", status) : g_strdup (_ ("the reply is not HTTP"));
   if (cs_health_url_accepts_status (url, status))
     return CS_ANSWER_PASSED;
   if (status == HTTP_SERVICE_UNAVAILABLE)

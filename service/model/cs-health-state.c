@@ -24,7 +24,7 @@ cs_health_wire_dup_plain (GVariant *wire)
 gboolean
 cs_health_result_set (CsHealthResult *self, GVariant *wire)
 {
-  g_autoptr(GVariant) before = NULL, plain = NULL;
+  g_autoptr (GVariant) before = NULL, plain = NULL;
   guchar state, evidence = CS_EVIDENCE_NONE;
 
   if (wire == NULL || self->wire == NULL ? wire == self->wire : g_variant_equal (wire, self->wire))

@@ -30,12 +30,12 @@ dup_authority (const char *host, guint port)
 static gboolean
 parse_statuses (CsHealthUrl *self, const char *text)
 {
-  g_auto(GStrv) ranges = g_strsplit (text, ",", -1);
+  g_auto (GStrv) ranges = g_strsplit (text, ",", -1);
 
   g_array_set_size (self->statuses, 0);
   for (guint i = 0; ranges[i] != NULL; i++)
     {
-      g_auto(GStrv) ends = g_strsplit (ranges[i], "-", 2);
+      g_auto (GStrv) ends = g_strsplit (ranges[i], "-", 2);
       guint64 first, last;
 
       if (ends[0] == NULL || !g_ascii_string_to_unsigned (ends[0], 10, 200, 599, &first, NULL)
@@ -50,7 +50,7 @@ parse_statuses (CsHealthUrl *self, const char *text)
 static gboolean
 parse_options (CsHealthUrl *self, const char *fragment, GError **error)
 {
-  g_auto(GStrv) options = g_strsplit (fragment != NULL ? fragment : "", "&", -1);
+  g_auto (GStrv) options = g_strsplit (fragment != NULL ? fragment : "", "&", -1);
 
   /* A server that asks for a password is serving. */
   parse_statuses (self, "200-399,401");
@@ -65,8 +65,8 @@ parse_options (CsHealthUrl *self, const char *fragment, GError **error)
       self->redirects_left = 0;
     else
       return REFUSE (error,
-                     _("“%.64s” is not a valid option. Use options such as #status=200-399,401&host=example.com"),
-                        options[i]);
+                     _ ("“%.64s” is not a valid option. Use options such as #status=200-399,401&host=example.com"),
+                     options[i]);
   return TRUE;
 }
 
@@ -75,7 +75,7 @@ take_socket_path (CsHealthUrl *self, GUri *uri, GError **error)
 {
   self->path = g_uri_unescape_string (g_uri_get_path (uri), NULL);
   self->shown = g_strconcat (self->scheme->name, "://", g_uri_get_path (uri), NULL);
-  return (self->path != NULL && strlen (self->path) < 108) || REFUSE (error, _("The path of the socket is not valid"));
+  return (self->path != NULL && strlen (self->path) < 108) || REFUSE (error, _ ("The path of the socket is not valid"));
 }
 
 static gboolean
@@ -88,17 +88,17 @@ take_target (CsHealthUrl *self, GUri *uri, const char *default_host, const char 
 
   self->has_default_host = host == NULL || *host == '\0';
   if (!is_http && (query != NULL || g_uri_get_fragment (uri) != NULL))
-    return REFUSE (error, _("A %s:// check has only a host and a port"), self->scheme->name);
+    return REFUSE (error, _ ("A %s:// check has only a host and a port"), self->scheme->name);
   if ((self->scheme->flags & CS_SCHEME_UNIX) && self->has_default_host && g_uri_get_port (uri) < 0 && strlen (path) > 1)
     return take_socket_path (self, uri, error);
   if ((self->scheme->flags & CS_SCHEME_DNS_NAME) && strlen (path) > 1 && !cs_health_is_dns_name (path + 1))
-    return REFUSE (error, _("“%.64s” is not a domain name. Write the URL like dns://:53/www.example.com"), path + 1);
+    return REFUSE (error, _ ("“%.64s” is not a domain name. Write the URL like dns://:53/www.example.com"), path + 1);
   if (!(self->scheme->flags & (CS_SCHEME_HTTP | CS_SCHEME_DNS_NAME)) && strlen (path) > 1)
-    return REFUSE (error, _("A %s:// check has only a host and a port"), self->scheme->name);
+    return REFUSE (error, _ ("A %s:// check has only a host and a port"), self->scheme->name);
   if (port == 0)
-    return REFUSE (error, _("The URL needs a port, as in %s://:8080"), self->scheme->name);
+    return REFUSE (error, _ ("The URL needs a port, as in %s://:8080"), self->scheme->name);
   if (!self->has_default_host && !is_host (host))
-    return REFUSE (error, _("“%.64s” is not a host name or an IP address"), host);
+    return REFUSE (error, _ ("“%.64s” is not a host name or an IP address"), host);
   if (self->has_default_host)
     host = default_host != NULL && *default_host != '\0' ? default_host : "127.0.0.1";
   self->host = g_strdup (address != NULL ? address : host);
@@ -116,25 +116,25 @@ take_target (CsHealthUrl *self, GUri *uri, const char *default_host, const char 
 static gboolean
 take_text (CsHealthUrl *self, const char *text, const char *default_host, const char *address, GError **error)
 {
-  g_autoptr(GUri) uri = NULL;
+  g_autoptr (GUri) uri = NULL;
 
   for (const char *at = text; *at != '\0'; at++)
     if (!g_ascii_isgraph (*at))
-      return REFUSE (error, _("A URL cannot contain blanks or non-ASCII characters. Encode them, as in %%20"));
+      return REFUSE (error, _ ("A URL cannot contain blanks or non-ASCII characters. Encode them, as in %%20"));
   uri = g_uri_parse (text, G_URI_FLAGS_ENCODED, NULL);
   if (uri == NULL)
-    return REFUSE (error, _("The URL is not valid. Write it like http://:8080/health or http://[2001:db8::10]/"));
+    return REFUSE (error, _ ("The URL is not valid. Write it like http://:8080/health or http://[2001:db8::10]/"));
   self->scheme = cs_health_scheme_find (g_uri_get_scheme (uri));
   if (self->scheme == NULL)
     {
       g_autofree char *names = cs_health_schemes_dup_names ();
 
-      return REFUSE (error, _("%.32s:// is not supported. Use a command, or one of: %s"), g_uri_get_scheme (uri),
-                               names);
+      return REFUSE (error, _ ("%.32s:// is not supported. Use a command, or one of: %s"), g_uri_get_scheme (uri),
+                     names);
     }
   if (g_uri_get_userinfo (uri) != NULL)
-    return REFUSE (error, _("The URL cannot contain a user or password, because the check does not log "
-                            "in. Status 401 passes. To log in, use a command such as curl -fsS --netrc URL"));
+    return REFUSE (error, _ ("The URL cannot contain a user or password, because the check does not log "
+                             "in. Status 401 passes. To log in, use a command such as curl -fsS --netrc URL"));
   return take_target (self, uri, default_host, address, error);
 }
 
@@ -151,7 +151,7 @@ cs_health_is_url (const char *check)
 CsHealthUrl *
 cs_health_url_parse (const char *text, const char *default_host, GError **error)
 {
-  g_autoptr(CsHealthUrl) self = g_atomic_rc_box_new0 (CsHealthUrl);
+  g_autoptr (CsHealthUrl) self = g_atomic_rc_box_new0 (CsHealthUrl);
 
   self->statuses = g_array_new (FALSE, FALSE, sizeof (guint));
   return take_text (self, text, default_host, NULL, error) ? g_steal_pointer (&self) : NULL;
@@ -161,7 +161,7 @@ cs_health_url_parse (const char *text, const char *default_host, GError **error)
 CsHealthUrl *
 cs_health_url_parse_at (const char *text, const char *address, GError **error)
 {
-  g_autoptr(CsHealthUrl) self = g_atomic_rc_box_new0 (CsHealthUrl);
+  g_autoptr (CsHealthUrl) self = g_atomic_rc_box_new0 (CsHealthUrl);
 
   self->statuses = g_array_new (FALSE, FALSE, sizeof (guint));
   return take_text (self, text, address, address, error) ? g_steal_pointer (&self) : NULL;
@@ -175,9 +175,9 @@ CsHealthUrl *
 cs_health_url_follow (const CsHealthUrl *self, const char *location)
 {
   g_autofree char *from = g_strconcat (self->scheme->name, "://", self->authority, self->path, NULL), *text = NULL;
-  g_autoptr(GUri) base = g_uri_parse (from, G_URI_FLAGS_ENCODED, NULL);
-  g_autoptr(GUri) target = base != NULL ? g_uri_parse_relative (base, location, G_URI_FLAGS_ENCODED, NULL) : NULL;
-  g_autoptr(CsHealthUrl) next = NULL;
+  g_autoptr (GUri) base = g_uri_parse (from, G_URI_FLAGS_ENCODED, NULL);
+  g_autoptr (GUri) target = base != NULL ? g_uri_parse_relative (base, location, G_URI_FLAGS_ENCODED, NULL) : NULL;
+  g_autoptr (CsHealthUrl) next = NULL;
 
   if (self->redirects_left == 0 || target == NULL || g_uri_get_host (target) == NULL)
     return NULL;

@@ -205,9 +205,9 @@ ledger_new (GPtrArray *names)
 static CsLedger *
 build (CsModel *model)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
-  g_autoptr(GPtrArray) groups = cs_model_list_runnable (model, CS_OBJECT_GROUP);
-  g_autoptr(GHashTable) standings = g_hash_table_new_full (NULL, NULL, NULL, g_free);
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) groups = cs_model_list_runnable (model, CS_OBJECT_GROUP);
+  g_autoptr (GHashTable) standings = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   CsLedger *self = ledger_new (g_ptr_array_new_with_free_func (g_free));
 
   g_ptr_array_add (self->names, g_strdup (CS_AMOUNT_MEMORY));
@@ -341,7 +341,7 @@ cs_ledger_get_generation (CsModel *model)
 GVariant *
 cs_ledger_render_load (CsModel *model, const CsNode *node)
 {
-  g_auto(GVariantBuilder) load = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{s(ttb)}"));
+  g_auto (GVariantBuilder) load = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{s(ttb)}"));
   const CsLedger *self = cs_ledger_get (model);
   const CsAccount *account = cs_ledger_get_account (self, node);
 
@@ -356,8 +356,8 @@ cs_ledger_render_load (CsModel *model, const CsNode *node)
 GVariant *
 cs_ledger_render_demands (CsGroup *group)
 {
-  g_auto(GVariantBuilder) demands = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
-  g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
+  g_auto (GVariantBuilder) demands = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
+  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
 
   add_names (names, cs_properties_get (&group->properties, CS_GROUP_DEMANDS));
   for (guint i = 0; i < group->resources->len; i++)

@@ -38,9 +38,9 @@ cs_level_require (CsModel *model, guint level, const char *feature, GError **err
   if (cs_level_is_reached (model, level))
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-               _("%s: this feature requires protocol level %u, and the cluster is at level %u. Upgrade all nodes, "
-                 "then run: cluster cluster raise-level"),
-                  feature, level, model->level);
+               _ ("%s: this feature requires protocol level %u, and the cluster is at level %u. Upgrade all nodes, "
+                  "then run: cluster cluster raise-level"),
+               feature, level, model->level);
   return FALSE;
 }
 

@@ -35,15 +35,15 @@ why_bound (CsModel *model, CsResource *guest)
   const GArray *links = cs_group_links_get (model, group);
 
   if (group->clone != NULL || cs_group_is_clone (group))
-    return g_strdup (_("the group is a clone"));
+    return g_strdup (_ ("the group is a clone"));
   /* Dependencies have no cycles, so if the guest is the only resource without one, all others depend on it. */
   for (guint i = 0; i < group->resources->len; i++)
     {
       CsResource *other = group->resources->pdata[i];
 
       if (other != guest && (other->expression == NULL || other->expression->clauses->len == 0))
-        return g_strdup_printf (_("“%s” is in the same group and cannot be online on two nodes"),
-                                   cs_resource_get_name (other));
+        return g_strdup_printf (_ ("“%s” is in the same group and cannot be online on two nodes"),
+                                cs_resource_get_name (other));
     }
   for (guint i = 0; i < links->len; i++)
     {
@@ -54,8 +54,8 @@ why_bound (CsModel *model, CsResource *guest)
           || (cs_group_is_clone (provider) && !(link->flags & CS_LINK_PRIMARY)))
         continue;
       if (cs_group_find_guest (model, provider, NULL) == NULL)
-        return g_strdup_printf (_("it needs group “%s” on the same node, and that group cannot migrate"),
-                                   cs_group_get_name (provider));
+        return g_strdup_printf (_ ("it needs group “%s” on the same node, and that group cannot migrate"),
+                                cs_group_get_name (provider));
     }
   return NULL;
 }

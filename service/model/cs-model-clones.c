@@ -47,7 +47,7 @@ load_group_part (CsModel *self, CsGroup *part)
 static void
 unlink_providers (CsModel *self, CsResource *resource)
 {
-  g_autoptr(GPtrArray) ids = resource->expression != NULL ? cs_expression_get_ids (resource->expression) : NULL;
+  g_autoptr (GPtrArray) ids = resource->expression != NULL ? cs_expression_get_ids (resource->expression) : NULL;
 
   for (guint i = 0; ids != NULL && i < ids->len; i++)
     {

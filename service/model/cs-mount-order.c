@@ -80,7 +80,7 @@ gboolean
 cs_mount_order_is_declared (CsResource *dependent, CsResource *provider)
 {
   g_autofree char *path = cs_mount_order_dup_path (dependent);
-  g_autoptr(CsExpression) declared = path != NULL ? cs_mount_order_dup_declared (dependent) : NULL;
+  g_autoptr (CsExpression) declared = path != NULL ? cs_mount_order_dup_declared (dependent) : NULL;
 
   return declared == NULL || cs_expression_contains (declared, provider->id);
 }
@@ -94,7 +94,7 @@ dup_expression (CsResource *resource)
 static void
 remove_implicit (CsModel *model, CsResource *resource)
 {
-  g_autoptr(CsExpression) declared = resource->expression != NULL ? cs_mount_order_dup_declared (resource) : NULL;
+  g_autoptr (CsExpression) declared = resource->expression != NULL ? cs_mount_order_dup_declared (resource) : NULL;
   GPtrArray *clauses = declared != NULL ? resource->expression->clauses : NULL;
 
   if (clauses == NULL || clauses->len == declared->clauses->len)
@@ -115,8 +115,8 @@ remove_implicit (CsModel *model, CsResource *resource)
 static gboolean
 depends_on (CsResource *dependent, CsResource *provider)
 {
-  g_autoptr(GHashTable) seen = g_hash_table_new (NULL, NULL);
-  g_autoptr(GPtrArray) queue = g_ptr_array_new ();
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
+  g_autoptr (GPtrArray) queue = g_ptr_array_new ();
 
   g_ptr_array_add (queue, provider);
   for (guint i = 0; i < queue->len; i++)
@@ -181,7 +181,7 @@ add_implicit (CsResource *resource, CsResource *provider)
 static void
 link_group (CsModel *model, CsGroup *group, CsTouched *touched)
 {
-  g_autoptr(GArray) mounts = g_array_new (FALSE, FALSE, sizeof (Mount));
+  g_autoptr (GArray) mounts = g_array_new (FALSE, FALSE, sizeof (Mount));
   gboolean has_changed = FALSE;
 
   g_array_set_clear_func (mounts, mount_clear);
@@ -221,7 +221,7 @@ link_group (CsModel *model, CsGroup *group, CsTouched *touched)
 void
 cs_mount_order_link (CsModel *model, CsTouched *touched)
 {
-  g_autoptr(GHashTable) groups = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) groups = g_hash_table_new (NULL, NULL);
   GHashTableIter iter;
   gpointer key;
 

@@ -98,7 +98,7 @@ cs_node_map_add (CsNodeMap *self, const char *id, const char *name)
 void
 cs_node_map_add_tree (CsNodeMap *self, CsTree *source)
 {
-  g_autoptr(GHashTable) names = collect_names (source);
+  g_autoptr (GHashTable) names = collect_names (source);
   GHashTableIter iter;
   gpointer id, name;
 
@@ -197,7 +197,7 @@ static GVariant *
 map_list (CsNodeMap *self, GVariant *value, char **unknown)
 {
   g_autofree const char **ids = g_variant_get_strv (value, NULL);
-  g_autoptr(GPtrArray) mapped = g_ptr_array_new ();
+  g_autoptr (GPtrArray) mapped = g_ptr_array_new ();
 
   for (guint i = 0; ids[i] != NULL; i++)
     {
@@ -238,7 +238,7 @@ map_plugs (CsNodeMap *self, GVariant *value, char **unknown)
 static GVariant *
 map_checkpoint (CsNodeMap *self, GVariant *value)
 {
-  g_autoptr(GVariant) files = NULL;
+  g_autoptr (GVariant) files = NULL;
   const char *id, *target;
 
   g_variant_get (value, "(&s@" CS_CHECKPOINT_FILES_TYPE ")", &id, &files);

@@ -22,7 +22,7 @@ parse_port (const char *text)
 static guint16
 find_url_port (const char *word)
 {
-  g_autoptr(GUri) uri = g_uri_parse (word, G_URI_FLAGS_PARSE_RELAXED | G_URI_FLAGS_ENCODED, NULL);
+  g_autoptr (GUri) uri = g_uri_parse (word, G_URI_FLAGS_PARSE_RELAXED | G_URI_FLAGS_ENCODED, NULL);
   const CsHealthScheme *scheme = uri != NULL ? cs_health_scheme_find (g_uri_get_scheme (uri)) : NULL;
 
   if (uri != NULL && g_uri_get_port (uri) > 0)
@@ -64,7 +64,7 @@ find_word_port (const char *word, const char *next)
 GArray *
 cs_outside_check_list_ports (const char *check)
 {
-  g_auto(GStrv) words = g_regex_split_simple ("[\\s'\";|&]+", check, 0, 0);
+  g_auto (GStrv) words = g_regex_split_simple ("[\\s'\";|&]+", check, 0, 0);
   GArray *ports = g_array_new (FALSE, FALSE, sizeof (guint16));
 
   for (guint i = 0; words[i] != NULL; i++)
@@ -80,7 +80,7 @@ cs_outside_check_list_ports (const char *check)
 static guint16
 find_port (const char *command)
 {
-  g_autoptr(GArray) ports = cs_outside_check_list_ports (command);
+  g_autoptr (GArray) ports = cs_outside_check_list_ports (command);
 
   return ports->len > 0 ? g_array_index (ports, guint16, 0) : 0;
 }
@@ -94,7 +94,7 @@ is_remote (const CsHealthUrl *url)
 gboolean
 cs_outside_check_validate (const char *setting, GError **error)
 {
-  g_autoptr(CsHealthUrl) url = NULL;
+  g_autoptr (CsHealthUrl) url = NULL;
 
   if (*setting == '\0' || g_str_equal (setting, CS_OUTSIDE_CHECK_NONE)
       || g_str_equal (setting, CS_OUTSIDE_CHECK_GATEWAY) || g_str_equal (setting, CS_SECRET_PLACEHOLDER))
@@ -104,7 +104,7 @@ cs_outside_check_validate (const char *setting, GError **error)
   if (url != NULL && is_remote (url))
     return TRUE;
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("Another node cannot make this request. Use a URL such as tcp://:3306, gateway or none"));
+                       _ ("Another node cannot make this request. Use a URL such as tcp://:3306, gateway or none"));
   return FALSE;
 }
 
@@ -114,7 +114,7 @@ char *
 cs_outside_check_dup_url (const char *setting, const char *check, const char *address, gboolean *is_guess)
 {
   const char *text = *setting != '\0' ? setting : check;
-  g_autoptr(CsHealthUrl) url = cs_health_is_url (text) ? cs_health_url_parse (text, address, NULL) : NULL;
+  g_autoptr (CsHealthUrl) url = cs_health_is_url (text) ? cs_health_url_parse (text, address, NULL) : NULL;
   guint16 port = *setting == '\0' && !cs_health_is_url (check) ? find_port (check) : 0;
 
   *is_guess = *setting == '\0' && (url == NULL || g_strcmp0 (url->host, address) != 0);

@@ -39,7 +39,7 @@ static void
 delete_below (CsOverlay *self, const char *key)
 {
   g_autofree char *prefix = g_strconcat (key, "/", NULL);
-  g_autoptr(CsTree) below = cs_tree_new ();
+  g_autoptr (CsTree) below = cs_tree_new ();
 
   cs_overlay_copy (self, prefix, below);
   cs_tree_visit (below, "", delete_cb, self);
@@ -128,7 +128,7 @@ GVariant *
 cs_overlay_get_private (CsOverlay *self, const char *object)
 {
   g_autofree char *prefix = g_strconcat (object, "/private/", NULL);
-  g_autoptr(CsTree) values = cs_tree_new ();
+  g_autoptr (CsTree) values = cs_tree_new ();
   GVariantBuilder builder;
 
   cs_overlay_copy (self, prefix, values);

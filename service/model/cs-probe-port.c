@@ -22,7 +22,7 @@ add (GArray *ports, guint port, CsObjectKind kind, const char *id)
 GArray *
 cs_probe_port_list (CsModel *model)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list (model, CS_OBJECT_GROUP);
   GArray *ports = g_array_new (FALSE, FALSE, sizeof (CsProbePort));
 
   g_array_set_clear_func (ports, clear);
@@ -126,7 +126,7 @@ static gboolean
 add_users_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
 {
   gboolean is_text = g_variant_is_of_type (value, G_VARIANT_TYPE_STRING);
-  g_autoptr(GArray) ports = NULL;
+  g_autoptr (GArray) ports = NULL;
   CsKey parts;
 
   if (!cs_key_parse (key, &parts))

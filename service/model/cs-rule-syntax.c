@@ -65,7 +65,7 @@ advance (Parser *self)
       closing = strchr (at + 1, *at);
       if (closing == NULL)
         {
-          fail (self, N_("the closing quote is missing"));
+          fail (self, N_ ("the closing quote is missing"));
           return;
         }
       self->kind = TOKEN_QUOTED;
@@ -106,7 +106,7 @@ read_attribute (Parser *self)
   if (!is_operand (self)
       || (!g_str_equal (self->token, CS_RULE_NODE_NAME) && !cs_attribute_check (self->token, "", NULL)))
     {
-      fail (self, N_("expected the name of an attribute"));
+      fail (self, N_ ("expected the name of an attribute"));
       return NULL;
     }
   value = self->look_up != NULL ? self->look_up (self->token, self->user_data) : NULL;
@@ -136,14 +136,14 @@ read_comparison (Parser *self)
       if (!consume (self, operators[i].symbol) && !consume (self, operators[i].word))
         continue;
       if (!is_operand (self))
-        return fail (self, N_("expected a value"));
+        return fail (self, N_ ("expected a value"));
       order = value != NULL ? compare (value, self->token) : 0;
       advance (self);
       if (value == NULL) /* only != holds */
         return operators[i].if_less && operators[i].if_greater;
       return order < 0 ? operators[i].if_less : order > 0 ? operators[i].if_greater : operators[i].if_equal;
     }
-  return fail (self, N_("expected one of = != < <= > >="));
+  return fail (self, N_ ("expected one of = != < <= > >="));
 }
 
 static gboolean read_expression (Parser *self, guint depth);
@@ -154,7 +154,7 @@ read_term (Parser *self, guint depth)
   gboolean holds;
 
   if (depth > CS_RULE_DEPTH_MAX)
-    return fail (self, N_("it is nested too deeply"));
+    return fail (self, N_ ("it is nested too deeply"));
   if (consume (self, "not"))
     return !read_term (self, depth + 1);
   if (consume (self, "defined"))
@@ -162,7 +162,7 @@ read_term (Parser *self, guint depth)
   if (!consume (self, "("))
     return read_comparison (self);
   holds = read_expression (self, depth + 1);
-  return consume (self, ")") ? holds : fail (self, N_("expected a closing parenthesis"));
+  return consume (self, ")") ? holds : fail (self, N_ ("expected a closing parenthesis"));
 }
 
 static gboolean
@@ -192,7 +192,7 @@ read_preference (Parser *self)
   if (consume (self, "weight"))
     {
       if (!is_operand (self) || !g_ascii_string_to_unsigned (self->token, 10, 1, CS_SCORE_INFINITY, &weight, NULL))
-        fail (self, N_("expected a weight from 1 to 1000000"));
+        fail (self, N_ ("expected a weight from 1 to 1000000"));
       advance (self);
     }
   return holds ? (int) weight : 0;
@@ -222,9 +222,9 @@ read_rule (Parser *self, CsRuleResult *result)
   else if (consume (self, "prefer"))
     result->score = consume (self, "highest") ? read_highest (self) : read_preference (self);
   else
-    fail (self, N_("expected require, forbid, prefer or avoid"));
+    fail (self, N_ ("expected require, forbid, prefer or avoid"));
   if (self->kind != TOKEN_END)
-    fail (self, N_("expected the end of the rule"));
+    fail (self, N_ ("expected the end of the rule"));
 }
 
 /**
@@ -245,17 +245,17 @@ cs_rule_evaluate (const char *rule, CsRuleLookup look_up, gpointer user_data, Cs
   *result = (CsRuleResult){ FALSE, 0 };
   if (strlen (rule) > CS_RULE_BYTES_MAX)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("A rule can be at most %d bytes long"), CS_RULE_BYTES_MAX);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("A rule can be at most %d bytes long"),
+                   CS_RULE_BYTES_MAX);
       return FALSE;
     }
   read_rule (&self, result);
   if (self.problem != NULL && *self.start != '\0')
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("The rule “%s” is not valid at “%s”: %s"), rule, self.start, _(self.problem));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("The rule “%s” is not valid at “%s”: %s"),
+                 rule, self.start, _ (self.problem));
   else if (self.problem != NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("The rule “%s” is incomplete: %s"), rule, _(self.problem));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("The rule “%s” is incomplete: %s"), rule,
+                 _ (self.problem));
   return self.problem == NULL;
 }
 
@@ -268,8 +268,8 @@ cs_rule_check_list (GVariant *rules, GError **error)
 
   if (g_variant_n_children (rules) > CS_RULES_MAX)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("A list can have at most %d rules"), CS_RULES_MAX);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("A list can have at most %d rules"),
+                   CS_RULES_MAX);
       return FALSE;
     }
   for (guint i = 0; texts[i] != NULL; i++)

@@ -77,8 +77,8 @@ cs_rules_why_not (CsModel *model, CsGroup *group, guint property, CsNode *node)
 {
   gint64 score;
   const char *rule = evaluate (model, group, property, node, &score);
-  g_autoptr(GPtrArray) names = NULL;
-  g_autoptr(GString) values = NULL;
+  g_autoptr (GPtrArray) names = NULL;
+  g_autoptr (GString) values = NULL;
   CsRuleResult result;
 
   if (rule == NULL)
@@ -92,13 +92,13 @@ cs_rules_why_not (CsModel *model, CsGroup *group, guint property, CsNode *node)
 
       g_string_append (values, i > 0 ? "; " : "");
       if (value != NULL)
-        g_string_append_printf (values, _("attribute “%s” is “%s”"), name, value);
+        g_string_append_printf (values, _ ("attribute “%s” is “%s”"), name, value);
       else
-        g_string_append_printf (values, _("attribute “%s” is not set"), name);
+        g_string_append_printf (values, _ ("attribute “%s” is not set"), name);
     }
   if (names->len == 0)
-    return g_strdup_printf (_("the rule “%s” excludes it"), rule);
-  return g_strdup_printf (_("the rule “%s” excludes it (%s)"), rule, values->str);
+    return g_strdup_printf (_ ("the rule “%s” excludes it"), rule);
+  return g_strdup_printf (_ ("the rule “%s” excludes it (%s)"), rule, values->str);
 }
 
 /* Returns: how much the `prefer` and `avoid` rules favor @node */

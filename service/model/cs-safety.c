@@ -90,8 +90,8 @@ cs_safety_find_unsafe (CsModel *model, CsGroup *group)
 {
   CsGroup *defined = group->clone != NULL ? group->clone : group;
   CsResource *unsafe = find_own_unsafe (defined);
-  g_autoptr(GPtrArray) groups = NULL;
-  g_autoptr(GHashTable) seen = NULL;
+  g_autoptr (GPtrArray) groups = NULL;
+  g_autoptr (GHashTable) seen = NULL;
 
   if (unsafe != NULL || !cs_group_links_has_any (model, defined))
     return unsafe;
@@ -128,7 +128,7 @@ cs_safety_has_left_running (const CsNode *node)
 guint
 cs_safety_count_owned (CsModel *model, const char *node, guint *n_others)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list_runnable (model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list_runnable (model, CS_OBJECT_GROUP);
   guint n_owned = 0, n_safe = 0;
 
   for (guint i = 0; i < groups->len; i++)

@@ -62,8 +62,8 @@ cs_schema_check_private (CsResourceType *type, const char *name, GVariant *value
       || !g_utf8_validate (name, -1, NULL))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_NAME,
-                   _("The name of a private property must be 1 to %d bytes long and must not contain “/”"),
-                      CLUSTER_RESOURCE_NAME_MAX);
+                   _ ("The name of a private property must be 1 to %d bytes long and must not contain “/”"),
+                   CLUSTER_RESOURCE_NAME_MAX);
       return FALSE;
     }
   if (!cs_value_check (name, value, error))
@@ -74,8 +74,8 @@ cs_schema_check_private (CsResourceType *type, const char *name, GVariant *value
   if (spec != NULL)
     return cs_property_check (spec, value, error);
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("Resource type “%s” has no property “%s”. To list its properties, run: cluster type show %s"),
-                  type->name, name, type->name);
+               _ ("Resource type “%s” has no property “%s”. To list its properties, run: cluster type show %s"),
+               type->name, name, type->name);
   return FALSE;
 }
 
@@ -83,7 +83,7 @@ cs_schema_check_private (CsResourceType *type, const char *name, GVariant *value
 gboolean
 cs_schema_check_private_size (CsOverlay *after, const char *object, GError **error)
 {
-  g_autoptr(GVariant) values = cs_overlay_get_private (after, object);
+  g_autoptr (GVariant) values = cs_overlay_get_private (after, object);
   const char *name;
   GVariantIter iter;
   GVariant *value;
@@ -96,8 +96,9 @@ cs_schema_check_private_size (CsOverlay *after, const char *object, GError **err
     return TRUE;
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-    _("The private properties would have %zu bytes, and the limit is %d. Keep large data in a file and store its path"),
-      size, CS_LIMIT_PRIVATE_BYTES);
+    _ (
+      "The private properties would have %zu bytes, and the limit is %d. Keep large data in a file and store its path"),
+    size, CS_LIMIT_PRIVATE_BYTES);
   return FALSE;
 }
 
@@ -114,11 +115,11 @@ refuse_unknown (CsModel *model, const CsKey *parts, GError **error)
       if (g_ascii_strncasecmp (known, parts->property, strlen (parts->property)) != 0)
         continue;
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("A %s has no property “%s”. The closest name is %s"), kind, parts->property, known);
+                   _ ("A %s has no property “%s”. The closest name is %s"), kind, parts->property, known);
       return FALSE;
     }
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("A %s has no property “%s”"), kind, parts->property);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("A %s has no property “%s”"), kind,
+               parts->property);
   return FALSE;
 }
 

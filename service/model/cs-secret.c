@@ -41,7 +41,7 @@ is_marked (const CsSecretRules *rules, const char *name)
     return TRUE;
   for (gsize i = 0; rules->marks != NULL && i < g_variant_n_children (rules->marks); i++)
     {
-      g_autoptr(GVariant) mark = g_variant_get_child_value (rules->marks, i);
+      g_autoptr (GVariant) mark = g_variant_get_child_value (rules->marks, i);
 
       if (g_ascii_strcasecmp (g_variant_get_string (mark, NULL), name) == 0)
         return TRUE;
@@ -207,7 +207,7 @@ unmask_cb (const char *name, const char *text, gpointer user_data)
 GVariant *
 cs_secret_unmask (GVariant *value, GVariant *stored)
 {
-  g_autoptr(GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
   Visit visit = { .stored = stored, .texts = texts };
 
   return cs_entries_map (value, unmask_cb, &visit);
@@ -346,7 +346,7 @@ cover_spellings (const char *message, const char *secret, char *covered)
 {
   g_autofree char *escaped = g_uri_escape_string (secret, NULL, FALSE);
   g_autofree char *unescaped = g_uri_unescape_string (secret, NULL);
-  g_autoptr(GString) quoted = g_string_new (secret);
+  g_autoptr (GString) quoted = g_string_new (secret);
 
   g_string_replace (quoted, "\\", "\\\\", 0);
   g_string_replace (quoted, "\"", "\\\"", 0);
@@ -381,7 +381,7 @@ cs_secret_scrub (const char *message, GPtrArray *texts)
   cs_password_cover (message, covered);
   for (guint i = 0; texts != NULL && i < texts->len; i++)
     {
-      g_auto(GStrv) lines = g_strsplit (texts->pdata[i], "\n", -1);
+      g_auto (GStrv) lines = g_strsplit (texts->pdata[i], "\n", -1);
 
       for (guint j = 0; lines[j] != NULL; j++)
         cover_spellings (message, lines[j], covered);

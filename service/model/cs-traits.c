@@ -55,7 +55,7 @@ static gboolean
 holds (const CsResource *resource, const char *term)
 {
   const char *equals = strchr (term, '=');
-  g_auto(GStrv) patterns = NULL;
+  g_auto (GStrv) patterns = NULL;
   const char *value;
 
   if (equals == NULL)
@@ -72,7 +72,7 @@ gboolean
 cs_resource_has_trait (const CsResource *resource, const char *trait)
 {
   const char *text = cs_resource_get_trait (resource, trait);
-  g_auto(GStrv) terms = NULL;
+  g_auto (GStrv) terms = NULL;
 
   if (text == NULL || strchr (text, ';') == NULL)
     return text != NULL && holds (resource, text);

@@ -184,7 +184,7 @@ apply_change (CsTrial *self, const CsChange *change)
 gboolean
 cs_trial_apply (CsTrial *self, CsTransaction *change)
 {
-  g_autoptr(GPtrArray) changed = g_ptr_array_new ();
+  g_autoptr (GPtrArray) changed = g_ptr_array_new ();
   CsApplied applied = { .index = self->model->revision + 1, .changes = changed };
 
   for (guint i = 0; i < change->changes->len; i++)

@@ -65,31 +65,31 @@ cs_usage_check (const CsUsage *before, const CsUsage *after, GError **error)
     const char *what;
     gint64 before, after, limit;
   } rows[] = {
-    { N_("number of resources"), before->objects[CS_OBJECT_RESOURCE], after->objects[CS_OBJECT_RESOURCE],
-          CS_LIMIT_RESOURCES },
-      { N_("number of groups"), before->objects[CS_OBJECT_GROUP], after->objects[CS_OBJECT_GROUP], CS_LIMIT_GROUPS },
-        { N_("number of alerts"), before->objects[CS_OBJECT_ALERT], after->objects[CS_OBJECT_ALERT], CS_LIMIT_ALERTS },
-          { N_("number of fence devices"), before->objects[CS_OBJECT_FENCE_DEVICE],
-                after->objects[CS_OBJECT_FENCE_DEVICE], CS_LIMIT_FENCE_DEVICES },
-            { N_("number of resource types"), before->objects[CS_OBJECT_RESOURCE_TYPE],
-                  after->objects[CS_OBJECT_RESOURCE_TYPE], CS_LIMIT_RESOURCE_TYPES },
-              { N_("size of the configuration in bytes"), before->configuration_bytes, after->configuration_bytes,
-                    CS_LIMIT_CONFIGURATION_BYTES },
-                { N_("size of the object list in bytes"), get_listing_bytes (before), get_listing_bytes (after),
-                      CS_LIMIT_LISTING_BYTES },
-                  { N_("size of the application data in bytes"), before->application_bytes, after->application_bytes,
-                        CS_LIMIT_APPLICATION_BYTES },
-                    { N_("number of application keys"), before->application_keys, after->application_keys,
-                          CS_LIMIT_APPLICATION_KEYS },
-                  };
+    { N_ ("number of resources"), before->objects[CS_OBJECT_RESOURCE], after->objects[CS_OBJECT_RESOURCE],
+      CS_LIMIT_RESOURCES },
+    { N_ ("number of groups"), before->objects[CS_OBJECT_GROUP], after->objects[CS_OBJECT_GROUP], CS_LIMIT_GROUPS },
+    { N_ ("number of alerts"), before->objects[CS_OBJECT_ALERT], after->objects[CS_OBJECT_ALERT], CS_LIMIT_ALERTS },
+    { N_ ("number of fence devices"), before->objects[CS_OBJECT_FENCE_DEVICE], after->objects[CS_OBJECT_FENCE_DEVICE],
+      CS_LIMIT_FENCE_DEVICES },
+    { N_ ("number of resource types"), before->objects[CS_OBJECT_RESOURCE_TYPE],
+      after->objects[CS_OBJECT_RESOURCE_TYPE], CS_LIMIT_RESOURCE_TYPES },
+    { N_ ("size of the configuration in bytes"), before->configuration_bytes, after->configuration_bytes,
+      CS_LIMIT_CONFIGURATION_BYTES },
+    { N_ ("size of the object list in bytes"), get_listing_bytes (before), get_listing_bytes (after),
+      CS_LIMIT_LISTING_BYTES },
+    { N_ ("size of the application data in bytes"), before->application_bytes, after->application_bytes,
+      CS_LIMIT_APPLICATION_BYTES },
+    { N_ ("number of application keys"), before->application_keys, after->application_keys, CS_LIMIT_APPLICATION_KEYS },
+  };
 
   for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
     {
       if (rows[i].after <= rows[i].limit || rows[i].after <= rows[i].before)
         continue;
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("The %s would be %" PRId64 ", and the limit is %" PRId64 ". Nothing was changed. Delete unused entries first"),
-                      _(rows[i].what), rows[i].after, rows[i].limit);
+                   _ ("The %s would be %" PRId64 ", and the limit is %" PRId64
+                      ". Nothing was changed. Delete unused entries first"),
+                   _ (rows[i].what), rows[i].after, rows[i].limit);
       return FALSE;
     }
   return TRUE;

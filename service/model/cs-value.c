@@ -66,7 +66,7 @@ examine (GVariant *value, guint depth)
     return FAULT_DEPTH;
   for (gsize i = 0; i < g_variant_n_children (value) && fault == FAULT_NONE; i++)
     {
-      g_autoptr(GVariant) child = g_variant_get_child_value (value, i);
+      g_autoptr (GVariant) child = g_variant_get_child_value (value, i);
 
       if (is_variant)
         fault = examine_signature (g_variant_get_type_string (child), depth + 1);
@@ -100,16 +100,17 @@ cs_value_check (const char *name, GVariant *value, GError **error)
 
   if (size > CS_TREE_VALUE_MAX)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("The value of %s has %zu bytes, and the limit is %d. Keep large data in a file and store its path"),
-                    name, size, CS_TREE_VALUE_MAX);
+                 _ ("The value of %s has %zu bytes, and the limit is %d. Keep large data in a file and store its path"),
+                 name, size, CS_TREE_VALUE_MAX);
   else if (fault == FAULT_DEPTH)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("The value of %s is nested deeper than the limit of %d levels"), name, CS_LIMIT_VALUE_DEPTH);
+                 _ ("The value of %s is nested deeper than the limit of %d levels"), name, CS_LIMIT_VALUE_DEPTH);
   else if (fault == FAULT_TYPE)
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-      _("The value of %s has a type that D-Bus cannot carry: a maybe, a handle, an empty or very long tuple, or a dictionary entry outside a dictionary"),
-        name);
+      _ (
+        "The value of %s has a type that D-Bus cannot carry: a maybe, a handle, an empty or very long tuple, or a dictionary entry outside a dictionary"),
+      name);
   else
     return TRUE;
   return FALSE;

@@ -192,6 +192,6 @@ cs_replica_hear_fork (CsReplica *self, CsPeer *peer, const CsMessage *message)
   peer->fork.verdict = verdict;
   cs_replica_fail (
     self, TRUE,
-    g_strdup (_("it has committed changes that most nodes lack, probably because machines were restored "
-                               "from backups. The cluster continues without these changes")));
+    g_strdup (_ ("it has committed changes that most nodes lack, probably because machines were restored "
+                 "from backups. The cluster continues without these changes")));
 }

@@ -138,7 +138,7 @@ append_departure (CsReplica *self, guint32 node)
     }
   cs_transaction_add_event (
     change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "node-left", CS_PATH_ROOT "/Cluster", "", NULL, NULL,
-                          _("The other node was shut down cleanly and had no newer data, so this node starts alone")));
+                          _ ("The other node was shut down cleanly and had no newer data, so this node starts alone")));
   cs_replica_append_own (self, CS_ENTRY_UPDATE, cs_transaction_to_variant (change));
 }
 

@@ -28,7 +28,7 @@ cs_node_candidate_has_come (CsNode *node)
 static gboolean
 are_others_up (CsNodeCandidate *self, CsModel *model, GError **error)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len; i++)
     {
@@ -38,12 +38,12 @@ are_others_up (CsNodeCandidate *self, CsModel *model, GError **error)
         continue;
       if (cs_node_candidate_has_come (node))
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NODE_DOWN,
-                     _("Node “%s” is not up, so it would not learn about the new node. Start it or evict it first"),
-                        cs_node_get_name (node));
+                     _ ("Node “%s” is not up, so it would not learn about the new node. Start it or evict it first"),
+                     cs_node_get_name (node));
       else
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                     _("Node “%s” was added earlier and has not joined yet. Join it or evict it first"),
-                        cs_node_get_name (node));
+                     _ ("Node “%s” was added earlier and has not joined yet. Join it or evict it first"),
+                     cs_node_get_name (node));
       return FALSE;
     }
   return TRUE;
@@ -62,7 +62,7 @@ is_isolated (GPtrArray *nodes)
 static gboolean
 fits (CsNodeCandidate *self, CsNodeList *list, GError **error)
 {
-  g_autoptr(CsCorosyncConf) conf = cs_node_list_make (list);
+  g_autoptr (CsCorosyncConf) conf = cs_node_list_make (list);
   g_autofree char *corosync_name = cs_setup_token_get_corosync_name (self->name, "node-new");
 
   if (self->replaced != NULL)
@@ -129,32 +129,32 @@ is_waiting (CsNodeCandidate *self, CsNode *node)
 gboolean
 cs_node_candidate_read (CsNodeCandidate *self, CsModel *model, CsNodeList *list, CsRequest *request, GError **error)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   CsNode *node = read_arguments (self, model, request);
 
   self->waiting = node != NULL && is_waiting (self, node) ? node : NULL;
   self->replaced = is_replace (request) && self->waiting == NULL ? node : NULL;
   self->is_in_place = self->replaced != NULL && nodes->len == 1;
   if (is_replace (request) && node == NULL)
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The node is no longer in the cluster"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("The node is no longer in the cluster"));
   else if (self->replaced != NULL && node->is_local && !self->is_in_place)
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-      _("“%s” is this machine, which cannot issue a join token while it leaves the cluster. Run the same command on "
-        "another node"),
-         self->name);
+      _ ("“%s” is this machine, which cannot issue a join token while it leaves the cluster. Run the same command on "
+         "another node"),
+      self->name);
   else if (node != NULL && self->waiting == NULL && self->replaced == NULL)
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-      _("name: A node named “%1$s” already exists. A machine joins under its host name unless you choose another name "
-        "with --node. To replace that node with this machine, first run: cluster node replace %1$s"),
-         self->name);
+      _ ("name: A node named “%1$s” already exists. A machine joins under its host name unless you choose another name "
+         "with --node. To replace that node with this machine, first run: cluster node replace %1$s"),
+      self->name);
   else if (may_speak (self, list, error) && are_others_up (self, model, error))
     return self->waiting != NULL || fits (self, list, error);
   if (self->replaced != NULL && is_isolated (nodes) && g_variant_lookup (self->given, "Addresses", "as", NULL))
     g_prefix_error_literal (
-      error, _("No other node is reachable. If all nodes have new addresses, list them all, on each node: "
-                                     "“cluster node set-address NODE=ADDRESS…”. "));
+      error, _ ("No other node is reachable. If all nodes have new addresses, list them all, on each node: "
+                "“cluster node set-address NODE=ADDRESS…”. "));
   return FALSE;
 }
 

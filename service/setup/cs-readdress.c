@@ -72,12 +72,12 @@ read_word (CsReaddress *self, const char *word, GHashTable *given, GError **erro
   g_autofree char *id = name != NULL ? cs_model_find (self->model, CS_OBJECT_NODE, name) : NULL;
 
   if (equals == NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("“%s” does not have the form NODE=ADDRESS"), word);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("“%s” does not have the form NODE=ADDRESS"),
+                 word);
   else if (id == NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The cluster has no node “%s”"), name);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("The cluster has no node “%s”"), name);
   else if (!g_hash_table_insert (given, cs_model_get_node (self->model, id), g_strsplit (equals + 1, ",", -1)))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("%s is listed twice"), name);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("%s is listed twice"), name);
   else
     return TRUE;
   return FALSE;
@@ -90,18 +90,19 @@ check_node (CsReaddress *self, CsNode *node, char **addresses, gboolean has_comp
 
   if (addresses == NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("Node “%s” is missing. List every node, also those that keep their addresses"),
-                    cs_node_get_name (node));
+                 _ ("Node “%s” is missing. List every node, also those that keep their addresses"),
+                 cs_node_get_name (node));
   else if (g_strv_length (addresses) != n_networks)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("Node “%s” needs one address for each cluster network (%u), separated by commas"),
-                    cs_node_get_name (node), n_networks);
+                 _ ("Node “%s” needs one address for each cluster network (%u), separated by commas"),
+                 cs_node_get_name (node), n_networks);
   else if (has_company && node->is_up && !is_running_with (self, get_number (node), (const char *const *) addresses))
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-      _("Node “%s” is in contact with other nodes, and new addresses would separate them. Run “cluster cluster shutdown” "
-                   "first. Then, on one node after the other, start clusterd and repeat this command"),
-        cs_node_get_name (node));
+      _ (
+        "Node “%s” is in contact with other nodes, and new addresses would separate them. Run “cluster cluster shutdown” "
+        "first. Then, on one node after the other, start clusterd and repeat this command"),
+      cs_node_get_name (node));
   else
     return TRUE;
   return FALSE;
@@ -155,13 +156,13 @@ check_request (CsReaddress *self, CsRequest *request, GError **error)
   const char *name = cs_model_get_name (self->model, CS_OBJECT_CLUSTER, "");
 
   if (request->plan)
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("This operation has no dry run"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _ ("This operation has no dry run"));
   else if (g_strcmp0 (request->confirm, name) != 0)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFIRMATION_NEEDED,
-                 _("This restarts Corosync. To confirm, pass the cluster name: --confirm=%s"), name);
+                 _ ("This restarts Corosync. To confirm, pass the cluster name: --confirm=%s"), name);
   else if (self->request != NULL)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY,
-                         _("This machine is already being set up. Try again when that has finished"));
+                         _ ("This machine is already being set up. Try again when that has finished"));
   else
     return TRUE;
   return FALSE;
@@ -173,7 +174,7 @@ make_change (CsReaddress *self)
   g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   CsTransaction *change = cs_transaction_new ();
 
-  change->summary = g_strdup (_("Addresses of the nodes changed"));
+  change->summary = g_strdup (_ ("Addresses of the nodes changed"));
   for (guint i = 0; i < nodes->len; i++)
     {
       CsNode *node = nodes->pdata[i];
@@ -188,7 +189,7 @@ make_change (CsReaddress *self)
       cs_tree_lookup (cs_model_get_tree (self->model), key, &revision);
       cs_transaction_add_condition (change, CS_CONDITION_REVISION, key, NULL, revision);
       cs_transaction_set (change, key, g_variant_new_strv (running, -1));
-      message = g_strdup_printf (_("Addresses of node “%s” changed"), cs_node_get_name (node));
+      message = g_strdup_printf (_ ("Addresses of node “%s” changed"), cs_node_get_name (node));
       cs_transaction_add_event (change, cs_event_new (g_get_real_time (), CS_EVENT_NOTICE, "node-readdressed",
                                                       node->path, cs_node_get_name (node), NULL, NULL, message));
     }

@@ -104,8 +104,8 @@ static void
 answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   CsTaskRunner *self = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) answer = cs_setup_client_call_finish (result, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) answer = cs_setup_client_call_finish (result, &error);
   const char *failure = NULL;
   CsTask task;
 
@@ -148,7 +148,7 @@ start (CsTaskRunner *self, CsTask *task)
 
   if (node == NULL
       || (task->kind != CS_TASK_DOWNLOAD && !cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED)))
-    finish (self, task, _("The node was resumed before this step began"));
+    finish (self, task, _ ("The node was resumed before this step began"));
   else
     ask (self, task->kind == CS_TASK_REBOOT ? "reboot" : "start-command", task);
 }
@@ -159,11 +159,11 @@ advance (CsTaskRunner *self, CsTask *task)
   gboolean has_rebooted = *task->boot_id != '\0' && !g_str_equal (task->boot_id, self->boot_id);
 
   if (self->setup_socket == NULL)
-    finish (self, task, _("A cluster service that was started with --state-dir cannot update its machine"));
+    finish (self, task, _ ("A cluster service that was started with --state-dir cannot update its machine"));
   else if (has_rebooted && task->kind == CS_TASK_REBOOT)
     finish (self, task, "");
   else if (has_rebooted && task->state == CS_TASK_ORDERED)
-    finish (self, task, _("The node rebooted before the command started"));
+    finish (self, task, _ ("The node rebooted before the command started"));
   else if (task->state == CS_TASK_ORDERED)
     claim (self, task);
   else if (g_strcmp0 (self->to_start, task->id) == 0)
@@ -205,15 +205,15 @@ return_log (CsRequest *request, GVariant *answer)
   if (answer != NULL && g_variant_lookup (answer, "output", "&s", &output))
     cs_request_return (request, g_variant_new ("(s)", output));
   else
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("No update command has run on this node"));
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _ ("No update command has run on this node"));
 }
 
 static void
 log_read_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(CsRequest) request = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) answer = cs_setup_client_call_finish (result, &error);
+  g_autoptr (CsRequest) request = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) answer = cs_setup_client_call_finish (result, &error);
 
   if (answer != NULL)
     return_log (request, answer);

@@ -32,7 +32,7 @@ timeout_cb (gpointer user_data)
 static void
 queried_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GFileInfo) info = g_file_query_info_finish (G_FILE (source), result, NULL);
+  g_autoptr (GFileInfo) info = g_file_query_info_finish (G_FILE (source), result, NULL);
   g_autofree Check *check = user_data;
   guint owner = info != NULL && g_file_info_get_file_type (info) == G_FILE_TYPE_DIRECTORY
                   ? g_file_info_get_attribute_uint32 (info, G_FILE_ATTRIBUTE_UNIX_UID)
@@ -43,9 +43,9 @@ queried_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   if (is_waiting && owner != 0 && owner != geteuid ())
     cs_request_return_new_error (
       check->request, CLUSTER_ERROR_INVALID_ARGUMENT,
-      _("%s does not belong to root. Checkpoints are for configuration, not for data that a "
-                                   "service writes. Put such data on a shared disk"),
-         g_file_peek_path (G_FILE (source)));
+      _ ("%s does not belong to root. Checkpoints are for configuration, not for data that a "
+         "service writes. Put such data on a shared disk"),
+      g_file_peek_path (G_FILE (source)));
   else if (is_waiting)
     check->pass (check->request, check->service);
   cs_request_unref (check->request);
@@ -57,7 +57,7 @@ void
 cs_checkpoint_check_new_path (CsRequest *request, CsForwardHandle pass, GObject *service)
 {
   Check *check = g_new (Check, 1);
-  g_autoptr(GFile) file = NULL;
+  g_autoptr (GFile) file = NULL;
   const char *path;
 
   g_variant_get (request->parameters, "(&s)", &path);

@@ -18,11 +18,11 @@ answer (CsNodeRound *round)
   for (guint i = 0; i < round->nodes->len; i++)
     {
       CsRoundNode *node = round->nodes->pdata[i];
-      g_autoptr(GArray) differences = cs_drift_compare (round->reference->facts, node->facts, round->accepted);
+      g_autoptr (GArray) differences = cs_drift_compare (round->reference->facts, node->facts, round->accepted);
 
       if (!cs_drift_can_compare (round->reference->facts, node->facts))
-        cs_node_round_warn (round, _("Node “%s” was left out: %s"), node->name,
-                                      _("its settings or its cluster key are being changed"));
+        cs_node_round_warn (round, _ ("Node “%s” was left out: %s"), node->name,
+                            _ ("its settings or its cluster key are being changed"));
       else
         g_variant_builder_add (&nodes, "o", node->path);
       for (guint j = 0; j < differences->len; j++)
@@ -53,8 +53,8 @@ read_texts (CsNodeRound *round)
   if (round->nodes->len == 0)
     {
       cs_request_return_new_error (round->request, CLUSTER_ERROR_NODE_DOWN,
-                                   _("No possible owner of “%s” has answered. %s"), round->name,
-                                      round->warnings->len > 0 ? (char *) round->warnings->pdata[0] : "");
+                                   _ ("No possible owner of “%s” has answered. %s"), round->name,
+                                   round->warnings->len > 0 ? (char *) round->warnings->pdata[0] : "");
       return;
     }
   if (round->reference == NULL)
@@ -73,8 +73,8 @@ list_facts (CsNodeRound *round)
       cs_round_add_preview (node, FALSE);
       if (node->error != NULL && !g_error_matches (node->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
         {
-          cs_node_round_warn (round, _("The checkpoints of %s were not compared: %s"), node->name,
-                                        node->error->message);
+          cs_node_round_warn (round, _ ("The checkpoints of %s were not compared: %s"), node->name,
+                              node->error->message);
           round->is_incomplete = TRUE;
         }
       cs_node_round_ask (node, "list", g_variant_new_parsed ("{'dated': <true>}"));

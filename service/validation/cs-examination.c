@@ -100,7 +100,7 @@ add_problem (Question *question, const char *property, const char *message)
 static gboolean
 is_reported (CsSubject *subject, const char *property)
 {
-  g_autoptr(GVariant) value = g_variant_lookup_value (subject->changed, property, NULL);
+  g_autoptr (GVariant) value = g_variant_lookup_value (subject->changed, property, NULL);
 
   return value != NULL
          && (!g_variant_is_of_type (value, G_VARIANT_TYPE_STRING)
@@ -125,14 +125,14 @@ static void
 module_answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   Question *question = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
-  g_autoptr(GVariant) problems =
-               output != NULL ? g_variant_lookup_value (output, "problems", G_VARIANT_TYPE ("aa{sv}")) : NULL;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
+  g_autoptr (GVariant) problems =
+    output != NULL ? g_variant_lookup_value (output, "problems", G_VARIANT_TYPE ("aa{sv}")) : NULL;
 
   for (gsize i = 0; problems != NULL && i < g_variant_n_children (problems); i++)
     {
-      g_autoptr(GVariant) problem = g_variant_get_child_value (problems, i);
+      g_autoptr (GVariant) problem = g_variant_get_child_value (problems, i);
       const char *property, *message;
 
       if (g_variant_lookup (problem, "property", "&s", &property)
@@ -167,13 +167,13 @@ static gboolean
 check_parameters (Question *question, GVariant *rows)
 {
   CsSubject *subject = question->subject;
-  g_autoptr(GHashTable) all = new_table (subject->values);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GHashTable) all = new_table (subject->values);
+  g_autoptr (GError) error = NULL;
 
   for (gsize i = 0; i < g_variant_n_children (subject->changed); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (subject->changed, i);
-      g_autoptr(GVariant) one = g_variant_ref_sink (g_variant_new_array (NULL, &entry, 1)), value = NULL;
+      g_autoptr (GVariant) entry = g_variant_get_child_value (subject->changed, i);
+      g_autoptr (GVariant) one = g_variant_ref_sink (g_variant_new_array (NULL, &entry, 1)), value = NULL;
       const char *name;
 
       g_variant_get (entry, "{&sv}", &name, &value);
@@ -189,9 +189,9 @@ static gboolean
 check_removals (Question *question, GVariant *rows)
 {
   CsSubject *subject = question->subject;
-  g_autoptr(GHashTable) kept = new_table (subject->values), all = new_table (subject->former);
-  g_autoptr(GPtrArray) removed = g_ptr_array_new ();
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GHashTable) kept = new_table (subject->values), all = new_table (subject->former);
+  g_autoptr (GPtrArray) removed = g_ptr_array_new ();
+  g_autoptr (GError) error = NULL;
   GVariantIter iter;
   const char *name;
 
@@ -217,7 +217,7 @@ drop_secret_rows (GVariant *rows)
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("aa{sv}"));
   for (gsize i = 0; i < g_variant_n_children (rows); i++)
     {
-      g_autoptr(GVariant) row = g_variant_get_child_value (rows, i);
+      g_autoptr (GVariant) row = g_variant_get_child_value (rows, i);
       g_autofree const char **flags = NULL;
 
       if (!g_variant_lookup (row, "flags", "^a&s", &flags) || !g_strv_contains (flags, "secret"))
@@ -230,9 +230,9 @@ static void
 check_levels (Question *question, GVariant *schema, GVariant *rows)
 {
   CsSubject *subject = question->subject;
-  g_autoptr(GVariant) visible = drop_secret_rows (rows);
+  g_autoptr (GVariant) visible = drop_secret_rows (rows);
   gboolean is_shared = subject->shared_level_key != NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (!cs_fence_check_actions (subject->examiner, schema, is_shared, &error))
     add_problem (question, "", error->message)->key =
@@ -252,9 +252,9 @@ static void
 agent_answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer user_data)
 {
   Question *question = user_data;
-  g_autoptr(GVariant) schema = result != NULL ? g_variant_get_child_value (result, 0) : NULL;
-  g_autoptr(GVariant) rows =
-               schema != NULL ? g_variant_lookup_value (schema, "properties", G_VARIANT_TYPE ("aa{sv}")) : NULL;
+  g_autoptr (GVariant) schema = result != NULL ? g_variant_get_child_value (result, 0) : NULL;
+  g_autoptr (GVariant) rows =
+    schema != NULL ? g_variant_lookup_value (schema, "properties", G_VARIANT_TYPE ("aa{sv}")) : NULL;
   const char *why;
 
   if (question->subject->needs_examiner && schema != NULL && g_variant_lookup (schema, "unusable", "&s", &why))
@@ -270,7 +270,7 @@ static void
 ask (Examination *self, CsSubject *subject)
 {
   Question *question = g_new0 (Question, 1);
-  g_autoptr(CsRequest) request = NULL;
+  g_autoptr (CsRequest) request = NULL;
 
   *question = (Question){ self, subject };
   self->busy++;

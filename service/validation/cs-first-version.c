@@ -13,8 +13,8 @@
 static void
 append (GVariantDict *plan, const char *key, GVariant *more)
 {
-  g_autoptr(GVariant) owned = g_variant_ref_sink (more);
-  g_autoptr(GVariant) before = g_variant_dict_lookup_value (plan, key, g_variant_get_type (more));
+  g_autoptr (GVariant) owned = g_variant_ref_sink (more);
+  g_autoptr (GVariant) before = g_variant_dict_lookup_value (plan, key, g_variant_get_type (more));
   GVariant *const lists[] = { before, owned };
   GVariantBuilder all;
 
@@ -22,7 +22,7 @@ append (GVariantDict *plan, const char *key, GVariant *more)
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     for (gsize j = 0; lists[i] != NULL && j < g_variant_n_children (lists[i]); j++)
       {
-        g_autoptr(GVariant) item = g_variant_get_child_value (lists[i], j);
+        g_autoptr (GVariant) item = g_variant_get_child_value (lists[i], j);
 
         g_variant_builder_add_value (&all, item);
       }
@@ -32,9 +32,9 @@ append (GVariantDict *plan, const char *key, GVariant *more)
 static void
 answer (CsNodeRound *round)
 {
-  g_autoptr(GVariant) result = g_variant_get_child_value (round->held, 1);
-  g_autoptr(GVariant) before = g_variant_lookup_value (result, "plan", G_VARIANT_TYPE_VARDICT);
-  g_auto(GVariantDict) plan = G_VARIANT_DICT_INIT (before);
+  g_autoptr (GVariant) result = g_variant_get_child_value (round->held, 1);
+  g_autoptr (GVariant) before = g_variant_lookup_value (result, "plan", G_VARIANT_TYPE_VARDICT);
+  g_auto (GVariantDict) plan = G_VARIANT_DICT_INIT (before);
 
   append (&plan, "steps",
           g_variant_new_array (G_VARIANT_TYPE ("(sossu)"), (GVariant **) round->steps->pdata, round->steps->len));
@@ -51,12 +51,12 @@ answer (CsNodeRound *round)
 static void
 plan_copies (CsNodeRound *round)
 {
-  g_autoptr(GPtrArray) stale = g_ptr_array_new ();
+  g_autoptr (GPtrArray) stale = g_ptr_array_new ();
 
   for (guint i = 0; i < round->nodes->len; i++)
     {
       CsRoundNode *node = round->nodes->pdata[i];
-      g_autoptr(GArray) differences = cs_drift_compare (round->reference->facts, node->facts, NULL);
+      g_autoptr (GArray) differences = cs_drift_compare (round->reference->facts, node->facts, NULL);
       guint before = round->steps->len;
 
       for (guint j = 0; j < differences->len; j++)
@@ -87,8 +87,9 @@ warn_of_packages (CsNodeRound *round)
         {
           cs_node_round_warn (
             round,
-            _("%s belongs to a package, and the checkpoint would replace it with the version of another node. Keep your own files in /etc"),
-              packaged[i]);
+            _ (
+              "%s belongs to a package, and the checkpoint would replace it with the version of another node. Keep your own files in /etc"),
+            packaged[i]);
           return;
         }
 }

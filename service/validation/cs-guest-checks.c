@@ -15,8 +15,8 @@
 GHashTable *
 cs_guest_checks_map_disks (CsEngine *engine)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (cs_engine_get_model (engine), CS_OBJECT_RESOURCE);
-  g_autoptr(GPtrArray) nodes = cs_model_list (cs_engine_get_model (engine), CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) resources = cs_model_list (cs_engine_get_model (engine), CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (cs_engine_get_model (engine), CS_OBJECT_NODE);
   GHashTable *writers = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_ptr_array_unref);
   CsReviewItem item;
 
@@ -49,8 +49,8 @@ cs_guest_checks_compare_disk (GHashTable *writers,
 
       if (g_str_equal (other, guest))
         continue;
-      message = g_strdup_printf (_("“%s” and “%s” have the same writable disk “%s”, so running both corrupts it"),
-                                    guest, other, name);
+      message = g_strdup_printf (_ ("“%s” and “%s” have the same writable disk “%s”, so running both corrupts it"),
+                                 guest, other, name);
       if (!g_ptr_array_find_with_equal_func (messages, message, g_str_equal, NULL))
         g_ptr_array_add (messages, g_steal_pointer (&message));
     }
@@ -63,7 +63,7 @@ check_disks (CsEngine *engine,
              GHashTable *writers,
              GVariantBuilder *findings)
 {
-  g_autoptr(GPtrArray) messages = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) messages = g_ptr_array_new_with_free_func (g_free);
   CsReviewItem item;
 
   for (guint i = 0; i < nodes->len; i++)
@@ -73,8 +73,8 @@ check_disks (CsEngine *engine,
   for (guint i = 0; i < messages->len; i++)
     cs_validate_find (
       findings, resource->path, "error",
-      _("Give each guest its own disk. If the guests coordinate their writes, mark the disk as shareable."), "%s",
-         (const char *) messages->pdata[i]);
+      _ ("Give each guest its own disk. If the guests coordinate their writes, mark the disk as shareable."), "%s",
+      (const char *) messages->pdata[i]);
 }
 
 /* @only_object (nullable) is the path of the one resource or group to report on. */
@@ -82,9 +82,9 @@ void
 cs_guest_checks_add (CsEngine *engine, const char *only_object, GVariantBuilder *findings)
 {
   CsModel *model = cs_engine_get_model (engine);
-  g_autoptr(GPtrArray) resources = cs_model_list (model, CS_OBJECT_RESOURCE);
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
-  g_autoptr(GHashTable) writers = cs_guest_checks_map_disks (engine);
+  g_autoptr (GPtrArray) resources = cs_model_list (model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GHashTable) writers = cs_guest_checks_map_disks (engine);
 
   for (guint i = 0; i < resources->len; i++)
     {

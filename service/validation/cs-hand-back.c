@@ -112,7 +112,7 @@ answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer
 static void
 call (HandBack *self, const Copy *copy, const char *method, GVariant *parameters, GVariant *options, Step next)
 {
-  g_autoptr(CsRequest) request = cs_request_new (
+  g_autoptr (CsRequest) request = cs_request_new (
     copy != NULL ? CS_OBJECT_RESOURCE : CS_OBJECT_GROUP, copy != NULL ? copy->id : self->request->object_id,
     copy != NULL ? "org.cluster.Resource" : "org.cluster.Group", method, parameters, options, answered_cb, self);
 
@@ -132,8 +132,9 @@ fail (HandBack *self)
   if (self->is_maintained)
     cs_request_return_new_error (
       self->request, CLUSTER_ERROR_FAILED,
-      _("%s. Group “%s” is now in maintenance mode. Repeat the command, or keep the group with: cluster maintenance off %s"),
-        self->error->message, self->name, CS_WORD (self->name));
+      _ (
+        "%s. Group “%s” is now in maintenance mode. Repeat the command, or keep the group with: cluster maintenance off %s"),
+      self->error->message, self->name, CS_WORD (self->name));
   else
     cs_request_return_error (self->request, self->error);
 }
@@ -149,12 +150,12 @@ add_copy (HandBack *self, CsResource *resource)
     return TRUE;
   if (!node->is_up && resource->state != CS_RESOURCE_OFFLINE)
     g_set_error (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_NODE_DOWN,
-                 _("“%s” may be running on node “%s”, which is unreachable. Try again when it is up"), name,
-                    cs_node_get_name (node));
+                 _ ("“%s” may be running on node “%s”, which is unreachable. Try again when it is up"), name,
+                 cs_node_get_name (node));
   else if (cs_ownership_is_moving (resource->group)
            || (resource->state != CS_RESOURCE_ONLINE && !cs_resource_state_is_down (resource->state)))
     g_set_error (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                 _("“%s” is starting, stopping or moving. Try again when that has finished"), name);
+                 _ ("“%s” is starting, stopping or moving. Try again when that has finished"), name);
   else if (resource->is_role)
     return TRUE;
   else if (resource->state == CS_RESOURCE_ONLINE)
@@ -167,8 +168,8 @@ add_copy (HandBack *self, CsResource *resource)
     }
   else
     g_ptr_array_add (self->warnings,
-                     g_strdup_printf (_("“%s” is not online on node “%s”, so its start at boot is not restored"), name,
-                                         cs_node_get_name (node)));
+                     g_strdup_printf (_ ("“%s” is not online on node “%s”, so its start at boot is not restored"), name,
+                                      cs_node_get_name (node)));
   return self->error == NULL;
 }
 
@@ -204,7 +205,7 @@ static void
 examine_providers (HandBack *self, CsGroup *group)
 {
   const GArray *links = cs_group_links_get (self->model, group);
-  g_autoptr(GHashTable) seen = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
 
   self->is_at_boot = !needs_storage (self->model, group, seen);
   for (guint i = 0; i < links->len; i++)
@@ -213,8 +214,8 @@ examine_providers (HandBack *self, CsGroup *group)
 
       if (provider != NULL)
         g_ptr_array_add (self->warnings,
-                         g_strdup_printf (_("Group “%s” stays in the cluster, and may move or stop without “%s”"),
-                                             cs_group_get_name (provider), self->name));
+                         g_strdup_printf (_ ("Group “%s” stays in the cluster, and may move or stop without “%s”"),
+                                          cs_group_get_name (provider), self->name));
     }
 }
 
@@ -225,8 +226,9 @@ check_probe_port (HandBack *self, guint port, const char *kind, const char *name
   if (port != 0)
     g_set_error (
       &self->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-      _("The probe port %u of “%s” would close, and the load balancer would stop sending clients. Let it probe the server's own port, and run: cluster %s set %s ProbePort=0"),
-        port, name, kind, CS_WORD (name));
+      _ (
+        "The probe port %u of “%s” would close, and the load balancer would stop sending clients. Let it probe the server's own port, and run: cluster %s set %s ProbePort=0"),
+      port, name, kind, CS_WORD (name));
   return port == 0;
 }
 
@@ -237,7 +239,7 @@ list_copies (HandBack *self)
 
   if (group == NULL)
     {
-      g_set_error (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("Group “%s” no longer exists"), self->name);
+      g_set_error (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("Group “%s” no longer exists"), self->name);
       return FALSE;
     }
   g_ptr_array_set_size (self->notes, 0);
@@ -324,14 +326,14 @@ take_lines (HandBack *self, const Copy *copy, const char *key, GPtrArray *into)
 
   g_variant_lookup (self->result, key, "^a&s", &lines);
   for (guint i = 0; lines != NULL && lines[i] != NULL; i++)
-    g_ptr_array_add (into, g_strdup_printf (_("“%s” on node “%s”: %s"), copy->name, copy->node, lines[i]));
+    g_ptr_array_add (into, g_strdup_printf (_ ("“%s” on node “%s”: %s"), copy->name, copy->node, lines[i]));
 }
 
 static void
 after_control (HandBack *self)
 {
   const Copy *copy = self->copies->pdata[0];
-  g_autoptr(GError) error = g_steal_pointer (&self->error);
+  g_autoptr (GError) error = g_steal_pointer (&self->error);
 
   if (error == NULL)
     {
@@ -343,12 +345,13 @@ after_control (HandBack *self)
   else if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
     g_set_error (
       &self->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-      _("“%s” cannot be left running on node “%s”: %s. If it has run since before an upgrade, restart or move it once. Otherwise, take it offline first"),
-        copy->name, copy->node, error->message);
+      _ (
+        "“%s” cannot be left running on node “%s”: %s. If it has run since before an upgrade, restart or move it once. Otherwise, take it offline first"),
+      copy->name, copy->node, error->message);
   else if (!self->is_maintained || !g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY)
            || ++self->retries > RETRIES_MAX)
     g_set_error (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                 _("“%s” cannot be left running on node “%s”: %s"), copy->name, copy->node, error->message);
+                 _ ("“%s” cannot be left running on node “%s”: %s"), copy->name, copy->node, error->message);
   if (self->error != NULL)
     fail (self);
   else
@@ -371,7 +374,7 @@ ask_next (HandBack *self)
     call (self, NULL, "SetMaintenance", g_variant_new ("(b)", TRUE), NULL, after_maintenance);
   else
     {
-      g_autofree char *summary = g_strdup_printf (_("Group “%s” deleted"), self->name);
+      g_autofree char *summary = g_strdup_printf (_ ("Group “%s” deleted"), self->name);
 
       add_step (self, "configure", "/", summary, "");
       return_plan (self);
@@ -387,19 +390,19 @@ check_dependents (CsModel *model, CsGroup *group, GError **error)
 
   if (name != NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_EMPTY,
-                 _("Group “%s” depends on “%s”. Hand it back first: cluster group delete %s --keep-running"), name,
-                    cs_group_get_name (group), CS_WORD (name));
+                 _ ("Group “%s” depends on “%s”. Hand it back first: cluster group delete %s --keep-running"), name,
+                 cs_group_get_name (group), CS_WORD (name));
   return name == NULL;
 }
 
 void
 cs_hand_back_begin (CsModel *model, CsRequest *request, CsForwardHandle carry_out, GObject *service)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   HandBack *self;
 
-  if (!cs_level_require (model, CS_LEVEL_6, _("Deleting a group that keeps running"), &error)
-                         || !check_dependents (model, cs_model_get_group (model, request->object_id), &error))
+  if (!cs_level_require (model, CS_LEVEL_6, _ ("Deleting a group that keeps running"), &error)
+      || !check_dependents (model, cs_model_get_group (model, request->object_id), &error))
     {
       cs_request_return_error (request, error);
       return;

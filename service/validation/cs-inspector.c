@@ -72,15 +72,15 @@ refuse (CsRequest *request, const CsProblem *problem)
   gboolean has_property = *problem->property != '\0';
   g_autofree char *key =
     g_strconcat (folder, problem->id, has_property ? "/private/" : "/Agent", problem->property, NULL);
-  g_autoptr(GError) error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                                          _("%s of “%s” is invalid: %s"), has_property ? problem->property : "Agent",
-                                             problem->name, problem->message);
+  g_autoptr (GError) error =
+    g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("%s of “%s” is invalid: %s"),
+                 has_property ? problem->property : "Agent", problem->name, problem->message);
 
   if (problem->key != NULL)
     {
       g_clear_error (&error);
-      g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("Fence device “%s”: %s"), problem->name, problem->message);
+      g_set_error (&error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("Fence device “%s”: %s"), problem->name,
+                   problem->message);
     }
   cs_request_refuse_key (request, problem->key != NULL ? problem->key : key, error);
 }
@@ -96,7 +96,7 @@ release_held (Inspection *self)
 static void
 change_examined_cb (GPtrArray *problems, gpointer user_data)
 {
-  g_autoptr(Inspection) self = user_data;
+  g_autoptr (Inspection) self = user_data;
   CsInspector *inspector = self->inspector;
 
   if (problems == NULL)
@@ -113,7 +113,7 @@ change_examined_cb (GPtrArray *problems, gpointer user_data)
 static void
 ports_polled_cb (const char *key, const GError *error, gpointer user_data)
 {
-  g_autoptr(Inspection) self = user_data;
+  g_autoptr (Inspection) self = user_data;
 
   if (g_cancellable_is_cancelled (self->cancellable))
     return;
@@ -145,8 +145,8 @@ static gboolean
 inspect_cb (CsRequest *request, CsOverlay *after, gpointer user_data)
 {
   CsInspector *self = user_data;
-  g_autoptr(GPtrArray) subjects = cs_subjects_of_change (self->model, after, request);
-  g_autoptr(GArray) ports = cs_probe_port_list_added (after);
+  g_autoptr (GPtrArray) subjects = cs_subjects_of_change (self->model, after, request);
+  g_autoptr (GArray) ports = cs_probe_port_list_added (after);
   Inspection *inspection;
 
   /* A backup cannot be edited. The list of problems reports a port that cannot be opened. */
@@ -172,9 +172,9 @@ render_problem (CsRequest *request, const CsProblem *problem)
 
   if (request->kind == CS_OBJECT_RESOURCE)
     return g_variant_new_parsed ("{'property': <%s>, 'what': <%s>, 'advice': <%s>}", problem->property,
-                                 problem->message, _("Correct the value."));
-  what = g_strdup_printf (_("%s of “%s” is invalid: %s"), problem->property, problem->name, problem->message);
-  advice = g_strdup_printf (_("Set a valid value: cluster resource set %s %s=VALUE"), quoted, problem->property);
+                                 problem->message, _ ("Correct the value."));
+  what = g_strdup_printf (_ ("%s of “%s” is invalid: %s"), problem->property, problem->name, problem->message);
+  advice = g_strdup_printf (_ ("Set a valid value: cluster resource set %s %s=VALUE"), quoted, problem->property);
   return g_variant_new_parsed ("{'object': <%o>, 'severity': <'error'>, 'what': <%s>, 'advice': <%s>}", path, what,
                                advice);
 }
@@ -182,7 +182,7 @@ render_problem (CsRequest *request, const CsProblem *problem)
 static void
 query_examined_cb (GPtrArray *problems, gpointer user_data)
 {
-  g_autoptr(Inspection) self = user_data;
+  g_autoptr (Inspection) self = user_data;
   const char *only_object = NULL;
   GVariantBuilder findings;
 
@@ -191,7 +191,7 @@ query_examined_cb (GPtrArray *problems, gpointer user_data)
   g_variant_builder_init (&findings, G_VARIANT_TYPE ("aa{sv}"));
   for (gsize i = 0; i < g_variant_n_children (self->answer); i++)
     {
-      g_autoptr(GVariant) finding = g_variant_get_child_value (self->answer, i);
+      g_autoptr (GVariant) finding = g_variant_get_child_value (self->answer, i);
 
       g_variant_builder_add_value (&findings, finding);
     }
@@ -208,10 +208,10 @@ static GPtrArray *
 choose_proposed (Inspection *self)
 {
   CsModel *model = self->inspector->model;
-  g_autoptr(GVariant) values = g_variant_get_child_value (self->request->parameters, 0);
+  g_autoptr (GVariant) values = g_variant_get_child_value (self->request->parameters, 0);
   g_autofree char *path = cs_path_build (CS_OBJECT_RESOURCE, self->request->object_id);
-  g_autoptr(CsTransaction) change = cs_transaction_new ();
-  g_autoptr(CsOverlay) after = NULL;
+  g_autoptr (CsTransaction) change = cs_transaction_new ();
+  g_autoptr (CsOverlay) after = NULL;
   GVariantIter iter;
   const char *name;
   GVariant *value;
@@ -234,7 +234,7 @@ choose_proposed (Inspection *self)
 static void
 engine_answered_cb (CsRequest *inner, GVariant *result, const GError *error, gpointer user_data)
 {
-  g_autoptr(Inspection) self = user_data;
+  g_autoptr (Inspection) self = user_data;
   const char *only_object = NULL;
 
   if (error != NULL || g_cancellable_is_cancelled (self->cancellable))
@@ -254,7 +254,7 @@ engine_answered_cb (CsRequest *inner, GVariant *result, const GError *error, gpo
 void
 cs_inspector_query (CsInspector *self, CsRequest *request, CsAgentCallsPass answer)
 {
-  g_autoptr(CsRequest) inner = NULL;
+  g_autoptr (CsRequest) inner = NULL;
 
   request->is_need_optional = TRUE;
   if (request->kind == CS_OBJECT_RESOURCE && !cs_request_require (request, CS_RIGHT_CONFIGURE & ~request->denied))

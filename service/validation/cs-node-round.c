@@ -52,16 +52,16 @@ CsNodeRound *
 cs_node_round_new (const CsRoundHost *host, CsRequest *request, CsResource **resource)
 {
   CsModel *model = cs_engine_get_model (host->engine);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   CsNodeRound *self;
 
   *resource = cs_model_get_resource (model, request->object_id);
   if (*resource == NULL || (*resource)->group == NULL)
-    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The resource no longer exists"));
+    error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("The resource no longer exists"));
   else if (request->expect_revision != 0 && (*resource)->revision > request->expect_revision)
-    error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT,
-                         _("“%s” has changed since the expected revision"), cs_resource_get_name (*resource));
-  if (error != NULL || !cs_level_require (model, CS_LEVEL_5, _("Reloading or comparing a configuration"), &error))
+    error = g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _ ("“%s” has changed since the expected revision"),
+                         cs_resource_get_name (*resource));
+  if (error != NULL || !cs_level_require (model, CS_LEVEL_5, _ ("Reloading or comparing a configuration"), &error))
     {
       cs_request_return_error (request, error);
       return NULL;
@@ -96,7 +96,7 @@ void
 cs_node_round_add_possible_owners (CsNodeRound *self, CsResource *resource)
 {
   CsModel *model = cs_engine_get_model (self->host.engine);
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len; i++)
     {
@@ -109,7 +109,7 @@ cs_node_round_add_possible_owners (CsNodeRound *self, CsResource *resource)
               || !cs_rules_allow (model, resource->group, CS_GROUP_PLACEMENT_RULES, node)))
         continue;
       if (!node->is_up)
-        cs_node_round_warn (self, _("Node “%s” is not up, so it was left out"), cs_node_get_name (node));
+        cs_node_round_warn (self, _ ("Node “%s” is not up, so it was left out"), cs_node_get_name (node));
       else if (is_owner)
         self->reference = cs_node_round_add (self, node);
       else
@@ -153,9 +153,9 @@ void
 cs_node_round_ask (CsRoundNode *node, const char *step, GVariant *input)
 {
   CsNodeRound *self = node->round;
-  g_autoptr(GVariant) given = input != NULL ? g_variant_ref_sink (input) : NULL;
-  g_auto(GVariantDict) fields = G_VARIANT_DICT_INIT (given);
-  g_autoptr(CsRequest) request = NULL;
+  g_autoptr (GVariant) given = input != NULL ? g_variant_ref_sink (input) : NULL;
+  g_auto (GVariantDict) fields = G_VARIANT_DICT_INIT (given);
+  g_autoptr (CsRequest) request = NULL;
 
   if (self->only != NULL)
     g_variant_dict_insert (&fields, "only", "s", self->only);
@@ -184,7 +184,7 @@ static void
 return_repeated (CsNodeRound *self)
 {
   g_autofree char *message =
-    g_strdup_printf (_("Request %s has already been carried out, so it was not repeated"), self->request->request_id);
+    g_strdup_printf (_ ("Request %s has already been carried out, so it was not repeated"), self->request->request_id);
 
   cs_node_round_return (self, TRUE, message);
 }
@@ -203,7 +203,7 @@ cs_node_round_is_repeated (CsNodeRound *self)
     return_repeated (self);
   else if (state == CS_REQUEST_STATE_CANCELLED)
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_COMMITTED,
-                                 _("Request %s was canceled. Nothing was changed"), request->request_id);
+                                 _ ("Request %s was canceled. Nothing was changed"), request->request_id);
   return state == CS_REQUEST_STATE_COMMITTED || state == CS_REQUEST_STATE_CANCELLED;
 }
 
@@ -287,7 +287,7 @@ dup_facts (CsRoundNode *node)
   CsNode *reviewer = cs_model_get_node (cs_engine_get_model (engine), node->id);
   GVariant *answer = resource != NULL && reviewer != NULL ? cs_reviews_get (engine, resource, reviewer) : NULL;
   GVariantBuilder facts = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
-  g_autoptr(GVariantIter) iter = NULL;
+  g_autoptr (GVariantIter) iter = NULL;
   CsReviewItem item;
 
   if (node->output == NULL || !g_variant_lookup (node->output, "facts", "a{ss}", &iter))
@@ -322,8 +322,8 @@ cs_node_round_take_facts (CsNodeRound *self)
             node->notes = g_variant_ref_sink (g_variant_new ("a{ss}", NULL));
           continue;
         }
-      cs_node_round_warn (self, _("Node “%s” was left out: %s"), node->name,
-                                   node->error != NULL ? node->error->message : "");
+      cs_node_round_warn (self, _ ("Node “%s” was left out: %s"), node->name,
+                          node->error != NULL ? node->error->message : "");
       self->reference = self->reference != node ? self->reference : NULL;
       g_ptr_array_remove_index (self->nodes, i - 1);
     }
@@ -388,12 +388,12 @@ cs_node_round_list_differences (CsNodeRound *self)
 void
 cs_node_round_return_plan (CsNodeRound *self)
 {
-  g_autoptr(GVariant) common = g_variant_ref_sink (g_variant_new_parsed (
+  g_autoptr (GVariant) common = g_variant_ref_sink (g_variant_new_parsed (
     "{'steps': %v, 'warnings': %v, 'duration-ms': <@u 0>, 'interruption-ms': <@a{su} {}>, 'unmeasured': <@as []>, "
     "'moves': <@aa{sv} []>, 'revision': <%t>}",
     g_variant_new_array (G_VARIANT_TYPE ("(sossu)"), (GVariant **) self->steps->pdata, self->steps->len),
     list_warnings (self), cs_database_get_revision (self->host.database)));
-  g_auto(GVariantDict) plan = G_VARIANT_DICT_INIT (common);
+  g_auto (GVariantDict) plan = G_VARIANT_DICT_INIT (common);
 
   if (self->differences->len > 0)
     g_variant_dict_insert_value (&plan, "differences", cs_node_round_list_differences (self));

@@ -72,7 +72,7 @@ release (Round *self)
       self->invocation, g_variant_new_parsed ("(<(%@aa{sv},)>,)", g_variant_builder_end (&self->nodes)));
   else
     g_dbus_method_invocation_return_error_literal (self->invocation, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
-                                                   _("the cluster service is not running"));
+                                                   _ ("the cluster service is not running"));
   g_variant_builder_clear (&self->nodes);
   g_rc_box_release (self->owner);
   g_free (self->resource_id);
@@ -119,11 +119,10 @@ describe_silence (CsResource *resource, CsNode *node, const GError *error)
   const char *name = cs_node_get_name (node);
 
   return g_strdup_printf (
-    _("node “%s” has not said which disks its guests use (%s); if no guest on the silent node “%s” "
-                            "uses the disks of this guest, run: cluster resource confirm-offline %s --node=%s"),
-       name,
-       error != NULL ? error->message
-                     : _("it is unreachable"), name, CS_WORD (cs_resource_get_name (resource)), CS_WORD (name));
+    _ ("node “%s” has not said which disks its guests use (%s); if no guest on the silent node “%s” "
+       "uses the disks of this guest, run: cluster resource confirm-offline %s --node=%s"),
+    name, error != NULL ? error->message : _ ("it is unreachable"), name, CS_WORD (cs_resource_get_name (resource)),
+    CS_WORD (name));
 }
 
 /* Whether the desired state of @resource has not changed since @answer was asked for. */
@@ -192,9 +191,9 @@ static void
 answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer user_data)
 {
   g_autofree Question *question = user_data;
-  g_autoptr(GVariant) output = result != NULL ? g_variant_get_child_value (result, 0) : NULL;
-  g_autoptr(GVariant) guests =
-               output != NULL ? g_variant_lookup_value (output, "guests", G_VARIANT_TYPE ("aa{sv}")) : NULL;
+  g_autoptr (GVariant) output = result != NULL ? g_variant_get_child_value (result, 0) : NULL;
+  g_autoptr (GVariant) guests =
+    output != NULL ? g_variant_lookup_value (output, "guests", G_VARIANT_TYPE ("aa{sv}")) : NULL;
 
   if (question->round->owner->engine != NULL)
     take_answer (question, guests, error);
@@ -207,7 +206,7 @@ static void
 ask (Round *self, CsResource *resource, CsNode *node, GVariant *options)
 {
   const char *type = resource->type->name, *hypervisor = "";
-  g_autoptr(CsRequest) request = NULL;
+  g_autoptr (CsRequest) request = NULL;
   g_autofree char *key = NULL;
   guint max_age_ms = 0;
   const Answer *last;
@@ -260,8 +259,8 @@ cs_open_disks_answer (CsOpenDisks *self, GDBusMethodInvocation *invocation)
 {
   CsModel *model = cs_engine_get_model (self->engine);
   g_autofree const char **words = NULL;
-  g_autoptr(GVariant) options = NULL;
-  g_autoptr(GPtrArray) nodes = NULL;
+  g_autoptr (GVariant) options = NULL;
+  g_autoptr (GPtrArray) nodes = NULL;
   const char *method, *type = "";
   CsResource *resource;
   Round *round;
@@ -275,7 +274,7 @@ cs_open_disks_answer (CsOpenDisks *self, GDBusMethodInvocation *invocation)
       || !g_str_equal (resource->type->name, type))
     {
       g_dbus_method_invocation_return_error_literal (invocation, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                                                     _("The resource no longer exists"));
+                                                     _ ("The resource no longer exists"));
       return TRUE;
     }
   round = g_new (Round, 1);
@@ -298,8 +297,8 @@ cs_open_disks_answer (CsOpenDisks *self, GDBusMethodInvocation *invocation)
 gboolean
 cs_open_disks_answer_unchecked (CsRequest *request)
 {
-  g_auto(GVariantBuilder) guests = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
-  g_autoptr(GDir) processes = NULL;
+  g_auto (GVariantBuilder) guests = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr (GDir) processes = NULL;
   const char *verb, *pid;
 
   g_variant_get_child (request->parameters, 0, "&s", &verb);

@@ -56,7 +56,7 @@ typedef struct
 static GVariant *
 get_plan (GVariant *result)
 {
-  g_autoptr(GVariant) values = NULL;
+  g_autoptr (GVariant) values = NULL;
 
   if (g_variant_is_of_type (result, G_VARIANT_TYPE ("(a{sv})")))
     return g_variant_get_child_value (result, 0);
@@ -138,7 +138,7 @@ extend (GVariant *plan, const char *key, const GPtrArray *added, const GPtrArray
         g_string_append_printf (nodes, node->prev != NULL ? ", %s" : "%s", (char *) node->data);
       if (g_str_equal (remark->key, key))
         g_variant_builder_add_value (
-          &texts, g_variant_new_printf (_("“%s” on %s: %s"), remark->name, nodes->str, remark->text));
+          &texts, g_variant_new_printf (_ ("“%s” on %s: %s"), remark->name, nodes->str, remark->text));
     }
   return replace (plan, key, g_variant_builder_end (&texts));
 }
@@ -147,8 +147,8 @@ static GVariant *
 add_answers (const Review *self)
 {
   GVariant *result = self->result;
-  g_autoptr(GVariant) plan = get_plan (result), values = NULL;
-  g_autoptr(GVariant) noted = g_variant_ref_sink (extend (plan, "notes", NULL, self->remarks));
+  g_autoptr (GVariant) plan = get_plan (result), values = NULL;
+  g_autoptr (GVariant) noted = g_variant_ref_sink (extend (plan, "notes", NULL, self->remarks));
   GVariant *reviewed = extend (noted, "warnings", self->warnings, self->remarks);
 
   if (g_variant_n_children (result) == 1)
@@ -172,7 +172,7 @@ static void
 note_silent (Question *question, const char *why)
 {
   g_autofree char *text =
-    g_strdup_printf (_("Not all resources on node “%s” were checked: %s"), question->node_name, why);
+    g_strdup_printf (_ ("Not all resources on node “%s” were checked: %s"), question->node_name, why);
 
   if (!g_ptr_array_find_with_equal_func (question->review->warnings, text, g_str_equal, NULL))
     g_ptr_array_add (question->review->warnings, g_steal_pointer (&text));
@@ -181,7 +181,7 @@ note_silent (Question *question, const char *why)
 static void
 compare_disks (Question *question, GVariantIter *disks)
 {
-  g_autoptr(GHashTable) writers = cs_guest_checks_map_disks (question->review->engine);
+  g_autoptr (GHashTable) writers = cs_guest_checks_map_disks (question->review->engine);
   const char *key, *name;
 
   while (g_variant_iter_next (disks, "(&s&s)", &key, &name))
@@ -195,22 +195,22 @@ answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer
 {
   Question *question = user_data;
   Review *self = question->review;
-  g_autoptr(GVariant) output = result != NULL ? g_variant_get_child_value (result, 0) : NULL;
-  g_autoptr(GVariant) problems =
-               output != NULL ? g_variant_lookup_value (output, "problems", G_VARIANT_TYPE ("aa{sv}")) : NULL;
-  g_autoptr(GVariantIter) disks = NULL;
+  g_autoptr (GVariant) output = result != NULL ? g_variant_get_child_value (result, 0) : NULL;
+  g_autoptr (GVariant) problems =
+    output != NULL ? g_variant_lookup_value (output, "problems", G_VARIANT_TYPE ("aa{sv}")) : NULL;
+  g_autoptr (GVariantIter) disks = NULL;
 
   if (output != NULL && g_variant_lookup (output, "disk-keys", "a(ss)", &disks)
       && g_variant_iter_n_children (disks) > 0)
     compare_disks (question, disks);
   for (gsize i = 0; problems != NULL && i < g_variant_n_children (problems); i++)
     {
-      g_autoptr(GVariant) problem = g_variant_get_child_value (problems, i);
+      g_autoptr (GVariant) problem = g_variant_get_child_value (problems, i);
       const char *message = "";
 
       g_variant_lookup (problem, "message", "&s", &message);
       g_ptr_array_add (self->warnings,
-                       g_strdup_printf (_("“%s” on node “%s”: %s"), question->name, question->node_name, message));
+                       g_strdup_printf (_ ("“%s” on node “%s”: %s"), question->name, question->node_name, message));
     }
   add_remarks (question, output, "notes");
   add_remarks (question, output, "warnings");
@@ -224,10 +224,10 @@ answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer
 static void
 ask (Review *self, Question *question)
 {
-  g_autoptr(CsRequest) request = cs_request_new (
-    CS_OBJECT_RESOURCE_TYPE, question->type, "org.cluster.ResourceType", "Control", question->arguments,
-    g_variant_new_parsed ("{'node': <%o>, 'timeout-ms': <%u>}", question->node_path, TIMEOUT_MS), answered_cb,
-    question);
+  g_autoptr (CsRequest) request =
+    cs_request_new (CS_OBJECT_RESOURCE_TYPE, question->type, "org.cluster.ResourceType", "Control", question->arguments,
+                    g_variant_new_parsed ("{'node': <%o>, 'timeout-ms': <%u>}", question->node_path, TIMEOUT_MS),
+                    answered_cb, question);
 
   request->author = g_strdup (self->request->author);
   request->uid = self->request->uid;
@@ -250,7 +250,7 @@ advance (Review *self)
         ask (self, question);
       else
         {
-          note_silent (question, _("the checks took too long"));
+          note_silent (question, _ ("the checks took too long"));
           question_free (question);
         }
     }
@@ -281,7 +281,7 @@ build_input (CsModel *model, CsResource *guest)
     g_variant_dict_insert_value (&input, name, value);
   for (guint i = 0; state != NULL && i < G_N_ELEMENTS (keys); i++)
     {
-      g_autoptr(GVariant) saved = g_variant_lookup_value (state, keys[i], NULL);
+      g_autoptr (GVariant) saved = g_variant_lookup_value (state, keys[i], NULL);
 
       if (saved != NULL)
         g_variant_dict_insert_value (&input, keys[i], saved);
@@ -338,9 +338,9 @@ add_takeover (Review *self,
 static void
 add_application (Review *self, CsModel *model)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
-  g_autoptr(GVariantIter) resources = NULL;
-  g_autoptr(GVariant) group = NULL;
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GVariantIter) resources = NULL;
+  g_autoptr (GVariant) group = NULL;
   const char *name, *type_name;
   GVariant *properties;
   guint n_copies = 0;
@@ -359,7 +359,7 @@ add_application (Review *self, CsModel *model)
 static void
 add_step (Review *self, CsModel *model, GVariant *steps, gsize index)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   const char *action, *path, *target_name;
   const CsNode *target = NULL;
   CsResource *guest;
@@ -385,7 +385,7 @@ add_step (Review *self, CsModel *model, GVariant *steps, gsize index)
 static gboolean
 has_subjects (CsModel *model)
 {
-  g_autoptr(GPtrArray) types = cs_model_list (model, CS_OBJECT_RESOURCE_TYPE);
+  g_autoptr (GPtrArray) types = cs_model_list (model, CS_OBJECT_RESOURCE_TYPE);
 
   for (guint i = 0; i < types->len; i++)
     if ((((CsResourceType *) types->pdata[i])->can_migrate || takes_over (types->pdata[i]))
@@ -405,9 +405,9 @@ cs_plan_checks_review (CsEngine *engine,
 {
   CsModel *model = cs_engine_get_model (engine);
   gboolean is_creation = g_str_equal (request->method, "CreateApplication");
-  g_autoptr(GVariant) plan = is_creation || has_subjects (model) ? get_plan (result) : NULL;
-  g_autoptr(GVariant) steps =
-               plan != NULL ? g_variant_lookup_value (plan, "steps", G_VARIANT_TYPE ("a(sossu)")) : NULL;
+  g_autoptr (GVariant) plan = is_creation || has_subjects (model) ? get_plan (result) : NULL;
+  g_autoptr (GVariant) steps =
+    plan != NULL ? g_variant_lookup_value (plan, "steps", G_VARIANT_TYPE ("a(sossu)")) : NULL;
   Review *self;
 
   if (steps == NULL)

@@ -48,7 +48,7 @@ static void
 warn_of_silence (Poll *self, const char *node)
 {
   g_autofree char *warning =
-    g_strdup_printf (_("Node “%s” could not be asked whether the ProbePort is free there"), node);
+    g_strdup_printf (_ ("Node “%s” could not be asked whether the ProbePort is free there"), node);
 
   cs_request_add_warning (self->request, warning);
 }
@@ -64,9 +64,9 @@ take_port (Poll *self, guint16 number, const char *node)
         continue;
       self->key = g_strconcat (cs_kinds[port->kind].folder, port->id, "/ProbePort", NULL);
       g_set_error (&self->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("Port %u is in use on node “%s”. The cluster itself listens on a ProbePort on every node, so "
-                     "choose a port that no server needs"),
-                      number, node);
+                   _ ("Port %u is in use on node “%s”. The cluster itself listens on a ProbePort on every node, so "
+                      "choose a port that no server needs"),
+                   number, node);
     }
 }
 
@@ -74,7 +74,7 @@ static void
 answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer user_data)
 {
   g_autofree Question *question = user_data;
-  g_autoptr(GVariantIter) used = NULL;
+  g_autoptr (GVariantIter) used = NULL;
   guint16 number;
 
   if (result != NULL && g_variant_is_of_type (result, G_VARIANT_TYPE ("(aq)")))
@@ -111,14 +111,14 @@ cs_port_poll_run (CsModel *model,
                   CsPortPollDone done,
                   gpointer user_data)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   Poll *self = g_rc_box_new (Poll);
 
   *self = (Poll){ cs_request_ref (request), g_array_ref (ports), done, user_data };
   for (guint i = 0; i < nodes->len && ports->len > 0; i++)
     {
       CsNode *node = nodes->pdata[i];
-      g_autoptr(CsRequest) question = NULL;
+      g_autoptr (CsRequest) question = NULL;
 
       if (node->is_local || (node->is_up && cs_level_is_reached (model, CS_LEVEL_6)))
         carry_out (question = new_request (self, node), service);
@@ -141,7 +141,7 @@ add_listeners (const char *path, GHashTable *ports)
   while (fgets (line, sizeof line, table) != NULL)
     {
       /* The columns are the number, two addresses with their ports, and the state. */
-      g_auto(GStrv) columns = g_regex_split_simple ("[ :]+", g_strchug (line), 0, 0);
+      g_auto (GStrv) columns = g_regex_split_simple ("[ :]+", g_strchug (line), 0, 0);
 
       if (!g_ascii_isdigit (*line) || g_strv_length (columns) < 6)
         continue;
@@ -157,8 +157,8 @@ void
 cs_port_poll_answer (CsRequest *request, CsPortIsOwn is_own, gpointer user_data)
 {
   GVariantBuilder used = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aq"));
-  g_autoptr(GHashTable) listeners = g_hash_table_new (NULL, NULL);
-  g_autoptr(GVariantIter) asked = NULL;
+  g_autoptr (GHashTable) listeners = g_hash_table_new (NULL, NULL);
+  g_autoptr (GVariantIter) asked = NULL;
   guint16 port;
 
   add_listeners ("/proc/net/tcp", listeners);

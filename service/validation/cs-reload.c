@@ -30,18 +30,18 @@ cs_reload_describe_failure (CsRoundNode *node, const char *outcome)
 
   if (g_error_matches (node->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
     return g_strdup_printf (
-      _("“%s” cannot be reloaded on %s: %s. %sTo restart it instead, run: cluster resource restart %s"), round->name,
-         node->name, node->error->message, outcome, CS_WORD (round->name));
+      _ ("“%s” cannot be reloaded on %s: %s. %sTo restart it instead, run: cluster resource restart %s"), round->name,
+      node->name, node->error->message, outcome, CS_WORD (round->name));
   return g_strdup_printf (
-    _("The reload of “%s” failed on %s: %s. %sTo see its log, run: cluster resource log %s --node=%s"), round->name,
-       node->name, node->error->message, outcome, CS_WORD (round->name), CS_WORD (node->name));
+    _ ("The reload of “%s” failed on %s: %s. %sTo see its log, run: cluster resource log %s --node=%s"), round->name,
+    node->name, node->error->message, outcome, CS_WORD (round->name), CS_WORD (node->name));
 }
 
 static void
 refuse_reload (CsNodeRound *round, CsRoundNode *node)
 {
   g_autofree char *done = join_names (round, round->position - 1);
-  g_autofree char *rest = *done != '\0' ? g_strdup_printf (_("It was reloaded only on %s. "), done) : g_strdup ("");
+  g_autofree char *rest = *done != '\0' ? g_strdup_printf (_ ("It was reloaded only on %s. "), done) : g_strdup ("");
   g_autofree char *message = cs_reload_describe_failure (node, rest);
   gboolean is_unsupported = g_error_matches (node->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED);
 
@@ -65,7 +65,7 @@ reload_next (CsNodeRound *round)
   else
     {
       names = join_names (round, round->nodes->len);
-      message = g_strdup_printf (_("Reloaded on %s"), names);
+      message = g_strdup_printf (_ ("Reloaded on %s"), names);
       cs_node_round_record (round, "resource-reloaded", message);
       cs_node_round_return (round, TRUE, message);
     }
@@ -82,8 +82,8 @@ check_tests (CsNodeRound *round)
       if (node->error == NULL)
         continue;
       cs_request_return_new_error (round->request, CLUSTER_ERROR_MODULE_FAILED,
-                                   _("The configuration test of “%s” failed on %s, so nothing was reloaded: %s"),
-                                      round->name, node->name, node->error->message);
+                                   _ ("The configuration test of “%s” failed on %s, so nothing was reloaded: %s"),
+                                   round->name, node->name, node->error->message);
       return;
     }
   cs_node_round_then_once (round, reload_next);
@@ -130,8 +130,8 @@ check_checkpoints (CsNodeRound *round, gboolean *has_news)
         {
           cs_request_return_new_error (
             round->request, CLUSTER_ERROR_MODULE_FAILED,
-            _("The checkpoints of “%s” are not up to date on %s, so nothing was reloaded: %s"), round->name,
-               node->name, node->error->message);
+            _ ("The checkpoints of “%s” are not up to date on %s, so nothing was reloaded: %s"), round->name,
+            node->name, node->error->message);
           return FALSE;
         }
       if (node->output != NULL && g_variant_lookup (node->output, "revision", "t", &revision))
@@ -187,12 +187,12 @@ add_copy (CsNodeRound *round, CsResource *copy)
   if (node != NULL && copy->state == CS_RESOURCE_ONLINE_PENDING)
     {
       cs_request_return_new_error (round->request, CLUSTER_ERROR_INVALID_STATE,
-                                   _("“%s” is starting on %s, so nothing was reloaded. Try again when it is online"),
-                                      round->name, cs_node_get_name (node));
+                                   _ ("“%s” is starting on %s, so nothing was reloaded. Try again when it is online"),
+                                   round->name, cs_node_get_name (node));
       return FALSE;
     }
   if (node != NULL && !node->is_up)
-    cs_node_round_warn (round, _("Node “%s” is not up, so it was left out"), cs_node_get_name (node));
+    cs_node_round_warn (round, _ ("Node “%s” is not up, so it was left out"), cs_node_get_name (node));
   else if (node != NULL && copy->state == CS_RESOURCE_ONLINE)
     cs_node_round_add (round, node);
   return TRUE;
@@ -203,7 +203,7 @@ record_edits (CsNodeRound *round)
 {
   g_autofree char *files = cs_round_name_differences (round);
   g_autofree char *message =
-    g_strdup_printf (_("A reload has copied the edits of %s from %s to the other nodes"), files, round->source);
+    g_strdup_printf (_ ("A reload has copied the edits of %s from %s to the other nodes"), files, round->source);
 
   cs_node_round_record (round, "configuration-synced", message);
 }
@@ -235,8 +235,8 @@ begin (CsNodeRound *round)
     {
       cs_request_return_new_error (
         round->request, CLUSTER_ERROR_INVALID_STATE,
-        _("“%s” is not online on any node, so nothing was reloaded. It reads its configuration when it starts"),
-           round->name);
+        _ ("“%s” is not online on any node, so nothing was reloaded. It reads its configuration when it starts"),
+        round->name);
       return;
     }
   if (has_checkpoints (resource))
@@ -252,8 +252,8 @@ plan_edits (CsNodeRound *round, CsRoundNode *here, gboolean is_standby)
 
   if (is_standby)
     cs_node_round_warn (
-      round, _("“%s” does not run on %s, but the edits of %s on that node replace the files on all other nodes"),
-                round->name, here->name, files);
+      round, _ ("“%s” does not run on %s, but the edits of %s on that node replace the files on all other nodes"),
+      round->name, here->name, files);
   warned = round->warnings->len;
   g_ptr_array_set_size (round->nodes, 0);
   cs_node_round_add_possible_owners (round, cs_node_round_get_resource (round));
@@ -279,8 +279,8 @@ save_edits (CsNodeRound *round)
       g_autofree char *files = cs_round_name_differences (round);
 
       cs_node_round_warn (
-        round, _("The edits of %s on %s are not used, because that needs the permission to configure the cluster"),
-                  files, here->name);
+        round, _ ("The edits of %s on %s are not used, because that needs the permission to configure the cluster"),
+        files, here->name);
       g_ptr_array_set_size (round->differences, 0);
     }
   if (!round->request->plan)

@@ -47,8 +47,9 @@ conclude (CsNodeRound *round)
       return;
     }
   files = round->differences->len > 0 ? cs_round_name_differences (round) : g_strdup (get_choice (round->request).path);
-  message = g_strdup_printf (is_local (round) ? _("The version of %s on %s was chosen for all nodes")
-                                              : _("The cluster's version of %s was chosen for %s"), files, node->name);
+  message = g_strdup_printf (is_local (round) ? _ ("The version of %s on %s was chosen for all nodes")
+                                              : _ ("The cluster's version of %s was chosen for %s"),
+                             files, node->name);
   cs_node_round_record (round, "configuration-synced", message);
   cs_node_round_return (round, TRUE, message);
 }
@@ -66,7 +67,7 @@ resolve (CsNodeRound *round)
 static void
 plan (CsNodeRound *round)
 {
-  g_autoptr(GPtrArray) stale = g_ptr_array_new ();
+  g_autoptr (GPtrArray) stale = g_ptr_array_new ();
 
   round->source = is_local (round) ? g_strdup (round->reference->name) : NULL;
   for (guint i = 0; i < round->nodes->len && round->differences->len > 0; i++)
@@ -81,8 +82,8 @@ plan (CsNodeRound *round)
     }
   cs_reload_plan_nodes (round, stale);
   if (round->reference->error != NULL)
-    cs_node_round_warn (round, _("The checkpoints of %s were not compared: %s"), round->reference->name,
-                                  round->reference->error->message);
+    cs_node_round_warn (round, _ ("The checkpoints of %s were not compared: %s"), round->reference->name,
+                        round->reference->error->message);
   cs_node_round_return_plan (round);
 }
 
@@ -105,19 +106,19 @@ check (CsNodeRound *round, GError **error)
   Choice choice = get_choice (round->request);
 
   if (!g_strv_contains (paths, choice.path))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                 _("“%s” has no checkpoint “%s”"), round->name, choice.path);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("“%s” has no checkpoint “%s”"), round->name,
+                 choice.path);
   else if (!is_local (round) && !g_str_equal (choice.version, "cluster"))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("“%s” is not a version. Use “local” or “cluster”"), choice.version);
+                 _ ("“%s” is not a version. Use “local” or “cluster”"), choice.version);
   else if (round->reference == NULL)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_POSSIBLE_OWNER,
-                 _("The node is down or is not a possible owner of “%s”, so its checkpoints cannot be used"),
-                    round->name);
+                 _ ("The node is down or is not a possible owner of “%s”, so its checkpoints cannot be used"),
+                 round->name);
   else
     return !g_str_equal (round->request->method, "Sync")
-           || cs_level_require (cs_engine_get_model (round->host.engine), CS_LEVEL_6,
-                                _("A plan for a checkpoint"), error);
+           || cs_level_require (cs_engine_get_model (round->host.engine), CS_LEVEL_6, _ ("A plan for a checkpoint"),
+                                error);
   return FALSE;
 }
 
@@ -125,7 +126,7 @@ static void
 preview (CsNodeRound *round)
 {
   Choice choice = get_choice (round->request);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (cs_node_round_is_repeated (round))
     return;

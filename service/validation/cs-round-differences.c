@@ -31,8 +31,8 @@ has_text (const CsDifference *difference)
 static char *
 dup_text (CsRoundNode *node, const char *path, const char *fact)
 {
-  g_autoptr(GVariant) texts =
-               node->output != NULL ? g_variant_lookup_value (node->output, "texts", G_VARIANT_TYPE ("a{ss}")) : NULL;
+  g_autoptr (GVariant) texts =
+    node->output != NULL ? g_variant_lookup_value (node->output, "texts", G_VARIANT_TYPE ("a{ss}")) : NULL;
   char *text = NULL;
 
   if (fact == NULL)
@@ -85,13 +85,13 @@ ask_for_texts (CsRoundNode *node, GPtrArray *paths)
 void
 cs_round_ask_for_texts (CsNodeRound *round)
 {
-  g_autoptr(GPtrArray) all = g_ptr_array_new ();
+  g_autoptr (GPtrArray) all = g_ptr_array_new ();
 
   for (guint i = 0; may_read (round) && i < round->nodes->len; i++)
     {
       CsRoundNode *node = round->nodes->pdata[i];
-      g_autoptr(GArray) differences = cs_drift_compare (round->reference->facts, node->facts, round->accepted);
-      g_autoptr(GPtrArray) paths = g_ptr_array_new ();
+      g_autoptr (GArray) differences = cs_drift_compare (round->reference->facts, node->facts, round->accepted);
+      g_autoptr (GPtrArray) paths = g_ptr_array_new ();
 
       for (guint j = 0; j < differences->len; j++)
         if (has_text (&g_array_index (differences, CsDifference, j)))
@@ -140,12 +140,12 @@ cs_round_warn_of_newer_files (CsNodeRound *round)
   for (guint i = 0; i < round->nodes->len; i++)
     {
       CsRoundNode *node = round->nodes->pdata[i];
-      g_autoptr(GArray) differences = cs_drift_compare (source->facts, node->facts, round->accepted);
+      g_autoptr (GArray) differences = cs_drift_compare (source->facts, node->facts, round->accepted);
 
       if (cs_drift_find_last_edit (differences, node->facts, node->notes)
           > cs_drift_find_last_edit (differences, source->facts, source->notes))
-        cs_node_round_warn (round, _("The files on %s are newer than those on %s, which replace them"), node->name,
-                                      source->name);
+        cs_node_round_warn (round, _ ("The files on %s are newer than those on %s, which replace them"), node->name,
+                            source->name);
     }
 }
 
@@ -167,10 +167,10 @@ static char *
 describe_change (const char *path, const char *node, guint own_mode, guint cluster_mode)
 {
   if (own_mode == 0)
-    return g_strdup_printf (_("%s is in the cluster's version, but not on %s"), path, node);
+    return g_strdup_printf (_ ("%s is in the cluster's version, but not on %s"), path, node);
   if (cluster_mode == 0)
-    return g_strdup_printf (_("%s is on %s, but not in the cluster's version"), path, node);
-  return g_strdup_printf (_("%s differs between %s and the cluster's version"), path, node);
+    return g_strdup_printf (_ ("%s is on %s, but not in the cluster's version"), path, node);
+  return g_strdup_printf (_ ("%s differs between %s and the cluster's version"), path, node);
 }
 
 static gboolean
@@ -238,14 +238,13 @@ describe_preview (CsRoundNode *node, GVariant *change, gboolean is_reference)
 guint
 cs_round_add_preview (CsRoundNode *node, gboolean is_reference)
 {
-  g_autoptr(GVariant) changes = node->output != NULL
-                                   ? g_variant_lookup_value (node->output, "changes", G_VARIANT_TYPE ("aa{sv}"))
-                                   : NULL;
+  g_autoptr (GVariant) changes =
+    node->output != NULL ? g_variant_lookup_value (node->output, "changes", G_VARIANT_TYPE ("aa{sv}")) : NULL;
   guint count = changes != NULL ? g_variant_n_children (changes) : 0;
 
   for (guint i = 0; i < count; i++)
     {
-      g_autoptr(GVariant) change = g_variant_get_child_value (changes, i);
+      g_autoptr (GVariant) change = g_variant_get_child_value (changes, i);
 
       g_ptr_array_add (node->round->differences, describe_preview (node, change, is_reference));
     }

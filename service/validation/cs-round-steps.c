@@ -42,8 +42,8 @@ serving_finish (Serving *serving, GVariant *output, const GError *error)
 static void
 served_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
   Serving *serving = user_data;
 
   if (output != NULL && serving->is_reload && serving->host.checkpoints != NULL)
@@ -54,7 +54,7 @@ served_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 static void
 synchronized_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   Serving *serving = user_data;
 
   if (serving->is_reload)
@@ -91,7 +91,7 @@ static GVariant *
 dup_config (CsEngine *engine, CsResource *resource, GVariant *input)
 {
   static const char *const declarations[] = { "CheckpointPaths", "AcceptedDifferences", "Packages", "Users" };
-  g_autoptr(GVariant) config = g_variant_ref_sink (cs_engine_get_config (engine, resource->id));
+  g_autoptr (GVariant) config = g_variant_ref_sink (cs_engine_get_config (engine, resource->id));
   GVariantDict fields;
   const char *only;
 
@@ -110,7 +110,7 @@ cs_node_round_serve (const CsRoundHost *host, CsRequest *request)
 {
   CsModel *model = cs_engine_get_model (host->engine);
   CsResource *resource = cs_model_get_resource (model, request->object_id);
-  g_autoptr(GVariant) input = NULL, config = NULL;
+  g_autoptr (GVariant) input = NULL, config = NULL;
   const char *step;
 
   g_variant_get (request->parameters, "(&s@a{sv})", &step, &input);
@@ -122,7 +122,7 @@ cs_node_round_serve (const CsRoundHost *host, CsRequest *request)
   if (resource == NULL || resource->type == NULL || !resource->type->is_available)
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_MODULE_FAILED,
-                                   _("The resource or its type does not exist on this node"));
+                                   _ ("The resource or its type does not exist on this node"));
       return;
     }
   resource = cs_resource_get_part_on (resource, cs_model_get_local_node_id (model));

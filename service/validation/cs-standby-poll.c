@@ -42,7 +42,7 @@ static void
 answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer user_data)
 {
   g_autofree Question *question = user_data;
-  g_autoptr(GVariant) output = result != NULL ? g_variant_get_child_value (result, 0) : NULL;
+  g_autoptr (GVariant) output = result != NULL ? g_variant_get_child_value (result, 0) : NULL;
   gboolean is_reachable;
 
   if (output != NULL && g_variant_lookup (output, "reachable", "b", &is_reachable) && is_reachable)
@@ -70,9 +70,9 @@ new_request (Poll *self, const char *type, CsNode *node, GVariant *input)
 gboolean
 cs_standby_poll_answer (CsModel *model, CsForwardHandle carry_out, gpointer service, GDBusMethodInvocation *invocation)
 {
-  g_autoptr(GVariant) options = NULL, input = NULL;
+  g_autoptr (GVariant) options = NULL, input = NULL;
   g_autofree const char **words = NULL;
-  g_autoptr(GPtrArray) nodes = NULL;
+  g_autoptr (GPtrArray) nodes = NULL;
   const char *method, *type;
   CsResource *resource;
   Poll *self;
@@ -89,7 +89,7 @@ cs_standby_poll_answer (CsModel *model, CsForwardHandle carry_out, gpointer serv
   for (guint i = 0; i < nodes->len && cs_level_is_reached (model, CS_LEVEL_6); i++)
     {
       CsNode *node = nodes->pdata[i];
-      g_autoptr(CsRequest) request = NULL;
+      g_autoptr (CsRequest) request = NULL;
 
       if (node->is_local || !node->is_up || !cs_reviews_apply (cs_resource_get_definition (resource), node))
         continue;

@@ -65,7 +65,7 @@ add_subject (Choice *choice, const char *object, const char *key, const CsKey *p
   const char *examiner = cs_overlay_get_string (choice->after, object, is_resource ? "Type" : "Agent");
   CsResourceType *type = is_resource && examiner != NULL ? cs_model_get_type_by_name (choice->model, examiner) : NULL;
   g_autofree char *prefix = cs_key_sibling (key, parts, "private/");
-  g_autoptr(CsTree) all = cs_tree_new ();
+  g_autoptr (CsTree) all = cs_tree_new ();
   CsSecretRules rules = cs_secret_rules_of_key (choice->after->base, key, parts, FALSE);
   CsSubject *subject;
   GVariantIter iter;
@@ -138,7 +138,7 @@ choose_level (Choice *choice, const char *level_key, const char *const *devices)
 static void
 choose_levels (Choice *choice)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (choice->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (choice->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len; i++)
     {
@@ -162,7 +162,7 @@ GPtrArray *
 cs_subjects_of_change (CsModel *model, CsOverlay *after, CsRequest *request)
 {
   static const char *const whole[] = { "Import", "Restore", "Undo", NULL };
-  g_autoptr(GHashTable) chosen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) chosen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   gboolean is_set = g_str_equal (request->method, "SetProperties") || g_str_equal (request->method, "Apply");
   Choice choice = { model,
                     after,
@@ -203,9 +203,9 @@ add_promotable (gpointer data, gpointer user_data)
 GPtrArray *
 cs_subjects_of_model (CsModel *model, const char *only_object)
 {
-  g_autoptr(CsTransaction) nothing = cs_transaction_new ();
-  g_autoptr(CsOverlay) present = cs_overlay_new (cs_model_get_tree (model), nothing);
-  g_autoptr(GHashTable) chosen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (CsTransaction) nothing = cs_transaction_new ();
+  g_autoptr (CsOverlay) present = cs_overlay_new (cs_model_get_tree (model), nothing);
+  g_autoptr (GHashTable) chosen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   Choice choice = { model, present, present->base, FALSE, g_ptr_array_new_with_free_func (cs_subject_free), chosen };
   g_autofree char *id = NULL, *prefix = NULL;
   CsObjectKind kind;

@@ -38,8 +38,8 @@ must_reload (CsRoundNode *node)
     return FALSE;
   if (!cs_resource_is_maintained (cs_node_round_get_resource (round)))
     return TRUE;
-  cs_node_round_warn (round, _("“%s” still uses the old files on %s. To reload it, run: cluster resource reload %s"),
-                                round->name, node->name, CS_WORD (round->name));
+  cs_node_round_warn (round, _ ("“%s” still uses the old files on %s. To reload it, run: cluster resource reload %s"),
+                      round->name, node->name, CS_WORD (round->name));
   return FALSE;
 }
 
@@ -47,7 +47,7 @@ must_reload (CsRoundNode *node)
 static guint
 count_written (CsRoundNode *node)
 {
-  g_autoptr(GArray) files = list_files (node);
+  g_autoptr (GArray) files = list_files (node);
   g_autofree const char **skipped = NULL;
 
   if (node->written == NULL)
@@ -72,22 +72,22 @@ describe_node (CsRoundNode *node, GString *done)
   g_variant_lookup (node->written, "skipped", "^a&s", &skipped);
   for (guint i = 0; skipped != NULL && skipped[i] != NULL; i++)
     cs_node_round_warn (round,
-                        _("%s was not changed on %s, because only a link or a unit file leads to it. To copy it, add "
-                          "it to ConfigurationPaths"),
-                           skipped[i], node->name);
+                        _ ("%s was not changed on %s, because only a link or a unit file leads to it. To copy it, add "
+                           "it to ConfigurationPaths"),
+                        skipped[i], node->name);
   if (count == 0)
     return;
   g_string_append (done, done->len > 0 ? "; " : "");
   g_string_append_printf (done, ngettext ("%u file on %s now matches %s", "%u files on %s now match %s", count), count,
                           node->name, round->reference->name);
   if (*kept != '\0')
-    g_string_append_printf (done, _(" (the previous files are in %s)"), kept);
+    g_string_append_printf (done, _ (" (the previous files are in %s)"), kept);
 }
 
 static void
 conclude (CsNodeRound *round)
 {
-  g_autoptr(GString) done = g_string_new (NULL), reloaded = g_string_new (NULL);
+  g_autoptr (GString) done = g_string_new (NULL), reloaded = g_string_new (NULL);
   CsRoundNode *failed = NULL;
 
   for (guint i = 0; i < round->nodes->len; i++)
@@ -104,7 +104,7 @@ conclude (CsNodeRound *round)
     cs_node_round_record (round, "configuration-synced", done->str);
   if (reloaded->len > 0)
     {
-      g_autofree char *message = g_strdup_printf (_("Reloaded on %s"), reloaded->str);
+      g_autofree char *message = g_strdup_printf (_ ("Reloaded on %s"), reloaded->str);
 
       cs_node_round_record (round, "resource-reloaded", message);
       g_string_append_printf (done, ". %s", message);
@@ -114,10 +114,10 @@ conclude (CsNodeRound *round)
                                  done->len > 0 ? ". " : "", round->failure);
   else if (failed != NULL)
     cs_request_return_new_error (round->request, CLUSTER_ERROR_MODULE_FAILED,
-                                 _("The files could not be written on %s: %s%s%s"), failed->name,
-                                    failed->error->message, done->len > 0 ? ". " : "", done->str);
+                                 _ ("The files could not be written on %s: %s%s%s"), failed->name,
+                                 failed->error->message, done->len > 0 ? ". " : "", done->str);
   else
-    cs_node_round_return (round, done->len > 0, done->len > 0 ? done->str : _("No file was changed"));
+    cs_node_round_return (round, done->len > 0, done->len > 0 ? done->str : _ ("No file was changed"));
 }
 
 static CsRoundNode *
@@ -136,11 +136,11 @@ check_restored (CsNodeRound *round)
   if (node->output != NULL && g_variant_lookup (node->output, "skipped", "^a&s", &skipped) && skipped[0] == NULL)
     {
       g_clear_pointer (&node->written, g_variant_unref);
-      outcome = g_strdup_printf (_("The copy was stopped, and %s has its previous files again"), node->name);
+      outcome = g_strdup_printf (_ ("The copy was stopped, and %s has its previous files again"), node->name);
     }
   else
     outcome =
-      g_strdup_printf (_("The copy was stopped, but the previous files of %s could not be restored"), node->name);
+      g_strdup_printf (_ ("The copy was stopped, but the previous files of %s could not be restored"), node->name);
   round->failure = g_strjoin (". ", outcome, cause, NULL);
   conclude (round);
 }
@@ -149,7 +149,7 @@ check_restored (CsNodeRound *round)
 static void
 restore (CsRoundNode *node, char *cause)
 {
-  g_autoptr(GVariant) undo = g_variant_lookup_value (node->written, "undo", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) undo = g_variant_lookup_value (node->written, "undo", G_VARIANT_TYPE_VARDICT);
 
   node->round->failure = cause;
   if (undo != NULL)
@@ -182,8 +182,8 @@ check_tested (CsNodeRound *round)
   CsRoundNode *node = get_current (round);
 
   if (node->error != NULL)
-    restore (node, g_strdup_printf (_("The configuration test of “%s” failed on %s: %s"), round->name, node->name,
-                                       node->error->message));
+    restore (node, g_strdup_printf (_ ("The configuration test of “%s” failed on %s: %s"), round->name, node->name,
+                                    node->error->message));
   else if (must_reload (node))
     {
       cs_node_round_ask (node, "reload", NULL);
@@ -218,8 +218,8 @@ write_next (CsNodeRound *round)
   while (round->position < round->nodes->len)
     {
       CsRoundNode *node = round->nodes->pdata[round->position++];
-      g_autoptr(GArray) differences = list_files (node);
-      g_auto(GVariantBuilder) paths = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
+      g_autoptr (GArray) differences = list_files (node);
+      g_auto (GVariantBuilder) paths = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
 
       if (differences->len == 0)
         continue;
@@ -255,18 +255,18 @@ check_source (CsNodeRound *round)
     cs_node_round_then_once (round, write_files);
   else
     cs_request_return_new_error (round->request, CLUSTER_ERROR_MODULE_FAILED,
-                                 _("The files of %s cannot be copied, so nothing was changed: %s"), source->name,
-                                    source->error != NULL ? source->error->message : "");
+                                 _ ("The files of %s cannot be copied, so nothing was changed: %s"), source->name,
+                                 source->error != NULL ? source->error->message : "");
 }
 
 static void
 complete_plan (CsNodeRound *round)
 {
-  g_autoptr(GPtrArray) stale = g_ptr_array_new ();
+  g_autoptr (GPtrArray) stale = g_ptr_array_new ();
 
   for (guint i = 0; i < round->nodes->len; i++)
     {
-      g_autoptr(GArray) files = list_files (round->nodes->pdata[i]);
+      g_autoptr (GArray) files = list_files (round->nodes->pdata[i]);
 
       for (guint j = 0; j < files->len; j++)
         cs_round_add_difference (round->nodes->pdata[i], &g_array_index (files, CsDifference, j));
@@ -282,12 +282,12 @@ static gboolean
 plan_node (CsRoundNode *node, GPtrArray *paths)
 {
   CsNodeRound *round = node->round;
-  g_autoptr(GArray) differences = cs_drift_compare (round->reference->facts, node->facts, round->accepted);
+  g_autoptr (GArray) differences = cs_drift_compare (round->reference->facts, node->facts, round->accepted);
   gboolean has_steps = FALSE;
 
   if (!cs_drift_can_compare (round->reference->facts, node->facts))
-    cs_node_round_warn (round, _("Node “%s” was left out: %s"), node->name,
-                                  _("its settings or its cluster key are being changed"));
+    cs_node_round_warn (round, _ ("Node “%s” was left out: %s"), node->name,
+                        _ ("its settings or its cluster key are being changed"));
   for (guint i = 0; i < differences->len; i++)
     {
       const CsDifference *difference = &g_array_index (differences, CsDifference, i);
@@ -299,10 +299,10 @@ plan_node (CsRoundNode *node, GPtrArray *paths)
           message = cs_drift_describe (difference, round->reference->name, node->name);
           if (cs_drift_get_checkpoint (difference) != NULL)
             cs_node_round_warn (
-              round, _("%s. It is outside ConfigurationPaths. To copy it, run: cluster resource add-checkpoint %s %s"),
-                        message, CS_WORD (round->name), CS_WORD (cs_drift_get_checkpoint (difference)));
+              round, _ ("%s. It is outside ConfigurationPaths. To copy it, run: cluster resource add-checkpoint %s %s"),
+              message, CS_WORD (round->name), CS_WORD (cs_drift_get_checkpoint (difference)));
           else
-            cs_node_round_warn (round, _("%s. Only files are copied, so correct this yourself"), message);
+            cs_node_round_warn (round, _ ("%s. Only files are copied, so correct this yourself"), message);
           continue;
         }
       cs_node_round_add_step (round, difference->expected != NULL ? "copy" : "remove", path, node->name);
@@ -331,8 +331,8 @@ leave_packaged (CsNodeRound *round)
   for (guint i = 0; round->reference != NULL && i < round->nodes->len; i++)
     {
       CsRoundNode *node = round->nodes->pdata[i];
-      g_autoptr(GArray) files = list_files (node);
-      g_autoptr(GVariant) before = round->accepted;
+      g_autoptr (GArray) files = list_files (node);
+      g_autoptr (GVariant) before = round->accepted;
       GVariantBuilder accepted = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
       g_autofree const char **names = g_variant_get_strv (before, NULL);
 
@@ -348,8 +348,9 @@ leave_packaged (CsNodeRound *round)
           has_any = TRUE;
           cs_node_round_warn (
             round,
-            _("%s belongs to a package, so it is not copied. Install the same version on all nodes, and keep your own changes in /etc"),
-              path);
+            _ (
+              "%s belongs to a package, so it is not copied. Install the same version on all nodes, and keep your own changes in /etc"),
+            path);
         }
       round->accepted = g_variant_ref_sink (g_variant_builder_end (&accepted));
     }
@@ -364,8 +365,8 @@ has_failed_reload (CsRoundNode *node)
   CsResource *resource = cs_node_round_get_resource (node->round);
   CsNode *reviewer = cs_model_get_node (cs_engine_get_model (engine), node->id);
   GVariant *answer = resource != NULL && reviewer != NULL ? cs_reviews_get (engine, resource, reviewer) : NULL;
-  g_autoptr(GVariant) notes = cs_review_dup_items (answer, CLUSTER_REVIEW_FILE), facts = NULL;
-  g_autoptr(GArray) changes = NULL;
+  g_autoptr (GVariant) notes = cs_review_dup_items (answer, CLUSTER_REVIEW_FILE), facts = NULL;
+  g_autoptr (GArray) changes = NULL;
 
   if (!g_variant_lookup (notes, CS_NOTE_RELOAD_FAILED, "s", NULL))
     return FALSE;
@@ -377,7 +378,7 @@ has_failed_reload (CsRoundNode *node)
 static void
 read_files (CsNodeRound *round)
 {
-  g_autoptr(GPtrArray) paths = g_ptr_array_new ();
+  g_autoptr (GPtrArray) paths = g_ptr_array_new ();
   gboolean has_steps = FALSE, has_packaged;
 
   if (round->reference->error != NULL)
@@ -392,8 +393,8 @@ read_files (CsNodeRound *round)
   if (has_steps && has_failed_reload (round->reference))
     {
       cs_request_return_new_error (round->request, CLUSTER_ERROR_MODULE_FAILED,
-                                   _("The files of %s cannot be copied, so nothing was changed: %s"),
-                                      round->reference->name, _("their last reload has failed"));
+                                   _ ("The files of %s cannot be copied, so nothing was changed: %s"),
+                                   round->reference->name, _ ("their last reload has failed"));
       return;
     }
   if (has_steps)
@@ -408,7 +409,7 @@ read_files (CsNodeRound *round)
     cs_node_round_return_plan (round);
   else if (!has_steps)
     cs_node_round_return (round, FALSE,
-                          has_packaged || round->is_incomplete ? _("No file was changed") : _("No files differ"));
+                          has_packaged || round->is_incomplete ? _ ("No file was changed") : _ ("No files differ"));
   else
     {
       cs_node_round_ask (
@@ -427,8 +428,9 @@ list_facts (CsNodeRound *round)
     {
       cs_request_return_new_error (
         round->request, CLUSTER_ERROR_NOT_POSSIBLE_OWNER,
-        _("The files must come from a possible owner of “%s” that is up. Name the node that has the right ones: cluster resource sync %s --from=NODE"),
-          round->name, CS_WORD (round->name));
+        _ (
+          "The files must come from a possible owner of “%s” that is up. Name the node that has the right ones: cluster resource sync %s --from=NODE"),
+        round->name, CS_WORD (round->name));
       return;
     }
   for (guint i = 0; i < round->nodes->len; i++)

@@ -14,7 +14,7 @@ get_window (GType type)
 
   for (guint i = 0; i < g_list_model_get_n_items (windows); i++)
     {
-      g_autoptr(GtkWidget) one = g_list_model_get_item (windows, i);
+      g_autoptr (GtkWidget) one = g_list_model_get_item (windows, i);
 
       if (G_TYPE_CHECK_INSTANCE_TYPE (one, type) && gtk_widget_get_mapped (one))
         return one;
@@ -89,7 +89,7 @@ get_entry (const char *label)
 gboolean
 has_value (ClusterObject *object, const char *property, const char *text)
 {
-  g_autoptr(GVariant) value = object != NULL ? cluster_object_get_value (object, property) : NULL;
+  g_autoptr (GVariant) value = object != NULL ? cluster_object_get_value (object, property) : NULL;
   g_autofree char *printed = value != NULL ? g_variant_print (value, FALSE) : NULL;
 
   return printed != NULL && strstr (printed, text) != NULL;

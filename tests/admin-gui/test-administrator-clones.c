@@ -82,9 +82,9 @@ static gboolean
 drop_on (const char *node)
 {
   GtkWidget *view = gtk_widget_get_parent (find_card (node));
-  g_autoptr(GListModel) controllers = gtk_widget_observe_controllers (view);
-  g_autoptr(GObject) target = NULL;
-  g_auto(GValue) clone = G_VALUE_INIT;
+  g_autoptr (GListModel) controllers = gtk_widget_observe_controllers (view);
+  g_autoptr (GObject) target = NULL;
+  g_auto (GValue) clone = G_VALUE_INIT;
   gboolean is_accepted = FALSE;
   double x, y;
 
@@ -120,7 +120,7 @@ END_TEST
 START_TEST (the_page_of_a_clone_has_its_instances)
 {
   ClusterObject *clone = find (CLUSTER_TYPE_GROUP, "sessions");
-  g_autoptr(GListModel) hosted = admin_hosted_groups_new (CLUSTER_NODE (find (CLUSTER_TYPE_NODE, "ash")));
+  g_autoptr (GListModel) hosted = admin_hosted_groups_new (CLUSTER_NODE (find (CLUSTER_TYPE_NODE, "ash")));
   gboolean is_hosted = FALSE;
 
   select_object (clone);
@@ -132,7 +132,7 @@ START_TEST (the_page_of_a_clone_has_its_instances)
   wait_for (shows (ADMIN_TYPE_INSTANCE_GROUP, "Online · Replica\nPromotion score 1000") && is_enabled ("promote"));
   for (guint i = 0; i < g_list_model_get_n_items (hosted); i++)
     {
-      g_autoptr(ClusterObject) group = g_list_model_get_item (hosted, i);
+      g_autoptr (ClusterObject) group = g_list_model_get_item (hosted, i);
 
       is_hosted |= group == clone;
     }
@@ -147,9 +147,9 @@ END_TEST
 static void
 call (ClusterObject *object, const char *method, GVariant *arguments, const char *options)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(ClusterOutcome) outcome =
-               cluster_object_call_sync (object, method, arguments, g_variant_new_parsed (options), NULL, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ClusterOutcome) outcome =
+    cluster_object_call_sync (object, method, arguments, g_variant_new_parsed (options), NULL, &error);
 
   ck_assert_msg (outcome != NULL, "%s: %s", method, error != NULL ? error->message : "");
 }
@@ -316,7 +316,7 @@ END_TEST
 
 START_TEST (an_alert_is_made_tested_changed_and_deleted)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   ClusterObject *alert;
   GtkWidget *kinds;
 

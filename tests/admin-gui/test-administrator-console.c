@@ -65,8 +65,8 @@ connect_for_route (int i)
 
 START_TEST (the_uri_leads_to_the_owner)
 {
-  g_autoptr(ClusterClient) client = connect_for_route (_i);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (ClusterClient) client = connect_for_route (_i);
+  g_autoptr (GError) error = NULL;
   g_autofree char *uri =
     vm_console_dup_uri (CLUSTER_RESOURCE_OBJECT (cluster_client_get_object (client, GUEST)), routes[_i].login, &error);
 
@@ -77,12 +77,12 @@ END_TEST
 
 START_TEST (the_viewer_is_started)
 {
-  g_autoptr(ClusterClient) client = connect_for_route (0);
+  g_autoptr (ClusterClient) client = connect_for_route (0);
   ClusterResourceObject *guest = CLUSTER_RESOURCE_OBJECT (cluster_client_get_object (client, GUEST));
   g_autofree char *folder = g_dir_make_tmp ("console-XXXXXX", NULL), *path = g_strdup (g_getenv ("PATH"));
   g_autofree char *viewer = g_build_filename (folder, "virt-viewer", NULL), *fifo = g_strconcat (viewer, ".out", NULL);
   g_autofree char *arguments = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   g_setenv ("PATH", folder, TRUE);
   ck_assert (!vm_console_open (guest, &error));

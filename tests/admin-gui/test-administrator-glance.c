@@ -52,7 +52,7 @@ static GtkWindow *
 get_question (const char *title)
 {
   GListModel *windows = gtk_window_get_toplevels ();
-  g_autoptr(GtkWindow) last = g_list_model_get_item (windows, g_list_model_get_n_items (windows) - 1);
+  g_autoptr (GtkWindow) last = g_list_model_get_item (windows, g_list_model_get_n_items (windows) - 1);
 
   ck_assert (ADMIN_IS_PLAN_WINDOW (last));
   ck_assert_str_eq (gtk_window_get_title (last), title);
@@ -164,9 +164,9 @@ END_TEST
 static gboolean
 is_last_call (gpointer arguments)
 {
-  g_autoptr(GVariant) reply = g_dbus_connection_call_sync (fixture.tester, "org.cluster.Service", "/org/cluster/Test",
-                                                            "org.cluster.Test", "LastCall", NULL, NULL,
-                                                            G_DBUS_CALL_FLAGS_NONE, -1, NULL, NULL);
+  g_autoptr (GVariant) reply =
+    g_dbus_connection_call_sync (fixture.tester, "org.cluster.Service", "/org/cluster/Test", "org.cluster.Test",
+                                 "LastCall", NULL, NULL, G_DBUS_CALL_FLAGS_NONE, -1, NULL, NULL);
   const char *text = "";
 
   if (reply != NULL)
@@ -249,9 +249,9 @@ count_entries (GMenuModel *menu, AdminWindow *window)
 
   for (int i = 0; i < g_menu_model_get_n_items (menu); i++)
     {
-      g_autoptr(GMenuModel) section = g_menu_model_get_item_link (menu, i, G_MENU_LINK_SECTION);
-      g_autoptr(GMenuModel) submenu = g_menu_model_get_item_link (menu, i, G_MENU_LINK_SUBMENU);
-      g_autoptr(GVariant) hidden = g_menu_model_get_item_attribute_value (menu, i, "hidden-when", NULL);
+      g_autoptr (GMenuModel) section = g_menu_model_get_item_link (menu, i, G_MENU_LINK_SECTION);
+      g_autoptr (GMenuModel) submenu = g_menu_model_get_item_link (menu, i, G_MENU_LINK_SUBMENU);
+      g_autoptr (GVariant) hidden = g_menu_model_get_item_attribute_value (menu, i, "hidden-when", NULL);
       g_autofree char *action = NULL;
 
       g_menu_model_get_item_attribute (menu, i, G_MENU_ATTRIBUTE_ACTION, "s", &action);
@@ -275,7 +275,7 @@ START_TEST (test_menus_are_short)
 {
   static const char *const places[] = { CLUSTER, NODE, GROUP, RESOURCE, "events" };
   AdminWindow *window = open_window ();
-  g_autoptr(GMenuModel) actions = admin_action_menu_new (FALSE);
+  g_autoptr (GMenuModel) actions = admin_action_menu_new (FALSE);
 
   /* The states that allow the most actions. */
   window_fixture_set (NODE, "org.cluster.Node", "{'FenceLevels': <[['power']]>}");
@@ -349,8 +349,8 @@ START_TEST (test_sidebar_shows_the_cluster_of_the_page)
   AdminConnection *first = admin_window_get_connection (window);
   GListModel *connections = admin_context_get_connections (admin_window_get_context (window));
   g_autofree char *address = g_strconcat ("unix:path=/nowhere;", g_getenv ("CLUSTER_BUS_ADDRESS"), NULL);
-  g_autoptr(AdminConnection) second = NULL;
-  g_autoptr(GtkTreeListRow) top = g_list_model_get_item (G_LIST_MODEL (get_tree (window)), 0);
+  g_autoptr (AdminConnection) second = NULL;
+  g_autoptr (GtkTreeListRow) top = g_list_model_get_item (G_LIST_MODEL (get_tree (window)), 0);
 
   /* Without an ID, two connections to the same service count as two clusters. */
   window_fixture_set (CLUSTER, "org.cluster.Cluster", "{'Id': <''>, 'Name': <'twin'>}");
@@ -383,8 +383,8 @@ START_TEST (test_group_is_dropped_on_a_node)
 {
   AdminWindow *window = open_window ();
   GtkWidget *row, *sidebar = find_type (window, ADMIN_TYPE_SIDEBAR);
-  g_autoptr(GListModel) controllers = NULL;
-  g_auto(GValue) value = G_VALUE_INIT;
+  g_autoptr (GListModel) controllers = NULL;
+  g_auto (GValue) value = G_VALUE_INIT;
   gboolean is_taken = FALSE;
 
   window_fixture_add ("/org/cluster/node/3", "org.cluster.Node", "{'Name': <'newcomer'>, 'State': <'up'>}");
@@ -395,7 +395,7 @@ START_TEST (test_group_is_dropped_on_a_node)
   controllers = gtk_widget_observe_controllers (row);
   for (guint i = 0; i < g_list_model_get_n_items (controllers); i++)
     {
-      g_autoptr(GtkEventController) controller = g_list_model_get_item (controllers, i);
+      g_autoptr (GtkEventController) controller = g_list_model_get_item (controllers, i);
 
       if (GTK_IS_DROP_TARGET (controller))
         g_signal_emit_by_name (controller, "drop", &value, 0.0, 0.0, &is_taken);

@@ -33,9 +33,9 @@ drop_on (const char *node)
 static void
 limit_bandwidth (guint mib_per_s)
 {
-  g_autoptr(ClusterOutcome) outcome = cluster_object_call_sync (
-    machine, "SetPrivateProperties", g_variant_new_parsed ("({'MigrationBandwidth': <%u>},)", mib_per_s), NULL, NULL,
-    NULL);
+  g_autoptr (ClusterOutcome) outcome =
+    cluster_object_call_sync (machine, "SetPrivateProperties",
+                              g_variant_new_parsed ("({'MigrationBandwidth': <%u>},)", mib_per_s), NULL, NULL, NULL);
 
   ck_assert_ptr_nonnull (outcome);
 }

@@ -25,7 +25,7 @@ get_cell (GtkWidget *root, int column, int row)
 static ClusterObject *
 get_node (guint index)
 {
-  g_autoptr(ClusterObject) node = g_list_model_get_item (cluster_client_get_nodes (get_client ()), index);
+  g_autoptr (ClusterObject) node = g_list_model_get_item (cluster_client_get_nodes (get_client ()), index);
 
   return node;
 }
@@ -304,7 +304,7 @@ START_TEST (the_report_lists_what_passed)
   findings = admin_report_get_findings (admin_validation_get_report (validation));
   for (guint i = 0; i < g_list_model_get_n_items (findings); i++)
     {
-      g_autoptr(AdminFinding) finding = g_list_model_get_item (findings, i);
+      g_autoptr (AdminFinding) finding = g_list_model_get_item (findings, i);
       const char *what = admin_finding_get_what (finding);
 
       /* The demo has one resource that is broken on purpose. */
@@ -319,7 +319,7 @@ END_TEST
 
 START_TEST (the_owner_of_an_address_is_named)
 {
-  g_autoptr(AdminAnswers) answers = admin_answers_new (get_client ());
+  g_autoptr (AdminAnswers) answers = admin_answers_new (get_client ());
   g_autofree char *taken = NULL;
 
   admin_answers_choose (answers, "address");

@@ -89,10 +89,10 @@ END_TEST
 
 START_TEST (test_election_is_not_promised)
 {
-  g_autoptr(GVariant) steps = g_variant_ref_sink (
+  g_autoptr (GVariant) steps = g_variant_ref_sink (
     g_variant_new_parsed ("{'steps': <[('demote', @o '/', 'db', 'a', @u 0), ('promote', '/', 'db', 'b', 0),"
                           " ('promote', '/', 'cache', 'b', 0)]>}"));
-  g_autoptr(AdminPlan) plan = admin_plan_new (steps, NULL);
+  g_autoptr (AdminPlan) plan = admin_plan_new (steps, NULL);
 
   ck_assert_uint_eq (plan->effects->len, 1);
   ck_assert_str_eq (plan->effects->pdata[0], "“db” will be primary on b.");
@@ -112,7 +112,7 @@ START_TEST (test_remedies_of_one_node)
 {
   static const char *const buttons[][2] = { { "Fence Drill…", "drill --fence b" },
                                             { "Clear Failures", "group clear web --node=b" } };
-  g_autoptr(AdminRequest) fence = NULL;
+  g_autoptr (AdminRequest) fence = NULL;
 
   open_window ();
   add_problem ("fencing-unproven", "warning", CLUSTER,
@@ -122,7 +122,7 @@ START_TEST (test_remedies_of_one_node)
                " 'command': <'cluster group clear web --node=b'>}]>");
   for (guint i = 0; i < G_N_ELEMENTS (buttons); i++)
     {
-      g_autoptr(AdminRequest) request = dup_request (find_around (buttons[i][0], GTK_TYPE_BUTTON));
+      g_autoptr (AdminRequest) request = dup_request (find_around (buttons[i][0], GTK_TYPE_BUTTON));
       g_autofree char *command = admin_request_get_command (request);
 
       ck_assert_msg (g_str_has_suffix (command, buttons[i][1]), "%s", command);
@@ -144,7 +144,7 @@ open_menu (void)
 static void
 assert_command (const char *label, const char *expected)
 {
-  g_autoptr(AdminRequest) request = dup_request (find_around (label, GTK_TYPE_BUTTON));
+  g_autoptr (AdminRequest) request = dup_request (find_around (label, GTK_TYPE_BUTTON));
   g_autofree char *command = admin_request_get_command (request);
 
   ck_assert_msg (g_str_has_suffix (command, expected), "%s", command);
@@ -256,8 +256,8 @@ START_TEST (test_degraded_resource_is_not_green)
   add_problem ("resource-degraded", "warning", RESOURCE, "'details': <'No replica'>");
   for (guint i = 0; i < G_N_ELEMENTS (places); i++)
     {
-      g_autoptr(ClusterObject) object =
-                   CLUSTER_OBJECT (admin_place_find (admin_window_get_connection (window), places[i]));
+      g_autoptr (ClusterObject) object =
+        CLUSTER_OBJECT (admin_place_find (admin_window_get_connection (window), places[i]));
 
       window_fixture_show (window, places[i]);
       window_fixture_wait_for (window, "resource-degraded: No replica");
@@ -340,14 +340,14 @@ log_has (gpointer expected)
 static void
 answer_log (const char *text)
 {
-  g_auto(GStrv) lines = g_strsplit (text, "\n", -1);
+  g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
 
   fixture_tell ("Answer", g_variant_new_parsed ("('org.cluster.Resource.ReadLog', <(%^as, @a{sv} {})>)", lines));
 }
 
 START_TEST (test_log_stays_at_its_end)
 {
-  g_autoptr(GString) text = g_string_new (NULL);
+  g_autoptr (GString) text = g_string_new (NULL);
 
   open_window ();
   for (guint i = 0; i < 1000; i++)
@@ -390,10 +390,10 @@ END_TEST
 
 START_TEST (test_a_failed_request_offers_the_log)
 {
-  g_autoptr(GError) error = g_error_new_literal (
+  g_autoptr (GError) error = g_error_new_literal (
     CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
     "The reload of “site” failed on b: bad. To see its log, run: cluster resource log site --node=b");
-  g_autoptr(AdminRequest) request = NULL;
+  g_autoptr (AdminRequest) request = NULL;
   GtkWidget *dialog;
 
   open_window ();

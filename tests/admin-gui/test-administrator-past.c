@@ -15,13 +15,13 @@
 
 START_TEST (a_group_lists_the_events_of_its_resources)
 {
-  g_autoptr(AdminEventList) events = admin_event_list_new (get_client (), find (CLUSTER_TYPE_GROUP, "builds"));
+  g_autoptr (AdminEventList) events = admin_event_list_new (get_client (), find (CLUSTER_TYPE_GROUP, "builds"));
   gboolean has_failure = FALSE;
 
   wait_for (admin_event_list_is_complete (events));
   for (guint i = 0; i < g_list_model_get_n_items (G_LIST_MODEL (events)); i++)
     {
-      g_autoptr(ClusterEvent) event = g_list_model_get_item (G_LIST_MODEL (events), i);
+      g_autoptr (ClusterEvent) event = g_list_model_get_item (G_LIST_MODEL (events), i);
 
       ck_assert (g_str_has_prefix (
         cluster_object_get_name (cluster_client_get_object (get_client (), cluster_event_get_object_path (event))),
@@ -45,8 +45,8 @@ find_chart (GtkWidget *widget)
 
 START_TEST (planned_outages_do_not_displace_failures)
 {
-  g_autoptr(AdminOutages) outages = admin_outages_new (get_client (), 100, FALSE);
-  g_autoptr(GPtrArray) few = NULL, more = NULL, reversed = g_ptr_array_new ();
+  g_autoptr (AdminOutages) outages = admin_outages_new (get_client (), 100, FALSE);
+  g_autoptr (GPtrArray) few = NULL, more = NULL, reversed = g_ptr_array_new ();
   GPtrArray *list;
 
   admin_outages_set_watched (outages, TRUE);
@@ -67,7 +67,7 @@ END_TEST
 /* The demo's clone had no primary for four minutes. */
 START_TEST (the_timeline_shows_the_outage_of_a_clone)
 {
-  g_autoptr(GListModel) controllers = NULL;
+  g_autoptr (GListModel) controllers = NULL;
   GtkWidget *chart;
   gboolean is_handled;
   guint n_shown;
@@ -78,7 +78,7 @@ START_TEST (the_timeline_shows_the_outage_of_a_clone)
   controllers = gtk_widget_observe_controllers (chart);
   for (guint i = 0; i < g_list_model_get_n_items (controllers); i++)
     {
-      g_autoptr(GObject) keys = g_list_model_get_item (controllers, i);
+      g_autoptr (GObject) keys = g_list_model_get_item (controllers, i);
 
       for (guint n = 0; GTK_IS_EVENT_CONTROLLER_KEY (keys) && n < 20
                         && find_widget (GTK_WIDGET (window), "GtkLabel", "sessions was down for 4 min") == NULL;
@@ -104,7 +104,7 @@ find_type (gpointer widget, GType type)
 START_TEST (outages_have_a_period_and_are_exported)
 {
   g_autofree char *folder = g_dir_make_tmp ("cluster-outages-XXXXXX", NULL), *csv = NULL;
-  g_autoptr(GFile) file = g_file_new_build_filename (folder, "outages.csv", NULL);
+  g_autoptr (GFile) file = g_file_new_build_filename (folder, "outages.csv", NULL);
   GtkWidget *page, *first_day;
 
   admin_window_show (window, admin_window_get_connection (window), "outages");
@@ -135,8 +135,8 @@ START_TEST (a_snapshot_goes_out_and_comes_back)
 {
   g_autofree char *folder = g_dir_make_tmp ("cluster-snapshot-XXXXXX", NULL),
                   *path = g_build_filename (folder, "now.cluster-snapshot", NULL);
-  g_autoptr(GFile) file = g_file_new_for_path (path);
-  g_autoptr(AdminConnection) demo = g_object_ref (admin_window_get_connection (window));
+  g_autoptr (GFile) file = g_file_new_for_path (path);
+  g_autoptr (AdminConnection) demo = g_object_ref (admin_window_get_connection (window));
   g_autofree char *command = g_strdup_printf ("cluster snapshot diff '%s'", path);
   GtkWidget *label;
 

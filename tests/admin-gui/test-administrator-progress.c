@@ -59,7 +59,7 @@ contains (GtkWidget *widget, const char *text)
 static gboolean
 dialog_says (gpointer text)
 {
-  g_autoptr(GList) windows = gtk_window_list_toplevels ();
+  g_autoptr (GList) windows = gtk_window_list_toplevels ();
 
   for (GList *l = windows; l != NULL; l = l->next)
     if ((ADMIN_IS_OUTPUT_WINDOW (l->data) || ADMIN_IS_PLAN_WINDOW (l->data))

@@ -29,7 +29,7 @@ get_question (void)
 
   for (guint i = 0; i < g_list_model_get_n_items (windows); i++)
     {
-      g_autoptr(GtkWidget) window = g_list_model_get_item (windows, i);
+      g_autoptr (GtkWidget) window = g_list_model_get_item (windows, i);
 
       if (!ADMIN_IS_PLAN_WINDOW (window))
         continue;
@@ -82,7 +82,7 @@ get_group (AdminWindow *window)
 static void
 wait_for_service (AdminWindow *window)
 {
-  g_autoptr(GVariant) reply = cluster_object_query_sync (get_group (window), "Explain", NULL, NULL, NULL, NULL);
+  g_autoptr (GVariant) reply = cluster_object_query_sync (get_group (window), "Explain", NULL, NULL, NULL, NULL);
 
   ck_assert_ptr_nonnull (reply);
 }
@@ -125,7 +125,7 @@ END_TEST
 START_TEST (test_early_click_is_canceled)
 {
   AdminWindow *window = open_group ();
-  g_autoptr(GtkWidget) question = g_object_ref (ask (window));
+  g_autoptr (GtkWidget) question = g_object_ref (ask (window));
 
   confirm (question);
   gtk_window_close (GTK_WINDOW (question));
@@ -179,7 +179,7 @@ END_TEST
 
 START_TEST (test_toast_can_be_dismissed_at_once)
 {
-  g_autoptr(AdwToast) first = adw_toast_new ("First"), second = adw_toast_new ("Second"),
+  g_autoptr (AdwToast) first = adw_toast_new ("First"), second = adw_toast_new ("Second"),
                        third = adw_toast_new ("Third");
   AdminWindow *window = open_group ();
   gboolean is_animated;

@@ -27,7 +27,7 @@ await_proof (const char *group, gboolean is_proven)
 static guint
 count_steps_left (void)
 {
-  g_autoptr(AdminSequence) drill = admin_sequence_read_active (get_client ());
+  g_autoptr (AdminSequence) drill = admin_sequence_read_active (get_client ());
 
   return drill != NULL ? drill->steps->len - drill->n_ended : 0;
 }
@@ -64,8 +64,8 @@ END_TEST
 
 START_TEST (a_drill_proves_standbys_and_replicas)
 {
-  g_autoptr(GPtrArray) groups = g_ptr_array_new ();
-  g_autoptr(AdminRequest) request = NULL;
+  g_autoptr (GPtrArray) groups = g_ptr_array_new ();
+  g_autoptr (AdminRequest) request = NULL;
 
   await_proof ("mail", FALSE);
   await_proof ("sessions", FALSE);
@@ -118,7 +118,7 @@ END_TEST
 static void
 start_update (const char *command)
 {
-  g_autoptr(GVariant) draft = NULL;
+  g_autoptr (GVariant) draft = NULL;
   g_autofree char *saved = NULL;
 
   act ("update");

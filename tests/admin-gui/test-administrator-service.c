@@ -44,7 +44,7 @@ has_arrived (gpointer data)
 
   for (gsize i = 0; get (expected->path) != NULL && i < g_variant_n_children (expected->values); i++)
     {
-      g_autoptr(GVariant) wanted = NULL, value = NULL;
+      g_autoptr (GVariant) wanted = NULL, value = NULL;
       const char *name;
 
       g_variant_get_child (expected->values, i, "{&sv}", &name, &wanted);
@@ -58,7 +58,7 @@ has_arrived (gpointer data)
 static void
 tell (const char *method, const char *path, const char *interface, const char *text)
 {
-  g_autoptr(GVariant) values = g_variant_ref_sink (g_variant_new_parsed (text));
+  g_autoptr (GVariant) values = g_variant_ref_sink (g_variant_new_parsed (text));
 
   fixture_tell (method, g_variant_new ("(ss@a{sv})", path, interface, values));
   fixture_wait (has_arrived, &(Expected){ path, values });
@@ -85,7 +85,7 @@ set_problem (const char *kind, const char *path, const char *node)
 static void
 assert_rows (GPtrArray *rows, const char *expected)
 {
-  g_autoptr(GString) text = g_string_new (NULL);
+  g_autoptr (GString) text = g_string_new (NULL);
 
   for (guint i = 0; i < rows->len; i++)
     g_string_append_printf (text, "[%s] %s: %s\n", admin_remark_get_state (rows->pdata[i])->style,
@@ -184,7 +184,7 @@ END_TEST
 
 START_TEST (test_a_refused_move_is_an_obstacle)
 {
-  g_autoptr(GHashTable) refusals = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) refusals = g_hash_table_new (g_str_hash, g_str_equal);
 
   assert_rows (admin_group_summary_of_standbys (get (GROUP), refusals),
                "[accent] Checking b…: Untried. A drill tests it.\n");
@@ -256,7 +256,7 @@ START_TEST (test_availability_names_the_time_on_record)
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
-      g_autoptr(GVariant) availability = g_variant_ref_sink (
+      g_autoptr (GVariant) availability = g_variant_ref_sink (
         g_variant_new_parsed ("[{'group': <%o>, 'availability': <1.0>, 'online': <%t>}]", PART, cases[i].online_us));
 
       assert_rows (admin_group_summary_of_availability (get (GROUP), availability, NULL), cases[i].expected);
@@ -287,9 +287,9 @@ START_TEST (test_an_application_has_each_outage_once)
     NULL,
   };
   g_autofree char *list = g_strjoinv (", ", (char **) all), *answer = NULL;
-  g_autoptr(AdminOutages) outages = admin_outages_new (client, 7, FALSE);
-  g_autoptr(GString) names = g_string_new (NULL);
-  g_autoptr(GVariant) entry = NULL;
+  g_autoptr (AdminOutages) outages = admin_outages_new (client, 7, FALSE);
+  g_autoptr (GString) names = g_string_new (NULL);
+  g_autoptr (GVariant) entry = NULL;
   const char *name;
   guint count;
 
@@ -321,9 +321,9 @@ END_TEST
 
 START_TEST (test_a_sequence_shows_its_warnings)
 {
-  g_autoptr(GVariant) answer = g_variant_ref_sink (
+  g_autoptr (GVariant) answer = g_variant_ref_sink (
     g_variant_new_parsed ("{'sequence': <{'steps': <@aa{sv} []>, 'warnings': <['site has unlogged tables']>}>}"));
-  g_autoptr(AdminPlan) plan = admin_plan_new (answer, client);
+  g_autoptr (AdminPlan) plan = admin_plan_new (answer, client);
 
   ck_assert_uint_eq (plan->warnings->len, 1);
   ck_assert_str_eq (plan->warnings->pdata[0], "site has unlogged tables");

@@ -102,7 +102,7 @@ END_TEST
 START_TEST (an_application_is_created_on_drbd)
 {
   /* The simulated agent sets no promotion score. */
-  g_autoptr(ClusterOutcome) scored = cluster_object_call_sync (
+  g_autoptr (ClusterOutcome) scored = cluster_object_call_sync (
     find (CLUSTER_TYPE_NODE, "elm"), "SetProperties",
     g_variant_new_parsed ("({'Attributes': <{'master-archive-drbd': '10'}>},)"), NULL, NULL, NULL);
   GtkWidget *menu, *node;

@@ -18,9 +18,9 @@
 static void
 change (ClusterObject *object, const char *method, const char *arguments)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(ClusterOutcome) outcome =
-               cluster_object_call_sync (object, method, g_variant_new_parsed (arguments), NULL, NULL, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ClusterOutcome) outcome =
+    cluster_object_call_sync (object, method, g_variant_new_parsed (arguments), NULL, NULL, &error);
 
   ck_assert_msg (outcome != NULL, "%s", error != NULL ? error->message : "");
 }
@@ -205,10 +205,10 @@ END_TEST
 START_TEST (a_checkpoint_remedy_names_its_version)
 {
   ClusterObject *server = find (CLUSTER_TYPE_RESOURCE_OBJECT, "shop-server");
-  g_autoptr(GVariant) remedy = g_variant_ref_sink (g_variant_new_parsed (
+  g_autoptr (GVariant) remedy = g_variant_ref_sink (g_variant_new_parsed (
     "{'action': <'resolve-checkpoint'>, 'object': <%o>, 'node': <'elm'>, 'path': <'/etc/app'>, 'version': <'local'>}",
     cluster_object_get_path (server)));
-  g_autoptr(GtkWidget) button = g_object_ref_sink (admin_remedy_button_new (get_client (), remedy));
+  g_autoptr (GtkWidget) button = g_object_ref_sink (admin_remedy_button_new (get_client (), remedy));
 
   g_action_group_activate_action (G_ACTION_GROUP (window), "request",
                                   gtk_actionable_get_action_target_value (GTK_ACTIONABLE (button)));
@@ -222,7 +222,7 @@ END_TEST
 START_TEST (a_setting_is_proposed_in_the_properties)
 {
   ClusterObject *server = find (CLUSTER_TYPE_RESOURCE_OBJECT, "shop-server");
-  g_autoptr(GVariant) remedy = g_variant_ref_sink (g_variant_new_parsed (
+  g_autoptr (GVariant) remedy = g_variant_ref_sink (g_variant_new_parsed (
     "{'action': <'properties'>, 'object': <%o>, 'command': <'cluster resource set shop-server OnStrayCopy=ignore'>}",
     cluster_object_get_path (server)));
   GtkWidget *button = admin_remedy_button_new (get_client (), remedy), *properties;

@@ -33,7 +33,7 @@ get_request (void)
 
 START_TEST (two_nodes_are_led_to_a_server)
 {
-  g_autoptr(GVariant) draft = NULL;
+  g_autoptr (GVariant) draft = NULL;
   g_autofree char *saved = NULL;
   GtkWidget *dialog;
 
@@ -66,7 +66,7 @@ END_TEST
 
 START_TEST (a_token_is_pasted)
 {
-  g_autoptr(AdminRequest) request = NULL;
+  g_autoptr (AdminRequest) request = NULL;
 
   act ("set-witness");
   type ("Host name or address", "127.0.0.3");

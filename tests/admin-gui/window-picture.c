@@ -9,8 +9,8 @@ take_picture (GtkWidget *widget, const char *name)
 {
   const char *folder = g_getenv ("ADMIN_PICTURES");
   g_autofree char *file = folder != NULL ? g_strdup_printf ("%s/%s.png", folder, name) : NULL;
-  g_autoptr(GdkPaintable) paintable = NULL;
-  g_autoptr(GdkTexture) texture = NULL;
+  g_autoptr (GdkPaintable) paintable = NULL;
+  g_autoptr (GdkTexture) texture = NULL;
   GtkSnapshot *snapshot;
   GskRenderNode *node;
 

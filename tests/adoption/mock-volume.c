@@ -22,7 +22,7 @@ static ClusterResourceResult
 run (ClusterResource *resource, const char *script, GError **error)
 {
   g_autofree char *name = cluster_resource_dup_string (resource, "VolumeName");
-  g_auto(GStrv) directories = cluster_resource_dup_strv (resource, "Directories");
+  g_auto (GStrv) directories = cluster_resource_dup_strv (resource, "Directories");
   const char *argv[] = { "/bin/sh", "-ec", script, name, directories[0], NULL };
   int status;
 

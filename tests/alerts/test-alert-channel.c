@@ -36,7 +36,7 @@ cs_alert_client_send (const CsAlertClient *self,
 static void
 offer (CsAlertChannel *channel, guint64 id, const char *kind, const char *problem)
 {
-  g_autoptr(GVariant) event = g_variant_ref_sink (g_variant_new_parsed (
+  g_autoptr (GVariant) event = g_variant_ref_sink (g_variant_new_parsed (
     "{'id': <%t>, 'severity': <%s>, 'kind': <%s>, 'inputs': <{'id': <%s>}>}", id, CS_EVENT_ERROR, kind, problem));
 
   cs_alert_channel_offer (channel, event);
@@ -45,7 +45,7 @@ offer (CsAlertChannel *channel, guint64 id, const char *kind, const char *proble
 /* From level 5, other code reports problems to PagerDuty. That code does not know the incidents in the queue. */
 START_TEST (a_queued_incident_is_resolved_after_the_level_has_risen)
 {
-  g_autoptr(CsModel) model = cs_model_new ("1");
+  g_autoptr (CsModel) model = cs_model_new ("1");
   CsTree *tree = cs_model_get_tree (model);
   CsAlertHost host = { .client.model = model };
   CsAlertChannel *channel;

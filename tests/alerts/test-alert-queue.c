@@ -30,7 +30,7 @@ tear_down (void)
 static gboolean
 offer (guint64 id, const char *severity, const char *kind, const char *object)
 {
-  g_autoptr(GVariant) event = g_variant_ref_sink (
+  g_autoptr (GVariant) event = g_variant_ref_sink (
     g_variant_new_parsed ("{'id': <%t>, 'severity': <%s>, 'kind': <%s>, 'object': <%o>}", id, severity, kind, object));
 
   cs_alert_queue_offer (&queue, alert, event, FALSE);

@@ -37,7 +37,7 @@ set (guint property, const char *value)
 static void
 set_up (void)
 {
-  g_autoptr(GVariant) stored = g_variant_ref_sink (g_variant_new_parsed ("{'Id': <'a1'>, 'Format': <'pagerduty'>}"));
+  g_autoptr (GVariant) stored = g_variant_ref_sink (g_variant_new_parsed ("{'Id': <'a1'>, 'Format': <'pagerduty'>}"));
 
   model = cs_model_new ("1");
   cs_incident_list_init (&list, model, "r1", stored);
@@ -115,8 +115,8 @@ deliver (gboolean repeats)
   g_string_truncate (sent, 0);
   for (;; repeats = FALSE)
     {
-      g_autoptr(CsTransaction) delivered = cs_transaction_new ();
-      g_autoptr(GVariant) event = NULL, repeated = NULL;
+      g_autoptr (CsTransaction) delivered = cs_transaction_new ();
+      g_autoptr (GVariant) event = NULL, repeated = NULL;
 
       update ();
       event = cs_incident_list_get_next (&list, repeats, delivered);
@@ -127,7 +127,7 @@ deliver (gboolean repeats)
         note (event);
       for (gsize i = 0; repeated != NULL && i < g_variant_n_children (repeated); i++)
         {
-          g_autoptr(GVariant) one = g_variant_get_child_value (repeated, i);
+          g_autoptr (GVariant) one = g_variant_get_child_value (repeated, i);
 
           note (one);
         }
@@ -221,7 +221,7 @@ END_TEST
 START_TEST (an_incident_of_release_0_3_keeps_its_identity)
 {
   CsTransaction *change = cs_transaction_new ();
-  g_autoptr(GVariant) raised = g_variant_ref_sink (cs_event_new (
+  g_autoptr (GVariant) raised = g_variant_ref_sink (cs_event_new (
     now_us, "critical", "problem-raised", "/", "n2", NULL, g_variant_new_parsed ("{'id': <'node-down:n2'>}"), "a"));
 
   cs_alert_ledger_record (model, list.settings, raised, change);

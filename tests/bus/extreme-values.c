@@ -27,7 +27,7 @@ new_deep_variant (GRand *random)
 static GVariant *
 new_long_array (const GVariantType *type, GRand *random)
 {
-  g_autoptr(GVariant) element = g_variant_ref_sink (variant_maker_random (g_variant_type_element (type), random, 3));
+  g_autoptr (GVariant) element = g_variant_ref_sink (variant_maker_random (g_variant_type_element (type), random, 3));
   GVariantBuilder builder;
 
   g_variant_builder_init (&builder, type);

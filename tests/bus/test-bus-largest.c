@@ -19,7 +19,7 @@ add_within_limits (CsTransaction *transaction,
                    GVariant *floating)
 {
   g_autofree char *key = g_strdup_printf ("/%s/%016x/%s", folder, 0x100000 + number, property);
-  g_autoptr(GVariant) value = g_variant_ref_sink (floating);
+  g_autoptr (GVariant) value = g_variant_ref_sink (floating);
   CsUsage before = *usage;
 
   cs_usage_replace (usage, key, NULL, value);
@@ -42,7 +42,7 @@ make_noise (GRand *random, gsize length)
 static void
 listed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   *(GVariant **) user_data = cluster_endpoint_list_finish (result, &error);
   ck_assert_fine (error);
@@ -53,9 +53,9 @@ static void
 list_at_the_limits (gsize n_bytes)
 {
   ClusterEndpoint endpoint = { fixture->client, g_dbus_connection_get_unique_name (fixture->service), FALSE, G_MAXINT };
-  g_autoptr(CsTransaction) transaction = cs_transaction_new ();
-  g_autoptr(GRand) random = g_rand_new_with_seed (1);
-  g_autoptr(GVariant) objects = NULL;
+  g_autoptr (CsTransaction) transaction = cs_transaction_new ();
+  g_autoptr (GRand) random = g_rand_new_with_seed (1);
+  g_autoptr (GVariant) objects = NULL;
   CsUsage usage = { 0 };
   guint n_groups = 0;
 
@@ -91,9 +91,9 @@ END_TEST
 
 START_TEST (a_compressed_reply_is_bounded_and_checked)
 {
-  g_autoptr(GBytes) plain = g_bytes_new_take (g_malloc0 (CS_MIB), CS_MIB),
+  g_autoptr (GBytes) plain = g_bytes_new_take (g_malloc0 (CS_MIB), CS_MIB),
                      small = cluster_compress (plain, CS_MIB, NULL);
-  g_autoptr(GBytes) again = cluster_expand (small, CS_MIB, NULL),
+  g_autoptr (GBytes) again = cluster_expand (small, CS_MIB, NULL),
                      cut = g_bytes_new_from_bytes (small, 0, g_bytes_get_size (small) - 1);
 
   ck_assert (g_bytes_equal (again, plain));

@@ -14,7 +14,7 @@
 static GVariant *
 new_bytes (gsize size)
 {
-  g_autoptr(GBytes) bytes = g_bytes_new_take (g_malloc0 (size), size);
+  g_autoptr (GBytes) bytes = g_bytes_new_take (g_malloc0 (size), size);
 
   return g_variant_new_from_bytes (G_VARIANT_TYPE_BYTESTRING, bytes, TRUE);
 }
@@ -22,7 +22,7 @@ new_bytes (gsize size)
 static gboolean
 fits (GVariant *value, gsize padding)
 {
-  g_autoptr(GVariant) body = g_variant_ref_sink (g_variant_new ("(v@ay)", value, new_bytes (padding)));
+  g_autoptr (GVariant) body = g_variant_ref_sink (g_variant_new ("(v@ay)", value, new_bytes (padding)));
 
   return cs_bus_wire_check (body, NULL);
 }
@@ -31,7 +31,7 @@ fits (GVariant *value, gsize padding)
 static gsize
 encoded_size (GVariant *value)
 {
-  g_autoptr(GDBusMessage) message = g_dbus_message_new_signal ("/", "a.b", "C");
+  g_autoptr (GDBusMessage) message = g_dbus_message_new_signal ("/", "a.b", "C");
   g_autofree guchar *blob = NULL;
   guint32 body_size;
   gsize size;
@@ -45,12 +45,12 @@ encoded_size (GVariant *value)
 
 START_TEST (the_wire_size_is_exact)
 {
-  g_autoptr(GRand) random = g_rand_new_with_seed (1);
+  g_autoptr (GRand) random = g_rand_new_with_seed (1);
 
   for (guint i = 0; i < 40; i++)
     {
-      g_autoptr(GVariant) value =
-                   g_variant_ref_sink (variant_maker_random (G_VARIANT_TYPE ("(a{sv}yaba(yt)gnavyasyao)"), random, 0));
+      g_autoptr (GVariant) value =
+        g_variant_ref_sink (variant_maker_random (G_VARIANT_TYPE ("(a{sv}yaba(yt)gnavyasyao)"), random, 0));
       gsize room = CS_BUS_WIRE_SIZE_MAX - encoded_size (value);
 
       ck_assert (fits (value, room));
@@ -74,8 +74,8 @@ END_TEST
 static void
 count_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GError) error = NULL;
-  G_GNUC_UNUSED g_autoptr(GVariant) reply = g_dbus_connection_call_finish (G_DBUS_CONNECTION (source), result, &error);
+  g_autoptr (GError) error = NULL;
+  G_GNUC_UNUSED g_autoptr (GVariant) reply = g_dbus_connection_call_finish (G_DBUS_CONNECTION (source), result, &error);
 
   g_ptr_array_add (user_data, g_steal_pointer (&error));
 }
@@ -116,7 +116,7 @@ polkit_is_full (gpointer user_data)
 
 START_TEST (one_user_has_few_questions_and_little_memory)
 {
-  g_autoptr(GPtrArray) errors = g_ptr_array_new_with_free_func (clear_error);
+  g_autoptr (GPtrArray) errors = g_ptr_array_new_with_free_func (clear_error);
 
   bus_fixture_distrust (fixture);
   fake_polkit_answer (fixture->polkit, "org.cluster.force", FAKE_HANG);
@@ -166,9 +166,9 @@ call_with_names (guint count, GError **error)
 
 START_TEST (a_call_has_a_limited_number_of_values)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   /* The two arguments count too. */
-  g_autoptr(GVariant) reply = call_with_names (CS_BUS_REQUEST_VALUES_MAX - 2, NULL);
+  g_autoptr (GVariant) reply = call_with_names (CS_BUS_REQUEST_VALUES_MAX - 2, NULL);
 
   ck_assert_ptr_nonnull (reply);
   ck_assert_ptr_null (call_with_names (CS_BUS_REQUEST_VALUES_MAX - 1, &error));
@@ -222,7 +222,7 @@ run_queued (gpointer data)
 
 START_TEST (users_take_turns_and_give_way_to_the_main_loop)
 {
-  g_autoptr(GString) order = g_string_new (NULL);
+  g_autoptr (GString) order = g_string_new (NULL);
   QueuedCall calls[] = { { order, 'a', CS_BUS_QUEUE_LONG_CALL_US }, { order, 'b' }, { order, 'x' } };
   CsBusQueue *queue = cs_bus_queue_new (run_queued);
 
@@ -243,7 +243,7 @@ END_TEST
 /* This bus has no policy, so the viewer gets the broadcast and the relayed copy. */
 START_TEST (a_viewer_sees_each_signal_once)
 {
-  g_autoptr(GVariant) properties = NULL;
+  g_autoptr (GVariant) properties = NULL;
   guint count = 0;
 
   bus_fixture_distrust (fixture);

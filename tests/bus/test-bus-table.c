@@ -34,7 +34,7 @@ fill (CsBusTable *table, const char *state, guint votes)
 static void
 assert_printed (GVariant *floating, const char *expected)
 {
-  g_autoptr(GVariant) value = g_variant_ref_sink (floating);
+  g_autoptr (GVariant) value = g_variant_ref_sink (floating);
   g_autofree char *text = g_variant_print (value, FALSE);
 
   ck_assert_str_eq (text, expected);

@@ -48,17 +48,17 @@ static const ClusterCacheFuncs funcs = {
 static void
 send_signal (ClusterCache *cache, const char *interface, const char *name, const char *text)
 {
-  g_autoptr(GVariant) parameters = g_variant_parse (NULL, text, NULL, NULL, NULL);
+  g_autoptr (GVariant) parameters = g_variant_parse (NULL, text, NULL, NULL, NULL);
 
   cluster_cache_take_signal (cache, "/org/cluster/group/b", interface, name, parameters);
 }
 
 START_TEST (cache_follows_lists_and_signals)
 {
-  g_autoptr(GString) log = g_string_new (NULL);
-  g_autoptr(GVariant) first = g_variant_parse (NULL, "{" GROUP ("a") "}", NULL, NULL, NULL);
-  g_autoptr(GVariant) both = g_variant_parse (NULL, "{" GROUP ("a") ", " GROUP ("b") "}", NULL, NULL, NULL);
-  g_autoptr(GVariant) later = g_variant_parse (NULL, "{" GROUP ("b") ", " GROUP ("c") "}", NULL, NULL, NULL);
+  g_autoptr (GString) log = g_string_new (NULL);
+  g_autoptr (GVariant) first = g_variant_parse (NULL, "{" GROUP ("a") "}", NULL, NULL, NULL);
+  g_autoptr (GVariant) both = g_variant_parse (NULL, "{" GROUP ("a") ", " GROUP ("b") "}", NULL, NULL, NULL);
+  g_autoptr (GVariant) later = g_variant_parse (NULL, "{" GROUP ("b") ", " GROUP ("c") "}", NULL, NULL, NULL);
   ClusterCache *cache = cluster_cache_new (&funcs, log);
 
   cluster_cache_fill (cache, first);

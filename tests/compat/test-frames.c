@@ -15,14 +15,14 @@ static const char *frames_path;
 static void
 check_frame (const char *line)
 {
-  g_auto(GStrv) fields = g_strsplit (line, "\t", 4);
+  g_auto (GStrv) fields = g_strsplit (line, "\t", 4);
   gsize size;
   guchar *bytes = g_base64_decode (fields[3], &size);
-  g_autoptr(GBytes) frame = g_bytes_new_take (bytes, size);
-  g_autoptr(GVariant) payload = g_variant_parse (NULL, fields[2], NULL, NULL, NULL);
-  g_autoptr(GError) error = NULL;
-  g_autoptr(CsMessage) message = cs_message_from_frame (frame, CLUSTER_TAG, 7, &error);
-  g_autoptr(GBytes) encoded = NULL;
+  g_autoptr (GBytes) frame = g_bytes_new_take (bytes, size);
+  g_autoptr (GVariant) payload = g_variant_parse (NULL, fields[2], NULL, NULL, NULL);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (CsMessage) message = cs_message_from_frame (frame, CLUSTER_TAG, 7, &error);
+  g_autoptr (GBytes) encoded = NULL;
 
   ck_assert_msg (message != NULL, "%s: %s", fields[0], error != NULL ? error->message : "");
   ck_assert_str_eq (cs_message_type_to_string (message->type), fields[0]);
@@ -40,7 +40,7 @@ check_frame (const char *line)
 START_TEST (released_frames_round_trip)
 {
   g_autofree char *text = NULL;
-  g_auto(GStrv) lines = NULL;
+  g_auto (GStrv) lines = NULL;
 
   ck_assert (g_file_get_contents (frames_path, &text, NULL, NULL));
   lines = g_strsplit (g_strchomp (text), "\n", -1);

@@ -23,7 +23,7 @@ START_TEST (members_beyond_an_older_table_are_unset)
   ClusterResourceTable offered = {
     .abi = CLUSTER_RESOURCE_ABI, .size = SIZE_IN_0_1, .properties = specs, .cancel = cancel
   };
-  g_autoptr(ClusterResourceTable) table = NULL;
+  g_autoptr (ClusterResourceTable) table = NULL;
 
   /* Whatever follows the table in the module's memory. */
   memset ((char *) &offered + SIZE_IN_0_1, 0xff, sizeof offered - SIZE_IN_0_1);
@@ -56,7 +56,7 @@ START_TEST (a_newer_table_with_wider_properties_is_read)
       .property_size = sizeof *specs },
     cancel,
   };
-  g_autoptr(ClusterResourceTable) table = cs_type_table_import (&offered.table, "new", NULL);
+  g_autoptr (ClusterResourceTable) table = cs_type_table_import (&offered.table, "new", NULL);
 
   ck_assert_ptr_nonnull (table);
   ck_assert_str_eq (table->properties[0].name, "Path");
@@ -76,7 +76,7 @@ static const ClusterResourceTable impossible[] = {
 
 START_TEST (impossible_sizes_are_refused)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   ck_assert_ptr_null (cs_type_table_import (&impossible[_i], "broken", &error));
   ck_assert (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE));

@@ -43,9 +43,9 @@ print_frame (CsMessageType type, guint level)
 {
   guint counter = 0;
   GVariant *payload = make_value (G_VARIANT_TYPE (cs_message_type_get_payload (type)), &counter);
-  g_autoptr(CsMessage) message = cs_message_new (type, 7, 9, payload);
+  g_autoptr (CsMessage) message = cs_message_new (type, 7, 9, payload);
   g_autofree char *text = g_variant_print (message->payload, TRUE);
-  g_autoptr(GBytes) frame = NULL;
+  g_autoptr (GBytes) frame = NULL;
   g_autofree char *encoded = NULL;
 
   message->level = level;

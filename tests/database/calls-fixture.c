@@ -62,10 +62,10 @@ call (const char *interface, const char *method, const char *parameters, const c
 {
   CsObjectKind kind = g_str_equal (interface, "Cluster") ? CS_OBJECT_CLUSTER : CS_OBJECT_DATABASE;
   g_autofree char *name = g_strconcat ("org.cluster.", interface, NULL);
-  g_autoptr(GError) parse = NULL;
-  g_autoptr(GVariant) tuple = g_variant_parse (NULL, parameters, NULL, NULL, &parse);
-  g_autoptr(GVariant) dict =
-               g_variant_parse (G_VARIANT_TYPE_VARDICT, options != NULL ? options : "{}", NULL, NULL, NULL);
+  g_autoptr (GError) parse = NULL;
+  g_autoptr (GVariant) tuple = g_variant_parse (NULL, parameters, NULL, NULL, &parse);
+  g_autoptr (GVariant) dict =
+    g_variant_parse (G_VARIANT_TYPE_VARDICT, options != NULL ? options : "{}", NULL, NULL, NULL);
   Answer answer = { 0 };
   CsRequest *request;
   guint timer;
@@ -89,8 +89,8 @@ call (const char *interface, const char *method, const char *parameters, const c
 char *
 must (const char *interface, const char *method, const char *parameters, const char *options)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) result = call (interface, method, parameters, options, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) result = call (interface, method, parameters, options, &error);
 
   ck_assert_msg (result != NULL, "%s: %s", method, error != NULL ? error->message : "");
   return g_variant_print (result, FALSE);
@@ -99,8 +99,8 @@ must (const char *interface, const char *method, const char *parameters, const c
 void
 refused (const char *interface, const char *method, const char *parameters, const char *options, int code)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) result = call (interface, method, parameters, options, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) result = call (interface, method, parameters, options, &error);
 
   ck_assert_msg (result == NULL, "%s %s was done", method, parameters);
   ck_assert_msg (g_error_matches (error, CLUSTER_ERROR, code), "%s: %s", method, error->message);

@@ -38,7 +38,7 @@ make_model (const char *key, GVariant *value)
     { "/resources/2/Type", "'app'" },
     { "/resources/2/Group", "'1'" },
   };
-  g_autoptr(GVariant) type = g_variant_ref_sink (g_variant_new_parsed (
+  g_autoptr (GVariant) type = g_variant_ref_sink (g_variant_new_parsed (
     "{'Name': <'app'>, 'Traits': <{'SafeWithoutFencing': 'true'}>, 'Properties': <["
     "('WaitMs', 'u', <uint32 5000>, int64 0, int64 0, '', 'ms', uint32 0, ''), ('Mode', 's', <'a'>, 0, 0, 'a|b', '', 0, ''),"
     "('Flag', 'b', <true>, 0, 0, '', '', 0, ''), ('Map', 'a{ss}', <@a{ss} {}>, 0, 0, '', '', 0, '')]>}"));
@@ -73,7 +73,7 @@ make_other (const ClusterPropertySpec *spec, GVariant *fallback)
     { "t", "uint64 60000" },
     { "(ii)", "(22, 6)" },
   };
-  g_auto(GStrv) choices = g_strsplit (spec->choices != NULL ? spec->choices : "", "|", -1);
+  g_auto (GStrv) choices = g_strsplit (spec->choices != NULL ? spec->choices : "", "|", -1);
 
   if (choices[0] != NULL)
     return g_variant_new_string (choices[g_str_equal (choices[0], g_variant_get_string (fallback, NULL))]);
@@ -91,14 +91,14 @@ make_other (const ClusterPropertySpec *spec, GVariant *fallback)
 static GVariant *
 carry (guint format, const char *key, GVariant *exported, GVariant *before)
 {
-  g_autoptr(CsModel) first = make_model (key, exported), second = make_model (key, before);
+  g_autoptr (CsModel) first = make_model (key, exported), second = make_model (key, before);
   CsConfigSource source = get_source (first), target = get_source (second);
   g_autofree char *text = cs_config_write (&source, format, NULL);
-  g_autoptr(GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr(CsTree) lines = cs_tree_new ();
+  g_autoptr (GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (CsTree) lines = cs_tree_new ();
   CsConfigImport import = { FALSE, "seed", lines, warnings };
-  g_autoptr(GError) error = NULL;
-  g_autoptr(CsTransaction) change = cs_config_read (&target, text, &import, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (CsTransaction) change = cs_config_read (&target, text, &import, &error);
   GVariant *after;
 
   ck_assert_msg (change != NULL, "%s: %s", key, error != NULL ? error->message : "");
@@ -122,14 +122,14 @@ is_exact (guint format, const ClusterPropertySpec *spec, guint before)
 static void
 check_property (guint format, const char *key, const ClusterPropertySpec *spec)
 {
-  g_autoptr(GVariant) fallback = g_variant_parse (G_VARIANT_TYPE (spec->type), spec->fallback, NULL, NULL, NULL);
-  g_autoptr(GVariant) other = g_variant_ref_sink (make_other (spec, fallback));
+  g_autoptr (GVariant) fallback = g_variant_parse (G_VARIANT_TYPE (spec->type), spec->fallback, NULL, NULL, NULL);
+  g_autoptr (GVariant) other = g_variant_ref_sink (make_other (spec, fallback));
   GVariant *values[N_STATES] = { NULL, fallback, other };
 
   for (guint wanted = 0; wanted < N_STATES; wanted++)
     for (guint before = 0; before < N_STATES; before++)
       {
-        g_autoptr(GVariant) after = carry (format, key, values[wanted], values[before]);
+        g_autoptr (GVariant) after = carry (format, key, values[wanted], values[before]);
 
         ck_assert_msg (g_variant_equal (after != NULL ? after : fallback, wanted == OTHER ? other : fallback)
                          && (!is_exact (format, spec, before) || (after == NULL) == (wanted == UNSET)),
@@ -140,8 +140,8 @@ check_property (guint format, const char *key, const ClusterPropertySpec *spec)
 static const char *
 get_id (CsModel *model, CsObjectKind kind)
 {
-  g_autoptr(GPtrArray) interfaces = cs_model_list (model, CS_OBJECT_NETWORK_INTERFACE);
-  g_autoptr(GPtrArray) networks = cs_model_list (model, CS_OBJECT_NETWORK);
+  g_autoptr (GPtrArray) interfaces = cs_model_list (model, CS_OBJECT_NETWORK_INTERFACE);
+  g_autoptr (GPtrArray) networks = cs_model_list (model, CS_OBJECT_NETWORK);
 
   if (kind == CS_OBJECT_NETWORK)
     return ((CsNetwork *) networks->pdata[0])->id;
@@ -154,7 +154,7 @@ START_TEST (every_property_survives_export_and_apply)
 {
   /* No export shows these. */
   static const char *const secrets[] = { "Webhook", "Headers", "RoutingKey", NULL };
-  g_autoptr(CsModel) model = make_model (NULL, NULL);
+  g_autoptr (CsModel) model = make_model (NULL, NULL);
   CsConfigSource source = get_source (model);
   guint count = 0;
 

@@ -19,13 +19,13 @@ lose_large_data (const char *prefix, guint count)
 {
   g_autofree char *bytes = g_malloc0 (CS_CHECKPOINT_VALUE_MAX),
                   *parameters = g_strdup_printf ("('%s',)", fixture.directory);
-  g_autoptr(GVariant) value =
-               g_variant_ref_sink (g_variant_new_fixed_array (G_VARIANT_TYPE_BYTE, bytes, CS_CHECKPOINT_VALUE_MAX, 1));
-  g_autoptr(GPtrArray) keys = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GVariant) value =
+    g_variant_ref_sink (g_variant_new_fixed_array (G_VARIANT_TYPE_BYTE, bytes, CS_CHECKPOINT_VALUE_MAX, 1));
+  g_autoptr (GPtrArray) keys = g_ptr_array_new_with_free_func (g_free);
   g_autofree char *backup = NULL;
   CsTransaction *loss = cs_transaction_new ();
   const char *digests[N_LARGE];
-  g_auto(GStrv) parts = NULL;
+  g_auto (GStrv) parts = NULL;
 
   for (guint i = 0; i < count; i++)
     {

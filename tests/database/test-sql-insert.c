@@ -42,8 +42,8 @@ remove_log (void)
 static gboolean
 insert (gint64 first, guint count)
 {
-  g_autoptr(GBytes) bytes = g_bytes_new_static ("x", 1);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GBytes) bytes = g_bytes_new_static ("x", 1);
+  g_autoptr (GError) error = NULL;
 
   for (gint64 index = first; index < first + count; index++)
     if (!cs_sql_insert (sql, CS_SQL_LOG_INSERT, &error, index, 10 * index, (gint64) 0, "", (gint64) 0, (gint64) 0,
@@ -56,9 +56,9 @@ insert (gint64 first, guint count)
 static void
 assert_rows (gint64 first, guint count)
 {
-  g_autoptr(CsSql) reader = cs_sql_open (path, NULL);
-  g_autoptr(CsRows) status = cs_sql_query (reader, CS_SQL_LOG_STATUS, NULL);
-  g_autoptr(CsRows) rows = cs_sql_query (reader, CS_SQL_LOG_READ, NULL, (gint64) 0);
+  g_autoptr (CsSql) reader = cs_sql_open (path, NULL);
+  g_autoptr (CsRows) status = cs_sql_query (reader, CS_SQL_LOG_STATUS, NULL);
+  g_autoptr (CsRows) rows = cs_sql_query (reader, CS_SQL_LOG_READ, NULL, (gint64) 0);
 
   ck_assert_int_eq (cs_rows_get_int64 (status, 0, 0), count);
   for (guint i = 0; i < count; i++)

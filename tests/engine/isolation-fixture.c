@@ -22,7 +22,7 @@ static void
 answer_cb (Team *self, TeamNode *node, gpointer ticket)
 {
   guint segment = net.segments[node->number], other = 0;
-  g_autoptr(GVariant) output = NULL;
+  g_autoptr (GVariant) output = NULL;
 
   for (guint number = self->n_nodes; number > 0; number--)
     if (number != node->number && net.segments[number] == segment && holds (number, "vip"))
@@ -99,7 +99,7 @@ isolation_add_balancer (gboolean opts_in)
 const char *
 isolation_list_holders (const char *resource)
 {
-  g_autoptr(GString) numbers = g_string_new (NULL);
+  g_autoptr (GString) numbers = g_string_new (NULL);
 
   for (guint number = 1; number <= team->n_nodes; number++)
     if (holds (number, resource))

@@ -87,7 +87,7 @@ observe_cb (CsAction *action, gpointer user_data)
   TeamNode *node = user_data;
   Answer answer = { node->incarnation, action->ticket };
   CsRequestResult result = CS_REQUEST_PASSED;
-  g_autoptr(GVariant) input = NULL;
+  g_autoptr (GVariant) input = NULL;
   const char *verb;
 
   net.n_observations++;
@@ -114,7 +114,7 @@ event_cb (TeamNode *author, GVariant *event)
 static void
 tell_links (guint number)
 {
-  g_autoptr(GVariant) links = NULL;
+  g_autoptr (GVariant) links = NULL;
   GVariantBuilder heard;
 
   g_variant_builder_init (&heard, G_VARIANT_TYPE ("a(uu)"));

@@ -43,7 +43,7 @@ list_running (Team *team)
 static GHashTable *
 list_owners (Team *team)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (team->nodes[team->leader - 1].model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list (team->nodes[team->leader - 1].model, CS_OBJECT_GROUP);
   GHashTable *owners = new_table ();
 
   for (guint i = 0; i < groups->len; i++)
@@ -58,10 +58,10 @@ list_owners (Team *team)
 static GHashTable *
 list_planned (GVariant *reply)
 {
-  g_autoptr(GVariant) result = g_variant_get_child_value (reply, 1);
-  g_autoptr(GVariant) plan = g_variant_lookup_value (result, "plan", G_VARIANT_TYPE_VARDICT);
-  g_autoptr(GVariant) steps = g_variant_lookup_value (plan, "steps", NULL);
-  g_autoptr(GVariant) moves = g_variant_lookup_value (plan, "moves", NULL);
+  g_autoptr (GVariant) result = g_variant_get_child_value (reply, 1);
+  g_autoptr (GVariant) plan = g_variant_lookup_value (result, "plan", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) steps = g_variant_lookup_value (plan, "steps", NULL);
+  g_autoptr (GVariant) moves = g_variant_lookup_value (plan, "moves", NULL);
   GHashTable *planned = new_table ();
   const char *action, *name, *node;
 
@@ -73,7 +73,7 @@ list_planned (GVariant *reply)
     }
   for (gsize i = 0; i < g_variant_n_children (moves); i++)
     {
-      g_autoptr(GVariant) move = g_variant_get_child_value (moves, i);
+      g_autoptr (GVariant) move = g_variant_get_child_value (moves, i);
 
       g_assert_true (g_variant_lookup (move, "name", "&s", &name));
       g_assert_true (g_variant_lookup (move, "to", "&s", &node));
@@ -124,9 +124,9 @@ tick_off (PlanCheck *self, const char *action, GHashTable *these, GHashTable *ot
 void
 plan_check_end (PlanCheck *self)
 {
-  g_autoptr(GHashTable) running = list_running (self->team);
-  g_autoptr(GHashTable) owners = list_owners (self->team);
-  g_autoptr(GList) left = NULL;
+  g_autoptr (GHashTable) running = list_running (self->team);
+  g_autoptr (GHashTable) owners = list_owners (self->team);
+  g_autoptr (GList) left = NULL;
 
   tick_off (self, "move", owners, self->owners);
   tick_off (self, "offline", self->running, running);
@@ -168,7 +168,7 @@ check_group (TeamNode *node, CsGroup *group, GString *reasons)
 static char *
 check_groups (TeamNode *node)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (node->model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list (node->model, CS_OBJECT_GROUP);
   GString *reasons = g_string_new (NULL);
 
   for (guint i = 0; i < groups->len; i++)

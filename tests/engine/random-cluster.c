@@ -250,7 +250,7 @@ random_cluster_build (guint seed)
     separate,        separate,      depend,     depend,          depend,    tie_primaries,
     depend_to_start, limit_room,    limit_room, restrict_owners, set_score, break_fencing,
   };
-  g_autoptr(GRand) random = g_rand_new_with_seed (seed);
+  g_autoptr (GRand) random = g_rand_new_with_seed (seed);
   Step step = { random };
 
   begin (&step);

@@ -76,7 +76,7 @@ call (Simulation *self,
       GVariant *arguments,
       const char *options)
 {
-  g_autoptr(GVariant) owned = arguments != NULL ? g_variant_ref_sink (arguments) : NULL;
+  g_autoptr (GVariant) owned = arguments != NULL ? g_variant_ref_sink (arguments) : NULL;
   g_autofree char *object = g_strjoin (":", kind, name, NULL);
   g_autofree char *printed = owned != NULL ? g_variant_print (owned, FALSE) : g_strdup ("");
 
@@ -424,8 +424,8 @@ begin (Simulation *self)
 static char *
 run (const Story *story, guint64 *hash, char **trace)
 {
-  g_autoptr(Team) team = team_new (story->seed % 7 == 0 ? 4 : 3);
-  g_autoptr(GRand) rand = g_rand_new_with_seed ((guint32) story->seed);
+  g_autoptr (Team) team = team_new (story->seed % 7 == 0 ? 4 : 3);
+  g_autoptr (GRand) rand = g_rand_new_with_seed ((guint32) story->seed);
   Simulation self = { .team = team, .rand = rand, .story = story };
 
   team->trace = trace != NULL ? g_string_new (NULL) : NULL;

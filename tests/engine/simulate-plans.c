@@ -73,7 +73,7 @@ static gboolean
 is_retry_within (Team *team, guint ms)
 {
   TeamNode *leader = &team->nodes[team->leader - 1];
-  g_autoptr(GPtrArray) resources = cs_model_list (leader->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list (leader->model, CS_OBJECT_RESOURCE);
 
   for (guint i = 0; i < resources->len; i++)
     {
@@ -88,13 +88,13 @@ is_retry_within (Team *team, guint ms)
 static void
 change (Simulation *self, const char *object, const char *method, GVariant *arguments, const char *option)
 {
-  g_autoptr(GVariant) owned = arguments != NULL ? g_variant_ref_sink (arguments) : NULL;
+  g_autoptr (GVariant) owned = arguments != NULL ? g_variant_ref_sink (arguments) : NULL;
   g_autofree char *options = g_strdup_printf ("{'confirm': <'test'>%s}", option);
   g_autofree char *plan_options = g_strdup_printf ("{'confirm': <'test'>, 'plan': <true>%s}", option);
   g_autofree char *printed = owned != NULL ? g_variant_print (owned, FALSE) : g_strdup ("");
   TeamNode *node = some_node (self);
   guint number = node->engine != NULL ? node->number : self->team->leader;
-  g_autoptr(PlanCheck) check = NULL;
+  g_autoptr (PlanCheck) check = NULL;
 
   /* A retry that was due anyway is no effect of the change. */
   while (is_retry_within (self->team, 2 * RETRY_MS))
@@ -297,8 +297,8 @@ static void (*const steps[]) (Simulation *self) = {
 static char *
 run (const Story *story, guint64 *hash, char **trace)
 {
-  g_autoptr(Team) team = team_new (1 + story->seed % 4);
-  g_autoptr(GRand) rand = g_rand_new_with_seed (0);
+  g_autoptr (Team) team = team_new (1 + story->seed % 4);
+  g_autoptr (GRand) rand = g_rand_new_with_seed (0);
   Simulation self = { team, rand, story->mutation };
 
   team->trace = trace != NULL ? g_string_new (NULL) : NULL;

@@ -21,7 +21,7 @@ char *team_explain (guint number, const char *object);
 #define ck_assert_primaries(resource, nodes) team_assert_nodes (team_list_primaries (team, resource), nodes, __LINE__)
 #define ck_assert_instances(resource, nodes) team_assert_nodes (team_list_instances (team, resource), nodes, __LINE__)
 /* The orders that begin with these texts were given in this order. */
-#define ck_assert_steps(...) team_assert_steps ((const char *const[]){ __VA_ARGS__, NULL }, __LINE__)
+#define ck_assert_steps(...) team_assert_steps ((const char *const[]) { __VA_ARGS__, NULL }, __LINE__)
 #define ck_assert_done(job) ck_assert_int_eq ((job)->state, CS_JOB_DONE)
 #define ck_assert_contains(text, part)                                                                                 \
   ck_assert_msg ((text) != NULL && strstr (text, part) != NULL, "“%s” is not in “%s”", part,                           \

@@ -120,9 +120,9 @@ team_lose_node (guint number)
 char *
 team_describe_steps (void)
 {
-  g_autoptr(GVariant) result = g_variant_get_child_value (team->result, 1);
-  g_autoptr(GVariant) plan = g_variant_lookup_value (result, "plan", NULL);
-  g_autoptr(GVariant) steps = g_variant_lookup_value (plan, "steps", NULL);
+  g_autoptr (GVariant) result = g_variant_get_child_value (team->result, 1);
+  g_autoptr (GVariant) plan = g_variant_lookup_value (result, "plan", NULL);
+  g_autoptr (GVariant) steps = g_variant_lookup_value (plan, "steps", NULL);
   GString *text = g_string_new (NULL);
   const char *action, *name, *node;
   GVariantIter iter;

@@ -23,13 +23,13 @@ char *
 team_list_problems (guint number)
 {
   GString *text = g_string_new (NULL);
-  g_autoptr(GVariant) problems = NULL;
+  g_autoptr (GVariant) problems = NULL;
 
   ck_assert_fine (team_do (team, number, "cluster", "GetProblems", NULL, NULL));
   problems = g_variant_get_child_value (team->result, 0);
   for (gsize i = 0; i < g_variant_n_children (problems); i++)
     {
-      g_autoptr(GVariant) problem = g_variant_get_child_value (problems, i);
+      g_autoptr (GVariant) problem = g_variant_get_child_value (problems, i);
       const char *id = "", *cause = "", *severity = "";
       gboolean is_acknowledged = FALSE;
 

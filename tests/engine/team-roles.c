@@ -105,7 +105,7 @@ note_step (const TeamNode *node, const CsOrder *order, GVariant *clone)
   g_string_append_printf (steps, "%s %s%s%s", node->name, phase != NULL ? phase : "", phase != NULL ? "-" : "", action);
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     {
-      g_auto(GStrv) names = NULL;
+      g_auto (GStrv) names = NULL;
       g_autofree char *joined = g_variant_lookup (clone, lists[i], "^as", &names) ? g_strjoinv (",", names) : NULL;
 
       if (joined != NULL && *joined != '\0')
@@ -118,8 +118,8 @@ note_step (const TeamNode *node, const CsOrder *order, GVariant *clone)
 void
 team_roles_order (TeamNode *node, TeamMonitor *monitor, const CsOrder *order)
 {
-  g_autoptr(GVariant) clone =
-               order->config != NULL ? g_variant_lookup_value (order->config, "Clone", G_VARIANT_TYPE_VARDICT) : NULL;
+  g_autoptr (GVariant) clone =
+    order->config != NULL ? g_variant_lookup_value (order->config, "Clone", G_VARIANT_TYPE_VARDICT) : NULL;
   const char *name;
 
   if (clone == NULL)

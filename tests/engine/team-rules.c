@@ -22,7 +22,7 @@ team_check_calls (Team *self, gboolean at_the_end)
 static void
 check_jobs (Team *self, TeamNode *node)
 {
-  g_autoptr(GPtrArray) jobs = cs_model_list (node->model, CS_OBJECT_JOB);
+  g_autoptr (GPtrArray) jobs = cs_model_list (node->model, CS_OBJECT_JOB);
 
   for (guint i = 0; i < jobs->len; i++)
     {
@@ -42,7 +42,7 @@ team_check_end (Team *self)
   for (guint i = 0; i < self->n_nodes; i++)
     {
       TeamNode *node = &self->nodes[i];
-      g_autoptr(GPtrArray) resources = cs_model_list (node->model, CS_OBJECT_RESOURCE);
+      g_autoptr (GPtrArray) resources = cs_model_list (node->model, CS_OBJECT_RESOURCE);
 
       check_jobs (self, node);
       if (g_hash_table_size (node->strays) > 0)

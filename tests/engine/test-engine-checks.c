@@ -25,7 +25,7 @@ static void
 report_check (guint number, CsHealthResult result)
 {
   TeamNode *node = &team->nodes[number - 1];
-  g_autoptr(CsReport) report = cs_report_new (CS_REPORT_CHECK, team_resource (team, number, "web-0")->id, 0);
+  g_autoptr (CsReport) report = cs_report_new (CS_REPORT_CHECK, team_resource (team, number, "web-0")->id, 0);
 
   report->health = g_variant_ref_sink (cs_health_result_to_wire (&result));
   cs_engine_report (node->engine, report, &team->now);
@@ -36,8 +36,8 @@ report_check (guint number, CsHealthResult result)
 static char *
 dup_id (void)
 {
-  g_auto(GVariantBuilder) builder = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
-  g_autoptr(GVariant) config = NULL, check = NULL;
+  g_auto (GVariantBuilder) builder = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) config = NULL, check = NULL;
   char *id = NULL;
 
   cs_health_check_add_config (team->nodes[0].engine, team_resource (team, 1, "web-0"), &builder);

@@ -10,7 +10,7 @@
 
 START_TEST (every_node_runs_an_instance)
 {
-  g_autoptr(GPtrArray) groups = NULL;
+  g_autoptr (GPtrArray) groups = NULL;
 
   team_clones_begin (3);
   team_clone ("web", 0, 0);
@@ -169,7 +169,7 @@ END_TEST
 
 START_TEST (a_volume_waits_for_the_end_of_an_upgrade)
 {
-  g_autoptr(GVariant) volume = g_variant_ref_sink (g_variant_new_parsed ("('data', 'volume', @a{sv} {}, @a{sv} {})"));
+  g_autoptr (GVariant) volume = g_variant_ref_sink (g_variant_new_parsed ("('data', 'volume', @a{sv} {}, @a{sv} {})"));
 
   team = team_new (3);
   team_add_type (team, "{'Name': <'volume'>, 'Module': <'/v.so'>, 'CanPromote': <true>, "

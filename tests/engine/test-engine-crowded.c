@@ -58,7 +58,7 @@ print_trace (void)
 static void
 play_crowded_cluster (guint seed)
 {
-  g_autoptr(GRand) random = g_rand_new_with_seed (seed);
+  g_autoptr (GRand) random = g_rand_new_with_seed (seed);
 
   g_clear_pointer (&team, team_free);
   team_room_begin (3);

@@ -169,7 +169,7 @@ report_replica (const char *health)
 
 START_TEST (a_drill_ends_when_the_replicas_have_followed)
 {
-  g_autoptr(CsSequence) active = NULL;
+  g_autoptr (CsSequence) active = NULL;
 
   team_database ();
   ck_assert_fine (drill_start ("db", NULL));

@@ -105,7 +105,7 @@ END_TEST
 
 START_TEST (one_of_two_fences_the_wrong_machine_with_corrected_plugs)
 {
-  g_autoptr(CsWhy) why = NULL;
+  g_autoptr (CsWhy) why = NULL;
 
   hit_wrong_machine (2);
   team_run (team, 60000);

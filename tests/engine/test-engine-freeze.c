@@ -28,7 +28,7 @@ static void
 isolate (guint number)
 {
   TeamNode *node = &team->nodes[number - 1];
-  g_autoptr(CsMembership) membership = NULL;
+  g_autoptr (CsMembership) membership = NULL;
 
   team_disconnect (team, number);
   team_run (team, 10);

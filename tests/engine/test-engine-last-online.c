@@ -94,7 +94,7 @@ END_TEST
 
 START_TEST (a_changed_property_drops_the_hint)
 {
-  g_autoptr(GVariant) type = g_variant_ref_sink (g_variant_new_parsed (
+  g_autoptr (GVariant) type = g_variant_ref_sink (g_variant_new_parsed (
     "{'Name': <'app'>, 'Module': <'/app.so'>, 'Properties': <@a(ssvxxssus) [('Address', 's', <''>, 0, 0, '', '', 4, '')]>}"));
 
   begin ();

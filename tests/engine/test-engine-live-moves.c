@@ -117,7 +117,7 @@ END_TEST
 
 START_TEST (a_move_succeeds_if_only_the_monitor_dies_after_the_arrival)
 {
-  g_autoptr(CsReport) lost = NULL;
+  g_autoptr (CsReport) lost = NULL;
   CsResource *guest;
   CsEngine *target;
 

@@ -278,7 +278,7 @@ report_both_networks (guint number, guint peer)
   g_autofree char *text = g_strdup_printf ("[(0, '10.0.0.%u', 24, 'eth0', 'up', [(%u, 100)]), "
                                            "(1, '10.1.0.%u', 24, 'eth1', 'up', [(%u, 100)])]",
                                            number, peer, number, peer);
-  g_autoptr(GVariant) links = g_variant_parse (CS_LINKS_TYPE, text, NULL, NULL, NULL);
+  g_autoptr (GVariant) links = g_variant_parse (CS_LINKS_TYPE, text, NULL, NULL, NULL);
 
   for (guint i = 0; i < team->n_nodes; i++)
     {

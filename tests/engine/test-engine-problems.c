@@ -11,7 +11,7 @@ static char events[1024], last_message[1024];
 static void
 event_cb (TeamNode *author, GVariant *event)
 {
-  g_autoptr(GVariant) inputs = g_variant_lookup_value (event, "inputs", NULL);
+  g_autoptr (GVariant) inputs = g_variant_lookup_value (event, "inputs", NULL);
   const char *kind = "", *message = "", *id;
 
   g_variant_lookup (event, "kind", "&s", &kind);

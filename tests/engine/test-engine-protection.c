@@ -217,7 +217,7 @@ END_TEST
 
 START_TEST (a_device_is_checked_from_both_of_two_nodes)
 {
-  g_autoptr(GPtrArray) devices = NULL;
+  g_autoptr (GPtrArray) devices = NULL;
   const char *node = "";
 
   team_begin (2);

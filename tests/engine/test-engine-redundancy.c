@@ -59,7 +59,7 @@ ask (const Trial *trial, const char *object, const char *method, GVariant *argum
 static const char *
 read_what_if (const Trial *trial, GVariant *answer, const char *group)
 {
-  g_autoptr(GVariant) places = g_variant_lookup_value (answer, "groups", G_VARIANT_TYPE ("a{oo}"));
+  g_autoptr (GVariant) places = g_variant_lookup_value (answer, "groups", G_VARIANT_TYPE ("a{oo}"));
   const char *path;
 
   if (!g_variant_lookup (places, team_group (team, trial->asked, group)->path, "&o", &path))
@@ -75,9 +75,9 @@ ask_explain (const Trial *trial, const char *group)
   g_autofree char *object = g_strconcat ("group:", group, NULL);
   g_autofree char *pattern = g_strdup_printf (
     "If “%s” fails, (?:“%s” (?:moves to|is tried on) “(n\\d)”|“(n\\d)” is promoted)?", trial->victim->name, group);
-  g_autoptr(GVariant) answer = ask (trial, object, "Explain", NULL);
-  g_autoptr(GRegex) regex = g_regex_new (pattern, 0, 0, NULL);
-  g_autoptr(GMatchInfo) match = NULL;
+  g_autoptr (GVariant) answer = ask (trial, object, "Explain", NULL);
+  g_autoptr (GRegex) regex = g_regex_new (pattern, 0, 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
   const char *text = "";
 
   g_variant_lookup (answer, "text", "&s", &text);
@@ -133,11 +133,11 @@ compare (Trial *trial, const char *source, const char *group, const char *foreto
 static void
 lose_node (Trial *trial, Outages *outages)
 {
-  g_autoptr(GVariant) what_if = ask (
-    trial, "quorum", "WhatIfDown",
-    g_variant_new_parsed ("([%o],)", cs_model_get_node (trial->victim->model, trial->victim->id)->path));
+  g_autoptr (GVariant) what_if =
+    ask (trial, "quorum", "WhatIfDown",
+         g_variant_new_parsed ("([%o],)", cs_model_get_node (trial->victim->model, trial->victim->id)->path));
   g_autofree char *problems = team_list_problems (trial->asked);
-  g_autoptr(GPtrArray) explained = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) explained = g_ptr_array_new_with_free_func (g_free);
   const char *foretold[RANDOM_N_GROUPS], *text = "";
   gboolean ran[RANDOM_N_GROUPS];
 

@@ -9,7 +9,7 @@ static void
 report_health (guint number, const char *name, const char *text)
 {
   TeamNode *node = &team->nodes[number - 1];
-  g_autoptr(CsReport) report = cs_report_new (CS_REPORT_HEALTH, team_resource (team, number, name)->id, 0);
+  g_autoptr (CsReport) report = cs_report_new (CS_REPORT_HEALTH, team_resource (team, number, name)->id, 0);
 
   report->health = g_variant_parse (G_VARIANT_TYPE (CS_HEALTH_TYPE), text, NULL, NULL, NULL);
   cs_engine_report (node->engine, report, &team->now);

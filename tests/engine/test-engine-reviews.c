@@ -183,7 +183,7 @@ END_TEST
 
 START_TEST (a_watched_path_starts_a_review_at_once)
 {
-  g_autoptr(CsReport) report = NULL;
+  g_autoptr (CsReport) report = NULL;
 
   begin ();
   team_stray (team, 2, "web-1", CS_PROBE_RUNNING);
@@ -381,7 +381,7 @@ END_TEST
 /* Whatever the reviews find, and whichever node is asked: Validate shows each finding at once, and so does the list. */
 START_TEST (validate_and_problems_agree)
 {
-  g_autoptr(GRand) random = g_rand_new_with_seed (47);
+  g_autoptr (GRand) random = g_rand_new_with_seed (47);
 
   begin ();
   for (guint round = 0; round < 30; round++)

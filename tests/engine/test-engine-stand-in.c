@@ -69,7 +69,7 @@ check_served (guint seed)
 static void
 run_story (guint seed)
 {
-  g_autoptr(GRand) random = g_rand_new_with_seed (seed);
+  g_autoptr (GRand) random = g_rand_new_with_seed (seed);
 
   begin (2 + seed % 3);
   for (guint i = 0; i < 12; i++)
@@ -233,7 +233,7 @@ END_TEST
 
 START_TEST (a_leader_does_not_wait_for_its_heartbeats_to_time_out)
 {
-  g_autoptr(CsMembership) view = NULL;
+  g_autoptr (CsMembership) view = NULL;
 
   begin (2);
   view = cs_membership_copy (team->nodes[0].engine->presence->membership);

@@ -410,7 +410,7 @@ forecast_loss (Layout layout)
 {
   const TeamNode *n1 = &team->nodes[0];
   g_autoptr (CsForecast) forecast =
-               cs_forecast_new_for_node (n1->engine, cs_model_get_node (n1->model, n1->id), NULL, CS_FORECAST_ATTENDED);
+    cs_forecast_new_for_node (n1->engine, cs_model_get_node (n1->model, n1->id), NULL, CS_FORECAST_ATTENDED);
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; i <= count_clones (layout); i++)

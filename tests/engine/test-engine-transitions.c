@@ -34,7 +34,7 @@ END_TEST
 
 START_TEST (a_reattached_monitor_may_be_in_any_state)
 {
-  g_autoptr(CsReport) report = NULL;
+  g_autoptr (CsReport) report = NULL;
 
   team_begin (3);
   team_online ("web", 1);

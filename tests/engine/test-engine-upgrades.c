@@ -86,8 +86,8 @@ assert_stops (const char *expected)
 static void
 assert_waits (const char *reason)
 {
-  g_autoptr(GVariant) problems =
-               g_variant_ref_sink (cs_problem_set_to_variant (cs_problem_watch_refresh (team->nodes[0].engine), 100));
+  g_autoptr (GVariant) problems =
+    g_variant_ref_sink (cs_problem_set_to_variant (cs_problem_watch_refresh (team->nodes[0].engine), 100));
   g_autofree char *text = g_variant_print (problems, FALSE);
 
   ck_assert_contains (text, reason);

@@ -14,7 +14,7 @@
 
 START_TEST (every_installed_agent_is_classified)
 {
-  g_autoptr(GDir) dir = g_dir_open ("/usr/sbin", 0, NULL);
+  g_autoptr (GDir) dir = g_dir_open ("/usr/sbin", 0, NULL);
   const char *name;
 
   ck_assert_int_eq (cluster_fence_agent_get_proof ("fence_ilo_"), CLUSTER_FENCE_PROOF_UNKNOWN);
@@ -64,8 +64,8 @@ static const struct
 static GStrv
 list_targets (const char *device)
 {
-  g_autoptr(GHashTable) parameters = g_hash_table_new (g_str_hash, g_str_equal);
-  g_auto(GStrv) words = g_strsplit (device, " ", -1);
+  g_autoptr (GHashTable) parameters = g_hash_table_new (g_str_hash, g_str_equal);
+  g_auto (GStrv) words = g_strsplit (device, " ", -1);
 
   for (guint i = 2; words[i] != NULL; i += 2)
     g_hash_table_insert (parameters, words[i], words[i + 1]);
@@ -74,7 +74,7 @@ list_targets (const char *device)
 
 START_TEST (targets_are_compared_across_devices)
 {
-  g_auto(GStrv) first = list_targets (pairs[_i].first), second = list_targets (pairs[_i].second);
+  g_auto (GStrv) first = list_targets (pairs[_i].first), second = list_targets (pairs[_i].second);
   gboolean is_shared = FALSE;
 
   for (guint i = 0; first[i] != NULL; i++)
@@ -133,12 +133,12 @@ static void
 check_sbd (int daemon, int watchdog, const char *fault)
 {
   g_autofree char *folder = g_dir_make_tmp ("sbd-XXXXXX", NULL), *fd = g_build_filename (folder, "7/fd/4", NULL);
-  g_autoptr(GVariant) parameters =
-               g_variant_ref_sink (g_variant_new_parsed ("{'devices': %s}", daemons[daemon].devices));
+  g_autoptr (GVariant) parameters =
+    g_variant_ref_sink (g_variant_new_parsed ("{'devices': %s}", daemons[daemon].devices));
   g_autofree char *header = g_strdup_printf (
     "Timeout (watchdog) : 5\nTimeout (loop)     : 1\nTimeout (msgwait)  : %s\n", watchdogs[watchdog].msgwait);
   const CsSbdHost host = { folder, folder, folder, watchdogs[watchdog].is_virtual };
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   gboolean ok, is_weak = FALSE;
 
   put (folder, "sbd", "#!/bin/sh\ncat $0.$3\n");

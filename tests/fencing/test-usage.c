@@ -49,7 +49,7 @@ static const struct
 
 START_TEST (only_power_agents_can_fence)
 {
-  g_autoptr(CsFenceMetadata) metadata = make_metadata (agents[_i].actions);
+  g_autoptr (CsFenceMetadata) metadata = make_metadata (agents[_i].actions);
 
   ck_assert_int_eq (cs_fence_usage_check_agent (metadata, "fence_lab", NULL), agents[_i].can_fence);
 }
@@ -74,7 +74,7 @@ static const struct
 
 START_TEST (a_false_boolean_is_left_out_unless_the_default_is_true)
 {
-  g_autoptr(CsFenceMetadata) metadata = make_metadata (ON OFF);
+  g_autoptr (CsFenceMetadata) metadata = make_metadata (ON OFF);
 
   ck_assert_int_eq (cs_fence_usage_is_passed (metadata, values[_i].name, values[_i].value), values[_i].is_passed);
 }
@@ -97,8 +97,8 @@ static const struct
 
 START_TEST (the_limit_covers_the_timeouts_of_the_agent)
 {
-  g_autoptr(CsFenceMetadata) metadata = make_metadata (limits[_i].actions);
-  g_autoptr(GVariant) parameters = g_variant_ref_sink (g_variant_new_parsed (limits[_i].parameters));
+  g_autoptr (CsFenceMetadata) metadata = make_metadata (limits[_i].actions);
+  g_autoptr (GVariant) parameters = g_variant_ref_sink (g_variant_new_parsed (limits[_i].parameters));
 
   ck_assert_uint_eq (cs_fence_usage_get_limit_ms (metadata, parameters, limits[_i].switches_power) / 1000,
                      limits[_i].limit_s);
@@ -129,8 +129,8 @@ END_TEST
 
 START_TEST (a_power_device_is_not_cycled)
 {
-  g_autoptr(CsFenceMetadata) metadata = make_metadata (ON OFF REBOOT STATUS);
-  g_autoptr(GVariant) parameters = g_variant_ref_sink (g_variant_new_parsed ("{'method': 'cycle'}"));
+  g_autoptr (CsFenceMetadata) metadata = make_metadata (ON OFF REBOOT STATUS);
+  g_autoptr (GVariant) parameters = g_variant_ref_sink (g_variant_new_parsed ("{'method': 'cycle'}"));
 
   ck_assert (cs_fence_usage_prefers_reboot (metadata, parameters));
   g_free (metadata->name);

@@ -45,7 +45,7 @@ make_model (void)
   cs_model_load (model, 1);
   for (guint i = 0; i < G_N_ELEMENTS (types); i++)
     {
-      g_autoptr(GVariant) description = g_variant_ref_sink (g_variant_new_parsed (types[i]));
+      g_autoptr (GVariant) description = g_variant_ref_sink (g_variant_new_parsed (types[i]));
 
       cs_model_describe_type (model, description);
     }
@@ -55,12 +55,12 @@ make_model (void)
 static gboolean
 apply (const CsConfigSource *source, const char *text, gboolean is_merge, const char *seed)
 {
-  g_autoptr(CsTree) lines = cs_tree_new ();
-  g_autoptr(GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (CsTree) lines = cs_tree_new ();
+  g_autoptr (GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
   CsConfigImport import = { is_merge, seed, lines, warnings };
-  g_autoptr(GError) error = NULL;
-  g_autoptr(CsTransaction) change = cs_config_read (source, text, &import, &error);
-  g_autoptr(CsApplied) applied = NULL;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (CsTransaction) change = cs_config_read (source, text, &import, &error);
+  g_autoptr (CsApplied) applied = NULL;
 
   if (change == NULL)
     {
@@ -77,7 +77,7 @@ int
 LLVMFuzzerTestOneInput (const guint8 *data, gsize size)
 {
   g_autofree char *text = cluster_text_decode ((const char *) data, size, NULL), *first = NULL, *second = NULL;
-  g_autoptr(CsModel) model = NULL;
+  g_autoptr (CsModel) model = NULL;
   CsConfigSource source = { .exported = is_exported };
   guint format = text != NULL ? cluster_text_get_format (text) : 0;
 

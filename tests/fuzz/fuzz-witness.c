@@ -21,7 +21,7 @@ check_reloads (const CsWitnessRecord *record)
 int
 LLVMFuzzerTestOneInput (const guint8 *data, gsize size)
 {
-  g_autoptr(GInputStream) stream = g_memory_input_stream_new_from_data (data, (gssize) size, NULL);
+  g_autoptr (GInputStream) stream = g_memory_input_stream_new_from_data (data, (gssize) size, NULL);
   g_autofree char *text = g_strndup (size > 0 ? (const char *) data : "", size);
   g_autofree char *checksum = g_compute_checksum_for_string (G_CHECKSUM_SHA256, text, -1);
   g_autofree char *file = g_strconcat (checksum, "\n", text, NULL);

@@ -11,8 +11,8 @@ void
 gate_tree_fill (CsTree *tree, const char *sections)
 {
   g_autofree char *text = g_strconcat ("format = 1\n", sections, NULL);
-  g_autoptr(GError) error = NULL;
-  g_autoptr(CsTransaction) change = cs_text_import (tree, NULL, text, TRUE, NULL, NULL, NULL, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (CsTransaction) change = cs_text_import (tree, NULL, text, TRUE, NULL, NULL, NULL, &error);
 
   ck_assert_msg (change != NULL, "%s", error != NULL ? error->message : "");
   cs_applied_free (cs_transaction_apply (change, tree, 1, 0));

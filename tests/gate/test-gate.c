@@ -48,7 +48,7 @@ new_request (const char *method, const char *options)
 static gboolean
 submit (CsRequest *request, CsTransaction *change)
 {
-  g_autoptr(CsApplied) applied = NULL;
+  g_autoptr (CsApplied) applied = NULL;
 
   if (!cs_gate_admit (engine, request, change))
     return FALSE;
@@ -62,10 +62,10 @@ static gboolean
 import_as (guint unchecked, const char *options, const char *sections)
 {
   g_autofree char *text = g_strconcat ("format = 1\n", sections, NULL);
-  g_autoptr(CsRequest) request = new_request ("Import", options);
-  g_autoptr(GError) error = NULL;
-  g_autoptr(CsTransaction) change =
-               cs_text_import (cs_model_get_tree (model), model, text, TRUE, NULL, NULL, &request->lines, &error);
+  g_autoptr (CsRequest) request = new_request ("Import", options);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (CsTransaction) change =
+    cs_text_import (cs_model_get_tree (model), model, text, TRUE, NULL, NULL, &request->lines, &error);
 
   request->unchecked = unchecked;
   if (change == NULL)
@@ -77,8 +77,8 @@ import_as (guint unchecked, const char *options, const char *sections)
 static gboolean
 change_with (const char *method, const char *options, const char *key, GVariant *value)
 {
-  g_autoptr(CsRequest) request = new_request (method, options);
-  g_autoptr(CsTransaction) change = cs_transaction_new ();
+  g_autoptr (CsRequest) request = new_request (method, options);
+  g_autoptr (CsTransaction) change = cs_transaction_new ();
 
   if (value != NULL)
     cs_transaction_set (change, key, value);
@@ -90,7 +90,7 @@ change_with (const char *method, const char *options, const char *key, GVariant 
 static GVariant *
 nest (const char *open, const char *close, guint levels)
 {
-  g_autoptr(GString) text = g_string_new ("1");
+  g_autoptr (GString) text = g_string_new ("1");
 
   for (guint i = 0; i < levels; i++)
     g_string_append (g_string_prepend (text, open), close);
@@ -202,7 +202,7 @@ END_TEST
 
 START_TEST (a_stored_probe_port_of_a_server_is_reported)
 {
-  g_autoptr(GVariant) findings = NULL;
+  g_autoptr (GVariant) findings = NULL;
   g_autofree char *text = NULL;
 
   begin (STORED "[/resources/r]\nHealthCheck = 'http://:80/'\nProbePort = uint32 80\n");
@@ -266,8 +266,8 @@ END_TEST
 static void
 describe_disks (void)
 {
-  g_autoptr(GVariant) type = g_variant_ref_sink (
-    g_variant_new_parsed ("{'Name': <'physical-disk'>, 'Traits': <{'DiskProperty': 'Path'}>}"));
+  g_autoptr (GVariant) type =
+    g_variant_ref_sink (g_variant_new_parsed ("{'Name': <'physical-disk'>, 'Traits': <{'DiskProperty': 'Path'}>}"));
 
   cs_model_describe_type (model, type);
 }
@@ -351,15 +351,15 @@ START_TEST (only_dbus_values_are_sendable)
 
   for (guint i = 0; i < G_N_ELEMENTS (shapes); i++)
     {
-      g_autoptr(GVariant) deepest = nest (shapes[i][0], shapes[i][1], CS_LIMIT_VALUE_DEPTH);
-      g_autoptr(GVariant) deeper = nest (shapes[i][0], shapes[i][1], CS_LIMIT_VALUE_DEPTH + 1);
+      g_autoptr (GVariant) deepest = nest (shapes[i][0], shapes[i][1], CS_LIMIT_VALUE_DEPTH);
+      g_autoptr (GVariant) deeper = nest (shapes[i][0], shapes[i][1], CS_LIMIT_VALUE_DEPTH + 1);
 
       ck_assert (cs_value_is_sendable (deepest));
       ck_assert (!cs_value_is_sendable (deeper));
     }
   for (guint i = 0; i < G_N_ELEMENTS (foreign); i++)
     {
-      g_autoptr(GVariant) value = g_variant_parse (NULL, foreign[i], NULL, NULL, NULL);
+      g_autoptr (GVariant) value = g_variant_parse (NULL, foreign[i], NULL, NULL, NULL);
 
       ck_assert_msg (!cs_value_is_sendable (value), "%s", foreign[i]);
     }
@@ -368,7 +368,7 @@ END_TEST
 
 START_TEST (stored_bad_values_are_reported_and_removable)
 {
-  g_autoptr(GVariant) before = NULL, after = NULL;
+  g_autoptr (GVariant) before = NULL, after = NULL;
 
   begin (STORED "[/groups/g]\nPriority = 100\nTypo = 1\nPreferredOwners = ['9']\n[/groups/g/private]\nv = just 1\n");
   before = cs_gate_audit (engine);
@@ -405,7 +405,7 @@ END_TEST
 static void
 store_many (const char *folder, const char *property, guint count, gsize size)
 {
-  g_autoptr(GVariant) value = g_variant_ref_sink (g_variant_new_take_string (g_strnfill (size, 'x')));
+  g_autoptr (GVariant) value = g_variant_ref_sink (g_variant_new_take_string (g_strnfill (size, 'x')));
 
   for (guint i = 0; i < count; i++)
     {

@@ -18,7 +18,7 @@
 static CsTree *
 restore (const char *present_text, const char *backup_text, GError **error)
 {
-  g_autoptr(CsTree) present = gate_tree_new (present_text), backup = gate_tree_new (backup_text);
+  g_autoptr (CsTree) present = gate_tree_new (present_text), backup = gate_tree_new (backup_text);
 
   return cs_restore_adapt_backup (present, backup, error);
 }
@@ -26,8 +26,8 @@ restore (const char *present_text, const char *backup_text, GError **error)
 static gboolean
 import (CsTree *tree, const char *text, GError **error)
 {
-  g_autoptr(CsModel) model = cs_model_new ("1");
-  g_autoptr(CsTransaction) change = cs_text_import (tree, model, text, TRUE, NULL, NULL, NULL, error);
+  g_autoptr (CsModel) model = cs_model_new ("1");
+  g_autoptr (CsTransaction) change = cs_text_import (tree, model, text, TRUE, NULL, NULL, NULL, error);
 
   if (change != NULL)
     cs_applied_free (cs_transaction_apply (change, tree, 2, 0));
@@ -49,7 +49,7 @@ assert_matched_by_name (CsTree *tree)
 
 START_TEST (restore_matches_by_name)
 {
-  g_autoptr(CsTree) tree = restore (PRESENT, SOURCE "[/groups/g]\nOwner = '1'\n", NULL);
+  g_autoptr (CsTree) tree = restore (PRESENT, SOURCE "[/groups/g]\nOwner = '1'\n", NULL);
 
   assert_matched_by_name (tree);
   gate_assert_value (tree, "/groups/g/Owner", "'2'");
@@ -61,7 +61,7 @@ START_TEST (restore_neither_begins_nor_ends_the_pause_of_an_update)
 #define NODES "[/nodes/1]\nName = 'a'\n%s[/nodes/2]\nName = 'b'\n%s"
   const char *pause = "Paused = true\nPauseReason = '" CS_PAUSED_BY_UPDATE "'\n";
   g_autofree char *present = g_strdup_printf (NODES, pause, ""), *backup = g_strdup_printf (NODES, "", pause);
-  g_autoptr(CsTree) tree = restore (present, backup, NULL);
+  g_autoptr (CsTree) tree = restore (present, backup, NULL);
 
   gate_assert_value (tree, "/nodes/1/Paused", "true");
   ck_assert_ptr_null (cs_tree_lookup (tree, "/nodes/2/Paused", NULL));
@@ -70,7 +70,7 @@ END_TEST
 
 START_TEST (import_matches_by_name)
 {
-  g_autoptr(CsTree) tree = gate_tree_new (PRESENT);
+  g_autoptr (CsTree) tree = gate_tree_new (PRESENT);
 
   ck_assert (import (tree, "format = 1\n" SOURCE, NULL));
   assert_matched_by_name (tree);
@@ -79,7 +79,7 @@ END_TEST
 
 START_TEST (partial_export_carries_node_names)
 {
-  g_autoptr(CsTree) source = gate_tree_new (SOURCE), tree = gate_tree_new (PRESENT);
+  g_autoptr (CsTree) source = gate_tree_new (SOURCE), tree = gate_tree_new (PRESENT);
   g_autofree char *text = cs_text_export (source, "/groups/g", NULL, NULL);
 
   ck_assert (import (tree, text, NULL));
@@ -93,11 +93,11 @@ START_TEST (import_refuses_unknown_nodes)
     "format = 1\n[/nodes/1]\nName = 'c'\n",
     "format = 1\n[/groups/g]\nPreferredOwners = ['7']\n",
   };
-  g_autoptr(CsTree) tree = gate_tree_new (PRESENT);
+  g_autoptr (CsTree) tree = gate_tree_new (PRESENT);
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     {
-      g_autoptr(GError) error = NULL;
+      g_autoptr (GError) error = NULL;
 
       ck_assert (!import (tree, texts[i], &error));
       ck_assert_msg (g_str_has_prefix (error->message, "Line 3 ")
@@ -109,12 +109,12 @@ END_TEST
 
 START_TEST (restore_drops_missing_nodes)
 {
-  g_autoptr(CsTree) tree =
-               restore (PRESENT,
-                        SOURCE "[/nodes/3]\nName = 'c'\n[/groups/h]\nPreferredOwners = ['3', '1']\nOwner = '3'\n"
-                               "[/fence-devices/pdu]\nPlugs = {'a': '1', 'c': '3'}\n",
-                        NULL);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (CsTree) tree =
+    restore (PRESENT,
+             SOURCE "[/nodes/3]\nName = 'c'\n[/groups/h]\nPreferredOwners = ['3', '1']\nOwner = '3'\n"
+                    "[/fence-devices/pdu]\nPlugs = {'a': '1', 'c': '3'}\n",
+             NULL);
+  g_autoptr (GError) error = NULL;
 
   gate_assert_value (tree, "/nodes/3/Name", "absent");
   gate_assert_value (tree, "/groups/h/PreferredOwners", "['2']");
@@ -128,10 +128,10 @@ END_TEST
 
 START_TEST (restore_keeps_fencing_of_new_nodes)
 {
-  g_autoptr(CsTree) tree = restore (
-    PRESENT "[/nodes/3]\nName = 'c'\nFenceLevels = [['bmc'], ['new']]\n[/fence-devices/bmc]\nName = 'bmc'\n"
-            "[/fence-devices/new]\nName = 'rack'\nPlugs = {'c': '3'}\n",
-    SOURCE "[/fence-devices/pdu]\nName = 'rack'\nPlugs = {'a': '1'}\n", NULL);
+  g_autoptr (CsTree) tree =
+    restore (PRESENT "[/nodes/3]\nName = 'c'\nFenceLevels = [['bmc'], ['new']]\n[/fence-devices/bmc]\nName = 'bmc'\n"
+                     "[/fence-devices/new]\nName = 'rack'\nPlugs = {'c': '3'}\n",
+             SOURCE "[/fence-devices/pdu]\nName = 'rack'\nPlugs = {'a': '1'}\n", NULL);
 
   gate_assert_value (tree, "/nodes/3/FenceLevels", "[['bmc'], ['pdu']]");
   gate_assert_value (tree, "/fence-devices/bmc/Name", "'bmc'");
@@ -141,7 +141,7 @@ END_TEST
 
 START_TEST (restore_keeps_new_name_and_witness)
 {
-  g_autoptr(CsTree) tree = restore (
+  g_autoptr (CsTree) tree = restore (
     "[/nodes/1]\nName = 'renamed'\nAddresses = ['10.0.0.1']\n[/nodes/2]\nName = 'b'\nAddresses = ['10.0.0.9']\n[/witness]\nId = 'w'\n",
     SOURCE "[/fence-devices/pdu]\nPlugs = {'a': '1'}\n", NULL);
 
@@ -155,8 +155,8 @@ END_TEST
 
 START_TEST (restore_keeps_saved_state)
 {
-  g_autoptr(CsTree) present = gate_tree_new (PRESENT), tree = NULL;
-  g_autoptr(CsTree) backup = gate_tree_new (PRESENT "[/resources/a]\nName = 'a'\n[/resources/b]\nName = 'b'\n");
+  g_autoptr (CsTree) present = gate_tree_new (PRESENT), tree = NULL;
+  g_autoptr (CsTree) backup = gate_tree_new (PRESENT "[/resources/a]\nName = 'a'\n[/resources/b]\nName = 'b'\n");
   g_autofree char *kept = cs_checkpoint_build_key ("a", "state"), *revived = cs_checkpoint_build_key ("b", "state");
   g_autofree char *dropped = cs_checkpoint_build_key ("c", "state");
 
@@ -173,8 +173,8 @@ END_TEST
 
 START_TEST (undo_drops_evicted_nodes)
 {
-  g_autoptr(CsTree) tree = gate_tree_new (PRESENT);
-  g_autoptr(CsTransaction) undo = cs_transaction_new ();
+  g_autoptr (CsTree) tree = gate_tree_new (PRESENT);
+  g_autoptr (CsTransaction) undo = cs_transaction_new ();
 
   cs_transaction_set (undo, "/groups/g/PreferredOwners", g_variant_new_parsed ("['3', '1']"));
   ck_assert (cs_restore_adapt_undo (tree, undo, NULL));

@@ -15,7 +15,7 @@
 static void
 assert_text (GVariant *owned, const char *expected)
 {
-  g_autoptr(GVariant) value = owned;
+  g_autoptr (GVariant) value = owned;
   g_autofree char *text = value != NULL ? g_variant_print (value, FALSE) : g_strdup ("hidden");
 
   ck_assert_str_eq (text, expected);
@@ -40,7 +40,7 @@ START_TEST (passwords_are_recognized_by_name)
     {
       gboolean is_secret = i < G_N_ELEMENTS (secret);
       const char *name = is_secret ? secret[i] : plain[i - G_N_ELEMENTS (secret)];
-      g_autoptr(GVariant) value = g_variant_ref_sink (g_variant_new_parsed ("{%s: 'x'}", name)),
+      g_autoptr (GVariant) value = g_variant_ref_sink (g_variant_new_parsed ("{%s: 'x'}", name)),
                            shown = cs_secret_mask (&rules, "Parameters", value);
 
       ck_assert_msg (cs_secret_has_placeholder (shown) == is_secret, "%s", name);
@@ -50,10 +50,10 @@ END_TEST
 
 START_TEST (passwords_are_recognized_inside_values)
 {
-  g_autoptr(CsTree) tree = gate_tree_new (
-    "[/resources/r/private]\nOptions = 'user=a,password=b'\nOther = 'ro,bypass=1'\n"
-    "Words = ['ftp://a:b@host/?c=d', 'e']\n"
-    "Environment = ['DB=postgres://a:b@host/db', 'WEB=http://host:80/a@b', 'SSH=ssh://a@host:22']\n");
+  g_autoptr (CsTree) tree =
+    gate_tree_new ("[/resources/r/private]\nOptions = 'user=a,password=b'\nOther = 'ro,bypass=1'\n"
+                   "Words = ['ftp://a:b@host/?c=d', 'e']\n"
+                   "Environment = ['DB=postgres://a:b@host/db', 'WEB=http://host:80/a@b', 'SSH=ssh://a@host:22']\n");
 
   assert_shown (tree, "/resources/r/private/Options", "'(secret)'");
   assert_shown (tree, "/resources/r/private/Words", "hidden");
@@ -85,7 +85,7 @@ START_TEST (passwords_are_found_anywhere)
 
   for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
     {
-      g_autoptr(GPtrArray) found = g_ptr_array_new_with_free_func (g_free);
+      g_autoptr (GPtrArray) found = g_ptr_array_new_with_free_func (g_free);
       g_autofree char *joined = NULL;
 
       ck_assert_msg (cs_password_find (rows[i][0], found) == (*rows[i][1] != '\0'), "%s", rows[i][0]);
@@ -98,7 +98,7 @@ END_TEST
 
 START_TEST (marked_values_are_masked)
 {
-  g_autoptr(CsTree) tree = gate_tree_new (
+  g_autoptr (CsTree) tree = gate_tree_new (
     "[/resources/r]\nSecretProperties = ['options', 'Pin', 'dsn']\n[/resources/r/private]\nOptions = 'a'\nPin = 1234\n"
     "Parameters = {'dsn': 'b', 'user': 'c', 'passwd': 'secret:db'}\nEnvironment = ['DSN=d=e', 'LANG=C']\n");
 
@@ -111,8 +111,8 @@ END_TEST
 
 START_TEST (placeholders_keep_the_stored_value)
 {
-  g_autoptr(GVariant) stored = g_variant_parse (NULL, "['A=old', 'B=old']", NULL, NULL, NULL);
-  g_autoptr(GVariant) given = g_variant_parse (NULL, "['B=new', 'A=(secret)', 'C=(secret)']", NULL, NULL, NULL);
+  g_autoptr (GVariant) stored = g_variant_parse (NULL, "['A=old', 'B=old']", NULL, NULL, NULL);
+  g_autoptr (GVariant) given = g_variant_parse (NULL, "['B=new', 'A=(secret)', 'C=(secret)']", NULL, NULL, NULL);
 
   assert_text (cs_secret_unmask (given, stored), "['B=new', 'A=old', 'C=(secret)']");
 }
@@ -120,7 +120,7 @@ END_TEST
 
 START_TEST (overlapping_secrets_are_scrubbed)
 {
-  g_autoptr(GPtrArray) texts = g_ptr_array_new ();
+  g_autoptr (GPtrArray) texts = g_ptr_array_new ();
   g_autofree char *scrubbed = NULL;
 
   g_ptr_array_add (texts, (gpointer) "abc");
@@ -132,7 +132,7 @@ END_TEST
 
 START_TEST (a_very_long_password_is_hidden_whole)
 {
-  g_autoptr(GString) output = g_string_new ("password 'x");
+  g_autoptr (GString) output = g_string_new ("password 'x");
   g_autofree char *scrubbed = NULL;
 
   for (guint i = 0; i < 2000; i++)
@@ -158,7 +158,7 @@ START_TEST (output_has_no_recognizable_password)
     { "/etc/passwd: busy\nunexpected token 'fi'\ninvalid token: expired", NULL },
     { "set password=@FILE, 'password=?', passwd=secret:db or password = (secret)", NULL },
   };
-  g_autoptr(GPtrArray) known = g_ptr_array_new ();
+  g_autoptr (GPtrArray) known = g_ptr_array_new ();
 
   g_ptr_array_add (known, (gpointer) "p@ss/1");
   g_ptr_array_add (known, (gpointer) "a%20b%21");
@@ -250,7 +250,7 @@ END_TEST
 
 START_TEST (every_guarded_property_hides_a_password)
 {
-  g_autoptr(CsTree) tree = cs_tree_new ();
+  g_autoptr (CsTree) tree = cs_tree_new ();
   guint count = 0;
 
   for (CsObjectKind kind = 0; kind < CS_N_OBJECT_KINDS; kind++)
@@ -259,7 +259,7 @@ START_TEST (every_guarded_property_hides_a_password)
         {
           g_autofree char *key = g_strconcat (cs_kinds[kind].folder, "a/", spec->name, NULL);
           gboolean is_string = g_str_equal (spec->type, "s");
-          g_autoptr(GVariant) value = g_variant_ref_sink (
+          g_autoptr (GVariant) value = g_variant_ref_sink (
             g_variant_new_parsed (is_string ? "'http://h/?token=s3'" : "{'a': 'http://h/?token=s3'}"));
 
           for (gboolean is_past = FALSE; is_past <= TRUE; is_past++)

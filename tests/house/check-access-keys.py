@@ -30,14 +30,14 @@ def read_actions(root):
     table = "".join(path.read_text() for path in sorted(root.glob("admin-gui/actions/admin-actions*.c")))
     for row in re.findall(r"^  \{\n(.*?)^  \},$", table, re.MULTILINE | re.DOTALL):
         scope = set(look_up(r"\.scope = ([A-Z_| ]+)", row).replace(" ", "").split("|"))
-        yield look_up(r"\.menu = ADMIN_MENU_(\w+)", row, "MAIN"), Entry(look_up(rf"\.label = N_\({TEXT}\)", row), look_up(rf"\.name = {TEXT}", row),
+        yield look_up(r"\.menu = ADMIN_MENU_(\w+)", row, "MAIN"), Entry(look_up(rf"\.label = N_ ?\({TEXT}\)", row), look_up(rf"\.name = {TEXT}", row),
                                                                         look_up(rf"\.inverse = {TEXT}", row), scope)
 
 
 def read_others(root):
     """What is in the menus whatever is selected."""
     text = (root / "admin-gui/actions/admin-action-menu.c").read_text()
-    for menu, label in re.findall(rf"append\w* \((\w+), _\({TEXT}\)", text):
+    for menu, label in re.findall(rf"append\w* \((\w+), _ ?\({TEXT}\)", text):
         yield menu.upper() if menu in ("cluster", "configuration", "more", "quorum") else "MAIN", Entry(label, label, "", set(SCOPES))
 
 

@@ -82,7 +82,7 @@ def lint_commands(build: Path, files: list[str], fix: bool) -> Iterator[list[str
                         for language in ("c", "shell", "python"))
     typed = [name for name in python if not name.startswith("tests/") or name.startswith(TOOLS_IN_TESTS)]
     if c:
-        yield ["clang-format", *(["-i"] if fix else ["--dry-run", "--Werror"]), *c]
+        yield ["clang-format-22", *(["-i"] if fix else ["--dry-run", "--Werror"]), *c]
         yield from tidy_commands(build, c)
     if shell:
         yield ["shellcheck", "--external-sources", *shell]

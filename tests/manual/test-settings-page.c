@@ -50,7 +50,7 @@ format_value (const ClusterSetting *setting, GVariant *value)
 static char *
 format_bound (const ClusterSetting *setting, gint64 bound)
 {
-  g_autoptr(GVariant) value = g_variant_ref_sink (g_variant_new_int64 (bound));
+  g_autoptr (GVariant) value = g_variant_ref_sink (g_variant_new_int64 (bound));
 
   return bound == 0 ? g_strdup ("0") : cluster_plain_value_format (setting->name, setting->unit, value);
 }
@@ -63,7 +63,7 @@ describe_values (const ClusterSetting *setting)
 
   if (setting->choices != NULL)
     {
-      g_auto(GStrv) choices = g_strsplit (setting->choices, "|", -1);
+      g_auto (GStrv) choices = g_strsplit (setting->choices, "|", -1);
       g_autofree char *list = g_strjoinv ("`, `", choices);
 
       return g_strdup_printf ("`%s`", list);
@@ -88,7 +88,7 @@ describe_values (const ClusterSetting *setting)
 static void
 add_row (GString *page, const ClusterSetting *setting, guint flags)
 {
-  g_autoptr(GVariant) value = cluster_setting_get_default (setting);
+  g_autoptr (GVariant) value = cluster_setting_get_default (setting);
   g_autofree char *fallback = value != NULL ? format_value (setting, value) : g_strdup ("");
   g_autofree char *values = describe_values (setting);
 
@@ -121,12 +121,12 @@ add_unusual_times (GString *page, const ClusterResourceTable *table)
 {
   static const char *const times[] = { "LooksAlivePollIntervalMs", "IsAlivePollIntervalMs", "PendingTimeoutMs",
                                        "DeadlockTimeoutMs" };
-  g_autoptr(GVariant) description = g_variant_ref_sink (cs_type_description_from_table (table));
+  g_autoptr (GVariant) description = g_variant_ref_sink (cs_type_description_from_table (table));
   guint count = 0;
 
   for (gsize i = 0; i < G_N_ELEMENTS (times); i++)
     {
-      g_autoptr(GVariant) value = g_variant_lookup_value (description, times[i], NULL);
+      g_autoptr (GVariant) value = g_variant_lookup_value (description, times[i], NULL);
       g_autofree char *text = cluster_plain_value_format (times[i], "ms", value);
       g_autofree char *setting = g_strdup_printf ("`%s=%s`", times[i], text);
 
@@ -140,7 +140,7 @@ static void
 add_type (GString *page, const ClusterResourceTable *table)
 {
   g_autofree char *previous = g_strdup (g_strrstr (page->str, "\n##"));
-  g_autoptr(GString) shared = g_string_new ("");
+  g_autoptr (GString) shared = g_string_new ("");
 
   g_string_append_printf (page, "\n### %s\n\n%s", table->type_name, table->description);
   add_unusual_times (page, table);
@@ -151,7 +151,7 @@ add_type (GString *page, const ClusterResourceTable *table)
         spec->name,    spec->type, spec->fallback,          spec->min, spec->max,
         spec->choices, spec->unit, CLUSTER_ACCESS_WRITABLE, 1,         spec->description
       };
-      g_autoptr(GString) row = g_string_new ("");
+      g_autoptr (GString) row = g_string_new ("");
 
       add_row (row, &setting, spec->flags);
       if (strstr (previous, row->str) != NULL)
@@ -166,9 +166,9 @@ add_type (GString *page, const ClusterResourceTable *table)
 static void
 add_module (GString *page, const char *directory, const char *descriptor)
 {
-  g_autoptr(GKeyFile) keys = g_key_file_new ();
+  g_autoptr (GKeyFile) keys = g_key_file_new ();
   g_autofree char *name = NULL, *path = NULL;
-  g_auto(GStrv) types = NULL;
+  g_auto (GStrv) types = NULL;
   gpointer startup = NULL;
   GModule *module;
 
@@ -190,8 +190,8 @@ main (int argc, char **argv)
 {
   gboolean write = argc > 1 && g_str_equal (argv[1], "--write");
   g_autofree char *old = NULL;
-  g_autoptr(GString) page = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GString) page = NULL;
+  g_autoptr (GError) error = NULL;
   char **arguments = argv + 1 + write;
 
   if (g_strv_length (arguments) < 2 || !g_file_get_contents (arguments[0], &old, NULL, NULL) || !strstr (old, MARKER))

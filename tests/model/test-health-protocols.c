@@ -66,12 +66,12 @@ static const struct
 
 START_TEST (a_reply_is_judged_when_its_last_needed_byte_arrives)
 {
-  g_autoptr(CsHealthUrl) url = cs_health_url_parse (replies[_i].url, "127.0.0.1", NULL);
+  g_autoptr (CsHealthUrl) url = cs_health_url_parse (replies[_i].url, "127.0.0.1", NULL);
 
   ck_assert_ptr_nonnull (url);
   for (gsize length = 0; length <= replies[_i].length; length++)
     {
-      g_autoptr(GString) reply = g_string_new_len (replies[_i].reply, (gssize) length);
+      g_autoptr (GString) reply = g_string_new_len (replies[_i].reply, (gssize) length);
       g_autofree char *message = NULL;
       CsHealthAnswer answer = url->scheme->judge (url, reply, FALSE, &message);
 

@@ -96,8 +96,8 @@ static const char *const redirects[][4] = {
 
 START_TEST (a_redirect_never_leaves_the_address)
 {
-  g_autoptr(CsHealthUrl) url = cs_health_url_parse (redirects[_i][0], "192.0.2.1", NULL), next = NULL;
-  g_autoptr(GString) reply = g_string_new (NULL);
+  g_autoptr (CsHealthUrl) url = cs_health_url_parse (redirects[_i][0], "192.0.2.1", NULL), next = NULL;
+  g_autoptr (GString) reply = g_string_new (NULL);
 
   g_string_printf (reply, "HTTP/1.1 301 Moved\r\nlocation: %s\r\n\r\n", redirects[_i][1]);
   next = cs_health_schemes_find_redirect (url, reply);
@@ -116,8 +116,8 @@ END_TEST
 
 START_TEST (a_url_is_parsed_or_refused)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(CsHealthUrl) url = cs_health_url_parse (urls[_i][0], "2001:db8::1", &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (CsHealthUrl) url = cs_health_url_parse (urls[_i][0], "2001:db8::1", &error);
 
   ck_assert (cs_health_is_url (urls[_i][0]));
   ck_assert_pstr_eq (url != NULL ? url->shown : NULL, urls[_i][1]);
@@ -131,8 +131,8 @@ END_TEST
 START_TEST (an_http_status_is_judged)
 {
   g_autofree char *text = g_strconcat ("http:///", replies[_i].options, NULL), *message = NULL;
-  g_autoptr(CsHealthUrl) url = cs_health_url_parse (text, NULL, NULL);
-  g_autoptr(GString) reply = g_string_new (replies[_i].reply);
+  g_autoptr (CsHealthUrl) url = cs_health_url_parse (text, NULL, NULL);
+  g_autoptr (GString) reply = g_string_new (replies[_i].reply);
 
   ck_assert_int_eq (url->scheme->judge (url, reply, FALSE, &message), replies[_i].answer);
 }

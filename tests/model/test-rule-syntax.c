@@ -73,7 +73,7 @@ END_TEST
 
 START_TEST (invalid_rules_are_explained)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   CsRuleResult result;
 
   ck_assert (!cs_rule_evaluate (invalid[_i][0], look_up_cb, NULL, &result, &error));

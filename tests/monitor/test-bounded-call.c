@@ -37,7 +37,7 @@ keep_cb (GDBusConnection *connection, GDBusMessage *message, gboolean is_incomin
 static void
 start_peer (void)
 {
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GVariant) reply = NULL;
 
   peer = g_dbus_connection_new_for_address_sync (
     g_test_dbus_get_bus_address (bus),
@@ -52,7 +52,7 @@ start_peer (void)
 static void
 restart_peer (void)
 {
-  g_autoptr(GDBusConnection) old = peer;
+  g_autoptr (GDBusConnection) old = peer;
 
   start_peer ();
   g_dbus_connection_flush_sync (old, NULL, NULL);
@@ -88,7 +88,7 @@ teardown (void)
 static void
 called_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(GVariant) reply = cluster_bounded_call_finish (result, NULL);
+  g_autoptr (GVariant) reply = cluster_bounded_call_finish (result, NULL);
 
   n_succeeded += reply != NULL;
   n_failed += reply == NULL;
@@ -112,7 +112,7 @@ call (guint number, guint timeout_ms, GCancellable *cancellable)
 static int
 count_received (void)
 {
-  g_autoptr(GVariant) reply = g_dbus_connection_call_sync (client, SYSTEMD, "/", "org.freedesktop.DBus.Peer", "Ping",
+  g_autoptr (GVariant) reply = g_dbus_connection_call_sync (client, SYSTEMD, "/", "org.freedesktop.DBus.Peer", "Ping",
                                                             NULL, NULL, 0, -1, NULL, NULL);
 
   ck_assert_ptr_nonnull (reply);
@@ -135,8 +135,8 @@ receive (const char *arguments)
 static void
 answer (const char *arguments, GVariant *body)
 {
-  g_autoptr(GDBusMessage) message = receive (arguments);
-  g_autoptr(GDBusMessage) reply = g_dbus_message_new_method_reply (message);
+  g_autoptr (GDBusMessage) message = receive (arguments);
+  g_autoptr (GDBusMessage) reply = g_dbus_message_new_method_reply (message);
 
   g_dbus_message_set_body (reply, body);
   ck_assert (g_dbus_connection_send_message (peer, reply, G_DBUS_SEND_MESSAGE_FLAGS_NONE, NULL, NULL));
@@ -153,8 +153,8 @@ answer_number (guint number)
 static void
 refuse (const char *arguments, const char *name)
 {
-  g_autoptr(GDBusMessage) message = receive (arguments);
-  g_autoptr(GDBusMessage) reply = g_dbus_message_new_method_error_literal (message, name, "no");
+  g_autoptr (GDBusMessage) message = receive (arguments);
+  g_autoptr (GDBusMessage) reply = g_dbus_message_new_method_error_literal (message, name, "no");
 
   ck_assert (g_dbus_connection_send_message (peer, reply, G_DBUS_SEND_MESSAGE_FLAGS_NONE, NULL, NULL));
 }
@@ -180,7 +180,7 @@ finish_job (const char *arguments)
 
 START_TEST (calls_are_queued_in_order)
 {
-  g_autoptr(GVariant) other = NULL;
+  g_autoptr (GVariant) other = NULL;
 
   for (guint i = 0; i < N_CALLS; i++)
     call (i, G_MAXINT, NULL);
@@ -196,7 +196,7 @@ END_TEST
 
 START_TEST (abandoned_calls_keep_their_slots)
 {
-  g_autoptr(GCancellable) cancellable = g_cancellable_new ();
+  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
 
   for (guint i = 0; i < N_CALLS; i++)
     call (i, i % 2 == 0 ? 1 : G_MAXINT, i % 2 == 0 ? NULL : cancellable);
@@ -250,8 +250,8 @@ failed_job_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 
 START_TEST (a_stop_that_times_out_reports_the_last_rejection)
 {
-  g_autoptr(GDBusMessage) message = NULL, reply = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GDBusMessage) message = NULL, reply = NULL;
+  g_autoptr (GError) error = NULL;
 
   cs_unit_job_async ("StopUnit", "m.service", 5000, NULL, failed_job_cb, &error);
   message = receive ("('m.service', 'ignore-dependencies')");
@@ -290,7 +290,7 @@ START_TEST (a_monitor_ignores_the_previous_run_of_its_unit)
 {
   g_autofree char *run_dir = g_dir_make_tmp ("cluster-unit-XXXXXX", NULL);
   g_autofree char *records = g_build_filename (run_dir, "monitor", NULL);
-  g_autoptr(CsMonitorProcess) process = cs_monitor_unit_new (cs_monitor_record_new ("m-1", "m", "/", NULL), run_dir);
+  g_autoptr (CsMonitorProcess) process = cs_monitor_unit_new (cs_monitor_record_new ("m-1", "m", "/", NULL), run_dir);
   guint n_exits = 0;
 
   g_mkdir (records, 0700);

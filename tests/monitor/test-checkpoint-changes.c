@@ -17,7 +17,7 @@ static const char *const names[] = { "", "a", "a/x", "a/y", "a-b", "a.d", "a.d/x
 static GVariant *
 new_version (GRand *random)
 {
-  g_auto(GVariantBuilder) files = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
+  g_auto (GVariantBuilder) files = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
 
   for (guint i = 0; i < G_N_ELEMENTS (names); i++)
     {
@@ -34,21 +34,21 @@ new_version (GRand *random)
 static void
 assert_index (GVariant *index, GVariant *files)
 {
-  g_autoptr(GVariant) found = index, expected = cs_checkpoint_index_new (files);
+  g_autoptr (GVariant) found = index, expected = cs_checkpoint_index_new (files);
 
   ck_assert (g_variant_equal (found, expected));
 }
 
 START_TEST (a_merge_keeps_one_side_s_changes_and_an_index_follows_them)
 {
-  g_autoptr(GRand) random = g_rand_new_with_seed (1);
+  g_autoptr (GRand) random = g_rand_new_with_seed (1);
 
   for (guint i = 0; i < 500; i++)
     {
-      g_autoptr(GVariant) local = new_version (random), current = new_version (random);
-      g_autoptr(GVariant) base = cs_checkpoint_index_new (local);
-      g_autoptr(CsCheckpointMerge) merge = cs_checkpoint_merge_new (local, base, current, NULL, NULL);
-      g_autoptr(CsCheckpointMerge) again = cs_checkpoint_merge_new (merge->files, base, current, NULL, NULL);
+      g_autoptr (GVariant) local = new_version (random), current = new_version (random);
+      g_autoptr (GVariant) base = cs_checkpoint_index_new (local);
+      g_autoptr (CsCheckpointMerge) merge = cs_checkpoint_merge_new (local, base, current, NULL, NULL);
+      g_autoptr (CsCheckpointMerge) again = cs_checkpoint_merge_new (merge->files, base, current, NULL, NULL);
 
       ck_assert_int_eq (merge->is_local, cs_checkpoint_files_equal (local, current));
       ck_assert_uint_eq (g_variant_n_children (merge->displaced), 0);
@@ -63,19 +63,19 @@ END_TEST
 
 START_TEST (the_memo_serves_only_its_own_version)
 {
-  g_autoptr(GRand) random = g_rand_new_with_seed (2);
+  g_autoptr (GRand) random = g_rand_new_with_seed (2);
   CsCheckpointMemo memo = { NULL };
 
   for (guint i = 0; i < 20; i++)
     {
-      g_autoptr(GVariant) stored = new_version (random), local = new_version (random);
-      g_autoptr(GVariant) chunks = cs_checkpoint_chunks_split (stored, NULL);
-      g_autoptr(GVariant) state = g_variant_ref_sink (g_variant_new_parsed ("{'current': %v}", chunks));
+      g_autoptr (GVariant) stored = new_version (random), local = new_version (random);
+      g_autoptr (GVariant) chunks = cs_checkpoint_chunks_split (stored, NULL);
+      g_autoptr (GVariant) state = g_variant_ref_sink (g_variant_new_parsed ("{'current': %v}", chunks));
 
       for (guint pass = 0; pass < 2; pass++)
         {
-          g_auto(CsCheckpointVersion) version = { NULL };
-          g_autoptr(GVariant) known = memo.index != NULL ? g_variant_ref (memo.index) : NULL;
+          g_auto (CsCheckpointVersion) version = { NULL };
+          g_autoptr (GVariant) known = memo.index != NULL ? g_variant_ref (memo.index) : NULL;
 
           ck_assert (cs_checkpoint_version_init (&version, "/etc/app", state, "current", NULL));
           assert_index (cs_checkpoint_version_index (&version, local, &memo), local);

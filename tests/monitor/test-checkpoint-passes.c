@@ -43,8 +43,8 @@ shell (const char *script)
 static GVariant *
 load (Node *node)
 {
-  g_autoptr(GVariant) record = g_variant_ref_sink (g_variant_dict_end (node->record));
-  g_auto(GVariantDict) state = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr (GVariant) record = g_variant_ref_sink (g_variant_dict_end (node->record));
+  g_auto (GVariantDict) state = G_VARIANT_DICT_INIT (NULL);
 
   g_variant_dict_unref (node->record);
   node->record = g_variant_dict_new (record);
@@ -64,7 +64,7 @@ static guint
 store (CsTree *tree, GVariant *chunks)
 {
   static guint64 revision;
-  g_autoptr(CsCheckpointHead) head = cs_checkpoint_head_read (tree, "r", "/etc/app");
+  g_autoptr (CsCheckpointHead) head = cs_checkpoint_head_read (tree, "r", "/etc/app");
   gboolean is_complete = FALSE;
   guint count;
 
@@ -73,8 +73,8 @@ store (CsTree *tree, GVariant *chunks)
   head->current = g_variant_ref_sink (cs_checkpoint_list_digests (chunks));
   for (count = 0; !is_complete; count++)
     {
-      g_autoptr(CsTransaction) change = cs_transaction_new ();
-      g_autoptr(CsApplied) applied = NULL;
+      g_autoptr (CsTransaction) change = cs_transaction_new ();
+      g_autoptr (CsApplied) applied = NULL;
 
       is_complete = cs_checkpoint_store_add_chunks (head, tree, chunks, change);
       if (is_complete)
@@ -88,9 +88,9 @@ store (CsTree *tree, GVariant *chunks)
 static void
 save (GVariant *options)
 {
-  g_autoptr(GVariant) chunks = g_variant_lookup_value (options, "chunks", NULL), before = current;
-  g_autoptr(CsTree) tree = cs_tree_new ();
-  g_autoptr(CsCheckpointHead) head = NULL;
+  g_autoptr (GVariant) chunks = g_variant_lookup_value (options, "chunks", NULL), before = current;
+  g_autoptr (CsTree) tree = cs_tree_new ();
+  g_autoptr (CsCheckpointHead) head = NULL;
 
   if (before != NULL)
     store (tree, before);
@@ -130,7 +130,7 @@ run (Node *node, CsCheckpointMode mode)
   static const ClusterResourceHost host = { 0 };
   g_autofree char *path = g_build_filename (place, node->name, NULL),
                   *packages = g_build_filename (place, "status", NULL);
-  g_autoptr(GVariant) config = g_variant_ref_sink (g_variant_new_parsed ("{'ConfigurationTest': <%s>}", test_command));
+  g_autoptr (GVariant) config = g_variant_ref_sink (g_variant_new_parsed ("{'ConfigurationTest': <%s>}", test_command));
   ClusterResource *resource = cluster_resource_new (&host, NULL, "0123456789abcdef", "r", "t", "g", node->name, place);
   CsCheckpointPass pass = { resource, config, path, mode, NULL, packages, &node->memo };
   gboolean ok;
@@ -147,7 +147,7 @@ run (Node *node, CsCheckpointMode mode)
 static const char *
 troubles (Node *node)
 {
-  g_autoptr(GVariant) copies = g_variant_dict_lookup_value (node->record, "copies", NULL);
+  g_autoptr (GVariant) copies = g_variant_dict_lookup_value (node->record, "copies", NULL);
   g_autofree char *failed = NULL, *unsaved = NULL, *text = NULL;
 
   g_variant_dict_lookup (node->record, "failed", "s", &failed);
@@ -337,7 +337,7 @@ END_TEST
 
 START_TEST (a_fallback_that_does_not_help_is_undone)
 {
-  g_autoptr(GVariant) first = NULL;
+  g_autoptr (GVariant) first = NULL;
 
   poll_all ("", "");
   first = g_variant_ref (current);
@@ -359,9 +359,9 @@ END_TEST
 static GVariant *
 split_random (gsize size, const char *prefix)
 {
-  g_autoptr(GRand) random = g_rand_new_with_seed (1);
-  g_autoptr(GString) data = g_string_new (prefix);
-  g_autoptr(GVariant) files = NULL, joined = NULL;
+  g_autoptr (GRand) random = g_rand_new_with_seed (1);
+  g_autoptr (GString) data = g_string_new (prefix);
+  g_autoptr (GVariant) files = NULL, joined = NULL;
   GVariant *chunks;
 
   while (data->len < size)
@@ -377,13 +377,13 @@ split_random (gsize size, const char *prefix)
 
 START_TEST (a_small_edit_is_a_small_transaction_and_the_total_is_limited)
 {
-  g_autoptr(GVariant) before = split_random (3 << 20, ""), after = split_random (3 << 20, "an inserted line\n");
-  g_autoptr(GVariant) files = cs_checkpoint_chunks_join (after), unsent = cs_checkpoint_chunks_split (files, after);
+  g_autoptr (GVariant) before = split_random (3 << 20, ""), after = split_random (3 << 20, "an inserted line\n");
+  g_autoptr (GVariant) files = cs_checkpoint_chunks_join (after), unsent = cs_checkpoint_chunks_split (files, after);
   g_autofree guint8 *zeros = g_malloc0 (CS_CHECKPOINT_CHUNK_MAX);
-  g_autoptr(GVariant) filler =
-               g_variant_ref_sink (g_variant_new_fixed_array (G_VARIANT_TYPE_BYTE, zeros, CS_CHECKPOINT_CHUNK_MAX, 1));
-  g_autoptr(CsTree) tree = cs_tree_new ();
-  g_autoptr(CsCheckpointHead) head = NULL;
+  g_autoptr (GVariant) filler =
+    g_variant_ref_sink (g_variant_new_fixed_array (G_VARIANT_TYPE_BYTE, zeros, CS_CHECKPOINT_CHUNK_MAX, 1));
+  g_autoptr (CsTree) tree = cs_tree_new ();
+  g_autoptr (CsCheckpointHead) head = NULL;
 
   head = cs_checkpoint_head_read (tree, "r", "/etc/app");
   ck_assert (!cs_checkpoint_store_check_room (head, tree, unsent, NULL));
@@ -406,14 +406,14 @@ read_fixture (void)
 {
   CsTree *tree = cs_tree_new ();
   g_autofree char *text = NULL;
-  g_auto(GStrv) lines = NULL;
+  g_auto (GStrv) lines = NULL;
 
   ck_assert (g_file_get_contents (fixture, &text, NULL, NULL));
   lines = g_strsplit (text, "\n", -1);
   for (guint i = 0; lines[i] != NULL; i++)
     {
-      g_auto(GStrv) fields = g_strsplit (lines[i], " ", 2);
-      g_autoptr(GVariant) value = *lines[i] == '/' ? g_variant_parse (NULL, fields[1], NULL, NULL, NULL) : NULL;
+      g_auto (GStrv) fields = g_strsplit (lines[i], " ", 2);
+      g_autoptr (GVariant) value = *lines[i] == '/' ? g_variant_parse (NULL, fields[1], NULL, NULL, NULL) : NULL;
 
       if (value != NULL)
         cs_tree_set (tree, fields[0], value, i);
@@ -424,9 +424,9 @@ read_fixture (void)
 /* With _i == 1, after the restore of a backup into a new cluster. */
 START_TEST (the_stored_formats_are_read)
 {
-  g_autoptr(CsTree) stored = read_fixture (), empty = cs_tree_new (), restored = cs_tree_new ();
-  g_autoptr(CsCheckpointHead) head = NULL, old = cs_checkpoint_head_read (stored, "r", "/etc/old.conf");
-  g_autoptr(GVariant) chunks = NULL, files = NULL, index = NULL, base = NULL;
+  g_autoptr (CsTree) stored = read_fixture (), empty = cs_tree_new (), restored = cs_tree_new ();
+  g_autoptr (CsCheckpointHead) head = NULL, old = cs_checkpoint_head_read (stored, "r", "/etc/old.conf");
+  g_autoptr (GVariant) chunks = NULL, files = NULL, index = NULL, base = NULL;
   g_autofree char *text = NULL, *key = NULL;
 
   cs_restore_checkpoints (empty, stored, restored);

@@ -55,7 +55,7 @@ teardown (void)
 static GVariant *
 new_config (const char *more)
 {
-  g_autoptr(GString) text = g_string_new (NULL);
+  g_autoptr (GString) text = g_string_new (NULL);
 
   g_string_printf (text, "{'ConfigurationPaths': <['TOP/app']>%s%s}", *more != '\0' ? ", " : "", more);
   g_string_replace (text, "TOP", top, 0);
@@ -73,7 +73,7 @@ collect (GVariant *config)
 static char *
 describe (GVariant *reference, GVariant *other)
 {
-  g_autoptr(GArray) differences = cs_drift_compare (reference, other, NULL);
+  g_autoptr (GArray) differences = cs_drift_compare (reference, other, NULL);
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; i < differences->len; i++)
@@ -118,7 +118,7 @@ static const struct
 
 START_TEST (a_difference_names_the_file_and_the_node)
 {
-  g_autoptr(GVariant) config = new_config (changes[_i].config), before = collect (config), after = NULL;
+  g_autoptr (GVariant) config = new_config (changes[_i].config), before = collect (config), after = NULL;
   g_autofree char *text = NULL;
 
   shell (changes[_i].script);
@@ -151,8 +151,8 @@ static const struct
 
 START_TEST (files_that_the_configuration_names_are_compared)
 {
-  g_autoptr(GVariant) config = new_config (mentions[_i].config), before = NULL, after = NULL;
-  g_autoptr(GArray) differences = NULL;
+  g_autoptr (GVariant) config = new_config (mentions[_i].config), before = NULL, after = NULL;
+  g_autoptr (GArray) differences = NULL;
   g_autofree char *text = NULL;
   const char *checkpoint = NULL;
 
@@ -173,7 +173,7 @@ END_TEST
 
 START_TEST (the_digest_of_a_secret_needs_the_key)
 {
-  g_autoptr(GVariant) config = new_config (""), first = NULL, second = NULL, none = NULL;
+  g_autoptr (GVariant) config = new_config (""), first = NULL, second = NULL, none = NULL;
   g_autofree char *name = g_strconcat (CS_FACT_FILE, top, "/app/main", NULL);
   const char *values[3];
 
@@ -192,11 +192,11 @@ END_TEST
 
 START_TEST (only_listed_users_count)
 {
-  g_autoptr(GVariant) config = new_config ("'Users': <['root', '@root', 'no-such-user']>"), facts = collect (config);
-  g_autoptr(GVariant) owner = g_variant_ref_sink (
+  g_autoptr (GVariant) config = new_config ("'Users': <['root', '@root', 'no-such-user']>"), facts = collect (config);
+  g_autoptr (GVariant) owner = g_variant_ref_sink (
     g_variant_new_parsed ("{'user:ann': 'UID 1', 'user:bob': 'UID 2', 'account:eve': 'UID 3', 'image:a': '1'}"));
-  g_autoptr(GVariant) standby =
-               g_variant_ref_sink (g_variant_new_parsed ("{'account:ann': 'UID 3', 'account:max': 'UID 4'}"));
+  g_autoptr (GVariant) standby =
+    g_variant_ref_sink (g_variant_new_parsed ("{'account:ann': 'UID 3', 'account:max': 'UID 4'}"));
   g_autofree char *text = describe (owner, standby);
   const char *value;
 
@@ -211,7 +211,7 @@ END_TEST
 static CsConfigurationResult
 review (GVariant *config, gboolean is_forced)
 {
-  g_autoptr(GVariant) facts = collect (config);
+  g_autoptr (GVariant) facts = collect (config);
   g_autofree char *message = NULL;
 
   ck_assert_ptr_nonnull (facts);
@@ -220,7 +220,7 @@ review (GVariant *config, gboolean is_forced)
 
 START_TEST (the_test_runs_only_after_a_change)
 {
-  g_autoptr(GVariant) config = new_config ("'ConfigurationTest': <'sh -c \"cd TOP; echo >>runs; grep a app/main\"'>");
+  g_autoptr (GVariant) config = new_config ("'ConfigurationTest': <'sh -c \"cd TOP; echo >>runs; grep a app/main\"'>");
 
   ck_assert_int_eq (review (config, FALSE), CS_CONFIGURATION_PASSED);
   shell ("touch app/.main.swp");
@@ -235,8 +235,8 @@ END_TEST
 
 START_TEST (a_test_without_a_result_is_repeated_a_few_times)
 {
-  g_autoptr(GVariant) config =
-               new_config ("'ConfigurationTest': <'sh -c \"cd TOP; echo >>runs; test -e up || kill -KILL $$\"'>");
+  g_autoptr (GVariant) config =
+    new_config ("'ConfigurationTest': <'sh -c \"cd TOP; echo >>runs; test -e up || kill -KILL $$\"'>");
 
   ck_assert_int_eq (review (config, FALSE), CS_CONFIGURATION_UNKNOWN);
   shell ("touch up");
@@ -267,7 +267,7 @@ START_TEST (a_test_may_miss_what_arrives_with_the_group)
     g_strdup_printf ("'ConfigurationTest': <'sh -c \"echo $0 | xargs -d$1 -n1 >&2; false\" \"%s\" \"|\"'>, "
                      "'MountPoints': <['/srv/www']>, 'GroupAddresses': <['192.0.2.10']>",
                      failures[_i].output);
-  g_autoptr(GVariant) config = new_config (more);
+  g_autoptr (GVariant) config = new_config (more);
 
   ck_assert_int_eq (review (config, FALSE), failures[_i].expected);
 }
@@ -277,13 +277,13 @@ END_TEST
 static gboolean
 sync_after (const char *script, const char *other_path, GError **error)
 {
-  g_autoptr(GVariant) config = new_config (NODE_LINES), before = collect (config), files = NULL, after = NULL;
-  g_autoptr(GVariant) input = NULL, output = NULL;
-  g_autoptr(CsConfigurationFiles) list = cs_configuration_files_list (config);
-  g_autoptr(GPtrArray) all = g_ptr_array_new ();
+  g_autoptr (GVariant) config = new_config (NODE_LINES), before = collect (config), files = NULL, after = NULL;
+  g_autoptr (GVariant) input = NULL, output = NULL;
+  g_autoptr (CsConfigurationFiles) list = cs_configuration_files_list (config);
+  g_autoptr (GPtrArray) all = g_ptr_array_new ();
   g_autofree char *backups = g_build_filename (top, "backups", NULL);
   GVariantBuilder paths = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
-  g_autoptr(GArray) differences = NULL;
+  g_autoptr (GArray) differences = NULL;
 
   for (guint i = 0; i < list->files->len; i++)
     g_ptr_array_add (all, g_array_index (list->files, CsConfigurationFile, i).path);
@@ -316,7 +316,7 @@ static const char *const damages[] = {
 
 START_TEST (a_sync_restores_everything_and_keeps_copies)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   gboolean is_equal = sync_after (damages[_i], NULL, &error);
 
   ck_assert_msg (is_equal, "%s", error != NULL ? error->message : "the files still differ");
@@ -336,7 +336,7 @@ END_TEST
 START_TEST (a_sync_stays_within_the_declared_paths)
 {
   g_autofree char *linked = g_strconcat (top, "/app/sites/one", NULL), *above = g_strconcat (top, "/app/../key", NULL);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   ck_assert (sync_after ("true", above, NULL));
   ck_assert (!sync_after ("rm -r app/sites; ln -s ../outside app/sites", linked, &error));
@@ -371,7 +371,7 @@ static const struct
 
 START_TEST (secrets_are_not_shown)
 {
-  g_autoptr(GBytes) content = g_bytes_new (texts[_i].text, strlen (texts[_i].text));
+  g_autoptr (GBytes) content = g_bytes_new (texts[_i].text, strlen (texts[_i].text));
   g_autofree char *shown = cs_redaction_dup_text (texts[_i].path, texts[_i].mode, content);
 
   ck_assert_pstr_eq (shown, g_strcmp0 (texts[_i].shown, "=") == 0 ? texts[_i].text : texts[_i].shown);
@@ -407,7 +407,7 @@ static const char *const outputs[][2] = {
 
 START_TEST (a_failed_test_shows_no_secret)
 {
-  g_autoptr(GVariant) config = new_config ("'ConfigurationTest': <'sh -c \"cat TOP/output; false\"'>");
+  g_autoptr (GVariant) config = new_config ("'ConfigurationTest': <'sh -c \"cat TOP/output; false\"'>");
   g_autofree char *path = g_build_filename (top, "output", NULL), *message = NULL;
 
   ck_assert (g_file_set_contents (path, outputs[_i][0], -1, NULL));

@@ -30,7 +30,7 @@ teardown (void)
 static void
 start_child (gboolean spins)
 {
-  g_autoptr(GArray) pids = NULL;
+  g_autoptr (GArray) pids = NULL;
 
   child = fork ();
   ck_assert_int_ge (child, 0);
@@ -46,7 +46,7 @@ static GSocket *
 open_socket (const char *host)
 {
   GSocket *socket = g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_TCP, NULL);
-  g_autoptr(GSocketAddress) address = g_inet_socket_address_new_from_string (host, 0);
+  g_autoptr (GSocketAddress) address = g_inet_socket_address_new_from_string (host, 0);
 
   ck_assert (g_socket_bind (socket, address, FALSE, NULL));
   return socket;
@@ -56,7 +56,7 @@ static GSocket *
 open_listener (guint16 *port)
 {
   GSocket *socket = open_socket ("127.0.0.1");
-  g_autoptr(GSocketAddress) address = g_socket_get_local_address (socket, NULL);
+  g_autoptr (GSocketAddress) address = g_socket_get_local_address (socket, NULL);
 
   ck_assert (g_socket_listen (socket, NULL));
   *port = g_inet_socket_address_get_port (G_INET_SOCKET_ADDRESS (address));
@@ -66,7 +66,7 @@ open_listener (guint16 *port)
 static GSocket *
 accept_client (GSocket *listener, GSocket *client)
 {
-  g_autoptr(GSocketAddress) address = g_socket_get_local_address (listener, NULL);
+  g_autoptr (GSocketAddress) address = g_socket_get_local_address (listener, NULL);
 
   ck_assert (g_socket_connect (client, address, NULL, NULL));
   return g_socket_accept (listener, NULL, NULL);
@@ -75,8 +75,8 @@ accept_client (GSocket *listener, GSocket *client)
 START_TEST (a_client_that_waits_gives_an_idle_server_ten_minutes)
 {
   guint16 port;
-  g_autoptr(GSocket) listener = open_listener (&port), client = open_socket (_i == 0 ? "127.0.0.2" : "127.0.0.1");
-  G_GNUC_UNUSED g_autoptr(GSocket) accepted = accept_client (listener, client);
+  g_autoptr (GSocket) listener = open_listener (&port), client = open_socket (_i == 0 ? "127.0.0.2" : "127.0.0.1");
+  G_GNUC_UNUSED g_autoptr (GSocket) accepted = accept_client (listener, client);
   CsEvidence expected = _i == 0 ? CS_EVIDENCE_BUSY : CS_EVIDENCE_HUNG; /* the second client is the check itself */
 
   start_child (FALSE);
@@ -92,8 +92,8 @@ START_TEST (a_download_is_progress)
 {
   static const char block[16384];
   guint16 port;
-  g_autoptr(GSocket) listener = open_listener (&port), client = open_socket ("127.0.0.2");
-  g_autoptr(GSocket) accepted = accept_client (listener, client);
+  g_autoptr (GSocket) listener = open_listener (&port), client = open_socket ("127.0.0.2");
+  g_autoptr (GSocket) accepted = accept_client (listener, client);
 
   start_child (FALSE);
   ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, child, port, AT (0)), CS_EVIDENCE_BUSY);
@@ -106,12 +106,12 @@ END_TEST
 START_TEST (a_server_that_finishes_requests_is_never_hung)
 {
   guint16 port;
-  g_autoptr(GSocket) listener = open_listener (&port);
+  g_autoptr (GSocket) listener = open_listener (&port);
 
   for (int seconds = 0; seconds < 600; seconds += 50)
     {
-      g_autoptr(GSocket) client = open_socket ("127.0.0.2");
-      G_GNUC_UNUSED g_autoptr(GSocket) accepted = accept_client (listener, client);
+      g_autoptr (GSocket) client = open_socket ("127.0.0.2");
+      G_GNUC_UNUSED g_autoptr (GSocket) accepted = accept_client (listener, client);
 
       ck_assert_int_eq (cs_diagnosis_judge_silence (&diagnosis, getpid (), port, AT (seconds)), CS_EVIDENCE_BUSY);
     }
@@ -134,8 +134,8 @@ END_TEST
 START_TEST (only_a_reload_or_restart_outdates_the_check)
 {
   guint16 checked, other, added;
-  g_autoptr(GSocket) first = open_listener (&checked);
-  G_GNUC_UNUSED g_autoptr(GSocket) second = open_listener (&other);
+  g_autoptr (GSocket) first = open_listener (&checked);
+  G_GNUC_UNUSED g_autoptr (GSocket) second = open_listener (&other);
   GSocket *third;
 
   cs_diagnosis_note_pass (&diagnosis, getpid ());
@@ -164,11 +164,11 @@ answer_poll (gpointer standbys,
 START_TEST (storage_is_lost_if_only_a_standby_reaches_it_for_30_s)
 {
   guint16 port;
-  g_autoptr(GSocket) listener = open_listener (&port);
+  g_autoptr (GSocket) listener = open_listener (&port);
   g_autofree char *mounts =
     g_strdup_printf ("/dev/sda / ext4 rw 0 0\nnas:/a /a %s rw,port=%u,mountport=1,addr=127.0.0.1 0 0\n",
                      _i == 0 ? "nfs4" : "cifs", port);
-  g_autoptr(GCancellable) cancellable = g_cancellable_new ();
+  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
   ClusterResource resource = {
     .id = (char *) "1", .type_name = (char *) "app", .cancellable = cancellable, .ask = answer_poll
   };

@@ -43,7 +43,7 @@ teardown (void)
 static const char *
 compare (gint64 loaded_us)
 {
-  g_autoptr(GPtrArray) paths = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) paths = g_ptr_array_new_with_free_func (g_free);
   g_autofree char *path = NULL;
   CsUnloaded unloaded = { 0 };
 
@@ -136,13 +136,13 @@ static const struct
 
 START_TEST (only_files_that_differ_date_a_node)
 {
-  g_autoptr(GVariant) first = parse (pairs[_i].facts[0]), second = parse (pairs[_i].facts[1]);
-  g_autoptr(GArray) differences = cs_drift_compare (first, second, NULL);
+  g_autoptr (GVariant) first = parse (pairs[_i].facts[0]), second = parse (pairs[_i].facts[1]);
+  g_autoptr (GArray) differences = cs_drift_compare (first, second, NULL);
 
   ck_assert_uint_eq (differences->len, pairs[_i].count);
   for (guint side = 0; side < 2; side++)
     {
-      g_autoptr(GVariant) notes = parse (pairs[_i].notes[side]);
+      g_autoptr (GVariant) notes = parse (pairs[_i].notes[side]);
 
       ck_assert_int_eq (cs_drift_find_last_edit (differences, side == 0 ? first : second, notes),
                         pairs[_i].edited_ms[side]);

@@ -34,7 +34,7 @@ static ClusterResource *resource;
 static char *
 scrub (ClusterResource *unused, const char *text)
 {
-  g_autoptr(GPtrArray) known = g_ptr_array_new ();
+  g_autoptr (GPtrArray) known = g_ptr_array_new ();
 
   g_ptr_array_add (known, (gpointer) "known XYZ XYZ");
   return cs_secret_scrub (text, known);
@@ -74,7 +74,7 @@ print (const char *text, gboolean capture)
 {
   g_autofree char *path = g_build_filename (top, "output", NULL);
   const char *argv[] = { "cat", path, NULL };
-  g_autoptr(ClusterProcess) process = NULL;
+  g_autoptr (ClusterProcess) process = NULL;
 
   ck_assert (g_file_set_contents (path, text, -1, NULL));
   process = cluster_process_spawn (resource, &(ClusterProcessOptions){ .argv = argv, .capture = capture }, NULL);
@@ -132,7 +132,7 @@ END_TEST
 
 START_TEST (a_split_damages_no_character)
 {
-  g_autoptr(GString) line = g_string_new (NULL);
+  g_autoptr (GString) line = g_string_new (NULL);
   g_autofree char *shown = NULL;
 
   while (line->len < 20000)

@@ -48,7 +48,7 @@ serve_cb (GThreadedSocketService *service, GSocketConnection *connection, GObjec
 static void
 setup (void)
 {
-  g_autoptr(GSocketAddress) address = g_inet_socket_address_new_from_string ("127.0.0.1", 0), bound = NULL;
+  g_autoptr (GSocketAddress) address = g_inet_socket_address_new_from_string ("127.0.0.1", 0), bound = NULL;
 
   fixture = monitor_fixture_new ();
   monitor_fixture_add_type (fixture, "generic-application", "generic-application",
@@ -76,7 +76,7 @@ teardown (void)
 static void
 give (CsOrderKind kind, const char *more, const char *private_values)
 {
-  g_autoptr(GString) config = g_string_new (NULL);
+  g_autoptr (GString) config = g_string_new (NULL);
 
   g_string_printf (
     config,
@@ -103,7 +103,7 @@ give_check (CsOrderKind kind, const char *target, const char *action, const char
 static CsHealthState
 take_result (void)
 {
-  g_autoptr(CsReport) report = monitor_fixture_expect (fixture, CS_REPORT_CHECK, ID_A);
+  g_autoptr (CsReport) report = monitor_fixture_expect (fixture, CS_REPORT_CHECK, ID_A);
 
   cs_health_result_set (&result, report->health);
   return result.state;
@@ -148,7 +148,7 @@ start_passing (void)
 static void
 expect_failure (const char *text)
 {
-  g_autoptr(CsReport) report = monitor_fixture_expect_state (fixture, ID_A, CS_RESOURCE_FAILED);
+  g_autoptr (CsReport) report = monitor_fixture_expect_state (fixture, ID_A, CS_RESOURCE_FAILED);
 
   ck_assert_msg (strstr (report->message, text) != NULL, "%s", report->message);
 }
@@ -370,7 +370,7 @@ START_TEST (a_drill_makes_the_request_itself)
   start_passing ();
   for (guint i = 0; i < 2; i++)
     {
-      g_autoptr(CsReport) report = NULL;
+      g_autoptr (CsReport) report = NULL;
 
       g_atomic_int_set (&status, i == 0 ? 200 : 500);
       give (CS_ORDER_PROBE, ", 'HealthCheck': <true>", "");

@@ -73,7 +73,7 @@ resume_monitor_cb (gpointer user_data)
 /* The monitor connects within the attach timeout, but its handshake ends after it. */
 START_TEST (a_handshake_has_its_own_timeout)
 {
-  g_autoptr(CsReport) report = NULL;
+  g_autoptr (CsReport) report = NULL;
   guint monitor;
 
   fixture->limits.attach_timeout_ms = 7000;

@@ -28,7 +28,7 @@ START_TEST (mounts_are_classified)
   g_autofree char *mountinfo =
     g_strdup_printf ("22 1 0:5 / /dev rw - devtmpfs udev rw\n40 1 8:16 / %s rw shared:3 - %s source rw\n",
                      cases[_i].path, cases[_i].type);
-  g_autoptr(GHashTable) names = cs_network_mounts_find (mountinfo, cases[_i].utab, cases[_i].fstab);
+  g_autoptr (GHashTable) names = cs_network_mounts_find (mountinfo, cases[_i].utab, cases[_i].fstab);
 
   ck_assert_uint_eq (g_hash_table_size (names), cases[_i].expected != NULL ? 1 : 0);
   ck_assert (cases[_i].expected == NULL || g_hash_table_contains (names, cases[_i].expected));

@@ -13,7 +13,7 @@ static GSocket *
 bind_port (guint *port)
 {
   GSocket *socket = g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_TCP, NULL);
-  g_autoptr(GSocketAddress) wanted = g_inet_socket_address_new_from_string ("127.0.0.1", 0), bound = NULL;
+  g_autoptr (GSocketAddress) wanted = g_inet_socket_address_new_from_string ("127.0.0.1", 0), bound = NULL;
 
   ck_assert (g_socket_bind (socket, wanted, FALSE, NULL));
   bound = g_socket_get_local_address (socket, NULL);
@@ -25,9 +25,9 @@ static guint
 ask (const char *scheme, guint port, guint timeout_ms)
 {
   g_autofree char *url = g_strdup_printf ("%s://:%u", scheme, port);
-  g_autoptr(GVariant) input = g_variant_ref_sink (
+  g_autoptr (GVariant) input = g_variant_ref_sink (
     g_variant_new_parsed ("{'url': <%s>, 'address': <'127.0.0.1'>, 'timeout-ms': <%u>}", url, timeout_ms));
-  g_autoptr(GVariant) output = cs_outside_request_run (input, NULL);
+  g_autoptr (GVariant) output = cs_outside_request_run (input, NULL);
   guint result = CS_REQUEST_UNKNOWN;
 
   g_variant_lookup (output, "result", "u", &result);
@@ -58,7 +58,7 @@ serve_cb (gpointer listener)
 
   while (*next_reply != NULL)
     {
-      g_autoptr(GSocket) client = g_socket_accept (listener, NULL, NULL);
+      g_autoptr (GSocket) client = g_socket_accept (listener, NULL, NULL);
 
       if (g_socket_receive (client, request, sizeof request, NULL, NULL) <= 0)
         continue;
@@ -71,7 +71,7 @@ serve_cb (gpointer listener)
 START_TEST (a_slow_server_is_told_from_a_closed_port)
 {
   guint port;
-  g_autoptr(GSocket) listener = bind_port (&port);
+  g_autoptr (GSocket) listener = bind_port (&port);
 
   ck_assert_uint_eq (ask ("http", port, 100), CS_REQUEST_RESET);
   ck_assert (g_socket_listen (listener, NULL));
@@ -83,7 +83,7 @@ END_TEST
 START_TEST (the_last_reply_decides)
 {
   guint port;
-  g_autoptr(GSocket) listener = bind_port (&port);
+  g_autoptr (GSocket) listener = bind_port (&port);
   GThread *server;
 
   ck_assert (g_socket_listen (listener, NULL));
@@ -96,8 +96,8 @@ END_TEST
 
 START_TEST (a_request_without_an_address_is_refused)
 {
-  g_autoptr(GVariant) input = g_variant_ref_sink (g_variant_new_parsed ("{'url': <'http://:80/'>}"));
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GVariant) input = g_variant_ref_sink (g_variant_new_parsed ("{'url': <'http://:80/'>}"));
+  g_autoptr (GError) error = NULL;
 
   ck_assert_ptr_null (cs_outside_request_run (input, &error));
   ck_assert_ptr_nonnull (error);
@@ -115,7 +115,7 @@ close_late (gpointer server)
 static guint
 count_descriptors (void)
 {
-  g_autoptr(GDir) directory = g_dir_open ("/proc/self/fd", 0, NULL);
+  g_autoptr (GDir) directory = g_dir_open ("/proc/self/fd", 0, NULL);
   guint count = 0;
 
   while (g_dir_read_name (directory) != NULL)
@@ -128,11 +128,11 @@ count_descriptors (void)
 START_TEST (a_request_ends_when_its_connection_fails_late)
 {
   guint port;
-  g_autoptr(GSocket) server = bind_port (&port);
-  g_autoptr(GSocket) waiting = g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_TCP, NULL);
-  g_autoptr(GSocketAddress) address = g_socket_get_local_address (server, NULL);
+  g_autoptr (GSocket) server = bind_port (&port);
+  g_autoptr (GSocket) waiting = g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_TCP, NULL);
+  g_autoptr (GSocketAddress) address = g_socket_get_local_address (server, NULL);
   g_autofree char *text = g_strdup_printf ("tcp://:%u", port), *message = NULL;
-  g_autoptr(CsHealthUrl) url = cs_health_url_parse (text, "127.0.0.1", NULL);
+  g_autoptr (CsHealthUrl) url = cs_health_url_parse (text, "127.0.0.1", NULL);
   GThread *closer;
   guint n_open;
 

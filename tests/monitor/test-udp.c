@@ -23,7 +23,7 @@ listen_at (const char *host)
   server = g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_DATAGRAM, G_SOCKET_PROTOCOL_UDP, NULL);
   for (port = 15300; port < 15400; port++)
     {
-      g_autoptr(GSocketAddress) address = g_inet_socket_address_new_from_string (host, port);
+      g_autoptr (GSocketAddress) address = g_inet_socket_address_new_from_string (host, port);
 
       if (g_socket_bind (server, address, FALSE, NULL))
         return;
@@ -41,7 +41,7 @@ static CsHealthAnswer
 ask (const char *scheme, const char *name, guint timeout_ms)
 {
   g_autofree char *text = g_strdup_printf ("%s://:%u/%s", scheme, port, name), *message = NULL;
-  g_autoptr(CsHealthUrl) url = cs_health_url_parse (text, VIRTUAL_ADDRESS, NULL);
+  g_autoptr (CsHealthUrl) url = cs_health_url_parse (text, VIRTUAL_ADDRESS, NULL);
 
   return cs_health_request_run (url, timeout_ms, &message);
 }
@@ -50,7 +50,7 @@ ask (const char *scheme, const char *name, guint timeout_ms)
 static gpointer
 serve (gpointer n_lost)
 {
-  g_autoptr(GSocketAddress) client = NULL;
+  g_autoptr (GSocketAddress) client = NULL;
   char bytes[512] = { 0 };
   gssize size;
 
@@ -66,8 +66,8 @@ serve (gpointer n_lost)
 static guint16
 find_misdirected (const char *address)
 {
-  g_autoptr(GArray) pids = g_array_append_vals (g_array_new (FALSE, FALSE, sizeof (int)), &(int){ getpid () }, 1);
-  g_autoptr(GArray) ports = cluster_udp_find_misdirected (pids, address);
+  g_autoptr (GArray) pids = g_array_append_vals (g_array_new (FALSE, FALSE, sizeof (int)), &(int){ getpid () }, 1);
+  g_autoptr (GArray) ports = cluster_udp_find_misdirected (pids, address);
 
   return ports->len > 0 ? g_array_index (ports, guint16, 0) : 0;
 }

@@ -38,7 +38,7 @@ static const struct
 
 START_TEST (nodes_restart_in_turn_and_back_off)
 {
-  g_autoptr(CsDriverFacts) facts = make_facts (turns[_i].node, turns[_i].device_wait_ms);
+  g_autoptr (CsDriverFacts) facts = make_facts (turns[_i].node, turns[_i].device_wait_ms);
   CsStall stall = { 0 };
 
   cs_stall_expect (&stall);
@@ -51,7 +51,7 @@ END_TEST
 
 START_TEST (two_regroups_in_a_row_are_no_wedge)
 {
-  g_autoptr(CsDriverFacts) facts = make_facts (1, 0);
+  g_autoptr (CsDriverFacts) facts = make_facts (1, 0);
   CsStall stall = { 0 };
 
   cs_stall_expect (&stall);
@@ -64,7 +64,7 @@ END_TEST
 
 START_TEST (a_delivery_ends_the_wedge)
 {
-  g_autoptr(CsDriverFacts) facts = make_facts (1, 0);
+  g_autoptr (CsDriverFacts) facts = make_facts (1, 0);
   CsStall stall = { 0 };
 
   cs_stall_expect (&stall);

@@ -37,7 +37,7 @@ ask (gpointer unused,
      GCancellable *cancellable,
      GError **error)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   guint64 expected;
 
   if (g_variant_lookup (options, "revision", "t", &expected))
@@ -103,7 +103,7 @@ on (int node)
 static void
 sync_here (void)
 {
-  g_autoptr(ClusterReview) review = cluster_review_new (g_variant_new ("a{sv}", NULL));
+  g_autoptr (ClusterReview) review = cluster_review_new (g_variant_new ("a{sv}", NULL));
 
   module_host_get_table (host)->sync_definition (module_host_get_resource (host), review, TRUE);
   ck_assert_msg ((review->unknown != NULL) == refuses_saves, "%s", review->unknown);
@@ -154,7 +154,7 @@ assert_variables (const char *expected)
 static int
 trouble_of (const char *node)
 {
-  g_autoptr(GVariant) troubles = g_variant_lookup_value (state, "troubles", NULL);
+  g_autoptr (GVariant) troubles = g_variant_lookup_value (state, "troubles", NULL);
   gboolean blocks;
 
   return troubles != NULL && g_variant_lookup (troubles, node, "(sbas)", NULL, &blocks, NULL) ? blocks : -1;
@@ -164,7 +164,7 @@ static gboolean
 has_backup_of (const char *text)
 {
   g_autofree char *path = g_build_filename (directory, "here", NULL);
-  g_autoptr(GDir) files = g_dir_open (path, 0, NULL);
+  g_autoptr (GDir) files = g_dir_open (path, 0, NULL);
   const char *name;
 
   while ((name = g_dir_read_name (files)) != NULL)
@@ -180,7 +180,7 @@ has_backup_of (const char *text)
 static ClusterResourceResult
 start_and_stop (void)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   ClusterResourceResult result;
 
   on (owner);
@@ -192,7 +192,7 @@ start_and_stop (void)
 static ClusterResourceResult
 choose (const char *verb, const char *input)
 {
-  g_autoptr(GVariant) output = NULL;
+  g_autoptr (GVariant) output = NULL;
 
   return module_host_control (host, verb, input, &output, NULL);
 }
@@ -200,7 +200,7 @@ choose (const char *verb, const char *input)
 static void
 change_state (const char *key, GVariant *value)
 {
-  g_autoptr(GVariantDict) next = g_variant_dict_new (state);
+  g_autoptr (GVariantDict) next = g_variant_dict_new (state);
 
   g_variant_dict_insert_value (next, key, value);
   g_variant_unref (state);

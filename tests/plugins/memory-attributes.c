@@ -24,7 +24,7 @@ list (GVariant *options)
   g_hash_table_iter_init (&iter, values);
   while (g_hash_table_iter_next (&iter, &key, &value))
     {
-      g_auto(GStrv) parts = g_strsplit (key, "/", 2);
+      g_auto (GStrv) parts = g_strsplit (key, "/", 2);
 
       if (*(char *) value != '\0' && g_str_equal (parts[1], name) && (node == NULL || g_str_equal (parts[0], node)))
         g_variant_builder_add_parsed (&items, "{'node': <%s>, 'value': <%s>}", parts[0], value);
@@ -40,7 +40,7 @@ memory_attributes_ask (gpointer unused,
                        GCancellable *cancellable,
                        GError **error)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   const char *node, *name, *value;
 
   if (values == NULL)

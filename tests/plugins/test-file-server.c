@@ -73,7 +73,7 @@ ask (gpointer unused,
 static char *
 bind_server (GSocket *server)
 {
-  g_autoptr(GSocketAddress) loopback = g_inet_socket_address_new_from_string ("127.0.0.1", 0), bound = NULL;
+  g_autoptr (GSocketAddress) loopback = g_inet_socket_address_new_from_string ("127.0.0.1", 0), bound = NULL;
 
   ck_assert (g_socket_bind (server, loopback, FALSE, NULL));
   bound = g_socket_get_local_address (server, NULL);
@@ -82,8 +82,8 @@ bind_server (GSocket *server)
 
 START_TEST (it_fails_only_if_that_can_help)
 {
-  g_autoptr(GSocket) server = g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_STREAM, 0, NULL);
-  g_autoptr(ModuleHost) host = module_host_new (NULL, "file-system", "files", NULL);
+  g_autoptr (GSocket) server = g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_STREAM, 0, NULL);
+  g_autoptr (ModuleHost) host = module_host_new (NULL, "file-system", "files", NULL);
   ClusterResource *resource = module_host_get_resource (host);
   g_autofree char *port = bind_server (server);
   const MountOptions options = { (char *) cases[_i].device, (char *) "/mnt", (char *) "", port };

@@ -140,7 +140,7 @@ END_TEST
 
 START_TEST (a_node_that_cannot_own_the_group_may_have_a_namesake)
 {
-  g_autoptr(ClusterReview) review = cluster_review_new (g_variant_new_parsed ("{'MayOwn': <false>}"));
+  g_autoptr (ClusterReview) review = cluster_review_new (g_variant_new_parsed ("{'MayOwn': <false>}"));
 
   on (1);
   define (OTHER_UUID, "unrelated");
@@ -184,7 +184,7 @@ END_TEST
 /* The database is restored from a backup. The node that ran the guest since then answers before or after the start. */
 START_TEST (a_backup_does_not_replace_newer_state)
 {
-  g_autoptr(GVariant) backup = g_variant_ref (state);
+  g_autoptr (GVariant) backup = g_variant_ref (state);
 
   for (int i = 0; i < 3; i++)
     move_to (1 - i % 2);

@@ -37,7 +37,7 @@ static gboolean was_announced;
 static char *
 expand (const char *text)
 {
-  g_auto(GStrv) parts = g_strsplit (text, "@", -1);
+  g_auto (GStrv) parts = g_strsplit (text, "@", -1);
 
   return g_strjoinv (directory, parts);
 }
@@ -45,8 +45,8 @@ expand (const char *text)
 static GVariant *
 list_nodes (void)
 {
-  g_autoptr(GVariant) input = g_variant_ref_sink (g_variant_new_parsed ("{'Hypervisor': <'" URI "'>}"));
-  g_autoptr(GVariant) output = NULL, guests = NULL;
+  g_autoptr (GVariant) input = g_variant_ref_sink (g_variant_new_parsed ("{'Hypervisor': <'" URI "'>}"));
+  g_autoptr (GVariant) output = NULL, guests = NULL;
   g_autofree char *text = NULL;
   GVariantBuilder nodes = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
 
@@ -57,7 +57,7 @@ list_nodes (void)
   g_variant_builder_add_parsed (&nodes, "{'name': <'n1'>, 'state': <'answered'>, 'guests': %v}", guests);
   if (other_nodes != NULL)
     {
-      g_autoptr(GVariant) other = g_variant_parse (NULL, *other_nodes, NULL, NULL, NULL);
+      g_autoptr (GVariant) other = g_variant_parse (NULL, *other_nodes, NULL, NULL, NULL);
 
       g_variant_builder_add_value (&nodes, other);
       other_nodes += other_nodes[1] != NULL ? 1 : 0;
@@ -74,7 +74,7 @@ ask (gpointer unused,
      GCancellable *cancellable,
      GError **error)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
 
   if (g_str_equal (method, "ListOpenDisks"))
     return list_nodes ();
@@ -139,7 +139,7 @@ dup_xml (guint flags)
 static void
 expect_start (const char *refusal)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   virDomain *domain;
 
   module_host_online (host, &error);
@@ -157,9 +157,9 @@ expect_start (const char *refusal)
 static gboolean
 finds (ClusterReviewKind kind, const char *text)
 {
-  g_autoptr(ClusterReview) review = cluster_review_new (
-    g_variant_new_parsed ("{'Running': <true>, 'CanMigrate': <true>, "
-                          "'Private': <{'Domain': <'guest'>, 'Hypervisor': <'" URI "'>}>}"));
+  g_autoptr (ClusterReview) review =
+    cluster_review_new (g_variant_new_parsed ("{'Running': <true>, 'CanMigrate': <true>, "
+                                              "'Private': <{'Domain': <'guest'>, 'Hypervisor': <'" URI "'>}>}"));
 
   module_host_get_table (host)->review (module_host_get_resource (host), review);
   for (guint i = 0; i < review->items->len; i++)
@@ -278,7 +278,7 @@ END_TEST
 
 START_TEST (a_standby_excuses_only_the_images_on_the_storage_of_the_group)
 {
-  g_autoptr(ClusterReview) review = cluster_review_new (
+  g_autoptr (ClusterReview) review = cluster_review_new (
     g_variant_new_parsed ("{'MayLackProviders': <true>, 'MayLackStorage': <true>, 'MayLackPaths': <[%s]>, "
                           "'Private': <{'Domain': <'guest'>, 'Hypervisor': <'" URI "'>}>}",
                           _i == 0 ? directory : "/srv/images"));

@@ -99,7 +99,7 @@ identify_on (const char *node, const char *layout)
 static gboolean
 overlap (char **first, char **second)
 {
-  g_auto(GStrv) one = first, two = second;
+  g_auto (GStrv) one = first, two = second;
 
   return vm_identity_overlaps ((const char *const *) one, (const char *const *) two);
 }
@@ -176,8 +176,8 @@ describe_on (const char *node, const char *layout)
 
 START_TEST (disks_differ_only_on_evidence)
 {
-  g_auto(GStrv) one = describe_on ("n1", pairs[_i].first);
-  g_auto(GStrv) two = describe_on ("n2", pairs[_i].second != NULL ? pairs[_i].second : pairs[_i].first);
+  g_auto (GStrv) one = describe_on ("n1", pairs[_i].first);
+  g_auto (GStrv) two = describe_on ("n2", pairs[_i].second != NULL ? pairs[_i].second : pairs[_i].first);
   const char *const *first = (const char *const *) one, *const *second = (const char *const *) two;
 
   ck_assert_int_eq (vm_likeness_predict (first, "n2"), pairs[_i].predicted);
@@ -188,10 +188,10 @@ END_TEST
 
 START_TEST (a_node_that_has_had_the_disk_need_not_see_it)
 {
-  g_auto(GStrv) lun = describe_on ("n1", "disk a naa.61; top a"), other = describe_on ("n4", "disk a naa.62; top a");
-  g_auto(GStrv) on_n2 = vm_likeness_inherit ((const char **) lun, (const char **) lun, "n1");
-  g_auto(GStrv) on_n3 = vm_likeness_inherit ((const char **) lun, (const char **) on_n2, "n2");
-  g_auto(GStrv) replaced = vm_likeness_inherit ((const char **) other, (const char **) on_n3, "n3");
+  g_auto (GStrv) lun = describe_on ("n1", "disk a naa.61; top a"), other = describe_on ("n4", "disk a naa.62; top a");
+  g_auto (GStrv) on_n2 = vm_likeness_inherit ((const char **) lun, (const char **) lun, "n1");
+  g_auto (GStrv) on_n3 = vm_likeness_inherit ((const char **) lun, (const char **) on_n2, "n2");
+  g_auto (GStrv) replaced = vm_likeness_inherit ((const char **) other, (const char **) on_n3, "n3");
 
   g_strfreev (identify_on ("diskless", ""));
   ck_assert_int_eq (vm_likeness_predict ((const char **) on_n3, "n1"), SAME);
@@ -209,9 +209,9 @@ END_TEST
 
 START_TEST (an_image_on_drbd_is_the_same_disk_on_each_primary)
 {
-  g_auto(GStrv) one = describe_on ("n1", "disk a naa.61; map v LVM-x a; " BOUND_DRBD);
-  g_auto(GStrv) two = describe_on ("n2", "disk a naa.62; map v LVM-y a; " BOUND_DRBD);
-  g_auto(GStrv) unmounted = describe_on ("n3", "disk a naa.63; top a; as_root ext4");
+  g_auto (GStrv) one = describe_on ("n1", "disk a naa.61; map v LVM-x a; " BOUND_DRBD);
+  g_auto (GStrv) two = describe_on ("n2", "disk a naa.62; map v LVM-y a; " BOUND_DRBD);
+  g_auto (GStrv) unmounted = describe_on ("n3", "disk a naa.63; top a; as_root ext4");
 
   ck_assert_int_eq (vm_likeness_predict ((const char **) one, "n3"), SAME);
   ck_assert_int_eq (vm_likeness_compare ((const char **) one, (const char **) two, FALSE), SAME);

@@ -32,8 +32,8 @@ static const struct
 
 START_TEST (only_a_silent_outgoing_handshake_is_reset)
 {
-  g_autoptr(GHashTable) sockets = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr(GArray) stuck = g_array_new (FALSE, FALSE, sizeof (struct inet_diag_req_v2));
+  g_autoptr (GHashTable) sockets = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GArray) stuck = g_array_new (FALSE, FALSE, sizeof (struct inet_diag_req_v2));
   Search search = { sockets, connections[_i].is_aborted, stuck };
   struct inet_diag_msg found = { .idiag_family = AF_INET, .idiag_inode = connections[_i].inode };
   struct nl_msg *message = nlmsg_alloc_simple (SOCK_DIAG_BY_FAMILY, 0);

@@ -43,7 +43,7 @@ check_path (const char *address, const char *peer)
 static void
 expect (int family, const char *peer, guint level, gboolean peer_answers)
 {
-  g_autoptr(GVariant) output = check_path (families[family].address, peer);
+  g_autoptr (GVariant) output = check_path (families[family].address, peer);
   gboolean found_answer = FALSE;
   guint found_level = G_MAXUINT;
   const char *own = "";
@@ -68,8 +68,8 @@ static gboolean
 is_taken (int family, guint level)
 {
   g_autofree char *input = g_strdup_printf ("{'Address': <'%s'>}", families[family].address);
-  g_autoptr(ModuleHost) host = module_host_new ("ip-address", "ip-address", "address", input);
-  g_autoptr(GVariant) output = NULL;
+  g_autoptr (ModuleHost) host = module_host_new ("ip-address", "ip-address", "address", input);
+  g_autoptr (GVariant) output = NULL;
   guint found_level = G_MAXUINT;
   gboolean taken = FALSE;
 
@@ -110,7 +110,7 @@ END_TEST
 
 START_TEST (a_node_in_another_subnet_has_no_answer)
 {
-  g_autoptr(GVariant) output = check_path ("198.51.100.7", "");
+  g_autoptr (GVariant) output = check_path ("198.51.100.7", "");
 
   ck_assert_uint_eq (g_variant_n_children (output), 0);
 }

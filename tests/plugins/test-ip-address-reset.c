@@ -45,7 +45,7 @@ start_address (const char *address)
 static GSocket *
 listen_on (const char *text)
 {
-  g_autoptr(GSocketAddress) address = g_inet_socket_address_new_from_string (text, 0);
+  g_autoptr (GSocketAddress) address = g_inet_socket_address_new_from_string (text, 0);
   GSocket *server = g_socket_new (g_socket_address_get_family (address), G_SOCKET_TYPE_STREAM, 0, NULL);
 
   ck_assert (g_socket_bind (server, address, TRUE, NULL) && g_socket_listen (server, NULL));
@@ -56,9 +56,9 @@ listen_on (const char *text)
 static GSocket *
 connect_to (GSocket *server, const char *text)
 {
-  g_autoptr(GSocketAddress) bound = g_socket_get_local_address (server, NULL);
-  g_autoptr(GSocketAddress) address = g_inet_socket_address_new_from_string (
-    text, g_inet_socket_address_get_port (G_INET_SOCKET_ADDRESS (bound)));
+  g_autoptr (GSocketAddress) bound = g_socket_get_local_address (server, NULL);
+  g_autoptr (GSocketAddress) address =
+    g_inet_socket_address_new_from_string (text, g_inet_socket_address_get_port (G_INET_SOCKET_ADDRESS (bound)));
   GSocket *client = g_socket_new_from_fd (cable_open_peer_socket (g_socket_address_get_family (address)), NULL);
 
   g_socket_set_timeout (client, WAIT_S);
@@ -68,13 +68,13 @@ connect_to (GSocket *server, const char *text)
 
 START_TEST (only_the_clients_of_the_address_are_reset)
 {
-  g_autoptr(ModuleHost) host = start_address (cases[_i].address);
-  g_autoptr(GSocket) server = listen_on (cases[_i].listen);
-  g_autoptr(GSocket) client = connect_to (server, cases[_i].address);
-  G_GNUC_UNUSED g_autoptr(GSocket) served = g_socket_accept (server, NULL, NULL);
-  g_autoptr(GSocket) bystander = connect_to (server, cases[_i].own);
-  g_autoptr(GSocket) other = g_socket_accept (server, NULL, NULL);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (ModuleHost) host = start_address (cases[_i].address);
+  g_autoptr (GSocket) server = listen_on (cases[_i].listen);
+  g_autoptr (GSocket) client = connect_to (server, cases[_i].address);
+  G_GNUC_UNUSED g_autoptr (GSocket) served = g_socket_accept (server, NULL, NULL);
+  g_autoptr (GSocket) bystander = connect_to (server, cases[_i].own);
+  g_autoptr (GSocket) other = g_socket_accept (server, NULL, NULL);
+  g_autoptr (GError) error = NULL;
   char byte;
 
   ck_assert_int_eq (module_host_offline (host, NULL), CLUSTER_RESOURCE_DONE);
@@ -90,10 +90,10 @@ END_TEST
 START_TEST (an_address_without_its_local_route_is_added_again)
 {
   const char *address = cases[_i].address;
-  G_GNUC_UNUSED g_autoptr(ModuleHost) dead = start_address (address);
-  g_autoptr(ModuleHost) host = NULL;
-  g_autoptr(GSocket) server = listen_on (cases[_i].listen);
-  g_autoptr(GSocket) client = connect_to (server, address);
+  G_GNUC_UNUSED g_autoptr (ModuleHost) dead = start_address (address);
+  g_autoptr (ModuleHost) host = NULL;
+  g_autoptr (GSocket) server = listen_on (cases[_i].listen);
+  g_autoptr (GSocket) client = connect_to (server, address);
 
   g_clear_object (&client);
   ck_assert (cable_run ("ip route del local %s dev v0 table local", address));

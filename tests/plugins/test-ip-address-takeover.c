@@ -65,7 +65,7 @@ open_recent (const char *address, guint check_ms)
 static void
 bring_online (ModuleHost *host)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   ClusterResourceResult result = module_host_online (host, &error);
 
   ck_assert_msg (result == CLUSTER_RESOURCE_DONE, "%s", error != NULL ? error->message : "");
@@ -104,7 +104,7 @@ listen_for_announcement (int family)
 
 START_TEST (the_address_is_usable_and_announced_before_the_check_ends)
 {
-  g_autoptr(ModuleHost) host = open_recent (addresses[_i], ENDLESS_MS);
+  g_autoptr (ModuleHost) host = open_recent (addresses[_i], ENDLESS_MS);
   pid_t listener = listen_for_announcement (_i);
 
   bring_online (host);
@@ -119,8 +119,8 @@ END_TEST
 /* This is also how a lost owner looks that is still alive. */
 START_TEST (a_machine_that_answers_at_once_prevents_the_start)
 {
-  g_autoptr(ModuleHost) host = open_recent (addresses[_i], ENDLESS_MS);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (ModuleHost) host = open_recent (addresses[_i], ENDLESS_MS);
+  g_autoptr (GError) error = NULL;
 
   give_to_peer (_i);
   ck_assert_int_eq (module_host_online (host, &error), CLUSTER_RESOURCE_FAILED);
@@ -131,7 +131,7 @@ END_TEST
 
 START_TEST (a_machine_that_misses_the_first_probe_is_found)
 {
-  g_autoptr(ModuleHost) host = open_recent (addresses[_i], 7500);
+  g_autoptr (ModuleHost) host = open_recent (addresses[_i], 7500);
 
   bring_online (host);
   give_to_peer (_i);
@@ -141,7 +141,7 @@ END_TEST
 
 START_TEST (a_slow_answer_removes_the_address)
 {
-  g_autoptr(ModuleHost) host = open_recent (addresses[0], ENDLESS_MS);
+  g_autoptr (ModuleHost) host = open_recent (addresses[0], ENDLESS_MS);
   pid_t sender;
 
   bring_online (host);
@@ -154,7 +154,7 @@ END_TEST
 /* The probe makes the present owner announce the address. The copy stops, is terminated, or loses a conflict. */
 START_TEST (every_removal_prompts_the_owner)
 {
-  g_autoptr(ModuleHost) host = open_recent (addresses[0], ENDLESS_MS);
+  g_autoptr (ModuleHost) host = open_recent (addresses[0], ENDLESS_MS);
   pid_t listener, sender;
 
   bring_online (host);
@@ -175,9 +175,9 @@ END_TEST
 
 START_TEST (a_new_monitor_repeats_the_check)
 {
-  g_autoptr(ModuleHost) dead = module_host_new ("ip-address", "ip-address", "address",
-                                                 "{'Address': <'192.0.2.7'>, 'ConflictCheck': <false>}");
-  g_autoptr(ModuleHost) host = open_recent (addresses[0], ENDLESS_MS);
+  g_autoptr (ModuleHost) dead =
+    module_host_new ("ip-address", "ip-address", "address", "{'Address': <'192.0.2.7'>, 'ConflictCheck': <false>}");
+  g_autoptr (ModuleHost) host = open_recent (addresses[0], ENDLESS_MS);
 
   module_host_get_resource (host)->was_recently_online = FALSE;
   bring_online (dead);
@@ -189,7 +189,7 @@ END_TEST
 
 START_TEST (a_later_claim_is_no_conflict)
 {
-  g_autoptr(ModuleHost) host = open_recent (addresses[0], ENDLESS_MS);
+  g_autoptr (ModuleHost) host = open_recent (addresses[0], ENDLESS_MS);
   g_autofree char *message = NULL;
   pid_t sender;
 
@@ -202,7 +202,7 @@ END_TEST
 
 START_TEST (a_stop_ends_the_check)
 {
-  g_autoptr(ModuleHost) host = open_recent (addresses[0], ENDLESS_MS);
+  g_autoptr (ModuleHost) host = open_recent (addresses[0], ENDLESS_MS);
   g_autofree char *message = NULL;
   pid_t sender;
 
@@ -219,9 +219,9 @@ START_TEST (a_conflict_that_begins_later_is_reported_and_the_address_defended)
 {
   g_autofree char *properties = g_strdup_printf ("{'Address': <'%s'>, 'Announce': <uint32 1>}", addresses[_i]),
                   *text = NULL;
-  g_autoptr(ModuleHost) host = module_host_new ("ip-address", "ip-address", "address", properties);
+  g_autoptr (ModuleHost) host = module_host_new ("ip-address", "ip-address", "address", properties);
   guint8 advertisement[64] = { 0x60, [5] = 24, [6] = 58, [7] = 255, [40] = 136 };
-  g_autoptr(GVariant) health = NULL;
+  g_autoptr (GVariant) health = NULL;
   pid_t listener, sender;
 
   inet_pton (AF_INET6, addresses[1], advertisement + 48);
@@ -244,7 +244,7 @@ END_TEST
 /* w1 receives the probes of w0, and Linux answers them because the node has the address. */
 START_TEST (a_second_interface_on_the_segment_is_no_conflict)
 {
-  g_autoptr(ModuleHost) host = open_recent ("198.51.100.7", 150);
+  g_autoptr (ModuleHost) host = open_recent ("198.51.100.7", 150);
   g_autofree char *message = NULL;
 
   ck_assert (

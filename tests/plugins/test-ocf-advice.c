@@ -37,7 +37,7 @@ START_TEST (advised_timeouts_are_used)
                 "<action name=\"monitor\" depth=\"10\" timeout=\"45s\"/></actions></resource-agent>'");
   for (gsize i = 0; i < G_N_ELEMENTS (cases); i++)
     {
-      g_autoptr(ModuleHost) host = agent_fixture_open ("advising",
+      g_autoptr (ModuleHost) host = agent_fixture_open ("advising",
                                                         "{'Agent': <'ocf:test:advising'>, 'MonitorDepth': <uint32 %u>,"
                                                         " 'Parameters': <{'expected': '%u'}>}",
                                                         cases[i][0], cases[i][1]);

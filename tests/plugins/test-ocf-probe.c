@@ -20,9 +20,9 @@ START_TEST (a_probe_is_a_monitor_with_interval_0)
 {
   g_autofree char *body =
     g_strdup_printf ("[ \"$1 $OCF_RESKEY_CRM_meta_interval\" = 'monitor 0' ] && exit %d; exit 99", exits[_i].code);
-  g_autoptr(ModuleHost) host = agent_fixture_open ("probed", "{'Agent': <'ocf:test:probed'>}");
+  g_autoptr (ModuleHost) host = agent_fixture_open ("probed", "{'Agent': <'ocf:test:probed'>}");
   g_autofree char *finding = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   agent_fixture_make ("probed", body);
   ck_assert_int_eq (module_host_get_table (host)->probe (module_host_get_resource (host), &finding, &error),
@@ -45,7 +45,7 @@ START_TEST (a_copy_remains_after_a_failed_stop)
 {
   g_autofree char *body = g_strdup_printf ("case $1 in stop) exit %d;; monitor) exit %d;; esac; exit 3",
                                            stops[_i].stop_code, stops[_i].monitor_code);
-  g_autoptr(ModuleHost) host = agent_fixture_open ("probed", "{'Agent': <'ocf:test:probed'>}");
+  g_autoptr (ModuleHost) host = agent_fixture_open ("probed", "{'Agent': <'ocf:test:probed'>}");
   ClusterResource *resource = module_host_get_resource (host);
   g_autofree char *remains = NULL;
 
@@ -60,7 +60,7 @@ END_TEST
 START_TEST (live_migration)
 {
   const ClusterMigration source = { "n1", "n2", "192.0.2.2", TRUE }, target = { "n1", "n2", "192.0.2.2", FALSE };
-  g_autoptr(ModuleHost) host = agent_fixture_open_dummy ();
+  g_autoptr (ModuleHost) host = agent_fixture_open_dummy ();
   const ClusterResourceTable *table = module_host_get_table (host);
   ClusterResource *resource = module_host_get_resource (host);
 

@@ -50,11 +50,11 @@ set_output (const char *variable, const char *text)
 static void
 assert_problem (void (*run) (OcfStorageCheck *), gboolean may_be_absent, const char *expected, gboolean prevents_start)
 {
-  g_autoptr(GVariant) parameters = g_variant_ref_sink (
+  g_autoptr (GVariant) parameters = g_variant_ref_sink (
     g_variant_new_parsed ("{'vgname': 'vg', 'vg_access_mode': 'system_id', 'drbd_resource': 'r0'}"));
   GVariantBuilder builder = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
   OcfStorageCheck check = { parameters, may_be_absent, &builder, .n_disks = 1 };
-  g_autoptr(GVariant) problems = NULL;
+  g_autoptr (GVariant) problems = NULL;
   g_autofree char *text = NULL;
 
   run (&check);
@@ -109,7 +109,7 @@ static const struct
 
 START_TEST (drbd_setup_is_checked)
 {
-  g_autoptr(GString) config = g_string_new (NULL);
+  g_autoptr (GString) config = g_string_new (NULL);
 
   g_string_printf (config,
                    "# resource r0 on n1: not ignored, not stacked\n protocol C;\n fencing resource-and-stonith;\n"

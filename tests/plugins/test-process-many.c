@@ -27,7 +27,7 @@ static ClusterProcess *
 spawn (const char *const *argv, gboolean capture)
 {
   ClusterProcessOptions options = { .argv = argv, .capture = capture };
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   ClusterProcess *process = cluster_process_spawn (module_host_get_resource (host), &options, &error);
 
   ck_assert_msg (process != NULL, "%s", error != NULL ? error->message : "");
@@ -114,7 +114,7 @@ END_TEST
 START_TEST (a_launch_does_not_copy_the_descriptors_of_other_programs)
 {
   const char *argv[] = { "sh", "-c", "ls /proc/$$/fd; grep FDSize /proc/$$/status", NULL };
-  g_autoptr(ClusterProcess) process = spawn (argv, TRUE);
+  g_autoptr (ClusterProcess) process = spawn (argv, TRUE);
   g_autofree char *output = NULL;
 
   ck_assert (cluster_process_wait (process, 10000, NULL, NULL));

@@ -190,7 +190,7 @@ static const struct
 START_TEST (assesses_the_files)
 {
   g_autoptr (ReplicaRecord) record =
-               replica_record_parse (RECORD "replicas= copies=0 end=90 system=11 timeline=4 stamp=9");
+    replica_record_parse (RECORD "replicas= copies=0 end=90 system=11 timeline=4 stamp=9");
   ReplicaMarker *marker = MARKER (7, INTACT);
 
   replica_marker_assess (marker, MARKER (7, INTACT), &assessments[_i].findings, record, assessments[_i].node);

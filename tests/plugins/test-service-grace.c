@@ -27,8 +27,8 @@ stop_bus (void)
 /* The test shortens the default of StopGraceMs, which a user cannot do. */
 START_TEST (a_stopped_unit_is_started_after_its_grace)
 {
-  g_autoptr(ModuleHost) host =
-               module_host_new ("generic-service", "generic-service", "service", "{'ServiceName': <'good'>}");
+  g_autoptr (ModuleHost) host =
+    module_host_new ("generic-service", "generic-service", "service", "{'ServiceName': <'good'>}");
   ClusterResource *resource = module_host_get_resource (host);
   SystemdStandIn *systemd = systemd_stand_in_new (g_getenv ("DBUS_SYSTEM_BUS_ADDRESS"));
   g_autofree char *state = NULL;

@@ -57,7 +57,7 @@ tear_down (void)
 static void
 assert_value (GVariant *floating, const char *expected)
 {
-  g_autoptr(GVariant) value = g_variant_ref_sink (floating);
+  g_autoptr (GVariant) value = g_variant_ref_sink (floating);
   g_autofree char *text = g_variant_print (value, FALSE);
 
   ck_assert_str_eq (text, expected);
@@ -210,7 +210,7 @@ static const struct
 static GVariant *
 new_commands (const char *line)
 {
-  g_auto(GStrv) words = NULL;
+  g_auto (GStrv) words = NULL;
 
   ck_assert (g_shell_parse_argv (line, NULL, &words, NULL));
   return g_variant_new_parsed ("[(%s, %^as, false, @t 0, @t 0, @t 0, @t 0, @u 0, 0, 0)]", words[0], words);
@@ -218,9 +218,9 @@ new_commands (const char *line)
 
 START_TEST (a_configuration_test_is_known_or_shown_by_the_unit)
 {
-  g_autoptr(GVariant) settings = g_variant_ref_sink (
-    g_variant_new_parsed ("{'ExecStart': %v, %s: %v, 'User': <%s>}", new_commands ("/bin/app"), checks[_i].setting,
-                          new_commands (checks[_i].command), checks[_i].user));
+  g_autoptr (GVariant) settings =
+    g_variant_ref_sink (g_variant_new_parsed ("{'ExecStart': %v, %s: %v, 'User': <%s>}", new_commands ("/bin/app"),
+                                              checks[_i].setting, new_commands (checks[_i].command), checks[_i].user));
   g_autofree char *test = service_inspect_find_test (checks[_i].unit, settings);
 
   ck_assert_pstr_eq (test, checks[_i].test);

@@ -23,7 +23,7 @@ decide (void)
 static ServiceStep
 take_over_at (gint64 time, guint name, gint64 stamped)
 {
-  g_autoptr(GVariant) state = service_runs_dup_state (&runs);
+  g_autoptr (GVariant) state = service_runs_dup_state (&runs);
 
   node = (ServiceSighting){ .now = time,
                             .node = name,
@@ -130,7 +130,7 @@ END_TEST
 /* The owner is isolated before a run, and is fenced 0, 20, 40… seconds after it was due. */
 START_TEST (exactly_one_node_runs_a_job_that_cannot_be_recorded)
 {
-  g_autoptr(GVariant) stored = NULL;
+  g_autoptr (GVariant) stored = NULL;
   gboolean has_begun;
 
   end_with ("success");
@@ -220,7 +220,7 @@ END_TEST
 
 START_TEST (a_new_monitor_continues_with_the_state_of_0_5)
 {
-  g_autoptr(GVariant) state = g_variant_ref_sink (g_variant_new_parsed (
+  g_autoptr (GVariant) state = g_variant_ref_sink (g_variant_new_parsed (
     "{'schedule': <@u 0>, 'due': <@x 0>, 'started': <@x 86400000000>, 'running': <true>, 'trouble': <('timeout', @x 7)>, 'holder': <@u 1>}"));
 
   service_runs_begin (&runs, state, &node);

@@ -47,8 +47,8 @@ START_TEST (compose_is_found_only_where_the_script_leaves_no_doubt)
   g_autofree char *body = fill_in (rows[_i].script, here), *script = g_strconcat ("#!/usr/bin/env bash\n", body, NULL);
   g_autofree char *line = fill_in (rows[_i].command, here), *expected = fill_in (rows[_i].found, here);
   g_autofree char *directory = g_strdup ("/unit");
-  g_auto(GStrv) environment = g_environ_setenv (NULL, "SITE", "shop", TRUE), argv = NULL, command = NULL;
-  g_autoptr(GString) found = g_string_new (NULL);
+  g_auto (GStrv) environment = g_environ_setenv (NULL, "SITE", "shop", TRUE), argv = NULL, command = NULL;
+  g_autoptr (GString) found = g_string_new (NULL);
   const char *tag;
   guint verb = 0;
 

@@ -14,11 +14,11 @@ parse (const char *text)
 
 START_TEST (a_share_becomes_one_section)
 {
-  g_autoptr(GVariant) properties = parse (
-    "{'ShareName': <'Büro 2'>, 'Path': <'/srv/a b;#c'>, 'Remark': <'100% [done]'>, 'ReadOnly': <false>,"
-    " 'Browseable': <true>, 'MaxUsers': <uint32 5>, 'ValidUsers': <['anna', '@CORP\\\\Domain Users']>,"
-    " 'Options': <{'create mask': '0640'}>}");
-  g_autoptr(GVariant) problems = share_definition_find_problems (properties);
+  g_autoptr (GVariant) properties =
+    parse ("{'ShareName': <'Büro 2'>, 'Path': <'/srv/a b;#c'>, 'Remark': <'100% [done]'>, 'ReadOnly': <false>,"
+           " 'Browseable': <true>, 'MaxUsers': <uint32 5>, 'ValidUsers': <['anna', '@CORP\\\\Domain Users']>,"
+           " 'Options': <{'create mask': '0640'}>}");
+  g_autoptr (GVariant) problems = share_definition_find_problems (properties);
   g_autofree char *section = share_definition_format (properties);
 
   ck_assert_uint_eq (g_variant_n_children (problems), 0);
@@ -52,7 +52,7 @@ static const char *const misread[][2] = {
 START_TEST (text_that_samba_would_misread_is_refused)
 {
   g_autofree char *text = g_strdup_printf ("{'%s': <%s>}", misread[_i][0], misread[_i][1]);
-  g_autoptr(GVariant) properties = parse (text), problems = share_definition_find_problems (properties), first = NULL;
+  g_autoptr (GVariant) properties = parse (text), problems = share_definition_find_problems (properties), first = NULL;
   const char *property = NULL;
 
   ck_assert_msg (g_variant_n_children (problems) == 1, "%s", text);

@@ -31,7 +31,7 @@ probe (ModuleHost *host)
 {
   ClusterResource *resource = module_host_get_resource (host);
   g_autofree char *finding = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   ClusterProbeResult result = module_host_get_table (host)->probe (resource, &finding, &error);
 
   resource->was_found = result == CLUSTER_PROBE_RUNNING || result == CLUSTER_PROBE_PARTIAL;
@@ -42,7 +42,7 @@ probe (ModuleHost *host)
 static void
 assert_address (const char *address, ClusterProbeResult expected)
 {
-  g_autoptr(ModuleHost) host = open_resource ("ip-address", "{'Address': <'%s'>}", address);
+  g_autoptr (ModuleHost) host = open_resource ("ip-address", "{'Address': <'%s'>}", address);
 
   ck_assert_msg (probe (host) == expected, "%s", address);
   if (expected == CLUSTER_PROBE_RUNNING)
@@ -75,7 +75,7 @@ END_TEST
 
 START_TEST (a_cluster_address_of_the_node_is_no_copy)
 {
-  g_autoptr(ModuleHost) host = open_resource ("ip-address", "{'Address': <'192.0.2.7'>}");
+  g_autoptr (ModuleHost) host = open_resource ("ip-address", "{'Address': <'192.0.2.7'>}");
 
   ck_assert (
     cable_run ("ip address flush dev v0 && ip address add 192.0.2.2/24 dev v0 && ip address add 192.0.2.7/24 dev v0"));
@@ -91,9 +91,9 @@ START_TEST (a_missing_interface_device_or_user_is_reported)
     { "file-system", "{'Device': <'/absent0'>, 'MountPoint': <'/nowhere'>, 'Options': <'bind'>}" },
     { "generic-application", "{'CommandLine': <'sleep 1'>, 'User': <'absent0'>}" },
   };
-  g_autoptr(ModuleHost) host = open_resource (cases[_i][0], "%s", cases[_i][1]);
+  g_autoptr (ModuleHost) host = open_resource (cases[_i][0], "%s", cases[_i][1]);
   g_autofree char *finding = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   ck_assert_int_eq (module_host_get_table (host)->probe (module_host_get_resource (host), &finding, &error),
                     CLUSTER_PROBE_STOPPED);
@@ -104,11 +104,11 @@ END_TEST
 
 START_TEST (a_mounted_disk_is_a_copy)
 {
-  g_autoptr(ModuleHost) mount = fixture_new_host (""), read_only = fixture_new_host (", 'Options': <'ro'>");
-  g_autoptr(ModuleHost) elsewhere =
-               open_resource ("file-system", "{'Device': <'%s'>, 'MountPoint': <'/nowhere'>}", fixture.device);
-  g_autoptr(ModuleHost) image = open_resource ("physical-disk", "{'Path': <'%s'>}", fixture.image);
-  g_autoptr(ModuleHost) unstable = open_resource ("physical-disk", "{'Path': <'%s'>}", fixture.device);
+  g_autoptr (ModuleHost) mount = fixture_new_host (""), read_only = fixture_new_host (", 'Options': <'ro'>");
+  g_autoptr (ModuleHost) elsewhere =
+    open_resource ("file-system", "{'Device': <'%s'>, 'MountPoint': <'/nowhere'>}", fixture.device);
+  g_autoptr (ModuleHost) image = open_resource ("physical-disk", "{'Path': <'%s'>}", fixture.image);
+  g_autoptr (ModuleHost) unstable = open_resource ("physical-disk", "{'Path': <'%s'>}", fixture.device);
 
   fixture_renew ();
   ck_assert_int_eq (probe (mount), CLUSTER_PROBE_STOPPED);
@@ -129,8 +129,8 @@ END_TEST
 
 START_TEST (a_mount_is_found_while_its_disk_is_offline)
 {
-  g_autoptr(ModuleHost) host = open_resource (
-    "file-system", "{'Device': <'/dev/cluster/a_disk'>, 'MountPoint': <'%s'>}", fixture.mount_point);
+  g_autoptr (ModuleHost) host =
+    open_resource ("file-system", "{'Device': <'/dev/cluster/a_disk'>, 'MountPoint': <'%s'>}", fixture.mount_point);
   ClusterResource *resource = module_host_get_resource (host);
   const char *disks[] = { "a disk", _i == 0 ? fixture.image : fixture.device, NULL };
 
@@ -175,8 +175,8 @@ static const struct
 START_TEST (only_a_matching_process_is_stopped)
 {
   int seconds = 5000000 + (int) getpid (), pid = start_sleep (processes[_i].prefix, seconds);
-  g_autoptr(ModuleHost) host = open_resource ("generic-application", "{'CommandLine': <'sleep %d'>%s}", seconds,
-                                               processes[_i].properties);
+  g_autoptr (ModuleHost) host =
+    open_resource ("generic-application", "{'CommandLine': <'sleep %d'>%s}", seconds, processes[_i].properties);
   ClusterProbeResult result = probe (host);
   gboolean runs_on;
 
@@ -192,9 +192,9 @@ END_TEST
 START_TEST (a_daemon_is_adopted_by_its_pid_file_and_watched)
 {
   int seconds = 5000000 + (int) getpid (), pid = start_sleep ("", seconds);
-  g_autoptr(ModuleHost) stale = open_resource ("generic-application",
-                                                "{'CommandLine': <'cat'>, 'PidFile': <'%s/pid'>}", fixture.directory);
-  g_autoptr(ModuleHost) host = open_resource (
+  g_autoptr (ModuleHost) stale =
+    open_resource ("generic-application", "{'CommandLine': <'cat'>, 'PidFile': <'%s/pid'>}", fixture.directory);
+  g_autoptr (ModuleHost) host = open_resource (
     "generic-application", "{'CommandLine': <'sleep --daemon'>, 'PidFile': <'%s/pid'>}", fixture.directory);
   g_autofree char *message = NULL;
 
@@ -230,7 +230,7 @@ keep_state (gpointer unused,
 static guint
 count_findings (ModuleHost *host, gboolean is_running)
 {
-  g_autoptr(ClusterReview) review = cluster_review_new (g_variant_new_parsed ("{'Running': <%b>}", is_running));
+  g_autoptr (ClusterReview) review = cluster_review_new (g_variant_new_parsed ("{'Running': <%b>}", is_running));
 
   module_host_get_table (host)->review (module_host_get_resource (host), review);
   return review->items->len;
@@ -241,8 +241,8 @@ START_TEST (a_copy_that_has_changed_its_title_is_reported_and_left_running)
   int number = (int) getpid ();
   g_autofree char *wait =
     g_strdup_printf ("until pgrep -f '^titled %d' >%s/pid; do :; done", number, fixture.directory);
-  g_autoptr(ModuleHost) host =
-               open_resource ("generic-application", "{'CommandLine': <'perl %s/titled'>}", fixture.directory);
+  g_autoptr (ModuleHost) host =
+    open_resource ("generic-application", "{'CommandLine': <'perl %s/titled'>}", fixture.directory);
 
   ck_assert (fixture_run ("echo '$0 = \"titled %d\"; sleep 60' >%s/titled", number, fixture.directory));
   module_host_get_resource (host)->ask = keep_state;

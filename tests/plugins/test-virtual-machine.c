@@ -32,7 +32,7 @@ ask (gpointer unused,
      GCancellable *cancellable,
      GError **error)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   guint64 expected;
 
   if (is_claimed_elsewhere && g_variant_lookup (options, "guest", "&s", NULL))
@@ -58,7 +58,7 @@ ask (gpointer unused,
 static void
 save_elsewhere (const char *node, int steps)
 {
-  g_autoptr(GVariantDict) next = g_variant_dict_new (state);
+  g_autoptr (GVariantDict) next = g_variant_dict_new (state);
   guint64 generation;
 
   ck_assert (g_variant_lookup (state, "generation", "t", &generation));
@@ -93,7 +93,7 @@ edit (const char *word)
 static void
 run (ClusterResourceResult (*operation) (ModuleHost *, GError **))
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   operation (host, &error);
   ck_assert_pstr_eq (error != NULL ? error->message : NULL, NULL);
@@ -138,7 +138,7 @@ setup (void)
 static void
 teardown (void)
 {
-  g_autoptr(GDir) files = NULL;
+  g_autoptr (GDir) files = NULL;
   const char *name;
 
   module_host_free (host);
@@ -186,7 +186,7 @@ END_TEST
 
 START_TEST (a_stop_is_a_failure_and_a_pause_is_not)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   run (module_host_online);
   virDomainSuspend (domain);
@@ -204,7 +204,7 @@ START_TEST (a_clean_shutdown_is_no_failure)
   g_autofree char *admission = g_strdup_printf ("%s/%s.start", directory, resource->id);
   g_autofree char *hasty =
     g_strdup_printf ("{'ConfigFile': <'%s'>, 'Hypervisor': <'" URI "'>, 'StopGraceMs': <@u 0>}", config);
-  g_autoptr(GVariant) output = NULL;
+  g_autoptr (GVariant) output = NULL;
   g_autofree char *listed = NULL;
 
   run (module_host_online);
@@ -233,7 +233,7 @@ END_TEST
 
 START_TEST (a_check_names_what_is_missing)
 {
-  g_autoptr(GVariant) output = NULL;
+  g_autoptr (GVariant) output = NULL;
   g_autofree char *text = NULL;
 
   module_host_type_control (host, "check-migration",
@@ -253,7 +253,7 @@ END_TEST
 
 START_TEST (a_check_finds_obstacles_to_a_migration)
 {
-  g_autoptr(GVariant) source = NULL, target = NULL;
+  g_autoptr (GVariant) source = NULL, target = NULL;
   g_autofree char *text = NULL;
 
   run (module_host_online);
@@ -273,7 +273,7 @@ END_TEST
 
 START_TEST (the_guest_of_another_resource_is_left_alone)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   g_autofree char *finding = NULL;
 
   g_variant_unref (state);
@@ -302,7 +302,7 @@ reopen_with_domain (const char *name)
 
 START_TEST (a_mistyped_domain_keeps_the_saved_state)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   save_elsewhere ("node2", 1);
   reopen_with_domain ("typo");

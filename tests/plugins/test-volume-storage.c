@@ -378,10 +378,10 @@ END_TEST
 static void
 assert_preflight_says (const char *text, gboolean is_said)
 {
-  g_autoptr(GVariant) input = g_variant_ref_sink (g_variant_new_parsed (
+  g_autoptr (GVariant) input = g_variant_ref_sink (g_variant_new_parsed (
     "{'Size': <'32M'>, 'Directories': <['/mnt/a']>, 'owners': <[('user ann', @u 2000, @u 7777, '/a b', '/bin/sh'), "
     "('group root', 0, 0, '', '')]>}"));
-  g_autoptr(GVariant) output = NULL;
+  g_autoptr (GVariant) output = NULL;
   g_autofree char *reply = NULL;
 
   PASSES (volume_preflight_control ("check-create", input, &output, &error) == CLUSTER_RESOURCE_DONE);
@@ -418,7 +418,7 @@ static const char *const servers[][5] = {
 START_TEST (a_server_must_sync)
 {
   const char *const *server = servers[_i];
-  g_autoptr(ClusterReview) review = cluster_review_new (state);
+  g_autoptr (ClusterReview) review = cluster_review_new (state);
 
   SH ("mount -t tmpfs none %s && cd %s && mkdir -p 15/a && echo \"%s\" >%s", server[0], server[0], server[2],
       server[1]);

@@ -12,7 +12,7 @@
 static guint16
 find_free_port (void)
 {
-  g_autoptr(GSocketListener) listener = g_socket_listener_new ();
+  g_autoptr (GSocketListener) listener = g_socket_listener_new ();
 
   return g_socket_listener_add_any_inet_port (listener, NULL, NULL);
 }
@@ -21,9 +21,9 @@ find_free_port (void)
 static gsize
 set_port (CsProbeResponder *responder, guint16 port, gboolean serves, gint64 until_us)
 {
-  g_autoptr(GVariant) table =
-               g_variant_ref_sink (g_variant_new_parsed ("(%x, [(%q, %b, byte 0)])", until_us, port, serves));
-  g_autoptr(GVariant) reply = g_variant_ref_sink (cs_probe_responder_set_table (responder, table));
+  g_autoptr (GVariant) table =
+    g_variant_ref_sink (g_variant_new_parsed ("(%x, [(%q, %b, byte 0)])", until_us, port, serves));
+  g_autoptr (GVariant) reply = g_variant_ref_sink (cs_probe_responder_set_table (responder, table));
 
   return g_variant_n_children (reply);
 }
@@ -31,7 +31,7 @@ set_port (CsProbeResponder *responder, guint16 port, gboolean serves, gint64 unt
 static GSocketConnection *
 send_request (guint16 port, const char *request)
 {
-  g_autoptr(GSocketClient) client = g_object_new (G_TYPE_SOCKET_CLIENT, "enable-proxy", FALSE, NULL);
+  g_autoptr (GSocketClient) client = g_object_new (G_TYPE_SOCKET_CLIENT, "enable-proxy", FALSE, NULL);
   GSocketConnection *connection = g_socket_client_connect_to_host (client, "127.0.0.1", port, NULL, NULL);
 
   ck_assert_ptr_nonnull (connection);
@@ -57,14 +57,14 @@ read_status (GSocketConnection *connection)
 static gint64
 ask (guint16 port, const char *request)
 {
-  g_autoptr(GSocketConnection) connection = send_request (port, request);
+  g_autoptr (GSocketConnection) connection = send_request (port, request);
 
   return read_status (connection);
 }
 
 START_TEST (it_answers_200_only_while_serving_under_a_lease)
 {
-  g_autoptr(CsProbeResponder) responder = cs_probe_responder_new ();
+  g_autoptr (CsProbeResponder) responder = cs_probe_responder_new ();
   guint16 port = find_free_port ();
 
   ck_assert_uint_eq (set_port (responder, port, TRUE, G_MAXINT64), 0);
@@ -105,13 +105,13 @@ START_TEST (the_path_selects_the_role)
 {
   const guint8 replicas[] = { 0, CS_PROBE_REPLICA | CS_PROBE_SYNCHRONOUS,
                               CS_PROBE_REPLICA | cs_probe_port_encode_lag (3 << 20), 0 };
-  g_autoptr(CsProbeResponder) responder = cs_probe_responder_new ();
+  g_autoptr (CsProbeResponder) responder = cs_probe_responder_new ();
   guint16 port = find_free_port ();
 
   for (guint i = 0; i < G_N_ELEMENTS (replicas); i++)
     {
-      g_autoptr(GVariant) table = g_variant_ref_sink (
-        g_variant_new_parsed ("(%x, [(%q, %b, %y)])", G_MAXINT64, port, i == 0, replicas[i]));
+      g_autoptr (GVariant) table =
+        g_variant_ref_sink (g_variant_new_parsed ("(%x, [(%q, %b, %y)])", G_MAXINT64, port, i == 0, replicas[i]));
 
       g_variant_unref (g_variant_ref_sink (cs_probe_responder_set_table (responder, table)));
       for (guint j = 0; j < G_N_ELEMENTS (paths); j++)
@@ -126,10 +126,10 @@ END_TEST
 
 START_TEST (release_0_4_reads_the_table)
 {
-  g_autoptr(GVariant) table =
-               g_variant_ref_sink (g_variant_new_parsed ("(int64 7, [(uint16 1, false, byte 0xff), (2, true, 0)])"));
-  g_autoptr(GBytes) data = g_variant_get_data_as_bytes (table);
-  g_autoptr(GVariant) old = g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE ("(xa(qb))"), data, FALSE));
+  g_autoptr (GVariant) table =
+    g_variant_ref_sink (g_variant_new_parsed ("(int64 7, [(uint16 1, false, byte 0xff), (2, true, 0)])"));
+  g_autoptr (GBytes) data = g_variant_get_data_as_bytes (table);
+  g_autoptr (GVariant) old = g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE ("(xa(qb))"), data, FALSE));
   g_autofree char *text = g_variant_print (old, FALSE);
 
   ck_assert_str_eq (g_variant_get_type_string (table), CS_PROBE_PORT_TABLE_TYPE);
@@ -139,7 +139,7 @@ END_TEST
 
 START_TEST (bad_requests_are_refused)
 {
-  g_autoptr(CsProbeResponder) responder = cs_probe_responder_new ();
+  g_autoptr (CsProbeResponder) responder = cs_probe_responder_new ();
   g_autofree char *large = g_strnfill (CS_PROBE_RESPONDER_REQUEST_MAX, 'a');
   guint16 port = find_free_port ();
 
@@ -152,8 +152,8 @@ END_TEST
 
 START_TEST (idle_connections_do_not_keep_a_probe_out)
 {
-  g_autoptr(CsProbeResponder) responder = cs_probe_responder_new ();
-  g_autoptr(GPtrArray) idle = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoptr (CsProbeResponder) responder = cs_probe_responder_new ();
+  g_autoptr (GPtrArray) idle = g_ptr_array_new_with_free_func (g_object_unref);
   guint16 port = find_free_port ();
 
   set_port (responder, port, TRUE, G_MAXINT64);
@@ -166,8 +166,8 @@ END_TEST
 
 START_TEST (a_port_in_use_is_reported_and_opened_later)
 {
-  g_autoptr(CsProbeResponder) responder = cs_probe_responder_new ();
-  g_autoptr(GSocketListener) other = g_socket_listener_new ();
+  g_autoptr (CsProbeResponder) responder = cs_probe_responder_new ();
+  g_autoptr (GSocketListener) other = g_socket_listener_new ();
   guint16 port = g_socket_listener_add_any_inet_port (other, NULL, NULL);
 
   ck_assert_uint_eq (set_port (responder, port, TRUE, G_MAXINT64), 1);

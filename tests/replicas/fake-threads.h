@@ -6,7 +6,7 @@
 
 #include <glib.h>
 
-#define SECONDS(n) ((gint64) (n) *G_TIME_SPAN_SECOND)
+#define SECONDS(n) ((gint64) (n) * G_TIME_SPAN_SECOND)
 #define FOREVER (G_MAXINT64 / 2)
 
 typedef struct _Fiber Fiber;

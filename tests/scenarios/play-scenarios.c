@@ -41,12 +41,12 @@ answer_cb (CsRequest *request, GVariant *result, const GError *error, gpointer u
 static gboolean
 apply_config (TeamNode *node, const char *text, GError **error)
 {
-  g_autoptr(GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr(CsTree) lines = cs_tree_new ();
+  g_autoptr (GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (CsTree) lines = cs_tree_new ();
   CsConfigSource source = { node->model, cs_model_get_tree (node->model), cs_exposure_is_exported, node->model };
   CsConfigImport import = { TRUE, "scenario", lines, warnings };
-  g_autoptr(CsTransaction) change = cs_config_read (&source, text, &import, error);
-  g_autoptr(CsRequest) request = NULL;
+  g_autoptr (CsTransaction) change = cs_config_read (&source, text, &import, error);
+  g_autoptr (CsRequest) request = NULL;
 
   if (change == NULL)
     return FALSE;
@@ -63,8 +63,8 @@ apply_config (TeamNode *node, const char *text, GError **error)
 static Team *
 boot (const char *config, const char *const *events, GError **error)
 {
-  g_auto(GStrv) sections = g_strsplit (config, "\n[node ", -1);
-  g_autoptr(Team) team = team_new (CLAMP (g_strv_length (sections) - 1, 1, TEAM_MAX));
+  g_auto (GStrv) sections = g_strsplit (config, "\n[node ", -1);
+  g_autoptr (Team) team = team_new (CLAMP (g_strv_length (sections) - 1, 1, TEAM_MAX));
 
   team->has_probes = team->hears_machines = TRUE;
   team->has_guests = strstr (config, "guest") != NULL;
@@ -89,8 +89,8 @@ play (const char *folder, GError **error)
 {
   g_autofree char *config = read_file (folder, "cluster.conf", error);
   g_autofree char *events = config != NULL ? read_file (folder, "events", error) : NULL;
-  g_auto(GStrv) lines = events != NULL ? g_strsplit (events, "\n", -1) : NULL;
-  g_autoptr(Team) team = lines != NULL ? boot (config, (const char *const *) lines, error) : NULL;
+  g_auto (GStrv) lines = events != NULL ? g_strsplit (events, "\n", -1) : NULL;
+  g_autoptr (Team) team = lines != NULL ? boot (config, (const char *const *) lines, error) : NULL;
   g_autofree char *transcript = NULL;
 
   if (team == NULL)
@@ -110,8 +110,8 @@ play (const char *folder, GError **error)
 static gboolean
 compare (const char *path, const char *transcript, GError **error)
 {
-  g_autoptr(GSubprocess) diff =
-               g_subprocess_new (G_SUBPROCESS_FLAGS_STDIN_PIPE, error, "diff", "-uN", path, "-", NULL);
+  g_autoptr (GSubprocess) diff =
+    g_subprocess_new (G_SUBPROCESS_FLAGS_STDIN_PIPE, error, "diff", "-uN", path, "-", NULL);
 
   if (diff == NULL || !g_subprocess_communicate_utf8 (diff, transcript, NULL, NULL, NULL, error))
     return FALSE;
@@ -124,7 +124,7 @@ compare (const char *path, const char *transcript, GError **error)
 static gboolean
 check (const char *folder, gboolean writes)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   g_autofree char *path = g_build_filename (folder, "transcript", NULL);
   g_autofree char *transcript = play (folder, &error);
 
@@ -139,7 +139,7 @@ int
 main (int argc, char **argv)
 {
   gboolean writes = argc == 3 && g_str_equal (argv[1], "--write");
-  g_autoptr(GDir) dir = argc == 2 || writes ? g_dir_open (argv[argc - 1], 0, NULL) : NULL;
+  g_autoptr (GDir) dir = argc == 2 || writes ? g_dir_open (argv[argc - 1], 0, NULL) : NULL;
   guint n_played = 0, n_failed = 0;
   const char *name;
 

@@ -165,7 +165,7 @@ static gboolean
 query (Team *team, const char *object, const char *method, GVariant *arguments)
 {
   const TeamNode *console = find_console (team);
-  g_autoptr(GVariant) answer = NULL;
+  g_autoptr (GVariant) answer = NULL;
 
   if (console == NULL || team_do (team, console->number, object, method, arguments, NULL) >= 0)
     return FALSE;
@@ -180,7 +180,7 @@ query (Team *team, const char *object, const char *method, GVariant *arguments)
 static gboolean
 ask_what_if (Team *team, char **names)
 {
-  g_auto(GVariantBuilder) paths = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_OBJECT_PATH_ARRAY);
+  g_auto (GVariantBuilder) paths = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_OBJECT_PATH_ARRAY);
 
   for (; *names != NULL; names++)
     {
@@ -270,7 +270,7 @@ play (Team *team, char **words)
 gboolean
 scenario_events_play (Team *team, const char *line)
 {
-  g_auto(GStrv) words = g_strsplit (line, " ", -1);
+  g_auto (GStrv) words = g_strsplit (line, " ", -1);
   gint64 until_us = team->now.steady_us + PAUSE_MS * G_TIME_SPAN_MILLISECOND;
 
   scenario_transcript_add_heading (team, line);

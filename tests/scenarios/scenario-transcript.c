@@ -105,7 +105,7 @@ scenario_transcript_add_refusal (Team *team, const char *message)
 void
 scenario_transcript_add_status (Team *team, const TeamNode *viewer)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (viewer->model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list (viewer->model, CS_OBJECT_GROUP);
 
   g_ptr_array_sort (groups, compare_groups);
   for (guint i = 0; i < groups->len; i++)
@@ -127,7 +127,7 @@ scenario_transcript_add_status (Team *team, const TeamNode *viewer)
 void
 scenario_transcript_add_answer (Team *team, GVariant *answer)
 {
-  g_auto(GStrv) sentences = NULL, advice = NULL;
+  g_auto (GStrv) sentences = NULL, advice = NULL;
   const char *text = "";
 
   if (!g_variant_lookup (answer, "summary", "^as", &sentences) && g_variant_lookup (answer, "text", "&s", &text))
@@ -147,7 +147,7 @@ scenario_transcript_add_problems (Team *team, GVariant *problems)
     add (team, team->now.wall_us, LINE_PLAIN, g_strdup ("  none"));
   for (gsize i = 0; i < g_variant_n_children (problems); i++)
     {
-      g_autoptr(GVariant) problem = g_variant_get_child_value (problems, i);
+      g_autoptr (GVariant) problem = g_variant_get_child_value (problems, i);
       const char *id = "", *severity = "", *summary = "", *details = "", *cause = "";
 
       g_variant_lookup (problem, "id", "&s", &id);
@@ -179,7 +179,7 @@ compare_resources (gconstpointer a, gconstpointer b)
 void
 scenario_transcript_add_running (Team *team, const TeamNode *viewer)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (viewer->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list (viewer->model, CS_OBJECT_RESOURCE);
 
   g_ptr_array_sort (resources, compare_resources);
   for (guint i = 0; i < resources->len; i++)
@@ -196,7 +196,7 @@ scenario_transcript_add_running (Team *team, const TeamNode *viewer)
 char *
 scenario_transcript_end (Team *team)
 {
-  g_autoptr(GArray) lines = g_steal_pointer (&team->user_data);
+  g_autoptr (GArray) lines = g_steal_pointer (&team->user_data);
   GString *text = g_string_new (NULL);
 
   g_array_sort (lines, compare_lines);

@@ -52,15 +52,15 @@ begin (void)
 GVariant *
 finish (const char *expected)
 {
-  g_autoptr(GVariant) filter = g_variant_ref_sink (g_variant_new ("a{sv}", NULL));
-  g_autoptr(GVariant) reply =
-               g_variant_ref_sink (cs_outage_report_make (record, team->nodes[2].model, filter, team->now.wall_us));
-  g_autoptr(GVariant) outages = g_variant_get_child_value (reply, 0), groups = g_variant_get_child_value (reply, 1);
-  g_autoptr(GString) text = g_string_new (NULL);
+  g_autoptr (GVariant) filter = g_variant_ref_sink (g_variant_new ("a{sv}", NULL));
+  g_autoptr (GVariant) reply =
+    g_variant_ref_sink (cs_outage_report_make (record, team->nodes[2].model, filter, team->now.wall_us));
+  g_autoptr (GVariant) outages = g_variant_get_child_value (reply, 0), groups = g_variant_get_child_value (reply, 1);
+  g_autoptr (GString) text = g_string_new (NULL);
 
   for (gsize i = g_variant_n_children (outages); i-- > 0;)
     {
-      g_autoptr(GVariant) outage = g_variant_get_child_value (outages, i);
+      g_autoptr (GVariant) outage = g_variant_get_child_value (outages, i);
       const char *kind = "", *cause = "", *ending = "-";
 
       g_variant_lookup (outage, "kind", "&s", &kind);

@@ -48,7 +48,7 @@ run (guint steps)
 static void
 report_process (guint pid)
 {
-  g_autoptr(CsReport) report = cs_report_new (CS_REPORT_HEALTH, team_resource (team, 1, "vm-0")->id, 0);
+  g_autoptr (CsReport) report = cs_report_new (CS_REPORT_HEALTH, team_resource (team, 1, "vm-0")->id, 0);
 
   report->health =
     g_variant_ref_sink (g_variant_new_parsed ("(@a(sss) [], {'process-id': <%u>, 'cpus': <uint32 1>})", pid));
@@ -61,8 +61,8 @@ static void
 assert_usage (const char *name, int percent, guint n_samples)
 {
   const char *id = name != NULL ? team_resource (team, 1, name)->id : NULL;
-  g_autoptr(GVariant) usage = g_variant_ref_sink (cs_meter_describe (meter, id, TRUE, now_us));
-  g_autoptr(GVariant) samples = g_variant_lookup_value (usage, "samples", NULL);
+  g_autoptr (GVariant) usage = g_variant_ref_sink (cs_meter_describe (meter, id, TRUE, now_us));
+  g_autoptr (GVariant) samples = g_variant_lookup_value (usage, "samples", NULL);
   double cpu;
 
   ck_assert_int_eq (g_variant_lookup (usage, "cpu", "d", &cpu) ? (int) (cpu * 100 + 0.5) : -1, percent);

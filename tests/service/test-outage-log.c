@@ -8,7 +8,7 @@
 
 /* How the record of outages is stored, and exchanged between nodes. */
 
-#define S(seconds) ((gint64) (seconds) *G_USEC_PER_SEC)
+#define S(seconds) ((gint64) (seconds) * G_USEC_PER_SEC)
 
 static void
 add (CsOutageLog *log, const char *id, guint second, CsPeriodKind kind)
@@ -23,7 +23,7 @@ static void
 assert_periods (CsOutageLog *log, const char *id, const char *expected)
 {
   const GArray *periods = cs_outage_log_get (log, id, NULL)->periods;
-  g_autoptr(GString) text = g_string_new (NULL);
+  g_autoptr (GString) text = g_string_new (NULL);
 
   for (int i = 0; i < (int) periods->len; i++)
     g_string_append_printf (text, "%c%d ", "?+PUD"[cs_periods_get (periods, i)->kind],
@@ -36,9 +36,9 @@ START_TEST (a_restart_leaves_a_gap_that_another_node_fills)
 {
   g_autofree char *folder = g_dir_make_tmp ("outages-XXXXXX", NULL);
   g_autofree char *path = g_build_filename (folder, "outages", NULL), *seen = g_strconcat (path, ".seen", NULL);
-  g_autoptr(CsOutageLog) before = cs_outage_log_new (), after = cs_outage_log_new (), peer = cs_outage_log_new ();
-  g_autoptr(CsOutageFile) file = cs_outage_file_new (folder, "id");
-  g_autoptr(GVariant) gaps = NULL, answer = NULL, tracks = NULL;
+  g_autoptr (CsOutageLog) before = cs_outage_log_new (), after = cs_outage_log_new (), peer = cs_outage_log_new ();
+  g_autoptr (CsOutageFile) file = cs_outage_file_new (folder, "id");
+  g_autoptr (GVariant) gaps = NULL, answer = NULL, tracks = NULL;
 
   for (guint i = 0; i < 4; i++)
     add (i < 2 ? before : peer, i % 2 == 0 ? "g" : CS_TRACK_OBSERVER, 10, CS_PERIOD_ONLINE);
@@ -72,7 +72,7 @@ END_TEST
 /* Both nodes have recorded the same outage. Then the clock of one is set an hour ahead. */
 START_TEST (a_wrong_clock_does_not_copy_the_past)
 {
-  g_autoptr(CsOutageLog) right = cs_outage_log_new (), ahead = cs_outage_log_new ();
+  g_autoptr (CsOutageLog) right = cs_outage_log_new (), ahead = cs_outage_log_new ();
   CsOutageLog *logs[] = { right, ahead };
   const gint64 now_us[] = { S (9000), S (9000 + 3600) };
 
@@ -86,10 +86,10 @@ START_TEST (a_wrong_clock_does_not_copy_the_past)
   add (ahead, CS_TRACK_OBSERVER, 8990 + 3600, CS_PERIOD_ONLINE);
   for (guint i = 0; i < 2; i++)
     {
-      g_autoptr(GVariant) gaps = g_variant_ref_sink (cs_outage_log_list_gaps (logs[i]));
-      g_autoptr(GVariant) answer =
-                   g_variant_ref_sink (cs_outage_log_extract (logs[!i], gaps, "", now_us[i], now_us[!i]));
-      g_autoptr(GVariant) tracks = g_variant_get_child_value (answer, 2);
+      g_autoptr (GVariant) gaps = g_variant_ref_sink (cs_outage_log_list_gaps (logs[i]));
+      g_autoptr (GVariant) answer =
+        g_variant_ref_sink (cs_outage_log_extract (logs[!i], gaps, "", now_us[i], now_us[!i]));
+      g_autoptr (GVariant) tracks = g_variant_get_child_value (answer, 2);
 
       cs_outage_log_fill (logs[i], tracks, now_us[i] - now_us[!i], now_us[i]);
     }
@@ -101,7 +101,7 @@ END_TEST
 /* One node had quorum for a moment. The clocks differ by 10 s, and each answer has another delay. */
 START_TEST (exchanges_do_not_multiply_a_short_period)
 {
-  g_autoptr(CsOutageLog) first = cs_outage_log_new (), second = cs_outage_log_new ();
+  g_autoptr (CsOutageLog) first = cs_outage_log_new (), second = cs_outage_log_new ();
   CsOutageLog *logs[] = { first, second };
   const gint64 now_us[] = { S (300), S (310) };
 
@@ -112,10 +112,10 @@ START_TEST (exchanges_do_not_multiply_a_short_period)
   for (guint round = 0; round < 10; round++)
     {
       guint i = round % 2;
-      g_autoptr(GVariant) gaps = g_variant_ref_sink (cs_outage_log_list_gaps (logs[i]));
-      g_autoptr(GVariant) answer =
-                   g_variant_ref_sink (cs_outage_log_extract (logs[!i], gaps, "", now_us[i], now_us[!i]));
-      g_autoptr(GVariant) tracks = g_variant_get_child_value (answer, 2);
+      g_autoptr (GVariant) gaps = g_variant_ref_sink (cs_outage_log_list_gaps (logs[i]));
+      g_autoptr (GVariant) answer =
+        g_variant_ref_sink (cs_outage_log_extract (logs[!i], gaps, "", now_us[i], now_us[!i]));
+      g_autoptr (GVariant) tracks = g_variant_get_child_value (answer, 2);
 
       cs_outage_log_fill (logs[i], tracks, now_us[i] - now_us[!i] + (100 << round), now_us[i]);
     }
@@ -132,7 +132,7 @@ describe_web (gpointer id, gpointer value, gpointer text)
     {
       const CsPeriod *period = cs_periods_get (track->periods, i);
 
-      g_string_append_printf (text, "%c%s/%s ", "?+PUD"[period->kind], period -> node, period -> cause);
+      g_string_append_printf (text, "%c%s/%s ", "?+PUD"[period->kind], period->node, period->cause);
     }
   return FALSE;
 }
@@ -142,9 +142,9 @@ START_TEST (the_record_of_release_0_4_is_read)
 {
   g_autofree char *folder = g_build_filename (g_getenv ("CLUSTER_SOURCE_DIR"), "tests/compat/0.4/outages", NULL);
   g_autofree char *path = g_build_filename (folder, "outages", NULL), *content = NULL;
-  g_autoptr(CsOutageLog) log = cs_outage_log_new ();
-  g_autoptr(GString) text = g_string_new (NULL);
-  g_autoptr(CsOutageFile) file = NULL;
+  g_autoptr (CsOutageLog) log = cs_outage_log_new ();
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autoptr (CsOutageFile) file = NULL;
 
   ck_assert (g_file_get_contents (path, &content, NULL, NULL));
   /* The cluster's id follows the checksum. */

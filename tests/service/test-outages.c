@@ -10,7 +10,7 @@
 
 /* The record that n3 keeps of what real engines do. */
 
-#define S(seconds) ((gint64) (seconds) *G_USEC_PER_SEC)
+#define S(seconds) ((gint64) (seconds) * G_USEC_PER_SEC)
 
 START_TEST (requests_are_planned_and_failures_are_not)
 {
@@ -29,7 +29,7 @@ END_TEST
 
 START_TEST (a_clone_without_a_primary_is_down)
 {
-  g_autoptr(GVariant) availability = NULL;
+  g_autoptr (GVariant) availability = NULL;
 
   team_database ();
   watch ();
@@ -57,7 +57,7 @@ END_TEST
 
 START_TEST (time_without_quorum_is_unknown)
 {
-  g_autoptr(GVariant) availability = NULL;
+  g_autoptr (GVariant) availability = NULL;
 
   begin ();
   team_disconnect (team, 3);
@@ -72,7 +72,7 @@ END_TEST
 
 START_TEST (an_address_without_its_server_does_not_serve)
 {
-  g_autoptr(GVariant) availability = NULL;
+  g_autoptr (GVariant) availability = NULL;
 
   begin ();
   ck_assert_fine (team_do (team, 1, "resource:web-1", "Offline", NULL, NULL));
@@ -89,7 +89,7 @@ END_TEST
 static void
 stop_helper_and_server (const char *dependency)
 {
-  g_autoptr(GVariant) availability = NULL;
+  g_autoptr (GVariant) availability = NULL;
   const char *objects[] = { "resource:helper", "resource:web-1" };
 
   ck_assert_fine (team_do (team, 1, "group:web", "CreateResource",
@@ -133,7 +133,7 @@ END_TEST
 START_TEST (maintenance_is_unknown_time)
 {
   const char *objects[] = { "cluster", "group:web", "resource:web-1" };
-  g_autoptr(GVariant) availability = NULL;
+  g_autoptr (GVariant) availability = NULL;
 
   begin ();
   for (guint i = 0; i < 2 * G_N_ELEMENTS (objects); i++)
@@ -150,7 +150,7 @@ END_TEST
 
 START_TEST (a_node_lost_in_maintenance_is_an_unplanned_outage)
 {
-  g_autoptr(GVariant) availability = NULL;
+  g_autoptr (GVariant) availability = NULL;
 
   begin ();
   ck_assert_fine (team_do (team, 1, "group:web", "SetMaintenance", g_variant_new ("(b)", TRUE), NULL));
@@ -229,7 +229,7 @@ report_check (CsHealthState state, const char *passed)
 
 START_TEST (a_check_that_only_reports_counts_once_it_has_passed)
 {
-  g_autoptr(GVariant) availability = NULL;
+  g_autoptr (GVariant) availability = NULL;
 
   begin ();
   report_check (CS_HEALTH_FAILING, "");
@@ -280,7 +280,7 @@ report_health (const char *health)
 
 START_TEST (a_stall_that_the_module_reports_is_an_outage)
 {
-  g_autoptr(GVariant) availability = NULL;
+  g_autoptr (GVariant) availability = NULL;
 
   begin ();
   report_health ("([('lagging', 'Slow', '')], @a{sv} {})");
@@ -318,7 +318,7 @@ END_TEST
 
 START_TEST (a_server_without_room_for_clients_is_not_online_time)
 {
-  g_autoptr(GVariant) availability = NULL;
+  g_autoptr (GVariant) availability = NULL;
 
   begin ();
   report_health ("([('connections-full', 'No slots', '')], @a{sv} {})");
@@ -333,7 +333,7 @@ END_TEST
 
 START_TEST (a_loss_of_quorum_starts_before_it_is_detected)
 {
-  g_autoptr(GVariant) availability = NULL;
+  g_autoptr (GVariant) availability = NULL;
 
   begin ();
   team->detection_ms = 8000;
@@ -349,7 +349,7 @@ END_TEST
 
 START_TEST (a_power_failure_of_the_majority_is_an_outage)
 {
-  g_autoptr(GVariant) availability = NULL;
+  g_autoptr (GVariant) availability = NULL;
 
   begin ();
   team_power_off (team, 1);
@@ -366,7 +366,7 @@ END_TEST
 
 START_TEST (a_partition_of_all_nodes_is_an_outage)
 {
-  g_autoptr(GVariant) availability = NULL;
+  g_autoptr (GVariant) availability = NULL;
 
   begin ();
   team->gossip_ms = 100;
@@ -399,7 +399,7 @@ END_TEST
 
 START_TEST (the_availability_covers_a_chosen_period)
 {
-  g_autoptr(GVariant) filter = NULL, reply = NULL, outages = NULL, groups = NULL, availability = NULL;
+  g_autoptr (GVariant) filter = NULL, reply = NULL, outages = NULL, groups = NULL, availability = NULL;
   guint64 since_us;
 
   begin ();
@@ -425,9 +425,9 @@ END_TEST
 /* Group N has an outage at the seconds N, N + 100 and N + 200. */
 START_TEST (a_limit_keeps_the_newest_outages_of_all_groups)
 {
-  g_autoptr(GVariant) filter =
-               g_variant_ref_sink (g_variant_new_parsed ("{'limit': <@u 4>, 'availability': <false>}"));
-  g_autoptr(GVariant) reply = NULL, outages = NULL, groups = NULL;
+  g_autoptr (GVariant) filter =
+    g_variant_ref_sink (g_variant_new_parsed ("{'limit': <@u 4>, 'availability': <false>}"));
+  g_autoptr (GVariant) reply = NULL, outages = NULL, groups = NULL;
 
   begin ();
   for (int i = 0; i < 3 * 50; i++)
@@ -447,7 +447,7 @@ START_TEST (a_limit_keeps_the_newest_outages_of_all_groups)
   ck_assert_uint_eq (g_variant_n_children (outages), 4);
   for (guint i = 0; i < 4; i++)
     {
-      g_autoptr(GVariant) outage = g_variant_get_child_value (outages, i);
+      g_autoptr (GVariant) outage = g_variant_get_child_value (outages, i);
 
       ck_assert_uint_eq (get_seconds (outage, "start"), 250 - i);
     }

@@ -18,7 +18,7 @@ is_scheduled (CsProbePorts *ports)
 static void
 apply (CsProbePorts *ports, const char *key)
 {
-  g_autoptr(GPtrArray) changes = g_ptr_array_new ();
+  g_autoptr (GPtrArray) changes = g_ptr_array_new ();
   CsAppliedChange change = { .key = (char *) key };
 
   g_ptr_array_add (changes, &change);

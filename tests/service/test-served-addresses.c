@@ -7,7 +7,7 @@
 
 /* Outages, drills and updates see an address as its clients do. "vip" runs on n2, beside an instance of "proxy". */
 
-#define MS(ms) ((gint64) (ms) *G_TIME_SPAN_MILLISECOND)
+#define MS(ms) ((gint64) (ms) * G_TIME_SPAN_MILLISECOND)
 
 static void
 begin_balancer (gboolean has_checks)
@@ -239,7 +239,7 @@ END_TEST
 
 START_TEST (an_update_needs_passing_checks_or_an_acknowledgement)
 {
-  g_auto(GStrv) words = NULL;
+  g_auto (GStrv) words = NULL;
 
   begin_balancer (FALSE);
   report_check (1, CS_HEALTH_FAILING, "");

@@ -42,12 +42,12 @@ run (guint seconds)
 static void
 assert_counted (const char *activity, guint count, guint seconds)
 {
-  g_autoptr(GVariant) list = g_variant_ref_sink (cs_statistics_list (statistics));
+  g_autoptr (GVariant) list = g_variant_ref_sink (cs_statistics_list (statistics));
   guint64 found = 0, completed = 0, duration_us = 0;
 
   for (gsize i = 0; i < g_variant_n_children (list); i++)
     {
-      g_autoptr(GVariant) counter = g_variant_get_child_value (list, i);
+      g_autoptr (GVariant) counter = g_variant_get_child_value (list, i);
       const char *name = "";
 
       if (!g_variant_lookup (counter, "activity", "&s", &name) || !g_str_equal (name, activity))

@@ -72,7 +72,7 @@ tell (SimServer *server)
                             .acts = checker->has_passed || checker->spec->is_trusted,
                             .message = self->told.message,
                             .passed = checker->has_passed ? checker->spec->id : NULL };
-  g_autoptr(GVariant) wire = NULL;
+  g_autoptr (GVariant) wire = NULL;
   CsReport *report;
 
   cs_checker_fill_result (checker, g_variant_lookup (self->config, "Diagnose", "b", NULL), &result);
@@ -383,7 +383,7 @@ observe_request (SimNode *from, GVariant *input)
 {
   const char *address = "", *text = "";
   gboolean is_port_only = FALSE;
-  g_autoptr(CsHealthUrl) url = NULL;
+  g_autoptr (CsHealthUrl) url = NULL;
   CsHealthAnswer answer;
   SimServer *server;
   SimNode *peer;
@@ -429,7 +429,7 @@ sim_checks_observe_cb (CsAction *action, gpointer user_data)
   g_autofree char *own = g_strdup_printf ("192.0.2.%u", node->number);
   Observation observation = { node->life, action->ticket };
   CsRequestResult result = CS_REQUEST_PASSED;
-  g_autoptr(GVariant) input = NULL;
+  g_autoptr (GVariant) input = NULL;
   const char *verb, *peer = "";
 
   g_variant_get (action->status, "(&s&s@a{sv})", NULL, &verb, &input);

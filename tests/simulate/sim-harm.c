@@ -278,13 +278,13 @@ check_report (SimServer *server, SimNode *asked)
 {
   const SimSiteSpec *spec = &sim_site_specs[server->kind];
   const TeamCall *call = sim_operator_call (asked, "cluster", "GetProblems", NULL, NULL);
-  g_autoptr(GVariant) problems = g_variant_get_child_value (call->result, 0);
+  g_autoptr (GVariant) problems = g_variant_get_child_value (call->result, 0);
 
   get_site (server)->reported_at = asked->sim->now;
   asked->sim->counts[SIM_COUNT_OUTAGE_REPORTED]++;
   for (gsize i = 0; i < g_variant_n_children (problems); i++)
     {
-      g_autoptr(GVariant) problem = g_variant_get_child_value (problems, i);
+      g_autoptr (GVariant) problem = g_variant_get_child_value (problems, i);
       const char *id = "";
 
       g_variant_lookup (problem, "id", "&s", &id);

@@ -32,7 +32,7 @@ static const struct
 
 START_TEST (files_are_decoded)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   g_autofree char *text = cluster_text_decode (files[_i].data, files[_i].length, &error);
 
   ck_assert_pstr_eq (text, files[_i].text);
@@ -43,9 +43,9 @@ END_TEST
 START_TEST (key_files_are_cleaned)
 {
   static const char *const words[] = { "Question", "Name", "NamePattern", "Types", NULL };
-  g_autoptr(GKeyFile) file = g_key_file_new ();
+  g_autoptr (GKeyFile) file = g_key_file_new ();
   g_autofree char *name = NULL, *pattern = NULL, *types = NULL;
-  g_auto(GStrv) list = NULL;
+  g_auto (GStrv) list = NULL;
 
   ck_assert (cluster_key_file_load (
     file, BYTES ("\xef\xbb\xbf [ question Who ] \r\n name = CORP\\anna\\s \r\nNAMEPATTERN=x\r\ntypes= a ; b;;\r\n"),
@@ -62,7 +62,7 @@ END_TEST
 
 START_TEST (comments_after_values_are_removed)
 {
-  g_autoptr(GKeyFile) file = g_key_file_new ();
+  g_autoptr (GKeyFile) file = g_key_file_new ();
   g_autofree char *text = NULL;
 
   ck_assert (cluster_key_file_load (file, BYTES ("[s]\na=x  # y\nb=say 'x # y' #1\t# z\nc=x\\s# y\n"), NULL, NULL));
@@ -75,11 +75,11 @@ END_TEST
 START_TEST (lists_may_have_quotes_and_comments)
 {
   static const char *const lines[] = { "a;b; # c;d", "a;b # c", "\"a;b;\"", "\"a\";\"b\" # c" };
-  g_autoptr(GKeyFile) file = g_key_file_new ();
+  g_autoptr (GKeyFile) file = g_key_file_new ();
 
   for (guint i = 0; i < G_N_ELEMENTS (lines); i++)
     {
-      g_auto(GStrv) list = NULL;
+      g_auto (GStrv) list = NULL;
       g_autofree char *joined = NULL;
 
       g_key_file_set_value (file, "Group", "List", lines[i]);
@@ -134,13 +134,13 @@ static const struct
 
 START_TEST (values_are_read_and_written)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) value =
-               cluster_plain_value_parse (values[_i].name, values[_i].type, NULL, values[_i].text, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) value =
+    cluster_plain_value_parse (values[_i].name, values[_i].type, NULL, values[_i].text, &error);
   g_autofree char *printed = value != NULL ? g_variant_print (value, FALSE) : NULL;
   g_autofree char *text = value != NULL ? cluster_plain_value_format (values[_i].name, NULL, value) : NULL;
-  g_autoptr(GVariant) again =
-               text != NULL ? cluster_plain_value_parse (values[_i].name, values[_i].type, NULL, text, NULL) : NULL;
+  g_autoptr (GVariant) again =
+    text != NULL ? cluster_plain_value_parse (values[_i].name, values[_i].type, NULL, text, NULL) : NULL;
 
   ck_assert_pstr_eq (printed, values[_i].value);
   ck_assert (value != NULL ? again != NULL && g_variant_equal (again, value) : error != NULL);

@@ -76,8 +76,8 @@ fire_repeatedly (gpointer answers)
 /* A lost wakeup would leave both threads waiting. */
 START_TEST (another_thread_always_wakes_the_loop)
 {
-  g_autoptr(GAsyncQueue) answers = g_async_queue_new ();
-  g_autoptr(GMainContext) context = g_main_context_new ();
+  g_autoptr (GAsyncQueue) answers = g_async_queue_new ();
+  g_autoptr (GMainContext) context = g_main_context_new ();
   GThread *thread;
 
   calls = 0;

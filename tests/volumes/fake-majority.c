@@ -116,7 +116,7 @@ cluster_resource_get_integer (ClusterResource *resource, const char *name)
 char **
 cluster_resource_dup_nodes (ClusterResource *resource, ClusterNodeSet set)
 {
-  g_autoptr(GStrvBuilder) nodes = g_strv_builder_new ();
+  g_autoptr (GStrvBuilder) nodes = g_strv_builder_new ();
 
   for (Machine *m = world.machines; m < world.machines + 2; m++)
     if (set == CLUSTER_NODES_PRIMARY ? m->is_promoted : m->instance != NULL)

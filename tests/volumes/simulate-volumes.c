@@ -328,7 +328,7 @@ main (int argc, char **argv)
     { "verbose", 0, 0, G_OPTION_ARG_NONE, &world.is_verbose, "Print each step", NULL },
     { NULL },
   };
-  g_autoptr(GOptionContext) options = g_option_context_new ("RECORD-FIXTURE");
+  g_autoptr (GOptionContext) options = g_option_context_new ("RECORD-FIXTURE");
 
   g_option_context_add_main_entries (options, entries, NULL);
   if (!g_option_context_parse (options, &argc, &argv, NULL) || argc != 2)

@@ -258,8 +258,8 @@ world_stop (Machine *m, gboolean is_graceful)
 gboolean
 world_control (Machine *m, const char *verb, const char *node)
 {
-  g_autoptr(GVariant) input = g_variant_ref_sink (g_variant_new_parsed ("{'node': <%s>}", node));
-  g_autoptr(GVariant) output = NULL;
+  g_autoptr (GVariant) input = g_variant_ref_sink (g_variant_new_parsed ("{'node': <%s>}", node));
+  g_autoptr (GVariant) output = NULL;
 
   world.caller = m;
   return volume_control_run (m->instance, verb, input, &output, NULL) == CLUSTER_RESOURCE_DONE;

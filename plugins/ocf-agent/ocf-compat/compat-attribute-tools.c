@@ -143,11 +143,11 @@ run (const Options *options, const char *section, gboolean is_attrd)
   };
 
   if (name == NULL || *name == '\0')
-    return complain (_("no attribute name given; use -n NAME"));
+    return complain (_ ("no attribute name given; use -n NAME"));
   if (options->of['y'] != NULL && !parse_delay (options->of['y'], &request.delay_ms))
-    return complain (_("the delay must be a duration such as 5s"));
+    return complain (_ ("the delay must be a duration such as 5s"));
   if (!choose_place (options, section, &request))
-    return compat_refuse (_("this type of attribute"));
+    return compat_refuse (_ ("this type of attribute"));
   if (options->of['A'] != NULL && request.value == NULL && request.fallback == NULL)
     request.node = NULL;
   if (is_attrd && options->of['D'] != NULL) /* whether it is private or not */

@@ -60,19 +60,19 @@ report_unset (const CompatRequest *self)
   if (self->is_attrd && self->node != NULL) /* PAF ignores the exit code and parses this line */
     print_value (self, self->node, "");
   else if (!self->is_quiet)
-    fprintf (stderr, _("%s: attribute '%s' is not set\n"), g_get_prgname (), self->name);
+    fprintf (stderr, _ ("%s: attribute '%s' is not set\n"), g_get_prgname (), self->name);
   return COMPAT_NO_SUCH;
 }
 
 static int
 print_items (const CompatRequest *self, GVariant *reply)
 {
-  g_autoptr(GVariant) items = g_variant_get_child_value (reply, 0);
+  g_autoptr (GVariant) items = g_variant_get_child_value (reply, 0);
   guint count = 0;
 
   for (gsize i = 0; i < g_variant_n_children (items); i++)
     {
-      g_autoptr(GVariant) item = g_variant_get_child_value (items, i);
+      g_autoptr (GVariant) item = g_variant_get_child_value (items, i);
       const char *node = "", *value = "";
 
       g_variant_lookup (item, "node", "&s", &node);
@@ -88,8 +88,8 @@ print_items (const CompatRequest *self, GVariant *reply)
 static int
 query (const CompatRequest *self)
 {
-  g_autoptr(GVariant) reply = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GVariant) reply = NULL;
+  g_autoptr (GError) error = NULL;
   g_autofree char *value = NULL;
   GVariantDict options;
 
@@ -128,10 +128,10 @@ build_write (const CompatRequest *self)
 static int
 change (const CompatRequest *self)
 {
-  g_autoptr(GVariant) parameters = build_write (self), reply = NULL;
+  g_autoptr (GVariant) parameters = build_write (self), reply = NULL;
   g_autofree char *before = is_local (self) ? read_local (self) : NULL;
   gboolean is_repeated = is_local (self) && g_str_equal (before != NULL ? before : "", self->value);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   /* A health check that repeats its result need not wait for a service that restarts. */
   if (is_repeated && before != NULL)
@@ -162,7 +162,7 @@ compat_request_run (const CompatRequest *self)
 {
   if (!is_text (self->node) || !is_text (self->name) || !is_text (self->value))
     {
-      fprintf (stderr, _("%s: names and values must be valid UTF-8\n"), g_get_prgname ());
+      fprintf (stderr, _ ("%s: names and values must be valid UTF-8\n"), g_get_prgname ());
       return COMPAT_USAGE;
     }
   return self->value != NULL ? change (self) : query (self);

@@ -59,13 +59,13 @@ compat_service_call_once (const char *path,
                           GError **error)
 {
   static GDBusConnection *bus;
-  g_autoptr(GVariant) owned = g_variant_ref_sink (parameters);
+  g_autoptr (GVariant) owned = g_variant_ref_sink (parameters);
   GQuark domain = CLUSTER_ERROR; /* registers the D-Bus names of the errors */
   GVariant *reply;
 
   if (!compat_service_exists ())
     {
-      g_set_error_literal (error, domain, CLUSTER_ERROR_FAILED, _("no cluster service runs on this machine"));
+      g_set_error_literal (error, domain, CLUSTER_ERROR_FAILED, _ ("no cluster service runs on this machine"));
       return NULL;
     }
   if (bus == NULL)
@@ -83,12 +83,12 @@ compat_service_call_once (const char *path,
 GVariant *
 compat_service_call (const char *path, const char *interface, const char *method, GVariant *parameters, GError **error)
 {
-  g_autoptr(GVariant) owned = g_variant_ref_sink (parameters);
+  g_autoptr (GVariant) owned = g_variant_ref_sink (parameters);
   gint64 until_us = g_get_monotonic_time () + RESTART_WAIT_US;
 
   for (;;)
     {
-      g_autoptr(GError) problem = NULL;
+      g_autoptr (GError) problem = NULL;
       GVariant *reply = compat_service_call_once (path, interface, method, owned, &problem);
 
       if (reply != NULL)
@@ -106,8 +106,8 @@ compat_service_call (const char *path, const char *interface, const char *method
 GVariant *
 compat_service_get_all (const char *path, const char *interface, GError **error)
 {
-  g_autoptr(GVariant) reply = compat_service_call (path, "org.freedesktop.DBus.Properties", "GetAll",
-                                                    g_variant_new ("(s)", interface), error);
+  g_autoptr (GVariant) reply =
+    compat_service_call (path, "org.freedesktop.DBus.Properties", "GetAll", g_variant_new ("(s)", interface), error);
 
   return reply != NULL ? g_variant_get_child_value (reply, 0) : NULL;
 }
@@ -117,8 +117,8 @@ char *
 compat_service_find (const char *kind, const char *name, GError **error)
 {
   g_autofree char *valid = g_utf8_make_valid (name, -1);
-  g_autoptr(GVariant) reply = compat_service_call (COMPAT_CLUSTER_PATH, COMPAT_CLUSTER, "Find",
-                                                    g_variant_new ("(ss)", kind, valid), error);
+  g_autoptr (GVariant) reply =
+    compat_service_call (COMPAT_CLUSTER_PATH, COMPAT_CLUSTER, "Find", g_variant_new ("(ss)", kind, valid), error);
   char *path = NULL;
 
   if (reply != NULL)
@@ -139,7 +139,7 @@ compat_fail (const GError *error)
 int
 compat_refuse (const char *what)
 {
-  fprintf (stderr, _("%s: %s is not supported by Cluster Server's replacement for this Pacemaker tool\n"),
-                      g_get_prgname (), what);
+  fprintf (stderr, _ ("%s: %s is not supported by Cluster Server's replacement for this Pacemaker tool\n"),
+           g_get_prgname (), what);
   return COMPAT_UNIMPLEMENTED;
 }

@@ -52,15 +52,15 @@ compat_crm_node (int argc, char **argv)
     { "partition", no_argument, NULL, 'p' }, { "cluster-id", no_argument, NULL, 'i' },
     { "quorum", no_argument, NULL, 'q' },    { NULL },
   };
-  g_autoptr(CompatStatus) status = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (CompatStatus) status = NULL;
+  g_autoptr (GError) error = NULL;
   int option = -1;
 
   /* The last one counts, as in `crm_node -l -p`. */
   for (int next; option != '?' && (next = getopt_long (argc, argv, "nlpiq", options, NULL)) != -1;)
     option = next;
   if (option == -1 || option == '?')
-    return compat_refuse (_("this operation"));
+    return compat_refuse (_ ("this operation"));
   if (option == 'n')
     {
       puts (compat_get_node ());
@@ -121,15 +121,15 @@ compat_crm_mon (int argc, char **argv)
     { NULL },
   };
   const char *resource = g_getenv ("OCF_RESOURCE_INSTANCE");
-  g_autoptr(CompatStatus) status = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (CompatStatus) status = NULL;
+  g_autoptr (GError) error = NULL;
   gboolean is_xml = FALSE;
   int option;
 
   while ((option = getopt_long (argc, argv, "1rX", options, NULL)) != -1 && option != '?')
     is_xml |= option == 'X' || (option == 'O' && g_str_equal (optarg, "xml"));
   if (option == '?' || !is_xml)
-    return compat_refuse (_("any output except --output-as=xml"));
+    return compat_refuse (_ ("any output except --output-as=xml"));
   status = compat_status_read (resource, &error);
   if (status == NULL)
     return compat_fail (error);
@@ -141,8 +141,8 @@ compat_crm_mon (int argc, char **argv)
 static int
 locate (const char *resource, gboolean is_quiet)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(CompatStatus) status = compat_status_read (resource, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (CompatStatus) status = compat_status_read (resource, &error);
 
   if (status == NULL)
     return compat_fail (error);
@@ -165,16 +165,16 @@ locate (const char *resource, gboolean is_quiet)
 static int
 ban (const char *resource, const char *node)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   g_autofree char *path = compat_service_find ("resource", compat_get_resource_name (resource), &error);
   g_autofree char *node_path = path != NULL ? compat_service_find ("node", node, &error) : NULL;
-  g_autoptr(GVariant) reply = NULL;
+  g_autoptr (GVariant) reply = NULL;
 
   if (node_path == NULL)
     return compat_fail (error);
   reply = compat_service_call (
     path, "org.cluster.Resource", "RemovePossibleOwner",
-    g_variant_new_parsed ("(%o, {'reason': <%s>})", node_path, _("banned by the resource agent")), &error);
+    g_variant_new_parsed ("(%o, {'reason': <%s>})", node_path, _ ("banned by the resource agent")), &error);
   return reply != NULL || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND) ? COMPAT_OK
                                                                                           : compat_fail (error);
 }
@@ -188,7 +188,7 @@ print_meta (const char *name)
 
   if (value == NULL)
     {
-      fprintf (stderr, _("%s: attribute '%s' is not set\n"), g_get_prgname (), name);
+      fprintf (stderr, _ ("%s: attribute '%s' is not set\n"), g_get_prgname (), name);
       return COMPAT_NO_SUCH;
     }
   puts (value);
@@ -210,11 +210,11 @@ static int
 access_utilization (const char *resource, const char *name, const char *value)
 {
   g_autofree char *valid = g_utf8_make_valid (compat_get_resource_name (resource), -1), *path = NULL;
-  g_autoptr(GVariant) found = NULL, reply = NULL, demands = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GVariant) found = NULL, reply = NULL, demands = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (!g_str_is_ascii (name) || (value != NULL && !g_str_is_ascii (value)))
-    return compat_refuse (_("this operation"));
+    return compat_refuse (_ ("this operation"));
   signal (SIGALRM, give_up_cb);
   alarm (value == NULL ? UTILIZATION_READ_S : 0);
   found = compat_service_call_once (COMPAT_CLUSTER_PATH, COMPAT_CLUSTER, "Find",
@@ -261,7 +261,7 @@ compat_crm_resource (int argc, char **argv)
   while ((option = getopt_long (argc, argv, "r:N:WBmg:Qzp:v:d:", options, NULL)) != -1)
     given[option] = optarg != NULL ? optarg : "";
   if (given['?'] != NULL || given['r'] == NULL)
-    return compat_refuse (_("this operation"));
+    return compat_refuse (_ ("this operation"));
   if (given['W'] != NULL)
     return locate (given['r'], given['Q'] != NULL);
   if (given['B'] != NULL && given['N'] != NULL)
@@ -274,7 +274,7 @@ compat_crm_resource (int argc, char **argv)
     return access_utilization (given['r'], given['g'], NULL);
   if (given['m'] != NULL && given['g'] != NULL && g_strcmp0 (given['r'], g_getenv ("OCF_RESOURCE_INSTANCE")) == 0)
     return print_meta (given['g']);
-  return compat_refuse (_("this operation"));
+  return compat_refuse (_ ("this operation"));
 }
 
 /* The agents' library only passes this output to crm_mon, which does not read it. */
@@ -282,7 +282,7 @@ int
 compat_cibadmin (int argc, char **argv)
 {
   if (argc != 2 || !(g_str_equal (argv[1], "-Q") || g_str_equal (argv[1], "--query")))
-    return compat_refuse (_("this operation"));
+    return compat_refuse (_ ("this operation"));
   puts ("<cib validate-with=\"none\"><!-- Cluster Server has no CIB. --></cib>");
   return COMPAT_OK;
 }

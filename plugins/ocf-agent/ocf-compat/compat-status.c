@@ -39,7 +39,7 @@ compare_ids (gconstpointer a, gconstpointer b)
 static char *
 dup_text (GVariant *properties, const char *name)
 {
-  g_autoptr(GVariant) value = g_variant_lookup_value (properties, name, NULL);
+  g_autoptr (GVariant) value = g_variant_lookup_value (properties, name, NULL);
 
   return value != NULL ? g_variant_dup_string (value, NULL) : g_strdup ("");
 }
@@ -48,7 +48,7 @@ static gboolean
 read_node (CompatStatus *self, const char *id, GError **error)
 {
   g_autofree char *path = g_strconcat (NODES_PATH "/", id, NULL);
-  g_autoptr(GVariant) properties = compat_service_get_all (path, "org.cluster.Node", error);
+  g_autoptr (GVariant) properties = compat_service_get_all (path, "org.cluster.Node", error);
   CompatNode *node;
 
   if (properties == NULL)
@@ -66,8 +66,8 @@ read_node (CompatStatus *self, const char *id, GError **error)
 static gboolean
 read_nodes (CompatStatus *self, GError **error)
 {
-  g_autoptr(GVariant) quorum = compat_service_get_all (COMPAT_CLUSTER_PATH, "org.cluster.Quorum", error), reply = NULL;
-  g_autoptr(GDBusNodeInfo) folder = NULL;
+  g_autoptr (GVariant) quorum = compat_service_get_all (COMPAT_CLUSTER_PATH, "org.cluster.Quorum", error), reply = NULL;
+  g_autoptr (GDBusNodeInfo) folder = NULL;
   const char *xml;
 
   if (quorum == NULL)
@@ -110,7 +110,7 @@ is_listed (const char *name, const CompatNode *node)
 {
   g_autofree char *variable = g_strconcat (NOTIFY_PREFIX, name, "_uname", NULL);
   const char *list = g_getenv (variable);
-  g_auto(GStrv) nodes = g_strsplit (list != NULL ? list : "", " ", -1);
+  g_auto (GStrv) nodes = g_strsplit (list != NULL ? list : "", " ", -1);
 
   return g_strv_contains ((const char *const *) nodes, node->name);
 }
@@ -154,8 +154,8 @@ static gboolean
 read_resource (CompatStatus *self, const char *name, GError **error)
 {
   g_autofree char *path = compat_service_find ("resource", name, error);
-  g_autoptr(GVariant) properties = path != NULL ? compat_service_get_all (path, "org.cluster.Resource", error) : NULL;
-  g_autoptr(GVariant) states = NULL;
+  g_autoptr (GVariant) properties = path != NULL ? compat_service_get_all (path, "org.cluster.Resource", error) : NULL;
+  g_autoptr (GVariant) states = NULL;
 
   if (properties == NULL)
     return FALSE;
@@ -164,7 +164,7 @@ read_resource (CompatStatus *self, const char *name, GError **error)
     add_instance (self, properties, "OwnerNode", "State");
   for (gsize i = 0; states != NULL && i < g_variant_n_children (states); i++)
     {
-      g_autoptr(GVariant) values = g_variant_get_child_value (states, i);
+      g_autoptr (GVariant) values = g_variant_get_child_value (states, i);
 
       add_instance (self, values, "node", "state");
     }
@@ -175,7 +175,7 @@ read_resource (CompatStatus *self, const char *name, GError **error)
 CompatStatus *
 compat_status_read (const char *resource, GError **error)
 {
-  g_autoptr(CompatStatus) self = g_new0 (CompatStatus, 1);
+  g_autoptr (CompatStatus) self = g_new0 (CompatStatus, 1);
 
   self->nodes = g_ptr_array_new_with_free_func (node_free);
   self->instances = g_array_new (FALSE, FALSE, sizeof (CompatInstance));

@@ -32,7 +32,7 @@ add_owner (GVariantBuilder *owners, const char *kind, const char *name, guint id
 GVariant *
 volume_accounts_describe (GHashTable *users, GHashTable *groups)
 {
-  g_autoptr(GVariantBuilder) owners = g_variant_builder_new (G_VARIANT_TYPE (VOLUME_OWNERS_TYPE));
+  g_autoptr (GVariantBuilder) owners = g_variant_builder_new (G_VARIANT_TYPE (VOLUME_OWNERS_TYPE));
   g_autofree char *buffer = g_malloc (ENTRY_BYTES);
   GHashTableIter iter;
   gpointer id;
@@ -91,20 +91,21 @@ add_command (GString *commands, GVariant *owner, char *buffer)
 gboolean
 volume_accounts_compare (GVariant *owners, GError **error)
 {
-  g_autoptr(GString) commands = g_string_new (NULL);
+  g_autoptr (GString) commands = g_string_new (NULL);
   g_autofree char *buffer = g_malloc (ENTRY_BYTES);
 
   for (gsize i = 0; i < g_variant_n_children (owners); i++)
     {
-      g_autoptr(GVariant) owner = g_variant_get_child_value (owners, i);
+      g_autoptr (GVariant) owner = g_variant_get_child_value (owners, i);
 
       add_command (commands, owner, buffer);
     }
   return commands->len == 0
          || volume_fail (
            error, CLUSTER_ERROR_CONFLICT,
-           _("the owners of the data have other IDs on this node, or none, so they would lose access after a move. Run this here, then correct the owners of their local files, and set the passwords of new users:%s"),
-             commands->str + 1);
+           _ (
+             "the owners of the data have other IDs on this node, or none, so they would lose access after a move. Run this here, then correct the owners of their local files, and set the passwords of new users:%s"),
+           commands->str + 1);
 }
 
 gboolean
@@ -122,8 +123,9 @@ volume_accounts_check_logins (const char *path, GError **error)
       if (user->pw_uid >= FIRST_PERSON && mount_path_is_within (keys, path) && g_file_test (keys, G_FILE_TEST_EXISTS))
         is_safe = volume_fail (
           error, CLUSTER_ERROR_CONFLICT,
-          _("the standby would lack '%s', so %s could not log in there; name only the data directories below '%s', or move the keys with sshd's AuthorizedKeysFile"),
-            keys, user->pw_name, path);
+          _ (
+            "the standby would lack '%s', so %s could not log in there; name only the data directories below '%s', or move the keys with sshd's AuthorizedKeysFile"),
+          keys, user->pw_name, path);
     }
   if (file != NULL)
     fclose (file);

@@ -32,7 +32,7 @@ check_allowed (const char *path, GError **error)
     is_system |= mount_path_is_within (path, closed[i]);
   return !is_system
          || volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT,
-                         _("every node needs its own '%s'; name only the application's data directories"), path);
+                         _ ("every node needs its own '%s'; name only the application's data directories"), path);
 }
 
 static char *
@@ -47,7 +47,7 @@ build_key (const char *directory)
 static char *
 follow (const char *start, const char *path, guint *n_links, GError **error)
 {
-  g_auto(GStrv) names = g_strsplit (path, "/", -1);
+  g_auto (GStrv) names = g_strsplit (path, "/", -1);
   char *current = g_strdup (*path == '/' ? "/" : start);
 
   for (guint i = 0; current != NULL && names[i] != NULL; i++)
@@ -59,10 +59,10 @@ follow (const char *start, const char *path, guint *n_links, GError **error)
       if (lstat (next, &info) != 0 || S_ISDIR (info.st_mode))
         current = g_steal_pointer (&next);
       else if (target == NULL || ++*n_links > LINKS_MAX)
-        volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%s' is not a directory"), next);
+        volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("'%s' is not a directory"), next);
       else if (info.st_uid != 0)
         volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT,
-                     _("the symbolic link '%s' does not belong to root; name its target instead"), next);
+                     _ ("the symbolic link '%s' does not belong to root; name its target instead"), next);
       else
         current = follow (parent, target, n_links, error);
     }
@@ -94,10 +94,10 @@ volume_directories_validate (const char *const *directories, GError **error)
 
       if (*directories[i] != '/' || g_regex_match_simple ("/\\.\\.(/|$)|[[:cntrl:]]", directories[i], 0, 0))
         return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT,
-                            _("'%.256s' is not an absolute path without '..' and control characters"), directories[i]);
+                            _ ("'%.256s' is not an absolute path without '..' and control characters"), directories[i]);
       if (strlen (key) > NAME_MAX)
         return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT,
-                            _("the path '%.256s' is too long; name a directory above it"), path);
+                            _ ("the path '%.256s' is too long; name a directory above it"), path);
       if (!check_allowed (path, error))
         return FALSE;
     }
@@ -115,7 +115,7 @@ volume_directories_locate (const char *directory, GError **error)
 GPtrArray *
 volume_directories_resolve (const char *const *directories, GError **error)
 {
-  g_autoptr(GPtrArray) list = g_ptr_array_new_with_free_func (directory_free);
+  g_autoptr (GPtrArray) list = g_ptr_array_new_with_free_func (directory_free);
 
   if (!volume_directories_validate (directories, error))
     return NULL;
@@ -142,12 +142,12 @@ volume_directories_resolve (const char *const *directories, GError **error)
 gboolean
 volume_directories_check_plain (const char *path, GError **error)
 {
-  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
   const MountEntry *below = mount_table_get_below (table, path, MOUNT_ANY_PARENT);
 
   return below == NULL
          || volume_fail (
            error, CLUSTER_ERROR_EXISTS,
-           _("a volume on '%s' would hide the file system on '%s'; unmount that, or name other directories"), path,
-              below->target);
+           _ ("a volume on '%s' would hide the file system on '%s'; unmount that, or name other directories"), path,
+           below->target);
 }

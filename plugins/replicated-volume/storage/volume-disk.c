@@ -48,7 +48,7 @@ volume_disk_check_empty (const char *path, guint64 *size, GError **error)
 
   if (stat (path, &info) != 0 || !S_ISBLK (info.st_mode))
     return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT,
-                        _("'%s' is not a disk of this node; name a volume group or an empty disk"), path);
+                        _ ("'%s' is not a disk of this node; name a volume group or an empty disk"), path);
   fd = open (path, O_RDONLY | O_EXCL | O_CLOEXEC);
   if (fd < 0 && errno != EBUSY)
     return volume_fail_on_path (error, path);
@@ -59,10 +59,10 @@ volume_disk_check_empty (const char *path, guint64 *size, GError **error)
       close (fd);
     }
   if (fd < 0 || has_writer (info.st_rdev))
-    return volume_fail (error, CLUSTER_ERROR_BUSY,
-                        _("the disk '%s' is in use; name a volume group or an empty disk"), path);
+    return volume_fail (error, CLUSTER_ERROR_BUSY, _ ("the disk '%s' is in use; name a volume group or an empty disk"),
+                        path);
   if (length != BLANK_BYTES)
-    return volume_fail (error, CLUSTER_ERROR_FAILED, _("the disk '%s' is unreadable or too small"), path);
+    return volume_fail (error, CLUSTER_ERROR_FAILED, _ ("the disk '%s' is unreadable or too small"), path);
   if (!volume_tool_run (VOLUME_ARGV ("wipefs", "--no-act", "--noheadings", "--output=TYPE", path), PROBE_TIMEOUT_MS,
                         &signatures, error))
     return FALSE;
@@ -71,6 +71,7 @@ volume_disk_check_empty (const char *path, guint64 *size, GError **error)
     return TRUE;
   return volume_fail (
     error, CLUSTER_ERROR_NOT_EMPTY,
-    _("the disk '%s' is not empty (%s); name another, or erase its signatures and its first MiB if you do not need its data"),
-      path, *signatures != '\0' ? signatures : _("unknown data"));
+    _ (
+      "the disk '%s' is not empty (%s); name another, or erase its signatures and its first MiB if you do not need its data"),
+    path, *signatures != '\0' ? signatures : _ ("unknown data"));
 }

@@ -32,8 +32,8 @@ static char *
 dup_setting (const char *text, const char *name, const char *fallback)
 {
   g_autofree char *pattern = g_strdup_printf ("^\\h*(?:%s)\\h*=\\h*'?(.*?)'?\\h*$", name);
-  g_autoptr(GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE | G_REGEX_CASELESS | G_REGEX_RAW, 0, NULL);
-  g_autoptr(GMatchInfo) match = NULL;
+  g_autoptr (GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE | G_REGEX_CASELESS | G_REGEX_RAW, 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
   char *value = g_strdup (fallback);
 
   for (g_regex_match (regex, text, 0, &match); g_match_info_matches (match); g_match_info_next (match, NULL))
@@ -48,7 +48,7 @@ static void
 warn (ClusterReview *review, const char *server, const char *remedy)
 {
   cluster_review_add_warning (
-    review, _("%s acknowledges writes before they are synced, so a failover can lose them; set %s"), server, remedy);
+    review, _ ("%s acknowledges writes before they are synced, so a failover can lose them; set %s"), server, remedy);
 }
 
 static void
@@ -97,7 +97,7 @@ static void
 review_samba (const char *const *directories, ClusterReview *review)
 {
   g_autofree char *settings = NULL, *fallback = NULL;
-  g_auto(GStrv) sections = NULL;
+  g_auto (GStrv) sections = NULL;
 
   if (!volume_tool_run (VOLUME_ARGV ("testparm", "--suppress-prompt", "--skip-logic-checks"), TOOL_TIMEOUT_MS,
                         &settings, NULL))

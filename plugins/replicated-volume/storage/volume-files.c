@@ -38,12 +38,12 @@ is_guard (const VolumeSite *site, const MountEntry *entry)
 static void
 remove_guards (const VolumeSite *site)
 {
-  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
 
   for (guint i = table->len; i-- > 0;)
     {
       const MountEntry *entry = table->pdata[i];
-      g_autoptr(MountEntry) top = is_guard (site, entry) ? mount_table_find_target (entry->target) : NULL;
+      g_autoptr (MountEntry) top = is_guard (site, entry) ? mount_table_find_target (entry->target) : NULL;
 
       if (is_guard (site, top))
         umount2 (entry->target, MNT_DETACH | UMOUNT_NOFOLLOW);
@@ -82,7 +82,7 @@ bind_directory (const VolumeSite *site, const char *key, const char *directory, 
   g_autofree char *source = volume_root_build_path (site, VOLUME_ROOT_DATA, key),
                   *guard = g_strconcat (VOLUME_GUARD_PREFIX, site->id, NULL);
   g_autofree char *path = volume_directories_locate (directory, error);
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
   struct stat wanted, found;
   struct statvfs below;
   gulong limits;
@@ -93,15 +93,15 @@ bind_directory (const VolumeSite *site, const char *key, const char *directory, 
     return (stat (source, &wanted) == 0 && stat (path, &found) == 0 && wanted.st_ino == found.st_ino)
            || volume_fail (
              error, CLUSTER_ERROR_CONFLICT,
-             _("'%s' leads into another directory of the volume, unlike at the import; check its symbolic links"),
-                directory);
+             _ ("'%s' leads into another directory of the volume, unlike at the import; check its symbolic links"),
+             directory);
   if (g_mkdir_with_parents (path, 0755) != 0 || statvfs (path, &below) != 0)
     return volume_fail_on_path (error, path);
   if (!volume_directories_check_plain (path, error))
     return FALSE;
   if (!volume_originals_retire (site, path, volume_root_get_serial (site), &problem))
-    cluster_resource_log (site->resource, G_LOG_LEVEL_WARNING,
-                          _("the original files stay below the mount: %s"), problem->message);
+    cluster_resource_log (site->resource, G_LOG_LEVEL_WARNING, _ ("the original files stay below the mount: %s"),
+                          problem->message);
   /* These flags of statvfs() and mount() have the same values. */
   limits = below.f_flag & (ST_NOSUID | ST_NODEV | ST_NOEXEC);
   return (mount (guard, path, "tmpfs", MS_RDONLY, "size=4k,mode=0") == 0
@@ -114,7 +114,7 @@ bind_directory (const VolumeSite *site, const char *key, const char *directory, 
 static gboolean
 bind_imported (const VolumeSite *site, GError **error)
 {
-  g_autoptr(GPtrArray) keys = volume_root_list_keys (site, error);
+  g_autoptr (GPtrArray) keys = volume_root_list_keys (site, error);
 
   for (guint i = 0; keys != NULL && i < keys->len; i++)
     {
@@ -130,7 +130,7 @@ bind_imported (const VolumeSite *site, GError **error)
 static gboolean
 import_added (const VolumeSite *site, gboolean ran_here, GError **error)
 {
-  g_autoptr(GPtrArray) added = volume_directories_resolve (site->directories, error);
+  g_autoptr (GPtrArray) added = volume_directories_resolve (site->directories, error);
 
   if (added == NULL)
     return FALSE;
@@ -140,8 +140,8 @@ import_added (const VolumeSite *site, gboolean ran_here, GError **error)
   if (added->len > 0 && !ran_here)
     return volume_fail (
       error, CLUSTER_ERROR_INVALID_STATE,
-      _("the group has moved since '%s' was added; restart the group on the node that has the current files"),
-         ((VolumeDirectory *) added->pdata[0])->path);
+      _ ("the group has moved since '%s' was added; restart the group on the node that has the current files"),
+      ((VolumeDirectory *) added->pdata[0])->path);
   return added->len == 0 || volume_import_add (site, added, error);
 }
 
@@ -169,11 +169,11 @@ static gboolean
 publish (const VolumeSite *site, GError **error)
 {
   guint64 revision = 0;
-  g_autoptr(GPtrArray) keys = volume_root_list_keys (site, error);
-  g_autoptr(GVariant) saved =
-               keys != NULL ? cluster_resource_load_state (site->resource, &revision, NULL, error) : NULL;
-  g_autoptr(GVariantDict) state = g_variant_dict_new (saved);
-  g_autoptr(GVariant) before = g_variant_dict_lookup_value (state, STATE_DIRECTORIES, NULL), now = NULL;
+  g_autoptr (GPtrArray) keys = volume_root_list_keys (site, error);
+  g_autoptr (GVariant) saved =
+    keys != NULL ? cluster_resource_load_state (site->resource, &revision, NULL, error) : NULL;
+  g_autoptr (GVariantDict) state = g_variant_dict_new (saved);
+  g_autoptr (GVariant) before = g_variant_dict_lookup_value (state, STATE_DIRECTORIES, NULL), now = NULL;
 
   if (saved == NULL)
     return FALSE;
@@ -187,14 +187,14 @@ publish (const VolumeSite *site, GError **error)
 gboolean
 volume_files_mount (const VolumeSite *site, GError **error)
 {
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
   gboolean ran_here = FALSE;
 
   remove_guards (site);
   if (!volume_root_mount (site, error) || !note_node (site, &ran_here, error) || !bind_imported (site, error))
     return FALSE;
   if (!import_added (site, ran_here, &problem))
-    g_prefix_error (&problem, _("a directory is not replicated: "));
+    g_prefix_error (&problem, _ ("a directory is not replicated: "));
   cluster_resource_set_degraded (site->resource, "directories", problem != NULL ? problem->message : NULL, NULL);
   if (!bind_imported (site, error))
     return FALSE;
@@ -202,7 +202,7 @@ volume_files_mount (const VolumeSite *site, GError **error)
   /* The first attempt can collide with another save. The next mount tries again. */
   if (!publish (site, NULL) && !publish (site, &problem))
     cluster_resource_log (site->resource, G_LOG_LEVEL_WARNING,
-                          _("cannot tell the standby which directories are imported: %s"), problem->message);
+                          _ ("cannot tell the standby which directories are imported: %s"), problem->message);
   return TRUE;
 }
 
@@ -221,7 +221,7 @@ volume_files_unmount (const VolumeSite *site, gboolean is_final, GError **error)
 gboolean
 volume_files_is_mounted (const VolumeSite *site)
 {
-  g_autoptr(MountEntry) root = volume_root_find (site);
+  g_autoptr (MountEntry) root = volume_root_find (site);
 
   return root != NULL;
 }
@@ -229,27 +229,27 @@ volume_files_is_mounted (const VolumeSite *site)
 gboolean
 volume_files_check (const VolumeSite *site, GError **error)
 {
-  g_autoptr(MountEntry) root = volume_root_find (site);
-  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  g_autoptr (MountEntry) root = volume_root_find (site);
+  g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
   g_autofree char *full = NULL, *group = g_shell_quote (cluster_resource_get_group_name (site->resource));
   struct statvfs info;
 
   if (root == NULL)
-    return volume_fail (error, CLUSTER_ERROR_FAILED, _("the volume was unmounted outside the cluster"));
+    return volume_fail (error, CLUSTER_ERROR_FAILED, _ ("the volume was unmounted outside the cluster"));
   if (root->is_read_only || volume_root_is_shut_down (root->target))
     return volume_fail (error, CLUSTER_ERROR_FAILED,
-                        _("the volume's file system is no longer writable; for the cause, run: journalctl -k"));
+                        _ ("the volume's file system is no longer writable; for the cause, run: journalctl -k"));
   for (guint i = 0; i < table->len; i++)
     {
       const MountEntry *entry = table->pdata[i];
-      g_autoptr(MountEntry) top = is_guard (site, entry) ? mount_table_find_target (entry->target) : NULL;
+      g_autoptr (MountEntry) top = is_guard (site, entry) ? mount_table_find_target (entry->target) : NULL;
 
       if (top != NULL && top->device != root->device)
-        return volume_fail (error, CLUSTER_ERROR_FAILED, _("the volume is no longer mounted on '%s'"), entry->target);
+        return volume_fail (error, CLUSTER_ERROR_FAILED, _ ("the volume is no longer mounted on '%s'"), entry->target);
     }
   /* The other copy is just as full, so this is no failure. */
   if (statvfs (root->target, &info) == 0 && (info.f_bavail < FULL_BLOCKS || info.f_favail == 0))
-    full = g_strdup_printf (_("the volume is full; delete files, or run: cluster volume grow %s SIZE"), group);
+    full = g_strdup_printf (_ ("the volume is full; delete files, or run: cluster volume grow %s SIZE"), group);
   cluster_resource_set_degraded (site->resource, "disk-full", full, NULL);
   return TRUE;
 }
@@ -289,7 +289,7 @@ volume_files_grow (const VolumeSite *site, GError **error)
 void
 volume_files_tend_standby (const VolumeSite *site)
 {
-  g_autoptr(GVariant) state = NULL;
+  g_autoptr (GVariant) state = NULL;
   g_autofree const char **keys = NULL;
   g_autofree char *message = NULL;
   guint64 serial;
@@ -302,13 +302,13 @@ volume_files_tend_standby (const VolumeSite *site)
     return;
   for (guint i = g_strv_length ((char **) keys); i-- > 0;)
     {
-      g_autoptr(GError) error = NULL;
+      g_autoptr (GError) error = NULL;
       g_autofree char *directory = g_uri_unescape_string (keys[i], NULL);
       g_autofree char *path =
         directory != NULL && is_wanted (site, directory) ? volume_directories_locate (directory, NULL) : NULL;
 
       if (path != NULL && !volume_originals_retire (site, path, serial, &error) && message == NULL)
-        message = g_strdup_printf (_("a server on this node could serve outdated files: %s"), error->message);
+        message = g_strdup_printf (_ ("a server on this node could serve outdated files: %s"), error->message);
     }
   cluster_resource_set_degraded (site->resource, "directories", message, NULL);
 }

@@ -41,14 +41,14 @@ quote (const char *path)
 static void
 append_binds (GString *unit, const VolumeSite *site)
 {
-  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
   g_autofree char *guard = g_strconcat (VOLUME_GUARD_PREFIX, site->id, NULL);
 
   for (guint i = 0; i < table->len; i++)
     {
       const MountEntry *entry = table->pdata[i];
-      g_autoptr(MountEntry) top =
-                   g_strcmp0 (entry->source, guard) == 0 ? mount_table_find_target (entry->target) : NULL;
+      g_autoptr (MountEntry) top =
+        g_strcmp0 (entry->source, guard) == 0 ? mount_table_find_target (entry->target) : NULL;
       g_autofree char *path = NULL, *source = NULL, *target = NULL;
 
       if (top == NULL)
@@ -67,7 +67,7 @@ install_unit (const VolumeSite *site, const char *device, GError **error)
 {
   g_autofree char *root = volume_root_build_path (site, NULL, NULL);
   g_autofree char *file = build_unit_path (site, UNITS), *link = build_unit_path (site, WANTS);
-  g_autoptr(GString) unit = g_string_new (NULL), device_unit = g_string_new (device + 1);
+  g_autoptr (GString) unit = g_string_new (NULL), device_unit = g_string_new (device + 1);
 
   g_string_replace (device_unit, "-", "\\x2d", 0);
   g_string_replace (device_unit, "+", "\\x2b", 0);
@@ -91,19 +91,19 @@ install_unit (const VolumeSite *site, const char *device, GError **error)
 ClusterResourceResult
 volume_hand_back (const VolumeSite *site, gboolean is_primary, GVariant *input, GVariant **output, GError **error)
 {
-  g_autoptr(VolumeBacking) backing = volume_pool_find (site, error);
+  g_autoptr (VolumeBacking) backing = volume_pool_find (site, error);
   g_autofree char *unit = build_unit_path (site, UNITS);
 
   if (backing == NULL)
     return CLUSTER_RESOURCE_FAILED;
   if (!is_primary)
     return cluster_hand_back_add (
-      output, "warnings", _("replication ends. The copy in %s is kept, but gets no more changes"), backing->path);
+      output, "warnings", _ ("replication ends. The copy in %s is kept, but gets no more changes"), backing->path);
   if (!cluster_hand_back_has (input, "plan")
       && (!volume_pool_mark_imported (site, error) || !install_unit (site, backing->path, error)))
     return CLUSTER_RESOURCE_FAILED;
   return cluster_hand_back_add (
-    output, "notes", _("the directories stay mounted. After a reboot, %s mounts them from %s"), unit, backing->path);
+    output, "notes", _ ("the directories stay mounted. After a reboot, %s mounts them from %s"), unit, backing->path);
 }
 
 void

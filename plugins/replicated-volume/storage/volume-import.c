@@ -100,7 +100,7 @@ prepare (const Pass *self, const char *path, GError **error)
 {
   if (volume_originals_are_retired (path, volume_root_get_serial (self->site)))
     return volume_fail (error, CLUSTER_ERROR_EXISTS,
-                        _("'%s' has already been imported; restore its former entry in Directories"), path);
+                        _ ("'%s' has already been imported; restore its former entry in Directories"), path);
   if (g_mkdir_with_parents (path, 0755) != 0)
     return volume_fail_on_path (error, path);
   return volume_directories_check_plain (path, error) && volume_accounts_check_logins (path, error)
@@ -146,7 +146,8 @@ check_unchanged (const Pass *self, GError **error)
   return after.digest == self->survey.digest
          || volume_fail (
            error, CLUSTER_ERROR_BUSY,
-           _("files changed during the last pass of the import; stop every program and job that writes to the directories"));
+           _ (
+             "files changed during the last pass of the import; stop every program and job that writes to the directories"));
 }
 
 static void
@@ -166,7 +167,7 @@ on_tick (gpointer data)
 static GStrv
 build_command (const Pass *self, GError **error)
 {
-  g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   g_autofree char *incoming = volume_root_build_path (self->site, VOLUME_ROOT_INCOMING, "/");
 
   g_strv_builder_add_many (builder, "rsync", "--archive", "--hard-links", "--acls", "--xattrs", "--sparse",
@@ -195,11 +196,11 @@ build_command (const Pass *self, GError **error)
 static gboolean
 copy (Pass *self, GError **error)
 {
-  g_auto(GStrv) argv = build_command (self, error);
+  g_auto (GStrv) argv = build_command (self, error);
 
   for (guint attempt = 1; argv != NULL; attempt++)
     {
-      g_autoptr(GError) problem = NULL;
+      g_autoptr (GError) problem = NULL;
       int status = 0;
 
       if (self->directories->len == 0
@@ -221,11 +222,11 @@ run_pass (Pass *self, GError **error)
   const VolumeSite *site = self->site;
   g_autofree char *root = volume_root_build_path (site, NULL, NULL),
                   *file = volume_root_build_path (site, VOLUME_ROOT_STAMPS, NULL);
-  g_autoptr(GArray) stamps = g_array_new (FALSE, FALSE, sizeof (guint64));
+  g_autoptr (GArray) stamps = g_array_new (FALSE, FALSE, sizeof (guint64));
   gsize length = 0;
   char *saved = NULL;
-  g_autoptr(GBytes) copied =
-               g_file_get_contents (file, &saved, &length, NULL) ? g_bytes_new_take (saved, length) : NULL;
+  g_autoptr (GBytes) copied =
+    g_file_get_contents (file, &saved, &length, NULL) ? g_bytes_new_take (saved, length) : NULL;
 
   self->survey = (VolumeSurvey){ .site = site, .copied = copied, .stamps = stamps };
   if (!make_directory (site, LINKS, error) || !make_directory (site, VOLUME_ROOT_DATA, error)
@@ -251,7 +252,7 @@ run_pass (Pass *self, GError **error)
 gboolean
 volume_import_run (const VolumeSite *site, gboolean is_last, VolumeProgressFunc progress, gpointer data, GError **error)
 {
-  g_autoptr(GPtrArray) directories = volume_directories_resolve (site->directories, error);
+  g_autoptr (GPtrArray) directories = volume_directories_resolve (site->directories, error);
   g_autofree char *used = volume_root_build_path (site, VOLUME_ROOT_LAST_NODE, NULL);
   Pass pass = { .site = site, .directories = directories, .is_last = is_last, .progress = progress, .data = data };
   gboolean is_done;

@@ -37,9 +37,9 @@ build_filter (void)
 static gboolean
 run (const char *const *argv, char **output, GError **error)
 {
-  g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   g_autofree char *filter = build_filter ();
-  g_auto(GStrv) command = NULL;
+  g_auto (GStrv) command = NULL;
 
   g_strv_builder_add_many (builder, "lvm", argv[0], "--config", filter, NULL);
   g_strv_builder_addv (builder, (const char **) argv + 1);
@@ -96,7 +96,7 @@ volume_lvm_run (const char *const *argv, GError **error)
 GPtrArray *
 volume_lvm_report (const char *command, const char *columns, GError **error)
 {
-  g_auto(GStrv) names = g_strsplit (columns, ",", -1), lines = NULL;
+  g_auto (GStrv) names = g_strsplit (columns, ",", -1), lines = NULL;
   g_autofree char *printed = NULL;
   GPtrArray *rows;
 
@@ -108,7 +108,7 @@ volume_lvm_report (const char *command, const char *columns, GError **error)
   lines = g_strsplit (printed, "\n", -1);
   for (guint i = 0; lines[i] != NULL; i++)
     {
-      g_auto(GStrv) row = g_strsplit (g_strstrip (lines[i]), "|", -1);
+      g_auto (GStrv) row = g_strsplit (g_strstrip (lines[i]), "|", -1);
 
       if (g_strv_length (row) == g_strv_length (names))
         g_ptr_array_add (rows, g_steal_pointer (&row));
@@ -119,13 +119,13 @@ volume_lvm_report (const char *command, const char *columns, GError **error)
 GPtrArray *
 volume_lvm_list (GError **error)
 {
-  g_autoptr(GPtrArray) rows = volume_lvm_report ("lvs", COLUMNS, error);
+  g_autoptr (GPtrArray) rows = volume_lvm_report ("lvs", COLUMNS, error);
   GPtrArray *list = rows != NULL ? g_ptr_array_new_with_free_func (stored_free) : NULL;
 
   for (guint i = 0; rows != NULL && i < rows->len; i++)
     {
       char **row = rows->pdata[i];
-      g_auto(GStrv) tags = g_strsplit (row[COLUMN_TAGS], ",", -1);
+      g_auto (GStrv) tags = g_strsplit (row[COLUMN_TAGS], ",", -1);
       VolumeStored *stored;
 
       if (*get_tag (tags, VOLUME_TAG_ID) == '\0')

@@ -24,7 +24,7 @@
 static char *
 build_base (const char *path)
 {
-  g_autoptr(MountEntry) entry = mount_table_find_target (path);
+  g_autoptr (MountEntry) entry = mount_table_find_target (path);
   g_autofree char *parent = g_path_get_dirname (path);
   struct stat own, above;
   gboolean is_inside =
@@ -66,7 +66,7 @@ move_entry (int from, int to, const char *name)
 static gboolean
 move_entries (const char *path, const char *kept, GError **error)
 {
-  g_autoptr(GDir) entries = g_dir_open (path, 0, NULL);
+  g_autoptr (GDir) entries = g_dir_open (path, 0, NULL);
   int from = open (path, OPEN_DIRECTORY), to = open (kept, OPEN_DIRECTORY);
   gboolean is_done = entries != NULL && from >= 0 && to >= 0 && fchown (to, 0, 0) == 0 && fchmod (to, 0700) == 0;
   const char *name;
@@ -127,13 +127,13 @@ volume_originals_are_retired (const char *path, guint64 serial)
 gboolean
 volume_originals_check_unused (const char *path, GError **error)
 {
-  g_autoptr(GArray) users = mount_users_list_covered (path, TRUE);
+  g_autoptr (GArray) users = mount_users_list_covered (path, TRUE);
   g_autofree char *names = mount_users_describe (users);
 
   return users->len == 0
          || volume_fail (error, CLUSTER_ERROR_BUSY,
-                         _("'%s' is still in use by %s; stop these processes, or add their service to the group"),
-                            path, names);
+                         _ ("'%s' is still in use by %s; stop these processes, or add their service to the group"),
+                         path, names);
 }
 
 gboolean
@@ -158,7 +158,7 @@ volume_originals_retire (const VolumeSite *site, const char *path, guint64 seria
       if (rename (partial, kept) != 0)
         return volume_fail_on_path (error, kept);
       cluster_resource_log (site->resource, G_LOG_LEVEL_MESSAGE,
-                            _("this node's original files of '%s' are kept in '%s'"), path, kept);
+                            _ ("this node's original files of '%s' are kept in '%s'"), path, kept);
     }
   return write_note (site, path, serial, kept, error);
 }

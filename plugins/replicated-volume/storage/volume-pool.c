@@ -70,7 +70,7 @@ format_bytes (guint64 size)
 static gboolean
 read_group (Pool *self, const char *name, GError **error)
 {
-  g_autoptr(GPtrArray) rows = volume_lvm_report ("vgs", "vg_name,vg_free,vg_attr,vg_extent_size", error);
+  g_autoptr (GPtrArray) rows = volume_lvm_report ("vgs", "vg_name,vg_free,vg_attr,vg_extent_size", error);
 
   for (guint i = 0; rows != NULL && i < rows->len; i++)
     {
@@ -81,8 +81,8 @@ read_group (Pool *self, const char *name, GError **error)
       if (!g_pattern_match_simple ("w?--?-*", row[2]))
         return volume_fail (
           error, CLUSTER_ERROR_INVALID_STATE,
-          _("the volume group '%s' is read-only, exported or shared, or lacks a disk; for details, run: vgs %s"), name,
-             name);
+          _ ("the volume group '%s' is read-only, exported or shared, or lacks a disk; for details, run: vgs %s"), name,
+          name);
       self->group = g_strdup (name);
       self->extent = MAX (g_ascii_strtoull (row[3], NULL, 10), 1);
       self->free_bytes = g_ascii_strtoull (row[1], NULL, 10);
@@ -91,7 +91,7 @@ read_group (Pool *self, const char *name, GError **error)
   return rows != NULL
          && volume_fail (
            error, CLUSTER_ERROR_INVALID_ARGUMENT,
-           _("this node has no volume group '%s'; name one that vgs lists, or the path of an empty disk"), name);
+           _ ("this node has no volume group '%s'; name one that vgs lists, or the path of an empty disk"), name);
 }
 
 static gboolean
@@ -106,7 +106,7 @@ is_same_disk (const char *one, const char *other)
 static gboolean
 read_disk (Pool *self, const char *path, GError **error)
 {
-  g_autoptr(GPtrArray) rows = volume_lvm_report ("pvs", "pv_name,pv_uuid,vg_name,pv_size", error);
+  g_autoptr (GPtrArray) rows = volume_lvm_report ("pvs", "pv_name,pv_uuid,vg_name,pv_size", error);
   guint64 size = 0;
 
   for (guint i = 0; rows != NULL && i < rows->len; i++)
@@ -120,8 +120,8 @@ read_disk (Pool *self, const char *path, GError **error)
         return read_group (self, row[2], error);
       if (*row[2] != '\0')
         return volume_fail (error, CLUSTER_ERROR_NOT_EMPTY,
-                            _("the disk '%s' belongs to the volume group '%s'; name that group to use its free space"),
-                               path, row[2]);
+                            _ ("the disk '%s' belongs to the volume group '%s'; name that group to use its free space"),
+                            path, row[2]);
       size = g_ascii_strtoull (row[3], NULL, 10);
     }
   if (rows == NULL || (!self->is_labeled && !volume_disk_check_empty (path, &size, error)))
@@ -140,8 +140,9 @@ check_room (const char *pool, guint64 available, guint64 needed, GError **error)
   return needed <= available
          || volume_fail (
            error, CLUSTER_ERROR_STORAGE_FULL,
-           _("the pool '%s' has %s free, which is %s too little; choose a smaller size, delete a kept volume, or add a disk with vgextend"),
-             pool, has, lacks);
+           _ (
+             "the pool '%s' has %s free, which is %s too little; choose a smaller size, delete a kept volume, or add a disk with vgextend"),
+           pool, has, lacks);
 }
 
 static gboolean
@@ -151,13 +152,13 @@ read_pool (Pool *self, const char *pool, const VolumeStored *stored, guint64 siz
     pool = stored->group;
   if (pool == NULL || *pool == '\0')
     return volume_fail (error, CLUSTER_ERROR_INVALID_STATE,
-                        _("this node has no pool for volumes; run: cluster volume pool NODE VOLUME-GROUP-OR-DISK"));
+                        _ ("this node has no pool for volumes; run: cluster volume pool NODE VOLUME-GROUP-OR-DISK"));
   if (!(*pool == '/' ? read_disk (self, pool, error) : read_group (self, pool, error)))
     return FALSE;
   if (size > 0 && stored != NULL && round_up (self, size) < stored->size
       && !volume_lvm_has_tag (stored, VOLUME_TAG_INCOMPLETE))
     return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT,
-                        _("a volume cannot shrink; choose a size of at least %uM"), (guint) (stored->size / MIB));
+                        _ ("a volume cannot shrink; choose a size of at least %uM"), (guint) (stored->size / MIB));
   return size == 0 || check_room (pool, self->free_bytes, measure (self, stored, size), error);
 }
 
@@ -178,14 +179,14 @@ create_volume (const VolumeSite *site, const char *pool_name, guint64 size, GErr
 {
   g_autofree char *name = g_strdup_printf ("cluster-%.24s-%06x", site->id, g_random_int () >> 8);
   g_autofree char *tag = g_strconcat (VOLUME_TAG_ID, site->id, NULL), *bytes = format_bytes (size);
-  g_auto(Pool) pool = { 0 };
+  g_auto (Pool) pool = { 0 };
 
   if (!read_pool (&pool, pool_name, NULL, size, error)
       || (pool.group == NULL && !create_group (&pool, pool_name, error)))
     return FALSE;
   /* LVM reserves several names with an underscore. */
   g_strdelimit (name, "_", '-');
-  cluster_resource_log (site->resource, G_LOG_LEVEL_MESSAGE, _("creating the logical volume %s/%s"), pool.group, name);
+  cluster_resource_log (site->resource, G_LOG_LEVEL_MESSAGE, _ ("creating the logical volume %s/%s"), pool.group, name);
   return volume_lvm_run (VOLUME_ARGV (LVCREATE, bytes, "--name", name, "--addtag", tag, "--addtag", VOLUME_TAG_BLANK,
                                       "--addtag", VOLUME_TAG_INCOMPLETE, pool.group),
                          error);
@@ -199,7 +200,7 @@ create_metadata (const VolumeStored *stored, GError **error)
 
   if (!volume_lvm_has_tag (stored, VOLUME_TAG_BLANK))
     return volume_fail (error, CLUSTER_ERROR_FAILED,
-                        _("'%s' was removed or renamed; restore it, or replace this copy"), stored->metadata_path);
+                        _ ("'%s' was removed or renamed; restore it, or replace this copy"), stored->metadata_path);
   return volume_lvm_run (VOLUME_ARGV (LVCREATE, bytes, "--name", name, "--addtag", VOLUME_TAG_METADATA, stored->group),
                          error);
 }
@@ -220,7 +221,7 @@ require (const VolumeSite *site, GPtrArray *list, GError **error)
 
   if (list != NULL && stored == NULL)
     volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
-                 _("this node has no copy of the volume; check the disks of its pool"));
+                 _ ("this node has no copy of the volume; check the disks of its pool"));
   return stored;
 }
 
@@ -245,7 +246,7 @@ activate (const VolumeStored *stored, GError **error)
 static gboolean
 remove_tag (const VolumeSite *site, const char *tag, GError **error)
 {
-  g_autoptr(GPtrArray) list = volume_lvm_list (error);
+  g_autoptr (GPtrArray) list = volume_lvm_list (error);
   const VolumeStored *stored = require (site, list, error);
 
   return stored != NULL
@@ -275,8 +276,8 @@ volume_pool_parse_size (const char *text, guint64 *size, GError **error)
     }
   if (bytes < SIZE_MIN_BYTES || bytes > SIZE_MAX_BYTES)
     return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT,
-                        _("'%.64s' is not a size from 32M to 1024T; use a value such as 20G"),
-                           text != NULL ? text : "");
+                        _ ("'%.64s' is not a size from 32M to 1024T; use a value such as 20G"),
+                        text != NULL ? text : "");
   *size = (guint64) bytes / MIB * MIB;
   return TRUE;
 }
@@ -284,7 +285,7 @@ volume_pool_parse_size (const char *text, guint64 *size, GError **error)
 VolumeBacking *
 volume_pool_find (const VolumeSite *site, GError **error)
 {
-  g_autoptr(GPtrArray) list = volume_lvm_list (error);
+  g_autoptr (GPtrArray) list = volume_lvm_list (error);
   const VolumeStored *stored = require (site, list, error);
 
   return stored != NULL ? activate (stored, error) : NULL;
@@ -293,8 +294,8 @@ volume_pool_find (const VolumeSite *site, GError **error)
 VolumeBacking *
 volume_pool_provide (const VolumeSite *site, const char *pool, guint64 size, GError **error)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&creation_lock);
-  g_autoptr(GPtrArray) list = volume_lvm_list (error);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&creation_lock);
+  g_autoptr (GPtrArray) list = volume_lvm_list (error);
   const VolumeStored *stored = require (site, list, NULL);
 
   if (stored != NULL)
@@ -317,9 +318,9 @@ volume_pool_mark_imported (const VolumeSite *site, GError **error)
 gboolean
 volume_pool_extend (const VolumeSite *site, guint64 size, GError **error)
 {
-  g_autoptr(GPtrArray) list = volume_lvm_list (error);
+  g_autoptr (GPtrArray) list = volume_lvm_list (error);
   const VolumeStored *stored = require (site, list, error);
-  g_auto(Pool) pool = { 0 };
+  g_auto (Pool) pool = { 0 };
 
   if (stored == NULL || stored->size >= size)
     return stored != NULL;
@@ -332,10 +333,10 @@ volume_pool_extend (const VolumeSite *site, guint64 size, GError **error)
 gboolean
 volume_pool_replace (const VolumeSite *site, const char *pool_name, guint64 size, GError **error)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&creation_lock);
-  g_autoptr(GPtrArray) list = volume_lvm_list (error);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&creation_lock);
+  g_autoptr (GPtrArray) list = volume_lvm_list (error);
   VolumeStored *stored = require (site, list, NULL);
-  g_auto(Pool) pool = { 0 };
+  g_auto (Pool) pool = { 0 };
 
   if (list == NULL || !read_pool (&pool, pool_name, NULL, 0, error))
     return FALSE;
@@ -355,8 +356,8 @@ volume_pool_replace (const VolumeSite *site, const char *pool_name, guint64 size
 gboolean
 volume_pool_check (const char *pool, const char *id, guint64 size, guint64 *free_bytes, GError **error)
 {
-  g_autoptr(GPtrArray) list = volume_lvm_list (error);
-  g_auto(Pool) found = { 0 };
+  g_autoptr (GPtrArray) list = volume_lvm_list (error);
+  g_auto (Pool) found = { 0 };
   gboolean is_usable = list != NULL && read_pool (&found, pool, volume_lvm_pick (list, id), size, error);
 
   *free_bytes = found.free_bytes;

@@ -48,22 +48,23 @@ static gboolean
 check_directory (const char *path, const char *id, GError **error)
 {
   g_autofree char *successor = volume_originals_dup_successor (path);
-  g_autoptr(GPtrArray) list = successor != NULL && !g_str_equal (successor, id) ? volume_lvm_list (NULL) : NULL;
-  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  g_autoptr (GPtrArray) list = successor != NULL && !g_str_equal (successor, id) ? volume_lvm_list (NULL) : NULL;
+  g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
   const VolumeStored *stored = list != NULL ? volume_lvm_pick (list, successor) : NULL;
 
   if (stored != NULL)
     return volume_fail (
       error, CLUSTER_ERROR_EXISTS,
-      _("the data of '%s' is on the volume '%s' (%s); delete that volume, or copy the data back and remove the file %s"),
-        path, stored->id, stored->path, VOLUME_ORIGINALS_NOTE);
+      _ (
+        "the data of '%s' is on the volume '%s' (%s); delete that volume, or copy the data back and remove the file %s"),
+      path, stored->id, stored->path, VOLUME_ORIGINALS_NOTE);
   for (guint i = 0; i < table->len; i++)
     {
       const MountEntry *entry = table->pdata[i];
 
       if (entry->source != NULL && g_str_has_prefix (entry->source, VOLUME_GUARD_PREFIX)
           && mount_path_is_within (path, entry->target))
-        return volume_fail (error, CLUSTER_ERROR_EXISTS, _("another volume is mounted on '%s'"), entry->target);
+        return volume_fail (error, CLUSTER_ERROR_EXISTS, _ ("another volume is mounted on '%s'"), entry->target);
     }
   return volume_directories_check_plain (path, error) && volume_accounts_check_logins (path, error);
 }
@@ -72,7 +73,7 @@ check_directory (const char *path, const char *id, GError **error)
 static void
 add_services (const char *path, GVariantBuilder *services)
 {
-  g_autoptr(GArray) users = mount_users_list_covered (path, TRUE);
+  g_autoptr (GArray) users = mount_users_list_covered (path, TRUE);
 
   for (guint i = 0; i < users->len; i++)
     {
@@ -87,12 +88,12 @@ add_services (const char *path, GVariantBuilder *services)
 static void
 check_data (GVariant *input, guint64 size, GVariantBuilder *problems, GVariantDict *reply)
 {
-  g_autoptr(GHashTable) users = g_hash_table_new (NULL, NULL), groups = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) users = g_hash_table_new (NULL, NULL), groups = g_hash_table_new (NULL, NULL);
   VolumeSurvey survey = { .users = users, .groups = groups, .deadline = g_get_monotonic_time () + SURVEY_US };
   GVariantBuilder services = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
   g_autofree const char **listed = NULL;
-  g_autoptr(GPtrArray) directories = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GPtrArray) directories = NULL;
+  g_autoptr (GError) error = NULL;
   gboolean is_source = FALSE;
 
   g_variant_lookup (input, "Directories", "^a&s", &listed);
@@ -121,7 +122,7 @@ static void
 check_link (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
 {
   const char *network = get_string (input, "Network"), *peer = get_string (input, "peer");
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   g_autofree char *address = *network != '\0' ? volume_subnet_find_address (network, NULL, &error) : NULL;
   guint32 port;
 
@@ -136,8 +137,8 @@ check_link (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
 static guint64
 check_pool (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
 {
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) owners = g_variant_lookup_value (input, "owners", G_VARIANT_TYPE (VOLUME_OWNERS_TYPE));
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) owners = g_variant_lookup_value (input, "owners", G_VARIANT_TYPE (VOLUME_OWNERS_TYPE));
   guint64 free_bytes = 0, size = 0;
   gboolean is_replacement = FALSE; /* the space of a stored copy does not count, because that is kept */
 
@@ -162,27 +163,27 @@ check_pool (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
 static gboolean
 check_stored (const char *id, gboolean is_kept, GError **error)
 {
-  g_autoptr(GPtrArray) list = volume_lvm_list (NULL);
+  g_autoptr (GPtrArray) list = volume_lvm_list (NULL);
   const VolumeStored *stored = list != NULL ? volume_lvm_pick (list, id) : NULL;
 
   if (stored == NULL || volume_lvm_has_tag (stored, VOLUME_TAG_INCOMPLETE))
     return TRUE;
   if (!is_kept)
     return volume_fail (error, CLUSTER_ERROR_EXISTS,
-                        _("%s has the data of an earlier volume '%s', of which the cluster has no record; choose "
-                          "another name for the group, or destroy that data with: cluster volume delete %s"),
-                           stored->path, id, id);
+                        _ ("%s has the data of an earlier volume '%s', of which the cluster has no record; choose "
+                           "another name for the group, or destroy that data with: cluster volume delete %s"),
+                        stored->path, id, id);
   return !stored->is_open
          || volume_fail (error, CLUSTER_ERROR_BUSY,
-                         _("the kept volume is in use outside the cluster; disable its servers and "
-                           "cluster-volume-%s.service, and reboot that node"),
-                            id);
+                         _ ("the kept volume is in use outside the cluster; disable its servers and "
+                            "cluster-volume-%s.service, and reboot that node"),
+                         id);
 }
 
 static void
 check_create (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   gboolean is_kept = FALSE;
 
   g_variant_lookup (input, "is-kept", "b", &is_kept);
@@ -195,7 +196,7 @@ static void
 validate (GVariant *input, GVariantBuilder *problems)
 {
   g_autofree const char **directories = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   volume_pool_parse_size (get_string (input, "Size"), &(guint64){ 0 }, &error);
   add_problem (problems, "Size", &error);
@@ -208,8 +209,8 @@ static gboolean
 list_stored (GVariantDict *reply, GError **error)
 {
   g_autofree char *program = g_find_program_in_path ("lvm");
-  g_autoptr(GPtrArray) list = program != NULL ? volume_lvm_list (error) : g_ptr_array_new ();
-  g_autoptr(GVariantBuilder) volumes = g_variant_builder_new (G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr (GPtrArray) list = program != NULL ? volume_lvm_list (error) : g_ptr_array_new ();
+  g_autoptr (GVariantBuilder) volumes = g_variant_builder_new (G_VARIANT_TYPE ("aa{sv}"));
 
   for (guint i = 0; list != NULL && i < list->len; i++)
     {
@@ -227,7 +228,7 @@ list_stored (GVariantDict *reply, GError **error)
 static gboolean
 delete_stored (const char *path, GError **error)
 {
-  g_autoptr(GPtrArray) list = volume_lvm_list (error);
+  g_autoptr (GPtrArray) list = volume_lvm_list (error);
 
   for (guint i = 0; list != NULL && i < list->len; i++)
     {
@@ -236,7 +237,7 @@ delete_stored (const char *path, GError **error)
       if (!g_str_equal (stored->path, path))
         continue;
       if (stored->is_open)
-        return volume_fail (error, CLUSTER_ERROR_BUSY, _("'%s' is in use, so it is not deleted"), path);
+        return volume_fail (error, CLUSTER_ERROR_BUSY, _ ("'%s' is in use, so it is not deleted"), path);
       if (volume_lvm_pick (list, stored->id) == stored)
         volume_hand_back_revoke (&(VolumeSite){ .id = stored->id });
       return volume_lvm_run (
@@ -244,7 +245,7 @@ delete_stored (const char *path, GError **error)
     }
   return list != NULL
          && volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
-                         _("'%s' is not a volume that the cluster has created on this node"), path);
+                         _ ("'%s' is not a volume that the cluster has created on this node"), path);
 }
 
 /* A node that lacks a copy needs room for one. */
@@ -252,7 +253,7 @@ static gboolean
 review_pool (ClusterResource *resource, const char *id, GError **error)
 {
   g_autofree char *text = cluster_resource_dup_string (resource, "Size"), *pool = NULL;
-  g_autoptr(GPtrArray) list = volume_lvm_list (error);
+  g_autoptr (GPtrArray) list = volume_lvm_list (error);
   guint64 size = 0;
 
   if (list == NULL || volume_lvm_pick (list, id) != NULL
@@ -264,7 +265,7 @@ review_pool (ClusterResource *resource, const char *id, GError **error)
 static gboolean
 review_directories (const char *const *listed, GError **error)
 {
-  g_autoptr(GPtrArray) directories = volume_directories_resolve (listed, error);
+  g_autoptr (GPtrArray) directories = volume_directories_resolve (listed, error);
 
   for (guint i = 0; directories != NULL && i < directories->len; i++)
     if (!volume_directories_check_plain (((VolumeDirectory *) directories->pdata[i])->path, error))
@@ -275,8 +276,8 @@ review_directories (const char *const *listed, GError **error)
 ClusterResourceResult
 volume_preflight_control (const char *verb, GVariant *input, GVariant **output, GError **error)
 {
-  g_autoptr(GVariantBuilder) problems = g_variant_builder_new (G_VARIANT_TYPE ("aa{sv}"));
-  g_autoptr(GVariantDict) reply = g_variant_dict_new (NULL);
+  g_autoptr (GVariantBuilder) problems = g_variant_builder_new (G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr (GVariantDict) reply = g_variant_dict_new (NULL);
   gboolean is_done = TRUE;
 
   if (g_str_equal (verb, "validate") || g_str_equal (verb, "check"))
@@ -301,12 +302,12 @@ volume_preflight_control (const char *verb, GVariant *input, GVariant **output, 
 void
 volume_preflight_review (ClusterResource *resource, const char *id, ClusterReview *review)
 {
-  g_auto(GStrv) directories = cluster_resource_dup_strv (resource, "Directories");
+  g_auto (GStrv) directories = cluster_resource_dup_strv (resource, "Directories");
   g_autofree char *path = volume_root_build_path (&(VolumeSite){ .id = id }, NULL, NULL);
   g_autofree char *group = g_shell_quote (cluster_resource_get_group_name (resource));
-  g_autoptr(MountEntry) root = mount_table_find_target (path);
+  g_autoptr (MountEntry) root = mount_table_find_target (path);
   struct statvfs info;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (!volume_preflight_check_software (&error)
       || (!cluster_review_is_running (review) && !review_pool (resource, id, &error))
@@ -315,7 +316,7 @@ volume_preflight_review (ClusterResource *resource, const char *id, ClusterRevie
   if (root != NULL && statvfs (path, &info) == 0
       && (info.f_bavail < info.f_blocks / 10 || info.f_favail < info.f_files / 10))
     cluster_review_add_warning (
-      review, _("the volume is over 90 %% full; delete files, or run: cluster volume grow %s SIZE"), group);
+      review, _ ("the volume is over 90 %% full; delete files, or run: cluster volume grow %s SIZE"), group);
   if (directories != NULL)
     volume_durability_review ((const char *const *) directories, review);
 }
@@ -328,7 +329,7 @@ volume_preflight_check_software (GError **error)
                                              { "modprobe", "kmod" },
                                              { "lvm", "lvm2" },
                                              { "rsync", "rsync" } };
-  g_autoptr(GString) missing = g_string_new (NULL);
+  g_autoptr (GString) missing = g_string_new (NULL);
 
   for (gsize i = 0; i < G_N_ELEMENTS (programs); i++)
     {
@@ -339,9 +340,9 @@ volume_preflight_check_software (GError **error)
     }
   if (missing->len > 0)
     return volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
-                        _("this node lacks programs that replicated volumes need; run: apt install%s"), missing->str);
+                        _ ("this node lacks programs that replicated volumes need; run: apt install%s"), missing->str);
   return g_file_test ("/proc/drbd", G_FILE_TEST_EXISTS)
          || volume_tool_run (VOLUME_ARGV ("modprobe", "--dry-run", "drbd"), MODPROBE_TIMEOUT_MS, NULL, NULL)
          || volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
-                         _("the running kernel has no module 'drbd'; boot a kernel that has it, such as Debian's"));
+                         _ ("the running kernel has no module 'drbd'; boot a kernel that has it, such as Debian's"));
 }

@@ -64,7 +64,7 @@ volume_root_measure (const VolumeSite *site, GError **error)
     close (fd);
   if (size > UNUSED_BYTES)
     return g_strdup_printf ("%" G_GINT64_FORMAT "K", (size - UNUSED_BYTES) / 1024);
-  volume_fail (error, CLUSTER_ERROR_FAILED, _("cannot read the size of '%s'"), site->device);
+  volume_fail (error, CLUSTER_ERROR_FAILED, _ ("cannot read the size of '%s'"), site->device);
   return NULL;
 }
 
@@ -85,8 +85,8 @@ volume_root_format (const VolumeSite *site, gboolean keeps_copy, GError **error)
     {
       if (strncmp (start + LABEL_OFFSET, label, LABEL_LENGTH) != 0)
         return volume_fail (error, CLUSTER_ERROR_NOT_EMPTY,
-                            _("'%s' has a file system that does not belong to this volume, so it is not formatted"),
-                               site->device);
+                            _ ("'%s' has a file system that does not belong to this volume, so it is not formatted"),
+                            site->device);
       if (!volume_tool_run (VOLUME_ARGV ("debugfs", "-c", "-R", "ls -p", site->device), LIST_TIMEOUT_MS, &entries,
                             error))
         return FALSE;
@@ -106,9 +106,9 @@ volume_root_format (const VolumeSite *site, gboolean keeps_copy, GError **error)
 gboolean
 volume_root_mount (const VolumeSite *site, GError **error)
 {
-  g_autoptr(MountOptions) options = build_options (site);
-  g_autoptr(MountEntry) entry = volume_root_find (site);
-  g_autoptr(MountEntry) other = mount_table_find_source (site->device);
+  g_autoptr (MountOptions) options = build_options (site);
+  g_autoptr (MountEntry) entry = volume_root_find (site);
+  g_autoptr (MountEntry) other = mount_table_find_source (site->device);
 
   if (entry != NULL)
     return TRUE;
@@ -121,15 +121,15 @@ volume_root_mount (const VolumeSite *site, GError **error)
 gboolean
 volume_root_unmount (const VolumeSite *site, gboolean is_final, GError **error)
 {
-  g_autoptr(MountOptions) options = build_options (site);
-  g_autoptr(MountEntry) root = volume_root_find (site);
-  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  g_autoptr (MountOptions) options = build_options (site);
+  g_autoptr (MountEntry) root = volume_root_find (site);
+  g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
 
   /* Unused bind mounts need no search for users. They cause no I/O while the root is mounted. */
   for (guint i = table->len; root != NULL && i-- > 0;)
     {
       const MountEntry *entry = table->pdata[i];
-      g_autoptr(MountEntry) top = entry->device == root->device && !g_str_equal (entry->root, "/")
+      g_autoptr (MountEntry) top = entry->device == root->device && !g_str_equal (entry->root, "/")
                                      ? mount_table_find_target (entry->target)
                                      : NULL;
 
@@ -155,7 +155,7 @@ MountEntry *
 volume_root_find (const VolumeSite *site)
 {
   g_autofree char *root = volume_root_build_path (site, NULL, NULL);
-  g_autoptr(MountEntry) entry = mount_table_find_target (root);
+  g_autoptr (MountEntry) entry = mount_table_find_target (root);
 
   return entry != NULL && entry->device == volume_root_get_device (site) ? g_steal_pointer (&entry) : NULL;
 }
@@ -173,7 +173,7 @@ GPtrArray *
 volume_root_list_keys (const VolumeSite *site, GError **error)
 {
   g_autofree char *path = volume_root_build_path (site, VOLUME_ROOT_DATA, NULL);
-  g_autoptr(GDir) entries = g_dir_open (path, 0, error);
+  g_autoptr (GDir) entries = g_dir_open (path, 0, error);
   GPtrArray *keys;
   const char *key;
 

@@ -15,7 +15,7 @@
 static char *
 format_if_within (struct sockaddr *native, GInetAddressMask *subnet)
 {
-  g_autoptr(GSocketAddress) address = NULL;
+  g_autoptr (GSocketAddress) address = NULL;
   GInetAddress *host;
 
   if (native == NULL || native->sa_family != g_inet_address_mask_get_family (subnet))
@@ -29,7 +29,7 @@ format_if_within (struct sockaddr *native, GInetAddressMask *subnet)
 char *
 volume_subnet_find_address (const char *network, const char *known, GError **error)
 {
-  g_autoptr(GInetAddressMask) subnet = g_inet_address_mask_new_from_string (network, NULL);
+  g_autoptr (GInetAddressMask) subnet = g_inet_address_mask_new_from_string (network, NULL);
   struct ifaddrs *list;
   char *best = NULL;
 
@@ -47,15 +47,15 @@ volume_subnet_find_address (const char *network, const char *known, GError **err
       freeifaddrs (list);
     }
   if (best == NULL)
-    volume_fail (error, CLUSTER_ERROR_NOT_FOUND, _("This node has no address in the volume's network %s"), network);
+    volume_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("This node has no address in the volume's network %s"), network);
   return best;
 }
 
 char *
 volume_subnet_find_source (const char *address)
 {
-  g_autoptr(GSocketAddress) peer = g_inet_socket_address_new_from_string (address, 1), source = NULL;
-  g_autoptr(GSocket) probe = NULL;
+  g_autoptr (GSocketAddress) peer = g_inet_socket_address_new_from_string (address, 1), source = NULL;
+  g_autoptr (GSocket) probe = NULL;
 
   if (peer != NULL)
     probe = g_socket_new (g_socket_address_get_family (peer), G_SOCKET_TYPE_DATAGRAM, G_SOCKET_PROTOCOL_UDP, NULL);
@@ -69,13 +69,13 @@ volume_subnet_find_source (const char *address)
 gboolean
 volume_subnet_check_port (const char *address, guint port, GError **error)
 {
-  g_autoptr(GSocketAddress) peer = g_inet_socket_address_new_from_string (address, port);
-  g_autoptr(GSocket) probe = NULL;
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GSocketAddress) peer = g_inet_socket_address_new_from_string (address, port);
+  g_autoptr (GSocket) probe = NULL;
+  g_autoptr (GError) problem = NULL;
   gboolean is_ipv6 = strchr (address, ':') != NULL;
 
   if (peer == NULL)
-    return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, _("'%.64s' is not an IP address"), address);
+    return volume_fail (error, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("'%.64s' is not an IP address"), address);
   probe = g_socket_new (g_socket_address_get_family (peer), G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_TCP, error);
   if (probe == NULL
       || !g_socket_set_option (probe, is_ipv6 ? IPPROTO_IPV6 : IPPROTO_IP, is_ipv6 ? IPV6_RECVERR : IP_RECVERR, 1,
@@ -88,6 +88,6 @@ volume_subnet_check_port (const char *address, guint port, GError **error)
     return TRUE;
   return volume_fail (
     error, CLUSTER_ERROR_FAILED,
-    _("cannot reach TCP port %u of %s, which replication needs; open it in the firewalls of both nodes"), port,
-       address);
+    _ ("cannot reach TCP port %u of %s, which replication needs; open it in the firewalls of both nodes"), port,
+    address);
 }

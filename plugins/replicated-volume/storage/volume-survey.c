@@ -23,7 +23,7 @@ static guint64
 make_stamp (const char *path, const struct stat *info)
 {
   const guint64 values[] = { info->st_ino, info->st_size, info->st_ctim.tv_sec, info->st_ctim.tv_nsec };
-  g_autoptr(GChecksum) checksum = g_checksum_new (G_CHECKSUM_SHA256);
+  g_autoptr (GChecksum) checksum = g_checksum_new (G_CHECKSUM_SHA256);
   guint64 digest[4];
 
   g_checksum_update (checksum, (const guchar *) values, sizeof values);
@@ -84,7 +84,7 @@ visit (VolumeSurvey *self, const char *parent, int fd, int copy, const char *nam
   note_owner (self, &info);
   self->n_inodes += S_ISDIR (info.st_mode) ? 1 : 1.0 / (double) MAX (info.st_nlink, 1);
   if (++self->n_entries % ENTRIES_PER_REPORT == 0 && self->site != NULL)
-    volume_tool_report (self->site, _("looking for changed files"));
+    volume_tool_report (self->site, _ ("looking for changed files"));
   if (S_ISDIR (info.st_mode))
     {
       int below = copy >= 0 ? openat (copy, name, OPEN_DIRECTORY) : -1;
@@ -99,8 +99,8 @@ visit (VolumeSurvey *self, const char *parent, int fd, int copy, const char *nam
     (MIN (info.st_blocks * 512, info.st_size) + BLOCK_BYTES - 1) / BLOCK_BYTES * BLOCK_BYTES / MAX (info.st_nlink, 1);
   if (self->refuses_writers && has_writer (fd, name))
     return volume_fail (error, CLUSTER_ERROR_BUSY,
-                        _("'%s' is still open for writing; stop the program, container or loop device that uses it"),
-                           path);
+                        _ ("'%s' is still open for writing; stop the program, container or loop device that uses it"),
+                        path);
   if (self->stamps != NULL && info.st_ctime < self->settled)
     g_array_append_val (self->stamps, stamp);
   return copy < 0 || is_copied (self, stamp) || unlinkat (copy, name, 0) == 0 || errno == ENOENT || errno == EISDIR
@@ -151,12 +151,12 @@ volume_survey_check_fit (const VolumeSurvey *self, guint64 bytes, guint64 inodes
 
   if (self->bytes > bytes)
     return volume_fail (error, CLUSTER_ERROR_STORAGE_FULL,
-                        _("the directories hold %s, but the volume has room for %s; choose a larger size"), needed,
-                           room);
+                        _ ("the directories hold %s, but the volume has room for %s; choose a larger size"), needed,
+                        room);
   return self->n_inodes <= (double) inodes
          || volume_fail (error, CLUSTER_ERROR_STORAGE_FULL,
-                         _("the directories hold %.0f files, but the volume has room for %.0f; choose a larger size"),
-                            self->n_inodes, (double) inodes);
+                         _ ("the directories hold %.0f files, but the volume has room for %.0f; choose a larger size"),
+                         self->n_inodes, (double) inodes);
 }
 
 int

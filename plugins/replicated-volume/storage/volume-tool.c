@@ -56,10 +56,10 @@ on_timeout (gpointer cancellable)
 static gboolean
 communicate (GSubprocess *process, guint timeout_ms, char **output, char **errors, GError **error)
 {
-  g_autoptr(GMainContext) context = g_main_context_new ();
-  g_autoptr(GCancellable) cancellable = g_cancellable_new ();
-  g_autoptr(GSource) timer = g_timeout_source_new (timeout_ms);
-  g_autoptr(GAsyncResult) result = NULL;
+  g_autoptr (GMainContext) context = g_main_context_new ();
+  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
+  g_autoptr (GSource) timer = g_timeout_source_new (timeout_ms);
+  g_autoptr (GAsyncResult) result = NULL;
 
   g_main_context_push_thread_default (context);
   g_source_set_callback (timer, on_timeout, cancellable, NULL);
@@ -70,15 +70,15 @@ communicate (GSubprocess *process, guint timeout_ms, char **output, char **error
   g_source_destroy (timer);
   g_main_context_pop_thread_default (context);
   if (g_cancellable_is_cancelled (cancellable))
-    return volume_fail (error, CLUSTER_ERROR_TIMED_OUT, _("no answer within %u s"), timeout_ms / 1000);
+    return volume_fail (error, CLUSTER_ERROR_TIMED_OUT, _ ("no answer within %u s"), timeout_ms / 1000);
   return g_subprocess_communicate_utf8_finish (process, result, output, errors, error);
 }
 
 gboolean
 volume_tool_run (const char *const *argv, guint timeout_ms, char **output, GError **error)
 {
-  g_autoptr(GSubprocess) process =
-               g_subprocess_newv (argv, G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE, error);
+  g_autoptr (GSubprocess) process =
+    g_subprocess_newv (argv, G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE, error);
   g_autofree char *errors = NULL;
 
   if (process == NULL)
@@ -111,9 +111,9 @@ volume_tool_follow (const VolumeSite *site,
                     int *status,
                     GError **error)
 {
-  g_autoptr(ClusterProcess) process = mount_tool_start (site->resource, argv, error);
-  g_autofree char *before = NULL, *message = g_strdup_printf (_("running %s"), argv[0]);
-  g_auto(MountToolResult) result = { 0 };
+  g_autoptr (ClusterProcess) process = mount_tool_start (site->resource, argv, error);
+  g_autofree char *before = NULL, *message = g_strdup_printf (_ ("running %s"), argv[0]);
+  g_auto (MountToolResult) result = { 0 };
 
   if (process == NULL)
     return FALSE;

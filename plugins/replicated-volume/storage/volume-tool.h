@@ -6,7 +6,7 @@
 
 G_BEGIN_DECLS
 
-#define VOLUME_ARGV(...) ((const char *const[]){ __VA_ARGS__, NULL })
+#define VOLUME_ARGV(...) ((const char *const[]) { __VA_ARGS__, NULL })
 
 /* Sets a CLUSTER_ERROR, and returns FALSE. */
 gboolean volume_fail (GError **error, int code, const char *format, ...) G_GNUC_PRINTF (3, 4);

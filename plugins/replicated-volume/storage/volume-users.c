@@ -68,7 +68,7 @@ answer (gpointer data)
 static Answer
 ask (Test test, const char *path, dev_t device)
 {
-  g_autoptr(GAsyncQueue) answers = g_async_queue_new ();
+  g_autoptr (GAsyncQueue) answers = g_async_queue_new ();
   Question question = { test, g_strdup (path), device, g_async_queue_ref (answers) };
 
   g_thread_unref (g_thread_new ("volume-users", answer, g_memdup2 (&question, sizeof question)));
@@ -113,13 +113,13 @@ shut_down (const char *path, dev_t device)
 static gboolean
 shut_down_anywhere (dev_t device, GError **error)
 {
-  g_auto(glob_t) processes = { 0 };
+  g_auto (glob_t) processes = { 0 };
 
   glob (MOUNT_OWN_PROCESS, 0, NULL, &processes);
   glob ("/proc/[0-9]*", GLOB_APPEND, NULL, &processes);
   for (gsize i = 0; i < processes.gl_pathc; i++)
     {
-      g_autoptr(GPtrArray) table = mount_table_read (processes.gl_pathv[i]);
+      g_autoptr (GPtrArray) table = mount_table_read (processes.gl_pathv[i]);
 
       for (guint j = 0; j < table->len; j++)
         {
@@ -128,8 +128,8 @@ shut_down_anywhere (dev_t device, GError **error)
 
           if (entry->device == device && mount_table_get_cover (table, entry) == NULL)
             return ask (shut_down, path, device) == ANSWER_YES
-                   || volume_fail (error, CLUSTER_ERROR_FAILED,
-                                   _("cannot shut down the file system on '%s'"), entry->target);
+                   || volume_fail (error, CLUSTER_ERROR_FAILED, _ ("cannot shut down the file system on '%s'"),
+                                   entry->target);
         }
     }
   return TRUE;
@@ -151,7 +151,7 @@ uses_device (const char *task, dev_t device)
 {
   g_autofree char *directory = g_build_filename (task, "fd", NULL);
   g_autofree char *mapping = g_strdup_printf ("^\\S+ \\S+ \\S+ %02x:%02x ", major (device), minor (device));
-  g_autoptr(GDir) files = g_dir_open (directory, 0, NULL);
+  g_autoptr (GDir) files = g_dir_open (directory, 0, NULL);
   const char *name;
 
   while (files != NULL && (name = g_dir_read_name (files)) != NULL)
@@ -166,7 +166,7 @@ static Answer
 examine (pid_t pid, dev_t device)
 {
   g_autofree char *pattern = g_strdup_printf ("/proc/%d/task/*", (int) pid);
-  g_auto(glob_t) tasks = { 0 };
+  g_auto (glob_t) tasks = { 0 };
   Answer result = ANSWER_NO;
 
   glob (pattern, GLOB_NOSORT, NULL, &tasks);
@@ -190,7 +190,7 @@ examine (pid_t pid, dev_t device)
 static gboolean
 kill_round (dev_t device, GArray *killed)
 {
-  g_autoptr(GDir) processes = g_dir_open ("/proc", 0, NULL);
+  g_autoptr (GDir) processes = g_dir_open ("/proc", 0, NULL);
   gboolean is_complete = processes != NULL;
   const char *name;
 
@@ -214,7 +214,7 @@ kill_round (dev_t device, GArray *killed)
 static gboolean
 kill_users (const VolumeSite *site, dev_t device, GError **error)
 {
-  g_autoptr(GArray) killed = g_array_new (FALSE, FALSE, sizeof (pid_t));
+  g_autoptr (GArray) killed = g_array_new (FALSE, FALSE, sizeof (pid_t));
   g_autofree char *names = NULL;
   gboolean is_complete;
   guint n_rounds = 0, n_before;
@@ -228,9 +228,9 @@ kill_users (const VolumeSite *site, dev_t device, GError **error)
   names = mount_users_describe (killed);
   if (killed->len > 0)
     cluster_resource_log (site->resource, G_LOG_LEVEL_WARNING,
-                          _("killed the processes that used the suspended volume: %s"), names);
+                          _ ("killed the processes that used the suspended volume: %s"), names);
   return (is_complete && killed->len == n_before)
-         || volume_fail (error, CLUSTER_ERROR_BUSY, _("some processes may still use the suspended volume"));
+         || volume_fail (error, CLUSTER_ERROR_BUSY, _ ("some processes may still use the suspended volume"));
 }
 
 static gboolean
@@ -250,7 +250,7 @@ is_loop_on (const char *path, dev_t device)
 static char *
 find_loop (dev_t device)
 {
-  g_auto(glob_t) loops = { 0 };
+  g_auto (glob_t) loops = { 0 };
 
   glob ("/dev/loop[0-9]*", 0, NULL, &loops);
   for (gsize i = 0; i < loops.gl_pathc; i++)
@@ -263,8 +263,8 @@ find_loop (dev_t device)
 static char *
 find_stacked (dev_t device)
 {
-  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
-  g_auto(glob_t) stores = { 0 };
+  g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  g_auto (glob_t) stores = { 0 };
 
   glob ("/sys/kernel/config/target/core/fileio_*/*/", 0, NULL, &stores);
   for (guint i = 0; i < table->len; i++)
@@ -288,7 +288,7 @@ find_stacked (dev_t device)
 static char *
 find_file_server (void)
 {
-  g_auto(glob_t) processes = { 0 };
+  g_auto (glob_t) processes = { 0 };
 
   glob ("/proc/[0-9]*", GLOB_NOSORT, NULL, &processes);
   for (gsize i = 0; i < processes.gl_pathc; i++)
@@ -296,7 +296,7 @@ find_file_server (void)
          file_matches (processes.gl_pathv[i], "stat", "^\\d+ \\((nfsd|kworker.*\\+(ksmbd|nvmet).*)\\) [DR] 2 "); n++)
       {
         if (n == SERVER_SAMPLES)
-          return g_strdup (_("the kernel's file server"));
+          return g_strdup (_ ("the kernel's file server"));
         g_usleep (PAUSE_US);
       }
   return NULL;
@@ -322,6 +322,6 @@ volume_users_silence (const VolumeSite *site, GError **error)
   return user == NULL
          || volume_fail (
            error, CLUSTER_ERROR_BUSY,
-           _("%s could acknowledge writes that the other node lacks, so the volume stays suspended; reset this node"),
-              user);
+           _ ("%s could acknowledge writes that the other node lacks, so the volume stays suspended; reset this node"),
+           user);
 }

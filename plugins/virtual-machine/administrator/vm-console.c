@@ -19,7 +19,7 @@ matches (const char *pattern, const char *text)
 static char *
 dup_text (ClusterObject *object, const char *property)
 {
-  g_autoptr(GVariant) value = object != NULL ? cluster_object_get_value (object, property) : NULL;
+  g_autoptr (GVariant) value = object != NULL ? cluster_object_get_value (object, property) : NULL;
 
   return value != NULL ? g_variant_dup_string (value, NULL) : g_strdup ("");
 }
@@ -41,7 +41,7 @@ dup_address (ClusterObject *node)
 
   for (guint i = 0; i < g_list_model_get_n_items (interfaces); i++)
     {
-      g_autoptr(ClusterObject) interface = g_list_model_get_item (interfaces, i);
+      g_autoptr (ClusterObject) interface = g_list_model_get_item (interfaces, i);
       g_autofree char *address = dup_text (interface, "Address");
       g_autofree char *role = dup_text (get_linked (interface, "Network"), "Role");
 
@@ -105,7 +105,7 @@ vm_console_dup_uri (ClusterResourceObject *guest, const char *login, GError **er
   ClusterClient *client = cluster_object_get_client (CLUSTER_OBJECT (guest));
   ClusterObject *owner = CLUSTER_OBJECT (cluster_resource_object_get_owner (guest));
   ClusterObject *connected = get_linked (CLUSTER_OBJECT (cluster_client_get_cluster (client)), "LocalNode");
-  g_autoptr(GVariant) values = cluster_object_get_value (CLUSTER_OBJECT (guest), "PrivateProperties");
+  g_autoptr (GVariant) values = cluster_object_get_value (CLUSTER_OBJECT (guest), "PrivateProperties");
   g_autofree char *user = NULL, *connected_host = NULL, *host = NULL, *scheme = NULL;
   const char *hypervisor = "qemu:///system";
   int port;
@@ -115,7 +115,7 @@ vm_console_dup_uri (ClusterResourceObject *guest, const char *login, GError **er
   if (!matches ("[a-z]+:///(system)?$", hypervisor))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                   _("Consoles are not supported for the hypervisor “%s”."), hypervisor);
+                   _ ("Consoles are not supported for the hypervisor “%s”."), hypervisor);
       return NULL;
     }
   if (login == NULL && owner == connected)
@@ -124,8 +124,8 @@ vm_console_dup_uri (ClusterResourceObject *guest, const char *login, GError **er
   host = dup_host (owner, connected, connected_host);
   if (host == NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                   _("The address of node “%s” is unknown."), cluster_object_get_name (owner));
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("The address of node “%s” is unknown."),
+                   cluster_object_get_name (owner));
       return NULL;
     }
   scheme = g_strconcat (g_uri_peek_scheme (hypervisor), "+ssh", NULL);
@@ -148,10 +148,10 @@ vm_console_is_available (ClusterResourceObject *guest)
 gboolean
 vm_console_open (ClusterResourceObject *guest, GError **error)
 {
-  g_autoptr(GSubprocessLauncher) launcher = g_subprocess_launcher_new (G_SUBPROCESS_FLAGS_NONE);
-  g_autoptr(GVariant) figures = cluster_resource_object_dup_figures (guest, NULL);
+  g_autoptr (GSubprocessLauncher) launcher = g_subprocess_launcher_new (G_SUBPROCESS_FLAGS_NONE);
+  g_autoptr (GVariant) figures = cluster_resource_object_dup_figures (guest, NULL);
   g_autofree char *program = g_find_program_in_path ("virt-viewer"), *uri = NULL;
-  g_autoptr(GSubprocess) viewer = NULL;
+  g_autoptr (GSubprocess) viewer = NULL;
   ClusterRemote *remote;
   const char *uuid;
 
@@ -159,15 +159,15 @@ vm_console_open (ClusterResourceObject *guest, GError **error)
       || !g_uuid_string_is_valid (uuid))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                   _("“%s” has no console because it is not running or is only simulated."),
-                      cluster_object_get_name (CLUSTER_OBJECT (guest)));
+                   _ ("“%s” has no console because it is not running or is only simulated."),
+                   cluster_object_get_name (CLUSTER_OBJECT (guest)));
       return FALSE;
     }
   if (program == NULL)
     {
       g_set_error_literal (
         error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-        _("virt-viewer is not installed on this computer. Install it with: sudo apt install virt-viewer"));
+        _ ("virt-viewer is not installed on this computer. Install it with: sudo apt install virt-viewer"));
       return FALSE;
     }
   remote = cluster_client_get_remote (cluster_object_get_client (CLUSTER_OBJECT (guest)));

@@ -15,7 +15,7 @@ create_properties (ClusterAdminForm *form, GError **error)
   GtkWidget *group = adw_preferences_group_new ();
 
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (group),
-                             cluster_admin_chooser_new (form, "Domain", _("Choose a Guest")));
+                             cluster_admin_chooser_new (form, "Domain", _ ("Choose a Guest")));
   adw_preferences_group_add (ADW_PREFERENCES_GROUP (group), cluster_admin_check_new (form, "Domain"));
   return group;
 }
@@ -24,7 +24,7 @@ create_properties (ClusterAdminForm *form, GError **error)
 static char *
 describe (ClusterResourceObject *guest)
 {
-  g_autoptr(GVariant) figures = cluster_resource_object_dup_figures (guest, NULL);
+  g_autoptr (GVariant) figures = cluster_resource_object_dup_figures (guest, NULL);
   g_autofree char *memory = NULL;
   const char *name;
   guint64 memory_bytes;
@@ -52,14 +52,14 @@ changed_cb (ClusterResourceObject *guest, const char *property, GtkWidget *statu
 static void
 console_clicked_cb (GtkWidget *button, ClusterResourceObject *guest)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   GtkWidget *dialog;
 
   if (vm_console_open (guest, &error))
     return;
   dialog =
-    adw_message_dialog_new (GTK_WINDOW (gtk_widget_get_root (button)), _("Cannot Open the Console"), error->message);
-  adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (dialog), "close", _("_Close"));
+    adw_message_dialog_new (GTK_WINDOW (gtk_widget_get_root (button)), _ ("Cannot Open the Console"), error->message);
+  adw_message_dialog_add_response (ADW_MESSAGE_DIALOG (dialog), "close", _ ("_Close"));
   gtk_window_present (GTK_WINDOW (dialog));
 }
 
@@ -67,7 +67,7 @@ static GtkWidget *
 create_status (ClusterResourceObject *guest, GError **error)
 {
   GtkWidget *status = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 12);
-  GtkWidget *button = g_object_new (GTK_TYPE_BUTTON, "label", _("Open Console"), "valign", GTK_ALIGN_CENTER, NULL);
+  GtkWidget *button = g_object_new (GTK_TYPE_BUTTON, "label", _ ("Open Console"), "valign", GTK_ALIGN_CENTER, NULL);
 
   gtk_box_append (GTK_BOX (status),
                   g_object_new (GTK_TYPE_LABEL, "xalign", 0.0, "wrap", TRUE, "wrap-mode", PANGO_WRAP_WORD_CHAR,
@@ -83,14 +83,14 @@ create_status (ClusterResourceObject *guest, GError **error)
 static GPtrArray *
 list_guests (GListModel *selection)
 {
-  g_autoptr(ClusterObject) selected = g_list_model_get_item (selection, 0);
+  g_autoptr (ClusterObject) selected = g_list_model_get_item (selection, 0);
   ClusterClient *client = g_list_model_get_n_items (selection) == 1 ? cluster_object_get_client (selected) : NULL;
   GListModel *resources = client != NULL ? cluster_client_get_resources (client) : NULL;
   GPtrArray *guests = g_ptr_array_new ();
 
   for (guint i = 0; resources != NULL && i < g_list_model_get_n_items (resources); i++)
     {
-      g_autoptr(ClusterResourceObject) resource = g_list_model_get_item (resources, i);
+      g_autoptr (ClusterResourceObject) resource = g_list_model_get_item (resources, i);
 
       if ((CLUSTER_OBJECT (resource) == selected
            || CLUSTER_OBJECT (cluster_resource_object_get_group (resource)) == selected)
@@ -105,7 +105,7 @@ list_guests (GListModel *selection)
 static gboolean
 has_console (GListModel *selection)
 {
-  g_autoptr(GPtrArray) guests = list_guests (selection);
+  g_autoptr (GPtrArray) guests = list_guests (selection);
 
   return guests->len > 0;
 }
@@ -113,8 +113,8 @@ has_console (GListModel *selection)
 static void
 open_consoles (ClusterAdminRequest *request)
 {
-  g_autoptr(GPtrArray) guests = list_guests (cluster_admin_request_get_objects (request));
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GPtrArray) guests = list_guests (cluster_admin_request_get_objects (request));
+  g_autoptr (GError) error = NULL;
 
   for (guint i = 0; i < guests->len && error == NULL; i++)
     if (!vm_console_open (guests->pdata[i], &error))
@@ -141,7 +141,7 @@ cluster_admin_extension_startup (const char *type_name, guint abi_min, guint abi
     .actions = actions,
   };
 
-  actions[0].label = _("Open Console");
-  table.title = _("Virtual Machine");
+  actions[0].label = _ ("Open Console");
+  table.title = _ ("Virtual Machine");
   return &table;
 }

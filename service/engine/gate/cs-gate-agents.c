@@ -16,7 +16,7 @@
 static char *
 dup_parameter (GVariant *values, const char *wanted, const char *name)
 {
-  g_autoptr(GVariant) parameters = g_variant_lookup_value (values, "Parameters", G_VARIANT_TYPE ("a{ss}"));
+  g_autoptr (GVariant) parameters = g_variant_lookup_value (values, "Parameters", G_VARIANT_TYPE ("a{ss}"));
   const char *agent = "";
   char *value = NULL;
 
@@ -44,7 +44,7 @@ gboolean
 cs_gate_check_export (CsGate *gate, const CsKey *parts)
 {
   g_autofree char *object = cs_engine_key (CS_OBJECT_RESOURCE, parts->id, NULL);
-  g_autoptr(GVariant) values = cs_overlay_get_private (gate->after, object);
+  g_autoptr (GVariant) values = cs_overlay_get_private (gate->after, object);
   g_autofree char *fsid = dup_parameter (values, EXPORT_AGENT, "fsid");
   const char *group_id = cs_overlay_get_string (gate->after, object, "Group");
   CsGroup *group = fsid != NULL && group_id != NULL ? cs_model_get_group (gate->engine->model, group_id) : NULL;
@@ -53,14 +53,14 @@ cs_gate_check_export (CsGate *gate, const CsKey *parts)
     {
       CsResource *other = group->resources->pdata[i];
       g_autofree char *other_object = cs_engine_key (CS_OBJECT_RESOURCE, other->id, NULL);
-      g_autoptr(GVariant) other_values = cs_overlay_get_private (gate->after, other_object);
+      g_autoptr (GVariant) other_values = cs_overlay_get_private (gate->after, other_object);
 
       if (clashes (values, other_values))
         {
           g_set_error (
             &gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-            _("“%s” already has the fsid %s, so its NFS clients would get stale file handles. Choose another fsid"),
-               cs_resource_get_name (other), fsid);
+            _ ("“%s” already has the fsid %s, so its NFS clients would get stale file handles. Choose another fsid"),
+            cs_resource_get_name (other), fsid);
           return FALSE;
         }
     }
@@ -73,7 +73,7 @@ gboolean
 cs_gate_check_conversion (CsGate *gate, const CsKey *parts)
 {
   g_autofree char *object = cs_engine_key (CS_OBJECT_RESOURCE, parts->id, NULL);
-  g_autoptr(GVariant) own = cs_overlay_get_private (gate->after, object);
+  g_autoptr (GVariant) own = cs_overlay_get_private (gate->after, object);
   g_autofree char *file = dup_parameter (own, "heartbeat:VirtualDomain", "config");
   const char *group_id = cs_overlay_get_string (gate->after, object, "Group");
   CsGroup *group = file != NULL && group_id != NULL ? cs_model_get_group (gate->engine->model, group_id) : NULL;
@@ -82,15 +82,16 @@ cs_gate_check_conversion (CsGate *gate, const CsKey *parts)
     {
       CsResource *other = group->resources->pdata[i];
       g_autofree char *other_object = cs_engine_key (CS_OBJECT_RESOURCE, other->id, NULL);
-      g_autoptr(GVariant) values = cs_overlay_get_private (gate->after, other_object);
+      g_autoptr (GVariant) values = cs_overlay_get_private (gate->after, other_object);
       const char *other_file;
 
       if (g_variant_lookup (values, "ConfigFile", "&s", &other_file) && g_str_equal (file, other_file))
         {
           g_set_error (
             &gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-            _("“%s” controls this guest now. To return to the agent VirtualDomain, first take it offline and delete it"),
-              cs_resource_get_name (other));
+            _ (
+              "“%s” controls this guest now. To return to the agent VirtualDomain, first take it offline and delete it"),
+            cs_resource_get_name (other));
           return FALSE;
         }
     }

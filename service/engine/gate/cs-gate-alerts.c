@@ -13,7 +13,7 @@
 static void
 warn_of_filter (CsRequest *request, CsAlert *alert)
 {
-  g_autoptr(GPtrArray) warnings = cs_alert_list_filter_faults (alert);
+  g_autoptr (GPtrArray) warnings = cs_alert_list_filter_faults (alert);
 
   for (guint i = 0; i < warnings->len; i++)
     cs_request_add_warning (request, warnings->pdata[i]);
@@ -23,8 +23,8 @@ static gboolean
 check_alert_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
 {
   CsGate *gate = user_data;
-  g_autoptr(CsTree) after = cs_tree_new ();
-  g_autoptr(CsAlert) alert = NULL;
+  g_autoptr (CsTree) after = cs_tree_new ();
+  g_autoptr (CsAlert) alert = NULL;
   g_autofree char *prefix = NULL;
   guint property;
   CsKey parts;
@@ -35,7 +35,7 @@ check_alert_cb (const char *key, GVariant *value, guint64 revision, gpointer use
     {
       gate->key = g_strdup (key);
       g_set_error_literal (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                           _("An alert has no private properties. To pass values to its program, set Environment"));
+                           _ ("An alert has no private properties. To pass values to its program, set Environment"));
       return FALSE;
     }
   prefix = cs_key_sibling (key, &parts, "");
@@ -47,8 +47,8 @@ check_alert_cb (const char *key, GVariant *value, guint64 revision, gpointer use
   if (g_str_equal (parts.property, "Program")
       && strchr (cs_properties_get_string (&alert->properties, CS_ALERT_PROGRAM), ' ') != NULL)
     cs_request_add_warning (gate->request,
-                            _("An alert's Program takes no arguments, so its blanks are part of the path. "
-                                             "To pass values, set Recipient or Environment"));
+                            _ ("An alert's Program takes no arguments, so its blanks are part of the path. "
+                               "To pass values, set Recipient or Environment"));
   if (*cs_alert_get_name (alert) == '\0' || cs_alert_check (alert, &property, &gate->error))
     return TRUE;
   gate->key = cs_key_sibling (key, &parts, cs_alert_specs[property].name);

@@ -91,8 +91,8 @@ check_restructuring (CsGate *gate, CsTransaction *change, CsGroup *group)
     if (!is_at_rest (gate, group->resources->pdata[i]))
       return refuse (
         gate, CLUSTER_ERROR_INVALID_STATE, CS_OBJECT_GROUP, group->id, is_converted ? "Clone" : "PrimaryCount",
-        _("%s cannot change while group “%s” is online. Take it offline first: cluster group offline %s"),
-           is_converted ? "Clone" : "PrimaryCount", cs_group_get_name (group), CS_WORD (cs_group_get_name (group)));
+        _ ("%s cannot change while group “%s” is online. Take it offline first: cluster group offline %s"),
+        is_converted ? "Clone" : "PrimaryCount", cs_group_get_name (group), CS_WORD (cs_group_get_name (group)));
   cs_tree_lookup (gate->after->base, desired_key, &revision);
   cs_transaction_add_condition (change, CS_CONDITION_REVISION, desired_key, NULL, revision);
   cs_runtime_clear_parts (change, gate->after->base, group->id);
@@ -112,26 +112,26 @@ check_group (CsGate *gate, CsTransaction *change, const char *id)
     return TRUE;
   if (!is_clone (gate, id) && instances + primaries > 0)
     return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, CS_OBJECT_GROUP, id, property,
-                   _("%s applies only to clones. Set Clone=yes for group “%s” as well"), property, name);
+                   _ ("%s applies only to clones. Set Clone=yes for group “%s” as well"), property, name);
   if (instances > 0 && primaries > instances)
     return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, CS_OBJECT_GROUP, id, property,
-                   _("Group “%s” cannot have more primaries (%u) than instances (%u)"), name, primaries, instances);
+                   _ ("Group “%s” cannot have more primaries (%u) than instances (%u)"), name, primaries, instances);
   return group == NULL || check_restructuring (gate, change, group);
 }
 
 static gboolean
 check_providers (CsGate *gate, const char *id, const char *name)
 {
-  g_autoptr(CsExpression) expression =
-               cs_expression_parse (get_text (gate, CS_OBJECT_RESOURCE, id, CS_RESOURCE_DEPENDENCY_EXPRESSION), NULL);
-  g_autoptr(GPtrArray) providers = expression != NULL ? cs_expression_get_ids (expression) : NULL;
+  g_autoptr (CsExpression) expression =
+    cs_expression_parse (get_text (gate, CS_OBJECT_RESOURCE, id, CS_RESOURCE_DEPENDENCY_EXPRESSION), NULL);
+  g_autoptr (GPtrArray) providers = expression != NULL ? cs_expression_get_ids (expression) : NULL;
 
   for (guint i = 0; providers != NULL && i < providers->len; i++)
     if (is_primary_only (gate, providers->pdata[i]))
       return refuse (
         gate, CLUSTER_ERROR_INVALID_ARGUMENT, CS_OBJECT_RESOURCE, id, "DependencyExpression",
-        _("“%s” runs on every instance, so it cannot depend on “%s”, which runs only on a primary (PrimaryOnly)"),
-           name, get_text (gate, CS_OBJECT_RESOURCE, providers->pdata[i], CS_RESOURCE_NAME));
+        _ ("“%s” runs on every instance, so it cannot depend on “%s”, which runs only on a primary (PrimaryOnly)"),
+        name, get_text (gate, CS_OBJECT_RESOURCE, providers->pdata[i], CS_RESOURCE_NAME));
   return TRUE;
 }
 
@@ -156,7 +156,7 @@ check_new_volume (CsGate *gate, const char *id)
   const CsResourceType *type = name != NULL ? cs_model_get_type_by_name (gate->engine->model, name) : NULL;
 
   return type == NULL || type->traits == NULL || !g_hash_table_contains (type->traits, CS_TRAIT_DIRECTORIES)
-         || cs_level_require (gate->engine->model, CS_LEVEL_6, _("A replicated volume"), &gate->error);
+         || cs_level_require (gate->engine->model, CS_LEVEL_6, _ ("A replicated volume"), &gate->error);
 }
 
 static gboolean
@@ -170,18 +170,19 @@ check_resource (CsGate *gate, const char *id)
     return TRUE;
   if (is_primary_only (gate, id) && get_primary_count (gate, group) == 0)
     return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, CS_OBJECT_RESOURCE, id, "PrimaryOnly",
-                   _("“%s” cannot be PrimaryOnly, because its group is not a clone with primaries"), name);
+                   _ ("“%s” cannot be PrimaryOnly, because its group is not a clone with primaries"), name);
   if (resource != NULL && changes_parts (gate, resource, group) && !is_at_rest (gate, resource))
     return refuse (
       gate, CLUSTER_ERROR_INVALID_STATE, CS_OBJECT_RESOURCE, id, "Name",
-      _("The place of “%s” in a clone cannot change while it is online. Take it offline first: cluster resource offline %s"),
-        name, CS_WORD (name));
+      _ (
+        "The place of “%s” in a clone cannot change while it is online. Take it offline first: cluster resource offline %s"),
+      name, CS_WORD (name));
   if (resource == NULL && !check_new_volume (gate, id))
     return FALSE;
   if (!is_clone (gate, group))
     return TRUE;
   if (g_variant_n_children (get (gate, CS_OBJECT_RESOURCE, id, CS_RESOURCE_CHECKPOINTS)) > 0
-      && !cs_level_require (gate->engine->model, CS_LEVEL_5, _("Checkpoints in a clone"), &gate->error))
+      && !cs_level_require (gate->engine->model, CS_LEVEL_5, _ ("Checkpoints in a clone"), &gate->error))
     return FALSE;
   return is_primary_only (gate, id) || check_providers (gate, id, name);
 }
@@ -198,8 +199,9 @@ check_resource_rename (CsGate *gate, CsResource *resource)
     return TRUE;
   return refuse (
     gate, CLUSTER_ERROR_INVALID_STATE, CS_OBJECT_RESOURCE, resource->id, "Name",
-    _("“%s” is promotable, so it cannot be renamed while it is online. Take it offline first: cluster group offline %s"),
-      name, CS_WORD (cs_group_get_name (resource->group)));
+    _ (
+      "“%s” is promotable, so it cannot be renamed while it is online. Take it offline first: cluster group offline %s"),
+    name, CS_WORD (cs_group_get_name (resource->group)));
 }
 
 static gboolean
@@ -219,8 +221,8 @@ check_node_rename (CsGate *gate, CsNode *node)
         if (!is_at_rest (gate, clone->resources->pdata[j]))
           return refuse (
             gate, CLUSTER_ERROR_INVALID_STATE, CS_OBJECT_NODE, node->id, "Name",
-            _("Node “%s” runs an instance of “%s”, so it cannot be renamed. Drain it first: cluster node drain %s"),
-               name, cs_group_get_name (clone), CS_WORD (name));
+            _ ("Node “%s” runs an instance of “%s”, so it cannot be renamed. Drain it first: cluster node drain %s"),
+            name, cs_group_get_name (clone), CS_WORD (name));
     }
   return TRUE;
 }
@@ -260,13 +262,15 @@ check_safety (CsGate *gate, const char *id)
       if (status->phase == CS_INSTANCE_UNKNOWN)
         return refuse (
           gate, CLUSTER_ERROR_INVALID_STATE, CS_OBJECT_RESOURCE, id, "SafeWithoutFencing",
-          _("Node “%s” has not reported which version runs “%s”, so that resource still needs fencing. Try again when the node is up, or known to be down"),
-            node, name);
+          _ (
+            "Node “%s” has not reported which version runs “%s”, so that resource still needs fencing. Try again when the node is up, or known to be down"),
+          node, name);
       if (status->has_old_monitor)
         return refuse (
           gate, CLUSTER_ERROR_INVALID_STATE, CS_OBJECT_RESOURCE, id, "SafeWithoutFencing",
-          _("“%s” has run on node “%s” since before the upgrade, so it still needs fencing. Restart it first: cluster resource restart %s"),
-            name, node, CS_WORD (name));
+          _ (
+            "“%s” has run on node “%s” since before the upgrade, so it still needs fencing. Restart it first: cluster resource restart %s"),
+          name, node, CS_WORD (name));
     }
   return TRUE;
 }
@@ -330,7 +334,7 @@ check_limit (CsGate *gate, int added)
     count += ((CsGroup *) clones->pdata[i])->resources->len;
   if (added > 0 && count > CS_LIMIT_CLONED_RESOURCES)
     g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("All clones together can have at most %d resources"), CS_LIMIT_CLONED_RESOURCES);
+                 _ ("All clones together can have at most %d resources"), CS_LIMIT_CLONED_RESOURCES);
   return gate->error == NULL;
 }
 
@@ -344,7 +348,7 @@ compare_ids (gconstpointer a, gconstpointer b, gpointer user_data)
 gboolean
 cs_gate_check_clones (CsGate *gate, CsTransaction *change)
 {
-  g_autoptr(GTree) groups = g_tree_new_full (compare_ids, NULL, g_free, NULL),
+  g_autoptr (GTree) groups = g_tree_new_full (compare_ids, NULL, g_free, NULL),
                     resources = g_tree_new_full (compare_ids, NULL, g_free, NULL);
   Changed changed = { gate, groups, resources };
   int added = 0;

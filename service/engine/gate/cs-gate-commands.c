@@ -15,13 +15,14 @@
 static gboolean
 check_quotes (const char *name, const char *command, GError **error)
 {
-  g_autoptr(GError) cause = NULL;
+  g_autoptr (GError) cause = NULL;
 
   if (*command == '\0' || g_shell_parse_argv (command, NULL, NULL, &cause))
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               cause->code == G_SHELL_ERROR_EMPTY_STRING ? _("%s has no program. To remove it, set it to nothing")
-                                                         : _("%s has an unmatched quote"), name);
+               cause->code == G_SHELL_ERROR_EMPTY_STRING ? _ ("%s has no program. To remove it, set it to nothing")
+                                                         : _ ("%s has an unmatched quote"),
+               name);
   return FALSE;
 }
 
@@ -33,7 +34,7 @@ warn_of_pattern (CsGate *gate, const char *name, const char *command)
 
   if (!g_regex_match_simple ("^[^'\"]*\\s/[^\\s'\"\\\\*]*+\\*", command, 0, 0))
     return;
-  warning = g_strdup_printf (_("%s is run without a shell, so “*” is not expanded to file names"), name);
+  warning = g_strdup_printf (_ ("%s is run without a shell, so “*” is not expanded to file names"), name);
   cs_request_add_warning (gate->request, warning);
 }
 
@@ -62,7 +63,7 @@ cs_gate_check_command (CsGate *gate, const char *key, const CsKey *parts, GVaria
   g_autofree char *object = g_strndup (key, parts->object_length);
   GVariant *stored = cs_tree_lookup (gate->after->base, key, NULL);
   const char *type_name, *text;
-  g_autoptr(CsHealthUrl) url = NULL;
+  g_autoptr (CsHealthUrl) url = NULL;
 
   if (parts->kind != CS_OBJECT_RESOURCE || gate->source == CS_GATE_RESTORE || gate->source == CS_GATE_UNDO
       || !g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) || (stored != NULL && g_variant_equal (stored, value)))

@@ -51,11 +51,11 @@ static const struct
   gboolean (*is_valid) (const char *entry);
   const char *advice;
 } lists[] = {
-  { "ConfigurationPaths", is_path, N_("Use the absolute path of a file or directory, or unit:NAME") },
-    { "Packages", is_word, N_("Use the name of one package for each entry") },
-      { "Users", is_user, N_("Use USER, @GROUP, unit:NAME or samba:") },
-        { "AcceptedDifferences", is_name, N_("Use a path, package:NAME, user:NAME or group:NAME") },
-      };
+  { "ConfigurationPaths", is_path, N_ ("Use the absolute path of a file or directory, or unit:NAME") },
+  { "Packages", is_word, N_ ("Use the name of one package for each entry") },
+  { "Users", is_user, N_ ("Use USER, @GROUP, unit:NAME or samba:") },
+  { "AcceptedDifferences", is_name, N_ ("Use a path, package:NAME, user:NAME or group:NAME") },
+};
 
 static gboolean
 check_list (guint row, GVariant *value, GError **error)
@@ -65,17 +65,17 @@ check_list (guint row, GVariant *value, GError **error)
   for (guint i = 0; entries[i] != NULL; i++)
     {
       if (i == ENTRIES_MAX)
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                     _("%s can have at most %d entries"), lists[row].property, ENTRIES_MAX);
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("%s can have at most %d entries"),
+                     lists[row].property, ENTRIES_MAX);
       else if (!lists[row].is_valid (entries[i]) && g_str_has_prefix (entries[i], "unit:")
                && strpbrk (entries[i], " ,;") != NULL)
         g_set_error (
           error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-          _("“%s” is not the name of one unit. For a group with several units, run: cluster adopt UNIT UNIT"),
-             entries[i] + strlen ("unit:"));
+          _ ("“%s” is not the name of one unit. For a group with several units, run: cluster adopt UNIT UNIT"),
+          entries[i] + strlen ("unit:"));
       else if (!lists[row].is_valid (entries[i]))
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                     _("“%s” is not valid in %s. %s"), entries[i], lists[row].property, _(lists[row].advice));
+        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("“%s” is not valid in %s. %s"),
+                     entries[i], lists[row].property, _ (lists[row].advice));
       else
         continue;
       return FALSE;

@@ -30,13 +30,13 @@ static const struct
   const char *warning;
 } environment_faults[] = {
   { "^[^=]*=(~/|.*\\$[{(A-Za-z_])",
-    N_("Environment: the value of “%.64s” is passed as it is. Variables and “~” are not expanded") },
-    { "^[^=]*=(\"[^\"]*\"|'[^']*')$", N_("Environment: the quotes are part of the value of “%.64s”") },
-      { "^[^=]*=\\S* [A-Z][A-Z0-9_]*=",
-        N_("Environment: the value of “%.64s” includes the text after the blank. Separate variables with commas") },
-        { "^(-|[^=]*\\s)[^=]*=",
-          N_("Environment: “%.64s” is an unlikely name for a variable. Write a comma inside a value as “\\,”") },
-      };
+    N_ ("Environment: the value of “%.64s” is passed as it is. Variables and “~” are not expanded") },
+  { "^[^=]*=(\"[^\"]*\"|'[^']*')$", N_ ("Environment: the quotes are part of the value of “%.64s”") },
+  { "^[^=]*=\\S* [A-Z][A-Z0-9_]*=",
+    N_ ("Environment: the value of “%.64s” includes the text after the blank. Separate variables with commas") },
+  { "^(-|[^=]*\\s)[^=]*=",
+    N_ ("Environment: “%.64s” is an unlikely name for a variable. Write a comma inside a value as “\\,”") },
+};
 
 static const char *
 collect_cb (const char *name, const char *text, gpointer user_data)
@@ -56,9 +56,9 @@ warn (Visit *visit, char *warning)
 static gboolean
 is_hidden (Visit *visit, const char *name, const char *entry)
 {
-  g_autoptr(GVariant) alone = g_variant_ref_sink (name != NULL ? g_variant_new_strv (&entry, 1)
-                                                                : g_variant_new_string (entry + strlen ("=")));
-  g_autoptr(GVariant) shown = cs_secret_mask (&visit->rules, visit->parts->property, alone);
+  g_autoptr (GVariant) alone =
+    g_variant_ref_sink (name != NULL ? g_variant_new_strv (&entry, 1) : g_variant_new_string (entry + strlen ("=")));
+  g_autoptr (GVariant) shown = cs_secret_mask (&visit->rules, visit->parts->property, alone);
 
   if (visit->parts->kind == CS_OBJECT_FENCE_DEVICE && cs_fence_device_is_secret (visit->parts->property))
     return TRUE;
@@ -72,15 +72,15 @@ check_not_file (Visit *visit, const char *name, const char *text, const char *en
   if (*text == '@' && cs_secret_can_be_in (visit->parts)
       && g_regex_match_simple ("^@(~|\\.{0,2})/[\\w./-]+$", text, 0, 0) && is_hidden (visit, name, entry))
     g_set_error (&visit->gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("%s: @FILE is read only on the command line, so its path would become the secret. Give the secret "
-                   "itself, or secret:NAME for a file in /etc/cluster/secrets.d on each node"),
-                    name != NULL ? name : visit->parts->property);
+                 _ ("%s: @FILE is read only on the command line, so its path would become the secret. Give the secret "
+                    "itself, or secret:NAME for a file in /etc/cluster/secrets.d on each node"),
+                 name != NULL ? name : visit->parts->property);
 }
 
 static char *
 fold (Visit *visit, const char *name)
 {
-  g_autoptr(GString) folded = g_string_new (name);
+  g_autoptr (GString) folded = g_string_new (name);
 
   if ((visit->flags & CLUSTER_PROPERTY_SETTINGS) != 0)
     g_string_replace (g_string_ascii_down (folded), " ", "", 0);
@@ -110,13 +110,13 @@ check_cb (const char *name, const char *text, gpointer user_data)
   if (is_new && visit->gate->error == NULL)
     check_not_file (visit, name, text, entry);
   if ((visit->is_dictionary || is_variable) && is_repeated (visit, name, is_new))
-    warn (visit, g_strdup_printf (_("%s contains “%.64s” twice, and only one of the values is used"),
-                                     visit->parts->property, name));
+    warn (visit, g_strdup_printf (_ ("%s contains “%.64s” twice, and only one of the values is used"),
+                                  visit->parts->property, name));
   if (!is_new || !is_variable || cluster_password_name_matches (name) || is_hidden (visit, name, entry))
     return NULL;
   for (guint i = 0; i < G_N_ELEMENTS (environment_faults); i++)
     if (strpbrk (entry, "~$\"' -") != NULL && g_regex_match_simple (environment_faults[i].pattern, entry, 0, 0))
-      warn (visit, g_strdup_printf (_(environment_faults[i].warning), name));
+      warn (visit, g_strdup_printf (_ (environment_faults[i].warning), name));
   return NULL;
 }
 
@@ -136,7 +136,7 @@ find_flags (CsGate *gate, const char *key, const CsKey *parts)
 gboolean
 cs_gate_check_entries (CsGate *gate, const char *key, const CsKey *parts, GVariant *value)
 {
-  g_autoptr(GHashTable) entries = NULL, seen = NULL;
+  g_autoptr (GHashTable) entries = NULL, seen = NULL;
   GVariant *stored;
   Visit visit;
 

@@ -43,7 +43,7 @@ get_name (CsGate *gate, const char *id)
 static gboolean
 refuse_cycle (Check *check, const char *id)
 {
-  g_autoptr(GString) path = g_string_new (NULL);
+  g_autoptr (GString) path = g_string_new (NULL);
   guint first = 0;
 
   g_ptr_array_find_with_equal_func (check->path, id, g_str_equal, &first);
@@ -51,7 +51,7 @@ refuse_cycle (Check *check, const char *id)
     g_string_append_printf (path, "“%s” → ", get_name (check->gate, check->path->pdata[i]));
   g_string_append_printf (path, "“%s”", get_name (check->gate, id));
   g_set_error (&check->gate->error, CLUSTER_ERROR, CLUSTER_ERROR_DEPENDENCY_CYCLE,
-               _("The groups would depend on each other in a cycle: %s"), path->str);
+               _ ("The groups would depend on each other in a cycle: %s"), path->str);
   return FALSE;
 }
 
@@ -96,13 +96,13 @@ check_placement_flags (CsGate *gate, const char *id, CsLinkFlags flags)
 
   if ((flags & CS_LINK_FOLLOW_ONLY) && (!(flags & CS_LINK_SAME_NODE) || !(flags & CS_LINK_PRIMARY)))
     g_set_error_literal (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                         _("A follow-only dependency must also be same-node and primary"));
+                         _ ("A follow-only dependency must also be same-node and primary"));
   else if ((flags & CS_LINK_PREFER_NODE) && (flags & CS_LINK_SAME_NODE))
     g_set_error_literal (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                         _("A dependency cannot be both prefer-node and same-node"));
+                         _ ("A dependency cannot be both prefer-node and same-node"));
   else if ((flags & CS_LINK_PREFER_NODE) && is_clone != NULL && g_variant_get_boolean (is_clone))
     g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("Group “%s” cannot be a clone and have a prefer-node dependency"), get_name (gate, id));
+                 _ ("Group “%s” cannot be a clone and have a prefer-node dependency"), get_name (gate, id));
   else if (flags & (CS_LINK_FOLLOW_ONLY | CS_LINK_PREFER_NODE))
     cs_level_require (gate->engine->model, CS_LEVEL_4, flags & CS_LINK_FOLLOW_ONLY ? "follow-only" : "prefer-node",
                       &gate->error);
@@ -117,20 +117,20 @@ check_link (CsGate *gate, const char *id, const char *provider, const char *word
 
   if (name == NULL)
     {
-      g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                   _("There is no %s with the ID “%s”"), cs_path_kind_to_string (CS_OBJECT_GROUP), provider);
+      g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("There is no %s with the ID “%s”"),
+                   cs_path_kind_to_string (CS_OBJECT_GROUP), provider);
       return FALSE;
     }
   if (!cs_link_flags_parse (words, &flags, &gate->error) || !check_placement_flags (gate, id, flags))
     return FALSE;
   if ((flags & CS_LINK_PRIMARY) && !is_promotable (gate, provider))
     g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("Group “%s” cannot depend on the primary of group “%s”, which is not a clone with primaries"),
-                    get_name (gate, id), name);
+                 _ ("Group “%s” cannot depend on the primary of group “%s”, which is not a clone with primaries"),
+                 get_name (gate, id), name);
   else if ((flags & CS_LINK_FOR_PRIMARY) && !is_promotable (gate, id))
     g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("Group “%s” cannot have a dependency for its primary, because it is not a clone with primaries"),
-                    get_name (gate, id));
+                 _ ("Group “%s” cannot have a dependency for its primary, because it is not a clone with primaries"),
+                 get_name (gate, id));
   return gate->error == NULL;
 }
 
@@ -138,7 +138,7 @@ static gboolean
 check_links (CsGate *gate, const char *id)
 {
   GVariant *links = get_value (gate, id, "DependsOn", "a{ss}");
-  g_autoptr(GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   const char *provider, *words;
   GVariantIter iter;
 
@@ -146,11 +146,11 @@ check_links (CsGate *gate, const char *id)
     return TRUE;
   if (g_variant_iter_init (&iter, links) > CS_LIMIT_PROVIDERS)
     g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("A group can depend on at most %d groups"), CS_LIMIT_PROVIDERS);
+                 _ ("A group can depend on at most %d groups"), CS_LIMIT_PROVIDERS);
   while (gate->error == NULL && g_variant_iter_next (&iter, "{&s&s}", &provider, &words))
     if (check_link (gate, id, provider, words) && !g_hash_table_add (seen, g_strdup (provider)))
-      g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("Group “%s” is listed twice"), get_name (gate, provider));
+      g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("Group “%s” is listed twice"),
+                   get_name (gate, provider));
   return gate->error == NULL;
 }
 
@@ -190,8 +190,9 @@ check_deleted_cb (const char *key, GVariant *value, guint64 revision, gpointer u
       gate->key = cs_engine_key (CS_OBJECT_GROUP, dependents->pdata[i], "DependsOn");
       g_set_error (
         &gate->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_EMPTY,
-        _("Cannot delete group “%s”: group “%s” depends on it. Remove the dependency first: cluster group undepend %s %s"),
-          cs_group_get_name (group), name, CS_WORD (name), CS_WORD (cs_group_get_name (group)));
+        _ (
+          "Cannot delete group “%s”: group “%s” depends on it. Remove the dependency first: cluster group undepend %s %s"),
+        cs_group_get_name (group), name, CS_WORD (name), CS_WORD (cs_group_get_name (group)));
       return FALSE;
     }
   return TRUE;
@@ -221,9 +222,9 @@ check_primaries_cb (const char *key, GVariant *value, guint64 revision, gpointer
 gboolean
 cs_gate_check_links (CsGate *gate)
 {
-  g_autoptr(GHashTable) acyclic = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_autoptr(GHashTable) on_path = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr(GPtrArray) path = g_ptr_array_new ();
+  g_autoptr (GHashTable) acyclic = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) on_path = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GPtrArray) path = g_ptr_array_new ();
   Check check = { gate, acyclic, path, on_path };
 
   cs_tree_visit (gate->after->written, "/groups/", check_written_cb, &check);

@@ -83,17 +83,17 @@ find_fault (CsGate *gate, const char *object, CsObjectKind kind, const char *mar
       || find_spec (declared, 0, mark, &meant) != NULL || names_value (gate, object, mark))
     return NULL;
   if ((spec = find_spec (cs_common_specs[kind], 0, mark, NULL)) != NULL)
-    return g_strdup_printf (_("SecretProperties cannot hide %s, which is always shown. Keep secrets in commands, URLs "
-                              "and private properties"),
-                               spec->name);
+    return g_strdup_printf (_ ("SecretProperties cannot hide %s, which is always shown. Keep secrets in commands, URLs "
+                               "and private properties"),
+                            spec->name);
   if (find_spec (declared, 0, first, NULL) != NULL)
-    return g_strdup_printf (_("SecretProperties takes only names. To hide an entry of %s, give the name of the entry"),
-                               first);
+    return g_strdup_printf (_ ("SecretProperties takes only names. To hide an entry of %s, give the name of the entry"),
+                            first);
   if (meant.best != NULL && meant.distance <= MIN (strlen (mark) / 4, 2))
-    return g_strdup_printf (_("SecretProperties: no property or entry is named “%.64s”, so it would hide nothing. Did "
-                              "you mean “%s”?"),
-                               mark, meant.best);
-  warning = g_strdup_printf (_("SecretProperties: no property or entry is named “%.64s” at present"), mark);
+    return g_strdup_printf (_ ("SecretProperties: no property or entry is named “%.64s”, so it would hide nothing. Did "
+                               "you mean “%s”?"),
+                            mark, meant.best);
+  warning = g_strdup_printf (_ ("SecretProperties: no property or entry is named “%.64s” at present"), mark);
   cs_request_add_warning (gate->request, warning);
   return NULL;
 }

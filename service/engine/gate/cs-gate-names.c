@@ -19,8 +19,8 @@
 static gboolean
 has_value (CsGate *gate, const char *object, const char *text)
 {
-  g_autoptr(GVariant) values = cs_overlay_get_private (gate->after, object);
-  g_autoptr(GVariant) wanted = g_variant_ref_sink (g_variant_new_string (text));
+  g_autoptr (GVariant) values = cs_overlay_get_private (gate->after, object);
+  g_autoptr (GVariant) wanted = g_variant_ref_sink (g_variant_new_string (text));
   g_autofree char *printed = g_variant_print (values, FALSE), *quoted = g_variant_print (wanted, FALSE);
 
   return strstr (printed, quoted) != NULL;
@@ -61,9 +61,9 @@ check_disk (CsGate *gate, CsResource *disk)
         continue;
       g_set_error (
         &gate->error, CLUSTER_ERROR, CLUSTER_ERROR_DEPENDENT_EXISTS,
-        _("“%s” uses this disk as %s. Take the disk offline and change that resource to the new device name "
-                     "first"),
-           cs_resource_get_name (user), device);
+        _ ("“%s” uses this disk as %s. Take the disk offline and change that resource to the new device name "
+           "first"),
+        cs_resource_get_name (user), device);
       return FALSE;
     }
   return TRUE;
@@ -74,7 +74,7 @@ check_disk (CsGate *gate, CsResource *disk)
 static gboolean
 check_node (CsGate *gate, const char *old_name, const char *name)
 {
-  g_autoptr(GPtrArray) devices = cs_model_list (gate->engine->model, CS_OBJECT_FENCE_DEVICE);
+  g_autoptr (GPtrArray) devices = cs_model_list (gate->engine->model, CS_OBJECT_FENCE_DEVICE);
 
   for (guint i = 0; i < devices->len; i++)
     {
@@ -94,8 +94,8 @@ check_node (CsGate *gate, const char *old_name, const char *name)
       quoted = g_shell_quote (name);
       g_set_error (
         &gate->error, CLUSTER_ERROR, CLUSTER_ERROR_DEPENDENT_EXISTS,
-        _("Fence device “%s” would lose the plug of node “%s”. Rename the node instead: cluster node rename %s %s"),
-           cs_fence_device_get_name (device), old_name, old_quoted, quoted);
+        _ ("Fence device “%s” would lose the plug of node “%s”. Rename the node instead: cluster node rename %s %s"),
+        cs_fence_device_get_name (device), old_name, old_quoted, quoted);
       return FALSE;
     }
   return TRUE;
@@ -118,8 +118,9 @@ cs_gate_check_rename (CsGate *gate, const CsKey *parts, const char *name)
     {
       g_set_error (
         &gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-        _("“%s” may have been started by hand, and its agent might not find that copy under a new name. Rename it after maintenance has ended"),
-          old_name);
+        _ (
+          "“%s” may have been started by hand, and its agent might not find that copy under a new name. Rename it after maintenance has ended"),
+        old_name);
       return FALSE;
     }
   return parts->kind != CS_OBJECT_NODE || gate->source != CS_GATE_UNDO || check_node (gate, old_name, name);
@@ -140,8 +141,8 @@ cs_gate_check_unregistration (CsGate *gate, const char *name)
         continue;
       gate->key = cs_engine_key (CS_OBJECT_RESOURCE, user->id, "Type");
       g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_EMPTY,
-                   _("Resource type “%s” would be deleted, but resource “%s” uses it"), name,
-                      cs_resource_get_name (user));
+                   _ ("Resource type “%s” would be deleted, but resource “%s” uses it"), name,
+                   cs_resource_get_name (user));
       return FALSE;
     }
   return TRUE;

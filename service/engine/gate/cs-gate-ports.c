@@ -44,8 +44,8 @@ map_kept_ports (CsGate *gate, const GArray *stored)
 static gboolean
 check_added (CsGate *gate, const GArray *added, GHashTable *taken)
 {
-  g_autoptr(CsTree) resources = cs_tree_new ();
-  g_autoptr(GHashTable) users = NULL;
+  g_autoptr (CsTree) resources = cs_tree_new ();
+  g_autoptr (GHashTable) users = NULL;
 
   if (gate->source != CS_GATE_RESTORE)
     cs_overlay_copy (gate->after, "/resources/", resources);
@@ -58,13 +58,13 @@ check_added (CsGate *gate, const GArray *added, GHashTable *taken)
 
       if (other != NULL)
         g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
-                     _("“%s” already has the ProbePort %u. Choose another port"),
-                        get_name (gate, other->kind, other->id), port->port);
+                     _ ("“%s” already has the ProbePort %u. Choose another port"),
+                     get_name (gate, other->kind, other->id), port->port);
       else if (user != NULL)
         g_set_error (&gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                     _("Port %u belongs to “%s”, whose %s names it. The cluster itself listens on a ProbePort on "
-                       "every node, so choose a port that no server needs"),
-                        port->port, get_name (gate, CS_OBJECT_RESOURCE, user->id), user->property);
+                     _ ("Port %u belongs to “%s”, whose %s names it. The cluster itself listens on a ProbePort on "
+                        "every node, so choose a port that no server needs"),
+                     port->port, get_name (gate, CS_OBJECT_RESOURCE, user->id), user->property);
       if (gate->error != NULL)
         gate->key = cs_engine_key (port->kind, port->id, "ProbePort");
       g_hash_table_insert (taken, GUINT_TO_POINTER (port->port), port);
@@ -95,10 +95,10 @@ check_users (CsGate *gate, GHashTable *users, GHashTable *taken)
 
       if (port == NULL)
         continue;
-      text = g_strdup_printf (_("%s of “%s” names port %u, which is the ProbePort of “%s”, so no server can listen "
-                                "there. Change one of the two ports"),
-                                 user->property, get_name (gate, CS_OBJECT_RESOURCE, user->id), port->port,
-                                 get_name (gate, port->kind, port->id));
+      text = g_strdup_printf (_ ("%s of “%s” names port %u, which is the ProbePort of “%s”, so no server can listen "
+                                 "there. Change one of the two ports"),
+                              user->property, get_name (gate, CS_OBJECT_RESOURCE, user->id), port->port,
+                              get_name (gate, port->kind, port->id));
       if (gate->source == CS_GATE_CALL
           && g_strcmp0 (get_group (gate, port->kind, port->id), get_group (gate, CS_OBJECT_RESOURCE, user->id)) == 0)
         {
@@ -113,8 +113,8 @@ check_users (CsGate *gate, GHashTable *users, GHashTable *taken)
 gboolean
 cs_gate_check_probe_ports (CsGate *gate)
 {
-  g_autoptr(GArray) added = cs_probe_port_list_added (gate->after), stored = NULL;
-  g_autoptr(GHashTable) users = cs_port_user_map (gate->engine->model, gate->after, gate->after->written),
+  g_autoptr (GArray) added = cs_probe_port_list_added (gate->after), stored = NULL;
+  g_autoptr (GHashTable) users = cs_port_user_map (gate->engine->model, gate->after, gate->after->written),
                          taken = NULL;
 
   if (added->len == 0 && g_hash_table_size (users) == 0)

@@ -49,7 +49,7 @@ check_id (CsGate *gate, const CsKey *parts)
       && parts->id[0] != '.')
     return TRUE;
   return refuse (gate, CLUSTER_ERROR_INVALID_NAME,
-                 _("“%s” is not a valid ID. Use up to %d letters, digits, “_” and “-”"), parts->id, ID_MAX);
+                 _ ("“%s” is not a valid ID. Use up to %d letters, digits, “_” and “-”"), parts->id, ID_MAX);
 }
 
 static gboolean
@@ -67,12 +67,12 @@ check_object (CsGate *gate, const CsKey *parts)
     case CS_OBJECT_NETWORK:
     case CS_OBJECT_NETWORK_INTERFACE:
       return is_known || gate->source != CS_GATE_IMPORT
-             || refuse (gate, CLUSTER_ERROR_NOT_FOUND, _("This cluster has no %s %s"), kind, parts->id);
+             || refuse (gate, CLUSTER_ERROR_NOT_FOUND, _ ("This cluster has no %s %s"), kind, parts->id);
     default:
       if (!exists (gate, parts->kind, parts->id))
         return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT,
-                       _("There is no %s with the ID %s. Correct the ID, or add a Name to create it"), kind,
-                          parts->id);
+                       _ ("There is no %s with the ID %s. Correct the ID, or add a Name to create it"), kind,
+                       parts->id);
       return is_known || check_id (gate, parts);
     }
 }
@@ -99,11 +99,11 @@ check_name (CsGate *gate, const char *key, const CsKey *parts, const char *name)
   g_autofree char *required_key = cs_key_sibling (key, parts, required);
 
   if (cs_overlay_lookup (gate->after, required_key) == NULL)
-    return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("“%s” is missing the required property %s"), name, required);
+    return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("“%s” is missing the required property %s"), name,
+                   required);
   if (gate->source == CS_GATE_IMPORT && has_look_alike (gate, parts, name))
-    return refuse (gate, CLUSTER_ERROR_EXISTS,
-                   _("The name “%s” is already in use, in another Unicode normal form"), name);
+    return refuse (gate, CLUSTER_ERROR_EXISTS, _ ("The name “%s” is already in use, in another Unicode normal form"),
+                   name);
   return cs_syntax_check_name (name, &gate->error);
 }
 
@@ -116,21 +116,21 @@ check_type (CsGate *gate, const char *key, const CsKey *parts, const char *name)
   CsResource *resource = cs_model_get_resource (gate->engine->model, parts->id);
   g_autofree char *object = g_strndup (key, parts->object_length),
                   *module_key = cs_engine_key (CS_OBJECT_RESOURCE_TYPE, name, "Module");
-  g_autoptr(GVariant) values = NULL;
+  g_autoptr (GVariant) values = NULL;
 
   if (type == NULL && gate->source == CS_GATE_IMPORT && cs_overlay_lookup (gate->after, module_key) == NULL)
     return refuse (gate, CLUSTER_ERROR_NOT_FOUND,
-                   _("Resource type “%s” does not exist. List the installed types with: cluster type list"), name);
+                   _ ("Resource type “%s” does not exist. List the installed types with: cluster type list"), name);
   if (resource == NULL || g_str_equal (cs_resource_get_type_name (resource), name))
     return TRUE;
   if (!cs_remains_are_none (gate->engine, resource))
     return refuse (gate, CLUSTER_ERROR_INVALID_STATE,
-                   _("The type of “%s” cannot change while it runs. Stop it first: cluster resource offline %s"),
-                      cs_resource_get_name (resource), CS_WORD (cs_resource_get_name (resource)));
+                   _ ("The type of “%s” cannot change while it runs. Stop it first: cluster resource offline %s"),
+                   cs_resource_get_name (resource), CS_WORD (cs_resource_get_name (resource)));
   values = cs_overlay_get_private (gate->after, object);
   for (gsize i = 0; i < g_variant_n_children (values); i++)
     {
-      g_autoptr(GVariant) value = NULL;
+      g_autoptr (GVariant) value = NULL;
       const char *property;
 
       g_variant_get_child (values, i, "{&sv}", &property, &value);
@@ -148,10 +148,10 @@ check_list (CsGate *gate, CsObjectKind kind, GVariant *list)
   for (guint i = 0; ids[i] != NULL; i++)
     {
       if (!exists (gate, kind, ids[i]))
-        return refuse (gate, CLUSTER_ERROR_NOT_FOUND,
-                       _("There is no %s with the ID “%s”"), cs_path_kind_to_string (kind), ids[i]);
+        return refuse (gate, CLUSTER_ERROR_NOT_FOUND, _ ("There is no %s with the ID “%s”"),
+                       cs_path_kind_to_string (kind), ids[i]);
       if (kind == CS_OBJECT_NODE && g_strv_contains (ids + i + 1, ids[i]))
-        return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, _("Node %s is listed twice"), ids[i]);
+        return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("Node %s is listed twice"), ids[i]);
     }
   return TRUE;
 }
@@ -161,10 +161,10 @@ check_fence_levels (CsGate *gate, GVariant *levels)
 {
   for (gsize i = 0; i < g_variant_n_children (levels); i++)
     {
-      g_autoptr(GVariant) level = g_variant_get_child_value (levels, i);
+      g_autoptr (GVariant) level = g_variant_get_child_value (levels, i);
 
       if (g_variant_n_children (level) == 0)
-        return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, _("A fence level needs at least one device"));
+        return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("A fence level needs at least one device"));
       if (!check_list (gate, CS_OBJECT_FENCE_DEVICE, level))
         return FALSE;
     }
@@ -178,9 +178,9 @@ check_checkpoints (CsGate *gate, GVariant *list)
 
   if (g_variant_n_children (list) > CS_CHECKPOINTS_MAX)
     return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("A resource can have at most %d checkpoints. To include more files, use a directory as a "
-                     "checkpoint"),
-                      CS_CHECKPOINTS_MAX);
+                   _ ("A resource can have at most %d checkpoints. To include more files, use a directory as a "
+                      "checkpoint"),
+                   CS_CHECKPOINTS_MAX);
   for (guint i = 0; paths[i] != NULL; i++)
     if (!cs_checkpoint_check_path (paths[i], &gate->error))
       return FALSE;
@@ -192,7 +192,7 @@ check_checkpoints (CsGate *gate, GVariant *list)
 static gboolean
 check_plugs (CsGate *gate, const CsKey *parts, GVariant *plugs)
 {
-  g_autoptr(GVariant) values = g_variant_ref_sink (g_variant_new_parsed ("{'Plugs': %v}", plugs));
+  g_autoptr (GVariant) values = g_variant_ref_sink (g_variant_new_parsed ("{'Plugs': %v}", plugs));
 
   return gate->source != CS_GATE_IMPORT
          || cs_fence_targets_check_plugs (gate->engine->model, parts->id, values, &gate->error);
@@ -224,7 +224,7 @@ cs_gate_check_references (CsGate *gate, const char *key, const CsKey *parts, GVa
 static gboolean
 check_device_unused (CsGate *gate, const char *id)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (gate->engine->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (gate->engine->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len; i++)
     {
@@ -243,9 +243,8 @@ check_device_unused (CsGate *gate, const char *id)
             continue;
           gate->key = g_steal_pointer (&key);
           return refuse (gate, CLUSTER_ERROR_NOT_EMPTY,
-                         _("Cannot delete fence device “%s”: the fence levels of node “%s” use it"),
-                            cs_model_get_name (gate->engine->model, CS_OBJECT_FENCE_DEVICE, id),
-                            cs_node_get_name (node));
+                         _ ("Cannot delete fence device “%s”: the fence levels of node “%s” use it"),
+                         cs_model_get_name (gate->engine->model, CS_OBJECT_FENCE_DEVICE, id), cs_node_get_name (node));
         }
     }
   return TRUE;
@@ -258,7 +257,7 @@ cs_gate_check_deletion (CsGate *gate, const char *key, const CsKey *parts)
   if (cs_key_is (parts, CS_OBJECT_CLUSTER, "Name"))
     return refuse (
       gate, CLUSTER_ERROR_CORE_OBJECT,
-      _("The cluster would lose its name. A configuration file needs Name in the section [/cluster], or --merge"));
+      _ ("The cluster would lose its name. A configuration file needs Name in the section [/cluster], or --merge"));
   if (cs_key_is (parts, CS_OBJECT_FENCE_DEVICE, "Name"))
     return check_device_unused (gate, parts->id);
   if (cs_key_is (parts, CS_OBJECT_RESOURCE_TYPE, "Module") && gate->source != CS_GATE_RESTORE)
@@ -267,7 +266,6 @@ cs_gate_check_deletion (CsGate *gate, const char *key, const CsKey *parts)
       || !exists (gate, parts->kind, parts->id))
     return TRUE;
   gate->key = cs_key_sibling (key, parts, "Name");
-  return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("“%s” is missing the required property %s"),
-                    cs_model_get_name (gate->engine->model, parts->kind, parts->id), parts->property);
+  return refuse (gate, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("“%s” is missing the required property %s"),
+                 cs_model_get_name (gate->engine->model, parts->kind, parts->id), parts->property);
 }

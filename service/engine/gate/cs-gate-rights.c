@@ -69,9 +69,9 @@ check_confirmed (CsGate *gate)
   gate->key = g_strdup ("/cluster/FencingPolicy");
   g_set_error (
     &gate->error, CLUSTER_ERROR, CLUSTER_ERROR_CONFIRMATION_NEEDED,
-    _("FencingPolicy=none turns fencing off. Groups that allow an unfenced takeover then risk split brain and data "
-      "corruption. To continue, repeat the command with --confirm=%s"),
-       CS_WORD (name));
+    _ ("FencingPolicy=none turns fencing off. Groups that allow an unfenced takeover then risk split brain and data "
+       "corruption. To continue, repeat the command with --confirm=%s"),
+    CS_WORD (name));
   return FALSE;
 }
 

@@ -38,8 +38,9 @@ check_not_emptied (CsGate *gate, const CsChange *one, const CsKey *parts, GVaria
   gate->key = g_strdup (one->key);
   g_set_error (
     &gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-    _("An empty value would replace a secret in %s, so the stored secret is kept. To remove a secret, reset the property or leave the entry out"),
-      parts->property);
+    _ (
+      "An empty value would replace a secret in %s, so the stored secret is kept. To remove a secret, reset the property or leave the entry out"),
+    parts->property);
   return FALSE;
 }
 
@@ -58,7 +59,7 @@ static void
 remember_marks (CsTree *tree, CsTransaction *change, const CsChange *one, const CsKey *parts)
 {
   g_autofree char *key = cs_secret_build_past_marks_key (one->key, parts);
-  g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
   guint known;
 
   add_names (names, cs_tree_lookup (tree, key, NULL));

@@ -51,9 +51,10 @@ check_value (CsGate *gate, const char *key, GVariant *value)
         return cs_schema_check (model, key, value, NULL, &gate->error);
       g_set_error (
         &gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-        _("%s is not a configuration key. Valid sections are [/cluster], and [/KIND/ID] with the kinds nodes, groups, resources, types, "
-                     "fence-devices, alerts, networks and interfaces"),
-          key);
+        _ (
+          "%s is not a configuration key. Valid sections are [/cluster], and [/KIND/ID] with the kinds nodes, groups, resources, types, "
+          "fence-devices, alerts, networks and interfaces"),
+        key);
       return FALSE;
     }
   if (gate->source == CS_GATE_CALL && !parts.is_private && cs_schema_find (model, &parts, NULL) == NULL)
@@ -143,8 +144,9 @@ check_migrating_cb (const char *key, GVariant *value, guint64 revision, gpointer
   gate->key = g_strdup (key);
   g_set_error (
     &gate->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-    _("Group “%s” is migrating, so its resources cannot be changed or deleted. Try again when the migration has ended"),
-      cs_group_get_name (group));
+    _ (
+      "Group “%s” is migrating, so its resources cannot be changed or deleted. Try again when the migration has ended"),
+    cs_group_get_name (group));
   return FALSE;
 }
 
@@ -167,7 +169,7 @@ check_keys (CsGate *gate)
 static gboolean
 check_whole (CsGate *gate)
 {
-  g_autoptr(CsTree) after = NULL;
+  g_autoptr (CsTree) after = NULL;
 
   if (gate->source == CS_GATE_CALL)
     return TRUE;
@@ -190,7 +192,7 @@ is_oversized (CsGate *gate, const CsChange *one)
 static void
 skip_invalid (CsGate *gate, CsTransaction *change)
 {
-  g_autoptr(CsOverlay) after = cs_overlay_new (cs_model_get_tree (gate->engine->model), change);
+  g_autoptr (CsOverlay) after = cs_overlay_new (cs_model_get_tree (gate->engine->model), change);
 
   gate->after = after;
   for (guint i = 0; i < change->changes->len; i++)
@@ -201,7 +203,7 @@ skip_invalid (CsGate *gate, CsTransaction *change)
         continue;
       if (!gate->request->plan)
         {
-          g_autofree char *message = g_strdup_printf (_("The restore skipped %s: %s"), one->key, gate->error->message);
+          g_autofree char *message = g_strdup_printf (_ ("The restore skipped %s: %s"), one->key, gate->error->message);
 
           cs_transaction_add_event (
             change, cs_event_new (gate->request->time_us, CS_EVENT_WARNING, "invalid-value", CS_PATH_ROOT "/Cluster",

@@ -58,8 +58,8 @@ cs_clone_jobs_why_not_moved (CsEngine *self, const CsJobRun *run, const char *wh
   CsGroup *primary = cs_model_get_group (self->model, run->part_id);
 
   if (primary != NULL && cs_failover_get_back_off (self, primary, run->node_id) > 0)
-    return _("the promotion failed; for details, run: cluster events --kind promote-failed");
-  return why_not != NULL ? why_not : _("a newer request or a failure moved it elsewhere");
+    return _ ("the promotion failed; for details, run: cluster events --kind promote-failed");
+  return why_not != NULL ? why_not : _ ("a newer request or a failure moved it elsewhere");
 }
 
 static char *
@@ -73,8 +73,8 @@ find_unrestarted (CsEngine *self, const CsJobRun *run, const CsResource *resourc
       const CsInstanceStatus *status = cs_resource_is_instance (part) ? cs_instances_get_current (self, part) : NULL;
 
       if (status != NULL && status->restarted < MIN (asked, run->revision))
-        return g_strdup_printf (_("restarting the instance on node “%s”"),
-                                   cs_model_get_name (self->model, CS_OBJECT_NODE, part->group->node));
+        return g_strdup_printf (_ ("restarting the instance on node “%s”"),
+                                cs_model_get_name (self->model, CS_OBJECT_NODE, part->group->node));
     }
   return NULL;
 }
@@ -126,10 +126,10 @@ cs_clone_jobs_why_wait (CsEngine *self, CsJobRun *run, gboolean *is_hopeless)
   if (!cs_group_is_clone (clone) || run->waits != CS_WAITS_UP)
     return NULL;
   if (cs_clone_state_expects_instance (self, clone))
-    return g_strdup (_("choosing the nodes of the instances"));
+    return g_strdup (_ ("choosing the nodes of the instances"));
   *is_hopeless = cs_clone_count_instances (clone) == 0;
   if (*is_hopeless)
-    return g_strdup (_("no node can run an instance"));
+    return g_strdup (_ ("no node can run an instance"));
   if (resource != NULL && run->counts != NULL)
     why = find_unrestarted (self, run, resource);
   if (why == NULL && cs_clone_state_lacks_primary (self, clone))

@@ -20,7 +20,7 @@
 static gboolean
 keeps_running (GVariant *event)
 {
-  g_autoptr(GVariant) inputs = g_variant_lookup_value (event, "inputs", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) inputs = g_variant_lookup_value (event, "inputs", G_VARIANT_TYPE_VARDICT);
 
   return inputs != NULL && g_variant_lookup (inputs, "keeps-running", "b", NULL);
 }
@@ -56,7 +56,7 @@ cs_migration_jobs_list_groups (CsEngine *self, const CsJobRun *run)
 gboolean
 cs_migration_jobs_are_busy (CsEngine *self, const CsJobRun *run)
 {
-  g_autoptr(GPtrArray) groups = cs_migration_jobs_list_groups (self, run);
+  g_autoptr (GPtrArray) groups = cs_migration_jobs_list_groups (self, run);
 
   for (guint i = 0; i < groups->len; i++)
     {
@@ -77,7 +77,7 @@ cs_migration_jobs_are_busy (CsEngine *self, const CsJobRun *run)
 gboolean
 cs_migration_jobs_advance (CsEngine *self, const CsJobRun *run)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
 
   for (guint i = 0; i < groups->len; i++)
     if (cs_migration_read (groups->pdata[i]).state == CS_MIGRATION_COPYING
@@ -121,16 +121,16 @@ cs_migration_jobs_why_restarted (CsEngine *self, const CsJobRun *run)
 
   if (group == NULL || !cs_group_is_desired (group))
     return NULL;
-  return g_strdup_printf (_("“%s” was restarted on node “%s”, because its live migration failed: %s"),
-                             cs_group_get_name (group), cs_model_get_name (self->model, CS_OBJECT_NODE, run->node_id),
-                             run->why_restarted);
+  return g_strdup_printf (_ ("“%s” was restarted on node “%s”, because its live migration failed: %s"),
+                          cs_group_get_name (group), cs_model_get_name (self->model, CS_OBJECT_NODE, run->node_id),
+                          run->why_restarted);
 }
 
 /* Returns why a guest of the job is still running on its source, or NULL. */
 char *
 cs_migration_jobs_why_failed (CsEngine *self, const CsJobRun *run)
 {
-  g_autoptr(GPtrArray) groups = cs_migration_jobs_list_groups (self, run);
+  g_autoptr (GPtrArray) groups = cs_migration_jobs_list_groups (self, run);
 
   for (guint i = 0; i < groups->len; i++)
     {
@@ -152,15 +152,13 @@ cs_migration_jobs_why_failed (CsEngine *self, const CsJobRun *run)
       /* A restart would not help. */
       if (why != NULL && cs_failed_starts_find (self, group, cs_migration_read (group).target, &start)
           && start.is_missing)
-        return g_strjoin ("; ", why, start.message, CS_FORMAT (_("it keeps running on node “%s”"), node), NULL);
+        return g_strjoin ("; ", why, start.message, CS_FORMAT (_ ("it keeps running on node “%s”"), node), NULL);
       if (why != NULL)
-        return g_strjoin (
-          "; ", why,
-          CS_FORMAT (_("it keeps running on node “%s”"), node),
-                     CS_FORMAT (_("if it cannot wait, move it with a restart: cluster move %s %s --cold"),
-                                   CS_WORD (cs_group_get_name (group)),
-                                   target != NULL && run->waits == CS_WAITS_MOVE ? CS_WORD (target) : "--best"),
-                                NULL);
+        return g_strjoin ("; ", why, CS_FORMAT (_ ("it keeps running on node “%s”"), node),
+                          CS_FORMAT (_ ("if it cannot wait, move it with a restart: cluster move %s %s --cold"),
+                                     CS_WORD (cs_group_get_name (group)),
+                                     target != NULL && run->waits == CS_WAITS_MOVE ? CS_WORD (target) : "--best"),
+                          NULL);
     }
   return NULL;
 }

@@ -29,13 +29,13 @@ void
 cs_probe_job_watch (CsEngine *self, CsJobRun *run)
 {
   CsResource *resource = cs_model_get_resource (self->model, run->target_id);
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   g_autofree char *results = NULL, *failure = NULL;
   int code = -1;
 
   if (resource == NULL)
     {
-      cs_jobs_finish (self, run, CS_JOB_CANCELLED, CLUSTER_ERROR_FAILED, _("the resource was deleted"));
+      cs_jobs_finish (self, run, CS_JOB_CANCELLED, CLUSTER_ERROR_FAILED, _ ("the resource was deleted"));
       return;
     }
   for (guint i = 0; i < nodes->len; i++)
@@ -62,7 +62,7 @@ cs_probe_job_watch (CsEngine *self, CsJobRun *run)
         code = CLUSTER_ERROR_FAILED;
     }
   results = cs_probes_describe (self, resource, nodes);
-  failure = g_strdup_printf (_("“%s” may still run outside the cluster's control: %s"),
-                                cs_resource_get_name (resource), results);
+  failure = g_strdup_printf (_ ("“%s” may still run outside the cluster's control: %s"),
+                             cs_resource_get_name (resource), results);
   cs_jobs_finish (self, run, code < 0 ? CS_JOB_DONE : CS_JOB_FAILED, MAX (code, 0), code < 0 ? results : failure);
 }

@@ -20,7 +20,7 @@
 GHashTable *
 cs_rebalance_job_list_moves (CsEngine *self)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
   GHashTable *moves = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
 
   for (guint i = 0; i < groups->len; i++)
@@ -72,9 +72,9 @@ cs_rebalance_job_why_failed (CsEngine *self, const CsJobRun *run)
       why = cs_migration_describe_failure (self, group);
       return why != NULL
                ? why
-               : cs_phrase_with_hint (CS_FORMAT (_("“%s” is not running on its target"), cs_group_get_name (group)),
-                                                 CS_FORMAT (_("for details, run: cluster group explain %s"),
-                                                               CS_WORD (cs_group_get_name (group))));
+               : cs_phrase_with_hint (
+                   CS_FORMAT (_ ("“%s” is not running on its target"), cs_group_get_name (group)),
+                   CS_FORMAT (_ ("for details, run: cluster group explain %s"), CS_WORD (cs_group_get_name (group))));
     }
   return NULL;
 }
@@ -83,7 +83,7 @@ cs_rebalance_job_why_failed (CsEngine *self, const CsJobRun *run)
 void
 cs_rebalance_job_cancel (CsEngine *self)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
 
   for (guint i = 0; i < groups->len; i++)
     if (cs_rebalance_is_moving (groups->pdata[i]))

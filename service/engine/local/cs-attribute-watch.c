@@ -101,7 +101,7 @@ cs_attribute_watch_applied (CsEngine *self, const CsAppliedChange *change)
 static gboolean
 reads_changed (CsAttributeWatch *self, CsGroup *group)
 {
-  g_autoptr(GPtrArray) names = NULL;
+  g_autoptr (GPtrArray) names = NULL;
 
   if (!cs_rules_are_set (group, CS_GROUP_PLACEMENT_RULES) && !cs_rules_are_set (group, CS_GROUP_PRIMARY_RULES))
     return FALSE;
@@ -123,7 +123,7 @@ static void
 mark_readers (CsEngine *self)
 {
   CsAttributeWatch *watch = self->attributes;
-  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   gboolean matters = watch->have_all_changed || g_hash_table_find (watch->changed, is_score_cb, NULL) != NULL;
 
   for (guint i = 0; i < groups->len; i++)

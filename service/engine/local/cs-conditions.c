@@ -46,8 +46,8 @@ describe_move (CsEngine *self, CsGroup *group)
     return cs_migration_why (self, group);
   if (cs_ownership_is_released (group))
     return cs_why_new (reason, NULL);
-  return cs_why_printf (_("the group is moving to node “%s” (%s)"), target != NULL ? cs_node_get_name (target) : "",
-                           reason);
+  return cs_why_printf (_ ("the group is moving to node “%s” (%s)"), target != NULL ? cs_node_get_name (target) : "",
+                        reason);
 }
 
 /* A guest keeps running while it migrates. */
@@ -80,7 +80,7 @@ check_monitors (const CsRunCheck *check)
   if (check->engine->is_settled)
     return CS_RUN_ALLOWED;
   return CS_RUN_REFUSE (check, CS_RUN_WAITS,
-                        cs_why_new (_("waiting for the cluster service to reattach to its resource monitors"), NULL));
+                        cs_why_new (_ ("waiting for the cluster service to reattach to its resource monitors"), NULL));
 }
 
 static CsRunVerdict
@@ -97,7 +97,7 @@ check_fencing (const CsRunCheck *check)
   if (cs_engine_resource_run (check->resource)->fence_step == CS_FENCE_STEP_NONE)
     return CS_RUN_ALLOWED;
   return CS_RUN_REFUSE (check, CS_RUN_WAITS,
-                        cs_why_new (_("waiting for its node to be fenced (FenceOnFailure)"), NULL));
+                        cs_why_new (_ ("waiting for its node to be fenced (FenceOnFailure)"), NULL));
 }
 
 static CsRunVerdict
@@ -107,8 +107,8 @@ check_cancellation (const CsRunCheck *check)
     return CS_RUN_ALLOWED;
   return CS_RUN_REFUSE (
     check, CS_RUN_BLOCKED,
-    cs_why_new (_("the operation was canceled"), CS_FORMAT (_("to continue, run: cluster resource online %s"),
-                                                                CS_WORD (cs_resource_get_name (check->resource)))));
+    cs_why_new (_ ("the operation was canceled"), CS_FORMAT (_ ("to continue, run: cluster resource online %s"),
+                                                             CS_WORD (cs_resource_get_name (check->resource)))));
 }
 
 static CsRunVerdict
@@ -120,7 +120,7 @@ check_restart_limit (const CsRunCheck *check)
     return CS_RUN_ALLOWED;
   return CS_RUN_REFUSE (check, CS_RUN_BLOCKED,
                         why != NULL ? cs_why_copy (why)
-                                    : cs_why_new (_("not restarted after repeated failures"), NULL));
+                                    : cs_why_new (_ ("not restarted after repeated failures"), NULL));
 }
 
 static CsRunVerdict
@@ -131,8 +131,8 @@ check_restart_delay (const CsRunCheck *check)
     return CS_RUN_ALLOWED;
   return CS_RUN_REFUSE (
     check, CS_RUN_WAITS,
-    cs_why_printf (_("restarting after a delay of %s (RestartDelayMs)"),
-                      CS_DURATION (cs_properties_get_uint (&check->resource->properties, CS_RESOURCE_RESTART_DELAY))));
+    cs_why_printf (_ ("restarting after a delay of %s (RestartDelayMs)"),
+                   CS_DURATION (cs_properties_get_uint (&check->resource->properties, CS_RESOURCE_RESTART_DELAY))));
 }
 
 static CsRunVerdict
@@ -143,8 +143,8 @@ check_hold (const CsRunCheck *check)
     return CS_RUN_ALLOWED;
   return CS_RUN_REFUSE (
     check, CS_RUN_BLOCKED,
-    cs_why_new (_("not restarted while the group is on hold"),
-                   CS_FORMAT (_("run: cluster group release %s"), CS_WORD (cs_group_get_name (check->group)))));
+    cs_why_new (_ ("not restarted while the group is on hold"),
+                CS_FORMAT (_ ("run: cluster group release %s"), CS_WORD (cs_group_get_name (check->group)))));
 }
 
 static CsRunVerdict
@@ -153,10 +153,10 @@ check_maintenance (const CsRunCheck *check)
   if (check->resource->state != CS_RESOURCE_FAILED
       || !cs_properties_get_boolean (&check->resource->properties, CS_RESOURCE_MAINTENANCE))
     return CS_RUN_ALLOWED;
-  return CS_RUN_REFUSE (check, CS_RUN_BLOCKED,
-                        cs_why_new (_("not restarted during maintenance"),
-                                       CS_FORMAT (_("run: cluster resource maintenance %s off"),
-                                                     CS_WORD (cs_resource_get_name (check->resource)))));
+  return CS_RUN_REFUSE (
+    check, CS_RUN_BLOCKED,
+    cs_why_new (_ ("not restarted during maintenance"), CS_FORMAT (_ ("run: cluster resource maintenance %s off"),
+                                                                   CS_WORD (cs_resource_get_name (check->resource)))));
 }
 
 /* A resource that cannot be stopped blocks its group as a whole. The other resources may still start. */
@@ -176,20 +176,20 @@ check_node (const CsRunCheck *check)
   if (node == NULL && cs_resource_is_cloned (check->resource))
     return CS_RUN_ALLOWED;
   if (node == NULL)
-    return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_new (_("the group has no owner"), NULL));
+    return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_new (_ ("the group has no owner"), NULL));
   if (!node->is_up && !(node->is_local && cs_lease_may_restart (check->engine, check->resource)))
-    return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_printf (_("node “%s” is not up"), cs_node_get_name (node)));
+    return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_printf (_ ("node “%s” is not up"), cs_node_get_name (node)));
   if (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
     return CS_RUN_REFUSE (
       check, CS_RUN_BLOCKED,
-      cs_why_new (CS_FORMAT (_("node “%s” is paused"), cs_node_get_name (node)),
-                             CS_FORMAT (_("run: cluster node resume %s"), CS_WORD (cs_node_get_name (node)))));
+      cs_why_new (CS_FORMAT (_ ("node “%s” is paused"), cs_node_get_name (node)),
+                  CS_FORMAT (_ ("run: cluster node resume %s"), CS_WORD (cs_node_get_name (node)))));
   if (!cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST))
     return CS_RUN_REFUSE (check, CS_RUN_BLOCKED,
-                          cs_why_printf (_("node “%s” cannot host groups (CanHost is off)"), cs_node_get_name (node)));
+                          cs_why_printf (_ ("node “%s” cannot host groups (CanHost is off)"), cs_node_get_name (node)));
   if (!cs_resource_allows_owner (check->resource, node->id))
     return CS_RUN_REFUSE (check, CS_RUN_BLOCKED,
-                          cs_why_printf (_("node “%s” is not a possible owner"), cs_node_get_name (node)));
+                          cs_why_printf (_ ("node “%s” is not a possible owner"), cs_node_get_name (node)));
   return CS_RUN_ALLOWED;
 }
 
@@ -219,12 +219,12 @@ check_module (const CsRunCheck *check)
   if (node->is_local && type != NULL && type->problem != NULL)
     return CS_RUN_REFUSE (
       check, CS_RUN_BLOCKED,
-      cs_why_printf (_("the module for resource type “%s” cannot be used: %s"), type->name, type->problem));
+      cs_why_printf (_ ("the module for resource type “%s” cannot be used: %s"), type->name, type->problem));
   if (node->is_local ? type != NULL && type->is_available : cs_presence_has_type (check->engine, node->id, name))
     return CS_RUN_ALLOWED;
   return CS_RUN_REFUSE (
     check, CS_RUN_BLOCKED,
-    cs_why_printf (_("resource type “%s” is not installed on node “%s”"), name, cs_node_get_name (node)));
+    cs_why_printf (_ ("resource type “%s” is not installed on node “%s”"), name, cs_node_get_name (node)));
 }
 
 /* The module refuses a first start itself, because it may have a running copy to adopt. So may a new monitor. */
@@ -236,7 +236,7 @@ check_definition (const CsRunCheck *check)
   if (conflict == NULL || !cs_probe_was_ever_started (check->resource)
       || cs_engine_resource_run (check->resource)->is_left)
     return CS_RUN_ALLOWED;
-  return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_new (conflict, _("for the choices, run: cluster problems")));
+  return CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_new (conflict, _ ("for the choices, run: cluster problems")));
 }
 
 static CsRunVerdict
@@ -253,7 +253,7 @@ check_dependents (const CsRunCheck *check)
 {
   if (cs_decide_may_stop (check->engine, check->resource))
     return CS_RUN_ALLOWED;
-  return CS_RUN_REFUSE (check, CS_RUN_WAITS, cs_why_new (_("waiting for its dependents to stop"), NULL));
+  return CS_RUN_REFUSE (check, CS_RUN_WAITS, cs_why_new (_ ("waiting for its dependents to stop"), NULL));
 }
 
 #define START CS_QUESTION_START

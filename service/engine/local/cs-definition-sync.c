@@ -51,7 +51,7 @@ get_move (CsEngine *self, const CsGroup *group)
 static void
 give_order (CsEngine *self, CsResource *resource, CsDefinitionRun *sync)
 {
-  g_autoptr(GVariant) plain = g_variant_ref_sink (cs_resource_config_new (self, resource, FALSE));
+  g_autoptr (GVariant) plain = g_variant_ref_sink (cs_resource_config_new (self, resource, FALSE));
   gboolean may_lack_storage =
     !cs_local_state_is_up (resource)
     && (resource->expression != NULL || cs_group_links_get (self->model, resource->group)->len > 0);
@@ -172,7 +172,7 @@ cs_definition_sync_applied (CsEngine *self, const CsApplied *applied)
   for (guint i = 0; i < applied->changes->len; i++)
     {
       const char *key = ((const CsAppliedChange *) applied->changes->pdata[i])->key;
-      g_auto(GStrv) parts = g_str_has_prefix (key, "/checkpoints/") ? g_strsplit (key, "/", 4) : NULL;
+      g_auto (GStrv) parts = g_str_has_prefix (key, "/checkpoints/") ? g_strsplit (key, "/", 4) : NULL;
       CsResource *resource = parts != NULL ? cs_model_get_resource (self->model, parts[2]) : NULL;
 
       if (resource != NULL && cs_definitions_get_state (self, resource, NULL) != NULL)

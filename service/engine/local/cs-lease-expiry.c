@@ -39,12 +39,12 @@ cs_lease_may_start (CsEngine *self, CsWhy **why)
   if (!cs_lease_is_held (self) && cs_pair_get_lost (self) != NULL)
     return REFUSE (why, cs_pair_why (self));
   if (!cs_lease_is_held (self))
-    return REFUSE (why, cs_why_new (_("this node has lost quorum and cannot run resources"), NULL));
+    return REFUSE (why, cs_why_new (_ ("this node has lost quorum and cannot run resources"), NULL));
   if (node == NULL || node->incarnation == 0 || !cs_node_is_admitted (node))
-    return REFUSE (why, cs_why_new (_("this node has not rejoined the cluster since its service started"), NULL));
+    return REFUSE (why, cs_why_new (_ ("this node has not rejoined the cluster since its service started"), NULL));
   self->lease->is_start_awaited = !self->lease->may_start;
   if (!self->lease->may_start)
-    return REFUSE (why, cs_why_new (_("this node is still catching up with the cluster database"), NULL));
+    return REFUSE (why, cs_why_new (_ ("this node is still catching up with the cluster database"), NULL));
   unprotected = cs_self_fencing_why_not (self);
   return unprotected == NULL || REFUSE (why, cs_why_new (unprotected, NULL));
 }
@@ -113,14 +113,14 @@ terminate_now (CsEngine *self, CsResource *resource)
 {
   if (cs_activity_of_resource (resource) == CS_ACTIVITY_NONE)
     return;
-  cs_local_state_terminate (self, resource, _("terminated because this node lost quorum"));
+  cs_local_state_terminate (self, resource, _ ("terminated because this node lost quorum"));
 }
 
 /* What other nodes may now take over is terminated at once, regardless of dependencies. */
 void
 cs_lease_ended (CsEngine *self)
 {
-  g_autoptr(GPtrArray) groups = NULL;
+  g_autoptr (GPtrArray) groups = NULL;
 
   if (self->lease->is_over)
     return;
@@ -167,7 +167,7 @@ look_at_frozen (CsEngine *self, CsResource *resource, CsInstanceRun *run)
   if (own->here == CS_RESOURCE_OFFLINE_PENDING && own->is_forced)
     return;
   if (run->frozen_token == 0 || run->frozen_token != get_role_token (self, resource))
-    cs_local_state_terminate (self, resource, _("terminated because it lost the primary role while it was frozen"));
+    cs_local_state_terminate (self, resource, _ ("terminated because it lost the primary role while it was frozen"));
   else if (self->lease->is_over)
     terminate_now (self, resource);
   else if (is_renewed (self, run->frozen_us))

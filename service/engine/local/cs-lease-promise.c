@@ -25,8 +25,8 @@
 static GVariant *
 make_promise (CsEngine *self)
 {
-  g_autoptr(GPtrArray) groups = cs_lease_is_selective (self) ? cs_model_list (self->model, CS_OBJECT_GROUP) : NULL;
-  g_autoptr(GPtrArray) ids = g_ptr_array_new ();
+  g_autoptr (GPtrArray) groups = cs_lease_is_selective (self) ? cs_model_list (self->model, CS_OBJECT_GROUP) : NULL;
+  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
   gboolean keeps_others;
 
   for (guint i = 0; groups != NULL && i < groups->len; i++)
@@ -65,7 +65,7 @@ void
 cs_lease_promise_look (CsEngine *self)
 {
   CsNode *here = cs_presence_get_local_node (self);
-  g_autoptr(GVariant) wanted = NULL;
+  g_autoptr (GVariant) wanted = NULL;
   g_autofree char *key = NULL;
   CsTransaction *change;
 

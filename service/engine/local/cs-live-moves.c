@@ -23,15 +23,15 @@
 char *
 cs_live_moves_why_not (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(GPtrArray) members = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GPtrArray) members = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (cs_level_is_reached (self->model, CS_LEVEL_4))
     return NULL;
   members = cs_ties_collect (self->model, group);
   for (guint i = 0; i < members->len; i++)
     if (cs_migration_get_guest (self, members->pdata[i]) != NULL
-        && !cs_level_require (self->model, CS_LEVEL_4, _("Live migration"), &error))
+        && !cs_level_require (self->model, CS_LEVEL_4, _ ("Live migration"), &error))
       return g_strdup (error->message);
   return NULL;
 }
@@ -40,7 +40,7 @@ cs_live_moves_why_not (CsEngine *self, CsGroup *group)
 char *
 cs_live_moves_why_no_restart (CsEngine *self, CsGroup *group, gboolean is_cold)
 {
-  g_autoptr(GPtrArray) members = cs_ties_collect (self->model, group);
+  g_autoptr (GPtrArray) members = cs_ties_collect (self->model, group);
   char *conflict = NULL;
 
   for (guint i = 0; i < members->len; i++)
@@ -62,7 +62,7 @@ cs_live_moves_why_no_restart (CsEngine *self, CsGroup *group, gboolean is_cold)
 gboolean
 cs_live_moves_are_paused (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(GPtrArray) members = cs_ties_collect (self->model, group);
+  g_autoptr (GPtrArray) members = cs_ties_collect (self->model, group);
   g_autofree char *why_not = cs_live_moves_why_not (self, group);
   g_autofree char *conflict = cs_live_moves_why_no_restart (self, group, TRUE);
 
@@ -97,7 +97,7 @@ has_untried_node (CsEngine *self, CsGroup *group)
 char *
 cs_live_moves_why_no_drain (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(GPtrArray) members = cs_ties_collect (self->model, group);
+  g_autoptr (GPtrArray) members = cs_ties_collect (self->model, group);
   char *conflict;
 
   if (self->shutdown->is_begun && cs_ownership_is_mine (self, group))
@@ -115,7 +115,7 @@ cs_live_moves_why_no_drain (CsEngine *self, CsGroup *group)
 static gboolean
 serves_guest (CsEngine *self, CsGroup *instance, gboolean must_be_leaving)
 {
-  g_autoptr(GPtrArray) dependents = cs_group_links_list_dependents (self->model, instance);
+  g_autoptr (GPtrArray) dependents = cs_group_links_list_dependents (self->model, instance);
 
   for (guint i = 0; i < dependents->len; i++)
     {
@@ -135,8 +135,8 @@ serves_guest (CsEngine *self, CsGroup *instance, gboolean must_be_leaving)
 gboolean
 cs_live_moves_keep_running (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(CsPlacement) placement = NULL;
-  g_auto(CsPlace) place = { NULL };
+  g_autoptr (CsPlacement) placement = NULL;
+  g_auto (CsPlace) place = { NULL };
 
   if (group->part == CS_PART_INSTANCE)
     return serves_guest (self, group, TRUE);

@@ -37,13 +37,13 @@ static GPtrArray *
 list_affected (CsEngine *self, CsGroup *group)
 {
   GPtrArray *groups = cs_ties_collect (self->model, group);
-  g_autoptr(GHashTable) seen = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
 
   for (guint i = 0; i < groups->len; i++)
     g_hash_table_add (seen, groups->pdata[i]);
   for (guint i = 0; i < groups->len; i++)
     {
-      g_autoptr(GPtrArray) dependents = cs_group_links_list_dependents (self->model, groups->pdata[i]);
+      g_autoptr (GPtrArray) dependents = cs_group_links_list_dependents (self->model, groups->pdata[i]);
 
       for (guint j = 0; j < dependents->len; j++)
         {
@@ -102,7 +102,7 @@ is_urgent (CsEngine *self, CsGroup *group)
 static CsResource *
 find_busy (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(GPtrArray) groups = NULL;
+  g_autoptr (GPtrArray) groups = NULL;
   CsResource *busy = NULL;
 
   if (group->part == CS_PART_INSTANCE || cs_ownership_is_released (group))
@@ -147,8 +147,8 @@ cs_move_wait_describe (CsEngine *self, CsGroup *group)
 
   if (busy == NULL)
     return NULL;
-  return g_strdup_printf (_("“%s” is running a job, for which the move waits up to %s"), cs_resource_get_name (busy),
-                             CS_DURATION (get_limit_ms (busy)));
+  return g_strdup_printf (_ ("“%s” is running a job, for which the move waits up to %s"), cs_resource_get_name (busy),
+                          CS_DURATION (get_limit_ms (busy)));
 }
 
 /* Whether @group, which is to move, keeps running for now. */

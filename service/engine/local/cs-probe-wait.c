@@ -107,7 +107,7 @@ get_failure (CsEngine *self, CsResource *resource, CsNode *node)
 
   if (answer == NULL || answer->result != CS_PROBE_UNKNOWN)
     return NULL;
-  return answer->message != NULL ? answer->message : _("no reason was given");
+  return answer->message != NULL ? answer->message : _ ("no reason was given");
 }
 
 static CsWhy *
@@ -118,21 +118,21 @@ describe (CsEngine *self, CsResource *resource, CsNode *node)
   g_autofree char *what = NULL;
 
   if (failure != NULL)
-    what = g_strdup_printf (_("“%s” may be running on node “%s”, where its probe failed: %s"), name, where, failure);
+    what = g_strdup_printf (_ ("“%s” may be running on node “%s”, where its probe failed: %s"), name, where, failure);
   else if (node->is_up || node->is_local)
-    what = g_strdup_printf (_("probing whether “%s” is already running on node “%s”"), name, where);
+    what = g_strdup_printf (_ ("probing whether “%s” is already running on node “%s”"), name, where);
   else
-    what = g_strdup_printf (_("“%s” may be running on node “%s”, which is unreachable and has not been probed"), name,
-                               where);
+    what = g_strdup_printf (_ ("“%s” may be running on node “%s”, which is unreachable and has not been probed"), name,
+                            where);
   if (!node->is_up && !cs_membership_has_machine (self->presence->membership, node->id))
     return cs_why_new (what,
-                       CS_FORMAT (_("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (where)));
+                       CS_FORMAT (_ ("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (where)));
   if (!cs_level_is_reached (self->model, CS_LEVEL_4))
     return cs_why_new (
-      what, CS_FORMAT (_("to turn its probes off, run: cluster resource set %s OnStrayCopy=ignore"), CS_WORD (name)));
+      what, CS_FORMAT (_ ("to turn its probes off, run: cluster resource set %s OnStrayCopy=ignore"), CS_WORD (name)));
   return cs_why_new (what,
-                     CS_FORMAT (_("if it is not running there, run: cluster resource confirm-offline %s --node=%s"),
-                                   CS_WORD (name), CS_WORD (where)));
+                     CS_FORMAT (_ ("if it is not running there, run: cluster resource confirm-offline %s --node=%s"),
+                                CS_WORD (name), CS_WORD (where)));
 }
 
 static gboolean
@@ -213,8 +213,8 @@ stop_waiting (CsEngine *self, const GPtrArray *starting, const GPtrArray *nodes)
             cs_ownership_is_mine (self, resource->group) && get_wait (self, resource, nodes->pdata[j], TRUE) != 0;
           if (is_told)
             cs_probe_record (self, resource, CS_EVENT_WARNING, "probe-unanswered",
-                             _("Node “%s” did not answer the probe in time. Continuing without its answer"),
-                                cs_node_get_name (nodes->pdata[j]));
+                             _ ("Node “%s” did not answer the probe in time. Continuing without its answer"),
+                             cs_node_get_name (nodes->pdata[j]));
         }
       entry->awaits = CS_AWAIT_NOTHING;
     }
@@ -275,7 +275,8 @@ cs_probe_wait_check (const CsRunCheck *check)
 
   if (check->question == CS_QUESTION_ARRIVE)
     return cs_activity_of_resource (resource) == CS_ACTIVITY_MONITORED || cs_probes_has_copy (check->engine, resource)
-      ? CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_new (_("a stray copy is running there"), NULL)) : CS_RUN_ALLOWED;
+             ? CS_RUN_REFUSE (check, CS_RUN_BLOCKED, cs_why_new (_ ("a stray copy is running there"), NULL))
+             : CS_RUN_ALLOWED;
   if (gate == NULL || gate->why == NULL)
     return CS_RUN_ALLOWED;
   if (check->question == CS_QUESTION_START && gate->is_for_new && resource != NULL

@@ -28,19 +28,19 @@ describe_absence (CsGroup *provider, const CsLink *link)
   const char *name = cs_group_get_name (provider);
 
   if (!cs_properties_get_boolean (&provider->properties, CS_GROUP_PERSISTENT_STATE))
-    return cs_why_new (CS_FORMAT (_("depends on group “%s”, which is offline"), name),
-                                  CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
+    return cs_why_new (CS_FORMAT (_ ("depends on group “%s”, which is offline"), name),
+                       CS_FORMAT (_ ("run: cluster group online %s"), CS_WORD (name)));
   return cs_why_new (link->flags & CS_LINK_PRIMARY
-                     ? CS_FORMAT (_("depends on the primary of group “%s”, which is not available"), name)
-                     : CS_FORMAT (_("depends on group “%s”, which is not available"), name),
-                                  CS_FORMAT (_("for details, run: cluster group explain %s"), CS_WORD (name)));
+                       ? CS_FORMAT (_ ("depends on the primary of group “%s”, which is not available"), name)
+                       : CS_FORMAT (_ ("depends on group “%s”, which is not available"), name),
+                     CS_FORMAT (_ ("for details, run: cluster group explain %s"), CS_WORD (name)));
 }
 
 /* Whether @group and @provider are on one node, or are being brought together. */
 static gboolean
 will_meet (CsEngine *self, CsGroup *group, CsGroup *provider)
 {
-  g_autoptr(CsPlacement) placement = NULL;
+  g_autoptr (CsPlacement) placement = NULL;
 
   if (g_str_equal (cs_group_get_owner (group), cs_group_get_owner (provider)) || cs_ownership_is_moving (group)
       || cs_ownership_is_moving (provider))
@@ -95,25 +95,25 @@ static CsWhy *
 describe_separation (CsEngine *self, CsGroup *group, CsGroup *provider, const CsLink *link)
 {
   if (cs_group_links_is_tie (self->model, group, link))
-    return cs_why_printf (_("must run on the same node as group “%s”, and no node can take both"),
-                             cs_group_get_name (provider));
+    return cs_why_printf (_ ("must run on the same node as group “%s”, and no node can take both"),
+                          cs_group_get_name (provider));
   return cs_why_printf (link->flags & CS_LINK_PRIMARY
-                        ? _("must run on the same node as the primary of group “%s”, and cannot move there")
-                        : _("must run on the same node as group “%s”, and cannot move there"),
-                             cs_group_get_name (provider));
+                          ? _ ("must run on the same node as the primary of group “%s”, and cannot move there")
+                          : _ ("must run on the same node as group “%s”, and cannot move there"),
+                        cs_group_get_name (provider));
 }
 
 /* Whether @link will not be satisfied without an operator or a retry. @why is optional. */
 static gboolean
 is_out_of_reach (CsEngine *self, CsGroup *group, const CsLink *link, CsWhy **why)
 {
-  g_autoptr(GPtrArray) providers = cs_group_links_resolve (self->model, link);
+  g_autoptr (GPtrArray) providers = cs_group_links_resolve (self->model, link);
   CsGroup *named = cs_model_get_group (self->model, link->provider);
   gboolean is_elsewhere = FALSE;
 
   if (named == NULL)
     {
-      CS_WHY_SET (why, cs_why_new (_("depends on a group that does not exist"), NULL));
+      CS_WHY_SET (why, cs_why_new (_ ("depends on a group that does not exist"), NULL));
       return TRUE;
     }
   for (guint i = 0; i < providers->len; i++)
@@ -175,12 +175,12 @@ describe_wait (CsEngine *self, CsGroup *group, CsGroup *awaited)
   const CsLink *link = awaited != NULL ? cs_group_links_find (self->model, group, awaited) : NULL;
 
   if (awaited == NULL)
-    return cs_why_new (_("waiting for the cluster to record its start"), NULL);
+    return cs_why_new (_ ("waiting for the cluster to record its start"), NULL);
   if (cs_phase_awaits_own_instance (self, group, link))
-    return cs_why_printf (_("waiting for group “%s” to come online on the same node"), cs_group_get_name (awaited));
-  return cs_why_printf (link->flags & CS_LINK_PRIMARY
-                        ? _("waiting for the primary of group “%s”")
-                        : _("waiting for group “%s” to come online"), cs_group_get_name (awaited));
+    return cs_why_printf (_ ("waiting for group “%s” to come online on the same node"), cs_group_get_name (awaited));
+  return cs_why_printf (link->flags & CS_LINK_PRIMARY ? _ ("waiting for the primary of group “%s”")
+                                                      : _ ("waiting for group “%s” to come online"),
+                        cs_group_get_name (awaited));
 }
 
 /* The condition that the providers of the group are online, and have confirmed that for this start. */
@@ -195,9 +195,10 @@ cs_providers_check (const CsRunCheck *check)
   if (check->question == CS_QUESTION_BLOCKED)
     return is_blocked (self, group, check->why) ? CS_RUN_BLOCKED : CS_RUN_ALLOWED;
   if (check->question == CS_QUESTION_STAY)
-    return run->is_unsupported && cs_ownership_is_mine (self, group) ? CS_RUN_REFUSE (
-             check, CS_RUN_MUST_STOP, describe_wait (self, group, cs_providers_find_awaited (self, group, 0, FALSE)))
-                                                                     : CS_RUN_ALLOWED;
+    return run->is_unsupported && cs_ownership_is_mine (self, group)
+             ? CS_RUN_REFUSE (check, CS_RUN_MUST_STOP,
+                              describe_wait (self, group, cs_providers_find_awaited (self, group, 0, FALSE)))
+             : CS_RUN_ALLOWED;
   if (cs_group_links_get (self->model, group)->len == 0 || !cs_ownership_is_mine (self, group))
     return CS_RUN_ALLOWED;
   awaited = cs_providers_find_awaited (self, group, is_cleared ? 0 : cs_phase_read (self, group).revision, !is_cleared);

@@ -25,7 +25,7 @@
 #define GAIN_MIN 0.25
 #define EPSILON 1e-9
 
-#define REASON N_("the load is being rebalanced")
+#define REASON N_ ("the load is being rebalanced")
 
 typedef struct
 {
@@ -39,7 +39,7 @@ static gboolean
 is_movable (CsEngine *self, const CsClaim *claim)
 {
   CsGroup *group = claim->group;
-  g_autoptr(GPtrArray) tie = cs_ties_collect (self->model, group);
+  g_autoptr (GPtrArray) tie = cs_ties_collect (self->model, group);
 
   return claim->is_counted && claim->owner != NULL && cs_node_is_admitted (claim->owner->node)
          && group->state == CS_GROUP_ONLINE && group->resources->len == 1 && tie->len == 1 && !cs_group_is_held (group)
@@ -117,9 +117,9 @@ find_move (CsPlacement *placement, GPtrArray *accounts, GHashTable *movable)
 void
 cs_rebalance_decide (CsEngine *self, CsTransaction *change)
 {
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
-  g_autoptr(GHashTable) movable = g_hash_table_new (NULL, NULL);
-  g_autoptr(GPtrArray) accounts = g_ptr_array_new ();
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
+  g_autoptr (GHashTable) movable = g_hash_table_new (NULL, NULL);
+  g_autoptr (GPtrArray) accounts = g_ptr_array_new ();
   const CsLedger *ledger = cs_ledger_get (self->model);
 
   if (ledger == NULL)
@@ -132,8 +132,8 @@ cs_rebalance_decide (CsEngine *self, CsTransaction *change)
     {
       CsGroup *group = move.claim->group;
       CsNode *node = move.target->node;
-      g_autofree char *message = g_strdup_printf (_("Group “%s” is moving to node “%s”: %s"),
-                                                     cs_group_get_name (group), cs_node_get_name (node), _(REASON));
+      g_autofree char *message = g_strdup_printf (_ ("Group “%s” is moving to node “%s”: %s"),
+                                                  cs_group_get_name (group), cs_node_get_name (node), _ (REASON));
 
       g_hash_table_remove (movable, move.claim);
       cs_placement_assign (placement, group, node);

@@ -134,8 +134,8 @@ static void
 record_displacement (CsEngine *self, CsGroup *group, CsGroup *rival)
 {
   g_autofree char *message =
-    g_strdup_printf (_("Group “%s” is stopping because it cannot share its node with group “%s”"),
-                        cs_group_get_name (group), cs_group_get_name (rival));
+    g_strdup_printf (_ ("Group “%s” is stopping because it cannot share its node with group “%s”"),
+                     cs_group_get_name (group), cs_group_get_name (rival));
 
   cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "group-displaced", group->path,
                                         cs_group_get_name (group), "EnforceAntiAffinity",
@@ -147,7 +147,7 @@ void
 cs_rivals_look (CsEngine *self, CsGroup *group)
 {
   CsGroupRun *run = cs_engine_group_run (group);
-  g_autoptr(GPtrArray) rivals = NULL;
+  g_autoptr (GPtrArray) rivals = NULL;
   CsSeat seat = { 0 };
 
   if (self->is_settled && is_contested (self, group))
@@ -171,29 +171,29 @@ cs_rivals_look (CsEngine *self, CsGroup *group)
 static CsWhy *
 describe (CsGroup *rival)
 {
-  return cs_why_printf (_("cannot run on the same node as group “%s” (EnforceAntiAffinity)"),
-                           cs_group_get_name (rival));
+  return cs_why_printf (_ ("cannot run on the same node as group “%s” (EnforceAntiAffinity)"),
+                        cs_group_get_name (rival));
 }
 
 static CsWhy *
 describe_denial (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(GPtrArray) rivals = list_rivals (self, group);
+  g_autoptr (GPtrArray) rivals = list_rivals (self, group);
   CsGroup *rival = find_obstacle (self, group, rivals);
   CsWhy *why = NULL;
 
   if (rival == NULL)
-    return cs_why_new (_("waiting for another group to leave the node"), NULL);
+    return cs_why_new (_ ("waiting for another group to leave the node"), NULL);
   if (cs_remains_find (rival) != NULL)
     return cs_why_new (
-      CS_FORMAT (_("cannot run on the same node as group “%s”, which cannot be stopped"), cs_group_get_name (rival)),
-                 CS_FORMAT (_("for details, run: cluster group explain %s"), CS_WORD (cs_group_get_name (rival))));
+      CS_FORMAT (_ ("cannot run on the same node as group “%s”, which cannot be stopped"), cs_group_get_name (rival)),
+      CS_FORMAT (_ ("for details, run: cluster group explain %s"), CS_WORD (cs_group_get_name (rival))));
   if (!cs_anti_affinity_displaces (self->model, group, rival))
     return describe (rival);
   if (lacks_provider (self, group, &why))
     return why;
   if (cs_engine_group_run (group)->seat.state == CS_SEAT_CLAIMED)
-    return cs_why_printf (_("waiting for group “%s”, which has a lower priority, to stop"), cs_group_get_name (rival));
+    return cs_why_printf (_ ("waiting for group “%s”, which has a lower priority, to stop"), cs_group_get_name (rival));
   return describe (rival);
 }
 
@@ -201,7 +201,7 @@ describe_denial (CsEngine *self, CsGroup *group)
 static CsGroup *
 find_active_rival (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(GPtrArray) rivals = is_contested (self, group) ? list_rivals (self, group) : NULL;
+  g_autoptr (GPtrArray) rivals = is_contested (self, group) ? list_rivals (self, group) : NULL;
 
   for (guint i = 0; rivals != NULL && i < rivals->len; i++)
     if (cs_activity_of_group (rivals->pdata[i]) != CS_ACTIVITY_NONE)
@@ -213,7 +213,7 @@ find_active_rival (CsEngine *self, CsGroup *group)
 static CsGroup *
 find_lasting_rival (CsEngine *self, CsPlacement *placement, CsGroup *group, CsNode *owner)
 {
-  g_autoptr(GPtrArray) rivals = cs_ownership_is_mine (self, group) ? list_rivals (self, group) : NULL;
+  g_autoptr (GPtrArray) rivals = cs_ownership_is_mine (self, group) ? list_rivals (self, group) : NULL;
   CsGroup *rival;
 
   for (guint i = 0; rivals != NULL && i < rivals->len; i++)
@@ -229,7 +229,7 @@ find_lasting_rival (CsEngine *self, CsPlacement *placement, CsGroup *group, CsNo
 static gboolean
 can_leave (CsPlacement *placement, CsGroup *group)
 {
-  g_auto(CsPlace) place = { NULL };
+  g_auto (CsPlace) place = { NULL };
 
   return group->part == CS_PART_NONE
            ? cs_placement_choose (placement, group, CS_PLACE_BEST, cs_group_get_owner (group), &place)
@@ -240,7 +240,7 @@ can_leave (CsPlacement *placement, CsGroup *group)
 static CsGroup *
 find_blocking_rival (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(CsPlacement) placement = NULL;
+  g_autoptr (CsPlacement) placement = NULL;
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
   CsGroup *rival;
 
@@ -274,7 +274,7 @@ cs_rivals_check (const CsRunCheck *check)
 void
 cs_rivals_note_state (CsEngine *self, CsGroup *group, CsGroupState state)
 {
-  g_autoptr(GPtrArray) rivals = NULL;
+  g_autoptr (GPtrArray) rivals = NULL;
 
   if ((state == CS_GROUP_BLOCKED) == (group->state == CS_GROUP_BLOCKED) || !is_contested (self, group))
     return;

@@ -65,8 +65,8 @@ send_away (CsRoomDecision *self, CsGroup *group, const CsPlace *place, const cha
   cs_ownership_send (placement->engine, self->change, group, place->node, why);
   cs_rescue_note_move (placement, self->change, group, place->node);
   add_event (self, group, "move", place->inputs,
-             CS_FORMAT (_("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group),
-                           cs_node_get_name (place->node), why));
+             CS_FORMAT (_ ("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group),
+                        cs_node_get_name (place->node), why));
   cs_placement_assign (placement, group, place->node);
   cs_colocation_send_companions (placement, self->change, group, place->node, FALSE);
 }
@@ -75,8 +75,8 @@ static void
 displace (CsRoomDecision *self, CsGroup *victim, CsGroup *group)
 {
   g_autofree char *why =
-    g_strdup_printf (_("group “%s” has a higher priority and needs its room"), cs_group_get_name (group));
-  g_auto(CsPlace) place = { NULL };
+    g_strdup_printf (_ ("group “%s” has a higher priority and needs its room"), cs_group_get_name (group));
+  g_auto (CsPlace) place = { NULL };
 
   if (!is_here (self, victim))
     return;
@@ -91,7 +91,7 @@ displace (CsRoomDecision *self, CsGroup *victim, CsGroup *group)
   set_waiting (self, victim, TRUE);
   cs_room_put (self->placement->room, victim, NULL);
   add_event (self, victim, "group-displaced", g_variant_new_parsed ("{'rival': <%s>}", cs_group_get_name (group)),
-             CS_FORMAT (_("Group “%s” is stopping: %s"), cs_group_get_name (victim), why));
+             CS_FORMAT (_ ("Group “%s” is stopping: %s"), cs_group_get_name (victim), why));
 }
 
 /* Nothing is displaced for a group that could not start anyway. */
@@ -112,15 +112,15 @@ make_room (CsRoomDecision *self, const CsClaim *claim, const GPtrArray *victims)
   const CsRoom *room = self->placement->room;
   g_autofree char *lack =
     cs_room_describe_lack (room->ledger, claim->owner, &room->staying[claim->owner->index], &claim->amounts);
-  g_autofree char *why = g_strdup_printf (_("node “%s” lacks %s"), cs_node_get_name (self->node), lack);
-  g_auto(CsPlace) place = { NULL };
+  g_autofree char *why = g_strdup_printf (_ ("node “%s” lacks %s"), cs_node_get_name (self->node), lack);
+  g_auto (CsPlace) place = { NULL };
 
   if (!cs_rescue_choose_room (self->placement, group, self->node, victims != NULL,
                               could_start (self->placement->engine, group), &place))
     {
       if (set_waiting (self, group, TRUE))
         add_event (self, group, "group-blocked", NULL,
-                   CS_FORMAT (_("Group “%s” is waiting for room: %s"), cs_group_get_name (group), why));
+                   CS_FORMAT (_ ("Group “%s” is waiting for room: %s"), cs_group_get_name (group), why));
       return FALSE;
     }
   if (place.node != self->node)
@@ -150,7 +150,7 @@ decide_group (CsRoomDecision *self, CsGroup *group)
 {
   CsEngine *engine = self->placement->engine;
   CsRoom *room = self->placement->room;
-  g_autoptr(GPtrArray) victims = cs_preemption_find_victims (engine, room, group, self->node);
+  g_autoptr (GPtrArray) victims = cs_preemption_find_victims (engine, room, group, self->node);
   gboolean fits = victims != NULL && victims->len == 0;
   gboolean is_ready = !awaits_probes (engine, group) && !cs_engine_group_run (group)->is_change_asked;
 

@@ -54,8 +54,8 @@ cs_room_grant_sum_taken (CsEngine *self, const CsGroup *except)
 static CsRunVerdict
 check_shortage (const CsRunCheck *check)
 {
-  g_autoptr(CsPlacement) placement =
-               cs_room_grant_is_denied (check->group) ? cs_placement_new (check->engine, NULL) : NULL;
+  g_autoptr (CsPlacement) placement =
+    cs_room_grant_is_denied (check->group) ? cs_placement_new (check->engine, NULL) : NULL;
   const CsClaim *claim = placement != NULL ? cs_placement_get_claim (placement, check->group) : NULL;
   g_autofree char *lack = NULL;
 
@@ -65,9 +65,9 @@ check_shortage (const CsRunCheck *check)
   if (check->why != NULL)
     lack = cs_room_describe_lack (placement->room->ledger, claim->owner, &claim->owner->staying, &claim->amounts);
   return CS_RUN_REFUSE (check, CS_RUN_BLOCKED,
-                        cs_why_new (CS_FORMAT (_("node “%s” lacks %s, and no other node can take the group"),
-                                                  cs_node_get_name (claim->owner->node), lack),
-                                               _("to see the load, run: cluster capacity")));
+                        cs_why_new (CS_FORMAT (_ ("node “%s” lacks %s, and no other node can take the group"),
+                                               cs_node_get_name (claim->owner->node), lack),
+                                    _ ("to see the load, run: cluster capacity")));
 }
 
 static CsRunVerdict
@@ -82,7 +82,7 @@ check_start (const CsRunCheck *check)
   if (check->why != NULL && check_shortage (check) != CS_RUN_ALLOWED)
     return CS_RUN_BLOCKED;
   return CS_RUN_REFUSE (check, CS_RUN_WAITS,
-                        cs_why_new (_("waiting for other groups to free their room on the node"), NULL));
+                        cs_why_new (_ ("waiting for other groups to free their room on the node"), NULL));
 }
 
 static gboolean
@@ -121,7 +121,7 @@ check_arrival (const CsRunCheck *check)
       verdict = CS_RUN_WAITS;
   if (verdict == CS_RUN_WAITS)
     cs_timers_set (self->timers, CS_TIMER_PROVIDER, check->group->id, self->now.steady_us + G_TIME_SPAN_SECOND);
-  return CS_RUN_REFUSE (check, verdict, cs_why_printf (_("node “%s” lacks %s"), cs_node_get_name (here->node), lack));
+  return CS_RUN_REFUSE (check, verdict, cs_why_printf (_ ("node “%s” lacks %s"), cs_node_get_name (here->node), lack));
 }
 
 /* The condition that the node has room for the demands of the group. */
@@ -137,14 +137,14 @@ cs_room_grant_check (const CsRunCheck *check)
   if (!cs_room_grant_is_denied (check->group) || !cs_ownership_is_mine (check->engine, check->group))
     return CS_RUN_ALLOWED;
   return CS_RUN_REFUSE (check, CS_RUN_MUST_STOP,
-                        cs_why_new (_("waiting for other groups to free their room on the node"), NULL));
+                        cs_why_new (_ ("waiting for other groups to free their room on the node"), NULL));
 }
 
 /* Whether the owner of @group has room for it, or can make room. */
 gboolean
 cs_room_grant_is_within_reach (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
   const CsClaim *claim = cs_placement_get_claim (placement, group);
 
   return claim == NULL || claim->owner == NULL || cs_room_grant_is_held (self, group)

@@ -40,8 +40,8 @@ report_size (CsEngine *self, CsNode *here, CsTransaction *change)
   g_autofree char *memory =
     g_strdup_printf ("%" G_GUINT64_FORMAT, total - MIN (total / RESERVE_DIVISOR, RESERVE_MAX_MIB));
   g_autofree char *cpus = g_strdup_printf ("%u", self->room->n_cpus);
-  g_autoptr(GVariant) size = g_variant_ref_sink (
-    g_variant_new_parsed ("{%s: %s, %s: %s}", CS_AMOUNT_MEMORY, memory, CS_AMOUNT_CPU, cpus));
+  g_autoptr (GVariant) size =
+    g_variant_ref_sink (g_variant_new_parsed ("{%s: %s, %s: %s}", CS_AMOUNT_MEMORY, memory, CS_AMOUNT_CPU, cpus));
 
   if (total == 0 || g_variant_equal (size, cs_properties_get (&here->properties, CS_NODE_DETECTED_CAPACITY)))
     return;
@@ -97,10 +97,10 @@ list_starting (CsEngine *self, CsRoomDecision *decision, const CsAccount *accoun
 static void
 hand_out (CsEngine *self, const CsAccount *account, CsTransaction *change)
 {
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
-  g_autoptr(GPtrArray) pushed = g_ptr_array_new ();
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
+  g_autoptr (GPtrArray) pushed = g_ptr_array_new ();
   CsRoomDecision decision = { placement, change, account->node, pushed };
-  g_autoptr(GPtrArray) groups = list_starting (self, &decision, account);
+  g_autoptr (GPtrArray) groups = list_starting (self, &decision, account);
   CsAmounts taken = { { 0 } };
 
   cs_room_decide (&decision, groups);
@@ -157,7 +157,7 @@ cs_room_keeper_note_group (CsEngine *self, CsGroup *group)
 gboolean
 cs_room_keeper_look (CsEngine *self)
 {
-  g_autoptr(CsTransaction) change = NULL;
+  g_autoptr (CsTransaction) change = NULL;
   const CsAccount *account;
 
   if (!self->room->is_due || self->room->is_committing || !self->is_settled)

@@ -56,8 +56,8 @@ new_move (CsPlacement *placement, CsGroup *group, const CsPlace *place, const ch
 {
   CsEngine *self = placement->engine;
   CsTransaction *change = cs_engine_new_change (self, NULL);
-  g_autofree char *message = g_strdup_printf (_("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group),
-                                                 cs_node_get_name (place->node), why);
+  g_autofree char *message = g_strdup_printf (_ ("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group),
+                                              cs_node_get_name (place->node), why);
 
   cs_ownership_require_node (self, change, place->node);
   cs_ownership_send (self, change, group, place->node, why);
@@ -71,10 +71,10 @@ new_move (CsPlacement *placement, CsGroup *group, const CsPlace *place, const ch
 static void
 follow_rules (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
   gint64 wait_us = cs_followers_get_wait (placement, group);
   g_autofree char *why = NULL;
-  g_auto(CsPlace) place = { NULL };
+  g_auto (CsPlace) place = { NULL };
 
   if (wait_us > 0)
     cs_timers_set (self->timers, CS_TIMER_PROVIDER, group->id, self->now.steady_us + wait_us);
@@ -89,8 +89,8 @@ follow_rules (CsEngine *self, CsGroup *group)
 static gboolean
 choose_requested (CsPlacement *placement, CsResource *resource, CsPlace *place)
 {
-  g_auto(GStrv) names = g_strsplit (cs_rule_moves_get_request (resource), "/", -1);
-  g_autoptr(GHashTable) others = g_hash_table_new (g_str_hash, g_str_equal);
+  g_auto (GStrv) names = g_strsplit (cs_rule_moves_get_request (resource), "/", -1);
+  g_autoptr (GHashTable) others = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (guint i = 0; i < placement->nodes->len; i++)
     {
@@ -113,12 +113,12 @@ static void
 follow_request (CsEngine *self, CsResource *resource)
 {
   CsGroup *group = resource->group;
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
   g_autofree char *conflict = cs_live_moves_why_no_restart (self, group, TRUE), *why = NULL;
   gboolean is_paused = cs_live_moves_are_paused (self, group);
   gboolean is_cold = cs_migration_get_guest (self, group) == NULL
                      || (is_paused && cs_engine_group_run (group)->migration.has_failed_again);
-  g_auto(CsPlace) place = { NULL };
+  g_auto (CsPlace) place = { NULL };
   CsTransaction *change;
 
   cs_timers_set (self->timers, CS_TIMER_PROVIDER, group->id, self->now.steady_us + REQUEST_POLL_US);
@@ -127,7 +127,7 @@ follow_request (CsEngine *self, CsResource *resource)
       || (is_cold ? cs_resource_find_degradation (resource, "outage") == NULL : is_paused)
       || !choose_requested (placement, resource, &place))
     return;
-  why = g_strdup_printf (_("“%s” has lost a connection on its present node"), cs_resource_get_name (resource));
+  why = g_strdup_printf (_ ("“%s” has lost a connection on its present node"), cs_resource_get_name (resource));
   change = new_move (placement, group, &place, "move-to", why);
   if (is_cold)
     cs_engine_set (change, CS_OBJECT_GROUP, group->id, "ColdMove", g_variant_new_boolean (TRUE));

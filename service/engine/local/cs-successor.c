@@ -117,7 +117,7 @@ cs_successor_look (CsEngine *self)
       cs_timers_set (self->timers, CS_TIMER_FENCING, "successor", shutdown->since_us + WAIT_US);
       cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "shutdown", clone->path,
                                             cs_group_get_name (clone), NULL, NULL,
-                                            _("The shutdown waits up to a minute for a replica that can take over")));
+                                            _ ("The shutdown waits up to a minute for a replica that can take over")));
     }
   shutdown->successor = clone != NULL ? CS_SUCCESSOR_AWAITED : CS_SUCCESSOR_SETTLED;
 }

@@ -91,7 +91,7 @@ release_instances (CsDecision *self, CsGroup *clone)
           continue;
         }
       give (self, instance, NULL);
-      add_event (self, instance, "instance-removed", _("Group “%s” no longer has an instance on node “%s”"));
+      add_event (self, instance, "instance-removed", _ ("Group “%s” no longer has an instance on node “%s”"));
       count++;
     }
   return count;
@@ -100,14 +100,14 @@ release_instances (CsDecision *self, CsGroup *clone)
 static void
 add_instances (CsDecision *self, CsPlacement *placement, const CsGroup *clone)
 {
-  g_autoptr(GPtrArray) added = cs_instance_choice_add (placement, clone);
+  g_autoptr (GPtrArray) added = cs_instance_choice_add (placement, clone);
 
   for (guint i = 0; i < added->len; i++)
     {
       CsGroup *instance = added->pdata[i];
 
       give (self, instance, cs_model_get_node (self->engine->model, instance->node));
-      add_event (self, instance, "instance-added", _("Group “%s” has an instance on node “%s”"));
+      add_event (self, instance, "instance-added", _ ("Group “%s” has an instance on node “%s”"));
     }
 }
 
@@ -116,7 +116,7 @@ static void
 remove_surplus (CsDecision *self, CsPlacement *placement, CsGroup *clone)
 {
   guint wanted = cs_properties_get_uint (&clone->properties, CS_GROUP_INSTANCE_COUNT);
-  g_autoptr(GPtrArray) staying = NULL;
+  g_autoptr (GPtrArray) staying = NULL;
 
   if (wanted == 0 || cs_clone_count_instances (clone) <= wanted || placement->n_released > 0
       || cs_group_is_held (clone))
@@ -129,7 +129,7 @@ remove_surplus (CsDecision *self, CsPlacement *placement, CsGroup *clone)
   cs_instance_choice_sort (placement, staying);
   for (guint i = wanted; i < staying->len; i++)
     cs_ownership_send (self->engine, cs_decision_get_change (self), staying->pdata[i], NULL,
-                       _("InstanceCount was lowered"));
+                       _ ("InstanceCount was lowered"));
 }
 
 static void
@@ -137,9 +137,9 @@ tell_of_primary (CsDecision *self, CsGroup *primary, const CsPlace *place, const
 {
   gboolean is_failover = *cs_group_get_owner (primary) != '\0';
   const char *name = cs_group_get_name (primary), *node = place->node != NULL ? cs_node_get_name (place->node) : "";
-  g_autofree char *message =
-    place->node != NULL ? g_strdup_printf (_("Node “%s” was chosen as primary of group “%s”"), node, name)
-                        : g_strdup_printf (_("Group “%s” has lost its primary"), name);
+  g_autofree char *message = place->node != NULL
+                               ? g_strdup_printf (_ ("Node “%s” was chosen as primary of group “%s”"), node, name)
+                               : g_strdup_printf (_ ("Group “%s” has lost its primary"), name);
   GVariantBuilder inputs;
 
   g_variant_builder_init (&inputs, G_VARIANT_TYPE_VARDICT);
@@ -191,8 +191,8 @@ place_primary (CsDecision *self, CsPlacement *placement, CsGroup *primary)
 {
   const char *basis = why_void (self, primary), *owner = cs_group_get_owner (primary);
   const char *from = *owner != '\0' ? owner : cs_properties_get_string (&primary->properties, CS_GROUP_LAST_OWNER);
-  g_auto(CsPlace) place = { NULL };
-  g_autoptr(CsWhy) why_wait = NULL;
+  g_auto (CsPlace) place = { NULL };
+  g_autoptr (CsWhy) why_wait = NULL;
   gboolean is_dependent, pulls;
   gint64 until_us;
 
@@ -232,7 +232,7 @@ void
 cs_clone_decide (CsDecision *self)
 {
   g_autoptr (GPtrArray) clones = cs_ties_order_clones (self->engine->model);
-  g_autoptr(CsPlacement) placement = clones->len > 0 ? cs_placement_new (self->engine, self->admitted) : NULL;
+  g_autoptr (CsPlacement) placement = clones->len > 0 ? cs_placement_new (self->engine, self->admitted) : NULL;
 
   for (guint i = 0; i < clones->len; i++)
     {

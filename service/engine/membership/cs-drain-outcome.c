@@ -13,7 +13,7 @@
 static guint
 count_left (CsEngine *self, CsNode *node)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
   guint count = 0;
 
   for (guint i = 0; i < groups->len; i++)
@@ -33,7 +33,7 @@ count_left (CsEngine *self, CsNode *node)
 void
 cs_drain_decide (CsDecision *self)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->engine->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->engine->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len && self->change == NULL; i++)
     if (cs_node_is_draining (nodes->pdata[i]) && cs_ownership_is_stopped (nodes->pdata[i]))

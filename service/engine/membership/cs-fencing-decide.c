@@ -71,16 +71,16 @@ end_intent (CsDecision *self, CsFencingIntent *intent, CsNode *node, gboolean is
 
   cs_transaction_delete_tree (cs_decision_get_change (self), key);
   if (is_cancelled)
-    add_event (self, node, CS_EVENT_NOTICE, "fencing-cancelled", _("Node “%s” rejoined before it was fenced"));
+    add_event (self, node, CS_EVENT_NOTICE, "fencing-cancelled", _ ("Node “%s” rejoined before it was fenced"));
   else if (node != NULL && cs_node_is_admitted (node) && node->incarnation == intent->incarnation)
-    add_event (self, node, CS_EVENT_WARNING, "fencing-cancelled", _("Node “%s” is up, so fencing was canceled"));
+    add_event (self, node, CS_EVENT_WARNING, "fencing-cancelled", _ ("Node “%s” is up, so fencing was canceled"));
 }
 
 /* An operator cancels a fencing request. A running agent is not stopped, and a lost node is still fenced. */
 void
 cs_fencing_withdraw (CsEngine *self, const char *node_id)
 {
-  g_autoptr(CsFencingIntent) intent = cs_fencing_find_intent (self, node_id);
+  g_autoptr (CsFencingIntent) intent = cs_fencing_find_intent (self, node_id);
   CsNode *node = cs_model_get_node (self->model, node_id);
   CsDecision decision = { self };
 
@@ -95,7 +95,7 @@ cs_fencing_withdraw (CsEngine *self, const char *node_id)
 static gboolean
 has_cause_for_fencing (CsEngine *self)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   for (guint i = 0; i < resources->len; i++)
     {
@@ -113,7 +113,7 @@ void
 cs_fencing_review_own_request (CsEngine *self)
 {
   CsNode *here = cs_presence_get_local_node (self);
-  g_autoptr(CsFencingIntent) intent = here != NULL ? cs_fencing_find_intent (self, here->id) : NULL;
+  g_autoptr (CsFencingIntent) intent = here != NULL ? cs_fencing_find_intent (self, here->id) : NULL;
   g_autofree char *key = NULL;
   CsDecision decision = { self };
 
@@ -135,7 +135,7 @@ void
 cs_fencing_decide_stopped (CsDecision *self)
 {
   CsEngine *engine = self->engine;
-  g_autoptr(GPtrArray) nodes = cs_model_list (engine->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (engine->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len; i++)
     {
@@ -158,7 +158,7 @@ void
 cs_fencing_decide (CsDecision *self)
 {
   CsEngine *engine = self->engine;
-  g_autoptr(GPtrArray) intents = cs_fencing_list_intents (engine),
+  g_autoptr (GPtrArray) intents = cs_fencing_list_intents (engine),
                         nodes = cs_model_list (engine->model, CS_OBJECT_NODE);
   gboolean is_cancelled;
 
@@ -184,9 +184,10 @@ cs_fencing_decide (CsDecision *self)
       add_event (
         self, node, CS_EVENT_WARNING, "fencing-wanted",
         cs_fencing_get_return (engine, node->id) == 0
-        ? _("Node “%s” was lost while it owned groups and will be fenced")
-        : _("Corosync was stopped on node “%s” while it owned groups. The node will be fenced unless it rejoins within "
-            "a few seconds"));
+          ? _ ("Node “%s” was lost while it owned groups and will be fenced")
+          : _ (
+              "Corosync was stopped on node “%s” while it owned groups. The node will be fenced unless it rejoins within "
+              "a few seconds"));
     }
 }
 
@@ -194,7 +195,7 @@ cs_fencing_decide (CsDecision *self)
 char *
 cs_fencing_describe (CsEngine *self, CsNode *node)
 {
-  g_autoptr(CsFencingIntent) intent = cs_fencing_find_intent (self, node->id);
+  g_autoptr (CsFencingIntent) intent = cs_fencing_find_intent (self, node->id);
 
   g_autofree char *watchdog = cs_self_fencing_describe (self, node);
   g_autofree char *hazard = cs_fencing_describe_hazard (self, node);
@@ -203,23 +204,23 @@ cs_fencing_describe (CsEngine *self, CsNode *node)
   if (hazard != NULL && watchdog == NULL)
     return g_steal_pointer (&hazard);
   if (!cs_fencing_has_levels (self, node))
-    return watchdog != NULL ? g_steal_pointer (&watchdog) : g_strdup (_("it has no fence device"));
+    return watchdog != NULL ? g_steal_pointer (&watchdog) : g_strdup (_ ("it has no fence device"));
   if (cs_fencing_is_held (self, node, id))
     return watchdog != NULL
              ? g_steal_pointer (&watchdog)
-             : g_strdup (_("it is not fenced, because it went down in place of another node during a fence "
-                                          "drill. Power it on, and correct the plugs"));
+             : g_strdup (_ ("it is not fenced, because it went down in place of another node during a fence "
+                            "drill. Power it on, and correct the plugs"));
   if (intent == NULL && cs_cluster_is_maintained (cs_model_get_cluster (self->model)))
-    return g_strdup (_("fencing starts when maintenance mode ends"));
+    return g_strdup (_ ("fencing starts when maintenance mode ends"));
   if (intent == NULL)
-    return g_strdup (_("fencing is about to start"));
+    return g_strdup (_ ("fencing is about to start"));
   if (intent->tries == 0 && *intent->author == '\0' && cs_fencing_get_return (self, node->id) != 0)
-    return g_strdup (_("Corosync was stopped there, and fencing starts unless it rejoins within a few seconds"));
+    return g_strdup (_ ("Corosync was stopped there, and fencing starts unless it rejoins within a few seconds"));
   if (*intent->author == '\0' && cs_presence_get_awaited (self, node->id) > self->now.steady_us)
-    return g_strdup (_("the cluster is starting, and fencing starts unless the node boots within 30 seconds"));
+    return g_strdup (_ ("the cluster is starting, and fencing starts unless the node boots within 30 seconds"));
   if (intent->tries == 0)
-    return g_strdup (_("fencing is in progress"));
-  return g_strdup_printf (_("fencing attempt %u failed: %s"), intent->tries, intent->message);
+    return g_strdup (_ ("fencing is in progress"));
+  return g_strdup_printf (_ ("fencing attempt %u failed: %s"), intent->tries, intent->message);
 }
 
 /* A device may wrongly report a node as off, and the same service may be lost again under the same id. So a device's
@@ -228,7 +229,7 @@ static void
 outdate_results (CsEngine *self, const char *key)
 {
   gboolean is_intent = g_str_has_prefix (key, FOLDER);
-  g_auto(GStrv) parts = NULL;
+  g_auto (GStrv) parts = NULL;
   g_autofree char *prefix = NULL;
   CsNode *node;
 
@@ -254,7 +255,7 @@ cs_fencing_applied (CsEngine *self, const char *key)
                                           "/cluster/OnLeaseLost", NULL };
   gboolean is_device = g_str_has_prefix (key, "/fence-devices/"),
            is_level = g_str_has_prefix (key, "/nodes/") && g_str_has_suffix (key, "/FenceLevels");
-  g_autoptr(GPtrArray) objects = NULL;
+  g_autoptr (GPtrArray) objects = NULL;
 
   outdate_results (self, key);
   cs_fence_timing_applied (self, key);

@@ -30,7 +30,7 @@ set_checked (CsEngine *self,
 static GVariant *
 rewrite_list (const char *const *list, const char *node, const char *successor)
 {
-  g_autoptr(GPtrArray) ids = g_ptr_array_new ();
+  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
 
   for (guint i = 0; list[i] != NULL; i++)
     if (!g_str_equal (list[i], node))
@@ -45,11 +45,11 @@ static void
 forget_failovers (CsEngine *self, CsTransaction *change, CsGroup *group, const char *node)
 {
   GVariant *failovers = cs_properties_get (&group->properties, CS_GROUP_FAILOVERS);
-  g_autoptr(GPtrArray) kept = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
+  g_autoptr (GPtrArray) kept = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
 
   for (gsize i = 0; i < g_variant_n_children (failovers); i++)
     {
-      g_autoptr(GVariant) failover = g_variant_get_child_value (failovers, i);
+      g_autoptr (GVariant) failover = g_variant_get_child_value (failovers, i);
       const char *from;
 
       g_variant_get_child (failover, 1, "&s", &from);
@@ -99,8 +99,8 @@ rewrite_group (CsEngine *self, CsTransaction *change, CsGroup *group, const char
 static void
 rewrite_owners (CsEngine *self, CsTransaction *change, const char *node, const char *successor)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
-  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
 
   for (guint i = 0; i < groups->len; i++)
     rewrite_group (self, change, groups->pdata[i], node, successor);
@@ -119,7 +119,7 @@ rewrite_owners (CsEngine *self, CsTransaction *change, const char *node, const c
 static void
 remove_plugs (CsEngine *self, CsTransaction *change, const char *node_name)
 {
-  g_autoptr(GPtrArray) devices = cs_model_list (self->model, CS_OBJECT_FENCE_DEVICE);
+  g_autoptr (GPtrArray) devices = cs_model_list (self->model, CS_OBJECT_FENCE_DEVICE);
 
   for (guint i = 0; i < devices->len; i++)
     {
@@ -175,7 +175,7 @@ copy_property (CsEngine *self,
 static void
 rewrite_interfaces (CsEngine *self, CsTransaction *change, CsNode *node, const char *successor)
 {
-  g_autoptr(GPtrArray) interfaces = cs_model_list_interfaces (self->model, node->id, NULL);
+  g_autoptr (GPtrArray) interfaces = cs_model_list_interfaces (self->model, node->id, NULL);
 
   for (guint i = 0; i < interfaces->len; i++)
     {
@@ -255,7 +255,7 @@ loses_failover (CsGroup *group, GPtrArray *nodes, CsNode *evicted, CsNode **left
 static char *
 describe_loss (GPtrArray *groups, CsNode *evicted, CsNode *left)
 {
-  g_autoptr(GString) names = g_string_new (NULL);
+  g_autoptr (GString) names = g_string_new (NULL);
   g_autofree char *quoted = g_shell_quote (cs_node_get_name (evicted));
   const char *argument = strspn (cs_node_get_name (evicted), G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._-")
                              == strlen (cs_node_get_name (evicted))
@@ -286,10 +286,10 @@ describe_loss (GPtrArray *groups, CsNode *evicted, CsNode *left)
 GPtrArray *
 cs_node_references_warn (CsEngine *engine, CsNode *node)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (engine->model, CS_OBJECT_NODE);
-  g_autoptr(GPtrArray) groups = cs_model_list (engine->model, CS_OBJECT_GROUP);
-  g_autoptr(GHashTable) losers = g_hash_table_new_full (
-    NULL, NULL, NULL, (GDestroyNotify) g_ptr_array_unref); /* node that is left -> groups */
+  g_autoptr (GPtrArray) nodes = cs_model_list (engine->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) groups = cs_model_list (engine->model, CS_OBJECT_GROUP);
+  g_autoptr (GHashTable) losers =
+    g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify) g_ptr_array_unref); /* node that is left -> groups */
   GPtrArray *warnings = g_ptr_array_new_with_free_func (g_free);
 
   for (guint i = 0; i < groups->len; i++)

@@ -56,7 +56,7 @@ is_as_before (const CsMember *before, const CsMember *after)
 static gboolean
 note_nodes (CsEngine *self, const CsMembership *before)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   gboolean is_changed = FALSE;
 
   for (guint i = 0; i < nodes->len; i++)
@@ -132,7 +132,7 @@ note_majority (CsEngine *self, const CsMembership *before)
 void
 cs_regroup_set_membership (CsEngine *self, const CsMembership *membership)
 {
-  g_autoptr(CsMembership) replaced = self->presence->membership;
+  g_autoptr (CsMembership) replaced = self->presence->membership;
   const CsMembership *before = self->is_started ? replaced : NULL; /* the first membership is news about every node */
   gboolean is_changed;
 

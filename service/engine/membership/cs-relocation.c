@@ -24,8 +24,8 @@ send_cb (CsRelocation *relocation, const CsRelocationMove *move)
   CsPlacement *placement = relocation->placement;
   CsGroup *group = move->group;
   CsNode *node = move->node;
-  g_autofree char *message = g_strdup_printf (_("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group),
-                                                 cs_node_get_name (node), move->why);
+  g_autofree char *message = g_strdup_printf (_ ("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group),
+                                              cs_node_get_name (node), move->why);
   CsTransaction *change;
 
   if (cs_followers_await_others (placement, group, node))
@@ -46,8 +46,8 @@ send_cb (CsRelocation *relocation, const CsRelocationMove *move)
 void
 cs_relocation_decide (CsDecision *self)
 {
-  g_autoptr(CsPlacement) placement = cs_placement_new (self->engine, NULL);
-  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->engine->model, CS_OBJECT_GROUP);
+  g_autoptr (CsPlacement) placement = cs_placement_new (self->engine, NULL);
+  g_autoptr (GPtrArray) groups = cs_model_list_runnable (self->engine->model, CS_OBJECT_GROUP);
   CsRelocation relocation = { placement, send_cb, cs_live_moves_are_paused, cs_failback_is_in_window, self };
 
   cs_relocation_choose (&relocation, groups);

@@ -29,9 +29,9 @@ can_report (CsEngine *self, CsNode *here)
 static void
 report (CsEngine *self, CsNode *here)
 {
-  g_autoptr(GList) keys = g_list_sort (g_hash_table_get_keys (self->fencing->sbd_faults), (GCompareFunc) g_strcmp0);
-  g_auto(GVariantBuilder) faults = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
-  g_autoptr(GVariant) value = NULL;
+  g_autoptr (GList) keys = g_list_sort (g_hash_table_get_keys (self->fencing->sbd_faults), (GCompareFunc) g_strcmp0);
+  g_auto (GVariantBuilder) faults = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
+  g_autoptr (GVariant) value = NULL;
   CsTransaction *change;
 
   for (GList *l = keys; l != NULL; l = l->next)
@@ -58,7 +58,7 @@ void
 cs_sbd_check_look (CsEngine *self)
 {
   CsFencing *fencing = self->fencing;
-  g_autoptr(GPtrArray) devices = NULL;
+  g_autoptr (GPtrArray) devices = NULL;
   CsNode *here;
 
   if (!self->is_started || self->now.steady_us < fencing->sbd_us || g_hash_table_size (fencing->sbd_orders) > 0)

@@ -89,14 +89,14 @@ commit (CsEngine *self, gboolean suspends)
       cs_transaction_set (change, CS_WITNESS_SUSPENDED_KEY, g_variant_new_boolean (TRUE));
       event =
         cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "witness-suspended", CS_PATH_ROOT "/Cluster", "", NULL, NULL,
-                      _("The witness is unavailable, so its vote is suspended. If a node fails, the other node "
-                              "fences it and continues alone"));
+                      _ ("The witness is unavailable, so its vote is suspended. If a node fails, the other node "
+                         "fences it and continues alone"));
     }
   else
     {
       cs_transaction_delete (change, CS_WITNESS_SUSPENDED_KEY);
       event = cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "witness-resumed", CS_PATH_ROOT "/Cluster", "", NULL,
-                            NULL, _("The vote of the witness is no longer suspended"));
+                            NULL, _ ("The vote of the witness is no longer suspended"));
     }
   cs_transaction_add_event (change, event);
   self->coordinator->witness_due_us = G_MAXINT64;

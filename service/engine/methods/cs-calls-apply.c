@@ -54,8 +54,9 @@ check_calls (GVariant *calls, CsObjectKind *kind, char **id, GError **error)
         {
           g_set_error (
             error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-            _("Cannot apply %s to %s. One transaction changes the settings of objects of one kind, with at most one name and one dependency expression"),
-              method, path);
+            _ (
+              "Cannot apply %s to %s. One transaction changes the settings of objects of one kind, with at most one name and one dependency expression"),
+            method, path);
           return FALSE;
         }
       *kind = own_kind;
@@ -63,7 +64,7 @@ check_calls (GVariant *calls, CsObjectKind *kind, char **id, GError **error)
         *id = g_steal_pointer (&own_id);
     }
   if (*id == NULL)
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _("The list of changes is empty"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("The list of changes is empty"));
   return *id != NULL;
 }
 
@@ -91,7 +92,7 @@ try_earlier_owners (CsEngine *self, Batch *batch, const char *path)
 {
   g_autofree char *key = cs_engine_key (CS_OBJECT_RESOURCE, strrchr (path, '/') + 1, "PossibleOwners");
   CsChange *earlier = g_hash_table_lookup (batch->written, key);
-  g_autoptr(CsTransaction) change = cs_transaction_new ();
+  g_autoptr (CsTransaction) change = cs_transaction_new ();
   CsTrial *trial;
 
   if (earlier == NULL)
@@ -105,8 +106,8 @@ try_earlier_owners (CsEngine *self, Batch *batch, const char *path)
 static gboolean
 add_call (CsEngine *self, CsRequest *request, Batch *batch, GVariant *call, GError **error)
 {
-  g_autoptr(GVariant) revisions = g_variant_lookup_value (request->options, "revisions", G_VARIANT_TYPE ("a{ot}"));
-  g_autoptr(CsTransaction) part = NULL;
+  g_autoptr (GVariant) revisions = g_variant_lookup_value (request->options, "revisions", G_VARIANT_TYPE ("a{ot}"));
+  g_autoptr (CsTransaction) part = NULL;
   const char *path, *method;
   guint64 revision = 0;
   CsTrial *trial;
@@ -132,7 +133,7 @@ summarize (Batch *batch, const char *first_name)
 
   g_free (batch->whole->summary);
   if (count == 1)
-    batch->whole->summary = g_strdup_printf (_("Properties of “%s” changed"), first_name);
+    batch->whole->summary = g_strdup_printf (_ ("Properties of “%s” changed"), first_name);
   else
     batch->whole->summary = g_strdup_printf (
       g_dngettext (GETTEXT_PACKAGE, "Properties of %u object changed", "Properties of %u objects changed", count),
@@ -142,11 +143,11 @@ summarize (Batch *batch, const char *first_name)
 void
 cs_method_cluster_apply (CsEngine *self, CsRequest *request)
 {
-  g_autoptr(GVariant) calls = g_variant_get_child_value (request->parameters, 0);
-  g_autoptr(CsTransaction) whole = cs_engine_new_change (self, request);
-  g_autoptr(GHashTable) objects = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_autoptr(GHashTable) written = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GVariant) calls = g_variant_get_child_value (request->parameters, 0);
+  g_autoptr (CsTransaction) whole = cs_engine_new_change (self, request);
+  g_autoptr (GHashTable) objects = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) written = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GError) error = NULL;
   g_autofree char *id = NULL;
   Batch batch = { whole, objects, written };
   CsObjectKind kind = CS_OBJECT_CLUSTER;
@@ -156,7 +157,7 @@ cs_method_cluster_apply (CsEngine *self, CsRequest *request)
     return;
   for (gsize i = 0; is_accepted && i < g_variant_n_children (calls); i++)
     {
-      g_autoptr(GVariant) call = g_variant_get_child_value (calls, i);
+      g_autoptr (GVariant) call = g_variant_get_child_value (calls, i);
 
       is_accepted = add_call (self, request, &batch, call, &error);
     }

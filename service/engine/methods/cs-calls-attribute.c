@@ -49,7 +49,7 @@ find_node (CsEngine *self, const char *name, GError **error)
     return "";
   if (id != NULL)
     return cs_model_get_node (self->model, id)->id;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("There is no node named “%s”"), name);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("There is no node named “%s”"), name);
   return NULL;
 }
 
@@ -67,13 +67,13 @@ read_options (CsRequest *request, Write *write, GError **error)
     write->lifetime++;
   if (write->lifetime == CS_N_ATTRIBUTE_LIFETIMES)
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                 _("The lifetime of an attribute is permanent, reboot or private, not “%s”"), lifetime);
+                 _ ("The lifetime of an attribute is permanent, reboot or private, not “%s”"), lifetime);
   else if (*write->node == '\0' && write->lifetime != CS_ATTRIBUTE_PERMANENT)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                         _("A cluster-wide attribute is always permanent. Give a node, or leave out the lifetime"));
+                         _ ("A cluster-wide attribute is always permanent. Give a node, or leave out the lifetime"));
   else if (write->delay_ms > CS_ATTRIBUTE_DELAY_MAX_MS)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                         _("The delay of an attribute can be at most 1 hour"));
+                         _ ("The delay of an attribute can be at most 1 hour"));
   else
     return TRUE;
   return FALSE;
@@ -82,7 +82,7 @@ read_options (CsRequest *request, Write *write, GError **error)
 static gboolean
 check_room (CsEngine *self, const Write *write, GError **error)
 {
-  g_autoptr(GPtrArray) names = NULL;
+  g_autoptr (GPtrArray) names = NULL;
 
   if (*write->value == '\0' || write->old.value != NULL)
     return TRUE;
@@ -90,7 +90,7 @@ check_room (CsEngine *self, const Write *write, GError **error)
   if (names->len < CS_ATTRIBUTES_PER_NODE_MAX)
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("A node, or the cluster, can have at most %d attributes"), CS_ATTRIBUTES_PER_NODE_MAX);
+               _ ("A node, or the cluster, can have at most %d attributes"), CS_ATTRIBUTES_PER_NODE_MAX);
   return FALSE;
 }
 
@@ -99,8 +99,8 @@ check_expected (const Write *write, GError **error)
 {
   if (write->expected == NULL || g_str_equal (write->expected, write->old.value != NULL ? write->old.value : ""))
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT,
-               _("Attribute “%s” was changed by another writer"), write->name);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _ ("Attribute “%s” was changed by another writer"),
+               write->name);
   return FALSE;
 }
 
@@ -116,7 +116,7 @@ read_unless (CsEngine *self, CsRequest *request, Write *write, GError **error)
     return FALSE;
   if (cs_attributes_lookup (self->model, write->unless, write->name).value == NULL)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("Attribute “%s” is set on “%s”"), write->name, name);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _ ("Attribute “%s” is set on “%s”"), write->name, name);
   return FALSE;
 }
 
@@ -130,7 +130,7 @@ read_write (CsEngine *self, CsRequest *request, Write *write, GError **error)
   write->value = "";
   if (g_variant_n_children (request->parameters) > 2)
     g_variant_get_child (request->parameters, 2, "&s", &write->value);
-  if (!cs_level_require (self->model, CS_LEVEL_3, _("Node attributes"), error))
+  if (!cs_level_require (self->model, CS_LEVEL_3, _ ("Node attributes"), error))
     return FALSE;
   write->node = find_node (self, node_name, error);
   if (write->node == NULL || !cs_attribute_check (write->name, write->value, error)
@@ -162,8 +162,8 @@ add_configured (CsEngine *self, const Write *write, CsTransaction *change)
 {
   GVariant *before = cs_attributes_get_configured (self->model, write->node);
   g_autofree char *key = cs_engine_key (get_kind (write), write->node, "Attributes");
-  g_autoptr(GPtrArray) names = cs_attributes_list_names (self->model, write->node);
-  g_autoptr(GVariant) after = NULL;
+  g_autoptr (GPtrArray) names = cs_attributes_list_names (self->model, write->node);
+  g_autoptr (GVariant) after = NULL;
   GVariantBuilder builder;
   guint64 revision = 0;
 
@@ -212,8 +212,8 @@ static char *
 describe (const Write *write, const char *owner)
 {
   if (*write->value == '\0')
-    return g_strdup_printf (_("Attribute “%s” of “%s” was deleted"), write->name, owner);
-  return g_strdup_printf (_("Attribute “%s” of “%s” was set to “%s”"), write->name, owner, write->value);
+    return g_strdup_printf (_ ("Attribute “%s” of “%s” was deleted"), write->name, owner);
+  return g_strdup_printf (_ ("Attribute “%s” of “%s” was set to “%s”"), write->name, owner, write->value);
 }
 
 /* Adds the event, and for a change of the configuration the summary that makes it an entry of the history. */
@@ -236,9 +236,9 @@ add_record (CsEngine *self, CsRequest *request, const Write *write, gboolean is_
     message = describe (write, owner);
   else
     message =
-      g_strdup_printf (_("Attribute “%s” of “%s” changes more than %d times a minute. Its changes take effect, "
-                                 "but they are not recorded until it is unchanged for a minute"),
-                          write->name, owner, CS_ATTRIBUTE_RECORDED_MAX);
+      g_strdup_printf (_ ("Attribute “%s” of “%s” changes more than %d times a minute. Its changes take effect, "
+                          "but they are not recorded until it is unchanged for a minute"),
+                       write->name, owner, CS_ATTRIBUTE_RECORDED_MAX);
   if (is_configuration)
     change->summary = describe (write, owner);
   cs_transaction_add_event (
@@ -251,7 +251,7 @@ add_record (CsEngine *self, CsRequest *request, const Write *write, gboolean is_
 static void
 submit (CsEngine *self, CsRequest *request, const Write *write)
 {
-  g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
+  g_autoptr (CsTransaction) change = cs_engine_new_change (self, request);
   g_autofree char *name_key = cs_engine_key (get_kind (write), write->node, "Name");
   gboolean is_configuration = configures (write) && add_configured (self, write, change);
   CsPending *pending;
@@ -283,7 +283,7 @@ submit (CsEngine *self, CsRequest *request, const Write *write)
 void
 cs_method_change_attribute (CsEngine *self, CsRequest *request)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   Write write = { NULL };
 
   if (!read_write (self, request, &write, &error))
@@ -291,7 +291,7 @@ cs_method_change_attribute (CsEngine *self, CsRequest *request)
   else if (configures (&write) && !request->plan && self->commits->is_exclusive_busy)
     g_queue_push_tail (&self->calls->waiting, cs_request_ref (request)); /* they share one value, so they take turns */
   else if (*write.value == '\0' && write.old.value == NULL && !write.is_state)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("Attribute “%s” is not set"), write.name);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _ ("Attribute “%s” is not set"), write.name);
   else if (!changes_nothing (&write))
     submit (self, request, &write);
   else if (request->plan)
@@ -320,7 +320,7 @@ add_item (CsEngine *self, GVariantBuilder *items, const char *node, const char *
 static void
 add_items (CsEngine *self, GVariantBuilder *items, const char *node, const char *name)
 {
-  g_autoptr(GPtrArray) names = name == NULL ? cs_attributes_list_names (self->model, node) : NULL;
+  g_autoptr (GPtrArray) names = name == NULL ? cs_attributes_list_names (self->model, node) : NULL;
 
   if (name != NULL)
     add_item (self, items, node, name);
@@ -331,17 +331,16 @@ add_items (CsEngine *self, GVariantBuilder *items, const char *node, const char 
 void
 cs_method_list_attributes (CsEngine *self, CsRequest *request)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   const char *node_name = NULL, *name = NULL, *node = "";
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   GVariantBuilder items;
 
   g_variant_lookup (request->options, "name", "&s", &name);
   if (g_variant_lookup (request->options, "node", "&s", &node_name))
     node = find_node (self, node_name, &error);
-  if (node == NULL
-      || !cs_level_require (self->model, CS_LEVEL_3, _("Node attributes"), &error)
-                            || (name != NULL && !cs_attribute_check (name, "", &error)))
+  if (node == NULL || !cs_level_require (self->model, CS_LEVEL_3, _ ("Node attributes"), &error)
+      || (name != NULL && !cs_attribute_check (name, "", &error)))
     {
       cs_request_return_error (request, error);
       return;

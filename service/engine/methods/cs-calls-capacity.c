@@ -32,7 +32,7 @@ answer_unchanged (CsEngine *self, CsRequest *request)
 static GVariant *
 merge (GVariant *before, GVariant *news)
 {
-  g_auto(GVariantBuilder) after = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
+  g_auto (GVariantBuilder) after = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
   const char *name, *text;
   GVariantIter iter;
 
@@ -52,9 +52,9 @@ cs_method_resource_report_demands (CsEngine *self, CsRequest *request)
 {
   CsResource *resource = cs_model_get_resource (self->model, request->object_id);
   GVariant *before = cs_properties_get (&resource->properties, CS_RESOURCE_REPORTED_DEMANDS);
-  g_autoptr(GVariant) news = g_variant_get_child_value (request->parameters, 0);
-  g_autoptr(GVariant) after = merge (before, news);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GVariant) news = g_variant_get_child_value (request->parameters, 0);
+  g_autoptr (GVariant) after = merge (before, news);
+  g_autoptr (GError) error = NULL;
 
   if (!cs_level_require (self->model, CS_LEVEL_4, "Demands", &error)
       || !cs_amount_check_list ("Demands", after, &error))
@@ -74,10 +74,10 @@ cs_method_resource_report_demands (CsEngine *self, CsRequest *request)
 void
 cs_method_cluster_rebalance (CsEngine *self, CsRequest *request)
 {
-  g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (CsTransaction) change = cs_engine_new_change (self, request);
+  g_autoptr (GError) error = NULL;
 
-  if (!cs_level_require (self->model, CS_LEVEL_4, _("Live migration"), &error))
+  if (!cs_level_require (self->model, CS_LEVEL_4, _ ("Live migration"), &error))
     {
       cs_request_return_error (request, error);
       return;
@@ -90,6 +90,6 @@ cs_method_cluster_rebalance (CsEngine *self, CsRequest *request)
     }
   if (!request->plan)
     cs_step_note_manual_moves (self, change);
-  cs_calls_note_operator (self, change, request, "move-requested", _("Rebalancing requested"));
+  cs_calls_note_operator (self, change, request, "move-requested", _ ("Rebalancing requested"));
   cs_calls_submit (self, request, g_steal_pointer (&change), "rebalance", NULL, NULL);
 }

@@ -31,7 +31,7 @@ find_provider (CsEngine *self, CsRequest *request)
   if (cs_path_parse (path, &kind, &id) && kind == CS_OBJECT_GROUP)
     group = cs_model_get_group (self->model, id);
   if (group == NULL)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("Group %s does not exist"), path);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _ ("Group %s does not exist"), path);
   return group;
 }
 
@@ -50,7 +50,7 @@ submit (CsEngine *self, CsRequest *request, CsGroup *group, CsGroup *provider, c
 {
   const GArray *links = cs_group_links_get (self->model, group);
   CsTransaction *change = cs_engine_new_change (self, request);
-  g_autoptr(GVariant) value = NULL;
+  g_autoptr (GVariant) value = NULL;
   GVariantBuilder builder;
 
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("a{ss}"));
@@ -68,10 +68,10 @@ submit (CsEngine *self, CsRequest *request, CsGroup *group, CsGroup *provider, c
     cs_engine_set (change, CS_OBJECT_GROUP, group->id, "DependsOn", value);
   else
     cs_engine_unset (change, CS_OBJECT_GROUP, group->id, "DependsOn");
-  change->summary = words != NULL ? g_strdup_printf (_("Group “%s” now depends on group “%s” (%s)"),
-                                                        cs_group_get_name (group), cs_group_get_name (provider), words)
-                                  : g_strdup_printf (_("Group “%s” no longer depends on group “%s”"),
-                                                        cs_group_get_name (group), cs_group_get_name (provider));
+  change->summary = words != NULL ? g_strdup_printf (_ ("Group “%s” now depends on group “%s” (%s)"),
+                                                     cs_group_get_name (group), cs_group_get_name (provider), words)
+                                  : g_strdup_printf (_ ("Group “%s” no longer depends on group “%s”"),
+                                                     cs_group_get_name (group), cs_group_get_name (provider));
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }
 
@@ -85,24 +85,24 @@ cs_method_group_add_dependency (CsEngine *self, CsRequest *request)
     | get_flag (request, "for-primary", CS_LINK_FOR_PRIMARY) | get_flag (request, "follow-only", CS_LINK_FOLLOW_ONLY)
     | get_flag (request, "prefer-node", CS_LINK_PREFER_NODE);
   const CsLink *link = provider != NULL ? cs_group_links_find (self->model, group, provider) : NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (provider == NULL)
     return;
-  if (!cs_level_require (self->model, CS_LEVEL_3, _("Group dependencies"), &error))
+  if (!cs_level_require (self->model, CS_LEVEL_3, _ ("Group dependencies"), &error))
     cs_request_return_error (request, error);
   else if (link != NULL && link->flags == flags)
-    cs_request_return_new_error (request, CLUSTER_ERROR_EXISTS,
-                                 _("Group “%s” already depends on group “%s”"), cs_group_get_name (group),
-                                    cs_group_get_name (provider));
+    cs_request_return_new_error (request, CLUSTER_ERROR_EXISTS, _ ("Group “%s” already depends on group “%s”"),
+                                 cs_group_get_name (group), cs_group_get_name (provider));
   else if (!(flags & (CS_LINK_OPTIONAL | CS_LINK_START_ONLY))
            && (group->state == CS_GROUP_ONLINE || group->state == CS_GROUP_PARTIAL) && group->resources->len > 0
            && (!cs_group_is_desired (provider) || provider->state == CS_GROUP_FAILED
                || provider->state == CS_GROUP_BLOCKED))
     cs_request_return_new_error (
       request, CLUSTER_ERROR_INVALID_STATE,
-      _("Group “%s” is not online, so the dependency would stop group “%s”. Bring it online first: cluster group online %s"),
-        cs_group_get_name (provider), cs_group_get_name (group), CS_WORD (cs_group_get_name (provider)));
+      _ (
+        "Group “%s” is not online, so the dependency would stop group “%s”. Bring it online first: cluster group online %s"),
+      cs_group_get_name (provider), cs_group_get_name (group), CS_WORD (cs_group_get_name (provider)));
   else
     submit (self, request, group, provider, cs_link_flags_to_string (flags));
 }
@@ -114,8 +114,8 @@ cs_method_group_remove_dependency (CsEngine *self, CsRequest *request)
 
   if (provider != NULL && cs_group_links_find (self->model, group, provider) == NULL)
     cs_request_return_new_error (request, CLUSTER_ERROR_DEPENDENCY_MISSING,
-                                 _("Group “%s” does not depend on group “%s”"), cs_group_get_name (group),
-                                    cs_group_get_name (provider));
+                                 _ ("Group “%s” does not depend on group “%s”"), cs_group_get_name (group),
+                                 cs_group_get_name (provider));
   else if (provider != NULL)
     submit (self, request, group, provider, NULL);
 }
@@ -135,7 +135,7 @@ start_provider (CsEngine *self, CsTransaction *change, CsGroup *provider, CsGrou
   cs_engine_set (change, CS_OBJECT_GROUP, provider->id, "PersistentState", g_variant_new_boolean (TRUE));
   cs_ownership_drop (self, change, CS_OBJECT_GROUP, provider->id, "OfflineUntil");
   message =
-    g_strdup_printf (_("Requested to come online, because group “%s” depends on it"), cs_group_get_name (dependent));
+    g_strdup_printf (_ ("Requested to come online, because group “%s” depends on it"), cs_group_get_name (dependent));
   cs_transaction_add_event (change,
                             cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "online-requested", provider->path,
                                           cs_group_get_name (provider), "DependsOn", NULL, message));
@@ -145,8 +145,8 @@ start_provider (CsEngine *self, CsTransaction *change, CsGroup *provider, CsGrou
 void
 cs_calls_start_providers (CsEngine *self, CsTransaction *change, CsGroup *group)
 {
-  g_autoptr(GHashTable) seen = g_hash_table_new (NULL, NULL);
-  g_autoptr(GPtrArray) groups = g_ptr_array_new ();
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
+  g_autoptr (GPtrArray) groups = g_ptr_array_new ();
 
   g_ptr_array_add (groups, group);
   for (guint i = 0; i < groups->len; i++)

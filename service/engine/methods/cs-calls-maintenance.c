@@ -45,8 +45,8 @@ cs_calls_pass_maintenance (CsEngine *self, CsRequest *request)
       && !g_str_equal (request->method, "Delete"))
     {
       cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE,
-                                   _("Group “%s” could not be started again: %s"), cs_group_get_name (group),
-                                      gate->wait->text);
+                                   _ ("Group “%s” could not be started again: %s"), cs_group_get_name (group),
+                                   gate->wait->text);
       return FALSE;
     }
   if (!cs_group_is_maintained (group) || !must_stop_resources (request))
@@ -54,9 +54,9 @@ cs_calls_pass_maintenance (CsEngine *self, CsRequest *request)
   command = cs_maintenance_get_end_command (group);
   cs_request_return_new_error (
     request, CLUSTER_ERROR_INVALID_STATE,
-    _("Group “%s” is in maintenance mode, so its resources are not stopped or moved. To end "
-                                 "maintenance mode, run: %s"),
-       cs_group_get_name (group), command);
+    _ ("Group “%s” is in maintenance mode, so its resources are not stopped or moved. To end "
+       "maintenance mode, run: %s"),
+    cs_group_get_name (group), command);
   return FALSE;
 }
 
@@ -74,9 +74,9 @@ cs_calls_is_deferred (CsEngine *self, CsRequest *request)
     return FALSE;
   command = cs_maintenance_get_end_command (group);
   warning =
-    g_strdup_printf (_("Group “%s” is in maintenance mode, so only the desired state was changed. To apply it, "
-                               "run: %s"),
-                        cs_group_get_name (group), command);
+    g_strdup_printf (_ ("Group “%s” is in maintenance mode, so only the desired state was changed. To apply it, "
+                        "run: %s"),
+                     cs_group_get_name (group), command);
   cs_request_add_result (request, "warnings", g_variant_new_strv ((const char *const *) &warning, 1));
   return TRUE;
 }

@@ -26,20 +26,20 @@ cs_method_resource_probe (CsEngine *self, CsRequest *request)
     {
       cs_request_return_new_error (
         request, CLUSTER_ERROR_INVALID_STATE,
-        _("Probes are turned off for “%s”. To turn them on, run: cluster resource set %s OnStrayCopy=stop"), name,
-           CS_WORD (name));
+        _ ("Probes are turned off for “%s”. To turn them on, run: cluster resource set %s OnStrayCopy=stop"), name,
+        CS_WORD (name));
       return;
     }
   if (resource->type != NULL && resource->type->is_available && !resource->type->can_probe)
     {
       cs_request_return_new_error (
         request, CLUSTER_ERROR_UNSUPPORTED,
-        _("The module of type “%s” on this node does not support probes, so “%s” cannot be probed"),
-           resource->type->name, name);
+        _ ("The module of type “%s” on this node does not support probes, so “%s” cannot be probed"),
+        resource->type->name, name);
       return;
     }
   change = cs_engine_new_change (self, request);
-  cs_calls_note_operator (self, change, request, CS_PROBE_REQUESTED, _("Probe requested"));
+  cs_calls_note_operator (self, change, request, CS_PROBE_REQUESTED, _ ("Probe requested"));
   cs_calls_submit (self, request, change, "probe", NULL, NULL);
 }
 
@@ -56,7 +56,7 @@ cs_calls_waive_probe (CsEngine *self, CsRequest *request, const char *node_path)
 
   if (node == NULL)
     return;
-  if (!cs_level_require (self->model, CS_LEVEL_4, _("Confirming a resource as offline on one node"), &error))
+  if (!cs_level_require (self->model, CS_LEVEL_4, _ ("Confirming a resource as offline on one node"), &error))
     {
       cs_request_return_error (request, error);
       return;
@@ -64,8 +64,8 @@ cs_calls_waive_probe (CsEngine *self, CsRequest *request, const char *node_path)
   g_variant_dict_init (&waived,
                        before != NULL && g_variant_is_of_type (before, G_VARIANT_TYPE_VARDICT) ? before : NULL);
   g_variant_dict_insert (&waived, node->id, "t", cs_model_get_revision (self->model));
-  message = g_strdup_printf (_("An operator confirmed that the resource is not running on node “%s”"),
-                                cs_node_get_name (node));
+  message = g_strdup_printf (_ ("An operator confirmed that the resource is not running on node “%s”"),
+                             cs_node_get_name (node));
   change = cs_engine_new_change (self, request);
   cs_ownership_require_same (self, change, CS_OBJECT_RESOURCE, request->object_id, "Waived");
   cs_transaction_set (change, key, g_variant_dict_end (&waived));

@@ -31,9 +31,9 @@ get_state (CsObjectKind kind, gpointer object)
 static GVariant *
 count_states (CsEngine *self, CsObjectKind kind)
 {
-  g_autoptr(GPtrArray) objects = cs_model_list (self->model, kind);
-  g_autoptr(GHashTable) counts = g_hash_table_new (g_str_hash, g_str_equal);
-  g_auto(GVariantBuilder) result = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{su}"));
+  g_autoptr (GPtrArray) objects = cs_model_list (self->model, kind);
+  g_autoptr (GHashTable) counts = g_hash_table_new (g_str_hash, g_str_equal);
+  g_auto (GVariantBuilder) result = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{su}"));
   GHashTableIter iter;
   gpointer state, count;
 
@@ -55,11 +55,11 @@ count_states (CsEngine *self, CsObjectKind kind)
 static const CsProblem *
 find_problem (CsEngine *self, CsRequest *request)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   const CsProblem *problem;
   const char *id;
 
-  if (!cs_level_require (self->model, CS_LEVEL_4, _("Acknowledgements"), &error))
+  if (!cs_level_require (self->model, CS_LEVEL_4, _ ("Acknowledgements"), &error))
     {
       cs_request_return_error (request, error);
       return NULL;
@@ -68,8 +68,8 @@ find_problem (CsEngine *self, CsRequest *request)
   problem = g_hash_table_lookup (cs_problem_watch_refresh (self)->by_id, id);
   if (problem == NULL)
     cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND,
-                                 _("There is no problem with the ID “%s”. To list the IDs, run: cluster problems"),
-                                    id);
+                                 _ ("There is no problem with the ID “%s”. To list the IDs, run: cluster problems"),
+                                 id);
   return problem;
 }
 
@@ -80,7 +80,7 @@ submit (CsEngine *self, CsRequest *request, const CsProblem *problem, GVariant *
   CsTransaction *change = cs_engine_new_change (self, request);
   g_autofree char *key = cs_problem_build_key (CS_ACKNOWLEDGEMENTS_FOLDER, problem->id);
   g_autofree char *message =
-    g_strdup_printf (value != NULL ? _("Acknowledged: %s") : _("No longer acknowledged: %s"), problem->summary);
+    g_strdup_printf (value != NULL ? _ ("Acknowledged: %s") : _ ("No longer acknowledged: %s"), problem->summary);
 
   if (value != NULL)
     cs_transaction_set (change, key, value);
@@ -94,7 +94,7 @@ submit (CsEngine *self, CsRequest *request, const CsProblem *problem, GVariant *
 void
 cs_method_cluster_get_problems (CsEngine *self, CsRequest *request)
 {
-  g_auto(GVariantBuilder) counts = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
+  g_auto (GVariantBuilder) counts = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
   GVariant *problems = cs_problem_set_to_variant (cs_problem_watch_refresh (self), G_MAXUINT);
 
   cs_dictionary_add (&counts, "node", count_states (self, CS_OBJECT_NODE));
@@ -115,10 +115,10 @@ cs_method_cluster_acknowledge_problem (CsEngine *self, CsRequest *request)
     until_us = self->now.wall_us + DEFAULT_SPAN_US;
   if (!request->plan && (request->reason == NULL || *request->reason == '\0'))
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT,
-                                 _("An acknowledgement needs a reason. Add one with --reason"));
+                                 _ ("An acknowledgement needs a reason. Add one with --reason"));
   else if (until_us <= (guint64) self->now.wall_us)
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT,
-                                 _("The end of an acknowledgement must be in the future"));
+                                 _ ("The end of an acknowledgement must be in the future"));
   else
     submit (self, request, problem,
             g_variant_new (CS_ACKNOWLEDGEMENT_TYPE, until_us, problem->rank,
@@ -156,6 +156,6 @@ cs_method_group_clear_failures (CsEngine *self, CsRequest *request)
   cs_failover_backdate (self, change, group, node, CS_RECENT_FAILURE_US);
   for (guint i = 0; cs_group_is_clone (group) && i < group->primaries->len; i++)
     cs_failover_backdate (self, change, group->primaries->pdata[i], node, CS_RECENT_FAILURE_US);
-  cs_calls_note_operator (self, change, request, "failures-reset", _("Failed starts cleared"));
+  cs_calls_note_operator (self, change, request, "failures-reset", _ ("Failed starts cleared"));
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }

@@ -24,18 +24,18 @@ cs_calls_may_start_sequence (CsEngine *self, CsRequest *request)
   g_autoptr (CsSequence) active = cs_sequence_read_active (cs_model_get_tree (self->model));
   g_autoptr (GError) error = NULL;
 
-  if (!cs_level_require (self->model, CS_LEVEL_4, _("A drill or an update"), &error))
+  if (!cs_level_require (self->model, CS_LEVEL_4, _ ("A drill or an update"), &error))
     cs_request_return_error (request, error);
   else if (active != NULL && active->kind == CS_SEQUENCE_UPDATE)
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE,
-                                 _("An update is running. To follow it, run: cluster update --status"));
+                                 _ ("An update is running. To follow it, run: cluster update --status"));
   else if (active != NULL)
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE,
-                                 _("A drill is running. To follow it, run: cluster drill --status"));
+                                 _ ("A drill is running. To follow it, run: cluster drill --status"));
   else if (cs_cluster_is_maintained (cs_model_get_cluster (self->model)))
     cs_request_return_new_error (
       request, CLUSTER_ERROR_INVALID_STATE,
-      _("The cluster is in maintenance mode, so no group can move. To end it, run: cluster maintenance off"));
+      _ ("The cluster is in maintenance mode, so no group can move. To end it, run: cluster maintenance off"));
   else
     return TRUE;
   return FALSE;
@@ -59,10 +59,10 @@ moves_group (const CsSequence *sequence, CsGroup *group)
 static GVariant *
 show_with_warnings (CsEngine *self, const CsSequence *sequence)
 {
-  g_autoptr(GVariant) plain = g_variant_ref_sink (cs_sequence_show (sequence, self->model));
-  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
-  g_autoptr(GPtrArray) warnings = g_ptr_array_new_null_terminated (1, g_free, TRUE);
-  g_auto(GVariantDict) shown = G_VARIANT_DICT_INIT (plain);
+  g_autoptr (GVariant) plain = g_variant_ref_sink (cs_sequence_show (sequence, self->model));
+  g_autoptr (GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) warnings = g_ptr_array_new_null_terminated (1, g_free, TRUE);
+  g_auto (GVariantDict) shown = G_VARIANT_DICT_INIT (plain);
 
   for (guint i = 0; i < groups->len; i++)
     if (((CsGroup *) groups->pdata[i])->part == CS_PART_PRIMARY && moves_group (sequence, groups->pdata[i]))
@@ -94,7 +94,7 @@ cs_calls_start_sequence (CsEngine *self, CsRequest *request, CsSequence *sequenc
   change = cs_engine_new_change (self, request);
   cs_sequence_write (sequence, self->model, change);
   cs_calls_note_operator (self, change, request, is_update ? "update-started" : "drill-started",
-                          is_update ? _("Update started") : _("Drill started"));
+                          is_update ? _ ("Update started") : _ ("Drill started"));
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }
 
@@ -108,7 +108,7 @@ add_group (CsEngine *self, CsSequence *sequence, const char *path, GError **erro
 
   if (group != NULL && group->part == CS_PART_NONE)
     return cs_drill_add_group (self, sequence, group, error);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("Group %s does not exist"), path);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("Group %s does not exist"), path);
   return FALSE;
 }
 
@@ -123,7 +123,7 @@ cs_method_cluster_drill (CsEngine *self, CsRequest *request)
   if (!cs_calls_may_start_sequence (self, request))
     return;
   g_variant_lookup (request->options, "cold", "b", &is_cold);
-  if (is_cold && cs_level_require (self->model, CS_LEVEL_5, _("A drill that boots guests"), &error))
+  if (is_cold && cs_level_require (self->model, CS_LEVEL_5, _ ("A drill that boots guests"), &error))
     g_variant_dict_insert (sequence->data, "cold", "b", TRUE);
   g_variant_get (request->parameters, "(^a&o)", &paths);
   for (guint i = 0; paths[i] != NULL && error == NULL && sequence->steps->len <= MAX_DRILL_STEPS; i++)
@@ -131,11 +131,11 @@ cs_method_cluster_drill (CsEngine *self, CsRequest *request)
   if (error != NULL)
     cs_request_return_error (request, error);
   else if (sequence->steps->len == 0)
-    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _("A drill needs at least one group"));
+    cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("A drill needs at least one group"));
   else if (sequence->steps->len > MAX_DRILL_STEPS)
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT,
-                                 _("The drill would have more than %d steps. Drill fewer groups at a time"),
-                                    MAX_DRILL_STEPS);
+                                 _ ("The drill would have more than %d steps. Drill fewer groups at a time"),
+                                 MAX_DRILL_STEPS);
   else
     cs_calls_start_sequence (self, request, sequence);
 }
@@ -148,7 +148,7 @@ cs_method_cluster_cancel_sequence (CsEngine *self, CsRequest *request)
 
   if (sequence == NULL)
     {
-      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _("No drill or update is running"));
+      cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_STATE, _ ("No drill or update is running"));
       return;
     }
   if (request->plan || sequence->is_cancelled)
@@ -161,6 +161,6 @@ cs_method_cluster_cancel_sequence (CsEngine *self, CsRequest *request)
   cs_sequence_write (sequence, self->model, change);
   cs_calls_note_operator (self, change, request,
                           sequence->kind == CS_SEQUENCE_UPDATE ? "update-cancelling" : "drill-cancelling",
-                          _("Cancellation requested"));
+                          _ ("Cancellation requested"));
   cs_calls_submit (self, request, change, NULL, NULL, NULL);
 }

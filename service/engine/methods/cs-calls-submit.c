@@ -44,7 +44,7 @@ answer_plan (CsEngine *self, CsRequest *request, CsTransaction *change, GPtrArra
 static void
 warn_of_losses (CsEngine *self, CsRequest *request, CsTransaction *change, GPtrArray *afresh)
 {
-  g_autoptr(GVariant) plan = g_variant_ref_sink (cs_plan_make (self, change, NULL, afresh));
+  g_autoptr (GVariant) plan = g_variant_ref_sink (cs_plan_make (self, change, NULL, afresh));
   g_autofree const char **losses = NULL;
 
   g_variant_lookup (plan, "losses", "^a&s", &losses);
@@ -107,7 +107,7 @@ cs_calls_submit (CsEngine *self,
                  GPtrArray *afresh,
                  CsCallAfter after)
 {
-  g_autoptr(CsTransaction) owned = change;
+  g_autoptr (CsTransaction) owned = change;
   CsPending *pending;
 
   if (self->calls->part != NULL)
@@ -144,7 +144,7 @@ cs_calls_submit_named (CsEngine *self,
                        const char *name,
                        const char *made)
 {
-  g_autoptr(CsTransaction) owned = change;
+  g_autoptr (CsTransaction) owned = change;
   const char *made_id = made != NULL ? strrchr (made, '/') + 1 : request->object_id;
   CsPending *pending;
 
@@ -188,7 +188,7 @@ cs_calls_find_node (CsEngine *self, CsRequest *request, const char *path)
     cs_path_parse (path, &kind, &id) && kind == CS_OBJECT_NODE ? cs_model_get_node (self->model, id) : NULL;
 
   if (node == NULL)
-    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _("Node %s does not exist"), path);
+    cs_request_return_new_error (request, CLUSTER_ERROR_NOT_FOUND, _ ("Node %s does not exist"), path);
   return node;
 }
 

@@ -22,17 +22,17 @@ check_options (CsRequest *request, const CsUpdateOptions *options, gboolean has_
 
   if (!g_strv_contains (reboots, options->reboot))
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT,
-                                 _("Reboot must be needed, always or never, not “%s”"), options->reboot);
+                                 _ ("Reboot must be needed, always or never, not “%s”"), options->reboot);
   else if (has_command && options->command[strspn (options->command, " \t\r\n")] == '\0')
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT,
-                                 _("The command is empty. Leave it out to upgrade with apt"));
+                                 _ ("The command is empty. Leave it out to upgrade with apt"));
   else if (strlen (options->command) > COMMAND_MAX_BYTES)
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT,
-                                 _("The command is too long. Put it into a script on every node"));
+                                 _ ("The command is too long. Put it into a script on every node"));
   else if (MIN (options->command_timeout_ms, options->reboot_timeout_ms) < TIMEOUT_MIN_MS
            || MAX (options->command_timeout_ms, options->reboot_timeout_ms) > TIMEOUT_MAX_MS)
     cs_request_return_new_error (request, CLUSTER_ERROR_INVALID_ARGUMENT,
-                                 _("The timeouts of an update must be between 1 second and 24 hours"));
+                                 _ ("The timeouts of an update must be between 1 second and 24 hours"));
   else
     return TRUE;
   return FALSE;

@@ -26,7 +26,7 @@
 static gboolean
 has_free_slot (CsEngine *self)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list (self->model, CS_OBJECT_GROUP);
   guint count = 0;
 
   for (guint i = 0; i < groups->len; i++)
@@ -45,7 +45,7 @@ has_free_slot (CsEngine *self)
 static gboolean
 have_companions_stopped (CsEngine *self, CsResource *guest)
 {
-  g_autoptr(GPtrArray) movers = cs_ties_list_fellow_movers (self->model, guest->group);
+  g_autoptr (GPtrArray) movers = cs_ties_list_fellow_movers (self->model, guest->group);
 
   for (guint i = 0; i < movers->len; i++)
     {
@@ -70,7 +70,7 @@ begin (CsEngine *self, CsGroup *group)
   if (missing != NULL ? cs_live_moves_await_instance (self, group) : !has_free_slot (self))
     return;
   if (missing != NULL)
-    error = g_strdup_printf (_("group “%s” is not online there"), cs_group_get_name (missing));
+    error = g_strdup_printf (_ ("group “%s” is not online there"), cs_group_get_name (missing));
   change = cs_engine_new_change (self, NULL);
   cs_migration_advance (self, change, group, error == NULL ? CS_MIGRATION_PREPARING : CS_MIGRATION_FAILED, error);
   cs_moves_commit_migration (self, group, change);

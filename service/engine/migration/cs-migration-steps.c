@@ -58,7 +58,7 @@ advance (Step *step, CsMigrationState state)
   CsTransaction *change = cs_engine_new_change (step->engine, NULL);
 
   if (state >= CS_MIGRATION_ASKING)
-    note_error (step->run, _("no reason was given"));
+    note_error (step->run, _ ("no reason was given"));
   cs_migration_advance (step->engine, change, step->group, state, step->run->error);
   cs_moves_commit (step->engine, step->group, change);
 }
@@ -136,20 +136,20 @@ why_cancel (Step *step)
 {
   CsEngine *self = step->engine;
   CsNode *target = cs_model_get_node (self->model, step->record.target);
-  g_autoptr(CsPlacement) placement = NULL;
+  g_autoptr (CsPlacement) placement = NULL;
 
   if (!g_str_equal (cs_properties_get_string (&step->group->properties, CS_GROUP_MOVING_TO), step->record.target)
       || cs_migration_is_declined (self, step->group))
-    return g_strdup (_("the migration was canceled"));
+    return g_strdup (_ ("the migration was canceled"));
   if (cs_presence_get_local_node (self)->incarnation != step->record.source_incarnation)
-    return g_strdup (_("the cluster service on the source was restarted"));
+    return g_strdup (_ ("the cluster service on the source was restarted"));
   if (target == NULL || !cs_node_is_admitted (target) || target->incarnation != step->record.target_incarnation)
-    return g_strdup (_("contact with the target was lost"));
+    return g_strdup (_ ("contact with the target was lost"));
   if (cs_group_is_maintained (step->group))
-    return g_strdup (_("maintenance mode was turned on"));
+    return g_strdup (_ ("maintenance mode was turned on"));
   cs_decide_begin_pass (self);
   if (!cs_local_state_is_up (step->guest) || !cs_decide_stays (self, step->guest))
-    return g_strdup_printf (_("“%s” has failed or must stop"), cs_resource_get_name (step->guest));
+    return g_strdup_printf (_ ("“%s” has failed or must stop"), cs_resource_get_name (step->guest));
   placement = cs_placement_new (self, NULL);
   return cs_moves_why_not (placement, step->group, target);
 }
@@ -170,7 +170,7 @@ static void
 prepare (Step *step)
 {
   CsEngine *self = step->engine;
-  g_autoptr(CsWhy) why_not = NULL;
+  g_autoptr (CsWhy) why_not = NULL;
   CsRunVerdict verdict;
 
   if (step->run->work == CS_WORK_ANSWERED)
@@ -413,7 +413,7 @@ cs_migration_steps_keep_copy (CsEngine *self, CsResource *resource)
 void
 cs_migration_steps_hear (CsEngine *self, GVariant *status)
 {
-  g_autoptr(GVariantIter) iter = NULL;
+  g_autoptr (GVariantIter) iter = NULL;
   const char *id;
   guint percent;
 

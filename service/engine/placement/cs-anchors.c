@@ -27,7 +27,7 @@ can_serve (CsPlacement *placement, CsGroup *group, CsGroup *provider)
 static gboolean
 allows (CsPlacement *placement, CsGroup *group, const CsLink *link, CsNode *node)
 {
-  g_autoptr(GPtrArray) providers = cs_group_links_resolve (placement->engine->model, link);
+  g_autoptr (GPtrArray) providers = cs_group_links_resolve (placement->engine->model, link);
   gboolean is_served_elsewhere = FALSE;
 
   for (guint i = 0; i < providers->len; i++)
@@ -56,10 +56,9 @@ cs_anchors_why_not (CsPlacement *placement, CsGroup *group, CsNode *node)
       const CsLink *link = &g_array_index (links, CsLink, i);
 
       if (cs_group_links_is_anchor (model, group, link) && !allows (placement, group, link, node))
-        return g_strdup_printf (link->flags & CS_LINK_PRIMARY
-                                ? _("“%s” needs the primary of “%s” on the same node")
-                                : _("“%s” needs “%s” on the same node"), cs_group_get_name (group),
-                                     cs_model_get_name (model, CS_OBJECT_GROUP, link->provider));
+        return g_strdup_printf (link->flags & CS_LINK_PRIMARY ? _ ("“%s” needs the primary of “%s” on the same node")
+                                                              : _ ("“%s” needs “%s” on the same node"),
+                                cs_group_get_name (group), cs_model_get_name (model, CS_OBJECT_GROUP, link->provider));
     }
   return NULL;
 }
@@ -73,7 +72,7 @@ cs_anchors_have_owner_in (CsModel *model, CsGroup *group, GHashTable *nodes)
   for (guint i = 0; i < links->len; i++)
     {
       const CsLink *link = &g_array_index (links, CsLink, i);
-      g_autoptr(GPtrArray) providers = cs_group_links_resolve (model, link);
+      g_autoptr (GPtrArray) providers = cs_group_links_resolve (model, link);
       gboolean follows = (link->flags & CS_LINK_PREFER_NODE)
                          || (link->flags & (CS_LINK_SAME_NODE | CS_LINK_OPTIONAL)) == CS_LINK_SAME_NODE;
 
@@ -90,7 +89,7 @@ GPtrArray *
 cs_anchors_list_preferred (CsPlacement *placement, CsGroup *group)
 {
   CsModel *model = placement->engine->model;
-  g_autoptr(GPtrArray) members = cs_ties_collect (model, group);
+  g_autoptr (GPtrArray) members = cs_ties_collect (model, group);
   GPtrArray *providers = g_ptr_array_new ();
 
   for (guint i = 0; i < members->len; i++)
@@ -112,7 +111,7 @@ cs_anchors_list_preferred (CsPlacement *placement, CsGroup *group)
 gint64
 cs_anchors_count_preferred (CsPlacement *placement, CsGroup *group, CsNode *node)
 {
-  g_autoptr(GPtrArray) providers = cs_anchors_list_preferred (placement, group);
+  g_autoptr (GPtrArray) providers = cs_anchors_list_preferred (placement, group);
   gint64 count = 0;
 
   for (guint i = 0; i < providers->len; i++)

@@ -29,7 +29,7 @@ cs_anti_affinity_get_tags (CsGroup *group)
 GPtrArray *
 cs_anti_affinity_list_tagged (CsModel *model)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list_runnable (model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list_runnable (model, CS_OBJECT_GROUP);
   GPtrArray *tagged = g_ptr_array_new ();
 
   for (guint i = 0; i < groups->len; i++)
@@ -61,7 +61,7 @@ enforces (CsGroup *group)
 gboolean
 cs_anti_affinity_are_rivals (CsModel *model, CsGroup *group, CsGroup *other, gboolean only_enforced)
 {
-  g_autoptr(GPtrArray) tie = NULL;
+  g_autoptr (GPtrArray) tie = NULL;
 
   if (group == other || (group->clone != NULL && group->clone == other->clone)
       || (only_enforced && !enforces (group) && !enforces (other)) || !share_tag (group, other))
@@ -102,7 +102,7 @@ needs (CsModel *model, CsGroup *group, CsGroup *other, GHashTable *seen)
 gboolean
 cs_anti_affinity_displaces (CsModel *model, CsGroup *group, CsGroup *rival)
 {
-  g_autoptr(GHashTable) seen = NULL;
+  g_autoptr (GHashTable) seen = NULL;
 
   if (cs_properties_get_uint (&group->properties, CS_GROUP_PRIORITY)
         <= cs_properties_get_uint (&rival->properties, CS_GROUP_PRIORITY)

@@ -55,11 +55,11 @@ why_no_instance (const CsPlacement *self, CsGroup *instance, const CsNode *node)
 
   if (g_str_equal (instance->node, node->id))
     return count != 0 && *cs_placement_get_owner (self, instance) == '\0'
-           && cs_clone_placement_count_instances (self, clone) >= count + self->n_released
-      ? g_strdup (_("the clone has all its instances (InstanceCount)"))
-      : NULL;
+               && cs_clone_placement_count_instances (self, clone) >= count + self->n_released
+             ? g_strdup (_ ("the clone has all its instances (InstanceCount)"))
+             : NULL;
   if (count == 0 || has_other_part (self, clone->instances, instance, node->id))
-    return g_strdup (_("it has its own instance"));
+    return g_strdup (_ ("it has its own instance"));
   return NULL;
 }
 
@@ -90,9 +90,9 @@ cs_clone_placement_why_no_score (CsEngine *engine, CsGroup *clone, const char *n
   int score;
 
   if (cs_clone_get_score (engine->model, clone, node, &score))
-    return score < 0 ? g_strdup (_("its promotion score is negative")) : NULL;
+    return score < 0 ? g_strdup (_ ("its promotion score is negative")) : NULL;
   return acts_as_primary (engine, cs_clone_get_instance (clone, node)) ? NULL
-                                                                       : g_strdup (_("it has no promotion score"));
+                                                                       : g_strdup (_ ("it has no promotion score"));
 }
 
 static gboolean
@@ -124,10 +124,10 @@ why_no_primary (const CsPlacement *self, CsGroup *primary, const CsNode *node)
   CsGroup *instance = cs_clone_get_instance (primary->clone, node->id);
 
   if (has_other_part (self, primary->clone->primaries, primary, node->id))
-    return g_strdup (_("it is already a primary"));
+    return g_strdup (_ ("it is already a primary"));
   if (cs_placement_has_moved (self, instance) ? !g_hash_table_contains (self->ready, instance)
                                               : !is_ready (engine, primary, instance))
-    return g_strdup (_("its instance is not online"));
+    return g_strdup (_ ("its instance is not online"));
   return cs_clone_placement_why_no_score (engine, primary->clone, node->id);
 }
 
@@ -237,8 +237,8 @@ why_in_doubt (CsEngine *engine, const CsGroup *primary, const char *except)
       CsNode *node = role->is_role ? cs_doubt_find_node (engine, role, except) : NULL;
 
       if (node != NULL)
-        return g_strdup_printf (_("waiting for node “%s” to report its role after maintenance"),
-                                   cs_node_get_name (node));
+        return g_strdup_printf (_ ("waiting for node “%s” to report its role after maintenance"),
+                                cs_node_get_name (node));
     }
   return NULL;
 }
@@ -271,10 +271,10 @@ cs_clone_placement_why_wait (CsEngine *engine, CsGroup *primary, CsNode *best, g
           *until_us = get_patience (engine, primary, resource, best, is_better);
           if (*until_us > engine->now.steady_us)
             return cs_why_new (
-              CS_FORMAT (_("waiting for the instance on node “%s” to start before choosing a primary"),
-                            cs_model_get_name (engine->model, CS_OBJECT_NODE, instance->node)),
-                         CS_FORMAT (_("to stop waiting, run: cluster promote %s %s"),
-                                       CS_WORD (cs_group_get_name (primary)), CS_WORD (cs_node_get_name (best))));
+              CS_FORMAT (_ ("waiting for the instance on node “%s” to start before choosing a primary"),
+                         cs_model_get_name (engine->model, CS_OBJECT_NODE, instance->node)),
+              CS_FORMAT (_ ("to stop waiting, run: cluster promote %s %s"), CS_WORD (cs_group_get_name (primary)),
+                         CS_WORD (cs_node_get_name (best))));
         }
     }
   return NULL;
@@ -337,26 +337,26 @@ cs_clone_placement_why_no_promotion (CsEngine *engine, CsResource *role)
   g_autofree char *no_score = cs_clone_placement_why_no_score (engine, clone, owner);
 
   if (cs_clone_placement_has_failed (engine, role->group))
-    return g_strdup (_("the promotion failed"));
+    return g_strdup (_ ("the promotion failed"));
   if (no_score != NULL)
-    return g_strdup_printf (_("node “%s” cannot be promoted: %s"),
-                               cs_model_get_name (engine->model, CS_OBJECT_NODE, owner), no_score);
+    return g_strdup_printf (_ ("node “%s” cannot be promoted: %s"),
+                            cs_model_get_name (engine->model, CS_OBJECT_NODE, owner), no_score);
   for (guint i = 0; i < clone->instances->len; i++)
     {
       CsGroup *instance = clone->instances->pdata[i];
 
       if (is_unchecked (engine, role, instance))
-        return g_strdup_printf (_("waiting for node “%s” to report its role"),
-                                   cs_model_get_name (engine->model, CS_OBJECT_NODE, instance->node));
+        return g_strdup_printf (_ ("waiting for node “%s” to report its role"),
+                                cs_model_get_name (engine->model, CS_OBJECT_NODE, instance->node));
       /* An agent may set the scores of the other nodes while it promotes the first one. */
       if (cs_clone_get_primary (clone, instance->node) != NULL && is_changing_role (engine, instance)
           && !is_changing_role (engine, cs_clone_get_instance (clone, owner)))
-        return g_strdup_printf (_("waiting for node “%s” to change its role"),
-                                   cs_model_get_name (engine->model, CS_OBJECT_NODE, instance->node));
+        return g_strdup_printf (_ ("waiting for node “%s” to change its role"),
+                                cs_model_get_name (engine->model, CS_OBJECT_NODE, instance->node));
       if (cs_clone_get_primary (clone, instance->node) == NULL
           && (acts_as_primary (engine, instance) || was_lost_as_primary (engine, instance)))
-        return g_strdup_printf (_("waiting for node “%s” to be demoted"),
-                                   cs_model_get_name (engine->model, CS_OBJECT_NODE, instance->node));
+        return g_strdup_printf (_ ("waiting for node “%s” to be demoted"),
+                                cs_model_get_name (engine->model, CS_OBJECT_NODE, instance->node));
     }
   return why_in_doubt (engine, role->group, owner);
 }

@@ -36,17 +36,17 @@ why_not_taken (CsPlacement *placement, CsGroup *member, CsNode *node)
   if (is_at (placement, member, node))
     return NULL;
   if (cs_group_is_held (member))
-    return g_strdup_printf (_("“%s” must run on the same node and is on hold"), cs_group_get_name (member));
+    return g_strdup_printf (_ ("“%s” must run on the same node and is on hold"), cs_group_get_name (member));
   if (owner != NULL && !placement->is_recovery && !cs_node_is_admitted (owner)
       && !cs_ownership_is_free (placement->engine, member))
-    return g_strdup_printf (_("“%s” must run on the same node, and its owner “%s” is unreachable"),
-                               cs_group_get_name (member), cs_node_get_name (owner));
+    return g_strdup_printf (_ ("“%s” must run on the same node, and its owner “%s” is unreachable"),
+                            cs_group_get_name (member), cs_node_get_name (owner));
   why = cs_placement_why_not (placement, member, node);
   if (member->part == CS_PART_PRIMARY)
-    return why != NULL
-      ? g_strdup_printf (_("the primary of “%s” must run on the same node, but %s"), cs_group_get_name (member), why)
-      : cs_followers_why_no_pull (placement, member, node);
-  return why != NULL ? g_strdup_printf (_("“%s” must run on the same node, but %s"), cs_group_get_name (member), why)
+    return why != NULL ? g_strdup_printf (_ ("the primary of “%s” must run on the same node, but %s"),
+                                          cs_group_get_name (member), why)
+                       : cs_followers_why_no_pull (placement, member, node);
+  return why != NULL ? g_strdup_printf (_ ("“%s” must run on the same node, but %s"), cs_group_get_name (member), why)
                      : NULL;
 }
 
@@ -62,7 +62,7 @@ why_no_room (CsPlacement *placement, const GPtrArray *groups, const CsNode *node
 char *
 cs_colocation_why_not_alone (CsPlacement *placement, CsGroup *group, CsNode *node)
 {
-  g_autoptr(GPtrArray) needed = cs_ties_collect_providers (placement->engine->model, group);
+  g_autoptr (GPtrArray) needed = cs_ties_collect_providers (placement->engine->model, group);
   char *why = NULL;
 
   for (guint i = 0; i < needed->len && why == NULL; i++)
@@ -77,7 +77,7 @@ cs_colocation_why_not_alone (CsPlacement *placement, CsGroup *group, CsNode *nod
 char *
 cs_colocation_why_not (CsPlacement *placement, CsGroup *group, CsNode *node)
 {
-  g_autoptr(GPtrArray) members = cs_ties_collect (placement->engine->model, group);
+  g_autoptr (GPtrArray) members = cs_ties_collect (placement->engine->model, group);
   char *why = cs_colocation_why_not_alone (placement, group, node);
   CsGroup *primary = cs_ties_find_primary (placement->engine->model, group);
 
@@ -100,7 +100,7 @@ cs_colocation_why_not (CsPlacement *placement, CsGroup *group, CsNode *node)
 gboolean
 cs_colocation_has_providers_at (CsPlacement *placement, CsGroup *group, CsNode *node)
 {
-  g_autoptr(GPtrArray) needed = cs_ties_collect_providers (placement->engine->model, group);
+  g_autoptr (GPtrArray) needed = cs_ties_collect_providers (placement->engine->model, group);
   g_autofree char *why = cs_anchors_why_not (placement, group, node);
 
   for (guint i = 1; i < needed->len; i++)
@@ -161,8 +161,9 @@ cs_colocation_why_no_election (CsPlacement *placement, CsGroup *primary, CsNode 
 
       if (!is_available (placement, primary, provider))
         return g_strdup_printf (provider->part == CS_PART_PRIMARY
-                                ? _("depends on the primary of group “%s”, which is not available")
-                                : _("depends on group “%s”, which is not available"), cs_group_get_name (provider));
+                                  ? _ ("depends on the primary of group “%s”, which is not available")
+                                  : _ ("depends on group “%s”, which is not available"),
+                                cs_group_get_name (provider));
     }
   if (cs_colocation_has_providers_at (placement, primary, node))
     return NULL;
@@ -179,7 +180,7 @@ cs_colocation_why_displacing (CsPlacement *placement, CsGroup *group, CsNode *no
 
   for (guint i = 0; i < members->len && rival == NULL; i++)
     rival = cs_placement_find_rival (placement, members->pdata[i], node, CS_RIVAL_ENFORCED);
-  return rival != NULL ? g_strdup_printf (_("it runs “%s”, and anti-affinity is enforced"), cs_group_get_name (rival))
+  return rival != NULL ? g_strdup_printf (_ ("it runs “%s”, and anti-affinity is enforced"), cs_group_get_name (rival))
                        : NULL;
 }
 
@@ -188,7 +189,7 @@ static gboolean
 has_provider_failed (CsPlacement *placement, CsGroup *group, CsNode *node)
 {
   CsEngine *engine = placement->engine;
-  g_autoptr(GPtrArray) needed = cs_ties_collect_providers (engine->model, group);
+  g_autoptr (GPtrArray) needed = cs_ties_collect_providers (engine->model, group);
 
   for (guint i = 1; i < needed->len; i++)
     {
@@ -236,9 +237,9 @@ CsNode *
 cs_colocation_find_meeting (CsPlacement *placement, CsGroup *group)
 {
   CsModel *model = placement->engine->model;
-  g_autoptr(GPtrArray) needed = cs_ties_collect_providers (model, group);
+  g_autoptr (GPtrArray) needed = cs_ties_collect_providers (model, group);
   CsNode *here = cs_model_get_node (model, cs_placement_get_place (placement, group));
-  g_auto(CsPlace) place = { NULL };
+  g_auto (CsPlace) place = { NULL };
 
   if (here == NULL || cs_parts[group->part].is_pinned || cs_colocation_has_providers_at (placement, group, here))
     return NULL;
@@ -271,15 +272,15 @@ cs_colocation_find_meeting (CsPlacement *placement, CsGroup *group)
 GPtrArray *
 cs_colocation_list_companions (CsPlacement *placement, CsGroup *group, CsNode *node)
 {
-  g_autoptr(GPtrArray) reached = g_ptr_array_new ();
-  g_autoptr(GHashTable) seen = g_hash_table_new (NULL, NULL);
+  g_autoptr (GPtrArray) reached = g_ptr_array_new ();
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
   GPtrArray *companions = g_ptr_array_new ();
 
   g_ptr_array_add (reached, group);
   g_hash_table_add (seen, group);
   for (guint i = 0; i < reached->len; i++)
     {
-      g_autoptr(GPtrArray) next = cs_ties_list_neighbors (placement->engine->model, reached->pdata[i]);
+      g_autoptr (GPtrArray) next = cs_ties_list_neighbors (placement->engine->model, reached->pdata[i]);
 
       for (guint j = 0; j < next->len; j++)
         {
@@ -303,19 +304,19 @@ cs_colocation_send_companions (CsPlacement *placement,
                                gboolean is_chosen)
 {
   CsEngine *engine = placement->engine;
-  g_autoptr(GPtrArray) companions = NULL;
+  g_autoptr (GPtrArray) companions = NULL;
   g_autofree char *why = NULL;
 
   if (!cs_group_links_has_any (engine->model, group))
     return;
   cs_placement_assign (placement, group, node);
   companions = cs_colocation_list_companions (placement, group, node);
-  why = g_strdup_printf (_("it must run on the same node as “%s”"), cs_group_get_name (group));
+  why = g_strdup_printf (_ ("it must run on the same node as “%s”"), cs_group_get_name (group));
   for (guint i = 0; i < companions->len; i++)
     {
       CsGroup *member = companions->pdata[i];
-      g_autofree char *message = g_strdup_printf (_("Group “%s” is moving to node “%s”: %s"),
-                                                     cs_group_get_name (member), cs_node_get_name (node), why);
+      g_autofree char *message = g_strdup_printf (_ ("Group “%s” is moving to node “%s”: %s"),
+                                                  cs_group_get_name (member), cs_node_get_name (node), why);
 
       cs_ownership_direct (engine, change, member, node, why);
       cs_placement_assign (placement, member, node);

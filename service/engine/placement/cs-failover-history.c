@@ -107,8 +107,8 @@ cs_failover_why_not_again (CsEngine *self, CsGroup *group, CsNode *node)
   if (last_failure_us (group, node, begin_us) == begin_us
       || (has_threshold (group) && cs_failover_count (self, group) < threshold))
     return NULL;
-  return g_strdup (has_threshold (group) ? _("the group already failed there and has reached FailoverThreshold")
-                                         : _("the group already failed there"));
+  return g_strdup (has_threshold (group) ? _ ("the group already failed there and has reached FailoverThreshold")
+                                         : _ ("the group already failed there"));
 }
 
 /* Counts a failover from the present owner. If the group is leaving it after a failure, its fencing adds none. */
@@ -139,7 +139,7 @@ cs_failover_backdate (CsEngine *self, CsTransaction *change, CsGroup *group, CsN
 {
   GVariant *before = cs_properties_get (&group->properties, CS_GROUP_FAILOVERS);
   g_autofree char *key = cs_engine_key (CS_OBJECT_GROUP, get_keeper (group), "Failovers");
-  g_autoptr(GVariant) after = NULL;
+  g_autoptr (GVariant) after = NULL;
   gint64 latest_us = cs_agreed_time_get (self) - age_us, when;
   GVariantBuilder builder;
   GVariantIter iter;
@@ -185,7 +185,7 @@ cs_failover_take_back (CsEngine *self, CsTransaction *change, CsGroup *group)
   g_variant_builder_init (&builder, G_VARIANT_TYPE ("a(xsb)"));
   for (gsize i = 0; i + 1 < count; i++)
     {
-      g_autoptr(GVariant) one = g_variant_get_child_value (all, i);
+      g_autoptr (GVariant) one = g_variant_get_child_value (all, i);
 
       g_variant_builder_add_value (&builder, one);
     }

@@ -13,7 +13,7 @@ void
 cs_ownership_give_new (CsEngine *self, CsTransaction *change, const char *group_id)
 {
   CsNode *here = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
   g_autofree char *why_not = here != NULL ? cs_placement_why_not (placement, NULL, here) : g_strdup ("");
   gboolean is_mine = why_not == NULL || (here != NULL && here == cs_presence_get_only_node (self));
 

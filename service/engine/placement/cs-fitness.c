@@ -34,7 +34,7 @@ static char *
 check_back_off (Question *q)
 {
   q->rest_us = q->group->part == CS_PART_PRIMARY ? cs_failover_get_back_off (q->engine, q->group, q->node->id) : 0;
-  return q->rest_us > 0 ? g_strdup (_("it failed as primary and is tried again shortly")) : NULL;
+  return q->rest_us > 0 ? g_strdup (_ ("it failed as primary and is tried again shortly")) : NULL;
 }
 
 static char *
@@ -47,7 +47,7 @@ static char *
 check_failure (Question *q)
 {
   q->rest_us = cs_failover_get_rest (q->engine, q->group, q->node, q->rest_us);
-  return q->rest_us > 0 ? g_strdup_printf (_("“%s” recently failed there"), cs_group_get_name (q->group)) : NULL;
+  return q->rest_us > 0 ? g_strdup_printf (_ ("“%s” recently failed there"), cs_group_get_name (q->group)) : NULL;
 }
 
 /* This bounds the moves if a fault comes and goes. */
@@ -65,7 +65,7 @@ check_migration (Question *q)
   if (targets == NULL || !g_hash_table_contains (targets, q->node->id)
       || !cs_migration_has_stayed (q->engine, q->group))
     return NULL;
-  return g_strdup (_("a live migration to it has failed"));
+  return g_strdup (_ ("a live migration to it has failed"));
 }
 
 static char *
@@ -95,7 +95,7 @@ check_obstacle (Question *q)
 
   if (!q->placement->has_findings || !cs_failed_starts_find_obstacle (q->engine, q->group, q->node->id, &start))
     return NULL;
-  return g_strdup_printf (_("“%s” cannot start there: %s"), cs_resource_get_name (start.resource), start.message);
+  return g_strdup_printf (_ ("“%s” cannot start there: %s"), cs_resource_get_name (start.resource), start.message);
 }
 
 static char *
@@ -105,15 +105,15 @@ check_last_start (Question *q)
 
   if (!q->placement->has_findings || !cs_failed_starts_find_failure (q->engine, q->group, q->node->id, &start))
     return NULL;
-  return g_strdup_printf (_("“%s” failed there: %s"), cs_resource_get_name (start.resource), start.message);
+  return g_strdup_printf (_ ("“%s” failed there: %s"), cs_resource_get_name (start.resource), start.message);
 }
 
 static char *
 check_ids (Question *q)
 {
   return q->placement->has_findings && cs_reviews_have_other_ids (q->engine, q->group, q->node)
-    ? g_strdup (_("its user or group IDs differ from the owner's"))
-    : NULL;
+           ? g_strdup (_ ("its user or group IDs differ from the owner's"))
+           : NULL;
 }
 
 static gboolean
@@ -144,7 +144,7 @@ check_instances (Question *q, gboolean wants_clean)
               && cs_probe_is_desired (one)
               && (one->state != CS_RESOURCE_ONLINE || cs_health_is_sick (&one->check)
                   || (wants_clean && has_recent_miss (&one->check))))
-            return g_strdup_printf (_("“%s” does not pass its health check there"), cs_resource_get_name (one));
+            return g_strdup_printf (_ ("“%s” does not pass its health check there"), cs_resource_get_name (one));
         }
     }
   return NULL;
@@ -163,7 +163,7 @@ check_flaky_instance (Question *q)
 }
 
 #define CHOICE (CS_TO_START | CS_TO_FAIL_OVER | CS_TO_MOVE)
-#define UNTIL_REPAIRED N_("until it is repaired")
+#define UNTIL_REPAIRED N_ ("until it is repaired")
 
 /* The worst comes first. FailoverPeriodMs limits each duration. */
 static const struct
@@ -198,7 +198,7 @@ CsFitness
 cs_fitness_judge (const CsPlacement *placement, CsGroup *group, CsNode *node, CsOccasion occasion)
 {
   CsEngine *engine = placement->engine;
-  g_autoptr(GPtrArray) tie = NULL;
+  g_autoptr (GPtrArray) tie = NULL;
   CsFitness self = { CS_FIT };
 
   for (guint i = 0; i < G_N_ELEMENTS (rows) && self.grade != CS_BARRED; i++)
@@ -232,7 +232,7 @@ cs_fitness_clear (CsFitness *self)
 char *
 cs_fitness_why_barred (const CsPlacement *placement, CsGroup *group, CsNode *node, CsOccasion occasion)
 {
-  g_auto(CsFitness) fitness = cs_fitness_judge (placement, group, node, occasion);
+  g_auto (CsFitness) fitness = cs_fitness_judge (placement, group, node, occasion);
 
   return fitness.grade == CS_BARRED ? g_steal_pointer (&fitness.why) : NULL;
 }
@@ -241,7 +241,7 @@ cs_fitness_why_barred (const CsPlacement *placement, CsGroup *group, CsNode *nod
 gint64
 cs_fitness_rate (CsPlacement *placement, CsGroup *group, CsNode *node)
 {
-  g_auto(CsFitness) fitness = cs_fitness_judge (placement, group, node, CS_TO_START);
+  g_auto (CsFitness) fitness = cs_fitness_judge (placement, group, node, CS_TO_START);
 
   return -(gint64) fitness.penalty;
 }
@@ -250,7 +250,7 @@ cs_fitness_rate (CsPlacement *placement, CsGroup *group, CsNode *node)
 gint64
 cs_fitness_rate_reach (CsPlacement *placement, CsGroup *group, CsNode *node)
 {
-  g_auto(CsFitness) fitness = cs_fitness_judge (placement, group, node, CS_TO_BE_REACHED);
+  g_auto (CsFitness) fitness = cs_fitness_judge (placement, group, node, CS_TO_BE_REACHED);
 
   return -(gint64) fitness.penalty;
 }
@@ -259,7 +259,7 @@ cs_fitness_rate_reach (CsPlacement *placement, CsGroup *group, CsNode *node)
 gint64
 cs_fitness_get_wait (const CsPlacement *placement, CsGroup *group, CsNode *node, CsOccasion occasion)
 {
-  g_auto(CsFitness) fitness = cs_fitness_judge (placement, group, node, occasion);
+  g_auto (CsFitness) fitness = cs_fitness_judge (placement, group, node, occasion);
 
   return fitness.grade != CS_BARRED ? 0 : fitness.end != NULL ? G_MAXINT64 : fitness.rest_us;
 }

@@ -96,7 +96,7 @@ cs_followers_why_no_pull (CsPlacement *placement, CsGroup *primary, CsNode *node
 {
   if (placement->is_recovery
       || (!cs_placement_has_moved (placement, primary) && cs_ownership_is_free (placement->engine, primary)))
-    return g_strdup_printf (_("it is not the primary of “%s”"), cs_group_get_name (primary));
+    return g_strdup_printf (_ ("it is not the primary of “%s”"), cs_group_get_name (primary));
   return cs_followers_why_not_again (placement, primary, node);
 }
 
@@ -106,8 +106,8 @@ cs_followers_why_not_again (CsPlacement *placement, CsGroup *primary, CsNode *no
 {
   if (!placement->ignores_failures && cs_fitness_get_wait (placement, primary, node, CS_TO_FOLLOW) > 0)
     return g_strdup_printf (
-      _("it recently failed as the primary of “%s” (“cluster group clear %s” allows another try)"),
-         cs_group_get_name (primary), CS_WORD (cs_group_get_name (primary)));
+      _ ("it recently failed as the primary of “%s” (“cluster group clear %s” allows another try)"),
+      cs_group_get_name (primary), CS_WORD (cs_group_get_name (primary)));
   return NULL;
 }
 
@@ -192,7 +192,7 @@ gint64
 cs_followers_get_wait (CsPlacement *placement, CsGroup *group)
 {
   CsModel *model = placement->engine->model;
-  g_autoptr(GPtrArray) members = cs_ties_find_primary (model, group) != NULL ? cs_ties_collect (model, group) : NULL;
+  g_autoptr (GPtrArray) members = cs_ties_find_primary (model, group) != NULL ? cs_ties_collect (model, group) : NULL;
   gint64 wait_us = 0;
 
   for (guint i = 0; members != NULL && i < members->len; i++)
@@ -210,7 +210,7 @@ cs_followers_get_wait (CsPlacement *placement, CsGroup *group)
 void
 cs_followers_mark (CsEngine *engine, CsGroup *primary)
 {
-  g_autoptr(GPtrArray) members = cs_ties_collect (engine->model, primary);
+  g_autoptr (GPtrArray) members = cs_ties_collect (engine->model, primary);
 
   engine->due->coordinator |= members->len > 1 || cs_group_links_is_any_enforcing (engine->model);
   for (guint i = 0; i < members->len; i++)

@@ -61,7 +61,7 @@ move (Step *step, CsGroup *group, CsNode *node, const char *rule, CsGroup *displ
 static void
 move_companions (Step *step, CsGroup *group, CsNode *node)
 {
-  g_autoptr(GPtrArray) companions = cs_colocation_list_companions (step->placement, group, node);
+  g_autoptr (GPtrArray) companions = cs_colocation_list_companions (step->placement, group, node);
 
   for (guint i = 0; i < companions->len; i++)
     move (step, companions->pdata[i], node, "SameNode", NULL);
@@ -88,7 +88,7 @@ give_node (Step *step, CsOutcome *outcome)
   CsPlaceCase which = is_first ? CS_PLACE_NODE_LOSS : CS_PLACE_START;
   const char *from =
     outcome->from != NULL ? outcome->from->id : cs_properties_get_string (&group->properties, CS_GROUP_LAST_OWNER);
-  g_auto(CsPlace) place = { NULL };
+  g_auto (CsPlace) place = { NULL };
   gboolean pulls = FALSE;
 
   if (group->part == CS_PART_PRIMARY)
@@ -126,7 +126,7 @@ static gboolean
 place_plain_groups (CsOutcomes *self, gboolean is_first)
 {
   CsPlacement *placement = cs_outcomes_get_placement (self);
-  g_autoptr(GPtrArray) groups = g_ptr_array_new ();
+  g_autoptr (GPtrArray) groups = g_ptr_array_new ();
   Step step = { self, placement };
 
   placement->is_recovery = TRUE;
@@ -151,7 +151,7 @@ place_plain_groups (CsOutcomes *self, gboolean is_first)
 static void
 place_instances (Step *step, CsGroup *clone)
 {
-  g_autoptr(GPtrArray) added = NULL;
+  g_autoptr (GPtrArray) added = NULL;
 
   step->placement->n_released = 0;
   for (guint i = 0; i < clone->instances->len; i++)
@@ -178,8 +178,8 @@ place_instances (Step *step, CsGroup *clone)
 static gboolean
 place_clones (CsOutcomes *self, gboolean has_changed)
 {
-  g_autoptr(GPtrArray) clones = cs_ties_order_clones (self->engine->model);
-  g_autoptr(CsPlacement) placement = clones->len > 0 ? cs_outcomes_new_placement (self) : NULL;
+  g_autoptr (GPtrArray) clones = cs_ties_order_clones (self->engine->model);
+  g_autoptr (CsPlacement) placement = clones->len > 0 ? cs_outcomes_new_placement (self) : NULL;
   Step step = { self, placement, has_changed };
 
   for (guint i = 0; i < clones->len; i++)
@@ -221,7 +221,7 @@ is_on (CsPlacement *placement, CsGroup *group, const CsNode *node)
 static void
 displace (Step *step, CsGroup *victim, CsGroup *group, CsNode *node)
 {
-  g_auto(CsPlace) place = { NULL };
+  g_auto (CsPlace) place = { NULL };
 
   if (!is_on (step->placement, victim, node))
     return;
@@ -239,9 +239,9 @@ grant_room (Step *step, CsOutcome *outcome, CsNode *node)
 {
   CsPlacement *placement = step->placement;
   CsGroup *group = outcome->group;
-  g_autoptr(GPtrArray) victims = cs_preemption_find_victims (placement->engine, placement->room, group, node);
+  g_autoptr (GPtrArray) victims = cs_preemption_find_victims (placement->engine, placement->room, group, node);
   gboolean may_displace = !cs_obstacles_lacks_provider (step->outcomes, placement, outcome);
-  g_auto(CsPlace) place = { NULL };
+  g_auto (CsPlace) place = { NULL };
 
   if ((victims == NULL || victims->len > 0)
       && !cs_rescue_choose_room (placement, group, node, victims != NULL, may_displace, &place))
@@ -270,7 +270,7 @@ static gboolean
 find_room (CsOutcomes *self)
 {
   CsPlacement *placement = cs_outcomes_get_placement (self);
-  g_autoptr(GPtrArray) groups = g_ptr_array_new ();
+  g_autoptr (GPtrArray) groups = g_ptr_array_new ();
   Step step = { self, placement };
 
   for (guint i = 0; i < self->list->len && self->is_room_contested; i++)
@@ -288,7 +288,7 @@ find_room (CsOutcomes *self)
   for (guint i = 0; i < placement->nodes->len; i++)
     {
       CsNode *node = placement->nodes->pdata[i];
-      g_autoptr(GPtrArray) own = g_ptr_array_new ();
+      g_autoptr (GPtrArray) own = g_ptr_array_new ();
 
       for (guint j = 0; j < groups->len; j++)
         if (cs_placement_get_claim (placement, groups->pdata[j])->owner->node == node
@@ -315,7 +315,7 @@ collect_concerned (CsPlacement *placement, const CsOutcome *outcome, GHashTable 
 {
   CsGroup *group = outcome->group;
   CsNode *node = outcome->place.node;
-  g_autoptr(GPtrArray) groups = cs_group_links_list_dependents (placement->engine->model, group);
+  g_autoptr (GPtrArray) groups = cs_group_links_list_dependents (placement->engine->model, group);
 
   if (cs_group_links_get (placement->engine->model, group)->len > 0)
     g_ptr_array_add (groups, group);
@@ -331,8 +331,8 @@ static gboolean
 relocate (CsOutcomes *self)
 {
   CsPlacement *placement = cs_outcomes_get_placement (self);
-  g_autoptr(GHashTable) concerned = g_hash_table_new (NULL, NULL);
-  g_autoptr(GPtrArray) groups = g_ptr_array_new ();
+  g_autoptr (GHashTable) concerned = g_hash_table_new (NULL, NULL);
+  g_autoptr (GPtrArray) groups = g_ptr_array_new ();
   Step step = { self, placement };
   CsRelocation relocation = { .placement = placement, .send = relocate_cb, .user_data = &step };
 
@@ -376,7 +376,7 @@ start_groups (CsOutcomes *self)
     {
       CsOutcome *outcome = self->list->pdata[i];
       CsGroup *group = outcome->group;
-      g_auto(CsPlace) place = { NULL };
+      g_auto (CsPlace) place = { NULL };
 
       if (must_leave (&step, outcome)
           && cs_rescue_choose (step.placement, group, CS_PLACE_FAILURE, outcome->from->id, &place))

@@ -205,7 +205,7 @@ cs_forecast_new (CsEngine *engine, GHashTable *lost, const GPtrArray *scope, CsF
 CsForecast *
 cs_forecast_new_for_node (CsEngine *engine, CsNode *node, const GPtrArray *scope, CsForecastFlags flags)
 {
-  g_autoptr(GHashTable) lost = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) lost = g_hash_table_new (g_str_hash, g_str_equal);
 
   g_hash_table_add (lost, node->id);
   return cs_forecast_new (engine, lost, scope, flags);

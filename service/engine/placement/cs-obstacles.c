@@ -25,7 +25,7 @@ static void check_providers (CsOutcomes *self, CsOutcome *outcome);
 static CsGroup *
 find_provider (const CsOutcomes *self, const CsLink *link, const CsNode *node)
 {
-  g_autoptr(GPtrArray) providers = cs_group_links_resolve (self->engine->model, link);
+  g_autoptr (GPtrArray) providers = cs_group_links_resolve (self->engine->model, link);
 
   for (guint i = 0; i < providers->len; i++)
     {
@@ -61,7 +61,7 @@ static void
 block (CsOutcomes *self, CsOutcome *outcome, CsObstacleKind kind, CsGroup *culprit)
 {
   CsGroup *group = outcome->group;
-  g_autoptr(GPtrArray) dependents = cs_group_links_list_dependents (self->engine->model, group);
+  g_autoptr (GPtrArray) dependents = cs_group_links_list_dependents (self->engine->model, group);
 
   outcome->obstacle.kind = kind;
   outcome->obstacle.culprit = culprit;
@@ -124,7 +124,7 @@ static void
 check_rivals (CsOutcomes *self, CsPlacement *placement, CsOutcome *outcome)
 {
   CsGroup *group = outcome->group;
-  g_autoptr(GPtrArray) rivals = cs_placement_list_peers (placement, group);
+  g_autoptr (GPtrArray) rivals = cs_placement_list_peers (placement, group);
 
   for (guint i = rivals->len; i-- > 0;)
     if (cs_outcomes_get_node (self, rivals->pdata[i]) != outcome->place.node
@@ -170,7 +170,7 @@ why_no_restart (CsPlacement *placement, const CsOutcome *outcome)
   CsNode *node = outcome->place.node;
   g_autofree char *why = node != NULL && node == outcome->from ? cs_placement_why_not (placement, NULL, node) : NULL;
 
-  return why != NULL ? g_strdup_printf (_("node “%s” cannot run it: %s"), cs_node_get_name (node), why) : NULL;
+  return why != NULL ? g_strdup_printf (_ ("node “%s” cannot run it: %s"), cs_node_get_name (node), why) : NULL;
 }
 
 static CsObstacleKind
@@ -194,7 +194,7 @@ find_own_obstacle (const CsOutcomes *self, CsPlacement *placement, const CsOutco
 void
 cs_obstacles_find (CsOutcomes *self)
 {
-  g_autoptr(GPtrArray) tagged = g_ptr_array_new ();
+  g_autoptr (GPtrArray) tagged = g_ptr_array_new ();
   CsPlacement *placement = cs_outcomes_get_placement (self);
 
   for (guint i = 0; i < self->list->len; i++)
@@ -271,8 +271,8 @@ describe_shortage (CsPlacement *placement, CsOutcome *outcome, const CsNode *onl
     return FALSE;
   outcome->obstacle = (CsObstacle){ CS_OBSTACLE_NO_ROOM, NULL, NULL, g_strdup ("cluster capacity") };
   outcome->obstacle.reason =
-    g_strdup_printf (_("node “%s” would lack %s for group “%s”"), cs_node_get_name (account->node), lack,
-                        cs_group_get_name (outcome->group));
+    g_strdup_printf (_ ("node “%s” would lack %s for group “%s”"), cs_node_get_name (account->node), lack,
+                     cs_group_get_name (outcome->group));
   return TRUE;
 }
 
@@ -296,7 +296,7 @@ why_no_instance (CsPlacement *placement, CsGroup *instance)
 static char *
 why_no_node (CsPlacement *placement, const CsOutcome *outcome)
 {
-  g_auto(CsPlace) place = { NULL };
+  g_auto (CsPlace) place = { NULL };
   char *why = why_no_restart (placement, outcome);
 
   if (why != NULL)
@@ -311,7 +311,7 @@ why_no_node (CsPlacement *placement, const CsOutcome *outcome)
   if (why != NULL && *why != '\0')
     return why;
   g_free (why);
-  return g_strdup (_("no other node can run it"));
+  return g_strdup (_ ("no other node can run it"));
 }
 
 static void
@@ -326,18 +326,19 @@ describe_provider (CsOutcomes *self, CsPlacement *placement, CsOutcome *outcome)
 
   obstacle->culprit = provider;
   if (provider == NULL)
-    obstacle->reason = g_strdup (_("depends on a group that does not exist"));
+    obstacle->reason = g_strdup (_ ("depends on a group that does not exist"));
   else if (!cs_group_is_desired (provider))
     {
-      obstacle->reason = g_strdup_printf (_("depends on group “%s”, which is offline"), name);
+      obstacle->reason = g_strdup_printf (_ ("depends on group “%s”, which is offline"), name);
       obstacle->remedy = g_strconcat ("cluster group online ", CS_WORD (name), NULL);
     }
   else if (elsewhere == NULL)
     obstacle->reason = g_strdup_printf (link->flags & CS_LINK_PRIMARY
-                                        ? _("depends on the primary of group “%s”, which is not available")
-                                        : _("depends on group “%s”, which is not available"), name);
+                                          ? _ ("depends on the primary of group “%s”, which is not available")
+                                          : _ ("depends on group “%s”, which is not available"),
+                                        name);
   else if (!describe_shortage (placement, outcome, cs_outcomes_get_node (self, elsewhere)))
-    obstacle->reason = g_strdup_printf (_("must run on the same node as group “%s”, and no node can take both"), name);
+    obstacle->reason = g_strdup_printf (_ ("must run on the same node as group “%s”, and no node can take both"), name);
 }
 
 static char *
@@ -352,8 +353,8 @@ describe_sick_provider (CsModel *model, CsGroup *group, CsNode *node)
 
       if ((link->flags & CS_LINK_SAME_NODE) && provider != NULL && cs_group_is_clone (provider)
           && cs_clone_placement_is_sick (provider, node->id))
-        return g_strdup_printf (_("“%s” does not pass its health check on node “%s”."), cs_group_get_name (provider),
-                                   cs_node_get_name (node));
+        return g_strdup_printf (_ ("“%s” does not pass its health check on node “%s”."), cs_group_get_name (provider),
+                                cs_node_get_name (node));
     }
   return NULL;
 }
@@ -365,10 +366,9 @@ describe_doubt (CsEngine *engine, CsGroup *group, CsNode *node)
 
   if (!cs_failed_starts_find (engine, group, node->id, &start))
     return describe_sick_provider (engine->model, group, node);
-  return g_strdup_printf (start.is_missing ? _("“%s” cannot start on node “%s”: %s.")
-                                           : _("The last start of “%s” on node “%s” failed: %s."),
-                                                cs_resource_get_name (start.resource), cs_node_get_name (node),
-                                                start.message);
+  return g_strdup_printf (start.is_missing ? _ ("“%s” cannot start on node “%s”: %s.")
+                                           : _ ("The last start of “%s” on node “%s” failed: %s."),
+                          cs_resource_get_name (start.resource), cs_node_get_name (node), start.message);
 }
 
 static void
@@ -384,19 +384,19 @@ describe (CsOutcomes *self, CsPlacement *placement, CsOutcome *outcome)
         outcome->doubt = describe_doubt (self->engine, outcome->group, outcome->place.node);
       break;
     case CS_OBSTACLE_HOLD:
-      obstacle->reason = g_strdup (cs_group_is_maintained (outcome->group) ? _("the group is in maintenance mode")
-                                                                           : _("the group is on hold"));
+      obstacle->reason = g_strdup (cs_group_is_maintained (outcome->group) ? _ ("the group is in maintenance mode")
+                                                                           : _ ("the group is on hold"));
       if (!cs_group_is_maintained (outcome->group))
         obstacle->remedy = g_strconcat ("cluster group release ", CS_WORD (name), NULL);
       break;
     case CS_OBSTACLE_FENCING:
-      obstacle->reason = g_strdup (_("the node cannot be fenced"));
+      obstacle->reason = g_strdup (_ ("the node cannot be fenced"));
       break;
     case CS_OBSTACLE_PROBE:
-      obstacle->reason = g_strdup (_("a node has not been probed"));
+      obstacle->reason = g_strdup (_ ("a node has not been probed"));
       break;
     case CS_OBSTACLE_QUORUM:
-      obstacle->reason = g_strdup (_("the cluster would lose quorum"));
+      obstacle->reason = g_strdup (_ ("the cluster would lose quorum"));
       break;
     case CS_OBSTACLE_NO_NODE:
     case CS_OBSTACLE_NO_ROOM:
@@ -404,12 +404,12 @@ describe (CsOutcomes *self, CsPlacement *placement, CsOutcome *outcome)
         obstacle->reason = why_no_node (placement, outcome);
       break;
     case CS_OBSTACLE_PRIORITY:
-      obstacle->reason = g_strdup (_("not started automatically (Priority=0)"));
+      obstacle->reason = g_strdup (_ ("not started automatically (Priority=0)"));
       obstacle->remedy = g_strdup_printf ("cluster group set %s Priority=2000", CS_WORD (name));
       break;
     case CS_OBSTACLE_RIVAL:
-      obstacle->reason = g_strdup_printf (_("cannot run on the same node as group “%s” (EnforceAntiAffinity)"),
-                                             cs_group_get_name (obstacle->culprit));
+      obstacle->reason = g_strdup_printf (_ ("cannot run on the same node as group “%s” (EnforceAntiAffinity)"),
+                                          cs_group_get_name (obstacle->culprit));
       break;
     case CS_OBSTACLE_PROVIDER:
     default:

@@ -50,7 +50,7 @@ get_present_node (const CsOutcomes *self, CsGroup *group)
 static gboolean
 keeps_provider (const CsOutcomes *self, CsGroup *dependent, const CsLink *link)
 {
-  g_autoptr(GPtrArray) providers = cs_group_links_resolve (self->engine->model, link);
+  g_autoptr (GPtrArray) providers = cs_group_links_resolve (self->engine->model, link);
 
   for (guint i = 0; i < providers->len; i++)
     {
@@ -173,7 +173,7 @@ void
 cs_outcomes_interrupt_dependents (CsOutcomes *self, CsGroup *provider)
 {
   CsModel *model = self->engine->model;
-  g_autoptr(GPtrArray) dependents = cs_group_links_list_dependents (model, provider);
+  g_autoptr (GPtrArray) dependents = cs_group_links_list_dependents (model, provider);
 
   if (provider->part == CS_PART_INSTANCE)
     interrupt (self, cs_clone_get_primary (provider->clone, provider->node), cs_outcomes_find (self, provider)->cause);

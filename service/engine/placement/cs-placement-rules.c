@@ -26,7 +26,7 @@ cs_placement_rules_why_not_owner (CsModel *model, CsGroup *group)
   CsNode *owner = cs_model_get_node (model, cs_group_get_owner (group));
   g_autofree char *why = owner != NULL ? cs_placement_rules_why_not (model, group, owner) : NULL;
 
-  return why != NULL ? g_strdup_printf (_("node “%s” cannot run it: %s"), cs_node_get_name (owner), why) : NULL;
+  return why != NULL ? g_strdup_printf (_ ("node “%s” cannot run it: %s"), cs_node_get_name (owner), why) : NULL;
 }
 
 /* Whether the rules of @group do not allow its owner. */

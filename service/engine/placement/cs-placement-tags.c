@@ -24,7 +24,7 @@ tag_free (gpointer tag)
 static void
 index_tags (CsPlacement *self)
 {
-  g_autoptr(GPtrArray) groups = cs_anti_affinity_list_tagged (self->engine->model);
+  g_autoptr (GPtrArray) groups = cs_anti_affinity_list_tagged (self->engine->model);
 
   self->words = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, tag_free);
   self->tagged = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify) g_slist_free);

@@ -26,7 +26,7 @@
 static gboolean
 is_at_rest (CsPlacement *placement, CsGroup *group)
 {
-  g_autoptr(GPtrArray) members = cs_ties_collect (placement->engine->model, group);
+  g_autoptr (GPtrArray) members = cs_ties_collect (placement->engine->model, group);
   CsNode *owner = cs_model_get_node (placement->engine->model, cs_placement_get_owner (placement, group));
 
   for (guint i = 0; i < members->len; i++)
@@ -49,7 +49,7 @@ static gboolean
 may_meet (CsRelocation *self, CsGroup *group, CsNode *node)
 {
   CsPlacement *placement = self->placement;
-  g_autoptr(GPtrArray) members = cs_ties_collect (placement->engine->model, group);
+  g_autoptr (GPtrArray) members = cs_ties_collect (placement->engine->model, group);
 
   for (guint i = 0; i < members->len; i++)
     if (!g_str_equal (cs_placement_get_owner (placement, members->pdata[i]), node->id)
@@ -92,7 +92,7 @@ static gboolean
 may_approach (CsPlacement *placement, CsGroup *group, CsNode *node)
 {
   CsEngine *engine = placement->engine;
-  g_autoptr(GPtrArray) members = cs_ties_collect (engine->model, group);
+  g_autoptr (GPtrArray) members = cs_ties_collect (engine->model, group);
   g_autofree char *own = cs_placement_why_not (placement, group, node);
   g_autofree char *tied = cs_colocation_why_not (placement, group, node);
   gint64 barred_us = cs_fitness_get_wait (placement, group, node, CS_TO_IMPROVE);
@@ -110,7 +110,7 @@ static void
 approach (CsRelocation *self, CsGroup *group)
 {
   CsPlacement *placement = self->placement;
-  g_autoptr(GPtrArray) providers = cs_anchors_list_preferred (placement, group);
+  g_autoptr (GPtrArray) providers = cs_anchors_list_preferred (placement, group);
   CsNode *owner = cs_model_get_node (placement->engine->model, cs_placement_get_owner (placement, group)),
          *best = owner;
 
@@ -127,7 +127,7 @@ approach (CsRelocation *self, CsGroup *group)
     }
   if (best != owner)
     self->send (
-      self, &(CsRelocationMove){ group, best, "PreferNode", _("it prefers the node of a group that it depends on") });
+      self, &(CsRelocationMove){ group, best, "PreferNode", _ ("it prefers the node of a group that it depends on") });
 }
 
 static const char *
@@ -145,9 +145,9 @@ describe_reunion (CsPlacement *placement, CsGroup *group)
                        : NULL;
 
       if (own != NULL && cs_phase_read (placement->engine, own).is_stalled)
-        return _("the instance that it depends on is not healthy on its present node");
+        return _ ("the instance that it depends on is not healthy on its present node");
     }
-  return _("it must run on the same node as a group that it depends on");
+  return _ ("it must run on the same node as a group that it depends on");
 }
 
 static void
@@ -176,7 +176,7 @@ is_worth_moving (CsRelocation *self, CsGroup *group, CsNode *node)
 {
   CsPlacement *placement = self->placement;
   CsEngine *engine = placement->engine;
-  g_autoptr(GPtrArray) members = cs_ties_collect (engine->model, group);
+  g_autoptr (GPtrArray) members = cs_ties_collect (engine->model, group);
 
   if (g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_FAILBACK), "none"))
     return FALSE;
@@ -207,7 +207,7 @@ static CsNode *
 find_refuge (CsRelocation *self, CsGroup *group, gboolean is_enforced)
 {
   CsPlacement *placement = self->placement;
-  g_auto(CsPlace) place = { NULL };
+  g_auto (CsPlace) place = { NULL };
 
   if (!cs_placement_choose (placement, group, CS_PLACE_BEST, cs_placement_get_owner (placement, group), &place))
     return NULL;
@@ -272,7 +272,7 @@ separate_group (CsRelocation *self, CsGroup *group)
       || (!cs_anti_affinity_are_rivals (placement->engine->model, group, rival, TRUE) && is_chosen (placement, rival)))
     return;
   node = find_refuge (self, group, is_enforced);
-  why = g_strdup_printf (_("it shares an AntiAffinity tag with “%s”"), cs_group_get_name (rival));
+  why = g_strdup_printf (_ ("it shares an AntiAffinity tag with “%s”"), cs_group_get_name (rival));
   if (node != NULL)
     self->send (self, &(CsRelocationMove){ group, node, "AntiAffinity", why, rival });
 }
@@ -295,7 +295,7 @@ void
 cs_relocation_choose (CsRelocation *self, const GPtrArray *groups)
 {
   CsModel *model = self->placement->engine->model;
-  g_autoptr(GPtrArray) tagged = g_ptr_array_new ();
+  g_autoptr (GPtrArray) tagged = g_ptr_array_new ();
 
   if (!cs_level_is_reached (model, CS_LEVEL_3))
     return;

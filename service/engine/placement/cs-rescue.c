@@ -49,12 +49,12 @@ awaits_adoption (CsEngine *engine, CsGroup *group)
 gboolean
 cs_rescue_choose (CsPlacement *placement, CsGroup *group, CsPlaceCase which, const char *from, CsPlace *place)
 {
-  g_autoptr(GPtrArray) tie = NULL;
+  g_autoptr (GPtrArray) tie = NULL;
   gboolean is_found;
 
   if (awaits_adoption (placement->engine, group))
     {
-      *place = (CsPlace){ .why_not = g_strdup (_("a server that is yet to be adopted runs on its node")) };
+      *place = (CsPlace){ .why_not = g_strdup (_ ("a server that is yet to be adopted runs on its node")) };
       return FALSE;
     }
   is_found = cs_placement_choose (placement, group, which, from, place);
@@ -125,7 +125,7 @@ cs_rescue_elect (CsPlacement *placement, CsGroup *primary, CsPlaceCase which, co
   if (!has_role_that_stays (placement, primary))
     return TRUE;
   place->node = NULL;
-  place->why_not = g_strdup (_("another primary on the same node is promoted first"));
+  place->why_not = g_strdup (_ ("another primary on the same node is promoted first"));
   return FALSE;
 }
 
@@ -196,7 +196,7 @@ cs_rescue_note_move (CsPlacement *placement, CsTransaction *change, CsGroup *gro
 void
 cs_rescue_suppose (CsPlacement *placement, CsGroup *group, CsNode *node)
 {
-  g_autoptr(GPtrArray) victims = NULL;
+  g_autoptr (GPtrArray) victims = NULL;
 
   if (cs_placement_get_claim (placement, group) != NULL)
     victims = cs_preemption_find_victims (placement->engine, placement->room, group, node);

@@ -133,7 +133,7 @@ describe_lack_on_arrival (const CsRoom *self, const CsClaim *claim)
 {
   const CsAccount *target = claim->target;
   CsAmounts taken = self->staying[target->index];
-  g_autoptr(GPtrArray) tie = NULL;
+  g_autoptr (GPtrArray) tie = NULL;
   guint64 own;
 
   cs_ledger_add (self->ledger, &taken, &claim->amounts, -1);
@@ -176,7 +176,7 @@ cs_room_why_not (const CsRoom *self, const CsGroup *group, const CsNode *node)
     lack = cs_room_describe_lack (self->ledger, account, &self->used[account->index], &claim->amounts);
   else if (account == claim->target)
     lack = describe_lack_on_arrival (self, claim);
-  return lack != NULL ? g_strdup_printf (_("it lacks %s"), lack) : NULL;
+  return lack != NULL ? g_strdup_printf (_ ("it lacks %s"), lack) : NULL;
 }
 
 /* The same for @groups together. */
@@ -200,7 +200,7 @@ cs_room_why_not_all (const CsRoom *self, const GPtrArray *groups, const CsNode *
     }
   if (any_arrives)
     lack = cs_room_describe_lack (self->ledger, account, &self->used[account->index], &need);
-  return lack != NULL ? g_strdup_printf (_("it lacks %s for the groups that must run together"), lack) : NULL;
+  return lack != NULL ? g_strdup_printf (_ ("it lacks %s for the groups that must run together"), lack) : NULL;
 }
 
 /* Returns the used share of the node's fullest capacity, or -1 if it has no known size. With @claim, only the

@@ -15,7 +15,7 @@ typedef struct
 static void
 draw_lot (CsPlacement *self, CsGroup *group, CsNode *node, Lot *lot)
 {
-  g_autoptr(GChecksum) checksum = g_checksum_new (G_CHECKSUM_SHA256);
+  g_autoptr (GChecksum) checksum = g_checksum_new (G_CHECKSUM_SHA256);
   gsize size = sizeof lot->bytes;
   char text[128];
 

@@ -21,7 +21,7 @@ add_providers (CsModel *model, CsGroup *group, GPtrArray *groups)
 static void
 add_neighbors (CsModel *model, CsGroup *group, GPtrArray *groups)
 {
-  g_autoptr(GPtrArray) dependents = cs_group_links_list_dependents (model, group);
+  g_autoptr (GPtrArray) dependents = cs_group_links_list_dependents (model, group);
 
   add_providers (model, group, groups);
   for (guint i = 0; i < dependents->len; i++)
@@ -33,7 +33,7 @@ static GPtrArray *
 walk (CsModel *model, CsGroup *group, void (*add) (CsModel *, CsGroup *, GPtrArray *))
 {
   GPtrArray *groups = g_ptr_array_new ();
-  g_autoptr(GHashTable) seen = NULL;
+  g_autoptr (GHashTable) seen = NULL;
 
   g_ptr_array_add (groups, group);
   if (cs_group_is_clone (group) || !cs_group_links_has_any (model, group))
@@ -42,7 +42,7 @@ walk (CsModel *model, CsGroup *group, void (*add) (CsModel *, CsGroup *, GPtrArr
   g_hash_table_add (seen, group);
   for (guint i = 0; i < groups->len; i++)
     {
-      g_autoptr(GPtrArray) next = g_ptr_array_new ();
+      g_autoptr (GPtrArray) next = g_ptr_array_new ();
 
       add (model, groups->pdata[i], next);
       for (guint j = 0; j < next->len; j++)
@@ -165,7 +165,7 @@ cs_ties_is_dependent_primary (CsModel *model, CsGroup *group)
 CsGroup *
 cs_ties_find_primary (CsModel *model, CsGroup *group)
 {
-  g_autoptr(GPtrArray) members = cs_model_get_clones (model)->len > 0 ? cs_ties_collect (model, group) : NULL;
+  g_autoptr (GPtrArray) members = cs_model_get_clones (model)->len > 0 ? cs_ties_collect (model, group) : NULL;
 
   for (guint i = 0; members != NULL && i < members->len; i++)
     if (((CsGroup *) members->pdata[i])->part == CS_PART_PRIMARY)
@@ -178,7 +178,7 @@ cs_ties_find_primary (CsModel *model, CsGroup *group)
 static guint
 rank (CsModel *model, CsGroup *group)
 {
-  g_autoptr(GPtrArray) providers = g_ptr_array_new ();
+  g_autoptr (GPtrArray) providers = g_ptr_array_new ();
   gboolean has_preference =
     g_variant_n_children (cs_properties_get (&group->properties, CS_GROUP_PREFERRED_OWNERS)) > 0;
 
@@ -194,7 +194,7 @@ rank (CsModel *model, CsGroup *group)
 CsGroup *
 cs_ties_get_leader (CsModel *model, CsGroup *group)
 {
-  g_autoptr(GPtrArray) members = cs_ties_collect (model, group);
+  g_autoptr (GPtrArray) members = cs_ties_collect (model, group);
   CsGroup *leader = group;
 
   for (guint i = 1; i < members->len; i++)

@@ -190,12 +190,14 @@ cs_probe_adoption_guard_original (CsEngine *self, CsGroup *group, const CsNode *
       const char *name = cs_resource_get_name (group->resources->pdata[i]);
 
       if (node != NULL && !(node == owner && keeps_files))
-        return cs_why_new (CS_FORMAT (
-          _("the only copy of “%s” runs on node “%s” and cannot be adopted there, and a new one might lack its data"),
-             name, cs_node_get_name (node)),
+        return cs_why_new (
           CS_FORMAT (
-            _("stop it, move its data, and bring the group online again. To stop it, run: cluster offline %s"),
-               CS_WORD (cs_group_get_name (group))));
+            _ (
+              "the only copy of “%s” runs on node “%s” and cannot be adopted there, and a new one might lack its data"),
+            name, cs_node_get_name (node)),
+          CS_FORMAT (
+            _ ("stop it, move its data, and bring the group online again. To stop it, run: cluster offline %s"),
+            CS_WORD (cs_group_get_name (group))));
     }
   return NULL;
 }
@@ -271,8 +273,8 @@ cs_probe_adoption_yield_instance (CsEngine *self, CsGroup *instance)
 
           if (copy == NULL || !cs_probe_is_desired (other->resources->pdata[j]))
             continue;
-          why = g_strdup_printf (_("an instance is already running on node “%s” (InstanceCount)"),
-                                    cs_node_get_name (node));
+          why = g_strdup_printf (_ ("an instance is already running on node “%s” (InstanceCount)"),
+                                 cs_node_get_name (node));
           if (copy->result == CS_PROBE_RUNNING && is_eligible (self, other))
             release (self, instance, why);
           return why;

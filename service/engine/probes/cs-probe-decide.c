@@ -119,7 +119,7 @@ is_provided (CsEngine *self, CsResource *provider, gpointer data)
 static gboolean
 can_own (CsEngine *self, CsGroup *group, CsNode *node)
 {
-  g_autoptr(CsPlacement) placement = cs_placement_new_for_adoption (self);
+  g_autoptr (CsPlacement) placement = cs_placement_new_for_adoption (self);
   g_autofree char *why_not = NULL;
 
   placement->leaves_data = group;
@@ -183,11 +183,11 @@ static void
 hand_over (Decision *decision, CsNode *node)
 {
   CsEngine *self = decision->engine;
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
   CsGroup *group = decision->group;
   CsTransaction *change = cs_engine_new_change (self, NULL);
-  g_autofree char *message = g_strdup_printf (_("Group “%s” was assigned to node “%s”, where it is already running"),
-                                                 cs_group_get_name (group), cs_node_get_name (node));
+  g_autofree char *message = g_strdup_printf (_ ("Group “%s” was assigned to node “%s”, where it is already running"),
+                                              cs_group_get_name (group), cs_node_get_name (node));
   GVariantDict inputs;
 
   g_variant_dict_init (&inputs, NULL);
@@ -256,7 +256,7 @@ decide_as_owner (Decision *decision)
     {
       if (cs_conditions_check_group (self, decision->group, CS_QUESTION_START, CS_TOPIC_PROVIDERS, &decision->why)
           == CS_RUN_ALLOWED)
-        decision->why = cs_why_new (_("deciding whether to adopt a running copy"), NULL);
+        decision->why = cs_why_new (_ ("deciding whether to adopt a running copy"), NULL);
       return;
     }
   ordered = cs_dependencies_order (self, decision->starting);
@@ -270,7 +270,7 @@ decide_as_owner (Decision *decision)
     }
   hand_over (decision, node);
   decision->why =
-    cs_why_printf (_("already running on node “%s”, which is about to adopt it"), cs_node_get_name (node));
+    cs_why_printf (_ ("already running on node “%s”, which is about to adopt it"), cs_node_get_name (node));
 }
 
 static void
@@ -286,24 +286,24 @@ note_obstacle (Decision *decision, CsResource *resource, CsNode *node, const CsP
   decision->is_blocked = is_blocked;
   if (!is_current && is_blocked)
     decision->why = cs_why_new (
-      CS_FORMAT (_("a stray copy of “%s” may be running on unreachable node “%s”"), name, cs_node_get_name (node)),
-                 CS_FORMAT (_("start clusterd there, or power the node off and run: cluster node confirm-down %s"),
-                               CS_WORD (cs_node_get_name (node))));
+      CS_FORMAT (_ ("a stray copy of “%s” may be running on unreachable node “%s”"), name, cs_node_get_name (node)),
+      CS_FORMAT (_ ("start clusterd there, or power the node off and run: cluster node confirm-down %s"),
+                 CS_WORD (cs_node_get_name (node))));
   else if (!is_current)
-    decision->why = cs_why_printf (_("waiting for node “%s” to report whether its stray copy of “%s” still runs"),
-                                      cs_node_get_name (node), name);
+    decision->why = cs_why_printf (_ ("waiting for node “%s” to report whether its stray copy of “%s” still runs"),
+                                   cs_node_get_name (node), name);
   else if (copy->result == CS_PROBE_STUCK)
-    decision->why = cs_why_new (CS_FORMAT (
-      _("a stray copy of “%s” on node “%s” cannot be stopped"), name, cs_node_get_name (node)),
-      CS_FORMAT (_("stop it there or, if it is not a copy, run: cluster resource set %s OnStrayCopy=ignore"),
-                    CS_WORD (name)));
+    decision->why = cs_why_new (
+      CS_FORMAT (_ ("a stray copy of “%s” on node “%s” cannot be stopped"), name, cs_node_get_name (node)),
+      CS_FORMAT (_ ("stop it there or, if it is not a copy, run: cluster resource set %s OnStrayCopy=ignore"),
+                 CS_WORD (name)));
   else if (copy->is_kept)
     decision->why =
-      cs_why_new (CS_FORMAT (_("a stray copy of “%s” on node “%s” is left running"), name, cs_node_get_name (node)),
-                             CS_FORMAT (_("stop it there, then run: cluster resource probe %s"), CS_WORD (name)));
+      cs_why_new (CS_FORMAT (_ ("a stray copy of “%s” on node “%s” is left running"), name, cs_node_get_name (node)),
+                  CS_FORMAT (_ ("stop it there, then run: cluster resource probe %s"), CS_WORD (name)));
   else
     decision->why =
-      cs_why_printf (_("waiting for a stray copy of “%s” on node “%s” to stop"), name, cs_node_get_name (node));
+      cs_why_printf (_ ("waiting for a stray copy of “%s” on node “%s” to stop"), name, cs_node_get_name (node));
 }
 
 /* Every copy of a starting resource is an obstacle, unless the owner is about to adopt it. A safe group does not wait
@@ -457,8 +457,8 @@ cs_probes_look_at_group (CsEngine *self, CsGroup *group)
 CsNode *
 cs_probes_foresee (CsEngine *self, CsGroup *group, GPtrArray *adopted)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE), starting = g_ptr_array_new ();
-  g_autoptr(GPtrArray) ordered = cs_dependencies_order (self, group->resources);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE), starting = g_ptr_array_new ();
+  g_autoptr (GPtrArray) ordered = cs_dependencies_order (self, group->resources);
   Decision decision = { .engine = self, .group = group, .nodes = nodes, .starting = starting };
   gboolean is_up = FALSE;
   CsNode *node;

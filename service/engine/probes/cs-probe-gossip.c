@@ -55,7 +55,7 @@ is_stopped_now (const CsProbeEntry *entry)
 static gboolean
 add_all (CsEngine *self, GVariantBuilder *answers)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
   guint n_stopped = 0, n_unanswered = 0;
   gboolean is_summary;
 
@@ -236,7 +236,7 @@ take_summary (CsEngine *self, CsProbePeer *peer, guint64 number, guint64 revisio
 void
 cs_probes_hear (CsEngine *self, const char *node, GVariant *status)
 {
-  g_autoptr(GVariant) answers = NULL;
+  g_autoptr (GVariant) answers = NULL;
   guint64 incarnation, number, revision;
   CsProbePeer *peer;
 
@@ -249,7 +249,7 @@ cs_probes_hear (CsEngine *self, const char *node, GVariant *status)
     return;
   for (gsize i = 0; i < g_variant_n_children (answers); i++)
     {
-      g_autoptr(GVariant) value = g_variant_get_child_value (answers, i);
+      g_autoptr (GVariant) value = g_variant_get_child_value (answers, i);
 
       take_answer (self, node, peer, value, number);
     }

@@ -153,7 +153,7 @@ probe_neighbour (CsEngine *self, CsResource *neighbour, guint64 revision)
 static void
 probe_neighbours (CsEngine *self, CsResource *resource)
 {
-  g_autoptr(GPtrArray) ids = resource->expression != NULL ? cs_expression_get_ids (resource->expression) : NULL;
+  g_autoptr (GPtrArray) ids = resource->expression != NULL ? cs_expression_get_ids (resource->expression) : NULL;
   guint64 revision = cs_probe_get_entry (self, resource)->own.revision;
 
   for (guint i = 0; i < resource->dependents->len; i++)
@@ -206,9 +206,9 @@ cs_probes_report (CsEngine *self, CsReport *report)
   cs_probes_note_obstacle (self, resource, report);
   if (report->probe == CS_PROBE_UNKNOWN && entry->own.result != CS_PROBE_UNKNOWN)
     cs_probe_record (self, resource, CS_EVENT_WARNING, "probe-failed",
-                     _("The probe failed on node “%s”, so it is unknown whether the resource runs there: %s"),
-                        cs_probe_get_local_name (self),
-                        report->message != NULL ? report->message : _("no reason was given"));
+                     _ ("The probe failed on node “%s”, so it is unknown whether the resource runs there: %s"),
+                     cs_probe_get_local_name (self),
+                     report->message != NULL ? report->message : _ ("no reason was given"));
   answer (self, resource,
           report->probe == CS_PROBE_STOPPED && cs_engine_resource_run (resource)->here == CS_RESOURCE_ONLINE
             ? CS_PROBE_GONE

@@ -41,25 +41,27 @@ cs_probe_stray_why_protected (CsEngine *self, CsResource *resource, gboolean is_
   const char *name = cs_resource_get_name (resource);
 
   if (cs_properties_get_boolean (&resource->properties, CS_RESOURCE_MAINTENANCE))
-    return g_strdup_printf (_("the resource is in maintenance. To end maintenance, run: cluster resource maintenance %s off"), CS_WORD (name));
+    return g_strdup_printf (
+      _ ("the resource is in maintenance. To end maintenance, run: cluster resource maintenance %s off"),
+      CS_WORD (name));
   if (cs_group_is_maintained (resource->group))
     return cs_why_free_to_text (cs_maintenance_why (resource->group));
   if (cs_group_is_held (resource->group))
-    return g_strdup_printf (_("its group is on hold. To release the group, run: cluster group release %s"),
-                               CS_WORD (cs_group_get_name (resource->group)));
+    return g_strdup_printf (_ ("its group is on hold. To release the group, run: cluster group release %s"),
+                            CS_WORD (cs_group_get_name (resource->group)));
   if (is_new (resource) && !cs_resource_is_instance (resource) && cs_group_has_volume (resource->group))
-    return g_strdup_printf (_("the cluster has never started it on its volume. To do that, run: cluster online %s"),
-                               CS_WORD (cs_group_get_name (resource->group)));
+    return g_strdup_printf (_ ("the cluster has never started it on its volume. To do that, run: cluster online %s"),
+                            CS_WORD (cs_group_get_name (resource->group)));
   if (is_new (resource) && !is_offline_asked)
     return g_strdup_printf (
-      _("the cluster has never started this resource. To adopt the copy, run: cluster resource online %s. To stop it, "
-        "run: cluster resource offline %s"),
-         CS_WORD (name), CS_WORD (name));
+      _ ("the cluster has never started this resource. To adopt the copy, run: cluster resource online %s. To stop it, "
+         "run: cluster resource offline %s"),
+      CS_WORD (name), CS_WORD (name));
   if (!cs_probe_was_ever_started (resource) && !is_offline_asked
       && cs_probe_adoption_needs_offline_group (self, resource->group))
-    return g_strdup_printf (_("the cluster has never started this resource, and its group needs a group that is "
-                              "offline. To stop the copy, run: cluster resource offline %s"),
-                               CS_WORD (name));
+    return g_strdup_printf (_ ("the cluster has never started this resource, and its group needs a group that is "
+                               "offline. To stop the copy, run: cluster resource offline %s"),
+                            CS_WORD (name));
   return NULL;
 }
 
@@ -74,8 +76,8 @@ why_kept (CsEngine *self, CsResource *resource)
   for (guint i = 0; i < resource->dependents->len; i++)
     if (cs_probes_has_copy (self, resource->dependents->pdata[i])
         && cs_probe_get_entry (self, resource->dependents->pdata[i])->own.is_kept)
-      return g_strdup_printf (_("a copy of “%s”, which depends on it, is left running"),
-                                 cs_resource_get_name (resource->dependents->pdata[i]));
+      return g_strdup_printf (_ ("a copy of “%s”, which depends on it, is left running"),
+                              cs_resource_get_name (resource->dependents->pdata[i]));
   return NULL;
 }
 
@@ -142,7 +144,7 @@ is_needed (CsEngine *self, CsResource *resource)
 static const char *
 get_finding (CsProbeEntry *entry)
 {
-  return entry->own.message != NULL ? entry->own.message : _("its probe reports it");
+  return entry->own.message != NULL ? entry->own.message : _ ("its probe reports it");
 }
 
 /* A copy is expected while the cluster takes a server over, and after the packages and the reboot of an update. */
@@ -162,15 +164,15 @@ stop (CsEngine *self, CsResource *resource)
   CsProbeEntry *entry = cs_probe_get_entry (self, resource);
 
   cs_probe_record (self, resource, choose_severity (self, resource), "stray-copy",
-                   _("Stopping a stray copy on node “%s”, which the cluster did not start: %s"),
-                      cs_probe_get_local_name (self), get_finding (entry));
+                   _ ("Stopping a stray copy on node “%s”, which the cluster did not start: %s"),
+                   cs_probe_get_local_name (self), get_finding (entry));
   entry->is_presumed = entry->own.result == CS_PROBE_PRESUMED;
   entry->is_unproven =
     entry->is_presumed || (entry->own.result == CS_PROBE_PARTIAL && !cs_probe_was_ever_started (resource));
   entry->stop_revision = cs_model_get_revision (self->model);
   entry->has_twin = cs_probe_find_twin (self, resource);
   cs_engine_set_state (self, resource, CS_RESOURCE_OFFLINE_PENDING,
-                       _("stopping a copy that the cluster did not start"));
+                       _ ("stopping a copy that the cluster did not start"));
   cs_engine_give_order (self, resource, CS_ORDER_OFFLINE);
   cs_local_state_end_timing (resource); /* the duration says nothing about an ordinary stop */
   g_hash_table_add (self->probes->stopping, g_strdup (resource->id));
@@ -191,10 +193,10 @@ cs_probe_stray_look (CsEngine *self, CsResource *resource)
       entry->is_reported = TRUE;
       cs_probe_record (
         self, resource, CS_EVENT_WARNING, "stray-copy",
-        _("A stray copy may run on node “%s” (%s). It is not stopped, because the check may be seeing "
-                         "the owner's instance. If it is a copy, stop it there. Otherwise run: cluster resource set %s "
-                         "OnStrayCopy=ignore"),
-           cs_probe_get_local_name (self), get_finding (entry), CS_WORD (cs_resource_get_name (resource)));
+        _ ("A stray copy may run on node “%s” (%s). It is not stopped, because the check may be seeing "
+           "the owner's instance. If it is a copy, stop it there. Otherwise run: cluster resource set %s "
+           "OnStrayCopy=ignore"),
+        cs_probe_get_local_name (self), get_finding (entry), CS_WORD (cs_resource_get_name (resource)));
     }
   if (entry->own.is_kept != (why != NULL))
     {
@@ -202,8 +204,8 @@ cs_probe_stray_look (CsEngine *self, CsResource *resource)
       cs_probe_publish (self, resource);
       if (why != NULL)
         cs_probe_record (self, resource, choose_severity (self, resource), "stray-copy",
-                         _("A stray copy runs on node “%s” (%s). It is left running because %s"),
-                            cs_probe_get_local_name (self), get_finding (entry), why);
+                         _ ("A stray copy runs on node “%s” (%s). It is left running because %s"),
+                         cs_probe_get_local_name (self), get_finding (entry), why);
     }
   /* Without a lease the database may be outdated, and a stop that hangs would reset the node. */
   if (is_unwanted && why == NULL && !is_needed (self, resource) && cs_lease_is_held (self) && !self->shutdown->is_begun)
@@ -230,9 +232,9 @@ follow (CsEngine *self, CsResource *resource)
     {
       if (entry->own.result == CS_PROBE_STOPPING)
         cs_probe_record (self, resource, CS_EVENT_NOTICE, "stray-copy-stopped",
-                         _("The stray copy on node “%s” has stopped"), cs_probe_get_local_name (self));
+                         _ ("The stray copy on node “%s” has stopped"), cs_probe_get_local_name (self));
       g_free (entry->own.message);
-      entry->own.message = g_strdup (_("a stray copy was stopped"));
+      entry->own.message = g_strdup (_ ("a stray copy was stopped"));
       cs_probe_set_result (self, resource,
                            is_doubtful ? CS_PROBE_MANAGED : CS_PROBE_STOPPED); /* "stopped" would vouch for the check */
       return TRUE;

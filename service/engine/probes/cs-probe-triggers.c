@@ -276,7 +276,7 @@ cs_probes_applied (CsEngine *self, CsApplied *applied)
   for (guint i = 0; i < applied->changes->len; i++)
     {
       const CsAppliedChange *change = applied->changes->pdata[i];
-      g_auto(GStrv) parts = g_strsplit (change->key, "/", 4);
+      g_auto (GStrv) parts = g_strsplit (change->key, "/", 4);
 
       if (g_strv_length (parts) == 4 && g_str_equal (parts[1], "resources"))
         resource_changed (self, parts[2], parts[3], change->after);
@@ -317,7 +317,7 @@ cs_probes_note_stop (CsEngine *self, CsResource *resource)
   entry->needed_revision = cs_model_get_revision (self->model) + 1;
   entry->awaits = CS_AWAIT_MEMBERS;
   cs_probe_watch_group (self, resource->group);
-  cs_probe_record (self, resource, CS_EVENT_INFO, CS_PROBE_REQUESTED, _("Probe requested"));
+  cs_probe_record (self, resource, CS_EVENT_INFO, CS_PROBE_REQUESTED, _ ("Probe requested"));
 }
 
 /* The service has started, or its database was replaced. */
@@ -331,7 +331,7 @@ cs_probes_start (CsEngine *self)
 void
 cs_probes_note_types (CsEngine *self)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   for (guint i = 0; i < resources->len; i++)
     {
@@ -350,7 +350,7 @@ cs_probes_note_types (CsEngine *self)
 static void
 probe_all_here (CsEngine *self, CsProbeAwait awaits)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   for (guint round = 0; round < 2; round++)
     for (guint i = 0; i < resources->len; i++)
@@ -411,7 +411,7 @@ void
 cs_probes_look_at_members (CsEngine *self)
 {
   CsProbes *probes = self->probes;
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len; i++)
     if (!((CsNode *) nodes->pdata[i])->is_local)

@@ -43,7 +43,7 @@ load_node (CsEngine *self, CsNode *node)
 {
   CsProbePeer *peer = cs_probe_get_peer (self, node->id, node->is_local ? 0 : node->incarnation);
   CsProbeAnswer copy = { 0 };
-  g_autoptr(GVariant) record = read_record (self, node, &copy.revision);
+  g_autoptr (GVariant) record = read_record (self, node, &copy.revision);
   GVariantIter iter;
   const char *id;
 
@@ -78,10 +78,10 @@ committed (CsEngine *self, const char *subject, const GError *error)
 static void
 update (CsEngine *self, CsNode *here)
 {
-  g_autoptr(GList) ids = g_list_sort (g_hash_table_get_keys (self->probes->notable), (GCompareFunc) g_strcmp0);
+  g_autoptr (GList) ids = g_list_sort (g_hash_table_get_keys (self->probes->notable), (GCompareFunc) g_strcmp0);
   GVariantBuilder copies = G_VARIANT_BUILDER_INIT (RECORD_TYPE);
   guint64 revision = 0;
-  g_autoptr(GVariant) before = read_record (self, here, &revision), after = NULL;
+  g_autoptr (GVariant) before = read_record (self, here, &revision), after = NULL;
   gboolean refutes_waiver = FALSE;
   CsTransaction *change;
 
@@ -116,7 +116,7 @@ update (CsEngine *self, CsNode *here)
 void
 cs_stray_record_load (CsEngine *self)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len; i++)
     load_node (self, nodes->pdata[i]);

@@ -69,7 +69,7 @@ get_time (const Subject *subject, const CsNode *node, const char *key)
 static gboolean
 is_copy_newest (const Subject *subject, const CsNode *node)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (subject->set->engine->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (subject->set->engine->model, CS_OBJECT_NODE);
   gint64 saved_us = 0;
 
   for (guint i = 0; i < nodes->len; i++)
@@ -88,11 +88,11 @@ offer_for_unsaved (const Subject *subject, CsProblem *problem, const CsNode *nod
     g_variant_lookup (record, "is-rejected", "b", &is_rejected);
   if (is_rejected)
     offer (problem, subject->path, "cluster",
-           _("Unless you correct the changes, go back to the cluster's version, and keep a copy"));
+           _ ("Unless you correct the changes, go back to the cluster's version, and keep a copy"));
   else
     {
-      offer (problem, subject->path, "local", _("Use the changes on all nodes"));
-      offer (problem, subject->path, "cluster", _("Or go back to the cluster's version, and keep a copy"));
+      offer (problem, subject->path, "local", _ ("Use the changes on all nodes"));
+      offer (problem, subject->path, "cluster", _ ("Or go back to the cluster's version, and keep a copy"));
     }
   cs_problem_offer (problem, CS_REMEDY_DIFF);
 }
@@ -100,30 +100,29 @@ offer_for_unsaved (const Subject *subject, CsProblem *problem, const CsNode *nod
 static void
 check_copies (const Subject *subject, CsNode *node, GVariantIter *copies)
 {
-  g_autoptr(GString) details = g_string_new (NULL);
+  g_autoptr (GString) details = g_string_new (NULL);
   const char *copy, *cause;
   CsProblem *problem;
 
   while (g_variant_iter_next (copies, "(&s&s)", &copy, &cause))
     {
       g_string_append (details, details->len > 0 ? ". " : "");
-      g_string_append_printf (details, _("%s. The replaced files are kept in %s"), cause, copy);
+      g_string_append_printf (details, _ ("%s. The replaced files are kept in %s"), cause, copy);
     }
   if (details->len == 0)
     return;
   problem = add (subject, CS_PROBLEM_CHECKPOINT_REPLACED, node);
-  cs_problem_describe (problem, details->str,
-                       _("Checkpoint %s of “%s” has replaced changes on node “%s”"), subject->path, problem->name,
-                          problem->node);
+  cs_problem_describe (problem, details->str, _ ("Checkpoint %s of “%s” has replaced changes on node “%s”"),
+                       subject->path, problem->name, problem->node);
   if (is_copy_newest (subject, node))
     {
-      offer (problem, subject->path, "local", _("Use the kept changes, which are newer, on all nodes"));
-      offer (problem, subject->path, "cluster", _("Or accept the cluster's version"));
+      offer (problem, subject->path, "local", _ ("Use the kept changes, which are newer, on all nodes"));
+      offer (problem, subject->path, "cluster", _ ("Or accept the cluster's version"));
     }
   else
     {
-      offer (problem, subject->path, "cluster", _("Accept the cluster's version"));
-      offer (problem, subject->path, "local", _("Or use the kept changes on all nodes"));
+      offer (problem, subject->path, "cluster", _ ("Accept the cluster's version"));
+      offer (problem, subject->path, "local", _ ("Or use the kept changes on all nodes"));
     }
   cs_problem_offer (problem, CS_REMEDY_DIFF);
 }
@@ -132,7 +131,7 @@ check_copies (const Subject *subject, CsNode *node, GVariantIter *copies)
 static gboolean
 is_updating (CsProblemSet *set)
 {
-  g_autoptr(CsSequence) sequence = cs_sequence_read_active (cs_model_get_tree (set->engine->model));
+  g_autoptr (CsSequence) sequence = cs_sequence_read_active (cs_model_get_tree (set->engine->model));
 
   return sequence != NULL && sequence->kind == CS_SEQUENCE_UPDATE;
 }
@@ -143,7 +142,7 @@ check_node_cb (const char *key, GVariant *value, guint64 revision, gpointer user
   const Subject *subject = user_data;
   CsNode *node = cs_model_get_node (subject->set->engine->model, strrchr (key, '/') + 1);
   g_autofree char *failed = NULL, *unsaved = NULL;
-  g_autoptr(GVariantIter) copies = NULL;
+  g_autoptr (GVariantIter) copies = NULL;
   CsProblem *problem;
 
   if (node == NULL || !node->is_up || !cs_group_allows_owner (subject->resource->group, node->id)
@@ -153,17 +152,16 @@ check_node_cb (const char *key, GVariant *value, guint64 revision, gpointer user
   if (*failed != '\0')
     {
       problem = add (subject, CS_PROBLEM_CHECKPOINT_FAILED, node);
-      cs_problem_describe (problem, failed,
-                           _("Checkpoint %s of “%s” cannot be saved or restored on node “%s”"), subject->path,
-                              problem->name, problem->node);
+      cs_problem_describe (problem, failed, _ ("Checkpoint %s of “%s” cannot be saved or restored on node “%s”"),
+                           subject->path, problem->name, problem->node);
       cs_problem_offer (problem, CS_REMEDY_EXPLAIN_RESOURCE);
     }
   else if (*unsaved != '\0' && !is_updating (subject->set))
     {
       problem = add (subject, CS_PROBLEM_CHECKPOINT_UNSAVED, node);
       cs_problem_describe (problem, unsaved,
-                           _("Checkpoint %s of “%s” has changes on node “%s” that the other nodes lack"),
-                              subject->path, problem->name, problem->node);
+                           _ ("Checkpoint %s of “%s” has changes on node “%s” that the other nodes lack"),
+                           subject->path, problem->name, problem->node);
       offer_for_unsaved (subject, problem, node);
     }
   check_copies (subject, node, copies);
@@ -184,7 +182,7 @@ cs_find_checkpoint_problems (CsProblemSet *set, const GPtrArray *groups)
 
           for (gsize k = 0; k < g_variant_n_children (paths); k++)
             {
-              g_autoptr(GVariant) path = g_variant_get_child_value (paths, k);
+              g_autoptr (GVariant) path = g_variant_get_child_value (paths, k);
               Subject subject = { set, resource, g_variant_get_string (path, NULL) };
               g_autofree char *folder = cs_checkpoint_build_folder (CS_CHECKPOINT_TROUBLES, resource->id, subject.path);
 

@@ -38,30 +38,30 @@ check_result (CsProblemSet *set, CsResource *resource)
   if (check->state == CS_HEALTH_UNKNOWN)
     {
       problem = add_problem (set, CS_PROBLEM_CHECK_UNKNOWN, resource, node);
-      cs_problem_describe (problem, check->message,
-                           _("The health check of “%s” cannot be run on node “%s”"), problem->name, problem->node);
+      cs_problem_describe (problem, check->message, _ ("The health check of “%s” cannot be run on node “%s”"),
+                           problem->name, problem->node);
     }
   else if (check->is_flaky)
     {
       problem = add_problem (set, CS_PROBLEM_CHECK_FAILING, resource, node);
-      cs_problem_describe (problem, _("A restart or a move would probably not help. Check its back end"),
-                                       _("Resource “%s” fails some of its health checks on node “%s”"), problem->name,
-                                          problem->node);
+      cs_problem_describe (problem, _ ("A restart or a move would probably not help. Check its back end"),
+                           _ ("Resource “%s” fails some of its health checks on node “%s”"), problem->name,
+                           problem->node);
       cs_problem_offer (problem, CS_REMEDY_LOG);
     }
   else if (only_reports)
     {
       problem = add_problem (set, CS_PROBLEM_CHECK_FAILING, resource, node);
-      cs_problem_describe (problem, check->message,
-                           _("Resource “%s” fails its health check on node “%s”"), problem->name, problem->node);
+      cs_problem_describe (problem, check->message, _ ("Resource “%s” fails its health check on node “%s”"),
+                           problem->name, problem->node);
       cs_problem_offer (problem, CS_REMEDY_LOG);
     }
   else
     {
       problem = add_problem (set, CS_PROBLEM_CHECK_UNPROVEN, resource, node);
       cs_problem_describe (problem, check->message,
-                           _("The health check of “%s” on node “%s” has never passed, so it starts no recovery"),
-                              problem->name, problem->node);
+                           _ ("The health check of “%s” on node “%s” has never passed, so it starts no recovery"),
+                           problem->name, problem->node);
       cs_problem_offer_check (problem, resource);
     }
   cs_problem_offer (problem, CS_REMEDY_EXPLAIN_RESOURCE);
@@ -79,7 +79,7 @@ static void
 check_commands (CsProblemSet *set, CsResource *resource)
 {
   const ClusterPropertySpec *spec = resource->type != NULL ? resource->type->specs : NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   CsProblem *problem;
 
   for (guint i = 0; i < resource->properties.count && error == NULL; i++)
@@ -92,8 +92,8 @@ check_commands (CsProblemSet *set, CsResource *resource)
   if (error == NULL)
     return;
   problem = add_problem (set, CS_PROBLEM_SHELL_SYNTAX, resource, NULL);
-  cs_problem_describe (problem, error->message,
-                       _("A command of “%s” has shell syntax, but gets no shell"), problem->name);
+  cs_problem_describe (problem, error->message, _ ("A command of “%s” has shell syntax, but gets no shell"),
+                       problem->name);
   cs_problem_offer (problem, CS_REMEDY_SHOW_RESOURCE);
 }
 

@@ -39,21 +39,21 @@ describe_no_quorum (CsEngine *engine)
   cs_quorum_judge (engine, NULL, &count);
   if (count.left + 1 == count.needed && witness_votes (engine) && !engine->presence->membership->has_witness)
     return g_strdup (
-      _("Start another node, or repair the witness. Enrolling again needs quorum. If neither is possible, "
-                       "power off the unreachable nodes and name all others in: cluster quorum force NODE…"));
+      _ ("Start another node, or repair the witness. Enrolling again needs quorum. If neither is possible, "
+         "power off the unreachable nodes and name all others in: cluster quorum force NODE…"));
   if (count.left < count.needed)
     return g_strdup (
-      _("It refuses changes and takes over only addresses. Nodes that it cannot reach may still be running. "
-                       "Start them or check the network. If they are permanently lost, see Troubleshooting in the "
-                       "manual."));
+      _ ("It refuses changes and takes over only addresses. Nodes that it cannot reach may still be running. "
+         "Start them or check the network. If they are permanently lost, see Troubleshooting in the "
+         "manual."));
   if (engine->presence->membership->detection_ms > SLOW_DETECTION_MS)
     return g_strdup_printf (
-      _("No coordinator answers. A node may be paused or lost, and is shown as up until that is detected, which takes "
-        "%s. If this lasts longer, look for a full disk or a lost cluster database on each node."),
-         CS_DURATION (engine->presence->membership->detection_ms));
-  return g_strdup (_("Enough nodes are reachable, but they have not elected a coordinator. If this lasts, look for a "
-                     "full disk or a lost cluster database on each node. If too many databases are lost, power off "
-                     "the unreachable nodes and name all others in: cluster quorum force NODE…"));
+      _ ("No coordinator answers. A node may be paused or lost, and is shown as up until that is detected, which takes "
+         "%s. If this lasts longer, look for a full disk or a lost cluster database on each node."),
+      CS_DURATION (engine->presence->membership->detection_ms));
+  return g_strdup (_ ("Enough nodes are reachable, but they have not elected a coordinator. If this lasts, look for a "
+                      "full disk or a lost cluster database on each node. If too many databases are lost, power off "
+                      "the unreachable nodes and name all others in: cluster quorum force NODE…"));
 }
 
 static void
@@ -64,7 +64,7 @@ add_no_quorum (CsProblemSet *set, const char *reason)
   CsNode *lost = cs_pair_get_lost (set->engine);
 
   problem->cause = cs_problem_set_find (set, CS_PROBLEM_COROSYNC_FAILED, NULL, NULL);
-  cs_problem_describe (problem, problem->cause == NULL ? details : NULL, _("This node has no quorum"));
+  cs_problem_describe (problem, problem->cause == NULL ? details : NULL, _ ("This node has no quorum"));
   if (lost != NULL && cs_pair_is_synced (set->engine))
     cs_problem_offer_for (problem, CS_REMEDY_CONFIRM_DOWN, lost->path, cs_node_get_name (lost));
   cs_problem_offer (problem, CS_REMEDY_QUORUM);
@@ -75,20 +75,20 @@ static void
 add_rival (CsProblemSet *set)
 {
   CsModel *model = set->engine->model;
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
-  g_autoptr(GString) command = g_string_new ("cluster quorum force");
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GString) command = g_string_new ("cluster quorum force");
   g_autofree char *rival = cs_listening_dup_rival_name (set->engine), *details = NULL;
 
   for (guint i = 0; i < nodes->len; i++)
     if (((CsNode *) nodes->pdata[i])->is_up)
       g_string_append_printf (command, " %s", CS_WORD (cs_node_get_name (nodes->pdata[i])));
   details = g_strdup_printf (
-    _("This happens when machines are restored from backups. No group starts or fails over until one "
-                               "history is chosen. Start all nodes, and compare “cluster history” on them. Then run on the node "
-                               "whose history you want to keep: %s --confirm=%s"),
-       command->str, CS_WORD (cs_model_get_name (model, CS_OBJECT_CLUSTER, "")));
+    _ ("This happens when machines are restored from backups. No group starts or fails over until one "
+       "history is chosen. Start all nodes, and compare “cluster history” on them. Then run on the node "
+       "whose history you want to keep: %s --confirm=%s"),
+    command->str, CS_WORD (cs_model_get_name (model, CS_OBJECT_CLUSTER, "")));
   cs_problem_describe (cs_problem_set_add_for_cluster (set, CS_PROBLEM_NO_QUORUM), details,
-                       _("The cluster databases on this node and on “%s” have different histories"), rival);
+                       _ ("The cluster databases on this node and on “%s” have different histories"), rival);
 }
 
 static CsProblem *
@@ -97,7 +97,7 @@ add_unclean (CsProblemSet *set, CsNode *node)
   CsProblem *problem = cs_problem_set_add_for_node (set, CS_PROBLEM_NODE_UNCLEAN, node);
   g_autofree char *fencing = cs_fencing_describe (set->engine, node);
 
-  cs_problem_describe (problem, fencing, _("Node “%s” is unclean"), problem->name);
+  cs_problem_describe (problem, fencing, _ ("Node “%s” is unclean"), problem->name);
   cs_problem_offer (problem, CS_REMEDY_CONFIRM_DOWN);
   return problem;
 }
@@ -110,11 +110,11 @@ advise_on_down (CsEngine *engine, CsNode *node)
       || cs_membership_has_machine (engine->presence->membership, node->id)
       || !cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST))
     return g_strdup (
-      _("Power on the node. If it is running, check the cluster service on it: systemctl status clusterd"));
+      _ ("Power on the node. If it is running, check the cluster service on it: systemctl status clusterd"));
   return g_strdup_printf (
-    _("The node may still be running, so new resources that need fencing cannot start. Power it on, or check the "
-      "cluster service on it: systemctl status clusterd. If it stays powered off, run: cluster node confirm-down %s"),
-       CS_WORD (cs_node_get_name (node)));
+    _ ("The node may still be running, so new resources that need fencing cannot start. Power it on, or check the "
+       "cluster service on it: systemctl status clusterd. If it stays powered off, run: cluster node confirm-down %s"),
+    CS_WORD (cs_node_get_name (node)));
 }
 
 static gboolean
@@ -142,10 +142,10 @@ add_down (CsProblemSet *set, CsNode *node)
     problem->rank = CS_RANK_ERROR;
   is_rebooting = problem->rank == CS_RANK_WARNING && is_being_updated (set->engine, node);
   if (cs_node_is_unreachable (node))
-    cs_problem_describe (problem, NULL, _("Node “%s” is unreachable"), problem->name);
+    cs_problem_describe (problem, NULL, _ ("Node “%s” is unreachable"), problem->name);
   else
-    cs_problem_describe (problem, is_rebooting ? _("The update waits for it to return.") : advice,
-                                                    _("Node “%s” is down"), problem->name);
+    cs_problem_describe (problem, is_rebooting ? _ ("The update waits for it to return.") : advice,
+                         _ ("Node “%s” is down"), problem->name);
   cs_problem_offer (problem, is_rebooting ? CS_REMEDY_SHOW_UPDATE : CS_REMEDY_EXPLAIN_NODE);
   return problem;
 }
@@ -156,10 +156,10 @@ describe_drain (CsNode *node)
   const char *drain = cs_properties_get_string (&node->properties, CS_NODE_DRAIN);
 
   if (g_str_equal (drain, "draining"))
-    return _("Its groups are moving to other nodes.");
+    return _ ("Its groups are moving to other nodes.");
   if (g_str_equal (drain, "failed"))
-    return _("The drain could not move all of its groups.");
-  return g_str_equal (drain, "drained") ? _("It has been drained and runs no groups.") : _("No groups start on it.");
+    return _ ("The drain could not move all of its groups.");
+  return g_str_equal (drain, "drained") ? _ ("It has been drained and runs no groups.") : _ ("No groups start on it.");
 }
 
 /* A failed update is a problem for as long as it keeps a node paused. */
@@ -174,7 +174,7 @@ add_failed_update (CsProblemSet *set, CsNode *node)
   if (update == NULL || update->finished_us == 0 || *update->failure == '\0')
     return NULL;
   problem = cs_problem_set_add_for_node (set, CS_PROBLEM_UPDATE_FAILED, node);
-  cs_problem_describe (problem, update->failure, _("The update failed on node “%s”"), problem->name);
+  cs_problem_describe (problem, update->failure, _ ("The update failed on node “%s”"), problem->name);
   cs_problem_offer (problem, CS_REMEDY_SHOW_UPDATE);
   cs_problem_offer (problem, CS_REMEDY_RESUME);
   return problem;
@@ -188,7 +188,7 @@ add_idle (CsProblemSet *set, CsNode *node, gboolean is_paused)
 
   problem->cause = is_paused ? add_failed_update (set, node) : NULL;
   cs_problem_describe (problem, describe_drain (node),
-                       is_paused ? _("Node “%s” is paused") : _("Node “%s” is stopped"), problem->name);
+                       is_paused ? _ ("Node “%s” is paused") : _ ("Node “%s” is stopped"), problem->name);
   if (is_paused && is_being_updated (set->engine, node))
     cs_problem_offer (problem, CS_REMEDY_SHOW_UPDATE);
   else
@@ -208,7 +208,7 @@ check_node (CsProblemSet *set, CsNode *node)
       g_autofree char *why = node->is_local ? cs_listening_describe (set->engine) : NULL;
 
       problem = cs_problem_set_add_for_node (set, CS_PROBLEM_NODE_JOINING, node);
-      cs_problem_describe (problem, why, _("Node “%s” is waiting to join"), problem->name);
+      cs_problem_describe (problem, why, _ ("Node “%s” is waiting to join"), problem->name);
       cs_problem_offer (problem, CS_REMEDY_EXPLAIN_NODE);
     }
   if (problem != NULL)
@@ -228,23 +228,23 @@ check_member (CsProblemSet *set, const CsMember *member)
     return;
   if (member->is_full || member->is_nearly_full)
     cs_problem_describe (cs_problem_set_add_for_node (set, CS_PROBLEM_DISK_FULL, node),
-                         _("Free some space on that disk."), member->is_full
-                            ? _("The disk that holds the cluster database is full on node “%s”")
-                            : _("The disk that holds the cluster database is nearly full on node “%s”"),
-                                 cs_node_get_name (node));
+                         _ ("Free some space on that disk."),
+                         member->is_full ? _ ("The disk that holds the cluster database is full on node “%s”")
+                                         : _ ("The disk that holds the cluster database is nearly full on node “%s”"),
+                         cs_node_get_name (node));
   if (member->lacks_witness && set->engine->presence->membership->has_witness && !node->is_local)
     cs_problem_describe (cs_problem_set_add_for_node (set, CS_PROBLEM_WITNESS_FAILED, node),
-                         _("For the cause, run on that node: cluster quorum show"),
-                            _("Node “%s” cannot use the witness"), cs_node_get_name (node));
+                         _ ("For the cause, run on that node: cluster quorum show"),
+                         _ ("Node “%s” cannot use the witness"), cs_node_get_name (node));
   else if (cs_quorum_has_device (set->engine) && !member->has_device_vote)
     {
-      const char *advice = _("Set up corosync-qdevice on that node as on the other nodes.");
+      const char *advice = _ ("Set up corosync-qdevice on that node as on the other nodes.");
 
       if (member->has_device)
-        advice = _("Check that corosync-qdevice is running and can reach its server. On that node, run: "
-                   "corosync-qdevice-tool -s");
+        advice = _ ("Check that corosync-qdevice is running and can reach its server. On that node, run: "
+                    "corosync-qdevice-tool -s");
       cs_problem_describe (cs_problem_set_add_for_node (set, CS_PROBLEM_WITNESS_FAILED, node), advice,
-                           _("The quorum device does not vote for node “%s”"), cs_node_get_name (node));
+                           _ ("The quorum device does not vote for node “%s”"), cs_node_get_name (node));
     }
 }
 
@@ -256,12 +256,12 @@ cs_find_cluster_problems (CsProblemSet *set,
                           const char *quorum_error)
 {
   const CsMembership *membership = set->engine->presence->membership;
-  g_autoptr(GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
   CsProblem *problem;
 
   if (corosync_error != NULL)
     cs_problem_describe (cs_problem_set_add_for_cluster (set, CS_PROBLEM_COROSYNC_FAILED), corosync_error,
-                         _("Corosync does not work on this node"));
+                         _ ("Corosync does not work on this node"));
   if (set->engine->listening->rival != 0)
     add_rival (set);
   else if (!membership->has_quorum)
@@ -269,18 +269,18 @@ cs_find_cluster_problems (CsProblemSet *set,
   if (witness_error != NULL)
     {
       problem = cs_problem_set_add_for_cluster (set, CS_PROBLEM_WITNESS_FAILED);
-      cs_problem_describe (problem, witness_error, _("The witness is unavailable"));
+      cs_problem_describe (problem, witness_error, _ ("The witness is unavailable"));
       cs_problem_offer (problem, CS_REMEDY_QUORUM);
     }
   else if (witness_votes (set->engine) && cs_quorum_has_device (set->engine))
     cs_problem_describe (cs_problem_set_add_for_cluster (set, CS_PROBLEM_WITNESS_FAILED),
-                         _("Remove the quorum device. See Quorum in the manual."),
-                            _("The witness and the quorum device can vote for different nodes"));
+                         _ ("Remove the quorum device. See Quorum in the manual."),
+                         _ ("The witness and the quorum device can vote for different nodes"));
   if (cs_cluster_is_maintained (cs_model_get_cluster (set->engine->model)))
     {
       problem = cs_problem_set_add_for_cluster (set, CS_PROBLEM_MAINTENANCE);
-      cs_problem_describe (problem, _("No resource is started, stopped or failed over."),
-                                       _("The cluster is in maintenance mode"));
+      cs_problem_describe (problem, _ ("No resource is started, stopped or failed over."),
+                           _ ("The cluster is in maintenance mode"));
       cs_problem_offer (problem, CS_REMEDY_END_CLUSTER_MAINTENANCE);
     }
   for (guint i = 0; i < nodes->len; i++)
@@ -293,7 +293,7 @@ cs_find_cluster_problems (CsProblemSet *set,
 gboolean
 cs_find_needs_witness (CsProblemSet *set)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
 
   return nodes->len == 2 && cs_tree_lookup (cs_model_get_tree (set->engine->model), "/witness/Id", NULL) == NULL;
 }
@@ -301,8 +301,8 @@ cs_find_needs_witness (CsProblemSet *set)
 void
 cs_find_quorum_risk (CsProblemSet *set)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
-  const char *advice = _("Start the nodes that are down, or add a voting-only node.");
+  g_autoptr (GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
+  const char *advice = _ ("Start the nodes that are down, or add a voting-only node.");
   g_autofree char *gateway = NULL;
   CsProblem *problem;
 
@@ -319,16 +319,17 @@ cs_find_quorum_risk (CsProblemSet *set)
         problem->cause = set->problems->pdata[i];
     }
   if (nodes->len == 2)
-    advice = _("Add fence devices (cluster-fence(8)), a witness (“cluster quorum witness”) or a third node, which can "
-               "be a voting-only node.");
+    advice = _ ("Add fence devices (cluster-fence(8)), a witness (“cluster quorum witness”) or a third node, which can "
+                "be a voting-only node.");
   if (problem->cause != NULL)
     advice = NULL;
   if (problem->cause != NULL && problem->cause->kind == CS_PROBLEM_WITNESS_FAILED && nodes->len == 2
       && witness_votes (set->engine) && set->engine->presence->membership->level < CS_LEVEL_5)
-    advice = _("So can a clean shutdown. Before you shut down a node, repair the witness or run: cluster quorum witness none");
+    advice = _ (
+      "So can a clean shutdown. Before you shut down a node, repair the witness or run: cluster quorum witness none");
   gateway = cs_find_missing_gateway (set, nodes);
   cs_problem_describe (problem, gateway != NULL ? gateway : advice,
-                       _("The next node failure can cause loss of quorum"));
+                       _ ("The next node failure can cause loss of quorum"));
   if (cs_find_needs_witness (set))
     cs_problem_offer (problem, CS_REMEDY_ADD_WITNESS);
   cs_problem_offer (problem, CS_REMEDY_QUORUM);
@@ -338,7 +339,7 @@ cs_find_quorum_risk (CsProblemSet *set)
 CsProblem *
 cs_find_absent_host (CsProblemSet *set, CsGroup *group)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
   CsProblem *found = NULL;
 
   for (guint i = 0; i < nodes->len && found == NULL; i++)

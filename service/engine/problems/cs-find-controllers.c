@@ -66,10 +66,11 @@ cs_find_controller_problems (CsProblemSet *set)
   if (problem == NULL)
     return;
   cs_problem_describe (
-    problem, _("A management controller loses power together with its node. The groups are then blocked until "
-                         "you confirm that the node is powered off. Add a switched PDU as a second fence level, or use "
-                         "hardware watchdogs with a witness or a third node."),
-                _("Fencing cannot handle a power failure of %s"), names->str);
+    problem,
+    _ ("A management controller loses power together with its node. The groups are then blocked until "
+       "you confirm that the node is powered off. Add a switched PDU as a second fence level, or use "
+       "hardware watchdogs with a witness or a third node."),
+    _ ("Fencing cannot handle a power failure of %s"), names->str);
   cs_problem_offer (problem, CS_REMEDY_ADD_FENCING);
   if (cs_find_needs_witness (set))
     cs_problem_offer (problem, CS_REMEDY_ADD_WITNESS);

@@ -26,8 +26,9 @@ offer (CsProblem *problem, const char *verb, gboolean is_up)
   remedy = g_variant_new_parsed (
     "{'action': <'control'>, 'object': <%o>, 'node': <%s>, 'description': <%s>, 'command': <%s>, 'control': <%s>}",
     problem->path, problem->node,
-    is_saved ? _("Use the definition that the cluster has saved")
-             : CS_FORMAT (_("Or use the definition on node “%s”"), problem->node), command, verb);
+    is_saved ? _ ("Use the definition that the cluster has saved")
+             : CS_FORMAT (_ ("Or use the definition on node “%s”"), problem->node),
+    command, verb);
   g_ptr_array_add (problem->remedies, g_variant_ref_sink (remedy));
 }
 
@@ -35,7 +36,7 @@ static void
 add_trouble (CsProblemSet *set, CsResource *resource, GVariant *trouble)
 {
   g_autofree char *name = NULL, *message = NULL, *id = NULL, *general_id = NULL;
-  g_auto(GStrv) verbs = NULL;
+  g_auto (GStrv) verbs = NULL;
   CsProblem *problem;
   gboolean blocks;
   CsNode *node;
@@ -54,8 +55,9 @@ add_trouble (CsProblemSet *set, CsResource *resource, GVariant *trouble)
   cs_problem_set_take (set, problem);
   g_ptr_array_add (problem->related, g_strdup (resource->group->path));
   cs_problem_describe (problem, message,
-                       blocks ? _("Resource “%s” cannot start until its conflict on node “%s” is resolved")
-                              : _("The definition of “%s” is out of sync on node “%s”"), problem->name, name);
+                       blocks ? _ ("Resource “%s” cannot start until its conflict on node “%s” is resolved")
+                              : _ ("The definition of “%s” is out of sync on node “%s”"),
+                       problem->name, name);
   for (guint i = 0; verbs[i] != NULL; i++)
     offer (problem, verbs[i], node != NULL && node->is_up);
   if (verbs[0] == NULL)
@@ -69,11 +71,11 @@ cs_find_definition_problems (CsProblemSet *set, const GPtrArray *groups)
     for (guint j = 0; j < ((CsGroup *) groups->pdata[i])->resources->len; j++)
       {
         CsResource *resource = ((CsGroup *) groups->pdata[i])->resources->pdata[j];
-        g_autoptr(GVariant) troubles = cs_definitions_dup_troubles (set->engine, resource);
+        g_autoptr (GVariant) troubles = cs_definitions_dup_troubles (set->engine, resource);
 
         for (gsize k = 0; troubles != NULL && k < g_variant_n_children (troubles); k++)
           {
-            g_autoptr(GVariant) trouble = g_variant_get_child_value (troubles, k);
+            g_autoptr (GVariant) trouble = g_variant_get_child_value (troubles, k);
 
             add_trouble (set, resource, trouble);
           }

@@ -72,8 +72,8 @@ check_copy (CsProblemSet *set, CsGroup *group, CsResource *resource)
       cs_problem_set_take (set, problem);
       weigh (set, problem, group, key, control);
       problem->cause = find_cause (set, resource->group, key);
-      cs_problem_describe (problem, message,
-                           _("Resource “%s” is degraded on node “%s”"), problem->name, problem->node);
+      cs_problem_describe (problem, message, _ ("Resource “%s” is degraded on node “%s”"), problem->name,
+                           problem->node);
       if (*control != '\0')
         cs_problem_offer_control (problem, control, !cs_level_is_reached (set->engine->model, CS_LEVEL_6));
       cs_problem_offer (problem, CS_REMEDY_EXPLAIN_RESOURCE);

@@ -26,12 +26,12 @@ get_message (GVariant *outcome)
 static void
 add_unproven (CsProblemSet *set, CsFenceDevice *device, CsNode *node)
 {
-  const char *details = _("The device answers status queries, but that does not prove that it can switch the power.");
+  const char *details = _ ("The device answers status queries, but that does not prove that it can switch the power.");
   CsProblem *problem =
     cs_problem_set_add (set, CS_PROBLEM_FENCING_UNPROVEN, device->path, cs_fence_device_get_name (device), node);
 
-  cs_problem_describe (
-    problem, details, _("Fence device “%s” failed its last attempt to fence node “%s”"), problem->name, problem->node);
+  cs_problem_describe (problem, details, _ ("Fence device “%s” failed its last attempt to fence node “%s”"),
+                       problem->name, problem->node);
   cs_problem_offer_for (problem, CS_REMEDY_FENCE, node->path, problem->node);
 }
 
@@ -46,9 +46,9 @@ check_fence_time (CsProblemSet *set, CsNode *node)
   problem = cs_problem_set_add (set, CS_PROBLEM_FENCING_UNTIMED, device->path, cs_fence_device_get_name (device), node);
   cs_problem_describe (
     problem,
-    CS_FORMAT (_("If it needs about %s or longer, a network failure can make the two nodes power each other off."),
-                  CS_DURATION (cs_fence_turns_get_length_ms (set->engine))),
-               _("The time that fence device “%s” needs for node “%s” is unknown"), problem->name, problem->node);
+    CS_FORMAT (_ ("If it needs about %s or longer, a network failure can make the two nodes power each other off."),
+               CS_DURATION (cs_fence_turns_get_length_ms (set->engine))),
+    _ ("The time that fence device “%s” needs for node “%s” is unknown"), problem->name, problem->node);
   cs_problem_offer_for (problem, CS_REMEDY_TIME_DEVICE, node->path, problem->node);
 }
 
@@ -56,7 +56,7 @@ check_fence_time (CsProblemSet *set, CsNode *node)
 static CsProblem *
 check_last_test (CsProblemSet *set, CsFenceDevice *device, const GPtrArray *nodes)
 {
-  g_autoptr(GPtrArray) unfenced = cs_fence_targets_list_unfenced (set->engine->model, device);
+  g_autoptr (GPtrArray) unfenced = cs_fence_targets_list_unfenced (set->engine->model, device);
   CsNode *target = unfenced->len > 0 ? unfenced->pdata[0] : NULL;
   const char *name = cs_fence_device_get_name (device);
   CsProblem *problem;
@@ -74,7 +74,7 @@ check_last_test (CsProblemSet *set, CsFenceDevice *device, const GPtrArray *node
   if (target == NULL) /* no node relies on it */
     problem->rank = CS_RANK_WARNING;
   cs_problem_describe (problem, get_message (cs_properties_get (&device->properties, CS_FENCE_DEVICE_LAST_TEST)),
-                       _("Fence device “%s” failed its last test"), name);
+                       _ ("Fence device “%s” failed its last test"), name);
   if (target != NULL && cs_fence_targets_is_discredited (set->engine->model, device))
     cs_problem_offer_for (problem, CS_REMEDY_FENCE, target->path, cs_node_get_name (target));
   else if (nodes->len > 0)
@@ -102,7 +102,7 @@ check_fence_device (CsProblemSet *set, CsFenceDevice *device, const GPtrArray *n
       if (fault != NULL)
         {
           problem = cs_problem_set_add (set, CS_PROBLEM_FENCE_DEVICE_FAILED, device->path, name, node);
-          cs_problem_describe (problem, fault, _("Fence device “%s” does not protect node “%s”"), name, problem->node);
+          cs_problem_describe (problem, fault, _ ("Fence device “%s” does not protect node “%s”"), name, problem->node);
           cs_problem_offer (problem, cs_fence_targets_get_proof (device) == CLUSTER_FENCE_PROOF_SBD
                                        ? CS_REMEDY_RUN_SBD
                                        : CS_REMEDY_SHOW_DEVICE);
@@ -147,16 +147,17 @@ advise_on_fencing (CsProblemSet *set, const GPtrArray *bare, gboolean *needs_onl
 
   *needs_only_witness = cs_find_needs_witness (set) && count_allowed_watchdogs (set, bare) == 2;
   if (*needs_only_witness)
-    return _("Both nodes have watchdogs, so a witness is enough for failover.");
+    return _ ("Both nodes have watchdogs, so a witness is enough for failover.");
   if (n_weak > 0 && !allows_weak)
-    return _("Virtual and software watchdogs do not count. Use the hypervisor’s fence agent for virtual machines. If there is none, and the nodes are never paused, run: cluster cluster set AllowWeakWatchdog=true");
+    return _ (
+      "Virtual and software watchdogs do not count. Use the hypervisor’s fence agent for virtual machines. If there is none, and the nodes are never paused, run: cluster cluster set AllowWeakWatchdog=true");
   if (count_watchdogs (bare, "busy") > 0)
-    return _("Another program, such as sbd or systemd, holds the watchdog device.");
+    return _ ("Another program, such as sbd or systemd, holds the watchdog device.");
   if (count_watchdogs (bare, "none") > 0 && cs_protection_get_wait_ms (set->engine->model) > 0)
-    return _("Other nodes rely on watchdogs. Load the watchdog driver where it is missing.");
+    return _ ("Other nodes rely on watchdogs. Load the watchdog driver where it is missing.");
   return cs_find_needs_witness (set)
-    ? _("Two nodes need fence devices, or watchdogs and a witness (“cluster quorum witness server Host=HOST”).")
-    : NULL;
+           ? _ ("Two nodes need fence devices, or watchdogs and a witness (“cluster quorum witness server Host=HOST”).")
+           : NULL;
 }
 
 static gboolean
@@ -172,9 +173,9 @@ static void
 add_no_fencing (CsProblemSet *set, const GPtrArray *bare, gboolean is_all, gboolean is_off)
 {
   CsProblem *problem = cs_problem_set_add_for_cluster (set, CS_PROBLEM_NO_FENCING);
-  g_autoptr(GString) names = g_string_new (NULL);
-  const char *effect = _("If a node without fencing fails, its groups are blocked until you confirm that the node is "
-                         "powered off.");
+  g_autoptr (GString) names = g_string_new (NULL);
+  const char *effect = _ ("If a node without fencing fails, its groups are blocked until you confirm that the node is "
+                          "powered off.");
   gboolean needs_only_witness = FALSE;
   g_autofree char *advised = NULL;
 
@@ -182,13 +183,14 @@ add_no_fencing (CsProblemSet *set, const GPtrArray *bare, gboolean is_all, gbool
     problem->cause = cs_problem_set_find (set, CS_PROBLEM_MAINTENANCE, NULL, NULL);
   if (problem->cause != NULL)
     {
-      cs_problem_describe (problem, effect, _("Watchdogs are suspended in maintenance mode"));
+      cs_problem_describe (problem, effect, _ ("Watchdogs are suspended in maintenance mode"));
       return;
     }
   if (is_off)
-    effect = _("If a node fails, groups that allow unfenced takeover fail over and risk split brain.");
+    effect = _ ("If a node fails, groups that allow unfenced takeover fail over and risk split brain.");
   else if (is_all && bare->len > 2 && is_empty (set->engine->model))
-    effect = _("Virtual IP addresses, load balancers and replicated PostgreSQL fail over without it. If a node fails, other groups are blocked until you confirm that the node is powered off.");
+    effect = _ (
+      "Virtual IP addresses, load balancers and replicated PostgreSQL fail over without it. If a node fails, other groups are blocked until you confirm that the node is powered off.");
   else
     effect = advised = g_strjoin (" ", effect, advise_on_fencing (set, bare, &needs_only_witness), NULL);
   if (needs_only_witness)
@@ -199,11 +201,11 @@ add_no_fencing (CsProblemSet *set, const GPtrArray *bare, gboolean is_all, gbool
       g_ptr_array_add (problem->related, g_strdup (((CsNode *) bare->pdata[i])->path));
     }
   if (bare->len == 0)
-    cs_problem_describe (problem, effect, _("Fencing is turned off"));
+    cs_problem_describe (problem, effect, _ ("Fencing is turned off"));
   else if (is_all)
-    cs_problem_describe (problem, effect, _("Fencing is not configured"));
+    cs_problem_describe (problem, effect, _ ("Fencing is not configured"));
   else
-    cs_problem_describe (problem, effect, _("Fencing is not configured for %s"), names->str);
+    cs_problem_describe (problem, effect, _ ("Fencing is not configured for %s"), names->str);
   cs_problem_offer (problem, bare->len == 0 ? CS_REMEDY_FENCING_POLICY : CS_REMEDY_ADD_FENCING);
 }
 
@@ -211,10 +213,10 @@ static void
 check_fencing (CsProblemSet *set)
 {
   CsModel *model = set->engine->model;
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
-  g_autoptr(GPtrArray) devices = cs_model_list (model, CS_OBJECT_FENCE_DEVICE);
-  g_autoptr(GPtrArray) unprotected = g_ptr_array_new ();
-  g_autoptr(GHashTable) faults = g_hash_table_new (NULL, NULL);
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) devices = cs_model_list (model, CS_OBJECT_FENCE_DEVICE);
+  g_autoptr (GPtrArray) unprotected = g_ptr_array_new ();
+  g_autoptr (GHashTable) faults = g_hash_table_new (NULL, NULL);
   gboolean is_off =
     g_str_equal (cs_properties_get_string (cs_model_get_cluster (model), CS_CLUSTER_FENCING_POLICY), "none");
 
@@ -234,8 +236,8 @@ check_fencing (CsProblemSet *set)
         continue;
       problem = cs_problem_set_add_for_node (set, CS_PROBLEM_FENCING_FAILED, node);
       problem->cause = g_hash_table_lookup (faults, node);
-      cs_problem_describe (problem, _("Its groups cannot fail over."), _("No fence level of node “%s” works"),
-                                                                           problem->name);
+      cs_problem_describe (problem, _ ("Its groups cannot fail over."), _ ("No fence level of node “%s” works"),
+                           problem->name);
       cs_problem_offer (problem, CS_REMEDY_LIST_DEVICES);
       g_ptr_array_remove_index (unprotected, i);
     }
@@ -246,7 +248,7 @@ check_fencing (CsProblemSet *set)
 static void
 check_network (CsProblemSet *set, CsNetwork *network)
 {
-  g_autoptr(GPtrArray) interfaces = cs_model_list_interfaces (set->engine->model, NULL, network->id);
+  g_autoptr (GPtrArray) interfaces = cs_model_list_interfaces (set->engine->model, NULL, network->id);
   gboolean is_down = g_str_equal (network->state, "down");
   CsProblem *problem, *culprit = NULL;
 
@@ -265,7 +267,7 @@ check_network (CsProblemSet *set, CsNetwork *network)
       problem = cs_problem_set_add (set, CS_PROBLEM_INTERFACE_FAILED, interface->path,
                                     cs_network_interface_get_name (interface),
                                     cs_model_get_node (set->engine->model, interface->node));
-      cs_problem_describe (problem, why, _("Network interface “%s” is unavailable"), problem->name);
+      cs_problem_describe (problem, why, _ ("Network interface “%s” is unavailable"), problem->name);
       g_ptr_array_add (problem->related, g_strdup (network->path));
       if (culprit == NULL || g_str_equal (interface->state, "failed"))
         culprit = problem;
@@ -274,9 +276,8 @@ check_network (CsProblemSet *set, CsNetwork *network)
     return;
   problem = cs_problem_set_add (set, CS_PROBLEM_NETWORK_FAILED, network->path, cs_network_get_name (network), NULL);
   problem->cause = culprit;
-  cs_problem_describe (problem, _("Check the cables, the switches and the firewalls of the nodes."),
-                                   is_down ? _("Network “%s” is down")
-                                           : _("Network “%s” is partitioned"), problem->name);
+  cs_problem_describe (problem, _ ("Check the cables, the switches and the firewalls of the nodes."),
+                       is_down ? _ ("Network “%s” is down") : _ ("Network “%s” is partitioned"), problem->name);
 }
 
 static void
@@ -289,7 +290,7 @@ check_alert (CsProblemSet *set, CsAlert *alert)
     return;
   problem = cs_problem_set_add (set, CS_PROBLEM_ALERT_FAILED, alert->path, cs_alert_get_name (alert), NULL);
   cs_problem_describe (problem, get_message (cs_alert_get_last_delivery (alert, tree)),
-                       _("Alert “%s” could not be delivered"), problem->name);
+                       _ ("Alert “%s” could not be delivered"), problem->name);
   cs_problem_offer (problem, CS_REMEDY_TEST_ALERT);
 }
 
@@ -298,15 +299,15 @@ check_type (CsProblemSet *set, CsResourceType *type)
 {
   if (type->problem != NULL && type->resources->len > 0)
     cs_problem_describe (cs_problem_set_add (set, CS_PROBLEM_TYPE_UNUSABLE, type->path, type->name, NULL),
-                         type->problem, _("Resource type “%s” cannot be used"), type->name);
+                         type->problem, _ ("Resource type “%s” cannot be used"), type->name);
 }
 
 void
 cs_find_device_problems (CsProblemSet *set)
 {
-  g_autoptr(GPtrArray) networks = cs_model_list (set->engine->model, CS_OBJECT_NETWORK);
-  g_autoptr(GPtrArray) alerts = cs_model_list (set->engine->model, CS_OBJECT_ALERT);
-  g_autoptr(GPtrArray) types = cs_model_list (set->engine->model, CS_OBJECT_RESOURCE_TYPE);
+  g_autoptr (GPtrArray) networks = cs_model_list (set->engine->model, CS_OBJECT_NETWORK);
+  g_autoptr (GPtrArray) alerts = cs_model_list (set->engine->model, CS_OBJECT_ALERT);
+  g_autoptr (GPtrArray) types = cs_model_list (set->engine->model, CS_OBJECT_RESOURCE_TYPE);
 
   check_fencing (set);
   cs_find_controller_problems (set);

@@ -21,7 +21,7 @@
 static gboolean
 is_updating (CsEngine *engine)
 {
-  g_autoptr(CsSequence) active = cs_sequence_read_active (cs_model_get_tree (engine->model));
+  g_autoptr (CsSequence) active = cs_sequence_read_active (cs_model_get_tree (engine->model));
 
   return active != NULL && active->kind == CS_SEQUENCE_UPDATE;
 }
@@ -60,9 +60,9 @@ advise_checkpoint (const GArray *differences, const char *name)
       const char *path = cs_drift_get_checkpoint (&g_array_index (differences, CsDifference, i));
 
       if (path != NULL)
-        return g_strdup_printf (_(" To copy it now and after each change, run this on the node with the right file: "
- "cluster resource add-checkpoint %s %s"),
-                                   CS_WORD (name), CS_WORD (path));
+        return g_strdup_printf (_ (" To copy it now and after each change, run this on the node with the right file: "
+                                   "cluster resource add-checkpoint %s %s"),
+                                CS_WORD (name), CS_WORD (path));
     }
   return g_strdup ("");
 }
@@ -90,7 +90,7 @@ dup_notes (CsEngine *engine, CsResource *resource, const CsNode *node)
 static gboolean
 would_sync_help (CsEngine *engine, CsResource *resource, CsNode *reference, CsNode *node, const GArray *differences)
 {
-  g_autoptr(GVariant) ours = dup_notes (engine, resource, reference), theirs = dup_notes (engine, resource, node);
+  g_autoptr (GVariant) ours = dup_notes (engine, resource, reference), theirs = dup_notes (engine, resource, node);
 
   for (guint i = 0; i < differences->len; i++)
     if (cs_drift_can_copy (ours, g_array_index (differences, CsDifference, i).name)
@@ -102,7 +102,7 @@ would_sync_help (CsEngine *engine, CsResource *resource, CsNode *reference, CsNo
 static gboolean
 has_note (CsEngine *engine, CsResource *resource, const CsNode *node, const char *name)
 {
-  g_autoptr(GVariant) notes = dup_notes (engine, resource, node);
+  g_autoptr (GVariant) notes = dup_notes (engine, resource, node);
 
   return g_variant_lookup (notes, name, "s", NULL);
 }
@@ -120,21 +120,21 @@ static CsNode *
 find_newest (CsEngine *engine, CsResource *resource, const GPtrArray *nodes, const GPtrArray *facts, guint reference)
 {
   GVariant *accepted = cs_properties_get (&resource->properties, CS_RESOURCE_ACCEPTED_DIFFERENCES);
-  g_autoptr(GArray) all = g_array_new (FALSE, FALSE, sizeof (CsDifference));
+  g_autoptr (GArray) all = g_array_new (FALSE, FALSE, sizeof (CsDifference));
   g_autofree gboolean *agrees = g_new (gboolean, nodes->len);
   CsNode *newest = NULL;
   gint64 newest_ms = 0;
 
   for (guint i = 0; i < nodes->len; i++)
     {
-      g_autoptr(GArray) differences = cs_drift_compare (facts->pdata[reference], facts->pdata[i], accepted);
+      g_autoptr (GArray) differences = cs_drift_compare (facts->pdata[reference], facts->pdata[i], accepted);
 
       g_array_append_vals (all, differences->data, differences->len);
       agrees[i] = differences->len == 0;
     }
   for (guint i = 0; i < nodes->len && all->len > 0; i++)
     {
-      g_autoptr(GVariant) notes = dup_notes (engine, resource, nodes->pdata[i]);
+      g_autoptr (GVariant) notes = dup_notes (engine, resource, nodes->pdata[i]);
       gint64 edited_ms = cs_drift_find_last_edit (all, facts->pdata[i], notes);
 
       if (edited_ms <= newest_ms || has_note (engine, resource, nodes->pdata[i], CS_NOTE_RELOAD_FAILED)
@@ -175,21 +175,20 @@ report (CsProblemSet *set,
   gboolean has_files = would_sync_help (set->engine, resource, reference, node, differences);
   g_autofree char *details = describe (differences, source, problem->node);
   g_autofree char *advice = advise_checkpoint (differences, name), *valid = NULL;
-  g_autoptr(GString) text = g_string_new (details);
+  g_autoptr (GString) text = g_string_new (details);
   CsNode *suspect = has_bad_files (set->engine, resource, node) ? node : reference;
 
   if (has_files && has_bad_files (set->engine, resource, suspect))
-    g_string_append_printf (text, _(" The files on %s have failed their test or reload."), cs_node_get_name (suspect));
+    g_string_append_printf (text, _ (" The files on %s have failed their test or reload."), cs_node_get_name (suspect));
   else if (has_files && newest != NULL)
-    g_string_append_printf (text, _(" The newest edit is on %s."), cs_node_get_name (newest));
+    g_string_append_printf (text, _ (" The newest edit is on %s."), cs_node_get_name (newest));
   g_string_append (text, advice);
   append_advice (text, cs_reviews_get (set->engine, resource, reference), differences);
   append_advice (text, cs_reviews_get (set->engine, resource, node), differences);
   valid = g_utf8_make_valid (text->str, -1);
   g_ptr_array_add (problem->related, g_strdup (resource->group->path));
-  cs_problem_describe (problem, valid,
-                       _("The configuration of “%s” on node “%s” differs from that on “%s”"), name, problem->node,
-                          source);
+  cs_problem_describe (problem, valid, _ ("The configuration of “%s” on node “%s” differs from that on “%s”"), name,
+                       problem->node, source);
   if (has_files)
     offer_syncs (problem, newest, reference, node);
   else
@@ -217,8 +216,8 @@ static void
 check_resource (CsProblemSet *set, CsResource *resource, const GPtrArray *all_nodes)
 {
   GVariant *accepted = cs_properties_get (&resource->properties, CS_RESOURCE_ACCEPTED_DIFFERENCES);
-  g_autoptr(GPtrArray) nodes = g_ptr_array_new ();
-  g_autoptr(GPtrArray) facts = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
+  g_autoptr (GPtrArray) nodes = g_ptr_array_new ();
+  g_autoptr (GPtrArray) facts = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   guint reference = G_MAXUINT;
   CsNode *newest = NULL;
 
@@ -238,7 +237,7 @@ check_resource (CsProblemSet *set, CsResource *resource, const GPtrArray *all_no
     reference = cs_drift_find_majority ((GVariant *const *) facts->pdata, facts->len, accepted);
   for (guint i = 0; i < nodes->len; i++)
     {
-      g_autoptr(GArray) differences = cs_drift_compare (facts->pdata[reference], facts->pdata[i], accepted);
+      g_autoptr (GArray) differences = cs_drift_compare (facts->pdata[reference], facts->pdata[i], accepted);
 
       if (differences->len == 0 || is_updating (set->engine))
         continue;
@@ -250,7 +249,7 @@ check_resource (CsProblemSet *set, CsResource *resource, const GPtrArray *all_no
 void
 cs_find_drift (CsProblemSet *set, const GPtrArray *groups)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < groups->len && cs_reviews_exist (set->engine); i++)
     for (guint j = 0; j < ((CsGroup *) groups->pdata[i])->resources->len; j++)

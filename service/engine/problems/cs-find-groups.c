@@ -47,7 +47,7 @@ describe_sickness (CsProblemSet *set, CsProblem *problem, CsResource *sick)
   return g_strdup_printf (ngettext ("“%s” runs on node %s, but fails its health check: %s",
                                     "“%s” runs on nodes %s, but fails its health check: %s", problem->nodes->len),
                           cs_resource_get_name (sick), nodes,
-                          sick->check.message != NULL ? sick->check.message : _("no reason was given"));
+                          sick->check.message != NULL ? sick->check.message : _ ("no reason was given"));
 }
 
 static CsProblem *
@@ -64,8 +64,9 @@ check_sickness (CsProblemSet *set, CsGroup *group)
   problem = cs_problem_set_add_for_group (set, is_down ? CS_PROBLEM_GROUP_DOWN : CS_PROBLEM_GROUP_DEGRADED, group);
   details = describe_sickness (set, problem, sick);
   cs_problem_describe (problem, details,
-                       is_down ? _("Group “%s” fails its health check")
-                               : _("An instance of group “%s” fails its health check"), problem->name);
+                       is_down ? _ ("Group “%s” fails its health check")
+                               : _ ("An instance of group “%s” fails its health check"),
+                       problem->name);
   /* The status shows only the first remedy. */
   if (sick->check.evidence == CS_EVIDENCE_OUTDATED)
     cs_problem_offer_check (problem, sick);
@@ -146,18 +147,18 @@ add_outage (CsProblemSet *set, CsGroup *group)
   gboolean has_replicas = cs_group_is_promotable (group) && cs_serving_is_any_running (group->instances);
   CsProblem *problem =
     cs_problem_set_add_for_group (set, has_replicas ? CS_PROBLEM_NO_PRIMARY : CS_PROBLEM_GROUP_DOWN, group);
-  const char *summary = _("Group “%s” is down"), *details = group->reason;
+  const char *summary = _ ("Group “%s” is down"), *details = group->reason;
 
   if (has_replicas && group->primaries->len > 0 && cs_clone_get_primary (group, "") == NULL)
-    summary = _("The primary of group “%s” is not online");
+    summary = _ ("The primary of group “%s” is not online");
   else if (has_replicas)
-    summary = _("Group “%s” lacks a primary");
+    summary = _ ("Group “%s” lacks a primary");
   else if (group->state == CS_GROUP_FAILED)
-    summary = _("Group “%s” has failed");
+    summary = _ ("Group “%s” has failed");
   else if (group->state == CS_GROUP_BLOCKED)
-    summary = _("Group “%s” is blocked");
+    summary = _ ("Group “%s” is blocked");
   if (details == NULL && is_in_transit (group))
-    details = _("The cluster is trying to start it.");
+    details = _ ("The cluster is trying to start it.");
   cs_problem_describe (problem, details, summary, problem->name);
   return problem;
 }
@@ -184,15 +185,16 @@ check_wait (CsProblemSet *set, CsGroup *group)
     return NULL;
   problem = cs_problem_set_add_for_group (set, CS_PROBLEM_GROUP_WAITING, group);
   cs_problem_describe (problem, why,
-                       group->state == CS_GROUP_UNKNOWN ? _("The state of group “%s” is unknown")
-                                                        : _("Group “%s” is waiting"), problem->name);
+                       group->state == CS_GROUP_UNKNOWN ? _ ("The state of group “%s” is unknown")
+                                                        : _ ("Group “%s” is waiting"),
+                       problem->name);
   return problem;
 }
 
 static CsProblem *
 check_state (CsProblemSet *set, const CsProblemSet *previous, CsGroup *group)
 {
-  const char *summary = _("Group “%s” is partially online");
+  const char *summary = _ ("Group “%s” is partially online");
   CsProblem *problem;
 
   if (group->state == CS_GROUP_PENDING && cs_group_is_importing (group))
@@ -207,9 +209,9 @@ check_state (CsProblemSet *set, const CsProblemSet *previous, CsGroup *group)
           || !cs_serving_is_running (group)))
     return check_wait (set, group);
   if (group->state == CS_GROUP_BLOCKED)
-    summary = _("Group “%s” is blocked");
+    summary = _ ("Group “%s” is blocked");
   else if (group->state == CS_GROUP_FAILED)
-    summary = _("Group “%s” has failed");
+    summary = _ ("Group “%s” has failed");
   problem = cs_problem_set_add_for_group (set, CS_PROBLEM_GROUP_DEGRADED, group);
   problem->may_affect_clients = !cs_group_is_clone (group);
   cs_problem_describe (problem, group->reason, summary, problem->name);
@@ -316,7 +318,7 @@ check_migration (CsProblemSet *set, CsGroup *group)
     }
   step = cs_migration_describe (set->engine, group);
   problem = cs_problem_set_add_for_group (set, CS_PROBLEM_GROUP_WAITING, group);
-  cs_problem_describe (problem, step, _("Group “%s” is waiting"), problem->name);
+  cs_problem_describe (problem, step, _ ("Group “%s” is waiting"), problem->name);
   cs_problem_offer (problem, CS_REMEDY_EXPLAIN);
 }
 
@@ -328,15 +330,15 @@ check_suspension (CsProblemSet *set, CsGroup *group)
   if (cs_properties_get_boolean (&group->properties, CS_GROUP_MAINTENANCE))
     {
       problem = cs_problem_set_add_for_group (set, CS_PROBLEM_MAINTENANCE, group);
-      cs_problem_describe (problem, _("It is not restarted or failed over."), _("Group “%s” is in maintenance mode"),
-                                                                                  problem->name);
+      cs_problem_describe (problem, _ ("It is not restarted or failed over."), _ ("Group “%s” is in maintenance mode"),
+                           problem->name);
       cs_problem_offer (problem, CS_REMEDY_END_GROUP_MAINTENANCE);
     }
   if (g_variant_n_children (cs_properties_get (&group->properties, CS_GROUP_HOLD)) > 0)
     {
       problem = cs_problem_set_add_for_group (set, CS_PROBLEM_GROUP_HELD, group);
-      cs_problem_describe (problem, _("It is not restarted or failed over."), _("Group “%s” is on hold"),
-                                                                                  problem->name);
+      cs_problem_describe (problem, _ ("It is not restarted or failed over."), _ ("Group “%s” is on hold"),
+                           problem->name);
       cs_problem_offer (problem, CS_REMEDY_RELEASE);
     }
 }
@@ -359,7 +361,7 @@ check_copy (CsProblemSet *set, CsResource *resource, CsProblem *state)
   problem->cause = state;
   if (cs_resource_is_maintained (resource))
     problem->rank = CS_RANK_WARNING;
-  cs_problem_describe (problem, resource->detail, _("Resource “%s” has failed on node “%s”"), name, problem->node);
+  cs_problem_describe (problem, resource->detail, _ ("Resource “%s” has failed on node “%s”"), name, problem->node);
   cs_problem_offer (problem, CS_REMEDY_EXPLAIN_RESOURCE);
   cs_problem_offer (problem, CS_REMEDY_LOG);
 }
@@ -377,7 +379,7 @@ check_resource (CsProblemSet *set, CsResource *resource, CsProblem *state)
     return;
   problem =
     cs_problem_set_add (set, CS_PROBLEM_RESOURCE_MAINTENANCE, resource->path, cs_resource_get_name (resource), NULL);
-  cs_problem_describe (problem, _("Its failures are ignored."), _("Resource “%s” is in maintenance"), problem->name);
+  cs_problem_describe (problem, _ ("Its failures are ignored."), _ ("Resource “%s” is in maintenance"), problem->name);
   cs_problem_offer (problem, CS_REMEDY_END_MAINTENANCE);
 }
 

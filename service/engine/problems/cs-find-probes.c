@@ -31,9 +31,8 @@ check_wait (CsProblemSet *set, CsGroup *group)
     return;
   problem = cs_problem_set_add (set, CS_PROBLEM_PROBE_UNANSWERED, group->path, cs_group_get_name (group), node);
   problem->cause = state != NULL || node->is_up ? state : cs_problem_set_find_absence (set, node);
-  cs_problem_describe (problem, gate->wait->text,
-                       _("Group “%s” cannot start or fail over until node “%s” is probed"), problem->name,
-                          problem->node);
+  cs_problem_describe (problem, gate->wait->text, _ ("Group “%s” cannot start or fail over until node “%s” is probed"),
+                       problem->name, problem->node);
   if (!node->is_up)
     cs_problem_offer_for (problem, CS_REMEDY_CONFIRM_DOWN, node->path, problem->node);
   cs_problem_offer_for (problem, CS_REMEDY_CONFIRM_ABSENT, resource->path, cs_resource_get_name (resource));
@@ -60,9 +59,8 @@ cs_find_add_stray_copy (CsProblemSet *set, CsResource *resource, CsNode *node, c
   if (!cs_probe_was_ever_started (cs_probes_get_part (resource, node))
       && (problem->cause != NULL || !cs_probe_is_desired (resource)))
     problem->urgency = CS_URGENCY_LISTED;
-  cs_problem_describe (problem, details,
-                       _("A copy of “%s” runs on node “%s” outside the cluster's control"), problem->name,
-                          problem->node);
+  cs_problem_describe (problem, details, _ ("A copy of “%s” runs on node “%s” outside the cluster's control"),
+                       problem->name, problem->node);
   return problem;
 }
 
@@ -85,7 +83,7 @@ check_copies (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes)
 void
 cs_find_probe_problems (CsProblemSet *set, const GPtrArray *groups)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < groups->len; i++)
     {

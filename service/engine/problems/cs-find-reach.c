@@ -39,16 +39,16 @@ check_owner (CsProblemSet *set, CsGroup *group, const CsReachVerdict *verdict)
   if (verdict->outage.why != NULL && owner != NULL
       && (problem = add (set, CS_PROBLEM_GROUP_UNREACHABLE, group, NULL)) != NULL)
     {
-      cs_problem_describe (problem, verdict->outage.why,
-                           _("Group “%s” is unreachable on node “%s”"), problem->name, owner);
+      cs_problem_describe (problem, verdict->outage.why, _ ("Group “%s” is unreachable on node “%s”"), problem->name,
+                           owner);
       offer_to_turn_off (set, problem, verdict->culprit);
     }
   if (verdict->no_gateway != NULL && (problem = add (set, CS_PROBLEM_GROUP_UNREACHABLE, group, NULL)) != NULL)
-    cs_problem_describe (problem, verdict->no_gateway, _("No node reaches the gateway of group “%s”"), problem->name);
+    cs_problem_describe (problem, verdict->no_gateway, _ ("No node reaches the gateway of group “%s”"), problem->name);
   if (verdict->unproven != NULL && (problem = add (set, CS_PROBLEM_OUTSIDE_UNPROVEN, group, NULL)) != NULL)
     {
-      cs_problem_describe (problem, verdict->unproven,
-                           _("Group “%s” has never been reached from another node"), problem->name);
+      cs_problem_describe (problem, verdict->unproven, _ ("Group “%s” has never been reached from another node"),
+                           problem->name);
       offer_to_turn_off (set, problem, verdict->unproven_resource);
     }
 }
@@ -66,8 +66,8 @@ check_standby (CsProblemSet *set, CsGroup *group, CsNode *node)
     return;
   problem = add (set, CS_PROBLEM_STANDBY_UNREACHABLE, group, node);
   if (problem != NULL)
-    cs_problem_describe (problem, fault->why,
-                         _("Group “%s” would be unreachable on node “%s”"), problem->name, problem->node);
+    cs_problem_describe (problem, fault->why, _ ("Group “%s” would be unreachable on node “%s”"), problem->name,
+                         problem->node);
 }
 
 static void
@@ -86,7 +86,7 @@ check_group (CsProblemSet *set, CsGroup *group, const GPtrArray *nodes)
 void
 cs_find_reach_problems (CsProblemSet *set, const GPtrArray *groups)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < groups->len && set->engine->reach->order->len > 0; i++)
     {
@@ -118,8 +118,8 @@ cs_find_missing_gateway (CsProblemSet *set, const GPtrArray *nodes)
           const CsSighting *path = cs_reach_get_sighting (engine, node->id, key);
 
           if (path->sight != CS_SIGHT_MISSED && path->level < CS_GATEWAY_ON_LINK && *path->message != '\0')
-            return g_strdup_printf (_("Node “%s” could then not take over group “%s”: %s"), cs_node_get_name (node),
-                                       cs_group_get_name (group), path->message);
+            return g_strdup_printf (_ ("Node “%s” could then not take over group “%s”: %s"), cs_node_get_name (node),
+                                    cs_group_get_name (group), path->message);
         }
     }
   return NULL;

@@ -49,7 +49,7 @@ check_obstacles (CsProblemSet *set, CsResource *resource, CsNode *node, GVariant
 
   if (text == NULL)
     return;
-  details = g_strdup_printf (_("“%s”: %s"), cs_resource_get_name (resource), text);
+  details = g_strdup_printf (_ ("“%s”: %s"), cs_resource_get_name (resource), text);
   problem = cs_problem_set_find (set, CS_PROBLEM_STANDBY_FAILED, cs_group_get_name (group), node);
   if (problem == NULL)
     {
@@ -57,8 +57,9 @@ check_obstacles (CsProblemSet *set, CsResource *resource, CsNode *node, GVariant
       problem->cause = cs_problem_set_find_outage (set, group);
       cs_problem_describe (problem, details,
                            resource->state == CS_RESOURCE_ONLINE && g_str_equal (cs_group_get_owner (group), node->id)
-                           ? _("Group “%s” cannot restart on node “%s”")
-                           : _("Group “%s” cannot start on node “%s”"), problem->name, problem->node);
+                             ? _ ("Group “%s” cannot restart on node “%s”")
+                             : _ ("Group “%s” cannot start on node “%s”"),
+                           problem->name, problem->node);
       cs_problem_offer_for (problem, CS_REMEDY_PROBE, resource->path, cs_resource_get_name (resource));
     }
   else if (strstr (problem->details, text) == NULL && strlen (problem->details) < 2000)
@@ -81,13 +82,13 @@ check_warnings (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes,
   if (text != NULL)
     {
       problem = add (set, CS_PROBLEM_RESOURCE_AT_RISK, resource, node);
-      cs_problem_describe (problem, text, _("Resource “%s” is at risk on node “%s”"), problem->name, problem->node);
+      cs_problem_describe (problem, text, _ ("Resource “%s” is at risk on node “%s”"), problem->name, problem->node);
       cs_problem_offer (problem, CS_REMEDY_PROBE);
     }
   if (shared != NULL)
     {
       problem = add (set, CS_PROBLEM_IDENTITY_SHARED, resource, node);
-      cs_problem_describe (problem, shared, _("Resource “%s” cannot tell two nodes apart"), problem->name);
+      cs_problem_describe (problem, shared, _ ("Resource “%s” cannot tell two nodes apart"), problem->name);
       cs_problem_offer (problem, CS_REMEDY_PROBE);
     }
 }
@@ -103,8 +104,8 @@ describe_pending (CsEngine *engine, CsResource *resource, CsNode *node, GVariant
     return g_steal_pointer (&pending);
   why = cs_upgrade_restart_why_wait (engine, part);
   if (why == NULL)
-    return g_strdup_printf (_("%s; the cluster is about to restart it"), pending);
-  return g_strdup_printf (_("%s; the automatic restart waits, because %s"), pending, why);
+    return g_strdup_printf (_ ("%s; the cluster is about to restart it"), pending);
+  return g_strdup_printf (_ ("%s; the automatic restart waits, because %s"), pending, why);
 }
 
 static gboolean
@@ -129,9 +130,9 @@ check_running (CsProblemSet *set, CsResource *resource, CsNode *node, GVariant *
     {
       problem = add (set, CS_PROBLEM_RESTART_PENDING, resource, node);
       cs_problem_describe (problem, pending,
-                           would_reload_help (answer)
-                           ? _("A change of “%s” waits for its reload on node “%s”")
-                           : _("A change of “%s” waits for its restart on node “%s”"), problem->name, problem->node);
+                           would_reload_help (answer) ? _ ("A change of “%s” waits for its reload on node “%s”")
+                                                      : _ ("A change of “%s” waits for its restart on node “%s”"),
+                           problem->name, problem->node);
       cs_problem_offer (problem, would_reload_help (answer) ? CS_REMEDY_RELOAD : CS_REMEDY_RESTART);
     }
   if (copy != NULL && !cs_resource_is_maintained (resource)
@@ -170,16 +171,16 @@ check_node (CsProblemSet *set, CsNode *node)
 
   if (disks != NULL && cs_problem_set_find (set, CS_PROBLEM_DISK_FULL, cs_node_get_name (node), NULL) == NULL)
     cs_problem_describe (cs_problem_set_add_for_node (set, CS_PROBLEM_DISK_NEARLY_FULL, node), disks,
-                         _("A disk of node “%s” is nearly full"), cs_node_get_name (node));
+                         _ ("A disk of node “%s” is nearly full"), cs_node_get_name (node));
   if (ports != NULL)
     cs_problem_describe (cs_problem_set_add_for_node (set, CS_PROBLEM_PROBE_PORT_FAILED, node), ports,
-                         _("Node “%s” cannot answer the probes of a load balancer"), cs_node_get_name (node));
+                         _ ("Node “%s” cannot answer the probes of a load balancer"), cs_node_get_name (node));
   if (!has_old_code (set->engine, node))
     return;
   problem = cs_problem_set_add_for_node (set, CS_PROBLEM_MONITOR_OUTDATED, node);
-  cs_problem_describe (
-    problem, _("Its resources get the fixes and the checks of the new version when they next start."),
-                _("A resource monitor on node “%s” still runs the code from before an upgrade"), problem->name);
+  cs_problem_describe (problem,
+                       _ ("Its resources get the fixes and the checks of the new version when they next start."),
+                       _ ("A resource monitor on node “%s” still runs the code from before an upgrade"), problem->name);
   cs_problem_offer (problem, CS_REMEDY_DRAIN);
 }
 
@@ -203,7 +204,7 @@ check_resource (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes)
 void
 cs_find_review_problems (CsProblemSet *set, const GPtrArray *groups)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
 
   if (!cs_reviews_exist (set->engine))
     return;

@@ -30,8 +30,8 @@ check_excess (CsProblemSet *set, const CsLedger *ledger, const CsAccount *accoun
   if (excess == NULL)
     return;
   problem = cs_problem_set_add_for_node (set, CS_PROBLEM_OVER_CAPACITY, account->node);
-  cs_problem_describe (problem, _("Its groups keep running. Move or stop one of them, or raise the node's Capacity."),
-                                   _("Node “%s” exceeds its capacity by %s"), problem->name, excess);
+  cs_problem_describe (problem, _ ("Its groups keep running. Move or stop one of them, or raise the node's Capacity."),
+                       _ ("Node “%s” exceeds its capacity by %s"), problem->name, excess);
   cs_problem_offer_for (problem, CS_REMEDY_REBALANCE, CS_PATH_ROOT "/Cluster", "");
   cs_problem_offer (problem, CS_REMEDY_CAPACITY);
 }
@@ -40,8 +40,8 @@ check_excess (CsProblemSet *set, const CsLedger *ledger, const CsAccount *accoun
 void
 cs_find_room_after_loss (CsProblemSet *set, const CsForecast *forecast, CsNode *node)
 {
-  g_autoptr(GPtrArray) nodes = NULL;
-  g_autoptr(GString) details = NULL;
+  g_autoptr (GPtrArray) nodes = NULL;
+  g_autoptr (GString) details = NULL;
   CsProblem *problem = NULL;
 
   for (guint i = 0; i < forecast->outcomes->len; i++)
@@ -94,12 +94,12 @@ cs_find_room_problems (CsProblemSet *set)
 void
 cs_find_room_reserve (CsProblemSet *set)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len; i++)
     {
-      g_autoptr(CsForecast) forecast = cs_forecast_new_for_node (set->engine, nodes->pdata[i], NULL,
-                                                                  CS_FORECAST_ATTENDED | CS_FORECAST_BRIEF);
+      g_autoptr (CsForecast) forecast =
+        cs_forecast_new_for_node (set->engine, nodes->pdata[i], NULL, CS_FORECAST_ATTENDED | CS_FORECAST_BRIEF);
 
       cs_find_room_after_loss (set, forecast, nodes->pdata[i]);
     }

@@ -35,8 +35,8 @@ has_one_host (const GPtrArray *nodes, CsGroup *group)
 static gboolean
 is_pinned (CsModel *model, CsGroup *group)
 {
-  g_autoptr(GPtrArray) needed = cs_ties_collect_providers (model, group);
-  g_autoptr(GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) needed = cs_ties_collect_providers (model, group);
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < needed->len; i++)
     if (has_one_host (nodes, needed->pdata[i]))
@@ -87,16 +87,16 @@ describe_outage (CsProblem *problem, const CsOutcome *outcome, CsNode *node)
 
   if (problem->kind == CS_PROBLEM_NO_REPLICA)
     cs_problem_describe (problem, obstacle->reason,
-                         _("No replica of group “%s” can be promoted, so failover is not possible"), problem->name);
+                         _ ("No replica of group “%s” can be promoted, so failover is not possible"), problem->name);
   else if (outcome->impact == CS_IMPACT_LOST)
-    cs_problem_describe (problem, obstacle->reason, _("Group “%s” cannot fail over"), problem->name);
+    cs_problem_describe (problem, obstacle->reason, _ ("Group “%s” cannot fail over"), problem->name);
   else if (obstacle->kind == CS_OBSTACLE_RIVAL)
-    cs_problem_describe (problem, _("Enforced anti-affinity separates the groups, and no other node can take it."),
-                                     _("Group “%s” stops if group “%s” fails over"), problem->name,
-                                        cs_group_get_name (obstacle->culprit));
+    cs_problem_describe (problem, _ ("Enforced anti-affinity separates the groups, and no other node can take it."),
+                         _ ("Group “%s” stops if group “%s” fails over"), problem->name,
+                         cs_group_get_name (obstacle->culprit));
   else
-    cs_problem_describe (problem, obstacle->reason,
-                         _("Group “%s” stops if node “%s” fails"), problem->name, cs_node_get_name (node));
+    cs_problem_describe (problem, obstacle->reason, _ ("Group “%s” stops if node “%s” fails"), problem->name,
+                         cs_node_get_name (node));
   if (obstacle->kind == CS_OBSTACLE_PRIORITY)
     cs_problem_offer (problem, CS_REMEDY_PRIORITY);
   else if (obstacle->kind == CS_OBSTACLE_PROVIDER && obstacle->remedy != NULL)
@@ -138,8 +138,8 @@ report_outage (CsProblemSet *set, const CsForecast *forecast, const CsOutcome *o
 static void
 check_loss (CsProblemSet *set, const GPtrArray *groups, CsNode *node)
 {
-  g_autoptr(CsForecast) forecast =
-               cs_forecast_new_for_node (set->engine, node, groups, CS_FORECAST_ATTENDED | CS_FORECAST_BRIEF);
+  g_autoptr (CsForecast) forecast =
+    cs_forecast_new_for_node (set->engine, node, groups, CS_FORECAST_ATTENDED | CS_FORECAST_BRIEF);
 
   cs_find_room_after_loss (set, forecast, node);
   for (guint i = 0; i < forecast->outcomes->len; i++)
@@ -154,10 +154,10 @@ check_failed_start (CsProblemSet *set, const CsFailedStart *start)
   const char *name = cs_group_get_name (group), *resource = cs_resource_get_name (start->resource);
   gboolean runs_there =
     start->resource->state == CS_RESOURCE_ONLINE && g_str_equal (cs_group_get_owner (group), start->node->id);
-  g_autofree char *details = g_strdup_printf (_("“%s”: %s"), resource, start->message);
+  g_autofree char *details = g_strdup_printf (_ ("“%s”: %s"), resource, start->message);
   const char *cause = details;
-  const char *summary = start->is_sick ? _("Group “%s” did not serve on node “%s”")
-                                       : _("The last start of group “%s” on node “%s” failed");
+  const char *summary = start->is_sick ? _ ("Group “%s” did not serve on node “%s”")
+                                       : _ ("The last start of group “%s” on node “%s” failed");
   CsProblem *problem;
 
   if (runs_there || !cs_group_is_desired (group) || !may_host (start->node, group)
@@ -169,12 +169,12 @@ check_failed_start (CsProblemSet *set, const CsFailedStart *start)
   problem->since_us = (gint64) start->time_us;
   problem->cause = cs_problem_set_find_outage (set, group);
   if (start->is_missing)
-    summary = _("Group “%s” cannot start on node “%s”");
+    summary = _ ("Group “%s” cannot start on node “%s”");
   else if (start->is_promotion)
-    summary = _("The last promotion of group “%s” on node “%s” failed");
+    summary = _ ("The last promotion of group “%s” on node “%s” failed");
   /* The error may advise a forced promotion, which is wrong once there is a primary. */
   if (start->is_promotion && problem->cause == NULL)
-    cause = _("The event promote-failed gives the cause.");
+    cause = _ ("The event promote-failed gives the cause.");
   cs_problem_describe (problem, cause, summary, name, problem->node);
   if (start->is_missing && cs_probe_applies (set->engine, start->resource, start->node))
     cs_problem_offer_for (problem, CS_REMEDY_PROBE, start->resource->path, resource);
@@ -207,9 +207,8 @@ count_crash (CsProblemSet *set, const GArray *starts, const CsFailedStart *crash
     }
   problem =
     cs_problem_set_add (set, CS_PROBLEM_RESOURCE_UNSTABLE, resource->path, cs_resource_get_name (resource), NULL);
-  cs_problem_describe (problem, crash->message,
-                       _("Resource “%s” keeps failing, most recently on node “%s”"), problem->name,
-                          cs_node_get_name (crash->node));
+  cs_problem_describe (problem, crash->message, _ ("Resource “%s” keeps failing, most recently on node “%s”"),
+                       problem->name, cs_node_get_name (crash->node));
   cs_problem_offer_on (problem, CS_REMEDY_LOG, resource->path, problem->name, cs_node_get_name (crash->node));
   cs_problem_offer_for (problem, CS_REMEDY_CLEAR, resource->group->path, cs_group_get_name (resource->group));
 }
@@ -217,9 +216,9 @@ count_crash (CsProblemSet *set, const GArray *starts, const CsFailedStart *crash
 void
 cs_find_standby_problems (CsProblemSet *set, const GPtrArray *groups)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
-  g_autoptr(GArray) starts = cs_failed_starts_list (set->engine, NULL);
-  g_autoptr(GHashTable) crashes = g_hash_table_new (NULL, NULL);
+  g_autoptr (GPtrArray) nodes = cs_model_list (set->engine->model, CS_OBJECT_NODE);
+  g_autoptr (GArray) starts = cs_failed_starts_list (set->engine, NULL);
+  g_autoptr (GHashTable) crashes = g_hash_table_new (NULL, NULL);
 
   for (guint i = 0; i < starts->len; i++)
     {

@@ -162,7 +162,7 @@ add_event (Round *self, GVariant *record, const char *message, const char *clien
   guint rank;
 
   g_variant_get (record, "(&s&s&o&s&s&sux)", &id, &kind, &path, &name, &node, &summary, &rank, NULL);
-  resolved = g_strdup_printf (_("Resolved: %s"), summary);
+  resolved = g_strdup_printf (_ ("Resolved: %s"), summary);
   /* Clients take the input "node" of a group's event for its new owner. */
   inputs = g_variant_new_parsed ("{'id': <%s>, 'problem': <%s>, 'problem-node': <%s>, 'clients': <%s>}", id, kind, node,
                                  clients != NULL ? clients : judge_clients_after (self->set, path));
@@ -198,7 +198,7 @@ consider_raising (Round *self, CsProblem *const *chain, guint length)
   const CsProblem *problem = chain[0];
   g_autofree char *key = cs_problem_build_key (FOLDER, problem->id), *message = NULL;
   GVariant *raised = find_record (self->set->engine, key);
-  g_autoptr(GVariant) record = NULL;
+  g_autoptr (GVariant) record = NULL;
   guint rank = 0;
 
   if (raised != NULL)
@@ -222,7 +222,7 @@ is_outdated (Round *self, const char *key, const CsProblem *problem, const char 
   GVariant *stored = cs_tree_lookup (cs_model_get_tree (self->set->engine->model), key, &revision);
   const char *old_severity = "", *old_message = "", *old_acknowledged = "";
   g_autofree char *text_difference = NULL;
-  g_autoptr(GVariant) inputs = NULL;
+  g_autoptr (GVariant) inputs = NULL;
 
   if (stored == NULL || !g_variant_is_of_type (stored, G_VARIANT_TYPE_VARDICT)
       || !g_variant_lookup (stored, "inputs", "@a{sv}", &inputs))
@@ -273,7 +273,7 @@ consider_closing_cb (const char *key, GVariant *event, guint64 revision, gpointe
 static gboolean
 has_following_alert (CsModel *model)
 {
-  g_autoptr(GPtrArray) alerts = cs_model_list (model, CS_OBJECT_ALERT);
+  g_autoptr (GPtrArray) alerts = cs_model_list (model, CS_OBJECT_ALERT);
 
   for (guint i = 0; i < alerts->len; i++)
     if (cs_alert_follows_problems (alerts->pdata[i]))
@@ -333,8 +333,8 @@ cs_problem_events_restore_time (CsEngine *engine, CsProblem *problem)
 CsTransaction *
 cs_problem_events_collect (CsProblemSet *set, GHashTable **differences)
 {
-  g_autoptr(CsTransaction) change = cs_engine_new_change (set->engine, NULL);
-  g_autoptr(GHashTable) before = *differences;
+  g_autoptr (CsTransaction) change = cs_engine_new_change (set->engine, NULL);
+  g_autoptr (GHashTable) before = *differences;
   Round self = { set, change, before, g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free) };
   CsTree *tree = cs_model_get_tree (set->engine->model);
   g_autoptr (CsSequence) active = set->problems->len > 0 ? cs_sequence_read_active (tree) : NULL;

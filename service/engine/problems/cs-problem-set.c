@@ -214,7 +214,7 @@ void
 cs_problem_set_merge_nodes (CsProblemSet *self)
 {
   g_autoptr (GHashTable) by_id =
-               g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_ptr_array_unref);
+    g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_ptr_array_unref);
   CsProblem **problems = (CsProblem **) self->problems->pdata;
   guint count = self->problems->len;
   GHashTableIter iter;
@@ -281,7 +281,7 @@ cs_problem_set_find_difference (const CsProblemSet *self, const CsProblemSet *ot
 GVariant *
 cs_problem_set_to_variant (const CsProblemSet *self, guint limit)
 {
-  g_auto(GVariantBuilder) list = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
+  g_auto (GVariantBuilder) list = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aa{sv}"));
   guint n_causes = 0, n_consequences = 0;
 
   for (guint i = 0; i < self->problems->len && n_causes < limit; i++)

@@ -51,7 +51,7 @@ static guint64
 make_fingerprint (CsEngine *engine)
 {
   const CsMembership *membership = engine->presence->membership;
-  g_autoptr(GPtrArray) interfaces = cs_model_list (engine->model, CS_OBJECT_NETWORK_INTERFACE);
+  g_autoptr (GPtrArray) interfaces = cs_model_list (engine->model, CS_OBJECT_NETWORK_INTERFACE);
   guint64 hash = 1;
 
   for (guint i = 0; i < interfaces->len; i++)
@@ -85,7 +85,7 @@ static void
 record_events (CsEngine *engine)
 {
   CsProblemWatch *self = engine->problems;
-  g_autoptr(CsTransaction) change = NULL;
+  g_autoptr (CsTransaction) change = NULL;
 
   if (!cs_presence_leads (engine) || !cs_level_is_reached (engine->model, CS_LEVEL_4))
     {
@@ -103,8 +103,8 @@ record_events (CsEngine *engine)
 static void
 check_scope (CsEngine *engine, const CsProblemSet *set)
 {
-  g_autoptr(GPtrArray) all = cs_model_list (engine->model, CS_OBJECT_GROUP);
-  g_autoptr(CsProblemSet) whole = cs_problem_watch_find (engine, all);
+  g_autoptr (GPtrArray) all = cs_model_list (engine->model, CS_OBJECT_GROUP);
+  g_autoptr (CsProblemSet) whole = cs_problem_watch_find (engine, all);
   const CsProblem *different = cs_problem_set_find_difference (set, whole);
 
   if (different != NULL)
@@ -116,9 +116,9 @@ static CsProblemSet *
 examine_scope (CsEngine *engine)
 {
   CsProblemWatch *self = engine->problems;
-  g_autoptr(GPtrArray) groups = cs_problem_scope_take (&self->scope, engine);
+  g_autoptr (GPtrArray) groups = cs_problem_scope_take (&self->scope, engine);
   CsProblemSet *set = cs_problem_watch_find (engine, groups);
-  g_autoptr(GPtrArray) all = cs_model_list (engine->model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) all = cs_model_list (engine->model, CS_OBJECT_GROUP);
   gint64 n_objects = all->len;
 
   if (CLUSTER_TEST_BUILD)
@@ -263,7 +263,7 @@ const CsProblemSet *
 cs_problem_watch_refresh (CsEngine *engine)
 {
   CsProblemWatch *self = engine->problems;
-  g_autoptr(CsProblemSet) previous = self->set;
+  g_autoptr (CsProblemSet) previous = self->set;
   guint64 fingerprint = make_fingerprint (engine);
 
   self->scope.has_all |= fingerprint != self->fingerprint;

@@ -165,7 +165,7 @@ describe_members (const GPtrArray *members)
 
   for (guint i = 1; i < members->len && *first->details != '\0'; i++)
     if (!g_str_equal (((CsProblem *) members->pdata[i])->details, first->details))
-      return g_strdup_printf (_("On node “%s”: %s"), first->node, first->details);
+      return g_strdup_printf (_ ("On node “%s”: %s"), first->node, first->details);
   return g_strdup (first->details);
 }
 
@@ -262,7 +262,7 @@ cs_problem_new_common (CsModel *model, const GPtrArray *members)
   for (guint i = 0; i < first->remedies->len; i++)
     g_ptr_array_add (self->remedies, g_variant_ref (first->remedies->pdata[i]));
   nodes = cs_problem_quote_nodes (self);
-  cs_problem_describe (self, details, _(summaries[self->kind]), self->name, nodes);
+  cs_problem_describe (self, details, _ (summaries[self->kind]), self->name, nodes);
   return self;
 }
 
@@ -311,14 +311,14 @@ cs_problem_offer_for (CsProblem *self, CsRemedy remedy, const char *path, const 
 static void
 offer (CsProblem *self, CsRemedy remedy, const char *path, const char *name, const char *node, const char *value)
 {
-  g_auto(GVariantBuilder) fields = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
+  g_auto (GVariantBuilder) fields = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
 
   cs_dictionary_add (&fields, "action", g_variant_new_string (remedies[remedy].action));
   cs_dictionary_add (&fields, "object", g_variant_new_object_path (path));
   cs_dictionary_add (&fields, "node", g_variant_new_string (node));
   if (remedy == CS_REMEDY_CLEAR || remedy == CS_REMEDY_CLEAR_NODE)
     cs_dictionary_add (&fields, "all-nodes", g_variant_new_boolean (remedy == CS_REMEDY_CLEAR));
-  cs_dictionary_add (&fields, "description", g_variant_new_string (_(remedies[remedy].description)));
+  cs_dictionary_add (&fields, "description", g_variant_new_string (_ (remedies[remedy].description)));
   cs_dictionary_add (&fields, "command",
                      g_variant_new_printf (remedies[remedy].command, CS_WORD (name), CS_WORD (value)));
   g_ptr_array_add (self->remedies, g_variant_ref_sink (g_variant_builder_end (&fields)));
@@ -350,7 +350,7 @@ cs_problem_offer_control (CsProblem *self, const char *verb, gboolean needs_inpu
                                               CS_WORD (verb), input, CS_WORD (self->node));
   GVariant *remedy = g_variant_new_parsed (
     "{'action': <'control'>, 'object': <%o>, 'node': <%s>, 'description': <%s>, 'command': <%s>, 'control': <%s>}",
-    self->path, self->node, CS_FORMAT (_("Run the control “%s”"), verb), command, verb);
+    self->path, self->node, CS_FORMAT (_ ("Run the control “%s”"), verb), command, verb);
 
   g_ptr_array_add (self->remedies, g_variant_ref_sink (remedy));
 }
@@ -377,7 +377,7 @@ cs_problem_to_text (const CsProblem *self)
 GVariant *
 cs_problem_to_variant (const CsProblem *self)
 {
-  g_auto(GVariantBuilder) fields = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
+  g_auto (GVariantBuilder) fields = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
   const char *reason, *author;
   guint64 until_us;
 

@@ -40,15 +40,15 @@ release (CsEngine *self, CsGroup *part, const char *why, gboolean has_failed)
 gboolean
 cs_clone_release_switch_over (CsEngine *self, CsGroup *primary, const char *why)
 {
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
-  g_auto(CsPlace) place = { NULL };
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
+  g_auto (CsPlace) place = { NULL };
   g_autofree char *message = NULL;
   CsTransaction *change;
 
   if (!cs_placement_choose (placement, primary, CS_PLACE_BEST, cs_group_get_owner (primary), &place))
     return FALSE;
-  message = g_strdup_printf (_("Group “%s” is switching over to node “%s”: %s"), cs_group_get_name (primary),
-                                cs_node_get_name (place.node), why);
+  message = g_strdup_printf (_ ("Group “%s” is switching over to node “%s”: %s"), cs_group_get_name (primary),
+                             cs_node_get_name (place.node), why);
   change = cs_engine_new_change (self, NULL);
   cs_ownership_require_node (self, change, place.node);
   cs_ownership_send (self, change, primary, place.node, why);
@@ -137,7 +137,7 @@ look_at_score (CsEngine *self, CsGroup *primary)
   else if (why == NULL && cs_clone_get_score (self->model, primary->clone, here, &score))
     run->scored_token = cs_ownership_get_token (self, primary);
   else if (why == NULL && run->scored_token == cs_ownership_get_token (self, primary))
-    cs_clone_release_switch_over (self, primary, _("its promotion score was removed"));
+    cs_clone_release_switch_over (self, primary, _ ("its promotion score was removed"));
 }
 
 /* Returns the role that the probes after maintenance found here: unknown while they run, and none if it is not in
@@ -165,19 +165,19 @@ look_at_primary (CsEngine *self, CsGroup *primary)
   CsGroup *instance = cs_clone_get_instance (primary->clone, cs_group_get_owner (primary));
 
   if (cs_clone_placement_has_failed (self, primary))
-    release (self, primary, _("the promotion failed"), TRUE);
+    release (self, primary, _ ("the promotion failed"), TRUE);
   else if (is_in_maintenance (primary) || is_restarting_in_place (self, instance)
            || get_probed_role (self, primary) == CS_ROLE_UNKNOWN)
     return;
   else if (get_probed_role (self, primary) == CS_ROLE_REPLICA)
-    release (self, primary, _("its instance is a replica after maintenance"), FALSE);
+    release (self, primary, _ ("its instance is a replica after maintenance"), FALSE);
   else if (cs_ownership_is_moving (instance)
-           && cs_clone_release_switch_over (self, primary, _("its instance is being removed")))
+           && cs_clone_release_switch_over (self, primary, _ ("its instance is being removed")))
     return;
   else if (cs_placement_rules_evict (self->model, primary)) /* cs_rule_moves_look() has found no other node */
-    release (self, primary, _("a placement rule excludes its node"), FALSE);
+    release (self, primary, _ ("a placement rule excludes its node"), FALSE);
   else if (!is_supported (self, primary))
-    release (self, primary, _("its instance is not online"), FALSE);
+    release (self, primary, _ ("its instance is not online"), FALSE);
   else
     look_at_score (self, primary);
 }
@@ -193,7 +193,7 @@ static void
 look_at_instance (CsEngine *self, CsGroup *instance)
 {
   CsNode *here = cs_model_get_node (self->model, instance->node);
-  g_autoptr(CsPlacement) placement = NULL;
+  g_autoptr (CsPlacement) placement = NULL;
   g_autofree char *why = NULL;
 
   if (cs_activity_of_group (instance) == CS_ACTIVITY_MONITORED && is_possible_owner (instance, here))

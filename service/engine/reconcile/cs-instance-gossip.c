@@ -227,7 +227,7 @@ take_status (CsEngine *self, const char *node, GVariant *value, const char *cons
 void
 cs_instance_gossip_hear (CsEngine *self, const char *node, GVariant *message)
 {
-  g_autoptr(GVariant) statuses = NULL;
+  g_autoptr (GVariant) statuses = NULL;
   g_autofree const char **old = NULL;
   CsInstanceStatus news = { 0 };
 
@@ -240,7 +240,7 @@ cs_instance_gossip_hear (CsEngine *self, const char *node, GVariant *message)
   statuses = g_variant_lookup_value (message, "instances", G_VARIANT_TYPE ("a" STATUS_TYPE));
   for (gsize i = 0; statuses != NULL && i < g_variant_n_children (statuses); i++)
     {
-      g_autoptr(GVariant) value = g_variant_get_child_value (statuses, i);
+      g_autoptr (GVariant) value = g_variant_get_child_value (statuses, i);
 
       take_status (self, node, value, old, news);
     }

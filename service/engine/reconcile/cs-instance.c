@@ -132,7 +132,7 @@ switches_over_first (CsEngine *self, CsResource *resource)
     return FALSE;
   run->has_switched = TRUE;
   cs_clone_get_score (self->model, resource->group->clone, resource->group->node, &run->primary_score);
-  run->keeps_role = !cs_clone_release_switch_over (self, primary, _("its instance is being restarted"));
+  run->keeps_role = !cs_clone_release_switch_over (self, primary, _ ("its instance is being restarted"));
   return !run->keeps_role;
 }
 

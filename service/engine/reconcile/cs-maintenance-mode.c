@@ -31,7 +31,7 @@ update_group (CsEngine *self, CsGroup *group, gboolean is_round)
 static void
 update_cluster (CsEngine *self, gboolean is_round)
 {
-  g_autoptr(GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
 
   for (guint i = 0; i < groups->len; i++)
     update_group (self, groups->pdata[i], is_round);

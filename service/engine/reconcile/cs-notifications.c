@@ -30,7 +30,7 @@
 guint64
 cs_notifications_give_order (CsEngine *self, CsResource *resource, CsOrderKind kind, GVariant *notice)
 {
-  g_autoptr(GVariant) lists = NULL;
+  g_autoptr (GVariant) lists = NULL;
   GVariantBuilder config;
 
   g_variant_builder_init (&config, G_VARIANT_TYPE_VARDICT);
@@ -127,7 +127,7 @@ publish (CsEngine *self, CsResource *resource, const char *phase, const char *ac
 static gboolean
 is_announced (GVariant *notice, const char *action, GVariant *lists)
 {
-  g_autoptr(GVariant) announced = NULL;
+  g_autoptr (GVariant) announced = NULL;
   const char *phase, *what;
 
   if (notice == NULL)
@@ -178,7 +178,7 @@ cs_notifications_begin (CsEngine *self, CsResource *resource, const char *action
 
   if (is_enabled (resource))
     {
-      g_autoptr(GVariant) lists = NULL;
+      g_autoptr (GVariant) lists = NULL;
 
       if (!cs_notifications_are_done (self, resource))
         return FALSE;
@@ -238,7 +238,7 @@ deliver (CsEngine *self, CsResource *resource, const char *node, GVariant *notic
 static void
 tell_afterward (CsEngine *self, CsResource *resource, const char *action, const char *node)
 {
-  g_autoptr(GVariant) notice = NULL;
+  g_autoptr (GVariant) notice = NULL;
 
   if (!listens (self, resource))
     return;
@@ -344,5 +344,5 @@ cs_notifications_answered (CsEngine *self, CsResource *resource, const CsReport 
   if (!report->succeeded && cs_local_state_is_up (resource))
     cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "notify-failed", resource->path,
                                           cs_resource_get_name (resource), NULL, NULL,
-                                          report->message != NULL ? report->message : _("a notification failed")));
+                                          report->message != NULL ? report->message : _ ("a notification failed")));
 }

@@ -133,8 +133,8 @@ record_loss (CsEngine *self, CsGroup *group)
 
       if (name == NULL || !cs_link_is_binding (link) || cs_phase_is_satisfied (self, group, link))
         continue;
-      message = g_strdup_printf (_("Group “%s” is stopping because it depends on group “%s”"),
-                                    cs_group_get_name (group), name);
+      message = g_strdup_printf (_ ("Group “%s” is stopping because it depends on group “%s”"),
+                                 cs_group_get_name (group), name);
       cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "dependent-stopping", group->path,
                                             cs_group_get_name (group), "DependsOn",
                                             g_variant_new_parsed ("{'provider': <%s>}", name), message));
@@ -213,7 +213,7 @@ look_as_provider (CsEngine *self, CsGroup *group, const CsPhase *phase)
 static gboolean
 is_asked (CsEngine *self, CsGroup *group, const CsPhase *phase)
 {
-  g_autoptr(GPtrArray) dependents = cs_group_links_list_dependents (self->model, group);
+  g_autoptr (GPtrArray) dependents = cs_group_links_list_dependents (self->model, group);
 
   for (guint i = 0; i < dependents->len; i++)
     {
@@ -360,7 +360,7 @@ mark_each (CsEngine *self, GPtrArray *groups)
 static gboolean
 is_awaited_for_failback (CsEngine *self, CsGroup *instance)
 {
-  g_autoptr(GPtrArray) dependents = cs_group_links_list_dependents (self->model, instance);
+  g_autoptr (GPtrArray) dependents = cs_group_links_list_dependents (self->model, instance);
 
   for (guint i = 0; i < dependents->len; i++)
     if (cs_ownership_is_mine (self, dependents->pdata[i])

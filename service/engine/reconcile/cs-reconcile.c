@@ -22,7 +22,7 @@ static void
 look_at_stopped (CsEngine *self, CsResource *resource)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
-  g_autoptr(CsWhy) why_not = NULL;
+  g_autoptr (CsWhy) why_not = NULL;
 
   cs_run_set_asked (resource, CS_ASK_RESTART, FALSE);
   if (cs_decide_is_left_to_end (self, resource) && self->is_settled && cs_decide_may_stop (self, resource))
@@ -96,7 +96,7 @@ look_at (CsEngine *self, CsResource *resource)
 void
 cs_reconcile_group (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(GPtrArray) these = cs_engine_take_touched (group);
+  g_autoptr (GPtrArray) these = cs_engine_take_touched (group);
 
   cs_decide_begin_pass (self);
   for (guint i = 0; i < these->len; i++)

@@ -79,9 +79,8 @@ note_failed_promotion (CsEngine *self, CsResource *resource, const char *why)
 {
   CsResource *role = find_engaged (resource);
 
-  record (self, resource, CS_EVENT_ERROR, "promote-failed",
-          _("The promotion of “%s” on node “%s” failed: %s"), cs_resource_get_name (resource),
-             cs_probe_get_local_name (self), why);
+  record (self, resource, CS_EVENT_ERROR, "promote-failed", _ ("The promotion of “%s” on node “%s” failed: %s"),
+          cs_resource_get_name (resource), cs_probe_get_local_name (self), why);
   if (role == NULL || !cs_ownership_is_mine (self, role->group))
     return;
   cs_engine_group_run (role->group)->failed_token = cs_ownership_get_token (self, role->group);
@@ -94,7 +93,7 @@ take_answer (CsEngine *self, CsResource *resource, const CsReport *report)
 {
   CsInstanceRun *run = cs_instances_get_run (self, resource);
   const char *name = cs_resource_get_name (resource), *node = cs_probe_get_local_name (self);
-  const char *why = report->message != NULL ? report->message : _("no reason was given");
+  const char *why = report->message != NULL ? report->message : _ ("no reason was given");
   gboolean is_promotion = run->order_kind == CS_ORDER_PROMOTE;
 
   run->order = 0;
@@ -103,11 +102,11 @@ take_answer (CsEngine *self, CsResource *resource, const CsReport *report)
     note_failed_promotion (self, resource, why);
   else if (!report->succeeded)
     record (self, resource, CS_EVENT_ERROR, "demote-failed",
-            _("The demotion of “%s” on node “%s” failed, so it is terminated: %s"), name, node, why);
+            _ ("The demotion of “%s” on node “%s” failed, so it is terminated: %s"), name, node, why);
   else if (is_promotion)
-    record (self, resource, CS_EVENT_NOTICE, "promoted", _("“%s” was promoted to primary on node “%s”"), name, node);
+    record (self, resource, CS_EVENT_NOTICE, "promoted", _ ("“%s” was promoted to primary on node “%s”"), name, node);
   else
-    record (self, resource, CS_EVENT_NOTICE, "demoted", _("“%s” was demoted to replica on node “%s”"), name, node);
+    record (self, resource, CS_EVENT_NOTICE, "demoted", _ ("“%s” was demoted to replica on node “%s”"), name, node);
   if (report->succeeded)
     run->role = is_promotion ? CS_ROLE_PRIMARY : CS_ROLE_REPLICA;
   else if (is_promotion && report->role == CS_ROLE_REPLICA)
@@ -128,7 +127,7 @@ take_role_by_hand (CsEngine *self, CsResource *resource, CsRole role)
     return;
   for (guint i = 0; i < parts->len; i++)
     cs_probe_get_entry (self, parts->pdata[i])->needed_revision = cs_model_get_revision (self->model) + 1;
-  cs_probe_record (self, resource, CS_EVENT_INFO, CS_PROBE_REQUESTED, _("Probe requested"));
+  cs_probe_record (self, resource, CS_EVENT_INFO, CS_PROBE_REQUESTED, _ ("Probe requested"));
 }
 
 /* Notes what a report says about roles. Call this before cs_monitoring_report(). */
@@ -288,7 +287,7 @@ may_get_role (CsEngine *self, CsResource *resource)
 {
   CsGroup *clone = resource->group->clone, *vacant = cs_clone_get_primary (clone, "");
   CsNode *here = cs_model_get_node (self->model, resource->group->node);
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
   g_autofree char *why_not = NULL;
 
   /* Without a lease, the database may be outdated. */
@@ -327,8 +326,8 @@ demote_unexpected (CsEngine *self, CsResource *resource)
     return;
   record (
     self, resource, CS_EVENT_CRITICAL, "unexpected-role",
-    _("“%s” runs as a primary on node “%s”, which does not have that role, and is being demoted. Check its data"),
-       cs_resource_get_name (resource), cs_probe_get_local_name (self));
+    _ ("“%s” runs as a primary on node “%s”, which does not have that role, and is being demoted. Check its data"),
+    cs_resource_get_name (resource), cs_probe_get_local_name (self));
   cs_notifications_skip (self, resource, "demote");
   give_order (self, resource, CS_ORDER_DEMOTE);
 }

@@ -72,7 +72,7 @@ is_holder_filtered (CsEngine *self, CsGroup *group)
 CsSupport
 cs_stand_in_support_judge (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(GPtrArray) instances = list_instances (self, group);
+  g_autoptr (GPtrArray) instances = list_instances (self, group);
   CsSupport worst = is_holder_filtered (self, group) ? CS_SUPPORT_SICK : CS_SUPPORT_HEALTHY;
 
   for (guint i = 0; i < instances->len; i++)
@@ -92,7 +92,7 @@ cs_stand_in_support_judge (CsEngine *self, CsGroup *group)
 gboolean
 cs_stand_in_support_is_recorded (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(GPtrArray) instances = list_instances (self, group);
+  g_autoptr (GPtrArray) instances = list_instances (self, group);
 
   for (guint i = 0; i < instances->len; i++)
     if (((CsGroup *) instances->pdata[i])->stand_in != NULL

@@ -94,7 +94,7 @@ is_allowed (CsEngine *self, CsGroup *group)
 {
   CsNode *here = cs_presence_get_local_node (self);
   g_autofree char *rule = cs_placement_rules_why_not (self->model, group, here);
-  g_autoptr(CsWhy) data = cs_local_data_why_waiting (self, group, here);
+  g_autoptr (CsWhy) data = cs_local_data_why_waiting (self, group, here);
   const CsProperties *node = &here->properties, *own = &group->properties;
 
   if (rule != NULL || data != NULL || self->shutdown->is_begun || cs_group_is_held (group)
@@ -122,16 +122,16 @@ describe_holder (CsGroup *group)
   const CsHolderRun *holder = &cs_engine_group_run (group)->holder;
 
   if (holder->answer >= CS_HOLDER_OTHER)
-    return _("another machine answers for its addresses");
+    return _ ("another machine answers for its addresses");
   if (holder->answer == CS_HOLDER_UNKNOWN)
-    return _("this node has no quorum, and cannot check whether another machine has its addresses");
-  return _("checking whether another machine has its addresses");
+    return _ ("this node has no quorum, and cannot check whether another machine has its addresses");
+  return _ ("checking whether another machine has its addresses");
 }
 
 static const char *
 describe_instances (void)
 {
-  return _("this node has no quorum, and no healthy instance for the addresses");
+  return _ ("this node has no quorum, and no healthy instance for the addresses");
 }
 
 /* Returns why this node does not start @group without quorum now, or NULL if it does. */
@@ -147,11 +147,11 @@ why_not_start (CsEngine *self, CsGroup *group)
     return describe_holder (group);
   if ((self->presence->membership->has_quorum && self->presence->minority_us == 0)
       || (self->lease->from_us == 0 && self->now.steady_us < self->settled_us + JOIN_US))
-    return _("this node has not rejoined the cluster since its service started");
+    return _ ("this node has not rejoined the cluster since its service started");
   if (released_us == 0 && cs_properties_get_boolean (&cs_presence_get_local_node (self)->properties, CS_NODE_PAUSED))
-    return _("this node is paused, and can be resumed only when it has quorum again");
+    return _ ("this node is paused, and can be resumed only when it has quorum again");
   if (released_us == 0 && !(cs_harmless_needs_no_quorum (self->model, group) && is_allowed (self, group)))
-    return _("this node has no quorum, and the configuration does not let it take over");
+    return _ ("this node has no quorum, and the configuration does not let it take over");
   if (group->clone != NULL)
     return NULL;
   if (cs_stand_in_support_judge (self, group) > tolerated)
@@ -159,7 +159,7 @@ why_not_start (CsEngine *self, CsGroup *group)
   if (!is_free (self, group))
     return describe_holder (group);
   return run->holder.has_gateway || released_us != 0 ? NULL
-                                                     : _("this node has no quorum, and no default gateway answers it");
+                                                     : _ ("this node has no quorum, and no default gateway answers it");
 }
 
 static void
@@ -179,8 +179,8 @@ look_at_withheld (CsEngine *self, CsGroup *group)
               self->now.wall_us, CS_EVENT_WARNING, "failover", group->path, cs_group_get_name (group),
               "FailoverWithoutQuorum", NULL,
               CS_FORMAT (
-                _("Node “%s” has no quorum, and takes over group “%s” because no machine answers for its addresses"),
-                   cs_probe_get_local_name (self), cs_group_get_name (group))));
+                _ ("Node “%s” has no quorum, and takes over group “%s” because no machine answers for its addresses"),
+                cs_probe_get_local_name (self), cs_group_get_name (group))));
   run->has_started |= run->released_us == 0;
   run->released_us = 0;
 }
@@ -246,8 +246,8 @@ claim (CsEngine *self, CsGroup *group)
   cs_transaction_add_event (
     change, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "group-moved", group->path, cs_group_get_name (group),
                           "FailoverWithoutQuorum", g_variant_new_parsed ("{'node': <%s>}", cs_node_get_name (here)),
-                          CS_FORMAT (_("Group “%s” stays on node “%s”, which took it over without quorum"),
-                                        cs_group_get_name (group), cs_node_get_name (here))));
+                          CS_FORMAT (_ ("Group “%s” stays on node “%s”, which took it over without quorum"),
+                                     cs_group_get_name (group), cs_node_get_name (here))));
   cs_engine_group_run (group)->stand_in.claimed_us = self->now.steady_us;
   cs_moves_commit (self, group, change);
 }

@@ -83,9 +83,9 @@ why_unsteady (CsEngine *self, CsResource *resource)
       if (*cs_group_get_owner (instance) == '\0')
         continue;
       if (status == NULL || status->phase != CS_INSTANCE_RUNNING)
-        return g_strdup_printf (_("the instance on node “%s” is not online"), node);
+        return g_strdup_printf (_ ("the instance on node “%s” is not online"), node);
       if (status->is_restarting || status->restarted < last_restart)
-        return g_strdup_printf (_("the instance on node “%s” is being restarted"), node);
+        return g_strdup_printf (_ ("the instance on node “%s” is being restarted"), node);
     }
   return NULL;
 }
@@ -124,33 +124,33 @@ why_primary_waits (CsEngine *self, CsResource *resource)
       if (*cs_group_get_owner (instance) == '\0' || cs_clone_get_primary (clone, instance->node) != NULL)
         continue;
       if (cs_upgrade_restart_is_planned (self, cs_resource_get_part (resource->definition, instance)))
-        return g_strdup_printf (_("the replica on node “%s” goes first"),
-                                   cs_model_get_name (self->model, CS_OBJECT_NODE, instance->node));
+        return g_strdup_printf (_ ("the replica on node “%s” goes first"),
+                                cs_model_get_name (self->model, CS_OBJECT_NODE, instance->node));
       has_successor |= cs_clone_get_score (self->model, clone, instance->node, &score) && score >= 0;
     }
-  return has_successor ? NULL : g_strdup (_("no replica can take over"));
+  return has_successor ? NULL : g_strdup (_ ("no replica can take over"));
 }
 
 static char *
 why_hands_off (CsEngine *self, CsResource *resource)
 {
-  g_autoptr(CsSequence) sequence = cs_sequence_read_active (cs_model_get_tree (self->model));
+  g_autoptr (CsSequence) sequence = cs_sequence_read_active (cs_model_get_tree (self->model));
   CsNode *node = get_node (self, resource);
 
   if (cs_resource_is_maintained (resource))
-    return g_strdup (_("maintenance mode is on"));
+    return g_strdup (_ ("maintenance mode is on"));
   if (cs_group_is_held (resource->group))
-    return g_strdup (_("the group is on hold"));
+    return g_strdup (_ ("the group is on hold"));
   if (sequence != NULL)
-    return g_strdup (_("an update or a drill is running"));
+    return g_strdup (_ ("an update or a drill is running"));
   if (!cs_level_is_reached (self->model, CS_LEVEL_5))
-    return g_strdup (_("a node runs an earlier release of the cluster software"));
+    return g_strdup (_ ("a node runs an earlier release of the cluster software"));
   if (find_pending (self, resource, CLUSTER_REVIEW_UPGRADED) == NULL)
-    return g_strdup (_("the package manager has not finished"));
+    return g_strdup (_ ("the package manager has not finished"));
   if (!g_str_equal (cs_node_get_state (node), "up"))
-    return g_strdup_printf (_("node “%s” is %s"), cs_node_get_name (node), cs_node_describe_state (node));
+    return g_strdup_printf (_ ("node “%s” is %s"), cs_node_get_name (node), cs_node_describe_state (node));
   if (cs_review_find (cs_reviews_get (self, resource, node), CLUSTER_REVIEW_OBSTACLE) != NULL)
-    return g_strdup (_("the next start on this node would fail"));
+    return g_strdup (_ ("the next start on this node would fail"));
   return NULL;
 }
 
@@ -174,7 +174,7 @@ cs_upgrade_restart_why_wait (CsEngine *self, CsResource *resource)
   if (why != NULL || !cs_resource_is_promotable (resource->definition))
     return why;
   if (!has_all_primaries (self, resource))
-    return g_strdup (_("no primary is running"));
+    return g_strdup (_ ("no primary is running"));
   return cs_clone_get_primary (resource->group->clone, resource->group->node) != NULL
            ? why_primary_waits (self, resource)
            : NULL;
@@ -186,8 +186,8 @@ request (CsEngine *self, CsResource *resource)
   CsTransaction *change = cs_engine_new_change (self, NULL);
   const char *name = cs_resource_get_name (resource), *node = cs_node_get_name (get_node (self, resource));
   g_autofree char *what = g_strconcat (CS_ASKED_RESTART_ON, resource->group->node, NULL);
-  g_autofree char *message = g_strdup_printf (_("Restarting “%s” on node “%s” after an upgrade: %s"), name, node,
-                                                 find_pending (self, resource, CLUSTER_REVIEW_UPGRADED));
+  g_autofree char *message = g_strdup_printf (_ ("Restarting “%s” on node “%s” after an upgrade: %s"), name, node,
+                                              find_pending (self, resource, CLUSTER_REVIEW_UPGRADED));
 
   cs_ownership_require_same (self, change, CS_OBJECT_RESOURCE, resource->definition->id, "Asked");
   cs_asked_add (self, change, CS_OBJECT_RESOURCE, resource->definition->id, what);
@@ -203,7 +203,7 @@ cs_upgrade_restart_look (CsEngine *self, CsResource *resource)
 {
   CsInstanceRun *run = cs_instances_get_run (self, resource);
   g_autofree char *why = NULL;
-  g_autoptr(CsWhy) why_not = NULL;
+  g_autoptr (CsWhy) why_not = NULL;
 
   if (run->restart_due != 0 || find_pending (self, resource, CLUSTER_REVIEW_UPGRADED) == NULL)
     {

@@ -51,7 +51,7 @@ cs_abandon_is_overdue (CsEngine *self, CsResource *resource)
 void
 cs_abandon_record (CsEngine *self, CsResource *resource)
 {
-  const char *message = _("does not stop. Its group is safe without fencing, and continues on another node");
+  const char *message = _ ("does not stop. Its group is safe without fencing, and continues on another node");
 
   cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "offline-failed", resource->path,
                                         cs_resource_get_name (resource), "SafeWithoutFencing", NULL, message));
@@ -115,8 +115,8 @@ look_at (CsEngine *self, CsResource *resource)
   if (run->is_abandoned && !was_abandoned)
     cs_abandon_record (self, resource);
   if (resource->group->part == CS_PART_NONE && must_fail_over (self, resource)
-      && !cs_failover_begin (self, resource, CS_EVIDENCE_STUCK, _("does not stop"), FALSE)
-                             && cs_recovery_is_at (resource, CS_RECOVERY_LEAVING))
+      && !cs_failover_begin (self, resource, CS_EVIDENCE_STUCK, _ ("does not stop"), FALSE)
+      && cs_recovery_is_at (resource, CS_RECOVERY_LEAVING))
     cs_recovery_end (self, resource);
 }
 

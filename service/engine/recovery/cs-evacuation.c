@@ -45,15 +45,15 @@ is_held_back (CsEngine *self, CsGroup *group, CsGroup *stuck)
 static gboolean
 send_away (CsEngine *self, CsPlacement *placement, CsGroup *group)
 {
-  const char *why = _("its node is about to be fenced");
+  const char *why = _ ("its node is about to be fenced");
   g_auto (CsPlace) place = { NULL };
   g_autofree char *message = NULL;
   CsTransaction *change;
 
   if (cs_drain_choose (placement, group, &place) != CS_DRAIN_LEAVES)
     return FALSE;
-  message = g_strdup_printf (_("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group),
-                                cs_node_get_name (place.node), why);
+  message = g_strdup_printf (_ ("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group),
+                             cs_node_get_name (place.node), why);
   change = cs_engine_new_change (self, NULL);
   cs_ownership_require_node (self, change, place.node);
   cs_ownership_send (self, change, group, place.node, why);

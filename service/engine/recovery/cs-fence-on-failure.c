@@ -42,7 +42,7 @@ is_intended (CsEngine *self)
 static gboolean
 is_intended_for_stop (CsEngine *self)
 {
-  g_autoptr(CsFencingIntent) intent = cs_fencing_find_intent (self, cs_model_get_local_node_id (self->model));
+  g_autoptr (CsFencingIntent) intent = cs_fencing_find_intent (self, cs_model_get_local_node_id (self->model));
 
   return intent != NULL && cs_fencing_intent_is_for_stop (intent);
 }
@@ -53,7 +53,7 @@ committed (CsEngine *self, const char *resource_id, const GError *error)
   CsResource *resource = cs_model_get_resource (self->model, resource_id);
 
   if (error == NULL && cs_stop_failure_get_means (self) == CS_STOP_FAILURE_RESET)
-    cs_last_resort_reboot (self, _("a resource with FenceOnFailure has failed"));
+    cs_last_resort_reboot (self, _ ("a resource with FenceOnFailure has failed"));
   else if (resource != NULL && cs_engine_resource_run (resource)->fence_step == CS_FENCE_STEP_ASKING)
     {
       cs_engine_resource_run (resource)->fence_step = error == NULL ? CS_FENCE_STEP_ASKED : CS_FENCE_STEP_DUE;
@@ -80,9 +80,8 @@ cs_fence_on_failure_look (CsEngine *self, CsResource *resource)
   else
     {
       run->fence_step = CS_FENCE_STEP_ASKING;
-      message =
-        g_strdup_printf (_("Node “%s” will be fenced because “%s” has failed on it (FenceOnFailure)"),
-                            cs_node_get_name (cs_presence_get_local_node (self)), cs_resource_get_name (resource));
+      message = g_strdup_printf (_ ("Node “%s” will be fenced because “%s” has failed on it (FenceOnFailure)"),
+                                 cs_node_get_name (cs_presence_get_local_node (self)), cs_resource_get_name (resource));
       cs_engine_commit_own (self, cs_stop_failure_new_request (self, resource->group, "FenceOnFailure", message),
                             committed, resource->id);
     }

@@ -50,8 +50,8 @@ find_checked (CsEngine *self, const char *key)
 static GVariant *
 hide_secrets (CsEngine *self, const char *key, GVariant *wire)
 {
-  g_autoptr(GVariant) owned = g_variant_ref_sink (wire);
-  g_autoptr(GPtrArray) secrets = NULL;
+  g_autoptr (GVariant) owned = g_variant_ref_sink (wire);
+  g_autoptr (GPtrArray) secrets = NULL;
   g_autofree char *shown = NULL;
   gsize last = g_variant_n_children (owned) - 1;
   GVariantBuilder fields;
@@ -65,7 +65,7 @@ hide_secrets (CsEngine *self, const char *key, GVariant *wire)
   g_variant_builder_init (&fields, g_variant_get_type (owned));
   for (gsize i = 0; i < last; i++)
     {
-      g_autoptr(GVariant) field = g_variant_get_child_value (owned, i);
+      g_autoptr (GVariant) field = g_variant_get_child_value (owned, i);
 
       g_variant_builder_add_value (&fields, field);
     }
@@ -113,7 +113,7 @@ take_sightings (CsEngine *self, const char *node, GVariant *sightings)
 {
   for (gsize i = 0; i < g_variant_n_children (sightings); i++)
     {
-      g_autoptr(GVariant) wire = NULL;
+      g_autoptr (GVariant) wire = NULL;
       const char *key;
 
       g_variant_get_child (sightings, i, "{&sm@" CS_SIGHTING_TYPE "}", &key, &wire);
@@ -126,7 +126,7 @@ void
 cs_reach_gossip_hear (CsEngine *self, const char *node, GVariant *message)
 {
   Position *last = g_hash_table_lookup (self->reach->positions, node), news = { 0 };
-  g_autoptr(GVariant) sightings = NULL;
+  g_autoptr (GVariant) sightings = NULL;
   gboolean is_complete = FALSE;
 
   if (!g_variant_is_of_type (message, G_VARIANT_TYPE_VARDICT)

@@ -131,7 +131,7 @@ judge_ports (Judge *self, const CsReachRequest *request)
 
       if (port->sight == CS_SIGHT_LOST || (port->sight == CS_SIGHT_NEVER && is_any_open))
         blame (self, port->subject, CS_REACH_PORT, is_any_open,
-               g_strdup_printf (_("the clients' port is closed (%s)"), port->message));
+               g_strdup_printf (_ ("the clients' port is closed (%s)"), port->message));
     }
 }
 
@@ -235,12 +235,12 @@ judge_request (Judge *self, const CsReachRequest *request)
         note_misses (self, request);
       return FALSE;
     }
-  why = g_strdup_printf (_("the request from node “%s” fails (%s)"), cs_node_get_name ((CsNode *) observer),
-                            sighting->message);
+  why = g_strdup_printf (_ ("the request from node “%s” fails (%s)"), cs_node_get_name ((CsNode *) observer),
+                         sighting->message);
   /* The server is well, and has stopped listening at that port. Someone has changed it, and a move would undo that. */
   if (has_passed && request->is_separate && sighting->level != 0 && self->entry->passed_token == self->verdict->token)
     {
-      char *hint = g_strdup_printf (_("%s; if the server has a new port, update OutsideCheck"), why);
+      char *hint = g_strdup_printf (_ ("%s; if the server has a new port, update OutsideCheck"), why);
 
       note_outage (self, (CsReachFault){ CS_REACH_PORT, hint, FALSE }, request);
     }
@@ -274,7 +274,7 @@ judge_interfaces (Judge *self, gboolean of_owner)
         self->next_us = MIN (self->next_us, failed_us);
       else
         blame (self, node->id, CS_REACH_INTERFACE, TRUE,
-               g_strdup_printf (_("network interface “%s” has failed"), cs_network_interface_get_name (interface)));
+               g_strdup_printf (_ ("network interface “%s” has failed"), cs_network_interface_get_name (interface)));
     }
 }
 
@@ -312,7 +312,7 @@ doubt_nodes (Judge *self)
         is_sound &= get_sighting (self, next, ((CsReachRequest *) self->address->requests->pdata[j])->port_key)->sight
                     != CS_SIGHT_MISSED;
       if (!is_sound)
-        blame (self, node->id, CS_REACH_DOUBT, FALSE, g_strdup (_("its network may have failed too")));
+        blame (self, node->id, CS_REACH_DOUBT, FALSE, g_strdup (_ ("its network may have failed too")));
     }
 }
 
@@ -355,7 +355,7 @@ cs_reach_judge (CsEngine *engine,
                 GPtrArray *passing)
 {
   CsGroup *group = cs_model_get_group (engine->model, entry->id);
-  g_autoptr(GHashTable) proven = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) proven = g_hash_table_new (g_str_hash, g_str_equal);
   Judge self = { engine, entry, group, cs_group_get_owner (group), nodes, verdict, passing, proven, G_MAXINT64 };
 
   verdict->token = cs_ownership_get_token (engine, group);
@@ -369,7 +369,7 @@ cs_reach_judge (CsEngine *engine,
     }
   for (guint i = 0; i < entry->addresses->len; i++)
     {
-      g_autoptr(GPtrArray) ring = cs_reach_list_ring (engine, entry->addresses->pdata[i], nodes);
+      g_autoptr (GPtrArray) ring = cs_reach_list_ring (engine, entry->addresses->pdata[i], nodes);
 
       self.address = entry->addresses->pdata[i];
       self.ring = ring;

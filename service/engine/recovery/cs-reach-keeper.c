@@ -126,7 +126,7 @@ update_record (CsEngine *self, const CsReachGroup *entry, CsGroup *group, GPtrAr
 {
   g_autofree char *key = cs_reach_dup_record_key (group);
   GVariant *before = cs_tree_lookup (cs_model_get_tree (self->model), key, NULL);
-  g_autoptr(GVariant) record = NULL;
+  g_autoptr (GVariant) record = NULL;
 
   if ((before == NULL && passing->len == 0) || (group->clone != NULL && group != group->clone->primaries->pdata[0]))
     return;
@@ -161,10 +161,10 @@ static gboolean
 leave (CsEngine *self, const CsReachGroup *entry, CsResource *address, CsEvidence evidence, GPtrArray *passing)
 {
   CsGroup *group = address->group;
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
   g_autofree char *why = NULL, *key = cs_reach_dup_record_key (group);
-  g_autoptr(GVariant) record = build_record (self, entry, group, passing, TRUE);
-  g_auto(CsPlace) place = { NULL };
+  g_autoptr (GVariant) record = build_record (self, entry, group, passing, TRUE);
+  g_auto (CsPlace) place = { NULL };
   CsRecoveryCase facts = { .evidence = evidence, .is_running = TRUE, .has_moved = cs_reach_has_moved (self, group) };
   CsTransaction *change;
 
@@ -172,9 +172,9 @@ leave (CsEngine *self, const CsReachGroup *entry, CsResource *address, CsEvidenc
     !cs_group_is_held (group) && !cs_live_moves_are_paused (self, group) && choose (placement, group, &place);
   if (cs_recovery_choose (address, &facts) != CS_RECOVERY_LEAVING)
     return FALSE;
-  why = g_strdup_printf (_("clients cannot reach it on node “%s”: %s"),
-                            cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (group)),
-                            entry->verdict.outage.why);
+  why = g_strdup_printf (_ ("clients cannot reach it on node “%s”: %s"),
+                         cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (group)),
+                         entry->verdict.outage.why);
   place.rule = CS_REACH_RULE;
   change = cs_failover_prepare (self, address, evidence, &place, why);
   if (evidence == CS_EVIDENCE_UNREACHABLE)
@@ -218,7 +218,7 @@ static gint64
 look_at_group (CsEngine *self, CsReachGroup *entry, const GPtrArray *nodes, CsTransaction *records)
 {
   CsGroup *group = cs_model_get_group (self->model, entry->id);
-  g_autoptr(GPtrArray) passing = g_ptr_array_new ();
+  g_autoptr (GPtrArray) passing = g_ptr_array_new ();
   CsReachVerdict verdict = { 0 };
   gint64 next_us = cs_reach_judge (self, entry, nodes, &verdict, passing), leave_us;
 
@@ -262,8 +262,8 @@ static void
 run_pass (CsEngine *self, gboolean is_reconfigured)
 {
   CsReach *reach = self->reach;
-  g_autoptr(GPtrArray) nodes = list_present_nodes (self);
-  g_autoptr(CsTransaction) records = cs_engine_new_change (self, NULL);
+  g_autoptr (GPtrArray) nodes = list_present_nodes (self);
+  g_autoptr (CsTransaction) records = cs_engine_new_change (self, NULL);
   gint64 next_us;
 
   if (is_reconfigured && cs_reach_targets_collect (self))

@@ -193,7 +193,7 @@ want_address (Pass *pass, const CsReachAddress *address, const GPtrArray *nodes)
 {
   CsEngine *engine = pass->engine;
   CsGroup *group = cs_model_get_group (engine->model, pass->entry->id);
-  g_autoptr(GPtrArray) ring = cs_reach_list_ring (engine, address, nodes);
+  g_autoptr (GPtrArray) ring = cs_reach_list_ring (engine, address, nodes);
   const CsNode *peer = cs_reach_get_neighbor (ring, pass->here->id, -1);
   Due due = { want (engine, address->path_key, WATCH_PATH, 0, NULL), address, NULL,
               peer != NULL ? cs_reach_get_sighting (engine, peer->id, address->path_key)->subject : "" };
@@ -284,7 +284,7 @@ gint64
 cs_observer_look (CsEngine *engine, const GPtrArray *nodes)
 {
   CsObserver *self = engine->observer;
-  g_autoptr(GArray) due = g_array_new (FALSE, FALSE, sizeof (Due));
+  g_autoptr (GArray) due = g_array_new (FALSE, FALSE, sizeof (Due));
   Pass pass = { engine, cs_presence_get_local_node (engine), NULL, due, G_MAXINT64 };
 
   self->pass++;
@@ -321,8 +321,8 @@ static char *
 describe_gateway (const Watch *watch, const char *gateway, guint level)
 {
   if (level == CS_GATEWAY_NO_ROUTE)
-    return g_strdup_printf (_("the route to the gateway %s is gone"), watch->subject);
-  return g_strdup_printf (_("the gateway %s does not answer"), gateway);
+    return g_strdup_printf (_ ("the route to the gateway %s is gone"), watch->subject);
+  return g_strdup_printf (_ ("the gateway %s does not answer"), gateway);
 }
 
 /* A gateway that has never answered a ping is not expected to. */
@@ -356,7 +356,7 @@ judge_path (CsEngine *engine, Watch *watch, GVariant *output)
       message = describe_gateway (watch, gateway, level);
     }
   else if (g_variant_lookup (output, "no-gateway", "b", NULL))
-    message = g_strdup (_("it has no default gateway"));
+    message = g_strdup (_ ("it has no default gateway"));
   return g_variant_new (CS_SIGHTING_TYPE, sight, level, hears_peer, G_GUINT64_CONSTANT (0), own,
                         message != NULL ? message : "");
 }

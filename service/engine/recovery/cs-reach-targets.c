@@ -58,7 +58,7 @@ dup_network (const GPtrArray *networks, GInetAddress *address)
   for (guint i = 0; i < networks->len; i++)
     {
       const CsNetwork *network = networks->pdata[i];
-      g_autoptr(GInetAddressMask) subnet = g_inet_address_mask_new_from_string (network->address, NULL);
+      g_autoptr (GInetAddressMask) subnet = g_inet_address_mask_new_from_string (network->address, NULL);
 
       if (subnet != NULL && g_inet_address_mask_matches (subnet, address))
         return g_strdup (network->id);
@@ -70,7 +70,7 @@ dup_network (const GPtrArray *networks, GInetAddress *address)
 static void
 add_address (CsEngine *self, const GPtrArray *networks, CsResource *resource)
 {
-  g_autoptr(GInetAddress) parsed = g_inet_address_new_from_string (get_private (resource, "Address"));
+  g_autoptr (GInetAddress) parsed = g_inet_address_new_from_string (get_private (resource, "Address"));
   CsReachAddress *address;
 
   if (parsed == NULL || resource->group == NULL || cs_group_is_clone (resource->group)
@@ -127,7 +127,7 @@ add_requests (CsEngine *self, CsReachGroup *entry, const CsGroup *from, gboolean
   for (guint i = 0; i < from->resources->len; i++)
     {
       CsResource *served = from->resources->pdata[i];
-      g_autoptr(GPtrArray) related = NULL;
+      g_autoptr (GPtrArray) related = NULL;
       gboolean is_placed = FALSE;
 
       if (*get_check (served) == '\0'
@@ -179,8 +179,8 @@ compare_ids (gconstpointer first, gconstpointer second)
 static void
 add_addresses (CsEngine *self)
 {
-  g_autoptr(GPtrArray) types = cs_model_list (self->model, CS_OBJECT_RESOURCE_TYPE);
-  g_autoptr(GPtrArray) networks = cs_model_list (self->model, CS_OBJECT_NETWORK);
+  g_autoptr (GPtrArray) types = cs_model_list (self->model, CS_OBJECT_RESOURCE_TYPE);
+  g_autoptr (GPtrArray) networks = cs_model_list (self->model, CS_OBJECT_NETWORK);
 
   for (guint i = 0; i < types->len; i++)
     {

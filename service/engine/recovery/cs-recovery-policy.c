@@ -52,8 +52,8 @@ static const struct
   [CS_EVIDENCE_STUCK]         = { KILL,   NEVER, LIMIT, N_("does not stop") },
   [CS_EVIDENCE_UNREACHABLE]   = { STOP,   NEVER, ONCE,  N_("the requests of other nodes fail") },
   [CS_EVIDENCE_DISCONNECTED]  = { STOP,   NEVER, LIMIT, N_("its node has lost the clients' network") },
-                                  /* clang-format on */
-                                  };
+  /* clang-format on */
+};
 
 static Tries
 get_restarts (CsResource *resource, const CsRecoveryCase *facts)
@@ -129,7 +129,7 @@ cs_recovery_has_action (CsResource *resource, const char *action)
 const char *
 cs_recovery_describe_evidence (CsEvidence evidence)
 {
-  return _(rules[evidence].text);
+  return _ (rules[evidence].text);
 }
 
 /* @step is not %CS_RECOVERY_IDLE. */
@@ -137,15 +137,14 @@ const char *
 cs_recovery_describe_step (CsRecoveryStep step)
 {
   static const char *const names[CS_N_RECOVERY_STEPS] = {
-    [CS_RECOVERY_REPORTING] =
-      N_("only reporting"), [CS_RECOVERY_STOPPING_TO_RESTART] = N_("stopping for a restart"),
-                               [CS_RECOVERY_STOPPING_TO_LEAVE] = N_("stopping for a failover"),
-                                 [CS_RECOVERY_RESTARTING] =
-                                   N_("restarting"), [CS_RECOVERY_LEAVING] =
-                                                        N_("failing over"), [CS_RECOVERY_WAITING] =
-                                                                               N_("given up"), [CS_RECOVERY_KEPT] =
-                                                                                                  N_("kept running"),
-                                                                               };
+    [CS_RECOVERY_REPORTING] = N_ ("only reporting"),
+    [CS_RECOVERY_STOPPING_TO_RESTART] = N_ ("stopping for a restart"),
+    [CS_RECOVERY_STOPPING_TO_LEAVE] = N_ ("stopping for a failover"),
+    [CS_RECOVERY_RESTARTING] = N_ ("restarting"),
+    [CS_RECOVERY_LEAVING] = N_ ("failing over"),
+    [CS_RECOVERY_WAITING] = N_ ("given up"),
+    [CS_RECOVERY_KEPT] = N_ ("kept running"),
+  };
 
-  return _(names[step]);
+  return _ (names[step]);
 }

@@ -62,14 +62,14 @@ cs_retry_describe (CsEngine *self, CsResource *resource)
   g_autofree char *cause = g_strjoin ("; ", run->recovery.cause, why_not, NULL);
 
   if (run->recovery.due_us == 0)
-    return cs_why_new (cause, CS_FORMAT (_("fix the cause, then run: cluster resource online %s"),
-                                            CS_WORD (cs_resource_get_name (resource))));
+    return cs_why_new (cause, CS_FORMAT (_ ("fix the cause, then run: cluster resource online %s"),
+                                         CS_WORD (cs_resource_get_name (resource))));
   if (cs_group_is_held (resource->group))
     return cs_why_new (
-      cause, CS_FORMAT (_("to retry, run: cluster group release %s"), CS_WORD (cs_group_get_name (resource->group))));
+      cause, CS_FORMAT (_ ("to retry, run: cluster group release %s"), CS_WORD (cs_group_get_name (resource->group))));
   return cs_why_printf ("%s; %s", cause,
-                        CS_FORMAT (_("retrying automatically (current back-off: %s)"),
-                                      CS_DURATION ((run->retry.wait_ms + 999) / 1000 * 1000)));
+                        CS_FORMAT (_ ("retrying automatically (current back-off: %s)"),
+                                   CS_DURATION ((run->retry.wait_ms + 999) / 1000 * 1000)));
 }
 
 /* Returns the agreed time from which failures bar a node in the next round. A fault that is the same on every node must
@@ -114,7 +114,7 @@ cs_retry_now (CsEngine *self, CsResource *resource)
   cs_recovery_end (self, resource);
   if (!cs_group_is_held (group))
     cs_engine_record (self, cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, CS_RETRY_EVENT, resource->path,
-                                          cs_resource_get_name (resource), NULL, NULL, _("is being retried")));
+                                          cs_resource_get_name (resource), NULL, NULL, _ ("is being retried")));
   if (!fails_over || !cs_failover_begin (self, resource, evidence, cause, TRUE))
     cs_engine_set_reason (self, resource, NULL);
   cs_retry_begin_round (self, group, choose_round (self, resource));
@@ -127,8 +127,8 @@ cs_retry_now (CsEngine *self, CsResource *resource)
 gboolean
 cs_retry_update_candidates (CsEngine *self, CsGroup *group, char ***candidates, gboolean *gains_owner)
 {
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
-  g_auto(GStrv) before = *candidates;
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
+  g_auto (GStrv) before = *candidates;
   gboolean gains = FALSE;
 
   *candidates = g_new0 (char *, placement->nodes->len + 1);
@@ -161,7 +161,7 @@ cs_retry_look (CsEngine *self, CsGroup *group)
   for (guint i = 0; i < group->resources->len; i++)
     {
       CsResource *resource = group->resources->pdata[i];
-      g_autoptr(CsWhy) reason = NULL;
+      g_autoptr (CsWhy) reason = NULL;
 
       if (!is_given_up_here (resource))
         continue;
@@ -220,7 +220,7 @@ cs_retry_note_remote_round (CsGroup *group, gint64 round_us)
 void
 cs_retry_note_remote_change (CsEngine *self)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   for (guint i = 0; i < resources->len; i++)
     cs_retry_bring_forward (self, resources->pdata[i], FALSE);
@@ -243,7 +243,7 @@ is_any_pending (GPtrArray *resources)
 void
 cs_retry_note_machine_change (CsEngine *self, gboolean may_be_own)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   if (may_be_own && is_any_pending (resources))
     return;

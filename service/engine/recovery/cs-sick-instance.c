@@ -106,7 +106,7 @@ get_patience (CsResource *resource, const Peers *peers)
 static gboolean
 has_dependent_here (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(GPtrArray) dependents = cs_group_links_list_dependents (self->model, group);
+  g_autoptr (GPtrArray) dependents = cs_group_links_list_dependents (self->model, group);
 
   for (guint i = 0; i < dependents->len; i++)
     if (cs_ownership_is_mine (self, dependents->pdata[i]))

@@ -101,8 +101,8 @@ record (CsEngine *self, CsResource *resource, const char *severity, const char *
 static char *
 describe (const CsResource *resource)
 {
-  return g_strdup_printf (_("failed its health check: %s"),
-                             resource->check.message != NULL ? resource->check.message : _("no reason was given"));
+  return g_strdup_printf (_ ("failed its health check: %s"),
+                          resource->check.message != NULL ? resource->check.message : _ ("no reason was given"));
 }
 
 /* A clean stop is ordered when the group is reconciled, after the dependents have stopped. */
@@ -128,7 +128,7 @@ stop (CsEngine *self, CsResource *resource, CsRecoveryStep step, CsEvidence evid
 static guint
 count_standbys (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
   guint count = 0;
 
   for (guint i = 0; i < placement->nodes->len; i++)
@@ -169,7 +169,7 @@ keep (CsEngine *self, CsResource *resource, CsEvidence evidence)
   run->n_standbys = count_standbys (self, resource->group);
   cs_recovery_await (self, resource, self->now.steady_us + LOOK_US);
   record (self, resource, CS_EVENT_ERROR, "kept-running",
-          CS_FORMAT (_("%s; it keeps running, because no restart or failover is left to try"), cause));
+          CS_FORMAT (_ ("%s; it keeps running, because no restart or failover is left to try"), cause));
 }
 
 /* Whether the group has failed over so often that its check must be flapping. */
@@ -202,7 +202,7 @@ is_retry_due (CsEngine *self, CsResource *resource)
 static gboolean
 has_waiting_provider (CsResource *resource)
 {
-  g_autoptr(GPtrArray) affected = g_ptr_array_new ();
+  g_autoptr (GPtrArray) affected = g_ptr_array_new ();
   const GPtrArray *all = resource->group->resources;
 
   for (guint i = 0; i < all->len; i++)
@@ -305,7 +305,7 @@ end_if_over (CsEngine *self, CsResource *resource)
     return;
   /* Only a fault that a restart has cured counts as a crash. */
   if (is_well && recovery->step == CS_RECOVERY_RESTARTING && cs_evidence_is_from_check (recovery->evidence))
-    cs_failed_starts_note_crash (self, resource, _("failed its health check until it was restarted"));
+    cs_failed_starts_note_crash (self, resource, _ ("failed its health check until it was restarted"));
   if (is_well && recovery->step == CS_RECOVERY_KEPT)
     cs_retry_reset (self, resource);
   if (is_well || (is_down && (cs_recovery_lets_run (resource) || cs_recovery_is_stopping (resource)))
@@ -357,7 +357,7 @@ cs_sickness_look (CsEngine *self, CsGroup *group)
 {
   const CsGroupRun *run = cs_engine_group_run (group);
   g_autoptr (GPtrArray) resources =
-               g_ptr_array_copy (run->is_dirty_whole ? group->resources : run->touched, NULL, NULL);
+    g_ptr_array_copy (run->is_dirty_whole ? group->resources : run->touched, NULL, NULL);
 
   for (guint i = 0; i < resources->len; i++)
     look_at (self, resources->pdata[i]);

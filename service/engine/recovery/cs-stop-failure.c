@@ -128,7 +128,7 @@ find_stopping_dependent (CsEngine *self, CsResource *resource, GHashTable *seen)
 static gboolean
 has_stopping_dependent (CsEngine *self, CsResource *resource)
 {
-  g_autoptr(GHashTable) seen = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
 
   cs_decide_begin_pass (self);
   return find_stopping_dependent (self, resource, seen);
@@ -166,7 +166,7 @@ cs_stop_failure_new_request (CsEngine *self, CsGroup *group, const char *rule, c
 {
   CsNode *here = cs_presence_get_local_node (self);
   CsGroup *leaving = group->part == CS_PART_INSTANCE ? cs_clone_get_primary (group->clone, here->id) : group;
-  g_autoptr(CsFencingIntent) earlier = cs_fencing_find_intent (self, here->id);
+  g_autoptr (CsFencingIntent) earlier = cs_fencing_find_intent (self, here->id);
   /* A request that may be withdrawn must not replace one that may not. */
   gboolean keeps_author = earlier != NULL && earlier->incarnation == here->incarnation && *earlier->author != '\0'
                           && !cs_fencing_intent_is_for_stop (earlier);
@@ -213,7 +213,7 @@ committed (CsEngine *self, const char *resource_id, const GError *error)
       cs_engine_try_again (self);
     }
   else if (cs_stop_failure_choose (self, resource) == CS_STOP_FAILURE_RESET)
-    cs_last_resort_reboot (self, _("a resource cannot be stopped, and OnStopFailure is “fence”"));
+    cs_last_resort_reboot (self, _ ("a resource cannot be stopped, and OnStopFailure is “fence”"));
 }
 
 /* Asks once for this node to be fenced, if @resource cannot be stopped and the policy says so. The other groups
@@ -242,8 +242,8 @@ cs_stop_failure_look (CsEngine *self, CsResource *resource)
       return;
     }
   run->is_fencing_asked = TRUE;
-  message = g_strdup_printf (_("Node “%s” cannot stop “%s” and will be fenced (OnStopFailure)"),
-                                cs_node_get_name (here), cs_resource_get_name (resource));
+  message = g_strdup_printf (_ ("Node “%s” cannot stop “%s” and will be fenced (OnStopFailure)"),
+                             cs_node_get_name (here), cs_resource_get_name (resource));
   cs_engine_commit_own (self, cs_stop_failure_new_request (self, resource->group, "OnStopFailure", message), committed,
                         resource->id);
 }

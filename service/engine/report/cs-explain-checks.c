@@ -22,38 +22,40 @@ explain (CsEngine *self, CsResource *resource, gboolean is_subject, CsExplanatio
   node = resource->group != NULL ? cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (resource->group))
                                  : NULL;
   if (recovery->step != CS_RECOVERY_IDLE && recovery->evidence != CS_EVIDENCE_NONE && node != NULL)
-    cs_explain_lead (explanation, _("Recovery of “%s” on node “%s”: %s. Evidence: %s."), name, node,
-                                     cs_recovery_describe_step (recovery->step),
-                                     cs_recovery_describe_evidence (recovery->evidence));
+    cs_explain_lead (explanation, _ ("Recovery of “%s” on node “%s”: %s. Evidence: %s."), name, node,
+                     cs_recovery_describe_step (recovery->step), cs_recovery_describe_evidence (recovery->evidence));
   if (check->new_check != NULL && *check->new_check != '\0')
-    cs_explain_lead (explanation, _("To update the check, run: cluster resource set %s HealthCheck=%s"),
-                                     CS_WORD (name), CS_WORD (check->new_check));
+    cs_explain_lead (explanation, _ ("To update the check, run: cluster resource set %s HealthCheck=%s"),
+                     CS_WORD (name), CS_WORD (check->new_check));
   /* The state of a resource that is starting or has failed already gives the result. */
   if (resource->state == CS_RESOURCE_ONLINE && cs_validate_is_unchecked_guest (resource))
-    say (explanation, "%s. %s",
-         CS_FORMAT (_("A hang of the operating system in “%s” would go unnoticed"), name),
-                    CS_FORMAT (_("Install the QEMU guest agent in the guest, and run: cluster resource set %s AgentTimeoutMs=60s"),
-                      CS_WORD (name)));
+    say (
+      explanation, "%s. %s", CS_FORMAT (_ ("A hang of the operating system in “%s” would go unnoticed"), name),
+      CS_FORMAT (_ ("Install the QEMU guest agent in the guest, and run: cluster resource set %s AgentTimeoutMs=60s"),
+                 CS_WORD (name)));
   if (check->state == CS_HEALTH_NONE || resource->state != CS_RESOURCE_ONLINE)
     return;
   action = cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK_ACTION);
   if (check->state == CS_HEALTH_PASSING)
-    say (explanation, _("“%s” passes its health check on node “%s” (%s)."), name, node, check->message);
+    say (explanation, _ ("“%s” passes its health check on node “%s” (%s)."), name, node, check->message);
   else if (check->state == CS_HEALTH_WAITING)
-    say (explanation, _("The health check of “%s” on node “%s” has no result yet."), name, node);
+    say (explanation, _ ("The health check of “%s” on node “%s” has no result yet."), name, node);
   else if (check->state == CS_HEALTH_PAUSED)
-    say (explanation, _("The health check of “%s” on node “%s” is paused."), name, node);
+    say (explanation, _ ("The health check of “%s” on node “%s” is paused."), name, node);
   else if (check->state == CS_HEALTH_UNKNOWN)
-    cs_explain_lead (explanation, _("The health check of “%s” cannot be run on node “%s” (%s)."), name, node,
-                                     check->message);
+    cs_explain_lead (explanation, _ ("The health check of “%s” cannot be run on node “%s” (%s)."), name, node,
+                     check->message);
   else
-    cs_explain_lead (explanation, check->state >= CS_HEALTH_FAILING
-                     ? _("“%s” fails its health check on node “%s” (%s).")
-                     : _("“%s” has missed its last health check on node “%s” (%s)."), name, node, check->message);
+    cs_explain_lead (explanation,
+                     check->state >= CS_HEALTH_FAILING ? _ ("“%s” fails its health check on node “%s” (%s).")
+                                                       : _ ("“%s” has missed its last health check on node “%s” (%s)."),
+                     name, node, check->message);
   if (!check->acts && check->state >= CS_HEALTH_MISSED)
-    cs_explain_say (explanation, g_str_equal (action, "report")
-                    ? _("The health check of “%s” only reports (HealthCheckAction).")
-                    : _("The health check of “%s” has never passed, so it starts no recovery."), name);
+    cs_explain_say (explanation,
+                    g_str_equal (action, "report")
+                      ? _ ("The health check of “%s” only reports (HealthCheckAction).")
+                      : _ ("The health check of “%s” has never passed, so it starts no recovery."),
+                    name);
 }
 
 void

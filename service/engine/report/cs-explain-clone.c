@@ -43,8 +43,8 @@ tell_status (CsEngine *self, CsGroup *instance, gboolean is_cause, CsExplanation
       if (resource->state != CS_RESOURCE_ONLINE || resource->detail == NULL || *resource->detail == '\0')
         continue;
       detail = cs_explain_take_detail (explanation, resource);
-      sentence = g_strdup_printf (_("“%s” on node “%s”: %s."), cs_resource_get_name (resource),
-                                     get_node_name (self, instance->node), detail);
+      sentence = g_strdup_printf (_ ("“%s” on node “%s”: %s."), cs_resource_get_name (resource),
+                                  get_node_name (self, instance->node), detail);
       /* A command at the end must be ready to paste. */
       if (cluster_plain_reason_has_command (detail) && g_str_has_suffix (sentence, "."))
         sentence[strlen (sentence) - 1] = '\0';
@@ -57,17 +57,18 @@ static void
 lead_vacancy (CsEngine *self, CsGroup *clone, CsExplanation *explanation)
 {
   gboolean is_pending;
-  g_autoptr(CsWhy) why = cs_clone_state_why_vacant (self, cs_clone_get_primary (clone, ""), &is_pending);
+  g_autoptr (CsWhy) why = cs_clone_state_why_vacant (self, cs_clone_get_primary (clone, ""), &is_pending);
   g_autofree char *cause = cs_explain_take_cause (explanation, why);
 
-  cs_explain_lead (explanation, *cs_group_get_shown_owner (clone) == '\0'
-                   ? _("Group “%s” has no primary: %s.")
-                   : _("Group “%s” has too few primaries: %s."), cs_group_get_name (clone), cause);
+  cs_explain_lead (explanation,
+                   *cs_group_get_shown_owner (clone) == '\0' ? _ ("Group “%s” has no primary: %s.")
+                                                             : _ ("Group “%s” has too few primaries: %s."),
+                   cs_group_get_name (clone), cause);
   for (guint i = 0; i < clone->instances->len; i++)
     tell_status (self, clone->instances->pdata[i], TRUE, explanation);
   if (!has_any_score (self, clone))
     cs_explain_advise (explanation,
-                       _("The resource agent sets the promotion scores. To see them, run: cluster attribute list"));
+                       _ ("The resource agent sets the promotion scores. To see them, run: cluster attribute list"));
 }
 
 /* Adds the summary. Returns FALSE if the state of the clone says everything. */
@@ -90,10 +91,9 @@ cs_explain_clone_state (CsEngine *self, CsGroup *clone, CsExplanation *explanati
     cs_group_get_name (clone), count);
   for (guint i = 0; i < clone->primaries->len; i++)
     if (*cs_group_get_owner (clone->primaries->pdata[i]) != '\0')
-      cs_explain_lead (explanation, clone->primaries->len == 1
-                       ? _("Node “%s” is the primary.")
-                       : _("Node “%s” is a primary."),
-                            get_node_name (self, cs_group_get_owner (clone->primaries->pdata[i])));
+      cs_explain_lead (explanation,
+                       clone->primaries->len == 1 ? _ ("Node “%s” is the primary.") : _ ("Node “%s” is a primary."),
+                       get_node_name (self, cs_group_get_owner (clone->primaries->pdata[i])));
   return TRUE;
 }
 
@@ -104,9 +104,9 @@ say_role (CsEngine *self, CsGroup *instance, CsExplanation *explanation)
   int score;
 
   if (cs_clone_get_score (self->model, instance->clone, instance->node, &score))
-    cs_explain_say (explanation, _("Node “%s” has a promotion score of %d."), node, score);
+    cs_explain_say (explanation, _ ("Node “%s” has a promotion score of %d."), node, score);
   else
-    cs_explain_say (explanation, _("Node “%s” has no promotion score."), node);
+    cs_explain_say (explanation, _ ("Node “%s” has no promotion score."), node);
 }
 
 static void
@@ -136,7 +136,7 @@ cs_explain_clone_places (CsEngine *self, CsGroup *clone, CsExplanation *explanat
         say_role (self, instance, explanation);
       tell_status (self, instance, FALSE, explanation);
       if (why_not != NULL)
-        cs_explain_say (explanation, _("Node “%s” has no instance of “%s”: %s."), get_node_name (self, instance->node),
-                                        cs_group_get_name (clone), why_not);
+        cs_explain_say (explanation, _ ("Node “%s” has no instance of “%s”: %s."), get_node_name (self, instance->node),
+                        cs_group_get_name (clone), why_not);
     }
 }

@@ -36,13 +36,13 @@ tell_standby (CsEngine *self, CsGroup *group, CsNode *node, gboolean is_next, Cs
 
   if (time_us == 0)
     (is_next ? cs_explain_lead : cs_explain_say) (explanation,
-                                                  _("Node “%s” is an untried standby; “cluster drill %s” tests it."),
-                                                     cs_node_get_name (node), CS_WORD (name));
+                                                  _ ("Node “%s” is an untried standby; “cluster drill %s” tests it."),
+                                                  cs_node_get_name (node), CS_WORD (name));
   else
-    cs_explain_say (explanation, group->part == CS_PART_PRIMARY ? _("“%s” last had its primary on node “%s” %s ago.")
-                                                                : _("“%s” last ran on node “%s” %s ago."), name,
-                                                                     cs_node_get_name (node),
-                                                                     describe_age (self, time_us).text);
+    cs_explain_say (explanation,
+                    group->part == CS_PART_PRIMARY ? _ ("“%s” last had its primary on node “%s” %s ago.")
+                                                   : _ ("“%s” last ran on node “%s” %s ago."),
+                    name, cs_node_get_name (node), describe_age (self, time_us).text);
 }
 
 static void
@@ -54,23 +54,23 @@ tell_fitness (CsPlacement *placement, CsGroup *group, CsNode *node, CsExplanatio
     CsGrade grade;
     const char *format;
   } cases[] = {
-    { CS_TO_START, CS_LAST_RESORT, N_("Node “%s” is a last resort for “%s” (%s): %s.") },
-      { CS_TO_FAIL_OVER, CS_BARRED, N_("Node “%s” is barred if a resource of “%s” fails (%s): %s.") },
-        { CS_TO_MIGRATE, CS_BARRED, N_("Node “%s” is barred for a drain of “%s” (%s): %s.") },
-          { CS_TO_IMPROVE, CS_BARRED, N_("Node “%s” is barred for a failback of “%s” (%s): %s.") },
-        };
+    { CS_TO_START, CS_LAST_RESORT, N_ ("Node “%s” is a last resort for “%s” (%s): %s.") },
+    { CS_TO_FAIL_OVER, CS_BARRED, N_ ("Node “%s” is barred if a resource of “%s” fails (%s): %s.") },
+    { CS_TO_MIGRATE, CS_BARRED, N_ ("Node “%s” is barred for a drain of “%s” (%s): %s.") },
+    { CS_TO_IMPROVE, CS_BARRED, N_ ("Node “%s” is barred for a failback of “%s” (%s): %s.") },
+  };
   gboolean fails_back = cs_properties_get_boolean (&group->properties, CS_GROUP_AUTO_FAILBACK);
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
-      g_auto(CsFitness) fitness = cs_fitness_judge (placement, group, node, cases[i].occasion);
+      g_auto (CsFitness) fitness = cs_fitness_judge (placement, group, node, cases[i].occasion);
       g_autofree char *rest =
-        g_strdup_printf (_("for up to %s"), CS_DURATION ((fitness.rest_us / G_TIME_SPAN_MINUTE + 1) * 60000));
+        g_strdup_printf (_ ("for up to %s"), CS_DURATION ((fitness.rest_us / G_TIME_SPAN_MINUTE + 1) * 60000));
 
       if (fitness.grade == cases[i].grade && (cases[i].occasion != CS_TO_IMPROVE || fails_back))
         (cases[i].occasion & (CS_TO_START | CS_TO_IMPROVE) ? cs_explain_lead : cs_explain_say) (
-          explanation, _(cases[i].format), cs_node_get_name (node), cs_group_get_name (group),
-                          fitness.end != NULL ? _(fitness.end) : rest, fitness.why);
+          explanation, _ (cases[i].format), cs_node_get_name (node), cs_group_get_name (group),
+          fitness.end != NULL ? _ (fitness.end) : rest, fitness.why);
     }
 }
 
@@ -78,7 +78,7 @@ tell_fitness (CsPlacement *placement, CsGroup *group, CsNode *node, CsExplanatio
 void
 cs_explain_standbys (CsEngine *self, CsGroup *group, const CsNode *next, CsExplanation *explanation)
 {
-  g_autoptr(CsPlacement) placement = NULL;
+  g_autoptr (CsPlacement) placement = NULL;
 
   if (!cs_level_is_reached (self->model, CS_LEVEL_4) || group->resources->len == 0 || group->state != CS_GROUP_ONLINE)
     return;
@@ -102,9 +102,9 @@ cs_explain_last_fenced (CsEngine *self, CsNode *node, CsExplanation *explanation
   const char *name = cs_node_get_name (node);
 
   if (time_us != 0)
-    cs_explain_say (explanation, _("Node “%s” was last fenced %s ago."), name, describe_age (self, time_us).text);
+    cs_explain_say (explanation, _ ("Node “%s” was last fenced %s ago."), name, describe_age (self, time_us).text);
   else if (node->is_up && cs_level_is_reached (self->model, CS_LEVEL_4)
            && cs_protection_has_devices (self->model, node))
-    cs_explain_say (explanation, _("Fencing of node “%s” is untried; “cluster drill --fence %s” tests it."), name,
-                                    CS_WORD (name));
+    cs_explain_say (explanation, _ ("Fencing of node “%s” is untried; “cluster drill --fence %s” tests it."), name,
+                    CS_WORD (name));
 }

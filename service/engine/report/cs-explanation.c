@@ -96,7 +96,7 @@ cs_explain_take_cause (CsExplanation *explanation, const CsWhy *why)
 char *
 cs_explain_take_detail (CsExplanation *explanation, const CsResource *resource)
 {
-  g_autoptr(CsWhy) why = cs_why_from_plain (resource->detail);
+  g_autoptr (CsWhy) why = cs_why_from_plain (resource->detail);
 
   return why != NULL ? cs_explain_take_cause (explanation, why) : g_strdup ("");
 }
@@ -114,9 +114,9 @@ insert_sentences (GVariantDict *result, const char *key, GPtrArray *list, GStrin
 GVariant *
 cs_explanation_end (CsExplanation *explanation, const char *state, gint64 since_us, GVariant *decision)
 {
-  g_autoptr(GString) text = g_string_new (NULL);
-  g_autoptr(GPtrArray) steps = explanation->steps;
-  g_autoptr(GVariant) inputs = NULL;
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autoptr (GPtrArray) steps = explanation->steps;
+  g_autoptr (GVariant) inputs = NULL;
   const char *rule = "configuration";
   GVariantDict result;
 

@@ -63,13 +63,13 @@ cs_validate_begin (GVariantBuilder *findings, const char *passed)
 GVariant *
 cs_validate_end (GVariantBuilder *findings, gboolean lists_passed)
 {
-  g_autoptr(GVariant) all = g_variant_ref_sink (g_variant_builder_end (findings)), check = NULL;
+  g_autoptr (GVariant) all = g_variant_ref_sink (g_variant_builder_end (findings)), check = NULL;
   GVariantBuilder result;
 
   g_variant_builder_init (&result, G_VARIANT_TYPE ("aa{sv}"));
   for (gsize i = 0; i < g_variant_n_children (all); i++)
     {
-      g_autoptr(GVariant) finding = g_variant_get_child_value (all, i);
+      g_autoptr (GVariant) finding = g_variant_get_child_value (all, i);
       const char *severity = "", *what = "";
       gboolean begins;
 

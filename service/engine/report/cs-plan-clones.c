@@ -51,16 +51,16 @@ cs_plan_note_clones (CsPlan *plan)
         continue;
       if (is_restarted (plan, clone) && cs_clone_count_instances (clone) > 1)
         g_ptr_array_add (plan->notes,
-                         g_strdup_printf (_("the instances of “%s” restart one at a time, so the others stay online"),
-                                             cs_group_get_name (clone)));
+                         g_strdup_printf (_ ("the instances of “%s” restart one at a time, so the others stay online"),
+                                          cs_group_get_name (clone)));
       if (count_in (plan->starts, clone, TRUE) == 0 && cs_clone_get_primary (clone, "") != NULL)
         g_ptr_array_add (
           plan->notes,
-          g_strdup_printf (_("the primary of “%s” is chosen by promotion score after its instances have started"),
-                              cs_group_get_name (clone)));
+          g_strdup_printf (_ ("the primary of “%s” is chosen by promotion score after its instances have started"),
+                           cs_group_get_name (clone)));
       else if (count_in (plan->stops, clone, FALSE) > 0 && count_in (plan->stops, clone, TRUE) > 0
                && cs_clone_count_instances (clone) > 1)
-        g_ptr_array_add (plan->notes, g_strdup_printf (_("the primary role of “%s” may pass to another node"),
-                                                          cs_group_get_name (clone)));
+        g_ptr_array_add (plan->notes, g_strdup_printf (_ ("the primary role of “%s” may pass to another node"),
+                                                       cs_group_get_name (clone)));
     }
 }

@@ -66,7 +66,7 @@ find_promoted (CsPlan *plan, CsGroup *primary)
 CsNode *
 cs_plan_find_adopter (CsPlan *plan, CsGroup *group)
 {
-  g_autoptr(GPtrArray) adopted = g_ptr_array_new ();
+  g_autoptr (GPtrArray) adopted = g_ptr_array_new ();
   CsNode *node = is_concerned (plan, group) ? cs_probes_foresee (plan->engine, group, adopted) : NULL;
 
   if (group->part == CS_PART_PRIMARY && find_promoted (plan, group) != NULL)
@@ -88,7 +88,7 @@ is_stopped (CsPlan *plan, CsResource *resource, const CsProbeAnswer *copy)
 static void
 note_group (CsPlan *plan, CsGroup *group, GPtrArray *nodes)
 {
-  g_autoptr(GPtrArray) adopted = g_ptr_array_new ();
+  g_autoptr (GPtrArray) adopted = g_ptr_array_new ();
   CsNode *adopter = cs_probes_foresee (plan->engine, group, adopted);
   CsWhy *why = adopter != NULL ? cs_probe_adoption_guard_original (plan->engine, group, adopter) : NULL;
 
@@ -107,10 +107,10 @@ note_group (CsPlan *plan, CsGroup *group, GPtrArray *nodes)
         if (nodes->pdata[j] == adopter && !cs_group_is_maintained (group) && g_ptr_array_find (adopted, resource, NULL))
           g_ptr_array_add (
             plan->notes,
-            g_strdup_printf (_("“%s” already runs on node “%s” and will be adopted without a restart"), name, node));
+            g_strdup_printf (_ ("“%s” already runs on node “%s” and will be adopted without a restart"), name, node));
         else if (copy != NULL && is_stopped (plan, resource, copy))
           g_ptr_array_add (plan->notes,
-                           g_strdup_printf (_("the stray copy of “%s” on node “%s” will be stopped"), name, node));
+                           g_strdup_printf (_ ("the stray copy of “%s” on node “%s” will be stopped"), name, node));
       }
 }
 
@@ -126,10 +126,11 @@ note_roles (CsPlan *plan, CsGroup *instance)
 
       if (status != NULL && status->role == CS_ROLE_PRIMARY
           && (primary == NULL || cs_plan_get_group_outlook (plan, primary)->is_adopted))
-        g_ptr_array_add (plan->notes,
-                         g_strdup_printf (_("“%s” is a primary on node “%s”, and keeps that role unless there are too many primaries"),
-                           cs_resource_get_name (resource),
-                           cs_model_get_name (plan->engine->model, CS_OBJECT_NODE, instance->node)));
+        g_ptr_array_add (
+          plan->notes,
+          g_strdup_printf (
+            _ ("“%s” is a primary on node “%s”, and keeps that role unless there are too many primaries"),
+            cs_resource_get_name (resource), cs_model_get_name (plan->engine->model, CS_OBJECT_NODE, instance->node)));
     }
 }
 
@@ -141,9 +142,9 @@ note_failed_probes (CsPlan *plan, const CsGroup *group, CsNode *node)
       const CsProbeAnswer *answer = cs_probe_get_answer (plan->engine, group->resources->pdata[i], node);
 
       if (answer != NULL && answer->result == CS_PROBE_UNKNOWN)
-        g_ptr_array_add (
-          plan->notes, g_strdup_printf (_("“%s” will not be started or promoted while its probe fails on node “%s”"),
-                                           cs_resource_get_name (group->resources->pdata[i]), cs_node_get_name (node)));
+        g_ptr_array_add (plan->notes,
+                         g_strdup_printf (_ ("“%s” will not be started or promoted while its probe fails on node “%s”"),
+                                          cs_resource_get_name (group->resources->pdata[i]), cs_node_get_name (node)));
     }
 }
 
@@ -182,10 +183,11 @@ note_end_of_maintenance (CsPlan *plan, const char *only)
             plan->notes,
             g_strdup_printf (
               cs_fencing_has_levels (plan->engine, node)
-              && !g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_STOPPED_BY), "service")
-              && !cs_membership_has_machine (plan->engine->presence->membership, node->id)
-              ? _("node “%s” cannot be probed and will be fenced")
-              : _("node “%s” cannot be probed, so starts and promotions will wait for it"), cs_node_get_name (node)));
+                  && !g_str_equal (cs_properties_get_string (&node->properties, CS_NODE_STOPPED_BY), "service")
+                  && !cs_membership_has_machine (plan->engine->presence->membership, node->id)
+                ? _ ("node “%s” cannot be probed and will be fenced")
+                : _ ("node “%s” cannot be probed, so starts and promotions will wait for it"),
+              cs_node_get_name (node)));
           g_ptr_array_remove_index (nodes, j);
         }
     }
@@ -196,7 +198,7 @@ void
 cs_plan_copies (CsPlan *plan, const CsTransaction *change)
 {
   GPtrArray *groups = plan->scope;
-  g_autoptr(GPtrArray) nodes = cs_model_list (plan->engine->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (plan->engine->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < groups->len; i++)
     if (is_concerned (plan, groups->pdata[i]))

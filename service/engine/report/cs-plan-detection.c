@@ -40,20 +40,22 @@ note_times (CsPlan *plan, CsDetection detection)
   g_ptr_array_add (
     plan->notes,
     g_strdup_printf (
-      _("a lost node is detected after %.1f s, and a node without quorum terminates its resources after %.1f s"),
-         (detection_ms + device_ms) / 1000.0, lease_ms / 1000.0));
+      _ ("a lost node is detected after %.1f s, and a node without quorum terminates its resources after %.1f s"),
+      (detection_ms + device_ms) / 1000.0, lease_ms / 1000.0));
   if (self->watch->timeout_ms != 0 && cs_protection_get_wait_ms (self->model) != 0)
     g_ptr_array_add (plan->notes,
-                     g_strdup_printf (_("with only a watchdog like this node's, groups fail over after %.1f s"),
-                                         takeover_ms / 1000.0));
+                     g_strdup_printf (_ ("with only a watchdog like this node's, groups fail over after %.1f s"),
+                                      takeover_ms / 1000.0));
   if (detection == CS_DETECTION_FAST)
     g_ptr_array_add (
       plan->notes,
-      g_strdup (_("a node that pauses for longer than the detection time, as a virtual machine can during a snapshot or migration, is fenced; if a restart of Corosync, a crash of clusterd or an election on slow disks outlasts the lease, resources are restarted")));
+      g_strdup (_ (
+        "a node that pauses for longer than the detection time, as a virtual machine can during a snapshot or migration, is fenced; if a restart of Corosync, a crash of clusterd or an election on slow disks outlasts the lease, resources are restarted")));
   else if (detection != CS_DETECTION_NORMAL)
     g_ptr_array_add (
       plan->notes,
-      g_strdup (_("after a node fails, its groups are unavailable and the configuration cannot be changed for the whole detection time")));
+      g_strdup (_ (
+        "after a node fails, its groups are unavailable and the configuration cannot be changed for the whole detection time")));
 }
 
 /* The change has been applied on trial. @before is the setting without it. */

@@ -24,7 +24,7 @@ visit (CsModel *model, CsGroup *group, GHashTable *seen, GPtrArray *order)
     visit (model, group->clone->instances->pdata[i], seen, order);
   for (guint i = 0; i < links->len; i++)
     {
-      g_autoptr(GPtrArray) providers = cs_group_links_resolve (model, &g_array_index (links, CsLink, i));
+      g_autoptr (GPtrArray) providers = cs_group_links_resolve (model, &g_array_index (links, CsLink, i));
 
       for (guint j = 0; j < providers->len; j++)
         visit (model, providers->pdata[j], seen, order);
@@ -36,7 +36,7 @@ visit (CsModel *model, CsGroup *group, GHashTable *seen, GPtrArray *order)
 GPtrArray *
 cs_plan_order_groups (CsPlan *plan)
 {
-  g_autoptr(GHashTable) seen = NULL;
+  g_autoptr (GHashTable) seen = NULL;
   GPtrArray *order;
 
   if (!cs_group_links_is_in_use (plan->engine->model))
@@ -60,7 +60,7 @@ cs_plan_follow_providers (CsPlan *plan, CsGroup *group)
   for (guint i = 0; i < links->len; i++)
     {
       const CsLink *link = &g_array_index (links, CsLink, i);
-      g_autoptr(GPtrArray) providers = cs_group_links_resolve (plan->engine->model, link);
+      g_autoptr (GPtrArray) providers = cs_group_links_resolve (plan->engine->model, link);
       gboolean is_kept = FALSE, is_served = FALSE, is_affected = FALSE;
 
       if (link->flags & CS_LINK_OPTIONAL)
@@ -126,8 +126,8 @@ cs_plan_follow_rivals (CsPlan *plan, CsPlacement *placement, CsGroup *group)
   if (cs_plan_concerns (plan, group))
     g_ptr_array_add (
       plan->notes,
-      g_strdup_printf (_("“%s” will not run: it cannot share a node with “%s”, and no other node can take it"),
-                          cs_group_get_name (group), cs_group_get_name (rival)));
+      g_strdup_printf (_ ("“%s” will not run: it cannot share a node with “%s”, and no other node can take it"),
+                       cs_group_get_name (group), cs_group_get_name (rival)));
 }
 
 static guint

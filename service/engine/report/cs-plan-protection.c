@@ -42,9 +42,9 @@ note_void_claim (CsPlan *plan, const CsChange *change)
       || !g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_SAFE_WITHOUT_FENCING), "yes"))
     return;
   g_ptr_array_add (plan->notes,
-                   g_strdup_printf (_("SafeWithoutFencing=yes has no effect on “%s”, because a second copy "
-                                                   "could lose data. It still needs fencing to fail over"),
-                                       cs_resource_get_name (resource)));
+                   g_strdup_printf (_ ("SafeWithoutFencing=yes has no effect on “%s”, because a second copy "
+                                       "could lose data. It still needs fencing to fail over"),
+                                    cs_resource_get_name (resource)));
 }
 
 /* @change has been applied on trial. @safe is from cs_plan_list_safe(). */
@@ -63,8 +63,8 @@ cs_plan_protection (CsPlan *plan, const GPtrArray *safe, const CsTransaction *ch
       if (unsafe == NULL || g_str_equal (cs_safety_get_protection (model, group), "fencing"))
         continue;
       g_ptr_array_add (
-        plan->notes, g_strdup_printf (_("group “%s” will need fencing to fail over, because “%s” is not safe without "
-                                          "it (SafeWithoutFencing)"),
-                                         cs_group_get_name (group), cs_resource_get_name (unsafe)));
+        plan->notes, g_strdup_printf (_ ("group “%s” will need fencing to fail over, because “%s” is not safe without "
+                                         "it (SafeWithoutFencing)"),
+                                      cs_group_get_name (group), cs_resource_get_name (unsafe)));
     }
 }

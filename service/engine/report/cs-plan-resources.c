@@ -176,7 +176,7 @@ CsResource *
 cs_plan_find_barred (CsPlan *plan, CsGroup *group)
 {
   CsNode *owner = cs_model_get_node (plan->engine->model, cs_group_get_owner (group));
-  g_autoptr(GPtrArray) order = foresee (plan, group);
+  g_autoptr (GPtrArray) order = foresee (plan, group);
 
   for (guint i = 0; i < order->len && owner != NULL; i++)
     {
@@ -191,7 +191,7 @@ cs_plan_find_barred (CsPlan *plan, CsGroup *group)
 static void
 add_group (CsPlan *plan, CsGroup *group)
 {
-  g_autoptr(GPtrArray) order = foresee (plan, group);
+  g_autoptr (GPtrArray) order = foresee (plan, group);
   gboolean has_moved = cs_plan_get_group_outlook (plan, group)->has_moved;
   /* Dependents stop first, and a primary is demoted before its instance stops. */
   gboolean is_first = cs_parts[group->part].needs_instance || cs_group_links_get (plan->engine->model, group)->len > 0;
@@ -247,7 +247,7 @@ foresee_service (CsPlan *plan, CsGroup *group)
 void
 cs_plan_links (CsPlan *plan)
 {
-  g_autoptr(GPtrArray) groups = cs_plan_order_groups (plan);
+  g_autoptr (GPtrArray) groups = cs_plan_order_groups (plan);
 
   for (guint i = 0; i < groups->len && cs_group_links_is_in_use (plan->engine->model); i++)
     {
@@ -263,8 +263,8 @@ cs_plan_links (CsPlan *plan)
 void
 cs_plan_resources (CsPlan *plan)
 {
-  g_autoptr(GPtrArray) groups = cs_plan_order_groups (plan);
-  g_autoptr(CsPlacement) placement = cs_placement_new (plan->engine, NULL);
+  g_autoptr (GPtrArray) groups = cs_plan_order_groups (plan);
+  g_autoptr (CsPlacement) placement = cs_placement_new (plan->engine, NULL);
 
   for (guint i = 0; i < groups->len; i++)
     {

@@ -27,14 +27,14 @@ keeps_room (CsPlan *plan, const CsClaim *claim)
 CsTransaction *
 cs_plan_room_decide (CsPlan *plan)
 {
-  g_autoptr(CsPlacement) placement = cs_placement_new (plan->engine, NULL);
+  g_autoptr (CsPlacement) placement = cs_placement_new (plan->engine, NULL);
   CsTransaction *change = cs_transaction_new ();
 
   for (guint i = 0; placement->room != NULL && i < placement->nodes->len; i++)
     {
       CsRoomDecision decision = { placement, change, placement->nodes->pdata[i], NULL };
       const CsAccount *account = cs_ledger_get_account (placement->room->ledger, decision.node);
-      g_autoptr(GPtrArray) groups = g_ptr_array_new ();
+      g_autoptr (GPtrArray) groups = g_ptr_array_new ();
 
       for (guint j = 0; j < account->claims->len && cs_node_is_admitted (decision.node); j++)
         {
@@ -64,14 +64,14 @@ void
 cs_plan_room_follow (CsPlan *plan, CsGroup *group)
 {
   CsGroupOutlook *outlook = cs_plan_get_group_outlook (plan, group);
-  g_autoptr(CsWhy) why = NULL;
+  g_autoptr (CsWhy) why = NULL;
 
   if (!cs_room_grant_is_denied (group) || outlook->is_displaced)
     return;
   outlook->is_displaced = outlook->is_interrupted = TRUE;
   if (cs_plan_concerns (plan, group)
       && cs_conditions_check_group (plan->engine, group, CS_QUESTION_BLOCKED, CS_TOPIC_ROOM, &why))
-    g_ptr_array_add (plan->notes, g_strdup_printf (_("“%s” will not run: %s"), cs_group_get_name (group), why->text));
+    g_ptr_array_add (plan->notes, g_strdup_printf (_ ("“%s” will not run: %s"), cs_group_get_name (group), why->text));
 }
 
 /* If the plan concerns a group with demands, warns of the shortages that exist afterwards. */
@@ -79,7 +79,7 @@ void
 cs_plan_room_note_reserve (CsPlan *plan)
 {
   const CsLedger *ledger = cs_ledger_get (plan->engine->model);
-  g_autoptr(CsProblemSet) set = NULL;
+  g_autoptr (CsProblemSet) set = NULL;
   gboolean is_concerned = FALSE;
 
   for (guint i = 0; ledger != NULL && i < ledger->claims->len; i++)
@@ -97,5 +97,5 @@ cs_plan_room_note_reserve (CsPlan *plan)
   cs_find_room_reserve (set);
   for (guint i = 0; i < set->problems->len; i++)
     g_ptr_array_add (plan->notes,
-                     g_strdup_printf (_("After this change: %s"), ((CsProblem *) set->problems->pdata[i])->summary));
+                     g_strdup_printf (_ ("After this change: %s"), ((CsProblem *) set->problems->pdata[i])->summary));
 }

@@ -22,27 +22,27 @@ describe_answer (const CsProbeAnswer *answer)
   switch (result)
     {
     case CS_PROBE_NONE:
-      return _("no answer");
+      return _ ("no answer");
     case CS_PROBE_GONE:
-      return _("not running, or failing its health check");
+      return _ ("not running, or failing its health check");
     case CS_PROBE_STOPPED:
-      return _("not running");
+      return _ ("not running");
     case CS_PROBE_RUNNING:
     case CS_PROBE_PRESUMED:
     case CS_PROBE_PARTIAL:
-      return answer->is_kept ? _("stray copy, left running") : _("running outside the cluster's control");
+      return answer->is_kept ? _ ("stray copy, left running") : _ ("running outside the cluster's control");
     case CS_PROBE_SHARED:
-      return _("present, allowed on several nodes");
+      return _ ("present, allowed on several nodes");
     case CS_PROBE_UNKNOWN:
-      return _("probe failed");
+      return _ ("probe failed");
     case CS_PROBE_SKIPPED:
-      return _("not probed");
+      return _ ("not probed");
     case CS_PROBE_MANAGED:
-      return _("controlled by the cluster");
+      return _ ("controlled by the cluster");
     case CS_PROBE_STOPPING:
-      return _("stray copy, stopping");
+      return _ ("stray copy, stopping");
     case CS_PROBE_STUCK:
-      return _("stray copy, cannot be stopped");
+      return _ ("stray copy, cannot be stopped");
     }
   return "";
 }
@@ -57,11 +57,10 @@ cs_probes_describe (CsEngine *self, CsResource *resource, GPtrArray *nodes)
     {
       CsNode *node = nodes->pdata[i];
       const CsProbeAnswer *answer = cs_probe_get_answer (self, cs_probes_get_part (resource, node), node);
-      const char *what =
-        !node->is_up ? _("node is down")
-                     : answer == NULL && !cs_probe_applies (self, cs_probes_get_part (resource, node), node)
-        ? _("not probed")
-        : describe_answer (answer);
+      const char *what = !node->is_up ? _ ("node is down")
+                         : answer == NULL && !cs_probe_applies (self, cs_probes_get_part (resource, node), node)
+                           ? _ ("not probed")
+                           : describe_answer (answer);
 
       g_string_append_printf (text, "%s%s: %s", i > 0 ? "; " : "", cs_node_get_name (node), what);
       if (answer != NULL && answer->message != NULL && answer->result != CS_PROBE_MANAGED)
@@ -74,7 +73,7 @@ cs_probes_describe (CsEngine *self, CsResource *resource, GPtrArray *nodes)
 void
 cs_probes_explain (CsEngine *self, CsResource *resource, CsExplanation *explanation)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   g_autofree char *results = NULL;
   gboolean is_notable = FALSE;
 
@@ -89,9 +88,9 @@ cs_probes_explain (CsEngine *self, CsResource *resource, CsExplanation *explanat
   if (!is_notable)
     return;
   results = cs_probes_describe (self, resource, nodes);
-  cs_explain_lead (explanation, _("Last probe of “%s”: %s."), cs_resource_get_name (resource), results);
-  cs_explain_advise (explanation, _("To probe again, run: cluster resource probe %s"),
-                                     CS_WORD (cs_resource_get_name (resource)));
+  cs_explain_lead (explanation, _ ("Last probe of “%s”: %s."), cs_resource_get_name (resource), results);
+  cs_explain_advise (explanation, _ ("To probe again, run: cluster resource probe %s"),
+                     CS_WORD (cs_resource_get_name (resource)));
 }
 
 /* Names the answer that @group waits for, unless its state has done that. */
@@ -102,6 +101,6 @@ cs_probes_explain_wait (CsEngine *self, CsGroup *group, CsExplanation *explanati
 
   if (gate != NULL && !cs_group_is_maintained (group)
       && (group->reason == NULL || strstr (group->reason, gate->wait->text) == NULL))
-    cs_explain_lead (explanation, _("Starts, moves and promotions of “%s” have to wait: %s"),
-                                     cs_group_get_name (group), gate->wait->text);
+    cs_explain_lead (explanation, _ ("Starts, moves and promotions of “%s” have to wait: %s"),
+                     cs_group_get_name (group), gate->wait->text);
 }

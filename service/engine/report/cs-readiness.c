@@ -50,16 +50,16 @@ static void
 add_downtime (Check *check, const char *cause)
 {
   if (!check->allows_downtime)
-    add (check, check->offers_downtime ? cs_phrase_with_hint (cause, _("to accept the outage, add --allow-downtime"))
-                                                              : g_strdup (cause));
+    add (check, check->offers_downtime ? cs_phrase_with_hint (cause, _ ("to accept the outage, add --allow-downtime"))
+                                       : g_strdup (cause));
 }
 
 static void
 add_problem (Check *check, const CsProblem *problem)
 {
   add (check, cs_phrase_with_hint (problem->summary,
-                                   CS_FORMAT (_("repair this, or run: cluster acknowledge %s --reason=accepted"),
-                                                 CS_WORD (problem->id))));
+                                   CS_FORMAT (_ ("repair this, or run: cluster acknowledge %s --reason=accepted"),
+                                              CS_WORD (problem->id))));
 }
 
 static char **
@@ -208,9 +208,9 @@ check_replicas (Check *check, CsResource *resource)
       if (check->node != NULL && g_strcmp0 (copy->group->node, check->node->id) == 0)
         continue;
       if (copy->figures != NULL && is_behind (copy, is_any_synchronous))
-        add (check, g_strdup_printf (_("The replica of “%s” on node “%s” has not caught up"),
-                                        cs_group_get_name (resource->group),
-                                        cs_model_get_name (check->engine->model, CS_OBJECT_NODE, copy->group->node)));
+        add (check, g_strdup_printf (_ ("The replica of “%s” on node “%s” has not caught up"),
+                                     cs_group_get_name (resource->group),
+                                     cs_model_get_name (check->engine->model, CS_OBJECT_NODE, copy->group->node)));
     }
 }
 
@@ -240,7 +240,7 @@ static void
 check_group (Check *check, const CsProblemSet *set, CsGroup *group)
 {
   if (is_in_transit (group) && !is_acknowledged (set, group->path))
-    add (check, g_strdup_printf (_("Group “%s” is starting, stopping or moving"), cs_group_get_name (group)));
+    add (check, g_strdup_printf (_ ("Group “%s” is starting, stopping or moving"), cs_group_get_name (group)));
   for (guint i = 0; cs_group_is_promotable (group) && i < group->resources->len; i++)
     if (!is_acknowledged (set, ((CsResource *) group->resources->pdata[i])->path))
       check_replicas (check, group->resources->pdata[i]);
@@ -288,10 +288,10 @@ check_quorum (Check *check)
       || (cs_membership_is_pair (check->engine->presence->membership) && count.left > 0))
     return;
   if (absent != NULL)
-    add (check, g_strdup_printf (_("Node “%s” is unavailable, and the cluster would lose quorum without node “%s”"),
-                                    absent, name));
+    add (check, g_strdup_printf (_ ("Node “%s” is unavailable, and the cluster would lose quorum without node “%s”"),
+                                 absent, name));
   else
-    add (check, g_strdup_printf (_("The cluster would lose quorum without node “%s”"), name));
+    add (check, g_strdup_printf (_ ("The cluster would lose quorum without node “%s”"), name));
 }
 
 /* The drain has left @group on the node. */
@@ -302,16 +302,16 @@ check_leftover (Check *check, CsPlacement *placement, CsGroup *group)
   g_auto (CsPlace) place = { NULL };
 
   if (cs_group_is_held (group))
-    add (check, g_strdup_printf (_("Group “%s” is on hold or in maintenance mode, so it cannot leave node “%s”"), name,
-                                    cs_node_get_name (check->node)));
+    add (check, g_strdup_printf (_ ("Group “%s” is on hold or in maintenance mode, so it cannot leave node “%s”"), name,
+                                 cs_node_get_name (check->node)));
   else if (cs_clone_placement_get_objection (group) != NULL)
     add (check,
-         g_strdup_printf (_("Group “%s” cannot switch over: %s"), name, cs_clone_placement_get_objection (group)));
+         g_strdup_printf (_ ("Group “%s” cannot switch over: %s"), name, cs_clone_placement_get_objection (group)));
   else if (placement->nodes->len == 1)
-    add_downtime (check, _("The cluster has only one node, so a reboot stops its groups"));
+    add_downtime (check, _ ("The cluster has only one node, so a reboot stops its groups"));
   else if (cs_drain_choose (placement, group, &place) != CS_DRAIN_WAITS)
-    add_downtime (check, CS_FORMAT (_("Group “%s” cannot move: %s"), name,
-                                       place.why_not != NULL ? place.why_not : _("a resource has failed to stop")));
+    add_downtime (check, CS_FORMAT (_ ("Group “%s” cannot move: %s"), name,
+                                    place.why_not != NULL ? place.why_not : _ ("a resource has failed to stop")));
 }
 
 static guint
@@ -342,14 +342,14 @@ check_stop (Check *check, CsPlan *plan, CsResource *resource)
                              : cs_plan_get_outlook (plan, resource)->comes_up;
 
   if (n_left == 0)
-    add_downtime (check, CS_FORMAT (_("Group “%s” cannot run without node “%s”"), group, node));
+    add_downtime (check, CS_FORMAT (_ ("Group “%s” cannot run without node “%s”"), group, node));
   else if (is_instance && n_left == 1 && cs_resource_has_trait (resource->definition, CS_TRAIT_NEEDS_REPLICA))
     add_downtime (
-      check, CS_FORMAT (_("Group “%s” has strict replication, so writes would stop without node “%s”"), group, node));
+      check, CS_FORMAT (_ ("Group “%s” has strict replication, so writes would stop without node “%s”"), group, node));
   else if (!is_instance && resource->type != NULL
            && (resource->type->migrates_by_default || cs_resource_can_migrate (resource)))
     add_downtime (
-      check, CS_FORMAT (_("Draining node “%s” would restart the guest “%s”"), node, cs_resource_get_name (resource)));
+      check, CS_FORMAT (_ ("Draining node “%s” would restart the guest “%s”"), node, cs_resource_get_name (resource)));
 }
 
 static void
@@ -387,7 +387,7 @@ list_obstacles (Check *check)
 
   if (cs_task_read (cs_model_get_tree (check->engine->model), &task) && g_str_equal (task.node, check->node->id)
       && (task.state == CS_TASK_ORDERED || task.state == CS_TASK_RUNNING))
-    add (check, g_strdup_printf (_("An update is working on node “%s”"), cs_node_get_name (check->node)));
+    add (check, g_strdup_printf (_ ("An update is working on node “%s”"), cs_node_get_name (check->node)));
   check_quorum (check);
   check_health (check);
   if (check->obstacles->len == 0)
@@ -465,8 +465,8 @@ cs_readiness_list_node_faults (CsEngine *self, CsNode *node)
 
   for (guint i = 0; i < interfaces->len; i++)
     if (cs_reach_get_settling (self, interfaces->pdata[i]) > 0)
-      add (&check, g_strdup_printf (_("Network interface “%s” is not connected yet"),
-                                       cs_network_interface_get_name (interfaces->pdata[i])));
+      add (&check, g_strdup_printf (_ ("Network interface “%s” is not connected yet"),
+                                    cs_network_interface_get_name (interfaces->pdata[i])));
   for (guint i = 0; i < set->problems->len; i++)
     {
       const CsProblem *problem = set->problems->pdata[i];
@@ -482,7 +482,7 @@ cs_readiness_list_node_faults (CsEngine *self, CsNode *node)
 gboolean
 cs_readiness_is_catching_up (CsEngine *self, const CsGroup *clone)
 {
-  g_autoptr(GPtrArray) obstacles = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) obstacles = g_ptr_array_new_with_free_func (g_free);
   Check check = { .engine = self, .obstacles = obstacles };
 
   for (guint i = 0; i < clone->resources->len; i++)

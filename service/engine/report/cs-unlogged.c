@@ -22,7 +22,7 @@ gboolean
 cs_unlogged_exists (CsModel *model)
 {
   const GPtrArray *clones = cs_model_get_clones (model);
-  g_autoptr(GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
 
   for (guint i = 0; i < clones->len; i++)
     cs_unlogged_warn (clones->pdata[i], warnings);
@@ -40,8 +40,8 @@ cs_unlogged_warn (const CsGroup *group, GPtrArray *warnings)
 
       if (!has_tables (resources->pdata[i]))
         continue;
-      text = g_strdup_printf (_("“%s” has unlogged tables, which are emptied when its primary stops or moves"),
-                                 cs_resource_get_name (resources->pdata[i]));
+      text = g_strdup_printf (_ ("“%s” has unlogged tables, which are emptied when its primary stops or moves"),
+                              cs_resource_get_name (resources->pdata[i]));
       if (!g_ptr_array_find_with_equal_func (warnings, text, g_str_equal, NULL))
         g_ptr_array_add (warnings, g_steal_pointer (&text));
     }

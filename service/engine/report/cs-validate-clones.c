@@ -25,12 +25,10 @@ cs_validate_clone (CsEngine *self, CsGroup *group, GVariantBuilder *findings)
   if (!cs_group_is_clone (group))
     return;
   if (MAX (count, group->primaries->len) > group->instances->len)
-    cs_validate_find (findings, group->path, "warning",
-                      _("Add nodes, or lower InstanceCount and PrimaryCount."),
-                         _("Group “%s” needs %u nodes, but the cluster has %u"), cs_group_get_name (group),
-                            MAX (count, group->primaries->len), group->instances->len);
+    cs_validate_find (findings, group->path, "warning", _ ("Add nodes, or lower InstanceCount and PrimaryCount."),
+                      _ ("Group “%s” needs %u nodes, but the cluster has %u"), cs_group_get_name (group),
+                      MAX (count, group->primaries->len), group->instances->len);
   if (cs_group_is_promotable (group) && group->resources->len > 0 && !has_promotable_resource (group))
-    cs_validate_find (findings, group->path, "error",
-                      _("Add a resource whose type has roles, or set PrimaryCount=0."),
-                         _("Group “%s” has no resource that can be promoted"), cs_group_get_name (group));
+    cs_validate_find (findings, group->path, "error", _ ("Add a resource whose type has roles, or set PrimaryCount=0."),
+                      _ ("Group “%s” has no resource that can be promoted"), cs_group_get_name (group));
 }

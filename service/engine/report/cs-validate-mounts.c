@@ -30,20 +30,21 @@ static void
 report_nested (CsResource *inner, CsResource *outer, GVariantBuilder *findings)
 {
   g_autofree char *advice =
-    g_strdup_printf (_("Put both into one group: cluster resource move %s %s"), CS_WORD (cs_resource_get_name (inner)),
-                        CS_WORD (cs_group_get_name (outer->group)));
+    g_strdup_printf (_ ("Put both into one group: cluster resource move %s %s"), CS_WORD (cs_resource_get_name (inner)),
+                     CS_WORD (cs_group_get_name (outer->group)));
 
   cs_validate_find (
     findings, inner->path, "warning", advice,
-    _("“%s” is mounted below “%s” of another group. On one node, the outer file system can be neither mounted nor unmounted while the inner one is online"),
-      cs_resource_get_name (inner), cs_resource_get_name (outer));
+    _ (
+      "“%s” is mounted below “%s” of another group. On one node, the outer file system can be neither mounted nor unmounted while the inner one is online"),
+    cs_resource_get_name (inner), cs_resource_get_name (outer));
 }
 
 /* Finds nested file systems that the engine cannot order, because they are in different groups. */
 void
 cs_validate_mounts (GPtrArray *resources, const char *only_object, GVariantBuilder *findings)
 {
-  g_autoptr(GHashTable) mounts = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) mounts = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   for (guint i = 0; i < resources->len; i++)
     {
@@ -69,7 +70,7 @@ cs_validate_mounts (GPtrArray *resources, const char *only_object, GVariantBuild
 void
 cs_validate_disks (GPtrArray *resources, const char *only_object, GVariantBuilder *findings)
 {
-  g_autoptr(GHashTable) disks = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) disks = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (guint i = 0; i < resources->len; i++)
     {
@@ -83,8 +84,7 @@ cs_validate_disks (GPtrArray *resources, const char *only_object, GVariantBuilde
         g_hash_table_insert (disks, (gpointer) path, disk);
       else if (only_object == NULL || g_str_equal (only_object, disk->path) || g_str_equal (only_object, first->path))
         cs_validate_find (findings, only_object != NULL ? only_object : disk->path, "error",
-                          _("Delete one of them, or change its Path."), _("“%s” and “%s” use the same disk, %s"),
-                                                                            cs_resource_get_name (first),
-                                                                            cs_resource_get_name (disk), path);
+                          _ ("Delete one of them, or change its Path."), _ ("“%s” and “%s” use the same disk, %s"),
+                          cs_resource_get_name (first), cs_resource_get_name (disk), path);
     }
 }

@@ -64,9 +64,9 @@ concerns (const CsProblem *problem, const char *object)
 void
 cs_validate_problems (CsEngine *self, guint n_nodes, const char *only_object, GVariantBuilder *findings)
 {
-  g_autoptr(GPtrArray) groups = cs_validate_list (self, CS_OBJECT_GROUP, only_object);
-  g_autoptr(GPtrArray) resources = cs_validate_list (self, CS_OBJECT_RESOURCE, only_object);
-  g_autoptr(CsProblemSet) set = NULL;
+  g_autoptr (GPtrArray) groups = cs_validate_list (self, CS_OBJECT_GROUP, only_object);
+  g_autoptr (GPtrArray) resources = cs_validate_list (self, CS_OBJECT_RESOURCE, only_object);
+  g_autoptr (CsProblemSet) set = NULL;
   guint64 reported = 0;
 
   if (only_object != NULL && resources->len == 1 && ((CsResource *) resources->pdata[0])->group != NULL)
@@ -74,7 +74,7 @@ cs_validate_problems (CsEngine *self, guint n_nodes, const char *only_object, GV
   set = cs_problem_watch_find (self, groups);
   for (guint i = 0; i < G_N_ELEMENTS (checks); i++)
     {
-      cs_validate_begin (findings, n_nodes >= checks[i].min_nodes ? _(checks[i].passed) : NULL);
+      cs_validate_begin (findings, n_nodes >= checks[i].min_nodes ? _ (checks[i].passed) : NULL);
       for (guint j = 0; j < set->problems->len; j++)
         {
           const CsProblem *problem = set->problems->pdata[j];

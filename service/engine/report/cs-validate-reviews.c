@@ -56,15 +56,15 @@ add_items (GVariantBuilder *findings, CsResource *resource, CsNode *node, GVaria
   CsReviewItem item;
 
   for (gsize position = 0; cs_review_next (answer, &position, kind, &item);)
-    cs_validate_find (findings, resource->path, "warning", "",
-                      _("“%s” on node “%s”: %s"), cs_resource_get_name (resource), cs_node_get_name (node), item.text);
+    cs_validate_find (findings, resource->path, "warning", "", _ ("“%s” on node “%s”: %s"),
+                      cs_resource_get_name (resource), cs_node_get_name (node), item.text);
 }
 
 /* Adds what is no problem: advice, and what would hinder a resource that is meant to be offline. */
 static void
 add_advice (CsEngine *self, const char *object, const GPtrArray *nodes, guint index, GVariantBuilder *findings)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
   CsNode *node = nodes->pdata[index];
 
   for (guint i = 0; i < resources->len; i++)
@@ -90,8 +90,8 @@ add_advice (CsEngine *self, const char *object, const GPtrArray *nodes, guint in
 static void
 answer (CsEngine *self, CsRequest *request, guint64 round)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  g_autoptr(GVariant) found = NULL;
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GVariant) found = NULL;
   gboolean lists_passed = FALSE;
   GVariantBuilder findings;
 
@@ -100,7 +100,7 @@ answer (CsEngine *self, CsRequest *request, guint64 round)
   g_variant_builder_init (&findings, G_VARIANT_TYPE ("aa{sv}"));
   for (gsize i = 0; i < g_variant_n_children (found); i++)
     {
-      g_autoptr(GVariant) finding = g_variant_get_child_value (found, i);
+      g_autoptr (GVariant) finding = g_variant_get_child_value (found, i);
 
       g_variant_builder_add_value (&findings, finding);
     }
@@ -110,10 +110,9 @@ answer (CsEngine *self, CsRequest *request, guint64 round)
 
       add_advice (self, get_object (request), nodes, i, &findings);
       if (cs_review_gossip_is_awaited (self, round, node))
-        cs_validate_find (&findings, node->path, "info",
-                          _("Validate again, or validate one resource at a time."),
-                             _("Not all resources on node “%s” were checked: %s"), cs_node_get_name (node),
-                                _("the checks took too long"));
+        cs_validate_find (&findings, node->path, "info", _ ("Validate again, or validate one resource at a time."),
+                          _ ("Not all resources on node “%s” were checked: %s"), cs_node_get_name (node),
+                          _ ("the checks took too long"));
     }
   cs_request_return (request, g_variant_new ("(aa{sv})", &findings));
 }
@@ -121,7 +120,7 @@ answer (CsEngine *self, CsRequest *request, guint64 round)
 static gboolean
 is_finished (CsEngine *self, const Validation *validation)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len && self->now.steady_us < validation->deadline_us; i++)
     if (cs_review_gossip_is_awaited (self, validation->round, nodes->pdata[i]))

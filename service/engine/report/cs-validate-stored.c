@@ -35,10 +35,11 @@ build_advice (const CsKey *parts, const char *name, gboolean is_settable)
   g_autofree char *quoted = g_shell_quote (name);
 
   if (!is_settable)
-    return g_strdup (_("Run “cluster config export >cluster.conf”, correct or delete the line, then run “cluster config apply cluster.conf”."));
-  return g_strdup_printf (_("Set a valid value, or remove it: cluster %s set %s%s %s="), cs_kinds[parts->kind].noun,
-                             parts->kind == CS_OBJECT_CLUSTER ? "" : quoted, parts->is_private ? " --private" : "",
-                             parts->property);
+    return g_strdup (_ (
+      "Run “cluster config export >cluster.conf”, correct or delete the line, then run “cluster config apply cluster.conf”."));
+  return g_strdup_printf (_ ("Set a valid value, or remove it: cluster %s set %s%s %s="), cs_kinds[parts->kind].noun,
+                          parts->kind == CS_OBJECT_CLUSTER ? "" : quoted, parts->is_private ? " --private" : "",
+                          parts->property);
 }
 
 static gboolean
@@ -54,7 +55,7 @@ check_owners (CsModel *model, const CsKey *parts, GVariant *value, GError **erro
     if (cs_model_get_node (model, ids[i]) == NULL)
       {
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND,
-                     _("%s lists node %s, which is not in this cluster"), parts->property, ids[i]);
+                     _ ("%s lists node %s, which is not in this cluster"), parts->property, ids[i]);
         return FALSE;
       }
   return TRUE;
@@ -66,7 +67,7 @@ check_secret_is_set (const CsKey *parts, GVariant *value, GError **error)
   if (!cs_secret_can_be_in (parts) || !cs_secret_has_placeholder (value))
     return TRUE;
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-               _("a secret in %s is not set, because exports do not contain secrets"), parts->property);
+               _ ("a secret in %s is not set, because exports do not contain secrets"), parts->property);
   return FALSE;
 }
 
@@ -77,7 +78,7 @@ audit_property (Audit *audit, const char *key, const CsKey *parts, GVariant *val
   const char *name = cs_model_get_name (audit->model, parts->kind, parts->id);
   g_autofree char *path = NULL, *advice = NULL;
   const ClusterPropertySpec *spec;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (name == NULL
       || (cs_schema_check (audit->model, key, value, resource != NULL ? cs_resource_get_type_name (resource) : NULL,
@@ -91,8 +92,8 @@ audit_property (Audit *audit, const char *key, const CsKey *parts, GVariant *val
   advice = build_advice (parts, name,
                          parts->is_private
                            || (spec != NULL && (spec->flags & (CS_PROPERTY_READ_ONLY | CS_PROPERTY_HIDDEN)) == 0));
-  cs_validate_find (audit->findings, path, "error", advice,
-                    _("“%s” has an invalid stored value: %s"), name, error->message);
+  cs_validate_find (audit->findings, path, "error", advice, _ ("“%s” has an invalid stored value: %s"), name,
+                    error->message);
   audit->count++;
 }
 
@@ -100,7 +101,7 @@ static gboolean
 audit_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
 {
   Audit *audit = user_data;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   CsKey parts;
 
   if (cs_key_parse (key, &parts))
@@ -110,7 +111,7 @@ audit_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data
     {
       g_autofree char *quoted = g_shell_quote (key);
       g_autofree char *advice =
-        g_strdup_printf (_("Set a valid value, or remove it: cluster database delete %s"), quoted);
+        g_strdup_printf (_ ("Set a valid value, or remove it: cluster database delete %s"), quoted);
 
       cs_validate_find (audit->findings, CS_PATH_ROOT "/Cluster", "error", advice, "%s", error->message);
       audit->count++;
@@ -121,10 +122,10 @@ audit_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data
 static void
 audit_probe_ports (Audit *audit)
 {
-  g_autoptr(GArray) ports = cs_probe_port_list (audit->model);
-  g_autoptr(CsTransaction) nothing = cs_transaction_new ();
-  g_autoptr(CsOverlay) present = cs_overlay_new (cs_model_get_tree (audit->model), nothing);
-  g_autoptr(GHashTable) users = ports->len > 0 ? cs_port_user_map (audit->model, present, present->base) : NULL;
+  g_autoptr (GArray) ports = cs_probe_port_list (audit->model);
+  g_autoptr (CsTransaction) nothing = cs_transaction_new ();
+  g_autoptr (CsOverlay) present = cs_overlay_new (cs_model_get_tree (audit->model), nothing);
+  g_autoptr (GHashTable) users = ports->len > 0 ? cs_port_user_map (audit->model, present, present->base) : NULL;
 
   for (guint i = 0; i < ports->len; i++)
     {
@@ -137,10 +138,10 @@ audit_probe_ports (Audit *audit)
         continue;
       cs_validate_find (
         audit->findings, path, "warning",
-        CS_FORMAT (_("Choose another port, or run: cluster %s set %s ProbePort=0"), cs_kinds[port->kind].noun,
-                      CS_WORD (name)),
-                   _("The cluster listens on the ProbePort %u of “%s”, so the server of “%s” cannot use that port"),
-                      port->port, name, cs_model_get_name (audit->model, CS_OBJECT_RESOURCE, user->id));
+        CS_FORMAT (_ ("Choose another port, or run: cluster %s set %s ProbePort=0"), cs_kinds[port->kind].noun,
+                   CS_WORD (name)),
+        _ ("The cluster listens on the ProbePort %u of “%s”, so the server of “%s” cannot use that port"), port->port,
+        name, cs_model_get_name (audit->model, CS_OBJECT_RESOURCE, user->id));
     }
 }
 

@@ -49,7 +49,7 @@ static void
 send_message (CsEngine *self, const char *key, GVariant *value, gboolean is_complete)
 {
   CsMember *here = cs_membership_find (self->presence->membership, cs_model_get_local_node_id (self->model));
-  g_autoptr(GVariant) owned = g_variant_ref_sink (value);
+  g_autoptr (GVariant) owned = g_variant_ref_sink (value);
   GVariantDict status;
 
   if (here == NULL || self->presence->membership->members->len < 2)
@@ -93,8 +93,8 @@ forget_answers (CsEngine *self, const char *node, GVariant *kept)
 {
   GHashTable *answers = cs_reviews_get_reviewer (self, node)->answers;
   g_autofree const char **known = (const char **) g_hash_table_get_keys_as_array (answers, NULL);
-  g_auto(GStrv) ids = g_strdupv ((char **) known);
-  g_autoptr(GHashTable) listed = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_auto (GStrv) ids = g_strdupv ((char **) known);
+  g_autoptr (GHashTable) listed = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   for (gsize i = 0; kept != NULL && i < g_variant_n_children (kept); i++)
     {
@@ -112,7 +112,7 @@ forget_answers (CsEngine *self, const char *node, GVariant *kept)
 static void
 follow_facts (CsEngine *self, const char *id, GVariant *before, GVariant *after)
 {
-  g_autoptr(GVariant) old_facts = cs_review_dup_facts (before), new_facts = cs_review_dup_facts (after);
+  g_autoptr (GVariant) old_facts = cs_review_dup_facts (before), new_facts = cs_review_dup_facts (after);
 
   if (g_variant_n_children (old_facts) > 0 && !g_variant_equal (old_facts, new_facts))
     cs_review_schedule_soon (self, id);
@@ -121,7 +121,7 @@ follow_facts (CsEngine *self, const char *id, GVariant *before, GVariant *after)
 static void
 take_answers (CsEngine *self, const char *node, GVariant *status, guint64 number)
 {
-  g_autoptr(GVariant) answers = g_variant_lookup_value (status, "reviews", G_VARIANT_TYPE (ANSWERS_TYPE));
+  g_autoptr (GVariant) answers = g_variant_lookup_value (status, "reviews", G_VARIANT_TYPE (ANSWERS_TYPE));
   CsReviewer *reviewer = cs_reviews_get_reviewer (self, node);
   gboolean is_complete = g_variant_lookup (status, "reviews-complete", "b", NULL);
 
@@ -135,7 +135,7 @@ take_answers (CsEngine *self, const char *node, GVariant *status, guint64 number
     forget_answers (self, node, answers);
   for (gsize i = 0; answers != NULL && i < g_variant_n_children (answers); i++)
     {
-      g_autoptr(GVariant) answer = NULL;
+      g_autoptr (GVariant) answer = NULL;
       g_autofree char *id = NULL;
 
       g_variant_get_child (answers, i, "{s@" CLUSTER_REVIEW_TYPE "}", &id, &answer);
@@ -219,7 +219,7 @@ cs_review_gossip_hear (CsEngine *self, const char *node, GVariant *status)
 guint64
 cs_review_gossip_begin_round (CsEngine *self, const char *object)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   /* The answer to a round of the previous service must not match. */
   guint64 round = MAX (self->review_gossip->last_round + 1, (guint64) self->now.steady_us);
 

@@ -90,7 +90,7 @@ has_all_interfaces (CsEngine *self, CsResource *definition)
 static gboolean
 lacks_provider (CsEngine *self, CsResource *resource, gboolean ignores_network, GHashTable *seen)
 {
-  g_autoptr(GPtrArray) ids = resource->expression != NULL ? cs_expression_get_ids (resource->expression) : NULL;
+  g_autoptr (GPtrArray) ids = resource->expression != NULL ? cs_expression_get_ids (resource->expression) : NULL;
 
   for (guint i = 0; ids != NULL && i < ids->len; i++)
     {
@@ -107,7 +107,7 @@ lacks_provider (CsEngine *self, CsResource *resource, gboolean ignores_network, 
 static gboolean
 may_lack (CsEngine *self, CsResource *definition, gboolean ignores_network)
 {
-  g_autoptr(GHashTable) seen = NULL;
+  g_autoptr (GHashTable) seen = NULL;
 
   if (is_online_here (self, definition) || (!ignores_network && has_all_interfaces (self, definition)))
     return FALSE;
@@ -124,7 +124,7 @@ may_lack (CsEngine *self, CsResource *definition, gboolean ignores_network)
 static gboolean
 needs_only_disks (CsEngine *self, CsResource *definition, GVariant *disks)
 {
-  g_autoptr(GPtrArray) ids = definition->expression != NULL ? cs_expression_get_ids (definition->expression) : NULL;
+  g_autoptr (GPtrArray) ids = definition->expression != NULL ? cs_expression_get_ids (definition->expression) : NULL;
 
   for (guint i = 0; ids != NULL && i < ids->len; i++)
     {
@@ -141,7 +141,7 @@ needs_only_disks (CsEngine *self, CsResource *definition, GVariant *disks)
 static void
 add_missing_storage (CsEngine *self, CsResource *definition, GVariantDict *config)
 {
-  g_auto(GStrv) paths = may_lack (self, definition, TRUE) ? cs_review_providers_list_paths (self, definition) : NULL;
+  g_auto (GStrv) paths = may_lack (self, definition, TRUE) ? cs_review_providers_list_paths (self, definition) : NULL;
 
   g_variant_dict_insert (config, "MayLackStorage", "b", paths != NULL && paths[0] != NULL);
   if (paths != NULL)
@@ -151,8 +151,8 @@ add_missing_storage (CsEngine *self, CsResource *definition, GVariantDict *confi
 static void
 give_order (CsEngine *self, CsReviewRun *review, CsResource *part, gboolean is_probe)
 {
-  g_autoptr(GVariant) plain = g_variant_ref_sink (cs_resource_config_new (self, part, FALSE));
-  g_autoptr(GVariant) disks = g_variant_ref_sink (cs_probes_list_disks (self, part));
+  g_autoptr (GVariant) plain = g_variant_ref_sink (cs_resource_config_new (self, part, FALSE));
+  g_autoptr (GVariant) disks = g_variant_ref_sink (cs_probes_list_disks (self, part));
   CsResource *definition = cs_resource_get_definition (part);
   GVariantDict config;
 
@@ -281,7 +281,7 @@ is_repetition (GVariant *before, GVariant *after)
 static void
 follow_facts (CsEngine *self, CsReviewRun *review, CsResource *part, GVariant *before, GVariant *after)
 {
-  g_autoptr(GVariant) old_facts = cs_review_dup_facts (before), facts = cs_review_dup_facts (after);
+  g_autoptr (GVariant) old_facts = cs_review_dup_facts (before), facts = cs_review_dup_facts (after);
 
   if (!g_variant_equal (old_facts, facts))
     review->changed_us = MAX (review->changed_us, review->standby_us);
@@ -314,7 +314,7 @@ finish (CsEngine *self, CsReviewRun *review, CsResource *part, const CsReport *p
   GVariant *before = get_answer (self, review->id);
   gboolean saw_run = cs_local_state_is_up (part) && cs_engine_resource_run (part)->run == review->run;
   guint omitted = 1U << CLUSTER_REVIEW_COPY;
-  g_autoptr(GVariant) answer = NULL;
+  g_autoptr (GVariant) answer = NULL;
   GVariantBuilder items;
 
   if (!saw_run)
@@ -326,7 +326,7 @@ finish (CsEngine *self, CsReviewRun *review, CsResource *part, const CsReport *p
   if (review->failure != NULL)
     g_variant_builder_add (&items, "(yss)",
                            review->n_failures > FAILURES_TOLERATED ? CLUSTER_REVIEW_WARNING : CLUSTER_REVIEW_ADVICE,
-                           "failure", CS_FORMAT (_("the review failed: %s"), review->failure));
+                           "failure", CS_FORMAT (_ ("the review failed: %s"), review->failure));
   else if (saw_run && cs_resource_find_degradation (part, "outage") == NULL) /* a stopped unit hides some data */
     cs_local_data_store (self, part, review->items);
   if (copy != NULL)
@@ -402,7 +402,7 @@ cs_review_continue (CsEngine *self, CsReviewRun *review, const CsReport *report)
   if (report->kind == CS_REPORT_REVIEWED && report->review != NULL)
     review->items = g_variant_ref (report->review);
   else if (report->kind == CS_REPORT_REVIEWED)
-    review->failure = g_strdup (report->message != NULL ? report->message : _("no reason was given"));
+    review->failure = g_strdup (report->message != NULL ? report->message : _ ("no reason was given"));
   if (may_probe (self, review, part)
       && (report->kind == CS_REPORT_REVIEWED
           || (cs_probe_result_is_found (report->probe) && !review->has_twin && cs_probe_find_twin (self, part))))

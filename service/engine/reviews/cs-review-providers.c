@@ -46,7 +46,7 @@ static void
 add_mounts (Search *search, CsResource *resource)
 {
   g_autofree char *path = cs_mount_order_dup_path (resource);
-  g_auto(GStrv) directories = cs_volume_dup_directories (resource);
+  g_auto (GStrv) directories = cs_volume_dup_directories (resource);
 
   for (guint i = 0; directories[i] != NULL; i++)
     add_path (search, directories[i]);
@@ -76,7 +76,7 @@ static void
 visit (Search *search, CsResource *resource, gboolean is_provider, gboolean serves_mount)
 {
   CsNode *here = cs_presence_get_local_node (search->engine);
-  g_autoptr(GPtrArray) ids = NULL;
+  g_autoptr (GPtrArray) ids = NULL;
 
   if (resource == NULL || !g_hash_table_add (search->seen, resource))
     return;
@@ -116,7 +116,7 @@ visit_group (Search *search, CsGroup *group, CsResource *subject)
 char **
 cs_review_providers_list_paths (CsEngine *self, CsResource *definition)
 {
-  g_autoptr(GHashTable) seen = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
   Search search = { self, seen, g_ptr_array_new () };
 
   visit_group (&search, definition->group, definition);

@@ -111,17 +111,16 @@ add_target (GHashTable *targets, const CsOutcome *outcome)
 static GPtrArray *
 list_pass (CsEngine *engine)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (engine->model, CS_OBJECT_RESOURCE);
-  g_autoptr(GPtrArray) nodes = cs_model_list (engine->model, CS_OBJECT_NODE);
-  g_autoptr(GHashTable) targets = g_hash_table_new (NULL, NULL);
+  g_autoptr (GPtrArray) resources = cs_model_list (engine->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (engine->model, CS_OBJECT_NODE);
+  g_autoptr (GHashTable) targets = g_hash_table_new (NULL, NULL);
   GPtrArray *ids = g_ptr_array_new ();
 
   for (guint i = 0; i < nodes->len && resources->len > ORDINARY_SIZE; i++)
     {
       CsNode *node = nodes->pdata[i];
-      g_autoptr(CsForecast) forecast = node->is_up && !node->is_local
-                                          ? cs_forecast_new_for_node (engine, node, NULL, CS_FORECAST_ATTENDED)
-                                          : NULL;
+      g_autoptr (CsForecast) forecast =
+        node->is_up && !node->is_local ? cs_forecast_new_for_node (engine, node, NULL, CS_FORECAST_ATTENDED) : NULL;
 
       for (guint j = 0; forecast != NULL && j < forecast->outcomes->len; j++)
         add_target (targets, forecast->outcomes->pdata[j]);
@@ -163,8 +162,8 @@ static void
 make_all_due (CsEngine *engine)
 {
   CsReviewSchedule *self = engine->review_schedule;
-  g_autoptr(GPtrArray) ids = list_pass (engine);
-  g_autoptr(GHashTable) listed = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GPtrArray) ids = list_pass (engine);
+  g_autoptr (GHashTable) listed = g_hash_table_new (g_str_hash, g_str_equal);
   GQueue before = self->due;
 
   g_queue_init (&self->due);
@@ -276,7 +275,7 @@ begin_paced (CsEngine *engine)
   self->credit = MIN (self->credit + CREDIT_EARNED, CREDIT_MAX);
   if (g_queue_is_empty (&self->routine))
     {
-      g_autoptr(GPtrArray) ids = list_pass (engine);
+      g_autoptr (GPtrArray) ids = list_pass (engine);
 
       for (guint i = 0; i < ids->len; i++)
         g_queue_push_tail (&self->routine, g_strdup (ids->pdata[i]));
@@ -441,7 +440,7 @@ cs_review_schedule_look (CsEngine *engine)
 void
 cs_review_schedule_begin_round (CsEngine *engine, const char *node, guint64 number, const char *object)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (engine->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list (engine->model, CS_OBJECT_RESOURCE);
   Round *round = g_new0 (Round, 1);
 
   *round = (Round){ g_strdup (node), number, g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL) };

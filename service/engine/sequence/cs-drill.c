@@ -66,7 +66,7 @@ why_no_visit (CsEngine *self, const CsSequence *sequence, CsGroup *group, CsNode
       CsGroup *rival = cs_placement_find_rival (placement, members->pdata[i], node, CS_RIVAL_ENFORCED);
 
       if (rival != NULL)
-        why = g_strdup_printf (_("it runs “%s”, and anti-affinity is enforced"), cs_group_get_name (rival));
+        why = g_strdup_printf (_ ("it runs “%s”, and anti-affinity is enforced"), cs_group_get_name (rival));
     }
   return why;
 }
@@ -80,12 +80,12 @@ look_for_end (CsStepRun *run)
   if (cs_sequence_is_stopping (run->sequence))
     return cs_step_skip (run);
   if (cs_step_get_home (run->engine, run->sequence, run->group) == NULL)
-    return cs_step_report (run, CS_STEP_FAILED, _("an operator moved “%s”"), name);
+    return cs_step_report (run, CS_STEP_FAILED, _ ("an operator moved “%s”"), name);
   if (!cs_group_is_desired (run->group))
-    return cs_step_report (run, CS_STEP_FAILED, _("an operator took “%s” offline"), name);
+    return cs_step_report (run, CS_STEP_FAILED, _ ("an operator took “%s” offline"), name);
   if (cs_group_is_held (run->group))
-    return cs_step_report (run, CS_STEP_FAILED,
-                           _("“%s” cannot move: %s"), name, _("it is on hold or in maintenance mode"));
+    return cs_step_report (run, CS_STEP_FAILED, _ ("“%s” cannot move: %s"), name,
+                           _ ("it is on hold or in maintenance mode"));
   return failure != NULL ? cs_step_report (run, CS_STEP_FAILED, "%s", failure) : CS_STEP_RUNNING;
 }
 
@@ -126,13 +126,13 @@ begin_move (CsStepRun *run)
   if (why != NULL && cs_group_is_resynchronizing (run->engine->model, run->group))
     {
       run->is_progressing = TRUE;
-      return cs_step_report (run, CS_STEP_RUNNING,
-                             _("waiting for the replicas of “%s”"), cs_group_get_name (run->group));
+      return cs_step_report (run, CS_STEP_RUNNING, _ ("waiting for the replicas of “%s”"),
+                             cs_group_get_name (run->group));
     }
   if (why != NULL)
     return cs_step_report (
       run, run->elapsed_ms < OBSTACLE_MS && !cs_ownership_is_stopped (run->node) ? CS_STEP_RUNNING : CS_STEP_FAILED,
-      _("“%s” cannot move to node “%s”: %s"), cs_group_get_name (run->group), cs_node_get_name (run->node), why);
+      _ ("“%s” cannot move to node “%s”: %s"), cs_group_get_name (run->group), cs_node_get_name (run->node), why);
   cs_step_once (run);
   cs_step_send (run, run->group, run->node);
   return cs_step_await_group (run, run->group);
@@ -186,8 +186,8 @@ await_replicas (CsStepRun *run)
           continue;
         if (!is_following (run->engine, instance))
           return cs_step_report (run, run->elapsed_ms < OBSTACLE_MS ? CS_STEP_RUNNING : CS_STEP_FAILED,
-                                 _("the replica on node “%s” is not following the primary"),
-                                    cs_model_get_name (run->engine->model, CS_OBJECT_NODE, step->node));
+                                 _ ("the replica on node “%s” is not following the primary"),
+                                 cs_model_get_name (run->engine->model, CS_OBJECT_NODE, step->node));
       }
   return cs_step_done (run);
 }
@@ -254,16 +254,16 @@ why_not_ready (CsEngine *self, CsGroup *group)
   CsGroup *unsettled;
 
   if (cs_group_is_clone (group))
-    return g_strdup (_("it is a clone without a primary, so it does not fail over"));
+    return g_strdup (_ ("it is a clone without a primary, so it does not fail over"));
   if (group->resources->len == 0)
-    return g_strdup (_("it has no resources"));
+    return g_strdup (_ ("it has no resources"));
   if (cs_group_is_held (group))
-    return g_strdup (_("it is on hold or in maintenance mode"));
+    return g_strdup (_ ("it is on hold or in maintenance mode"));
   for (guint i = 0; i < group->resources->len; i++)
     if (cs_resource_is_maintained (group->resources->pdata[i]))
-      return g_strdup_printf (_("“%s” is in maintenance"), cs_resource_get_name (group->resources->pdata[i]));
+      return g_strdup_printf (_ ("“%s” is in maintenance"), cs_resource_get_name (group->resources->pdata[i]));
   unsettled = group->state == CS_GROUP_OFFLINE || !cs_group_is_desired (group) ? group : find_unsettled (self, group);
-  return unsettled != NULL ? g_strdup_printf (_("“%s” is not online"), cs_group_get_name (unsettled)) : NULL;
+  return unsettled != NULL ? g_strdup_printf (_ ("“%s” is not online"), cs_group_get_name (unsettled)) : NULL;
 }
 
 /* Such a node is meant to be a standby, so a drill that skipped it must not pass. */
@@ -340,7 +340,7 @@ note_affected (CsEngine *self, CsSequence *sequence, CsGroup *group, CsStep *mov
   if (names->len == 0)
     return;
   g_free (move->message);
-  move->message = g_strdup_printf (_("also affects %s"), names->str);
+  move->message = g_strdup_printf (_ ("also affects %s"), names->str);
 }
 
 /* Returns why the drill cannot start, or NULL. */
@@ -349,7 +349,7 @@ add_steps (CsEngine *self, CsSequence *sequence, CsGroup *group)
 {
   g_autoptr (GPtrArray) members = cs_ties_collect (self->model, group);
   g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
-  g_autoptr (GString) obstacles = g_string_new (_("no other node can take it"));
+  g_autoptr (GString) obstacles = g_string_new (_ ("no other node can take it"));
   CsNode *home = cs_model_get_node (self->model, cs_group_get_owner (group));
   guint timeout_ms = get_timeout_ms (members), n_tried = 0;
 
@@ -376,10 +376,10 @@ add_steps (CsEngine *self, CsSequence *sequence, CsGroup *group)
       g_free (move->message);
       move->message = why;
       if (has_broken_replica (placement, group, node))
-        return cs_phrase_with_hint (CS_FORMAT (_("node “%s” cannot run it: %s"), cs_node_get_name (node), why),
-                                               _("repair the replica, or pause its node to leave it out"));
+        return cs_phrase_with_hint (CS_FORMAT (_ ("node “%s” cannot run it: %s"), cs_node_get_name (node), why),
+                                    _ ("repair the replica, or pause its node to leave it out"));
       g_string_append (obstacles, "; ");
-      g_string_append_printf (obstacles, _("node “%s” cannot run it: %s"), cs_node_get_name (node), why);
+      g_string_append_printf (obstacles, _ ("node “%s” cannot run it: %s"), cs_node_get_name (node), why);
     }
   cs_sequence_add (sequence, "return", home, group, timeout_ms);
   cs_sequence_add (sequence, "check", home, group, timeout_ms);
@@ -396,7 +396,7 @@ cs_drill_add_group (CsEngine *self, CsSequence *sequence, CsGroup *group, GError
   if (why == NULL && cs_step_get_home (self, sequence, moved) == NULL)
     why = add_steps (self, sequence, moved);
   if (why != NULL)
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                 _("Cannot drill group “%s”: %s"), cs_group_get_name (group), why);
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _ ("Cannot drill group “%s”: %s"),
+                 cs_group_get_name (group), why);
   return why == NULL;
 }

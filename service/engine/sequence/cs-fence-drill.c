@@ -56,9 +56,9 @@ find_wrong_machine (const CsStepRun *run)
 
   for (guint i = 0; i < nodes->len; i++)
     if (nodes->pdata[i] != run->node && went_down (run, nodes->pdata[i]))
-      return cs_phrase_with_hint (CS_FORMAT (_("node “%s” went down when node “%s” was fenced"),
-                                                cs_node_get_name (nodes->pdata[i]), cs_node_get_name (run->node)),
-                                             _("check the plugs of the fence devices: cluster fence list"));
+      return cs_phrase_with_hint (CS_FORMAT (_ ("node “%s” went down when node “%s” was fenced"),
+                                             cs_node_get_name (nodes->pdata[i]), cs_node_get_name (run->node)),
+                                  _ ("check the plugs of the fence devices: cluster fence list"));
   return NULL;
 }
 
@@ -74,9 +74,9 @@ prepare_reset (CsStepRun *run)
   if (cs_sequence_is_stopping (run->sequence))
     return cs_step_skip (run);
   if (!g_str_equal (drain, "drained") && !g_str_equal (drain, "failed"))
-    return cs_step_report (run, CS_STEP_FAILED, _("an operator ended the drain"));
+    return cs_step_report (run, CS_STEP_FAILED, _ ("an operator ended the drain"));
   if (!cs_node_is_admitted (run->node))
-    return cs_step_report (run, CS_STEP_FAILED, _("the node went down before it was fenced"));
+    return cs_step_report (run, CS_STEP_FAILED, _ ("the node went down before it was fenced"));
   if (obstacle != NULL)
     return cs_step_report (run, run->elapsed_ms < OBSTACLE_MS ? CS_STEP_RUNNING : CS_STEP_FAILED, "%s", obstacle);
   for (guint i = 0; i < nodes->len; i++)
@@ -90,7 +90,7 @@ prepare_reset (CsStepRun *run)
     }
   cs_step_once (run);
   cs_ownership_require_idle (self, run->change, run->node);
-  return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the node to go down"));
+  return cs_step_report (run, CS_STEP_RUNNING, _ ("waiting for the node to go down"));
 }
 
 static CsStepState
@@ -172,16 +172,15 @@ run_fence (CsStepRun *run)
   if ((answer != NULL && !answer->ok) || (intent != NULL && intent->tries > 0))
     {
       cs_ownership_drop (run->engine, run->change, CS_OBJECT_NODE, run->node->id, "LastFenced");
-      return cs_step_report (run, CS_STEP_FAILED,
-                             _("node “%s” was not fenced: %s"), cs_node_get_name (run->node),
-                                answer != NULL && !answer->ok ? answer->message : intent->message);
+      return cs_step_report (run, CS_STEP_FAILED, _ ("node “%s” was not fenced: %s"), cs_node_get_name (run->node),
+                             answer != NULL && !answer->ok ? answer->message : intent->message);
     }
   if (!went_down (run, run->node) || intent != NULL)
     return CS_STEP_RUNNING;
   if (answer == NULL)
-    return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the result of the fence agent"));
+    return cs_step_report (run, CS_STEP_RUNNING, _ ("waiting for the result of the fence agent"));
   g_variant_dict_insert (run->sequence->data, "fenced", "(st)", answer->devices, (guint64) run->engine->now.wall_us);
-  return cs_step_report (run, CS_STEP_DONE, _("fenced by “%s”"), answer->devices);
+  return cs_step_report (run, CS_STEP_DONE, _ ("fenced by “%s”"), answer->devices);
 }
 
 static gboolean
@@ -208,8 +207,8 @@ run_watchdog (CsStepRun *run)
   if (!has_watchdog (run->node))
     return cs_step_report (
       run, CS_STEP_FAILED,
-      _("the watchdog did not reset the node in time, and is no longer used; check its driver and "
-                             "the firmware settings"));
+      _ ("the watchdog did not reset the node in time, and is no longer used; check its driver and "
+         "the firmware settings"));
   return CS_STEP_RUNNING;
 }
 
@@ -225,7 +224,7 @@ run_rejoin (CsStepRun *run)
   if (cs_sequence_is_stopping (run->sequence))
     return cs_step_skip (run);
   if (failure == NULL && cs_node_is_admitted (run->node) && !went_down (run, run->node))
-    failure = g_strdup_printf (_("node “%s” was unreachable, but it did not reboot"), cs_node_get_name (run->node));
+    failure = g_strdup_printf (_ ("node “%s” was unreachable, but it did not reboot"), cs_node_get_name (run->node));
   if (failure != NULL)
     {
       cs_step_report (run, CS_STEP_FAILED, "%s", failure);
@@ -235,7 +234,7 @@ run_rejoin (CsStepRun *run)
     return cs_node_is_admitted (run->node) ? cs_step_done (run) : CS_STEP_RUNNING;
   if (!cs_node_is_admitted (run->node))
     return cs_step_report (run, CS_STEP_RUNNING,
-                           _("waiting for the node to boot; if its fence device leaves it off, power it on"));
+                           _ ("waiting for the node to boot; if its fence device leaves it off, power it on"));
   g_variant_dict_lookup (run->sequence->data, "fenced", "(&st)", &devices, &fenced_us);
   cs_engine_set (run->change, CS_OBJECT_NODE, run->node->id, "LastFenced", g_variant_new_uint64 (fenced_us));
   cs_fencing_note_attempt (run->engine, run->node, CS_FENCE_VERDICT_SUCCESS, devices, "");
@@ -248,7 +247,7 @@ run_resume (CsStepRun *run)
 {
   cs_fencing_withdraw_once (run->engine, run->change, run->node);
   if (g_str_equal (cs_properties_get_string (&run->node->properties, CS_NODE_PAUSE_REASON), CS_PAUSED_BY_UPDATE))
-    return cs_step_report (run, CS_STEP_SKIPPED, _("a failed update has paused the node"));
+    return cs_step_report (run, CS_STEP_SKIPPED, _ ("a failed update has paused the node"));
   return cs_step_resume (run);
 }
 
@@ -292,11 +291,11 @@ find_obstacle (CsEngine *self, CsNode *node, gboolean tests_watchdog)
   const CsMembership *membership = self->presence->membership;
 
   if (!cs_node_is_admitted (node))
-    return g_strdup (_("it is not up"));
+    return g_strdup (_ ("it is not up"));
   if (tests_watchdog && (membership->members->len < 2 || cs_membership_is_pair (membership)))
-    return g_strdup (_("a watchdog protects only three nodes, or two and a witness"));
+    return g_strdup (_ ("a watchdog protects only three nodes, or two and a witness"));
   if (tests_watchdog && !has_watchdog (node))
-    return g_strdup (_("it has no watchdog that the cluster can use"));
+    return g_strdup (_ ("it has no watchdog that the cluster can use"));
   return cs_readiness_find_obstacle (self, node);
 }
 
@@ -310,8 +309,8 @@ cs_fence_drill_plan (CsEngine *self, CsNode *node, gboolean tests_watchdog, GErr
 
   if (obstacle != NULL)
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                   _("Cannot fence node “%s”: %s"), cs_node_get_name (node), obstacle);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _ ("Cannot fence node “%s”: %s"),
+                   cs_node_get_name (node), obstacle);
       return NULL;
     }
   sequence = cs_sequence_new (CS_SEQUENCE_FENCE_DRILL);

@@ -103,7 +103,7 @@ why_no_switchover (CsGroup *primary, const CsNode *node)
       const CsResource *resource = primary->resources->pdata[i];
 
       if (resource->is_role && resource->state != CS_RESOURCE_ONLINE)
-        return g_strdup_printf (_("“%s” has no running primary"), cs_group_get_name (primary));
+        return g_strdup_printf (_ ("“%s” has no running primary"), cs_group_get_name (primary));
     }
   return g_strdup (cs_step_why_not_replicating (instance));
 }
@@ -117,9 +117,9 @@ why_no_move (CsPlacement *placement, CsGroup *group, CsNode *node)
   char *why;
 
   if (is_tie_held (self, group))
-    return g_strdup (_("it is on hold or in maintenance mode"));
+    return g_strdup (_ ("it is on hold or in maintenance mode"));
   if (owner != NULL && !cs_node_is_admitted (owner))
-    return g_strdup_printf (_("owner “%s” is unreachable"), cs_node_get_name (owner));
+    return g_strdup_printf (_ ("owner “%s” is unreachable"), cs_node_get_name (owner));
   why = cs_placement_why_not (placement, group, node);
   if (why == NULL)
     why = cs_colocation_why_not (placement, group, node);
@@ -164,9 +164,9 @@ send_tie (CsStepRun *run, CsPlacement *placement, CsGroup *group, CsNode *node)
   CsEngine *self = run->engine;
   g_autoptr (GPtrArray) members = cs_ties_collect (self->model, group);
   const char *why =
-    run->sequence->kind == CS_SEQUENCE_UPDATE ? _("requested by an update") : _("requested by a drill");
-  g_autofree char *message = g_strdup_printf (_("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group),
-                                                 cs_node_get_name (node), why);
+    run->sequence->kind == CS_SEQUENCE_UPDATE ? _ ("requested by an update") : _ ("requested by a drill");
+  g_autofree char *message = g_strdup_printf (_ ("Group “%s” is moving to node “%s”: %s"), cs_group_get_name (group),
+                                              cs_node_get_name (node), why);
 
   cs_ownership_require_node (self, run->change, node);
   cs_ownership_direct (self, run->change, group, node, why);
@@ -220,8 +220,8 @@ return_group (CsStepRun *run, CsPlacement *placement, CsGroup *group, const Home
     return home->was_settled && !cs_sequence_is_stopping (run->sequence) ? cs_step_await_checks (run, group)
                                                                          : CS_STEP_DONE;
   if (is_tie_held (run->engine, group))
-    return cs_step_report (run, CS_STEP_SKIPPED,
-                           _("“%s” cannot move: %s"), name, _("it is on hold or in maintenance mode"));
+    return cs_step_report (run, CS_STEP_SKIPPED, _ ("“%s” cannot move: %s"), name,
+                           _ ("it is on hold or in maintenance mode"));
   if (is_there || cs_ownership_is_moving (group) || cs_migration_is_active (group))
     return cs_step_await_group (run, group);
   if (sent == cs_model_get_revision (run->engine->model)) /* with its tie, in this transaction */
@@ -235,9 +235,9 @@ return_group (CsStepRun *run, CsPlacement *placement, CsGroup *group, const Home
   if (why == NULL)
     {
       send_tie (run, placement, group, home->node);
-      return cs_step_report (run, CS_STEP_RUNNING, _("waiting for “%s” to come online"), name);
+      return cs_step_report (run, CS_STEP_RUNNING, _ ("waiting for “%s” to come online"), name);
     }
-  cs_step_report (run, CS_STEP_RUNNING, _("“%s” cannot return to node “%s”: %s"), name, node, why);
+  cs_step_report (run, CS_STEP_RUNNING, _ ("“%s” cannot return to node “%s”: %s"), name, node, why);
   if (!cs_group_is_desired (group) || cs_properties_get_boolean (&home->node->properties, CS_NODE_PAUSED)
       || cs_properties_get_boolean (&home->node->properties, CS_NODE_STOPPED))
     return CS_STEP_SKIPPED;
@@ -330,9 +330,9 @@ cs_step_await_group (CsStepRun *run, CsGroup *group)
   for (guint i = 0; i < group->resources->len && !cs_ownership_is_moving (group); i++)
     is_hopeless |= cs_recovery_is_at (group->resources->pdata[i], CS_RECOVERY_WAITING);
   if (is_hopeless && group->reason != NULL)
-    return cs_step_report (run, CS_STEP_FAILED,
-                           _("“%s” did not come online: %s"), cs_group_get_name (group), group->reason);
-  return cs_step_report (run, CS_STEP_RUNNING, _("waiting for “%s” to come online"), cs_group_get_name (group));
+    return cs_step_report (run, CS_STEP_FAILED, _ ("“%s” did not come online: %s"), cs_group_get_name (group),
+                           group->reason);
+  return cs_step_report (run, CS_STEP_RUNNING, _ ("waiting for “%s” to come online"), cs_group_get_name (group));
 }
 
 CsStepState
@@ -344,12 +344,12 @@ cs_step_fail_move (CsStepRun *run, CsGroup *group, CsNode *node)
   if (why != NULL)
     return cs_step_report (run, CS_STEP_FAILED, "%s", why);
   if (cs_failed_starts_find (run->engine, group, node->id, &start))
-    why = g_strdup_printf (_("“%s” failed there: %s"), cs_resource_get_name (start.resource), start.message);
+    why = g_strdup_printf (_ ("“%s” failed there: %s"), cs_resource_get_name (start.resource), start.message);
   else
     why = cs_step_why_no_move (run->engine, group, node);
-  return cs_step_report (run, CS_STEP_FAILED,
-                         _("“%s” did not move to node “%s”: %s"), cs_group_get_name (group), cs_node_get_name (node),
-                            why != NULL ? why : _("a newer request or a failure moved it elsewhere"));
+  return cs_step_report (run, CS_STEP_FAILED, _ ("“%s” did not move to node “%s”: %s"), cs_group_get_name (group),
+                         cs_node_get_name (node),
+                         why != NULL ? why : _ ("a newer request or a failure moved it elsewhere"));
 }
 
 CsStepState
@@ -394,14 +394,14 @@ cs_step_return (CsStepRun *run)
     [CS_STEP_DONE] = 0, [CS_STEP_SKIPPED] = 1, [CS_STEP_FAILED] = 2, [CS_STEP_RUNNING] = 3
   };
   CsModel *model = run->engine->model;
-  g_autoptr (GPtrArray) groups = run->group != NULL ? cs_ties_collect (model, run->group)
-                                                    : cs_model_list_runnable (model, CS_OBJECT_GROUP);
+  g_autoptr (GPtrArray) groups =
+    run->group != NULL ? cs_ties_collect (model, run->group) : cs_model_list_runnable (model, CS_OBJECT_GROUP);
   g_autoptr (CsPlacement) placement = cs_placement_new (run->engine, NULL);
   g_autofree char *message = NULL;
   CsStepState result = CS_STEP_DONE;
 
   if (run->group != NULL && cs_step_get_home (run->engine, run->sequence, run->group) == NULL)
-    return cs_step_report (run, CS_STEP_SKIPPED, _("an operator moved “%s”"), cs_group_get_name (run->group));
+    return cs_step_report (run, CS_STEP_SKIPPED, _ ("an operator moved “%s”"), cs_group_get_name (run->group));
   for (guint i = 0; i < groups->len; i++)
     {
       Home home = read_home (run->engine, run->sequence, groups->pdata[i]);

@@ -58,7 +58,7 @@ begin_drain (CsStepRun *run)
       cs_engine_set (
         run->change, CS_OBJECT_NODE, run->node->id, "PauseReason",
         g_variant_new_string (run->sequence->kind == CS_SEQUENCE_UPDATE ? CS_PAUSED_BY_UPDATE : CS_PAUSED_BY_DRILL));
-      add_event (run, "node-paused", _("Node “%s” paused"));
+      add_event (run, "node-paused", _ ("Node “%s” paused"));
     }
   cs_drain_begin (self, run->change, run->node, FALSE);
   for (guint i = 0; i < groups->len; i++)
@@ -81,10 +81,9 @@ fail_drain (CsStepRun *run, CsGroup *group)
 
   cs_drain_choose (placement, group, &place);
   if (place.why_not == NULL && !cs_group_is_held (group))
-    return cs_step_report (run, CS_STEP_FAILED, _("“%s” did not leave the node"), cs_group_get_name (group));
-  return cs_step_report (run, CS_STEP_FAILED,
-                         _("“%s” cannot move: %s"), cs_group_get_name (group),
-                            place.why_not != NULL ? place.why_not : _("it is on hold or in maintenance mode"));
+    return cs_step_report (run, CS_STEP_FAILED, _ ("“%s” did not leave the node"), cs_group_get_name (group));
+  return cs_step_report (run, CS_STEP_FAILED, _ ("“%s” cannot move: %s"), cs_group_get_name (group),
+                         place.why_not != NULL ? place.why_not : _ ("it is on hold or in maintenance mode"));
 }
 
 /* The drain has ended. An instance stays only for the sake of another group, which has the real reason. */
@@ -129,16 +128,16 @@ cs_step_drain (CsStepRun *run)
   if (cs_step_once (run))
     {
       begin_drain (run);
-      return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the groups to leave"));
+      return cs_step_report (run, CS_STEP_RUNNING, _ ("waiting for the groups to leave"));
     }
   if (!is_paused (run->node))
-    return cs_step_report (run, CS_STEP_FAILED, _("the node was resumed"));
+    return cs_step_report (run, CS_STEP_FAILED, _ ("the node was resumed"));
   if (g_str_equal (drain, "drained") || g_str_equal (drain, "failed"))
     return await_groups (run, groups);
   if (!cs_node_is_draining (run->node))
     return cs_step_report (run, CS_STEP_FAILED,
-                           cs_node_is_admitted (run->node) ? _("an operator ended the drain")
-                                                           : _("the node is down"));
+                           cs_node_is_admitted (run->node) ? _ ("an operator ended the drain")
+                                                           : _ ("the node is down"));
   for (guint i = 0; i < groups->len; i++)
     cs_step_note_transfer (run, groups->pdata[i]);
   return CS_STEP_RUNNING;
@@ -182,11 +181,11 @@ cs_step_resume (CsStepRun *run)
   if (!is_paused (run->node))
     return cs_step_skip (run);
   if (!cs_step_owns_pause (run->engine, run->node))
-    return cs_step_report (run, CS_STEP_SKIPPED, _("an operator has paused the node"));
+    return cs_step_report (run, CS_STEP_SKIPPED, _ ("an operator has paused the node"));
   cs_engine_unset (run->change, CS_OBJECT_NODE, run->node->id, "Paused");
   cs_engine_unset (run->change, CS_OBJECT_NODE, run->node->id, "PauseReason");
   cs_drain_forget (run->engine, run->change, run->node);
-  add_event (run, "node-resumed", _("Node “%s” resumed"));
+  add_event (run, "node-resumed", _ ("Node “%s” resumed"));
   return cs_step_done (run);
 }
 

@@ -43,7 +43,7 @@ note_failure (CsSequence *sequence, CsNode *node, const char *message)
   if (node == NULL || strstr (message, CS_FORMAT ("“%s”", cs_node_get_name (node))) != NULL)
     sequence->failure = g_strdup (message);
   else
-    sequence->failure = g_strdup_printf (_("Node “%s”: %s"), cs_node_get_name (node), message);
+    sequence->failure = g_strdup_printf (_ ("Node “%s”: %s"), cs_node_get_name (node), message);
 }
 
 /* Returns what an operator has done since the start that voids the plan, or NULL. */
@@ -54,11 +54,11 @@ find_interruption (CsEngine *self, const CsSequence *sequence)
 
   g_variant_dict_lookup (sequence->data, "revision", "t", &revision);
   if (cs_engine_get_revision (self, CS_OBJECT_CLUSTER, "", "Asked") > revision)
-    return _("the cluster was shut down");
+    return _ ("the cluster was shut down");
   if (g_variant_dict_lookup (sequence->data, "generation", "t", &generation)
       && self->presence->membership->generation > generation)
-    return _("quorum was forced");
-  return cs_cluster_is_maintained (cs_model_get_cluster (self->model)) ? _("maintenance mode was turned on") : NULL;
+    return _ ("quorum was forced");
+  return cs_cluster_is_maintained (cs_model_get_cluster (self->model)) ? _ ("maintenance mode was turned on") : NULL;
 }
 
 static CsStepState
@@ -70,20 +70,20 @@ call_step (CsStepRun *run)
   while (type->action != NULL && !g_str_equal (type->action, run->step->action))
     type++;
   if (type->action == NULL)
-    return cs_step_report (run, CS_STEP_FAILED,
-                           _("the coordinator does not support the step “%s”"), run->step->action);
+    return cs_step_report (run, CS_STEP_FAILED, _ ("the coordinator does not support the step “%s”"),
+                           run->step->action);
   if (run->node == NULL && *run->step->node != '\0')
-    return cs_step_report (run, CS_STEP_FAILED, _("the node no longer exists"));
+    return cs_step_report (run, CS_STEP_FAILED, _ ("the node no longer exists"));
   if (run->group == NULL && *run->step->group != '\0')
-    return cs_step_report (run, CS_STEP_FAILED, _("the group was deleted"));
+    return cs_step_report (run, CS_STEP_FAILED, _ ("the group was deleted"));
   state = type->func (run);
   if (state != CS_STEP_RUNNING || run->is_progressing || run->change->changes->len > 0
       || run->elapsed_ms <= run->step->timeout_ms)
     return state;
   if (*run->step->message == '\0')
-    return cs_step_report (run, CS_STEP_FAILED, _("timed out after %s"), CS_DURATION (run->step->timeout_ms));
-  return cs_step_report (run, CS_STEP_FAILED,
-                         _("timed out after %s: %s"), CS_DURATION (run->step->timeout_ms), run->step->message);
+    return cs_step_report (run, CS_STEP_FAILED, _ ("timed out after %s"), CS_DURATION (run->step->timeout_ms));
+  return cs_step_report (run, CS_STEP_FAILED, _ ("timed out after %s: %s"), CS_DURATION (run->step->timeout_ms),
+                         run->step->message);
 }
 
 /* Timeouts use the steady clock, so they begin again on a new coordinator. */
@@ -135,16 +135,16 @@ describe_end (const CsSequence *sequence)
   g_autofree const char **notes = NULL;
 
   if (*sequence->failure != '\0')
-    return g_strdup_printf (is_update ? _("The update failed: %s") : _("The drill failed: %s"), sequence->failure);
+    return g_strdup_printf (is_update ? _ ("The update failed: %s") : _ ("The drill failed: %s"), sequence->failure);
   if (sequence->is_cancelled)
-    return g_strdup (is_update ? _("The update was canceled") : _("The drill was canceled"));
+    return g_strdup (is_update ? _ ("The update was canceled") : _ ("The drill was canceled"));
   if (g_variant_dict_lookup (sequence->data, "notes", "^a&s", &notes))
     {
       g_autofree char *text = g_strjoinv ("; ", (char **) notes);
 
-      return g_strdup_printf (_("The update is complete, with exceptions: %s"), text);
+      return g_strdup_printf (_ ("The update is complete, with exceptions: %s"), text);
     }
-  return g_strdup (is_update ? _("The update is complete") : _("The drill passed"));
+  return g_strdup (is_update ? _ ("The update is complete") : _ ("The drill passed"));
 }
 
 static void

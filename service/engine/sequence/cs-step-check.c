@@ -112,10 +112,10 @@ note_failure (CsEngine *engine, CsResource *resource, const char *node, const ch
   if (engine->step_check->failure != NULL || resource == NULL || node == NULL)
     return;
   cause = g_strdup_printf (format, cs_resource_get_name (resource), node,
-                           message != NULL ? message : _("no reason was given"));
+                           message != NULL ? message : _ ("no reason was given"));
   engine->step_check->failure =
-    cs_phrase_with_hint (cause, CS_FORMAT (_("to read its log, run: cluster resource log %s --node %s"),
-                                              CS_WORD (cs_resource_get_name (resource)), CS_WORD (node)));
+    cs_phrase_with_hint (cause, CS_FORMAT (_ ("to read its log, run: cluster resource log %s --node %s"),
+                                           CS_WORD (cs_resource_get_name (resource)), CS_WORD (node)));
 }
 
 static void
@@ -250,26 +250,26 @@ await_service (CsStepRun *run, const GPtrArray *groups)
       if (node == NULL || !is_on (group, node))
         continue;
       if (verdict != NULL && verdict->outage.why != NULL)
-        return cs_step_report (run, CS_STEP_FAILED,
-                               _("“%s” is unreachable on node “%s”: %s"), cs_group_get_name (group),
-                                  cs_model_get_name (engine->model, CS_OBJECT_NODE, node), verdict->outage.why);
+        return cs_step_report (run, CS_STEP_FAILED, _ ("“%s” is unreachable on node “%s”: %s"),
+                               cs_group_get_name (group), cs_model_get_name (engine->model, CS_OBJECT_NODE, node),
+                               verdict->outage.why);
       serving = cs_serving_judge_server (engine, group);
       if (serving.state == CS_SERVING_FAILED && run->sequence->kind != CS_SEQUENCE_UPDATE)
         return cs_step_report (run, run->elapsed_ms < CS_STEP_STALL_MS ? CS_STEP_RUNNING : CS_STEP_FAILED,
-                               _("“%s” does not serve: %s"), cs_group_get_name (group), serving.text);
+                               _ ("“%s” does not serve: %s"), cs_group_get_name (group), serving.text);
       state = cs_step_await_checks (run, group);
       if (state != CS_STEP_DONE)
         return state;
       if (group->part == CS_PART_PRIMARY && run->sequence->kind != CS_SEQUENCE_UPDATE
           && run->elapsed_ms < CS_STEP_STALL_MS && cs_readiness_is_catching_up (engine, group->clone))
-        return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the replicas of “%s”"), cs_group_get_name (group));
+        return cs_step_report (run, CS_STEP_RUNNING, _ ("waiting for the replicas of “%s”"), cs_group_get_name (group));
       if (verdict != NULL ? verdict->is_awaited : g_hash_table_contains (engine->reach->groups, group->id))
         awaited = group;
     }
   if (awaited == NULL)
     return cs_step_done (run);
-  return cs_step_report (run, CS_STEP_RUNNING,
-                         _("waiting for another node to reach “%s”"), cs_group_get_name (awaited));
+  return cs_step_report (run, CS_STEP_RUNNING, _ ("waiting for another node to reach “%s”"),
+                         cs_group_get_name (awaited));
 }
 
 /* Lets the watched groups run for a while, orders their health checks, and ends the step with the results. */
@@ -299,7 +299,7 @@ cs_step_check_run (CsStepRun *run)
     }
   else if (run->elapsed_ms >= DWELL_MS)
     cs_step_once (run);
-  return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the health checks"));
+  return cs_step_report (run, CS_STEP_RUNNING, _ ("waiting for the health checks"));
 }
 
 void
@@ -339,7 +339,7 @@ cs_step_check_take_report (CsEngine *engine, const CsReport *report)
   if (report->probe != CS_PROBE_MANAGED)
     note_failure (engine, cs_model_get_resource (engine->model, report->resource_id),
                   cs_model_get_name (engine->model, CS_OBJECT_NODE, cs_model_get_local_node_id (engine->model)),
-                  _("“%s” did not pass its health check on node “%s”: %s"), report->message);
+                  _ ("“%s” did not pass its health check on node “%s”: %s"), report->message);
   return TRUE;
 }
 
@@ -357,7 +357,7 @@ cs_step_check_note_event (CsEngine *engine, GVariant *event)
   if (g_str_equal (kind, "resource-failed") || g_str_equal (kind, "promote-failed"))
     resource = cs_model_get_resource (engine->model, strrchr (object, '/') + 1);
   if (resource != NULL && resource->group != NULL && is_watched (engine, resource->group->path, node))
-    note_failure (engine, resource, node, _("“%s” failed on node “%s”: %s"), message);
+    note_failure (engine, resource, node, _ ("“%s” failed on node “%s”: %s"), message);
   g_variant_lookup (event, "rule", "&s", &rule);
   if (g_str_equal (rule, CS_REACH_RULE) && self->failure == NULL && is_watched (engine, object, node))
     self->failure = g_strdup (message);

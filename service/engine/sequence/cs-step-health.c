@@ -54,12 +54,12 @@ await_check (CsStepRun *run, CsResource *resource, const char *node)
   const char *name = cs_resource_get_name (resource);
 
   if (check->state < CS_HEALTH_FAILING && check->state != CS_HEALTH_UNKNOWN)
-    return cs_step_report (run, CS_STEP_RUNNING, _("waiting for the health check of “%s”"), name);
+    return cs_step_report (run, CS_STEP_RUNNING, _ ("waiting for the health check of “%s”"), name);
   return cs_step_report (run, run->elapsed_ms < CS_STEP_STALL_MS ? CS_STEP_RUNNING : CS_STEP_FAILED,
                          has_never_passed (run->engine, resource)
-                         ? _("the health check of “%s” on node “%s” has never passed: %s")
-                         : _("“%s” did not pass its health check on node “%s”: %s"), name, node,
-                              check->message != NULL ? check->message : _("no reason was given"));
+                           ? _ ("the health check of “%s” on node “%s” has never passed: %s")
+                           : _ ("“%s” did not pass its health check on node “%s”: %s"),
+                         name, node, check->message != NULL ? check->message : _ ("no reason was given"));
 }
 
 /* With downtime allowed, a server may have to wait for the node that is being updated. */
@@ -96,7 +96,7 @@ is_accepted (CsEngine *self, CsGroup *group)
 static void
 add_servers (CsEngine *self, GPtrArray *servers, CsGroup *group, const char *node)
 {
-  g_autoptr(GPtrArray) followed = NULL;
+  g_autoptr (GPtrArray) followed = NULL;
 
   if (group == NULL || g_ptr_array_find (servers, group, NULL))
     return;
@@ -124,7 +124,7 @@ CsStepState
 cs_step_await_checks (CsStepRun *run, CsGroup *group)
 {
   CsEngine *self = run->engine;
-  g_autoptr(GPtrArray) servers = cs_step_list_servers (self, group, cs_group_get_owner (group));
+  g_autoptr (GPtrArray) servers = cs_step_list_servers (self, group, cs_group_get_owner (group));
   const char *node = cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (group));
   const char *why = why_never_reached (self, group);
 
@@ -140,14 +140,14 @@ cs_step_await_checks (CsStepRun *run, CsGroup *group)
   if (why == NULL)
     return CS_STEP_DONE;
   return cs_step_report (run, run->elapsed_ms < CS_STEP_STALL_MS ? CS_STEP_RUNNING : CS_STEP_FAILED,
-                         _("“%s” has never been reached from another node: %s"), cs_group_get_name (group), why);
+                         _ ("“%s” has never been reached from another node: %s"), cs_group_get_name (group), why);
 }
 
 /* Whether an operator has acknowledged the problem of a check that cs_step_await_checks() would wait for. */
 gboolean
 cs_step_has_accepted_check (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(GPtrArray) servers = cs_step_list_servers (self, group, cs_group_get_owner (group));
+  g_autoptr (GPtrArray) servers = cs_step_list_servers (self, group, cs_group_get_owner (group));
 
   for (guint i = 0; i < servers->len; i++)
     {

@@ -62,7 +62,7 @@ check_nodes (CsEngine *self, const GPtrArray *nodes, gboolean allows_downtime, G
   if (!is_available (self, nodes->pdata[0]))
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                           _("No node can be updated, because all are paused, stopped or down"));
+                           _ ("No node can be updated, because all are paused, stopped or down"));
       return FALSE;
     }
   for (guint i = 0; i < nodes->len && is_available (self, nodes->pdata[i]); i++)
@@ -71,8 +71,8 @@ check_nodes (CsEngine *self, const GPtrArray *nodes, gboolean allows_downtime, G
 
       if (obstacles[0] != NULL)
         {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                       _("Node “%s” cannot be updated: %s"), cs_node_get_name (nodes->pdata[i]), obstacles[0]);
+          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE, _ ("Node “%s” cannot be updated: %s"),
+                       cs_node_get_name (nodes->pdata[i]), obstacles[0]);
           return FALSE;
         }
       if (cs_step_owns_pause (self, nodes->pdata[i]))
@@ -94,8 +94,8 @@ add_node (CsEngine *self, CsSequence *sequence, CsNode *node, const CsUpdateOpti
     {
       ready->state = CS_STEP_SKIPPED;
       g_free (ready->message);
-      ready->message = g_strdup_printf (_("Node “%s” is not updated, because its state is %s"),
-                                           cs_node_get_name (node), cs_node_get_state (node));
+      ready->message = g_strdup_printf (_ ("Node “%s” is not updated, because its state is %s"),
+                                        cs_node_get_name (node), cs_node_get_state (node));
       return;
     }
   if (cs_step_owns_pause (self, node))

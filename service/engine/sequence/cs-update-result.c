@@ -29,8 +29,8 @@ add_kept_back (CsEngine *self, const CsSequence *update, GPtrArray *lines)
       const char *packages;
 
       if (node != NULL && g_variant_dict_lookup (step->data, "kept-back", "&s", &packages))
-        g_ptr_array_add (lines, g_strdup_printf (_("apt kept back these packages on node “%s”: %s"),
-                                                    cs_node_get_name (node), packages));
+        g_ptr_array_add (lines, g_strdup_printf (_ ("apt kept back these packages on node “%s”: %s"),
+                                                 cs_node_get_name (node), packages));
     }
 }
 
@@ -47,8 +47,8 @@ add_strays (CsEngine *self, const CsSequence *update, GPtrArray *lines)
       CsNode *home = cs_step_get_home (self, update, group);
 
       if (home != NULL && !g_str_equal (cs_group_get_owner (group), home->id) && ++n_away <= MOST_GROUPS)
-        g_ptr_array_add (lines, g_strdup_printf (_("Group “%s” has not returned to node “%s”"),
-                                                    cs_group_get_name (group), cs_node_get_name (home)));
+        g_ptr_array_add (lines, g_strdup_printf (_ ("Group “%s” has not returned to node “%s”"),
+                                                 cs_group_get_name (group), cs_node_get_name (home)));
     }
   if (n_away > MOST_GROUPS)
     g_ptr_array_add (lines, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u more group has not returned",

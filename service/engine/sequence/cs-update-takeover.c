@@ -66,8 +66,8 @@ cs_update_takeover_resume (CsEngine *self, CsSequence *update, CsTransaction *ch
       cs_ownership_require_same (self, change, CS_OBJECT_NODE, node->id, "PauseReason");
       cs_ownership_require_node (self, change, lost);
       cs_step_resume (&(CsStepRun){ self, update, cs_sequence_find (update, "resume", node->id), node, NULL, change });
-      return g_strdup_printf (_("Node “%s” was lost, so node “%s” was resumed to take over"), cs_node_get_name (lost),
-                                 cs_node_get_name (node));
+      return g_strdup_printf (_ ("Node “%s” was lost, so node “%s” was resumed to take over"), cs_node_get_name (lost),
+                              cs_node_get_name (node));
     }
   return NULL;
 }

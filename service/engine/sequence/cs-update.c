@@ -31,16 +31,15 @@ get_state (const CsSequence *sequence, const char *action, const char *node)
 static CsStepState
 await_node (CsStepRun *run)
 {
-  return cs_step_report (run, CS_STEP_RUNNING,
-                         _("Node “%s” has not rejoined the cluster"), cs_node_get_name (run->node));
+  return cs_step_report (run, CS_STEP_RUNNING, _ ("Node “%s” has not rejoined the cluster"),
+                         cs_node_get_name (run->node));
 }
 
 static CsStepState
 yield_to_operator (CsStepRun *run)
 {
-  return cs_step_report (run, CS_STEP_FAILED,
-                         _("An operator has paused or resumed node “%s” during the update"),
-                            cs_node_get_name (run->node));
+  return cs_step_report (run, CS_STEP_FAILED, _ ("An operator has paused or resumed node “%s” during the update"),
+                         cs_node_get_name (run->node));
 }
 
 static char **
@@ -117,8 +116,8 @@ watch_command (CsStepRun *run)
     g_variant_dict_insert (run->step->data, "absent-since", "x", now_us);
   if ((now_us - since_us) / 1000 < cs_update_read_options (run->sequence->data).reboot_timeout_ms)
     return await_node (run);
-  return cs_step_report (run, CS_STEP_FAILED,
-                         _("Node “%s” left the cluster while the command was running"), cs_node_get_name (run->node));
+  return cs_step_report (run, CS_STEP_FAILED, _ ("Node “%s” left the cluster while the command was running"),
+                         cs_node_get_name (run->node));
 }
 
 static gboolean
@@ -146,7 +145,7 @@ step_download (CsStepRun *run)
   if (!read_task (run, &task))
     return cs_sequence_is_stopping (run->sequence) ? cs_step_skip (run) : order_task (run, CS_TASK_DOWNLOAD);
   if (task.state == CS_TASK_FAILED)
-    return cs_step_report (run, CS_STEP_FAILED, _("The download failed, and nothing was installed: %s"), task.message);
+    return cs_step_report (run, CS_STEP_FAILED, _ ("The download failed, and nothing was installed: %s"), task.message);
   if (task.state != CS_TASK_DONE)
     return watch_command (run);
   if (needs_visit (run, &task))
@@ -160,8 +159,8 @@ step_download (CsStepRun *run)
     }
   cs_update_result_note_kept_back (run, task.kept_back);
   if (*task.reboot_reason != '\0')
-    return cs_step_report (run, CS_STEP_DONE, _("A reboot is needed: %s"), task.reboot_reason);
-  return cs_step_report (run, CS_STEP_DONE, _("There is nothing to install"));
+    return cs_step_report (run, CS_STEP_DONE, _ ("A reboot is needed: %s"), task.reboot_reason);
+  return cs_step_report (run, CS_STEP_DONE, _ ("There is nothing to install"));
 }
 
 static CsStepState
@@ -183,7 +182,7 @@ step_command (CsStepRun *run)
   if (*task.reboot_reason == '\0')
     return cs_step_done (run);
   g_variant_dict_insert (run->step->data, "needs-reboot", "b", TRUE);
-  return cs_step_report (run, CS_STEP_DONE, _("A reboot is needed: %s"), task.reboot_reason);
+  return cs_step_report (run, CS_STEP_DONE, _ ("A reboot is needed: %s"), task.reboot_reason);
 }
 
 /* The command may have taken an hour, so the node's readiness is checked again. */
@@ -197,7 +196,7 @@ begin_reboot (CsStepRun *run)
     return cs_step_skip (run);
   if (g_str_equal (cs_update_read_options (run->sequence->data).reboot, "needed")
       && !g_variant_dict_contains (command->data, "needs-reboot"))
-    return cs_step_report (run, CS_STEP_SKIPPED, _("No reboot is needed"));
+    return cs_step_report (run, CS_STEP_SKIPPED, _ ("No reboot is needed"));
   if (!cs_node_is_admitted (run->node))
     return await_node (run);
   obstacles = list_obstacles (run);
@@ -219,7 +218,7 @@ step_reboot (CsStepRun *run)
   if (task.state == CS_TASK_FAILED)
     return cs_step_report (run, CS_STEP_FAILED, "%s", task.message);
   if (cs_node_is_admitted (run->node))
-    return cs_step_report (run, CS_STEP_RUNNING, _("Node “%s” has not shut down"), cs_node_get_name (run->node));
+    return cs_step_report (run, CS_STEP_RUNNING, _ ("Node “%s” has not shut down"), cs_node_get_name (run->node));
   return await_node (run);
 }
 
@@ -262,12 +261,11 @@ step_rejoin (CsStepRun *run)
     return CS_STEP_RUNNING;
   unprobed = find_unprobed (run);
   if (unprobed != NULL)
-    return cs_step_report (run, CS_STEP_RUNNING,
-                           _("“%s” may be running on node “%s”"), cs_resource_get_name (unprobed),
-                              cs_node_get_name (run->node));
+    return cs_step_report (run, CS_STEP_RUNNING, _ ("“%s” may be running on node “%s”"),
+                           cs_resource_get_name (unprobed), cs_node_get_name (run->node));
   if (cs_step_awaits_reviews (run))
-    return cs_step_report (run, CS_STEP_RUNNING,
-                           _("Node “%s” has not finished its reviews"), cs_node_get_name (run->node));
+    return cs_step_report (run, CS_STEP_RUNNING, _ ("Node “%s” has not finished its reviews"),
+                           cs_node_get_name (run->node));
   state = cs_step_await_none (run, cs_readiness_list_node_faults (run->engine, run->node));
   return state == CS_STEP_RUNNING && cs_sequence_is_stopping (run->sequence) ? CS_STEP_FAILED : state;
 }
@@ -337,11 +335,11 @@ finish (CsEngine *self, CsSequence *sequence, CsTransaction *change)
 
       if (get_state (sequence, "command", node->id) == CS_STEP_FAILED
           || get_state (sequence, "download", node->id) == CS_STEP_FAILED)
-        advise (sequence, CS_FORMAT (_("to see the output, run: cluster update --log %s"), CS_WORD (name)));
+        advise (sequence, CS_FORMAT (_ ("to see the output, run: cluster update --log %s"), CS_WORD (name)));
       if (cs_step_owns_pause (self, node) && get_state (sequence, "resume", node->id) != CS_STEP_DONE)
         advise (sequence,
-                CS_FORMAT (_("node “%s” stays paused until you repeat the update or run: cluster node resume %s"),
-                              name, CS_WORD (name)));
+                CS_FORMAT (_ ("node “%s” stays paused until you repeat the update or run: cluster node resume %s"),
+                           name, CS_WORD (name)));
     }
 }
 

@@ -52,7 +52,7 @@ cs_activity_permits_handover (const CsGroup *group)
 CsActivity
 cs_activity_of_node (CsEngine *self)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
 
   return get_highest (resources);
 }
@@ -72,7 +72,7 @@ gboolean
 cs_activity_is_dangerous (CsEngine *self)
 {
   CsResource *last = self->watch->busy_id != NULL ? cs_model_get_resource (self->model, self->watch->busy_id) : NULL;
-  g_autoptr(GPtrArray) resources = NULL;
+  g_autoptr (GPtrArray) resources = NULL;
 
   if (last != NULL && !cs_resource_is_cloned (last) && is_dangerous (self, last))
     return TRUE;

@@ -185,7 +185,7 @@ GVariant *
 cs_clone_config_new (CsEngine *self, CsResource *resource, GVariant *lists)
 {
   const CsGroup *clone = resource->group->clone;
-  g_autoptr(GVariant) present = NULL;
+  g_autoptr (GVariant) present = NULL;
   GVariantBuilder config;
 
   if (lists == NULL)

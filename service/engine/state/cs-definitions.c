@@ -53,9 +53,8 @@ GVariant *
 cs_definitions_dup_troubles (CsEngine *self, CsResource *resource)
 {
   GVariant *state = cs_definitions_get_state (self, resource, NULL);
-  g_autoptr(GVariant) troubles =
-               state != NULL ? g_variant_lookup_value (state, "troubles", G_VARIANT_TYPE (CS_DEFINITION_TROUBLES_TYPE))
-                             : NULL;
+  g_autoptr (GVariant) troubles =
+    state != NULL ? g_variant_lookup_value (state, "troubles", G_VARIANT_TYPE (CS_DEFINITION_TROUBLES_TYPE)) : NULL;
 
   return troubles != NULL && g_variant_n_children (troubles) > 0 ? g_steal_pointer (&troubles) : NULL;
 }
@@ -64,7 +63,7 @@ cs_definitions_dup_troubles (CsEngine *self, CsResource *resource)
 char *
 cs_definitions_dup_conflict (CsEngine *self, CsResource *resource)
 {
-  g_autoptr(GVariant) troubles = cs_definitions_dup_troubles (self, resource);
+  g_autoptr (GVariant) troubles = cs_definitions_dup_troubles (self, resource);
 
   for (gsize i = 0; troubles != NULL && i < g_variant_n_children (troubles); i++)
     {
@@ -73,8 +72,8 @@ cs_definitions_dup_conflict (CsEngine *self, CsResource *resource)
 
       g_variant_get_child (troubles, i, "{s(sbas)}", &node, NULL, &blocks, NULL);
       if (blocks)
-        return g_strdup_printf (_("the definition of “%s” has a conflict on node “%s”"),
-                                   cs_resource_get_name (resource), node);
+        return g_strdup_printf (_ ("the definition of “%s” has a conflict on node “%s”"),
+                                cs_resource_get_name (resource), node);
     }
   return NULL;
 }
@@ -84,7 +83,7 @@ gboolean
 cs_definitions_are_moving (CsEngine *self, CsResource *resource, const CsNode *from)
 {
   GVariant *state = cs_definitions_apply (self, resource) ? cs_definitions_get_state (self, resource, NULL) : NULL;
-  g_autoptr(GVariant) troubles = state != NULL ? cs_definitions_dup_troubles (self, resource) : NULL;
+  g_autoptr (GVariant) troubles = state != NULL ? cs_definitions_dup_troubles (self, resource) : NULL;
   const CsNode *owner, *behind;
 
   if (state == NULL || troubles != NULL || !g_variant_lookup (state, "generation", "t", NULL)
@@ -111,7 +110,7 @@ cs_definitions_follow_group (CsEngine *self, const CsGroup *group)
 gboolean
 cs_definitions_are_leaving (CsEngine *self)
 {
-  g_autoptr(GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
   const CsNode *here = cs_presence_get_local_node (self);
 
   for (guint i = 0; here != NULL && i < resources->len; i++)

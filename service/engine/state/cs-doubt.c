@@ -238,7 +238,7 @@ gboolean
 cs_doubt_is_node_awaited (CsEngine *self, const CsNode *node)
 {
   g_autoptr (GPtrArray) resources =
-               cs_doubt_is_recorded (self, node) ? cs_model_list (self->model, CS_OBJECT_RESOURCE) : NULL;
+    cs_doubt_is_recorded (self, node) ? cs_model_list (self->model, CS_OBJECT_RESOURCE) : NULL;
 
   for (guint i = 0; resources != NULL && i < resources->len; i++)
     if (!cs_resource_is_maintained (resources->pdata[i]) && cs_doubt_is_open (self, resources->pdata[i], node))

@@ -53,7 +53,7 @@ static gboolean
 list_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
 {
   Listing *listing = user_data;
-  g_auto(GStrv) ids = g_strsplit (key + strlen (FOLDER), "/", 3);
+  g_auto (GStrv) ids = g_strsplit (key + strlen (FOLDER), "/", 3);
   CsFailedStart start = { .is_promotion = g_str_has_suffix (key, PROMOTION),
                           .is_crash = strstr (key, CRASH) != NULL,
                           .is_sick = g_str_has_suffix (key, CHECK),

@@ -35,7 +35,7 @@ get_address (const CsResource *resource)
 char *
 cs_health_check_dup_address (CsEngine *self, CsResource *resource)
 {
-  g_autoptr(GPtrArray) providers = g_ptr_array_new ();
+  g_autoptr (GPtrArray) providers = g_ptr_array_new ();
   const char *address = NULL, *name = NULL;
 
   cs_dependencies_collect (self, resource, CS_COLLECT_PROVIDERS, providers);
@@ -58,10 +58,9 @@ cs_health_check_dup_address (CsEngine *self, CsResource *resource)
 GVariant *
 cs_health_check_list_addresses (CsEngine *self, CsResource *resource)
 {
-  g_autoptr(GPtrArray) related = g_ptr_array_new (), addresses = g_ptr_array_new ();
-  g_autoptr(GPtrArray) followers = cs_resource_is_instance (resource)
-                                      ? cs_group_links_list_dependents (self->model, resource->group)
-                                      : NULL;
+  g_autoptr (GPtrArray) related = g_ptr_array_new (), addresses = g_ptr_array_new ();
+  g_autoptr (GPtrArray) followers =
+    cs_resource_is_instance (resource) ? cs_group_links_list_dependents (self->model, resource->group) : NULL;
 
   if (g_str_equal (get_text (resource, CS_RESOURCE_OUTSIDE_CHECK), CS_OUTSIDE_CHECK_NONE))
     return g_variant_new_strv (NULL, 0);
@@ -79,7 +78,7 @@ static char *
 dup_default_host (CsEngine *self, CsResource *resource)
 {
   const char *check = get_text (resource, CS_RESOURCE_HEALTH_CHECK);
-  g_autoptr(CsHealthUrl) url = cs_health_is_url (check) ? cs_health_url_parse (check, NULL, NULL) : NULL;
+  g_autoptr (CsHealthUrl) url = cs_health_is_url (check) ? cs_health_url_parse (check, NULL, NULL) : NULL;
 
   return url != NULL && url->has_default_host ? cs_health_check_dup_address (self, resource) : NULL;
 }
@@ -89,11 +88,10 @@ static gboolean
 asks_holder (CsEngine *self, CsResource *resource)
 {
   const char *check = get_text (resource, CS_RESOURCE_HEALTH_CHECK);
-  g_autoptr(CsHealthUrl) url = cs_resource_is_instance (resource) && cs_health_is_url (check)
-                                  ? cs_health_url_parse (check, NULL, NULL)
-                                  : NULL;
-  g_autoptr(GPtrArray) groups =
-               url != NULL && url->host != NULL ? cs_group_links_list_dependents (self->model, resource->group) : NULL;
+  g_autoptr (CsHealthUrl) url =
+    cs_resource_is_instance (resource) && cs_health_is_url (check) ? cs_health_url_parse (check, NULL, NULL) : NULL;
+  g_autoptr (GPtrArray) groups =
+    url != NULL && url->host != NULL ? cs_group_links_list_dependents (self->model, resource->group) : NULL;
 
   for (guint i = 0; groups != NULL && i < groups->len; i++)
     {
@@ -160,7 +158,7 @@ cs_health_check_get_wait_us (CsResource *resource)
 {
   const char *check = get_text (resource, CS_RESOURCE_HEALTH_CHECK);
   guint wait_ms = cs_properties_get_uint (&resource->properties, CS_RESOURCE_HEALTH_CHECK_TIMEOUT);
-  g_autoptr(CsHealthUrl) url = NULL;
+  g_autoptr (CsHealthUrl) url = NULL;
 
   if (!resource->check.has_timed_out || *check == '\0')
     return 0;

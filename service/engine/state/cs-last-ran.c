@@ -37,7 +37,7 @@ has_failed_early (CsEngine *self, const CsGroup *group, gint64 since_us)
 static void
 close_lost_runs (CsEngine *self, const CsGroup *group)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len; i++)
     {

@@ -101,7 +101,7 @@ has_watchdog_promise (CsEngine *self, CsNode *here)
 static gboolean
 is_bound_to_lease (CsEngine *self, CsNode *here, CsGroup *group)
 {
-  g_autoptr(GPtrArray) groups = g_ptr_array_new ();
+  g_autoptr (GPtrArray) groups = g_ptr_array_new ();
 
   g_ptr_array_add (groups, group);
   for (guint i = 0; i < groups->len; i++)

@@ -69,7 +69,7 @@ static char *
 describe_lack (CsEngine *self, CsResource *resource, const CsNode *target, char **command)
 {
   CsNode *node = cs_local_data_applies (resource) ? cs_local_data_get_node (self, resource->group) : NULL;
-  g_autoptr(GPtrArray) directories = NULL;
+  g_autoptr (GPtrArray) directories = NULL;
   GString *words;
 
   if (node == NULL || node == target)
@@ -136,7 +136,7 @@ cs_local_data_store (CsEngine *self, CsResource *resource, GVariant *answer)
 {
   GVariantBuilder facts = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE));
   GVariant *before = get_stored (self, resource);
-  g_autoptr(GVariant) after = NULL;
+  g_autoptr (GVariant) after = NULL;
   CsReviewItem item;
 
   for (gsize position = 0; cs_review_next (answer, &position, CLUSTER_REVIEW_FACT, &item);)
@@ -156,9 +156,9 @@ cs_local_data_why_not (CsEngine *self, CsResource *resource, const CsNode *targe
 
   if (lack == NULL)
     return NULL;
-  return g_strdup_printf (_("the data in %s would stay on node “%s”; put it on a shared disk or, if each node may "
-                            "keep its own, run: %s"),
-                             lack, cs_node_get_name (cs_local_data_get_node (self, resource->group)), command);
+  return g_strdup_printf (_ ("the data in %s would stay on node “%s”; put it on a shared disk or, if each node may "
+                             "keep its own, run: %s"),
+                          lack, cs_node_get_name (cs_local_data_get_node (self, resource->group)), command);
 }
 
 /* Likewise, for a @group that is down. */
@@ -172,9 +172,9 @@ cs_local_data_why_waiting (CsEngine *self, CsGroup *group, const CsNode *target)
 
       if (lack == NULL)
         continue;
-      cause = g_strdup_printf (_("waiting for node “%s”, which has the data in %s"),
-                                  cs_node_get_name (cs_local_data_get_node (self, group)), lack);
-      return cs_why_new (cause, CS_FORMAT (_("to start without that data, run: %s"), command));
+      cause = g_strdup_printf (_ ("waiting for node “%s”, which has the data in %s"),
+                               cs_node_get_name (cs_local_data_get_node (self, group)), lack);
+      return cs_why_new (cause, CS_FORMAT (_ ("to start without that data, run: %s"), command));
     }
   return NULL;
 }

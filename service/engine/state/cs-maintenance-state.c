@@ -22,7 +22,7 @@ cs_maintenance_why (CsGroup *group)
 {
   g_autofree char *command = cs_maintenance_get_end_command (group);
 
-  return cs_why_new (_("the group is in maintenance mode"), CS_FORMAT (_("run: %s"), command));
+  return cs_why_new (_ ("the group is in maintenance mode"), CS_FORMAT (_ ("run: %s"), command));
 }
 
 /*

@@ -45,19 +45,19 @@ add_event (CsEngine *self, CsTransaction *change, CsGroup *group, const CsMigrat
 
   if (migration->state == CS_MIGRATION_PREPARING)
     {
-      message = g_strdup_printf (_("Group “%s” is migrating live to node “%s”"), name, target);
+      message = g_strdup_printf (_ ("Group “%s” is migrating live to node “%s”"), name, target);
       event =
         cs_event_new (self->now.wall_us, CS_EVENT_INFO, "migration-started", group->path, name, NULL, NULL, message);
     }
   else if (migration->state == CS_MIGRATION_RESUMING)
     {
-      message = g_strdup_printf (_("Group “%s” migrated live to node “%s”"), name, target);
+      message = g_strdup_printf (_ ("Group “%s” migrated live to node “%s”"), name, target);
       event = cs_event_new (self->now.wall_us, CS_EVENT_NOTICE, "group-moved", group->path, name, NULL,
                             g_variant_new_parsed ("{'node': <%s>, 'live': <true>}", target), message);
     }
   else if (cs_migration_has_failed (migration) && cs_migration_read (group).state != CS_MIGRATION_DISCARDING)
     {
-      message = g_strdup_printf (_("“%s” was not migrated to node “%s”: %s"), name, target, migration->error);
+      message = g_strdup_printf (_ ("“%s” was not migrated to node “%s”: %s"), name, target, migration->error);
       event =
         cs_event_new (self->now.wall_us, CS_EVENT_WARNING, "migration-failed", group->path, name, NULL, NULL, message);
     }

@@ -148,13 +148,13 @@ cs_migration_why (CsEngine *self, CsGroup *group)
 
   if (!cs_migration_is_active (group))
     return cs_ownership_is_moving (group) && cs_migration_get_guest (self, group) != NULL
-      ? cs_why_new (_("queued for live migration"), NULL)
-      : NULL;
+             ? cs_why_new (_ ("queued for live migration"), NULL)
+             : NULL;
   if (actor != NULL && !actor->is_up)
-    return cs_why_new (CS_FORMAT (
-      _("unreachable node “%s” may hold a copy from a live migration"), cs_node_get_name (actor)),
-      CS_FORMAT (_("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (cs_node_get_name (actor))));
-  return cs_why_printf (_(formats[migration.state]), get_node_name (self, migration.state == CS_MIGRATION_COPYING
+    return cs_why_new (
+      CS_FORMAT (_ ("unreachable node “%s” may hold a copy from a live migration"), cs_node_get_name (actor)),
+      CS_FORMAT (_ ("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (cs_node_get_name (actor))));
+  return cs_why_printf (_ (formats[migration.state]), get_node_name (self, migration.state == CS_MIGRATION_COPYING
                                                                              ? migration.target
                                                                              : cs_migration_get_actor (&migration)));
 }
@@ -174,8 +174,8 @@ cs_migration_describe_failure (CsEngine *self, CsGroup *group)
 
   if (!cs_migration_has_failed (&migration))
     return NULL;
-  return g_strdup_printf (_("“%s” was not migrated to node “%s”: %s"), cs_group_get_name (group),
-                             get_node_name (self, migration.target), migration.error);
+  return g_strdup_printf (_ ("“%s” was not migrated to node “%s”: %s"), cs_group_get_name (group),
+                          get_node_name (self, migration.target), migration.error);
 }
 
 /* Adds the keys of a migration to an order. While a migration is active, every start is a resume. */

@@ -85,7 +85,7 @@ cs_pair_may_fence (CsEngine *self, CsNode *lost)
 static gboolean
 may_gain_majority (CsEngine *self)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len; i++)
     {
@@ -133,39 +133,38 @@ cs_pair_why (CsEngine *self)
   g_autofree char *hazard = cs_fencing_describe_hazard (self, lost), *id = cs_fencing_make_intent_id (lost);
 
   if (!cs_pair_is_synced (self))
-    return cs_why_new (CS_FORMAT (
-      _("no quorum without “%s”, which may have newer data because this node restarted"), name),
-      CS_FORMAT (
-        _("start that node or, if it is permanently lost, run: cluster quorum force %s"),
-           CS_WORD (cs_model_get_name (self->model, CS_OBJECT_NODE, cs_model_get_local_node_id (self->model)))));
+    return cs_why_new (
+      CS_FORMAT (_ ("no quorum without “%s”, which may have newer data because this node restarted"), name),
+      CS_FORMAT (_ ("start that node or, if it is permanently lost, run: cluster quorum force %s"),
+                 CS_WORD (cs_model_get_name (self->model, CS_OBJECT_NODE, cs_model_get_local_node_id (self->model)))));
   if (cs_pair_has_left (self, lost))
-    return cs_why_printf (_("“%s” left cleanly, and this node is about to continue alone"), name);
+    return cs_why_printf (_ ("“%s” left cleanly, and this node is about to continue alone"), name);
   if (!cs_fencing_has_levels (self, lost) && hazard == NULL && cs_quorum_has_device (self))
     return cs_why_new (
-      CS_FORMAT (_("no quorum without “%s”, which has no fence device, and a quorum device cannot replace a witness "
-                   "(cluster quorum witness server Host=HOST)"),
-                    name),
-                 CS_FORMAT (_("if that node is powered off, run: cluster node confirm-down %s"), CS_WORD (name)));
+      CS_FORMAT (_ ("no quorum without “%s”, which has no fence device, and a quorum device cannot replace a witness "
+                    "(cluster quorum witness server Host=HOST)"),
+                 name),
+      CS_FORMAT (_ ("if that node is powered off, run: cluster node confirm-down %s"), CS_WORD (name)));
   if (!cs_fencing_has_levels (self, lost))
-    return cs_why_new (
-      hazard != NULL
-      ? CS_FORMAT (_("no quorum without “%s”, and %s"), name, hazard)
-      : CS_FORMAT (_("no quorum without “%s”, which has no fence device"), name),
-                   CS_FORMAT (_("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (name)));
+    return cs_why_new (hazard != NULL ? CS_FORMAT (_ ("no quorum without “%s”, and %s"), name, hazard)
+                                      : CS_FORMAT (_ ("no quorum without “%s”, which has no fence device"), name),
+                       CS_FORMAT (_ ("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (name)));
   if (!self->presence->membership->has_votes)
     return cs_why_new (
-      CS_FORMAT (_("no quorum without “%s”, and the quorum device is unreachable or votes for that node"), name),
-                 CS_FORMAT (_("restore the device, or power that node off and run: cluster node confirm-down %s"),
-                               CS_WORD (name)));
+      CS_FORMAT (_ ("no quorum without “%s”, and the quorum device is unreachable or votes for that node"), name),
+      CS_FORMAT (_ ("restore the device, or power that node off and run: cluster node confirm-down %s"),
+                 CS_WORD (name)));
   if (cs_fencing_is_held (self, lost, id))
     return cs_why_new (
-      CS_FORMAT (_("no quorum without “%s”, which went down in place of this node during a fence drill"), name),
-                 CS_FORMAT (_("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (name)));
+      CS_FORMAT (_ ("no quorum without “%s”, which went down in place of this node during a fence drill"), name),
+      CS_FORMAT (_ ("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (name)));
   if (self->survivor->tries > 0)
-    return cs_why_printf (_("no quorum without “%s”, and fencing attempt %u failed: %s"), name, self->survivor->tries,
-                             self->survivor->message);
+    return cs_why_printf (_ ("no quorum without “%s”, and fencing attempt %u failed: %s"), name, self->survivor->tries,
+                          self->survivor->message);
   if (cs_fencing_get_return (self, lost->id) != 0)
-    return cs_why_printf (_("no quorum without “%s”, where Corosync was stopped, and fencing starts unless it rejoins within a few seconds"),
+    return cs_why_printf (
+      _ (
+        "no quorum without “%s”, where Corosync was stopped, and fencing starts unless it rejoins within a few seconds"),
       name);
-  return cs_why_printf (_("no quorum until “%s” is fenced, which is in progress"), name);
+  return cs_why_printf (_ ("no quorum until “%s” is fenced, which is in progress"), name);
 }

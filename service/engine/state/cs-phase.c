@@ -110,7 +110,7 @@ is_moving_cold (CsEngine *self, CsGroup *group)
 gboolean
 cs_phase_is_satisfied (CsEngine *self, CsGroup *dependent, const CsLink *link)
 {
-  g_autoptr(GPtrArray) providers = cs_group_links_resolve (self->model, link);
+  g_autoptr (GPtrArray) providers = cs_group_links_resolve (self->model, link);
 
   for (guint i = 0; i < providers->len; i++)
     if (is_in_use (self, dependent, link, providers->pdata[i])
@@ -155,7 +155,7 @@ is_own_instance (CsEngine *self, CsGroup *dependent, CsGroup *provider)
 gboolean
 cs_phase_awaits_own_instance (CsEngine *self, CsGroup *dependent, const CsLink *link)
 {
-  g_autoptr(GPtrArray) providers = cs_group_links_resolve (self->model, link);
+  g_autoptr (GPtrArray) providers = cs_group_links_resolve (self->model, link);
 
   for (guint i = 0; i < providers->len; i++)
     {
@@ -172,7 +172,7 @@ cs_phase_awaits_own_instance (CsEngine *self, CsGroup *dependent, const CsLink *
 CsGroup *
 cs_phase_find_ready (CsEngine *self, CsGroup *dependent, const CsLink *link, guint64 since)
 {
-  g_autoptr(GPtrArray) providers = cs_group_links_resolve (self->model, link);
+  g_autoptr (GPtrArray) providers = cs_group_links_resolve (self->model, link);
 
   for (guint i = 0; i < providers->len; i++)
     {
@@ -243,7 +243,7 @@ is_stopping_anyway (CsEngine *self, CsGroup *group)
 CsGroup *
 cs_phase_find_user (CsEngine *self, CsGroup *provider, gboolean with_optional)
 {
-  g_autoptr(GPtrArray) dependents = cs_group_links_list_dependents (self->model, provider);
+  g_autoptr (GPtrArray) dependents = cs_group_links_list_dependents (self->model, provider);
 
   for (guint i = 0; i < dependents->len; i++)
     {

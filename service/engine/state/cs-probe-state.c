@@ -399,7 +399,7 @@ cs_probes_stops_presumed_copy (CsEngine *self, CsResource *resource)
 GVariant *
 cs_probes_list_disks (CsEngine *self, CsResource *resource)
 {
-  g_autoptr(GPtrArray) ids = resource->expression != NULL ? cs_expression_get_ids (resource->expression) : NULL;
+  g_autoptr (GPtrArray) ids = resource->expression != NULL ? cs_expression_get_ids (resource->expression) : NULL;
   GVariantBuilder paths;
 
   g_variant_builder_init (&paths, G_VARIANT_TYPE_STRING_ARRAY);
@@ -450,7 +450,7 @@ cs_probes_note_order (CsEngine *self, CsResource *resource, CsOrderKind kind)
     return;
   if (kind == CS_ORDER_ONLINE && has_copy)
     cs_probe_record (self, resource, CS_EVENT_NOTICE, "resource-adopted",
-                     _("Already running on node “%s” and adopted without a restart"), cs_probe_get_local_name (self));
+                     _ ("Already running on node “%s” and adopted without a restart"), cs_probe_get_local_name (self));
   entry->serial = 0;
   entry->own.revision = cs_model_get_revision (self->model);
   cs_probe_set_result (self, resource, CS_PROBE_MANAGED);

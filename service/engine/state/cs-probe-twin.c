@@ -45,7 +45,7 @@ belongs_here (CsEngine *self, CsResource *resource)
 gboolean
 cs_probe_find_twin (CsEngine *self, CsResource *resource)
 {
-  g_autoptr(GPtrArray) all = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
+  g_autoptr (GPtrArray) all = cs_model_list_runnable (self->model, CS_OBJECT_RESOURCE);
   gboolean is_at_home = belongs_here (self, resource);
 
   for (guint i = 0; i < all->len && resource->type != NULL; i++)

@@ -143,7 +143,7 @@ cs_reach_get_sighting (CsEngine *engine, const char *node, const char *key)
 gboolean
 cs_reach_set_sighting (CsEngine *engine, const char *node, const char *key, GVariant *wire)
 {
-  g_autoptr(GVariant) owned = wire != NULL ? g_variant_ref_sink (wire) : NULL;
+  g_autoptr (GVariant) owned = wire != NULL ? g_variant_ref_sink (wire) : NULL;
   const CsSighting *before = cs_reach_get_sighting (engine, node, key);
   GHashTable *table = g_hash_table_lookup (engine->reach->sightings, node);
   CsSighting *sighting;
@@ -189,7 +189,7 @@ cs_reach_get_verdict (CsEngine *engine, CsGroup *group)
 gboolean
 cs_reach_follow_interfaces (CsEngine *engine)
 {
-  g_autoptr(GPtrArray) interfaces = cs_model_list (engine->model, CS_OBJECT_NETWORK_INTERFACE);
+  g_autoptr (GPtrArray) interfaces = cs_model_list (engine->model, CS_OBJECT_NETWORK_INTERFACE);
   gboolean has_changed = FALSE;
 
   for (guint i = 0; i < interfaces->len; i++)

@@ -42,7 +42,7 @@ cs_engine_get_record (CsEngine *self)
 void
 cs_engine_record (CsEngine *self, GVariant *event)
 {
-  g_autoptr(GVariant) plain = g_variant_ref_sink (event);
+  g_autoptr (GVariant) plain = g_variant_ref_sink (event);
   CsTransaction *batch = cs_engine_get_record (self);
   GVariantBuilder named;
 

@@ -38,7 +38,7 @@ cs_resource_config_list_checkpoints (CsEngine *self, CsResource *resource, gbool
       g_autofree char *key = cs_checkpoint_build_key (resource->id, paths[i]);
       guint64 revision = 0;
       GVariant *saved = with_files ? cs_tree_lookup (cs_model_get_tree (self->model), key, &revision) : NULL;
-      g_autoptr(GVariant) files = NULL;
+      g_autoptr (GVariant) files = NULL;
       const char *node = "";
 
       if (saved != NULL && g_variant_is_of_type (saved, G_VARIANT_TYPE (CS_CHECKPOINT_SAVED_TYPE)))
@@ -65,7 +65,7 @@ cs_resource_config_has_fallback (CsEngine *self, CsResource *resource)
         cs_checkpoint_build_folder (CS_CHECKPOINT_VERSIONS, cs_resource_get_definition (resource)->id, paths[i]);
       g_autofree char *key = g_strconcat (folder, "/head", NULL);
       GVariant *head = cs_tree_lookup (cs_model_get_tree (self->model), key, NULL);
-      g_autoptr(GVariant) current = NULL, good = NULL;
+      g_autoptr (GVariant) current = NULL, good = NULL;
 
       if (head == NULL || !g_variant_is_of_type (head, G_VARIANT_TYPE (CS_CHECKPOINT_HEAD_TYPE)))
         continue;
@@ -88,7 +88,7 @@ add_group_places (CsGroup *group, GVariantBuilder *config)
       CsResource *resource = group->resources->pdata[i];
       GVariant *address = g_hash_table_lookup (resource->private_properties, "Address");
       g_autofree char *path = cs_mount_order_dup_path (resource);
-      g_auto(GStrv) directories = cs_volume_dup_directories (resource);
+      g_auto (GStrv) directories = cs_volume_dup_directories (resource);
 
       for (guint j = 0; directories[j] != NULL; j++)
         g_variant_builder_add (&paths, "s", directories[j]);
@@ -104,7 +104,7 @@ add_group_places (CsGroup *group, GVariantBuilder *config)
 static gboolean
 may_move (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   guint count = 0;
 
   if (group == NULL || cs_properties_get_boolean (&group->properties, CS_GROUP_CLONE))
@@ -185,7 +185,7 @@ GVariant *
 cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
 {
   CsNode *node = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
-  g_autoptr(GPtrArray) secrets = cs_secret_list (resource);
+  g_autoptr (GPtrArray) secrets = cs_secret_list (resource);
   GVariantBuilder config, private_properties;
   GHashTableIter iter;
   gpointer name, value;

@@ -55,8 +55,8 @@ cs_reviews_get_reviewer (CsEngine *self, const char *node)
 static GVariant *
 copy_answer (GVariant *answer)
 {
-  g_autoptr(GVariant) normal = g_variant_get_normal_form (answer);
-  g_autoptr(GBytes) bytes = g_bytes_new (g_variant_get_data (normal), g_variant_get_size (normal));
+  g_autoptr (GVariant) normal = g_variant_get_normal_form (answer);
+  g_autoptr (GBytes) bytes = g_bytes_new (g_variant_get_data (normal), g_variant_get_size (normal));
 
   return g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE), bytes, TRUE));
 }
@@ -65,7 +65,7 @@ copy_answer (GVariant *answer)
 gboolean
 cs_reviews_set (CsEngine *self, const char *node, const char *id, GVariant *answer)
 {
-  g_autoptr(GVariant) owned = answer != NULL ? g_variant_ref_sink (answer) : NULL;
+  g_autoptr (GVariant) owned = answer != NULL ? g_variant_ref_sink (answer) : NULL;
   GHashTable *answers = cs_reviews_get_reviewer (self, node)->answers;
   GVariant *before = g_hash_table_lookup (answers, id);
   CsResource *resource = cs_model_get_resource (self->model, id);
@@ -149,8 +149,8 @@ static gboolean
 have_other_ids (CsResource *resource, GVariant *reference, GVariant *other)
 {
   g_autoptr (GVariant) expected = cs_review_dup_facts (reference), found = cs_review_dup_facts (other);
-  g_autoptr (GArray) differences = cs_drift_compare (
-    expected, found, cs_properties_get (&resource->properties, CS_RESOURCE_ACCEPTED_DIFFERENCES));
+  g_autoptr (GArray) differences =
+    cs_drift_compare (expected, found, cs_properties_get (&resource->properties, CS_RESOURCE_ACCEPTED_DIFFERENCES));
 
   for (guint i = 0; i < differences->len; i++)
     {
@@ -196,8 +196,8 @@ cs_reviews_find_shared_identity (CsEngine *self, CsResource *resource, const GPt
       for (gsize at = 0;
            cs_review_next (cs_reviews_get (self, resource, nodes->pdata[i]), &at, CLUSTER_REVIEW_IDENTITY, &other);)
         if (g_str_equal (own.name, other.name))
-          return g_strdup_printf (_("Nodes “%s” and “%s”: %s"), cs_node_get_name (nodes->pdata[i]),
-                                     cs_node_get_name (nodes->pdata[index]), own.text);
+          return g_strdup_printf (_ ("Nodes “%s” and “%s”: %s"), cs_node_get_name (nodes->pdata[i]),
+                                  cs_node_get_name (nodes->pdata[index]), own.text);
   return NULL;
 }
 

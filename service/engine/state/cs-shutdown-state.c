@@ -38,7 +38,7 @@ cs_shutdown_begin_with_all (CsEngine *self)
 {
   if (self->shutdown->is_begun || !cs_maintenance_outlives_lease (self))
     {
-      cs_shutdown_begin (self, _("a cluster shutdown was requested"), TRUE);
+      cs_shutdown_begin (self, _ ("a cluster shutdown was requested"), TRUE);
       return;
     }
   cs_action_add (self, CS_ACTION_EXIT, g_variant_new_string ("maintenance"));

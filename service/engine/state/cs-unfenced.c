@@ -46,7 +46,7 @@ cs_unfenced_is_waived (CsEngine *self, CsGroup *group, CsNode *node)
 static gboolean
 expects_proof (CsEngine *self, CsNode *node)
 {
-  g_autoptr(CsFencingIntent) intent = cs_fencing_find_intent (self, node->id);
+  g_autoptr (CsFencingIntent) intent = cs_fencing_find_intent (self, node->id);
 
   if (cs_level_is_reached (self->model, CS_LEVEL_6))
     return FALSE;

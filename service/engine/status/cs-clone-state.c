@@ -29,7 +29,7 @@ locate (CsEngine *self, CsGroup *part, const char *text)
 {
   const char *node = cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_holder (part));
 
-  return text != NULL && node != NULL ? g_strdup_printf (_("on node “%s”: %s"), node, text) : g_strdup (text);
+  return text != NULL && node != NULL ? g_strdup_printf (_ ("on node “%s”: %s"), node, text) : g_strdup (text);
 }
 
 static CsWhy *
@@ -55,10 +55,9 @@ replace (char **text, char *value)
 static guint
 weigh (CsResource *part)
 {
-  static const guint weights[] = {
-    [CS_RESOURCE_OFFLINE] = 1,        [CS_RESOURCE_FAILED] = 2,          [CS_RESOURCE_UNKNOWN] = 3,
-    [CS_RESOURCE_ONLINE_PENDING] = 4, [CS_RESOURCE_OFFLINE_PENDING] = 5, [CS_RESOURCE_ONLINE] = 6
-  };
+  static const guint weights[] = { [CS_RESOURCE_OFFLINE] = 1,         [CS_RESOURCE_FAILED] = 2,
+                                   [CS_RESOURCE_UNKNOWN] = 3,         [CS_RESOURCE_ONLINE_PENDING] = 4,
+                                   [CS_RESOURCE_OFFLINE_PENDING] = 5, [CS_RESOURCE_ONLINE] = 6 };
 
   if (part->is_role)
     return 0;
@@ -75,7 +74,7 @@ static void
 derive_resource (CsEngine *self, CsResource *resource)
 {
   guint n_failures = resource->failures->len;
-  g_autoptr(CsWhy) why = NULL;
+  g_autoptr (CsWhy) why = NULL;
   CsResource *shown = NULL;
   gboolean is_changed;
 
@@ -110,7 +109,7 @@ derive_resource (CsEngine *self, CsResource *resource)
 gboolean
 cs_clone_state_expects_instance (CsEngine *self, CsGroup *clone)
 {
-  g_autoptr(CsPlacement) placement = NULL;
+  g_autoptr (CsPlacement) placement = NULL;
 
   for (guint i = 0; i < clone->instances->len; i++)
     {
@@ -150,23 +149,23 @@ CsWhy *
 cs_clone_state_why_vacant (CsEngine *self, CsGroup *primary, gboolean *is_pending)
 {
   const char *last = cs_properties_get_string (&primary->properties, CS_GROUP_LAST_OWNER);
-  g_autoptr(CsPlacement) placement = cs_placement_new (self, NULL);
-  g_auto(CsPlace) place = { NULL };
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
+  g_auto (CsPlace) place = { NULL };
   gint64 until_us;
   CsWhy *why;
 
   *is_pending = FALSE;
   if (cs_group_is_held (primary) && *last != '\0')
-    return cs_why_new (_("no instance is promoted while the group is on hold"),
-                          CS_FORMAT (_("run: cluster group release %s"), CS_WORD (cs_group_get_name (primary))));
+    return cs_why_new (_ ("no instance is promoted while the group is on hold"),
+                       CS_FORMAT (_ ("run: cluster group release %s"), CS_WORD (cs_group_get_name (primary))));
   *is_pending = cs_group_is_importing (primary->clone);
   if (*is_pending)
-    return cs_why_new (_("the data is being copied to its new volume"), NULL);
+    return cs_why_new (_ ("the data is being copied to its new volume"), NULL);
   if (!cs_placement_choose (placement, primary, CS_PLACE_START, last, &place))
     return cs_why_take (g_steal_pointer (&place.why_not));
   *is_pending = TRUE;
   why = cs_clone_placement_why_wait (self, primary, place.node, &until_us);
-  return why != NULL ? why : cs_why_printf (_("node “%s” is about to be promoted"), cs_node_get_name (place.node));
+  return why != NULL ? why : cs_why_printf (_ ("node “%s” is about to be promoted"), cs_node_get_name (place.node));
 }
 
 typedef struct
@@ -220,11 +219,11 @@ find_lack (CsEngine *self, CsGroup *clone, CsGroupState *state)
   if (cs_clone_state_expects_instance (self, clone))
     is_pending = TRUE;
   else if (count == 0)
-    why = cs_why_new (_("no node can run an instance"), NULL);
+    why = cs_why_new (_ ("no node can run an instance"), NULL);
   else if (cs_clone_state_lacks_primary (self, clone) && (*state == CS_GROUP_ONLINE || *state == CS_GROUP_PARTIAL))
     why = cs_clone_state_why_vacant (self, cs_clone_get_primary (clone, ""), &is_pending);
   else if (count < wanted && *state == CS_GROUP_ONLINE)
-    why = cs_why_printf (_("only %u of %u instances have a node (InstanceCount)"), count, wanted);
+    why = cs_why_printf (_ ("only %u of %u instances have a node (InstanceCount)"), count, wanted);
   if (is_pending || why != NULL)
     *state = is_pending ? CS_GROUP_PENDING : count == 0 ? CS_GROUP_BLOCKED : CS_GROUP_PARTIAL;
   if (is_pending)
@@ -238,7 +237,7 @@ cs_clone_state_derive (CsEngine *self, CsGroup *clone)
 {
   Tally tally = { 0 };
   CsGroupState state;
-  g_autoptr(CsWhy) reason = NULL;
+  g_autoptr (CsWhy) reason = NULL;
 
   g_ptr_array_unref (cs_engine_take_touched (clone));
   for (guint i = 0; i < clone->resources->len; i++)

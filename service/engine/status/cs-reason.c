@@ -29,17 +29,17 @@ cs_reason_not_started (CsEngine *self, CsGroup *group)
   if (!cs_ownership_is_cold_held (self, group))
     return NULL;
   if (cs_properties_get_uint (properties, CS_GROUP_PRIORITY) == 0)
-    return cs_why_new (_("not started automatically (Priority=0)"),
-                          CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
+    return cs_why_new (_ ("not started automatically (Priority=0)"),
+                       CS_FORMAT (_ ("run: cluster group online %s"), CS_WORD (name)));
   if (g_str_equal (cs_properties_get_string (properties, CS_GROUP_COLD_START), "never"))
-    return cs_why_new (_("not started with the cluster (ColdStart=never)"),
-                          CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
+    return cs_why_new (_ ("not started with the cluster (ColdStart=never)"),
+                       CS_FORMAT (_ ("run: cluster group online %s"), CS_WORD (name)));
   if (cs_properties_get_uint64 (properties, CS_GROUP_COLD_HELD) != G_MAXUINT64
       && cs_properties_get_uint (properties, CS_GROUP_START_DELAY) > 0)
-    return cs_why_new (_("waiting for its start delay (StartDelayMs)"),
-                          CS_FORMAT (_("to start it now, run: cluster group online %s"), CS_WORD (name)));
-  return cs_why_new (_("not started because of an earlier Priority or ColdStart setting"),
-                        CS_FORMAT (_("run: cluster group online %s"), CS_WORD (name)));
+    return cs_why_new (_ ("waiting for its start delay (StartDelayMs)"),
+                       CS_FORMAT (_ ("to start it now, run: cluster group online %s"), CS_WORD (name)));
+  return cs_why_new (_ ("not started because of an earlier Priority or ColdStart setting"),
+                     CS_FORMAT (_ ("run: cluster group online %s"), CS_WORD (name)));
 }
 
 /* A failed resource says more than a resource that waits for it. */
@@ -84,12 +84,12 @@ describe_owner (CsEngine *self, CsGroup *group)
   CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
 
   if (owner == NULL)
-    return cs_why_new (_("the group has no owner"), NULL);
+    return cs_why_new (_ ("the group has no owner"), NULL);
   if (cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED))
-    return cs_why_new (CS_FORMAT (_("node “%s” is stopped"), cs_node_get_name (owner)),
-                                  CS_FORMAT (_("run: cluster node start %s"), CS_WORD (cs_node_get_name (owner))));
+    return cs_why_new (CS_FORMAT (_ ("node “%s” is stopped"), cs_node_get_name (owner)),
+                       CS_FORMAT (_ ("run: cluster node start %s"), CS_WORD (cs_node_get_name (owner))));
   if (self->shutdown->is_begun)
-    return cs_why_printf (_("node “%s” is shutting down"), cs_node_get_name (owner));
+    return cs_why_printf (_ ("node “%s” is shutting down"), cs_node_get_name (owner));
   return NULL;
 }
 
@@ -103,8 +103,8 @@ describe_offline_resource (CsGroup *group)
       const char *desired = cs_properties_get_string (&resource->properties, CS_RESOURCE_PERSISTENT_STATE);
 
       if (resource->state != CS_RESOURCE_ONLINE && g_str_equal (desired, "offline"))
-        return cs_why_new (CS_FORMAT (_("the desired state of “%s” is offline"), name),
-                                      CS_FORMAT (_("run: cluster resource online %s"), CS_WORD (name)));
+        return cs_why_new (CS_FORMAT (_ ("the desired state of “%s” is offline"), name),
+                           CS_FORMAT (_ ("run: cluster resource online %s"), CS_WORD (name)));
     }
   return NULL;
 }
@@ -138,9 +138,9 @@ describe_pending (CsEngine *self, CsGroup *group)
       CsResource *resource = group->resources->pdata[i];
 
       if (resource->state == CS_RESOURCE_ONLINE_PENDING)
-        return cs_why_printf (_("“%s” is still starting"), cs_resource_get_name (resource));
+        return cs_why_printf (_ ("“%s” is still starting"), cs_resource_get_name (resource));
       if (resource->state == CS_RESOURCE_OFFLINE_PENDING)
-        return cs_why_printf (_("“%s” is still stopping"), cs_resource_get_name (resource));
+        return cs_why_printf (_ ("“%s” is still stopping"), cs_resource_get_name (resource));
     }
   cs_conditions_check_group (self, group, CS_QUESTION_START, CS_TOPIC_COPIES | CS_TOPICS_OTHER_GROUPS, &why);
   return why;
@@ -158,8 +158,9 @@ cs_reason_of_group (CsEngine *self, CsGroup *group, CsGroupState state)
   if (state == CS_GROUP_ONLINE && group->clone == NULL && group->stand_in != NULL
       && !self->presence->membership->has_quorum)
     return cs_why_new (cs_engine_group_run (group)->stand_in.has_started
-                       ? _("taken over without quorum, because no other machine answered for its addresses")
-                       : _("continues without quorum"), NULL);
+                         ? _ ("taken over without quorum, because no other machine answered for its addresses")
+                         : _ ("continues without quorum"),
+                       NULL);
   if (state == CS_GROUP_ONLINE || state == CS_GROUP_PENDING)
     return NULL;
   resource = state == CS_GROUP_BLOCKED ? cs_remains_find (group) : NULL;
@@ -168,7 +169,7 @@ cs_reason_of_group (CsEngine *self, CsGroup *group, CsGroupState state)
   if (resource != NULL && is_shared (group, resource->reason))
     return cs_why_copy (resource->why);
   if (resource != NULL)
-    return cs_why_restate (resource->why, _("“%s”: %s"), cs_resource_get_name (resource), resource->why->cause);
+    return cs_why_restate (resource->why, _ ("“%s”: %s"), cs_resource_get_name (resource), resource->why->cause);
   if (!cs_properties_get_boolean (&group->properties, CS_GROUP_PERSISTENT_STATE))
     return NULL;
   reason = describe_owner (self, group);

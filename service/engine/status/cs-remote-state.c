@@ -38,8 +38,8 @@ is_wanted (CsGroup *group)
 static CsWhy *
 why_unplaced (CsEngine *self, CsGroup *group, CsNode *owner)
 {
-  g_autoptr(CsPlacement) placement = NULL;
-  g_auto(CsPlace) place = { NULL };
+  g_autoptr (CsPlacement) placement = NULL;
+  g_auto (CsPlace) place = { NULL };
   const char *from = owner != NULL ? owner->id : cs_properties_get_string (&group->properties, CS_GROUP_LAST_OWNER);
   char *listening;
 
@@ -47,14 +47,14 @@ why_unplaced (CsEngine *self, CsGroup *group, CsNode *owner)
     return cs_maintenance_why (group);
   if (cs_group_is_held (group))
     return cs_why_new (
-      _("its owner is down and the group is on hold"),
-         CS_FORMAT (_("move it, or run: cluster group release %s"), CS_WORD (cs_group_get_name (group))));
+      _ ("its owner is down and the group is on hold"),
+      CS_FORMAT (_ ("move it, or run: cluster group release %s"), CS_WORD (cs_group_get_name (group))));
   listening = cs_listening_describe (self);
   if (listening != NULL)
     return cs_why_take (listening);
   placement = cs_placement_new (self, NULL);
   if (cs_placement_is_possible (placement, group))
-    return cs_why_new (_("about to be assigned to a node"), NULL);
+    return cs_why_new (_ ("about to be assigned to a node"), NULL);
   placement->leaves_data = group;
   placement->is_recovery = TRUE;
   if (cs_placement_choose (placement, group, CS_PLACE_START, from, &place))
@@ -98,30 +98,30 @@ cs_remote_state_why_silent (CsEngine *self, CsGroup *group, CsGroupState *state,
     {
       g_autofree char *fencing = cs_fencing_describe (self, owner);
 
-      return cs_why_new (CS_FORMAT (
-        _("waiting for fencing of unclean node “%s” (%s)"), cs_node_get_name (owner), fencing),
-        CS_FORMAT (_("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (cs_node_get_name (owner))));
+      return cs_why_new (
+        CS_FORMAT (_ ("waiting for fencing of unclean node “%s” (%s)"), cs_node_get_name (owner), fencing),
+        CS_FORMAT (_ ("if it is powered off, run: cluster node confirm-down %s"), CS_WORD (cs_node_get_name (owner))));
     }
   if (cs_pair_get_lost (self) == owner)
     {
-      g_autoptr(CsWhy) why = cs_pair_why (self);
+      g_autoptr (CsWhy) why = cs_pair_why (self);
 
       *state = is_wanted (group) ? CS_GROUP_BLOCKED : CS_GROUP_UNKNOWN;
-      return cs_why_restate (why, _("owner “%s” is unreachable; %s"), cs_node_get_name (owner), why->cause);
+      return cs_why_restate (why, _ ("owner “%s” is unreachable; %s"), cs_node_get_name (owner), why->cause);
     }
   if (cs_shutdown_is_unattended (self, owner))
     return cs_why_new_external (
-      CS_FORMAT (_("unmanaged because the cluster service on node “%s” was stopped with its resources left running"),
-                    cs_node_get_name (owner)),
-                 _("on that node, run: systemctl start clusterd"));
+      CS_FORMAT (_ ("unmanaged because the cluster service on node “%s” was stopped with its resources left running"),
+                 cs_node_get_name (owner)),
+      _ ("on that node, run: systemctl start clusterd"));
   /* Without quorum, nothing happens when that time is over. */
   if (!owner->is_up && self->presence->membership->has_quorum
       && cs_presence_get_awaited (self, owner->id) > self->now.steady_us)
     return cs_why_printf (owner->last_incarnation != 0
-                          ? _("quorum has returned, and the cluster waits up to 30 seconds for owner “%s” to rejoin")
-                          : _("the cluster is starting and waits up to 30 seconds for owner “%s” to boot"),
-                               cs_node_get_name (owner));
-  return cs_why_printf (_("owner “%s” is unreachable"), cs_node_get_name (owner));
+                            ? _ ("quorum has returned, and the cluster waits up to 30 seconds for owner “%s” to rejoin")
+                            : _ ("the cluster is starting and waits up to 30 seconds for owner “%s” to boot"),
+                          cs_node_get_name (owner));
+  return cs_why_printf (_ ("owner “%s” is unreachable"), cs_node_get_name (owner));
 }
 
 static void
@@ -220,11 +220,11 @@ show_group (CsEngine *self, CsGroup *group, CsGroupState state, gint64 since_us,
 void
 cs_remote_state_show_group (CsEngine *self, CsGroup *group)
 {
-  g_autoptr(GPtrArray) these = cs_engine_take_touched (group);
+  g_autoptr (GPtrArray) these = cs_engine_take_touched (group);
   gboolean can_ask = cs_presence_is_member (self, cs_group_get_owner (group)), is_down = FALSE;
   const CsGossipItem *said = can_ask ? cs_hearing_get_last (self, group, group->id, FALSE) : NULL;
   CsGroupState state = CS_GROUP_UNKNOWN;
-  g_autoptr(CsWhy) why = can_ask ? cs_why_new (_("waiting for the owner to report its state"), NULL)
+  g_autoptr (CsWhy) why = can_ask ? cs_why_new (_ ("waiting for the owner to report its state"), NULL)
                                   : cs_remote_state_why_silent (self, group, &state, &is_down);
 
   for (guint i = 0; i < these->len; i++)

@@ -218,15 +218,15 @@ cs_serving_judge_resource (CsResource *resource)
     stall = cs_resource_find_degradation (resource, "memory-full");
   if (resource->figures != NULL && g_variant_lookup (resource->figures, "stalled-seconds", "u", &stalled_s)
       && stall == NULL)
-    stall = _("Commits wait for the replicas");
+    stall = _ ("Commits wait for the replicas");
   if (cs_resource_is_maintained (resource))
-    serving = conclude (CS_SERVING_UNCHECKED, "maintenance", _("Maintenance mode, in which failures are ignored"));
+    serving = conclude (CS_SERVING_UNCHECKED, "maintenance", _ ("Maintenance mode, in which failures are ignored"));
   else if (resource->state == CS_RESOURCE_ONLINE && is_credible (check) && check->state >= CS_HEALTH_FAILING)
     serving = conclude (CS_SERVING_FAILED, "health-check",
-                        CS_FORMAT (_("“%s” fails its health check: %s"), cs_resource_get_name (resource),
-                                      check->message != NULL ? check->message : _("no reason was given")));
+                        CS_FORMAT (_ ("“%s” fails its health check: %s"), cs_resource_get_name (resource),
+                                   check->message != NULL ? check->message : _ ("no reason was given")));
   else if (resource->figures != NULL && g_variant_lookup (resource->figures, "restarting", "b", NULL))
-    serving = conclude (CS_SERVING_PENDING, "restart", _("Stopping or starting"));
+    serving = conclude (CS_SERVING_PENDING, "restart", _ ("Stopping or starting"));
   else if (stall != NULL)
     serving = conclude (CS_SERVING_FAILED, "stalled", stall);
   else
@@ -272,7 +272,7 @@ cs_serving_list_followed (CsEngine *engine, CsGroup *group, const char *node)
 static void
 inherit (CsEngine *engine, CsGroup *server, CsServing *worst, gint64 *silent_us)
 {
-  g_autoptr(GPtrArray) followed = cs_serving_list_followed (engine, server, cs_group_get_holder (server));
+  g_autoptr (GPtrArray) followed = cs_serving_list_followed (engine, server, cs_group_get_holder (server));
 
   for (guint i = 0; i < followed->len; i++)
     {
@@ -296,7 +296,7 @@ cs_serving_judge_server (CsEngine *engine, CsGroup *server)
   CsServing worst;
 
   if (!is_running (server) || is_hollow (server))
-    return conclude (CS_SERVING_PENDING, "restart", _("Stopping or starting"));
+    return conclude (CS_SERVING_PENDING, "restart", _ ("Stopping or starting"));
   worst = conclude (CS_SERVING_ONLINE, "", "");
   for (guint i = 0; parts[i] != NULL; i++)
     for (guint j = 0; j < parts[i]->resources->len; j++)
@@ -327,7 +327,7 @@ cs_serving_judge_server (CsEngine *engine, CsGroup *server)
 static CsServing
 judge_running (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
 {
-  CsServing best = conclude (CS_SERVING_PENDING, "restart", _("Stopping or starting"));
+  CsServing best = conclude (CS_SERVING_PENDING, "restart", _ ("Stopping or starting"));
   gint64 silent_us = G_MAXINT64;
 
   for (guint i = 0; i < servers->len; i++)
@@ -363,16 +363,16 @@ find_failure (CsEngine *engine, CsGroup *server, const char **cause)
 
   *cause = "node-lost";
   if (g_str_equal (membership, CS_MEMBERSHIP_LOST) || g_str_equal (membership, CS_MEMBERSHIP_FENCED))
-    return g_strdup_printf (_("Node “%s” was lost"), cs_node_get_name (owner));
+    return g_strdup_printf (_ ("Node “%s” was lost"), cs_node_get_name (owner));
   *cause = "resource-failed";
   for (guint i = 0; i < server->resources->len && owner != NULL; i++)
     {
       CsResource *resource = server->resources->pdata[i];
 
       if (resource->state == CS_RESOURCE_FAILED)
-        return g_strdup_printf (_("“%s” failed on node “%s”: %s"), cs_resource_get_name (resource),
-                                   cs_node_get_name (owner),
-                                   resource->detail != NULL ? resource->detail : _("no reason was given"));
+        return g_strdup_printf (_ ("“%s” failed on node “%s”: %s"), cs_resource_get_name (resource),
+                                cs_node_get_name (owner),
+                                resource->detail != NULL ? resource->detail : _ ("no reason was given"));
     }
   return NULL;
 }
@@ -406,9 +406,9 @@ judge_down (CsEngine *engine, CsGroup *group, const GPtrArray *servers)
   if (group->state == CS_GROUP_BLOCKED || group->state == CS_GROUP_FAILED || group->state == CS_GROUP_PARTIAL)
     serving = conclude (CS_SERVING_BLOCKED, "blocked", why);
   else if (is_moving)
-    serving = conclude (CS_SERVING_PENDING, "move", _("Moving to another node"));
+    serving = conclude (CS_SERVING_PENDING, "move", _ ("Moving to another node"));
   else
-    serving = conclude (CS_SERVING_PENDING, "restart", why != NULL ? why : _("Stopping or starting"));
+    serving = conclude (CS_SERVING_PENDING, "restart", why != NULL ? why : _ ("Stopping or starting"));
   serving.is_idle = is_idle && !is_moving;
   return serving;
 }
@@ -448,7 +448,7 @@ is_any_lost (CsEngine *engine, const GPtrArray *servers)
 CsServing
 cs_serving_judge (CsEngine *engine, CsGroup *group)
 {
-  g_autoptr(GPtrArray) servers = list_servers (group);
+  g_autoptr (GPtrArray) servers = list_servers (group);
   gboolean has_hollow = FALSE, has_whole = FALSE;
 
   for (guint i = 0; i < servers->len; i++)
@@ -461,9 +461,9 @@ cs_serving_judge (CsEngine *engine, CsGroup *group)
   if (group->resources->len > 0 && cs_serving_is_running (group) && has_whole)
     return judge_running (engine, group, servers);
   if (!cs_group_is_desired (group) || group->resources->len == 0 || (has_hollow && has_stopped_resource (group)))
-    return conclude (CS_SERVING_STOPPED, "offline", _("Taken offline"));
+    return conclude (CS_SERVING_STOPPED, "offline", _ ("Taken offline"));
   if (cs_group_is_maintained (group) && group->state != CS_GROUP_UNKNOWN && !is_any_lost (engine, servers))
-    return conclude (CS_SERVING_STOPPED, "maintenance", _("Maintenance mode"));
+    return conclude (CS_SERVING_STOPPED, "maintenance", _ ("Maintenance mode"));
   return judge_down (engine, group, servers);
 }
 

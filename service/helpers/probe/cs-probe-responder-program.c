@@ -38,7 +38,7 @@ receive_cb (GSocket *socket, GIOCondition condition, gpointer user_data)
   Program *program = user_data;
   g_autofree char *data = g_malloc (CS_PROBE_PORT_MESSAGE_MAX);
   gssize size = g_socket_receive_with_blocking (socket, data, CS_PROBE_PORT_MESSAGE_MAX, FALSE, NULL, NULL);
-  g_autoptr(GVariant) table = NULL, reply = NULL;
+  g_autoptr (GVariant) table = NULL, reply = NULL;
 
   if (size <= 0)
     return G_SOURCE_REMOVE;
@@ -53,7 +53,7 @@ receive_cb (GSocket *socket, GIOCondition condition, gpointer user_data)
 static void
 watch (GSocket *socket, GSocketSourceFunc callback, Program *program)
 {
-  g_autoptr(GSource) source = g_socket_create_source (socket, G_IO_IN, NULL);
+  g_autoptr (GSource) source = g_socket_create_source (socket, G_IO_IN, NULL);
 
   g_source_set_callback (source, G_SOURCE_FUNC (callback), program, NULL);
   g_source_attach (source, NULL);
@@ -62,7 +62,7 @@ watch (GSocket *socket, GSocketSourceFunc callback, Program *program)
 static gboolean
 accept_cb (GSocket *listener, GIOCondition condition, gpointer user_data)
 {
-  g_autoptr(GSocket) socket = g_socket_accept (listener, NULL, NULL);
+  g_autoptr (GSocket) socket = g_socket_accept (listener, NULL, NULL);
 
   if (socket != NULL)
     watch (socket, receive_cb, user_data);
@@ -72,8 +72,8 @@ accept_cb (GSocket *listener, GIOCondition condition, gpointer user_data)
 int
 main (int argc, char **argv)
 {
-  g_autoptr(CsProbeResponder) responder = cs_probe_responder_new ();
-  g_autoptr(GSocket) listener = sd_listen_fds (TRUE) == 1 ? g_socket_new_from_fd (SD_LISTEN_FDS_START, NULL) : NULL;
+  g_autoptr (CsProbeResponder) responder = cs_probe_responder_new ();
+  g_autoptr (GSocket) listener = sd_listen_fds (TRUE) == 1 ? g_socket_new_from_fd (SD_LISTEN_FDS_START, NULL) : NULL;
   Program program = { responder, 0 };
 
   if (argc == 2 && g_str_equal (argv[1], "--version"))

@@ -50,7 +50,7 @@ static guint64
 parse_lag_limit (const char *query)
 {
   static const char *const units[] = { "B", "kB", "MB", "GB", "TB" };
-  g_autoptr(GHashTable) parameters = g_uri_parse_params (query, -1, "&", G_URI_PARAMS_WWW_FORM, NULL);
+  g_autoptr (GHashTable) parameters = g_uri_parse_params (query, -1, "&", G_URI_PARAMS_WWW_FORM, NULL);
   const char *text = parameters != NULL ? g_hash_table_lookup (parameters, "lag") : NULL;
   char *unit = NULL;
   double number = text != NULL && g_ascii_isdigit (*text) ? g_ascii_strtod (text, &unit) : 0;
@@ -112,7 +112,7 @@ is_serving (Client *client, gsize line_length)
 {
   const CsProbePortEntry *entry = g_hash_table_lookup (client->responder->entries, GUINT_TO_POINTER (client->port));
   g_autofree char *line = g_utf8_make_valid (client->request, (gssize) line_length);
-  g_auto(GStrv) words = g_strsplit (line, " ", 3);
+  g_auto (GStrv) words = g_strsplit (line, " ", 3);
   struct timespec now;
 
   clock_gettime (CLOCK_BOOTTIME, &now);
@@ -144,7 +144,7 @@ static gboolean
 readable_cb (GSocket *socket, GIOCondition condition, gpointer user_data)
 {
   Client *client = user_data;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   gssize count = g_socket_receive_with_blocking (socket, client->request + client->length,
                                                  sizeof client->request - client->length, FALSE, NULL, &error);
   const char *status;
@@ -172,7 +172,7 @@ timeout_cb (gpointer user_data)
 static gboolean
 incoming_cb (GSocketService *service, GSocketConnection *connection, GObject *unused, CsProbeResponder *self)
 {
-  g_autoptr(GSocketAddress) address = g_socket_connection_get_local_address (connection, NULL);
+  g_autoptr (GSocketAddress) address = g_socket_connection_get_local_address (connection, NULL);
   Client *client;
 
   if (address == NULL)
@@ -195,8 +195,8 @@ incoming_cb (GSocketService *service, GSocketConnection *connection, GObject *un
 static GSocketService *
 open_listener (CsProbeResponder *self, guint16 port, GError **error)
 {
-  g_autoptr(GSocketService) service = g_object_new (G_TYPE_SOCKET_SERVICE, "active", FALSE, "listen-backlog",
-                                                     CS_PROBE_RESPONDER_CLIENTS_MAX, NULL);
+  g_autoptr (GSocketService) service =
+    g_object_new (G_TYPE_SOCKET_SERVICE, "active", FALSE, "listen-backlog", CS_PROBE_RESPONDER_CLIENTS_MAX, NULL);
 
   if (!g_socket_listener_add_inet_port (G_SOCKET_LISTENER (service), port, NULL, error))
     return NULL;
@@ -239,9 +239,9 @@ cs_probe_responder_free (CsProbeResponder *self)
 GVariant *
 cs_probe_responder_set_table (CsProbeResponder *self, GVariant *table)
 {
-  g_autoptr(GHashTable) old = self->listeners;
-  g_autoptr(GPtrArray) errors = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr(GVariant) list = g_variant_get_child_value (table, 1);
+  g_autoptr (GHashTable) old = self->listeners;
+  g_autoptr (GPtrArray) errors = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GVariant) list = g_variant_get_child_value (table, 1);
   gsize count;
   const CsProbePortEntry *entries = g_variant_get_fixed_array (list, &count, sizeof (CsProbePortEntry));
 
@@ -251,7 +251,7 @@ cs_probe_responder_set_table (CsProbeResponder *self, GVariant *table)
   for (gsize i = 0; i < count; i++)
     {
       guint16 port = entries[i].port;
-      g_autoptr(GError) error = NULL;
+      g_autoptr (GError) error = NULL;
       gpointer listener = NULL;
 
       if (!g_hash_table_steal_extended (old, GUINT_TO_POINTER (port), NULL, &listener))

@@ -20,8 +20,8 @@ swap_if_big_endian (GVariant *value)
 gboolean
 cs_witness_protocol_write (GOutputStream *stream, GVariant *message, GError **error)
 {
-  g_autoptr(GVariant) owned = g_variant_ref_sink (message), value = swap_if_big_endian (owned);
-  g_autoptr(GByteArray) frame = g_byte_array_new ();
+  g_autoptr (GVariant) owned = g_variant_ref_sink (message), value = swap_if_big_endian (owned);
+  g_autoptr (GByteArray) frame = g_byte_array_new ();
   guint32 length = GUINT32_TO_LE (g_variant_get_size (value));
 
   g_byte_array_append (frame, (const guint8 *) &length, sizeof length);
@@ -37,7 +37,7 @@ read_exactly (GInputStream *stream, gpointer data, gsize size, GError **error)
   if (!g_input_stream_read_all (stream, data, size, &count, NULL, error))
     return FALSE;
   if (count < size)
-    g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_CONNECTION_CLOSED, _("The connection was closed"));
+    g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_CONNECTION_CLOSED, _ ("The connection was closed"));
   return count == size;
 }
 
@@ -53,8 +53,8 @@ cs_witness_protocol_read (GInputStream *stream, const char *type, GError **error
   if (length > 0 && length <= CS_WITNESS_MESSAGE_MAX_BYTES)
     {
       gpointer data = g_malloc (length);
-      g_autoptr(GBytes) bytes = g_bytes_new_take (data, length);
-      g_autoptr(GVariant) message = NULL;
+      g_autoptr (GBytes) bytes = g_bytes_new_take (data, length);
+      g_autoptr (GVariant) message = NULL;
 
       if (!read_exactly (stream, data, length, error))
         return NULL;
@@ -62,7 +62,7 @@ cs_witness_protocol_read (GInputStream *stream, const char *type, GError **error
       if (g_variant_is_normal_form (message))
         return swap_if_big_endian (message);
     }
-  g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _("Invalid witness message"));
+  g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA, _ ("Invalid witness message"));
   return NULL;
 }
 
@@ -83,7 +83,7 @@ cs_witness_protocol_start_tls (GSocketConnection *connection, GTlsCertificate *o
 char *
 cs_witness_protocol_fingerprint (GTlsCertificate *certificate)
 {
-  g_autoptr(GByteArray) der = NULL;
+  g_autoptr (GByteArray) der = NULL;
 
   g_object_get (certificate, "certificate", &der, NULL);
   return g_compute_checksum_for_data (G_CHECKSUM_SHA256, der->data, der->len);

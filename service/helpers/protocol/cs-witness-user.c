@@ -25,7 +25,7 @@ cs_witness_user_become (const char *name, const char *directory, GError **error)
       && (directory == NULL || mkdir (directory, 0700) != 0 || chown (directory, user->pw_uid, user->pw_gid) == 0)
       && setgroups (0, NULL) == 0 && setgid (user->pw_gid) == 0 && setuid (user->pw_uid) == 0)
     return TRUE;
-  g_set_error (error, G_IO_ERROR, G_IO_ERROR_FAILED,
-               _("Cannot switch to the user “%s”: %s"), name, user != NULL ? g_strerror (errno) : _("no such user"));
+  g_set_error (error, G_IO_ERROR, G_IO_ERROR_FAILED, _ ("Cannot switch to the user “%s”: %s"), name,
+               user != NULL ? g_strerror (errno) : _ ("no such user"));
   return FALSE;
 }

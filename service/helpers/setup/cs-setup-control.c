@@ -19,9 +19,8 @@ cs_setup_run (const char *const *words, GError **error)
   if (g_spawn_check_wait_status (status, NULL))
     return g_steal_pointer (&output);
   g_strstrip (errors);
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("“%s %s” failed: %s"), words[0], words[1] != NULL ? words[1] : "",
-                  *errors != '\0' ? errors : g_strstrip (output));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("“%s %s” failed: %s"), words[0],
+               words[1] != NULL ? words[1] : "", *errors != '\0' ? errors : g_strstrip (output));
   return NULL;
 }
 

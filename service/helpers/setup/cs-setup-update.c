@@ -50,7 +50,9 @@ answer_ended (const char *failure, const char *reboot_reason)
 static GVariant *
 answer_busy (void)
 {
-  return answer_ended (_("The command of an earlier update is still running. Wait for it, or end it on the node with: systemctl stop cluster-update"),
+  return answer_ended (
+    _ (
+      "The command of an earlier update is still running. Wait for it, or end it on the node with: systemctl stop cluster-update"),
     "");
 }
 
@@ -69,7 +71,7 @@ static GKeyFile *
 load_status (const CsSetupPlaces *places, GVariant *fields)
 {
   g_autofree char *path = build_path (places, CS_UPDATE_STATUS), *id = NULL;
-  g_autoptr(GKeyFile) status = g_key_file_new ();
+  g_autoptr (GKeyFile) status = g_key_file_new ();
 
   if (g_key_file_load_from_file (status, path, G_KEY_FILE_NONE, NULL))
     id = g_key_file_get_string (status, CS_UPDATE_GROUP, "Id", NULL);
@@ -79,7 +81,7 @@ load_status (const CsSetupPlaces *places, GVariant *fields)
 static gboolean
 has_started (const CsSetupPlaces *places, GVariant *fields)
 {
-  g_autoptr(GKeyFile) status = load_status (places, fields);
+  g_autoptr (GKeyFile) status = load_status (places, fields);
 
   return status != NULL && g_key_file_has_key (status, CS_UPDATE_GROUP, "Started", NULL);
 }
@@ -88,7 +90,7 @@ static gboolean
 store_command (const CsSetupPlaces *places, GVariant *fields, GError **error)
 {
   const char *command = get_text (fields, "command");
-  g_autoptr(GKeyFile) status = g_key_file_new ();
+  g_autoptr (GKeyFile) status = g_key_file_new ();
   g_autofree char *text = NULL, *apt = *command == '\0' ? cs_apt_script_build (get_text (fields, "stage")) : NULL;
   guint64 timeout_ms = 0;
 
@@ -131,9 +133,9 @@ GVariant *
 cs_setup_update_start (const CsSetupPlaces *places, GVariant *fields, GError **error)
 {
   static const char *const words[] = { "systemctl", "start", UNIT, NULL };
-  g_autoptr(GKeyFile) status = load_status (places, fields);
+  g_autoptr (GKeyFile) status = load_status (places, fields);
   g_autofree char *command_path = build_path (places, CS_UPDATE_COMMAND);
-  g_autoptr(GError) failure = NULL;
+  g_autoptr (GError) failure = NULL;
   gboolean is_active;
 
   if (status != NULL)
@@ -156,20 +158,22 @@ GVariant *
 cs_setup_update_poll (const CsSetupPlaces *places, GVariant *fields, GError **error)
 {
   g_autofree char *failure = NULL, *reboot_reason = NULL, *kept_back = NULL;
-  g_autoptr(GKeyFile) status = NULL;
+  g_autoptr (GKeyFile) status = NULL;
   gboolean is_active;
 
   if (!query_unit (places, &is_active, error))
     return NULL;
   status = load_status (places, fields);
   if (status == NULL)
-    return answer_ended (_("The cluster service restarted before it could start the command"), "");
+    return answer_ended (_ ("The cluster service restarted before it could start the command"), "");
   if (is_active)
     return answer_running ();
   failure = g_key_file_get_string (status, CS_UPDATE_GROUP, "Failure", NULL);
   reboot_reason = g_key_file_get_string (status, CS_UPDATE_GROUP, "RebootReason", NULL);
   if (failure == NULL || reboot_reason == NULL)
-    return answer_ended (_("The command left no result, because the node rebooted, cluster-update.service was stopped or the disk is full"),
+    return answer_ended (
+      _ (
+        "The command left no result, because the node rebooted, cluster-update.service was stopped or the disk is full"),
       "");
   kept_back = g_key_file_get_string (status, CS_UPDATE_GROUP, "KeptBack", NULL);
   return g_variant_new_parsed (

@@ -66,7 +66,7 @@ describe_old_code (const char *pid)
   if (file == NULL || !shares_root (pid))
     return NULL;
   name = g_strchomp (read_process_file (pid, "comm"));
-  text = g_strdup_printf (_("Process “%s” still uses the old version of %s"), name, file);
+  text = g_strdup_printf (_ ("Process “%s” still uses the old version of %s"), name, file);
   return g_utf8_make_valid (text, -1);
 }
 
@@ -89,8 +89,8 @@ char *
 cs_reboot_reason_find (void)
 {
   if (has_new_kernel ())
-    return g_strdup (_("A kernel was installed since the last boot"));
+    return g_strdup (_ ("A kernel was installed since the last boot"));
   if (g_file_test ("/run/reboot-required", G_FILE_TEST_EXISTS))
-    return g_strdup (_("/run/reboot-required exists"));
+    return g_strdup (_ ("/run/reboot-required exists"));
   return find_old_code ();
 }

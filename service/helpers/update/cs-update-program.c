@@ -81,7 +81,7 @@ read_output (Output *output, int timeout_ms)
 static void
 save_output (Output *output)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   g_autofree char *scrubbed = NULL;
 
   if (output->is_saved)
@@ -108,8 +108,8 @@ list_secrets (void)
 static gboolean
 follow (GPid pid, int fd, guint64 timeout_ms, int *status)
 {
-  g_autoptr(GString) text = g_string_new (NULL);
-  g_autoptr(GPtrArray) secrets = list_secrets ();
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autoptr (GPtrArray) secrets = list_secrets ();
   Output output = { .fd = fd, .text = text, .secrets = secrets };
   gint64 start_us = g_get_monotonic_time ();
   gboolean has_ended;
@@ -138,7 +138,7 @@ run_command (guint64 timeout_ms, int *exit_code)
 {
   const char *words[] = { "/bin/sh", FILE_PATH (CS_UPDATE_COMMAND), NULL };
   g_autofree char *limit = cluster_duration_format_spaced (timeout_ms);
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   int fd, status = 0;
   GPid pid;
 
@@ -146,12 +146,12 @@ run_command (guint64 timeout_ms, int *exit_code)
                                  NULL, &fd, NULL, &error))
     return g_strdup (error->message);
   if (!follow (pid, fd, timeout_ms, &status))
-    return g_strdup_printf (_("The command did not finish within %s and was terminated"), limit);
+    return g_strdup_printf (_ ("The command did not finish within %s and was terminated"), limit);
   if (WIFSIGNALED (status))
-    return g_strdup_printf (_("The command was killed by signal %d"), WTERMSIG (status));
+    return g_strdup_printf (_ ("The command was killed by signal %d"), WTERMSIG (status));
   *exit_code = WEXITSTATUS (status);
   if (*exit_code != 0)
-    return g_strdup_printf (_("The command failed with exit code %d"), *exit_code);
+    return g_strdup_printf (_ ("The command failed with exit code %d"), *exit_code);
   return g_strdup ("");
 }
 
@@ -159,7 +159,7 @@ run_command (guint64 timeout_ms, int *exit_code)
 static char *
 digest_packages (void)
 {
-  g_autoptr(GDir) journal = g_dir_open (DPKG_JOURNAL, 0, NULL);
+  g_autoptr (GDir) journal = g_dir_open (DPKG_JOURNAL, 0, NULL);
   g_autofree char *text = NULL, *digest = NULL;
   guint n_entries = 0;
 
@@ -215,7 +215,7 @@ static char *
 read_kept_back (void)
 {
   g_autofree char *text = NULL;
-  g_auto(GStrv) words = NULL;
+  g_auto (GStrv) words = NULL;
   GString *names = g_string_new (NULL);
 
   if (g_file_get_contents (FILE_PATH (CS_UPDATE_KEPT_BACK), &text, NULL, NULL) && g_str_is_ascii (text))
@@ -232,7 +232,7 @@ find_apt_error (void)
 {
   g_autofree char *text = NULL, *valid = NULL, *line = NULL;
   g_autoptr (GRegex) pattern =
-               g_regex_new ("^(?:E: |dpkg: (?=error))\\K[ -~]*[^\\s:.[:cntrl:]]", G_REGEX_MULTILINE, 0, NULL);
+    g_regex_new ("^(?:E: |dpkg: (?=error))\\K[ -~]*[^\\s:.[:cntrl:]]", G_REGEX_MULTILINE, 0, NULL);
   g_autoptr (GMatchInfo) match = NULL;
 
   if (!g_file_get_contents (FILE_PATH (CS_UPDATE_OUTPUT), &text, NULL, NULL))
@@ -261,7 +261,7 @@ run_apt (GKeyFile *status, const char *stage, guint64 timeout_ms)
   g_key_file_set_boolean (status, CS_UPDATE_GROUP, "Unchanged", is_unchanged);
   g_key_file_set_string (status, CS_UPDATE_GROUP, "KeptBack", kept_back);
   cause = code != 0 ? find_apt_error () : NULL;
-  return cause != NULL ? g_strdup_printf (_("apt failed with exit code %d: %s"), code, cause)
+  return cause != NULL ? g_strdup_printf (_ ("apt failed with exit code %d: %s"), code, cause)
                        : g_steal_pointer (&failure);
 }
 
@@ -286,8 +286,8 @@ run_once (GKeyFile *status, GError **error)
 int
 main (int argc, char **argv)
 {
-  g_autoptr(GKeyFile) status = g_key_file_new ();
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GKeyFile) status = g_key_file_new ();
+  g_autoptr (GError) error = NULL;
 
   if (argc > 1 || !g_key_file_load_from_file (status, FILE_PATH (CS_UPDATE_STATUS), G_KEY_FILE_NONE, NULL)
       || g_key_file_has_key (status, CS_UPDATE_GROUP, "Started", NULL))

@@ -92,8 +92,8 @@ authenticate (Connection *connection, GVariant *request)
 static gboolean
 answer_next (Connection *connection, GIOStream *stream)
 {
-  g_autoptr(GVariant) request =
-               cs_witness_protocol_read (g_io_stream_get_input_stream (stream), CS_WITNESS_REQUEST, NULL);
+  g_autoptr (GVariant) request =
+    cs_witness_protocol_read (g_io_stream_get_input_stream (stream), CS_WITNESS_REQUEST, NULL);
   CsWitnessStatus status;
   GVariant *reply;
 
@@ -136,7 +136,7 @@ static void
 await_turn (Connection *connection)
 {
   Listener *self = connection->listener;
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->mutex);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->mutex);
 
   g_queue_insert_sorted (&self->waiting, connection, newest_first, NULL);
   while (g_queue_peek_head (&self->waiting) != connection || self->handshakes.length >= HANDSHAKES_MAX)
@@ -174,9 +174,9 @@ static void
 serve (Connection *connection)
 {
   GSocket *socket = g_socket_connection_get_socket (connection->tcp);
-  g_autoptr(GTlsCertificate) certificate = NULL;
-  g_autoptr(GIOStream) stream = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GTlsCertificate) certificate = NULL;
+  g_autoptr (GIOStream) stream = NULL;
+  g_autoptr (GError) error = NULL;
 
   g_socket_set_timeout (socket, IDLE_TIMEOUT_S);
   /* A silent connection does not take the place of a handshake. */
@@ -222,7 +222,7 @@ connection_thread (gpointer data)
 static gboolean
 incoming_cb (GSocketService *service, GSocketConnection *tcp, GObject *source, Listener *self)
 {
-  g_autoptr(GSocketAddress) peer = g_socket_connection_get_remote_address (tcp, NULL);
+  g_autoptr (GSocketAddress) peer = g_socket_connection_get_remote_address (tcp, NULL);
   Connection *connection;
   GThread *thread = NULL;
 

@@ -49,7 +49,7 @@ create (CsWitnessRecord *self, const char *cluster, const char *witness)
 static gboolean
 has_forgotten (const CsWitnessRecord *self, GVariant *seen)
 {
-  g_autoptr(GArray) blocks = cs_witness_wire_to_blocks (seen);
+  g_autoptr (GArray) blocks = cs_witness_wire_to_blocks (seen);
 
   for (guint i = 0; i < blocks->len; i++)
     {
@@ -84,7 +84,7 @@ write_block (CsWitnessRecord *self, GVariant *value, guint64 connection)
 CsWitnessStatus
 cs_witness_record_apply (CsWitnessRecord *self, GVariant *request, guint64 connection)
 {
-  g_autoptr(GVariant) seen = NULL, block = NULL;
+  g_autoptr (GVariant) seen = NULL, block = NULL;
   const char *operation, *cluster, *witness;
   gboolean is_same;
   guint version;
@@ -116,7 +116,7 @@ cs_witness_record_apply (CsWitnessRecord *self, GVariant *request, guint64 conne
 GVariant *
 cs_witness_record_reply (const CsWitnessRecord *self, CsWitnessStatus status)
 {
-  g_autoptr(GArray) blocks = g_array_new (FALSE, FALSE, sizeof (CsWitnessBlock));
+  g_autoptr (GArray) blocks = g_array_new (FALSE, FALSE, sizeof (CsWitnessBlock));
 
   if (status == CS_WITNESS_STATUS_OK)
     g_array_append_vals (blocks, self->blocks, self->n_blocks);
@@ -127,8 +127,8 @@ cs_witness_record_reply (const CsWitnessRecord *self, CsWitnessStatus status)
 char *
 cs_witness_record_format (const CsWitnessRecord *self)
 {
-  g_autoptr(GArray) blocks = g_array_new (FALSE, FALSE, sizeof (CsWitnessBlock));
-  g_autoptr(GVariant) value = NULL;
+  g_autoptr (GArray) blocks = g_array_new (FALSE, FALSE, sizeof (CsWitnessBlock));
+  g_autoptr (GVariant) value = NULL;
   g_autofree char *text = NULL, *line = NULL, *checksum = NULL;
 
   g_array_append_vals (blocks, self->blocks, self->n_blocks);
@@ -148,8 +148,8 @@ cs_witness_record_parse (CsWitnessRecord *self, const char *text, guint64 beat)
 {
   const char *end = strchr (text, '\n'), *cluster, *witness;
   g_autofree char *checksum = end != NULL ? g_compute_checksum_for_string (G_CHECKSUM_SHA256, end + 1, -1) : NULL;
-  g_autoptr(GVariant) value = NULL, list = NULL;
-  g_autoptr(GArray) blocks = NULL;
+  g_autoptr (GVariant) value = NULL, list = NULL;
+  g_autoptr (GArray) blocks = NULL;
   guint format;
 
   *self = (CsWitnessRecord){ 0 };

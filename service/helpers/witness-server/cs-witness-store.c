@@ -103,7 +103,7 @@ cs_witness_store_load_certificate (const char *directory, GError **error)
 char *
 cs_witness_store_enroll (const char *directory, GError **error)
 {
-  g_autoptr(GTlsCertificate) certificate = cs_witness_store_load_certificate (directory, error);
+  g_autoptr (GTlsCertificate) certificate = cs_witness_store_load_certificate (directory, error);
   g_autofree char *text = cs_witness_record_format (&(CsWitnessRecord){ 0 });
   g_autofree char *key = NULL, *path = NULL, *fingerprint = NULL;
   guint8 entropy[32];
@@ -154,7 +154,7 @@ static CsWitnessStatus
 apply (CsWitnessStore *self, GVariant *request, guint64 connection)
 {
   g_autofree char *synced = g_steal_pointer (&self->synced), *before = NULL, *after = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   CsWitnessStatus status;
   gboolean is_known;
 

@@ -33,7 +33,7 @@ accept_certificate_cb (GTlsConnection *connection, GTlsCertificate *peer, GTlsCe
 static gboolean
 is_this_machine (GSocketConnection *connection)
 {
-  g_autoptr(GSocketAddress) peer = g_socket_connection_get_remote_address (connection, NULL);
+  g_autoptr (GSocketAddress) peer = g_socket_connection_get_remote_address (connection, NULL);
   GInetAddress *address = peer != NULL ? g_inet_socket_address_get_address (G_INET_SOCKET_ADDRESS (peer)) : NULL;
   struct ifaddrs *interfaces;
   gboolean is_own;
@@ -44,8 +44,8 @@ is_this_machine (GSocketConnection *connection)
   for (struct ifaddrs *item = interfaces; item != NULL && !is_own; item = item->ifa_next)
     if (item->ifa_addr != NULL && item->ifa_addr->sa_family == g_inet_address_get_family (address))
       {
-        g_autoptr(GSocketAddress) own =
-                     g_socket_address_new_from_native (item->ifa_addr, g_socket_address_get_native_size (peer));
+        g_autoptr (GSocketAddress) own =
+          g_socket_address_new_from_native (item->ifa_addr, g_socket_address_get_native_size (peer));
 
         is_own = g_inet_address_equal (address, g_inet_socket_address_get_address (G_INET_SOCKET_ADDRESS (own)));
       }
@@ -56,11 +56,11 @@ is_this_machine (GSocketConnection *connection)
 static GIOStream *
 open_stream (const char *host, const char *token, guint timeout_s, GError **error)
 {
-  g_autoptr(GSocketClient) client =
-               g_object_new (G_TYPE_SOCKET_CLIENT, "enable-proxy", FALSE, "timeout", timeout_s, NULL);
-  g_autoptr(GSocketConnection) connection =
-               g_socket_client_connect_to_host (client, host, CS_WITNESS_PORT, NULL, error);
-  g_autoptr(GIOStream) stream = connection != NULL ? cs_witness_protocol_start_tls (connection, NULL, error) : NULL;
+  g_autoptr (GSocketClient) client =
+    g_object_new (G_TYPE_SOCKET_CLIENT, "enable-proxy", FALSE, "timeout", timeout_s, NULL);
+  g_autoptr (GSocketConnection) connection =
+    g_socket_client_connect_to_host (client, host, CS_WITNESS_PORT, NULL, error);
+  g_autoptr (GIOStream) stream = connection != NULL ? cs_witness_protocol_start_tls (connection, NULL, error) : NULL;
   gboolean is_open;
   gulong handler;
 
@@ -69,7 +69,7 @@ open_stream (const char *host, const char *token, guint timeout_s, GError **erro
   if (is_this_machine (connection))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("%s is a node of this cluster. The witness server must be on another machine"), host);
+                   _ ("%s is a node of this cluster. The witness server must be on another machine"), host);
       return NULL;
     }
   handler = g_signal_connect (stream, "accept-certificate", G_CALLBACK (accept_certificate_cb), (gpointer) token);
@@ -95,7 +95,7 @@ static GVariant *
 ask (CsWitnessRemote *self, const char *host, const char *token, guint timeout_s, GVariant *request, GError **error)
 {
   g_autofree char *target = g_strconcat (token, host, NULL);
-  g_autoptr(GError) cause = NULL;
+  g_autoptr (GError) cause = NULL;
   GVariant *reply = NULL;
 
   if (self->stream != NULL && g_str_equal (self->target, target))
@@ -109,21 +109,23 @@ ask (CsWitnessRemote *self, const char *host, const char *token, guint timeout_s
         self->stream = open_stream (host, token, timeout_s, &cause);
       else
         g_set_error_literal (&cause, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                             _("TLS is not available on this node; install the package glib-networking, and reboot"));
+                             _ ("TLS is not available on this node; install the package glib-networking, and reboot"));
       reply = self->stream != NULL ? send_request (self, request, &cause) : NULL;
     }
   if (g_error_matches (cause, G_TLS_ERROR, G_TLS_ERROR_BAD_CERTIFICATE))
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-      _("The witness server did not issue this token, or has lost its store. To enroll again, run: cluster quorum witness server Host=%s"),
-        host);
+      _ (
+        "The witness server did not issue this token, or has lost its store. To enroll again, run: cluster quorum witness server Host=%s"),
+      host);
   else if (cause != NULL && cause->domain == CLUSTER_ERROR)
     g_propagate_error (error, g_steal_pointer (&cause));
   else if (cause != NULL)
     g_set_error (
       error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-      _("Cannot reach the witness server %s: %s. Check cluster-witness-server.socket and the firewall there (TCP port %u by default)"),
-        host, cause->message, CS_WITNESS_PORT);
+      _ (
+        "Cannot reach the witness server %s: %s. Check cluster-witness-server.socket and the firewall there (TCP port %u by default)"),
+      host, cause->message, CS_WITNESS_PORT);
   return reply;
 }
 
@@ -131,38 +133,35 @@ static void
 explain_refusal (guint status, const char *host, GError **error)
 {
   static const char *const reasons[] = {
-    [CS_WITNESS_STATUS_INVALID] = N_("The witness server does not understand this version's requests"),
-      [CS_WITNESS_STATUS_UNKNOWN_KEY] = N_("The witness server has no record for this token"),
-        [CS_WITNESS_STATUS_OTHER_WITNESS] = N_("The witness server has no record of this witness"),
-          [CS_WITNESS_STATUS_TOKEN_USED] = N_("This token has already been used"),
-            [CS_WITNESS_STATUS_ROLLED_BACK] =
-              N_("The witness server was restored to an earlier state and no longer votes"),
-                  [CS_WITNESS_STATUS_LATE] =
-                    N_("The witness server has a newer connection from a node with this ID"),
-                        [CS_WITNESS_STATUS_LIMIT] =
-                          N_("This cluster has too many nodes or connections on the witness server"),
-                              [CS_WITNESS_STATUS_STORE_FAILED] =
-                                N_("The witness server cannot read or write this cluster's record. Check its disk"),
-                              };
+    [CS_WITNESS_STATUS_INVALID] = N_ ("The witness server does not understand this version's requests"),
+    [CS_WITNESS_STATUS_UNKNOWN_KEY] = N_ ("The witness server has no record for this token"),
+    [CS_WITNESS_STATUS_OTHER_WITNESS] = N_ ("The witness server has no record of this witness"),
+    [CS_WITNESS_STATUS_TOKEN_USED] = N_ ("This token has already been used"),
+    [CS_WITNESS_STATUS_ROLLED_BACK] = N_ ("The witness server was restored to an earlier state and no longer votes"),
+    [CS_WITNESS_STATUS_LATE] = N_ ("The witness server has a newer connection from a node with this ID"),
+    [CS_WITNESS_STATUS_LIMIT] = N_ ("This cluster has too many nodes or connections on the witness server"),
+    [CS_WITNESS_STATUS_STORE_FAILED] =
+      N_ ("The witness server cannot read or write this cluster's record. Check its disk"),
+  };
   int code = status == CS_WITNESS_STATUS_OTHER_WITNESS ? CLUSTER_ERROR_NOT_FOUND : CLUSTER_ERROR_INVALID_STATE;
 
   if (status >= G_N_ELEMENTS (reasons))
     status = CS_WITNESS_STATUS_INVALID;
   if (status == CS_WITNESS_STATUS_INVALID || status == CS_WITNESS_STATUS_LATE
       || status == CS_WITNESS_STATUS_STORE_FAILED)
-    g_set_error_literal (error, CLUSTER_ERROR, code, _(reasons[status]));
+    g_set_error_literal (error, CLUSTER_ERROR, code, _ (reasons[status]));
   else
-    g_set_error (error, CLUSTER_ERROR, code,
-                 _("%s. To enroll again, run: cluster quorum witness server Host=%s"), _(reasons[status]), host);
+    g_set_error (error, CLUSTER_ERROR, code, _ ("%s. To enroll again, run: cluster quorum witness server Host=%s"),
+                 _ (reasons[status]), host);
 }
 
 /* Like cs_witness_server_run(). The field `path` is the host, and there are also `token` and `seen`. Blocks. */
 GVariant *
 cs_witness_remote_run (CsWitnessRemote *self, const char *operation, GVariant *fields, GError **error)
 {
-  g_autoptr(GVariant) block = g_variant_lookup_value (fields, "block", CS_WITNESS_BLOCK_TYPE);
-  g_autoptr(GVariant) seen = g_variant_lookup_value (fields, "seen", CS_WITNESS_BLOCKS_TYPE);
-  g_autoptr(GVariant) request = NULL, reply = NULL, blocks = NULL;
+  g_autoptr (GVariant) block = g_variant_lookup_value (fields, "block", CS_WITNESS_BLOCK_TYPE);
+  g_autoptr (GVariant) seen = g_variant_lookup_value (fields, "seen", CS_WITNESS_BLOCKS_TYPE);
+  g_autoptr (GVariant) request = NULL, reply = NULL, blocks = NULL;
   const char *host = "", *token = "", *cluster = "", *witness = "";
   guint status;
 
@@ -173,7 +172,7 @@ cs_witness_remote_run (CsWitnessRemote *self, const char *operation, GVariant *f
   if (!g_regex_match_simple ("^[0-9a-f]{64}-[0-9a-f]{64}$", token, 0, 0))
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                           _("Invalid token. Copy the whole line that “cluster-witness-server enroll” prints"));
+                           _ ("Invalid token. Copy the whole line that “cluster-witness-server enroll” prints"));
       return NULL;
     }
   request = g_variant_ref_sink (

@@ -15,7 +15,7 @@ report (CsChecker *checker, const ClusterExpiry *expiry)
     return;
   checker->has_certificate = expiry->is_known;
   cluster_expiry_report (expiry, checker->resource, "", checker->spec->url->shown,
-                         _("Clients refuse an expired certificate. Renew it, and reload the server"));
+                         _ ("Clients refuse an expired certificate. Renew it, and reload the server"));
 }
 
 /* A server that does not answer still has its certificate. */

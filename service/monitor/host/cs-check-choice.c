@@ -43,7 +43,7 @@ attempt (Trial *trial, const char *scheme, const char *rest, Proof proof, CsHeal
                             ? g_strconcat (scheme, "://", host, NULL)
                             : g_strdup_printf (strchr (host, ':') != NULL ? "%s://[%s]:%u%s" : "%s://%s:%u%s", scheme,
                                                host, trial->port, rest);
-  g_autoptr(CsHealthUrl) url = cs_health_url_parse (text, trial->address, NULL);
+  g_autoptr (CsHealthUrl) url = cs_health_url_parse (text, trial->address, NULL);
   g_autofree char *message = NULL;
 
   *answer = url != NULL ? cs_health_request_run (url, REQUEST_MS, &message) : CS_ANSWER_UNKNOWN;
@@ -58,8 +58,8 @@ attempt (Trial *trial, const char *scheme, const char *rest, Proof proof, CsHeal
 static gboolean
 greets (const Trial *trial)
 {
-  g_autoptr(GSocketAddress) target = g_inet_socket_address_new_from_string (trial->address, trial->port);
-  g_autoptr(GSocket) socket = g_socket_new (g_socket_address_get_family (target), G_SOCKET_TYPE_STREAM, 0, NULL);
+  g_autoptr (GSocketAddress) target = g_inet_socket_address_new_from_string (trial->address, trial->port);
+  g_autoptr (GSocket) socket = g_socket_new (g_socket_address_get_family (target), G_SOCKET_TYPE_STREAM, 0, NULL);
 
   if (socket == NULL)
     return FALSE;
@@ -166,15 +166,15 @@ compare_cb (gconstpointer a, gconstpointer b)
 static GArray *
 list_trials (GVariant *inspection, const char *const *addresses)
 {
-  g_autoptr(GVariant) listeners = g_variant_lookup_value (inspection, "listeners", G_VARIANT_TYPE ("aa{sv}"));
-  g_autoptr(GArray) all = g_array_new (FALSE, FALSE, sizeof (Trial));
+  g_autoptr (GVariant) listeners = g_variant_lookup_value (inspection, "listeners", G_VARIANT_TYPE ("aa{sv}"));
+  g_autoptr (GArray) all = g_array_new (FALSE, FALSE, sizeof (Trial));
   GArray *trials = g_array_new (FALSE, FALSE, sizeof (Trial));
   gboolean follows_addresses = FALSE;
 
   g_variant_lookup (inspection, "follows-addresses", "b", &follows_addresses);
   for (gsize i = 0; listeners != NULL && i < g_variant_n_children (listeners); i++)
     {
-      g_autoptr(GVariant) listener = g_variant_get_child_value (listeners, i);
+      g_autoptr (GVariant) listener = g_variant_get_child_value (listeners, i);
       Trial trial = { 0 };
 
       if (g_variant_lookup (listener, "protocol", "&s", &trial.protocol)
@@ -216,8 +216,8 @@ describe (const Trial *trial, GVariantDict *properties)
 GVariant *
 cs_check_choice_make (GVariant *inspection, const char *const *addresses)
 {
-  g_auto(GVariantDict) properties = G_VARIANT_DICT_INIT (NULL);
-  g_autoptr(GArray) array = list_trials (inspection, addresses);
+  g_auto (GVariantDict) properties = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr (GArray) array = list_trials (inspection, addresses);
   Trial *trials = (Trial *) array->data;
   const Trial *best = NULL;
 

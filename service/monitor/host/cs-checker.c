@@ -59,7 +59,7 @@ set_message (CsChecker *self, char *message)
 static CsProcessWait
 find_wait (int pid)
 {
-  g_autoptr(GArray) pids = cs_process_list_tree (pid);
+  g_autoptr (GArray) pids = cs_process_list_tree (pid);
 
   return cs_process_find_wait (pids);
 }
@@ -160,7 +160,7 @@ poked_cb (CsHealthAnswer answer, const char *message, gpointer user_data)
   else
     {
       self->silence = MIN (self->silence + 1, CS_SILENCE_LONG);
-      set_message (self, g_strdup_printf (_("%s: the server does not respond"), spec->url->shown));
+      set_message (self, g_strdup_printf (_ ("%s: the server does not respond"), spec->url->shown));
       self->poke = cs_health_request_poke (spec->url, (guint) MIN (patience_ms, G_MAXUINT32), poked_cb, self);
     }
   if (self->silence != CS_SILENCE_NONE || self->answer == CS_ANSWER_TIMED_OUT || self->evidence == CS_EVIDENCE_HUNG)
@@ -196,7 +196,7 @@ poke_with_tls (CsChecker *self)
 {
   const CsHealthUrl *url = self->spec->url;
   g_autofree char *text = NULL;
-  g_autoptr(CsHealthUrl) secure = NULL;
+  g_autoptr (CsHealthUrl) secure = NULL;
 
   if (url == NULL || !g_str_equal (url->scheme->name, "http") || self->tls_poke != NULL)
     return;
@@ -224,12 +224,12 @@ discount (CsChecker *self, CsHealthAnswer answer)
       g_clear_pointer (&self->poke, cs_health_request_cancel);
       self->silence = CS_SILENCE_LONG;
       self->hung_until = g_get_monotonic_time ();
-      set_message (self, g_strdup_printf (_("%s: the server does not respond"), self->spec->url->shown));
+      set_message (self, g_strdup_printf (_ ("%s: the server does not respond"), self->spec->url->shown));
       return CS_ANSWER_TIMED_OUT;
     }
   if (self->spec->asks_holder && self->misses > 1)
     return answer == CS_ANSWER_CLOSED ? answer : CS_ANSWER_MISSED;
-  set_message (self, g_strdup_printf (_("the address %s is not on this node"), self->spec->url->host));
+  set_message (self, g_strdup_printf (_ ("the address %s is not on this node"), self->spec->url->host));
   return CS_ANSWER_UNKNOWN;
 }
 
@@ -457,8 +457,8 @@ const char *
 cs_checker_get_message (const CsChecker *self)
 {
   return self->evidence == CS_EVIDENCE_STORAGE && cs_storage_watch_is_lost (self)
-    ? _("it waits for a file server that only other nodes reach")
-    : self->message;
+           ? _ ("it waits for a file server that only other nodes reach")
+           : self->message;
 }
 
 /* Sets the fields of @result that only a checker knows. */

@@ -60,7 +60,7 @@ host_log (ClusterResource *resource, GLogLevelFlags level, const char *message)
 static char *
 host_scrub (ClusterResource *resource, const char *text)
 {
-  g_autoptr(GPtrArray) secrets = g_ptr_array_new ();
+  g_autoptr (GPtrArray) secrets = g_ptr_array_new ();
   g_autofree const char **listed = NULL;
 
   g_variant_lookup (resource->host_data, "Secrets", "^a&s", &listed);
@@ -125,7 +125,7 @@ unlock_watch (CsCheckpointAgent *self, Watch *watch)
 static void
 look (Watch *watch, const char *path, gint64 now)
 {
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   g_autofree char *text = cs_checkpoint_files_look (path, &error);
 
   if (text == NULL)
@@ -162,7 +162,7 @@ run_path (Round *round, const char *path, const char *stamp, GError **error)
   CsCheckpointPass pass = { round->resource, round->config, path, round->mode, round->cancellable, PACKAGES_FILE };
   Watch *watch = lock_watch (round, path);
   gint64 now = g_get_monotonic_time ();
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
   gboolean ok = TRUE, is_fresh;
 
   look (watch, path, now);
@@ -226,9 +226,9 @@ cs_checkpoint_agent_run (CsCheckpointAgent *self,
                          guint timeout_ms,
                          GError **error)
 {
-  g_autoptr(GCancellable) cancellable = g_cancellable_new ();
-  g_autoptr(GVariant) given =
-               g_variant_lookup_value (config, "Checkpoints", G_VARIANT_TYPE (CS_CHECKPOINT_GIVEN_TYPE));
+  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
+  g_autoptr (GVariant) given =
+    g_variant_lookup_value (config, "Checkpoints", G_VARIANT_TYPE (CS_CHECKPOINT_GIVEN_TYPE));
   Round round = { self, new_resource (self, resource_id, config), config, mode, cancellable };
   gboolean ok = TRUE;
 
@@ -250,17 +250,17 @@ cs_checkpoint_agent_run (CsCheckpointAgent *self,
 GVariant *
 cs_checkpoint_agent_control (CsCheckpointAgent *self, GVariant *config, GError **error)
 {
-  g_autoptr(GCancellable) cancellable = g_cancellable_new ();
-  g_autoptr(GVariantIter) stamps = NULL;
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
+  g_autoptr (GVariantIter) stamps = NULL;
+  g_autoptr (GError) problem = NULL;
   g_autofree char *id = NULL;
   Round round = { self, NULL, config, CS_CHECKPOINT_POLL, cancellable };
   const char *path, *stamp;
 
   if (!g_variant_lookup (config, "CheckpointPass", "(sua{ss})", &id, &round.mode, &stamps))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                   _("'%s' is reserved for the cluster service"), CS_CHECKPOINT_VERB);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("'%s' is reserved for the cluster service"),
+                   CS_CHECKPOINT_VERB);
       return NULL;
     }
   round.resource = new_resource (self, id, config);

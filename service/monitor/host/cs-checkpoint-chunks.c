@@ -43,7 +43,7 @@ find_stored (GVariant *stored, gsize *next, const guint8 *data, gsize size)
 
   for (gsize i = 0; i < count; i++, ++*next)
     {
-      g_autoptr(GVariant) content = NULL;
+      g_autoptr (GVariant) content = NULL;
       g_autofree char *digest = NULL;
 
       g_variant_get_child (stored, *next % count, "(s@ay)", &digest, &content);
@@ -58,8 +58,8 @@ find_stored (GVariant *stored, gsize *next, const guint8 *data, gsize size)
 GVariant *
 cs_checkpoint_chunks_split (GVariant *files, GVariant *current)
 {
-  g_auto(GVariantBuilder) chunks = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_CHUNKS_TYPE));
-  g_autoptr(GVariant) stored = convert_order (files);
+  g_auto (GVariantBuilder) chunks = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_CHUNKS_TYPE));
+  g_autoptr (GVariant) stored = convert_order (files);
   const guint8 *data = g_variant_get_data (stored);
   gsize size = g_variant_get_size (stored), length, next = 0;
 
@@ -84,13 +84,13 @@ GVariant *
 cs_checkpoint_chunks_join (GVariant *chunks)
 {
   GByteArray *data = g_byte_array_new ();
-  g_auto(GVariantBuilder) entries = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
-  g_autoptr(GVariant) stored = NULL, files = NULL;
-  g_autoptr(GBytes) bytes = NULL;
+  g_auto (GVariantBuilder) entries = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
+  g_autoptr (GVariant) stored = NULL, files = NULL;
+  g_autoptr (GBytes) bytes = NULL;
 
   for (gsize i = 0; i < g_variant_n_children (chunks); i++)
     {
-      g_autoptr(GVariant) chunk = NULL;
+      g_autoptr (GVariant) chunk = NULL;
 
       g_variant_get_child (chunks, i, "(s@ay)", NULL, &chunk);
       g_byte_array_append (data, g_variant_get_data (chunk), g_variant_get_size (chunk));
@@ -101,7 +101,7 @@ cs_checkpoint_chunks_join (GVariant *chunks)
   /* GLib checks all earlier offsets at each access to data that is not trusted, so the list is taken apart once. */
   for (gsize i = 0; i < g_variant_n_children (files); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (files, i);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (files, i);
 
       g_variant_builder_add_value (&entries, entry);
     }

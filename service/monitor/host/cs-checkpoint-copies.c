@@ -13,7 +13,7 @@
 void
 cs_checkpoint_copies_init (CsCheckpointCopies *self, GVariant *record)
 {
-  g_autoptr(GVariant) open = g_variant_lookup_value (record, "copies", G_VARIANT_TYPE (CS_CHECKPOINT_COPIES_TYPE));
+  g_autoptr (GVariant) open = g_variant_lookup_value (record, "copies", G_VARIANT_TYPE (CS_CHECKPOINT_COPIES_TYPE));
 
   self->open = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   self->newest = NULL;
@@ -47,8 +47,8 @@ cs_checkpoint_copies_store (CsCheckpointCopies *self, GVariantDict *record)
 gboolean
 cs_checkpoint_copies_make (CsCheckpointCopies *self, const char *path, GVariant *files, GError **error)
 {
-  g_autoptr(GVariant) kept =
-               self->newest != NULL && files != NULL ? cs_checkpoint_files_read (self->newest, NULL) : NULL;
+  g_autoptr (GVariant) kept =
+    self->newest != NULL && files != NULL ? cs_checkpoint_files_read (self->newest, NULL) : NULL;
   char *copy;
 
   if (kept != NULL && cs_checkpoint_files_equal (kept, files))
@@ -87,7 +87,7 @@ cs_checkpoint_copies_prune (CsCheckpointCopies *self, GVariant *index)
 {
   for (guint i = self->open->len; i-- > 0;)
     {
-      g_autoptr(GVariant) displaced = NULL;
+      g_autoptr (GVariant) displaced = NULL;
       g_autofree char *copy = NULL;
       struct stat info;
 
@@ -102,7 +102,7 @@ cs_checkpoint_copies_prune (CsCheckpointCopies *self, GVariant *index)
 GVariant *
 cs_checkpoint_copies_take (CsCheckpointCopies *self, GVariant *files, GError **error)
 {
-  g_autoptr(GVariant) displaced = NULL, kept = NULL;
+  g_autoptr (GVariant) displaced = NULL, kept = NULL;
   g_autofree char *copy = NULL;
 
   g_variant_get (self->open->pdata[self->open->len - 1], "(ss@" CS_CHECKPOINT_INDEX_TYPE ")", &copy, NULL, &displaced);
@@ -120,7 +120,7 @@ gboolean
 cs_checkpoint_is_packaged (const char *status, const char *path, GVariant *entry)
 {
   g_autofree char *name = NULL, *file = NULL, *digest = NULL, *line = NULL;
-  g_autoptr(GVariant) content = NULL;
+  g_autoptr (GVariant) content = NULL;
   const guint8 *data;
   gsize size;
   guint mode;

@@ -23,7 +23,7 @@ typedef struct
 static guint64
 hash (const char *text, GVariant *content)
 {
-  g_autoptr(GChecksum) checksum = g_checksum_new (G_CHECKSUM_SHA256);
+  g_autoptr (GChecksum) checksum = g_checksum_new (G_CHECKSUM_SHA256);
   guint64 digest[4];
   gsize size = sizeof digest;
 
@@ -38,7 +38,7 @@ static guint64
 hash_entry (GVariant *entry)
 {
   g_autofree char *owner = NULL, *group = NULL, *text = NULL;
-  g_autoptr(GVariant) content = NULL;
+  g_autoptr (GVariant) content = NULL;
   guint mode;
 
   g_variant_get (entry, "(suss@ay)", NULL, &mode, &owner, &group, &content);
@@ -49,7 +49,7 @@ hash_entry (GVariant *entry)
 static char *
 dup_name (GVariant *entry)
 {
-  g_autoptr(GVariant) name = g_variant_get_child_value (entry, 0);
+  g_autoptr (GVariant) name = g_variant_get_child_value (entry, 0);
 
   return g_variant_dup_string (name, NULL);
 }
@@ -66,7 +66,7 @@ compare_hashes (gconstpointer first, gconstpointer second)
 static GVariant *
 finish_index (GArray *all)
 {
-  g_autoptr(GArray) sorted = all;
+  g_autoptr (GArray) sorted = all;
 
   g_array_sort (sorted, compare_hashes);
   return g_variant_ref_sink (
@@ -133,8 +133,8 @@ pair_up (GVariant *first, GVariant *second)
 
   while (first != second && (i < n_first || j < n_second))
     {
-      g_autoptr(GVariant) a = i < n_first ? g_variant_get_child_value (first, i) : NULL;
-      g_autoptr(GVariant) b = j < n_second ? g_variant_get_child_value (second, j) : NULL;
+      g_autoptr (GVariant) a = i < n_first ? g_variant_get_child_value (first, i) : NULL;
+      g_autoptr (GVariant) b = j < n_second ? g_variant_get_child_value (second, j) : NULL;
       gboolean is_equal = a != NULL && b != NULL && cs_checkpoint_files_equal (a, b);
       g_autofree char *a_name = a != NULL && !is_equal ? dup_name (a) : NULL;
       g_autofree char *b_name = b != NULL && !is_equal ? dup_name (b) : NULL;
@@ -154,11 +154,11 @@ pair_up (GVariant *first, GVariant *second)
 static GVariant *
 combine (GVariant *first, GTree *pairs)
 {
-  g_auto(GVariantBuilder) files = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
+  g_auto (GVariantBuilder) files = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
 
   for (gsize i = 0; i < g_variant_n_children (first); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (first, i);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (first, i);
       g_autofree char *name = dup_name (entry);
       const Pair *pair = g_tree_lookup (pairs, name);
 
@@ -225,8 +225,8 @@ cs_checkpoint_merge_new (GVariant *local,
                          CsCheckpointFilter filter,
                          gpointer user_data)
 {
-  g_autoptr(GTree) pairs = pair_up (local, current);
-  g_autoptr(CsCheckpointMerge) self = merge (local, pairs, base, filter, user_data);
+  g_autoptr (GTree) pairs = pair_up (local, current);
+  g_autoptr (CsCheckpointMerge) self = merge (local, pairs, base, filter, user_data);
 
   /* One side has removed a directory in which the other has added a file. */
   if (!self->is_local && !cs_checkpoint_files_is_tree (self->files))
@@ -247,7 +247,7 @@ cs_checkpoint_merge_free (CsCheckpointMerge *self)
 void
 cs_checkpoint_visit_changes (GVariant *first, GVariant *second, CsCheckpointVisit visit, gpointer user_data)
 {
-  g_autoptr(GTree) pairs = pair_up (first, second);
+  g_autoptr (GTree) pairs = pair_up (first, second);
 
   for (GTreeNode *node = g_tree_node_first (pairs); node != NULL; node = g_tree_node_next (node))
     {
@@ -266,7 +266,7 @@ cs_checkpoint_index_new (GVariant *files)
 
   for (gsize i = 0; i < g_variant_n_children (files); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (files, i);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (files, i);
       g_autofree char *name = dup_name (entry);
       Hashes hashes = { hash (name, NULL), hash_entry (entry) };
 
@@ -279,8 +279,8 @@ cs_checkpoint_index_new (GVariant *files)
 GVariant *
 cs_checkpoint_index_derive (GVariant *files, GVariant *known, GVariant *index)
 {
-  g_autoptr(GTree) pairs = pair_up (files, known);
-  g_autoptr(GVariant) changes = NULL;
+  g_autoptr (GTree) pairs = pair_up (files, known);
+  g_autoptr (GVariant) changes = NULL;
   GArray *changed = g_array_new (FALSE, FALSE, sizeof (Hashes)), *all = g_array_new (FALSE, FALSE, sizeof (Hashes));
   gsize count;
   const Hashes *before = g_variant_get_fixed_array (index, &count, sizeof (Hashes));
@@ -317,8 +317,8 @@ cs_checkpoint_index_contains (GVariant *index, GVariant *changes)
 GVariant *
 cs_checkpoint_take_changes (GVariant *files, GVariant *copy, GVariant *changes)
 {
-  g_autoptr(GTree) pairs = pair_up (files, copy);
-  g_autoptr(GVariant) result = NULL;
+  g_autoptr (GTree) pairs = pair_up (files, copy);
+  g_autoptr (GVariant) result = NULL;
 
   for (GTreeNode *node = g_tree_node_first (pairs); node != NULL; node = g_tree_node_next (node))
     ((Pair *) g_tree_node_value (node))->side = find (changes, hash (g_tree_node_key (node), NULL)) != NULL ? 1 : 0;

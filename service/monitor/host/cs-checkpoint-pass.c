@@ -60,8 +60,8 @@ static GVariant *
 ask (Run *self, const char *method, GVariantDict *options, GCancellable *cancellable, GError **error)
 {
   ClusterResource *resource = self->pass->resource;
-  g_autoptr(GVariant) arguments = g_variant_ref_sink (g_variant_new ("(ss)", resource->id, self->pass->path));
-  g_autoptr(GVariant) all = NULL;
+  g_autoptr (GVariant) arguments = g_variant_ref_sink (g_variant_new ("(ss)", resource->id, self->pass->path));
+  g_autoptr (GVariant) all = NULL;
 
   g_variant_dict_insert (options, "type", "s", resource->type_name);
   all = g_variant_ref_sink (g_variant_dict_end (options));
@@ -71,8 +71,8 @@ ask (Run *self, const char *method, GVariantDict *options, GCancellable *cancell
 static gboolean
 load (Run *self, GError **error)
 {
-  g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
-  g_autoptr(GVariant) record = NULL;
+  g_auto (GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr (GVariant) record = NULL;
   guint64 seen = 0, serial = 0;
 
   g_variant_dict_insert (&options, "start", "b", self->pass->mode == CS_CHECKPOINT_START);
@@ -93,7 +93,7 @@ load (Run *self, GError **error)
 static void
 set_base (Run *self, GVariant *files)
 {
-  g_autoptr(GVariant) old = self->base;
+  g_autoptr (GVariant) old = self->base;
 
   self->base = files != NULL ? cs_checkpoint_version_index (&self->current, files, self->pass->memo) : NULL;
   self->has_new_base |= old == NULL || files == NULL || !cs_checkpoint_files_equal (old, self->base);
@@ -103,8 +103,8 @@ set_base (Run *self, GVariant *files)
 static gboolean
 note (Run *self, const char *failure, gboolean is_final, GError **error)
 {
-  g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
-  g_autoptr(GVariant) reply = NULL;
+  g_auto (GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr (GVariant) reply = NULL;
   gboolean is_done = is_final && failure == NULL;
   guint64 serial = 0;
 
@@ -124,9 +124,8 @@ note (Run *self, const char *failure, gboolean is_final, GError **error)
   g_variant_dict_insert (&options, "is-clean", "b", is_done && self->has_merged && self->edits->len == 0);
   if (is_final && self->pass->mode == CS_CHECKPOINT_START)
     {
-      g_autoptr(GVariant) chunks = is_done && self->edits->len > 0
-                                      ? cs_checkpoint_chunks_split (self->local, self->current.chunks)
-                                      : NULL;
+      g_autoptr (GVariant) chunks =
+        is_done && self->edits->len > 0 ? cs_checkpoint_chunks_split (self->local, self->current.chunks) : NULL;
 
       g_variant_dict_insert (&options, "started", "s",
                              !is_done            ? "failed"
@@ -145,12 +144,12 @@ static gboolean
 read_local (Run *self, GError **error)
 {
   const char *path = self->pass->path;
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
 
   g_clear_pointer (&self->pass->look, g_free);
   g_clear_pointer (&self->local, g_variant_unref);
   if (g_file_test (path, G_FILE_TEST_IS_SYMLINK))
-    return cs_checkpoint_fail (error, path, _("this is a symbolic link; make its target the checkpoint"));
+    return cs_checkpoint_fail (error, path, _ ("this is a symbolic link; make its target the checkpoint"));
   self->local = cs_checkpoint_files_read_and_look (path, &self->pass->look, &problem);
   if (g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
     self->local = cs_checkpoint_files_new_empty ();
@@ -167,7 +166,7 @@ check_unchanged (Run *self, GError **error)
 
   if (g_strcmp0 (look, self->pass->look) == 0)
     return TRUE;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("%s is being changed; try again"), self->pass->path);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _ ("%s is being changed; try again"), self->pass->path);
   return FALSE;
 }
 
@@ -208,8 +207,8 @@ is_packaged (GVariant *entry, gpointer user_data)
 static gboolean
 apply (Run *self, GVariant *wanted, CsCheckpointFilter keep, const char *cause, GError **error)
 {
-  g_autoptr(CsCheckpointMerge) merge =
-               cs_checkpoint_merge_new (self->local, self->base, wanted, self->base != NULL ? keep : is_packaged, self);
+  g_autoptr (CsCheckpointMerge) merge =
+    cs_checkpoint_merge_new (self->local, self->base, wanted, self->base != NULL ? keep : is_packaged, self);
   gboolean has_loss = g_variant_n_children (merge->displaced) > 0;
 
   /* The packages' default files are nobody's work, so they are kept without a problem. */
@@ -243,15 +242,15 @@ test (Run *self, CsConfigurationResult *result)
 
   *result = cs_configuration_test (self->pass->resource, self->pass->config, self->pass->cancellable, &message);
   if (*result == CS_CONFIGURATION_REJECTED)
-    return g_strdup_printf (_("The configuration test failed: %s"), message);
-  return message != NULL ? g_strdup_printf (_("The configuration test gave no result: %s"), message) : NULL;
+    return g_strdup_printf (_ ("The configuration test failed: %s"), message);
+  return message != NULL ? g_strdup_printf (_ ("The configuration test gave no result: %s"), message) : NULL;
 }
 
 static gboolean
 save (Run *self, GError **error)
 {
-  g_auto(GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
-  g_autoptr(GVariant) chunks = NULL, index = NULL, reply = NULL;
+  g_auto (GVariantDict) options = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr (GVariant) chunks = NULL, index = NULL, reply = NULL;
   CsConfigurationResult result;
   guint64 revision = 0;
 
@@ -292,7 +291,7 @@ static gboolean
 prepare_start (Run *self, GError **error)
 {
   g_autofree char *rejection = NULL;
-  g_auto(CsCheckpointVersion) good = { NULL };
+  g_auto (CsCheckpointVersion) good = { NULL };
   CsConfigurationResult result = CS_CONFIGURATION_UNTESTED;
 
   if (self->edits->len > 0)
@@ -310,14 +309,14 @@ prepare_start (Run *self, GError **error)
   self->has_merged = FALSE;
   self->is_fallback = TRUE;
   return apply (self, good.files, NULL,
-                _("The resource did not start with this version, so it went back to the last good one"), error);
+                _ ("The resource did not start with this version, so it went back to the last good one"), error);
 }
 
 /* Puts back the changes of the newest kept copy. They replace another node's edits, so these get a copy in turn. */
 static gboolean
 take_copy (Run *self, GError **error)
 {
-  g_autoptr(GVariant) files = cs_checkpoint_copies_take (&self->copies, self->local, error);
+  g_autoptr (GVariant) files = cs_checkpoint_copies_take (&self->copies, self->local, error);
 
   return files != NULL && cs_checkpoint_copies_make (&self->copies, self->pass->path, self->local, error)
          && write_local (self, files, error);
@@ -328,13 +327,13 @@ merge_current (Run *self, GError **error)
 {
   CsCheckpointMode mode = self->pass->mode;
   gboolean is_takeover = mode == CS_CHECKPOINT_START && !is_set (self, "may-save");
-  const char *cause = is_takeover ? _("The resource started on this node with the cluster's version")
-                                  : _("The same files were changed on another node");
+  const char *cause = is_takeover ? _ ("The resource started on this node with the cluster's version")
+                                  : _ ("The same files were changed on another node");
 
   if (is_set (self, "is-mine") || g_variant_n_children (self->local) == 0)
     set_base (self, g_variant_n_children (self->local) > 0 ? self->current.files : NULL);
   if (self->base == NULL)
-    cause = _("The node had files of its own when it first received the checkpoint");
+    cause = _ ("The node had files of its own when it first received the checkpoint");
   if (mode == CS_CHECKPOINT_USE_CLUSTER)
     {
       g_ptr_array_set_size (self->copies.open, 0);
@@ -349,8 +348,8 @@ static gboolean
 read_or_set_aside (Run *self, GError **error)
 {
   CsCheckpointMode mode = self->pass->mode;
-  g_autoptr(GError) problem = NULL;
-  g_autoptr(GVariant) unknown = g_variant_ref_sink (g_variant_new (CS_CHECKPOINT_INDEX_TYPE, NULL));
+  g_autoptr (GError) problem = NULL;
+  g_autoptr (GVariant) unknown = g_variant_ref_sink (g_variant_new (CS_CHECKPOINT_INDEX_TYPE, NULL));
 
   if (read_local (self, &problem))
     return TRUE;
@@ -373,7 +372,7 @@ describe_edits (Run *self)
   guint more = self->edits->len - 1;
 
   if (more == 0)
-    self->unsaved = g_strdup_printf (_("%s was changed on this node, which does not run the resource"), first);
+    self->unsaved = g_strdup_printf (_ ("%s was changed on this node, which does not run the resource"), first);
   else
     self->unsaved = g_strdup_printf (
       g_dngettext (GETTEXT_PACKAGE, "%s and %u more file were changed on this node, which does not run the resource",
@@ -401,7 +400,7 @@ synchronize (Run *self, GError **error)
   if (!read_or_set_aside (self, error))
     return FALSE;
   if (g_variant_n_children (self->local) == 0 && (self->current.files == NULL || (may_save && is_automatic)))
-    return cs_checkpoint_fail (error, self->pass->path, _("it does not exist, so it cannot be saved"));
+    return cs_checkpoint_fail (error, self->pass->path, _ ("it does not exist, so it cannot be saved"));
   if (self->current.files != NULL && !merge_current (self, error))
     return FALSE;
   if (mode == CS_CHECKPOINT_START)
@@ -426,14 +425,14 @@ is_transient (const GError *error)
 static gboolean
 run_once (CsCheckpointPass *pass, GError **error)
 {
-  g_auto(Run) self = { .pass = pass, .edits = g_ptr_array_new_with_free_func (g_free) };
-  g_autoptr(GError) problem = NULL;
+  g_auto (Run) self = { .pass = pass, .edits = g_ptr_array_new_with_free_func (g_free) };
+  g_autoptr (GError) problem = NULL;
 
   if (!load (&self, error))
     return FALSE;
   if (synchronize (&self, &problem) && self.local != NULL && self.copies.open->len > 0)
     {
-      g_autoptr(GVariant) index = cs_checkpoint_version_index (&self.current, self.local, pass->memo);
+      g_autoptr (GVariant) index = cs_checkpoint_version_index (&self.current, self.local, pass->memo);
 
       cs_checkpoint_copies_prune (&self.copies, index);
     }
@@ -455,7 +454,7 @@ run_once (CsCheckpointPass *pass, GError **error)
     }
   if (problem == NULL && self.unsaved != NULL
       && (pass->mode == CS_CHECKPOINT_PUBLISH || pass->mode == CS_CHECKPOINT_USE_LOCAL))
-    g_set_error (&problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("%s was not saved. %s"), pass->path, self.unsaved);
+    g_set_error (&problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("%s was not saved. %s"), pass->path, self.unsaved);
   if (problem == NULL)
     return TRUE;
   g_propagate_error (error, g_steal_pointer (&problem));
@@ -468,7 +467,7 @@ cs_checkpoint_pass_run (CsCheckpointPass *pass, GError **error)
 {
   for (guint attempt = 1;; attempt++)
     {
-      g_autoptr(GError) problem = NULL;
+      g_autoptr (GError) problem = NULL;
 
       if (run_once (pass, &problem))
         return TRUE;

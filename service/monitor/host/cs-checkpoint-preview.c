@@ -69,7 +69,7 @@ add_change_cb (const char *name, GVariant *own, GVariant *current, gpointer user
 {
   Preview *self = user_data;
   g_autofree char *path = g_build_filename (self->path, name, NULL);
-  g_auto(GVariantDict) change = G_VARIANT_DICT_INIT (NULL);
+  g_auto (GVariantDict) change = G_VARIANT_DICT_INIT (NULL);
 
   if (self->count++ >= CHANGES_MAX)
     return;
@@ -86,9 +86,9 @@ add_change_cb (const char *name, GVariant *own, GVariant *current, gpointer user
 static GVariant *
 merge (Preview *self, GVariant *record, GVariant *local, GVariant *current, GError **error)
 {
-  g_autoptr(GVariant) base = g_variant_lookup_value (record, "base", G_VARIANT_TYPE (CS_CHECKPOINT_INDEX_TYPE));
-  g_autoptr(CsCheckpointMerge) merged =
-               cs_checkpoint_merge_new (local, g_variant_n_children (local) > 0 ? base : NULL, current, keep_all, NULL);
+  g_autoptr (GVariant) base = g_variant_lookup_value (record, "base", G_VARIANT_TYPE (CS_CHECKPOINT_INDEX_TYPE));
+  g_autoptr (CsCheckpointMerge) merged =
+    cs_checkpoint_merge_new (local, g_variant_n_children (local) > 0 ? base : NULL, current, keep_all, NULL);
   CsCheckpointCopies copies;
   GVariant *files;
 
@@ -107,9 +107,9 @@ merge (Preview *self, GVariant *record, GVariant *local, GVariant *current, GErr
 static gboolean
 compare (Preview *self, GVariant *state, GVariant *stored, GError **error)
 {
-  g_autoptr(GVariant) record = g_variant_lookup_value (state, "record", G_VARIANT_TYPE_VARDICT);
-  g_autoptr(GVariant) current = cs_checkpoint_files_localize (self->path, stored, error), local = NULL, own = NULL;
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GVariant) record = g_variant_lookup_value (state, "record", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) current = cs_checkpoint_files_localize (self->path, stored, error), local = NULL, own = NULL;
+  g_autoptr (GError) problem = NULL;
 
   if (current == NULL)
     return FALSE;
@@ -132,10 +132,10 @@ static gboolean
 add_checkpoint (Preview *self, GError **error)
 {
   ClusterResource *resource = self->resource;
-  g_autoptr(GVariant) arguments = g_variant_ref_sink (g_variant_new ("(ss)", self->id, self->path));
-  g_autoptr(GVariant) options = g_variant_ref_sink (g_variant_new_parsed ("{'type': <%s>}", resource->type_name));
-  g_autoptr(GVariant) state = resource->ask (resource->ask_data, "LoadCheckpoint", arguments, options, NULL, error);
-  g_autoptr(GVariant) value = state != NULL ? g_variant_lookup_value (state, "current", NULL) : NULL, stored = NULL;
+  g_autoptr (GVariant) arguments = g_variant_ref_sink (g_variant_new ("(ss)", self->id, self->path));
+  g_autoptr (GVariant) options = g_variant_ref_sink (g_variant_new_parsed ("{'type': <%s>}", resource->type_name));
+  g_autoptr (GVariant) state = resource->ask (resource->ask_data, "LoadCheckpoint", arguments, options, NULL, error);
+  g_autoptr (GVariant) value = state != NULL ? g_variant_lookup_value (state, "current", NULL) : NULL, stored = NULL;
   gboolean may_save = FALSE;
 
   if (value == NULL)

@@ -48,7 +48,7 @@ static GPtrArray *
 list_copies (const char *folder)
 {
   GPtrArray *copies = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr(GDir) directory = g_dir_open (folder, 0, NULL);
+  g_autoptr (GDir) directory = g_dir_open (folder, 0, NULL);
   const char *name;
 
   while (directory != NULL && (name = g_dir_read_name (directory)) != NULL)
@@ -85,10 +85,10 @@ keep_cb (const char *name, GVariant *present, GVariant *wanted, gpointer user_da
 gboolean
 cs_checkpoint_previous_keep (const char *path, GVariant *present, GVariant *wanted, GError **error)
 {
-  g_autoptr(GDateTime) now = g_date_time_new_now_utc ();
+  g_autoptr (GDateTime) now = g_date_time_new_now_utc ();
   g_autofree char *folder = build_folder (path), *time = g_date_time_format (now, "%Y%m%d-%H%M%S.%f");
   g_autofree char *copy = g_build_filename (folder, time, NULL), *top = g_strconcat (copy, strrchr (path, '/'), NULL);
-  g_autoptr(GPtrArray) older = NULL;
+  g_autoptr (GPtrArray) older = NULL;
   Keeping keeping = { top };
 
   if (!cs_checkpoint_check_parents (folder, TRUE, error))
@@ -117,7 +117,7 @@ gint64
 cs_checkpoint_previous_get_time (const char *path)
 {
   g_autofree char *folder = build_folder (path);
-  g_autoptr(GPtrArray) copies = list_copies (folder);
+  g_autoptr (GPtrArray) copies = list_copies (folder);
   struct stat info;
 
   if (copies->len == 0 || lstat (copies->pdata[copies->len - 1], &info) != 0)
@@ -154,7 +154,7 @@ cs_checkpoint_find_last_edit (const char *path, GVariant *present, GVariant *oth
 void
 cs_checkpoint_describe_save (const char *path, GVariant *present, GVariant *current, GVariantDict *options)
 {
-  g_autoptr(GVariant) none = cs_checkpoint_files_new_empty ();
+  g_autoptr (GVariant) none = cs_checkpoint_files_new_empty ();
   Dating dating = { path, 0 };
 
   cs_checkpoint_visit_changes (present, current != NULL ? current : none, date_cb, &dating);

@@ -16,7 +16,7 @@ cs_checkpoint_version_init (CsCheckpointVersion *self,
                             const char *key,
                             GError **error)
 {
-  g_autoptr(GVariant) stored = g_variant_lookup_value (state, key, G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
+  g_autoptr (GVariant) stored = g_variant_lookup_value (state, key, G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
 
   self->chunks = g_variant_lookup_value (state, key, G_VARIANT_TYPE (CS_CHECKPOINT_CHUNKS_TYPE));
   if (self->chunks != NULL)
@@ -24,7 +24,7 @@ cs_checkpoint_version_init (CsCheckpointVersion *self,
   if (stored == NULL)
     return TRUE;
   if (g_variant_n_children (stored) == 0)
-    return cs_checkpoint_fail (error, path, _("the saved version is damaged; remove the checkpoint and add it again"));
+    return cs_checkpoint_fail (error, path, _ ("the saved version is damaged; remove the checkpoint and add it again"));
   self->files = cs_checkpoint_files_localize (path, stored, error);
   if (self->files == stored && self->chunks != NULL)
     self->digests = g_variant_ref_sink (cs_checkpoint_list_digests (self->chunks));

@@ -36,8 +36,8 @@ cs_checkpoint_find_owner (const char *path,
   else
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                   _("%s: its owner, user “%s”, does not exist on this node; create the same users on every node"),
-                      path, owner);
+                   _ ("%s: its owner, user “%s”, does not exist on this node; create the same users on every node"),
+                   path, owner);
       return FALSE;
     }
   if (getgrnam_r (group, &entry, buffer, sizeof buffer, &found_group) == 0 && found_group != NULL)
@@ -47,8 +47,8 @@ cs_checkpoint_find_owner (const char *path,
   else
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                   _("%s: its group “%s” does not exist on this node; create the same groups on every node"), path,
-                      group);
+                   _ ("%s: its group “%s” does not exist on this node; create the same groups on every node"), path,
+                   group);
       return FALSE;
     }
   return TRUE;
@@ -96,7 +96,7 @@ create (const char *path, guint mode, uid_t uid, gid_t gid, GVariant *content)
 static gboolean
 check_entry (const char *path, GVariant *before, GError **error)
 {
-  g_autoptr(GVariant) files = NULL, content = NULL, old_content = NULL;
+  g_autoptr (GVariant) files = NULL, content = NULL, old_content = NULL;
   struct stat info;
 
   if (lstat (path, &info) != 0 || !(S_ISREG (info.st_mode) || S_ISLNK (info.st_mode)))
@@ -109,7 +109,7 @@ check_entry (const char *path, GVariant *before, GError **error)
       if (cs_checkpoint_files_equal (content, old_content))
         return TRUE;
     }
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _("%s is being changed; try again"), path);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT, _ ("%s is being changed; try again"), path);
   return FALSE;
 }
 
@@ -149,7 +149,7 @@ write_directory (const char *path, guint mode, uid_t uid, gid_t gid, GError **er
     return cs_checkpoint_fail (error, path, g_strerror (errno));
   if (lstat (path, &info) != 0 || !S_ISDIR (info.st_mode))
     return cs_checkpoint_fail (error, path,
-                               _("cannot restore a directory here because a file of another type is in the way"));
+                               _ ("cannot restore a directory here because a file of another type is in the way"));
   if (lchown (path, uid, gid) != 0 || g_chmod (path, mode & PERMISSIONS) != 0)
     return cs_checkpoint_fail (error, path, g_strerror (errno));
   return TRUE;
@@ -159,7 +159,7 @@ write_directory (const char *path, guint mode, uid_t uid, gid_t gid, GError **er
 gboolean
 cs_checkpoint_write_leaf (const char *path, GVariant *entry, GError **error)
 {
-  g_autoptr(GVariant) content = NULL;
+  g_autoptr (GVariant) content = NULL;
   const char *owner, *group;
   guint mode;
   uid_t uid;
@@ -174,7 +174,7 @@ static gboolean
 write_entry (const char *top, GVariant *entry, GVariant *before, GError **error)
 {
   g_autofree char *path = NULL;
-  g_autoptr(GVariant) content = NULL;
+  g_autoptr (GVariant) content = NULL;
   const char *name, *owner, *group;
   guint mode;
   uid_t uid;
@@ -194,7 +194,7 @@ write_entry (const char *top, GVariant *entry, GVariant *before, GError **error)
 gboolean
 cs_checkpoint_files_is_tree (GVariant *files)
 {
-  g_autoptr(GHashTable) modes = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GHashTable) modes = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   for (gsize i = 0; i < g_variant_n_children (files); i++)
     {
@@ -232,7 +232,7 @@ has_ignored_part (const char *name)
 static const char *
 get_text (GVariant *entry, gsize field)
 {
-  g_autoptr(GVariant) text = g_variant_get_child_value (entry, field);
+  g_autoptr (GVariant) text = g_variant_get_child_value (entry, field);
 
   return g_variant_get_string (text, NULL);
 }
@@ -242,14 +242,14 @@ get_text (GVariant *entry, gsize field)
 GVariant *
 cs_checkpoint_files_localize (const char *path, GVariant *files, GError **error)
 {
-  g_autoptr(GPtrArray) local = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
+  g_autoptr (GPtrArray) local = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   g_autofree char *local_owner = NULL, *local_group = NULL;
   const char *name, *owner, *group, *last_owner = NULL, *last_group = NULL;
   gboolean is_same = TRUE;
 
   for (gsize i = 0; i < g_variant_n_children (files); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (files, i), content = NULL;
+      g_autoptr (GVariant) entry = g_variant_get_child_value (files, i), content = NULL;
       guint mode;
 
       name = get_text (entry, 0);
@@ -317,7 +317,7 @@ remove_entries (const char *top, GVariant *present, GHashTable *wanted, gboolean
 {
   for (gsize i = g_variant_n_children (present); i-- > 0;)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (present, i);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (present, i);
       g_autofree char *name = NULL, *path = NULL;
       GVariant *nearest;
       gboolean is_wanted, is_in_the_way;
@@ -344,15 +344,15 @@ remove_entries (const char *top, GVariant *present, GHashTable *wanted, gboolean
 gboolean
 cs_checkpoint_files_update (const char *path, GVariant *present, GVariant *files, GError **error)
 {
-  g_autoptr(GHashTable) old = index_entries (present), wanted = index_entries (files);
+  g_autoptr (GHashTable) old = index_entries (present), wanted = index_entries (files);
 
   if (!cs_checkpoint_files_is_tree (files))
-    return cs_checkpoint_fail (error, path, _("invalid file name in the checkpoint"));
+    return cs_checkpoint_fail (error, path, _ ("invalid file name in the checkpoint"));
   if (!cs_checkpoint_check_parents (path, TRUE, error) || !remove_entries (path, present, wanted, TRUE, error))
     return FALSE;
   for (gsize i = 0; i < g_variant_n_children (files); i++)
     {
-      g_autoptr(GVariant) entry = g_variant_get_child_value (files, i);
+      g_autoptr (GVariant) entry = g_variant_get_child_value (files, i);
       g_autofree char *name = NULL;
       GVariant *before;
 
@@ -368,8 +368,8 @@ cs_checkpoint_files_update (const char *path, GVariant *present, GVariant *files
 gboolean
 cs_checkpoint_files_write (const char *path, GVariant *files, GError **error)
 {
-  g_autoptr(GError) problem = NULL;
-  g_autoptr(GVariant) present = cs_checkpoint_files_read (path, &problem);
+  g_autoptr (GError) problem = NULL;
+  g_autoptr (GVariant) present = cs_checkpoint_files_read (path, &problem);
 
   if (g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
     present = cs_checkpoint_files_new_empty ();
@@ -391,7 +391,7 @@ build_first_copy_path (const char *path)
 static char *
 choose_copy_path (const char *path, const char *directory)
 {
-  g_autoptr(GDateTime) now = g_date_time_new_now_local ();
+  g_autoptr (GDateTime) now = g_date_time_new_now_local ();
   g_autofree char *first = build_first_copy_path (path), *time = g_date_time_format (now, "%Y%m%d-%H%M%S");
   struct stat info;
 
@@ -420,7 +420,7 @@ choose_copy_path (const char *path, const char *directory)
 char *
 cs_checkpoint_files_keep_copy (const char *path, const char *directory, GError **error)
 {
-  g_autoptr(GVariant) files = cs_checkpoint_files_read (path, error);
+  g_autoptr (GVariant) files = cs_checkpoint_files_read (path, error);
   g_autofree char *copy = choose_copy_path (path, directory), *first = build_first_copy_path (path);
   g_autofree char *unfinished = g_strconcat (directory != NULL ? copy : first, "~", NULL);
 
@@ -454,7 +454,7 @@ gboolean
 cs_checkpoint_files_keep (const char *path, GVariant *files, GError **error)
 {
   g_autofree char *kept = build_first_copy_path (path);
-  g_autoptr(GVariant) own = g_file_test (kept, G_FILE_TEST_EXISTS) ? NULL : cs_checkpoint_files_read (path, NULL);
+  g_autoptr (GVariant) own = g_file_test (kept, G_FILE_TEST_EXISTS) ? NULL : cs_checkpoint_files_read (path, NULL);
   g_autofree char *copy = NULL;
 
   if (own == NULL || cs_checkpoint_files_equal (own, files))

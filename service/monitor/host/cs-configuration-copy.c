@@ -52,7 +52,7 @@ fail (GError **error, const char *path)
 static gboolean
 place_open (Place *self, const char *path, gboolean create, GError **error)
 {
-  g_auto(GStrv) names = g_strsplit (path + 1, "/", -1);
+  g_auto (GStrv) names = g_strsplit (path + 1, "/", -1);
   guint last = g_strv_length (names) - 1;
 
   self->fd = open ("/", O_PATH | O_CLOEXEC);
@@ -64,7 +64,7 @@ place_open (Place *self, const char *path, gboolean create, GError **error)
         mkdirat (parent, names[i], 0755);
       self->fd = openat (parent, names[i], O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
       if (self->fd < 0 && errno == ENOTDIR && create)
-        cs_checkpoint_fail (error, path, _("a part of this path is a symbolic link or a file, and is not followed"));
+        cs_checkpoint_fail (error, path, _ ("a part of this path is a symbolic link or a file, and is not followed"));
       else if (self->fd < 0)
         fail (error, path);
       close (parent);
@@ -77,8 +77,8 @@ place_open (Place *self, const char *path, gboolean create, GError **error)
 GVariant *
 cs_configuration_copy_read_entry (const char *path, GError **error)
 {
-  g_auto(Place) place = { -1 };
-  g_autoptr(GBytes) content = NULL;
+  g_auto (Place) place = { -1 };
+  g_autoptr (GBytes) content = NULL;
   g_autofree char *owner = NULL, *group = NULL;
   struct stat info;
   char *target;
@@ -93,7 +93,7 @@ cs_configuration_copy_read_entry (const char *path, GError **error)
     content = g_bytes_new_take (target, strlen (target));
   if (content == NULL)
     {
-      cs_checkpoint_fail (error, path, _("the file cannot be read, or is larger than 8 MiB"));
+      cs_checkpoint_fail (error, path, _ ("the file cannot be read, or is larger than 8 MiB"));
       return NULL;
     }
   owner = cs_checkpoint_name_user (info.st_uid);
@@ -106,12 +106,12 @@ cs_configuration_copy_read_entry (const char *path, GError **error)
 GVariant *
 cs_configuration_copy_read (const CsConfigurationFiles *list, const char *const *paths, GError **error)
 {
-  g_auto(GVariantBuilder) files = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
+  g_auto (GVariantBuilder) files = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
   gsize total = 0;
 
   for (guint i = 0; paths[i] != NULL; i++)
     {
-      g_autoptr(GVariant) entry = NULL;
+      g_autoptr (GVariant) entry = NULL;
 
       if (!cs_configuration_files_covers (list, paths[i]))
         continue;
@@ -122,7 +122,7 @@ cs_configuration_copy_read (const CsConfigurationFiles *list, const char *const 
       if (total > TOTAL_MAX)
         {
           g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                               _("the files that differ are larger than 8 MiB in total; copy them with rsync"));
+                               _ ("the files that differ are larger than 8 MiB in total; copy them with rsync"));
           return NULL;
         }
       g_variant_builder_add_value (&files, entry);
@@ -180,8 +180,8 @@ write_directory (const Place *place, const char *path, GVariant *entry, GError *
 static gboolean
 write_entry (const char *path, GVariant *entry, GError **error)
 {
-  g_auto(Place) place = { -1 };
-  g_autoptr(GError) problem = NULL;
+  g_auto (Place) place = { -1 };
+  g_autoptr (GError) problem = NULL;
 
   if (!place_open (&place, path, TRUE, error))
     return FALSE;
@@ -195,7 +195,7 @@ write_entry (const char *path, GVariant *entry, GError **error)
 static gboolean
 remove_entry (const char *path, GError **error)
 {
-  g_auto(Place) place = { -1 };
+  g_auto (Place) place = { -1 };
 
   if (!place_open (&place, path, FALSE, error))
     return FALSE;
@@ -204,14 +204,14 @@ remove_entry (const char *path, GError **error)
   if (errno != ENOTEMPTY)
     return fail (error, path);
   return cs_checkpoint_fail (error, path,
-                             _("the directory still has files that are not compared; remove it yourself"));
+                             _ ("the directory still has files that are not compared; remove it yourself"));
 }
 
 /* Returns the directory of the copies, which is "" if no file is replaced. */
 static char *
 keep_copies (GArray *changes, const char *backups, GError **error)
 {
-  g_autoptr(GDateTime) now = g_date_time_new_now_local ();
+  g_autoptr (GDateTime) now = g_date_time_new_now_local ();
   g_autofree char *time = g_date_time_format (now, "%Y%m%d-%H%M%S");
   g_autofree char *directory = g_strdup_printf ("%s/%s-XXXXXX", backups, time);
   gboolean exists = FALSE;
@@ -254,7 +254,7 @@ find_entry (GVariant *files, const char *path)
 static GBytes *
 dup_content (GVariant *entry)
 {
-  g_autoptr(GVariant) data = NULL;
+  g_autoptr (GVariant) data = NULL;
   guint mode = 0;
 
   if (entry != NULL)
@@ -266,8 +266,8 @@ dup_content (GVariant *entry)
 static void
 keep_node_lines (const CsConfigurationFiles *list, Change *change)
 {
-  g_autoptr(GBytes) own = dup_content (change->before), incoming = dup_content (change->after);
-  g_autoptr(GBytes) merged = cs_configuration_files_merge (list, incoming, own);
+  g_autoptr (GBytes) own = dup_content (change->before), incoming = dup_content (change->after);
+  g_autoptr (GBytes) merged = cs_configuration_files_merge (list, incoming, own);
   const char *owner, *group;
   GVariant *entry;
   guint mode;
@@ -286,7 +286,7 @@ keep_node_lines (const CsConfigurationFiles *list, Change *change)
 static gboolean
 prepare (Change *change, GError **error)
 {
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
   const char *owner, *group;
   uid_t uid;
   gid_t gid;
@@ -345,9 +345,9 @@ add_time (GVariantBuilder *times, const char *path)
 static GVariant *
 build_undo (GArray *changes)
 {
-  g_auto(GVariantBuilder) paths = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
-  g_auto(GVariantBuilder) files = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
-  g_auto(GVariantBuilder) times = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{sx}"));
+  g_auto (GVariantBuilder) paths = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
+  g_auto (GVariantBuilder) files = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
+  g_auto (GVariantBuilder) times = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{sx}"));
   gsize total = 0;
 
   for (guint i = 0; i < changes->len; i++)
@@ -373,14 +373,14 @@ build_undo (GArray *changes)
 static void
 restore_times (const CsConfigurationFiles *list, GVariant *input)
 {
-  g_autoptr(GVariantIter) iter = NULL;
+  g_autoptr (GVariantIter) iter = NULL;
   const char *path;
   gint64 edited_ms;
 
   g_variant_lookup (input, "times", "a{sx}", &iter);
   while (iter != NULL && g_variant_iter_next (iter, "{&sx}", &path, &edited_ms))
     {
-      g_auto(Place) place = { -1 };
+      g_auto (Place) place = { -1 };
 
       if (cs_configuration_files_covers (list, path) && place_open (&place, path, FALSE, NULL))
         cs_file_notes_backdate (place.path, edited_ms);
@@ -395,12 +395,12 @@ restore_times (const CsConfigurationFiles *list, GVariant *input)
 GVariant *
 cs_configuration_copy_write (const CsConfigurationFiles *list, GVariant *input, const char *backups, GError **error)
 {
-  g_autoptr(GVariant) paths = g_variant_lookup_value (input, "paths", G_VARIANT_TYPE ("a(sb)"));
-  g_autoptr(GVariant) files = g_variant_lookup_value (input, "files", G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
-  g_autoptr(GArray) changes = g_array_new (FALSE, TRUE, sizeof (Change));
-  g_auto(GVariantBuilder) skipped = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
-  g_auto(GVariantDict) output = G_VARIANT_DICT_INIT (NULL);
-  g_autoptr(GVariant) undo = NULL;
+  g_autoptr (GVariant) paths = g_variant_lookup_value (input, "paths", G_VARIANT_TYPE ("a(sb)"));
+  g_autoptr (GVariant) files = g_variant_lookup_value (input, "files", G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
+  g_autoptr (GArray) changes = g_array_new (FALSE, TRUE, sizeof (Change));
+  g_auto (GVariantBuilder) skipped = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
+  g_auto (GVariantDict) output = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr (GVariant) undo = NULL;
   g_autofree char *kept = NULL;
 
   g_array_set_clear_func (changes, clear_change);
@@ -434,6 +434,6 @@ cs_configuration_copy_write (const CsConfigurationFiles *list, GVariant *input, 
       return g_variant_ref_sink (g_variant_dict_end (&output));
     }
   if (kept != NULL && *kept != '\0')
-    g_prefix_error (error, _("stopped halfway, with the previous files in %s: "), kept);
+    g_prefix_error (error, _ ("stopped halfway, with the previous files in %s: "), kept);
   return NULL;
 }

@@ -116,7 +116,7 @@ static char *
 digest (GBytes *key, const char *path, GBytes *content)
 {
   const guchar *secret = key != NULL ? g_bytes_get_data (key, NULL) : (const guchar *) "";
-  g_autoptr(GHmac) hmac = g_hmac_new (G_CHECKSUM_SHA256, secret, key != NULL ? g_bytes_get_size (key) : 0);
+  g_autoptr (GHmac) hmac = g_hmac_new (G_CHECKSUM_SHA256, secret, key != NULL ? g_bytes_get_size (key) : 0);
 
   g_hmac_update (hmac, (const guchar *) path, (gssize) strlen (path) + 1);
   g_hmac_update (hmac, g_bytes_get_data (content, NULL), (gssize) g_bytes_get_size (content));
@@ -168,7 +168,7 @@ describe_file (CsConfigurationFacts *self,
                GBytes *key)
 {
   g_autofree char *rights = NULL, *text = NULL;
-  g_autoptr(GBytes) content = NULL, common = NULL;
+  g_autoptr (GBytes) content = NULL, common = NULL;
 
   if (S_ISLNK (file->info.st_mode))
     {
@@ -214,7 +214,7 @@ append_declarations (GString *text, GVariant *config)
     g_string_append (text, "InspectedUnit");
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
     {
-      g_autoptr(GVariant) value = g_variant_lookup_value (config, keys[i], NULL);
+      g_autoptr (GVariant) value = g_variant_lookup_value (config, keys[i], NULL);
 
       g_string_append (text, keys[i]);
       if (value != NULL)
@@ -225,9 +225,9 @@ append_declarations (GString *text, GVariant *config)
 static void
 read_files (CsConfigurationFacts *self, GVariant *config, const CsConfigurationFiles *list)
 {
-  g_autoptr(GBytes) key = cs_configuration_files_read (self->key_file, FILE_SIZE_MAX);
-  g_autoptr(GString) declarations = g_string_new (NULL);
-  g_autoptr(GBytes) bytes = NULL;
+  g_autoptr (GBytes) key = cs_configuration_files_read (self->key_file, FILE_SIZE_MAX);
+  g_autoptr (GString) declarations = g_string_new (NULL);
+  g_autoptr (GBytes) bytes = NULL;
 
   g_tree_remove_all (self->files);
   g_hash_table_remove_all (self->mentions);
@@ -252,7 +252,7 @@ read_files (CsConfigurationFacts *self, GVariant *config, const CsConfigurationF
 static char *
 describe_used_file (CsConfigurationFacts *self, const char *path, const char *target, GBytes *key)
 {
-  g_autoptr(GBytes) content = NULL;
+  g_autoptr (GBytes) content = NULL;
   g_autofree char *text = NULL, *checkpoint = NULL;
   struct stat info = { .st_mode = S_IFREG };
 
@@ -272,7 +272,7 @@ describe_used_file (CsConfigurationFacts *self, const char *path, const char *ta
 static void
 note_module_mentions (CsConfigurationFacts *self, GVariant *config)
 {
-  g_autoptr(GVariant) files = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) files = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
   g_autofree const char **paths = NULL;
 
   if (files != NULL)
@@ -284,9 +284,9 @@ note_module_mentions (CsConfigurationFacts *self, GVariant *config)
 static void
 renew_used_files (CsConfigurationFacts *self, const CsConfigurationFiles *list)
 {
-  g_autoptr(GTree) files = cs_configuration_mentions_resolve (self->used, list);
-  g_autoptr(GString) stamp = g_string_new (self->file_stamp);
-  g_autoptr(GBytes) key = NULL;
+  g_autoptr (GTree) files = cs_configuration_mentions_resolve (self->used, list);
+  g_autoptr (GString) stamp = g_string_new (self->file_stamp);
+  g_autoptr (GBytes) key = NULL;
 
   for (GTreeNode *node = g_tree_node_first (files); node != NULL; node = g_tree_node_next (node))
     cs_stamp_add_file (stamp, g_tree_node_value (node));
@@ -326,15 +326,19 @@ describe_gap (CsConfigurationFacts *self, ClusterResource *resource, const CsCon
   g_autofree char *name = NULL, *word = NULL;
 
   if (list->problem != NULL)
-    return g_strdup_printf (_("Not all configuration files were compared: %s"), list->problem);
+    return g_strdup_printf (_ ("Not all configuration files were compared: %s"), list->problem);
   if (path == NULL)
     return NULL;
   name = g_shell_quote (cluster_resource_get_name (resource));
   word = g_shell_quote (path);
   if (geteuid () != 0)
-    return g_strdup_printf (_("%s was not compared, because the resource type does not run as root. Set RunAs=root in its .type file, or run: cluster resource accept %s %s"),
+    return g_strdup_printf (
+      _ (
+        "%s was not compared, because the resource type does not run as root. Set RunAs=root in its .type file, or run: cluster resource accept %s %s"),
       path, name, word);
-  return g_strdup_printf (_("%s was not compared, because it cannot be read or is too large. To leave it out, run: cluster resource accept %s %s"),
+  return g_strdup_printf (
+    _ (
+      "%s was not compared, because it cannot be read or is too large. To leave it out, run: cluster resource accept %s %s"),
     path, name, word);
 }
 
@@ -342,9 +346,9 @@ describe_gap (CsConfigurationFacts *self, ClusterResource *resource, const CsCon
 GVariant *
 cs_configuration_facts_collect (CsConfigurationFacts *self, ClusterResource *resource, GVariant *config, char **warning)
 {
-  g_autoptr(CsConfigurationFiles) list = cs_configuration_files_list (config);
-  g_autoptr(GString) stamp = g_string_new (NULL);
-  g_autoptr(GTree) facts = new_facts ();
+  g_autoptr (CsConfigurationFiles) list = cs_configuration_files_list (config);
+  g_autoptr (GString) stamp = g_string_new (NULL);
+  g_autoptr (GTree) facts = new_facts ();
   GVariantBuilder builder = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
 
   append_declarations (stamp, config);
@@ -405,9 +409,9 @@ is_on_group_disk (const char **mount_points, const char *path)
 static gboolean
 renew_test_stamp (CsConfigurationFacts *self, GVariant *config, const char *command)
 {
-  g_autoptr(GString) stamp = g_string_new (command);
+  g_autoptr (GString) stamp = g_string_new (command);
   g_autofree const char **mount_points = NULL;
-  g_autoptr(GList) paths = g_list_sort (g_hash_table_get_keys (self->mentions), (GCompareFunc) strcmp);
+  g_autoptr (GList) paths = g_list_sort (g_hash_table_get_keys (self->mentions), (GCompareFunc) strcmp);
   gboolean may_lack = FALSE;
 
   g_variant_lookup (config, "MountPoints", "^a&s", &mount_points);

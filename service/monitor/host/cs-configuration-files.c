@@ -89,7 +89,7 @@ static GPtrArray *
 list_directory (CsConfigurationFiles *self, const char *path)
 {
   GPtrArray *paths = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr(GDir) directory = g_dir_open (path, 0, NULL);
+  g_autoptr (GDir) directory = g_dir_open (path, 0, NULL);
   const char *name;
 
   if (directory == NULL)
@@ -106,7 +106,7 @@ visit (CsConfigurationFiles *self, const char *path, GHashTable *seen)
 {
   gboolean is_accepted = cs_drift_is_accepted (self->accepted, path);
   CsConfigurationFile file = { .is_compared = !is_accepted && !is_within (self->excluded, path) };
-  g_autoptr(GPtrArray) children = NULL;
+  g_autoptr (GPtrArray) children = NULL;
 
   if (self->problem != NULL || is_within (self->mounts, path) || g_hash_table_contains (seen, path))
     return;
@@ -120,7 +120,7 @@ visit (CsConfigurationFiles *self, const char *path, GHashTable *seen)
   if (file.is_compared && self->n_compared++ == CS_CONFIGURATION_FILES_MAX)
     {
       self->problem =
-        g_strdup_printf (_("ConfigurationPaths contains more than %d files"), CS_CONFIGURATION_FILES_MAX);
+        g_strdup_printf (_ ("ConfigurationPaths contains more than %d files"), CS_CONFIGURATION_FILES_MAX);
       return;
     }
   if (self->files->len >= CS_CONFIGURATION_FILES_MAX + CS_CHECKPOINT_FILES_MAX && !file.is_compared)
@@ -183,7 +183,7 @@ list_paths (GVariant *config, const char *key)
 static void
 add_module_files (CsConfigurationFiles *self, GVariant *config)
 {
-  g_autoptr(GVariant) files = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) files = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
   const char *text;
 
   if (files == NULL)
@@ -210,7 +210,7 @@ dup_text (GBytes *content)
 GVariant *
 cs_configuration_files_ask_module (const ClusterResourceTable *table, ClusterResource *resource, GVariant *config)
 {
-  g_autoptr(GVariant) files = table->list_configuration != NULL ? table->list_configuration (resource)
+  g_autoptr (GVariant) files = table->list_configuration != NULL ? table->list_configuration (resource)
                                                                  : cs_unit_inspection_list_files (table, config);
   GVariantDict all;
 
@@ -226,7 +226,7 @@ CsConfigurationFiles *
 cs_configuration_files_list (GVariant *config)
 {
   CsConfigurationFiles *self = g_new0 (CsConfigurationFiles, 1);
-  g_autoptr(GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
 
   self->files = g_array_new (FALSE, FALSE, sizeof (CsConfigurationFile));
   g_array_set_clear_func (self->files, clear_file);
@@ -289,7 +289,7 @@ GBytes *
 cs_configuration_files_read (const char *path, gsize limit)
 {
   int fd = open (path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
-  g_autoptr(GInputStream) stream = fd >= 0 ? g_unix_input_stream_new (fd, TRUE) : NULL;
+  g_autoptr (GInputStream) stream = fd >= 0 ? g_unix_input_stream_new (fd, TRUE) : NULL;
   g_autofree char *data = NULL;
   struct stat info;
   gsize size;

@@ -93,7 +93,7 @@ add_file (GTree *files, const char *path, const CsConfigurationFiles *list)
 static void
 add_directory (GTree *files, const char *path, const CsConfigurationFiles *list)
 {
-  g_autoptr(GDir) directory = g_dir_open (path, 0, NULL);
+  g_autoptr (GDir) directory = g_dir_open (path, 0, NULL);
   const char *name;
 
   while (directory != NULL && g_tree_nnodes (files) < MENTIONS_MAX && (name = g_dir_read_name (directory)) != NULL)

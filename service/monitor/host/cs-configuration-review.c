@@ -88,7 +88,7 @@ cs_configuration_review_free (CsConfigurationReview *self)
 void
 cs_configuration_review_note_state (CsConfigurationReview *self, const char *id, gboolean is_online)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
   Loads loads = { g_get_real_time (), 0, 0 };
 
   if (is_online)
@@ -101,7 +101,7 @@ cs_configuration_review_note_state (CsConfigurationReview *self, const char *id,
 void
 cs_configuration_review_note_reload (CsConfigurationReview *self, const char *id, gint64 began_us, const GError *error)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
   Loads *loads = g_hash_table_lookup (self->loads, id);
 
   if (loads != NULL && error == NULL)
@@ -116,7 +116,7 @@ cs_configuration_review_note_reload (CsConfigurationReview *self, const char *id
 static gint64
 add_loads (CsConfigurationReview *self, const char *id, ClusterReview *review)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
   const Loads *loads = g_hash_table_lookup (self->loads, id);
 
   if (loads == NULL)
@@ -148,7 +148,7 @@ has_failed_files (const CsConfigurationFiles *list, gint64 loaded_us, gint64 fai
 static Memory *
 borrow (CsConfigurationReview *self, const char *id)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
   g_autofree char *key = NULL;
   Memory *memory;
 
@@ -164,7 +164,7 @@ borrow (CsConfigurationReview *self, const char *id)
 static void
 give_back (CsConfigurationReview *self, const char *id, Memory *memory)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   if (g_get_monotonic_time () - self->turned_us > FORGET_US)
     {
@@ -180,7 +180,7 @@ give_back (CsConfigurationReview *self, const char *id, Memory *memory)
 static void
 add_facts (ClusterReview *review, GVariant *config, GVariant *facts)
 {
-  g_autoptr(GVariant) files = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) files = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
   gboolean is_provisional = FALSE;
   const char *name, *value;
   GVariantIter iter;
@@ -211,20 +211,20 @@ add_test (CsConfigurationFacts *facts, ClusterResource *resource, ClusterReview 
   result = cs_configuration_facts_test (facts, resource, review->config, !is_routine, &message);
   if (result == CS_CONFIGURATION_REJECTED)
     {
-      cluster_review_add_obstacle (review, _("the configuration test fails: %s"), message);
+      cluster_review_add_obstacle (review, _ ("the configuration test fails: %s"), message);
       cluster_review_add (review, CLUSTER_REVIEW_FILE, CS_NOTE_TEST_FAILED, "yes");
     }
   else if (result == CS_CONFIGURATION_UNKNOWN)
-    cluster_review_add_warning (review, _("the configuration test cannot be run: %s"), message);
+    cluster_review_add_warning (review, _ ("the configuration test cannot be run: %s"), message);
 }
 
 static void
 add_declared (Memory *memory, ClusterResource *resource, GVariant *config, ClusterReview *review)
 {
   g_autofree char *warning = NULL;
-  g_autoptr(GVariant) found = cs_configuration_facts_collect (memory->facts, resource, config, &warning);
-  g_autoptr(GVariant) notes = cs_file_notes_collect (&memory->notes, resource,
-                                                      cs_configuration_facts_get_files (memory->facts), found);
+  g_autoptr (GVariant) found = cs_configuration_facts_collect (memory->facts, resource, config, &warning);
+  g_autoptr (GVariant) notes =
+    cs_file_notes_collect (&memory->notes, resource, cs_configuration_facts_get_files (memory->facts), found);
   const char *name, *note;
   GVariantIter iter;
 
@@ -243,7 +243,7 @@ cs_configuration_review_run (CsConfigurationReview *self,
                              ClusterResource *resource,
                              ClusterReview *review)
 {
-  g_autoptr(GVariant) config = cs_configuration_files_ask_module (table, resource, review->config);
+  g_autoptr (GVariant) config = cs_configuration_files_ask_module (table, resource, review->config);
   gboolean is_declared = cs_configuration_is_declared (config);
   const char *id = cluster_resource_get_id (resource);
   gint64 failed_us;

@@ -24,8 +24,8 @@
 static char *
 drop_notices (const char *output)
 {
-  g_autoptr(GRegex) notice = g_regex_new ("^.*(\\[(note|notice|warn|warning)\\]| INFO ).*$",
-                                           G_REGEX_MULTILINE | G_REGEX_CASELESS, 0, NULL);
+  g_autoptr (GRegex) notice =
+    g_regex_new ("^.*(\\[(note|notice|warn|warning)\\]| INFO ).*$", G_REGEX_MULTILINE | G_REGEX_CASELESS, 0, NULL);
   g_autofree char *valid = g_utf8_make_valid (output, -1);
   g_autofree char *rest = g_regex_replace_literal (notice, valid, -1, 0, "", 0, NULL);
 
@@ -37,10 +37,10 @@ drop_notices (const char *output)
 static char *
 summarize (const char *output)
 {
-  g_autoptr(GRegex) fault = g_regex_new (FAULT_PATTERN, G_REGEX_CASELESS, 0, NULL);
+  g_autoptr (GRegex) fault = g_regex_new (FAULT_PATTERN, G_REGEX_CASELESS, 0, NULL);
   g_autofree char *stripped = g_strstrip (g_strdup (output));
-  g_auto(GStrv) lines = g_regex_split_simple ("[ \\t\\r]*+\\n\\s*", stripped, 0, 0);
-  g_autoptr(GString) text = g_string_new (NULL);
+  g_auto (GStrv) lines = g_regex_split_simple ("[ \\t\\r]*+\\n\\s*", stripped, 0, 0);
+  g_autoptr (GString) text = g_string_new (NULL);
   guint count = g_strv_length (lines), first = 0;
 
   while (first + LINES_SHOWN < count && !g_regex_match (fault, lines[first], 0, NULL))
@@ -97,7 +97,7 @@ misses_disk (GVariant *config, const char *output)
   for (guint i = 0; mount_points != NULL && mount_points[i] != NULL; i++)
     if (mentions (output, mount_points[i]))
       {
-        g_autoptr(GUnixMountEntry) mount = g_unix_mount_at (mount_points[i], NULL);
+        g_autoptr (GUnixMountEntry) mount = g_unix_mount_at (mount_points[i], NULL);
 
         if (mount == NULL)
           return TRUE;
@@ -108,8 +108,8 @@ misses_disk (GVariant *config, const char *output)
 static CsConfigurationResult
 run (ClusterResource *resource, GVariant *config, char **argv, GCancellable *cancellable, char **message)
 {
-  g_auto(CsSideOutput) output = { 0 };
-  g_autoptr(GError) error = NULL;
+  g_auto (CsSideOutput) output = { 0 };
+  g_autoptr (GError) error = NULL;
   g_autofree char *end = NULL, *summary = NULL, *text = NULL, *scrubbed = NULL, *shown = NULL;
 
   if (!cs_side_command_run (resource, (const char *const *) argv, cancellable, &output, &error))
@@ -143,8 +143,8 @@ CsConfigurationResult
 cs_configuration_test (ClusterResource *resource, GVariant *config, GCancellable *cancellable, char **message)
 {
   g_autofree char *said = NULL;
-  g_autoptr(GError) error = NULL;
-  g_auto(GStrv) argv = NULL;
+  g_autoptr (GError) error = NULL;
+  g_auto (GStrv) argv = NULL;
   const char *command = NULL;
   CsConfigurationResult result;
 
@@ -154,8 +154,8 @@ cs_configuration_test (ClusterResource *resource, GVariant *config, GCancellable
   if (g_strcmp0 (command, CS_SECRET_PLACEHOLDER) == 0)
     {
       *message = g_strdup_printf (
-        _("The secret %s is not set, because exports do not contain secrets. Set it with “cluster resource set”"),
-           "ConfigurationTest");
+        _ ("The secret %s is not set, because exports do not contain secrets. Set it with “cluster resource set”"),
+        "ConfigurationTest");
       return CS_CONFIGURATION_UNKNOWN;
     }
   if (!cluster_command_parse ("ConfigurationTest", command, &argv, &error))

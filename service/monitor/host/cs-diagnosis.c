@@ -17,8 +17,8 @@
 static gboolean
 follow_client (CsDiagnosis *self, const GArray *pids, guint16 port)
 {
-  g_autoptr(GHashTable) inodes = cs_process_list_sockets (pids);
-  g_autoptr(GArray) sockets = cs_process_describe_sockets (inodes);
+  g_autoptr (GHashTable) inodes = cs_process_list_sockets (pids);
+  g_autoptr (GArray) sockets = cs_process_describe_sockets (inodes);
   guint previous = self->client, unsent = self->unsent;
 
   self->client = self->unsent = 0;
@@ -77,7 +77,7 @@ cs_diagnosis_note_answer (CsDiagnosis *self)
 CsEvidence
 cs_diagnosis_judge_silence (CsDiagnosis *self, int pid, guint16 port, gint64 now)
 {
-  g_autoptr(GArray) pids = cs_process_list_tree (pid);
+  g_autoptr (GArray) pids = cs_process_list_tree (pid);
   CsProcessWait wait = cs_process_find_wait (pids);
 
   if (wait == CS_WAIT_SUSPENDED)
@@ -99,9 +99,9 @@ cs_diagnosis_judge_silence (CsDiagnosis *self, int pid, guint16 port, gint64 now
 guint16
 cs_diagnosis_find_new_port (const CsDiagnosis *self, int pid)
 {
-  g_autoptr(GArray) pids = cs_process_list_tree (pid);
-  g_autoptr(GHashTable) inodes = cs_process_list_sockets (pids);
-  g_autoptr(GArray) sockets = cs_process_describe_sockets (inodes);
+  g_autoptr (GArray) pids = cs_process_list_tree (pid);
+  g_autoptr (GHashTable) inodes = cs_process_list_sockets (pids);
+  g_autoptr (GArray) sockets = cs_process_describe_sockets (inodes);
   guint16 new_port = 0, old_port = 0;
 
   for (guint i = 0; i < sockets->len; i++)

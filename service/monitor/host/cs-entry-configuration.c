@@ -60,12 +60,12 @@ run_test (const Step *step, GError **error)
 static GVariant *
 list_facts (const Step *step, GError **error)
 {
-  g_autoptr(CsConfigurationFacts) collector = cs_configuration_facts_new (CS_CONFIGURATION_KEY_FILE);
+  g_autoptr (CsConfigurationFacts) collector = cs_configuration_facts_new (CS_CONFIGURATION_KEY_FILE);
   g_autofree char *warning = NULL;
-  g_autoptr(GVariant) facts = cs_configuration_facts_collect (collector, step->resource, step->config, &warning);
-  g_auto(GVariantDict) output = G_VARIANT_DICT_INIT (NULL);
-  g_autoptr(GVariant) notes = NULL;
-  g_auto(GStrv) packaged = NULL;
+  g_autoptr (GVariant) facts = cs_configuration_facts_collect (collector, step->resource, step->config, &warning);
+  g_auto (GVariantDict) output = G_VARIANT_DICT_INIT (NULL);
+  g_autoptr (GVariant) notes = NULL;
+  g_auto (GStrv) packaged = NULL;
   gboolean wants_packaged = g_variant_lookup (step->input, "packaged", "b", NULL);
   CsFileNotes noted = { 0 };
 
@@ -83,7 +83,7 @@ list_facts (const Step *step, GError **error)
   if (packaged == NULL)
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
-                           _("dpkg-query cannot tell which files belong to packages"));
+                           _ ("dpkg-query cannot tell which files belong to packages"));
       return NULL;
     }
   g_variant_dict_insert (&output, "packaged", "^as", packaged);
@@ -93,8 +93,8 @@ list_facts (const Step *step, GError **error)
 static char *
 dup_shown_text (const Step *step, const CsConfigurationFiles *list, const char *path)
 {
-  g_autoptr(GVariant) entry = cs_configuration_copy_read_entry (path, NULL), data = NULL;
-  g_autoptr(GBytes) content = NULL, common = NULL;
+  g_autoptr (GVariant) entry = cs_configuration_copy_read_entry (path, NULL), data = NULL;
+  g_autoptr (GBytes) content = NULL, common = NULL;
   g_autofree char *text = NULL;
   guint mode;
 
@@ -112,7 +112,7 @@ dup_shown_text (const Step *step, const CsConfigurationFiles *list, const char *
 static GVariant *
 show_files (const Step *step, GError **error)
 {
-  g_autoptr(CsConfigurationFiles) list = cs_configuration_files_list (step->config);
+  g_autoptr (CsConfigurationFiles) list = cs_configuration_files_list (step->config);
   GVariantBuilder texts = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
   g_autofree const char **paths = NULL;
   gsize total = 0;
@@ -136,8 +136,8 @@ static char *
 show_entry_cb (const char *path, GVariant *entry, gconstpointer user_data)
 {
   const Step *step = user_data;
-  g_autoptr(GVariant) data = NULL;
-  g_autoptr(GBytes) content = NULL;
+  g_autoptr (GVariant) data = NULL;
+  g_autoptr (GBytes) content = NULL;
   g_autofree char *text = NULL, *directory = g_path_get_dirname (path);
   guint mode;
 
@@ -158,7 +158,7 @@ preview_checkpoints (const Step *step, GError **error)
 static gboolean
 is_rejected (const Step *step, char **message)
 {
-  g_autoptr(ClusterReview) review = cluster_review_new (step->config);
+  g_autoptr (ClusterReview) review = cluster_review_new (step->config);
 
   if (step->table->list_configuration != NULL && step->table->review != NULL)
     step->table->review (step->resource, review);
@@ -177,15 +177,15 @@ is_rejected (const Step *step, char **message)
 static GVariant *
 read_files (const Step *step, GError **error)
 {
-  g_autoptr(CsConfigurationFiles) list = cs_configuration_files_list (step->config);
+  g_autoptr (CsConfigurationFiles) list = cs_configuration_files_list (step->config);
   g_autofree const char **paths = NULL;
   g_autofree char *message = NULL;
-  g_autoptr(GVariant) files = NULL;
+  g_autoptr (GVariant) files = NULL;
 
   if (is_rejected (step, &message))
     {
-      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
-                   _("they fail the configuration test: %s"), message);
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _ ("they fail the configuration test: %s"),
+                   message);
       return NULL;
     }
   if (!g_variant_lookup (step->input, "paths", "^a&s", &paths))
@@ -197,7 +197,7 @@ read_files (const Step *step, GError **error)
 static GVariant *
 write_files (const Step *step, GError **error)
 {
-  g_autoptr(CsConfigurationFiles) list = cs_configuration_files_list (step->config);
+  g_autoptr (CsConfigurationFiles) list = cs_configuration_files_list (step->config);
 
   return cs_configuration_copy_write (list, step->input, CS_CONFIGURATION_BACKUPS, error);
 }
@@ -215,8 +215,8 @@ get_text (GVariant *dictionary, const char *key)
 static GVariant *
 make_request (const Step *step, GError **error)
 {
-  g_autoptr(CsHealthUrl) url =
-               cs_health_url_parse (get_text (step->input, "check"), get_text (step->input, "address"), error);
+  g_autoptr (CsHealthUrl) url =
+    cs_health_url_parse (get_text (step->input, "check"), get_text (step->input, "address"), error);
   g_autofree char *message = NULL, *valid = NULL;
 
   if (url == NULL)
@@ -232,9 +232,9 @@ make_request (const Step *step, GError **error)
 static GVariant *
 run_check (const Step *step, GError **error)
 {
-  g_auto(CsSideOutput) output = { 0 };
+  g_auto (CsSideOutput) output = { 0 };
   g_autofree char *valid = NULL;
-  g_auto(GStrv) argv = NULL;
+  g_auto (GStrv) argv = NULL;
 
   if (!g_shell_parse_argv (get_text (step->input, "check"), NULL, &argv, error)
       || !cs_side_command_run (step->resource, (const char *const *) argv, NULL, &output, error))
@@ -243,7 +243,7 @@ run_check (const Step *step, GError **error)
     return g_variant_new ("a{sv}", NULL);
   valid = g_strstrip (g_utf8_make_valid (output.errors, -1));
   g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, "%s: %s", argv[0],
-               *valid != '\0' ? valid : _("the check failed"));
+               *valid != '\0' ? valid : _ ("the check failed"));
   return NULL;
 }
 
@@ -251,11 +251,11 @@ run_check (const Step *step, GError **error)
 static GVariant *
 run_systemctl (const Step *step, GError **error)
 {
-  g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
-  g_auto(CsSideOutput) output = { 0 };
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+  g_auto (CsSideOutput) output = { 0 };
   g_autofree const char **units = NULL;
   g_autofree char *valid = NULL;
-  g_auto(GStrv) argv = NULL;
+  g_auto (GStrv) argv = NULL;
 
   g_strv_builder_add_many (builder, "systemctl", "--quiet", "--", get_text (step->input, "verb"), NULL);
   if (g_variant_lookup (step->input, "units", "^a&s", &units))
@@ -284,9 +284,9 @@ static const struct
 static void
 take_step (CsCall *call)
 {
-  g_autoptr(GVariant) config = g_variant_lookup_value (call->input, "config", G_VARIANT_TYPE_VARDICT);
-  g_autoptr(GVariant) input = g_variant_lookup_value (call->input, "input", G_VARIANT_TYPE_VARDICT);
-  g_autoptr(CsHostedSecrets) secrets = cs_hosted_secrets_new ();
+  g_autoptr (GVariant) config = g_variant_lookup_value (call->input, "config", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) input = g_variant_lookup_value (call->input, "input", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (CsHostedSecrets) secrets = cs_hosted_secrets_new ();
   const char *name = get_text (call->input, "step");
 
   for (guint i = 0; config != NULL && input != NULL && i < G_N_ELEMENTS (steps); i++)
@@ -294,7 +294,7 @@ take_step (CsCall *call)
       {
         ClusterResource *resource =
           cs_review_call_new_handle (((Job *) call->user_data)->context, call->table, config, secrets);
-        g_autoptr(GVariant) complete = cs_configuration_files_ask_module (call->table, resource, config);
+        g_autoptr (GVariant) complete = cs_configuration_files_ask_module (call->table, resource, config);
         Step step = { call->table, resource, complete, input };
 
         call->output = steps[i].take (&step, &call->error);
@@ -303,7 +303,7 @@ take_step (CsCall *call)
         cs_review_call_free_handle (resource);
         return;
       }
-  g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("unknown step '%.32s'"), name);
+  g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _ ("unknown step '%.32s'"), name);
 }
 
 static void

@@ -24,7 +24,7 @@
 static gboolean
 call_systemd (GDBusConnection *bus, const char *method, GVariant *arguments, GUnixFDList *fds, GError **error)
 {
-  g_autoptr(GVariant) reply = g_dbus_connection_call_with_unix_fd_list_sync (
+  g_autoptr (GVariant) reply = g_dbus_connection_call_with_unix_fd_list_sync (
     bus, "org.freedesktop.systemd1", "/org/freedesktop/systemd1", "org.freedesktop.systemd1.Manager", method, arguments,
     NULL, G_DBUS_CALL_FLAGS_NONE, CALL_TIMEOUT_MS, fds, NULL, NULL, error);
 
@@ -36,10 +36,10 @@ static gboolean
 start_reader (GDBusConnection *bus, ClusterResource *resource, int fd, GError **error)
 {
   g_autofree char *unit = g_strdup_printf ("handed-back-output-%08x.service", g_random_int ());
-  g_autoptr(GUnixFDList) fds = g_unix_fd_list_new ();
+  g_autoptr (GUnixFDList) fds = g_unix_fd_list_new ();
 
   if (fd < 0)
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _("cannot open the output of its processes"));
+    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("cannot open the output of its processes"));
   return fd >= 0 && g_unix_fd_list_append (fds, fd, error) == 0
          && call_systemd (
            bus, "StartTransientUnit",
@@ -54,7 +54,7 @@ start_reader (GDBusConnection *bus, ClusterResource *resource, int fd, GError **
 static gboolean
 forward_output (GDBusConnection *bus, ClusterResource *resource, GError **error)
 {
-  g_autoptr(GArray) fds = cluster_process_output_reopen (resource);
+  g_autoptr (GArray) fds = cluster_process_output_reopen (resource);
   gboolean is_done = TRUE;
 
   for (guint i = 0; i < fds->len; i++)
@@ -71,12 +71,12 @@ forward_output (GDBusConnection *bus, ClusterResource *resource, GError **error)
 static gboolean
 move_processes (GDBusConnection *bus, ClusterResource *resource, const char *scope, GError **error)
 {
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GError) problem = NULL;
 
   for (gint64 end = g_get_monotonic_time () + MOVE_US; g_get_monotonic_time () < end; g_usleep (PAUSE_US))
     {
-      g_autoptr(GArray) pids = cluster_process_cgroup_list (cluster_resource_get_id (resource));
-      g_autoptr(GVariant) list = NULL;
+      g_autoptr (GArray) pids = cluster_process_cgroup_list (cluster_resource_get_id (resource));
+      g_autoptr (GVariant) list = NULL;
 
       if (pids->len == 0)
         return TRUE;
@@ -92,9 +92,8 @@ move_processes (GDBusConnection *bus, ClusterResource *resource, const char *sco
                         scope, list, cluster_resource_get_name (resource), G_MAXUINT64),
                       NULL, &problem);
     }
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("systemd did not take over its processes: %s"),
-                  problem != NULL ? problem->message : g_strerror (ETIMEDOUT));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("systemd did not take over its processes: %s"),
+               problem != NULL ? problem->message : g_strerror (ETIMEDOUT));
   return FALSE;
 }
 
@@ -103,19 +102,19 @@ release_processes (CsCall *call, gboolean is_plan)
 {
   ClusterResource *resource = call->instance->resource;
   g_autofree char *scope = g_strdup_printf ("handed-back-%.16s.scope", cluster_resource_get_id (resource));
-  g_autoptr(GDBusConnection) bus = NULL;
+  g_autoptr (GDBusConnection) bus = NULL;
 
   if (geteuid () != 0 || cluster_process_cgroup_get_kind () == CLUSTER_PROCESS_CGROUP_NONE
       || !g_file_test ("/run/systemd/system", G_FILE_TEST_IS_DIR))
     g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                         _("its processes can leave the cluster only if systemd runs their resource monitor as root"));
+                         _ ("its processes can leave the cluster only if systemd runs their resource monitor as root"));
   else
     bus = g_bus_get_sync (G_BUS_TYPE_SYSTEM, NULL, &call->error);
   if (bus == NULL || is_plan || !forward_output (bus, resource, &call->error)
       || !move_processes (bus, resource, scope, &call->error) || cluster_hand_back_has (call->output, "has-unit"))
     return;
   cluster_hand_back_add (&call->output, "notes",
-                         _("its processes log to the journal. To stop them, run: systemctl stop %s"), scope);
+                         _ ("its processes log to the journal. To stop them, run: systemctl stop %s"), scope);
   g_variant_ref_sink (call->output);
 }
 

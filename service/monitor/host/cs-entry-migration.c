@@ -48,7 +48,7 @@ call_step (CsCall *call, const char *name, Step step)
     }
   else if (call->error == NULL)
     g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
-                 _("the module's '%s' call returned %d without an error message"), name, (int) result);
+                 _ ("the module's '%s' call returned %d without an error message"), name, (int) result);
 }
 
 /* Checkpoints are restored now, because the copy may have the files open once it has arrived. */
@@ -99,5 +99,5 @@ cs_entry_migrate_settle (CsCall *call)
   if (call->copy != CLUSTER_COPY_UNKNOWN)
     g_clear_error (&call->error);
   else if (call->error == NULL)
-    g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _("the module gave no reason"));
+    g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED, _ ("the module gave no reason"));
 }

@@ -79,7 +79,7 @@ call_probe (CsCall *call, ClusterResource *resource, GVariant *config, char **me
     [CLUSTER_PROBE_RUNNING] = CS_PROBE_RUNNING, [CLUSTER_PROBE_PRESUMED] = CS_PROBE_PRESUMED,
     [CLUSTER_PROBE_PARTIAL] = CS_PROBE_PARTIAL, [CLUSTER_PROBE_SHARED] = CS_PROBE_SHARED,
   };
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   guint result;
 
   if (call->table->probe == NULL)
@@ -112,7 +112,7 @@ lacks_required_property (const ClusterResourceTable *table, GVariant *properties
 {
   for (const ClusterPropertySpec *spec = table->properties; spec != NULL && spec->name != NULL; spec++)
     {
-      g_autoptr(GVariant) value = properties != NULL ? g_variant_lookup_value (properties, spec->name, NULL) : NULL;
+      g_autoptr (GVariant) value = properties != NULL ? g_variant_lookup_value (properties, spec->name, NULL) : NULL;
 
       if ((spec->flags & CLUSTER_PROPERTY_REQUIRED) != 0 && value == NULL)
         return TRUE;
@@ -123,8 +123,8 @@ lacks_required_property (const ClusterResourceTable *table, GVariant *properties
 static void
 set_properties (ClusterResource *resource, const ClusterResourceTable *table, GVariant *config, GVariant *properties)
 {
-  g_autoptr(GVariant) resolved =
-               properties != NULL ? cs_hosted_secrets_resolve (resource->host_data, properties) : NULL;
+  g_autoptr (GVariant) resolved =
+    properties != NULL ? cs_hosted_secrets_resolve (resource->host_data, properties) : NULL;
 
   cs_hosted_secrets_take_config (resource->host_data, config, FALSE);
   cluster_resource_set_properties (resource, table->properties, resolved);
@@ -135,12 +135,12 @@ set_properties (ClusterResource *resource, const ClusterResourceTable *table, GV
 static CsProbeResult
 probe_as (CsCall *call, GVariant *config, const char *id, const char *name, char **message)
 {
-  g_autoptr(GVariant) properties = g_variant_lookup_value (config, "Private", G_VARIANT_TYPE_VARDICT);
-  g_autoptr(GVariant) clone = g_variant_lookup_value (config, "Clone", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) properties = g_variant_lookup_value (config, "Private", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) clone = g_variant_lookup_value (config, "Clone", G_VARIANT_TYPE_VARDICT);
   ClusterResource *hosted = call->instance->resource, *resource;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   CsProbeResult result = CS_PROBE_UNKNOWN;
-  g_autoptr(CsHostedSecrets) secrets = cs_hosted_secrets_new ();
+  g_autoptr (CsHostedSecrets) secrets = cs_hosted_secrets_new ();
   g_autofree char *said = NULL;
   const char *group = "", *node = "";
   CsVerdict verdict;
@@ -315,7 +315,7 @@ cs_entry_probe_before_online (CsCall *call)
     return TRUE;
   call->result = CLUSTER_RESOURCE_FAILED;
   g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                       _("the running copy failed before it could be adopted"));
+                       _ ("the running copy failed before it could be adopted"));
   return FALSE;
 }
 

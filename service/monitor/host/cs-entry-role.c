@@ -27,7 +27,7 @@ check_result (CsCall *call, const char *entry_point)
     }
   if (call->error == NULL)
     g_set_error (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_MODULE_FAILED,
-                 _("the module's '%s' call returned %d without an error message"), entry_point, (int) call->result);
+                 _ ("the module's '%s' call returned %d without an error message"), entry_point, (int) call->result);
   if (call->result != CLUSTER_RESOURCE_NOT_ON_THIS_NODE)
     call->result = CLUSTER_RESOURCE_FAILED;
 }
@@ -90,7 +90,7 @@ cs_entry_notify (CsCall *call)
   if (phase < 0 || action < 0)
     {
       g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                           _("this resource monitor does not know the notification"));
+                           _ ("this resource monitor does not know the notification"));
       return;
     }
   cs_call_enter (call, "notify");
@@ -109,7 +109,7 @@ cs_entry_first_role (CsCall *call)
   call->role = cs_entry_ask_role (call, resource, &call->error);
   if (call->role == CLUSTER_ROLE_PRIMARY && !cluster_resource_was_found (resource))
     g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                         _("the resource started as a primary, but every instance must start as a replica"));
+                         _ ("the resource started as a primary, but every instance must start as a replica"));
 }
 
 /* Returns: whether the module is to be asked for the role of @resource */
@@ -131,8 +131,8 @@ cs_entry_ask_role (CsCall *call, ClusterResource *resource, GError **error)
   cs_call_leave (call);
   if (role == CLUSTER_ROLE_NONE || role == CLUSTER_ROLE_REPLICA || role == CLUSTER_ROLE_PRIMARY)
     return role;
-  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-               _("cannot determine the role: %s"), cause != NULL ? cause->message : _("the module gave no reason"));
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, _ ("cannot determine the role: %s"),
+               cause != NULL ? cause->message : _ ("the module gave no reason"));
   return CLUSTER_ROLE_UNKNOWN;
 }
 
@@ -159,7 +159,7 @@ cs_entry_check_role (CsCall *call)
   if (call->error == NULL)
     g_set_error_literal (&call->error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
                          role == CLUSTER_ROLE_PRIMARY
-                         ? _("the resource is a primary, but the cluster has not promoted it")
-                         : _("the resource has lost the role that the cluster gave it"));
+                           ? _ ("the resource is a primary, but the cluster has not promoted it")
+                           : _ ("the resource has lost the role that the cluster gave it"));
   return FALSE;
 }

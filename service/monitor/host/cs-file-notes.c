@@ -63,7 +63,7 @@ add_note (GVariantBuilder *notes, const char *path, const char *text)
 static void
 renew_packaged (CsFileNotes *self, ClusterResource *resource, const CsConfigurationFiles *list, GVariant *facts)
 {
-  g_autoptr(GString) stamp = g_string_new (NULL);
+  g_autoptr (GString) stamp = g_string_new (NULL);
 
   for (guint i = 0; i < list->files->len; i++)
     {
@@ -90,7 +90,7 @@ GVariant *
 cs_file_notes_collect (CsFileNotes *self, ClusterResource *resource, const CsConfigurationFiles *list, GVariant *facts)
 {
   GVariantBuilder notes = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
-  g_autoptr(GPtrArray) own = g_ptr_array_new ();
+  g_autoptr (GPtrArray) own = g_ptr_array_new ();
 
   renew_packaged (self, resource, list, facts);
   if (geteuid () != 0 && list->n_compared > 0)

@@ -16,7 +16,7 @@
 static char *
 parse_server (const char *line)
 {
-  g_auto(GStrv) fields = g_strsplit (line, " ", -1), options = NULL;
+  g_auto (GStrv) fields = g_strsplit (line, " ", -1), options = NULL;
   const char *address = NULL, *port;
 
   if (g_strv_length (fields) >= 4 && g_str_equal (fields[2], "fuse.glusterfs"))
@@ -49,8 +49,8 @@ cs_file_servers_read_mounts (int pid)
 gboolean
 cs_file_servers_compare (CsFileServers *self, ClusterResource *resource, const char *mounts, gint64 now)
 {
-  g_autoptr(GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_auto(GStrv) lines = g_strsplit (mounts, "\n", -1);
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_auto (GStrv) lines = g_strsplit (mounts, "\n", -1);
   gboolean has_lost = FALSE;
 
   for (guint i = 0; lines[i] != NULL && !cluster_resource_is_cancelled (resource); i++)

@@ -30,8 +30,8 @@ has_check_command (const CsInstance *instance)
 static GVariant *
 dup_shared (CsInstance *instance, const char *name, const char *type)
 {
-  g_autoptr(GVariant) value =
-               has_check_command (instance) ? cluster_resource_get_property (instance->resource, name) : NULL;
+  g_autoptr (GVariant) value =
+    has_check_command (instance) ? cluster_resource_get_property (instance->resource, name) : NULL;
 
   return value != NULL && g_variant_is_of_type (value, G_VARIANT_TYPE (type)) ? g_steal_pointer (&value) : NULL;
 }
@@ -39,7 +39,7 @@ dup_shared (CsInstance *instance, const char *name, const char *type)
 static char *
 dup_shared_text (CsInstance *instance, const char *name)
 {
-  g_autoptr(GVariant) value = dup_shared (instance, name, "s");
+  g_autoptr (GVariant) value = dup_shared (instance, name, "s");
 
   return value != NULL && *g_variant_get_string (value, NULL) != '\0' ? g_variant_dup_string (value, NULL) : NULL;
 }
@@ -47,7 +47,7 @@ dup_shared_text (CsInstance *instance, const char *name)
 static void
 take_command (CsHealthSpec *self, CsInstance *instance, const char *property, const char *command, GError **error)
 {
-  g_autoptr(GVariant) environment = dup_shared (instance, "Environment", "as");
+  g_autoptr (GVariant) environment = dup_shared (instance, "Environment", "as");
 
   cluster_command_parse (property, command, &self->argv, error);
   self->user = dup_shared_text (instance, "User");
@@ -72,9 +72,9 @@ finish (CsHealthSpec *self, const char *target, const GError *error)
 CsHealthSpec *
 cs_health_spec_new (CsInstance *instance, GVariant *config)
 {
-  g_autoptr(GVariant) check = config != NULL ? g_variant_lookup_value (config, "Check", G_VARIANT_TYPE_VARDICT) : NULL;
+  g_autoptr (GVariant) check = config != NULL ? g_variant_lookup_value (config, "Check", G_VARIANT_TYPE_VARDICT) : NULL;
   const char *target = "", *action = "auto", *address = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   CsHealthSpec *self;
 
   if (check == NULL || !g_variant_lookup (check, "Target", "&s", &target))
@@ -94,8 +94,8 @@ cs_health_spec_new (CsInstance *instance, GVariant *config)
   if (g_str_equal (target, CS_SECRET_PLACEHOLDER))
     g_set_error (
       &error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-      _("The secret %s is not set, because exports do not contain secrets. Set it with “cluster resource set”"),
-         "HealthCheck");
+      _ ("The secret %s is not set, because exports do not contain secrets. Set it with “cluster resource set”"),
+      "HealthCheck");
   else if (cs_health_is_url (target))
     self->url = cs_health_url_parse (target, address, &error);
   else
@@ -108,8 +108,8 @@ CsHealthSpec *
 cs_health_spec_new_for_module (CsInstance *instance, GVariant *config, guint is_alive_ms)
 {
   g_autofree char *command = dup_shared_text (instance, "CheckCommand");
-  g_autoptr(GVariant) timeout = command != NULL ? dup_shared (instance, "CheckTimeoutMs", "u") : NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GVariant) timeout = command != NULL ? dup_shared (instance, "CheckTimeoutMs", "u") : NULL;
+  g_autoptr (GError) error = NULL;
   const char *action = "";
   CsHealthSpec *self;
 
@@ -161,7 +161,7 @@ cs_health_spec_unref (CsHealthSpec *self)
 gboolean
 cs_health_spec_has_lost_address (const CsHealthSpec *self)
 {
-  g_autoptr(GInetAddress) wanted = NULL;
+  g_autoptr (GInetAddress) wanted = NULL;
   struct ifaddrs *all;
   gboolean is_here = FALSE;
 
@@ -189,8 +189,8 @@ run_command (const CsHealthSpec *self, CsCall *call, GCancellable *cancellable, 
                                           .environment = (const char *const *) self->environment,
                                           .user = self->user,
                                           .capture = TRUE };
-  g_autoptr(GError) error = NULL;
-  g_autoptr(ClusterProcess) process = cluster_process_spawn (call->instance->resource, &options, &error);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (ClusterProcess) process = cluster_process_spawn (call->instance->resource, &options, &error);
   int status;
 
   if (process == NULL)
@@ -204,12 +204,12 @@ run_command (const CsHealthSpec *self, CsCall *call, GCancellable *cancellable, 
     cs_call_touch (call);
   if (cluster_command_finish (process, self->argv[0], 0, NULL, &error))
     {
-      *message = g_strdup_printf (_("'%.256s' succeeded"), self->argv[0]);
+      *message = g_strdup_printf (_ ("'%.256s' succeeded"), self->argv[0]);
       return CS_ANSWER_PASSED;
     }
   if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT))
     {
-      *message = g_strdup_printf (_("'%.256s' did not exit within %u ms"), self->argv[0], self->timeout_ms);
+      *message = g_strdup_printf (_ ("'%.256s' did not exit within %u ms"), self->argv[0], self->timeout_ms);
       return CS_ANSWER_TIMED_OUT;
     }
   *message = g_strdup (error->message);

@@ -86,13 +86,13 @@ log_change (CsHosted *self, CsHealthState before, const CsHealthResult *now)
   ClusterResource *resource = self->instance.resource;
 
   if (now->state == CS_HEALTH_STARTING)
-    cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, _("waiting for the application: %s"), now->message);
+    cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, _ ("waiting for the application: %s"), now->message);
   else if (now->state == CS_HEALTH_FAILING)
-    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("the health check fails: %s"), now->message);
+    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _ ("the health check fails: %s"), now->message);
   else if (now->state == CS_HEALTH_UNKNOWN)
-    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("the health check cannot be run: %s"), now->message);
+    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _ ("the health check cannot be run: %s"), now->message);
   else if (now->state == CS_HEALTH_PASSING && (before == CS_HEALTH_FAILING || before == CS_HEALTH_UNKNOWN))
-    cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, _("the health check passes again: %s"), now->message);
+    cluster_resource_log (resource, G_LOG_LEVEL_MESSAGE, _ ("the health check passes again: %s"), now->message);
 }
 
 /* Reports the result if it is news. @is_fatal: the resource is about to be terminated for it */
@@ -104,7 +104,7 @@ tell (CsHosted *self, gint64 now, gboolean is_fatal)
   CsHealthResult result = { .is_settling = checks->settled != 0, .message = checks->told.message };
   CsHealthState before = checks->told.state;
   gboolean is_repeated = checks->repeat_at != 0 && now >= checks->repeat_at;
-  g_autoptr(GVariant) wire = NULL;
+  g_autoptr (GVariant) wire = NULL;
   g_autofree char *scrubbed = NULL, *valid = NULL;
   CsReport *report;
 
@@ -189,7 +189,7 @@ verify_start (CsHosted *self, gint64 now)
   if (suspicion != NULL && is_certain)
     cs_hosted_terminate (self, CS_RESOURCE_FAILED, suspicion);
   else if (!cs_hosted_is_to_stop (self) && cluster_resource_is_cancelled (self->instance.resource))
-    cs_hosted_terminate (self, CS_RESOURCE_FAILED, _("the start was canceled"));
+    cs_hosted_terminate (self, CS_RESOURCE_FAILED, _ ("the start was canceled"));
   else if (suspicion != NULL)
     self->checks->verify_due = now;
   if (self->checks == NULL)
@@ -220,7 +220,7 @@ report_progress (CsHosted *self, gint64 now)
   if (is_first || (work == CS_LOAD_DISK && !worst->spec->is_check_command))
     self->pending_deadline = now + self->pending_timeout_ms * G_TIME_SPAN_MILLISECOND;
   self->checkpoint++;
-  message = g_strdup_printf (_("waiting for the application: %s"), worst->message);
+  message = g_strdup_printf (_ ("waiting for the application: %s"), worst->message);
   cs_hosted_report (self, CS_REPORT_CHECKPOINT, message);
 }
 
@@ -478,8 +478,8 @@ cs_hosted_checks_time_out (CsHosted *self)
 {
   const CsChecker *worst = find_worst (self);
   g_autofree char *message = g_strdup_printf (
-    _("the start timed out: the health check did not pass within %u ms (PendingTimeoutMs): %s"),
-       self->pending_timeout_ms, worst != NULL && worst->message != NULL ? worst->message : _("no answer"));
+    _ ("the start timed out: the health check did not pass within %u ms (PendingTimeoutMs): %s"),
+    self->pending_timeout_ms, worst != NULL && worst->message != NULL ? worst->message : _ ("no answer"));
 
   tell (self, g_get_monotonic_time (), TRUE);
   cs_hosted_terminate (self, CS_RESOURCE_FAILED, message);

@@ -17,10 +17,10 @@ cs_hosted_admit_hand_back (CsHosted *self, CsCall *control)
   if (self->state != CS_RESOURCE_ONLINE || self->migration.is_unsettled
       || !g_str_equal (control->verb, CLUSTER_HAND_BACK_VERB))
     g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
-                 _("the resource is not online on this node"));
+                 _ ("the resource is not online on this node"));
   else if (!self->is_maintained && !cluster_hand_back_has (control->input, "plan"))
     g_set_error (&control->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
-                 _("the resource is not in maintenance mode"));
+                 _ ("the resource is not in maintenance mode"));
   else
     control->run = cs_entry_hand_back;
 }

@@ -72,7 +72,7 @@ take_copy (CsHosted *self, CsCopyState copy)
       self->migration.is_unsettled = FALSE;
       cs_hosted_forget_events (self);
       if (self->suspicion == NULL)
-        self->suspicion = g_strdup (_("a live migration has ended"));
+        self->suspicion = g_strdup (_ ("a live migration has ended"));
     }
 }
 
@@ -143,17 +143,17 @@ find_problem (CsHosted *self, const CsOrder *order)
   CsVerdict verdict;
 
   if (self->instance.table->migrate_to == NULL)
-    return g_strdup (_("the resource's module on this node does not support live migration"));
+    return g_strdup (_ ("the resource's module on this node does not support live migration"));
   if (order->kind == CS_ORDER_MIGRATE_PREPARE)
-    return g_strdup (self->state == CS_RESOURCE_ONLINE ? _("the resource is already online on the target")
+    return g_strdup (self->state == CS_RESOURCE_ONLINE ? _ ("the resource is already online on the target")
                                                        : cs_hosted_secrets_get_problem (self->secrets, &verdict));
   if (get_known_copy (self) != CS_COPY_RUNNING)
-    return g_strdup (_("the resource is not online"));
+    return g_strdup (_ ("the resource is not online"));
   changed = find_changed_property (self, order->config);
   if (changed == NULL)
     return NULL;
   return g_strdup_printf (
-    _("property '%s' was changed and needs a restart; undo the change, or move the group with --cold"), changed);
+    _ ("property '%s' was changed and needs a restart; undo the change, or move the group with --cold"), changed);
 }
 
 /* Begins the first waiting migration order of a resource that has nothing under way. */
@@ -198,7 +198,7 @@ cancel_call (CsHosted *self, const char *why)
 void
 cs_hosted_cancel_migration (CsHosted *self)
 {
-  const char *why = _("the migration was canceled");
+  const char *why = _ ("the migration was canceled");
   CsOrder *order;
 
   if (self->migration.deadline != 0 && self->call->run != cs_entry_migrate_settle)
@@ -213,7 +213,7 @@ cs_hosted_give_migration_order (CsHosted *self, CsOrder *order)
 {
   if (self->is_closing || order->config == NULL)
     {
-      answer (self, order, CS_COPY_UNKNOWN, _("the resource is being stopped"));
+      answer (self, order, CS_COPY_UNKNOWN, _ ("the resource is being stopped"));
       return;
     }
   if (order->kind == CS_ORDER_MIGRATE_SETTLE)
@@ -273,7 +273,7 @@ cs_hosted_tick_migration (CsHosted *self, gint64 now)
     }
   if (self->migration.deadline != 0 && now >= self->migration.deadline)
     {
-      g_autofree char *why = g_strdup_printf (_("no progress for %u ms (PendingTimeoutMs)"), self->pending_timeout_ms);
+      g_autofree char *why = g_strdup_printf (_ ("no progress for %u ms (PendingTimeoutMs)"), self->pending_timeout_ms);
 
       cancel_call (self, why);
     }
@@ -292,7 +292,7 @@ cs_hosted_begin_resume (CsHosted *self, GVariant *config)
   if (self->instance.table->migrate_from == NULL)
     {
       cs_hosted_terminate (self, CS_RESOURCE_FAILED,
-                           _("the resource's module on this node does not support live migration"));
+                           _ ("the resource's module on this node does not support live migration"));
       return;
     }
   self->call = cs_hosted_new_call (self, cs_entry_migrate_from, cs_hosted_operated);

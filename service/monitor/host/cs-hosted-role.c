@@ -76,7 +76,7 @@ answer_running (CsHosted *self, const char *problem)
 void
 cs_hosted_fail_role_orders (CsHosted *self, const char *why)
 {
-  const char *problem = why != NULL ? why : _("the resource is being stopped");
+  const char *problem = why != NULL ? why : _ ("the resource is being stopped");
   CsOrder *order;
 
   answer_running (self, problem);
@@ -96,15 +96,15 @@ static void
 check_soon (CsHosted *self)
 {
   if (self->suspicion == NULL)
-    self->suspicion = g_strdup (_("the roles in the clone have changed"));
+    self->suspicion = g_strdup (_ ("the roles in the clone have changed"));
 }
 
 /* The resource may be half promoted, so it is terminated, even in maintenance. */
 static void
 fail_change (CsHosted *self, const CsCall *call, const char *cause)
 {
-  g_autofree char *message = call->run == cs_entry_promote ? g_strdup_printf (_("the promotion failed: %s"), cause)
-                                                           : g_strdup_printf (_("the demotion failed: %s"), cause);
+  g_autofree char *message = call->run == cs_entry_promote ? g_strdup_printf (_ ("the promotion failed: %s"), cause)
+                                                           : g_strdup_printf (_ ("the demotion failed: %s"), cause);
 
   answer_running (self, cause); /* first, so that the engine blames the promotion and not the instance */
   cs_hosted_fail_now (self, message);
@@ -123,10 +123,10 @@ finish_change (CsHosted *self, const CsCall *call)
     }
   cs_hosted_set_role (self, is_primary ? CLUSTER_ROLE_PRIMARY : CLUSTER_ROLE_REPLICA);
   if (call->error != NULL)
-    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _("refused the promotion: %s"), call->error->message);
+    cluster_resource_log (resource, G_LOG_LEVEL_WARNING, _ ("refused the promotion: %s"), call->error->message);
   else
-    cluster_resource_log (resource, G_LOG_LEVEL_INFO,
-                          is_primary ? _("'%s' was promoted") : _("'%s' was demoted"), resource->name);
+    cluster_resource_log (resource, G_LOG_LEVEL_INFO, is_primary ? _ ("'%s' was promoted") : _ ("'%s' was demoted"),
+                          resource->name);
   answer_running (self, call->error != NULL ? call->error->message : NULL);
   check_soon (self);
 }
@@ -135,8 +135,8 @@ static void
 finish_notify (CsHosted *self, const CsCall *call)
 {
   if (call->error != NULL)
-    cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING,
-                          _("ignoring a failed notification: %s"), call->error->message);
+    cluster_resource_log (self->instance.resource, G_LOG_LEVEL_WARNING, _ ("ignoring a failed notification: %s"),
+                          call->error->message);
   g_cancellable_reset (self->instance.resource->cancellable); /* after a timeout; the checks use it too */
   answer_running (self, call->error != NULL ? call->error->message : NULL);
   /* Agents set their scores in their checks. */
@@ -190,7 +190,7 @@ cs_hosted_begin_role_order (CsHosted *self)
   else if (order->kind == CS_ORDER_NOTIFY)
     start_call (self, order, cs_entry_notify);
   else if (role == CS_ROLE_NONE)
-    answer (self, order, _("the resource is not promotable"));
+    answer (self, order, _ ("the resource is not promotable"));
   else
     start_call (self, order, wanted == CS_ROLE_PRIMARY ? cs_entry_promote : cs_entry_demote);
 }
@@ -202,7 +202,7 @@ cs_hosted_give_role_order (CsHosted *self, CsOrder *order)
 {
   if (self->state != CS_RESOURCE_ONLINE)
     {
-      answer (self, order, _("the resource is not online"));
+      answer (self, order, _ ("the resource is not online"));
       return;
     }
   g_queue_push_tail (&self->role_orders, order);
@@ -219,7 +219,7 @@ cs_hosted_tick_role (CsHosted *self, gint64 now)
     return G_MAXINT64;
   if (now < self->role_deadline)
     return self->role_deadline;
-  cause = g_strdup_printf (_("no progress for %u ms (PendingTimeoutMs)"), self->pending_timeout_ms);
+  cause = g_strdup_printf (_ ("no progress for %u ms (PendingTimeoutMs)"), self->pending_timeout_ms);
   if (self->call->run == cs_entry_notify)
     {
       g_cancellable_cancel (self->instance.resource->cancellable);

@@ -78,7 +78,7 @@ static const char *
 read_file (CsHostedSecrets *self, const char *name)
 {
   const char *folder = g_getenv ("CLUSTER_SECRETS_DIR");
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   char *secret = g_hash_table_lookup (self->files, name);
 
   if (secret != NULL)
@@ -88,7 +88,7 @@ read_file (CsHostedSecrets *self, const char *name)
     {
       set_problem (self, CS_VERDICT_NOT_ON_THIS_NODE,
                    error != NULL ? g_strdup (error->message)
-                                 : g_strdup_printf (_("The secret %s is not valid UTF-8 text"), name));
+                                 : g_strdup_printf (_ ("The secret %s is not valid UTF-8 text"), name));
       g_free (secret);
       return NULL;
     }
@@ -106,8 +106,8 @@ resolve_cb (const char *name, const char *text, gpointer user_data)
     set_problem (
       self, CS_VERDICT_NOT_ON_ANY_NODE,
       g_strdup_printf (
-        _("The secret %s is not set, because exports do not contain secrets. Set it with “cluster resource set”"),
-           name != NULL ? name : self->property));
+        _ ("The secret %s is not set, because exports do not contain secrets. Set it with “cluster resource set”"),
+        name != NULL ? name : self->property));
   return g_str_has_prefix (text, CS_SECRET_FILE_PREFIX) ? read_file (self, text + strlen (CS_SECRET_FILE_PREFIX))
                                                         : NULL;
 }
@@ -117,12 +117,12 @@ resolve_cb (const char *name, const char *text, gpointer user_data)
 GVariant *
 cs_hosted_secrets_resolve (CsHostedSecrets *self, GVariant *values)
 {
-  g_autoptr(GVariantDict) resolved = NULL;
+  g_autoptr (GVariantDict) resolved = NULL;
 
   g_clear_pointer (&self->problem, g_free);
   for (gsize i = 0; i < g_variant_n_children (values); i++)
     {
-      g_autoptr(GVariant) value = NULL, plain = NULL;
+      g_autoptr (GVariant) value = NULL, plain = NULL;
 
       g_variant_get_child (values, i, "{&sv}", &self->property, &value);
       plain = cs_entries_map (value, resolve_cb, self);
@@ -149,7 +149,7 @@ cs_hosted_secrets_get_problem (CsHostedSecrets *self, CsVerdict *verdict)
 char *
 cs_hosted_secrets_scrub (CsHostedSecrets *self, const char *message)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   return cs_secret_scrub (message, self->texts);
 }
@@ -187,7 +187,7 @@ cs_hosted_secrets_scrub_reply (CsHostedSecrets *self, GVariant *reply)
   g_variant_builder_init (&shown, g_variant_get_type (reply));
   for (gsize i = 0; i < g_variant_n_children (reply); i++)
     {
-      g_autoptr(GVariant) value = NULL, scrubbed = NULL;
+      g_autoptr (GVariant) value = NULL, scrubbed = NULL;
       const char *key = "";
 
       if (is_list)

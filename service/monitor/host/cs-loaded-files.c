@@ -65,7 +65,7 @@ compare_file (CsLoadedFiles *self, const char *path, gint64 changed_us, CsUnload
 {
   Loaded *loaded = g_hash_table_lookup (self->files, path);
   gboolean is_old = changed_us <= self->loaded_us || changed_us > g_get_real_time ();
-  g_autoptr(GBytes) digest = NULL;
+  g_autoptr (GBytes) digest = NULL;
 
   if (loaded != NULL && loaded->changed_us == changed_us)
     return;
@@ -122,7 +122,7 @@ cs_loaded_files_free (CsLoadedFiles *self)
 void
 cs_loaded_files_compare (CsLoadedFiles *self, const GPtrArray *paths, gint64 loaded_us, CsUnloaded *unloaded)
 {
-  g_autoptr(GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
 
   if (loaded_us > self->loaded_us + SAME_LOAD_US || self->loaded_us > g_get_real_time ())
     g_hash_table_remove_all (self->files);

@@ -18,7 +18,7 @@ list_arguments (GVariant *arguments)
   g_variant_builder_init (&list, G_VARIANT_TYPE_STRING_ARRAY);
   for (gsize i = 0; i < g_variant_n_children (arguments); i++)
     {
-      g_autoptr(GVariant) argument = g_variant_get_child_value (arguments, i);
+      g_autoptr (GVariant) argument = g_variant_get_child_value (arguments, i);
 
       g_variant_builder_add_value (&list, argument);
     }
@@ -34,9 +34,9 @@ cs_monitor_ask (gpointer uplink,
                 GCancellable *cancellable,
                 GError **error)
 {
-  g_autoptr(GDBusConnection) connection = g_weak_ref_get (uplink);
-  g_autoptr(GVariant) reply = NULL;
-  g_autoptr(GError) problem = NULL;
+  g_autoptr (GDBusConnection) connection = g_weak_ref_get (uplink);
+  g_autoptr (GVariant) reply = NULL;
+  g_autoptr (GError) problem = NULL;
   GVariant *result;
 
   cluster_error_quark (); /* registers the D-Bus names of the errors */
@@ -52,11 +52,10 @@ cs_monitor_ask (gpointer uplink,
     }
   if (g_error_matches (problem, G_IO_ERROR, G_IO_ERROR_TIMED_OUT))
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_TIMED_OUT,
-                         _("the cluster service did not answer in time"));
+                         _ ("the cluster service did not answer in time"));
   else if (problem == NULL || (problem->domain != CLUSTER_ERROR && !g_cancellable_is_cancelled (cancellable)))
-    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
-                 _("the cluster service is not available: %s"),
-                    problem != NULL ? problem->message : _("not connected"));
+    g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _ ("the cluster service is not available: %s"),
+                 problem != NULL ? problem->message : _ ("not connected"));
   else
     {
       g_dbus_error_strip_remote_error (problem);

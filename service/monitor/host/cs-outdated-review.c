@@ -61,7 +61,7 @@ static void
 sort_files (CsConfigurationFacts *facts, ClusterReview *review, GPtrArray *settings, GPtrArray *units)
 {
   const CsConfigurationFiles *list = cs_configuration_facts_get_files (facts);
-  g_autoptr(GPtrArray) unit_paths = list_unit_paths (review->config);
+  g_autoptr (GPtrArray) unit_paths = list_unit_paths (review->config);
   GHashTableIter iter;
   gpointer path;
 
@@ -116,7 +116,7 @@ check_files (CsLoadedFiles *loaded,
   if (path == NULL || !is_overdue (review, unloaded.since_us))
     return FALSE;
   if (unloaded.count == 1)
-    text = g_strdup_printf (_("%s has changed since the resource last read it"), path);
+    text = g_strdup_printf (_ ("%s has changed since the resource last read it"), path);
   else
     text = g_strdup_printf (ngettext ("%s and %u more file have changed since the resource last read them",
                                       "%s and %u more files have changed since the resource last read them",
@@ -146,8 +146,8 @@ learn_reload (CsOutdatedReview *self, const GPtrArray *settings, ClusterResource
 static void
 check_checkpoints (ClusterReview *review)
 {
-  g_autoptr(GVariant) given =
-               g_variant_lookup_value (review->config, "Checkpoints", G_VARIANT_TYPE (CS_CHECKPOINT_GIVEN_TYPE));
+  g_autoptr (GVariant) given =
+    g_variant_lookup_value (review->config, "Checkpoints", G_VARIANT_TYPE (CS_CHECKPOINT_GIVEN_TYPE));
 
   for (gsize i = 0; given != NULL && i < g_variant_n_children (given); i++)
     {
@@ -158,7 +158,7 @@ check_checkpoints (ClusterReview *review)
       replaced_us = cs_checkpoint_previous_get_time (path);
       if (replaced_us <= review->loaded_us || replaced_us > g_get_real_time () || !is_overdue (review, replaced_us))
         continue;
-      text = g_strdup_printf (_("the cluster has replaced %s since the resource last read it"), path);
+      text = g_strdup_printf (_ ("the cluster has replaced %s since the resource last read it"), path);
       add_pending (review, review->can_reload, text);
     }
 }
@@ -188,7 +188,7 @@ cs_outdated_review_run (CsOutdatedReview *self,
                         ClusterResource *resource,
                         ClusterReview *review)
 {
-  g_autoptr(GPtrArray) settings = g_ptr_array_new (), units = g_ptr_array_new ();
+  g_autoptr (GPtrArray) settings = g_ptr_array_new (), units = g_ptr_array_new ();
 
   if (!cluster_review_is_running (review) || review->started_us == 0)
     return;

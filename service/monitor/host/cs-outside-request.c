@@ -55,8 +55,8 @@ shake_hands (GSocket *socket, GSocketAddress *target)
 static CsRequestResult
 test_port (const CsHealthUrl *url, char **message)
 {
-  g_autoptr(GSocketAddress) target = g_inet_socket_address_new_from_string (url->host, url->port);
-  g_autoptr(GSocket) socket = target != NULL ? g_socket_new (g_socket_address_get_family (target),
+  g_autoptr (GSocketAddress) target = g_inet_socket_address_new_from_string (url->host, url->port);
+  g_autoptr (GSocket) socket = target != NULL ? g_socket_new (g_socket_address_get_family (target),
                                                               G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_TCP, NULL)
                                               : NULL;
   int code = socket != NULL ? shake_hands (socket, target) : EINVAL;
@@ -66,11 +66,11 @@ test_port (const CsHealthUrl *url, char **message)
     return CS_REQUEST_PASSED;
   if (code == ECONNREFUSED)
     {
-      *message = g_strdup_printf ("%s: %s", url->shown, _("connection refused"));
+      *message = g_strdup_printf ("%s: %s", url->shown, _ ("connection refused"));
       return is_rejected ? CS_REQUEST_BLOCKED : CS_REQUEST_RESET;
     }
   /* A silent host gives a timeout or "no route to host" in turn. One text for both avoids needless gossip. */
-  *message = g_strdup_printf ("%s: %s", url->shown, _("no connection"));
+  *message = g_strdup_printf ("%s: %s", url->shown, _ ("no connection"));
   return is_rejected || code == ETIMEDOUT || code == EHOSTUNREACH ? CS_REQUEST_BLOCKED : CS_REQUEST_UNKNOWN;
 }
 
@@ -80,14 +80,14 @@ static CsRequestResult
 test_udp_port (const CsHealthUrl *url, guint timeout_ms, char **message)
 {
   g_autofree char *text = g_strdup_printf ("%s://:%u", url->scheme->name, url->port), *outcome = NULL;
-  g_autoptr(CsHealthUrl) plain = cs_health_url_parse (text, url->host, NULL);
+  g_autoptr (CsHealthUrl) plain = cs_health_url_parse (text, url->host, NULL);
   CsHealthAnswer answer = cs_health_request_run (plain, timeout_ms, &outcome);
 
   if (answer == CS_ANSWER_PASSED)
     return CS_REQUEST_PASSED;
   *message =
     g_strdup_printf ("%s: %s", url->shown,
-                     answer == CS_ANSWER_REFUSED ? _("connection refused") : _("no UDP reply from that address"));
+                     answer == CS_ANSWER_REFUSED ? _ ("connection refused") : _ ("no UDP reply from that address"));
   if (answer == CS_ANSWER_UNKNOWN)
     return CS_REQUEST_UNKNOWN;
   return answer == CS_ANSWER_REFUSED ? CS_REQUEST_RESET : CS_REQUEST_BLOCKED;
@@ -104,7 +104,7 @@ cs_outside_request_run (GVariant *input, GError **error)
     [CS_ANSWER_UNKNOWN] = CS_REQUEST_UNKNOWN,
   };
   const char *text = "", *address = "";
-  g_autoptr(CsHealthUrl) url = NULL;
+  g_autoptr (CsHealthUrl) url = NULL;
   g_autofree char *message = NULL, *valid = NULL;
   gboolean is_port_only = FALSE;
   guint timeout_ms = HANDSHAKE_MS;
@@ -118,7 +118,7 @@ cs_outside_request_run (GVariant *input, GError **error)
   if (url == NULL || url->host == NULL)
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                           _("the request needs a URL and an IP address"));
+                           _ ("the request needs a URL and an IP address"));
       return NULL;
     }
   result = (url->scheme->flags & CS_SCHEME_UDP) ? test_udp_port (url, timeout_ms, &message) : test_port (url, &message);

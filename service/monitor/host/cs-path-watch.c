@@ -37,7 +37,7 @@ static void
 take_change (CsPathWatch *self, int watch, const char *name)
 {
   g_autofree char *key = build_key (watch, name), *stored = NULL;
-  g_autoptr(GHashTable) ids = NULL;
+  g_autoptr (GHashTable) ids = NULL;
   GHashTableIter iter;
   gpointer id;
 
@@ -71,7 +71,7 @@ readable_cb (int fd, GIOCondition condition, gpointer user_data)
 static int
 get_fd (CsPathWatch *self)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   if (self->fd >= 0)
     return self->fd;
@@ -86,7 +86,7 @@ add_path (CsPathWatch *self, const char *resource_id, const char *path)
 {
   g_autofree char *directory = g_path_get_dirname (path), *name = g_path_get_basename (path), *key = NULL;
   int watch = inotify_add_watch (get_fd (self), directory, EVENTS);
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
   GHashTable *ids;
 
   if (watch < 0)
@@ -142,7 +142,7 @@ cs_path_watch_set (CsPathWatch *self, const char *resource_id, const GPtrArray *
 void
 cs_path_watch_remind (CsPathWatch *self, const char *resource_id, guint delay_ms)
 {
-  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
   Reminder *reminder;
 
   if (g_hash_table_contains (self->reminded, resource_id))

@@ -68,7 +68,7 @@ cs_process_list_sockets (const GArray *pids)
   for (guint i = 0; i < pids->len; i++)
     {
       g_autofree char *folder = g_strdup_printf ("/proc/%d/fd", g_array_index (pids, int, i));
-      g_autoptr(GDir) descriptors = g_dir_open (folder, 0, NULL);
+      g_autoptr (GDir) descriptors = g_dir_open (folder, 0, NULL);
       const char *name;
 
       for (guint j = 0; descriptors != NULL && j < DESCRIPTORS_MAX && (name = g_dir_read_name (descriptors)) != NULL;

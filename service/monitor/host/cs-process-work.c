@@ -39,7 +39,7 @@ add_process (CsProcessWork *sum, int pid)
 {
   g_autofree char *stat = read_proc (pid, "stat"), *io = read_proc (pid, "io");
   const char *after_name = strrchr (stat, ')');
-  g_auto(GStrv) fields = g_strsplit (after_name != NULL && after_name[1] != '\0' ? after_name + 2 : "", " ", -1);
+  g_auto (GStrv) fields = g_strsplit (after_name != NULL && after_name[1] != '\0' ? after_name + 2 : "", " ", -1);
 
   for (guint i = FIRST_TIME_FIELD; i <= LAST_TIME_FIELD && i < g_strv_length (fields); i++)
     sum->ticks += g_ascii_strtoull (fields[i], NULL, 10);
@@ -95,7 +95,7 @@ cs_process_find_wait (const GArray *pids)
   for (guint i = 0, n_threads = 0; i < pids->len; i++)
     {
       g_autofree char *path = g_strdup_printf ("/proc/%d/task", g_array_index (pids, int, i));
-      g_autoptr(GDir) threads = g_dir_open (path, 0, NULL);
+      g_autoptr (GDir) threads = g_dir_open (path, 0, NULL);
       const char *name;
 
       while (threads != NULL && (name = g_dir_read_name (threads)) != NULL && n_threads++ < THREADS_MAX)
@@ -112,7 +112,7 @@ cs_process_find_wait (const GArray *pids)
 CsLoad
 cs_process_work_measure (CsProcessWork *self, int pid, gint64 now)
 {
-  g_autoptr(GArray) pids = cs_process_list_tree (pid);
+  g_autoptr (GArray) pids = cs_process_list_tree (pid);
   CsProcessWork before = *self;
   double seconds = (double) (now - before.time) / G_USEC_PER_SEC;
 

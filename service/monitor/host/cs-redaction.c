@@ -46,8 +46,8 @@ cs_redaction_is_public (const char *path)
 char *
 cs_redaction_dup_text (const char *path, guint mode, GBytes *content)
 {
-  g_autoptr(GRegex) words = g_regex_new (SECRET_WORD, 0, 0, NULL);
-  g_autoptr(GRegex) blocks = g_regex_new (SECRET_BLOCK, 0, 0, NULL);
+  g_autoptr (GRegex) words = g_regex_new (SECRET_WORD, 0, 0, NULL);
+  g_autoptr (GRegex) blocks = g_regex_new (SECRET_BLOCK, 0, 0, NULL);
   gsize size;
   const char *data = g_bytes_get_data (content, &size);
   g_autofree char *text = NULL, *flat = NULL;
@@ -108,9 +108,9 @@ hide_line_cb (const GMatchInfo *match, GString *result, gpointer words)
 char *
 cs_redaction_dup_output (const char *output)
 {
-  g_autoptr(GRegex) words = g_regex_new (SECRET_WORD, 0, 0, NULL);
-  g_autoptr(GRegex) values = g_regex_new (HARMLESS QUOTED_OR_ASSIGNED, 0, 0, NULL);
-  g_autoptr(GRegex) indented = g_regex_new ("^[ \\t]+\\S.*", G_REGEX_MULTILINE, 0, NULL);
+  g_autoptr (GRegex) words = g_regex_new (SECRET_WORD, 0, 0, NULL);
+  g_autoptr (GRegex) values = g_regex_new (HARMLESS QUOTED_OR_ASSIGNED, 0, 0, NULL);
+  g_autoptr (GRegex) indented = g_regex_new ("^[ \\t]+\\S.*", G_REGEX_MULTILINE, 0, NULL);
   g_autofree char *rest = g_regex_replace_eval (values, output, -1, 0, 0, hide_cb, words, NULL);
   char *shown = rest != NULL ? g_regex_replace_eval (indented, rest, -1, 0, 0, hide_line_cb, words, NULL) : NULL;
 

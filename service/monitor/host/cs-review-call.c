@@ -85,7 +85,7 @@ is_complete (const ClusterResourceTable *table, ClusterResource *resource)
 {
   for (const ClusterPropertySpec *spec = table->properties; spec != NULL && spec->name != NULL; spec++)
     {
-      g_autoptr(GVariant) value = cluster_resource_get_property (resource, spec->name);
+      g_autoptr (GVariant) value = cluster_resource_get_property (resource, spec->name);
 
       if ((spec->flags & CLUSTER_PROPERTY_REQUIRED) != 0 && value == NULL)
         return FALSE;
@@ -98,8 +98,8 @@ is_complete (const ClusterResourceTable *table, ClusterResource *resource)
 static void
 review_by_check (const ClusterResourceTable *table, ClusterResource *resource, ClusterReview *review)
 {
-  g_autoptr(GVariant) input = NULL, output = NULL, problems = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GVariant) input = NULL, output = NULL, problems = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (table->resource_type_control == NULL || cluster_review_is_running (review)
       || cluster_review_may_lack_storage (review)
@@ -118,23 +118,22 @@ review_by_check (const ClusterResourceTable *table, ClusterResource *resource, C
 static void
 add_changed_properties (const ClusterResourceTable *table, ClusterReview *review)
 {
-  g_autoptr(GVariant) started = g_variant_lookup_value (review->config, "Started", G_VARIANT_TYPE_VARDICT);
-  g_autoptr(GVariant) stored = g_variant_lookup_value (review->config, "Private", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) started = g_variant_lookup_value (review->config, "Started", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) stored = g_variant_lookup_value (review->config, "Private", G_VARIANT_TYPE_VARDICT);
 
   if (started == NULL || stored == NULL || !cluster_review_is_running (review))
     return;
   for (const ClusterPropertySpec *spec = table->properties; spec != NULL && spec->name != NULL; spec++)
     {
-      g_autoptr(GVariant) before = g_variant_lookup_value (started, spec->name, NULL);
-      g_autoptr(GVariant) after = g_variant_lookup_value (stored, spec->name, NULL);
-      g_autoptr(GVariant) fallback = spec->fallback != NULL ? g_variant_parse (G_VARIANT_TYPE (spec->type),
-                                                                                spec->fallback, NULL, NULL, NULL)
-                                                             : NULL;
+      g_autoptr (GVariant) before = g_variant_lookup_value (started, spec->name, NULL);
+      g_autoptr (GVariant) after = g_variant_lookup_value (stored, spec->name, NULL);
+      g_autoptr (GVariant) fallback =
+        spec->fallback != NULL ? g_variant_parse (G_VARIANT_TYPE (spec->type), spec->fallback, NULL, NULL, NULL) : NULL;
       GVariant *first = before != NULL ? before : fallback, *second = after != NULL ? after : fallback;
 
       if ((spec->flags & CLUSTER_PROPERTY_RESTART) != 0
           && (first == NULL || second == NULL ? first != second : !g_variant_equal (first, second)))
-        cluster_review_add_pending (review, _("the property %s has changed"), spec->name);
+        cluster_review_add_pending (review, _ ("the property %s has changed"), spec->name);
     }
 }
 
@@ -181,8 +180,8 @@ set_output (CsCall *call, ClusterResource *resource, ClusterReview *review)
 static void
 run (CsCall *call)
 {
-  g_autoptr(CsHostedSecrets) secrets = cs_hosted_secrets_new ();
-  g_autoptr(ClusterReview) review = cluster_review_new (call->input);
+  g_autoptr (CsHostedSecrets) secrets = cs_hosted_secrets_new ();
+  g_autoptr (ClusterReview) review = cluster_review_new (call->input);
   ClusterResource *resource =
     cs_review_call_new_handle (((Job *) call->user_data)->context, call->table, call->input, secrets);
   gboolean may_move;
@@ -227,9 +226,9 @@ cs_review_call_new_handle (const CsHostedContext *context,
                            CsHostedSecrets *secrets)
 {
   g_autofree char *tree = g_strdup_printf ("%08x%08x", g_random_int (), g_random_int ());
-  g_autoptr(GVariant) stored = g_variant_lookup_value (config, "Private", G_VARIANT_TYPE_VARDICT);
-  g_autoptr(GVariant) clone = g_variant_lookup_value (config, "Clone", G_VARIANT_TYPE_VARDICT);
-  g_autoptr(GVariant) resolved = stored != NULL ? cs_hosted_secrets_resolve (secrets, stored) : NULL;
+  g_autoptr (GVariant) stored = g_variant_lookup_value (config, "Private", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) clone = g_variant_lookup_value (config, "Clone", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) resolved = stored != NULL ? cs_hosted_secrets_resolve (secrets, stored) : NULL;
   ClusterResource *resource = cluster_resource_new (&review_host, secrets, tree, cs_hosted_get_text (config, "Name"),
                                                     table->type_name, cs_hosted_get_text (config, "Group"),
                                                     cs_hosted_get_text (config, "Node"), context->run_directory);

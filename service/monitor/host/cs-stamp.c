@@ -44,8 +44,8 @@ GBytes *
 cs_stamp_hash_file (const char *path)
 {
   int fd = open (path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-  g_autoptr(GInputStream) stream = fd >= 0 ? g_unix_input_stream_new (fd, TRUE) : NULL;
-  g_autoptr(GChecksum) checksum = g_checksum_new (G_CHECKSUM_SHA256);
+  g_autoptr (GInputStream) stream = fd >= 0 ? g_unix_input_stream_new (fd, TRUE) : NULL;
+  g_autoptr (GChecksum) checksum = g_checksum_new (G_CHECKSUM_SHA256);
   guchar buffer[65536];
   struct stat info;
   gssize size;

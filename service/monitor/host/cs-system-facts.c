@@ -44,7 +44,7 @@ add_fact (GTree *facts, const char *prefix, const char *name, char *value)
 static char *
 ask (ClusterResource *resource, const char *const *argv, int worst_code)
 {
-  g_auto(CsSideOutput) output = { 0 };
+  g_auto (CsSideOutput) output = { 0 };
 
   if (!cs_side_command_run (resource, argv, cluster_resource_get_cancellable (resource), &output, NULL)
       || !WIFEXITED (output.status) || WEXITSTATUS (output.status) > worst_code)
@@ -66,9 +66,9 @@ query_packages (ClusterResource *resource, const char **names)
 {
   const char *dpkg[] = { "dpkg-query", "-W", "-f", "${db:Status-Status} ${Package} ${Version}\n", "--", NULL };
   const char *rpm[] = { "rpm", "-qa", "--qf", "installed %{NAME} %{VERSION}-%{RELEASE}\n", "--", NULL };
-  g_autoptr(GStrvBuilder) builder = g_strv_builder_new ();
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   gboolean is_dpkg = g_file_test (DPKG_STATUS, G_FILE_TEST_EXISTS);
-  g_auto(GStrv) argv = NULL;
+  g_auto (GStrv) argv = NULL;
 
   g_strv_builder_addv (builder, is_dpkg ? dpkg : rpm);
   g_strv_builder_addv (builder, names);
@@ -79,8 +79,8 @@ query_packages (ClusterResource *resource, const char **names)
 static char **
 list_packages (GVariant *config)
 {
-  g_autoptr(GVariant) module = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
-  g_autoptr(GStrvBuilder) names = g_strv_builder_new ();
+  g_autoptr (GVariant) module = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GStrvBuilder) names = g_strv_builder_new ();
   g_autofree const char **declared = NULL, **listed = NULL;
 
   g_variant_lookup (config, "Packages", "^a&s", &declared);
@@ -95,8 +95,8 @@ list_packages (GVariant *config)
 void
 cs_system_facts_add_packages (CsSystemFacts *self, ClusterResource *resource, GVariant *config, GTree *facts)
 {
-  g_autoptr(GString) stamp = g_string_new (NULL);
-  g_auto(GStrv) names = list_packages (config), lines = NULL;
+  g_autoptr (GString) stamp = g_string_new (NULL);
+  g_auto (GStrv) names = list_packages (config), lines = NULL;
 
   if (names[0] == NULL)
     return;
@@ -113,7 +113,7 @@ cs_system_facts_add_packages (CsSystemFacts *self, ClusterResource *resource, GV
   lines = g_strsplit (self->packages != NULL ? self->packages : "", "\n", -1);
   for (guint i = 0; lines[i] != NULL; i++)
     {
-      g_auto(GStrv) fields = g_strsplit (lines[i], " ", 3);
+      g_auto (GStrv) fields = g_strsplit (lines[i], " ", 3);
 
       if (g_strv_length (fields) == 3 && !g_str_equal (fields[0], "not-installed")
           && !g_str_equal (fields[0], "config-files"))
@@ -132,10 +132,10 @@ skip_usr (const char *path)
 char **
 cs_system_facts_list_packaged (ClusterResource *resource, GVariant *facts)
 {
-  g_autoptr(GStrvBuilder) command = g_strv_builder_new (), packaged = g_strv_builder_new ();
-  g_autoptr(GPtrArray) paths = g_ptr_array_new ();
+  g_autoptr (GStrvBuilder) command = g_strv_builder_new (), packaged = g_strv_builder_new ();
+  g_autoptr (GPtrArray) paths = g_ptr_array_new ();
   g_autofree char *owners = NULL;
-  g_auto(GStrv) argv = NULL;
+  g_auto (GStrv) argv = NULL;
   const char *name, *value;
   GVariantIter iter;
 
@@ -235,7 +235,7 @@ read_samba_users (CsSystemFacts *self, ClusterResource *resource)
 {
   static const char *const locate[] = { "testparm", "-s", "--parameter-name=private dir", NULL };
   static const char *const list[] = { "pdbedit", "-L", NULL };
-  g_autoptr(GString) settings = g_string_new (NULL), database = g_string_new (NULL);
+  g_autoptr (GString) settings = g_string_new (NULL), database = g_string_new (NULL);
 
   cs_stamp_add_file (settings, "/etc/samba");
   cs_stamp_add_file (settings, "/etc/samba/smb.conf");

@@ -44,7 +44,7 @@ read_values (const char *path, const char *unit, const char *key, GPtrArray *val
 {
   g_autofree char *text = NULL, *name = complete_name (unit);
   const char *at = strchr (name, '@');
-  g_auto(GStrv) lines = NULL;
+  g_auto (GStrv) lines = NULL;
 
   if (!g_file_test (path, G_FILE_TEST_IS_REGULAR) || !g_file_get_contents (path, &text, NULL, NULL))
     return;
@@ -52,7 +52,7 @@ read_values (const char *path, const char *unit, const char *key, GPtrArray *val
   lines = g_strsplit (text, "\n", -1);
   for (guint i = 0; lines[i] != NULL; i++)
     {
-      g_auto(GStrv) sides = g_strsplit (lines[i], "=", 2);
+      g_auto (GStrv) sides = g_strsplit (lines[i], "=", 2);
       GString *value;
 
       if (g_strv_length (sides) != 2 || !g_str_equal (g_strstrip (sides[0]), key))
@@ -67,8 +67,8 @@ read_values (const char *path, const char *unit, const char *key, GPtrArray *val
 static GPtrArray *
 list_values (const char *unit, const char *key)
 {
-  g_autoptr(GPtrArray) files = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr(GPtrArray) patterns = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) files = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) patterns = g_ptr_array_new_with_free_func (g_free);
   GPtrArray *values = g_ptr_array_new_with_free_func (g_free);
   guint last;
 
@@ -94,7 +94,7 @@ list_values (const char *unit, const char *key)
 void
 cs_unit_files_add_paths (const char *unit, GPtrArray *paths)
 {
-  g_autoptr(GPtrArray) files = list_values (unit, "EnvironmentFile");
+  g_autoptr (GPtrArray) files = list_values (unit, "EnvironmentFile");
 
   add_places (unit, "", paths);
   add_places (unit, ".d", paths);
@@ -112,7 +112,7 @@ cs_unit_files_add_paths (const char *unit, GPtrArray *paths)
 char *
 cs_unit_files_dup_setting (const char *unit, const char *key)
 {
-  g_autoptr(GPtrArray) values = list_values (unit, key);
+  g_autoptr (GPtrArray) values = list_values (unit, key);
   const char *value = values->len > 0 ? values->pdata[values->len - 1] : "";
 
   return *value != '\0' ? g_strdup (value) : NULL;

@@ -88,7 +88,7 @@ static gboolean
 network_cb (int fd, GIOCondition condition, gpointer user_data)
 {
   CsDeviceMonitor *self = user_data;
-  g_autoptr(GHashTable) before = self->usable;
+  g_autoptr (GHashTable) before = self->usable;
   gboolean has_gained = FALSE, is_link = FALSE;
   char message[MESSAGE_BYTES];
   GHashTableIter iter;

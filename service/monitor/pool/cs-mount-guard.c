@@ -64,7 +64,7 @@ fail (Hold *hold, const GError *error)
 
   if (g_cancellable_is_cancelled (hold->cancellable))
     return;
-  g_warning (_("A shutdown may unmount %s.mount before the resources are offline: %s"), hold->name, error->message);
+  g_warning (_ ("A shutdown may unmount %s.mount before the resources are offline: %s"), hold->name, error->message);
   g_hash_table_remove (self->held, hold->name);
   if (self->retry_id == 0)
     self->retry_id = g_timeout_add (RETRY_MS, retry_cb, self);
@@ -73,8 +73,8 @@ fail (Hold *hold, const GError *error)
 static void
 started_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(Hold) hold = user_data;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (Hold) hold = user_data;
+  g_autoptr (GError) error = NULL;
 
   if (!cs_unit_job_finish (result, &error))
     fail (hold, error);
@@ -85,9 +85,9 @@ started_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 static void
 unit_file_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(Hold) hold = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) reply = cluster_bounded_call_finish (result, &error);
+  g_autoptr (Hold) hold = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) reply = cluster_bounded_call_finish (result, &error);
   const char *state = "generated"; /* from fstab; without any file, systemd answers with an error */
 
   if (reply != NULL)
@@ -106,9 +106,9 @@ unit_file_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 static void
 bus_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  g_autoptr(Hold) hold = user_data;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GDBusConnection) bus = g_bus_get_finish (result, &error);
+  g_autoptr (Hold) hold = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GDBusConnection) bus = g_bus_get_finish (result, &error);
   g_autofree char *unit = g_strconcat (hold->name, ".mount", NULL);
 
   if (bus == NULL)
@@ -150,7 +150,7 @@ scan_cb (gpointer user_data)
   g_autofree char *own = all == NULL ? read_file ("/proc/self/mountinfo") : NULL;
   g_autofree char *utab = read_file ("/run/mount/utab");
   g_autofree char *fstab = read_file ("/etc/fstab");
-  g_autoptr(GHashTable) before = self->held;
+  g_autoptr (GHashTable) before = self->held;
   GHashTableIter iter;
   gpointer name;
 

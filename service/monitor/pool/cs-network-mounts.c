@@ -16,11 +16,11 @@ static GPtrArray *
 split_table (const char *text)
 {
   GPtrArray *rows = g_ptr_array_new_with_free_func ((GDestroyNotify) g_ptr_array_unref);
-  g_auto(GStrv) lines = g_strsplit (text != NULL ? text : "", "\n", -1);
+  g_auto (GStrv) lines = g_strsplit (text != NULL ? text : "", "\n", -1);
 
   for (guint i = 0; lines[i] != NULL; i++)
     {
-      g_auto(GStrv) fields = g_strsplit_set (lines[i], " \t", -1);
+      g_auto (GStrv) fields = g_strsplit_set (lines[i], " \t", -1);
       GPtrArray *row = g_ptr_array_new_with_free_func (g_free);
 
       for (guint j = 0; fields[j] != NULL && *fields[j] != '#'; j++)
@@ -34,7 +34,7 @@ split_table (const char *text)
 static gboolean
 has_option (const char *options, const char *name)
 {
-  g_auto(GStrv) list = g_strsplit (options != NULL ? options : "", ",", -1);
+  g_auto (GStrv) list = g_strsplit (options != NULL ? options : "", ",", -1);
 
   return g_strv_contains ((const char *const *) list, name);
 }
@@ -44,7 +44,7 @@ static GHashTable *
 read_utab (const char *text)
 {
   GHashTable *options = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
-  g_autoptr(GPtrArray) rows = split_table (text);
+  g_autoptr (GPtrArray) rows = split_table (text);
 
   for (guint i = 0; i < rows->len; i++)
     {
@@ -69,7 +69,7 @@ static GHashTable *
 read_fstab (const char *text)
 {
   GHashTable *options = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
-  g_autoptr(GPtrArray) rows = split_table (text);
+  g_autoptr (GPtrArray) rows = split_table (text);
 
   for (guint i = 0; i < rows->len; i++)
     {
@@ -121,9 +121,9 @@ GHashTable *
 cs_network_mounts_find (const char *mountinfo, const char *utab, const char *fstab)
 {
   GHashTable *names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_autoptr(GPtrArray) rows = split_table (mountinfo);
-  g_autoptr(GHashTable) recorded = read_utab (utab);
-  g_autoptr(GHashTable) configured = read_fstab (fstab);
+  g_autoptr (GPtrArray) rows = split_table (mountinfo);
+  g_autoptr (GHashTable) recorded = read_utab (utab);
+  g_autoptr (GHashTable) configured = read_fstab (fstab);
 
   for (guint i = 0; i < rows->len; i++)
     {

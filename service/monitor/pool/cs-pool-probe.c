@@ -51,7 +51,7 @@ timeout_cb (gpointer user_data)
   Probe *probe = user_data;
 
   probe->timeout = 0;
-  finish (probe, _("the module did not respond in time; the call may still be running"));
+  finish (probe, _ ("the module did not respond in time; the call may still be running"));
   return G_SOURCE_REMOVE;
 }
 
@@ -90,7 +90,7 @@ add_old_code (GVariant *items)
   g_variant_builder_init (&all, G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE));
   for (gsize i = 0; i < g_variant_n_children (items); i++)
     {
-      g_autoptr(GVariant) item = g_variant_get_child_value (items, i);
+      g_autoptr (GVariant) item = g_variant_get_child_value (items, i);
 
       g_variant_builder_add_value (&all, item);
     }
@@ -118,11 +118,11 @@ reviewed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   CsMonitorPool *pool = CS_MONITOR_POOL (source);
   g_autofree Review *review = user_data;
-  g_autoptr(CsMonitor) monitor = review->monitor;
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
-  g_autoptr(GVariant) items =
-               output != NULL ? g_variant_lookup_value (output, "items", G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE)) : NULL;
+  g_autoptr (CsMonitor) monitor = review->monitor;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
+  g_autoptr (GVariant) items =
+    output != NULL ? g_variant_lookup_value (output, "items", G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE)) : NULL;
   CsReport *report = review->report;
   CsPoolMember *holder = find_holder (pool, report->resource_id);
   gboolean is_replaced = FALSE;
@@ -133,7 +133,7 @@ reviewed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
     if (((CsPoolMember *) pool->members->pdata[i])->monitor == monitor)
       retire (pool->members->pdata[i]);
   if (items == NULL || g_variant_get_size (items) > CS_WIRE_REVIEW_MAX)
-    report->message = cs_wire_dup_message (error != NULL ? error->message : _("the review is too large"));
+    report->message = cs_wire_dup_message (error != NULL ? error->message : _ ("the review is too large"));
   else
     report->review = holder != NULL && holder->is_outdated ? add_old_code (items) : g_variant_ref (items);
   cs_pool_emit_report (pool, report);
@@ -142,8 +142,8 @@ reviewed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 static GVariant *
 build_input (CsMonitorPool *pool, const CsOrder *order)
 {
-  g_autoptr(GVariant) properties = g_variant_lookup_value (order->config, "Private", G_VARIANT_TYPE_VARDICT);
-  g_autoptr(GVariant) started = NULL;
+  g_autoptr (GVariant) properties = g_variant_lookup_value (order->config, "Private", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) started = NULL;
   GVariantDict input;
 
   if (properties != NULL && find_holder (pool, order->resource_id) != NULL)
@@ -159,7 +159,7 @@ build_input (CsMonitorPool *pool, const CsOrder *order)
 static void
 give_review (CsMonitorPool *pool, const CsOrder *order)
 {
-  g_autoptr(GVariant) input = build_input (pool, order);
+  g_autoptr (GVariant) input = build_input (pool, order);
   CsPoolRoute *route = g_hash_table_lookup (pool->routes, order->resource_id);
   const char *id = route != NULL && route->member->is_outdated ? NULL : order->resource_id, *type = "";
   Review *review = g_new0 (Review, 1);

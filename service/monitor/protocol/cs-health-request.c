@@ -91,7 +91,7 @@ conclude (CsHealthRequest *self, CsHealthAnswer answer, const char *outcome)
   if ((answer == CS_ANSWER_MISSED || answer == CS_ANSWER_REFUSED) && self->url->is_redirected && self->reply->len == 0)
     {
       answer = CS_ANSWER_PASSED;
-      outcome = _("the target of the redirect is not served here");
+      outcome = _ ("the target of the redirect is not served here");
     }
   message = g_strconcat (self->url->shown, outcome != NULL ? ": " : NULL, outcome, NULL);
   note_certificate (self);
@@ -120,7 +120,7 @@ fail (CsHealthRequest *self, const GError *error)
             is_local_error (self, error) ? CS_ANSWER_UNKNOWN
             : is_refused                 ? CS_ANSWER_REFUSED
                                          : CS_ANSWER_MISSED,
-            is_refused ? _("connection refused") : error->message);
+            is_refused ? _ ("connection refused") : error->message);
   request_free (self);
 }
 
@@ -135,7 +135,7 @@ set_timer (CsHealthRequest *self)
 static gint64
 count_unread (CsHealthRequest *self)
 {
-  g_autoptr(GSocketAddress) server = g_socket_get_remote_address (self->socket, NULL);
+  g_autoptr (GSocketAddress) server = g_socket_get_remote_address (self->socket, NULL);
 
   return server != NULL ? cluster_udp_count_unread (G_INET_SOCKET_ADDRESS (server)) : -1;
 }
@@ -148,9 +148,9 @@ judge_queue (CsHealthRequest *self)
 
   self->unread_bytes = count_unread (self);
   if (self->unread_bytes < 0)
-    conclude (self, CS_ANSWER_UNKNOWN, _("the port's socket is not on this node"));
+    conclude (self, CS_ANSWER_UNKNOWN, _ ("the port's socket is not on this node"));
   else if (self->unread_bytes == 0 || self->unread_bytes < before)
-    conclude (self, CS_ANSWER_PASSED, _("the server reads its requests"));
+    conclude (self, CS_ANSWER_PASSED, _ ("the server reads its requests"));
   if (self->done == NULL)
     g_cancellable_cancel (self->cancellable);
 }
@@ -192,8 +192,8 @@ dispatch_timer (GSource *source, GSourceFunc callback, gpointer user_data)
       return G_SOURCE_CONTINUE;
     }
   duration = cluster_duration_format_spaced (self->timeout_ms);
-  outcome = g_strdup_printf (self->is_resolved ? _("no answer within %s")
-                                               : _("the name was not resolved within %s"), duration);
+  outcome = g_strdup_printf (self->is_resolved ? _ ("no answer within %s") : _ ("the name was not resolved within %s"),
+                             duration);
   conclude (self, self->is_resolved ? CS_ANSWER_TIMED_OUT : CS_ANSWER_UNKNOWN, outcome);
   g_cancellable_cancel (self->cancellable);
   return G_SOURCE_REMOVE;
@@ -212,8 +212,8 @@ judge (CsHealthRequest *self, gboolean is_end)
     conclude (self, answer, outcome);
   else if (is_end)
     conclude (self, CS_ANSWER_MISSED,
-              self->reply->len == 0 ? _("the connection was closed without an answer")
-                                    : _("the answer is incomplete"));
+              self->reply->len == 0 ? _ ("the connection was closed without an answer")
+                                    : _ ("the answer is incomplete"));
   if (self->done == NULL)
     self->left_ms = DRAIN_MS;
 }
@@ -238,7 +238,7 @@ static void
 read_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   CsHealthRequest *self = user_data;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
   gssize count = g_input_stream_read_finish (G_INPUT_STREAM (source), result, &error);
 
   if (count < 0)
@@ -271,7 +271,7 @@ static void
 written_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   CsHealthRequest *self = user_data;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (!g_output_stream_write_all_finish (G_OUTPUT_STREAM (source), result, NULL, &error))
     {
@@ -286,7 +286,7 @@ written_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 static gboolean
 begin_tls (CsHealthRequest *self, GError **error)
 {
-  g_autoptr(GIOStream) stream = cs_health_tls_new (self->stream, self->url, error);
+  g_autoptr (GIOStream) stream = cs_health_tls_new (self->stream, self->url, error);
 
   return stream != NULL && g_set_object (&self->stream, stream);
 }
@@ -296,7 +296,7 @@ connected_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   CsHealthRequest *self = user_data;
   GSocketConnection *connection = NULL;
-  g_autoptr(GError) error = NULL;
+  g_autoptr (GError) error = NULL;
 
   g_signal_handlers_disconnect_by_data (source, self);
   if (G_IS_SOCKET_CLIENT (source))
@@ -317,7 +317,7 @@ connected_cb (GObject *source, GAsyncResult *result, gpointer user_data)
       setsockopt (g_socket_get_fd (self->socket), SOL_SOCKET, SO_LINGER, &(struct linger){ .l_onoff = 1 },
                   sizeof (struct linger));
       g_socket_close (self->socket, NULL);
-      conclude (self, CS_ANSWER_PASSED, _("connected"));
+      conclude (self, CS_ANSWER_PASSED, _ ("connected"));
       request_free (self);
     }
   else
@@ -359,9 +359,9 @@ new_target (const CsHealthUrl *url)
 static gboolean
 connect_directly (CsHealthRequest *self, GSocketAddress *address, GSocketType type)
 {
-  g_autoptr(GSocket) socket =
-               g_socket_new (g_socket_address_get_family (address), type, G_SOCKET_PROTOCOL_DEFAULT, NULL);
-  g_autoptr(GSocketConnection) connection = NULL;
+  g_autoptr (GSocket) socket =
+    g_socket_new (g_socket_address_get_family (address), type, G_SOCKET_PROTOCOL_DEFAULT, NULL);
+  g_autoptr (GSocketConnection) connection = NULL;
 
   if (socket == NULL)
     return FALSE;
@@ -375,8 +375,8 @@ static void
 connect_and_ask (CsHealthRequest *self)
 {
   const CsHealthUrl *url = self->url;
-  g_autoptr(GSocketClient) client = g_socket_client_new ();
-  g_autoptr(GSocketConnectable) target = new_target (url);
+  g_autoptr (GSocketClient) client = g_socket_client_new ();
+  g_autoptr (GSocketConnectable) target = new_target (url);
 
   g_string_truncate (self->request, 0);
   g_string_truncate (self->reply, 0);
@@ -475,9 +475,9 @@ expire_cb (gpointer user_data)
 CsHealthAnswer
 cs_health_request_run (CsHealthUrl *url, guint timeout_ms, char **message)
 {
-  g_autoptr(GMainContext) context = g_main_context_new ();
+  g_autoptr (GMainContext) context = g_main_context_new ();
   Outcome outcome = { CS_ANSWER_PENDING, message };
-  g_autoptr(GSource) limit = NULL;
+  g_autoptr (GSource) limit = NULL;
   GCancellable *alive;
 
   g_main_context_push_thread_default (context);

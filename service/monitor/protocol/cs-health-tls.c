@@ -46,13 +46,13 @@ cs_health_tls_new (GIOStream *plain, const CsHealthUrl *url, GError **error)
 {
   g_autoptr (GSocketConnectable) identity = g_network_address_new (url->server_name, url->port);
   g_autoptr (GIOStream) base =
-               g_simple_io_stream_new (g_io_stream_get_input_stream (plain), g_io_stream_get_output_stream (plain));
+    g_simple_io_stream_new (g_io_stream_get_input_stream (plain), g_io_stream_get_output_stream (plain));
   GIOStream *stream;
 
   if (!cs_health_tls_is_available ())
     {
       g_set_error_literal (error, G_TLS_ERROR, G_TLS_ERROR_UNAVAILABLE,
-                           _("TLS is not available on this node; install the package glib-networking, and reboot"));
+                           _ ("TLS is not available on this node; install the package glib-networking, and reboot"));
       return NULL;
     }
   stream = g_tls_client_connection_new (base, identity, error);

@@ -18,8 +18,8 @@ check_size (const char *type, gsize size, gsize oldest_size, GError **error)
 
   g_set_error (
     error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-    _("the module for '%s' declares an invalid structure size of %zu bytes; set size and property_size with sizeof"),
-       type, size);
+    _ ("the module for '%s' declares an invalid structure size of %zu bytes; set size and property_size with sizeof"),
+    type, size);
   return FALSE;
 }
 
@@ -44,8 +44,9 @@ cs_type_table_import (const ClusterResourceTable *offered, const char *type, GEr
     {
       g_set_error (
         error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
-        _("the module's table for '%s' has ABI version %u, but the cluster service requires %d; rebuild the module against the installed headers"),
-          type, offered->abi, CLUSTER_RESOURCE_ABI);
+        _ (
+          "the module's table for '%s' has ABI version %u, but the cluster service requires %d; rebuild the module against the installed headers"),
+        type, offered->abi, CLUSTER_RESOURCE_ABI);
       return NULL;
     }
   if (!check_size (type, offered->size, OLDEST_TABLE_SIZE, error))
