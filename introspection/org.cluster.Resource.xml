@@ -126,7 +126,8 @@
 
     <!-- HealthCheck: The request that shows whether the resource serves clients: a URL such as `http://:80/` or
          `tcp://:445`, or a command. An empty host means the virtual IP address that the resource depends on, or
-         else this node. Needs protocol level 5, as do the next four properties. -->
+         else this node. Needs protocol level 5, as do the next four properties. From level 7, a running unit or
+         container without a check gets one by itself, unless the value is `none`; see ChosenCheck. -->
     <property name="HealthCheck" type="s" access="read"/>
 
     <!-- HealthCheckIntervalMs: The interval between two runs of HealthCheck, in milliseconds. -->
@@ -184,6 +185,10 @@
 
     <!-- CheckpointFallback: Whether checkpoints go back to their last good version after two failed starts. -->
     <property name="CheckpointFallback" type="b" access="read"/>
+
+    <!-- ChosenCheck: The properties, such as HealthCheck, whose present values the cluster has chosen, with these
+         values as text. They are state and not part of the configuration, and a value that is set replaces them. -->
+    <property name="ChosenCheck" type="a{ss}" access="read"/>
 
     <!-- ReportedDemands: The capacity that the resource needs, as its type reports it. See ReportDemands. -->
     <property name="ReportedDemands" type="a{ss}" access="read"/>

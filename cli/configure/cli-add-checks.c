@@ -5,19 +5,20 @@
 
 #include "cli-add-checks.h"
 #include "cli-change.h"
-#include "cli-inspection.h"
 #include "cli-outcome.h"
 #include "cluster-setting.h"
 #include "cluster-template-checks.h"
 #include "cluster-template-list.h"
 
+/* A value that the cluster has chosen gives way to a template's. */
 static gboolean
 is_unset (const CliObject *resource, const char *property)
 {
   g_autoptr (GVariant) fallback = cluster_setting_get_default (cluster_setting_find (CLUSTER_KIND_RESOURCE, property));
-  GVariant *value = cli_object_get (resource, property);
+  g_autoptr (GVariant) value = cli_object_get (resource, property), chosen = cli_object_get (resource, "ChosenCheck");
 
-  return value == NULL || g_variant_equal (value, fallback);
+  return value == NULL || g_variant_equal (value, fallback)
+         || (chosen != NULL && g_variant_lookup (chosen, property, "&s", NULL));
 }
 
 /* Returns: (transfer full): a{sv}: those of @checks that replace no choice of the user */
@@ -33,7 +34,7 @@ select_missing (const CliObject *resource, GVariant *checks)
   g_variant_iter_init (&iter, checks);
   while (g_variant_iter_loop (&iter, "{&sv}", &name, &value))
     {
-      GVariant *present = cli_object_get (resource, name);
+      g_autoptr (GVariant) present = cli_object_get (resource, name);
 
       if (is_unset (resource, name) && (present == NULL || !g_variant_equal (present, value))
           && !(has_check && g_str_has_prefix (name, "HealthCheck")))
@@ -42,47 +43,21 @@ select_missing (const CliObject *resource, GVariant *checks)
   return g_variant_ref_sink (g_variant_dict_end (&missing));
 }
 
-/* If no template knows a health check, the running server is asked. *@checks may be NULL. */
-static void
-add_found_check (CliContext *context, const CliObject *group, const CliObject *resource, GVariant **checks)
-{
-  g_auto (GVariantDict) all = G_VARIANT_DICT_INIT (*checks);
-  g_autoptr (GVariant) found = NULL;
-  GVariantIter iter;
-  const char *name;
-  GVariant *value;
-
-  if (!g_variant_dict_contains (&all, "HealthCheck") && is_unset (resource, "HealthCheck"))
-    found = cli_inspection_choose_check (context, group, resource);
-  if (found == NULL)
-    return;
-  for (g_variant_iter_init (&iter, found); g_variant_iter_loop (&iter, "{&sv}", &name, &value);)
-    if (cluster_setting_find (CLUSTER_KIND_RESOURCE, name) != NULL)
-      g_variant_dict_insert_value (&all, name, value);
-  g_clear_pointer (checks, g_variant_unref);
-  *checks = g_variant_ref_sink (g_variant_dict_end (&all));
-}
-
 /* Returns: whether @resource has a health check after the call */
 static gboolean
-add_call (CliContext *context,
-          GPtrArray *templates,
-          const CliObject *group,
-          const CliObject *resource,
-          GPtrArray *calls)
+add_call (CliContext *context, GPtrArray *templates, const CliObject *resource, GPtrArray *calls)
 {
   const CliObject *type = cli_model_get_type (context->model, resource);
-  GVariant *table = type != NULL ? cli_object_get (type, "Properties") : NULL;
-  GVariant *properties = cli_object_get (resource, "PrivateProperties");
+  g_autoptr (GVariant) table = type != NULL ? cli_object_get (type, "Properties") : NULL;
+  g_autoptr (GVariant) properties = cli_object_get (resource, "PrivateProperties");
   g_autoptr (GVariant) checks = NULL, missing = NULL;
 
   if (table != NULL && properties != NULL)
     checks = cluster_template_checks_find (templates, cli_object_get_name (type), table, properties);
-  add_found_check (context, group, resource, &checks);
   missing = checks != NULL ? select_missing (resource, checks) : NULL;
   if (missing != NULL && g_variant_n_children (missing) > 0)
     g_ptr_array_add (calls, cli_call_new_for_object (resource, "SetProperties", g_variant_new ("(@a{sv})", missing)));
-  return !is_unset (resource, "HealthCheck")
+  return *cli_object_get_string (resource, "HealthCheck") != '\0'
          || (missing != NULL && g_variant_lookup (missing, "HealthCheck", "&s", NULL));
 }
 
@@ -116,7 +91,7 @@ cli_add_checks_run (CliCommand *command, GError **error)
         return CLI_EXIT_NOT_FOUND;
       for (guint j = 0; j < resources->len; j++)
         if (g_str_equal (cli_object_get_string (resources->pdata[j], "Group"), group->path))
-          has_check |= add_call (command->context, templates, group, resources->pdata[j], calls);
+          has_check |= add_call (command->context, templates, resources->pdata[j], calls);
     }
   if (calls->len > 0 && !has_check && !cli_context_is_json (command->context))
     cli_terminal_print (

@@ -6,7 +6,6 @@
 
 G_BEGIN_DECLS
 
-GVariant *cli_inspection_choose_check (CliContext *context, const CliObject *group, const CliObject *resource);
 gboolean cli_inspection_confirm (CliContext *context, const ClusterBlueprint *blueprint, GError **error);
 
 G_END_DECLS

@@ -105,7 +105,7 @@ cli_contract_is_settable (const GDBusPropertyInfo *property)
     "Maintenance", "MaintenanceUntil", "MaintenanceReason", "InMaintenance", "Drain", "Version", "ProtocolLevel", "StatusInformation", "Watchdog", "Votes", "Agent",
     "Address", "LinkState", "LatencyUs", "Adapter", "Module", "Class", "RunAs", "Epoch", "Stale", "FencingState", "FailoverProtection", "DetectionTimeMs",
     "LeaseMs", "TakeoverWaitMs", "Path", "Digest", "Method", "Target", "CanMigrate", "EffectiveDemands", "ReportedDemands", "LastFenced", "LastRan",
-    "Unreachable", "FenceTimeMs", "Traits", NULL,
+    "Unreachable", "FenceTimeMs", "Traits", "ChosenCheck", NULL,
   };
 
   if (g_strv_contains (others, property->name))

@@ -211,6 +211,7 @@ cli_figures_lacks_check (const CliObject *resource)
 {
   g_autoptr (GVariant) values = cli_object_get (resource, "PrivateProperties");
   const char *type = cli_object_get_string (resource, "Type"), *command = "", *unit;
+  const char *check = cli_object_get_string (resource, "HealthCheck");
 
   /* The result of each run shows whether a job works. */
   if (values != NULL && g_variant_lookup (values, "ServiceName", "&s", &unit) && g_str_has_suffix (unit, ".timer"))
@@ -218,7 +219,7 @@ cli_figures_lacks_check (const CliObject *resource)
   if (values != NULL)
     g_variant_lookup (values, "CheckCommand", "&s", &command);
   return (g_str_equal (type, "generic-service") || g_str_equal (type, "generic-application"))
-         && *cli_object_get_string (resource, "HealthCheck") == '\0' && !g_shell_parse_argv (command, NULL, NULL, NULL);
+         && (*check == '\0' || g_str_equal (check, "none")) && !g_shell_parse_argv (command, NULL, NULL, NULL);
 }
 
 void

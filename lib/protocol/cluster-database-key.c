@@ -6,43 +6,15 @@
 #include "cluster-database-key.h"
 
 /* Properties in which the service records its own state. */
-static const char *const internal_properties[] = { "Asked",
-                                                   "BootId",
-                                                   "ChosenOwner",
-                                                   "ColdHeld",
-                                                   "Drain",
-                                                   "DrainedFrom",
-                                                   "Ended",
-                                                   "Failback",
-                                                   "Failovers",
-                                                   "Given",
-                                                   "Id",
-                                                   "Incarnation",
-                                                   "LastNodeId",
-                                                   "LastOwner",
-                                                   "LastTest",
-                                                   "LostAt",
-                                                   "Membership",
-                                                   "MoveReason",
-                                                   "MovingTo",
-                                                   "Owner",
-                                                   "Phase",
-                                                   "Revised",
-                                                   "Sbd",
-                                                   "SelfFencing",
-                                                   "StoppedBy",
-                                                   "Probed",
-                                                   "Resumed",
-                                                   "Waived",
-                                                   "AwaitsRoom",
-                                                   "DetectedCapacity",
-                                                   "ReportedDemands",
-                                                   "ColdDrain",
-                                                   "ColdMove",
-                                                   "Migration",
-                                                   "LastFenced",
-                                                   "LeasePromise",
-                                                   NULL };
+static const char *const internal_properties[] = {
+  "Asked",           "BootId",    "ChosenOwner", "ColdHeld",  "Drain",      "DrainedFrom",
+  "Ended",           "Failback",  "Failovers",   "Given",     "Id",         "Incarnation",
+  "LastNodeId",      "LastOwner", "LastTest",    "LostAt",    "Membership", "MoveReason",
+  "MovingTo",        "Owner",     "Phase",       "Revised",   "Sbd",        "SelfFencing",
+  "StoppedBy",       "Probed",    "Resumed",     "Waived",    "AwaitsRoom", "DetectedCapacity",
+  "ReportedDemands", "ColdDrain", "ColdMove",    "Migration", "LastFenced", "LeasePromise",
+  "ChosenCheck",     NULL
+};
 
 /**
  * cluster_database_key_parse:

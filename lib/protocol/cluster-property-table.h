@@ -242,7 +242,8 @@
   ROW (RESOURCE_IS_ALIVE_POLL, "IsAlivePollIntervalMs", "u", "0", 0, G_MAXUINT32, NULL, "ms", WRITABLE, 1, \
        N_("Interval between IsAlive checks; 0 uses the type's default")) \
   ROW (RESOURCE_HEALTH_CHECK, "HealthCheck", "s", "''", 0, 0, NULL, NULL, COMMAND, 5, \
-       N_("Request that shows whether the resource serves clients: a URL such as http://:80/, or a command")) \
+       N_("Request that shows whether the resource serves clients: a URL such as http://:80/, a command, or none; " \
+          "if empty, the cluster chooses one for a unit or a container")) \
   ROW (RESOURCE_HEALTH_CHECK_INTERVAL, "HealthCheckIntervalMs", "u", "2000", 100, 86400000, NULL, "ms", WRITABLE, 5, \
        N_("Interval between two runs of HealthCheck")) \
   ROW (RESOURCE_HEALTH_CHECK_TIMEOUT, "HealthCheckTimeoutMs", "u", "5000", 100, 3600000, NULL, "ms", WRITABLE, 5, \
@@ -253,6 +254,8 @@
        5, \
        N_("Action when HealthCheck fails: recover once it has ever passed (auto), always recover (recover), or only " \
           "report a problem (report)")) \
+  ROW (RESOURCE_CHOSEN_CHECK, "ChosenCheck", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, READ_ONLY, 7, \
+       N_("Settings of the health check that the cluster has chosen")) \
   ROW (RESOURCE_CHECKPOINT_FALLBACK, "CheckpointFallback", "b", "true", 0, 0, NULL, NULL, WRITABLE, 5, \
        N_("After two failed starts, go back to the last good version of the checkpoints")) \
   ROW (RESOURCE_SEPARATE_MONITOR, "SeparateMonitor", "b", "false", 0, 0, NULL, NULL, WRITABLE, 1, \

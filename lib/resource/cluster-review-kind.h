@@ -25,4 +25,5 @@ typedef enum
   CLUSTER_REVIEW_COPY,     /* the text describes a stray copy */
   CLUSTER_REVIEW_OLD_CODE, /* the resource runs in a monitor that was started before an upgrade */
   CLUSTER_REVIEW_FILE,     /* the name is that of a file's fact; the text is a note about it, see cs-drift.h */
+  CLUSTER_REVIEW_CHECK,    /* a property of the health check that was chosen, and its value; not sent between nodes */
 } ClusterReviewKind;

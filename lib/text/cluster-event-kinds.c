@@ -12,6 +12,7 @@ const ClusterEventKind cluster_event_kinds[] = {
   { "attribute-changed", "info" },
   { "attribute-flapping", "warning" },
   { "changes-discarded", "warning" },
+  { "check-chosen", "info" },
   { "cluster-created", "notice" },
   { "configuration-synced", "notice" },
   { "corosync-restarted", "warning" },

@@ -7,7 +7,7 @@
 
 #include "service-inspect-parts.h"
 
-/* Finds the directories with data. No file is opened, and only the first entries of a directory are listed, so the
+/* Finds the directories with data. No data is read, and only the first entries of a directory are listed, so the
  * cost does not grow with the data. */
 
 #define ENTRIES_MAX 64
@@ -174,6 +174,25 @@ service_inspect_data (ServiceSurvey *survey)
   search_homes (survey);
 }
 
+/* Debian's web servers copy a welcome page into an empty document root, so dpkg does not know that file. */
+static gboolean
+is_welcome_page (const char *path, goffset size)
+{
+  static const char *const originals[] = { "/usr/share/apache2/default-site/index.html",
+                                           "/usr/share/lighttpd/index.html", "/usr/share/nginx/html/index.html" };
+  gboolean is_same = FALSE;
+
+  for (guint i = 0; i < G_N_ELEMENTS (originals) && !is_same && g_str_has_prefix (path, "/var/www/html/index."); i++)
+    {
+      g_autofree char *original = NULL, *page = NULL;
+      gsize length = 0;
+
+      is_same = g_file_get_contents (originals[i], &original, &length, NULL) && (goffset) length == size
+                && g_file_get_contents (path, &page, NULL, NULL) && g_str_equal (original, page);
+    }
+  return is_same;
+}
+
 /* Whether @directory holds more than empty files and directories. A tree that is too large to tell does. Sets
  * @is_owned if the service's users own some of it. */
 static gboolean
@@ -188,7 +207,8 @@ has_files (ServiceSurvey *survey, const char *directory, gboolean *is_owned)
     {
       if (service_set_covers (survey->skipped, paths->pdata[i]) || lstat (paths->pdata[i], &info) != 0)
         continue;
-      is_filled |= (S_ISREG (info.st_mode) && info.st_size > 0) || paths->len > TOP_ENTRIES_MAX;
+      is_filled |= (S_ISREG (info.st_mode) && info.st_size > 0 && !is_welcome_page (paths->pdata[i], info.st_size))
+                   || paths->len > TOP_ENTRIES_MAX;
       *is_owned |=
         survey->is_stack ? info.st_uid != 0 : g_hash_table_contains (survey->uids, GUINT_TO_POINTER (info.st_uid));
       if (S_ISDIR (info.st_mode) && paths->len <= TOP_ENTRIES_MAX)

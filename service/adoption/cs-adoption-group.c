@@ -5,7 +5,9 @@
 
 #include "cluster-expression.h"
 #include "cs-adoption-private.h"
+#include "cs-chosen-check.h"
 #include "cs-drift.h"
+#include "cs-level.h"
 
 /* Turns the findings into the arguments of Cluster.CreateApplication. */
 
@@ -127,6 +129,8 @@ build_properties (CsAdoption *self, guint unit)
     cs_adoption_append (self, &properties, "AcceptedDifferences", "", CS_FACT_ALL_DATA);
   if (cs_adoption_get_flag (options, "harmless-copies") || cs_adoption_get_flag (options, "clone"))
     g_variant_dict_insert (&properties, "SafeWithoutFencing", "s", "yes");
+  if (g_str_equal (cs_adoption_get_text (options, "check"), "none") && cs_level_is_reached (self->model, CS_LEVEL_7))
+    g_variant_dict_insert (&properties, "HealthCheck", "s", CS_HEALTH_CHECK_NONE);
   if (self->addresses->len == 0)
     g_variant_dict_remove (&properties, "OutsideCheck");
   return g_variant_dict_end (&properties);

@@ -162,6 +162,7 @@ engine_dep = declare_dependency(
     'reconcile/cs-roles.c',
     'reconcile/cs-upgrade-restart.c',
     'reviews/cs-review-gossip.c',
+    'reviews/cs-review-choice.c',
     'reviews/cs-review-local.c',
     'reviews/cs-review-providers.c',
     'reviews/cs-review-schedule.c',

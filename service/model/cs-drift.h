@@ -33,7 +33,7 @@ G_BEGIN_DECLS
 #define CS_DATA_NAMED "named"       /* it may only read there, as in a document root */
 #define CS_DATA_DOUBTFUL "doubtful" /* a cache, or a mount that may be shared */
 #define CS_FACT_ALL_DATA "data:*"   /* in AcceptedDifferences */
-/* standby-data:PATH is such a directory with files in it, on a node that does not run the resource. */
+/* standby-data:PATH is such a directory, with the same values, on a node that does not run the resource. */
 #define CS_FACT_STANDBY_DATA "standby-data:"
 
 /* The value of a fact that could not be read. A name that is only a prefix marks all facts with that prefix. */

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cs-chosen-check.h"
 #include "cs-key.h"
 #include "cs-level.h"
 #include "cs-model-private.h"
@@ -64,6 +65,9 @@ cs_level_check_key (CsModel *model, const char *key, GVariant *value, GError **e
   if (cs_key_is (&parts, CS_OBJECT_CLUSTER, "OnLeaseLost") && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING)
       && g_str_equal (g_variant_get_string (value, NULL), "auto"))
     return cs_level_require (model, CS_LEVEL_6, "OnLeaseLost=auto", error);
+  if (cs_key_is (&parts, CS_OBJECT_RESOURCE, "HealthCheck") && g_variant_is_of_type (value, G_VARIANT_TYPE_STRING)
+      && g_str_equal (g_variant_get_string (value, NULL), CS_HEALTH_CHECK_NONE))
+    return cs_level_require (model, CS_LEVEL_7, "HealthCheck=none", error);
   return cs_level_require (model, table->specs[at].flags >> CS_PROPERTY_LEVEL_SHIFT,
                            g_str_equal (parts.property, "Name") ? cs_path_kind_to_string (parts.kind) : parts.property,
                            error);

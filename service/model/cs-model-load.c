@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cs-chosen-check.h"
 #include "cs-kind.h"
 #include "cs-model-private.h"
 #include "cs-mount-order.h"
@@ -254,6 +255,8 @@ load_object (CsModel      *self,
   load_private (self, parts.private_properties, prefix);
   if (kind == CS_OBJECT_GROUP)
     cs_group_read_failovers (object);
+  else if (kind == CS_OBJECT_RESOURCE)
+    cs_chosen_check_apply (object);
   else if (kind == CS_OBJECT_FENCE_DEVICE)
     g_hash_table_remove_all (((CsFenceDevice *) object)->targets);
   else if (kind == CS_OBJECT_NETWORK_INTERFACE)

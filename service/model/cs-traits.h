@@ -16,6 +16,7 @@ G_BEGIN_DECLS
 #define CS_TRAIT_INSTALLED_ON_NODE "InstalledOnNode"
 #define CS_TRAIT_PROVIDES_NO_FILES "ProvidesNoFiles"
 #define CS_TRAIT_MAY_HAVE_LOCAL_DATA "MayHaveLocalData"
+#define CS_TRAIT_INSPECTABLE "Inspectable"
 #define CS_TRAIT_NEEDS_DEVICE "NeedsDevice"
 #define CS_TRAIT_FOUND_BY_NAME "FoundByName"
 #define CS_TRAIT_HAS_DEFINITION "HasDefinition"

@@ -8,6 +8,7 @@ model_dep = declare_dependency(
     'cs-attributes.c',
     'cs-checkpoint.c',
     'cs-dictionary.c', 'cs-event.c',
+    'cs-chosen-check.c',
     'cs-clone.c',
     'cs-command-syntax.c',
     'cs-detection.c',

@@ -219,13 +219,20 @@ report_data (guint number, const char *prefix, const char *kind)
   team_review_finds (team, number, "web-0", fact);
 }
 
+static void
+make_inspectable (void)
+{
+  team_add_type (team, "{'Name': <'app'>, 'Module': <'/app.so'>, 'CanProbe': <true>, 'CanPromote': <true>, "
+                       "'Traits': <{'Inspectable': 'true'}>}");
+}
+
 /* The data appears after the last review. n2 has no files there, and n3 has some. */
 static void
 begin_with_data (const char *kind)
 {
   begin ();
-  team_set ("resource:web-0", "{'Packages': <['unit:web.service']>}");
-  team_run (team, 5000);
+  make_inspectable ();
+  team_run (team, MINUTE_MS);
   report_data (1, "data", kind);
   report_data (2, "other", "");
   report_data (3, "standby-data", "filled");
@@ -365,7 +372,7 @@ START_TEST (a_waiting_group_starts_where_its_documents_appear)
 }
 END_TEST
 
-START_TEST (caches_former_data_and_uninspected_units_fail_over)
+START_TEST (caches_former_data_and_accepted_data_fail_over)
 {
   for (guint variant = 0; variant < 3; variant++)
     {
@@ -374,7 +381,7 @@ START_TEST (caches_former_data_and_uninspected_units_fail_over)
       if (variant == 1)
         report_data (1, "other", "");
       if (variant == 2)
-        team_set ("resource:web-0", "{'Packages': <['web']>}");
+        team_set ("resource:web-0", "{'AcceptedDifferences': <['data:*']>}");
       team_run (team, MINUTE_MS);
       assert_problems ("");
       lose_n1 (FALSE);
@@ -469,7 +476,7 @@ main (void)
     a_group_waits_for_the_node_with_its_data,
     the_data_of_an_earlier_run_must_be_accepted,
     a_waiting_group_starts_where_its_documents_appear,
-    caches_former_data_and_uninspected_units_fail_over,
+    caches_former_data_and_accepted_data_fail_over,
     an_offline_group_leaves_its_data_only_for_a_named_node,
     a_primary_fails_over_without_a_follower_that_has_data,
   };

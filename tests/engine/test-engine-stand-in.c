@@ -124,7 +124,8 @@ START_TEST (a_survivor_takes_over_nothing_whose_data_it_lacks)
   team->has_reviews = TRUE;
   cs_engine_enable_reviews (team->nodes[1].engine);
   team_review_finds (team, 2, "vip", fact);
-  team_set ("resource:vip", "{'Packages': <['unit:web.service']>}");
+  for (guint i = 0; i < 2; i++)
+    g_hash_table_insert (team_resource (team, i + 1, "vip")->type->traits, g_strdup ("Inspectable"), g_strdup ("true"));
   team_run (team, 60000);
   team_power_off (team, 2);
   team_run (team, 60000);

@@ -213,7 +213,6 @@ on n1 cluster resource accept notes-service data:/srv/notes
 on n1 cluster drill notes --yes
 on n1 cluster resource sync notes-service
 within 60 is_quiet
-on n1 cluster group add-checks notes
 says 0 '^http://:8004/$' resource show notes-service -g HealthCheck
 on n1 chown www-data /srv/notes
 says 2 'not for data' resource add-checkpoint notes-service /srv/notes

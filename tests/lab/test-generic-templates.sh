@@ -88,10 +88,18 @@ on n1 cluster group online address --wait
 on n1 cluster node resume n2
 check_pages n1 n1
 
+step "a unit gets a check that is no part of the configuration"
+check_is () { [ "$(on n2 cluster resource show service-service -g HealthCheck)" = "$1" ]; }
+chosen="http://${addresses[service]}:80/#status=200-499"
+within 60 check_is "$chosen"
+on n1 sh -ec 'cluster config export >/tmp/all.conf; cluster config apply /tmp/all.conf --yes'
+! on n1 grep -F "$chosen" /tmp/all.conf || wrong "the export has the chosen check"
+check_is "$chosen" || wrong "applying the export has removed the check"
+
 step "a server whose hang would not be noticed is marked"
-says status "service-service .*no health check"
+on n1 cluster resource set service-service HealthCheck=none
+within 30 says status "service-service .*no health check"
 says status "program-program .*no health check"
-says validate "cluster group add-checks service"
 says validate "cluster resource set program-program HealthCheck="
 on n1 cluster resource set service-service HealthCheck=tcp://:80
 within 30 says status "service-service .*only the port is checked"

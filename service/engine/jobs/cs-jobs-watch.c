@@ -14,6 +14,7 @@
 #include "cs-engine-state.h"
 #include "cs-fencing-intent.h"
 #include "cs-jobs.h"
+#include "cs-local-data.h"
 #include "cs-migration-jobs.h"
 #include "cs-migration.h"
 #include "cs-move-wait.h"
@@ -143,14 +144,18 @@ fail (CsEngine   *self,
   cs_jobs_finish (self, run, CS_JOB_FAILED, CLUSTER_ERROR_FAILED, hinted != NULL ? hinted : message);
 }
 
-/* Returns: (nullable): what a job still waits for when its resources have arrived. A stopped node may own groups, and a
- * clone may lack instances or a primary. */
+/* Returns: (nullable): what a job still waits for when its resources have arrived. A stopped node may own groups, a
+ * clone may lack instances or a primary, and a group cannot fail over before its first inspection. */
 static char *
 why_wait (CsEngine *self, CsJobRun *run, gboolean *is_hopeless)
 {
   CsNode *node = run->kind == CS_OBJECT_NODE ? cs_model_get_node (self->model, run->target_id) : NULL;
+  g_autoptr(GPtrArray) scope = cs_jobs_scope (self, run);
 
   *is_hopeless = FALSE;
+  for (guint i = 0; i < scope->len; i++)
+    if (cs_local_data_is_expected (self, scope->pdata[i]))
+      return g_strdup_printf (_("looking for the data of “%s”"), cs_resource_get_name (scope->pdata[i]));
   if (node != NULL && run->waits == CS_WAITS_DOWN && cs_drain_is_handing_over (self, node))
     return g_strdup (_("handing over its groups"));
   return cs_clone_jobs_why_wait (self, run, is_hopeless);

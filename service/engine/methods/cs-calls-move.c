@@ -216,7 +216,7 @@ cs_calls_choose_review (CsEngine  *self,
   else if (drains || g_str_equal (request->method, "Drill"))
     groups = cs_model_list (self->model, CS_OBJECT_GROUP);
   for (guint i = 0; groups != NULL && i < groups->len; i++)
-    if ((node == NULL || cs_local_data_get_node (self, groups->pdata[i]) == node) && cs_local_data_is_possible (groups->pdata[i]))
+    if ((node == NULL || cs_local_data_get_node (self, groups->pdata[i]) == node) && cs_local_data_is_possible (self, groups->pdata[i]))
       object = object == NULL ? ((CsGroup *) groups->pdata[i])->path : "";
   return object;
 }

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-chosen-check.h"
 #include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-failed-starts.h"
@@ -140,8 +141,7 @@ check_instances (Question *q, gboolean wants_clean)
         {
           CsResource *one = instance->resources->pdata[j];
 
-          if (*cs_properties_get_string (&one->properties, CS_RESOURCE_HEALTH_CHECK) != '\0'
-              && cs_probe_is_desired (one)
+          if (*cs_resource_get_health_check (one) != '\0' && cs_probe_is_desired (one)
               && (one->state != CS_RESOURCE_ONLINE || cs_health_is_sick (&one->check)
                   || (wants_clean && has_recent_miss (&one->check))))
             return g_strdup_printf (_ ("“%s” does not pass its health check there"), cs_resource_get_name (one));

@@ -364,7 +364,7 @@ ask_about (CsPlacement *self,
     {
       CsResource *resource = group->resources->pdata[i];
 
-      if (resource->type == NULL || !has_type (self->choosy, resource->type) || cs_local_data_applies (resource) ||
+      if (resource->type == NULL || !has_type (self->choosy, resource->type) || cs_local_data_applies (self->engine, resource) ||
           g_variant_n_children (cs_properties_get (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS)) > 0)
         g_ptr_array_add (self->choosy, resource);
     }

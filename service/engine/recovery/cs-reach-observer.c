@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-action.h"
+#include "cs-chosen-check.h"
 #include "cs-engine-state.h"
 #include "cs-observation.h"
 #include "cs-ownership.h"
@@ -164,13 +165,14 @@ static void
 want_request (Pass *pass, CsGroup *group, Due due)
 {
   CsEngine *engine = pass->engine;
-  const CsProperties *properties = &cs_model_get_resource (engine->model, due.request->resource)->properties;
+  const CsResource *resource = cs_model_get_resource (engine->model, due.request->resource);
+  const CsProperties *properties = &resource->properties;
   gint64 inside_us = cs_properties_get_uint (properties, CS_RESOURCE_HEALTH_CHECK_INTERVAL) * G_TIME_SPAN_MILLISECOND;
   gint64 misses = cs_properties_get_uint (properties, CS_RESOURCE_HEALTH_CHECK_MISSES);
   Watch *watch = want (engine, due.request->key, WATCH_REQUEST, cs_ownership_get_token (engine, group), NULL);
 
   watch->patience_us = watch->reset_patience_us = inside_us * misses;
-  if (*cs_properties_get_string (properties, CS_RESOURCE_HEALTH_CHECK) == '\0')
+  if (*cs_resource_get_health_check (resource) == '\0')
     watch->reset_patience_us = MAX (watch->patience_us, RESET_PATIENCE_US);
   watch->is_connected &= cs_reach_is_connected (engine, due.address, pass->here);
   due.watch = watch;

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cs-chosen-check.h"
 #include "cs-clone.h"
 #include "cs-dependencies.h"
 #include "cs-engine-state.h"
@@ -36,7 +37,7 @@ get_setting (CsResource *resource)
 static const char *
 get_check (CsResource *resource)
 {
-  const char *check = cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK);
+  const char *check = cs_resource_get_health_check (resource);
 
   if (*check == '\0' && resource->properties.values[CS_RESOURCE_HEALTH_CHECK_MISSES] != NULL)
     return get_private (resource, "CheckCommand");

@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-chosen-check.h"
 #include "cs-clone.h"
 #include "cs-recovery-policy.h"
 
@@ -71,8 +72,7 @@ static gboolean
 must_fail (CsResource *resource)
 {
   return cs_properties_get_boolean (&resource->properties, CS_RESOURCE_FENCE_ON_FAILURE)
-         || (cs_recovery_has_action (resource, "none")
-             && *cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK) == '\0');
+         || (cs_recovery_has_action (resource, "none") && *cs_resource_get_health_check (resource) == '\0');
 }
 
 CsRecoveryStep

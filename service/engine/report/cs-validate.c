@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cs-chosen-check.h"
 #include "cs-dependencies.h"
 #include "cs-engine-state.h"
 #include "cs-findings.h"
@@ -64,7 +65,7 @@ is_checked (const CsResource *resource)
 {
   GVariant *command = g_hash_table_lookup (resource->private_properties, "CheckCommand");
 
-  return *cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK) != '\0'
+  return *cs_resource_get_health_check (resource) != '\0'
          || cs_resource_has_trait (resource, CS_TRAIT_CHECKS_ITSELF)
          || (cs_health_is_url (cs_properties_get_string (&resource->properties, CS_RESOURCE_OUTSIDE_CHECK))
              && !tests_only_port (resource, CS_RESOURCE_OUTSIDE_CHECK))
@@ -83,7 +84,9 @@ lacks_check (const CsGroup *group)
       const CsResource *resource = group->resources->pdata[i];
       const char *class_name = resource->type != NULL ? resource->type->class_name : NULL;
 
-      if (is_checked (resource))
+      /* The user has turned the check off, or a unit gets one when it runs. */
+      if (is_checked (resource) || g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK), CS_HEALTH_CHECK_NONE)
+          || (cs_resource_get_trait_value (resource, CS_TRAIT_UNIT) != NULL && resource->state != CS_RESOURCE_ONLINE))
         return FALSE;
       has_address |= g_strcmp0 (class_name, "network") == 0;
       has_application |= g_strcmp0 (class_name, "generic") == 0;
@@ -101,8 +104,7 @@ cs_validate_is_unchecked_guest (const CsResource *resource)
          && (timeout == NULL || (g_variant_is_of_type (timeout, G_VARIANT_TYPE_UINT32) && g_variant_get_uint32 (timeout) == 0));
 }
 
-/* "add-checks" can find a check for any running unit, but not for other programs. An agent that provides storage
- * is generic too, so the server is taken to be the generic resource that starts last. */
+/* An agent that provides storage is generic too, so the server is taken to be the generic resource that starts last. */
 static CsPhrase
 advise_check (CsEngine *self,
               CsGroup  *group)
@@ -114,8 +116,6 @@ advise_check (CsEngine *self,
     {
       CsResource *resource = order->pdata[i];
 
-      if (cs_resource_get_trait_value (resource, CS_TRAIT_UNIT) != NULL)
-        return cs_phrase_format (_("Add one with: cluster group add-checks %s"), CS_WORD (cs_group_get_name (group)));
       if (resource->type != NULL && g_strcmp0 (resource->type->class_name, "generic") == 0)
         application = cs_resource_get_name (resource);
     }

@@ -171,6 +171,9 @@ give_order (CsEngine *self, CsReviewRun *review, CsResource *part, gboolean is_p
       g_variant_dict_insert (&config, "IsRoutineReview", "b", review->is_routine);
       g_variant_dict_insert (&config, "Running", "b", cs_local_state_is_up (part));
       add_missing_storage (self, definition, &config);
+      /* The choice takes seconds, and a job may be waiting for the first inspection. */
+      if (!cs_local_data_is_missing (self, part) && cs_review_choice_is_due (self, &review->choice, part))
+        cs_review_choice_ask (self, &review->choice, part, &config);
       g_variant_dict_insert (&config, "MayLackProviders", "b", may_lack (self, definition, FALSE));
       g_variant_dict_insert_value (&config, "VirtualAddresses", cs_health_check_list_addresses (self, part));
       g_variant_dict_insert (&config, "NeedsOnlyDisks", "b", needs_only_disks (self, definition, disks));
@@ -326,9 +329,11 @@ finish (CsEngine *self, CsReviewRun *review, CsResource *part, const CsReport *p
   if (review->failure != NULL)
     g_variant_builder_add (&items, "(yss)",
                            review->n_failures > FAILURES_TOLERATED ? CLUSTER_REVIEW_WARNING : CLUSTER_REVIEW_ADVICE,
-                           "failure", CS_FORMAT (_ ("the review failed: %s"), review->failure));
-  else if (saw_run && cs_resource_find_degradation (part, "outage") == NULL) /* a stopped unit hides some data */
-    cs_local_data_store (self, part, review->items);
+                           CS_REVIEW_FAILURE, CS_FORMAT (_ ("the review failed: %s"), review->failure));
+  else
+    cs_local_data_store (self, part, review->items, saw_run && cs_resource_find_degradation (part, "outage") == NULL);
+  if (saw_run)
+    cs_review_choice_take (self, part, review->items);
   if (copy != NULL)
     g_variant_builder_add (&items, "(yss)", CLUSTER_REVIEW_COPY, "", copy);
   answer = g_variant_ref_sink (g_variant_builder_end (&items));

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-engine-types.h"
+#include "cs-review-choice.h"
 
 G_BEGIN_DECLS
 
@@ -23,6 +23,7 @@ typedef struct
   gboolean is_routine;     /* the last one began without such a change */
   gboolean has_twin;
   guint n_escalations; /* real probes that were ordered since a review last found no copy */
+  CsReviewChoice choice;
 } CsReviewRun;
 
 void cs_review_run_free (gpointer data);

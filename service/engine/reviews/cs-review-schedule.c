@@ -6,6 +6,7 @@
 #include "cs-engine-state.h"
 #include "cs-forecast.h"
 #include "cs-key.h"
+#include "cs-local-data.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
 #include "cs-record.h"
@@ -13,6 +14,7 @@
 #include "cs-review-schedule.h"
 #include "cs-reviews.h"
 #include "cs-run.h"
+#include "cs-runtime.h"
 #include "cs-shutdown-state.h"
 #include "cs-timers.h"
 
@@ -94,7 +96,7 @@ is_wanted (CsEngine *engine, CsResource *definition)
 
   /* The copy of an offline resource is followed until it is gone. */
   return part != NULL
-         && (cs_probe_is_desired (definition) || cs_probe_is_desired (part)
+         && (cs_probe_is_desired (definition) || cs_probe_is_desired (part) || cs_local_data_is_unknown (engine, part)
              || cs_review_find (cs_reviews_get (engine, definition, cs_presence_get_local_node (engine)),
                                 CLUSTER_REVIEW_COPY)
                   != NULL);
@@ -187,6 +189,15 @@ note_change (CsEngine *engine, CsResource *resource)
     return;
   make_due (engine->review_schedule, cs_resource_get_definition (resource)->id, FALSE);
   wait_for_quiet (engine);
+}
+
+/* The choice of a check waits for the first inspection of @resource (nullable). */
+static void
+note_inspection (CsEngine *engine, CsResource *resource)
+{
+  if (resource != NULL
+      && cs_review_choice_is_due (engine, &get_run (engine->review_schedule, resource->id)->choice, resource))
+    note_change (engine, resource);
 }
 
 static gboolean
@@ -327,6 +338,8 @@ cs_review_schedule_applied (CsEngine *engine, const CsApplied *applied)
       CsKey parts;
 
       engine->due->failback |= g_str_has_suffix (key, "/missing"); /* see cs_failed_starts_note_missing() */
+      if (g_str_has_prefix (key, CS_LOCAL_DATA_FOLDER))
+        note_inspection (engine, cs_model_get_resource (engine->model, key + strlen (CS_LOCAL_DATA_FOLDER)));
       if (!cs_key_parse (key, &parts))
         continue;
       resource = parts.kind == CS_OBJECT_RESOURCE ? cs_model_get_resource (engine->model, parts.id) : NULL;
@@ -352,7 +365,8 @@ cs_review_schedule_soon (CsEngine *engine, const char *id)
     make_due (engine->review_schedule, id, TRUE);
 }
 
-/* The cause of a failure may soon pass, and a review must have seen it by then. */
+/* The cause of a failure may soon pass, and a review must have seen it by then. A group cannot fail over before its
+ * first inspection. */
 static void
 note_state (CsEngine *engine, CsResource *resource, CsResourceState state)
 {
@@ -360,6 +374,8 @@ note_state (CsEngine *engine, CsResource *resource, CsResourceState state)
 
   cs_review_note_state (engine, resource);
   note_change (engine, resource);
+  if (state == CS_RESOURCE_ONLINE && cs_local_data_is_missing (engine, resource))
+    make_due (self, resource->id, TRUE);
   if (state != CS_RESOURCE_FAILED || self->credit == 0)
     return;
   self->credit--;

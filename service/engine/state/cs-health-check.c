@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-chosen-check.h"
 #include "cs-clone.h"
 #include "cs-dependencies.h"
 #include "cs-dictionary.h"
@@ -77,7 +78,7 @@ cs_health_check_list_addresses (CsEngine *self, CsResource *resource)
 static char *
 dup_default_host (CsEngine *self, CsResource *resource)
 {
-  const char *check = get_text (resource, CS_RESOURCE_HEALTH_CHECK);
+  const char *check = cs_resource_get_health_check (resource);
   g_autoptr (CsHealthUrl) url = cs_health_is_url (check) ? cs_health_url_parse (check, NULL, NULL) : NULL;
 
   return url != NULL && url->has_default_host ? cs_health_check_dup_address (self, resource) : NULL;
@@ -87,7 +88,7 @@ dup_default_host (CsEngine *self, CsResource *resource)
 static gboolean
 asks_holder (CsEngine *self, CsResource *resource)
 {
-  const char *check = get_text (resource, CS_RESOURCE_HEALTH_CHECK);
+  const char *check = cs_resource_get_health_check (resource);
   g_autoptr (CsHealthUrl) url =
     cs_resource_is_instance (resource) && cs_health_is_url (check) ? cs_health_url_parse (check, NULL, NULL) : NULL;
   g_autoptr (GPtrArray) groups =
@@ -110,7 +111,7 @@ dup_id (CsResource *resource, const char *host)
 {
   g_autofree char *text = g_strdup_printf (
     "%u %s %s", g_variant_get_uint32 (cs_properties_get (&resource->properties, CS_RESOURCE_HEALTH_CHECK_TIMEOUT)),
-    host != NULL ? host : "", get_text (resource, CS_RESOURCE_HEALTH_CHECK));
+    host != NULL ? host : "", cs_resource_get_health_check (resource));
   g_autofree char *digest = g_compute_checksum_for_string (G_CHECKSUM_SHA256, text, -1);
 
   return g_strndup (digest, ID_LENGTH);
@@ -147,7 +148,7 @@ cs_health_check_acts (CsEngine *self, CsResource *resource)
 {
   const char *action = get_text (resource, CS_RESOURCE_HEALTH_CHECK_ACTION);
 
-  return *get_text (resource, CS_RESOURCE_HEALTH_CHECK) != '\0'
+  return *cs_resource_get_health_check (resource) != '\0'
          && (g_str_equal (action, "recover")
              || (g_str_equal (action, "auto") && cs_health_check_has_passed (self, resource)));
 }
@@ -156,7 +157,7 @@ cs_health_check_acts (CsEngine *self, CsResource *resource)
 gint64
 cs_health_check_get_wait_us (CsResource *resource)
 {
-  const char *check = get_text (resource, CS_RESOURCE_HEALTH_CHECK);
+  const char *check = cs_resource_get_health_check (resource);
   guint wait_ms = cs_properties_get_uint (&resource->properties, CS_RESOURCE_HEALTH_CHECK_TIMEOUT);
   g_autoptr (CsHealthUrl) url = NULL;
 
@@ -179,7 +180,7 @@ cs_health_check_add_config (CsEngine *self, CsResource *resource, GVariantBuilde
   g_autofree char *host = NULL, *id = NULL;
   GVariantBuilder check;
 
-  if (*get_text (resource, CS_RESOURCE_HEALTH_CHECK) == '\0')
+  if (*cs_resource_get_health_check (resource) == '\0')
     {
       for (guint i = 0; i < G_N_ELEMENTS (shared); i++)
         if (properties->values[shared[i]] != NULL)
@@ -195,7 +196,9 @@ cs_health_check_add_config (CsEngine *self, CsResource *resource, GVariantBuilde
   cs_dictionary_add (&check, "Misses", cs_properties_get (properties, CS_RESOURCE_HEALTH_CHECK_MISSES));
   cs_dictionary_add (&check, "Action", cs_properties_get (properties, CS_RESOURCE_HEALTH_CHECK_ACTION));
   cs_dictionary_add (&check, "Id", g_variant_new_string (id));
-  cs_dictionary_add (&check, "HasPassed", g_variant_new_boolean (is_recorded (self, resource, id)));
+  /* No start waits for a check that nobody asked for. The server may have been set to listen elsewhere. */
+  cs_dictionary_add (&check, "HasPassed",
+                     g_variant_new_boolean (!cs_chosen_check_is_used (resource) && is_recorded (self, resource, id)));
   cs_dictionary_add (&check, "AsksHolder", g_variant_new_boolean (asks_holder (self, resource)));
   if (properties->values[CS_RESOURCE_HEALTH_CHECK_TIMEOUT] != NULL
       || properties->values[CS_RESOURCE_HEALTH_CHECK_MISSES] != NULL)

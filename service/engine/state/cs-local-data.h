@@ -6,11 +6,16 @@
 
 G_BEGIN_DECLS
 
-gboolean cs_local_data_applies (CsResource *resource);
+gboolean cs_local_data_is_inspected (CsEngine *self, CsResource *resource);
+gboolean cs_local_data_may_move (CsEngine *self, CsGroup *group);
+gboolean cs_local_data_applies (CsEngine *self, CsResource *resource);
+gboolean cs_local_data_is_missing (CsEngine *self, CsResource *resource);
+gboolean cs_local_data_is_unknown (CsEngine *self, CsResource *resource);
+gboolean cs_local_data_is_expected (CsEngine *self, CsResource *resource);
 gboolean cs_local_data_is_accepted (CsResource *resource, const char *fact);
-gboolean cs_local_data_is_possible (CsGroup *group);
+gboolean cs_local_data_is_possible (CsEngine *self, CsGroup *group);
 CsNode *cs_local_data_get_node (CsEngine *self, CsGroup *group);
-void cs_local_data_store (CsEngine *self, CsResource *resource, GVariant *answer);
+void cs_local_data_store (CsEngine *self, CsResource *resource, GVariant *answer, gboolean saw_run);
 char *cs_local_data_why_not (CsEngine *self, CsResource *resource, const CsNode *target);
 CsWhy *cs_local_data_why_waiting (CsEngine *self, CsGroup *group, const CsNode *target);
 

@@ -12,6 +12,7 @@
 #include "cs-last-online.h"
 #include "cs-ledger.h"
 #include "cs-level.h"
+#include "cs-local-data.h"
 #include "cs-maintenance.h"
 #include "cs-migration.h"
 #include "cs-mount-order.h"
@@ -20,6 +21,7 @@
 #include "cs-resource-config.h"
 #include "cs-run.h"
 #include "cs-secret.h"
+#include "cs-traits.h"
 #include "cs-unfenced.h"
 #include "cs-volumes.h"
 
@@ -101,37 +103,18 @@ add_group_places (CsGroup *group, GVariantBuilder *config)
   cs_dictionary_add (config, "GroupAddresses", g_variant_builder_end (&addresses));
 }
 
-static gboolean
-may_move (CsEngine *self, CsGroup *group)
-{
-  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  guint count = 0;
-
-  if (group == NULL || cs_properties_get_boolean (&group->properties, CS_GROUP_CLONE))
-    return FALSE;
-  for (guint i = 0; i < nodes->len; i++)
-    count += cs_group_allows_owner (group, ((CsNode *) nodes->pdata[i])->id) ? 1 : 0;
-  return count > 1;
-}
-
-/* With unit:NAME in Packages, reviews inspect that unit. Returns whether they do. */
+/* Returns whether reviews inspect @resource. */
 static gboolean
 add_inspection (CsEngine *self, CsResource *resource, GVariantBuilder *config)
 {
-  GVariant *packages = cs_properties_get (&resource->properties, CS_RESOURCE_PACKAGES);
-  const char *entry;
+  const char *unit = cs_resource_get_trait_value (resource, CS_TRAIT_UNIT);
 
-  for (gsize i = 0; i < g_variant_n_children (packages) && cs_level_is_reached (self->model, CS_LEVEL_6); i++)
-    {
-      g_variant_get_child (packages, i, "&s", &entry);
-      if (!g_str_has_prefix (entry, "unit:"))
-        continue;
-      cs_dictionary_add (config, "InspectedUnit", g_variant_new_string (entry + strlen ("unit:")));
-      if (may_move (self, cs_resource_get_definition (resource)->group))
-        cs_dictionary_add (config, "MayMove", g_variant_new_boolean (TRUE));
-      return TRUE;
-    }
-  return FALSE;
+  if (!cs_local_data_is_inspected (self, resource))
+    return FALSE;
+  cs_dictionary_add (config, "InspectedUnit", g_variant_new_string (unit != NULL ? unit : ""));
+  if (cs_local_data_may_move (self, cs_resource_get_definition (resource)->group))
+    cs_dictionary_add (config, "MayMove", g_variant_new_boolean (TRUE));
+  return TRUE;
 }
 
 /* Adds what must be the same on all nodes. Most resources declare nothing. */

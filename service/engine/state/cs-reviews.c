@@ -69,12 +69,13 @@ cs_reviews_set (CsEngine *self, const char *node, const char *id, GVariant *answ
   GHashTable *answers = cs_reviews_get_reviewer (self, node)->answers;
   GVariant *before = g_hash_table_lookup (answers, id);
   CsResource *resource = cs_model_get_resource (self->model, id);
+  GVariant *data = cs_tree_lookup (cs_model_get_tree (self->model), CS_FORMAT (CS_LOCAL_DATA_FOLDER "%s", id), NULL);
   gboolean is_empty = owned == NULL || g_variant_n_children (owned) == 0;
 
   if (is_empty ? before == NULL : before != NULL && g_variant_equal (before, owned))
     return FALSE;
   self->due->failback |= cs_review_find (before, CLUSTER_REVIEW_OBSTACLE) != NULL;
-  if (cs_tree_lookup (cs_model_get_tree (self->model), CS_FORMAT (CS_LOCAL_DATA_FOLDER "%s", id), NULL) != NULL)
+  if (data != NULL && g_variant_get_size (data) > 0)
     cs_due_mark_all (self); /* the node may have the files that a group waits for */
   if (resource != NULL)
     cs_engine_mark_group (self, resource->group);

@@ -9,6 +9,8 @@ G_BEGIN_DECLS
 /* The last review of every resource on every node. Answers are kept by the id of the resource's definition, and a
  * node's answer about itself by this id. */
 #define CS_REVIEW_OF_NODE ""
+/* The name of the warning or advice which says that the review itself has failed. */
+#define CS_REVIEW_FAILURE "failure"
 
 typedef struct
 {

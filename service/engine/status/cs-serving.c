@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-chosen-check.h"
 #include "cs-clone.h"
 #include "cs-engine-state.h"
 #include "cs-group-links.h"
@@ -152,7 +153,7 @@ is_unused (const CsResource *resource)
 static gboolean
 is_checked (const CsResource *resource)
 {
-  return *cs_properties_get_string (&resource->properties, CS_RESOURCE_HEALTH_CHECK) != '\0';
+  return *cs_resource_get_health_check (resource) != '\0';
 }
 
 /* Whether the plain group or the part @group runs without its server: an address or a disk is unused, or all

@@ -13,6 +13,7 @@
 #include "cs-monitor-wire.h"
 #include "cs-resource-log.h"
 #include "cs-review-call.h"
+#include "cs-unit-inspection.h"
 
 /*
  * Reviews one resource. The call shares nothing with the resource's other calls: it has its own handle and its own
@@ -148,6 +149,7 @@ add_common_parts (CsCall *call, ClusterResource *resource, ClusterReview *review
     cluster_review_add_obstacle (review, "%s", secret_problem);
   add_changed_properties (call->table, review);
   cs_configuration_review_run (((Job *) call->user_data)->context->configuration, call->table, resource, review);
+  cs_unit_inspection_add_check (call->table, review);
 }
 
 static void

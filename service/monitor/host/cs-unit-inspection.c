@@ -4,11 +4,15 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-review-private.h"
 #include "cs-check-choice.h"
 #include "cs-drift.h"
 #include "cs-unit-inspection.h"
 
 /* Uses a module's verb `inspect` for reviews, and to choose a health check. Everything here blocks. */
+
+/* Routine reviews make the later attempts to choose a check. */
+#define REMINDER_MAX_MS 20000
 
 static GVariant *
 inspect (const ClusterResourceTable *table, GVariant *input, GError **error)
@@ -24,19 +28,35 @@ inspect (const ClusterResourceTable *table, GVariant *input, GError **error)
   return output != NULL ? g_variant_take_ref (output) : NULL;
 }
 
-/* Answers like the entry point list_configuration, for the unit in the resource's Packages. NULL if there is none. */
-GVariant *
-cs_unit_inspection_list_files (const ClusterResourceTable *table, GVariant *config)
+/* Returns the floating input of `inspect` for the resource with @config, or NULL if it is not inspected. */
+static GVariant *
+build_input (GVariant *config, gboolean is_brief)
 {
   g_autoptr (GVariant) mounts = g_variant_lookup_value (config, "MountPoints", G_VARIANT_TYPE_STRING_ARRAY);
-  g_autoptr (GError) error = NULL;
-  GVariant *files;
-  const char *unit;
+  g_autoptr (GVariant) properties = g_variant_lookup_value (config, "Private", G_VARIANT_TYPE_VARDICT);
+  g_auto (GVariantDict) input = G_VARIANT_DICT_INIT (properties);
+  const char *unit, *name = "";
 
   if (!g_variant_lookup (config, "InspectedUnit", "&s", &unit) || mounts == NULL)
     return NULL;
-  files =
-    inspect (table, g_variant_new_parsed ("{'ServiceName': <%s>, 'brief': <true>, 'skip': %v}", unit, mounts), &error);
+  g_variant_lookup (config, "Name", "&s", &name);
+  g_variant_dict_insert (&input, "ServiceName", "s", unit);
+  g_variant_dict_insert (&input, "resource", "s", name);
+  g_variant_dict_insert (&input, "brief", "b", is_brief);
+  g_variant_dict_insert_value (&input, "skip", mounts);
+  return g_variant_dict_end (&input);
+}
+
+/* Answers like the entry point list_configuration. NULL if the resource is not inspected. */
+GVariant *
+cs_unit_inspection_list_files (const ClusterResourceTable *table, GVariant *config)
+{
+  GVariant *input = build_input (config, TRUE), *files;
+  g_autoptr (GError) error = NULL;
+
+  if (input == NULL)
+    return NULL;
+  files = inspect (table, input, &error);
   return files != NULL ? files : g_variant_new_parsed ("{'failure': <%s>}", error->message);
 }
 
@@ -58,7 +78,7 @@ add_data (ClusterReview *review, const char *resource, const char *directory, co
   g_autofree char *fact = g_strconcat (is_running ? CS_FACT_DATA : CS_FACT_STANDBY_DATA, directory, NULL);
   g_autofree char *quoted_resource = g_shell_quote (resource), *quoted_fact = g_shell_quote (fact);
 
-  cluster_review_add_fact (review, fact, is_running ? kind : "filled");
+  cluster_review_add_fact (review, fact, kind);
   if (is_running)
     cluster_review_add_warning (
       review,
@@ -91,6 +111,35 @@ cs_unit_inspection_review (GVariant *config, ClusterReview *review)
     while (g_variant_iter_next (filled, "{&s&s}", &directory, &text))
       if (!is_provided_for (config, directory))
         add_data (review, name, directory, text);
+}
+
+/* Chooses a health check as an adoption does, if the order of @review asks for one. */
+void
+cs_unit_inspection_add_check (const ClusterResourceTable *table, ClusterReview *review)
+{
+  g_autoptr (GVariant) inspection = NULL, check = NULL;
+  g_autofree const char **addresses = NULL;
+  const char *name, *url = "";
+  GVariant *input, *value;
+  GVariantIter iter;
+  guint pause_ms;
+
+  if (!g_variant_lookup (review->config, "ChooseCheck", "u", &pause_ms)
+      || !g_variant_lookup (review->config, "VirtualAddresses", "^a&s", &addresses)
+      || (input = build_input (review->config, FALSE)) == NULL || (inspection = inspect (table, input, NULL)) == NULL)
+    return;
+  check = g_variant_ref_sink (cs_check_choice_make (inspection, addresses));
+  for (g_variant_iter_init (&iter, check); g_variant_iter_loop (&iter, "{&sv}", &name, &value);)
+    {
+      g_autofree char *text = g_variant_is_of_type (value, G_VARIANT_TYPE_STRING) ? g_variant_dup_string (value, NULL)
+                                                                                  : g_variant_print (value, FALSE);
+
+      if (addresses[0] != NULL || !g_str_equal (name, "OutsideCheck"))
+        cluster_review_add (review, CLUSTER_REVIEW_CHECK, name, text);
+    }
+  g_variant_lookup (check, "HealthCheck", "&s", &url);
+  if ((*url == '\0' || g_str_has_prefix (url, "tcp:")) && pause_ms <= REMINDER_MAX_MS)
+    review->again_ms = review->again_ms != 0 ? MIN (review->again_ms, pause_ms) : pause_ms;
 }
 
 /* Answers CS_WIRE_CHOOSE_CHECK_VERB. Returns a full reference. */
