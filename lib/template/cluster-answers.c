@@ -322,6 +322,17 @@ find_needing (GHashTable                    *answers,
   return NULL;
 }
 
+static gboolean
+has_substitute (GHashTable                    *answers,
+                const ClusterTemplate         *template,
+                const ClusterTemplateQuestion *question)
+{
+  for (guint i = 0; question->substitutes != NULL && question->substitutes[i] != NULL; i++)
+    if (holds (answers, template, question->substitutes[i], 0))
+      return TRUE;
+  return FALSE;
+}
+
 static char *
 check_form (const ClusterTemplateQuestion *question,
             const char                    *answer)
@@ -365,10 +376,12 @@ cluster_answers_find_problem (GHashTable                    *answers,
 
   if (!cluster_answers_hold (answers, template, question->when))
     return NULL;
+  if (question->advice != NULL && question->form == CLUSTER_TEMPLATE_CHOICE && g_str_equal (answer, "none"))
+    return g_strdup (question->advice);
   if (*answer != '\0')
     return check_form (question, answer);
-  if (question->is_required)
-    return g_strdup (_("A value is required."));
+  if (question->is_required && !has_substitute (answers, template, question))
+    return g_strdup (question->advice != NULL ? question->advice : _("A value is required."));
   needing = find_needing (answers, template, question);
   return needing != NULL ? g_strdup_printf (_("A value is required when “%s” is set."), needing->label) : NULL;
 }

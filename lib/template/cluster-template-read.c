@@ -10,6 +10,7 @@
 #include "cluster-key-file.h"
 #include "cluster-template-group.h"
 #include "cluster-template-private.h"
+#include "cluster-template-required.h"
 
 /* Reads a template from its file. What is wrong there is told with the file, the section and the key. */
 
@@ -249,7 +250,7 @@ read_section (ClusterReader *reader,
 {
   static const char *const others[] = { "Choice ", "Common ", "Properties " };
 
-  if (g_str_equal (section, "Template"))
+  if (g_str_equal (section, "Template") || g_str_equal (section, "Requirement"))
     return TRUE;
   if (g_str_equal (section, "Preparation"))
     return read_preparation (reader, section);
@@ -287,7 +288,7 @@ load (const char  *path,
   static const char *const words[] = {
     "Template", "Preparation", "Question", "Choice", "Resource", "Common", "Properties", "Name", "Comment", "Icon", "Category", "Parts", "Page", "Form",
     "Default", "Suggestions", "When", "Needs", "Required", "Advanced", "Choices", "Type", "NamePattern", "Depends", "Check",
-    "Secret", "Group", "DependsOn", "Generate", "Provides", "Include", "Each", "Defaults", NULL,
+    "Secret", "Group", "DependsOn", "Generate", "Provides", "Include", "Each", "Defaults", "Requirement", NULL,
   };
   g_autoptr(GKeyFile) file = g_key_file_new ();
   g_autoptr(GError) cause = NULL;
@@ -392,40 +393,6 @@ read_head (ClusterReader *reader)
   return *template->label != '\0' || cluster_reader_fail (reader, "Template", "Name", _("a display name is required"));
 }
 
-/* The choice `none` is not offered if it would skip a question that the template requires. */
-static void
-remove_evading_choices (ClusterTemplate               *template,
-                        const ClusterTemplateQuestion *required)
-{
-  for (guint i = 0; required->when[i] != NULL; i++)
-    {
-      g_auto(GStrv) parts = *required->when[i] == '!' ? g_strsplit (required->when[i] + 1, "=", 2) : NULL;
-      ClusterTemplateQuestion *other = parts != NULL && g_strv_length (parts) == 2 ? cluster_template_find_question (template, parts[0]) : NULL;
-
-      for (guint j = other != NULL ? other->choices->len : 0; j-- > 0;)
-        if (g_str_equal (((ClusterTemplateChoice *) other->choices->pdata[j])->value, parts[1]) && g_str_equal (parts[1], "none"))
-          g_ptr_array_remove_index (other->choices, j);
-    }
-}
-
-/* Questions of a part that this template cannot do without. */
-static gboolean
-mark_required (ClusterReader *reader)
-{
-  g_auto(GStrv) required = cluster_key_file_get_list (reader->file, "Template", "Required");
-
-  for (guint i = 0; required[i] != NULL; i++)
-    {
-      ClusterTemplateQuestion *question = cluster_template_find_question (reader->template, required[i]);
-
-      if (question == NULL)
-        return cluster_reader_fail (reader, "Template", "Required", _("question “%s” is not defined"), required[i]);
-      question->is_required = TRUE;
-      remove_evading_choices (reader->template, question);
-    }
-  return TRUE;
-}
-
 /**
  * cluster_template_read:
  * @path: its file
@@ -451,7 +418,7 @@ cluster_template_read (const char         *path,
   end = strrchr (template->id, '.');
   if (end != NULL)
     *end = '\0';
-  if (!read_head (&reader) || !read_parts (&reader, 0) || !read_sections (&reader) || !check_needs (&reader) || !mark_required (&reader))
+  if (!read_head (&reader) || !read_parts (&reader, 0) || !read_sections (&reader) || !check_needs (&reader) || !cluster_template_required_read (&reader))
     return NULL;
   if (template->resources->len > 0)
     return g_steal_pointer (&template);

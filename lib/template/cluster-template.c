@@ -25,6 +25,8 @@ free_question (gpointer data)
   g_strfreev (question->suggestions);
   g_strfreev (question->when);
   g_strfreev (question->needs);
+  g_strfreev (question->substitutes);
+  g_free (question->advice);
   g_ptr_array_unref (question->choices);
   g_free (question);
 }

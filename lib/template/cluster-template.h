@@ -62,6 +62,8 @@ typedef struct
  * @suggestions: better ones, if the nodes know them
  * @when: conditions under which it is asked
  * @needs: questions that must be answered, too, when this one is: `a|b` is one of two
+ * @substitutes: (nullable): questions whose answer makes up for a missing one to this required question
+ * @advice: (nullable): what is said if it is required and has no answer, or if `none` is chosen to evade such a question
  * @is_required: whether there must be an answer
  * @is_advanced: whether few people need it
  * @is_secret: whether the answer is a password, which is neither shown nor saved
@@ -76,6 +78,8 @@ typedef struct
   char **suggestions;
   char **when;
   char **needs;
+  char **substitutes;
+  char *advice;
   ClusterTemplatePage page;
   ClusterTemplateForm form;
   gboolean is_required;

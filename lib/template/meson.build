@@ -12,6 +12,7 @@ cluster_template_dep = declare_dependency(
     'cluster-template-group.c',
     'cluster-template-list.c',
     'cluster-template-read.c',
+    'cluster-template-required.c',
     'cluster-template.c',
     'cluster-text-value.c',
     include_directories: root_inc,

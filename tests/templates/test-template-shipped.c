@@ -197,8 +197,8 @@ static const struct
   { "unit=a.service", { "'ConfigurationPaths': <['unit:a.service']>" }, "ConfigurationTest" },
   { "address=192.0.2.1 unit=nginx", { "<['/etc/nginx', 'unit:nginx']>", "<'nginx -t -q'>" }, "apache", "web-server" },
   { "address=192.0.2.1 unit=apache2.service", { "'/etc/apache2'", "'Packages': <['apache2']>" }, "nginx", "web-server" },
-  { "address=192.0.2.1 unit=postgresql@15-shop.service", { "<['/etc/postgresql/15/shop', ", "-D /etc/postgresql/15/shop " }, "main", "postgresql" },
-  { "address=192.0.2.1 unit=postgresql.service", { "<['/etc/postgresql/15', " }, "ConfigurationTest", "postgresql" },
+  { "disk=/dev/sdb directory=/srv address=192.0.2.1 unit=postgresql@15-shop.service", { "<['/etc/postgresql/15/shop', ", "-D /etc/postgresql/15/shop " }, "main", "postgresql" },
+  { "disk=/dev/sdb directory=/srv address=192.0.2.1 unit=postgresql.service", { "<['/etc/postgresql/15', " }, "ConfigurationTest", "postgresql" },
   { "address=192.0.2.1 unit=nginx", { "'HealthCheck': <'http://:80/'>" }, "CheckCommand", "web-server" },
   { "address=192.0.2.1 check=https://:8443/up", { "'HealthCheck': <'https://:8443/up'>" }, "CheckCommand", "web-server" },
   { "address=192.0.2.1 check=http://:81/", { "<'http://:81/'>" }, "HealthCheckMisses", "web-server" },
@@ -226,7 +226,11 @@ static const struct
   { "storage-type=replicated directory=/srv", { "(size): A value is required" }, "a-volume" },
   { "storage-type=replicated size=1G address=192.0.2.1", { "<['/var/lib/mysql']>", "'SafeWithoutFencing': <'yes'>", "'a-address & a-volume'" }, "Rules", "mariadb" },
   { "storage-type=replicated size=1G address=192.0.2.1 way=agent data=/db without-fencing=no", { "<['/db']>" }, "SafeWithoutFencing", "mariadb" },
-  { "storage-type=drbd drbd-resource=r0 address=192.0.2.1", { "a-drbd" }, "SafeWithoutFencing", "mariadb" },
+  { "storage-type=drbd drbd-resource=r0 directory=/srv address=192.0.2.1", { "a-drbd" }, "SafeWithoutFencing", "mariadb" },
+  { "address=192.0.2.1", { "needs storage", "--set=directory=/var/lib/postgresql", "--template=postgresql-replicated" }, "a-server", "postgresql" },
+  { "address=192.0.2.1 storage-type=none", { "needs storage", "--set=storage-type=replicated" }, "a-server", "mariadb" },
+  { "address=192.0.2.1 disk=/dev/sdb way=agent", { "needs storage" }, "a-server", "mariadb" },
+  { "address=192.0.2.1 storage-type=drbd drbd-resource=r0", { "needs storage" }, "a-server", "postgresql" },
   { "storage-type=replicated size=1G address=192.0.2.1 unit=postgresql@16-x", { "<['/var/lib/postgresql/16/x']>", "'SafeWithoutFencing': <'yes'>" }, "a-files", "postgresql" },
   { "storage-type=replicated size=1G address=192.0.2.1 directory=/srv", { "<['/srv', '/var/lib/samba']>", "'SafeWithoutFencing': <'yes'>" }, "a-files", "samba-share" },
   { "storage-type=replicated size=1G domain=g directory=/srv", { "'virtual-machine', 'a-volume'" }, "SafeWithoutFencing", "virtual-machine" },
@@ -306,7 +310,8 @@ START_TEST (an_older_cluster_gets_the_application_without_checks)
 {
   g_autoptr(ClusterTemplate) template = cluster_template_list_find ("mariadb", NULL);
   g_autoptr(GHashTable) none = cluster_answers_new (), named = cluster_answers_copy_with (none, "name", "a");
-  g_autoptr(GHashTable) answers = cluster_answers_copy_with (named, "address", "192.0.2.1");
+  g_autoptr(GHashTable) placed = cluster_answers_copy_with (named, "device", "/dev/sdb"), mounted = cluster_answers_copy_with (placed, "directory", "/srv");
+  g_autoptr(GHashTable) answers = cluster_answers_copy_with (mounted, "address", "192.0.2.1");
   g_autoptr(ClusterBlueprint) blueprint = NULL;
   g_autofree char *text = NULL;
 
@@ -314,7 +319,7 @@ START_TEST (an_older_cluster_gets_the_application_without_checks)
   blueprint = cluster_blueprint_new (template, answers, types, NULL);
   ck_assert (!cluster_template_checks_remove (blueprint, 5));
   ck_assert (cluster_template_checks_remove (blueprint, 4));
-  text = g_variant_print (((ClusterBlueprintResource *) blueprint->resources->pdata[1])->properties, FALSE);
+  text = g_variant_print (((ClusterBlueprintResource *) blueprint->resources->pdata[2])->properties, FALSE);
   ck_assert_str_eq (text, "{'PendingTimeoutMs': <uint32 900000>}");
 }
 END_TEST
