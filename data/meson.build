@@ -59,6 +59,8 @@ foreach file, folder : {
     install_dir: folder, install_mode: 'rw-r--r--')
 endforeach
 
+configure_file(input: 'cluster-guard-generator.in', output: 'cluster-guard-generator', configuration: places, install: true,
+  install_dir: systemdunitdir + '-generators', install_mode: 'rwxr-xr-x')
 install_data('org.cluster.Service.conf', install_dir: datadir / 'dbus-1' / 'system.d')
 install_data('corosync-uidgid', rename: 'cluster', install_dir: sysconfdir / 'corosync' / 'uidgid.d', install_mode: 'rw-r--r--')
 configure_file(input: 'corosync-restart.conf.in', output: 'cluster-server.conf', configuration: places, install: true,

@@ -299,7 +299,8 @@
       @units: 1 to 16 systemd units that run on the node
       @options: the common options (see org.cluster.Cluster); `node` (o): where the units run, if not on this node;
         `group` (s): the name of the new group; `addresses` (as): virtual IP addresses, each with an optional /PREFIX;
-        `data` (as): the mount points of shared disks, and "none" if each node keeps its own copy of all other data;
+        `data` (as): the mount points of shared disks, and "none" if each node keeps its own copy of all other data, or
+        "local" (since 0.6) if the group stays on the node with that data;
         `check` (s): the health check of the first unit, or "none"; `clone` (b); `harmless-copies` (b);
         `copy-configuration` (b); `with` (o): a group to follow; `primary` (b): follow the primary of that group;
         `size` (s) and `second-node` (s: its name) for the volume that "replicated" in `data` creates. Paths in `data`
@@ -309,7 +310,7 @@
 
       Inspects the units, creates a group for them and brings it online without restarting them. It returns when the
       group is online, or fails after it has undone its changes, so allow several minutes. A repeated call is refused,
-      whatever its `request-id` is. The caller must be allowed to configure and to operate.
+      whatever its `request-id` is, unless the first was interrupted. The caller must be allowed to configure and to operate.
 
       The plan has `steps` (a(sossu)), `warnings` (as), `lacks` (aa{sv}: `node`, `message` and `command`) and `refusals`
       (aa{sv}: `message`, and the `option` that it is about, or "units"). Unless the units themselves are refused, it
@@ -318,7 +319,7 @@
       `listeners` as in ListCandidates).
 
       With the option `plan`, a refusal is no error, so a wizard can repeat the call until none is left. Otherwise the
-      first refusal is the error InvalidState. Since 0.5; needs protocol level 6.
+      first refusal is the error InvalidState. Since 0.5; needs protocol level 7.
     -->
     <method name="Adopt">
       <arg name="units" type="as" direction="in"/>

@@ -33,13 +33,14 @@ enum
   REPLICATED,
   LOCAL,
   SHARED,
+  KEPT,
   N_KINDS
 };
 
 /* The IDs in the builder file. Those of the first three entries and of the switches are also options of Adopt. */
 static const char *const entry_ids[] = { "group", "size", "check", "addresses", "paths" };
 static const char *const switch_ids[] = { "copy-configuration", "harmless-copies", "clone" };
-static const char *const kind_ids[] = { "replicated", "local", "shared" };
+static const char *const kind_ids[] = { "replicated", "local", "shared", "kept" };
 
 struct _AdminAdoptionPage
 {
@@ -88,8 +89,9 @@ changed_cb (AdminAdoptionPage *self)
   adw_preferences_row_set_title (ADW_PREFERENCES_ROW (self->entries[PATHS]),
                                  is_shared ? _ ("Mount Points") : _ ("Further Directories"));
   needed = dup_text (self->entries[is_replicated ? SIZE : PATHS]);
-  admin_wizard_page_changed (ADMIN_WIZARD_PAGE (self),
-                             is_replicated || is_shared ? *needed != '\0' : is_kind (self, LOCAL) || !self->has_data);
+  admin_wizard_page_changed (
+    ADMIN_WIZARD_PAGE (self),
+    is_replicated || is_shared ? *needed != '\0' : is_kind (self, LOCAL) || is_kind (self, KEPT) || !self->has_data);
 }
 
 static void
@@ -202,7 +204,9 @@ admin_adoption_page_dup_options (AdminAdoptionPage *self)
 
   if (is_kind (self, REPLICATED))
     g_strv_builder_add (words, "replicated");
-  if (is_kind (self, LOCAL) || (self->has_data && gtk_switch_get_active (self->only)))
+  if (is_kind (self, KEPT))
+    g_strv_builder_add (words, "local");
+  else if (is_kind (self, LOCAL) || (self->has_data && gtk_switch_get_active (self->only)))
     g_strv_builder_add (words, "none");
   g_strv_builder_addv (words, (const char **) paths);
   data = g_strv_builder_end (words);

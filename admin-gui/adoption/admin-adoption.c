@@ -17,6 +17,7 @@ static const char *const controls[][2] = {
   { "--group", N_ ("Application Name") },
   { "--address", N_ ("Virtual IP Addresses") },
   { "--data=none", N_ ("Only these directories") },
+  { "--data=local", N_ ("Stay with the data") },
   { "--data=replicated", N_ ("Replicated volume") },
   { "--size", N_ ("Size, such as 20G") },
 };

@@ -126,7 +126,7 @@ static const Option options[] = {
                                                                         "a compatibility check. Set by “cluster join”") },
   { "clone", 0, AT (clone), CLI_OPTION_CLONE | CLI_OPTION_ADOPT, N_("[=COUNT]"), N_("Run the group on every eligible node, or on COUNT nodes") },
   { "primaries", 0, AT (primaries), CLI_OPTION_CLONE, N_("N"), N_("Promote N instances of the clone to primary") },
-  { "data", 0, AT (data), CLI_OPTION_ADOPT, N_("none|replicated|DIRECTORY"),
+  { "data", 0, AT (data), CLI_OPTION_ADOPT, N_("replicated|local|none|DIRECTORY"),
     N_("Let each node keep its own data, copy it to a replicated volume, or move the shared disk that is mounted on DIRECTORY. Can be repeated"), TRUE },
   { "size", 0, AT (size), CLI_OPTION_ADOPT, N_("SIZE"), N_("The size of the volume for --data=replicated, such as 20G") },
   { "second-node", 0, AT (second_node), CLI_OPTION_ADOPT, N_("NODE"), N_("The node for the second copy of that volume") },

@@ -4,12 +4,14 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-guard.h"
 #include "cluster-resource-health.h"
 #include "cluster-resource-private.h"
 #include "service-bus.h"
 #include "service-choices.h"
 #include "service-claim.h"
 #include "service-follow.h"
+#include "service-guard.h"
 #include "service-hand-back.h"
 #include "service-launch.h"
 #include "service-member.h"
@@ -448,6 +450,8 @@ service_type_control (const char  *type_name,
                       GVariant   **output,
                       GError     **error)
 {
+  if (g_str_equal (verb, CLUSTER_GUARD_VERB))
+    return service_guard_run (input, output, error);
   return service_choices_run (verb, input, output, error);
 }
 

@@ -7,4 +7,5 @@ module_sources += files('service-family.c', 'service-hand-back.c', 'service-job.
 module_sources += files('service-command.c', 'service-progress.c', 'service-properties.c')
 module_sources += files('service-inspect.c', 'service-inspect-configuration.c', 'service-inspect-data.c', 'service-inspect-mounts.c')
 module_sources += files('service-inspect-packages.c', 'service-inspect-processes.c', 'service-inspect-role.c', 'service-inspect-sockets.c', 'service-inspect-test.c', 'service-survey.c')
+module_sources += files('service-enable.c', 'service-guard-files.c', 'service-guard.c')
 module_dependencies = [cluster_bounded_call_dep, cluster_command_dep, cluster_text_dep, cluster_udp_dep, gio_unix_dep, json_glib_dep]

@@ -8,8 +8,8 @@
 #include "cluster-error.h"
 #include "service-bus.h"
 #include "service-choices.h"
-#include "service-family.h"
 #include "service-inspect.h"
+#include "service-member.h"
 #include "service-unit.h"
 
 typedef struct
@@ -123,69 +123,19 @@ list_services (GVariant **output,
   return CLUSTER_RESOURCE_DONE;
 }
 
-/* Returns: (transfer full) (nullable): a target outside @family that starts @member at boot */
-static char *
-find_boot_target (GPtrArray           *family,
-                  const ServiceMember *member)
-{
-  g_autofree const char **names = service_member_get_list (member, "WantedBy");
-
-  for (guint i = 0; names[i] != NULL; i++)
-    {
-      g_autoptr(ServiceMember) target = service_family_find (family, names[i]) == NULL ? service_member_read (names[i], NULL) : NULL;
-
-      if (target != NULL && service_member_is_system_target (target))
-        return g_strdup (names[i]);
-    }
-  return NULL;
-}
-
-static char *
-find_family_problem (const char *unit,
-                     GPtrArray  *known)
-{
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GPtrArray) family = known != NULL ? g_ptr_array_ref (known) : service_family_read (NULL, unit, &error);
-
-  if (family != NULL && service_member_is_system_target (family->pdata[0]))
-    service_unit_set_system_target_error (&error, unit);
-  if (error != NULL)
-    return g_strdup (error->message);
-  for (guint i = 1; i < family->len; i++)
-    {
-      const ServiceMember *member = family->pdata[i];
-      g_autofree char *target = find_boot_target (family, member);
-
-      if (target != NULL)
-        return g_strdup_printf (_("'%s' belongs to '%s' and is started at boot by %s, so it runs on every node; on each node, run: systemctl disable --now %s"),
-                                member->name, unit, target, member->name);
-    }
-  return NULL;
-}
-
-/* Returns: (transfer full) (nullable): what is wrong with the service on this node. Its @family is read if it is NULL */
+/* Returns: (transfer full) (nullable): what is wrong with the service on this node */
 char *
 service_choices_find_problem (const char *unit,
-                              GPtrArray  *family,
-                              gboolean    may_start_at_boot,
                               gboolean   *is_missing)
 {
   g_autoptr(GError) error = NULL;
   g_autofree char *path = service_unit_find (unit, &error);
-  g_autofree char *file_state = path != NULL ? service_unit_get_property (path, NULL, "UnitFileState", &error) : NULL;
+  g_autoptr(ServiceMember) member = path != NULL ? service_member_read (unit, &error) : NULL;
 
   *is_missing = g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND);
-  if (file_state == NULL)
-    return g_strdup (error->message);
-  if (may_start_at_boot)
-    return NULL;
-  /* 'systemctl disable' does not reach what a generator enables. */
-  if (g_str_equal (file_state, "enabled-runtime"))
-    return g_strdup_printf (_("'%s' is configured to start at boot, so it runs on every node at once; turn that off in its own configuration on each node (for PostgreSQL "
-                              "on Debian, set 'manual' in start.conf), and run: systemctl daemon-reload"), unit);
-  if (g_str_equal (file_state, "enabled"))
-    return g_strdup_printf (_("'%s' is enabled to start at boot, so it runs on every node at once; on each node, run: systemctl disable %s"), unit, unit);
-  return find_family_problem (unit, family);
+  if (member != NULL && service_member_is_system_target (member))
+    service_unit_set_system_target_error (&error, unit);
+  return error != NULL ? g_strdup (error->message) : NULL;
 }
 
 static GVariant *
@@ -204,7 +154,7 @@ find_problems (GVariant *properties,
   if (unit == NULL)
     problem = g_strdup (error->message);
   else if (is_local)
-    problem = service_choices_find_problem (unit, NULL, FALSE, &is_missing);
+    problem = service_choices_find_problem (unit, &is_missing);
   if (problem != NULL)
     {
       g_variant_builder_open (&problems, G_VARIANT_TYPE_VARDICT);

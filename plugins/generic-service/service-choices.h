@@ -9,6 +9,6 @@ ClusterResourceResult service_choices_run (const char  *verb,
                                            GVariant    *input,
                                            GVariant   **output,
                                            GError     **error);
-char *service_choices_find_problem (const char *unit, GPtrArray *family, gboolean may_start_at_boot, gboolean *is_missing);
+char *service_choices_find_problem (const char *unit, gboolean *is_missing);
 
 G_END_DECLS

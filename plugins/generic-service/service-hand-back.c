@@ -3,64 +3,25 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cluster-command.h"
 #include "service-bus.h"
+#include "service-enable.h"
 #include "service-family.h"
 #include "service-hand-back.h"
 #include "service-order.h"
 #include "service-start.h"
 #include "service-unit.h"
 
-#define SYSTEMCTL_MS 50000
-
-static gboolean
-is_init_script (const ServiceMember *member)
-{
-  return g_str_has_prefix (service_member_get_string (member, "SourcePath"), "/etc/init.d/");
-}
-
-/* Only systemctl can do this; systemd itself refuses. */
-static gboolean
-enable_init_script (ClusterResource *resource, const char *unit, GError **error)
-{
-  const char *const argv[] = { "systemctl", "enable", "--", unit, NULL };
-  const ClusterProcessOptions options = { .argv = argv, .capture = TRUE };
-  g_autoptr (ClusterProcess) process = cluster_process_spawn (resource, &options, error);
-
-  return process != NULL && cluster_command_finish (process, argv[0], SYSTEMCTL_MS, NULL, error);
-}
-
-static gboolean
-has_install_section (const char *unit)
-{
-  g_autoptr (GVariant) reply =
-    service_bus_call (NULL, NULL, "GetUnitFileState", g_variant_new ("(s)", unit), "(s)", NULL);
-  const char *state = "";
-
-  if (reply != NULL)
-    g_variant_get (reply, "(&s)", &state);
-  return g_str_equal (state, "disabled") || g_str_equal (state, "indirect") || g_str_has_prefix (state, "enabled");
-}
-
-/* Returns BootUnits, as far as they can be enabled. If that is empty or was meant for another ServiceName, returns the
- * unit and its active sockets instead. */
+/* Returns the unit and its active sockets, as far as they can be enabled. */
 static GStrv
-list_boot_units (ClusterResource *resource, GPtrArray *family)
+list_boot_units (GPtrArray *family)
 {
-  g_auto (GStrv) names = cluster_resource_dup_strv (resource, "BootUnits");
   g_autoptr (GStrvBuilder) units = g_strv_builder_new ();
-  gboolean is_known = FALSE;
 
-  for (guint i = 0; names[i] != NULL; i++)
-    is_known |= service_family_find (family, names[i]) != NULL;
-  for (guint i = 0; is_known && names[i] != NULL; i++)
-    if (has_install_section (names[i]))
-      g_strv_builder_add (units, names[i]);
-  for (guint i = 0; !is_known && i < family->len; i++)
+  for (guint i = 0; i < family->len; i++)
     {
       const ServiceMember *member = family->pdata[i];
 
-      if ((i == 0 || (member->is_trigger && service_member_is_active (member))) && has_install_section (member->name))
+      if ((i == 0 || (member->is_trigger && service_member_is_active (member))) && service_enable_is_possible (member))
         g_strv_builder_add (units, member->name);
     }
   return g_strv_builder_end (units);
@@ -69,10 +30,12 @@ list_boot_units (ClusterResource *resource, GPtrArray *family)
 static gboolean
 enable (char **units, GError **error)
 {
-  g_autoptr (GVariant) enabled =
-    service_bus_call (NULL, NULL, "EnableUnitFiles", g_variant_new ("(^asbb)", units, FALSE, FALSE), NULL, error);
-  g_autoptr (GVariant) reloaded = enabled != NULL ? service_bus_call (NULL, NULL, "Reload", NULL, NULL, error) : NULL;
+  g_autoptr (GVariant) reloaded = NULL;
 
+  for (guint i = 0; units[i] != NULL; i++)
+    if (!service_enable (units[i], error))
+      return FALSE;
+  reloaded = service_bus_call (NULL, NULL, "Reload", NULL, NULL, error);
   return reloaded != NULL;
 }
 
@@ -88,12 +51,11 @@ service_hand_back (ClusterResource *resource, GVariant *input, GVariant **output
 
   if (member == NULL)
     return CLUSTER_RESOURCE_FAILED;
-  units = is_init_script (member) ? g_strdupv ((char *[]){ member->name, NULL }) : list_boot_units (resource, family);
+  units = list_boot_units (family);
   words = g_strjoinv (" ", units);
   if (!cluster_hand_back_has (input, "plan"))
     {
-      if (is_at_boot && units[0] != NULL
-          && !(is_init_script (member) ? enable_init_script (resource, units[0], error) : enable (units, error)))
+      if (is_at_boot && units[0] != NULL && !enable (units, error))
         return CLUSTER_RESOURCE_FAILED;
       service_order_forget (member->name);
       service_start_forget (resource);
@@ -105,8 +67,6 @@ service_hand_back (ClusterResource *resource, GVariant *input, GVariant **output
   if (!is_at_boot)
     return cluster_hand_back_add (
       output, "warnings",
-      _ (
-        "it will not start after a reboot, because its storage would be missing. Once that is mounted at boot, run: systemctl enable %s"),
-      words);
+      _ ("its storage will be missing after a reboot. Once that is mounted at boot, run: systemctl enable %s"), words);
   return cluster_hand_back_add (output, "notes", _ ("the start at boot is turned on for %s"), words);
 }

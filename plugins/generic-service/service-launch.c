@@ -84,11 +84,11 @@ prepare (ClusterResource *resource, GPtrArray *family, const ServiceLimit *limit
     }
 }
 
-/* Adoption has disabled these sockets, so systemd may not have loaded them, and they are not in the family yet. */
+/* These may be disabled here, so systemd may not have loaded them, and they are not in the family yet. */
 static void
-start_adopted_triggers (ClusterResource *resource, const ServiceMember *root, const ServiceLimit *limit)
+start_triggers (ClusterResource *resource, const char *property, const ServiceMember *root, const ServiceLimit *limit)
 {
-  g_auto (GStrv) names = cluster_resource_dup_strv (resource, "BootUnits");
+  g_auto (GStrv) names = cluster_resource_dup_strv (resource, property);
 
   for (guint i = 0; names[i] != NULL; i++)
     {
@@ -119,7 +119,8 @@ start (ClusterResource *resource, const char *unit, const ServiceLimit *limit, g
   if (method == NULL)
     return FALSE;
   prepare (resource, family, limit);
-  start_adopted_triggers (resource, root, limit);
+  start_triggers (resource, "TriggerUnits", root, limit);
+  start_triggers (resource, "BootUnits", root, limit);
   result = service_job_run (method, unit, limit, error);
   if (result == NULL)
     return FALSE;

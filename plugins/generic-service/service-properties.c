@@ -14,12 +14,15 @@ const ClusterPropertySpec service_properties[] = {
     N_ ("Command for IsAlive; exit code 0 means healthy. Startup waits until it succeeds") },
   { "CheckTimeoutMs", "u", "10000", 1, 3600000, NULL, "ms", 0, N_ ("Timeout for CheckCommand") },
   { "StopGraceMs", "u", "3600000", 0, 86400000, NULL, "ms", 0,
-    N_ (
-      "Time after which a unit that was stopped outside the cluster is started again; if set explicitly, that counts as a failure") },
+    N_ ("Time for the repair of a failed restart; if set, a unit that stays stopped for longer has failed too") },
   { "JobWaitMs", "u", "600000", 0, 86400000, NULL, "ms", 0,
     N_ ("Time that a planned move waits for the running job of a timer") },
   { "BootUnits", "as", "@as []", 0, 0, NULL, NULL, 0,
-    N_ ("Units that started it at boot before it was adopted; a hand-back enables them again") },
+    N_ ("Disabled units that are enabled on the last owner when the resource is deleted") },
+  { "TriggerUnits", "as", "@as []", 0, 0, NULL, NULL, 0,
+    N_ ("Socket and path units of the service that start with it, also on a node where they are disabled") },
+  { "LocalData", "as", "@as []", 0, 0, NULL, NULL, 0,
+    N_ ("Directories whose data keeps the group on its node, whatever the other nodes have there") },
   { NULL },
 };
 

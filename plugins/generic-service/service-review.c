@@ -7,8 +7,10 @@
 #include "service-application.h"
 #include "service-choices.h"
 #include "service-family.h"
+#include "service-guard.h"
 #include "service-reload.h"
 #include "service-review.h"
+#include "service-survey.h"
 #include "service-unit.h"
 
 /* systemd keeps a link there for each unit that has processes, so its creation announces a start. */
@@ -74,13 +76,11 @@ check_replaced (ClusterReview *review, const ServiceMember *unit)
 }
 
 static void
-check_unit (ClusterResource *resource, ClusterReview *review, const char *unit, GPtrArray *family)
+check_unit (ClusterReview *review, const char *unit, GPtrArray *family)
 {
   const ServiceMember *own = family->pdata[0];
   gboolean is_missing = FALSE;
-  /* The cluster adopts the instances of a clone that have started at boot. */
-  gboolean may_start_at_boot = cluster_resource_get_max_instances (resource) > 0;
-  g_autofree char *problem = service_choices_find_problem (unit, family, may_start_at_boot, &is_missing);
+  g_autofree char *problem = service_choices_find_problem (unit, &is_missing);
 
   if (problem != NULL && is_missing)
     cluster_review_add_obstacle (review, "%s", problem);
@@ -91,6 +91,26 @@ check_unit (ClusterResource *resource, ClusterReview *review, const char *unit, 
   check_program (review, own);
   if (cluster_review_is_running (review))
     check_replaced (review, own);
+}
+
+/* The inspection lets a directory that the service only reads move to a node that has other files there. */
+static void
+add_local_data (ClusterResource *resource, ClusterReview *review)
+{
+  g_auto (GStrv) directories = cluster_resource_dup_strv (resource, "LocalData");
+  g_autoptr (GPtrArray) shared = g_ptr_array_new ();
+  g_autofree const char **mount_points = NULL;
+
+  g_variant_lookup (review->config, "MountPoints", "^a&s", &mount_points);
+  for (guint i = 0; mount_points != NULL && mount_points[i] != NULL; i++)
+    g_ptr_array_add (shared, (gpointer) mount_points[i]);
+  for (guint i = 0; directories[i] != NULL; i++)
+    {
+      g_autofree char *fact = g_strconcat ("data:", directories[i], NULL);
+
+      if (!service_set_covers (shared, directories[i]))
+        cluster_review_add_fact (review, fact, "written");
+    }
 }
 
 void
@@ -111,11 +131,14 @@ service_review (ClusterResource *resource, ClusterReview *review)
     }
   service_application_review (family, review);
   if (cluster_review_is_running (review))
-    service_reload_review (family->pdata[0], review);
+    {
+      service_reload_review (family->pdata[0], review);
+      add_local_data (resource, review);
+    }
   for (guint i = 0; i < family->len && !cluster_review_is_running (review); i++)
     watch (review, INVOCATION_LINK, ((ServiceMember *) family->pdata[i])->name);
   watch (review, UNIT_DIRECTORY, unit);
-  watch (review, UNIT_DIRECTORY "multi-user.target.wants/", unit);
   cluster_review_watch_path (review, GENERATOR_DIRECTORY);
-  check_unit (resource, review, unit, family);
+  check_unit (review, unit, family);
+  service_guard_review (review);
 }

@@ -63,7 +63,8 @@ conclude (CsAdoption *self)
   cs_adoption_judge_standby (self, 1);
   for (guint i = 0; i < self->n_units; i++)
     {
-      const char *unit = cs_adoption_get_unit (self, i), *manager = cs_adoption_find_manager (self, self->units[i]);
+      const char *unit = cs_adoption_get_unit (self, i),
+                 *manager = cs_adoption_find_manager (self, self->units[i], G_MAXUINT64);
 
       if (manager != NULL)
         cs_adoption_refuse (self, "units", _ ("%s already belongs to group “%s”"), unit, manager);

@@ -124,11 +124,12 @@ add_volume (CsAdoption *self, const char **words)
 void
 cs_adoption_judge_data (CsAdoption *self)
 {
+  static const char *const known[] = { "local", "none", "replicated", NULL };
   g_autoptr (GPtrArray) local = NULL;
   g_autofree char *list = NULL;
-  gboolean may_stay = FALSE;
   guint n_refusals = self->refusals->len;
   const char **words = cs_adoption_get_texts (self, self->request->options, "data");
+  gboolean may_stay = g_strv_contains (words, "none"), is_kept = g_strv_contains (words, "local");
 
   if (g_strv_contains (words, "replicated"))
     add_volume (self, words);
@@ -138,22 +139,25 @@ cs_adoption_judge_data (CsAdoption *self)
   for (const char **word = words; *word != NULL; word++)
     if (**word == '/' && self->volume.resource == NULL)
       add_shared (self, *word);
-    else if (g_str_equal (*word, "none"))
-      may_stay = TRUE;
-    else if (**word != '/' && !g_str_equal (*word, "replicated"))
-      cs_adoption_refuse (self, "data",
-                          _ ("--data=%s is not valid. Use “none”, “replicated”, or a shared disk or its mount point"),
-                          *word);
+    else if (**word != '/' && !g_strv_contains (known, *word))
+      cs_adoption_refuse (
+        self, "data",
+        _ ("--data=%s is not valid. Use “replicated”, “local”, “none”, or a shared disk or its mount point"), *word);
+  if (is_kept && (may_stay || self->volume.resource != NULL || cs_adoption_get_flag (self->request->options, "clone")))
+    cs_adoption_refuse (
+      self, "data", "%s",
+      _ ("--data=local keeps the service on this node. Leave out --clone, --data=none and --data=replicated"));
   local = list_local (self);
   if (local->len == 0 || self->refusals->len > n_refusals)
     return;
   list = g_strjoinv (", ", (char **) local->pdata);
-  if (!may_stay)
-    cs_adoption_refuse (self, "data",
-                        _ ("The data in %s would not reach the other nodes. Add --data=none if each node may "
-                           "keep its own, --data=replicated with --size to replicate it, "
-                           "or --data=DIRECTORY for a shared disk that is mounted there"),
-                        list);
-  for (guint i = 0; may_stay && i < local->len; i++)
-    cs_adoption_add_step (self, "leave", local->pdata[i], 0);
+  if (!may_stay && !is_kept)
+    cs_adoption_refuse (
+      self, "data",
+      _ ("The data in %s would not reach the other nodes. Add --data=replicated with --size to replicate it, "
+         "--data=DIRECTORY for a shared disk that is mounted there, --data=local to keep the service on this "
+         "node, or --data=none if each node may keep its own"),
+      list);
+  for (guint i = 0; (may_stay || is_kept) && i < local->len; i++)
+    cs_adoption_add_step (self, is_kept ? "keep-local" : "leave", local->pdata[i], 0);
 }

@@ -136,6 +136,23 @@ build_properties (CsAdoption *self, guint unit)
   return g_variant_dict_end (&properties);
 }
 
+static GVariant *
+build_private (CsAdoption *self, guint unit)
+{
+  g_auto (GVariantDict) properties = G_VARIANT_DICT_INIT (NULL);
+  const char *name = cs_adoption_get_unit (self, unit);
+  gboolean keeps_data = g_strv_contains (cs_adoption_get_texts (self, self->request->options, "data"), "local");
+
+  g_variant_dict_insert (&properties, "ServiceName", "s", name);
+  CS_EACH_TEXT (other, self, self->units[unit], "enabled")
+    if (!g_str_equal (*other, name) && !g_str_has_suffix (*other, ".service"))
+      cs_adoption_append (self, &properties, "TriggerUnits", "", *other);
+  CS_EACH_TEXT (directory, self, self->units[unit], "data")
+    if (keeps_data && !cs_adoption_is_shared (self, *directory))
+      cs_adoption_append (self, &properties, "LocalData", "", *directory);
+  return g_variant_dict_end (&properties);
+}
+
 static void
 add_clause (GPtrArray *clauses, const char *provider)
 {
@@ -174,11 +191,9 @@ add_service (CsAdoption *self, GVariantBuilder *resources, guint unit, Progress 
         if (progress[i] == LISTED)
           add_clause (clauses, cs_adoption_name_service (self, i));
       }
-  g_variant_builder_add_parsed (resources, "(%s, %s, %s, %@a{sv}, {'ServiceName': <%s>, 'BootUnits': <%^as>})",
-                                cs_adoption_name_service (self, unit), CS_ADOPTION_UNIT_TYPE,
-                                cs_adoption_keep (self, cluster_expression_format (clauses)),
-                                build_properties (self, unit), cs_adoption_get_unit (self, unit),
-                                cs_adoption_get_texts (self, self->units[unit], "enabled"));
+  g_variant_builder_add_parsed (resources, "(%s, %s, %s, %@a{sv}, %@a{sv})", cs_adoption_name_service (self, unit),
+                                CS_ADOPTION_UNIT_TYPE, cs_adoption_keep (self, cluster_expression_format (clauses)),
+                                build_properties (self, unit), build_private (self, unit));
   progress[unit] = LISTED;
 }
 
@@ -224,6 +239,7 @@ cs_adoption_build_group (CsAdoption *self)
     add_mount (self, &resources, i);
   for (guint i = 0; i < self->n_units; i++)
     add_service (self, &resources, i, progress);
+  g_variant_dict_insert (&properties, "Description", "s", cs_adoption_get_mark (self));
   if (is_clone || self->volume.resource != NULL)
     g_variant_dict_insert (&properties, "Clone", "b", TRUE);
   if (is_clone && self->addresses->len > 0)

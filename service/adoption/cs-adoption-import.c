@@ -175,5 +175,11 @@ cs_adoption_queue_arrival (CsAdoption *self)
   for (guint i = 0; i < self->addresses->len; i++)
     cs_adoption_add_step (self, "add-address", cs_adoption_get_text (self->addresses->pdata[i], "Address"), 0);
   queue_barrier (self);
+  cs_adoption_queue_serving (self);
+}
+
+void
+cs_adoption_queue_serving (CsAdoption *self)
+{
   cs_adoption_queue (self, cs_errand_new_wait (self, CS_OBJECT_GROUP, self->group, test_serving))->patience_s = IDLE_S;
 }

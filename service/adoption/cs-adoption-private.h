@@ -10,6 +10,8 @@ G_BEGIN_DECLS
 #define CS_ADOPTION_ADDRESS_TYPE "ip-address"
 /* An option of CreateApplication that no client can set: the volume has its nodes. */
 #define CS_ADOPTION_PLACED "volume-placed"
+/* How long an errand waits for the cluster. */
+#define CS_ADOPTION_WAIT_S 45
 
 /* Iterates over the strings or the dictionaries that @key of @dictionary lists. */
 #define CS_EACH_TEXT(item, self, dictionary, key)                                                                      \
@@ -163,8 +165,15 @@ GVariant *cs_adoption_declare (CsAdoption *self);
 GVariant *cs_adoption_build_group (CsAdoption *self);
 
 /* cs-adoption-refusals.c */
-const char *cs_adoption_find_manager (CsAdoption *self, GVariant *unit);
+const char *cs_adoption_find_manager (CsAdoption *self, GVariant *unit, guint64 before_revision);
 void cs_adoption_judge_units (CsAdoption *self);
+void cs_adoption_queue_claim (CsAdoption *self);
+
+/* cs-adoption-remains.c */
+const char *cs_adoption_get_mark (CsAdoption *self);
+void cs_adoption_queue_unmarking (CsAdoption *self);
+gboolean cs_adoption_is_clean (CsAdoption *self, CsAdoptionStage again);
+gboolean cs_adoption_was_interrupted (CsAdoption *self);
 
 /* cs-adoption-data.c */
 void cs_adoption_judge_data (CsAdoption *self);
@@ -180,6 +189,7 @@ void cs_adoption_judge_standby (CsAdoption *self, guint node);
 
 /* cs-adoption-takeover.c */
 void cs_adoption_queue_takeover (CsAdoption *self);
+void cs_adoption_queue_rest (CsAdoption *self);
 void cs_adoption_queue_volume (CsAdoption *self, GVariant *arguments);
 
 /* cs-adoption-units.c */
@@ -198,5 +208,6 @@ GVariant *cs_adoption_build_volume (CsAdoption *self, GVariant *common, const ch
 void cs_adoption_queue_volume_creation (CsAdoption *self, GVariant *arguments);
 void cs_adoption_queue_import (CsAdoption *self);
 void cs_adoption_queue_arrival (CsAdoption *self);
+void cs_adoption_queue_serving (CsAdoption *self);
 
 G_END_DECLS

@@ -5,14 +5,15 @@
 
 #include "cs-adoption-private.h"
 #include "cs-clone.h"
+#include "cs-object-keys.h"
 #include "cs-path.h"
 #include "cs-traits.h"
 
 /* Whether the units can be adopted on this node. */
 
-/* Returns the name of the group that already has a member of the inspected @unit, or NULL. */
+/* Returns the name of a group that got a member of the inspected @unit before that revision, or NULL. */
 const char *
-cs_adoption_find_manager (CsAdoption *self, GVariant *unit)
+cs_adoption_find_manager (CsAdoption *self, GVariant *unit, guint64 before_revision)
 {
   g_autoptr (GPtrArray) resources = cs_model_list (self->model, CS_OBJECT_RESOURCE);
   const char **members = cs_adoption_get_texts (self, unit, "members");
@@ -23,6 +24,7 @@ cs_adoption_find_manager (CsAdoption *self, GVariant *unit)
       const char *name = cs_resource_get_trait_value (resource, CS_TRAIT_UNIT);
 
       if (name != NULL && resource->group != NULL
+          && cs_engine_get_revision (self->host.engine, CS_OBJECT_RESOURCE, resource->id, "Type") < before_revision
           && (g_strv_contains (members, name) || g_strv_contains (members, CS_FORMAT ("%s.service", name))))
         return cs_group_get_name (resource->group);
     }
@@ -54,9 +56,6 @@ judge_relations (CsAdoption *self, GVariant *unit, const char *name)
       cs_adoption_warn (self,
                         _ ("%s uses %s, which the cluster will not start or check. To include it, name both units"),
                         name, *other);
-  if (g_str_equal (cs_adoption_get_text (unit, "file-state"), "enabled-runtime"))
-    cs_adoption_warn (
-      self, _ ("A generator starts %s at boot. Turn that off in the service's own configuration on each node"), name);
 }
 
 static void
@@ -64,7 +63,8 @@ judge_unit (CsAdoption *self, guint index)
 {
   GVariant *unit = self->units[index];
   const char *name = cs_adoption_get_unit (self, index), *node = self->nodes[0].name;
-  const char *essential = cs_adoption_get_text (unit, "essential"), *manager = cs_adoption_find_manager (self, unit);
+  const char *essential = cs_adoption_get_text (unit, "essential"),
+             *manager = cs_adoption_find_manager (self, unit, G_MAXUINT64);
 
   if (g_str_equal (cs_adoption_get_text (unit, "load-state"), "not-found"))
     cs_adoption_refuse (self, "units", _ ("%s does not exist on node “%s”. To list the candidates, run: cluster adopt"),
@@ -161,8 +161,8 @@ cs_adoption_judge_units (CsAdoption *self)
     cs_adoption_refuse (
       self, "group",
       _ (
-        "Group “%s” exists. If an interrupted adoption has left it, run: cluster offline %s && cluster group delete %s --destroy"),
-      trial, CS_WORD (trial), CS_WORD (trial));
+        "Group “%s” exists, so another adoption may be under way. Try again later, or choose another name with --group=NAME"),
+      trial);
   if (node == NULL || !cs_properties_get_boolean (&node->properties, CS_NODE_CAN_HOST)
       || cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
     cs_adoption_refuse (self, "node", _ ("Node “%s” is paused or has CanHost=no, so the service could not stay on it"),
@@ -171,4 +171,29 @@ cs_adoption_judge_units (CsAdoption *self)
     judge_provider (self, provider);
   else if (cs_adoption_get_flag (self->request->options, "primary"))
     cs_adoption_refuse (self, "with", "%s", _ ("--primary needs --with=GROUP"));
+}
+
+static const char *
+test_first (CsAdoption *self, const char *id)
+{
+  guint64 revision = cs_engine_get_revision (self->host.engine, CS_OBJECT_RESOURCE, id, "Type");
+
+  for (guint i = 0; i < self->n_units; i++)
+    {
+      const char *manager = cs_adoption_find_manager (self, self->units[i], revision);
+
+      if (manager != NULL)
+        return cs_adoption_format (self, _ ("Group “%s” has taken %s in the meantime"), manager,
+                                   cs_adoption_get_unit (self, i));
+    }
+  return NULL;
+}
+
+/* Follows the creation of the group. Of two adoptions of one unit, the earlier one in the log goes on. */
+void
+cs_adoption_queue_claim (CsAdoption *self)
+{
+  cs_adoption_queue (self,
+                     cs_errand_new_wait (self, CS_OBJECT_RESOURCE, cs_adoption_name_service (self, 0), test_first))
+    ->patience_s = 0;
 }

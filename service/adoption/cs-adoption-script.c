@@ -10,7 +10,6 @@
 /* Runs the changes of an adoption one after another. After a failure, it undoes them in reverse order. */
 
 #define REPEAT_MS 200
-#define WAIT_S 45
 
 CsErrand *
 cs_adoption_queue (CsAdoption *self, CsErrand *errand)
@@ -50,8 +49,8 @@ cs_errand_new_deletion (CsAdoption *self, const char *group, const char *option)
 {
   CsErrand *errand = cs_errand_new (self, CS_OBJECT_GROUP, group, "Delete", NULL);
 
-  errand->options = cs_adoption_hold (self, g_variant_new_parsed ("{%s: <true>}", option));
-  errand->patience_s = WAIT_S;
+  errand->options = cs_adoption_hold (self, g_variant_new_parsed ("{%s: <true>, 'as-before': <true>}", option));
+  errand->patience_s = CS_ADOPTION_WAIT_S;
   return errand;
 }
 
@@ -61,7 +60,7 @@ cs_errand_new_wait (CsAdoption *self, CsObjectKind kind, const char *name, CsErr
   CsErrand *errand = cs_errand_new (self, kind, name, NULL, NULL);
 
   errand->test = test;
-  errand->patience_s = WAIT_S;
+  errand->patience_s = CS_ADOPTION_WAIT_S;
   return errand;
 }
 
@@ -150,7 +149,7 @@ judge_errand (CsAdoption *self)
   cs_adoption_run_script (self);
 }
 
-/* The first reviews may have seen units that still started at boot. */
+/* The result of an adoption should have the problems of its group. */
 static void
 review_group (CsAdoption *self)
 {

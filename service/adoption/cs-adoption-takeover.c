@@ -5,11 +5,13 @@
 
 #include "cs-adoption-private.h"
 #include "cs-clone.h"
+#include "cs-group-links.h"
 #include "cs-health-url.h"
 #include "cs-probe-state.h"
+#include "cs-volumes.h"
 
 /* The script that adopts units. The steps that are likely to fail come before the cluster controls the service.
- * clusterd may end after any step, so a unit starts at boot whenever the cluster is not bound to start it. */
+ * clusterd may end after any step. A unit starts at boot until the cluster has started it, and so guards it. */
 
 #define ANSWER_S 6
 
@@ -49,7 +51,10 @@ queue_trial (CsAdoption *self)
                                     CS_ADOPTION_ADDRESS_TYPE, self->addresses->pdata[i]);
   if (count > 0)
     {
-      cs_adoption_queue_creation (self, group, g_variant_new ("(sa{sv}a(sssa{sv}a{sv}))", group, NULL, &resources));
+      cs_adoption_queue_creation (self, group,
+                                  g_variant_new_parsed ("(%s, {'Description': <%s>}, %*)", group,
+                                                        cs_adoption_get_mark (self),
+                                                        g_variant_builder_end (&resources)));
       cs_adoption_queue_undo (self, cs_errand_new (self, CS_OBJECT_GROUP, group, "Offline", NULL));
       cs_adoption_queue_start (self, group);
     }
@@ -106,19 +111,6 @@ queue_node (CsAdoption *self, guint index)
   cs_adoption_queue (self, new_write (self, index, node->changes, node->new_files))->undo =
     new_write (self, index, node->reversal, node->old_files);
   cs_adoption_queue (self, cs_errand_new_systemctl (self, index, "daemon-reload", none));
-}
-
-/* Each call makes systemd reload, so there is one for all units. */
-static void
-queue_disabling (CsAdoption *self, guint node)
-{
-  g_autoptr (GPtrArray) enabled = g_ptr_array_new_null_terminated (1, NULL, TRUE);
-
-  for (guint i = 0; i < self->n_units; i++)
-    CS_EACH_TEXT (unit, self, self->nodes[node].units[i]->output, "enabled")
-      g_ptr_array_add (enabled, (gpointer) *unit);
-  if (enabled->len > 0)
-    queue_systemctl (self, node, "disable", "enable", (const char **) enabled->pdata);
 }
 
 /* The engine restarts a resource unless its probes find exactly one copy, and that one is healthy. */
@@ -192,7 +184,7 @@ queue_move (CsAdoption *self)
   queue_dependency (self);
 }
 
-/* A hand-back enables the units wherever they run, and a clone has started them on all nodes. */
+/* A clone has started the units on all nodes. */
 static void
 queue_unit_reset (CsAdoption *self, guint node, guint unit)
 {
@@ -202,8 +194,6 @@ queue_unit_reset (CsAdoption *self, guint node, guint unit)
 
   if (!has_new_files && !g_str_equal (cs_adoption_get_text (before, "load-state"), "loaded"))
     return;
-  if (!g_strv_contains (cs_adoption_get_texts (self, before, "enabled"), own[0]))
-    cs_adoption_queue_undo (self, cs_errand_new_systemctl (self, node, "disable", own));
   cs_adoption_queue_undo (
     self, cs_errand_new_systemctl (self, node,
                                    cs_adoption_get_flag (before, "running") && !has_new_files ? "start" : "stop", own));
@@ -242,12 +232,28 @@ queue_retreat (CsAdoption *self, const char *followers)
 void
 cs_adoption_queue_volume (CsAdoption *self, GVariant *arguments)
 {
-  queue_node (self, 1);
   cs_adoption_queue_volume_creation (self, arguments);
+  if (self->servers == NULL)
+    cs_adoption_queue_claim (self);
+  queue_node (self, 1);
   cs_adoption_queue_import (self);
-  for (guint i = 0; i < self->n_nodes; i++)
-    queue_disabling (self, i);
   cs_adoption_queue_arrival (self);
+}
+
+/* What an interrupted script has left undone after it has brought the group online. */
+void
+cs_adoption_queue_rest (CsAdoption *self)
+{
+  g_autofree char *id = cs_model_find (self->model, CS_OBJECT_GROUP, self->group);
+  CsGroup *group = cs_model_get_group (self->model, id);
+
+  if (cs_group_has_volume (group))
+    cs_adoption_queue_serving (self);
+  else
+    cs_adoption_queue_start (self, self->group);
+  if (cs_group_links_get (self->model, group)->len == 0)
+    queue_dependency (self);
+  cs_adoption_queue_unmarking (self);
 }
 
 void
@@ -261,11 +267,13 @@ cs_adoption_queue_takeover (CsAdoption *self)
   if (self->volume.resource != NULL)
     {
       cs_adoption_queue_volume (self, cs_adoption_build_group (self));
+      cs_adoption_queue_unmarking (self);
       return;
     }
   cs_adoption_queue_creation (self, self->group, cs_adoption_build_group (self));
   if (followers != NULL)
     cs_adoption_queue_undo (self, cs_errand_new_deletion (self, followers, "destroy"));
+  cs_adoption_queue_claim (self);
   if (self->destination == 0)
     queue_dependency (self);
   for (guint i = 0; i < self->n_nodes; i++)
@@ -286,10 +294,12 @@ cs_adoption_queue_takeover (CsAdoption *self)
         cs_adoption_get_unit (self, j), i);
   queue_retreat (self, followers);
   cs_adoption_queue_start (self, self->group);
-  for (guint i = 0; i < self->n_nodes; i++)
-    queue_disabling (self, i);
+  for (guint i = 0; !is_clone && i < self->n_nodes; i++)
+    for (guint j = 0; j < self->n_units; j++)
+      cs_adoption_add_step (self, "guard", cs_adoption_get_unit (self, j), i);
   if (self->destination != 0)
     queue_move (self);
   if (followers != NULL)
     cs_adoption_queue (self, cs_errand_new_wait (self, CS_OBJECT_GROUP, followers, cs_adoption_test_online));
+  cs_adoption_queue_unmarking (self);
 }

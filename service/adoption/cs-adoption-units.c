@@ -227,6 +227,17 @@ survey (CsAdoption *self)
 }
 
 static void
+resume (CsAdoption *self)
+{
+  self->findings = cs_adoption_hold (self, g_variant_new_parsed ("{'group': <%s>, 'node': <%s>, 'units': <@aa{sv} []>}",
+                                                                 self->group, self->nodes[0].name));
+  cs_adoption_add_step (self, "resume", self->group, 0);
+  cs_adoption_queue_rest (self);
+  if (!cs_adoption_end_with_plan (self))
+    cs_adoption_run_script (self);
+}
+
+static void
 judge_here (CsAdoption *self)
 {
   if (cs_adoption_fail_if_unanswered (self))
@@ -236,6 +247,11 @@ judge_here (CsAdoption *self)
     self->units[i] = self->nodes[0].units[i]->output;
   if (!g_variant_lookup (self->request->options, "group", "&s", &self->group))
     self->group = cs_adoption_get_stem (self, 0);
+  if (cs_adoption_was_interrupted (self))
+    {
+      resume (self);
+      return;
+    }
   cs_adoption_judge_units (self);
   if (self->refusals->len > 0 && cs_adoption_end_with_plan (self))
     return;
@@ -272,6 +288,8 @@ inspect_here (CsAdoption *self)
 {
   g_auto (GStrv) names = NULL;
 
+  if (!cs_adoption_is_clean (self, inspect_here))
+    return;
   g_variant_get (self->request->parameters, "(^as)", &names);
   self->n_units = g_strv_length (names);
   if (self->n_units == 0 || self->n_units > UNITS_MAX
@@ -306,7 +324,7 @@ return_candidates (CsAdoption *self)
   if (cs_adoption_fail_if_unanswered (self))
     return;
   CS_EACH_ENTRY (candidate, self, self->nodes[0].facts->output, "candidates")
-    if (cs_adoption_find_manager (self, *candidate) == NULL)
+    if (cs_adoption_find_manager (self, *candidate, G_MAXUINT64) == NULL)
       g_variant_builder_add_value (&candidates, *candidate);
   cs_request_return (self->request, g_variant_new ("(aa{sv})", &candidates));
 }

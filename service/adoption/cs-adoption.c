@@ -63,6 +63,8 @@ cs_adoption_new (const CsAdoptionHost *host, CsRequest *request)
 {
   CsModel *model = cs_engine_get_model (host->engine);
   g_autoptr (GError) error = NULL;
+  /* A node of 0.5 has no start guards. */
+  gboolean needs_guards = g_str_equal (request->method, "Adopt") || g_str_equal (request->method, "CreateApplication");
   CsAdoption *self;
 
   if (cs_model_get_node (model, cs_model_get_local_node_id (model)) == NULL)
@@ -75,7 +77,7 @@ cs_adoption_new (const CsAdoptionHost *host, CsRequest *request)
     error = g_error_new_literal (
       CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE,
       _ ("The cluster is in maintenance mode, so it takes over nothing. Run: cluster maintenance off"));
-  if (error != NULL || !cs_level_require (model, CS_LEVEL_6, _ ("Adoption"), &error))
+  if (error != NULL || !cs_level_require (model, needs_guards ? CS_LEVEL_7 : CS_LEVEL_6, _ ("Adoption"), &error))
     {
       cs_request_return_error (request, error);
       return NULL;

@@ -11,6 +11,7 @@ adoption_dep = declare_dependency(
     'cs-adoption-import.c',
     'cs-adoption-plan.c',
     'cs-adoption-refusals.c',
+    'cs-adoption-remains.c',
     'cs-adoption-script.c',
     'cs-adoption-source.c',
     'cs-adoption-standby.c',

@@ -64,6 +64,18 @@ put_into_journal (CsService *self,
     cs_bus_run_later (self->bus, write_journal_cb, g_ptr_array_ref (self->unwritten));
 }
 
+/* Both would act on a missing object, so they wait until the database has caught up. */
+static void
+follow_units (CsService *self)
+{
+  if (self->guard_sync == NULL || !self->are_types_known || !self->is_running || !cs_database_is_synced (self->database))
+    return;
+  cs_guard_sync_update (self->guard_sync);
+  if (!self->follows_units)
+    cs_service_clean_up_adoptions (self);
+  self->follows_units = TRUE;
+}
+
 static void
 applied_cb (CsDatabase *database,
             CsApplied  *applied,
@@ -98,6 +110,7 @@ applied_cb (CsDatabase *database,
     cs_probe_ports_applied (self->probe_ports, applied);
   if (self->guest_list != NULL)
     cs_guest_list_update (self->guest_list);
+  follow_units (self);
   if (self->checkpoint_sync != NULL)
     cs_checkpoint_sync_applied (self->checkpoint_sync, is_raised ? NULL : applied);
   cs_service_look_at_nodes (self, applied);
@@ -154,6 +167,8 @@ report_cb (CsMonitors *monitors,
   if (self->checkpoint_sync != NULL)
     cs_checkpoint_sync_note_report (self->checkpoint_sync, report);
   cs_engine_report (self->engine, report, &now);
+  if (!self->follows_units)
+    follow_units (self);
   cs_service_schedule (self);
 }
 
@@ -225,6 +240,7 @@ replaced_cb (CsDatabase *database,
     cs_probe_ports_applied (self->probe_ports, NULL);
   if (self->guest_list != NULL)
     cs_guest_list_update (self->guest_list);
+  follow_units (self);
   if (self->checkpoint_sync != NULL)
     cs_checkpoint_sync_applied (self->checkpoint_sync, NULL);
   cs_service_be_ready (self, NULL);
@@ -277,6 +293,7 @@ types_known_cb (CsMonitors *monitors,
   if (settled != NULL)
     report_cb (monitors, settled, self);
   cs_service_tell_types (self);
+  follow_units (self);
   cs_service_be_ready (self, NULL);
   cs_service_look_whether_started (self, NULL);
 }
@@ -327,6 +344,8 @@ cs_service_watch_monitors (CsService *self)
   if (CS_MONITORS_GET_CLASS (self->monitors)->is_real)
     self->checkpoint_sync = cs_checkpoint_sync_new (self->model, self->database, self->monitors, get_config_cb, self->engine);
   self->guest_list = cs_guest_list_new (self->model, self->options.state_dir);
+  if (self->options.guards_units)
+    self->guard_sync = cs_guard_sync_new (self->engine, self->monitors, self->options.run_dir);
   g_signal_connect_object (self->monitors, "asked", G_CALLBACK (cs_service_answer_module), self, G_CONNECT_SWAPPED);
   g_signal_connect_object (self->monitors, "saved", G_CALLBACK (saved_cb), self, 0);
   g_signal_connect_object (self->monitors, "quorum-lost", G_CALLBACK (quorum_lost_cb), self, 0);

@@ -200,6 +200,14 @@ get_adoption_host (CsService *self)
   return (CsAdoptionHost){ self->engine, cs_service_handle_request, G_OBJECT (self), &self->is_running };
 }
 
+void
+cs_service_clean_up_adoptions (CsService *self)
+{
+  CsAdoptionHost host = get_adoption_host (self);
+
+  cs_adoption_clean_up (&host);
+}
+
 static void
 list_candidates (CsService *self, CsRequest *request)
 {

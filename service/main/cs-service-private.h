@@ -14,6 +14,7 @@
 #include "cs-engine.h"
 #include "cs-failure-logs.h"
 #include "cs-fences.h"
+#include "cs-guard-sync.h"
 #include "cs-guest-list.h"
 #include "cs-identity.h"
 #include "cs-inspector.h"
@@ -69,6 +70,7 @@ struct _CsService
   CsCheckpointKeeper *checkpoint_keeper;
   CsCheckpointSync *checkpoint_sync; /* NULL with simulated monitors */
   CsGuestList *guest_list;
+  CsGuardSync *guard_sync; /* NULL unless it guards units */
   CsBus *bus;
   CsSetupCalls *setup_calls;
   CsTaskRunner *task_runner;
@@ -101,6 +103,7 @@ struct _CsService
   gboolean is_attached;
   gboolean is_settling; /* the report that all monitors have attached waits for the types */
   gboolean are_types_known;
+  gboolean follows_units;
 };
 
 /* cs-service.c */
@@ -138,6 +141,7 @@ GVariant *cs_service_plan         (CsTransaction *transaction, gpointer user_dat
 /* cs-service-methods.c: dispatches D-Bus methods */
 void     cs_service_handle_request (CsRequest *request, gpointer user_data);
 void     cs_service_dispatch       (CsRequest *request, gpointer user_data);
+void cs_service_clean_up_adoptions (CsService *self);
 void cs_service_begin_reviews (CsService *self);
 void cs_service_end_reviews (CsService *self);
 void     cs_service_call_engine    (CsRequest *request, gpointer user_data);

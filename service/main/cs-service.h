@@ -44,6 +44,7 @@ typedef void (*CsServiceFound) (CsTransaction *first, gpointer user_data);
  * @setup_socket: (nullable): where cluster-setup listens; %NULL: the usual place
  * @node_name: (nullable): name of this node when it is made; %NULL: the host's
  * @is_standalone: make a cluster of this node alone at the first start
+ * @guards_units: this is the machine's own service, so it decides which systemd units may start
  * @understood: highest level of the protocol between the nodes; 0: what this version understands. Others are for tests
  * @driver: (nullable): the network between the nodes, not open; only a cluster of this node alone needs none
  * @monitors: what runs the resources, not started
@@ -66,6 +67,7 @@ typedef struct
   char *node_name;
   char *setup_socket;
   gboolean is_standalone;
+  gboolean guards_units;
   int understood;
   CsDriver *driver;
   CsMonitors *monitors;

@@ -12,10 +12,12 @@
 
 #include "cluster-bounded-call.h"
 #include "cluster-error.h"
+#include "cluster-guard.h"
 #include "cs-bus-signals.h"
 #include "cs-corosync-driver.h"
 #include "cs-maintenance.h"
 #include "cs-message.h"
+#include "cs-guard-sync.h"
 #include "cs-monitor-pool.h"
 #include "cs-service.h"
 #include "cs-setup-wire.h"
@@ -281,10 +283,16 @@ begin (Program  *program,
     {
       program->unconfigured = cs_unconfigured_new (program->connection, program->options.setup_socket,
                                                    program->options.understood != 0 ? (guint) program->options.understood : CS_MESSAGE_LEVEL, problem, again_cb, program, error);
+      if (program->use_systemd && problem == NULL && g_file_test (CLUSTER_GUARD_DIRECTORY, G_FILE_TEST_EXISTS))
+        {
+          program->options.monitors = make_monitors (program);
+          cs_guard_sync_release_all (program->options.monitors);
+        }
       return program->unconfigured != NULL;
     }
   program->options.driver = cs_corosync_driver_new (&network);
   program->options.monitors = make_monitors (program);
+  program->options.guards_units = program->use_systemd;
   program->service = cs_service_new (&program->options);
   g_signal_connect (program->service, "ended", G_CALLBACK (service_ended), program);
   return cs_service_open (program->service, program->connection, error);

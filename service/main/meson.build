@@ -3,6 +3,7 @@
 service_deps = [adoption_dep, alerts_dep, checkpoints_dep, diagnostics_dep, loop_dep, node_setup_dep, validation_dep, witness_calls_dep]
 service_dep = declare_dependency(
   link_with: static_library('cluster-service', files(
+    'cs-guard-sync.c',
     'cs-probe-ports.c',
     'cs-service-attributes.c',
     'cs-service-cluster.c',

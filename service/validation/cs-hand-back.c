@@ -167,9 +167,8 @@ add_copy (HandBack *self, CsResource *resource)
       g_ptr_array_insert (self->copies, resource->is_replica ? 0 : -1, g_memdup2 (&copy, sizeof copy));
     }
   else
-    g_ptr_array_add (self->warnings,
-                     g_strdup_printf (_ ("“%s” is not online on node “%s”, so its start at boot is not restored"), name,
-                                      cs_node_get_name (node)));
+    g_ptr_array_add (self->warnings, g_strdup_printf (_ ("“%s” is not online on node “%s”, so it is only deleted"),
+                                                      name, cs_node_get_name (node)));
   return self->error == NULL;
 }
 
@@ -207,7 +206,9 @@ examine_providers (HandBack *self, CsGroup *group)
   const GArray *links = cs_group_links_get (self->model, group);
   g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
 
-  self->is_at_boot = !needs_storage (self->model, group, seen);
+  /* Only the undo of an adoption can set that option. */
+  self->is_at_boot =
+    !needs_storage (self->model, group, seen) && !g_variant_lookup (self->request->options, "as-before", "b", NULL);
   for (guint i = 0; i < links->len; i++)
     {
       CsGroup *provider = cs_model_get_group (self->model, g_array_index (links, CsLink, i).provider);
@@ -299,6 +300,7 @@ add_step (HandBack *self, const char *action, const char *path, const char *name
 static void
 after_deletion (HandBack *self)
 {
+  g_autofree const char **warnings = NULL;
   guint64 revision = 0;
 
   if (self->error != NULL)
@@ -307,6 +309,9 @@ after_deletion (HandBack *self)
       return;
     }
   g_variant_lookup (self->result, "revision", "t", &revision);
+  g_variant_lookup (self->result, "warnings", "^a&s", &warnings);
+  for (guint i = 0; warnings != NULL && warnings[i] != NULL; i++)
+    g_ptr_array_add (self->warnings, g_strdup (warnings[i]));
   cs_request_add_result (self->request, "notes", pack (self->notes));
   cs_request_add_result (self->request, "warnings", pack (self->warnings));
   cs_request_return_changed (self->request, NULL, revision, NULL);

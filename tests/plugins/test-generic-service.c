@@ -437,10 +437,10 @@ START_TEST (wizards_are_answered)
                           " {'value': <'x.timer'>, 'description': <''>, 'state': <'stopped, starts at boot'>}]>}");
   ck_assert_int_eq (module_host_type_control (host, "check", "{'ServiceName': <'enabled'>}", &enabled, NULL), CLUSTER_RESOURCE_DONE);
   enabled_text = g_variant_print (enabled, FALSE);
-  ck_assert_msg (strstr (enabled_text, "systemctl disable") != NULL, "%s", enabled_text);
+  ck_assert_str_eq (enabled_text, "{'problems': <@aa{sv} []>}");
   ck_assert_int_eq (module_host_type_control (host, "check", "{'ServiceName': <'generated'>}", &generated, NULL), CLUSTER_RESOURCE_DONE);
   generated_text = g_variant_print (generated, FALSE);
-  ck_assert_msg (strstr (generated_text, "at boot") != NULL && strstr (generated_text, "systemctl disable") == NULL, "%s", generated_text);
+  ck_assert_str_eq (generated_text, enabled_text);
   ck_assert_int_eq (module_host_type_control (host, "validate", "{'ServiceName': <'a/b'>}", &wrong, NULL), CLUSTER_RESOURCE_DONE);
   wrong_text = g_variant_print (wrong, FALSE);
   ck_assert_msg (strstr (wrong_text, "a/b") != NULL, "%s", wrong_text);

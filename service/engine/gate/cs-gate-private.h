@@ -36,4 +36,7 @@ gboolean cs_gate_authorize (CsGate *gate);
 /* cs-gate-clones.c */
 gboolean cs_gate_check_clones (CsGate *gate, CsTransaction *change);
 
+/* cs-gate-units.c */
+void cs_gate_explain_released_units (CsGate *gate);
+
 G_END_DECLS

@@ -244,6 +244,7 @@ examine (CsGate *gate, CsTransaction *change)
       || !pass_inspection (gate) || !check_whole (gate))
     return FALSE;
   cs_gate_remember_marks (gate, change);
+  cs_gate_explain_released_units (gate);
   if (!gate->request->plan)
     cs_doubts_add_rounds (gate->engine, change);
   return TRUE;

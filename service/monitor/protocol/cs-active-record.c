@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-guard.h"
 #include "cs-active-record.h"
 #include "cs-monitor-wire.h"
 
@@ -21,6 +22,7 @@ struct _CsActiveRecord
 {
   char *path;
   char *started_dir;
+  char *permits_dir;
   int fd;
   GHashTable *lines;   /* id → number of its line */
   GHashTable *orphans; /* set of ids of which no living monitor is known to have all */
@@ -67,6 +69,18 @@ write_line (CsActiveRecord *self,
   g_warning ("%s", error->message);
 }
 
+/* Lets the resource's units pass their start guards. */
+static void
+write_permit (CsActiveRecord *self,
+              const char     *resource_id)
+{
+  g_autofree char *path = g_build_filename (self->permits_dir, resource_id, NULL);
+  g_autoptr(GError) error = NULL;
+
+  if (!g_file_set_contents_full (path, "", 0, G_FILE_SET_CONTENTS_NONE, 0644, &error))
+    g_warning ("%s", error->message);
+}
+
 /**
  * cs_active_record_list:
  * @run_dir: directory of sockets and records
@@ -101,11 +115,12 @@ cs_active_record_open (const char  *run_dir,
 
   self->path = g_build_filename (run_dir, RECORD_FILE, NULL);
   self->started_dir = g_build_filename (run_dir, STARTED_DIRECTORY, NULL);
+  self->permits_dir = g_build_filename (run_dir, CLUSTER_GUARD_PERMITS, NULL);
   self->lines = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->orphans = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->fd = open (self->path, O_WRONLY | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0644);
   /* Whatever the umask: monitors read it, and are other users. */
-  if (self->fd < 0 || fchmod (self->fd, 0644) < 0)
+  if (self->fd < 0 || fchmod (self->fd, 0644) < 0 || g_mkdir_with_parents (self->permits_dir, 0755) < 0 || chmod (self->permits_dir, 0755) < 0)
     {
       g_propagate_error (error, new_error (self->path));
       return NULL;
@@ -115,6 +130,7 @@ cs_active_record_open (const char  *run_dir,
       {
         g_hash_table_insert (self->lines, g_strdup (lines->pdata[i]), GUINT_TO_POINTER (i));
         cs_active_record_orphan (self, lines->pdata[i]);
+        write_permit (self, lines->pdata[i]);
       }
     else
       g_queue_push_tail (&self->blanks, GUINT_TO_POINTER (i));
@@ -137,6 +153,7 @@ cs_active_record_free (CsActiveRecord *self)
   g_hash_table_unref (self->orphans);
   g_free (self->path);
   g_free (self->started_dir);
+  g_free (self->permits_dir);
   g_free (self);
 }
 
@@ -158,6 +175,7 @@ cs_active_record_add (CsActiveRecord *self,
   number = g_queue_is_empty (&self->blanks) ? GUINT_TO_POINTER (g_hash_table_size (self->lines)) : g_queue_pop_head (&self->blanks);
   g_hash_table_insert (self->lines, g_strdup (resource_id), number);
   write_line (self, number, resource_id);
+  write_permit (self, resource_id);
 }
 
 /**
@@ -214,12 +232,14 @@ cs_active_record_remove (CsActiveRecord *self,
                          const char     *resource_id)
 {
   g_autofree char *started = g_build_filename (self->started_dir, resource_id, NULL);
+  g_autofree char *permit = g_build_filename (self->permits_dir, resource_id, NULL);
   gpointer number;
 
   if (g_hash_table_contains (self->orphans, resource_id) || !g_hash_table_lookup_extended (self->lines, resource_id, NULL, &number))
     return;
   g_hash_table_remove (self->lines, resource_id);
   g_queue_push_tail (&self->blanks, number);
+  unlink (permit);
   write_line (self, number, "");
   unlink (started);
 }

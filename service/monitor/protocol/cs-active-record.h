@@ -10,7 +10,8 @@ G_BEGIN_DECLS
  *
  * RUN_DIR/active: the resources of which something may be on this machine, from before a monitor is told to start one until a monitor has said
  * that it is down. A mount, an address or a service of systemd outlives both clusterd and its monitor, and then nobody else knows of it. The file
- * is gone with the next boot, as they are. RUN_DIR/started/ID has the private properties by which they are found.
+ * is gone with the next boot, as they are. RUN_DIR/started/ID has the private properties by which they are found,
+ * and RUN_DIR/permits/ID lets their units start.
  */
 typedef struct _CsActiveRecord CsActiveRecord;
 
