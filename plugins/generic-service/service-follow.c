@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <fcntl.h>
 #include <glib/gi18n-lib.h>
-#include <glib/gstdio.h>
 
 #include "cluster-duration.h"
 #include "cluster-error.h"
-#include "cluster-package-lock.h"
 #include "cluster-resource-health.h"
 #include "cluster-resource-private.h"
 #include "service-bus.h"
@@ -24,8 +21,6 @@
 #define STOPPED_POLL_US (2 * G_TIME_SPAN_SECOND)
 /* The longest pause between two steps of apt or systemd that belong together */
 #define STEP_US (5 * G_TIME_SPAN_SECOND)
-#define DPKG_NOTICE_US (2 * G_TIME_SPAN_SECOND)
-#define DPKG_STATUS "/var/lib/dpkg/status"
 /* A shorter restart, such as logrotate's every night, raises no alert. */
 #define OUTAGE_US (3 * G_TIME_SPAN_SECOND)
 
@@ -42,7 +37,6 @@ struct _ServiceFollow
   gint64 broken_at;   /* since when a failed restart is waiting for its repair, or 0 */
   ServiceProgress progress;
   gboolean is_outage;
-  gboolean saw_dpkg;  /* dpkg ran when a unit was stopped, and the cluster has not started that unit yet */
   gboolean has_asked; /* the cluster has started the units */
 };
 
@@ -108,23 +102,11 @@ read_worst (ServiceFollow *self, GPtrArray *units)
   return g_steal_pointer (&worst);
 }
 
-/* A short run may be over before the stop that it has ordered is noticed. */
-static gboolean
-has_dpkg_just_run (void)
-{
-  GStatBuf status;
-
-  return service_progress_is_dpkg_running ()
-         || (g_stat (DPKG_STATUS, &status) == 0
-             && ABS (g_get_real_time () - status.st_mtime * G_USEC_PER_SEC) < DPKG_NOTICE_US);
-}
-
 static void
 begin (ServiceFollow *self, const char *unit)
 {
   self->began = self->busy_at = self->advanced_at = g_get_monotonic_time ();
   self->progress = (ServiceProgress){ self->resource };
-  self->saw_dpkg = has_dpkg_just_run ();
   self->has_asked = self->is_outage = FALSE;
   service_follow_note_order (self);
   cluster_resource_log (self->resource, G_LOG_LEVEL_MESSAGE,
@@ -174,7 +156,6 @@ keep_waiting (ServiceFollow *self, char *text, const char *control)
 static void
 start_units (ServiceFollow *self, GPtrArray *units)
 {
-  self->saw_dpkg = FALSE;
   self->has_asked = TRUE;
   self->busy_at = g_get_monotonic_time ();
   for (guint i = 0; i < units->len; i++)
@@ -208,30 +189,17 @@ check_needs (const ServiceMember *unit, const char *property, GError **error)
   return TRUE;
 }
 
-/* Debian's packages do not start a disabled unit that they have stopped, and the cluster's units are disabled. */
+/* The cluster starts nothing that a person or a package has stopped. Only StopGraceMs makes that a failure, and so does
+ * the end of maintenance mode. */
 static gboolean
-await_packages (ServiceFollow *self, GPtrArray *units, const char *unit)
+judge_stopped (ServiceFollow *self, const ServiceMember *unit, GError **error)
 {
-  gint64 now = g_get_monotonic_time ();
-
-  if (service_progress_is_dpkg_running ())
-    self->busy_at = now;
-  /* apt may be waiting for an answer from its user. */
-  else if (now - self->busy_at >= STEP_US || !cluster_package_lock_is_held (CLUSTER_APT_LOCK))
-    start_units (self, units);
-  return keep_waiting (self, g_strdup_printf (_ ("'%s' is stopped while packages are being installed"), unit), "start");
-}
-
-static gboolean
-judge_stopped (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit, GError **error)
-{
-  gint64 grace_us = cluster_resource_get_integer (self->resource, "StopGraceMs") * G_TIME_SPAN_MILLISECOND;
   gint64 pending_us = cluster_resource_get_pending_timeout_ms (self->resource) * G_TIME_SPAN_MILLISECOND;
-  gint64 now = g_get_monotonic_time ();
-  gboolean was_maintained = cluster_resource_was_maintained_since (self->resource, self->began - STEP_US);
-  g_autofree char *grace = cluster_duration_format_spaced (grace_us / G_TIME_SPAN_MILLISECOND);
+  gint64 now = g_get_monotonic_time (), grace_us = G_MAXINT64;
 
-  if (was_maintained && !cluster_resource_is_set (self->resource, "StopGraceMs"))
+  if (cluster_resource_is_set (self->resource, "StopGraceMs"))
+    grace_us = cluster_resource_get_integer (self->resource, "StopGraceMs") * G_TIME_SPAN_MILLISECOND;
+  else if (cluster_resource_was_maintained_since (self->resource, self->began - STEP_US))
     grace_us = STEP_US;
   if (self->has_asked && now - self->busy_at >= STEP_US)
     {
@@ -240,30 +208,26 @@ judge_stopped (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit,
     }
   if (self->has_asked)
     return TRUE;
-  if (self->saw_dpkg && now - self->began < MAX (grace_us, pending_us))
-    return await_packages (self, units, unit->name);
-  if (self->saw_dpkg || now - self->busy_at >= grace_us)
+  if (now - self->began < MAX (grace_us, pending_us) && service_progress_is_dpkg_running ())
     {
-      if (was_maintained || cluster_resource_is_set (self->resource, "StopGraceMs"))
-        {
-          g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
-                       _ ("'%s' was stopped outside the cluster; to keep it stopped, take the resource offline"),
-                       unit->name);
-          return FALSE;
-        }
-      start_units (self, units);
+      self->busy_at = now;
+      return keep_waiting (self, g_strdup_printf (_ ("'%s' is stopped while packages are being installed"), unit->name),
+                           "start");
     }
-  else if (now - self->busy_at >= STEP_US)
+  if (now - self->busy_at >= grace_us)
+    {
+      g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+                   _ ("'%s' was stopped outside the cluster; to keep it stopped, take the resource offline"),
+                   unit->name);
+      return FALSE;
+    }
+  if (now - self->busy_at >= STEP_US)
     {
       if (!check_needs (unit, "BindsTo", error) || !check_needs (unit, "Requires", error))
         return FALSE;
-      g_source_set_ready_time (self->timer, MIN (now + STOPPED_POLL_US, self->busy_at + grace_us));
+      g_source_set_ready_time (self->timer, now + MIN (STOPPED_POLL_US, grace_us - (now - self->busy_at)));
     }
-  return keep_waiting (
-    self,
-    g_strdup_printf (_ ("'%s' was stopped outside the cluster, and is started again after %s (StopGraceMs)"),
-                     unit->name, grace),
-    "start");
+  return keep_waiting (self, g_strdup_printf (_ ("'%s' was stopped outside the cluster"), unit->name), "start");
 }
 
 static gboolean
@@ -314,7 +278,7 @@ judge_unit (ServiceFollow *self, GPtrArray *units, const ServiceMember *unit, co
       return FALSE;
     }
   if (phase == PHASE_STOPPED)
-    return judge_stopped (self, units, unit, error);
+    return judge_stopped (self, unit, error);
   /* Either it has just become active, which the next check sees, or it is active without its daemon. */
   if (phase == PHASE_ACTIVE && now - self->busy_at >= OUTAGE_US
       && g_str_equal (service_member_get_string (unit, "SubState"), "exited"))

@@ -47,6 +47,7 @@ endforeach
 foreach name : ['redis', 'valkey']
   test(name + '-takeover', bash, args: [files('test-redis-takeover.sh'), meson.project_build_root(), name], suite: ['lab', 'long'], timeout: 1900)
 endforeach
+test('ways', bash, args: [files('test-ways.sh'), meson.project_build_root()], suite: ['lab', 'tier2'], timeout: 900, priority: 10)
 test('probes', bash, args: [files('test-probes.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 foreach name : ['hand-back', 'guest-places']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)

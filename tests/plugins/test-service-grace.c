@@ -24,28 +24,30 @@ stop_bus (void)
   g_object_unref (bus);
 }
 
-/* The test shortens the default of StopGraceMs, which a user cannot do. */
-START_TEST (a_stopped_unit_is_started_after_its_grace)
+/* 0: the test shortens the default of StopGraceMs, which a user cannot do. 1: it is set. */
+START_TEST (a_stopped_unit_fails_only_after_a_grace_that_was_set)
 {
   g_autoptr (ModuleHost) host =
     module_host_new ("generic-service", "generic-service", "service", "{'ServiceName': <'good'>}");
   ClusterResource *resource = module_host_get_resource (host);
   SystemdStandIn *systemd = systemd_stand_in_new (g_getenv ("DBUS_SYSTEM_BUS_ADDRESS"));
   g_autofree char *state = NULL;
-  gboolean is_alive;
+  gboolean is_alive = TRUE;
 
   ck_assert_int_eq (module_host_online (host, NULL), CLUSTER_RESOURCE_DONE);
   module_host_set (host, "{'ServiceName': <'good'>, 'StopGraceMs': <@u 0>}");
-  g_clear_pointer (&resource->stored, g_variant_unref);
-  resource->pending_timeout_ms = 10000; /* limits the wait for a dpkg that runs on this machine */
+  if (_i == 0)
+    g_clear_pointer (&resource->stored, g_variant_unref);
+  resource->pending_timeout_ms = 1000; /* limits the wait for a dpkg that runs on this machine */
   systemd_stand_in_set_state (systemd, "good.service", "deactivating");
   systemd_stand_in_set_state (systemd, "good.service", "inactive");
-  do
+  while (cluster_resource_get_restart_count (resource) == 0)
+    g_main_context_iteration (NULL, FALSE);
+  for (guint checks = 0; is_alive && (_i == 1 || checks < 20); checks++)
     is_alive = module_host_is_alive (host, NULL);
-  while (is_alive && cluster_resource_get_restart_count (resource) < 2);
-  ck_assert (is_alive);
+  ck_assert (is_alive == (_i == 0));
   state = systemd_stand_in_get_state (systemd, "good.service");
-  ck_assert_str_eq (state, "active");
+  ck_assert_str_eq (state, "inactive");
   g_clear_pointer (&host, module_host_free);
   systemd_stand_in_free (systemd);
 }
@@ -61,7 +63,7 @@ main (void)
 
   tcase_add_checked_fixture (tests, start_bus, stop_bus);
   tcase_set_timeout (tests, 30);
-  tcase_add_test (tests, a_stopped_unit_is_started_after_its_grace);
+  tcase_add_loop_test (tests, a_stopped_unit_fails_only_after_a_grace_that_was_set, 0, 2);
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_ENV);
   n_failed = srunner_ntests_failed (runner);
