@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 # Each release, with its commit if that is known. README.md says how to add one.
-releases = {'0.1': 'ee51772', '0.2': 'dbbfc38f', '0.3': '175650d4', '0.4': '964f8096'}
+releases = {'0.1': 'ee51772', '0.2': 'dbbfc38f', '0.3': '175650d4', '0.4': '964f8096', '0.5': '3eaf4db6'}
 foreach version, commit : releases
   if commit != ''
     newest_release = version
@@ -11,9 +11,16 @@ test('compat-type-table', executable('test-type-table', 'test-type-table.c', inc
   suite: 'compat')
 
 test_frames = executable('test-frames', 'test-frames.c', include_directories: root_inc, dependencies: [replication_dep, check_dep])
+test_volume_records = executable('test-volume-records', 'test-volume-records.c', '../../plugins/replicated-volume/volume-record.c',
+  include_directories: [root_inc, include_directories('../../plugins/replicated-volume')], dependencies: [gio_dep, cluster_error_dep, check_dep])
 
 foreach version, commit : releases
   test('compat-frames-' + version, test_frames, args: files(version / 'frames.txt'), suite: 'compat')
+  if version.version_compare('>= 0.5')
+    test('compat-volume-' + version, test_volume_records, args: files(version / 'volume-records.txt'), suite: 'compat')
+    test('compat-units-' + version, bash, args: [files('test-units.sh'), meson.project_build_root(), version],
+      suite: ['compat', 'lab'] + (version == newest_release ? ['tier2'] : []), timeout: 300)
+  endif
 
   # These compile and run programs that do not link to the sanitizers.
   if get_option('b_sanitize') == 'none'

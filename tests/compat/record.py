@@ -4,7 +4,7 @@
 
     unshare --pid --fork --kill-child --mount-proc tests/compat/record.py COMMIT INSTALLED-TREE tests/compat/X.Y
 
-INSTALLED-TREE is a DESTDIR of that commit, built with the Administrator.
+INSTALLED-TREE is a DESTDIR of that commit, built with the Administrator. Then run record-units.sh.
 """
 import contextlib
 import json
@@ -53,6 +53,8 @@ resource set app CheckCommand=/bin/true
 resource set worker HealthCheck=/bin/true HealthCheckInterval=10s OnStrayCopy=ignore
 resource set address OutsideCheck=none SafeWithoutFencing=no
 resource set disk ConfigurationPaths=/etc/fstab Users=root
+group create mail --clone --primaries=1
+resource create mail-volume --group=mail --type=replicated-volume VolumeName=mail Size=64M Directories=/srv/mail
 acknowledge maintenance:reports --reason=planned --until=2126-01-01T00:00:00Z
 group online web
 """
@@ -109,6 +111,8 @@ drill web --plan --json
 update --status --json
 resource show worker -g HealthCheck,OnStrayCopy
 outages --json
+resource show mail-volume --json
+attribute get volume.mail -g Value
 """
 DEMO_SAMPLES = "".join(f"{noun} list --json\n" for noun in NOUNS) + """
 status --json
@@ -174,6 +178,18 @@ def record_frames(source, work, target):
     (target / "frames.txt").write_text(output_of(work / "write-frames"))
 
 
+def record_volume(source: pathlib.Path, work: pathlib.Path, target: pathlib.Path) -> None:
+    """The release's control loop writes the records, over the fake DRBD of its simulation."""
+    plugin, fakes = source / "plugins/replicated-volume", source / "tests/volumes"
+    loop = re.findall(r"'(.+\.c)'", (plugin / "meson.build").read_text().partition("module_sources")[0])
+    folders = [work, plugin, plugin / "storage", fakes, source / "lib/error", source / "lib/resource"]
+    output_of("gcc", "-D_GNU_SOURCE", "-o", work / "write-records", SOURCE / "tests/compat/write-volume-records.c",
+              *(plugin / name for name in loop), *fakes.glob("fake-*.c"), fakes / "volume-world.c",
+              source / "lib/error/cluster-error.c", "-Wl,--wrap=g_get_monotonic_time",
+              *(f"-I{folder}" for folder in folders), *output_of("pkg-config", "--cflags", "--libs", "gio-2.0").split())
+    (target / "volume-records.txt").write_text(output_of(work / "write-records"))
+
+
 def record_data(tree, work, target):
     state = work / "state"
     state.mkdir(mode=0o700)
@@ -181,6 +197,7 @@ def record_data(tree, work, target):
         cluster = tree.client(address)
         for words in commands(CONFIGURATION):
             cluster(*words)
+        cluster("attribute", "set", "volume.mail", (target / "volume-records.txt").read_text().splitlines()[-1])
         cluster("update", "--yes", "--allow-downtime", "--command=false", check=False)
         cluster("node", "resume", "n1")
         write_json(target / "commands.json", interfaces.command_words(cluster))
@@ -269,6 +286,7 @@ def main():
         output_of("tar", "-xf", work / "source.tar", "-C", source)
         record_interfaces(source, tree, target)
         record_frames(source, work, target)
+        record_volume(source, work, target)
         record_data(tree, work, target)
         record_guest(tree, work, target)
         record_checkpoint(tree, work, target)

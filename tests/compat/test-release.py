@@ -29,6 +29,12 @@ def recorded(name):
     return json.loads((RELEASE / name).read_text())
 
 
+def list_settings(text):
+    """Each line of an export, with the section that it is in."""
+    return [f"{section.splitlines()[0]} {line}" for section in text.split("\n\n")[1:]
+            for line in section.splitlines() if not line.startswith("#")]
+
+
 class Installed(unittest.TestCase):
     maxDiff = None
 
@@ -124,12 +130,8 @@ class Interfaces(Installed):
 
 class StoredData(Installed):
     def assert_configuration(self, cluster):
-        def settings(text):
-            """Each line of an export, with the section that it is in."""
-            return [f"{section.splitlines()[0]} {line}" for section in text.split("\n\n")[1:]
-                    for line in section.splitlines() if not line.startswith("#")]
-
-        self.assert_keeps(settings((RELEASE / "export.txt").read_text()), settings(cluster("config", "export").stdout))
+        self.assert_keeps(list_settings((RELEASE / "export.txt").read_text()),
+                          list_settings(cluster("config", "export").stdout))
 
     def test_database(self):
         cluster = self.open_database()
@@ -160,6 +162,14 @@ class StoredData(Installed):
         self.assert_configuration(cluster)
         for later_format in RELEASE.glob("export-*.txt"):
             cluster("config", "diff", later_format)
+
+    @unittest.skipUnless((RELEASE / "export-3.txt").exists(), "this release had no format 3")
+    def test_export_in_format_3(self) -> None:
+        cluster = self.open_database()
+        cluster("resource", "delete", "address", "disk", "mail-volume", "--yes")
+        cluster("config", "apply", RELEASE / "export-3.txt", "--yes")
+        self.assert_keeps(list_settings((RELEASE / "export-3.txt").read_text()),
+                          list_settings(cluster("config", "export", "--format=3").stdout))
 
     @unittest.skipIf(VERSION in ("0.1", "0.2"), "this release had no guests")
     def test_guest_starts_from_its_saved_state(self):

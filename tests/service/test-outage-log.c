@@ -138,9 +138,11 @@ describe_web (gpointer id, gpointer value, gpointer text)
 }
 
 /* tests/compat/record.py restarts the group, fails it, starts it again and takes it offline. */
-START_TEST (the_record_of_release_0_4_is_read)
+static void
+check_release (const char *version)
 {
-  g_autofree char *folder = g_build_filename (g_getenv ("CLUSTER_SOURCE_DIR"), "tests/compat/0.4/outages", NULL);
+  g_autofree char *folder =
+    g_build_filename (g_getenv ("CLUSTER_SOURCE_DIR"), "tests/compat", version, "outages", NULL);
   g_autofree char *path = g_build_filename (folder, "outages", NULL), *content = NULL;
   g_autoptr (CsOutageLog) log = cs_outage_log_new ();
   g_autoptr (GString) text = g_string_new (NULL);
@@ -153,6 +155,12 @@ START_TEST (the_record_of_release_0_4_is_read)
   g_tree_foreach (log->tracks, describe_web, text);
   ck_assert_str_eq (text->str, "+n1/ Pn1/restart +n1/ Un1/resource-failed +n1/ Pn1/offline ?/ ");
 }
+
+START_TEST (the_records_of_releases_are_read)
+{
+  check_release ("0.4");
+  check_release ("0.5");
+}
 END_TEST
 
 int
@@ -162,7 +170,7 @@ main (void)
     a_restart_leaves_a_gap_that_another_node_fills,
     a_wrong_clock_does_not_copy_the_past,
     exchanges_do_not_multiply_a_short_period,
-    the_record_of_release_0_4_is_read,
+    the_records_of_releases_are_read,
   };
 
   return team_check_run ("outage-log", tests, G_N_ELEMENTS (tests));
