@@ -2,9 +2,10 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
 # Tests a rolling upgrade from the binaries of the newest release. It restarts nothing, and keeps a load balancer with
-# its health check, a checkpoint of several chunks, the record of outages and the saved state of a guest.
+# its health check, a checkpoint of several chunks, the record of outages, the saved state of a guest, an enabled unit
+# from a template, and an adopted unit.
 #
-#   test-upgrade-newest.sh BUILD_DIRECTORY
+#   test-upgrade-newest.sh BUILD_DIRECTORY [--from-0.4]
 set -euo pipefail
 
 here=$(dirname "$(readlink -f "$0")")
@@ -14,15 +15,18 @@ here=$(dirname "$(readlink -f "$0")")
 . "$here/guests.sh"
 need_lab
 hash busybox curl || { echo "needs: apt-get install busybox curl"; exit 77; }
-released=$("$here/../compat/build-release.sh" 964f8096)
+commit=3eaf4db6 old_version=0.5.0 old_level=6 units=(shop wiki)
+# That release could not adopt a unit.
+[ "${2:-}" != --from-0.4 ] || commit=964f8096 old_version=0.4.0 old_level=5 units=(shop)
+released=$("$here/../compat/build-release.sh" $commit)
 open_lab upgrade-newest 2 "$1"
 
-old_version=0.4.0
 address=10.77.1.10
 nvram=/var/lib/libvirt/qemu/nvram/guest_VARS.fd
 
 version_of () { on "$1" cluster node show "$1" -g Version; }
 level_is () { [ "$(on "$1" cluster cluster show -g ProtocolLevel)" = "$2" ]; }
+boots_as () { [ "$(on "$1" systemctl is-enabled "$2")" = "$3" ] || wrong "$2 is not $3 on $1"; }
 is_served_by () { [ "$(on n2 curl --noproxy '*' -fsS -m 2 http://$address:8001/)" = "$1" ]; }
 files_on () { on "$1" sh -ec 'cd /etc/app; stat --format="%N %a %U" *; sha256sum *'; }
 has_files () { [ "$(files_on "$1")" = "$2" ]; }
@@ -38,6 +42,7 @@ list_processes ()
 
   for node in n1 n2; do on $node systemctl show --value --property MainPID corosync proxy; done
   on n1 systemctl show --value --property MainPID 'cluster-resource-monitor@'{generic-application,ip-address,virtual-machine}
+  on n1 systemctl show --value --property MainPID "${units[@]}" cluster-resource-monitor@generic-service
   on n1 pgrep --full '^/bin/sleep 4714|guest=guest,'
 }
 
@@ -45,7 +50,7 @@ expect_no_change ()
 {
   local group
 
-  for group in proxy-addresses app guest; do within 60 group_is n2 $group online n1; done
+  for group in proxy-addresses app guest "${units[@]}"; do within 60 group_is n2 "$group" online n1; done
   is_served_by n1 || wrong "n1 does not serve the address"
   [ "$(list_processes)" = "$processes" ] || wrong "something was restarted: $processes became $(list_processes)"
   within 30 has_outages n1 "$outages"
@@ -76,7 +81,16 @@ for node in n1 n2; do
   on $node sh -ec "mkdir /srv/www; hostname >/srv/www/index.html
     printf '[Service]\nExecStart=/bin/busybox httpd -f -p 8001 -h /srv/www\n' >/etc/systemd/system/proxy.service
     systemctl daemon-reload"
+  for unit in "${units[@]}"; do
+    printf '%s\n' '[Service]' 'ExecStart=/bin/sleep infinity' '[Install]' WantedBy=multi-user.target >"$shared/$unit.service"
+    on $node sh -ec "cp /shared/$unit.service /etc/systemd/system; systemctl enable $unit"
+  done
 done
+on n1 sh -ec 'cluster group create shop --template=service --set=unit=shop.service; cluster move shop n1; cluster online shop'
+if [ $old_version = 0.5.0 ]; then
+  on n1 sh -ec 'systemctl start wiki; cluster adopt wiki --data=none --yes'
+  for node in n1 n2; do boots_as $node wiki disabled; done
+fi
 start_guest n1 guest --nvram
 on n1 sh -ec "printf old | dd of=$nvram conv=notrunc status=none; virsh --quiet desc guest --config saved"
 adopt_guest n1 guest
@@ -111,9 +125,9 @@ edit_checkpoint n1 n2
 
 step "the standby is upgraded, and the level is raised"
 upgrade n2
-level_is n1 5 || wrong "the level rose by itself"
+level_is n1 $old_level || wrong "the level rose by itself"
 within 60 on n1 cluster cluster raise-level --yes
-within 30 level_is n2 6
+within 30 level_is n2 7
 edit_checkpoint n1 n2
 expect_no_change
 expect_guest guest n1 1
