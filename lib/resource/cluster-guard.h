@@ -10,6 +10,8 @@
 /* A folder of the runtime directory. The file ID exists in it from the order to start that resource or part until it
  * has stopped. */
 #define CLUSTER_GUARD_PERMITS "permits"
+/* An administrator creates this file there to lift all guards of the node. */
+#define CLUSTER_GUARD_ALL "all"
 /* Suffixes for the ID of a defined resource. The first file lifts its guard, except while the second one exists. */
 #define CLUSTER_GUARD_OPEN ".open"
 #define CLUSTER_GUARD_UNLESS ".unless"

@@ -106,11 +106,13 @@ format_guard (const ServiceGuard *guard, const char *permits)
 
   if (guard->permits->len == 0)
     return NULL;
-  text = g_string_new ("# Cluster Server lets this unit start only where its group runs, and in maintenance mode.\n"
-                       "[Unit]\n");
-  g_string_append_printf (text, "ConditionPathExistsGlob=%s/{", permits);
+  text = g_string_new ("# Cluster Server lets this unit start only where its group runs, and in maintenance mode.\n");
+  g_string_append_printf (text,
+                          "# If the cluster does not work, this lifts all guards until the next boot: touch %s/%s\n",
+                          permits, CLUSTER_GUARD_ALL);
+  g_string_append_printf (text, "[Unit]\nConditionPathExistsGlob=%s/{%s", permits, CLUSTER_GUARD_ALL);
   for (guint i = 0; i < guard->permits->len; i++)
-    g_string_append_printf (text, "%s%s", i > 0 ? "," : "", (char *) guard->permits->pdata[i]);
+    g_string_append_printf (text, ",%s", (char *) guard->permits->pdata[i]);
   g_string_append (text, "}\n");
   for (guint i = 0; i < guard->exceptions->len; i++)
     g_string_append_printf (text, "ConditionPathExists=!%s/%s\n", permits, (char *) guard->exceptions->pdata[i]);

@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cluster-guard.h"
+#include "service-bus.h"
 #include "service-enable.h"
 #include "service-family.h"
 #include "service-guard-files.h"
@@ -120,7 +121,7 @@ add_guard (Pass *pass, GVariant *entry, const ServiceMember *member)
   g_autofree char *opening = NULL, *exception = NULL;
   const char *id = "";
 
-  guard->is_listed |= member->is_started && service_enable_is_possible (member);
+  guard->is_listed |= !get_flag (entry, "free") && member->is_started && service_enable_is_possible (member);
   if (!get_flag (entry, "exclusive"))
     return;
   g_variant_lookup (entry, "id", "&s", &id);
@@ -196,14 +197,14 @@ service_guard_run (GVariant *input, GVariant **output, GError **error)
   G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   g_autoptr (GHashTable) guards = service_guard_table_new ();
   Pass pass = { .guards = guards };
-  GError *problem = NULL;
+  g_autoptr (GError) problem = NULL;
   gboolean is_done = run_pass (&pass, input, &problem);
 
   g_free (failure);
-  failure = is_done || problem->code == CLUSTER_ERROR_TIMED_OUT ? NULL : g_strdup (problem->message);
+  failure = is_done || service_bus_is_unanswered (problem) ? NULL : g_strdup (problem->message);
   if (!is_done)
     {
-      g_propagate_error (error, problem);
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, problem->message);
       return CLUSTER_RESOURCE_FAILED;
     }
   *output = g_variant_ref_sink (

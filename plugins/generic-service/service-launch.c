@@ -220,7 +220,13 @@ list_vital (ClusterResource *resource, GPtrArray *family, GError **error)
       else if (member->is_started && (i == 0 || !is_excused (member, &problem)))
         {
           text = g_strdup_printf (_ ("was started but is now %s"), service_member_get_string (member, "ActiveState"));
-          if (problem == NULL)
+          if (problem == NULL && !service_member_get_flag (member, "ConditionResult", TRUE)
+              && service_member_get_time (member, "ConditionTimestampMonotonic") != 0)
+            g_set_error (
+              &problem, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
+              _ ("systemd skipped '%s', because a condition is not met; for details, run: systemctl status %s"),
+              member->name, member->name);
+          else if (problem == NULL)
             service_unit_set_inactive_error (&problem, member->name, member->path, text);
           g_propagate_error (error, g_steal_pointer (&problem));
           return NULL;

@@ -171,7 +171,7 @@ void cs_adoption_queue_claim (CsAdoption *self);
 
 /* cs-adoption-remains.c */
 const char *cs_adoption_get_mark (CsAdoption *self);
-void cs_adoption_queue_unmarking (CsAdoption *self);
+void cs_adoption_unmark (CsAdoption *self);
 gboolean cs_adoption_is_clean (CsAdoption *self, CsAdoptionStage again);
 gboolean cs_adoption_was_interrupted (CsAdoption *self);
 

@@ -57,6 +57,15 @@ queue_deletion (CsAdoption *self, CsGroup *group)
 }
 
 static void
+queue_note (CsAdoption *self, CsGroup *group)
+{
+  CsErrand *errand = cs_errand_new (self, CS_OBJECT_GROUP, cs_adoption_format (self, "%s", cs_group_get_name (group)),
+                                    "SetProperties", g_variant_new_parsed ("({'Description': <%s>},)", INTERRUPTED));
+
+  cs_adoption_queue (self, errand)->patience_s = CS_ADOPTION_WAIT_S;
+}
+
+static void
 cleaned_cb (CsRequest *request, GVariant *result, const GError *error, gpointer service)
 {
   if (error != NULL)
@@ -71,12 +80,16 @@ cs_adoption_get_mark (CsAdoption *self)
   return cs_adoption_format (self, UNDER_WAY, self->nodes[0].name);
 }
 
-/* The last errand of a script. */
+/* The last stage of a script that has succeeded. A group that keeps its description only looks unfinished. */
 void
-cs_adoption_queue_unmarking (CsAdoption *self)
+cs_adoption_unmark (CsAdoption *self)
 {
-  cs_adoption_queue (self, cs_errand_new (self, CS_OBJECT_GROUP, self->group, "ResetProperties",
-                                          g_variant_new_parsed ("(['Description'],)")));
+  CsGroup *group = self->group != NULL ? find_group (self, self->group) : NULL;
+
+  if (is_described (group, cs_adoption_get_mark (self)) || is_described (group, INTERRUPTED))
+    cs_errand_send (cs_errand_new (self, CS_OBJECT_GROUP, self->group, "ResetProperties",
+                                   g_variant_new_parsed ("(['Description'],)")));
+  cs_adoption_then (self, 0, cs_adoption_succeed);
 }
 
 /* Returns %FALSE, and runs @again later, while this node is cleaning up. */
@@ -103,33 +116,29 @@ cs_adoption_was_interrupted (CsAdoption *self)
 void
 cs_adoption_clean_up (const CsAdoptionHost *host)
 {
-  g_autoptr (CsRequest) request = cs_request_new (CS_OBJECT_CLUSTER, "", "org.cluster.Cluster", "Adopt",
-                                                  g_variant_new ("(as)", NULL), NULL, cleaned_cb, host->service);
-  g_autoptr (GPtrArray) groups = cs_model_list (cs_engine_get_model (host->engine), CS_OBJECT_GROUP);
   CsModel *model = cs_engine_get_model (host->engine);
+  g_autoptr (GPtrArray) groups = cs_model_list (model, CS_OBJECT_GROUP), left = g_ptr_array_new ();
   const char *node = cs_model_get_name (model, CS_OBJECT_NODE, cs_model_get_local_node_id (model));
   g_autofree char *mark = g_strdup_printf (UNDER_WAY, node != NULL ? node : "");
-  CsAdoption *self = NULL;
+  g_autoptr (CsRequest) request = NULL;
+  CsAdoption *self;
 
-  request->author = g_strdup ("clusterd");
   for (guint i = 0; i < groups->len; i++)
-    {
-      CsGroup *group = groups->pdata[i];
-
-      if (!is_described (group, mark))
-        continue;
-      if (self == NULL && (self = cs_adoption_new (host, request)) == NULL)
-        return;
-      if (!cs_group_is_desired (group) || is_trial (group))
-        queue_deletion (self, group);
-      else
-        cs_adoption_queue (
-          self, cs_errand_new (self, CS_OBJECT_GROUP, cs_adoption_format (self, "%s", cs_group_get_name (group)),
-                               "SetProperties", g_variant_new_parsed ("({'Description': <%s>},)", INTERRUPTED)))
-          ->patience_s = CS_ADOPTION_WAIT_S;
-    }
+    if (is_described (groups->pdata[i], mark))
+      g_ptr_array_add (left, groups->pdata[i]);
+  if (left->len == 0)
+    return;
+  request = cs_request_new (CS_OBJECT_CLUSTER, "", "org.cluster.Cluster", "Adopt", g_variant_new ("(as)", NULL), NULL,
+                            cleaned_cb, host->service);
+  request->author = g_strdup ("clusterd");
+  self = cs_adoption_new (host, request);
   if (self == NULL)
     return;
+  for (guint i = 0; i < left->len; i++)
+    if (!cs_group_is_desired (left->pdata[i]) || is_trial (left->pdata[i]))
+      queue_deletion (self, left->pdata[i]);
+    else
+      queue_note (self, left->pdata[i]);
   g_object_set_data (host->service, CLEANING, self);
   cs_adoption_then (self, 0, cs_adoption_run_script);
 }

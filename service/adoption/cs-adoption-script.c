@@ -163,7 +163,7 @@ review_group (CsAdoption *self)
         cs_adoption_hold (self, g_variant_new_parsed ("{'object': <%o>}", cs_model_get_group (self->model, id)->path));
       cs_errand_send (errand);
     }
-  cs_adoption_then (self, 0, cs_adoption_succeed);
+  cs_adoption_then (self, 0, cs_adoption_unmark);
 }
 
 void

@@ -253,7 +253,6 @@ cs_adoption_queue_rest (CsAdoption *self)
     cs_adoption_queue_start (self, self->group);
   if (cs_group_links_get (self->model, group)->len == 0)
     queue_dependency (self);
-  cs_adoption_queue_unmarking (self);
 }
 
 void
@@ -267,7 +266,6 @@ cs_adoption_queue_takeover (CsAdoption *self)
   if (self->volume.resource != NULL)
     {
       cs_adoption_queue_volume (self, cs_adoption_build_group (self));
-      cs_adoption_queue_unmarking (self);
       return;
     }
   cs_adoption_queue_creation (self, self->group, cs_adoption_build_group (self));
@@ -301,5 +299,4 @@ cs_adoption_queue_takeover (CsAdoption *self)
     queue_move (self);
   if (followers != NULL)
     cs_adoption_queue (self, cs_errand_new_wait (self, CS_OBJECT_GROUP, followers, cs_adoption_test_online));
-  cs_adoption_queue_unmarking (self);
 }

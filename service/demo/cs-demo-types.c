@@ -61,7 +61,7 @@ static const char types[] =
   "  ('CheckTimeoutMs', 'u', <uint32 10000>, 1, 3600000, '', 'ms', 0, 'Timeout for CheckCommand'),"
   "  ('StopGraceMs', 'u', <uint32 3600000>, 0, 86400000, '', 'ms', 0, 'Time after which a unit that was stopped outside the cluster is started again; if set explicitly, that counts as a failure'),"
   "  ('JobWaitMs', 'u', <uint32 600000>, 0, 86400000, '', 'ms', 0, 'Time that a planned move waits for the running job of a timer'),"
-  "  ('BootUnits', 'as', <@as []>, 0, 0, '', '', 0, 'Units that started it at boot before it was adopted; a hand-back enables them again')"
+  "  ('BootUnits', 'as', <@as []>, 0, 0, '', '', 0, 'Disabled units that are enabled on the last owner when the resource is deleted')"
   " ]>},"
   "{'Name': <'ip-address'>, 'DisplayName': <'IP Address'>, 'Description': <'A virtual IPv4 or IPv6 address that fails over with its group'>,"
   " 'Class': <'network'>, 'CanProbe': <true>, 'Flags': <uint32 4>, 'LooksAlivePollIntervalMs': <uint32 5000>,"

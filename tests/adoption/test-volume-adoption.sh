@@ -89,12 +89,13 @@ says 0 'has grown' volume grow wiki 2G
 says 5 'uses this volume' volume delete wiki --yes
 says 0 '' move wiki n2
 serves 10.77.1.101 n1
-! on n2 systemctl is-enabled wiki || wrong "the unit still starts at boot"
+is_guarded n1 wiki || wrong "the unit still starts at boot"
 
 step "the volume of a deleted group is used again, unless it would hide a running server's files"
 says 0 '' offline wiki
-says 0 'is kept' group delete wiki --destroy --yes
-on n1 sh -ec 'echo stale >/srv/wiki/index.html; systemctl start wiki'
+says 0 'starts only where /srv/wiki is mounted.*is kept|is kept.*starts only where /srv/wiki is mounted' group delete wiki --destroy --yes
+within 30 on n1 rm /etc/systemd/system/wiki.service.d/cluster-storage.conf
+on n1 sh -ec 'systemctl daemon-reload; echo stale >/srv/wiki/index.html; systemctl start wiki'
 says 5 'would hide' "${adopt[@]}"
 on n1 systemctl stop wiki
 says 0 'kept volume' group create wiki --template=service \

@@ -86,6 +86,13 @@ votes_are () { [ "$(on "$1" cluster quorum show -g Votes)" = "$2" ]; }
 process_of_service () { on "$1" systemctl show --value --property MainPID "$2"; }
 is_another_process () { ! [[ "$(process_of_service "$1" "$2")" =~ ^($3|0)$ ]]; }
 
+# is_guarded NODE UNIT
+is_guarded () { [[ $(on "$1" systemctl show --value --property=DropInPaths "$2") == *cluster-guard* ]]; }
+# is_enabled NODE UNIT: a guard makes every unit "enabled-runtime".
+is_enabled () { [ "$(on "$1" systemctl is-enabled "$2")" = enabled ]; }
+# lift_guards NODE: until its next boot, systemctl starts stray copies there.
+lift_guards () { on "$1" touch /run/cluster/permits/all; }
+
 # make_cluster COUNT: machines that are up become one cluster. With tokens: not every machine lets in by ssh.
 make_cluster ()
 {

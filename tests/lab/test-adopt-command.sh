@@ -125,8 +125,25 @@ if wait $adoption; then wrong "the adoption succeeded"; fi
 on n2 sh -ec 'echo >/run/gate; rm -r /run/systemd/system/wiki.service.d; systemctl daemon-reload; systemctl start wiki'
 within 60 are_up n1 n2
 unit_is n1 wiki 'active enabled'
-says 5 'cluster group delete wiki --keep-running' adopt wiki --data=none --yes
-on n1 cluster group delete wiki --keep-running --yes
+is_gone () { ! on n1 cluster group show wiki; }
+within 60 is_gone
+[ "$(describe)" = "$before" ] || wrong "$(describe)"
+
+step "an adoption that was interrupted after its start is finished by the same command"
+on n1 sh -ec 'cluster adopt wiki --data=none --yes
+  cluster group set wiki Description="An adoption on node n1 is under way"; systemctl restart clusterd'
+within 60 are_up n1 n2
+says 0 'Finish the interrupted adoption' adopt wiki --data=none --yes
+says 0 '^$' group show wiki -g Description
+says 0 'starts at boot again' group delete wiki --keep-running --yes
+on n2 systemctl start wiki
+[ "$(describe)" = "$before" ] || wrong "$(describe)"
+
+step "of two adoptions at once, one fails"
+codes=$(for group in one two; do on n1 sh -c "cluster adopt wiki --group=$group --data=none --yes >&2; echo \$?" & done | sort | xargs)
+[[ $codes =~ ^0\ [57]$ ]] || wrong "the exit codes are $codes"
+on n1 cluster group delete "$(on n1 cluster group list -g Name)" --keep-running --yes
+on n2 systemctl start wiki
 [ "$(describe)" = "$before" ] || wrong "$(describe)"
 
 step "two units and two addresses, adopted from another node"
@@ -135,9 +152,9 @@ on n2 sh -ec 'mkdir /srv/private; echo n2 >/srv/private/index.html'
 on n2 cluster adopt wiki private --node=n1 --address=10.77.1.10 --address=10.77.2.10/24 --data=none --copy-configuration --harmless-copies --yes
 [ "$(process_of_service n1 wiki)" = "$pid" ] || wrong "the wiki was restarted"
 if on n1 cluster events wiki-service --severity=warning | grep stray-copy; then wrong "the adoption has warned of its own service"; fi
-if lists 'start at boot'; then wrong "an outdated problem is listed"; fi
-unit_is n1 wiki 'active disabled'
-unit_is n2 wiki 'inactive disabled'
+unit_is n1 wiki 'active enabled'
+unit_is n2 wiki 'inactive enabled'
+is_guarded n2 wiki
 serves 10.77.2.10:8001 n1
 says 0 '^yes$' resource show wiki-private -g SafeWithoutFencing
 says 0 'No differences' resource diff wiki-service
@@ -153,7 +170,7 @@ says 7 'report.timer is missing on n2.*was undone' adopt report.timer --with=wik
 unit_is n1 report.timer 'active enabled'
 on n1 cluster adopt report.timer --with=wiki --copy-configuration --yes
 within 30 group_is n1 report online n2
-unit_is n1 report.timer 'inactive disabled'
+unit_is n1 report.timer 'inactive enabled'
 
 step "a clone"
 both sh -c 'hostname >/var/www/html/index.html'

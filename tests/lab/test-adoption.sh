@@ -94,7 +94,7 @@ adopt ()
   within 60 serves
   [ "$(runs_of n1)" = "$before" ] || wrong "it was restarted"
   for node in n1 n2; do
-    if on $node systemctl is-enabled --quiet "${units[@]}"; then wrong "it still starts at boot on $node"; fi
+    is_clone || within 30 is_guarded $node "${units[0]}"
   done
 }
 
@@ -162,7 +162,7 @@ hand_back ()
   within 30 serves
   [ "$(runs_of "$node")" = "$before" ] || wrong "it was restarted"
   for unit in "${units[@]}"; do
-    on "$node" systemctl is-enabled --quiet "$unit" || wrong "$unit does not start at boot"
+    is_enabled "$node" "$unit" || wrong "$unit does not start at boot"
   done
 }
 

@@ -187,11 +187,9 @@ within 60 lists 'files on n2 have failed their test or reload.*sync haproxy --fr
 says 7 'their last reload has failed' on n1 cluster resource sync haproxy --from=n2
 says 0 'Reloaded on n2' on n1 cluster resource sync haproxy --from=n1
 
-step "a unit that starts at boot is a risk, except in a clone"
-on n2 systemctl enable haproxy nginx
-within 60 finds n1 "'nginx.service' is enabled"
-! finds n1 "'haproxy.service' is enabled" || wrong "the unit of a clone must be disabled"
-on n2 systemctl disable nginx
+step "a unit has a start guard, except in a clone"
+is_guarded n2 nginx || wrong "nginx could start on the standby"
+! is_guarded n2 haproxy || wrong "the unit of a clone cannot start at boot"
 is_current db-server || wrong "start.conf waits for a reload"
 
 step "a container image"

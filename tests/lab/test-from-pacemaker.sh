@@ -110,6 +110,7 @@ on n1 cluster cluster set FencingPolicy=required
 on n1 cluster maintenance on
 on n1 cluster cluster shutdown --confirm=lab
 on_all sh -ec 'systemctl disable --now clusterd corosync; mv /var/lib/cluster /root/cluster-database'
+on_all sh -ec 'rm -rf /etc/cluster/guards && systemctl daemon-reload'
 on_all sh -ec 'cp -a /root/corosync/. /etc/corosync; systemctl enable --now corosync pacemaker'
 within 120 runs_in_pacemaker n1
 on n1 crm_attribute --name maintenance-mode --delete

@@ -41,6 +41,7 @@ expect ()
 add () { on n1 cluster resource create "$1-$2" --group "$1" --type "${@:3}"; }
 keeps_process () { [ "$(process_of_service "$1" "$2")" = "$pid" ] || wrong "$2 on $1 has lost its process"; }
 has_address () { [ -n "$(on "$1" ip -o address show to "$2")" ]; }
+is_disabled () { [ "$(on "$1" systemctl is-enabled "$2")" = disabled ]; }
 hand_back () { on n1 cluster group delete "$1" --keep-running --yes; }
 
 "$lab" up 2 --tree "$tree"
@@ -68,7 +69,7 @@ on n1 sh -ec 'cluster group delete user; cluster group set web ProbePort=59999'
 expect "cluster group set web ProbePort=0" n1 cluster group delete web --keep-running --yes
 on n1 cluster group set web ProbePort=0
 expect "not in maintenance mode" n1 cluster resource control web-unit hand-back
-expect disabled n2 systemctl is-enabled app@web
+! is_enabled n2 app@web || wrong "the unit was enabled"
 
 step "after an interrupted hand-back, the end of maintenance adopts the unit again"
 on n1 cluster maintenance on web
@@ -83,8 +84,8 @@ pid=$(process_of_service n2 app@web)
 step "the group is handed back"
 hand_back web
 web_pid=$pid
-on n2 systemctl is-enabled app@web
-expect disabled n1 systemctl is-enabled app@web
+is_enabled n2 app@web
+within 30 is_disabled n1 app@web
 
 step "a server survives an address that cannot start"
 on n1 systemctl start app@taken
@@ -123,7 +124,9 @@ for name in near far; do
 done
 for name in far near; do expect "run: systemctl enable app@$name" n1 cluster group delete $name --keep-running --yes; done
 expect "mail /srv/mail tmpfs defaults 0 0" n1 cluster group delete mail --keep-running --yes
-expect disabled n2 systemctl is-enabled app@mail
+within 30 is_disabled n2 app@mail
+on n1 systemctl start app@mail
+! on n1 systemctl is-active app@mail || wrong "the unit has started without its storage"
 
 step "a clone keeps its instances, its roles and the primary's address"
 on n1 cluster group create db --clone --primaries=1
@@ -139,8 +142,8 @@ step "an adopted service takes its socket along, and gets back its own way of st
 on n1 sh -ec 'systemctl enable --now door.socket; systemctl start door; cluster adopt door.service --check=none --yes; cluster move door n2'
 on n2 systemctl is-active door.socket
 hand_back door
-on n2 systemctl is-enabled door.socket
-expect disabled n2 systemctl is-enabled door.service
+is_enabled n2 door.socket
+within 30 is_disabled n2 door.service
 
 step "a disk, its Samba share and a script are handed back"
 mkfs.ext4 -q "$shared/office.img" 20M
@@ -163,7 +166,8 @@ for node in n1 n2; do
   # The one restart followed "cluster create" or "cluster join".
   [ "$(on $node systemctl show --value --property NRestarts clusterd)" = 1 ] || wrong "clusterd has crashed on $node"
   on $node systemctl stop clusterd 'cluster-resource-monitor@*'
-  on $node sh -ec 'systemctl is-active app@db; systemctl is-enabled app@db'
+  on $node sh -ec 'systemctl is-active app@db'
+  is_enabled $node app@db
 done
 pid=$web_pid keeps_process n2 app@web
 has_address n2 10.77.1.80
@@ -183,8 +187,9 @@ on n2 sh -ec "cat /run/cluster-shares/*.share >>/etc/samba/smb.conf; $(grep -o '
 "$lab" start n2
 on n1 systemctl start clusterd
 within 90 are_up n1 n2
-for unit in app@web app@db door.socket smbd; do within 60 on n2 systemctl is-active $unit; done
-expect inactive n2 systemctl is-active app@mail
+for unit in app@web app@db door.socket; do within 60 on n2 systemctl is-active $unit; done
+for unit in app@mail smbd; do expect inactive n2 systemctl is-active $unit; done
 ! has_address n2 10.77.1.80 || wrong "the address has returned"
 on n2 mount --all # in a container, systemd skips the devices of fstab
+on n2 systemctl start multi-user.target
 expect dear-ann n1 smbclient --no-pass //10.77.1.2/texts --command='get letter -'

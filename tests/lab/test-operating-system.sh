@@ -105,7 +105,7 @@ on n1 sh -ec 'cluster move alone n1; cluster online alone; touch /run/late-typo;
 within 60 group_is n1 alone online n2
 on n1 cluster offline alone
 
-step "the cluster starts a disabled unit that a package has stopped"
+step "a package starts a disabled unit that it has stopped"
 on n1 bash -e <<'END'
 rm -f /usr/sbin/policy-rc.d
 mkdir -p /tmp/back/DEBIAN && cd /tmp/back/DEBIAN
@@ -116,14 +116,12 @@ chmod +x preinst postinst
 dpkg-deb --build /tmp/back && dpkg --install /tmp/back.deb
 END
 within 60 is_settled back apps
-sleep 2 # so that the next stop is not attributed to that run of dpkg
 on n1 dpkg-reconfigure --frontend=noninteractive back
 within 60 is_settled back apps
 for name in back db proxy; do never_failed $name; done
 [ "$(process_of_service n1 front)" = "$front" ] || wrong "a dependent was restarted"
 
 step "a stop for a failed dependency or beyond an explicit StopGraceMs, a crash, and a failed restart are failures"
-sleep 2 # so that the stops are not attributed to dpkg
 on n1 systemctl kill --signal=KILL engine
 within 60 has_failed bound
 within 60 is_settled bound other
@@ -140,7 +138,8 @@ within 60 has_failed flaky "$count"
 on n1 rm /run/broken
 on n1 cluster offline other
 
-step "on a standby, the command succeeds and its copy is stopped afterwards"
+step "on a standby without guards, the command succeeds and its copy is stopped afterwards"
+lift_guards n2
 on n2 touch /run/slow
 on n2 systemctl restart back &
 restart=$!

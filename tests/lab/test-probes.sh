@@ -24,6 +24,7 @@ esac
 END
 cat >"$tree/opt/start-by-hand" <<'END'
 #!/bin/sh -e
+touch /run/cluster/permits/all
 mkdir -p /srv/data
 mount -t tmpfs data /srv/data
 date +%N >/srv/data/mark
@@ -100,12 +101,12 @@ on n1 sh -ec '
   cluster resource delete twin-unit'
 is_unchanged || wrong "the twin's probe stopped the unit on n2"
 
-step "an enabled unit is named by validate, and stopped when its node boots"
+step "an enabled unit does not start when its node boots"
 on n1 systemctl enable app
-[[ $(on n2 cluster validate) == *n1*"systemctl disable app.service"* ]] || wrong "validate does not name the enabled unit"
 "$lab" stop n1
 "$lab" start n1
-within 60 on n1 sh -c 'journalctl -b -u app | grep Stopped'
+within 60 are_up n1 n2
+[ "$(on n1 systemctl show --value --property=InactiveExitTimestampMonotonic app)" = 0 ] || wrong "the boot has started the unit"
 runs_nothing n1 || wrong "the unit still runs on n1"
 
 step "adopted copies stop like any other"

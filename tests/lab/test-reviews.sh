@@ -35,22 +35,25 @@ on n1 sh -ec '
   cluster validate'
 lacks 'standby-failed|resource-at-risk|stray-copy|pending|outdated|nearly-full' >/dev/null || wrong "a healthy group has problems: $(on n1 cluster problems)"
 
-step "a unit that is started on the standby is stopped at once, each time"
+step "a unit that is started on the standby past its guard is stopped at once, each time"
+lift_guards n2
 for _ in 1 2 3; do
   on n2 systemctl start app
   within 10 is_stopped
 done
 
-step "a unit that is enabled at boot"
-on n2 systemctl --quiet enable app
-within 15 lists resource-at-risk:unit:n2
-on n2 systemctl --quiet disable app
+step "a guard that cannot be written is a risk"
+on n2 sh -ec 'rm -r /etc/cluster/guards/*; mount -t tmpfs -o ro none /etc/cluster/guards; systemctl restart clusterd'
+within 60 lists 'may start a second copy here: .*Read-only file system'
+on n2 umount /etc/cluster/guards
+within 90 on n2 test -d /etc/cluster/guards/units/app.service.d
+on n1 cluster validate
 within 15 lacks resource-at-risk
 
 step "a change that systemd reports only after a daemon-reload"
-for change in enable:lists disable:lacks; do
-  on n1 sh -ec "systemctl --quiet --no-reload ${change%:*} app; cluster validate >/dev/null; systemctl daemon-reload"
-  within 15 "${change#*:}" resource-at-risk:unit:n1
+for change in 'absent:lists' 'nap:lacks'; do
+  on n2 sh -ec "sed -i 's|/opt/[a-z]*|/opt/${change%:*}|' /etc/systemd/system/app.service; cluster validate >/dev/null || true; systemctl daemon-reload"
+  within 15 "${change#*:}" '/opt/absent. is not installed'
 done
 
 step "a start that failed without a carrier is forgotten when the carrier returns"

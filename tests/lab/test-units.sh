@@ -119,7 +119,6 @@ offline_stops shop shop.service
 
 step "offline stops the socket that would start the service again, and the processes that KillMode=process leaves"
 on n1 systemctl enable --now web.socket
-[[ $(on n1 cluster type control generic-service check ServiceName=web) == *"disable --now web.socket"* ]] || wrong "check does not name the enabled socket"
 resource web web
 on n1 cluster online web
 within 60 has_process '^sleep 471200'

@@ -85,8 +85,7 @@ each ()
 
 resource () { c resource list -g Name,Type,Group | awk -F '\t' -v group="$name" '$2 == "generic-service" && $3 == group { print $1 }'; }
 is_active () { on "$1" systemctl --quiet is-active "$name"; }
-is_guarded () { [[ $(on "$1" systemctl show --value --property=DropInPaths "$name") == *cluster-guard* ]]; }
-is_free () { ! is_guarded "$1"; }
+is_free () { ! is_guarded "$1" "$name"; }
 has_never_started () { [ "$(on "$1" systemctl show --value --property=InactiveExitTimestampMonotonic "$name")" = 0 ]; }
 has_check () { [[ $(c resource show "$(resource)" --json) == *"http://:$port/"* ]]; }
 lists () { [[ $(c problems) == *"$1"* ]]; }
@@ -120,7 +119,7 @@ check_protections ()
   within 90 has_check
   within 90 lists "the data in /srv/$name"
   if c move "$name" n2; then wrong "$name has left its data"; fi
-  within 30 is_guarded n2
+  within 30 is_guarded n2 "$name"
   on n2 systemctl start "$name-alias"
   has_never_started n2 || wrong "$name has started on the standby"
   on n1 systemctl restart "$name"

@@ -76,6 +76,9 @@ describe (CsModel *model, CsResource *resource, CsNode *here)
   g_auto (GStrv) storage = cs_unit_guards_list_storage (model, resource);
   gboolean may_own =
     cs_properties_get_boolean (&here->properties, CS_NODE_CAN_HOST) && cs_resource_allows_owner (resource, here->id);
+  gboolean is_free =
+    g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_ON_STRAY_COPY), "ignore");
+  gboolean is_by_hand = is_free || cs_resource_is_maintained (resource) || cs_group_is_held (resource->group);
   GHashTableIter iter;
   gpointer name, value;
 
@@ -89,11 +92,11 @@ describe (CsModel *model, CsResource *resource, CsNode *here)
   cs_dictionary_add (&entry, "storage", g_variant_new_strv ((const char *const *) storage, -1));
   cs_dictionary_add (&entry, "may-own", g_variant_new_boolean (may_own));
   cs_dictionary_add (&entry, "on-every-node", g_variant_new_boolean (is_on_every_node (resource)));
-  cs_dictionary_add (&entry, "exclusive", g_variant_new_boolean (!may_own || is_exclusive (model, resource)));
+  cs_dictionary_add (&entry, "exclusive",
+                     g_variant_new_boolean (!is_free && (!may_own || is_exclusive (model, resource))));
+  cs_dictionary_add (&entry, "free", g_variant_new_boolean (is_free));
   cs_dictionary_add (&entry, "ran-here", g_variant_new_boolean (has_run_last_on (resource, here->id)));
-  cs_dictionary_add (
-    &entry, "by-hand",
-    g_variant_new_boolean (cs_resource_is_maintained (resource) || cs_group_is_held (resource->group)));
+  cs_dictionary_add (&entry, "by-hand", g_variant_new_boolean (is_by_hand));
   return g_variant_builder_end (&entry);
 }
 
@@ -158,8 +161,7 @@ cs_unit_guards_apply (CsResource *resource)
   gboolean was_started;
 
   if (resource->group == NULL || cs_resource_get_definition (resource) != resource
-      || cs_resource_get_trait_value (resource, CS_TRAIT_UNIT) == NULL
-      || g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_ON_STRAY_COPY), "ignore"))
+      || cs_resource_get_trait_value (resource, CS_TRAIT_UNIT) == NULL)
     return FALSE;
   was_started = has_run (resource);
   for (guint i = 0; i < resource->parts->len; i++)
