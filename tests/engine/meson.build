@@ -40,7 +40,7 @@ foreach name : ['barred', 'conditions', 'definitions', 'failover', 'fencing', 'g
     suite: name == 'failover' ? ['engine', 'slow'] : ['engine'], timeout: name == 'failover' ? 120 : 30) # it simulates days
 endforeach
 
-foreach name : ['abandon', 'capacity', 'cost', 'crowded', 'conflicts', 'depend', 'depend-clones', 'fitness', 'freeze', 'inspection', 'layouts', 'live-moves', 'pair', 'priority', 'readiness', 'ties', 'unfenced']
+foreach name : ['abandon', 'capacity', 'cost', 'crowded', 'conflicts', 'depend', 'depend-clones', 'fitness', 'freeze', 'guards', 'inspection', 'layouts', 'live-moves', 'pair', 'priority', 'readiness', 'ties', 'unfenced']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: 'engine')
 endforeach
