@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 module_sources = files('generic-service.c', 'service-bus.c', 'service-choices.c', 'service-order.c', 'service-start.c', 'service-unit.c')
 module_sources += files('service-application.c', 'service-compose-review.c', 'service-compose.c', 'service-context.c', 'service-wrapper.c')
-module_sources += files('service-gate.c', 'service-runs.c', 'service-schedule.c', 'service-timer.c')
+module_sources += files('service-gate.c', 'service-job-review.c', 'service-runs.c', 'service-schedule.c', 'service-timer.c')
 module_sources += files('service-claim.c', 'service-follow.c', 'service-probe.c', 'service-reload.c', 'service-review.c')
 module_sources += files('service-family.c', 'service-hand-back.c', 'service-job.c', 'service-launch.c', 'service-limit.c', 'service-member.c', 'service-stop.c')
 module_sources += files('service-command.c', 'service-progress.c', 'service-properties.c')

@@ -12,24 +12,29 @@
 #include "service-gate.h"
 
 /* A drop-in makes the service wait for a lock that the monitor holds. Without a monitor the lock is free, so a drop-in
- * that stays behind changes nothing. */
+ * that stays behind changes nothing.
+ *
+ * systemd takes a condition that it cannot start, as with a missing User=, for one that is not met. So the result of
+ * the wait is ignored, and such a job fails at its own command. A second condition exists only while a run is skipped.
+ */
 
 #define UNITS "/run/systemd/system/"
 #define DROP_IN "cluster-job.conf"
 #define LOCK "cluster-lock"
 #define RESULT "cluster-result"
-#define SKIP "cluster-skip-"
 
-static const char drop_in[] =
-  "# Cluster Server records each run of this job before it begins.\n"
-  "[Service]\n"
-  "ExecCondition=+flock --shared " UNITS "%n.d/" LOCK " /usr/bin/test ! -e " UNITS "%n.d/" SKIP "${INVOCATION_ID}\n"
-  "ExecStopPost=-+ln -sfn ${SERVICE_RESULT} " UNITS "%n.d/" RESULT "\n";
+static const char drop_in[] = "# Cluster Server records each run of this job before it begins.\n"
+                              "[Service]\n"
+                              "ExecCondition=-+flock --shared " UNITS "%n.d/" LOCK " /bin/true\n"
+                              "ExecStopPost=-+ln -sfn ${SERVICE_RESULT} " UNITS "%n.d/" RESULT "\n";
+
+/* A code in the job's SuccessExitStatus= would not skip it, so this one is unusual. */
+#define SKIP_FORMAT "ExecCondition=+/bin/sh -c \"test $$INVOCATION_ID != %s || exit 197\"\n"
 
 struct ServiceGate
 {
   char *unit;
-  char *skip; /* (nullable): the file that has skipped the last run */
+  char *skipped; /* (nullable): the invocation that systemd has been told to skip */
   int fd;
 };
 
@@ -82,12 +87,20 @@ unlock (int fd)
     close (fd);
 }
 
-static void
-forget_skip (ServiceGate *self)
+/* Returns whether systemd skips @invocation (nullable), and no other. It reloads for each change. */
+static gboolean
+set_skipped (ServiceGate *self, const char *invocation)
 {
-  if (self->skip != NULL)
-    g_unlink (self->skip);
-  g_clear_pointer (&self->skip, g_free);
+  g_autofree char *path = build_path (self->unit, DROP_IN);
+  g_autofree char *text = invocation != NULL ? g_strdup_printf ("%s" SKIP_FORMAT, drop_in, invocation) : g_strdup (drop_in);
+
+  if (g_strcmp0 (invocation, self->skipped) == 0)
+    return TRUE;
+  if (!g_file_set_contents (path, text, -1, NULL) || !reload (NULL))
+    return FALSE;
+  g_free (self->skipped);
+  self->skipped = g_strdup (invocation);
+  return TRUE;
 }
 
 /* Reloads systemd, unless the drop-in exists. */
@@ -114,7 +127,8 @@ void
 service_gate_free (ServiceGate *self)
 {
   unlock (self->fd);
-  forget_skip (self);
+  set_skipped (self, NULL);
+  g_free (self->skipped);
   g_free (self->unit);
   g_free (self);
 }
@@ -126,16 +140,17 @@ service_gate_pass (ServiceGate *self, const char *skipped_invocation)
 {
   int old = self->fd;
 
-  if (skipped_invocation != NULL && (self->skip == NULL || !g_str_has_suffix (self->skip, skipped_invocation)))
-    {
-      g_autofree char *name = g_strconcat (SKIP, skipped_invocation, NULL);
-
-      forget_skip (self);
-      self->skip = build_path (self->unit, name);
-      g_file_set_contents (self->skip, "", 0, NULL);
-    }
+  if (skipped_invocation != NULL && !set_skipped (self, skipped_invocation))
+    return;
   self->fd = create_lock (self->unit);
   unlock (old);
+}
+
+/* Call it when no start waits. */
+void
+service_gate_tidy (ServiceGate *self)
+{
+  set_skipped (self, NULL);
 }
 
 /* Returns: (nullable): how the last run ended. systemd itself forgets that as soon as the next one is due. */

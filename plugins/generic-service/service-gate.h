@@ -9,5 +9,6 @@ typedef struct ServiceGate ServiceGate;
 ServiceGate *service_gate_new (const char *unit, GError **error);
 void service_gate_free (ServiceGate *self);
 void service_gate_pass (ServiceGate *self, const char *skipped_invocation);
+void service_gate_tidy (ServiceGate *self);
 char *service_gate_dup_last_result (const char *unit);
 void service_gate_uninstall (const char *unit);

@@ -8,6 +8,7 @@
 #include "service-choices.h"
 #include "service-family.h"
 #include "service-guard.h"
+#include "service-job-review.h"
 #include "service-reload.h"
 #include "service-review.h"
 #include "service-survey.h"
@@ -130,6 +131,7 @@ service_review (ClusterResource *resource, ClusterReview *review)
       return;
     }
   service_application_review (family, review);
+  service_job_review (family->pdata[0], review);
   if (cluster_review_is_running (review))
     {
       service_reload_review (family->pdata[0], review);

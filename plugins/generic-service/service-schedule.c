@@ -162,6 +162,8 @@ take_step (ServiceSchedule *self, ServiceStep step, const ServiceMember *job)
     start_job (self, NULL); /* the next look reports a failure */
   else if (step != SERVICE_STEP_NONE)
     service_gate_pass (self->gate, step == SERVICE_STEP_SKIP ? job->invocation : NULL);
+  else if (!g_str_equal (service_member_get_string (job, "SubState"), "condition"))
+    service_gate_tidy (self->gate);
 }
 
 /* A move waits only for a run that the engine knows of. Returns whether a new run must stay at the gate for that. */

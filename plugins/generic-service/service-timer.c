@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gstdio.h>
+#include <signal.h>
 
 #include "service-bus.h"
 #include "service-gate.h"
@@ -13,6 +14,8 @@
 /* Without Persistent=, a run is made up for after a move or a failover, but not at any time of the day. */
 #define LATENESS_US (10 * G_TIME_SPAN_MINUTE)
 #define STAMPS "/var/lib/systemd/timers"
+#define SETUP_FAILURE_MIN 200
+#define SETUP_FAILURE_MAX 245
 
 static char *
 build_stamp_path (const ServiceMember *timer)
@@ -85,6 +88,21 @@ take_timer (ServiceSighting *sighting, GVariant *properties)
                   : LATENESS_US + get_time (properties, "RandomizedDelayUSec") + get_time (properties, "AccuracyUSec");
 }
 
+/* Whether the job's own ExecCondition= could not be started. Source: systemd.exec(5), "Process Exit Codes". */
+static gboolean
+has_unstarted_condition (GVariant *properties)
+{
+  g_autoptr (GVariantIter) commands = NULL;
+  gboolean is_ignored;
+  int code, status;
+
+  if (g_variant_lookup (properties, "ExecCondition", "a(sasbttttuii)", &commands))
+    while (g_variant_iter_next (commands, "(&sasbttttuii)", NULL, NULL, &is_ignored, NULL, NULL, NULL, NULL, NULL, &code, &status))
+      if (!is_ignored && code == CLD_EXITED && status >= SETUP_FAILURE_MIN && status <= SETUP_FAILURE_MAX)
+        return TRUE;
+  return FALSE;
+}
+
 static void
 take_job (ServiceSighting *sighting, const ServiceMember *job, GVariant *properties)
 {
@@ -101,6 +119,8 @@ take_job (ServiceSighting *sighting, const ServiceMember *job, GVariant *propert
   else
     g_variant_lookup (properties, "Result", "s", &result);
   g_strlcpy (sighting->result, result != NULL ? result : "success", sizeof sighting->result);
+  if (g_str_equal (sighting->result, "exec-condition") && has_unstarted_condition (properties))
+    g_strlcpy (sighting->result, SERVICE_RUN_UNSTARTED, sizeof sighting->result);
 }
 
 /* Returns the properties of all interfaces of @unit, as they were at one moment. */

@@ -31,8 +31,16 @@ start_on_n1 ()
   on n1 cluster online "$1"
 }
 
+# add_setting NODE NAME LINE...
+add_setting ()
+{
+  printf '%s\n' "${@:3}" | on "$1" tee -a "/etc/systemd/system/$2.service"
+  on "$1" systemctl daemon-reload
+}
+
 has_run_on () { [ "$(xargs <"$shared/$1.runs")" = "$2" ]; }
 is_listed () { [[ $(on n2 cluster problems) == *"job '$1.service'"*"$2"* ]]; }
+has_problem () { [[ $(on n2 cluster problems) == *"$1"* ]]; }
 is_not_listed () { ! is_listed "$1" ""; }
 has_figure () { [[ $(on n2 cluster status | grep --after-context=1 " $1 .*generic-service") == *"$2"* ]]; }
 job_is () { [ "$(on "$1" systemctl show -P "$3" "$2.service")" = "$4" ]; }
@@ -45,6 +53,7 @@ on n1 cluster cluster set Detection=relaxed --yes
 
 step "a job that runs after each boot is not repeated by a move, and its failure stays listed"
 timer sweep OnBootSec=1 OnUnitActiveSec=1d
+add_setting n2 sweep SuccessExitStatus=1
 touch "$shared/sweep.fails"
 start_on_n1 sweep
 within 60 is_listed sweep "has failed (exit-code)"
@@ -84,6 +93,24 @@ for node in n1 n2; do
   within 60 job_is $node sweep DropInPaths ""
   within 60 on $node rmdir /run/systemd/system/sweep.service.d
 done
+
+step "a job whose user is missing is an obstacle, and fails as on a plain server"
+timer rent OnCalendar=yearly
+on n1 useradd billing
+chmod 666 "$shared/rent.runs"
+for node in n1 n2; do add_setting $node rent User=billing '[Unit]' OnFailure=alarm.service; done
+# shellcheck disable=SC2016
+printf '%s\n' '[Service]' 'ExecStart=touch /shared/alarm-${MONITOR_EXIT_STATUS}' | on n2 tee /etc/systemd/system/alarm.service
+start_on_n1 rent
+within 90 has_problem "user 'billing'"
+on n1 cluster move rent n2
+on n1 cluster resource control rent-service run-job
+within 60 is_listed rent "has failed (exit-code)"
+job_is n2 rent ActiveState failed
+within 30 test -e "$shared/alarm-217"
+has_run_on rent ""
+on n1 cluster offline rent
+on n1 cluster group delete rent --destroy --yes
 
 step "a timer that belongs to a primary takes its record along"
 timer vacuum OnBootSec=1 OnUnitActiveSec=1d
