@@ -76,4 +76,4 @@ i18n.merge_file(input: 'org.cluster.policy.in', output: 'org.cluster.policy', po
   install: true, install_dir: datadir / 'polkit-1' / 'actions')
 install_data('prometheus/cluster-server.rules.yml', install_dir: datadir / 'cluster-server' / 'prometheus')
 install_man('man/cluster-alert.8', 'man/cluster-bridge.1', 'man/cluster-fence.8', 'man/cluster-probe.8', 'man/cluster-resource-monitor.8', 'man/cluster-setup.8', 'man/cluster-watchdog.8',
-  'man/cluster-update.8', 'man/cluster-witness.8', 'man/cluster-witness-server.1', 'man/clusterd.8')
+  'man/cluster-runs-here.1', 'man/cluster-update.8', 'man/cluster-witness.8', 'man/cluster-witness-server.1', 'man/clusterd.8')

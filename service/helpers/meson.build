@@ -56,6 +56,14 @@ executable('cluster-update', 'update/cs-reboot-reason.c', 'update/cs-update-prog
   install_dir: libexecdir,
 )
 
+# Scripts run it often, so it links nothing but GLib.
+executable('cluster-runs-here', 'runs-here/cs-runs-here-program.c',
+  objects: monitor_protocol.extract_objects('protocol/cs-lease-record.c'),
+  include_directories: [root_inc, monitor_protocol_inc, include_directories('protocol')],
+  dependencies: glib_dep,
+  install: true,
+)
+
 probe_responder_dep = declare_dependency(
   link_with: static_library('cluster-probe-responder', 'probe/cs-probe-responder.c', include_directories: root_inc, dependencies: helper_protocol_dep),
   include_directories: include_directories('probe'), dependencies: helper_protocol_dep,

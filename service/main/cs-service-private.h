@@ -28,6 +28,7 @@
 #include "cs-probe-ports.h"
 #include "cs-readdress.h"
 #include "cs-rotate-key.h"
+#include "cs-runs-here.h"
 #include "cs-service.h"
 #include "cs-setup-calls.h"
 #include "cs-statistics.h"
@@ -65,6 +66,7 @@ struct _CsService
   guint space_id;
   GFileMonitor *package_monitor;
   CsProbePorts *probe_ports; /* NULL with simulated monitors */
+  CsRunsHere *runs_here;     /* likewise */
   CsWatchdog *watchdog;    /* NULL: this node alone */
   CsMonitors *monitors;
   CsCheckpointKeeper *checkpoint_keeper;

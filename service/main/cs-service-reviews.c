@@ -79,6 +79,7 @@ cs_service_begin_reviews (CsService *self)
   if (self->package_monitor != NULL)
     g_signal_connect (self->package_monitor, "changed", G_CALLBACK (packages_changed_cb), self);
   self->probe_ports = cs_probe_ports_new (self->engine, probe_socket, probe_problem_cb, self);
+  self->runs_here = cs_runs_here_new (self->engine, self->options.run_dir);
   self->space_id = g_timeout_add_seconds (SPACE_INTERVAL_S, review_node_cb, self);
   review_node_cb (self);
 }
@@ -90,5 +91,6 @@ cs_service_end_reviews (CsService *self)
     g_signal_handlers_disconnect_by_data (self->package_monitor, self);
   g_clear_object (&self->package_monitor);
   g_clear_pointer (&self->probe_ports, cs_probe_ports_free);
+  g_clear_pointer (&self->runs_here, cs_runs_here_free);
   g_clear_handle_id (&self->space_id, g_source_remove);
 }

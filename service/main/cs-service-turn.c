@@ -229,6 +229,8 @@ flush_cb (gpointer user_data)
 
   self->flush_id = 0;
   cs_loop_turn (&self->loop, &now);
+  if (self->runs_here != NULL)
+    cs_runs_here_update (self->runs_here);
   show_problems (self);
   if (self->probe_ports != NULL)
     cs_probe_ports_update (self->probe_ports);

@@ -5,6 +5,7 @@ service_dep = declare_dependency(
   link_with: static_library('cluster-service', files(
     'cs-guard-sync.c',
     'cs-probe-ports.c',
+    'cs-runs-here.c',
     'cs-service-attributes.c',
     'cs-service-cluster.c',
     'cs-service-events.c',
