@@ -316,6 +316,7 @@
       (aa{sv}: `message`, and the `option` that it is about, or "units"). Unless the units themselves are refused, it
       also has `group` (s), `node` (s), `may-be-harmless` (b: `harmless-copies` would enable a failover) and `units`
       (aa{sv}: `unit`, `description`, `resource` and `check` (s); `packages`, `configuration`, `users` and `data` (as);
+      `cron-jobs` and `local-cron-jobs` (as, since 0.6, only if cron is installed): descriptions of the jobs that will follow the unit, and of similar ones that will not;
       `listeners` as in ListCandidates).
 
       With the option `plan`, a refusal is no error, so a wizard can repeat the call until none is left. Otherwise the

@@ -66,6 +66,8 @@ new_findings (GVariant *unit)
   g_autofree char *title = g_markup_escape_text (cluster_adoption_get_text (unit, "unit"), -1);
   g_autofree char *description = g_markup_escape_text (cluster_adoption_get_text (unit, "description"), -1);
   g_autofree char *ports = cluster_adoption_describe_ports (unit);
+  g_auto (GStrv) jobs = cluster_adoption_describe_cron_jobs (unit);
+  g_autofree char *job_lines = g_strjoinv ("\n", jobs);
   GtkWidget *group = g_object_new (ADW_TYPE_PREFERENCES_GROUP, "title", title, "description", description, NULL);
 
   add_finding (group, _ ("Ports"), ports);
@@ -78,6 +80,8 @@ new_findings (GVariant *unit)
 
       add_finding (group, lists[i][1], text);
     }
+  if (jobs[0] != NULL)
+    add_finding (group, _ ("Cron jobs"), job_lines);
   return group;
 }
 

@@ -110,6 +110,7 @@ print_unit (CliContext *context, GVariant *unit)
                              { "users", _ ("Users") },
                              { "data", _ ("Data") } };
   g_autofree char *ports = cluster_adoption_describe_ports (unit), *templates = cluster_adoption_name_templates (unit);
+  g_auto (GStrv) jobs = cluster_adoption_describe_cron_jobs (unit);
 
   print_line (context, CLI_COLOUR_BOLD, "%s (%s)", cli_adopt_get_text (unit, "unit"),
               cli_adopt_get_text (unit, "description"));
@@ -123,6 +124,8 @@ print_unit (CliContext *context, GVariant *unit)
 
       print_field (context, lists[i][1], text);
     }
+  for (guint i = 0; jobs[i] != NULL; i++)
+    print_field (context, i == 0 ? _ ("Cron jobs") : "", jobs[i]);
   if (*templates != '\0')
     print_field (context, _ ("Templates"), templates);
 }

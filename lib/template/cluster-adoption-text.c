@@ -57,6 +57,22 @@ cluster_adoption_describe_ports (GVariant *unit)
   return g_string_free (text, FALSE);
 }
 
+/* Returns a line for each cron job that will follow @unit, and for each that resembles one but will not. */
+char **
+cluster_adoption_describe_cron_jobs (GVariant *unit)
+{
+  g_autoptr (GPtrArray) taken = cluster_adoption_get_list (unit, "cron-jobs"),
+                        left = cluster_adoption_get_list (unit, "local-cron-jobs");
+  char **lines = g_new0 (char *, taken->len + left->len + 1);
+
+  for (guint i = 0; i < taken->len; i++)
+    lines[i] = g_strdup_printf (_ ("%s: runs on the owner only"), g_variant_get_string (taken->pdata[i], NULL));
+  for (guint i = 0; i < left->len; i++)
+    lines[taken->len + i] =
+      g_strdup_printf (_ ("%s: stays with this node"), g_variant_get_string (left->pdata[i], NULL));
+  return lines;
+}
+
 /* Whether @template proposes @unit, or is named like it, as redis-replicated is for redis-server.service. */
 static gboolean
 is_template_for (const ClusterTemplate *template, const char *unit)

@@ -10,6 +10,7 @@ G_BEGIN_DECLS
 const char *cluster_adoption_get_text (GVariant *dictionary, const char *key);
 GPtrArray *cluster_adoption_get_list (GVariant *dictionary, const char *key);
 char *cluster_adoption_describe_ports (GVariant *unit);
+char **cluster_adoption_describe_cron_jobs (GVariant *unit);
 char *cluster_adoption_name_templates (GVariant *unit);
 GPtrArray *cluster_adoption_describe_steps (GVariant *plan);
 

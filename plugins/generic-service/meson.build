@@ -8,4 +8,12 @@ module_sources += files('service-command.c', 'service-progress.c', 'service-prop
 module_sources += files('service-inspect.c', 'service-inspect-configuration.c', 'service-inspect-data.c', 'service-inspect-mounts.c')
 module_sources += files('service-inspect-packages.c', 'service-inspect-processes.c', 'service-inspect-role.c', 'service-inspect-sockets.c', 'service-inspect-test.c', 'service-survey.c')
 module_sources += files('service-enable.c', 'service-guard-files.c', 'service-guard.c')
-module_dependencies = [cluster_bounded_call_dep, cluster_command_dep, cluster_text_dep, cluster_udp_dep, gio_unix_dep, json_glib_dep]
+module_sources += files('service-cron.c', 'service-cron-clues.c')
+service_cron_dep = declare_dependency(
+  link_with: static_library('service-cron', files('service-cron-choice.c', 'service-cron-disk.c', 'service-cron-files.c', 'service-cron-merge.c',
+      'service-cron-packages.c', 'service-cron-record.c', 'service-cron-store.c', 'service-crontab.c'),
+    c_args: '-DCLUSTER_BIN_DIR="@0@"'.format(bindir), include_directories: root_inc, dependencies: gio_unix_dep, pic: true, gnu_symbol_visibility: 'hidden'),
+  include_directories: include_directories('.'), dependencies: gio_unix_dep,
+)
+executable('cluster-release-cron', 'service-cron-release.c', include_directories: root_inc, dependencies: service_cron_dep, install: true, install_dir: libexecdir)
+module_dependencies = [service_cron_dep, cluster_bounded_call_dep, cluster_command_dep, cluster_text_dep, cluster_udp_dep, gio_unix_dep, json_glib_dep]

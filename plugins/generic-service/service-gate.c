@@ -92,7 +92,8 @@ static gboolean
 set_skipped (ServiceGate *self, const char *invocation)
 {
   g_autofree char *path = build_path (self->unit, DROP_IN);
-  g_autofree char *text = invocation != NULL ? g_strdup_printf ("%s" SKIP_FORMAT, drop_in, invocation) : g_strdup (drop_in);
+  g_autofree char *text =
+    invocation != NULL ? g_strdup_printf ("%s" SKIP_FORMAT, drop_in, invocation) : g_strdup (drop_in);
 
   if (g_strcmp0 (invocation, self->skipped) == 0)
     return TRUE;

@@ -6,6 +6,7 @@
 #include "cluster-error.h"
 #include "cluster-guard.h"
 #include "service-bus.h"
+#include "service-cron.h"
 #include "service-enable.h"
 #include "service-family.h"
 #include "service-guard-files.h"
@@ -207,6 +208,7 @@ service_guard_run (GVariant *input, GVariant **output, GError **error)
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, problem->message);
       return CLUSTER_RESOURCE_FAILED;
     }
+  pass.is_incomplete |= !service_cron_guard (input);
   *output = g_variant_ref_sink (
     g_variant_new_parsed ("{'starting': <%b>, 'incomplete': <%b>}", pass.is_starting, pass.is_incomplete));
   return CLUSTER_RESOURCE_DONE;

@@ -7,6 +7,7 @@
 #include "cluster-udp.h"
 #include "service-bus.h"
 #include "service-compose.h"
+#include "service-cron-clues.h"
 #include "service-family.h"
 #include "service-inspect-parts.h"
 #include "service-inspect.h"
@@ -234,6 +235,7 @@ add_details (ServiceSurvey *survey, GVariant *input, GVariantDict *result)
   g_variant_dict_insert_value (result, "misdirected", list_misdirected (survey, input));
   service_inspect_sockets (survey, result);
   service_inspect_relations (survey, result);
+  service_cron_clues_add_to_plan (unit->name, result);
 }
 
 static GVariant *

@@ -40,8 +40,9 @@ get_text (GVariant *settings, const char *name)
 static gboolean
 has_own_directories (GVariant *settings)
 {
-  static const char *const lists[] = { "RuntimeDirectory", "StateDirectory", "CacheDirectory",    "LogsDirectory",
-                                       "BindPaths",        "BindReadOnlyPaths", "ConfigurationDirectory" };
+  static const char *const lists[] = { "RuntimeDirectory",      "StateDirectory", "CacheDirectory",
+                                       "LogsDirectory",         "BindPaths",      "BindReadOnlyPaths",
+                                       "ConfigurationDirectory" };
 
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     {
@@ -62,12 +63,15 @@ check_settings (const char *job, GVariant *settings, ClusterReview *review)
 
   g_variant_lookup (settings, "DynamicUser", "b", &is_dynamic);
   if (!is_dynamic && lacks_account (user, FALSE))
-    cluster_review_add_obstacle (review, _ ("the job '%s' cannot start, because the user '%s' does not exist"), job, user);
+    cluster_review_add_obstacle (review, _ ("the job '%s' cannot start, because the user '%s' does not exist"), job,
+                                 user);
   if (!is_dynamic && lacks_account (group, TRUE))
-    cluster_review_add_obstacle (review, _ ("the job '%s' cannot start, because the group '%s' does not exist"), job, group);
-  if (g_path_is_absolute (directory) && !has_own_directories (settings) && !cluster_review_may_lack_path (review, directory)
-      && !g_file_test (directory, G_FILE_TEST_IS_DIR))
-    cluster_review_add_obstacle (review, _ ("the job '%s' cannot start, because the directory '%.256s' does not exist"), job, directory);
+    cluster_review_add_obstacle (review, _ ("the job '%s' cannot start, because the group '%s' does not exist"), job,
+                                 group);
+  if (g_path_is_absolute (directory) && !has_own_directories (settings)
+      && !cluster_review_may_lack_path (review, directory) && !g_file_test (directory, G_FILE_TEST_IS_DIR))
+    cluster_review_add_obstacle (review, _ ("the job '%s' cannot start, because the directory '%.256s' does not exist"),
+                                 job, directory);
 }
 
 /* If @unit is a timer, reports what would keep its job from starting. The timer itself starts regardless. */

@@ -23,6 +23,10 @@ const ClusterPropertySpec service_properties[] = {
     N_ ("Socket and path units of the service that start with it, also on a node where they are disabled") },
   { "LocalData", "as", "@as []", 0, 0, NULL, NULL, 0,
     N_ ("Directories whose data keeps the group on its node, whatever the other nodes have there") },
+  { "CronJobs", "as", "@as []", 0, 0, NULL, NULL, 0,
+    N_ ("Further cron jobs that follow the resource, by their file or a part of their command") },
+  { "LocalCronJobs", "as", "@as []", 0, 0, NULL, NULL, 0,
+    N_ ("Cron jobs that each node runs for itself, by their file or a part of their command") },
   { NULL },
 };
 

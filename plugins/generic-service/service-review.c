@@ -6,6 +6,7 @@
 #include "cluster-review-private.h"
 #include "service-application.h"
 #include "service-choices.h"
+#include "service-cron.h"
 #include "service-family.h"
 #include "service-guard.h"
 #include "service-job-review.h"
@@ -131,6 +132,7 @@ service_review (ClusterResource *resource, ClusterReview *review)
       return;
     }
   service_application_review (family, review);
+  service_cron_review (resource, review);
   service_job_review (family->pdata[0], review);
   if (cluster_review_is_running (review))
     {

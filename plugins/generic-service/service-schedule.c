@@ -122,6 +122,18 @@ report (ServiceSchedule *self)
   cluster_resource_set_degraded (self->resource, "job", trouble, trouble != NULL ? "run-job" : NULL);
 }
 
+/* The saved state also has the resource's cron jobs. Returns a floating reference. */
+static GVariant *
+overlay (GVariant *old, GVariant *state)
+{
+  g_autoptr (GVariant) cron = g_variant_lookup_value (old, "cron", NULL);
+  g_auto (GVariantDict) both = G_VARIANT_DICT_INIT (state);
+
+  if (cron != NULL)
+    g_variant_dict_insert_value (&both, "cron", cron);
+  return g_variant_dict_end (&both);
+}
+
 static gboolean
 store (ServiceSchedule *self, const ServiceRuns *runs, GError **error)
 {
@@ -134,7 +146,7 @@ store (ServiceSchedule *self, const ServiceRuns *runs, GError **error)
   old = cluster_resource_load_state (self->resource, &revision, &is_owner, error);
   if (old != NULL && !is_owner)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _ ("this node does not own the group"));
-  if (old == NULL || !is_owner || !cluster_resource_save_state (self->resource, state, revision, error))
+  if (old == NULL || !is_owner || !cluster_resource_save_state (self->resource, overlay (old, state), revision, error))
     return FALSE;
   g_variant_unref (self->stored);
   self->stored = g_steal_pointer (&state);
@@ -324,7 +336,7 @@ take_over (ServiceSchedule *self, GError **error)
   self->job_path = g_strdup (job->path);
   self->announced_at = 0;
   service_runs_begin (&self->runs, self->stored, &sighting);
-  if (!sighting.is_armed && g_variant_n_children (self->stored) > 0)
+  if (!sighting.is_armed && g_variant_lookup (self->stored, "schedule", "u", NULL))
     service_timer_forget_stamp (self->timer);
   g_mutex_lock (&self->lock);
   self->gate = gate;

@@ -97,7 +97,8 @@ has_unstarted_condition (GVariant *properties)
   int code, status;
 
   if (g_variant_lookup (properties, "ExecCondition", "a(sasbttttuii)", &commands))
-    while (g_variant_iter_next (commands, "(&sasbttttuii)", NULL, NULL, &is_ignored, NULL, NULL, NULL, NULL, NULL, &code, &status))
+    while (g_variant_iter_next (commands, "(&sasbttttuii)", NULL, NULL, &is_ignored, NULL, NULL, NULL, NULL, NULL,
+                                &code, &status))
       if (!is_ignored && code == CLD_EXITED && status >= SETUP_FAILURE_MIN && status <= SETUP_FAILURE_MAX)
         return TRUE;
   return FALSE;

@@ -20,16 +20,17 @@ new_errands (CsAdoption *self, guint count)
 static GVariant *
 describe_unit (CsAdoption *self, guint index)
 {
-  static const char *const keys[] = {
-    "unit", "description", "listeners", "packages", "configuration", "users", "data"
-  };
+  static const char *const keys[] = { "unit",  "description", "listeners", "packages",       "configuration",
+                                      "users", "data",        "cron-jobs", "local-cron-jobs" };
   g_auto (GVariantDict) unit = G_VARIANT_DICT_INIT (NULL);
 
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
     {
       g_autoptr (GVariant) value = g_variant_lookup_value (self->units[index], keys[i], NULL);
 
-      if (value != NULL)
+      /* The cron jobs of a clone run on every node. */
+      if (value != NULL
+          && !(g_str_has_suffix (keys[i], "cron-jobs") && cs_adoption_get_flag (self->request->options, "clone")))
         g_variant_dict_insert_value (&unit, keys[i], value);
     }
   g_variant_dict_insert (&unit, "resource", "s", cs_adoption_name_service (self, index));

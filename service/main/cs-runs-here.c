@@ -101,7 +101,8 @@ build_text (CsEngine *engine)
                               is_group_here (engine, group, node));
       for (guint j = 0; j < group->resources->len; j++)
         if (is_resource_here (engine, group->resources->pdata[j], node))
-          g_string_append_printf (text, CS_RUNS_HERE_RESOURCE " %s\t1\n", ((CsResource *) group->resources->pdata[j])->id);
+          g_string_append_printf (text, CS_RUNS_HERE_RESOURCE " %s\t1\n",
+                                  ((CsResource *) group->resources->pdata[j])->id);
     }
   return g_string_free (text, FALSE);
 }

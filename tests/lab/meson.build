@@ -94,6 +94,7 @@ foreach name : ['guest-capacity', 'postgresql-recovery', 'update-faults', 'witne
     suite: name == 'witness-server' ? ['lab', 'tier1'] : 'lab', timeout: 600, priority: 10)
 endforeach
 test('upgrade-jobs', bash, args: [files('test-upgrade-jobs.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
+test('cron-jobs', bash, args: [files('test-cron-jobs.sh'), meson.project_build_root()], suite: 'lab', timeout: 1200)
 test('scheduled-jobs', bash, args: [files('test-scheduled-jobs.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1200)
 test('guest-ceph', bash, args: [files('test-guest-ceph.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 2400)
 test('adoption', bash, args: [files('test-adoption.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 3600)

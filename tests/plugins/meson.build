@@ -58,6 +58,12 @@ test('service-inspection',
   env: test_env,
 )
 
+test('service-cron',
+  executable('test-service-cron', 'test-service-cron.c', include_directories: root_inc, dependencies: [service_cron_dep, check_dep]),
+  suite: 'plugins',
+  env: test_env,
+)
+
 test('service-runs',
   executable('test-service-runs', 'test-service-runs.c', '../../plugins/generic-service/service-runs.c',
     include_directories: [root_inc, include_directories('../../plugins/generic-service')],

@@ -61,8 +61,9 @@ look_up (const char *name, gboolean is_group)
 int
 main (int argc, char **argv)
 {
-  const char *usage = N_ ("Usage: cluster-runs-here GROUP\n"
-                          "Exits with 0 if the group is online on this node, with 1 if not, and with 2 after an error.\n");
+  const char *usage =
+    N_ ("Usage: cluster-runs-here GROUP\n"
+        "Exits with 0 if the group is online on this node, with 1 if not, and with 2 after an error.\n");
 
   (void) setlocale (LC_ALL, "");
   bindtextdomain (GETTEXT_PACKAGE, CLUSTER_LOCALE_DIR);
