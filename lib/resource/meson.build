@@ -25,6 +25,13 @@ cluster_udp_dep = declare_dependency(
     dependencies: gio_dep, gnu_symbol_visibility: 'hidden', pic: true),
 )
 
+cluster_mount_table_dep = declare_dependency(
+  link_with: static_library('cluster-mount-table', 'cluster-mount-table.c', include_directories: root_inc,
+    dependencies: gio_unix_dep, gnu_symbol_visibility: 'hidden', pic: true),
+  include_directories: include_directories('.'),
+  dependencies: gio_unix_dep,
+)
+
 cluster_certificate_dep = declare_dependency(
   link_with: static_library('cluster-certificate', 'cluster-certificate.c', include_directories: root_inc,
     dependencies: cluster_resource_dep, gnu_symbol_visibility: 'hidden', pic: true),

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-2.0-or-later
 module_sources = files('generic-service.c', 'service-bus.c', 'service-choices.c', 'service-order.c', 'service-start.c', 'service-unit.c')
-module_sources += files('service-application.c', 'service-compose-review.c', 'service-compose.c', 'service-context.c', 'service-wrapper.c')
+module_sources += files('service-application.c', 'service-compose-review.c', 'service-compose-stray.c', 'service-compose.c', 'service-context.c', 'service-wrapper.c')
 module_sources += files('service-gate.c', 'service-job-review.c', 'service-runs.c', 'service-schedule.c', 'service-timer.c')
 module_sources += files('service-claim.c', 'service-follow.c', 'service-probe.c', 'service-reload.c', 'service-review.c')
 module_sources += files('service-family.c', 'service-hand-back.c', 'service-job.c', 'service-launch.c', 'service-limit.c', 'service-member.c', 'service-stop.c')
@@ -16,4 +16,4 @@ service_cron_dep = declare_dependency(
   include_directories: include_directories('.'), dependencies: gio_unix_dep,
 )
 executable('cluster-release-cron', 'service-cron-release.c', include_directories: root_inc, dependencies: service_cron_dep, install: true, install_dir: libexecdir)
-module_dependencies = [service_cron_dep, cluster_bounded_call_dep, cluster_command_dep, cluster_text_dep, cluster_udp_dep, gio_unix_dep, json_glib_dep]
+module_dependencies = [service_cron_dep, cluster_bounded_call_dep, cluster_command_dep, cluster_mount_table_dep, cluster_text_dep, cluster_udp_dep, gio_unix_dep, json_glib_dep]

@@ -73,6 +73,17 @@ get_option (char **words, const char *name, const char *letter)
   return g_str_has_prefix (words[0], name) && words[0][strlen (name)] == '=' ? words[0] + strlen (name) + 1 : NULL;
 }
 
+/* The project's directory may be on storage that another node has. */
+static gboolean
+is_same_directory (const char *one, const char *other)
+{
+  GStatBuf first, second;
+
+  return g_str_equal (one, other)
+         || (g_stat (one, &first) == 0 && g_stat (other, &second) == 0 && first.st_dev == second.st_dev
+             && first.st_ino == second.st_ino);
+}
+
 static void
 add_file (ServiceCompose *self, const char *name, const char *directory)
 {
@@ -88,10 +99,15 @@ read_options (ServiceCompose *self)
   const char *list = g_environ_getenv (self->context.environment, "COMPOSE_FILE"), *directory = NULL;
   const char *project = g_environ_getenv (self->context.environment, "COMPOSE_PROJECT_NAME");
   g_auto (GStrv) defaults = NULL;
+  g_autofree char *first = NULL;
 
   for (char **word = self->command; *word != NULL; word++)
     if (get_option (word, "--file", "-f") != NULL)
-      add_file (self, get_option (word, "--file", "-f"), self->context.directory);
+      {
+        add_file (self, get_option (word, "--file", "-f"), self->context.directory);
+        if (first == NULL)
+          first = g_canonicalize_filename (get_option (word, "--file", "-f"), self->context.directory);
+      }
     else if (get_option (word, "--project-directory", NULL) != NULL)
       directory = get_option (word, "--project-directory", NULL);
     else if (get_option (word, "--project-name", "-p") != NULL)
@@ -104,10 +120,10 @@ read_options (ServiceCompose *self)
   defaults = g_strsplit (self->files->len == 0 ? list : "", ":", -1);
   for (guint i = 0; defaults[i] != NULL; i++)
     add_file (self, defaults[i], self->directory);
-  if (directory == NULL && self->files->len > 0)
+  if (directory == NULL && (first != NULL || self->files->len > 0))
     {
       g_free (self->directory);
-      self->directory = g_path_get_dirname (self->files->pdata[0]);
+      self->directory = g_path_get_dirname (first != NULL ? first : self->files->pdata[0]);
     }
   add_file (self, ".env", self->directory);
 }
@@ -128,15 +144,13 @@ choose_engine (ServiceCompose *self)
 static gboolean
 belongs_to_stack (ServiceCompose *self, JsonNode *container)
 {
-  GStatBuf its, own;
-
   if (g_ascii_strcasecmp (service_compose_get_text (container, SERVICE_COMPOSE_LABEL "oneoff"), "true") == 0)
     return FALSE;
   if (self->project != NULL)
     return g_ascii_strcasecmp (service_compose_get_text (container, SERVICE_COMPOSE_LABEL "project"), self->project)
            == 0;
-  return g_stat (service_compose_get_text (container, SERVICE_COMPOSE_LABEL "project.working_dir"), &its) == 0
-         && g_stat (self->directory, &own) == 0 && its.st_dev == own.st_dev && its.st_ino == own.st_ino;
+  return is_same_directory (service_compose_get_text (container, SERVICE_COMPOSE_LABEL "project.working_dir"),
+                            self->directory);
 }
 
 static void
@@ -151,6 +165,15 @@ add_port_cb (JsonObject *ports, const char *name, JsonNode *node, gpointer user_
     g_array_append_val (self->ports, port);
 }
 
+/* Stacks often mount system files such as /etc/localtime without `ro`. */
+static gboolean
+may_be_data (const char *source)
+{
+  return g_file_test (source, G_FILE_TEST_IS_DIR)
+         || (g_file_test (source, G_FILE_TEST_IS_REGULAR)
+             && !g_regex_match_simple ("^/(dev|etc|proc|run|sys|usr|var/log|var/run)/", source, 0, 0));
+}
+
 static void
 add_container (ServiceCompose *self, JsonNode *container)
 {
@@ -161,13 +184,13 @@ add_container (ServiceCompose *self, JsonNode *container)
   g_ptr_array_add (self->containers, json_node_copy (container));
   if (pid > 0)
     g_array_append_val (self->pids, pid);
-  if (ports != NULL)
+  if (ports != NULL && pid > 0)
     json_object_foreach_member (json_node_get_object (ports), add_port_cb, self);
   for (GList *link = mounts; link != NULL; link = link->next)
     {
       const char *source = service_compose_get_text (link->data, "Source");
 
-      if (service_compose_get_number (link->data, "RW") && g_file_test (source, G_FILE_TEST_IS_DIR)
+      if (service_compose_get_number (link->data, "RW") && may_be_data (source)
           && !g_ptr_array_find_with_equal_func (self->data, source, g_str_equal, NULL))
         g_ptr_array_add (self->data, g_strdup (source));
     }
@@ -179,7 +202,7 @@ read_containers (ServiceCompose *self)
   const char *const list[] = {
     self->engine, "ps", "--all", "--quiet", "--filter=label=com.docker.compose.project", NULL
   };
-  g_autofree char *ids = service_context_ask (&self->context, list, &self->error), *command = NULL, *text = NULL;
+  g_autofree char *ids = service_compose_ask (self, list, &self->error), *command = NULL, *text = NULL;
   g_autoptr (JsonNode) root = NULL;
   g_autoptr (GList) containers = NULL;
   g_auto (GStrv) argv = NULL;
@@ -188,7 +211,7 @@ read_containers (ServiceCompose *self)
     return;
   command = g_strjoin ("\n", self->engine, "container", "inspect", ids, NULL);
   argv = g_strsplit (command, "\n", -1);
-  text = service_context_ask (&self->context, (const char *const *) argv, &self->error);
+  text = service_compose_ask (self, (const char *const *) argv, &self->error);
   root = text != NULL ? json_from_string (text, &self->error) : NULL;
   containers = list_elements (root, "");
   for (GList *link = containers; link != NULL; link = link->next)
@@ -211,8 +234,7 @@ service_compose_read (const ServiceMember *unit)
   self->ports = g_array_new (FALSE, FALSE, sizeof (guint16));
   read_options (self);
   self->engine = choose_engine (self);
-  if (service_member_is_active (unit))
-    read_containers (self);
+  read_containers (self);
   return g_steal_pointer (&self);
 }
 
@@ -231,6 +253,16 @@ service_compose_free (ServiceCompose *self)
   g_array_unref (self->ports);
   g_ptr_array_unref (self->data);
   g_free (self);
+}
+
+/* Runs the container engine as the unit would, but needs no working directory. See service_context_ask(). */
+char *
+service_compose_ask (const ServiceCompose *self, const char *const *argv, GError **error)
+{
+  ServiceContext context = self->context;
+
+  context.directory = NULL;
+  return service_context_ask (&context, argv, error);
 }
 
 /* @path is like "State/Status". Returns an empty string if there is no such text. */

@@ -16,7 +16,6 @@ typedef struct
   char *project;      /* (nullable): its name, if the command gives one */
   GPtrArray *files;   /* the Compose files and .env */
 
-  /* These are empty unless the unit is active. */
   GError *error;         /* (nullable): why the containers could not be listed */
   GPtrArray *containers; /* JsonNode, from `inspect` */
   GArray *pids;          /* int: their main processes */
@@ -26,6 +25,7 @@ typedef struct
 
 ServiceCompose *service_compose_read (const ServiceMember *unit);
 void service_compose_free (ServiceCompose *self);
+char *service_compose_ask (const ServiceCompose *self, const char *const *argv, GError **error);
 const char *service_compose_get_text (JsonNode *container, const char *path);
 gint64 service_compose_get_number (JsonNode *container, const char *path);
 

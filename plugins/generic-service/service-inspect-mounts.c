@@ -1,34 +1,20 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include <gio/gunixmounts.h>
-#include <mntent.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
+#include "cluster-mount-table.h"
 #include "service-inspect-parts.h"
 
 /* The mounted disks and network file systems that could hold a service's data. */
-
-static const char *const own[] = { "/", "/boot", "/usr", "/var", "/var/lib", "/var/log", NULL };
-
-static gboolean
-is_remote (GUnixMountEntry *mount)
-{
-  static const char *const types[] = { "nfs",        "nfs4",           "cifs",       "smb3",   "ceph",
-                                       "fuse.ceph*", "fuse.glusterfs", "fuse.sshfs", "gfs2",   "ocfs2",
-                                       "lustre",     "virtiofs",       "9p",         "autofs", NULL };
-
-  return service_path_matches (g_unix_mount_get_fs_type (mount), types);
-}
 
 void
 service_inspect_skip_remote_mounts (ServiceSurvey *survey)
 {
   for (GList *item = survey->mounts; item != NULL; item = item->next)
-    if (is_remote (item->data))
+    if (cluster_mount_is_remote (item->data))
       service_set_add (survey->skipped, g_unix_mount_get_mount_path (item->data));
 }
 
@@ -52,26 +38,6 @@ find_stable_name (const char *device)
 }
 
 static gboolean
-is_mounted_at_boot (const char *path)
-{
-  FILE *table = setmntent ("/etc/fstab", "re");
-  gboolean is_listed = FALSE;
-  struct mntent entry;
-  char buffer[4096];
-
-  if (table == NULL)
-    return FALSE;
-  while (getmntent_r (table, &entry, buffer, sizeof buffer) != NULL)
-    {
-      g_autofree char *directory = g_canonicalize_filename (entry.mnt_dir, "/");
-
-      is_listed |= g_str_equal (directory, path) && hasmntopt (&entry, MNTOPT_NOAUTO) == NULL;
-    }
-  endmntent (table);
-  return is_listed;
-}
-
-static gboolean
 is_used (ServiceSurvey *survey, const char *path)
 {
   const GPtrArray *sets[] = { survey->arguments, survey->mentions, survey->shipped, survey->data };
@@ -83,20 +49,10 @@ is_used (ServiceSurvey *survey, const char *path)
   return FALSE;
 }
 
-/* A file system that is not mounted at boot may belong to another group, or to the host of a container. */
 gboolean
 service_inspect_is_on_own_disk (ServiceSurvey *survey, const char *path)
 {
-  const char *deepest = "/";
-
-  for (GList *item = survey->mounts; item != NULL; item = item->next)
-    {
-      const char *top = g_unix_mount_get_mount_path (item->data);
-
-      if (service_path_is_within (path, top) && strlen (top) > strlen (deepest))
-        deepest = top;
-    }
-  return g_strv_contains (own, deepest) || is_mounted_at_boot (deepest);
+  return cluster_mount_is_own_disk (cluster_mount_find (survey->mounts, path));
 }
 
 /* Returns an aa{sv}. Bind mounts are left out. */
@@ -113,15 +69,16 @@ service_inspect_list_mounts (ServiceSurvey *survey)
         g_str_has_prefix (source, "/dev/") && g_strcmp0 (g_unix_mount_get_root_path (item->data), "/") == 0;
       g_autofree char *device = is_disk ? find_stable_name (source) : g_strdup (source);
 
-      if ((!is_disk && !is_remote (item->data)) || g_strv_contains (own, path) || g_str_has_prefix (path, "/proc/")
-          || options == NULL || !g_utf8_validate (path, -1, NULL) || !g_utf8_validate (device, -1, NULL)
-          || !g_utf8_validate (options, -1, NULL))
+      if ((!is_disk && !cluster_mount_is_remote (item->data)) || cluster_mount_is_system (path)
+          || g_str_has_prefix (path, "/proc/") || options == NULL || !g_utf8_validate (path, -1, NULL)
+          || !g_utf8_validate (device, -1, NULL) || !g_utf8_validate (options, -1, NULL))
         continue;
       g_variant_builder_add_parsed (&mounts,
                                     "{'path': <%s>, 'device': <%s>, 'type': <%s>, 'options': <%s>, 'remote': <%b>, "
                                     "'at-boot': <%b>, 'used': <%b>}",
                                     path, device, g_unix_mount_get_fs_type (item->data), options,
-                                    is_remote (item->data), is_mounted_at_boot (path), is_used (survey, path));
+                                    cluster_mount_is_remote (item->data), cluster_mount_is_made_at_boot (path),
+                                    is_used (survey, path));
     }
   return g_variant_builder_end (&mounts);
 }

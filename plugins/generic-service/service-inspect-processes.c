@@ -60,6 +60,6 @@ service_inspect_processes (ServiceSurvey *survey)
   for (guint i = 0; i < survey->family->len && !survey->is_stack; i++)
     if (service_member_is_running (survey->family->pdata[i]))
       read_unit (survey, survey->family->pdata[i]);
-  for (guint i = 0; i < survey->written->len; i++)
+  for (guint i = 0; i < survey->written->len && !survey->is_stack; i++)
     service_inspect_add_data (survey, survey->written->pdata[i]);
 }

@@ -63,7 +63,10 @@ read_stack (ServiceSurvey *survey, const ServiceMember *member)
     service_set_add_tree (survey->configuration, stack->files->pdata[i]);
   for (guint i = 0; i < stack->data->len; i++)
     if (!service_set_covers (survey->skipped, stack->data->pdata[i]))
-      service_set_add_tree (survey->data, stack->data->pdata[i]);
+      {
+        service_set_add_tree (survey->data, stack->data->pdata[i]);
+        service_set_add (survey->written, stack->data->pdata[i]);
+      }
   return TRUE;
 }
 
@@ -211,6 +214,17 @@ resolve_places (ServiceSurvey *survey, GVariant *input)
   return g_variant_dict_end (&resolved);
 }
 
+static GVariant *
+list_data_files (ServiceSurvey *survey)
+{
+  g_autoptr (GPtrArray) files = service_set_new ();
+
+  for (guint i = 0; i < survey->data->len; i++)
+    if (g_file_test (survey->data->pdata[i], G_FILE_TEST_IS_REGULAR))
+      service_set_add (files, survey->data->pdata[i]);
+  return service_set_to_variant (files);
+}
+
 static void
 add_details (ServiceSurvey *survey, GVariant *input, GVariantDict *result)
 {
@@ -230,6 +244,7 @@ add_details (ServiceSurvey *survey, GVariant *input, GVariantDict *result)
   g_variant_dict_insert_value (result, "configuration", select_paths (survey->configuration, TRUE));
   g_variant_dict_insert_value (result, "absent", select_paths (expected, FALSE));
   g_variant_dict_insert_value (result, "content", service_inspect_list_content (survey));
+  g_variant_dict_insert_value (result, "data-files", list_data_files (survey));
   g_variant_dict_insert_value (result, "mounts", service_inspect_list_mounts (survey));
   g_variant_dict_insert_value (result, "places", resolve_places (survey, input));
   g_variant_dict_insert_value (result, "misdirected", list_misdirected (survey, input));

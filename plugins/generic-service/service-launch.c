@@ -8,6 +8,7 @@
 #include "cluster-resource-health.h"
 #include "service-bus.h"
 #include "service-claim.h"
+#include "service-compose-stray.h"
 #include "service-family.h"
 #include "service-job.h"
 #include "service-launch.h"
@@ -117,6 +118,8 @@ start (ClusterResource *resource, const char *unit, const ServiceLimit *limit, g
     }
   method = *is_started ? "StartUnit" : choose_method (resource, family, limit, error);
   if (method == NULL)
+    return FALSE;
+  if (!service_member_is_running (root) && !service_compose_stop_strays (root, limit, FALSE, error))
     return FALSE;
   prepare (resource, family, limit);
   start_triggers (resource, "TriggerUnits", root, limit);

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "service-claim.h"
+#include "service-compose-stray.h"
 #include "service-family.h"
 #include "service-probe.h"
 #include "service-start.h"
@@ -50,6 +51,8 @@ service_probe (ClusterResource *resource, char **finding, GError **error)
       if (*finding != NULL)
         return service_member_is_active (family->pdata[0]) ? CLUSTER_PROBE_RUNNING : CLUSTER_PROBE_PARTIAL;
     }
+  if (problem == NULL && (*finding = service_compose_describe_stray (family->pdata[0], &problem)) != NULL)
+    return CLUSTER_PROBE_PARTIAL;
   if (problem == NULL && !g_str_equal (service_member_get_string (family->pdata[0], "LoadState"), "loaded"))
     g_free (service_unit_find (unit, error));
   if (problem == NULL)

@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "service-bus.h"
 #include "service-command.h"
+#include "service-compose-stray.h"
 #include "service-family.h"
 #include "service-job.h"
 #include "service-stop.h"
@@ -235,7 +236,8 @@ stop_family (ClusterResource *resource, const char *unit, const ServiceLimit *li
   for (guint i = 0; i < family->len; i++)
     if (!end_processes (&stop, family->pdata[i], error))
       return FALSE;
-  return check_commands (resource, family, error);
+  return service_compose_stop_strays (family->pdata[0], limit, is_forced, error)
+         && check_commands (resource, family, error);
 }
 
 /**

@@ -93,6 +93,35 @@ add_shared (CsAdoption *self, const char *word)
     refuse_unmounted (self, word, g_str_has_prefix (path, "/dev/"));
 }
 
+static gboolean
+is_single_file (CsAdoption *self, const char *path)
+{
+  for (guint i = 0; i < self->n_units; i++)
+    if (g_strv_contains (cs_adoption_get_texts (self, self->units[i], "data-files"), path))
+      return TRUE;
+  return FALSE;
+}
+
+/* Some data of containers would not be used on another node, although its storage moves. */
+static void
+refuse_immovable (CsAdoption *self, gboolean may_stay)
+{
+  for (guint i = 0; i < self->n_units; i++)
+    CS_EACH_TEXT (path, self, self->units[i], "data")
+      if (cs_adoption_is_shared (self, *path) && g_regex_match_simple ("/volumes/[0-9a-f]{64}/_data$", *path, 0, 0))
+        cs_adoption_refuse (
+          self, "data",
+          _ ("%s is an anonymous volume, so the container on another node would get a new, empty "
+             "one. Copy its data to a directory or a named volume, and mount that in the Compose file"),
+          *path);
+      else if (self->volume.resource != NULL && !may_stay && !cs_adoption_is_shared (self, *path)
+               && is_single_file (self, *path))
+        cs_adoption_refuse (self, "data",
+                            _ ("%s is a single file, and a volume holds only directories. Move it to a directory of "
+                               "its own, or name the directory above it with --data"),
+                            *path);
+}
+
 /* With `none`, only the named directories are replicated. */
 static void
 add_volume (CsAdoption *self, const char **words)
@@ -108,7 +137,8 @@ add_volume (CsAdoption *self, const char **words)
     cs_adoption_refuse (self, "data", "%s",
                         _ ("A group with a volume runs on the node of its primary copy. Leave out --clone and --with"));
   for (guint i = 0; i < found->len && !g_strv_contains (words, "none"); i++)
-    cs_adoption_append (self, &properties, "Directories", "", found->pdata[i]);
+    if (!is_single_file (self, found->pdata[i]))
+      cs_adoption_append (self, &properties, "Directories", "", found->pdata[i]);
   for (guint i = 0; words[i] != NULL; i++)
     if (*words[i] == '/')
       cs_adoption_append (self, &properties, "Directories", "", words[i]);
@@ -147,6 +177,7 @@ cs_adoption_judge_data (CsAdoption *self)
     cs_adoption_refuse (
       self, "data", "%s",
       _ ("--data=local keeps the service on this node. Leave out --clone, --data=none and --data=replicated"));
+  refuse_immovable (self, may_stay);
   local = list_local (self);
   if (local->len == 0 || self->refusals->len > n_refusals)
     return;

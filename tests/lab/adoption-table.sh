@@ -147,8 +147,10 @@ set_up_compose ()
   fi
   podman load --input /shared/shop.tar
   write /srv/shop/www/index.html shop
+  write /srv/shop/jobs.db jobs
   write /srv/shop/docker-compose.yml services: "  web: {$common, command: /busybox httpd -f -p 8080 -h /www, volumes: ['./www:/www']}" \
-    "  worker: {$common, command: /busybox sleep 99999}" "  migrate: {$common, command: /busybox true}"
+    "  worker: {$common, command: /busybox sleep 99999, volumes: [/queue, './jobs.db:/jobs.db']}" \
+    "  migrate: {$common, command: /busybox true}"
   write /srv/shop/start '#!/bin/sh -e' 'cd /srv/shop' 'docker-compose up -d'
   chmod +x /srv/shop/start
   write /etc/systemd/system/shop.service '[Unit]' {Requires,After}=podman.socket '[Service]' Type=oneshot RemainAfterExit=yes \

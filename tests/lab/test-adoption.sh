@@ -98,6 +98,28 @@ adopt ()
   done
 }
 
+refuse_volumes ()
+{
+  local said
+
+  [ "$name" = compose ] || return 0
+  ! said=$(on n1 cluster adopt "${units[@]}" --data=replicated --size=1G --plan 2>&1) || wrong "the adoption is not refused"
+  said=$(tr -s ' \n' ' ' <<<"$said")
+  [[ $said == *"_data is an anonymous volume"* && $said == *"/srv/shop/jobs.db is a single file"* ]] || wrong "$said"
+}
+
+has_no_containers () { [ -z "$(on n2 podman ps --quiet)" ]; }
+
+# The containers run without their unit, as after a crash of a node with Docker.
+stop_strays ()
+{
+  [ "$name" = compose ] || return 0
+  on n2 sh -ec 'systemctl start podman.socket; DOCKER_HOST=unix:///run/podman/podman.sock /srv/shop/start
+    podman exec shop_worker_1 /busybox sh -c "echo kept >/queue/job"'
+  within 120 has_no_containers
+  on n2 sh -c 'grep kept /var/lib/podman/volumes/*/_data/job' || wrong "a volume was removed"
+}
+
 report_containers ()
 {
   [ "$name" = compose ] || return 0
@@ -178,7 +200,7 @@ connect_switch n1 n2
 on n1 cluster fence create switch --agent=fence_lab passwd=secret:switch
 for node in n1 n2; do on n1 cluster node fence-levels $node switch; done
 
-for phase in start_plain adopt report_containers hang recover drill; do for_each_row $phase; done
+for phase in start_plain refuse_volumes adopt stop_strays report_containers hang recover drill; do for_each_row $phase; done
 
 step "n1 loses its power, and is fenced"
 "$lab" kill n1

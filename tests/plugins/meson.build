@@ -24,7 +24,6 @@ test('process-many', executable('test-process-many', 'test-process-many.c', incl
   suite: 'plugins', env: test_env, timeout: 120)
 
 test('share-definition', executable('test-share-definition', 'test-share-definition.c', '../../plugins/file-share/share-definition.c',
-  include_directories: [root_inc, include_directories('../../plugins/file-share')], dependencies: [glib_dep, check_dep]), suite: 'plugins')
 
 test('postgresql-files', executable('test-postgresql-files', 'test-postgresql-files.c',
   files('../../plugins/replicated-database/postgresql-bundle.c', '../../plugins/replicated-database/postgresql-files.c',
@@ -52,7 +51,7 @@ endforeach
 test('service-inspection',
   executable('test-service-inspection', inspection_sources,
     include_directories: [root_inc, include_directories('../../plugins/generic-service')],
-    dependencies: [gio_unix_dep, check_dep],
+    dependencies: [cluster_mount_table_dep, check_dep],
   ),
   suite: 'plugins',
   env: test_env,
