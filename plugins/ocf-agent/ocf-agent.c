@@ -7,10 +7,12 @@
 #include "cluster-hand-back.h"
 #include "cluster-resource-health.h"
 #include "ocf-action.h"
+#include "ocf-container.h"
 #include "ocf-control.h"
 #include "ocf-drbd.h"
 #include "ocf-exports.h"
 #include "ocf-health.h"
+#include "ocf-inspect.h"
 #include "ocf-instance.h"
 #include "ocf-migration.h"
 #include "ocf-probe.h"
@@ -24,8 +26,10 @@ agent_online (ClusterResource  *resource,
 {
   g_autoptr(OcfSetup) setup = ocf_instance_take_described_setup (resource, FALSE, error);
   OcfInstance *agent = cluster_resource_get_instance (resource);
+  g_autoptr(GVariant) parameters = NULL;
   g_autofree char *reason = NULL;
   ClusterResourceResult result;
+  OcfSetup prepared;
   OcfExit code;
 
   result = setup != NULL ? ocf_role_prepare (resource, setup, error) : CLUSTER_RESOURCE_NOT_ON_ANY_NODE;
@@ -35,8 +39,15 @@ agent_online (ClusterResource  *resource,
   agent->refused_depth = 0;
   ocf_exports_add (resource, setup);
   if (cluster_resource_was_found (resource))
-    return CLUSTER_RESOURCE_DONE;
-  code = ocf_instance_run (resource, setup, "start", "StartTimeoutMs", NULL, &reason);
+    {
+      ocf_container_note_start (resource, setup);
+      return CLUSTER_RESOURCE_DONE;
+    }
+  prepared = *setup;
+  prepared.parameters = parameters = ocf_container_prepare (setup, error);
+  if (parameters == NULL)
+    return CLUSTER_RESOURCE_FAILED;
+  code = ocf_instance_run (resource, &prepared, "start", "StartTimeoutMs", NULL, &reason);
   ocf_role_observe (resource, setup, code);
   result = ocf_action_get_result (code);
   if (result != CLUSTER_RESOURCE_DONE)
@@ -45,6 +56,8 @@ agent_online (ClusterResource  *resource,
     result = CLUSTER_RESOURCE_FAILED;
   else
     ocf_shells_join (setup->identity->path, resource);
+  if (result == CLUSTER_RESOURCE_DONE)
+    ocf_container_note_start (resource, setup);
   return result;
 }
 
@@ -66,6 +79,8 @@ agent_offline (ClusterResource  *resource,
       ocf_instance_set_error (error, setup, "stop", code, reason);
       return CLUSTER_RESOURCE_FAILED;
     }
+  if (!ocf_container_finish_stop (setup, FALSE, error))
+    return CLUSTER_RESOURCE_FAILED;
   cluster_process_tree_kill (resource);
   return CLUSTER_RESOURCE_DONE;
 }
@@ -101,6 +116,8 @@ agent_terminate (ClusterResource *resource)
   ocf_exports_remove (resource);
   if (setup != NULL && (cluster_resource_was_started (resource) || g_file_test (setup->identity->path, G_FILE_TEST_EXISTS)))
     code = ocf_role_stop_finally (resource, setup, &reason);
+  if (setup != NULL && code == OCF_SUCCESS && !ocf_container_finish_stop (setup, TRUE, &error))
+    cluster_resource_signal_remains (resource, "%s", error->message);
   cluster_process_tree_kill (resource);
   if (code == OCF_SUCCESS || code == OCF_NOT_RUNNING)
     return;
@@ -202,6 +219,8 @@ agent_type_control (const char  *type_name,
                     GVariant   **output,
                     GError     **error)
 {
+  if (g_str_equal (verb, "inspect"))
+    return ocf_inspect (input, output, error);
   return ocf_control_run (verb, input, output, error);
 }
 

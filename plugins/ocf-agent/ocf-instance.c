@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "ocf-check.h"
+#include "ocf-engine.h"
 #include "ocf-instance.h"
 #include "ocf-meta.h"
 #include "ocf-shells.h"
@@ -96,6 +97,16 @@ describe_call (ClusterResource *resource,
   };
 }
 
+/* A container agent must not remove its container; see ocf-container.c. */
+static char **
+build_environment (const OcfCall *call)
+{
+  char **environment = ocf_environment_build (call);
+
+  return ocf_engine_find (call->identity) != NULL ? g_environ_setenv (environment, "OCF_RESKEY_reuse", "true", TRUE)
+                                                  : environment;
+}
+
 static OcfExit
 run_locked (ClusterResource *resource,
             const OcfCall *call,
@@ -137,7 +148,7 @@ ocf_instance_run_with_meta (ClusterResource *resource,
                             char **reason)
 {
   const OcfCall call = describe_call (resource, setup, action, timeout_property, meta);
-  g_auto (GStrv) environment = ocf_environment_build (&call);
+  g_auto (GStrv) environment = build_environment (&call);
 
   return run_locked (resource, &call, environment, cluster_resource_get_cancellable (resource), reason);
 }
@@ -165,7 +176,7 @@ run_finally (ClusterResource *resource,
   g_auto (GStrv) environment = NULL;
 
   call.timeout_ms = MIN (call.timeout_ms, TERMINATE_LIMIT_MS);
-  environment = add_force (ocf_environment_build (&call), setup->identity);
+  environment = add_force (build_environment (&call), setup->identity);
   return run_locked (resource, &call, environment, NULL, reason);
 }
 

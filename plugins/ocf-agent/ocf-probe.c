@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "ocf-container.h"
 #include "ocf-probe.h"
 #include "ocf-role.h"
 
@@ -45,6 +46,8 @@ ocf_probe (ClusterResource *resource, char **finding, GError **error)
   if (code == OCF_ERR_INSTALLED && !g_file_test (setup->identity->path, G_FILE_TEST_IS_EXECUTABLE))
     g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _ ("agent '%s' is not installed"),
                  setup->identity->text);
+  if (code == OCF_NOT_RUNNING && (*finding = ocf_container_find_copy (setup)) != NULL)
+    return CLUSTER_PROBE_PARTIAL;
   if (get_result (code) == CLUSTER_PROBE_STOPPED)
     return CLUSTER_PROBE_STOPPED;
   text = g_strdup_printf (_ ("'%s' action of agent '%s': %s (exit code %d)%s%s"), "monitor", setup->identity->text,

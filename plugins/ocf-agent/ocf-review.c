@@ -46,8 +46,7 @@ check_image (ClusterReview *review, const char *engine, GVariant *parameters)
 {
   const char *image = ocf_storage_get_parameter (parameters, "image", "");
   const char *const argv[] = { engine, "image", "inspect", "--format={{.Id}}", "--", image, NULL };
-  gboolean may_pull = g_regex_match_simple (
-    "^(yes|true|1|ja|on)$", ocf_storage_get_parameter (parameters, "allow_pull", ""), G_REGEX_CASELESS, 0);
+  gboolean may_pull = ocf_storage_is_true (ocf_storage_get_parameter (parameters, "allow_pull", ""));
   g_autofree char *name = g_strconcat ("image:", image, NULL), *quoted = g_shell_quote (image), *id = NULL;
   g_autoptr (GError) error = NULL;
 

@@ -12,15 +12,15 @@
 /* How often the checks of a running resource ask again an agent that has not described itself */
 #define METADATA_RETRY_US (5 * G_TIME_SPAN_MINUTE)
 
-/* The instances of a clone have different ids, but agents must see one name on all nodes. */
-static char *
-build_instance (ClusterResource *resource)
+/* @id is NULL for a clone. Its instances have different ids, but agents must see one name on all nodes. */
+char *
+ocf_setup_build_instance (const char *name,
+                          const char *id)
 {
-  const char *name = cluster_resource_get_name (resource);
   g_autofree char *digest = NULL;
 
-  if (cluster_resource_get_max_instances (resource) == 0)
-    return ocf_environment_build_instance (name, cluster_resource_get_id (resource));
+  if (id != NULL)
+    return ocf_environment_build_instance (name, id);
   digest = g_compute_checksum_for_string (G_CHECKSUM_SHA256, name, -1);
   digest[16] = '\0';
   return ocf_environment_build_instance (name, digest);
@@ -48,7 +48,8 @@ ocf_setup_read (ClusterResource  *resource,
   if (setup->agent != NULL && g_variant_is_of_type (setup->agent, G_VARIANT_TYPE_STRING))
     agent = g_variant_get_string (setup->agent, NULL);
   setup->identity = ocf_identity_parse (agent, error);
-  setup->instance = build_instance (resource);
+  setup->instance = ocf_setup_build_instance (cluster_resource_get_name (resource),
+                                              cluster_resource_get_max_instances (resource) == 0 ? cluster_resource_get_id (resource) : NULL);
   if (setup->identity == NULL || !ocf_environment_check_parameters (setup->parameters, error))
     return NULL;
   setup->metadata = ocf_catalog_get_since (setup->identity, 0, NULL);

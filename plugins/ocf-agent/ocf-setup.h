@@ -36,6 +36,8 @@ typedef struct
   char **monitor_meta;
 } OcfSetup;
 
+char        *ocf_setup_build_instance (const char *name,
+                                       const char *id);
 OcfSetup    *ocf_setup_read        (ClusterResource  *resource,
                                     GError          **error);
 gboolean     ocf_setup_retry_metadata (const OcfSetup  *setup,

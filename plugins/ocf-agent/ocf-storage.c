@@ -17,6 +17,13 @@ ocf_storage_get_parameter (GVariant *parameters, const char *name, const char *f
   return parameters != NULL && g_variant_lookup (parameters, name, "&s", &value) && *value != '\0' ? value : fallback;
 }
 
+/* As ocf_is_true in the agents' shell library. */
+gboolean
+ocf_storage_is_true (const char *value)
+{
+  return g_regex_match_simple ("^(yes|true|1|ja|on)$", value, G_REGEX_CASELESS, 0);
+}
+
 /* With @prevents_start, the service lists the node as a failed standby. */
 void
 ocf_storage_report (OcfStorageCheck *check, gboolean prevents_start, const char *format, ...)

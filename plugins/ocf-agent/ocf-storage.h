@@ -18,6 +18,7 @@ typedef struct
 #define OCF_STORAGE_TIMEOUT_MS 10000
 
 const char *ocf_storage_get_parameter (GVariant *parameters, const char *name, const char *fallback);
+gboolean ocf_storage_is_true (const char *value);
 void ocf_storage_report (OcfStorageCheck *check, gboolean prevents_start, const char *format, ...) G_GNUC_PRINTF (3, 4);
 char *ocf_storage_ask (OcfStorageCheck *check, const char *const *argv);
 char *ocf_storage_extract (const char *text, const char *pattern);

@@ -98,7 +98,7 @@ test('network-mounts', executable('test-network-mounts', 'test-network-mounts.c'
 configuration_sources = []
 foreach name : ['checkpoint-files', 'checkpoint-write', 'configuration-copy', 'file-notes', 'configuration-facts', 'configuration-files',
                 'configuration-mentions', 'configuration-test', 'redaction', 'side-command', 'stamp', 'system-facts', 'unit-files',
-                'check-choice', 'unit-inspection']
+                'check-choice', 'process-sockets', 'process-work', 'unit-inspection']
   configuration_sources += files('../../service/monitor/host/cs-' + name + '.c')
 endforeach
 test('configuration', executable('test-configuration', 'test-configuration.c', configuration_sources,

@@ -24,6 +24,7 @@ test('process-many', executable('test-process-many', 'test-process-many.c', incl
   suite: 'plugins', env: test_env, timeout: 120)
 
 test('share-definition', executable('test-share-definition', 'test-share-definition.c', '../../plugins/file-share/share-definition.c',
+  include_directories: [root_inc, include_directories('../../plugins/file-share')], dependencies: [glib_dep, check_dep]), suite: 'plugins')
 
 test('postgresql-files', executable('test-postgresql-files', 'test-postgresql-files.c',
   files('../../plugins/replicated-database/postgresql-bundle.c', '../../plugins/replicated-database/postgresql-files.c',
@@ -113,6 +114,8 @@ test('type-probes', executable('test-type-probes', 'test-type-probes.c', 'cable-
   dependencies: module_host_dep), suite: 'plugins', env: type_env, depends: [stray, modules], timeout: 120)
 test('ocf-probe', executable('test-ocf-probe', 'test-ocf-probe.c', 'agent-fixture.c', include_directories: root_inc,
   dependencies: module_host_dep), suite: 'plugins', env: type_env, depends: [modules, ocf_compat], timeout: 120)
+test('ocf-run-options', executable('test-ocf-run-options', 'test-ocf-run-options.c', '../../plugins/ocf-agent/ocf-run-options.c',
+  include_directories: [root_inc, include_directories('../../plugins/ocf-agent')], dependencies: [glib_dep, check_dep]), suite: 'plugins')
 test('ocf-exports', executable('test-ocf-exports', 'test-ocf-exports.c', '../../plugins/ocf-agent/ocf-exports.c', ocf_storage_sources,
   include_directories: [root_inc, include_directories('../../plugins/ocf-agent')], dependencies: module_host_dep), suite: 'plugins', env: test_env)
 test('ocf-storage', executable('test-ocf-storage', 'test-ocf-storage.c', ocf_storage_sources,

@@ -5,10 +5,13 @@
 
 #include "cs-check-choice.h"
 #include "cs-health-request.h"
+#include "cs-process-sockets.h"
+#include "cs-process-work.h"
 
 /* Chooses a health check for a running server by trying requests at its listeners, all listeners at once. */
 
 #define TRIALS_MAX 16
+#define FIRST_EPHEMERAL_PORT 32768
 #define REQUEST_MS 1000
 #define GREETING_US (250 * G_TIME_SPAN_MILLISECOND)
 
@@ -163,6 +166,25 @@ compare_cb (gconstpointer a, gconstpointer b)
   return one->proof != other->proof ? (int) other->proof - (int) one->proof : (int) one->port - (int) other->port;
 }
 
+/* For a module that knows only the server's main @process. It may listen at more addresses than the one that is tried.
+ */
+static void
+add_ports_of (GArray *all, int process)
+{
+  g_autoptr (GArray) pids = cs_process_list_tree (process);
+  g_autoptr (GHashTable) inodes = cs_process_list_sockets (pids);
+  g_autoptr (GArray) sockets = cs_process_describe_sockets (inodes);
+
+  for (guint i = 0; i < sockets->len; i++)
+    {
+      const CsTcpSocket *one = &g_array_index (sockets, CsTcpSocket, i);
+      Trial trial = { .protocol = "tcp", .address = "127.0.0.1", .port = one->port };
+
+      if (one->is_listener && one->port < FIRST_EPHEMERAL_PORT && !has_listener (all, "tcp", one->port, FALSE))
+        g_array_append_val (all, trial);
+    }
+}
+
 static GArray *
 list_trials (GVariant *inspection, const char *const *addresses)
 {
@@ -170,7 +192,10 @@ list_trials (GVariant *inspection, const char *const *addresses)
   g_autoptr (GArray) all = g_array_new (FALSE, FALSE, sizeof (Trial));
   GArray *trials = g_array_new (FALSE, FALSE, sizeof (Trial));
   gboolean follows_addresses = FALSE;
+  int process;
 
+  if (g_variant_lookup (inspection, "process", "i", &process))
+    add_ports_of (all, process);
   g_variant_lookup (inspection, "follows-addresses", "b", &follows_addresses);
   for (gsize i = 0; listeners != NULL && i < g_variant_n_children (listeners); i++)
     {

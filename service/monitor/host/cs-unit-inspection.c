@@ -42,6 +42,8 @@ build_input (GVariant *config, gboolean is_brief)
   g_variant_lookup (config, "Name", "&s", &name);
   g_variant_dict_insert (&input, "ServiceName", "s", unit);
   g_variant_dict_insert (&input, "resource", "s", name);
+  if (!g_variant_lookup (config, "Clone", "a{sv}", NULL) && g_variant_lookup (config, "Review", "&s", &name))
+    g_variant_dict_insert (&input, "id", "s", name);
   g_variant_dict_insert (&input, "brief", "b", is_brief);
   g_variant_dict_insert_value (&input, "skip", mounts);
   return g_variant_dict_end (&input);

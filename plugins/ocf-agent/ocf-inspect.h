@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: GPL-2.0-or-later */
+#pragma once
+
+#include "cluster-resource.h"
+
+G_BEGIN_DECLS
+
+ClusterResourceResult ocf_inspect (GVariant *input, GVariant **output, GError **error);
+
+G_END_DECLS
