@@ -70,12 +70,13 @@ prepare_samba ()
 [global]
   netbios name = FILES
   private dir = /srv/files/private
+  state directory = /srv/files/state
 [texts]
   path = /srv/files/texts
   read only = no
 S
   done
-  on_disk samba 'mkdir --mode 700 /mnt/private; mkdir --mode 1777 /mnt/texts'
+  on_disk samba 'mkdir --mode 700 /mnt/private; mkdir /mnt/state; mkdir --mode 1777 /mnt/texts'
 }
 
 remove ()
@@ -117,17 +118,18 @@ make db postgresql postgresql /var/lib/postgresql --set=address=10.77.1.101 --se
 make shop mariadb mariadb /var/lib/mysql --set=address=10.77.1.102 &
 make files samba-share samba /srv/files --set=address=10.77.1.103
 wait
+on n1 cluster resource accept files-server data:/var/lib/samba data:/var/cache/samba
 on n1 sh -c 'printf "secret\nsecret\n" | smbpasswd -s -a anna; printf three >/tmp/letter'
 ask_samba n1 'put /tmp/letter letter'
 has_data n2 || wrong "n2 does not read what was written"
 
 step "a move to where a server was started without the disk: it would destroy what is on it, so the group comes back"
 on n1 cluster resource set db-server OnStrayCopy=ignore # or the cluster would stop that server at once
-on n2 systemctl start "postgresql@$version-main"
+on n2 systemd-run --scope pg_ctlcluster --skip-systemctl-redirect "$version" main start
 ! on n1 cluster move db n2 --wait || wrong "the disk was mounted over the files of a server that runs"
 within 30 group_is n1 db online n1
 on n1 cluster events --since 1min | grep 'postgres.*is already running' >/dev/null || wrong "nobody says what uses the folder"
-on n2 systemctl stop "postgresql@$version-main"
+on n2 pg_ctlcluster --skip-systemctl-redirect "$version" main stop
 on n1 cluster resource set db-server OnStrayCopy=stop
 has_data n2 || wrong "something is lost"
 

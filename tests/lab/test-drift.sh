@@ -46,6 +46,7 @@ on n2 sh -ec 'useradd -u 2002 visitor; cd /etc/nginx; cp nginx.conf nginx.conf~;
 on n1 sh -ec 'mkfs.ext4 -q /shared/files 50M; mkfs.ext4 -q -d /var/lib/postgresql /shared/db 200M'
 within 60 on n1 cluster group create web --template=web-server --set=address=10.77.1.100
 on n1 cluster group create files --template=samba-share --set=address=10.77.1.101 --set=disk=/shared/files --set=directory=/srv/files
+on n1 cluster resource accept files-server data:/var/lib/samba data:/var/cache/samba
 on n1 cluster group create db --template=postgresql --set=address=10.77.1.102 --set=disk=/shared/db --set=directory=/var/lib/postgresql
 for group in web files db; do start_on_n1 $group; done
 on n1 sh -c 'printf "x\nx\n" | smbpasswd -s -a alice'

@@ -185,6 +185,7 @@ ROWS = (
         prepare="""printf '[texts]\\n path = /srv/files/texts\\n read only = no\\n' >>/etc/samba/smb.conf
           install -d -m 700 /srv/files/private; install -d -m 700 -o anna /srv/files/texts""",
         directory="/srv/files", user="anna", populate="printf 'secret\\nsecret\\n' | smbpasswd -s -a anna",
+        declared=("AcceptedDifferences=data:/var/lib/samba,data:/var/cache/samba",),
         process="^/usr/sbin/smbd", unit="smbd", configuration="/etc/samba/smb.conf", setting=" comment = Texts",
         file="/usr/sbin/smbd", package="samba", logs=("samba", "/var/log/samba/log.smbd")),
     Row("print-server", needs="cupsd", request=clients.print_file, address="10.77.1.102", port=631,

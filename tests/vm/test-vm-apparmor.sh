@@ -60,6 +60,7 @@ on n1 cluster fence set switch Action=off
 
 step "the templates create their groups on n1"
 create files samba-share 0 /srv/files 'mkdir --mode 700 private; mkdir --mode 1777 texts'
+on n1 cluster resource accept files-server data:/var/lib/samba data:/var/cache/samba
 create print print-server 1 /srv/print 'mkdir etc spool cache' --set=mount-options=sync
 create dhcp dhcp-server 2 /var/lib/kea : --set=mount-options=sync
 on n1 cluster resource create texts --group files --type file-share ShareName=texts Path=/srv/files/texts
