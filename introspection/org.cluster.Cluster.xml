@@ -598,10 +598,12 @@
       Export:
       @options: `object` (o): only this object and its children; `format` (u): 1, the default, or 2 or 3, which
         use names and plain values; `proposed` (s): a text for Import, to export the configuration as it
-        would be after importing it (not with `object`); `merge` (b): as for Import, with `proposed`
+        would be after importing it (not with `object`); `merge` (b): as for Import, with `proposed`;
+        `redacted` (b): hide what a viewer may not see, whoever calls (since 0.6)
       @text: the configuration, without secrets
 
-      Returns the configuration as human-readable text that Import accepts.
+      Returns the configuration as human-readable text that Import accepts. Without org.cluster.configure, it has
+      `(secret)` for environment variables, and for parameters that are not known to be harmless.
     -->
     <method name="Export">
       <arg name="options" type="a{sv}" direction="in"/>

@@ -137,8 +137,8 @@ got_events_cb (GObject      *source,
   if (cluster_client_get_record_time (self->client) != 0 || cluster_client_get_cluster (self->client) == NULL)
     g_task_run_in_thread (task, write_file);
   else
-    cluster_object_query_async (CLUSTER_OBJECT (cluster_client_get_cluster (self->client)), "Export", NULL, NULL, g_task_get_cancellable (task), exported_cb,
-                                g_object_ref (task));
+    cluster_object_query_async (CLUSTER_OBJECT (cluster_client_get_cluster (self->client)), "Export", NULL, g_variant_new_parsed ("{'redacted': <true>}"),
+                                g_task_get_cancellable (task), exported_cb, g_object_ref (task));
 }
 
 /**

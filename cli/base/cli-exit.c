@@ -52,7 +52,7 @@ static const struct
   [CLI_EXIT_USAGE] = { "Usage", N_("Invalid command line, name or value"), N_("For usage, run: cluster help") },
   [CLI_EXIT_NOT_FOUND] = { "NotFound", N_("The object does not exist"), N_("To list the cluster's objects, run: cluster status") },
   [CLI_EXIT_NOT_PERMITTED] = { "NotPermitted", N_("Permission denied"),
-                               N_("Use sudo, or ask to be added to the group cluster-admin.") },
+                               N_("Use sudo, or ask to be added to the group cluster-monitor to view, or cluster-admin to make changes.") },
   [CLI_EXIT_REFUSED] = { "Refused", N_("The cluster refused the request; the message gives the reason"), NULL },
   [CLI_EXIT_CONFIRMATION] = { "ConfirmationNeeded", N_("Confirmation is required: use --yes, or --confirm with the "
                                                        "cluster name"),

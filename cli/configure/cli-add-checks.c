@@ -5,10 +5,35 @@
 
 #include "cli-add-checks.h"
 #include "cli-change.h"
+#include "cli-export.h"
 #include "cli-outcome.h"
 #include "cluster-setting.h"
 #include "cluster-template-checks.h"
 #include "cluster-template-list.h"
+
+/* Returns: (transfer full) (nullable). Only an export has all parameters, such as the ports that a container publishes.
+ */
+static GVariant *
+dup_private_properties (CliContext *context, const CliObject *resource)
+{
+  g_autoptr (GVariant) shown = cli_object_get (resource, "PrivateProperties"), reply = NULL, parameters = NULL;
+  g_autofree char *key = g_strconcat ("/resources/", cli_object_get_id (resource), "/private/Parameters", NULL);
+  g_autoptr (GVariantDict) keys = NULL, all = NULL;
+  const char *text;
+
+  if (shown != NULL && g_variant_lookup (shown, "Parameters", "a{ss}", NULL))
+    reply = cli_context_call (context, "/org/cluster/Cluster", "Cluster", "Export",
+                              g_variant_new_parsed ("({'object': <%o>},)", resource->path), "(s)", NULL);
+  if (reply == NULL)
+    return g_steal_pointer (&shown);
+  g_variant_get (reply, "(&s)", &text);
+  keys = cli_export_read_keys (text);
+  parameters = g_variant_dict_lookup_value (keys, key, NULL);
+  all = g_variant_dict_new (shown);
+  if (parameters != NULL)
+    g_variant_dict_insert_value (all, "Parameters", parameters);
+  return g_variant_ref_sink (g_variant_dict_end (all));
+}
 
 /* A value that the cluster has chosen gives way to a template's. */
 static gboolean
@@ -49,7 +74,7 @@ add_call (CliContext *context, GPtrArray *templates, const CliObject *resource, 
 {
   const CliObject *type = cli_model_get_type (context->model, resource);
   g_autoptr (GVariant) table = type != NULL ? cli_object_get (type, "Properties") : NULL;
-  g_autoptr (GVariant) properties = cli_object_get (resource, "PrivateProperties");
+  g_autoptr (GVariant) properties = dup_private_properties (context, resource);
   g_autoptr (GVariant) checks = NULL, missing = NULL;
 
   if (table != NULL && properties != NULL)

@@ -143,8 +143,8 @@ add_one_private (Writer *self, const CliObject *type, const char *name, GVariant
     }
   if (stored == NULL)
     return FALSE;
-  if (declared != NULL || is_expressible (self, name, shown))
-    return add_assignment (self, name, unit, shown);
+  if (declared != NULL || is_expressible (self, name, stored))
+    return add_assignment (self, name, unit, stored);
   text = g_strdup_printf (_("The private property %s of %s cannot be set by a command. “cluster config export” includes it."), name, reference);
   cli_script_add_comment (self->script, text);
   return FALSE;

@@ -54,7 +54,7 @@ take (CliContext  *context,
   events = ask_cluster (context, "Events", g_variant_dict_end (&filter), "(aa{sv})", error);
   if (events == NULL)
     return NULL;
-  configuration = ask_cluster (context, "Export", g_variant_new ("a{sv}", NULL), "(s)", error);
+  configuration = ask_cluster (context, "Export", g_variant_new_parsed ("{'redacted': <true>}"), "(s)", error);
   if (configuration == NULL)
     return NULL;
   return cluster_snapshot_new (time_us, objects, events, g_variant_get_string (configuration, NULL));

@@ -46,7 +46,8 @@ cli_recorded_answer (ClusterSnapshot *snapshot,
   if (g_str_equal (method, "Events"))
     return choose_events (snapshot, options);
   /* It is kept as a whole, and that of the past is not kept. */
-  if (g_str_equal (method, "Export") && snapshot->configuration != NULL && g_variant_n_children (options) == 0)
+  if (g_str_equal (method, "Export") && snapshot->configuration != NULL
+      && g_variant_n_children (options) == (g_variant_lookup (options, "redacted", "b", NULL) ? 1 : 0))
     return g_variant_ref_sink (g_variant_new ("(s)", snapshot->configuration));
   return NULL;
 }

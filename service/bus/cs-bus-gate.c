@@ -94,15 +94,16 @@ refusal_of_caller (Check   *check,
                    gboolean is_challenge)
 {
   const char *action = cs_bus_action_get_id (check->action);
+  const char *group = check->action == CS_BUS_ACTION_VIEW ? "cluster-monitor" : "cluster-admin";
 
   if (is_challenge && !check->may_ask)
     return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
                         _("%s needs a password for %s, but the call does not allow a prompt. Allow interactive "
-                          "authorization, or ask an administrator to add you to the group cluster-admin."),
-                        check->caller->author, action);
+                          "authorization, or ask an administrator to add you to the group %s."),
+                        check->caller->author, action, group);
   return g_error_new (CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED,
                       _("%s is not authorized for %s. An administrator can grant it with a polkit rule or through the "
-                        "group cluster-admin."), check->caller->author, action);
+                        "group %s."), check->caller->author, action, group);
 }
 
 static void ask_queued (CsBusGate *self);

@@ -62,6 +62,7 @@ typedef struct
  * @tree: a configuration
  * @exported: tells configuration from state and secrets
  * @user_data: for @exported
+ * @shows_private: whether an export has the values that viewers may not see; see #CsSecretRules
  */
 typedef struct
 {
@@ -69,6 +70,7 @@ typedef struct
   CsTree *tree;
   CsTextVisible exported;
   gpointer user_data;
+  gboolean shows_private;
 } CsConfigSource;
 
 /* Translates an id to a name, or a name to an id. Returns %NULL with @error if there is no such object. */

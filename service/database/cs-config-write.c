@@ -154,7 +154,7 @@ write_common (Writer *self, const Object *object, const ClusterPropertySpec *spe
     stored = sorted = cs_config_sort (named);
   else if (named != NULL)
     stored = named;
-  shown = cs_secret_show (self->source->tree, key, stored, FALSE);
+  shown = cs_secret_show_in_export (self->source->tree, key, stored, self->source->shows_private);
   if (shown != NULL)
     write_property (self->text, specs, spec, shown);
 }
@@ -166,7 +166,7 @@ write_private (const char *key, GVariant *value, guint64 revision, gpointer user
   const char *name = strrchr (key, '/') + 1;
   const ClusterPropertySpec *common = cs_model_get_table (self->source->model, self->kind->kind)->specs;
   const ClusterPropertySpec *spec = cs_config_find_spec (self->specs, name);
-  g_autoptr (GVariant) shown = cs_secret_show (self->source->tree, key, value, FALSE);
+  g_autoptr (GVariant) shown = cs_secret_show_in_export (self->source->tree, key, value, self->source->shows_private);
   g_autofree char *plain = NULL;
 
   if (spec != NULL && (!g_str_equal (spec->name, name) || !g_variant_is_of_type (value, G_VARIANT_TYPE (spec->type))))

@@ -208,8 +208,12 @@ cs_database_calls_export (CsDatabaseCalls *self,
 {
   g_autoptr(GError) error = NULL;
   g_autofree char *scope = get_scope (request, &error);
-  g_autofree char *text = error == NULL ? cs_database_calls_write_text (self, request, scope, &error) : NULL;
+  g_autofree char *text = NULL;
 
+  request->is_need_optional = TRUE;
+  if (!cs_request_require (request, CS_RIGHT_CONFIGURE & ~request->denied))
+    return;
+  text = error == NULL ? cs_database_calls_write_text (self, request, scope, &error) : NULL;
   if (text == NULL)
     {
       cs_request_return_error (request, error);

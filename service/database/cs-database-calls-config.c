@@ -26,6 +26,7 @@ typedef struct
 {
   CsDatabaseCalls *calls;
   CsTree *tree;
+  gboolean shows_private;
 } Proposal;
 
 static CsTransaction *
@@ -127,14 +128,15 @@ static char *
 write_text (const CsConfigSource *source, guint format, const char *scope)
 {
   return format >= 2 ? cs_config_write (source, format, scope)
-                     : cs_text_export (source->tree, scope, source->exported, source->user_data);
+                     : cs_text_export (source->tree, scope, source->shows_private, source->exported, source->user_data);
 }
 
 static gboolean
 copy_masked (const char *key, GVariant *value, guint64 revision, gpointer user_data)
 {
   Proposal *proposal = user_data;
-  g_autoptr (GVariant) shown = cs_secret_show (cs_database_get_tree (proposal->calls->database), key, value, FALSE);
+  g_autoptr (GVariant) shown =
+    cs_secret_show_in_export (cs_database_get_tree (proposal->calls->database), key, value, proposal->shows_private);
 
   if (shown == NULL || !cs_database_calls_is_visible (proposal->calls, key))
     cs_tree_set (proposal->tree, key, g_variant_new_string (CS_SECRET_PLACEHOLDER), revision);
@@ -143,14 +145,23 @@ copy_masked (const char *key, GVariant *value, guint64 revision, gpointer user_d
   return TRUE;
 }
 
+static gboolean
+shows_private (CsRequest *request)
+{
+  gboolean is_redacted = FALSE;
+
+  g_variant_lookup (request->options, "redacted", "b", &is_redacted);
+  return !is_redacted && ((request->denied | request->unchecked) & CS_RIGHT_CONFIGURE) == 0;
+}
+
 /* The caller may only view, and the file could remove the marks of secrets. So it is applied to a copy that has no
  * secrets. */
 static char *
 write_proposal (CsDatabaseCalls *self, CsRequest *request, const char *text, guint format, GError **error)
 {
   g_autoptr (CsTree) copy = cs_tree_new ();
-  Proposal proposal = { self, copy };
-  CsConfigSource source = { self->model, copy, is_proposal_exported, &proposal };
+  Proposal proposal = { self, copy, shows_private (request) };
+  CsConfigSource source = { self->model, copy, is_proposal_exported, &proposal, proposal.shows_private };
   g_autoptr (CsTransaction) change = NULL;
 
   cs_tree_visit (cs_database_get_tree (self->database), "", copy_masked, &proposal);
@@ -173,7 +184,8 @@ cs_database_calls_read_text (CsDatabaseCalls *self, CsRequest *request, const ch
 char *
 cs_database_calls_write_text (CsDatabaseCalls *self, CsRequest *request, const char *scope, GError **error)
 {
-  CsConfigSource source = { self->model, cs_database_get_tree (self->database), cs_database_calls_is_exported, self };
+  CsConfigSource source = { self->model, cs_database_get_tree (self->database), cs_database_calls_is_exported, self,
+                            shows_private (request) };
   const char *proposed = NULL;
   guint format = 1;
 

@@ -18,6 +18,7 @@ typedef struct
   GTree *sections; /* parent key -> GString of its lines */
   gboolean has_node_numbers;
   CsTree *tree;
+  gboolean shows_private;
 } Export;
 
 static int
@@ -47,7 +48,7 @@ export_key (const char *key,
   g_autofree char *text = NULL;
   gboolean is_visible = export->visible == NULL || export->visible (key, export->user_data);
   gboolean is_secret = !is_visible && strstr (key, "/private/") != NULL;
-  g_autoptr(GVariant) shown = cs_secret_show (export->tree, key, value, FALSE);
+  g_autoptr(GVariant) shown = cs_secret_show_in_export (export->tree, key, value, export->shows_private);
   GString *section;
 
   if (!is_visible && !is_secret)
@@ -109,6 +110,7 @@ append_section (gpointer key,
  * cs_text_export:
  * @tree: a tree
  * @scope: (nullable): only this key and what is below; %NULL: the whole configuration
+ * @shows_private: whether to include the values that viewers may not see
  * @visible: (nullable) (scope call): what may be shown
  * @user_data: for @visible
  *
@@ -120,10 +122,11 @@ append_section (gpointer key,
 char *
 cs_text_export (CsTree        *tree,
                 const char    *scope,
+                gboolean       shows_private,
                 CsTextVisible  visible,
                 gpointer       user_data)
 {
-  Export export = { scope, visible, user_data, NULL, FALSE, tree };
+  Export export = { scope, visible, user_data, NULL, FALSE, tree, shows_private };
   GString *text = g_string_new ("# Cluster Server configuration\nformat = 1\n");
 
   if (scope != NULL)

@@ -26,7 +26,7 @@ G_BEGIN_DECLS
  */
 typedef gboolean (*CsTextVisible) (const char *key, gpointer user_data);
 
-char          *cs_text_export (CsTree *tree, const char *scope, CsTextVisible visible, gpointer user_data);
+char          *cs_text_export (CsTree *tree, const char *scope, gboolean shows_private, CsTextVisible visible, gpointer user_data);
 CsTransaction *cs_text_import (CsTree *tree, CsModel *model, const char *text, gboolean merge, CsTextVisible visible, gpointer user_data, CsTree **lines,
                                GError **error);
 

@@ -87,7 +87,7 @@ ENGINE_METHOD ("org.cluster.Cluster", "Validate", "()", VIEW, OPTIONS | LARGE, "
 DATABASE_METHOD ("org.cluster.Cluster", "Backup", "(s)", ADMINISTER, CHANGES, NULL, NULL, cs_database_calls_backup)
 DATABASE_METHOD ("org.cluster.Cluster", "ListBackups", "(s)", ADMINISTER, OPTIONS, NULL, NULL, cs_database_calls_backups)
 DATABASE_METHOD ("org.cluster.Cluster", "Restore", "(s)", ADMINISTER, CHANGES, "skip-invalid:b", NULL, cs_database_calls_restore)
-DATABASE_METHOD ("org.cluster.Cluster", "Export", "()", VIEW, OPTIONS, "object:o format:u proposed:s merge:b", NULL, cs_database_calls_export)
+DATABASE_METHOD ("org.cluster.Cluster", "Export", "()", VIEW, OPTIONS, "object:o format:u proposed:s merge:b redacted:b", NULL, cs_database_calls_export)
 DATABASE_METHOD ("org.cluster.Cluster", "Import", "(s)", CONFIGURE, CHANGES, "merge:b", NULL, cs_database_calls_import)
 DATABASE_METHOD ("org.cluster.Cluster", "Events", "()", VIEW, OPTIONS | LARGE, "since:t until:t after:t before:t limit:u object:o objects:ao severity:s kind:s", NULL, cs_database_calls_events)
 ENGINE_METHOD ("org.cluster.Cluster", "GetProblems", "()", VIEW, 0, NULL, NULL, cs_method_cluster_get_problems)

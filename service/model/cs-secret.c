@@ -9,9 +9,10 @@
 #include "cs-password.h"
 #include "cs-secret.h"
 #include "cs-value.h"
+#include "cs-viewable.h"
 
 /* Secrets inside private properties, and inside the common ones that the property table guards: passwords in commands,
- * URLs and parameters, and whatever the user marked. */
+ * URLs and parameters, and whatever the user marked. Values that are not known to be harmless are hidden likewise. */
 
 /* Masking a shorter secret would garble every message. */
 #define SCRUBBED_LENGTH_MIN 3
@@ -19,6 +20,7 @@
 typedef struct
 {
   const CsSecretRules *rules;
+  const char *property;
   gboolean is_all_secret;
   GVariant *stored;
   GPtrArray *texts;
@@ -123,7 +125,11 @@ cs_secret_rules_of_key (CsTree *tree, const char *key, const CsKey *parts, gbool
 static const char *
 mask_cb (const char *name, const char *text, gpointer user_data)
 {
-  return is_secret_text (user_data, name, text) && is_worth_hiding (text) ? CS_SECRET_PLACEHOLDER : NULL;
+  const Visit *visit = user_data;
+  gboolean is_hidden = is_secret_text (visit, name, text)
+                       || (!visit->rules->shows_private && !cs_viewable_check (visit->property, name, text, NULL));
+
+  return is_hidden && is_worth_hiding (text) ? CS_SECRET_PLACEHOLDER : NULL;
 }
 
 /* Whether a list has a password outside the value of a NAME=VALUE item, where no placeholder can stand for it. */
@@ -144,11 +150,26 @@ has_unnamed_password (GVariant *value)
 GVariant *
 cs_secret_mask (const CsSecretRules *rules, const char *name, GVariant *value)
 {
-  Visit visit = { .rules = rules, .is_all_secret = is_marked (rules, name) };
+  Visit visit = { .rules = rules, .property = name, .is_all_secret = is_marked (rules, name) };
 
   if (has_unnamed_password (value))
     return NULL;
   return visit.is_all_secret && !cs_entries_are_addressable (value) ? NULL : cs_entries_map (value, mask_cb, &visit);
+}
+
+static GVariant *
+show (CsTree *tree, const char *key, GVariant *value, gboolean is_past, gboolean shows_private)
+{
+  CsSecretRules rules;
+  CsKey parts;
+
+  if (!cs_value_is_sendable (value))
+    return NULL;
+  if (!cs_key_parse (key, &parts) || !cs_secret_can_be_in (&parts))
+    return g_variant_ref (value);
+  rules = cs_secret_rules_of_key (tree, key, &parts, is_past);
+  rules.shows_private = shows_private;
+  return cs_secret_mask (&rules, parts.property, value);
 }
 
 /**
@@ -166,15 +187,14 @@ cs_secret_mask (const CsSecretRules *rules, const char *name, GVariant *value)
 GVariant *
 cs_secret_show (CsTree *tree, const char *key, GVariant *value, gboolean is_past)
 {
-  CsSecretRules rules;
-  CsKey parts;
+  return show (tree, key, value, is_past, FALSE);
+}
 
-  if (!cs_value_is_sendable (value))
-    return NULL;
-  if (!cs_key_parse (key, &parts) || !cs_secret_can_be_in (&parts))
-    return g_variant_ref (value);
-  rules = cs_secret_rules_of_key (tree, key, &parts, is_past);
-  return cs_secret_mask (&rules, parts.property, value);
+/* Like cs_secret_show() for a current value. @shows_private is for a caller who may configure the cluster. */
+GVariant *
+cs_secret_show_in_export (CsTree *tree, const char *key, GVariant *value, gboolean shows_private)
+{
+  return show (tree, key, value, FALSE, shows_private);
 }
 
 /* Returns: (transfer full): a common property as clients may see it; its default if it must be hidden as a whole */
@@ -254,8 +274,11 @@ collect_cb (const char *name, const char *text, gpointer user_data)
 {
   Visit *visit = user_data;
 
-  if (is_secret_text (visit, name, text) && is_worth_hiding (text) && !g_str_equal (text, CS_SECRET_PLACEHOLDER))
+  if (!is_worth_hiding (text) || g_str_equal (text, CS_SECRET_PLACEHOLDER))
+    return NULL;
+  if (is_secret_text (visit, name, text))
     g_ptr_array_add (visit->texts, g_strdup (text));
+  cs_viewable_check (visit->property, name, text, visit->texts);
   find_passwords (visit, name, text, visit->texts);
   return NULL;
 }
@@ -270,6 +293,7 @@ cs_secret_collect (const CsSecretRules *rules,
 {
   const ClusterPropertySpec *spec = type != NULL ? cs_resource_type_find_spec (type, name) : NULL;
   Visit visit = { .rules = rules,
+                  .property = name,
                   .is_all_secret =
                     (spec != NULL && (spec->flags & CLUSTER_PROPERTY_SECRET) != 0) || is_marked (rules, name),
                   .texts = texts };

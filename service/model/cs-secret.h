@@ -18,6 +18,7 @@ G_BEGIN_DECLS
  * @marks: (nullable): `as`, the names of properties and of entries in them that the user marked
  * @guesses: whether entries with names like `password` count as secrets without a mark
  * @common: (nullable): the common properties of the object, of which some are always secret
+ * @shows_private: whether values are shown that are neither secret nor known to be harmless, such as variables
  *
  * What is secret in the properties of one object, apart from those that a type or a fence agent declares secret.
  */
@@ -26,6 +27,7 @@ typedef struct
   GVariant *marks;
   gboolean guesses;
   const ClusterPropertySpec *common;
+  gboolean shows_private;
 } CsSecretRules;
 
 gboolean cs_secret_can_be_in (const CsKey *parts);
@@ -35,6 +37,7 @@ char *cs_secret_build_past_marks_key (const char *key, const CsKey *parts);
 
 GVariant *cs_secret_mask (const CsSecretRules *rules, const char *name, GVariant *value);
 GVariant *cs_secret_show (CsTree *tree, const char *key, GVariant *value, gboolean is_past);
+GVariant *cs_secret_show_in_export (CsTree *tree, const char *key, GVariant *value, gboolean shows_private);
 GVariant *cs_secret_show_common (const CsProperties *properties, guint property);
 GVariant *cs_secret_unmask (GVariant *value, GVariant *stored);
 gboolean cs_secret_is_emptied (const CsSecretRules *rules, const char *name, GVariant *value, GVariant *stored);

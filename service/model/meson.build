@@ -81,6 +81,7 @@ model_dep = declare_dependency(
     'cs-volumes.c',
     'cs-usage.c',
     'cs-value.c',
+    'cs-viewable.c',
     'cs-why.c',
   ), include_directories: [root_inc, include_directories('../../lib/protocol', '../../lib/resource')], dependencies: [gio_dep, cluster_error_dep, cluster_text_dep]),
   include_directories: [include_directories('.'), include_directories('../../lib/protocol', '../../lib/resource')],

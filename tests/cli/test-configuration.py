@@ -28,7 +28,9 @@ class Format2(ServiceCase):
         self.assertEqual(self.export(), EXPORTED)
         self.assertEqual(self.get("fence/ipmi", "DelayMs"), "5000")
         values = json.loads(self.check("resource show 'web server' --json"))["resource"]["private_properties"]
-        self.assertEqual((values["Environment"], values["StopTimeoutMs"]), (["ACCOUNT=CORP\\anna", "LIST=a,b"], 60500))
+        self.assertEqual((values["Environment"], values["StopTimeoutMs"]),
+                         (["ACCOUNT=(secret)", "LIST=(secret)"], 60500))
+        self.assertIn(r"Environment = ['ACCOUNT=CORP\\anna', 'LIST=a,b']", self.check("config export"))
         revision = self.get("group/web", "Revision")
         for text in (FIXTURE, EXPORTED, self.check("config export")):
             self.assertFalse(self.changed(text))

@@ -56,7 +56,7 @@ make_model (const char *key, GVariant *value)
 static CsConfigSource
 get_source (CsModel *model)
 {
-  return (CsConfigSource){ model, cs_model_get_tree (model), cs_exposure_is_exported, model };
+  return (CsConfigSource){ model, cs_model_get_tree (model), cs_exposure_is_exported, model, TRUE };
 }
 
 static GVariant *

@@ -47,14 +47,14 @@ START_TEST (what_is_exported_comes_back)
 {
   g_autoptr(CsTree) tree = make_tree ();
   g_autoptr(CsTree) other = cs_tree_new ();
-  g_autofree char *text = cs_text_export (tree, NULL, is_visible, NULL);
+  g_autofree char *text = cs_text_export (tree, NULL, TRUE, is_visible, NULL);
   g_autofree char *again = NULL;
   g_autoptr(CsTransaction) same = import (tree, text, FALSE);
   g_autoptr(CsTransaction) all = import (other, text, FALSE);
 
   ck_assert_uint_eq (same->changes->len, 0);
   cs_applied_free (cs_transaction_apply (all, other, 1, 1));
-  again = cs_text_export (other, NULL, is_visible, NULL);
+  again = cs_text_export (other, NULL, TRUE, is_visible, NULL);
   ck_assert_ptr_null (strstr (text, "sesame"));
   ck_assert_ptr_nonnull (strstr (text, "# Password is a secret"));
   ck_assert_ptr_null (strstr (text, "/applications"));
@@ -108,7 +108,7 @@ END_TEST
 START_TEST (a_scope_bounds_export_and_import)
 {
   g_autoptr(CsTree) tree = make_tree ();
-  g_autofree char *text = cs_text_export (tree, "/groups/g1", is_visible, NULL);
+  g_autofree char *text = cs_text_export (tree, "/groups/g1", TRUE, is_visible, NULL);
   g_autoptr(CsTransaction) same = import (tree, text, FALSE);
   g_autoptr(CsTransaction) less = import (tree, "format = 1\nscope = /groups/g1\n[/groups/g1]\nName = 'x'\n", FALSE);
 

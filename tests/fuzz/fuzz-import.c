@@ -42,7 +42,7 @@ check_again (CsTree        *tree,
 
   g_assert (copy != NULL);
   applied = cs_transaction_apply (copy, tree, 9, 9);
-  text = cs_text_export (tree, NULL, is_visible, NULL);
+  text = cs_text_export (tree, NULL, TRUE, is_visible, NULL);
   /* An export masks secrets, which the gate restores, and omits values that the gate refuses. */
   if (strstr (text, CS_SECRET_PLACEHOLDER) != NULL || strstr (text, "cannot be exported") != NULL)
     return;

@@ -99,6 +99,30 @@ sed -n '/^format/p; /^\[group h]/,/^$/p; /^\[resource app]/,/^$/p' "$place/check
 cluster config apply "$place/copy.conf" --merge --yes >/dev/null
 [[ $(cluster validate 2>&1) == *'a secret in HealthCheck is not set'* ]] || die "the missing secret is not reported"
 
+step "only an administrator's export has variables and unknown parameters"
+cluster resource create shop --group h --type generic-application 'CommandLine=sleep 600' Environment=STRIPE_KEY=Private1 >/dev/null
+cluster resource set shop Environment=STRIPE_KEY=Private2 >/dev/null
+cluster resource set talker Parameters=passwd=Hunter5Hunter5,licence=Private3 "ScriptPath=$place/script" >/dev/null
+for command in export 'export --format=3' commands; do
+  # shellcheck disable=SC2086
+  [[ $(cluster config $command) == *Private2* ]] || die "config $command lacks the variable"
+done
+cluster config export --format=3 | sed s/Private2/Private4/ >"$place/changed.conf"
+[[ $(cluster config diff "$place/changed.conf") == *Private2*Private4* ]] || die "the difference lacks the variable"
+cluster snapshot save "$place/private.cluster-snapshot" >/dev/null
+{
+  cluster online talker || true
+  cluster resource show shop --json
+  cluster resource show talker
+  cluster config log --json
+  cluster config apply "$place/changed.conf" --plan --json
+  cluster events
+  cluster explain talker
+  cluster problems --json || true
+} >"$place/viewed" 2>&1
+grep -q 'login failed: \*\*\* \*\*\*' "$place/viewed" || die "the script's output is missing"
+! zgrep -a 'Private[1-4]' "$place"/{viewed,signals,private.cluster-snapshot} || die "a value was shown"
+
 step "nothing shows a secret"
 cluster snapshot save "$place/all.cluster-snapshot" >/dev/null
 { cluster config export && cluster config export --format=2; } >"$place/shown"

@@ -80,7 +80,7 @@ END_TEST
 START_TEST (partial_export_carries_node_names)
 {
   g_autoptr (CsTree) source = gate_tree_new (SOURCE), tree = gate_tree_new (PRESENT);
-  g_autofree char *text = cs_text_export (source, "/groups/g", NULL, NULL);
+  g_autofree char *text = cs_text_export (source, "/groups/g", TRUE, NULL, NULL);
 
   ck_assert (import (tree, text, NULL));
   gate_assert_value (tree, "/groups/g/PreferredOwners", "['2', '1']");

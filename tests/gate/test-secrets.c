@@ -24,7 +24,7 @@ assert_text (GVariant *owned, const char *expected)
 static void
 assert_shown (CsTree *tree, const char *key, const char *expected)
 {
-  assert_text (cs_secret_show (tree, key, cs_tree_lookup (tree, key, NULL), FALSE), expected);
+  assert_text (cs_secret_show_in_export (tree, key, cs_tree_lookup (tree, key, NULL), TRUE), expected);
 }
 
 START_TEST (passwords_are_recognized_by_name)
@@ -34,7 +34,7 @@ START_TEST (passwords_are_recognized_by_name)
   static const char *const plain[] = {
     "user", "erlang_cookie_file", "check_passwd_use_empty", "smb_passdb_backend", "keyfile", "bypass", "PWD"
   };
-  CsSecretRules rules = { NULL, TRUE };
+  CsSecretRules rules = { .guesses = TRUE, .shows_private = TRUE };
 
   for (guint i = 0; i < G_N_ELEMENTS (secret) + G_N_ELEMENTS (plain); i++)
     {
@@ -44,6 +44,42 @@ START_TEST (passwords_are_recognized_by_name)
                            shown = cs_secret_mask (&rules, "Parameters", value);
 
       ck_assert_msg (cs_secret_has_placeholder (shown) == is_secret, "%s", name);
+    }
+}
+END_TEST
+
+START_TEST (only_harmless_values_are_shown)
+{
+  /* property, value, as a viewer sees it, a program's output, as a viewer sees it */
+  static const char *const rows[][5] = {
+    { "Environment", "['STRIPE_KEY=Tr0ub4dor', 'DEBUG=1', 'NONE=', 'A=secret:a']",
+      "['STRIPE_KEY=(secret)', 'DEBUG=(secret)', 'NONE=', 'A=secret:a']", "1: bad Tr0ub4dor", "1: bad ***" },
+    { "Parameters", "{'image': 'nginx:stable', 'run_opts': '-e \"A=Tr0ub 4dor\" --env=B=Hunter2=='}",
+      "{'image': 'nginx:stable', 'run_opts': '(secret)'}",
+      "nginx:stable Tr0ub 4dor Hunter2==", "nginx:stable *** ***" },
+    { "Parameters", "{'pin': '123456', 'port': '5432', 'pull': 'Yes', 'datadir': '/srv/db', 'profile': 'Tr0ub4dor'}",
+      "{'pin': '(secret)', 'port': '5432', 'pull': 'Yes', 'datadir': '/srv/db', 'profile': '(secret)'}",
+      "/srv/db 123456", "/srv/db ***" },
+    { "Parameters", "{'host': 'db?k=Tr0ub4dor'}", "{'host': '(secret)'}", "Tr0ub4dor", "***" },
+    { "CommandLine", "'/usr/bin/env A=Tr0ub4dor shop'", "'(secret)'", "shop: Tr0ub4dor", "shop: ***" },
+    { "CommandLine", "'podman run -e A=Tr0ub4dor shop'", "'(secret)'", "Tr0ub4dor", "***" },
+    { "CommandLine", "'shop -e --mode=production'", "'shop -e --mode=production'", "production", "production" },
+  };
+  CsSecretRules viewer = { .guesses = TRUE }, administrator = { .guesses = TRUE, .shows_private = TRUE };
+
+  for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
+    {
+      g_autoptr (GVariant) value = g_variant_parse (NULL, rows[i][1], NULL, NULL, NULL);
+      g_autoptr (GVariant) exported = cs_secret_mask (&administrator, rows[i][0], value);
+      g_autoptr (GVariant) shown = cs_secret_mask (&viewer, rows[i][0], value), kept = cs_secret_unmask (shown, value);
+      g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
+      g_autofree char *scrubbed = NULL;
+
+      assert_text (g_variant_ref (shown), rows[i][2]);
+      ck_assert (g_variant_equal (exported, value) && g_variant_equal (kept, value));
+      cs_secret_collect (&viewer, NULL, rows[i][0], value, texts);
+      scrubbed = cs_secret_scrub (rows[i][3], texts);
+      ck_assert_str_eq (scrubbed, rows[i][4]);
     }
 }
 END_TEST
@@ -275,8 +311,7 @@ main (void)
 {
   const TTest *const tests[] = {
     passwords_are_recognized_inside_values,
-    passwords_are_recognized_by_name,
-    marked_values_are_masked,
+    only_harmless_values_are_shown,
     passwords_are_found_anywhere,
     passwords_are_recognized_by_name,
     marked_values_are_masked,

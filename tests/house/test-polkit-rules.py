@@ -107,7 +107,9 @@ def main():
     if not pathlib.Path("/usr/lib/polkit-1/polkitd").exists():
         print("polkitd is not installed")
         return SKIPPED
-    failed = 0
+    failed = int(">yes<" in (build / "data/org.cluster.policy").read_text())
+    if failed:
+        print("an action is open to users without a rule, for example at the console")
     with tempfile.TemporaryDirectory() as name:
         place = pathlib.Path(name)
         environment = dict(os.environ, DBUS_SYSTEM_BUS_ADDRESS=f"unix:path={place}/bus")

@@ -35,6 +35,16 @@ status=0
 as mona cluster online web || status=$?
 [ $status = 4 ] || wrong "a member of cluster-monitor got exit code $status"
 
+step "a viewer gets no variable, and a refusal names the group that is enough"
+on n1 sh -c 'useradd --groups cluster-admin anna'
+on n1 cluster resource set app Environment=STRIPE_KEY=Tr0ub4dor
+for command in 'resource show app' 'config export' 'config export --format=3' 'config commands' 'config log'; do
+  # shellcheck disable=SC2086
+  [[ $(as mona cluster $command) == *'STRIPE_KEY=(secret)'* ]] || wrong "$command does not hide the variable"
+done
+[[ $(as anna cluster config export) == *Tr0ub4dor* ]] || wrong "an administrator's export lacks the variable"
+[[ $(as bob cluster status 2>&1) == *cluster-monitor* ]] || wrong "the refusal does not name cluster-monitor"
+
 step "signals reach only those who may view"
 listen bob gdbus monitor --system --dest org.cluster.Service
 listen mona gdbus monitor --system --dest org.cluster.Service

@@ -43,7 +43,7 @@ apply_config (TeamNode *node, const char *text, GError **error)
 {
   g_autoptr (GPtrArray) warnings = g_ptr_array_new_with_free_func (g_free);
   g_autoptr (CsTree) lines = cs_tree_new ();
-  CsConfigSource source = { node->model, cs_model_get_tree (node->model), cs_exposure_is_exported, node->model };
+  CsConfigSource source = { node->model, cs_model_get_tree (node->model), cs_exposure_is_exported, node->model, TRUE };
   CsConfigImport import = { TRUE, "scenario", lines, warnings };
   g_autoptr (CsTransaction) change = cs_config_read (&source, text, &import, error);
   g_autoptr (CsRequest) request = NULL;

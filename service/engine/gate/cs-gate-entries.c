@@ -154,6 +154,7 @@ cs_gate_check_entries (CsGate *gate, const char *key, const CsKey *parts, GVaria
                    cs_secret_rules_of_key (gate->after->base, key, parts, FALSE),
                    entries,
                    seen };
+  visit.rules.shows_private = TRUE; /* the warnings go to the author, and quote no value */
   cs_entries_foreach (value, check_cb, &visit);
   return gate->error == NULL;
 }
