@@ -115,9 +115,9 @@ static const Option options[] = {
   { "module", 0, AT (module), CLI_OPTION_MODULE, N_("FILE"), N_("The module's file name in the resource type directory") },
   { "address", 0, AT (address), CLI_OPTION_ADDRESS, N_("ADDRESS"),
     N_("The node's IP address for cluster traffic. Repeat for each network, in the same order on all nodes"), TRUE },
-  { "token", 0, AT (token), CLI_OPTION_TOKEN, N_("TOKEN"), N_("The join token printed by “cluster node add”. Keep it "
-                                                              "secret") },
-  { "token-file", 0, AT (token_file), CLI_OPTION_TOKEN, N_("FILE"), N_("Read the join token from this file") },
+  { "token", 0, AT (token), CLI_OPTION_TOKEN, N_("TOKEN"), N_("The join token itself, which other users can then see. "
+                                                              "Use --token-file instead") },
+  { "token-file", 0, AT (token_file), CLI_OPTION_TOKEN, N_("FILE"), N_("Read the join token that “cluster node add” has printed from this file") },
   { "replace", 0, AT (replace), CLI_OPTION_REPLACE, NULL, N_("Move aside the files of a previous cluster on this "
                                                              "machine") },
   { "clock", 0, AT (clock), CLI_OPTION_CLOCK, N_("MICROSECONDS"), N_("The new node's clock, for a compatibility check. "

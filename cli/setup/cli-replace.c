@@ -19,12 +19,14 @@ print_next_steps (CliContext *context, const char *cluster_name, gboolean is_sam
     cli_terminal_print (&context->err, CLI_COLOUR_NONE,
                         _ ("The node is down until it rejoins with its new addresses. Run on that node:\n"
                            "  cluster setup remove --confirm=%s\n"
-                           "  cluster join --token=TOKEN\n"),
+                           "  cluster join --token-file=FILE\n"
+                           "FILE holds the token. Keep it secret.\n"),
                         quoted);
   else
     cli_terminal_print (&context->err, CLI_COLOUR_NONE,
                         _ ("Check that the node's fence devices control the new machine. Then run on the new machine:\n"
-                           "  cluster join --token=TOKEN\n"));
+                           "  cluster join --token-file=FILE\n"
+                           "FILE holds the token. Keep it secret.\n"));
 }
 
 static CliExit

@@ -100,11 +100,11 @@ run (const char  *host,
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_UNREACHABLE,
                  _("network: Cannot connect to “%s” with ssh: %s. Joining needs TCP port 22, and a login as root or "
                    "as a user with sudo: “sudo cluster join USER@HOST”. Without ssh, run “cluster node add NAME --address=ADDRESS” on that node, then "
-                   "“cluster join --token=TOKEN” here"), host, find_cause (said));
+                   "“cluster join --token-file=FILE” here"), host, find_cause (said));
   else if (status == CLI_EXIT_NOT_PERMITTED)
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
                  _("“%s” is not authorized to add a node. That needs sudo without a password, or the group cluster-admin. Or run "
-                   "“sudo cluster node add NAME --address=ADDRESS” on that node, then “cluster join --token=TOKEN” here"), host);
+                   "“sudo cluster node add NAME --address=ADDRESS” on that node, then “cluster join --token-file=FILE” here"), host);
   else
     g_set_error (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, "%s: %s", host, g_strdelimit (said, "\r\n", ' '));
   return NULL;

@@ -285,6 +285,8 @@ cs_service_look_at_cluster (CsService *self)
   record_full (self);
   if (self->node_list != NULL)
     cs_node_list_look (self->node_list);
+  if (self->rotate_key != NULL)
+    cs_rotate_key_look (self->rotate_key);
 }
 
 void

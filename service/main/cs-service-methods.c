@@ -74,6 +74,12 @@ write_key (CsService *self, CsRequest *request)
 }
 
 static void
+renew_key (CsService *self, CsRequest *request)
+{
+  cs_rotate_key_renew (self->rotate_key, request);
+}
+
+static void
 has_node (CsService *self, CsRequest *request)
 {
   cs_add_node_answer_has (self->add_node, request);

@@ -251,6 +251,7 @@ PEER_METHOD ("org.cluster.Quorum", "FindWitnessServer", "(sss)", NONE, 0, NULL, 
 PEER_METHOD ("org.cluster.Resource", "TakeStep", "(sa{sv})", NONE, 0, NULL, route_to_node, take_step)
 PEER_METHOD ("org.cluster.ResourceType", "TakeStep", "(sa{sv})", NONE, 0, NULL, route_to_node, take_adoption_step)
 PEER_METHOD ("org.cluster.Setup", "HasNode", "(u)", NONE, 0, NULL, NULL, has_node)
+PEER_METHOD ("org.cluster.Setup", "RenewKey", "(u)", NONE, 0, NULL, NULL, renew_key)
 PEER_METHOD ("org.cluster.Setup", "WriteKey", "(ay)", NONE, 0, NULL, NULL, write_key)
 
 #undef CHANGES

@@ -25,6 +25,7 @@ struct _CsAddNode
   CsModel *model;
   CsCluster *cluster;
   CsNodeList *list;      /* (nullable): NULL: closed */
+  CsRotateKey *key;
   CsBusHandler carry_out;
   gpointer user_data;
 };
@@ -54,6 +55,7 @@ typedef struct
  * @model: the cluster
  * @cluster: (transfer none): the way to the other nodes; lives as long
  * @list: (transfer none): lives as long
+ * @key: (transfer none): lives as long
  * @carry_out: has the engine carry a call out
  * @user_data: for @carry_out
  *
@@ -65,6 +67,7 @@ cs_add_node_new (const char       *setup_socket,
                  CsModel          *model,
                  CsCluster        *cluster,
                  CsNodeList       *list,
+                 CsRotateKey      *key,
                  CsBusHandler      carry_out,
                  gpointer          user_data)
 {
@@ -75,6 +78,7 @@ cs_add_node_new (const char       *setup_socket,
   self->model = g_object_ref (model);
   self->cluster = cluster;
   self->list = list;
+  self->key = key;
   self->carry_out = carry_out;
   self->user_data = user_data;
   return self;
@@ -163,6 +167,21 @@ give_token (Adding *adding)
 
 static gboolean ask_all (gpointer user_data);
 
+/* If the key cannot be changed now, the cluster does that after the node has joined. */
+static void
+key_renewed (CsRequest    *request,
+             GVariant     *result,
+             const GError *error,
+             gpointer      user_data)
+{
+  Adding *adding = user_data;
+
+  if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY) && g_get_monotonic_time () < adding->limit_us)
+    g_timeout_add (ASK_AGAIN_MS, ask_all, adding);
+  else
+    give_token (adding);
+}
+
 static void
 conclude (Adding *owned)
 {
@@ -170,7 +189,14 @@ conclude (Adding *owned)
 
   if (adding->error == NULL && adding->adding->list == NULL)
     adding->error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY, _("The cluster service is stopping"));
-  if (adding->error == NULL && adding->all_know)
+  if (adding->error == NULL && adding->all_know && cs_rotate_key_is_due (adding->adding->key))
+    {
+      CsRotateKey *key = adding->adding->key;
+      guint32 added = number_of (adding->object);
+
+      cs_rotate_key_ask (key, added, key_renewed, g_steal_pointer (&adding));
+    }
+  else if (adding->error == NULL && adding->all_know)
     give_token (g_steal_pointer (&adding));
   else if (adding->error == NULL && g_get_monotonic_time () < adding->limit_us)
     g_timeout_add (ASK_AGAIN_MS, ask_all, g_steal_pointer (&adding));

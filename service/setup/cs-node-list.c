@@ -8,6 +8,7 @@
 #include "cluster-error.h"
 #include "cs-corosync-names.h"
 #include "cs-database-cluster.h"
+#include "cs-link-priorities.h"
 #include "cs-node-list.h"
 #include "cs-setup-calls.h"
 #include "cs-setup-client.h"
@@ -171,26 +172,6 @@ has_witness (CsNodeList *self)
   return voters != NULL && cs_voters_lookup ((CsVoters *) voters, CS_WITNESS_NODE) != NULL && (facts == NULL || !facts->has_device || facts->has_witness);
 }
 
-/* Corosync takes the link with the highest priority, people say which network costs least. As long as all are equal nothing is said. */
-static void
-set_priorities (CsNodeList     *self,
-                CsCorosyncConf *conf)
-{
-  g_autoptr(GPtrArray) networks = cs_model_list (self->model, CS_OBJECT_NETWORK);
-  guint highest = 0;
-
-  for (guint i = 0; i < networks->len; i++)
-    highest = MAX (highest, cs_properties_get_uint (&((CsNetwork *) networks->pdata[i])->properties, CS_NETWORK_METRIC));
-  for (guint i = 0; i < networks->len && highest > 0; i++)
-    {
-      CsNetwork *network = networks->pdata[i];
-      guint64 link = g_ascii_strtoull (network->id, NULL, 10);
-
-      if (link < G_N_ELEMENTS (conf->priorities))
-        conf->priorities[link] = G_MAXUINT8 - cs_properties_get_uint (&network->properties, CS_NETWORK_METRIC);
-    }
-}
-
 /**
  * cs_node_list_make:
  * @self: a list
@@ -207,7 +188,7 @@ cs_node_list_make (CsNodeList *self)
     add_node (self, conf, nodes->pdata[i]);
   keep_voters (self, conf);
   cs_corosync_conf_set_witness (conf, has_witness (self));
-  set_priorities (self, conf);
+  cs_link_priorities_set (conf, self->model);
   cs_corosync_conf_set_detection (conf, cs_detection_get_configured (self->model));
   conf->is_two_node = is_two_node (self, conf);
   return conf;
@@ -398,6 +379,17 @@ cs_node_list_look (CsNodeList *self)
     write_update (self, update);
   else
     reload_after (self, cs_database_leads (self->database) ? LEADER_WAITS_US : OTHERS_WAIT_US, conf);
+}
+
+/* Whether Corosync has exactly the cluster's nodes, so that no reload is due and no removed node is a member. */
+gboolean
+cs_node_list_is_settled (CsNodeList *self)
+{
+  g_autoptr(CsCorosyncConf) conf = cs_node_list_make (self);
+  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+
+  cs_corosync_names_disambiguate (conf, self->node, NULL);
+  return !self->is_under_way && conf->nodes->len == nodes->len && is_known (self, conf);
 }
 
 /**

@@ -23,6 +23,7 @@ void            cs_node_list_free (CsNodeList *self);
 void            cs_node_list_look (CsNodeList *self);
 CsCorosyncConf *cs_node_list_make (CsNodeList *self);
 gboolean        cs_node_list_has  (CsNodeList *self, guint32 node);
+gboolean        cs_node_list_is_settled (CsNodeList *self);
 char           *cs_node_list_make_token (CsNodeList *self, guint32 node, const char *name, GVariant *told, GError **error);
 void            cs_node_list_leave      (CsNodeList *self, const char *why);
 gboolean        cs_node_list_may_speak  (CsNodeList *self, guint level, const char *version, GError **error);

@@ -8,13 +8,19 @@
 #include "cluster-error.h"
 #include "cs-database-cluster.h"
 #include "cs-event.h"
+#include "cs-level.h"
+#include "cs-node-candidate.h"
 #include "cs-rotate-key.h"
+#include "cs-runtime.h"
 #include "cs-setup-client.h"
 
 #define KEY_BYTES 256
 /* What a node asks another for; it is no method of the bus. */
 #define SETUP "org.cluster.Setup"
 #define WRITE_KEY "WriteKey"
+#define RENEW_KEY "RenewKey"
+#define LOOK_AGAIN_S 1
+#define TRY_AGAIN_US G_TIME_SPAN_MINUTE
 
 struct _CsRotateKey
 {
@@ -22,7 +28,10 @@ struct _CsRotateKey
   CsModel *model;
   CsDatabase *database;
   CsCluster *cluster;  /* (nullable): NULL: closed */
+  CsNodeList *list;
   gboolean is_busy;
+  guint look_id;
+  gint64 next_try_us;  /* after a rotation by the cluster itself has failed; monotonic */
 };
 
 /* A rotation under way. */
@@ -32,6 +41,7 @@ typedef struct
   CsRequest *request;
   GVariant *old_key;
   GVariant *new_key;
+  CsTransaction *record; /* forgets the machines that had been removed when it began */
   guint n_waiting;     /* nodes that still write */
   gboolean is_undoing;
   GError *error;       /* (nullable): of the first that could not */
@@ -50,6 +60,7 @@ typedef struct
  * @model: the cluster
  * @database: where it is recorded
  * @cluster: the way to the other nodes
+ * @list: (transfer none): lives as long
  *
  * Returns: (transfer full): an object
  */
@@ -57,7 +68,8 @@ CsRotateKey *
 cs_rotate_key_new (const char *setup_socket,
                    CsModel    *model,
                    CsDatabase *database,
-                   CsCluster  *cluster)
+                   CsCluster  *cluster,
+                   CsNodeList *list)
 {
   CsRotateKey *self = g_rc_box_new0 (CsRotateKey);
 
@@ -65,6 +77,7 @@ cs_rotate_key_new (const char *setup_socket,
   self->model = g_object_ref (model);
   self->database = g_object_ref (database);
   self->cluster = cluster;
+  self->list = list;
   return self;
 }
 
@@ -88,6 +101,7 @@ void
 cs_rotate_key_free (CsRotateKey *self)
 {
   self->cluster = NULL;
+  g_clear_handle_id (&self->look_id, g_source_remove);
   g_rc_box_release_full (self, clear);
 }
 
@@ -99,6 +113,7 @@ rotation_free (Rotation *rotation)
   cs_request_unref (rotation->request);
   g_clear_pointer (&rotation->old_key, g_variant_unref);
   g_clear_pointer (&rotation->new_key, g_variant_unref);
+  g_clear_pointer (&rotation->record, cs_transaction_free);
   g_clear_error (&rotation->error);
   g_free (rotation);
 }
@@ -149,7 +164,7 @@ reloaded (GObject      *source,
       rotation_free (rotation);
       return;
     }
-  change = cs_transaction_new ();
+  change = g_steal_pointer (&rotation->record);
   change->author = g_strdup (rotation->request->author);
   change->reason = g_strdup (rotation->request->reason);
   change->summary = g_strdup (_("The cluster key was changed"));
@@ -235,9 +250,12 @@ write_everywhere (Rotation *rotation,
   for (guint i = 0; i < nodes->len; i++)
     {
       CsNode *node = nodes->pdata[i];
-      Writing *writing = g_new0 (Writing, 1);
       g_autoptr(CsRequest) request = NULL;
+      Writing *writing;
 
+      if (!cs_node_candidate_has_come (node)) /* it gets the key with its token */
+        continue;
+      writing = g_new0 (Writing, 1);
       writing->rotation = rotation;
       writing->node_name = g_strdup (cs_node_get_name (node));
       rotation->n_waiting++;
@@ -278,12 +296,13 @@ old_key_read (GObject      *source,
 
 static gboolean
 are_all_here (CsRotateKey  *self,
+              guint32       absent,
               GError      **error)
 {
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
 
   for (guint i = 0; i < nodes->len; i++)
-    if (!((CsNode *) nodes->pdata[i])->is_up)
+    if (!((CsNode *) nodes->pdata[i])->is_up && g_ascii_strtoull (((CsNode *) nodes->pdata[i])->id, NULL, 10) != absent)
       {
         g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NODE_DOWN, _("Node “%s” is not up, and could not rejoin with "
                                                                       "the old key. Start it or evict it first"),
@@ -293,6 +312,35 @@ are_all_here (CsRotateKey  *self,
   return TRUE;
 }
 
+static gboolean
+forget_holder_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
+{
+  cs_transaction_delete (user_data, key);
+  return TRUE;
+}
+
+static CsTransaction *
+new_record (CsRotateKey *self)
+{
+  CsTransaction *record = cs_transaction_new ();
+
+  cs_tree_visit (cs_model_get_tree (self->model), CS_KEY_HOLDERS_FOLDER, forget_holder_cb, record);
+  return record;
+}
+
+static void
+start (CsRotateKey *self,
+       CsRequest   *request)
+{
+  Rotation *rotation = g_new0 (Rotation, 1);
+
+  rotation->owner = g_rc_box_acquire (self);
+  rotation->request = cs_request_ref (request);
+  rotation->record = new_record (self);
+  self->is_busy = TRUE;
+  cs_setup_client_call_async (self->setup_socket, "read-key", no_fields (), old_key_read, rotation);
+}
+
 /* Carries out Cluster.RotateKey. */
 void
 cs_rotate_key_begin (CsRotateKey *self,
@@ -300,7 +348,6 @@ cs_rotate_key_begin (CsRotateKey *self,
 {
   g_autofree char *leader = g_strdup_printf ("%" PRIu32, cs_database_get_leader (self->database));
   g_autoptr(GError) error = NULL;
-  Rotation *rotation;
 
   if (request->plan)
     error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED, _("This operation has no dry run"));
@@ -308,7 +355,7 @@ cs_rotate_key_begin (CsRotateKey *self,
     error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("The key is already being changed"));
   else if (!cs_database_has_contact (self->database))
     error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM, _("This node does not have quorum"));
-  if (error != NULL || !are_all_here (self, &error))
+  if (error != NULL || !are_all_here (self, 0, &error))
     {
       cs_request_return_error (request, error);
       return;
@@ -316,11 +363,90 @@ cs_rotate_key_begin (CsRotateKey *self,
   /* Two at once would leave some nodes with one key and some with the other. */
   if (request->caller != NULL && cs_cluster_forward (self->cluster, request, leader))
     return;
-  rotation = g_new0 (Rotation, 1);
-  rotation->owner = g_rc_box_acquire (self);
-  rotation->request = cs_request_ref (request);
-  self->is_busy = TRUE;
-  cs_setup_client_call_async (self->setup_socket, "read-key", no_fields (), old_key_read, rotation);
+  start (self, request);
+}
+
+/* Whether a removed machine has the key, and the cluster may change it by itself. */
+gboolean
+cs_rotate_key_is_due (CsRotateKey *self)
+{
+  g_autoptr(CsTransaction) record = new_record (self);
+
+  return !cs_transaction_is_empty (record) && cs_level_is_reached (self->model, CS_LEVEL_7);
+}
+
+/* Carries out Setup.RenewKey on the coordinator. Its argument is a node that waits for its token, or 0. */
+void
+cs_rotate_key_renew (CsRotateKey *self,
+                     CsRequest   *request)
+{
+  g_autoptr(GError) error = NULL;
+  guint32 absent;
+
+  g_variant_get (request->parameters, "(u)", &absent);
+  if (!cs_rotate_key_is_due (self))
+    cs_request_return (request, g_variant_new ("()"));
+  else if (!self->is_busy && !are_all_here (self, absent, &error))
+    cs_request_return_error (request, error);
+  /* A reload for the list of nodes would load the key on only those nodes that have written it. */
+  else if (self->is_busy || !cs_database_leads (self->database) || !cs_node_list_is_settled (self->list))
+    cs_request_return_new_error (request, CLUSTER_ERROR_BUSY, _("The key is already being changed"));
+  else
+    start (self, request);
+}
+
+/* Has the coordinator change the key if that is due, without waiting for the node @absent. */
+void
+cs_rotate_key_ask (CsRotateKey    *self,
+                   guint32         absent,
+                   CsRequestAnswer reply,
+                   gpointer        user_data)
+{
+  g_autofree char *leader = g_strdup_printf ("%" PRIu32, cs_database_get_leader (self->database));
+  g_autoptr(CsRequest) request = cs_request_new (CS_OBJECT_SETUP, "", SETUP, RENEW_KEY, g_variant_new ("(u)", absent), NULL, reply, user_data);
+
+  if (!cs_cluster_forward (self->cluster, request, leader))
+    cs_rotate_key_renew (self, request);
+}
+
+static void
+renewed (CsRequest    *request,
+         GVariant     *result,
+         const GError *error,
+         gpointer      user_data)
+{
+  CsRotateKey *self = user_data;
+
+  if (error != NULL && !g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_BUSY))
+    {
+      g_warning ("The key of a removed node is still valid: %s", error->message);
+      self->next_try_us = g_get_monotonic_time () + TRY_AGAIN_US;
+    }
+  g_rc_box_release_full (self, clear);
+}
+
+static gboolean
+look_cb (gpointer user_data)
+{
+  CsRotateKey *self = user_data;
+
+  self->look_id = 0;
+  if (cs_database_leads (self->database) && cs_database_has_contact (self->database) && are_all_here (self, 0, NULL)
+      && g_get_monotonic_time () >= self->next_try_us)
+    cs_rotate_key_ask (self, 0, renewed, g_rc_box_acquire (self));
+  cs_rotate_key_look (self);
+  return G_SOURCE_REMOVE;
+}
+
+/* Changes the key after an eviction or a replacement. That waits for all nodes, because one that is down could not
+ * rejoin, and a token would become invalid. To be called when the nodes may have changed. */
+void
+cs_rotate_key_look (CsRotateKey *self)
+{
+  g_autoptr(CsTransaction) record = new_record (self);
+
+  if (self->look_id == 0 && !cs_transaction_is_empty (record))
+    self->look_id = g_timeout_add_seconds (LOOK_AGAIN_S, look_cb, self);
 }
 
 static void

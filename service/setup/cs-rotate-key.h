@@ -3,6 +3,7 @@
 
 #include "cs-cluster.h"
 #include "cs-model.h"
+#include "cs-node-list.h"
 
 G_BEGIN_DECLS
 
@@ -13,10 +14,14 @@ G_BEGIN_DECLS
  */
 typedef struct _CsRotateKey CsRotateKey;
 
-CsRotateKey *cs_rotate_key_new    (const char *setup_socket, CsModel *model, CsDatabase *database, CsCluster *cluster);
+CsRotateKey *cs_rotate_key_new    (const char *setup_socket, CsModel *model, CsDatabase *database, CsCluster *cluster, CsNodeList *list);
 void         cs_rotate_key_free   (CsRotateKey *self);
 void         cs_rotate_key_begin  (CsRotateKey *self, CsRequest *request);
 void         cs_rotate_key_write  (CsRotateKey *self, CsRequest *request);
+void         cs_rotate_key_look   (CsRotateKey *self);
+gboolean     cs_rotate_key_is_due (CsRotateKey *self);
+void         cs_rotate_key_ask    (CsRotateKey *self, guint32 absent, CsRequestAnswer reply, gpointer user_data);
+void         cs_rotate_key_renew  (CsRotateKey *self, CsRequest *request);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (CsRotateKey, cs_rotate_key_free)
 

@@ -1,7 +1,8 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Tests address changes, a node that has the host name of another one, and the replacement of a machine.
+# Tests address changes, a node that has the host name of another one, the replacement of a machine, and the
+# key that a replaced or evicted machine keeps.
 #
 #   test-replace-node.sh BUILD_DIRECTORY
 set -euo pipefail
@@ -12,6 +13,11 @@ here=$(dirname "$(readlink -f "$0")")
 open_lab replace 3 "$1"
 
 application () { on n1 pgrep --full --exact 'sleep 471113'; }
+
+key_of () { on "$1" md5sum /etc/corosync/authkey; }
+has_new_key () { [ "$(key_of n1)" != "$key" ] && [ "$(key_of n2)" = "$(key_of n1)" ]; }
+reports_key () { [[ $(on n1 cluster problems --json) == *key-exposed* ]]; }
+reports_no_key () { ! reports_key; }
 
 # rejoin TOKEN: n3 is a member again and has kept its settings, and the application on n1 was not restarted.
 rejoin ()
@@ -62,10 +68,39 @@ step "it is lost, and reinstalled with the same addresses"
 on n3 sh -ec 'systemctl stop clusterd; systemctl stop --job-mode=ignore-dependencies corosync;
   rm -rf /var/lib/cluster/* /etc/corosync/corosync.conf /etc/corosync/authkey'
 within 60 node_is n1 n3 down
+key=$(key_of n1)
 token=$(on n1 cluster node replace n3 --confirm=lab)
+has_new_key || wrong "the replaced machine still has a valid key"
 on n3 systemctl start clusterd
 within 60 on n3 cluster setup show
 rejoin "$token"
 on n1 cluster group move web n3
 within 30 group_is n1 web online n3
+
+step "an eviction changes the key, and restarts nothing"
+on n1 cluster group move web n1
+process=$(application)
+key=$(key_of n1)
+on n2 cluster node evict n3 --confirm=lab
+within 60 has_new_key
+within 30 reports_no_key
+[ "$(key_of n3)" = "$key" ] || wrong "the evicted machine got the new key"
+on n3 cluster setup remove --confirm=lab
+on n3 cluster join --token-file=/dev/stdin <<<"$(on n1 cluster node add n3 --address=10.77.1.3 --address=10.77.2.3)"
+within 60 has_voters n1 3
+
+step "a node that is down is not locked out: the key changes when it is back"
+on n3 sh -ec 'ip address add 10.77.1.44/24 dev eth0; ip address add 10.77.2.44/24 dev eth1'
+on n1 cluster node add n4 --address=10.77.1.44 --address=10.77.2.44 >/dev/null # its token is the key
+on n2 systemctl stop clusterd
+within 60 node_is n1 n2 down
+key=$(key_of n1)
+on n1 cluster node evict n4 --confirm=lab
+within 30 reports_key
+[ "$(key_of n1)" = "$key" ] || wrong "the key changed without n2"
+on n2 systemctl start clusterd
+within 60 has_new_key
+within 30 reports_no_key
+within 60 are_up n1 n2 n3
+[ "$(application)" = "$process" ] || wrong "the application was restarted"
 step "done"

@@ -24,6 +24,7 @@
 #include "cs-presence.h"
 #include "cs-probe-state.h"
 #include "cs-quorum.h"
+#include "cs-runtime.h"
 #include "cs-survivor.h"
 
 /* Calls that say who belongs to the cluster, and what is known of who does not answer. */
@@ -289,6 +290,7 @@ begin_removal (CsEngine  *self,
                guint      last_id)
 {
   g_autofree char *key = cs_engine_key (CS_OBJECT_NODE, node->id, NULL);
+  g_autofree char *holder = g_strconcat (CS_KEY_HOLDERS_FOLDER, node->id, NULL);
   CsTransaction *change = cs_engine_new_change (self, request);
 
   cs_ownership_require_node (self, change, node);
@@ -296,6 +298,7 @@ begin_removal (CsEngine  *self,
   cs_ownership_require_same (self, change, CS_OBJECT_CLUSTER, "", "LastNodeId");
   cs_engine_set (change, CS_OBJECT_CLUSTER, "", "LastNodeId", g_variant_new_uint32 (last_id));
   cs_transaction_delete_tree (change, key);
+  cs_transaction_set (change, holder, g_variant_new_string (cs_node_get_name (node)));
   return change;
 }
 

@@ -14,6 +14,7 @@
 #include "cs-phrase.h"
 #include "cs-presence.h"
 #include "cs-quorum.h"
+#include "cs-runtime.h"
 #include "cs-sequence.h"
 
 /* Problems with quorum and nodes. */
@@ -248,6 +249,32 @@ check_member (CsProblemSet *set, const CsMember *member)
     }
 }
 
+static gboolean
+append_holder_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
+{
+  GString *names = user_data;
+
+  if (g_variant_is_of_type (value, G_VARIANT_TYPE_STRING))
+    g_string_append_printf (names, "%s%s", names->len > 0 ? ", " : "", g_variant_get_string (value, NULL));
+  return TRUE;
+}
+
+static void
+check_key (CsProblemSet *set)
+{
+  g_autoptr (GString) names = g_string_new (NULL);
+
+  cs_tree_visit (cs_model_get_tree (set->engine->model), CS_KEY_HOLDERS_FOLDER, append_holder_cb, names);
+  if (names->len == 0)
+    return;
+  cs_problem_describe (cs_problem_set_add_for_cluster (set, CS_PROBLEM_KEY_EXPOSED),
+                       cs_level_is_reached (set->engine->model, CS_LEVEL_7)
+                         ? _ ("The key is changed as soon as all nodes are up. Start or evict the others. If the "
+                              "problem remains, run: cluster cluster rotate-key")
+                         : _ ("When all nodes are up, run: cluster cluster rotate-key"),
+                       _ ("The former machine of %s still has the cluster key"), names->str);
+}
+
 /* The errors are nullable. */
 void
 cs_find_cluster_problems (CsProblemSet *set,
@@ -283,6 +310,7 @@ cs_find_cluster_problems (CsProblemSet *set,
                            _ ("The cluster is in maintenance mode"));
       cs_problem_offer (problem, CS_REMEDY_END_CLUSTER_MAINTENANCE);
     }
+  check_key (set);
   for (guint i = 0; i < nodes->len; i++)
     check_node (set, nodes->pdata[i]);
   for (guint i = 0; i < membership->members->len; i++)
