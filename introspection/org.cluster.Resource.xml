@@ -374,7 +374,8 @@
         a file differ, it also has `reference-text` (s) and `text` (s), or else `withheld` (s): `permission` or
         `contents`. Since 0.5, an unsaved or replaced edit of a checkpoint has `checkpoint` (s), and its reference is
         the cluster's version. `reference-label` (s) and `label` (s) then name the two sides. `reference-time` (t)
-        and `time` (t), also since 0.5, say when each side was edited, if that is known
+        and `time` (t), also since 0.5, say when each side was edited, if that is known. `missing` (b, since 0.6):
+        the node lacks the file
       @result: `reference` (o): the node that the others were compared with; `nodes` (ao); `warnings` (as);
         `incomplete` (b, since 0.5): some files could not be read
 

@@ -149,8 +149,23 @@ warn_unasked (CliContext *context,
   cli_plan_print_warnings (&context->err, plan);
 }
 
+static gboolean
+only_adds_files (GVariant *plan)
+{
+  g_autoptr(GVariant) differences = g_variant_lookup_value (plan, "differences", G_VARIANT_TYPE ("aa{sv}"));
+
+  for (gsize i = 0; differences != NULL && i < g_variant_n_children (differences); i++)
+    {
+      g_autoptr(GVariant) difference = g_variant_get_child_value (differences, i);
+
+      if (!g_variant_lookup (difference, "missing", "b", NULL))
+        return FALSE;
+    }
+  return TRUE;
+}
+
 /* These calls replace files on other nodes only in some cases, which their plan shows. A person is asked, and a script
- * gets the warnings. If there is no plan, the call itself will say why. */
+ * needs --yes. If there is no plan, the call itself will say why. */
 static gboolean
 confirm_replacement (CliContext *context,
                      GPtrArray  *calls,
@@ -161,7 +176,7 @@ confirm_replacement (CliContext *context,
   g_autofree char *question = NULL, *clean = NULL;
   g_autoptr(GVariant) plan = NULL;
 
-  if ((!g_str_equal (method, "Reload") && !g_str_equal (method, "AddCheckpoint")) || cli_context_is_json (context))
+  if (!g_str_equal (method, "Reload") && !g_str_equal (method, "AddCheckpoint"))
     return TRUE;
   plan = cli_plan_fetch (context, calls, options, NULL);
   /* Only the edits of a standby give a reload a warning. Those of a running node are saved anyway. */
@@ -169,15 +184,18 @@ confirm_replacement (CliContext *context,
     return TRUE;
   if (g_variant_lookup (plan, "source", "&s", &source))
     clean = cli_terminal_clean (&context->err, source);
-  if (clean == NULL || context->options->yes || !cli_context_may_ask (context))
+  if (clean == NULL || context->options->yes || (!cli_context_may_ask (context) && only_adds_files (plan)))
     {
+      if (cli_context_is_json (context))
+        return TRUE;
       if (clean != NULL)
         cli_terminal_print (&context->err, CLI_COLOUR_WARNING, _("The files of %s replace those on the other nodes, which keep a copy.\n"), clean);
       if (g_str_equal (method, "AddCheckpoint"))
         cli_plan_print_warnings (&context->err, plan);
       return TRUE;
     }
-  cli_plan_print (context, plan);
+  if (cli_context_may_ask (context) && !cli_context_is_json (context))
+    cli_plan_print (context, plan);
   question = g_strdup_printf (_("Replace the files on the other nodes with those of %s?"), clean);
   return cli_context_ask (context, question, error);
 }

@@ -114,6 +114,8 @@ cs_round_add_difference (CsRoundNode *node, const CsDifference *difference)
   g_variant_dict_insert (&fields, "name", "s", subject);
   g_variant_dict_insert (&fields, "node", "o", node->path);
   g_variant_dict_insert (&fields, "message", "s", message);
+  if (difference->found == NULL)
+    g_variant_dict_insert (&fields, "missing", "b", TRUE);
   add_time (&fields, "reference-time", get_edit_time (reference, difference->name));
   add_time (&fields, "time", get_edit_time (node, difference->name));
   if (node->round->request->plan)

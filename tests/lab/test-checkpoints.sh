@@ -51,7 +51,8 @@ renew n1 1
 [[ $(on n2 cluster resource add-checkpoint nginx /usr/share/nginx --plan 2>&1) == *'/usr/share/nginx/'*' belongs to a package'* ]] ||
   wrong "a checkpoint would silently replace a package's files"
 [[ $(on n2 cluster resource add-checkpoint nginx /etc/nginx --plan 2>&1) != *'belongs to a package'* ]] || wrong "/etc is the site's"
-on n2 cluster resource add-checkpoint nginx /etc/nginx
+[[ $(on n2 cluster resource add-checkpoint nginx /etc/nginx 2>&1) == *'with --yes'* ]] || wrong "a script may replace files unconfirmed"
+on n2 cluster resource add-checkpoint nginx /etc/nginx --yes
 on n2 cluster resource add-checkpoint nginx /etc/letsencrypt
 within 90 agree /etc/nginx
 within 30 agree /etc/letsencrypt
@@ -119,7 +120,11 @@ within 45 is_quiet
 
 step "a certificate that is renewed on a standby reaches the owner with the reload"
 renew n3 2
-on n3 cluster resource reload nginx
+for option in '' --json; do
+  [[ $(on n3 cluster resource reload nginx ${option:+"$option"} 2>&1) == *'with --yes'* ]] || wrong "a script may replace files unconfirmed"
+done
+has n2 /etc/letsencrypt/live/site/privkey.pem KEY-2 && wrong "the refused reload has replaced the certificate"
+on n3 cluster resource reload nginx --yes
 has n2 /etc/letsencrypt/live/site/privkey.pem KEY-2 || wrong "the reload came before the certificate"
 renew n3 3
 [[ $(reload_on_terminal n3 y) == *'with those of n3? [y/N]'*'Reloaded on n2'* ]] || wrong "the answer yes does not reload"
@@ -144,7 +149,7 @@ on n1 cluster online app
 append n2 /etc/app/conf added-on-n2
 [[ $(on n1 cluster resource add-checkpoint server /etc/app --from=n2 --plan) == *'come from n2'*'+added-on-n2'* ]] ||
   wrong "the plan hides the first version"
-on n1 cluster resource add-checkpoint server /etc/app --from=n2
+on n1 cluster resource add-checkpoint server /etc/app --from=n2 --yes
 within 30 has n1 /etc/app/conf added-on-n2
 within 30 agree /etc/app
 resolve server /etc/app cluster n1

@@ -186,7 +186,7 @@ TWIN_EVENTS = (
     # Routine work
     TwinEvent("deploy", lambda _row, server: server.apply, NO_UNIT, deploy, hold_s=15),
     TwinEvent("checkpoint", lambda row, _server: row.is_balancer, "no other server runs on copied files", deploy,
-              hold_s=15, configure=("cluster resource add-checkpoint load-balancer-proxy /etc/haproxy",
+              hold_s=15, configure=("cluster resource add-checkpoint load-balancer-proxy /etc/haproxy --yes",
                                     "cluster resource remove-checkpoint load-balancer-proxy /etc/haproxy")),
     TwinEvent("self-update", lambda row, _server: row.has_back_end, NO_WEB, update_itself, hold_s=0, is_noticed=True),
     TwinEvent("maintenance", lambda _row, server: server.maintenance, NO_WEB,
