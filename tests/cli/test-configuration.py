@@ -197,6 +197,13 @@ class Defaults(ServiceCase):
         subprocess.run(["sh", "-ec", commands], env=ENVIRONMENT, stdout=subprocess.DEVNULL, timeout=LIMIT_S, check=True)
         self.assertEqual(self.exact(), old)
 
+    def test_format_3_refuses_what_commands_refuse(self) -> None:
+        for line, word in (("SecretProperties = Description", "cannot hide"), ("CheckCommand = a && b", "shell")):
+            with self.subTest(line):
+                self.assertIn(word, self.apply(WEB.replace("= 2", "= 3") + line + "\n", code=2))
+                self.assertIn(word, self.apply(WEB + line + "\n"))
+            self.apply(self.empty)
+
     def test_three_means_three_in_format_2(self) -> None:
         self.apply(WEB + "RestartThreshold = 3\n")
         self.assertIn("RestartThreshold = uint32 3", self.check("config export"))
