@@ -129,8 +129,6 @@ apply_initial_value (Reader *self, const char *key, const ClusterPropertySpec *s
         cs_transaction_set (self->change, key, value);
       return TRUE;
     }
-  if (g_str_equal (spec->name, "OnLeaseLost")) /* no export of that format has it, and a warning would stop --strict */
-    return FALSE;
   warning = g_strdup_printf (
     _ ("In format 2, a section without %s gets %s, while a command gives '%s'. Set the property, or use “format = 3”"),
     spec->name, spec->fallback, initial);

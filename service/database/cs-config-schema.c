@@ -280,13 +280,10 @@ cs_config_is_default (const ClusterPropertySpec *spec, GVariant *value)
 gboolean
 cs_config_means_unset (guint format, const ClusterPropertySpec *spec, GVariant *value)
 {
-  static const char *const kept[] = { "HealthCheckAction",
-                                      "HealthCheckIntervalMs",
-                                      "HealthCheckMisses",
-                                      "HealthCheckTimeoutMs",
-                                      "PendingTimeoutMs",
-                                      "RestartThreshold",
-                                      NULL };
+  static const char *const kept[] = { "CheckTimeoutMs",       "DiskErrorTimeoutMs",    "HangTimeoutMs",
+                                      "HealthCheckAction",    "HealthCheckIntervalMs", "HealthCheckMisses",
+                                      "HealthCheckTimeoutMs", "PendingTimeoutMs",      "RestartAfterUpgrade",
+                                      "RestartThreshold",     "StopGraceMs",           NULL };
 
   if (spec == NULL || !cs_config_is_default (spec, value))
     return FALSE;

@@ -204,6 +204,20 @@ class Defaults(ServiceCase):
                 self.assertIn(word, self.apply(WEB + line + "\n"))
             self.apply(self.empty)
 
+    def test_format_2_warns_before_it_resets_the_lease_action(self) -> None:
+        self.check("cluster set OnLeaseLost=auto")
+        text = "format = 2\n[cluster]\nOnStopFailure = fence\n"
+        self.apply(text, "--strict", code=5)
+        self.assertIn("OnLeaseLost = auto", self.exact())
+        self.assertIn("without OnLeaseLost gets 'terminate'", self.apply(text))
+        self.apply(text, "--strict")
+
+    def test_format_2_keeps_a_default_that_means_more_when_set(self) -> None:
+        self.apply(WEB + "[resource unit]\nGroup = web\nType = generic-service\n"
+                   "ServiceName = a.service\nStopGrace = 1h\n")
+        self.assertIn("StopGrace = 1h", self.exact())
+        self.assertIn("StopGrace = 1h", self.export())
+
     def test_three_means_three_in_format_2(self) -> None:
         self.apply(WEB + "RestartThreshold = 3\n")
         self.assertIn("RestartThreshold = uint32 3", self.check("config export"))
