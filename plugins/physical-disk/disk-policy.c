@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "cluster-resource-health.h"
 #include "disk-policy.h"
 
 /* With Reservation=auto, a missing program is only a warning. */
@@ -48,10 +49,14 @@ accept_part (ClusterResource *resource,
 {
   if (!is_required && !topology->is_multipath)
     {
-      cluster_resource_log (
-        resource, G_LOG_LEVEL_WARNING,
-        _ ("'%s' is a partition or volume that shares its disk, so it is not reserved and only fencing protects it"),
-        device);
+      g_autofree char *name = g_shell_quote (cluster_resource_get_name (resource));
+      g_autofree char *message = g_strdup_printf (
+        _ ("'%s' is a partition or volume that shares its disk, so it is not reserved and only fencing protects it. "
+           "Use a whole disk, or accept this with: cluster resource set %s Reservation=none"),
+        device, name);
+
+      cluster_resource_log (resource, G_LOG_LEVEL_WARNING, "%s", message);
+      cluster_resource_set_degraded (resource, "unreserved", message, NULL);
       return TRUE;
     }
   g_set_error (

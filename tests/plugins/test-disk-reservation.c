@@ -202,6 +202,7 @@ START_TEST (a_partition_does_not_reserve_its_siblings)
   fixture_bring_online (relaxed);
   assert_last_command ("sg_persist /dev/mock");
   ck_assert (module_host_wait_log (relaxed, "only fencing protects it", 0));
+  ck_assert_ptr_nonnull (module_host_get_resource (relaxed)->degradations);
   ck_assert_uint_eq (count_keys (), 0);
 }
 END_TEST
