@@ -144,21 +144,11 @@ replica_rejoin_repair (ReplicaInstance *self, const ReplicaReading *own, GError 
   return finish (self, problem, error);
 }
 
-/* A server without a log cannot be rewound, so every failover sets its data aside. */
-static gboolean
-is_left_by_failover (ReplicaInstance *self)
-{
-  return !self->server->driver->has_log && self->server->marker.state == REPLICA_COPY_INTACT
-         && replica_instance_classify (self) == REPLICA_DATA_EARLIER
-         && !replica_control_has_flag (self, REPLICA_VERB_REBUILD);
-}
-
 gboolean
 replica_rejoin_copy (ReplicaInstance *self, ReplicaDisposal disposal, GError **error)
 {
   g_autoptr (GError) problem = NULL;
   g_autoptr (GPtrArray) known = NULL;
-  gboolean is_routine = is_left_by_failover (self);
   gboolean is_loss = replica_election_proves_loss (self->record, &self->server->marker,
                                                    self->server->driver->has_log ? self->sample.own.position : 0);
 
@@ -169,14 +159,12 @@ replica_rejoin_copy (ReplicaInstance *self, ReplicaDisposal disposal, GError **e
     return FALSE;
   replica_instance_set_status (self, _ ("Copying the database from %s"), self->record->primary);
   replica_health_begin_copy (self);
-  if (is_routine)
-    replica_storage_delete_expired (self->server);
   known = replica_storage_list_set_aside (self->server);
   self->has_copied = self->server->driver->copy (self->server, self->record->primary, disposal, &problem);
   if (is_loss)
     replica_storage_mark (self->server, known, REPLICA_LEFTOVER_LOST);
-  else if (!self->has_data || is_routine)
-    replica_storage_mark (self->server, known, self->has_data ? REPLICA_LEFTOVER_FAILOVER : REPLICA_LEFTOVER_EMPTY);
+  else if (!self->has_data)
+    replica_storage_mark (self->server, known, REPLICA_LEFTOVER_EMPTY);
   return finish (self, problem, error) && replica_control_set_flag (self, REPLICA_VERB_REBUILD, FALSE, error)
          && replica_control_set_flag (self, REPLICA_FLAG_DISCARD, FALSE, error);
 }

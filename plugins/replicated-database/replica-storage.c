@@ -192,7 +192,7 @@ replica_storage_is_recent (const char *directory, const char *name)
 static char *
 name_mark (ReplicaLeftover kind, const char *path)
 {
-  static const char *const names[] = { "empty", "failover", "lost" };
+  static const char *const names[] = { "empty", "lost" };
 
   return g_strconcat (names[kind], g_strrstr (path, ".replaced-"), NULL);
 }
@@ -211,15 +211,6 @@ replica_storage_mark (ReplicaServer *server, GPtrArray *known, ReplicaLeftover k
     }
 }
 
-static gboolean
-has_expired (ReplicaServer *server, const char *path)
-{
-  g_autofree char *name = name_mark (REPLICA_LEFTOVER_FAILOVER, path);
-
-  return replica_file_exists (server->state_directory, name)
-         && !replica_storage_is_recent (server->state_directory, name);
-}
-
 gboolean
 replica_storage_is_marked (ReplicaServer *server, const char *path, ReplicaLeftover kind)
 {
@@ -231,22 +222,5 @@ replica_storage_is_marked (ReplicaServer *server, const char *path, ReplicaLefto
 gboolean
 replica_storage_needs_attention (ReplicaServer *server, const char *path)
 {
-  return !replica_storage_is_marked (server, path, REPLICA_LEFTOVER_EMPTY) && !has_expired (server, path);
-}
-
-void
-replica_storage_delete_expired (ReplicaServer *server)
-{
-  g_autoptr (GPtrArray) paths = replica_storage_list_set_aside (server);
-
-  for (guint i = 0; i < paths->len; i++)
-    {
-      const char *path = paths->pdata[i];
-
-      if (!has_expired (server, path))
-        continue;
-      cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING,
-                            _ ("Deleting %s, which was set aside after an earlier failover"), path);
-      replica_server_call (server, server->user, REPLICA_ARGV ("rm", "-rf", "--one-file-system", "--", path), NULL);
-    }
+  return !replica_storage_is_marked (server, path, REPLICA_LEFTOVER_EMPTY);
 }

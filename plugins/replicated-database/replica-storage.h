@@ -8,9 +8,8 @@
 /* What is known about data that was set aside. */
 typedef enum
 {
-  REPLICA_LEFTOVER_EMPTY,    /* only an empty installation */
-  REPLICA_LEFTOVER_FAILOVER, /* an intact copy that an automatic failover has outdated, and that cannot be rewound */
-  REPLICA_LEFTOVER_LOST,     /* it has acknowledged commits that the primary lacks */
+  REPLICA_LEFTOVER_EMPTY, /* only an empty installation */
+  REPLICA_LEFTOVER_LOST,  /* it has acknowledged commits that the primary lacks */
 } ReplicaLeftover;
 
 /* What is appended to a path that is set aside now, such as .replaced-20260131-120000. */
@@ -41,5 +40,3 @@ void replica_storage_mark (ReplicaServer *server, GPtrArray *known, ReplicaLefto
 gboolean replica_storage_is_marked (ReplicaServer *server, const char *path, ReplicaLeftover kind);
 /* Whether an operator should look at a path that was set aside. */
 gboolean replica_storage_needs_attention (ReplicaServer *server, const char *path);
-/* Deletes what earlier failovers have set aside, unless it is recent. */
-void replica_storage_delete_expired (ReplicaServer *server);

@@ -94,13 +94,11 @@ old=$primary
 within 120 has_new_primary n1 "$old"
 settle
 
-step "the files that the failover has set aside are a problem for a day"
+step "the files that the failover has set aside are a problem, however old they are"
 first=$old second=$primary
 within 30 names_set_aside "$first"
 earlier=$(on "$first" sh -c 'ls -d /var/lib/redis/appendonlydir.replaced-* | tail -n 1')
-on "$first" find /var/lib -name 'failover.replaced-*' -exec touch --date='25 hours ago' {} +
-within 30 names_no_set_aside "$first"
-on "$first" test -e "$earlier"
+on "$first" find /var/lib -name '*.replaced-*' -exec touch --date='25 hours ago' {} +
 
 step "the primary's server is killed"
 process=$(on "$primary" pgrep --uid redis --oldest)
@@ -122,7 +120,10 @@ done
 within 240 primary_is "$node" "$old"
 settle
 [ "$(redis GET existing)" = yes ] || wrong "the original data is gone"
-! on "$first" test -e "$earlier" || wrong "the files of the earlier failover were kept"
+on "$first" test -e "$earlier" || wrong "the files of the earlier failover were deleted"
+within 30 names_set_aside "$first"
+on "$first" sh -c 'rm -r /var/lib/redis/*.replaced-*'
+within 30 names_no_set_aside "$first"
 
 step "a new database does not wait for a node that may not run it"
 kill "$writer"

@@ -219,11 +219,6 @@ replica_storage_mark (ReplicaServer *server, GPtrArray *known, ReplicaLeftover k
 {
 }
 
-void
-replica_storage_delete_expired (ReplicaServer *server)
-{
-}
-
 gboolean
 replica_storage_is_marked (ReplicaServer *server, const char *path, ReplicaLeftover kind)
 {
