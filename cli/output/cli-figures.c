@@ -56,6 +56,7 @@ add_replication (GPtrArray *words, GVariantDict *figures)
       words, g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u usable replica", "%u usable replicas", count), count));
   if (take (figures, "synchronous", "b", &is_synchronous))
     g_ptr_array_add (words, g_strdup (is_synchronous ? _ ("synchronous") : _ ("not synchronous")));
+  g_variant_dict_remove (figures, "guarded");
   if (take (figures, "lag-bytes", "t", &bytes))
     {
       g_autofree char *size = g_format_size (bytes);

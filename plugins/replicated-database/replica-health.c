@@ -68,6 +68,15 @@ add_position (ReplicaInstance *self, GVariantDict *figures)
   g_variant_dict_insert (figures, "position-bytes", "t", position);
 }
 
+/* A server without a log acknowledges a write before any replica has it, whatever the rule says. */
+static void
+add_standing (ReplicaInstance *self, GVariantDict *figures, gboolean is_in_rule)
+{
+  g_variant_dict_insert (figures, "synchronous", "b", is_in_rule && self->server->driver->has_log);
+  if (!self->server->driver->has_log)
+    g_variant_dict_insert (figures, "guarded", "b", is_in_rule);
+}
+
 static void
 assess_primary (ReplicaInstance *self, GVariantDict *figures)
 {
@@ -85,7 +94,7 @@ assess_primary (ReplicaInstance *self, GVariantDict *figures)
   if (!sample->has_replica_count)
     return;
   g_variant_dict_insert (figures, "replicas", "u", sample->replicas);
-  g_variant_dict_insert (figures, "synchronous", "b", sample->replicas > 0 && self->record->rule.copies > 0);
+  add_standing (self, figures, sample->replicas > 0 && self->record->rule.copies > 0);
   if (sample->replicas == 0 && self->is_strict)
     set_lasting_condition (self, OUTAGE, _ ("Writes have stopped, because strict replication needs a replica"), NULL);
   else
@@ -134,9 +143,9 @@ assess_replica (ReplicaInstance *self, GVariantDict *figures)
       key = control != NULL ? NOT_PROMOTABLE : NULL;
     }
   g_variant_dict_insert (figures, "replication", "s", state);
-  g_variant_dict_insert (figures, "synchronous", "b",
-                         is_streaming && self->record->rule.copies > 0
-                           && replica_rule_contains (&self->record->rule, self->node));
+  add_standing (self, figures,
+                is_streaming && self->record->rule.copies > 0
+                  && replica_rule_contains (&self->record->rule, self->node));
   if (sample->own.is_copying && sample->own.copy_progress >= 0)
     g_variant_dict_insert (figures, "copy-progress", "d", sample->own.copy_progress);
   if (replica_instance_lacks_data (self))

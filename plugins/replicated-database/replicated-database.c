@@ -219,8 +219,6 @@ open_resource (ClusterResource *resource, GError **error)
 
 /* clang-format off */
 #define COMMON_PROPERTIES(max_lag_ms) \
-  { "Replication", "s", "'synchronous'", 0, 0, "synchronous|strict|asynchronous", NULL, 0, \
-    N_("Whether writes need a replica: while one is available (synchronous), always (strict) or never (asynchronous)") }, \
   { "ReplicationPassword", "s", NULL, 0, 0, NULL, NULL, CLUSTER_PROPERTY_REQUIRED | SECRET, \
     N_("Password of the replication user") }, \
   { "ReplicationId", "s", "''", 0, 0, NULL, NULL, RESTART, \
@@ -276,6 +274,8 @@ static const ClusterPropertySpec postgresql_properties[] = {
     N_("The sslmode of the connections between the nodes") },
   { "ReplicationCaFile", "s", "''", 0, 0, NULL, NULL, 0,
     N_("CA certificate on each node, for verify-ca and verify-full") },
+  { "Replication", "s", "'synchronous'", 0, 0, "synchronous|strict|asynchronous", NULL, 0,
+    N_("Whether writes need a replica: while one is available (synchronous), always (strict) or never (asynchronous)") },
     /* A query may delay the replay for max_standby_streaming_delay, which is 30 s by default. */
     COMMON_PROPERTIES ("60000"), { NULL },
 };
@@ -292,6 +292,9 @@ static const ClusterPropertySpec redis_properties[] = {
     N_("Directory of the data on each node") },
   { "Service", "s", "'redis-server.service'", 0, 0, NULL, NULL, RESTART,
     N_("The distribution's service, which is stopped and disabled; empty if there is none") },
+  /* Existing groups have stored the last choice, which means the first. */
+  { "Replication", "s", "'guarded'", 0, 0, "guarded|strict|asynchronous|synchronous", NULL, 0,
+    N_("Whether writes need a connected replica: while one is available (guarded, or its former name), always (strict) or never (asynchronous). A failover can always lose the last writes") },
     COMMON_PROPERTIES ("10000"), { NULL },
 };
 

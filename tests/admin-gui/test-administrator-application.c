@@ -50,6 +50,15 @@ answer (const char *title,
 }
 
 static void
+switch_on (GtkWidget *widget)
+{
+  if (GTK_IS_SWITCH (widget))
+    gtk_switch_set_active (GTK_SWITCH (widget), TRUE);
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL; child = gtk_widget_get_next_sibling (child))
+    switch_on (child);
+}
+
+static void
 open_wizard (const char *template)
 {
   GtkWidget *row, *afresh;
@@ -173,6 +182,7 @@ START_TEST (a_replicated_database_is_made)
   if (_i == 1)
     {
       answer ("Password", "hush-hush");
+      switch_on (find_row (get_question (), "Accept That a Failover Can Lose the Last Writes"));
       ck_assert (!gtk_entry_get_visibility (GTK_ENTRY (find_entry (find_row (get_question (), "Password")))));
     }
   go_on ("replicated-program");

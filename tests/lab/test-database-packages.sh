@@ -72,7 +72,7 @@ sql_says "$primary" "SELECT count(*) FROM pg_logical_slot_get_changes('cdc', NUL
 on n1 cluster offline db
 
 step "Redis is upgraded on both nodes"
-create_group cache redis-replicated 10.77.1.101 --set=anonymous=yes
+create_group cache redis-replicated 10.77.1.101 --set=accept-loss=yes --set=anonymous=yes
 on n1 cluster online cache
 within 60 redis SET key kept
 for node in n1 n2; do upgrade $node redis; done

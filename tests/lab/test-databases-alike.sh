@@ -187,7 +187,7 @@ for node in n1 n2; do
   append $node /etc/redis/redis.conf "aclfile /etc/redis/users.acl"
   append $node /etc/redis/users.acl "user default on >leaked ~* &* +@all" 'user reader on >a"b ~* +get'
 done
-echo fresh | on n1 cluster group create cache --template=redis-replicated --set=address=10.77.1.101 --set=password=-
+echo fresh | on n1 cluster group create cache --template=redis-replicated --set=accept-loss=yes --set=address=10.77.1.101 --set=password=-
 on n1 cluster online cache
 for node in n1 n2; do
   redis $node default fresh PING

@@ -21,7 +21,7 @@ lacks () { ! lists "$1"; }
 make_cluster 3
 on n1 cluster cluster set Detection=relaxed --yes
 within 60 on n1 cluster group create web --template=web-server --set=address=10.77.1.100
-within 60 on n1 cluster group create cache --template=redis-replicated --set=address=10.77.1.101 --set=anonymous=yes
+within 60 on n1 cluster group create cache --template=redis-replicated --set=accept-loss=yes --set=address=10.77.1.101 --set=anonymous=yes
 on n1 cluster move web n1
 on n1 cluster online web cache
 # n3 plays a machine outside the cluster, whose address the cluster cannot remove.

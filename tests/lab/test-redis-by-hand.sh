@@ -43,7 +43,7 @@ for node in n1 n2; do
 done
 on n1 systemctl start redis-server
 add_key n1
-create_group db redis-replicated "$address" --set=anonymous=yes
+create_group db redis-replicated "$address" --set=accept-loss=yes --set=anonymous=yes
 on n1 cluster online db
 expect_keys n1
 delete_set_aside
@@ -88,7 +88,7 @@ expect_keys n2
 
 step "a second group does not get the directory, even while the first is offline"
 on n1 cluster offline db
-create_group two redis-replicated 10.77.1.101 --set=anonymous=yes --set=port=6380
+create_group two redis-replicated 10.77.1.101 --set=accept-loss=yes --set=anonymous=yes --set=port=6380
 [[ "$(on n1 cluster online two 2>&1)" == *'belongs to resource “db-server”'* ]] || wrong "two resources share a directory"
 on n1 cluster offline two
 
@@ -119,7 +119,7 @@ step "the group is deleted and created again"
 add_key n1
 on n1 cluster offline db
 on n1 cluster group delete db --destroy --yes
-create_group db redis-replicated "$address" --set=anonymous=yes
+create_group db redis-replicated "$address" --set=accept-loss=yes --set=anonymous=yes
 force n1 "Several nodes have data"
 has_keys n1 || wrong "keys were lost"
 

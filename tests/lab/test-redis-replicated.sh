@@ -61,10 +61,14 @@ settle ()
 }
 
 step "n2 already has data, which the others copy"
-boot_cluster redis-server --set=anonymous=yes
+boot_cluster redis-server --set=accept-loss=yes --set=anonymous=yes
 within 60 on n2 redis-cli -e SET existing yes
-! on n1 cluster group create db --template=redis-replicated --set=address="$address" || wrong "no password was required"
-echo "$password" | on n1 cluster group create db --template=redis-replicated --set=address="$address" --set=password=-
+! on n1 cluster group create db --template=redis-replicated --set=accept-loss=yes --set=address="$address" || wrong "no password was required"
+for answer in '' no; do
+  [[ $(on n1 cluster group create db --template=redis-replicated --set=address="$address" --set=anonymous=yes \
+    --set=accept-loss="$answer" 2>&1) == *accept-loss* ]] || wrong "the possible loss need not be accepted"
+done
+echo "$password" | on n1 cluster group create db --template=redis-replicated --set=accept-loss=yes --set=address="$address" --set=password=-
 on n1 cluster online db
 within 120 is_healthy
 [ "$primary" = n2 ] || wrong "$primary was promoted instead of the node with data"
@@ -72,6 +76,7 @@ for node in n1 n2 n3; do
   within 60 has_key "$node" existing
 done
 [[ "$(as_client redis-cli -h "$address" GET existing)" == NOAUTH* ]] || wrong "a client without the password was served"
+[[ "$(on n1 cluster status; on n1 cluster config export)" != *[,=]\ ?(\')synchronous* ]] || wrong "Redis is called synchronous"
 [[ "$(on n1 cluster config export)" != *"b\\"* ]] || wrong "the export shows the password"
 
 step "switchovers lose no write, also without WAIT"
@@ -132,6 +137,6 @@ on n1 cluster group delete db --destroy --yes
 for node in n1 n2 n3; do
   on "$node" sh -c 'rm -rf /var/lib/redis/*'
 done
-on n1 cluster group create db --template=redis-replicated --set=address="$address" --set=anonymous=yes 'PlacementRules=forbid #uname = n3'
+on n1 cluster group create db --template=redis-replicated --set=accept-loss=yes --set=address="$address" --set=anonymous=yes 'PlacementRules=forbid #uname = n3'
 on n1 cluster online db
 within 120 as_client redis-cli -e -h "$address" SET open yes

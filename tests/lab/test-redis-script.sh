@@ -25,7 +25,7 @@ step "a pair with one key"
 boot_pair
 on n1 systemctl start redis-server
 within 60 on n1 redis-cli -e SET kept yes
-on n1 cluster group create db --template=redis-replicated --set=address="$address" --set=anonymous=yes
+on n1 cluster group create db --template=redis-replicated --set=accept-loss=yes --set=address="$address" --set=anonymous=yes
 on n1 cluster online db
 await_pair n1
 server=$(find_server)

@@ -76,7 +76,7 @@ within 30 ask n1 SET "key$((++keys))" x
 process=$(process_of_service n1 "$name-server")
 
 step "the plan names the port, the passwords and Sentinel"
-create=(cluster group create db --template=redis-replicated --set=address="$address")
+create=(cluster group create db --template=redis-replicated --set=accept-loss=yes --set=address="$address")
 within 60 on n1 "${create[@]}" --set=keep-logins=yes --plan
 expect_lines "$(on n1 "${create[@]}" --set=keep-logins=yes --plan)" 'on n1, n2: .*--set=port=6380' "on n1: .*disable --now $name-sentinel"
 expect_lines "$(on n1 "${create[@]}" --set=port=6380 --set=password=- --plan <<<other)" 'on n1, n2: .*replaces its passwords' \

@@ -31,7 +31,7 @@ on n1 pg_ctlcluster "$version" main start
 within 30 sql n1 "CREATE TABLE t (n int)"
 configure n1 "logging_collector = on" "archive_mode = on" "archive_command = 'test ! -e /srv/full'"
 create_group db postgresql-replicated 10.77.1.100
-create_group cache redis-replicated 10.77.1.101 --set=anonymous=yes
+create_group cache redis-replicated 10.77.1.101 --set=accept-loss=yes --set=anonymous=yes
 on n1 cluster online db cache
 await_pair n1
 within 60 has_figure cache 'n[12]' lag-bytes '0$'

@@ -171,7 +171,7 @@ ROWS = (
         setting="max_connections = 200", reload="", file="/usr/sbin/mariadbd", package="mariadb-server",
         logs=("mariadb", "/var/lib/mysql/mariadb.log")),
     Row("redis-replicated", site="second", needs="redis-server", request=clients.set_key, address="10.77.1.106",
-        port=6379, answers=("password=-",), **REPLICATED,
+        port=6379, answers=("password=-", "accept-loss=yes"), **REPLICATED,
         process="^[^ ]*redis-server ", unit="redis-server",
         # After a failed snapshot, Redis answers every write with MISCONF.
         errors=("chmod 500 /var/lib/redis; printf 'CONFIG SET stop-writes-on-bgsave-error yes\\nBGSAVE\\n'"

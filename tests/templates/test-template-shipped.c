@@ -289,6 +289,7 @@ static const struct
     "mysql" },
   { "ocf-agent", "{'Agent': <'ocf:heartbeat:Dummy'>}", "nothing", "Packages" },
   { "redis-replicated", "{'Replication': <'strict'>, 'Port': <uint32 7000>}", "<'tcp://:7000'>", "6379" },
+  { "redis-replicated", "{'Replication': <'synchronous'>}", "<'tcp://:6379'>", "HealthCheck" },
   { "redis-replicated", "{'Replication': <'strict'>}", "<'tcp://:6379'>", "HealthCheck" },
   { "ip-address", "{'Address': <'192.0.2.1'>}", "nothing", "gateway" },
 };

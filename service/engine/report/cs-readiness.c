@@ -179,7 +179,9 @@ is_synchronous (const CsResource *copy)
 {
   gboolean value = FALSE;
 
-  return copy->figures != NULL && g_variant_lookup (copy->figures, "synchronous", "b", &value) && value;
+  if (copy->figures != NULL && !g_variant_lookup (copy->figures, "guarded", "b", &value))
+    g_variant_lookup (copy->figures, "synchronous", "b", &value);
+  return value;
 }
 
 static gboolean
