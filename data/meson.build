@@ -40,6 +40,7 @@ foreach file, folder : {
   'cluster-leave.service': systemdunitdir,
   'cluster-metrics.service': systemdunitdir,
   'cluster-metrics.timer': systemdunitdir,
+  'cluster-observer.service': systemdunitdir,
   'cluster-probe.service': systemdunitdir,
   'cluster-probe.socket': systemdunitdir,
   'cluster-setup.service': systemdunitdir,
@@ -75,5 +76,5 @@ install_data('org.cluster.rules', install_dir: datadir / 'polkit-1' / 'rules.d')
 i18n.merge_file(input: 'org.cluster.policy.in', output: 'org.cluster.policy', po_dir: '../po',
   install: true, install_dir: datadir / 'polkit-1' / 'actions')
 install_data('prometheus/cluster-server.rules.yml', install_dir: datadir / 'cluster-server' / 'prometheus')
-install_man('man/cluster-alert.8', 'man/cluster-bridge.1', 'man/cluster-fence.8', 'man/cluster-probe.8', 'man/cluster-resource-monitor.8', 'man/cluster-setup.8', 'man/cluster-watchdog.8',
+install_man('man/cluster-alert.8', 'man/cluster-bridge.1', 'man/cluster-fence.8', 'man/cluster-observer.8', 'man/cluster-probe.8', 'man/cluster-resource-monitor.8', 'man/cluster-setup.8', 'man/cluster-watchdog.8',
   'man/cluster-runs-here.1', 'man/cluster-update.8', 'man/cluster-witness.8', 'man/cluster-witness-server.1', 'man/clusterd.8')

@@ -8,6 +8,7 @@ module_sources += files('service-command.c', 'service-progress.c', 'service-prop
 module_sources += files('service-inspect.c', 'service-inspect-configuration.c', 'service-inspect-data.c', 'service-inspect-mounts.c')
 module_sources += files('service-inspect-packages.c', 'service-inspect-processes.c', 'service-inspect-role.c', 'service-inspect-sockets.c', 'service-inspect-test.c', 'service-survey.c')
 module_sources += files('service-enable.c', 'service-guard-files.c', 'service-guard.c')
+module_sources += files('service-inspect-learned.c', 'service-inspect-links.c', 'service-inspect-observer.c', 'service-places.c')
 module_sources += files('service-cron.c', 'service-cron-clues.c')
 service_cron_dep = declare_dependency(
   link_with: static_library('service-cron', files('service-cron-choice.c', 'service-cron-disk.c', 'service-cron-files.c', 'service-cron-merge.c',
@@ -17,3 +18,11 @@ service_cron_dep = declare_dependency(
 )
 executable('cluster-release-cron', 'service-cron-release.c', include_directories: root_inc, dependencies: service_cron_dep, install: true, install_dir: libexecdir)
 module_dependencies = [service_cron_dep, cluster_bounded_call_dep, cluster_command_dep, cluster_mount_table_dep, cluster_text_dep, cluster_udp_dep, gio_unix_dep, json_glib_dep]
+
+observer_sources = files('service-observer.c', 'service-observer-packages.c', 'service-observer-queue.c', 'service-observer-record.c', 'service-places.c', 'service-survey.c')
+executable('cluster-observer', 'cluster-observer.c', observer_sources,
+  include_directories: root_inc,
+  dependencies: gio_unix_dep,
+  install: true,
+  install_dir: libexecdir,
+)

@@ -6,71 +6,17 @@
 #include <sys/stat.h>
 
 #include "service-inspect-parts.h"
+#include "service-places.h"
 
 /* Finds the configuration. Nothing here depends on the processes, so that a standby finds the same paths. */
 
 #define FILES_MAX 1000
 #define FILE_SIZE_MAX ((off_t) 1024 * 1024)
 
-/* These belong to the machine, whichever package adds files to them. A copy must never replace them. */
-static const char *const machine_paths[] = { "/etc/NetworkManager",
-                                             "/etc/X11",
-                                             "/etc/alternatives",
-                                             "/etc/apparmor*",
-                                             "/etc/apt",
-                                             "/etc/bash*",
-                                             "/etc/cluster*",
-                                             "/etc/corosync",
-                                             "/etc/cron*",
-                                             "/etc/crypttab",
-                                             "/etc/dbus-1",
-                                             "/etc/dpkg",
-                                             "/etc/fstab",
-                                             "/etc/group",
-                                             "/etc/gshadow",
-                                             "/etc/hostname",
-                                             "/etc/hosts",
-                                             "/etc/init",
-                                             "/etc/init.d",
-                                             "/etc/insserv*",
-                                             "/etc/iscsi",
-                                             "/etc/kernel",
-                                             "/etc/ld.so*",
-                                             "/etc/localtime",
-                                             "/etc/logcheck",
-                                             "/etc/logrotate*",
-                                             "/etc/lvm",
-                                             "/etc/machine-id",
-                                             "/etc/modprobe.d",
-                                             "/etc/modules*",
-                                             "/etc/netplan",
-                                             "/etc/network*",
-                                             "/etc/pam*",
-                                             "/etc/passwd",
-                                             "/etc/polkit-1",
-                                             "/etc/ppp",
-                                             "/etc/profile*",
-                                             "/etc/resolv*",
-                                             "/etc/rsyslog*",
-                                             "/etc/runit",
-                                             "/etc/security",
-                                             "/etc/shadow",
-                                             "/etc/ssh",
-                                             "/etc/ssl",
-                                             "/etc/sudoers*",
-                                             "/etc/sv",
-                                             "/etc/sysctl*",
-                                             "/etc/systemd",
-                                             "/etc/tmpfiles.d",
-                                             "/etc/udev",
-                                             "/etc/ufw",
-                                             "/etc/xdg",
-                                             NULL };
-
 static void
 add (ServiceSurvey *survey, const char *path)
 {
-  if (!service_path_matches (path, machine_paths) && !g_str_equal (path, "/etc/default"))
+  if (!service_place_is_of_machine (path) && !g_str_equal (path, "/etc/default"))
     service_set_add_tree (survey->configuration, path);
 }
 

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "service-inspect-parts.h"
+#include "service-places.h"
 
 /* Finds the directories with data. No data is read, and only the first entries of a directory are listed, so the
  * cost does not grow with the data. */
@@ -78,6 +79,24 @@ service_inspect_add_data (ServiceSurvey *survey, const char *path)
     return;
   directory = g_file_test (real, G_FILE_TEST_IS_DIR) ? g_strdup (real) : g_path_get_dirname (real);
   service_set_add_tree (survey->data, g_strv_contains (common, directory) ? real : directory);
+}
+
+/* Adds the directory of a file that is open for writing. */
+void
+service_inspect_add_open_file (ServiceSurvey *survey, const char *path)
+{
+  g_autofree char *directory = g_path_get_dirname (path);
+  const char *place = g_str_equal (directory, "/var/log") || g_strv_contains (common, directory) ? path : directory;
+
+  if (service_set_covers (survey->skipped, path) || service_path_is_within (path, "/var/cache"))
+    return;
+  if (!service_place_is_binary_log (path))
+    service_inspect_add_data (survey, path);
+  else if (!service_set_covers (survey->data, path))
+    {
+      service_set_add_tree (survey->data, place);
+      service_set_add (survey->kept, place);
+    }
 }
 
 /* @is_named: the service is known to use @path. It may then write as a user who has no process at the moment. */
@@ -233,6 +252,8 @@ service_inspect_rate_data (ServiceSurvey *survey)
       for (guint j = 0; j < survey->written->len; j++)
         is_written |=
           service_path_is_within (survey->written->pdata[j], path) && may_be_data (survey, survey->written->pdata[j]);
+      for (guint j = 0; j < survey->kept->len; j++)
+        is_written |= service_path_is_within (survey->kept->pdata[j], path);
       if (!has_files (survey, path, &is_written))
         continue;
       if (service_path_is_within (path, "/var/cache") || !service_inspect_is_on_own_disk (survey, path))

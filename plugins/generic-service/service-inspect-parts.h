@@ -24,9 +24,22 @@ void service_inspect_sockets (ServiceSurvey *survey, GVariantDict *result);
 
 /* service-inspect-data.c */
 void service_inspect_add_data (ServiceSurvey *survey, const char *path);
+void service_inspect_add_open_file (ServiceSurvey *survey, const char *path);
 void service_inspect_data (ServiceSurvey *survey);
 GVariant *service_inspect_rate_data (ServiceSurvey *survey);
 GVariant *service_inspect_list_content (ServiceSurvey *survey);
+
+/* service-inspect-observer.c */
+GVariant *service_inspect_ask_observer (ServiceSurvey *survey, const char *id, char **path);
+
+/* service-inspect-links.c */
+void service_inspect_links (ServiceSurvey *survey);
+
+/* service-inspect-learned.c */
+void service_inspect_recall_data (ServiceSurvey *survey, GVariant *lessons, GVariant *record);
+GVariant *service_inspect_list_news (ServiceSurvey *survey, GVariant *lessons, GVariant *record);
+GPtrArray *service_inspect_recall_files (ServiceSurvey *survey, GVariant *lessons);
+GVariant *service_inspect_measure_bulk (ServiceSurvey *survey, GVariant *lessons);
 
 /* service-inspect-mounts.c */
 void service_inspect_skip_remote_mounts (ServiceSurvey *survey);

@@ -31,9 +31,9 @@ read_descriptors (ServiceSurvey *survey, guint pid, GPtrArray *written)
       if (target != NULL && g_str_has_prefix (target, prefix))
         g_hash_table_add (survey->sockets,
                           g_strndup (target + strlen (prefix), strspn (target + strlen (prefix), G_CSET_DIGITS)));
-      else if (target != NULL && *target == '/' && written != NULL && g_ascii_strtoull (name, NULL, 10) > STDERR_FILENO
-               && lstat (path, &link) == 0 && (link.st_mode & S_IWUSR) != 0)
-        service_set_add (written, target);
+      else if (target != NULL && *target == '/' && written != NULL && lstat (path, &link) == 0
+               && (link.st_mode & S_IWUSR) != 0)
+        service_set_add (g_ascii_strtoull (name, NULL, 10) > STDERR_FILENO ? written : survey->outputs, target);
     }
 }
 
@@ -61,5 +61,5 @@ service_inspect_processes (ServiceSurvey *survey)
     if (service_member_is_running (survey->family->pdata[i]))
       read_unit (survey, survey->family->pdata[i]);
   for (guint i = 0; i < survey->written->len && !survey->is_stack; i++)
-    service_inspect_add_data (survey, survey->written->pdata[i]);
+    service_inspect_add_open_file (survey, survey->written->pdata[i]);
 }

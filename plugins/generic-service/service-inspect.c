@@ -30,7 +30,7 @@ read_commands (ServiceSurvey *survey, GVariant *settings)
       g_variant_get_child (command, 1, "^a&s", &words);
       service_inspect_package (survey, program, FALSE);
       for (guint j = 0; words[j] != NULL; j++)
-        service_survey_scan (survey, words[j], survey->arguments);
+        service_survey_add_argument (survey, words[j]);
     }
 }
 
@@ -45,7 +45,7 @@ read_conditions (ServiceSurvey *survey, const ServiceMember *member)
   if (g_variant_lookup (member->properties, "Conditions", "a(sbbsi)", &conditions))
     while (g_variant_iter_next (conditions, "(&sbb&si)", NULL, NULL, &is_negated, &path, NULL))
       if (!is_negated && g_str_has_prefix (path, "/etc/"))
-        service_survey_scan (survey, path, survey->arguments);
+        service_survey_add_argument (survey, path);
 }
 
 /* The containers of a Compose stack run outside its unit. Returns whether @member starts one. */
@@ -87,7 +87,7 @@ read_settings (ServiceSurvey *survey, const ServiceMember *member, GError **erro
   if (survey->test == NULL)
     survey->test = service_inspect_find_test (member->name, settings);
   if (!read_stack (survey, member) && g_variant_lookup (settings, "WorkingDirectory", "&s", &directory))
-    service_survey_scan (survey, directory, survey->arguments);
+    service_survey_add_argument (survey, directory);
   if (g_variant_lookup (settings, "User", "&s", &user) && *user != '\0')
     service_survey_add_user (survey, user, 0);
   g_variant_lookup (settings, "StateDirectory", "^a&s", &states);
@@ -102,7 +102,7 @@ read_settings (ServiceSurvey *survey, const ServiceMember *member, GError **erro
   for (guint i = 0; writable != NULL && writable[i] != NULL; i++)
     service_inspect_add_data (survey, writable[i] + strspn (writable[i], "-+"));
   for (guint i = 0; variables != NULL && variables[i] != NULL; i++)
-    service_survey_scan (survey, variables[i], survey->arguments);
+    service_survey_add_argument (survey, variables[i]);
   return TRUE;
 }
 
@@ -253,6 +253,39 @@ add_details (ServiceSurvey *survey, GVariant *input, GVariantDict *result)
   service_cron_clues_add_to_plan (unit->name, result);
 }
 
+static void
+add_trees (GPtrArray *set, const GPtrArray *paths)
+{
+  for (guint i = 0; i < paths->len; i++)
+    service_set_add_tree (set, paths->pdata[i]);
+}
+
+/* Adds what the cluster has learned, and the news. A review has the input `observe`, which is the resource's ID. */
+static void
+add_lessons (ServiceSurvey *survey, GVariant *input, gboolean is_brief, GVariantDict *result)
+{
+  g_autoptr (GVariant) lessons = g_variant_lookup_value (input, "learned", G_VARIANT_TYPE ("a{ss}")), record = NULL;
+  g_autoptr (GPtrArray) files = NULL;
+  g_autofree char *path = NULL;
+  const char *id;
+
+  if (lessons == NULL)
+    lessons = g_variant_ref_sink (g_variant_new ("a{ss}", NULL));
+  if (!survey->is_stack && g_variant_lookup (input, "observe", "&s", &id))
+    record = service_inspect_ask_observer (survey, id, &path);
+  if (path != NULL)
+    g_variant_dict_insert (result, "watch", "s", path);
+  service_inspect_recall_data (survey, lessons, record);
+  if (!survey->is_stack) /* its links lead to the containers' paths */
+    service_inspect_links (survey);
+  g_variant_dict_insert_value (result, "news", service_inspect_list_news (survey, lessons, record));
+  g_variant_dict_insert_value (result, "sizes", service_inspect_measure_bulk (survey, lessons));
+  files = service_inspect_recall_files (survey, lessons);
+  add_trees (survey->configuration, files);
+  if (!is_brief) /* an adoption gives its node's paths to all nodes */
+    add_trees (survey->configuration, survey->linked);
+}
+
 static GVariant *
 inspect (GVariant *input, GError **error)
 {
@@ -270,6 +303,7 @@ inspect (GVariant *input, GError **error)
   service_inspect_processes (&survey);
   if (!survey.is_stack || !service_member_is_running (survey.family->pdata[0]))
     service_inspect_data (&survey);
+  add_lessons (&survey, input, is_brief, &result);
   essential = service_inspect_why_essential (&survey);
   g_variant_dict_insert (&result, "essential", "s", essential != NULL ? essential : "");
   g_variant_dict_insert_value (&result, "packages", service_set_to_variant (survey.packages));

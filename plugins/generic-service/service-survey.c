@@ -27,6 +27,9 @@ service_survey_init (ServiceSurvey *self)
     .configuration = service_set_new (),
     .data = service_set_new (),
     .written = service_set_new (),
+    .outputs = service_set_new (),
+    .kept = service_set_new (),
+    .linked = service_set_new (),
     .in_homes = service_set_new (),
     .users = service_set_new (),
     .pids = g_array_new (FALSE, FALSE, sizeof (int)),
@@ -40,9 +43,9 @@ service_survey_init (ServiceSurvey *self)
 void
 service_survey_clear (ServiceSurvey *self)
 {
-  GPtrArray *arrays[] = { self->family,  self->skipped,   self->names,    self->packages,
-                          self->shipped, self->arguments, self->mentions, self->configuration,
-                          self->data,    self->users,     self->written,  self->in_homes };
+  GPtrArray *arrays[] = { self->family,    self->skipped,  self->names,         self->packages, self->shipped,
+                          self->arguments, self->mentions, self->configuration, self->data,     self->users,
+                          self->written,   self->in_homes, self->outputs,       self->kept,     self->linked };
 
   for (guint i = 0; i < G_N_ELEMENTS (arrays); i++)
     g_clear_pointer (&arrays[i], g_ptr_array_unref);
@@ -111,6 +114,21 @@ service_survey_scan (ServiceSurvey *self, const char *text, GPtrArray *paths)
         g_hash_table_add (self->numbers, GUINT_TO_POINTER (g_ascii_strtoull (at, NULL, 10)));
       at += MAX (length, 1);
     }
+}
+
+/* Adds the paths in @word, which systemd has split off a setting. A path that exists may contain any character. */
+void
+service_survey_add_argument (ServiceSurvey *self, const char *word)
+{
+  const char *start = strchr (word, '/');
+  g_autofree char *path = start != NULL ? g_canonicalize_filename (start, "/") : NULL;
+  gboolean is_value = start == word || (start != NULL && (start[-1] == '=' || strchr ("-!", *word) != NULL));
+
+  if (is_value && path[1] != '\0' && !service_set_covers (self->skipped, path)
+      && g_file_test (path, G_FILE_TEST_EXISTS))
+    service_set_add (self->arguments, path);
+  else
+    service_survey_scan (self, word, self->arguments);
 }
 
 /* Finds NAME in ~/NAME, %h/NAME, $HOME/NAME and /home/%u/NAME, and in a setting such as "home_mailbox = NAME". */

@@ -19,6 +19,9 @@ typedef struct
   GPtrArray *configuration; /* files, directories and patterns, which need not exist */
   GPtrArray *data;          /* directories */
   GPtrArray *written;       /* the files that are open for writing */
+  GPtrArray *outputs;       /* the files that get the standard output and error */
+  GPtrArray *kept;          /* the data that the service is known to have written */
+  GPtrArray *linked;        /* the configuration that only a link leads to */
   GPtrArray *in_homes;      /* the names in users' home directories that the configuration names */
   GPtrArray *users;         /* without root */
   GArray *pids;             /* int */
@@ -36,6 +39,7 @@ void service_survey_clear (ServiceSurvey *self);
 void service_survey_add_user (ServiceSurvey *self, const char *name, guint uid);
 gboolean service_survey_is_named (const ServiceSurvey *self, const char *file_name);
 void service_survey_scan (ServiceSurvey *self, const char *text, GPtrArray *paths);
+void service_survey_add_argument (ServiceSurvey *self, const char *word);
 void service_survey_scan_homes (ServiceSurvey *self, const char *text);
 
 GPtrArray *service_set_new (void);

@@ -263,6 +263,7 @@ engine_dep = declare_dependency(
     'state/cs-last-ran.c',
     'state/cs-lease.c',
     'state/cs-listening.c',
+    'state/cs-learned.c',
     'state/cs-local-data.c',
     'state/cs-local-state.c',
     'state/cs-maintenance-state.c',

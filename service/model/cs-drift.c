@@ -43,6 +43,8 @@ cs_drift_get_subject (const char *name)
 {
   if (g_str_has_prefix (name, CS_FACT_MENTION))
     return name + strlen (CS_FACT_MENTION);
+  if (g_str_has_prefix (name, CS_FACT_SIZE))
+    return name + strlen (CS_FACT_SIZE);
   return g_str_has_prefix (name, CS_FACT_FILE) ? name + strlen (CS_FACT_FILE) : name;
 }
 
@@ -324,6 +326,9 @@ cs_drift_describe (const CsDifference *difference, const char *reference, const 
     return describe_file (difference, reference, node);
   if (g_str_has_prefix (difference->name, CS_FACT_MENTION))
     return describe_mention (difference, reference, node);
+  if (g_str_has_prefix (difference->name, CS_FACT_SIZE))
+    return g_strdup_printf (_ ("%s has %s on %s, and %s on %s. It is too large for a sync, so copy it with rsync"),
+                            object, found, node, expected, reference);
   if (g_str_has_prefix (difference->name, CS_FACT_PACKAGE))
     return g_strdup_printf (_ ("%s has version %s on %s, and %s on %s"), object, found, node, expected, reference);
   if (find_prefix (difference->name) != NULL)

@@ -35,6 +35,8 @@ G_BEGIN_DECLS
 #define CS_FACT_ALL_DATA "data:*"   /* in AcceptedDifferences */
 /* standby-data:PATH is such a directory, with the same values, on a node that does not run the resource. */
 #define CS_FACT_STANDBY_DATA "standby-data:"
+/* size:PATH is a file or a tree that a unit reads, and that is too large to compare by its contents. */
+#define CS_FACT_SIZE "size:"
 
 /* The value of a fact that could not be read. A name that is only a prefix marks all facts with that prefix. */
 #define CS_FACT_UNKNOWN "?"
@@ -46,6 +48,8 @@ G_BEGIN_DECLS
 /* Notes with these names say that the node's present files do not load. */
 #define CS_NOTE_TEST_FAILED "test-failed"
 #define CS_NOTE_RELOAD_FAILED "reload-failed"
+/* learned:PATH is a path that the running unit uses, and that the other nodes do not know yet; see cs-learned.c. */
+#define CS_NOTE_LEARNED "learned:"
 
 /* The strings belong to the facts that were compared. */
 typedef struct

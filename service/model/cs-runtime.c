@@ -32,7 +32,7 @@ cs_runtime_is_key (const char *key)
       g_str_has_prefix (key, "/deliveries/") || g_str_equal (key, "/cluster/Asked") || g_str_equal (key, "/cluster/Resumed") || g_str_equal (key, "/cluster/LastNodeId"))
     return TRUE;
   if (g_str_has_prefix (key, CS_LAST_RAN_FOLDER) || g_str_has_prefix (key, CS_CHECKS_PASSED_FOLDER) || g_str_has_prefix (key, CS_LOCAL_DATA_FOLDER) ||
-      g_str_equal (key, CS_WITNESS_SUSPENDED_KEY))
+      g_str_has_prefix (key, CS_LEARNED_FOLDER) || g_str_equal (key, CS_WITNESS_SUSPENDED_KEY))
     return TRUE;
   if (!is_direct)
     return FALSE;
@@ -133,7 +133,9 @@ cs_runtime_forget_resource (CsTransaction *change,
 {
   g_autofree char *durations = g_strconcat ("/durations/", id, NULL), *passed = g_strconcat (CS_CHECKS_PASSED_FOLDER, id, NULL);
   g_autofree char *checkpoints = cs_checkpoint_build_key (id, NULL), *data = g_strconcat (CS_LOCAL_DATA_FOLDER, id, NULL);
+  g_autofree char *learned = g_strconcat (CS_LEARNED_FOLDER, id, NULL);
 
+  cs_transaction_delete (change, learned);
   cs_transaction_delete (change, durations);
   cs_transaction_delete (change, passed);
   cs_transaction_delete (change, data);

@@ -15,6 +15,8 @@ G_BEGIN_DECLS
 #define CS_CHECKS_PASSED_FOLDER "/checks-passed/"
 /* For each resource, the data that keeps its group on its node. */
 #define CS_LOCAL_DATA_FOLDER "/local-data/"
+/* For each resource, the paths that its unit has used. */
+#define CS_LEARNED_FOLDER "/learned/"
 
 gboolean cs_runtime_is_key (const char *key);
 void     cs_runtime_clear_parts (CsTransaction *change, CsTree *tree, const char *group);

@@ -4,7 +4,7 @@
 # What ./dev bench does once everything is built: boots lab machines with Debian's Pacemaker and Cluster Server in them,
 # measures one after the other, then the window of the Administrator on a demo cluster, and prints the tables.
 #
-#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|outage-quorum|sickness|one-node|three-nodes|postgresql|postgresql-clients|guests|nfs|volumes|scale|growth|reviews|memory|checkpoints|decision|engine|verbs|witness|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
+#   bench.sh BUILD_DIRECTORY [--record] [--quick] [outage|outage-quorum|sickness|one-node|three-nodes|postgresql|postgresql-clients|guests|nfs|volumes|scale|growth|reviews|memory|checkpoints|observation|decision|engine|verbs|witness|administrator]... [pacemaker|patroni|cluster-server]... [PART]...
 #
 # Everything is measured unless some of it is named; three_nodes.py says which parts there are. What was measured earlier in the
 # same build directory is shown too. README.md describes --record. --quick measures less often, and nothing with 1000 resources.
@@ -25,11 +25,11 @@ for argument; do
     scale) whole+=(growth reviews scale) ;;
     postgresql) whole+=(postgresql postgresql-clients) ;;
     outage) whole+=(outage outage-quorum) ;;
-    outage-quorum | sickness | one-node | three-nodes | postgresql-clients | guests | nfs | volumes | growth | reviews | memory | checkpoints | decision | engine | verbs | witness | administrator) whole+=("$argument") ;;
+    outage-quorum | sickness | one-node | three-nodes | postgresql-clients | guests | nfs | volumes | growth | reviews | memory | checkpoints | observation | decision | engine | verbs | witness | administrator) whole+=("$argument") ;;
     *) arguments+=("$argument") ;;
   esac
 done
-[ ${#whole[@]} -gt 0 ] || whole=(outage outage-quorum sickness one-node three-nodes postgresql postgresql-clients guests nfs volumes growth reviews memory scale checkpoints decision engine verbs witness administrator)
+[ ${#whole[@]} -gt 0 ] || whole=(outage outage-quorum sickness one-node three-nodes postgresql postgresql-clients guests nfs volumes growth reviews memory scale checkpoints observation decision engine verbs witness administrator)
 
 figures=$build/bench
 if [[ " ${arguments[*]} " == *" --quick "* ]]; then
@@ -175,6 +175,14 @@ measure_checkpoints ()
 {
   "$lab" up 2 --unified --tree "$tree"
   /usr/bin/python3 "$here/checkpoints.py" "$figures/checkpoints.json" 900 9000
+  "$lab" down
+}
+
+measure_observation ()
+{
+  "$lab" up 1 --unified --tree "$tree"
+  "$lab" exec n1 /usr/bin/python3 - "${arguments[@]}" <"$here/observation.py" >"$figures/observation.new"
+  mv "$figures/observation.new" "$figures/observation.json"
   "$lab" down
 }
 

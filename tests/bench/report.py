@@ -17,6 +17,7 @@ from functools import partial
 import report_rows as rows
 from database_report import make_database_clients_table, make_database_table
 from guest_report import make_guests_table
+from observation_report import make_observation_table
 from outage_report import make_outage_table, make_quorum_table
 from report_table import MISSING, NOT_APPLICABLE, Table, format_figure, format_table
 from scale_report import make_checkpoints_table, make_growth_table, make_memory_table, make_reviews_table, make_scale_table
@@ -49,6 +50,7 @@ PARTS = {
     "reviews": ("Cost of reviews", make_reviews_table),
     "memory": ("Memory against release 0.3", make_memory_table),
     "checkpoints": ("Cost of a checkpoint", make_checkpoints_table),
+    "observation": ("Cost of observation", make_observation_table),
     "decision": ("Failover computation", partial(make_comparison, rows.DECISION, "Medians of 5 runs.")),
     "administrator": ("Cluster Administrator", partial(make_comparison, rows.ADMINISTRATOR, "Medians of 5 runs.")),
 }

@@ -28,7 +28,7 @@ install -D -m 755 /bin/true "$place/usr/bin/rm"
 mkdir -p "$place/usr/lib/systemd"
 cp -a /lib/systemd/system "$place/usr/lib/systemd/system"
 output=$(SYSTEMD_LOG_LEVEL=warning systemd-analyze verify --man=no --root="$place" clusterd.service \
-  cluster-alert@1.service cluster-alert.socket cluster-leave.service cluster-metrics.service cluster-metrics.timer cluster-probe.service cluster-probe.socket cluster-witness-server.service cluster-witness-server.socket \
+  cluster-alert@1.service cluster-alert.socket cluster-leave.service cluster-metrics.service cluster-metrics.timer cluster-observer.service cluster-probe.service cluster-probe.socket cluster-witness-server.service cluster-witness-server.socket \
   cluster-fence@1.service cluster-fence.socket cluster-resource-monitor@1.service cluster-setup.service cluster-setup.socket cluster-shutdown.service cluster-update.service cluster-witness@1.service cluster-witness.socket 2>&1) || wrong "systemd refuses a unit: $output"
 if grep -E 'cluster.*(Unknown|Failed to parse|Invalid)' <<<"$output"; then
   failed=1

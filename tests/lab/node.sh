@@ -154,8 +154,8 @@ power_on ()
     [ ! -e "$device" ] || arguments=(--bind="$device" "${arguments[@]}")
   done
 
-  # As on a real machine, a review can read the options of a server's socket.
-  arguments=(--system-call-filter=pidfd_getfd "${arguments[@]}")
+  # As on a real machine, a review can read the options of a server's socket, and the observer can watch files.
+  arguments=(--system-call-filter='pidfd_getfd fanotify_init fanotify_mark open_by_handle_at' "${arguments[@]}")
 
   plug_in "$node"
   (

@@ -46,7 +46,7 @@ test('multipath-map', executable('test-multipath-map', 'test-multipath-map.c', i
 test('nfs-daemons', find_program('test-nfs-daemons.sh'), args: files('../../plugins/ocf-agent/agents/nfs-server'), suite: 'plugins', timeout: 120)
 
 inspection_sources = ['test-service-inspection.c']
-foreach part : ['inspect-configuration', 'inspect-data', 'inspect-mounts', 'inspect-packages', 'inspect-test', 'survey']
+foreach part : ['inspect-configuration', 'inspect-data', 'inspect-learned', 'inspect-links', 'inspect-mounts', 'inspect-packages', 'inspect-test', 'places', 'survey']
   inspection_sources += '../../plugins/generic-service/service-@0@.c'.format(part)
 endforeach
 test('service-inspection',
@@ -62,6 +62,16 @@ test('service-cron',
   executable('test-service-cron', 'test-service-cron.c', include_directories: root_inc, dependencies: [service_cron_dep, check_dep]),
   suite: 'plugins',
   env: test_env,
+)
+
+test('service-observer',
+  executable('test-service-observer', 'test-service-observer.c', observer_sources,
+    include_directories: [root_inc, include_directories('../../plugins/generic-service')],
+    dependencies: [gio_unix_dep, check_dep],
+  ),
+  suite: 'plugins',
+  env: test_env,
+  timeout: 120,
 )
 
 test('service-runs',

@@ -162,6 +162,97 @@ START_TEST (data_on_other_mounts_does_not_hold_a_group)
 }
 END_TEST
 
+START_TEST (an_argument_may_contain_blanks_and_punctuation)
+{
+  static const char *const words[] = { "/srv/customer files", "--root=/srv/a,b (old)", "-/srv/x:y", "-d/srv/#1",
+                                       "/bin/app /srv/plain" };
+
+  put ("/srv/customer files/a", "x", 0);
+  put ("/srv/customer/a", "x", 0);
+  put ("/srv/a,b (old)/a", "x", 0);
+  put ("/srv/x:y/a", "x", 0);
+  put ("/srv/#1/a", "x", 0);
+  put ("/srv/plain/a", "x", 0);
+  for (guint i = 0; i < G_N_ELEMENTS (words); i++)
+    service_survey_add_argument (&survey, words[i]);
+  assert_data ("", "['/srv/#1', '/srv/a,b (old)', '/srv/customer files', '/srv/plain', '/srv/x:y']");
+}
+END_TEST
+
+static void
+put_link (const char *path, const char *target, uid_t owner)
+{
+  ck_assert_int_eq (symlink (target, path), 0);
+  ck_assert_int_eq (lchown (path, owner, 0), 0);
+}
+
+START_TEST (links_that_leave_the_data_or_the_configuration_are_followed)
+{
+  put ("/var/lib/post/queue", "x", USER);
+  put ("/etc/post/main.conf", "", 0);
+  put ("/etc/wiki/settings.php", "x", 0);
+  put ("/etc/other/secret", "x", 0);
+  put ("/etc/hosts", "x", 0);
+  put ("/home/deploy/site.inc", "x", 0);
+  put ("/home/uploads/picture", "x", USER);
+  ck_assert_int_eq (chown ("/home/uploads", USER, 0), 0);
+  put ("/var/cache/wiki/page", "x", USER);
+  put_link ("/var/lib/post/settings.php", "../../../etc/wiki/settings.php", 0);
+  put_link ("/var/lib/post/uploads", "/home/uploads", USER);
+  put_link ("/var/lib/post/secret", "/etc/other/secret", USER);
+  put_link ("/var/lib/post/pages", "/var/cache/wiki", 0);
+  put_link ("/var/lib/post/hosts", "/etc/hosts", 0);
+  put_link ("/var/lib/post/loop", "loop", 0);
+  put_link ("/home/uploads/back", "/var/lib/post", USER);
+  put_link ("/etc/post/site", "/home/deploy/site.inc", 0);
+  assert_data ("", "['/var/lib/post']");
+  service_inspect_links (&survey);
+  assert_value (service_set_to_variant (survey.linked), "['/etc/wiki/settings.php', '/home/deploy/site.inc']");
+  assert_value (service_set_to_variant (survey.data), "['/home/uploads', '/var/lib/post']");
+}
+END_TEST
+
+START_TEST (only_a_binary_log_is_data)
+{
+  put ("/var/log/post/today", "text", USER);
+  put ("/var/log/db/error", "text", USER);
+  ck_assert (g_file_set_contents ("/var/log/db/bin.000001", "\376bin\0\1", 6, NULL));
+  ck_assert (g_file_set_contents ("/var/log/wtmp", "\7\0\0\0", 4, NULL));
+  service_inspect_add_open_file (&survey, "/var/log/post/today");
+  service_inspect_add_open_file (&survey, "/var/log/wtmp");
+  service_inspect_add_open_file (&survey, "/var/log/db/bin.000001");
+  assert_value (service_inspect_rate_data (&survey), "{'/var/log/db': 'written'}");
+}
+END_TEST
+
+START_TEST (observed_paths_become_lessons_for_all_nodes)
+{
+  g_autoptr (GVariant) lessons = g_variant_ref_sink (g_variant_new_parsed (
+    "{'unit': 'post', '/etc/known': 'file', '/srv/share/old': 'file', '/srv/share': 'data', '/home/code': 'bulk'}"));
+  g_autoptr (GVariant) record = g_variant_ref_sink (g_variant_new_parsed (
+    "(['/etc/known', '/etc/new', '/etc/post/main.conf', '/etc/gone', '/srv/share/a', '/home/lib/'],"
+    " ['/var/opt/app/uploads/2027/'])"));
+  g_autoptr (GPtrArray) files = NULL;
+
+  put ("/etc/known", "x", 0);
+  put ("/etc/new", "x", 0);
+  put ("/srv/share/a", "x", 0);
+  put ("/home/lib/a", "x", 0);
+  put ("/home/code/a/b", "x", 0);
+  put ("/home/code/__pycache__/b", "x", 0);
+  put ("/var/opt/app/uploads/2027/a", "x", USER + 1);
+  ck_assert_int_eq (chown ("/var/opt/app/uploads", USER + 1, 0), 0);
+  assert_data ("", "[]");
+  service_inspect_recall_data (&survey, lessons, record);
+  assert_value (service_set_to_variant (survey.data), "['/srv/share', '/var/opt/app/uploads']");
+  assert_value (service_inspect_list_news (&survey, lessons, record),
+                "{'/var/opt/app/uploads': 'data', '/etc/new': 'file', '/home/lib': 'bulk'}");
+  files = service_inspect_recall_files (&survey, lessons);
+  assert_value (service_set_to_variant (files), "['/etc/known']");
+  assert_value (service_inspect_measure_bulk (&survey, lessons), "{'/home/code': '1 files'}");
+}
+END_TEST
+
 /* Returns the bytes of inotify's events for what an inspection opens in a directory with @count subdirectories. */
 static gssize
 measure_opens (guint count)
@@ -251,6 +342,10 @@ main (void)
   tcase_add_test (tests, a_cache_counts_only_if_it_is_named);
   tcase_add_test (tests, mailboxes_are_found_in_home_directories);
   tcase_add_test (tests, data_on_other_mounts_does_not_hold_a_group);
+  tcase_add_test (tests, an_argument_may_contain_blanks_and_punctuation);
+  tcase_add_test (tests, links_that_leave_the_data_or_the_configuration_are_followed);
+  tcase_add_test (tests, only_a_binary_log_is_data);
+  tcase_add_test (tests, observed_paths_become_lessons_for_all_nodes);
   tcase_add_test (tests, ten_times_the_data_costs_no_more);
   tcase_add_loop_test (tests, a_configuration_test_is_known_or_shown_by_the_unit, 0, G_N_ELEMENTS (checks));
   suite_add_tcase (suite, tests);

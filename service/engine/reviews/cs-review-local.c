@@ -11,6 +11,7 @@
 #include "cs-failed-starts.h"
 #include "cs-group-links.h"
 #include "cs-health-check.h"
+#include "cs-learned.h"
 #include "cs-local-data.h"
 #include "cs-local-state.h"
 #include "cs-maintenance.h"
@@ -324,6 +325,8 @@ finish (CsEngine *self, CsReviewRun *review, CsResource *part, const CsReport *p
     omitted |= 1U << CLUSTER_REVIEW_PENDING | 1U << CLUSTER_REVIEW_OLD_CODE;
   /* Without quorum, a module cannot read the cluster database. That is no fault of the resource. */
   review->n_failures = review->failure != NULL ? review->n_failures + self->presence->membership->has_quorum : 0;
+  if (saw_run)
+    cs_learned_store (self, part, review->items);
   g_variant_builder_init (&items, G_VARIANT_TYPE (CLUSTER_REVIEW_TYPE));
   add_items (&items, review->failure != NULL ? before : review->items, omitted);
   if (review->failure != NULL)

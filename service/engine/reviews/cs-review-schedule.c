@@ -337,6 +337,8 @@ cs_review_schedule_applied (CsEngine *engine, const CsApplied *applied)
       CsGroup *group;
       CsKey parts;
 
+      if (g_str_has_prefix (key, CS_LEARNED_FOLDER))
+        cs_review_schedule_soon (engine, key + strlen (CS_LEARNED_FOLDER));
       engine->due->failback |= g_str_has_suffix (key, "/missing"); /* see cs_failed_starts_note_missing() */
       if (g_str_has_prefix (key, CS_LOCAL_DATA_FOLDER))
         note_inspection (engine, cs_model_get_resource (engine->model, key + strlen (CS_LOCAL_DATA_FOLDER)));

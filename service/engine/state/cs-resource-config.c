@@ -10,6 +10,7 @@
 #include "cs-health-check.h"
 #include "cs-instances.h"
 #include "cs-last-online.h"
+#include "cs-learned.h"
 #include "cs-ledger.h"
 #include "cs-level.h"
 #include "cs-local-data.h"
@@ -143,6 +144,8 @@ add_declarations (CsEngine *self, CsResource *resource, GVariantBuilder *config)
     {
       cs_dictionary_add (config, "CheckpointPaths", cs_properties_get (&resource->properties, CS_RESOURCE_CHECKPOINTS));
       add_group_places (cs_resource_get_definition (resource)->group, config);
+      if (cs_learned_get (self, resource) != NULL)
+        cs_dictionary_add (config, "Learned", cs_learned_get (self, resource));
     }
 }
 

@@ -15,6 +15,7 @@
 #include "cs-drift.h"
 #include "cs-stamp.h"
 #include "cs-system-facts.h"
+#include "cs-unit-inspection.h"
 
 #define FILE_SIZE_MAX ((gsize) 16 * 1024 * 1024)
 #define MENTIONS_MAX 200
@@ -208,7 +209,10 @@ append_declarations (GString *text, GVariant *config)
 {
   static const char *const keys[] = { "ConfigurationPaths",  "Packages",        "Users",
                                       "AcceptedDifferences", "CheckpointPaths", "MountPoints" };
+  g_autoptr (GVariant) learned = g_variant_lookup_value (config, "Learned", NULL);
 
+  if (learned != NULL)
+    g_variant_print_string (learned, text, FALSE);
   /* A monitor of release 0.4 inspects nothing, so its facts must not be compared with ours. */
   if (g_variant_lookup (config, "InspectedUnit", "s", NULL))
     g_string_append (text, "InspectedUnit");
@@ -374,6 +378,7 @@ cs_configuration_facts_collect (CsConfigurationFacts *self, ClusterResource *res
   *warning = describe_gap (self, resource, list);
   g_tree_foreach (self->files, copy_fact_cb, facts);
   g_tree_foreach (self->used_files, copy_fact_cb, facts);
+  cs_unit_inspection_add_sizes (config, facts);
   cs_system_facts_add_packages (&self->system, resource, config, facts);
   cs_system_facts_add_users (&self->system, resource, config, facts);
   g_tree_foreach (facts, build_fact_cb, &builder);

@@ -55,6 +55,20 @@ is_exempt (const CsConfigurationFiles *list, const char *path)
          || fnmatch ("/etc/postgresql/*/start.conf", path, 0) == 0 || g_str_has_suffix (path, "/pg_ctl.conf");
 }
 
+/* A file that was only observed may be read for each request, like a script. */
+static gboolean
+is_only_learned (const CsConfigurationFiles *list, GVariant *config, const char *path)
+{
+  g_autoptr (GVariant) learned = g_variant_lookup_value (config, "Learned", G_VARIANT_TYPE ("a{ss}"));
+  guint count = 0;
+
+  if (learned == NULL || !g_variant_lookup (learned, path, "&s", NULL))
+    return FALSE;
+  for (guint i = 0; i < list->roots->len; i++)
+    count += fnmatch (list->roots->pdata[i], path, FNM_PATHNAME | FNM_LEADING_DIR | FNM_NOESCAPE) == 0;
+  return count <= 1;
+}
+
 /* A checkpoint that is neither declared nor mentioned may hold the application's state. A unit outside /etc is left to
  * its package. */
 static void
@@ -71,7 +85,7 @@ sort_files (CsConfigurationFacts *facts, ClusterReview *review, GPtrArray *setti
       gboolean is_unit = is_below (unit_paths, file->path);
 
       if (!is_below (list->roots, file->path) || is_exempt (list, file->path)
-          || (is_unit && !g_str_has_prefix (file->path, "/etc/")))
+          || is_only_learned (list, review->config, file->path) || (is_unit && !g_str_has_prefix (file->path, "/etc/")))
         continue;
       g_ptr_array_add (is_unit ? units : settings, file->path);
       if (!file->is_compared && watched++ < WATCHED_MAX)

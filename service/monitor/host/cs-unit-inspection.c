@@ -34,8 +34,9 @@ build_input (GVariant *config, gboolean is_brief)
 {
   g_autoptr (GVariant) mounts = g_variant_lookup_value (config, "MountPoints", G_VARIANT_TYPE_STRING_ARRAY);
   g_autoptr (GVariant) properties = g_variant_lookup_value (config, "Private", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) learned = g_variant_lookup_value (config, "Learned", NULL);
   g_auto (GVariantDict) input = G_VARIANT_DICT_INIT (properties);
-  const char *unit, *name = "";
+  const char *unit, *id, *name = "";
 
   if (!g_variant_lookup (config, "InspectedUnit", "&s", &unit) || mounts == NULL)
     return NULL;
@@ -46,6 +47,10 @@ build_input (GVariant *config, gboolean is_brief)
     g_variant_dict_insert (&input, "id", "s", name);
   g_variant_dict_insert (&input, "brief", "b", is_brief);
   g_variant_dict_insert_value (&input, "skip", mounts);
+  if (learned != NULL)
+    g_variant_dict_insert_value (&input, "learned", learned);
+  if (is_brief && g_variant_lookup (config, "Review", "&s", &id))
+    g_variant_dict_insert (&input, "observe", "s", id);
   return g_variant_dict_end (&input);
 }
 
@@ -89,6 +94,36 @@ add_data (ClusterReview *review, const char *resource, const char *directory, co
       directory, quoted_resource, quoted_fact);
 }
 
+static void
+add_lessons (GVariant *files, ClusterReview *review)
+{
+  g_autoptr (GVariantIter) news = NULL;
+  const char *path, *text;
+
+  if (g_variant_lookup (files, "watch", "&s", &path))
+    cluster_review_watch_path (review, path);
+  if (cluster_review_is_running (review) && g_variant_lookup (files, "news", "a{ss}", &news))
+    while (g_variant_iter_next (news, "{&s&s}", &path, &text))
+      {
+        g_autofree char *name = g_strconcat (CS_NOTE_LEARNED, path, NULL);
+
+        cluster_review_add (review, CLUSTER_REVIEW_FILE, name, text);
+      }
+}
+
+/* Adds the facts about the large files and trees that the unit reads. */
+void
+cs_unit_inspection_add_sizes (GVariant *config, GTree *facts)
+{
+  g_autoptr (GVariant) files = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariantIter) sizes = NULL;
+  const char *path, *size;
+
+  if (files != NULL && g_variant_lookup (files, "sizes", "a{ss}", &sizes))
+    while (g_variant_iter_next (sizes, "{&s&s}", &path, &size))
+      g_tree_replace (facts, g_strconcat (CS_FACT_SIZE, path, NULL), g_strdup (size));
+}
+
 /* @config includes the answer of cs_unit_inspection_list_files(). */
 void
 cs_unit_inspection_review (GVariant *config, ClusterReview *review)
@@ -101,6 +136,7 @@ cs_unit_inspection_review (GVariant *config, ClusterReview *review)
     return;
   if (g_variant_lookup (files, "failure", "&s", &text))
     cluster_review_set_unknown (review, text);
+  add_lessons (files, review);
   if (!g_variant_lookup (config, "MayMove", "b", NULL))
     return;
   g_variant_lookup (config, "Name", "&s", &name);

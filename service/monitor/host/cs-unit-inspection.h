@@ -6,6 +6,7 @@
 G_BEGIN_DECLS
 
 GVariant *cs_unit_inspection_list_files (const ClusterResourceTable *table, GVariant *config);
+void cs_unit_inspection_add_sizes (GVariant *config, GTree *facts);
 void cs_unit_inspection_review (GVariant *config, ClusterReview *review);
 void cs_unit_inspection_add_check (const ClusterResourceTable *table, ClusterReview *review);
 GVariant *cs_unit_inspection_choose_check (const ClusterResourceTable *table, GVariant *input, GError **error);
