@@ -3,7 +3,9 @@
 
 #include <gio/gio.h>
 #include <string.h>
+#include <sys/stat.h>
 
+#include "cluster-package-lock.h"
 #include "service-cron-packages.h"
 
 typedef struct
@@ -17,6 +19,8 @@ typedef struct
 struct ServiceCronPackages
 {
   char *directory;
+  gboolean was_locked;
+  gint64 stamp;
   char *status;       /* (nullable): the other members borrow from it */
   GPtrArray *all;     /* Package */
   GHashTable *owners; /* the path of a cron file -> Package */
@@ -56,6 +60,23 @@ find_package (ServiceCronPackages *self, const char *name)
   return NULL;
 }
 
+static gboolean
+is_locked (ServiceCronPackages *self)
+{
+  g_autofree char *path = g_build_filename (self->directory, "lock", NULL);
+
+  return cluster_package_lock_is_held (path);
+}
+
+static gint64
+read_stamp (ServiceCronPackages *self)
+{
+  g_autofree char *path = g_build_filename (self->directory, "status", NULL);
+  struct stat info;
+
+  return stat (path, &info) == 0 ? info.st_mtime * G_TIME_SPAN_SECOND + info.st_mtim.tv_nsec / 1000 : 0;
+}
+
 /* @root is empty, except in tests. A system without dpkg has no packages. */
 ServiceCronPackages *
 service_cron_packages_read (const char *root)
@@ -65,6 +86,8 @@ service_cron_packages_read (const char *root)
   char *rest = NULL;
 
   self->directory = g_path_get_dirname (path);
+  self->stamp = read_stamp (self);
+  self->was_locked = is_locked (self);
   self->all = g_ptr_array_new_with_free_func (g_free);
   self->owners = g_hash_table_new (g_str_hash, g_str_equal);
   self->sums = g_hash_table_new (g_str_hash, g_str_equal);
@@ -134,13 +157,13 @@ service_cron_packages_list_files (ServiceCronPackages *self, const char *package
   return g_strsplit (text != NULL ? text : "", "\n", -1);
 }
 
-/* A dpkg that is at work would not notice a change of the diversions. */
+/* Whether dpkg has been at work since the packages were read. Its files and their sums then need not belong together,
+ * and it would not notice a change of the diversions. While it runs a package's script, it waits. */
 gboolean
 service_cron_packages_are_busy (ServiceCronPackages *self)
 {
-  g_autofree char *journal = g_build_filename (self->directory, "updates/tmp.i", NULL);
-
-  return g_getenv ("DPKG_MAINTSCRIPT_NAME") == NULL && g_file_test (journal, G_FILE_TEST_EXISTS);
+  return g_getenv ("DPKG_MAINTSCRIPT_NAME") == NULL
+         && (self->was_locked || is_locked (self) || read_stamp (self) != self->stamp);
 }
 
 /* Makes dpkg install @path as @target, or ends that. It moves no file, and can be repeated. */

@@ -36,7 +36,8 @@ typedef struct
   GVariant *state;
   guint64 revision;
   gboolean is_owner;
-  GPtrArray *warnings; /* (nullable) */
+  gboolean is_deferred; /* the exchange must be repeated soon */
+  GPtrArray *warnings;  /* (nullable) */
 } Exchange;
 
 G_LOCK_DEFINE_STATIC (passes);
@@ -166,7 +167,7 @@ conclude (Exchange *self, ServiceCronMerge *merge, GError **error)
   GVariant *applied = is_saved && record != NULL ? record : merge->record;
   g_autofree char *node = NULL;
 
-  self->is_owner &= is_saved;
+  self->is_deferred = !is_saved;
   if (applied == NULL)
     return TRUE;
   for (guint i = 0; !is_saved && merge->had[i] != NULL; i++)
@@ -187,9 +188,11 @@ merge_files (Exchange *self, GError **error)
 {
   g_auto (GStrv) added = dup_list (self->setup, "CronJobs"), excluded = dup_list (self->setup, "LocalCronJobs"),
                  had = dup_list (self->notes, "had");
-  g_autoptr (GVariant) record = dup_dictionary (self->state, STATE_KEY);
-  g_autoptr (GVariant) previous = self->state != NULL ? dup_dictionary (self->notes, "record") : NULL;
   g_autoptr (ServiceCronFiles) files = service_cron_files_read ("");
+  /* Halfway through an upgrade, a package's new file looks like a person's edit. */
+  gboolean may_exchange = self->state != NULL && !service_cron_packages_are_busy (files->packages);
+  g_autoptr (GVariant) record = may_exchange ? dup_dictionary (self->state, STATE_KEY) : NULL;
+  g_autoptr (GVariant) previous = may_exchange ? dup_dictionary (self->notes, "record") : NULL;
   g_autoptr (ServiceCronChoice) choice = service_cron_choice_new (files, self->clues);
   g_autoptr (GHashTable) foreign = list_foreign (self->id);
   g_auto (ServiceCronMerge) merge = {
@@ -203,14 +206,15 @@ merge_files (Exchange *self, GError **error)
     .previous = previous,
     .had = (const char *const *) had,
     .foreign = foreign,
-    .is_owner = self->is_owner,
-    .only_guards = self->state == NULL,
+    .is_owner = may_exchange && self->is_owner,
+    .only_guards = !may_exchange,
   };
 
   g_variant_lookup (self->setup, "group", "&s", &merge.group);
   service_cron_merge_run (&merge);
   self->warnings = g_ptr_array_ref (merge.warnings);
-  return service_cron_files_save (files, error) && (self->state == NULL || conclude (self, &merge, error));
+  self->is_deferred = self->state != NULL && !may_exchange;
+  return service_cron_files_save (files, error) && (!may_exchange || conclude (self, &merge, error));
 }
 
 static void
@@ -395,7 +399,6 @@ repeat (ClusterReview *review, guint delay_ms)
 static void
 review_files (Exchange *self, ClusterReview *review)
 {
-  gboolean was_owner = self->is_owner;
   g_autoptr (GError) error = NULL;
 
   if (!run_pass (self, &error) && error != NULL && error->domain != CLUSTER_ERROR
@@ -403,7 +406,7 @@ review_files (Exchange *self, ClusterReview *review)
     cluster_review_add_warning (review, _ ("its cron jobs may run on the wrong node: %s"), error->message);
   for (guint i = 0; self->warnings != NULL && i < self->warnings->len; i++)
     cluster_review_add_warning (review, "%s", (const char *) self->warnings->pdata[i]);
-  if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_BUSY) || self->is_owner != was_owner)
+  if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_BUSY) || self->is_deferred)
     repeat (review, RETRY_MS);
   else if (self->warnings != NULL && self->warnings->len > 0)
     repeat (review, RECHECK_MS);

@@ -7,6 +7,7 @@
 # shellcheck disable=SC2016
 set -euo pipefail
 
+[ -x /usr/lib/ocf/resource.d/heartbeat/Stateful ] || { echo "the package resource-agents is not installed"; exit 77; }
 here=$(dirname "$(readlink -f "$0")")
 # shellcheck source=tests/lab/machines.sh
 . "$here/machines.sh"
@@ -19,6 +20,8 @@ build_package ()
 
   mkdir -p "$root"/{DEBIAN,etc/cron.{d,daily},lib/systemd/system,usr/bin}
   printf '%s\n' 'Package: shop' "Version: $1" 'Architecture: all' 'Maintainer: nobody' 'Description: a shop' >"$root/DEBIAN/control"
+  # The new conffiles are in place before dpkg's database says so.
+  printf '#!/bin/sh\nsleep 4\n' | install /dev/stdin "$root/DEBIAN/postinst"
   printf '%s\n' /etc/cron.d/shop /etc/cron.daily/shop >"$root/DEBIAN/conffiles"
   printf '%s\n' '[Service]' 'ExecStart=/bin/sleep infinity' User=www-data '[Install]' WantedBy=multi-user.target >"$root/lib/systemd/system/shop.service"
   echo "* * * * * root note package$1" >"$root/etc/cron.d/shop"
@@ -89,6 +92,7 @@ step "they run on the owner only, and a package upgrade asks nothing"
 within 90 has_text n2 /var/spool/cron/crontabs/root till
 for node in n1 n2; do
   within 60 has_text $node /etc/cron.d/shop cluster-runs-here
+  on $node cmp /etc/cron.daily.cluster/shop /shared/shop-1/etc/cron.daily/shop
   install_package $node /shared/shop-2.deb
   within 60 has_text $node /etc/cron.d/shop 'exit 0; note package2'
   on $node /etc/cron.daily/shop
@@ -99,7 +103,9 @@ has_problem "apt install cron" # on n3
 lacks_problem "the cron job"
 
 step "an edit with crontab -e reaches the next owner, and a node that boots runs nothing"
-on n1 env EDITOR='sed -i s/du.%mp%-in/edited/' crontab -e
+# crontab tells an edit by the second of the file's time.
+printf '#!/bin/sh\nsed -i s/du.%%mp%%-in/edited/ "$1"; touch -d "2 seconds" "$1"\n' | install /dev/stdin "$shared/editor"
+on n1 env EDITOR=/shared/editor crontab -e
 within 90 has_text n2 /var/spool/cron/crontabs/root edited
 on n1 sh -c 'systemctl disable clusterd; sync'
 "$lab" kill n1
@@ -129,3 +135,27 @@ on n1 cluster group delete shop --destroy --yes
 own_jobs=$(sed 's/package1/package2/; s/daily1/daily2/; s/du.%mp%-in/edited/' <<<"$own_jobs" | grep -v 'root:#')
 has_own_jobs () { [ "$(list_jobs n1 | grep -v 'root:#')" = "$own_jobs" ]; }
 within 60 has_own_jobs
+
+step "the jobs of a resource with PrimaryOnly follow the primary"
+on n2 systemctl start clusterd
+within 90 are_up n1 n2
+on n1 cluster group create db --clone --primaries=1
+on n1 cluster resource create db-server --group db --type ocf-agent Agent=ocf:heartbeat:Stateful
+on n1 cluster online db
+runs_here n1 db || on n1 cluster promote db n1
+on n1 cluster resource create till --group db --type generic-service ServiceName=shop.service PrimaryOnly=yes
+on n1 cluster online till
+within 30 runs_here n1 db
+exits_with 1 runs_here n2 db
+within 90 has_text n2 /var/spool/cron/crontabs/root edited
+on n1 cluster promote db n2
+within 30 runs_here n2 db
+exits_with 1 runs_here n1 db
+expect_runs n2:package2 n2:edited n1:machine n2:machine
+
+step "the answer ends with the lease, even if clusterd cannot say so"
+on n1 cluster cluster set FencingPolicy=none --confirm=lab --yes --reason "a lab"
+on n2 sh -c 'mkdir -p /run/systemd/system/clusterd.service.d; printf "[Service]\\nRestart=no\\n" >/run/systemd/system/clusterd.service.d/off.conf; systemctl daemon-reload'
+on n2 systemctl kill --signal=KILL clusterd
+runs_here n2 db
+within 90 exits_with 1 runs_here n2 db
