@@ -27,6 +27,7 @@ nvram=/var/lib/libvirt/qemu/nvram/guest_VARS.fd
 version_of () { on "$1" cluster node show "$1" -g Version; }
 level_is () { [ "$(on "$1" cluster cluster show -g ProtocolLevel)" = "$2" ]; }
 boots_as () { [ "$(on "$1" systemctl is-enabled "$2")" = "$3" ] || wrong "$2 is not $3 on $1"; }
+is_released () { ! says zz-cluster-guard "$1" systemctl show --property DropInPaths "$2"; }
 is_served_by () { [ "$(on n2 curl --noproxy '*' -fsS -m 2 http://$address:8001/)" = "$1" ]; }
 files_on () { on "$1" sh -ec 'cd /etc/app; stat --format="%N %a %U" *; sha256sum *'; }
 has_files () { [ "$(files_on "$1")" = "$2" ]; }
@@ -132,6 +133,27 @@ edit_checkpoint n1 n2
 expect_no_change
 expect_guest guest n1 1
 ! says checkpoint- n1 cluster problems --json || wrong "the checkpoint has a problem"
+
+step "systemctl restarts a unit under its old monitor, and starts none on the standby"
+for unit in "${units[@]}"; do
+  within 60 says zz-cluster-guard n2 systemctl show --property DropInPaths "$unit"
+  pid=$(process_of_service n1 "$unit")
+  on n1 systemctl restart "$unit"
+  is_another_process n1 "$unit" "$pid" || wrong "$unit was not restarted"
+  on n2 systemctl start "$unit"
+  [ "$(on n2 systemctl show --value --property ConditionResult "$unit")" = no ] || wrong "$unit has started on the standby"
+  within 60 group_is n2 "$unit" online n1
+done
+says monitor-outdated n1 cluster problems --json || wrong "n1 has no old monitors"
+
+step "the deletion of a group leaves its unit starting at boot, as it did before"
+for unit in "${units[@]}"; do
+  ! says resource-failed n1 cluster events "$unit-service" || wrong "$unit has failed"
+  on n1 sh -ec "cluster offline $unit; cluster group delete $unit --destroy --yes"
+  for node in n1 n2; do within 60 is_released $node "$unit"; done
+  boots_as n1 "$unit" enabled
+  on n1 sh -ec "test -L /etc/systemd/system/multi-user.target.wants/$unit.service; systemctl start $unit; systemctl is-active $unit"
+done
 
 step "the health check in the old monitor still moves the address"
 on n1 rm /srv/www/index.html
