@@ -23,7 +23,7 @@ static const ClusterPropertySpec properties[] = {
   { "ShutdownTimeoutMs", "u", "120000", 0, 0, NULL, "ms", 0,
     N_("Time that the guest gets to shut down before it is powered off") },
   { "StopGraceMs", "u", "3600000", 0, 0, NULL, "ms", 0,
-    N_("Time after which a guest that was shut down outside the cluster is started again") },
+    N_("If set, the time after which a guest that was shut down outside the cluster is started again; otherwise it stays off") },
   { "DiskErrorTimeoutMs", "u", "120000", 0, 0, NULL, "ms", 0,
     N_("Time after which a pause by an I/O error is a failure; 0 means never") },
   { "AgentTimeoutMs", "u", "0", 0, 0, NULL, "ms", 0,

@@ -41,14 +41,24 @@ vm_rest_applies (VmGuest *self, int reason)
   return reason == VIR_DOMAIN_SHUTOFF_SHUTDOWN || reason == VIR_DOMAIN_SHUTOFF_SAVED;
 }
 
+static char *
+describe_rest (VmGuest *self)
+{
+  g_autofree char *grace =
+    cluster_duration_format_spaced (cluster_resource_get_integer (self->resource, "StopGraceMs"));
+
+  if (!cluster_resource_is_set (self->resource, "StopGraceMs"))
+    return g_strdup (_ ("The guest was shut down outside the cluster, and stays off until you start it"));
+  return g_strdup_printf (
+    _ ("The guest was shut down outside the cluster, and is started again after %s (StopGraceMs)"), grace);
+}
+
 /* The health check of such a guest. Returns: FALSE if it could not be started when its time was over */
 gboolean
 vm_rest_continue (VmGuest *self, GError **error)
 {
   gint64 grace_us = cluster_resource_get_integer (self->resource, "StopGraceMs") * G_TIME_SPAN_MILLISECOND;
-  g_autofree char *grace = cluster_duration_format_spaced (grace_us / G_TIME_SPAN_MILLISECOND);
-  g_autofree char *message = g_strdup_printf (
-    _ ("The guest was shut down outside the cluster, and is started again after %s (StopGraceMs)"), grace);
+  g_autofree char *message = describe_rest (self);
   gint64 now = g_get_monotonic_time ();
 
   if (self->health.resting_since == 0)
@@ -57,7 +67,7 @@ vm_rest_continue (VmGuest *self, GError **error)
       cluster_resource_log (self->resource, G_LOG_LEVEL_MESSAGE, "%s", message);
     }
   cluster_resource_set_restarting (self->resource, TRUE);
-  if (now - self->health.resting_since >= grace_us)
+  if (cluster_resource_is_set (self->resource, "StopGraceMs") && now - self->health.resting_since >= grace_us)
     return vm_rest_start (self, error);
   cluster_resource_set_degraded (self->resource, "outage", message, "start");
   vm_admission_set (self, VM_ADMIT_START, NULL);

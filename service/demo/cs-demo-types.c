@@ -137,7 +137,7 @@ static const char types[] =
   "  ('CompareDisks', 'b', <true>, 0, 0, '', '', 0, 'Keep the guest off nodes where a writable disk is another disk, and report disks that cannot be compared'),"
   "  ('ForceStop', 'b', <false>, 0, 0, '', '', 0, 'Power the guest off instead of shutting it down'),"
   "  ('ShutdownTimeoutMs', 'u', <uint32 120000>, 0, 0, '', 'ms', 0, 'Time that the guest gets to shut down before it is powered off'),"
-  "  ('StopGraceMs', 'u', <uint32 3600000>, 0, 0, '', 'ms', 0, 'Time after which a guest that was shut down outside the cluster is started again'),"
+  "  ('StopGraceMs', 'u', <uint32 3600000>, 0, 0, '', 'ms', 0, 'If set, the time after which a guest that was shut down outside the cluster is started again; otherwise it stays off'),"
   "  ('DiskErrorTimeoutMs', 'u', <uint32 120000>, 0, 0, '', 'ms', 0, 'Time after which a pause by an I/O error is a failure; 0 means never'),"
   "  ('AgentTimeoutMs', 'u', <uint32 0>, 0, 0, '', 'ms', 0, 'Time after which a silent QEMU guest agent is a failure; 0 turns the check off'),"
   "  ('HangTimeoutMs', 'u', <uint32 60000>, 0, 0, '', 'ms', 0, 'Time after which a hung QEMU process is a failure; 0 means never'),"

@@ -215,7 +215,11 @@ START_TEST (a_clean_shutdown_is_no_failure)
   ck_assert (g_file_test (admission, G_FILE_TEST_EXISTS));
   ck_assert_uint_eq (cluster_resource_get_restart_count (resource), 1);
   listed = g_variant_print (resource->degradations, FALSE);
-  ck_assert_ptr_nonnull (strstr (listed, "again after 1 h"));
+  ck_assert_ptr_nonnull (strstr (listed, "stays off until you start it"));
+  /* Only a time that the user has set ends the wait. This one counts as the default. */
+  module_host_set (host, hasty);
+  g_clear_pointer (&resource->stored, g_variant_unref);
+  ck_assert (module_host_is_alive (host, NULL) && !virDomainIsActive (domain));
   if (_i == 0)
     virDomainCreate (domain);
   else if (_i == 1)
