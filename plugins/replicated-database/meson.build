@@ -38,6 +38,7 @@ module_sources = replica_election_sources + files(
   'redis-hand-back.c',
   'redis-layout.c',
   'redis-link.c',
+  'redis-occupant.c',
   'redis-plan.c',
   'redis-review.c',
   'redis-server.c',

@@ -19,6 +19,7 @@
   "UNION ALL SELECT 16384 FROM pg_largeobject_metadata) objects (id)\n"
 #define LOG_DIRECTORY_FILE "wal-directory"
 /* A promotion starts a new segment, and the next one must fit too. */
+#define FIRST_NORMAL_OBJECT_ID 16384
 #define PROMOTION_BYTES (33 << 20)
 /* A checkpoint record, with a page header in the middle of it. */
 #define CHECKPOINT_BYTES 160
@@ -268,6 +269,22 @@ guint64
 postgresql_data_seal (ReplicaServer *server, guint64 extent)
 {
   return server->process == NULL && postgresql_data_is_shut_down (server) ? SEAL_CLEAN : sum_log (server, extent);
+}
+
+/* Databases and tables are files that are named by their object IDs. initdb uses only those below FirstNormalObjectId.
+ */
+gboolean
+postgresql_data_is_occupied (ReplicaServer *server)
+{
+  g_autofree char *pattern = g_build_filename (server->directory, "{base,base/*,pg_tblspc}", "[0-9]*", NULL);
+  gboolean is_found = FALSE;
+  glob_t found = { 0 };
+
+  glob (pattern, GLOB_NOSORT | GLOB_BRACE, NULL, &found);
+  for (gsize i = 0; i < found.gl_pathc; i++)
+    is_found |= g_ascii_strtoull (strrchr (found.gl_pathv[i], '/') + 1, NULL, 10) >= FIRST_NORMAL_OBJECT_ID;
+  globfree (&found);
+  return is_found;
 }
 
 gboolean

@@ -25,6 +25,7 @@ void postgresql_data_search_unlogged (PostgresqlServer *self);
 /* Operations of the driver */
 void postgresql_data_examine (ReplicaServer *server, const ReplicaMarker *marker, ReplicaFindings *findings);
 guint64 postgresql_data_seal (ReplicaServer *server, guint64 extent);
+gboolean postgresql_data_is_occupied (ReplicaServer *server);
 gboolean postgresql_data_prepare (ReplicaServer *server, GError **error);
 GPtrArray *postgresql_data_list_places (ReplicaServer *server);
 gboolean postgresql_data_inspect (ReplicaServer *server, gboolean *has_data, GError **error);

@@ -448,6 +448,7 @@ const ReplicaDriver postgresql_driver = {
   .clear = postgresql_server_clear,
   .examine = postgresql_data_examine,
   .seal = postgresql_data_seal,
+  .is_occupied = postgresql_data_is_occupied,
   .prepare = postgresql_data_prepare,
   .list_places = postgresql_data_list_places,
   .inspect = postgresql_data_inspect,

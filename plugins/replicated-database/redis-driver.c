@@ -11,6 +11,7 @@
 #include "redis-access.h"
 #include "redis-data.h"
 #include "redis-driver.h"
+#include "redis-occupant.h"
 #include "replica-storage.h"
 #include "site-units.h"
 
@@ -330,6 +331,7 @@ const ReplicaDriver redis_driver = {
   .clear = redis_clear,
   .examine = redis_data_examine,
   .measure = redis_data_measure,
+  .is_occupied = redis_occupant_exists,
   .save_stray = redis_server_save_stray,
   .prepare = site_units_disable,
   .list_places = redis_data_list_places,

@@ -215,7 +215,8 @@ replica_custody_has_stray (ReplicaCustody *self)
   if (server->directory == NULL && server->state_directory != NULL)
     server->directory = replica_file_read (server->state_directory, REPLICA_DIRECTORY_FILE, server->uid, NULL);
   return server->directory != NULL && server->process == NULL && replica_stray_exists (server, NULL)
-         && !replica_stray_has_other_owner (server);
+         && !replica_stray_has_other_owner (server)
+         && !replica_file_exists (server->state_directory, REPLICA_OCCUPIED_FILE);
 }
 
 gboolean

@@ -16,7 +16,8 @@ gboolean replica_custody_reserve (ReplicaCustody *self, const ReplicaRecord *rec
 gboolean replica_custody_take (ReplicaCustody *self, GError **error);
 /* Stops a server that somebody else has started meanwhile, and ends the reservation. May be called from any thread. */
 gboolean replica_custody_release (ReplicaCustody *self, GError **error);
-/* After a failed start: whether a server runs in the data directory, or in the last one that was known. */
+/* After a failed start: whether a server runs in the data directory, or in the last one that was known. The machine's
+ * own database does not count. */
 gboolean replica_custody_has_stray (ReplicaCustody *self);
 /* Call before a stopped server's files are used. Fails if somebody else is using or has replaced them. */
 gboolean replica_custody_check (ReplicaCustody *self, GError **error);

@@ -386,3 +386,12 @@ replica_instance_format_command (ReplicaInstance *self, const char *verb)
 
   return g_strdup_printf ("cluster resource control %s %s node=%s", resource, verb, node);
 }
+
+char *
+replica_instance_format_removal (ReplicaInstance *self)
+{
+  g_autofree char *resource = quote (cluster_resource_get_name (self->server->resource));
+  g_autofree char *node = quote (self->node);
+
+  return g_strdup_printf ("cluster resource remove-owner %s %s", resource, node);
+}

@@ -145,5 +145,7 @@ void replica_instance_report_status (ReplicaInstance *self);
 void replica_instance_show_set_aside (ReplicaInstance *self);
 /* The command line that sends a control command about this node. */
 char *replica_instance_format_command (ReplicaInstance *self, const char *verb);
+/* The command that keeps the resource off this node. */
+char *replica_instance_format_removal (ReplicaInstance *self);
 /* The command line that probes the resource on all nodes. */
 char *replica_instance_format_probe (ReplicaInstance *self);

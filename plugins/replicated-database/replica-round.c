@@ -12,6 +12,7 @@
 #include "replica-reach.h"
 #include "replica-round.h"
 #include "replica-storage.h"
+#include "replica-takeover.h"
 #include "replica-upgrade.h"
 
 #define STAMP_INTERVAL (3 * G_TIME_SPAN_SECOND)
@@ -72,7 +73,7 @@ look_at_data (ReplicaInstance *self, GError **error)
   gboolean is_upgraded;
 
   if (!replica_upgrade_locate (self, &is_upgraded, error)
-      || !replica_custody_reserve (self->custody, self->record, error)
+      || !replica_custody_reserve (self->custody, self->record, error) || !replica_takeover_check_vacant (self, error)
       || !publish_contest (self, &server->marker, error) || !replica_custody_take (self->custody, error))
     return FALSE;
   /* A first promotion that was interrupted has acknowledged nothing, so the installation may still be empty. */

@@ -12,6 +12,8 @@
 #define REPLICA_RUN_DIRECTORY "/run/cluster-replicated"
 /* In the state directory, once the data has been taken over: its path. */
 #define REPLICA_DIRECTORY_FILE "data-directory"
+/* In the state directory, while the data is the machine's own: an empty file. */
+#define REPLICA_OCCUPIED_FILE "occupied"
 #define REPLICA_PEER_TIMEOUT_MS 2000
 #define REPLICA_LOCAL_TIMEOUT_MS 5000
 
@@ -110,6 +112,8 @@ struct _ReplicaDriver
   guint64 (*measure) (ReplicaServer *server);
   /* The marker's seal for a log of @extent. May be NULL. */
   guint64 (*seal) (ReplicaServer *server, guint64 extent);
+  /* Whether the installation is in use, or may be. It disturbs no running server. May be NULL. */
+  gboolean (*is_occupied) (ReplicaServer *server);
   /* Lets a server that somebody else has started save its data before it is stopped. May be NULL. */
   gboolean (*save_stray) (ReplicaServer *server, GError **error);
   /* Takes the installation over from the distribution's service, which has stopped. */

@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
 #include <inttypes.h>
 #include <string.h>
 
+#include "cluster-error.h"
 #include "cluster-resource-attributes.h"
+#include "replica-control.h"
+#include "replica-file.h"
 #include "replica-takeover.h"
 
 static gboolean
@@ -23,6 +27,23 @@ is_covered (GHashTable *origins, const char *history, guint64 end)
         && g_ascii_strtoull ((char *) item->data + strlen (history), NULL, 10) >= end)
       return TRUE;
   return FALSE;
+}
+
+/* The plan of the first start names the servers that it takes over. Nobody has seen one for a later node.
+ * The finding is kept, because a server without persistence is empty after its next start. */
+static gboolean
+is_occupied (ReplicaInstance *self)
+{
+  ReplicaServer *server = self->server;
+
+  if (self->record == NULL || g_str_equal (server->marker.database, self->record->database)
+      || replica_file_exists (server->state_directory, REPLICA_DIRECTORY_FILE)
+      || replica_control_has_flag (self, REPLICA_VERB_REBUILD))
+    return FALSE;
+  replica_server_examine (server);
+  return !replica_takeover_is_former_replica (self)
+         && (replica_file_exists (server->state_directory, REPLICA_OCCUPIED_FILE)
+             || server->driver->is_occupied (server));
 }
 
 /* A former primary publishes how far its history goes. */
@@ -51,4 +72,24 @@ gboolean
 replica_takeover_is_former_replica (ReplicaInstance *self)
 {
   return is_replica (&self->server->findings) && self->server->findings.system == self->record->system;
+}
+
+gboolean
+replica_takeover_check_vacant (ReplicaInstance *self, GError **error)
+{
+  ReplicaServer *server = self->server;
+  g_autofree char *leave = NULL, *rebuild = NULL;
+
+  if (server->driver->is_occupied == NULL)
+    return TRUE;
+  if (!is_occupied (self))
+    return replica_file_remove (server->state_directory, REPLICA_OCCUPIED_FILE, server->uid, error);
+  replica_file_write (server->state_directory, REPLICA_OCCUPIED_FILE, "", server->uid, server->gid, NULL);
+  leave = replica_instance_format_removal (self);
+  rebuild = replica_instance_format_command (self, REPLICA_VERB_REBUILD);
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS,
+               _ ("%s has a database of its own in %s, which is left as it is, so it has no replica. To stop that "
+                  "database and set its data aside, use “%s”. To keep it, run: %s"),
+               self->node, server->directory, rebuild, leave);
+  return FALSE;
 }

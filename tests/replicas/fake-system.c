@@ -249,3 +249,21 @@ replica_stray_stop (ReplicaServer *server, guint grace_ms, GCancellable *cancell
 {
   return TRUE;
 }
+
+gboolean
+replica_file_exists (const char *directory, const char *name)
+{
+  g_autofree char *text = replica_file_read (directory, name, 0, NULL);
+
+  return text != NULL;
+}
+
+gboolean
+replica_file_remove (const char *directory, const char *name, uid_t uid, GError **error)
+{
+  ClusterResource *resource = fiber_get_owner ();
+  g_autofree char *path = g_strconcat (directory, "/", name, NULL);
+
+  g_hash_table_remove (resource->node->files, path);
+  return TRUE;
+}
