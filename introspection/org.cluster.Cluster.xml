@@ -85,9 +85,9 @@
          and `group` (o: `/` for none), and `node-name` and `group-name` (s). A drill's actions are move, check
          and return. A fence drill's are drain, fence or watchdog, rejoin, resume, health, return and check.
 
-         A step that moved one group has `outage-ms` (u): the time from the order to stop the group until it was
-         reported online again. Clients may need longer to reconnect. It is missing if the group was already
-         down, or the coordinator changed meanwhile. A live migration has `live` (b) instead.
+         A step that moved one group has `outage-ms` (u): the time from the order to stop the group until it
+         served again. The outage of a step that has failed belongs to the return. Clients may need longer to
+         reconnect. It is missing if the coordinator changed meanwhile. A live migration has `live` (b) instead.
 
          In the result of the call that plans or starts it, `warnings` (as) names data that is lost. Since 0.5. -->
     <property name="LastDrill" type="a{sv}" access="read"/>

@@ -59,6 +59,7 @@ engine_dep = declare_dependency(
     'sequence/cs-step-check.c',
     'sequence/cs-step-dependents.c',
     'sequence/cs-step-health.c',
+    'sequence/cs-step-outage.c',
     'sequence/cs-drill.c',
     'sequence/cs-fence-drill.c',
     'sequence/cs-group-steps.c',

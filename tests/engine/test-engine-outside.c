@@ -227,17 +227,47 @@ START_TEST (a_primary_takes_its_address_to_a_reachable_node)
 }
 END_TEST
 
-START_TEST (a_drill_fails_on_a_closed_port)
+START_TEST (a_drill_keeps_away_from_a_closed_port)
 {
+  g_autoptr (CsSequence) drill = NULL;
+
+  outside_begin (3, TRUE, FALSE);
+  outside_start_web (CHECKED);
+  net.closed = N2;
+  outside_expect (45000, "n1", 0, "standby-unreachable:web:n2");
+  ck_assert_fine (drill_start ("web", NULL));
+  drill_assert_end ("done", "sdddd", "");
+  drill = drill_read ();
+  ck_assert_contains (((CsStep *) drill->steps->pdata[0])->message, "the clients' port is closed");
+  ck_assert_uint_eq (team->nodes[1].orders[CS_ORDER_ONLINE], 0);
+  ck_assert_fine (team_do (team, 1, "node:n3", "Pause", NULL, NULL));
+  ck_assert_refused (drill_start ("web", NULL), CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_contains (team_last_error (team), "node “n2” cannot run it: the clients' port is closed");
+}
+END_TEST
+
+/* The port is closed too late for the cluster to know. */
+START_TEST (a_drill_reports_the_outage_of_the_clients)
+{
+  g_autoptr (CsSequence) drill = NULL;
+  guint outage_ms = 0, elapsed_ms;
+  gint64 began_us;
+
   outside_begin (2, TRUE, FALSE);
   outside_start_web (CHECKED);
   ck_assert_fine (drill_start ("web", NULL));
   drill_assert_end ("done", "dddd", "");
   net.closed = N2;
-  outside_expect (45000, "n1", 0, "standby-unreachable:web:n2");
+  began_us = team->now.steady_us;
   ck_assert_fine (drill_start ("web", NULL));
-  drill_assert_end ("failed", "dfds", "“web” is unreachable on node “n2”");
+  drill_assert_end ("failed", "fsds", "“web” is unreachable on node “n2”");
+  elapsed_ms = (team->now.steady_us - began_us) / G_TIME_SPAN_MILLISECOND;
   ck_assert_owner ("web", "n1");
+  drill = drill_read ();
+  ck_assert (!g_variant_dict_contains (((CsStep *) drill->steps->pdata[0])->data, "outage-ms"));
+  g_variant_dict_lookup (((CsStep *) drill->steps->pdata[2])->data, "outage-ms", "u", &outage_ms);
+  ck_assert_uint_ge (outage_ms, 5000);
+  ck_assert_uint_le (elapsed_ms - outage_ms, 1000);
 }
 END_TEST
 
@@ -385,7 +415,8 @@ main (void)
     a_rebooting_switch_moves_nothing,
     addresses_follow_a_reachable_instance,
     a_primary_takes_its_address_to_a_reachable_node,
-    a_drill_fails_on_a_closed_port,
+    a_drill_keeps_away_from_a_closed_port,
+    a_drill_reports_the_outage_of_the_clients,
     settings_and_holds_prevent_the_move,
     the_links_of_a_joining_node_are_no_problem_at_first,
     a_network_that_corosync_has_not_loaded_is_a_problem,

@@ -33,6 +33,40 @@ START_TEST (the_primary_comes_last_and_returns)
 }
 END_TEST
 
+static void
+accept_obstacle (guint node)
+{
+  g_autofree char *id = g_strdup_printf ("standby-failed:web:n%u", node);
+
+  team_review_finds (team, node, "web-0", "[(0, '', 'the package is missing')]");
+  team_run (team, 60000);
+  ck_assert_fine (
+    team_do (team, 1, "cluster", "AcknowledgeProblem", g_variant_new ("(s)", id), "{'reason': <'known'>}"));
+  team_run (team, 1000);
+}
+
+START_TEST (no_group_moves_to_a_known_obstacle)
+{
+  g_autofree char *plan = NULL;
+
+  team = team_new (3);
+  team->has_probes = team->has_reviews = TRUE;
+  team_start_all (team);
+  team_online ("web", 1);
+  accept_obstacle (2);
+  ck_assert_fine (update_start ("{'plan': <true>}"));
+  plan = g_variant_print (team->result, FALSE);
+  ck_assert_contains (plan, "“web” cannot move to node “n2”: “web-0” cannot start there: the package is missing");
+  accept_obstacle (3);
+  ck_assert_refused (update_start (NULL), CLUSTER_ERROR_INVALID_STATE);
+  ck_assert_contains (team_last_error (team), "the package is missing");
+  ck_assert_fine (update_start ("{'allow-downtime': <true>, 'reboot': <'never'>}"));
+  update_expect_end ("done", "c2 c3 c1", "");
+  ck_assert_uint_eq (machines.n_moves, 0);
+  ck_assert_runs_on ("web-0", "n1");
+}
+END_TEST
+
 START_TEST (the_reboot_option_is_obeyed)
 {
   update_begin (2);
@@ -295,6 +329,7 @@ main (void)
   const TTest *const tests[] = {
     each_group_moves_twice,
     the_primary_comes_last_and_returns,
+    no_group_moves_to_a_known_obstacle,
     the_reboot_option_is_obeyed,
     bad_options_are_refused,
     a_failed_update_can_be_repeated,

@@ -19,6 +19,7 @@
 #include "cs-presence.h"
 #include "cs-room-grant.h"
 #include "cs-run.h"
+#include "cs-sequence.h"
 #include "cs-shutdown-state.h"
 #include "cs-volumes.h"
 
@@ -51,6 +52,16 @@ why_send (CsEngine *self,
   return cs_node_is_draining (here) ? _("its node is being drained") : NULL;
 }
 
+/* A node that shuts down cannot keep its groups. */
+static gboolean
+is_for_sequence (CsEngine *self, CsGroup *group)
+{
+  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
+
+  return owner != NULL && !self->shutdown->is_begun && !cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED)
+         && cs_sequence_is_pause_reason (cs_properties_get_string (&owner->properties, CS_NODE_PAUSE_REASON));
+}
+
 /* What becomes of @group when its owner is drained. */
 CsDrainChoice
 cs_drain_choose (CsPlacement *placement,
@@ -65,12 +76,14 @@ cs_drain_choose (CsPlacement *placement,
   if (cs_group_is_held (group) || place->why_not != NULL)
     return CS_DRAIN_STAYS;
   placement->room_mode = cs_room_grant_is_denied (group) ? CS_ROOM_IGNORED : CS_ROOM_FREE; /* it can wait anywhere */
+  placement->is_maintenance = !is_pinned && is_for_sequence (placement->engine, group);
   if (!cs_live_moves_choose (placement, group, place) && placement->engine->shutdown->is_begun)
     {
       cs_place_clear (place); /* the guest cannot stay, so it gets one more attempt */
       cs_placement_choose (placement, group, CS_PLACE_BEST, cs_group_get_owner (group), place);
     }
   placement->room_mode = CS_ROOM_FREE;
+  placement->is_maintenance = FALSE;
   if (place->node == NULL && !is_pinned && !placement->engine->shutdown->is_begun && cs_group_is_resynchronizing (placement->engine->model, group))
     return CS_DRAIN_WAITS;
   return place->node != NULL || is_pinned ? CS_DRAIN_LEAVES : CS_DRAIN_STAYS;

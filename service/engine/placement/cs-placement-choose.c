@@ -73,7 +73,7 @@ collect (CsPlacement     *self,
       else
         why = cs_placement_why_not (self, group, candidate.node);
       if (why == NULL)
-        fitness = cs_fitness_judge (self, group, candidate.node, 1 << which | (self->is_live ? CS_TO_MIGRATE : 0));
+        fitness = cs_fitness_judge (self, group, candidate.node, 1 << which | (self->is_live ? CS_TO_MIGRATE : 0) | (self->is_maintenance ? CS_TO_MAINTAIN : 0));
       if (fitness.grade == CS_BARRED)
         why = g_steal_pointer (&fitness.why);
       if (why == NULL && which == CS_PLACE_FAILURE && cs_fitness_get_wait (self, group, candidate.node, CS_TO_DISPLACE) > 0)

@@ -51,6 +51,7 @@ typedef enum
  * @ready: (nullable): only in a forecast: set of the instances that have started on their supposed owners
  * @is_quiet: nobody reads the reasons and the inputs of a choice, which are costly
  * @is_live: guests must keep running, so a node to which their migration has failed is barred
+ * @is_maintenance: a drill or an update drains the node, so a node with a known obstacle is barred
  * @leaves_data: (nullable): a group that may go to a node without its local data
  * @has_findings: a failed start or a review may speak against some node
  * @nodes: (element-type CsNode): by their numbers
@@ -81,6 +82,7 @@ typedef struct
   GHashTable *ready;
   gboolean is_quiet;
   gboolean is_live;
+  gboolean is_maintenance;
   const CsGroup *leaves_data;
   gboolean has_findings;
   GPtrArray *nodes;

@@ -18,6 +18,7 @@
 #include "cs-quorum.h"
 #include "cs-reach.h"
 #include "cs-readiness.h"
+#include "cs-sequence.h"
 #include "cs-task.h"
 #include "cs-traits.h"
 
@@ -378,6 +379,7 @@ check_drain (Check *check)
   g_autoptr (CsTransaction) change = cs_transaction_new ();
 
   cs_engine_set (change, CS_OBJECT_NODE, check->node->id, "Paused", g_variant_new_boolean (TRUE));
+  cs_engine_set (change, CS_OBJECT_NODE, check->node->id, "PauseReason", g_variant_new_string (CS_PAUSED_BY_UPDATE));
   cs_drain_begin (check->engine, change, check->node, FALSE);
   cs_plan_inspect (check->engine, change, inspect_drain_cb, check);
 }

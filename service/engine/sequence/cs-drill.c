@@ -18,6 +18,7 @@
 #include "cs-step-check.h"
 #include "cs-step-dependents.h"
 #include "cs-step-health.h"
+#include "cs-step-outage.h"
 #include "cs-ties.h"
 #include "cs-volumes.h"
 
@@ -112,6 +113,19 @@ await_arrival (CsStepRun *run)
   return await_tie (run);
 }
 
+/* A move is complete when clients are served again. */
+static CsStepState
+await_clients (CsStepRun *run)
+{
+  g_autoptr (GPtrArray) members = cs_ties_collect (run->engine->model, run->group);
+  CsStepState state = CS_STEP_DONE;
+
+  for (guint i = 0; i < members->len && state == CS_STEP_DONE; i++)
+    if (cs_group_is_desired (members->pdata[i]))
+      state = cs_step_await_reach (run, members->pdata[i]);
+  return state == CS_STEP_DONE ? cs_step_done (run) : state;
+}
+
 static CsStepState
 begin_move (CsStepRun *run)
 {
@@ -143,13 +157,33 @@ run_move (CsStepRun *run)
 {
   CsStepState state = look_for_end (run);
 
+  cs_step_outage_follow (run);
   if (state != CS_STEP_RUNNING)
     return state;
   watch_groups (run);
   if (!cs_step_is_sent (run, run->group, run->node))
     return begin_move (run);
   state = await_arrival (run);
-  return state == CS_STEP_DONE ? cs_step_finish_move (run) : state;
+  if (state == CS_STEP_DONE)
+    state = await_clients (run);
+  if (state == CS_STEP_DONE)
+    cs_step_outage_report (run);
+  return state;
+}
+
+/* It also reports the outage of a step that has failed. */
+static CsStepState
+run_return (CsStepRun *run)
+{
+  CsStepState state;
+
+  cs_step_outage_follow (run);
+  state = cs_step_return (run);
+  if (state == CS_STEP_DONE && !cs_sequence_is_stopping (run->sequence))
+    state = await_clients (run);
+  if (state != CS_STEP_RUNNING)
+    cs_step_outage_report (run);
+  return state;
 }
 
 /* A replica reports trouble only after a while, so the figures count too, if its type has any. */
@@ -198,6 +232,7 @@ run_check (CsStepRun *run)
   CsStepState state = look_for_end (run);
   CsGroup *dependent;
 
+  cs_step_outage_follow (run);
   if (state != CS_STEP_RUNNING)
     return state;
   dependent = watch_groups (run);
@@ -206,7 +241,11 @@ run_check (CsStepRun *run)
     state = cs_step_await_group (run, dependent);
   if (state == CS_STEP_DONE)
     state = cs_step_check_run (run);
-  return state == CS_STEP_DONE ? await_replicas (run) : state;
+  if (state == CS_STEP_DONE)
+    state = await_replicas (run);
+  if (state == CS_STEP_DONE)
+    cs_step_outage_report (run);
+  return state;
 }
 
 /* Only a group that the drill has moved is brought back. */
@@ -226,7 +265,7 @@ is_cleanup (const CsSequence *sequence, const CsStep *step)
 static const CsStepType steps[] = {
   { "move", run_move },
   { "check", run_check },
-  { "return", cs_step_return },
+  { "return", run_return },
   { NULL },
 };
 
@@ -351,8 +390,12 @@ add_steps (CsEngine *self, CsSequence *sequence, CsGroup *group)
   g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
   g_autoptr (GString) obstacles = g_string_new (_ ("no other node can take it"));
   CsNode *home = cs_model_get_node (self->model, cs_group_get_owner (group));
+  g_autofree char *at_home = cs_step_find_obstacle (placement, group, home);
   guint timeout_ms = get_timeout_ms (members), n_tried = 0;
 
+  if (at_home != NULL)
+    return g_strdup_printf (_ ("“%s” cannot return to node “%s”: %s"), cs_group_get_name (group),
+                            cs_node_get_name (home), at_home);
   for (guint i = 0; i < members->len; i++)
     cs_step_note_home (self, sequence, members->pdata[i], NULL);
   for (guint i = 0; i < placement->nodes->len; i++)

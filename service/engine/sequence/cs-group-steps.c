@@ -26,13 +26,14 @@
 #include "cs-run.h"
 #include "cs-step-check.h"
 #include "cs-step-health.h"
+#include "cs-step-outage.h"
 #include "cs-ties.h"
 
 /* Has a key for each group that an operator has moved while a sequence might still bring it home. */
 #define MOVED_FOLDER CS_SEQUENCE_FOLDER "moved"
 /* A home node that is away for longer is not merely restarting its service. */
 #define ABSENCE_MS 60000
-/* After a failure or a cancellation, a home node gets this long to become fit for its groups. */
+/* With a known obstacle, or after a failure or a cancellation, a home node gets this long to become fit. */
 #define CLEANUP_MS 120000
 /* A resumed node has been given its instances after this time. */
 #define ANCHOR_MS 5000
@@ -124,19 +125,10 @@ why_no_move (CsPlacement *placement, CsGroup *group, CsNode *node)
   if (why == NULL)
     why = cs_colocation_why_not (placement, group, node);
   if (why == NULL)
-    why = cs_fitness_why_barred (placement, group, node, CS_TO_OBEY);
+    why = cs_fitness_why_barred (placement, group, node, CS_TO_OBEY | CS_TO_MAINTAIN);
   for (guint i = 0; i < primaries->len && why == NULL; i++)
     why = why_no_switchover (primaries->pdata[i], node);
   return why;
-}
-
-/* Only the service that read its steady clock can compare it later. */
-static char *
-build_clock_name (CsEngine *self)
-{
-  const CsNode *here = cs_presence_get_local_node (self);
-
-  return g_strdup_printf ("sent-%s-%" G_GUINT64_FORMAT, here->id, here->incarnation);
 }
 
 /* A guest has already booted at home, so it returns live. */
@@ -149,12 +141,10 @@ is_cold (const CsStepRun *run)
 static void
 start_clock (CsStepRun *run)
 {
-  g_autofree char *name = build_clock_name (run->engine);
-
   if (cs_migration_get_guest (run->engine, run->group) != NULL && !is_cold (run))
     g_variant_dict_insert (run->step->data, "live", "b", TRUE);
-  else if (cs_step_is_settled (run->engine, run->group))
-    g_variant_dict_insert (run->step->data, name, "x", run->engine->now.steady_us);
+  else
+    cs_step_outage_begin (run);
 }
 
 /* Away from home, ChosenOwner keeps automatic failback from interfering. At home, it is restored. */
@@ -243,7 +233,9 @@ return_group (CsStepRun *run, CsPlacement *placement, CsGroup *group, const Home
     return CS_STEP_SKIPPED;
   if (cs_node_is_admitted (home->node) && run->elapsed_ms >= ANCHOR_MS && lacks_anchor (placement, group, home->node))
     return CS_STEP_SKIPPED;
-  if (cs_sequence_is_stopping (run->sequence) && run->elapsed_ms >= CLEANUP_MS)
+  if (run->elapsed_ms >= CLEANUP_MS
+      && (cs_sequence_is_stopping (run->sequence)
+          || cs_fitness_get_wait (placement, group, home->node, CS_TO_MAINTAIN) > 0))
     return CS_STEP_SKIPPED;
   if (cs_node_is_admitted (home->node) || (run->elapsed_ms < ABSENCE_MS && !cs_ownership_is_stopped (home->node)))
     return CS_STEP_RUNNING;
@@ -256,6 +248,12 @@ cs_step_why_not_replicating (const CsGroup *instance)
   const char *why = instance != NULL ? cs_resources_find_degradation (instance->resources, "not-replicating") : NULL;
 
   return instance != NULL && why == NULL ? cs_resources_find_degradation (instance->resources, "not-promotable") : why;
+}
+
+char *
+cs_step_find_obstacle (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  return cs_fitness_why_barred (placement, group, node, CS_TO_MAINTAIN);
 }
 
 char *
@@ -352,18 +350,6 @@ cs_step_fail_move (CsStepRun *run, CsGroup *group, CsNode *node)
                          why != NULL ? why : _ ("a newer request or a failure moved it elsewhere"));
 }
 
-CsStepState
-cs_step_finish_move (CsStepRun *run)
-{
-  g_autofree char *name = build_clock_name (run->engine);
-  gint64 sent_us;
-
-  if (g_variant_dict_lookup (run->step->data, name, "x", &sent_us))
-    g_variant_dict_insert (run->step->data, "outage-ms", "u",
-                           (guint) ((run->engine->now.steady_us - sent_us) / G_TIME_SPAN_MILLISECOND));
-  return cs_step_done (run);
-}
-
 void
 cs_step_note_home (CsEngine *self, CsSequence *sequence, CsGroup *group, const CsSequence *earlier)
 {
@@ -418,7 +404,7 @@ cs_step_return (CsStepRun *run)
       g_free (message);
       message = g_strdup (run->step->message);
     }
-  return message != NULL ? cs_step_report (run, result, "%s", message) : cs_step_finish_move (run);
+  return message != NULL ? cs_step_report (run, result, "%s", message) : cs_step_done (run);
 }
 
 void

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cs-placement.h"
 #include "cs-step.h"
 
 G_BEGIN_DECLS
@@ -9,6 +10,8 @@ G_BEGIN_DECLS
 
 /* Returns the replication trouble that the instance of a clone reports, or NULL. */
 const char *cs_step_why_not_replicating (const CsGroup *instance);
+/* Returns what is known to keep @group from starting or from being reached on @node, or NULL. */
+char *cs_step_find_obstacle (CsPlacement *placement, CsGroup *group, CsNode *node);
 /* Returns why @group and the groups tied to it cannot be sent to @node now, or NULL. */
 char *cs_step_why_no_move (CsEngine *self, CsGroup *group, CsNode *node);
 /* Sends @group and the groups tied to it to @node, live if possible. */
@@ -26,8 +29,6 @@ void cs_step_note_transfer (CsStepRun *run, CsGroup *group);
 CsStepState cs_step_await_group (CsStepRun *run, CsGroup *group);
 /* Fails with the reason why @group, which was sent to @node, is not there. */
 CsStepState cs_step_fail_move (CsStepRun *run, CsGroup *group, CsNode *node);
-/* Ends the step, and records the outage of its group. */
-CsStepState cs_step_finish_move (CsStepRun *run);
 
 /* Notes the owner of @group as its home. With @earlier (nullable), a home that is still valid there is kept instead. */
 void cs_step_note_home (CsEngine *self, CsSequence *sequence, CsGroup *group, const CsSequence *earlier);

@@ -243,16 +243,15 @@ await_service (CsStepRun *run, const GPtrArray *groups)
     {
       CsGroup *group = groups->pdata[i];
       const char *node = get_checker (run->step->data, group);
-      const CsReachVerdict *verdict = cs_reach_get_verdict (engine, group);
       g_auto (CsServing) serving = { 0 };
       CsStepState state;
 
       if (node == NULL || !is_on (group, node))
         continue;
-      if (verdict != NULL && verdict->outage.why != NULL)
-        return cs_step_report (run, CS_STEP_FAILED, _ ("“%s” is unreachable on node “%s”: %s"),
-                               cs_group_get_name (group), cs_model_get_name (engine->model, CS_OBJECT_NODE, node),
-                               verdict->outage.why);
+      state = cs_step_await_reach (run, group);
+      if (state == CS_STEP_FAILED)
+        return state;
+      awaited = state == CS_STEP_RUNNING ? group : awaited;
       serving = cs_serving_judge_server (engine, group);
       if (serving.state == CS_SERVING_FAILED && run->sequence->kind != CS_SEQUENCE_UPDATE)
         return cs_step_report (run, run->elapsed_ms < CS_STEP_STALL_MS ? CS_STEP_RUNNING : CS_STEP_FAILED,
@@ -263,13 +262,8 @@ await_service (CsStepRun *run, const GPtrArray *groups)
       if (group->part == CS_PART_PRIMARY && run->sequence->kind != CS_SEQUENCE_UPDATE
           && run->elapsed_ms < CS_STEP_STALL_MS && cs_readiness_is_catching_up (engine, group->clone))
         return cs_step_report (run, CS_STEP_RUNNING, _ ("waiting for the replicas of “%s”"), cs_group_get_name (group));
-      if (verdict != NULL ? verdict->is_awaited : g_hash_table_contains (engine->reach->groups, group->id))
-        awaited = group;
     }
-  if (awaited == NULL)
-    return cs_step_done (run);
-  return cs_step_report (run, CS_STEP_RUNNING, _ ("waiting for another node to reach “%s”"),
-                         cs_group_get_name (awaited));
+  return awaited != NULL ? cs_step_await_reach (run, awaited) : cs_step_done (run);
 }
 
 /* Lets the watched groups run for a while, orders their health checks, and ends the step with the results. */

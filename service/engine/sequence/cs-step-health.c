@@ -143,6 +143,27 @@ cs_step_await_checks (CsStepRun *run, CsGroup *group)
                          _ ("“%s” has never been reached from another node: %s"), cs_group_get_name (group), why);
 }
 
+/* Returns CS_STEP_DONE, and leaves the step's message alone, unless another node has yet to reach @group or cannot. */
+CsStepState
+cs_step_await_reach (CsStepRun *run, CsGroup *group)
+{
+  CsEngine *self = run->engine;
+  const CsReachVerdict *verdict = cs_reach_get_verdict (self, group);
+  const CsReachGroup *entry = g_hash_table_lookup (self->reach->groups, group->id);
+
+  if (verdict != NULL && verdict->outage.why != NULL)
+    return cs_step_report (run, CS_STEP_FAILED, _ ("“%s” is unreachable on node “%s”: %s"), cs_group_get_name (group),
+                           cs_model_get_name (self->model, CS_OBJECT_NODE, cs_group_get_owner (group)),
+                           verdict->outage.why);
+  /* A verdict that is due again may be from before the group came online. */
+  if (entry != NULL
+      && (verdict == NULL || verdict->is_awaited
+          || (self->reach->is_due && entry->passed_token != 0 && entry->passed_token != verdict->token)))
+    return cs_step_report (run, CS_STEP_RUNNING, _ ("waiting for another node to reach “%s”"),
+                           cs_group_get_name (group));
+  return CS_STEP_DONE;
+}
+
 /* Whether an operator has acknowledged the problem of a check that cs_step_await_checks() would wait for. */
 gboolean
 cs_step_has_accepted_check (CsEngine *self, CsGroup *group)

@@ -10,6 +10,7 @@ G_BEGIN_DECLS
 
 GPtrArray *cs_step_list_servers (CsEngine *self, CsGroup *group, const char *node);
 CsStepState cs_step_await_checks (CsStepRun *run, CsGroup *group);
+CsStepState cs_step_await_reach (CsStepRun *run, CsGroup *group);
 gboolean cs_step_has_accepted_check (CsEngine *self, CsGroup *group);
 
 G_END_DECLS

@@ -81,6 +81,33 @@ check_nodes (CsEngine *self, const GPtrArray *nodes, gboolean allows_downtime, G
   return TRUE;
 }
 
+/* Names the nodes that the groups of @node keep away from. */
+static void
+describe_drain (CsEngine *self, CsStep *drain, CsNode *node)
+{
+  g_autoptr (GPtrArray) groups = cs_model_list_runnable (self->model, CS_OBJECT_GROUP);
+  g_autoptr (CsPlacement) placement = cs_placement_new (self, NULL);
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < groups->len; i++)
+    for (guint j = 0; j < placement->nodes->len; j++)
+      {
+        CsGroup *group = groups->pdata[i];
+        CsNode *other = placement->nodes->pdata[j];
+        g_autofree char *why = NULL;
+
+        if (other != node && !cs_parts[group->part].is_pinned && g_str_equal (cs_group_get_owner (group), node->id))
+          why = cs_step_find_obstacle (placement, group, other);
+        if (why == NULL)
+          continue;
+        g_string_append (text, text->len > 0 ? "; " : "");
+        g_string_append_printf (text, _ ("“%s” cannot move to node “%s”: %s"), cs_group_get_name (group),
+                                cs_node_get_name (other), why);
+      }
+  g_free (drain->message);
+  drain->message = g_string_free (text, FALSE);
+}
+
 static void
 add_node (CsEngine *self, CsSequence *sequence, CsNode *node, const CsUpdateOptions *options)
 {
@@ -100,7 +127,7 @@ add_node (CsEngine *self, CsSequence *sequence, CsNode *node, const CsUpdateOpti
     }
   if (cs_step_owns_pause (self, node))
     g_variant_dict_insert (ready->data, "was-paused", "b", TRUE);
-  cs_sequence_add (sequence, "drain", node, NULL, MOVE_TIMEOUT_MS);
+  describe_drain (self, cs_sequence_add (sequence, "drain", node, NULL, MOVE_TIMEOUT_MS), node);
   cs_sequence_add (sequence, "check", node, NULL, MOVE_TIMEOUT_MS);
   cs_sequence_add (sequence, "command", node, NULL, options->command_timeout_ms + REPORT_MS);
   if (!g_str_equal (options->reboot, "never"))
