@@ -41,6 +41,7 @@
 #include "cs-lost-link.h"
 #include "cs-migration-steps.h"
 #include "cs-monitoring.h"
+#include "cs-newcomer.h"
 #include "cs-ownership.h"
 #include "cs-pair.h"
 #include "cs-plan.h"
@@ -364,6 +365,7 @@ cs_engine_take_actions (CsEngine      *self,
   cs_attribute_watch_look (self);
   cs_room_keeper_note_changes (self);
   cs_review_schedule_look (self);
+  cs_newcomer_look (self);
   cs_probes_look (self);
   cs_reach_keeper_look (self);
   cs_successor_look (self);

@@ -271,6 +271,7 @@ engine_dep = declare_dependency(
     'state/cs-migration-change.c',
     'state/cs-migration.c',
     'state/cs-names.c',
+    'state/cs-newcomer.c',
     'state/cs-object-keys.c',
     'state/cs-ownership-change.c',
     'state/cs-ownership.c',

@@ -310,7 +310,13 @@ team_add_type (Team       *self,
 void
 team_start_all (Team *self)
 {
-  for (guint i = 0; i < self->n_nodes; i++)
+  team_start_some (self, self->n_nodes);
+}
+
+void
+team_start_some (Team *self, guint count)
+{
+  for (guint i = 0; i < count; i++)
     team_power_on (self, i + 1);
   team_later (self, 0, NULL, beat_cb, NULL, NULL);
   team_run (self, 1000);

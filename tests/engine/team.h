@@ -288,6 +288,7 @@ guint     team_draw         (Team *self, guint ms);
 /* team-nodes.c: what becomes of machines */
 void      team_add_type     (Team *self, const char *description);
 void      team_start_all    (Team *self);
+void      team_start_some   (Team *self, guint count);
 void      team_power_on     (Team *self, guint number);
 void      team_power_off    (Team *self, guint number);
 void      team_kill_service (Team *self, guint number);

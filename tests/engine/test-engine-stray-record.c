@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
-#include "team-check.h"
+#include "team-problems.h"
 
 /* What a restarted service knows about the stray copies of an unreachable node, and the copies that may have the only
  * data. */
@@ -126,13 +126,72 @@ START_TEST (a_copy_keeps_its_node_while_its_new_address_fails)
 }
 END_TEST
 
+/* n3 has never been up, and comes with a copy or without one. */
+static void
+join_late (gboolean has_copy)
+{
+  team = team_new (3);
+  team->has_probes = TRUE;
+  team_add_type (
+    team, "{'Name': <'app'>, 'Module': <'/app.so'>, 'CanProbe': <true>, 'Traits': <{'MayHaveLocalData': 'true'}>}");
+  team_start_some (team, 2);
+  team_online ("web", 1);
+  ck_assert_runs_on ("web-0", "n1");
+  team_power_on (team, 3);
+  if (has_copy)
+    team_stray (team, 3, "web-0", CS_PROBE_RUNNING);
+  team_run (team, 20000);
+}
+
+static gboolean
+lists_own_server (void)
+{
+  g_autofree char *problems = team_list_problems (1);
+
+  return strstr (problems, "own-server:web-0:n3") != NULL;
+}
+
+/* An operator makes the node a standby with 1, and confirms with 0 that it is none. */
+START_TEST (a_machine_that_joins_keeps_its_own_copy)
+{
+  for (guint adds = 0; adds < 2; adds++)
+    {
+      g_clear_pointer (&team, team_free);
+      join_late (TRUE);
+      restart_services ();
+      ask ("resource:web-0", "Probe", 3000);
+      ck_assert (team_has_stray (team, 3, "web-0"));
+      ck_assert (lists_own_server ());
+      ck_assert_fine (team_do (team, 1, "resource:web-0", adds ? "AddPossibleOwner" : "RemovePossibleOwner",
+                               team_path (team, "n3"), NULL));
+      team_run (team, 20000);
+      ck_assert_int_eq (team_has_stray (team, 3, "web-0"), !adds);
+      ck_assert (!lists_own_server ());
+    }
+}
+END_TEST
+
+START_TEST (a_copy_after_the_join_is_a_stray)
+{
+  join_late (FALSE);
+  team_stray (team, 3, "web-0", CS_PROBE_RUNNING);
+  ask ("resource:web-0", "Probe", 3000);
+  ck_assert (!team_has_stray (team, 3, "web-0"));
+  ck_assert (!lists_own_server ());
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = {
-    the_only_copy_with_data_stops_only_on_request,     the_last_of_two_copies_is_not_the_only_one,
-    a_copy_keeps_its_node_while_its_new_address_fails, a_copy_on_an_unreachable_node_outlasts_the_other_services,
+    the_only_copy_with_data_stops_only_on_request,
+    the_last_of_two_copies_is_not_the_only_one,
+    a_copy_keeps_its_node_while_its_new_address_fails,
+    a_copy_on_an_unreachable_node_outlasts_the_other_services,
     a_copy_that_has_stopped_is_not_remembered,
+    a_machine_that_joins_keeps_its_own_copy,
+    a_copy_after_the_join_is_a_stray,
   };
 
   return team_check_run ("engine-stray-record", tests, G_N_ELEMENTS (tests));

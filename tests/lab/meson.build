@@ -78,6 +78,7 @@ test('detection-load', bash, args: [files('test-detection-load.sh'), meson.proje
 test('upgrade', bash, args: [files('test-upgrade.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('upgrade-postgresql', bash, args: [files('test-upgrade-postgresql.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
 test('upgrade-site', bash, args: [files('test-upgrade-site.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
+test('own-servers', bash, args: [files('test-own-servers.sh'), meson.project_build_root()], suite: 'lab', timeout: 900)
 test('upgrade-0.4', bash, args: [files('test-upgrade-newest.sh'), meson.project_build_root(), '--from-0.4'], suite: 'lab', timeout: 900, priority: 10)
 test('upgrade-newest', bash, args: [files('test-upgrade-newest.sh'), meson.project_build_root()], suite: ['lab', 'tier2'], timeout: 900, priority: 10)
 test('update', bash, args: [files('test-update.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)

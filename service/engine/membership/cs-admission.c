@@ -13,6 +13,7 @@
 #include "cs-fencing-intent.h"
 #include "cs-fencing-order.h"
 #include "cs-fencing.h"
+#include "cs-newcomer.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
@@ -87,6 +88,8 @@ admit (CsDecision     *self,
     g_hash_table_add (self->rebooted, node->id);
   if (*text_of (node, CS_NODE_MEMBERSHIP) == '\0' && !node->is_local && self->engine->doubts->last_round != 0) /* earlier rounds do not concern a new node */
     cs_decision_set (self, CS_OBJECT_NODE, node->id, "Probed", g_variant_new (CS_DOUBT_RECORD_TYPE, cs_doubt_get_record (self->engine, node)->round, NULL));
+  if (*text_of (node, CS_NODE_MEMBERSHIP) == '\0' && !node->is_local)
+    cs_newcomer_add (self->engine, change, node);
   cs_decision_set (self, CS_OBJECT_NODE, node->id, "Membership", g_variant_new_string (CS_MEMBERSHIP_UP));
   cs_decision_set (self, CS_OBJECT_NODE, node->id, "Incarnation", g_variant_new_uint64 (member->incarnation));
   cs_decision_set (self, CS_OBJECT_NODE, node->id, "BootId", g_variant_new_string (member->boot_id != NULL ? member->boot_id : ""));

@@ -15,6 +15,7 @@
 #include "cs-method-handlers.h"
 #include "cs-migration.h"
 #include "cs-names.h"
+#include "cs-newcomer.h"
 #include "cs-node-references.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -369,6 +370,7 @@ add_successor (CsEngine  *self,
   change->summary = g_strdup_printf (_("Node “%s” replaced. Its new node ID is %s"), name, id);
   cs_node_references_transfer (self, change, node, id);
   release_groups (self, change, node, id);
+  cs_newcomer_exempt (self, change, id);
   if (!set_new_values (self, change, id, node, values, &error))
     {
       cs_request_return_error (request, error);

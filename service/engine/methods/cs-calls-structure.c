@@ -14,6 +14,7 @@
 #include "cs-method-handlers.h"
 #include "cs-mount-order.h"
 #include "cs-names.h"
+#include "cs-newcomer.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
@@ -156,7 +157,7 @@ cs_method_add_or_remove_owner (CsEngine  *self,
     }
   for (guint i = 0; old[i] != NULL; i++)
     g_ptr_array_add (ids, (char *) old[i]);
-  if (adds == g_ptr_array_find_with_equal_func (ids, node->id, g_str_equal, NULL))
+  if (adds == g_ptr_array_find_with_equal_func (ids, node->id, g_str_equal, NULL) && !cs_newcomer_has_own (self, resource, node))
     {
       cs_request_return_new_error (request, adds ? CLUSTER_ERROR_EXISTS : CLUSTER_ERROR_NOT_FOUND,
                                    adds ? _("Node “%s” is already a possible owner of “%s”") : _("Node “%s” is not a possible owner of "
@@ -176,6 +177,8 @@ cs_method_add_or_remove_owner (CsEngine  *self,
       return;
     }
   change = cs_engine_new_change (self, request);
+  if (cs_newcomer_has_own (self, resource, node))
+    cs_newcomer_forget (self, change, resource, node);
   change->summary = g_strdup_printf (_("Possible owners of “%s” changed"), cs_resource_get_name (resource));
   cs_engine_set (change, CS_OBJECT_RESOURCE, resource->id, "PossibleOwners", g_variant_new_strv ((const char *const *) ids->pdata, ids->len));
   cs_calls_submit (self, request, g_steal_pointer (&change), NULL, NULL, NULL);

@@ -12,6 +12,7 @@
 #include "cs-lease.h"
 #include "cs-local-state.h"
 #include "cs-maintenance-state.h"
+#include "cs-newcomer.h"
 #include "cs-ownership.h"
 #include "cs-phrase.h"
 #include "cs-probe-adoption.h"
@@ -185,7 +186,7 @@ cs_probe_stray_look (CsEngine *self, CsResource *resource)
 {
   CsProbeEntry *entry = cs_probe_get_entry (self, resource);
   gboolean is_tolerated = cs_probe_is_tolerated (self, resource, &entry->own);
-  gboolean is_unwanted = !is_tolerated && must_stop (self, resource);
+  gboolean is_unwanted = !is_tolerated && must_stop (self, resource) && !cs_newcomer_is_undecided (self, resource);
   g_autofree char *why = is_unwanted ? why_kept (self, resource) : NULL;
 
   if (is_tolerated && !entry->is_reported && resource->state == CS_RESOURCE_ONLINE)

@@ -6,6 +6,7 @@
 #include "cs-engine-state.h"
 #include "cs-find.h"
 #include "cs-maintenance.h"
+#include "cs-newcomer.h"
 #include "cs-probe-wait.h"
 
 /* Problems with probes: answers that are missing, and copies that the cluster did not start. */
@@ -80,6 +81,23 @@ check_copies (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes)
     }
 }
 
+static void
+check_newcomers (CsProblemSet *set, CsResource *resource, const GPtrArray *nodes)
+{
+  for (guint i = 0; i < nodes->len; i++)
+    if (cs_newcomer_has_own (set->engine, resource, nodes->pdata[i]))
+      {
+        CsProblem *problem = cs_problem_set_add (set, CS_PROBLEM_OWN_SERVER, resource->path,
+                                                 cs_resource_get_name (resource), nodes->pdata[i]);
+
+        cs_problem_describe (problem, _ ("It was running when the node joined, so the cluster leaves it alone"),
+                             _ ("Node “%s” has its own copy of “%s”, and is no standby for it"), problem->node,
+                             problem->name);
+        cs_problem_offer (problem, CS_REMEDY_REMOVE_OWNER);
+        cs_problem_offer (problem, CS_REMEDY_ADD_OWNER);
+      }
+}
+
 void
 cs_find_probe_problems (CsProblemSet *set, const GPtrArray *groups)
 {
@@ -91,7 +109,13 @@ cs_find_probe_problems (CsProblemSet *set, const GPtrArray *groups)
 
       check_wait (set, group);
       for (guint j = 0; j < group->resources->len; j++)
-        if (is_notable (set->engine, group->resources->pdata[j]))
-          check_copies (set, group->resources->pdata[j], nodes);
+        {
+          CsResource *resource = group->resources->pdata[j];
+
+          if (is_notable (set->engine, resource))
+            check_copies (set, resource, nodes);
+          if (g_variant_n_children (cs_properties_get (&resource->properties, CS_RESOURCE_POSSIBLE_OWNERS)) > 0)
+            check_newcomers (set, resource, nodes);
+        }
     }
 }

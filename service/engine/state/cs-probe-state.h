@@ -121,6 +121,9 @@ typedef struct _CsProbes
 
   gboolean is_record_due; /* this node's key Strays may be outdated */
   gint64 record_us;       /* steady time at which it is compared; 0: not set */
+
+  gboolean is_newcomer_committing; /* see cs-newcomer.c */
+  gint64 newcomer_retry_us;
 } CsProbes;
 
 void cs_probe_answer_free (gpointer data);
