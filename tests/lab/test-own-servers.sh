@@ -35,7 +35,7 @@ expect_problems ()
 {
   within 90 lists "n2 has a database of its own in /var/lib/postgresql"
   within 90 lists "n2 has a database of its own in /var/lib/redis"
-  within 90 lists "Node “n2” has its own copy of “web-service”"
+  within 90 lists 'Node “n2” has its own copy of “web-service”'
 }
 
 CLUSTER_LAB_SERVICES="postgresql redis-server nginx" "$lab" up 3 --unified --tree "$tree" --setup "$here/services-setup.sh"
