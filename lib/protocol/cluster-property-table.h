@@ -256,7 +256,7 @@
           "report a problem (report)")) \
   ROW (RESOURCE_CHOSEN_CHECK, "ChosenCheck", "a{ss}", "@a{ss} {}", 0, 0, NULL, NULL, READ_ONLY, 7, \
        N_("Settings of the health check that the cluster has chosen")) \
-  ROW (RESOURCE_CHECKPOINT_FALLBACK, "CheckpointFallback", "b", "true", 0, 0, NULL, NULL, WRITABLE, 5, \
+  ROW (RESOURCE_CHECKPOINT_FALLBACK, "CheckpointFallback", "b", "false", 0, 0, NULL, NULL, WRITABLE, 5, \
        N_("After two failed starts, go back to the last good version of the checkpoints")) \
   ROW (RESOURCE_SEPARATE_MONITOR, "SeparateMonitor", "b", "false", 0, 0, NULL, NULL, WRITABLE, 1, \
        N_("Run the resource in its own resource monitor process")) \

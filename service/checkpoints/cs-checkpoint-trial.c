@@ -3,8 +3,8 @@
 
 #include "cs-checkpoint-slot.h"
 
-/* A version becomes the good one when the resource has run with it. After failed starts, the good version is tried,
- * and it replaces the current one only if the resource then runs. */
+/* A version becomes the good one when the resource has run with it. With CheckpointFallback, the good version is tried
+ * after failed starts, and it replaces the current one only if the resource then runs. */
 
 #define PROOF_US (10 * G_TIME_SPAN_SECOND)
 #define FALLBACK_PROOF_US (3 * G_TIME_SPAN_SECOND)
@@ -117,9 +117,7 @@ cs_checkpoint_trial_wants_fallback (CsCheckpointSlot *self, const CsCheckpointHe
   g_autofree char *nodes = g_strconcat (head->folder, "/nodes/", NULL);
   Failures failures = { head->serial, self->record_key, get_failures (record, head->serial) };
 
-  /* Earlier releases never went back, so their checkpoints may hold state that must not. */
-  if (!cs_properties_get_boolean (properties, CS_RESOURCE_CHECKPOINT_FALLBACK)
-      || (head->is_inherited && *cs_properties_get_string (properties, CS_RESOURCE_CONFIGURATION_TEST) == '\0'))
+  if (!cs_properties_get_boolean (properties, CS_RESOURCE_CHECKPOINT_FALLBACK))
     return FALSE;
   if (failures.count == 0 || head->old_files != NULL || g_variant_n_children (head->good) == 0
       || g_variant_equal (head->good, head->current))

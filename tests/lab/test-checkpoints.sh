@@ -182,13 +182,16 @@ on n3 systemctl start clusterd
 within 60 agree /etc/app
 within 30 is_quiet
 
-step "without a test, a version that does not start gives way to the last good one"
+step "a version that does not start gives way to the last good one, but only on request"
 on n1 cluster offline app
 on n1 cluster group set app Clone=false
 on n1 cluster move app n1
 on n1 cluster online app
 on n1 sh -c 'echo typo >/etc/app/conf'
 within 30 has n2 /etc/app/conf typo
+for _ in 1 2 3; do ! on n1 cluster resource restart server || wrong "the server has started"; done
+has n1 /etc/app/conf typo || wrong "the checkpoint has fallen back by default"
+on n1 cluster resource set server CheckpointFallback=yes
 on n1 cluster resource restart server || true
 within 60 is_listed checkpoint-replaced:server
 within 30 is_online server
@@ -201,7 +204,7 @@ page () { on "$(on n1 cluster group show web -g OwnerNode)" curl --silent --fail
 on n1 cluster move web n1
 on n1 ln -s ../sites-available/default /etc/nginx/sites-enabled/default
 on n1 cluster resource restart nginx
-on n1 cluster resource set nginx HealthCheck=http://localhost/
+on n1 cluster resource set nginx HealthCheck=http://localhost/ CheckpointFallback=yes
 sleep 15 # the check passes, and the version becomes the good one
 on n1 sed -i 's|/var/www/html;|/var/www/htlm;|' /etc/nginx/sites-available/default
 within 30 has n2 /etc/nginx htlm
