@@ -9,6 +9,9 @@
 
 /* What another node lacks to run the units, and which of its files a copy changes. */
 
+/* The plan names so many files of a node, and counts the rest. */
+#define NAMED_MAX 50
+
 static const char *
 fetch_command (CsAdoption *self, const char *path)
 {
@@ -87,47 +90,96 @@ judge_system (CsAdoption *self, guint node, const GArray *differences, const cha
   return is_missing;
 }
 
-static gboolean
-is_packaged (CsAdoption *self, guint node, const char *path)
+static void
+add_file (CsAdoption *self, guint node, const CsDifference *difference, gboolean copies)
 {
-  return g_strv_contains (cs_adoption_get_texts (self, self->nodes[node].facts->output, "packaged"), path);
+  if (copies)
+    cs_adoption_add_step (self, difference->expected != NULL ? "copy" : "remove",
+                          cs_drift_get_subject (difference->name), node);
+  else
+    add_difference (self, node, difference, sync_command (self, difference->name));
+}
+
+/* @files are the CsDifference items that a copy would end. */
+static void
+add_files (CsAdoption *self, guint node, const GPtrArray *files, gboolean copies)
+{
+  guint named = 0, more[2] = { 0 };
+  const CsDifference *last = NULL;
+
+  for (guint i = 0; i < files->len; i++)
+    {
+      last = files->pdata[i];
+      if (!last->is_implied && named++ < NAMED_MAX)
+        add_file (self, node, last, copies);
+      else if (!last->is_implied)
+        more[copies && last->expected == NULL]++;
+    }
+  for (guint i = 0; i < G_N_ELEMENTS (more); i++)
+    if (more[i] > 0 && copies)
+      cs_adoption_add_step (self, i == 0 ? "copy" : "remove",
+                            cs_adoption_format (self, ngettext ("%u more file", "%u more files", more[i]), more[i]),
+                            node);
+    else if (more[i] > 0)
+      cs_adoption_add_lack (
+        self, node,
+        cs_adoption_format (self, ngettext ("%u more file differs", "%u more files differ", more[i]), more[i]),
+        sync_command (self, last->name));
+}
+
+/* Returns the a(sb) that gives a node the expected @files, or the found ones. */
+static GVariant *
+list_changes (CsAdoption *self, const GPtrArray *files, gboolean is_reversal)
+{
+  GVariantBuilder changes = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
+
+  for (guint i = 0; i < files->len; i++)
+    {
+      const CsDifference *difference = files->pdata[i];
+
+      g_variant_builder_add (&changes, "(sb)", cs_drift_get_subject (difference->name),
+                             (is_reversal ? difference->found : difference->expected) != NULL);
+    }
+  return cs_adoption_hold (self, g_variant_builder_end (&changes));
 }
 
 /* A package's files outside /etc must match its programs, so they are never copied. */
 static void
 judge_files (CsAdoption *self, guint node, const GArray *differences, gboolean copies)
 {
-  g_auto (GVariantBuilder) changes = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
-  g_auto (GVariantBuilder) reversal = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
-  guint count = 0;
+  const char **ours = cs_adoption_get_texts (self, self->nodes[0].facts->output, "packaged");
+  const char **theirs = cs_adoption_get_texts (self, self->nodes[node].facts->output, "packaged");
+  g_autoptr (GPtrArray) files = g_ptr_array_new ();
 
   for (guint i = 0; i < differences->len; i++)
     {
-      const CsDifference *difference = &g_array_index (differences, CsDifference, i);
+      CsDifference *difference = &g_array_index (differences, CsDifference, i);
       const char *path = cs_drift_get_subject (difference->name);
-      gboolean is_file = g_str_has_prefix (difference->name, CS_FACT_FILE);
 
-      if (is_file && (is_packaged (self, 0, path) || is_packaged (self, node, path)))
-        {
-          add_difference (self, node, difference, "");
-          continue;
-        }
       if (g_str_has_prefix (difference->name, CS_FACT_MENTION))
         add_difference (self, node, difference, fetch_command (self, path));
-      if (is_file && !copies && !difference->is_implied)
-        add_difference (self, node, difference, sync_command (self, difference->name));
-      if (!is_file || !copies)
+      else if (!g_str_has_prefix (difference->name, CS_FACT_FILE))
         continue;
-      g_variant_builder_add (&changes, "(sb)", path, difference->expected != NULL);
-      g_variant_builder_add (&reversal, "(sb)", path, difference->found != NULL);
-      if (!difference->is_implied)
-        cs_adoption_add_step (self, difference->expected != NULL ? "copy" : "remove", path, node);
-      count++;
+      else if (g_strv_contains (ours, path) || g_strv_contains (theirs, path))
+        add_difference (self, node, difference, "");
+      else
+        g_ptr_array_add (files, difference);
     }
-  if (count == 0)
+  add_files (self, node, files, copies);
+  if (files->len == 0 || !copies)
     return;
-  self->nodes[node].changes = cs_adoption_hold (self, g_variant_builder_end (&changes));
-  self->nodes[node].reversal = cs_adoption_hold (self, g_variant_builder_end (&reversal));
+  self->nodes[node].changes = list_changes (self, files, FALSE);
+  self->nodes[node].reversal = list_changes (self, files, TRUE);
+}
+
+static void
+require_all_files (CsAdoption *self, guint node, GVariant *facts)
+{
+  if (!cs_drift_has_all_files (facts))
+    cs_adoption_refuse (
+      self, "copy-configuration",
+      _ ("The copy would be incomplete. %s: %s. Leave out --copy-configuration, and copy the files yourself"),
+      self->nodes[node].name, cs_adoption_get_text (self->nodes[node].facts->output, "warning"));
 }
 
 /* Whether a mount of @unit's node has the same value of @key as @mount. */
@@ -181,6 +233,11 @@ judge_facts (CsAdoption *self, guint node)
 
   if (differences == NULL)
     return;
+  if (copies)
+    {
+      require_all_files (self, 0, ours);
+      require_all_files (self, node, theirs);
+    }
   if (!judge_system (self, node, differences, CS_FACT_PACKAGE))
     {
       copies &= !judge_system (self, node, differences, CS_FACT_USER);

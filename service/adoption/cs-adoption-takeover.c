@@ -84,6 +84,8 @@ new_write (CsAdoption *self, guint node, GVariant *paths, const CsErrand *readin
   g_auto (GVariantDict) input = G_VARIANT_DICT_INIT (reading->output);
 
   g_variant_dict_insert_value (&input, "paths", paths);
+  if (paths == self->nodes[node].changes)
+    g_variant_dict_insert (&input, "complete", "b", TRUE);
   return cs_errand_new_step (self, node, "write", g_variant_dict_end (&input));
 }
 

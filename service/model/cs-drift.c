@@ -80,6 +80,21 @@ cs_drift_can_compare (GVariant *reference, GVariant *other)
   return g_strcmp0 (ours, theirs) == 0;
 }
 
+/* Returns the values of the a{ss} @texts by their names, which both belong to it. */
+GHashTable *
+cs_drift_index (GVariant *texts)
+{
+  GHashTable *values = g_hash_table_new (g_str_hash, g_str_equal);
+  GVariantIter iter;
+  char *name, *value;
+
+  /* Serializing it later would invalidate the strings. */
+  g_variant_get_data (texts);
+  for (g_variant_iter_init (&iter, texts); g_variant_iter_next (&iter, "{&s&s}", &name, &value);)
+    g_hash_table_insert (values, name, value);
+  return values;
+}
+
 static GHashTable *
 index_facts (GVariant *facts, GTree *names)
 {
@@ -132,6 +147,19 @@ static gboolean
 has_unknown_content (const char *value)
 {
   return value != NULL && g_str_has_prefix (value, "f:") && g_str_has_suffix (value, ":" CS_FACT_UNKNOWN);
+}
+
+/* Whether no file was left out of @facts, and all could be read. */
+gboolean
+cs_drift_has_all_files (GVariant *facts)
+{
+  const char *name, *value;
+  GVariantIter iter;
+
+  for (g_variant_iter_init (&iter, facts); g_variant_iter_next (&iter, "{&s&s}", &name, &value);)
+    if (g_str_has_prefix (name, CS_FACT_FILE) && (g_str_equal (value, CS_FACT_UNKNOWN) || has_unknown_content (value)))
+      return FALSE;
+  return TRUE;
 }
 
 /* A file that cannot be read can still differ in its type, mode or owner. The node reports that it cannot read it. */
@@ -219,22 +247,24 @@ cs_drift_can_copy (GVariant *notes, const char *name)
 gint64
 cs_drift_find_last_edit (const GArray *differences, GVariant *facts, GVariant *notes)
 {
+  g_autoptr (GHashTable) values = cs_drift_index (facts), noted = cs_drift_index (notes);
   gboolean has_two_versions = FALSE;
   gint64 edited_ms = 0, removed_ms = 0;
 
-  for (guint i = 0; i < differences->len; i++)
+  for (guint i = 0; i < differences->len && !g_hash_table_contains (noted, CS_FACT_FILE); i++)
     {
       const CsDifference *difference = &g_array_index (differences, CsDifference, i);
       g_autofree char *parent = g_path_get_dirname (difference->name);
-      const char *note;
+      const char *note = g_hash_table_lookup (noted, difference->name),
+                 *parent_note = g_hash_table_lookup (noted, parent);
 
-      if (!cs_drift_can_copy (notes, difference->name))
+      if (!g_str_has_prefix (difference->name, CS_FACT_FILE "/") || g_strcmp0 (note, CS_NOTE_FIXED) == 0)
         continue;
       has_two_versions |= difference->expected != NULL && difference->found != NULL;
-      if (g_variant_lookup (notes, difference->name, "&s", &note))
+      if (note != NULL)
         edited_ms = MAX (edited_ms, g_ascii_strtoll (note, NULL, 10));
-      else if (g_variant_lookup (notes, parent, "&s", &note) && !g_variant_lookup (facts, difference->name, "s", NULL))
-        removed_ms = MAX (removed_ms, g_ascii_strtoll (note, NULL, 10));
+      else if (parent_note != NULL && !g_hash_table_contains (values, difference->name))
+        removed_ms = MAX (removed_ms, g_ascii_strtoll (parent_note, NULL, 10));
     }
   return has_two_versions ? edited_ms : MAX (edited_ms, removed_ms);
 }
@@ -318,6 +348,9 @@ cs_drift_describe (const CsDifference *difference, const char *reference, const 
   g_autofree char *object = name_object (difference->name);
   const char *expected = difference->expected, *found = difference->found;
 
+  if (g_str_equal (difference->name, CS_FACT_FILE))
+    return g_strdup_printf (_ ("Files differ between %s and %s, and there are too many to name them here"), node,
+                            reference);
   if (found == NULL)
     return g_strdup_printf (_ ("%s is missing on %s"), object, node);
   if (expected == NULL)

@@ -9,6 +9,7 @@ G_BEGIN_DECLS
  * Facts are an a{ss} of names and values that must agree between nodes. The monitor host adds these:
  *
  *   file:PATH      "f:MODE:OWNER:GROUP:DIGEST", "d:MODE:OWNER:GROUP" or "l:TARGET". DIGEST may be CS_FACT_UNKNOWN
+ *   file:          the digest of all files, in a review that cannot name them all
  *   mention:PATH   a file that these name: "DIGEST:CHECKPOINT" with the path that would carry it, or CS_FACT_MISSING.
  *                  It counts only if both nodes name the file
  *   package:NAME   the version
@@ -63,6 +64,8 @@ typedef struct
 gboolean cs_drift_is_from_host (const char *name);
 gboolean cs_drift_is_accepted (GVariant *accepted, const char *name);
 gboolean cs_drift_can_compare (GVariant *reference, GVariant *other);
+gboolean cs_drift_has_all_files (GVariant *facts);
+GHashTable *cs_drift_index (GVariant *texts);
 GArray *cs_drift_compare (GVariant *reference, GVariant *other, GVariant *accepted);
 guint cs_drift_find_majority (GVariant *const *facts, guint count, GVariant *accepted);
 gboolean cs_drift_can_copy (GVariant *notes, const char *name);

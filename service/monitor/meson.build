@@ -79,6 +79,7 @@ resource_monitor = executable('cluster-resource-monitor', files(
     'host/cs-checkpoint-write.c',
     'host/cs-checkpoints.c',
     'host/cs-configuration-copy.c',
+    'host/cs-configuration-entry.c',
     'host/cs-configuration-facts.c',
     'host/cs-configuration-files.c',
     'host/cs-configuration-mentions.c',

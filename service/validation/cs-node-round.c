@@ -24,6 +24,8 @@ free_node (gpointer data)
   g_clear_error (&node->error);
   g_clear_pointer (&node->facts, g_variant_unref);
   g_clear_pointer (&node->notes, g_variant_unref);
+  g_clear_pointer (&node->times, g_hash_table_unref);
+  g_clear_pointer (&node->texts, g_hash_table_unref);
   g_clear_pointer (&node->written, g_variant_unref);
   g_free (node);
 }
@@ -42,6 +44,7 @@ free_round (CsNodeRound *self)
   g_clear_pointer (&self->held, g_variant_unref);
   g_free (self->source);
   g_free (self->failure);
+  g_free (self->gap);
   g_free (self->claim);
   g_object_unref (self->host.service);
   g_free (self);
@@ -108,6 +111,7 @@ cs_node_round_add_possible_owners (CsNodeRound *self, CsResource *resource)
               || !cs_group_allows_owner (resource->group, node->id)
               || !cs_rules_allow (model, resource->group, CS_GROUP_PLACEMENT_RULES, node)))
         continue;
+      self->n_down += !node->is_up;
       if (!node->is_up)
         cs_node_round_warn (self, _ ("Node “%s” is not up, so it was left out"), cs_node_get_name (node));
       else if (is_owner)
@@ -164,6 +168,7 @@ cs_node_round_ask (CsRoundNode *node, const char *step, GVariant *input)
                     g_variant_new ("(s@a{sv})", step, g_variant_dict_end (&fields)),
                     g_variant_new_parsed ("{'node': <%o>, 'timeout-ms': <%u>}", node->path, CS_ROUND_STEP_TIMEOUT_MS),
                     answered_cb, node);
+  g_clear_pointer (&node->texts, g_hash_table_unref);
   g_clear_pointer (&node->output, g_variant_unref);
   g_clear_error (&node->error);
   request->author = g_strdup (self->request->author);
@@ -320,10 +325,13 @@ cs_node_round_take_facts (CsNodeRound *self)
           node->notes = g_variant_lookup_value (node->output, "notes", G_VARIANT_TYPE ("a{ss}"));
           if (node->notes == NULL)
             node->notes = g_variant_ref_sink (g_variant_new ("a{ss}", NULL));
+          node->times = cs_drift_index (node->notes);
           continue;
         }
       cs_node_round_warn (self, _ ("Node “%s” was left out: %s"), node->name,
                           node->error != NULL ? node->error->message : "");
+      if (self->gap == NULL)
+        self->gap = g_strdup (self->warnings->pdata[self->warnings->len - 1]);
       self->reference = self->reference != node ? self->reference : NULL;
       g_ptr_array_remove_index (self->nodes, i - 1);
     }

@@ -37,6 +37,8 @@ typedef struct
   GError *error;     /* (nullable): instead of that */
   GVariant *facts;   /* (nullable): a{ss} */
   GVariant *notes;   /* (nullable): a{ss}, with @facts */
+  GHashTable *times; /* (nullable): the index of @notes */
+  GHashTable *texts; /* (nullable): the index of the `texts` of @output */
   GVariant *written; /* (nullable): a{sv}, its answer to the step "write", while those files stand */
   gboolean is_reloaded;
 } CsRoundNode;
@@ -63,6 +65,8 @@ struct _CsNodeRound
   char *failure;          /* (nullable): why a sync has stopped */
   const char *only;       /* (nullable): a path that the steps take in place of the resource's declarations */
   GVariant *held;         /* (nullable): a result that the round completes, or the files that it copies */
+  guint n_down;           /* the possible owners that were left out because they are not up */
+  char *gap;              /* (nullable): why a node that is up, or a file, was left out */
   gboolean is_incomplete; /* some files could not be compared */
   gboolean publishes;     /* the edits of this node are to be saved, even if it is a standby */
 

@@ -31,15 +31,16 @@ has_text (const CsDifference *difference)
 static char *
 dup_text (CsRoundNode *node, const char *path, const char *fact)
 {
-  g_autoptr (GVariant) texts =
-    node->output != NULL ? g_variant_lookup_value (node->output, "texts", G_VARIANT_TYPE ("a{ss}")) : NULL;
-  char *text = NULL;
+  g_autoptr (GVariant) texts = NULL;
 
   if (fact == NULL)
     return g_strdup ("");
+  /* Once it is serialized, the answer holds the strings of the index. */
+  if (node->texts == NULL && node->output != NULL && g_variant_get_data (node->output) != NULL)
+    texts = g_variant_lookup_value (node->output, "texts", G_VARIANT_TYPE ("a{ss}"));
   if (texts != NULL)
-    g_variant_lookup (texts, path, "s", &text);
-  return text;
+    node->texts = cs_drift_index (texts);
+  return node->texts != NULL ? g_strdup (g_hash_table_lookup (node->texts, path)) : NULL;
 }
 
 static void
@@ -65,11 +66,9 @@ add_time (GVariantDict *fields, const char *key, gint64 time_us)
 static gint64
 get_edit_time (CsRoundNode *node, const char *name)
 {
-  const char *note = "";
+  const char *note = node->times != NULL ? g_hash_table_lookup (node->times, name) : NULL;
 
-  if (node->notes != NULL)
-    g_variant_lookup (node->notes, name, "&s", &note);
-  return CLAMP (g_ascii_strtoll (note, NULL, 10), 0, G_MAXINT64 / 1000) * 1000;
+  return note != NULL ? CLAMP (g_ascii_strtoll (note, NULL, 10), 0, G_MAXINT64 / 1000) * 1000 : 0;
 }
 
 static void

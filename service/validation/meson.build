@@ -19,6 +19,7 @@ validation_dep = declare_dependency(
     'cs-round-differences.c',
     'cs-round-steps.c',
     'cs-standby-poll.c',
+    'cs-sync-write.c',
     'cs-sync.c',
     'cs-subjects.c',
   ), include_directories: root_inc, dependencies: validation_deps),

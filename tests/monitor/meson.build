@@ -96,7 +96,7 @@ test('network-mounts', executable('test-network-mounts', 'test-network-mounts.c'
   include_directories: root_inc, dependencies: [monitor_dep, check_dep]), suite: 'monitor')
 
 configuration_sources = []
-foreach name : ['checkpoint-files', 'checkpoint-write', 'configuration-copy', 'file-notes', 'configuration-facts', 'configuration-files',
+foreach name : ['checkpoint-files', 'checkpoint-write', 'configuration-copy', 'configuration-entry', 'file-notes', 'configuration-facts', 'configuration-files',
                 'configuration-mentions', 'configuration-test', 'redaction', 'side-command', 'stamp', 'system-facts', 'unit-files',
                 'check-choice', 'process-sockets', 'process-work', 'unit-inspection']
   configuration_sources += files('../../service/monitor/host/cs-' + name + '.c')

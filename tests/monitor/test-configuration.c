@@ -113,7 +113,7 @@ static const struct
   { "printf 'address=2\\nport=1\\n' >>app/main", "/app/main has different contents on n2 and n1.", NODE_LINES },
   { "touch outside/a.conf outside/b", "/outside/a.conf exists on n2, but not on n1.",
     "'ModuleFiles': <{'paths': <['TOP/outside/*.conf']>}>" },
-  { "cd app; seq 1001 | xargs touch", NULL, "" },
+  { "cd app; seq 10001 | xargs touch", NULL, "" },
 };
 
 START_TEST (a_difference_names_the_file_and_the_node)
@@ -128,6 +128,7 @@ START_TEST (a_difference_names_the_file_and_the_node)
     ck_assert_str_eq (text, changes[_i].expected);
   else /* a list that was cut short does not show what is missing */
     ck_assert_ptr_null (strstr (text, "missing"));
+  ck_assert_int_eq (cs_drift_has_all_files (after), changes[_i].expected != NULL);
 }
 END_TEST
 
@@ -280,13 +281,13 @@ sync_after (const char *script, const char *other_path, GError **error)
   g_autoptr (GVariant) config = new_config (NODE_LINES), before = collect (config), files = NULL, after = NULL;
   g_autoptr (GVariant) input = NULL, output = NULL;
   g_autoptr (CsConfigurationFiles) list = cs_configuration_files_list (config);
-  g_autoptr (GPtrArray) all = g_ptr_array_new ();
+  g_autoptr (GPtrArray) all = g_ptr_array_new_with_free_func (g_free);
   g_autofree char *backups = g_build_filename (top, "backups", NULL);
   GVariantBuilder paths = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a(sb)"));
   g_autoptr (GArray) differences = NULL;
 
   for (guint i = 0; i < list->files->len; i++)
-    g_ptr_array_add (all, g_array_index (list->files, CsConfigurationFile, i).path);
+    g_ptr_array_add (all, cs_configuration_files_encode (g_array_index (list->files, CsConfigurationFile, i).path));
   g_ptr_array_add (all, NULL);
   files = cs_configuration_copy_read (list, (const char *const *) all->pdata, NULL);
   shell (script);
@@ -321,6 +322,38 @@ START_TEST (a_sync_restores_everything_and_keeps_copies)
 
   ck_assert_msg (is_equal, "%s", error != NULL ? error->message : "the files still differ");
   shell ("grep -rq mine backups; [ $(stat -c %a backups/*) = 700 ]; rmdir outside");
+}
+END_TEST
+
+START_TEST (a_sync_copies_any_name_and_many_files)
+{
+  shell ("cd app; seq 1200 | xargs touch; mkdir \"$(printf 'caf\\351')\"; echo a >\"$(printf 'caf\\351/\\377')\"; "
+         "echo b >\"$(printf 'caf\\357\\277\\275e9')\"; ln -s \"$(printf 'caf\\351')\" latin; cp -a . ../expected");
+  ck_assert (sync_after ("rm -r app/*; echo mine >\"app/$(printf '\\344')\"", NULL, NULL));
+  shell ("diff -r --no-dereference app expected; grep -rq mine backups");
+}
+END_TEST
+
+/* The last change fails, because that directory has a file that is not compared. */
+START_TEST (a_sync_that_fails_changes_nothing)
+{
+  g_autoptr (GError) error = NULL;
+
+  ck_assert (!sync_after (
+    "echo mine >app/main; rm -r app/sites; mkdir app/a; touch app/a/b app/a/b.old; cp -a app expected", NULL, &error));
+  ck_assert_msg (strstr (error->message, "still has files") != NULL && strstr (error->message, "halfway") == NULL, "%s",
+                 error->message);
+  shell ("diff -r --no-dereference app expected");
+}
+END_TEST
+
+/* A full or read-only disk does not prevent the undoing of a write that has failed. */
+START_TEST (an_equal_file_is_not_written)
+{
+  g_autofree char *path = g_strconcat (top, "/app/sites/one", NULL);
+
+  ck_assert (sync_after ("stat -c %i app/sites/one >inode", path, NULL));
+  shell ("test ! -e backups; stat -c %i app/sites/one | cmp - inode");
 }
 END_TEST
 
@@ -433,6 +466,9 @@ main (void)
   tcase_add_test (all, a_test_without_a_result_is_repeated_a_few_times);
   tcase_add_loop_test (all, a_test_may_miss_what_arrives_with_the_group, 0, G_N_ELEMENTS (failures));
   tcase_add_loop_test (all, a_sync_restores_everything_and_keeps_copies, 0, G_N_ELEMENTS (damages));
+  tcase_add_test (all, a_sync_copies_any_name_and_many_files);
+  tcase_add_test (all, a_sync_that_fails_changes_nothing);
+  tcase_add_test (all, an_equal_file_is_not_written);
   tcase_add_test (all, a_sync_keeps_the_settings_of_the_node);
   tcase_add_test (all, a_sync_stays_within_the_declared_paths);
   tcase_add_loop_test (all, secrets_are_not_shown, 0, G_N_ELEMENTS (texts));

@@ -2,105 +2,16 @@
 #include "config.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "cluster-error.h"
 #include "cs-checkpoint-files.h"
 #include "cs-configuration-copy.h"
-#include "cs-file-notes.h"
+#include "cs-configuration-entry.h"
 
-/*
- * Copies single files, links and directories between nodes, as entries of CS_CHECKPOINT_FILES_TYPE with absolute names.
- * Unlike a checkpoint, such a directory may belong to the application's user, who could swap it for a link at any
- * moment. So each access goes through a descriptor of the parent, which is opened without following any link.
- */
-
-#define TOTAL_MAX ((gsize) 8 * 1024 * 1024)
-
-typedef struct
-{
-  int fd;
-  char *path; /* of the entry, through @fd */
-} Place;
-
-static void
-place_clear (Place *self)
-{
-  if (self->fd >= 0)
-    close (self->fd);
-  g_free (self->path);
-}
-
-G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Place, place_clear)
-
-static gboolean
-fail (GError **error, const char *path)
-{
-  int number = errno;
-
-  cs_checkpoint_fail (error, path, g_strerror (number));
-  if (error != NULL && (number == ENOENT || number == ENOTDIR))
-    (*error)->code = CLUSTER_ERROR_NOT_FOUND;
-  return FALSE;
-}
-
-/* With @create, missing parents are created. */
-static gboolean
-place_open (Place *self, const char *path, gboolean create, GError **error)
-{
-  g_auto (GStrv) names = g_strsplit (path + 1, "/", -1);
-  guint last = g_strv_length (names) - 1;
-
-  self->fd = open ("/", O_PATH | O_CLOEXEC);
-  for (guint i = 0; i < last && self->fd >= 0; i++)
-    {
-      int parent = self->fd;
-
-      if (create)
-        mkdirat (parent, names[i], 0755);
-      self->fd = openat (parent, names[i], O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-      if (self->fd < 0 && errno == ENOTDIR && create)
-        cs_checkpoint_fail (error, path, _ ("a part of this path is a symbolic link or a file, and is not followed"));
-      else if (self->fd < 0)
-        fail (error, path);
-      close (parent);
-    }
-  self->path = g_strdup_printf ("/proc/self/fd/%d/%s", self->fd, names[last]);
-  return self->fd >= 0 || (error != NULL && *error == NULL && fail (error, path));
-}
-
-/* Returns one entry. The error is CLUSTER_ERROR_NOT_FOUND if nothing is there. */
-GVariant *
-cs_configuration_copy_read_entry (const char *path, GError **error)
-{
-  g_auto (Place) place = { -1 };
-  g_autoptr (GBytes) content = NULL;
-  g_autofree char *owner = NULL, *group = NULL;
-  struct stat info;
-  char *target;
-
-  if (!place_open (&place, path, FALSE, error) || (lstat (place.path, &info) != 0 && !fail (error, path)))
-    return NULL;
-  if (S_ISDIR (info.st_mode))
-    content = g_bytes_new (NULL, 0);
-  else if (!S_ISLNK (info.st_mode))
-    content = cs_configuration_files_read (place.path, TOTAL_MAX);
-  else if ((target = g_file_read_link (place.path, NULL)) != NULL)
-    content = g_bytes_new_take (target, strlen (target));
-  if (content == NULL)
-    {
-      cs_checkpoint_fail (error, path, _ ("the file cannot be read, or is larger than 8 MiB"));
-      return NULL;
-    }
-  owner = cs_checkpoint_name_user (info.st_uid);
-  group = cs_checkpoint_name_group (info.st_gid);
-  return g_variant_ref_sink (g_variant_new ("(suss@ay)", path, info.st_mode, owner, group,
-                                            g_variant_new_from_bytes (G_VARIANT_TYPE_BYTESTRING, content, TRUE)));
-}
+/* Copies files between nodes. A write that fails leaves the node as it was. */
 
 /* Returns the entries of those @paths that @list covers. */
 GVariant *
@@ -115,11 +26,11 @@ cs_configuration_copy_read (const CsConfigurationFiles *list, const char *const 
 
       if (!cs_configuration_files_covers (list, paths[i]))
         continue;
-      entry = cs_configuration_copy_read_entry (paths[i], error);
+      entry = cs_configuration_entry_read (paths[i], error);
       if (entry == NULL)
         return NULL;
       total += g_variant_get_size (entry);
-      if (total > TOTAL_MAX)
+      if (total > CS_CONFIGURATION_COPY_MAX)
         {
           g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED,
                                _ ("the files that differ are larger than 8 MiB in total; copy them with rsync"));
@@ -145,68 +56,6 @@ clear_change (gpointer data)
   g_clear_pointer (&((Change *) data)->after, g_variant_unref);
 }
 
-static gboolean
-is_directory (GVariant *entry)
-{
-  guint mode = 0;
-
-  if (entry != NULL)
-    g_variant_get_child (entry, 1, "u", &mode);
-  return S_ISDIR (mode);
-}
-
-static gboolean
-write_directory (const Place *place, const char *path, GVariant *entry, GError **error)
-{
-  const char *owner, *group;
-  gboolean is_done;
-  guint mode;
-  uid_t uid;
-  gid_t gid;
-  int fd;
-
-  g_variant_get (entry, "(&su&s&s@ay)", NULL, &mode, &owner, &group, NULL);
-  if (!cs_checkpoint_find_owner (path, owner, group, &uid, &gid, error))
-    return FALSE;
-  if (mkdir (place->path, 0700) != 0 && errno != EEXIST)
-    return fail (error, path);
-  fd = open (place->path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-  is_done = (fd >= 0 && fchown (fd, uid, gid) == 0 && fchmod (fd, mode & 07777) == 0) || fail (error, path);
-  if (fd >= 0)
-    close (fd);
-  return is_done;
-}
-
-static gboolean
-write_entry (const char *path, GVariant *entry, GError **error)
-{
-  g_auto (Place) place = { -1 };
-  g_autoptr (GError) problem = NULL;
-
-  if (!place_open (&place, path, TRUE, error))
-    return FALSE;
-  if (is_directory (entry))
-    return write_directory (&place, path, entry, error);
-  if (cs_checkpoint_write_leaf (place.path, entry, &problem))
-    return TRUE;
-  return cs_checkpoint_fail (error, path, strstr (problem->message, ": ") + 2);
-}
-
-static gboolean
-remove_entry (const char *path, GError **error)
-{
-  g_auto (Place) place = { -1 };
-
-  if (!place_open (&place, path, FALSE, error))
-    return FALSE;
-  if (g_remove (place.path) == 0)
-    return TRUE;
-  if (errno != ENOTEMPTY)
-    return fail (error, path);
-  return cs_checkpoint_fail (error, path,
-                             _ ("the directory still has files that are not compared; remove it yourself"));
-}
-
 /* Returns the directory of the copies, which is "" if no file is replaced. */
 static char *
 keep_copies (GArray *changes, const char *backups, GError **error)
@@ -221,33 +70,36 @@ keep_copies (GArray *changes, const char *backups, GError **error)
       const Change *change = &g_array_index (changes, Change, i);
       g_autofree char *copy = NULL;
 
-      if (change->before == NULL || is_directory (change->before))
+      if (change->before == NULL || cs_configuration_entry_is_directory (change->before))
         continue;
       if (!exists && (g_mkdir_with_parents (backups, 0700) != 0 || g_mkdtemp (directory) == NULL))
         {
-          fail (error, backups);
+          cs_checkpoint_fail (error, backups, g_strerror (errno));
           return NULL;
         }
       exists = TRUE;
       copy = g_build_filename (directory, change->path, NULL);
-      if (!write_entry (copy, change->before, error))
+      if (!cs_configuration_entry_write (copy, change->before, error))
         return NULL;
     }
   return g_strdup (exists ? directory : "");
 }
 
-static GVariant *
-find_entry (GVariant *files, const char *path)
+/* Returns the entries of @files (nullable) by their names. */
+static GHashTable *
+index_entries (GVariant *files)
 {
-  for (gsize i = 0; i < g_variant_n_children (files); i++)
-    {
-      const char *name;
+  GHashTable *entries = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_variant_unref);
 
-      g_variant_get_child (files, i, "(&su&s&s@ay)", &name, NULL, NULL, NULL, NULL);
-      if (g_str_equal (name, path))
-        return g_variant_get_child_value (files, i);
+  for (gsize i = 0; files != NULL && i < g_variant_n_children (files); i++)
+    {
+      GVariant *entry = g_variant_get_child_value (files, i);
+      char *name;
+
+      g_variant_get_child (entry, 0, "s", &name);
+      g_hash_table_replace (entries, name, entry);
     }
-  return NULL;
+  return entries;
 }
 
 /* Returns NULL unless @entry (nullable) is a regular file. */
@@ -291,7 +143,7 @@ prepare (Change *change, GError **error)
   uid_t uid;
   gid_t gid;
 
-  change->before = cs_configuration_copy_read_entry (change->path, &problem);
+  change->before = cs_configuration_entry_read (change->path, &problem);
   if (problem != NULL && problem->code != CLUSTER_ERROR_NOT_FOUND)
     {
       g_propagate_error (error, g_steal_pointer (&problem));
@@ -303,18 +155,26 @@ prepare (Change *change, GError **error)
   return cs_checkpoint_find_owner (change->path, owner, group, &uid, &gid, error);
 }
 
-/* New files come first, so that a failure halfway leaves the application with too many files rather than too few. */
 static gboolean
-apply (GArray *changes, GError **error)
+has_effect (const Change *change)
 {
-  gboolean must_make_room = FALSE;
+  if (change->before == NULL || change->after == NULL)
+    return change->before != change->after;
+  return !g_variant_equal (change->before, change->after);
+}
 
+/* Unless it @must_make_room, new files come first, so that a crash halfway leaves the application with too many files
+ * rather than too few. */
+static gboolean
+apply (GArray *changes, gboolean must_make_room, GError **error)
+{
   for (guint i = 0; i < changes->len; i++)
     {
       const Change *change = &g_array_index (changes, Change, i);
 
-      must_make_room |= change->before != NULL && change->after != NULL
-                        && is_directory (change->before) != is_directory (change->after);
+      must_make_room |=
+        change->before != NULL && change->after != NULL
+        && cs_configuration_entry_is_directory (change->before) != cs_configuration_entry_is_directory (change->after);
     }
   for (guint pass = 0; pass < 2; pass++)
     for (guint i = 0; i < changes->len; i++)
@@ -322,23 +182,46 @@ apply (GArray *changes, GError **error)
         gboolean is_removing = (pass == 0) == must_make_room;
         const Change *change = &g_array_index (changes, Change, is_removing ? changes->len - 1 - i : i);
         gboolean must_go = change->before != NULL
-                           && (change->after == NULL || is_directory (change->before) != is_directory (change->after));
+                           && (change->after == NULL
+                               || cs_configuration_entry_is_directory (change->before)
+                                    != cs_configuration_entry_is_directory (change->after));
 
-        if (is_removing ? must_go && !remove_entry (change->path, error)
-                        : change->after != NULL && !write_entry (change->path, change->after, error))
+        if (is_removing ? must_go && !cs_configuration_entry_remove (change->path, error)
+                        : change->after != NULL && !cs_configuration_entry_write (change->path, change->after, error))
           return FALSE;
       }
   return TRUE;
+}
+
+/* Reverses the part of @changes that was applied. The new files go first, because they may have filled the disk. */
+static gboolean
+roll_back (GArray *changes, GError **error)
+{
+  g_autoptr (GArray) reversed = g_array_new (FALSE, TRUE, sizeof (Change));
+
+  g_array_set_clear_func (reversed, clear_change);
+  for (guint i = 0; i < changes->len; i++)
+    {
+      const Change *done = &g_array_index (changes, Change, i);
+      Change change = { done->path, cs_configuration_entry_read (done->path, NULL),
+                        done->before != NULL ? g_variant_ref (done->before) : NULL };
+
+      if (has_effect (&change))
+        g_array_append_val (reversed, change);
+      else
+        clear_change (&change);
+    }
+  return apply (reversed, TRUE, error);
 }
 
 /* Adds the time at which @path was edited to the a{sx} @times. */
 static void
 add_time (GVariantBuilder *times, const char *path)
 {
-  struct stat info;
+  gint64 edited_ms = cs_configuration_entry_get_edit_ms (path);
 
-  if (lstat (path, &info) == 0)
-    g_variant_builder_add (times, "{sx}", path, cs_file_notes_get_edit_ms (&info));
+  if (edited_ms != 0)
+    g_variant_builder_add (times, "{sx}", path, edited_ms);
 }
 
 /* Returns the input that reverses @changes, or NULL if it would be too large. */
@@ -363,7 +246,7 @@ build_undo (GArray *changes)
       g_variant_builder_add_value (&files, change->before);
       total += g_variant_get_size (change->before);
     }
-  if (total > TOTAL_MAX)
+  if (total > CS_CONFIGURATION_COPY_MAX)
     return NULL;
   return g_variant_ref_sink (g_variant_new_parsed ("{'paths': %v, 'files': %v, 'times': %v}",
                                                    g_variant_builder_end (&paths), g_variant_builder_end (&files),
@@ -379,61 +262,89 @@ restore_times (const CsConfigurationFiles *list, GVariant *input)
 
   g_variant_lookup (input, "times", "a{sx}", &iter);
   while (iter != NULL && g_variant_iter_next (iter, "{&sx}", &path, &edited_ms))
-    {
-      g_auto (Place) place = { -1 };
+    if (cs_configuration_files_covers (list, path))
+      cs_configuration_entry_backdate (path, edited_ms);
+}
 
-      if (cs_configuration_files_covers (list, path) && place_open (&place, path, FALSE, NULL))
-        cs_file_notes_backdate (place.path, edited_ms);
+/* Adds to @changes what @input would really change, and to @skipped the paths that must not be written. */
+static gboolean
+list_changes (const CsConfigurationFiles *list, GVariant *input, GArray *changes, GPtrArray *skipped, GError **error)
+{
+  g_autoptr (GVariant) paths = g_variant_lookup_value (input, "paths", G_VARIANT_TYPE ("a(sb)"));
+  g_autoptr (GVariant) files = g_variant_lookup_value (input, "files", G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
+  g_autoptr (GHashTable) entries = index_entries (files);
+
+  for (gsize i = 0; paths != NULL && files != NULL && i < g_variant_n_children (paths); i++)
+    {
+      GVariant *entry;
+      const char *path;
+      gboolean is_wanted;
+      Change *change;
+
+      g_variant_get_child (paths, i, "(&sb)", &path, &is_wanted);
+      entry = is_wanted ? g_hash_table_lookup (entries, path) : NULL;
+      if ((is_wanted && entry == NULL)
+          || !(cs_configuration_files_covers (list, path)
+               || (is_wanted && cs_configuration_files_may_arrive (list, path))))
+        {
+          g_ptr_array_add (skipped, (gpointer) path);
+          continue;
+        }
+      g_array_set_size (changes, changes->len + 1);
+      change = &g_array_index (changes, Change, changes->len - 1);
+      *change = (Change){ path, NULL, entry != NULL ? g_variant_ref (entry) : NULL };
+      if (!prepare (change, error))
+        return FALSE;
+      keep_node_lines (list, change);
+      if (!has_effect (change))
+        g_array_set_size (changes, changes->len - 1);
     }
+  return TRUE;
 }
 
 /*
- * @input has `paths` (a(sb): sorted, with whether the source has each) and `files` (the source's entries). Copies of
- * the replaced files go below @backups. Returns an a{sv} with `kept` (s), `skipped` (as), and `undo` (a{sv}), which
- * is the input that restores the previous files unless they are too large.
+ * @input has `paths` (a(sb): sorted, with whether the source has each) and `files` (the source's entries). With
+ * `complete`, a path that would be skipped is an error. Copies of the replaced files go below @backups. Returns an
+ * a{sv} with `kept` (s), `skipped` (as), and `undo` (a{sv}), which is the input that restores the previous files unless
+ * they are too large.
  */
 GVariant *
 cs_configuration_copy_write (const CsConfigurationFiles *list, GVariant *input, const char *backups, GError **error)
 {
-  g_autoptr (GVariant) paths = g_variant_lookup_value (input, "paths", G_VARIANT_TYPE ("a(sb)"));
-  g_autoptr (GVariant) files = g_variant_lookup_value (input, "files", G_VARIANT_TYPE (CS_CHECKPOINT_FILES_TYPE));
   g_autoptr (GArray) changes = g_array_new (FALSE, TRUE, sizeof (Change));
-  g_auto (GVariantBuilder) skipped = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
+  g_autoptr (GPtrArray) skipped = g_ptr_array_new ();
   g_auto (GVariantDict) output = G_VARIANT_DICT_INIT (NULL);
   g_autoptr (GVariant) undo = NULL;
   g_autofree char *kept = NULL;
 
   g_array_set_clear_func (changes, clear_change);
-  for (gsize i = 0; paths != NULL && files != NULL && i < g_variant_n_children (paths); i++)
+  /* Serializing it later would invalidate the paths that are borrowed from it. */
+  g_variant_get_data (input);
+  if (!list_changes (list, input, changes, skipped, error))
+    return NULL;
+  if (skipped->len > 0 && g_variant_lookup (input, "complete", "b", NULL))
     {
-      Change change = { 0 };
-      gboolean is_wanted;
-
-      g_variant_get_child (paths, i, "(&sb)", &change.path, &is_wanted);
-      change.after = is_wanted ? find_entry (files, change.path) : NULL;
-      if (!cs_configuration_files_covers (list, change.path) || (is_wanted && change.after == NULL))
-        {
-          g_variant_builder_add (&skipped, "s", change.path);
-          clear_change (&change);
-          continue;
-        }
-      g_array_append_val (changes, change);
-      if (!prepare (&g_array_index (changes, Change, changes->len - 1), error))
-        return NULL;
-      keep_node_lines (list, &g_array_index (changes, Change, changes->len - 1));
+      cs_checkpoint_fail (error, skipped->pdata[0],
+                          _ ("only a link leads to this file, so it is not written. Copy it yourself"));
+      return NULL;
     }
   kept = keep_copies (changes, backups, error);
+  if (kept == NULL)
+    return NULL;
   undo = build_undo (changes);
-  if (kept != NULL && apply (changes, error))
+  if (!apply (changes, FALSE, error))
     {
-      restore_times (list, input);
-      g_variant_dict_insert (&output, "kept", "s", kept);
-      g_variant_dict_insert_value (&output, "skipped", g_variant_builder_end (&skipped));
-      if (undo != NULL)
-        g_variant_dict_insert_value (&output, "undo", undo);
-      return g_variant_ref_sink (g_variant_dict_end (&output));
+      if (!roll_back (changes, NULL))
+        g_prefix_error (error, _ ("stopped halfway, with the previous files in %s: "), *kept != '\0' ? kept : backups);
+      else if (undo != NULL)
+        restore_times (list, undo);
+      return NULL;
     }
-  if (kept != NULL && *kept != '\0')
-    g_prefix_error (error, _ ("stopped halfway, with the previous files in %s: "), kept);
-  return NULL;
+  restore_times (list, input);
+  g_variant_dict_insert (&output, "kept", "s", kept);
+  g_variant_dict_insert_value (&output, "skipped",
+                               g_variant_new_strv ((const char *const *) skipped->pdata, skipped->len));
+  if (undo != NULL)
+    g_variant_dict_insert_value (&output, "undo", undo);
+  return g_variant_ref_sink (g_variant_dict_end (&output));
 }

@@ -7,7 +7,6 @@ G_BEGIN_DECLS
 
 #define CS_CONFIGURATION_BACKUPS "/var/backups/cluster"
 
-GVariant *cs_configuration_copy_read_entry (const char *path, GError **error);
 GVariant *cs_configuration_copy_read (const CsConfigurationFiles *list, const char *const *paths, GError **error);
 GVariant *
 cs_configuration_copy_write (const CsConfigurationFiles *list, GVariant *input, const char *backups, GError **error);

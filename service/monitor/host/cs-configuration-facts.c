@@ -143,7 +143,7 @@ static void
 note_unreadable (char **first, const char *path)
 {
   if (*first == NULL)
-    *first = g_utf8_make_valid (path, -1);
+    *first = cs_configuration_files_encode (path);
 }
 
 /* Only a cluster without other nodes has no key. */
@@ -249,7 +249,7 @@ read_files (CsConfigurationFacts *self, GVariant *config, const CsConfigurationF
                       *value = describe_file (self, list, file, key);
 
       if (file->is_compared && value != NULL)
-        g_tree_replace (self->files, g_utf8_make_valid (name, -1), g_utf8_make_valid (value, -1));
+        g_tree_replace (self->files, cs_configuration_files_encode (name), cs_configuration_files_encode (value));
     }
 }
 

@@ -17,6 +17,8 @@
 #include "cs-unit-files.h"
 #include "cs-unit-inspection.h"
 
+#define ESCAPE "\xef\xbf\xbd" /* U+FFFD */
+
 /* Besides the temporary files that checkpoints skip: the backups of editors, people, package managers and imports. */
 static gboolean
 is_leftover (const char *name)
@@ -67,13 +69,63 @@ cs_configuration_files_knows (const CsConfigurationFiles *self, const char *path
          || cs_drift_is_accepted (self->accepted, path) || cs_configuration_files_covers (self, path);
 }
 
+/* Whether another node may create @path, although nothing names it here yet. A unit's environment file arrives together
+ * with the line that names it. */
+gboolean
+cs_configuration_files_may_arrive (const CsConfigurationFiles *self, const char *path)
+{
+  g_autofree char *canonical = g_canonicalize_filename (path, "/");
+
+  return g_str_has_prefix (path, "/etc/") && g_str_equal (canonical, path)
+         && !cs_configuration_files_knows (self, path);
+}
+
+/* Returns the name of @path in facts and copies, which must be UTF-8. Any other byte becomes U+FFFD and two hexadecimal
+ * digits, and so do the bytes of that character. */
+char *
+cs_configuration_files_encode (const char *path)
+{
+  GString *name = g_string_new (NULL);
+
+  while (*path != '\0')
+    if (g_utf8_get_char_validated (path, -1) >= (gunichar) -2 || g_str_has_prefix (path, ESCAPE))
+      g_string_append_printf (name, ESCAPE "%02x", (guchar) *path++);
+    else
+      {
+        g_string_append_len (name, path, g_utf8_next_char (path) - path);
+        path = g_utf8_next_char (path);
+      }
+  return g_string_free (name, FALSE);
+}
+
+/* The reverse. An escape never yields an ASCII character, such as a slash. */
+char *
+cs_configuration_files_decode (const char *name)
+{
+  GString *path = g_string_new (NULL);
+
+  while (*name != '\0')
+    {
+      const char *digits = g_str_has_prefix (name, ESCAPE) ? name + strlen (ESCAPE) : "";
+
+      if (g_ascii_xdigit_value (digits[0]) < 8 || !g_ascii_isxdigit (digits[1]))
+        g_string_append_c (path, *name++);
+      else
+        {
+          g_string_append_c (path, (char) (g_ascii_xdigit_value (digits[0]) * 16 + g_ascii_xdigit_value (digits[1])));
+          name = digits + 2;
+        }
+    }
+  return g_string_free (path, FALSE);
+}
+
 static void
 note_error (CsConfigurationFiles *self, const char *path)
 {
   if (self->problem == NULL && errno != ENOENT && errno != ENOTDIR)
     {
       const char *cause = g_strerror (errno);
-      g_autofree char *name = g_utf8_make_valid (path, -1);
+      g_autofree char *name = cs_configuration_files_encode (path);
 
       self->problem = g_strdup_printf ("%s: %s", name, cause);
     }
@@ -104,7 +156,8 @@ list_directory (CsConfigurationFiles *self, const char *path)
 static void
 visit (CsConfigurationFiles *self, const char *path, GHashTable *seen)
 {
-  gboolean is_accepted = cs_drift_is_accepted (self->accepted, path);
+  g_autofree char *name = cs_configuration_files_encode (path);
+  gboolean is_accepted = cs_drift_is_accepted (self->accepted, name);
   CsConfigurationFile file = { .is_compared = !is_accepted && !is_within (self->excluded, path) };
   g_autoptr (GPtrArray) children = NULL;
 

@@ -8,7 +8,7 @@
 
 G_BEGIN_DECLS
 
-#define CS_CONFIGURATION_FILES_MAX 1000
+#define CS_CONFIGURATION_FILES_MAX 10000
 
 typedef struct
 {
@@ -37,6 +37,9 @@ CsConfigurationFiles *cs_configuration_files_list (GVariant *config);
 void cs_configuration_files_free (CsConfigurationFiles *self);
 gboolean cs_configuration_files_covers (const CsConfigurationFiles *self, const char *path);
 gboolean cs_configuration_files_knows (const CsConfigurationFiles *self, const char *path);
+gboolean cs_configuration_files_may_arrive (const CsConfigurationFiles *self, const char *path);
+char *cs_configuration_files_encode (const char *path);
+char *cs_configuration_files_decode (const char *name);
 GBytes *cs_configuration_files_dup_common (const CsConfigurationFiles *self, GBytes *content);
 GBytes *cs_configuration_files_merge (const CsConfigurationFiles *self, GBytes *incoming, GBytes *own);
 GBytes *cs_configuration_files_read (const char *path, gsize limit);

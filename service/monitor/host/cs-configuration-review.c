@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 #include "cluster-error.h"
 #include "cluster-review-private.h"
@@ -15,6 +16,10 @@
 
 /* A monitor is not told when a resource that it has only reviewed is deleted. */
 #define FORGET_US G_TIME_SPAN_DAY
+
+/* A review is sent to all nodes, so it names only so many files, whose facts and notes have so many bytes. */
+#define NAMED_MAX 1000
+#define NAMED_BYTES_MAX (160 * 1024)
 
 /* What the reviews of one resource remember. */
 typedef struct
@@ -176,26 +181,66 @@ give_back (CsConfigurationReview *self, const char *id, Memory *memory)
   g_hash_table_insert (self->recent, g_strdup (id), memory);
 }
 
+/* Returns the first of @facts that a review has no room for, or NULL. Sets @summary to the value of CS_FACT_FILE that
+ * stands for all files then. */
+static const char *
+find_first_unnamed (GVariant *facts, char **summary)
+{
+  g_autoptr (GChecksum) checksum = g_checksum_new (G_CHECKSUM_SHA256);
+  const char *name, *value, *first = NULL;
+  GVariantIter iter;
+  gsize size = 0;
+  guint count = 0;
+
+  for (g_variant_iter_init (&iter, facts); g_variant_iter_next (&iter, "{&s&s}", &name, &value);)
+    if (g_str_has_prefix (name, CS_FACT_FILE "/"))
+      {
+        size += 2 * strlen (name) + strlen (value) + 32;
+        if (first == NULL && (++count > NAMED_MAX || size > NAMED_BYTES_MAX))
+          first = name;
+        g_checksum_update (checksum, (const guchar *) name, (gssize) strlen (name) + 1);
+        g_checksum_update (checksum, (const guchar *) value, (gssize) strlen (value) + 1);
+      }
+  if (first != NULL && cs_drift_has_all_files (facts))
+    *summary = g_strndup (g_checksum_get_string (checksum), 16);
+  else if (first != NULL)
+    *summary = g_strdup (CS_FACT_UNKNOWN);
+  return first;
+}
+
+static gboolean
+is_named (const char *name, const char *first_unnamed)
+{
+  return first_unnamed == NULL || !g_str_has_prefix (name, CS_FACT_FILE)
+         || (name[strlen (CS_FACT_FILE)] != '\0' && strcmp (name, first_unnamed) < 0);
+}
+
 /* A change of an existing file is reviewed at once, so a rollout to all nodes shows no lasting difference. */
 static void
-add_facts (ClusterReview *review, GVariant *config, GVariant *facts)
+add_facts (ClusterReview *review, GVariant *config, GVariant *facts, GVariant *notes)
 {
   g_autoptr (GVariant) files = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
+  g_autofree char *summary = NULL;
+  const char *name, *value, *first_unnamed = find_first_unnamed (facts, &summary);
   gboolean is_provisional = FALSE;
-  const char *name, *value;
   GVariantIter iter;
 
-  if (files != NULL && g_variant_lookup (files, "provisional", "b", &is_provisional) && is_provisional)
-    cluster_review_add_fact (review, CS_FACT_FILE, CS_FACT_UNKNOWN);
+  if (files != NULL)
+    g_variant_lookup (files, "provisional", "b", &is_provisional);
+  if (is_provisional || summary != NULL)
+    cluster_review_add_fact (review, CS_FACT_FILE, is_provisional ? CS_FACT_UNKNOWN : summary);
   for (g_variant_iter_init (&iter, facts); g_variant_iter_next (&iter, "{&s&s}", &name, &value);)
     {
       gboolean is_file = g_str_has_prefix (name, CS_FACT_FILE "/") || g_str_has_prefix (name, CS_FACT_MENTION);
 
-      if (!is_file || !is_provisional)
+      if ((!is_file || !is_provisional) && is_named (name, first_unnamed))
         cluster_review_add_fact (review, name, value);
       if (is_file)
         cluster_review_watch_path (review, cs_drift_get_subject (name));
     }
+  for (g_variant_iter_init (&iter, notes); g_variant_iter_next (&iter, "{&s&s}", &name, &value);)
+    if (is_named (name, first_unnamed) || g_str_equal (name, CS_FACT_FILE))
+      cluster_review_add (review, CLUSTER_REVIEW_FILE, name, value);
   if (g_variant_lookup (review->config, "Users", "as", NULL))
     cluster_review_watch_path (review, "/etc/passwd");
 }
@@ -225,12 +270,8 @@ add_declared (Memory *memory, ClusterResource *resource, GVariant *config, Clust
   g_autoptr (GVariant) found = cs_configuration_facts_collect (memory->facts, resource, config, &warning);
   g_autoptr (GVariant) notes =
     cs_file_notes_collect (&memory->notes, resource, cs_configuration_facts_get_files (memory->facts), found);
-  const char *name, *note;
-  GVariantIter iter;
 
-  add_facts (review, config, found);
-  for (g_variant_iter_init (&iter, notes); g_variant_iter_next (&iter, "{&s&s}", &name, &note);)
-    cluster_review_add (review, CLUSTER_REVIEW_FILE, name, note);
+  add_facts (review, config, found, notes);
   if (warning != NULL)
     cluster_review_add_warning (review, "%s", warning);
   cs_unit_inspection_review (config, review);

@@ -9,6 +9,7 @@
 #include "cluster-review-private.h"
 #include "cs-checkpoint-preview.h"
 #include "cs-configuration-copy.h"
+#include "cs-configuration-entry.h"
 #include "cs-configuration-facts.h"
 #include "cs-entry-configuration.h"
 #include "cs-file-notes.h"
@@ -93,7 +94,7 @@ list_facts (const Step *step, GError **error)
 static char *
 dup_shown_text (const Step *step, const CsConfigurationFiles *list, const char *path)
 {
-  g_autoptr (GVariant) entry = cs_configuration_copy_read_entry (path, NULL), data = NULL;
+  g_autoptr (GVariant) entry = cs_configuration_entry_read (path, NULL), data = NULL;
   g_autoptr (GBytes) content = NULL, common = NULL;
   g_autofree char *text = NULL;
   guint mode;

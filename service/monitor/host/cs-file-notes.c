@@ -55,7 +55,7 @@ compare_newest_first (gconstpointer first, gconstpointer second)
 static void
 add_note (GVariantBuilder *notes, const char *path, const char *text)
 {
-  g_autofree char *name = g_strconcat (CS_FACT_FILE, path, NULL), *valid = g_utf8_make_valid (name, -1);
+  g_autofree char *name = g_strconcat (CS_FACT_FILE, path, NULL), *valid = cs_configuration_files_encode (name);
 
   g_variant_builder_add (notes, "{ss}", valid, text);
 }

@@ -19,6 +19,8 @@
 #define SAMBA_USERS "samba:"
 #define ENTRY_SIZE 65536
 #define ACCOUNTS_MAX 1000
+/* The paths of one dpkg-query. Only 64 KiB of its answer are captured. */
+#define QUERY_BYTES 20000
 
 void
 cs_system_facts_clear (CsSystemFacts *self)
@@ -128,34 +130,22 @@ skip_usr (const char *path)
   return g_str_has_prefix (path, "/usr/") ? path + strlen ("/usr") : path;
 }
 
-/* Returns the files in @facts that a Debian package has installed outside /etc, or NULL if dpkg does not answer. */
-char **
-cs_system_facts_list_packaged (ClusterResource *resource, GVariant *facts)
+/* Adds those of @paths that belong to a package to @packaged, and empties @paths. */
+static gboolean
+find_packaged (ClusterResource *resource, GPtrArray *paths, GStrvBuilder *packaged)
 {
-  g_autoptr (GStrvBuilder) command = g_strv_builder_new (), packaged = g_strv_builder_new ();
-  g_autoptr (GPtrArray) paths = g_ptr_array_new ();
+  g_autoptr (GStrvBuilder) command = g_strv_builder_new ();
   g_autofree char *owners = NULL;
   g_auto (GStrv) argv = NULL;
-  const char *name, *value;
-  GVariantIter iter;
 
+  if (paths->len == 0 || !g_file_test (DPKG_STATUS, G_FILE_TEST_EXISTS))
+    return TRUE;
   g_strv_builder_add_many (command, "dpkg-query", "--search", "--", NULL);
-  for (g_variant_iter_init (&iter, facts); g_variant_iter_next (&iter, "{&s&s}", &name, &value);)
-    if (g_str_has_prefix (name, CS_FACT_FILE "/") && !g_str_has_prefix (name, CS_FACT_FILE "/etc/")
-        && !g_str_has_prefix (value, "d:"))
-      {
-        const char *path = cs_drift_get_subject (name);
-
-        g_ptr_array_add (paths, (gpointer) path);
-        g_strv_builder_add_many (command, path, skip_usr (path), NULL);
-      }
-  argv = g_strv_builder_end (command);
-  owners = paths->len > 0 && g_file_test (DPKG_STATUS, G_FILE_TEST_EXISTS)
-             ? ask (resource, (const char *const *) argv, 1)
-             : g_strdup ("");
-  if (owners == NULL)
-    return NULL;
   for (guint i = 0; i < paths->len; i++)
+    g_strv_builder_add_many (command, paths->pdata[i], skip_usr (paths->pdata[i]), NULL);
+  argv = g_strv_builder_end (command);
+  owners = ask (resource, (const char *const *) argv, 1);
+  for (guint i = 0; owners != NULL && i < paths->len; i++)
     {
       g_autofree char *line = g_strconcat (": ", paths->pdata[i], "\n", NULL);
       g_autofree char *old_line = g_strconcat (": ", skip_usr (paths->pdata[i]), "\n", NULL);
@@ -163,7 +153,30 @@ cs_system_facts_list_packaged (ClusterResource *resource, GVariant *facts)
       if (strstr (owners, line) != NULL || strstr (owners, old_line) != NULL)
         g_strv_builder_add (packaged, paths->pdata[i]);
     }
-  return g_strv_builder_end (packaged);
+  g_ptr_array_set_size (paths, 0);
+  return owners != NULL;
+}
+
+/* Returns the files in @facts that a Debian package has installed outside /etc, or NULL if dpkg does not answer. */
+char **
+cs_system_facts_list_packaged (ClusterResource *resource, GVariant *facts)
+{
+  g_autoptr (GStrvBuilder) packaged = g_strv_builder_new ();
+  g_autoptr (GPtrArray) paths = g_ptr_array_new ();
+  const char *name, *value;
+  GVariantIter iter;
+  gsize size = 0;
+
+  for (g_variant_iter_init (&iter, facts); g_variant_iter_next (&iter, "{&s&s}", &name, &value);)
+    if (g_str_has_prefix (name, CS_FACT_FILE "/") && !g_str_has_prefix (name, CS_FACT_FILE "/etc/")
+        && !g_str_has_prefix (value, "d:"))
+      {
+        size = (paths->len > 0 ? size : 0) + strlen (name);
+        g_ptr_array_add (paths, (gpointer) cs_drift_get_subject (name));
+        if (size > QUERY_BYTES && !find_packaged (resource, paths, packaged))
+          return NULL;
+      }
+  return find_packaged (resource, paths, packaged) ? g_strv_builder_end (packaged) : NULL;
 }
 
 static int
