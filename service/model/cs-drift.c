@@ -269,6 +269,33 @@ cs_drift_find_last_edit (const GArray *differences, GVariant *facts, GVariant *n
   return has_two_versions ? edited_ms : MAX (edited_ms, removed_ms);
 }
 
+/* Whether a sync from the node with these @facts and @notes may replace a file of the other node by a package's
+ * default, or remove one that this node never had. */
+gboolean
+cs_drift_spreads_defaults (const GArray *differences, GVariant *facts, GVariant *notes)
+{
+  g_autoptr (GHashTable) values = cs_drift_index (facts), noted = cs_drift_index (notes);
+
+  for (guint i = 0; i < differences->len; i++)
+    {
+      const CsDifference *difference = &g_array_index (differences, CsDifference, i);
+      g_autofree char *parent = g_path_get_dirname (difference->name);
+      gboolean exists = g_hash_table_contains (values, difference->name);
+      gboolean has_same_content = difference->expected != NULL && difference->found != NULL
+                                  && *difference->expected == *difference->found && *difference->found != 'l'
+                                  && !cs_drift_has_other_content (difference);
+
+      if (g_str_equal (difference->name, CS_FACT_FILE))
+        return TRUE;
+      if (!g_str_has_prefix (difference->name, CS_FACT_FILE) || difference->is_implied || has_same_content)
+        continue;
+      if (g_strcmp0 (g_hash_table_lookup (noted, exists ? difference->name : parent), CS_NOTE_DEFAULT) == 0
+          || (!exists && !g_hash_table_contains (values, parent)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Whether both nodes have a regular file, with different contents. */
 gboolean
 cs_drift_has_other_content (const CsDifference *difference)

@@ -46,6 +46,8 @@ G_BEGIN_DECLS
 /* Notes are an a{ss} by the name of a file's fact, and are not compared. The files that changed last have their time in
  * milliseconds. A file that no sync can write has this value; with the name CS_FACT_FILE, it marks all files. */
 #define CS_NOTE_FIXED "fixed"
+/* A file or directory that is as a package has installed it has this value, and no time. */
+#define CS_NOTE_DEFAULT "default"
 /* Notes with these names say that the node's present files do not load. */
 #define CS_NOTE_TEST_FAILED "test-failed"
 #define CS_NOTE_RELOAD_FAILED "reload-failed"
@@ -70,6 +72,7 @@ GArray *cs_drift_compare (GVariant *reference, GVariant *other, GVariant *accept
 guint cs_drift_find_majority (GVariant *const *facts, guint count, GVariant *accepted);
 gboolean cs_drift_can_copy (GVariant *notes, const char *name);
 gint64 cs_drift_find_last_edit (const GArray *differences, GVariant *facts, GVariant *notes);
+gboolean cs_drift_spreads_defaults (const GArray *differences, GVariant *facts, GVariant *notes);
 const char *cs_drift_get_subject (const char *name);
 gboolean cs_drift_has_other_content (const CsDifference *difference);
 const char *cs_drift_get_checkpoint (const CsDifference *difference);

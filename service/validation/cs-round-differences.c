@@ -143,8 +143,14 @@ cs_round_warn_of_newer_files (CsNodeRound *round)
       CsRoundNode *node = round->nodes->pdata[i];
       g_autoptr (GArray) differences = cs_drift_compare (source->facts, node->facts, round->accepted);
 
-      if (cs_drift_find_last_edit (differences, node->facts, node->notes)
-          > cs_drift_find_last_edit (differences, source->facts, source->notes))
+      if (cs_node_round_is_online (node) && cs_drift_spreads_defaults (differences, source->facts, source->notes))
+        cs_node_round_warn (
+          round,
+          _ (
+            "The files on %s may be only the defaults of an installation, and they replace those of the running server on %s"),
+          source->name, node->name);
+      else if (cs_drift_find_last_edit (differences, node->facts, node->notes)
+               > cs_drift_find_last_edit (differences, source->facts, source->notes))
         cs_node_round_warn (round, _ ("The files on %s are newer than those on %s, which replace them"), node->name,
                             source->name);
     }

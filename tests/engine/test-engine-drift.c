@@ -58,6 +58,61 @@ START_TEST (versions_may_differ_during_an_update)
 }
 END_TEST
 
+#define FUTURE "9000000000000"
+
+/* The version of /etc/app/main and its note on n1 and on n2, and the remedies in their order. */
+static const char *const edits[][5] = {
+  { "f:0644:root:root:1", "1", "f:0644:root:root:2", "default", "n1 diff" },
+  { "f:0644:root:root:1", "default", "f:0644:root:root:2", "default", "diff n1" },
+  { "f:0644:root:root:1", "1", "f:0644:root:root:2", FUTURE, "n2 n1 diff" },
+  { "f:0644:root:root:1", "default", "f:0644:root:root:2", FUTURE, "n2 n1 diff" },
+  /* The standby's file is older than the running server, so it may have been installed by hand. */
+  { "f:0644:root:root:1", "1", "f:0644:root:root:2", "2", "diff n1 n2" },
+};
+
+static void
+assert_remedies (const char *const *row)
+{
+  g_autoptr (GString) found = g_string_new (NULL);
+  g_autoptr (GVariant) problems = NULL, problem = NULL, remedies = NULL;
+
+  for (guint i = 0; i < team->n_nodes; i++)
+    for (guint j = 0; j < team->n_nodes; j++)
+      {
+        g_autofree char *id = cs_model_find (team->nodes[i].model, CS_OBJECT_RESOURCE, "web-0");
+        const char *const *file = row + (j == 1 ? 2 : 0);
+
+        cs_reviews_set (team->nodes[i].engine, team->nodes[j].id, id,
+                        g_variant_new_parsed ("[(%y, 'file:/etc/app/main', %s), (%y, 'file:/etc/app/main', %s)]",
+                                              (guchar) CLUSTER_REVIEW_FACT, file[0], (guchar) CLUSTER_REVIEW_FILE,
+                                              file[1]));
+      }
+  team_run (team, 2000);
+  assert_problems ("configuration-differs:web-0:n2");
+  problems = g_variant_get_child_value (team->result, 0);
+  problem = g_variant_get_child_value (problems, 0);
+  remedies = g_variant_lookup_value (problem, "remedies", NULL);
+  for (gsize i = 0; i < g_variant_n_children (remedies); i++)
+    {
+      g_autoptr (GVariant) remedy = g_variant_get_child_value (remedies, i);
+      const char *command = "";
+
+      g_variant_lookup (remedy, "command", "&s", &command);
+      if (strstr (command, "--from=") != NULL || strstr (command, " diff ") != NULL)
+        g_string_append_printf (found, "%s%s", found->len > 0 ? " " : "",
+                                strchr (command, '=') != NULL ? strchr (command, '=') + 1 : "diff");
+    }
+  ck_assert_str_eq (found->str, row[4]);
+}
+
+START_TEST (no_remedy_copies_defaults_to_the_owner)
+{
+  begin ();
+  for (guint i = 0; i < G_N_ELEMENTS (edits); i++)
+    assert_remedies (edits[i]);
+}
+END_TEST
+
 START_TEST (declarations_that_would_compare_nothing_are_refused)
 {
   static const char *const values[] = {
@@ -84,6 +139,7 @@ main (void)
   const TTest *const tests[] = {
     standbys_are_compared_with_the_owner,
     versions_may_differ_during_an_update,
+    no_remedy_copies_defaults_to_the_owner,
     declarations_that_would_compare_nothing_are_refused,
   };
 

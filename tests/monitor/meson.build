@@ -98,10 +98,14 @@ test('network-mounts', executable('test-network-mounts', 'test-network-mounts.c'
 configuration_sources = []
 foreach name : ['checkpoint-files', 'checkpoint-write', 'configuration-copy', 'configuration-entry', 'file-notes', 'configuration-facts', 'configuration-files',
                 'configuration-mentions', 'configuration-test', 'redaction', 'side-command', 'stamp', 'system-facts', 'unit-files',
-                'check-choice', 'process-sockets', 'process-work', 'unit-inspection']
+                'check-choice', 'package-defaults', 'process-sockets', 'process-work', 'unit-inspection']
   configuration_sources += files('../../service/monitor/host/cs-' + name + '.c')
 endforeach
 test('configuration', executable('test-configuration', 'test-configuration.c', configuration_sources,
+  include_directories: [root_inc, include_directories('../../service/monitor/host')],
+  dependencies: [monitor_dep, cluster_command_dep, cluster_node_lines_dep, check_dep]), suite: 'monitor', timeout: 120)
+
+test('package-defaults', executable('test-package-defaults', 'test-package-defaults.c', configuration_sources,
   include_directories: [root_inc, include_directories('../../service/monitor/host')],
   dependencies: [monitor_dep, cluster_command_dep, cluster_node_lines_dep, check_dep]), suite: 'monitor', timeout: 120)
 

@@ -114,8 +114,33 @@ has_bad_files (CsEngine *engine, CsResource *resource, const CsNode *node)
          || has_note (engine, resource, node, CS_NOTE_RELOAD_FAILED);
 }
 
+static gboolean
+spreads_defaults (CsEngine *engine, CsResource *resource, const CsNode *source, const GArray *differences)
+{
+  g_autoptr (GVariant) facts = cs_review_dup_facts (cs_reviews_get (engine, resource, source));
+  g_autoptr (GVariant) notes = dup_notes (engine, resource, source);
+
+  return !g_str_equal (cs_group_get_shown_owner (resource->group), source->id)
+         && cs_drift_spreads_defaults (differences, facts, notes);
+}
+
+/* No package knows the defaults of a program that was installed by hand. On a standby that never had the group, the
+ * files that are older than the running server may be those. */
+static gboolean
+may_be_installation (CsResource *resource, const CsNode *node, gint64 edited_ms)
+{
+  const CsProperties *properties = &resource->group->properties;
+  const char *owner = cs_group_get_shown_owner (resource->group);
+
+  return *owner != '\0' && !g_str_equal (owner, node->id) && edited_ms < resource->state_since_us / 1000
+         && g_variant_n_children (cs_properties_get (properties, CS_GROUP_FAILOVERS)) == 0
+         && *cs_properties_get_string (properties, CS_GROUP_CHOSEN_OWNER) == '\0'
+         && *cs_properties_get_string (properties, CS_GROUP_DRAINED_FROM) == '\0';
+}
+
 /* A sync overwrites all nodes, so this looks at the differences of all. A node with an obstacle may fail the
- * configuration test, and a sync from it would be refused. Returns NULL if no edit has a time. */
+ * configuration test, and a sync from it would be refused. Returns NULL if no edit has a time, or if the node with the
+ * newest would also spread a package's defaults. */
 static CsNode *
 find_newest (CsEngine *engine, CsResource *resource, const GPtrArray *nodes, const GPtrArray *facts, guint reference)
 {
@@ -144,20 +169,26 @@ find_newest (CsEngine *engine, CsResource *resource, const GPtrArray *nodes, con
       newest = nodes->pdata[agrees[i] && !has_bad_files (engine, resource, nodes->pdata[reference]) ? reference : i];
       newest_ms = edited_ms;
     }
+  if (newest == NULL || spreads_defaults (engine, resource, newest, all)
+      || (newest != nodes->pdata[reference] && may_be_installation (resource, newest, newest_ms)))
+    return NULL;
   return newest;
 }
 
-/* The first remedy keeps the newest edit. Where that is unknown, the first only shows the differences. */
+/* The first remedy keeps the newest edit. Where that is unknown, the first only shows the differences. @reference and
+ * @node are NULL if they must not be the source. */
 static void
 offer_syncs (CsProblem *problem, CsNode *newest, CsNode *reference, CsNode *node)
 {
-  CsNode *first = newest != NULL ? newest : reference;
+  CsNode *first = newest != NULL ? newest : reference != NULL ? reference : node;
+  CsNode *second = first == node ? reference : node;
 
   if (newest == NULL)
     cs_problem_offer (problem, CS_REMEDY_DIFF);
-  cs_problem_offer_on (problem, CS_REMEDY_SYNC, problem->path, problem->name, cs_node_get_name (first));
-  cs_problem_offer_on (problem, CS_REMEDY_SYNC_BACK, problem->path, problem->name,
-                       cs_node_get_name (first == node ? reference : node));
+  if (first != NULL)
+    cs_problem_offer_on (problem, CS_REMEDY_SYNC, problem->path, problem->name, cs_node_get_name (first));
+  if (second != NULL)
+    cs_problem_offer_on (problem, CS_REMEDY_SYNC_BACK, problem->path, problem->name, cs_node_get_name (second));
   if (newest != NULL)
     cs_problem_offer (problem, CS_REMEDY_DIFF);
 }
@@ -190,7 +221,8 @@ report (CsProblemSet *set,
   cs_problem_describe (problem, valid, _ ("The configuration of “%s” on node “%s” differs from that on “%s”"), name,
                        problem->node, source);
   if (has_files)
-    offer_syncs (problem, newest, reference, node);
+    offer_syncs (problem, newest, spreads_defaults (set->engine, resource, reference, differences) ? NULL : reference,
+                 spreads_defaults (set->engine, resource, node, differences) ? NULL : node);
   else
     cs_problem_offer (problem, CS_REMEDY_DIFF);
   cs_problem_offer (problem, CS_REMEDY_ACCEPT);

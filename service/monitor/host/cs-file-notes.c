@@ -6,6 +6,7 @@
 
 #include "cs-drift.h"
 #include "cs-file-notes.h"
+#include "cs-package-defaults.h"
 #include "cs-stamp.h"
 #include "cs-system-facts.h"
 
@@ -78,11 +79,32 @@ renew_packaged (CsFileNotes *self, ClusterResource *resource, const CsConfigurat
   self->packaged = cs_system_facts_list_packaged (resource, facts);
 }
 
+static void
+renew_defaults (CsFileNotes *self, const CsConfigurationFiles *list)
+{
+  g_autoptr (GString) stamp = g_string_new (NULL);
+
+  cs_package_defaults_stamp ("/var", stamp);
+  for (guint i = 0; i < list->files->len; i++)
+    {
+      const CsConfigurationFile *file = &g_array_index (list->files, CsConfigurationFile, i);
+
+      if (file->is_compared)
+        cs_stamp_add_info (stamp, file->path, &file->info);
+    }
+  if (!cs_stamp_renew (&self->defaults_stamp, stamp))
+    return;
+  g_clear_pointer (&self->defaults, g_hash_table_unref);
+  self->defaults = cs_package_defaults_find ("/var", list);
+}
+
 void
 cs_file_notes_clear (CsFileNotes *self)
 {
   g_clear_pointer (&self->stamp, g_free);
   g_clear_pointer (&self->packaged, g_strfreev);
+  g_clear_pointer (&self->defaults_stamp, g_free);
+  g_clear_pointer (&self->defaults, g_hash_table_unref);
 }
 
 /* Returns the notes about the files in @list, whose @facts are known; see cs-drift.h. Blocks. */
@@ -93,6 +115,7 @@ cs_file_notes_collect (CsFileNotes *self, ClusterResource *resource, const CsCon
   g_autoptr (GPtrArray) own = g_ptr_array_new ();
 
   renew_packaged (self, resource, list, facts);
+  renew_defaults (self, list);
   if (geteuid () != 0 && list->n_compared > 0)
     add_note (&notes, "", CS_NOTE_FIXED);
   for (guint i = 0; i < list->files->len; i++)
@@ -101,6 +124,8 @@ cs_file_notes_collect (CsFileNotes *self, ClusterResource *resource, const CsCon
 
       if (self->packaged != NULL && g_strv_contains ((const char *const *) self->packaged, file->path))
         add_note (&notes, file->path, CS_NOTE_FIXED);
+      else if (g_hash_table_contains (self->defaults, file->path))
+        add_note (&notes, file->path, CS_NOTE_DEFAULT);
       else if (file->is_compared)
         g_ptr_array_add (own, file);
     }

@@ -5,11 +5,13 @@
 
 G_BEGIN_DECLS
 
-/* Dates a resource's files, and finds those that a sync must leave alone. Begin with zeros. */
+/* Dates a resource's edits, and finds the files that a sync must leave alone. Begin with zeros. */
 typedef struct
 {
   char *stamp;
   char **packaged; /* (nullable): the files outside /etc that belong to a package, as of @stamp */
+  char *defaults_stamp;
+  GHashTable *defaults; /* (nullable): see cs_package_defaults_find(), as of @defaults_stamp */
 } CsFileNotes;
 
 void cs_file_notes_clear (CsFileNotes *self);
