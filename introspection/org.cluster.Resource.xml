@@ -401,6 +401,9 @@
       Since 0.5, it then tests and reloads the resource on the changed nodes where it is online, as Reload does. The
       plan has the name of the `source` (s), and `differences` (aa{sv}) as for Compare, whose reference is the new side.
 
+      Since 0.6, it first creates the users and groups that a node lacks. The plan has the steps `create-user-group`,
+      `create-user` and `add-member` for them. The call fails unless it has copied everything to the nodes that are up.
+
       With the options `checkpoint` (s), `version` (s) and `node` (o), it does the work of ResolveCheckpoint instead,
       which cannot return a plan. This needs protocol level 6.
     -->

@@ -40,6 +40,10 @@ static const struct
   { "copy", N_("Copy %s to %s") },
   /* Translators: the first %s is a file, the second a node */
   { "remove", N_("Remove %s from %s") },
+  /* Translators: the first %s is an account, the second a node */
+  { "create-user", N_("Create the user %s on %s") },
+  { "create-user-group", N_("Create the user group %s on %s") },
+  { "add-member", N_("Add %s on %s") },
 };
 
 static gboolean

@@ -27,6 +27,8 @@ static const struct
   { "hand-back", N_("leave %s running on %s") },
   { "copy", N_("copy %s to %s") },
   { "remove", N_("remove %s from %s") },
+  { "create-user", N_("create the user %s on %s") }, { "create-user-group", N_("create the user group %s on %s") },
+  { "add-member", N_("add %s on %s") },
   { "configure", N_("configuration: %s") },
 };
 

@@ -56,6 +56,8 @@ typedef struct
   GVariant *reversal; /* the same to undo it */
   CsErrand *new_files;
   CsErrand *old_files;
+  GVariant *accounts; /* (nullable): the changes of cs-accounts.h that precede the copy */
+  CsErrand *passwords;
 } CsAdoptionNode;
 
 /* A new replicated volume. */
@@ -186,6 +188,7 @@ void cs_adoption_judge_copy (CsAdoption *self, guint node);
 
 /* cs-adoption-standby.c */
 void cs_adoption_judge_standby (CsAdoption *self, guint node);
+void cs_adoption_queue_accounts (CsAdoption *self, guint node);
 
 /* cs-adoption-takeover.c */
 void cs_adoption_queue_takeover (CsAdoption *self);

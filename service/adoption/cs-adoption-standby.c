@@ -4,10 +4,11 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cs-accounts.h"
 #include "cs-adoption-private.h"
 #include "cs-drift.h"
 
-/* What another node lacks to run the units, and which of its files a copy changes. */
+/* What another node lacks to run the units, and which of its files and accounts a copy changes. */
 
 /* The plan names so many files of a node, and counts the rest. */
 #define NAMED_MAX 50
@@ -71,23 +72,65 @@ add_difference (CsAdoption *self, guint node, const CsDifference *difference, co
   cs_adoption_add_lack (self, node, message, command);
 }
 
-/* Returns whether something with @prefix is missing altogether. */
+/* Returns whether a package is missing altogether. */
 static gboolean
-judge_system (CsAdoption *self, guint node, const GArray *differences, const char *prefix)
+judge_packages (CsAdoption *self, guint node, const GArray *differences)
 {
-  gboolean is_missing = FALSE, is_user = g_str_equal (prefix, CS_FACT_USER);
+  gboolean is_missing = FALSE;
 
   for (guint i = 0; i < differences->len; i++)
     {
       const CsDifference *difference = &g_array_index (differences, CsDifference, i);
 
-      if (!g_str_has_prefix (difference->name, prefix) || difference->expected == NULL
-          || (is_user && difference->found != NULL && !cs_adoption_moves_files (self)))
+      if (!g_str_has_prefix (difference->name, CS_FACT_PACKAGE) || difference->expected == NULL)
         continue;
-      add_difference (self, node, difference, (is_user ? user_command : install_command) (self, difference));
+      add_difference (self, node, difference, install_command (self, difference));
       is_missing |= difference->found == NULL;
     }
   return is_missing;
+}
+
+static void
+plan_accounts (CsAdoption *self, guint node, const CsAccountPlan *plan)
+{
+  for (guint i = 0; i < plan->conflicts->len; i++)
+    cs_adoption_refuse (self, "copy-configuration", "%s", (char *) plan->conflicts->pdata[i]);
+  for (guint i = 0; i < plan->changes->len; i++)
+    {
+      const char *action;
+      g_autofree char *name = cs_account_change_describe (plan->changes->pdata[i], &action);
+
+      cs_adoption_add_step (self, action, name, node);
+    }
+  if (plan->changes->len == 0)
+    return;
+  self->nodes[node].accounts = cs_adoption_hold (self, cs_account_plan_list_changes (plan));
+  self->nodes[node].passwords = cs_errand_send (cs_errand_new_step (
+    self, 0, "read",
+    g_variant_new_parsed ("{'users': %v}",
+                          g_variant_new_strv ((const char *const *) plan->users->pdata, plan->users->len))));
+}
+
+/* Other IDs matter only for files that move between the nodes. */
+static void
+judge_users (CsAdoption *self, guint node, const GArray *differences, gboolean copies)
+{
+  g_autoptr (CsAccountPlan) plan =
+    copies ? cs_account_plan_new (self->nodes[0].facts->output, self->nodes[node].facts->output, self->nodes[node].name,
+                                  NULL)
+           : NULL;
+
+  if (plan != NULL)
+    plan_accounts (self, node, plan);
+  for (guint i = 0; i < differences->len; i++)
+    {
+      const CsDifference *difference = &g_array_index (differences, CsDifference, i);
+
+      if (g_str_has_prefix (difference->name, CS_FACT_USER) && difference->expected != NULL
+          && (difference->found == NULL || cs_adoption_moves_files (self))
+          && (plan == NULL || !g_hash_table_contains (plan->subjects, difference->name)))
+        add_difference (self, node, difference, user_command (self, difference));
+    }
 }
 
 static void
@@ -238,9 +281,9 @@ judge_facts (CsAdoption *self, guint node)
       require_all_files (self, 0, ours);
       require_all_files (self, node, theirs);
     }
-  if (!judge_system (self, node, differences, CS_FACT_PACKAGE))
+  if (!judge_packages (self, node, differences))
     {
-      copies &= !judge_system (self, node, differences, CS_FACT_USER);
+      judge_users (self, node, differences, copies);
       judge_files (self, node, differences, copies);
       return;
     }
@@ -265,4 +308,17 @@ cs_adoption_judge_standby (CsAdoption *self, guint node)
   for (guint i = 0; i < self->addresses->len; i++)
     CS_EACH_ENTRY (problem, self, self->nodes[node].addresses[i]->output, "problems")
       cs_adoption_add_lack (self, node, cs_adoption_get_text (*problem, "message"), "");
+}
+
+void
+cs_adoption_queue_accounts (CsAdoption *self, guint node)
+{
+  GVariant *changes = self->nodes[node].accounts;
+  g_auto (GVariantDict) input = G_VARIANT_DICT_INIT (changes != NULL ? self->nodes[node].passwords->output : NULL);
+
+  if (changes == NULL)
+    return;
+  g_variant_dict_insert_value (&input, "changes", changes);
+  cs_adoption_queue (self, cs_errand_new_step (self, node, "accounts", g_variant_dict_end (&input)))->undo =
+    cs_errand_new_step (self, node, "accounts", g_variant_new_parsed ("{'changes': %v, 'undo': <true>}", changes));
 }

@@ -107,6 +107,7 @@ queue_node (CsAdoption *self, guint index)
         active = g_strv_contains (active, own[0]) ? own : none;
       queue_systemctl (self, index, "stop", "start", must_stop ? active : none);
     }
+  cs_adoption_queue_accounts (self, index);
   if (node->changes == NULL)
     return;
   cs_adoption_queue_undo (self, cs_errand_new_systemctl (self, index, "daemon-reload", none));

@@ -19,7 +19,8 @@ enum
   N_FIELDS
 };
 
-static const char *const declared[] = { CS_FACT_FILE, CS_FACT_MENTION, CS_FACT_PACKAGE, CS_FACT_USER, CS_FACT_GROUP };
+static const char *const declared[] = { CS_FACT_FILE, CS_FACT_MENTION, CS_FACT_PACKAGE,
+                                        CS_FACT_USER, CS_FACT_GROUP,   CS_FACT_NEEDED_USER };
 
 static const char *
 find_prefix (const char *name)
@@ -41,6 +42,8 @@ cs_drift_is_from_host (const char *name)
 const char *
 cs_drift_get_subject (const char *name)
 {
+  if (g_str_has_prefix (name, CS_FACT_NEEDED_USER))
+    return strstr (name, CS_FACT_USER);
   if (g_str_has_prefix (name, CS_FACT_MENTION))
     return name + strlen (CS_FACT_MENTION);
   if (g_str_has_prefix (name, CS_FACT_SIZE))
@@ -111,11 +114,27 @@ index_facts (GVariant *facts, GTree *names)
   return values;
 }
 
+/* A node that lists its local accounts has that of root. */
+static const char *
+look_up_needed_user (GHashTable *values, const char *name)
+{
+  g_autofree char *account = g_strconcat (CS_FACT_ACCOUNT, name + strlen (CS_FACT_NEEDED_USER), NULL);
+  gboolean is_listed =
+    g_hash_table_contains (values, CS_FACT_ACCOUNT "root") && !g_hash_table_contains (values, CS_FACT_NEEDED_USER);
+
+  return !is_listed || g_hash_table_contains (values, account)
+             || g_hash_table_contains (values, cs_drift_get_subject (name))
+           ? CS_FACT_UNKNOWN
+           : NULL;
+}
+
 static const char *
 look_up (GHashTable *values, const char *name)
 {
   const char *value = g_hash_table_lookup (values, name), *prefix = find_prefix (name);
 
+  if (value == NULL && g_str_has_prefix (name, CS_FACT_NEEDED_USER))
+    return look_up_needed_user (values, name);
   if (value == NULL && g_str_has_prefix (name, CS_FACT_USER))
     {
       g_autofree char *account = g_strconcat (CS_FACT_ACCOUNT, name + strlen (CS_FACT_USER), NULL);
@@ -296,6 +315,27 @@ cs_drift_spreads_defaults (const GArray *differences, GVariant *facts, GVariant 
   return FALSE;
 }
 
+/* Whether the node with the value @found (nullable) of the fact @name lacks an account, or a user's membership in a
+ * group, that a sync from the node with @expected (nullable) would create. */
+gboolean
+cs_drift_lacks_account (const char *name, const char *expected, const char *found)
+{
+  g_auto (GStrv) ours = NULL, theirs = NULL;
+
+  if (expected == NULL
+      || !(g_str_has_prefix (name, CS_FACT_USER) || g_str_has_prefix (name, CS_FACT_GROUP)
+           || g_str_has_prefix (name, CS_FACT_NEEDED_USER)))
+    return FALSE;
+  if (found == NULL)
+    return TRUE;
+  ours = g_strsplit (expected, "+", -1);
+  theirs = g_strsplit (found, "+", -1);
+  for (guint i = 1; ours[0] != NULL && ours[i] != NULL; i++)
+    if (!g_strv_contains ((const char *const *) theirs, ours[i]))
+      return TRUE;
+  return FALSE;
+}
+
 /* Whether both nodes have a regular file, with different contents. */
 gboolean
 cs_drift_has_other_content (const CsDifference *difference)
@@ -372,7 +412,9 @@ name_object (const char *name)
 char *
 cs_drift_describe (const CsDifference *difference, const char *reference, const char *node)
 {
-  g_autofree char *object = name_object (difference->name);
+  g_autofree char *object =
+    name_object (g_str_has_prefix (difference->name, CS_FACT_NEEDED_USER) ? cs_drift_get_subject (difference->name)
+                                                                          : difference->name);
   const char *expected = difference->expected, *found = difference->found;
 
   if (g_str_equal (difference->name, CS_FACT_FILE))

@@ -15,7 +15,8 @@ G_BEGIN_DECLS
  *   package:NAME   the version
  *   user:NAME      its IDs
  *   group:NAME     its ID
- *   account:NAME   like user:NAME, but it counts only if another node has user:NAME
+ *   needed-user:NAME  a local user that a unit runs as, whose IDs may differ
+ *   account:NAME   like user:NAME, but it counts only if another node has user:NAME or needed-user:NAME
  *   declarations   identifies the properties and the digest key that the facts above were made with
  *
  * Such a fact is absent if the node lacks the object. Any other fact is a module's, and absent means unknown.
@@ -25,6 +26,7 @@ G_BEGIN_DECLS
 #define CS_FACT_PACKAGE "package:"
 #define CS_FACT_USER "user:"
 #define CS_FACT_GROUP "group:"
+#define CS_FACT_NEEDED_USER "needed-user:"
 #define CS_FACT_ACCOUNT "account:"
 #define CS_FACT_DECLARATIONS "declarations"
 
@@ -73,6 +75,7 @@ guint cs_drift_find_majority (GVariant *const *facts, guint count, GVariant *acc
 gboolean cs_drift_can_copy (GVariant *notes, const char *name);
 gint64 cs_drift_find_last_edit (const GArray *differences, GVariant *facts, GVariant *notes);
 gboolean cs_drift_spreads_defaults (const GArray *differences, GVariant *facts, GVariant *notes);
+gboolean cs_drift_lacks_account (const char *name, const char *expected, const char *found);
 const char *cs_drift_get_subject (const char *name);
 gboolean cs_drift_has_other_content (const CsDifference *difference);
 const char *cs_drift_get_checkpoint (const CsDifference *difference);

@@ -2,6 +2,7 @@
 # Pure: GLib and the headers of lib/ only.
 model_dep = declare_dependency(
   link_with: static_library('cluster-model', files(
+    'cs-accounts.c',
     'cs-alert.c',
     'cs-amount.c',
     'cs-applied.c',

@@ -87,6 +87,7 @@ resource_monitor = executable('cluster-resource-monitor', files(
     'host/cs-configuration-test.c',
     'host/cs-diagnosis.c',
     'host/cs-entry-configuration.c',
+    'host/cs-local-accounts.c',
     'host/cs-package-defaults.c',
     'host/cs-entry-hand-back.c',
     'host/cs-entry-migration.c',

@@ -26,6 +26,7 @@ free_node (gpointer data)
   g_clear_pointer (&node->notes, g_variant_unref);
   g_clear_pointer (&node->times, g_hash_table_unref);
   g_clear_pointer (&node->texts, g_hash_table_unref);
+  g_clear_pointer (&node->accounts, cs_account_plan_free);
   g_clear_pointer (&node->written, g_variant_unref);
   g_free (node);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cs-accounts.h"
 #include "cs-checkpoint-sync.h"
 #include "cs-database.h"
 #include "cs-engine.h"
@@ -33,13 +34,14 @@ typedef struct
   char *id;
   char *name;
   char *path;
-  GVariant *output;  /* (nullable): a{sv}, its last answer */
-  GError *error;     /* (nullable): instead of that */
-  GVariant *facts;   /* (nullable): a{ss} */
-  GVariant *notes;   /* (nullable): a{ss}, with @facts */
-  GHashTable *times; /* (nullable): the index of @notes */
-  GHashTable *texts; /* (nullable): the index of the `texts` of @output */
-  GVariant *written; /* (nullable): a{sv}, its answer to the step "write", while those files stand */
+  GVariant *output;        /* (nullable): a{sv}, its last answer */
+  GError *error;           /* (nullable): instead of that */
+  GVariant *facts;         /* (nullable): a{ss} */
+  GVariant *notes;         /* (nullable): a{ss}, with @facts */
+  GHashTable *times;       /* (nullable): the index of @notes */
+  GHashTable *texts;       /* (nullable): the index of the `texts` of @output */
+  GVariant *written;       /* (nullable): a{sv}, its answer to the step "write", while those files stand */
+  CsAccountPlan *accounts; /* (nullable): what a sync creates there, unless that has failed */
   gboolean is_reloaded;
 } CsRoundNode;
 

@@ -10,8 +10,8 @@
 #include "cs-phrase.h"
 #include "cs-sync-write.h"
 
-/* The changes of Resource.Sync. The nodes write, test and reload in turn. The first that fails its test or reload gets
- * its files back, and ends the sync. */
+/* The changes of Resource.Sync. The nodes create the accounts that they lack. Then they write, test and reload in turn.
+ * The first that fails its test or reload gets its files back, and ends the sync. */
 
 static void write_next (CsNodeRound *round);
 
@@ -56,6 +56,20 @@ count_written (CsRoundNode *node)
   return files->len - MIN (files->len, g_strv_length ((char **) skipped));
 }
 
+static void
+describe_accounts (CsRoundNode *node, GString *done)
+{
+  guint count = node->accounts != NULL ? node->accounts->changes->len : 0;
+
+  if (count == 0)
+    return;
+  g_string_append (done, done->len > 0 ? "; " : "");
+  g_string_append_printf (done,
+                          ngettext ("%u user, group or membership was added on %s",
+                                    "%u users, groups and memberships were added on %s", count),
+                          count, node->name);
+}
+
 /* Appends to @done what @node has changed. */
 static void
 describe_node (CsRoundNode *node, GString *done)
@@ -97,6 +111,7 @@ cs_sync_conclude (CsNodeRound *round)
       CsRoundNode *node = round->nodes->pdata[i];
 
       failed = failed == NULL && node->error != NULL ? node : failed;
+      describe_accounts (node, done);
       describe_node (node, done);
       if (node->is_reloaded)
         g_string_append_printf (reloaded, "%s%s", reloaded->len > 0 ? ", " : "", node->name);
@@ -116,8 +131,9 @@ cs_sync_conclude (CsNodeRound *round)
                                  done->len > 0 ? ". " : "", round->failure);
   else if (failed != NULL)
     cs_request_return_new_error (round->request, CLUSTER_ERROR_MODULE_FAILED,
-                                 _ ("The files could not be written on %s: %s%s%s"), failed->name,
-                                 failed->error->message, done->len > 0 ? ". " : "", done->str);
+                                 _ ("The files could not be written on %s: %s%s%s%s%s"), failed->name,
+                                 failed->error->message, done->len > 0 ? ". " : "", done->str,
+                                 round->gap != NULL ? ". " : "", round->gap != NULL ? round->gap : "");
   else if (round->gap != NULL)
     cs_request_return_new_error (round->request, CLUSTER_ERROR_MODULE_FAILED, _ ("The copy is incomplete. %s%s%s"),
                                  done->str, done->len > 0 ? ". " : "", round->gap);
@@ -249,12 +265,41 @@ write_next (CsNodeRound *round)
 }
 
 /* The nodes that run the resource come first, because only a reload proves that the files load. */
+static void
+check_accounts (CsNodeRound *round)
+{
+  for (guint i = 0, running = 0; i < round->nodes->len; i++)
+    {
+      CsRoundNode *node = round->nodes->pdata[i];
+
+      if (node->error != NULL)
+        {
+          cs_sync_note_gap (round, g_strdup_printf (_ ("Not all accounts could be created on %s: %s"), node->name,
+                                                    node->error->message));
+          g_clear_pointer (&node->accounts, cs_account_plan_free);
+          g_clear_error (&node->error);
+        }
+      if (cs_node_round_is_online (node))
+        g_ptr_array_insert (round->nodes, (int) running++, g_ptr_array_steal_index (round->nodes, i));
+    }
+  write_next (round);
+}
+
+/* The reference has answered the step "read". */
 void
 cs_sync_write (CsNodeRound *round)
 {
+  g_autoptr (GVariant) passwords = g_variant_lookup_value (round->reference->output, "passwords", NULL);
+
   round->held = g_variant_lookup_value (round->reference->output, "files", NULL);
-  for (guint i = 0, running = 0; i < round->nodes->len; i++)
-    if (cs_node_round_is_online (round->nodes->pdata[i]))
-      g_ptr_array_insert (round->nodes, (int) running++, g_ptr_array_steal_index (round->nodes, i));
-  write_next (round);
+  for (guint i = 0; i < round->nodes->len && passwords != NULL; i++)
+    {
+      CsRoundNode *node = round->nodes->pdata[i];
+
+      if (node->accounts->changes->len > 0)
+        cs_node_round_ask (node, "accounts",
+                           g_variant_new_parsed ("{'changes': %v, 'passwords': %v}",
+                                                 cs_account_plan_list_changes (node->accounts), passwords));
+    }
+  cs_node_round_then (round, check_accounts);
 }

@@ -44,6 +44,31 @@ complete_plan (CsNodeRound *round)
   cs_node_round_return_plan (round);
 }
 
+/* Adds the steps that create the accounts of @node, and to @users those whose passwords it needs. Returns whether there
+ * are any steps. */
+static gboolean
+plan_accounts (CsRoundNode *node, GHashTable *users)
+{
+  CsNodeRound *round = node->round;
+
+  node->accounts = cs_account_plan_new (round->reference->output, node->output, node->name, round->accepted);
+  for (guint i = 0; i < node->accounts->changes->len; i++)
+    {
+      const char *action;
+      g_autofree char *name = cs_account_change_describe (node->accounts->changes->pdata[i], &action);
+
+      cs_node_round_add_step (round, action, name, node->name);
+    }
+  for (guint i = 0; i < node->accounts->users->len; i++)
+    g_hash_table_add (users, node->accounts->users->pdata[i]);
+  for (guint i = 0; i < node->accounts->conflicts->len; i++)
+    {
+      cs_node_round_warn (round, "%s", (char *) node->accounts->conflicts->pdata[i]);
+      cs_sync_note_gap (round, g_strdup (node->accounts->conflicts->pdata[i]));
+    }
+  return node->accounts->changes->len > 0;
+}
+
 /* Adds the steps for @node, and to @paths the files that it needs. Returns whether there are any steps. */
 static gboolean
 plan_node (CsRoundNode *node, GHashTable *paths)
@@ -64,6 +89,8 @@ plan_node (CsRoundNode *node, GHashTable *paths)
       const char *path = cs_drift_get_subject (difference->name);
       g_autofree char *message = NULL;
 
+      if (g_hash_table_contains (node->accounts->subjects, path))
+        continue;
       if (!g_str_has_prefix (difference->name, CS_FACT_FILE))
         {
           message = cs_drift_describe (difference, round->reference->name, node->name);
@@ -72,7 +99,7 @@ plan_node (CsRoundNode *node, GHashTable *paths)
               round, _ ("%s. It is outside ConfigurationPaths. To copy it, run: cluster resource add-checkpoint %s %s"),
               message, CS_WORD (round->name), CS_WORD (cs_drift_get_checkpoint (difference)));
           else
-            cs_node_round_warn (round, _ ("%s. Only files are copied, so correct this yourself"), message);
+            cs_node_round_warn (round, _ ("%s. A sync does not change this, so correct this yourself"), message);
           continue;
         }
       cs_node_round_add_step (round, difference->expected != NULL ? "copy" : "remove", path, node->name);
@@ -172,7 +199,8 @@ is_refused (CsNodeRound *round)
 static void
 read_files (CsNodeRound *round)
 {
-  g_autoptr (GHashTable) paths = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) paths = g_hash_table_new (g_str_hash, g_str_equal),
+                         users = g_hash_table_new (g_str_hash, g_str_equal);
   gboolean has_steps = FALSE, has_packaged;
 
   if (round->reference->error != NULL)
@@ -185,7 +213,10 @@ read_files (CsNodeRound *round)
     return;
   has_packaged = leave_packaged (round);
   for (guint i = 0; round->reference != NULL && i < round->nodes->len; i++)
-    has_steps |= plan_node (round->nodes->pdata[i], paths);
+    {
+      has_steps |= plan_accounts (round->nodes->pdata[i], users);
+      has_steps |= plan_node (round->nodes->pdata[i], paths);
+    }
   if (has_steps && has_failed_reload (round->reference))
     {
       cs_request_return_new_error (round->request, CLUSTER_ERROR_MODULE_FAILED,
@@ -212,8 +243,10 @@ read_files (CsNodeRound *round)
   else
     {
       g_autofree const char **names = (const char **) g_hash_table_get_keys_as_array (paths, NULL);
+      g_autofree const char **logins = (const char **) g_hash_table_get_keys_as_array (users, NULL);
 
-      cs_node_round_ask (round->reference, "read", g_variant_new_parsed ("{'paths': <%^as>}", names));
+      cs_node_round_ask (round->reference, "read",
+                         g_variant_new_parsed ("{'paths': <%^as>, 'users': <%^as>}", names, logins));
       cs_node_round_then (round, check_source);
     }
 }

@@ -196,6 +196,29 @@ says 0 'Copy /etc/relay.users.*Take over relay.socket' adopt relay --address=10.
 on n1 cluster move relay n2
 serves 10.77.1.13:8006 n2
 
+step "the copy is complete, with accounts and any name, or it changes nothing"
+install_site n1 depot 8007
+on n1 sh -ec 'groupadd --gid 2100 clerks; useradd --uid 2101 --groups clerks depot; cd /etc/depot; seq 1200 | xargs touch
+  echo a >"$(printf "caf\351")"; chown depot 1; sed -i "s/^ExecStart/User=depot\n&/" /etc/systemd/system/depot.service
+  systemctl daemon-reload; systemctl restart depot'
+on n2 useradd --uid 2101 visitor
+says 5 'user visitor has UID 2101' adopt depot --data=none --copy-configuration --yes
+on n2 sh -ec 'userdel visitor; mkdir /etc/depot /srv/depot; mount -t tmpfs -o nr_inodes=100 full /etc/depot; echo old >/etc/depot/httpd.conf'
+says 7 'failed and was undone.*No space left' adopt depot --data=none --copy-configuration --yes
+on n2 mount -o remount,ro /etc/depot
+says 7 'failed and was undone.*Read-only' adopt depot --data=none --copy-configuration --yes
+[ "$(on n2 sh -c 'grep -r "" /etc/depot; ls /etc/depot; getent passwd depot; getent group depot clerks')" \
+  = $'/etc/depot/httpd.conf:old\nhttpd.conf' ] || wrong "the standby was changed"
+on n2 umount /etc/depot
+says 0 'Create the user depot .UID 2101. on n2.*Copy [0-9]+ more files' adopt depot --data=none --copy-configuration --yes
+depot='id depot; cd /etc/depot; stat -c "%n %s %U" *'
+[ "$(on n1 sh -c "$depot" | cksum)" = "$(on n2 sh -c "$depot" | cksum)" ] || wrong "the copy differs"
+on n2 userdel depot
+within 60 lists 'User depot is missing on n2'
+on n1 cluster resource sync depot-service
+on n1 cluster move depot n2
+on n1 cluster group delete depot --destroy --yes
+
 step "a shared disk"
 device=$(on n1 sh -ec 'mkfs.ext4 -q /shared/shop 20M >&2; losetup --find --show /shared/shop')
 at_end () { losetup --detach "$device"; }

@@ -42,7 +42,7 @@ step "identical nodes raise nothing, although the address and the disk are on on
 both sh -ec 'echo "server { listen 10.77.1.100:81; return 200 old; }" >/etc/nginx/conf.d/shop.conf
   printf "[global]\nprivate dir = /srv/files\n" >/etc/samba/smb.conf; mkdir -p /srv/files; useradd -u 2001 alice
   echo manual >/etc/postgresql/15/main/start.conf; systemctl daemon-reload'
-on n2 sh -ec 'useradd -u 2002 visitor; cd /etc/nginx; cp nginx.conf nginx.conf~; cp nginx.conf nginx.conf.dpkg-old'
+on n2 sh -ec 'useradd -u 2020 visitor; cd /etc/nginx; cp nginx.conf nginx.conf~; cp nginx.conf nginx.conf.dpkg-old'
 on n1 sh -ec 'mkfs.ext4 -q /shared/files 50M; mkfs.ext4 -q -d /var/lib/postgresql /shared/db 200M'
 within 60 on n1 cluster group create web --template=web-server --set=address=10.77.1.100
 on n1 cluster group create files --template=samba-share --set=address=10.77.1.101 --set=disk=/shared/files --set=directory=/srv/files
@@ -83,6 +83,19 @@ within 60 lists 'first.conf is missing on n2'
 on n1 cluster resource sync web-server
 within 20 agrees
 
+step "more files than a review names, and more than a sync copies"
+on n1 sh -ec 'mkdir /etc/nginx/pages; cd /etc/nginx/pages; seq 1200 | xargs touch; echo a >"$(printf "caf\351")"'
+says 0 '1202 files on n2' on n1 cluster resource sync web-server
+on n2 sh -c 'grep a /etc/nginx/pages/caf?*'
+within 60 agrees
+on n1 sh -c 'echo edited >/etc/nginx/pages/999'
+within 60 lists 'too many to name them'
+says 1 'pages/999 has different contents' on n1 cluster resource diff web-server
+on n1 sh -c 'cd /etc/nginx/pages; seq 10000 | xargs touch'
+says 7 'nothing was changed.*more than 10000 files' on n1 cluster resource sync web-server
+both rm -r /etc/nginx/pages
+within 60 agrees
+
 step "a package's unit is left alone, but not the site's file next to it"
 unit=/usr/lib/systemd/system/nginx.service
 on n2 sh -ec "echo '# newer' >>$unit; mkdir $unit.d; touch $unit.d/site.conf"
@@ -108,6 +121,18 @@ step "user IDs and packages"
 on n2 usermod -u 2003 alice
 within 60 lists 'User alice has UID 2003'
 on n2 usermod -u 2001 alice
+on n1 sh -ec 'groupadd -g 2010 staffers; useradd -u 2020 -c "Bob B" -G staffers -e 2099-01-01 bob; gpasswd -a alice staffers
+  echo bob:secret | chpasswd; printf "x\nx\n" | smbpasswd -s -a bob'
+within 60 lists 'User bob is missing on n2.*sync files-server --from=n1'
+says 7 'user visitor has UID 2020 there.*usermod --uid' on n1 cluster resource sync files-server
+on n2 userdel visitor
+says 0 'create the user bob .UID 2020. on n2.*add bob to the user group staffers' on n1 cluster resource sync files-server --plan
+on n1 cluster resource sync files-server
+account='getent passwd bob; id bob; id alice; getent shadow bob | cut -d: -f2,8'
+[ "$(on n1 sh -c "$account")" = "$(on n2 sh -c "$account")" ] || wrong "$(both sh -c "$account")"
+hash=$(on n1 getent shadow bob | cut -d: -f2)
+[[ $said$(both sh -c 'cluster events --json; cluster problems --json; journalctl --no-pager') != *"$hash"* ]] || wrong "the hash is shown"
+within 60 agrees
 on n2 sed -i '/^Package: nginx$/,/^$/s/^Version: .*/Version: 1.0-1/' /var/lib/dpkg/status
 within 60 lists 'Package nginx has version 1.0-1 on n2'
 on n1 cluster resource accept web-server package:nginx

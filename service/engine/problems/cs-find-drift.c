@@ -193,6 +193,24 @@ offer_syncs (CsProblem *problem, CsNode *newest, CsNode *reference, CsNode *node
     cs_problem_offer (problem, CS_REMEDY_DIFF);
 }
 
+/* Returns the one of the two nodes that has an account which the other lacks, or NULL. */
+static CsNode *
+find_account_source (const GArray *differences, CsNode *reference, CsNode *node)
+{
+  CsNode *source = NULL;
+
+  for (guint i = 0; i < differences->len; i++)
+    {
+      const CsDifference *difference = &g_array_index (differences, CsDifference, i);
+
+      if (cs_drift_lacks_account (difference->name, difference->expected, difference->found))
+        return reference;
+      if (difference->expected == NULL && cs_drift_lacks_account (difference->name, difference->found, NULL))
+        source = node;
+    }
+  return source;
+}
+
 static void
 report (CsProblemSet *set,
         CsResource *resource,
@@ -207,6 +225,7 @@ report (CsProblemSet *set,
   g_autofree char *details = describe (differences, source, problem->node);
   g_autofree char *advice = advise_checkpoint (differences, name), *valid = NULL;
   g_autoptr (GString) text = g_string_new (details);
+  CsNode *account_source = has_files ? NULL : find_account_source (differences, reference, node);
   CsNode *suspect = has_bad_files (set->engine, resource, node) ? node : reference;
 
   if (has_files && has_bad_files (set->engine, resource, suspect))
@@ -220,6 +239,8 @@ report (CsProblemSet *set,
   g_ptr_array_add (problem->related, g_strdup (resource->group->path));
   cs_problem_describe (problem, valid, _ ("The configuration of “%s” on node “%s” differs from that on “%s”"), name,
                        problem->node, source);
+  if (account_source != NULL)
+    cs_problem_offer_on (problem, CS_REMEDY_SYNC, problem->path, problem->name, cs_node_get_name (account_source));
   if (has_files)
     offer_syncs (problem, newest, spreads_defaults (set->engine, resource, reference, differences) ? NULL : reference,
                  spreads_defaults (set->engine, resource, node, differences) ? NULL : node);

@@ -241,7 +241,8 @@ add_facts (ClusterReview *review, GVariant *config, GVariant *facts, GVariant *n
   for (g_variant_iter_init (&iter, notes); g_variant_iter_next (&iter, "{&s&s}", &name, &value);)
     if (is_named (name, first_unnamed) || g_str_equal (name, CS_FACT_FILE))
       cluster_review_add (review, CLUSTER_REVIEW_FILE, name, value);
-  if (g_variant_lookup (review->config, "Users", "as", NULL))
+  if (g_variant_lookup (review->config, "Users", "as", NULL)
+      || g_variant_lookup (facts, CS_FACT_ACCOUNT "root", "s", NULL))
     cluster_review_watch_path (review, "/etc/passwd");
 }
 

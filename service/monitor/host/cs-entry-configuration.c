@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cluster-resource-private.h"
 #include "cluster-review-private.h"
+#include "cs-accounts.h"
 #include "cs-checkpoint-preview.h"
 #include "cs-configuration-copy.h"
 #include "cs-configuration-entry.h"
@@ -15,6 +16,7 @@
 #include "cs-file-notes.h"
 #include "cs-health-request.h"
 #include "cs-hosted-secrets.h"
+#include "cs-local-accounts.h"
 #include "cs-redaction.h"
 #include "cs-review-call.h"
 #include "cs-side-command.h"
@@ -88,6 +90,8 @@ list_facts (const Step *step, GError **error)
       return NULL;
     }
   g_variant_dict_insert (&output, "packaged", "^as", packaged);
+  g_variant_dict_insert_value (
+    &output, "accounts", cs_local_accounts_list (step->config, cs_configuration_facts_get_files (collector), facts));
   return g_variant_dict_end (&output);
 }
 
@@ -179,9 +183,10 @@ static GVariant *
 read_files (const Step *step, GError **error)
 {
   g_autoptr (CsConfigurationFiles) list = cs_configuration_files_list (step->config);
-  g_autofree const char **paths = NULL;
+  g_autofree const char **paths = NULL, **users = NULL;
   g_autofree char *message = NULL;
   g_autoptr (GVariant) files = NULL;
+  GVariant *passwords;
 
   if (is_rejected (step, &message))
     {
@@ -191,8 +196,11 @@ read_files (const Step *step, GError **error)
     }
   if (!g_variant_lookup (step->input, "paths", "^a&s", &paths))
     paths = g_new0 (const char *, 1);
+  if (!g_variant_lookup (step->input, "users", "^a&s", &users))
+    users = g_new0 (const char *, 1);
   files = cs_configuration_copy_read (list, paths, error);
-  return files != NULL ? g_variant_new_parsed ("{'files': %v}", files) : NULL;
+  passwords = files != NULL ? cs_local_accounts_read_passwords (users, error) : NULL;
+  return passwords != NULL ? g_variant_new_parsed ("{'files': %v, 'passwords': %v}", files, passwords) : NULL;
 }
 
 static GVariant *
@@ -201,6 +209,23 @@ write_files (const Step *step, GError **error)
   g_autoptr (CsConfigurationFiles) list = cs_configuration_files_list (step->config);
 
   return cs_configuration_copy_write (list, step->input, CS_CONFIGURATION_BACKUPS, error);
+}
+
+/* Makes the `changes` of cs-accounts.h, with the `passwords` of the step "read". With `undo`, reverses them. */
+static GVariant *
+change_accounts (const Step *step, GError **error)
+{
+  g_autoptr (GVariant) changes =
+    g_variant_lookup_value (step->input, "changes", G_VARIANT_TYPE ("a" CS_ACCOUNT_CHANGE_TYPE));
+  g_autoptr (GVariant) passwords =
+    g_variant_lookup_value (step->input, "passwords", G_VARIANT_TYPE (CS_PASSWORDS_TYPE));
+  gboolean is_undo = g_variant_lookup (step->input, "undo", "b", NULL);
+
+  if (changes != NULL
+      && !(is_undo ? cs_local_accounts_remove (step->resource, changes, error)
+                   : cs_local_accounts_create (step->resource, changes, passwords, error)))
+    return NULL;
+  return g_variant_new ("a{sv}", NULL);
 }
 
 static const char *
@@ -277,9 +302,16 @@ static const struct
   const char *name;
   GVariant *(*take) (const Step *step, GError **error);
 } steps[] = {
-  { "test", run_test },           { "list", list_facts },   { "show", show_files },
-  { "read", read_files },         { "write", write_files }, { "request", make_request },
-  { "systemctl", run_systemctl }, { "command", run_check }, { "preview", preview_checkpoints },
+  { "test", run_test },
+  { "list", list_facts },
+  { "show", show_files },
+  { "read", read_files },
+  { "write", write_files },
+  { "request", make_request },
+  { "systemctl", run_systemctl },
+  { "command", run_check },
+  { "preview", preview_checkpoints },
+  { "accounts", change_accounts },
 };
 
 static void

@@ -24,6 +24,11 @@ gboolean cs_side_command_run (ClusterResource *resource,
                               GCancellable *cancellable,
                               CsSideOutput *output,
                               GError **error);
+gboolean cs_side_command_feed (ClusterResource *resource,
+                               const char *const *argv,
+                               const char *input,
+                               CsSideOutput *output,
+                               GError **error);
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (CsSideOutput, cs_side_output_clear)
 

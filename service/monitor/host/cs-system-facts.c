@@ -207,10 +207,11 @@ describe_user (const struct passwd *user, gboolean with_groups)
 static void
 add_user (GTree *facts, const char *name)
 {
-  g_autofree char *buffer = g_malloc (ENTRY_SIZE);
+  g_autofree char *buffer = g_malloc (ENTRY_SIZE), *needed = g_strconcat (CS_FACT_NEEDED_USER, name, NULL);
   struct passwd entry, *found = NULL;
   int code = getpwnam_r (name, &entry, buffer, ENTRY_SIZE, &found);
 
+  g_tree_remove (facts, needed);
   if (found != NULL || (code != 0 && code != ENOENT))
     add_fact (facts, CS_FACT_USER, name, found != NULL ? describe_user (found, FALSE) : g_strdup (CS_FACT_UNKNOWN));
 }
@@ -268,26 +269,53 @@ read_samba_users (CsSystemFacts *self, ClusterResource *resource)
     }
 }
 
-/* Only the node with the disk knows Samba's users, so every node lists all its local accounts. */
-static void
-add_samba_users (CsSystemFacts *self, ClusterResource *resource, GTree *facts)
+/* Adds to the set @users those that the resource's units run as. Returns whether it has a unit. */
+static gboolean
+list_unit_users (GVariant *config, GHashTable *users)
 {
-  g_autofree char *buffer = g_malloc (ENTRY_SIZE), *users = NULL;
+  g_autoptr (GVariant) module = g_variant_lookup_value (config, "ModuleFiles", G_VARIANT_TYPE_VARDICT);
+  g_autofree const char **paths = NULL, **inspected = NULL;
+  gboolean has_unit = module != NULL && g_variant_lookup (module, "users", "^a&s", &inspected);
+
+  for (guint i = 0; has_unit && inspected[i] != NULL; i++)
+    g_hash_table_add (users, g_strdup (inspected[i]));
+  g_variant_lookup (config, "ConfigurationPaths", "^a&s", &paths);
+  for (guint i = 0; paths != NULL && paths[i] != NULL; i++)
+    if (g_str_has_prefix (paths[i], CS_UNIT_PREFIX))
+      {
+        char *user = cs_unit_files_dup_setting (paths[i] + strlen (CS_UNIT_PREFIX), "User");
+
+        if (user != NULL)
+          g_hash_table_add (users, user);
+        has_unit = TRUE;
+      }
+  return has_unit;
+}
+
+/* Only the owner knows the users of Samba's database or of a unit's processes, so every node lists all its local
+ * accounts. @samba_users is NULL unless they are compared. */
+static void
+add_local_users (const char *samba_users, GHashTable *needed, GTree *facts)
+{
+  g_autofree char *buffer = g_malloc (ENTRY_SIZE);
   FILE *file = fopen ("/etc/passwd", "re");
   struct passwd entry, *found;
   guint count = 0;
 
-  read_samba_users (self, resource);
-  users = g_strconcat ("\n", self->samba_users, NULL);
   while (file != NULL && count < ACCOUNTS_MAX && fgetpwent_r (file, &entry, buffer, ENTRY_SIZE, &found) == 0)
     {
       g_autofree char *line = g_strconcat ("\n", entry.pw_name, ":", NULL);
+      gboolean is_compared = samba_users != NULL && strstr (samba_users, line) != NULL;
 
-      add_fact (facts, strstr (users, line) != NULL ? CS_FACT_USER : CS_FACT_ACCOUNT, entry.pw_name,
-                describe_user (&entry, TRUE));
+      add_fact (facts, is_compared ? CS_FACT_USER : CS_FACT_ACCOUNT, entry.pw_name,
+                describe_user (&entry, samba_users != NULL));
+      if (!is_compared && entry.pw_uid != 0 && g_hash_table_contains (needed, entry.pw_name))
+        add_fact (facts, CS_FACT_NEEDED_USER, entry.pw_name, g_strdup ("yes"));
       count++;
     }
   if (file == NULL || count == ACCOUNTS_MAX)
+    add_fact (facts, CS_FACT_NEEDED_USER, "", g_strdup (CS_FACT_UNKNOWN));
+  if ((file == NULL || count == ACCOUNTS_MAX) && samba_users != NULL)
     add_fact (facts, CS_FACT_USER, "", g_strdup (CS_FACT_UNKNOWN));
   if (file != NULL)
     (void) fclose (file);
@@ -296,12 +324,20 @@ add_samba_users (CsSystemFacts *self, ClusterResource *resource, GTree *facts)
 void
 cs_system_facts_add_users (CsSystemFacts *self, ClusterResource *resource, GVariant *config, GTree *facts)
 {
+  g_autoptr (GHashTable) needed = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  gboolean has_unit = list_unit_users (config, needed);
   g_autofree const char **names = NULL;
+  g_autofree char *samba_users = NULL;
 
   g_variant_lookup (config, "Users", "^a&s", &names);
-  /* First, so that a user who is also named gets the same kind of value on every node. */
   if (names != NULL && g_strv_contains (names, SAMBA_USERS))
-    add_samba_users (self, resource, facts);
+    {
+      read_samba_users (self, resource);
+      samba_users = g_strconcat ("\n", self->samba_users, NULL);
+    }
+  /* First, so that a user who is also named gets the same kind of value on every node. */
+  if (has_unit || samba_users != NULL)
+    add_local_users (samba_users, needed, facts);
   for (guint i = 0; names != NULL && names[i] != NULL; i++)
     if (g_str_has_prefix (names[i], CS_UNIT_PREFIX))
       add_unit_owner (facts, names[i] + strlen (CS_UNIT_PREFIX));
