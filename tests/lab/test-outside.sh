@@ -56,12 +56,13 @@ step "  moved"
 within 60 has_problem standby-unreachable:web:n1
 on n1 cluster problems
 
-step "a drill fails while the standby's firewall rejects the port"
+step "a drill is refused while the standby's firewall rejects the port"
 unfilter n1
 filter n1 'tcp dport 8001 iifname eth0 reject'
+within 60 has_problem standby-unreachable:web:n1
 ! on n1 cluster drill web --yes >"$tree/said" 2>&1 || wrong "the drill passed"
 cat "$tree/said"
-grep 'is unreachable on node' "$tree/said" >/dev/null || wrong "the drill does not name the cause"
+grep "cannot run it: the clients' port is closed" "$tree/said" >/dev/null || wrong "the drill does not name the cause"
 within 30 is_served_by n2
 within 60 has_problem standby-unreachable:web:n1
 unfilter n1

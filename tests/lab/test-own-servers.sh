@@ -42,7 +42,7 @@ CLUSTER_LAB_SERVICES="postgresql redis-server nginx" "$lab" up 3 --unified --tre
 make_cluster 1
 on n1 cluster cluster set Detection=relaxed --yes
 within 60 on n1 cluster group create db --template=postgresql-replicated --set=address=$address
-within 60 on n1 cluster group create cache --template=redis-replicated --set=address=10.77.1.101 --set=anonymous=yes
+within 60 on n1 cluster group create cache --template=redis-replicated --set=address=10.77.1.101 --set=accept-loss=yes --set=anonymous=yes
 on n1 cluster online db cache
 on n1 cluster adopt nginx --group=web --address=10.77.1.102 --data=none --harmless-copies --yes
 within 60 sql n2 'CREATE TABLE pages AS SELECT 42 AS id'
