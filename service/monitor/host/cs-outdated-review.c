@@ -46,13 +46,14 @@ list_unit_paths (GVariant *config)
   return paths;
 }
 
-/* An application may write an accepted file itself, and servers read their password files for each request. Only
+/* An application may write an accepted file itself, and servers read password files and PHP for each request. Only
  * Debian's scripts read PostgreSQL's start.conf and pg_ctl.conf. */
 static gboolean
 is_exempt (const CsConfigurationFiles *list, const char *path)
 {
   return cs_drift_is_accepted (list->accepted, path) || strstr (path, "htpasswd") != NULL
-         || fnmatch ("/etc/postgresql/*/start.conf", path, 0) == 0 || g_str_has_suffix (path, "/pg_ctl.conf");
+         || g_str_has_suffix (path, ".php") || fnmatch ("/etc/postgresql/*/start.conf", path, 0) == 0
+         || g_str_has_suffix (path, "/pg_ctl.conf");
 }
 
 /* A file that was only observed may be read for each request, like a script. */
