@@ -33,14 +33,14 @@ install_command (CsAdoption *self, const CsDifference *difference)
   return command;
 }
 
-/* The fact is "UID 101 and GID 102". */
+/* The fact is "UID 101 and GID 102", perhaps with "+103" for each further group. */
 static const char *
 user_command (CsAdoption *self, const CsDifference *difference)
 {
-  g_auto (GStrv) words = g_strsplit (difference->expected, " ", -1);
+  g_auto (GStrv) words = g_strsplit_set (difference->expected, " +", -1);
   const char *user = cs_adoption_format (self, "%s", CS_WORD (difference->name + strlen (CS_FACT_USER)));
 
-  if (!cs_adoption_moves_files (self) || g_strv_length (words) != 5)
+  if (!cs_adoption_moves_files (self) || g_strv_length (words) < 5)
     return cs_adoption_format (self, "useradd --system %s", user);
   return cs_adoption_format (self,
                              difference->found == NULL ? "groupadd --gid %s %s && useradd --system --uid %s --gid %s %s"

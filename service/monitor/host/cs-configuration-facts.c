@@ -213,6 +213,8 @@ append_declarations (GString *text, GVariant *config)
 
   if (learned != NULL)
     g_variant_print_string (learned, text, FALSE);
+  if (cs_system_facts_implies_samba (config))
+    g_string_append (text, "samba:");
   /* A monitor of release 0.4 inspects nothing, so its facts must not be compared with ours. */
   if (g_variant_lookup (config, "InspectedUnit", "s", NULL))
     g_string_append (text, "InspectedUnit");

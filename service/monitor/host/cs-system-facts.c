@@ -321,6 +321,22 @@ add_local_users (const char *samba_users, GHashTable *needed, GTree *facts)
     (void) fclose (file);
 }
 
+/* Whether Samba's users are compared although Users does not say so. They own files on the storage that moves. */
+gboolean
+cs_system_facts_implies_samba (GVariant *config)
+{
+  g_autofree const char **mounts = NULL, **packages = NULL, **users = NULL;
+  const char *unit = "";
+
+  g_variant_lookup (config, "InspectedUnit", "&s", &unit);
+  if (!g_variant_lookup (config, "MountPoints", "^a&s", &mounts) || mounts[0] == NULL
+      || (g_variant_lookup (config, "Users", "^a&s", &users) && g_strv_contains (users, SAMBA_USERS)))
+    return FALSE;
+  if (*unit != '\0')
+    return g_regex_match_simple ("^smbd?(\\.service)?$", unit, 0, 0);
+  return g_variant_lookup (config, "Packages", "^a&s", &packages) && g_strv_contains (packages, "samba");
+}
+
 void
 cs_system_facts_add_users (CsSystemFacts *self, ClusterResource *resource, GVariant *config, GTree *facts)
 {
@@ -330,7 +346,7 @@ cs_system_facts_add_users (CsSystemFacts *self, ClusterResource *resource, GVari
   g_autofree char *samba_users = NULL;
 
   g_variant_lookup (config, "Users", "^a&s", &names);
-  if (names != NULL && g_strv_contains (names, SAMBA_USERS))
+  if ((names != NULL && g_strv_contains (names, SAMBA_USERS)) || cs_system_facts_implies_samba (config))
     {
       read_samba_users (self, resource);
       samba_users = g_strconcat ("\n", self->samba_users, NULL);

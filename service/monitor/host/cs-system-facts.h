@@ -20,6 +20,7 @@ void cs_system_facts_clear (CsSystemFacts *self);
 void cs_system_facts_stamp_packages (GString *stamp);
 void cs_system_facts_add_packages (CsSystemFacts *self, ClusterResource *resource, GVariant *config, GTree *facts);
 char **cs_system_facts_list_packaged (ClusterResource *resource, GVariant *facts);
+gboolean cs_system_facts_implies_samba (GVariant *config);
 void cs_system_facts_add_users (CsSystemFacts *self, ClusterResource *resource, GVariant *config, GTree *facts);
 
 G_END_DECLS
