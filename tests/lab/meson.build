@@ -100,6 +100,7 @@ test('cron-jobs', bash, args: [files('test-cron-jobs.sh'), meson.project_build_r
 test('scheduled-jobs', bash, args: [files('test-scheduled-jobs.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1200)
 test('guest-ceph', bash, args: [files('test-guest-ceph.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 2400)
 test('adoption', bash, args: [files('test-adoption.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 3600)
+test('whole-application', bash, args: [files('test-whole-application.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 3600)
 test('remote', bash, args: [files('test-remote.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('quorum', bash, args: [files('test-quorum.sh'), meson.project_build_root()], suite: ['lab', 'tier1'], timeout: 600, priority: 20)
 test('replace-node', bash, args: [files('test-replace-node.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
