@@ -209,7 +209,7 @@ on n2 mount -o remount,ro /etc/depot
 says 7 'failed and was undone.*Read-only' adopt depot --data=none --copy-configuration --yes
 [ "$(on n2 sh -c 'grep -r "" /etc/depot; ls /etc/depot; getent passwd depot; getent group depot clerks')" \
   = $'/etc/depot/httpd.conf:old\nhttpd.conf' ] || wrong "the standby was changed"
-on n2 umount /etc/depot
+on n2 sh -ec 'umount /etc/depot; echo n2 >/srv/depot/index.html'
 says 0 'Create the user depot .UID 2101. on n2.*Copy [0-9]+ more files' adopt depot --data=none --copy-configuration --yes
 depot='id depot; cd /etc/depot; stat -c "%n %s %U" *'
 [ "$(on n1 sh -c "$depot" | cksum)" = "$(on n2 sh -c "$depot" | cksum)" ] || wrong "the copy differs"
