@@ -102,7 +102,7 @@ static const char types[] =
   " 'Class': <'generic'>, 'CanProbe': <true>, 'CanPromote': <true>, 'CanMigrate': <true>, 'MigratesByDefault': <false>,"
   " 'Flags': <uint32 24>, 'LooksAlivePollIntervalMs': <uint32 5000>,"
   " 'IsAlivePollIntervalMs': <uint32 10000>, 'PendingTimeoutMs': <uint32 180000>, 'DeadlockTimeoutMs': <uint32 300000>,"
-  " 'Traits': <{'MayHaveLocalData': 'true', 'Mounts': 'Agent=*heartbeat:Filesystem', 'MountPointProperty': 'Parameters.directory', 'MountSourceProperty': 'Parameters.device', 'InstalledOnNode': 'true', 'FoundByName': 'true'}>,"
+  " 'Traits': <{'MayHaveLocalData': 'true', 'Inspectable': 'Agent=*heartbeat:podman|*heartbeat:docker|*heartbeat:pgsql|*heartbeat:mysql|*heartbeat:mariadb|lsb:*', 'Mounts': 'Agent=*heartbeat:Filesystem', 'MountPointProperty': 'Parameters.directory', 'MountSourceProperty': 'Parameters.device', 'InstalledOnNode': 'true', 'FoundByName': 'true'}>,"
   " 'Module': <'libocf-agent.so'>, 'Properties': <@a(ssvxxssus) ["
   "  ('Agent', 's', <signature ''>, 0, 0, '', '', 5, 'OCF resource agent, such as ocf:heartbeat:Dummy, or init script, such as lsb:exim4'),"
   "  ('Parameters', 'a{ss}', <@a{ss} {}>, 0, 0, '', '', 4, 'Parameters of the agent; the `describe` and `choices` control verbs list them'),"
