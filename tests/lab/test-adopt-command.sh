@@ -217,6 +217,7 @@ on n2 userdel depot
 within 60 lists 'User depot is missing on n2'
 on n1 cluster resource sync depot-service
 on n1 cluster move depot n2
+on n1 cluster offline depot
 on n1 cluster group delete depot --destroy --yes
 
 step "a shared disk"
