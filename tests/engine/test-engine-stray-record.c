@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cluster-review-kind.h"
+#include "cs-drift.h"
 #include "team-problems.h"
 
 /* What a restarted service knows about the stray copies of an unreachable node, and the copies that may have the only
@@ -126,6 +128,43 @@ START_TEST (a_copy_keeps_its_node_while_its_new_address_fails)
 }
 END_TEST
 
+/* A new server runs on all nodes. n1 would own it, and @node has data. */
+static void
+begin_with_copies (guint node)
+{
+  team = team_new (3);
+  team->has_probes = team->has_reviews = TRUE;
+  team_start_all (team);
+  team_make (team, "web", 1);
+  team_add_type (team, "{'Name': <'app'>, 'Module': <'/app.so'>, 'CanProbe': <true>, "
+                       "'Traits': <{'MayHaveLocalData': 'true', 'Inspectable': 'true'}>}");
+  for (guint i = 1; i <= 3; i++)
+    {
+      g_autofree char *items = g_strdup_printf ("[(%d, '%s', 'written')]", CLUSTER_REVIEW_FACT,
+                                                i == node ? CS_FACT_STANDBY_DATA "/var/lib/web" : "package:web");
+
+      team_stray (team, i, "web-0", CS_PROBE_RUNNING);
+      team_review_finds (team, i, "web-0", items);
+    }
+  ask ("group:web", "Online", 20000);
+}
+
+START_TEST (of_several_new_copies_the_one_with_data_is_kept)
+{
+  begin_with_copies (1);
+  ck_assert_runs_on ("web-0", "n1");
+  ck_assert_uint_eq (team->adoptions, 1);
+  ck_assert (!team_has_stray (team, 2, "web-0") && !team_has_stray (team, 3, "web-0"));
+  g_clear_pointer (&team, team_free);
+
+  begin_with_copies (3);
+  ck_assert_int_eq (team_job (team)->state, CS_JOB_FAILED);
+  ck_assert_contains (team_group (team, 1, "web")->reason, "node “n3” has data of its own in /var/lib/web");
+  for (guint i = 1; i <= 3; i++)
+    ck_assert (team_has_stray (team, i, "web-0"));
+}
+END_TEST
+
 /* n3 has never been up, and comes with a copy or without one. */
 static void
 join_late (gboolean has_copy)
@@ -187,6 +226,7 @@ main (void)
   const TTest *const tests[] = {
     the_only_copy_with_data_stops_only_on_request,
     the_last_of_two_copies_is_not_the_only_one,
+    of_several_new_copies_the_one_with_data_is_kept,
     a_copy_keeps_its_node_while_its_new_address_fails,
     a_copy_on_an_unreachable_node_outlasts_the_other_services,
     a_copy_that_has_stopped_is_not_remembered,

@@ -151,6 +151,20 @@ before=$(links n1; links n2)
 step "each way in keeps the process"
 each enter
 
+step "a server that runs on both nodes keeps its data and its process"
+name=twice port=8007
+install_server
+on n2 sh -ec 'systemctl daemon-reload; systemctl start twice'
+pid=$(process_of_service n1 twice)
+on n2 cluster group create twice --template=service --set=unit=twice.service
+on n2 cluster move twice n2
+if on n2 cluster online twice; then wrong "it is online without its data"; fi
+within 30 lists 'has data of its own in /srv/'
+on n2 sh -ec 'systemctl stop twice; cluster online twice'
+group_is n1 twice online n1 || wrong "it is not with its data"
+[ "$(process_of_service n1 twice)" = "$pid" ] || wrong "it was restarted"
+before=$(links n1; links n2)
+
 step "each has a health check, stays with its data, and starts nowhere else"
 each check_protections
 

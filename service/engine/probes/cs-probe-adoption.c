@@ -12,6 +12,7 @@
 #include "cs-group-links.h"
 #include "cs-instances.h"
 #include "cs-lease-expiry.h"
+#include "cs-local-data.h"
 #include "cs-moves.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
@@ -21,6 +22,7 @@
 #include "cs-presence.h"
 #include "cs-probe-adoption.h"
 #include "cs-probe-state.h"
+#include "cs-reviews.h"
 #include "cs-run.h"
 #include "cs-traits.h"
 #include "cs-volumes.h"
@@ -67,7 +69,80 @@ is_unsettled (CsEngine *self, CsGroup *group)
   return cs_ownership_is_moving (group) || (waits && !is_blocked) || is_in_doubt (self, group, TRUE);
 }
 
-/* Whether it is too early for the owner of @group to decide about its copies. Surplus copies never wait. */
+/* A package starts its server on every node. Such copies have shared nothing, so one of them can be adopted. */
+gboolean
+cs_probe_adoption_is_first (CsEngine *self, CsResource *resource)
+{
+  return resource->group->part == CS_PART_NONE && cs_probe_is_desired (resource) && !cs_resource_is_started (resource)
+         && !cs_probe_was_ever_started (resource) && cs_local_data_is_inspected (self, resource);
+}
+
+/* Returns the nodes with a running copy of a new server, if the reviews must tell which of several has the data. */
+static GPtrArray *
+list_rivals (CsEngine *self, CsResource *resource)
+{
+  g_autoptr (GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  GPtrArray *rivals = g_ptr_array_new ();
+
+  if (!self->reviews->is_enabled || !cs_probe_adoption_is_first (self, resource)
+      || !cs_local_data_applies (self, resource) || cs_probe_get_entry (self, resource)->own.rejected_revision != 0)
+    return rivals;
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      const CsProbeAnswer *copy = cs_probe_get_copy (self, resource, nodes->pdata[i]);
+
+      if (copy != NULL && copy->result == CS_PROBE_RUNNING)
+        g_ptr_array_add (rivals, nodes->pdata[i]);
+    }
+  if (rivals->len == 1)
+    g_ptr_array_set_size (rivals, 0);
+  return rivals;
+}
+
+static gboolean
+is_reviewed (CsEngine *self, CsResource *resource, const CsNode *node)
+{
+  return cs_review_find (cs_reviews_get (self, resource, node), CLUSTER_REVIEW_FACT) != NULL;
+}
+
+static gboolean
+awaits_reviews (CsEngine *self, CsResource *resource)
+{
+  g_autoptr (GPtrArray) rivals = list_rivals (self, resource);
+
+  for (guint i = 0; i < rivals->len; i++)
+    if (!is_reviewed (self, resource, rivals->pdata[i]))
+      return self->now.steady_us < cs_probe_get_entry (self, resource)->asked_us + CS_PROBE_RULES_US;
+  return FALSE;
+}
+
+/* Returns why the copies of @resource on other nodes than @owner must not be stopped, or NULL. */
+static CsWhy *
+guard_rivals (CsEngine *self, CsResource *resource, const CsNode *owner)
+{
+  g_autoptr (GPtrArray) rivals = list_rivals (self, resource);
+  const char *name = cs_resource_get_name (resource);
+
+  for (guint i = 0; i < rivals->len; i++)
+    {
+      CsNode *node = rivals->pdata[i];
+      const char *data = node != owner ? cs_local_data_find_on (self, resource, node, owner) : NULL;
+
+      if (data == NULL && (node == owner || is_reviewed (self, resource, node)))
+        continue;
+      return cs_why_new (
+        data != NULL ? CS_FORMAT (_ ("“%s” runs on several nodes, and node “%s” has data of its own in %s"), name,
+                                  cs_node_get_name (node), data)
+                     : CS_FORMAT (_ ("“%s” runs on several nodes, and node “%s” has not said whether it has data"),
+                                  name, cs_node_get_name (node)),
+        CS_FORMAT (_ ("stop it on all nodes but the one with the right data, and run: cluster online %s"),
+                   CS_WORD (cs_group_get_name (resource->group))));
+    }
+  return NULL;
+}
+
+/* Whether it is too early for the owner of @group to decide about its copies. Surplus copies of a resource that has run
+ * never wait. */
 gboolean
 cs_probe_adoption_is_early (CsEngine *self, CsGroup *group)
 {
@@ -79,6 +154,8 @@ cs_probe_adoption_is_early (CsEngine *self, CsGroup *group)
       CsResource *resource = group->resources->pdata[i];
       guint count = 0;
 
+      if (awaits_reviews (self, resource))
+        return TRUE;
       for (guint j = 0; j < nodes->len && cs_probe_is_desired (resource) && !cs_resource_is_started (resource); j++)
         {
           const CsProbeAnswer *copy = cs_probe_get_answer (self, resource, nodes->pdata[j]);
@@ -188,7 +265,10 @@ cs_probe_adoption_guard_original (CsEngine *self, CsGroup *group, const CsNode *
     {
       CsNode *node = find_original (self, group->resources->pdata[i]);
       const char *name = cs_resource_get_name (group->resources->pdata[i]);
+      CsWhy *why = guard_rivals (self, group->resources->pdata[i], owner);
 
+      if (why != NULL)
+        return why;
       if (node != NULL && !(node == owner && keeps_files))
         return cs_why_new (
           CS_FORMAT (

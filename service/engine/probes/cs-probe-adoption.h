@@ -6,6 +6,7 @@
 
 G_BEGIN_DECLS
 
+gboolean cs_probe_adoption_is_first (CsEngine *self, CsResource *resource);
 gboolean cs_probe_adoption_is_early (CsEngine *self, CsGroup *group);
 gboolean cs_probe_adoption_is_instance_refused (CsEngine *self, CsResource *resource);
 gboolean cs_probe_adoption_lacks_provider (CsEngine *self, CsGroup *group, const CsNode *node);

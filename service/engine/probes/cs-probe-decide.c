@@ -147,8 +147,9 @@ rate_node (Decision *decision, CsNode *node)
         copy != NULL && (copy->result == CS_PROBE_RUNNING || (copy->result == CS_PROBE_PRESUMED && entry->was_stopped));
 
       entry->pass = self->probes->last_pass;
-      entry->is_adoptable = is_allowed && is_running && !entry->is_rejected && entry->own.rejected_revision == 0
-                            && count_copies (decision, resource) == 1
+      entry->is_adoptable = is_allowed && is_running && !entry->is_rejected
+                            && (cs_probe_adoption_is_first (self, resource)
+                                || (entry->own.rejected_revision == 0 && count_copies (decision, resource) == 1))
                             && cs_dependencies_hold (self, resource, is_provided, decision);
       count += entry->is_adoptable ? 1 : 0;
     }

@@ -251,6 +251,26 @@ cs_local_data_store (CsEngine *self, CsResource *resource, GVariant *answer, gbo
     cs_transaction_set (cs_engine_get_record (self), key, after);
 }
 
+/* For a @resource that has never started. Returns a directory whose data @node has and @target lacks, or NULL. */
+const char *
+cs_local_data_find_on (CsEngine *self, CsResource *resource, const CsNode *node, const CsNode *target)
+{
+  CsReviewItem item;
+
+  for (gsize position = 0;
+       cs_review_next (cs_reviews_get (self, resource, node), &position, CLUSTER_REVIEW_FACT, &item);)
+    {
+      const char *directory = is_data (item.name) ? strchr (item.name, ':') + 1 : NULL;
+
+      if (directory != NULL && !g_str_equal (item.text, CS_DATA_DOUBTFUL)
+          && !cs_local_data_is_accepted (resource, CS_FORMAT (CS_FACT_DATA "%s", directory))
+          && (g_str_equal (item.text, CS_DATA_WRITTEN)
+              || !has_files (cs_reviews_get (self, resource, target), directory)))
+        return directory;
+    }
+  return NULL;
+}
+
 /* Returns the data of @resource that @target lacks and the fix, or NULL. */
 char *
 cs_local_data_why_not (CsEngine *self, CsResource *resource, const CsNode *target)

@@ -18,5 +18,6 @@ CsNode *cs_local_data_get_node (CsEngine *self, CsGroup *group);
 void cs_local_data_store (CsEngine *self, CsResource *resource, GVariant *answer, gboolean saw_run);
 char *cs_local_data_why_not (CsEngine *self, CsResource *resource, const CsNode *target);
 CsWhy *cs_local_data_why_waiting (CsEngine *self, CsGroup *group, const CsNode *target);
+const char *cs_local_data_find_on (CsEngine *self, CsResource *resource, const CsNode *node, const CsNode *target);
 
 G_END_DECLS
