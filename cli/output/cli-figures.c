@@ -57,6 +57,7 @@ add_replication (GPtrArray *words, GVariantDict *figures)
   if (take (figures, "synchronous", "b", &is_synchronous))
     g_ptr_array_add (words, g_strdup (is_synchronous ? _ ("synchronous") : _ ("not synchronous")));
   g_variant_dict_remove (figures, "guarded");
+  g_variant_dict_remove (figures, "restarting"); /* also set for a stop, which the detail says */
   if (take (figures, "lag-bytes", "t", &bytes))
     {
       g_autofree char *size = g_format_size (bytes);

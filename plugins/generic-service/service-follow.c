@@ -123,7 +123,7 @@ finish (ServiceFollow *self, const ServiceMember *root)
   g_atomic_int_set (&self->recent_until_s, (g_get_monotonic_time () + STEP_US) / G_USEC_PER_SEC);
   service_start_note (self->resource, root->path);
   cluster_resource_set_restarting (self->resource, FALSE);
-  cluster_resource_set_status (self->resource, "Restarting", NULL);
+  cluster_resource_set_status (self->resource, "Waiting", NULL);
   cluster_resource_set_degraded (self->resource, "outage", NULL, NULL);
   cluster_resource_log (self->resource, G_LOG_LEVEL_MESSAGE, _ ("'%s' is active again"), root->name);
   family = service_family_read (self->resource, root->name, NULL);
@@ -147,7 +147,7 @@ keep_waiting (ServiceFollow *self, char *text, const char *control)
 {
   G_GNUC_UNUSED g_autofree char *owned = text;
 
-  cluster_resource_set_status (self->resource, "Restarting", g_variant_new_string (text));
+  cluster_resource_set_status (self->resource, "Waiting", g_variant_new_string (text));
   if (self->is_outage || g_get_monotonic_time () - self->began >= OUTAGE_US)
     cluster_resource_set_degraded (self->resource, "outage", text, control);
   return TRUE;
