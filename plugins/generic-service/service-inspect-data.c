@@ -49,6 +49,8 @@ static const char *const common[] = {
   "/usr",       "/usr/local", "/var",       "/var/cache", "/var/lib", "/var/lib/misc", "/var/lib/private",
   "/var/local", "/var/opt",   "/var/spool", NULL
 };
+static const char *const published[] = { "/srv", "/var/www", NULL };
+static const char *const state[] = { "/var/lib", "/var/mail", "/var/opt", "/var/spool", NULL };
 
 static gboolean
 may_be_data (ServiceSurvey *survey, const char *path)
@@ -79,6 +81,16 @@ service_inspect_add_data (ServiceSurvey *survey, const char *path)
     return;
   directory = g_file_test (real, G_FILE_TEST_IS_DIR) ? g_strdup (real) : g_path_get_dirname (real);
   service_set_add_tree (survey->data, g_strv_contains (common, directory) ? real : directory);
+}
+
+/* Notes that the service runs from the directory @path, or from the directory of the file @path. */
+void
+service_inspect_add_code (ServiceSurvey *survey, const char *path)
+{
+  g_autofree char *directory = g_file_test (path, G_FILE_TEST_IS_DIR) ? g_strdup (path) : g_path_get_dirname (path);
+
+  if (may_be_data (survey, directory))
+    service_set_add_tree (survey->code, directory);
 }
 
 /* Adds the directory of a file that is open for writing. */
@@ -132,8 +144,6 @@ add_if_writable (ServiceSurvey *survey, const char *path, gboolean is_named)
 static void
 add_named (ServiceSurvey *survey, const char *path)
 {
-  static const char *const published[] = { "/srv", "/var/www", NULL };
-
   if ((g_hash_table_size (survey->uids) == 0 || service_path_matches (path, published)) && may_be_data (survey, path)
       && g_file_test (path, G_FILE_TEST_IS_DIR))
     service_inspect_add_data (survey, path);
@@ -236,30 +246,68 @@ has_files (ServiceSurvey *survey, const char *directory, gboolean *is_owned)
   return is_filled;
 }
 
-/* Returns the data that has files, as an a{ss}. Each directory is "written" by the service, or only "named" by it, or
- * "doubtful" because it may be a cache or shared. */
+/* Returns "written" if the service writes the data @path, "named" if it only names it, "doubtful" if it may be a cache
+ * or shared, and NULL if it has no files. */
+static const char *
+rate (ServiceSurvey *survey, const char *path)
+{
+  gboolean is_written = service_path_matches (path, state);
+
+  for (guint i = 0; i < survey->written->len; i++)
+    is_written |=
+      service_path_is_within (survey->written->pdata[i], path) && may_be_data (survey, survey->written->pdata[i]);
+  for (guint i = 0; i < survey->kept->len; i++)
+    is_written |= service_path_is_within (survey->kept->pdata[i], path);
+  if (!has_files (survey, path, &is_written))
+    return NULL;
+  if (service_path_is_within (path, "/var/cache") || !service_inspect_is_on_own_disk (survey, path))
+    return "doubtful";
+  return is_written ? "written" : "named";
+}
+
+static gboolean
+may_be_written (ServiceSurvey *survey, const char *path)
+{
+  g_autofree char *parent = g_path_get_dirname (path);
+
+  for (guint i = 0; i < survey->written->len; i++)
+    {
+      g_autofree char *directory = g_path_get_dirname (survey->written->pdata[i]);
+
+      if (may_be_data (survey, survey->written->pdata[i]) && may_be_data (survey, directory)
+          && service_path_is_within (path, directory))
+        return TRUE;
+    }
+  return service_set_covers (survey->kept, path) || service_set_covers (survey->written, path)
+         || service_path_matches (path, state) || is_writable (survey, path, FALSE)
+         || is_writable (survey, parent, FALSE);
+}
+
+/* Whether @path, which the service reads, is data or published content. A data directory can also hold code. */
+gboolean
+service_inspect_is_data (ServiceSurvey *survey, const char *path)
+{
+  for (guint i = 0; i < survey->data->len; i++)
+    if (service_path_is_within (path, survey->data->pdata[i]))
+      return may_be_written (survey, path)
+             || (!service_set_covers (survey->code, path)
+                 && (service_path_matches (path, published)
+                     || g_strcmp0 (rate (survey, survey->data->pdata[i]), "named") != 0));
+  return FALSE;
+}
+
+/* Returns the data that has files, with its ratings, as an a{ss}. */
 GVariant *
 service_inspect_rate_data (ServiceSurvey *survey)
 {
-  static const char *const state[] = { "/var/lib", "/var/mail", "/var/opt", "/var/spool", NULL };
   GVariantBuilder filled = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
 
   for (guint i = 0; i < survey->data->len; i++)
     {
-      const char *path = survey->data->pdata[i];
-      gboolean is_written = service_path_matches (path, state);
+      const char *rating = rate (survey, survey->data->pdata[i]);
 
-      for (guint j = 0; j < survey->written->len; j++)
-        is_written |=
-          service_path_is_within (survey->written->pdata[j], path) && may_be_data (survey, survey->written->pdata[j]);
-      for (guint j = 0; j < survey->kept->len; j++)
-        is_written |= service_path_is_within (survey->kept->pdata[j], path);
-      if (!has_files (survey, path, &is_written))
-        continue;
-      if (service_path_is_within (path, "/var/cache") || !service_inspect_is_on_own_disk (survey, path))
-        g_variant_builder_add (&filled, "{ss}", path, "doubtful");
-      else
-        g_variant_builder_add (&filled, "{ss}", path, is_written ? "written" : "named");
+      if (rating != NULL)
+        g_variant_builder_add (&filled, "{ss}", survey->data->pdata[i], rating);
     }
   return g_variant_builder_end (&filled);
 }

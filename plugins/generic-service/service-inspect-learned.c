@@ -18,6 +18,7 @@
 #define KIND_DATA "data"
 #define KIND_FILE "file"
 #define KIND_BULK "bulk" /* too large for a sync, so only its size or the number of its files is compared */
+#define KIND_LINK "link" /* selects a release; a sync must not point it to one that a node has only in part */
 
 #define FILE_SIZE_MAX ((off_t) 4 * 1024 * 1024)
 #define COUNTED_MAX 20000
@@ -97,7 +98,7 @@ learn_read (ServiceSurvey *survey, GVariantBuilder *news, GVariant *lessons, con
   g_autofree char *path = g_canonicalize_filename (entry, "/");
   struct stat info;
 
-  if (service_set_covers (survey->skipped, path) || service_set_covers (survey->data, path)
+  if (service_set_covers (survey->skipped, path) || service_inspect_is_data (survey, path)
       || service_set_covers (survey->configuration, path) || service_set_covers (survey->outputs, path)
       || service_set_covers (survey->linked, path) || lstat (path, &info) != 0 || is_named_certificate (survey, path))
     return;
@@ -137,6 +138,9 @@ service_inspect_list_news (ServiceSurvey *survey, GVariant *lessons, GVariant *r
     learn (&news, lessons, survey->kept->pdata[i], KIND_DATA);
   for (guint i = 0; i < survey->linked->len; i++)
     learn (&news, lessons, survey->linked->pdata[i], KIND_FILE);
+  for (guint i = 0; i < survey->switches->len && !survey->is_stack; i++)
+    if (!service_set_covers (survey->configuration, survey->switches->pdata[i]))
+      learn (&news, lessons, survey->switches->pdata[i], KIND_LINK);
   if (record != NULL)
     g_variant_get_child (record, 0, "^a&s", &reads);
   for (guint i = 0; reads != NULL && reads[i] != NULL; i++)
@@ -196,15 +200,33 @@ count_files (const char *top, const GPtrArray *left_out)
   return count;
 }
 
-/* Returns the sizes of what is too large to compare, as a floating a{ss}. The nodes may have different languages, so
+static char *
+describe_link (ServiceSurvey *survey, const char *path)
+{
+  g_autofree char *text = g_file_read_link (path, NULL), *target = service_inspect_dup_target (survey, path);
+  g_autofree char *valid = text != NULL ? g_utf8_make_valid (text, -1) : NULL;
+
+  if (valid == NULL)
+    return g_strdup ("no link");
+  return g_strconcat (target != NULL ? "a link to " : "a broken link to ", valid, NULL);
+}
+
+/* Describes what is compared but never copied, as a floating a{ss}. The nodes may have different languages, so
  * the texts are not translated. */
 GVariant *
 service_inspect_measure_bulk (ServiceSurvey *survey, GVariant *lessons)
 {
   GVariantBuilder sizes = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
   g_autoptr (GPtrArray) paths = select_compared (survey, lessons, KIND_BULK);
+  g_autoptr (GPtrArray) links = select_compared (survey, lessons, KIND_LINK);
   g_autoptr (GPtrArray) left_out = select_kind (lessons, KIND_DATA);
 
+  for (guint i = 0; i < links->len; i++)
+    {
+      g_autofree char *text = describe_link (survey, links->pdata[i]);
+
+      g_variant_builder_add (&sizes, "{ss}", links->pdata[i], text);
+    }
   g_ptr_array_extend (left_out, survey->skipped, (GCopyFunc) (GCallback) g_strdup, NULL);
   for (guint i = 0; i < paths->len; i++)
     {

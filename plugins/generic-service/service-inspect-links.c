@@ -14,14 +14,65 @@
 #define CONFIGURATION_ENTRIES_MAX 1000
 #define DATA_ENTRIES_MAX 256
 #define LINKED_MAX 64
+#define HOPS_MAX 40
+
+static const char *const packaged[] = { "/bin",      "/lib",      "/lib64",     "/sbin", "/usr/bin",
+                                        "/usr/lib*", "/usr/sbin", "/usr/share", NULL };
+
+/* Adds the links that @path goes through to @links. Returns its real path, or NULL if it is missing or not entered. */
+static char *
+walk (ServiceSurvey *survey, const char *path, GPtrArray *links)
+{
+  g_autofree char *rest = g_canonicalize_filename (path, "/");
+
+  for (guint depth = 1, hops = 0; hops < HOPS_MAX && !service_set_covers (survey->skipped, rest); depth++)
+    {
+      g_autofree char *part = service_path_cut (rest, depth), *text = g_file_read_link (part, NULL);
+      g_autofree char *directory = g_path_get_dirname (part), *next = NULL;
+
+      if (text == NULL && g_str_equal (part, rest))
+        return g_file_test (rest, G_FILE_TEST_EXISTS) ? g_steal_pointer (&rest) : NULL;
+      if (text == NULL)
+        continue;
+      service_set_add (links, part);
+      next = g_strconcat (text, rest + strlen (part), NULL);
+      g_free (rest);
+      rest = g_canonicalize_filename (next, directory);
+      depth = 0;
+      hops++;
+    }
+  return NULL;
+}
+
+/* Returns the real path of @path, or NULL if it is missing or not entered. */
+char *
+service_inspect_dup_target (ServiceSurvey *survey, const char *path)
+{
+  g_autoptr (GPtrArray) links = service_set_new ();
+
+  return walk (survey, path, links);
+}
+
+/* @path is a working directory or a word of a command. A link on the way, such as "current", selects a release. */
+void
+service_inspect_start_path (ServiceSurvey *survey, const char *path, gboolean is_code)
+{
+  g_autoptr (GPtrArray) links = service_set_new ();
+  g_autofree char *real = walk (survey, path, links);
+
+  for (guint i = 0; real != NULL && i < links->len; i++)
+    if (!service_path_matches (links->pdata[i], packaged) && service_place_may_be_shared (links->pdata[i])
+        && !service_place_is_transient (real))
+      service_set_add (survey->switches, links->pdata[i]);
+  if (real != NULL && is_code)
+    service_inspect_add_code (survey, real);
+}
 
 /* A service must not choose which of another user's files the cluster copies. Reviews already compare a linked
  * certificate, and recommend a checkpoint for it. */
 static gboolean
 may_follow (ServiceSurvey *survey, const struct stat *link, const char *target, struct stat *info)
 {
-  static const char *const packaged[] = { "/usr/bin", "/usr/lib*", "/usr/sbin", "/usr/share", NULL };
-
   return !service_set_covers (survey->skipped, target) && !service_set_covers (survey->configuration, target)
          && !service_set_covers (survey->data, target) && !service_path_matches (target, packaged)
          && service_place_may_be_shared (target) && !service_place_is_certificate (target) && stat (target, info) == 0

@@ -26,6 +26,8 @@ void service_inspect_sockets (ServiceSurvey *survey, GVariantDict *result);
 void service_inspect_add_data (ServiceSurvey *survey, const char *path);
 void service_inspect_add_open_file (ServiceSurvey *survey, const char *path);
 void service_inspect_data (ServiceSurvey *survey);
+void service_inspect_add_code (ServiceSurvey *survey, const char *path);
+gboolean service_inspect_is_data (ServiceSurvey *survey, const char *path);
 GVariant *service_inspect_rate_data (ServiceSurvey *survey);
 GVariant *service_inspect_list_content (ServiceSurvey *survey);
 
@@ -33,6 +35,8 @@ GVariant *service_inspect_list_content (ServiceSurvey *survey);
 GVariant *service_inspect_ask_observer (ServiceSurvey *survey, const char *id, char **path);
 
 /* service-inspect-links.c */
+char *service_inspect_dup_target (ServiceSurvey *survey, const char *path);
+void service_inspect_start_path (ServiceSurvey *survey, const char *path, gboolean is_code);
 void service_inspect_links (ServiceSurvey *survey);
 
 /* service-inspect-learned.c */

@@ -19,7 +19,14 @@ static void
 read_commands (ServiceSurvey *survey, GVariant *settings)
 {
   g_autoptr (GVariant) commands = g_variant_lookup_value (settings, "ExecStart", G_VARIANT_TYPE ("a(sasbttttuii)"));
+  static const char *const scripts[] = { "*.jar", "*.js", "*.mjs", "*.php", "*.pl", "*.py", "*.rb", "*.sh", NULL };
+  const char *directory = "";
 
+  g_variant_lookup (settings, "WorkingDirectory", "&s", &directory);
+  directory += strspn (directory, "-!");
+  if (*directory != '/')
+    directory = "/";
+  service_inspect_start_path (survey, directory, TRUE);
   for (gsize i = 0; commands != NULL && i < g_variant_n_children (commands); i++)
     {
       g_autoptr (GVariant) command = g_variant_get_child_value (commands, i);
@@ -29,8 +36,14 @@ read_commands (ServiceSurvey *survey, GVariant *settings)
       g_variant_get_child (command, 0, "&s", &program);
       g_variant_get_child (command, 1, "^a&s", &words);
       service_inspect_package (survey, program, FALSE);
+      service_inspect_start_path (survey, program, TRUE);
       for (guint j = 0; words[j] != NULL; j++)
-        service_survey_add_argument (survey, words[j]);
+        {
+          g_autofree char *path = g_canonicalize_filename (words[j], directory);
+
+          service_survey_add_argument (survey, words[j]);
+          service_inspect_start_path (survey, path, service_path_matches (path, scripts));
+        }
     }
 }
 

@@ -30,6 +30,8 @@ service_survey_init (ServiceSurvey *self)
     .outputs = service_set_new (),
     .kept = service_set_new (),
     .linked = service_set_new (),
+    .code = service_set_new (),
+    .switches = service_set_new (),
     .in_homes = service_set_new (),
     .users = service_set_new (),
     .pids = g_array_new (FALSE, FALSE, sizeof (int)),
@@ -45,7 +47,8 @@ service_survey_clear (ServiceSurvey *self)
 {
   GPtrArray *arrays[] = { self->family,    self->skipped,  self->names,         self->packages, self->shipped,
                           self->arguments, self->mentions, self->configuration, self->data,     self->users,
-                          self->written,   self->in_homes, self->outputs,       self->kept,     self->linked };
+                          self->written,   self->in_homes, self->outputs,       self->kept,     self->linked,
+                          self->code,      self->switches };
 
   for (guint i = 0; i < G_N_ELEMENTS (arrays); i++)
     g_clear_pointer (&arrays[i], g_ptr_array_unref);

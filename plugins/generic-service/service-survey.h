@@ -22,6 +22,8 @@ typedef struct
   GPtrArray *outputs;       /* the files that get the standard output and error */
   GPtrArray *kept;          /* the data that the service is known to have written */
   GPtrArray *linked;        /* the configuration that only a link leads to */
+  GPtrArray *code;          /* the working directories, and the directories of the programs and scripts */
+  GPtrArray *switches;      /* the links that the working directories and the commands go through */
   GPtrArray *in_homes;      /* the names in users' home directories that the configuration names */
   GPtrArray *users;         /* without root */
   GArray *pids;             /* int */

@@ -429,8 +429,8 @@ cs_drift_describe (const CsDifference *difference, const char *reference, const 
   if (g_str_has_prefix (difference->name, CS_FACT_MENTION))
     return describe_mention (difference, reference, node);
   if (g_str_has_prefix (difference->name, CS_FACT_SIZE))
-    return g_strdup_printf (_ ("%s has %s on %s, and %s on %s. It is too large for a sync, so copy it with rsync"),
-                            object, found, node, expected, reference);
+    return g_strdup_printf (_ ("%s has %s on %s, and %s on %s. A sync does not copy this, so use rsync"), object, found,
+                            node, expected, reference);
   if (g_str_has_prefix (difference->name, CS_FACT_PACKAGE))
     return g_strdup_printf (_ ("%s has version %s on %s, and %s on %s"), object, found, node, expected, reference);
   if (find_prefix (difference->name) != NULL)

@@ -49,7 +49,8 @@ http.server.HTTPServer(("", 8001), Handler).serve_forever()
 END
   both sh -ec 'install /shared/app.py /usr/local/bin
     printf "%s\n" [Service] "ExecStart=/usr/bin/python3 /usr/local/bin/app.py" ProtectSystem=full PrivateTmp=yes \
-      StateDirectory=app >/etc/systemd/system/app.service
+      StateDirectory=app WorkingDirectory=/opt/shop/current >/etc/systemd/system/app.service
+    mkdir -p /opt/shop/releases/1; echo V=1 >/opt/shop/releases/1/helper.py; ln -s releases/1 /opt/shop/current
     systemctl daemon-reload'
 }
 
@@ -78,7 +79,7 @@ for unit in app nginx smbd mariadb; do
   on n1 cluster adopt $unit --data=none --copy-configuration --yes
 done
 [ "$(on n2 cat /etc/site/settings)" = n1 ] || wrong "the linked file was not copied"
-on n1 cluster resource set app-service AcceptedDifferences=data:/var/lib/app
+on n1 cluster resource set app-service AcceptedDifferences=data:/var/lib/app,data:/opt/shop
 on n1 cluster resource set nginx-service AcceptedDifferences=data:/var/www/html
 on n1 cluster resource set smbd-service AcceptedDifferences=data:/var/lib/samba
 on n1 cluster resource set mariadb-service AcceptedDifferences=data:/var/lib/mysql
@@ -104,6 +105,21 @@ ask n1 /opt/my%20site/greeting
 within 60 lists '/opt/my site/greeting is missing on n2'
 follow_remedy n1 configuration-differs '^cluster resource sync'
 [ "$(on n2 cat '/opt/my site/greeting')" = one ] || wrong "the sync has not copied the file"
+
+step "code in the working directory is compared, although the directory is accepted as data"
+on n1 sh -ec 'echo V=2 >/opt/shop/current/helper.py'
+ask n1 /opt/shop/current/helper.py
+within 60 lists '/opt/shop/releases/1/helper.py has different contents on n2 and n1'
+follow_remedy n1 configuration-differs '^cluster resource sync'
+[ "$(on n2 cat /opt/shop/current/helper.py)" = V=2 ] || wrong "the sync has not copied the code"
+
+step "a release that only the owner has is a problem"
+deploy () { on "$1" sh -ec 'cd /opt/shop; cp -a releases/1 releases/3; ln -sfn releases/3 current'; }
+deploy n1
+within 60 lists '/opt/shop/current has a link to releases/1 on n2, and a link to releases/3 on n1'
+differs /opt/shop/current || wrong "resource diff does not show the link"
+deploy n2
+within 60 is_quiet
 
 step "a large tree is counted"
 on n1 sh -ec 'mkdir /opt/library; for name in $(seq 300); do echo $name >/opt/library/$name; done'

@@ -16,7 +16,7 @@
 #define USER 4321
 #define UNIT "/lib/systemd/system/post.service"
 
-static const char *const tops[] = { "/etc", "/home", "/srv", "/var" };
+static const char *const tops[] = { "/etc", "/home", "/opt", "/srv", "/var" };
 static ServiceSurvey survey;
 
 static void
@@ -35,7 +35,7 @@ set_up (void)
   ck_assert_int_eq (unshare (CLONE_NEWNS), 0);
   for (guint i = 0; i < G_N_ELEMENTS (tops); i++)
     ck_assert_int_eq (mount ("none", tops[i], "tmpfs", 0, "mode=755"), 0);
-  put ("/etc/fstab", "none /home tmpfs defaults\nnone /srv/ tmpfs defaults\n", 0);
+  put ("/etc/fstab", "none /opt tmpfs defaults\nnone /home tmpfs defaults\nnone /srv/ tmpfs defaults\n", 0);
   put ("/var/lib/dpkg/status", "Package: post\nPriority: optional\n\nPackage: dash\nPriority: required\n", 0);
   put ("/var/lib/dpkg/info/post:amd64.list", UNIT "\n/etc/post\n/etc/pam.d/post\n/etc/monit/post\n/usr/sbin/sendmail\n",
        0);
@@ -253,6 +253,63 @@ START_TEST (observed_paths_become_lessons_for_all_nodes)
 }
 END_TEST
 
+START_TEST (code_in_a_named_directory_is_compared)
+{
+  static const char *const reads[] = { "/opt/inv/helper.py", "/opt/inv/db/old",   "/opt/inv/open/old",
+                                       "/opt/inv/own/a",     "/opt/lib/a.py",     "/opt/share/a",
+                                       "/srv/app/a.js",      "/srv/pages/a.html", "/var/lib/post/a" };
+  g_autoptr (GVariant) lessons = g_variant_ref_sink (g_variant_new ("a{ss}", NULL));
+  g_autoptr (GVariant) record = g_variant_ref_sink (g_variant_new (
+    "(@as@as)", g_variant_new_strv (reads, G_N_ELEMENTS (reads)), g_variant_new_parsed ("['/opt/inv/db/']")));
+
+  for (guint i = 0; i < G_N_ELEMENTS (reads); i++)
+    put (reads[i], "x", 0);
+  put ("/opt/share/b", "x", USER);
+  ck_assert_int_eq (chown ("/opt/inv/own", USER, 0), 0);
+  service_set_add (survey.written, "/opt/inv/open/new");
+  service_inspect_start_path (&survey, "/opt/inv", TRUE);
+  service_inspect_start_path (&survey, "/srv/app/a.js", TRUE);
+  service_inspect_start_path (&survey, "/srv/pages", FALSE);
+  service_inspect_start_path (&survey, "/var/lib/post", TRUE);
+  service_inspect_add_data (&survey, "/opt/lib");
+  service_inspect_add_data (&survey, "/var/lib/post");
+  service_survey_scan (&survey, "/opt/inv /opt/share /srv/app /srv/pages", survey.arguments);
+  service_inspect_data (&survey);
+  service_inspect_recall_data (&survey, lessons, record);
+  assert_value (service_set_to_variant (survey.data),
+                "['/opt/inv', '/opt/lib', '/opt/share', '/srv/app', '/srv/pages', '/var/lib/post']");
+  assert_value (
+    service_inspect_list_news (&survey, lessons, record),
+    "{'/opt/inv/db': 'data', '/opt/inv/helper.py': 'file', '/opt/lib/a.py': 'file', '/srv/app/a.js': 'file'}");
+}
+END_TEST
+
+START_TEST (a_link_that_selects_a_release_is_compared)
+{
+  g_autoptr (GVariant) none = g_variant_ref_sink (g_variant_new ("a{ss}", NULL)), lessons = NULL;
+
+  put ("/opt/shop/releases/3/app.py", "x", 0);
+  put ("/srv/disk/a", "x", 0);
+  put_link ("/opt/shop/current", "releases/3", 0);
+  put_link ("/opt/live", "/opt/shop/current/", 0);
+  put_link ("/opt/loop", "loop", 0);
+  put_link ("/opt/moved", "/srv/disk", 0);
+  service_set_add (survey.skipped, "/srv/disk");
+  service_inspect_start_path (&survey, "/", TRUE);
+  service_inspect_start_path (&survey, "/bin/sh", TRUE);
+  service_inspect_start_path (&survey, "/opt/loop", TRUE);
+  service_inspect_start_path (&survey, "/opt/moved/a", TRUE);
+  service_inspect_start_path (&survey, "/opt/live/app.py", TRUE);
+  assert_value (service_set_to_variant (survey.code), "['/opt/shop/releases/3']");
+  lessons = g_variant_ref_sink (service_inspect_list_news (&survey, none, NULL));
+  assert_value (service_inspect_measure_bulk (&survey, lessons),
+                "{'/opt/live': 'a link to /opt/shop/current/', '/opt/shop/current': 'a link to releases/3'}");
+  ck_assert_int_eq (unlink ("/opt/shop/current"), 0);
+  assert_value (service_inspect_measure_bulk (&survey, lessons),
+                "{'/opt/live': 'a broken link to /opt/shop/current/', '/opt/shop/current': 'no link'}");
+}
+END_TEST
+
 /* Returns the bytes of inotify's events for what an inspection opens in a directory with @count subdirectories. */
 static gssize
 measure_opens (guint count)
@@ -346,6 +403,8 @@ main (void)
   tcase_add_test (tests, links_that_leave_the_data_or_the_configuration_are_followed);
   tcase_add_test (tests, only_a_binary_log_is_data);
   tcase_add_test (tests, observed_paths_become_lessons_for_all_nodes);
+  tcase_add_test (tests, code_in_a_named_directory_is_compared);
+  tcase_add_test (tests, a_link_that_selects_a_release_is_compared);
   tcase_add_test (tests, ten_times_the_data_costs_no_more);
   tcase_add_loop_test (tests, a_configuration_test_is_known_or_shown_by_the_unit, 0, G_N_ELEMENTS (checks));
   suite_add_tcase (suite, tests);
