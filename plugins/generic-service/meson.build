@@ -12,7 +12,7 @@ module_sources += files('service-inspect-learned.c', 'service-inspect-links.c', 
 module_sources += files('service-cron.c', 'service-cron-clues.c')
 service_cron_dep = declare_dependency(
   link_with: static_library('service-cron', files('service-cron-choice.c', 'service-cron-disk.c', 'service-cron-files.c', 'service-cron-merge.c',
-      'service-cron-packages.c', 'service-cron-record.c', 'service-cron-store.c', 'service-crontab.c'),
+      'service-cron-operands.c', 'service-cron-packages.c', 'service-cron-record.c', 'service-cron-store.c', 'service-crontab.c'),
     c_args: '-DCLUSTER_BIN_DIR="@0@"'.format(bindir), include_directories: [root_inc, include_directories('../../lib/resource')], dependencies: gio_unix_dep, pic: true, gnu_symbol_visibility: 'hidden'),
   include_directories: include_directories('.'), dependencies: gio_unix_dep,
 )

@@ -6,11 +6,13 @@
 
 #include "service-cron-choice.h"
 #include "service-cron-disk.h"
+#include "service-cron-operands.h"
 
 /* Debian reserves the lower IDs for users that many packages share, such as www-data. */
 #define FIRST_OWN_UID 100
 #define ALPHANUMERIC G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS
 #define PATH_CHARACTERS ALPHANUMERIC "._-"
+#define MACHINE_TREES "^/(boot|etc|home|opt|root|srv|tmp|usr(/local)?|var(/(cache|lib|log|mail|spool|tmp))?)?$"
 
 struct ServiceCronChoice
 {
@@ -153,9 +155,14 @@ static gboolean
 names_application (ServiceCronChoice *self, const char *text, GPtrArray *scripts)
 {
   g_autoptr (GPtrArray) words = list_commands (text);
+  g_auto (ServiceCronOperands) operands = { 0 };
 
   if (has_path (self, text))
     return TRUE;
+  service_cron_operands_init (&operands, text);
+  for (guint i = 0; i < operands.named->len; i++)
+    if (has_path (self, operands.named->pdata[i]))
+      return TRUE;
   for (guint i = 0; i < words->len; i++)
     {
       g_autofree char *base = g_path_get_basename (words->pdata[i]);
@@ -168,6 +175,44 @@ names_application (ServiceCronChoice *self, const char *text, GPtrArray *scripts
         continue;
       g_ptr_array_add (scripts, script);
       if (has_name (self, base))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* A directory in /etc, such as /etc/postgresql, is the application's even if the unit uses only a part of it. */
+static gboolean
+is_machine_tree (ServiceCronChoice *self, const char *tree)
+{
+  GHashTableIter iter;
+  const char *path;
+
+  if (has_path (self, tree))
+    return FALSE;
+  if (g_regex_match_simple (MACHINE_TREES, tree, G_REGEX_RAW, 0))
+    return TRUE;
+  for (g_hash_table_iter_init (&iter, self->paths); g_hash_table_iter_next (&iter, (gpointer *) &path, NULL);)
+    if (g_str_has_prefix (path, tree) && path[strlen (tree)] == '/')
+      return !g_str_has_prefix (tree, "/etc/") && !has_name (self, tree);
+  return FALSE;
+}
+
+/* With @with_scripts, the site's scripts that @text runs count too. */
+static gboolean
+covers_machine (ServiceCronChoice *self, const char *text, gboolean with_scripts)
+{
+  g_autoptr (GPtrArray) words = list_commands (text);
+  g_auto (ServiceCronOperands) operands = { 0 };
+
+  service_cron_operands_init (&operands, text);
+  for (guint i = 0; i < operands.read->len; i++)
+    if (is_machine_tree (self, operands.read->pdata[i]))
+      return TRUE;
+  for (guint i = 0; with_scripts && i < words->len; i++)
+    {
+      g_autofree char *script = read_own_script (self->root, words->pdata[i]);
+
+      if (script != NULL && covers_machine (self, script, FALSE))
         return TRUE;
     }
   return FALSE;
@@ -309,15 +354,21 @@ service_cron_choice_free (ServiceCronChoice *self)
   g_free (self);
 }
 
+static gboolean
+is_packaged (ServiceCronChoice *self, const ServiceCronLine *job)
+{
+  return job->file->package != NULL && g_hash_table_contains (self->packages, job->file->package);
+}
+
+/* Whether @job works on the application, perhaps among other things. */
 gboolean
-service_cron_choice_takes (ServiceCronChoice *self, const ServiceCronLine *job)
+service_cron_choice_concerns (ServiceCronChoice *self, const ServiceCronLine *job)
 {
   const ServiceCronFile *file = job->file;
   g_autoptr (GPtrArray) scripts = g_ptr_array_new_with_free_func (g_free);
   g_autofree char *text = dup_shell_text (job);
 
-  if ((file->package != NULL && g_hash_table_contains (self->packages, file->package))
-      || g_hash_table_contains (self->users, job->user))
+  if (is_packaged (self, job) || g_hash_table_contains (self->users, job->user))
     return TRUE;
   /* What another package runs as root looks after the machine. */
   if (file->package != NULL && !g_str_equal (file->path, "/etc/crontab") && g_str_equal (job->user, "root")
@@ -330,6 +381,15 @@ service_cron_choice_takes (ServiceCronChoice *self, const ServiceCronLine *job)
     if (names_application (self, scripts->pdata[i], NULL))
       return TRUE;
   return FALSE;
+}
+
+/* A backup or a clean-up of the whole machine is needed on every node, although it includes the application. */
+gboolean
+service_cron_choice_takes (ServiceCronChoice *self, const ServiceCronLine *job)
+{
+  g_autofree char *text = dup_shell_text (job);
+
+  return is_packaged (self, job) || (service_cron_choice_concerns (self, job) && !covers_machine (self, text, TRUE));
 }
 
 /* No group is online at a boot, a job with a guard of its own needs no other, and some lines run all the other jobs. */

@@ -8,6 +8,7 @@ typedef struct ServiceCronChoice ServiceCronChoice;
 
 ServiceCronChoice *service_cron_choice_new (ServiceCronFiles *files, GVariant *clues);
 void service_cron_choice_free (ServiceCronChoice *self);
+gboolean service_cron_choice_concerns (ServiceCronChoice *self, const ServiceCronLine *job);
 gboolean service_cron_choice_takes (ServiceCronChoice *self, const ServiceCronLine *job);
 gboolean service_cron_job_can_follow (const ServiceCronLine *job);
 GPtrArray *service_cron_job_list_programs (const ServiceCronLine *job, const char *root);

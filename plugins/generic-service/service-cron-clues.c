@@ -88,13 +88,14 @@ describe_jobs (GVariant *clues, GVariantDict *inspection)
     {
       const ServiceCronLine *job = jobs->pdata[i];
       g_autofree char *text = service_cron_job_describe (job->file->path, job->schedule, job->command);
-      gboolean is_taken = job->mark == SERVICE_CRON_PLAIN && service_cron_choice_takes (choice, job);
 
-      if (is_taken && service_cron_job_can_follow (job) && service_cron_line_has_room (job))
+      if (job->mark != SERVICE_CRON_PLAIN)
+        continue;
+      if (service_cron_choice_takes (choice, job) && service_cron_job_can_follow (job)
+          && service_cron_line_has_room (job))
         g_variant_builder_add (&taken, "s", text);
-      else if (is_taken
-               || (job->mark == SERVICE_CRON_PLAIN && users != NULL
-                   && g_strv_contains ((const char *const *) users, job->user)))
+      else if (service_cron_choice_concerns (choice, job)
+               || (users != NULL && g_strv_contains ((const char *const *) users, job->user)))
         g_variant_builder_add (&left, "s", text);
     }
   g_variant_dict_insert_value (inspection, "cron-jobs", g_variant_builder_end (&taken));

@@ -149,6 +149,15 @@ read_script (ServiceCronFile *file, gboolean has_aside)
   return g_strdup (script != NULL ? script : "");
 }
 
+static gboolean
+is_diverted (ServiceCronFiles *self, const ServiceCronFile *file)
+{
+  g_autofree char *diversions = g_strconcat (self->root, "/var/lib/dpkg/diversions", NULL), *text = NULL;
+  g_autofree char *target = build_aside ("", file), *entry = g_strconcat (file->path, "\n", target, "\n", NULL);
+
+  return g_file_get_contents (diversions, &text, NULL, NULL) && strstr (text, entry) != NULL;
+}
+
 static ServiceCronFile *
 read_file (ServiceCronFiles *self, const char *path, ServiceCronKind kind)
 {
@@ -175,6 +184,13 @@ read_file (ServiceCronFiles *self, const char *path, ServiceCronKind kind)
   sum = g_compute_checksum_for_string (G_CHECKSUM_MD5, plain, -1);
   file->package = service_cron_packages_find (self->packages, path, &shipped);
   file->is_pristine = g_strcmp0 (sum, shipped) == 0;
+  /* dpkg leaves a diverted conffile behind when it purges the package. */
+  if (file->is_set_aside && file->package == NULL && is_diverted (self, file)
+      && !service_cron_packages_are_busy (self->packages))
+    {
+      g_ptr_array_set_size (file->lines, 0);
+      file->has_loss = TRUE;
+    }
   g_ptr_array_add (self->files, file);
   return file;
 }
@@ -213,11 +229,8 @@ static gboolean
 set_diverted (ServiceCronFiles *self, const ServiceCronFile *file, gboolean is_wanted, GError **error)
 {
   g_autofree char *target = build_aside ("", file);
-  g_autofree char *diversions = g_strconcat (self->root, "/var/lib/dpkg/diversions", NULL), *text = NULL;
-  g_autofree char *entry = g_strconcat (file->path, "\n", target, "\n", NULL);
-  gboolean is_diverted = g_file_get_contents (diversions, &text, NULL, NULL) && strstr (text, entry) != NULL;
 
-  if (is_diverted == is_wanted || (is_wanted && file->package == NULL))
+  if (is_diverted (self, file) == is_wanted || (is_wanted && file->package == NULL))
     return TRUE;
   return service_cron_packages_divert (self->packages, file->path, target, is_wanted, error);
 }
@@ -446,4 +459,27 @@ service_cron_file_set_script (ServiceCronFile *file, const char *text)
   g_free (line->detail);
   line->detail = g_strdup (text);
   return line;
+}
+
+/* Makes the plain @job do nothing unless @directory is mounted. A script in another language than the shell's cannot
+ * take the check, so only the last owner keeps it executable. */
+void
+service_cron_file_require_mount (ServiceCronFile *file,
+                                 ServiceCronLine *job,
+                                 const char *directory,
+                                 gboolean is_last_owner)
+{
+  g_autofree char *quoted = g_strdelimit (g_shell_quote (directory), "\r\n", '?');
+  g_autofree char *check = g_strconcat ("mountpoint -q ", quoted, " || exit 0;", NULL), *script = NULL;
+  int first = file->kind == SERVICE_CRON_SCRIPT ? (int) strcspn (job->detail, "\n") : 0;
+
+  if (file->kind != SERVICE_CRON_SCRIPT)
+    service_cron_line_add_check (job, check);
+  else if (!g_regex_match_simple ("^#!.*[/ ](ba|da|k|z)?sh\\s", job->detail, G_REGEX_RAW, 0))
+    file->info.st_mode &= is_last_owner ? ~0U : ~0111U;
+  else if (strstr (job->detail, check) == NULL)
+    {
+      script = g_strdup_printf ("%.*s\n%s%s", first, job->detail, check, job->detail + first);
+      service_cron_file_set_script (file, script);
+    }
 }

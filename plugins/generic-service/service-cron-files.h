@@ -50,6 +50,10 @@ void service_cron_files_free (ServiceCronFiles *self);
 GPtrArray *service_cron_files_list_jobs (ServiceCronFiles *self);
 ServiceCronFile *service_cron_files_get (ServiceCronFiles *self, const char *path);
 gboolean service_cron_files_save (ServiceCronFiles *self, GError **error);
+void service_cron_file_require_mount (ServiceCronFile *file,
+                                      ServiceCronLine *job,
+                                      const char *directory,
+                                      gboolean is_last_owner);
 ServiceCronLine *service_cron_file_set_script (ServiceCronFile *file, const char *text);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (ServiceCronFiles, service_cron_files_free)

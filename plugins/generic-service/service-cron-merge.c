@@ -427,9 +427,9 @@ service_cron_merge_clear (ServiceCronMerge *self)
 }
 
 /* Ends the marks of @resource (NULL: of any). The last owner keeps the jobs that it runs, and other nodes get back
- * theirs. */
+ * theirs. Except for a package's own, they then run only while the directories @storage (nullable) are mounted. */
 void
-service_cron_merge_release (ServiceCronFiles *files, const char *resource, gboolean is_last_owner)
+service_cron_merge_release (ServiceCronFiles *files, const char *resource, gboolean is_last_owner, char **storage)
 {
   for (guint i = 0; i < files->files->len; i++)
     {
@@ -443,9 +443,13 @@ service_cron_merge_release (ServiceCronFiles *files, const char *resource, gbool
           if (line->mark == SERVICE_CRON_PLAIN || (resource != NULL && !g_str_equal (line->resource, resource)))
             continue;
           if (line->mark == (is_last_owner ? SERVICE_CRON_RETIRED : SERVICE_CRON_COPIED))
-            drop (file, line);
-          else
-            service_cron_line_set_mark (line, SERVICE_CRON_PLAIN, NULL, NULL);
+            {
+              drop (file, line);
+              continue;
+            }
+          service_cron_line_set_mark (line, SERVICE_CRON_PLAIN, NULL, NULL);
+          for (guint k = 0; storage != NULL && storage[k] != NULL && !file->is_pristine; k++)
+            service_cron_file_require_mount (file, line, storage[k], is_last_owner);
         }
     }
 }

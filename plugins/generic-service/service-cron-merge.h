@@ -28,6 +28,6 @@ typedef struct
 
 void service_cron_merge_run (ServiceCronMerge *self);
 void service_cron_merge_clear (ServiceCronMerge *self);
-void service_cron_merge_release (ServiceCronFiles *files, const char *resource, gboolean is_last_owner);
+void service_cron_merge_release (ServiceCronFiles *files, const char *resource, gboolean is_last_owner, char **storage);
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (ServiceCronMerge, service_cron_merge_clear)

@@ -16,9 +16,19 @@ static gboolean
 release (GError **error)
 {
   g_autoptr (ServiceCronFiles) files = service_cron_files_read ("");
+  g_auto (GStrv) ids = service_cron_store_list ();
 
   g_clear_error (error);
-  service_cron_merge_release (files, NULL, FALSE);
+  for (guint i = 0; ids[i] != NULL; i++)
+    {
+      g_autoptr (GVariant) notes = service_cron_store_read (ids[i]);
+      g_autoptr (GVariant) setup = g_variant_lookup_value (notes, "setup", G_VARIANT_TYPE_VARDICT);
+      g_auto (GStrv) storage = NULL;
+
+      if (setup != NULL && g_variant_lookup (setup, "storage", "^as", &storage))
+        service_cron_merge_release (files, ids[i], FALSE, storage);
+    }
+  service_cron_merge_release (files, NULL, FALSE, NULL);
   return service_cron_files_save (files, error);
 }
 

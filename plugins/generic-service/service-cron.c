@@ -279,9 +279,11 @@ release_others (GHashTable *setups)
     if (*id != '\0' && !g_hash_table_contains (setups, id))
       {
         g_autoptr (GVariant) notes = service_cron_store_read (id), setup = dup_dictionary (notes, "setup");
+        g_auto (GStrv) storage = dup_list (setup, "storage");
 
         service_cron_merge_release (
-          files, id, get_flag (setup, "is-cloned") ? get_flag (notes, "is-last") : get_flag (setup, "ran-here"));
+          files, id, get_flag (setup, "is-cloned") ? get_flag (notes, "is-last") : get_flag (setup, "ran-here"),
+          storage);
       }
   if (!service_cron_files_save (files, NULL))
     return FALSE;

@@ -145,6 +145,25 @@ service_cron_line_has_room (const ServiceCronLine *line)
          <= COMMAND_MAX;
 }
 
+/* Puts the shell text @check before the command of a plain line, or comments out one that has no room for it. */
+void
+service_cron_line_add_check (ServiceCronLine *line, const char *check)
+{
+  g_autoptr (GString) text = g_string_new (check);
+  g_autofree char *head = NULL;
+
+  g_string_replace (text, "%", "\\%", 0);
+  if (strstr (line->command, text->str) != NULL)
+    return;
+  g_string_append_printf (text, " %s", line->command);
+  g_free (line->command);
+  line->command = g_strdup (text->str);
+  if (text->len <= COMMAND_MAX)
+    return;
+  head = line->head;
+  line->head = g_strconcat ("#", head, NULL);
+}
+
 /* Removes the guard of @resource (NULL: any) from a job that a person has commented out. */
 void
 service_cron_line_clean_comment (ServiceCronLine *line, const char *resource)

@@ -39,4 +39,5 @@ void service_cron_line_free (gpointer line);
 char *service_cron_line_format (const ServiceCronLine *line, gboolean with_mark);
 void service_cron_line_set_mark (ServiceCronLine *line, ServiceCronMark mark, const char *resource, const char *group);
 gboolean service_cron_line_has_room (const ServiceCronLine *line);
+void service_cron_line_add_check (ServiceCronLine *line, const char *check);
 void service_cron_line_clean_comment (ServiceCronLine *line, const char *resource);

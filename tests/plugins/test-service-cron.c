@@ -27,7 +27,7 @@ typedef struct
 
 static Machine one, two;
 static GVariant *record;
-static const char *added[2], *excluded[2];
+static const char *added[2], *excluded[2], *storage[2];
 
 static void
 put (Machine *machine, const char *path, const char *text)
@@ -76,7 +76,7 @@ pass (Machine *machine, gboolean is_owner)
 {
   g_autoptr (GVariant) clues = g_variant_ref_sink (g_variant_new_parsed (
     "{'units': <['mariadb.service']>, 'packages': <['mariadb-server', 'python3']>, 'users': <['www-data']>, "
-    "'paths': <['/etc/mysql', '/etc/mariadb.*']>, 'data': <['/var/lib/mediawiki/images', '/home', '/var/lib/php/sessions']>}"));
+    "'paths': <['/etc/mysql', '/etc/mariadb.*', '/etc/galera/a', '/data/sites/wiki']>, 'data': <['/var/lib/mediawiki/images', '/home', '/var/lib/php/sessions']>}"));
   g_autoptr (ServiceCronFiles) files = service_cron_files_read (machine->root);
   g_autoptr (ServiceCronChoice) choice = service_cron_choice_new (files, clues);
   g_autoptr (GHashTable) foreign = g_hash_table_new (g_str_hash, g_str_equal);
@@ -122,7 +122,7 @@ release (Machine *machine, gboolean is_last_owner)
 {
   g_autoptr (ServiceCronFiles) files = service_cron_files_read (machine->root);
 
-  service_cron_merge_release (files, ID, is_last_owner);
+  service_cron_merge_release (files, ID, is_last_owner, (char **) storage);
   ck_assert (service_cron_files_save (files, NULL));
 }
 
@@ -153,9 +153,13 @@ set_up (void)
       put (machine, "/etc/cron.daily/logrotate", "#!/bin/sh\nls /etc/mysql\n");
       put (machine, "/var/spool/cron/crontabs/.placeholder", "");
       put (machine, "/usr/local/bin/nightly", "#!/bin/sh\nset -e\nmysqldump wiki\n");
+      put (machine, "/usr/local/bin/save-host",
+           "#!/bin/sh\nTREES=\"/etc /var/lib/mediawiki\"\ntar czf /b/$(date +%F).tgz \\\n  $TREES\n");
+      put (machine, "/usr/local/bin/save-wiki",
+           "#!/bin/sh\nTO=/root\ncd /\ndf / /var\necho $((4 / 2))\nrsync -a /var/lib/mediawiki \"$TO\"/ 2>&1\n");
       put (machine, "/usr/local/bin/tidy", "#!/bin/sh\n# not /etc/mysql\nrm /tmp/x\n");
     }
-  added[0] = excluded[0] = NULL;
+  added[0] = excluded[0] = storage[0] = NULL;
 }
 
 static void
@@ -186,6 +190,24 @@ static const struct
   { "* * * * * root tar cf /b/x '/etc/mysql'\n", TRUE },
   { "* * * * * root cat /etc/mariadb.conf\n", TRUE },
   { "* * * * * root nightly\n", TRUE },
+  { "@daily root tar czf /var/backups/host.tgz /etc /var/lib/mediawiki\n", FALSE },
+  { "@daily root find /var/log /var/lib/mediawiki -name '*.old' -delete\n", FALSE },
+  { "@daily root nice restic backup /var/lib/mediawiki /home/ >/dev/null 2>&1\n", FALSE },
+  { "@daily root rsync -a --exclude /var/lib/mediawiki / host:/b\n", FALSE },
+  { "@daily root rm -f /var/lib/mediawiki/*.old /var/log/*.old\n", FALSE },
+  { "@daily root tar cf /b/x /etc/mysql /data/sites\n", FALSE },
+  { "@daily root tar cf /b/x -C / etc var/lib/mediawiki\n", FALSE },
+  { "@daily root mysqldump wiki >/b/w; cd /etc && tar cf /b/x .\n", FALSE },
+  { "@daily root save-host\n", FALSE },
+  { "@daily root save-wiki\n", TRUE },
+  { "@daily root tar cf /var/backups/x /etc/galera /var/lib/mediawiki >>/var/log/x.log 2>&1\n", TRUE },
+  { "@daily root cd /root && mysqldump wiki >w.sql && cp w.sql /home/\n", TRUE },
+  { "@daily root tar czf /var/backups/w-$(date +\\%F).tgz -C /var/lib mediawiki\n", TRUE },
+  { "@daily root tar czf /b/x --directory=/var/lib ./mediawiki/images\n", TRUE },
+  { "@daily root cd /var/lib && tar czf /b/x mediawiki\n", TRUE },
+  { "@daily root sh -c 'cd /var; rsync -a lib/mediawiki/ /b'\n", TRUE },
+  { "@daily root tar czf /b/x -C /var/lib other\n", FALSE },
+  { "@daily root cd /etc && systemctl reload mysql\n", FALSE },
   { "* * * * * root /usr/local/bin/tidy\n", FALSE },
   { "* * * * * www-data php /var/www/other/cron.php\n", FALSE },
   { "* * * * * root cat /etc/mysql-other /home/ann/x\n", FALSE },
@@ -365,6 +387,60 @@ START_TEST (a_job_that_cannot_follow_is_reported_and_not_lost)
 }
 END_TEST
 
+START_TEST (a_job_of_the_machine_follows_if_it_is_named_or_packaged)
+{
+  const char *shipped = "@daily root find /var/log /etc/mysql\n";
+
+  install (&one, shipped);
+  put (&one, "/etc/cron.d/upkeep", shipped);
+  put (&one, "/etc/cron.d/site", "@daily root save-host\n");
+  added[0] = "save-host";
+  pass (&one, TRUE);
+  assert_has (&one, "/etc/cron.d/upkeep", GUARD);
+  assert_has (&one, "/etc/cron.d/site", GUARD);
+}
+END_TEST
+
+START_TEST (a_released_job_needs_its_storage)
+{
+  g_autofree char *perl = g_strconcat (one.root, "/etc/cron.daily/perl", NULL);
+
+  storage[0] = "/srv/a 5%";
+  put (&one, "/etc/cron.d/site", "@daily root mysqldump wiki\n@daily root uptime\n");
+  put (&one, "/etc/cron.d/upkeep", SHIPPED);
+  put (&one, "/etc/cron.daily/dump", "#!/bin/sh\nmysqldump b\n");
+  put (&one, "/etc/cron.daily/perl", "#!/usr/bin/perl\nopen '/etc/mysql/a';\n");
+  /* A second adoption adds no second check. */
+  for (guint i = 0; i < 2; i++)
+    {
+      settle (&one, &two);
+      release (&one, _i == 1);
+      ck_assert_str_eq (get (&one, "/etc/cron.d/site"),
+                        "@daily root mountpoint -q '/srv/a 5\\%' || exit 0; mysqldump wiki\n@daily root uptime\n");
+      ck_assert_str_eq (get (&one, "/etc/cron.daily/dump"),
+                        "#!/bin/sh\nmountpoint -q '/srv/a 5%' || exit 0;\nmysqldump b\n");
+      ck_assert_str_eq (get (&one, "/etc/cron.d/upkeep"), SHIPPED);
+      ck_assert_int_eq (g_file_test (perl, G_FILE_TEST_IS_EXECUTABLE), _i == 1);
+      g_clear_pointer (&record, g_variant_unref);
+      g_clear_pointer (&one.previous, g_variant_unref);
+    }
+}
+END_TEST
+
+START_TEST (a_purged_package_leaves_no_job)
+{
+  put (&one, "/etc/cron.d/upkeep", SHIPPED);
+  put (&two, "/etc/cron.d/upkeep", SHIPPED);
+  settle (&one, &two);
+  put (&two, "/var/lib/dpkg/status", "Package: python3\n");
+  settle (&one, &two);
+  ck_assert_str_eq (get (&two, "/etc/cron.d/upkeep"), "(missing)");
+  ck_assert_str_eq (get (&two, "/etc/cron.d.cluster/upkeep"), "(missing)");
+  ck_assert_str_eq (get (&two, "/var/lib/dpkg/diversions"), "");
+  assert_has (&one, "/etc/cron.d/upkeep", GUARD);
+}
+END_TEST
+
 START_TEST (a_simultaneous_edit_is_not_overwritten)
 {
   g_autofree char *path = g_strconcat (one.root, "/etc/cron.d/site", NULL);
@@ -399,6 +475,9 @@ main (void)
   tcase_add_test (tests, a_symbolic_link_comes_back);
   tcase_add_test (tests, a_person_adds_and_excludes_jobs);
   tcase_add_test (tests, a_job_that_cannot_follow_is_reported_and_not_lost);
+  tcase_add_test (tests, a_job_of_the_machine_follows_if_it_is_named_or_packaged);
+  tcase_add_loop_test (tests, a_released_job_needs_its_storage, 0, 2);
+  tcase_add_test (tests, a_purged_package_leaves_no_job);
   tcase_add_loop_test (tests, a_simultaneous_edit_is_not_overwritten, 0, 2);
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_ENV);
