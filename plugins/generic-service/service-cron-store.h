@@ -9,7 +9,6 @@
  *   setup     a{sv}: from the verb `guard`
  *   record    a{sv}: the record that it has applied last; see service-cron-record.h
  *   had       as: the keys of its jobs at that time
- *   is-last   b: this node has written that record
  */
 #define SERVICE_CRON_STORE CLUSTER_STATE_DIR "-cron"
 

@@ -165,7 +165,6 @@ conclude (Exchange *self, ServiceCronMerge *merge, GError **error)
     record == NULL || (stored != NULL && g_variant_equal (stored, record))
     || cluster_resource_save_state (self->handle, with_entry (self->state, STATE_KEY, record), self->revision, NULL);
   GVariant *applied = is_saved && record != NULL ? record : merge->record;
-  g_autofree char *node = NULL;
 
   self->is_deferred = !is_saved;
   if (applied == NULL)
@@ -173,12 +172,10 @@ conclude (Exchange *self, ServiceCronMerge *merge, GError **error)
   for (guint i = 0; !is_saved && merge->had[i] != NULL; i++)
     if (!g_ptr_array_find_with_equal_func (merge->keys, merge->had[i], g_str_equal, NULL))
       g_ptr_array_add (merge->keys, g_strdup (merge->had[i]));
-  g_variant_lookup (applied, "node", "s", &node);
   return service_cron_store_write (
     self->id,
-    g_variant_new_parsed ("{'setup': %v, 'record': %v, 'had': %v, 'is-last': <%b>}", self->setup, applied,
-                          g_variant_new_strv ((const char *const *) merge->keys->pdata, merge->keys->len),
-                          g_strcmp0 (node, here) == 0),
+    g_variant_new_parsed ("{'setup': %v, 'record': %v, 'had': %v}", self->setup, applied,
+                          g_variant_new_strv ((const char *const *) merge->keys->pdata, merge->keys->len)),
     error);
 }
 
@@ -255,9 +252,8 @@ build_setup (GVariant *entry)
       || !g_variant_lookup (entry, "unit", "s", &unit) || !g_variant_lookup (entry, "group", "s", &group))
     return NULL;
   return g_variant_ref_sink (g_variant_new_parsed (
-    "{'id': <%s>, 'unit': <%s>, 'group': <%s>, 'storage': <%^as>, 'CronJobs': <%^as>, 'LocalCronJobs': <%^as>, 'parts': <%^as>, 'ran-here': <%b>, 'is-cloned': <%b>}",
-    id, unit, group, storage, added, excluded, parts, get_flag (entry, "ran-here"),
-    !g_strv_contains ((const char *const *) parts, id)));
+    "{'id': <%s>, 'unit': <%s>, 'group': <%s>, 'storage': <%^as>, 'CronJobs': <%^as>, 'LocalCronJobs': <%^as>, 'parts': <%^as>, 'ran-here': <%b>}",
+    id, unit, group, storage, added, excluded, parts, get_flag (entry, "ran-here")));
 }
 
 /* Also finds the guards of resources that this node has no notes about, as in a crontab from a backup. */
@@ -281,9 +277,7 @@ release_others (GHashTable *setups)
         g_autoptr (GVariant) notes = service_cron_store_read (id), setup = dup_dictionary (notes, "setup");
         g_auto (GStrv) storage = dup_list (setup, "storage");
 
-        service_cron_merge_release (
-          files, id, get_flag (setup, "is-cloned") ? get_flag (notes, "is-last") : get_flag (setup, "ran-here"),
-          storage);
+        service_cron_merge_release (files, id, get_flag (setup, "ran-here"), storage);
       }
   if (!service_cron_files_save (files, NULL))
     return FALSE;

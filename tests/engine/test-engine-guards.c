@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-unit-guards.h"
+#include "team-clones.h"
 #include "team-problems.h"
 
 /* The units that each node keeps from starting outside the cluster. */
@@ -9,8 +10,9 @@
 static void
 add_type (void)
 {
-  team_add_type (team, "{'Name': <'app'>, 'Module': <'/app.so'>, 'Traits': <{'UnitProperty': 'Unit'}>, "
-                       "'Properties': <[('Unit', 's', <''>, @x 0, @x 0, '', '', @u 0, '')]>}");
+  team_add_type (team,
+                 "{'Name': <'app'>, 'Module': <'/app.so'>, 'CanPromote': <true>, 'Traits': <{'UnitProperty': 'Unit'}>, "
+                 "'Properties': <[('Unit', 's', <''>, @x 0, @x 0, '', '', @u 0, '')]>}");
 }
 
 static void
@@ -77,12 +79,29 @@ START_TEST (maintenance_and_ignored_copies_lift_the_guard)
 }
 END_TEST
 
+START_TEST (a_primary_only_unit_ran_on_the_last_primary)
+{
+  team_database ();
+  add_type ();
+  ck_assert_fine (team_do (team, 1, "resource:db-ip", "SetPrivateProperties",
+                           g_variant_new_parsed ("({'Unit': <'web.service'>},)"), NULL));
+  team_run (team, 30000);
+  assert_guard (1, "may-own exclusive");
+  assert_guard (2, "may-own exclusive ran-here");
+  ck_assert_fine (team_ask ("db", "Offline"));
+  team_run (team, 30000);
+  assert_guard (1, "may-own exclusive");
+  assert_guard (2, "may-own exclusive ran-here");
+}
+END_TEST
+
 int
 main (void)
 {
   const TTest *const tests[] = {
     a_unit_is_guarded_from_its_first_start,
     maintenance_and_ignored_copies_lift_the_guard,
+    a_primary_only_unit_ran_on_the_last_primary,
   };
 
   return team_check_run ("engine-guards", tests, G_N_ELEMENTS (tests));

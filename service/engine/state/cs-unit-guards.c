@@ -40,14 +40,23 @@ is_exclusive (CsModel *model, CsResource *resource)
          || g_variant_n_children (cs_properties_get (&group->properties, CS_GROUP_PLACEMENT_RULES)) > 0;
 }
 
+/* A resource with PrimaryOnly has a part in each primary role. */
 static gboolean
 has_run_last_on (CsResource *resource, const char *node)
 {
   const char *owner = cs_group_get_owner (resource->group);
 
+  if (resource->definition == NULL && cs_resource_is_cloned (resource))
+    {
+      gboolean is_found = is_on_every_node (resource);
+
+      for (guint i = 0; i < resource->parts->len && !is_found; i++)
+        is_found = has_run_last_on (resource->parts->pdata[i], node);
+      return is_found;
+    }
   if (*owner == '\0')
     owner = cs_properties_get_string (&resource->group->properties, CS_GROUP_LAST_OWNER);
-  return cs_resource_is_cloned (resource) || g_str_equal (owner, node);
+  return g_str_equal (owner, node);
 }
 
 /* The IDs under which @node can run @resource. */
