@@ -29,7 +29,7 @@ is_harmless_parameter (const char *name, const char *text)
                                        "name",      "nic",           "user",       "vg_access_mode", "vgname",
                                        "lvname",    "node_list",     "volgrpname", "username",       NULL };
   static const char *const paths[] = { "binary", "conf", "config", "dir",    "directory", "file",   "httpd", "log",
-                                       "pgctl",  "pid",  "psql",   "pgdata", "script",    "socket", NULL };
+                                       "pgctl",  "pid",  "psql",   "pgdata", "script",    "socket", "state", NULL };
   static const char *const numbers[] = { "count", "delay", "interval", "port", "timeout", NULL };
   g_autofree char *lower = g_ascii_strdown (name, -1), *value = g_ascii_strdown (text, -1);
 
