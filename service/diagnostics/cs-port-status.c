@@ -34,7 +34,8 @@ static gboolean
 is_part_up (CsEngine *engine, CsResource *part, const char *node)
 {
   return part != NULL && !cs_group_is_clone (part->group) && g_str_equal (cs_group_get_owner (part->group), node)
-         && part->state == CS_RESOURCE_ONLINE && gets_clients (engine, part->group, cs_serving_judge_resource (part));
+         && part->state == CS_RESOURCE_ONLINE
+         && gets_clients (engine, part->group, cs_serving_judge_resource (engine, part));
 }
 
 static gboolean
@@ -107,7 +108,7 @@ cs_port_status_is_replica (CsEngine *engine, const CsProbePort *port, CsReplicaS
 
       if ((only != NULL && part->definition != only) || !cs_resource_is_promotable (part->definition))
         continue;
-      if (!serves_readers (part, status) || !cs_serving_is_up (cs_serving_judge_resource (part)))
+      if (!serves_readers (part, status) || !cs_serving_is_up (cs_serving_judge_resource (engine, part)))
         return FALSE;
       has_replica = TRUE;
     }

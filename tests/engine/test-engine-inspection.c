@@ -3,6 +3,7 @@
 
 #include "cluster-review-kind.h"
 #include "cs-chosen-check.h"
+#include "cs-health-check.h"
 #include "team-problems.h"
 
 /* The first inspection of a resource, and the health check that its reviews choose. */
@@ -122,6 +123,56 @@ START_TEST (a_chosen_check_improves_and_gives_way_to_the_user)
 }
 END_TEST
 
+static void
+report_check (guint number, CsHealthState state, const char *passed)
+{
+  TeamNode *node = &team->nodes[number - 1];
+  const TeamMonitor *monitor = g_hash_table_lookup (node->monitors, team_resource (team, number, "web-0")->id);
+  CsHealthResult result = { .state = state, .acts = passed != NULL, .passed = passed };
+  CsReport *report = cs_report_new (CS_REPORT_CHECK, monitor->id, monitor->run);
+
+  report->health = g_variant_ref_sink (cs_health_result_to_wire (&result));
+  team_report (node, report);
+  team_run (team, 5000);
+}
+
+static char *
+dup_check_id (void)
+{
+  GVariantBuilder builder = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_VARDICT);
+  g_autoptr (GVariant) config = NULL, check = NULL;
+  char *id = NULL;
+
+  cs_health_check_add_config (team->nodes[0].engine, team_resource (team, 1, "web-0"), &builder);
+  config = g_variant_ref_sink (g_variant_builder_end (&builder));
+  check = g_variant_lookup_value (config, "Check", G_VARIANT_TYPE_VARDICT);
+  ck_assert (g_variant_lookup (check, "Id", "s", &id));
+  return id;
+}
+
+START_TEST (a_chosen_check_that_fails_after_a_move_is_an_outage_if_it_has_ever_passed)
+{
+  for (int has_passed = 0; has_passed < 2; has_passed++)
+    {
+      g_autofree char *id = NULL, *problems = NULL;
+
+      begin ();
+      make_inspectable ();
+      offer_check ("http://:80/");
+      id = dup_check_id ();
+      if (has_passed)
+        report_check (1, CS_HEALTH_PASSING, id);
+      ck_assert_fine (team_move ("web", "n2"));
+      team_run (team, 5000);
+      report_check (2, CS_HEALTH_FAILING, NULL);
+      ck_assert_runs_on ("web-0", "n2");
+      problems = team_list_problems (3);
+      ck_assert_int_eq (strstr (problems, "group-down") != NULL, has_passed);
+      ck_assert_int_eq (strstr (problems, "check-unproven") != NULL, !has_passed);
+    }
+}
+END_TEST
+
 int
 main (void)
 {
@@ -129,6 +180,7 @@ main (void)
     a_group_does_not_leave_before_its_first_inspection,
     a_group_can_fail_over_when_its_first_start_has_ended,
     a_chosen_check_improves_and_gives_way_to_the_user,
+    a_chosen_check_that_fails_after_a_move_is_an_outage_if_it_has_ever_passed,
   };
 
   return team_check_run ("engine-inspection", tests, G_N_ELEMENTS (tests));

@@ -6,6 +6,7 @@
 #include "cs-command-syntax.h"
 #include "cs-engine-state.h"
 #include "cs-find.h"
+#include "cs-health-check.h"
 
 /* Health checks that do not protect their resource. A check that acts and fails is an outage of the group. */
 
@@ -30,7 +31,8 @@ check_result (CsProblemSet *set, CsResource *resource)
 
   if (resource->state != CS_RESOURCE_ONLINE
       || (check->state != CS_HEALTH_UNKNOWN && !check->is_flaky
-          && (check->acts || check->state < (only_reports ? CS_HEALTH_FAILING : CS_HEALTH_SUSPECT))))
+          && (check->acts || check->state < (only_reports ? CS_HEALTH_FAILING : CS_HEALTH_SUSPECT)
+              || cs_health_check_is_proven_choice (set->engine, resource))))
     return;
   node = cs_model_get_node (set->engine->model, cs_group_get_owner (resource->group));
   if (node == NULL)

@@ -54,7 +54,7 @@ describe_sickness (CsProblemSet *set, CsProblem *problem, CsResource *sick)
 static CsProblem *
 check_sickness (CsProblemSet *set, CsGroup *group)
 {
-  CsResource *sick = cs_serving_find_sick (group);
+  CsResource *sick = cs_serving_find_sick (set->engine, group);
   gboolean is_down = sick != NULL && !cs_serving_is_up (cs_serving_judge (set->engine, group));
   CsNode *node = sick != NULL ? cs_model_get_node (set->engine->model, cs_group_get_owner (sick->group)) : NULL;
   g_autofree char *details = NULL;

@@ -142,6 +142,16 @@ cs_health_check_has_passed (CsEngine *self, CsResource *resource)
   return is_recorded (self, resource, id);
 }
 
+/* Whether the cluster has chosen the check, and it has passed on any node. After a start, its failure is an outage even
+ * before it may start a recovery. */
+gboolean
+cs_health_check_is_proven_choice (CsEngine *self, CsResource *resource)
+{
+  return cs_chosen_check_is_used (resource)
+         && !g_str_equal (get_text (resource, CS_RESOURCE_HEALTH_CHECK_ACTION), "report")
+         && cs_health_check_has_passed (self, resource);
+}
+
 /* Whether the resource has a HealthCheck whose failure starts a recovery. */
 gboolean
 cs_health_check_acts (CsEngine *self, CsResource *resource)

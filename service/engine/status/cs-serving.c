@@ -73,13 +73,14 @@ get_instance (CsGroup *server)
 
 /* Returns a resource of the plain group or the part @group that runs but fails its health check, or NULL. */
 static CsResource *
-find_sick (const CsGroup *group)
+find_sick (CsEngine *engine, const CsGroup *group)
 {
   for (guint i = 0; group != NULL && i < group->resources->len; i++)
     {
       CsResource *resource = group->resources->pdata[i];
 
-      if (resource->state == CS_RESOURCE_ONLINE && cs_health_is_failing (&resource->check))
+      if (resource->state == CS_RESOURCE_ONLINE && resource->check.state >= CS_HEALTH_FAILING
+          && (resource->check.acts || cs_health_check_is_proven_choice (engine, resource)))
         return resource;
     }
   return NULL;
@@ -87,22 +88,22 @@ find_sick (const CsGroup *group)
 
 /* Like find_sick(), for any defined group. */
 CsResource *
-cs_serving_find_sick (CsGroup *group)
+cs_serving_find_sick (CsEngine *engine, CsGroup *group)
 {
   const GPtrArray *parts = cs_group_is_promotable (group) ? group->primaries : group->instances;
   CsResource *found = NULL;
 
   if (!cs_group_is_clone (group))
-    return find_sick (group);
+    return find_sick (engine, group);
   for (guint i = 0; i < group->instances->len && found == NULL; i++)
-    found = find_sick (group->instances->pdata[i]);
+    found = find_sick (engine, group->instances->pdata[i]);
   for (guint i = 0; i < parts->len; i++)
     {
       CsGroup *part = parts->pdata[i];
-      CsResource *sick = find_sick (part);
+      CsResource *sick = find_sick (engine, part);
 
       if (sick == NULL)
-        sick = find_sick (get_instance (part));
+        sick = find_sick (engine, get_instance (part));
       found = sick != NULL ? sick : found;
     }
   return found;
@@ -138,9 +139,12 @@ conclude_unknown (gboolean is_awaited)
 
 /* A check that has never passed may be wrong. One that only reports tells the truth like any other. */
 static gboolean
-is_credible (const CsHealthResult *check)
+is_credible (CsEngine *engine, CsResource *resource)
 {
-  return check->acts || (check->passed != NULL && *check->passed != '\0');
+  const CsHealthResult *check = &resource->check;
+
+  return check->acts || (check->passed != NULL && *check->passed != '\0')
+         || cs_health_check_is_proven_choice (engine, resource);
 }
 
 /* Whether other resources depend on @resource, and none of them runs. */
@@ -207,7 +211,7 @@ are_joining (CsEngine *engine, const GPtrArray *servers)
 
 /* Whether the running @resource serves, according to its check and its module. */
 CsServing
-cs_serving_judge_resource (CsResource *resource)
+cs_serving_judge_resource (CsEngine *engine, CsResource *resource)
 {
   const CsHealthResult *check = &resource->check;
   const char *stall = cs_resource_find_degradation (resource, "outage"),
@@ -222,7 +226,7 @@ cs_serving_judge_resource (CsResource *resource)
     stall = _ ("Commits wait for the replicas");
   if (cs_resource_is_maintained (resource))
     serving = conclude (CS_SERVING_UNCHECKED, "maintenance", _ ("Maintenance mode, in which failures are ignored"));
-  else if (resource->state == CS_RESOURCE_ONLINE && is_credible (check) && check->state >= CS_HEALTH_FAILING)
+  else if (resource->state == CS_RESOURCE_ONLINE && check->state >= CS_HEALTH_FAILING && is_credible (engine, resource))
     serving = conclude (CS_SERVING_FAILED, "health-check",
                         CS_FORMAT (_ ("“%s” fails its health check: %s"), cs_resource_get_name (resource),
                                    check->message != NULL ? check->message : _ ("no reason was given")));
@@ -235,7 +239,7 @@ cs_serving_judge_resource (CsResource *resource)
       full != NULL ? conclude (CS_SERVING_UNCHECKED, "connections-full", full) : conclude (CS_SERVING_ONLINE, "", "");
   serving.evidence = serving.state == CS_SERVING_FAILED && stall == NULL ? check->evidence : CS_EVIDENCE_NONE;
   serving.silent_us = stalled_s * G_TIME_SPAN_SECOND;
-  if (is_credible (check) && check->state >= CS_HEALTH_MISSED)
+  if (check->state >= CS_HEALTH_MISSED && is_credible (engine, resource))
     serving.silent_us = MAX (serving.silent_us, 1 + cs_health_check_get_wait_us (resource));
   return serving;
 }
@@ -303,7 +307,7 @@ cs_serving_judge_server (CsEngine *engine, CsGroup *server)
     for (guint j = 0; j < parts[i]->resources->len; j++)
       {
         CsResource *resource = parts[i]->resources->pdata[j];
-        CsServing one = cs_serving_judge_resource (resource);
+        CsServing one = cs_serving_judge_resource (engine, resource);
 
         has_check |= is_checked (resource);
         silent_us = MAX (silent_us, one.silent_us);

@@ -40,12 +40,12 @@ typedef struct
 
 gboolean cs_serving_is_any_running (const GPtrArray *parts);
 gboolean cs_serving_is_running (CsGroup *group);
-CsResource *cs_serving_find_sick (CsGroup *group);
+CsResource *cs_serving_find_sick (CsEngine *engine, CsGroup *group);
 CsOutlook cs_serving_get_sight (CsEngine *engine);
 gint64 cs_serving_get_detection_us (CsEngine *engine);
 CsServing cs_serving_judge (CsEngine *engine, CsGroup *group);
 CsServing cs_serving_judge_server (CsEngine *engine, CsGroup *server);
-CsServing cs_serving_judge_resource (CsResource *resource);
+CsServing cs_serving_judge_resource (CsEngine *engine, CsResource *resource);
 GPtrArray *cs_serving_list_followed (CsEngine *engine, CsGroup *group, const char *node);
 gboolean cs_serving_is_up (CsServing serving);
 void cs_serving_clear (CsServing *self);
