@@ -134,6 +134,33 @@ START_TEST (a_move_waits_for_a_job_until_its_end_its_limit_or_a_failure)
 }
 END_TEST
 
+#define IS_STOPPED "([('outage', 'the unit was stopped', 'start')], {'restarting': <true>})"
+
+START_TEST (neither_a_drain_nor_a_failback_starts_what_a_person_has_stopped)
+{
+  team_begin (3);
+  team_online ("web", 1);
+  report_health (1, "web-0", IS_STOPPED);
+  ck_assert_fine (team_do (team, 1, "node:n1", "Pause", NULL, "{'drain': <true>}"));
+  team_run (team, 120000);
+  ck_assert_runs_on ("web-0", "n1");
+  ck_assert_fine (team_move ("web", "n2"));
+  team_run (team, 5000);
+  ck_assert_runs_on ("web-0", "n2");
+
+  team_begin (3);
+  team_online ("web", 1);
+  report_health (1, "web-0", IS_STOPPED);
+  team_prefer ("web", "/org/cluster/node/2", "/org/cluster/node/1");
+  team_set ("group:web", "{'AutoFailback': <true>}");
+  team_run (team, 120000);
+  ck_assert_runs_on ("web-0", "n1");
+  report_health (1, "web-0", "([], {})");
+  team_run (team, 120000);
+  ck_assert_runs_on ("web-0", "n2");
+}
+END_TEST
+
 START_TEST (a_primary_and_its_clients_keep_running_for_the_job_of_a_follower)
 {
   for (int is_drain = 0; is_drain < 2; is_drain++)
@@ -169,6 +196,7 @@ main (void)
                                  the_loss_of_one_of_two_nodes_is_recorded,
                                  only_a_preferred_owner_is_called_one,
                                  a_move_waits_for_a_job_until_its_end_its_limit_or_a_failure,
+                                 neither_a_drain_nor_a_failback_starts_what_a_person_has_stopped,
                                  a_primary_and_its_clients_keep_running_for_the_job_of_a_follower };
 
   return team_check_run ("engine-reports", tests, G_N_ELEMENTS (tests));

@@ -12,6 +12,7 @@
 #include "cs-event.h"
 #include "cs-live-moves.h"
 #include "cs-migration-change.h"
+#include "cs-move-wait.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
@@ -54,12 +55,9 @@ why_send (CsEngine *self,
 
 /* A node that shuts down cannot keep its groups. */
 static gboolean
-is_for_sequence (CsEngine *self, CsGroup *group)
+may_stay (CsEngine *self, CsNode *owner)
 {
-  CsNode *owner = cs_model_get_node (self->model, cs_group_get_owner (group));
-
-  return owner != NULL && !self->shutdown->is_begun && !cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED)
-         && cs_sequence_is_pause_reason (cs_properties_get_string (&owner->properties, CS_NODE_PAUSE_REASON));
+  return owner != NULL && !self->shutdown->is_begun && !cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED);
 }
 
 /* What becomes of @group when its owner is drained. */
@@ -69,14 +67,18 @@ cs_drain_choose (CsPlacement *placement,
                  CsPlace     *place)
 {
   gboolean is_pinned = cs_parts[group->part].is_pinned;
+  CsNode *owner = cs_model_get_node (placement->engine->model, cs_group_get_owner (group));
 
   if (is_pinned && (cs_clone_get_primary (group->clone, group->node) != NULL || cs_live_moves_need_instance (placement->engine, group)))
     return CS_DRAIN_WAITS;
   place->why_not = cs_live_moves_why_no_drain (placement->engine, group);
+  if (place->why_not == NULL && may_stay (placement->engine, owner))
+    place->why_not = cs_move_wait_find_stopped (placement->engine, group);
   if (cs_group_is_held (group) || place->why_not != NULL)
     return CS_DRAIN_STAYS;
   placement->room_mode = cs_room_grant_is_denied (group) ? CS_ROOM_IGNORED : CS_ROOM_FREE; /* it can wait anywhere */
-  placement->is_maintenance = !is_pinned && is_for_sequence (placement->engine, group);
+  placement->is_maintenance = !is_pinned && may_stay (placement->engine, owner)
+                              && cs_sequence_is_pause_reason (cs_properties_get_string (&owner->properties, CS_NODE_PAUSE_REASON));
   if (!cs_live_moves_choose (placement, group, place) && placement->engine->shutdown->is_begun)
     {
       cs_place_clear (place); /* the guest cannot stay, so it gets one more attempt */

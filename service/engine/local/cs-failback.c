@@ -17,6 +17,7 @@
 #include "cs-followers.h"
 #include "cs-group-links.h"
 #include "cs-live-moves.h"
+#include "cs-move-wait.h"
 #include "cs-moves.h"
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
@@ -197,13 +198,15 @@ cs_failback_get_target (CsEngine    *self,
                         CsGroup     *group,
                         gint64      *wait_us)
 {
+  g_autofree char *stopped = NULL;
   CsNode *node;
 
   if (!cs_properties_get_boolean (&group->properties, CS_GROUP_AUTO_FAILBACK) || cs_group_is_held (group) || cs_ownership_is_moving (group)
       || cs_ties_get_leader (self->model, group) != group || cs_live_moves_are_paused (self, group))
     return NULL;
   node = better_node (self, placement, group, wait_us);
-  if (node != NULL && cs_followers_await_promotion (placement, group, node))
+  stopped = node != NULL ? cs_move_wait_find_stopped (self, group) : NULL;
+  if (stopped != NULL || (node != NULL && cs_followers_await_promotion (placement, group, node)))
     {
       *wait_us = MIN (*wait_us, LOOK_AGAIN_US);
       return NULL;

@@ -151,6 +151,24 @@ cs_move_wait_describe (CsEngine *self, CsGroup *group)
                           CS_DURATION (get_limit_ms (busy)));
 }
 
+/* Returns: (nullable): the module's words for a service that was stopped outside the cluster, and that a move of @group
+ * would start. Valid on every node. */
+char *
+cs_move_wait_find_stopped (CsEngine *self, CsGroup *group)
+{
+  g_autoptr (GPtrArray) groups = group->part != CS_PART_INSTANCE ? list_affected (self, group) : g_ptr_array_new ();
+
+  for (guint i = 0; i < groups->len; i++)
+    {
+      const GPtrArray *resources = ((CsGroup *) groups->pdata[i])->resources;
+
+      for (guint j = 0; j < resources->len; j++)
+        if (cs_resource_get_outside_stop (resources->pdata[j]) != NULL)
+          return g_strdup (cs_resource_get_outside_stop (resources->pdata[j]));
+    }
+  return NULL;
+}
+
 /* Whether @group, which is to move, keeps running for now. */
 gboolean
 cs_move_wait_holds (CsEngine *self, CsGroup *group)

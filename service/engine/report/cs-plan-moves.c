@@ -93,9 +93,12 @@ move (CsPlan        *plan,
   CsGroupOutlook *outlook = cs_plan_get_group_outlook (plan, group);
   gboolean is_declined = cs_migration_is_declined (plan->engine, group) || (outlook->has_moved && outlook->guest == NULL);
   g_autofree char *why_not = NULL, *wait = cs_plan_concerns (plan, group) ? cs_move_wait_describe (plan->engine, group) : NULL;
+  g_autofree char *stopped = cs_plan_concerns (plan, group) ? cs_move_wait_find_stopped (plan->engine, group) : NULL;
 
   if (wait != NULL)
     add_note (plan, g_steal_pointer (&wait));
+  if (stopped != NULL)
+    add_note (plan, g_strdup_printf (_("%s, and the move starts it"), stopped));
   outlook->guest = is_declined ? NULL : cs_migration_get_guest (plan->engine, group);
   if (outlook->guest != NULL)
     {
