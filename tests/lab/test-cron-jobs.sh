@@ -88,6 +88,16 @@ exits_with 2 runs_here n1 shopp
 on n1 sh -ec 'systemctl restart --no-block clusterd; for i in $(seq 100); do cluster-runs-here shop; sleep 0.05; done'
 within 60 group_is n2 shop online n1
 
+step "a drain leaves a service that a person has stopped, and the plan of a move says that it starts"
+on n1 systemctl stop shop
+within 30 has_problem "'shop.service' was stopped outside the cluster"
+[[ $(on n1 cluster move shop n2 --plan) == *"was stopped outside the cluster, and the move starts it"* ]]
+! on n1 cluster node drain n1 || wrong "the drain has succeeded"
+! on n2 systemctl is-active shop || wrong "the drain has started the service"
+on n1 cluster node resume n1
+on n1 cluster resource control shop-service start
+within 30 runs_here n1
+
 step "they run on the owner only, and a package upgrade asks nothing"
 within 90 has_text n2 /var/spool/cron/crontabs/root till
 for node in n1 n2; do
