@@ -138,12 +138,16 @@ END_TEST
 
 START_TEST (neither_a_drain_nor_a_failback_starts_what_a_person_has_stopped)
 {
+  g_autofree char *text = NULL;
+
   team_begin (3);
   team_online ("web", 1);
   report_health (1, "web-0", IS_STOPPED);
   ck_assert_fine (team_do (team, 1, "node:n1", "Pause", NULL, "{'drain': <true>}"));
   team_run (team, 120000);
   ck_assert_runs_on ("web-0", "n1");
+  text = team_explain (2, "node:n1");
+  ck_assert_contains (text, "“web” cannot move: the unit was stopped.");
   ck_assert_fine (team_move ("web", "n2"));
   team_run (team, 5000);
   ck_assert_runs_on ("web-0", "n2");

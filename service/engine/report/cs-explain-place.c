@@ -14,6 +14,7 @@
 #include "cs-group-links.h"
 #include "cs-maintenance.h"
 #include "cs-migration.h"
+#include "cs-move-wait.h"
 #include "cs-ownership.h"
 #include "cs-pair.h"
 #include "cs-phrase.h"
@@ -299,7 +300,8 @@ lead_left_groups (CsEngine      *self,
         cs_explain_lead (explanation, _("Group “%s” is in maintenance mode, so its resources are not started, stopped or moved."), cs_group_get_name (group));
       else if (cs_group_is_held (group))
         cs_explain_lead (explanation, _("Group “%s” is on hold, so it is not restarted or moved automatically."), cs_group_get_name (group));
-      else if (!cs_parts[group->part].is_pinned && !cs_rescue_choose (placement, group, CS_PLACE_NODE_LOSS, node->id, &place))
+      else if ((place.why_not = cs_move_wait_find_stopped (self, group)) != NULL
+               || (!cs_parts[group->part].is_pinned && !cs_rescue_choose (placement, group, CS_PLACE_NODE_LOSS, node->id, &place)))
         cs_explain_lead (explanation, _("“%s” cannot move: %s."), cs_group_get_name (group), place.why_not);
     }
 }
