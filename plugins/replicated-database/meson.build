@@ -2,6 +2,7 @@
 replica_election_sources = files('replica-election.c', 'replica-lag.c', 'replica-marker.c', 'replica-record.c')
 module_sources = replica_election_sources + files(
   'postgresql-access.c',
+  'postgresql-admission.c',
   'postgresql-altered.c',
   'postgresql-archive.c',
   'postgresql-bundle.c',

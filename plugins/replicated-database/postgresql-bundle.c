@@ -38,7 +38,21 @@ typedef struct
   GArray *entries;
   GRegex *node_lines;
   GHashTable *incoming; /* the primary's lines, without extra white space */
+  GVariant *bundle;
+  const char **directories;
 } Job;
+
+static void
+job_clear (Job *job)
+{
+  g_clear_pointer (&job->entries, g_array_unref);
+  g_clear_pointer (&job->node_lines, g_regex_unref);
+  g_clear_pointer (&job->incoming, g_hash_table_unref);
+  g_clear_pointer (&job->bundle, g_variant_unref);
+  g_free (job->directories);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Job, job_clear)
 
 static char *
 normalize (const char *line)
@@ -111,13 +125,16 @@ replace (const Job *job, const char *path, const char *text, const Entry *entry,
   g_autofree char *old = site_file_read (path, to->user, NULL, &problem);
   g_autofree char *merged = cluster_node_lines_merge (job->node_lines, text, old != NULL ? old : "");
   gboolean is_equal = g_strcmp0 (old, merged) == 0 || g_strcmp0 (old, text) == 0;
+  struct stat status;
 
   if (old == NULL && !g_error_matches (problem, G_FILE_ERROR, G_FILE_ERROR_NOENT))
     {
       g_propagate_error (error, g_steal_pointer (&problem));
       return FALSE;
     }
-  if (old != NULL && !is_equal && !back_up (job, path, old, error))
+  /* The write will fail in a directory of another user. */
+  if (old != NULL && !is_equal && stat (directory, &status) == 0 && status.st_uid == to->uid
+      && !back_up (job, path, old, error))
     return FALSE;
   if (entry == NULL && *merged == '\0')
     return replica_file_remove (directory, name, to->uid, error);
@@ -151,7 +168,7 @@ names_missing_certificate (const char *line)
 /* Reads the entries, and chooses the settings that this node keeps. A private key is never copied, so a node that lacks
  * the primary's keeps its own certificate. */
 static gboolean
-begin (Job *job, GVariant *files)
+read_entries (Job *job, GVariant *files)
 {
   const char *own = postgresql_files_get (job->before, "ssl_key_file", "");
   gboolean lacks_certificate = FALSE;
@@ -179,6 +196,25 @@ begin (Job *job, GVariant *files)
                                   ? POSTGRESQL_NODE_LINES (POSTGRESQL_NODE_SETTINGS)
                                   : POSTGRESQL_NODE_LINES (POSTGRESQL_NODE_SETTINGS "|ssl_cert_file|ssl_key_file"));
   return job->entries->len > 0;
+}
+
+static gboolean
+begin (Job *job, const char *bundle, GError **error)
+{
+  g_autoptr (GVariant) files = NULL;
+
+  job->entries = g_array_new (FALSE, FALSE, sizeof (Entry));
+  job->incoming = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  job->bundle = g_variant_parse (G_VARIANT_TYPE_VARDICT, bundle, NULL, NULL, NULL);
+  /* The entries point into the serialized form. */
+  if (job->bundle != NULL && g_variant_get_data (job->bundle) != NULL)
+    files = g_variant_lookup_value (job->bundle, "files", G_VARIANT_TYPE ("a" ENTRY_TYPE));
+  if (files != NULL && g_variant_lookup (job->bundle, "directories", "^a&ay", &job->directories)
+      && read_entries (job, files))
+    return TRUE;
+  g_set_error_literal (error, G_FILE_ERROR, G_FILE_ERROR_INVAL,
+                       _ ("The primary's copy of its configuration files is invalid"));
+  return FALSE;
 }
 
 static gboolean
@@ -221,7 +257,7 @@ keep_data_directory (const Job *job, const PostgresqlFiles *now, GError **error)
   return replica_file_write (directory, name, text, to->uid, to->gid, error);
 }
 
-/* Returns whether this node now has every included file outside the root. */
+/* Returns whether this node now has every included directory, and every included file outside the root. */
 static gboolean
 install_outside_files (const Job *job)
 {
@@ -234,6 +270,13 @@ install_outside_files (const Job *job)
       if (!g_str_has_prefix (entry->path, job->to->root))
         is_complete &= replace (job, entry->path, entry->text, entry, NULL);
     }
+  for (guint i = 0; job->directories[i] != NULL; i++)
+    {
+      g_autofree char *path = g_canonicalize_filename (job->directories[i], "/");
+
+      make_directory (job->to, path);
+      is_complete &= g_file_test (path, G_FILE_TEST_IS_DIR);
+    }
   return is_complete;
 }
 
@@ -244,20 +287,13 @@ choose_text (const Entry *entry, gboolean has_outside_files)
 }
 
 static gboolean
-install (const Job *job, const char *const *directories, GError **error)
+install (const Job *job, GError **error)
 {
   const PostgresqlInstallation *to = job->to;
   const Entry *rules = &g_array_index (job->entries, Entry, job->entries->len - 1);
   gboolean has_outside_files = install_outside_files (job);
   g_autoptr (PostgresqlFiles) now = NULL;
 
-  for (guint i = 0; directories[i] != NULL; i++)
-    {
-      g_autofree char *path = g_canonicalize_filename (directories[i], "/");
-
-      make_directory (to, path);
-      has_outside_files &= g_file_test (path, G_FILE_TEST_IS_DIR);
-    }
   for (const Entry *entry = &g_array_index (job->entries, Entry, 0); entry != rules; entry++)
     if (g_str_has_prefix (entry->path, to->root))
       try_replace (job, entry->path, choose_text (entry, has_outside_files), entry);
@@ -273,47 +309,137 @@ install (const Job *job, const char *const *directories, GError **error)
   return TRUE;
 }
 
-char *
-postgresql_bundle_format (const PostgresqlFiles *files)
+/* Appends the lines of @text to @site, except the cluster's. Those go to @head or, after a line of the site, to @tail. */
+static void
+split_marked (const char *text, GString *head, GString *site, GString *tail)
+{
+  g_auto (GStrv) lines = g_strsplit (text, "\n", -1);
+
+  for (guint i = 0; lines[i] != NULL && (lines[i + 1] != NULL || *lines[i] != '\0'); i++)
+    if (strstr (lines[i], POSTGRESQL_MARK) == NULL)
+      g_string_append_printf (site, "%s\n", lines[i]);
+    else
+      g_string_append_printf (site->len == 0 ? head : tail, "%s\n", lines[i]);
+}
+
+static char *
+remove_marked (const char *text)
+{
+  g_autoptr (GString) marked = g_string_new (NULL);
+  GString *site = g_string_new (NULL);
+
+  split_marked (text, marked, site, marked);
+  return g_string_free (site, FALSE);
+}
+
+/* Each node generates the cluster's lines itself. Without them, a reload would lock the other nodes out. */
+static gboolean
+replace_site_lines (const Job *job, const char *path, const char *text, const Entry *entry, GError **error)
+{
+  g_autofree char *old = site_file_read (path, job->to->user, NULL, NULL);
+  g_autoptr (GString) merged = g_string_new (NULL), site = g_string_new (NULL), tail = g_string_new (NULL);
+
+  split_marked (old != NULL ? old : "", merged, site, tail);
+  g_string_append_printf (merged, "%s%s", text, tail->str);
+  return replace (job, path, old != NULL && g_str_equal (site->str, text) ? old : merged->str, entry, error);
+}
+
+/* Unlike an included file, a list of names cannot be put in the place of its reference. */
+static gboolean
+install_rules (const Job *job, const char *path, PostgresqlFileKind kind, GError **error)
+{
+  const Entry *last = &g_array_index (job->entries, Entry, job->entries->len - 1);
+  gboolean has_outside_files = install_outside_files (job);
+  g_autofree const char **lists = NULL;
+  g_autoptr (PostgresqlFiles) now = NULL;
+
+  g_variant_lookup (job->bundle, "lists", "^a&ay", &lists);
+  for (const Entry *entry = &g_array_index (job->entries, Entry, 0); entry != last; entry++)
+    if ((g_str_has_prefix (entry->path, job->to->root) || (lists != NULL && g_strv_contains (lists, entry->path)))
+        && !replace (job, entry->path, choose_text (entry, has_outside_files), entry, error))
+      return FALSE;
+  if (!replace_site_lines (job, path, choose_text (last, has_outside_files), last, error))
+    return FALSE;
+  now = postgresql_files_read_rules (path, kind, job->to->root, job->to->user);
+  for (guint i = 0; i + 1 < now->files->len; i++)
+    {
+      const PostgresqlFile *file = now->files->pdata[i];
+
+      if (!has_entry (job, file->path) && !replace (job, file->path, "", NULL, error))
+        return FALSE;
+    }
+  return TRUE;
+}
+
+static char *
+format (const PostgresqlFiles *files, gboolean has_marked)
 {
   GVariantBuilder entries = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a" ENTRY_TYPE));
+  GVariantBuilder lists = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_BYTESTRING_ARRAY);
   g_autoptr (GVariant) bundle = NULL;
 
   for (guint i = 0; i < files->files->len; i++)
     {
       const PostgresqlFile *file = files->files->pdata[i];
+      gboolean is_whole = has_marked || i + 1 < files->files->len;
+      g_autofree char *text = is_whole ? g_strdup (file->text) : remove_marked (file->text);
+      g_autofree char *inlined = is_whole ? g_strdup (file->inlined) : remove_marked (file->inlined);
 
       g_variant_builder_add (&entries, "(^ayubb^ay^ay)", file->path, file->status.st_mode & 0777,
-                             file->status.st_uid == 0, file->status.st_gid == 0, file->text,
-                             g_str_equal (file->text, file->inlined) ? "" : file->inlined);
+                             file->status.st_uid == 0, file->status.st_gid == 0, text,
+                             g_str_equal (text, inlined) ? "" : inlined);
+      if (file->kind == POSTGRESQL_FILE_NAMES)
+        g_variant_builder_add (&lists, "^ay", file->path);
     }
   bundle = g_variant_ref_sink (g_variant_new_parsed (
-    "{'files': %v, 'directories': %v}", g_variant_builder_end (&entries),
-    g_variant_new_bytestring_array ((const char *const *) files->directories->pdata, files->directories->len)));
+    "{'files': %v, 'directories': %v, 'lists': %v}", g_variant_builder_end (&entries),
+    g_variant_new_bytestring_array ((const char *const *) files->directories->pdata, files->directories->len),
+    g_variant_builder_end (&lists)));
   return g_variant_print (bundle, TRUE);
+}
+
+char *
+postgresql_bundle_format (const PostgresqlFiles *files)
+{
+  return format (files, TRUE);
+}
+
+char *
+postgresql_bundle_format_rules (const PostgresqlFiles *files)
+{
+  return format (files, FALSE);
 }
 
 gboolean
 postgresql_bundle_install (const char *bundle, PostgresqlInstallation *installation, GError **error)
 {
-  g_autoptr (GVariant) parsed = g_variant_parse (G_VARIANT_TYPE_VARDICT, bundle, NULL, NULL, NULL);
-  g_autoptr (GVariant) files =
-    parsed != NULL ? g_variant_lookup_value (parsed, "files", G_VARIANT_TYPE ("a" ENTRY_TYPE)) : NULL;
-  g_autoptr (GArray) entries = g_array_new (FALSE, FALSE, sizeof (Entry));
-  g_autoptr (GHashTable) incoming = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_autofree const char **directories = NULL;
   g_autoptr (PostgresqlFiles) before =
     postgresql_files_read (installation->config, installation->root, installation->user);
-  Job job = { installation, before, entries, NULL, incoming };
-  gboolean is_done = FALSE;
+  g_auto (Job) job = { installation, before };
 
-  if (files != NULL && g_variant_lookup (parsed, "directories", "^a&ay", &directories) && begin (&job, files))
-    is_done = install (&job, directories, error);
-  else
-    g_set_error_literal (error, G_FILE_ERROR, G_FILE_ERROR_INVAL,
-                         _ ("The primary's copy of its configuration files is invalid"));
-  g_clear_pointer (&job.node_lines, g_regex_unref);
-  return is_done;
+  return begin (&job, bundle, error) && install (&job, error);
+}
+
+gboolean
+postgresql_bundle_install_rules (const char *bundle,
+                                 const char *previous,
+                                 const char *path,
+                                 PostgresqlFileKind kind,
+                                 PostgresqlInstallation *installation,
+                                 GError **error)
+{
+  g_autoptr (PostgresqlFiles) before = postgresql_files_read_rules (path, kind, installation->root, installation->user);
+  g_auto (Job) job = { installation, before };
+  g_auto (Job) earlier = { installation, before };
+  GHashTableIter iter;
+  gpointer line;
+
+  if (!begin (&job, bundle, error))
+    return FALSE;
+  begin (&earlier, previous, NULL);
+  for (g_hash_table_iter_init (&iter, earlier.incoming); g_hash_table_iter_next (&iter, &line, NULL);)
+    g_hash_table_add (job.incoming, g_strdup (line));
+  return install_rules (&job, path, kind, error);
 }
 
 void

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "cluster-resource-health.h"
-#include "postgresql-bundle.h"
 #include "postgresql-carry.h"
 #include "replica-file.h"
 
@@ -45,11 +44,22 @@ postgresql_carry_offer (PostgresqlServer *self)
     replica_file_write (server->directory, BUNDLE_FILE, text, server->uid, server->gid, NULL);
 }
 
-static void
-report (ReplicaServer *server, const PostgresqlInstallation *done, const char *primary)
+PostgresqlInstallation
+postgresql_carry_begin (PostgresqlServer *self)
+{
+  return (PostgresqlInstallation){ .config = self->own_config,
+                                   .root = POSTGRESQL_ETC,
+                                   .backups = BACKUPS,
+                                   .user = self->base.user,
+                                   .uid = self->base.uid,
+                                   .gid = self->base.gid };
+}
+
+void
+postgresql_carry_report (ReplicaServer *server, const PostgresqlInstallation *done, const char *primary)
 {
   if (done->backup != NULL)
-    cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING,
+    cluster_resource_log (server->resource, done->has_replaced_edits ? G_LOG_LEVEL_WARNING : G_LOG_LEVEL_MESSAGE,
                           _ ("Copied the configuration files of %s. The previous files are in %s"), primary,
                           done->backup);
   if (done->skipped != NULL)
@@ -63,12 +73,7 @@ postgresql_carry_fetch (PostgresqlServer *self, const char *primary, GError **er
 {
   ReplicaServer *server = &self->base;
   g_autofree char *rules = site_file_read (self->hba_file, server->user, NULL, NULL);
-  g_auto (PostgresqlInstallation) installation = { .config = self->own_config,
-                                                   .root = POSTGRESQL_ETC,
-                                                   .backups = BACKUPS,
-                                                   .user = server->user,
-                                                   .uid = server->uid,
-                                                   .gid = server->gid };
+  g_auto (PostgresqlInstallation) installation = postgresql_carry_begin (self);
   g_autoptr (PGresult) result = NULL;
   gboolean is_done;
 
@@ -79,7 +84,7 @@ postgresql_carry_fetch (PostgresqlServer *self, const char *primary, GError **er
   if (result == NULL || PQgetisnull (result, 0, 0))
     return result != NULL;
   is_done = postgresql_bundle_install (PQgetvalue (result, 0, 0), &installation, error);
-  report (server, &installation, primary);
+  postgresql_carry_report (server, &installation, primary);
   /* If a setting is invalid on this node, the start reports it. The data can be copied meanwhile. */
   postgresql_server_read_site_settings (self, NULL);
   return is_done;

@@ -8,6 +8,7 @@
 #include "cluster-error.h"
 #include "cluster-resource-health.h"
 #include "postgresql-access.h"
+#include "postgresql-admission.h"
 #include "postgresql-archive.h"
 #include "postgresql-carry.h"
 #include "postgresql-config.h"
@@ -233,6 +234,8 @@ postgresql_maintain (ReplicaServer *server, gboolean is_primary, GError **error)
       && (!postgresql_version_record (server, error) || !postgresql_terms_record (self, error)))
     return FALSE;
   self->is_version_recorded = is_primary;
+  if (is_primary)
+    postgresql_admission_offer (self);
   postgresql_slot_problems_update (self, is_primary);
   if (g_get_monotonic_time () - self->reviewed_at > REVIEW_INTERVAL)
     review (self, is_primary);
@@ -321,9 +324,14 @@ static gboolean
 postgresql_shadow (ReplicaServer *server, const char *primary, GError **error)
 {
   PostgresqlServer *self = (PostgresqlServer *) server;
+  gboolean is_done = postgresql_admission_follow (self, primary, error)
+                     && postgresql_archive_watch (self, primary, error)
+                     && postgresql_slots_mirror (self, primary, error)
+                     && postgresql_retention_update (self, primary, error);
 
-  return postgresql_archive_watch (self, primary, error) && postgresql_slots_mirror (self, primary, error)
-         && postgresql_retention_update (self, primary, error);
+  g_free (server->obstacle);
+  server->obstacle = g_strdup (self->rules_obstacle != NULL ? self->rules_obstacle : self->slots_obstacle);
+  return is_done;
 }
 
 /* After a change of network, the upstream keeps the old WAL sender until wal_sender_timeout. That one holds this
@@ -467,6 +475,7 @@ const ReplicaDriver postgresql_driver = {
   .copy = postgresql_copy,
   .measure_copy = postgresql_copy_measure,
   .check_room = postgresql_data_check_room,
+  .check_inheritance = postgresql_admission_check,
   .finish_replay = postgresql_role_finish_replay,
   .promote = postgresql_role_promote,
   .expect_demotion = postgresql_role_expect_demotion,

@@ -152,13 +152,10 @@ visit (Walk walk, const char *path, GString *flat)
   g_ptr_array_add (self->files, g_memdup2 (&file, sizeof file));
 }
 
-PostgresqlFiles *
-postgresql_files_read (const char *config, const char *root, const char *user)
+static PostgresqlFiles *
+files_new (const char *root, const char *user)
 {
   PostgresqlFiles *self = g_new0 (PostgresqlFiles, 1);
-  g_autofree char *directory = g_path_get_dirname (config);
-  g_autoptr (GString) flat = g_string_new (NULL);
-  guint reads = 0;
 
   self->root = root;
   self->user = user;
@@ -166,11 +163,34 @@ postgresql_files_read (const char *config, const char *root, const char *user)
   self->directories = g_ptr_array_new_null_terminated (1, g_free, TRUE);
   self->unread = g_ptr_array_new_with_free_func (g_free);
   self->settings = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  return self;
+}
+
+PostgresqlFiles *
+postgresql_files_read (const char *config, const char *root, const char *user)
+{
+  PostgresqlFiles *self = files_new (root, user);
+  g_autofree char *directory = g_path_get_dirname (config);
+  g_autoptr (GString) flat = g_string_new (NULL);
+  guint reads = 0;
+
   visit ((Walk){ self, POSTGRESQL_FILE_SETTINGS, 0, &reads }, config, flat);
   self->ident_file = g_canonicalize_filename (postgresql_files_get (self, "ident_file", "pg_ident.conf"), directory);
   self->hba_file = g_canonicalize_filename (postgresql_files_get (self, "hba_file", "pg_hba.conf"), directory);
   visit ((Walk){ self, POSTGRESQL_FILE_IDENT, 0, &reads, TRUE }, self->ident_file, flat);
   visit ((Walk){ self, POSTGRESQL_FILE_ACCESS, 0, &reads }, self->hba_file, flat);
+  return self;
+}
+
+PostgresqlFiles *
+postgresql_files_read_rules (const char *path, PostgresqlFileKind kind, const char *root, const char *user)
+{
+  PostgresqlFiles *self = files_new (root, user);
+  g_autofree char *canonical = g_canonicalize_filename (path, "/");
+  g_autoptr (GString) flat = g_string_new (NULL);
+  guint reads = 0;
+
+  visit ((Walk){ self, kind, 0, &reads }, canonical, flat);
   return self;
 }
 

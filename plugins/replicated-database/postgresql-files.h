@@ -48,6 +48,9 @@ typedef struct
 
 /* Reads as @user. @root is POSTGRESQL_ETC, except in tests. */
 PostgresqlFiles *postgresql_files_read (const char *config, const char *root, const char *user);
+/* Only pg_hba.conf or pg_ident.conf, at @path, with the files that it names. */
+PostgresqlFiles *
+postgresql_files_read_rules (const char *path, PostgresqlFileKind kind, const char *root, const char *user);
 void postgresql_files_free (PostgresqlFiles *self);
 /* Adds the settings in @text to a table like the member of that name. */
 void postgresql_files_add_settings (GHashTable *settings, const char *text);

@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
+#include "postgresql-admission.h"
 #include "postgresql-config.h"
 #include "postgresql-data.h"
 #include "postgresql-process.h"
@@ -123,6 +124,7 @@ postgresql_role_promote (ReplicaServer *server,
   g_autofree char *raised = NULL;
   gboolean has_begun;
 
+  postgresql_admission_restore (self);
   postgresql_config_set_upstream (self, NULL);
   postgresql_config_set_rule (self, rule->copies > 0 ? rule : NULL);
   if (server->process == NULL)
@@ -154,6 +156,7 @@ postgresql_role_demote (ReplicaServer *server, guint64 *end, GError **error)
 {
   g_autofree char *control = NULL;
 
+  postgresql_admission_hand_over ((PostgresqlServer *) server);
   if (!postgresql_process_stop (server, error)
       || !replica_file_write (server->directory, "standby.signal", "", server->uid, server->gid, error))
     return FALSE;

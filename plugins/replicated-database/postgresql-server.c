@@ -236,6 +236,8 @@ postgresql_server_clear (ReplicaServer *server)
   g_strfreev (self->access_files);
   g_strfreev (self->environment);
   g_clear_pointer (&self->anchor, PQfinish);
+  g_free (self->rules_obstacle);
+  g_free (self->slots_obstacle);
   g_free (self->stored_copies);
   g_clear_pointer (&self->other_copies, g_hash_table_unref);
   g_clear_pointer (&self->idle_slots, g_hash_table_unref);

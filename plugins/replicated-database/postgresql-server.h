@@ -72,9 +72,15 @@ typedef struct
   ClusterExpiry expiry;
   char *expiry_stamps; /* of the files that it was read from */
 
+  /* postgresql-admission.c */
+  gint64 rules_changed_at; /* on this primary */
+  gboolean inherits_rules; /* the last election has found that this node has those of the last primary */
+  char *rules_obstacle;    /* why the primary's cannot be used here, or NULL */
+
   /* postgresql-slots.c */
   char *own_slot;      /* on the primary, or NULL */
   char *standby_slots; /* those that logical subscribers must not overtake, or NULL */
+  char *slots_obstacle; /* which of them a promotion would lose, or NULL */
   PGconn *anchor;      /* holds the primary's log for a new copy */
 
   GHashTable *idle_slots; /* postgresql-slot-problems.c: the name and position of an inactive slot -> since when */

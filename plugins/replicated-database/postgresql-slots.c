@@ -66,9 +66,9 @@ check_logical_slots (PostgresqlServer *self, const char *primary, GError **error
   missing = postgresql_server_query (self, primary, sql, error);
   if (missing == NULL)
     return FALSE;
-  g_clear_pointer (&self->base.obstacle, g_free);
+  g_clear_pointer (&self->slots_obstacle, g_free);
   if (!PQgetisnull (missing, 0, 0))
-    self->base.obstacle =
+    self->slots_obstacle =
       g_strdup_printf (_ ("It has no usable copy of these logical slots until their subscribers advance: %s"),
                        PQgetvalue (missing, 0, 0));
   return TRUE;

@@ -339,6 +339,22 @@ is_only_newer_copy (ReplicaInstance *self, const ReplicaBallot *ballot)
          && replica_control_find_flag (self, REPLICA_FLAG_CONTEST, &rival, NULL) && rival == NULL;
 }
 
+static void
+check_inheritance (ReplicaBallot *ballot, ReplicaInstance *self, const char *command)
+{
+  ReplicaServer *server = self->server;
+  g_autoptr (GError) error = NULL;
+
+  if (self->record == NULL || g_str_equal (self->record->primary, self->node)
+      || server->driver->check_inheritance == NULL || server->driver->check_inheritance (server, &error)
+      || (ballot->verdict != REPLICA_VERDICT_PROMOTE && !ballot->has_enough))
+    return;
+  ballot->verdict = REPLICA_VERDICT_UNFIT;
+  ballot->has_enough = FALSE;
+  g_free (ballot->reason);
+  ballot->reason = g_strdup_printf (_ ("%s. To promote %s anyway, run: %s"), error->message, self->node, command);
+}
+
 /* Promotes without an election, but not beside a second server that may take writes. */
 static void
 force (ReplicaBallot *ballot, ReplicaInstance *self)
@@ -380,6 +396,7 @@ replica_ballot_hold (ReplicaBallot *ballot, ReplicaInstance *self, const Replica
     hold_first_election (ballot, self, command);
   else
     hold_election (ballot, self, own, command);
+  check_inheritance (ballot, self, command);
   if (ballot->verdict != REPLICA_VERDICT_PROMOTE && !ballot->has_writer && !replica_instance_lacks_data (self)
       && (replica_control_has_flag (self, REPLICA_VERB_FORCE) || is_only_newer_copy (self, ballot)))
     force (ballot, self);

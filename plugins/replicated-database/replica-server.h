@@ -154,6 +154,9 @@ struct _ReplicaDriver
 
   /* Fails if a promotion would run out of disk space. */
   gboolean (*check_room) (ReplicaServer *server, GError **error);
+  /* Fails if this replica lacks something of the last primary's that is not in the log. It may fetch that from another
+   * node. May be NULL. */
+  gboolean (*check_inheritance) (ReplicaServer *server, GError **error);
   /* Returns when a replica that follows nobody has applied and stored all that it can. */
   gboolean (*finish_replay) (ReplicaServer *server, GError **error);
   /* Makes the server a primary under @rule, but with at least one copy, so it acknowledges nothing before a replica

@@ -142,6 +142,64 @@ START_TEST (files_are_carried)
 }
 END_TEST
 
+#define OWN_RULES "sed -i -e '1i host a a all md5" POSTGRESQL_MARK "' -e '$a host z z all md5" POSTGRESQL_MARK "' pg_hba.conf"
+#define LISTS "echo 'host all @banned all reject' >>pg_hba.conf; echo ann >banned"
+
+/* The replica has the files of the script @earlier from the primary, and then runs its own script. */
+static const struct
+{
+  const char *earlier, *primary, *replica, *check;
+  gboolean has_replaced_edits;
+} revocations[] = {
+  { "true", "echo 'host all a all reject' >>pg_hba.conf; echo 'host p p all md5" POSTGRESQL_MARK "' >>pg_hba.conf",
+    OWN_RULES, "[ \"$(cut -d ' ' -f 2,3 pg_hba.conf | xargs)\" = 'a a all all all a z z' ]" },
+  { "true", "true", OWN_RULES, "[ $(wc -l <pg_hba.conf) = 3 ]; [ ! -e ../backups ]" },
+  { "echo 'host all a all trust' >>pg_hba.conf", "true", "true",
+    "! grep -q trust pg_hba.conf || exit 1; grep -rq trust ../backups" },
+  { "true", "true", "echo 'host all a all trust' >>pg_hba.conf",
+    "! grep -q trust pg_hba.conf || exit 1; grep -rq trust ../backups", TRUE },
+  { LISTS, LISTS "; echo bob >>banned; echo work_mem=9MB >>postgresql.conf", "true",
+    "grep -q bob banned; ! grep -q 9MB postgresql.conf" },
+  { "echo 'include_dir d' >>pg_hba.conf; mkdir d; echo 'host all a all trust' >d/a.conf",
+    "echo 'include_dir d' >>pg_hba.conf; mkdir d; echo 'host all b all trust' >d/b.conf", "true",
+    "[ \"$(ls d)\" = b.conf ]" },
+  { "true", "mkdir ../outside; echo 'host all a all reject' >../outside/a; echo 'include ../outside/a' >>pg_hba.conf",
+    "true", "tail -n 1 pg_hba.conf | grep -q reject" },
+  { "true", "mkdir ../outside; echo a >../outside/a; echo 'host all @../outside/a all reject' >>pg_hba.conf", "true",
+    NULL },
+};
+
+static char *
+bundle_rules (const char *top, const char *root, const char *script)
+{
+  g_autofree char *path = g_strconcat (root, "pg_hba.conf", NULL);
+  g_autoptr (PostgresqlFiles) files = NULL;
+
+  shell (top, NEW_INSTANCE);
+  shell (root, script);
+  files = postgresql_files_read_rules (path, POSTGRESQL_FILE_ACCESS, root, g_get_user_name ());
+  return postgresql_bundle_format_rules (files);
+}
+
+START_TEST (access_rules_are_carried)
+{
+  g_autofree char *top = g_dir_make_tmp ("postgresql-files-XXXXXX", NULL);
+  g_autofree char *root = g_strconcat (top, "/etc/", NULL), *path = g_strconcat (root, "pg_hba.conf", NULL);
+  g_autofree char *backups = g_strconcat (top, "/backups", NULL);
+  g_autofree char *bundle = bundle_rules (top, root, revocations[_i].primary);
+  g_autofree char *earlier = bundle_rules (top, root, revocations[_i].earlier);
+  g_auto (PostgresqlInstallation) installation = { NULL, root, backups, g_get_user_name (), getuid (), getgid () };
+
+  shell (root, revocations[_i].replica);
+  ck_assert_ptr_null (strchr (bundle, '\n'));
+  ck_assert_int_eq (postgresql_bundle_install_rules (bundle, earlier, path, POSTGRESQL_FILE_ACCESS, &installation, NULL),
+                    revocations[_i].check != NULL);
+  ck_assert_int_eq (installation.has_replaced_edits, revocations[_i].has_replaced_edits);
+  shell (root, revocations[_i].check != NULL ? revocations[_i].check : "! grep -q outside pg_hba.conf");
+  shell (top, "rm -r \"$PWD\"");
+}
+END_TEST
+
 static const struct
 {
   const char *fstab, *path, *unmounted;
@@ -199,6 +257,7 @@ main (void)
   tcase_add_loop_test (all, rules_are_checked, 0, G_N_ELEMENTS (rules));
   tcase_add_loop_test (all, network_rules_are_found, 0, G_N_ELEMENTS (access_files));
   tcase_add_loop_test (all, files_are_carried, 0, G_N_ELEMENTS (sites));
+  tcase_add_loop_test (all, access_rules_are_carried, 0, G_N_ELEMENTS (revocations));
   tcase_add_loop_test (all, missing_volumes_are_found, 0, G_N_ELEMENTS (mounts));
   tcase_add_loop_test (all, quotes_mean_what_they_do_in_postgresql_conf, 0, G_N_ELEMENTS (quoted));
   suite_add_tcase (suite, all);
