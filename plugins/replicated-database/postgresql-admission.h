@@ -12,7 +12,7 @@ void postgresql_admission_offer (PostgresqlServer *self);
 void postgresql_admission_hand_over (PostgresqlServer *self);
 /* On a replica: installs the version of @primary, unless it has done so. Sets rules_obstacle. */
 gboolean postgresql_admission_follow (PostgresqlServer *self, const char *primary, GError **error);
-/* The driver's check_inheritance. */
+/* Fails if this replica lacks the last version, and no other node can supply it. */
 gboolean postgresql_admission_check (ReplicaServer *server, GError **error);
 /* Before a promotion: replaces the edits that only this replica has. */
 void postgresql_admission_restore (PostgresqlServer *self);

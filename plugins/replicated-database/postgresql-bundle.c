@@ -309,7 +309,8 @@ install (const Job *job, GError **error)
   return TRUE;
 }
 
-/* Appends the lines of @text to @site, except the cluster's. Those go to @head or, after a line of the site, to @tail. */
+/* Appends the lines of @text to @site, except the cluster's. Those go to @head or, after a line of the site, to @tail.
+ */
 static void
 split_marked (const char *text, GString *head, GString *site, GString *tail)
 {

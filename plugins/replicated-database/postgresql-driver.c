@@ -324,10 +324,9 @@ static gboolean
 postgresql_shadow (ReplicaServer *server, const char *primary, GError **error)
 {
   PostgresqlServer *self = (PostgresqlServer *) server;
-  gboolean is_done = postgresql_admission_follow (self, primary, error)
-                     && postgresql_archive_watch (self, primary, error)
-                     && postgresql_slots_mirror (self, primary, error)
-                     && postgresql_retention_update (self, primary, error);
+  gboolean is_done =
+    postgresql_admission_follow (self, primary, error) && postgresql_archive_watch (self, primary, error)
+    && postgresql_retention_update (self, primary, error) && postgresql_slots_mirror (self, primary, error);
 
   g_free (server->obstacle);
   server->obstacle = g_strdup (self->rules_obstacle != NULL ? self->rules_obstacle : self->slots_obstacle);
@@ -475,7 +474,7 @@ const ReplicaDriver postgresql_driver = {
   .copy = postgresql_copy,
   .measure_copy = postgresql_copy_measure,
   .check_room = postgresql_data_check_room,
-  .check_inheritance = postgresql_admission_check,
+  .check_inheritance = postgresql_role_check_inheritance,
   .finish_replay = postgresql_role_finish_replay,
   .promote = postgresql_role_promote,
   .expect_demotion = postgresql_role_expect_demotion,

@@ -6,6 +6,7 @@
 
 #include "postgresql-hand-back.h"
 #include "postgresql-settings.h"
+#include "postgresql-slot-store.h"
 #include "postgresql-slots.h"
 #include "replica-file.h"
 #include "site-units.h"
@@ -13,7 +14,7 @@
 #define PASSWORD_FILE "replication.pgpass"
 /* A limit that was raised for replication. Any standby needs it again at its next start. */
 #define LIMITS_SQL                                                                                                        \
-  "SELECT name, setting FROM pg_settings WHERE name ~ '^max_' "                                                           \
+  "SELECT name, setting FROM pg_settings WHERE name ~ '^(max_|wal_level)' "                                               \
   "AND (source = 'command line' OR sourcefile = current_setting('config_file') OR sourcefile ~ '/" POSTGRESQL_SHARED_FILE \
   "$')"
 /* Only the cluster advances its slots, so they would fill the disk. */
@@ -121,7 +122,7 @@ release (PostgresqlServer *self, const SiteHandBack *order, GError **error)
 
   /* After an error, the next round writes the cluster's configuration again. */
   g_clear_pointer (&self->written_config, g_free);
-  if ((!order->is_primary && !save_password (server, etc, error))
+  if ((!order->is_primary && !save_password (server, etc, error)) || !postgresql_slot_store_delete (self, error)
       || !postgresql_server_execute (self, NULL, DROP_SQL, error)
       || (order->is_at_boot && !enable_service (server, etc, error))
       || !save_settings (self, etc, order->is_primary, error)

@@ -11,6 +11,7 @@
 #include "postgresql-process.h"
 #include "postgresql-settings.h"
 #include "postgresql-site.h"
+#include "postgresql-slot-revival.h"
 #include "postgresql-terms.h"
 #include "replica-file.h"
 #include "replica-stray.h"
@@ -143,6 +144,7 @@ postgresql_process_start (PostgresqlServer *self, PostgresqlMode mode, const cha
   g_strv_builder_add_many (arguments, program, "-D", server->directory, option, NULL);
   if (!check_tablespaces (self, error) || !postgresql_terms_load (self, error) || !postgresql_config_write (self, error)
       || !add_limits (self, config, is_standby, arguments, error)
+      || !postgresql_slot_revival_add_options (self, config, arguments, error)
       || !(is_standby ? replica_file_write (server->directory, "standby.signal", "", server->uid, server->gid, error)
                       : replica_file_remove (server->directory, "standby.signal", server->uid, error)))
     return FALSE;

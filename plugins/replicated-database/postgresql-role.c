@@ -9,6 +9,7 @@
 #include "postgresql-data.h"
 #include "postgresql-process.h"
 #include "postgresql-role.h"
+#include "postgresql-slot-revival.h"
 #include "replica-file.h"
 
 #define POLL_MS 5
@@ -23,9 +24,10 @@
   "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity WHERE backend_type = 'client backend' "               \
   "AND state <> 'idle' AND pid <> pg_backend_pid() AND usename <> '" REPLICA_USER "'"
 
-/* A recovery may take any time. Any other state must end within CheckTimeoutMs. */
+/* Waits until the server is a primary, or without @start until it answers. A recovery may take any time. Any other
+ * state must end within CheckTimeoutMs. */
 static gboolean
-await_primary (PostgresqlServer *self, guint64 *start, GError **error)
+await_server (PostgresqlServer *self, guint64 *start, GError **error)
 {
   gint64 limit = cluster_resource_get_integer (self->base.resource, "CheckTimeoutMs") * G_TIME_SPAN_MILLISECOND;
   gint64 began = g_get_monotonic_time (), busy_at = began;
@@ -36,6 +38,8 @@ await_primary (PostgresqlServer *self, guint64 *start, GError **error)
       g_autoptr (PGresult) result = postgresql_server_query (
         self, NULL, "SELECT NOT pg_is_in_recovery(), pg_last_wal_replay_lsn() - '0/0'", &problem);
 
+      if (result != NULL && start == NULL)
+        return TRUE;
       if (result != NULL && postgresql_link_is_true (result, 0, 0))
         {
           *start = MAX (*start, postgresql_link_get_number (result, 0, 1));
@@ -112,6 +116,24 @@ postgresql_role_finish_replay (ReplicaServer *server, GError **error)
   return FALSE;
 }
 
+gboolean
+postgresql_role_check_inheritance (ReplicaServer *server, GError **error)
+{
+  return postgresql_admission_check (server, error)
+         && postgresql_slot_revival_check ((PostgresqlServer *) server, error);
+}
+
+/* The slots must exist before the server can remove a catalog row, or accept a consumer. */
+static gboolean
+revive_slots (PostgresqlServer *self, guint64 *reach, GError **error)
+{
+  if (!postgresql_slot_revival_install (self, reach, error))
+    return FALSE;
+  return self->base.process != NULL
+         || (postgresql_process_start (self, POSTGRESQL_MODE_STANDBY, NULL, error) && await_server (self, NULL, error)
+             && postgresql_role_finish_replay (&self->base, error));
+}
+
 /* A server that starts as a primary keeps its unlogged tables, and only such a server can lower its limits. */
 gboolean
 postgresql_role_promote (ReplicaServer *server,
@@ -123,8 +145,11 @@ postgresql_role_promote (ReplicaServer *server,
   PostgresqlServer *self = (PostgresqlServer *) server;
   g_autofree char *raised = NULL;
   gboolean has_begun;
+  guint64 reach = 0;
 
   postgresql_admission_restore (self);
+  if (server->process != NULL && !revive_slots (self, &reach, error))
+    return FALSE;
   postgresql_config_set_upstream (self, NULL);
   postgresql_config_set_rule (self, rule->copies > 0 ? rule : NULL);
   if (server->process == NULL)
@@ -133,13 +158,13 @@ postgresql_role_promote (ReplicaServer *server,
   else
     has_begun = postgresql_config_apply (self, error)
                 && postgresql_server_execute (self, NULL, "SELECT pg_promote(false)", error);
-  if (!has_begun || !await_primary (self, start, error))
+  if (!has_begun || !await_server (self, start, error) || !postgresql_slot_revival_overtake (self, reach, error))
     return FALSE;
   raised = postgresql_process_list_raised_limits (self);
   if (self->mode != POSTGRESQL_MODE_RECOVERY && (*raised == '\0' || !is_planned))
     return TRUE;
   return postgresql_process_stop (server, error)
-         && postgresql_process_start (self, POSTGRESQL_MODE_PRIMARY, NULL, error) && await_primary (self, start, error);
+         && postgresql_process_start (self, POSTGRESQL_MODE_PRIMARY, NULL, error) && await_server (self, start, error);
 }
 
 /* The shutdown then has little left to write. */

@@ -7,6 +7,7 @@
 
 /* Resumes a paused replay, and ends the queries that block it. */
 void postgresql_role_release_replay (PostgresqlServer *self);
+gboolean postgresql_role_check_inheritance (ReplicaServer *server, GError **error);
 gboolean postgresql_role_finish_replay (ReplicaServer *server, GError **error);
 gboolean postgresql_role_promote (ReplicaServer *server,
                                   const ReplicaRule *rule,

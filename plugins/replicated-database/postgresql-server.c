@@ -217,6 +217,7 @@ postgresql_server_disconnect (ReplicaServer *server)
   PostgresqlServer *self = (PostgresqlServer *) server;
 
   g_clear_pointer (&self->anchor, PQfinish);
+  g_clear_pointer (&self->holder, PQfinish);
   g_hash_table_remove_all (self->connections);
 }
 
@@ -236,6 +237,7 @@ postgresql_server_clear (ReplicaServer *server)
   g_strfreev (self->access_files);
   g_strfreev (self->environment);
   g_clear_pointer (&self->anchor, PQfinish);
+  g_clear_pointer (&self->holder, PQfinish);
   g_free (self->rules_obstacle);
   g_free (self->slots_obstacle);
   g_free (self->stored_copies);

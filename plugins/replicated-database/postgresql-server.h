@@ -78,12 +78,17 @@ typedef struct
   char *rules_obstacle;    /* why the primary's cannot be used here, or NULL */
 
   /* postgresql-slots.c */
-  char *own_slot;      /* on the primary, or NULL */
-  char *standby_slots; /* those that logical subscribers must not overtake, or NULL */
+  char *own_slot;       /* on the primary, or NULL */
+  char *standby_slots;  /* those that logical subscribers must not overtake, or NULL */
   char *slots_obstacle; /* which of them a promotion would lose, or NULL */
-  PGconn *anchor;      /* holds the primary's log for a new copy */
+  PGconn *anchor;       /* holds the primary's log for a new copy */
 
-  GHashTable *idle_slots; /* postgresql-slot-problems.c: the name and position of an inactive slot -> since when */
+  PGconn *holder;      /* postgresql-slot-hold.c */
+  guint64 primary_end; /* postgresql-slot-copies.c: the end of the primary's log, when its slots were last copied */
+
+  /* postgresql-slot-problems.c */
+  GHashTable *idle_slots; /* the name and position of an inactive slot -> since when */
+  gint64 uncopied_since;
 
   /* postgresql-retention.c */
   GHashTable *other_copies; /* node name -> the position from which it needs the log */

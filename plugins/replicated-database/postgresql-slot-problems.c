@@ -5,23 +5,21 @@
 #include <string.h>
 
 #include "cluster-resource-health.h"
+#include "postgresql-slot-hold.h"
 #include "postgresql-slot-problems.h"
 #include "postgresql-slots.h"
-#include "replica-file.h"
-#include "replica-storage.h"
 
 /* A consumer that reconnects or polls leaves its slot inactive for a moment. */
 #define IDLE_LIMIT (10 * G_TIME_SPAN_SECOND)
 /* A message has at most 1 KiB. */
 #define NAMES_MAX 4
-/* In the state directory: the slots that a failover would lose, and those that the last one has lost. */
-#define AT_RISK_FILE "slots-at-risk"
-#define LOST_FILE "slots-lost"
 
-/* The columns failover and conflicting do not exist in every version. */
+/* A replica that copies logical slots has a session for that. Not every version has the column failover. */
 #define SLOTS_SQL                                                                                                      \
-  "SELECT slot_name, slot_type = 'logical' AND to_json(s) ->> 'failover' IS DISTINCT FROM 'true' "                     \
-  "AND to_json(s) ->> 'conflicting' IS DISTINCT FROM 'true', "                                                         \
+  "SELECT slot_name, " POSTGRESQL_IS_LOGICAL " AND to_json(s) ->> 'failover' IS DISTINCT FROM 'true' "                 \
+  "AND EXISTS (SELECT FROM pg_stat_replication r WHERE usename = '" REPLICA_USER "' AND state = 'streaming' "          \
+  "AND application_name ~ '/[0-9]+$' AND NOT EXISTS (SELECT FROM pg_stat_activity "                                    \
+  "WHERE application_name = '" POSTGRESQL_HOLD_SESSION "' || r.application_name)), "                                   \
   "CASE WHEN NOT active AND restart_lsn IS NOT NULL "                                                                  \
   "THEN concat_ws(' ', slot_name, restart_lsn, confirmed_flush_lsn) END "                                              \
   "FROM pg_replication_slots s WHERE NOT temporary AND wal_status IS DISTINCT FROM 'lost' "                            \
@@ -34,8 +32,8 @@ enum
   COLUMN_IDLE_STATE,
 };
 
-static char *
-join_names (GPtrArray *names)
+char *
+postgresql_slot_problems_join (GPtrArray *names)
 {
   GString *text = g_string_new (NULL);
 
@@ -46,9 +44,11 @@ join_names (GPtrArray *names)
   return g_string_free (text, FALSE);
 }
 
-static gboolean
-is_expendable (char **patterns, const char *name)
+gboolean
+postgresql_slot_problems_is_expendable (ClusterResource *resource, const char *name)
 {
+  g_auto (GStrv) patterns = cluster_resource_dup_strv (resource, "ExpendableSlots");
+
   for (guint i = 0; patterns != NULL && patterns[i] != NULL; i++)
     if (g_pattern_match_simple (patterns[i], name))
       return TRUE;
@@ -56,9 +56,10 @@ is_expendable (char **patterns, const char *name)
 }
 
 /* The command keeps the patterns that are set already. */
-static char *
-format_acceptance (ClusterResource *resource, char **patterns, GPtrArray *names)
+char *
+postgresql_slot_problems_format_acceptance (ClusterResource *resource, GPtrArray *names)
 {
+  g_auto (GStrv) patterns = cluster_resource_dup_strv (resource, "ExpendableSlots");
   g_autoptr (GString) setting = g_string_new ("ExpendableSlots=");
   g_autofree char *name = g_shell_quote (cluster_resource_get_name (resource));
   g_autofree char *quoted = NULL;
@@ -76,70 +77,31 @@ format_acceptance (ClusterResource *resource, char **patterns, GPtrArray *names)
   return g_strdup_printf ("cluster resource set %s %s", is_plain ? cluster_resource_get_name (resource) : name, quoted);
 }
 
-/* @list is NULL if no slot is at risk. A file keeps it, because the node may lose power and a rewind drops the slots.
- */
-static void
-remember_at_risk (ReplicaServer *server, const char *list)
-{
-  g_autofree char *known = replica_file_read (server->state_directory, AT_RISK_FILE, server->uid, NULL);
-
-  if (g_strcmp0 (known, list) == 0)
-    return;
-  if (list != NULL)
-    replica_file_write (server->state_directory, AT_RISK_FILE, list, server->uid, server->gid, NULL);
-  else
-    replica_file_remove (server->state_directory, AT_RISK_FILE, server->uid, NULL);
-}
-
-/* Otherwise the problem no-switchover would just end, and nothing would show that the consumers have stopped. */
-static void
-report_lost (ReplicaServer *server, gboolean follows_another)
-{
-  const char *directory = server->state_directory;
-  g_autofree char *at_risk = follows_another ? replica_file_read (directory, AT_RISK_FILE, server->uid, NULL) : NULL;
-  g_autofree char *lost = NULL, *message = NULL;
-
-  if (at_risk != NULL && replica_file_write (directory, LOST_FILE, at_risk, server->uid, server->gid, NULL))
-    remember_at_risk (server, NULL);
-  if (replica_storage_is_recent (directory, LOST_FILE))
-    lost = replica_file_read (directory, LOST_FILE, server->uid, NULL);
-  if (lost != NULL && g_utf8_validate (lost, -1, NULL))
-    message = g_strdup_printf (_ ("A failover has lost these logical slots: %s. Create them on the new primary, and "
-                                  "synchronize their consumers again. This warning ends after a day"),
-                               lost);
-  cluster_resource_set_degraded (server->resource, "slot-lost", message, NULL);
-}
-
-/* The engine refuses planned switchovers while the primary has a condition with this key. */
+/* The engine refuses planned switchovers while the primary has a condition with this key. A replica needs a moment to
+ * notice a slot, and does so before a switchover to it. */
 static void
 report_loss (PostgresqlServer *self, PGresult *slots)
 {
   ClusterResource *resource = self->base.resource;
-  g_auto (GStrv) patterns = cluster_resource_dup_strv (resource, "ExpendableSlots");
   g_autoptr (GPtrArray) names = g_ptr_array_new ();
   g_autofree char *list = NULL, *command = NULL, *message = NULL;
+  gint64 now = g_get_monotonic_time ();
 
   for (int row = 0; row < PQntuples (slots); row++)
     if (postgresql_link_is_true (slots, row, COLUMN_WOULD_BE_LOST)
-        && !is_expendable (patterns, PQgetvalue (slots, row, COLUMN_NAME)))
+        && !postgresql_slot_problems_is_expendable (resource, PQgetvalue (slots, row, COLUMN_NAME)))
       g_ptr_array_add (names, PQgetvalue (slots, row, COLUMN_NAME));
-  if (names->len > 0 && cluster_resource_get_max_instances (resource) > 1)
+  if (names->len == 0 || self->uncopied_since == 0)
+    self->uncopied_since = names->len > 0 ? now : 0;
+  if (names->len > 0 && now - self->uncopied_since >= IDLE_LIMIT)
     {
-      list = join_names (names);
-      command = format_acceptance (resource, patterns, names);
-      message = g_strdup_printf (
-        g_dngettext (GETTEXT_PACKAGE,
-                     "A failover would lose the logical slot %s with its unread changes, so planned switchovers are "
-                     "refused. Only slots with the failover option of PostgreSQL 17 follow the primary. "
-                     "To accept the loss, run: %s",
-                     "A failover would lose the logical slots %s with their unread changes, so planned switchovers are "
-                     "refused. Only slots with the failover option of PostgreSQL 17 follow the primary. "
-                     "To accept the loss, run: %s",
-                     names->len),
-        list, command);
+      list = postgresql_slot_problems_join (names);
+      command = postgresql_slot_problems_format_acceptance (resource, names);
+      message = g_strdup_printf (_ ("A replica does not copy these logical slots, so planned switchovers are refused: "
+                                    "%s. If it was started by an earlier release, restart it. To accept the loss, "
+                                    "run: %s"),
+                                 list, command);
     }
-  if (slots != NULL)
-    remember_at_risk (&self->base, list);
   cluster_resource_set_degraded (resource, "no-switchover", message, NULL);
 }
 
@@ -163,7 +125,7 @@ report_idle (PostgresqlServer *self, PGresult *slots)
       if (since != NULL && now - *since >= IDLE_LIMIT)
         g_ptr_array_add (names, PQgetvalue (slots, row, COLUMN_NAME));
     }
-  list = join_names (names);
+  list = postgresql_slot_problems_join (names);
   if (names->len > 0)
     message = g_strdup_printf (
       g_dngettext (GETTEXT_PACKAGE,
@@ -185,6 +147,5 @@ postgresql_slot_problems_update (PostgresqlServer *self, gboolean is_primary)
   if (is_primary && slots == NULL)
     return;
   report_loss (self, slots);
-  report_lost (&self->base, !is_primary && self->is_streaming);
   report_idle (self, slots);
 }

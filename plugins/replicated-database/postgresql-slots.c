@@ -3,10 +3,12 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "postgresql-slot-copies.h"
+#include "postgresql-slot-store.h"
 #include "postgresql-slots.h"
 
 #define PREFIX POSTGRESQL_SLOT_PREFIX
-#define NOT_CATCH_UP "slot_name IS DISTINCT FROM '" POSTGRESQL_CATCH_UP_SLOT "'"
+#define NOT_RETAINING "coalesce(slot_name, '') NOT IN ('" POSTGRESQL_CATCH_UP_SLOT "', '" POSTGRESQL_STORE_SLOT "')"
 /* Only the synchronization can drop its copies, so a replica that has any asks for it with this session name. */
 #define HAS_COPIES "cluster-server (synchronized slots)"
 
@@ -18,10 +20,10 @@
   "EXISTS (SELECT FROM pg_stat_replication WHERE application_name = '%s' AND state = 'streaming')"
 
 /* A slot that is dropped because it cannot advance is created again by MIRROR_SQL. */
-#define PRUNE_SQL                                                                                                      \
-  "SELECT slot_name, slot_type = 'logical', pg_drop_replication_slot(slot_name) FROM pg_replication_slots s "          \
-  "LEFT JOIN json_each_text('%s') ON key = slot_name "                                                                 \
-  "WHERE NOT active AND to_json(s) ->> 'synced' IS DISTINCT FROM 'true' AND " NOT_CATCH_UP                             \
+#define PRUNE_SQL                                                                                                              \
+  "SELECT slot_name, slot_type = 'logical' AND slot_name <> ALL (%s), pg_drop_replication_slot(slot_name) "                    \
+  "FROM pg_replication_slots s LEFT JOIN json_each_text('%s') ON key = slot_name "                                             \
+  "WHERE (slot_type = 'physical' OR %s) AND NOT active AND to_json(s) ->> 'synced' IS DISTINCT FROM 'true' AND " NOT_RETAINING \
   " AND (key IS NULL OR (value IS NULL) <> (restart_lsn IS NULL) OR s.xmin IS NOT NULL OR wal_status = 'lost')"
 #define MIRROR_SQL                                                                                                     \
   "SELECT CASE WHEN slot_name IS NULL THEN pg_create_physical_replication_slot(key, value IS NOT NULL)::text "         \
@@ -42,43 +44,27 @@
              "WHEN starts_with(slot_name, '" PREFIX "') AND NOT temporary AND (name IS NULL OR wal_status = 'lost') "  \
              "THEN CASE WHEN active THEN pg_terminate_backend(active_pid, 1000)::text ELSE '' END "                    \
              "|| pg_drop_replication_slot(slot_name) END "                                                             \
-             "FROM wanted FULL JOIN pg_replication_slots ON name = slot_name::text WHERE " NOT_CATCH_UP "; "           \
+             "FROM wanted FULL JOIN pg_replication_slots ON name = slot_name::text WHERE " NOT_RETAINING "; "          \
              "SELECT string_agg(slot_name, ',' ORDER BY slot_name) FROM pg_replication_slots "                         \
-             "WHERE starts_with(slot_name, '" PREFIX "') AND NOT temporary AND " NOT_CATCH_UP
+             "WHERE starts_with(slot_name, '" PREFIX "') AND NOT temporary AND " NOT_RETAINING
 
-/* PostgreSQL completes the copy of a logical slot only when its subscriber has advanced beyond it. */
 static gboolean
-check_logical_slots (PostgresqlServer *self, const char *primary, GError **error)
+announce_copies (PostgresqlServer *self, const char *primary, GError **error)
 {
-  g_autoptr (PGresult) own = postgresql_server_query (
-    self, NULL,
-    "SELECT count(*) > 0, string_agg(quote_literal(slot_name), ',') FILTER (WHERE NOT temporary AND invalidation_reason IS NULL) "
-    "FROM pg_replication_slots WHERE synced",
-    error);
-  g_autoptr (PGresult) missing = NULL;
-  g_autofree char *sql = NULL;
+  gboolean has_copies;
 
-  if (own == NULL)
-    return FALSE;
-  sql = g_strdup_printf ("SET application_name = '%s'; SELECT string_agg(slot_name, ', ') FROM pg_replication_slots "
-                         "WHERE failover AND invalidation_reason IS NULL AND slot_name <> ALL (ARRAY[%s]::name[])",
-                         postgresql_link_is_true (own, 0, 0) ? HAS_COPIES : "", PQgetvalue (own, 0, 1));
-  missing = postgresql_server_query (self, primary, sql, error);
-  if (missing == NULL)
-    return FALSE;
-  g_clear_pointer (&self->slots_obstacle, g_free);
-  if (!PQgetisnull (missing, 0, 0))
-    self->slots_obstacle =
-      g_strdup_printf (_ ("It has no usable copy of these logical slots until their subscribers advance: %s"),
-                       PQgetvalue (missing, 0, 0));
-  return TRUE;
+  return postgresql_server_ask (self, NULL, "SELECT count(*) > 0 FROM pg_replication_slots WHERE synced", &has_copies,
+                                error)
+         && postgresql_server_execute (
+           self, primary, has_copies ? "SET application_name = '" HAS_COPIES "'" : "SET application_name = ''", error);
 }
 
-/* @wanted has the primary's physical slots, as JSON. */
+/* @physical has the primary's physical slots, as JSON, and @logical its others. A former primary keeps its own logical
+ * slots until it has fetched the log for their copies. */
 static gboolean
-prune (PostgresqlServer *self, const char *wanted, GError **error)
+prune (PostgresqlServer *self, const char *physical, const char *logical, gboolean is_fetching, GError **error)
 {
-  g_autofree char *sql = g_strdup_printf (PRUNE_SQL, wanted);
+  g_autofree char *sql = g_strdup_printf (PRUNE_SQL, logical, physical, is_fetching ? "false" : "true");
   g_autoptr (PGresult) dropped = postgresql_server_query (self, NULL, sql, error);
 
   for (int row = 0; row < PQntuples (dropped); row++)
@@ -96,7 +82,8 @@ postgresql_slots_mirror (PostgresqlServer *self, const char *primary, GError **e
   g_autofree char *name = postgresql_server_name_standby (self, cluster_resource_get_node_name (self->base.resource));
   g_autofree char *question = g_strdup_printf (PRIMARY_SQL, name, name);
   g_autoptr (PGresult) result = postgresql_server_query (self, primary, question, error);
-  g_autofree char *sql = NULL;
+  g_autofree char *sql = NULL, *logical = NULL;
+  gboolean is_copied, is_fetching;
 
   if (result == NULL)
     return FALSE;
@@ -106,15 +93,24 @@ postgresql_slots_mirror (PostgresqlServer *self, const char *primary, GError **e
   if (postgresql_link_is_true (result, 0, 2))
     g_clear_pointer (&self->anchor, PQfinish);
   sql = g_strdup_printf (MIRROR_SQL, PQgetvalue (result, 0, 0));
-  return prune (self, PQgetvalue (result, 0, 0), error) && postgresql_server_execute (self, NULL, sql, error)
-         && (self->version < 17 || check_logical_slots (self, primary, error));
+  /* A failure must not keep the other slots from advancing. */
+  is_copied = postgresql_slot_copies_update (self, primary, &logical, &is_fetching, error);
+  if (!is_copied)
+    error = NULL;
+  return logical != NULL && prune (self, PQgetvalue (result, 0, 0), logical, is_fetching, error)
+         && postgresql_server_execute (self, NULL, sql, error)
+         && (self->version < 17 || announce_copies (self, primary, error)) && is_copied;
 }
 
 gboolean
 postgresql_slots_provide (PostgresqlServer *self, GError **error)
 {
-  g_autoptr (PGresult) result = self->version >= 17 ? postgresql_server_query (self, NULL, PROVIDE_SQL, error) : NULL;
+  g_autoptr (PGresult) result = NULL;
 
+  /* Until the promotion is complete, the node can become a replica again. */
+  if (self->base.promoted_generation == 0 && !postgresql_slot_store_delete (self, error))
+    return FALSE;
+  result = self->version >= 17 ? postgresql_server_query (self, NULL, PROVIDE_SQL, error) : NULL;
   if (result == NULL)
     return self->version < 17;
   g_free (self->standby_slots);

@@ -53,9 +53,9 @@ open_owned (int parent, const char *name, int flags, uid_t uid)
 }
 
 static gboolean
-fill (int fd, const char *text, const struct stat *like)
+fill (int fd, const char *text, gsize size, const struct stat *like)
 {
-  for (gsize left = strlen (text); left > 0;)
+  for (gsize left = size; left > 0;)
     {
       gssize written = write (fd, text, left);
 
@@ -124,6 +124,18 @@ replica_file_get_durable_size (const char *directory, const char *name, uid_t ui
 gboolean
 replica_file_write (const char *directory, const char *name, const char *text, uid_t uid, gid_t gid, GError **error)
 {
+  return replica_file_write_bytes (directory, name, text, strlen (text), uid, gid, error);
+}
+
+gboolean
+replica_file_write_bytes (const char *directory,
+                          const char *name,
+                          const void *bytes,
+                          gsize size,
+                          uid_t uid,
+                          gid_t gid,
+                          GError **error)
+{
   g_autofree char *temporary = g_strconcat (name, ".cluster-new", NULL);
   AUTO_CLOSE int parent = open_owned (AT_FDCWD, directory, O_DIRECTORY, uid);
   AUTO_CLOSE int fd = -1;
@@ -135,7 +147,8 @@ replica_file_write (const char *directory, const char *name, const char *text, u
     like = (struct stat){ .st_uid = uid, .st_gid = gid, .st_mode = 0600 };
   unlinkat (parent, temporary, 0);
   fd = openat (parent, temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-  if (fd < 0 || !fill (fd, text, &like) || renameat (parent, temporary, parent, name) != 0 || fsync (parent) != 0)
+  if (fd < 0 || !fill (fd, bytes, size, &like) || renameat (parent, temporary, parent, name) != 0
+      || fsync (parent) != 0)
     return fail (directory, name, error);
   return TRUE;
 }

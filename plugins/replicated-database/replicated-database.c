@@ -269,7 +269,7 @@ static const ClusterPropertySpec postgresql_properties[] = {
   { "CatchUpLimitMb", "u", "16384", 0, G_MAXINT32, NULL, "MiB", 0,
     N_("How much WAL each node keeps for an absent replica; 0 leaves that to wal_keep_size") },
   { "ExpendableSlots", "as", "@as []", 0, 0, NULL, NULL, 0,
-    N_("Logical slots that a switchover may lose; * matches any text") },
+    N_("Logical slots that do not follow the primary; * matches any text") },
   { "ReplicationTls", "s", "'prefer'", 0, 0, "prefer|require|verify-ca|verify-full", NULL, 0,
     N_("The sslmode of the connections between the nodes") },
   { "ReplicationCaFile", "s", "''", 0, 0, NULL, NULL, 0,

@@ -41,6 +41,7 @@ foreach name : ['redis-by-hand', 'postgresql-access-rules', 'postgresql-recovery
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1500)
 endforeach
 # These download packages.
+test('postgresql-logical-newer', bash, args: [files('test-postgresql-logical.sh'), meson.project_build_root(), '--newer'], suite: ['lab', 'long'], timeout: 1900)
 foreach name : ['cloud-image', 'patroni-takeover', 'postgresql-takeover']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1900)
 endforeach

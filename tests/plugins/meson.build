@@ -164,6 +164,11 @@ test('replica-election', election_test, suite: 'plugins', env: test_env, timeout
 test('replica-relay', executable('test-replica-relay', 'test-replica-relay.c', files('../../plugins/replicated-database/replica-relay.c'),
   include_directories: [root_inc, include_directories('../../plugins/replicated-database', '../../lib/resource')], dependencies: [gio_dep, check_dep]),
   suite: 'plugins', env: test_env)
+if host_machine.endian() == 'little'
+  test('postgresql-slot-state', executable('test-postgresql-slot-state', 'test-postgresql-slot-state.c', files('../../plugins/replicated-database/postgresql-slot-state.c'),
+    include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [glib_dep, check_dep]),
+    suite: 'plugins', env: test_env)
+endif
 test('postgresql-segment', executable('test-postgresql-segment', 'test-postgresql-segment.c', files('../../plugins/replicated-database/postgresql-segment.c'),
   include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [glib_dep, check_dep]),
   suite: 'plugins', env: test_env)

@@ -142,7 +142,8 @@ START_TEST (files_are_carried)
 }
 END_TEST
 
-#define OWN_RULES "sed -i -e '1i host a a all md5" POSTGRESQL_MARK "' -e '$a host z z all md5" POSTGRESQL_MARK "' pg_hba.conf"
+#define OWN_RULES                                                                                                      \
+  "sed -i -e '1i host a a all md5" POSTGRESQL_MARK "' -e '$a host z z all md5" POSTGRESQL_MARK "' pg_hba.conf"
 #define LISTS "echo 'host all @banned all reject' >>pg_hba.conf; echo ann >banned"
 
 /* The replica has the files of the script @earlier from the primary, and then runs its own script. */
@@ -192,8 +193,9 @@ START_TEST (access_rules_are_carried)
 
   shell (root, revocations[_i].replica);
   ck_assert_ptr_null (strchr (bundle, '\n'));
-  ck_assert_int_eq (postgresql_bundle_install_rules (bundle, earlier, path, POSTGRESQL_FILE_ACCESS, &installation, NULL),
-                    revocations[_i].check != NULL);
+  ck_assert_int_eq (
+    postgresql_bundle_install_rules (bundle, earlier, path, POSTGRESQL_FILE_ACCESS, &installation, NULL),
+    revocations[_i].check != NULL);
   ck_assert_int_eq (installation.has_replaced_edits, revocations[_i].has_replaced_edits);
   shell (root, revocations[_i].check != NULL ? revocations[_i].check : "! grep -q outside pg_hba.conf");
   shell (top, "rm -r \"$PWD\"");
