@@ -189,6 +189,7 @@ cs_adoption_judge_data (CsAdoption *self)
          "--data=DIRECTORY for a shared disk that is mounted there, --data=local to keep the service on this "
          "node, or --data=none if each node may keep its own"),
       list);
+  self->stays = is_kept;
   for (guint i = 0; (may_stay || is_kept) && i < local->len; i++)
     cs_adoption_add_step (self, is_kept ? "keep-local" : "leave", local->pdata[i], 0);
 }

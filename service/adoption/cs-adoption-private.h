@@ -88,6 +88,7 @@ struct _CsAdoption
   CsErrand **choices;
   GPtrArray *addresses; /* the private properties of each */
   GPtrArray *mounts;    /* those of an inspection that move with the group */
+  gboolean stays;       /* with its local data, so it never fails over */
   guint destination;    /* the node of the group that the units follow */
   GVariant *declarations;
   CsErrand *rehearsal;

@@ -43,7 +43,7 @@ lacks_fencing (CsAdoption *self)
 {
   CsNode *node = cs_model_get_node (self->model, cs_model_get_local_node_id (self->model));
 
-  return self->n_nodes > 1 && node != NULL && !node->is_protected
+  return self->n_nodes > 1 && node != NULL && !node->is_protected && !self->stays
          && !cs_adoption_get_flag (self->request->options, "clone")
          && !cs_adoption_get_flag (self->request->options, "harmless-copies");
 }

@@ -25,7 +25,11 @@ rows=(
 )
 
 c () { on n1 cluster "$@"; }
-by_adoption () { c adopt "$name" --data=local --yes; }
+by_adoption ()
+{
+  [[ $(c adopt "$name" --data=local --plan 2>&1) != *fencing* ]] || wrong "a service that stays is said to need fencing"
+  c adopt "$name" --data=local --yes
+}
 by_template () { c group create "$name" --template=service --set=unit="$name.service"; }
 by_web_template ()
 {
