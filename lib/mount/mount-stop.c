@@ -5,6 +5,8 @@
 #include <signal.h>
 
 #include "cluster-error.h"
+#include "mount-binlog.h"
+#include "mount-durability.h"
 #include "mount-nesting.h"
 #include "mount-note.h"
 #include "mount-source.h"
@@ -303,13 +305,17 @@ mount_stop (ClusterResource     *resource,
       mount_source_clear (&self.source);
       self.source.is_block = FALSE;
     }
+  if (is_mounted (&self) && !mount_options_has (options, "bind"))
+    mount_binlog_unbind (options->mount_point);
   self.scope = mount_scope_new (options->mount_point, &self.source, options->is_exclusive);
   /* An earlier attempt may have unmounted it here, and not have got the device back. */
   is_stopped = (!options->is_exclusive && !is_mounted (&self) && !cluster_resource_was_started (resource))
                || (unmount (&self, error) && wait_until_free (&self, error));
   mount_scope_free (self.scope);
   mount_source_clear (&self.source);
-  if (is_stopped)
-    mount_note_remove (resource);
-  return is_stopped;
+  if (!is_stopped)
+    return FALSE;
+  mount_note_remove (resource);
+  mount_durability_end (resource, options->mount_point);
+  return TRUE;
 }

@@ -30,6 +30,7 @@ entry_new (struct libmnt_fs *fs)
   /* The mount's own options, and those of the file system below it: a kernel that meets an error sets one of the latter. */
   entry->is_read_only = has_word (mnt_fs_get_vfs_options (fs), "ro") || has_word (mnt_fs_get_fs_options (fs), "ro")
                         || has_word (mnt_fs_get_fs_options (fs), "emergency_ro");
+  entry->is_synchronous = has_word (mnt_fs_get_fs_options (fs), "sync");
   entry->is_shut_down = has_word (mnt_fs_get_fs_options (fs), "shutdown");
   return entry;
 }

@@ -19,6 +19,7 @@ G_BEGIN_DECLS
  * @target: where
  * @type: file system type
  * @is_read_only: whether nothing can be written there, by option or because of an error
+ * @is_synchronous: whether it has the option `sync`
  * @is_shut_down: whether the kernel has given the file system up
  *
  * One line of /proc/self/mountinfo.
@@ -33,6 +34,7 @@ typedef struct
   char *target;
   char *type;
   gboolean is_read_only;
+  gboolean is_synchronous;
   gboolean is_shut_down;
 } MountEntry;
 

@@ -193,6 +193,7 @@ cluster_resource_free (ClusterResource *resource)
   g_free (resource->name);
   g_free (resource->type_name);
   g_free (resource->group_name);
+  g_strfreev (resource->mount_points);
   g_strfreev (resource->node_addresses);
   g_strfreev (resource->disks);
   g_free (resource->node_name);

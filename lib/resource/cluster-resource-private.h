@@ -76,6 +76,7 @@ struct _ClusterResource
   /* (nullable): set in `open` if the application's processes do not show a wait for storage. It is called between the
    * misses of a HealthCheck, may block, and pauses the check with cluster_resource_set_restarting(). */
   void (*check_storage) (ClusterResource *resource);
+  char **mount_points;        /* (nullable): of the group's storage; set before the start or review of such a resource */
 };
 
 ClusterResource *cluster_resource_new            (const ClusterResourceHost *host, gpointer host_data, const char *id, const char *name,

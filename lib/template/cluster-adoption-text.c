@@ -128,6 +128,7 @@ get_step_format (const char *verb)
     { "import", N_("Copy %s from %s to the volume, while the application keeps running") },
     { "last-pass", N_("Stop “%s” on %s for the last pass of the copy, and start it on the volume") },
     { "keep-originals", N_("Keep the original files as %s on %s") },
+    { "durability", N_("%s (found on %s)") },
     { "unfenced", N_("Let “%s” fail over to %s without fencing. No synced write is lost, but for some seconds an "
                      "isolated node can serve old data, accept writes that it does not sync, and contact other systems") },
     /* clang-format on */

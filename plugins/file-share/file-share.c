@@ -10,6 +10,7 @@
 #include "cluster-process.h"
 #include "cluster-resource.h"
 #include "cluster-review.h"
+#include "mount-durability.h"
 #include "share-definition.h"
 #include "share-files.h"
 #include "share-options.h"
@@ -160,6 +161,7 @@ share_online (ClusterResource *resource, GError **error)
     return CLUSTER_RESOURCE_NOT_ON_THIS_NODE;
   if (!check_directory (path, error) || !share_files_write (cluster_resource_get_id (resource), section, error))
     return CLUSTER_RESOURCE_FAILED;
+  mount_durability_extend (resource, path);
   /* smbd handles messages in order, so the check's ping also shows that the share is loaded. */
   share_samba_tell (resource, "reload-config", NULL, NULL);
   return share_is_alive (resource, error) ? CLUSTER_RESOURCE_DONE : CLUSTER_RESOURCE_FAILED;

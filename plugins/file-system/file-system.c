@@ -16,6 +16,7 @@
 #include "cluster-reach.h"
 #include "cluster-resource-health.h"
 #include "mount-choices.h"
+#include "mount-durability.h"
 #include "mount-hand-back.h"
 #include "mount-hidden.h"
 #include "mount-nesting.h"
@@ -300,6 +301,10 @@ file_system_online (ClusterResource  *resource,
   result = mount_it (resource, options, &source, error);
   if (result != CLUSTER_RESOURCE_DONE)
     return result;
+  if (mount_options_has (options, "bind"))
+    mount_durability_extend (resource, options->mount_point);
+  else
+    mount_durability_start (resource, options->mount_point, NULL);
   mount_paths_watch (resource);
   /* Terminate may have looked for the mount just before it was there. What happened before the watch began is seen by the check. */
   if (!g_cancellable_set_error_if_cancelled (cluster_resource_get_cancellable (resource), error) && watch_table (resource, options, error)
@@ -362,6 +367,7 @@ file_system_type_control (const char  *type_name,
     { "check", mount_choices_check },
     { CLUSTER_REACH_VERB, cluster_multipath_control_reach },
     { "choices", mount_choices_list },
+    { "plan-takeover", mount_review_plan },
     { "validate", mount_choices_validate },
   };
 
@@ -387,6 +393,7 @@ static const ClusterPropertySpec properties[] = {
   { "LazyUnmount", "b", "false", 0, 0, NULL, NULL, 0, N_("Detach a busy file system as a last resort. Writes can continue, so never use this with a shared disk") },
   { "WriteCheck", "b", "false", 0, 0, NULL, NULL, 0, N_("Write a small file during each IsAlive check") },
   { "CheckTimeoutMs", "u", G_STRINGIFY (MOUNT_CHECK_MS), 1, 3600000, NULL, "ms", 0, N_("Timeout for a periodic check") },
+  MOUNT_DURABILITY_PROPERTY,
   { NULL },
 };
 

@@ -3,8 +3,11 @@
 
 #include <glib/gi18n-lib.h>
 #include <libmount.h>
+#include <string.h>
 
 #include "cluster-hand-back.h"
+#include "mount-binlog.h"
+#include "mount-durability.h"
 #include "mount-hand-back.h"
 #include "mount-note.h"
 #include "mount-options.h"
@@ -21,6 +24,26 @@ dup_lasting_source (const char *device)
   return source;
 }
 
+/* Returns the further lines for /etc/fstab. */
+static char *
+dup_binds (const char *mount_point)
+{
+  g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  const MountEntry *own = mount_table_get_own (table, mount_point, NULL, FALSE);
+  GString *lines = g_string_new (NULL);
+
+  for (guint i = 0; own != NULL && i < table->len; i++)
+    if (mount_binlog_is_bind (table->pdata[i], own))
+      {
+        const MountEntry *entry = table->pdata[i];
+        g_autofree char *path = g_build_filename (mount_point, entry->root + strlen (own->root), NULL);
+        g_autofree char *source = mnt_mangle (path), *target = mnt_mangle (entry->target);
+
+        g_string_append_printf (lines, _ (". For the binary log, also add: %s %s none bind 0 0"), source, target);
+      }
+  return g_string_free (lines, FALSE);
+}
+
 /* /etc/fstab is left to the administrator, because a wrong line there can stop the node from booting. */
 ClusterResourceResult
 mount_hand_back_control (ClusterResource *resource,
@@ -30,7 +53,7 @@ mount_hand_back_control (ClusterResource *resource,
                          GError **error)
 {
   g_autoptr (MountOptions) options = NULL;
-  g_autofree char *source = NULL, *target = NULL;
+  g_autofree char *source = NULL, *target = NULL, *binds = NULL, *line = NULL;
 
   if (!g_str_equal (verb, CLUSTER_HAND_BACK_VERB))
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
@@ -39,11 +62,15 @@ mount_hand_back_control (ClusterResource *resource,
     return CLUSTER_RESOURCE_FAILED;
   source = dup_lasting_source (options->device);
   target = mnt_mangle (options->mount_point);
+  binds = dup_binds (options->mount_point);
   if (!cluster_hand_back_has (input, "plan"))
-    mount_note_remove (resource);
-  return cluster_hand_back_add (
-    output, "warnings",
+    {
+      mount_note_remove (resource);
+      mount_durability_end (resource, options->mount_point);
+    }
+  line = g_strdup_printf (
     _ ("the mount will not survive a reboot. To keep it, add this line to /etc/fstab on this node: %s %s %s %s 0 0"),
     source, target, *options->type != '\0' ? options->type : "auto",
     *options->options != '\0' ? options->options : "defaults");
+  return cluster_hand_back_add (output, "warnings", "%s%s", line, binds);
 }

@@ -6,5 +6,7 @@
 G_BEGIN_DECLS
 
 void mount_review (ClusterResource *resource, ClusterReview *review);
+/* The type's verb `plan-takeover`. */
+ClusterResourceResult mount_review_plan (GVariant *input, GVariant **output, GError **error);
 
 G_END_DECLS

@@ -5,16 +5,26 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "cluster-added.h"
 #include "cluster-mount-table.h"
 #include "service-inspect-parts.h"
 
 /* The mounted disks and network file systems that could hold a service's data. */
 
+/* A directory that the storage has taken over moves with the group too. */
+static gboolean
+is_carried (GUnixMountEntry *mount)
+{
+  const char *root = g_unix_mount_get_root_path (mount);
+
+  return root != NULL && strstr (root, "/" CLUSTER_ADDED_BINLOG) != NULL;
+}
+
 void
 service_inspect_skip_remote_mounts (ServiceSurvey *survey)
 {
   for (GList *item = survey->mounts; item != NULL; item = item->next)
-    if (cluster_mount_is_remote (item->data))
+    if (cluster_mount_is_remote (item->data) || is_carried (item->data))
       service_set_add (survey->skipped, g_unix_mount_get_mount_path (item->data));
 }
 

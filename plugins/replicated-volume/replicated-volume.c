@@ -5,6 +5,7 @@
 
 #include "cluster-command.h"
 #include "cluster-hand-back.h"
+#include "mount-durability.h"
 #include "volume-control.h"
 #include "volume-files.h"
 #include "volume-hand-back.h"
@@ -237,8 +238,10 @@ review_resource (ClusterResource *resource, ClusterReview *review)
 {
   g_autofree char *name = cluster_resource_dup_string (resource, "VolumeName");
 
-  if (volume_instance_check_name (name, NULL))
-    volume_preflight_review (resource, name, review);
+  if (!volume_instance_check_name (name, NULL))
+    return;
+  volume_preflight_review (resource, name, review);
+  volume_files_review (&(VolumeSite){ .resource = resource, .id = name }, review);
 }
 
 /* clang-format off */
@@ -254,6 +257,7 @@ static const ClusterPropertySpec properties[] = {
     N_("Subnet for replication, such as 192.0.2.0/24; if empty, the first cluster network that works") },
   { "Port", "u", "0", 0, 65535, NULL, NULL, 0,
     N_("TCP port for replication, and DRBD's minor number; 0 chooses one from 7700 to 7787") },
+  MOUNT_DURABILITY_PROPERTY,
   { NULL },
 };
 

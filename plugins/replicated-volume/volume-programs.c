@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "mount-query.h"
 #include "volume-programs.h"
 #include "volume-tool.h"
 
@@ -17,8 +18,8 @@ run_drbdmeta (const VolumeDrbd *drbd, const VolumeBacking *backing, const char *
 {
   g_autofree char *minor = g_strdup_printf ("%u", drbd->minor);
 
-  return volume_tool_run (
-    VOLUME_ARGV ("drbdmeta", "--force", minor, "v08", backing->metadata_path, "flex-external", command), TIMEOUT_MS,
+  return mount_query_run (
+    MOUNT_ARGV ("drbdmeta", "--force", minor, "v08", backing->metadata_path, "flex-external", command), TIMEOUT_MS,
     NULL, error);
 }
 
@@ -32,7 +33,7 @@ load_module (const VolumeDrbd *drbd, GError **error)
                         _ ("Another DRBD resource has the minor number %u. Set the property Port to a free one"),
                         drbd->minor);
   return g_file_test ("/proc/drbd", G_FILE_TEST_EXISTS)
-         || volume_tool_run (VOLUME_ARGV ("modprobe", "drbd"), TIMEOUT_MS, NULL, error);
+         || mount_query_run (MOUNT_ARGV ("modprobe", "drbd"), TIMEOUT_MS, NULL, error);
 }
 
 static gboolean

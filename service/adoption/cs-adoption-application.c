@@ -58,6 +58,7 @@ conclude (CsAdoption *self)
   if (cs_adoption_fail_if_unanswered (self))
     return;
   cs_adoption_add_step (self, "create", self->group, 0);
+  cs_adoption_judge_durability (self);
   cs_adoption_judge_volume (self);
   cs_adoption_judge_addresses (self);
   cs_adoption_judge_standby (self, 1);
@@ -72,7 +73,7 @@ conclude (CsAdoption *self)
         cs_adoption_refuse (self, "units", _ ("%s is missing or masked on node “%s”. Install it there"), unit,
                             self->nodes[0].name);
       CS_EACH_TEXT (directory, self, self->units[i], "data")
-        if (!cs_adoption_is_shared (self, *directory))
+        if (!cs_adoption_is_shared (self, *directory) && !cs_adoption_is_carried (self, *directory))
           cs_adoption_warn (
             self,
             _ ("%s also has data in %s, which would stay on its node. To replicate it, add it to --set=directories"),

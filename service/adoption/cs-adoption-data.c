@@ -36,7 +36,7 @@ list_local (CsAdoption *self)
 
   for (guint i = 0; i < self->n_units; i++)
     CS_EACH_TEXT (directory, self, self->units[i], "data")
-      if (!cs_adoption_is_shared (self, *directory)
+      if (!cs_adoption_is_shared (self, *directory) && !cs_adoption_is_carried (self, *directory)
           && !g_ptr_array_find_with_equal_func (local, *directory, g_str_equal, NULL))
         g_ptr_array_add (local, (gpointer) *directory);
   return local;
@@ -155,8 +155,6 @@ void
 cs_adoption_judge_data (CsAdoption *self)
 {
   static const char *const known[] = { "local", "none", "replicated", NULL };
-  g_autoptr (GPtrArray) local = NULL;
-  g_autofree char *list = NULL;
   guint n_refusals = self->refusals->len;
   const char **words = cs_adoption_get_texts (self, self->request->options, "data");
   gboolean may_stay = g_strv_contains (words, "none"), is_kept = g_strv_contains (words, "local");
@@ -178,8 +176,20 @@ cs_adoption_judge_data (CsAdoption *self)
       self, "data", "%s",
       _ ("--data=local keeps the service on this node. Leave out --clone, --data=none and --data=replicated"));
   refuse_immovable (self, may_stay);
-  local = list_local (self);
-  if (local->len == 0 || self->refusals->len > n_refusals)
+  /* With a shared disk, that waits until it is known which directories the disk takes over. */
+  if (self->refusals->len == n_refusals && self->mounts->len == 0)
+    cs_adoption_judge_local_data (self);
+}
+
+void
+cs_adoption_judge_local_data (CsAdoption *self)
+{
+  const char **words = cs_adoption_get_texts (self, self->request->options, "data");
+  gboolean may_stay = g_strv_contains (words, "none"), is_kept = g_strv_contains (words, "local");
+  g_autoptr (GPtrArray) local = list_local (self);
+  g_autofree char *list = NULL;
+
+  if (local->len == 0)
     return;
   list = g_strjoinv (", ", (char **) local->pdata);
   if (!may_stay && !is_kept)

@@ -93,7 +93,8 @@ struct _CsAdoption
   GVariant *declarations;
   CsErrand *rehearsal;
   CsAdoptionVolume volume;
-  const char **servers; /* (nullable): the names of the resources, if a template has chosen them */
+  CsErrand **durability; /* (nullable): the plan of each storage; NULL ends the list */
+  const char **servers;  /* (nullable): the names of the resources, if a template has chosen them */
 
   GPtrArray *steps; /* the parts of the plan, as GVariant */
   GPtrArray *warnings;
@@ -180,6 +181,12 @@ gboolean cs_adoption_was_interrupted (CsAdoption *self);
 
 /* cs-adoption-data.c */
 void cs_adoption_judge_data (CsAdoption *self);
+void cs_adoption_judge_local_data (CsAdoption *self);
+
+/* cs-adoption-durability.c */
+void cs_adoption_ask_durability (CsAdoption *self);
+gboolean cs_adoption_is_carried (CsAdoption *self, const char *directory);
+void cs_adoption_judge_durability (CsAdoption *self);
 
 /* cs-adoption-addresses.c */
 gboolean cs_adoption_read_addresses (CsAdoption *self);

@@ -136,6 +136,9 @@ judge_nodes (CsAdoption *self)
   if (cs_adoption_fail_if_unanswered (self))
     return;
   take_checks (self);
+  cs_adoption_judge_durability (self);
+  if (self->mounts->len > 0)
+    cs_adoption_judge_local_data (self);
   cs_adoption_judge_addresses (self);
   if (g_variant_lookup (self->nodes[0].facts->output, "warning", "&s", &warning))
     cs_adoption_warn (self, "%s", warning);
@@ -182,7 +185,10 @@ cs_adoption_survey_node (CsAdoption *self, guint index)
     node->addresses[i] = cs_errand_send (cs_errand_new_control (
       self, index, CS_ADOPTION_ADDRESS_TYPE, index == 0 ? "check" : "check-link", self->addresses->pdata[i]));
   if (index == 0)
-    return;
+    {
+      cs_adoption_ask_durability (self);
+      return;
+    }
   node->units = new_errands (self, self->n_units);
   for (guint i = 0; i < self->n_units; i++)
     node->units[i] = inspect_standby (self, index, i);

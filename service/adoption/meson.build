@@ -6,6 +6,7 @@ adoption_dep = declare_dependency(
     'cs-adoption-addresses.c',
     'cs-adoption-application.c',
     'cs-adoption-data.c',
+    'cs-adoption-durability.c',
     'cs-adoption-group.c',
     'cs-adoption-guests.c',
     'cs-adoption-import.c',

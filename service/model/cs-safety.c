@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <string.h>
+
+#include "cs-checkpoint.h"
 #include "cs-group-links.h"
 #include "cs-harmless.h"
 #include "cs-key.h"
@@ -33,11 +36,23 @@ cs_safety_is_resource_safe (const CsResource *resource)
   return g_str_equal (setting, "yes") && !holds_storage (resource);
 }
 
+/* A module can withdraw its type's promise in the saved state of a clone. */
+static gboolean
+is_withdrawn (CsModel *model, const CsResource *resource)
+{
+  g_autofree char *key =
+    cs_resource_has_trait (resource, CS_TRAIT_SHARES_STATE) ? cs_checkpoint_build_key (resource->id, "state") : NULL;
+  GVariant *state = key != NULL ? cs_tree_lookup (cs_model_get_tree (model), key, NULL) : NULL;
+
+  return state != NULL && g_variant_is_of_type (state, G_VARIANT_TYPE_VARDICT)
+         && g_variant_lookup (state, "needs-fencing", "b", NULL) && cs_level_is_reached (model, CS_LEVEL_7);
+}
+
 static CsResource *
-find_own_unsafe (const CsGroup *group)
+find_own_unsafe (CsModel *model, const CsGroup *group)
 {
   for (guint i = 0; i < group->resources->len; i++)
-    if (!cs_safety_is_resource_safe (group->resources->pdata[i]))
+    if (!cs_safety_is_resource_safe (group->resources->pdata[i]) || is_withdrawn (model, group->resources->pdata[i]))
       return group->resources->pdata[i];
   return NULL;
 }
@@ -89,7 +104,7 @@ CsResource *
 cs_safety_find_unsafe (CsModel *model, CsGroup *group)
 {
   CsGroup *defined = group->clone != NULL ? group->clone : group;
-  CsResource *unsafe = find_own_unsafe (defined);
+  CsResource *unsafe = find_own_unsafe (model, defined);
   g_autoptr (GPtrArray) groups = NULL;
   g_autoptr (GHashTable) seen = NULL;
 
@@ -100,7 +115,7 @@ cs_safety_find_unsafe (CsModel *model, CsGroup *group)
   add_once (groups, seen, defined);
   for (guint i = 0; i < groups->len && unsafe == NULL; i++)
     {
-      unsafe = find_own_unsafe (groups->pdata[i]);
+      unsafe = find_own_unsafe (model, groups->pdata[i]);
       add_companions (model, groups->pdata[i], groups, seen);
     }
   return unsafe;
@@ -180,7 +195,7 @@ cs_safety_covers_cluster (CsModel *model)
     {
       if (group->resources->len == 0)
         continue;
-      if (has_any ? find_own_unsafe (group) != NULL : !cs_safety_is_safe (model, group))
+      if (has_any ? find_own_unsafe (model, group) != NULL : !cs_safety_is_safe (model, group))
         return FALSE;
       if (!has_spare && !cs_harmless_needs_no_quorum (model, group))
         return FALSE;
@@ -244,7 +259,7 @@ touch_groups (CsModel *model, gboolean only_linked)
 
   g_hash_table_iter_init (&iter, model->groups);
   while (g_hash_table_iter_next (&iter, NULL, (gpointer *) &group))
-    if (!only_linked || (group->resources->len > 0 && find_own_unsafe (group) == NULL))
+    if (!only_linked || (group->resources->len > 0 && find_own_unsafe (model, group) == NULL))
       cs_model_touch (model, CS_OBJECT_GROUP, group->id);
   cs_model_touch (model, CS_OBJECT_CLUSTER, "");
 }
@@ -304,6 +319,20 @@ note_group_key (CsModel *model, const char *key)
   return TRUE;
 }
 
+/* The same for a saved state. */
+static gboolean
+note_state_key (CsModel *model, const char *key)
+{
+  const char *rest = g_str_has_prefix (key, "/checkpoints/") ? key + strlen ("/checkpoints/") : NULL;
+  g_autofree char *id = rest != NULL ? g_strndup (rest, strcspn (rest, "/")) : NULL;
+  const CsResource *resource = id != NULL ? cs_model_get_resource (model, id) : NULL;
+
+  if (resource == NULL || resource->group == NULL || !cs_resource_has_trait (resource, CS_TRAIT_SHARES_STATE))
+    return FALSE;
+  cs_model_touch (model, CS_OBJECT_GROUP, resource->group->id);
+  return TRUE;
+}
+
 /* Touches the objects whose protection may have changed with a log entry. */
 void
 cs_safety_applied (CsModel *model, const CsApplied *applied)
@@ -317,7 +346,7 @@ cs_safety_applied (CsModel *model, const CsApplied *applied)
       has_nodes |= (g_str_has_prefix (key, "/nodes/") && !g_str_has_suffix (key, "/Given"))
                    || g_str_has_prefix (key, "/fence-devices/") || g_str_has_prefix (key, "/cluster/");
       has_all |= concerns_all_groups (key);
-      has_groups |= note_group_key (model, key);
+      has_groups |= note_group_key (model, key) || note_state_key (model, key);
     }
   if (has_nodes)
     cs_safety_refresh_nodes (model);

@@ -319,6 +319,14 @@ takes_over (const CsResourceType *type)
          && g_strcmp0 (g_hash_table_lookup (type->traits, CS_TRAIT_TAKES_OVER), "true") == 0;
 }
 
+static gboolean
+is_mount (const CsResourceType *type)
+{
+  return type != NULL && type->traits != NULL
+         && g_strcmp0 (g_hash_table_lookup (type->traits, CS_TRAIT_MOUNTS), "true") == 0
+         && g_hash_table_contains (type->traits, CS_TRAIT_MOUNT_POINT);
+}
+
 static void
 add_takeover (Review *self,
               const CsResourceType *type,
@@ -351,7 +359,7 @@ add_application (Review *self, CsModel *model)
     {
       const CsResourceType *type = cs_model_get_type_by_name (model, type_name);
 
-      for (guint i = 0; takes_over (type) && i < nodes->len; i++)
+      for (guint i = 0; (takes_over (type) || is_mount (type)) && i < nodes->len; i++)
         add_takeover (self, type, name, nodes->pdata[i], properties, n_copies != 0 ? n_copies : nodes->len);
     }
 }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include "cs-checkpoint.h"
+#include "cs-commit.h"
 #include "cs-engine-state.h"
 #include "cs-level.h"
 #include "cs-presence.h"
@@ -150,6 +152,40 @@ START_TEST (the_protection_follows_the_groups)
   add_fence_device ();
   ck_assert_str_eq (get_protection ("web"), "partial");
   ck_assert_str_eq (get_protection ("vip"), "safe");
+}
+END_TEST
+
+static void
+saved_cb (CsEngine *engine, const char *subject, const GError *error)
+{
+  ck_assert_ptr_null (error);
+}
+
+START_TEST (a_module_can_ask_for_fencing)
+{
+  g_autofree char *key = NULL;
+  CsTransaction *change;
+
+  begin ();
+  team_add_type (team, "{'Name': <'volume'>, 'Module': <'/v.so'>,"
+                       "'Traits': <{'SafeWithoutFencing': 'true', 'SharesState': 'true'}>}");
+  ck_assert_fine (team_do (team, 1, "group:vip", "CreateResource",
+                           g_variant_new_parsed ("('data', 'volume', @a{sv} {}, @a{sv} {})"), NULL));
+  team_run (team, 1000);
+  ck_assert_str_eq (get_protection ("vip"), "safe");
+  key = cs_checkpoint_build_key (team_resource (team, 2, "data")->id, "state");
+  change = cs_engine_new_change (team->nodes[1].engine, NULL);
+  cs_transaction_set (change, key, g_variant_new_parsed ("{'needs-fencing': <true>}"));
+  cs_engine_commit_own (team->nodes[1].engine, change, saved_cb, "");
+  team_flush (&team->nodes[1]);
+  team_run (team, 1000);
+  ck_assert_str_eq (get_protection ("vip"), "none");
+  team_power_off (team, 2);
+  team_run (team, 120000);
+  ck_assert_owner ("vip", "n2");
+  ck_assert_fine (team_do (team, 1, "node:n2", "ConfirmDown", NULL, TEAM_CONFIRM));
+  team_run (team, 5000);
+  assert_taken_over ();
 }
 END_TEST
 
@@ -428,6 +464,7 @@ main (void)
     types_declare_which_new_resources_are_safe,
     a_plan_warns_when_the_type_overrules_the_setting,
     the_protection_follows_the_groups,
+    a_module_can_ask_for_fencing,
     two_nodes_have_no_majority_to_take_over,
     a_node_that_returns_stops_its_copy_and_rejoins,
     a_stop_ends_in_the_turn_in_which_the_group_returns,

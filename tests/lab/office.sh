@@ -16,9 +16,8 @@ END
 ServerRoot /srv/print/etc
 RequestRoot /srv/print/spool
 CacheDir /srv/print/cache
-SyncOnClose Yes
 END
-  on "$1" sed -i -e 's/^Listen localhost:631/Port 631\nServerAlias *\nDirtyCleanInterval 0/' -e 's|^<Location />|&\n  Allow @LOCAL|' /etc/cups/cupsd.conf
+  on "$1" sed -i -e 's/^Listen localhost:631/Port 631\nServerAlias */' -e 's|^<Location />|&\n  Allow @LOCAL|' /etc/cups/cupsd.conf
   on "$1" sed -i 's/^IdleExitTimeout.*/IdleExitTimeout 0/' /etc/cups/cupsd.conf
   on "$1" tee /etc/kea/kea-dhcp4.conf >/dev/null <<'END'
 { "Dhcp4": {

@@ -38,7 +38,7 @@ on n1 cluster node pause n2
 make files samba-share files /srv/files --set=address=10.77.1.101
 on n1 cluster resource accept files-server data:/var/lib/samba data:/var/cache/samba
 make print print-server print /srv/print --set=address=10.77.1.102
-make dhcp dhcp-server dhcp /var/lib/kea --set=address=10.77.1.103 --set=mount-options=sync
+make dhcp dhcp-server dhcp /var/lib/kea --set=address=10.77.1.103
 on n1 cluster node resume n2
 on n1 sh -c 'printf "secret\nsecret\n" | smbpasswd -s -a anna'
 smbd=$(process_of_service n1 smbd)

@@ -39,9 +39,8 @@ class TwinSite(Site):
     def create_twin(self, row: Row) -> None:
         self.prepare(self.twin, row)
         if row.directory:
-            options = "sync" if "mount-options=sync" in row.answers else "defaults"
             disk = self.make_disk(self.twin, row, f"twin-{row.template}")
-            self.twin.run("mount", "-o", options, disk, row.directory)
+            self.twin.run("mount", disk, row.directory)
         if row.process:
             shell(self.twin, "\n".join([SERVERS[row].plain, row.start or f"systemctl start {row.unit}", row.populate]))
 

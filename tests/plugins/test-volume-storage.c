@@ -11,10 +11,11 @@
 
 #include "cluster-resource-private.h"
 #include "cluster-review-private.h"
+#include "mount-durability.h"
 #include "mount-fixture.h"
+#include "mount-query.h"
 #include "volume-directories.h"
 #include "volume-disk.h"
-#include "volume-durability.h"
 #include "volume-files.h"
 #include "volume-import.h"
 #include "volume-pool.h"
@@ -114,7 +115,7 @@ start (const char *script)
   GPid pid;
   int output;
 
-  ck_assert (g_spawn_async_with_pipes (NULL, (char **) VOLUME_ARGV ("/bin/sh", "-c", script), NULL,
+  ck_assert (g_spawn_async_with_pipes (NULL, (char **) MOUNT_ARGV ("/bin/sh", "-c", script), NULL,
                                        G_SPAWN_DO_NOT_REAP_CHILD, NULL, NULL, &pid, NULL, &output, NULL, NULL));
   ck_assert_int_eq (read (output, &(char){ 0 }, 1), 1);
   close (output);
@@ -150,7 +151,7 @@ START_TEST (everything_arrives)
     "touch -- \"$(printf -- '-x\\n\\377')\"; ln -s /nowhere dangling; chown 123:456 . file; chmod 2750 . file; setfacl -m u:77:r file;"
     "setfacl -dm g:78:rx .; /usr/bin/python3 -c 'import os; [os.setxattr(p, n + \".x\", b\"1\") for p in (\".\", \"file\") for n in (\"user\", \"security\")]'");
   SH ("%s >/run/before", pack);
-  memcpy (directories, VOLUME_ARGV ("/mnt/a/in", "/mnt//a/", "/mnt/link", "/mnt/new/one"), sizeof directories);
+  memcpy (directories, MOUNT_ARGV ("/mnt/a/in", "/mnt//a/", "/mnt/link", "/mnt/new/one"), sizeof directories);
   PASSES (IMPORT (FALSE));
   take_over ();
   SH ("%s | cmp - /run/before", pack);
@@ -367,7 +368,7 @@ START_TEST (bad_input_is_refused)
 
   SH ("cd /mnt; ln -s ../etc system; ln -s circle circle; ln -s a foreign; chown -h 1 foreign");
   for (gsize i = 0; i < G_N_ELEMENTS (paths); i++)
-    FAILS (volume_directories_resolve (VOLUME_ARGV (paths[i][0]), &error) != NULL, paths[i][1]);
+    FAILS (volume_directories_resolve (MOUNT_ARGV (paths[i][0]), &error) != NULL, paths[i][1]);
   for (gsize i = 0; i < G_N_ELEMENTS (sizes); i++)
     FAILS (volume_pool_parse_size (sizes[i], &size, &error), "not a size");
   PASSES (volume_pool_parse_size ("1.5 GiB", &size, &error));
@@ -403,33 +404,37 @@ START_TEST (the_accounts_must_work_on_both_nodes)
 }
 END_TEST
 
-/* A directory, a file in it, safe settings, a command that makes them unsafe, and the remedy */
-static const char *const servers[][5] = {
-  { "/etc/mysql", "my.cnf", "[mysqld]\ndatadir=/mnt/a", "echo innodb-flush-log-at-trx-commit=2 >>my.cnf",
-    "trx_commit = 1" },
-  { "/etc/samba", "smb.conf", "[global]\n[s]\npath=/mnt/a/s", "sed -i '1a strict sync=no' smb.conf",
-    "strict sync = yes" },
-  { "/etc/postgresql", "15/a/postgresql.conf", "data_directory='/mnt/a'", "echo fsync=off >>15/a/postgresql.conf",
-    "fsync = on" },
-  { "/etc/postgresql", "15/a/postgresql.conf", "data_directory='/mnt/a'",
-    "echo \"synchronous_commit = 'off'\" >/mnt/a/postgresql.auto.conf", "synchronous_commit = on" },
-};
-
-START_TEST (a_server_must_sync)
+static gboolean
+needs_fencing (void)
 {
-  const char *const *server = servers[_i];
-  g_autoptr (ClusterReview) review = cluster_review_new (state);
+  g_autoptr (GVariant) config = g_variant_ref_sink (g_variant_new_parsed ("{'Running': <true>}"));
+  g_autoptr (ClusterReview) review = cluster_review_new (config);
 
-  SH ("mount -t tmpfs none %s && cd %s && mkdir -p 15/a && echo \"%s\" >%s", server[0], server[0], server[2],
-      server[1]);
-  volume_durability_review (directories, review);
-  SH ("cd %s && %s", server[0], server[3]);
-  volume_durability_review (VOLUME_ARGV ("/mnt/b"), review);
-  ck_assert_uint_eq (review->items->len, 0);
-  volume_durability_review (directories, review);
-  SH ("umount %s", server[0]);
-  ck_assert_uint_eq (review->items->len, 1);
-  ck_assert (g_str_has_suffix (g_array_index (review->items, ClusterReviewItem, 0).text, server[4]));
+  volume_files_review (&site, review);
+  return g_variant_lookup (state, "needs-fencing", "b", NULL);
+}
+
+/* test-file-system-durability.c has the servers' other settings. */
+START_TEST (a_server_must_sync_or_be_fenced)
+{
+  static const ClusterPropertySpec properties[] = { MOUNT_DURABILITY_PROPERTY, { NULL } };
+
+  cluster_resource_set_properties (site.resource, properties, state);
+  site.resource->mount_points = g_strdupv ((char **) directories);
+  SH (
+    "mount -t tmpfs none /etc/mysql && printf '[mysqld]\\ndatadir=/mnt/a\\nlog_bin=/mnt/log/a\\n' >/etc/mysql/my.cnf");
+  SH ("install -d -o mysql /mnt/a/mysql /mnt/log");
+  take_over ();
+  SH ("findmnt -no OPTIONS /mnt/a | grep -qw sync && touch /mnt/log/a && ls " ROOT "/data/*/mysql/*/a >/dev/null");
+  ck_assert (!needs_fencing ());
+  SH ("echo innodb_flush_log_at_trx_commit=2 >>/etc/mysql/my.cnf");
+  ck_assert (needs_fencing ());
+  PASSES (volume_files_unmount (&site, FALSE, &error));
+  ck_assert (needs_fencing ());
+  PASSES (volume_files_mount (&site, &error));
+  SH ("sed -i /flush/d /etc/mysql/my.cnf");
+  ck_assert (!needs_fencing ());
+  SH ("umount /etc/mysql");
 }
 END_TEST
 
@@ -456,7 +461,7 @@ run_tests (void)
   tcase_add_test (tests, only_an_empty_unused_disk_is_taken);
   tcase_add_test (tests, bad_input_is_refused);
   tcase_add_test (tests, the_accounts_must_work_on_both_nodes);
-  tcase_add_loop_test (tests, a_server_must_sync, 0, G_N_ELEMENTS (servers));
+  tcase_add_test (tests, a_server_must_sync_or_be_fenced);
   suite_add_tcase (suite, tests);
   srunner_run_all (runner, CK_ENV);
   n_failed = srunner_ntests_failed (runner);
@@ -474,19 +479,18 @@ main (int argc, char **argv)
   if (argc == 1 && fixture_run ("unshare --pid --fork --mount-proc true"))
     execlp ("unshare", "unshare", "--pid", "--kill-child", "--mount-proc", "sh", "-c", "\"$0\" inside; exit", argv[0],
             NULL);
-  if (
-    fixture_open () && argc > 1
-    && fixture_run (
-      "which rsync setfacl my_print_defaults pg_conftool testparm >/dev/null && mount -t tmpfs none /run && cd /run && mkdir disk"
-      " && mkfs.ext4 -q image 64M >/dev/null && mount -o loop image disk && truncate -s 32M disk/volume")
-    && g_spawn_command_line_sync ("losetup --find --show /run/disk/volume", &device, NULL, NULL, NULL))
+  if (fixture_open () && argc > 1
+      && fixture_run (
+        "which rsync setfacl my_print_defaults >/dev/null && mount -t tmpfs none /run && cd /run && mkdir disk"
+        " && mkfs.ext4 -q image 64M >/dev/null && mount -o loop image disk && truncate -s 32M disk/volume")
+      && g_spawn_command_line_sync ("losetup --find --show /run/disk/volume", &device, NULL, NULL, NULL))
     {
       site.device = g_strstrip (device);
       status = run_tests ();
       fixture_run ("fsfreeze -u /run/disk 2>/dev/null; losetup --detach %s", device);
     }
   else
-    puts ("needs root, loop devices, rsync, acl, MariaDB, PostgreSQL and Samba");
+    puts ("needs root, loop devices, rsync, acl and MariaDB");
   fixture_close ();
   return status;
 }

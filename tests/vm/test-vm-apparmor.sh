@@ -61,8 +61,8 @@ on n1 cluster fence set switch Action=off
 step "the templates create their groups on n1"
 create files samba-share 0 /srv/files 'mkdir --mode 700 private; mkdir --mode 1777 texts'
 on n1 cluster resource accept files-server data:/var/lib/samba data:/var/cache/samba
-create print print-server 1 /srv/print 'mkdir etc spool cache' --set=mount-options=sync
-create dhcp dhcp-server 2 /var/lib/kea : --set=mount-options=sync
+create print print-server 1 /srv/print 'mkdir etc spool cache'
+create dhcp dhcp-server 2 /var/lib/kea :
 on n1 cluster resource create texts --group files --type file-share ShareName=texts Path=/srv/files/texts
 on n1 cluster resource depend texts files-server
 on n1 cluster resource online texts
@@ -71,8 +71,6 @@ step "the client writes a file, gets a lease and prints"
 on n1 sh -ec 'printf "secret\nsecret\n" | smbpasswd -s -a anna; lpadmin -p paper -v file:/dev/null -E -o printer-is-shared=true; cupsdisable paper'
 on n3 sh -c 'printf hello >/tmp/letter'
 smb texts 'put /tmp/letter letter'
-# smbclient does not ask the server to flush.
-on n1 sync --file-system /srv/files
 first=$(lease 0a)
 is_new_lease "$first" || wrong "the lease is '$first'"
 on n3 lp -h 10.77.1.102 -d paper /tmp/letter

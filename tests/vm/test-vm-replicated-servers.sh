@@ -17,6 +17,7 @@ declare -A addresses=([mail]=10.77.1.101 [db]=10.77.1.102 [files]=10.77.1.103)
 
 client () { "$lab" client timeout 120 "$@"; }
 are_healthy () { [ "$(on n3 cluster volume list | grep -c healthy)" = ${#groups[@]} ]; }
+protection_is () { [ "$(on n3 cluster group show "$1" -g FailoverProtection)" = "$2" ]; }
 # create GROUP TEMPLATE OPTION...
 create () { on n1 cluster group create "$1" "--template=$2" "--set=address=${addresses[$1]}" --set=storage-type=replicated "${@:3}"; }
 
@@ -58,7 +59,7 @@ start_files ()
 {
   on_each "install -d -o ann /srv/share
     printf '%s\n' '[global]' 'netbios name = files' 'load printers = no' '[share]' 'path = /srv/share' 'read only = no' \
-      'sync always = yes' >/etc/samba/smb.conf" n1 n2
+      >/etc/samba/smb.conf" n1 n2
   on n1 sh -ec 'printf "secret\nsecret\n" | smbpasswd -s -a ann; systemctl start smbd'
 }
 move_files () { create files samba-share --set=size=64M --set=directory=/srv/share; }
@@ -116,6 +117,15 @@ done
 for_each_group has first
 within 400 are_healthy
 on_each sync
+
+if [[ " ${groups[*]} " == *" files "* ]]; then
+  step "a server that may lose acknowledged writes needs fencing"
+  within 120 protection_is files safe
+  on n1 cluster resource set files-volume SyncWrites=no
+  within 120 protection_is files none
+  follow_remedy n1 'last writes of Samba'
+  within 120 protection_is files safe
+fi
 
 step "the drill"
 on n1 cluster drill "${groups[@]}" --yes

@@ -10,6 +10,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "mount-query.h"
 #include "volume-disk.h"
 #include "volume-tool.h"
 
@@ -63,7 +64,7 @@ volume_disk_check_empty (const char *path, guint64 *size, GError **error)
                         path);
   if (length != BLANK_BYTES)
     return volume_fail (error, CLUSTER_ERROR_FAILED, _ ("the disk '%s' is unreadable or too small"), path);
-  if (!volume_tool_run (VOLUME_ARGV ("wipefs", "--no-act", "--noheadings", "--output=TYPE", path), PROBE_TIMEOUT_MS,
+  if (!mount_query_run (MOUNT_ARGV ("wipefs", "--no-act", "--noheadings", "--output=TYPE", path), PROBE_TIMEOUT_MS,
                         &signatures, error))
     return FALSE;
   g_strdelimit (g_strstrip (signatures), "\n", '\0');

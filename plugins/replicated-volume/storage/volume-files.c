@@ -11,6 +11,8 @@
 
 #include "cluster-resource-health.h"
 #include "cluster-resource-state.h"
+#include "mount-durability.h"
+#include "mount-query.h"
 #include "volume-directories.h"
 #include "volume-files.h"
 #include "volume-import.h"
@@ -24,6 +26,7 @@
  */
 
 #define STATE_DIRECTORIES "directories"
+#define STATE_NEEDS_FENCING "needs-fencing"
 #define FULL_BLOCKS 256
 #define TOUCH_TIMEOUT_MS 600000
 
@@ -187,6 +190,8 @@ publish (const VolumeSite *site, GError **error)
 gboolean
 volume_files_mount (const VolumeSite *site, GError **error)
 {
+  g_autofree char *root = volume_root_build_path (site, NULL, NULL),
+                  *guard = g_strconcat (VOLUME_GUARD_PREFIX, site->id, NULL);
   g_autoptr (GError) problem = NULL;
   gboolean ran_here = FALSE;
 
@@ -198,6 +203,7 @@ volume_files_mount (const VolumeSite *site, GError **error)
   cluster_resource_set_degraded (site->resource, "directories", problem != NULL ? problem->message : NULL, NULL);
   if (!bind_imported (site, error))
     return FALSE;
+  mount_durability_start (site->resource, root, guard);
   g_clear_error (&problem);
   /* The first attempt can collide with another save. The next mount tries again. */
   if (!publish (site, NULL) && !publish (site, &problem))
@@ -254,6 +260,49 @@ volume_files_check (const VolumeSite *site, GError **error)
   return TRUE;
 }
 
+/* Returns whether the saved state says so. */
+static gboolean
+save_needs_fencing (ClusterResource *resource, gboolean needs_fencing, GError **error)
+{
+  guint64 revision = 0;
+  g_autoptr (GVariant) saved = cluster_resource_load_state (resource, &revision, NULL, error);
+  g_autoptr (GVariantDict) state = g_variant_dict_new (saved);
+
+  if (saved == NULL || g_variant_dict_contains (state, STATE_NEEDS_FENCING) == needs_fencing)
+    return saved != NULL;
+  if (needs_fencing)
+    g_variant_dict_insert (state, STATE_NEEDS_FENCING, "b", TRUE);
+  else
+    g_variant_dict_remove (state, STATE_NEEDS_FENCING);
+  return cluster_resource_save_state (resource, g_variant_dict_end (state), revision, error);
+}
+
+/* A replaced primary is kept only from completing a sync. A server that does not wait for one needs fencing. */
+void
+volume_files_review (const VolumeSite *site, ClusterReview *review)
+{
+  g_autofree char *root = volume_root_build_path (site, NULL, NULL),
+                  *guard = g_strconcat (VOLUME_GUARD_PREFIX, site->id, NULL);
+  g_autoptr (GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
+  g_autoptr (GError) error = NULL;
+  gboolean has_directories = FALSE, is_lacking;
+  MountDurability durability;
+
+  for (guint i = 0; i < table->len; i++)
+    has_directories |= is_guard (site, table->pdata[i]);
+  durability = mount_durability_review (
+    site->resource, has_directories && cluster_review_is_running (review) ? root : NULL, guard, review);
+  is_lacking = durability == MOUNT_DURABILITY_LACKING;
+  if (durability == MOUNT_DURABILITY_UNKNOWN)
+    return;
+  if (!save_needs_fencing (site->resource, is_lacking, NULL)
+      && !save_needs_fencing (site->resource, is_lacking, &error))
+    cluster_review_set_unknown (review, error->message);
+  else if (is_lacking)
+    cluster_review_add_warning (review, "%s",
+                                _ ("while acknowledged writes can be lost, the group fails over only with fencing"));
+}
+
 guint
 volume_files_get_used_percent (const VolumeSite *site)
 {
@@ -274,7 +323,7 @@ volume_files_touch (const VolumeSite *site)
   g_autofree char *file = volume_root_build_path (site, VOLUME_ROOT_LAST_NODE, NULL);
   g_autofree char *source = g_strconcat ("if=", file, NULL), *target = g_strconcat ("of=", file, NULL);
 
-  volume_tool_run (VOLUME_ARGV ("dd", source, target, "conv=nocreat,notrunc,fdatasync"), TOUCH_TIMEOUT_MS, NULL, NULL);
+  mount_query_run (MOUNT_ARGV ("dd", source, target, "conv=nocreat,notrunc,fdatasync"), TOUCH_TIMEOUT_MS, NULL, NULL);
 }
 
 gboolean
@@ -283,7 +332,7 @@ volume_files_grow (const VolumeSite *site, GError **error)
   g_autofree char *size = volume_root_measure (site, error);
 
   return size != NULL
-         && volume_tool_follow (site, VOLUME_ARGV ("resize2fs", site->device, size), NULL, NULL, NULL, error);
+         && volume_tool_follow (site, MOUNT_ARGV ("resize2fs", site->device, size), NULL, NULL, NULL, error);
 }
 
 void

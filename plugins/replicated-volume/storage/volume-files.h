@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cluster-review.h"
 #include "volume-site.h"
 
 G_BEGIN_DECLS
@@ -25,5 +26,7 @@ void volume_files_touch (const VolumeSite *site);
 gboolean volume_files_grow (const VolumeSite *site, GError **error);
 /* On a replica, at its start and with each health check: moves the originals of imported directories aside. */
 void volume_files_tend_standby (const VolumeSite *site);
+/* Keeps the servers' writes durable, and tells the cluster if they are not. The site needs no device. */
+void volume_files_review (const VolumeSite *site, ClusterReview *review);
 
 G_END_DECLS

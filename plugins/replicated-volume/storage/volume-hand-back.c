@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "cluster-hand-back.h"
+#include "mount-durability.h"
 #include "volume-hand-back.h"
 #include "volume-pool.h"
 #include "volume-root.h"
@@ -92,7 +93,7 @@ ClusterResourceResult
 volume_hand_back (const VolumeSite *site, gboolean is_primary, GVariant *input, GVariant **output, GError **error)
 {
   g_autoptr (VolumeBacking) backing = volume_pool_find (site, error);
-  g_autofree char *unit = build_unit_path (site, UNITS);
+  g_autofree char *unit = build_unit_path (site, UNITS), *root = volume_root_build_path (site, NULL, NULL);
 
   if (backing == NULL)
     return CLUSTER_RESOURCE_FAILED;
@@ -102,6 +103,8 @@ volume_hand_back (const VolumeSite *site, gboolean is_primary, GVariant *input, 
   if (!cluster_hand_back_has (input, "plan")
       && (!volume_pool_mark_imported (site, error) || !install_unit (site, backing->path, error)))
     return CLUSTER_RESOURCE_FAILED;
+  if (!cluster_hand_back_has (input, "plan"))
+    mount_durability_end (site->resource, root);
   return cluster_hand_back_add (
     output, "notes", _ ("the directories stay mounted. After a reboot, %s mounts them from %s"), unit, backing->path);
 }

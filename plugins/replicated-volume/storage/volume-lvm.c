@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "mount-query.h"
 #include "volume-lvm.h"
 
 #define LVM_TIMEOUT_MS 120000
@@ -26,7 +27,7 @@ build_filter (void)
   g_autofree char *printed = NULL;
   char *rules = NULL;
 
-  if (volume_tool_run (VOLUME_ARGV ("lvm", "lvmconfig", "devices/global_filter"), LVM_TIMEOUT_MS, &printed, NULL))
+  if (mount_query_run (MOUNT_ARGV ("lvm", "lvmconfig", "devices/global_filter"), LVM_TIMEOUT_MS, &printed, NULL))
     rules = strchr (printed, '"');
   if (rules != NULL)
     strrchr (rules, '"')[1] = '\0';
@@ -44,7 +45,7 @@ run (const char *const *argv, char **output, GError **error)
   g_strv_builder_add_many (builder, "lvm", argv[0], "--config", filter, NULL);
   g_strv_builder_addv (builder, (const char **) argv + 1);
   command = g_strv_builder_end (builder);
-  return volume_tool_run ((const char *const *) command, LVM_TIMEOUT_MS, output, error);
+  return mount_query_run ((const char *const *) command, LVM_TIMEOUT_MS, output, error);
 }
 
 static void
@@ -100,8 +101,8 @@ volume_lvm_report (const char *command, const char *columns, GError **error)
   g_autofree char *printed = NULL;
   GPtrArray *rows;
 
-  if (!run (VOLUME_ARGV (command, "--reportformat=basic", "--binary", "--noheadings", "--separator=|", "--units=b",
-                         "--nosuffix", "--options", columns, "--sort", names[0]),
+  if (!run (MOUNT_ARGV (command, "--reportformat=basic", "--binary", "--noheadings", "--separator=|", "--units=b",
+                        "--nosuffix", "--options", columns, "--sort", names[0]),
             &printed, error))
     return NULL;
   rows = g_ptr_array_new_with_free_func ((GDestroyNotify) g_strfreev);

@@ -7,10 +7,11 @@
 #include <systemd/sd-login.h>
 
 #include "cluster-resource-attributes.h"
+#include "mount-query.h"
+#include "mount-survey.h"
 #include "mount-users.h"
 #include "volume-accounts.h"
 #include "volume-directories.h"
-#include "volume-durability.h"
 #include "volume-hand-back.h"
 #include "volume-lvm.h"
 #include "volume-originals.h"
@@ -205,6 +206,19 @@ validate (GVariant *input, GVariantBuilder *problems)
   add_problem (problems, "Directories", &error);
 }
 
+static GVariant *
+plan_takeover (GVariant *input)
+{
+  g_autoptr (GPtrArray) paths = g_ptr_array_new_null_terminated (1, NULL, TRUE), directories = NULL;
+  g_autofree const char **listed = NULL;
+
+  g_variant_lookup (input, "Directories", "^a&s", &listed);
+  directories = volume_directories_resolve (listed, NULL);
+  for (guint i = 0; directories != NULL && i < directories->len; i++)
+    g_ptr_array_add (paths, ((VolumeDirectory *) directories->pdata[i])->path);
+  return mount_survey_plan ((const char *const *) paths->pdata, input);
+}
+
 static gboolean
 list_stored (GVariantDict *reply, GError **error)
 {
@@ -241,7 +255,7 @@ delete_stored (const char *path, GError **error)
       if (volume_lvm_pick (list, stored->id) == stored)
         volume_hand_back_revoke (&(VolumeSite){ .id = stored->id });
       return volume_lvm_run (
-        VOLUME_ARGV ("lvremove", "--yes", path, stored->metadata_size > 0 ? stored->metadata_path : NULL), error);
+        MOUNT_ARGV ("lvremove", "--yes", path, stored->metadata_size > 0 ? stored->metadata_path : NULL), error);
     }
   return list != NULL
          && volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
@@ -280,6 +294,11 @@ volume_preflight_control (const char *verb, GVariant *input, GVariant **output, 
   g_autoptr (GVariantDict) reply = g_variant_dict_new (NULL);
   gboolean is_done = TRUE;
 
+  if (g_str_equal (verb, "plan-takeover"))
+    {
+      *output = plan_takeover (input);
+      return CLUSTER_RESOURCE_DONE;
+    }
   if (g_str_equal (verb, "validate") || g_str_equal (verb, "check"))
     validate (input, problems);
   else if (g_str_equal (verb, "check-create"))
@@ -317,8 +336,6 @@ volume_preflight_review (ClusterResource *resource, const char *id, ClusterRevie
       && (info.f_bavail < info.f_blocks / 10 || info.f_favail < info.f_files / 10))
     cluster_review_add_warning (
       review, _ ("the volume is over 90 %% full; delete files, or run: cluster volume grow %s SIZE"), group);
-  if (directories != NULL)
-    volume_durability_review ((const char *const *) directories, review);
 }
 
 gboolean
@@ -342,7 +359,7 @@ volume_preflight_check_software (GError **error)
     return volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
                         _ ("this node lacks programs that replicated volumes need; run: apt install%s"), missing->str);
   return g_file_test ("/proc/drbd", G_FILE_TEST_EXISTS)
-         || volume_tool_run (VOLUME_ARGV ("modprobe", "--dry-run", "drbd"), MODPROBE_TIMEOUT_MS, NULL, NULL)
+         || mount_query_run (MOUNT_ARGV ("modprobe", "--dry-run", "drbd"), MODPROBE_TIMEOUT_MS, NULL, NULL)
          || volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
                          _ ("the running kernel has no module 'drbd'; boot a kernel that has it, such as Debian's"));
 }

@@ -11,6 +11,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+#include "mount-query.h"
 #include "mount-repair.h"
 #include "mount-stop.h"
 #include "mount-tool.h"
@@ -87,7 +88,7 @@ volume_root_format (const VolumeSite *site, gboolean keeps_copy, GError **error)
         return volume_fail (error, CLUSTER_ERROR_NOT_EMPTY,
                             _ ("'%s' has a file system that does not belong to this volume, so it is not formatted"),
                             site->device);
-      if (!volume_tool_run (VOLUME_ARGV ("debugfs", "-c", "-R", "ls -p", site->device), LIST_TIMEOUT_MS, &entries,
+      if (!mount_query_run (MOUNT_ARGV ("debugfs", "-c", "-R", "ls -p", site->device), LIST_TIMEOUT_MS, &entries,
                             error))
         return FALSE;
       if (strstr (entries, "/" VOLUME_ROOT_LAST_NODE "/") != NULL
@@ -97,9 +98,9 @@ volume_root_format (const VolumeSite *site, gboolean keeps_copy, GError **error)
   size = volume_root_measure (site, error);
   return size != NULL
          && volume_tool_follow (site,
-                                VOLUME_ARGV ("mkfs.ext4", "-qF", "-b", "4096", "-I", "256", "-i",
-                                             G_STRINGIFY (VOLUME_BYTES_PER_INODE), "-m", "0", "-e", "remount-ro", "-E",
-                                             "nodiscard", "-L", label, site->device, size),
+                                MOUNT_ARGV ("mkfs.ext4", "-qF", "-b", "4096", "-I", "256", "-i",
+                                            G_STRINGIFY (VOLUME_BYTES_PER_INODE), "-m", "0", "-e", "remount-ro", "-E",
+                                            "nodiscard", "-L", label, site->device, size),
                                 NULL, NULL, NULL, error);
 }
 

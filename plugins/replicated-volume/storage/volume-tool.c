@@ -4,7 +4,7 @@
 #include <errno.h>
 #include <glib/gi18n-lib.h>
 
-#include "cluster-command.h"
+#include "mount-query.h"
 #include "mount-tool.h"
 #include "volume-tool.h"
 
@@ -28,66 +28,6 @@ gboolean
 volume_fail_on_path (GError **error, const char *path)
 {
   return volume_fail (error, CLUSTER_ERROR_FAILED, "'%s': %s", path, g_strerror (errno));
-}
-
-static gboolean
-check_status (const char *program, int status, char *reason, GError **error)
-{
-  g_autofree char *end = cluster_command_describe_end (status);
-
-  return status == 0
-         || volume_fail (error, CLUSTER_ERROR_FAILED, "%s %s: %.600s", program, end,
-                         g_strdelimit (g_strstrip (reason), "\n", ' '));
-}
-
-static void
-on_finished (GObject *process, GAsyncResult *result, gpointer data)
-{
-  *(GAsyncResult **) data = g_object_ref (result);
-}
-
-static gboolean
-on_timeout (gpointer cancellable)
-{
-  g_cancellable_cancel (cancellable);
-  return G_SOURCE_REMOVE;
-}
-
-static gboolean
-communicate (GSubprocess *process, guint timeout_ms, char **output, char **errors, GError **error)
-{
-  g_autoptr (GMainContext) context = g_main_context_new ();
-  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
-  g_autoptr (GSource) timer = g_timeout_source_new (timeout_ms);
-  g_autoptr (GAsyncResult) result = NULL;
-
-  g_main_context_push_thread_default (context);
-  g_source_set_callback (timer, on_timeout, cancellable, NULL);
-  g_source_attach (timer, context);
-  g_subprocess_communicate_utf8_async (process, NULL, cancellable, on_finished, &result);
-  while (result == NULL || g_main_context_pending (context))
-    g_main_context_iteration (context, result == NULL);
-  g_source_destroy (timer);
-  g_main_context_pop_thread_default (context);
-  if (g_cancellable_is_cancelled (cancellable))
-    return volume_fail (error, CLUSTER_ERROR_TIMED_OUT, _ ("no answer within %u s"), timeout_ms / 1000);
-  return g_subprocess_communicate_utf8_finish (process, result, output, errors, error);
-}
-
-gboolean
-volume_tool_run (const char *const *argv, guint timeout_ms, char **output, GError **error)
-{
-  g_autoptr (GSubprocess) process =
-    g_subprocess_newv (argv, G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_PIPE, error);
-  g_autofree char *errors = NULL;
-
-  if (process == NULL)
-    return FALSE;
-  if (communicate (process, timeout_ms, output, &errors, error))
-    return check_status (argv[0], g_subprocess_get_status (process), errors, error);
-  g_subprocess_force_exit (process);
-  g_prefix_error (error, "%s: ", argv[0]);
-  return FALSE;
 }
 
 /* A text that changes while the process or the device does I/O */
@@ -133,7 +73,7 @@ volume_tool_follow (const VolumeSite *site,
     return FALSE;
   if (status != NULL)
     *status = result.status;
-  return check_status (argv[0], result.status, result.reason, error);
+  return mount_query_check_status (argv[0], result.status, result.reason, error);
 }
 
 void

@@ -6,15 +6,11 @@
 
 G_BEGIN_DECLS
 
-#define VOLUME_ARGV(...) ((const char *const[]) { __VA_ARGS__, NULL })
-
 /* Sets a CLUSTER_ERROR, and returns FALSE. */
 gboolean volume_fail (GError **error, int code, const char *format, ...) G_GNUC_PRINTF (3, 4);
 /* The same for errno, after a system call on @path. */
 gboolean volume_fail_on_path (GError **error, const char *path);
 
-/* Runs a short command, which belongs to no resource. @output may be NULL. */
-gboolean volume_tool_run (const char *const *argv, guint timeout_ms, char **output, GError **error);
 /* Runs a command for as long as it takes, and reports progress while it does I/O. @tick and @status may be NULL. */
 gboolean volume_tool_follow (const VolumeSite *site,
                              const char *const *argv,

@@ -79,28 +79,39 @@ cs_resource_config_has_fallback (CsEngine *self, CsResource *resource)
   return FALSE;
 }
 
+static GVariant *
+list_mount_points (CsGroup *group)
+{
+  GVariantBuilder paths = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
+
+  for (guint i = 0; group != NULL && i < group->resources->len; i++)
+    {
+      g_autofree char *path = cs_mount_order_dup_path (group->resources->pdata[i]);
+      g_auto (GStrv) directories = cs_volume_dup_directories (group->resources->pdata[i]);
+
+      for (guint j = 0; directories[j] != NULL; j++)
+        g_variant_builder_add (&paths, "s", directories[j]);
+      if (path != NULL)
+        g_variant_builder_add (&paths, "s", path);
+    }
+  return g_variant_builder_end (&paths);
+}
+
 /* The mount points and addresses that arrive with the group. A configuration test may fail without them. */
 static void
 add_group_places (CsGroup *group, GVariantBuilder *config)
 {
-  GVariantBuilder paths = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
   GVariantBuilder addresses = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE_STRING_ARRAY);
 
   for (guint i = 0; group != NULL && i < group->resources->len; i++)
     {
       CsResource *resource = group->resources->pdata[i];
       GVariant *address = g_hash_table_lookup (resource->private_properties, "Address");
-      g_autofree char *path = cs_mount_order_dup_path (resource);
-      g_auto (GStrv) directories = cs_volume_dup_directories (resource);
 
-      for (guint j = 0; directories[j] != NULL; j++)
-        g_variant_builder_add (&paths, "s", directories[j]);
-      if (path != NULL)
-        g_variant_builder_add (&paths, "s", path);
       if (address != NULL && g_variant_is_of_type (address, G_VARIANT_TYPE_STRING))
         g_variant_builder_add_value (&addresses, address);
     }
-  cs_dictionary_add (config, "MountPoints", g_variant_builder_end (&paths));
+  cs_dictionary_add (config, "MountPoints", list_mount_points (group));
   cs_dictionary_add (config, "GroupAddresses", g_variant_builder_end (&addresses));
 }
 
@@ -137,6 +148,9 @@ add_declarations (CsEngine *self, CsResource *resource, GVariantBuilder *config)
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     if (g_variant_n_children (cs_properties_get (&resource->properties, lists[i].property)) > 0)
       cs_dictionary_add (config, lists[i].key, cs_properties_get (&resource->properties, lists[i].property));
+  /* With this, storage takes over directories that an older node would not mount. */
+  if (cs_resource_has_trait (resource, CS_TRAIT_MOUNTS) && cs_level_is_reached (self->model, CS_LEVEL_7))
+    cs_dictionary_add (config, "GroupMounts", list_mount_points (cs_resource_get_definition (resource)->group));
   if (*test != '\0')
     cs_dictionary_add (config, "ConfigurationTest", g_variant_new_string (test));
   if (add_inspection (self, resource, config) || *test != '\0'

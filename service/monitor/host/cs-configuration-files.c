@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster-added.h"
 #include "cluster-node-lines.h"
 #include "cs-checkpoint-files.h"
 #include "cs-configuration-files.h"
@@ -309,6 +310,18 @@ cs_configuration_files_free (CsConfigurationFiles *self)
   g_free (self);
 }
 
+static GBytes *
+remove_added_line (GBytes *content)
+{
+  gsize size, length = strlen (CLUSTER_ADDED_CUPS_LINE);
+  const char *data = g_bytes_get_data (content, &size);
+  const char *line = size > 0 ? memmem (data, size, CLUSTER_ADDED_CUPS_LINE, length) : NULL;
+
+  if (line == NULL)
+    return g_bytes_ref (content);
+  return g_string_free_to_bytes (g_string_erase (g_string_new_len (data, (gssize) size), line - data, (gssize) length));
+}
+
 /* Returns the part of a file that must be the same on all nodes, or NULL if the file has only the node's settings. */
 GBytes *
 cs_configuration_files_dup_common (const CsConfigurationFiles *self, GBytes *content)
@@ -317,7 +330,7 @@ cs_configuration_files_dup_common (const CsConfigurationFiles *self, GBytes *con
   char *common;
 
   if (text == NULL)
-    return g_bytes_ref (content);
+    return remove_added_line (content);
   common = cluster_node_lines_remove (self->node_lines, text);
   return common != NULL ? g_bytes_new_take (common, strlen (common)) : NULL;
 }

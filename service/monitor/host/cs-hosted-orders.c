@@ -70,6 +70,8 @@ cs_hosted_take_config (CsHosted *self,
   set_config (self, config);
   if (config != NULL && is_stopped (self))
     {
+      g_clear_pointer (&self->instance.resource->mount_points, g_strfreev);
+      g_variant_lookup (config, "GroupMounts", "^as", &self->instance.resource->mount_points);
       g_clear_pointer (&self->started, g_variant_unref);
       self->started = g_variant_lookup_value (config, "Started", G_VARIANT_TYPE_VARDICT);
       g_atomic_int_set (&self->instance.resource->was_started, self->started != NULL);

@@ -242,6 +242,7 @@ cs_review_call_new_handle (const CsHostedContext *context,
   cluster_resource_set_properties (resource, table->properties, resolved);
   cluster_resource_set_clone (resource, clone);
   g_variant_lookup (config, "PendingTimeoutMs", "u", &resource->pending_timeout_ms);
+  g_variant_lookup (config, "GroupMounts", "^as", &resource->mount_points);
   g_variant_lookup (config, "Disks", "^as", &resource->disks);
   return resource;
 }
