@@ -28,14 +28,20 @@ typedef struct
   gboolean is_delegated; /* by systemd, so that it is this process's alone */
 } OwnCgroup;
 
-/* The path of this process in the hierarchy whose line in /proc/self/cgroup begins, after the number, with @controllers */
+/* Resource ID -> the cgroup of a systemd unit that belongs to its process tree */
+static GHashTable *units;
+static GMutex units_lock;
+
+/* The path of @pid in the hierarchy whose line in /proc/PID/cgroup begins, after the number, with @controllers */
 static char *
-find_own_path (const char *controllers)
+find_path (pid_t       pid,
+           const char *controllers)
 {
+  g_autofree char *file = pid != 0 ? g_strdup_printf ("/proc/%d/cgroup", pid) : g_strdup ("/proc/self/cgroup");
   g_autofree char *text = NULL;
   g_auto(GStrv) lines = NULL;
 
-  if (!g_file_get_contents ("/proc/self/cgroup", &text, NULL, NULL))
+  if (!g_file_get_contents (file, &text, NULL, NULL))
     return NULL;
   lines = g_strsplit (text, "\n", -1);
   for (guint i = 0; lines[i] != NULL; i++)
@@ -78,11 +84,12 @@ parse_mount (const char *line,
 }
 
 static char *
-find_directory (const char *controllers,
+find_directory (pid_t       pid,
+                const char *controllers,
                 const char *type,
                 const char *option)
 {
-  g_autofree char *own_path = find_own_path (controllers);
+  g_autofree char *own_path = find_path (pid, controllers);
   g_autofree char *text = NULL;
   g_auto(GStrv) lines = NULL;
 
@@ -159,10 +166,10 @@ find_own (gpointer data)
 
   if (g_strcmp0 (wish, "session") == 0)
     return own;
-  unified = find_directory ("::", "cgroup2", NULL);
+  unified = find_directory (0, "::", "cgroup2", NULL);
   if (g_strcmp0 (wish, "cgroup-v1") != 0 && take (own, CLUSTER_PROCESS_CGROUP_V2, unified))
     return own;
-  legacy = find_directory (":name=systemd:", "cgroup", "name=systemd");
+  legacy = find_directory (0, ":name=systemd:", "cgroup", "name=systemd");
   take (own, CLUSTER_PROCESS_CGROUP_V1, legacy);
   return own;
 }
@@ -182,6 +189,14 @@ build_path (const char *resource_id,
   g_autofree char *folder = g_strconcat ("resource-", resource_id, NULL);
 
   return g_build_filename (get_own ()->directory, folder, file, NULL);
+}
+
+static char *
+dup_unit_directory (const char *resource_id)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&units_lock);
+
+  return units != NULL ? g_strdup (g_hash_table_lookup (units, resource_id)) : NULL;
 }
 
 /**
@@ -297,8 +312,9 @@ gboolean
 cluster_process_cgroup_exists (const char *resource_id)
 {
   g_autofree char *folder = g_strconcat ("resource-", resource_id, NULL);
+  g_autofree char *unit = dup_unit_directory (resource_id);
 
-  return get_own ()->kind != CLUSTER_PROCESS_CGROUP_NONE && faccessat (get_own ()->fd, folder, F_OK, 0) == 0;
+  return unit != NULL || (get_own ()->kind != CLUSTER_PROCESS_CGROUP_NONE && faccessat (get_own ()->fd, folder, F_OK, 0) == 0);
 }
 
 static void
@@ -366,9 +382,26 @@ cluster_process_cgroup_list (const char *resource_id)
 {
   GArray *pids = g_array_new (FALSE, FALSE, sizeof (pid_t));
   g_autofree char *directory = build_path (resource_id, NULL);
+  g_autofree char *unit = dup_unit_directory (resource_id);
 
   walk (directory, 0, pids, FALSE);
+  if (unit != NULL)
+    walk (unit, 0, pids, FALSE);
   return pids;
+}
+
+static gboolean
+kill_all (const char *directory)
+{
+  g_autofree char *path = g_build_filename (directory, "cgroup.kill", NULL);
+  int fd = open (path, O_WRONLY | O_CLOEXEC);
+  gboolean is_done;
+
+  if (fd < 0)
+    return FALSE;
+  is_done = write (fd, "1", 1) == 1;
+  close (fd);
+  return is_done;
 }
 
 /**
@@ -382,15 +415,10 @@ cluster_process_cgroup_list (const char *resource_id)
 gboolean
 cluster_process_cgroup_kill (const char *resource_id)
 {
-  g_autofree char *path = build_path (resource_id, "cgroup.kill");
-  int fd = open (path, O_WRONLY | O_CLOEXEC);
-  gboolean is_done;
+  g_autofree char *directory = build_path (resource_id, NULL), *unit = dup_unit_directory (resource_id);
+  gboolean is_done = unit == NULL || kill_all (unit);
 
-  if (fd < 0)
-    return FALSE;
-  is_done = write (fd, "1", 1) == 1;
-  close (fd);
-  return is_done;
+  return kill_all (directory) && is_done;
 }
 
 /**
@@ -405,8 +433,9 @@ gboolean
 cluster_process_cgroup_remove_empty (const char *resource_id)
 {
   g_autofree char *folder = g_strconcat ("resource-", resource_id, NULL);
+  g_autofree char *unit = dup_unit_directory (resource_id);
 
-  return unlinkat (get_own ()->fd, folder, AT_REMOVEDIR) == 0;
+  return unit == NULL && unlinkat (get_own ()->fd, folder, AT_REMOVEDIR) == 0;
 }
 
 /**
@@ -420,6 +449,38 @@ cluster_process_cgroup_remove (const char *resource_id)
 {
   g_autofree char *directory = build_path (resource_id, NULL);
 
+  cluster_process_cgroup_remove_unit (resource_id);
   if (rmdir (directory) != 0 && errno != ENOENT)
     walk (directory, 0, NULL, TRUE);
+}
+
+/* Makes the cgroup of @unit a part of the resource's process tree, until that is found empty. Fails unless @pid runs in it. The unit must be bound to the
+ * monitor's, because no other process knows of it. */
+gboolean
+cluster_process_cgroup_add_unit (const char *resource_id,
+                                 const char *unit,
+                                 pid_t       pid)
+{
+  char *directory = get_own ()->kind == CLUSTER_PROCESS_CGROUP_V2 ? find_directory (pid, "::", "cgroup2", NULL)
+                                                                  : find_directory (pid, ":name=systemd:", "cgroup", "name=systemd");
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&units_lock);
+
+  if (directory == NULL || !g_str_has_suffix (directory, unit))
+    {
+      g_free (directory);
+      return FALSE;
+    }
+  if (units == NULL)
+    units = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  g_hash_table_insert (units, g_strdup (resource_id), directory);
+  return TRUE;
+}
+
+void
+cluster_process_cgroup_remove_unit (const char *resource_id)
+{
+  G_GNUC_UNUSED g_autoptr(GMutexLocker) locker = g_mutex_locker_new (&units_lock);
+
+  if (units != NULL)
+    g_hash_table_remove (units, resource_id);
 }

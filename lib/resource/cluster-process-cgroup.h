@@ -30,5 +30,9 @@ GArray                  *cluster_process_cgroup_list     (const char  *resource_
 gboolean                 cluster_process_cgroup_kill     (const char  *resource_id);
 gboolean                 cluster_process_cgroup_remove_empty (const char *resource_id);
 void                     cluster_process_cgroup_remove   (const char  *resource_id);
+gboolean                 cluster_process_cgroup_add_unit (const char  *resource_id,
+                                                          const char  *unit,
+                                                          pid_t        pid);
+void                     cluster_process_cgroup_remove_unit (const char *resource_id);
 
 G_END_DECLS

@@ -184,6 +184,16 @@ cluster_resource_dup_node_addresses (ClusterResource *resource, const char *node
   return addresses;
 }
 
+/* Returns: (transfer full) (nullable): VirtualAddresses of the clone, see CsOrder; NULL if the service has not sent it
+ */
+GVariant *
+cluster_resource_dup_virtual_addresses (ClusterResource *resource)
+{
+  g_autoptr (GVariant) clone = ref_clone (resource);
+
+  return clone != NULL ? g_variant_lookup_value (clone, "VirtualAddresses", G_VARIANT_TYPE ("a(su)")) : NULL;
+}
+
 /**
  * cluster_resource_get_role:
  * @resource: a resource

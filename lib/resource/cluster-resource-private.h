@@ -85,6 +85,7 @@ void             cluster_resource_set_properties (ClusterResource *resource, con
 gboolean         cluster_resource_is_set         (ClusterResource *resource, const char *name);
 void             cluster_resource_set_clone      (ClusterResource *resource, GVariant *clone);
 void             cluster_resource_renew_cancellable (ClusterResource *resource);
+GVariant        *cluster_resource_dup_virtual_addresses (ClusterResource *resource);
 char            *cluster_resource_take_remains   (ClusterResource *resource);
 GVariant        *cluster_resource_dup_health     (ClusterResource *resource);
 guint            cluster_resource_get_restart_count (ClusterResource *resource);

@@ -7,6 +7,7 @@
 
 #include "cluster-error.h"
 #include "postgresql-access.h"
+#include "postgresql-clients.h"
 #include "postgresql-rules.h"
 #include "replica-file.h"
 
@@ -65,12 +66,9 @@ format_hba (PostgresqlServer *self, const char *old)
     if (strstr (lines[i], POSTGRESQL_MARK) == NULL && (lines[i + 1] != NULL || *lines[i] != '\0'))
       g_string_append_printf (text, "%s\n", lines[i]);
   for (guint i = 0; clients != NULL && clients[i] != NULL; i++)
-    {
-      const char *client = postgresql_access_resolve_client (clients[i], self->admits_subnet);
-
-      if (client != NULL)
-        g_string_append_printf (text, "host all all %s scram-sha-256" POSTGRESQL_MARK "\n", client);
-    }
+    if (postgresql_access_is_network (clients[i]))
+      g_string_append_printf (text, "host all all %s scram-sha-256" POSTGRESQL_MARK "\n", clients[i]);
+  postgresql_clients_append (self, old, text);
   return g_string_free (text, FALSE);
 }
 
@@ -83,15 +81,12 @@ postgresql_access_is_client (const char *client)
   return mask != NULL || g_strv_contains (REPLICA_ARGV ("auto", "samenet", "samehost", "all", "none"), client);
 }
 
-const char *
-postgresql_access_resolve_client (const char *client, gboolean admits_subnet)
+gboolean
+postgresql_access_is_network (const char *client)
 {
-  if (g_str_equal (client, "auto"))
-    return admits_subnet ? "samenet" : NULL;
-  return postgresql_access_is_client (client) && !g_str_equal (client, "none") ? client : NULL;
+  return postgresql_access_is_client (client) && !g_str_equal (client, "auto") && !g_str_equal (client, "none");
 }
 
-/* The line of a deleted group or an interrupted first start stays. */
 gboolean
 postgresql_access_needs_subnet (const PostgresqlFiles *files)
 {
@@ -101,8 +96,6 @@ postgresql_access_needs_subnet (const PostgresqlFiles *files)
     {
       const PostgresqlFile *file = files->files->pdata[i];
 
-      if (strstr (file->text, "\nhost all all samenet scram-sha-256" POSTGRESQL_MARK) != NULL)
-        return TRUE;
       has_rules |= file->kind == POSTGRESQL_FILE_ACCESS && postgresql_rules_admit_network (file->text);
     }
   return !has_rules;

@@ -10,8 +10,8 @@
 
 /* Whether @client is valid in the property Clients. */
 gboolean postgresql_access_is_client (const char *client);
-/* The address that @client stands for in pg_hba.conf, or NULL. */
-const char *postgresql_access_resolve_client (const char *client, gboolean admits_subnet);
+/* Whether @client is an address for pg_hba.conf. */
+gboolean postgresql_access_is_network (const char *client);
 /* Whether no client could reach the virtual address with the site's rules alone. */
 gboolean postgresql_access_needs_subnet (const PostgresqlFiles *files);
 gboolean postgresql_access_write_password (PostgresqlServer *self, GError **error);

@@ -11,6 +11,7 @@
 #include "postgresql-admission.h"
 #include "postgresql-archive.h"
 #include "postgresql-carry.h"
+#include "postgresql-clients.h"
 #include "postgresql-config.h"
 #include "postgresql-copy.h"
 #include "postgresql-data.h"
@@ -29,6 +30,7 @@
 #include "replica-file.h"
 #include "replica-storage.h"
 #include "replica-stray.h"
+#include "site-confinement.h"
 #include "site-units.h"
 
 #define POLL_MS 5
@@ -96,7 +98,9 @@ postgresql_locate (ReplicaServer *server, GError **error)
   g_autofree char *rivals = postgresql_server_dup_rivals (instance);
 
   if (postgresql_server_locate (server, error))
-    return site_units_check_rivals (server, rivals, "patroni.dynamic.json", error);
+    return site_units_check_rivals (server, rivals, "patroni.dynamic.json", error)
+           && site_confinement_load (server, error) && postgresql_terms_load (self, error)
+           && postgresql_clients_check_takeover (self, error);
   /* The cause may be an earlier value of Settings. */
   if (self->own_config != NULL && replica_file_exists (server->state_directory, REPLICA_DIRECTORY_FILE))
     postgresql_settings_share (self);
@@ -201,6 +205,9 @@ review (PostgresqlServer *self, gboolean is_primary)
 
   self->reviewed_at = g_get_monotonic_time ();
   postgresql_site_review (self);
+  postgresql_site_read_network (self, NULL);
+  site_confinement_update (&self->base);
+  postgresql_terms_follow_tls (self);
   postgresql_site_follow_access (self);
   postgresql_site_report_certificate (self);
   postgresql_site_restore_pid_file (self);
@@ -228,6 +235,7 @@ postgresql_maintain (ReplicaServer *server, gboolean is_primary, GError **error)
 {
   PostgresqlServer *self = (PostgresqlServer *) server;
 
+  postgresql_clients_update (self);
   if (!postgresql_config_write (self, error))
     return FALSE;
   if (is_primary && !self->is_version_recorded
@@ -328,6 +336,7 @@ postgresql_shadow (ReplicaServer *server, const char *primary, GError **error)
     postgresql_admission_follow (self, primary, error) && postgresql_archive_watch (self, primary, error)
     && postgresql_retention_update (self, primary, error) && postgresql_slots_mirror (self, primary, error);
 
+  postgresql_terms_watch_clients (self, primary);
   g_free (server->obstacle);
   server->obstacle = g_strdup (self->rules_obstacle != NULL ? self->rules_obstacle : self->slots_obstacle);
   return is_done;

@@ -72,8 +72,6 @@ save_settings (PostgresqlServer *self, const char *etc, gboolean is_primary, GEr
   if (old == NULL)
     return FALSE;
   text = g_string_append (g_string_new (old), "\n# The settings that this server had in Cluster Server\n");
-  if (self->has_old_defaults && postgresql_files_get (site, "default_transaction_read_only", NULL) != NULL)
-    g_string_prepend (text, "default_transaction_read_only = off\n");
   postgresql_files_add_altered (site);
   postgresql_settings_append_changes (text, site, !replica_server_has_mode (server, "asynchronous"));
   postgresql_settings_append_property (server->resource, text);
@@ -81,6 +79,7 @@ save_settings (PostgresqlServer *self, const char *etc, gboolean is_primary, GEr
     postgresql_settings_append (text, PQgetvalue (limits, row, 0), PQgetvalue (limits, row, 1));
   if (postgresql_server_requires_tls (self))
     postgresql_settings_append (text, "ssl", "on");
+  postgresql_settings_append_network (self, text);
   append_replication (self, site, etc, is_primary && replica_server_has_mode (server, "strict"), text);
   return write_file (server, server->directory, POSTGRESQL_AUTO_FILE, text->str, error);
 }

@@ -10,6 +10,7 @@
 #include "postgresql-settings.h"
 #include "replica-file.h"
 #include "replica-stray.h"
+#include "site-confinement.h"
 #include "site-units.h"
 
 static void
@@ -20,19 +21,19 @@ describe_access (const PostgresqlFiles *files, GVariant *input, SiteNotes *notes
   g_autoptr (GString) networks = g_string_new (NULL);
 
   for (guint i = 0; clients[i] != NULL; i++)
-    {
-      const char *network = postgresql_access_resolve_client (clients[i], postgresql_access_needs_subnet (files));
-
-      if (network != NULL)
-        site_notes_append (networks, "%s", network);
-    }
+    if (postgresql_access_is_network (clients[i]))
+      site_notes_append (networks, "%s", clients[i]);
   site_notes_add (notes->notes, _ ("The role %s is created, and may log in only from the nodes."), REPLICA_USER);
+  if (strchr (postgresql_files_get (files, "listen_addresses", ""), '*') == NULL)
+    site_notes_add (notes->notes, "%s",
+                    _ ("The server can also be reached at the cluster addresses and the virtual ones."));
   if (networks->len > 0)
+    site_notes_add (notes->notes, _ ("pg_hba.conf admits every role with a password from: %s."), networks->str);
+  if (g_strv_contains (clients, "auto") && postgresql_access_needs_subnet (files))
     site_notes_add (
-      notes->notes,
+      notes->notes, "%s",
       _ (
-        "If this node is the first primary, pg_hba.conf admits every role with a password from: %s. The property Clients (--set=clients=none) prevents that."),
-      networks->str);
+        "If this node is the first primary, pg_hba.conf admits the subnet of the virtual IP address, over TLS and with a password, but no superuser. For other clients, or if that subnet is public, list the networks with --set=clients=."));
 }
 
 /* The site's values are left out, because commands and connection strings may have secrets. */
@@ -79,7 +80,8 @@ describe_options (const PostgresqlFiles *files, const char *directory, SiteNotes
   g_autofree char *path = g_build_filename (directory, "postmaster.opts", NULL);
   g_autofree char *text = site_file_read (path, files->user, NULL, NULL);
   g_autoptr (GRegex) regex =
-    g_regex_new ("\"(?:--|-c(?:\" \")?)(?!config.file)([\\w.-]+)=([^\"]*)|\"(-[^cD-])", G_REGEX_RAW, 0, NULL);
+    g_regex_new ("\"(?:--|-c(?:\" \")?)(?!config.file|(?<=--)listen_addresses=\\*)([\\w.-]+)=([^\"]*)|\"(-[^cD-])",
+                 G_REGEX_RAW, 0, NULL);
   g_autoptr (GString) list = g_string_new (NULL);
   g_autoptr (GMatchInfo) match = NULL;
 
@@ -127,8 +129,8 @@ postgresql_plan_describe (GVariant *input, SiteNotes *notes)
   describe_settings (files, input, notes);
   describe_access (files, input, notes);
   describe_options (files, server.directory, notes);
-  unit = g_strdup_printf ("postgresql@%u-%s", version, instance);
-  site_units_describe_overrides (unit, notes);
+  unit = g_strdup_printf ("postgresql@%u-%s.service", version, instance);
+  site_confinement_describe (unit, files->user, notes);
 }
 
 char *

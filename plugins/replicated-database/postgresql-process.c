@@ -15,6 +15,7 @@
 #include "postgresql-terms.h"
 #include "replica-file.h"
 #include "replica-stray.h"
+#include "site-confinement.h"
 
 #define POLL_MS 50
 /* How long a shutdown waits for the archiver and for the WAL senders that no replica needs. */
@@ -142,17 +143,20 @@ postgresql_process_start (PostgresqlServer *self, PostgresqlMode mode, const cha
   if (is_standby)
     postgresql_config_set_rule (self, NULL);
   g_strv_builder_add_many (arguments, program, "-D", server->directory, option, NULL);
-  if (!check_tablespaces (self, error) || !postgresql_terms_load (self, error) || !postgresql_config_write (self, error)
+  if (postgresql_site_has_altered_addresses (self))
+    g_strv_builder_add (arguments, "--listen_addresses=*");
+  if (!check_tablespaces (self, error) || !postgresql_terms_load (self, error)
+      || !postgresql_site_read_network (self, error) || !postgresql_config_write (self, error)
       || !add_limits (self, config, is_standby, arguments, error)
       || !postgresql_slot_revival_add_options (self, config, arguments, error)
       || !(is_standby ? replica_file_write (server->directory, "standby.signal", "", server->uid, server->gid, error)
                       : replica_file_remove (server->directory, "standby.signal", server->uid, error)))
     return FALSE;
   argv = g_strv_builder_end (arguments);
-  return replica_server_spawn (server,
-                               (ClusterProcessOptions){ .argv = (const char *const *) argv,
-                                                        .environment = (const char *const *) self->environment },
-                               error);
+  return site_confinement_spawn (server,
+                                 (ClusterProcessOptions){ .argv = (const char *const *) argv,
+                                                          .environment = (const char *const *) self->environment },
+                                 error);
 }
 
 void

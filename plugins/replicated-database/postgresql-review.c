@@ -14,6 +14,8 @@
 #include "postgresql-rules.h"
 #include "postgresql-server.h"
 #include "postgresql-settings.h"
+#include "postgresql-terms.h"
+#include "postgresql-tls.h"
 #include "postgresql-version.h"
 #include "replica-file.h"
 
@@ -163,18 +165,6 @@ check_settings (const Site *site, GError **error)
   return FALSE;
 }
 
-/* The property Settings overrides all files. */
-static void
-add_property (const Site *site)
-{
-  g_autoptr (GVariant) settings = postgresql_settings_dup_property (site->server->base.resource);
-  char *name, *value;
-  GVariantIter iter;
-
-  for (g_variant_iter_init (&iter, settings); g_variant_iter_next (&iter, "{&ss}", &name, &value);)
-    g_hash_table_insert (site->files->settings, g_ascii_strdown (name, -1), value);
-}
-
 /* Searches as PostgreSQL does. Returns the path at which a missing library is expected, or NULL if it exists. */
 static char *
 find_missing_library (const Site *site, const char *name, ClusterReview *review)
@@ -303,12 +293,11 @@ review_tls_file (const Site *site, const char *setting, const char *fallback, Cl
 static void
 review_tls (const Site *site, ClusterReview *review)
 {
-  if (!postgresql_server_requires_tls (site->server)
-      && !g_regex_match_simple ("^(on|[ty1])", postgresql_files_get (site->files, "ssl", ""),
-                                G_REGEX_CASELESS | G_REGEX_RAW, 0))
-    return;
-  review_tls_file (site, "ssl_cert_file", "server.crt", review);
-  review_tls_file (site, "ssl_key_file", "server.key", review);
+  if (!postgresql_tls_needs_certificate (site->server, site->files))
+    {
+      review_tls_file (site, "ssl_cert_file", "server.crt", review);
+      review_tls_file (site, "ssl_key_file", "server.key", review);
+    }
   review_tls_file (site, "ssl_ca_file", "", review);
   review_tls_file (site, "ssl_crl_file", "", review);
 }
@@ -338,7 +327,8 @@ postgresql_review_run (ClusterResource *resource, ClusterReview *review)
     return;
   site.connection = connect_to (&site, "postgres");
   altered = postgresql_altered_read (&site.server->base, site.files);
-  add_property (&site);
+  postgresql_settings_add_property (resource, site.files);
+  postgresql_terms_review (site.server, review);
   /* A running instance reports this error itself. */
   if (!cluster_review_is_running (review) && !check_settings (&site, &error))
     add_finding (review, TRUE, &error);

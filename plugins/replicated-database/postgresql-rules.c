@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cluster-error.h"
+#include "postgresql-files.h"
 #include "postgresql-rules.h"
 
 #define LDAP_OPTIONS                                                                                                   \
@@ -217,8 +218,8 @@ postgresql_rules_admit_network (const char *text)
       char **options;
       guint method;
 
-      if (parse_rule (fields, &method, &options, NULL) && !g_str_equal (fields[0], "local")
-          && !g_str_equal (methods[method].name, "reject")
+      if (strstr (lines[i], POSTGRESQL_MARK) == NULL && parse_rule (fields, &method, &options, NULL)
+          && !g_str_equal (fields[0], "local") && !g_str_equal (methods[method].name, "reject")
           && !matches ("127\\.[0-9.]+(/([89]|[0-9]{2}))?|::1(/128)?|localhost", fields[3]))
         return TRUE;
     }

@@ -9,5 +9,5 @@
 gboolean postgresql_rules_check (const char *rule, GError **error);
 /* Finds the first error in the fields before the options. Adds the number of rules and includes to @count. */
 gboolean postgresql_rules_check_file (const char *path, const char *text, guint *count, GError **error);
-/* Whether a rule in @text admits clients at an address other than loopback. */
+/* Whether one of the site's own rules in @text admits clients at an address other than loopback. */
 gboolean postgresql_rules_admit_network (const char *text);

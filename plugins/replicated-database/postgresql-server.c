@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-resource-private.h"
 #include "postgresql-server.h"
 #include "replica-file.h"
 
@@ -72,6 +73,16 @@ append_sender_timeout (PostgresqlServer *self, GString *options)
       return;
   g_string_append_printf (options, " -c wal_sender_timeout=%u",
                           (guint) cluster_resource_get_integer (self->base.resource, "ReplicaTimeoutMs"));
+}
+
+/* A server that still runs with the module of an earlier release may have TLS turned off. */
+static char *
+dup_tls_mode (PostgresqlServer *self, const char *node)
+{
+  if (self->tls_nodes != NULL && !g_hash_table_contains (self->tls_nodes, node)
+      && !cluster_resource_is_set (self->base.resource, "ReplicationTls"))
+    return g_strdup ("prefer");
+  return cluster_resource_dup_string (self->base.resource, "ReplicationTls");
 }
 
 /* A WAL sender also answers queries, and does not count against max_connections. */
@@ -234,6 +245,10 @@ postgresql_server_clear (ReplicaServer *server)
     g_free (texts[i]);
   g_free (self->upstream_conninfo);
   g_free (self->expiry_stamps);
+  g_free (self->listen_addresses);
+  g_free (self->superusers);
+  g_strfreev (self->subnets);
+  g_clear_pointer (&self->tls_nodes, g_hash_table_unref);
   g_strfreev (self->access_files);
   g_strfreev (self->environment);
   g_clear_pointer (&self->anchor, PQfinish);
@@ -298,7 +313,7 @@ char *
 postgresql_server_dup_conninfo (PostgresqlServer *self, const char *node, GError **error)
 {
   g_autofree char *address = replica_server_dup_address (&self->base, node, error);
-  g_autofree char *mode = cluster_resource_dup_string (self->base.resource, "ReplicationTls");
+  g_autofree char *mode = dup_tls_mode (self, node);
   g_autofree char *authority = cluster_resource_dup_string (self->base.resource, "ReplicationCaFile");
   GString *conninfo;
 
@@ -314,6 +329,10 @@ postgresql_server_dup_conninfo (PostgresqlServer *self, const char *node, GError
   append_parameter (conninfo, "host", g_str_equal (mode, "verify-full") ? node : address);
   if (g_str_has_prefix (mode, "verify"))
     append_parameter (conninfo, "sslrootcert", authority);
+  /* The server proves with SCRAM that it knows the password and holds the other end of this TLS session. Files in the
+   * user's home must not turn on the verification of its certificate. */
+  else if (g_str_equal (mode, "require"))
+    g_string_append (conninfo, " channel_binding=require sslrootcert=/nonexistent sslcert=/nonexistent");
   return g_string_free (conninfo, FALSE);
 }
 

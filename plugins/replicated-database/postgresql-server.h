@@ -56,9 +56,20 @@ typedef struct
   gint64 next_search; /* postgresql-data.c: for unlogged tables */
 
   /* postgresql-terms.c */
-  gboolean has_terms;        /* the next two are final */
+  gboolean has_terms;        /* the next three are final */
   gboolean admits_subnet;    /* the meaning of "auto" in Clients */
-  gboolean has_old_defaults; /* a release before 0.5 has taken the database over */
+  gboolean had_wide_clients; /* a release before 0.6 has admitted all attached subnets */
+  gboolean has_old_senders;  /* a release before 0.5 has raised max_wal_senders */
+  gboolean has_wide_client;  /* a client that needs that was seen during the upgrade */
+  GHashTable *tls_nodes;     /* while a server of a release before 0.6 may run: the nodes that offer TLS; else NULL */
+
+  /* postgresql-clients.c */
+  char **subnets;
+  char *superusers; /* as a field of pg_hba.conf, or NULL if they are unknown */
+
+  /* postgresql-tls.c */
+  gboolean has_own_certificate;
+  gboolean names_old_certificate; /* the site's settings have that of a group that was handed back */
 
   /* postgresql-process.c */
   PostgresqlMode mode;
@@ -67,8 +78,9 @@ typedef struct
 
   /* postgresql-site.c */
   gboolean uses_saved_site;
-  char **access_files; /* pg_hba.conf, pg_ident.conf and their includes */
-  char *access_stamps; /* of those and of the TLS files, at the last reload */
+  char *listen_addresses; /* the site's value, which base.served was made from */
+  char **access_files;    /* pg_hba.conf, pg_ident.conf and their includes */
+  char *access_stamps;    /* of those and of the TLS files, at the last reload */
   ClusterExpiry expiry;
   char *expiry_stamps; /* of the files that it was read from */
 

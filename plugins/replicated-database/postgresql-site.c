@@ -6,10 +6,13 @@
 #include <stdint.h>
 
 #include "cluster-resource-health.h"
+#include "postgresql-clients.h"
 #include "postgresql-files.h"
 #include "postgresql-settings.h"
 #include "postgresql-site.h"
+#include "postgresql-tls.h"
 #include "replica-file.h"
+#include "site-network.h"
 
 #define ENTRIES_SQL                                                                                                    \
   "SELECT coalesce(name, 'error'), setting FROM pg_file_settings WHERE name IS NULL OR "                               \
@@ -44,6 +47,40 @@ postgresql_site_check (PostgresqlServer *self)
   cluster_resource_set_degraded (self->base.resource, "configuration", error != NULL ? error->message : NULL, NULL);
   if (error != NULL)
     cluster_resource_log (self->base.resource, G_LOG_LEVEL_WARNING, "%s", error->message);
+}
+
+gboolean
+postgresql_site_read_network (PostgresqlServer *self, GError **error)
+{
+  g_autoptr (PostgresqlFiles) files = postgresql_files_read (self->own_config, POSTGRESQL_ETC, self->base.user);
+  g_auto (GStrv) names = NULL;
+  const char *list;
+
+  /* An editor may have emptied the file to write it again. */
+  if (self->base.served != NULL && (self->uses_saved_site || g_hash_table_size (files->settings) == 0))
+    return TRUE;
+  postgresql_files_add_altered (files);
+  postgresql_settings_add_property (self->base.resource, files);
+  list = postgresql_clients_stay_wide (self) ? "*" : postgresql_files_get (files, "listen_addresses", "localhost");
+  if (g_strcmp0 (list, self->listen_addresses) != 0)
+    {
+      names = g_strsplit_set (list, ", \t\"", -1);
+      g_free (self->listen_addresses);
+      g_strfreev (self->base.served);
+      self->listen_addresses = g_strdup (list);
+      self->base.served = site_network_resolve ((const char *const *) names);
+    }
+  return postgresql_tls_prepare (self, files, error);
+}
+
+gboolean
+postgresql_site_has_altered_addresses (PostgresqlServer *self)
+{
+  g_autofree char *text = replica_file_read (self->base.directory, POSTGRESQL_AUTO_FILE, self->base.uid, NULL);
+
+  return text != NULL
+         && g_regex_match_simple ("^\\h*listen_addresses\\b(?! = '\\*')", text,
+                                  G_REGEX_RAW | G_REGEX_MULTILINE | G_REGEX_CASELESS, 0);
 }
 
 /* The ctime also changes when a file is replaced by an older one, or becomes readable. */

@@ -10,6 +10,10 @@
 char *postgresql_site_dup_config (PostgresqlServer *self);
 /* Checks the files, and chooses between them and the last good contents. */
 void postgresql_site_check (PostgresqlServer *self);
+/* Finds the addresses at which the site has the server listen, and its certificate. */
+gboolean postgresql_site_read_network (PostgresqlServer *self, GError **error);
+/* Whether ALTER SYSTEM has limited listen_addresses. That value stays, and only the command line overrides it. */
+gboolean postgresql_site_has_altered_addresses (PostgresqlServer *self);
 /* Asks the running server whether the files have changed, and saves them if they are good. */
 void postgresql_site_review (PostgresqlServer *self);
 /* Reloads the running server if its access rules or TLS files have changed. It ignores files with an error. */

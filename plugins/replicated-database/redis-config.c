@@ -248,6 +248,43 @@ redis_config_is_on (GHashTable *site, const char *name)
   return g_ascii_strcasecmp (redis_config_get (site, name), "yes") == 0;
 }
 
+gboolean
+redis_config_has_login (GHashTable *site)
+{
+  return *redis_config_get (site, "requirepass") != '\0'
+         || g_regex_match_simple ("^user\\s+\"?default\\b(?!.*\\bon\\b.*nopass)",
+                                  redis_config_get (site, REDIS_CONFIG_LINES),
+                                  G_REGEX_RAW | G_REGEX_MULTILINE | G_REGEX_CASELESS, 0);
+}
+
+/* In protected mode, a server without a password serves only loopback, wherever it listens. */
+char **
+redis_config_list_bound (GHashTable *site)
+{
+  g_auto (GStrv) lines = g_strsplit (redis_config_get (site, REDIS_CONFIG_LINES), "\n", -1);
+  g_auto (GStrv) last = redis_config_split_line ("bind * ::*");
+  g_autoptr (GStrvBuilder) names = g_strv_builder_new ();
+
+  if (!redis_config_has_login (site) && g_ascii_strcasecmp (redis_config_get (site, "protected-mode"), "no") != 0)
+    return g_strsplit ("localhost", " ", -1);
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      g_auto (GStrv) words = redis_config_split_line (lines[i]);
+
+      if (words[0] == NULL || g_ascii_strcasecmp (words[0], "bind") != 0)
+        continue;
+      g_strfreev (last);
+      last = g_steal_pointer (&words);
+    }
+  for (guint i = 1; last[i] != NULL; i++)
+    {
+      const char *name = last[i] + (*last[i] == '-');
+
+      g_strv_builder_add (names, g_str_equal (name, "*") ? "0.0.0.0" : g_str_equal (name, "::*") ? "::" : name);
+    }
+  return g_strv_builder_end (names);
+}
+
 const char *
 redis_config_get_command (GHashTable *site, const char *command)
 {

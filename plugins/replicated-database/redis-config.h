@@ -27,6 +27,10 @@ GHashTable *redis_config_read (const RedisLayout *layout, GError **error);
 /* An empty string if @name is not set. */
 const char *redis_config_get (GHashTable *site, const char *name);
 gboolean redis_config_is_on (GHashTable *site, const char *name);
+/* The names in the directive bind, or those that have the same effect. 0.0.0.0 and :: stand for all addresses. */
+char **redis_config_list_bound (GHashTable *site);
+/* Whether the default user needs a password, or is turned off. */
+gboolean redis_config_has_login (GHashTable *site);
 /* The name that @command has after rename-command. */
 const char *redis_config_get_command (GHashTable *site, const char *command);
 /* Whether the file describes this server. Otherwise several servers share it. */

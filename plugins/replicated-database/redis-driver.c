@@ -13,6 +13,7 @@
 #include "redis-driver.h"
 #include "redis-occupant.h"
 #include "replica-storage.h"
+#include "site-confinement.h"
 #include "site-units.h"
 
 #define POLL_MS 10
@@ -65,6 +66,7 @@ redis_maintain (ReplicaServer *server, gboolean is_primary, GError **error)
 
   replica_storage_report_space (server, places);
   redis_access_watch (self);
+  site_confinement_update (server);
   if (is_primary && !redis_data_enable_log (server, error))
     return FALSE;
   if (password == NULL || g_str_equal (password, self->password))

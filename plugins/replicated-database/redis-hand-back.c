@@ -9,13 +9,14 @@
 #include "redis-server.h"
 #include "replica-file.h"
 #include "site-file.h"
+#include "site-network.h"
 #include "site-units.h"
 
 /* In the data directory, for a server that the distribution's service cannot run. */
 #define OWN_FILE "handed-back.conf"
 /* The overrides that only a server under the cluster needs. */
 #define DROPPED                                                                                                        \
-  "^(daemonize|supervised|pidfile|logfile|replicaof|rename-command|shutdown-on-sigint|replica-announce-\\w+|user) "
+  "^(bind|daemonize|supervised|pidfile|logfile|replicaof|rename-command|shutdown-on-sigint|replica-announce-\\w+|user) "
 
 typedef struct
 {
@@ -72,7 +73,11 @@ collect_settings (Job *job, const char *info)
   g_autofree char *host = redis_link_get_field (info, "master_host"),
                   *port = redis_link_get_field (info, "master_port");
   g_auto (GStrv) lines = g_strsplit (g_strchomp (overrides), "\n", -1);
+  g_auto (GStrv) addresses = site_network_list_addresses (self->base.resource, (const char *const *) self->base.served);
+  g_autofree char *list = g_strjoinv (" -", addresses);
 
+  /* With "-", the server also starts without that address. */
+  g_string_append_printf (job->settings, "bind -%s\n", list);
   for (guint i = 0; lines[i] != NULL; i++)
     if (!g_regex_match_simple (DROPPED, lines[i], 0, 0))
       g_string_append_printf (job->settings, "%s\n", lines[i]);

@@ -9,11 +9,11 @@
 #include "redis-plan.h"
 #include "replica-file.h"
 #include "replica-stray.h"
-#include "site-units.h"
+#include "site-confinement.h"
 
 /* Secrets, roles and the way in which the process runs. The notes cover these in words. */
 #define UNLISTED                                                                                                       \
-  "^(dir|user|master.*|replicaof|replica-announce-.*|rename-command|daemonize|supervised|pidfile|logfile)$"
+  "^(bind|dir|user|master.*|replicaof|replica-announce-.*|rename-command|daemonize|supervised|pidfile|logfile)$"
 /* The cluster's value is not Redis's default. */
 #define UNUSUAL "^(appendonly|appendfsync|stop-writes-on-bgsave-error|repl-diskless-sync-delay|repl-backlog-ttl)$"
 
@@ -47,13 +47,14 @@ describe_settings (GHashTable *site, ReplicaServer *server, gboolean is_anonymou
 static void
 describe_access (GHashTable *site, GVariant *input, gboolean is_anonymous, SiteNotes *notes)
 {
-  gboolean has_login = *redis_config_get (site, "requirepass") != '\0'
-                       || g_regex_match_simple ("^user\\s+\"?default\\b(?!.*\\bon\\b.*nopass)",
-                                                redis_config_get (site, REDIS_CONFIG_LINES),
-                                                G_REGEX_RAW | G_REGEX_MULTILINE | G_REGEX_CASELESS, 0);
+  gboolean has_login = redis_config_has_login (site);
+  g_auto (GStrv) bound = redis_config_list_bound (site);
   const char *password = "";
 
   g_variant_lookup (input, "Password", "&s", &password);
+  if (!g_strv_contains ((const char *const *) bound, "0.0.0.0"))
+    site_notes_add (notes->notes, "%s",
+                    _ ("The server can also be reached at the cluster addresses and the virtual ones."));
   site_notes_add (
     notes->notes,
     _ ("The user %s is created. The log goes to the journal, and CONFIG REWRITE, ACL SAVE and FAILOVER stop working."),
@@ -97,5 +98,5 @@ redis_plan_describe (GVariant *input, SiteNotes *notes)
     layout->program, layout->config);
   describe_settings (site, &server, is_anonymous, notes);
   describe_access (site, input, is_anonymous, notes);
-  site_units_describe_overrides (layout->unit, notes);
+  site_confinement_describe (layout->unit, layout->name, notes);
 }

@@ -11,6 +11,8 @@
 #include "cluster-error.h"
 #include "redis-server.h"
 #include "replica-file.h"
+#include "site-confinement.h"
+#include "site-network.h"
 #include "site-units.h"
 
 #define POLL_MS 20
@@ -113,6 +115,7 @@ redis_server_start (RedisServer *self, gboolean has_log, GError **error)
   g_autoptr (GHashTable) current = redis_config_read (self->layout, NULL);
   GHashTable *site = current != NULL ? current : self->site;
   g_autofree char *lines = NULL, *overrides = NULL, *text = NULL;
+  g_auto (GStrv) bound = NULL;
 
   if (address == NULL
       || !replica_file_write (server->run_directory, REDIS_LOADED_FILE, redis_config_get (site, REDIS_CONFIG_LINES),
@@ -122,10 +125,13 @@ redis_server_start (RedisServer *self, gboolean has_log, GError **error)
   overrides = redis_config_format_overrides (site, server, address, self->client_password, self->password, has_log,
                                              cluster_resource_get_boolean (server->resource, "AllowAnonymous"));
   text = g_strconcat (lines, overrides, NULL);
+  bound = redis_config_list_bound (site);
+  g_strfreev (server->served);
+  server->served = site_network_resolve ((const char *const *) bound);
   self->access_checked_at = 0;
   make_socket_directory (self);
   /* Without a file, CONFIG REWRITE fails instead of saving changes that the next start would drop. */
-  return replica_server_spawn (
+  return site_confinement_spawn (
     server, (ClusterProcessOptions){ .argv = REPLICA_ARGV (self->layout->program, "-"), .input = text }, error);
 }
 
@@ -149,7 +155,7 @@ redis_server_locate (ReplicaServer *server, GError **error)
   if (*layout->unit != '\0' && (!layout->is_stock_unit || redis_config_is_own (self->site, server)))
     server->unit = g_strdup (layout->unit);
   return redis_config_check_takeover (self->site, layout, error)
-         && site_units_check_rivals (server, REDIS_RIVALS, NULL, error);
+         && site_units_check_rivals (server, REDIS_RIVALS, NULL, error) && site_confinement_load (server, error);
 }
 
 /* A server without persistence would lose everything when it stops. */

@@ -92,6 +92,8 @@ replica_server_free (ReplicaServer *server)
   g_free (server->run_directory);
   g_free (server->state_directory);
   g_free (server->unit);
+  g_free (server->restrictions);
+  g_strfreev (server->served);
   g_free (server->obstacle);
   g_free (server);
 }

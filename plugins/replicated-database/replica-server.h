@@ -34,6 +34,8 @@ typedef struct
   char *run_directory;     /* for generated configuration */
   char *state_directory;   /* for what a restore of the data must not change */
   char *unit;              /* the distribution's service, or NULL */
+  char *restrictions;      /* the settings of that service which the server keeps, or NULL */
+  char **served;           /* the addresses at which the site's configuration has the server listen */
   char *obstacle;          /* what a switchover to this replica would lose, or NULL; set by shadow */
   const char *outage;      /* why the running server serves no client, or NULL; set by read */
   gboolean is_working;     /* that outage is a client's request, which may take any time */

@@ -119,7 +119,7 @@ replica_stray_has_other_owner (ReplicaServer *server)
     {
       g_autofree char *cgroup = read_proc (pids->pdata[i], "cgroup");
 
-      if (strstr (cgroup, "/cluster-resource-monitor@") != NULL
+      if (strstr (cgroup, "/cluster-resource-") != NULL
           && strstr (cgroup, cluster_resource_get_id (server->resource)) == NULL)
         return TRUE;
     }

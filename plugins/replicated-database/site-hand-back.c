@@ -6,6 +6,7 @@
 #include "cluster-hand-back.h"
 #include "replica-file.h"
 #include "replica-keeper.h"
+#include "site-confinement.h"
 #include "site-hand-back.h"
 #include "site-units.h"
 
@@ -43,6 +44,7 @@ hand_back (ReplicaServer *server, gboolean is_primary, gpointer data, GError **e
   /* Without the markers, any group can take the data over again. */
   if (!job->order.is_plan)
     {
+      site_confinement_release (server);
       replica_file_remove (server->directory, REPLICA_MARKER_FILE, server->uid, NULL);
       replica_file_remove (server->state_directory, REPLICA_MARKER_FILE, server->uid, NULL);
     }

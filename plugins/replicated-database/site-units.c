@@ -111,9 +111,8 @@ dup_drop_in_directory (ReplicaServer *server)
   return g_strdup_printf ("/run/systemd/system/%s.d", unit);
 }
 
-/* One word of a command line in a unit, which must have the prefix ":". */
-static void
-append_word (GString *text, const char *word)
+void
+site_units_append_word (GString *text, const char *word)
 {
   g_string_append (text, " \"");
   for (const char *c = word; *c != '\0'; c++)
@@ -139,8 +138,8 @@ site_units_guard (ReplicaServer *server, const char *argument)
   g_autoptr (GString) text = g_string_new (
     "[Service]\nExecStartPre=:/bin/sh -c 'if grep -qszxF \"$0\" /proc/[0-9]*/cmdline; then echo \"$1\"; exit 1; fi'");
 
-  append_word (text, pattern);
-  append_word (text, message);
+  site_units_append_word (text, pattern);
+  site_units_append_word (text, message);
   g_string_append_c (text, '\n');
   if (g_file_get_contents (path, &old, NULL, NULL) && g_str_equal (old, text->str))
     return;
@@ -182,25 +181,4 @@ site_units_attach_server (ReplicaServer *server, GError **error)
   unlink (guard);
   rmdir (directory);
   return replica_server_call (server, NULL, reload, is_started ? error : NULL) && is_started;
-}
-
-void
-site_units_describe_overrides (const char *unit, SiteNotes *notes)
-{
-  g_autofree char *name = complete_name (unit);
-  g_autofree char *pattern = g_strdup_printf ("/etc/systemd/system{,.control}/{%s,%.*s@.service}{,.d/*.conf}", name,
-                                              (int) strcspn (name, "@"), name);
-  g_autoptr (GString) list = g_string_new (NULL);
-  glob_t found = { 0 };
-
-  glob (pattern, GLOB_BRACE, NULL, &found);
-  for (gsize i = 0; i < found.gl_pathc; i++)
-    if (g_file_test (found.gl_pathv[i], G_FILE_TEST_IS_REGULAR))
-      site_notes_append (list, "%s", found.gl_pathv[i]);
-  globfree (&found);
-  if (list->len > 0)
-    site_notes_add (
-      notes->warnings,
-      _ ("The cluster runs the server outside %s, so the limits and other settings in these files do not apply: %s"),
-      name, list->str);
 }

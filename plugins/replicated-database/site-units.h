@@ -4,7 +4,6 @@
 /* The site's systemd units: the distribution's service, and other managers of the database. */
 
 #include "replica-server.h"
-#include "site-notes.h"
 
 /* @pattern matches the units of other managers, as in a shell with braces. Returns a warning if one of them runs or
  * starts at boot, or NULL. */
@@ -13,6 +12,8 @@ char *site_units_describe_rivals (const char *pattern);
  * refused too if its directory has the manager's file @claim (nullable). */
 gboolean site_units_check_rivals (ReplicaServer *server, const char *pattern, const char *claim, GError **error);
 gboolean site_units_is_enabled (ReplicaServer *server, const char *unit);
+/* Appends a word to a command line in a unit, which must have the prefix ":". */
+void site_units_append_word (GString *text, const char *word);
 
 /* These act on the distribution's service. */
 gboolean site_units_disable (ReplicaServer *server, GError **error);
@@ -21,5 +22,3 @@ gboolean site_units_enable (ReplicaServer *server, GError **error);
 void site_units_guard (ReplicaServer *server, const char *argument);
 /* Makes the service active for the running server, so that systemctl stops, reloads and restarts it. */
 gboolean site_units_attach_server (ReplicaServer *server, GError **error);
-/* Warns if the site has changed @unit, which a takeover stops using. */
-void site_units_describe_overrides (const char *unit, SiteNotes *notes);

@@ -54,7 +54,8 @@ class Pool:
         (folder / "users").write_text('"app" "app"\n')
         (folder / "ini").write_text(
             f"%include /etc/pgbouncer/pgbouncer.ini\n[databases]\npostgres = host={ADDRESS}\n[pgbouncer]\n"
-            f"listen_addr = {','.join(WRITERS)}\nauth_file = {folder}/users\nlogfile =\npidfile =\nunix_socket_dir =\n")
+            f"listen_addr = {','.join(WRITERS)}\nauth_file = {folder}/users\nlogfile =\npidfile =\nunix_socket_dir =\n"
+            "server_tls_sslmode = prefer\n")
         self.log = folder / "rows"
         self.log.touch()
         stack.enter_context(run_on_switch("pgbouncer", "--user=postgres", str(folder / "ini")))

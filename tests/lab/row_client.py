@@ -41,7 +41,7 @@ class Connection:
     """Raises OSError when the server fails or does not answer in time."""
 
     def __init__(self, address):
-        conninfo = f"host={address} user=app password=app dbname=postgres sslmode=disable gssencmode=disable"
+        conninfo = f"host={address} user=app password=app dbname=postgres gssencmode=disable"
         self.handle = ctypes.c_void_p(PQ.PQconnectStart(conninfo.encode()))
         PQ.PQsetNoticeProcessor(self.handle, IGNORE_NOTICE, None)
         status, seconds = POLL_WRITING, CONNECT_S

@@ -49,7 +49,7 @@ sql n2 "SELECT pg_wal_replay_resume()"
 within 60 score_is n2 100
 
 step "every connection of PgBouncer's pool waits for a result"
-on n3 sed -i "/^\[databases\]/a postgres = host=$address" /etc/pgbouncer/pgbouncer.ini
+on n3 sed -i -e "/^\[databases\]/a postgres = host=$address" -e '/^\[pgbouncer\]/a server_tls_sslmode = require' /etc/pgbouncer/pgbouncer.ini
 echo '"app" "app"' | on n3 tee /etc/pgbouncer/userlist.txt
 on n3 systemctl restart pgbouncer
 within 30 pooled SELECT

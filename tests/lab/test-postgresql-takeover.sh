@@ -26,7 +26,7 @@ list_servers () { sql n1 'SELECT pg_postmaster_start_time()'; sql n2 'SELECT pg_
 # Without those that serve only the cluster's own replication and restores.
 list_settings ()
 {
-  sql "$1" "SELECT name, setting FROM pg_settings WHERE name !~ '^(config_file|primary_conninfo|recovery_target_action|synchronous_standby_names|wal_receiver_timeout)$'"
+  sql "$1" "SELECT name, setting FROM pg_settings WHERE name !~ '^(config_file|listen_addresses|primary_conninfo|recovery_target_action|synchronous_standby_names|wal_receiver_timeout)$'"
 }
 expect_plain_pair ()
 {
@@ -53,8 +53,8 @@ expect_access 10.77.1.1
 on n1 systemctl set-property "postgresql@$version-main" TasksMax=500
 create=(cluster group create db --template=postgresql-replicated --set=address="$address")
 within 60 on n1 "${create[@]}" --plan
-plan=('on n1: PostgreSQL .* restarts' 'on n1: .*listen_addresses=\*.*synchronous_commit=on' 'on n1: .*options.*: temp_buffers\.'
-  'on n1: .*do not apply: .*TasksMax.conf$' 'on n2: .*samenet' "on n2: .*disable --now patroni@$version-main.service\$")
+plan=('on n1: PostgreSQL .* restarts' 'on n1: .*synchronous_commit=on' 'on n1: .*options.*: temp_buffers\.'
+  'on n1: .*keeps the restrictions' 'on n2: .*no superuser' "on n2: .*disable --now patroni@$version-main.service\$")
 expect_lines "$(on n1 "${create[@]}" --plan)" "${plan[@]}"
 expect_lines "$(on n1 "${create[@]}" 2>&1)" "${plan[@]}"
 said=$(on n1 cluster online db --plan)

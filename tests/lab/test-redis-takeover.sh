@@ -80,7 +80,7 @@ create=(cluster group create db --template=redis-replicated --set=accept-loss=ye
 within 60 on n1 "${create[@]}" --set=keep-logins=yes --plan
 expect_lines "$(on n1 "${create[@]}" --set=keep-logins=yes --plan)" 'on n1, n2: .*--set=port=6380' "on n1: .*disable --now $name-sentinel"
 expect_lines "$(on n1 "${create[@]}" --set=port=6380 --set=password=- --plan <<<other)" 'on n1, n2: .*replaces its passwords' \
-  "on n1: $name-server restarts" 'appendonly=yes, bind=\*' 'on n2: .*last resort'
+  "on n1: $name-server restarts" 'appendonly=yes' 'can also be reached at the cluster addresses' 'on n2: .*last resort'
 
 step "the server is left alone while its port would change, or Sentinel runs"
 on n1 "${create[@]}" --set=keep-logins=yes

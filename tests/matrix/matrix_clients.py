@@ -69,7 +69,7 @@ def set_key(address: str, port: int) -> None:
 def insert_postgresql(address: str, port: int) -> None:
     psql = max(pathlib.Path("/usr/lib/postgresql").glob("*/bin/psql"))
     run(str(psql), "-Xqc", "INSERT INTO visits VALUES (1)",
-        f"host={address} port={port} user=app password=secret dbname=postgres sslmode=disable")
+        f"host={address} port={port} user=app password=secret dbname=postgres")
 
 
 def insert_mariadb(address: str, port: int) -> None:

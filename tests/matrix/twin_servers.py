@@ -77,7 +77,7 @@ def haproxy(row: Row) -> Server:
 def postgresql(row: Row) -> Server:
     psql = "runuser -u postgres -- env -C / psql -XAtc"
     client = (f"/usr/lib/postgresql/{VERSION}/bin/psql", "-XAtq",
-              "host={address} user=app password=secret dbname=postgres sslmode=disable")
+              "host={address} user=app password=secret dbname=postgres")
     return Server(
         prepare=install_certificate(row, "postgres") + f"""echo "max_connections = 20\nssl = on
           ssl_cert_file = '{certificate(row)}'\nssl_key_file = '{certificate(row)}'" >>{row.configuration}""",

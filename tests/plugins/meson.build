@@ -26,6 +26,11 @@ test('process-many', executable('test-process-many', 'test-process-many.c', incl
 test('share-definition', executable('test-share-definition', 'test-share-definition.c', '../../plugins/file-share/share-definition.c',
   include_directories: [root_inc, include_directories('../../plugins/file-share')], dependencies: [glib_dep, check_dep]), suite: 'plugins')
 
+test('site-confinement', executable('test-site-confinement', 'test-site-confinement.c',
+  files('../../plugins/replicated-database/site-network.c', '../../plugins/replicated-database/site-notes.c', '../../plugins/replicated-database/site-sandbox.c'),
+  include_directories: [root_inc, include_directories('../../plugins/replicated-database')], dependencies: [cluster_resource_dep, check_dep]),
+  suite: 'plugins', env: test_env)
+
 test('postgresql-files', executable('test-postgresql-files', 'test-postgresql-files.c',
   files('../../plugins/replicated-database/postgresql-bundle.c', '../../plugins/replicated-database/postgresql-files.c',
     '../../plugins/replicated-database/postgresql-rules.c', '../../plugins/replicated-database/replica-file.c', '../../plugins/replicated-database/site-file.c'),

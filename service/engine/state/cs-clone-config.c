@@ -4,6 +4,8 @@
 #include "cs-clone-config.h"
 #include "cs-dictionary.h"
 #include "cs-engine-state.h"
+#include "cs-group-links.h"
+#include "cs-harmless.h"
 #include "cs-instances.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
@@ -157,6 +159,54 @@ list_all_addresses (CsEngine *self, CsResource *resource)
   return g_variant_builder_end (&addresses);
 }
 
+static void
+add_virtual_addresses (const CsGroup *group, GVariantBuilder *addresses)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      const CsResource *resource = group->resources->pdata[i];
+      GVariant *address = g_hash_table_lookup (resource->private_properties, "Address");
+      GVariant *prefix = g_hash_table_lookup (resource->private_properties, "PrefixLength");
+
+      if (cs_harmless_is_address (resource) && g_variant_is_of_type (address, G_VARIANT_TYPE_STRING))
+        g_variant_builder_add (
+          addresses, "(@su)", address,
+          prefix != NULL && g_variant_is_of_type (prefix, G_VARIANT_TYPE_UINT32) ? g_variant_get_uint32 (prefix) : 0);
+    }
+}
+
+/* The address of a group that has its own application is not meant for the clone. */
+static gboolean
+has_only_network_resources (const CsGroup *group)
+{
+  for (guint i = 0; i < group->resources->len; i++)
+    {
+      const CsResourceType *type = ((CsResource *) group->resources->pdata[i])->type;
+
+      if (type == NULL || g_strcmp0 (type->class_name, "network") != 0)
+        return FALSE;
+    }
+  return TRUE;
+}
+
+static GVariant *
+list_virtual_addresses (CsEngine *self, CsGroup *clone)
+{
+  const GPtrArray *ids = cs_group_links_get_dependent_ids (self->model, clone);
+  GVariantBuilder addresses;
+
+  g_variant_builder_init (&addresses, G_VARIANT_TYPE ("a(su)"));
+  add_virtual_addresses (clone, &addresses);
+  for (guint i = 0; i < ids->len; i++)
+    {
+      const CsGroup *dependent = cs_model_get_group (self->model, ids->pdata[i]);
+
+      if (dependent != NULL && has_only_network_resources (dependent))
+        add_virtual_addresses (dependent, &addresses);
+    }
+  return g_variant_builder_end (&addresses);
+}
+
 /* Whether the configuration allows the instance. The state of its node does not matter. */
 static gboolean
 is_allowed (CsEngine *self, CsGroup *instance)
@@ -200,6 +250,7 @@ cs_clone_config_new (CsEngine *self, CsResource *resource, GVariant *lists)
   cs_dictionary_add (&config, "Notify", cs_properties_get (&clone->properties, CS_GROUP_NOTIFY));
   cs_dictionary_add (&config, "Addresses", list_addresses (self, clone));
   cs_dictionary_add (&config, "AllAddresses", list_all_addresses (self, resource));
+  cs_dictionary_add (&config, "VirtualAddresses", list_virtual_addresses (self, resource->group->clone));
   cs_dictionary_add (&config, "DetectionMs", g_variant_new_uint32 (self->presence->membership->detection_ms));
   cs_dictionary_add_all (&config, lists);
   return g_variant_builder_end (&config);
@@ -211,7 +262,10 @@ cs_clone_config_get_fingerprint (CsEngine *self, CsResource *resource)
 {
   const CsGroup *clone = resource->group->clone;
   guint64 print = clone->primaries->len * 1000 + cs_clone_config_get_max_instances (self, clone);
+  g_autoptr (GVariant) virtual = g_variant_ref_sink (list_virtual_addresses (self, resource->group->clone));
+  g_autoptr (GBytes) bytes = g_variant_get_data_as_bytes (virtual);
 
+  print = print * 31 + g_bytes_hash (bytes);
   for (guint i = 0; i < clone->instances->len; i++)
     {
       CsGroup *instance = clone->instances->pdata[i];
