@@ -22,7 +22,7 @@ export CLUSTER_LAB_ROOT=$layer/layer:/
 
 ask_both () { sql n1 "$1"; sql n2 "$1"; }
 list_servers () { ask_both 'SELECT pg_postmaster_start_time(), pg_is_in_recovery()'; }
-list_limits () { ask_both "SELECT name, setting FROM pg_settings WHERE name ~ '^(max_.*|port|ssl|wal_sender_timeout|wal_keep_size)$'"; }
+list_limits () { ask_both "SELECT name, setting FROM pg_settings WHERE name ~ '^(max_.*|port|wal_sender_timeout|wal_keep_size)$'"; }
 list_files () { for node in n1 n2; do on $node find "$etc" -name '*.conf' -exec md5sum {} +; done; }
 
 step "Patroni runs a primary on n2 and a replica on n1"

@@ -138,6 +138,8 @@ within 60 has_logged n1 "certificate verify failed"
 on n1 cluster resource set db-server ReplicationCaFile=/shared/ca
 within 60 sql_says n2 "SELECT ssl FROM pg_stat_replication JOIN pg_stat_ssl USING (pid)" t
 on n2 ip address add 10.77.9.2/32 dev lo # in no cluster network
+on n1 cluster resource set db-server Settings.listen_addresses=10.77.9.2
+within 30 on n2 pg_isready --host=10.77.9.2
 for how in "host=10.77.1.2 sslmode=disable" "host=10.77.9.2 sslmode=require"; do
   [[ "$(on n2 psql -w "$how user=cluster_replication dbname=postgres" 2>&1)" == *"pg_hba.conf rejects"* ]] || wrong "admitted with $how"
 done

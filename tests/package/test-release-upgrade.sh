@@ -153,6 +153,8 @@ verify_rows
 for node in n1 n2 n3; do
   [ -n "$(on $node ss --no-header --listening --unix src /run/cluster-probe.socket)" ] || wrong "$node cannot answer probes"
 done
+# The default of Clients has become narrower, which asks for a decision.
+on n1 cluster resource set db-server Clients=auto
 within 60 on n1 cluster check
 events=$(on n1 cluster events --json --limit=5000)
 [[ $events == *update-done* && ! $events =~ node-fenced|resource-failed ]] || wrong "a resource has failed, or a node was fenced"
