@@ -196,6 +196,7 @@ cluster_resource_free (ClusterResource *resource)
   g_strfreev (resource->mount_points);
   g_strfreev (resource->node_addresses);
   g_strfreev (resource->disks);
+  g_strfreev (resource->brought_paths);
   g_free (resource->node_name);
   g_free (resource->run_directory);
   g_free (resource->remains);

@@ -77,6 +77,7 @@ struct _ClusterResource
    * misses of a HealthCheck, may block, and pauses the check with cluster_resource_set_restarting(). */
   void (*check_storage) (ClusterResource *resource);
   char **mount_points;        /* (nullable): of the group's storage; set before the start or review of such a resource */
+  char **brought_paths;       /* (nullable): under @lock; for a guest, the directories in which its providers attach storage */
 };
 
 ClusterResource *cluster_resource_new            (const ClusterResourceHost *host, gpointer host_data, const char *id, const char *name,

@@ -4,6 +4,7 @@ module_sources = files(
   'vm-admission.c',
   'vm-agent.c',
   'vm-check-network.c',
+  'vm-check-ports.c',
   'vm-check-storage.c',
   'vm-check.c',
   'vm-claim.c',

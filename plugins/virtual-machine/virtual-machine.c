@@ -18,7 +18,7 @@ static const ClusterPropertySpec properties[] = {
     N_("File with the definition, for a guest that is not defined in libvirt") },
   { "Hypervisor", "s", "'" VM_DEFAULT_URI "'", 0, 0, NULL, NULL, RESTART, N_("libvirt URI of the local hypervisor") },
   { "CompareDisks", "b", "true", 0, 0, NULL, NULL, 0,
-    N_("Keep the guest off nodes where a writable disk is another disk, and report disks that cannot be compared") },
+    N_("Keep the guest off nodes where a writable disk cannot be shown to be its own") },
   { "ForceStop", "b", "false", 0, 0, NULL, NULL, 0, N_("Power the guest off instead of shutting it down") },
   { "ShutdownTimeoutMs", "u", "120000", 0, 0, NULL, "ms", 0,
     N_("Time that the guest gets to shut down before it is powered off") },

@@ -204,6 +204,7 @@ check_devices (VmCheck *self)
     vm_check_local_files (self, text);
   vm_check_secrets (self, text);
   vm_check_networks (self, text);
+  vm_check_ports (self, text);
 }
 
 /* A restart uses the owner's definition, which is saved only a moment after an edit. */

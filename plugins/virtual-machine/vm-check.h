@@ -50,7 +50,8 @@ struct nl_sock;
 
 VmUplinks vm_open_vswitch_count_ports (struct nl_sock *kernel, const char *bridge);
 
-/* vm-check-storage.c, vm-check-network.c and vm-cpu.c. @text has the devices and the <os> to check. */
+/* vm-check-storage.c, vm-check-network.c, vm-check-ports.c and vm-cpu.c. @text has the devices and the <os> to check.
+ */
 
 void vm_check_space (VmCheck *self);
 void vm_check_storage (VmCheck *self, const char *text);
@@ -58,6 +59,7 @@ void vm_check_local_files (VmCheck *self, const char *text);
 void vm_check_secrets (VmCheck *self, const char *text);
 void vm_check_networks (VmCheck *self, const char *text);
 void vm_check_consoles (VmCheck *self, const char *text);
+void vm_check_ports (VmCheck *self, const char *text);
 void vm_check_machine (VmCheck *self);
 
 /* vm-check.c */

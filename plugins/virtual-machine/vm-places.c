@@ -2,8 +2,10 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <stdlib.h>
 
 #include "cluster-error.h"
+#include "cluster-resource-private.h"
 #include "vm-disks.h"
 #include "vm-likeness.h"
 #include "vm-places.h"
@@ -111,12 +113,38 @@ vm_places_follow (VmRecord *record, virDomain *domain, gboolean is_active)
 typedef struct
 {
   VmLikeness likeness;
+  gboolean is_refused;
   char *text; /* NULL for the same disks */
 } Verdict;
 
+static gboolean
+is_within (const char *path, const char *directory)
+{
+  g_autofree char *real_path = realpath (path, NULL), *real_directory = realpath (directory, NULL);
+  g_autoptr (GFile) file = g_file_new_for_path (path), parent = g_file_new_for_path (directory);
+  g_autoptr (GFile) real_file = g_file_new_for_path (real_path != NULL ? real_path : path);
+  g_autoptr (GFile) real_parent = g_file_new_for_path (real_directory != NULL ? real_directory : directory);
+
+  return g_file_has_prefix (file, parent) || g_file_has_prefix (real_file, real_parent);
+}
+
+/* Whether a provider attaches the disk. @path is NULL if this node cannot resolve the disk's name yet. */
+static gboolean
+is_brought (const char *const *brought, const char *path)
+{
+  for (guint i = 0; brought != NULL && brought[i] != NULL; i++)
+    if (path == NULL || is_within (path, brought[i]))
+      return TRUE;
+  return FALSE;
+}
+
 /* A missing disk is reported elsewhere. */
 static VmLikeness
-compare_disk (const GPtrArray *disks, const char *name, const char *const *saved, gboolean is_migration)
+compare_disk (const GPtrArray *disks,
+              const char *name,
+              const char *const *saved,
+              gboolean is_migration,
+              const char **path)
 {
   for (guint i = 0; i < disks->len; i++)
     {
@@ -124,6 +152,7 @@ compare_disk (const GPtrArray *disks, const char *name, const char *const *saved
       g_auto (GStrv) keys =
         is_compared (disk) && g_str_equal (disk->name, name) ? vm_likeness_describe (disk->path) : NULL;
 
+      *path = disk->path;
       if (keys != NULL)
         return vm_likeness_compare (saved, (const char *const *) keys, is_migration);
     }
@@ -131,9 +160,9 @@ compare_disk (const GPtrArray *disks, const char *name, const char *const *saved
 }
 
 /* Returns the worst result for the disks that a node other than @here has saved in @state. @disks is NULL if this node
- * may get its storage only together with the group. */
+ * may get its storage only together with the group. @brought (nullable) has the directories of that storage. */
 static Verdict
-compare (GVariant *state, const GPtrArray *disks, const char *here, gboolean is_migration)
+compare (GVariant *state, const GPtrArray *disks, const char *here, const char *const *brought, gboolean is_migration)
 {
   g_autoptr (GVariant) places = g_variant_lookup_value (state, "places", G_VARIANT_TYPE (PLACES_TYPE));
   Verdict worst = { VM_LIKENESS_SAME };
@@ -141,17 +170,23 @@ compare (GVariant *state, const GPtrArray *disks, const char *here, gboolean is_
   for (gsize i = 0; places != NULL && i < g_variant_n_children (places); i++)
     {
       g_autofree const char **keys = NULL;
-      const char *name, *node;
+      const char *name, *node, *path;
       VmLikeness likeness;
+      gboolean is_refused;
 
       g_variant_get_child (places, i, "{&s(&s^a&s)}", &name, &node, &keys);
       if (g_str_equal (node, here))
         continue;
-      likeness = disks != NULL ? compare_disk (disks, name, keys, is_migration) : vm_likeness_predict (keys, here);
-      if (likeness <= worst.likeness)
+      path = g_path_is_absolute (name) && (disks != NULL || g_file_test (name, G_FILE_TEST_EXISTS)) ? name : NULL;
+      likeness =
+        disks != NULL ? compare_disk (disks, name, keys, is_migration, &path) : vm_likeness_predict (keys, here);
+      is_refused =
+        likeness == VM_LIKENESS_DIFFERENT || (likeness == VM_LIKENESS_UNKNOWN && !is_brought (brought, path));
+      if (is_refused == worst.is_refused ? likeness <= worst.likeness : worst.is_refused)
         continue;
       g_free (worst.text);
       worst.likeness = likeness;
+      worst.is_refused = is_refused;
       worst.text = g_strdup_printf (
         likeness == VM_LIKENESS_DIFFERENT ? _ ("“%s” on this node is not the disk that the guest has on node “%s”")
         : likeness == VM_LIKENESS_UNSEEN
@@ -162,21 +197,35 @@ compare (GVariant *state, const GPtrArray *disks, const char *here, gboolean is_
   return worst;
 }
 
+static char **
+dup_brought_paths (ClusterResource *resource)
+{
+  G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&resource->lock);
+
+  return g_strdupv (resource->brought_paths);
+}
+
 /* Like compare(), and the text includes the remedy. */
 static Verdict
 judge (ClusterResource *resource, GVariant *state, const GPtrArray *disks, gboolean is_migration)
 {
   const char *here = cluster_resource_get_node_name (resource);
   g_autofree char *name = g_shell_quote (cluster_resource_get_name (resource)), *cause = NULL;
+  g_auto (GStrv) brought = dup_brought_paths (resource);
   Verdict verdict = { VM_LIKENESS_SAME };
 
   if (cluster_resource_get_boolean (resource, "CompareDisks"))
-    verdict = compare (state, disks, here, is_migration);
+    verdict = compare (state, disks, here, (const char *const *) brought, is_migration);
   cause = g_steal_pointer (&verdict.text);
   if (verdict.likeness == VM_LIKENESS_DIFFERENT)
     verdict.text = g_strdup_printf (
       _ (
         "%s; use shared storage. If it is the same disk or is replicated, set CompareDisks=no. To continue from this copy, run: cluster resource control %s use-disks --node=%s"),
+      cause, name, here);
+  else if (verdict.is_refused)
+    verdict.text = g_strdup_printf (
+      _ (
+        "%1$s, so the guest does not start here. If it is shared or replicated, run: cluster resource set %2$s CompareDisks=no. To continue from a copy, run: cluster resource control %2$s use-disks --node=%3$s"),
       cause, name, here);
   else if (verdict.likeness == VM_LIKENESS_UNSEEN)
     verdict.text = g_strdup_printf (
@@ -186,7 +235,7 @@ judge (ClusterResource *resource, GVariant *state, const GPtrArray *disks, gbool
   else if (verdict.likeness == VM_LIKENESS_UNKNOWN)
     verdict.text = g_strdup_printf (
       _ (
-        "%s, and a failover would use it. If it is another disk, rename it. If it is shared or replicated, run: cluster resource set %s CompareDisks=no"),
+        "%s, so a failover relies on the group to attach the right one. If it does, run: cluster resource set %s CompareDisks=no"),
       cause, name);
   return verdict;
 }
@@ -195,7 +244,7 @@ judge (ClusterResource *resource, GVariant *state, const GPtrArray *disks, gbool
 char *
 vm_places_find_difference (GVariant *state, const GPtrArray *disks)
 {
-  Verdict verdict = compare (state, disks, "", TRUE);
+  Verdict verdict = compare (state, disks, "", NULL, TRUE);
   g_autofree char *text = verdict.text;
 
   return verdict.likeness == VM_LIKENESS_DIFFERENT ? g_steal_pointer (&text) : NULL;
@@ -208,13 +257,14 @@ vm_places_review (ClusterResource *resource, GVariant *state, const GPtrArray *d
   Verdict verdict = judge (resource, state, disks, FALSE);
   g_autofree char *text = verdict.text;
 
-  if (verdict.likeness == VM_LIKENESS_DIFFERENT)
+  if (verdict.is_refused)
     cluster_review_add_obstacle (review, "%s", text);
   else if (verdict.likeness != VM_LIKENESS_SAME)
     cluster_review_add_warning (review, "%s", text);
 }
 
-/* Before a start or an incoming migration. Fails only on evidence that a disk of @xml (nullable) is another disk. */
+/* Before a start or an incoming migration. Fails unless each disk of @xml (nullable) is the guest's own, or may be and
+ * comes with the group. */
 gboolean
 vm_places_admit (VmRecord *record, const char *xml, virConnect *connection, gboolean is_migration, GError **error)
 {
@@ -222,9 +272,9 @@ vm_places_admit (VmRecord *record, const char *xml, virConnect *connection, gboo
   Verdict verdict = judge (record->guest->resource, record->saved, disks, is_migration);
   g_autofree char *text = verdict.text;
 
-  if (verdict.likeness == VM_LIKENESS_DIFFERENT)
+  if (verdict.is_refused)
     g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, text);
-  return verdict.likeness != VM_LIKENESS_DIFFERENT;
+  return !verdict.is_refused;
 }
 
 /* The verb "use-disks". The disks that the guest had before are refused from now on. */

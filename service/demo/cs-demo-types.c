@@ -135,7 +135,7 @@ static const char types[] =
   "  ('Domain', 's', <''>, 0, 0, '', '', 4, 'Name or UUID of the guest in libvirt'),"
   "  ('ConfigFile', 's', <''>, 0, 0, '', '', 4, 'File with the definition, for a guest that is not defined in libvirt'),"
   "  ('Hypervisor', 's', <'qemu:///system'>, 0, 0, '', '', 4, 'libvirt URI of the local hypervisor'),"
-  "  ('CompareDisks', 'b', <true>, 0, 0, '', '', 0, 'Keep the guest off nodes where a writable disk is another disk, and report disks that cannot be compared'),"
+  "  ('CompareDisks', 'b', <true>, 0, 0, '', '', 0, 'Keep the guest off nodes where a writable disk cannot be shown to be its own'),"
   "  ('ForceStop', 'b', <false>, 0, 0, '', '', 0, 'Power the guest off instead of shutting it down'),"
   "  ('ShutdownTimeoutMs', 'u', <uint32 120000>, 0, 0, '', 'ms', 0, 'Time that the guest gets to shut down before it is powered off'),"
   "  ('StopGraceMs', 'u', <uint32 3600000>, 0, 0, '', 'ms', 0, 'If set, the time after which a guest that was shut down outside the cluster is started again; otherwise it stays off'),"

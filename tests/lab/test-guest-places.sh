@@ -60,14 +60,23 @@ on n1 mount -t tmpfs none /sys/dev/block
 on n1 umount /sys/dev/block
 on n1 cluster offline late
 
-step "a shared disk without an ID is a problem, and still moves"
+step "a shared disk without an ID moves only once that is accepted"
 "$here/make-guest.sh" nameless
 run_guest_on_fuse nameless
 within 60 says "no ID shows" n1 cluster problems
-on n1 cluster move nameless n2 --cold
-expect_guest nameless n2 2
+refuses "no ID shows" n1 cluster move nameless n2
+expect_guest nameless n1 1
 on n1 cluster resource set nameless-machine CompareDisks=no
 within 60 on n1 sh -c '! cluster problems | grep "no ID shows"'
+on n1 cluster move nameless n2 --cold
+expect_guest nameless n2 2
+on n1 cluster offline nameless
+
+step "such a disk also moves if the group brings it"
+on n1 sh -ec 'cluster resource create import --group=nameless --type=ocf-agent Agent=ocf:heartbeat:Dummy
+  cluster resource depend nameless-machine import; cluster resource set nameless-machine CompareDisks=yes
+  cluster move nameless n1; cluster online nameless'
+expect_guest nameless n1 3
 on n1 cluster offline nameless
 
 step "a guest on a local image waits for its node"

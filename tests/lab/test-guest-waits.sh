@@ -35,6 +35,7 @@ run_guest web "s#</devices>#<interface type='bridge'><source bridge='guests'/><m
 run_guest_on_fuse everywhere
 run_guest_on_fuse here
 run_guest_on_fuse broken
+on n1 cluster resource set here-machine CompareDisks=no
 
 step "failing writes are an outage"
 signal_storage KILL n1 broken

@@ -362,6 +362,73 @@ START_TEST (a_review_finds_a_disk_without_a_wwid)
 }
 END_TEST
 
+/* The guest last ran on another node, where its disk had no ID either. The first row brings no storage. */
+static const struct
+{
+  const char *brought;
+  gboolean starts;
+} providers[] = { { NULL, FALSE }, { "/srv/images", FALSE }, { "@/lu", FALSE }, { "@", TRUE }, { "/", TRUE } };
+
+START_TEST (a_disk_without_an_id_must_come_with_the_group)
+{
+  g_autofree char *path = expand ("@/lun");
+  g_autofree char *brought = providers[_i].brought != NULL ? expand (providers[_i].brought) : NULL;
+  g_autoptr (ClusterReview) review =
+    cluster_review_new (g_variant_new_parsed ("{'Private': <{'Domain': <'guest'>, 'Hypervisor': <'" URI "'>}>}"));
+  GVariantDict moved;
+  int n_obstacles = 0;
+
+  g_setenv ("CLUSTER_GUEST_ROOT", directory, TRUE);
+  ck_assert_int_eq (mknod ("lun", S_IFBLK | 0600, makedev (60, 0)), 0);
+  define ("<disk type='block'><driver type='raw'/><source dev='@/lun'/><target dev='vda'/></disk>");
+  expect_start (NULL);
+  module_host_offline (host, NULL);
+  g_variant_dict_init (&moved, state);
+  g_variant_dict_insert_value (&moved, "places", g_variant_new_parsed ("{%s: ('far', ['local:far:60:0'])}", path));
+  g_variant_unref (state);
+  state = g_variant_ref_sink (g_variant_dict_end (&moved));
+  module_host_get_resource (host)->brought_paths = g_strdupv ((char *[]){ brought, NULL });
+  module_host_get_table (host)->review (module_host_get_resource (host), review);
+  for (guint i = 0; i < review->items->len; i++)
+    n_obstacles += g_array_index (review->items, ClusterReviewItem, i).kind == CLUSTER_REVIEW_OBSTACLE
+                   && strstr (g_array_index (review->items, ClusterReviewItem, i).text, "no ID shows") != NULL;
+  ck_assert_int_eq (n_obstacles, !providers[_i].starts);
+  expect_start (providers[_i].starts ? NULL : "CompareDisks=no");
+}
+END_TEST
+
+static const char *const consoles[] = {
+  "<graphics type='vnc' port='%u' autoport='no'/>",
+  "<serial type='tcp'><source mode='bind' host='127.0.0.1' service='%u'/></serial>",
+};
+
+START_TEST (a_review_finds_a_console_whose_port_is_taken)
+{
+  g_autoptr (GSocketListener) listener = g_socket_listener_new ();
+  g_autoptr (GSocketAddress) any = g_inet_socket_address_new_from_string ("127.0.0.1", 0), bound = NULL;
+  g_autofree char *console = NULL, *other = NULL;
+  virDomain *domain;
+
+  ck_assert (
+    g_socket_listener_add_address (listener, any, G_SOCKET_TYPE_STREAM, G_SOCKET_PROTOCOL_TCP, NULL, &bound, NULL));
+  console = g_strdup_printf (consoles[_i], g_inet_socket_address_get_port (G_INET_SOCKET_ADDRESS (bound)));
+  other = g_strdup_printf ("<domain type='test'><name>other</name><memory>1024</memory><os><type>hvm</type></os>"
+                           "<devices>%s</devices></domain>",
+                           console);
+  define (console);
+  ck_assert (finds (CLUSTER_REVIEW_OBSTACLE, "which another program uses"));
+  domain = virDomainCreateXML (connection, other, 0);
+  ck_assert (finds (CLUSTER_REVIEW_OBSTACLE, "which the guest “other” uses"));
+  virDomainDestroy (domain);
+  virDomainFree (domain);
+  expect_start (NULL);
+  ck_assert (!finds (CLUSTER_REVIEW_OBSTACLE, "needs port"));
+  module_host_offline (host, NULL);
+  g_socket_listener_close (listener);
+  ck_assert (!finds (CLUSTER_REVIEW_OBSTACLE, "needs port"));
+}
+END_TEST
+
 static const struct
 {
   const char *devices, *reason; /* without devices, the guest has a snapshot */
@@ -415,6 +482,8 @@ main (void)
   tcase_add_loop_test (tests, a_start_waits_until_every_node_has_answered, 0, G_N_ELEMENTS (histories));
   tcase_add_loop_test (tests, a_standby_excuses_only_the_images_on_the_storage_of_the_group, 0, 2);
   tcase_add_test (tests, a_missing_image_is_left_out_of_the_start_only);
+  tcase_add_loop_test (tests, a_disk_without_an_id_must_come_with_the_group, 0, G_N_ELEMENTS (providers));
+  tcase_add_loop_test (tests, a_review_finds_a_console_whose_port_is_taken, 0, G_N_ELEMENTS (consoles));
   tcase_add_test (tests, a_review_follows_the_backing_chain);
   tcase_add_test (tests, a_review_finds_what_a_restart_would_change);
   tcase_add_test (tests, a_review_finds_another_user_of_a_disk);

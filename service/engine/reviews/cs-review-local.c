@@ -23,10 +23,10 @@
 #include "cs-probe-local.h"
 #include "cs-probe-state.h"
 #include "cs-probe-twin.h"
+#include "cs-provider-paths.h"
 #include "cs-resource-config.h"
 #include "cs-resource-query.h"
 #include "cs-review-local.h"
-#include "cs-review-providers.h"
 #include "cs-reviews.h"
 #include "cs-rules.h"
 #include "cs-run.h"
@@ -142,7 +142,7 @@ needs_only_disks (CsEngine *self, CsResource *definition, GVariant *disks)
 static void
 add_missing_storage (CsEngine *self, CsResource *definition, GVariantDict *config)
 {
-  g_auto (GStrv) paths = may_lack (self, definition, TRUE) ? cs_review_providers_list_paths (self, definition) : NULL;
+  g_auto (GStrv) paths = may_lack (self, definition, TRUE) ? cs_provider_paths_list_missing (self, definition) : NULL;
 
   g_variant_dict_insert (config, "MayLackStorage", "b", paths != NULL && paths[0] != NULL);
   if (paths != NULL)

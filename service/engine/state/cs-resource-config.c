@@ -18,6 +18,7 @@
 #include "cs-migration.h"
 #include "cs-mount-order.h"
 #include "cs-probe-state.h"
+#include "cs-provider-paths.h"
 #include "cs-recovery-state.h"
 #include "cs-resource-config.h"
 #include "cs-run.h"
@@ -181,6 +182,15 @@ add_instance (CsEngine *self, CsResource *resource, GVariantBuilder *config)
     cs_dictionary_add (config, "AcceptRole", g_variant_new_boolean (TRUE));
 }
 
+static void
+add_brought_paths (CsEngine *self, CsResource *resource, GVariantBuilder *config)
+{
+  g_auto (GStrv) paths = cs_provider_paths_list_storage (self, cs_resource_get_definition (resource));
+
+  if (paths[0] != NULL)
+    cs_dictionary_add (config, "BroughtPaths", g_variant_new_strv ((const char *const *) paths, -1));
+}
+
 GVariant *
 cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
 {
@@ -227,6 +237,8 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
     cs_dictionary_add (&config, "MayOverlap", g_variant_new_boolean (TRUE));
   if (cs_instances_is_local (self, resource))
     add_instance (self, resource, &config);
+  if (cs_resource_has_trait (resource, CS_TRAIT_HAS_DEFINITION))
+    add_brought_paths (self, resource, &config);
   add_declarations (self, resource, &config);
   cs_dictionary_add (&config, "AwaitCheck", g_variant_new_boolean (!cs_recovery_lets_run (resource)));
   cs_dictionary_add (&config, "Diagnose", g_variant_new_boolean (TRUE));

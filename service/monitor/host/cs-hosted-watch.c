@@ -147,6 +147,8 @@ cs_hosted_apply_config (CsHosted *self)
   apply_properties (self, private_values);
   g_mutex_lock (&resource->lock);
   resource->pending_timeout_ms = self->pending_timeout_ms;
+  g_clear_pointer (&resource->brought_paths, g_strfreev);
+  g_variant_dict_lookup (&config, "BroughtPaths", "^as", &resource->brought_paths);
   g_mutex_unlock (&resource->lock);
   if ((self->state == CS_RESOURCE_ONLINE && !self->is_terminating) || self->checks != NULL)
     cs_hosted_checks_configure (self);

@@ -244,6 +244,7 @@ cs_review_call_new_handle (const CsHostedContext *context,
   g_variant_lookup (config, "PendingTimeoutMs", "u", &resource->pending_timeout_ms);
   g_variant_lookup (config, "GroupMounts", "^as", &resource->mount_points);
   g_variant_lookup (config, "Disks", "^as", &resource->disks);
+  g_variant_lookup (config, "BroughtPaths", "^as", &resource->brought_paths);
   return resource;
 }
 

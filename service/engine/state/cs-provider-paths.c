@@ -8,7 +8,7 @@
 #include "cs-mount-order.h"
 #include "cs-presence.h"
 #include "cs-probe-state.h"
-#include "cs-review-providers.h"
+#include "cs-provider-paths.h"
 #include "cs-traits.h"
 #include "cs-volumes.h"
 
@@ -22,6 +22,7 @@ typedef struct
   CsEngine *engine;
   GHashTable *seen; /* resources and groups */
   GPtrArray *paths;
+  CsGroup *storage_of; /* (nullable): asks for the storage that this group brings, whether or not it is here now */
 } Search;
 
 static void
@@ -63,10 +64,11 @@ add_own_paths (Search *search, CsResource *provider, gboolean serves_mount)
   if (cs_resource_has_trait (provider, CS_TRAIT_MOUNTS))
     add_mounts (search, provider);
   else if (serves_mount || cs_resource_get_trait (provider, CS_TRAIT_DISK) != NULL)
-    add_path (search, "/dev");
+    add_path (search, search->storage_of != NULL ? "/dev/cluster" : "/dev");
   else if (!is_server (provider))
     add_path (search, "/");
-  else
+  /* A server or a guest in another group is needed for its service. */
+  else if (search->storage_of == NULL || search->storage_of == provider->group)
     for (guint i = 0; i < G_N_ELEMENTS (server_paths); i++)
       add_path (search, server_paths[i]);
 }
@@ -81,7 +83,8 @@ visit (Search *search, CsResource *resource, gboolean is_provider, gboolean serv
   if (resource == NULL || !g_hash_table_add (search->seen, resource))
     return;
   if (is_provider
-      && (cs_resource_is_promotable (resource) || !cs_local_state_is_up (cs_probes_get_part (resource, here))))
+      && (search->storage_of != NULL || cs_resource_is_promotable (resource)
+          || !cs_local_state_is_up (cs_probes_get_part (resource, here))))
     add_own_paths (search, resource, serves_mount);
   serves_mount |= is_provider && cs_resource_has_trait (resource, CS_TRAIT_MOUNTS);
   ids = resource->expression != NULL ? cs_expression_get_ids (resource->expression) : NULL;
@@ -112,14 +115,28 @@ visit_group (Search *search, CsGroup *group, CsResource *subject)
       visit_group (search, cs_model_get_group (search->engine->model, g_array_index (links, CsLink, i).provider), NULL);
 }
 
-/* Returns the directories. They include "/" if a provider, such as a script or an agent, could create any file. */
-char **
-cs_review_providers_list_paths (CsEngine *self, CsResource *definition)
+static char **
+list_paths (CsEngine *self, CsResource *definition, CsGroup *storage_of)
 {
   g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
-  Search search = { self, seen, g_ptr_array_new () };
+  Search search = { self, seen, g_ptr_array_new (), storage_of };
 
   visit_group (&search, definition->group, definition);
   g_ptr_array_add (search.paths, NULL);
   return (char **) g_ptr_array_free (search.paths, FALSE);
+}
+
+/* Returns the directories of the providers that are offline here. They include "/" if a provider, such as a script or
+ * an agent, could create any file. */
+char **
+cs_provider_paths_list_missing (CsEngine *self, CsResource *definition)
+{
+  return list_paths (self, definition, NULL);
+}
+
+/* Returns the directories in which the cluster attaches storage for the resource, on any node. */
+char **
+cs_provider_paths_list_storage (CsEngine *self, CsResource *definition)
+{
+  return list_paths (self, definition, definition->group);
 }
