@@ -358,10 +358,13 @@ cs_secret_has_file (GVariant *value)
 static void
 cover (const char *message, const char *secret, char *covered)
 {
-  gsize length = strlen (secret);
+  gboolean is_word = g_str_has_prefix (secret, CS_VIEWABLE_WORD);
+  const char *text = is_word ? secret + strlen (CS_VIEWABLE_WORD) : secret;
+  gsize length = strlen (text);
 
-  for (const char *at = message; length >= SCRUBBED_LENGTH_MIN && (at = strstr (at, secret)) != NULL; at++)
-    memset (covered + (at - message), TRUE, length);
+  for (const char *at = message; length >= SCRUBBED_LENGTH_MIN && (at = strstr (at, text)) != NULL; at++)
+    if (!is_word || !((at > message && g_ascii_isalnum (at[-1])) || g_ascii_isalnum (at[length])))
+      memset (covered + (at - message), TRUE, length);
 }
 
 /* A program may print a password as it is in a URL or in JSON, or decode one that it got in a URL. */

@@ -8,7 +8,7 @@
 /* The cluster cannot know what a variable or a parameter means to a program, so it shows only the few that it does
  * know. docs/secrets.md lists them. */
 
-/* Shorter values, such as "info" or "8080", occur in output by chance. Masking them would reveal them. */
+/* Shorter values, such as "app" or "80", occur inside other words by chance. */
 #define PRINTED_LENGTH_MIN 6
 
 static gboolean
@@ -43,8 +43,8 @@ is_harmless_parameter (const char *name, const char *text)
 static void
 add_printable (GPtrArray *found, const char *text)
 {
-  if (found != NULL && strlen (text) >= PRINTED_LENGTH_MIN)
-    g_ptr_array_add (found, g_strdup (text));
+  if (found != NULL && *text != '\0')
+    g_ptr_array_add (found, g_strconcat (strlen (text) < PRINTED_LENGTH_MIN ? CS_VIEWABLE_WORD : "", text, NULL));
 }
 
 /* A program may print only one value from its options: that of NAME=VALUE, --option=VALUE or --env=NAME=VALUE. */

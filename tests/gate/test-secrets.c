@@ -60,6 +60,8 @@ START_TEST (only_harmless_values_are_shown)
     { "Parameters", "{'pin': '123456', 'port': '5432', 'pull': 'Yes', 'datadir': '/srv/db', 'profile': 'Tr0ub4dor'}",
       "{'pin': '(secret)', 'port': '5432', 'pull': 'Yes', 'datadir': '/srv/db', 'profile': '(secret)'}",
       "/srv/db 123456", "/srv/db ***" },
+    { "Environment", "['PIN=4711', 'MODE=app']", "['PIN=(secret)', 'MODE=(secret)']",
+      "4711: PIN=4711 47110 application app", "***: PIN=*** 47110 application ***" },
     { "Parameters", "{'host': 'db?k=Tr0ub4dor'}", "{'host': '(secret)'}", "Tr0ub4dor", "***" },
     { "CommandLine", "'/usr/bin/env A=Tr0ub4dor shop'", "'(secret)'", "shop: Tr0ub4dor", "shop: ***" },
     { "CommandLine", "'podman run -e A=Tr0ub4dor shop'", "'(secret)'", "Tr0ub4dor", "***" },
