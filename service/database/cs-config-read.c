@@ -113,7 +113,8 @@ has_initial_value (Reader *self, const char *property)
   return cs_initial_value_find (self->section->initial, property) != NULL;
 }
 
-/* For a property that the section does not mention. Returns FALSE in format 2, which keeps its released defaults. */
+/* For a property that the section does not mention. Format 2 keeps a stored initial value, and otherwise
+ * returns FALSE for its released defaults. */
 static gboolean
 apply_initial_value (Reader *self, const char *key, const ClusterPropertySpec *spec)
 {
@@ -123,7 +124,7 @@ apply_initial_value (Reader *self, const char *key, const ClusterPropertySpec *s
   gboolean is_stored = stored != NULL && g_variant_equal (stored, value);
   g_autofree char *warning = NULL;
 
-  if (self->format >= 3)
+  if (self->format >= 3 || is_stored)
     {
       if (!is_stored)
         cs_transaction_set (self->change, key, value);
@@ -132,7 +133,7 @@ apply_initial_value (Reader *self, const char *key, const ClusterPropertySpec *s
   warning = g_strdup_printf (
     _ ("In format 2, a section without %s gets %s, while a command gives '%s'. Set the property, or use “format = 3”"),
     spec->name, spec->fallback, initial);
-  if ((is_stored || self->section->object->is_new)
+  if (self->section->object->is_new
       && !g_ptr_array_find_with_equal_func (self->import->warnings, warning, g_str_equal, NULL))
     g_ptr_array_add (self->import->warnings, g_steal_pointer (&warning));
   return FALSE;
@@ -155,9 +156,10 @@ apply_value (Reader *self, const char *path, CsConfigValue *wanted, GError **err
   if (wanted->members != NULL)
     wanted->value = build_dictionary (wanted->members, self->import->is_merge ? stored : NULL);
   /* The export of an object that lacks its initial value shows the default, and applying that is no change. */
-  is_empty =
-    wanted->value == NULL || cs_config_means_unset (self->format, wanted->spec, wanted->value)
-    || (stored == NULL && has_initial_value (self, path) && cs_config_is_default (wanted->spec, wanted->value));
+  is_empty = wanted->value == NULL
+             || (has_initial_value (self, path)
+                   ? stored == NULL && !object->is_new && cs_config_is_default (wanted->spec, wanted->value)
+                   : cs_config_means_unset (self->format, wanted->spec, wanted->value));
   if (is_empty && is_essential (object, path))
     return cs_config_syntax_refuse (error, _ ("%s must not be empty"), path);
   if (stored != NULL && (is_empty || g_variant_get_size (wanted->value) <= 1)

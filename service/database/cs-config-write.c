@@ -140,14 +140,15 @@ write_common (Writer *self, const Object *object, const ClusterPropertySpec *spe
   g_autofree char *key = cs_config_kind_build_key (object->kind, object->id, spec->name);
   GVariant *stored = cs_tree_lookup (self->source->tree, key, NULL);
   const CsConfigReference *reference = cs_config_find_reference (object->kind->kind, spec->name);
+  gboolean has_initial = cs_initial_value_find (self->initial, spec->name) != NULL;
   g_autoptr (GVariant) named = NULL, sorted = NULL, shown = NULL, fallback = NULL;
 
-  /* Without a line, the object would get the initial value. */
-  if (stored == NULL && self->format >= 3 && cs_initial_value_find (self->initial, spec->name) != NULL)
+  /* Without a line, the object would get or keep the initial value. */
+  if (stored == NULL && has_initial)
     stored = fallback = g_variant_parse (G_VARIANT_TYPE (spec->type), spec->fallback, NULL, NULL, NULL);
   if (stored == NULL || !g_variant_is_of_type (stored, G_VARIANT_TYPE (spec->type))
       || !cs_config_has_property (self->source, object->kind, spec)
-      || cs_config_means_unset (self->format, spec, stored))
+      || (!has_initial && cs_config_means_unset (self->format, spec, stored)))
     return;
   named = reference != NULL ? cs_config_translate (reference, stored, id_to_name, self, NULL) : NULL;
   if (named != NULL && reference->is_set)
