@@ -292,9 +292,10 @@ static const ClusterPropertySpec redis_properties[] = {
     N_("Directory of the data on each node") },
   { "Service", "s", "'redis-server.service'", 0, 0, NULL, NULL, RESTART,
     N_("The distribution's service, which is stopped and disabled; empty if there is none") },
-  /* Existing groups have stored the last choice, which means the first. */
-  { "Replication", "s", "'guarded'", 0, 0, "guarded|strict|asynchronous|synchronous", NULL, 0,
-    N_("Whether writes need a connected replica: while one is available (guarded, or its former name), always (strict) or never (asynchronous). A failover can always lose the last writes") },
+  { "AcceptLoss", "b", "false", 0, 0, NULL, NULL, 0,
+    N_("Accept that a failover can lose the last writes. To lose none, run Redis with appendfsync always on a replicated volume instead") },
+  { "Replication", "s", "'guarded'", 0, 0, "guarded|strict|asynchronous", NULL, 0,
+    N_("Whether writes need a connected replica: while one is available (guarded), always (strict) or never (asynchronous). A failover can always lose the last writes") },
     COMMON_PROPERTIES ("10000"), { NULL },
 };
 

@@ -8,6 +8,7 @@
 #include "cluster-spelling.h"
 #include "cs-config-values.h"
 #include "cs-group-links.h"
+#include "cs-traits.h"
 
 /* Turns the lines of one section of format 2 into typed values. */
 
@@ -125,6 +126,8 @@ parse_known (CsConfigValues *self, const CsConfigEntry *entry, const Target *tar
   if (warning != NULL)
     g_ptr_array_add (self->warnings, g_strdup_printf (_ ("Line %u: %s"), entry->line, warning));
   value = cluster_plain_value_parse (spec->name, spec->type, spec->unit, text, error);
+  if (value != NULL && target->is_private)
+    cs_traits_rename_choice (self->type, spec->name, &value);
   if (value == NULL || reference == NULL)
     return g_steal_pointer (&value);
   return cs_config_translate (reference, value, name_to_id, self->objects, error);
@@ -274,8 +277,8 @@ cs_config_values_read (CsConfigValues *self, GError **error)
     return TRUE;
   if (self->object->kind->kind == CS_OBJECT_RESOURCE && !read_type (self, &type_line, &type, error))
     return cs_config_syntax_locate_error (type_line != NULL ? type_line->line : section->line, error);
-  self->initial = cs_config_get_initial (self->source, self->object->kind,
-                                         type != NULL ? cs_model_get_type_by_name (self->source->model, type) : NULL);
+  self->type = type != NULL ? cs_model_get_type_by_name (self->source->model, type) : NULL;
+  self->initial = cs_config_get_initial (self->source, self->object->kind, self->type);
   for (guint i = 0; i < section->entries->len; i++)
     {
       CsConfigEntry entry = *(const CsConfigEntry *) section->entries->pdata[i];

@@ -29,6 +29,7 @@ typedef struct
  * @warnings: (element-type utf8): receives warnings, with their lines
  * @object: the object whose section is read
  * @declared: (nullable): set by cs_config_values_read(): the properties that the type of a resource declares
+ * @type: (nullable): set by cs_config_values_read(): the type of a resource
  * @initial: (nullable): set by cs_config_values_read(): what a command would store in such an object
  * @values: (element-type utf8 CsConfigValue): set by cs_config_values_read(), also on failure: the values by their
  * paths below the object
@@ -40,6 +41,7 @@ typedef struct
   GPtrArray *warnings;
   const CsConfigObject *object;
   const ClusterPropertySpec *declared;
+  CsResourceType *type;
   const CsInitialValue *initial;
   GHashTable *values;
 } CsConfigValues;

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cluster-spelling.h"
 #include "cs-resource-type.h"
 #include "cs-traits.h"
 
@@ -90,4 +91,25 @@ cs_resource_get_trait_value (const CsResource *resource, const char *trait)
   const char *text = cs_resource_get_trait (resource, trait);
 
   return text != NULL ? look_up (resource, text, strlen (text)) : NULL;
+}
+
+/* Replaces *@value if it is the former name of a choice of the private @property. @type is nullable. */
+gboolean
+cs_traits_rename_choice (CsResourceType *type, const char *property, GVariant **value)
+{
+  const char *text =
+    type != NULL && type->traits != NULL ? g_hash_table_lookup (type->traits, CS_TRAIT_RENAMED_CHOICE) : NULL;
+  const ClusterPropertySpec *spec = text != NULL ? cs_resource_type_find_spec (type, property) : NULL;
+  g_auto (GStrv) names = spec != NULL && spec->choices != NULL ? g_strsplit (text, ":", 2) : NULL;
+  g_autofree char *present = NULL;
+
+  if (names == NULL || g_strv_length (names) != 2 || !g_variant_is_of_type (*value, G_VARIANT_TYPE_STRING)
+      || g_ascii_strcasecmp (g_variant_get_string (*value, NULL), names[0]) != 0)
+    return FALSE;
+  present = cluster_spelling_find_choice (spec->choices, names[1]);
+  if (present == NULL)
+    return FALSE;
+  g_variant_unref (*value);
+  *value = g_variant_ref_sink (g_variant_new_string (present));
+  return TRUE;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
+#include "cs-resource-type.h"
 #include "cs-resource.h"
 
 G_BEGIN_DECLS
@@ -35,6 +36,12 @@ G_BEGIN_DECLS
 /* A list of strings; see cs-volumes.h */
 #define CS_TRAIT_DIRECTORIES "DirectoriesProperty"
 
+/* The name of a boolean property that a new resource must set, if its type declares it */
+#define CS_TRAIT_ACCEPTANCE "AcceptanceProperty"
+/* `FORMER:PRESENT`, for cs_traits_rename_choice() */
+#define CS_TRAIT_RENAMED_CHOICE "RenamedChoice"
+
+gboolean cs_traits_rename_choice (CsResourceType *type, const char *property, GVariant **value);
 const char *cs_resource_get_trait (const CsResource *resource, const char *trait);
 gboolean cs_resource_has_trait (const CsResource *resource, const char *trait);
 const char *cs_resource_get_trait_value (const CsResource *resource, const char *trait);

@@ -12,7 +12,10 @@ import unittest
 from real_service import ENVIRONMENT, LIMIT_S, SOURCE, ServiceCase
 
 FIXTURE = (SOURCE / "tests/compat/0.2/format-2.conf").read_text()
-EXPORTED = (SOURCE / "tests/compat/0.2/format-2.exported").read_text()
+RELEASED = (SOURCE / "tests/compat/0.2/format-2.exported").read_text()
+# The file does not mention the initial values of the cluster, so they stay. An export now states them all.
+EXPORTED = RELEASED.replace("12h\n", "12h\nOnLeaseLost = auto\nOnStopFailure = fence\n", 1).replace(
+    "Address = 192.0.2.50", "SafeWithoutFencing = no\nAddress = 192.0.2.50")
 FORMAT_3 = (SOURCE / "tests/compat/format-3.conf").read_text()
 WEB = "format = 2\n[group web]\n[resource app]\nGroup = web\nType = generic-application\nCommandLine = /bin/true\n"
 
@@ -32,7 +35,7 @@ class Format2(ServiceCase):
                          (["ACCOUNT=(secret)", "LIST=(secret)"], 60500))
         self.assertIn(r"Environment = ['ACCOUNT=CORP\\anna', 'LIST=a,b']", self.check("config export"))
         revision = self.get("group/web", "Revision")
-        for text in (FIXTURE, EXPORTED, self.check("config export")):
+        for text in (FIXTURE, RELEASED, EXPORTED, self.check("config export")):
             self.assertFalse(self.changed(text))
         self.assertEqual(self.get("group/web", "Revision"), revision)
 
@@ -166,7 +169,8 @@ class Defaults(ServiceCase):
                    "RestartThreshold=3 HealthCheckMisses=3")
         by_commands = self.exact()
         self.check("config diff -", 0, FORMAT_3.encode())
-        self.apply("format = 2\n[cluster]\n")
+        self.apply(self.empty)
+        self.check("cluster set OnStopFailure= OnLeaseLost=")
         self.apply(FORMAT_3, "--strict")
         self.assertEqual(self.exact(), by_commands)
         self.assertEqual(self.get("resource/address", "SafeWithoutFencing"), "auto")
@@ -181,9 +185,9 @@ class Defaults(ServiceCase):
 
     def test_format_2_keeps_its_defaults_and_warns(self) -> None:
         text = FORMAT_3.replace("format = 3", "format = 2")
+        self.check("cluster set OnStopFailure=")
         for options in ("--plan", ""):
             said = self.apply(text, options)
-            self.assertIn("without OnStopFailure gets 'block'", said)
             self.assertIn("without SafeWithoutFencing gets 'no'", said)
         self.apply(text, "--strict")
         self.apply(FORMAT_3.replace("Priority = 2000", ""), "--merge")
@@ -204,13 +208,51 @@ class Defaults(ServiceCase):
                 self.assertIn(word, self.apply(WEB + line + "\n"))
             self.apply(self.empty)
 
-    def test_format_2_warns_before_it_resets_the_lease_action(self) -> None:
-        self.check("cluster set OnLeaseLost=auto")
-        text = "format = 2\n[cluster]\nOnStopFailure = fence\n"
-        self.apply(text, "--strict", code=5)
-        self.assertIn("OnLeaseLost = auto", self.exact())
-        self.assertIn("without OnLeaseLost gets 'terminate'", self.apply(text))
-        self.apply(text, "--strict")
+    def test_format_2_resets_no_initial_value_without_a_line(self) -> None:
+        self.apply(FORMAT_3)
+        new = self.exact()
+        self.assertIn("OnLeaseLost = auto", new)
+        self.apply(FORMAT_3.replace("format = 3", "format = 2"), "--strict")
+        self.assertEqual(self.exact(), new)
+
+    def test_an_export_in_format_2_brings_back_old_defaults(self) -> None:
+        self.apply(FORMAT_3)
+        self.check("cluster set OnStopFailure= OnLeaseLost=")
+        self.check("resource set address SafeWithoutFencing=")
+        old, exported = self.exact(), self.export()
+        self.check("config diff -", 0, exported.encode())
+        self.apply(FORMAT_3)
+        self.assertNotEqual(self.exact(), old)
+        self.apply(exported, "--strict")
+        self.assertEqual((self.exact(), self.export()), (old, exported))
+
+    def test_a_new_redis_needs_its_loss_accepted(self) -> None:
+        create = "resource create cache --group=db --type=redis-replicated"
+        section = "[group db]\nClone = yes\nPrimaryCount = 1\n[resource cache]\nGroup = db\nType = redis-replicated\n"
+        for number in 2, 3:
+            self.assertIn("AcceptLoss=yes", self.apply(f"format = {number}\n{section}", "--merge", 2))
+        self.check("group create db Clone=yes PrimaryCount=1")
+        for answer in "", "AcceptLoss=no":
+            self.assertIn("can lose the last writes", self.check(f"{create} {answer}", 2))
+        self.check(f"{create} AcceptLoss=yes")
+        self.check("resource set cache AcceptLoss=")
+        self.apply(self.exact() + "Port = 7000\n")
+
+    def test_only_redis_renames_synchronous(self) -> None:
+        self.check("group create db Clone=yes PrimaryCount=1")
+        settings = "--group=db Replication=synchronous"
+        self.check(f"resource create cache --type=redis-replicated AcceptLoss=yes {settings}")
+        for number in 1, 2, 3:
+            self.check("resource set cache Replication=strict")
+            text = self.check(f"config export --format={number}").replace("strict", "synchronous")
+            self.apply(text)
+            self.assertNotRegex(self.exact(), "strict|synchronous")
+        self.assertIn("Replication = guarded", self.exact())
+        self.check("config diff -", 0, text.encode())
+        self.check("resource set cache Replication=synchronous")
+        self.assertNotRegex(self.exact() + self.check("resource show cache"), r"\bsynchronous")
+        self.check(f"resource create sql --type=postgresql-replicated {settings}")
+        self.assertIn("Replication = synchronous", self.exact())
 
     def test_format_2_keeps_a_default_that_means_more_when_set(self) -> None:
         self.apply(WEB + "[resource unit]\nGroup = web\nType = generic-service\n"

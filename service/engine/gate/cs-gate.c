@@ -90,6 +90,8 @@ check_written_cb (const char *key, GVariant *value, guint64 revision, gpointer u
   CsKey parts;
   gboolean is_property = cs_key_parse (key, &parts), is_valid = check_value (walk->gate, key, value);
 
+  if (is_valid && is_property)
+    is_valid = cs_gate_check_acceptance (walk->gate, key, &parts);
   if (is_valid && is_property && cs_key_is (&parts, parts.kind, "Name"))
     is_valid = cs_gate_check_rename (walk->gate, &parts, g_variant_get_string (value, NULL));
   if (is_valid && is_property && parts.is_private && strncmp (key, walk->measured, parts.object_length + 1) != 0)
@@ -230,6 +232,7 @@ examine (CsGate *gate, CsTransaction *change)
 {
   gboolean skips = FALSE;
 
+  cs_gate_rename_choices (gate, change);
   if (gate->source == CS_GATE_RESTORE && g_variant_lookup (gate->request->options, "skip-invalid", "b", &skips)
       && skips)
     {

@@ -14,6 +14,7 @@
 #include "cs-ownership.h"
 #include "cs-presence.h"
 #include "cs-relocation.h"
+#include "cs-renamed-choices.h"
 #include "cs-self-fencing-wait.h"
 #include "cs-shutdown.h"
 
@@ -49,6 +50,8 @@ decide (CsDecision *decision)
   cs_drain_decide (decision);
   if (decision->change == NULL)
     cs_relocation_decide (decision);
+  if (decision->change == NULL)
+    cs_renamed_choices_decide (decision);
 }
 
 static gboolean

@@ -15,6 +15,7 @@
 #include "cs-object-keys.h"
 #include "cs-schema.h"
 #include "cs-syntax.h"
+#include "cs-traits.h"
 
 /* Names and values that calls bring: checked here, then put into the change. */
 
@@ -97,6 +98,7 @@ cs_calls_add_private (CsEngine        *self,
       g_autofree char *property = g_strconcat ("private/", name, NULL);
       g_autoptr(GVariant) spelled = cs_property_spell (type != NULL ? cs_resource_type_find_spec (type, name) : NULL, value);
 
+      cs_traits_rename_choice (type, name, &spelled);
       if (!cs_schema_check_private (type, name, spelled, error))
         {
           g_variant_unref (value);
