@@ -117,6 +117,7 @@ engine_dep = declare_dependency(
     'problems/cs-find-devices.c',
     'problems/cs-find-drift.c',
     'problems/cs-find-groups.c',
+    'problems/cs-find-old-defaults.c',
     'problems/cs-find-probes.c',
     'problems/cs-find-definitions.c',
     'problems/cs-find-reviews.c',

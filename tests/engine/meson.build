@@ -83,7 +83,7 @@ foreach name : ['recovery', 'sickness']
     suite: ['engine', 'slow'], timeout: 120)
 endforeach
 
-foreach name : ['checks', 'problems', 'drift', 'clones', 'clone-reports', 'upgrades', 'primaries']
+foreach name : ['checks', 'old-values', 'problems', 'drift', 'clones', 'clone-reports', 'upgrades', 'primaries']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: 'engine')
 endforeach

@@ -148,6 +148,8 @@ begin_tree (Team   *self,
             CsTree *tree)
 {
   cs_tree_set (tree, "/cluster/Name", g_variant_new_string ("test"), 1);
+  cs_tree_set (tree, "/cluster/OnLeaseLost", g_variant_new_string ("terminate"), 1);
+  cs_tree_set (tree, "/cluster/OnStopFailure", g_variant_new_string ("block"), 1);
   for (guint i = 0; i < self->n_nodes; i++)
     {
       g_autofree char *key = g_strdup_printf ("/nodes/%s/Name", self->nodes[i].id);

@@ -26,6 +26,7 @@ void cs_find_check_problems (CsProblemSet *set, const GPtrArray *groups);
 char *cs_find_missing_gateway (CsProblemSet *set, const GPtrArray *nodes);
 void cs_find_reach_problems (CsProblemSet *set, const GPtrArray *groups);
 void cs_find_degradations (CsProblemSet *set, const GPtrArray *groups);
+void cs_find_old_defaults (CsProblemSet *set, const GPtrArray *groups);
 
 CsGroup *cs_find_offline_provider (CsProblemSet *set, CsGroup *group);
 CsProblem *cs_find_add_stray_copy (CsProblemSet *set, CsResource *resource, CsNode *node, const char *details);

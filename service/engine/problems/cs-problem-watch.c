@@ -254,6 +254,7 @@ cs_problem_watch_find (CsEngine *engine, const GPtrArray *groups)
   cs_find_check_problems (set, groups);
   cs_find_reach_problems (set, groups);
   cs_find_degradations (set, groups);
+  cs_find_old_defaults (set, groups);
   cs_problem_set_finish (set);
   return set;
 }
