@@ -155,6 +155,9 @@ for node in n1 n2 n3; do
 done
 # The default of Clients has become narrower, which asks for a decision.
 on n1 cluster resource set db-server Clients=auto
+[[ $(on n1 cluster problems --json) == *old-default* ]] || wrong "the old defaults are not listed"
+on n1 sh -ec 'cluster cluster set OnLeaseLost=terminate OnStopFailure=block --yes
+  cluster resource set db-server SafeWithoutFencing=no --yes'
 within 60 on n1 cluster check
 events=$(on n1 cluster events --json --limit=5000)
 [[ $events == *update-done* && ! $events =~ node-fenced|resource-failed ]] || wrong "a resource has failed, or a node was fenced"
