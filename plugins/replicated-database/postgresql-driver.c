@@ -337,6 +337,7 @@ postgresql_shadow (ReplicaServer *server, const char *primary, GError **error)
     && postgresql_retention_update (self, primary, error) && postgresql_slots_mirror (self, primary, error);
 
   postgresql_terms_watch_clients (self, primary);
+  server->has_old_rules = self->rules_obstacle != NULL;
   g_free (server->obstacle);
   server->obstacle = g_strdup (self->rules_obstacle != NULL ? self->rules_obstacle : self->slots_obstacle);
   return is_done;

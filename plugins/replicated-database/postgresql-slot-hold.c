@@ -40,7 +40,8 @@ run (PostgresqlServer *self, const char *sql, GError **error)
 gboolean
 postgresql_slot_hold_update (PostgresqlServer *self, const char *primary, gboolean is_behind, GError **error)
 {
-  g_autofree char *name = postgresql_server_name_standby (self, cluster_resource_get_node_name (self->base.resource));
+  g_autofree char *own = postgresql_server_name_standby (self, cluster_resource_get_node_name (self->base.resource));
+  g_autofree char *name = g_compute_checksum_for_string (G_CHECKSUM_MD5, own, -1);
   g_autofree char *session = g_strdup_printf (SESSION_SQL, name);
 
   /* The name has the generation, so it changes with the primary. */

@@ -6,8 +6,8 @@
 
 #include "postgresql-server.h"
 
-/* The application_name of that connection, before the replica's own. */
-#define POSTGRESQL_HOLD_SESSION "slots/"
+/* The application_name of that connection, before the MD5 sum of the replica's own. */
+#define POSTGRESQL_HOLD_SESSION "cluster-server (slots) "
 
 /* Call after each update of the copies. With @is_behind, one of them could not be renewed. */
 gboolean postgresql_slot_hold_update (PostgresqlServer *self, const char *primary, gboolean is_behind, GError **error);

@@ -19,7 +19,7 @@
   "SELECT slot_name, " POSTGRESQL_IS_LOGICAL " AND to_json(s) ->> 'failover' IS DISTINCT FROM 'true' "                 \
   "AND EXISTS (SELECT FROM pg_stat_replication r WHERE usename = '" REPLICA_USER "' AND state = 'streaming' "          \
   "AND application_name ~ '/[0-9]+$' AND NOT EXISTS (SELECT FROM pg_stat_activity "                                    \
-  "WHERE application_name = '" POSTGRESQL_HOLD_SESSION "' || r.application_name)), "                                   \
+  "WHERE application_name = '" POSTGRESQL_HOLD_SESSION "' || md5(r.application_name))), "                              \
   "CASE WHEN NOT active AND restart_lsn IS NOT NULL "                                                                  \
   "THEN concat_ws(' ', slot_name, restart_lsn, confirmed_flush_lsn) END "                                              \
   "FROM pg_replication_slots s WHERE NOT temporary AND wal_status IS DISTINCT FROM 'lost' "                            \

@@ -152,6 +152,7 @@ stream (ReplicaInstance *self, const ReplicaReading *own, const ReplicaReading *
   server->driver->shadow (server, self->record->primary, &problem);
   if (!g_cancellable_is_cancelled (server->hurry))
     replica_server_show (server, "problem", problem != NULL ? problem->message : NULL);
+  self->is_fresh &= !server->has_old_rules;
   report_streaming (self, own);
   return TRUE;
 }

@@ -37,6 +37,7 @@ typedef struct
   char *restrictions;      /* the settings of that service which the server keeps, or NULL */
   char **served;           /* the addresses at which the site's configuration has the server listen */
   char *obstacle;          /* what a switchover to this replica would lose, or NULL; set by shadow */
+  gboolean has_old_rules;  /* it may admit readers that the primary has shut out; set by shadow */
   const char *outage;      /* why the running server serves no client, or NULL; set by read */
   gboolean is_working;     /* that outage is a client's request, which may take any time */
   gboolean is_last_resort; /* the site wants any other replica to be promoted first */

@@ -73,6 +73,7 @@ step "a replica that cannot install the rules is not promoted until it can"
 on n1 sh -c "echo joe >/etc/banned"
 reject n1 @/etc/banned
 within 30 shows "It cannot use the primary's access rules"
+[ "$(on n1 cluster attribute get replication-db-server --node=n2)" = lagging ] || wrong "the replica may serve readers"
 ! on n1 cluster promote db n2 || wrong "the switchover was not refused"
 cut_power n1
 within 60 on n2 sh -c "cluster explain db --verbose | tr -s ' \n' ' ' | grep 'lacks the last change of the primary.s access rules'"

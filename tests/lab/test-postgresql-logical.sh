@@ -103,14 +103,19 @@ within 30 sql_says n1 "SELECT count(*) FROM pg_replication_slots WHERE temporary
 step "a slot that nobody reads is a problem"
 within 60 has_problem "The inactive replication slot"
 
-step "a shutdown of the primary's node keeps the slots"
+step "a shutdown of the primary's node keeps the slots, with their last positions"
+lacks_problem "does not copy" || wrong "switchovers are refused"
 add_rows n1
+expect_changes n1 100
+add_rows n1
+sql n1 "SELECT pg_drop_replication_slot('stock')" shop
+sql n1 "SELECT pg_create_logical_replication_slot('late', 'test_decoding')" shop
 "$lab" stop n1
 within 120 has_new_primary n2 n1
 sql_says n2 "SELECT string_agg(slot_name || ':' || database, ' ' ORDER BY slot_name) FROM pg_replication_slots WHERE slot_type = 'logical'" \
-  "cdc:postgres stock:shop" || wrong "the slots are: $(sql n2 "TABLE pg_replication_slots")"
+  "cdc:postgres late:shop" || wrong "the slots are: $(sql n2 "TABLE pg_replication_slots")"
 expect_changes n2 100
-sql n2 "SELECT pg_drop_replication_slot('stock')" shop
+sql n2 "SELECT pg_drop_replication_slot('late')" shop
 "$lab" start n1
 expect_rows n2
 
