@@ -75,17 +75,20 @@ is_empty (int fd)
   return entries != NULL && g_dir_read_name (entries) == NULL;
 }
 
-/* The server is a process that also uses the data. */
+/* The server's working directory is its data directory. */
 static gboolean
-is_logging_here (const MountSurvey *survey)
+is_server_running (const MountSurvey *survey)
 {
-  g_autoptr (GArray) users = mount_users_list_covered (survey->log_directory, FALSE);
-  g_autoptr (GArray) servers = users->len > 0 ? mount_users_list_covered (survey->data_directory, FALSE) : NULL;
+  g_autoptr (GArray) users = mount_users_list_covered (survey->data_directory, FALSE);
 
   for (guint i = 0; i < users->len; i++)
-    for (guint j = 0; j < servers->len; j++)
-      if (g_array_index (users, pid_t, i) == g_array_index (servers, pid_t, j))
+    {
+      g_autofree char *path = g_strdup_printf ("/proc/%d/comm", (int) g_array_index (users, pid_t, i)), *name = NULL;
+
+      if (g_file_get_contents (path, &name, NULL, NULL)
+          && (g_str_equal (name, "mariadbd\n") || g_str_equal (name, "mysqld\n")))
         return TRUE;
+    }
   return FALSE;
 }
 
@@ -218,7 +221,7 @@ mount_binlog_bind (ClusterResource *resource,
   if (self.stored_fd < 0 && resource->mount_points == NULL)
     return postpone (&self, FALSE, error);
   was_empty = self.local_fd < 0 || is_empty (self.local_fd);
-  is_used = !was_empty && is_logging_here (survey);
+  is_used = !was_empty && is_server_running (survey);
   if (is_used || (!was_empty && !may_copy))
     return postpone (&self, is_used, error);
   if ((self.stored_fd < 0 && !store (&self, error)) || !cover (&self, guard, error))

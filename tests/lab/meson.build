@@ -89,6 +89,7 @@ foreach name : ['adopt-command', 'adopt-guests']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 endforeach
 test('observation', bash, args: [files('test-observation.sh'), meson.project_build_root()], suite: 'lab', timeout: 900, priority: 10)
+test('durability', bash, args: [files('test-durability.sh'), meson.project_build_root()], suite: 'lab', timeout: 900)
 test('witness', bash, args: [files('test-witness.sh'), meson.project_build_root()], suite: 'lab', timeout: 600, priority: 10)
 test('witness-server', bash, args: [files('test-witness-server.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 900)
 # The most important steps of these long tests.

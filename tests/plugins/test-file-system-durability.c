@@ -214,7 +214,8 @@ START_TEST (a_log_in_use_moves_at_the_next_start)
   SH ("mountpoint -q /mnt/log && echo stored >/mnt/log/bin.1");
   SH ("%s", MARIADB);
   restart ();
-  SH ("%s", LOG_BIN "echo local >/mnt/log/bin.1; exec 3>>/mnt/log/bin.1 4>>$M/data; setsid --fork sleep 60 </dev/null");
+  SH ("%s",
+      LOG_BIN "echo local >/mnt/log/bin.1; cp /bin/sleep mysql/mariadbd; cd $M; setsid --fork /etc/mysql/mariadbd 60");
   review ("cluster offline");
   SH ("! mountpoint -q /mnt/log");
   restart ();
