@@ -10,6 +10,8 @@ endforeach
 test('vm-replicated-faults-debian-13', bash, args: [files('test-vm-replicated-faults.sh'), meson.project_build_root()],
   env: {'CLUSTER_VM_KERNEL': 'trixie'}, kwargs: vm_test)
 
+test('vm-durability-disk', bash, args: [files('test-vm-durability.sh'), meson.project_build_root(), 'disk'], kwargs: vm_test)
+
 # Shows that a test written for containers also runs on virtual machines.
 test('vm-wedged-corosync', bash, args: [files('../lab/test-wedged-corosync.sh'), meson.project_build_root()],
   env: {'CLUSTER_LAB_VM': '1'}, kwargs: vm_test)

@@ -123,7 +123,7 @@ if [[ " ${groups[*]} " == *" files "* ]]; then
   within 120 protection_is files safe
   on n1 cluster resource set files-volume SyncWrites=no
   within 120 protection_is files none
-  follow_remedy n1 'last writes of Samba'
+  on n1 cluster resource set files-volume SyncWrites=auto
   within 120 protection_is files safe
 fi
 
