@@ -3,7 +3,6 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cluster-resource-health.h"
 #include "postgresql-diverged.h"
 #include "postgresql-segment.h"
 #include "replica-file.h"
@@ -151,17 +150,6 @@ postgresql_diverged_report (ReplicaServer *server)
 {
   g_autoptr (GPtrArray) paths = list_directories (server);
   g_autofree char *all = paths->len > 0 ? g_strjoinv (", ", (char **) paths->pdata) : NULL;
-  g_autoptr (GString) text = g_string_new (NULL);
-  g_autofree char *message = NULL;
 
-  for (guint i = paths->len; i-- > 0;)
-    if (has_commits (server, paths->pdata[i]) && replica_storage_is_recent (paths->pdata[i], COMMITS_FILE))
-      g_string_append_printf (text, text->len > 0 ? ", %s" : "%s", (char *) paths->pdata[i]);
-  if (text->len > 0)
-    message = g_strdup_printf (_ ("A rewind removed commits that the new primary never received. Clients that did not "
-                                  "wait for a replica may have seen them succeed. Their WAL was saved, and %s lists "
-                                  "them. Check it, then delete: %s"),
-                               COMMITS_FILE, text->str);
   replica_server_show (server, "diverged WAL", all);
-  cluster_resource_set_degraded (server->resource, "diverged-wal", message, NULL);
 }

@@ -64,6 +64,7 @@ cs_report_kind_is_migration (CsReportKind kind)
  * @CS_VERDICT_NOT_ON_THIS_NODE: trying again here is useless (the original's 127)
  * @CS_VERDICT_NOT_ON_ANY_NODE: trying again anywhere is useless (126)
  * @CS_VERDICT_REMAINS: with state offline-pending: it was terminated and is still there; its monitor goes on trying
+ * @CS_VERDICT_CONFLICT: the start has failed with %CLUSTER_ERROR_CONFLICT, as when another machine has the address
  */
 typedef enum
 {
@@ -71,6 +72,7 @@ typedef enum
   CS_VERDICT_NOT_ON_THIS_NODE,
   CS_VERDICT_NOT_ON_ANY_NODE,
   CS_VERDICT_REMAINS,
+  CS_VERDICT_CONFLICT,
 } CsVerdict;
 
 /**

@@ -114,9 +114,8 @@ expect_return n1 "$primary" 0
 sql_says n1 "SHOW work_mem" 9MB || wrong "the rewind has erased a setting of ALTER SYSTEM"
 on n1 sh -c "grep -q unreplicated $data.replaced-wal-*/0*" || wrong "the diverged WAL was not kept"
 [ "$(on n1 sh -c "cat $data.replaced-wal-*/commits.txt" | grep -c COMMIT)" -ge 1 ] || wrong "the lost commits are not listed"
-within 30 has_problem "$data.replaced-wal-"
-on n1 sh -c "touch --date='25 hours ago' $data.replaced-wal-*/commits.txt"
-within 30 lacks_problem "$data.replaced-wal-"
+within 30 shows "$data.replaced-wal-"
+lacks_problem "$data.replaced-wal-" || wrong "WAL that was never acknowledged is a problem"
 on n1 sh -c "rm -r $data.replaced-*"
 
 step "with an archive that hangs, it is copied again, and nothing is left over"

@@ -134,7 +134,9 @@ has_logged "$old" Rewinding || wrong "$old was not rewound"
 on "$old" sh -c 'grep COMMIT /var/lib/postgresql/*/main.replaced-wal-*/commits.txt' || wrong "the lost commit is not listed"
 on "$old" sh -c 'grep -q unreplicated /var/lib/postgresql/*/main.replaced-wal-*/0*' || wrong "the diverged WAL was not kept"
 ! on "$old" sh -c 'grep pg_waldump /var/lib/postgresql/*/main.replaced-wal-*/commits.txt' || wrong "the diverged WAL is unreadable"
-within 30 finds "$old" "main.replaced-wal-"
+shows_wal () { [[ "$(on "$old" cluster explain db --verbose)" == *main.replaced-wal-* ]]; }
+within 30 shows_wal
+! finds "$old" "main.replaced-wal-" || wrong "WAL that was never acknowledged is a problem"
 set_replica_timeout 10000
 
 $is_long || exit 0

@@ -74,8 +74,9 @@ settle (CsEngine *self, CsResource *role, CsResourceState state)
   cs_engine_set_state (self, role, state, NULL);
 }
 
+/* An instance that refuses, for example because another has newer data, is still a healthy standby. */
 static void
-note_failed_promotion (CsEngine *self, CsResource *resource, const char *why)
+note_failed_promotion (CsEngine *self, CsResource *resource, const char *why, gboolean is_refusal)
 {
   CsResource *role = find_engaged (resource);
 
@@ -84,7 +85,8 @@ note_failed_promotion (CsEngine *self, CsResource *resource, const char *why)
   if (role == NULL || !cs_ownership_is_mine (self, role->group))
     return;
   cs_engine_group_run (role->group)->failed_token = cs_ownership_get_token (self, role->group);
-  cs_failed_starts_note_failure (self, role, why);
+  if (!is_refusal)
+    cs_failed_starts_note_failure (self, role, why);
   cs_engine_set_state (self, role, CS_RESOURCE_OFFLINE_PENDING, why);
 }
 
@@ -99,7 +101,7 @@ take_answer (CsEngine *self, CsResource *resource, const CsReport *report)
   run->order = 0;
   cs_notifications_end (self, resource, report->succeeded);
   if (!report->succeeded && is_promotion)
-    note_failed_promotion (self, resource, why);
+    note_failed_promotion (self, resource, why, report->role == CS_ROLE_REPLICA);
   else if (!report->succeeded)
     record (self, resource, CS_EVENT_ERROR, "demote-failed",
             _ ("The demotion of “%s” on node “%s” failed, so it is terminated: %s"), name, node, why);

@@ -22,6 +22,7 @@
 #include "cs-recovery-state.h"
 #include "cs-retry.h"
 #include "cs-run.h"
+#include "cs-traits.h"
 
 /* Counts the failures of a resource, and takes the step that cs_recovery_choose() names once it is down. RestartAction, RestartThreshold,
  * RestartPeriod and RetryPeriodOnFailure have Microsoft's meanings. */
@@ -250,8 +251,10 @@ cs_failure_happened (CsEngine   *self,
   /* A guest outlives its resource monitor. */
   GVariant *inputs = !counts && run->is_left && cs_resource_can_migrate (resource) ? g_variant_new_parsed ("{'keeps-running': <true>}") : NULL;
   CsRecoveryCase facts = collect_facts (resource, verdict);
+  /* Such a resource is tried while its last holder may still have it. That says nothing about this node. */
+  gboolean is_held_elsewhere = verdict == CS_VERDICT_CONFLICT && cs_resource_has_trait (resource, CS_TRAIT_SAFE_WITHOUT_FENCING);
 
-  if (counts && !is_maintained && !cs_recovery_is_stopping (resource))
+  if (counts && !is_maintained && !is_held_elsewhere && !cs_recovery_is_stopping (resource))
     cs_failed_starts_note_failure (self, resource, message);
   cs_engine_set_state (self, resource, CS_RESOURCE_FAILED, message);
   cs_engine_record (self, cs_event_new (self->now.wall_us, is_maintained ? CS_EVENT_NOTICE : CS_EVENT_ERROR, "resource-failed", resource->path,

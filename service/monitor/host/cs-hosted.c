@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cluster-error.h"
 #include "cluster-process-private.h"
 #include "cs-entry-points.h"
 #include "cs-hosted-private.h"
@@ -160,7 +161,8 @@ finish_online (CsHosted              *self,
   if (result != CLUSTER_RESOURCE_DONE)
     {
       self->verdict = result == CLUSTER_RESOURCE_NOT_ON_THIS_NODE ? CS_VERDICT_NOT_ON_THIS_NODE
-                      : result == CLUSTER_RESOURCE_NOT_ON_ANY_NODE ? CS_VERDICT_NOT_ON_ANY_NODE : CS_VERDICT_NONE;
+                      : result == CLUSTER_RESOURCE_NOT_ON_ANY_NODE ? CS_VERDICT_NOT_ON_ANY_NODE
+                      : g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT) ? CS_VERDICT_CONFLICT : CS_VERDICT_NONE;
       cs_hosted_terminate (self, CS_RESOURCE_FAILED, error->message);
       return;
     }

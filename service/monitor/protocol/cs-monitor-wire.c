@@ -189,7 +189,7 @@ plain_report_from_wire (GVariant  *wire,
     }
   g_variant_get (wire, "(u&stuuu&s)", &kind, &id, &run, &state, &verdict, &checkpoint, &message);
   if ((kind > CS_REPORT_FAILED && kind != CS_REPORT_ANSWERED && kind != CS_REPORT_REVIEW_DUE && !cs_report_kind_is_migration (kind))
-      || state >= CS_RESOURCE_UNKNOWN || verdict > CS_VERDICT_REMAINS || !cs_resource_id_is_valid (id))
+      || state >= CS_RESOURCE_UNKNOWN || verdict > CS_VERDICT_CONFLICT || !cs_resource_id_is_valid (id))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
                    _("rejected unknown report %u (state %u, verdict %u) for resource '%.32s'"), kind, state, verdict, id);
