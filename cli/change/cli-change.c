@@ -200,7 +200,7 @@ confirm_replacement (CliContext *context,
   return cli_context_ask (context, question, error);
 }
 
-/* A person is asked before a primary loses data. A script gets the warning with the result. */
+/* Before a primary loses data, a person is asked, and a script needs --yes. */
 static gboolean
 confirm_losses (CliContext *context,
                 GPtrArray  *calls,
@@ -210,7 +210,7 @@ confirm_losses (CliContext *context,
   static const char *const methods[] = { "Move", "Offline", "Pause", "Promote", "Restart", "Stop", NULL };
   g_autoptr(GVariant) plan = NULL;
 
-  if (context->options->yes || !cli_context_may_ask (context) || !g_strv_contains (methods, ((CliCall *) calls->pdata[0])->method))
+  if (context->options->yes || !g_strv_contains (methods, ((CliCall *) calls->pdata[0])->method))
     return TRUE;
   plan = cli_plan_fetch (context, calls, options, NULL);
   if (plan == NULL || !g_variant_lookup (plan, "losses", "as", NULL))

@@ -79,6 +79,7 @@ model_dep = declare_dependency(
     'cs-transaction.c',
     'cs-tree.c',
     'cs-trial.c',
+    'cs-unreplicated.c',
     'cs-volumes.c',
     'cs-usage.c',
     'cs-value.c',

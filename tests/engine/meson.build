@@ -40,11 +40,13 @@ foreach name : ['barred', 'conditions', 'definitions', 'failover', 'fencing', 'g
     suite: name == 'failover' ? ['engine', 'slow'] : ['engine'], timeout: name == 'failover' ? 120 : 30) # it simulates days
 endforeach
 
-foreach name : ['abandon', 'capacity', 'cost', 'crowded', 'conflicts', 'depend', 'depend-clones', 'fitness', 'freeze', 'guards', 'inspection', 'layouts', 'live-moves', 'pair', 'priority', 'readiness', 'ties', 'unfenced']
+foreach name : ['abandon', 'capacity', 'cost', 'crowded', 'conflicts', 'depend', 'depend-clones', 'fitness', 'freeze', 'guards', 'inspection', 'layouts', 'live-moves', 'pair', 'priority', 'ties', 'unfenced']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', include_directories: root_inc, dependencies: team_dep),
     suite: 'engine')
 endforeach
 
+test('engine-readiness', executable('test-engine-readiness', 'test-engine-readiness.c', 'isolation-fixture.c', include_directories: root_inc,
+  dependencies: team_dep), suite: 'engine')
 test('engine-isolation', executable('test-engine-isolation', 'test-engine-isolation.c', 'isolation-fixture.c', include_directories: root_inc,
   dependencies: team_dep), env: ['CK_TIMEOUT_MULTIPLIER=5'], suite: 'engine', timeout: 120)
 stand_in = executable('test-engine-stand-in', 'test-engine-stand-in.c', 'isolation-fixture.c', include_directories: root_inc, dependencies: team_dep)

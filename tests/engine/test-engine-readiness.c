@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include "cs-readiness.h"
+#include "isolation-fixture.h"
 #include "team-problems.h"
 #include "team-room.h"
 
@@ -217,6 +218,100 @@ START_TEST (a_refusal_holds_up_no_failover_and_no_shutdown)
 }
 END_TEST
 
+#define UNREPLICATED "([('unreplicated-data', 'tables would be emptied', '')], {'unlogged-tables': <true>})"
+
+static void
+expect_refusal (const char *object, const char *method, GVariant *arguments, const char *options)
+{
+  ck_assert_int_ge (team_do (team, 1, object, method, arguments, options), 0);
+  ck_assert_contains (team_last_error (team), "tables would be emptied");
+}
+
+START_TEST (no_planned_work_takes_the_role_from_unreplicated_data)
+{
+  team_database ();
+  set_health (2, UNREPLICATED);
+  expect ("n2", DOWNTIME, "tables would be emptied");
+  expect ("n1", NULL, NULL);
+  expect_refusal ("group:db", "Promote", team_path (team, "n1"), NULL);
+  expect_refusal ("group:db", "Move", g_variant_new ("(o)", "/"), NULL);
+  expect_refusal ("group:db", "TestFailover", g_variant_new ("(o)", "/"), NULL);
+  expect_refusal ("node:n2", "Pause", NULL, "{'drain': <true>}");
+  expect_refusal ("node:n2", "Stop", NULL, NULL);
+  expect_refusal ("cluster", "Update", NULL, NULL);
+  expect_refusal ("cluster", "Drill", g_variant_new_parsed ("([%o],)", team_group (team, 1, "db")->path), NULL);
+  ck_assert_fine (team_do (team, 1, "resource:db-0", "RemovePossibleOwner", team_path (team, "n2"), NULL));
+  team_set ("group:db", "{'PrimaryRules': <['forbid #uname = n2']>}");
+  team_run (team, 30000);
+  ck_assert_primaries ("db-0", "n2");
+  set_health (2, "([], {})");
+  team_run (team, 30000);
+  ck_assert_primaries ("db-0", "n3");
+}
+END_TEST
+
+static gboolean was_demoted;
+
+static void
+forbid_move_before_demotion (TeamNode *author, GVariant *event)
+{
+  const char *kind = "";
+
+  g_variant_lookup (event, "kind", "&s", &kind);
+  was_demoted |= g_str_equal (kind, "demoted");
+  ck_assert (was_demoted || !g_str_equal (kind, "move"));
+}
+
+START_TEST (only_a_failure_names_a_successor_for_unreplicated_data)
+{
+  team_database ();
+  set_health (2, UNREPLICATED);
+  team->on_event = forbid_move_before_demotion;
+  cs_engine_shut_down (team->nodes[1].engine, TRUE, &team->now);
+  team_flush (&team->nodes[1]);
+  team_run (team, 30000);
+  ck_assert (was_demoted);
+
+  team_database ();
+  set_health (2, UNREPLICATED);
+  g_hash_table_add (team->nodes[1].broken, g_strdup ("db-ip"));
+  team_fail (team, 2, "db-ip");
+  team_run (team, 30000);
+  ck_assert_primaries ("db-0", "n3");
+}
+END_TEST
+
+START_TEST (a_replica_that_refuses_its_promotion_is_no_failed_standby)
+{
+  team_database ();
+  team_refuse_promotion (3, "db-0");
+  team_do (team, 1, "group:db", "Promote", team_path (team, "n3"), NULL);
+  team_run (team, 30000);
+  ck_assert (team_has_event (team, "promote-failed", "db"));
+  expect ("n1", NULL, NULL);
+  expect ("n2", NULL, NULL);
+}
+END_TEST
+
+START_TEST (an_address_that_another_machine_had_is_no_failed_standby)
+{
+  for (guint is_conflict = 0; is_conflict < 2; is_conflict++)
+    {
+      g_autofree char *problems = NULL;
+
+      isolation_begin (3, NULL);
+      isolation_add_balancer (FALSE);
+      team_break (3, "vip");
+      team_monitor (team, 3, "vip")->verdict = is_conflict ? CS_VERDICT_CONFLICT : CS_VERDICT_NONE;
+      ck_assert_fine (team_move ("front", "n3"));
+      team_run (team, 60000);
+      ck_assert (team_has_event (team, "resource-failed", "vip"));
+      problems = team_list_problems (1);
+      ck_assert_int_eq (strstr (problems, "standby-failed:front:n3") == NULL, is_conflict);
+    }
+}
+END_TEST
+
 static gboolean
 warns (const char *object, const char *method, GVariant *arguments, const char *options)
 {
@@ -261,6 +356,10 @@ main (void)
     a_primary_can_refuse_planned_switchovers,
     a_primary_that_refuses_restarts_in_place,
     a_refusal_holds_up_no_failover_and_no_shutdown,
+    no_planned_work_takes_the_role_from_unreplicated_data,
+    only_a_failure_names_a_successor_for_unreplicated_data,
+    a_replica_that_refuses_its_promotion_is_no_failed_standby,
+    an_address_that_another_machine_had_is_no_failed_standby,
     whatever_ends_a_primary_warns_of_its_unlogged_tables,
   };
 

@@ -26,6 +26,7 @@
 #include "cs-placement.h"
 #include "cs-reviews.h"
 #include "cs-ties.h"
+#include "cs-unreplicated.h"
 
 /* Calls that send a group to another node. */
 
@@ -86,6 +87,25 @@ check_owner (CsEngine  *self,
                                  "confirm-down %s"), cs_group_get_name (group), cs_node_get_name (owner), cs_node_describe_state (owner),
                                CS_WORD (cs_node_get_name (owner)));
   return FALSE;
+}
+
+/* A test of a failover chooses its node as a failure does, which no primary can refuse. */
+static gboolean
+check_data (CsEngine *self, CsRequest *request, CsGroup *group, CsNode *node)
+{
+  g_autoptr(GPtrArray) primaries = cs_ties_list_primaries (self->model, group);
+
+  for (guint i = 0; i < primaries->len; i++)
+    {
+      const char *why = cs_group_find_unreplicated_data (primaries->pdata[i]);
+
+      if (why != NULL && !g_str_equal (node->id, cs_group_get_owner (primaries->pdata[i])))
+        {
+          refuse (request, group, why);
+          return FALSE;
+        }
+    }
+  return TRUE;
 }
 
 /* Makes @change send the group there: its owner hands it over, or it is given when nobody has it. */
@@ -254,7 +274,7 @@ send (CsEngine    *self,
         cs_request_return_changed (request, NULL, 0, NULL);
       return;
     }
-  if (!check_owner (self, request, group))
+  if (!check_owner (self, request, group) || !check_data (self, request, group, place.node))
     return;
   warn_about_data (self, request, group);
   change = cs_engine_new_change (self, request);

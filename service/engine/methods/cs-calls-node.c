@@ -5,6 +5,7 @@
 
 #include "cluster-error.h"
 #include "cs-calls-submit.h"
+#include "cs-clone.h"
 #include "cs-commit.h"
 #include "cs-drain.h"
 #include "cs-engine-state.h"
@@ -17,6 +18,7 @@
 #include "cs-readiness.h"
 #include "cs-sequence.h"
 #include "cs-ties.h"
+#include "cs-unreplicated.h"
 #include "cs-volumes.h"
 
 /* If the node runs something, and nothing of it could go elsewhere, returns the first group's reason. Otherwise NULL. */
@@ -43,6 +45,26 @@ why_no_way_out (CsEngine *self,
         why = g_strdup_printf (_("“%s” cannot move: %s"), cs_group_get_name (group), place.why_not);
     }
   return g_steal_pointer (&why);
+}
+
+/* Refuses @request to empty @node if a primary would have to stay behind. */
+static gboolean
+check_primaries (CsEngine *self, CsRequest *request, CsNode *node)
+{
+  const GPtrArray *clones = cs_model_get_clones (self->model);
+
+  for (guint i = 0; i < clones->len && cs_node_is_admitted (node); i++)
+    {
+      CsGroup *primary = cs_clone_get_primary (clones->pdata[i], node->id);
+      const char *why = primary != NULL ? cs_group_find_unreplicated_data (primary) : NULL;
+
+      if (why == NULL)
+        continue;
+      cs_request_return_new_error (request, CLUSTER_ERROR_NOT_POSSIBLE_OWNER, _("Group “%s” cannot leave node “%s”: %s"),
+                                   cs_group_get_name (primary), cs_node_get_name (node), why);
+      return FALSE;
+    }
+  return TRUE;
 }
 
 static gboolean
@@ -119,6 +141,8 @@ cs_method_node_pause (CsEngine  *self,
   g_variant_lookup (request->options, "drain", "b", &drain);
   g_variant_lookup (request->options, "cold", "b", &is_cold);
   g_variant_lookup (request->options, "until", "t", &until);
+  if (drain && !check_primaries (self, request, node))
+    return;
   why_not = drain ? why_no_way_out (self, node) : NULL;
   if (why_not != NULL)
     {
@@ -181,6 +205,8 @@ cs_method_node_stop (CsEngine  *self,
   CsNode *node = cs_model_get_node (self->model, request->object_id);
   g_autoptr(CsTransaction) change = cs_engine_new_change (self, request);
 
+  if (!check_primaries (self, request, node))
+    return;
   change->summary = g_strdup_printf (_("Node “%s” stopped. Its groups move to other nodes or go offline"), cs_node_get_name (node));
   cs_engine_set (change, CS_OBJECT_NODE, node->id, "Stopped", g_variant_new_boolean (TRUE));
   cs_drain_forget_failed_migrations (self, change, node);

@@ -17,6 +17,7 @@
 #include "cs-resource-query.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
+#include "cs-unreplicated.h"
 
 /* Which nodes can own the parts of a clone, and which of them is promoted. */
 
@@ -145,20 +146,24 @@ cs_clone_placement_get_objection (CsGroup *primary)
 {
   const CsGroup *instance =
     primary->part == CS_PART_PRIMARY ? cs_clone_get_instance (primary->clone, cs_group_get_owner (primary)) : NULL;
+  const char *data = instance != NULL ? cs_group_find_unreplicated_data (primary) : NULL;
 
-  return instance != NULL ? cs_resources_find_degradation (instance->resources, "no-switchover") : NULL;
+  return instance == NULL || data != NULL ? data : cs_resources_find_degradation (instance->resources, "no-switchover");
 }
 
-/* Why a planned move must not take @group to @node. A primary whose node is lost or shuts down cannot object. */
+/* Why a planned move must not take @group to @node. A primary whose node is lost cannot object. One
+ * whose node shuts down can only if it has unreplicated data. */
 char *
 cs_clone_placement_why_no_switchover (CsPlacement *self, CsGroup *group, CsNode *node)
 {
   const char *objection = self->is_recovery || self->accepts_loss ? NULL : cs_clone_placement_get_objection (group);
   CsNode *owner = objection != NULL ? cs_model_get_node (self->engine->model, cs_group_get_owner (group)) : NULL;
 
-  if (owner == NULL || owner == node || !cs_node_is_admitted (owner)
-      || cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED) || cs_placement_has_moved (self, group)
-      || (owner->is_local && self->engine->shutdown->is_begun))
+  if (owner == NULL || owner == node || !cs_node_is_admitted (owner) || cs_placement_has_moved (self, group))
+    return NULL;
+  if (cs_group_find_unreplicated_data (group) == NULL
+      && (cs_properties_get_boolean (&owner->properties, CS_NODE_STOPPED)
+          || (owner->is_local && self->engine->shutdown->is_begun)))
     return NULL;
   return g_strdup (objection);
 }

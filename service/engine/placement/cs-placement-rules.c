@@ -5,6 +5,7 @@
 
 #include "cs-placement-rules.h"
 #include "cs-rules.h"
+#include "cs-unreplicated.h"
 
 /* Which rules apply to a group, and what they mean for its owner. */
 
@@ -49,7 +50,8 @@ cs_placement_rules_exclude_owner (CsModel *model, CsGroup *group)
 gboolean
 cs_placement_rules_evict (CsModel *model, CsGroup *group)
 {
-  return cs_placement_rules_exclude_owner (model, group) && !cs_group_is_held (group);
+  return cs_placement_rules_exclude_owner (model, group) && !cs_group_is_held (group)
+         && cs_group_find_unreplicated_data (group) == NULL;
 }
 
 /* Returns: how much the rules of @group prefer @node */

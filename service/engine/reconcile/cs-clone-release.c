@@ -22,6 +22,7 @@
 #include "cs-probe-state.h"
 #include "cs-run.h"
 #include "cs-shutdown-state.h"
+#include "cs-unreplicated.h"
 
 /* When the owner of a part of a clone gives it up. The coordinator then assigns it again, from the current scores. */
 
@@ -196,7 +197,8 @@ look_at_instance (CsEngine *self, CsGroup *instance)
   g_autoptr (CsPlacement) placement = NULL;
   g_autofree char *why = NULL;
 
-  if (cs_activity_of_group (instance) == CS_ACTIVITY_MONITORED && is_possible_owner (instance, here))
+  if (cs_activity_of_group (instance) == CS_ACTIVITY_MONITORED
+      && (is_possible_owner (instance, here) || cs_group_find_unreplicated_data (instance) != NULL))
     return;
   placement = cs_placement_new (self, NULL);
   why = cs_placement_why_not (placement, instance, here);

@@ -15,6 +15,7 @@
 #include "cs-object-keys.h"
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
+#include "cs-resource-query.h"
 #include "cs-reviews.h"
 #include "cs-sequence.h"
 #include "cs-timers.h"
@@ -117,6 +118,9 @@ why_primary_waits (CsEngine *self, CsResource *resource)
   gboolean has_successor = cs_clone_config_get_max_instances (self, clone) <= 1;
   int score;
 
+  if (resource->figures != NULL && g_variant_lookup (resource->figures, "unlogged-tables", "b", NULL)
+      && cs_resource_find_degradation (resource, "unreplicated-data") == NULL)
+    return g_strdup (_ ("a restart would empty its unlogged tables"));
   for (guint i = 0; i < clone->instances->len; i++)
     {
       CsGroup *instance = clone->instances->pdata[i];

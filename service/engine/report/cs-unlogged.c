@@ -3,6 +3,7 @@
 
 #include <glib/gi18n-lib.h>
 
+#include "cs-resource-query.h"
 #include "cs-unlogged.h"
 
 static gboolean
@@ -12,7 +13,8 @@ has_tables (const CsResource *definition)
     {
       const CsResource *part = definition->parts->pdata[i];
 
-      if (part->figures != NULL && g_variant_lookup (part->figures, "unlogged-tables", "b", NULL))
+      if (part->figures != NULL && g_variant_lookup (part->figures, "unlogged-tables", "b", NULL)
+          && cs_resource_find_degradation (part, "unreplicated-data") == NULL)
         return TRUE;
     }
   return FALSE;
