@@ -20,6 +20,11 @@
   "GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), "                         \
   "pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) TO " REPLICA_USER
 
+/* For a copy with another collation. */
+#define CLOSED_LINES                                                                                                   \
+  "local all postgres peer" POSTGRESQL_MARK "\nlocal all all reject" POSTGRESQL_MARK                                   \
+  "\nhost all all all reject" POSTGRESQL_MARK "\n"
+
 static int
 compare_addresses (const void *a, const void *b)
 {
@@ -59,6 +64,8 @@ format_hba (PostgresqlServer *self, const char *old)
     g_string_new (self->needs_peer_line || strstr (old, POSTGRESQL_PEER_LINE) != NULL ? POSTGRESQL_PEER_LINE : "");
 
   append_nodes (self, text);
+  if (self->compared_libraries != NULL ? self->difference != NULL : strstr (old, CLOSED_LINES) != NULL)
+    g_string_append (text, CLOSED_LINES);
   for (guint i = 0; rules != NULL && rules[i] != NULL; i++)
     if (postgresql_rules_check (rules[i], NULL))
       g_string_append_printf (text, "%s" POSTGRESQL_MARK "\n", rules[i]);

@@ -371,14 +371,27 @@ has_files (ReplicaServer *server, const char *names)
 
 /* Only an unlogged relation has an initialization fork. A query would need a connection to each database, which would
  * make DROP DATABASE fail. */
+static gboolean
+has_unlogged (PostgresqlServer *self)
+{
+  g_autofree char *in_tablespaces = g_strdup_printf ("pg_tblspc/*/PG_%u_*/*/*_init", self->version);
+
+  return has_files (&self->base, "base/*/*_init") || has_files (&self->base, in_tablespaces);
+}
+
+gboolean
+postgresql_data_keeps_unlogged (ReplicaServer *server)
+{
+  return postgresql_data_is_shut_down (server) && has_unlogged ((PostgresqlServer *) server);
+}
+
 void
 postgresql_data_search_unlogged (PostgresqlServer *self)
 {
-  g_autofree char *in_tablespaces = g_strdup_printf ("pg_tblspc/*/PG_%u_*/*/*_init", self->version);
   gint64 began = g_get_monotonic_time ();
 
   if (began < self->next_search)
     return;
-  self->base.has_unlogged = has_files (&self->base, "base/*/*_init") || has_files (&self->base, in_tablespaces);
+  self->base.has_unlogged = has_unlogged (self);
   self->next_search = began + MIN ((g_get_monotonic_time () - began) * SEARCH_PAUSE_FACTOR, 5 * G_TIME_SPAN_MINUTE);
 }

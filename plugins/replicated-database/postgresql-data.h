@@ -19,6 +19,7 @@ char *postgresql_data_dup_log_directory (ReplicaServer *server);
 GHashTable *postgresql_data_list_links (ReplicaServer *server);
 /* Marks the data as incomplete if a rewind has not finished. */
 gboolean postgresql_data_abandon_rewind (ReplicaServer *server, GError **error);
+gboolean postgresql_data_keeps_unlogged (ReplicaServer *server);
 /* Updates has_unlogged. With many files, most calls do nothing. */
 void postgresql_data_search_unlogged (PostgresqlServer *self);
 

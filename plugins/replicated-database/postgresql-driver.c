@@ -17,6 +17,7 @@
 #include "postgresql-data.h"
 #include "postgresql-diverged.h"
 #include "postgresql-driver.h"
+#include "postgresql-libraries.h"
 #include "postgresql-process.h"
 #include "postgresql-restore.h"
 #include "postgresql-retention.h"
@@ -204,6 +205,7 @@ review (PostgresqlServer *self, gboolean is_primary)
   g_autoptr (GError) error = NULL;
 
   self->reviewed_at = g_get_monotonic_time ();
+  postgresql_libraries_compare (self, is_primary);
   postgresql_site_review (self);
   postgresql_site_read_network (self, NULL);
   site_confinement_update (&self->base);
@@ -245,7 +247,7 @@ postgresql_maintain (ReplicaServer *server, gboolean is_primary, GError **error)
   if (is_primary)
     postgresql_admission_offer (self);
   postgresql_slot_problems_update (self, is_primary);
-  if (g_get_monotonic_time () - self->reviewed_at > REVIEW_INTERVAL)
+  if (g_get_monotonic_time () - self->reviewed_at > REVIEW_INTERVAL || (is_primary && self->difference != NULL))
     review (self, is_primary);
   return TRUE;
 }
@@ -470,6 +472,7 @@ const ReplicaDriver postgresql_driver = {
   .list_places = postgresql_data_list_places,
   .inspect = postgresql_data_inspect,
   .find_end = postgresql_data_find_end,
+  .keeps_unlogged = postgresql_data_keeps_unlogged,
   .start = postgresql_start,
   .stop = postgresql_process_stop,
   .needs_restart = postgresql_process_needs_restart,

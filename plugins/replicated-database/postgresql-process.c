@@ -138,6 +138,7 @@ postgresql_process_start (PostgresqlServer *self, PostgresqlMode mode, const cha
   self->mode = mode;
   self->is_confirmed = self->was_asynchronous = FALSE;
   self->reviewed_at = 0;
+  g_clear_pointer (&self->libraries, g_free);
   postgresql_site_check (self);
   postgresql_config_set_upstream (self, upstream);
   if (is_standby)

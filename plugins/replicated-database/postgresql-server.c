@@ -249,6 +249,9 @@ postgresql_server_clear (ReplicaServer *server)
   g_free (self->superusers);
   g_strfreev (self->subnets);
   g_clear_pointer (&self->tls_nodes, g_hash_table_unref);
+  g_free (self->libraries);
+  g_free (self->compared_libraries);
+  g_free (self->difference);
   g_strfreev (self->access_files);
   g_strfreev (self->environment);
   g_clear_pointer (&self->anchor, PQfinish);

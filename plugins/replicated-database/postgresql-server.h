@@ -55,6 +55,12 @@ typedef struct
 
   gint64 next_search; /* postgresql-data.c: for unlogged tables */
 
+  /* postgresql-libraries.c */
+  char *libraries;          /* the versions that the running server has loaded, or NULL */
+  char *compared_libraries; /* the primary's, at the last comparison; NULL before the first */
+  char *difference;         /* owns other_collation */
+  gint64 compare_at;
+
   /* postgresql-terms.c */
   gboolean has_terms;        /* the next three are final */
   gboolean admits_subnet;    /* the meaning of "auto" in Clients */

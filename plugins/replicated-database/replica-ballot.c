@@ -6,6 +6,7 @@
 #include "replica-ballot.h"
 #include "replica-control.h"
 #include "replica-relay.h"
+#include "replica-reserve.h"
 
 typedef struct
 {
@@ -311,6 +312,7 @@ find_obstacle (ReplicaBallot *ballot, ReplicaInstance *self)
   gboolean is_replica = self->record != NULL && !g_str_equal (self->record->primary, self->node);
   g_autoptr (GError) error = NULL;
   g_autofree char *chosen = NULL;
+  char *reservation;
 
   if (self->record != NULL ? replica_instance_lacks_data (self) : !server->findings.is_usable)
     return g_strdup_printf (_ ("%s has no usable data. Waiting for a primary to copy from"), self->node);
@@ -320,7 +322,11 @@ find_obstacle (ReplicaBallot *ballot, ReplicaInstance *self)
     return g_strdup (error->message);
   if (chosen != NULL && g_strv_contains ((const char *const *) nodes, chosen))
     return g_strdup_printf (_ ("Waiting for %s, which was chosen with force-promote"), chosen);
-  return NULL;
+  if (is_replica && replica_control_awaits_acceptance (self))
+    return replica_control_explain_collation (self);
+  reservation = is_replica ? replica_reserve_find_obstacle (self) : NULL;
+  ballot->is_deferring = reservation != NULL;
+  return reservation;
 }
 
 /* After a restore of whole machines, one copy can be of a later generation than the record. It has won an election
@@ -383,7 +389,10 @@ void
 replica_ballot_hold (ReplicaBallot *ballot, ReplicaInstance *self, const ReplicaReading *own)
 {
   g_autofree char *command = replica_instance_format_command (self, REPLICA_VERB_FORCE);
+  ReplicaReading stopped;
 
+  if (replica_reserve_read (self, &stopped))
+    own = &stopped;
   replica_ballot_clear (ballot);
   ballot->reason = find_obstacle (ballot, self);
   ballot->is_blocked = ballot->reason != NULL;

@@ -15,10 +15,11 @@ typedef struct
   guint64 required;   /* as in ReplicaOutcome */
   ReplicaTail tail;
   guint64 epoch;
-  gboolean has_enough; /* it is behind, but has every acknowledged commit; required and tail are set for that */
-  gboolean is_early;   /* a node that is starting may still change the verdict */
-  gboolean is_blocked; /* waiting a little will not change it */
-  gboolean has_writer; /* another server is writable, which no confirmation overrides */
+  gboolean has_enough;   /* it is behind, but has every acknowledged commit; required and tail are set for that */
+  gboolean is_early;     /* a node that is starting may still change the verdict */
+  gboolean is_blocked;   /* waiting a little will not change it */
+  gboolean has_writer;   /* another server is writable, which no confirmation overrides */
+  gboolean is_deferring; /* the role is reserved for another node */
 } ReplicaBallot;
 
 /* @own is the reading of the local server, or NULL if it does not run or respond. */

@@ -90,13 +90,14 @@ ClusterResourceResult
 replica_control_run (ReplicaInstance *self, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
   ClusterResource *resource = self->server->resource;
-  gboolean is_force = g_str_equal (verb, REPLICA_VERB_FORCE), discards;
+  gboolean is_force = g_str_equal (verb, REPLICA_VERB_FORCE), is_rebuild = g_str_equal (verb, REPLICA_VERB_REBUILD);
+  gboolean is_acceptance = g_str_equal (verb, REPLICA_VERB_ACCEPT) && self->server->driver->has_log, discards;
   g_autoptr (ReplicaRecord) record = NULL;
   g_autofree char *value = NULL;
   g_autofree char *message = NULL;
   const char *node = NULL;
 
-  if (!is_force && !g_str_equal (verb, REPLICA_VERB_REBUILD))
+  if (!is_force && !is_rebuild && !is_acceptance)
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   if (input != NULL)
     g_variant_lookup (input, "node", "&s", &node);
@@ -104,12 +105,15 @@ replica_control_run (ReplicaInstance *self, const char *verb, GVariant *input, G
       || (is_force && !check_has_data (self, node, error)) || !parse_disposal (input, &discards, error))
     return CLUSTER_RESOURCE_FAILED;
   value = format_confirmation (record);
-  if (!(is_force ? replica_control_assign_flag (self, verb, NULL, error)
-                 : write_flag (self, node, REPLICA_FLAG_DISCARD, discards ? value : NULL, error))
+  if ((is_force && !replica_control_assign_flag (self, verb, NULL, error))
+      || (is_rebuild && !write_flag (self, node, REPLICA_FLAG_DISCARD, discards ? value : NULL, error))
       || !write_flag (self, node, verb, value, error))
     return CLUSTER_RESOURCE_FAILED;
   if (is_force)
     message = g_strdup_printf (_ ("%s will be promoted with the data that it has."), node);
+  else if (is_acceptance)
+    message =
+      g_strdup_printf (_ ("%s may become the next primary. Rebuild the indexes on text after its promotion."), node);
   else if (discards)
     message = g_strdup_printf (_ ("%s will delete its data and copy the primary's."), node);
   else
@@ -117,6 +121,23 @@ replica_control_run (ReplicaInstance *self, const char *verb, GVariant *input, G
   cluster_resource_log (resource, G_LOG_LEVEL_WARNING, "%s", message);
   *output = g_variant_ref_sink (g_variant_new_parsed ("{'message': <%s>}", message));
   return CLUSTER_RESOURCE_DONE;
+}
+
+gboolean
+replica_control_awaits_acceptance (ReplicaInstance *self)
+{
+  return self->server->other_collation != NULL && !replica_control_has_flag (self, REPLICA_VERB_ACCEPT)
+         && !replica_control_has_flag (self, REPLICA_VERB_FORCE);
+}
+
+char *
+replica_control_explain_collation (ReplicaInstance *self)
+{
+  g_autofree char *command = replica_instance_format_command (self, REPLICA_VERB_ACCEPT);
+
+  return g_strdup_printf (_ ("%s. Its indexes on text can give wrong results, so it serves no clients and is not "
+                             "promoted. Install the same version on all nodes. To allow its promotion, run: %s"),
+                          self->server->other_collation, command);
 }
 
 gboolean

@@ -8,6 +8,8 @@
 
 #define REPLICA_VERB_FORCE "force-promote"
 #define REPLICA_VERB_REBUILD "rebuild"
+/* The node may be promoted although it has another collation. */
+#define REPLICA_VERB_ACCEPT "accept-collation"
 /* The rebuild may delete the old data. */
 #define REPLICA_FLAG_DISCARD "discard"
 /* See replica_marker_contests(). */
@@ -16,10 +18,15 @@
 #define REPLICA_FLAG_BLOCKED "blocked"
 /* This replica runs and is on record, but cannot connect to the primary. */
 #define REPLICA_FLAG_SHUT_OUT "shut-out"
+/* The last primary waits to get the role again; see replica-reserve.h. */
+#define REPLICA_FLAG_RESERVED "reserved"
 
 /* May be called from any thread. */
 ClusterResourceResult
 replica_control_run (ReplicaInstance *self, const char *verb, GVariant *input, GVariant **output, GError **error);
+/* Whether this node has another collation, and the operator has not allowed its promotion. */
+gboolean replica_control_awaits_acceptance (ReplicaInstance *self);
+char *replica_control_explain_collation (ReplicaInstance *self);
 /* These two are about this node. */
 gboolean replica_control_has_flag (ReplicaInstance *self, const char *flag);
 gboolean replica_control_set_flag (ReplicaInstance *self, const char *flag, gboolean is_set, GError **error);

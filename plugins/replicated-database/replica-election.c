@@ -134,7 +134,7 @@ replica_election_proves_loss (const ReplicaRecord *record, const ReplicaMarker *
     return position > branch->position && marker->acknowledged != G_MAXINT64
            && (marker->acknowledged > branch->position || branch->tail == REPLICA_TAIL_NONE);
   for (guint i = 0; i < REPLICA_BRANCHES_MAX && record->branches[i].generation != 0; i++)
-    oldest = record->branches[i].generation;
+    oldest = MIN (oldest, record->branches[i].generation);
   /* The history has skipped a whole generation. */
   return marker->generation > oldest && marker->generation != record->generation;
 }

@@ -9,6 +9,7 @@
 #include "replica-follower.h"
 #include "replica-rejoin.h"
 #include "replica-relay.h"
+#include "replica-reserve.h"
 #include "replica-seal.h"
 #include "replica-takeover.h"
 
@@ -83,6 +84,12 @@ find_obstacle (ReplicaInstance *self)
   return self->server->obstacle;
 }
 
+static gboolean
+is_last_resort (ReplicaInstance *self)
+{
+  return self->server->is_last_resort || self->server->other_collation != NULL;
+}
+
 /* Positions can be compared only within one history, and only while the primary answers. */
 static void
 measure_lag (ReplicaInstance *self, const ReplicaReading *own, const ReplicaReading *primary)
@@ -103,8 +110,11 @@ report_streaming (ReplicaInstance *self, const ReplicaReading *own)
 {
   const char *primary = self->record->primary;
   g_autoptr (GError) error = NULL;
-  const char *obstacle = find_obstacle (self);
-  int score = self->is_close && !self->server->is_last_resort ? REPLICA_SCORE_READY : REPLICA_SCORE_BEHIND;
+  g_autofree char *collation =
+    replica_control_awaits_acceptance (self) ? replica_control_explain_collation (self) : NULL;
+  const char *obstacle = collation != NULL ? collation : find_obstacle (self);
+  gboolean serves_readers = self->is_fresh && self->server->other_collation == NULL;
+  int score = self->is_close && !is_last_resort (self) ? REPLICA_SCORE_READY : REPLICA_SCORE_BEHIND;
 
   if (!own->is_streaming)
     {
@@ -121,7 +131,7 @@ report_streaming (ReplicaInstance *self, const ReplicaReading *own)
   self->is_ready = TRUE;
   self->is_settled = self->lag.is_exact;
   replica_instance_set_score (self, obstacle == NULL ? score : REPLICA_SCORE_NONE);
-  replica_instance_set_state (self, self->is_fresh ? REPLICA_STATE_REPLICA : REPLICA_STATE_LAGGING);
+  replica_instance_set_state (self, serves_readers ? REPLICA_STATE_REPLICA : REPLICA_STATE_LAGGING);
   if (obstacle == NULL)
     replica_instance_set_status (self, _ ("Streaming from %s"), primary);
   else
@@ -215,10 +225,13 @@ stand_for_election (ReplicaInstance *self, const ReplicaReading *own)
   if (g_cancellable_is_cancelled (self->server->hurry))
     return;
   self->is_ready |= own != NULL || self->server->process == NULL;
+  self->sample.is_deferring = ballot.is_deferring;
+  /* Only a running server can fetch what it lacks. */
+  if (ballot.verdict == REPLICA_VERDICT_BEHIND)
+    replica_reserve_end (self);
   if (ballot.verdict == REPLICA_VERDICT_PROMOTE)
     {
-      int score =
-        find_obstacle (self) != NULL || self->server->is_last_resort ? REPLICA_SCORE_BEHIND : REPLICA_SCORE_AHEAD;
+      int score = find_obstacle (self) != NULL || is_last_resort (self) ? REPLICA_SCORE_BEHIND : REPLICA_SCORE_AHEAD;
 
       self->healthy_at = g_get_monotonic_time ();
       replica_instance_set_score (self, was_primary || ballot.is_forced ? REPLICA_SCORE_PRIMARY : score);
@@ -252,7 +265,8 @@ wait_for_primary (ReplicaInstance *self, gboolean is_running)
   self->sample.is_shut_out = !is_strict && absence > timeout / 2;
   if (absence > timeout)
     {
-      replica_instance_set_score (self, REPLICA_SCORE_BEHIND);
+      replica_instance_set_score (self,
+                                  replica_control_awaits_acceptance (self) ? REPLICA_SCORE_NONE : REPLICA_SCORE_BEHIND);
       replica_instance_set_state (self, REPLICA_STATE_JOINING);
     }
 }
@@ -306,6 +320,8 @@ replica_follower_refresh (ReplicaInstance *self, ReplicaReading *own, gboolean *
   ReplicaData data = replica_instance_classify (self);
 
   *is_running = FALSE;
+  if (replica_reserve_update (self))
+    return TRUE;
   if (!server->findings.is_usable || data < REPLICA_DATA_ELECTED || is_unverifiable (self))
     return server->process == NULL || server->driver->stop (server, error);
   if (!replica_instance_start (self, error) || !replica_instance_read (self, own, error)

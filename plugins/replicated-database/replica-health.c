@@ -8,6 +8,7 @@
 #include "replica-control.h"
 #include "replica-health.h"
 #include "replica-reach.h"
+#include "replica-reserve.h"
 
 /* A switchover interrupts replication for less than this. */
 #define GRACE (3 * G_TIME_SPAN_SECOND)
@@ -89,8 +90,6 @@ assess_primary (ReplicaInstance *self, GVariantDict *figures)
     set_condition (self, OUTAGE, self->server->outage != NULL ? self->server->outage : self->status, NULL);
   if (stalled_us >= GRACE)
     g_variant_dict_insert (figures, "stalled-seconds", "u", (guint) (stalled_us / G_USEC_PER_SEC));
-  if (self->server->has_unlogged)
-    g_variant_dict_insert (figures, "unlogged-tables", "b", TRUE);
   if (!sample->has_replica_count)
     return;
   g_variant_dict_insert (figures, "replicas", "u", sample->replicas);
@@ -130,6 +129,7 @@ assess_replica (ReplicaInstance *self, GVariantDict *figures)
     {
       state = "streaming";
       key = self->score == REPLICA_SCORE_NONE ? NOT_PROMOTABLE : self->is_fresh ? NULL : LAGGING;
+      control = find_advice (self, REPLICA_VERB_ACCEPT);
     }
   else if (sample->has_primary || primaries[0] != NULL)
     {
@@ -140,7 +140,9 @@ assess_replica (ReplicaInstance *self, GVariantDict *figures)
   else
     {
       control = find_advice (self, REPLICA_VERB_FORCE);
-      key = control != NULL ? NOT_PROMOTABLE : NULL;
+      if (control == NULL)
+        control = find_advice (self, REPLICA_VERB_ACCEPT);
+      key = control != NULL || sample->is_deferring ? NOT_PROMOTABLE : NULL;
     }
   g_variant_dict_insert (figures, "replication", "s", state);
   add_standing (self, figures,
@@ -201,14 +203,28 @@ assess_election (ReplicaInstance *self)
   cluster_resource_set_degraded (resource, "asynchronous", is_manual ? manual : NULL, NULL);
 }
 
+/* Before the confirmation, the condition NOT_PROMOTABLE says it. */
+static void
+assess_collation (ReplicaInstance *self)
+{
+  g_autofree char *message = NULL;
+
+  if (self->server->other_collation != NULL && !replica_control_awaits_acceptance (self))
+    message = g_strdup_printf (_ ("%s. It serves no clients until it is promoted"), self->server->other_collation);
+  cluster_resource_set_degraded (self->server->resource, "other-collation", message, NULL);
+}
+
 void
 replica_health_publish (ReplicaInstance *self)
 {
   GVariantDict figures;
 
   assess_election (self);
+  assess_collation (self);
   g_variant_dict_init (&figures, NULL);
   g_variant_dict_insert (&figures, "role", "s", self->is_primary ? "primary" : "replica");
+  if (replica_reserve_report (self))
+    g_variant_dict_insert (&figures, "unlogged-tables", "b", TRUE);
   if (has_position (&self->sample.own))
     add_position (self, &figures);
   if (self->is_primary)

@@ -388,6 +388,14 @@ replica_instance_format_command (ReplicaInstance *self, const char *verb)
 }
 
 char *
+replica_instance_format_setting (ReplicaInstance *self, const char *assignment)
+{
+  g_autofree char *resource = quote (cluster_resource_get_name (self->server->resource));
+
+  return g_strdup_printf ("cluster resource set %s %s", resource, assignment);
+}
+
+char *
 replica_instance_format_removal (ReplicaInstance *self)
 {
   g_autofree char *resource = quote (cluster_resource_get_name (self->server->resource));

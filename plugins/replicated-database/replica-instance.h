@@ -39,9 +39,10 @@ typedef struct
   guint64 primary_position;
   gint64 lag; /* in microseconds, if has_lag */
   gboolean has_lag;
-  GError *unreachable;  /* why it has not, or NULL */
-  gboolean is_shut_out; /* see REPLICA_FLAG_SHUT_OUT */
-  gint64 stalled_us;    /* for so long the replicas have not confirmed what this primary wrote */
+  GError *unreachable;   /* why it has not, or NULL */
+  gboolean is_shut_out;  /* see REPLICA_FLAG_SHUT_OUT */
+  gboolean is_deferring; /* the role is reserved for another node */
+  gint64 stalled_us;     /* for so long the replicas have not confirmed what this primary wrote */
   gboolean has_replica_count;
   guint replicas; /* those that could succeed this primary */
 } ReplicaSample;
@@ -96,6 +97,11 @@ typedef struct
   gint64 retry_at;      /* no copy or rewind is tried before this time */
   guint64 retry_reason; /* a change ends that wait */
 
+  /* For replica-reserve.c */
+  guint64 reserved_end; /* the end of the stopped server's log while the role is reserved for it, or 0 */
+  gboolean has_yielded; /* the role is not reserved again before the next demotion */
+  gint64 objected_at;   /* it has reported unlogged tables since then, or 0 */
+
   /* As the primary */
   ReplicaRule applied;
   gboolean is_strict; /* the server waits for a replica even if that rule has none */
@@ -145,6 +151,8 @@ void replica_instance_report_status (ReplicaInstance *self);
 void replica_instance_show_set_aside (ReplicaInstance *self);
 /* The command line that sends a control command about this node. */
 char *replica_instance_format_command (ReplicaInstance *self, const char *verb);
+/* The command line that sets a property. @assignment needs no quoting. */
+char *replica_instance_format_setting (ReplicaInstance *self, const char *assignment);
 /* The command that keeps the resource off this node. */
 char *replica_instance_format_removal (ReplicaInstance *self);
 /* The command line that probes the resource on all nodes. */

@@ -12,6 +12,7 @@
 #include "replica-promotion.h"
 #include "replica-reach.h"
 #include "replica-relay.h"
+#include "replica-reserve.h"
 #include "replica-seal.h"
 
 #define POLL_MS 20
@@ -76,7 +77,7 @@ win_election (ReplicaInstance *self, ReplicaBallot *ballot, GError **error)
         ballot->verdict == REPLICA_VERDICT_PROMOTE || (ballot->has_enough && (is_late || !may_get_tail (self, ballot)));
       if (has_won && !self->has_failed && (!ballot->is_early || is_late))
         return TRUE;
-      if (ballot->verdict == REPLICA_VERDICT_BEHIND && should_decline (self, ballot))
+      if (ballot->verdict == REPLICA_VERDICT_BEHIND && (self->reserved_end != 0 || should_decline (self, ballot)))
         {
           decline (self, ballot);
           break;
@@ -158,12 +159,22 @@ check_replayed (ReplicaInstance *self, guint64 replayed, guint64 required, GErro
   return FALSE;
 }
 
+static gboolean
+finish_replay (ReplicaInstance *self, ReplicaReading *own, GError **error)
+{
+  ReplicaServer *server = self->server;
+
+  return await_server (self, own, error) && server->driver->follow (server, NULL, error)
+         && server->driver->finish_replay (server, error) && replica_instance_read (self, own, error);
+}
+
 /* The election compared what the servers have received. This checks the data itself, while the node can still refuse.
  */
 static gboolean
 verify (ReplicaInstance *self, ReplicaBallot *ballot, ReplicaReading *own, GError **error)
 {
   ReplicaServer *server = self->server;
+  gboolean is_reserved = replica_reserve_read (self, own);
   ReplicaMarker found;
 
   replica_server_examine (server);
@@ -173,8 +184,7 @@ verify (ReplicaInstance *self, ReplicaBallot *ballot, ReplicaReading *own, GErro
       self->has_failed = !replica_custody_check (self->custody, error);
       return !self->has_failed;
     }
-  if (!await_server (self, own, error) || !server->driver->follow (server, NULL, error)
-      || !server->driver->finish_replay (server, error) || !replica_instance_read (self, own, error))
+  if (!(is_reserved ? replica_reserve_check (self, error) : finish_replay (self, own, error)))
     return FALSE;
   if (self->record == NULL || ballot->is_forced)
     return TRUE;
@@ -187,6 +197,8 @@ verify (ReplicaInstance *self, ReplicaBallot *ballot, ReplicaReading *own, GErro
       self->has_failed = TRUE;
       return FALSE;
     }
+  if (is_reserved)
+    return TRUE;
   ballot->required = replica_election_get_required (ballot->required, own->position, INCOMPLETE_MAX);
   ballot->is_forced = own->replayed < ballot->required && replica_control_has_flag (self, REPLICA_VERB_FORCE);
   return ballot->is_forced || check_replayed (self, own->replayed, ballot->required, error);
@@ -223,17 +235,24 @@ take_over (ReplicaInstance *self, const ReplicaBallot *ballot, ReplicaReading *o
                            .elected = is_resumed ? server->marker.elected : own->replayed,
                            .is_sole = server->marker.is_sole || server->marker.state == REPLICA_COPY_EXTENDED };
   gboolean is_planned = previous == NULL || previous->end != 0;
+  gboolean keeps_timeline = self->reserved_end != 0;
 
+  self->reserved_end = 0;
   expect_replicas (self, previous);
   if (!replica_custody_set_marker (self->custody, next->database, &marker, error))
     return FALSE;
   self->is_primary = self->has_data = TRUE;
   server->promoted_generation = next->generation;
   if (!server->driver->promote (server, &self->applied, is_planned, &next->start, error)
-      || !replica_instance_read (self, own, error)
-      || (previous != NULL && !check_replayed (self, next->start, ballot->required, error)))
+      || !replica_instance_read (self, own, error))
     return FALSE;
-  if (previous != NULL)
+  if (keeps_timeline)
+    next->start = own->position;
+  if (previous != NULL && !check_replayed (self, next->start, ballot->required, error))
+    return FALSE;
+  if (previous != NULL && keeps_timeline)
+    replica_record_resume (next, previous, next->start, ballot->tail);
+  else if (previous != NULL)
     replica_record_continue (next, previous, is_resumed ? MIN (marker.elected, next->start) : next->start,
                              ballot->tail);
   replica_server_examine (server);
@@ -286,6 +305,8 @@ replica_promotion_promote (ReplicaInstance *self, GError **error)
   ReplicaReading own = { 0 };
   gboolean has_won, is_done;
 
+  /* A candidate that declined may have raised the score of this node. */
+  self->score = 0;
   replica_relay_begin (self);
   has_won = replica_seal_place (self, error) && win_election (self, &ballot, error);
   replica_relay_end (self);
@@ -318,5 +339,6 @@ replica_promotion_demote (ReplicaInstance *self, GError **error)
   /* With the final position on record, a replica that has reached it needs no other node's answer. */
   if (!replica_instance_store_record (self, &problem))
     cluster_resource_log (self->server->resource, G_LOG_LEVEL_WARNING, "%s", problem->message);
+  replica_reserve_begin (self);
   return TRUE;
 }

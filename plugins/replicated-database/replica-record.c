@@ -67,6 +67,21 @@ replica_record_new_next (const ReplicaRecord *previous, const char *database, co
   return record;
 }
 
+/* Copies the branches of @previous, but leaves out the oldest if there is no room for another. Returns their number. */
+static guint
+copy_branches (ReplicaBranch *branches, const ReplicaRecord *previous)
+{
+  guint oldest = 0, count = 0;
+
+  for (guint i = 1; i < REPLICA_BRANCHES_MAX; i++)
+    if (previous->branches[i].generation < previous->branches[oldest].generation)
+      oldest = i;
+  for (guint i = 0; i < REPLICA_BRANCHES_MAX; i++)
+    if (i != oldest && previous->branches[i].generation != 0)
+      branches[count++] = previous->branches[i];
+  return count;
+}
+
 void
 replica_record_continue (ReplicaRecord *record, const ReplicaRecord *previous, guint64 position, ReplicaTail tail)
 {
@@ -74,7 +89,17 @@ replica_record_continue (ReplicaRecord *record, const ReplicaRecord *previous, g
   record->start = position;
   record->branches[0] = (ReplicaBranch){ previous->generation, position, tail };
   if (position != 0 || tail == REPLICA_TAIL_NONE)
-    memcpy (record->branches + 1, previous->branches, sizeof record->branches - sizeof (ReplicaBranch));
+    copy_branches (record->branches + 1, previous);
+}
+
+void
+replica_record_resume (ReplicaRecord *record, const ReplicaRecord *previous, guint64 position, ReplicaTail tail)
+{
+  guint count = copy_branches (record->branches, previous);
+
+  record->base = previous->base;
+  record->start = position;
+  record->branches[count] = (ReplicaBranch){ previous->generation, position, tail };
 }
 
 const ReplicaBranch *

@@ -49,7 +49,9 @@ typedef struct
   guint64 stamp;    /* of the primary's marker when it was demoted */
   guint64 epoch;    /* the last forced quorum that the primary knew of */
 
-  ReplicaBranch branches[REPLICA_BRANCHES_MAX]; /* newest first; unused entries have generation 0 */
+  /* First the ends of the earlier timelines, newest first, and then the generations whose timeline was continued.
+   * Unused entries have generation 0. */
+  ReplicaBranch branches[REPLICA_BRANCHES_MAX];
 } ReplicaRecord;
 
 /* Copies and sorts @nodes, which may repeat a name or belong to @rule. */
@@ -63,6 +65,8 @@ ReplicaRecord *
 replica_record_new_next (const ReplicaRecord *previous, const char *database, const char *node, guint64 epoch);
 /* Declares that @record continues the history of @previous from @position. */
 void replica_record_continue (ReplicaRecord *record, const ReplicaRecord *previous, guint64 position, ReplicaTail tail);
+/* The same, for a primary that stays on the timeline of @previous. */
+void replica_record_resume (ReplicaRecord *record, const ReplicaRecord *previous, guint64 position, ReplicaTail tail);
 /* Returns NULL if the history is not known to pass through @generation. */
 const ReplicaBranch *replica_record_find_branch (const ReplicaRecord *record, guint64 generation);
 /* Returns NULL if @text is not a record. Unknown fields are ignored. */

@@ -22,7 +22,7 @@ enter_generation (ReplicaInstance *self, ReplicaCopyState state, GError **error)
 }
 
 /* A server can be further than its marker says: it was still attached during the promotion, or it has replayed an
- * archive. Each promotion in the record has started the next timeline. */
+ * archive. The first branches of the record are the ends of the earlier timelines. */
 static gboolean
 has_followed (ReplicaInstance *self, const ReplicaReading *own)
 {

@@ -30,19 +30,20 @@ typedef struct
   const char *user;
   uid_t uid;
   gid_t gid;
-  char *directory;         /* the data directory */
-  char *run_directory;     /* for generated configuration */
-  char *state_directory;   /* for what a restore of the data must not change */
-  char *unit;              /* the distribution's service, or NULL */
-  char *restrictions;      /* the settings of that service which the server keeps, or NULL */
-  char **served;           /* the addresses at which the site's configuration has the server listen */
-  char *obstacle;          /* what a switchover to this replica would lose, or NULL; set by shadow */
-  gboolean has_old_rules;  /* it may admit readers that the primary has shut out; set by shadow */
-  const char *outage;      /* why the running server serves no client, or NULL; set by read */
-  gboolean is_working;     /* that outage is a client's request, which may take any time */
-  gboolean is_last_resort; /* the site wants any other replica to be promoted first */
-  gboolean has_unlogged;   /* the primary has tables that are not replicated; set by maintain */
-  guint version;           /* the major version, or 0 if the driver needs none */
+  char *directory;             /* the data directory */
+  char *run_directory;         /* for generated configuration */
+  char *state_directory;       /* for what a restore of the data must not change */
+  char *unit;                  /* the distribution's service, or NULL */
+  char *restrictions;          /* the settings of that service which the server keeps, or NULL */
+  char **served;               /* the addresses at which the site's configuration has the server listen */
+  char *obstacle;              /* what a switchover to this replica would lose, or NULL; set by shadow */
+  gboolean has_old_rules;      /* it may admit readers that the primary has shut out; set by shadow */
+  const char *outage;          /* why the running server serves no client, or NULL; set by read */
+  gboolean is_working;         /* that outage is a client's request, which may take any time */
+  gboolean is_last_resort;     /* the site wants any other replica to be promoted first */
+  gboolean has_unlogged;       /* the primary has tables that are not replicated; set by maintain */
+  const char *other_collation; /* how it sorts text unlike the primary, or NULL; set by maintain */
+  guint version;               /* the major version, or 0 if the driver needs none */
   guint16 port;
   GHashTable *detours;         /* node name -> the address to use, because the port is closed at its first one */
   ReplicaMarker marker;        /* replica-custody.c stores it */
@@ -127,6 +128,10 @@ struct _ReplicaDriver
   gboolean (*inspect) (ReplicaServer *server, gboolean *has_data, GError **error);
   /* The position of a server that was stopped cleanly, or 0. Needs has_log. */
   guint64 (*find_end) (ReplicaServer *server);
+  /* Whether the server has stopped cleanly as a primary, with tables that start would empty. Needs has_log. May be
+   * NULL.
+   */
+  gboolean (*keeps_unlogged) (ReplicaServer *server);
   /* Starts a read-only server that follows nobody, and does not wait for it. */
   gboolean (*start) (ReplicaServer *server, GError **error);
   gboolean (*stop) (ReplicaServer *server, GError **error);

@@ -270,6 +270,8 @@ static const ClusterPropertySpec postgresql_properties[] = {
     N_("How much WAL each node keeps for an absent replica; 0 leaves that to wal_keep_size") },
   { "ExpendableSlots", "as", "@as []", 0, 0, NULL, NULL, 0,
     N_("Logical slots that do not follow the primary; * matches any text") },
+  { "ExpendableUnloggedTables", "b", "false", 0, 0, NULL, NULL, 0,
+    N_("Whether a planned move or a shutdown of the primary may empty its unlogged tables") },
   { "ReplicationTls", "s", "'require'", 0, 0, "prefer|require|verify-ca|verify-full", NULL, 0,
     N_("The sslmode of the connections between the nodes; require authenticates the server by channel binding") },
   { "ReplicationCaFile", "s", "''", 0, 0, NULL, NULL, 0,

@@ -37,7 +37,7 @@ endforeach
 foreach name : ['guest-disks', 'live-migration', 'postgresql-by-hand']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'tier2'], timeout: 1500, priority: 20)
 endforeach
-foreach name : ['redis-by-hand', 'database-exposure', 'postgresql-access-rules', 'postgresql-recovery', 'postgresql-site', 'postgresql-backup', 'postgresql-logical', 'databases-alike', 'postgresql-catch-up', 'postgresql-switchover', 'redis-script', 'postgresql-major', 'database-packages', 'reports', 'hidden-faults', 'reviews', 'drift', 'update-load']
+foreach name : ['redis-by-hand', 'database-exposure', 'postgresql-access-rules', 'postgresql-recovery', 'postgresql-site', 'postgresql-kept', 'postgresql-backup', 'postgresql-logical', 'databases-alike', 'postgresql-catch-up', 'postgresql-switchover', 'redis-script', 'postgresql-major', 'database-packages', 'reports', 'hidden-faults', 'reviews', 'drift', 'update-load']
   test(name, bash, args: [files('test-' + name + '.sh'), meson.project_build_root()], suite: ['lab', 'long'], timeout: 1500)
 endforeach
 # These download packages.

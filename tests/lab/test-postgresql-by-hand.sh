@@ -35,13 +35,18 @@ await_pair n1
 within 30 shows "inactive slots that hold WAL: old"
 delete_set_aside
 
-step "a switchover warns of the unlogged table, and only while it exists"
-warns () { [[ "$(on n2 cluster "$@" --plan 2>&1)" == *"has unlogged tables"* ]]; }
-does_not_warn () { ! warns "$@"; }
-within 60 warns promote db n2
-warns drill db || wrong "the drill does not warn"
+step "the unlogged table survives a restart by hand, and prevents a switchover only while it exists"
+on n1 cluster maintenance on db
+as_postgres n1 pg_ctlcluster "$version" main stop
+as_postgres n1 pg_ctlcluster "$version" main start
+on n1 cluster maintenance off db --no-wait
+within 120 sql_says n1 "SELECT current_setting('config_file') LIKE '/run/%' AND NOT pg_is_in_recovery()" t
+await_pair n1
+sql_says n1 "TABLE staging" 7 || wrong "the unlogged table was emptied"
+objects () { [[ "$(on n2 cluster "$@" --plan 2>&1)" == *"has unlogged tables"* ]]; }
+within 60 objects promote db n2
 sql n1 "DROP TABLE staging"
-within 60 does_not_warn promote db n2
+within 60 on n2 cluster promote db n2 --plan
 
 step "leftover recovery settings and a paused replay lose nothing in a switchover"
 sql n2 "SELECT pg_wal_replay_pause()"

@@ -153,6 +153,12 @@ fake_find_end (ReplicaServer *server)
 }
 
 static gboolean
+fake_keeps_unlogged (ReplicaServer *server)
+{
+  return world.has_unlogged && server->resource->node->data.is_shut_down;
+}
+
+static gboolean
 fake_start (ReplicaServer *server, GError **error)
 {
   FakeNode *node = server->resource->node;
@@ -162,6 +168,7 @@ fake_start (ReplicaServer *server, GError **error)
   node->server.ready_at = fiber_now () + draw_time (100, chance (10) ? 8000 : 800);
   node->server.replayed = node->data.log.length;
   node->data.was_writable = node->data.was_opened = node->data.is_backup = FALSE;
+  node->data.is_shut_down = node->data.has_unlogged_rows = FALSE;
   configure (server);
   return TRUE;
 }
@@ -181,6 +188,8 @@ fake_stop (ReplicaServer *server, GError **error)
   node->server.is_closing = TRUE;
   disconnect_upstream (node);
   fiber_sleep (draw_time (10, 500));
+  if (!server->resource->is_dead && node->server.is_primary)
+    node->data.is_shut_down = TRUE;
   return replica_server_end (server, server->driver->stop_signal, error);
 }
 
@@ -190,6 +199,8 @@ fake_maintain (ReplicaServer *server, gboolean is_primary, GError **error)
   if (!world_step (server->resource, error))
     return FALSE;
   configure (server);
+  server->has_unlogged = is_primary && world.has_unlogged;
+  server->other_collation = !is_primary && server->resource->node->has_other_collation ? "Another libc" : NULL;
   return TRUE;
 }
 
@@ -333,10 +344,12 @@ fake_promote (ReplicaServer *server, const ReplicaRule *rule, gboolean is_planne
 {
   FakeNode *node = server->resource->node;
   gboolean was_running = server->process != NULL;
+  gboolean keeps_rows = !was_running && node->data.is_shut_down && node->data.has_unlogged_rows;
 
   if (!was_running && !fake_start (server, error))
     return FALSE;
   node->data.was_writable |= !was_running;
+  node->data.has_unlogged_rows = keeps_rows;
   if (!take_time (server, MAX (node->server.ready_at - fiber_now (), 0) + draw_time (10, 300), error)
       || !fake_follow (server, NULL, error) || query (server, NULL, error) == NULL)
     return FALSE;
@@ -396,6 +409,7 @@ const ReplicaDriver fake_postgresql = {
   .prepare = fake_prepare,
   .inspect = fake_inspect,
   .find_end = fake_find_end,
+  .keeps_unlogged = fake_keeps_unlogged,
   .start = fake_start,
   .stop = fake_stop,
   .maintain = fake_maintain,

@@ -104,6 +104,14 @@ cluster_resource_get_integer (ClusterResource *resource, const char *name)
   g_error ("The simulation has no value for the property %s", name);
 }
 
+gboolean
+cluster_resource_get_boolean (ClusterResource *resource, const char *name)
+{
+  if (g_str_equal (name, "ExpendableUnloggedTables"))
+    return world.accepts_loss;
+  g_error ("The simulation has no value for the property %s", name);
+}
+
 guint
 cluster_resource_get_pending_timeout_ms (ClusterResource *resource)
 {

@@ -46,7 +46,9 @@ typedef struct
   gboolean is_empty; /* a new installation */
   gboolean is_backup;
   gboolean was_writable;
-  gboolean was_opened; /* by hand */
+  gboolean was_opened;   /* by hand */
+  gboolean is_shut_down; /* cleanly, as a primary */
+  gboolean has_unlogged_rows;
 } FakeData;
 
 /* What a server knows about one that streams from it. */
@@ -108,6 +110,7 @@ struct _FakeNode
   guint crash_countdown; /* the power fails at this step of the module, unless it is 0 */
   guint pause_countdown; /* the same for a pause */
   gboolean is_on;
+  gboolean has_other_collation;
   FakeData data;
   GHashTable *files; /* path -> text */
   FakeServer server;
@@ -160,6 +163,7 @@ typedef struct
   guint copies;
   guint forced;
   guint relayed;
+  guint restarts; /* of a primary that has kept its unlogged tables */
   guint unfenced; /* failovers while the old primary was still writable */
 } FakeCounts;
 
@@ -170,7 +174,9 @@ typedef struct
   FakeCounts counts;
   gboolean is_redis;
   gboolean is_unfenced;
-  const char *mode; /* the property Replication */
+  gboolean has_unlogged; /* the database has unlogged tables */
+  gboolean accepts_loss; /* the property ExpendableUnloggedTables */
+  const char *mode;      /* the property Replication */
   guint n_nodes;
   guint n_networks;
   FakeNode nodes[NODES_MAX];

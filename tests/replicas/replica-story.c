@@ -8,6 +8,7 @@
 #include "replica-drains.h"
 #include "replica-faults.h"
 #include "replica-instance.h"
+#include "replica-restarts.h"
 #include "replica-story.h"
 
 #define PERIODS 3
@@ -200,6 +201,7 @@ install (void)
   world.n_networks = draw (1, NETWORKS_MAX);
   world.is_redis = chance (25);
   world.is_unfenced = !world.is_redis && !g_str_equal (world.mode, "asynchronous") && chance (50);
+  world.has_unlogged = !world.is_redis && chance (30);
   world.attributes = fake_attributes_new ();
   world_tell (NULL, "%s on %u nodes, %u networks, %s, %s", world.is_redis ? "Redis" : "PostgreSQL", world.n_nodes,
               world.n_networks, world.mode, world.is_unfenced ? "unfenced" : "fenced");
@@ -243,6 +245,21 @@ run_period (void)
     suffer_faults (kind >= 8);
 }
 
+static void
+stop_cleanly (void)
+{
+  if (world.violation == NULL && world.has_unlogged)
+    {
+      replica_restarts_keep_unlogged ();
+      recover (FALSE);
+    }
+  if (world.violation == NULL && !world.is_redis && g_str_equal (world.mode, "synchronous") && chance (10))
+    {
+      replica_restarts_confirm_collation ();
+      recover (FALSE);
+    }
+}
+
 char *
 replica_story_run (guint32 seed, gboolean is_verbose, FakeCounts *counts)
 {
@@ -267,6 +284,7 @@ replica_story_run (guint32 seed, gboolean is_verbose, FakeCounts *counts)
   recover (has_conflict);
   for (guint i = 0; i < PERIODS && world.violation == NULL; i++)
     run_period ();
+  stop_cleanly ();
   if (world.violation == NULL && chance (30))
     {
       replica_drains_run ();

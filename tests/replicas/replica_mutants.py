@@ -11,7 +11,7 @@ import sys
 BALLOT, ELECTION, FOLLOWER = "replica-ballot.c", "replica-election.c", "replica-follower.c"
 LEADER, MARKER, PROMOTION, REACH = "replica-leader.c", "replica-marker.c", "replica-promotion.c", "replica-reach.c"
 REJOIN, RELAY, ROUND = "replica-rejoin.c", "replica-relay.c", "replica-round.c"
-INSTANCE, SEAL = "replica-instance.c", "replica-seal.c"
+INSTANCE, RESERVE, SEAL = "replica-instance.c", "replica-reserve.c", "replica-seal.c"
 
 
 def never(file: str, condition: str) -> list[tuple[str, str, str]]:
@@ -49,9 +49,9 @@ MUTANTS = [
     ("what a server has received counts as replayed", always(PROMOTION, "replayed >= required")),
     ("a forced quorum leaves the record trusted", never(ELECTION, "election->epoch != record->epoch")),
     ("the new primary acknowledges commits before its record is stored",
-     [(PROMOTION, "      || !replica_instance_read (self, own, error)\n",
-       "      || (%s && !server->driver->enforce (server, &self->applied, error))\n"
-       "      || !replica_instance_read (self, own, error)\n")]),
+     [(PROMOTION, "  if (keeps_timeline)\n",
+       "  if (%s && !server->driver->enforce (server, &self->applied, error))\n    return FALSE;\n"
+       "  if (keeps_timeline)\n")]),
     ("a failed promotion leaves the server running",
      [(PROMOTION, "  if (!is_done)\n    return CLUSTER_RESOURCE_FAILED",
        "  if (!is_done)\n"
@@ -86,6 +86,11 @@ MUTANTS = [
     ("a change of the mode does not reach a lone primary",
      never(LEADER, 'self->is_strict != replica_server_has_mode (self->server, "strict")')),
     ("a deposed primary goes on under the sealed record", never(LEADER, "stored->is_sealed")),
+    ("a primary with unlogged tables restarts as a replica", always(RESERVE, "!may_reserve (self)")),
+    ("a replica takes a role that is reserved", always(RESERVE, "node == NULL")),
+    ("a restart counts as a new timeline", never(PROMOTION, "previous != NULL && keeps_timeline")),
+    ("a copy with another collation stands for election",
+     never(BALLOT, "is_replica && replica_control_awaits_acceptance (self)")),
 ]
 
 

@@ -59,12 +59,13 @@ check_counts (const FakeCounts *counts, guint n_runs)
 {
   printf (
     "%u seeds: %u acknowledged commits, %u failovers (%u beside a running primary), %u switchovers, %u refused and %u forced promotions, "
-    "%u elections through the relay, %u rewinds, %u copies\n",
+    "%u elections through the relay, %u rewinds, %u copies, %u restarts with unlogged tables\n",
     n_runs, counts->acknowledged, counts->failovers, counts->unfenced, counts->switchovers, counts->refusals,
-    counts->forced, counts->relayed, counts->rewinds, counts->copies);
+    counts->forced, counts->relayed, counts->rewinds, counts->copies, counts->restarts);
   return n_runs < 100
          || (counts->failovers > n_runs / 2 && counts->switchovers > n_runs / 2 && counts->rewinds > n_runs / 4
-             && counts->refusals > 0 && counts->forced > 0 && counts->relayed > 0 && counts->unfenced > n_runs / 10);
+             && counts->restarts > 0 && counts->refusals > 0 && counts->forced > 0 && counts->relayed > 0
+             && counts->unfenced > n_runs / 10);
 }
 
 static gboolean
