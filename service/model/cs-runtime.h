@@ -7,6 +7,8 @@ G_BEGIN_DECLS
 
 /* The names of removed nodes that still have the cluster key, by node ID. No release exports or restores /names. */
 #define CS_KEY_HOLDERS_FOLDER "/names/key-holders/"
+/* The nodes that were down when the key changed, and have not returned, likewise. */
+#define CS_KEY_MISSED_FOLDER "/names/key-missed/"
 
 /* Exists while the witness of two nodes must not vote. */
 #define CS_WITNESS_SUSPENDED_KEY "/witness/Suspended"

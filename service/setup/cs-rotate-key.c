@@ -8,6 +8,7 @@
 #include "cluster-error.h"
 #include "cs-database-cluster.h"
 #include "cs-event.h"
+#include "cs-key-attendance.h"
 #include "cs-level.h"
 #include "cs-node-candidate.h"
 #include "cs-rotate-key.h"
@@ -29,6 +30,7 @@ struct _CsRotateKey
   CsDatabase *database;
   CsCluster *cluster;  /* (nullable): NULL: closed */
   CsNodeList *list;
+  CsDriver *driver;
   gboolean is_busy;
   guint look_id;
   gint64 next_try_us;  /* after a rotation by the cluster itself has failed; monotonic */
@@ -42,6 +44,7 @@ typedef struct
   GVariant *old_key;
   GVariant *new_key;
   CsTransaction *record; /* forgets the machines that had been removed when it began */
+  GHashTable *left_out;  /* the IDs of the nodes that were down then */
   guint n_waiting;     /* nodes that still write */
   gboolean is_undoing;
   GError *error;       /* (nullable): of the first that could not */
@@ -61,6 +64,7 @@ typedef struct
  * @database: where it is recorded
  * @cluster: the way to the other nodes
  * @list: (transfer none): lives as long
+ * @driver: likewise
  *
  * Returns: (transfer full): an object
  */
@@ -69,7 +73,8 @@ cs_rotate_key_new (const char *setup_socket,
                    CsModel    *model,
                    CsDatabase *database,
                    CsCluster  *cluster,
-                   CsNodeList *list)
+                   CsNodeList *list,
+                   CsDriver   *driver)
 {
   CsRotateKey *self = g_rc_box_new0 (CsRotateKey);
 
@@ -78,6 +83,7 @@ cs_rotate_key_new (const char *setup_socket,
   self->database = g_object_ref (database);
   self->cluster = cluster;
   self->list = list;
+  self->driver = driver;
   return self;
 }
 
@@ -114,6 +120,7 @@ rotation_free (Rotation *rotation)
   g_clear_pointer (&rotation->old_key, g_variant_unref);
   g_clear_pointer (&rotation->new_key, g_variant_unref);
   g_clear_pointer (&rotation->record, cs_transaction_free);
+  g_hash_table_unref (rotation->left_out);
   g_clear_error (&rotation->error);
   g_free (rotation);
 }
@@ -253,7 +260,8 @@ write_everywhere (Rotation *rotation,
       g_autoptr(CsRequest) request = NULL;
       Writing *writing;
 
-      if (!cs_node_candidate_has_come (node)) /* it gets the key with its token */
+      /* A node that has not come gets the key with its token. */
+      if (!cs_node_candidate_has_come (node) || g_hash_table_contains (rotation->left_out, node->id))
         continue;
       writing = g_new0 (Writing, 1);
       writing->rotation = rotation;
@@ -295,24 +303,6 @@ old_key_read (GObject      *source,
 }
 
 static gboolean
-are_all_here (CsRotateKey  *self,
-              guint32       absent,
-              GError      **error)
-{
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-
-  for (guint i = 0; i < nodes->len; i++)
-    if (!((CsNode *) nodes->pdata[i])->is_up && g_ascii_strtoull (((CsNode *) nodes->pdata[i])->id, NULL, 10) != absent)
-      {
-        g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NODE_DOWN, _("Node “%s” is not up, and could not rejoin with "
-                                                                      "the old key. Start it or evict it first"),
-                     cs_node_get_name (nodes->pdata[i]));
-        return FALSE;
-      }
-  return TRUE;
-}
-
-static gboolean
 forget_holder_cb (const char *key, GVariant *value, guint64 revision, gpointer user_data)
 {
   cs_transaction_delete (user_data, key);
@@ -332,11 +322,23 @@ static void
 start (CsRotateKey *self,
        CsRequest   *request)
 {
+  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   Rotation *rotation = g_new0 (Rotation, 1);
 
   rotation->owner = g_rc_box_acquire (self);
   rotation->request = cs_request_ref (request);
   rotation->record = new_record (self);
+  rotation->left_out = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  for (guint i = 0; i < nodes->len; i++)
+    {
+      CsNode *node = nodes->pdata[i];
+      g_autofree char *key = g_strconcat (CS_KEY_MISSED_FOLDER, node->id, NULL);
+
+      if (node->is_up || !cs_node_candidate_has_come (node))
+        continue;
+      g_hash_table_add (rotation->left_out, g_strdup (node->id));
+      cs_transaction_set (rotation->record, key, g_variant_new_string (cs_node_get_name (node)));
+    }
   self->is_busy = TRUE;
   cs_setup_client_call_async (self->setup_socket, "read-key", no_fields (), old_key_read, rotation);
 }
@@ -355,7 +357,7 @@ cs_rotate_key_begin (CsRotateKey *self,
     error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_BUSY, _("The key is already being changed"));
   else if (!cs_database_has_contact (self->database))
     error = g_error_new_literal (CLUSTER_ERROR, CLUSTER_ERROR_NO_QUORUM, _("This node does not have quorum"));
-  if (error != NULL || !are_all_here (self, 0, &error))
+  if (error != NULL || !cs_key_attendance_check (self->model, self->driver, 0, FALSE, &error))
     {
       cs_request_return_error (request, error);
       return;
@@ -386,7 +388,7 @@ cs_rotate_key_renew (CsRotateKey *self,
   g_variant_get (request->parameters, "(u)", &absent);
   if (!cs_rotate_key_is_due (self))
     cs_request_return (request, g_variant_new ("()"));
-  else if (!self->is_busy && !are_all_here (self, absent, &error))
+  else if (!self->is_busy && !cs_key_attendance_check (self->model, self->driver, absent, TRUE, &error))
     cs_request_return_error (request, error);
   /* A reload for the list of nodes would load the key on only those nodes that have written it. */
   else if (self->is_busy || !cs_database_leads (self->database) || !cs_node_list_is_settled (self->list))
@@ -431,15 +433,15 @@ look_cb (gpointer user_data)
   CsRotateKey *self = user_data;
 
   self->look_id = 0;
-  if (cs_database_leads (self->database) && cs_database_has_contact (self->database) && are_all_here (self, 0, NULL)
+  if (cs_database_leads (self->database) && cs_database_has_contact (self->database) && cs_key_attendance_check (self->model, self->driver, 0, TRUE, NULL)
       && g_get_monotonic_time () >= self->next_try_us)
     cs_rotate_key_ask (self, 0, renewed, g_rc_box_acquire (self));
   cs_rotate_key_look (self);
   return G_SOURCE_REMOVE;
 }
 
-/* Changes the key after an eviction or a replacement. That waits for all nodes, because one that is down could not
- * rejoin, and a token would become invalid. To be called when the nodes may have changed. */
+/* Changes the key after an eviction or a replacement. That waits for the nodes that cannot be left out, and for
+ * those whose token would become invalid. To be called when the nodes may have changed. */
 void
 cs_rotate_key_look (CsRotateKey *self)
 {

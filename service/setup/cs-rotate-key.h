@@ -14,7 +14,7 @@ G_BEGIN_DECLS
  */
 typedef struct _CsRotateKey CsRotateKey;
 
-CsRotateKey *cs_rotate_key_new    (const char *setup_socket, CsModel *model, CsDatabase *database, CsCluster *cluster, CsNodeList *list);
+CsRotateKey *cs_rotate_key_new    (const char *setup_socket, CsModel *model, CsDatabase *database, CsCluster *cluster, CsNodeList *list, CsDriver *driver);
 void         cs_rotate_key_free   (CsRotateKey *self);
 void         cs_rotate_key_begin  (CsRotateKey *self, CsRequest *request);
 void         cs_rotate_key_write  (CsRotateKey *self, CsRequest *request);

@@ -5,6 +5,7 @@ node_setup_dep = declare_dependency(
   link_with: static_library('cluster-service-setup', files(
     'cs-add-node.c',
     'cs-first-start.c',
+    'cs-key-attendance.c',
     'cs-link-priorities.c',
     'cs-node-candidate.c',
     'cs-node-list.c',

@@ -89,7 +89,7 @@ on n3 cluster setup remove --confirm=lab
 on n3 cluster join --token-file=/dev/stdin <<<"$(on n1 cluster node add n3 --address=10.77.1.3 --address=10.77.2.3)"
 within 60 has_voters n1 3
 
-step "a node that is down is not locked out: the key changes when it is back"
+step "the change waits for a node whose Corosync still runs"
 on n3 sh -ec 'ip address add 10.77.1.44/24 dev eth0; ip address add 10.77.2.44/24 dev eth1'
 on n1 cluster node add n4 --address=10.77.1.44 --address=10.77.2.44 >/dev/null # its token is the key
 on n2 systemctl stop clusterd
@@ -102,5 +102,23 @@ on n2 systemctl start clusterd
 within 60 has_new_key
 within 30 reports_no_key
 within 60 are_up n1 n2 n3
+
+step "it does not wait for a node that is powered off, which returns with a copy of the key"
+on n1 cluster node add n4 --address=10.77.1.44 --address=10.77.2.44 >/dev/null
+"$lab" stop n3
+within 60 node_is n1 n3 down
+key=$(key_of n1)
+on n1 cluster node evict n4 --confirm=lab
+within 60 has_new_key
+within 30 reports_no_key
+[[ $(on n2 cluster problems --json) == *key-missed:n3* ]] || wrong "nothing says that n3 cannot rejoin"
+"$lab" start n3
+within 60 on n3 systemctl is-active corosync clusterd
+[ "$(key_of n3)" = "$key" ] || wrong "n3 does not have the old key"
+on n1 cat /etc/corosync/authkey | on n3 sh -ec 'cat >/etc/corosync/authkey; systemctl restart corosync clusterd'
+within 90 are_up n1 n2 n3
+on n3 systemctl stop clusterd
+within 60 node_is n1 n3 down
+[[ $(on n1 cluster problems --json) != *key-missed* ]] || wrong "n3 is still said to have an old key"
 [ "$(application)" = "$process" ] || wrong "the application was restarted"
 step "done"

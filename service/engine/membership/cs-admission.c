@@ -17,6 +17,7 @@
 #include "cs-ownership-change.h"
 #include "cs-ownership.h"
 #include "cs-presence.h"
+#include "cs-runtime.h"
 #include "cs-safety.h"
 #include "cs-shutdown-state.h"
 #include "cs-unfenced.h"
@@ -81,8 +82,11 @@ admit (CsDecision     *self,
        const CsMember *member)
 {
   CsTransaction *change = cs_decision_get_change (self);
+  g_autofree char *missed = g_strconcat (CS_KEY_MISSED_FOLDER, node->id, NULL);
 
   cs_decision_require_node (self, node);
+  if (cs_tree_lookup (cs_model_get_tree (self->engine->model), missed, NULL) != NULL)
+    cs_transaction_delete (change, missed);
   g_hash_table_add (self->admitted, node->id);
   if (has_rebooted (node, member))
     g_hash_table_add (self->rebooted, node->id);

@@ -197,6 +197,18 @@ add_idle (CsProblemSet *set, CsNode *node, gboolean is_paused)
 }
 
 static void
+check_missed_key (CsProblemSet *set, CsNode *node)
+{
+  g_autofree char *key = g_strconcat (CS_KEY_MISSED_FOLDER, node->id, NULL);
+
+  if (cs_tree_lookup (cs_model_get_tree (set->engine->model), key, NULL) != NULL)
+    cs_problem_describe (cs_problem_set_add_for_node (set, CS_PROBLEM_KEY_MISSED, node),
+                         _ ("The key was changed while the node was down. Copy /etc/corosync/authkey to it from a "
+                            "node that is up, and run there: systemctl restart corosync clusterd"),
+                         _ ("Node “%s” has an old cluster key, and cannot rejoin"), cs_node_get_name (node));
+}
+
+static void
 check_node (CsProblemSet *set, CsNode *node)
 {
   const char *state = cs_node_get_state (node);
@@ -214,6 +226,8 @@ check_node (CsProblemSet *set, CsNode *node)
     }
   if (problem != NULL)
     problem->cause = cs_problem_set_find (set, CS_PROBLEM_NO_QUORUM, NULL, NULL);
+  if (!node->is_up)
+    check_missed_key (set, node);
   if (cs_properties_get_boolean (&node->properties, CS_NODE_PAUSED))
     add_idle (set, node, TRUE);
   if (cs_properties_get_boolean (&node->properties, CS_NODE_STOPPED))
@@ -269,7 +283,7 @@ check_key (CsProblemSet *set)
     return;
   cs_problem_describe (cs_problem_set_add_for_cluster (set, CS_PROBLEM_KEY_EXPOSED),
                        cs_level_is_reached (set->engine->model, CS_LEVEL_7)
-                         ? _ ("The key is changed as soon as all nodes are up. Start or evict the others. If the "
+                         ? _ ("The change of the key waits for nodes that are not up. Start or evict them. If the "
                               "problem remains, run: cluster cluster rotate-key")
                          : _ ("When all nodes are up, run: cluster cluster rotate-key"),
                        _ ("The former machine of %s still has the cluster key"), names->str);

@@ -75,6 +75,7 @@ static const struct
   [CS_PROBLEM_DISK_NEARLY_FULL] = { "disk-nearly-full", CS_RANK_WARNING },
   [CS_PROBLEM_PROBE_PORT_FAILED] = { "probe-port-failed", CS_RANK_WARNING },
   [CS_PROBLEM_KEY_EXPOSED] = { "key-exposed", CS_RANK_WARNING, CS_URGENCY_LASTING },
+  [CS_PROBLEM_KEY_MISSED] = { "key-missed", CS_RANK_WARNING },
   [CS_PROBLEM_OLD_DEFAULT] = { "old-default", CS_RANK_WARNING, CS_URGENCY_LISTED },
 };
 
