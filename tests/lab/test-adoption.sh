@@ -114,8 +114,9 @@ has_no_containers () { [ -z "$(on n2 podman ps --quiet)" ]; }
 stop_strays ()
 {
   [ "$name" = compose ] || return 0
+  # The cluster may stop the stack at once, so the host writes to its volume.
   on n2 sh -ec 'systemctl start podman.socket; DOCKER_HOST=unix:///run/podman/podman.sock /srv/shop/start
-    podman exec shop_worker_1 /busybox sh -c "echo kept >/queue/job"'
+    for volume in /var/lib/podman/volumes/*/_data; do echo kept >"$volume/job"; done'
   within 120 has_no_containers
   on n2 sh -c 'grep kept /var/lib/podman/volumes/*/_data/job' || wrong "a volume was removed"
 }
