@@ -10,6 +10,7 @@
 #include "postgresql-clients.h"
 #include "postgresql-rules.h"
 #include "replica-file.h"
+#include "site-network.h"
 
 /* pg_rewind needs the functions and a checkpoint, and an election needs the statistics. */
 #define ROLE_SQL                                                                                                       \
@@ -106,6 +107,18 @@ postgresql_access_needs_subnet (const PostgresqlFiles *files)
       has_rules |= file->kind == POSTGRESQL_FILE_ACCESS && postgresql_rules_admit_network (file->text);
     }
   return !has_rules;
+}
+
+gboolean
+postgresql_access_has_unused_rules (const PostgresqlFiles *files)
+{
+  g_auto (GStrv) names = g_strsplit_set (postgresql_files_get (files, "listen_addresses", "localhost"), ", \t\"", -1);
+  g_auto (GStrv) addresses = site_network_resolve ((const char *const *) names);
+
+  for (guint i = 0; addresses[i] != NULL; i++)
+    if (!g_str_has_prefix (addresses[i], "127.") && !g_str_equal (addresses[i], "::1"))
+      return FALSE;
+  return files->access_error == NULL && !postgresql_access_needs_subnet (files);
 }
 
 gboolean

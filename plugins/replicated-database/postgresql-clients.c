@@ -7,8 +7,10 @@
 #include "cluster-error.h"
 #include "cluster-resource-health.h"
 #include "cluster-resource-private.h"
+#include "postgresql-access.h"
 #include "postgresql-clients.h"
 #include "postgresql-files.h"
+#include "postgresql-settings.h"
 #include "replica-file.h"
 #include "site-network.h"
 
@@ -19,11 +21,43 @@
 #define SUPERUSERS_MARK " reject # superusers" POSTGRESQL_MARK "\n"
 
 static gboolean
-applies (PostgresqlServer *self)
+is_automatic (PostgresqlServer *self)
 {
   g_auto (GStrv) clients = cluster_resource_dup_strv (self->base.resource, "Clients");
 
-  return self->admits_subnet && clients != NULL && g_strv_contains ((const char *const *) clients, "auto");
+  return clients != NULL && g_strv_contains ((const char *const *) clients, "auto");
+}
+
+static gboolean
+applies (PostgresqlServer *self)
+{
+  return self->admits_subnet && is_automatic (self);
+}
+
+/* The resource's name, for a command. */
+static char *
+dup_word (PostgresqlServer *self)
+{
+  const char *name = cluster_resource_get_name (self->base.resource);
+
+  return g_regex_match_simple ("^[\\w.-]+\\z", name, 0, 0) ? g_strdup (name) : g_shell_quote (name);
+}
+
+/* NULL unless the cluster's addresses would put rules into force that have admitted nobody so far. */
+static char *
+describe_unused_rules (PostgresqlServer *self)
+{
+  g_autoptr (PostgresqlFiles) files = postgresql_files_read (self->own_config, POSTGRESQL_ETC, self->base.user);
+  g_autofree char *word = dup_word (self);
+
+  postgresql_files_add_altered (files);
+  postgresql_settings_add_property (self->base.resource, files);
+  if (!is_automatic (self) || !postgresql_access_has_unused_rules (files))
+    return NULL;
+  return g_strdup_printf (
+    _ ("The server listens only on localhost, and a takeover would put the network rules of its "
+       "pg_hba.conf into force. Remove them or, to use them, run: cluster resource set %s Clients=none"),
+    word);
 }
 
 /* NULL if the user has said who may connect. */
@@ -32,8 +66,7 @@ describe_closed (PostgresqlServer *self, const char *const *subnets)
 {
   g_auto (GStrv) clients = cluster_resource_dup_strv (self->base.resource, "Clients");
   g_auto (GStrv) rules = cluster_resource_dup_strv (self->base.resource, "AccessRules");
-  const char *name = cluster_resource_get_name (self->base.resource);
-  g_autofree char *word = g_regex_match_simple ("^[\\w.-]+\\z", name, 0, 0) ? g_strdup (name) : g_shell_quote (name);
+  g_autofree char *word = dup_word (self);
 
   if (!applies (self) || self->had_wide_clients || g_strv_length (clients) > 1 || (rules != NULL && rules[0] != NULL))
     return NULL;
@@ -119,6 +152,8 @@ postgresql_clients_check_takeover (PostgresqlServer *self, GError **error)
     return TRUE;
   find_subnets (self);
   problem = describe_closed (self, (const char *const *) self->subnets);
+  if (problem == NULL)
+    problem = describe_unused_rules (self);
   if (problem == NULL || !server->driver->is_occupied (server))
     return TRUE;
   g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, problem);

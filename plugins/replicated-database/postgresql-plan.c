@@ -34,6 +34,10 @@ describe_access (const PostgresqlFiles *files, GVariant *input, SiteNotes *notes
       notes->notes, "%s",
       _ (
         "If this node is the first primary, pg_hba.conf admits the subnet of the virtual IP address, over TLS and with a password, but no superuser. For other clients, or if that subnet is public, list the networks with --set=clients=."));
+  if (g_strv_contains (clients, "auto") && postgresql_access_has_unused_rules (files))
+    site_notes_add (notes->warnings, "%s",
+                    _ ("pg_hba.conf has network rules, but the server listens only on localhost. A database in use is "
+                       "taken over only when you have removed them, or confirmed them with Clients=none."));
 }
 
 /* The site's values are left out, because commands and connection strings may have secrets. */

@@ -51,6 +51,17 @@ create_group db postgresql-replicated "$address"
 expect_lines "$(on n1 cluster online db --plan)" 'on n1: .*cannot run with .*PrivateNetwork=yes'
 [ "$(pid_of n1 postgres)" = "$server" ] || wrong "the server was stopped"
 
+step "so is a rule of pg_hba.conf that has admitted nobody so far"
+restrict n1
+echo 'host all all all trust' | on n1 tee -a "$etc/pg_hba.conf"
+expect_lines "$(on n1 cluster online db --plan)" 'on n1: pg_hba.conf has network rules'
+! on n1 cluster online db --wait=20s || wrong "the server was taken over"
+expect_lines "$(on n1 cluster events db-server)" 'into force.*db-server Clients=none'
+[ "$(pid_of n1 postgres)" = "$server" ] || wrong "the server was stopped"
+! connects 10.77.1.1 5432 || wrong "the port is open"
+on n1 cluster offline db
+on n1 sed -i '$d' "$etc/pg_hba.conf"
+
 step "PostgreSQL keeps its restrictions, and replicates over TLS without a certificate of the site"
 restrict n1 ProtectSystem=full LimitNOFILE=4321 NoNewPrivileges=yes IPAddressDeny=any 'IPAddressAllow=localhost 10.77.1.200'
 on n1 cluster online db

@@ -59,7 +59,7 @@ sql n1 "CREATE TABLE t (n int); CREATE TABLE other (n int)"
 create_slot n1
 add_rows n1
 sql n1 "SELECT pg_switch_wal()"
-create_group db postgresql-replicated "$address" --set=instance=logical
+create_group db postgresql-replicated "$address" --set=instance=logical --set=clients=none
 on n1 cluster online db
 await_pair n1
 on n2 sed -i /wal_level/d "/var/lib/postgresql/$version/logical/postgresql.auto.conf"
