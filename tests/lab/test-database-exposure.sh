@@ -60,7 +60,7 @@ expect_lines "$(on n1 cluster events db-server)" 'into force.*db-server Clients=
 [ "$(pid_of n1 postgres)" = "$server" ] || wrong "the server was stopped"
 ! connects 10.77.1.1 5432 || wrong "the port is open"
 on n1 cluster offline db
-on n1 sed -i '$d' "$etc/pg_hba.conf"
+on n1 sed -i '/all trust/d' "$etc/pg_hba.conf"
 
 step "PostgreSQL keeps its restrictions, and replicates over TLS without a certificate of the site"
 restrict n1 ProtectSystem=full LimitNOFILE=4321 NoNewPrivileges=yes IPAddressDeny=any 'IPAddressAllow=localhost 10.77.1.200'
