@@ -56,7 +56,7 @@ on n1 cluster resource set db-server RestartAfterUpgrade=no
 upgrade n1 postgresql
 expect_only_problem bin/postgres
 
-step "an explicit setting also restarts for a library, and a logical slot keeps the primary on its node"
+step "an explicit setting also restarts for a library, and a logical slot follows the primary"
 on n1 cluster resource set db-server Settings.wal_level=logical
 on n1 cluster resource restart db-server
 primary=$(primary_seen_by n1)
@@ -66,6 +66,7 @@ add_rows "$primary"
 on n1 cluster resource set db-server RestartAfterUpgrade=yes
 for node in n1 n2; do upgrade $node library; done
 for node in n1 n2; do within 120 is_current $node postgres; done
+primary=$(other_than "$primary")
 expect_rows "$primary"
 sql_says "$primary" "SELECT count(*) FROM pg_logical_slot_get_changes('cdc', NULL, NULL) WHERE data LIKE 'table public.t:%'" 100 \
   || wrong "the subscriber has lost changes"
