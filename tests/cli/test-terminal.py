@@ -26,7 +26,8 @@ class Terminal(ClusterCase):
         self.assertEqual((code, moves()), (6, []))
         self.assertIn("B is paused", shown)
         self.assertEqual(self.on_terminal("move", "SQL")[0], 0)
-        self.check_line("move SQL --reason=lossy", 0)
+        self.check_line("move SQL --reason=lossy", 6)
+        self.check_line("move SQL --reason=lossy --yes", 0)
         self.assertEqual(len(moves()), 2)
 
     def test_question(self):
