@@ -227,6 +227,9 @@ postgresql_config_set_upstream (PostgresqlServer *self, const char *node)
   self->upstream_conninfo = node != NULL ? postgresql_server_dup_conninfo (self, node, NULL) : NULL;
   if (g_strcmp0 (node, self->upstream) == 0)
     return;
+  /* Clients wait while the primary changes. */
+  if (self->reviewed_at != 0)
+    self->reviewed_at = g_get_monotonic_time ();
   g_clear_pointer (&self->own_slot, g_free);
   g_free (self->upstream);
   self->upstream = g_strdup (node);

@@ -48,7 +48,7 @@ typedef struct
   gboolean was_overridden;   /* ALTER SYSTEM has changed the commit rule */
   gboolean needs_peer_line;  /* pg_hba.conf would lock the module out */
   GHashTable *connections;   /* node name, or "" for this node -> PGconn */
-  gint64 reviewed_at;        /* the last run of the checks that can wait */
+  gint64 reviewed_at;        /* when the pause of the checks that can wait began, or 0 if they are due */
   gboolean is_streaming;     /* at the last reading */
   gboolean is_paused;        /* replay was paused at the last reading */
   guint64 waiting_at;        /* the position at which backends last waited for the log's disk */
