@@ -15,6 +15,7 @@
 
 #define TOOL_TIMEOUT_MS 30000
 #define LINKS_MAX 40
+#define INCLUDES_MAX 64
 #define OFF "off?|f|false|no?|0"
 #define CUPS_FILES_CONF "/etc/cups/cups-files.conf"
 #define KEA_DATA "/var/lib/kea"
@@ -316,11 +317,69 @@ survey_cups (MountSurvey *self)
     add_turned_off (self, "CUPS", "DirtyCleanInterval 0");
 }
 
+/* Appends the files that match @pattern, with those that they include. */
+static void
+read_redis_files (const char *pattern, GString *text, guint *n_files)
+{
+  glob_t files = { 0 };
+
+  glob (pattern, 0, NULL, &files);
+  for (gsize i = 0; i < files.gl_pathc && ++*n_files <= INCLUDES_MAX; i++)
+    {
+      g_autofree char *contents = NULL;
+      g_auto (GStrv) lines =
+        g_strsplit (g_file_get_contents (files.gl_pathv[i], &contents, NULL, NULL) ? contents : "", "\n", -1);
+
+      for (guint j = 0; lines[j] != NULL; j++)
+        {
+          g_auto (GStrv) words = NULL;
+
+          if (!g_shell_parse_argv (g_strstrip (lines[j]), NULL, &words, NULL) || words[1] == NULL)
+            continue;
+          if (g_ascii_strcasecmp (words[0], "include") == 0)
+            read_redis_files (words[1], text, n_files);
+          else
+            g_string_append_printf (text, "%s=%s\n", words[0], words[1]);
+        }
+    }
+  globfree (&files);
+}
+
+/* No mount option helps a server that writes only snapshots. It would start empty after an edit of appendonly. */
+static void
+survey_redis (MountSurvey *self, const char *file)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autofree char *data = NULL;
+
+  read_redis_files (file, text, &(guint){ 0 });
+  data = dup_setting (text->str, "dir", "/");
+  if (setting_matches (text->str, "sentinel", ".*") || !is_inside (self, data)
+      || (setting_matches (text->str, "appendonly", "yes") && setting_matches (text->str, "appendfsync", "always")
+          && !setting_matches (text->str, "no-appendfsync-on-rewrite", "yes")))
+    return;
+  g_ptr_array_add (self->turned_off,
+                   g_strdup_printf (_ ("with %s, Redis acknowledges writes that a failover can lose. Do not edit that "
+                                       "file; in redis-cli, run '%s' and, when the log is written, '%s'"),
+                                    file, "CONFIG SET appendonly yes appendfsync always no-appendfsync-on-rewrite no",
+                                    "CONFIG REWRITE"));
+}
+
+static void
+survey_each (MountSurvey *self, const char *pattern, void (*survey) (MountSurvey *self, const char *file))
+{
+  glob_t files = { 0 };
+
+  glob (pattern, 0, NULL, &files);
+  for (gsize i = 0; i < files.gl_pathc; i++)
+    survey (self, files.gl_pathv[i]);
+  globfree (&files);
+}
+
 MountSurvey *
 mount_survey_new (const char *const *directories, const char *const *others, gboolean is_thorough)
 {
   MountSurvey *self = g_new0 (MountSurvey, 1);
-  glob_t files = { 0 };
 
   self->directories = directories;
   self->others = others;
@@ -331,11 +390,10 @@ mount_survey_new (const char *const *directories, const char *const *others, gbo
   survey_kea (self, "/etc/kea/kea-dhcp4.conf");
   survey_kea (self, "/etc/kea/kea-dhcp6.conf");
   survey_cups (self);
-  if (is_thorough)
-    glob ("/etc/postgresql/*/*/postgresql.conf", 0, NULL, &files);
-  for (gsize i = 0; i < files.gl_pathc; i++)
-    survey_postgresql (self, files.gl_pathv[i]);
-  globfree (&files);
+  if (!is_thorough)
+    return self;
+  survey_each (self, "/etc/postgresql/*/*/postgresql.conf", survey_postgresql);
+  survey_each (self, "/etc/redis/redis*.conf", survey_redis);
   return self;
 }
 
@@ -358,9 +416,9 @@ mount_survey_join_unsynced (const MountSurvey *self)
 void
 mount_survey_watch (ClusterReview *review)
 {
-  static const char *const paths[] = { "/etc/mysql/*", "/etc/mysql/conf.d/*", "/etc/mysql/mariadb.conf.d/*",
-                                       "/etc/samba/*", "/etc/kea/*",          MOUNT_CUPSD_CONF,
-                                       CUPS_FILES_CONF };
+  static const char *const paths[] = { "/etc/mysql/*",  "/etc/mysql/conf.d/*", "/etc/mysql/mariadb.conf.d/*",
+                                       "/etc/samba/*",  "/etc/kea/*",          MOUNT_CUPSD_CONF,
+                                       CUPS_FILES_CONF, "/etc/redis/*" };
 
   for (gsize i = 0; i < G_N_ELEMENTS (paths); i++)
     cluster_review_watch_path (review, paths[i]);

@@ -19,6 +19,8 @@
 #define KEA(text) "echo '{ \"Dhcp4\": { \"lease-database\": { " text " } } }' | sed \"s|@|$M|\" >kea/kea-dhcp4.conf; "
 #define CUPS "echo RequestRoot $M/spool >cups/cups-files.conf; echo LogLevel warn >cups/cupsd.conf; "
 #define POSTGRESQL "mkdir -p postgresql/15/a; cd postgresql/15/a; echo \"data_directory='$M'\" >postgresql.conf; "
+#define REDIS "printf 'dir \"%s\"\\r\\nappendonly no\\nappendfsync everysec\\n' $M >redis/redis.conf; "
+#define REDIS_LOG "echo 'include /etc/redis/*.inc' >>redis/redis.conf; echo 'appendonly yes' >redis/log.inc; "
 
 static ModuleHost *host;
 
@@ -26,7 +28,7 @@ static void
 set_up (void)
 {
   fixture_renew ();
-  SH ("for d in mysql samba kea cups postgresql /mnt; do mount -t tmpfs -o mode=755 none $d || exit; done");
+  SH ("for d in mysql samba kea cups postgresql redis /mnt; do mount -t tmpfs -o mode=755 none $d || exit; done");
   SH ("mkdir $M && mount %s $M && install -d -o mysql -g mysql $M/mysql /mnt/log && umount $M", fixture.device);
   host = fixture_new_host (", 'Options': <'noatime,commit=7'>");
   module_host_get_resource (host)->mount_points = g_strsplit (fixture.mount_point, ":", -1);
@@ -110,6 +112,10 @@ static const struct
   { CUPS "echo DirtyCleanInterval 1m >>cups/cupsd.conf", FALSE, "DirtyCleanInterval 0" },
   { POSTGRESQL, FALSE },
   { POSTGRESQL "echo full_page_writes=off >>postgresql.conf", FALSE, "full_page_writes = on" },
+  { REDIS, FALSE, "CONFIG SET appendonly yes" },
+  { REDIS REDIS_LOG, FALSE, "appendfsync always" },
+  { REDIS REDIS_LOG "echo 'appendfsync always' >>redis/log.inc", FALSE },
+  { REDIS "echo 'dir /mnt' >>redis/redis.conf", FALSE },
 };
 
 START_TEST (the_start_follows_the_settings)
@@ -270,16 +276,17 @@ main (void)
   tcase_add_test (tests, the_plan_names_the_cost);
   suite_add_tcase (suite, tests);
   if (fixture_open ()
-      && fixture_run ("which my_print_defaults pg_conftool smbd >/dev/null && test -d /etc/kea -a -d /etc/cups"
-                      " && chmod 755 %s",
-                      fixture.directory))
+      && fixture_run (
+        "which my_print_defaults pg_conftool smbd >/dev/null && test -d /etc/kea -a -d /etc/cups -a -d /etc/redis"
+        " && chmod 755 %s",
+        fixture.directory))
     {
       g_setenv ("M", fixture.mount_point, TRUE);
       srunner_run_all (runner, CK_ENV);
       status = srunner_ntests_failed (runner) == 0 ? 0 : 1;
     }
   else
-    puts ("needs root, loop devices, MariaDB, PostgreSQL, Samba, Kea and CUPS");
+    puts ("needs root, loop devices, MariaDB, PostgreSQL, Samba, Kea, CUPS and Redis");
   srunner_free (runner);
   fixture_close ();
   return status;
