@@ -63,19 +63,16 @@ user menu group web 'Where the _Files Are' 'here: /run/here'
 user menu type presence-file 'Where the _Files Are' 'here: /run/here'
 ! user menu resource app 'Where the _Files Are' 2>/dev/null || die "an action is there for a resource of another type"
 
-for release in 0.1 0.2; do
-  step "an extension that was built against the headers of release $release"
-  mkdir "$place/$release"
-  # shellcheck disable=SC2046
-  cc -shared -fPIC -I "$source_dir/tests/compat/$release/include" -o "$place/$release/presence-file.so" \
-    "$source_dir/tests/compat/$release/examples/presence-file-page.c" $(pkg-config --cflags --libs libadwaita-1 gio-unix-2.0)
-  CLUSTER_ADMIN_EXTENSION_DIR=$place/$release
-  [ $release != 0.1 ] || user rows here Path 1
-  user write here Path presence-file-path /run/there
-  user properties group/web 'Failover threshold'
-  user page here 'There will be /run/here'
-  user menu group web 'Where the _Files Are' 'here: /run/here'
-done
+step "an extension that was built against the headers of release 0.5"
+mkdir "$place/0.5"
+# shellcheck disable=SC2046
+cc -shared -fPIC -I "$source_dir/tests/compat/0.5/include" -o "$place/0.5/presence-file.so" \
+  "$source_dir/tests/compat/0.5/examples/presence-file-page.c" $(pkg-config --cflags --libs libadwaita-1 gio-unix-2.0)
+CLUSTER_ADMIN_EXTENSION_DIR=$place/0.5
+user write here Path presence-file-path /run/there
+user properties group/web 'Failover threshold'
+user page here 'There will be /run/here'
+user menu group web 'Where the _Files Are' 'here: /run/here'
 
 if [ -x /usr/lib/ocf/resource.d/heartbeat/Dummy ]; then
   step "an OCF agent describes itself"

@@ -15,8 +15,10 @@ test_volume_records = executable('test-volume-records', 'test-volume-records.c',
   include_directories: [root_inc, include_directories('../../plugins/replicated-volume')], dependencies: [gio_dep, cluster_error_dep, check_dep])
 
 foreach version, commit : releases
-  test('compat-frames-' + version, test_frames, args: files(version / 'frames.txt'), suite: 'compat')
-  if version.version_compare('>= 0.5')
+  # Stored data opens in every later release. Programs keep working if they were written for 0.5 or later.
+  has_programs = version.version_compare('>= 0.5')
+  if has_programs
+    test('compat-frames-' + version, test_frames, args: files(version / 'frames.txt'), suite: 'compat')
     test('compat-volume-' + version, test_volume_records, args: files(version / 'volume-records.txt'), suite: 'compat')
     test('compat-units-' + version, bash, args: [files('test-units.sh'), meson.project_build_root(), version],
       suite: ['compat', 'lab'] + (version == newest_release ? ['tier2'] : []), timeout: 300)
@@ -25,10 +27,12 @@ foreach version, commit : releases
   # These compile and run programs that do not link to the sanitizers.
   if get_option('b_sanitize') == 'none'
     release_test = [files('../monitor/contained.sh'), python3.full_path(), '-B', files('test-release.py'), version, commit]
-    test('compat-interfaces-' + version, bash, args: [release_test, 'Interfaces'], suite: 'compat', timeout: 120)
     test('compat-data-' + version, bash, args: [release_test, 'StoredData'], suite: 'compat', timeout: 120)
+    if has_programs
+      test('compat-interfaces-' + version, bash, args: [release_test, 'Interfaces'], suite: 'compat', timeout: 120)
+    endif
     # The first run builds the release.
-    if commit != ''
+    if has_programs and commit != ''
       test('compat-old-client-' + version, bash, args: [release_test, 'OldClient'],
         suite: ['compat', 'lab'] + (version == newest_release ? ['tier2'] : []), timeout: 600)
     endif

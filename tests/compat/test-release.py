@@ -23,6 +23,7 @@ from witness_server import OK, Server
 
 VERSION, COMMIT, PART = sys.argv[1:]
 RELEASE = SOURCE / "tests/compat" / VERSION
+HAS_PROGRAMS = (RELEASE / "include").exists()
 
 
 def recorded(name):
@@ -121,12 +122,6 @@ class Interfaces(Installed):
                 time.sleep(0.2)
             self.assert_samples(cluster, "demo-samples.json")
 
-    def test_snapshot(self):
-        cluster = self.tree.client("unix:path=/nonexistent")
-        self.assert_samples(
-            lambda *words, check: cluster("snapshot", "show", RELEASE / "demo.snapshot", *words, check=check),
-            "snapshot-samples.json")
-
 
 class StoredData(Installed):
     def assert_configuration(self, cluster):
@@ -139,6 +134,12 @@ class StoredData(Installed):
         self.assert_samples(cluster, "stored-samples.json")
         self.assertEqual(cluster("database", "get", "/applications/shop/motto").stdout, "always open\n")
         self.assertEqual(list((self.place / "state").glob("*damaged*")), [])
+
+    def test_snapshot(self):
+        cluster = self.tree.client("unix:path=/nonexistent")
+        self.assert_samples(
+            lambda *words, check: cluster("snapshot", "show", RELEASE / "demo.snapshot", *words, check=check),
+            "snapshot-samples.json")
 
     def test_history_can_be_undone(self):
         cluster = self.open_database()
@@ -205,6 +206,7 @@ class StoredData(Installed):
                   *output_of("pkg-config", "--cflags", "--libs", "gio-unix-2.0").split())
         return self.open_database(extra_types=[module, RELEASE / f"examples/{name}.type"])
 
+    @unittest.skipUnless(HAS_PROGRAMS, "its modules are no longer supported")
     def test_module_built_against_the_headers(self):
         cluster = self.open_with_example("presence-file")
         cluster("resource", "create", "here", "--group=web", "--type=presence-file", f"Path={self.place}/here")
@@ -213,7 +215,7 @@ class StoredData(Installed):
         cluster("resource", "offline", "here")
         self.assertFalse((self.place / "here").exists())
 
-    @unittest.skipIf(VERSION == "0.1", "release 0.1 had no clones")
+    @unittest.skipUnless(HAS_PROGRAMS, "its modules are no longer supported")
     def test_promotable_module_built_against_the_headers(self):
         cluster = self.open_with_example("role-file")
         cluster("group", "create", "roles", "--clone", "--primaries=1")

@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: GPL-2.0-or-later
 #
-# Tests a rolling upgrade from the binaries of release 0.1, with a vendor's module built against its headers. Three nodes
+# Tests a rolling upgrade from the binaries of release 0.5, with a vendor's module built against its headers. Three nodes
 # are upgraded one at a time under load, and no resource is restarted. Then the protocol level is raised, after which a
 # service that does not know the new level refuses to start.
 #
@@ -12,7 +12,7 @@ here=$(dirname "$(readlink -f "$0")")
 # shellcheck source=tests/lab/machines.sh
 . "$here/machines.sh"
 need_lab
-released=$("$here/../compat/build-release.sh" ee51772)
+released=$("$here/../compat/build-release.sh" 3eaf4db6)
 open_lab upgrade 3 "$1"
 writer=
 at_end () { [ -z "$writer" ] || kill "$writer"; }
@@ -37,7 +37,7 @@ version_of () { on "$1" cluster node show "$1" -g Version; }
 
 install_vendor_module ()
 {
-  local fixture=$here/../compat/0.1 types flags
+  local fixture=$here/../compat/0.5 types flags
 
   types=$tree/vendor/$(cd "$released" && find usr -name resource-types)
   read -ra flags < <(pkg-config --cflags --libs gio-unix-2.0)
@@ -48,7 +48,7 @@ install_vendor_module ()
 upgrade ()
 {
   upgrade_node "$1"
-  [ "$(version_of "$1")" != 0.1.0 ] || wrong "$1 still runs the old version"
+  [ "$(version_of "$1")" != 0.5.0 ] || wrong "$1 still runs the old version"
   uninterrupted
 }
 
@@ -77,11 +77,11 @@ write_all_the_time ()
   done
 }
 
-step "three nodes of release 0.1, a group, and a client that writes all the time"
+step "three nodes of release 0.5, a group, and a client that writes all the time"
 install_vendor_module
 "$lab" up 3 --tree "$released" --tree "$tree/vendor"
 make_cluster 3
-[ "$(version_of n1)" = 0.1.0 ] || wrong "n1 runs version $(version_of n1)"
+[ "$(version_of n1)" = 0.5.0 ] || wrong "n1 runs version $(version_of n1)"
 on n1 cluster group create app
 on n1 cluster resource create app-sleep --group app --type generic-application \
   "CommandLine=sh -c 'hostname >>/shared/starts; exec sleep 471104'"
@@ -99,7 +99,6 @@ write_all_the_time &
 writer=$!
 
 step "no node understands more than what is in force"
-on n1 cluster cluster raise-level --yes
 on n1 cluster cluster raise-level --yes && wrong "it was raised to nothing"
 
 step "the nodes are upgraded, the coordinator last, and a group moves between the versions"
@@ -114,7 +113,7 @@ done
 group_is n1 app online "$owner" || wrong "the group is not online on $owner any more"
 [ "$(running_on "$owner")" = "$before" ] || wrong "something was restarted on $owner: $before became $(running_on "$owner")"
 
-step "a monitor of release 0.1 reports a failure to the new service, which restarts the resource"
+step "a monitor of release 0.5 reports a failure to the new service, which restarts the resource"
 on "$owner" rm /run/present
 within 60 on "$owner" test -e /run/present
 within 60 group_is n1 app online "$owner"
@@ -131,17 +130,17 @@ for node in n1 n2 n3; do
   fi
 done
 update "$last"
-level_is n1 2 || wrong "the level rose by itself"
-said=$(on n1 cluster attribute set site east --node=n1 2>&1) && wrong "a feature of level 3 was accepted"
+level_is n1 6 || wrong "the level rose by itself"
+said=$(on n1 cluster resource set mover-vendor HealthCheck=none 2>&1) && wrong "a feature of level 7 was accepted"
 [[ "$said" == *"cluster cluster raise-level"* ]] || wrong "it does not say how to raise the level: $said"
 
 step "the cluster raises itself"
 on n2 cluster cluster raise-level --yes
 for node in n1 n2 n3; do within 20 level_is "$node" 9; done
-on n1 cluster attribute set site east --node=n1
+on n1 cluster resource set mover-vendor HealthCheck=none
 uninterrupted
 
-step "a clone gets a new monitor on the node where a monitor of release 0.1 still runs an agent"
+step "a clone gets a new monitor on the node where a monitor of release 0.5 still runs an agent"
 owner=$(owner_of n1 app)
 on "$owner" cluster group create roles --clone --primaries=1
 on "$owner" cluster resource create state --group roles --type ocf-agent Agent=ocf:heartbeat:Stateful
