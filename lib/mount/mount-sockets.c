@@ -5,7 +5,7 @@
 #include <linux/sockios.h>
 #include <string.h>
 #include <sys/ioctl.h>
-#include <sys/syscall.h>
+#include <sys/pidfd.h>
 #include <unistd.h>
 
 #include "mount-sockets.h"
@@ -91,8 +91,8 @@ read_namespace (MountSockets *self, pid_t pid)
 static int
 open_bound_file (pid_t pid, int fd)
 {
-  int process = (int) syscall (SYS_pidfd_open, pid, 0);
-  int copy = process >= 0 ? (int) syscall (SYS_pidfd_getfd, process, fd, 0) : -1;
+  int process = pidfd_open (pid, 0);
+  int copy = process >= 0 ? pidfd_getfd (process, fd, 0) : -1;
   int file = copy >= 0 ? ioctl (copy, IOCTL_UNIX_FILE) : -1;
 
   if (copy >= 0)

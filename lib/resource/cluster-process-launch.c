@@ -9,6 +9,7 @@
 #include <pthread.h>
 #include <sched.h>
 #include <signal.h>
+#include <sys/pidfd.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -218,7 +219,7 @@ clone_plainly (Launch *launch,
   if (pid == 0)
     run_child (launch);
   if (pid > 0)
-    *pidfd = (int) syscall (SYS_pidfd_open, pid, 0);
+    *pidfd = pidfd_open (pid, 0);
   return pid;
 }
 

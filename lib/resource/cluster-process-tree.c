@@ -4,7 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <poll.h>
 #include <signal.h>
-#include <sys/syscall.h>
+#include <sys/pidfd.h>
 #include <unistd.h>
 
 #include "cluster-process-cgroup.h"
@@ -95,7 +95,7 @@ wait_for_process (pid_t pid,
 {
   struct pollfd fds[2] = { { .events = POLLIN }, { .fd = cancel_fd, .events = POLLIN } };
 
-  fds[0].fd = (int) syscall (SYS_pidfd_open, pid, 0);
+  fds[0].fd = pidfd_open (pid, 0);
   /* It has ended since it was listed. */
   if (fds[0].fd < 0)
     return;

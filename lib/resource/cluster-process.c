@@ -5,7 +5,7 @@
 #include <glib/gi18n-lib.h>
 #include <poll.h>
 #include <signal.h>
-#include <sys/syscall.h>
+#include <sys/pidfd.h>
 #include <unistd.h>
 
 #include "cluster-error.h"
@@ -93,7 +93,7 @@ cluster_process_adopt (ClusterResource  *resource,
 
   process->is_adopted = TRUE;
   process->child.pid = pid;
-  process->pidfd = pid > 1 ? (int) syscall (SYS_pidfd_open, pid, 0) : -1;
+  process->pidfd = pid > 1 ? pidfd_open (pid, 0) : -1;
   if (process->pidfd < 0 || !cluster_process_identify (pid, &identity) || !is_in_tree (resource, pid, &identity))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("process %d was not started by resource '%s'; check its PID file"), pid,
@@ -297,7 +297,7 @@ cluster_process_signal (ClusterProcess *process,
                         int             signal_number)
 {
   if (process->pidfd >= 0)
-    syscall (SYS_pidfd_send_signal, process->pidfd, signal_number, NULL, 0);
+    pidfd_send_signal (process->pidfd, signal_number, NULL, 0);
 }
 
 /**

@@ -5,7 +5,7 @@
 #include <ifaddrs.h>
 #include <netinet/in.h>
 #include <stdio.h>
-#include <sys/syscall.h>
+#include <sys/pidfd.h>
 #include <unistd.h>
 
 #include "cluster-udp.h"
@@ -170,8 +170,8 @@ has_option (int fd, int level, int name)
 static gboolean
 ignores_destination (int pid, const Listener *listener, GSocketFamily family)
 {
-  int process = (int) syscall (SYS_pidfd_open, pid, 0);
-  int fd = process >= 0 ? (int) syscall (SYS_pidfd_getfd, process, listener->fd, 0) : -1;
+  int process = pidfd_open (pid, 0);
+  int fd = process >= 0 ? pidfd_getfd (process, listener->fd, 0) : -1;
   gboolean receives, learns;
 
   if (process >= 0)

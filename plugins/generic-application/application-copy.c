@@ -5,7 +5,7 @@
 #include <glib/gi18n-lib.h>
 #include <glib/gstdio.h>
 #include <signal.h>
-#include <sys/syscall.h>
+#include <sys/pidfd.h>
 #include <unistd.h>
 
 #include "application-copy.h"
@@ -76,7 +76,7 @@ is_alive (const Member *member)
 static int
 open_member (const Member *member)
 {
-  int pidfd = (int) syscall (SYS_pidfd_open, (pid_t) member->pid, 0);
+  int pidfd = pidfd_open ((pid_t) member->pid, 0);
 
   if (pidfd < 0 || is_alive (member))
     return pidfd;
@@ -189,7 +189,7 @@ signal_members (GArray *members, int signal_number)
 
       if (pidfd < 0)
         continue;
-      syscall (SYS_pidfd_send_signal, pidfd, signal_number, NULL, 0);
+      pidfd_send_signal (pidfd, signal_number, NULL, 0);
       close (pidfd);
     }
 }

@@ -7,7 +7,7 @@
 #include <netinet/ip.h>
 #include <netinet/ip6.h>
 #include <string.h>
-#include <sys/syscall.h>
+#include <sys/pidfd.h>
 #include <unistd.h>
 
 #include "site-filter.h"
@@ -139,7 +139,7 @@ treat_descriptor (int pid, int pidfd, int number, const char *const *addresses, 
     return errno == ENOENT ? 0 : errno;
   if (!g_str_equal (target, "socket:"))
     return 0;
-  fd = (int) syscall (SYS_pidfd_getfd, pidfd, number, 0);
+  fd = pidfd_getfd (pidfd, number, 0);
   if (fd < 0)
     return errno == EBADF || errno == ESRCH ? 0 : errno;
   code = treat_socket (fd, addresses, ports);

@@ -4,7 +4,7 @@
 #include <poll.h>
 #include <signal.h>
 #include <string.h>
-#include <sys/syscall.h>
+#include <sys/pidfd.h>
 #include <unistd.h>
 
 #include "vm-private.h"
@@ -45,7 +45,7 @@ find_process (const char *uuid)
       if (!g_str_has_suffix (name, ".pid") || !g_file_get_contents (path, &text, NULL, NULL))
         continue;
       pid = (int) g_ascii_strtoll (text, NULL, 10);
-      pidfd = (int) syscall (SYS_pidfd_open, pid, 0);
+      pidfd = pidfd_open (pid, 0);
       if (pidfd < 0)
         continue;
       if (has_uuid (pid, uuid))
@@ -140,9 +140,9 @@ vm_process_kill (VmGuest *self)
 
   if (!exists)
     return TRUE;
-  syscall (SYS_pidfd_send_signal, self->pidfd, SIGTERM, NULL, 0);
+  pidfd_send_signal (self->pidfd, SIGTERM, NULL, 0);
   if (wait_for_exit (self->pidfd, TERM_WAIT_MS))
     return TRUE;
-  syscall (SYS_pidfd_send_signal, self->pidfd, SIGKILL, NULL, 0);
+  pidfd_send_signal (self->pidfd, SIGKILL, NULL, 0);
   return wait_for_exit (self->pidfd, KILL_WAIT_MS);
 }

@@ -9,8 +9,8 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/pidfd.h>
 #include <sys/stat.h>
-#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -233,7 +233,7 @@ wait_for (CsFenceAgent *self,
           GPid          pid,
           int          *status)
 {
-  int pidfd = (int) syscall (SYS_pidfd_open, pid, 0);
+  int pidfd = pidfd_open (pid, 0);
   gboolean has_ended;
 
   while (!(has_ended = waitpid (pid, status, WNOHANG) != 0))

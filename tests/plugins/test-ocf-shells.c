@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mount.h>
-#include <sys/syscall.h>
+#include <sys/pidfd.h>
 #include <unistd.h>
 
 #include "agent-fixture.h"
@@ -73,7 +73,7 @@ check_all (GPtrArray *hosts,
 static void
 wait_for_end (int pid)
 {
-  int pidfd = (int) syscall (SYS_pidfd_open, pid, 0);
+  int pidfd = pidfd_open (pid, 0);
   struct pollfd end = { .fd = pidfd, .events = POLLIN };
 
   if (pidfd < 0)
