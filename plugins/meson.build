@@ -9,7 +9,7 @@ if has_administrator
     'name_prefix': '',
     'c_args': admin_args,
     'include_directories': root_inc,
-    'dependencies': [cluster_admin_extension_dep, adw_dep],
+    'dependencies': [cluster_admin_extension_dep, cluster_text_dep, adw_dep],
     'gnu_symbol_visibility': 'hidden',
     'install': true,
     'install_dir': admin_extension_dir,

@@ -6,8 +6,7 @@
 #include "admin-aim.h"
 #include "admin-choices.h"
 #include "cluster-kind.h"
-
-#define PLAIN "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_./:=@+,-"
+#include "cluster-shell.h"
 
 static const char *
 get_noun (ClusterObject *object)
@@ -24,16 +23,6 @@ get_reference (ClusterObject *object)
   const char *name = cluster_object_get_name (object);
 
   return name == NULL || *name == '-' || *name == '\0' ? cluster_object_get_id (object) : name;
-}
-
-static void
-append_word (GString    *line,
-             const char *word)
-{
-  g_autofree char *quoted = *word != '\0' && strspn (word, PLAIN) == strlen (word) ? g_strdup (word) : g_shell_quote (word);
-
-  g_string_append_c (line, ' ');
-  g_string_append (line, quoted);
 }
 
 /* What a placeholder stands for; %NULL: its word is left out. */
@@ -74,7 +63,7 @@ append_option (GString    *line,
 {
   g_autofree char *word = g_strdup_printf ("--%s=%s", name, value);
 
-  append_word (line, word);
+  cluster_shell_append (line, word);
 }
 
 static void
@@ -88,7 +77,7 @@ append_choices (GString            *line,
     {
       g_autofree char *word = g_strconcat ("--", flags[i], NULL);
 
-      append_word (line, word);
+      cluster_shell_append (line, word);
     }
   if (choices->values[ADMIN_CHOICE_REASON] != NULL)
     append_option (line, "reason", choices->values[ADMIN_CHOICE_REASON]);
@@ -105,7 +94,7 @@ append_choices (GString            *line,
   if (choices->values[ADMIN_CHOICE_FAILBACK] != NULL)
     append_option (line, "failback", choices->values[ADMIN_CHOICE_FAILBACK]);
   if (choices->values[ADMIN_CHOICE_MERGE] != NULL)
-    append_word (line, "--merge");
+    cluster_shell_append (line, "--merge");
 }
 
 static void
@@ -121,7 +110,7 @@ append_nodes (GString            *line,
       ClusterObject *node = client != NULL ? cluster_client_get_object (client, paths[i]) : NULL;
 
       if (node != NULL)
-        append_word (line, get_reference (node));
+        cluster_shell_append (line, get_reference (node));
     }
 }
 
@@ -147,7 +136,7 @@ append_levels (GString            *line,
             names[j] = strchr (names[j], ',') != NULL ? cluster_object_get_id (device) : get_reference (device);
         }
       word = g_strjoinv (",", (char **) names);
-      append_word (line, word);
+      cluster_shell_append (line, word);
     }
 }
 
@@ -186,14 +175,14 @@ admin_choices_get_command (const AdminChoices *self,
       if (value == NULL || are_several || last == value)
         continue;
       word = mark != NULL ? g_strdup_printf ("%.*s%s", (int) (mark - words[i]), words[i], value) : g_strdup (words[i]);
-      append_word (line, word);
+      cluster_shell_append (line, word);
     }
   if (action->argument != ADMIN_ARGUMENT_CONTROL)
     append_choices (line, action, self);
   if (last != NULL)
     {
       g_string_append (line, " --");
-      append_word (line, last);
+      cluster_shell_append (line, last);
     }
   return admin_aim_commands (cluster_object_get_client (object), g_string_free (line, FALSE));
 }

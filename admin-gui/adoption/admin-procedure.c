@@ -7,6 +7,7 @@
 #include "admin-procedure.h"
 #include "cluster-adoption-text.h"
 #include "cluster-endpoint.h"
+#include "cluster-shell.h"
 #include "cluster-translate.h"
 
 /* Calls that are sent one after the other until one fails, and the commands that do the same. It runs once.
@@ -16,7 +17,6 @@
 #define CONTROL_TIMEOUT_MS 100000
 #define REPEAT_MS 500
 #define MAX_REPEATS 600
-#define PLAIN G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_./:=@+,-"
 
 typedef struct
 {
@@ -271,12 +271,7 @@ admin_procedure_add_command (AdminProcedure *self, const char *const *words)
 {
   g_string_append (self->commands, self->commands->len > 0 ? "\ncluster" : "cluster");
   for (; *words != NULL; words++)
-    {
-      g_autofree char *quoted =
-        **words == '\0' || (*words)[strspn (*words, PLAIN)] != '\0' ? g_shell_quote (*words) : NULL;
-
-      g_string_append_printf (self->commands, " %s", quoted != NULL ? quoted : *words);
-    }
+    cluster_shell_append (self->commands, *words);
 }
 
 char *

@@ -2,12 +2,12 @@
 #include "config.h"
 
 #include "admin-aim.h"
+#include "cluster-shell.h"
 
 /* A command that is copied says which cluster it is for: without that it would act on the one of the machine where it is pasted. */
 
 #define PROGRAM "cluster "
 #define DEMO_KEY "admin-is-demo"
-#define PLAIN G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "@.:_-"
 
 /**
  * admin_aim_mark_demo:
@@ -31,7 +31,7 @@ make_option (ClusterClient *client)
     return g_object_get_data (G_OBJECT (client), DEMO_KEY) != NULL ? g_strdup ("--demo") : NULL;
   saved = cluster_remote_get_name (remote);
   word = saved != NULL ? saved : cluster_remote_get_host (remote);
-  quoted = word[strspn (word, PLAIN)] == '\0' ? g_strdup (word) : g_shell_quote (word);
+  quoted = cluster_shell_quote (word);
   return g_strconcat (saved != NULL ? "-C " : "-H ", quoted, NULL);
 }
 

@@ -7,6 +7,7 @@
 #include "admin-aim.h"
 #include "admin-fence-setup.h"
 #include "admin-request.h"
+#include "cluster-shell.h"
 
 /**
  * AdminFenceSetup:
@@ -270,21 +271,12 @@ admin_fence_setup_list_served (ClusterObject *device)
 }
 
 static void
-append_word (GString *text, const char *word)
-{
-  gboolean is_plain = strspn (word, G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS "_.,-") == strlen (word);
-  g_autofree char *quoted = g_shell_quote (word);
-
-  g_string_append_printf (text, " %s", is_plain ? word : quoted);
-}
-
-static void
 append_levels (AdminFenceSetup *self, GString *text, ClusterObject *node)
 {
   g_autoptr (GVariant) levels = g_variant_ref_sink (build_levels (self, node));
 
   g_string_append (text, "\ncluster node fence-levels");
-  append_word (text, cluster_object_get_name (node));
+  cluster_shell_append (text, cluster_object_get_name (node));
   for (gsize i = 0; i < g_variant_n_children (levels); i++)
     {
       g_auto (GStrv) devices = NULL;
@@ -292,7 +284,7 @@ append_levels (AdminFenceSetup *self, GString *text, ClusterObject *node)
 
       g_variant_get_child (levels, i, "^as", &devices);
       level = g_strjoinv (",", devices);
-      append_word (text, level);
+      cluster_shell_append (text, level);
     }
 }
 
@@ -307,8 +299,8 @@ admin_fence_setup_dup_commands (AdminFenceSetup *self)
   for (guint i = 0; i < self->nodes->len; i++)
     {
       g_string_append (text, "\ncluster fence test");
-      append_word (text, get_name (self));
-      append_word (text, cluster_object_get_name (self->nodes->pdata[i]));
+      cluster_shell_append (text, get_name (self));
+      cluster_shell_append (text, cluster_object_get_name (self->nodes->pdata[i]));
     }
   for (guint i = 0; i < self->nodes->len; i++)
     append_levels (self, text, self->nodes->pdata[i]);

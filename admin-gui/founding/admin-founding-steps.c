@@ -5,19 +5,9 @@
 #include <string.h>
 
 #include "admin-founding-private.h"
+#include "cluster-shell.h"
 
 /* What will be done to make a cluster, for people and as commands. */
-
-/* As one types it in a shell. */
-static void
-append_word (GString    *line,
-             const char *word)
-{
-  g_autofree char *quoted = g_shell_quote (word);
-  gboolean is_plain = *word != '\0' && strspn (word, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789@%+=:,./_-") == strlen (word);
-
-  g_string_append_printf (line, " %s", is_plain ? word : quoted);
-}
 
 static void
 append_addresses (GString       *line,
@@ -48,7 +38,7 @@ add_join (AdminFounding *self,
 {
   GString *line = g_string_new ("cluster join");
 
-  append_word (line, admin_machine_get_name (admin_founding_peek_machine (self, 0)));
+  cluster_shell_append (line, admin_machine_get_name (admin_founding_peek_machine (self, 0)));
   append_addresses (line, self, machine);
   g_string_append (line, self->may_replace ? " --replace" : "");
   /* Translators: a machine, then a cluster */
@@ -86,7 +76,7 @@ admin_founding_plan (AdminFounding *self)
     {
       GString *line = g_string_new ("cluster create");
 
-      append_word (line, self->name);
+      cluster_shell_append (line, self->name);
       append_addresses (line, self, first);
       g_string_append (line, self->may_replace ? " --replace" : "");
       /* Translators: a machine, then a cluster */
@@ -100,7 +90,7 @@ admin_founding_plan (AdminFounding *self)
       GString *line = g_string_new ("cluster quorum witness disk");
       g_autofree char *word = g_strconcat ("Path=", self->witness, NULL);
 
-      append_word (line, word);
+      cluster_shell_append (line, word);
       add (self, ADMIN_STEP_WITNESS, first, g_strdup_printf (_("Set the witness to “%s”"), self->witness), line);
     }
 }

@@ -5,17 +5,7 @@
 
 #include "admin-change.h"
 #include "admin-field-text.h"
-
-#define PLAIN "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_./:=@+,-"
-
-static void
-append_word (GString    *line,
-             const char *word)
-{
-  g_autofree char *quoted = *word == '\0' || strspn (word, PLAIN) < strlen (word) ? g_shell_quote (word) : g_strdup (word);
-
-  g_string_append_printf (line, " %s", quoted);
-}
+#include "cluster-shell.h"
 
 /* A name may begin like an option. */
 static void
@@ -24,7 +14,7 @@ append_new_name (GString    *line,
 {
   if (*name == '-')
     g_string_append (line, " --");
-  append_word (line, name);
+  cluster_shell_append (line, name);
 }
 
 /* `cluster group VERB NAME`; an id for a name that would read as an option, if it has one already. */
@@ -36,12 +26,12 @@ begin (AdminForm  *form,
   const char *name = admin_form_get_name (form, index), *kind = admin_form_get_kind (form);
   GString *line = g_string_new ("cluster");
 
-  append_word (line, kind);
-  append_word (line, verb);
+  cluster_shell_append (line, kind);
+  cluster_shell_append (line, verb);
   if (g_str_equal (admin_form_get_path (form, index), "/"))
     append_new_name (line, name);
   else if (!g_str_equal (kind, "cluster"))
-    append_word (line, *name != '-' && *name != '\0' ? name : strrchr (admin_form_get_path (form, index), '/') + 1);
+    cluster_shell_append (line, *name != '-' && *name != '\0' ? name : strrchr (admin_form_get_path (form, index), '/') + 1);
   return line;
 }
 
@@ -76,7 +66,7 @@ append_values (GString   *line,
       if (needs_option != undeclared || (field->road != ADMIN_ROAD_COMMON && field->road != ADMIN_ROAD_PRIVATE)
           || !admin_property_changes (properties->pdata[i], index))
         continue;
-      append_word (line, word);
+      cluster_shell_append (line, word);
       count++;
     }
   return count;
@@ -92,7 +82,7 @@ append_set (GString   *text,
   GString *line = begin (form, index, "set");
 
   if (undeclared)
-    append_word (line, "--private");
+    cluster_shell_append (line, "--private");
   if (append_values (line, form, index, undeclared) > 0)
     end (line, text);
   else
@@ -134,15 +124,15 @@ append_call (GString           *text,
         continue;
       line = begin (form, change->index, verbs[i].verb);
       if (g_variant_is_of_type (argument, G_VARIANT_TYPE_STRING))
-        append_word (line, g_variant_get_string (argument, NULL));
+        cluster_shell_append (line, g_variant_get_string (argument, NULL));
       else if (g_variant_is_of_type (argument, G_VARIANT_TYPE_OBJECT_PATH))
-        append_word (line, find_node (nodes, g_variant_get_string (argument, NULL)));
+        cluster_shell_append (line, find_node (nodes, g_variant_get_string (argument, NULL)));
       else
         for (gsize j = 0; j < g_variant_n_children (argument); j++)
           {
             g_autoptr(GVariant) path = g_variant_get_child_value (argument, j);
 
-            append_word (line, find_node (nodes, g_variant_get_string (path, NULL)));
+            cluster_shell_append (line, find_node (nodes, g_variant_get_string (path, NULL)));
           }
       end (line, text);
     }
@@ -190,13 +180,13 @@ admin_change_list_creation (AdminForm         *form,
   const char *name = admin_form_get_name (form, 0);
   GString *text = g_string_new (NULL), *line = g_string_new ("cluster");
 
-  append_word (line, admin_form_get_kind (form));
-  append_word (line, "create");
+  cluster_shell_append (line, admin_form_get_kind (form));
+  cluster_shell_append (line, "create");
   /* Behind `--` there are no options. */
   if (*name != '-')
-    append_word (line, name);
+    cluster_shell_append (line, name);
   for (guint i = 0; options[i] != NULL; i++)
-    append_word (line, options[i]);
+    cluster_shell_append (line, options[i]);
   if (*name == '-')
     append_new_name (line, name);
   append_values (line, form, 0, FALSE);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli-script.h"
+#include "cluster-shell.h"
 
 struct CliScript
 {
@@ -11,16 +12,6 @@ struct CliScript
   GString *line; /* the command that is being written */
   GString *late; /* its words from the first that looks like an option; they follow "--" */
 };
-
-static void
-append_quoted (GString *line, const char *word)
-{
-  gboolean is_plain =
-    *word != '\0' && word[strspn (word, G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS "-_./:=,@%+")] == '\0';
-  g_autofree char *quoted = is_plain ? NULL : g_shell_quote (word);
-
-  g_string_append_printf (line, " %s", is_plain ? word : quoted);
-}
 
 /**
  * cli_script_new:
@@ -74,7 +65,7 @@ cli_script_begin (CliScript *self, const char *noun, const char *verb)
 void
 cli_script_add_word (CliScript *self, const char *word)
 {
-  append_quoted (*word == '-' || self->late->len > 0 ? self->late : self->line, word);
+  cluster_shell_append (*word == '-' || self->late->len > 0 ? self->late : self->line, word);
 }
 
 /**
@@ -88,7 +79,7 @@ cli_script_add_option (CliScript *self, const char *name, const char *argument)
 {
   g_autofree char *word = g_strconcat ("--", name, argument != NULL ? "=" : "", argument, NULL);
 
-  append_quoted (self->line, word);
+  cluster_shell_append (self->line, word);
 }
 
 /**

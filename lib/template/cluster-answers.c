@@ -7,6 +7,7 @@
 #include "cluster-answer-form.h"
 #include "cluster-answers.h"
 #include "cluster-plain-value.h"
+#include "cluster-shell.h"
 #include "cluster-spelling.h"
 
 /* A default may name a question whose default names another one, and so on. */
@@ -386,16 +387,6 @@ cluster_answers_find_problem (GHashTable                    *answers,
   return needing != NULL ? g_strdup_printf (_("A value is required when “%s” is set."), needing->label) : NULL;
 }
 
-static void
-append_word (GString    *line,
-             const char *word)
-{
-  static const char plain[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_./:=@+,-";
-  g_autofree char *quoted = *word == '\0' || strspn (word, plain) < strlen (word) ? g_shell_quote (word) : g_strdup (word);
-
-  g_string_append_printf (line, " %s", quoted);
-}
-
 /**
  * cluster_answers_make_command:
  * @answers: (element-type utf8 utf8): answers
@@ -410,7 +401,7 @@ cluster_answers_make_command (GHashTable            *answers,
   GString *line = g_string_new ("cluster group create");
   g_autofree char *name = cluster_answers_get (answers, template, CLUSTER_TEMPLATE_NAME), *option = g_strconcat ("--template=", template->id, NULL);
 
-  append_word (line, option);
+  cluster_shell_append (line, option);
   for (guint i = 0; i < template->questions->len; i++)
     {
       const ClusterTemplateQuestion *question = template->questions->pdata[i];
@@ -419,11 +410,11 @@ cluster_answers_make_command (GHashTable            *answers,
       g_autofree char *word = answer != NULL ? g_strdup_printf ("--set=%s=%s", question->id, is_hidden ? "?" : answer) : NULL;
 
       if (answer != NULL && *answer != '\0' && cluster_answers_hold (answers, template, question->when))
-        append_word (line, word);
+        cluster_shell_append (line, word);
     }
   /* A name may begin like an option. */
   if (*name == '-')
     g_string_append (line, " --");
-  append_word (line, name);
+  cluster_shell_append (line, name);
   return g_string_free (line, FALSE);
 }

@@ -15,6 +15,7 @@ cluster_text_dep = declare_dependency(
     'cluster-plain-reason.c',
     'cluster-plain-value.c',
     'cluster-sequence-text.c',
+    'cluster-shell.c',
     'cluster-spelling.c',
     'cluster-text-diff.c',
     'cluster-text-file.c',

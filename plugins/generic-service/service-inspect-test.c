@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cluster-shell.h"
 #include "service-inspect-parts.h"
 
 /* Finds a unit's ConfigurationTest. */
@@ -76,14 +77,8 @@ find_check (GVariant *settings, const char *key, const char *server)
         continue;
       line = g_string_new (NULL);
       for (guint j = 0; words[j] != NULL; j++)
-        {
-          const char *word = j == 0 ? program : words[j];
-          g_autofree char *quoted = g_shell_quote (word);
-
-          g_string_append_printf (line, "%s%s", j > 0 ? " " : "",
-                                  g_regex_match_simple ("^[\\w/.=-]+\\z", word, 0, 0) ? word : quoted);
-        }
-      return g_string_free (line, FALSE);
+        cluster_shell_append (line, j == 0 ? program : words[j]);
+      return g_strchug (g_string_free (line, FALSE));
     }
   return NULL;
 }

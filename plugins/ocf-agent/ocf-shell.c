@@ -240,13 +240,9 @@ static void
 add_quoted (GString    *script,
             const char *text)
 {
-  g_string_append_c (script, '\'');
-  for (const char *at = text; *at != '\0'; at++)
-    if (*at == '\'')
-      g_string_append (script, "'\\''");
-    else
-      g_string_append_c (script, *at);
-  g_string_append_c (script, '\'');
+  g_autofree char *quoted = g_shell_quote (text);
+
+  g_string_append (script, quoted);
 }
 
 /**

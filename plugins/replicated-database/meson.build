@@ -85,4 +85,4 @@ module_sources = replica_election_sources + files(
   'upgrade-review.c',
 )
 replicated_database_sources = module_sources
-module_dependencies = [cluster_certificate_dep, cluster_node_lines_dep, dependency('libpq')]
+module_dependencies = [cluster_certificate_dep, cluster_node_lines_dep, cluster_text_dep, dependency('libpq')]

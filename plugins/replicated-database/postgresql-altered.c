@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#include "cluster-shell.h"
 #include "postgresql-altered.h"
 #include "replica-file.h"
 
@@ -25,7 +26,7 @@ static void
 add_advice (ReplicaServer *server, GTree *altered, ClusterReview *review)
 {
   const char *name = cluster_resource_get_name (server->resource);
-  g_autofree char *word = g_regex_match_simple ("^[\\w.-]+\\z", name, 0, 0) ? g_strdup (name) : g_shell_quote (name);
+  g_autofree char *word = cluster_shell_quote (name);
   g_autoptr (GString) settings = g_string_new (NULL);
 
   for (GTreeNode *node = g_tree_node_first (altered); node != NULL && settings->len < COMMAND_MAX;

@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cluster-resource-health.h"
 #include "cluster-resource-private.h"
+#include "cluster-shell.h"
 #include "postgresql-access.h"
 #include "postgresql-clients.h"
 #include "postgresql-files.h"
@@ -34,21 +35,12 @@ applies (PostgresqlServer *self)
   return self->admits_subnet && is_automatic (self);
 }
 
-/* The resource's name, for a command. */
-static char *
-dup_word (PostgresqlServer *self)
-{
-  const char *name = cluster_resource_get_name (self->base.resource);
-
-  return g_regex_match_simple ("^[\\w.-]+\\z", name, 0, 0) ? g_strdup (name) : g_shell_quote (name);
-}
-
 /* NULL unless the cluster's addresses would put rules into force that have admitted nobody so far. */
 static char *
 describe_unused_rules (PostgresqlServer *self)
 {
   g_autoptr (PostgresqlFiles) files = postgresql_files_read (self->own_config, POSTGRESQL_ETC, self->base.user);
-  g_autofree char *word = dup_word (self);
+  g_autofree char *word = cluster_shell_quote (cluster_resource_get_name (self->base.resource));
 
   postgresql_files_add_altered (files);
   postgresql_settings_add_property (self->base.resource, files);
@@ -66,7 +58,7 @@ describe_closed (PostgresqlServer *self, const char *const *subnets)
 {
   g_auto (GStrv) clients = cluster_resource_dup_strv (self->base.resource, "Clients");
   g_auto (GStrv) rules = cluster_resource_dup_strv (self->base.resource, "AccessRules");
-  g_autofree char *word = dup_word (self);
+  g_autofree char *word = cluster_shell_quote (cluster_resource_get_name (self->base.resource));
 
   if (!applies (self) || self->had_wide_clients || g_strv_length (clients) > 1 || (rules != NULL && rules[0] != NULL))
     return NULL;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-resource-health.h"
+#include "cluster-shell.h"
 #include "postgresql-slot-hold.h"
 #include "postgresql-slot-problems.h"
 #include "postgresql-slots.h"
@@ -61,9 +62,8 @@ postgresql_slot_problems_format_acceptance (ClusterResource *resource, GPtrArray
 {
   g_auto (GStrv) patterns = cluster_resource_dup_strv (resource, "ExpendableSlots");
   g_autoptr (GString) setting = g_string_new ("ExpendableSlots=");
-  g_autofree char *name = g_shell_quote (cluster_resource_get_name (resource));
+  g_autofree char *name = cluster_shell_quote (cluster_resource_get_name (resource));
   g_autofree char *quoted = NULL;
-  gboolean is_plain = g_regex_match_simple ("^[\\w.-]+\\z", cluster_resource_get_name (resource), 0, 0);
 
   for (guint i = 0; patterns != NULL && patterns[i] != NULL; i++)
     g_string_append_printf (setting, "%s,", patterns[i]);
@@ -71,10 +71,8 @@ postgresql_slot_problems_format_acceptance (ClusterResource *resource, GPtrArray
     g_string_append_printf (setting, i > 0 ? ",%s" : "%s", (char *) names->pdata[i]);
   if (setting->len > 300)
     g_string_assign (setting, "ExpendableSlots=*");
-  quoted = strspn (setting->str, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "_=,") == setting->len
-             ? g_strdup (setting->str)
-             : g_shell_quote (setting->str);
-  return g_strdup_printf ("cluster resource set %s %s", is_plain ? cluster_resource_get_name (resource) : name, quoted);
+  quoted = cluster_shell_quote (setting->str);
+  return g_strdup_printf ("cluster resource set %s %s", name, quoted);
 }
 
 /* The engine refuses planned switchovers while the primary has a condition with this key. A replica needs a moment to

@@ -5,6 +5,7 @@
 
 #include "cluster-resource-attributes.h"
 #include "cluster-resource-private.h"
+#include "cluster-shell.h"
 #include "postgresql-access.h"
 #include "postgresql-terms.h"
 
@@ -125,7 +126,7 @@ void
 postgresql_terms_review (PostgresqlServer *self, ClusterReview *review)
 {
   const char *name = cluster_resource_get_name (self->base.resource);
-  g_autofree char *word = g_regex_match_simple ("^[\\w.-]+\\z", name, 0, 0) ? g_strdup (name) : g_shell_quote (name);
+  g_autofree char *word = cluster_shell_quote (name);
   g_autofree char *record = NULL, *clients = NULL, *wide = NULL;
 
   if (cluster_resource_is_set (self->base.resource, "Clients") || !fetch (self, "clients", &clients, NULL)

@@ -7,6 +7,7 @@
 #include "cluster-error.h"
 #include "cluster-resource-attributes.h"
 #include "cluster-resource-health.h"
+#include "cluster-shell.h"
 #include "replica-instance.h"
 #include "replica-reach.h"
 #include "replica-storage.h"
@@ -15,14 +16,6 @@ static char *
 name_state (ReplicaInstance *self)
 {
   return g_strconcat ("replication-", cluster_resource_get_name (self->server->resource), NULL);
-}
-
-static char *
-quote (const char *word)
-{
-  gboolean is_plain = word[strspn (word, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "-_.")] == '\0';
-
-  return is_plain ? g_strdup (word) : g_shell_quote (word);
 }
 
 /* A recovery may take any time, and a server that is full still serves the clients that it has. */
@@ -373,7 +366,7 @@ replica_instance_show_set_aside (ReplicaInstance *self)
 char *
 replica_instance_format_probe (ReplicaInstance *self)
 {
-  g_autofree char *resource = quote (cluster_resource_get_name (self->server->resource));
+  g_autofree char *resource = cluster_shell_quote (cluster_resource_get_name (self->server->resource));
 
   return g_strconcat ("cluster resource probe ", resource, NULL);
 }
@@ -381,8 +374,8 @@ replica_instance_format_probe (ReplicaInstance *self)
 char *
 replica_instance_format_command (ReplicaInstance *self, const char *verb)
 {
-  g_autofree char *resource = quote (cluster_resource_get_name (self->server->resource));
-  g_autofree char *node = quote (self->node);
+  g_autofree char *resource = cluster_shell_quote (cluster_resource_get_name (self->server->resource));
+  g_autofree char *node = cluster_shell_quote (self->node);
 
   return g_strdup_printf ("cluster resource control %s %s node=%s", resource, verb, node);
 }
@@ -390,7 +383,7 @@ replica_instance_format_command (ReplicaInstance *self, const char *verb)
 char *
 replica_instance_format_setting (ReplicaInstance *self, const char *assignment)
 {
-  g_autofree char *resource = quote (cluster_resource_get_name (self->server->resource));
+  g_autofree char *resource = cluster_shell_quote (cluster_resource_get_name (self->server->resource));
 
   return g_strdup_printf ("cluster resource set %s %s", resource, assignment);
 }
@@ -398,8 +391,8 @@ replica_instance_format_setting (ReplicaInstance *self, const char *assignment)
 char *
 replica_instance_format_removal (ReplicaInstance *self)
 {
-  g_autofree char *resource = quote (cluster_resource_get_name (self->server->resource));
-  g_autofree char *node = quote (self->node);
+  g_autofree char *resource = cluster_shell_quote (cluster_resource_get_name (self->server->resource));
+  g_autofree char *node = cluster_shell_quote (self->node);
 
   return g_strdup_printf ("cluster resource remove-owner %s %s", resource, node);
 }

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-shell.h"
 #include "replica-file.h"
 #include "replica-stray.h"
 #include "site-units.h"
@@ -131,7 +132,7 @@ site_units_guard (ReplicaServer *server, const char *argument)
 {
   const char *name = cluster_resource_get_name (server->resource);
   g_autofree char *directory = dup_drop_in_directory (server), *path = g_build_filename (directory, GUARD_FILE, NULL);
-  g_autofree char *word = g_regex_match_simple ("^[\\w.-]+\\z", name, 0, 0) ? g_strdup (name) : g_shell_quote (name);
+  g_autofree char *word = cluster_shell_quote (name);
   g_autofree char *pattern = g_strconcat ("-e", argument, NULL), *old = NULL;
   g_autofree char *message =
     g_strdup_printf (_ ("Cluster Server runs this server. To restart it, run: cluster resource restart %s"), word);

@@ -197,7 +197,7 @@ test('administrator-choices',
     '../../plugins/generic-application/administrator/application-command.c',
     '../../plugins/ip-address/administrator/address-subnet.c',
     include_directories: [root_inc, include_directories('../../plugins/generic-application/administrator', '../../plugins/ip-address/administrator')],
-    dependencies: [cluster_admin_extension_dep, check_dep],
+    dependencies: [cluster_admin_extension_dep, cluster_text_dep, check_dep],
   ),
   suite: 'administrator',
 )

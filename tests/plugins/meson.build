@@ -41,7 +41,7 @@ foreach module : modules
   if module.name() == 'replicated-database'
     test('replica-storage', executable('test-replica-storage', 'test-replica-storage.c', objects: module.extract_all_objects(recursive: false),
       include_directories: [root_inc, include_directories('../../plugins/replicated-database')],
-      dependencies: [cluster_certificate_dep, cluster_node_lines_dep, cluster_resource_dep, dependency('libpq'), check_dep]), suite: 'plugins', env: test_env)
+      dependencies: [cluster_certificate_dep, cluster_node_lines_dep, cluster_resource_dep, cluster_text_dep, dependency('libpq'), check_dep]), suite: 'plugins', env: test_env)
   endif
 endforeach
 
@@ -57,7 +57,7 @@ endforeach
 test('service-inspection',
   executable('test-service-inspection', inspection_sources,
     include_directories: [root_inc, include_directories('../../plugins/generic-service')],
-    dependencies: [cluster_mount_table_dep, check_dep],
+    dependencies: [cluster_mount_table_dep, cluster_text_dep, check_dep],
   ),
   suite: 'plugins',
   env: test_env,

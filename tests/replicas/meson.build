@@ -40,7 +40,7 @@ simulate_replicas = executable('simulate-replicas',
   loop_mutants,
   include_directories: [root_inc, include_directories('../../lib/resource', '../../plugins/replicated-database', '../simulate')],
   link_args: wraps,
-  dependencies: [gio_dep, cluster_error_dep],
+  dependencies: [gio_dep, cluster_error_dep, cluster_text_dep],
 )
 
 # The suite measure runs without sanitizers, which do not support swapcontext().

@@ -7,6 +7,7 @@
 
 #include "cluster-key-file.h"
 #include "cluster-plain-value.h"
+#include "cluster-shell.h"
 #include "cluster-spelling.h"
 #include "cluster-text-diff.h"
 #include "cluster-text-file.h"
@@ -210,6 +211,26 @@ START_TEST (a_missing_text_is_compared_like_any_other)
 }
 END_TEST
 
+static const char *const shell_words[][2] = {
+  { "Limit=90%,a+b@c:/d_e.f-g", "Limit=90%,a+b@c:/d_e.f-g" },
+  { "", "''" },
+  { "two words", "'two words'" },
+  { "it's", "'it'\\''s'" },
+  { "~", "'~'" },
+  { "#1", "'#1'" },
+  { "$HOME", "'$HOME'" },
+  { "a*", "'a*'" },
+  { "a\n", "'a\n'" },
+};
+
+START_TEST (a_word_is_quoted_only_if_a_shell_would_change_it)
+{
+  g_autofree char *quoted = cluster_shell_quote (shell_words[_i][0]);
+
+  ck_assert_str_eq (quoted, shell_words[_i][1]);
+}
+END_TEST
+
 int
 main (void)
 {
@@ -226,6 +247,7 @@ main (void)
   tcase_add_loop_test (tcase, missing_units_are_noticed, 0, G_N_ELEMENTS (units));
   tcase_add_test (tcase, only_close_words_are_suggested);
   tcase_add_loop_test (tcase, a_missing_text_is_compared_like_any_other, 0, G_N_ELEMENTS (differences));
+  tcase_add_loop_test (tcase, a_word_is_quoted_only_if_a_shell_would_change_it, 0, G_N_ELEMENTS (shell_words));
   suite_add_tcase (suite, tcase);
   srunner_run_all (runner, CK_ENV);
   failed = srunner_ntests_failed (runner);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "application-command.h"
+#include "cluster-shell.h"
 
 /* A command line while somebody writes it: quoted as for a shell, and perhaps not yet right. */
 
@@ -49,8 +50,7 @@ char *
 application_command_replace_program (const char *command,
                                      const char *program)
 {
-  const char *plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/._-+@:,";
-  g_autofree char *word = program[strspn (program, plain)] == '\0' ? g_strdup (program) : g_shell_quote (program);
+  g_autofree char *word = cluster_shell_quote (program);
 
   return g_strconcat (word, skip_program (command), NULL);
 }

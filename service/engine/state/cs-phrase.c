@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster-duration.h"
+#include "cluster-shell.h"
 #include "cs-phrase.h"
 
 /* Names, durations and hints inside messages. */
@@ -27,13 +28,9 @@ cs_phrase_format (const char *format, ...)
 CsPhrase
 cs_phrase_word (const char *name)
 {
-  gboolean is_plain = *name != '\0';
-  g_autofree char *quoted = NULL;
+  g_autofree char *quoted = cluster_shell_quote (name);
 
-  for (const char *at = name; *at != '\0'; at++)
-    is_plain &= g_ascii_isalnum (*at) || strchr ("-_./:@+", *at) != NULL;
-  quoted = is_plain ? NULL : g_shell_quote (name);
-  return cs_phrase_format ("%s", is_plain ? name : quoted);
+  return cs_phrase_format ("%s", quoted);
 }
 
 CsPhrase
