@@ -14,6 +14,7 @@ peers_dep = declare_dependency(
     'cs-members.c',
     'cs-peers.c',
     'cs-roll-call.c',
+    'cs-round.c',
   ), include_directories: root_inc, dependencies: peers_deps),
   include_directories: include_directories('.'),
   dependencies: peers_deps,

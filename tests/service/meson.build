@@ -8,6 +8,8 @@ test('service-pacemaker-tools', bash, args: files('test-pacemaker-tools.sh'), su
 
 test('service-copies', executable('test-copies', 'test-copies.c', include_directories: root_inc, dependencies: [check_dep, service_dep]), suite: 'service')
 
+test('service-round', executable('test-round', 'test-round.c', include_directories: root_inc, dependencies: [check_dep, peers_dep]), suite: 'service')
+
 test('service-device-monitor', executable('test-device-monitor', 'test-device-monitor.c', include_directories: root_inc, dependencies: [check_dep, service_dep]),
   suite: 'service')
 
