@@ -3,6 +3,7 @@
 
 #include "cs-adoption.h"
 #include "cs-phrase.h"
+#include "cs-round.h"
 
 G_BEGIN_DECLS
 
@@ -112,8 +113,9 @@ struct _CsAdoption
   GPtrArray *memory;
   GPtrArray *values;
   GPtrArray *errands;
-  guint pending;
+  CsRound *round; /* the errands of the present stage */
   CsAdoptionStage next;
+  guint delay_id;
 };
 
 /* cs-adoption.c */

@@ -57,6 +57,24 @@ list_nodes (CsAdoption *self)
     }
 }
 
+/* An errand passes the gate like a call from the bus, and its options name its node. */
+static void
+send_cb (CsRequest *request, const char *node_id, gpointer user_data)
+{
+  CsAdoption *self = user_data;
+
+  request->reason = g_strdup (self->request->reason);
+  request->unchecked = CS_RIGHT_DATABASE | CS_RIGHT_ADMINISTER | CS_RIGHT_FORCE;
+  request->new_id = g_strdup_printf ("%08x%08x", g_random_int (), g_random_int ());
+  self->host.carry_out (request, self->host.service);
+}
+
+static void
+begin_stage (CsAdoption *self)
+{
+  self->round = cs_round_new (&(CsRoute){ send_cb, self, self->host.stop }, self->request, self);
+}
+
 /* Returns NULL if it has refused @request. Otherwise, cs_adoption_then() must follow. */
 CsAdoption *
 cs_adoption_new (const CsAdoptionHost *host, CsRequest *request)
@@ -98,6 +116,7 @@ cs_adoption_new (const CsAdoptionHost *host, CsRequest *request)
     .errands = g_ptr_array_new_with_free_func (free_errand),
   };
   g_object_ref (host->service);
+  begin_stage (self);
   list_nodes (self);
   self->volume.properties = cs_adoption_hold (self, g_variant_new ("a{sv}", NULL));
   return self;
@@ -215,30 +234,47 @@ static gboolean
 advance_cb (gpointer user_data)
 {
   CsAdoption *self = user_data;
-  CsAdoptionStage stage = self->next;
 
-  if (--self->pending > 0)
-    return G_SOURCE_REMOVE;
-  self->next = NULL;
-  if (stage != NULL && *self->host.is_running)
-    stage (self);
-  if (self->pending == 0)
-    free_adoption (self);
+  if (self->next == NULL || g_cancellable_is_cancelled (self->host.stop))
+    {
+      free_adoption (self);
+      return G_SOURCE_REMOVE;
+    }
+  begin_stage (self);
+  self->next (self);
+  if (self->delay_id == 0)
+    cs_adoption_then (self, 0, NULL);
   return G_SOURCE_REMOVE;
 }
 
 /* This may be called inside the engine, which the next stage must not enter again. */
 static void
-answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer user_data)
+answered_cb (const GPtrArray *answers, gboolean is_stopped, gpointer user_data)
 {
-  CsErrand *errand = user_data;
+  g_timeout_add (0, advance_cb, user_data);
+}
+
+static gboolean
+delayed_cb (gpointer user_data)
+{
+  CsAdoption *self = user_data;
+
+  self->delay_id = 0;
+  cs_round_then (g_steal_pointer (&self->round), answered_cb);
+  return G_SOURCE_REMOVE;
+}
+
+static void
+take_answer_cb (const CsRoundAnswer *answer, gpointer user_data)
+{
+  CsErrand *errand = answer->subject;
+  GVariant *result = answer->result;
 
   if (result != NULL)
     errand->output =
-      cs_adoption_hold (errand->adoption, g_variant_get_child_value (result, g_variant_n_children (result) - 1));
+      cs_adoption_hold (user_data, g_variant_get_child_value (result, g_variant_n_children (result) - 1));
   else
-    errand->error = g_error_copy (error);
-  g_timeout_add (0, advance_cb, errand->adoption);
+    errand->error = g_error_copy (answer->error);
 }
 
 static void
@@ -250,17 +286,10 @@ call (CsErrand *errand, const char *id)
     [CS_OBJECT_RESOURCE] = "org.cluster.Resource",
     [CS_OBJECT_RESOURCE_TYPE] = "org.cluster.ResourceType",
   };
-  CsAdoption *self = errand->adoption;
-  g_autoptr (CsRequest) request = cs_request_new (errand->kind, id, interfaces[errand->kind], errand->method,
-                                                  errand->arguments, errand->options, answered_cb, errand);
 
-  request->author = g_strdup (self->request->author);
-  request->reason = g_strdup (self->request->reason);
-  request->uid = self->request->uid;
-  request->unchecked = CS_RIGHT_DATABASE | CS_RIGHT_ADMINISTER | CS_RIGHT_FORCE;
-  request->new_id = g_strdup_printf ("%08x%08x", g_random_int (), g_random_int ());
-  self->pending++;
-  self->host.carry_out (request, self->host.service);
+  cs_round_ask_by_id (errand->adoption->round, NULL,
+                      &(CsQuestion){ errand->kind, id, interfaces[errand->kind], errand->method, errand->arguments,
+                                     errand->options, .subject = errand, .take = take_answer_cb });
 }
 
 /* The next stage finds the outcome in @errand. */
@@ -287,8 +316,8 @@ void
 cs_adoption_then (CsAdoption *self, guint delay_ms, CsAdoptionStage next)
 {
   self->next = next;
-  self->pending++;
-  g_timeout_add (delay_ms, advance_cb, self);
+  g_clear_handle_id (&self->delay_id, g_source_remove);
+  self->delay_id = g_timeout_add (delay_ms, delayed_cb, self);
 }
 
 /* Answers the request with the first error of a node, and returns whether there is one. */

@@ -17,7 +17,7 @@ typedef struct
   CsEngine *engine;
   CsForwardHandle carry_out; /* handles a request like one from the bus */
   GObject *service;
-  const gboolean *is_running; /* @engine is valid only while this is set */
+  GCancellable *stop; /* @engine is valid only until this is cancelled */
 } CsAdoptionHost;
 
 void cs_adoption_adopt_units (const CsAdoptionHost *host, CsRequest *request);

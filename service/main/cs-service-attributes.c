@@ -112,7 +112,7 @@ cs_service_answer_module (CsService *self, GDBusMethodInvocation *invocation)
 
   if (cs_saved_state_answer (self->model, self->database, invocation)
       || (self->open_disks != NULL && cs_open_disks_answer (self->open_disks, invocation))
-      || cs_standby_poll_answer (self->model, cs_service_dispatch, self, invocation)
+      || cs_standby_poll_answer (self->model, &self->route, invocation)
       || (self->checkpoint_sync != NULL && cs_checkpoint_sync_answer (self->checkpoint_sync, invocation)))
     return;
   g_variant_get (g_dbus_method_invocation_get_parameters (invocation), "(&s^a&s@a{sv})", &method, &words, &options);

@@ -150,7 +150,7 @@ review_everywhere_cb (const char *path, gpointer user_data)
 static CsRoundHost
 get_round_host (CsService *self)
 {
-  return (CsRoundHost){ self->engine,         self->database,  self->monitors,       cs_service_dispatch,
+  return (CsRoundHost){ self->engine,         self->database,  self->monitors,       &self->route,
                         review_everywhere_cb, G_OBJECT (self), self->checkpoint_sync };
 }
 
@@ -203,7 +203,7 @@ read_update_log (CsService *self, CsRequest *request)
 static CsAdoptionHost
 get_adoption_host (CsService *self)
 {
-  return (CsAdoptionHost){ self->engine, cs_service_handle_request, G_OBJECT (self), &self->is_running };
+  return (CsAdoptionHost){ self->engine, cs_service_handle_request, G_OBJECT (self), self->route.stop };
 }
 
 void
@@ -328,7 +328,24 @@ review_plan_cb (CsRequest *request, GVariant *result, gpointer user_data)
   if (g_str_equal (request->method, "AddCheckpoint"))
     cs_first_version_plan (&host, request, result);
   else
-    cs_plan_checks_review (self->engine, request, result, cs_service_dispatch, G_OBJECT (self));
+    cs_plan_checks_review (self->engine, request, result, &self->route);
+}
+
+/* Returns %FALSE if @node_id (nullable) is no other node, and @request is left to this one. */
+static gboolean
+forward (CsService *self, CsRequest *request, const char *node_id)
+{
+  CsNode *target;
+
+  if (self->cluster == NULL || node_id == NULL)
+    return FALSE;
+  target = cs_model_get_node (self->model, node_id);
+  if (target == NULL || target->is_local || target->is_up)
+    return cs_cluster_forward (self->cluster, request, node_id);
+  cs_request_return_new_error (request, CLUSTER_ERROR_NODE_DOWN,
+                               _ ("Node “%s” must handle this request, but it is unreachable. Try again when it is up"),
+                               cs_node_get_name (target));
+  return TRUE;
 }
 
 /* Forwards a call that only another node can answer. */
@@ -336,17 +353,8 @@ static gboolean
 route_to_node (CsService *self, CsRequest *request)
 {
   g_autofree char *node = self->cluster != NULL ? cs_outer_calls_get_node (&self->outer_calls, request) : NULL;
-  CsNode *target = node != NULL ? cs_model_get_node (self->model, node) : NULL;
 
-  if (target != NULL && !target->is_local && !target->is_up)
-    {
-      cs_request_return_new_error (
-        request, CLUSTER_ERROR_NODE_DOWN,
-        _ ("Node “%s” must handle this request, but it is unreachable. Try again when it is up"),
-        cs_node_get_name (target));
-      return FALSE;
-    }
-  return node == NULL || !cs_cluster_forward (self->cluster, request, node);
+  return !forward (self, request, node);
 }
 
 /* An adoption also brings its group online. It runs on the node of the units, which thereby becomes the owner. */
@@ -437,6 +445,14 @@ cs_service_dispatch (CsRequest *request, gpointer user_data)
                                  request->interface, request->method);
   else if (method->validate == NULL || method->validate (self, request))
     method->handle (self, request);
+}
+
+/* Sends a question of a round. */
+void
+cs_service_send (CsRequest *request, const char *node_id, gpointer user_data)
+{
+  if (!forward (user_data, request, node_id))
+    cs_service_dispatch (request, user_data);
 }
 
 /* A call that may be carried out: the gate let it through, here or on the node that was called. */

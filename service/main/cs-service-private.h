@@ -28,6 +28,7 @@
 #include "cs-probe-ports.h"
 #include "cs-readdress.h"
 #include "cs-rotate-key.h"
+#include "cs-round.h"
 #include "cs-runs-here.h"
 #include "cs-service.h"
 #include "cs-setup-calls.h"
@@ -54,6 +55,7 @@ struct _CsService
   CsDatabase *database;
   CsDatabaseCalls *database_calls;
   CsCluster *cluster;      /* NULL: this node alone */
+  CsRoute route;           /* of questions to the nodes, this one included */
   CsFences *fences;
   CsAlerts *alerts;
   CsStatistics *statistics;
@@ -143,6 +145,7 @@ GVariant *cs_service_plan         (CsTransaction *transaction, gpointer user_dat
 /* cs-service-methods.c: dispatches D-Bus methods */
 void     cs_service_handle_request (CsRequest *request, gpointer user_data);
 void     cs_service_dispatch       (CsRequest *request, gpointer user_data);
+void     cs_service_send           (CsRequest *request, const char *node_id, gpointer user_data);
 void cs_service_clean_up_adoptions (CsService *self);
 void cs_service_begin_reviews (CsService *self);
 void cs_service_end_reviews (CsService *self);

@@ -61,10 +61,10 @@ cs_service_open_node_list (CsService *self,
 {
   self->readdress = cs_readdress_new (socket_of (self), self->options.state_dir, self->model, self->database, driver);
   self->node_list = cs_node_list_new (socket_of (self), self->identity, self->model, self->database, driver, self->readdress);
-  self->rotate_key = cs_rotate_key_new (socket_of (self), self->model, self->database, self->cluster, self->node_list, driver);
-  self->add_node = cs_add_node_new (socket_of (self), self->identity, self->model, self->cluster, self->node_list, self->rotate_key, cs_service_call_engine, self);
+  self->rotate_key = cs_rotate_key_new (socket_of (self), self->model, self->database, self->cluster, &self->route, self->node_list, driver);
+  self->add_node = cs_add_node_new (socket_of (self), self->identity, self->model, &self->route, self->node_list, self->rotate_key, cs_service_call_engine, self);
   self->witness = cs_witness_new (self->options.witness_socket != NULL ? self->options.witness_socket : CS_WITNESS_SOCKET, self->identity->cluster_id, self->database, cs_service_show_witness, self);
-  self->witness_calls = cs_witness_calls_new (self->witness, self->model, self->database, self->cluster);
+  self->witness_calls = cs_witness_calls_new (self->witness, self->model, self->database, &self->route);
 }
 
 void

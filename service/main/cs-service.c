@@ -53,6 +53,7 @@ cs_service_finalize (GObject *object)
   CsService *self = CS_SERVICE (object);
 
   g_ptr_array_unref (self->unwritten);
+  g_object_unref (self->route.stop);
   g_free (self->options.state_dir);
   g_free (self->options.run_dir);
   g_free (self->options.cluster_name);
@@ -80,6 +81,7 @@ static void
 cs_service_init (CsService *self)
 {
   self->unwritten = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
+  self->route = (CsRoute){ cs_service_send, self, g_cancellable_new () };
 }
 
 /**
@@ -253,8 +255,8 @@ cs_service_start_async (CsService           *self,
   self->alerts = cs_alerts_new (self->model, self->database, self->options.alert_socket);
   cs_alerts_look_at_cluster (self->alerts, TRUE);
   self->agent_calls = cs_agent_calls_new (self->options.fence_socket, self->model, cs_service_call_engine, self);
-  self->open_disks = cs_open_disks_new (self->engine, cs_service_dispatch, self);
-  self->inspector = cs_inspector_new (self->engine, self->monitors, self->agent_calls, cs_service_dispatch, self);
+  self->open_disks = cs_open_disks_new (self->engine, &self->route);
+  self->inspector = cs_inspector_new (self->engine, self->monitors, self->agent_calls, &self->route, cs_service_dispatch, self);
   cs_engine_set_utc_offset (self->engine, cs_service_get_utc_offset ());
   cs_engine_set_size (self->engine, (guint64) sysconf (_SC_PHYS_PAGES) * sysconf (_SC_PAGESIZE) >> 20, sysconf (_SC_NPROCESSORS_ONLN));
   if (self->identity != NULL)
@@ -344,6 +346,7 @@ cs_service_close (CsService *self)
   g_clear_handle_id (&self->leaving_id, g_source_remove);
   g_clear_handle_id (&self->end_id, g_source_remove);
   self->is_running = FALSE;
+  g_cancellable_cancel (self->route.stop);
   g_clear_pointer (&self->device_monitor, cs_device_monitor_free);
   if (self->starting != NULL)
     g_task_return_new_error (self->starting, G_IO_ERROR, G_IO_ERROR_CANCELLED, "%s", g_strerror (ECANCELED));

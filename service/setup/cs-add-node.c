@@ -23,7 +23,7 @@ struct _CsAddNode
   char *setup_socket;
   guint32 node;
   CsModel *model;
-  CsCluster *cluster;
+  const CsRoute *route;
   CsNodeList *list;      /* (nullable): NULL: closed */
   CsRotateKey *key;
   CsBusHandler carry_out;
@@ -40,7 +40,6 @@ typedef struct
   guint64 revision;
   char *object;         /* (nullable): the new node */
   GPtrArray *warnings;  /* (element-type utf8): what the checks have found that does not stop it */
-  guint n_asked;        /* nodes that have not yet said whether they know it */
   gboolean all_know;
   gboolean may_be_absent; /* it replaces a node that is down, and may not be installed yet */
   gboolean is_called;     /* Corosync already sends to its addresses */
@@ -53,7 +52,7 @@ typedef struct
  * @setup_socket: where cluster-setup listens
  * @identity: this node
  * @model: the cluster
- * @cluster: (transfer none): the way to the other nodes; lives as long
+ * @route: (transfer none): the way to the other nodes; lives as long
  * @list: (transfer none): lives as long
  * @key: (transfer none): lives as long
  * @carry_out: has the engine carry a call out
@@ -65,7 +64,7 @@ CsAddNode *
 cs_add_node_new (const char       *setup_socket,
                  const CsIdentity *identity,
                  CsModel          *model,
-                 CsCluster        *cluster,
+                 const CsRoute    *route,
                  CsNodeList       *list,
                  CsRotateKey      *key,
                  CsBusHandler      carry_out,
@@ -76,7 +75,7 @@ cs_add_node_new (const char       *setup_socket,
   self->setup_socket = g_strdup (setup_socket);
   self->node = identity->node;
   self->model = g_object_ref (model);
-  self->cluster = cluster;
+  self->route = route;
   self->list = list;
   self->key = key;
   self->carry_out = carry_out;
@@ -212,21 +211,24 @@ conclude (Adding *owned)
 }
 
 static void
-one_said (CsRequest    *request,
-          GVariant     *result,
-          const GError *error,
-          gpointer      user_data)
+all_said (const GPtrArray *answers,
+          gboolean         is_stopped,
+          gpointer         user_data)
 {
   Adding *adding = user_data;
-  gboolean knows = FALSE;
 
-  if (error != NULL && adding->error == NULL)
-    adding->error = g_error_copy (error);
-  else if (error == NULL && g_variant_is_of_type (result, G_VARIANT_TYPE ("(b)")))
-    g_variant_get (result, "(b)", &knows);
-  adding->all_know &= knows;
-  if (--adding->n_asked == 0)
-    conclude (adding);
+  for (guint i = 0; i < answers->len; i++)
+    {
+      const CsRoundAnswer *answer = answers->pdata[i];
+      gboolean knows = FALSE;
+
+      if (answer->error != NULL && adding->error == NULL)
+        adding->error = g_error_copy (answer->error);
+      else if (answer->error == NULL && g_variant_is_of_type (answer->result, G_VARIANT_TYPE ("(b)")))
+        g_variant_get (answer->result, "(b)", &knows);
+      adding->all_know &= knows;
+    }
+  conclude (adding);
 }
 
 static gboolean
@@ -236,22 +238,23 @@ ask_all (gpointer user_data)
   CsAddNode *self = adding->adding;
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
   guint32 added = number_of (adding->object);
+  CsRound *round;
 
-  adding->n_asked = 1;
-  adding->all_know = self->list != NULL && cs_node_list_has (self->list, added);
-  for (guint i = 0; self->list != NULL && i < nodes->len; i++)
+  if (self->list == NULL)
     {
-      g_autoptr(CsRequest) request = NULL;
+      conclude (adding);
+      return G_SOURCE_REMOVE;
+    }
+  adding->all_know = cs_node_list_has (self->list, added);
+  round = cs_round_new (self->route, NULL, adding);
+  for (guint i = 0; i < nodes->len; i++)
+    {
       CsNode *node = nodes->pdata[i];
 
-      if (!cs_node_candidate_has_come (node) || g_str_equal (node->id, cs_model_get_local_node_id (self->model)))
-        continue;
-      request = cs_request_new (CS_OBJECT_SETUP, "", SETUP, HAS_NODE, g_variant_new ("(u)", added), NULL, one_said, adding);
-      adding->n_asked++;
-      cs_cluster_forward (self->cluster, request, node->id);
+      if (cs_node_candidate_has_come (node) && !g_str_equal (node->id, cs_model_get_local_node_id (self->model)))
+        cs_round_ask (round, node, &(CsQuestion){ CS_OBJECT_SETUP, "", SETUP, HAS_NODE, g_variant_new ("(u)", added) });
     }
-  if (--adding->n_asked == 0)
-    conclude (adding);
+  cs_round_then (round, all_said);
   return G_SOURCE_REMOVE;
 }
 

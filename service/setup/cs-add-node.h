@@ -2,9 +2,10 @@
 #pragma once
 
 #include "cs-bus.h"
-#include "cs-cluster.h"
+#include "cs-identity.h"
 #include "cs-node-list.h"
 #include "cs-rotate-key.h"
+#include "cs-round.h"
 
 G_BEGIN_DECLS
 
@@ -16,7 +17,7 @@ G_BEGIN_DECLS
  */
 typedef struct _CsAddNode CsAddNode;
 
-CsAddNode *cs_add_node_new    (const char *setup_socket, const CsIdentity *identity, CsModel *model, CsCluster *cluster, CsNodeList *list, CsRotateKey *key, CsBusHandler carry_out, gpointer user_data);
+CsAddNode *cs_add_node_new    (const char *setup_socket, const CsIdentity *identity, CsModel *model, const CsRoute *route, CsNodeList *list, CsRotateKey *key, CsBusHandler carry_out, gpointer user_data);
 void       cs_add_node_free   (CsAddNode *self);
 void       cs_add_node_begin  (CsAddNode *self, CsRequest *request);
 void       cs_add_node_answer_has (CsAddNode *self, CsRequest *request);

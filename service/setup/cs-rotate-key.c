@@ -29,6 +29,7 @@ struct _CsRotateKey
   CsModel *model;
   CsDatabase *database;
   CsCluster *cluster;  /* (nullable): NULL: closed */
+  const CsRoute *route;
   CsNodeList *list;
   CsDriver *driver;
   gboolean is_busy;
@@ -45,24 +46,17 @@ typedef struct
   GVariant *new_key;
   CsTransaction *record; /* forgets the machines that had been removed when it began */
   GHashTable *left_out;  /* the IDs of the nodes that were down then */
-  guint n_waiting;     /* nodes that still write */
   gboolean is_undoing;
   GError *error;       /* (nullable): of the first that could not */
 } Rotation;
-
-/* One node writes a key. */
-typedef struct
-{
-  Rotation *rotation;
-  char *node_name;
-} Writing;
 
 /**
  * cs_rotate_key_new:
  * @setup_socket: where cluster-setup listens
  * @model: the cluster
  * @database: where it is recorded
- * @cluster: the way to the other nodes
+ * @cluster: the way to the coordinator
+ * @route: the way to all nodes; it stops before the object is freed
  * @list: (transfer none): lives as long
  * @driver: likewise
  *
@@ -73,6 +67,7 @@ cs_rotate_key_new (const char *setup_socket,
                    CsModel    *model,
                    CsDatabase *database,
                    CsCluster  *cluster,
+                   const CsRoute *route,
                    CsNodeList *list,
                    CsDriver   *driver)
 {
@@ -82,6 +77,7 @@ cs_rotate_key_new (const char *setup_socket,
   self->model = g_object_ref (model);
   self->database = g_object_ref (database);
   self->cluster = cluster;
+  self->route = route;
   self->list = list;
   self->driver = driver;
   return self;
@@ -183,11 +179,32 @@ reloaded (GObject      *source,
 static void write_everywhere (Rotation *rotation, GVariant *key);
 
 static void
-all_written (Rotation *rotation)
+note_written (Rotation            *rotation,
+              const CsRoundAnswer *answer)
 {
+  if (answer->error != NULL && rotation->error == NULL)
+    {
+      rotation->error = g_error_copy (answer->error);
+      g_prefix_error (&rotation->error, _("The key was not changed, because a node could not write the new one: "));
+    }
+  else if (answer->error != NULL && rotation->is_undoing)
+    g_prefix_error (&rotation->error, _("Node “%s” may have a different key, and could then not rejoin after a restart. "
+                                        "Copy /etc/corosync/authkey to it from another node. "),
+                    answer->node_name);
+}
+
+static void
+all_written (const GPtrArray *answers,
+             gboolean         is_stopped,
+             gpointer         user_data)
+{
+  Rotation *rotation = user_data;
+
+  for (guint i = 0; i < answers->len; i++)
+    note_written (rotation, answers->pdata[i]);
   if (rotation->error == NULL)
     cs_setup_client_call_async (rotation->owner->setup_socket, "reload", no_fields (), reloaded, rotation);
-  else if (!rotation->is_undoing && rotation->owner->cluster != NULL)
+  else if (!rotation->is_undoing && !is_stopped)
     {
       rotation->is_undoing = TRUE;
       write_everywhere (rotation, rotation->old_key);
@@ -200,83 +217,21 @@ all_written (Rotation *rotation)
 }
 
 static void
-one_done (Rotation *rotation)
-{
-  if (--rotation->n_waiting == 0)
-    all_written (rotation);
-}
-
-static void
-one_written (Writing      *writing,
-             const GError *error)
-{
-  Rotation *rotation = writing->rotation;
-
-  if (error != NULL && rotation->error == NULL)
-    {
-      rotation->error = g_error_copy (error);
-      g_prefix_error (&rotation->error, _("The key was not changed, because a node could not write the new one: "));
-    }
-  else if (error != NULL && rotation->is_undoing)
-    g_prefix_error (&rotation->error, _("Node “%s” may have a different key, and could then not rejoin after a restart. "
-                                        "Copy /etc/corosync/authkey to it from another node. "),
-                    writing->node_name);
-  g_free (writing->node_name);
-  g_free (writing);
-  one_done (rotation);
-}
-
-static void
-written_here (GObject      *source,
-              GAsyncResult *result,
-              gpointer      user_data)
-{
-  g_autoptr(GError) error = NULL;
-  g_autoptr(GVariant) done = cs_setup_client_call_finish (result, &error);
-
-  one_written (user_data, done == NULL ? error : NULL);
-}
-
-static void
-written_there (CsRequest    *request,
-               GVariant     *result,
-               const GError *error,
-               gpointer      user_data)
-{
-  one_written (user_data, error);
-}
-
-static void
 write_everywhere (Rotation *rotation,
                   GVariant *key)
 {
-  CsRotateKey *self = rotation->owner;
-  g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
+  g_autoptr(GPtrArray) nodes = cs_model_list (rotation->owner->model, CS_OBJECT_NODE);
+  CsRound *round = cs_round_new (rotation->owner->route, rotation->request, rotation);
 
-  rotation->n_waiting = 1;
   for (guint i = 0; i < nodes->len; i++)
     {
       CsNode *node = nodes->pdata[i];
-      g_autoptr(CsRequest) request = NULL;
-      Writing *writing;
 
       /* A node that has not come gets the key with its token. */
-      if (!cs_node_candidate_has_come (node) || g_hash_table_contains (rotation->left_out, node->id))
-        continue;
-      writing = g_new0 (Writing, 1);
-      writing->rotation = rotation;
-      writing->node_name = g_strdup (cs_node_get_name (node));
-      rotation->n_waiting++;
-      if (node->is_local)
-        {
-          cs_setup_client_call_async (self->setup_socket, "write-key", key_fields (key), written_here, writing);
-          continue;
-        }
-      request = cs_request_new (CS_OBJECT_SETUP, "", SETUP, WRITE_KEY, g_variant_new ("(@ay)", key), NULL, written_there, writing);
-      request->author = g_strdup (rotation->request->author);
-      cs_cluster_forward (self->cluster, request, node->id);
+      if (cs_node_candidate_has_come (node) && !g_hash_table_contains (rotation->left_out, node->id))
+        cs_round_ask (round, node, &(CsQuestion){ CS_OBJECT_SETUP, "", SETUP, WRITE_KEY, g_variant_new ("(@ay)", key) });
     }
-  one_done (rotation);
+  cs_round_then (round, all_written);
 }
 
 static void
@@ -466,7 +421,7 @@ served (GObject      *source,
     cs_request_return_error (request, error);
 }
 
-/* Carries out Setup.WriteKey, this node's part of a rotation that another node runs. */
+/* Carries out Setup.WriteKey, this node's part of a rotation. */
 void
 cs_rotate_key_write (CsRotateKey *self,
                      CsRequest   *request)

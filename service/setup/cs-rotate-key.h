@@ -4,6 +4,7 @@
 #include "cs-cluster.h"
 #include "cs-model.h"
 #include "cs-node-list.h"
+#include "cs-round.h"
 
 G_BEGIN_DECLS
 
@@ -14,7 +15,7 @@ G_BEGIN_DECLS
  */
 typedef struct _CsRotateKey CsRotateKey;
 
-CsRotateKey *cs_rotate_key_new    (const char *setup_socket, CsModel *model, CsDatabase *database, CsCluster *cluster, CsNodeList *list, CsDriver *driver);
+CsRotateKey *cs_rotate_key_new    (const char *setup_socket, CsModel *model, CsDatabase *database, CsCluster *cluster, const CsRoute *route, CsNodeList *list, CsDriver *driver);
 void         cs_rotate_key_free   (CsRotateKey *self);
 void         cs_rotate_key_begin  (CsRotateKey *self, CsRequest *request);
 void         cs_rotate_key_write  (CsRotateKey *self, CsRequest *request);

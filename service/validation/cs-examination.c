@@ -5,6 +5,7 @@
 #include "cluster-excerpt.h"
 #include "cs-examination.h"
 #include "cs-fence-check.h"
+#include "cs-round.h"
 #include "cs-secret.h"
 
 /*
@@ -22,12 +23,9 @@ typedef struct
   CsMonitors *monitors;
   CsAgentCalls *agents;
   GPtrArray *subjects;
-  GCancellable *cancellable;
+  GCancellable *cancellable; /* the round keeps it alive */
   CsExaminationDone done;
   gpointer user_data;
-  guint next;
-  guint busy;
-  gboolean is_asking;
   GHashTable *silent; /* examiners that are not asked again */
   GPtrArray *problems;
 } Examination;
@@ -37,8 +35,6 @@ typedef struct
   Examination *examination;
   CsSubject *subject;
 } Question;
-
-static void go_on (Examination *self);
 
 CsSubject *
 cs_subject_new (CsObjectKind kind, const char *id, const char *name, const char *examiner)
@@ -108,25 +104,8 @@ is_reported (CsSubject *subject, const char *property)
 }
 
 static void
-finish_question (Question *question, const GError *error)
+take_problems (Question *question, GVariant *output)
 {
-  Examination *self = question->examination;
-
-  if (error != NULL && g_hash_table_add (self->silent, question->subject->examiner)
-      && !g_cancellable_is_cancelled (self->cancellable)
-      && !g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
-    g_message ("Properties were not checked by %s: %s", question->subject->examiner, error->message);
-  g_free (question);
-  self->busy--;
-  go_on (self);
-}
-
-static void
-module_answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
-{
-  Question *question = user_data;
-  g_autoptr (GError) error = NULL;
-  g_autoptr (GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
   g_autoptr (GVariant) problems =
     output != NULL ? g_variant_lookup_value (output, "problems", G_VARIANT_TYPE ("aa{sv}")) : NULL;
 
@@ -139,7 +118,6 @@ module_answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
           && g_variant_lookup (problem, "message", "&s", &message) && is_reported (question->subject, property))
         add_problem (question, property, message);
     }
-  finish_question (question, error);
 }
 
 static void
@@ -249,10 +227,8 @@ check_device (Question *question, GVariant *schema, GVariant *rows)
 }
 
 static void
-agent_answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer user_data)
+take_schema (Question *question, GVariant *schema, const GError *error)
 {
-  Question *question = user_data;
-  g_autoptr (GVariant) schema = result != NULL ? g_variant_get_child_value (result, 0) : NULL;
   g_autoptr (GVariant) rows =
     schema != NULL ? g_variant_lookup_value (schema, "properties", G_VARIANT_TYPE ("aa{sv}")) : NULL;
   const char *why;
@@ -263,55 +239,87 @@ agent_answered_cb (CsRequest *request, GVariant *result, const GError *error, gp
     check_device (question, schema, rows);
   else if (question->subject->needs_examiner && g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
     add_problem (question, "", error->message);
-  finish_question (question, error);
 }
 
 static void
-ask (Examination *self, CsSubject *subject)
+take_answer_cb (const CsRoundAnswer *answer, gpointer user_data)
 {
-  Question *question = g_new0 (Question, 1);
-  g_autoptr (CsRequest) request = NULL;
+  Examination *self = user_data;
+  Question question = { self, answer->subject };
+  g_autoptr (GVariant) output = cs_round_answer_dup_output (answer);
 
-  *question = (Question){ self, subject };
-  self->busy++;
-  if (subject->kind == CS_OBJECT_RESOURCE)
-    {
-      /* The verb `validate` of OCF resources runs the agent, whose answer depends on what is installed and mounted on
-       * this node. */
-      const char *verb = g_str_equal (subject->examiner, "ocf-agent") ? "validate-syntax" : "validate";
-
-      cs_monitors_control_async (self->monitors, subject->examiner, NULL, NULL, verb, subject->values, TIMEOUT_MS,
-                                 self->cancellable, module_answered_cb, question);
-      return;
-    }
-  request = cs_request_new (CS_OBJECT_CLUSTER, "", "org.cluster.Cluster", "DescribeFenceAgent",
-                            g_variant_new ("(s)", subject->examiner), NULL, agent_answered_cb, question);
-  cs_agent_calls_submit (self->agents, request);
+  if (question.subject->kind == CS_OBJECT_RESOURCE)
+    take_problems (&question, output);
+  else
+    take_schema (&question, output, answer->error);
+  if (answer->error != NULL && g_hash_table_add (self->silent, question.subject->examiner)
+      && !g_error_matches (answer->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
+    g_message ("Properties were not checked by %s: %s", question.subject->examiner, answer->error->message);
 }
 
 static void
-go_on (Examination *self)
+module_answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
-  if (self->is_asking) /* a question was answered at once */
-    return;
-  self->is_asking = TRUE;
-  while (self->next < self->subjects->len && self->busy < QUESTIONS_MAX && self->problems->len < PROBLEMS_MAX
-         && !g_cancellable_is_cancelled (self->cancellable))
-    {
-      CsSubject *subject = self->subjects->pdata[self->next++];
+  g_autoptr (CsRequest) request = user_data;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
 
-      if (!g_hash_table_contains (self->silent, subject->examiner))
-        ask (self, subject);
-    }
-  self->is_asking = FALSE;
-  if (self->busy > 0)
-    return;
-  self->done (g_cancellable_is_cancelled (self->cancellable) ? NULL : self->problems, self->user_data);
+  if (output != NULL)
+    cs_request_return (request, g_variant_new_tuple (&output, 1));
+  else
+    cs_request_return_error (request, error);
+}
+
+static void
+ask_module (Examination *self, CsRequest *request)
+{
+  g_autoptr (GVariant) values = NULL;
+  const char *verb;
+
+  g_variant_get (request->parameters, "(&s@a{sv})", &verb, &values);
+  cs_monitors_control_async (self->monitors, request->object_id, NULL, NULL, verb, values, request->timeout_ms,
+                             self->cancellable, module_answered_cb, cs_request_ref (request));
+}
+
+/* The object of @request is its examiner. One that is skipped finds nothing. */
+static void
+send_cb (CsRequest *request, const char *node_id, gpointer user_data)
+{
+  Examination *self = user_data;
+
+  if (self->problems->len >= PROBLEMS_MAX || g_hash_table_contains (self->silent, request->object_id))
+    cs_request_return (request, g_variant_new ("()"));
+  else if (request->kind == CS_OBJECT_RESOURCE_TYPE)
+    ask_module (self, request);
+  else
+    cs_agent_calls_submit (self->agents, request);
+}
+
+static void
+answered_cb (const GPtrArray *answers, gboolean is_stopped, gpointer user_data)
+{
+  g_autofree Examination *self = user_data;
+
+  self->done (is_stopped ? NULL : self->problems, self->user_data);
   g_hash_table_unref (self->silent);
   g_ptr_array_unref (self->problems);
   g_ptr_array_unref (self->subjects);
-  g_object_unref (self->cancellable);
-  g_free (self);
+}
+
+static void
+ask (CsRound *round, CsSubject *subject)
+{
+  /* The verb `validate` of OCF resources runs the agent, whose answer depends on what is installed and mounted on this
+   * node. */
+  const char *verb = g_str_equal (subject->examiner, "ocf-agent") ? "validate-syntax" : "validate";
+  CsQuestion question = subject->kind == CS_OBJECT_RESOURCE
+                          ? cs_question_for_module (subject->examiner, verb, subject->values, TIMEOUT_MS)
+                          : (CsQuestion){ CS_OBJECT_CLUSTER, subject->examiner, "org.cluster.Cluster",
+                                          "DescribeFenceAgent", g_variant_new ("(s)", subject->examiner) };
+
+  question.subject = subject;
+  question.take = take_answer_cb;
+  cs_round_ask_by_id (round, NULL, &question);
 }
 
 /**
@@ -332,14 +340,17 @@ cs_examination_run (CsMonitors *monitors,
                     gpointer user_data)
 {
   Examination *self = g_new0 (Examination, 1);
+  CsRound *round = cs_round_new (&(CsRoute){ send_cb, self, cancellable, QUESTIONS_MAX }, NULL, self);
 
   self->monitors = monitors;
   self->agents = agents;
   self->subjects = g_ptr_array_ref (subjects);
-  self->cancellable = g_object_ref (cancellable);
+  self->cancellable = cancellable;
   self->done = done;
   self->user_data = user_data;
   self->silent = g_hash_table_new (g_str_hash, g_str_equal);
   self->problems = g_ptr_array_new_with_free_func (problem_free);
-  go_on (self);
+  for (guint i = 0; i < subjects->len; i++)
+    ask (round, subjects->pdata[i]);
+  cs_round_then (round, answered_cb);
 }

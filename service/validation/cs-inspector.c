@@ -16,6 +16,7 @@ struct _CsInspector
   CsModel *model;
   CsMonitors *monitors;
   CsAgentCalls *agents;
+  const CsRoute *route;
   CsAgentCallsPass pass;
   gpointer user_data;
   GCancellable *cancellable;
@@ -135,8 +136,8 @@ begin_cb (gpointer user_data)
   if (g_cancellable_is_cancelled (self->cancellable))
     inspection_free (self);
   else
-    cs_port_poll_run (self->inspector->model, self->request, self->ports, self->inspector->pass,
-                      self->inspector->user_data, ports_polled_cb, self);
+    cs_port_poll_run (self->inspector->model, self->request, self->ports, self->inspector->route, ports_polled_cb,
+                      self);
   return G_SOURCE_REMOVE;
 }
 
@@ -286,17 +287,18 @@ hold (CsInspector *self, CsRequest *request)
   return FALSE;
 }
 
-/* @engine, @monitors and @agents must outlive the inspector. @pass carries out a call. */
+/* @engine, @monitors, @agents and @route must outlive the inspector. @pass carries out a call. */
 CsInspector *
 cs_inspector_new (CsEngine *engine,
                   CsMonitors *monitors,
                   CsAgentCalls *agents,
+                  const CsRoute *route,
                   CsAgentCallsPass pass,
                   gpointer user_data)
 {
   CsInspector *self = g_new0 (CsInspector, 1);
 
-  *self = (CsInspector){ engine,    cs_engine_get_model (engine), monitors,          agents, pass,
+  *self = (CsInspector){ engine,    cs_engine_get_model (engine), monitors,          agents, route, pass,
                          user_data, g_cancellable_new (),         g_ptr_array_new () };
   return self;
 }

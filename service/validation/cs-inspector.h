@@ -4,6 +4,7 @@
 #include "cs-agent-calls.h"
 #include "cs-engine.h"
 #include "cs-monitors.h"
+#include "cs-round.h"
 
 G_BEGIN_DECLS
 
@@ -18,6 +19,7 @@ typedef struct _CsInspector CsInspector;
 CsInspector *cs_inspector_new (CsEngine *engine,
                                CsMonitors *monitors,
                                CsAgentCalls *agents,
+                               const CsRoute *route,
                                CsAgentCallsPass pass,
                                gpointer user_data);
 void cs_inspector_cancel (CsInspector *self);

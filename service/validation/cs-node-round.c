@@ -81,7 +81,7 @@ cs_node_round_new (const CsRoundHost *host, CsRequest *request, CsResource **res
   self->warnings = g_ptr_array_new_with_free_func (g_free);
   self->steps = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   self->differences = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
-  self->pending = 1;
+  self->asking = cs_round_new (host->route, request, self);
   return self;
 }
 
@@ -122,35 +122,28 @@ cs_node_round_add_possible_owners (CsNodeRound *self, CsResource *resource)
     }
 }
 
-/* The round itself counts as pending while a step runs, because a node may answer at once. */
-static void
-release (CsNodeRound *self)
-{
-  CsRoundStep next = self->next;
+static void step_answered_cb (const GPtrArray *answers, gboolean is_stopped, gpointer user_data);
 
-  if (--self->pending > 0)
-    return;
-  if (next == NULL)
-    {
-      free_round (self);
-      return;
-    }
+/* The wait begins only after the step has returned, because its end may free @self. */
+static void
+run_step (CsNodeRound *self)
+{
+  CsRoundStep step = self->next;
+
   self->next = NULL;
-  self->pending = 2;
-  next (self);
-  if (self->next == NULL)
-    self->pending--;
-  release (self);
+  self->asking = cs_round_new (self->host.route, self->request, self);
+  self->is_in_step = TRUE;
+  step (self);
+  cs_round_then (self->asking, step_answered_cb);
 }
 
 static void
-answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer user_data)
+take_answer_cb (const CsRoundAnswer *answer, gpointer user_data)
 {
-  CsRoundNode *node = user_data;
+  CsRoundNode *node = answer->subject;
 
-  node->output = result != NULL ? g_variant_get_child_value (result, 0) : NULL;
-  node->error = result == NULL ? g_error_copy (error) : NULL;
-  release (node->round);
+  node->output = cs_round_answer_dup_output (answer);
+  node->error = answer->error != NULL ? g_error_copy (answer->error) : NULL;
 }
 
 /* Has @node take @step. @input (nullable) is an a{sv}, and may be floating. */
@@ -160,22 +153,16 @@ cs_node_round_ask (CsRoundNode *node, const char *step, GVariant *input)
   CsNodeRound *self = node->round;
   g_autoptr (GVariant) given = input != NULL ? g_variant_ref_sink (input) : NULL;
   g_auto (GVariantDict) fields = G_VARIANT_DICT_INIT (given);
-  g_autoptr (CsRequest) request = NULL;
 
   if (self->only != NULL)
     g_variant_dict_insert (&fields, "only", "s", self->only);
-  request =
-    cs_request_new (CS_OBJECT_RESOURCE, self->request->object_id, "org.cluster.Resource", "TakeStep",
-                    g_variant_new ("(s@a{sv})", step, g_variant_dict_end (&fields)),
-                    g_variant_new_parsed ("{'node': <%o>, 'timeout-ms': <%u>}", node->path, CS_ROUND_STEP_TIMEOUT_MS),
-                    answered_cb, node);
   g_clear_pointer (&node->texts, g_hash_table_unref);
   g_clear_pointer (&node->output, g_variant_unref);
   g_clear_error (&node->error);
-  request->author = g_strdup (self->request->author);
-  request->uid = self->request->uid;
-  self->pending++;
-  self->host.carry_out (request, self->host.service);
+  cs_round_ask_by_id (self->asking, node->id,
+                      &(CsQuestion){ CS_OBJECT_RESOURCE, self->request->object_id, "org.cluster.Resource", "TakeStep",
+                                     g_variant_new ("(s@a{sv})", step, g_variant_dict_end (&fields)),
+                                     .timeout_ms = CS_ROUND_STEP_TIMEOUT_MS, .subject = node, .take = take_answer_cb });
 }
 
 /* Calls @next when every node that was asked has answered. This must be the caller's last use of @self. */
@@ -183,7 +170,8 @@ void
 cs_node_round_then (CsNodeRound *self, CsRoundStep next)
 {
   self->next = next;
-  release (self);
+  if (!self->is_in_step)
+    cs_round_then (self->asking, step_answered_cb);
 }
 
 static void
@@ -217,42 +205,54 @@ static void
 claimed_cb (guint64 index, const GError *error, gpointer user_data)
 {
   CsNodeRound *self = user_data;
-  CsTree *tree = cs_model_get_tree (cs_engine_get_model (self->host.engine));
 
-  if (error == NULL && cs_tree_lookup (tree, self->claim, NULL) != NULL)
+  if (error != NULL)
+    cs_request_return_error (self->request, error);
+  else if (cs_tree_lookup (cs_model_get_tree (cs_engine_get_model (self->host.engine)), self->claim, NULL) == NULL)
+    return_repeated (self);
+  else
     {
       CsTransaction *change = cs_transaction_new ();
 
       cs_transaction_delete (change, self->claim);
       cs_database_submit (self->host.database, change, 0, NULL, NULL);
+      run_step (self);
+      return;
     }
-  else
-    {
-      self->next = NULL;
-      if (error != NULL)
-        cs_request_return_error (self->request, error);
-      else
-        return_repeated (self);
-    }
-  release (self);
+  free_round (self);
 }
 
-/* Like cs_node_round_then(), but of all rounds with one request-id, only the first continues. The log applies only
- * the first transaction with that ID, and reports success for the others too. */
+/* The log applies only the first transaction with a request-id, and reports success for the others too. */
+static void
+claim (CsNodeRound *self)
+{
+  CsTransaction *change = cs_transaction_new ();
+
+  self->must_claim = FALSE;
+  self->claim = g_strdup_printf ("/checkpoints/requests/%08x%08x", g_random_int (), g_random_int ());
+  change->request_id = g_strdup (self->request->request_id);
+  cs_transaction_set (change, self->claim, g_variant_new_boolean (TRUE));
+  cs_database_submit (self->host.database, change, 0, claimed_cb, self);
+}
+
+static void
+step_answered_cb (const GPtrArray *answers, gboolean is_stopped, gpointer user_data)
+{
+  CsNodeRound *self = user_data;
+
+  if (self->next == NULL || is_stopped)
+    free_round (self);
+  else if (self->must_claim)
+    claim (self);
+  else
+    run_step (self);
+}
+
+/* Like cs_node_round_then(), but of all rounds with one request-id, only the first continues. */
 void
 cs_node_round_then_once (CsNodeRound *self, CsRoundStep next)
 {
-  CsTransaction *change;
-
-  if (self->request->request_id != NULL)
-    {
-      self->claim = g_strdup_printf ("/checkpoints/requests/%08x%08x", g_random_int (), g_random_int ());
-      change = cs_transaction_new ();
-      change->request_id = g_strdup (self->request->request_id);
-      cs_transaction_set (change, self->claim, g_variant_new_boolean (TRUE));
-      self->pending++;
-      cs_database_submit (self->host.database, change, 0, claimed_cb, self);
-    }
+  self->must_claim = self->request->request_id != NULL;
   cs_node_round_then (self, next);
 }
 

@@ -5,8 +5,8 @@
 #include "cs-checkpoint-sync.h"
 #include "cs-database.h"
 #include "cs-engine.h"
-#include "cs-forward.h"
 #include "cs-monitors.h"
+#include "cs-round.h"
 
 G_BEGIN_DECLS
 
@@ -19,7 +19,7 @@ typedef struct
   CsEngine *engine;
   CsDatabase *database;
   CsMonitors *monitors;
-  CsForwardHandle carry_out;                           /* handles a request on the node that its options name */
+  const CsRoute *route;
   void (*review) (const char *path, gpointer service); /* has all nodes review that resource now */
   GObject *service;
   CsCheckpointSync *checkpoints; /* (nullable) */
@@ -73,8 +73,10 @@ struct _CsNodeRound
   gboolean publishes;     /* the edits of this node are to be saved, even if it is a standby */
 
   /*< private >*/
-  guint pending;
+  CsRound *asking; /* the questions of the present step */
   CsRoundStep next;
+  gboolean is_in_step;
+  gboolean must_claim;
   char *claim; /* (nullable): the key that proves that this round is the first with its request-id */
 };
 

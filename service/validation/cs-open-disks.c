@@ -23,9 +23,8 @@
 
 struct _CsOpenDisks
 {
-  CsEngine *engine; /* NULL once the service has closed; rounds may outlast that */
-  CsForwardHandle carry_out;
-  gpointer service;
+  CsEngine *engine;
+  const CsRoute *route;
   GHashTable *answers; /* node, type and hypervisor -> Answer */
 };
 
@@ -38,22 +37,16 @@ typedef struct
 
 typedef struct
 {
-  CsOpenDisks *owner;
+  CsOpenDisks *owner; /* invalid once the route has stopped */
   GDBusMethodInvocation *invocation;
   char *resource_id;
+  char *type;
+  char *hypervisor;
+  guint max_age_ms; /* of an answer that is used again */
   GVariantBuilder nodes;
   gint64 began_us;
   guint64 revision;
-  guint pending;
-} Round;
-
-typedef struct
-{
-  Round *round;
-  char *node_id;
-  char *key;
-  gboolean has_module;
-} Question;
+} Poll;
 
 static void
 answer_free (gpointer data)
@@ -62,26 +55,24 @@ answer_free (gpointer data)
   g_free (data);
 }
 
-static void
-release (Round *self)
+/* Returns the key of the last answer of @node. */
+static char *
+dup_key (const Poll *self, const CsNode *node)
 {
-  if (--self->pending > 0)
-    return;
-  if (self->owner->engine != NULL)
-    g_dbus_method_invocation_return_value (
-      self->invocation, g_variant_new_parsed ("(<(%@aa{sv},)>,)", g_variant_builder_end (&self->nodes)));
-  else
-    g_dbus_method_invocation_return_error_literal (self->invocation, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
-                                                   _ ("the cluster service is not running"));
-  g_variant_builder_clear (&self->nodes);
-  g_rc_box_release (self->owner);
-  g_free (self->resource_id);
-  g_free (self);
+  return g_strjoin (" ", node->id, self->type, self->hypervisor, NULL);
+}
+
+static const Answer *
+get_last_answer (const Poll *self, const CsNode *node)
+{
+  g_autofree char *key = dup_key (self, node);
+
+  return g_hash_table_lookup (self->owner->answers, key);
 }
 
 /* @detail (may be floating) is the value of @key. */
 static void
-add_node (Round *self, CsResource *resource, CsNode *node, const char *state, const char *key, GVariant *detail)
+add_node (Poll *self, CsResource *resource, CsNode *node, const char *state, const char *key, GVariant *detail)
 {
   g_autofree const char **addresses = cs_properties_get_strv (&node->properties, CS_NODE_ADDRESSES);
   gboolean is_target = !node->is_local && node->is_up && cs_reviews_apply (resource, node);
@@ -140,10 +131,10 @@ is_covered (CsEngine *engine, CsResource *resource, const Answer *answer)
  * the silent node keeps other guests away from its disks.
  */
 static void
-add_silent_node (Round *self, CsResource *resource, CsNode *node, const char *key, const GError *error)
+add_silent_node (Poll *self, CsResource *resource, CsNode *node, const GError *error)
 {
   CsEngine *engine = self->owner->engine;
-  const Answer *last = g_hash_table_lookup (self->owner->answers, key);
+  const Answer *last = get_last_answer (self, node);
   gboolean is_up = node->is_up || node->is_local;
   gboolean has_left = !is_up
                       && (cs_ownership_is_stopped (node) || cs_unfenced_excuses (engine, resource->group, node)
@@ -162,95 +153,112 @@ add_silent_node (Round *self, CsResource *resource, CsNode *node, const char *ke
     add_node (self, resource, node, "remembered", "guests", last->guests);
 }
 
+/* The subject of @answer says whether its node has the module. */
 static void
-take_answer (Question *question, GVariant *guests, const GError *error)
+take_answer_cb (const CsRoundAnswer *answer, gpointer user_data)
 {
-  Round *self = question->round;
+  Poll *self = user_data;
   CsModel *model = cs_engine_get_model (self->owner->engine);
   CsResource *resource = cs_model_get_resource (model, self->resource_id);
-  CsNode *node = cs_model_get_node (model, question->node_id);
-  Answer answer = { guests, self->began_us, self->revision };
+  CsNode *node = cs_model_get_node (model, answer->node_id);
+  g_autoptr (GVariant) output = cs_round_answer_dup_output (answer);
+  g_autoptr (GVariant) guests =
+    output != NULL ? g_variant_lookup_value (output, "guests", G_VARIANT_TYPE ("aa{sv}")) : NULL;
 
   if (resource == NULL || resource->type == NULL || resource->group == NULL || node == NULL)
     return;
   if (guests != NULL)
     {
-      g_variant_ref (guests);
-      g_hash_table_insert (self->owner->answers, g_strdup (question->key), g_memdup2 (&answer, sizeof answer));
+      Answer last = { g_variant_ref (guests), self->began_us, self->revision };
+
+      g_hash_table_insert (self->owner->answers, dup_key (self, node), g_memdup2 (&last, sizeof last));
       add_node (self, resource, node, "answered", "guests", guests);
     }
-  else if (!question->has_module)
+  else if (!GPOINTER_TO_INT (answer->subject))
     return;
-  else if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
+  else if (g_error_matches (answer->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
     add_node (self, resource, node, "answered", "guests", list_saved_guests (model, resource, node));
   else
-    add_silent_node (self, resource, node, question->key, error);
+    add_silent_node (self, resource, node, answer->error);
 }
 
 static void
-answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer user_data)
+answered_cb (const GPtrArray *answers, gboolean is_stopped, gpointer user_data)
 {
-  g_autofree Question *question = user_data;
-  g_autoptr (GVariant) output = result != NULL ? g_variant_get_child_value (result, 0) : NULL;
-  g_autoptr (GVariant) guests =
-    output != NULL ? g_variant_lookup_value (output, "guests", G_VARIANT_TYPE ("aa{sv}")) : NULL;
+  g_autofree Poll *self = user_data;
 
-  if (question->round->owner->engine != NULL)
-    take_answer (question, guests, error);
-  release (question->round);
-  g_free (question->node_id);
-  g_free (question->key);
+  if (!is_stopped)
+    g_dbus_method_invocation_return_value (
+      self->invocation, g_variant_new_parsed ("(<(%@aa{sv},)>,)", g_variant_builder_end (&self->nodes)));
+  else
+    g_dbus_method_invocation_return_error_literal (self->invocation, CLUSTER_ERROR, CLUSTER_ERROR_NOT_READY,
+                                                   _ ("the cluster service is not running"));
+  g_variant_builder_clear (&self->nodes);
+  g_free (self->resource_id);
+  g_free (self->type);
+  g_free (self->hypervisor);
 }
 
 static void
-ask (Round *self, CsResource *resource, CsNode *node, GVariant *options)
+ask (Poll *self, CsRound *round, CsResource *resource, CsNode *node)
 {
-  const char *type = resource->type->name, *hypervisor = "";
-  g_autoptr (CsRequest) request = NULL;
-  g_autofree char *key = NULL;
-  guint max_age_ms = 0;
-  const Answer *last;
-  Question question;
+  const Answer *last = get_last_answer (self, node);
 
-  g_variant_lookup (options, "hypervisor", "&s", &hypervisor);
-  g_variant_lookup (options, "max-age-ms", "u", &max_age_ms);
-  key = g_strjoin (" ", node->id, type, hypervisor, NULL);
-  last = g_hash_table_lookup (self->owner->answers, key);
   if (!node->is_local && !node->is_up)
-    add_silent_node (self, resource, node, key, NULL);
-  else if (last != NULL && self->began_us - last->asked_us < max_age_ms * G_TIME_SPAN_MILLISECOND)
+    add_silent_node (self, resource, node, NULL);
+  else if (last != NULL && self->began_us - last->asked_us < self->max_age_ms * G_TIME_SPAN_MILLISECOND)
     add_node (self, resource, node, "answered", "guests", last->guests);
   else
     {
-      gboolean has_module = node->is_local || cs_presence_has_type (self->owner->engine, node->id, type);
+      gboolean has_module = node->is_local || cs_presence_has_type (self->owner->engine, node->id, self->type);
+      CsQuestion question =
+        cs_question_for_module (self->type, has_module ? "open-disks" : UNCHECKED_VERB,
+                                g_variant_new_parsed ("{'Hypervisor': <%s>}", self->hypervisor), TIMEOUT_MS);
 
-      question = (Question){ self, g_strdup (node->id), g_steal_pointer (&key), has_module };
-      request = cs_request_new (
-        CS_OBJECT_RESOURCE_TYPE, type, "org.cluster.ResourceType", "Control",
-        g_variant_new_parsed ("(%s, {'Hypervisor': <%s>})", has_module ? "open-disks" : UNCHECKED_VERB, hypervisor),
-        g_variant_new_parsed ("{'node': <%o>, 'timeout-ms': <%u>}", node->path, TIMEOUT_MS), answered_cb,
-        g_memdup2 (&question, sizeof question));
-      self->pending++;
-      self->owner->carry_out (request, self->owner->service);
+      question.subject = GINT_TO_POINTER (has_module);
+      question.take = take_answer_cb;
+      cs_round_ask (round, node, &question);
     }
 }
 
-/* @carry_out gets @service, and handles a request on the node that its options name. */
-CsOpenDisks *
-cs_open_disks_new (CsEngine *engine, CsForwardHandle carry_out, gpointer service)
+static void
+ask_all (CsOpenDisks *owner, GDBusMethodInvocation *invocation, CsResource *resource, GVariant *options)
 {
-  CsOpenDisks self = { engine, carry_out, service,
-                       g_hash_table_new_full (g_str_hash, g_str_equal, g_free, answer_free) };
+  CsModel *model = cs_engine_get_model (owner->engine);
+  g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
+  Poll *self = g_new (Poll, 1);
+  CsRound *round = cs_round_new (owner->route, NULL, self);
+  const char *hypervisor = "";
 
-  return g_rc_box_dup (sizeof self, &self);
+  g_variant_lookup (options, "hypervisor", "&s", &hypervisor);
+  *self = (Poll){ owner,
+                  invocation,
+                  g_strdup (resource->id),
+                  g_strdup (resource->type->name),
+                  g_strdup (hypervisor),
+                  .began_us = g_get_monotonic_time (),
+                  .revision = cs_model_get_revision (model) };
+  g_variant_lookup (options, "max-age-ms", "u", &self->max_age_ms);
+  g_variant_builder_init (&self->nodes, G_VARIANT_TYPE ("aa{sv}"));
+  for (guint i = 0; i < nodes->len; i++)
+    ask (self, round, resource, nodes->pdata[i]);
+  cs_round_then (round, answered_cb);
+}
+
+/* @route must have stopped before the result is freed. */
+CsOpenDisks *
+cs_open_disks_new (CsEngine *engine, const CsRoute *route)
+{
+  CsOpenDisks self = { engine, route, g_hash_table_new_full (g_str_hash, g_str_equal, g_free, answer_free) };
+
+  return g_memdup2 (&self, sizeof self);
 }
 
 void
 cs_open_disks_free (CsOpenDisks *self)
 {
-  self->engine = NULL;
   g_hash_table_unref (self->answers);
-  g_rc_box_release (self);
+  g_free (self);
 }
 
 /* Returns: whether this call of ResourceMonitor.Ask was ListOpenDisks. The pool has verified `type`. */
@@ -260,10 +268,8 @@ cs_open_disks_answer (CsOpenDisks *self, GDBusMethodInvocation *invocation)
   CsModel *model = cs_engine_get_model (self->engine);
   g_autofree const char **words = NULL;
   g_autoptr (GVariant) options = NULL;
-  g_autoptr (GPtrArray) nodes = NULL;
   const char *method, *type = "";
   CsResource *resource;
-  Round *round;
 
   g_variant_get (g_dbus_method_invocation_get_parameters (invocation), "(&s^a&s@a{sv})", &method, &words, &options);
   if (!g_str_equal (method, "ListOpenDisks"))
@@ -277,18 +283,7 @@ cs_open_disks_answer (CsOpenDisks *self, GDBusMethodInvocation *invocation)
                                                      _ ("The resource no longer exists"));
       return TRUE;
     }
-  round = g_new (Round, 1);
-  *round = (Round){ g_rc_box_acquire (self),
-                    invocation,
-                    g_strdup (resource->id),
-                    .began_us = g_get_monotonic_time (),
-                    .revision = cs_model_get_revision (model),
-                    .pending = 1 };
-  g_variant_builder_init (&round->nodes, G_VARIANT_TYPE ("aa{sv}"));
-  nodes = cs_model_list (model, CS_OBJECT_NODE);
-  for (guint i = 0; i < nodes->len; i++)
-    ask (round, resource, nodes->pdata[i], options);
-  release (round);
+  ask_all (self, invocation, resource, options);
   return TRUE;
 }
 

@@ -22,26 +22,14 @@ typedef struct
 {
   CsRequest *request;
   GVariant *result;
-  CsEngine *engine; /* the service keeps it alive */
-  CsForwardHandle carry_out;
-  GObject *service;
-  GQueue waiting; /* Question */
+  CsEngine *engine;
+  const CsRoute *route;
+  CsRound *round;
+  GStringChunk *names; /* of the resources, as the subjects of the questions */
   GPtrArray *warnings;
   GPtrArray *remarks; /* Remark */
-  guint in_flight;
-  gboolean is_advancing;
   gint64 deadline_us;
 } Review;
-
-typedef struct
-{
-  Review *review;
-  char *type;
-  char *name;
-  char *node_name;
-  char *node_path;
-  GVariant *arguments;
-} Question;
 
 /* What one or more nodes have said about a takeover. */
 typedef struct
@@ -96,9 +84,9 @@ are_remarks_equal (gconstpointer a, gconstpointer b)
 }
 
 static void
-add_remarks (const Question *question, GVariant *output, const char *key)
+add_remarks (Review *self, const CsRoundAnswer *answer, GVariant *output, const char *key)
 {
-  GPtrArray *remarks = question->review->remarks;
+  GPtrArray *remarks = self->remarks;
   g_autofree char **texts = NULL;
 
   if (output == NULL || !g_variant_lookup (output, key, "^a&s", &texts))
@@ -108,12 +96,12 @@ add_remarks (const Question *question, GVariant *output, const char *key)
       guint index = remarks->len;
       Remark *remark;
 
-      if (!g_ptr_array_find_with_equal_func (remarks, &(Remark){ key, question->name, texts[i] }, are_remarks_equal,
+      if (!g_ptr_array_find_with_equal_func (remarks, &(Remark){ key, answer->subject, texts[i] }, are_remarks_equal,
                                              &index))
         g_ptr_array_add (remarks,
-                         g_memdup2 (&(Remark){ key, g_strdup (question->name), g_strdup (texts[i]) }, sizeof *remark));
+                         g_memdup2 (&(Remark){ key, g_strdup (answer->subject), g_strdup (texts[i]) }, sizeof *remark));
       remark = remarks->pdata[index];
-      remark->nodes = g_list_insert_sorted (remark->nodes, g_strdup (question->node_name), (GCompareFunc) g_strcmp0);
+      remark->nodes = g_list_insert_sorted (remark->nodes, g_strdup (answer->node_name), (GCompareFunc) g_strcmp0);
     }
 }
 
@@ -158,112 +146,78 @@ add_answers (const Review *self)
 }
 
 static void
-question_free (Question *question)
-{
-  g_free (question->type);
-  g_free (question->name);
-  g_free (question->node_name);
-  g_free (question->node_path);
-  g_variant_unref (question->arguments);
-  g_free (question);
-}
-
-static void
-note_silent (Question *question, const char *why)
+note_silent (Review *self, const CsRoundAnswer *answer)
 {
   g_autofree char *text =
-    g_strdup_printf (_ ("Not all resources on node “%s” were checked: %s"), question->node_name, why);
+    g_strdup_printf (_ ("Not all resources on node “%s” were checked: %s"), answer->node_name, answer->error->message);
 
-  if (!g_ptr_array_find_with_equal_func (question->review->warnings, text, g_str_equal, NULL))
-    g_ptr_array_add (question->review->warnings, g_steal_pointer (&text));
+  if (!g_ptr_array_find_with_equal_func (self->warnings, text, g_str_equal, NULL))
+    g_ptr_array_add (self->warnings, g_steal_pointer (&text));
 }
 
 static void
-compare_disks (Question *question, GVariantIter *disks)
+compare_disks (Review *self, const char *guest, GVariantIter *disks)
 {
-  g_autoptr (GHashTable) writers = cs_guest_checks_map_disks (question->review->engine);
+  g_autoptr (GHashTable) writers = cs_guest_checks_map_disks (self->engine);
   const char *key, *name;
 
   while (g_variant_iter_next (disks, "(&s&s)", &key, &name))
-    cs_guest_checks_compare_disk (writers, question->name, key, name, question->review->warnings);
+    cs_guest_checks_compare_disk (writers, guest, key, name, self->warnings);
 }
 
-static void advance (Review *self);
-
 static void
-answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer user_data)
+take_answer_cb (const CsRoundAnswer *answer, gpointer user_data)
 {
-  Question *question = user_data;
-  Review *self = question->review;
-  g_autoptr (GVariant) output = result != NULL ? g_variant_get_child_value (result, 0) : NULL;
+  Review *self = user_data;
+  const char *name = answer->subject;
+  g_autoptr (GVariant) output = cs_round_answer_dup_output (answer);
   g_autoptr (GVariant) problems =
     output != NULL ? g_variant_lookup_value (output, "problems", G_VARIANT_TYPE ("aa{sv}")) : NULL;
   g_autoptr (GVariantIter) disks = NULL;
 
   if (output != NULL && g_variant_lookup (output, "disk-keys", "a(ss)", &disks)
       && g_variant_iter_n_children (disks) > 0)
-    compare_disks (question, disks);
+    compare_disks (self, name, disks);
   for (gsize i = 0; problems != NULL && i < g_variant_n_children (problems); i++)
     {
       g_autoptr (GVariant) problem = g_variant_get_child_value (problems, i);
       const char *message = "";
 
       g_variant_lookup (problem, "message", "&s", &message);
-      g_ptr_array_add (self->warnings,
-                       g_strdup_printf (_ ("“%s” on node “%s”: %s"), question->name, question->node_name, message));
+      g_ptr_array_add (self->warnings, g_strdup_printf (_ ("“%s” on node “%s”: %s"), name, answer->node_name, message));
     }
-  add_remarks (question, output, "notes");
-  add_remarks (question, output, "warnings");
-  if (error != NULL && !g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
-    note_silent (question, error->message);
-  question_free (question);
-  self->in_flight--;
-  advance (self);
+  add_remarks (self, answer, output, "notes");
+  add_remarks (self, answer, output, "warnings");
+  if (answer->error != NULL && !g_error_matches (answer->error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
+    note_silent (self, answer);
 }
 
 static void
-ask (Review *self, Question *question)
+send_cb (CsRequest *request, const char *node_id, gpointer user_data)
 {
-  g_autoptr (CsRequest) request =
-    cs_request_new (CS_OBJECT_RESOURCE_TYPE, question->type, "org.cluster.ResourceType", "Control", question->arguments,
-                    g_variant_new_parsed ("{'node': <%o>, 'timeout-ms': <%u>}", question->node_path, TIMEOUT_MS),
-                    answered_cb, question);
+  Review *self = user_data;
 
-  request->author = g_strdup (self->request->author);
-  request->uid = self->request->uid;
-  self->in_flight++;
-  self->carry_out (request, self->service);
+  if (g_get_monotonic_time () <= self->deadline_us)
+    self->route->send (request, node_id, self->route->user_data);
+  else
+    cs_request_return_new_error (request, CLUSTER_ERROR_TIMED_OUT, _ ("the checks took too long"));
 }
 
-/* A question may be answered before ask() returns. */
+/* A plan that lacks the nodes' objections is not returned. */
 static void
-advance (Review *self)
+answered_cb (const GPtrArray *answers, gboolean is_stopped, gpointer user_data)
 {
-  if (self->is_advancing)
-    return;
-  self->is_advancing = TRUE;
-  while (self->in_flight < IN_FLIGHT_MAX && !g_queue_is_empty (&self->waiting))
-    {
-      Question *question = g_queue_pop_head (&self->waiting);
+  g_autofree Review *self = user_data;
 
-      if (g_get_monotonic_time () <= self->deadline_us)
-        ask (self, question);
-      else
-        {
-          note_silent (question, _ ("the checks took too long"));
-          question_free (question);
-        }
-    }
-  self->is_advancing = FALSE;
-  if (self->in_flight > 0)
-    return;
-  cs_request_return (self->request, self->warnings->len + self->remarks->len > 0 ? add_answers (self) : self->result);
+  if (is_stopped)
+    cs_request_return_new_error (self->request, CLUSTER_ERROR_NOT_READY, _ ("The cluster service is stopping"));
+  else
+    cs_request_return (self->request, self->warnings->len + self->remarks->len > 0 ? add_answers (self) : self->result);
   cs_request_unref (self->request);
   g_variant_unref (self->result);
+  g_string_chunk_free (self->names);
   g_ptr_array_unref (self->warnings);
   g_ptr_array_unref (self->remarks);
-  g_object_unref (self->service);
-  g_free (self);
 }
 
 /* The node may never have seen the guest, so the input has its saved definition too. */
@@ -292,24 +246,20 @@ build_input (CsModel *model, CsResource *guest)
 }
 
 static void
-queue_question (Review *self, const char *type, const char *name, const CsNode *node, const char *verb, GVariant *input)
+ask (Review *self, const char *type, const char *name, CsNode *node, const char *verb, GVariant *input)
 {
-  Question question = { self,
-                        g_strdup (type),
-                        g_strdup (name),
-                        g_strdup (cs_node_get_name ((CsNode *) node)),
-                        g_strdup (node->path),
-                        g_variant_ref_sink (g_variant_new ("(s@a{sv})", verb, input)) };
+  CsQuestion question = cs_question_for_module (type, verb, input, TIMEOUT_MS);
 
-  g_queue_push_tail (&self->waiting, g_memdup2 (&question, sizeof question));
+  question.subject = g_string_chunk_insert_const (self->names, name);
+  question.take = take_answer_cb;
+  cs_round_ask (self->round, node, &question);
 }
 
 static void
-add_question (Review *self, CsModel *model, CsResource *guest, const CsNode *node, const char *verb)
+add_question (Review *self, CsModel *model, CsResource *guest, CsNode *node, const char *verb)
 {
   if (node != NULL && node->is_up)
-    queue_question (self, cs_resource_get_type_name (guest), cs_resource_get_name (guest), node, verb,
-                    build_input (model, guest));
+    ask (self, cs_resource_get_type_name (guest), cs_resource_get_name (guest), node, verb, build_input (model, guest));
 }
 
 static gboolean
@@ -331,15 +281,14 @@ static void
 add_takeover (Review *self,
               const CsResourceType *type,
               const char *name,
-              const CsNode *node,
+              CsNode *node,
               GVariant *properties,
               guint n_copies)
 {
   g_autoptr (GVariant) owned = g_variant_ref_sink (properties);
 
   if (node != NULL && node->is_up)
-    queue_question (self, type->name, name, node, "plan-takeover",
-                    replace (owned, "copies", g_variant_new_uint32 (n_copies)));
+    ask (self, type->name, name, node, "plan-takeover", replace (owned, "copies", g_variant_new_uint32 (n_copies)));
 }
 
 /* The resources of CreateApplication are not in the model yet. */
@@ -369,7 +318,7 @@ add_step (Review *self, CsModel *model, GVariant *steps, gsize index)
 {
   g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
   const char *action, *path, *target_name;
-  const CsNode *target = NULL;
+  CsNode *target = NULL;
   CsResource *guest;
 
   g_variant_get_child (steps, index, "(&s&o&s&su)", &action, &path, NULL, &target_name, NULL);
@@ -402,14 +351,9 @@ has_subjects (CsModel *model)
   return FALSE;
 }
 
-/* Answers @request with @result, once the nodes have been asked. @carry_out gets @service, and handles a request on the
- * node that its options name. */
+/* Answers @request with @result, once the nodes have been asked. */
 void
-cs_plan_checks_review (CsEngine *engine,
-                       CsRequest *request,
-                       GVariant *result,
-                       CsForwardHandle carry_out,
-                       GObject *service)
+cs_plan_checks_review (CsEngine *engine, CsRequest *request, GVariant *result, const CsRoute *route)
 {
   CsModel *model = cs_engine_get_model (engine);
   gboolean is_creation = g_str_equal (request->method, "CreateApplication");
@@ -427,8 +371,9 @@ cs_plan_checks_review (CsEngine *engine,
   *self = (Review){ cs_request_ref (request),
                     g_variant_ref (result),
                     engine,
-                    carry_out,
-                    g_object_ref (service),
+                    route,
+                    cs_round_new (&(CsRoute){ send_cb, self, route->stop, IN_FLIGHT_MAX }, request, self),
+                    g_string_chunk_new (256),
                     .warnings = g_ptr_array_new_with_free_func (g_free),
                     .remarks = g_ptr_array_new_with_free_func (remark_free),
                     .deadline_us = g_get_monotonic_time () + TOTAL_US };
@@ -436,5 +381,5 @@ cs_plan_checks_review (CsEngine *engine,
     add_step (self, model, steps, i);
   if (is_creation)
     add_application (self, model);
-  advance (self);
+  cs_round_then (self->round, answered_cb);
 }

@@ -2,14 +2,10 @@
 #pragma once
 
 #include "cs-engine.h"
-#include "cs-forward.h"
+#include "cs-round.h"
 
 G_BEGIN_DECLS
 
-void cs_plan_checks_review (CsEngine *engine,
-                            CsRequest *request,
-                            GVariant *result,
-                            CsForwardHandle carry_out,
-                            GObject *service);
+void cs_plan_checks_review (CsEngine *engine, CsRequest *request, GVariant *result, const CsRoute *route);
 
 G_END_DECLS

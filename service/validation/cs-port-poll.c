@@ -7,14 +7,12 @@
 
 #include "cluster-error.h"
 #include "cs-kind.h"
-#include "cs-level.h"
 #include "cs-port-poll.h"
 
 /* Asks every node whether a program listens on a port that is about to become a ProbePort. */
 
 #define TIMEOUT_MS 3000
 
-/* A reference-counted box that gives its verdict when it is freed. */
 typedef struct
 {
   CsRequest *request;
@@ -24,24 +22,6 @@ typedef struct
   char *key;
   GError *error;
 } Poll;
-
-typedef struct
-{
-  Poll *poll;
-  char *node;
-} Question;
-
-static void
-finish (gpointer data)
-{
-  Poll *self = data;
-
-  self->done (self->key, self->error, self->user_data);
-  cs_request_unref (self->request);
-  g_array_unref (self->ports);
-  g_clear_error (&self->error);
-  g_free (self->key);
-}
 
 /* A silent node must not keep an administrator from changing the configuration. */
 static void
@@ -71,61 +51,69 @@ take_port (Poll *self, guint16 number, const char *node)
 }
 
 static void
-answered_cb (CsRequest *request, GVariant *result, const GError *error, gpointer user_data)
+take_answer (Poll *self, const CsRoundAnswer *answer)
 {
-  g_autofree Question *question = user_data;
   g_autoptr (GVariantIter) used = NULL;
   guint16 number;
 
-  if (result != NULL && g_variant_is_of_type (result, G_VARIANT_TYPE ("(aq)")))
-    g_variant_get (result, "(aq)", &used);
+  if (answer->result != NULL && g_variant_is_of_type (answer->result, G_VARIANT_TYPE ("(aq)")))
+    g_variant_get (answer->result, "(aq)", &used);
   else
-    warn_of_silence (question->poll, question->node);
+    warn_of_silence (self, answer->node_name);
   while (used != NULL && g_variant_iter_next (used, "q", &number))
-    take_port (question->poll, number, question->node);
-  g_free (question->node);
-  g_rc_box_release_full (question->poll, finish);
+    take_port (self, number, answer->node_name);
 }
 
-static CsRequest *
-new_request (Poll *self, CsNode *node)
+static void
+answered_cb (const GPtrArray *answers, gboolean is_stopped, gpointer user_data)
 {
-  Question question = { g_rc_box_acquire (self), g_strdup (cs_node_get_name (node)) };
+  g_autofree Poll *self = user_data;
+
+  for (guint i = 0; i < answers->len; i++)
+    take_answer (self, answers->pdata[i]);
+  self->done (self->key, self->error, self->user_data);
+  cs_request_unref (self->request);
+  g_array_unref (self->ports);
+  g_clear_error (&self->error);
+  g_free (self->key);
+}
+
+static GVariant *
+list_numbers (const GArray *ports)
+{
   GVariantBuilder numbers = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aq"));
 
-  for (guint i = 0; i < self->ports->len; i++)
-    g_variant_builder_add (&numbers, "q", g_array_index (self->ports, CsProbePort, i).port);
-  return cs_request_new (CS_OBJECT_NODE, node->id, "org.cluster.Node", "FindUsedPorts",
-                         g_variant_new ("(aq)", &numbers), g_variant_new_parsed ("{'timeout-ms': <%u>}", TIMEOUT_MS),
-                         answered_cb, g_memdup2 (&question, sizeof question));
+  for (guint i = 0; i < ports->len; i++)
+    g_variant_builder_add (&numbers, "q", g_array_index (ports, CsProbePort, i).port);
+  return g_variant_new ("(aq)", &numbers);
 }
 
-/* Examines the @ports that @request sets, and calls @done once, perhaps at once. @carry_out gets @service, and handles
- * a request on the node that it names. */
+/* Examines the @ports that @request sets, and calls @done once, perhaps at once. */
 void
 cs_port_poll_run (CsModel *model,
                   CsRequest *request,
                   GArray *ports,
-                  CsForwardHandle carry_out,
-                  gpointer service,
+                  const CsRoute *route,
                   CsPortPollDone done,
                   gpointer user_data)
 {
   g_autoptr (GPtrArray) nodes = cs_model_list (model, CS_OBJECT_NODE);
-  Poll *self = g_rc_box_new (Poll);
+  Poll *self = g_new (Poll, 1);
+  CsRound *round = cs_round_new (route, NULL, self);
 
   *self = (Poll){ cs_request_ref (request), g_array_ref (ports), done, user_data };
   for (guint i = 0; i < nodes->len && ports->len > 0; i++)
     {
       CsNode *node = nodes->pdata[i];
-      g_autoptr (CsRequest) question = NULL;
 
-      if (node->is_local || (node->is_up && cs_level_is_reached (model, CS_LEVEL_6)))
-        carry_out (question = new_request (self, node), service);
+      if (node->is_local || node->is_up)
+        cs_round_ask (round, node,
+                      &(CsQuestion){ CS_OBJECT_NODE, node->id, "org.cluster.Node", "FindUsedPorts",
+                                     list_numbers (ports), .timeout_ms = TIMEOUT_MS });
       else
         warn_of_silence (self, cs_node_get_name (node));
     }
-  g_rc_box_release_full (self, finish);
+  cs_round_then (round, answered_cb);
 }
 
 /* The kernel lists the listeners first, so the connections of a busy server are not read. Source: its

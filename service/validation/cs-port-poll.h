@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-forward.h"
 #include "cs-probe-port.h"
+#include "cs-round.h"
 
 G_BEGIN_DECLS
 
@@ -15,8 +15,7 @@ typedef void (*CsPortPollDone) (const char *key, const GError *error, gpointer u
 void cs_port_poll_run (CsModel *model,
                        CsRequest *request,
                        GArray *ports,
-                       CsForwardHandle carry_out,
-                       gpointer service,
+                       const CsRoute *route,
                        CsPortPollDone done,
                        gpointer user_data);
 void cs_port_poll_answer (CsRequest *request, CsPortIsOwn is_own, gpointer user_data);

@@ -2,11 +2,10 @@
 #pragma once
 
 #include "cs-engine.h"
-#include "cs-forward.h"
+#include "cs-round.h"
 
 G_BEGIN_DECLS
 
-gboolean
-cs_standby_poll_answer (CsModel *model, CsForwardHandle carry_out, gpointer service, GDBusMethodInvocation *invocation);
+gboolean cs_standby_poll_answer (CsModel *model, const CsRoute *route, GDBusMethodInvocation *invocation);
 
 G_END_DECLS

@@ -5,6 +5,7 @@
 #include <inttypes.h>
 
 #include "cluster-error.h"
+#include "cs-database-cluster.h"
 #include "cs-event.h"
 #include "cs-level.h"
 #include "cs-witness-calls.h"
@@ -19,7 +20,7 @@ struct _CsWitnessCalls
   CsWitness *witness;
   CsModel *model;
   CsDatabase *database;
-  CsCluster *cluster; /* (nullable): NULL: closed */
+  const CsRoute *route; /* (nullable): NULL: closed */
   gboolean is_busy;
 };
 
@@ -31,7 +32,6 @@ typedef struct
   char *path;
   char *token;     /* (nullable): of a server, whose host is @path */
   char *witness;   /* its identity */
-  guint n_waiting; /* nodes that still look for it */
   GError *error;   /* (nullable): of the first that does not find it */
 } Choice;
 
@@ -48,7 +48,7 @@ typedef struct
  * @witness: the witness; outlives the object
  * @model: the cluster
  * @database: where it is recorded
- * @cluster: the way to the other nodes
+ * @route: the way to the other nodes
  *
  * Returns: (transfer full): an object
  */
@@ -56,14 +56,14 @@ CsWitnessCalls *
 cs_witness_calls_new (CsWitness  *witness,
                       CsModel    *model,
                       CsDatabase *database,
-                      CsCluster  *cluster)
+                      const CsRoute *route)
 {
   CsWitnessCalls *self = g_rc_box_new0 (CsWitnessCalls);
 
   self->witness = witness;
   self->model = g_object_ref (model);
   self->database = g_object_ref (database);
-  self->cluster = cluster;
+  self->route = route;
   return self;
 }
 
@@ -85,7 +85,7 @@ clear (gpointer data)
 void
 cs_witness_calls_free (CsWitnessCalls *self)
 {
-  self->cluster = NULL;
+  self->route = NULL;
   g_rc_box_release_full (self, clear);
 }
 
@@ -133,7 +133,7 @@ recorded (guint64       index,
   g_autoptr(CsRequest) request = replacement->request;
   CsWitnessCalls *self = replacement->owner;
 
-  if (error == NULL && self->cluster != NULL && host != NULL && token != NULL && witness != NULL
+  if (error == NULL && self->route != NULL && host != NULL && token != NULL && witness != NULL
       && g_strcmp0 (token, get_recorded (self, CS_WITNESS_KEY_TOKEN)) != 0)
     cs_witness_client_revoke_async (cs_witness_get_client (self->witness), host, token, witness, revoked, g_strdup (host));
   g_rc_box_release_full (self, clear);
@@ -185,33 +185,30 @@ record (CsWitnessCalls *self,
 }
 
 static void
-one_looked (Choice       *choice,
-            const char   *node,
-            const GError *error)
+conclude (Choice *choice)
 {
-  if (error != NULL && choice->error == NULL)
-    {
-      choice->error = g_error_copy (error);
-      g_prefix_error (&choice->error, _("Node “%s” cannot use this witness: "), node);
-    }
-  if (--choice->n_waiting > 0)
-    return;
-  if (choice->error == NULL && choice->owner->cluster != NULL)
-    record (choice->owner, choice->request, choice->path, choice->token, choice->witness);
-  else if (choice->error != NULL)
+  if (choice->error != NULL)
     cs_request_return_error (choice->request, choice->error);
   choice_free (choice);
 }
 
 static void
-looked_there (CsRequest    *request,
-              GVariant     *result,
-              const GError *error,
-              gpointer      user_data)
+all_looked (const GPtrArray *answers,
+            gboolean         is_stopped,
+            gpointer         user_data)
 {
   Choice *choice = user_data;
 
-  one_looked (choice, cs_model_get_name (choice->owner->model, CS_OBJECT_NODE, request->object_id), error);
+  for (guint i = 0; i < answers->len && choice->error == NULL; i++)
+    {
+      const CsRoundAnswer *answer = answers->pdata[i];
+
+      if (answer->error != NULL)
+        g_propagate_prefixed_error (&choice->error, g_error_copy (answer->error), _("Node “%s” cannot use this witness: "), answer->node_name);
+    }
+  if (choice->error == NULL && !is_stopped)
+    record (choice->owner, choice->request, choice->path, choice->token, choice->witness);
+  conclude (choice);
 }
 
 /* Every node that is up looks for it. */
@@ -220,23 +217,23 @@ ask_others (Choice *choice)
 {
   CsWitnessCalls *self = choice->owner;
   g_autoptr(GPtrArray) nodes = cs_model_list (self->model, CS_OBJECT_NODE);
-  gboolean is_there = choice->error == NULL;
+  CsRound *round;
 
-  choice->n_waiting = 1;
-  for (guint i = 0; is_there && self->cluster != NULL && i < nodes->len; i++)
+  if (choice->error != NULL || self->route == NULL)
+    {
+      conclude (choice);
+      return;
+    }
+  round = cs_round_new (self->route, choice->request, choice);
+  for (guint i = 0; i < nodes->len; i++)
     {
       CsNode *node = nodes->pdata[i];
-      g_autoptr(CsRequest) request = NULL;
 
-      if (!node->is_up || g_str_equal (node->id, cs_model_get_local_node_id (self->model)))
-        continue;
-      request = cs_request_new (CS_OBJECT_CLUSTER, node->id, QUORUM, choice->token != NULL ? FIND_SERVER : FIND_WITNESS,
-                                g_variant_new (choice->token != NULL ? "(sss)" : "(ss)", choice->path, choice->witness, choice->token), NULL, looked_there, choice);
-      request->author = g_strdup (choice->request->author);
-      choice->n_waiting++;
-      cs_cluster_forward (self->cluster, request, node->id);
+      if (node->is_up && !g_str_equal (node->id, cs_model_get_local_node_id (self->model)))
+        cs_round_ask (round, node, &(CsQuestion){ CS_OBJECT_CLUSTER, node->id, QUORUM, choice->token != NULL ? FIND_SERVER : FIND_WITNESS,
+                                                  g_variant_new (choice->token != NULL ? "(sss)" : "(ss)", choice->path, choice->witness, choice->token) });
     }
-  one_looked (choice, "", NULL);
+  cs_round_then (round, all_looked);
 }
 
 static void
@@ -268,7 +265,7 @@ looked_here (GObject      *source,
   gboolean is_there = cs_witness_client_finish (result, &choice->error);
   gboolean is_renamed = is_there && g_strcmp0 (choice->path, get_recorded (choice->owner, CS_WITNESS_KEY_PATH)) != 0;
 
-  if (!is_there && choice->owner->cluster != NULL && g_error_matches (choice->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
+  if (!is_there && choice->owner->route != NULL && g_error_matches (choice->error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND))
     {
       g_clear_error (&choice->error);
       create (choice);

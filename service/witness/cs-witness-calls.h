@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #pragma once
 
-#include "cs-cluster.h"
+#include "cs-database.h"
 #include "cs-model.h"
+#include "cs-round.h"
 #include "cs-witness.h"
 
 G_BEGIN_DECLS
@@ -14,7 +15,7 @@ G_BEGIN_DECLS
  */
 typedef struct _CsWitnessCalls CsWitnessCalls;
 
-CsWitnessCalls *cs_witness_calls_new    (CsWitness *witness, CsModel *model, CsDatabase *database, CsCluster *cluster);
+CsWitnessCalls *cs_witness_calls_new    (CsWitness *witness, CsModel *model, CsDatabase *database, const CsRoute *route);
 void            cs_witness_calls_free   (CsWitnessCalls *self);
 void            cs_witness_calls_set    (CsWitnessCalls *self, CsRequest *request);
 void            cs_witness_calls_find   (CsWitnessCalls *self, CsRequest *request);
