@@ -11,6 +11,7 @@
 #include "cs-lease.h"
 #include "cs-object-keys.h"
 #include "cs-ownership.h"
+#include "cs-recovery-policy.h"
 #include "cs-run.h"
 #include "cs-timers.h"
 
@@ -103,6 +104,8 @@ check_own_resource (CsEngine *self, CsResource *resource)
            name, "a delayed restart or a retry has a timer");
   require ((run->recovery.step == CS_RECOVERY_IDLE) == (run->recovery.evidence == CS_EVIDENCE_NONE), name,
            "a step of recovery has evidence");
+  require (!cs_recovery_spares (run->recovery.evidence) || run->recovery.step == CS_RECOVERY_REPORTING, name,
+           "evidence that permits only a report leads to no other step");
 }
 
 /* @group has been reconciled, and nothing has marked it since. */

@@ -32,6 +32,9 @@ typedef enum
   CS_EVIDENCE_UNREACHABLE,  /* their request fails */
   CS_EVIDENCE_DISCONNECTED, /* its node has lost the interface or the gateway */
 
+  /* From its module, while it runs. A node of 0.5 does not know this value, and shows no step for it */
+  CS_EVIDENCE_NO_LINK, /* its interface has no link, while the other nodes are still reachable */
+
   CS_N_EVIDENCE
 } CsEvidence;
 

@@ -80,6 +80,9 @@ foreach name : ['by-hand', 'roles-by-hand', 'last-online', 'maintenance-mode', '
     suite: 'engine')
 endforeach
 
+test('engine-recovery-policy', executable('test-engine-recovery-policy', 'test-engine-recovery-policy.c', include_directories: root_inc,
+  dependencies: team_dep), args: files('recovery-policy.transcript'), env: ['CK_TIMEOUT_MULTIPLIER=20'], suite: 'engine', timeout: 120)
+
 foreach name : ['recovery', 'sickness']
   test('engine-' + name, executable('test-engine-' + name, 'test-engine-' + name + '.c', 'sickness-fixture.c', include_directories: root_inc, dependencies: team_dep),
     suite: ['engine', 'slow'], timeout: 120)

@@ -4,6 +4,7 @@
 #include "cs-engine-state.h"
 #include "cs-failed-starts.h"
 #include "cs-failover.h"
+#include "cs-failure.h"
 #include "cs-lease.h"
 #include "cs-local-state.h"
 #include "cs-lost-link.h"
@@ -48,13 +49,29 @@ can_leave (CsEngine *self, CsResource *resource)
   return target != NULL && !cs_failed_starts_find_obstacle (self, resource->group, target->id, &obstacle);
 }
 
+/* cs-failure.c continues when the resource is down. */
+static void
+stop (CsEngine *self, CsResource *resource)
+{
+  CsRecoveryCase facts = { .evidence = CS_EVIDENCE_NO_LINK,
+                           .failures = cs_failure_count (resource, self->now.wall_us) + 1,
+                           .is_running = TRUE,
+                           .can_move = TRUE };
+  g_autofree char *cause = g_strdup (cs_resource_find_degradation (resource, "outage"));
+
+  cs_recovery_enter (self, resource, cs_recovery_choose (resource, &facts), facts.evidence, cause);
+  if (!cs_recovery_kills (facts.evidence))
+    return;
+  cs_local_state_terminate (self, resource, cause);
+  cs_local_state_set_failing (resource, TRUE);
+}
+
 /* Looks at a group of this node, before its resources are reconciled. */
 void
 cs_lost_link_look (CsEngine *self, CsGroup *group)
 {
   CsGroupRun *run = cs_engine_group_run (group);
   CsResource *resource = NULL;
-  g_autofree char *cause = NULL;
 
   if (!run->is_dirty_whole)
     return;
@@ -66,10 +83,6 @@ cs_lost_link_look (CsEngine *self, CsGroup *group)
   if (resource == NULL)
     return;
   cs_timers_set (self->timers, CS_TIMER_LINK, group->id, self->now.steady_us + POLL_US);
-  if (!can_leave (self, resource))
-    return;
-  cause = g_strdup (cs_resource_find_degradation (resource, "outage"));
-  cs_recovery_enter (self, resource, CS_RECOVERY_STOPPING_TO_RESTART, CS_EVIDENCE_DEAD, cause);
-  cs_local_state_terminate (self, resource, cause);
-  cs_local_state_set_failing (resource, TRUE);
+  if (can_leave (self, resource))
+    stop (self, resource);
 }

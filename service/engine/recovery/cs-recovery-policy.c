@@ -53,6 +53,7 @@ static const struct
   [CS_EVIDENCE_STUCK]         = { KILL,   NEVER, LIMIT, N_("does not stop") },
   [CS_EVIDENCE_UNREACHABLE]   = { STOP,   NEVER, ONCE,  N_("the requests of other nodes fail") },
   [CS_EVIDENCE_DISCONNECTED]  = { STOP,   NEVER, LIMIT, N_("its node has lost the clients' network") },
+  [CS_EVIDENCE_NO_LINK]       = { KILL,   LIMIT, LIMIT, N_("its network interface has no link") },
   /* clang-format on */
 };
 

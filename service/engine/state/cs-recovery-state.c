@@ -23,6 +23,40 @@
 /* A resource that stayed online this long has ended its outage. */
 #define STABLE_US (30 * G_TIME_SPAN_SECOND)
 
+#define TO(step) (1u << CS_RECOVERY_##step)
+/* The steps of a resource that runs, and of one that is down. Both can be LEAVING. */
+#define TO_STOPPING (TO (STOPPING_TO_RESTART) | TO (STOPPING_TO_LEAVE))
+#define TO_RUNNING (TO (REPORTING) | TO_STOPPING | TO (KEPT))
+#define TO_DOWN (TO (RESTARTING) | TO (WAITING))
+
+/* The steps that may follow each step on the owner. IDLE may follow any. When a resource goes down, its step ends
+ * before the next one is chosen, unless it is LEAVING or WAITING. */
+static const struct
+{
+  const char *name;
+  guint next;
+} steps[CS_N_RECOVERY_STEPS] = {
+  /* clang-format off */
+  [CS_RECOVERY_IDLE]                = { "idle",                TO_RUNNING | TO_DOWN | TO (LEAVING) },
+  [CS_RECOVERY_REPORTING]           = { "reporting",           TO_RUNNING | TO (LEAVING) },
+  [CS_RECOVERY_KEPT]                = { "kept",                TO_RUNNING | TO (LEAVING) },
+  /* A lost link can turn a clean stop into a kill, and a safe group does not wait for a kill that hangs. */
+  [CS_RECOVERY_STOPPING_TO_RESTART] = { "stopping-to-restart", TO_STOPPING | TO (LEAVING) },
+  [CS_RECOVERY_STOPPING_TO_LEAVE]   = { "stopping-to-leave",   TO_STOPPING | TO (LEAVING) },
+  /* The new start misses its check, or is not allowed on this node. */
+  [CS_RECOVERY_RESTARTING]          = { "restarting",          TO_RUNNING | TO (LEAVING) },
+  /* The failover has been refused. An address that was to leave still runs. */
+  [CS_RECOVERY_LEAVING]             = { "leaving",             TO_RUNNING | TO_DOWN | TO (LEAVING) },
+  [CS_RECOVERY_WAITING]             = { "waiting",             TO_DOWN | TO (LEAVING) },
+  /* clang-format on */
+};
+
+const char *
+cs_recovery_step_to_string (CsRecoveryStep step)
+{
+  return steps[step].name;
+}
+
 /* Sets the time of the restart or the retry, or cancels it if @when_us is 0. */
 void
 cs_recovery_schedule (CsEngine *self, CsResource *resource, gint64 when_us)
@@ -38,13 +72,19 @@ cs_recovery_schedule (CsEngine *self, CsResource *resource, gint64 when_us)
   cs_gossip_note_resource (self, resource);
 }
 
-/* @cause is nullable. */
+/* A step that the table does not allow is a bug. It aborts a test build, and is taken with a warning otherwise.
+ * @cause is nullable. */
 void
 cs_recovery_enter (CsEngine *self, CsResource *resource, CsRecoveryStep step, CsEvidence evidence, const char *cause)
 {
   CsResourceRun *run = cs_engine_resource_run (resource);
   char *before = run->recovery.cause;
 
+  if (step != CS_RECOVERY_IDLE && (steps[run->recovery.step].next & (1u << step)) == 0)
+    g_log (G_LOG_DOMAIN, CLUSTER_TEST_BUILD ? G_LOG_LEVEL_ERROR : G_LOG_LEVEL_WARNING,
+           "The recovery of “%s” made an illegal step from %s to %s. Please report this bug",
+           cs_resource_get_name (resource), cs_recovery_step_to_string (run->recovery.step),
+           cs_recovery_step_to_string (step));
   run->recovery = (CsRecoveryRun){ step, evidence, g_strdup (cause) };
   g_free (before);
   cs_recovery_schedule (self, resource, 0);

@@ -5,6 +5,7 @@
 
 G_BEGIN_DECLS
 
+const char *cs_recovery_step_to_string (CsRecoveryStep step);
 void
 cs_recovery_enter (CsEngine *self, CsResource *resource, CsRecoveryStep step, CsEvidence evidence, const char *cause);
 void cs_recovery_end (CsEngine *self, CsResource *resource);
