@@ -63,6 +63,34 @@ cs_anchors_why_not (CsPlacement *placement, CsGroup *group, CsNode *node)
   return NULL;
 }
 
+static gboolean
+is_online_at (CsPlacement *placement, const CsLink *link, CsNode *node)
+{
+  g_autoptr (GPtrArray) providers = cs_group_links_resolve (placement->engine->model, link);
+
+  for (guint i = 0; i < providers->len; i++)
+    if (g_str_equal (cs_placement_get_place (placement, providers->pdata[i]), node->id)
+        && cs_phase_read (placement->engine, providers->pdata[i]).kind == CS_PHASE_ONLINE)
+      return TRUE;
+  return FALSE;
+}
+
+/* Whether every anchor of @group is online on @node, healthy or not. */
+gboolean
+cs_anchors_are_online (CsPlacement *placement, CsGroup *group, CsNode *node)
+{
+  const GArray *links = cs_group_links_get (placement->engine->model, group);
+
+  for (guint i = 0; i < links->len; i++)
+    {
+      const CsLink *link = &g_array_index (links, CsLink, i);
+
+      if (cs_group_links_is_anchor (placement->engine->model, group, link) && !is_online_at (placement, link, node))
+        return FALSE;
+    }
+  return TRUE;
+}
+
 /* Whether @group follows a primary role whose owner's id is a key of @nodes. */
 gboolean
 cs_anchors_have_owner_in (CsModel *model, CsGroup *group, GHashTable *nodes)

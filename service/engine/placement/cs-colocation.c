@@ -19,6 +19,9 @@
 
 /* What same-node dependencies mean for placement: where a group may go, and which groups go with it. */
 
+/* The result of a check is gossip, which does not wake the coordinator. */
+#define CHECK_POLL_US (250 * G_TIME_SPAN_MILLISECOND)
+
 /* A vacant primary role keeps its followers from no node, and is never taken along. */
 static gboolean
 is_at (CsPlacement *placement, CsGroup *group, CsNode *node)
@@ -231,6 +234,18 @@ find_promotable (CsPlacement *placement, CsGroup *group)
   return best;
 }
 
+/* An instance that still runs is left only for one that passes its check. The owner of @here has seen such an instance,
+ * but that may be outdated, or its node may be no choice for @group. */
+static gboolean
+does_better (CsPlacement *placement, CsGroup *group, CsNode *here, CsNode *node)
+{
+  if (!cs_anchors_are_online (placement, group, here)
+      || cs_fitness_get_wait (placement, group, node, CS_TO_SWITCH) == 0)
+    return TRUE;
+  cs_placement_look_again (placement, CHECK_POLL_US);
+  return FALSE;
+}
+
 /* Returns: (nullable): the node on which @group can rejoin its same-node providers. NULL if it is with them, or if no
  * node will do. Providers move only for a group that should be online, and only if their whole tie can follow. */
 CsNode *
@@ -246,7 +261,7 @@ cs_colocation_find_meeting (CsPlacement *placement, CsGroup *group)
   /* Only an anchor is missing. Several nodes may have an instance, and the usual rules choose among them. */
   if (needed->len == 1 && !cs_group_is_held (group)
       && cs_placement_choose (placement, group, CS_PLACE_BEST, here->id, &place))
-    return place.node;
+    return does_better (placement, group, here, place.node) ? place.node : NULL;
   for (guint i = 0; i < placement->nodes->len; i++)
     if (can_join (placement, group, placement->nodes->pdata[i]))
       return placement->nodes->pdata[i];

@@ -180,7 +180,7 @@ static const struct
   { check_round, CS_TO_FAIL_OVER, 0, FALSE, 0, N_("until the next retry") },
   { check_network, CS_TO_FAIL_OVER | CS_TO_MOVE | CS_TO_OBEY, CHOICE | CS_TO_BE_REACHED, TRUE, 0, UNTIL_REPAIRED },
   { check_reach, CS_TO_IMPROVE | CS_TO_ESCAPE | CS_TO_RETRY | CS_TO_MAINTAIN, CHOICE | CS_TO_BE_REACHED, TRUE, 0, UNTIL_REPAIRED },
-  { check_sick_instance, CS_TO_ESCAPE | CS_TO_RETRY, CHOICE, TRUE, 0, UNTIL_REPAIRED },
+  { check_sick_instance, CS_TO_ESCAPE | CS_TO_RETRY | CS_TO_SWITCH, CHOICE, TRUE, 0, UNTIL_REPAIRED },
   { check_obstacle, CS_TO_IMPROVE | CS_TO_RETRY | CS_TO_RECONNECT | CS_TO_MAINTAIN, CHOICE, TRUE, 0, UNTIL_REPAIRED },
   { check_last_start, CS_TO_RECONNECT, CHOICE, TRUE, 0, N_("until a start succeeds there or a review sees a repair") },
   { check_flaky_instance, 0, CHOICE, TRUE, 0, UNTIL_REPAIRED },

@@ -21,6 +21,7 @@ typedef enum
   CS_TO_RETRY = 1 << 11,                                       /* it is kept running, and waits for a node to recover */
   CS_TO_RECONNECT = 1 << 12,                                   /* a module has lost a connection on its owner */
   CS_TO_MAINTAIN = 1 << 13,                                    /* a drill or an update, which can wait for a repair */
+  CS_TO_SWITCH = 1 << 14,                                      /* the instance that it needs is sick, but runs */
 } CsOccasion;
 
 typedef enum
