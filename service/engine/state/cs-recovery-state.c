@@ -186,9 +186,10 @@ cs_retry_note_leaving_state (CsEngine *self, CsResource *resource)
   gboolean is_stopped_for_errors = run->recovery.evidence == CS_EVIDENCE_ERRORS && !cs_recovery_lets_run (resource);
   CsEvidence evidence = is_stopped_for_errors ? CS_EVIDENCE_ERRORS : resource->check.evidence;
 
-  /* A server that answers with errors after a restart gets one try elsewhere too. */
+  /* A server that answers with errors after a restart gets one try elsewhere too. If the errors begin with a move, each
+   * node gets one try, so only the node that stops it remembers them. */
   if (resource->state == CS_RESOURCE_ONLINE_PENDING && resource->check.evidence == CS_EVIDENCE_ERRORS
-      && resource->failures->len > 0)
+      && (resource->failures->len > 0 || cs_recovery_is_stopping (resource)))
     run->retry.last_run = CS_EVIDENCE_ERRORS;
   if (resource->state != CS_RESOURCE_ONLINE)
     return;
