@@ -106,7 +106,7 @@ test('simulate-mutants-long', simulate_mutants, args: '--search', suite: ['simul
 seeded = {'suite': ['simulation', 'seeded'], 'timeout': 400}
 with_seed = files('../runner/with-seed.sh')
 test('simulate-cluster-seeded', bash, args: [with_seed, simulate_cluster, '--count=30'], kwargs: seeded)
-foreach mode : ['engines', 'fast', 'operator', 'guests', 'unfenced', 'handover', 'suspension']
+foreach mode : ['engines', 'fast', 'operator', 'guests', 'unfenced', 'handover', 'suspension', 'health']
   test('simulate-cluster-' + mode + '-seeded', bash, args: [with_seed, simulate_cluster, '--' + mode, '--count=30'], kwargs: seeded)
 endforeach
 test('simulate-replicas-seeded', bash, args: [with_seed, simulate_replicas, '--seeds=30'], kwargs: seeded)

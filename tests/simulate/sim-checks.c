@@ -192,6 +192,12 @@ sim_checks_is_running (const SimServer *server)
   return server->check != NULL && server->check->checker != NULL;
 }
 
+gboolean
+sim_checks_is_unsteady (const SimServer *server)
+{
+  return sim_checks_is_running (server) && is_unsteady (&server->check->told);
+}
+
 /* The process has ended or is stopping. */
 void
 sim_checks_end (SimServer *server)

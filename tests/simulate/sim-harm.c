@@ -92,14 +92,16 @@ sees_node_return (const SimServer *server)
   return FALSE;
 }
 
-/* An action that has not helped is not repeated while nothing changes. */
+/* An action that has not helped is not repeated while nothing changes. Errors and a closed port are different faults,
+ * and each gets its own try elsewhere. */
 static void
 count_interruption (SimServer *server, SimCount count)
 {
   SimSite *site = get_site (server);
+  guint *times = count == SIM_COUNT_PORT_LEFT ? &site->escapes : &site->interruptions;
 
   server->node->sim->counts[count]++;
-  if (++site->interruptions > 1 && !sees_node_return (server))
+  if (++*times > 1 && !sees_node_return (server))
     violate (server, "damping: clients are interrupted again although nothing has changed");
 }
 
@@ -124,6 +126,7 @@ sim_harm_note_change (Sim *sim, SimSiteKind kind)
 {
   sim->sites->sites[kind].changed_at = sim->now;
   sim->sites->sites[kind].interruptions = 0;
+  sim->sites->sites[kind].escapes = 0;
 }
 
 void
@@ -326,6 +329,8 @@ check_outage (Sim *sim, SimSite *site)
   gint64 since = MAX (site->served_at, site->changed_at);
   /* The problem of a flaky check ends just as the checks from outside resume. */
   gint64 report_at = MAX (since + REPORT_US, site->steadied_at + OUTSIDE_LAG_US);
+  /* Errors that follow other misses count as flaky for a minute, which begins only when the check sees them. */
+  gint64 recover_at = MAX (since, site->steadied_at) + RECOVERY_US + (sim_checks_is_unsteady (holder) ? LAG_US : 0);
   guint n_present = 0;
 
   for (guint32 i = 1; i <= sim->n_nodes; i++)
@@ -337,7 +342,7 @@ check_outage (Sim *sim, SimSite *site)
       /* Outside checks do not stop a healthy server for a node on which it has just failed to start. */
       if (sim_server_get_ailment (holder) == SIM_WELL && site->servers[i].failed_start_at != 0)
         continue;
-      if (sim->now > MAX (since, site->steadied_at) + RECOVERY_US && !may_stay_down (holder)
+      if (sim->now > recover_at && !may_stay_down (holder)
           && is_clean_since (&site->servers[i], site->served_at - OUTSIDE_LAG_US))
         violate (holder, "recovery: the site stays down while a healthy node is free");
     }

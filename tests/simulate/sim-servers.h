@@ -65,7 +65,8 @@ typedef struct
   gint64 asked_at;    /* an operator last moved it */
   gint64 broken_at;   /* a server that had worked on its node was last stopped for errors */
   gint64 served_at, arrived_at, reported_at;
-  guint interruptions; /* since @changed_at */
+  guint interruptions; /* since @changed_at, except for those below */
+  guint escapes;       /* since then, the stops for a closed port */
 } SimSite;
 
 struct _SimSites
@@ -104,6 +105,7 @@ const char *sim_ailment_to_string (SimAilment ailment);
 /* sim-checks.c */
 void sim_checks_order (SimServer *server, const CsOrder *order);
 gboolean sim_checks_is_running (const SimServer *server);
+gboolean sim_checks_is_unsteady (const SimServer *server);
 void sim_checks_end (SimServer *server);
 void sim_checks_repeat (SimNode *node);
 void sim_checks_observe_cb (CsAction *action, gpointer user_data);

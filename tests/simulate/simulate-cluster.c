@@ -65,6 +65,12 @@ static const struct
   { 600002520, SIM_ENGINES | SIM_HEALTH }, /* likewise */
   { 600002647, SIM_ENGINES | SIM_HEALTH }, /* likewise */
   { 600002243, SIM_ENGINES | SIM_HEALTH }, /* a failed fencing is not repeated after the resource has stopped */
+  { 600004818, SIM_ENGINES | SIM_HEALTH }, /* an address does not leave a running instance for one that is starting */
+  { 600005044, SIM_ENGINES | SIM_HEALTH }, /* nor for a sick one, after the only healthy one was lost */
+  { 600004844, SIM_ENGINES | SIM_HEALTH }, /* a server that returns to a node with errors is kept running there */
+  { 600005864, SIM_ENGINES | SIM_HEALTH }, /* likewise */
+  { 600004749, SIM_ENGINES | SIM_HEALTH }, /* the minute of errors begins when the check sees them */
+  { 600005416, SIM_ENGINES | SIM_HEALTH }, /* a move for errors ends on a node with a closed port */
   { 600000300, SIM_ENGINES | SIM_GUESTS | SIM_ISOLATION }, /* a drain continues after a refused handover */
   { 1040, SIM_ENGINES | SIM_UNFENCED }, /* a stale copy runs on a node whose service was killed */
   { 1004, SIM_ENGINES | SIM_HEALTH }, /* errors after a restart lead to one move only */
