@@ -10,13 +10,13 @@
     The object /org/cluster/ResourceMonitor on the peer-to-peer connection that a monitor opens to
     RUN_DIR/monitor.sock. This interface is private and is not on the system bus.
 
-    Monitors keep running while clusterd is upgraded, so each side must work with every released version of
-    the other. Members, orders and reports are only added, and each addition raises the protocol version.
-    clusterd sends a monitor only what that monitor's version supports. A monitor sends a new kind of report
-    only in response to a new kind of order, or in a new signal, which an older clusterd ignores.
+    Monitors keep running while clusterd is upgraded, so each side must work with the other side of release 0.5
+    (version 6) and later. Members, orders and reports are only added, and each addition raises the protocol
+    version. clusterd sends a monitor only what that monitor's version supports. A monitor sends a new kind of
+    report only in response to a new kind of order, or in a new signal, which an older clusterd ignores.
 
-    A monitor of release 0.2 sends the line `EXTENSION_COMPACT_FRAMES` in the authentication handshake. The server
-    answers `ERROR`, as for any unknown command, and the monitor then uses ordinary D-Bus messages.
+    An older monitor is attached too, so that its resources are neither killed nor started elsewhere. It gets no
+    control calls, probes or new migrations.
   -->
   <interface name="org.cluster.ResourceMonitor">
 
@@ -24,7 +24,7 @@
       GetProtocol:
       @version: the monitor's protocol version
 
-      Called just before Attach. A monitor of release 0.1 replies with UnknownMethod, which means version 1.
+      Called just before Attach.
     -->
     <method name="GetProtocol">
       <arg name="version" type="u" direction="out"/>
@@ -56,11 +56,7 @@
 
       Sends orders from the engine. The signal Reported delivers the results.
 
-      Version 3 adds the orders promote, demote and notify, and the key `Clone` of the configuration.
-      Version 4 adds the orders that prepare, perform and settle a live migration, and the key `Resume`.
-      Version 5 adds the order probe, which the signal Probed answers, and the key `Priority` of a start. An
-      older monitor ignores that key. It also adds the verb `org.cluster.review` of Control, and a report that
-      a path which a review named has changed.
+      The signal Probed answers a probe order.
     -->
     <method name="Give">
       <annotation name="org.freedesktop.DBus.Method.NoReply" value="true"/>
@@ -72,7 +68,7 @@
 
       Called after each round of starts. The monitor replies when few calls wait for a thread, and clusterd
       then sends the next round. Starts that are running do not delay the reply, unless the monitor is about
-      to run out of threads. Since version 5; an older monitor is sent Ping instead.
+      to run out of threads.
     -->
     <method name="AwaitRoom"/>
 
@@ -88,12 +84,11 @@
 
       Calls the module's control entry point.
 
-      Since version 2 the verb `org.cluster.probe` calls the module's probe entry point with @config; @output
-      has `result` (u) and `message` (s). A monitor of version 1 answers it as an unknown verb. Version 3
-      adds `role` (u).
+      The verb `org.cluster.probe` calls the module's probe entry point with @config; @output has `result` (u),
+      `role` (u) and `message` (s). The verb `org.cluster.review` calls its review entry point.
 
-      Since version 5 the verb `org.cluster.checkpoints` runs a pass over the checkpoints that the key
-      `CheckpointPass` of @config names; @output has `error` (s) and `is-waiting` (b).
+      The verb `org.cluster.checkpoints` runs a pass over the checkpoints that the key `CheckpointPass` of @config
+      names; @output has `error` (s) and `is-waiting` (b).
     -->
     <method name="Control">
       <arg name="type" type="s" direction="in"/>
@@ -107,32 +102,31 @@
 
     <!--
       Ask:
-      @method: `ListAttributes` or `SetAttribute` of org.cluster.Cluster. Since version 4 also `ReportDemands`,
+      @method: `ListAttributes` or `SetAttribute` of org.cluster.Cluster, one of those below, or `ReportDemands`,
         with the name of a resource and a list such as `memory=2048,cpu=2`
       @arguments: its arguments without the options
       @options: its options; `SetAttribute` must have `state`
       @result: its out arguments, as a tuple
 
-      The only method that the monitor calls and clusterd serves, on behalf of a module. Since version 3.
+      The only method that the monitor calls and clusterd serves, on behalf of a module.
 
-      Version 4 adds `LoadState` and `SaveState`. Their argument is the ID of a resource, and the option `type` is
+      `LoadState` and `SaveState` take the ID of a resource, and the option `type` is
       its type, which the module must implement. `SaveState` also has the options `value` and `revision`.
       With the option `guest`, a UUID, `LoadState` fails if another resource has run that guest.
-      With `level` (since 0.5), it fails unless all nodes are known to support that protocol level.
 
-      Version 5 adds three methods for a resource whose configuration has `CheckpointVersions`. Their arguments
+      Three methods are for a resource whose configuration has `CheckpointVersions`. Their arguments
       are its ID and the path of a checkpoint, and they need the option `type`. `LoadCheckpoint` returns the
       cluster's version and this node's record, `SaveCheckpoint` stores a new version, and `NoteCheckpoint`
       changes the record. A chunk of the current version may be saved with its digest alone. The signal Saved is not
       used for such a resource.
 
-      Version 5 also adds `ListOpenDisks`, with the ID of a resource and the options `type`, `hypervisor` and
+      `ListOpenDisks` takes the ID of a resource and the options `type`, `hypervisor` and
       `max-age-ms`. It sends the type the control verb `open-disks` on every node, and returns a dictionary for each
       node that may have guests: `name`, `address`, `target` (the resource could migrate there) and `state`. The state
       `answered` comes with `guests`, and so do `remembered` and `silent`, with the last answer of a node that has left
       or that may still run the cluster's guests. `unknown` comes with a `message`.
 
-      Release 0.5 adds `PollStandbys`, with the ID of a resource and the options `type` and `input`. It sends the type
+      `PollStandbys` takes the ID of a resource and the options `type` and `input`. It sends the type
       the control verb `check-reach` on the other possible owners, and returns the names of those that reply with
       `reachable`.
     -->
@@ -175,7 +169,7 @@
         resource wants notifications
 
       Replaces Reported for the answers to promote, demote and notify, and when an instance of a clone comes
-      online or fails. The two signals together are in order. Since version 3.
+      online or fails. The two signals together are in order.
     -->
     <signal name="RolesReported">
       <arg name="reports" type="a((ustuuus)ubb)"/>
@@ -186,7 +180,7 @@
       @reports: for each report: the resource ID, then its degradations (key, message, control command) and figures
 
       Replaces the health of resources that are starting or online. It is in order with Reported, and is repeated
-      after Attach. Since version 4.
+      after Attach.
     -->
     <signal name="HealthReported">
       <arg name="reports" type="a(s(a(sss)a{sv}))"/>
@@ -199,7 +193,7 @@
         the misses in milliseconds, the message, and the ID of the configuration with which it has passed
 
       Replaces the result of the health check of resources that are starting or online. It is in order with Reported,
-      and is repeated after Attach. Since version 5, as are the keys `Check` and `AwaitCheck` of the configuration.
+      and is repeated after Attach.
     -->
     <signal name="Checked">
       <arg name="reports" type="a(s(ybbbbuss))"/>
@@ -210,8 +204,8 @@
       @reports: for each report: the resource ID, then the result as in Checked, what its misses mean (a value of
         `CsEvidence`), whether it has recently missed and passed in turn, and the URL that would replace an outdated check
 
-      Takes the place of Checked for a result with recent misses, if the configuration has the key `Diagnose`.
-      Since version 6.
+      Takes the place of Checked for a result with recent misses. Version 6 needs the key `Diagnose` in the
+      configuration for that.
     -->
     <signal name="Diagnosed">
       <arg name="reports" type="a(s((ybbbbuss)ybs))"/>
@@ -223,7 +217,7 @@
         order succeeded
 
       Delivers the progress and the answers of migration orders, in order with Reported. After Attach, progress
-      with the run number 0 names each resource whose migration is not settled. Since version 4.
+      with the run number 0 names each resource whose migration is not settled.
     -->
     <signal name="MigrationReported">
       <arg name="reports" type="a((ustuuus)ub)"/>
@@ -234,7 +228,7 @@
       @reports: for each probe: resource ID, run number, result, role, message
 
       Answers the probe orders that have ended, in any order. A probe that was ordered before the latest
-      Attach is not answered. Since version 5.
+      Attach is not answered.
     -->
     <signal name="Probed">
       <arg name="reports" type="a(stuus)"/>
@@ -244,7 +238,7 @@
       Holding:
       @roles: for the ID of each instance of a clone: its role, and whether it wants notifications
 
-      Emitted immediately before the reply to Attach, which it completes. Since version 3.
+      Emitted immediately before the reply to Attach, which it completes.
     -->
     <signal name="Holding">
       <arg name="roles" type="a{s(ub)}"/>

@@ -129,30 +129,16 @@ get_resource (CsCheckpointSync *self, CsCheckpointItem *item)
   return cs_resource_get_part_on (resource, node);
 }
 
-/* The monitor could not report this failure itself. An old one still saves what its release could. */
+/* The monitor could not report this failure itself. */
 static void
 note_failed_call (CsCheckpointSync *self, CsCheckpointItem *item, const GError *error)
 {
-  gboolean is_old = g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED);
-  CsResource *resource = get_resource (self, item);
-
   item->failed_calls++;
   item->wait = STANDBY_TICKS;
-  item->has_old_monitor = is_old;
-  for (guint i = 0; resource != NULL && i < item->slots->len; i++)
-    {
-      g_autoptr (CsCheckpointHead) head = cs_checkpoint_slot_read_head (item->slots->pdata[i]);
-      gboolean has_failed =
-        !is_old
-        || (resource->state == CS_RESOURCE_ONLINE && (head->old_files == NULL || cs_resource_is_instance (resource)));
-      const char *cause =
-        !is_old
-          ? error->message
-          : _ ("The resource runs in a monitor of an earlier release, which has not saved it. Restart the resource");
-
-      if (item->failed_calls > 1)
-        cs_checkpoint_slot_set (item->slots->pdata[i], "failed", g_variant_new_string (has_failed ? cause : ""));
-    }
+  if (item->failed_calls == 1 || get_resource (self, item) == NULL)
+    return;
+  for (guint i = 0; i < item->slots->len; i++)
+    cs_checkpoint_slot_set (item->slots->pdata[i], "failed", g_variant_new_string (error->message));
 }
 
 static void
@@ -226,8 +212,7 @@ call_monitor (CsCheckpointSync *self,
   call->sync = g_rc_box_acquire (self);
   call->item = g_rc_box_acquire (item);
   item->is_busy = TRUE;
-  cs_monitors_control_async (self->monitors, resource->type->name,
-                             item->has_old_monitor && !runs_here ? NULL : resource->id, config, CS_CHECKPOINT_VERB,
+  cs_monitors_control_async (self->monitors, resource->type->name, resource->id, config, CS_CHECKPOINT_VERB,
                              g_variant_new ("a{sv}", NULL), CALL_TIMEOUT_MS, NULL, called_cb, call);
 }
 

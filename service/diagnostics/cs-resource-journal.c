@@ -191,7 +191,7 @@ read_in_thread (GTask *task, gpointer source, gpointer task_data, GCancellable *
                              _ ("The cursor is invalid. Pass the one that the previous call returned"));
 }
 
-/* The module's declaration may have been rotated out of the journal, and a monitor of release 0.2 makes none. */
+/* The module's declaration may have been rotated out of the journal. */
 static void
 add_configured_unit (Reading *self, CsResource *resource)
 {

@@ -3,16 +3,7 @@
 
 #include "cs-health-state.h"
 
-/* A monitor of release 0.4 outlives the upgrade, and makes no diagnosis. */
-static CsEvidence
-guess_evidence (const CsHealthResult *self)
-{
-  if (self->has_timed_out)
-    return CS_EVIDENCE_HUNG;
-  return g_str_has_suffix (self->message, "HTTP 503") ? CS_EVIDENCE_CLOSED : CS_EVIDENCE_ERRORS;
-}
-
-/* Returns: (transfer full): the %CS_HEALTH_RESULT_TYPE in @wire, which is all that release 0.4 reads */
+/* Returns: (transfer full): the %CS_HEALTH_RESULT_TYPE in @wire, without a diagnosis */
 GVariant *
 cs_health_wire_dup_plain (GVariant *wire)
 {
@@ -41,9 +32,10 @@ cs_health_result_set (CsHealthResult *self, GVariant *wire)
   g_variant_get (plain, "(ybbbbu&s&s)", &state, &self->acts, &self->has_timed_out, &self->is_settling, &self->sees_work,
                  &self->window_ms, &self->message, &self->passed);
   self->state = state <= CS_HEALTH_FAILED ? state : CS_HEALTH_UNKNOWN;
+  if (!cs_evidence_is_from_check (evidence) && evidence != CS_EVIDENCE_UNFIT_NODE)
+    evidence = self->has_timed_out ? CS_EVIDENCE_HUNG : CS_EVIDENCE_ERRORS;
   if (self->state >= CS_HEALTH_MISSED)
-    self->evidence =
-      cs_evidence_is_from_check (evidence) || evidence == CS_EVIDENCE_UNFIT_NODE ? evidence : guess_evidence (self);
+    self->evidence = evidence;
   return TRUE;
 }
 

@@ -68,8 +68,7 @@ cs_order_kind_is_migration (CsOrderKind kind)
  *   Name s, Type s, Group s (its name), Node s (its name), SeparateMonitor b, PendingTimeoutMs u, DeadlockTimeoutMs u,
  *   LooksAlivePollIntervalMs u, IsAlivePollIntervalMs u, Maintenance b, Private a{sv}; when it has some: Checkpoints, %CS_CHECKPOINT_GIVEN_TYPE;
  *   when it has a HealthCheck: Check a{sv}, with Target s, IntervalMs u, TimeoutMs u, Misses u, Action s, Id s (of this configuration), HasPassed b (with that
- *   Id) and Address s (for an empty host); AwaitCheck b (a start waits for the first pass; without this key, the monitor also terminates a resource that
- *   fails its check, because the clusterd is too old to decide);
+ *   Id) and Address s (for an empty host); AwaitCheck b (a start waits for the first pass);
  *   of what a dead monitor has left, also for terminate: Started a{sv}, which is Private as it was at the start;
  *   for online: RecentlyOnline b, see cluster_resource_was_recently_online(), MayOverlap b, see cluster_resource_may_overlap(),
  *   and Priority u, by which starts take turns;

@@ -87,7 +87,6 @@ typedef enum
  * @copy: for the answer to a transfer or a settle order
  * @succeeded: for answered
  * @wants_notify: for state online and attached: the resource uses notifications. Otherwise a notify order succeeds and does nothing
- * @has_old_monitor: for state and attached: the monitor, and so the module, is of release 0.3 or earlier
  * @checkpoint: for checkpoint
  * @culprit: for lost: this resource's call hung or crashed the monitor
  * @process: pid of its monitor, 0 when there is none
@@ -109,7 +108,6 @@ typedef struct
   CsCopyState copy;
   gboolean succeeded;
   gboolean wants_notify;
-  gboolean has_old_monitor;
   guint checkpoint;
   gboolean culprit;
   guint process;

@@ -58,6 +58,7 @@ if not has_service
 endif
 
 # The other end: a program of its own, the only one that ever loads a module.
+resource_monitor_deps = [model_dep, cluster_command_dep, cluster_node_lines_dep, cluster_reach_dep, cluster_resource_dep, cluster_secret_dep, introspection_dep, gio_unix_dep, gmodule_dep]
 resource_monitor = executable('cluster-resource-monitor', files(
     'host/cluster-resource-monitor.c',
     'host/cs-alarms.c',
@@ -133,7 +134,7 @@ resource_monitor = executable('cluster-resource-monitor', files(
   ),
   include_directories: [root_inc, monitor_protocol_inc],
   link_with: monitor_protocol,
-  dependencies: [model_dep, cluster_command_dep, cluster_node_lines_dep, cluster_reach_dep, cluster_resource_dep, cluster_secret_dep, introspection_dep, gio_unix_dep, gmodule_dep],
+  dependencies: resource_monitor_deps,
   install: true,
   install_dir: libexecdir,
 )

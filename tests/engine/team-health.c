@@ -56,7 +56,7 @@ report_check (TeamNode *node, TeamMonitor *monitor, CsHealthState state)
   CsEvidence evidence = get_evidence (node, monitor);
   CsHealthResult result = { .state = state,
                             .acts = TRUE,
-                            .sees_work = !monitor->is_old,
+                            .sees_work = !monitor->is_blind,
                             .has_timed_out = g_strcmp0 (messages[evidence], "no answer") == 0,
                             .window_ms = INTERVAL_MS * MISSES,
                             .message = messages[evidence],

@@ -69,7 +69,6 @@ report (TeamNode        *node,
   resource = cs_model_get_resource (node->model, monitor->id);
   one->state = state;
   one->process = 4711;
-  one->has_old_monitor = monitor->is_old;
   one->role = state == CS_RESOURCE_ONLINE || kind == CS_REPORT_FAILED ? monitor->role : CS_ROLE_NONE;
   one->wants_notify = *monitor->name != '\0';
   one->message = g_strdup (message);
@@ -242,7 +241,7 @@ team_order (TeamNode *node,
     case CS_ORDER_ONLINE:
       if (monitor->state != MONITOR_DOWN && monitor->state != MONITOR_LOST && !monitor->guest.is_resuming)
         team_violate (self, "%s starts %s a second time", node->name, order->resource_id);
-      monitor->is_old = FALSE;
+      monitor->is_blind = FALSE;
       monitor->was_recent = order->config != NULL && g_variant_lookup (order->config, "RecentlyOnline", "b", NULL);
       monitor->run = order->run;
       begin_turn (node, monitor, MONITOR_STARTING, draw_duration (self, monitor, order->kind));

@@ -93,7 +93,7 @@ typedef struct
   gboolean is_failing;
   gboolean is_confirmed;
   gboolean was_recent;    /* its last start had the hint RecentlyOnline */
-  gboolean is_old;        /* of release 0.3, until the next start */
+  gboolean is_blind;      /* it does not know the process, until the next start */
   gboolean is_stray;      /* it is stopping a copy that the cluster did not start */
   guint64 run;
   guint generation;

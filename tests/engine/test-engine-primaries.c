@@ -305,25 +305,6 @@ START_TEST (a_restart_rolls_through_the_replicas_first)
 }
 END_TEST
 
-START_TEST (a_restart_lets_an_old_module_rejoin_as_a_replica_first)
-{
-  team_database ();
-  team_monitor (team, 2, "db-0")->is_old = TRUE;
-  team_kill_service (team, 2);
-  team_start_service (team, 2);
-  team_run (team, 5000);
-  ck_assert_fine (team_do (team, 1, "resource:db-0", "Restart", NULL, NULL));
-  team_run (team, 10000);
-  ck_assert_primaries ("db-0", "n3");
-  team_score ("n2", "db-0", NULL);
-  team_run (team, 25000);
-  ck_assert_ptr_null (strstr (team->steps->str, "n2 stop"));
-  team_score ("n2", "db-0", "1");
-  team_run (team, 2000);
-  ck_assert_steps ("n2 demote", "n3 promote", "n2 stop", "n2 start");
-}
-END_TEST
-
 START_TEST (a_rolling_restart_stops_at_the_first_failure)
 {
   team_database ();
@@ -438,7 +419,6 @@ main (void)
     running_primaries_are_adopted_and_the_surplus_demoted,
     a_drain_switches_over_before_the_instance_stops,
     a_restart_rolls_through_the_replicas_first,
-    a_restart_lets_an_old_module_rejoin_as_a_replica_first,
     a_rolling_restart_stops_at_the_first_failure,
     replicas_outlast_the_demotion,
     after_a_power_cut_the_best_node_is_waited_for,

@@ -61,7 +61,7 @@ START_TEST (a_long_timeout_is_for_a_start_that_may_be_working)
         team_monitor (team, 2, "web-0")->busy_checks = 120;
       else
         sicken (2);
-      team_monitor (team, 2, "web-0")->is_old = variant == 2;
+      team_monitor (team, 2, "web-0")->is_blind = variant == 2;
       if (variant == 3)
         ck_assert_fine (team_do (team, 1, "node:n1", "Pause", NULL, NULL));
       team_run (team, variant == 0 ? 33000 : 120000);

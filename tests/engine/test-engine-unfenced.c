@@ -405,58 +405,6 @@ START_TEST (a_safe_copy_runs_on_in_a_cluster_of_two)
 }
 END_TEST
 
-static int
-declare_database_safe (void)
-{
-  return team_do (team, 1, "resource:db-0", "SetProperties",
-                  g_variant_new_parsed ("({'SafeWithoutFencing': <'auto'>},)"), NULL);
-}
-
-static void
-begin_database (void)
-{
-  team_database ();
-  team_add_type (team, "{'Name': <'app'>, 'Module': <'/app.so'>, 'CanProbe': <true>, 'CanPromote': <true>,"
-                       "'Traits': <{'SafeWithoutFencing': 'true'}>}");
-}
-
-static void
-restart_service (guint number)
-{
-  team_kill_service (team, number);
-  team_start_service (team, number);
-  team_run (team, 2000);
-}
-
-START_TEST (an_instance_from_before_the_upgrade_needs_fencing)
-{
-  begin_database ();
-  for (guint number = 1; number <= 3; number++)
-    {
-      g_autofree char *cause = g_strdup_printf ("on node “n%u” since before the upgrade", number);
-
-      team_monitor (team, number, "db-0")->is_old = TRUE;
-      restart_service (number);
-      ck_assert_refused (declare_database_safe (), CLUSTER_ERROR_INVALID_STATE);
-      ck_assert_contains (team_last_error (team), cause);
-      ck_assert_done (team_finish (1, "resource:db-0", "Restart", NULL));
-    }
-  ck_assert_fine (declare_database_safe ());
-}
-END_TEST
-
-START_TEST (an_instance_of_unknown_version_needs_fencing)
-{
-  begin_database ();
-  team_power_off (team, 3);
-  restart_service (1);
-  ck_assert_refused (declare_database_safe (), CLUSTER_ERROR_INVALID_STATE);
-  ck_assert_fine (team_do (team, 1, "node:n3", "ConfirmDown", NULL, TEAM_CONFIRM));
-  team_run (team, 1000);
-  ck_assert_fine (declare_database_safe ());
-}
-END_TEST
-
 int
 main (void)
 {
@@ -478,8 +426,6 @@ main (void)
     a_safe_copy_ends_with_the_lease_if_a_pair_may_grow,
     a_copy_that_needs_fencing_runs_on_if_a_pair_may_grow,
     a_safe_copy_runs_on_in_a_cluster_of_two,
-    an_instance_from_before_the_upgrade_needs_fencing,
-    an_instance_of_unknown_version_needs_fencing,
   };
 
   return team_check_run ("engine-unfenced", tests, G_N_ELEMENTS (tests));

@@ -36,6 +36,32 @@ foreach name : ['monitor-basics', 'monitor-certificates', 'monitor-checks', 'mon
   )
 endforeach
 
+# The monitor, naming another protocol version. 0: it names none, like that of release 0.1.
+earlier_monitors = []
+foreach version : ['0', '5', '6']
+  earlier_monitors += executable('earlier-monitor-' + version, 'earlier-monitor.c',
+    objects: resource_monitor.extract_all_objects(recursive: false),
+    c_args: '-DEARLIER_VERSION=' + version,
+    link_args: '-Wl,--wrap=g_dbus_method_invocation_return_value',
+    include_directories: root_inc,
+    link_with: monitor_protocol,
+    dependencies: resource_monitor_deps,
+    build_by_default: false,
+  )
+endforeach
+
+test('monitor-upgrade', files('contained.sh'),
+  args: executable('test-monitor-upgrade', 'test-monitor-upgrade.c',
+    include_directories: root_inc,
+    link_with: monitor_fixture,
+    dependencies: [monitor_dep, check_dep],
+  ),
+  suite: 'monitor',
+  env: monitor_test_env,
+  depends: [monitor_test_modules, resource_monitor, earlier_monitors],
+  timeout: 120,
+)
+
 test('monitor-udp',
   executable('test-udp', 'test-udp.c', include_directories: root_inc, dependencies: [monitor_dep, check_dep]),
   suite: 'monitor',

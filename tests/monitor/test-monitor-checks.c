@@ -11,7 +11,7 @@
 
 /* Health checks in a real monitor, with the module generic-application and a web server in this process. */
 
-#define AWAIT ", 'AwaitCheck': <true>, 'Diagnose': <true>"
+#define AWAIT ", 'AwaitCheck': <true>"
 
 static MonitorFixture *fixture;
 static GSocketService *server;
@@ -246,17 +246,6 @@ START_TEST (errors_that_come_and_go_are_flaky)
 }
 END_TEST
 
-/* Release 0.4 neither asks for a diagnosis nor makes one. */
-START_TEST (a_plain_result_still_shows_a_maintenance_page)
-{
-  g_atomic_int_set (&status, 503);
-  give_check (CS_ORDER_ONLINE, NULL, "recover", ", 'AwaitCheck': <true>");
-  await_result (CS_HEALTH_STARTING);
-  ck_assert_str_eq (g_variant_get_type_string (result.wire), "(ybbbbuss)");
-  ck_assert_int_eq (result.evidence, CS_EVIDENCE_CLOSED);
-}
-END_TEST
-
 START_TEST (a_stall_of_the_monitor_is_no_miss)
 {
   give (CS_ORDER_ONLINE, AWAIT, ", 'CheckCommand': <'true'>");
@@ -318,7 +307,6 @@ START_TEST (a_busy_start_reports_progress)
 }
 END_TEST
 
-/* Without AwaitCheck, the clusterd is of an older release, and the monitor fails the resource itself. */
 START_TEST (check_command_keeps_its_meaning)
 {
   static const char *const cases[][2] = {
@@ -330,12 +318,11 @@ START_TEST (check_command_keeps_its_meaning)
     cases[_i][0]);
 
   set_file ("up", TRUE);
-  give (CS_ORDER_ONLINE, ", 'IsAlivePollIntervalMs': <@u 100>", values);
+  give (CS_ORDER_ONLINE, AWAIT ", 'IsAlivePollIntervalMs': <@u 100>", values);
   monitor_fixture_expect_online (fixture, ID_A);
   set_file ("up", FALSE);
   ck_assert_int_eq (take_result (), CS_HEALTH_FAILING);
-  ck_assert_int_eq (take_result (), CS_HEALTH_FAILED);
-  expect_failure (cases[_i][1]);
+  ck_assert_ptr_nonnull (strstr (result.message, cases[_i][1]));
 }
 END_TEST
 
@@ -401,7 +388,8 @@ START_TEST (any_module_gets_a_check)
   await_result (CS_HEALTH_PASSING);
   g_socket_service_stop (server);
   g_socket_listener_close (G_SOCKET_LISTENER (server));
-  expect_failure ("connection refused");
+  await_result (CS_HEALTH_FAILING);
+  ck_assert_ptr_nonnull (strstr (result.message, "connection refused"));
 }
 END_TEST
 
@@ -420,7 +408,6 @@ main (void)
   tcase_add_test (tests, a_slow_back_end_passes_and_a_hung_server_is_suspect);
   tcase_add_loop_test (tests, a_failed_check_comes_with_its_evidence, 0, 3);
   tcase_add_test (tests, errors_that_come_and_go_are_flaky);
-  tcase_add_test (tests, a_plain_result_still_shows_a_maintenance_page);
   tcase_add_test (tests, a_stall_of_the_monitor_is_no_miss);
   tcase_add_loop_test (tests, a_start_waits_until_the_check_passes_or_is_no_longer_awaited, 0, 3);
   tcase_add_loop_test (tests, a_start_that_waits_ends, 0, 2);

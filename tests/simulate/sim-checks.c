@@ -75,7 +75,7 @@ tell (SimServer *server)
   g_autoptr (GVariant) wire = NULL;
   CsReport *report;
 
-  cs_checker_fill_result (checker, g_variant_lookup (self->config, "Diagnose", "b", NULL), &result);
+  cs_checker_fill_result (checker, &result);
   if (result.state != self->told.state || result.evidence != self->told.evidence)
     result.message = checker->message;
   wire = g_variant_ref_sink (cs_health_result_to_wire (&result));

@@ -237,44 +237,6 @@ check_rename (CsGate *gate, const CsKey *key)
          && (node == NULL || check_node_rename (gate, node));
 }
 
-/* The trait describes the installed module, but a promotion is made by the module that an instance was started with.
- * Later starts get a new monitor, so one check is enough. */
-static gboolean
-check_safety (CsGate *gate, const char *id)
-{
-  CsResource *resource = cs_model_get_resource (gate->engine->model, id);
-
-  if (resource == NULL || !cs_resource_is_promotable (resource)
-      || cs_resource_get_trait (resource, CS_TRAIT_SAFE_WITHOUT_FENCING) == NULL
-      || !g_str_equal (cs_properties_get_string (&resource->properties, CS_RESOURCE_SAFE_WITHOUT_FENCING), "no")
-      || g_str_equal (get_text (gate, CS_OBJECT_RESOURCE, id, CS_RESOURCE_SAFE_WITHOUT_FENCING), "no"))
-    return TRUE;
-  for (guint i = 0; i < resource->parts->len; i++)
-    {
-      const CsResource *part = resource->parts->pdata[i];
-      const char *name = cs_resource_get_name (resource), *node;
-      const CsInstanceStatus *status;
-
-      if (!cs_resource_is_instance (part) || *cs_group_get_owner (part->group) == '\0')
-        continue;
-      node = cs_model_get_name (gate->engine->model, CS_OBJECT_NODE, part->group->node);
-      status = cs_instances_get_status (gate->engine, part->id);
-      if (status->phase == CS_INSTANCE_UNKNOWN)
-        return refuse (
-          gate, CLUSTER_ERROR_INVALID_STATE, CS_OBJECT_RESOURCE, id, "SafeWithoutFencing",
-          _ (
-            "Node “%s” has not reported which version runs “%s”, so that resource still needs fencing. Try again when the node is up, or known to be down"),
-          node, name);
-      if (status->has_old_monitor)
-        return refuse (
-          gate, CLUSTER_ERROR_INVALID_STATE, CS_OBJECT_RESOURCE, id, "SafeWithoutFencing",
-          _ (
-            "“%s” has run on node “%s” since before the upgrade, so it still needs fencing. Restart it first: cluster resource restart %s"),
-          name, node, CS_WORD (name));
-    }
-  return TRUE;
-}
-
 typedef struct
 {
   CsGate *gate;
@@ -304,9 +266,6 @@ note_key_cb (const char *key, GVariant *value, guint64 revision, gpointer user_d
     return TRUE;
   if (g_str_equal (parts.property, "Name") && changed->gate->error == NULL)
     check_rename (changed->gate, &parts);
-  if (parts.kind == CS_OBJECT_RESOURCE && g_str_equal (parts.property, "SafeWithoutFencing")
-      && changed->gate->error == NULL)
-    check_safety (changed->gate, parts.id);
   if (parts.kind == CS_OBJECT_GROUP && g_strv_contains (of_groups, parts.property))
     {
       g_tree_insert (changed->groups, g_strdup (parts.id), NULL);

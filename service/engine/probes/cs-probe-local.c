@@ -186,16 +186,6 @@ cs_probes_report (CsEngine *self, CsReport *report)
   cs_probe_get_peer (self, cs_model_get_local_node_id (self->model), 0)->heard_us = self->now.steady_us;
   if (entry == NULL || entry->serial != report->run)
     return;
-  /* A monitor of 0.2 checks only when it leaves maintenance. The second probe waits behind that check. */
-  if (report->probe == CS_PROBE_NONE)
-    {
-      gboolean is_unchecked = cs_doubt_awaits_check (self, resource);
-
-      answer (self, resource, is_unchecked ? CS_PROBE_NONE : CS_PROBE_MANAGED, NULL);
-      if (is_unchecked)
-        cs_probe_enqueue (self, resource);
-      return;
-    }
   /* Twins are searched only after a hit, which is rare. The second probe tells the monitor about the twin. */
   if (cs_probe_result_is_found (report->probe) && !entry->has_twin && cs_probe_find_twin (self, resource))
     {

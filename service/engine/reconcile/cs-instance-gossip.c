@@ -16,7 +16,7 @@
 /*
  * Sends the status of this node's instances to the others, and receives theirs. Unlike the gossip for display, it is
  * never delayed. The message is an a{sv} with "incarnation" (t), "instance-number" (t, rises), "instances" and
- * "old-monitors" (as: those of the instances that have one). Release 0.3 does not send that list, and has no others.
+ * "old-monitors" (as). That list is empty; without it, release 0.5 would refuse to declare a database safe.
  */
 
 /* Resource id, then the members of CsInstanceStatus: phase, role, wants_notify, is_restarting, restarted, notice,
@@ -81,7 +81,7 @@ update (CsEngine *self, const char *id, CsInstanceStatus news)
   gboolean is_new_phase = status->phase != news.phase || status->incarnation != news.incarnation;
   gboolean is_changed = is_new_phase || status->role != news.role || status->wants_notify != news.wants_notify
                         || status->is_restarting != news.is_restarting || status->restarted != news.restarted
-                        || status->has_old_monitor != news.has_old_monitor || !is_same (status->notice, news.notice)
+                        || !is_same (status->notice, news.notice)
                         || !is_same (status->answers, news.answers);
 
   news.since_us = is_new_phase ? self->now.steady_us : status->since_us;
@@ -141,7 +141,6 @@ cs_instance_gossip_publish (CsEngine *self, CsResource *resource)
     .phase = get_phase (self, resource),
     .role = run->role,
     .wants_notify = run->wants_notify,
-    .has_old_monitor = run->has_old_monitor,
     .is_restarting = run->is_restarting,
     .restarted = run->restarted,
     .notice = run->notice != NULL ? g_variant_ref (run->notice) : NULL,
@@ -169,14 +168,13 @@ cs_instance_gossip_flush (CsEngine *self)
 {
   GHashTable *ids = self->gossip->sends_all ? self->instances->runs : self->instances->changed;
   const CsMember *here = cs_membership_find (self->presence->membership, cs_model_get_local_node_id (self->model));
-  GVariantBuilder statuses, old;
+  GVariantBuilder statuses;
   GHashTableIter iter;
   gpointer id;
 
   if (g_hash_table_size (ids) == 0 || here == NULL || self->presence->membership->members->len < 2)
     return;
   g_variant_builder_init (&statuses, G_VARIANT_TYPE ("a" STATUS_TYPE));
-  g_variant_builder_init (&old, G_VARIANT_TYPE_STRING_ARRAY);
   g_hash_table_iter_init (&iter, ids);
   while (g_hash_table_iter_next (&iter, &id, NULL))
     {
@@ -184,19 +182,16 @@ cs_instance_gossip_flush (CsEngine *self)
 
       if (status->answers != NULL)
         add_status (&statuses, id, status);
-      if (status->has_old_monitor)
-        g_variant_builder_add (&old, "s", id);
     }
   g_hash_table_remove_all (self->instances->changed);
   cs_action_add (
     self, CS_ACTION_GOSSIP,
-    g_variant_new_parsed ("{'incarnation': <%t>, 'instance-number': <%t>, 'instances': %v, 'old-monitors': %v}",
-                          here->incarnation, ++self->instances->last_number, g_variant_builder_end (&statuses),
-                          g_variant_builder_end (&old)));
+    g_variant_new_parsed ("{'incarnation': <%t>, 'instance-number': <%t>, 'instances': %v, 'old-monitors': <@as []>}",
+                          here->incarnation, ++self->instances->last_number, g_variant_builder_end (&statuses)));
 }
 
 static void
-take_status (CsEngine *self, const char *node, GVariant *value, const char *const *old, CsInstanceStatus news)
+take_status (CsEngine *self, const char *node, GVariant *value, CsInstanceStatus news)
 {
   const CsInstanceStatus *before;
   const CsResource *resource;
@@ -215,7 +210,6 @@ take_status (CsEngine *self, const char *node, GVariant *value, const char *cons
   g_variant_get (value, "(&syybbt@" CS_NOTICE_TYPE "@a{st})", NULL, &phase, &role, &news.wants_notify,
                  &news.is_restarting, &news.restarted, &news.notice, &news.answers);
   news.phase = phase <= CS_INSTANCE_STOPPING ? phase : CS_INSTANCE_UNKNOWN;
-  news.has_old_monitor = old == NULL || g_strv_contains (old, id);
   news.role = MIN (role, CS_ROLE_UNKNOWN);
   g_variant_get_child (news.notice, 0, "t", &serial);
   if (serial == 0)
@@ -228,7 +222,6 @@ void
 cs_instance_gossip_hear (CsEngine *self, const char *node, GVariant *message)
 {
   g_autoptr (GVariant) statuses = NULL;
-  g_autofree const char **old = NULL;
   CsInstanceStatus news = { 0 };
 
   if (!g_variant_is_of_type (message, G_VARIANT_TYPE_VARDICT)
@@ -236,12 +229,11 @@ cs_instance_gossip_hear (CsEngine *self, const char *node, GVariant *message)
       || !g_variant_lookup (message, "incarnation", "t", &news.incarnation)
       || g_str_equal (node, cs_model_get_local_node_id (self->model)))
     return;
-  g_variant_lookup (message, "old-monitors", "^a&s", &old);
   statuses = g_variant_lookup_value (message, "instances", G_VARIANT_TYPE ("a" STATUS_TYPE));
   for (gsize i = 0; statuses != NULL && i < g_variant_n_children (statuses); i++)
     {
       g_autoptr (GVariant) value = g_variant_get_child_value (statuses, i);
 
-      take_status (self, node, value, old, news);
+      take_status (self, node, value, news);
     }
 }

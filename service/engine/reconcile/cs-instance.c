@@ -22,9 +22,6 @@
 
 /* Keeps this node's instance of a clone in step with the other instances. */
 
-/* A demoted instance whose score has not changed after this long will keep it. */
-#define NEW_SCORE_US (20 * G_TIME_SPAN_SECOND)
-
 /* Called last before a start. If this returns TRUE, @resource must be started. */
 gboolean
 cs_instance_may_start (CsEngine *self, CsResource *resource)
@@ -131,32 +128,8 @@ switches_over_first (CsEngine *self, CsResource *resource)
   if (run->has_switched)
     return FALSE;
   run->has_switched = TRUE;
-  cs_clone_get_score (self->model, resource->group->clone, resource->group->node, &run->primary_score);
   run->keeps_role = !cs_clone_release_switch_over (self, primary, _ ("its instance is being restarted"));
   return !run->keeps_role;
-}
-
-/* The database modules of release 0.3 and earlier rewind after every demotion, and copy all data again if a stop
- * interrupts that. They withdraw their score meanwhile, and set another one as a replica. */
-static gboolean
-waits_for_new_score (CsEngine *self, CsResource *resource)
-{
-  CsInstanceRun *run = cs_instances_get_run (self, resource);
-  gint64 limit_us = NEW_SCORE_US;
-  int score;
-
-  if (!run->has_old_monitor || run->keeps_role || run->primary_score <= 0)
-    return FALSE;
-  if (run->demoted_us == 0)
-    run->demoted_us = self->now.steady_us;
-  if (!cs_clone_get_score (self->model, resource->group->clone, resource->group->node, &score) || score < 0)
-    limit_us = cs_resource_get_effective (resource, CS_RESOURCE_PENDING_TIMEOUT) * G_TIME_SPAN_MILLISECOND;
-  else if (score != run->primary_score)
-    return FALSE;
-  if (self->now.steady_us >= run->demoted_us + limit_us)
-    return FALSE;
-  cs_timers_set (self->timers, CS_TIMER_INSTANCE, resource->id, self->now.steady_us + G_TIME_SPAN_SECOND);
-  return TRUE;
 }
 
 static gboolean
@@ -186,11 +159,8 @@ look_at_restart (CsEngine *self, CsResource *resource)
       run->restarted = run->restart_due;
       run->restart_due = 0;
       run->is_restarting = run->has_switched = run->keeps_role = FALSE;
-      run->primary_score = 0;
-      run->demoted_us = 0;
     }
-  else if (!run->is_restarting && is_my_turn (self, resource) && !switches_over_first (self, resource)
-           && !waits_for_new_score (self, resource))
+  else if (!run->is_restarting && is_my_turn (self, resource) && !switches_over_first (self, resource))
     {
       run->is_restarting = TRUE;
       cs_run_set_asked (resource, CS_ASK_RESTART, TRUE);

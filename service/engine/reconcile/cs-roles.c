@@ -143,8 +143,6 @@ cs_roles_report (CsEngine *self, const CsReport *report)
 
   if (run == NULL)
     return;
-  if (is_attached || report->kind == CS_REPORT_STATE)
-    run->has_old_monitor = report->has_old_monitor && !cs_resource_state_is_down (report->state);
   if (report->kind == CS_REPORT_ANSWERED && run->order != 0 && report->run == run->order)
     take_answer (self, resource, report);
   else if (report->kind == CS_REPORT_ANSWERED)

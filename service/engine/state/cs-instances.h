@@ -36,7 +36,6 @@ typedef struct
   gboolean has_seen_primary; /* the clone has had a primary since then, as far as this node knows */
   CsRole role;
   gboolean wants_notify;
-  gboolean has_old_monitor; /* it runs in a monitor of release 0.3 or earlier */
   gboolean is_restarting;
   guint64 restarted; /* it has carried out the restarts that were requested up to this revision */
   GVariant *notice;  /* (nullable): CS_NOTICE_TYPE, what the running instances are to be notified of */
@@ -48,7 +47,6 @@ typedef struct
 {
   CsRole role;
   gboolean wants_notify;
-  gboolean has_old_monitor;
   gboolean is_unsure; /* the previous service left it in an unknown role */
   gboolean is_doomed; /* a promotion or demotion has failed, and its monitor terminates it */
   guint64 order;      /* number of the promotion or demotion that is running; 0: none */
@@ -71,8 +69,6 @@ typedef struct
   gboolean is_restarting;
   gboolean has_switched; /* it has tried to pass on its primary role for that restart */
   gboolean keeps_role;   /* no switchover is possible, so it restarts as the primary */
-  int primary_score;     /* its promotion score before that switchover; 0: none */
-  gint64 demoted_us;     /* steady time since which the restart waits for another score; 0: it does not */
 } CsInstanceRun;
 
 typedef struct

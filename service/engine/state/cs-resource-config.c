@@ -241,7 +241,7 @@ cs_resource_config_new (CsEngine *self, CsResource *resource, gboolean is_start)
     add_brought_paths (self, resource, &config);
   add_declarations (self, resource, &config);
   cs_dictionary_add (&config, "AwaitCheck", g_variant_new_boolean (!cs_recovery_lets_run (resource)));
-  cs_dictionary_add (&config, "Diagnose", g_variant_new_boolean (TRUE));
+  cs_dictionary_add (&config, "Diagnose", g_variant_new_boolean (TRUE)); /* for the monitors of release 0.5 */
   cs_health_check_add_config (self, resource, &config);
   cs_probes_add_config (self, resource, &config);
   cs_migration_add_config (self, resource, is_start, &config);

@@ -463,13 +463,11 @@ cs_checker_get_message (const CsChecker *self)
 
 /* Sets the fields of @result that only a checker knows. */
 void
-cs_checker_fill_result (const CsChecker *self, gboolean with_diagnosis, CsHealthResult *result)
+cs_checker_fill_result (const CsChecker *self, CsHealthResult *result)
 {
   result->sees_work = get_pid (self) > 0;
   result->has_timed_out = self->answer == CS_ANSWER_TIMED_OUT || self->silence != CS_SILENCE_NONE;
   result->window_ms = (guint) MIN ((guint64) self->spec->interval_ms * self->spec->misses, G_MAXUINT32);
-  if (!with_diagnosis)
-    return;
   result->evidence = result->state >= CS_HEALTH_MISSED ? self->evidence : CS_EVIDENCE_NONE;
   if (result->evidence == CS_EVIDENCE_STORAGE && cs_storage_watch_is_lost (self))
     result->evidence = CS_EVIDENCE_UNFIT_NODE;

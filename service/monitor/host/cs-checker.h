@@ -81,7 +81,7 @@ void cs_checker_reset (CsChecker *self);
 gint64 cs_checker_tick (CsChecker *self, gint64 now);
 CsHealthState cs_checker_get_state (const CsChecker *self);
 const char *cs_checker_get_message (const CsChecker *self);
-void cs_checker_fill_result (const CsChecker *self, gboolean with_diagnosis, CsHealthResult *result);
+void cs_checker_fill_result (const CsChecker *self, CsHealthResult *result);
 
 /* cs-check-certificate.c */
 void cs_check_certificate_watch (CsChecker *checker);

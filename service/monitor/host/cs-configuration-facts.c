@@ -215,7 +215,6 @@ append_declarations (GString *text, GVariant *config)
     g_variant_print_string (learned, text, FALSE);
   if (cs_system_facts_implies_samba (config))
     g_string_append (text, "samba:");
-  /* A monitor of release 0.4 inspects nothing, so its facts must not be compared with ours. */
   if (g_variant_lookup (config, "InspectedUnit", "s", NULL))
     g_string_append (text, "InspectedUnit");
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)

@@ -112,7 +112,7 @@ tell (CsHosted *self, gint64 now, gboolean is_fatal)
     {
       result.state = is_fatal ? CS_HEALTH_FAILED : checks->is_paused ? CS_HEALTH_PAUSED : cs_checker_get_state (worst);
       result.acts = acts (self, worst);
-      cs_checker_fill_result (worst, g_variant_lookup (self->config, "Diagnose", "b", NULL), &result);
+      cs_checker_fill_result (worst, &result);
       result.new_check = cs_hosted_secrets_are_in (self->secrets, result.new_check) ? NULL : result.new_check;
       result.passed = own != NULL && own->has_passed ? own->spec->id : NULL;
     }
@@ -279,12 +279,10 @@ follow_changes (CsHosted *self, gint64 now)
   checks->is_paused = is_paused;
 }
 
-/* Returns: whether the checks go on */
-static gboolean
+static void
 tick_online (CsHosted *self, gint64 now)
 {
   CsHostedChecks *checks = self->checks;
-  g_autofree char *message = NULL;
 
   follow_changes (self, now);
   if (checks->grace_until != 0 && measure_work (self, now) != CS_LOAD_IDLE)
@@ -292,14 +290,6 @@ tick_online (CsHosted *self, gint64 now)
   if (checks->grace_until != 0 && (!is_starting (checks) || now >= MIN (checks->grace_until, checks->grace_limit)))
     end_starting (checks);
   tell (self, now, FALSE);
-  /* A clusterd from before release 0.4 does not read the result. */
-  if (!cs_health_is_failing (&checks->told) || self->next != NULL
-      || g_variant_lookup (self->config, "AwaitCheck", "b", NULL))
-    return TRUE;
-  message = g_strdup (checks->told.message);
-  tell (self, now, TRUE);
-  cs_hosted_fail_now (self, message);
-  return FALSE;
 }
 
 static void
@@ -313,7 +303,9 @@ tick_cb (gpointer user_data, gint64 now)
   checks->settled = checker->has_passed ? 0 : checks->settled;
   if (now >= checks->settled)
     checks->settled = 0;
-  if (self->is_awaiting_check ? !tick_start (self, now) : self->state != CS_RESOURCE_ONLINE || !tick_online (self, now))
+  if (!self->is_awaiting_check && self->state == CS_RESOURCE_ONLINE)
+    tick_online (self, now);
+  else if (!self->is_awaiting_check || !tick_start (self, now))
     return;
   FOR_EACH_CHECKER (checks, checker)
   {

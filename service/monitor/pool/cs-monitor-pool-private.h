@@ -10,6 +10,9 @@
 
 G_BEGIN_DECLS
 
+#define CS_POOL_UNSUPPORTED_MESSAGE \
+  N_("the resource runs in a monitor of a release before 0.5, which can only stop it; drain its node once")
+
 /**
  * CsPoolMember:
  * @monitor: (owned): a monitor of the pool
@@ -17,6 +20,8 @@ G_BEGIN_DECLS
  * @is_awaited: it was there before this clusterd, and has not come back yet
  * @is_asked: types wait for what it says
  * @is_outdated: it has an older protocol, or an upgrade has replaced its code. It keeps its resources and gets no new ones
+ * @is_unsupported: it is outdated, and older than %CS_MONITOR_PROTOCOL_OLDEST. Its resources run on until they are stopped, but it gets no
+ *   control call, probe or new migration
  * @role_orders: (owned) (element-type CsOrder): the role and migration orders that it has not answered yet
  * @probes: (owned): the probe orders that it has not answered yet, see cs-pool-probe.c
  * @last_probe: the run number of the latest of them
@@ -31,6 +36,7 @@ typedef struct
   gboolean is_asked;
   gboolean has_attached; /* before, it gets no order */
   gboolean is_outdated;
+  gboolean is_unsupported;
   GPtrArray *role_orders;
   GHashTable *probes;
   guint64 last_probe;
@@ -56,7 +62,6 @@ typedef struct
   guint64 run;
   CsResourceState state;
   gboolean may_hold_copy;
-  gboolean is_unchecked; /* it has a HealthCheck that its old monitor does not run */
   gboolean is_closing;
 } CsPoolRoute;
 

@@ -206,11 +206,10 @@ room_cb (GObject      *source,
   cs_monitor_flush_soon (self);
 }
 
-/* An older monitor cannot say when it has room, so its answer to a ping begins the next round. */
 static void
 await_room (CsMonitor *self)
 {
-  g_dbus_connection_call (self->connection, NULL, CS_MONITOR_PATH, CS_MONITOR_INTERFACE, self->protocol >= CS_MONITOR_PROTOCOL_BATCHES ? "AwaitRoom" : "Ping",
+  g_dbus_connection_call (self->connection, NULL, CS_MONITOR_PATH, CS_MONITOR_INTERFACE, "AwaitRoom",
                           NULL, NULL, G_DBUS_CALL_FLAGS_NONE, G_MAXINT, self->cancellable, room_cb, g_object_ref (self));
 }
 
@@ -311,11 +310,11 @@ got_protocol_cb (GObject      *source,
 {
   g_autoptr(CsMonitor) self = CS_MONITOR (user_data);
   g_autoptr(GVariant) reply = g_dbus_connection_call_finish (G_DBUS_CONNECTION (source), result, NULL);
-  guint version = CS_MONITOR_PROTOCOL_OLDEST;
+  guint version = 0;
 
   if (reply != NULL)
     g_variant_get (reply, "(u)", &version);
-  self->protocol = CLAMP (version, CS_MONITOR_PROTOCOL_OLDEST, CS_MONITOR_PROTOCOL);
+  self->protocol = MIN (version, CS_MONITOR_PROTOCOL);
 }
 
 /**
@@ -335,7 +334,7 @@ cs_monitor_ask_protocol (CsMonitor *self)
  * cs_monitor_get_protocol:
  * @self: a monitor
  *
- * Returns: the highest protocol version that both sides know; 0 until it has connected
+ * Returns: the highest protocol version that both sides know; 0 until it has connected, and if it names none
  */
 guint
 cs_monitor_get_protocol (CsMonitor *self)

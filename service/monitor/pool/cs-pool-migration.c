@@ -4,7 +4,6 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-monitor-pool-private.h"
-#include "cs-monitor-wire.h"
 
 /* No migration can have begun here, so a settle order succeeds if the copy is known. */
 static CsReport *
@@ -27,9 +26,9 @@ cs_pool_send_migration_order (CsPoolRoute *route, CsOrder *order)
 
   if (route == NULL)
     return refuse (order, CS_COPY_UNKNOWN, _ ("no module on this node provides the resource's type"));
-  if (route->member->has_attached && cs_monitor_get_protocol (route->member->monitor) < CS_MONITOR_PROTOCOL_MIGRATION)
+  if (route->member->is_unsupported && !route->may_hold_copy)
     return refuse (order, route->state == CS_RESOURCE_ONLINE ? CS_COPY_RUNNING : CS_COPY_UNKNOWN,
-                   _ ("the resource runs in a monitor of an earlier release, which does not support live migration"));
+                   _ (CS_POOL_UNSUPPORTED_MESSAGE));
   route->may_hold_copy = TRUE;
   g_ptr_array_add (route->member->role_orders, cs_order_new (order->kind, order->resource_id, order->run, NULL));
   if (cs_monitor_is_usable (route->member->monitor))

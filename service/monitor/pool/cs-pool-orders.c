@@ -81,7 +81,8 @@ stays_in_outdated_monitor (CsMonitorPool     *pool,
   CsMonitor *monitor = route->member->monitor;
   gboolean has_own_monitor = cs_monitor_process_get_record (cs_monitor_get_process (monitor))->resource_id != NULL;
 
-  return route->member->is_outdated && cs_monitor_is_usable (monitor) && has_own_monitor == is_separate (pool, order)
+  return route->member->is_outdated && !route->member->is_unsupported && cs_monitor_is_usable (monitor)
+         && has_own_monitor == is_separate (pool, order)
          && !g_variant_lookup (order->config, "Clone", "@a{sv}", NULL) && is_storage (pool, route->type)
          && !g_variant_lookup (order->config, "CheckpointVersions", "b", NULL);
 }
@@ -146,27 +147,6 @@ keep_started (CsMonitorPool *pool,
   order->config = g_variant_ref_sink (g_variant_dict_end (&config));
 }
 
-/* A monitor from before release 0.4 ignores HealthCheck. That must not pass for a healthy resource. */
-static void
-tell_if_unchecked (CsMonitorPool *pool,
-                   CsPoolRoute   *route,
-                   const CsOrder *order)
-{
-  guint protocol = cs_monitor_get_protocol (route->member->monitor);
-  gboolean was_unchecked = route->is_unchecked;
-  CsHealthResult result = { 0 };
-  CsReport *report;
-
-  route->is_unchecked = protocol != 0 && protocol < CS_MONITOR_PROTOCOL_CHECKS && g_variant_lookup (order->config, "Check", "@a{sv}", NULL);
-  if (route->is_unchecked)
-    result = (CsHealthResult) { .state = CS_HEALTH_UNKNOWN, .message = _("its resource monitor is from before the upgrade; restart or move the resource once") };
-  else if (!was_unchecked)
-    return;
-  report = cs_report_new (CS_REPORT_CHECK, order->resource_id, order->run);
-  report->health = g_variant_ref_sink (cs_health_result_to_wire (&result));
-  cs_pool_emit_later (pool, report);
-}
-
 static void
 give_online (CsMonitorPool *pool,
              CsOrder       *order)
@@ -180,7 +160,6 @@ give_online (CsMonitorPool *pool,
   route->is_closing = FALSE;
   keep_started (pool, order);
   cs_pool_route_set_state (route, CS_RESOURCE_ONLINE_PENDING);
-  tell_if_unchecked (pool, route, order);
   if (cs_monitor_is_usable (route->member->monitor))
     cs_monitor_give (route->member->monitor, g_steal_pointer (&owned));
 }
@@ -238,8 +217,6 @@ give_hint (CsMonitorPool *pool,
   g_autoptr(CsOrder) owned = order;
   CsPoolRoute *route = g_hash_table_lookup (pool->routes, order->resource_id);
 
-  if (route != NULL && order->kind == CS_ORDER_UPDATE && order->config != NULL)
-    tell_if_unchecked (pool, route, order);
   if (route != NULL && cs_monitor_is_usable (route->member->monitor))
     cs_monitor_give (route->member->monitor, g_steal_pointer (&owned));
 }

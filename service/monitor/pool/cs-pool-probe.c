@@ -3,15 +3,13 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cluster-error.h"
 #include "cluster-review-kind.h"
 #include "cs-monitor-pool-private.h"
 #include "cs-monitor-wire.h"
 
 /*
- * A probe needs no route, and it always ends, even if the monitor dies or does not know probes. Probes travel in
- * batches with the other orders. A monitor with an older or still unknown protocol gets one control call for each.
- * A probe order with the key Review is always a control call, and ends with a %CS_REPORT_REVIEWED.
+ * A probe needs no route, and it always ends, even if the monitor dies. Probes travel in batches with the other orders.
+ * A probe order with the key Review is a control call instead, and ends with a %CS_REPORT_REVIEWED.
  */
 
 #define REVIEW_TIMEOUT_MS 90000
@@ -53,25 +51,6 @@ timeout_cb (gpointer user_data)
   probe->timeout = 0;
   finish (probe, _ ("the module did not respond in time; the call may still be running"));
   return G_SOURCE_REMOVE;
-}
-
-static void
-controlled_cb (GObject *source, GAsyncResult *result, gpointer user_data)
-{
-  CsReport *report = user_data;
-  g_autoptr (GError) error = NULL;
-  g_autoptr (GVariant) output = cs_monitors_control_finish (CS_MONITORS (source), result, &error);
-
-  cs_report_take_probe_output (report, output, error);
-  if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
-    {
-      report->probe = CS_PROBE_SKIPPED;
-      g_clear_pointer (&report->message, g_free);
-    }
-  /* A monitor of 0.2 cannot probe what it runs. */
-  if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_STATE))
-    report->probe = CS_PROBE_NONE;
-  cs_pool_emit_report (CS_MONITOR_POOL (source), report);
 }
 
 static CsPoolMember *
@@ -185,6 +164,7 @@ void
 cs_pool_give_probe (CsMonitorPool *pool, CsOrder *order)
 {
   g_autoptr (CsOrder) owned = order;
+  g_autoptr (GError) error = NULL;
   const char *type = "";
   CsPoolMember *member;
   CsReport *report;
@@ -196,16 +176,15 @@ cs_pool_give_probe (CsMonitorPool *pool, CsOrder *order)
       return;
     }
   report = cs_report_new (CS_REPORT_PROBED, order->resource_id, order->run);
+  report->probe = CS_PROBE_UNKNOWN;
   g_variant_lookup (order->config, "Type", "&s", &type);
-  member = cs_pool_member_for_call (pool, type, order->resource_id, order->config, NULL);
-  if (member == NULL || cs_monitor_get_protocol (member->monitor) < CS_MONITOR_PROTOCOL_BATCHES)
+  member = cs_pool_member_for_call (pool, type, order->resource_id, order->config, &error);
+  if (member == NULL)
     {
-      cs_monitors_control_async (CS_MONITORS (pool), type, order->resource_id, order->config, CS_WIRE_PROBE_VERB,
-                                 g_variant_new_array (G_VARIANT_TYPE ("{sv}"), NULL, 0),
-                                 cs_order_get_probe_timeout (order), NULL, controlled_cb, report);
+      report->message = g_strdup (error->message);
+      cs_pool_emit_later (pool, report);
       return;
     }
-  report->probe = CS_PROBE_UNKNOWN;
   order->run = ++member->last_probe;
   probe = g_new (Probe, 1);
   *probe = (Probe){ member, order->run, report, g_timeout_add (cs_order_get_probe_timeout (order), timeout_cb, probe) };

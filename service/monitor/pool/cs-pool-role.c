@@ -4,7 +4,6 @@
 #include <glib/gi18n-lib.h>
 
 #include "cs-monitor-pool-private.h"
-#include "cs-monitor-wire.h"
 
 /* Each role or migration order gets exactly one answer. The pool remembers those that a monitor owes, and answers if
  * it dies. */
@@ -34,10 +33,6 @@ cs_pool_give_role_order (CsMonitorPool *pool, CsOrder *order)
 
   if (route == NULL || !route->member->has_attached)
     cs_pool_emit_later (pool, refusal_new (order, CS_ROLE_NONE, _ ("the resource is not online")));
-  else if (cs_monitor_get_protocol (route->member->monitor) < CS_MONITOR_PROTOCOL_ROLES)
-    cs_pool_emit_later (pool, refusal_new (order, CS_ROLE_NONE,
-                                           _ ("the resource runs in a monitor of an earlier release, which does not "
-                                              "support clones; take the resource offline and bring it online again")));
   else
     {
       g_ptr_array_add (route->member->role_orders, cs_order_new (order->kind, order->resource_id, order->run, NULL));

@@ -161,6 +161,10 @@ attached_cb (CsMonitor  *monitor,
   g_autoptr(GPtrArray) changed = NULL;
 
   member->is_outdated = member->is_awaited && cs_monitor_get_protocol (monitor) < CS_MONITOR_PROTOCOL;
+  member->is_unsupported = member->is_outdated && cs_monitor_get_protocol (monitor) < CS_MONITOR_PROTOCOL_OLDEST;
+  if (member->is_unsupported)
+    g_warning (_("Resource monitor '%s' is of a release before 0.5. Its resources keep running, but may not be checked. Drain this node once"),
+               cs_monitor_get_instance (monitor));
   if (member->is_outdated)
     ask_new_monitor (pool, member);
   else if (problem[0] != '\0')

@@ -29,6 +29,15 @@ cs_pool_member_for_call (CsMonitorPool  *pool,
   CsPoolMember *member = route != NULL && cs_monitor_is_usable (route->member->monitor) ? route->member : NULL;
   gboolean is_isolated = FALSE;
 
+  if (member != NULL && member->is_unsupported)
+    {
+      if (is_active (route->state))
+        {
+          g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE, _(CS_POOL_UNSUPPORTED_MESSAGE));
+          return NULL;
+        }
+      member = NULL;
+    }
   if (resource_id != NULL && config != NULL)
     g_variant_lookup (config, "SeparateMonitor", "b", &is_isolated);
   is_isolated |= resource_id != NULL && g_hash_table_contains (pool->isolated, resource_id);
@@ -214,12 +223,6 @@ cs_pool_emit_types (CsMonitorPool *pool,
     g_signal_emit_by_name (pool, "type", g_ptr_array_index (descriptions, i));
 }
 
-static gboolean
-is_old (CsPoolMember *member)
-{
-  return member->is_outdated && cs_monitor_get_protocol (member->monitor) < CS_MONITOR_PROTOCOL_UNFENCED;
-}
-
 /**
  * cs_pool_take_report:
  * @pool: a pool
@@ -240,7 +243,6 @@ cs_pool_take_report (CsMonitorPool *pool,
     return;
   if (report->kind == CS_REPORT_STATE && report->run == route->run)
     cs_pool_route_set_state (route, report->state);
-  report->has_old_monitor = is_old (member);
   is_over = route->is_closing && !is_active (route->state);
   g_signal_emit_by_name (pool, "report", report);
   if (is_over && g_hash_table_lookup (pool->routes, report->resource_id) == route)
@@ -284,7 +286,6 @@ cs_pool_take_held (CsMonitorPool *pool,
       report = cs_report_new (CS_REPORT_ATTACHED, id, run);
       report->state = state;
       report->process = cs_monitor_get_pid (member->monitor);
-      report->has_old_monitor = is_old (member);
       cs_monitor_fill_held_role (member->monitor, report);
       report->message = message[0] != '\0' ? g_strdup (message) : NULL;
       cs_pool_emit_report (pool, report);

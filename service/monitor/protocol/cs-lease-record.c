@@ -32,7 +32,7 @@ load (const char *run_dir,
   *until_us = 0;
   *end_us = G_MAXINT64;
   if (g_file_get_contents (path, &text, NULL, NULL))
-    sscanf (text, "%" SCNd64 " %" SCNd64, until_us, end_us); /* an older version wrote one number */
+    sscanf (text, "%" SCNd64 " %" SCNd64, until_us, end_us);
 }
 
 /**

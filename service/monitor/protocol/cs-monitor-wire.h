@@ -12,15 +12,9 @@ G_BEGIN_DECLS
 #define CS_MONITOR_PATH "/org/cluster/ResourceMonitor"
 #define CS_MONITOR_SOCKET "monitor.sock"
 
-/* Versions of the protocol; org.cluster.ResourceMonitor.xml has the rules. 1: release 0.1. 2: probes. 3: roles, release 0.2.
- * 4: health and live migration, release 0.3. 5: probes in batches and rounds of starts, release 0.4. 6: release 0.5.
- * 7: release 0.6. Every release raises it, because that is how clusterd recognizes a monitor with an old module. */
-#define CS_MONITOR_PROTOCOL_OLDEST 1
-#define CS_MONITOR_PROTOCOL_ROLES 3
-#define CS_MONITOR_PROTOCOL_MIGRATION 4
-#define CS_MONITOR_PROTOCOL_BATCHES 5
-#define CS_MONITOR_PROTOCOL_CHECKS 5
-#define CS_MONITOR_PROTOCOL_UNFENCED 5
+/* Versions of the protocol; org.cluster.ResourceMonitor.xml has the rules. 6: release 0.5. 7: release 0.6.
+ * Every release raises it, because that is how clusterd recognizes a monitor with an old module. */
+#define CS_MONITOR_PROTOCOL_OLDEST 6
 #define CS_MONITOR_PROTOCOL 7
 
 #define CS_WIRE_ORDER "(usta{sv})"
@@ -37,15 +31,15 @@ G_BEGIN_DECLS
 #define CS_WIRE_HELD_ROLES "a{s(ub)}"
 #define CS_WIRE_HELD "(stus)"
 
-/* Before version 5, a probe travels as Control with this verb, which a monitor of version 0.1 answers as unknown. Output: result u (#CsProbeResult), message s, role u. */
+/* A monitor runs a probe as Control with this verb, which a clusterd of release 0.5 also sends. Output: result u (#CsProbeResult), message s, role u. */
 #define CS_WIRE_PROBE_VERB "org.cluster.probe"
 /* A review travels as Control with this verb, and its input is the configuration. Output: items (%CLUSTER_REVIEW_TYPE), and replaced b: an upgrade has
- * replaced the monitor's program or module. Since version 5. */
+ * replaced the monitor's program or module. */
 #define CS_WIRE_REVIEW_VERB "org.cluster.review"
 #define CS_WIRE_REVIEW_MAX (256 * 1024)
 
 /* Control of a type with this verb has the host take a step with a resource's declared files. Input: step s, config
- * a{sv}, input a{sv}. Only clusterd may send it, because the output can hold secrets. Since version 5. */
+ * a{sv}, input a{sv}. Only clusterd may send it, because the output can hold secrets. */
 #define CS_WIRE_CONFIGURATION_VERB "org.cluster.configuration"
 
 /* For a type with the verb `inspect`, whose input it takes. The output is the common properties of a health check. */
