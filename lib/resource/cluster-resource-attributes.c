@@ -85,8 +85,7 @@ cluster_resource_set_attribute (ClusterResource *resource,
  * @value: (nullable): as for cluster_resource_set_attribute()
  * @error: return location for an error
  *
- * Compares and sets in one step. Fails with %CLUSTER_ERROR_CONFLICT if the attribute has another value, and with
- * %CLUSTER_ERROR_NOT_AUTHORIZED while this node runs a cluster service of release 0.3.
+ * Compares and sets in one step. Fails with %CLUSTER_ERROR_CONFLICT if the attribute has another value.
  *
  * Returns: whether the attribute has the value now
  *

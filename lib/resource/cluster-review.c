@@ -87,7 +87,7 @@ cluster_review_may_lack_path (ClusterReview *review, const char *path)
   if (!cluster_review_may_lack_storage (review))
     return FALSE;
   real = resolve (path, &(guint){ 0 });
-  /* An older service does not list them. */
+  /* The sync of a definition does not list them. */
   if (!g_variant_lookup (review->config, "MayLackPaths", "^a&s", &directories))
     return is_within (real, "/");
   for (guint i = 0; directories[i] != NULL; i++)

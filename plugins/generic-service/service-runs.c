@@ -67,20 +67,23 @@ continue_after (ServiceRuns *self, gint64 time, const ServiceSighting *sighting)
   self->is_estimated = TRUE;
 }
 
-/* Gives up the run that is due if an earlier owner may have begun it without a record. */
+/* Gives up the run that is due if an earlier owner may have begun it without a record. Release 0.5 saved the
+ * entry "mixed" in @state if the next owner might record no runs at all. */
 static void
-inherit (ServiceRuns *self, const ServiceSighting *sighting)
+inherit (ServiceRuns *self, GVariant *state, const ServiceSighting *sighting)
 {
   ServiceRecord *record = &self->record;
-  gboolean is_mixed = record->is_mixed || sighting->is_mixed;
-  gint64 latest = record->holder == sighting->node && !is_mixed ? sighting->stamped : sighting->now;
-  gint64 hold_us = record->due != 0 && !is_mixed ? HOLD_US : 0;
+  gboolean was_mixed = FALSE;
+  gint64 latest, hold_us;
 
+  g_variant_lookup (state, "mixed", "b", &was_mixed);
+  latest = record->holder == sighting->node && !was_mixed ? sighting->stamped : sighting->now;
+  hold_us = record->due != 0 && !was_mixed ? HOLD_US : 0;
   if (record->due == 0 && record->started != 0)
     continue_after (self, record->started, sighting);
-  if (record->due == 0 || (record->holder == 0 && !is_mixed) || latest <= record->due + hold_us - CLOCK_ERROR_US)
+  if (record->due == 0 || (record->holder == 0 && !was_mixed) || latest <= record->due + hold_us - CLOCK_ERROR_US)
     return;
-  set_trouble (self, is_mixed ? SERVICE_RUN_UNRECORDED : SERVICE_RUN_UNCERTAIN, record->due);
+  set_trouble (self, was_mixed ? SERVICE_RUN_UNRECORDED : SERVICE_RUN_UNCERTAIN, record->due);
   continue_after (self, latest, sighting);
 }
 
@@ -97,11 +100,10 @@ service_runs_begin (ServiceRuns *self, GVariant *state, const ServiceSighting *s
   g_variant_lookup (state, "due", "x", &record->due);
   g_variant_lookup (state, "started", "x", &record->started);
   g_variant_lookup (state, "running", "b", &record->is_running);
-  g_variant_lookup (state, "mixed", "b", &record->is_mixed);
   if (g_variant_lookup (state, "trouble", "(sx)", &trouble, &record->trouble_time))
     set_trouble (self, trouble, record->trouble_time);
   if (!sighting->is_armed && record->schedule == sighting->schedule)
-    inherit (self, sighting);
+    inherit (self, state, sighting);
   if (record->is_running && !(sighting->is_armed && sighting->started >= record->started))
     {
       set_trouble (self, SERVICE_RUN_INTERRUPTED, record->started);
@@ -140,7 +142,6 @@ service_runs_decide (ServiceRuns *self, const ServiceSighting *sighting)
       && (self->inherited == 0 || sighting->calendar_due < self->inherited))
     self->inherited = sighting->calendar_due;
   self->is_estimated = FALSE;
-  self->record.is_mixed = sighting->is_mixed;
   if (self->record.schedule != sighting->schedule)
     self->inherited = 0;
   self->record.schedule = sighting->schedule;
@@ -191,8 +192,7 @@ service_runs_dup_state (const ServiceRuns *self)
   const ServiceRecord *record = &self->record;
 
   return g_variant_ref_sink (g_variant_new_parsed (
-    "{'schedule': <%u>, 'due': <%x>, 'started': <%x>, 'running': <%b>, 'trouble': <(%s, %x)>, 'holder': <%u>, "
-    "'mixed': <%b>}",
+    "{'schedule': <%u>, 'due': <%x>, 'started': <%x>, 'running': <%b>, 'trouble': <(%s, %x)>, 'holder': <%u>}",
     record->schedule, record->due, record->started, record->is_running, record->trouble, record->trouble_time,
-    record->holder, record->is_mixed));
+    record->holder));
 }

@@ -19,7 +19,6 @@ typedef struct
   gint64 attempted;    /* when systemd last checked the job's conditions, or ended it */
   gint64 stamped;      /* no unrecorded run has begun on this node since then; it outlasts a reboot */
   guint node;          /* a hash of this node's name, and not 0 */
-  gboolean is_mixed;   /* a node has a release that records no runs */
   gboolean is_armed;   /* the timer is active */
   gboolean is_busy;    /* the job is queued or runs */
   gboolean is_at_gate;
@@ -34,8 +33,7 @@ typedef struct
   gint64 due;
   gint64 started;
   gboolean is_running;
-  gboolean is_mixed; /* the next owner may record no runs */
-  char trouble[32];  /* empty, a SERVICE_RUN_ word, or systemd's result of a failed run */
+  char trouble[32]; /* empty, a SERVICE_RUN_ word, or systemd's result of a failed run */
   gint64 trouble_time;
 } ServiceRecord;
 

@@ -22,9 +22,6 @@
 #define ANNOUNCE_US (600 * G_TIME_SPAN_MILLISECOND)
 /* The usual wait of a run that cannot be recorded is no problem. */
 #define DELAY_NOTICE_US (80 * G_TIME_SPAN_SECOND)
-/* Nodes that support this protocol level record their runs. */
-#define RECORDING_LEVEL 6
-
 struct ServiceSchedule
 {
   ClusterResource *resource;
@@ -43,23 +40,7 @@ struct ServiceSchedule
   ServiceRuns runs;
   gint64 announced_at; /* monotonic time since which the figures show a run that has yet to begin; else 0 */
   GVariant *stored;
-  gboolean is_mixed; /* see ServiceSighting */
 };
-
-/* Keeps the last answer while the cluster service is away. */
-static void
-check_releases (ServiceSchedule *self)
-{
-  ClusterResource *resource = self->resource;
-  g_autoptr (GVariant) arguments = g_variant_ref_sink (g_variant_new ("(s)", resource->id));
-  g_autoptr (GVariant) options =
-    g_variant_ref_sink (g_variant_new_parsed ("{'type': <%s>, 'level': <%u>}", resource->type_name, RECORDING_LEVEL));
-  g_autoptr (GError) error = NULL;
-  g_autoptr (GVariant) reply = resource->ask (resource->ask_data, "LoadState", arguments, options, NULL, &error);
-
-  if (reply != NULL || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE))
-    self->is_mixed = reply == NULL;
-}
 
 static ServiceMember *
 sight (ServiceSchedule *self, ServiceSighting *sighting, GError **error)
@@ -68,7 +49,6 @@ sight (ServiceSchedule *self, ServiceSighting *sighting, GError **error)
 
   sighting->node = MAX (g_str_hash (cluster_resource_get_node_name (self->resource)), 1);
   sighting->stamped = service_timer_read_stamp (self->timer);
-  sighting->is_mixed = self->is_mixed;
   return job;
 }
 
@@ -261,8 +241,6 @@ run (gpointer data)
       g_source_attach (pause, self->context);
       g_main_context_iteration (self->context, TRUE);
       g_source_destroy (pause);
-      if (self->is_mixed)
-        check_releases (self);
     }
   service_watch_free (watch);
   return NULL;
@@ -328,7 +306,6 @@ take_over (ServiceSchedule *self, GError **error)
         return FALSE;
       g_clear_error (error);
     }
-  check_releases (self);
   job = sight (self, &sighting, error);
   gate = job != NULL ? service_gate_new (job->name, error) : NULL;
   if (gate == NULL)
@@ -397,8 +374,6 @@ service_schedule_finish (ServiceSchedule *self)
     (sighting.is_at_gate || (self->runs.record.is_running && sighting.now - sighting.started < SERVICE_SHORT_RUN_US))
     && g_get_monotonic_time () < deadline
     && cluster_command_pause (GATE_POLL_MS, cluster_resource_get_cancellable (self->resource)));
-  check_releases (self);
-  self->runs.record.is_mixed = self->is_mixed;
   self->runs.record.holder = 0;
   store (self, &self->runs, NULL);
   if (self->runs.record.is_running)

@@ -315,19 +315,6 @@ address_kernel_add (const AddressEntry  *entry,
 }
 
 /**
- * address_kernel_deprecate:
- * @entry: an address of ours that is on its interface
- *
- * Stops an IPv6 address that version 0.1 added from being chosen as a source address. Existing connections are not affected.
- */
-void
-address_kernel_deprecate (const AddressEntry *entry)
-{
-  if (entry->family == AF_INET6 && (entry->flags & IFA_F_DEPRECATED) == 0 && send_change (entry, RTM_NEWADDR, NLM_F_REPLACE, NULL) != 0)
-    g_debug ("cannot deprecate the address");
-}
-
-/**
  * address_kernel_mark:
  * @entry: an address that the interface has
  *

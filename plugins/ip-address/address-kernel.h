@@ -57,7 +57,6 @@ GArray   *address_kernel_list_entries (int                     family,
                                        GError                **error);
 gboolean  address_kernel_add          (const AddressEntry     *entry,
                                        GError                **error);
-void      address_kernel_deprecate    (const AddressEntry     *entry);
 gboolean  address_kernel_mark         (const AddressEntry     *entry);
 gboolean  address_kernel_remove       (const AddressEntry     *entry,
                                        GError                **error);

@@ -279,8 +279,6 @@ address_online (ClusterResource  *resource,
     }
   is_there = place.is_found && place.found.index == place.entry.index && place.found.prefix == place.entry.prefix
              && (place.found.flags & (IFA_F_TENTATIVE | IFA_F_DADFAILED)) == 0 && address_connections_are_accepted (&place.found);
-  if (is_there)
-    address_kernel_deprecate (&place.found);
   if (place.is_found && !is_there && !address_place_remove (options, error))
     return CLUSTER_RESOURCE_FAILED;
   if (!begin_check (resource, options, &place, is_there, &check, &problem)

@@ -80,7 +80,7 @@ postgresql_carry_fetch (PostgresqlServer *self, const char *primary, GError **er
   if (rules != NULL && strstr (rules, POSTGRESQL_MARK) != NULL)
     return TRUE;
   result = postgresql_server_query (self, primary, BUNDLE_SQL, error);
-  /* A primary of release 0.3 offers nothing. The review then lists the differences. */
+  /* If the primary offers nothing, the review lists the differences. */
   if (result == NULL || PQgetisnull (result, 0, 0))
     return result != NULL;
   is_done = postgresql_bundle_install (PQgetvalue (result, 0, 0), &installation, error);

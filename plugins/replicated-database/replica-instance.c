@@ -225,22 +225,9 @@ replica_instance_store_record (ReplicaInstance *self, GError **error)
 {
   g_autofree char *name = replica_instance_name_attribute (self, "record");
   g_autofree char *text = replica_record_format (self->record);
-  ClusterResource *resource = self->server->resource;
-  g_autoptr (GError) problem = NULL;
 
-  cluster_resource_replace_attribute (resource, name, self->record->replaces, text, &problem);
-  /* A service of release 0.3 cannot compare, and its cluster gives the role away only after fencing. */
-  if (g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED))
-    {
-      g_clear_error (&problem);
-      cluster_resource_set_attribute (resource, CLUSTER_ATTRIBUTE_CLUSTER, name, text, CLUSTER_ATTRIBUTE_PERMANENT,
-                                      &problem);
-    }
-  if (problem != NULL)
-    {
-      g_propagate_error (error, g_steal_pointer (&problem));
-      return FALSE;
-    }
+  if (!cluster_resource_replace_attribute (self->server->resource, name, self->record->replaces, text, error))
+    return FALSE;
   g_free (self->record->replaces);
   self->record->replaces = g_steal_pointer (&text);
   return TRUE;

@@ -59,7 +59,7 @@ typedef struct
   gboolean is_primary;
   gboolean is_attached;   /* it is set to receive from another server */
   gboolean is_streaming;  /* it does so */
-  gboolean may_confirm;   /* its instance has not obeyed a seal; FALSE with a module of release 0.3 */
+  gboolean may_confirm;   /* its instance has not obeyed a seal */
   gboolean has_position;  /* FALSE while it still reads its own log */
   guint64 position;       /* what it has received */
   guint64 replayed;       /* what it has applied */

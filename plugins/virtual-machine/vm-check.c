@@ -380,8 +380,7 @@ vm_type_control (const char *type_name, const char *verb, GVariant *input, GVari
   if (!g_strv_contains (checks, verb))
     return CLUSTER_RESOURCE_UNKNOWN_VERB;
   problems = vm_check_node (&check, verb);
-  *output = g_variant_new_parsed ("{'problems': %v, 'disks': %v, 'disk-keys': %v}", problems,
-                                  vm_xml_list_disks (check.is_migration ? NULL : check.definition),
+  *output = g_variant_new_parsed ("{'problems': %v, 'disk-keys': %v}", problems,
                                   vm_disks_list_keys (check.is_migration ? NULL : check.disks));
   return CLUSTER_RESOURCE_DONE;
 }

@@ -56,16 +56,6 @@ conclude (Search *self, Verdict verdict, char *reason)
   self->reason = reason;
 }
 
-/* An earlier release cannot list its guests, so their saved devices are looked up on this node. */
-static GVariant *
-dup_disks (GVariant *guest)
-{
-  GVariant *listed = g_variant_lookup_value (guest, "disks", G_VARIANT_TYPE (VM_DISKS_TYPE));
-  g_autoptr (GPtrArray) disks = listed == NULL ? vm_disks_list_open (get_text (guest, "devices"), NULL) : NULL;
-
-  return listed != NULL ? listed : g_variant_ref_sink (vm_disks_serialize (disks));
-}
-
 static char *
 describe_use (const VmDisk *disk, VmDiskUse other_use, const char *guest, const char *node)
 {
@@ -89,9 +79,9 @@ search_guest (Search *self, GVariant *node, GVariant *guest)
   const char *starter = get_text (guest, "starter");
   gboolean is_past = g_str_equal (get_text (node, "state"), "remembered"), is_same = g_strcmp0 (uuid, self->uuid) == 0;
   gboolean is_silent = g_str_equal (get_text (node, "state"), "silent");
-  g_autoptr (GVariant) others = dup_disks (guest);
+  g_autoptr (GVariant) others = g_variant_lookup_value (guest, "disks", G_VARIANT_TYPE (VM_DISKS_TYPE));
   VmDiskUse use;
-  const VmDisk *disk = vm_disks_find_conflict (self->disks, others, &use);
+  const VmDisk *disk = others != NULL ? vm_disks_find_conflict (self->disks, others, &use) : NULL;
 
   if (disk == NULL || (*starter != '\0' && (is_past || self->starter == NULL || g_str_equal (starter, self->starter))))
     return;
@@ -133,20 +123,6 @@ search (Search *self, GVariant *nodes)
     }
 }
 
-/* For a monitor that is newer than its cluster service. */
-static GVariant *
-ask_this_node (ClusterResource *resource, const char *uri, GError **error)
-{
-  g_autoptr (GVariant) output = vm_users_list (uri, error);
-  GVariantDict node;
-
-  if (output == NULL)
-    return NULL;
-  g_variant_dict_init (&node, g_variant_ref_sink (output));
-  g_variant_dict_insert (&node, "name", "s", cluster_resource_get_node_name (resource));
-  return g_variant_ref_sink (g_variant_new_parsed ("[%@a{sv}]", g_variant_dict_end (&node)));
-}
-
 /* Answers that are at most @max_age_ms old are used again. Returns: (nullable): the result of ListOpenDisks */
 GVariant *
 vm_claim_ask_nodes (ClusterResource *resource, guint max_age_ms, GError **error)
@@ -155,19 +131,13 @@ vm_claim_ask_nodes (ClusterResource *resource, guint max_age_ms, GError **error)
   g_autoptr (GVariant) arguments = g_variant_ref_sink (g_variant_new ("(s)", cluster_resource_get_id (resource)));
   g_autoptr (GVariant) options = g_variant_ref_sink (g_variant_new_parsed (
     "{'type': <%s>, 'hypervisor': <%s>, 'max-age-ms': <%u>}", resource->type_name, uri, max_age_ms));
-  g_autoptr (GError) problem = NULL;
   g_autoptr (GVariant) reply = resource->ask (resource->ask_data, "ListOpenDisks", arguments, options,
-                                              cluster_resource_get_cancellable (resource), &problem);
+                                              cluster_resource_get_cancellable (resource), error);
 
-  if (reply != NULL && g_variant_is_of_type (reply, G_VARIANT_TYPE ("(aa{sv})")))
-    {
-      g_variant_get_data (reply); /* serializing it later would invalidate borrowed strings */
-      return g_variant_get_child_value (reply, 0);
-    }
-  if (reply != NULL || g_error_matches (problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED))
-    return ask_this_node (resource, uri, error);
-  g_propagate_error (error, g_steal_pointer (&problem));
-  return NULL;
+  if (reply == NULL)
+    return NULL;
+  g_variant_get_data (reply); /* serializing it later would invalidate borrowed strings */
+  return g_variant_get_child_value (reply, 0);
 }
 
 /* Returns: (nullable): a message if a guest on @nodes, other than the one with @uuid, is in conflict with @disks */

@@ -136,7 +136,7 @@ vm_xml_read_definition (const char *path, GError **error)
   return NULL;
 }
 
-/* Returns: (transfer floating): the names of the exclusive disks, which nodes of release 0.3 compare */
+/* Returns: (transfer floating): the names of the exclusive disks */
 GVariant *
 vm_xml_list_disks (const char *definition)
 {

@@ -40,6 +40,8 @@ ask (gpointer unused,
   G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   guint64 expected;
 
+  if (g_str_equal (method, "ListOpenDisks"))
+    return g_variant_ref_sink (g_variant_new ("(aa{sv})", NULL));
   if (g_variant_lookup (options, "revision", "t", &expected))
     {
       if (expected != revision || refuses_saves)

@@ -258,10 +258,6 @@ static const struct
   { { USER ("remembered", "") }, "cluster node confirm-down n2", 1 },
   { { USER ("silent", ", 'uuid': <'7c1f0a52-3b1e-4c57-9d0e-5a6f2b8c4d11'>") }, NULL, 1 },
   { { USER ("silent", "") }, "cluster node confirm-down n2", 1 },
-  /* A node of release 0.3. */
-  { { "{'name': <'n2'>, 'guests': <[{'name': <'far'>, 'devices': <\"<devices>" RBD "</devices>\">}]>}" },
-    "is in use",
-    1 },
 };
 
 START_TEST (a_start_waits_until_every_node_has_answered)

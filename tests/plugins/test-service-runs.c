@@ -13,6 +13,7 @@
 static ServiceRuns runs;
 static ServiceSighting node;
 static gboolean has_calendar;
+static gboolean was_mixed; /* release 0.5 saves the next state, beside a node that records no runs */
 
 static ServiceStep
 decide (void)
@@ -23,15 +24,19 @@ decide (void)
 static ServiceStep
 take_over_at (gint64 time, guint name, gint64 stamped)
 {
-  g_autoptr (GVariant) state = service_runs_dup_state (&runs);
+  g_autoptr (GVariant) saved = service_runs_dup_state (&runs), state = NULL;
+  g_auto (GVariantDict) entries = G_VARIANT_DICT_INIT (saved);
 
+  if (was_mixed)
+    g_variant_dict_insert (&entries, "mixed", "b", TRUE);
+  was_mixed = FALSE;
+  state = g_variant_ref_sink (g_variant_dict_end (&entries));
   node = (ServiceSighting){ .now = time,
                             .node = name,
                             .stamped = stamped,
                             .schedule = node.schedule,
                             .lateness_us = 10 * MINUTE,
-                            .interval_us = node.interval_us,
-                            .is_mixed = node.is_mixed };
+                            .interval_us = node.interval_us };
   service_runs_begin (&runs, state, &node);
   node.is_armed = TRUE;
   node.due = node.calendar_due = has_calendar ? (time / DAY + 1) * DAY : 0;
@@ -193,18 +198,16 @@ START_TEST (a_timer_continues_after_the_last_run_that_an_isolated_node_may_have_
 }
 END_TEST
 
-/* The cluster is mixed when the timer leaves (bit 0), and when it returns (bit 1). */
 START_TEST (a_run_that_an_earlier_release_may_have_begun_is_not_repeated)
 {
-  node.is_mixed = (_i & 1) != 0;
   end_with ("success");
-  node.is_mixed = (_i & 2) != 0;
+  was_mixed = TRUE;
   node.interval_us = DAY;
   has_calendar = FALSE;
   ck_assert_int_eq (move_at (2 * DAY + 1), SERVICE_STEP_NONE);
   ck_assert_str_eq (runs.record.trouble, SERVICE_RUN_UNRECORDED);
   assert_next_run_at (3 * DAY + 1);
-  ck_assert_int_eq (move_at (3 * DAY + 2), node.is_mixed ? SERVICE_STEP_NONE : SERVICE_STEP_START);
+  ck_assert_int_eq (move_at (3 * DAY + 2), SERVICE_STEP_START);
 }
 END_TEST
 
@@ -246,7 +249,7 @@ main (void)
   tcase_add_test (tests, after_a_power_cut_the_owner_knows_whether_it_began_a_run);
   tcase_add_loop_test (tests, a_timer_continues_after_the_last_run_that_an_isolated_node_may_have_begun, 0,
                        G_N_ELEMENTS (isolations));
-  tcase_add_loop_test (tests, a_run_that_an_earlier_release_may_have_begun_is_not_repeated, 1, 4);
+  tcase_add_test (tests, a_run_that_an_earlier_release_may_have_begun_is_not_repeated);
   tcase_add_test (tests, a_requested_run_that_a_move_overtakes_is_made_up_for);
   tcase_add_test (tests, a_new_monitor_continues_with_the_state_of_0_5);
   suite_add_tcase (suite, tests);

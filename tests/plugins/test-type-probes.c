@@ -218,6 +218,8 @@ keep_state (gpointer unused,
             GCancellable *cancellable,
             GError **error)
 {
+  if (g_str_equal (method, "ListOpenDisks"))
+    return g_variant_ref_sink (g_variant_new ("(aa{sv})", NULL));
   if (g_variant_lookup (options, "revision", "t", NULL))
     {
       g_clear_pointer (&saved_state, g_variant_unref);

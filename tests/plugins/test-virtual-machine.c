@@ -35,6 +35,8 @@ ask (gpointer unused,
   G_GNUC_UNUSED g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
   guint64 expected;
 
+  if (g_str_equal (method, "ListOpenDisks"))
+    return g_variant_ref_sink (g_variant_new ("(aa{sv})", NULL));
   if (is_claimed_elsewhere && g_variant_lookup (options, "guest", "&s", NULL))
     {
       g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_EXISTS, "claimed");

@@ -80,9 +80,11 @@ MUTANTS = [
      never(SEAL, "server->process != NULL") + never(FOLLOWER, "is_gone (&own, &primary, unreachable)")),
     ("a replica follows the primary of a sealed record", always(FOLLOWER, "!record->is_sealed")),
     ("the record is written without comparing it",
-     [(INSTANCE, "  cluster_resource_replace_attribute (resource, name, self->record->replaces, text, &problem);",
-       "  if (%s)\n    g_set_error_literal (&problem, CLUSTER_ERROR, CLUSTER_ERROR_NOT_AUTHORIZED, \"\");\n  else\n"
-       "    cluster_resource_replace_attribute (resource, name, self->record->replaces, text, &problem);")]),
+     [(INSTANCE,
+       "cluster_resource_replace_attribute (self->server->resource, name, self->record->replaces, text, error)",
+       "(%s ? cluster_resource_set_attribute (self->server->resource, CLUSTER_ATTRIBUTE_CLUSTER, name, text, "
+       "CLUSTER_ATTRIBUTE_PERMANENT, error) "
+       ": cluster_resource_replace_attribute (self->server->resource, name, self->record->replaces, text, error))")]),
     ("a change of the mode does not reach a lone primary",
      never(LEADER, 'self->is_strict != replica_server_has_mode (self->server, "strict")')),
     ("a deposed primary goes on under the sealed record", never(LEADER, "stored->is_sealed")),
