@@ -291,14 +291,12 @@ admin_action_is_server (ClusterObject *resource)
              || has_some (resource, "ConfigurationPaths") || has_some (resource, "Checkpoints"));
 }
 
-/* A service from before release 0.4 lacks both the property and the method. */
 gboolean
 admin_action_can_reload (ClusterObject *resource)
 {
-  g_autoptr(GVariant) test = cluster_object_get_value (resource, "ConfigurationTest");
   g_autoptr(GPtrArray) nodes = admin_service_list_nodes (resource);
 
-  return test != NULL && may_reload (resource) && (has_word (resource, "State", "online") || nodes->len > 0);
+  return may_reload (resource) && (has_word (resource, "State", "online") || nodes->len > 0);
 }
 
 gboolean

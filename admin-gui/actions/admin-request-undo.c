@@ -7,18 +7,6 @@
 
 /* The inverse of a request, and what the history says about the revisions that it undoes. */
 
-/* The service understands the option `earlier` of Undo from this level on. */
-#define JOINT_LEVEL 5
-
-static gboolean
-can_undo_jointly (ClusterClient *client)
-{
-  ClusterObject *setup = CLUSTER_OBJECT (cluster_client_get_setup (client));
-  g_autoptr (GVariant) level = setup != NULL ? cluster_object_get_value (setup, "ProtocolLevel") : NULL;
-
-  return level != NULL && g_variant_get_uint32 (level) >= JOINT_LEVEL;
-}
-
 /**
  * admin_request_new_undo:
  * @client: a client
@@ -40,10 +28,7 @@ admin_request_new_undo (ClusterClient *client, GArray *revisions)
     }
   self = admin_request_new (admin_action_find ("undo"), objects);
   self->taken_back = g_steal_pointer (&taken_back);
-  self->is_joint = revisions->len > 1 && can_undo_jointly (client);
-  /* An older service plans only the first of several calls, so the user has to judge the rest. */
-  if (revisions->len > 1 && !self->is_joint)
-    self->fuss = ADMIN_FUSS_ASK;
+  self->is_joint = revisions->len > 1;
   admin_request_choose (self, 0);
   return self;
 }

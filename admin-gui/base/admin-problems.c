@@ -10,7 +10,7 @@
 
 /* The cluster's list of problems, as remarks. The service decides what a problem is. */
 
-/* libcluster derives the problems of an older service or a past time from states. These have no start time. */
+/* libcluster derives the problems of a past time from states. These have no start time. */
 static gboolean
 is_derived (ClusterProblem *problem)
 {

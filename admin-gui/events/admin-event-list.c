@@ -175,7 +175,7 @@ got_events_cb (GObject      *source,
   if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
     return;
   g_clear_object (&self->asking);
-  /* Version 0.1 refuses the filter `objects`, and later versions refuse a long list. */
+  /* The service refuses a long list in the filter `objects`. */
   if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT) && !self->omits_resources && self->client != NULL)
     {
       self->omits_resources = TRUE;

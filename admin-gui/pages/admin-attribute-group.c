@@ -74,7 +74,7 @@ show (AdminAttributeGroup *self, GVariant *attributes)
     add_row (self, _ ("No attributes"), _ ("Set them in the node’s properties."));
 }
 
-/* A snapshot, a past time and an older service have only the configured attributes. */
+/* A snapshot and a past time have only the configured attributes. */
 static void
 show_configured (AdminAttributeGroup *self)
 {

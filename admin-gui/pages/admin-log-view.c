@@ -151,7 +151,7 @@ show_failures (AdminLogView *self,
     }
 }
 
-/* A node's log and a service of release 0.3 do not say so, and then count as cut when they reach the limit. */
+/* A node's log does not say so, and counts as cut when it reaches the limit. */
 static gboolean
 is_truncated (GVariant *reply)
 {

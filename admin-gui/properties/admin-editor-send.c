@@ -7,28 +7,9 @@
 #include "admin-editor-private.h"
 #include "admin-undo.h"
 
-/* The changes go in one call of Apply. A service older than 0.3 gets them one by one, each with the revision that the previous one made. */
-typedef struct
-{
-  GPtrArray *changes; /* (owned) (element-type AdminChange) */
-  guint next;
-  gboolean is_stepwise;
-  guint64 revision;
-  guint n_edited;
-} Sending;
+/* The changes go in one call of Apply. */
 
-static void send_next (GTask *task);
-
-static void
-free_sending (gpointer data)
-{
-  Sending *sending = data;
-
-  g_ptr_array_unref (sending->changes);
-  g_free (sending);
-}
-
-/* What was done, if only in part, can be taken back here and in every window on the cluster. */
+/* What was done can be taken back here and in every window on the cluster. */
 static void
 end (AdminEditor *self)
 {
@@ -47,17 +28,7 @@ get_cluster (AdminEditor *self)
   return admin_editor_find_object (self, "/org/cluster/Cluster");
 }
 
-/* A service that has Apply also answers Unsupported, for a property of a higher protocol level. Apply came with Problems. */
-static gboolean
-lacks_apply (AdminEditor  *self,
-             const GError *error)
-{
-  g_autoptr(GVariant) problems = get_cluster (self) != NULL ? cluster_object_get_value (get_cluster (self), "Problems") : NULL;
-
-  return get_cluster (self) != NULL && problems == NULL && g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED);
-}
-
-/* Returns: (transfer floating): the arguments of Apply and Plan */
+/* Returns: (transfer floating): the arguments of Apply */
 static GVariant *
 build_calls (AdminEditor *self)
 {
@@ -86,6 +57,17 @@ build_options (AdminEditor *self)
   return g_variant_new_parsed ("{'revisions': %v}", g_variant_builder_end (&revisions));
 }
 
+/* The task's data is the number of edited properties. */
+static void
+succeed (GTask *task)
+{
+  AdminEditor *self = g_task_get_source_object (task);
+
+  admin_form_settle (self->form);
+  end (self);
+  g_task_return_int (task, GPOINTER_TO_INT (g_task_get_task_data (task)));
+}
+
 static void
 sent_cb (GObject      *source,
          GAsyncResult *result,
@@ -93,17 +75,10 @@ sent_cb (GObject      *source,
 {
   g_autoptr(GTask) task = user_data;
   AdminEditor *self = g_task_get_source_object (task);
-  Sending *sending = g_task_get_task_data (task);
   GError *error = NULL;
   g_autoptr(ClusterOutcome) outcome = cluster_object_call_finish (CLUSTER_OBJECT (source), result, &error);
+  guint64 revision;
 
-  if (!sending->is_stepwise && lacks_apply (self, error))
-    {
-      g_error_free (error);
-      sending->is_stepwise = TRUE;
-      send_next (g_steal_pointer (&task));
-      return;
-    }
   if (outcome == NULL)
     {
       if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_CONFLICT))
@@ -115,45 +90,9 @@ sent_cb (GObject      *source,
       g_task_return_error (task, error);
       return;
     }
-  sending->revision = cluster_outcome_get_revision (outcome);
-  g_array_append_val (self->revisions, sending->revision);
-  sending->next = sending->is_stepwise ? sending->next + 1 : sending->changes->len;
-  send_next (g_steal_pointer (&task));
-}
-
-static void
-send_next (GTask *task)
-{
-  AdminEditor *self = g_task_get_source_object (task);
-  Sending *sending = g_task_get_task_data (task);
-  const AdminChange *change = sending->next < sending->changes->len ? sending->changes->pdata[sending->next] : NULL;
-  const AdminChange *before = sending->next > 0 ? sending->changes->pdata[sending->next - 1] : NULL;
-  ClusterObject *object = change != NULL ? admin_editor_find_object (self, change->path) : NULL;
-
-  if (change == NULL)
-    {
-      admin_form_settle (self->form);
-      end (self);
-      g_task_return_int (task, sending->n_edited);
-      g_object_unref (task);
-      return;
-    }
-  if (object == NULL)
-    {
-      end (self);
-      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The item no longer exists."));
-      g_object_unref (task);
-      return;
-    }
-  if (!sending->is_stepwise)
-    {
-      cluster_object_call_async (get_cluster (self), "Apply", build_calls (self), build_options (self), g_task_get_cancellable (task), sent_cb, task);
-      return;
-    }
-  if (before == NULL || before->index != change->index)
-    sending->revision = admin_form_get_revision (self->form, change->index);
-  cluster_object_call_async (object, change->method, change->arguments, g_variant_new_parsed ("{'expect-revision': <%t>}", sending->revision),
-                             g_task_get_cancellable (task), sent_cb, task);
+  revision = cluster_outcome_get_revision (outcome);
+  g_array_append_val (self->revisions, revision);
+  succeed (task);
 }
 
 /**
@@ -171,16 +110,22 @@ admin_editor_apply_async (AdminEditor         *self,
                           GAsyncReadyCallback  callback,
                           gpointer             user_data)
 {
-  GTask *task = g_task_new (self, cancellable, callback, user_data);
-  Sending *sending = g_new0 (Sending, 1);
+  g_autoptr(GTask) task = g_task_new (self, cancellable, callback, user_data);
+  g_autoptr(GPtrArray) changes = admin_change_list (self->form, self->nodes, NULL);
 
   g_task_set_source_tag (task, admin_editor_apply_async);
-  g_task_set_task_data (task, sending, free_sending);
-  sending->changes = admin_change_list (self->form, self->nodes, NULL);
-  sending->n_edited = admin_form_count_edited (self->form);
+  g_task_set_task_data (task, GINT_TO_POINTER (admin_form_count_edited (self->form)), NULL);
   g_array_set_size (self->revisions, 0);
   admin_editor_set_busy (self, TRUE);
-  send_next (task);
+  if (changes->len == 0)
+    succeed (task);
+  else if (admin_editor_find_object (self, ((AdminChange *) changes->pdata[0])->path) != NULL)
+    cluster_object_call_async (get_cluster (self), "Apply", build_calls (self), build_options (self), cancellable, sent_cb, g_steal_pointer (&task));
+  else
+    {
+      end (self);
+      g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("The item no longer exists."));
+    }
 }
 
 /**
@@ -272,34 +217,16 @@ admin_editor_get_undo (AdminEditor *self)
 }
 
 static void
-planned_cb (GObject      *source,
-            GAsyncResult *result,
-            gpointer      user_data)
-{
-  g_autoptr(GTask) task = user_data;
-  GError *error = NULL;
-  g_autoptr(GVariant) answer = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
-
-  if (answer != NULL)
-    g_task_return_pointer (task, g_variant_get_child_value (answer, 0), (GDestroyNotify) g_variant_unref);
-  else
-    g_task_return_error (task, error);
-}
-
-static void
 tried_cb (GObject      *source,
           GAsyncResult *result,
           gpointer      user_data)
 {
   g_autoptr(GTask) task = user_data;
-  AdminEditor *self = g_task_get_source_object (task);
   g_autoptr(GError) error = NULL;
   g_autoptr(ClusterOutcome) outcome = cluster_object_call_finish (CLUSTER_OBJECT (source), result, &error);
 
   if (outcome != NULL)
     g_task_return_pointer (task, cluster_outcome_get_plan (outcome), (GDestroyNotify) g_variant_unref);
-  else if (lacks_apply (self, error))
-    cluster_object_query_async (get_cluster (self), "Plan", build_calls (self), NULL, g_task_get_cancellable (task), planned_cb, g_object_ref (task));
   else
     g_task_return_error (task, g_steal_pointer (&error));
 }

@@ -30,7 +30,6 @@ struct _AdminValidation
   guint n_running;
   guint n_done;
   gboolean is_over;
-  gboolean is_old_service;
   char *problem;               /* (owned) (nullable) */
 };
 
@@ -201,13 +200,6 @@ validated_cb (GObject      *source,
 
   if (self->is_over)
     return;
-  /* Release 0.1 does not know the option `passed`. */
-  if (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT) && !self->is_old_service)
-    {
-      self->is_old_service = TRUE;
-      cluster_object_query_async (CLUSTER_OBJECT (source), "Validate", NULL, NULL, self->cancellable, validated_cb, g_object_ref (self));
-      return;
-    }
   if (findings == NULL)
     {
       end (self, error->message);

@@ -20,7 +20,7 @@ parse_limit (const CliOptions *options, gint64 *limit_us, GError **error)
 
 /* Reads all objects, so that a remote connection knows the other nodes before its own goes down. */
 static const CliObject *
-find_cluster (CliContext *context, const char *property, GError **error)
+find_cluster (CliContext *context, GError **error)
 {
   CliModel *model = cli_context_connect (context, error) != NULL ? cli_context_get_model (context, error) : NULL;
   const CliObject *cluster = model != NULL ? cli_model_get_single (model, "cluster") : NULL;
@@ -28,12 +28,9 @@ find_cluster (CliContext *context, const char *property, GError **error)
   if (model == NULL)
     return NULL;
   cli_context_learn_addresses (context, model);
-  if (cluster != NULL && g_variant_lookup (cluster->properties, property, "@a{sv}", NULL))
-    return cluster;
-  g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED,
-                       cluster == NULL ? _ ("This machine is not in a cluster")
-                                       : _ ("Drills and updates need release 0.3 or later on every node"));
-  return NULL;
+  if (cluster == NULL)
+    g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_REFUSED, _ ("This machine is not in a cluster"));
+  return cluster;
 }
 
 /* Returns the sequence that @call has started, or would start. */
@@ -190,7 +187,7 @@ cli_sequence_start (CliCommand *command,
                     GError **error)
 {
   CliContext *context = command->context;
-  const CliObject *cluster = find_cluster (context, property, error);
+  const CliObject *cluster = find_cluster (context, error);
   g_autoptr (GVariant) plan = NULL, sequence = NULL;
   gint64 limit_us;
 
@@ -216,7 +213,7 @@ CliExit
 cli_sequence_attend (CliCommand *command, const char *property, GError **error)
 {
   CliContext *context = command->context;
-  const CliObject *cluster = find_cluster (context, property, error);
+  const CliObject *cluster = find_cluster (context, error);
   g_autoptr (GVariant) sequence = NULL, cancelling = NULL;
   gint64 limit_us;
 

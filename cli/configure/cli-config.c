@@ -163,12 +163,11 @@ cli_config_run_diff (CliCommand  *command,
   ours = export_text (command, NULL, format, NULL, error);
   if (ours == NULL)
     return CLI_EXIT_GENERAL;
-  /* A service of release 0.1 cannot interpret the file, so the texts are compared. */
-  proposed = cli_context_has_first_release (context) ? g_strdup (theirs) : export_text (command, NULL, format, theirs, error);
+  proposed = export_text (command, NULL, format, theirs, error);
   difference = proposed != NULL ? cluster_text_diff ("cluster", ours, command->words[0], proposed, error) : NULL;
   if (difference == NULL)
     return CLI_EXIT_GENERAL;
-  if ((strstr (ours, "(secret)") != NULL || strstr (ours, " is a secret ") != NULL) && !g_str_equal (ours, theirs) && !cli_context_has_first_release (context))
+  if ((strstr (ours, "(secret)") != NULL || strstr (ours, " is a secret ") != NULL) && !g_str_equal (ours, theirs))
     {
       g_autofree char *visible = g_steal_pointer (&difference), *hidden = list_changed_secrets (context, theirs);
 

@@ -346,7 +346,7 @@ join_calls (GPtrArray       *calls,
  * @command: a command: an object, unless there is one only, and NAME=VALUE words
  * @error: as cli_settings_parse() and cli_change_run()
  *
- * Changes common and private properties, and resets others, all or nothing. A service of release 0.1 needs up to three calls for that.
+ * Changes common and private properties, and resets others, all or nothing.
  *
  * Returns: the exit code
  */
@@ -377,15 +377,8 @@ cli_settings_run_set (CliCommand  *command,
     g_ptr_array_add (calls, cli_call_new_for_object (object, "ResetProperties",
                                                      g_variant_new ("(@as)",
                                                                     g_variant_new_strv ((const char *const *) settings->reset->pdata, settings->reset->len))));
-  if (calls->len > 1 && !cli_context_has_first_release (command->context))
+  if (calls->len > 1)
     join_calls (calls, object, settings);
-  if (calls->len > 1 && command->context->options->expect_revision != NULL)
-    {
-      g_set_error_literal (error, CLI_EXIT_ERROR, CLI_EXIT_USAGE,
-                           _("With --expect-revision, this version of the service accepts one kind of change at a time. "
-                             "Use separate commands for common properties, private properties and defaults"));
-      return CLI_EXIT_USAGE;
-    }
   return cli_change_run (command, calls, TRUE, error);
 }
 

@@ -106,7 +106,7 @@ print_text (CliContext      *context,
 
   print_head (context, object, explanation);
   has_summary = print_lines (context, explanation, "summary", CLI_COLOUR_NONE, "");
-  /* A recorded decision, and the answer of a 0.1 service, have only the text. */
+  /* A recorded decision has only the text. */
   if (!has_summary && g_variant_lookup (explanation, "text", "&s", &text))
     {
       g_autofree char *clean = cli_terminal_clean (&context->out, text);

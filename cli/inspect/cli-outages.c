@@ -10,23 +10,14 @@
 #include "cli-table.h"
 #include "cli-time.h"
 #include "cluster-availability.h"
-#include "cluster-error.h"
 
 /* `cluster outages` */
 
 static GVariant *
 fetch (CliContext *context, GVariant *filter, GError **error)
 {
-  g_autoptr (GError) problem = NULL;
-  GVariant *reply = cli_context_call (context, "/org/cluster/Cluster", "Cluster", "GetOutages",
-                                      g_variant_new ("(@a{sv})", filter), "(aa{sv}aa{sv})", &problem);
-
-  if (g_error_matches (problem, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_METHOD))
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                         _ ("Outages are recorded by release 0.4 and later."));
-  else if (problem != NULL)
-    g_propagate_error (error, g_steal_pointer (&problem));
-  return reply;
+  return cli_context_call (context, "/org/cluster/Cluster", "Cluster", "GetOutages", g_variant_new ("(@a{sv})", filter),
+                           "(aa{sv}aa{sv})", error);
 }
 
 static guint64

@@ -301,23 +301,6 @@ cli_context_call (CliContext  *self,
 }
 
 /**
- * cli_context_has_first_release:
- * @self: a context
- *
- * May wait.
- *
- * Returns: whether the service that answers is of release 0.1, which refuses the options that were added later
- */
-gboolean
-cli_context_has_first_release (CliContext *self)
-{
-  CliModel *model = cli_context_open_model (self, NULL);
-  const CliObject *cluster = model != NULL ? cli_model_get_single (model, "cluster") : NULL;
-
-  return cluster != NULL && g_str_has_prefix (cli_object_get_string (cluster, "Version"), "0.1.");
-}
-
-/**
  * cli_context_is_json:
  * @self: a context
  *

@@ -61,7 +61,6 @@ GVariant      *cli_context_call       (CliContext   *self,
                                        GVariant     *parameters,
                                        const char   *reply_type,
                                        GError      **error);
-gboolean       cli_context_has_first_release (CliContext *self);
 gboolean       cli_context_is_json    (CliContext   *self);
 void           cli_context_warn       (CliContext   *self,
                                        const char   *message);

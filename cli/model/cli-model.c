@@ -117,9 +117,10 @@ read_object (CliModel       *self,
 {
   g_autoptr(GVariant) properties = cli_connection_read (connection, path, kind, error);
 
-  if (properties != NULL)
-    cluster_cache_put (self->objects, kind->id, path, properties);
-  return properties != NULL;
+  if (properties == NULL || (kind->id == CLUSTER_KIND_CLUSTER && !cluster_endpoint_check_version (properties, error)))
+    return FALSE;
+  cluster_cache_put (self->objects, kind->id, path, properties);
+  return TRUE;
 }
 
 /**
@@ -362,7 +363,7 @@ get_value (gpointer    object,
   return cli_object_get (object, property);
 }
 
-/* See cluster_problem_list_read(). For a service before release 0.3, the model must be complete. */
+/* See cluster_problem_list_read(). */
 GPtrArray *
 cli_model_list_problems (CliModel *self)
 {

@@ -93,7 +93,7 @@ print_problem (CliContext *context, GVariant *problem, gboolean is_full, GHashTa
 }
 
 /* The property Problems lags behind the states, so this replaces it with the current list. @counts (nullable)
- * gets those of GetProblems. Does nothing for a snapshot, a past state or an older service. */
+ * gets those of GetProblems. Does nothing for a snapshot or a past state. */
 void
 cli_problems_refresh (CliContext *context, CliModel *model, GVariant **counts)
 {

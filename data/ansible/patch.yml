@@ -33,7 +33,7 @@
             name: cluster_server
             tasks_from: check-health
 
-        # Exit status 5 means "not ready". Releases before 0.3 lack the command, and exit with 2.
+        # Exit status 5 means "not ready".
         - name: Wait until the node can be taken down
           when: not (cluster_server_tolerated | default([]) or cluster_server_allow_quorum_loss | default(false) | bool)
           ansible.builtin.command:
@@ -45,11 +45,10 @@
           retries: "{{ (cluster_server_health_timeout | default(300) | int) // 2 }}"
           delay: 2
           changed_when: false
-          failed_when: ready.rc not in [0, 2]
 
         - name: Check that the cluster keeps quorum without this node
           when:
-            - ready is skipped or ready.rc != 0
+            - ready is skipped
             - not cluster_server_allow_quorum_loss | default(false) | bool
           ansible.builtin.command:
             argv: [cluster, quorum, what-if, --json, --, "{{ node }}"]

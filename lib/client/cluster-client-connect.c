@@ -351,7 +351,8 @@ cluster_client_new_async (const char          *address,
  * cluster_client_new_finish:
  * @result: the result that was passed to the callback
  * @error: %CLUSTER_ERROR_NOT_READY if the bus or the cluster service is not available;
- *   %CLUSTER_ERROR_NOT_AUTHORIZED if the caller may not view the cluster; %G_IO_ERROR_CANCELLED
+ *   %CLUSTER_ERROR_NOT_AUTHORIZED if the caller may not view the cluster; %CLUSTER_ERROR_INCOMPATIBLE if the service
+ *   is older than release 0.5; %G_IO_ERROR_CANCELLED
  *
  * Finishes [func@Cluster.Client.new_async] and [func@Cluster.Client.new_for_connection_async].
  *

@@ -6,7 +6,7 @@
 #include "cluster-node.h"
 #include "cluster-outcome.h"
 
-/* The methods of ClusterGroup for clones. An older service has none of their properties. */
+/* The methods of ClusterGroup for clones. A past state may have none of their properties. */
 
 static GVariant *
 get_typed (ClusterGroup *self, const char *name, const GVariantType *type)

@@ -27,11 +27,8 @@ add_flags (GVariant *options, ClusterDependencyFlags flags)
   g_variant_dict_insert (&all, "optional", "b", (flags & CLUSTER_DEPENDENCY_OPTIONAL) != 0);
   g_variant_dict_insert (&all, "start-only", "b", (flags & CLUSTER_DEPENDENCY_START_ONLY) != 0);
   g_variant_dict_insert (&all, "for-primary", "b", (flags & CLUSTER_DEPENDENCY_FOR_PRIMARY) != 0);
-  /* Release 0.2 refuses these options, even if they are false. */
-  if (flags & CLUSTER_DEPENDENCY_FOLLOW_ONLY)
-    g_variant_dict_insert (&all, "follow-only", "b", TRUE);
-  if (flags & CLUSTER_DEPENDENCY_PREFER_NODE)
-    g_variant_dict_insert (&all, "prefer-node", "b", TRUE);
+  g_variant_dict_insert (&all, "follow-only", "b", (flags & CLUSTER_DEPENDENCY_FOLLOW_ONLY) != 0);
+  g_variant_dict_insert (&all, "prefer-node", "b", (flags & CLUSTER_DEPENDENCY_PREFER_NODE) != 0);
   return g_variant_dict_end (&all);
 }
 

@@ -47,12 +47,8 @@ answered_cb (GObject *source, GAsyncResult *result, gpointer user_data)
   g_autoptr (GError) error = NULL;
   g_autoptr (GVariant) reply = cluster_object_query_finish (CLUSTER_OBJECT (source), result, &error);
 
-  if (reply != NULL && g_variant_is_of_type (reply, G_VARIANT_TYPE ("(aa{sv}aa{sv})")))
+  if (reply != NULL)
     g_task_return_pointer (task, g_steal_pointer (&reply), (GDestroyNotify) g_variant_unref);
-  else if (reply != NULL || g_error_matches (error, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_METHOD)
-           || g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED))
-    g_task_return_new_error (task, CLUSTER_ERROR, CLUSTER_ERROR_UNSUPPORTED,
-                             _ ("Outages are recorded by release 0.4 and later."));
   else
     g_task_return_error (task, g_steal_pointer (&error));
 }
@@ -116,8 +112,7 @@ cluster_client_get_outages_async (ClusterClient *self,
  * @result: the result that was passed to the callback
  * @availability: (out) (optional) (transfer full): an `aa{sv}` with each group's availability over 30 days, as
  *   described for the D-Bus method `GetOutages`
- * @error: %CLUSTER_ERROR_UNSUPPORTED for a service before release 0.4, or the errors of
- *   [method@Cluster.Object.query_finish]
+ * @error: the errors of [method@Cluster.Object.query_finish]
  *
  * Finishes [method@Cluster.Client.get_outages_async].
  *

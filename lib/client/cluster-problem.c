@@ -56,7 +56,7 @@ cluster_problem_init (ClusterProblem *self)
  * @self: a client
  *
  * Lists the cluster's problems from the client's cache. Outages come first, and consequences follow their cause.
- * For a service before release 0.3 and for a past state, the list has only what the states of the objects show.
+ * For a past state, the list has only what the states of the objects show.
  *
  * Returns: (transfer full) (element-type ClusterProblem): the problems
  */

@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "config.h"
 
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
 #include "cluster-compression.h"
 #include "cluster-endpoint.h"
+#include "cluster-error.h"
 #include "cluster-translate.h"
 
-#define OBJECT_MANAGER "org.freedesktop.DBus.ObjectManager"
 #define OBJECTS_TYPE "a{oa{sa{sv}}}"
 #define CLUSTER_PATH CLUSTER_ROOT_PATH "/Cluster"
 #define CLUSTER_INTERFACE "org.cluster.Cluster"
+#define OLDEST_RELEASE "0.5"
 
 /* Returns @address, or else CLUSTER_BUS_ADDRESS from the environment, or else NULL for the system bus. */
 const char *
@@ -89,53 +93,88 @@ cluster_endpoint_call_sync (const ClusterEndpoint *self,
   return translate_reply (reply, fault, cluster_translate_is_for (interface, method), error);
 }
 
-/* A method that lists all objects. */
-typedef struct
+static void
+refuse_old_service (GError **error)
 {
-  const char *path, *interface, *name, *reply;
-} ListMethod;
+  g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE,
+               _ ("The cluster service is older than release %s, so this program cannot use it. Use the programs that "
+                  "are installed on its node, or upgrade the cluster"),
+               OLDEST_RELEASE);
+}
+
+/* @properties: (nullable): those of org.cluster.Cluster or org.cluster.Setup. Fails with %CLUSTER_ERROR_INCOMPATIBLE if
+ * they name a release that the clients do not support. */
+gboolean
+cluster_endpoint_check_version (GVariant *properties, GError **error)
+{
+  const char *version = "";
+
+  if (properties != NULL)
+    g_variant_lookup (properties, "Version", "&s", &version);
+  if (*version == '\0' || strverscmp (version, OLDEST_RELEASE) >= 0)
+    return TRUE;
+  refuse_old_service (error);
+  return FALSE;
+}
 
 /*
  * GDBus allocates several values for each property in a reply, which takes seconds with ten thousand resources.
- * GetObjects avoids that by returning one serialized value. An older service only has GetManagedObjects, and the
- * largest clusters fit a reply only when they are compressed.
+ * GetObjects avoids that by returning one serialized value. The largest clusters fit a reply only when they are
+ * compressed.
  */
-static const ListMethod packed = { CLUSTER_PATH, CLUSTER_INTERFACE, "GetObjects", "(ay)" };
-static const ListMethod compressed = { CLUSTER_PATH, CLUSTER_INTERFACE, "GetCompressedObjects", "(ay)" };
-static const ListMethod managed = { CLUSTER_ROOT_PATH, OBJECT_MANAGER, "GetManagedObjects", "(" OBJECTS_TYPE ")" };
-
 typedef struct
 {
   ClusterEndpoint endpoint;
-  const ListMethod *method;
+  gboolean is_compressed;
 } Listing;
 
-/* Returns: (nullable): the method to try after @failed has returned @error */
-static const ListMethod *
-find_fallback (const ListMethod *failed, const GError *error)
+static const char *
+get_list_method (gboolean is_compressed)
 {
-  g_autofree char *name = g_dbus_error_get_remote_error (error);
+  return is_compressed ? "GetCompressedObjects" : "GetObjects";
+}
 
-  if (failed != &managed && g_error_matches (error, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_METHOD))
-    return &managed;
-  return failed == &packed && g_strcmp0 (name, "org.cluster.Error.Unsupported") == 0 ? &compressed : NULL;
+static gboolean
+is_too_large (const GError *error)
+{
+  g_autofree char *name = error != NULL ? g_dbus_error_get_remote_error (error) : NULL;
+
+  return g_strcmp0 (name, "org.cluster.Error.Unsupported") == 0;
 }
 
 static GVariant *
-unpack_objects (const ListMethod *method, GVariant *reply, GError **error)
+unpack_objects (GVariant *reply, gboolean is_compressed, GError **error)
 {
   g_autoptr (GVariant) content = g_variant_get_child_value (reply, 0);
+  g_autoptr (GBytes) sent = g_variant_get_data_as_bytes (content);
+  g_autoptr (GBytes) bytes =
+    is_compressed ? cluster_expand (sent, CLUSTER_EXPANDED_BYTES_MAX, error) : g_bytes_ref (sent);
   g_autoptr (GVariant) objects = NULL;
-  g_autoptr (GBytes) sent = NULL, bytes = NULL;
 
-  if (method == &managed)
-    return g_steal_pointer (&content);
-  sent = g_variant_get_data_as_bytes (content);
-  bytes = method == &compressed ? cluster_expand (sent, CLUSTER_EXPANDED_BYTES_MAX, error) : g_bytes_ref (sent);
   if (bytes == NULL)
     return NULL;
   objects = g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE (OBJECTS_TYPE), bytes, FALSE));
   return G_BYTE_ORDER == G_LITTLE_ENDIAN ? g_variant_get_normal_form (objects) : g_variant_byteswap (objects);
+}
+
+/* One of @reply and @fault is %NULL. Every machine has the object Setup, also outside a cluster. */
+static GVariant *
+read_list (GVariant *reply, const GError *fault, gboolean is_compressed, GError **error)
+{
+  g_autoptr (GVariant) objects = NULL, interfaces = NULL, setup = NULL;
+
+  if (g_error_matches (fault, G_DBUS_ERROR, G_DBUS_ERROR_UNKNOWN_METHOD))
+    refuse_old_service (error);
+  else if (fault != NULL)
+    g_propagate_error (error, g_error_copy (fault));
+  else
+    objects = unpack_objects (reply, is_compressed, error);
+  if (objects == NULL)
+    return NULL;
+  interfaces = g_variant_lookup_value (objects, CLUSTER_ROOT_PATH "/Setup", NULL);
+  if (interfaces != NULL)
+    setup = g_variant_lookup_value (interfaces, "org.cluster.Setup", NULL);
+  return cluster_endpoint_check_version (setup, error) ? g_steal_pointer (&objects) : NULL;
 }
 
 static void
@@ -152,13 +191,13 @@ static void listed_cb (GObject *source, GAsyncResult *result, gpointer user_data
 
 /* Takes @task. */
 static void
-request_list (GTask *task, const ListMethod *method)
+request_list (GTask *task, gboolean is_compressed)
 {
   Listing *listing = g_task_get_task_data (task);
 
-  listing->method = method;
-  cluster_endpoint_call (&listing->endpoint, method->path, method->interface, method->name, NULL,
-                         G_VARIANT_TYPE (method->reply), g_task_get_cancellable (task), listed_cb, task);
+  listing->is_compressed = is_compressed;
+  cluster_endpoint_call (&listing->endpoint, CLUSTER_PATH, CLUSTER_INTERFACE, get_list_method (is_compressed), NULL,
+                         G_VARIANT_TYPE ("(ay)"), g_task_get_cancellable (task), listed_cb, task);
 }
 
 static void
@@ -166,20 +205,23 @@ listed_cb (GObject *source, GAsyncResult *result, gpointer user_data)
 {
   g_autoptr (GTask) task = user_data;
   const Listing *listing = g_task_get_task_data (task);
-  g_autoptr (GError) error = NULL;
-  g_autoptr (GVariant) reply = cluster_endpoint_call_finish (G_DBUS_CONNECTION (source), result, FALSE, &error);
-  GVariant *objects = reply != NULL ? unpack_objects (listing->method, reply, &error) : NULL;
-  const ListMethod *fallback = reply == NULL ? find_fallback (listing->method, error) : NULL;
+  g_autoptr (GError) fault = NULL, error = NULL;
+  g_autoptr (GVariant) reply = cluster_endpoint_call_finish (G_DBUS_CONNECTION (source), result, FALSE, &fault);
+  GVariant *objects;
 
+  if (!listing->is_compressed && is_too_large (fault))
+    {
+      request_list (g_steal_pointer (&task), TRUE);
+      return;
+    }
+  objects = read_list (reply, fault, listing->is_compressed, &error);
   if (objects != NULL)
     g_task_return_pointer (task, objects, (GDestroyNotify) g_variant_unref);
-  else if (fallback != NULL)
-    request_list (g_steal_pointer (&task), fallback);
   else
     g_task_return_error (task, g_steal_pointer (&error));
 }
 
-/* Reads all objects. */
+/* Reads all objects, and checks the version of the service. */
 void
 cluster_endpoint_list_async (const ClusterEndpoint *self,
                              GCancellable *cancellable,
@@ -193,7 +235,7 @@ cluster_endpoint_list_async (const ClusterEndpoint *self,
   listing->endpoint.owner = g_strdup (self->owner);
   g_object_ref (self->connection);
   g_task_set_task_data (task, listing, free_listing);
-  request_list (task, &packed);
+  request_list (task, FALSE);
 }
 
 /* Returns: (transfer full) (nullable): an `a{oa{sa{sv}}}` */
@@ -203,21 +245,24 @@ cluster_endpoint_list_finish (GAsyncResult *result, GError **error)
   return g_task_propagate_pointer (G_TASK (result), error);
 }
 
+static GVariant *
+request_list_sync (const ClusterEndpoint *self, gboolean is_compressed, GCancellable *cancellable, GError **error)
+{
+  return cluster_endpoint_call_sync (self, CLUSTER_PATH, CLUSTER_INTERFACE, get_list_method (is_compressed), NULL,
+                                     G_VARIANT_TYPE ("(ay)"), cancellable, error);
+}
+
 GVariant *
 cluster_endpoint_list_sync (const ClusterEndpoint *self, GCancellable *cancellable, GError **error)
 {
   g_autoptr (GError) fault = NULL;
+  g_autoptr (GVariant) reply = request_list_sync (self, FALSE, cancellable, &fault);
+  gboolean is_compressed = is_too_large (fault);
 
-  for (const ListMethod *method = &packed; method != NULL; method = find_fallback (method, fault))
+  if (is_compressed)
     {
-      g_autoptr (GVariant) reply = NULL;
-
       g_clear_error (&fault);
-      reply = cluster_endpoint_call_sync (self, method->path, method->interface, method->name, NULL,
-                                          G_VARIANT_TYPE (method->reply), cancellable, &fault);
-      if (reply != NULL)
-        return unpack_objects (method, reply, error);
+      reply = request_list_sync (self, TRUE, cancellable, &fault);
     }
-  g_propagate_error (error, g_steal_pointer (&fault));
-  return NULL;
+  return read_list (reply, fault, is_compressed, error);
 }

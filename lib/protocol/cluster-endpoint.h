@@ -29,6 +29,7 @@ typedef struct
 } ClusterEndpoint;
 
 const char *cluster_endpoint_choose_address (const char *address);
+gboolean cluster_endpoint_check_version (GVariant *properties, GError **error);
 
 void cluster_endpoint_call (const ClusterEndpoint *self,
                             const char *path,

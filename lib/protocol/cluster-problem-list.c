@@ -5,7 +5,7 @@
 
 #include "cluster-problem-list.h"
 
-/* Reads the service's list of problems. Releases before 0.3 and past states have none, so there the list is derived
+/* Reads the service's list of problems. Old snapshots and past states have none, so there the list is derived
  * from the states of the objects. That finds failures, but not most kinds of lost redundancy. */
 
 typedef struct

@@ -15,7 +15,7 @@ cluster_protocol_dep = declare_dependency(
     'cluster-translate.c',
     'cluster-translator.c',
     include_directories: root_inc,
-    dependencies: gio_dep,
+    dependencies: [gio_dep, cluster_error_dep.partial_dependency(includes: true)],
     gnu_symbol_visibility: 'hidden',
     pic: true),
   include_directories: include_directories('.'),

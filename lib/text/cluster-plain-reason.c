@@ -8,7 +8,7 @@
 /*
  * COMPATIBILITY: the only code that takes a reason apart. Use it only for senders that have no fields:
  *
- * - peers, services and snapshots of releases 0.1 to 0.3
+ * - snapshots of releases 0.1 to 0.3
  * - resource modules, whose status message is a single string in the Resource API
  *
  * Their reasons may have the form "CAUSE; ADVICE: COMMAND".

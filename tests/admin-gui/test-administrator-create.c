@@ -12,7 +12,7 @@
 static void
 prepare_machine (void)
 {
-  window_fixture_add ("/org/cluster/Setup", "org.cluster.Setup", "{'State': <'none'>, 'Version': <'0.1'>, 'ProtocolLevel': <uint32 3>}");
+  window_fixture_add ("/org/cluster/Setup", "org.cluster.Setup", "{'State': <'none'>, 'Version': <'0.5'>, 'ProtocolLevel': <uint32 3>}");
   fixture_tell ("Answer", g_variant_new ("(sv)", "org.cluster.Setup.Check", g_variant_new_parsed (
     "([{'severity': <'info'>, 'topic': <'name'>, 'what': <''>, 'advice': <''>, 'node': <'n1'>, 'time': <int64 0>},"
     " {'severity': <'warning'>, 'topic': <'clock'>, 'what': <'The clock of this machine is not set by the network'>, 'advice': <'Install chrony'>},"

@@ -21,7 +21,7 @@ prepare (const char *method,
 static void
 prepare_machine (const char *state)
 {
-  g_autofree char *values = g_strdup_printf ("{'State': <'%s'>, 'Version': <'0.1'>, 'ProtocolLevel': <uint32 3>}", state);
+  g_autofree char *values = g_strdup_printf ("{'State': <'%s'>, 'Version': <'0.5'>, 'ProtocolLevel': <uint32 3>}", state);
 
   fixture_tell ("Add", g_variant_new ("(ss@a{sv})", SETUP, "org.cluster.Setup", g_variant_new_parsed (values)));
   prepare ("org.cluster.Setup.Check",

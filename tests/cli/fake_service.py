@@ -65,13 +65,20 @@ class Service:
         self.cached = None
         return path
 
+    def set_version(self, version):
+        for name in ("Cluster", "Setup"):
+            values = self.objects["/org/cluster/" + name][name]
+            if values["Version"].unpack() != version:
+                values["Version"] = variant("s", version)
+                self.cached = None
+
     def make_objects(self):
         cluster = "/org/cluster/Cluster"
         node = {name: path_of("node", number) for number, name in enumerate("ABC", 1)}
-        self.add(cluster, "Cluster", Name="Finance", Id="0b7c", Version="0.1.0", LocalNode=node["A"], Coordinator=node["A"],
+        self.add(cluster, "Cluster", Name="Finance", Id="0b7c", LocalNode=node["A"], Coordinator=node["A"],
                  FencingState="not-protected", Revision=214,
                  Settings={"EventsKept": variant("u", 100000), "BackupIntervalMs": variant("u", 86400000)})
-        del self.objects[cluster]["Cluster"]["Problems"]  # as before release 0.3
+        del self.objects[cluster]["Cluster"]["Problems"]  # as in a past state, so the client derives them
         self.add(cluster, "Quorum", Quorate=True, Votes=3, ExpectedVotes=3, NeededVotes=2, Members=list(node.values()))
         self.add("/org/cluster/Database", "Database", Revision=214, Path="/var/lib/cluster/cluster.db", Digest="00ff")
         self.add("/org/cluster/Setup", "Setup", State="running")
@@ -303,6 +310,8 @@ class Service:
                   "what": variant("s", "one node only"), "advice": variant("s", "add one")}],)
 
     def answer_Export(self, arguments):
+        if "proposed" in arguments[0]:
+            return (arguments[0]["proposed"],)
         keys = [(*key.rsplit("/", 1), value) for key, value in self.answer_Snapshot(arguments)[0].items()]
         return ("".join(f"[{section}]\n{name} = {value.print_(True)}\n" for section, name, value in keys),)
 
@@ -403,6 +412,7 @@ class Service:
 
     def dispatch(self, message):
         interface = message.get_interface()
+        self.set_version("0.4.0" if pathlib.Path(self.log.name).with_name("too-old").exists() else "0.5.0")
         handler = self.called if interface.startswith("org.cluster.") else self.standard
         handler(self.bus, message.get_sender(), message.get_path(), interface, message.get_member(),
                 message.get_body() or GLib.Variant.new_tuple(), Reply(self.bus, message))

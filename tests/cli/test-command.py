@@ -32,6 +32,15 @@ class Sent(ClusterCase):
         self.assertEqual(self.check_line("group list -g Name"), groups)
         self.last_call("Cluster.GetCompressedObjects")
 
+    def test_a_service_before_0_5_is_refused(self):
+        mark = self.log.with_name("too-old")
+        mark.touch()
+        self.addCleanup(mark.unlink)
+        for line in ("status", "group list", "group offline SQL"):
+            code, _, talk = self.run_line(line)
+            self.assertEqual(code, 5, line)
+            self.assertIn("older than release 0.5", talk, line)
+
     def test_simple(self):
         self.check_call("move group/SQL C", "Group.Move", SQL, "(objectpath '/org/cluster/node/3', @a{sv} {})")
         self.check_call("group move SQL", "Group.Move", SQL, "(objectpath '/', @a{sv} {})")
@@ -86,11 +95,13 @@ class Sent(ClusterCase):
 
     def test_private_properties(self):
         self.check_line("resource set web StopTimeout=1500ms Deep=yes Mode=safe RestartPeriod=15min CommandLine=")
-        self.assertEqual(self.last_call("Resource.SetProperties"), (WEB, "({'RestartPeriodMs': <uint32 900000>}, @a{sv} {})"))
-        arguments = self.last_call("Resource.SetPrivateProperties")[1]
+        path, arguments = self.last_call("Resource.SetProperties")
+        self.assertEqual(path, WEB)
+        common, options = arguments.split("'private':")
+        self.assertIn("({'RestartPeriodMs': <uint32 900000>}, ", common)
         for part in ("'StopTimeoutMs': <uint32 1500>", "'Deep': <true>", "'Mode': <'safe'>"):
-            self.assertIn(part, arguments)
-        self.assertEqual(self.last_call("Resource.ResetProperties"), (WEB, "(['CommandLine'], @a{sv} {})"))
+            self.assertIn(part, options)
+        self.assertIn("'reset': <['CommandLine']>", arguments)
         self.check_call("group set SQL --private ticket=4711", "Group.SetPrivateProperties", SQL, "({'ticket': <'4711'>}, @a{sv} {})")
 
     def test_create(self):

@@ -47,7 +47,7 @@ complete (const char *interface,
     {
       g_autoptr(GVariant) zero = new_zero (info->properties[i]->signature);
 
-      /* Until a test sets Problems, clients derive them from the states, as for an older service. */
+      /* Until a test sets Problems, clients derive them from the states, as for a past state. */
       if (!g_variant_dict_contains (&dict, info->properties[i]->name) && !g_str_equal (info->properties[i]->name, "Problems"))
         g_variant_dict_insert_value (&dict, info->properties[i]->name, zero);
     }

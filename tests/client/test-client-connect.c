@@ -114,22 +114,35 @@ START_TEST (lists_are_complete_at_once)
 }
 END_TEST
 
-/* One that does not know GetObjects. */
-START_TEST (an_older_service_tells_its_objects_too)
+/* The first does not know GetObjects, and the second names its version. */
+START_TEST (a_service_before_0_5_is_refused)
 {
   g_autoptr(GError) error = NULL;
   g_autoptr(GAsyncResult) result = NULL;
-  g_autoptr(ClusterClient) client = NULL;
-  g_autoptr(ClusterClient) other = NULL;
 
-  fixture_tell ("Answer", g_variant_new ("(sv)", "org.cluster.Cluster.GetObjects", g_variant_new_string ("org.freedesktop.DBus.Error.UnknownMethod")));
-  client = fixture_connect ();
-  check_lists (client);
+  if (_i == 0)
+    fixture_tell ("Answer", g_variant_new ("(sv)", "org.cluster.Cluster.GetObjects", g_variant_new_string ("org.freedesktop.DBus.Error.UnknownMethod")));
+  else
+    fixture_tell ("Add", g_variant_new_parsed ("('/org/cluster/Setup', 'org.cluster.Setup', {'Version': <'0.4.0'>})"));
+  ck_assert_ptr_null (cluster_client_new_sync (NULL, NULL, &error));
+  ck_assert (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE));
+  g_clear_error (&error);
   cluster_client_new_async (NULL, NULL, keep_result_cb, &result);
   fixture_wait (is_set, &result);
-  other = cluster_client_new_finish (result, &error);
-  ck_assert_msg (error == NULL, "%s", error != NULL ? error->message : "");
-  check_lists (other);
+  ck_assert_ptr_null (cluster_client_new_finish (result, &error));
+  ck_assert (g_error_matches (error, CLUSTER_ERROR, CLUSTER_ERROR_INCOMPATIBLE));
+  ck_assert_str_eq (error->message, "The cluster service is older than release 0.5, so this program cannot use it. Use the programs that "
+                                    "are installed on its node, or upgrade the cluster");
+}
+END_TEST
+
+START_TEST (a_later_release_is_accepted)
+{
+  g_autoptr(ClusterClient) client = NULL;
+
+  fixture_tell ("Add", g_variant_new_parsed ("('/org/cluster/Setup', 'org.cluster.Setup', {'Version': <'0.10.0'>})"));
+  client = fixture_connect ();
+  ck_assert_ptr_nonnull (cluster_client_get_setup (client));
 }
 END_TEST
 
@@ -323,7 +336,8 @@ main (void)
   tcase_add_test (tcase, without_a_service_it_says_so);
   tcase_add_test (tcase, it_can_wait_for_the_service);
   tcase_add_test (tcase, lists_are_complete_at_once);
-  tcase_add_test (tcase, an_older_service_tells_its_objects_too);
+  tcase_add_loop_test (tcase, a_service_before_0_5_is_refused, 0, 2);
+  tcase_add_test (tcase, a_later_release_is_accepted);
   tcase_add_test (tcase, it_connects_without_blocking);
   tcase_add_test (tcase, a_given_connection_stays_open);
   tcase_add_test (tcase, a_closed_connection_is_noticed);
