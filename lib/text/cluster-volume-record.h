@@ -11,9 +11,6 @@ G_BEGIN_DECLS
 #define CLUSTER_VOLUME_POOL "volume-pool"
 #define CLUSTER_VOLUME_RECORD_PREFIX "volume."
 #define CLUSTER_VOLUME_PORT_PREFIX "volume-port."
-/* Manual configurations of DRBD begin at 7788. */
-#define CLUSTER_VOLUME_FIRST_PORT 7700
-#define CLUSTER_VOLUME_LAST_PORT 7787
 
 char *cluster_volume_record_get (const char *record, const char *key);
 

@@ -6,6 +6,7 @@
 #include "volume-member.h"
 #include "volume-network.h"
 #include "volume-notes.h"
+#include "volume-port.h"
 #include "volume-tool.h"
 
 #define REFUSAL_WAIT (60 * G_TIME_SPAN_SECOND)
@@ -70,7 +71,7 @@ volume_member_join (VolumeInstance *self, GError **error)
   VolumeRecord next = self->view.record;
 
   if (next.port == 0 || (port != 0 && port != next.port))
-    port = volume_network_reserve_port (self->resource, self->name, next.port == 0 ? error : NULL);
+    port = volume_port_reserve (self->resource, self->name, next.port == 0 ? error : NULL);
   next.port = port != 0 ? port : next.port;
   if (next.port == 0)
     return FALSE;

@@ -4,25 +4,13 @@
 #include <glib/gi18n-lib.h>
 #include <sys/random.h>
 
-#include "cluster-resource-attributes.h"
 #include "cluster-resource-private.h"
 #include "cluster-resource-state.h"
-#include "cluster-volume-record.h"
 #include "volume-network.h"
 #include "volume-subnet.h"
 #include "volume-tool.h"
 
 #define DEFAULT_DETECTION_MS 2400
-
-static gboolean
-is_free (guint port)
-{
-  g_autoptr (GSocket) socket = g_socket_new (G_SOCKET_FAMILY_IPV4, G_SOCKET_TYPE_STREAM, 0, NULL);
-  g_autoptr (GSocketAddress) any = g_inet_socket_address_new_from_string ("0.0.0.0", port);
-  g_autofree char *device = g_strdup_printf ("/sys/block/drbd%u", port);
-
-  return !g_file_test (device, G_FILE_TEST_EXISTS) && (socket == NULL || g_socket_bind (socket, any, TRUE, NULL));
-}
 
 /* Returns this node's address in the network by which the cluster reaches @peer, unless that is the first one. */
 static char *
@@ -52,28 +40,6 @@ volume_network_dup_address (ClusterResource *resource, const char *known, const 
   if (address == NULL)
     volume_fail (error, CLUSTER_ERROR_NOT_FOUND, _ ("This node has no cluster address. Set the property Network"));
   return address;
-}
-
-guint
-volume_network_reserve_port (ClusterResource *resource, const char *name, GError **error)
-{
-  guint wanted = cluster_resource_get_integer (resource, "Port");
-  guint last = wanted != 0 ? wanted : CLUSTER_VOLUME_LAST_PORT;
-
-  for (guint port = wanted != 0 ? wanted : CLUSTER_VOLUME_FIRST_PORT; port <= last; port++)
-    {
-      g_autofree char *attribute = g_strdup_printf (CLUSTER_VOLUME_PORT_PREFIX "%u", port);
-      g_autofree char *owner = NULL;
-
-      if (!cluster_resource_get_attribute (resource, CLUSTER_ATTRIBUTE_CLUSTER, attribute, &owner, error))
-        return 0;
-      if (g_strcmp0 (owner, name) == 0)
-        return port;
-      if (owner == NULL && is_free (port))
-        return cluster_resource_replace_attribute (resource, attribute, NULL, name, error) ? port : 0;
-    }
-  volume_fail (error, CLUSTER_ERROR_EXISTS, _ ("The volume's port is in use. Set the property Port to a free one"));
-  return 0;
 }
 
 char *

@@ -4,7 +4,6 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-error.h"
-#include "cluster-volume-record.h"
 #include "cs-adoption-private.h"
 #include "cs-adoption-source.h"
 #include "cs-traits.h"
@@ -46,7 +45,7 @@ build_arguments (CsAdoption *self)
   g_autoptr (GVariant) properties = g_variant_get_child_value (self->request->parameters, 1);
 
   for (const Resource *each = list_resources (self); each->name != NULL; each++)
-    g_variant_builder_add_value (&entries, g_str_equal (each->type, CLUSTER_VOLUME_TYPE)
+    g_variant_builder_add_value (&entries, g_str_equal (each->type, self->volume.type)
                                              ? cs_adoption_build_volume (self, each->common, each->dependencies)
                                              : each->entry);
   return g_variant_new ("(s@a{sv}a(sssa{sv}a{sv}))", self->group, properties, &entries);
@@ -192,7 +191,7 @@ read_application (CsAdoption *self)
   self->servers = cs_adoption_keep (self, g_new0 (const char *, count));
   self->units = cs_adoption_keep (self, g_new0 (GVariant *, count));
   for (guint i = 0; i < count; i++)
-    if (g_str_equal (all[i].type, CLUSTER_VOLUME_TYPE))
+    if (g_str_equal (all[i].type, self->volume.type))
       cs_adoption_set_volume (self, all[i].name, all[i].properties,
                               cs_adoption_get_texts (self, all[i].common, "PossibleOwners"));
   self->volume.is_unfenced = TRUE;
@@ -213,12 +212,12 @@ cs_adoption_take_application (const CsAdoptionHost *host, CsRequest *request)
   g_autoptr (GVariantIter) resources = NULL;
   g_autofree char *existing = NULL;
   CsAdoption *self = NULL;
-  const char *name, *type;
+  const char *volume_type = cs_adoption_find_volume_type (cs_engine_get_model (host->engine)), *name, *type;
   guint n_volumes = 0;
 
   g_variant_get (request->parameters, "(&s@a{sv}a(sssa{sv}a{sv}))", &name, NULL, &resources);
   while (g_variant_iter_next (resources, "(&s&s&s@a{sv}@a{sv})", NULL, &type, NULL, NULL, NULL))
-    n_volumes += g_str_equal (type, CLUSTER_VOLUME_TYPE) ? 1 : 0;
+    n_volumes += g_strcmp0 (type, volume_type) == 0 ? 1 : 0;
   existing = cs_model_find (cs_engine_get_model (host->engine), CS_OBJECT_GROUP, name);
   if ((n_volumes == 0 && !starts) || existing != NULL || cs_adoption_get_flag (request->options, CS_ADOPTION_PLACED))
     return FALSE;
@@ -231,6 +230,7 @@ cs_adoption_take_application (const CsAdoptionHost *host, CsRequest *request)
   if (self == NULL)
     return TRUE;
   self->group = cs_adoption_format (self, "%s", name);
+  self->volume.type = volume_type;
   cs_adoption_then (self, 0, read_application);
   return TRUE;
 }

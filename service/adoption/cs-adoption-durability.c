@@ -3,7 +3,6 @@
 
 #include <glib/gi18n-lib.h>
 
-#include "cluster-volume-record.h"
 #include "cs-adoption-private.h"
 
 /* Asks the storage's module what it will add so that a failover loses no acknowledged write. */
@@ -22,7 +21,7 @@ cs_adoption_ask_durability (CsAdoption *self)
     ask (self, i, "file-system",
          g_variant_new_parsed ("{'MountPoint': <%s>}", cs_adoption_get_text (self->mounts->pdata[i], "path")));
   if (self->volume.resource != NULL)
-    ask (self, self->mounts->len, CLUSTER_VOLUME_TYPE, self->volume.properties);
+    ask (self, self->mounts->len, self->volume.type, self->volume.properties);
 }
 
 /* Whether the storage takes over @directory by itself. */

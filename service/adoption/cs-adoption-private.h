@@ -64,9 +64,11 @@ typedef struct
 /* A new replicated volume. */
 typedef struct
 {
+  const char *type;
   const char *resource;   /* its name; NULL if there is no volume */
   GVariant *properties;   /* the private ones */
   const char **owners;    /* the nodes that the caller has named */
+  guint port;             /* as the module foresees it; 0: unknown */
   gboolean is_kept;       /* it has the data of a deleted group already */
   gboolean is_unfenced;   /* the group fails over without fencing */
   gboolean needs_fencing; /* it cannot opt in to that */
@@ -209,6 +211,7 @@ void cs_adoption_queue_volume (CsAdoption *self, GVariant *arguments);
 void cs_adoption_survey_node (CsAdoption *self, guint index);
 
 /* cs-adoption-volume.c */
+const char *cs_adoption_find_volume_type (CsModel *model);
 const char *cs_adoption_read_record (CsAdoption *self, const char *key);
 const char *cs_adoption_join_directories (CsAdoption *self);
 void cs_adoption_set_volume (CsAdoption *self, const char *resource, GVariant *properties, const char **owners);

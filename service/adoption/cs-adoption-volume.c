@@ -6,6 +6,7 @@
 #include "cluster-volume-record.h"
 #include "cs-adoption-private.h"
 #include "cs-attributes.h"
+#include "cs-traits.h"
 #include "cs-volumes.h"
 
 /* Chooses and checks the two nodes of a new replicated volume. Nothing here changes anything. */
@@ -42,6 +43,22 @@ set_property (CsAdoption *self, const char *name, GVariant *value)
 
   g_variant_dict_insert_value (&properties, name, value);
   self->volume.properties = cs_adoption_hold (self, g_variant_dict_end (&properties));
+}
+
+/* Returns NULL if this node has no module for volumes. */
+const char *
+cs_adoption_find_volume_type (CsModel *model)
+{
+  g_autoptr (GPtrArray) types = cs_model_list (model, CS_OBJECT_RESOURCE_TYPE);
+
+  for (guint i = 0; i < types->len; i++)
+    {
+      const CsResourceType *type = types->pdata[i];
+
+      if (type->traits != NULL && g_strcmp0 (g_hash_table_lookup (type->traits, CS_TRAIT_IMPORTS_DATA), "true") == 0)
+        return g_intern_string (type->name);
+    }
+  return NULL;
 }
 
 /* Returns a field of the record that the volume's module keeps, or an empty string. */
@@ -108,7 +125,9 @@ refuse_overlap (CsAdoption *self, CsResource *other)
 void
 cs_adoption_set_volume (CsAdoption *self, const char *resource, GVariant *properties, const char **owners)
 {
-  self->volume = (CsAdoptionVolume){ resource, properties, owners };
+  self->volume = (CsAdoptionVolume){ cs_adoption_find_volume_type (self->model), resource, properties, owners };
+  if (self->volume.type == NULL)
+    cs_adoption_refuse (self, "data", "%s", _ ("No module on this node provides replicated volumes"));
   self->volume.is_kept = g_str_equal (cs_adoption_read_record (self, "phase"), "ready");
   if (self->volume.is_kept)
     {
@@ -124,24 +143,24 @@ cs_adoption_set_volume (CsAdoption *self, const char *resource, GVariant *proper
     cs_adoption_refuse (self, "data", "%s", _ ("A replicated volume needs two nodes that can host groups. Add a node"));
 }
 
-/* The module takes the first port that no volume has claimed. */
-static guint
-foresee_port (CsAdoption *self)
+/* Returns a floating a{ss}. A module cannot read attributes in a verb of its type. */
+static GVariant *
+list_attributes (CsAdoption *self)
 {
-  guint port = 0;
+  const CsResourceType *type = cs_model_get_type_by_name (self->model, self->volume.type);
+  const char *prefix =
+    type != NULL && type->traits != NULL ? g_hash_table_lookup (type->traits, CS_TRAIT_ATTRIBUTE_PREFIX) : NULL;
+  g_autoptr (GPtrArray) names = cs_attributes_list_names (self->model, "");
+  GVariantBuilder attributes = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("a{ss}"));
 
-  g_variant_lookup (self->volume.properties, "Port", "u", &port);
-  if (port == 0 && self->volume.is_kept)
-    port = g_ascii_strtoull (cs_adoption_read_record (self, "port"), NULL, 10);
-  for (guint next = CLUSTER_VOLUME_FIRST_PORT; port == 0; next++)
+  for (guint i = 0; prefix != NULL && i < names->len; i++)
     {
-      const char *owner =
-        cs_attributes_lookup (self->model, "", CS_FORMAT (CLUSTER_VOLUME_PORT_PREFIX "%u", next)).value;
+      const char *name = names->pdata[i], *value = cs_attributes_lookup (self->model, "", name).value;
 
-      if (owner == NULL || g_str_equal (owner, cs_adoption_get_text (self->volume.properties, "VolumeName")))
-        port = next;
+      if (value != NULL && g_str_has_prefix (name, prefix))
+        g_variant_builder_add (&attributes, "{ss}", name, value);
     }
-  return port;
+  return g_variant_builder_end (&attributes);
 }
 
 /* Returns the address at which node @index replicates, or an empty string. @answer is from its first check. */
@@ -173,9 +192,11 @@ check_node (CsAdoption *self, guint index, GVariant *peer)
   g_variant_dict_insert (&input, "is-kept", "b", self->volume.is_kept);
   g_variant_dict_insert (&input, "is-source", "b", peer != NULL && index == 0 && !self->volume.is_kept);
   g_variant_dict_insert (&input, "peer", "s", peer != NULL ? find_address (self, 1 - index, peer) : "");
-  g_variant_dict_insert (&input, "port", "u", foresee_port (self));
+  g_variant_dict_insert_value (&input, "attributes", list_attributes (self));
+  if (self->volume.port != 0)
+    g_variant_dict_insert (&input, "port", "u", self->volume.port);
   self->nodes[index].space = cs_errand_send (
-    cs_errand_new_control (self, index, CLUSTER_VOLUME_TYPE, "check-create", g_variant_dict_end (&input)));
+    cs_errand_new_control (self, index, self->volume.type, "check-create", g_variant_dict_end (&input)));
 }
 
 /* Asks all nodes what data they have, whether they have the units, and whether they could hold a copy. */
@@ -262,6 +283,9 @@ cs_adoption_place_volume (CsAdoption *self, const char *source)
       g_ptr_array_set_size (self->steps, 0);
       return !cs_adoption_end_with_plan (self);
     }
+  /* The source chooses the port. A node of release 0.5 does not name it, but this node does. */
+  for (guint i = 0; i < self->n_nodes && self->volume.port == 0; i++)
+    g_variant_lookup (self->nodes[i].space->output, "port", "u", &self->volume.port);
   self->n_nodes = 2;
   set_property (self, "Source", g_variant_new_string (source));
   first_answer = self->nodes[0].space->output;
@@ -321,7 +345,7 @@ refuse_other_services (CsAdoption *self, const CsAdoptionNode *node)
 void
 cs_adoption_judge_volume (CsAdoption *self)
 {
-  const CsResourceType *type = cs_model_get_type_by_name (self->model, CLUSTER_VOLUME_TYPE);
+  const CsResourceType *type = cs_model_get_type_by_name (self->model, self->volume.type);
   const char *name = cs_adoption_get_text (self->volume.properties, "VolumeName");
 
   for (guint i = 0; type != NULL && i < type->resources->len; i++)
@@ -355,6 +379,6 @@ cs_adoption_build_volume (CsAdoption *self, GVariant *common, const char *depend
 
   g_variant_dict_insert_value (&properties, "PossibleOwners",
                                g_variant_new_parsed ("[%s, %s]", self->nodes[0].name, self->nodes[1].name));
-  return g_variant_new ("(sss@a{sv}@a{sv})", self->volume.resource, CLUSTER_VOLUME_TYPE, dependencies,
+  return g_variant_new ("(sss@a{sv}@a{sv})", self->volume.resource, self->volume.type, dependencies,
                         g_variant_dict_end (&properties), self->volume.properties);
 }

@@ -35,6 +35,9 @@ G_BEGIN_DECLS
 
 /* A list of strings; see cs-volumes.h */
 #define CS_TRAIT_DIRECTORIES "DirectoriesProperty"
+/* The type of the volumes that an adoption creates, and the attributes that its verb `check-create` needs */
+#define CS_TRAIT_IMPORTS_DATA "ImportsData"
+#define CS_TRAIT_ATTRIBUTE_PREFIX "AttributePrefix"
 
 /* The name of a boolean property that a new resource must set, if its type declares it */
 #define CS_TRAIT_ACCEPTANCE "AcceptanceProperty"

@@ -100,11 +100,20 @@ get_role (ClusterResource *resource, GError **error)
 static ClusterResourceResult
 control_type (const char *type_name, const char *verb, GVariant *input, GVariant **output, GError **error)
 {
-  const char *pool = "";
+  const char *pool = "", *peer = "";
+  guint port = 0;
 
   g_variant_lookup (input, "pool", "&s", &pool);
-  *output = g_str_equal (pool, "full") ? g_variant_new_parsed ("{'problems': <[{'message': <'The pool is full'>}]>}")
-                                       : g_variant_new ("a{sv}", NULL);
+  g_variant_lookup (input, "peer", "&s", &peer);
+  g_variant_lookup (input, "port", "u", &port);
+  if (g_str_equal (pool, "full"))
+    *output = g_variant_new_parsed ("{'problems': <[{'message': <'The pool is full'>}]>}");
+  else if (g_str_equal (verb, "check-create") && *peer != '\0' && port != 7700)
+    *output = g_variant_new_parsed ("{'problems': <[{'message': <'The foreseen port is not checked'>}]>}");
+  else if (g_variant_lookup (input, "attributes", "@a{ss}", NULL))
+    *output = g_variant_new_parsed ("{'port': <@u 7700>}");
+  else
+    *output = g_variant_new ("a{sv}", NULL);
   return CLUSTER_RESOURCE_DONE;
 }
 

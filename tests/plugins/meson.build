@@ -125,6 +125,8 @@ endforeach
 
 test('file-system-durability', executable('test-file-system-durability', 'test-file-system-durability.c', 'mount-fixture.c',
   include_directories: root_inc, dependencies: module_host_dep), suite: ['plugins', 'tier2'], env: type_env, depends: modules, timeout: 300)
+test('volume-port', executable('test-volume-port', 'test-volume-port.c', include_directories: root_inc,
+  dependencies: [module_host_dep, volume_storage_dep]), suite: 'plugins', env: test_env)
 test('volume-storage', executable('test-volume-storage', 'test-volume-storage.c', 'mount-fixture.c', include_directories: root_inc,
   dependencies: [module_host_dep, volume_storage_dep]), suite: ['plugins', 'tier2'], env: test_env, timeout: 300)
 test('type-probes', executable('test-type-probes', 'test-type-probes.c', 'cable-fixture.c', 'mount-fixture.c', include_directories: root_inc,

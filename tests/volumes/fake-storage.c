@@ -6,6 +6,7 @@
 #include "volume-import.h"
 #include "volume-network.h"
 #include "volume-notes.h"
+#include "volume-port.h"
 #include "volume-programs.h"
 #include "volume-tool.h"
 #include "volume-users.h"
@@ -129,7 +130,7 @@ volume_network_dup_address (ClusterResource *resource, const char *known, const 
 }
 
 guint
-volume_network_reserve_port (ClusterResource *resource, const char *name, GError **error)
+volume_port_reserve (ClusterResource *resource, const char *name, GError **error)
 {
   return 7700;
 }

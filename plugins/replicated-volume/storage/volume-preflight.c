@@ -16,6 +16,7 @@
 #include "volume-lvm.h"
 #include "volume-originals.h"
 #include "volume-pool.h"
+#include "volume-port.h"
 #include "volume-preflight.h"
 #include "volume-root.h"
 #include "volume-subnet.h"
@@ -185,8 +186,11 @@ static void
 check_create (GVariant *input, GVariantBuilder *problems, GVariantDict *reply)
 {
   g_autoptr (GError) error = NULL;
+  guint port = volume_port_foresee (input);
   gboolean is_kept = FALSE;
 
+  if (port != 0)
+    g_variant_dict_insert (reply, "port", "u", port);
   g_variant_lookup (input, "is-kept", "b", &is_kept);
   check_stored (get_string (input, "VolumeName"), is_kept, &error);
   add_problem (problems, "", &error);
