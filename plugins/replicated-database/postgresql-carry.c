@@ -41,7 +41,7 @@ postgresql_carry_offer (PostgresqlServer *self)
   show_replaced (server);
   if (g_strcmp0 (old, text) != 0 && !self->uses_saved_site && files->access_error == NULL
       && postgresql_server_ask (self, NULL, VALID_SQL, &is_valid, NULL) && is_valid)
-    replica_file_write (server->directory, BUNDLE_FILE, text, server->uid, server->gid, NULL);
+    (void) replica_file_write (server->directory, BUNDLE_FILE, text, server->uid, server->gid, NULL);
 }
 
 PostgresqlInstallation
@@ -65,7 +65,7 @@ postgresql_carry_report (ReplicaServer *server, const PostgresqlInstallation *do
   if (done->skipped != NULL)
     cluster_resource_log (server->resource, G_LOG_LEVEL_WARNING, "%s", done->skipped->message);
   if (done->has_replaced_edits)
-    replica_file_write (server->state_directory, REPLACED_FILE, done->backup, server->uid, server->gid, NULL);
+    (void) replica_file_write (server->state_directory, REPLACED_FILE, done->backup, server->uid, server->gid, NULL);
 }
 
 gboolean

@@ -299,7 +299,7 @@ postgresql_data_prepare (ReplicaServer *server, GError **error)
   for (guint i = 0; i < places->len; i++)
     replica_file_remove_lost_and_found (places->pdata[i], server->uid);
   if (log != NULL)
-    replica_file_write (server->state_directory, LOG_DIRECTORY_FILE, log, server->uid, server->gid, NULL);
+    (void) replica_file_write (server->state_directory, LOG_DIRECTORY_FILE, log, server->uid, server->gid, NULL);
   else
     replica_file_remove (server->state_directory, LOG_DIRECTORY_FILE, server->uid, NULL);
   /* No server runs here, but after a reboot another process may have its old ID. */

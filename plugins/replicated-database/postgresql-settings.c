@@ -273,7 +273,7 @@ postgresql_settings_share (PostgresqlServer *self)
       postgresql_settings_append_network (self, text);
     }
   if (g_strcmp0 (old, text->str) != 0)
-    replica_file_write (directory, POSTGRESQL_SHARED_FILE, text->str, self->base.uid, self->base.gid, NULL);
+    (void) replica_file_write (directory, POSTGRESQL_SHARED_FILE, text->str, self->base.uid, self->base.gid, NULL);
 }
 
 gboolean

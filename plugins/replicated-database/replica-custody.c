@@ -188,8 +188,8 @@ replica_custody_take (ReplicaCustody *self, GError **error)
   if (!replica_stray_stop (server, cluster_resource_get_pending_timeout_ms (server->resource), server->ending, error))
     return FALSE;
   g_atomic_int_set (&self->is_taken, TRUE);
-  replica_file_write (server->state_directory, REPLICA_DIRECTORY_FILE, server->directory, server->uid, server->gid,
-                      NULL);
+  (void) replica_file_write (server->state_directory, REPLICA_DIRECTORY_FILE, server->directory, server->uid,
+                             server->gid, NULL);
   if (!server->driver->prepare (server, error))
     return FALSE;
   replica_server_examine (server);

@@ -10,15 +10,15 @@
 /* Fails with G_FILE_ERROR_NOENT if the file does not exist. */
 char *replica_file_read (const char *directory, const char *name, uid_t uid, GError **error);
 /* Replaces the file atomically and durably. A new file gets @uid, @gid and mode 600; an existing one keeps its own. */
-gboolean
+[[nodiscard]] gboolean
 replica_file_write (const char *directory, const char *name, const char *text, uid_t uid, gid_t gid, GError **error);
-gboolean replica_file_write_bytes (const char *directory,
-                                   const char *name,
-                                   const void *bytes,
-                                   gsize size,
-                                   uid_t uid,
-                                   gid_t gid,
-                                   GError **error);
+[[nodiscard]] gboolean replica_file_write_bytes (const char *directory,
+                                                 const char *name,
+                                                 const void *bytes,
+                                                 gsize size,
+                                                 uid_t uid,
+                                                 gid_t gid,
+                                                 GError **error);
 /* Locks a file in a directory of root, and writes @text to it. Returns its descriptor, or -1 with errno set. */
 int replica_file_lock (const char *path, const char *text);
 gboolean replica_file_exists (const char *directory, const char *name);

@@ -135,9 +135,9 @@ gboolean replica_instance_fetch_record (ReplicaInstance *self, ReplicaRecord **r
 
 /* The time of the last forced quorum, or 0. */
 gboolean replica_instance_fetch_epoch (ReplicaInstance *self, guint64 *epoch, GError **error);
-gboolean replica_instance_load_record (ReplicaInstance *self, GError **error);
+[[nodiscard]] gboolean replica_instance_load_record (ReplicaInstance *self, GError **error);
 /* Fails if another node has written the record since this one read it. */
-gboolean replica_instance_store_record (ReplicaInstance *self, GError **error);
+[[nodiscard]] gboolean replica_instance_store_record (ReplicaInstance *self, GError **error);
 
 /* A value that cannot be written is tried again by the next call. */
 void replica_instance_set_score (ReplicaInstance *self, int score);

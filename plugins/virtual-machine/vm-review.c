@@ -2,6 +2,7 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
+#include <stdckdint.h>
 
 #include "cluster-resource-state.h"
 #include "cluster-review-private.h"
@@ -110,8 +111,8 @@ sum_memory (ClusterResource *resource, GVariant *nodes)
           guint64 memory;
 
           if (g_variant_lookup (guest, "memory", "t", &memory) && g_variant_lookup (guest, "uuid", "&s", &uuid)
-              && vm_node_is_managed (uuid))
-            sum += memory;
+              && vm_node_is_managed (uuid) && ckd_add (&sum, sum, memory))
+            return G_MAXUINT64;
         }
     }
   return sum;

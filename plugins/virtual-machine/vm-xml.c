@@ -5,6 +5,7 @@
 #include <libxml/parser.h>
 #include <libxml/xpath.h>
 #include <libxml/xpathInternals.h>
+#include <stdckdint.h>
 #include <string.h>
 #include <sys/stat.h>
 
@@ -155,7 +156,7 @@ vm_xml_list_disks (const char *definition)
   return g_variant_builder_end (&disks);
 }
 
-/* Returns: bytes, or 0 if the definition does not say */
+/* Returns: bytes, 0 if the definition does not say, or G_MAXUINT64 if it says more */
 guint64
 vm_xml_get_memory (const char *definition)
 {
@@ -167,7 +168,8 @@ vm_xml_get_memory (const char *definition)
   guint64 bytes = number != NULL && prefix != NULL ? g_ascii_strtoull (number, NULL, 10) : 0;
 
   for (; prefix != NULL && prefix > prefixes; prefix--)
-    bytes *= g_ascii_tolower (unit[1]) == 'b' ? 1000 : 1024;
+    if (ckd_mul (&bytes, bytes, g_ascii_tolower (unit[1]) == 'b' ? 1000 : 1024))
+      return G_MAXUINT64;
   return bytes;
 }
 

@@ -38,14 +38,14 @@ GQuark      cs_sql_error_quark  (void);
 
 CsSql      *cs_sql_open         (const char *path, GError **error);
 void        cs_sql_close        (CsSql *self);
-gboolean    cs_sql_execute      (CsSql *self, CsSqlStatement statement, GError **error, ...);
-gboolean    cs_sql_insert       (CsSql *self, CsSqlStatement statement, GError **error, ...);
+[[nodiscard]] gboolean    cs_sql_execute      (CsSql *self, CsSqlStatement statement, GError **error, ...);
+[[nodiscard]] gboolean    cs_sql_insert       (CsSql *self, CsSqlStatement statement, GError **error, ...);
 gboolean    cs_sql_insert_is_atomic (guint n_rows);
-gboolean    cs_sql_insert_rest  (CsSql *self, GError **error);
+[[nodiscard]] gboolean    cs_sql_insert_rest  (CsSql *self, GError **error);
 void        cs_sql_insert_nothing (CsSql *self);
-CsRows     *cs_sql_query        (CsSql *self, CsSqlStatement statement, GError **error, ...);
-char       *cs_sql_pragma       (CsSql *self, const char *text, GError **error);
-gboolean    cs_sql_run          (CsSql *self, const char *text, GError **error);
+[[nodiscard]] CsRows     *cs_sql_query        (CsSql *self, CsSqlStatement statement, GError **error, ...);
+[[nodiscard]] char       *cs_sql_pragma       (CsSql *self, const char *text, GError **error);
+[[nodiscard]] gboolean    cs_sql_run          (CsSql *self, const char *text, GError **error);
 
 GBytes     *cs_sql_box          (GVariant *value);
 

@@ -24,11 +24,11 @@ typedef struct
   guint64 events_kept;
 } CsTables;
 
-gboolean cs_tables_create   (CsSql *sql, const CsMeta *meta, GError **error);
-gboolean cs_tables_load     (CsSql *sql, CsTables *tables, CsReplicaStart *start, CsTree *tree, GError **error);
-gboolean cs_tables_begin    (CsSql *sql, CsTables *tables, guint64 incarnation, const char *cluster, GError **error);
-gboolean cs_tables_write    (CsSql *sql, CsTables *tables, const CsOperation *operation, GError **error);
-gboolean cs_tables_rebase   (CsSql *sql, CsTables *tables, const char *database, guint64 base_index, GError **error);
-gboolean cs_tables_compact  (CsSql *sql, CsTables *tables, GError **error);
+[[nodiscard]] gboolean cs_tables_create   (CsSql *sql, const CsMeta *meta, GError **error);
+[[nodiscard]] gboolean cs_tables_load     (CsSql *sql, CsTables *tables, CsReplicaStart *start, CsTree *tree, GError **error);
+[[nodiscard]] gboolean cs_tables_begin    (CsSql *sql, CsTables *tables, guint64 incarnation, const char *cluster, GError **error);
+[[nodiscard]] gboolean cs_tables_write    (CsSql *sql, CsTables *tables, const CsOperation *operation, GError **error);
+[[nodiscard]] gboolean cs_tables_rebase   (CsSql *sql, CsTables *tables, const char *database, guint64 base_index, GError **error);
+[[nodiscard]] gboolean cs_tables_compact  (CsSql *sql, CsTables *tables, GError **error);
 
 G_END_DECLS

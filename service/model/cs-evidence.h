@@ -6,7 +6,7 @@
 G_BEGIN_DECLS
 
 /* What the cluster sees of a resource that does not serve. The values are on the wire, so add new ones at the end. */
-typedef enum
+typedef enum : guint8
 {
   CS_EVIDENCE_NONE,
 

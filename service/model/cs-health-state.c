@@ -16,7 +16,8 @@ gboolean
 cs_health_result_set (CsHealthResult *self, GVariant *wire)
 {
   g_autoptr (GVariant) before = NULL, plain = NULL;
-  guchar state, evidence = CS_EVIDENCE_NONE;
+  CsEvidence evidence = CS_EVIDENCE_NONE;
+  CsHealthState state;
 
   if (wire == NULL || self->wire == NULL ? wire == self->wire : g_variant_equal (wire, self->wire))
     return FALSE;
@@ -44,12 +45,12 @@ GVariant *
 cs_health_result_to_wire (const CsHealthResult *self)
 {
   GVariant *plain = g_variant_new (
-    CS_HEALTH_RESULT_TYPE, (guchar) self->state, self->acts, self->has_timed_out, self->is_settling, self->sees_work,
+    CS_HEALTH_RESULT_TYPE, self->state, self->acts, self->has_timed_out, self->is_settling, self->sees_work,
     self->window_ms, self->message != NULL ? self->message : "", self->passed != NULL ? self->passed : "");
 
   if (self->evidence == CS_EVIDENCE_NONE && !self->is_flaky)
     return plain;
-  return g_variant_new ("(*ybs)", plain, (guchar) self->evidence, self->is_flaky,
+  return g_variant_new ("(*ybs)", plain, self->evidence, self->is_flaky,
                         self->new_check != NULL ? self->new_check : "");
 }
 

@@ -11,7 +11,7 @@ G_BEGIN_DECLS
 #define CS_HEALTH_DIAGNOSIS_TYPE "(" CS_HEALTH_RESULT_TYPE "ybs)"
 
 /* The state of a resource's health check. The values are on the wire, and rise with the severity. */
-typedef enum
+typedef enum : guint8
 {
   CS_HEALTH_NONE, /* it has no check, or does not run */
   CS_HEALTH_PASSING,

@@ -219,7 +219,10 @@ take_items (CsEngine     *self,
       if (g_hash_table_contains (steps, id))
         g_variant_get (g_hash_table_lookup (steps, id), "(yy)", &word.step, &word.evidence);
       if (word.step >= CS_N_RECOVERY_STEPS || word.evidence >= CS_N_EVIDENCE)
-        word.step = word.evidence = 0;
+        {
+          word.step = CS_RECOVERY_IDLE;
+          word.evidence = CS_EVIDENCE_NONE;
+        }
       word.round_us = !of_resources && extra != NULL ? MAX (g_variant_get_int64 (extra), 0) : 0;
       if (take_word (of_resources ? heard->resources : heard->groups, id, word))
         mark (self, id, of_resources);

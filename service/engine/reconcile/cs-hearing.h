@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cs-engine-types.h"
+#include "cs-run.h"
 #include "cs-why.h"
 
 G_BEGIN_DECLS
@@ -28,7 +29,8 @@ typedef struct
   const gint64 *failures;
   guint64 times_online;
   gint64 retry_us;
-  guchar step, evidence;
+  CsRecoveryStep step;
+  CsEvidence evidence;
   gboolean is_given_up;
   gboolean cannot_stop;
   gboolean is_asked_anew; /* a retry has been requested since, so it no longer counts as given up */

@@ -81,8 +81,7 @@ update (CsEngine *self, const char *id, CsInstanceStatus news)
   gboolean is_new_phase = status->phase != news.phase || status->incarnation != news.incarnation;
   gboolean is_changed = is_new_phase || status->role != news.role || status->wants_notify != news.wants_notify
                         || status->is_restarting != news.is_restarting || status->restarted != news.restarted
-                        || !is_same (status->notice, news.notice)
-                        || !is_same (status->answers, news.answers);
+                        || !is_same (status->notice, news.notice) || !is_same (status->answers, news.answers);
 
   news.since_us = is_new_phase ? self->now.steady_us : status->since_us;
   news.has_seen_primary = !is_new_phase && status->has_seen_primary;
@@ -157,9 +156,8 @@ add_status (GVariantBuilder *statuses, const char *id, const CsInstanceStatus *s
   GVariant *notice =
     status->notice != NULL ? status->notice : g_variant_new (CS_NOTICE_TYPE, G_GUINT64_CONSTANT (0), "", "", NULL);
 
-  g_variant_builder_add (statuses, "(syybbt@" CS_NOTICE_TYPE "@a{st})", id, (guchar) status->phase,
-                         (guchar) status->role, status->wants_notify, status->is_restarting, status->restarted, notice,
-                         status->answers);
+  g_variant_builder_add (statuses, "(syybbt@" CS_NOTICE_TYPE "@a{st})", id, status->phase, (guchar) status->role,
+                         status->wants_notify, status->is_restarting, status->restarted, notice, status->answers);
 }
 
 /* Must run before cs_gossip_flush(), which resets sends_all. */
@@ -197,7 +195,8 @@ take_status (CsEngine *self, const char *node, GVariant *value, CsInstanceStatus
   const CsResource *resource;
   guint64 serial;
   const char *id;
-  guchar phase, role;
+  CsInstancePhase phase;
+  guchar role;
 
   g_variant_get_child (value, 0, "&s", &id);
   resource = cs_model_get_resource (self->model, id);

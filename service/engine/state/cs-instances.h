@@ -12,7 +12,7 @@ G_BEGIN_DECLS
  * role. */
 
 /* The numbers are sent between nodes. */
-typedef enum
+typedef enum : guint8
 {
   CS_INSTANCE_UNKNOWN,
   CS_INSTANCE_STOPPED,

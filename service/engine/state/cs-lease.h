@@ -20,7 +20,7 @@ typedef struct _CsLease
   gboolean is_promise_sent;  /* its answer is awaited */
 } CsLease;
 
-gboolean cs_lease_is_held (CsEngine *self);
+[[nodiscard]] gboolean cs_lease_is_held (CsEngine *self);
 gboolean cs_lease_is_connected (CsEngine *self);
 gboolean cs_lease_always_keeps (CsEngine *self);
 gboolean cs_lease_may_run_on (CsEngine *self);

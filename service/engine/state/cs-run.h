@@ -17,7 +17,7 @@ typedef struct
 } CsDurations;
 
 /* How far the recovery of a resource has got. The values are in gossip, so add new ones at the end. */
-typedef enum
+typedef enum : guint8
 {
   CS_RECOVERY_IDLE,
   CS_RECOVERY_REPORTING, /* it runs and does not serve, but the evidence permits no stop */
