@@ -79,6 +79,8 @@ spread (TeamNode *from,
 {
   Team *self = from->team;
 
+  if (g_variant_lookup (status, "instance-number", "t", NULL) && !g_variant_lookup (status, "old-monitors", "@as", NULL))
+    team_violate (self, "%s omits old-monitors, which release 0.5 needs", from->name);
   from->gossips++;
   for (guint i = 0; i < self->n_nodes && !from->loses_gossip; i++)
     if (&self->nodes[i] != from && self->nodes[i].engine != NULL && self->nodes[i].is_connected && from->is_connected)
