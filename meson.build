@@ -46,6 +46,7 @@ gio_unix_dep = dependency('gio-unix-2.0')
 gmodule_dep = dependency('gmodule-2.0')
 gda_dep = dependency('libgda-5.0')
 systemd_dep = dependency('libsystemd')
+mount_dep = dependency('mount')
 json_glib_dep = dependency('json-glib-1.0')
 if get_option('tests')
   check_dep = dependency('check')
@@ -59,7 +60,6 @@ polkit_agent_dep = dependency('polkit-agent-1', required: has_service)
 corosync_deps = []
 if has_service
   polkit_dep = dependency('polkit-gobject-1')
-  mount_dep = dependency('mount')
   nl_route_dep = dependency('libnl-route-3.0')
   soup_dep = dependency('libsoup-3.0')
   # Before 3.1.6 Corosync could lose or damage messages when two partitions met.

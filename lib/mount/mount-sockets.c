@@ -3,17 +3,15 @@
 
 #include <fcntl.h>
 #include <linux/sockios.h>
-#include <string.h>
 #include <sys/ioctl.h>
 #include <sys/pidfd.h>
 #include <unistd.h>
 
+#include "cluster-proc-net.h"
 #include "mount-sockets.h"
 
 /* From linux/un.h, which cannot be included together with sys/un.h */
 #define IOCTL_UNIX_FILE (SIOCPROTOPRIVATE + 0)
-/* In /proc/net/unix the inode follows Num, RefCount, Protocol, Flags, Type and St. */
-#define INODE_COLUMN 6
 
 struct _MountSockets
 {
@@ -52,38 +50,26 @@ mount_sockets_free (MountSockets *self)
 }
 
 static void
-read_line (MountSockets *self, const char *line)
-{
-  gsize length;
-
-  for (guint i = 0; i < INODE_COLUMN; i++)
-    {
-      line += strcspn (line, " ");
-      line += strspn (line, " ");
-    }
-  length = strspn (line, G_CSET_DIGITS);
-  /* An abstract address begins with "@". */
-  if (length > 0 && line[length] == ' ' && line[length + 1] != '@')
-    g_hash_table_insert (self->paths, g_strndup (line, length), g_strdup (line + length + 1));
-}
-
-static void
 read_namespace (MountSockets *self, pid_t pid)
 {
   g_autofree char *link = g_strdup_printf ("/proc/%d/ns/net", (int) pid);
-  g_autofree char *path = g_strdup_printf ("/proc/%d/net/unix", (int) pid);
   g_autofree char *namespace = g_file_read_link (link, NULL);
-  g_autofree char *text = NULL;
-  g_auto (GStrv) lines = NULL;
+  g_autoptr (GArray) sockets = NULL;
 
   self->last_pid = pid;
-  if (namespace == NULL || g_hash_table_contains (self->namespaces, namespace)
-      || !g_file_get_contents (path, &text, NULL, NULL))
+  if (namespace == NULL || g_hash_table_contains (self->namespaces, namespace))
     return;
-  g_hash_table_add (self->namespaces, g_steal_pointer (&namespace));
-  lines = g_strsplit (text, "\n", -1);
-  for (guint i = 0; lines[i] != NULL; i++)
-    read_line (self, lines[i]);
+  sockets = cluster_proc_net_read (pid, CLUSTER_PROC_NET_UNIX);
+  /* If the process has exited, another one may show its namespace. */
+  if (sockets->len > 0)
+    g_hash_table_add (self->namespaces, g_steal_pointer (&namespace));
+  for (guint i = 0; i < sockets->len; i++)
+    {
+      const ClusterProcSocket *one = &g_array_index (sockets, ClusterProcSocket, i);
+
+      if (one->path != NULL && *one->path != '@')
+        g_hash_table_insert (self->paths, g_strdup_printf ("%" G_GUINT64_FORMAT, one->inode), g_strdup (one->path));
+    }
 }
 
 /* Also works when the path was relative or the file has been deleted. Needs Linux 5.6. Returns: an O_PATH descriptor,

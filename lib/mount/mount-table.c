@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "cluster-proc-mounts.h"
 #include "mount-table.h"
 
 static gboolean
@@ -35,19 +36,6 @@ entry_new (struct libmnt_fs *fs)
   return entry;
 }
 
-/* @process: its folder in /proc */
-static struct libmnt_table *
-read_table (const char *process)
-{
-  g_autofree char *path = g_build_filename (process, "mountinfo", NULL);
-  struct libmnt_table *table = mnt_new_table ();
-
-  if (table != NULL && mnt_table_parse_file (table, path) == 0)
-    return table;
-  mnt_unref_table (table);
-  return NULL;
-}
-
 /**
  * mount_table_find_target:
  * @target: full path
@@ -59,7 +47,7 @@ read_table (const char *process)
 MountEntry *
 mount_table_find_target (const char *target)
 {
-  struct libmnt_table *table = read_table ("/proc/self");
+  struct libmnt_table *table = mnt_new_table_from_file (MOUNT_OWN_PROCESS "/mountinfo");
   struct libmnt_fs *fs = table != NULL ? mnt_table_find_target (table, target, MNT_ITER_BACKWARD) : NULL;
   MountEntry *entry = fs != NULL ? entry_new (fs) : NULL;
 
@@ -76,21 +64,12 @@ mount_table_find_target (const char *target)
 MountEntry *
 mount_table_find_source (const char *source)
 {
-  struct libmnt_table *table = read_table ("/proc/self");
-  struct libmnt_iter *iter = mnt_new_iter (MNT_ITER_BACKWARD);
-  MountEntry *found = NULL;
-  struct libmnt_fs *fs;
+  g_autoptr(GPtrArray) table = mount_table_read (MOUNT_OWN_PROCESS);
 
-  while (table != NULL && found == NULL && mnt_table_next_fs (table, iter, &fs) == 0)
-    {
-      g_autoptr(MountEntry) entry = entry_new (fs);
-
-      if (mount_entry_is_of (entry, source))
-        found = g_steal_pointer (&entry);
-    }
-  mnt_free_iter (iter);
-  mnt_unref_table (table);
-  return found;
+  for (guint i = table->len; i-- > 0;)
+    if (mount_entry_is_of (table->pdata[i], source))
+      return g_ptr_array_steal_index (table, i);
+  return NULL;
 }
 
 /**
@@ -102,16 +81,13 @@ mount_table_find_source (const char *source)
 GPtrArray *
 mount_table_read (const char *process)
 {
-  struct libmnt_table *table = read_table (process);
-  struct libmnt_iter *iter = mnt_new_iter (MNT_ITER_FORWARD);
+  g_autofree char *path = g_build_filename (process, "mountinfo", NULL);
+  g_autoptr(GPtrArray) mounts = cluster_proc_mounts_read (path);
   GPtrArray *entries = g_ptr_array_new_with_free_func ((GDestroyNotify) mount_entry_free);
-  struct libmnt_fs *fs;
 
-  while (table != NULL && mnt_table_next_fs (table, iter, &fs) == 0)
-    if (mnt_fs_get_target (fs) != NULL && mnt_fs_get_root (fs) != NULL)
-      g_ptr_array_add (entries, entry_new (fs));
-  mnt_free_iter (iter);
-  mnt_unref_table (table);
+  for (guint i = 0; i < mounts->len; i++)
+    if (mnt_fs_get_target (mounts->pdata[i]) != NULL && mnt_fs_get_root (mounts->pdata[i]) != NULL)
+      g_ptr_array_add (entries, entry_new (mounts->pdata[i]));
   return entries;
 }
 

@@ -12,6 +12,7 @@
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
+#include "cluster-proc-stat.h"
 #include "mount-sockets.h"
 #include "mount-users.h"
 
@@ -154,15 +155,11 @@ is_user (const char  *process,
 
 /* Whether somebody sits before it, as before a shell */
 static gboolean
-has_terminal (const char *process)
+has_terminal (pid_t pid)
 {
-  g_autofree char *path = g_build_filename (process, "stat", NULL);
-  g_autofree char *text = NULL;
-  int terminal = 0;
+  ClusterProcStat status;
 
-  /* The name before it may have blanks and parentheses. */
-  return g_file_get_contents (path, &text, NULL, NULL) && strrchr (text, ')') != NULL
-         && sscanf (strrchr (text, ')') + 1, " %*c %*d %*d %*d %d", &terminal) == 1 && terminal != 0;
+  return cluster_proc_stat_read (pid, &status) && status.has_terminal;
 }
 
 static GArray *
@@ -180,7 +177,7 @@ list_users (const Place *place)
       if (pid <= 1 || pid == getpid ())
         continue;
       process = g_build_filename ("/proc", name, NULL);
-      if (is_user (process, pid, place) && (place->scope != NULL || !has_terminal (process)))
+      if (is_user (process, pid, place) && (place->scope != NULL || !has_terminal (pid)))
         g_array_append_val (users, pid);
     }
   return users;

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-proc-mounts.h"
 #include "cluster-process-cgroup.h"
 
 /* How deep a program may have divided its own cgroup and still be listed; cgroup.kill has no such bound. */
@@ -54,33 +55,16 @@ find_path (pid_t       pid,
   return NULL;
 }
 
-/* One line of /proc/self/mountinfo: ID PARENT DEVICE ROOT POINT OPTIONS … - TYPE SOURCE SUPER-OPTIONS */
+/* Returns the directory of the cgroup @own_path below @mount, or NULL. Only a part of the hierarchy may be mounted. */
 static char *
-parse_mount (const char *line,
-             const char *type,
-             const char *option,
-             const char *own_path)
+locate (struct libmnt_fs *mount,
+        const char       *own_path)
 {
-  const char *separator = strstr (line, " - ");
-  g_auto(GStrv) fields = NULL;
-  g_auto(GStrv) more = NULL;
+  const char *root = mnt_fs_get_root (mount);
 
-  if (separator == NULL)
+  if (!g_str_has_prefix (own_path, root))
     return NULL;
-  fields = g_strsplit (line, " ", 6);
-  more = g_strsplit (separator + 3, " ", 3);
-  if (g_strv_length (fields) < 6 || g_strv_length (more) < 3 || !g_str_equal (more[0], type))
-    return NULL;
-  if (option != NULL && strstr (more[2], option) == NULL)
-    return NULL;
-  /* Only a part of the hierarchy may be mounted here. */
-  if (!g_str_equal (fields[3], "/"))
-    {
-      if (!g_str_has_prefix (own_path, fields[3]))
-        return NULL;
-      own_path += strlen (fields[3]);
-    }
-  return g_build_filename (fields[4], own_path, NULL);
+  return g_build_filename (mnt_fs_get_target (mount), own_path + (g_str_equal (root, "/") ? 0 : strlen (root)), NULL);
 }
 
 static char *
@@ -90,20 +74,13 @@ find_directory (pid_t       pid,
                 const char *option)
 {
   g_autofree char *own_path = find_path (pid, controllers);
-  g_autofree char *text = NULL;
-  g_auto(GStrv) lines = NULL;
+  g_autoptr(GPtrArray) mounts = cluster_proc_mounts_read ("/proc/self/mountinfo");
+  char *directory = NULL;
 
-  if (own_path == NULL || !g_file_get_contents ("/proc/self/mountinfo", &text, NULL, NULL))
-    return NULL;
-  lines = g_strsplit (text, "\n", -1);
-  for (guint i = 0; lines[i] != NULL; i++)
-    {
-      char *directory = parse_mount (lines[i], type, option, own_path);
-
-      if (directory != NULL)
-        return directory;
-    }
-  return NULL;
+  for (guint i = 0; own_path != NULL && directory == NULL && i < mounts->len; i++)
+    if (mnt_fs_match_fstype (mounts->pdata[i], type) && (option == NULL || mnt_fs_match_options (mounts->pdata[i], option)))
+      directory = locate (mounts->pdata[i], own_path);
+  return directory;
 }
 
 static gboolean

@@ -3,7 +3,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -20,46 +19,6 @@ open_in_proc (pid_t       pid,
 
   g_snprintf (path, sizeof path, "/proc/%d/%s", (int) pid, name);
   return open (path, O_RDONLY | O_CLOEXEC);
-}
-
-/**
- * cluster_process_identify: (skip)
- * @pid: a process
- * @identity: (out): what the kernel says about it
- *
- * Source: proc(5), /proc/PID/stat.
- *
- * Returns: %FALSE when there is no such process
- */
-gboolean
-cluster_process_identify (pid_t                   pid,
-                          ClusterProcessIdentity *identity)
-{
-  char text[1024];
-  const char *rest;
-  unsigned long long start_time;
-  int parent;
-  int session;
-  ssize_t size;
-  int fd = open_in_proc (pid, "stat");
-
-  if (fd < 0)
-    return FALSE;
-  size = read (fd, text, sizeof text - 1);
-  close (fd);
-  if (size <= 0)
-    return FALSE;
-  text[size] = '\0';
-  /* The name in parentheses may hold blanks and parentheses. */
-  rest = strrchr (text, ')');
-  if (rest == NULL
-      || sscanf (rest + 1, " %c %d %*d %d %*d %*d %*u %*u %*u %*u %*u %*u %*u %*d %*d %*d %*d %*d %*d %llu",
-                 &identity->state, &parent, &session, &start_time) != 4)
-    return FALSE;
-  identity->parent = parent;
-  identity->session = session;
-  identity->start_time = start_time;
-  return TRUE;
 }
 
 /* @text: NUL-separated entries, the last one ended too. Returns: (nullable): the value of the first one named @name */

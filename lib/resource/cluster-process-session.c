@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
-#include "cluster-process-identity.h"
+#include "cluster-proc-stat.h"
 #include "cluster-process-scan.h"
 #include "cluster-process-session.h"
 
@@ -94,13 +94,13 @@ cluster_process_session_record (const char  *run_directory,
                                 GError     **error)
 {
   g_autofree char *path = build_record (run_directory, resource_id, pid);
-  ClusterProcessIdentity identity = { 0 };
+  ClusterProcStat identity = { 0 };
   char text[128];
   int size;
   int fd;
 
   /* A start time of 0 fits no process: the record then holds as long as the number is not given anew. */
-  cluster_process_identify (pid, &identity);
+  cluster_proc_stat_read (pid, &identity);
   size = g_snprintf (text, sizeof text, "%" G_GUINT64_FORMAT " %s\n", identity.start_time, get_boot_id ());
   fd = open (path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0644);
   if (fd >= 0 && write (fd, text, size) == size)
@@ -156,7 +156,7 @@ is_record_valid (const char *path,
                  pid_t       pid)
 {
   g_autofree char *text = NULL;
-  ClusterProcessIdentity identity;
+  ClusterProcStat identity;
   const char *boot_id;
 
   if (!g_file_get_contents (path, &text, NULL, NULL))
@@ -165,7 +165,7 @@ is_record_valid (const char *path,
   boot_id = strchr (text, ' ');
   if (boot_id == NULL || !g_str_equal (boot_id + 1, get_boot_id ()))
     return FALSE;
-  return !cluster_process_identify (pid, &identity) || identity.start_time == g_ascii_strtoull (text, NULL, 10);
+  return !cluster_proc_stat_read (pid, &identity) || identity.start_time == g_ascii_strtoull (text, NULL, 10);
 }
 
 /* Returns: (transfer full): sessions as keys */
@@ -192,12 +192,12 @@ is_member (const ClusterProcessSeen *seen,
            GHashTable               *sessions,
            const char               *resource_id)
 {
-  ClusterProcessIdentity identity;
+  ClusterProcStat identity;
 
   if (!g_hash_table_contains (sessions, GINT_TO_POINTER (seen->session)) && !g_hash_table_contains (sessions, GINT_TO_POINTER (seen->pid))
       && !g_str_equal (seen->resource_id, resource_id))
     return FALSE;
-  return cluster_process_identify (seen->pid, &identity) && identity.state != 'Z' && identity.state != 'X';
+  return cluster_proc_stat_read (seen->pid, &identity) && identity.state != 'Z' && identity.state != 'X';
 }
 
 /**

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-proc-stat.h"
 #include "cluster-process-cgroup.h"
 #include "cluster-process-identity.h"
 #include "cluster-process-object.h"
@@ -42,7 +43,7 @@ cluster_process_new (ClusterResource *resource)
 static gboolean
 is_in_tree (ClusterResource              *resource,
             pid_t                         pid,
-            const ClusterProcessIdentity *identity)
+            const ClusterProcStat        *identity)
 {
   char marker[40];
   g_autoptr(GArray) pids = NULL;
@@ -60,7 +61,7 @@ is_in_tree (ClusterResource              *resource,
 static gboolean
 record_adopted (ClusterResource               *resource,
                 pid_t                          pid,
-                const ClusterProcessIdentity  *identity,
+                const ClusterProcStat         *identity,
                 GError                       **error)
 {
   if (cluster_process_cgroup_get_kind () != CLUSTER_PROCESS_CGROUP_NONE)
@@ -89,12 +90,12 @@ cluster_process_adopt (ClusterResource  *resource,
                        GError          **error)
 {
   g_autoptr(ClusterProcess) process = cluster_process_new (resource);
-  ClusterProcessIdentity identity;
+  ClusterProcStat identity;
 
   process->is_adopted = TRUE;
   process->child.pid = pid;
   process->pidfd = pid > 1 ? pidfd_open (pid, 0) : -1;
-  if (process->pidfd < 0 || !cluster_process_identify (pid, &identity) || !is_in_tree (resource, pid, &identity))
+  if (process->pidfd < 0 || !cluster_proc_stat_read (pid, &identity) || !is_in_tree (resource, pid, &identity))
     {
       g_set_error (error, CLUSTER_ERROR, CLUSTER_ERROR_NOT_FOUND, _("process %d was not started by resource '%s'; check its PID file"), pid,
                    resource->name);

@@ -4,25 +4,14 @@
 #include <glib/gi18n-lib.h>
 #include <ifaddrs.h>
 #include <netinet/in.h>
-#include <stdio.h>
 #include <sys/pidfd.h>
 #include <unistd.h>
 
+#include "cluster-proc-net.h"
 #include "cluster-udp.h"
 
 /* A server opens its listeners first. */
 #define DESCRIPTORS_MAX 256
-#define HEX_WORD_LENGTH 8
-
-/* The columns of /proc/net/udp, if colons separate them too */
-enum
-{
-  LOCAL_ADDRESS = 1,
-  LOCAL_PORT = 2,
-  PEER_PORT = 4,
-  RECEIVE_QUEUE = 7,
-  INODE = 13,
-};
 
 typedef struct
 {
@@ -39,59 +28,21 @@ listener_clear (gpointer data)
   g_object_unref (((Listener *) data)->address);
 }
 
-static GInetAddress *
-parse_address (const char *hex)
-{
-  gsize n_words = MIN (strlen (hex) / HEX_WORD_LENGTH, 4);
-  struct in6_addr bytes = { 0 };
-
-  for (gsize i = 0; i < n_words; i++)
-    {
-      g_autofree char *word = g_strndup (hex + i * HEX_WORD_LENGTH, HEX_WORD_LENGTH);
-
-      bytes.s6_addr32[i] = (guint32) g_ascii_strtoull (word, NULL, 16);
-    }
-  if (IN6_IS_ADDR_V4MAPPED (&bytes))
-    return g_inet_address_new_from_bytes ((const guint8 *) &bytes.s6_addr32[3], G_SOCKET_FAMILY_IPV4);
-  return g_inet_address_new_from_bytes (bytes.s6_addr, n_words == 1 ? G_SOCKET_FAMILY_IPV4 : G_SOCKET_FAMILY_IPV6);
-}
-
-static void
-add_line (GArray *listeners, char *line)
-{
-  char *columns[INODE + 1], *rest = NULL;
-  Listener found = { 0 };
-
-  for (guint i = 0; i < G_N_ELEMENTS (columns); i++)
-    if ((columns[i] = strtok_r (i == 0 ? line : NULL, " :", &rest)) == NULL)
-      return;
-  if (!g_str_equal (columns[PEER_PORT], "0000"))
-    return;
-  found.address = parse_address (columns[LOCAL_ADDRESS]);
-  found.port = (guint16) g_ascii_strtoull (columns[LOCAL_PORT], NULL, 16);
-  found.unread_bytes = (guint) g_ascii_strtoull (columns[RECEIVE_QUEUE], NULL, 16);
-  found.inode = g_ascii_strtoull (columns[INODE], NULL, 10);
-  g_array_append_val (listeners, found);
-}
-
 /* Returns: (element-type Listener): all UDP sockets that are not connected */
 static GArray *
 list_listeners (void)
 {
-  static const char *const paths[] = { "/proc/net/udp", "/proc/net/udp6" };
+  g_autoptr (GArray) sockets = cluster_proc_net_read (0, CLUSTER_PROC_NET_UDP);
   GArray *listeners = g_array_new (FALSE, FALSE, sizeof (Listener));
 
   g_array_set_clear_func (listeners, listener_clear);
-  for (guint i = 0; i < G_N_ELEMENTS (paths); i++)
+  for (guint i = 0; i < sockets->len; i++)
     {
-      FILE *table = fopen (paths[i], "re");
-      char line[256];
+      const ClusterProcSocket *one = &g_array_index (sockets, ClusterProcSocket, i);
 
-      if (table == NULL)
-        continue;
-      while (fgets (line, sizeof line, table) != NULL)
-        add_line (listeners, line);
-      (void) fclose (table);
+      if (one->is_listener)
+        g_array_append_vals (
+          listeners, &(Listener){ cluster_proc_socket_dup_address (one), one->port, one->unread_bytes, one->inode }, 1);
     }
   return listeners;
 }

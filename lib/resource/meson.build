@@ -3,6 +3,12 @@
 cluster_process_sources = run_command('sh', '-c', 'cd "$1" && for f in cluster-process*.c; do [ ! -e "$f" ] || echo "$f"; done',
   'resource', meson.current_source_dir(), check: true).stdout().strip().split()
 
+# Private readers of the kernel's tables.
+cluster_proc_dep = declare_dependency(
+  link_with: static_library('cluster-proc', 'cluster-proc-mounts.c', 'cluster-proc-net.c', 'cluster-proc-stat.c',
+    include_directories: root_inc, dependencies: [gio_dep, mount_dep], gnu_symbol_visibility: 'hidden', pic: true),
+)
+
 cluster_resource_lib = shared_library('cluster-resource',
   files('cluster-resource-attributes.c', 'cluster-resource-clone.c', 'cluster-resource-files.c', 'cluster-resource-health.c', 'cluster-resource-private.c', 'cluster-resource-state.c', 'cluster-resource.c', 'cluster-review.c', cluster_process_sources),
   version: '1.0.0',
@@ -10,19 +16,19 @@ cluster_resource_lib = shared_library('cluster-resource',
   link_args: '-Wl,--version-script=' + meson.current_source_dir() / 'libcluster-resource.map',
   link_depends: 'libcluster-resource.map',
   include_directories: root_inc,
-  dependencies: [gio_dep, gio_unix_dep, cluster_error_dep, cluster_text_dep, systemd_dep],
+  dependencies: [gio_dep, gio_unix_dep, cluster_error_dep, cluster_proc_dep, cluster_text_dep, systemd_dep],
   install: has_service,
 )
 
 cluster_resource_dep = declare_dependency(
   link_with: cluster_resource_lib,
   include_directories: include_directories('.'),
-  dependencies: [gio_dep, gmodule_dep, cluster_error_dep],
+  dependencies: [gio_dep, gmodule_dep, cluster_error_dep, cluster_proc_dep],
 )
 
 cluster_udp_dep = declare_dependency(
   link_with: static_library('cluster-udp', 'cluster-udp.c', include_directories: root_inc,
-    dependencies: gio_dep, gnu_symbol_visibility: 'hidden', pic: true),
+    dependencies: [gio_dep, cluster_proc_dep], gnu_symbol_visibility: 'hidden', pic: true),
 )
 
 cluster_mount_table_dep = declare_dependency(

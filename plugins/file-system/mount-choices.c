@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-2.0-or-later */
 #include "config.h"
 
+#include <blkid.h>
+#include <errno.h>
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
@@ -17,23 +19,25 @@ add_choice (GVariantBuilder *choices,
             const char      *state)
 {
   g_variant_builder_open (choices, G_VARIANT_TYPE_VARDICT);
-  g_variant_builder_add (choices, "{sv}", "value", g_variant_new_string (value));
-  g_variant_builder_add (choices, "{sv}", "description", g_variant_new_string (description));
-  g_variant_builder_add (choices, "{sv}", "state", g_variant_new_string (state));
+  g_variant_builder_add (choices, "{sv}", "value", g_variant_new_take_string (g_utf8_make_valid (value, -1)));
+  g_variant_builder_add (choices, "{sv}", "description", g_variant_new_take_string (g_utf8_make_valid (description, -1)));
+  g_variant_builder_add (choices, "{sv}", "state", g_variant_new_take_string (g_utf8_make_valid (state, -1)));
   g_variant_builder_close (choices);
 }
 
-/* Returns: (nullable): what blkid's line says of a tag, its quotes removed */
+/* Returns: (nullable): the value of a tag. Unlike blkid_get_tag_value(), this does not read the device again. */
 static const char *
-get_tag (char       **words,
-         const char  *tag)
+get_tag (blkid_dev   device,
+         const char *tag)
 {
-  gsize length = strlen (tag);
+  blkid_tag_iterate tags = blkid_tag_iterate_begin (device);
+  const char *name, *value, *found = NULL;
 
-  for (guint i = 1; words[i] != NULL; i++)
-    if (strncmp (words[i], tag, length) == 0 && words[i][length] == '=')
-      return words[i] + length + 1;
-  return NULL;
+  while (found == NULL && blkid_tag_next (tags, &name, &value) == 0)
+    if (g_str_equal (name, tag))
+      found = value;
+  blkid_tag_iterate_end (tags);
+  return found;
 }
 
 /* Neither a part of something larger, nor encrypted, nor swap */
@@ -43,31 +47,25 @@ is_mountable (const char *type)
   return type != NULL && !g_str_has_suffix (type, "_member") && !g_str_equal (type, "crypto_LUKS") && !g_str_equal (type, "swap");
 }
 
-/* @line: as `/dev/sdb1: LABEL="data" UUID="…" TYPE="ext4"` */
 static void
 add_device (GVariantBuilder *choices,
-            const char      *line)
+            blkid_dev        device)
 {
-  g_auto(GStrv) words = NULL;
-  const char *uuid;
-  const char *label;
+  const char *path = blkid_dev_devname (device);
+  const char *type = get_tag (device, "TYPE");
+  const char *uuid = get_tag (device, "UUID");
   g_autoptr(MountEntry) entry = NULL;
   g_autofree char *value = NULL;
   g_autofree char *description = NULL;
   g_autofree char *state = NULL;
 
-  if (!g_shell_parse_argv (line, NULL, &words, NULL) || !g_str_has_suffix (words[0], ":"))
-    return;
-  words[0][strlen (words[0]) - 1] = '\0';
-  uuid = get_tag (words, "UUID");
-  label = get_tag (words, "LABEL");
-  if (uuid == NULL || !is_mountable (get_tag (words, "TYPE")))
+  if (uuid == NULL || !is_mountable (type))
     return;
   value = g_strdup_printf ("UUID=%s", uuid);
-  description = g_strjoin (", ", get_tag (words, "TYPE"), label, NULL);
-  entry = mount_table_find_source (words[0]);
+  description = g_strjoin (", ", type, get_tag (device, "LABEL"), NULL);
+  entry = mount_table_find_source (path);
   /* Translators: a device and the directory it is mounted on. */
-  state = entry != NULL ? g_strdup_printf (_("%s on %s"), words[0], entry->target) : g_strdup (words[0]);
+  state = entry != NULL ? g_strdup_printf (_("%s on %s"), path, entry->target) : g_strdup (path);
   add_choice (choices, value, description, state);
 }
 
@@ -76,16 +74,22 @@ static gboolean
 add_devices (GVariantBuilder  *choices,
              GError          **error)
 {
-  const char *argv[] = { "blkid", "-c", "/dev/null", "-o", "full", NULL };
-  g_autoptr(GSubprocess) process = g_subprocess_newv (argv, G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_SILENCE, error);
-  g_autofree char *text = NULL;
-  g_auto(GStrv) lines = NULL;
+  blkid_dev_iterate devices;
+  blkid_cache cache;
+  blkid_dev device;
 
-  if (process == NULL || !g_subprocess_communicate_utf8 (process, NULL, NULL, &text, NULL, error))
-    return FALSE;
-  lines = g_strsplit (text, "\n", -1);
-  for (guint i = 0; lines[i] != NULL; i++)
-    add_device (choices, lines[i]);
+  /* The system's cache may be outdated. */
+  if (blkid_get_cache (&cache, "/dev/null") != 0)
+    {
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_FAILED, g_strerror (ENOMEM));
+      return FALSE;
+    }
+  blkid_probe_all (cache);
+  devices = blkid_dev_iterate_begin (cache);
+  while (blkid_dev_next (devices, &device) == 0)
+    add_device (choices, device);
+  blkid_dev_iterate_end (devices);
+  blkid_put_cache (cache);
   return TRUE;
 }
 
@@ -110,7 +114,7 @@ add_types (GVariantBuilder  *choices,
  * mount_choices_list:
  * @input: `property` s: `Device` or `FileSystemType`
  * @output: (out): `choices` aa{sv}, each with `value`, `description` and `state`: what it is, and what it is here
- * @error: %CLUSTER_ERROR_INVALID_ARGUMENT: no choices for that property; or blkid(8) cannot be run
+ * @error: %CLUSTER_ERROR_INVALID_ARGUMENT: no choices for that property
  *
  * Returns: %CLUSTER_RESOURCE_DONE or %CLUSTER_RESOURCE_FAILED
  */

@@ -10,7 +10,7 @@
 
 #include "application-copy.h"
 #include "application-probe.h"
-#include "cluster-process-identity.h"
+#include "cluster-proc-stat.h"
 #include "cluster-resource-private.h"
 
 /*
@@ -66,9 +66,9 @@ save (ClusterResource *resource, GArray *members)
 static gboolean
 is_alive (const Member *member)
 {
-  ClusterProcessIdentity identity;
+  ClusterProcStat identity;
 
-  return cluster_process_identify ((pid_t) member->pid, &identity) && identity.start_time == member->start_time
+  return cluster_proc_stat_read ((pid_t) member->pid, &identity) && identity.start_time == member->start_time
          && identity.state != 'Z';
 }
 
@@ -105,9 +105,9 @@ add_descendants (GArray *members)
       while (directory != NULL && (name = g_dir_read_name (directory)) != NULL)
         {
           Member member = { .pid = g_ascii_strtoll (name, NULL, 10) };
-          ClusterProcessIdentity identity;
+          ClusterProcStat identity;
 
-          if (member.pid <= 1 || !cluster_process_identify ((pid_t) member.pid, &identity) || identity.state == 'Z'
+          if (member.pid <= 1 || !cluster_proc_stat_read ((pid_t) member.pid, &identity) || identity.state == 'Z'
               || !contains (members, identity.parent) || contains (members, (pid_t) member.pid))
             continue;
           member.start_time = identity.start_time;
@@ -129,9 +129,9 @@ application_copy_claim (ClusterResource *resource, const ApplicationOptions *opt
   for (guint i = 0; pids != NULL && i < pids->len; i++)
     {
       Member member = { .pid = g_array_index (pids, int, i) };
-      ClusterProcessIdentity identity;
+      ClusterProcStat identity;
 
-      if (!cluster_process_identify ((pid_t) member.pid, &identity))
+      if (!cluster_proc_stat_read ((pid_t) member.pid, &identity))
         continue;
       member.start_time = identity.start_time;
       g_array_append_val (members, member);

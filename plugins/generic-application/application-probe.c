@@ -11,8 +11,8 @@
 #include "application-probe.h"
 #include "application-wrapper.h"
 #include "cluster-error.h"
+#include "cluster-proc-stat.h"
 #include "cluster-process-children.h"
-#include "cluster-process-identity.h"
 #include "cluster-review-private.h"
 
 /*
@@ -212,13 +212,13 @@ is_supervised (int pid)
   g_auto (GStrv) environment = read_words (pid, "environ");
   const char *executed = environment != NULL ? g_environ_getenv (environment, "SYSTEMD_EXEC_PID") : NULL;
   gint64 executed_pid = executed != NULL ? g_ascii_strtoll (executed, NULL, 10) : 0;
-  ClusterProcessIdentity identity, init;
+  ClusterProcStat identity, init;
 
-  if (cluster_process_identify (pid, &identity) && cluster_process_identify (1, &init) && identity.parent == 1
+  if (cluster_proc_stat_read (pid, &identity) && cluster_proc_stat_read (1, &init) && identity.parent == 1
       && identity.session == init.session
       && identity.start_time <= init.start_time + (guint64) sysconf (_SC_CLK_TCK) * ENTRY_COMMAND_S)
     return TRUE;
-  for (int ancestor = pid; ancestor > 1 && cluster_process_identify (ancestor, &identity); ancestor = identity.parent)
+  for (int ancestor = pid; ancestor > 1 && cluster_proc_stat_read (ancestor, &identity); ancestor = identity.parent)
     if (ancestor == executed_pid)
       return !is_in_transient_unit (pid);
   return FALSE;
@@ -259,10 +259,10 @@ find_matches (const ApplicationOptions *options)
   for (guint i = 0; i < commands->len; i++)
     {
       const Command *command = &g_array_index (commands, Command, i);
-      ClusterProcessIdentity identity;
+      ClusterProcStat identity;
 
       if (has_command_line (options, command->pid, command->argv) && matches (options, command->pid)
-          && cluster_process_identify (command->pid, &identity) && identity.parent != getpid ()
+          && cluster_proc_stat_read (command->pid, &identity) && identity.parent != getpid ()
           && !matches (options, identity.parent))
         g_array_append_val (pids, command->pid);
     }

@@ -2,20 +2,16 @@
 #include "config.h"
 
 #include <linux/rtnetlink.h>
-#include <netinet/in.h>
-#include <netinet/tcp.h>
-#include <stdio.h>
 #include <string.h>
 
+#include "cluster-proc-net.h"
 #include "service-inspect-parts.h"
 #include "service-member.h"
 #include "service-unit.h"
 
-/* Finds the listeners among the sockets of the processes, in the tables of /proc/net. Source: proc(5). */
+/* Finds the listeners among the sockets of the processes. */
 
-#define COLUMNS_MAX 10
 #define FIRST_EPHEMERAL_PORT 32768
-#define UNIX_ACCEPTS 0x10000
 
 typedef struct
 {
@@ -63,86 +59,39 @@ add_listener (Scan *scan, const char *protocol, const char *address, guint port)
   g_ptr_array_add (scan->listeners, new_listener (protocol, address, port));
 }
 
-static guint
-parse_hex (const char *text)
-{
-  return (guint) g_ascii_strtoull (text, NULL, 16);
-}
-
-/* @local is ADDRESS:PORT, with the address in words of the machine's byte order. */
 static void
-add_port (Scan *scan, const char *protocol, const char *local)
+add_port (Scan *scan, const char *protocol, const ClusterProcSocket *socket)
 {
-  gsize length = strcspn (local, ":");
-  guint port = local[length] == ':' ? parse_hex (local + length + 1) : 0;
-  g_autoptr (GInetAddress) address = NULL;
-  g_autofree char *text = NULL;
-  guint32 words[4] = { 0 };
+  g_autoptr (GInetAddress) address = cluster_proc_socket_dup_address (socket);
+  g_autofree char *text = g_inet_address_to_string (address);
+  guint port = socket->port;
 
   /* The kernel has chosen such a port, and it will be another one after a restart. */
   if (port == 0
       || (port >= FIRST_EPHEMERAL_PORT && !g_hash_table_contains (scan->survey->numbers, GUINT_TO_POINTER (port))))
     return;
-  for (gsize i = 0; i < MIN (length / 8, G_N_ELEMENTS (words)); i++)
-    {
-      g_autofree char *word = g_strndup (local + i * 8, 8);
-
-      words[i] = parse_hex (word);
-    }
-  address =
-    g_inet_address_new_from_bytes ((const guint8 *) words, length > 8 ? G_SOCKET_FAMILY_IPV6 : G_SOCKET_FAMILY_IPV4);
-  text = g_inet_address_to_string (address);
-  add_listener (scan, protocol, g_str_has_prefix (text, "::ffff:") ? text + strlen ("::ffff:") : text, port);
-}
-
-/* Returns FALSE at the first connection in a TCP table, which lists the listeners first. */
-static gboolean
-read_row (Scan *scan, const char *table, const char *const *columns)
-{
-  gboolean is_unix = g_str_equal (table, "unix");
-  gboolean is_own = g_hash_table_contains (scan->survey->sockets, columns[is_unix ? 6 : 9]);
-  guint state = parse_hex (columns[3]);
-
-  if (g_str_has_prefix (table, "tcp") && state != TCP_LISTEN)
-    return FALSE;
-  if (!is_own)
-    return TRUE;
-  if (g_str_has_prefix (table, "tcp"))
-    add_port (scan, "tcp", columns[1]);
-  else if (g_str_has_prefix (table, "udp") && state != TCP_ESTABLISHED)
-    add_port (scan, "udp", columns[1]);
-  else if (is_unix && (state & UNIX_ACCEPTS) != 0 && *columns[7] == '/' && g_utf8_validate (columns[7], -1, NULL))
-    add_listener (scan, "unix", columns[7], 0);
-  else if (g_str_equal (table, "netlink") && parse_hex (columns[1]) == NETLINK_ROUTE)
-    scan->follows_addresses |= (state & (RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR)) != 0;
-  return TRUE;
+  add_listener (scan, protocol, text, port);
 }
 
 static void
-read_table (Scan *scan, const char *table)
+read_table (Scan *scan, ClusterProcNetTable table)
 {
-  g_autofree char *path = g_build_filename ("/proc/net", table, NULL);
-  FILE *file = fopen (path, "re");
-  gboolean has_more;
-  char line[512];
+  g_autoptr (GArray) sockets = cluster_proc_net_read (0, table);
 
-  if (file == NULL)
-    return;
-  has_more = fgets (line, sizeof line, file) != NULL; /* the headings */
-  while (has_more && fgets (line, sizeof line, file) != NULL)
+  for (guint i = 0; i < sockets->len; i++)
     {
-      const char *columns[COLUMNS_MAX];
-      char *rest = NULL;
+      const ClusterProcSocket *one = &g_array_index (sockets, ClusterProcSocket, i);
+      g_autofree char *inode = g_strdup_printf ("%" G_GUINT64_FORMAT, one->inode);
 
-      for (guint i = 0; i < COLUMNS_MAX; i++)
-        {
-          const char *column = strtok_r (i == 0 ? line : NULL, " \n", &rest);
-
-          columns[i] = column != NULL ? column : "";
-        }
-      has_more = read_row (scan, table, columns);
+      if (!g_hash_table_contains (scan->survey->sockets, inode))
+        continue;
+      if (table == CLUSTER_PROC_NET_NETLINK && one->protocol == NETLINK_ROUTE)
+        scan->follows_addresses |= (one->groups & (RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR)) != 0;
+      else if (one->is_listener && table != CLUSTER_PROC_NET_UNIX)
+        add_port (scan, table == CLUSTER_PROC_NET_UDP ? "udp" : "tcp", one);
+      else if (one->is_listener && one->path != NULL && *one->path == '/' && g_utf8_validate (one->path, -1, NULL))
+        add_listener (scan, "unix", one->path, 0);
     }
-  (void) fclose (file);
 }
 
 /* systemd holds the ports of a socket unit while its service is idle. */
@@ -169,7 +118,8 @@ read_socket_unit (Scan *scan, const ServiceMember *member)
 void
 service_inspect_sockets (ServiceSurvey *survey, GVariantDict *result)
 {
-  static const char *const tables[] = { "tcp", "tcp6", "udp", "udp6", "unix", "netlink" };
+  static const ClusterProcNetTable tables[] = { CLUSTER_PROC_NET_TCP_LISTENERS, CLUSTER_PROC_NET_UDP,
+                                                CLUSTER_PROC_NET_UNIX, CLUSTER_PROC_NET_NETLINK };
   g_autoptr (GPtrArray) listeners = g_ptr_array_new_with_free_func ((GDestroyNotify) g_variant_unref);
   Scan scan = { survey, listeners };
 

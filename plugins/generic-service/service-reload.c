@@ -9,6 +9,7 @@
 
 #include "cluster-command.h"
 #include "cluster-error.h"
+#include "cluster-proc-stat.h"
 #include "cluster-review-private.h"
 #include "service-bus.h"
 #include "service-job.h"
@@ -151,21 +152,18 @@ service_reload_control (ClusterResource *resource, const char *verb, GVariant *i
   return CLUSTER_RESOURCE_FAILED;
 }
 
-/* Returns the wall time at which @pid started, rounded up, or 0 unless it is a child of @parent. Source: proc(5). */
+/* Returns the wall time at which @pid started, rounded up, or 0 unless it is a child of @parent. */
 static gint64
 read_child_start (guint pid, guint parent)
 {
-  g_autofree char *path = g_strdup_printf ("/proc/%u/stat", pid), *text = NULL;
-  g_auto (GStrv) fields = NULL;
+  ClusterProcStat status;
   struct timespec uptime;
 
-  if (g_file_get_contents (path, &text, NULL, NULL) && strrchr (text, ')') != NULL)
-    fields = g_strsplit (strrchr (text, ')'), " ", -1);
-  if (fields == NULL || g_strv_length (fields) <= 20 || g_ascii_strtoull (fields[2], NULL, 10) != parent
+  if (!cluster_proc_stat_read ((pid_t) pid, &status) || status.parent != parent
       || clock_gettime (CLOCK_BOOTTIME, &uptime) != 0)
     return 0;
   return g_get_real_time () - uptime.tv_sec * G_USEC_PER_SEC - uptime.tv_nsec / 1000
-         + (g_ascii_strtoll (fields[20], NULL, 10) + 1) * G_USEC_PER_SEC / sysconf (_SC_CLK_TCK);
+         + ((gint64) status.start_time + 1) * G_USEC_PER_SEC / sysconf (_SC_CLK_TCK);
 }
 
 /* Returns when the server has last replaced its workers, or 0 if its workers do not show that. Sets

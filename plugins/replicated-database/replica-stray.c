@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 
 #include "cluster-error.h"
+#include "cluster-proc-stat.h"
 #include "replica-file.h"
 #include "replica-stray.h"
 
@@ -54,11 +55,12 @@ signal_servers (ReplicaServer *server, int signal_number)
 
   for (guint i = 0; i < pids->len; i++)
     {
-      g_autofree char *status = read_proc (pids->pdata[i], "stat");
-      g_auto (GStrv) fields = g_strsplit (status, " ", 5);
+      pid_t pid = (pid_t) g_ascii_strtoll (pids->pdata[i], NULL, 10);
+      ClusterProcStat status;
+      g_autofree char *parent = cluster_proc_stat_read (pid, &status) ? g_strdup_printf ("%d", status.parent) : NULL;
 
-      if (g_strv_length (fields) == 5 && !g_ptr_array_find_with_equal_func (pids, fields[3], g_str_equal, NULL))
-        kill ((pid_t) g_ascii_strtoll (pids->pdata[i], NULL, 10), signal_number);
+      if (parent != NULL && !g_ptr_array_find_with_equal_func (pids, parent, g_str_equal, NULL))
+        kill (pid, signal_number);
     }
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster-package-lock.h"
+#include "cluster-proc-stat.h"
 #include "cluster-replaced-code.h"
 #include "cluster-resource-private.h"
 #include "cluster-review-private.h"
@@ -25,11 +26,10 @@ read_process_file (const char *pid, const char *name)
 }
 
 static gboolean
-has_server_name (const ReplicaDriver *driver, const char *pid)
+read_server (const ReplicaDriver *driver, pid_t pid, ClusterProcStat *status)
 {
-  g_autofree char *name = g_strchomp (read_process_file (pid, "comm"));
-
-  return g_regex_match_simple (driver->process_name, name, G_REGEX_RAW, 0);
+  return cluster_proc_stat_read (pid, status)
+         && g_regex_match_simple (driver->process_name, status->name, G_REGEX_RAW, 0);
 }
 
 /* Returns the ID of the server's main process, or NULL. What only its children have loaded is renewed with them. */
@@ -41,15 +41,13 @@ find_server (const ReplicaDriver *driver, ClusterResource *resource)
   for (guint i = 0; i < pids->len; i++)
     {
       const char *pid = pids->pdata[i];
-      g_autofree char *cgroup = has_server_name (driver, pid) ? read_process_file (pid, "cgroup") : NULL;
-      g_autofree char *status = NULL;
-      g_auto (GStrv) fields = NULL;
+      g_autofree char *cgroup = NULL;
+      ClusterProcStat own, parent;
 
-      if (cgroup == NULL || strstr (cgroup, cluster_resource_get_id (resource)) == NULL)
+      if (!read_server (driver, (pid_t) g_ascii_strtoll (pid, NULL, 10), &own))
         continue;
-      status = read_process_file (pid, "stat");
-      fields = g_strsplit (status, " ", 5);
-      if (g_strv_length (fields) == 5 && !has_server_name (driver, fields[3]))
+      cgroup = read_process_file (pid, "cgroup");
+      if (strstr (cgroup, cluster_resource_get_id (resource)) != NULL && !read_server (driver, own.parent, &parent))
         return g_strdup (pid);
     }
   return NULL;

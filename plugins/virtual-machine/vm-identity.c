@@ -13,6 +13,7 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
+#include "cluster-proc-mounts.h"
 #include "vm-identity.h"
 
 /* Nothing here reads from a disk or asks a file server about an open file, because either may hang. */
@@ -32,6 +33,15 @@ vm_identity_get_root (void)
     return g_getenv ("CLUSTER_GUEST_ROOT");
 #endif
   return "/";
+}
+
+/* Returns what cluster_proc_mounts_read() does for the file @name below that directory. */
+GPtrArray *
+vm_identity_read_mounts (const char *name)
+{
+  g_autofree char *path = g_build_filename (vm_identity_get_root (), name, NULL);
+
+  return cluster_proc_mounts_read (path);
 }
 
 /* Returns: (nullable): the contents of a file in /sys or /proc, unless it is empty */
@@ -82,16 +92,16 @@ add_contained (GPtrArray *keys, const GPtrArray *outer, const char *part)
 
 /* A server may have several addresses, and an export several names, so there is one key without each. */
 static void
-add_remote_file (GPtrArray *keys, char **mount, char **source, const char *path, guint64 inode)
+add_remote_file (GPtrArray *keys, struct libmnt_fs *mount, const char *path, guint64 inode)
 {
-  g_autofree char *root = g_strcompress (mount[3]), *point = g_strcompress (mount[4]);
-  g_autofree char *from = g_strcompress (source[1]),
-                  *volumes = read_value (vm_identity_get_root (), "proc/fs/nfsfs/volumes");
+  const char *root = mnt_fs_get_root (mount), *point = mnt_fs_get_target (mount), *from = mnt_fs_get_source (mount);
+  dev_t device = mnt_fs_get_devno (mount);
+  g_autofree char *volumes = read_value (vm_identity_get_root (), "proc/fs/nfsfs/volumes");
   const char *export = strchr (g_str_has_prefix (from, "//") ? from + 2 : from, '/');
   const char *tail = strrchr (from, ':') != NULL ? strrchr (from, ':') + 1 : from;
   g_autofree char *joined = g_build_filename ("/", export != NULL ? export : tail, root, path + strlen (point), NULL);
   g_autofree char *remote = g_canonicalize_filename (joined, "/");
-  g_autofree char *pattern = g_strdup_printf ("^v\\d +(\\S+) +\\S+ +%s +(\\S+)", mount[2]);
+  g_autofree char *pattern = g_strdup_printf ("^v\\d +(\\S+) +\\S+ +%u:%u +(\\S+)", major (device), minor (device));
   g_autoptr (GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE, 0, NULL);
   g_autoptr (GMatchInfo) match = NULL;
 
@@ -105,25 +115,20 @@ add_remote_file (GPtrArray *keys, char **mount, char **source, const char *path,
 }
 
 static void
-add_if_remote (GPtrArray *keys, const char *device, const char *path, guint64 inode)
+add_if_remote (GPtrArray *keys, dev_t device, const char *path, guint64 inode)
 {
-  g_autofree char *table = read_value (vm_identity_get_root (), "proc/self/mountinfo");
-  g_auto (GStrv) lines = g_strsplit (table != NULL ? table : "", "\n", -1);
+  g_autoptr (GPtrArray) mounts = vm_identity_read_mounts ("proc/self/mountinfo");
 
-  for (guint i = 0; lines[i] != NULL; i++)
+  for (guint i = 0; i < mounts->len; i++)
     {
-      const char *separator = strstr (lines[i], " - ");
-      g_auto (GStrv) mount = separator != NULL && strstr (lines[i], device) ? g_strsplit (lines[i], " ", 6) : NULL;
-      g_auto (GStrv) source = mount != NULL ? g_strsplit (separator + 3, " ", 3) : NULL;
-      g_autofree char *point = NULL;
+      struct libmnt_fs *mount = mounts->pdata[i];
+      const char *point = mnt_fs_get_target (mount);
 
-      if (mount == NULL || g_strv_length (mount) < 6 || g_strv_length (source) < 2 || !g_str_equal (mount[2], device))
-        continue;
-      point = g_strcompress (mount[4]);
-      if (g_str_has_prefix (path, point) && (path[strlen (point)] == '/' || g_str_equal (point, "/"))
-          && g_regex_match_simple ("^(nfs4?|cifs|smb3|ceph|9p|virtiofs|lustre|gpfs|beegfs|fuse(\\..*)?)$", source[0], 0,
-                                   0))
-        add_remote_file (keys, mount, source, path, inode);
+      if (mnt_fs_get_devno (mount) == device && g_str_has_prefix (path, point)
+          && (path[strlen (point)] == '/' || g_str_equal (point, "/"))
+          && g_regex_match_simple ("^(nfs4?|cifs|smb3|ceph|9p|virtiofs|lustre|gpfs|beegfs|fuse(\\..*)?)$",
+                                   mnt_fs_get_fstype (mount), 0, 0))
+        add_remote_file (keys, mount, path, inode);
     }
 }
 
@@ -148,7 +153,7 @@ add_file (GPtrArray *keys, dev_t device, guint64 inode, const char *path)
   if (g_file_test (directory, G_FILE_TEST_EXISTS))
     add_device (outer, directory, NULL);
   else if (path != NULL)
-    add_if_remote (keys, number, path, inode);
+    add_if_remote (keys, device, path, inode);
   add_contained (keys, outer, part);
 }
 

@@ -14,6 +14,7 @@ G_BEGIN_DECLS
  */
 
 const char *vm_identity_get_root (void);
+GPtrArray *vm_identity_read_mounts (const char *name);
 char **vm_identity_of_path (const char *path);
 char **vm_identity_of_place (const char *path);
 char **vm_identity_of_attached (void);

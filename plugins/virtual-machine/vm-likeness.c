@@ -5,6 +5,7 @@
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 
+#include "cluster-proc-mounts.h"
 #include "vm-identity.h"
 #include "vm-likeness.h"
 
@@ -27,37 +28,17 @@ has_kind (const char *const *keys, const char *prefix)
   return FALSE;
 }
 
-/* Returns the groups of each match of @pattern in the file @name, as a GStrv. Group 2 is a mount point. */
-static GPtrArray *
-read_table (const char *name, const char *pattern)
-{
-  g_autofree char *path = g_build_filename (vm_identity_get_root (), name, NULL), *text = NULL;
-  g_autoptr (GRegex) regex = g_regex_new (pattern, G_REGEX_MULTILINE | G_REGEX_RAW, 0, NULL);
-  GPtrArray *rows = g_ptr_array_new_with_free_func ((GDestroyNotify) g_strfreev);
-  g_autoptr (GMatchInfo) match = NULL;
-
-  g_regex_match (regex, g_file_get_contents (path, &text, NULL, NULL) ? text : "", 0, &match);
-  for (; g_match_info_matches (match); g_match_info_next (match, NULL))
-    {
-      char **row = g_match_info_fetch_all (match);
-      g_autofree char *escaped = row[2], *point = g_strcompress (escaped);
-
-      row[2] = g_strconcat (point, g_str_has_suffix (point, "/") ? "" : "/", NULL);
-      g_ptr_array_add (rows, row);
-    }
-  return rows;
-}
-
 static gboolean
 is_needed_at_boot (const char *point)
 {
-  g_autoptr (GPtrArray) entries = read_table ("etc/fstab", "^\\h*([^#\\s]\\S*)\\h+(/\\S*)\\h+\\S+\\h+(\\S+)");
+  g_autoptr (GPtrArray) entries = vm_identity_read_mounts ("etc/fstab");
 
   for (guint i = 0; i < entries->len; i++)
     {
-      char **entry = entries->pdata[i];
+      const char *options = mnt_fs_get_options (entries->pdata[i]);
 
-      if (g_str_equal (entry[2], point) && !g_regex_match_simple ("noauto|nofail|automount", entry[3], G_REGEX_RAW, 0))
+      if (mnt_fs_streq_target (entries->pdata[i], point) && options != NULL
+          && !g_regex_match_simple ("noauto|nofail|automount", options, G_REGEX_RAW, 0))
         return TRUE;
     }
   return g_str_equal (point, "/");
@@ -67,26 +48,28 @@ is_needed_at_boot (const char *point)
 static gboolean
 is_on_own_file_system (const char *file)
 {
-  g_autoptr (GPtrArray) mounts = read_table ("proc/self/mountinfo", "^\\d+ \\d+ (\\S+) \\S+ (\\S+) .*? - (\\S+)");
+  g_autoptr (GPtrArray) mounts = vm_identity_read_mounts ("proc/self/mountinfo");
   g_autofree char *real = realpath (file, NULL), *path = g_strconcat (real != NULL ? real : file, "/", NULL);
-  char **top = NULL;
+  struct libmnt_fs *top = NULL;
+  gsize longest = 0;
 
   for (guint i = 0; i < mounts->len; i++)
     {
-      char **mount = mounts->pdata[i];
+      const char *point = mnt_fs_get_target (mounts->pdata[i]);
+      g_autofree char *prefix = g_strconcat (point, g_str_has_suffix (point, "/") ? "" : "/", NULL);
 
-      if (g_str_has_prefix (path, mount[2]) && (top == NULL || strlen (mount[2]) >= strlen (top[2])))
-        top = mount;
+      if (g_str_has_prefix (path, prefix) && strlen (prefix) >= longest)
+        {
+          top = mounts->pdata[i];
+          longest = strlen (prefix);
+        }
     }
-  if (top == NULL || !g_regex_match_simple ("^(ext[234]|xfs|btrfs|zfs|f2fs|overlay|tmpfs)$", top[3], G_REGEX_RAW, 0))
+  if (top == NULL || !mnt_fs_match_fstype (top, "ext2,ext3,ext4,xfs,btrfs,zfs,f2fs,overlay,tmpfs"))
     return FALSE;
   for (guint i = 0; i < mounts->len; i++)
-    {
-      char **mount = mounts->pdata[i];
-
-      if (g_str_equal (mount[1], top[1]) && is_needed_at_boot (mount[2]))
-        return TRUE;
-    }
+    if (mnt_fs_get_devno (mounts->pdata[i]) == mnt_fs_get_devno (top)
+        && is_needed_at_boot (mnt_fs_get_target (mounts->pdata[i])))
+      return TRUE;
   return FALSE;
 }
 

@@ -87,7 +87,7 @@ take_reading (CsMeter *self, CsResource *resource, gint64 time_us, CsReading *re
   g_variant_lookup (resource->figures, "cpus", "u", &reading->n_cpus);
   g_variant_lookup (resource->figures, "memory-bytes", "t", &reading->memory_total);
   return self->simulate != NULL ? self->simulate (pid, time_us, reading, self->user_data)
-                                : cs_reading_take_process ("/proc", pid, reading);
+                                : cs_reading_take_process (pid, reading);
 }
 
 /* The first reading of a run, and one with counters that went back, only serve as the base of the next. */

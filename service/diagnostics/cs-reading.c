@@ -5,18 +5,12 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "cluster-proc-stat.h"
 #include "cs-reading.h"
 
 /* Source: proc(5). None of these files waits for the process or for a disk. */
 
-/* Fields of /proc/PID/stat, counted from the end of the name. */
-enum
-{
-  PROCESS_USER = 12,
-  PROCESS_SYSTEM = 13,
-  PROCESS_START = 20,
-  PROCESS_RESIDENT = 22,
-};
+#define TICK_US (G_USEC_PER_SEC / sysconf (_SC_CLK_TCK))
 
 static char *
 read_file (const char *proc, const char *name)
@@ -32,7 +26,7 @@ read_file (const char *proc, const char *name)
 static guint64
 ticks_to_us (const char *ticks)
 {
-  return g_ascii_strtoull (ticks, NULL, 10) * (G_USEC_PER_SEC / sysconf (_SC_CLK_TCK));
+  return g_ascii_strtoull (ticks, NULL, 10) * TICK_US;
 }
 
 static gboolean
@@ -78,7 +72,7 @@ cs_reading_take_machine (const char *proc, CsReading *reading)
   g_autofree char *meminfo = read_file (proc, "meminfo");
   guint64 available;
 
-  if (!cs_reading_take_process (proc, 1, reading))
+  if (!cs_reading_take_process (1, reading))
     reading->started_us = 0;
   if (!read_processors (proc, reading) || !find_bytes (meminfo, "MemTotal:", &reading->memory_total)
       || !find_bytes (meminfo, "MemAvailable:", &available))
@@ -89,16 +83,14 @@ cs_reading_take_machine (const char *proc, CsReading *reading)
 
 /* Leaves the machine's fields of @reading as they are. */
 gboolean
-cs_reading_take_process (const char *proc, guint pid, CsReading *reading)
+cs_reading_take_process (guint pid, CsReading *reading)
 {
-  g_autofree char *name = g_strdup_printf ("%u/stat", pid), *text = read_file (proc, name);
-  const char *end = text != NULL ? strrchr (text, ')') : NULL;
-  g_auto (GStrv) fields = end != NULL ? g_strsplit (end, " ", PROCESS_RESIDENT + 2) : NULL;
+  ClusterProcStat status;
 
-  if (fields == NULL || g_strv_length (fields) <= PROCESS_RESIDENT)
+  if (!cluster_proc_stat_read ((pid_t) pid, &status))
     return FALSE;
-  reading->started_us = (gint64) ticks_to_us (fields[PROCESS_START]);
-  reading->busy_us = ticks_to_us (fields[PROCESS_USER]) + ticks_to_us (fields[PROCESS_SYSTEM]);
-  reading->memory_used = g_ascii_strtoull (fields[PROCESS_RESIDENT], NULL, 10) * sysconf (_SC_PAGESIZE);
+  reading->started_us = (gint64) (status.start_time * TICK_US);
+  reading->busy_us = status.own_time * TICK_US;
+  reading->memory_used = status.resident_pages * sysconf (_SC_PAGESIZE);
   return TRUE;
 }

@@ -20,6 +20,6 @@ typedef gboolean (*CsReadingFunc) (guint pid, gint64 time_us, CsReading *reading
 
 gint64 cs_reading_get_time (void);
 gboolean cs_reading_take_machine (const char *proc, CsReading *reading);
-gboolean cs_reading_take_process (const char *proc, guint pid, CsReading *reading);
+gboolean cs_reading_take_process (guint pid, CsReading *reading);
 
 G_END_DECLS

@@ -2,27 +2,20 @@
 #include "config.h"
 
 #include <inttypes.h>
-#include <string.h>
 #include <unistd.h>
 
+#include "cluster-proc-stat.h"
 #include "cs-machine.h"
 
 #define BOOT_ID_FILE "/proc/sys/kernel/random/boot_id"
-#define INIT_STATUS_FILE "/proc/1/stat"
-#define INIT_START_FIELD 20 /* starttime of proc(5), counted from the end of the name */
 
 /* When process 1 began, in ticks since the kernel did; -1: it cannot be read. */
 static gint64
 read_init_start (void)
 {
-  g_autofree char *text = NULL;
-  g_auto(GStrv) fields = NULL;
-  const char *end;
+  ClusterProcStat status;
 
-  if (!g_file_get_contents (INIT_STATUS_FILE, &text, NULL, NULL) || (end = strrchr (text, ')')) == NULL)
-    return -1;
-  fields = g_strsplit (end, " ", INIT_START_FIELD + 2);
-  return g_strv_length (fields) > INIT_START_FIELD ? g_ascii_strtoll (fields[INIT_START_FIELD], NULL, 10) : -1;
+  return cluster_proc_stat_read (1, &status) ? (gint64) status.start_time : -1;
 }
 
 /**

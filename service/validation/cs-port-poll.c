@@ -2,10 +2,9 @@
 #include "config.h"
 
 #include <glib/gi18n-lib.h>
-#include <netinet/tcp.h>
-#include <stdio.h>
 
 #include "cluster-error.h"
+#include "cluster-proc-net.h"
 #include "cs-kind.h"
 #include "cs-port-poll.h"
 
@@ -116,28 +115,13 @@ cs_port_poll_run (CsModel *model,
   cs_round_then (round, answered_cb);
 }
 
-/* The kernel lists the listeners first, so the connections of a busy server are not read. Source: its
- * proc_net_tcp.rst. */
-static void
-add_listeners (const char *path, GHashTable *ports)
+static gboolean
+has_port (GArray *sockets, guint16 port)
 {
-  FILE *table = fopen (path, "re");
-  char line[256];
-
-  if (table == NULL)
-    return;
-  while (fgets (line, sizeof line, table) != NULL)
-    {
-      /* The columns are the number, two addresses with their ports, and the state. */
-      g_auto (GStrv) columns = g_regex_split_simple ("[ :]+", g_strchug (line), 0, 0);
-
-      if (!g_ascii_isdigit (*line) || g_strv_length (columns) < 6)
-        continue;
-      if (g_ascii_strtoull (columns[5], NULL, 16) != TCP_LISTEN)
-        break;
-      g_hash_table_add (ports, GUINT_TO_POINTER (g_ascii_strtoull (columns[2], NULL, 16)));
-    }
-  (void) fclose (table);
+  for (guint i = 0; i < sockets->len; i++)
+    if (g_array_index (sockets, ClusterProcSocket, i).port == port)
+      return TRUE;
+  return FALSE;
 }
 
 /* Answers Node.FindUsedPorts with those of its TCP ports on which another program listens on this machine. */
@@ -145,15 +129,13 @@ void
 cs_port_poll_answer (CsRequest *request, CsPortIsOwn is_own, gpointer user_data)
 {
   GVariantBuilder used = G_VARIANT_BUILDER_INIT (G_VARIANT_TYPE ("aq"));
-  g_autoptr (GHashTable) listeners = g_hash_table_new (NULL, NULL);
+  g_autoptr (GArray) listeners = cluster_proc_net_read (0, CLUSTER_PROC_NET_TCP_LISTENERS);
   g_autoptr (GVariantIter) asked = NULL;
   guint16 port;
 
-  add_listeners ("/proc/net/tcp", listeners);
-  add_listeners ("/proc/net/tcp6", listeners);
   g_variant_get (request->parameters, "(aq)", &asked);
   while (g_variant_iter_next (asked, "q", &port))
-    if (g_hash_table_contains (listeners, GUINT_TO_POINTER (port)) && !is_own (port, user_data))
+    if (has_port (listeners, port) && !is_own (port, user_data))
       g_variant_builder_add (&used, "q", port);
   cs_request_return (request, g_variant_new ("(aq)", &used));
 }

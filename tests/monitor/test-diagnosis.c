@@ -3,10 +3,12 @@
 
 #include <check.h>
 #include <gio/gio.h>
+#include <glib/gstdio.h>
 #include <signal.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cluster-proc-mounts.h"
 #include "cluster-resource-private.h"
 #include "cs-diagnosis.h"
 #include "cs-file-servers.h"
@@ -165,7 +167,7 @@ START_TEST (storage_is_lost_if_only_a_standby_reaches_it_for_30_s)
 {
   guint16 port;
   g_autoptr (GSocket) listener = open_listener (&port);
-  g_autofree char *mounts =
+  g_autofree char *table =
     g_strdup_printf ("/dev/sda / ext4 rw 0 0\nnas:/a /a %s rw,port=%u,mountport=1,addr=127.0.0.1 0 0\n",
                      _i == 0 ? "nfs4" : "cifs", port);
   g_autoptr (GCancellable) cancellable = g_cancellable_new ();
@@ -192,7 +194,13 @@ START_TEST (storage_is_lost_if_only_a_standby_reaches_it_for_30_s)
   };
   gint64 now = g_get_monotonic_time ();
   CsFileServers servers = { .excused_until = G_MININT64 };
+  g_autoptr (GPtrArray) mounts = NULL;
+  g_autofree char *path = NULL;
 
+  g_close (g_file_open_tmp (NULL, &path, NULL), NULL);
+  ck_assert (g_file_set_contents (path, table, -1, NULL));
+  mounts = cluster_proc_mounts_read (path);
+  g_remove (path);
   for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
     {
       if (!steps[i].answers)

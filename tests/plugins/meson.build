@@ -147,7 +147,7 @@ if libvirt_dep.found() and get_option('test-build')
     dependencies: [module_host_dep, libvirt_dep]), suite: 'plugins', env: test_env, depends: modules, timeout: 120)
   test('guest-identity', executable('test-guest-identity', 'test-guest-identity.c', files('../../plugins/virtual-machine/vm-identity.c'),
     files('../../plugins/virtual-machine/vm-likeness.c'),
-    include_directories: [root_inc, include_directories('../../plugins/virtual-machine')], dependencies: [gio_dep, check_dep]),
+    include_directories: [root_inc, include_directories('../../plugins/virtual-machine')], dependencies: [cluster_resource_dep, check_dep]),
     suite: 'plugins', env: test_env, timeout: 120)
   guest_inc = [root_inc, include_directories('../../plugins/virtual-machine')]
   test('guest-sockets', executable('test-guest-sockets', 'test-guest-sockets.c', include_directories: guest_inc,

@@ -118,7 +118,7 @@ START_TEST (proc_is_read)
   ck_assert_uint_eq (reading.memory_used, 30 << 10);
   ck_assert (g_remove (stat) == 0 && g_remove (meminfo) == 0 && g_remove (proc) == 0);
 
-  ck_assert (cs_reading_take_process ("/proc", getpid (), &reading));
+  ck_assert (cs_reading_take_process (getpid (), &reading));
   ck_assert_uint_gt (reading.memory_used, 100 << 10);
   ck_assert_int_gt (reading.started_us, 0);
   ck_assert_int_le (reading.started_us, cs_reading_get_time ());

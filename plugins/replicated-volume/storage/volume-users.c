@@ -14,6 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cluster-proc-stat.h"
 #include "mount-users.h"
 #include "volume-root.h"
 #include "volume-tool.h"
@@ -28,6 +29,7 @@
 /* EXT4_IOC_SHUTDOWN and EXT4_GOING_FLAGS_NOLOGFLUSH, which have no header before Linux 6.4 */
 #define IOCTL_SHUTDOWN _IOR ('X', 125, guint32)
 #define SHUTDOWN_WITHOUT_FLUSH 2
+#define KTHREADD_PID 2
 #define ANSWER_US (5 * G_TIME_SPAN_SECOND)
 #define PAUSE_US 10000
 #define SERVER_SAMPLES 5
@@ -284,6 +286,16 @@ find_stacked (dev_t device)
   return NULL;
 }
 
+static gboolean
+is_busy_file_server (const char *process)
+{
+  ClusterProcStat status;
+
+  return cluster_proc_stat_read ((pid_t) g_ascii_strtoll (process + strlen ("/proc/"), NULL, 10), &status)
+         && status.parent == KTHREADD_PID && (status.state == 'D' || status.state == 'R')
+         && g_regex_match_simple ("^(nfsd|kworker.*\\+(ksmbd|nvmet).*)$", status.name, G_REGEX_RAW, 0);
+}
+
 /* Removing an export does not end a request in progress, so look for a kernel thread that never becomes idle. */
 static char *
 find_file_server (void)
@@ -292,8 +304,7 @@ find_file_server (void)
 
   glob ("/proc/[0-9]*", GLOB_NOSORT, NULL, &processes);
   for (gsize i = 0; i < processes.gl_pathc; i++)
-    for (guint n = 1;
-         file_matches (processes.gl_pathv[i], "stat", "^\\d+ \\((nfsd|kworker.*\\+(ksmbd|nvmet).*)\\) [DR] 2 "); n++)
+    for (guint n = 1; is_busy_file_server (processes.gl_pathv[i]); n++)
       {
         if (n == SERVER_SAMPLES)
           return g_strdup (_ ("the kernel's file server"));

@@ -12,7 +12,7 @@ typedef struct
   gint64 excused_until; /* see cluster_reach_compare() */
 } CsFileServers;
 
-char *cs_file_servers_read_mounts (int pid);
-gboolean cs_file_servers_compare (CsFileServers *self, ClusterResource *resource, const char *mounts, gint64 now);
+GPtrArray *cs_file_servers_read_mounts (int pid);
+gboolean cs_file_servers_compare (CsFileServers *self, ClusterResource *resource, GPtrArray *mounts, gint64 now);
 
 G_END_DECLS

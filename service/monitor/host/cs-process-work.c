@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cluster-proc-stat.h"
 #include "cs-process-work.h"
 
 /* Tells a server that is at work, as in a crash recovery, from one that waits for nothing. */
@@ -13,9 +14,6 @@
 #define BUSY_BYTES_PER_SECOND (256 * 1024)
 #define PROCESSES_MAX 128
 #define THREADS_MAX 512
-/* utime, stime, cutime and cstime, counted from the field after the command's name in proc_pid_stat(5) */
-#define FIRST_TIME_FIELD 11
-#define LAST_TIME_FIELD 14
 
 static char *
 read_proc (int pid, const char *name)
@@ -37,12 +35,11 @@ find_number (const char *text, const char *label)
 static void
 add_process (CsProcessWork *sum, int pid)
 {
-  g_autofree char *stat = read_proc (pid, "stat"), *io = read_proc (pid, "io");
-  const char *after_name = strrchr (stat, ')');
-  g_auto (GStrv) fields = g_strsplit (after_name != NULL && after_name[1] != '\0' ? after_name + 2 : "", " ", -1);
+  g_autofree char *io = read_proc (pid, "io");
+  ClusterProcStat status;
 
-  for (guint i = FIRST_TIME_FIELD; i <= LAST_TIME_FIELD && i < g_strv_length (fields); i++)
-    sum->ticks += g_ascii_strtoull (fields[i], NULL, 10);
+  if (cluster_proc_stat_read (pid, &status))
+    sum->ticks += status.own_time + status.children_time;
   sum->bytes += find_number (io, "\nread_bytes:") + find_number (io, "\nwrite_bytes:");
 }
 
@@ -50,21 +47,22 @@ add_process (CsProcessWork *sum, int pid)
 static CsProcessWait
 find_wait (int thread)
 {
-  g_autofree char *stat = read_proc (thread, "stat"), *stack = read_proc (thread, "stack");
+  g_autofree char *stack = read_proc (thread, "stack");
   g_autofree char *last = read_proc (thread, "wchan"), *calls = g_strconcat (stack, " ", last, NULL);
   static const char *const clients[] = { " nfs_",  " nfs4_",     " rpc_wait",           " cifs_",
                                          " ceph_", " fuse_read", " request_wait_answer" };
-  const char *state = strrchr (stat, ')') != NULL ? strrchr (stat, ')') : "";
+  ClusterProcStat status = { 0 };
 
-  if (g_ascii_strncasecmp (state, ") T", 3) == 0 || strstr (calls, "refrigerator") != NULL
+  cluster_proc_stat_read (thread, &status);
+  if (g_ascii_toupper (status.state) == 'T' || strstr (calls, "refrigerator") != NULL
       || strstr (calls, "do_freezer_trap") != NULL)
     return CS_WAIT_SUSPENDED;
   for (guint i = 0; i < G_N_ELEMENTS (clients); i++)
     if (strstr (calls, clients[i]) != NULL)
       return CS_WAIT_FILE_SERVER;
-  if (g_str_has_prefix (state, ") D"))
+  if (status.state == 'D')
     return CS_WAIT_DEVICE;
-  return g_str_has_prefix (state, ") R") ? CS_WAIT_PROCESSOR : CS_WAIT_EVENT;
+  return status.state == 'R' ? CS_WAIT_PROCESSOR : CS_WAIT_EVENT;
 }
 
 /* Returns: (element-type int): @pid and its first descendants. It is empty if @pid is 0. */

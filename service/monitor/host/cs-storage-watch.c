@@ -26,7 +26,7 @@ static void
 run_call (CsCall *call)
 {
   CsStorageWatch *self = call->user_data;
-  g_autofree char *mounts = cs_file_servers_read_mounts (g_atomic_int_get (&call->instance->resource->main_pid));
+  g_autoptr (GPtrArray) mounts = cs_file_servers_read_mounts (g_atomic_int_get (&call->instance->resource->main_pid));
 
   self->result = cs_file_servers_compare (&self->servers, call->instance->resource, mounts, g_get_monotonic_time ());
 }

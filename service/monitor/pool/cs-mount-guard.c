@@ -4,6 +4,7 @@
 #include <glib/gi18n-lib.h>
 
 #include "cluster-bounded-call.h"
+#include "cluster-proc-mounts.h"
 #include "cs-mount-guard.h"
 #include "cs-network-mounts.h"
 #include "cs-unit-job.h"
@@ -131,31 +132,22 @@ hold_mount (CsMountGuard *self, const char *name)
   g_bus_get (G_BUS_TYPE_SYSTEM, NULL, bus_cb, hold);
 }
 
-static char *
-read_file (const char *path)
-{
-  char *text = NULL;
-
-  g_file_get_contents (path, &text, NULL, NULL);
-  return text;
-}
-
 static gboolean
 scan_cb (gpointer user_data)
 {
   CsMountGuard *self = user_data;
   /* The sandbox of clusterd hides some directories, so systemd's own table is better. With hidepid= it is not readable.
    */
-  g_autofree char *all = read_file ("/proc/1/mountinfo");
-  g_autofree char *own = all == NULL ? read_file ("/proc/self/mountinfo") : NULL;
-  g_autofree char *utab = read_file ("/run/mount/utab");
-  g_autofree char *fstab = read_file ("/etc/fstab");
+  g_autoptr (GPtrArray) mounts = cluster_proc_mounts_read_with_utab ("/proc/1/mountinfo");
+  g_autoptr (GPtrArray) fstab = cluster_proc_mounts_read ("/etc/fstab");
   g_autoptr (GHashTable) before = self->held;
   GHashTableIter iter;
   gpointer name;
 
   self->scan_id = 0;
-  self->held = cs_network_mounts_find (all != NULL ? all : own, utab, fstab);
+  if (mounts->len == 0)
+    g_ptr_array_extend_and_steal (mounts, cluster_proc_mounts_read_with_utab ("/proc/self/mountinfo"));
+  self->held = cs_network_mounts_find (mounts, fstab);
   g_hash_table_iter_init (&iter, self->held);
   while (g_hash_table_iter_next (&iter, &name, NULL))
     if (!g_hash_table_remove (before, name))

@@ -5,6 +5,6 @@
 
 G_BEGIN_DECLS
 
-GHashTable *cs_network_mounts_find (const char *mountinfo, const char *utab, const char *fstab);
+GHashTable *cs_network_mounts_find (GPtrArray *mounts, GPtrArray *fstab);
 
 G_END_DECLS

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "cluster-error.h"
+#include "cluster-proc-stat.h"
 #include "cs-monitor-record.h"
 
 #define GROUP "Monitor"
@@ -64,21 +65,11 @@ gboolean
 cs_process_get_start_time (int      pid,
                            guint64 *start_time)
 {
-  g_autofree char *path = g_strdup_printf ("/proc/%d/stat", pid);
-  g_autofree char *text = NULL;
-  g_auto(GStrv) fields = NULL;
-  char *rest;
+  ClusterProcStat status;
 
-  if (pid <= 0 || !g_file_get_contents (path, &text, NULL, NULL))
+  if (!cluster_proc_stat_read (pid, &status) || status.state == 'Z' || status.state == 'X')
     return FALSE;
-  /* The name in parentheses may hold anything; after it come state (field 3) … start time (field 22), proc(5). */
-  rest = strrchr (text, ')');
-  if (rest == NULL || rest[1] == '\0')
-    return FALSE;
-  fields = g_strsplit (rest + 2, " ", -1);
-  if (g_strv_length (fields) < 20 || fields[0][0] == 'Z' || fields[0][0] == 'X')
-    return FALSE;
-  *start_time = g_ascii_strtoull (fields[19], NULL, 10);
+  *start_time = status.start_time;
   return TRUE;
 }
 
