@@ -60,6 +60,7 @@ polkit_agent_dep = dependency('polkit-agent-1', required: has_service)
 corosync_deps = []
 if has_service
   polkit_dep = dependency('polkit-gobject-1')
+  nl_dep = dependency('libnl-3.0')
   nl_route_dep = dependency('libnl-route-3.0')
   soup_dep = dependency('libsoup-3.0')
   # Before 3.1.6 Corosync could lose or damage messages when two partitions met.

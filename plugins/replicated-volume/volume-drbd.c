@@ -149,7 +149,7 @@ call (guint8 command, guint32 minor, VolumeMessage *message, GError **error)
 static gboolean
 put_connection (VolumeMessage *message, const VolumeDrbd *self, GError **error)
 {
-  VolumeMessage status = { 0 };
+  g_auto (VolumeMessage) status = { 0 };
 
   if (!call (GET_STATUS, self->minor, &status, error))
     return FALSE;
@@ -170,12 +170,12 @@ put_connection (VolumeMessage *message, const VolumeDrbd *self, GError **error)
 static gboolean
 disconnect (const VolumeDrbd *self, gboolean is_forced, GError **error)
 {
-  VolumeMessage message = { 0 };
+  g_auto (VolumeMessage) message = { 0 };
   VolumeState state;
 
   if (!put_connection (&message, self, error))
     return FALSE;
-  if (message.length == 0)
+  if (message.packet == NULL)
     return TRUE;
   put_force (&message, IN_DISCONNECT, is_forced);
   if (call (DISCONNECT, NO_MINOR, &message, error))
@@ -190,7 +190,7 @@ disconnect (const VolumeDrbd *self, gboolean is_forced, GError **error)
 static gboolean
 set_fencing (const VolumeDrbd *self, guint32 policy, GError **error)
 {
-  VolumeMessage message = { 0 };
+  g_auto (VolumeMessage) message = { 0 };
 
   volume_netlink_begin (&message, IN_DISK);
   put_number (&message, DISK_FENCING, policy);
@@ -201,7 +201,7 @@ set_fencing (const VolumeDrbd *self, guint32 policy, GError **error)
 static gboolean
 promote_alone (const VolumeDrbd *self, GError **error)
 {
-  VolumeMessage message = { 0 };
+  g_auto (VolumeMessage) message = { 0 };
   VolumeState state;
 
   if (!volume_drbd_observe (self, &state, error) || !set_fencing (self, FENCING_NONE, error))
@@ -227,7 +227,7 @@ static gboolean
 detach (const VolumeDrbd *self, GError **error)
 {
   gint64 deadline = g_get_monotonic_time () + DETACH_WAIT;
-  VolumeMessage message = { 0 };
+  g_auto (VolumeMessage) message = { 0 };
 
   /* The kernel panics if the disk completes a request that the detach has abandoned. */
   while (read_figure (self, " lo:") > 0 && g_get_monotonic_time () < deadline)
@@ -237,7 +237,7 @@ detach (const VolumeDrbd *self, GError **error)
     return FALSE;
   while (g_get_monotonic_time () < deadline)
     {
-      VolumeMessage status = { 0 };
+      g_auto (VolumeMessage) status = { 0 };
       guint32 bits = 0;
 
       if (!call (GET_STATUS, self->minor, &status, error))
@@ -253,7 +253,7 @@ detach (const VolumeDrbd *self, GError **error)
 static gboolean
 verify (const VolumeDrbd *self, GError **error)
 {
-  VolumeMessage message = { 0 };
+  g_auto (VolumeMessage) message = { 0 };
   guint64 start = 0, stop;
   VolumeState state;
 
@@ -324,7 +324,7 @@ gboolean
 volume_drbd_observe (const VolumeDrbd *self, VolumeState *state, GError **error)
 {
   g_autoptr (GError) failure = NULL;
-  VolumeMessage status = { 0 };
+  g_auto (VolumeMessage) status = { 0 };
   char name[129] = "";
   int code = CODE_UNKNOWN_MINOR;
 
@@ -346,7 +346,7 @@ volume_drbd_observe (const VolumeDrbd *self, VolumeState *state, GError **error)
 gboolean
 volume_drbd_attach (const VolumeDrbd *self, const char *disk, const char *metadata, GError **error)
 {
-  VolumeMessage resource = { 0 }, minor = { 0 }, attach = { 0 };
+  g_auto (VolumeMessage) resource = { 0 }, minor = { 0 }, attach = { 0 };
 
   put_name (&resource, self);
   volume_netlink_begin (&resource, IN_RESOURCE);
@@ -370,7 +370,7 @@ volume_drbd_attach (const VolumeDrbd *self, const char *disk, const char *metada
 gboolean
 volume_drbd_connect (const VolumeDrbd *self, const VolumeConnection *connection, GError **error)
 {
-  VolumeMessage message = { 0 };
+  g_auto (VolumeMessage) message = { 0 };
 
   put_name (&message, self);
   if (!put_address (&message, CONTEXT_ADDRESS, connection->address, connection->port, error)
@@ -390,7 +390,7 @@ volume_drbd_connect (const VolumeDrbd *self, const VolumeConnection *connection,
 gboolean
 volume_drbd_set_timeouts (const VolumeDrbd *self, guint detection_ms, GError **error)
 {
-  VolumeMessage message = { 0 };
+  g_auto (VolumeMessage) message = { 0 };
 
   if (!put_connection (&message, self, error))
     return FALSE;
@@ -401,7 +401,7 @@ volume_drbd_set_timeouts (const VolumeDrbd *self, guint detection_ms, GError **e
 gboolean
 volume_drbd_act (const VolumeDrbd *self, VolumeDrbdAction action, GError **error)
 {
-  VolumeMessage message = { 0 };
+  g_auto (VolumeMessage) message = { 0 };
 
   switch (action)
     {

@@ -3,9 +3,8 @@
 
 #include <errno.h>
 #include <glib/gi18n-lib.h>
-#include <linux/genetlink.h>
-#include <string.h>
-#include <sys/socket.h>
+#include <netlink/attr.h>
+#include <netlink/msg.h>
 #include <unistd.h>
 
 #include "volume-netlink.h"
@@ -14,150 +13,143 @@
 #define API_VERSION 1
 #define FIRST_STATE_EVENT 34
 
+/* What comes before the sections */
 typedef struct
 {
-  struct nlmsghdr header;
   struct genlmsghdr generic;
-  guint8 payload[4096];
-} Packet;
-
-typedef struct
-{
   guint32 minor;
   gint32 code;
 } DrbdHeader;
 
-typedef struct
+static struct nl_msg *
+new_packet (gsize header_size)
 {
-  const guint8 *bytes;
-  gsize length;
-} Span;
+  struct nl_msg *packet = nlmsg_alloc ();
 
-static Span
-find (Span span, guint16 type)
-{
-  for (gsize at = 0; at + NLA_HDRLEN <= span.length;)
-    {
-      struct nlattr header;
-
-      memcpy (&header, span.bytes + at, sizeof header);
-      if (header.nla_len < NLA_HDRLEN || at + header.nla_len > span.length)
-        break;
-      if ((header.nla_type & NLA_TYPE_MASK) == type)
-        return (Span){ span.bytes + at + NLA_HDRLEN, header.nla_len - NLA_HDRLEN };
-      at += NLA_ALIGN (header.nla_len);
-    }
-  return (Span){ span.bytes, 0 };
+  nlmsg_reserve (packet, header_size, NLMSG_ALIGNTO);
+  return packet;
 }
 
-static gsize
-copy (Span span, gpointer value, gsize size)
+static struct nlattr *
+find (struct nlattr *outer, guint16 type)
 {
-  memcpy (value, span.bytes, MIN (size, span.length));
-  return MIN (size, span.length);
+  return outer != NULL ? nla_find (nla_data (outer), nla_len (outer), type) : NULL;
 }
 
-/* The kernel handles the request within send(). Returns the length of the reply's payload, or -errno. */
-static gssize
-exchange (Packet *packet, guint16 family, guint8 command, gsize length)
+static int
+reply_cb (struct nl_msg *packet, void *user_data)
 {
-  int fd = socket (AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_GENERIC), failure;
-  gssize size;
+  VolumeMessage *reply = user_data;
 
-  if (fd < 0)
-    return -errno;
-  packet->header = (struct nlmsghdr){ offsetof (Packet, payload) + length, family, NLM_F_REQUEST, 1, 0 };
-  packet->generic = (struct genlmsghdr){ command, API_VERSION, 0 };
-  size = send (fd, packet, packet->header.nlmsg_len, 0);
-  if (size >= 0)
-    size = recv (fd, packet, sizeof *packet, MSG_DONTWAIT);
-  failure = size < 0 ? -errno : -EPROTO;
-  close (fd);
-  if (size < (gssize) (offsetof (Packet, payload) + sizeof (DrbdHeader)))
-    return failure;
-  if (packet->header.nlmsg_type != NLMSG_ERROR)
-    return size - (gssize) offsetof (Packet, payload);
-  memcpy (&failure, &packet->generic, sizeof failure);
-  return failure < 0 ? failure : -EPROTO;
+  nlmsg_get (packet);
+  reply->packet = packet;
+  return NL_STOP;
 }
 
+/* Replaces @message with the reply, which exists as soon as the request is sent. Returns 0 or libnl's error. */
+static int
+exchange (VolumeMessage *message, guint16 family, guint8 command)
+{
+  g_auto (VolumeMessage) request = *message;
+  struct nl_sock *socket = nl_socket_alloc ();
+  int result = nl_connect (socket, NETLINK_GENERIC);
+
+  *message = (VolumeMessage){ 0 };
+  nlmsg_hdr (request.packet)->nlmsg_type = family;
+  *(struct genlmsghdr *) nlmsg_data (nlmsg_hdr (request.packet)) = (struct genlmsghdr){ command, API_VERSION, 0 };
+  nl_socket_disable_auto_ack (socket);
+  nl_socket_set_nonblocking (socket);
+  nl_socket_modify_cb (socket, NL_CB_VALID, NL_CB_CUSTOM, reply_cb, message);
+  if (result >= 0)
+    result = nl_send_auto (socket, request.packet);
+  if (result >= 0)
+    result = nl_recvmsgs_default (socket);
+  nl_socket_free (socket);
+  if (result < 0)
+    return result;
+  return message->packet != NULL && nlmsg_valid_hdr (nlmsg_hdr (message->packet), sizeof (DrbdHeader))
+           ? 0
+           : -NLE_MSG_TOOSHORT;
+}
+
+/* genl_ctrl_resolve() would not tell the version. */
 static gboolean
 resolve (guint16 *family, guint32 *group, GError **error)
 {
-  const struct
-  {
-    struct nlattr header;
-    char name[8];
-  } request = { { NLA_HDRLEN + sizeof "drbd", CTRL_ATTR_FAMILY_NAME }, "drbd" };
+  g_auto (VolumeMessage) message = { new_packet (GENL_HDRLEN) };
+  int result = -NLE_OBJ_NOTFOUND;
   guint32 version = 0;
-  Packet packet;
-  gssize length = -ENOENT;
-  Span reply;
+  struct nlmsghdr *reply;
 
-  memcpy (packet.payload, &request, sizeof request);
+  nla_put_string (message.packet, CTRL_ATTR_FAMILY_NAME, "drbd");
   /* The kernel would run modprobe for an unknown family. */
   if (g_file_test ("/proc/drbd", G_FILE_TEST_EXISTS))
-    length = exchange (&packet, GENL_ID_CTRL, CTRL_CMD_GETFAMILY, sizeof request);
-  if (length < 0)
-    return volume_fail (error, length == -ENOENT ? CLUSTER_ERROR_NOT_FOUND : CLUSTER_ERROR_FAILED,
-                        _ ("Cannot reach the kernel module drbd: %s"), g_strerror ((int) -length));
-  reply = (Span){ packet.payload, length };
-  copy (find (reply, CTRL_ATTR_FAMILY_ID), family, sizeof *family);
-  copy (find (reply, CTRL_ATTR_VERSION), &version, sizeof version);
-  copy (find (find (find (reply, CTRL_ATTR_MCAST_GROUPS), 1), CTRL_ATTR_MCAST_GRP_ID), group, sizeof *group);
+    result = exchange (&message, GENL_ID_CTRL, CTRL_CMD_GETFAMILY);
+  if (result < 0)
+    return volume_fail (error, result == -NLE_OBJ_NOTFOUND ? CLUSTER_ERROR_NOT_FOUND : CLUSTER_ERROR_FAILED,
+                        _ ("Cannot reach the kernel module drbd: %s"), nl_geterror (result));
+  reply = nlmsg_hdr (message.packet);
+  nla_memcpy (family, nlmsg_find_attr (reply, GENL_HDRLEN, CTRL_ATTR_FAMILY_ID), sizeof *family);
+  nla_memcpy (&version, nlmsg_find_attr (reply, GENL_HDRLEN, CTRL_ATTR_VERSION), sizeof version);
+  nla_memcpy (group,
+              find (find (nlmsg_find_attr (reply, GENL_HDRLEN, CTRL_ATTR_MCAST_GROUPS), 1), CTRL_ATTR_MCAST_GRP_ID),
+              sizeof *group);
   return version == API_VERSION
          || volume_fail (error, CLUSTER_ERROR_NOT_FOUND,
                          _ ("Replicated volumes need the kernel's own DRBD 8.4, but another version is loaded"));
 }
 
 void
+volume_netlink_clear (VolumeMessage *message)
+{
+  g_clear_pointer (&message->packet, nlmsg_free);
+}
+
+void
 volume_netlink_begin (VolumeMessage *message, guint16 section)
 {
-  message->section = message->length;
-  volume_netlink_put (message, section | NLA_F_NESTED, "", 0);
+  if (message->packet == NULL)
+    message->packet = new_packet (sizeof (DrbdHeader));
+  message->section = nla_nest_start (message->packet, section | NLA_F_NESTED);
 }
 
 void
 volume_netlink_put (VolumeMessage *message, guint16 type, gconstpointer value, gsize size)
 {
-  struct nlattr header = { NLA_HDRLEN + size, type };
-  guint16 section_length;
-
-  g_return_if_fail (message->length + size < sizeof message->bytes / 2);
-  memcpy (message->bytes + message->length, &header, sizeof header);
-  memcpy (message->bytes + message->length + NLA_HDRLEN, value, size);
-  message->length += NLA_ALIGN (header.nla_len);
-  section_length = message->length - message->section;
-  memcpy (message->bytes + message->section, &section_length, sizeof section_length);
+  if (message->section == NULL || nla_put (message->packet, type, (int) size, value) < 0)
+    g_return_if_reached ();
+  nla_nest_end (message->packet, message->section);
 }
 
 gsize
 volume_netlink_get (const VolumeMessage *message, guint16 section, guint16 type, gpointer value, gsize size)
 {
-  return copy (find (find ((Span){ message->bytes, message->length }, section), type), value, size);
+  if (message->packet == NULL)
+    return 0;
+  return nla_memcpy (value, find (nlmsg_find_attr (nlmsg_hdr (message->packet), sizeof (DrbdHeader), section), type),
+                     (int) size);
 }
 
 gboolean
 volume_netlink_call (guint8 command, guint32 minor, VolumeMessage *message, int *code, GError **error)
 {
-  DrbdHeader header = { minor, 0 };
   guint16 family = 0;
+  DrbdHeader *header;
   guint32 group;
-  Packet packet;
-  gssize length;
+  int result;
 
   if (!resolve (&family, &group, error))
     return FALSE;
-  memcpy (packet.payload, &header, sizeof header);
-  memcpy (packet.payload + sizeof header, message->bytes, message->length);
-  length = exchange (&packet, family, command, sizeof header + message->length);
-  if (length < 0)
+  if (message->packet == NULL)
+    message->packet = new_packet (sizeof (DrbdHeader));
+  header = nlmsg_data (nlmsg_hdr (message->packet));
+  header->minor = minor;
+  result = exchange (message, family, command);
+  if (result < 0)
     return volume_fail (error, CLUSTER_ERROR_FAILED, _ ("Cannot reach the kernel module drbd: %s"),
-                        g_strerror ((int) -length));
-  memcpy (&header, packet.payload, sizeof header);
-  message->length = length - sizeof header;
-  memcpy (message->bytes, packet.payload + sizeof header, message->length);
-  *code = header.code;
+                        nl_geterror (result));
+  header = nlmsg_data (nlmsg_hdr (message->packet));
+  *code = header->code;
   return TRUE;
 }
 
@@ -181,7 +173,11 @@ gboolean
 volume_netlink_drain (int fd)
 {
   gboolean is_changed = FALSE;
-  Packet packet = { 0 };
+  struct
+  {
+    struct nlmsghdr header;
+    struct genlmsghdr generic;
+  } packet = { 0 };
 
   while (recv (fd, &packet, sizeof packet, MSG_DONTWAIT) > 0)
     is_changed |= packet.generic.cmd >= FIRST_STATE_EVENT;

@@ -7,13 +7,14 @@ G_BEGIN_DECLS
 
 /* DRBD's generic netlink family, version 1. A message has sections, which are attributes that contain attributes. */
 
+/* Begin with all fields zero. */
 typedef struct
 {
-  guint8 bytes[4096];
-  gsize length;
-  gsize section; /* where the last section begins */
+  struct nl_msg *packet;  /* (nullable) */
+  struct nlattr *section; /* the last one */
 } VolumeMessage;
 
+void volume_netlink_clear (VolumeMessage *message);
 void volume_netlink_begin (VolumeMessage *message, guint16 section);
 void volume_netlink_put (VolumeMessage *message, guint16 type, gconstpointer value, gsize size);
 /* Copies at most @size bytes of a value, and returns how many. */
@@ -24,5 +25,7 @@ gboolean volume_netlink_call (guint8 command, guint32 minor, VolumeMessage *mess
 int volume_netlink_watch (void);
 /* Discards the events. Returns whether one was more than a progress report. */
 gboolean volume_netlink_drain (int fd);
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (VolumeMessage, volume_netlink_clear)
 
 G_END_DECLS

@@ -19,3 +19,10 @@ test('simulate-volumes-mutants', simulate_volumes, args: [volume_fixture, '--mut
   env: test_env, timeout: 1200)
 test('simulate-volumes-long', simulate_volumes, args: [volume_fixture, '--seeds=3000'], suite: ['simulation', 'long'], env: test_env,
   timeout: 1200)
+
+test('volume-netlink', executable('test-volume-netlink', 'test-volume-netlink.c',
+    files('../../plugins/replicated-volume/volume-drbd.c', '../../plugins/replicated-volume/volume-netlink.c'),
+    include_directories: [root_inc, include_directories('../../plugins/replicated-volume')],
+    link_args: '-Wl,--wrap=g_file_test',
+    dependencies: [cluster_resource_dep, nl_dep, volume_storage_dep, check_dep]),
+  suite: 'plugins', env: test_env)
