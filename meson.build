@@ -48,6 +48,7 @@ gda_dep = dependency('libgda-5.0')
 systemd_dep = dependency('libsystemd')
 mount_dep = dependency('mount')
 json_glib_dep = dependency('json-glib-1.0')
+xml_dep = dependency('libxml-2.0')
 if get_option('tests')
   check_dep = dependency('check')
 endif

@@ -10,28 +10,9 @@
 
 #include "cluster-error.h"
 #include "cluster-secret.h"
+#include "cluster-text-file.h"
 
 #define FILE_BYTES_MAX 4096
-#define UTF8_MARK "\xef\xbb\xbf"
-
-static char *
-to_text (const char *data, gsize length)
-{
-  g_autofree char *converted = NULL;
-
-  /* Windows PowerShell writes UTF-16 by default. */
-  if (length >= 2 && (memcmp (data, "\xff\xfe", 2) == 0 || memcmp (data, "\xfe\xff", 2) == 0))
-    {
-      converted = g_convert (data + 2, (gssize) length - 2, "UTF-8", data[0] == '\xff' ? "UTF-16LE" : "UTF-16BE", NULL,
-                             &length, NULL);
-      data = converted;
-    }
-  if (data == NULL || memchr (data, '\0', length) != NULL)
-    return NULL;
-  if (length >= strlen (UTF8_MARK) && memcmp (data, UTF8_MARK, strlen (UTF8_MARK)) == 0)
-    return g_strndup (data + strlen (UTF8_MARK), length - strlen (UTF8_MARK));
-  return g_strndup (data, length);
-}
 
 /**
  * cluster_secret_decode:
@@ -47,16 +28,19 @@ to_text (const char *data, gsize length)
 char *
 cluster_secret_decode (const char *data, gsize length, gboolean *had_blanks, GError **error)
 {
-  g_autofree char *text = to_text (data, length);
-  g_autoptr (GString) lines = g_string_new (text);
+  g_autoptr (GString) lines = cluster_text_convert (data, length, NULL);
   g_autofree char *secret = NULL;
 
+  if (lines == NULL || strlen (lines->str) != lines->len)
+    {
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("the secret is not text"));
+      return NULL;
+    }
   g_string_replace (lines, "\r\n", "\n", 0);
   secret = g_strstrip (g_strdup (lines->str));
   if (*secret == '\0')
     {
-      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                           text == NULL ? _ ("the secret is not text") : _ ("the secret is empty"));
+      g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT, _ ("the secret is empty"));
       return NULL;
     }
   if (had_blanks != NULL)

@@ -3,29 +3,23 @@
 
 #include <errno.h>
 #include <glib/gi18n-lib.h>
+#include <libxml/encoding.h>
 #include <string.h>
 
 #include "cluster-error.h"
 #include "cluster-text-file.h"
 
-#define UTF8_BOM "\xef\xbb\xbf"
+#define BYTE_ORDER_MARK "\uFEFF"
 
-static gboolean
-starts_with (const char *data, gsize length, const char *mark)
+/* Returns their size in bytes. A program that converts a file may add a second mark. */
+static gsize
+measure_marks (const char *text)
 {
-  return length >= strlen (mark) && memcmp (data, mark, strlen (mark)) == 0;
-}
+  gsize size = 0;
 
-/* Windows PowerShell and Notepad's "Unicode" write UTF-16 with a byte order mark. */
-static char *
-convert_utf16 (const char *data, gsize *length, GError **error)
-{
-  char *text = g_convert (data, (gssize) *length, "UTF-8", "UTF-16", NULL, length, NULL);
-
-  if (text == NULL)
-    g_set_error_literal (error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
-                         _ ("The text starts with a UTF-16 byte order mark but is not valid UTF-16. Save it as UTF-8"));
-  return text;
+  while (strncmp (text + size, BYTE_ORDER_MARK, strlen (BYTE_ORDER_MARK)) == 0)
+    size += strlen (BYTE_ORDER_MARK);
+  return size;
 }
 
 static void
@@ -59,6 +53,40 @@ normalize_line_ends (const char *data, gsize length)
 }
 
 /**
+ * cluster_text_convert:
+ * @data: the contents of a file
+ * @length: its size in bytes
+ * @error: %CLUSTER_ERROR_INVALID_ARGUMENT
+ *
+ * Converts UTF-16, which Windows PowerShell and Notepad write, to UTF-8. Other bytes stay as they are.
+ *
+ * Returns: (transfer full) (nullable): the text without a byte order mark; it is not necessarily valid
+ */
+GString *
+cluster_text_convert (const char *data, gsize length, GError **error)
+{
+  xmlCharEncoding encoding = xmlDetectCharEncoding ((const guchar *) data, (int) MIN (length, G_MAXINT));
+  g_autofree char *converted = NULL;
+  GString *text;
+
+  if (encoding == XML_CHAR_ENCODING_UTF16LE || encoding == XML_CHAR_ENCODING_UTF16BE)
+    {
+      converted = g_convert (data, (gssize) length, "UTF-8",
+                             encoding == XML_CHAR_ENCODING_UTF16LE ? "UTF-16LE" : "UTF-16BE", NULL, &length, NULL);
+      if (converted == NULL)
+        {
+          g_set_error_literal (
+            error, CLUSTER_ERROR, CLUSTER_ERROR_INVALID_ARGUMENT,
+            _ ("The text starts with a UTF-16 byte order mark but is not valid UTF-16. Save it as UTF-8"));
+          return NULL;
+        }
+      data = converted;
+    }
+  text = g_string_new_len (data, (gssize) length);
+  return g_string_erase (text, 0, (gssize) measure_marks (text->str));
+}
+
+/**
  * cluster_text_decode:
  * @data: the contents of a text file
  * @length: its size in bytes
@@ -71,26 +99,14 @@ normalize_line_ends (const char *data, gsize length)
 char *
 cluster_text_decode (const char *data, gsize length, GError **error)
 {
-  g_autofree char *converted = NULL;
+  g_autoptr (GString) text = cluster_text_convert (data, length, error);
   const char *invalid = NULL;
 
-  if (length == 0)
-    return g_strdup ("");
-  if (starts_with (data, length, "\xff\xfe") || starts_with (data, length, "\xfe\xff"))
-    {
-      converted = convert_utf16 (data, &length, error);
-      if (converted == NULL)
-        return NULL;
-      data = converted;
-    }
-  while (starts_with (data, length, UTF8_BOM))
-    {
-      data += strlen (UTF8_BOM);
-      length -= strlen (UTF8_BOM);
-    }
-  if (g_utf8_validate_len (data, length, &invalid))
-    return normalize_line_ends (data, length);
-  set_encoding_error (data, invalid, error);
+  if (text == NULL)
+    return NULL;
+  if (g_utf8_validate_len (text->str, text->len, &invalid))
+    return normalize_line_ends (text->str, text->len);
+  set_encoding_error (text->str, invalid, error);
   return NULL;
 }
 

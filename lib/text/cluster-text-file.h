@@ -6,6 +6,7 @@
 
 G_BEGIN_DECLS
 
+GString *cluster_text_convert (const char *data, gsize length, GError **error);
 char *cluster_text_decode (const char *data, gsize length, GError **error);
 char *cluster_text_read_stream (FILE *stream, gsize max_bytes, GError **error);
 char *cluster_text_read_file (const char *path, gsize max_bytes, GError **error);

@@ -21,7 +21,7 @@ cluster_text_dep = declare_dependency(
     'cluster-text-file.c',
     'cluster-volume-record.c',
     include_directories: root_inc,
-    dependencies: [gio_dep, cluster_error_dep],
+    dependencies: [gio_dep, cluster_error_dep, xml_dep],
     gnu_symbol_visibility: 'hidden',
     pic: true),
   include_directories: include_directories('.'),
